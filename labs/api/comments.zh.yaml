@@ -630,7 +630,7 @@
 - en: Chosen by Kubernetes. A repeated call has the same name. The driver answers with an id of its own.
   zh: 由 Kubernetes 指定，重复调用时不变。驱动在响应里返回自己的 id。
 - en: '"": from every node.'
-  zh: 空字符串表示从所有节点卸下。
+  zh: 空字符串表示从所有节点分离。
 - en: A folder on the node that exists already; one for each volume.
   zh: 节点上已经存在的目录，每个卷一个。
 - en: Where the pod expects the volume; one for each pod. The driver creates it.
@@ -640,7 +640,7 @@
 - en: Attaches the volume to a node.
   zh: 把卷挂接到节点。
 - en: Detaches it.
-  zh: 从节点卸下。
+  zh: 从节点分离。
 - en: The part of a CSI driver that runs on every node and mounts what is attached there.
   zh: CSI 驱动中在每个节点上运行的部分，负责挂载已挂接到该节点的卷。
 - en: Prepares the volume on the node, once for all pods.

@@ -18,7 +18,7 @@
 - en: Stage 3. Attaches a volume to a node.
   zh: 阶段 3：把卷挂接到节点。
 - en: Stage 3. Detaches it from that node, or from all nodes if `nodeId` is "".
-  zh: 阶段 3：从该节点卸下；`nodeId` 为空字符串时，从所有节点卸下。
+  zh: 阶段 3：从该节点分离；`nodeId` 为空字符串时，从所有节点分离。
 - en: "The driver's identity service: who it is, and which other services it has. Given."
   zh: 驱动的 Identity 服务：说明自己是谁，还提供哪些服务。已给出。
 - en: Helpers for the fields of requests. Given.

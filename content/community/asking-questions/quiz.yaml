@@ -10,7 +10,7 @@ questions:
           en: "Put them back and remove something else"
           zh: "放回去，改删别的部分"
         explanation:
-          en: "Something in that half is needed. Only keep removals after which it still fails."
+          en: "The failure depends on something in that half. Leave something out only if the failure still happens without it."
           zh: "这一半里有触发故障所必需的东西。只有删完故障仍在，才算有效的删减。"
       - id: removed
         text:
@@ -18,7 +18,7 @@ questions:
           zh: "把删掉的那一半贴出去"
         explanation:
           en: "The failure may need an object from each half. Run an example before you post it."
-          zh: "故障可能需要两半中各一个对象，例子要先跑过再贴。"
+          zh: "故障可能要两半里的对象同时存在才会出现。例子要先自己跑一遍再贴。"
       - id: all
         text:
           en: "Post everything"
@@ -55,19 +55,19 @@ questions:
           zh: "那只会多出一个重复的 issue，把讨论分散开。"
   - id: security
     prompt:
-      en: "You find a way for a read-only user to become an admin. Where do the steps go?"
+      en: "You find a way for a read-only user to become an admin. Where do you send the steps to reproduce it?"
       zh: "你发现只读用户有办法变成管理员。复现步骤应该发到哪里？"
     options:
       - id: issue
         text:
-          en: "In the bug form"
+          en: "To the issue tracker, using the bug form"
           zh: "bug 表单"
         explanation:
           en: "Issues are public, so attackers would have the steps before there is a fix."
           zh: "issue 是公开的，补丁还没出，攻击者就先拿到了步骤。"
       - id: chat
         text:
-          en: "In a Slack channel, to confirm it first"
+          en: "To a Slack channel, to confirm it first"
           zh: "先发到 Slack 频道确认一下"
         explanation:
           en: "Anyone can join those channels."

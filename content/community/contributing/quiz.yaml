@@ -36,14 +36,14 @@ questions:
           en: "Just a root approver's"
           zh: "只需根目录的 approver"
         explanation:
-          en: "That's usually enough, but `no_parent_owners` shuts out the owners above `api`."
-          zh: "通常这就够了，但 `no_parent_owners` 排除了 `api` 的上级。"
+          en: "That's usually enough, but `no_parent_owners` excludes the owners above `api`."
+          zh: "通常这就够了，但 `no_parent_owners` 把 `api` 上级目录的负责人排除在外了。"
       - id: api
         text:
           en: "Just an `api` approver's"
           zh: "只需 `api` 的 approver"
         explanation:
-          en: "An approval never counts upward, so `go.mod` isn't covered."
+          en: "An approval never extends to parent folders, so `go.mod` isn't covered."
           zh: "批准对上级目录无效，`go.mod` 还没人批准。"
       - id: both
         correct: true
@@ -51,7 +51,7 @@ questions:
           en: "One for the root and one for `api`"
           zh: "根目录和 `api` 都要有人批准"
         explanation:
-          en: "Every file must be covered, and neither OWNERS file covers the other's."
+          en: "Every changed file needs an approval, and here neither approver can approve both files."
           zh: "每个文件都要有人批准，而这两份 OWNERS 互不覆盖。"
   - id: retest
     prompt:

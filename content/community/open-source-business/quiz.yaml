@@ -25,7 +25,7 @@ questions:
           en: "No, it's source-available"
           zh: "不是，这叫源码可见"
         explanation:
-          en: "An open source license can't rule out a field of use."
+          en: "An open source license can't restrict what the code is used for."
           zh: "开源许可证不能限制使用领域。"
 
   - id: expression
@@ -109,5 +109,5 @@ questions:
           en: "Twice"
           zh: "两次"
         explanation:
-          en: "That happens in the opposite order, when the total is stored without the id."
+          en: "That would happen with the opposite order, if the total were stored but the id were not."
           zh: "顺序反过来才会这样：总量存了，id 没存。"

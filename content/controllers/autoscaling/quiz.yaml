@@ -58,7 +58,7 @@ questions:
 
   - id: window
     prompt:
-      en: "A workload has 12 replicas. Over the last five minutes, the recommendations were 9, then 3, and now 6. What does a default HPA set?"
+      en: "A workload has 12 replicas. Over the last five minutes, the recommendations were 9, then 3, and now 6. How many replicas does an HPA with default settings choose?"
       zh: "工作负载有 12 个副本。过去五分钟的推荐值先是 9，再是 3，现在是 6。默认配置的 HPA 会设成几个？"
     options:
       - id: six
@@ -74,7 +74,7 @@ questions:
           en: "9"
           zh: "9 个"
         explanation:
-          en: "Every recommendation in the window agrees that nine are enough."
+          en: "Nine is the highest recommendation in the window."
           zh: "按窗口内的任何一个推荐值，九个都够用。"
       - id: twelve
         text:
@@ -114,7 +114,7 @@ questions:
 
   - id: blocker
     prompt:
-      en: "A node has been nearly empty all day, and the other nodes have room. Which of its pods is keeping it?"
+      en: "A node has been nearly empty all day, and the other nodes have room. Which of its pods is blocking its removal?"
       zh: "一个节点整天几乎空着，其他节点也有空位。是它上面的哪个 Pod 阻止了缩容？"
     options:
       - id: daemon
@@ -130,7 +130,7 @@ questions:
           en: "A Deployment's pod with `emptyDir: {}`"
           zh: "带 `emptyDir: {}` 的 Deployment Pod"
         explanation:
-          en: "The data is on the node's disk, and nothing says that it's disposable."
+          en: "The data is on the node's disk, and no annotation marks it as disposable."
           zh: "数据在节点的磁盘上，又没有声明可以丢弃。"
       - id: config
         text:

@@ -44,7 +44,7 @@ questions:
           en: "`false`"
           zh: "`false`"
         explanation:
-          en: "The false survives the merge of values, but `default` then treats it as empty."
+          en: "`false` survives the merge of values, but `default` then treats it as empty."
           zh: "合并 values 时 false 确实保留了，但随后被 `default` 当成了空值。"
       - id: nothing
         text:
@@ -55,7 +55,7 @@ questions:
           zh: "缺失的值或 null 才没有输出，而且它们同样会被 `default` 替换。"
   - id: three-way
     prompt:
-      en: "Both manifests say `replicas: 3`. Someone scaled the Deployment to 9 and added a label. What does a three-way merge leave?"
+      en: "Both manifests say `replicas: 3`. Someone scaled the Deployment to 9 and added a label. What is the result of a three-way merge?"
       zh: "新旧清单都写着 `replicas: 3`。有人把 Deployment 扩到 9 个副本，还加了一个标签。三方合并之后是什么样？"
     options:
       - id: both
@@ -78,7 +78,7 @@ questions:
           en: "3 replicas, with the label"
           zh: "3 个副本，标签还在"
         explanation:
-          en: "The chart sets replicas, so that is reset. It never mentioned the label, so that stays."
+          en: "The chart sets replicas, so the count is reset. It never mentioned the label, so the label stays."
           zh: "chart 写了副本数，所以会改回来；它从没提过这个标签，所以不去动。"
   - id: rollback
     prompt:

@@ -9,7 +9,7 @@ questions:
           en: "One old pod is deleted while one new pod starts"
           zh: "删除一个旧 Pod，同时启动一个新 Pod"
         explanation:
-          en: "25% of 3 rounds down to 0 unavailable pods, so no old pod may go yet."
+          en: "`maxUnavailable` is 25% of 3, which rounds down to 0, so no old pod can be deleted yet."
           zh: "3 的 25% 向下取整是 0，此时还不能删除旧 Pod。"
       - id: surge
         correct: true
@@ -51,7 +51,7 @@ questions:
           en: "It sets `Progressing` to `False`"
           zh: "把 `Progressing` 设为 `False`"
         explanation:
-          en: "That is all. If the pods become ready later, the rollout continues."
+          en: "That is all it does. If the pods become ready later, the rollout continues."
           zh: "仅此而已。如果 Pod 后来就绪了，发布还会继续。"
   - id: refused
     prompt:

@@ -1,20 +1,20 @@
 questions:
   - id: two-at-once
     prompt:
-      en: "Two pods start on a node at the same moment. Two runs of host-local look for a free address. What keeps them from taking the same one?"
-      zh: "节点上的两个 Pod 同时启动，host-local 同时运行了两次，都在寻找空闲的地址。什么能避免它们选中同一个？"
+      en: "Two pods start on a node at the same moment. Two host-local processes look for a free address. What keeps them from taking the same one?"
+      zh: "节点上的两个 Pod 同时启动，两个 host-local 进程都在寻找空闲的地址。它们为什么不会选中同一个？"
     options:
       - id: create
         correct: true
         text: { en: "Creating a file fails if the file is already there", zh: "文件已经存在时，创建文件会失败" }
         explanation:
-          en: "Checking and reserving are a single step, and the file system decides who was first. The other run tries the next address."
-          zh: "查看与占用是同一步，由文件系统裁决谁先谁后。另一次运行接着尝试下一个地址。"
+          en: "Checking and reserving are a single step, and the file system decides who was first. The other process tries the next address."
+          zh: "检查和占用在同一步完成，由文件系统决定谁先谁后。没抢到的进程接着尝试下一个地址。"
       - id: look
-        text: { en: "Each run first checks that there is no file for the address", zh: "每次运行都先检查这个地址有没有文件" }
+        text: { en: "Each process first checks that there is no file for the address", zh: "每个进程都先检查这个地址有没有对应的文件" }
         explanation:
           en: "Both can check before either of them writes. Then both find the address free."
-          zh: "两次运行可能都在对方写入之前完成检查，于是都认为地址空闲。"
+          zh: "两个进程可能都在对方写入之前完成检查，于是都认为地址空闲。"
       - id: api-server
         text: { en: "The API server gives out the addresses", zh: "地址由 API Server 分配" }
         explanation:
@@ -35,12 +35,12 @@ questions:
         correct: true
         text: { en: "At the routes or the tunnel between the nodes", zh: "节点之间的路由或隧道" }
         explanation:
-          en: "Cable, bridge and addresses work, or the pods on one node would not reach each other either. Remember that the reply needs a way back."
-          zh: "线缆、网桥和地址都没有问题，否则同一节点上的 Pod 也不会通。别忘了，回包也需要一条路。"
+          en: "The veth pairs, the bridge and the addresses all work, or pods on the same node would not reach each other either. Remember that the reply needs a way back."
+          zh: "线缆、网桥和地址都没有问题，否则同一节点上的 Pod 也不会通。别忘了，回包也需要路由。"
       - id: bridge
         text: { en: "At the bridge cni0", zh: "网桥 cni0" }
         explanation:
-          en: "The packets between pods of one node go through this very bridge, and they arrive."
+          en: "Packets between pods on the same node go through this bridge, and they arrive."
           zh: "同一节点上 Pod 之间的数据包正是经过这个网桥，而它们能够到达。"
       - id: service
         text: { en: "At kube-proxy", zh: "kube-proxy" }
@@ -57,7 +57,7 @@ questions:
         correct: true
         text: { en: "First delete the interface, then free the address", zh: "先删除接口，再释放地址" }
         explanation:
-          en: "As long as the interface is there, the container answers at this address. It must not be given to another one yet."
+          en: "As long as the interface is there, the container answers at this address. The address must not go to another container yet."
           zh: "只要接口还在，容器就仍在用这个地址应答，还不能分给别的容器。"
       - id: address-first
         text: { en: "First free the address, then delete the interface", zh: "先释放地址，再删除接口" }
@@ -84,10 +84,10 @@ questions:
       - id: all-results
         text: { en: "The result of each plugin", zh: "每个插件各自的结果" }
         explanation:
-          en: "With ADD each plugin gets the result of the one before it. With DEL and CHECK all get the same, the last one."
+          en: "On ADD, each plugin gets the result of the one before it. On DEL and CHECK, they all get the final result."
           zh: "执行 ADD 时，每个插件收到前一个的结果；执行 DEL 和 CHECK 时，收到的都是最终结果。"
       - id: processes
-        text: { en: "The processes of the plugins", zh: "插件的进程" }
+        text: { en: "The plugins' processes", zh: "插件的进程" }
         explanation:
           en: "There are none. A plugin exits as soon as it has written its result."
           zh: "插件没有常驻进程，写完结果就退出了。"
@@ -99,14 +99,14 @@ questions:
     options:
       - id: leftovers
         correct: true
-        text: { en: "Files of containers that are gone still reserve their addresses", zh: "已经不存在的容器，文件还占着地址" }
+        text: { en: "Leftover files still reserve addresses for containers that are gone", zh: "容器已经不存在，留下的文件还占着地址" }
         explanation:
-          en: "This happens when nobody could call DEL, for example after a power failure. GC frees such addresses, if the plugin supports it."
-          zh: "没有人能调用 DEL 时就会这样，例如节点断电之后。如果插件支持 GC，可以用它释放这些地址。"
+          en: "This happens when DEL was never called, for example after a power failure. GC frees such addresses, if the plugin supports it."
+          zh: "DEL 没能被调用时就会这样，例如节点断电之后。如果插件支持 GC，可以用它释放这些地址。"
       - id: rests
         text: { en: "Addresses are never used again", zh: "地址用过就不再使用" }
         explanation:
-          en: "They are. An address only has to wait until the search wraps around."
+          en: "They are reused, but only after the search wraps around."
           zh: "会再次使用，只是要等查找转完一圈。"
       - id: other-nodes
         text: { en: "Other nodes have taken addresses from this range", zh: "其他节点占用了这一段的地址" }

@@ -12,7 +12,7 @@ questions:
       - id: container
         text: { en: "Anyone with a shell in the container", zh: "能在容器里执行命令的人" }
         explanation:
-          en: "In the container the file is hidden. This is the one place where it cannot be seen."
+          en: "In the container the file is hidden. That is the one place where you cannot see it."
           zh: "在容器里，这个文件恰恰被遮住了，看不到。"
       - id: pullers
         correct: true
@@ -39,13 +39,13 @@ questions:
       - id: pod
         text: { en: "The pod's manifest", zh: "Pod 的清单" }
         explanation:
-          en: "Only the kubelet reads that. It turns it into CRI calls."
+          en: "The kubelet reads the manifest and turns it into CRI calls. runc never sees it."
           zh: "只有 kubelet 读取它，并把它转成 CRI 的调用。"
       - id: bundle
         correct: true
         text: { en: "A root file system and a `config.json`", zh: "根文件系统和 `config.json`" }
         explanation:
-          en: "This is the bundle. gVisor and Kata take the same one, so they can replace runc."
+          en: "This is the bundle. gVisor and Kata accept the same format, so they can replace runc."
           zh: "这就是 bundle。gVisor 和 Kata 用的也是它，所以可以代替 runc。"
       - id: socket
         text: { en: "A connection to the kubelet", zh: "与 kubelet 的连接" }
@@ -94,14 +94,14 @@ questions:
       - id: registry
         text: { en: "The registry still delivers the old image to some of them", zh: "镜像仓库仍把旧镜像发给其中一部分节点" }
         explanation:
-          en: "A tag means one image at a time. All nodes that ask now get the new one."
+          en: "A tag points to one image at a time. All nodes that ask now get the new one."
           zh: "一个标签同一时间只指向一个镜像，现在去询问的节点都会得到新镜像。"
 
   - id: restart
     kind: multiple
     prompt:
       en: "A container crashes, and the kubelet restarts it. What is the same as before?"
-      zh: "容器崩溃，kubelet 把它重启。哪些与之前相同？"
+      zh: "容器崩溃，kubelet 把它重启。哪些东西保持不变？"
     options:
       - id: ip
         correct: true
@@ -112,7 +112,7 @@ questions:
       - id: files
         text: { en: "The files that it wrote to `/tmp`", zh: "它写入 `/tmp` 的文件" }
         explanation:
-          en: "They were in the old container's own layer. The new container begins with the image as it is."
+          en: "They were in the old container's own layer. The new container starts fresh from the image."
           zh: "它们在旧容器自己的那一层里。新容器从镜像原来的样子开始。"
       - id: id
         text: { en: "The container's id", zh: "容器的 id" }

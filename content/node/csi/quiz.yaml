@@ -8,15 +8,15 @@ questions:
         text: { en: "Only `ControllerUnpublishVolume`, because n1 no longer needs the mounts", zh: "只需 `ControllerUnpublishVolume`，因为 n1 上的挂载已经没用了" }
         explanation:
           en: "The disk would be detached while it is mounted. Data that n1 has not written yet would be lost."
-          zh: "这样磁盘会在还有挂载时被卸下，n1 上尚未写入磁盘的数据会丢失。"
+          zh: "这样磁盘会在还有挂载时就被分离，n1 上尚未写入磁盘的数据会丢失。"
       - id: reverse
         correct: true
         text: { en: "`NodeUnpublishVolume`, `NodeUnstageVolume`, then `ControllerUnpublishVolume`", zh: "依次调用 `NodeUnpublishVolume`、`NodeUnstageVolume`、`ControllerUnpublishVolume`" }
         explanation:
-          en: "The volume goes back the way it came. Once it is unmounted, all data is on the disk."
-          zh: "卷按原路撤回。卸载之后，数据才全部写入了磁盘。"
+          en: "Teardown reverses the setup steps. Once it is unmounted, all data is on the disk."
+          zh: "回收的顺序与准备时相反。卸载之后，数据才全部写入了磁盘。"
       - id: delete
-        text: { en: "All four calls down, and then `CreateVolume` for n2", zh: "四个撤回的调用全部执行，再为 n2 调用 `CreateVolume`" }
+        text: { en: "All four teardown calls, and then `CreateVolume` for n2", zh: "四个回收调用全部执行，再为 n2 调用 `CreateVolume`" }
         explanation:
           en: "The fourth one is `DeleteVolume`. The pod would get a new, empty disk."
           zh: "第四个是 `DeleteVolume`。这样 Pod 得到的是一块空的新磁盘。"
@@ -34,14 +34,14 @@ questions:
       - id: id
         text: { en: "The request contains the volume's id", zh: "请求里带着卷的 id" }
         explanation:
-          en: "Kubernetes has never seen the id. It was in the answer that got lost."
+          en: "Kubernetes has never seen the id. It was in the response that got lost."
           zh: "Kubernetes 还没见过这个 id，它在那次丢失的响应里。"
       - id: name
         correct: true
         text: { en: "It asks the cloud for a disk with the name in the request", zh: "按请求里的名称，到云上查找磁盘" }
         explanation:
-          en: "The name comes from the claim's UID, so it is the same in every call. And the cloud has not crashed."
-          zh: "名称来自 PVC 的 UID，每次调用都一样；而云并没有崩溃。"
+          en: "The name comes from the claim's UID, so it is the same in every call. The cloud still has the disk, even though the driver crashed."
+          zh: "名称来自 PVC 的 UID，每次调用都一样；驱动虽然崩溃过，云上的磁盘还在。"
       - id: memory
         text: { en: "It keeps a list of its disks in memory", zh: "它在内存里保存了磁盘列表" }
         explanation:
@@ -50,20 +50,20 @@ questions:
       - id: not
         text: { en: "It does not have to. Kubernetes deletes disks that nobody uses", zh: "不需要知道，没人使用的磁盘会由 Kubernetes 删除" }
         explanation:
-          en: "Kubernetes can only delete disks that it knows of. This one would stay, and cost money."
+          en: "Kubernetes can only delete disks that it knows about. This one would be left behind and keep costing money."
           zh: "Kubernetes 只能删除它知道的磁盘。这一块会一直留着，一直计费。"
 
   - id: gone
     prompt:
-      en: "`NodeUnpublishVolume` is called for a path where nothing is mounted. What should the driver answer?"
+      en: "`NodeUnpublishVolume` is called for a path where nothing is mounted. What should the driver return?"
       zh: "对一个没有挂载的路径调用 `NodeUnpublishVolume`，驱动应该返回什么？"
     options:
       - id: ok
         correct: true
-        text: { en: "`OK`, after removing the folder if it is still there", zh: "`OK`；如果目录还在，先把它删除" }
+        text: { en: "`OK`, after removing the directory if it is still there", zh: "`OK`；如果目录还在，先把它删除" }
         explanation:
-          en: "An earlier call may have been cut off between the two steps. What counts is that nothing is left at the end."
-          zh: "上一次调用可能在这两步之间中断了。重要的是，最后什么也不剩。"
+          en: "An earlier call may have been interrupted after unmounting but before removing the directory. What matters is that nothing is left at the end."
+          zh: "上一次调用可能在卸载之后、删除目录之前中断了。关键是最后不能有残留。"
       - id: not-found
         text: { en: "`NOT_FOUND`", zh: "`NOT_FOUND`" }
         explanation:
@@ -77,7 +77,7 @@ questions:
       - id: ok-early
         text: { en: "`OK` at once, because nothing is mounted", zh: "立即返回 `OK`，因为没有挂载" }
         explanation:
-          en: "Almost. If the driver crashed between unmounting and removing the folder, the folder would stay forever."
+          en: "Almost. If the driver crashed between unmounting and removing the directory, the directory would stay forever."
           zh: "差一点。如果驱动曾在卸载之后、删除目录之前崩溃，这个目录就永远留下了。"
 
   - id: codes
@@ -90,12 +90,12 @@ questions:
         correct: true
         text: { en: "`CreateVolume` with the name of a 10 GiB disk asks for at least 20 GiB", zh: "`CreateVolume` 的名称对应一块 10 GiB 的磁盘，请求的却是至少 20 GiB" }
         explanation:
-          en: "The name is taken by a disk that does not fit. The caller has to change the request."
+          en: "The name is taken by a disk that does not match the request. The caller has to change the request."
           zh: "名称对应的磁盘不符合要求，调用方必须修改请求。"
       - id: same
         text: { en: "`CreateVolume` is called twice with the same request", zh: "用同样的请求调用两次 `CreateVolume`" }
         explanation:
-          en: "The disk fits, so the driver returns it. This is what makes the call repeatable."
+          en: "The disk matches the request, so the driver returns it. This is what makes the call repeatable."
           zh: "磁盘符合要求，直接返回它。正因为如此，这个调用才可以重复。"
       - id: readonly
         correct: true

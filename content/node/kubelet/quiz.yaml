@@ -7,7 +7,7 @@ questions:
       - id: notices
         text: { en: "The kubelet notices it and restarts the container at once", zh: "kubelet 发现数据库恢复，立即重启容器" }
         explanation:
-          en: "The kubelet does not know what a container needs. It only counts how often it has crashed."
+          en: "The kubelet does not know what a container needs. It only counts how many times the container has crashed."
           zh: "kubelet 不知道容器依赖什么，它只记录崩溃的次数。"
       - id: waits
         correct: true
@@ -37,7 +37,7 @@ questions:
         correct: true
         text: { en: "Containers are probed, and replaced if they hang", zh: "探测容器，卡死的会被替换" }
         explanation:
-          en: "The kubelet probes by itself. Only the report has to wait."
+          en: "The kubelet runs the probes itself. Only reporting the results has to wait."
           zh: "探测由 kubelet 自己完成，只是结果要晚些上报。"
       - id: static
         correct: true
@@ -46,53 +46,53 @@ questions:
           en: "Its manifest is a file on the node. This is how the API server itself can come back."
           zh: "它的清单是节点上的文件。API Server 自己也是靠这个恢复的。"
       - id: moves
-        text: { en: "Pods of a broken node are started on another one", zh: "节点坏了，它的 Pod 在别的节点上重新启动" }
+        text: { en: "Pods from a failed node are started on another one", zh: "节点坏了，它的 Pod 在别的节点上重新启动" }
         explanation:
           en: "This takes controllers and the scheduler, and both need the API server."
           zh: "这需要控制器和调度器，它们都离不开 API Server。"
 
   - id: liveness
     prompt:
-      en: "An application needs 90 seconds to start, and can hang later on. Which probes fit?"
+      en: "An application needs 90 seconds to start, and can hang later on. Which probes should it have?"
       zh: "一个应用启动需要 90 秒，之后还可能卡死。用哪些探针合适？"
     options:
       - id: liveness-only
         text: { en: "A liveness probe with the default settings", zh: "一个默认设置的存活探针" }
         explanation:
-          en: "It fails for the third time after about 20 to 30 seconds. The container is replaced before it has ever started, again and again."
+          en: "It fails for the third time after about 20 to 30 seconds. The container is replaced over and over, and the application never finishes starting."
           zh: "大约 20 到 30 秒就会失败三次。容器还没启动完就被替换，如此反复。"
       - id: delay
         text: { en: "A readiness probe with `initialDelaySeconds: 90`", zh: "一个 `initialDelaySeconds: 90` 的就绪探针" }
         explanation:
-          en: "A readiness probe never restarts anything, so a hanging application stays as it is."
+          en: "A readiness probe never restarts anything, so an application that hangs stays hung."
           zh: "就绪探针不会重启任何东西，应用卡死之后就一直卡着。"
       - id: both
         correct: true
-        text: { en: "A startup probe that allows more than 90 seconds, and a liveness probe", zh: "一个容许 90 秒以上的启动探针，再加一个存活探针" }
+        text: { en: "A startup probe that allows more than 90 seconds, and a liveness probe", zh: "一个等待时间超过 90 秒的启动探针，再加一个存活探针" }
         explanation:
           en: "The liveness probe begins when the startup probe has succeeded, and can then be strict."
           zh: "启动探针成功之后，存活探针才开始工作，因此可以设得严格一些。"
 
   - id: running
     prompt:
-      en: "A pod's phase is `Running`. What do you know?"
+      en: "A pod's phase is `Running`. What does that tell you?"
       zh: "一个 Pod 的 phase 是 `Running`，由此可以确定什么？"
     options:
       - id: serves
         text: { en: "It answers requests", zh: "它能响应请求" }
         explanation:
-          en: "That would be the condition `Ready`, provided a readiness probe checks for it."
+          en: "That is what the `Ready` condition tells you, provided a readiness probe checks it."
           zh: "这要看 `Ready` 这个 condition，前提是配置了就绪探针。"
       - id: now
         text: { en: "All its containers are running at this moment", zh: "此刻所有容器都在运行" }
         explanation:
-          en: "A container that waits in `CrashLoopBackOff` does not run, and the phase is `Running` all the same."
+          en: "A container in `CrashLoopBackOff` is not running, but the phase is still `Running`."
           zh: "处于 `CrashLoopBackOff` 的容器并没有运行，phase 照样是 `Running`。"
       - id: once
         correct: true
         text: { en: "All its containers have been started, and at least one is running or will be restarted", zh: "所有容器都启动过，而且至少有一个还在运行或将要重启" }
         explanation:
-          en: "It is a summary of the containers' states, no more."
+          en: "The phase is only a summary of the containers' states."
           zh: "它只是对各容器状态的概括。"
 
   - id: mirror
@@ -112,14 +112,14 @@ questions:
           en: "You have deleted a mirror pod. To restart a static pod, move its file out of the folder and back."
           zh: "删掉的只是镜像 Pod。要重启静态 Pod，可以把它的文件移出目录，再移回来。"
       - id: gone
-        text: { en: "It stops, and no pods are scheduled until you recreate it", zh: "会结束，重新创建之前无法调度 Pod" }
+        text: { en: "It stops, and no pods are scheduled until you recreate it", zh: "会停止运行，在你重建它之前，Pod 都无法调度" }
         explanation:
           en: "The file is still there, so the kubelet keeps the pod running."
           zh: "文件还在，所以 kubelet 会让它一直运行。"
 
   - id: evicted
     prompt:
-      en: "A node runs short of memory. a uses 3Gi and requests 4Gi (priority 0). b uses 500Mi and requests 100Mi (priority 0). c uses 2Gi and requests nothing (priority 1000). Which pod is evicted first?"
+      en: "A node runs short of memory. Pod a uses 3Gi and requests 4Gi (priority 0). Pod b uses 500Mi and requests 100Mi (priority 0). Pod c uses 2Gi and requests nothing (priority 1000). Which pod is evicted first?"
       zh: "节点内存不足。a 用了 3Gi，request 为 4Gi（优先级 0）；b 用了 500Mi，request 为 100Mi（优先级 0）；c 用了 2Gi，没有 request（优先级 1000）。最先驱逐哪个？"
     options:
       - id: a
@@ -131,7 +131,7 @@ questions:
         correct: true
         text: { en: "b, because it exceeds its request and has the lower priority", zh: "b，因为它超过了 request，而且优先级较低" }
         explanation:
-          en: "b and c exceed their requests. Between them the priority decides, and only then the amount."
+          en: "b and c exceed their requests. Of the two, the one with the lower priority goes first. The size of the excess only breaks ties."
           zh: "b 和 c 都超过了 request。两者之间先比优先级，再比超出多少。"
       - id: c
         text: { en: "c, because it has no request", zh: "c，因为它没有 request" }

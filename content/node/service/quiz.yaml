@@ -28,19 +28,19 @@ questions:
 
   - id: draining
     prompt:
-      en: "All pods of a Service are being deleted. One of them still serves, and no new pod is ready yet. What happens to a new connection?"
+      en: "All pods of a Service are being deleted. One of them is still serving, and no new pod is ready yet. What happens to a new connection?"
       zh: "一个 Service 的所有 Pod 都在被删除，其中一个仍能服务，新的 Pod 还没有就绪。这时来了一个新连接，会怎样？"
     options:
       - id: terminating
         correct: true
-        text: { en: "It goes to the pod that still serves", zh: "到仍能服务的那个 Pod" }
+        text: { en: "It goes to the pod that is still serving", zh: "转发给仍能服务的那个 Pod" }
         explanation:
-          en: "If no endpoint is ready, kube-proxy uses those that are terminating and still serve."
+          en: "If no endpoint is ready, kube-proxy falls back on terminating endpoints that are still serving."
           zh: "没有就绪的端点时，kube-proxy 使用正在终止但仍能服务的端点。"
       - id: refused
         text: { en: "It is refused, because no endpoint is ready", zh: "被拒绝，因为没有就绪的端点" }
         explanation:
-          en: "That happens only if none of the terminating pods serves anymore."
+          en: "That happens only if none of the terminating pods is still serving."
           zh: "只有正在终止的 Pod 也都不能服务了，才会这样。"
       - id: waits
         text: { en: "The kernel holds it until a new pod is ready", zh: "内核先留着它，等新的 Pod 就绪" }
@@ -57,7 +57,7 @@ questions:
         correct: true
         text: { en: "`externalTrafficPolicy: Local`", zh: "`externalTrafficPolicy: Local`" }
         explanation:
-          en: "The node then forwards only to its own pods. The answer starts there anyway, so there is no need to hide the client's address."
+          en: "The node then forwards only to its own pods. The reply leaves from that node anyway, so there is no need to hide the client's address."
           zh: "这样节点只转发给自己的 Pod。响应本来就从这个节点出发，不需要隐藏客户端的地址。"
       - id: internal-local
         text: { en: "`internalTrafficPolicy: Local`", zh: "`internalTrafficPolicy: Local`" }
@@ -67,7 +67,7 @@ questions:
       - id: affinity
         text: { en: "`sessionAffinity: ClientIP`", zh: "`sessionAffinity: ClientIP`" }
         explanation:
-          en: "It uses the client's address to choose a pod. The pod still sees the node's."
+          en: "It uses the client's address to choose a pod. The pod still sees the node's address."
           zh: "它用客户端的地址来选择 Pod，但 Pod 看到的仍是节点的地址。"
 
   - id: silent
@@ -78,26 +78,26 @@ questions:
     options:
       - id: local
         correct: true
-        text: { en: "`externalTrafficPolicy` is `Local`, and the packets reach a node without a pod of the Service", zh: "`externalTrafficPolicy` 是 `Local`，而包到达的节点上没有这个 Service 的 Pod" }
+        text: { en: "`externalTrafficPolicy` is `Local`, and the packets reach a node that runs none of the Service's pods", zh: "`externalTrafficPolicy` 是 `Local`，而包到达的节点上没有这个 Service 的 Pod" }
         explanation:
-          en: "There are usable pods, but not for this packet. It is dropped."
+          en: "There are usable pods, but this packet may not go to them, so it is dropped."
           zh: "有可用的 Pod，但这个包不能发给它们，于是被丢弃。"
       - id: ranges
         correct: true
         text: { en: "The client is outside `loadBalancerSourceRanges`", zh: "客户端不在 `loadBalancerSourceRanges` 范围内" }
         explanation:
-          en: "Such packets are dropped, as a firewall would do."
+          en: "Such packets are dropped, just as a firewall would drop them."
           zh: "这样的包会被丢弃，与防火墙的做法一样。"
       - id: none-ready
         text: { en: "The only pod is not ready", zh: "唯一的 Pod 未就绪" }
         explanation:
           en: "Then no endpoint is usable anywhere, and the client is refused at once."
-          zh: "那样就哪里都没有可用的端点，客户端会立刻被拒绝。"
+          zh: "这时整个集群都没有可用的端点，客户端会立刻被拒绝。"
 
   - id: sticky
     prompt:
-      en: "A Service has `sessionAffinity: ClientIP` with the default timeout of three hours. A client inside the cluster opens a new connection every two hours. When can it reach another pod?"
-      zh: "某个 Service 设置了 `sessionAffinity: ClientIP`，超时为默认的 3 小时。集群内的一个客户端每 2 小时打开一个新连接。它什么时候可能到达别的 Pod？"
+      en: "A Service has `sessionAffinity: ClientIP` with the default timeout of three hours. A client inside the cluster opens a new connection every two hours. When might it end up on a different pod?"
+      zh: "某个 Service 设置了 `sessionAffinity: ClientIP`，超时为默认的 3 小时。集群内的一个客户端每 2 小时打开一个新连接。它的连接什么时候可能转到别的 Pod？"
     options:
       - id: three
         text: { en: "After three hours", zh: "3 小时之后" }
@@ -108,8 +108,8 @@ questions:
         correct: true
         text: { en: "When its pod can no longer be used", zh: "原来的 Pod 不能再用的时候" }
         explanation:
-          en: "As long as the pod is among the usable endpoints and the client comes back in time, it stays."
-          zh: "只要原来的 Pod 还在可用的端点里，客户端又按时回来，就一直不变。"
+          en: "As long as the pod is among the usable endpoints and the client reconnects before the timeout, the client stays on that pod."
+          zh: "只要原来的 Pod 还在可用的端点里，客户端又在超时之前再次连接，就不会换 Pod。"
       - id: each
         text: { en: "With each new connection", zh: "每次打开新连接时" }
         explanation:

@@ -28,7 +28,7 @@ questions:
           zh: "在配置复制之前，连到这个 Pod 的客户端都查不到原来的数据。"
   - id: singleton
     prompt:
-      en: "A timer has no lock. Which setup keeps two copies from overlapping when its pod is deleted normally?"
+      en: "A process runs scheduled tasks without taking a lock. Which setup keeps two copies from overlapping when its pod is deleted normally?"
       zh: "定时进程没有加锁。正常删除它的 Pod 时，哪种配置能避免两份同时运行？"
     options:
       - id: deployment
@@ -64,7 +64,7 @@ questions:
           en: "The program has to reconnect"
           zh: "程序必须自己重连"
         explanation:
-          en: "Start order only helps at the start."
+          en: "Start order only helps at startup."
           zh: "启动顺序只在启动时有用。"
       - id: init
         text:

@@ -17,7 +17,7 @@ questions:
           en: "3005 and 4001"
           zh: "3005 和 4001"
         explanation:
-          en: "Each setting takes its value from the strongest source that sets it."
+          en: "Each setting takes its value from the highest-precedence source that sets it."
           zh: "每个配置项各自取优先级最高的来源。"
       - id: default
         text:
@@ -55,7 +55,7 @@ questions:
           zh: "DNS 只负责解析名称，改不了进程的环境变量。"
   - id: update
     prompt:
-      en: "You edit a ConfigMap. Which use of it changes inside a running container?"
+      en: "You edit a ConfigMap. In which case does a running container see the change?"
       zh: "修改 ConfigMap 后，哪种用法在运行中的容器里会跟着变？"
     options:
       - id: env
@@ -90,7 +90,7 @@ questions:
           en: "Use the first new port and the second old one"
           zh: "第一个用新端口，第二个沿用旧端口"
         explanation:
-          en: "That combination was never written or validated."
+          en: "No one asked for that combination, and it was never validated."
           zh: "这种组合没人写过，也没有经过校验。"
       - id: undo
         correct: true

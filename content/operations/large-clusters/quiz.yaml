@@ -9,7 +9,7 @@ questions:
           en: "It stays the same, because of the watch cache"
           zh: "不变，因为有 watch 缓存"
         explanation:
-          en: "The cache spares etcd. Every event is still sent to every agent."
+          en: "The cache only takes load off etcd. Every event is still sent to every agent."
           zh: "缓存减轻的是 etcd 的压力，每个事件仍要发给每个 agent。"
       - id: double
         text:
@@ -34,7 +34,7 @@ questions:
       - id: memory
         correct: true
         text:
-          en: "The client's memory"
+          en: "The client's memory use"
           zh: "客户端的内存占用"
         explanation:
           en: "The transform runs in the client, before the object is cached."
@@ -55,7 +55,7 @@ questions:
           zh: "存储的对象并没有变。"
   - id: page
     prompt:
-      en: "You ask with `limit=500` and get no items and a `continue` token. What now?"
+      en: "You list with `limit=500`. The response has no items, but it does have a `continue` token. What now?"
       zh: "你带着 `limit=500` 查询，响应里没有对象，却有 `continue` 令牌。该怎么办？"
     options:
       - id: stop
@@ -63,7 +63,7 @@ questions:
           en: "Stop: the list has ended"
           zh: "停止，列表已经读完"
         explanation:
-          en: "Only a missing token ends a list."
+          en: "The list ends only when there is no token."
           zh: "没有令牌才表示读完。"
       - id: continue
         correct: true
@@ -97,7 +97,7 @@ questions:
           en: "A lower rate limit"
           zh: "更严的客户端限流"
         explanation:
-          en: "Each client sends only one request in 30 s as it is."
+          en: "Each client already sends only one request every 30 s."
           zh: "每个客户端本来就是 30 s 才发一个请求。"
       - id: jitter
         correct: true
@@ -105,5 +105,5 @@ questions:
           en: "Jitter"
           zh: "抖动"
         explanation:
-          en: "They failed together and wait equally long, so they return together."
+          en: "They failed together and wait the same amount of time, so they retry together."
           zh: "它们同时失败，等的时间又一样长，自然同时回来。"

@@ -51,7 +51,7 @@ questions:
           en: "An unknown cause"
           zh: "根因未知"
         explanation:
-          en: "Unknown is for a pod that is broken in a way no rule explains. This one works."
+          en: "'Unknown' is for a pod that is broken in a way no rule explains. This one works."
           zh: "“未知”用于确有异常却解释不了的 Pod，而这个 Pod 运行正常。"
   - id: tally
     prompt:

@@ -143,7 +143,7 @@ export function attachTests(lab: Builder): void {
     "detach.repeat",
     {
       en: "Detaching succeeds also when there is nothing to detach",
-      zh: "没有什么可卸下时，ControllerUnpublishVolume 也算成功",
+      zh: "磁盘本来就没有挂接时，ControllerUnpublishVolume 也算成功",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -167,7 +167,7 @@ export function attachTests(lab: Builder): void {
     "detach.which",
     {
       en: "A disk is detached from the node that is named, or from all if none is",
-      zh: "指定了节点就只从它卸下，没有指定就从所有节点卸下",
+      zh: "指定了节点就只从它分离，没有指定就从所有节点分离",
     },
     async (t) => {
       const scene = new StorageScene(t);

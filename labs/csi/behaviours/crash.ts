@@ -102,6 +102,6 @@ export async function randomLife(
   await scene.reach("data", undefined);
   t.expect([...scene.play.cloud.accidents, ...(await scene.left())], {
     en: "Disks that were detached while they were mounted, and what is left after the claim was deleted",
-    zh: "还有挂载时就被卸下的磁盘，以及 PVC 删除之后剩下的东西",
+    zh: "还有挂载时就被分离的磁盘，以及 PVC 删除之后剩下的东西",
   }).toEqual([]);
 }

@@ -47,7 +47,7 @@ export function orderTests(lab: Builder): void {
       await scene.reach("data", []);
       t.expect([...accidents(scene), ...(await scene.left())], {
         en: "The pod is gone, the claim is not. Only the disk may be left, on no node; and it must not be detached while it is mounted, since that costs data",
-        zh: "Pod 已经结束，PVC 还在。应当只剩下磁盘，不在任何节点上；而且不能在还有挂载时卸下磁盘，那会丢数据",
+        zh: "Pod 已经结束，PVC 还在。应当只剩下磁盘，不在任何节点上；而且不能在还有挂载时分离磁盘，那会丢数据",
       }).toEqual(["disk pvc-data 10 GiB"]);
     },
   );

@@ -28,7 +28,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "The pod moves", zh: "Pod 换节点" },
     text: {
       en: "At 490 ms the pod is moved to n2. The volume first goes all the way back on n1: unpublish, unstage, detach. Only then is the disk attached to n2.",
-      zh: "490 ms 时，Pod 换到 n2。卷先在 n1 上一步步撤回：取消发布、取消暂存、卸下磁盘；然后磁盘才挂接到 n2。",
+      zh: "490 ms 时，Pod 换到 n2。卷先在 n1 上一步步回收：取消发布、取消暂存、分离磁盘；然后磁盘才挂接到 n2。",
     },
   },
   {

@@ -48,9 +48,9 @@ export const storageWords: Readonly<Record<Locale, StorageWords>> = {
     mounted: "已挂载",
     times: (count) => `挂载了 ${count} 次`,
     readonly: "只读",
-    torn: "还有挂载就被卸下",
+    torn: "还有挂载就被分离",
     folders: "没有挂载的目录",
     astray: "通向节点自己的磁盘",
-    accidents: "数据丢失：还有挂载时就被卸下",
+    accidents: "数据丢失：还有挂载时就被分离",
   },
 };
