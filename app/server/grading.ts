@@ -49,8 +49,8 @@ export async function startGrading(
       stop?.code === "too-much-output" ||
       stop?.code === "too-slow" ||
       fuel > (labs.find(({ id }) => id === lab)?.fuel.limit ?? Infinity) / 2,
-    grade: async ({ lab, files, seed }, signal) => {
-      const report = await pool.grade({ lab, files, seed, signal });
+    grade: async ({ lab, files, seed, slowLane }, signal) => {
+      const report = await pool.grade({ lab, files, seed, slowLane, signal });
       watch.note(ownFailure(report));
       metrics?.grades.observe({ verdict: report.verdict }, report.realMs / 1000);
       return report;

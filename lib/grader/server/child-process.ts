@@ -1,4 +1,5 @@
 import { fork, type ChildProcess } from "node:child_process";
+import { setPriority } from "node:os";
 import path from "node:path";
 import { childMessage, type ChildMessage, type GradeEnd, type GradeOrder } from "./messages";
 
@@ -90,6 +91,15 @@ export class GraderChild {
   ref(): void {
     this.#process.ref();
     this.#process.channel?.ref();
+  }
+
+  /** Lets all other work on this machine go first, for the rest of this process's life. */
+  lowerPriority(): void {
+    try {
+      if (this.pid) setPriority(this.pid, 15);
+    } catch {
+      // It has just ended, or its priority is already lower.
+    }
   }
 
   get pid(): number | undefined {

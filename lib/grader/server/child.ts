@@ -1,5 +1,5 @@
 import { readdir, readFile } from "node:fs/promises";
-import { setPriority } from "node:os";
+import { getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
@@ -111,7 +111,7 @@ async function warmUp(engineFor: (order: GradeOrder) => Promise<Engine>): Promis
 }
 
 // Pages and saves come first: a verdict can wait a little, and no clock decides it.
-setPriority(5);
+setPriority(Math.max(getPriority(), 5));
 const watch = watched();
 const engineFor = engines(await loadQuickJs(await readFile(path.join(here, "quickjs.wasm"))));
 if (mode === "warm-up")

@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { getPriority } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { buildFixture, type Built } from "../__fixtures__/grading";
-import { createGraderPool, type GraderPool } from "./pool";
+import { createGraderPool, type GraderPool, type GraderPoolOptions } from "./pool";
 
 let lab: Built;
 let pool: GraderPool;
@@ -209,13 +210,13 @@ describe("a child process that is broken or taken over", () => {
   async function withChild(
     script: string,
     check: (broken: GraderPool) => Promise<void>,
-    wallMs?: number,
+    options: Partial<GraderPoolOptions> = {},
   ): Promise<void> {
     const buildDir = path.join(lab.buildDir, `other ${others++}`);
     cpSync(path.join(lab.buildDir, "labs"), path.join(buildDir, "labs"), { recursive: true });
     mkdirSync(path.join(buildDir, "grader"));
     writeFileSync(path.join(buildDir, "grader", "child.mjs"), script);
-    const broken = createGraderPool({ size: 1, buildDir, ...(wallMs && { wallMs }) });
+    const broken = createGraderPool({ size: 1, buildDir, ...options });
     await check(broken);
     await broken.close();
   }
@@ -287,7 +288,28 @@ describe("a child process that is broken or taken over", () => {
           stop: { code: "infrastructure" },
         });
       },
-      500,
+      { wallMs: 500 },
+    );
+  });
+
+  test("in the slow lane costs other grades neither their process nor their priority", async () => {
+    const script = `import { getPriority } from "node:os"; ${answer("process.send({ type: 'end', id, fuel: 0, stop: order.seed ? { code: 'infrastructure', message: JSON.stringify([process.pid, getPriority()]) } : { code: 'out-of-memory' } });")}`;
+    await withChild(
+      script,
+      async (two) => {
+        const where = async (slowLane: boolean) => {
+          const { stop } = await two.grade({ lab: "probe", files: ok, seed: 1, slowLane });
+          return JSON.parse(stop?.message ?? "") as [pid: number, priority: number];
+        };
+        const [usual] = await where(false);
+        const [slow] = await where(true);
+        await two.grade({ lab: "probe", files: ok, seed: 0, slowLane: true });
+        const [replacement, priority] = await where(true);
+        expect(replacement).not.toBe(slow);
+        expect(priority).toBeGreaterThanOrEqual(10);
+        expect(await where(false)).toEqual([usual, getPriority()]);
+      },
+      { size: 2 },
     );
   });
 

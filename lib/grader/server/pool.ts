@@ -26,6 +26,8 @@ export interface GradeRequest {
   readonly seed: number;
   /** Ids of the tests to run; all if absent. A part of a lab never passes. */
   readonly only?: readonly string[];
+  /** Likely to be costly. Such grades keep to the same few children, at a low priority, so the others stay warm. */
+  readonly slowLane?: boolean | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -51,6 +53,8 @@ export function createGraderPool(options: GraderPoolOptions): GraderPool {
 class Pool implements GraderPool {
   readonly #slots: (GraderChild | undefined)[];
   readonly #busy = new Set<number>();
+  /** Slots whose last grade was in the slow lane. */
+  readonly #slow = new Set<number>();
   readonly #queue: ((slot: number) => void)[] = [];
   readonly #folders: GraderFolders;
   readonly #wallMs: number;
@@ -84,7 +88,7 @@ class Pool implements GraderPool {
     const signal = request.signal
       ? AbortSignal.any([request.signal, this.#closing.signal])
       : this.#closing.signal;
-    const slot = await this.#take(signal);
+    const slot = await this.#take(signal, request.slowLane);
     if (slot === undefined) return report({ code: "cancelled" });
     try {
       return await this.#run(slot, request, manifest, signal);
@@ -110,7 +114,7 @@ class Pool implements GraderPool {
 
   async #run(
     slot: number,
-    { seed, files, only }: GradeRequest,
+    { seed, files, only, slowLane }: GradeRequest,
     manifest: LabManifest,
     signal: AbortSignal,
   ): Promise<Report> {
@@ -124,6 +128,9 @@ class Pool implements GraderPool {
     });
     const begun = performance.now();
     const passed = () => performance.now() - begun;
+    // A priority cannot be raised again, so the first half of the children never give theirs up.
+    if (slowLane && slot >= this.#slots.length / 2) this.#slow.add(slot);
+    else this.#slow.delete(slot);
     const child = this.#child(slot);
     const order = orderFor(manifest, { id: ++this.#orders, files, seed, only });
     const outcome = await child.grade(
@@ -147,19 +154,18 @@ class Pool implements GraderPool {
 
   #child(slot: number): GraderChild {
     const known = this.#slots[slot];
-    if (known && !known.gone) {
-      known.ref();
-      return known;
-    }
-    const fresh = new GraderChild(this.#folders, this.#ahead);
-    this.#slots[slot] = fresh;
-    return fresh;
+    const child = known && !known.gone ? known : new GraderChild(this.#folders, this.#ahead);
+    this.#slots[slot] = child;
+    child.ref();
+    if (this.#slow.has(slot)) child.lowerPriority();
+    return child;
   }
 
   /** A free slot, now or later; undefined if the wait was cancelled. */
-  #take(signal: AbortSignal): Promise<number | undefined> {
+  #take(signal: AbortSignal, fromEnd = false): Promise<number | undefined> {
     if (signal.aborted) return Promise.resolve(undefined);
-    const free = this.#slots.findIndex((_, slot) => !this.#busy.has(slot));
+    const isFree = (_: unknown, slot: number) => !this.#busy.has(slot);
+    const free = fromEnd ? this.#slots.findLastIndex(isFree) : this.#slots.findIndex(isFree);
     if (free >= 0) {
       this.#busy.add(free);
       return Promise.resolve(free);
