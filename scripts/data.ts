@@ -5,7 +5,9 @@
 import { createReadStream, statSync } from "node:fs";
 import path from "node:path";
 import { backupName, backupPath, streamBackup, writeBackup } from "@/lib/admin/backups";
+import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
+import { explainRefusal } from "@/lib/db/outage";
 import { restore } from "@/lib/db/restore";
 
 /** Relative paths are meant from where the person stands, also when npm has moved to the project's folder. */
@@ -20,7 +22,7 @@ async function makeBackup(
   }
   const target = given(file);
   await writeBackup(environment(), target);
-  return `The backup is ${target} (${(statSync(target).size / 1e6).toFixed(1)} MB). It holds the site's secrets: keep it where others cannot read it.`;
+  return `The backup is ${target} (${formatBytes(statSync(target).size)}). It holds the site's secrets: keep it where others cannot read it.`;
 }
 
 async function restoreBackup(file: string | undefined): Promise<string> {
@@ -68,7 +70,7 @@ try {
 } catch (error) {
   const { code, message } = error as NodeJS.ErrnoException;
   console.error(
-    `\n  ✗ ${code === "ENOENT" ? `There is no file ${given(file ?? "")}.` : message}\n`,
+    `\n  ✗ ${code === "ENOENT" ? `There is no file ${given(file ?? "")}.` : (explainRefusal(error) ?? message)}\n`,
   );
   process.exit(1);
 }

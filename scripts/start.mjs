@@ -4,7 +4,7 @@
  * the container goes the same way.
  */
 import { once } from "node:events";
-import { accessSync, constants, mkdirSync } from "node:fs";
+import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
 import {
@@ -55,8 +55,12 @@ function checkDataDir() {
     mkdirSync(dataDir, { recursive: true, mode: 0o700 });
     accessSync(dataDir, constants.W_OK);
   } catch (error) {
+    const chown =
+      error.code === "EACCES" && process.getuid && existsSync(dataDir)
+        ? `Give it to this user: chown -R ${process.getuid()}:${process.getgid()} "${dataDir}"\nOr name`
+        : "Name";
     fail(
-      `The site keeps its data in ${dataDir}, and cannot write there (${error.code}).\nName a folder where it can: DATA_DIR=/path/to/data ${command}`,
+      `The site keeps its data in ${dataDir}, and cannot write there (${error.code}).\n${chown} a folder where it can: DATA_DIR=/path/to/data ${command}`,
     );
   }
 }

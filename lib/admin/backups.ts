@@ -76,6 +76,16 @@ export async function backUpNow(
   return name;
 }
 
+/** Whether the latest attempt of the schedule or the admin tools failed. */
+export async function lastBackupFailed(db: Database): Promise<boolean> {
+  const last = await db.auditEntry.findFirst({
+    where: { action: { in: ["backup", "backup-failed"] } },
+    orderBy: [{ at: "desc" }, { id: "desc" }],
+    select: { action: true },
+  });
+  return last?.action === "backup-failed";
+}
+
 /** The files in the backup folder, newest first. */
 export function listBackups(env: BackupSettings, ending = ".backup"): BackupFile[] {
   if (!existsSync(env.backupDir)) return [];

@@ -6,19 +6,23 @@ import type { Database } from "@/lib/db";
 import { readStorage } from "@/lib/db/storage";
 import { queueState } from "@/lib/progress/line";
 import type { Actor } from "./actor";
+import { lastBackupFailed } from "./backups";
 import { liveProcesses } from "./processes";
 
 /** Queue, processes, storage and versions, for the admin page and `npm run admin -- status`. */
 export async function siteStatus(db: Database, actor: Actor, env: Pick<Environment, "database">) {
   requireRole(actor, "admin");
-  const [queue, processes, storage, accounts, submissions, diverged] = await Promise.all([
-    queueState(db),
-    liveProcesses(db),
-    readStorage(db, env.database),
-    db.user.count(),
-    db.submission.count(),
-    db.grade.count({ where: { diverged: true } }),
-  ]);
+  const [queue, processes, storage, accounts, submissions, diverged, ungraded, backupFailed] =
+    await Promise.all([
+      queueState(db),
+      liveProcesses(db),
+      readStorage(db, env.database),
+      db.user.count(),
+      db.submission.count(),
+      db.grade.count({ where: { diverged: true } }),
+      db.grade.count({ where: { verdict: "error" } }),
+      lastBackupFailed(db),
+    ]);
   return {
     version: productVersion(),
     node: process.versions.node,
@@ -27,6 +31,8 @@ export async function siteStatus(db: Database, actor: Actor, env: Pick<Environme
     processes: processes.map(({ keys: _keys, metrics: _metrics, ...shown }) => shown),
     storage: { ...storage, accounts, submissions },
     diverged,
+    ungraded,
+    backupFailed,
   };
 }
 

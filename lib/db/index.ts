@@ -5,7 +5,7 @@ import { checkDatabase, fileIdentity } from "./check";
 import { type Database, openDatabase } from "./client";
 import { holdDatabase, type Waiting } from "./lock";
 import { migrate, type Migrated } from "./migrate";
-import { checkOwner, outageOf } from "./outage";
+import { checkOwner, explainRefusal, outageOf } from "./outage";
 import { finishRestore } from "./restore";
 import { closeLog } from "./sqlite-log";
 
@@ -44,6 +44,8 @@ export async function migrateDatabase(waiting?: Waiting): Promise<Migrated> {
 }
 
 function explainOutage(error: Error): never {
+  const refusal = explainRefusal(error);
+  if (refusal) throw new Error(refusal, { cause: error });
   const outage = outageOf(error);
   if (!outage) throw error;
   const advice =

@@ -111,10 +111,9 @@ async function succeeds(statement: Promise<unknown>): Promise<boolean> {
 /** Asks first in a way that leaves nothing behind: a refused statement of `execute` keeps a part of the lock until it is collected. */
 async function begins(client: ReturnType<typeof lockFile>, statement: string): Promise<boolean> {
   // A COMMIT would wait for every running server, since each holds a read lock.
-  return (
-    (await succeeds(client.executeMultiple(`${statement}; ROLLBACK`))) &&
-    succeeds(client.execute(statement))
-  );
+  // Without a journal file, a backup to another disk works when this one is full.
+  const trial = `PRAGMA journal_mode = MEMORY; ${statement}; ROLLBACK`;
+  return (await succeeds(client.executeMultiple(trial))) && succeeds(client.execute(statement));
 }
 
 function sqliteLock(target: DatabaseTarget): Lock {

@@ -13,6 +13,25 @@ export function outageOf(error: unknown): "disk-full" | "database-broken" | unde
   return unreachable.test(text) ? "database-broken" : outageOf(error.cause);
 }
 
+/** Prisma's driver gives only these names as its message. */
+const refusals: Readonly<Record<string, string>> = {
+  DatabaseNotReachable: "Check that it is running, and the host and port in DATABASE_URL.",
+  DatabaseDoesNotExist: "Create the database (createdb), or correct its name in DATABASE_URL.",
+  DatabaseAccessDenied: "Check the user in DATABASE_URL, and the server's pg_hba.conf.",
+  AuthenticationFailed: "Check the user and password in DATABASE_URL.",
+  TooManyConnections: "Raise the server's max_connections, or run fewer processes.",
+};
+
+/** Why PostgreSQL could not be connected to, and what to do. Undefined for any other error. */
+export function explainRefusal(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const { kind = "", originalMessage = "no answer" } = (error.cause ?? {}) as Record<
+    string,
+    string
+  >;
+  return refusals[kind] && `Cannot connect to PostgreSQL: ${originalMessage}.\n${refusals[kind]}`;
+}
+
 /** Throws, with the command that fixes it, if this user cannot write to the folder or to those of its files that exist. */
 export function checkOwner(folder: string, files: readonly string[]): void {
   const paths = [

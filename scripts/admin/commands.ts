@@ -166,7 +166,8 @@ async function resetLink({ db, env, mail }: Context, email: string): Promise<str
 }
 
 async function status({ db, env }: Context): Promise<string> {
-  const { version, node, queue, graders, processes, storage } = await siteStatus(db, actor, env);
+  const { version, node, queue, graders, processes, storage, ungraded, backupFailed } =
+    await siteStatus(db, actor, env);
   const free = storage.freeBytes === null ? "" : `, ${formatBytes(storage.freeBytes)} free`;
   return table([
     ["Versions", `Reconcile ${version}, Node ${node}, ${storage.engine}`],
@@ -183,6 +184,15 @@ async function status({ db, env }: Context): Promise<string> {
       "Process",
       `${each.host}/${each.pid}: ${each.role}, version ${each.version}, ${each.problem ?? "healthy"}`,
     ]),
+    ...(ungraded > 0
+      ? [
+          [
+            "Warning",
+            `Submissions the site failed to grade: ${ungraded}. Fix the cause, then use retry.`,
+          ],
+        ]
+      : []),
+    ...(backupFailed ? [["Warning", "The last backup failed. The server's log says why."]] : []),
   ]);
 }
 

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -160,10 +160,11 @@ onEachDatabase("administration", (databases) => {
   });
 
   it("makes each scheduled backup once, and prunes only after a success", async () => {
-    const { db, env } = await site();
+    const { db, env, admin } = await site();
     writeFileSync(path.join(env.backupDir, "mine.backup"), "");
     const night = (day: number) => new Date(Date.UTC(2030, 0, day, 3));
     for (const day of [1, 2, 3, 3]) await scheduledBackup(db, env, night(day));
+    expect(await admin("status")).not.toContain("Warning");
     const gone = { provider: "sqlite", url: `file:${env.backupDir}/gone.db` } as const;
     await expect(scheduledBackup(db, { ...env, database: gone }, night(4))).rejects.toThrow();
     expect(readdirSync(env.backupDir).sort()).toEqual([
@@ -173,6 +174,7 @@ onEachDatabase("administration", (databases) => {
     ]);
     const logged = (await db.auditEntry.findMany()).map(({ action }) => action);
     expect(logged.sort()).toEqual(["backup", "backup", "backup", "backup-failed"]);
+    expect(await admin("status")).toContain("The last backup failed.");
   });
 
   it("lets a second process open the database of a running site", async () => {
@@ -183,6 +185,14 @@ onEachDatabase("administration", (databases) => {
       signal: AbortSignal.abort(),
     });
     expect(await opened.finally(release)).toBe("opened");
+  });
+
+  it("locks the database without writing a file, which a full disk would refuse", async () => {
+    await databases.fresh();
+    const journal = `${databases.target().url.replace("file:", "")}.lock-journal`;
+    expect(await withMigrationLock(databases.target(), async () => existsSync(journal))).toBe(
+      false,
+    );
   });
 
   it("refuses a process with other secrets, and reports the rest as one site", async () => {
@@ -229,6 +239,7 @@ onEachDatabase("administration", (databases) => {
     if (!job) throw new Error("The claim was not freed.");
 
     await recordGrade(db, gradeKey, job, reportOf(job, { verdict: "error" }));
+    expect(await admin("status")).toContain("failed to grade: 1.");
     expect(await admin("retry")).toBe("Submissions queued: 1.");
     expect(await claimSubmission(db, "alive/1/a/1", 60_000)).toMatchObject({ attempts: 1 });
   });

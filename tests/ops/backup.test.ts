@@ -10,6 +10,7 @@ import { decode, encode } from "@/lib/db/backup-file";
 import { type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { holdDatabase } from "@/lib/db/lock";
 import { migrate } from "@/lib/db/migrate";
+import { explainRefusal } from "@/lib/db/outage";
 import { finishRestore, restore } from "@/lib/db/restore";
 import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
@@ -229,6 +230,10 @@ describe.skipIf(!postgresBinaries())("a backup of SQLite", () => {
       await migrate(root, from);
       await filled(from);
       const before = await everything(from);
+      const misspelled = { ...to, url: `${to.url}x` };
+      expect(await restored(misspelled, await taken(from)).catch(explainRefusal)).toMatch(
+        /database "movedx" does not exist.\nCreate the database/,
+      );
       const { tables } = await restored(to, await taken(from));
       expect(tables.get("User")?.rows).toBe(121);
       expect(await everything(to)).toEqual(before);

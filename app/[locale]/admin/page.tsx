@@ -21,6 +21,10 @@ export default async function OverviewPage(props: AdminProps) {
       {(storage.freeBytes ?? Infinity) < 10 * minFreeBytes && (
         <Notice tone="warn">{text.lowDisk}</Notice>
       )}
+      {site.backupFailed && <Notice tone="fail">{words.backups.failed}</Notice>}
+      {site.ungraded > 0 && (
+        <Notice tone="warn">{text.ungraded.replace("{n}", String(site.ungraded))}</Notice>
+      )}
       {site.diverged > 0 && (
         <Notice tone="warn">
           <a href="/api/admin/divergences">{text.diverged.replace("{n}", String(site.diverged))}</a>

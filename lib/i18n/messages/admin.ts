@@ -19,6 +19,7 @@ export const en = {
       "No grader is working. Submissions will wait until one is. Check the processes below and the server’s log.",
     lowDisk: "The database’s disk is almost full. Free some space.",
     diverged: "Grades on which browser and server disagreed: {n}",
+    ungraded: "Submissions that the site failed to grade: {n}. You can retry them below.",
     retry: "Retry ungraded submissions",
     retryLead:
       "The site gives up on a submission after five failures of its own. Once you’ve fixed the cause, queue those submissions again.",
@@ -70,6 +71,8 @@ export const en = {
   },
   backups: {
     scheduled: "Backups run on the schedule {schedule}. The newest {keep} are kept.",
+    failed:
+      "The last backup failed. Check that the backup folder is writable and has space. The server’s log has the details.",
     unscheduled:
       'No backups are scheduled. To get one every night, set BACKUP_SCHEDULE="0 3 * * *" and restart the site.',
     folder:
@@ -128,6 +131,7 @@ export const zh: typeof en = {
     noGraders: "没有可用的评测器，提交会一直排队。请检查下方的进程状态和服务器日志。",
     lowDisk: "数据库所在的磁盘快满了，请清理空间。",
     diverged: "浏览器与服务器结果不一致的评测：{n} 次",
+    ungraded: "有 {n} 份提交因站点故障未能评测，可以在下方重试。",
     retry: "重试未能评测的提交",
     retryLead:
       "一份提交因站点故障连续五次评测失败后，就不再自动重试。排除故障后，可以让这些提交重新排队。",
@@ -176,6 +180,7 @@ export const zh: typeof en = {
   },
   backups: {
     scheduled: "已按计划 {schedule} 定时备份，保留最近 {keep} 份。",
+    failed: "最近一次备份失败了。请检查备份目录是否可写、空间是否充足，详情见服务器日志。",
     unscheduled:
       '还没有设置定时备份。如需每晚备份，请设置 BACKUP_SCHEDULE="0 3 * * *" 并重启站点。',
     folder: "备份保存在服务器的 {folder} 目录。请另存一份到其他机器；备份含有站点密钥，注意保密。",

@@ -79,7 +79,9 @@ export function List<Item>({ label, items, columns, empty }: ListProps<Item>) {
         {items.map((item, index) => (
           <tr key={index}>
             {Object.entries(columns).map(([heading, cell]) => (
-              <td key={heading}>{cell(item)}</td>
+              <td key={heading} data-heading={heading}>
+                {cell(item)}
+              </td>
             ))}
           </tr>
         ))}

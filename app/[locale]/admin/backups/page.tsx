@@ -1,6 +1,7 @@
-import { listBackups } from "@/lib/admin/backups";
+import { lastBackupFailed, listBackups } from "@/lib/admin/backups";
 import { formatBytes } from "@/lib/admin/status";
 import { environment } from "@/lib/config";
+import { database } from "@/lib/db";
 import { AdminPage, List } from "@/lib/ui/admin/admin-page";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Time } from "@/lib/ui/primitives/time";
@@ -15,6 +16,7 @@ export default async function BackupsPage(props: AdminProps) {
   const env = environment();
   return (
     <AdminPage locale={locale} current="backups">
+      {(await lastBackupFailed(database())) && <Notice tone="fail">{text.failed}</Notice>}
       {env.BACKUP_SCHEDULE ? (
         <Notice tone="info">
           {text.scheduled
