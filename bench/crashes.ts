@@ -1,22 +1,26 @@
 /**
- * Kills web and grader processes with SIGKILL at random moments while students save and submit,
- * then checks every answered write and every verdict.
+ * Kills web and grader processes with SIGKILL at random moments while students save, read lessons
+ * and submit, then checks every answered write and every verdict.
  *
- *     npx tsx bench/crashes.ts [kills=200] [students=8] [minutes, at most] [sqlite|postgresql]
+ *     npx tsx bench/crashes.ts [kills=200] [students=16] [minutes, at most] [sqlite|postgresql]
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
+import { unpackFiles } from "@/lib/progress/files";
 import { client, drained, edited, lab, onEachSite, root, sizes } from "./hosting/site";
 import { solutionOf } from "./load/day";
 import { printTable } from "./table";
 
-const [kills = 200, students = 8, minutes = Infinity] = sizes;
+const [kills = 200, students = 16, minutes = Infinity] = sizes;
 const solution = solutionOf(root);
-const programs = { passed: solution, failed: { ...solution, "queue.ts": "export class Queue {}" } };
+const wrong = "export class Queue {}";
+const verdictFor = (files: SourceFiles) =>
+  files["queue.ts"]?.startsWith(wrong) ? "failed" : "passed";
 
 class Student {
   readonly #api: ReturnType<typeof client>;
   readonly submitted: { id: string; expected: string; gradedAt?: number | undefined }[] = [];
+  readonly lessons: string[] = [];
   #saved: { revision: number; files: SourceFiles } = { revision: 0, files: {} };
   saves = 0;
   lostSaves = 0;
@@ -47,78 +51,131 @@ class Student {
     this.saves += 1;
   }
 
+  async read(): Promise<void> {
+    const lesson = `lesson-${this.lessons.length}`;
+    const lessons = [{ lesson, readAt: Date.now() }];
+    await this.#api.ask("POST", "/api/progress/merge", { device: "bench", lessons });
+    this.lessons.push(lesson);
+  }
+
   /** Submits again once the last submission has its verdict. */
   async submit(): Promise<void> {
     const last = this.submitted.at(-1);
     if (last && !(last.gradedAt ??= (await this.#api.submission(last.id)).gradedAt)) return;
-    const expected = Math.random() < 0.5 ? "passed" : "failed";
-    this.submitted.push({ id: await this.#api.submit(edited(programs[expected])), expected });
+    const files = edited(Math.random() < 0.5 ? solution : { ...solution, "queue.ts": wrong });
+    this.submitted.push({ id: await this.#api.submit(files), expected: verdictFor(files) });
   }
 
-  async outcomes(): Promise<string[]> {
-    const outcomes: string[] = [];
-    for (const { id, expected, gradedAt } of this.submitted) {
+  /** What the site now says that differs from what it answered before. */
+  async faults(): Promise<string[]> {
+    const { lessons, passes } = await this.#api.ask<{
+      lessons: { lesson: string }[];
+      passes: unknown[];
+    }>("GET", "/api/progress");
+    const kept = new Set(lessons.map(({ lesson }) => lesson));
+    const faults = this.lessons.filter((each) => !kept.has(each)).map(() => "lessons missing");
+    if (passes.length === 0 && this.submitted.some(({ expected }) => expected === "passed"))
+      faults.push("passes missing");
+    for (const { id, gradedAt } of this.submitted) {
       const found = await this.#api.submission(id).catch(() => undefined);
-      if (!found?.verdict) outcomes.push("missing");
-      else if (gradedAt && gradedAt !== found.gradedAt) outcomes.push("recorded twice");
-      else if (found.verdict === "error") outcomes.push("given up on");
-      else if (found.verdict !== expected || !found.genuine) outcomes.push("with a wrong verdict");
+      if (!found?.verdict) faults.push("submissions missing");
+      else if (gradedAt && gradedAt !== found.gradedAt) faults.push("grades recorded twice");
+      else if (!found.genuine) faults.push("grades with a wrong signature");
     }
-    return outcomes;
+    return faults;
   }
 }
 
 await onEachSite(students, async ({ db, people, start }) => {
+  const begun = performance.now();
   const launch = (ROLE: string, port?: number) =>
     start({ ROLE, WEB_PROCESSES: "1", GRADER_SIZE: "1" }, port);
   const servers = { web: await launch("web"), grader: await launch("grader") };
   const everyone = people.map((person) => new Student(client(servers.web.url, person)));
+  const sum = (of: (student: Student) => number) =>
+    everyone.reduce((total, each) => total + of(each), 0);
+
+  let cutOff = 0;
+  const refusals: string[] = [];
+  const note = ({ message, cause }: Error) => {
+    const code = (cause as NodeJS.ErrnoException | undefined)?.code;
+    if (code) cutOff += Number(code !== "ECONNREFUSED");
+    else if (!message.startsWith("429")) refusals.push(message);
+  };
   let working = true;
   const work = everyone.map(async (student) => {
     while (working) {
-      await Promise.allSettled([student.save(), student.submit()]);
+      const steps = [student.save(), student.submit(), Math.random() < 0.25 && student.read()];
+      await Promise.all(steps.map((step) => step && step.catch(note)));
       await sleep(Math.random() * 600);
     }
   });
+
+  // A process that is always killed while it warms up would never be caught in the middle of a write.
+  const atWork = {
+    grader: () => fetch(`${servers.grader.url}/api/readyz`),
+    async web() {
+      const before = sum((each) => each.saves);
+      while (sum((each) => each.saves) === before && refusals.length === 0) await sleep(20);
+    },
+  };
   const killed = { web: 0, grader: 0 };
-  const deadline = performance.now() + minutes * 60_000;
-  for (let kill = 0; kill < kills && performance.now() < deadline; kill += 1) {
-    const role = Math.random() < 0.5 ? "web" : "grader";
-    // A grader that is always killed while it warms up would never be caught recording a grade.
-    if (role === "grader") await fetch(`${servers.grader.url}/api/readyz`);
-    await sleep(Math.random() * 2_000);
-    await servers[role].stop("SIGKILL");
-    killed[role] += 1;
-    servers[role] = await launch(role, servers[role].port);
-  }
+  let left = kills;
+  // Side by side, so one may die while the other is down or starting.
+  await Promise.all(
+    (["web", "grader"] as const).map(async (role) => {
+      while (performance.now() - begun < minutes * 60_000 && left-- > 0) {
+        await atWork[role]();
+        await sleep(Math.random() * 1_000);
+        await servers[role].stop("SIGKILL");
+        killed[role] += 1;
+        servers[role] = await launch(role, servers[role].port);
+      }
+    }),
+  );
   working = false;
   await Promise.all(work);
   await drained(db);
   await Promise.all(everyone.map((student) => student.save()));
-  const outcomes = (await Promise.all(everyone.map((student) => student.outcomes()))).flat();
-  const sum = (of: (student: Student) => number) =>
-    everyone.reduce((total, each) => total + of(each), 0);
+
+  const seen = (await Promise.all(everyone.map((student) => student.faults()))).flat();
+  // Includes the submissions whose answer was cut off.
+  const stored = await db.submission.findMany({
+    select: { files: true, attempts: true, grade: { select: { verdict: true } } },
+  });
   const faults = {
     "saves missing": sum((each) => each.lostSaves),
-    "stored submissions without a grade": (await db.submission.count()) - (await db.grade.count()),
     ...Object.fromEntries(
-      ["missing", "recorded twice", "given up on", "with a wrong verdict"].map((kind) => [
-        `submissions ${kind}`,
-        outcomes.filter((each) => each === kind).length,
-      ]),
+      [
+        "lessons missing",
+        "passes missing",
+        "submissions missing",
+        "grades recorded twice",
+        "grades with a wrong signature",
+      ].map((kind) => [kind, seen.filter((each) => each === kind).length]),
     ),
+    "stored submissions with no verdict or a wrong one": stored.filter(
+      ({ files, grade }) => grade?.verdict !== verdictFor(unpackFiles(files)),
+    ).length,
+    "requests answered with an error": refusals.length,
   };
   printTable([
     { what: "kills: web · grader", figure: `${killed.web} · ${killed.grader}` },
     {
-      what: "answered: saves · submissions",
-      figure: `${sum((each) => each.saves)} · ${sum((each) => each.submitted.length)}`,
+      what: "answered: saves · lessons · submissions",
+      figure: [
+        sum((each) => each.saves),
+        sum((each) => each.lessons.length),
+        sum((each) => each.submitted.length),
+      ].join(" · "),
     },
     {
-      what: "grades that a kill interrupted",
-      figure: String(await db.submission.count({ where: { attempts: { gt: 1 } } })),
+      what: "interrupted by a kill: requests · grades",
+      figure: `${cutOff} · ${stored.filter(({ attempts }) => attempts > 1).length}`,
     },
     ...Object.entries(faults).map(([what, count]) => ({ what, figure: String(count), goal: "0" })),
+    { what: "minutes", figure: ((performance.now() - begun) / 60_000).toFixed(1) },
   ]);
+  for (const message of new Set(refusals.slice(0, 5))) console.error(message);
   if (Object.values(faults).some(Boolean)) process.exitCode = 1;
 });
