@@ -51,8 +51,8 @@ questions:
           en: "Nothing"
           zh: "什么也不输出"
         explanation:
-          en: "Only a missing or null value prints nothing, and `default` would replace that too."
-          zh: "缺失的值或 null 才没有输出，而且它们同样会被 `default` 替换。"
+          en: "A missing value, null or an empty string prints nothing, but `default` would replace those too."
+          zh: "缺失的值、null 或空字符串才没有输出，而且它们同样会被 `default` 替换。"
   - id: three-way
     prompt:
       en: "Both manifests say `replicas: 3`. Someone scaled the Deployment to 9 and added a label. What is the result of a three-way merge?"

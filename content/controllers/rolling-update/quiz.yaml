@@ -56,7 +56,7 @@ questions:
   - id: refused
     prompt:
       en: "Your server drains correctly on SIGTERM, yet connections are refused for a second whenever a pod is deleted. What helps?"
-      zh: "服务端收到 SIGTERM 后会正确排空，可每次删除 Pod，仍有一秒左右的连接被拒绝。该怎么办？"
+      zh: "服务端收到 SIGTERM 后会正确排空，可每次删除 Pod，仍有一秒左右的时间会拒绝连接。该怎么办？"
     options:
       - id: sleep
         correct: true

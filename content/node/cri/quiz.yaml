@@ -40,7 +40,7 @@ questions:
         text: { en: "The pod's manifest", zh: "Pod 的清单" }
         explanation:
           en: "The kubelet reads the manifest and turns it into CRI calls. runc never sees it."
-          zh: "只有 kubelet 读取它，并把它转成 CRI 的调用。"
+          zh: "清单由 kubelet 读取并转成 CRI 调用，runc 接触不到它。"
       - id: bundle
         correct: true
         text: { en: "A root file system and a `config.json`", zh: "根文件系统和 `config.json`" }
@@ -82,7 +82,7 @@ questions:
     options:
       - id: present
         correct: true
-        text: { en: "Nodes that had `web:1` did not ask the registry", zh: "已经有 `web:1` 的节点没有询问镜像仓库" }
+        text: { en: "Nodes that had `web:1` did not ask the registry", zh: "已经有 `web:1` 的节点没有查询镜像仓库" }
         explanation:
           en: "For a tag other than `latest`, the default policy is `IfNotPresent`. Use a new tag for each version, or a digest."
           zh: "标签不是 `latest` 时，默认策略是 `IfNotPresent`。每个版本应当使用新的标签，或者使用摘要。"
@@ -92,10 +92,10 @@ questions:
           en: "Layers are addressed by their digests. Identical layers are shared, and different ones are never mixed up."
           zh: "层以摘要区分。相同的层会共用，不同的层不会混淆。"
       - id: registry
-        text: { en: "The registry still delivers the old image to some of them", zh: "镜像仓库仍把旧镜像发给其中一部分节点" }
+        text: { en: "The registry still serves the old image to some of them", zh: "镜像仓库仍把旧镜像发给其中一部分节点" }
         explanation:
           en: "A tag points to one image at a time. All nodes that ask now get the new one."
-          zh: "一个标签同一时间只指向一个镜像，现在去询问的节点都会得到新镜像。"
+          zh: "一个标签同一时间只指向一个镜像，现在去查询的节点都会得到新镜像。"
 
   - id: restart
     kind: multiple
@@ -113,7 +113,7 @@ questions:
         text: { en: "The files that it wrote to `/tmp`", zh: "它写入 `/tmp` 的文件" }
         explanation:
           en: "They were in the old container's own layer. The new container starts fresh from the image."
-          zh: "它们在旧容器自己的那一层里。新容器从镜像原来的样子开始。"
+          zh: "它们在旧容器自己的那一层里。新容器里只有镜像自带的文件。"
       - id: id
         text: { en: "The container's id", zh: "容器的 id" }
         explanation:

@@ -13,7 +13,7 @@ questions:
         correct: true
         text: { en: "`NodeUnpublishVolume`, `NodeUnstageVolume`, then `ControllerUnpublishVolume`", zh: "依次调用 `NodeUnpublishVolume`、`NodeUnstageVolume`、`ControllerUnpublishVolume`" }
         explanation:
-          en: "Teardown reverses the setup steps. Once it is unmounted, all data is on the disk."
+          en: "Teardown reverses the setup steps. Once the file system is unmounted, all data has been written to the disk."
           zh: "回收的顺序与准备时相反。卸载之后，数据才全部写入了磁盘。"
       - id: delete
         text: { en: "All four teardown calls, and then `CreateVolume` for n2", zh: "四个回收调用全部执行，再为 n2 调用 `CreateVolume`" }
@@ -24,11 +24,11 @@ questions:
         text: { en: "Nothing: both nodes can have the disk for a moment", zh: "什么也不用做，两个节点可以短暂地同时挂接" }
         explanation:
           en: "With `ReadWriteOnce` the driver refuses this. Two nodes that write to one ext4 file system destroy it."
-          zh: "`ReadWriteOnce` 的卷，驱动会拒绝。两个节点同时写一个 ext4 文件系统，会把它写坏。"
+          zh: "卷是 `ReadWriteOnce`，驱动不允许这样挂接。两个节点同时写一个 ext4 文件系统，会把它写坏。"
 
   - id: name
     prompt:
-      en: "The driver has created a disk and crashes before it answers. Kubernetes calls `CreateVolume` again. How does the driver know that the disk exists?"
+      en: "The driver creates a disk, then crashes before it responds. Kubernetes calls `CreateVolume` again. How does the driver know that the disk exists?"
       zh: "驱动创建好磁盘，还没响应就崩溃了。Kubernetes 再次调用 `CreateVolume`。驱动怎样知道磁盘已经存在？"
     options:
       - id: id
@@ -78,7 +78,7 @@ questions:
         text: { en: "`OK` at once, because nothing is mounted", zh: "立即返回 `OK`，因为没有挂载" }
         explanation:
           en: "Almost. If the driver crashed between unmounting and removing the directory, the directory would stay forever."
-          zh: "差一点。如果驱动曾在卸载之后、删除目录之前崩溃，这个目录就永远留下了。"
+          zh: "还差一步。如果驱动曾在卸载之后、删除目录之前崩溃，这个目录就永远留下了。"
 
   - id: codes
     kind: multiple
@@ -88,7 +88,7 @@ questions:
     options:
       - id: larger
         correct: true
-        text: { en: "`CreateVolume` with the name of a 10 GiB disk asks for at least 20 GiB", zh: "`CreateVolume` 的名称对应一块 10 GiB 的磁盘，请求的却是至少 20 GiB" }
+        text: { en: "`CreateVolume` asks for at least 20 GiB, but a 10 GiB disk with that name already exists", zh: "`CreateVolume` 请求至少 20 GiB，但已经有一块同名的 10 GiB 磁盘" }
         explanation:
           en: "The name is taken by a disk that does not match the request. The caller has to change the request."
           zh: "名称对应的磁盘不符合要求，调用方必须修改请求。"
@@ -118,7 +118,7 @@ questions:
         correct: true
         text: { en: "Both can read and write", zh: "两个都能读写" }
         explanation:
-          en: "\"Once\" counts nodes. The volume is staged once, and each pod gets its own mount."
+          en: "\"Once\" means one node, not one pod. The volume is staged once, and each pod gets its own mount."
           zh: "Once 限制的是节点。卷只暂存一次，每个 Pod 各有一个挂载。"
       - id: second
         text: { en: "The second pod waits until the first one ends", zh: "第二个 Pod 要等第一个结束" }

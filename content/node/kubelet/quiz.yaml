@@ -104,7 +104,7 @@ questions:
         text: { en: "It is restarted", zh: "会重启" }
         explanation:
           en: "It would be replaced if this object were the real pod. But the real pod is described by a file on the node."
-          zh: "如果删掉的就是 Pod 本身，才会重建。真正的 Pod 由节点上的文件描述。"
+          zh: "只有删掉真正的 Pod 才会重建，而真正的 Pod 是由节点上的文件定义的。"
       - id: nothing
         correct: true
         text: { en: "Nothing: it keeps running, and the object reappears", zh: "什么也不会发生：它继续运行，对象随后重新出现" }

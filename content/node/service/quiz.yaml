@@ -46,7 +46,7 @@ questions:
         text: { en: "The kernel holds it until a new pod is ready", zh: "内核先留着它，等新的 Pod 就绪" }
         explanation:
           en: "The kernel handles each packet immediately. It does not queue connections."
-          zh: "内核对每个包都立刻做出决定，没有让连接排队等待的地方。"
+          zh: "内核收到包就立即处理，不会让连接排队等待。"
 
   - id: client-address
     prompt:
@@ -80,7 +80,7 @@ questions:
         correct: true
         text: { en: "`externalTrafficPolicy` is `Local`, and the packets reach a node that runs none of the Service's pods", zh: "`externalTrafficPolicy` 是 `Local`，而包到达的节点上没有这个 Service 的 Pod" }
         explanation:
-          en: "There are usable pods, but this packet may not go to them, so it is dropped."
+          en: "There are usable pods, but this packet is not allowed to reach them, so it is dropped."
           zh: "有可用的 Pod，但这个包不能发给它们，于是被丢弃。"
       - id: ranges
         correct: true

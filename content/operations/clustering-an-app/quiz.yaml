@@ -2,7 +2,7 @@ questions:
   - id: scale
     prompt:
       en: "You scale a standalone MongoDB StatefulSet with `volumeClaimTemplates` from one replica to two. What is on the new pod's disk?"
-      zh: "一个使用 `volumeClaimTemplates` 的单机版 MongoDB，StatefulSet 从一个副本扩到两个。新 Pod 的磁盘上有什么？"
+      zh: "单机版 MongoDB 用 StatefulSet 部署，配置了 `volumeClaimTemplates`。现在把它从一个副本扩到两个，新 Pod 的磁盘上有什么？"
     options:
       - id: copy
         text:

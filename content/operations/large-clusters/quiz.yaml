@@ -29,7 +29,7 @@ questions:
   - id: transform
     prompt:
       en: "You add a transform that drops `managedFields`. What goes down?"
-      zh: "你加了一个去掉 `managedFields` 的 transform。什么会下降？"
+      zh: "你加了一个去掉 `managedFields` 的 transform。下面哪一项会减少？"
     options:
       - id: memory
         correct: true
