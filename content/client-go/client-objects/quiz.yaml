@@ -23,7 +23,7 @@ questions:
       - id: autoscaling
         text: { en: "`/apis/autoscaling/v1/namespaces/shop/scales/web`", zh: "`/apis/autoscaling/v1/namespaces/shop/scales/web`" }
         explanation:
-          en: "The object you get back is indeed a `Scale` of `autoscaling/v1`, but its path lies below the Deployment."
+          en: "The object you get back is indeed an `autoscaling/v1` `Scale`, but its path is under the Deployment's."
           zh: "返回的对象确实是 `autoscaling/v1` 的 `Scale`，但它的路径在 Deployment 之下。"
 
   - id: retried
@@ -37,7 +37,7 @@ questions:
         text: { en: "A PUT that got a 429 with `Retry-After: 1`", zh: "PUT，响应是 429，带 `Retry-After: 1`" }
         explanation:
           en: "A 429 means that nothing was done, and the header says when to come back. Any verb may then be repeated."
-          zh: "429 表示请求没有执行，响应头又说明了何时重试。这种情况下，任何动词都可以重发。"
+          zh: "429 表示请求没有执行，响应头又说明了何时重试。这种情况下，任何请求都可以重发。"
       - id: get-503
         text: { en: "A GET that got a 503 without `Retry-After`", zh: "GET，响应是 503，没有 `Retry-After`" }
         explanation:
@@ -111,7 +111,7 @@ questions:
 
   - id: half-line
     prompt:
-      en: "The connection of a watch breaks in the middle of an event. What does the decoder report?"
+      en: "A watch's connection breaks in the middle of an event. What does the decoder report?"
       zh: "watch 的一个事件只传了一半，连接就断了。解码器应该返回什么？"
     options:
       - id: error
@@ -121,14 +121,14 @@ questions:
           zh: "流没有损坏。连接断开很常见，比如到了服务端的超时时间。"
       - id: end
         correct: true
-        text: { en: "Only the end of the stream; it drops the half event", zh: "只返回流已结束，丢弃那半个事件" }
+        text: { en: "Only the end of the stream; it drops the partial event", zh: "只报告流已结束，丢弃那半个事件" }
         explanation:
           en: "The client watches again from the last version it saw, and receives the event in full."
           zh: "客户端从收到的最后一个版本重新 watch，就能拿到完整的事件。"
       - id: partial
         text: { en: "The event, with the fields that did arrive", zh: "这个事件，只包含已经收到的字段" }
         explanation:
-          en: "The client would take an object with missing fields for the real one, and cache it."
+          en: "The client would mistake an object with missing fields for the real one, and cache it."
           zh: "客户端会把缺字段的对象当成真实状态，存进缓存。"
       - id: wait
         text: { en: "Nothing yet; it waits for the rest", zh: "暂不返回，等待剩余部分" }
@@ -150,7 +150,7 @@ questions:
         correct: true
         text: { en: "The discovery client to find the resources, the dynamic client to read them", zh: "用发现客户端找出资源，用动态客户端读取" }
         explanation:
-          en: "Discovery tells which resources exist and which of them can be listed. The dynamic client lists them without knowing their types."
+          en: "Discovery tells you which resources exist and which of them can be listed. The dynamic client lists them without knowing their types."
           zh: "发现客户端查出有哪些资源、哪些支持 list；动态客户端不需要类型就能 list。"
       - id: dynamic
         text: { en: "The dynamic client alone", zh: "只用动态客户端" }

@@ -21,7 +21,7 @@ questions:
           en: "That is for a server that is busy (429) or cannot be reached. This watch ended normally."
           zh: "服务端繁忙（429）或连不上时才这样做。这个 watch 是正常结束的。"
       - id: newest
-        text: { en: "It watches without a version, from now on", zh: "不带版本，从现在开始 watch" }
+        text: { en: "It watches from the current moment, without a version", zh: "不带版本，从现在开始 watch" }
         explanation:
           en: "It would miss whatever happened between the end of one watch and the start of the next."
           zh: "前一个 watch 结束到后一个开始之间的变化就丢了。"
@@ -33,25 +33,25 @@ questions:
     options:
       - id: stale
         correct: true
-        text: { en: "An API server that lags behind could answer with an older state", zh: "落后的 API Server 返回更旧的状态" }
+        text: { en: "Getting an older state from an API server that lags behind", zh: "落后的 API Server 返回更旧的状态" }
         explanation:
           en: "In a list, a version means \"not older than this\". With `\"0\"` any cache may answer, even one that is older than your own."
           zh: "list 请求里的版本表示“不早于此版本”。用 `\"0\"` 时，任何缓存都可以响应，哪怕它比你的还旧。"
       - id: cost
-        text: { en: "The server would have to read from etcd, which is expensive", zh: "服务端去读 etcd，开销太大" }
+        text: { en: "Making the server read from etcd, which is expensive", zh: "服务端去读 etcd，开销太大" }
         explanation:
           en: "Both can be answered from the server's cache. Only the empty version asks for the newest state."
           zh: "两种请求都可以由服务端的缓存响应，版本留空才表示要最新状态。"
       - id: gap
-        text: { en: "Events between the list and the watch could be lost", zh: "list 与 watch 之间丢失事件" }
+        text: { en: "Losing events between the list and the watch", zh: "list 与 watch 之间丢失事件" }
         explanation:
           en: "What prevents that is the version in the list's *answer*. The watch begins there, whatever the list asked for."
-          zh: "防止这一点的是 list *响应*里的版本：无论请求了什么版本，watch 都从响应里的版本开始。"
+          zh: "不丢事件靠的是 list *响应*里的版本：无论请求了什么版本，watch 都从响应里的版本开始。"
       - id: expired
-        text: { en: "The server could answer with a second 410", zh: "再次收到 410" }
+        text: { en: "Getting a second 410", zh: "再次收到 410" }
         explanation:
           en: "On the contrary: the server may refuse the last version. The Reflector then lists at once with an empty version."
-          zh: "恰恰相反，最后的版本可能遭到拒绝，这时 Reflector 会立即用空版本再 list 一次。"
+          zh: "恰恰相反，带上这个版本反而可能被服务端拒绝，这时 Reflector 会立即用空版本再 list 一次。"
 
   - id: tombstone
     kind: multiple
@@ -67,7 +67,7 @@ questions:
           zh: "key 一定有，控制器放进工作队列的也正是它。"
       - id: gone
         correct: true
-        text: { en: "When some list was made, no object with that name existed", zh: "某次 list 时，不存在这个名称的对象" }
+        text: { en: "That no object with that name existed at the time of an earlier list", zh: "某次 list 时，不存在这个名称的对象" }
         explanation:
           en: "That is how the deletion was found. A new object with the same name may exist by now."
           zh: "删除就是这样发现的。现在可能又有了同名的新对象。"
@@ -106,7 +106,7 @@ questions:
       - id: watching
         text: { en: "When the watch that follows is open", zh: "随后的 watch 建立时" }
         explanation:
-          en: "The watch makes no difference. The store is complete, as of the list's version, without it."
+          en: "The watch makes no difference. Even without it, the store is complete as of the list's version."
           zh: "这与 watch 无关。没有 watch，存储也已包含 list 时的全部对象。"
 
   - id: index-update
@@ -145,7 +145,7 @@ questions:
         correct: true
         text: { en: "Changes to different objects could be applied out of order, so the store could show combinations that never existed", zh: "不同对象的变化可能乱序应用，存储里会出现从未有过的组合" }
         explanation:
-          en: "DeltaFIFO groups changes by key, so a later change to one object can come before an earlier change to another. RealFIFO keeps the order of the server."
+          en: "DeltaFIFO groups changes by key, so a later change to one object can come before an earlier change to another. RealFIFO preserves the server's order."
           zh: "DeltaFIFO 按 key 合并，一个对象较晚的变化可能先于另一个对象较早的变化。RealFIFO 则保持服务端的顺序。"
       - id: lost
         text: { en: "DeltaFIFO lost events", zh: "DeltaFIFO 会丢失事件" }
@@ -155,10 +155,10 @@ questions:
       - id: older
         text: { en: "DeltaFIFO could take an object back to an older version", zh: "DeltaFIFO 会让对象倒退到旧版本" }
         explanation:
-          en: "The order was right for each single object. It was only wrong between objects."
+          en: "The order was right for each individual object. It was only wrong between objects."
           zh: "单个对象的顺序没有问题，乱的是不同对象之间的顺序。"
       - id: memory
-        text: { en: "It needs less memory", zh: "为了节省内存" }
+        text: { en: "RealFIFO needs less memory", zh: "为了节省内存" }
         explanation:
           en: "It merges nothing, so it needs more memory when processing falls behind."
           zh: "它不合并变化，处理跟不上时反而占用更多内存。"

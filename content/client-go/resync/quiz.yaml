@@ -50,7 +50,7 @@ questions:
         correct: true
         text: { en: "Nothing", zh: "什么也不排" }
         explanation:
-          en: "What is in the queue is newer than what is in the store, and it will call the handlers anyway."
+          en: "What is in the queue is newer than what is in the store, and the handlers will be notified of it anyway."
           zh: "队列里的内容比存储里的新，而且反正会通知处理函数。"
 
   - id: periods
@@ -95,7 +95,7 @@ questions:
         text: { en: "Only real changes", zh: "只有真正的变化" }
         explanation:
           en: "The informer decides whether there are resyncs at all. A handler can opt out of them but cannot turn them on."
-          zh: "是否 resync 由 Informer 决定。处理函数可以不要，但不能自行开启。"
+          zh: "是否 resync 由 Informer 决定。处理函数可以选择不参与，但不能自行开启。"
       - id: error
         text: { en: "An error", zh: "一个错误" }
         explanation:
@@ -111,10 +111,10 @@ questions:
         text: { en: "Only changes from now on", zh: "只有从现在起的变化" }
         explanation:
           en: "Then it might never learn about an object that does not change any more."
-          zh: "那样，它可能永远不知道某个不再变化的对象。"
+          zh: "那样的话，不再变化的对象它就永远看不到了。"
       - id: adds
         correct: true
-        text: { en: "An add for each object of the store, then changes from now on", zh: "存储里的每个对象各一次新增，然后是从现在起的变化" }
+        text: { en: "An add for each object in the store, then changes from now on", zh: "存储里的每个对象各一次新增，然后是从现在起的变化" }
         explanation:
           en: "These adds are marked as its initial list. No request is sent to the server."
           zh: "这些新增会标记为初始列表，并且不向服务端发送请求。"
@@ -143,7 +143,7 @@ questions:
         correct: true
         text: { en: "Lost events stay lost, but every object is now reconciled every 30 s", zh: "丢失的事件依然丢失，而每个对象每 30 s 都要调和一次" }
         explanation:
-          en: "If that does help, the controller either misses something itself or depends on something outside the cluster."
+          en: "If the shorter period does help, the controller either overlooks something itself or depends on something outside the cluster."
           zh: "如果这样做确实有效，说明控制器自己有疏漏，或者它依赖集群外部的状态。"
       - id: server-load
         text: { en: "The API server gets a list every 30 s", zh: "API Server 每 30 s 收到一次 list" }

@@ -18,10 +18,10 @@ questions:
       - id: three
         text: { en: "Three times, once for each event", zh: "三次，每个事件一次" }
         explanation:
-          en: "A set does not count. A worker needs only the newest state, and one reconcile is enough for that."
+          en: "A set does not record how often a key was added. A worker needs only the newest state, and one reconcile is enough for that."
           zh: "集合不计数。worker 需要的是最新状态，调和一次就够了。"
       - id: at-once
-        text: { en: "Once, at once, by another worker that is free", zh: "一次，立即由另一个空闲的 worker 处理" }
+        text: { en: "Once, immediately, by another idle worker", zh: "一次，立即由另一个空闲的 worker 处理" }
         explanation:
           en: "Then two workers would have the same key. As long as a key is in *processing*, it is not queued."
           zh: "那样就有两个 worker 同时处理同一个 key。key 在 *processing* 里时不会入队。"
@@ -75,10 +75,10 @@ questions:
           en: "A key has only one entry in the heap."
           zh: "一个 key 在堆里只有一个条目。"
       - id: ten
-        text: { en: "At 10 s, because the first call counts", zh: "10 s，以第一次调用为准" }
+        text: { en: "At 10 s, because the first call wins", zh: "10 s，以第一次调用为准" }
         explanation:
-          en: "Then a key could never be brought forward. It is the opposite that is impossible: postponing it."
-          zh: "那样就没法提前了。不允许的是反过来，把它推迟。"
+          en: "A later call can make a key due sooner. What it cannot do is postpone it."
+          zh: "后来的调用可以把到期时间提前，只是不能推迟。"
 
   - id: limits
     kind: multiple
@@ -95,11 +95,11 @@ questions:
         correct: true
         text: { en: "The first retry of an object, when a thousand others fail in the same second", zh: "同一秒里有上千个对象失败时，某个对象的第一次重试" }
         explanation:
-          en: "Its own delay is 5 ms, but all keys share the bucket, and the larger delay counts."
+          en: "Its own delay is 5 ms, but all keys share the bucket, and the larger delay wins."
           zh: "它自己的延迟只有 5 ms，但所有 key 共用令牌桶，而且取较大的延迟。"
       - id: fifth-retry
         correct: true
-        text: { en: "The fifth retry in a row of a single object", zh: "单个对象连续失败后的第五次重试" }
+        text: { en: "A single object's fifth retry in a row", zh: "单个对象连续失败后的第五次重试" }
         explanation:
           en: "The bucket has enough tokens, but the key's own exponential delay is 80 ms by now."
           zh: "令牌足够，但这个 key 自己的指数退避已经到了 80 ms。"

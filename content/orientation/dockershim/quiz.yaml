@@ -13,7 +13,7 @@ questions:
       - id: rebuild
         text: { en: "Build them again with a tool for containerd", zh: "用 containerd 的工具重新构建" }
         explanation:
-          en: "This was the great fear in 2020. But the tool that builds an image and the runtime that runs it are independent of each other."
+          en: "Many people feared this in 2020. But the tool that builds an image and the runtime that runs it are independent of each other."
           zh: "2020 年很多人担心的就是这个。其实，用什么工具构建镜像，与用什么运行时运行它，互不相干。"
       - id: convert
         text: { en: "Convert them in the registry", zh: "在镜像仓库里转换格式" }
@@ -40,12 +40,12 @@ questions:
         correct: true
         text: { en: "An adapter in the kubelet that turned the CRI's calls into requests to Docker", zh: "kubelet 里的一个适配器，把 CRI 的调用转成对 Docker 的请求" }
         explanation:
-          en: "Docker does not implement the CRI. Something had to translate, and until 1.23 that was part of the kubelet."
+          en: "Docker does not implement the CRI. Something had to translate, and up to 1.23 the translator was part of the kubelet."
           zh: "Docker 没有实现 CRI，所以中间需要转换。在 1.23 及更早的版本里，这个适配器就在 kubelet 内部。"
       - id: in-docker
         text: { en: "A part of Docker that implemented the CRI", zh: "Docker 中实现 CRI 的部分" }
         explanation:
-          en: "It was the other way round. It was part of Kubernetes, and that was the reason to remove it."
+          en: "It was the other way round. It was part of Kubernetes, and that is why it was removed."
           zh: "正好相反，它是 Kubernetes 的一部分，这也正是要移除它的原因。"
       - id: cli
         text: { en: "A replacement for the `docker` command on nodes", zh: "节点上 `docker` 命令的替代品" }
@@ -66,7 +66,7 @@ questions:
       - id: two
         text: { en: "Two, one for each container", zh: "两个，每个容器一个" }
         explanation:
-          en: "These are there, but something has to hold the network that they share."
+          en: "Both are listed, but a third container has to hold the network that they share."
           zh: "这两个确实都在，但还有一个容器，负责持有它们共享的网络。"
       - id: three
         correct: true
@@ -85,7 +85,7 @@ questions:
         correct: true
         text: { en: "A monitoring agent that mounts `/var/run/docker.sock`", zh: "挂载了 `/var/run/docker.sock` 的监控 agent" }
         explanation:
-          en: "At best it fails. If Docker is still installed, it reports that no containers are running."
+          en: "At best it fails with an error. If Docker is still installed, it reports that no containers are running."
           zh: "报错还算好的。如果节点上还装着 Docker，它会上报“没有容器在运行”。"
       - id: kubectl-logs
         text: { en: "`kubectl logs`", zh: "`kubectl logs`" }
@@ -106,27 +106,27 @@ questions:
 
   - id: stop-twice
     prompt:
-      en: "The kubelet calls `StopContainer`, and the answer gets lost. It calls again, but the container has been removed in the meantime. What should the runtime answer?"
-      zh: "kubelet 调用 `StopContainer`，响应丢失了。它再次调用，而容器在此期间已被删除。运行时应该怎样回答？"
+      en: "The kubelet calls `StopContainer`, and the response gets lost. It calls again, but the container has been removed in the meantime. What should the runtime return?"
+      zh: "kubelet 调用 `StopContainer`，响应丢失了。它再次调用，而容器在此期间已被删除。运行时应该返回什么？"
     options:
       - id: success
         correct: true
         text: { en: "Success", zh: "成功" }
         explanation:
-          en: "The container is not running, which is all that the kubelet wanted. An adapter for Docker has to turn Docker's 404 into this."
+          en: "The container is not running, which is all that the kubelet wanted. An adapter for Docker has to turn Docker's 404 into a success."
           zh: "容器没有在运行，kubelet 要的就是这个结果。Docker 的适配器要把 Docker 的 404 转成成功。"
       - id: not-found
         text: { en: "`NOT_FOUND`, because there is no such container", zh: "`NOT_FOUND`，因为没有这个容器" }
         explanation:
-          en: "That is the right answer to `ContainerStatus`. Here it would make the kubelet try again and again, and the pod would never end."
-          zh: "对 `ContainerStatus` 来说，这是正确的回答。而在这里，kubelet 会因此反复重试，Pod 永远无法结束。"
+          en: "That is the right answer to `ContainerStatus`. Here it would make the kubelet try again and again, and the pod would never terminate."
+          zh: "对 `ContainerStatus` 来说，这样返回是对的。而在这里，kubelet 会因此反复重试，Pod 永远无法结束。"
       - id: already-exists
         text: { en: "`ALREADY_EXISTS`, because the call was made before", zh: "`ALREADY_EXISTS`，因为已经调用过一次" }
         explanation:
-          en: "This code is for something that you try to create and that is already there."
+          en: "This code means that the thing you are trying to create already exists."
           zh: "这个错误码表示：要创建的东西已经存在。"
       - id: wait
-        text: { en: "Nothing, until the grace period is over", zh: "先不回答，等宽限期结束" }
+        text: { en: "Nothing, until the grace period is over", zh: "先不返回，等宽限期结束" }
         explanation:
-          en: "The grace period gives a running container time to end. There is nothing left to wait for."
+          en: "The grace period gives a running container time to exit. Here there is nothing left to wait for."
           zh: "宽限期是留给运行中的容器退出用的，现在已经没有什么可等。"

@@ -1,8 +1,8 @@
 questions:
   - id: count
     prompt:
-      en: "A new store runs `put a`, `put b`, `delete a`, `delete a`, `put a`. What are the numbers of `a` now?"
-      zh: "新建的 store 依次执行 `put a`、`put b`、`delete a`、`delete a`、`put a`。此时 `a` 的各个数字是多少？"
+      en: "A new store runs `put a`, `put b`, `delete a`, `delete a`, `put a`. What are the create revision, mod revision and version of `a` now?"
+      zh: "新建的 store 依次执行 `put a`、`put b`、`delete a`、`delete a`、`put a`。此时 `a` 的 create revision、mod revision 和 version 各是多少？"
     options:
       - id: five
         correct: true
@@ -111,7 +111,7 @@ questions:
 
   - id: lease-end
     prompt:
-      en: "Forty keys belong to one lease, and it expires. How many revisions is that, and what does a watcher of all keys get?"
+      en: "A lease with forty keys attached expires. How many revisions does that take, and what does a watcher of all keys get?"
       zh: "40 个 key 绑定在同一个租约上，租约到期了。这占几个 revision？watch 全部 key 的 watcher 会收到什么？"
     options:
       - id: one
@@ -145,7 +145,7 @@ questions:
         correct: true
         text: { en: "Deletions add tombstones; only compaction frees pages, and only defragmentation shrinks the file", zh: "删除只会增加墓碑；压缩才能释放页，整理碎片才能缩小文件" }
         explanation:
-          en: "Compact, defragment one member after the other, and then disarm the alarm."
+          en: "Compact, defragment one member at a time, and then disarm the alarm."
           zh: "先压缩，再逐个成员整理碎片，最后解除告警。"
       - id: raft
         text: { en: "The Raft log still contains the objects", zh: "Raft 日志里还有这些对象" }

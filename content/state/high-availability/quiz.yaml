@@ -1,14 +1,14 @@
 questions:
   - id: fourth
     prompt:
-      en: "An etcd cluster has three members. You add a fourth. How many may fail now?"
+      en: "An etcd cluster has three members. You add a fourth. How many failures can it tolerate now?"
       zh: "一个 etcd 集群有三个成员，你又加了一个。现在最多能坏几个？"
     options:
       - id: one
         correct: true
         text: { en: "One, as before", zh: "一个，和原来一样" }
         explanation:
-          en: "Four members need three for a write. You have only added a machine that can fail."
+          en: "Four members need three for a write. All you have added is one more machine that can fail."
           zh: "四个成员要有三个同意才能写入。你只是多了一台可能出故障的机器。"
       - id: two
         text: { en: "Two, because half of them are left", zh: "两个，因为还剩一半" }
@@ -41,11 +41,11 @@ questions:
         text: { en: "Restart the other two, so that they elect a leader", zh: "重启另外两个，让它们选出 Leader" }
         explanation:
           en: "They have a quorum and a leader already. Restarting both stops the cluster."
-          zh: "它们已经够多数，也有 Leader。两个都重启反而会让集群停摆。"
+          zh: "它们已经构成多数派，也有 Leader。两个都重启反而会让集群停摆。"
 
   - id: renew-time
     prompt:
-      en: "A candidate reads a lease of 15 s. Its `renewTime` is an hour ago. When may the candidate take the lease?"
+      en: "A candidate reads a lease with a duration of 15 s and a `renewTime` of an hour ago. When may the candidate take the lease?"
       zh: "候选者读到一个期限为 15 s 的 Lease，`renewTime` 是一小时以前。它什么时候可以接管？"
     options:
       - id: now
@@ -62,12 +62,12 @@ questions:
       - id: never
         text: { en: "When an administrator has deleted the lease", zh: "管理员删除 Lease 之后" }
         explanation:
-          en: "Nobody has to step in. The lease is there so that candidates can decide alone."
+          en: "Nobody has to step in. The lease is there so that the candidates can decide for themselves."
           zh: "不需要人工介入。有了 Lease，候选者自己就能决定。"
 
   - id: gap
     prompt:
-      en: "The leading controller manager crashed 5 s ago. You scale a Deployment from 2 to 5. What happens?"
+      en: "The active controller manager crashed 5 s ago. You scale a Deployment from 2 to 5. What happens?"
       zh: "担任 Leader 的控制器管理器 5 s 前崩溃了。你把一个 Deployment 从 2 扩到 5，会怎样？"
     options:
       - id: refused
@@ -102,16 +102,16 @@ questions:
       - id: deadline
         text: { en: "`renewDeadline`: it stopped after 10 s", zh: "`renewDeadline`：它在 10 s 后已经停下" }
         explanation:
-          en: "A frozen process does not stop, and does not look at the clock. It does so only after it has woken up."
-          zh: "冻结的进程不会停下，也不会看时钟，醒来之后才会看。"
+          en: "A frozen process cannot check the clock or shut itself down. It can do that only after it has woken up."
+          zh: "进程冻结期间无法检查时间，也就不会主动退出，要等恢复运行之后才行。"
       - id: repeat
         correct: true
         text: { en: "Actions that do no harm when they are done twice", zh: "重复执行也无害的操作" }
         explanation:
-          en: "For everything that `resourceVersion` does not cover, such as calls to a cloud, this is the only protection."
-          zh: "`resourceVersion` 管不到的操作，例如调用云的 API，只能靠这一点。"
+          en: "For everything that `resourceVersion` does not cover, such as calls to a cloud provider's API, this is the only protection."
+          zh: "`resourceVersion` 管不到的操作，例如调用云厂商的 API，只能靠这一点。"
       - id: duration
         text: { en: "A longer `leaseDuration`", zh: "更长的 `leaseDuration`" }
         explanation:
           en: "That makes the problem rarer, but every failover slower. A process can freeze for longer than any limit."
-          zh: "这只会让情况更少见，却使每次切换更久。进程冻结的时间可能超过任何期限。"
+          zh: "这只能降低发生的概率，还会让每次切换更慢。进程冻结的时间可能超过任何期限。"

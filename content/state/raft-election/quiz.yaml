@@ -8,7 +8,7 @@ questions:
         text: { en: "n1 n2 n3, and n3 n4 n5", zh: "n1 n2 n3，以及 n3 n4 n5" }
         explanation:
           en: "n3 is in both groups and has one vote per term. The second candidate to ask does not get it."
-          zh: "n3 同时在两组里，而它在一个任期只有一票，后来的 Candidate 得不到。"
+          zh: "n3 同时在两组里，而它在一个任期只有一票，后来的 Candidate 拿不到这一票。"
       - id: two-three
         correct: true
         text: { en: "n1 n2, and n3 n4 n5", zh: "n1 n2，以及 n3 n4 n5" }
@@ -63,18 +63,18 @@ questions:
         correct: true
         text: { en: "Index 5, term 5", zh: "索引 5，任期 5" }
         explanation:
-          en: "The later term in the last entry decides, however short the log is."
-          zh: "最后一个条目的任期较大，就更新，日志短也没关系。"
+          en: "The log whose last entry has the later term is more up to date, however short it is."
+          zh: "最后一个条目的任期较大，日志就算较新，短一些也没关系。"
       - id: equal
         correct: true
         text: { en: "Index 8, term 4", zh: "索引 8，任期 4" }
         explanation:
-          en: "Equally up to date is enough. Otherwise nobody could win if all logs were the same."
+          en: "A log that is equally up to date is enough. Otherwise nobody could win if all logs were the same."
           zh: "一样新就可以。否则，当所有日志都相同时，谁也无法当选。"
       - id: shorter
         text: { en: "Index 7, term 4", zh: "索引 7，任期 4" }
         explanation:
-          en: "The term is the same, but entry 8 is missing. It may be committed, and it would be lost."
+          en: "The term is the same, but entry 8 is missing. That entry may be committed, and electing this candidate would lose it."
           zh: "任期相同，但缺少第 8 条。那一条可能已经提交，让它当选就会丢失。"
 
   - id: timer-reset
@@ -98,7 +98,7 @@ questions:
         correct: true
         text: { en: "It grants a vote", zh: "投出一票" }
         explanation:
-          en: "The candidate may be the leader in a moment. It makes no sense to run against it now."
+          en: "The candidate may be about to become the leader. It makes no sense to run against it now."
           zh: "对方可能马上当选，此时与它竞争没有意义。"
       - id: refused
         text: { en: "It refuses a vote", zh: "拒绝投票" }
@@ -118,9 +118,9 @@ questions:
           zh: "另外三台构成多数派，一两个超时之内就会选出 Leader。"
       - id: two-terms
         correct: true
-        text: { en: "In plain Raft, two servers believe that they lead, in different terms, and only one of them can commit", zh: "在基本的 Raft 中，有两台服务器认为自己是 Leader，任期不同，只有一台能提交" }
+        text: { en: "In plain Raft, two servers believe that they are the leader, in different terms, and only one of them can commit", zh: "在基本的 Raft 中，有两台服务器认为自己是 Leader，任期不同，只有一台能提交" }
         explanation:
-          en: "This is allowed. There is one leader per term, not one at any moment. With CheckQuorum the old leader steps down on its own after an election timeout."
+          en: "This is allowed. Raft guarantees at most one leader per term, not at most one at a time. With CheckQuorum the old leader steps down on its own after an election timeout."
           zh: "这是允许的：Raft 保证的是一个任期只有一个 Leader，而不是任何时刻只有一个。启用 CheckQuorum 后，旧 Leader 过一个选举超时就会主动退位。"
       - id: same-term
         text: { en: "There are two leaders in the same term until the partition heals", zh: "分区恢复之前，同一个任期有两个 Leader" }
@@ -150,9 +150,9 @@ questions:
           zh: "两台服务器仍可能同时发起预投票。让这种情况变少的是随机超时。"
       - id: disruption
         correct: true
-        text: { en: "A server that comes back after a partition makes a healthy leader step down", zh: "从分区中恢复的服务器让正常工作的 Leader 退位" }
+        text: { en: "A server that returns from a partition forcing a healthy leader to step down", zh: "从分区中恢复的服务器让正常工作的 Leader 退位" }
         explanation:
-          en: "Without PreVote its term would be so high that the leader has to step down. With PreVote nobody promises it a vote, so its term does not rise while it is cut off."
+          en: "Without PreVote it returns with a higher term, and the leader has to step down. With PreVote nobody promises it a vote, so its term does not rise while it is cut off."
           zh: "没有 PreVote 时，它的任期已经很高，Leader 只好退位。有了 PreVote，隔离期间没有人答应投票，任期就不会上涨。"
       - id: old-log
         text: { en: "The election of a server with an old log", zh: "日志陈旧的服务器当选" }

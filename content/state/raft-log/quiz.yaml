@@ -8,7 +8,7 @@ questions:
         text: { en: "Entries 1 to 3, because the leader's log ends there", zh: "第 1 到 3 条，因为 Leader 的日志就到这里" }
         explanation:
           en: "The message ends there, not the leader's log. Entries 4 and 5 may have been sent later but arrived earlier, and they have been acknowledged."
-          zh: "到这里结束的是消息，不是 Leader 的日志。第 4、5 条可能后发先到，而且已经确认过。"
+          zh: "只是这条消息到第 3 条为止，Leader 的日志并非如此。第 4、5 条可能后发先到，而且已经确认过。"
       - id: five
         correct: true
         text: { en: "Entries 1 to 5", zh: "第 1 到 5 条" }
@@ -28,14 +28,14 @@ questions:
     options:
       - id: same
         correct: true
-        text: { en: "They are identical, both terms and commands", zh: "完全相同，任期和命令都一样" }
+        text: { en: "They are identical, in both terms and commands", zh: "完全相同，任期和命令都一样" }
         explanation:
           en: "Entry 9 is accepted only directly after the leader's entry 8, that one only after entry 7, and so on. This is the proof by induction."
           zh: "第 9 条只能接在 Leader 的第 8 条之后，第 8 条只能接在第 7 条之后，依此类推。这就是归纳法。"
       - id: committed
         text: { en: "They are committed", zh: "都已经提交" }
         explanation:
-          en: "Two copies may not be a majority. And even with a majority, the leader has to count an entry from its own term."
+          en: "Two copies may not be a majority. And even a majority of copies commits an entry only if it is from the current leader's term."
           zh: "两个副本不一定是多数。即使是多数，Leader 也只能按副本数提交自己任期的条目。"
       - id: terms
         text: { en: "They have the same terms, but the commands may differ", zh: "任期相同，但命令可能不同" }
@@ -58,7 +58,7 @@ questions:
         text: { en: "No. It appends an entry from term 4, and commits both once a majority has that one", zh: "不可以。先追加一个任期 4 的条目，等它复制到多数服务器，两个一起提交" }
         explanation:
           en: "After that, nobody can win an election without a vote from a server whose last entry is from term 4 or later. A log like that contains entry 6."
-          zh: "此后，任何服务器要当选，都至少要得到一台“最后条目属于任期 4 或更高”的服务器投票，所以自己的日志也至少这么新，其中一定有第 6 条。"
+          zh: "此后，任何服务器要当选，都至少需要其中一台的选票，而它们最后一个条目的任期不低于 4。当选者的日志至少要一样新，所以一定包含第 6 条。"
       - id: four
         text: { en: "Only when four of five servers have it", zh: "五台中有四台才可以" }
         explanation:
@@ -95,7 +95,7 @@ questions:
   - id: disk
     prompt:
       en: "What must a follower have on disk before it answers an AppendEntries with success?"
-      zh: "Follower 对 AppendEntries 回复成功之前，哪些数据必须已经落盘？"
+      zh: "Follower 收到 AppendEntries 后，在回复“成功”之前，哪些数据必须已经落盘？"
     kind: multiple
     options:
       - id: entries
@@ -145,7 +145,7 @@ questions:
 
   - id: stale-read
     prompt:
-      en: "In a cluster of five, a leader is cut off together with one other server and does not know it. A client asks it for a value. What is a safe answer?"
+      en: "In a cluster of five, a leader is cut off together with one other server and does not know it. A client asks it for a value. What can it safely answer?"
       zh: "五台服务器中，Leader 和另一台一起被隔离，自己却不知道。客户端向它读取一个值。怎样回复才安全？"
     options:
       - id: memory
@@ -155,7 +155,7 @@ questions:
           zh: "另外三台可能已经选出新 Leader，并写入了新的值。"
       - id: read-index
         correct: true
-        text: { en: "None. With ReadIndex it waits for a majority to confirm that it is the leader, and no majority answers", zh: "没有。按照 ReadIndex，它要等多数服务器确认自己是 Leader，而这是等不到的" }
+        text: { en: "Nothing. With ReadIndex it waits for a majority to confirm that it is the leader, and no majority answers", zh: "不能回复。按照 ReadIndex，它要等多数服务器确认自己仍是 Leader，但等不到" }
         explanation:
           en: "That is the price: sometimes there is no answer, but there is never a wrong one."
           zh: "这就是代价：有时得不到回复，但绝不会得到错误的回复。"

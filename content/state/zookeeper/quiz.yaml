@@ -7,7 +7,7 @@ questions:
       - id: lost
         text: { en: "It is lost, because the ephemeral znode disappears with the connection", zh: "锁已经丢失，因为临时节点随连接消失" }
         explanation:
-          en: "It disappears with the session. If the library connects again in time, the znode is still there."
+          en: "It disappears with the session. If the library reconnects in time, the znode is still there."
           zh: "它随会话消失。如果客户端库及时重连，节点还在。"
       - id: unknown
         correct: true
@@ -18,7 +18,7 @@ questions:
       - id: safe
         text: { en: "You hold it until the library reports *expired*", zh: "在报告*已过期*之前，锁一直是你的" }
         explanation:
-          en: "This is how two clients come to hold one lock. By the time the library reports it, the lock may be long gone."
+          en: "This assumption is how two clients end up holding the same lock. By the time the library reports it, the lock may be long gone."
           zh: "两个客户端同时持有一把锁，原因正在于此。等到客户端库报告过期，锁可能早已易主。"
       - id: new-session
         text: { en: "It is safe to open a new session and take the lock again", zh: "新建会话，重新取得锁就行" }
@@ -28,8 +28,8 @@ questions:
 
   - id: watch
     prompt:
-      en: "A client reads `/config` and leaves a watch. Before it reads again, the data changes three times. What does it get?"
-      zh: "客户端读取 `/config` 并留下 watch。它再次读取之前，数据变了三次。它会收到什么？"
+      en: "A client reads `/config` and sets a watch. Before it reads again, the data changes three times. What does it get?"
+      zh: "客户端读取 `/config` 并注册了 watch。它再次读取之前，数据变了三次。它会收到什么？"
     options:
       - id: three
         text: { en: "Three events, one for each change", zh: "三个事件，每次变化一个" }
@@ -45,7 +45,7 @@ questions:
         correct: true
         text: { en: "One event, and then the latest value when it reads again", zh: "一个事件；重新读取时，得到最新的值" }
         explanation:
-          en: "It never sees the two values in between. A watch is a reason to look, not a log."
+          en: "It never sees the two values in between. A watch tells you to read again; it is not a log of changes."
           zh: "中间的两个值它永远看不到。watch 只是通知，不是变更日志。"
 
   - id: herd
@@ -54,9 +54,9 @@ questions:
       zh: "队列中有 `…04`（持有锁）、`…05`、`…06` 和 `…07`。`…05` 的客户端在等待时崩溃，会话随之结束。接下来会怎样？"
     options:
       - id: takes
-        text: { en: "`…06` gets an event, and has the lock now", zh: "`…06` 收到事件，得到锁" }
+        text: { en: "`…06` gets an event and now holds the lock", zh: "`…06` 收到事件，得到锁" }
         explanation:
-          en: "`…04` still holds it. An event is a reason to read the list again, not a permission."
+          en: "`…04` still holds it. An event means only that the client should read the list again, not that it has the lock."
           zh: "锁还在 `…04` 手里。收到事件只说明应该重新读取列表，不代表得到了锁。"
       - id: looks
         correct: true
@@ -72,7 +72,7 @@ questions:
 
   - id: hangs
     prompt:
-      en: "Nobody holds the lock, all clients are healthy, and still nobody gets it. The lowest znode belongs to a client that waits. What has probably happened?"
+      en: "All clients are healthy and none believes that it holds the lock, yet none can get it. The lowest znode belongs to a client that is itself waiting. What has probably happened?"
       zh: "没有人持有锁，所有客户端都正常，却谁也得不到锁。编号最小的节点，属于一个正在等待的客户端。最可能的原因是什么？"
     options:
       - id: forgotten
@@ -100,7 +100,7 @@ questions:
     options:
       - id: storage
         correct: true
-        text: { en: "The storage refuses every token below the highest that it has seen", zh: "存储拒绝一切小于已见最大值的 token" }
+        text: { en: "The storage refuses every token below the highest that it has seen", zh: "存储记住见过的最大 token，拒绝比它小的" }
         explanation:
           en: "Only the storage can still stop a request that is already on its way."
           zh: "已经发出的请求，只有存储还能拦住。"
@@ -118,7 +118,7 @@ questions:
       - id: timeout
         text: { en: "A longer session timeout", zh: "把会话超时调长" }
         explanation:
-          en: "This makes it rarer, but there is always a longer pause. And after a real crash, everybody waits longer."
+          en: "This makes the problem rarer, but a pause can always outlast the timeout. And after a real crash, everybody waits longer."
           zh: "只能降低概率，总会有更长的停顿。而且真正崩溃时，大家都要等得更久。"
 
   - id: etcd
@@ -128,17 +128,17 @@ questions:
     options:
       - id: local
         correct: true
-        text: { en: "*b* reads from the server that it is connected to, which may be a little behind", zh: "*b* 读的是它所连接的服务器，可能稍有延迟" }
+        text: { en: "*b* reads from the server that it is connected to, which may be a little behind", zh: "*b* 读的是它所连接的服务器，这台服务器可能稍有落后" }
         explanation:
           en: "If *b* calls `sync()` first, its server catches up. In etcd, reads are up to date by default."
           zh: "*b* 先调用 `sync()`，它的服务器就会追上。etcd 的读取默认就是最新的。"
       - id: lost
-        text: { en: "The change was not stored by a majority yet", zh: "改动还没有写入多数派" }
+        text: { en: "A majority has not stored the change yet", zh: "改动还没有写入多数派" }
         explanation:
           en: "*a* gets its answer only when a majority has stored the change."
           zh: "多数派写入之后，*a* 才会收到响应。"
       - id: watch
-        text: { en: "*b* has left no watch on the znode", zh: "*b* 没有在这个节点上留下 watch" }
+        text: { en: "*b* has not set a watch on the znode", zh: "*b* 没有在这个节点上注册 watch" }
         explanation:
           en: "A watch tells you about changes. It does not make a read any fresher."
-          zh: "watch 只负责通知变化，不会让读取的结果更新。"
+          zh: "watch 只负责通知变化，不能保证读到最新的值。"
