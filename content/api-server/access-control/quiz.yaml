@@ -34,8 +34,8 @@ questions:
       - id: everything
         text: { en: "Everything in the cluster", zh: "整个集群里的一切" }
         explanation:
-          en: "The binding decides where the rules apply, not the role."
-          zh: "规则在哪里生效由绑定决定，而不是角色。"
+          en: "The binding, not the role, decides where the rules apply."
+          zh: "规则在哪里生效取决于绑定，与角色无关。"
       - id: nothing
         text: { en: "Nothing: a RoleBinding needs a Role", zh: "什么都不能：RoleBinding 必须引用 Role" }
         explanation:
@@ -45,7 +45,7 @@ questions:
         correct: true
         text: { en: "Everything in `shop`, and nothing outside it", zh: "在 `shop` 里可以做任何事，在其他地方什么都不能做" }
         explanation:
-          en: "Nodes, lists across all namespaces and plain paths are outside any namespace, so a RoleBinding cannot grant them."
+          en: "Nodes, lists across all namespaces and non-resource paths are outside any namespace, so a RoleBinding cannot grant them."
           zh: "Node、跨所有命名空间的 list 以及非资源路径不属于任何命名空间，RoleBinding 无法授予。"
 
   - id: deny
@@ -54,7 +54,7 @@ questions:
       zh: "一位外包人员应当拥有与 devs 组相同的权限，但不能访问 Secret。用 RBAC 怎么实现？"
     options:
       - id: deny-rule
-        text: { en: "Bind a rule for secrets without any verbs to the contractor", zh: "给他绑定一条针对 secrets、没有动词的规则" }
+        text: { en: "Give the contractor a rule that names secrets but lists no verbs", zh: "给他绑定一条针对 secrets、没有动词的规则" }
         explanation:
           en: "A rule that allows nothing does not take anything away. If any other rule allows the request, that is enough."
           zh: "什么都不允许的规则，并不能收回权限。只要有另一条规则允许，请求就会通过。"
@@ -63,7 +63,7 @@ questions:
         text: { en: "Put the contractor into another group, with a role that does not contain secrets", zh: "把他放进另一个组，绑定一个不包含 secrets 的角色" }
         explanation:
           en: "Rules only add permissions. So the only way is to make sure that none of the contractor's bindings grants access to secrets."
-          zh: "规则只能增加权限。不该有的权限，就不能来自任何一个绑定。"
+          zh: "规则只能增加权限。所以唯一的办法，是确保他的所有绑定都不授予 Secret 的权限。"
       - id: order
         text: { en: "Create a binding that sorts before the others", zh: "创建一个排在其他绑定之前的绑定" }
         explanation:
@@ -82,7 +82,7 @@ questions:
           zh: "create 请求的路径里没有名称，所以这条规则不会允许它。"
       - id: two
         correct: true
-        text: { en: "`create` on leases without names, plus `get, update` with `resourceNames: [leader]`", zh: "不带名称的 `create`，加上 `resourceNames: [leader]` 的 `get, update`" }
+        text: { en: "`create` on leases without names, plus `get, update` with `resourceNames: [leader]`", zh: "对 leases 不限名称的 `create`，加上限定了 `resourceNames: [leader]` 的 `get, update`" }
         explanation:
           en: "It can then create leases with any name, which RBAC cannot prevent, but it can only change its own."
           zh: "这样它可以创建任意名称的 lease（RBAC 无法阻止），但只能修改自己的那一个。"
@@ -95,7 +95,7 @@ questions:
   - id: token
     kind: multiple
     prompt:
-      en: "Since 1.24, which statements are true for the token that a pod finds in its volume?"
+      en: "Since 1.24, which statements are true of the token that is mounted into a pod?"
       zh: "从 1.24 起，关于挂载到 Pod 的令牌，哪些说法是正确的？"
     options:
       - id: expires
@@ -103,9 +103,9 @@ questions:
         text: { en: "It expires, and the kubelet renews the file", zh: "它会过期，由 kubelet 更新文件" }
         explanation:
           en: "If a program reads the file only once, it keeps using an old token. By default, the server accepts that for up to a year."
-          zh: "如果程序只读取一次，就会一直使用旧令牌。服务端默认最多接受一年。"
+          zh: "如果程序只读取一次，就会一直使用旧令牌。默认情况下，旧令牌在一年之内仍会被服务端接受。"
       - id: secret
-        text: { en: "It is stored in a Secret of the service account", zh: "它存放在 ServiceAccount 的 Secret 里" }
+        text: { en: "It is stored in the service account's Secret", zh: "它存放在 ServiceAccount 的 Secret 里" }
         explanation:
           en: "The TokenRequest API issues it, and it is not stored in the cluster."
           zh: "它由 TokenRequest API 签发，不保存在集群里。"
@@ -162,5 +162,5 @@ questions:
       - id: later
         text: { en: "The role is created, but its binding is refused", zh: "角色创建成功，绑定时才被拒绝" }
         explanation:
-          en: "The binding would be refused too, but the role is already checked when it is written."
+          en: "The binding would be refused too, but it never gets that far: the role is checked as soon as it is written."
           zh: "绑定也会被拒绝，但写入角色时就已经检查了。"

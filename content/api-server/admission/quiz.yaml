@@ -54,12 +54,12 @@ questions:
         text: { en: "It answers `allowed: false`.", zh: "它返回 `allowed: false`。" }
         explanation:
           en: "This is a valid answer, not a failure. No policy overrides a denial."
-          zh: "这是有效的响应，不是故障。任何策略都不能推翻它。"
+          zh: "这是有效的响应，不是故障。无论 failurePolicy 怎么设置，拒绝都有效。"
       - id: timeout
         text: { en: "It does not answer within `timeoutSeconds`.", zh: "它没有在 `timeoutSeconds` 内响应。" }
         explanation:
-          en: "The call has failed, and the failure is ignored. But the request has waited for all that time."
-          zh: "调用失败，按策略忽略。不过请求已经等待了这么久。"
+          en: "The call has failed, and the failure is ignored. The request still had to wait for the full timeout, though."
+          zh: "调用失败，按策略忽略。不过请求还是白白等到了超时。"
       - id: uid
         text: { en: "It answers with the wrong `uid`.", zh: "它返回的 `uid` 不对。" }
         explanation:
@@ -92,7 +92,7 @@ questions:
         text: { en: "A, B and C", zh: "A、B 和 C" }
         explanation:
           en: "In the second round all built-in plugins run again, but only those webhooks that have `IfNeeded` and have missed a change."
-          zh: "第二轮会再次执行所有内置插件，但 webhook 只调用设置了 `IfNeeded`、并且还没看到最新修改的。"
+          zh: "第二轮会再次执行所有内置插件，而 webhook 必须设置了 `IfNeeded`，并且还没看到最新的修改，才会再次被调用。"
       - id: none
         text: { en: "None, because the object will not change any more", zh: "都不调用，因为对象不会再改变" }
         explanation:
@@ -118,7 +118,7 @@ questions:
       - id: replicas
         text: { en: "Increase the number of replicas.", zh: "增加副本数。" }
         explanation:
-          en: "The additional replicas cannot be created either. They would only have helped before."
+          en: "The additional replicas cannot be created either. More replicas would only have helped before the outage."
           zh: "新增的副本同样无法创建。只有事先这样做才有用。"
       - id: dry-run
         text: { en: "Create the pods as a dry run.", zh: "用 dry run 创建这些 Pod。" }

@@ -1,7 +1,7 @@
 questions:
   - id: order
     prompt:
-      en: "A request with an expired token reaches a server that has no room left. What does it get?"
+      en: "A request with an expired token reaches a server that is at its concurrency limit. What does it get?"
       zh: "一个令牌已过期的请求，到达名额已满的服务器，会得到什么？"
     options:
       - id: code-429
@@ -13,7 +13,7 @@ questions:
         correct: true
         text: { en: "401, from authentication", zh: "401，来自认证" }
         explanation:
-          en: "Authentication comes before the limit. A stranger learns nothing about the state of the server."
+          en: "Authentication comes before the limit. An unauthenticated client learns nothing about the state of the server."
           zh: "认证在限流之前。身份不明的客户端无从得知服务器的状态。"
       - id: code-403
         text: { en: "403, as system:anonymous", zh: "403，以 system:anonymous 的身份" }
@@ -40,13 +40,13 @@ questions:
         correct: true
         text: { en: "`deletecollection` on `deployments`", zh: "`deployments` 的 `deletecollection`" }
         explanation:
-          en: "So a user who may delete single Deployments cannot clear a namespace with one request."
+          en: "So a user who may only delete individual Deployments cannot clear a namespace with one request."
           zh: "所以只能逐个删除 Deployment 的用户，无法用一个请求清空整个命名空间。"
       - id: namespace
         text: { en: "`delete` on `namespaces`", zh: "`namespaces` 的 `delete`" }
         explanation:
-          en: "The resource is `namespaces` only if nothing follows the name, or just `status` or `finalize`."
-          zh: "只有名称后面没有内容，或者是 `status`、`finalize` 时，资源才是 `namespaces`。"
+          en: "The resource is `namespaces` only if the path ends with the namespace's name, or with `status` or `finalize` right after it."
+          zh: "只有路径到命名空间的名称为止，或者后面只跟着 `status` 或 `finalize` 时，资源才是 `namespaces`。"
       - id: subresource
         text: { en: "`delete` on `namespaces/deployments`", zh: "`namespaces/deployments` 的 `delete`" }
         explanation:
@@ -93,7 +93,7 @@ questions:
       - id: done
         text: { en: "The Job was created, and only the answer is late", zh: "Job 已经创建，只是响应晚了" }
         explanation:
-          en: "It may also have been stopped on the way, for example while it was waiting for a webhook."
+          en: "The request may also have been stopped partway, for example while it was waiting for a webhook."
           zh: "也可能中途就停止了，比如正在等待 webhook 时。"
       - id: unknown
         correct: true
@@ -105,7 +105,7 @@ questions:
   - id: long-running
     kind: multiple
     prompt:
-      en: "Which of these are not ended by the 60-second timeout?"
+      en: "Which of these are exempt from the 60-second timeout?"
       zh: "下面哪些不会被 60 秒超时终止？"
     options:
       - id: watch
@@ -126,7 +126,7 @@ questions:
           en: "The subresource `log` is long-running, like exec, attach, portforward and proxy."
           zh: "子资源 `log` 与 exec、attach、portforward、proxy 一样，属于长时间运行的请求。"
       - id: wait
-        text: { en: "A create that waits for a slow admission webhook", zh: "正在等待缓慢的准入 webhook 的 create" }
+        text: { en: "A create that waits for a slow admission webhook", zh: "因准入 webhook 响应慢而一直等待的 create 请求" }
         explanation:
           en: "This is an ordinary request. The time that webhooks take counts towards its 60 seconds."
           zh: "这是普通请求，webhook 花费的时间也算在这 60 秒里。"
@@ -162,7 +162,7 @@ questions:
         correct: true
         text: { en: "Nothing, apart from giving users permission for it", zh: "除了授予用户权限，什么都不用做" }
         explanation:
-          en: "The filters run in the outermost server, before it is decided which server handles the resource."
+          en: "The filters run in the outermost server, before the request is routed to the server that handles the resource."
           zh: "过滤器在最外层的服务器里执行，这时还没有决定由哪个服务器处理该资源。"
       - id: chain
         text: { en: "Build the filter chain into the operator", zh: "在 Operator 里实现过滤器链" }

@@ -13,7 +13,7 @@ questions:
         correct: true
         text: { en: "`replicas: 1`", zh: "`replicas: 1`" }
         explanation:
-          en: "`replica` is pruned, and the missing `replicas` gets its default. `kubectl` would have refused the request with an error."
+          en: "`replica` is pruned, and the missing `replicas` gets its default. With `kubectl`, the request would have failed with an error."
           zh: "`replica` 被裁剪，缺少的 `replicas` 填上默认值。如果用 `kubectl`，请求会报错。"
       - id: refused
         text: { en: "Nothing, because the object is invalid.", zh: "什么都不存储，因为对象无效。" }
@@ -27,7 +27,7 @@ questions:
       zh: "你在 schema 里给 `spec.backups` 加了默认值。已有的对象会怎样？"
     options:
       - id: old
-        text: { en: "They stay without the field until they are updated.", zh: "在有人更新之前，一直没有这个字段。" }
+        text: { en: "They do not have the field until they are updated.", zh: "在有人更新之前，一直没有这个字段。" }
         explanation:
           en: "In etcd that is true. But clients do not read etcd, and the API server fills in defaults whenever it reads."
           zh: "在 etcd 里确实如此。但客户端不直接读 etcd，而 API Server 每次读取都会填充默认值。"
@@ -57,13 +57,13 @@ questions:
         correct: true
         text: { en: "No size at all", zh: "完全没有 size" }
         explanation:
-          en: "Only the `apiVersion` changes. Then the object is pruned by the schema of `v2`, which does not know `spec.size`."
-          zh: "只有 `apiVersion` 会变。之后按 `v2` 的 schema 裁剪，而它没有 `spec.size`。"
+          en: "Only the `apiVersion` changes. Then the object is pruned against the schema of `v2`, which has no `spec.size`."
+          zh: "只有 `apiVersion` 会变。之后按 `v2` 的 schema 裁剪，而这个 schema 里没有 `spec.size`。"
       - id: both
         text: { en: "The size in its old place", zh: "size 仍在旧位置" }
         explanation:
-          en: "It would still be there if nothing were pruned after the conversion."
-          zh: "如果转换之后不裁剪，它才会留下来。"
+          en: "The object is pruned again after the conversion, so the old field does not survive."
+          zh: "转换之后还会裁剪一次，所以它留不下来。"
 
   - id: generation
     prompt:
@@ -96,13 +96,13 @@ questions:
         correct: true
         text: { en: "Its objects have finalizers that nobody removes.", zh: "对象带有 finalizer，没有人来移除。" }
         explanation:
-          en: "The CRD waits until all its objects are gone. They wait for the operator, which is gone already."
+          en: "The CRD waits until all its objects are gone. The objects in turn wait for the operator, which no longer exists."
           zh: "CRD 要等所有对象消失，而对象在等已经卸载的 Operator。"
       - id: stored
         text: { en: "`status.storedVersions` is not empty.", zh: "`status.storedVersions` 不为空。" }
         explanation:
           en: "That only matters when you remove a version. A CRD can be deleted with all its versions."
-          zh: "它只影响删除某个版本。CRD 可以连同所有版本一起删除。"
+          zh: "只有删除某个版本时才会检查它。CRD 可以连同所有版本一起删除。"
       - id: webhook
         text: { en: "The API server asks the operator for permission.", zh: "API Server 要征得 Operator 的同意。" }
         explanation:

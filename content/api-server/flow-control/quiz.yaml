@@ -18,24 +18,24 @@ questions:
       - id: per-second
         text: { en: "500, because that many fit into a second", zh: "500 个，因为一秒内能执行这么多" }
         explanation:
-          en: "Nothing is counted per second on the server. That is how a client limits itself."
-          zh: "服务端不按每秒计数，客户端限制自己时才这样算。"
+          en: "The server does not count requests per second. Only client-side throttling works that way."
+          zh: "服务端不按每秒计数，只有客户端限速才这样算。"
 
   - id: elephant
     prompt:
-      en: "Two operators are in the level `workload-low`. One of them has 300 requests waiting, the other sends a single one. When does it run?"
-      zh: "两个 Operator 都在 `workload-low` 级别。一个有 300 个请求在等待，另一个只发来一个。这一个什么时候执行？"
+      en: "Two operators are in the level `workload-low`. One of them has 300 requests waiting when the other sends a single request. When does that request run?"
+      zh: "两个 Operator 都在 `workload-low` 级别。一个有 300 个请求在等待，另一个只发来一个请求。后者的请求什么时候执行？"
     options:
       - id: next
         correct: true
         text: { en: "Almost at once, when a seat becomes free", zh: "几乎立刻：一有空席位就轮到它" }
         explanation:
-          en: "It waits in another queue, and this queue has had less than the others. So it is next."
+          en: "It waits in another queue, which has used less seat time than the others, so it goes next."
           zh: "它在另一个队列里，而这个队列用得最少，所以下一个就轮到它。"
       - id: last
         text: { en: "After the 300 that came first", zh: "等先来的 300 个执行完" }
         explanation:
-          en: "That would happen with a single queue. Only requests in the same queue are served in the order in which they came."
+          en: "That would happen with a single queue. Only requests in the same queue are served in order of arrival."
           zh: "只有一个队列时才会这样。先来先服务只适用于同一个队列。"
       - id: priority
         text: { en: "It depends on its priority within the level", zh: "取决于它在级别里的优先级" }
@@ -50,14 +50,14 @@ questions:
     options:
       - id: wait
         correct: true
-        text: { en: "Wait for 4 seconds and send it again", zh: "等 4 秒，再发一次" }
+        text: { en: "Wait 4 seconds and send it again", zh: "等 4 秒，再发一次" }
         explanation:
           en: "Nothing has been created, so repeating it is safe. client-go does this by itself."
           zh: "什么都没有创建，重试是安全的。client-go 会自动这样做。"
       - id: check
         text: { en: "First check whether the object was created after all", zh: "先检查对象是不是已经创建" }
         explanation:
-          en: "You need that after a 504. A request that gets a 429 never reached the storage."
+          en: "That check is needed after a 504. A request that gets a 429 never reached storage."
           zh: "504 之后才需要检查。得到 429 的请求根本没有到达存储。"
       - id: at-once
         text: { en: "Send it again at once, since a seat may be free now", zh: "立刻重发，也许现在有空席位了" }
@@ -82,7 +82,7 @@ questions:
         text: { en: "Reading from an informer's cache instead of asking the server", zh: "从 Informer 的缓存读取，不去询问服务端" }
         explanation:
           en: "A request that you never send cannot be throttled."
-          zh: "不发出去的请求，就不用等待。"
+          zh: "请求根本不发，自然不会被限速。"
       - id: shares
         text: { en: "More shares for the controller's priority level", zh: "给控制器所在的优先级更多份额" }
         explanation:
@@ -101,9 +101,9 @@ questions:
           en: "At the next adjustment, the level gets back what it needs before other levels can borrow."
           zh: "下一次划分时，这个级别会优先收回自己需要的席位，剩下的才借给别人。"
       - id: interrupt
-        text: { en: "Requests of other levels are stopped to make room", zh: "中止其他级别的请求，腾出位置" }
+        text: { en: "Requests in other levels are stopped to make room", zh: "中止其他级别的请求，腾出位置" }
         explanation:
-          en: "A request that has begun is never stopped for this. Its seat comes back when it ends."
+          en: "A request that has begun is never stopped for this. Its seat is returned when it finishes."
           zh: "已经开始的请求不会因此中止，结束后才归还席位。"
       - id: rejected
         text: { en: "Those without a seat get a 429", zh: "没有席位的都得到 429" }

@@ -7,7 +7,7 @@ questions:
       - id: newest
         text: { en: "The newest state", zh: "最新的状态" }
         explanation:
-          en: "You get that from a list *without* a version. With `\"0\"`, the server does not check how far etcd has come."
+          en: "You get that from a list *without* a version. With `\"0\"`, the server does not check etcd's latest revision."
           zh: "那要用*不带*版本的 list。带 `\"0\"` 时，服务端不会检查 etcd 的最新版本。"
       - id: any
         correct: true
@@ -23,7 +23,7 @@ questions:
       - id: empty
         text: { en: "An empty list", zh: "空的 list" }
         explanation:
-          en: "Not even when the cache has just started. Then the answer is a 429, or it comes from etcd if the request is for a page (`limit`) without selectors."
+          en: "Not even when the cache has just started. In that case you get a 429, unless you ask for a page (`limit`) without selectors, which etcd answers."
           zh: "即使缓存刚刚启动也不会。那时返回 429；如果是不带选择器的分页请求（`limit`），则由 etcd 响应。"
 
   - id: too-old
@@ -72,13 +72,13 @@ questions:
         correct: true
         text: { en: "DELETED, with the red pod and the version of the change", zh: "DELETED，包含红色的 Pod 和这次变化的版本" }
         explanation:
-          en: "For this client, the pod is gone. The version tells it how far it has come in the stream."
+          en: "For this client, the pod is gone. The version tells it its new position in the stream."
           zh: "对这个客户端来说，Pod 已经不在了。版本则表示它在事件流中的新位置。"
       - id: deleted-blue
         text: { en: "DELETED, with the blue pod", zh: "DELETED，包含蓝色的 Pod" }
         explanation:
           en: "The type is right. But the client gets the last state that matched its selector, which is the red one."
-          zh: "类型是对的。但客户端收到的，是最后一个匹配选择器的状态，即红色的 Pod。"
+          zh: "类型是对的。但客户端收到的，是对象不再匹配选择器之前的最后状态，即红色的 Pod。"
 
   - id: bookmark
     prompt:
@@ -115,7 +115,7 @@ questions:
       - id: drop
         text: { en: "It skips events until there is room", zh: "跳过一些事件，直到有空位" }
         explanation:
-          en: "It must never do that. A client with missing events has a wrong picture and does not notice."
+          en: "It must never do that. A client with missing events has a wrong view of the cluster and no way of noticing."
           zh: "绝不能这样做。缺少事件的客户端，看到的状态是错的，而且不会发现。"
       - id: wait
         text: { en: "It makes all other clients wait until there is room", zh: "让其他所有客户端等待，直到有空位" }
@@ -151,9 +151,9 @@ questions:
           zh: "这样能绕过检查，却会覆盖别人的修改。"
       - id: again
         correct: true
-        text: { en: "Read the object again, apply the change to it, and send that", zh: "重新读取对象，在它上面重新修改，然后提交" }
+        text: { en: "Read the object again, apply the change to it, and send that", zh: "重新读取对象，在新对象上再改一遍，然后提交" }
         explanation:
-          en: "The client decides again, based on what is stored now. There may be nothing left to do."
+          en: "The client reconsiders its change in light of what is stored now. There may be nothing left to do."
           zh: "客户端要依据现在存储的内容重新决定，也许已经不需要修改了。"
       - id: drop-version
         text: { en: "Leave out the version from now on", zh: "以后都不带版本" }

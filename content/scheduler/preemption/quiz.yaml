@@ -7,7 +7,7 @@ questions:
       - id: youngest
         text: { en: "The pod that started last is preempted", zh: "抢占启动最晚的那个 Pod" }
         explanation:
-          en: "Only pods with a lower priority can be preempted. The start time just decides between those."
+          en: "Only pods with a lower priority can be preempted. The start time is only used to choose among those."
           zh: "只有优先级更低的 Pod 才能被抢占，启动时间只用来在它们之间做选择。"
       - id: waits
         correct: true
@@ -18,30 +18,30 @@ questions:
       - id: random
         text: { en: "One of the pods is preempted at random", zh: "随机抢占其中一个" }
         explanation:
-          en: "Chance decides at which node the search begins, but not which pods can be victims."
+          en: "The node where the search begins is random, but which pods can be victims is not."
           zh: "随机决定的只是从哪个节点开始查找，而不是哪些 Pod 可以成为牺牲者。"
 
   - id: reprieve
     prompt:
-      en: "A node with 4 CPUs runs a (priority 30, 3 CPUs) and b (priority 10, 1 CPU). A new pod with priority 50 needs 2 CPUs. Which pods have to go?"
-      zh: "一个有 4 个 CPU 的节点运行着 a（优先级 30，3 个 CPU）和 b（优先级 10，1 个 CPU）。优先级为 50 的新 Pod 需要 2 个 CPU。哪些 Pod 要离开？"
+      en: "A node with 4 CPUs runs pod `a` (priority 30, 3 CPUs) and pod `b` (priority 10, 1 CPU). A new pod with priority 50 needs 2 CPUs. Which pods have to go?"
+      zh: "一个有 4 个 CPU 的节点运行着 `a`（优先级 30，3 个 CPU）和 `b`（优先级 10，1 个 CPU）。优先级为 50 的新 Pod 需要 2 个 CPU。哪些 Pod 要离开？"
     options:
       - id: both
         text: { en: "Both", zh: "两个都要离开" }
         explanation:
           en: "Both are removed from the copy of the node first. But then each is put back if the new pod still fits."
-          zh: "两个都会先从节点的副本上移走，但之后只要新 Pod 仍放得下，就会逐个放回。"
+          zh: "两个都会先从节点的副本上移走，但随后只要新 Pod 仍放得下，就会逐个放回。"
       - id: only-b
-        text: { en: "b, because it is less important", zh: "b，因为它不太重要" }
+        text: { en: "`b`, because it is less important", zh: "`b`，因为它不太重要" }
         explanation:
           en: "That would free only 1 CPU, and the new pod needs 2."
           zh: "那样只能空出 1 个 CPU，而新 Pod 需要 2 个。"
       - id: only-a
         correct: true
-        text: { en: "a, although it is more important", zh: "a，尽管它更重要" }
+        text: { en: "`a`, although it is more important", zh: "`a`，尽管它更重要" }
         explanation:
-          en: "a is tried first and does not fit next to the new pod (3 + 2 > 4). b fits (1 + 2), so it may stay. Removing b as well would not help."
-          zh: "先尝试放回 a：3 + 2 > 4，放不下。再尝试 b：1 + 2，放得下，可以留下。把 b 也移走没有意义。"
+          en: "The scheduler first tries to put back `a`, which does not fit alongside the new pod (3 + 2 > 4). `b` fits (1 + 2), so it may stay. Removing `b` as well would not help."
+          zh: "先尝试放回 `a`：3 + 2 > 4，放不下。再尝试 `b`：1 + 2，放得下，可以留下。把 `b` 也移走没有意义。"
 
   - id: budget
     prompt:
@@ -55,9 +55,9 @@ questions:
           zh: "驱逐 API 是这样，所以 `kubectl drain` 也是这样。抢占则直接删除 Pod，只是尽量遵守预算。"
       - id: breaks
         correct: true
-        text: { en: "It violates the budget, on the node with the fewest violations", zh: "违反预算，选择违反最少的节点" }
+        text: { en: "It violates the budget, on the node with the fewest violations", zh: "违反预算，并选择违规次数最少的节点" }
         explanation:
-          en: "Protected pods are put back first, and the number of violations is the first criterion for the node. But a budget cannot prevent preemption."
+          en: "Protected pods are put back first, and the number of violations is the first criterion for choosing a node. But a budget cannot prevent preemption."
           zh: "受保护的 Pod 最先放回，违规次数也是选择节点的第一个标准，但预算不能阻止抢占。"
       - id: random-node
         text: { en: "It takes a random node, because preemption ignores budgets", zh: "随机选择一个节点，因为抢占不考虑预算" }
@@ -73,8 +73,8 @@ questions:
       - id: n1
         text: { en: "n1, because one victim is better than four", zh: "n1，因为一个牺牲者比四个好" }
         explanation:
-          en: "The number of victims is a later criterion. The highest priority among them comes first and already decides."
-          zh: "牺牲者的数量排在后面。先比较最高优先级，这里已经分出结果。"
+          en: "The number of victims is a later criterion. The priority of the most important victim is compared first, and here that settles it."
+          zh: "牺牲者的数量是靠后的标准。先比较的是牺牲者的最高优先级，这一步就已经分出结果了。"
       - id: n2
         correct: true
         text: { en: "n2, because its most important victim has a lower priority", zh: "n2，因为它最重要的牺牲者优先级更低" }
@@ -95,13 +95,13 @@ questions:
       - id: batch-goes
         text: { en: "Batch pods are preempted, and the cache stays", zh: "抢占 batch，cache 留下" }
         explanation:
-          en: "This would work, but the scheduler does not find it. It first removes all lower pods, including the cache, and then the affinity is not satisfied."
+          en: "This would work, but the scheduler does not find it. It first removes all lower-priority pods, including the cache, and then the affinity is not satisfied."
           zh: "这样本来可行，但调度器找不到这个方案：它首先移走所有优先级更低的 Pod，包括 cache，这时亲和规则就不满足了。"
       - id: stuck
         correct: true
         text: { en: "No pod is preempted, and the new pod waits", zh: "不抢占任何 Pod，新 Pod 等待" }
         explanation:
-          en: "Without the lower pods the affinity is not satisfied, so the node is not a candidate. Give the cache a priority of at least 100."
+          en: "Without the lower-priority pods, the affinity is not satisfied, so the node is not a candidate. Give the cache a priority of at least 100."
           zh: "移走优先级更低的 Pod 之后，亲和规则不满足，这个节点就不是候选。应该把 cache 的优先级提高到至少 100。"
       - id: cache-goes
         text: { en: "The cache is preempted too", zh: "cache 也被抢占" }
@@ -119,7 +119,7 @@ questions:
         correct: true
         text: { en: "It is nominated for the node. When pods with the same or a lower priority are filtered, it counts as if it were already there", zh: "它被提名到该节点；为优先级相同或更低的 Pod 过滤节点时，就当它已经在那里" }
         explanation:
-          en: "Otherwise another pod could take the room that is being made."
+          en: "Otherwise another pod could take the space that is being freed."
           zh: "否则，腾出的位置可能被别的 Pod 占用。"
       - id: gated
         correct: true
@@ -131,9 +131,9 @@ questions:
         text: { en: "The scheduler waits for the deletions and schedules no other pods", zh: "调度器等待删除完成，期间不调度其他 Pod" }
         explanation:
           en: "That was true up to 1.32. Now other pods are scheduled in the meantime."
-          zh: "1.32 及以前是这样，现在期间会继续调度其他 Pod。"
+          zh: "1.32 及以前是这样，现在调度器会一边删除，一边调度其他 Pod。"
       - id: certain
         text: { en: "It is certain to run on that node", zh: "它一定会在该节点上运行" }
         explanation:
-          en: "A nomination is not a guarantee. A pod with a higher priority may take the room, and the pod itself may find room elsewhere first."
+          en: "A nomination is not a guarantee. A pod with a higher priority may take the space, and the pod itself may find room elsewhere first."
           zh: "提名不是保证。优先级更高的 Pod 可能占用位置，它自己也可能先在别处找到空位。"

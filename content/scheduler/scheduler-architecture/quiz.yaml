@@ -7,7 +7,7 @@ questions:
       - id: waits
         text: { en: "The scheduler waits until the binding is done", zh: "调度器会等绑定完成" }
         explanation:
-          en: "Then it could only place one pod every two seconds. The next scheduling cycle runs while the last pod is being bound."
+          en: "Then it could only place one pod every two seconds. The next scheduling cycle runs while the previous pod is being bound."
           zh: "那样每 2 秒只能调度一个 Pod。绑定与下一个调度周期是并行的。"
       - id: assumed
         correct: true
@@ -24,19 +24,19 @@ questions:
         text: { en: "`n1` is locked in the API server", zh: "`n1` 在 API Server 里被加了锁" }
         explanation:
           en: "There are no such locks. The API server would even accept a binding to a full node, and only the kubelet would refuse the pod."
-          zh: "没有这种锁。API Server 甚至会接受绑定到已满的节点，最后由 kubelet 拒绝。"
+          zh: "没有这种锁。即使节点已满，API Server 也会接受绑定，最后由 kubelet 拒绝这个 Pod。"
 
   - id: which-event
     prompt:
-      en: "Only NodeResourcesFit has refused a pod. Which of these get the pod out of unschedulablePods?"
-      zh: "只有 NodeResourcesFit 拒绝了一个 Pod。以下哪些会让它离开 unschedulablePods？"
+      en: "A pod was refused by NodeResourcesFit and by no other plugin. Which of these get the pod out of unschedulablePods?"
+      zh: "某个 Pod 只被 NodeResourcesFit 一个插件拒绝过。以下哪些会让它离开 unschedulablePods？"
     kind: multiple
     options:
       - id: node
         correct: true
         text: { en: "A node that is large enough is added", zh: "新增一个足够大的节点" }
         explanation:
-          en: "The plugin has registered this event, and its hint finds that the pod could fit."
+          en: "The plugin has registered for this event, and its hint finds that the pod could fit."
           zh: "插件注册了这个事件，它的 hint 判断 Pod 可能放得下。"
       - id: volume
         text: { en: "A PersistentVolume is created", zh: "新建一个 PersistentVolume" }
@@ -50,10 +50,10 @@ questions:
           en: "This frees resources, which is what the plugin is waiting for."
           zh: "这会释放资源，正是插件等待的事件。"
       - id: second
-        text: { en: "Its backoff of one second is over", zh: "它 1 秒的退避结束了" }
+        text: { en: "Its one-second backoff expires", zh: "它 1 秒的退避结束了" }
         explanation:
           en: "Time alone only moves pods out of backoffQ. A refused pod stays until an event may help it, or until five minutes have passed."
-          zh: "单靠时间，只能离开 backoffQ。被拒绝的 Pod 要等到可能有帮助的事件，或者过 5 分钟。"
+          zh: "退避结束只能让 Pod 离开 backoffQ。被拒绝的 Pod 要等到可能有帮助的事件，或者过 5 分钟。"
 
   - id: error
     prompt:
@@ -74,7 +74,7 @@ questions:
       - id: active
         text: { en: "At the head of activeQ", zh: "在 activeQ 的最前面" }
         explanation:
-          en: "Then the scheduler would at once send another request to an API server that is already in trouble."
+          en: "Then the scheduler would immediately send another request to an API server that is already in trouble."
           zh: "那样调度器会马上再发一个请求，而 API Server 本来就有问题。"
       - id: bound
         text: { en: "On its node, because the scheduler has assumed it there", zh: "在节点上，因为已经 assume 了" }
@@ -84,8 +84,8 @@ questions:
 
   - id: in-flight
     prompt:
-      en: "A node is added while a pod is in flight, just before its filters refuse it. What would happen if the queue did not remember such events?"
-      zh: "Pod 在途时，就在被过滤插件拒绝之前，新增了一个节点。如果队列不保留这样的事件，会怎样？"
+      en: "A node is added while a pod is in flight, just before the filters refuse the pod. What would happen if the queue did not remember such events?"
+      zh: "某个 Pod 在途期间，集群新增了一个节点，紧接着这个 Pod 被过滤插件拒绝。如果队列不保留这样的事件，会怎样？"
     options:
       - id: sees
         text: { en: "Nothing bad, because the filters see the new node", zh: "没有影响，因为过滤时能看到新节点" }
@@ -96,7 +96,7 @@ questions:
         correct: true
         text: { en: "The pod would wait up to five minutes, although it fits", zh: "明明放得下，Pod 却可能要等 5 分钟" }
         explanation:
-          en: "When the event arrives, the pod is not in unschedulablePods yet. When it gets there, the event is over."
+          en: "When the event arrives, the pod is not in unschedulablePods yet. By the time it gets there, the event has passed."
           zh: "事件到来时，Pod 还不在 unschedulablePods；等它进去时，事件已经过去了。"
       - id: twice
         text: { en: "The pod would be scheduled twice", zh: "Pod 会被调度两次" }
@@ -117,7 +117,7 @@ questions:
       - id: node
         text: { en: "When the node is added", zh: "新增节点时" }
         explanation:
-          en: "The gating plugin has not registered this event, so nothing happens to the pod."
+          en: "The gating plugin has not registered for this event, so nothing happens to the pod."
           zh: "拦住它的插件没有注册这个事件，所以没有影响。"
       - id: five
         text: { en: "After five minutes", zh: "5 分钟之后" }
@@ -128,7 +128,7 @@ questions:
         correct: true
         text: { en: "As soon as the gate is removed, without any backoff", zh: "门控一移除就调度，不需要退避" }
         explanation:
-          en: "This update is the event that the plugin SchedulingGates waits for. The pod has never failed, so it has no backoff."
+          en: "This update is the event that the SchedulingGates plugin waits for. The pod has never failed, so it has no backoff."
           zh: "这次更新正是插件 SchedulingGates 等待的事件。Pod 从未失败过，所以没有退避。"
       - id: backoff
         text: { en: "One second after the gate is removed", zh: "门控移除 1 秒之后" }

@@ -18,7 +18,7 @@ questions:
       - id: error
         text: { en: "`Error`", zh: "`Error`" }
         explanation:
-          en: "This ends the whole cycle, so one node without the label would keep the pod from all the others."
+          en: "This ends the whole cycle, so one node without the label would keep the pod off all the other nodes too."
           zh: "这会结束整个周期。只因为一个节点没有标签，Pod 就哪里都去不了。"
       - id: skip
         text: { en: "`Skip`", zh: "`Skip`" }
@@ -66,14 +66,14 @@ questions:
       - id: abc
         text: { en: "A, B, C", zh: "A、B、C" }
         explanation:
-          en: "All three are called, but in reverse order: what was reserved last is given back first."
+          en: "All three are called, but in reverse order: what was reserved last is released first."
           zh: "三个都会调用，但顺序相反：最后预留的最先归还。"
       - id: cba
         correct: true
         text: { en: "C, B, A", zh: "C、B、A" }
         explanation:
           en: "All plugins are called in reverse order. C is called although it never reserved anything, so Unreserve must be idempotent."
-          zh: "按相反的顺序调用所有插件。C 没有预留过也会调用，所以 Unreserve 必须幂等。"
+          zh: "按相反的顺序调用所有插件。C 虽然没有预留过，也会被调用，所以 Unreserve 必须幂等。"
       - id: none
         text: { en: "None. The scheduler forgets the pod, and that is enough", zh: "都不调用。调度器 forget 这个 Pod 就够了" }
         explanation:
@@ -88,7 +88,7 @@ questions:
       - id: filter
         text: { en: "In Filter: refuse the pods until all eight are there", zh: "Filter：八个到齐之前都拒绝" }
         explanation:
-          en: "Then no pod ever gets a place, and you cannot find out whether there is room for all eight."
+          en: "Then none of the pods is ever assigned a node, and you cannot find out whether there is room for all eight."
           zh: "那样没有一个 Pod 能得到位置，也就无法知道是否放得下八个。"
       - id: permit
         correct: true
@@ -104,7 +104,7 @@ questions:
       - id: extender
         text: { en: "In an extender's filter", zh: "Extender 的 filter" }
         explanation:
-          en: "An extender cannot let a pod wait, and it is not told when a later step fails."
+          en: "An extender cannot make a pod wait, and it is not told when a later step fails."
           zh: "Extender 不能让 Pod 等待，后面的步骤失败时也得不到通知。"
 
   - id: extender-cost
@@ -154,7 +154,7 @@ questions:
         text: { en: "Once for each of the two priorities", zh: "两种优先级各一次" }
         explanation:
           en: "Nominated pods with a lower priority are not considered at all."
-          zh: "优先级更低的被提名 Pod 根本不考虑。"
+          zh: "被提名的 Pod 如果优先级更低，调度器根本不会考虑它。"
       - id: cycles
         text: { en: "Once in the scheduling cycle and once in the binding cycle", zh: "调度周期一次，绑定周期一次" }
         explanation:

@@ -7,7 +7,7 @@ questions:
       - id: two
         text: { en: "2: the largest single request", zh: "2：取最大的一项" }
         explanation:
-          en: "The containers run at the same time, so their requests are added. The sidecar runs next to them and counts too."
+          en: "The containers run at the same time, so their requests are added. The sidecar runs alongside them and counts too."
           zh: "容器同时运行，请求要相加；sidecar 与它们一起运行，也要计入。"
       - id: two-half
         correct: true
@@ -27,7 +27,7 @@ questions:
       zh: "一个节点有 8 个 CPU，使用率 90%，但上面的 Pod 只请求了 1 个。现在要调度一个请求 4 个 CPU 的 Pod，NodeResourcesFit 怎样判断？"
     options:
       - id: refuses
-        text: { en: "It refuses the node: 90% and 50% are more than 100%", zh: "拒绝：90% 加 50% 超过 100%" }
+        text: { en: "It refuses the node: 90% plus 50% is more than 100%", zh: "拒绝：90% 加 50% 超过 100%" }
         explanation:
           en: "The scheduler does not know the actual usage. It only adds up requests."
           zh: "调度器不知道实际使用率，只计算请求。"
@@ -35,7 +35,7 @@ questions:
         correct: true
         text: { en: "The pod fits: 1 + 4 is not more than 8", zh: "放得下：1 + 4 不超过 8" }
         explanation:
-          en: "Only requests are compared with the allocatable amount. That is why they should be realistic."
+          en: "Only requests are compared with the allocatable amount. That is why requests should be realistic."
           zh: "与可分配量比较的只有请求，所以请求应该符合实际。"
       - id: scores
         text: { en: "The pod fits, but the node gets a low score because it is busy", zh: "放得下，但因为使用率高而得分低" }
@@ -53,8 +53,8 @@ questions:
         correct: true
         text: { en: "`node(s) had untolerated taint(s)`", zh: "`node(s) had untolerated taint(s)`" }
         explanation:
-          en: "The taint belongs to the node. It stays, whichever pods leave."
-          zh: "污点属于节点，移走哪个 Pod 都不会消失。"
+          en: "The taint belongs to the node. It stays no matter which pods are removed."
+          zh: "污点属于节点，无论移走哪个 Pod，污点都还在。"
       - id: ports
         text: { en: "`node(s) didn't have free ports for the requested pod ports`", zh: "`node(s) didn't have free ports for the requested pod ports`" }
         explanation:
@@ -64,13 +64,13 @@ questions:
         correct: true
         text: { en: "`Insufficient cpu`, if the pod requests 16 CPUs and the node has 8", zh: "`Insufficient cpu`，Pod 请求 16 个 CPU，而节点总共只有 8 个" }
         explanation:
-          en: "Even the empty node would be too small. Since 1.34 the status is UnschedulableAndUnresolvable."
+          en: "The node would be too small even if it were empty. Since 1.34 the status is UnschedulableAndUnresolvable."
           zh: "节点就算空着也放不下。从 1.34 起，状态是 UnschedulableAndUnresolvable。"
       - id: near
         correct: true
         text: { en: "`node(s) didn't match pod affinity rules`", zh: "`node(s) didn't match pod affinity rules`" }
         explanation:
-          en: "A pod that has to be nearby is missing. Removing others does not bring it there."
+          en: "The pod that the new one must run near is not there, and removing other pods will not change that."
           zh: "附近缺少 Pod 需要的同伴，移走其他 Pod 不会让它出现。"
       - id: away
         text: { en: "`node(s) didn't match pod anti-affinity rules`", zh: "`node(s) didn't match pod anti-affinity rules`" }
@@ -92,7 +92,7 @@ questions:
         correct: true
         text: { en: "Two, one in zone a and one in zone b", zh: "2 个，a 区和 b 区各一个" }
         explanation:
-          en: "Zone c counts with 0 pods, so the smallest number stays 0. A second pod in zone a would have a skew of 2."
+          en: "Zone c counts with 0 pods, so the minimum stays 0. A second pod in zone a would have a skew of 2."
           zh: "c 区按 0 个 Pod 计算，所以最小值一直是 0。a 区再放一个，skew 就是 2。"
       - id: none
         text: { en: "None, because the constraint cannot be met", zh: "一个也不能，因为约束无法满足" }
@@ -107,7 +107,7 @@ questions:
     options:
       - id: existing
         correct: true
-        text: { en: "Pods on those nodes, or in the same domains, have anti-affinity rules that match it", zh: "那些节点上或同一个拓扑域里，有 Pod 声明了与它匹配的反亲和规则" }
+        text: { en: "Pods on those nodes, or in the same domains, have anti-affinity rules that match it", zh: "那些节点上（或同一拓扑域里）已有的 Pod 声明了反亲和规则，恰好匹配这个 Pod" }
         explanation:
           en: "Anti-affinity works both ways. Look at the manifests of the other pods."
           zh: "反亲和是双向的，应该检查其他 Pod 的 YAML。"
@@ -141,8 +141,8 @@ questions:
       - id: first
         text: { en: "Memory is checked before CPU", zh: "先检查内存，再检查 CPU" }
         explanation:
-          en: "The parts are sorted as text, so `2 …` comes before `3 …`."
-          zh: "各部分按文本排序，所以 `2 …` 在 `3 …` 前面。"
+          en: "The reasons are sorted as strings, so `2 …` comes before `3 …`."
+          zh: "各条原因按字符串排序，所以 `2 …` 在 `3 …` 前面。"
 
   - id: sampling
     prompt:
@@ -158,7 +158,7 @@ questions:
         correct: true
         text: { en: "All 5,000, and then it scores 20", zh: "全部 5000 个，然后给 20 个打分" }
         explanation:
-          en: "The search stops early only if enough nodes pass. That makes pods with rare requirements expensive."
+          en: "The search stops early only if enough nodes pass. So pods that fit on very few nodes are expensive to schedule."
           zh: "只有通过的节点足够多，才会提前停止。所以，要求越特殊的 Pod，调度开销越大。"
       - id: twenty
         text: { en: "As many as it takes to find the first of the 20", zh: "找到 20 个中的第一个就停止" }
