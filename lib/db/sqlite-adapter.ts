@@ -3,11 +3,12 @@ import { open, type FileHandle } from "node:fs/promises";
 import path from "node:path";
 import { PrismaLibSql } from "@prisma/adapter-libsql";
 import { SharedFlush } from "./flush";
+import { SqliteConnection } from "./sqlite-connection";
 import { LogKeeper } from "./sqlite-log";
 
 type Config = ConstructorParameters<typeof PrismaLibSql>[0];
 type Client = ReturnType<PrismaLibSql["createClient"]>;
-type Statement = Parameters<Client["execute"]>[0];
+type Statement = { readonly sql: string; readonly args: readonly unknown[] };
 type Connection = Awaited<ReturnType<PrismaLibSql["connect"]>>;
 
 const MEMORY = "file::memory:";
@@ -15,18 +16,19 @@ const MEMORY = "file::memory:";
 const BUSY_MS = 5_000;
 
 /**
- * libsql's adapter with three things put right for a server that must not lose what it acknowledged, and has many people at work:
- * a log (WAL) that is on the disk before a write is answered, without a stop for everybody ({@link flushWrites}); a wait instead of an error while another process writes; and transactions that take the write lock
- * when they begin (a deferred one that reads and then writes fails at once when another process wrote in between) and
- * stay on this connection (libsql opens a new one for each, and closes it only when collected). The adapter holds a lock
- * while a transaction is open, so nobody else's statement gets into it.
+ * libsql's adapter, changed for a busy server that must not lose what it has acknowledged:
+ *
+ * - A write is answered once the log (WAL) is on the disk, and nobody else waits for that ({@link flushWrites}).
+ * - Transactions take the write lock when they begin. One that reads first would fail if another process wrote in between.
+ * - Everything runs on one connection, which keeps its prepared statements. The adapter holds a lock while a
+ *   transaction is open, so no other statement gets into it.
  */
 export class SqliteAdapter extends PrismaLibSql {
   readonly #url: string;
 
   constructor(url: string) {
     if (url !== MEMORY) mkdirSync(path.dirname(url.slice("file:".length)), { recursive: true });
-    super({ url, timeout: BUSY_MS });
+    super({ url });
     this.#url = url;
   }
 
@@ -36,53 +38,50 @@ export class SqliteAdapter extends PrismaLibSql {
     return connection;
   }
 
-  override createClient(config: Config): Client {
-    const client = super.createClient(config);
-    // All take effect before this returns: libsql's local client works synchronously behind its promises.
-    void client.execute("PRAGMA journal_mode = WAL");
+  override createClient({ url }: Config): Client {
+    const file = url.replace(/^file:/, "");
+    const connection = new SqliteConnection(file, BUSY_MS);
+    connection.execute("PRAGMA journal_mode = WAL");
     // SQLite itself flushes only when it writes the log back.
-    void client.execute("PRAGMA synchronous = NORMAL");
+    connection.execute("PRAGMA synchronous = NORMAL");
     // sqlite-log.ts writes the log back, since each new one needs its mark. It is cut to what it holds when it begins anew.
-    void client.execute("PRAGMA wal_autocheckpoint = 0");
-    void client.execute("PRAGMA journal_size_limit = 0");
-    const execute = client.execute.bind(client) as (
-      statement: Statement,
-    ) => ReturnType<Client["execute"]>;
+    connection.execute("PRAGMA wal_autocheckpoint = 0");
+    connection.execute("PRAGMA journal_size_limit = 0");
     const log =
-      config.url === MEMORY
+      file === ":memory:"
         ? undefined
-        : new LogKeeper(config.url.slice("file:".length), { execute });
-    let inTransaction = false;
-    client.execute = async (statement: Statement) => {
-      const result = await execute(statement);
-      // The adapter lets no other statement in before this ends.
-      if (!inTransaction) await log?.keepShort();
-      return result;
-    };
-    client.transaction = async () => {
-      await execute("BEGIN IMMEDIATE");
-      let open = (inTransaction = true);
-      const end = async (statement: "COMMIT" | "ROLLBACK") => {
-        if (!open) return;
-        await execute(statement);
-        open = inTransaction = false;
-        await log?.keepShort();
-      };
-      return {
-        execute: (statement: Statement) => execute(statement),
-        batch: (statements: Parameters<Client["batch"]>[0]) => client.batch(statements),
-        executeMultiple: (sql: string) => client.executeMultiple(sql),
-        commit: () => end("COMMIT"),
-        rollback: () => end("ROLLBACK"),
-        close: () => void end("ROLLBACK"),
-        get closed() {
-          return !open;
-        },
-      } as Awaited<ReturnType<Client["transaction"]>>;
-    };
-    return client;
+        : new LogKeeper(file, { execute: async (sql) => connection.execute(sql) });
+    const executeMultiple = async (script: string) => connection.executeScript(script);
+    // Only what Prisma's adapter calls. It lets no other statement in before one of these has ended.
+    return {
+      executeMultiple,
+      close: () => connection.close(),
+      async execute({ sql, args }: Statement) {
+        const result = connection.execute(sql, args);
+        if (!onlyReads(sql)) await log?.keepShort();
+        return result;
+      },
+      async transaction() {
+        connection.execute("BEGIN IMMEDIATE");
+        let open = true;
+        const end = async (statement: "COMMIT" | "ROLLBACK") => {
+          if (!open) return;
+          connection.execute(statement);
+          open = false;
+          await log?.keepShort();
+        };
+        return {
+          executeMultiple,
+          execute: async ({ sql, args }: Statement) => connection.execute(sql, args),
+          commit: () => end("COMMIT"),
+          rollback: () => end("ROLLBACK"),
+        };
+      },
+    } as unknown as Client;
   }
 }
+
+const onlyReads = (sql: string) => /^\s*SELECT\b/i.test(sql);
 
 /**
  * Lets each write wait until the log is on the disk. SQLite would do so itself (`synchronous = FULL`), but in this thread, where all
@@ -97,7 +96,7 @@ function flushWrites(connection: Connection, log: string): void {
   const { queryRaw, executeRaw, executeScript, startTransaction, dispose } = connection;
   connection.queryRaw = async (query) => {
     const result = await queryRaw.call(connection, query);
-    if (!/^\s*SELECT\b/i.test(query.sql)) await disk.flushed();
+    if (!onlyReads(query.sql)) await disk.flushed();
     return result;
   };
   connection.executeRaw = async (query) => {

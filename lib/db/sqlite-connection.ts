@@ -1,0 +1,127 @@
+import type Libsql from "libsql";
+
+// Left to Node: the bundler would rename the package, and the native module must be loaded only once.
+const { default: Database } = await import(/* turbopackIgnore: true */ "libsql");
+
+export interface Result {
+  readonly columns: readonly string[];
+  readonly columnTypes: readonly string[];
+  readonly rows: readonly (readonly unknown[])[];
+  readonly rowsAffected: number;
+}
+
+interface Prepared extends Pick<Result, "columns" | "columnTypes"> {
+  readonly statement: Libsql.Statement;
+}
+
+/** The site has a few hundred different statements, and uses about fifty all the time. */
+const mostPrepared = 200;
+/** Anything else may change the schema, or takes effect when it is prepared. */
+const reusable = /^\s*(SELECT|INSERT|UPDATE|DELETE|WITH|BEGIN|COMMIT|ROLLBACK)\b/i;
+
+/**
+ * A connection to an SQLite file that prepares each statement once. libsql's own client prepares
+ * it on every call, which costs more than running it, and frees it only when it is garbage-collected.
+ */
+export class SqliteConnection {
+  readonly #db: Libsql.Database;
+  /** Least recently used first. */
+  readonly #prepared = new Map<string, Prepared>();
+
+  /** @param busyMs how long a statement waits for another process's lock */
+  constructor(file: string, busyMs: number) {
+    this.#db = explained(() => new Database(file, { timeout: busyMs }));
+  }
+
+  execute(sql: string, args: readonly unknown[] = []): Result {
+    return explained(() => {
+      const prepared = this.#prepared.get(sql) ?? this.#prepare(sql);
+      const result = this.#run(prepared, args.map(bindable));
+      if (reusable.test(sql)) this.#keep(sql, prepared);
+      else if (!/^PRAGMA\b/i.test(sql)) this.#prepared.clear();
+      return result;
+    });
+  }
+
+  executeScript(script: string): void {
+    this.#prepared.clear();
+    explained(() => this.#db.exec(script));
+  }
+
+  close(): void {
+    this.#prepared.clear();
+    this.#db.close();
+  }
+
+  #prepare(sql: string): Prepared {
+    const statement = this.#db.prepare(sql).safeIntegers(true);
+    const columns = statement.columns();
+    if (columns.length > 0) statement.raw(true);
+    return {
+      statement,
+      columns: columns.map(({ name }) => name),
+      columnTypes: columns.map(({ type }) => type ?? ""),
+    };
+  }
+
+  #run({ statement, columns, columnTypes }: Prepared, values: unknown[]): Result {
+    try {
+      if (columns.length === 0)
+        return { columns, columnTypes, rows: [], rowsAffected: statement.run(values).changes };
+      const rows = (statement.all(values) as unknown[][]).map((row) => row.map(readable));
+      return { columns, columnTypes, rows, rowsAffected: 0 };
+    } catch (error) {
+      if (error instanceof Database.SqliteError && error.code.startsWith("SQLITE_BUSY"))
+        this.#reset(statement, values);
+      throw error;
+    }
+  }
+
+  /**
+   * A write that found the database busy stays active, and until it is reset, later writes succeed
+   * but are not committed (tursodatabase/libsql-client-ts#352). libsql resets only in `get`, so
+   * the statement runs again, with writing turned off.
+   */
+  #reset(statement: Libsql.Statement, values: unknown[]): void {
+    this.#db.exec("PRAGMA query_only = ON");
+    try {
+      statement.get(values);
+    } catch {
+      // As intended.
+    } finally {
+      this.#db.exec("PRAGMA query_only = OFF");
+    }
+  }
+
+  #keep(sql: string, prepared: Prepared): void {
+    this.#prepared.delete(sql);
+    this.#prepared.set(sql, prepared);
+    const [oldest = ""] = this.#prepared.keys();
+    if (this.#prepared.size > mostPrepared) this.#prepared.delete(oldest);
+  }
+}
+
+/** The native module ends the process when it is given a value it does not know. */
+function bindable(value: unknown): unknown {
+  if (typeof value === "boolean") return value ? 1 : 0;
+  if (value instanceof Uint8Array) return Buffer.from(value);
+  if (value === null || typeof value === "string" || typeof value === "bigint") return value;
+  if (Number.isFinite(value)) return value;
+  throw new TypeError(`SQLite cannot store ${String(value)}.`);
+}
+
+function readable(value: unknown): unknown {
+  if (typeof value !== "bigint") return value;
+  if (!Number.isSafeInteger(Number(value))) throw new RangeError(`${value} is too large to read.`);
+  return Number(value);
+}
+
+/** Prisma passes on only an error's message, so its code goes there too. */
+function explained<T>(call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    if (error instanceof Database.SqliteError) error.message = `${error.code}: ${error.message}`;
+    throw error;
+  }
+}
