@@ -291,7 +291,16 @@ onEachDatabase("a limit of attempts", (databases) => {
     await expect(countAttempt(db, limit, "somebody", start)).rejects.toMatchObject({
       details: { retryAfter: 60 },
     });
-    await countAttempt(db, limit, "somebody", new Date(start.getTime() + 60_001));
+    // The sweep has just run, so the old window's row is still there.
+    await countAttempt(db, limit, "another", new Date(start.getTime() - 61_000));
+    await countAttempt(db, limit, "another", new Date(start.getTime() + 59_000));
+    const later = new Date(start.getTime() + 60_001);
+    for (let n = 0; n < 3; n += 1) await countAttempt(db, limit, "somebody", later);
+    await expect(countAttempt(db, limit, "somebody", later)).rejects.toMatchObject({
+      details: { retryAfter: 60 },
+    });
+    await countAttempt(db, limit, "a third", new Date(start.getTime() + 600_000));
+    expect(await db.rateLimit.count()).toBe(1);
   });
 });
 

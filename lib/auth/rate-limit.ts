@@ -27,6 +27,10 @@ export const limits = {
   export: { name: "export", attempts: 10, windowMs: 60 * 60_000 },
 } as const satisfies Record<string, Limit>;
 
+/** How often windows that have ended are deleted. */
+const sweepEveryMs = 60_000;
+let lastRowSweep = 0;
+
 /**
  * Counts an attempt; throws `too-many-requests` with `retryAfter` (seconds) when the window's attempts are used up.
  * Windows are fixed and kept in the database, so that a restart or a second server does not give attempts back.
@@ -39,29 +43,21 @@ export async function countAttempt(
 ): Promise<void> {
   const key = keyOf(limit, who);
   const resetAt = new Date(now.getTime() + limit.windowMs);
-  for (;;) {
-    const counted = await db.rateLimit.updateMany({
-      where: { key, resetAt: { gt: now }, count: { lt: limit.attempts } },
-      data: { count: { increment: 1 } },
-    });
-    if (counted.count === 1) return;
-    const row = await db.rateLimit.findUnique({ where: { key } });
-    if (row && row.resetAt > now) {
-      // Another request may have opened a new window in between; only a full one refuses.
-      if (row.count >= limit.attempts)
-        throw new Problem("too-many-requests", {
-          retryAfter: Math.ceil((row.resetAt.getTime() - now.getTime()) / 1000),
-        });
-      continue;
-    }
+  if (Math.abs(now.getTime() - lastRowSweep) > sweepEveryMs) {
+    lastRowSweep = now.getTime();
     await db.rateLimit.deleteMany({ where: { resetAt: { lte: now } } });
-    try {
-      await db.rateLimit.create({ data: { key, count: 1, resetAt } });
-      return;
-    } catch (error) {
-      if (!isUniqueViolation(error)) throw error;
-    }
   }
+  // One statement opens a window or counts in it, so attempts at the same moment cannot slip through.
+  const counted = await db.$executeRaw`
+    INSERT INTO "RateLimit" AS old ("key", "count", "resetAt") VALUES (${key}, 1, ${resetAt})
+    ON CONFLICT ("key") DO UPDATE SET
+      "count" = CASE WHEN old."resetAt" > ${now} THEN old."count" + 1 ELSE 1 END,
+      "resetAt" = CASE WHEN old."resetAt" > ${now} THEN old."resetAt" ELSE excluded."resetAt" END
+    WHERE old."resetAt" <= ${now} OR old."count" < ${limit.attempts}`;
+  if (counted === 1) return;
+  const full = await db.rateLimit.findUnique({ where: { key } });
+  const waitMs = (full?.resetAt ?? now).getTime() - now.getTime();
+  throw new Problem("too-many-requests", { retryAfter: Math.max(1, Math.ceil(waitMs / 1000)) });
 }
 
 /** Open windows of this process, by key. */
@@ -73,7 +69,7 @@ let lastSweep = 0;
  * each save of a draft in the database would be as much work as the save.
  */
 export function countHere(limit: Limit, who: string, now = Date.now()): void {
-  if (now - lastSweep > 60_000) {
+  if (now - lastSweep > sweepEveryMs) {
     lastSweep = now;
     for (const [key, { resetAt }] of windows) if (resetAt <= now) windows.delete(key);
   }

@@ -34,7 +34,8 @@ export function viewerOf(user: UserRow): Viewer {
 
 /** The viewer of a session, or null when the account is gone or its sessions were ended since. */
 export async function viewerOfSession(db: Database, claim: SessionClaim): Promise<Viewer | null> {
-  const user = await db.user.findUnique({ where: { id: claim.userId } });
+  // Every request asks this, and `findUnique` costs half as much again: it tries to batch.
+  const user = await db.user.findFirst({ where: { id: claim.userId } });
   return user?.sessionVersion === claim.sessionVersion && !user.disabledAt ? viewerOf(user) : null;
 }
 

@@ -116,7 +116,7 @@ export async function saveDraft(
     return await db.$transaction(async (tx) => {
       const row = await tx.draft.findUnique({ where: { userId_lab: where } });
       if (!row) {
-        await tx.draft.create({ data: { ...where, ...next, revision: 1 } });
+        await tx.draft.create({ data: { ...where, ...next, revision: 1 }, select: { lab: true } });
         return { ...saved, revision: 1 };
       }
       // The same text again, such as after an answer that was lost on its way.
@@ -203,7 +203,13 @@ export async function storeCopy(tx: Queryable, copy: Copy, now: Date): Promise<v
       await tx.draftRevision.update({ where, data: { why, savedAt } });
     return;
   }
-  await tx.draftRevision.upsert({ where, create: { ...copy, filesHash }, update: {} });
+  // With an empty update, Prisma would read first, and two equal copies at once would collide.
+  await tx.draftRevision.upsert({
+    where,
+    create: { ...copy, filesHash },
+    update: { filesHash },
+    select: { id: true },
+  });
   const copies = await tx.draftRevision.findMany({
     where: { userId, lab },
     select: { id: true, why: true, savedAt: true },

@@ -73,6 +73,7 @@ export async function recordGrade(
         diverged,
         createdAt: now,
       },
+      select: { submissionId: true },
     });
     // Gradebooks read a summary of each student's grades, which is now out of date.
     await tx.transcript.upsert({
@@ -85,7 +86,9 @@ export async function recordGrade(
       await tx.labPass.upsert({
         where: { userId_lab: { userId, lab } },
         create: { userId, lab, labVersion: report.labVersion, submissionId, passedAt: now },
-        update: {},
+        // Changes nothing, but makes the upsert one statement.
+        update: { lab },
+        select: { lab: true },
       });
     }
     return { recorded: true, diverged };

@@ -78,20 +78,19 @@ export async function submit(
   const comparable = run !== undefined && run.labVersion === lab.version && run.seed === recordSeed;
   try {
     if (earlier) return viewOf(await runAgain(db, earlier));
-    return viewOf(
-      await db.$transaction(async (tx) =>
-        tx.submission.create({
-          data: {
-            ...key,
-            ...(await nextTurn(tx, viewer.id)),
-            files,
-            seed: recordSeed,
-            browserTraceHash: comparable ? run.traceHash : null,
-          },
-          include: { grade: true },
-        }),
-      ),
+    const stored = await db.$transaction(async (tx) =>
+      tx.submission.create({
+        data: {
+          ...key,
+          ...(await nextTurn(tx, viewer.id)),
+          files,
+          seed: recordSeed,
+          browserTraceHash: comparable ? run.traceHash : null,
+        },
+        omit: { files: true },
+      }),
     );
+    return viewOf({ ...stored, grade: null });
   } catch (error) {
     if (!isUniqueViolation(error)) throw error;
     // The same click twice: the other request stored it.
