@@ -1,4 +1,4 @@
-import { EventEmitter } from "node:events";
+import { EventEmitter, setMaxListeners } from "node:events";
 
 const shared = globalThis as typeof globalThis & {
   reconcileGradingNews?: EventEmitter;
@@ -21,7 +21,11 @@ export function onChangeOf(submissionId: string, listener: () => void): () => vo
 }
 
 function stopping(): AbortController {
-  return (shared.reconcileStopping ??= new AbortController());
+  if (!shared.reconcileStopping) {
+    shared.reconcileStopping = new AbortController();
+    setMaxListeners(0, shared.reconcileStopping.signal);
+  }
+  return shared.reconcileStopping;
 }
 
 /** Aborts when the server is asked to end: what stays open on purpose must close, or it would hold the server up. */

@@ -1,5 +1,7 @@
+import { getEventListeners, setMaxListeners } from "node:events";
 import { expect, test } from "vitest";
 import type { SubmissionDetail } from "@/lib/progress";
+import { serverStopping } from "./grading-news";
 import { LineWatch } from "./line-watch";
 import { submissionEvents } from "./submission-events";
 
@@ -19,6 +21,7 @@ test("one person has twenty streams at most; closing one makes room, and others 
     });
   const first = new AbortController();
   const rest = new AbortController();
+  setMaxListeners(0, rest.signal);
   open("eve", first.signal);
   for (let i = 1; i < 20; i++) open("eve", rest.signal);
   expect(() => open("eve", rest.signal)).toThrow(
@@ -28,6 +31,14 @@ test("one person has twenty streams at most; closing one makes room, and others 
   first.abort();
   expect(open("eve", rest.signal).status).toBe(200);
   rest.abort();
+  expect(getEventListeners(serverStopping(), "abort")).toEqual([]);
+});
+
+test("a stream ends if its reader left before it began", async () => {
+  const events = submissionEvents("ada", "s", async () => queued, AbortSignal.abort(), {
+    follow: () => () => undefined,
+  });
+  expect(await events.text()).toContain('"state":"queued"');
 });
 
 test("a stream tells the place in line, and a verdict that another process recorded", async () => {

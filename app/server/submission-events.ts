@@ -33,6 +33,8 @@ export function submissionEvents(
 ): Response {
   if ((streams.get(person) ?? 0) >= MOST_STREAMS)
     throw new Problem("too-many-requests", { retryAfter: 10 });
+  // Not `AbortSignal.any`: the server's signal would keep a reference to each stream's for good.
+  const ends = [signal, serverStopping()];
   const encoder = new TextEncoder();
   let cancelled = false;
   let stop = () => undefined as void;
@@ -77,12 +79,14 @@ export function submissionEvents(
         unfollow();
         clearInterval(heartbeat);
         off();
+        for (const end of ends) end.removeEventListener("abort", stop);
         // Closing a stream that its reader has cancelled throws.
         if (!cancelled) controller.close();
       };
-      AbortSignal.any([signal, serverStopping()]).addEventListener("abort", stop, { once: true });
+      for (const end of ends) end.addEventListener("abort", stop);
       send("retry: 2000\n\n");
       await look();
+      if (ends.some((end) => end.aborted)) stop();
     },
     cancel() {
       cancelled = true;

@@ -8,7 +8,7 @@ export async function answerAsWeb(
   outgoing: ServerResponse,
 ): Promise<void> {
   const gone = new AbortController();
-  outgoing.once("close", () => gone.abort());
+  outgoing.once("close", () => outgoing.writableFinished || gone.abort());
   const response = await answer(requestOf(incoming, gone.signal));
   const cookies = response.headers.getSetCookie();
   outgoing.statusCode = response.status;
