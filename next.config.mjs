@@ -5,8 +5,12 @@ const config = {
   output: "standalone",
   // Next would otherwise guess the root from lock files in the folders above.
   outputFileTracingRoot: import.meta.dirname,
-  // Stopping `next dev` while it writes this cache can leave it broken, and every page then fails.
-  experimental: { turbopackFileSystemCacheForDev: false },
+  experimental: {
+    // Stopping `next dev` while it writes this cache can leave it broken, and every page then fails.
+    turbopackFileSystemCacheForDev: false,
+    // Most routes are rarely used. Loading them all at the start costs seconds and memory.
+    preloadEntriesOnStart: false,
+  },
   poweredByHeader: false,
   reactStrictMode: true,
   // Types are checked by `npm run types`, once, with the native compiler; a second pass here would only repeat it.

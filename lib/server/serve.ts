@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import type next from "next";
 import { type Environment, readEnvironment } from "@/lib/config/environment";
 import { processCounts } from "@/lib/config/machine";
@@ -26,6 +27,11 @@ const site = globalThis as typeof globalThis & {
     pathname: string,
   ) => ((request: Request) => Promise<Response>) | undefined;
 };
+
+// On a machine with plenty of memory, V8 lets garbage grow to three times the live heap.
+setFlagsFromString("--heap-growing-percent=30");
+// The only WebAssembly here is Prisma's, whose results are cached. Optimizing it would take 60 MB.
+setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
 
 const dir = import.meta.dirname;
 // The standalone folder has no next.config.mjs; Next's own server.js hands over the built configuration in this way, too.
