@@ -26,12 +26,25 @@ interface Answer {
   readonly text: string;
 }
 
+/** Times of pages, one after another, on a site where nothing else happens. */
+export async function pagesAlone(url: string): Promise<number[]> {
+  const times: number[] = [];
+  for (let round = 0; round < 50; round++)
+    for (const page of pages) {
+      const begun = performance.now();
+      const { status } = await send(url + page, "GET", compressed);
+      if (status !== 200) throw new Error(`${page} was answered with ${status}.`);
+      times.push(performance.now() - begun);
+    }
+  return times;
+}
+
 /** Times of one person's saves, one after another, on a site where nothing else happens. It also warms the server up. */
 export async function savesAlone(root: string, url: string, { cookie }: Person): Promise<number[]> {
   const solution = solutionOf(root);
   const times: number[] = [];
-  for (const page of pages) await send(url + page, "GET", compressed);
-  for (let revision = 0; revision < 200; revision++) {
+  // As many as one person may make in a minute.
+  for (let revision = 0; revision < 240; revision++) {
     const files = { ...solution, "queue.ts": `${solution["queue.ts"]}// ${revision}` };
     const begun = performance.now();
     const { status } = await send(
@@ -61,8 +74,11 @@ export async function work(
   const [file = ""] = Object.keys(solution);
   let lost = 0;
 
-  async function timed(kind: Kind, call: () => Promise<Answer>): Promise<Answer | undefined> {
-    const begun = performance.now();
+  async function timed(
+    kind: Kind,
+    call: () => Promise<Answer>,
+    begun = performance.now(),
+  ): Promise<Answer | undefined> {
     try {
       const answer = await call();
       times[kind].push(performance.now() - begun);
@@ -121,9 +137,12 @@ export async function work(
           if (answer?.status !== 202) return;
           const { id } = (JSON.parse(answer.text) as { submission: { id: string } }).submission;
           // Ends with the verdict, as on the page.
-          const { text } = await ask("GET", `/api/submissions/${id}/events`);
-          times.verdict.push(performance.now() - begun);
-          if (!text.includes('"verdict":"passed"')) fail("verdict: not passed");
+          const heard = await timed(
+            "verdict",
+            () => ask("GET", `/api/submissions/${id}/events`),
+            begun,
+          );
+          if (heard && !heard.text.includes('"verdict":"passed"')) fail("verdict: not passed");
         }),
       ]);
       if (!acknowledged) return;

@@ -1,6 +1,7 @@
 import { sessionCookie } from "@/lib/auth/session-cookie";
 import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { migrate } from "@/lib/db/migrate";
+import { readerCookie } from "@/lib/server/reader-cookie";
 
 /** Somebody who is signed in. */
 export interface Person {
@@ -40,7 +41,9 @@ export async function settle(
     Array.from({ length: people }, async (_, n) => {
       const id = `person-${n}`;
       const { name, value } = await sessionCookie({ userId: id, sessionVersion: 1 }, false);
-      return { id, cookie: `${name}=${value}` };
+      // A browser has this one, too, after its first page.
+      const reader = readerCookie((asked) => (asked === name ? value : undefined), false);
+      return { id, cookie: `${name}=${value}; ${reader?.name}=${reader?.value}` };
     }),
   );
 }
