@@ -1,21 +1,29 @@
 # Reconcile in one container: a read-only root, an ordinary user, one volume. Nothing is fetched at run time.
 #   docker build -t reconcile . && docker run -p 3000:3000 -v reconcile-data:/data reconcile
 
-# `npm run release` replaces the tag with its digest.
-ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
+# The digest is that of the index, which covers amd64 and arm64.
+ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim@sha256:d6aa754f16b3197301076f047b5def2f02ea1dbbc2ca920407d46d7ec7f87b20
 
-FROM ${NODE_IMAGE} AS build
+# Every command runs in this stage, on the builder's own architecture, so no target needs emulation.
+# Old builders do not set BUILDPLATFORM; on arm64, pass it to them with --build-arg.
+FROM --platform=${BUILDPLATFORM:-linux/amd64} ${NODE_IMAGE} AS build
 WORKDIR /app
-ENV NEXT_TELEMETRY_DISABLED=1
 # For build machines behind a proxy with a certificate of its own: a PEM bundle in the build context, and its name here.
 ARG EXTRA_CA_CERTS=
+ENV NEXT_TELEMETRY_DISABLED=1 NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/app/$EXTRA_CA_CERTS}
 COPY package.json package-lock.json .npmrc ${EXTRA_CA_CERTS} ./
 COPY scripts/*.mjs ./scripts/
 # `npm ci`, with the record that keeps the build from installing again.
-RUN if [ -n "$EXTRA_CA_CERTS" ]; then export NODE_EXTRA_CA_CERTS="/app/$EXTRA_CA_CERTS"; fi; \
-  node -e "import('./scripts/bootstrap.mjs').then((tools) => tools.ensureInstalled())"
+RUN node -e "import('./scripts/bootstrap.mjs').then((tools) => tools.ensureInstalled())"
 COPY . .
 RUN npm run build
+# SQLite is the only native code that the site runs. Swap in the target's.
+ARG TARGETARCH
+RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
+  && mkdir /native /data && cp package.json package-lock.json .npmrc /native \
+  && npm ci --prefix /native --omit=dev --ignore-scripts --cpu="$cpu" --loglevel=error \
+  && rm -r .next/standalone/node_modules/@libsql/linux-* \
+  && cp -r /native/node_modules/@libsql/linux-"$cpu"-* .next/standalone/node_modules/@libsql/
 
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE
@@ -31,7 +39,7 @@ COPY --from=build /app/content ./content
 COPY --from=build /app/labs ./labs
 COPY --from=build /app/prisma ./prisma
 # Owned by the user that serves, so that a fresh named volume is writable for it.
-RUN mkdir /data && chown 1000:1000 /data
+COPY --from=build --chown=1000:1000 /data /data
 USER 1000:1000
 VOLUME /data
 EXPOSE 3000

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the image and runs it with a read-only root, no capabilities and no network. It needs neither
-# Docker nor an image registry: the base is Debian from debootstrap, plus the Node.js on the PATH.
+# Builds the image for amd64 and arm64, and runs this machine's with a read-only root, no capabilities and no network.
+# It needs neither Docker nor an image registry: the base is Debian from debootstrap, plus the Node.js on the PATH.
 # Run it as root, with buildah and debootstrap installed. Arguments go to `buildah build`.
 # BASE_ROOT names a debootstrap folder to reuse.
 set -euo pipefail
@@ -11,9 +11,9 @@ for tool in buildah debootstrap ip; do
 done
 
 work=$(mktemp -d)
-trap 'rm -rf --one-file-system "$work"' EXIT
+trap 'buildah rm --all >/dev/null; rm -rf --one-file-system "$work"' EXIT
 # Its own storage, so the check leaves nothing behind.
-buildah() { command buildah --root "$work/storage" --runroot "$work/run" --storage-driver vfs "$@"; }
+buildah() { command buildah --root "$work/storage" --runroot "$work/run" "$@"; }
 
 root=${BASE_ROOT:-$work/root}
 [ -d "$root" ] || debootstrap --variant=minbase --include=ca-certificates,libstdc++6 bookworm "$root"
@@ -24,10 +24,13 @@ base=$(buildah from scratch)
 buildah add --quiet "$base" "$root" /
 buildah config --env PATH=/usr/local/bin:/usr/bin:/bin "$base"
 buildah commit --quiet --rm "$base" localhost/base
-digest=$(buildah images --format '{{.Digest}}' localhost/base)
 
-buildah build --isolation chroot --format docker --pull=never \
-  --build-arg "NODE_IMAGE=localhost/base@$digest" --tag localhost/reconcile "$@" .
+own=$(dpkg --print-architecture)
+build() {
+  buildah build --isolation chroot --format docker --pull=never --layers --build-arg "BUILDPLATFORM=linux/$own" "$@" .
+}
+build --platform "linux/$own" --build-arg "NODE_IMAGE=localhost/base@$(buildah images --format '{{.Digest}}' localhost/base)" \
+  --tag localhost/reconcile "$@"
 config=$(buildah inspect --type image localhost/reconcile |
   node -p 'JSON.stringify(JSON.parse(fs.readFileSync(0)).Docker.config)')
 user=$(node -p 'JSON.parse(process.argv[1]).User' "$config")
@@ -51,3 +54,12 @@ run_locked_down() {
 export -f run_locked_down
 export image user config
 unshare --net --mount --pid --kill-child bash -euc run_locked_down <deploy/image-story.mjs
+
+# The other architecture's image can't run here. Build it on an empty base, which proves that the build needs no
+# emulation, and check that all native code in it is for that architecture (the ELF header's e_machine).
+if [ "$own" = amd64 ]; then other=arm64 machine=183; else other=amd64 machine=62; fi
+build --platform "linux/$other" --from localhost/base --build-arg NODE_IMAGE=scratch --tag localhost/other "$@"
+image=$(buildah mount "$(buildah from --pull=never --arch "$other" localhost/other)")
+found=$(find "$image" -name '*.node' -exec od -An -tu2 -j18 -N2 {} \; | sort -u | xargs)
+[ "$found" = "$machine" ] || { echo "The $other image has native code for ELF machine '$found', not $machine." >&2; exit 1; }
+echo "The $other image builds."

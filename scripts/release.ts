@@ -27,15 +27,6 @@ function run(command: string, ...args: string[]): void {
   });
 }
 
-/** What the Dockerfile's base image is today, by digest. */
-function resolveBase(engine: string, platform: string): string {
-  const tag = /^ARG NODE_IMAGE=(.+)$/m.exec(readFileSync("Dockerfile", "utf8"))?.[1] ?? "";
-  run(engine, "pull", platform, tag);
-  return execFileSync(engine, ["image", "inspect", "--format={{index .RepoDigests 0}}", tag])
-    .toString()
-    .trim();
-}
-
 function buildImage(engine: string, arch: string, base: string | undefined, flags: string[]): void {
   try {
     execFileSync(engine, ["info"], { stdio: "ignore" });
@@ -44,15 +35,16 @@ function buildImage(engine: string, arch: string, base: string | undefined, flag
       `${engine} is not available. Choose another with --engine, or skip the image: npm run release -- archive`,
     );
   }
-  const platform = `--platform=linux/${arch}`;
   const name = `reconcile:${version}-${arch}`;
   const file = `dist/reconcile-${version}-${arch}.image.tar`;
-  const args = [`NODE_IMAGE=${base ?? resolveBase(engine, platform)}`, `VERSION=${version}`];
+  const args = [`VERSION=${version}`, ...(base ? [`NODE_IMAGE=${base}`] : [])];
   run(
     engine,
     "build",
-    platform,
+    `--platform=linux/${arch}`,
     ...args.map((arg) => `--build-arg=${arg}`),
+    // Podman's default format has no health check.
+    ...(engine === "podman" ? ["--format=docker"] : []),
     ...flags,
     `--tag=${name}`,
     ".",
