@@ -31,7 +31,7 @@ questions:
   - id: broken-metric
     prompt:
       en: "An HPA with 10 replicas scales on CPU and queue length. For an hour, CPU has called for 3 replicas and the queue metric has been unavailable. What happens?"
-      zh: "一个 HPA 同时看 CPU 和队列长度，现有 10 个副本。一个小时以来，CPU 只需要 3 个副本，队列指标一直读不到。结果如何？"
+      zh: "一个 HPA 同时看 CPU 和队列长度，现有 10 个副本。过去一个小时里，按 CPU 算只需要 3 个副本，队列指标一直读不到。结果如何？"
     options:
       - id: stays
         correct: true
@@ -75,7 +75,7 @@ questions:
           zh: "9 个"
         explanation:
           en: "Nine is the highest recommendation in the window."
-          zh: "按窗口内的任何一个推荐值，九个都够用。"
+          zh: "窗口内最高的推荐值是 9。"
       - id: twelve
         text:
           en: "12, until the recommendation stops changing"

@@ -18,7 +18,7 @@ questions:
       - id: api-server
         text: { en: "The API server gives out the addresses", zh: "地址由 API Server 分配" }
         explanation:
-          en: "It knows only the range of the node. Which pod gets which address is decided on the node."
+          en: "It knows only the node's address range. Which pod gets which address is decided on the node."
           zh: "它只知道节点的地址段。哪个 Pod 用哪个地址，由节点决定。"
       - id: kubelet
         text: { en: "The kubelet starts only one pod at a time", zh: "kubelet 一次只启动一个 Pod" }

@@ -5,7 +5,7 @@ questions:
       zh: "Dockerfile 里有 `COPY .env /srv/`，下一行是 `RUN rm /srv/.env`。谁能读到这个文件？"
     options:
       - id: nobody
-        text: { en: "Nobody, it was deleted", zh: "没有人，它已经被删除" }
+        text: { en: "Nobody, it was deleted", zh: "谁都读不到，文件已经删了" }
         explanation:
           en: "`COPY` and `RUN` each create a layer. The second one can only hide what the first one contains."
           zh: "这两条指令各生成一层。后一层只能遮住前一层的内容，不能删除它。"
@@ -72,7 +72,7 @@ questions:
       - id: library
         text: { en: "From `docker.io/library/registry/web`", zh: "从 `docker.io/library/registry/web`" }
         explanation:
-          en: "`library/` is only added to names with a single word, such as `nginx`."
+          en: "`library/` is added only to names with no slash, such as `nginx`."
           zh: "只有 `nginx` 这样只有一段的名称，前面才会加上 `library/`。"
 
   - id: policy

@@ -65,7 +65,7 @@ questions:
         text: { en: "A readiness probe with `initialDelaySeconds: 90`", zh: "一个 `initialDelaySeconds: 90` 的就绪探针" }
         explanation:
           en: "A readiness probe never restarts anything, so an application that hangs stays hung."
-          zh: "就绪探针不会重启任何东西，应用卡死之后就一直卡着。"
+          zh: "就绪探针不会触发重启，应用卡死之后就一直卡着。"
       - id: both
         correct: true
         text: { en: "A startup probe that allows more than 90 seconds, and a liveness probe", zh: "一个等待时间超过 90 秒的启动探针，再加一个存活探针" }

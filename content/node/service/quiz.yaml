@@ -97,7 +97,7 @@ questions:
   - id: sticky
     prompt:
       en: "A Service has `sessionAffinity: ClientIP` with the default timeout of three hours. A client inside the cluster opens a new connection every two hours. When might it end up on a different pod?"
-      zh: "某个 Service 设置了 `sessionAffinity: ClientIP`，超时为默认的 3 小时。集群内的一个客户端每 2 小时打开一个新连接。它的连接什么时候可能转到别的 Pod？"
+      zh: "某个 Service 设置了 `sessionAffinity: ClientIP`，超时为默认的 3 小时。集群内的一个客户端每 2 小时新建一个连接。它的连接什么时候可能转到别的 Pod？"
     options:
       - id: three
         text: { en: "After three hours", zh: "3 小时之后" }
@@ -111,7 +111,7 @@ questions:
           en: "As long as the pod is among the usable endpoints and the client reconnects before the timeout, the client stays on that pod."
           zh: "只要原来的 Pod 还在可用的端点里，客户端又在超时之前再次连接，就不会换 Pod。"
       - id: each
-        text: { en: "With each new connection", zh: "每次打开新连接时" }
+        text: { en: "With each new connection", zh: "每次新建连接时" }
         explanation:
           en: "That is what happens without session affinity."
           zh: "没有会话保持时才是这样。"

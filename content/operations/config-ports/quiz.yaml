@@ -56,7 +56,7 @@ questions:
   - id: update
     prompt:
       en: "You edit a ConfigMap. In which case does a running container see the change?"
-      zh: "修改 ConfigMap 后，哪种用法在运行中的容器里会跟着变？"
+      zh: "修改 ConfigMap 后，哪种用法能让运行中的容器看到新内容？"
     options:
       - id: env
         text:
@@ -87,7 +87,7 @@ questions:
     options:
       - id: half
         text:
-          en: "Use the first new port and the second old one"
+          en: "Switch the first port, and leave the second as it was"
           zh: "第一个用新端口，第二个沿用旧端口"
         explanation:
           en: "No one asked for that combination, and it was never validated."

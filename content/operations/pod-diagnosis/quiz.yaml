@@ -71,12 +71,12 @@ questions:
           zh: "GPU 节点的 CPU 使用率"
         explanation:
           en: "The scheduler adds up requests. An idle node can be fully reserved."
-          zh: "调度器累加的是请求量，空闲的节点也可能已经分配完了。"
+          zh: "调度器累加的是 requests，空闲的节点也可能已经分配完了。"
       - id: requests
         correct: true
         text:
           en: "CPU requests on the GPU nodes"
-          zh: "GPU 节点上的 CPU 请求量"
+          zh: "GPU 节点上的 CPU requests"
         explanation:
           en: "Those nodes passed the selector, but have too little unreserved CPU."
           zh: "这两个节点符合选择器，只是剩余可分配的 CPU 不够。"
