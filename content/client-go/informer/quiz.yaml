@@ -45,7 +45,7 @@ questions:
       - id: gap
         text: { en: "Losing events between the list and the watch", zh: "list 与 watch 之间丢失事件" }
         explanation:
-          en: "What prevents that is the version in the list's *answer*. The watch begins there, whatever the list asked for."
+          en: "What prevents that is the version in the list *response*. The watch begins there, whatever the list asked for."
           zh: "不丢事件靠的是 list *响应*里的版本：无论请求了什么版本，watch 都从响应里的版本开始。"
       - id: expired
         text: { en: "Getting a second 410", zh: "再次收到 410" }
@@ -74,7 +74,7 @@ questions:
       - id: final
         text: { en: "The object's state at the time of its deletion", zh: "对象被删除时的状态" }
         explanation:
-          en: "That is exactly the \"final state unknown\" in the name. `obj` is only the last state this informer saw."
+          en: "As the name says, the final state is unknown. `obj` is only the last state this informer saw."
           zh: "名字里的 Unknown 指的正是它。`obj` 只是这个 Informer 最后见到的状态。"
       - id: last-delta
         text: { en: "That the handler has seen every earlier state", zh: "处理函数已收到此前的每个状态" }
@@ -116,17 +116,17 @@ questions:
     options:
       - id: stored
         correct: true
-        text: { en: "From the object that is in the store", zh: "从存储里的对象" }
+        text: { en: "From the object that is in the store", zh: "看存储里的对象" }
         explanation:
           en: "Apply the index function to the *stored* object, and you get exactly the values its key is listed under."
           zh: "对存储里的对象调用索引函数，得到的正是它的 key 目前所在的索引值。"
       - id: arriving
-        text: { en: "From the object that has just arrived", zh: "从刚收到的对象" }
+        text: { en: "From the object that has just arrived", zh: "看刚收到的对象" }
         explanation:
           en: "It only mentions n2. It does not say where the pod was before."
           zh: "它只包含 n2，不包含之前的节点。"
       - id: type
-        text: { en: "From the type of the delta, `Updated`", zh: "从 delta 的类型 `Updated`" }
+        text: { en: "From the type of the delta, `Updated`", zh: "看 delta 的类型 `Updated`" }
         explanation:
           en: "The type only says how the change was reported. It could also be `Replaced`."
           zh: "类型只说明变化是怎么来的，也可能是 `Replaced`。"
@@ -146,7 +146,7 @@ questions:
         text: { en: "Changes to different objects could be applied out of order, so the store could show combinations that never existed", zh: "不同对象的变化可能乱序应用，存储里会出现从未有过的组合" }
         explanation:
           en: "DeltaFIFO groups changes by key, so a later change to one object can come before an earlier change to another. RealFIFO preserves the server's order."
-          zh: "DeltaFIFO 按 key 合并，一个对象较晚的变化可能先于另一个对象较早的变化。RealFIFO 则保持服务端的顺序。"
+          zh: "DeltaFIFO 按 key 分组，一个对象较晚的变化可能先于另一个对象较早的变化。RealFIFO 则保持服务端的顺序。"
       - id: lost
         text: { en: "DeltaFIFO lost events", zh: "DeltaFIFO 会丢失事件" }
         explanation:

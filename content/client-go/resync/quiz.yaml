@@ -100,7 +100,7 @@ questions:
         text: { en: "An error", zh: "一个错误" }
         explanation:
           en: "There is no error, although one would help. The handler is added, but never resynced."
-          zh: "不会报错，虽然报错反而更好。处理函数会正常加入，只是永远不会 resync。"
+          zh: "要是报错倒好了，可惜不会。处理函数会正常加入，只是永远不会 resync。"
 
   - id: late
     prompt:

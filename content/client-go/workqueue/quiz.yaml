@@ -8,7 +8,7 @@ questions:
         text: { en: "Not at all, because a worker already has it", zh: "一次也没有，因为已经有 worker 在处理它" }
         explanation:
           en: "The worker may have read the object before those changes. The key left *dirty* when the work started, so the adds mark it again."
-          zh: "worker 读到的对象可能早于这些变化。key 在开始处理时就离开了 *dirty*，所以这几次 add 会重新标记它。"
+          zh: "worker 读取对象时，这些变化可能还没发生。key 在开始处理时就离开了 *dirty*，所以这几次 add 会重新标记它。"
       - id: one
         correct: true
         text: { en: "Once, after `done`", zh: "一次，在 `done` 之后" }

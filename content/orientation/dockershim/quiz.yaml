@@ -61,19 +61,19 @@ questions:
       - id: one
         text: { en: "One, because a pod is one container to Docker", zh: "一个，因为在 Docker 看来，一个 Pod 就是一个容器" }
         explanation:
-          en: "Docker has no pods. It sees each container by itself."
+          en: "Docker has no pods. It sees only individual containers."
           zh: "Docker 没有 Pod 的概念，它看到的是一个个单独的容器。"
       - id: two
         text: { en: "Two, one for each container", zh: "两个，每个容器一个" }
         explanation:
-          en: "Both are listed, but a third container has to hold the network that they share."
-          zh: "这两个确实都在，但还有一个容器，负责持有它们共享的网络。"
+          en: "Both are listed, but a third container has to keep their shared network namespace alive."
+          zh: "这两个确实都在，但还有一个容器，负责维持它们共享的网络命名空间。"
       - id: three
         correct: true
         text: { en: "Three: the pause container is the pod's sandbox", zh: "三个：pause 容器充当 Pod 的沙箱" }
         explanation:
-          en: "It holds the network. The other two join it, so a restart of either does not change the pod's address."
-          zh: "它持有网络，另外两个容器加入它的网络。所以其中任何一个重启，Pod 的地址都不变。"
+          en: "It keeps the network namespace alive. The other two join that namespace, so restarting either does not change the pod's address."
+          zh: "它维持着网络命名空间，另外两个容器都加入其中。所以其中任何一个重启，Pod 的地址都不变。"
 
   - id: breaks
     kind: multiple

@@ -8,12 +8,12 @@ questions:
         correct: true
         text: { en: "One, as before", zh: "一个，和原来一样" }
         explanation:
-          en: "Four members need three for a write. All you have added is one more machine that can fail."
+          en: "With four members, three must agree to a write. All you have added is one more machine that can fail."
           zh: "四个成员要有三个同意才能写入。你只是多了一台可能出故障的机器。"
       - id: two
         text: { en: "Two, because half of them are left", zh: "两个，因为还剩一半" }
         explanation:
-          en: "Half is not enough. If it were, both halves of a divided cluster could write."
+          en: "Half is not enough. If it were, both halves of a partitioned cluster could write."
           zh: "一半不够。否则集群被隔成两半时，两边都能写入。"
       - id: three
         text: { en: "Three, as long as the leader survives", zh: "三个，只要 Leader 还在" }

@@ -40,7 +40,7 @@ questions:
       - id: candidate-notices
         text: { en: "The first candidate notices that the vote was not on disk", zh: "第一个 Candidate 会发现这一票没有落盘" }
         explanation:
-          en: "It cannot notice. The answer looks the same, whether the vote was synced or not."
+          en: "It has no way to tell. The reply looks the same whether the vote was synced or not."
           zh: "它发现不了：不管选票是否落盘，收到的回复都一样。"
       - id: term-eight
         text: { en: "It comes back in term 8, so there is no problem", zh: "它重启后处于任期 8，所以没有问题" }
@@ -118,7 +118,7 @@ questions:
           zh: "另外三台构成多数派，一两个超时之内就会选出 Leader。"
       - id: two-terms
         correct: true
-        text: { en: "In plain Raft, two servers believe that they are the leader, in different terms, and only one of them can commit", zh: "在基本的 Raft 中，有两台服务器认为自己是 Leader，任期不同，只有一台能提交" }
+        text: { en: "In plain Raft, two servers believe that they are the leader, in different terms, and only one of them can commit", zh: "在原版 Raft 中，有两台服务器认为自己是 Leader，任期不同，只有一台能提交" }
         explanation:
           en: "This is allowed. Raft guarantees at most one leader per term, not at most one at a time. With CheckQuorum the old leader steps down on its own after an election timeout."
           zh: "这是允许的：Raft 保证的是一个任期只有一个 Leader，而不是任何时刻只有一个。启用 CheckQuorum 后，旧 Leader 过一个选举超时就会主动退位。"
@@ -131,7 +131,7 @@ questions:
         text: { en: "The old leader has become a follower because it lost its majority", zh: "旧 Leader 失去了多数派，已经变成 Follower" }
         explanation:
           en: "In plain Raft it does not notice. Only a message from a later term makes it step down. CheckQuorum adds exactly this."
-          zh: "在基本的 Raft 中它并不知道，只有更高任期的消息才会让它退位。CheckQuorum 补上的正是这一点。"
+          zh: "在原版 Raft 中它并不知道，只有更高任期的消息才会让它退位。CheckQuorum 补上的正是这一点。"
 
   - id: prevote
     prompt:
@@ -142,7 +142,7 @@ questions:
         text: { en: "Two leaders in one term", zh: "同一个任期出现两个 Leader" }
         explanation:
           en: "Plain Raft already prevents that, with one vote per term and overlapping majorities."
-          zh: "一个任期一票，加上多数派必有交集，基本的 Raft 已经做到了。"
+          zh: "一个任期一票，加上多数派必有交集，原版 Raft 已经做到了。"
       - id: split
         text: { en: "Split votes", zh: "选票分散，无人当选" }
         explanation:

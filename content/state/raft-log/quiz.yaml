@@ -36,7 +36,7 @@ questions:
         text: { en: "They are committed", zh: "都已经提交" }
         explanation:
           en: "Two copies may not be a majority. And even a majority of copies commits an entry only if it is from the current leader's term."
-          zh: "两个副本不一定是多数。即使是多数，Leader 也只能按副本数提交自己任期的条目。"
+          zh: "两个副本不一定是多数。即使是多数，也只有当前 Leader 任期内的条目才能凭副本数提交。"
       - id: terms
         text: { en: "They have the same terms, but the commands may differ", zh: "任期相同，但命令可能不同" }
         explanation:
@@ -58,7 +58,7 @@ questions:
         text: { en: "No. It appends an entry from term 4, and commits both once a majority has that one", zh: "不可以。先追加一个任期 4 的条目，等它复制到多数服务器，两个一起提交" }
         explanation:
           en: "After that, nobody can win an election without a vote from a server whose last entry is from term 4 or later. A log like that contains entry 6."
-          zh: "此后，任何服务器要当选，都至少需要其中一台的选票，而它们最后一个条目的任期不低于 4。当选者的日志至少要一样新，所以一定包含第 6 条。"
+          zh: "此后，任何服务器要当选，都至少需要这个多数派中一台的选票，而这些服务器最后一个条目的任期不低于 4。当选者的日志至少要一样新，所以一定包含第 6 条。"
       - id: four
         text: { en: "Only when four of five servers have it", zh: "五台中有四台才可以" }
         explanation:
@@ -133,7 +133,7 @@ questions:
           zh: "包含第一次命令的那部分日志可能已经删除，也可能这个 Leader 还没有收到。"
       - id: machine
         correct: true
-        text: { en: "The state machine, which remembers each client's last number and answer", zh: "状态机，它记住每个客户端最后一个命令的序号和结果" }
+        text: { en: "The state machine, which remembers the number and result of each client's last command", zh: "状态机，它记住每个客户端最后一个命令的序号和结果" }
         explanation:
           en: "It is the same on all servers, it survives a change of leader, and it is part of the snapshot."
           zh: "状态机在所有服务器上都相同，更换 Leader 后依然存在，而且包含在快照里。"
@@ -163,4 +163,4 @@ questions:
         text: { en: "Any committed value, because committed entries never change", zh: "任何已提交的值，因为已提交的条目不会改变" }
         explanation:
           en: "The entries do not change, but the other side may have committed newer ones."
-          zh: "条目确实不会改变，但另一边可能已经提交了更新的条目。"
+          zh: "条目确实不会改变，但另一边可能已经提交了新的条目。"

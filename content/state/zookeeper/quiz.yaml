@@ -73,11 +73,11 @@ questions:
   - id: hangs
     prompt:
       en: "All clients are healthy and none believes that it holds the lock, yet none can get it. The lowest znode belongs to a client that is itself waiting. What has probably happened?"
-      zh: "没有人持有锁，所有客户端都正常，却谁也得不到锁。编号最小的节点，属于一个正在等待的客户端。最可能的原因是什么？"
+      zh: "所有客户端都正常，也都不认为自己持有锁，却谁也得不到锁。编号最小的节点，属于一个正在等待的客户端。最可能的原因是什么？"
     options:
       - id: forgotten
         correct: true
-        text: { en: "The answer to its first `create` was lost, and it has created a second znode", zh: "它第一次 `create` 的响应丢失了，于是又创建了第二个节点" }
+        text: { en: "The response to its first `create` was lost, so it created a second znode", zh: "它第一次 `create` 的响应丢失了，于是又创建了第二个节点" }
         explanation:
           en: "Now it waits behind its own first znode. A random id in the name lets it recognize the first one."
           zh: "它正排在自己的第一个节点后面。在名称里加上随机 id，就能认出第一个节点。"
