@@ -27,8 +27,7 @@ RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
 
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE
-ARG VERSION=unreleased
-LABEL org.opencontainers.image.version=${VERSION} org.opencontainers.image.base.name=${NODE_IMAGE}
+LABEL org.opencontainers.image.base.name=${NODE_IMAGE}
 ENV NODE_ENV=production PORT=3000 DATA_DIR=/data
 WORKDIR /app
 COPY --from=build /app/package.json /app/LICENSE ./

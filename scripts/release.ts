@@ -37,12 +37,13 @@ function buildImage(engine: string, arch: string, base: string | undefined, flag
   }
   const name = `reconcile:${version}-${arch}`;
   const file = `dist/reconcile-${version}-${arch}.image.tar`;
-  const args = [`VERSION=${version}`, ...(base ? [`NODE_IMAGE=${base}`] : [])];
   run(
     engine,
     "build",
     `--platform=linux/${arch}`,
-    ...args.map((arg) => `--build-arg=${arg}`),
+    // Not a build argument: Podman 4 would reuse an earlier version's label from its cache.
+    `--label=org.opencontainers.image.version=${version}`,
+    ...(base ? [`--build-arg=NODE_IMAGE=${base}`] : []),
     // Podman's default format has no health check.
     ...(engine === "podman" ? ["--format=docker"] : []),
     ...flags,
