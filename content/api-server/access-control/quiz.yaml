@@ -146,7 +146,7 @@ questions:
   - id: escalation
     prompt:
       en: "A user named helm has all verbs on roles and rolebindings except `escalate` and `bind`, and may read pods. It tries to create a Role that allows deleting pods. What happens?"
-      zh: "用户 helm 对 roles 和 rolebindings 拥有除 `escalate` 和 `bind` 以外的所有动词，还能读取 Pod。它试图创建一个允许删除 Pod 的 Role，结果如何？"
+      zh: "用户 helm 对 roles 和 rolebindings 拥有除 `escalate` 和 `bind` 以外的所有权限，还能读取 Pod。它试图创建一个允许删除 Pod 的 Role，结果如何？"
     options:
       - id: fine
         text: { en: "The role is created, because helm may `create` roles", zh: "创建成功，因为它有 roles 的 `create`" }

@@ -96,7 +96,7 @@ questions:
     options:
       - id: wait
         correct: true
-        text: { en: "They queue for the remaining seats, and the level gets its own back within 10 seconds", zh: "先排队使用剩下的席位，借出的席位 10 秒内收回" }
+        text: { en: "They queue for the remaining seats, and the level reclaims the lent seats within 10 seconds", zh: "先排队使用剩下的席位，借出的席位 10 秒内收回" }
         explanation:
           en: "At the next adjustment, the level gets back what it needs before other levels can borrow."
           zh: "下一次划分时，这个级别会优先收回自己需要的席位，剩下的才借给别人。"

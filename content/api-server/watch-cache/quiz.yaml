@@ -83,7 +83,7 @@ questions:
   - id: bookmark
     prompt:
       en: "What does a bookmark save a client from?"
-      zh: "bookmark 让客户端避免了什么？"
+      zh: "bookmark 能帮客户端省去什么麻烦？"
     options:
       - id: list
         correct: true
@@ -110,7 +110,7 @@ questions:
   - id: slow
     prompt:
       en: "A client does not read its watch, and its buffer on the server is full. What does the API server do?"
-      zh: "某个客户端不读取自己的 watch，服务端上的缓冲区满了。API Server 会怎么做？"
+      zh: "某个客户端一直不读取 watch 发来的事件，它在服务端的缓冲区满了。API Server 会怎么做？"
     options:
       - id: drop
         text: { en: "It skips events until there is room", zh: "跳过一些事件，直到有空位" }

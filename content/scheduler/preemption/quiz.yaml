@@ -24,10 +24,10 @@ questions:
   - id: reprieve
     prompt:
       en: "A node with 4 CPUs runs pod `a` (priority 30, 3 CPUs) and pod `b` (priority 10, 1 CPU). A new pod with priority 50 needs 2 CPUs. Which pods have to go?"
-      zh: "一个有 4 个 CPU 的节点运行着 `a`（优先级 30，3 个 CPU）和 `b`（优先级 10，1 个 CPU）。优先级为 50 的新 Pod 需要 2 个 CPU。哪些 Pod 要离开？"
+      zh: "一个有 4 个 CPU 的节点运行着 `a`（优先级 30，3 个 CPU）和 `b`（优先级 10，1 个 CPU）。优先级为 50 的新 Pod 需要 2 个 CPU。要移走哪些 Pod？"
     options:
       - id: both
-        text: { en: "Both", zh: "两个都要离开" }
+        text: { en: "Both", zh: "两个都要移走" }
         explanation:
           en: "Both are removed from the copy of the node first. But then each is put back if the new pod still fits."
           zh: "两个都会先从节点的副本上移走，但随后只要新 Pod 仍放得下，就会逐个放回。"

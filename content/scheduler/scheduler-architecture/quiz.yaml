@@ -16,10 +16,10 @@ questions:
           en: "It does so at the end of the scheduling cycle, before it looks at the next pod."
           zh: "这发生在调度周期结束时，那时还没有开始调度下一个 Pod。"
       - id: informer
-        text: { en: "The informer has reported the pod on `n1`", zh: "Informer 已经通知 Pod 在 `n1` 上" }
+        text: { en: "The informer has reported the pod on `n1`", zh: "调度器已经从 Informer 得知 Pod 在 `n1` 上" }
         explanation:
           en: "It can only report what the API server knows, and the API server learns of it when the pod is bound."
-          zh: "Informer 只能通知 API Server 已知的变化，而 API Server 要到绑定时才知道。"
+          zh: "Informer 的消息都来自 API Server，而 API Server 要到绑定时才知道。"
       - id: lock
         text: { en: "`n1` is locked in the API server", zh: "`n1` 在 API Server 里被加了锁" }
         explanation:
@@ -77,7 +77,7 @@ questions:
           en: "Then the scheduler would immediately send another request to an API server that is already in trouble."
           zh: "那样调度器会马上再发一个请求，而 API Server 本来就有问题。"
       - id: bound
-        text: { en: "On its node, because the scheduler has assumed it there", zh: "在节点上，因为已经 assume 了" }
+        text: { en: "On its node, because the scheduler has assumed that it is there", zh: "在节点上，因为已经 assume 了" }
         explanation:
           en: "The assumption is undone with `ForgetPod`."
           zh: "绑定失败后会用 `ForgetPod` 撤销。"

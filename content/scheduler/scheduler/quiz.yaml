@@ -75,7 +75,7 @@ questions:
       - id: away
         text: { en: "`node(s) didn't match pod anti-affinity rules`", zh: "`node(s) didn't match pod anti-affinity rules`" }
         explanation:
-          en: "There are pods that the new one must stay away from. Preemption may remove exactly those."
+          en: "There are pods that the new one must stay away from. Preemption may be able to remove them."
           zh: "原因是附近有这个 Pod 必须避开的 Pod，而抢占可以把它们移走。"
 
   - id: spread-tainted-zone
@@ -112,7 +112,7 @@ questions:
           en: "Anti-affinity works both ways. Look at the manifests of the other pods."
           zh: "反亲和是双向的，应该检查其他 Pod 的 YAML。"
       - id: default
-        text: { en: "The cluster's default constraints spread it", zh: "集群的默认分布约束把它分散开了" }
+        text: { en: "The cluster's default spread constraints keep it off those nodes", zh: "集群的默认分布约束不允许它放在那些节点上" }
         explanation:
           en: "The default constraints only influence the score. They never refuse a node."
           zh: "默认约束只影响打分，不会拒绝节点。"
