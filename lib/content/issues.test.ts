@@ -71,6 +71,12 @@ const cases: readonly Case[] = [
     says: /UTF-16/,
   },
   {
+    code: "file-encoding",
+    spoil: ["labs/loop-lab/starter/a.ts", "", Buffer.from("let a;", "utf16le")],
+    at: "labs/loop-lab/starter/a.ts:1",
+    says: /save the file as UTF-8/,
+  },
+  {
     code: "yaml-syntax",
     spoil: [course, "title: { en: Basics", "title: { en: [Basics"],
     at: `${course}:3`,

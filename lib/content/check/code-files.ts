@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import { checkEncoding, decodeText } from "../decode";
 import type { ContentFiles } from "../files";
 import { errorAt, type ContentIssue } from "../issue";
@@ -16,13 +17,11 @@ export async function checkCode(
 
 async function checkFile(files: ContentFiles, file: string): Promise<ContentIssue | null> {
   const bytes = (await files.readBytes(file)) ?? new Uint8Array();
-  try {
-    new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    return null;
-  } catch {
-    return (
-      checkEncoding(file, decodeText(bytes)) ??
-      errorAt("file-encoding", file, 1, "code is saved as UTF-8, and this file is in UTF-16")
-    );
-  }
+  // UTF-16 without a byte-order mark can be valid UTF-8, with a NUL beside each letter.
+  return (
+    checkEncoding(file, decodeText(bytes)) ??
+    (isUtf8(bytes)
+      ? null
+      : errorAt("file-encoding", file, 1, "code is saved as UTF-8, and this file is in UTF-16"))
+  );
 }
