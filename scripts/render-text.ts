@@ -42,14 +42,13 @@ export async function textRenderer(): Promise<RenderText> {
   return (text) => void renderToStaticMarkup(renderMdx(text, components));
 }
 
-/** The components import style sheets, which Node does not read: they are bundled first. */
+/** Bundled first: the components import style sheets, which Node does not read, and React's production build renders much faster. */
 async function load(): Promise<Bundle> {
   const { outputFiles } = await build({
     stdin: { contents: source, resolveDir: projectRoot(), loader: "ts" },
     outdir: projectPath("build", "check"),
     write: false,
     bundle: true,
-    packages: "external",
     platform: "node",
     format: "cjs",
     jsx: "automatic",

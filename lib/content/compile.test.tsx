@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
 import { compileMdx } from "./compile";
-import { markHeadingIds } from "./mdx-tree";
+import { markHeadingIds, parseMdx } from "./mdx-tree";
 import { renderMdx } from "./render";
 
 const words = { heading: "Notes", back: "Back" };
@@ -65,6 +65,17 @@ test("a term takes the punctuation behind it along, and nothing else", async () 
   );
   const text = `<Term id="a">租约</Term>）。然后 <Term id="b">lease</Term> runs`;
   expect(await html(text, { Term })).toBe(`<p><b title="）。">租约</b>然后 <b>lease</b> runs</p>`);
+});
+
+test("a text that was parsed before compiles to the same page, and its tree stays as it was", async () => {
+  const text = markHeadingIds(
+    '## "Keys" {#keys}\n\n<kbd>K</kbd>, [a link][a] and a note[^1].\n\n```sh\nls\n```\n\n[a]: /a\n[^1]: Here.',
+  );
+  const tree = parseMdx(text);
+  // The body only says which languages to load: the page comes from the tree.
+  const compiled = await compileMdx("```sh\n```", words, {}, tree);
+  expect(renderToStaticMarkup(renderMdx(compiled, {}))).toBe(await html(text));
+  expect(tree).toEqual(parseMdx(text));
 });
 
 test("the same text is compiled once", async () => {

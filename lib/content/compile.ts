@@ -1,6 +1,7 @@
 import path from "node:path";
 import { createHash } from "node:crypto";
 import rehypeShiki from "@shikijs/rehype/core";
+import type { Root } from "mdast";
 import { bundleMDX } from "mdx-bundler";
 import pLimit from "p-limit";
 import remarkGfm from "remark-gfm";
@@ -40,12 +41,14 @@ export interface FootnoteWords {
 /**
  * Compiles a checked text. The same text is compiled once per process.
  * @param body front matter blanked, heading ids marked (see mdx-tree.ts)
+ * @param tree the body as the check parsed it, which saves parsing it again
  * @throws the compiler's VFileMessage, with line and column
  */
 export function compileMdx(
   body: string,
   footnotes: FootnoteWords,
   images: TextImages = {},
+  tree?: Root,
 ): Promise<CompiledMdx> {
   const key = createHash("sha256")
     .update(JSON.stringify([body, footnotes, images]))
@@ -53,7 +56,7 @@ export function compileMdx(
   const known = cache.get(key);
   if (known) return known;
   const compiled = atMostTwo(async () => {
-    const text = run?.earlier[key] ?? (await compile(body, footnotes, images));
+    const text = run?.earlier[key] ?? (await compile(body, footnotes, images, tree));
     if (run) run.used[key] = text;
     return text;
   });
@@ -67,6 +70,7 @@ async function compile(
   body: string,
   footnotes: FootnoteWords,
   images: TextImages,
+  tree: Root | undefined,
 ): Promise<CompiledMdx> {
   const fences = body.matchAll(/^[\s>*+\d.)-]*(?:`{3,}|~{3,})[ \t]*([^\s`]+)/gm);
   const shiki = await highlighterFor([...fences].map(([, name = ""]) => codeLanguageOf(name)));
@@ -77,7 +81,7 @@ async function compile(
       options.remarkPlugins = [
         ...(options.remarkPlugins ?? []),
         [remarkGfm, gfmOptions],
-        expandShorthand,
+        tree ? parsedAs(tree) : expandShorthand,
         [placeImages, images],
         headingIds,
         joinChinese,
@@ -101,4 +105,11 @@ async function compile(
     }),
   });
   return { code };
+}
+
+/** Remark plugin: stands in for the parser. The other plugins change the tree, so they get a copy. */
+function parsedAs(tree: Root) {
+  return function (this: { parser?: unknown }): void {
+    this.parser = () => structuredClone(tree);
+  };
 }

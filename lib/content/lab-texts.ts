@@ -34,7 +34,12 @@ export async function readLabTexts(
     issues.push(...found.filter(({ code }) => !lenient.has(code)));
     if (hasErrors(issues)) return null;
     try {
-      return await compileMdx(parsed.document.body, footnoteWords[locale], images);
+      return await compileMdx(
+        parsed.document.body,
+        footnoteWords[locale],
+        images,
+        parsed.document.tree,
+      );
     } catch (error) {
       issues.push(syntaxIssue(file, parsed.document.body, error));
       return null;

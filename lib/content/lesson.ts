@@ -20,7 +20,12 @@ export async function assembleLesson(
   const own = folder.issues.filter((issue) => issue.file === document.file);
   if (own.some(cannotBeShown)) return { ok: false, issues: folder.issues };
   try {
-    const { code } = await compileMdx(document.body, footnoteWords[locale], folder.images[locale]);
+    const { code } = await compileMdx(
+      document.body,
+      footnoteWords[locale],
+      folder.images[locale],
+      document.tree,
+    );
     return {
       ok: true,
       issues: folder.issues,

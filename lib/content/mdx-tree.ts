@@ -28,11 +28,11 @@ export function markHeadingIds(body: string): string {
 /** A single tilde is no mark: in Chinese it stands between numbers (5~10 分钟，20~30 个). */
 export const gfmOptions = { singleTilde: false };
 
+const parser = createProcessor({ remarkPlugins: [[remarkGfm, gfmOptions]] });
+
 /** Parses a body whose heading ids are marked. Throws the parser's VFileMessage, with line and column. */
 export function parseMdx(markedBody: string): Root {
-  const tree = createProcessor({ remarkPlugins: [[remarkGfm, gfmOptions]] }).parse(
-    markedBody,
-  ) as Root;
+  const tree = parser.parse(markedBody) as Root;
   expandShorthand()(tree);
   return tree;
 }
