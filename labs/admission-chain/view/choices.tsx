@@ -1,3 +1,4 @@
+import { Select } from "@/lib/ui/figure/select";
 import {
   hookNames,
   type AdmissionFigureStrings,
@@ -61,32 +62,5 @@ export function Choices({ strings, choice, onChange }: ChoicesProps) {
         </div>
       ))}
     </fieldset>
-  );
-}
-
-interface SelectProps {
-  readonly label: string;
-  readonly value: string;
-  /** Values and words. */
-  readonly options: readonly (readonly string[])[];
-  readonly onChange: (value: string) => void;
-}
-
-function Select({ label, value, options, onChange }: SelectProps) {
-  return (
-    <label className={styles.choice}>
-      <span>{label}</span>
-      <select
-        className={styles.select}
-        value={value}
-        onChange={(event) => onChange(event.target.value)}
-      >
-        {options.map(([option = "", words = option]) => (
-          <option key={option} value={option}>
-            {words}
-          </option>
-        ))}
-      </select>
-    </label>
   );
 }

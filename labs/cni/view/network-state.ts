@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/sim";
+import { fieldsOf, type Fields } from "@/lib/ui/trace-viewer/read-json";
 
 export interface ShownPod {
   readonly name: string;
@@ -32,8 +33,6 @@ export interface ShownPacket {
   readonly request: ShownWay;
   readonly reply?: ShownWay;
 }
-
-type Fields = Readonly<Record<string, Json | undefined>>;
 
 /** A node's network from its state in a trace; undefined if the state is something else. */
 export function nodeOf(name: string, state: Json | undefined): ShownNode | undefined {
@@ -90,12 +89,6 @@ function wayOf(way: Json | undefined): ShownWay | undefined {
 /** `/run/netns/web` is the pod web. */
 function shortOf(netns: string): string {
   return netns.split("/").at(-1) ?? netns;
-}
-
-function fieldsOf(value: Json | undefined): Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value)
-    ? (value as Fields)
-    : {};
 }
 
 function listOf(state: Json | undefined, field: string): readonly Fields[] {

@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/sim";
+import { fieldsOf, type Fields } from "@/lib/ui/trace-viewer/read-json";
 
 /** One rule, in the parts that the picture has words for. */
 export interface ShownRule {
@@ -35,8 +36,6 @@ export interface ShownWay {
   readonly ending: string;
   readonly pods: ReadonlyMap<string, readonly ShownPod[]>;
 }
-
-type Fields = Readonly<Record<string, Json | undefined>>;
 
 /** Reads a way from the states of a trace's processes; undefined if there is none. */
 export function wayOf(states: ReadonlyMap<string, Json>): ShownWay | undefined {
@@ -88,12 +87,6 @@ function ruleOf(rule: Fields, node: Fields, decides: boolean): ShownRule {
     masquerade: rule.masquerade === true,
     decides,
   };
-}
-
-function fieldsOf(value: Json | undefined): Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value)
-    ? (value as Fields)
-    : {};
 }
 
 function list(value: Json | undefined): readonly Json[] {

@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
+import { StepButtons } from "@/lib/ui/figure/step-buttons";
 import { StorePicture } from "./picture";
 import type { Call, Pointer, Step, Strings, Watcher } from "./types";
 import { ViewAt } from "./view-at";
@@ -50,34 +51,14 @@ export function MvccStoreFigure({ locale, strings, story, run }: MvccStoreFigure
 
   return (
     <div className={styles.figure}>
-      <div
-        className={styles.steps}
-        role="group"
-        aria-label={strings.step(at + 1, steps.length, current)}
-      >
-        <button
-          type="button"
-          className={styles.button}
-          aria-disabled={at === 0}
-          onClick={() => go(at - 1)}
-        >
-          {strings.back}
-        </button>
-        <button
-          type="button"
-          className={styles.main}
-          aria-disabled={at >= steps.length - 1}
-          onClick={() => go(at + 1)}
-        >
-          {strings.next}
-        </button>
-        <button type="button" className={styles.button} onClick={() => show(story, run(story), 0)}>
-          {strings.restart}
-        </button>
-        <span className={styles.count} aria-hidden>
-          {strings.step(at + 1, steps.length, current)}
-        </span>
-      </div>
+      <StepButtons
+        words={strings}
+        position={strings.step(at + 1, steps.length, current)}
+        at={at}
+        count={steps.length}
+        onGo={go}
+        onRestart={() => show(story, run(story), 0)}
+      />
       <p className={styles.event} role="status">
         {strings.events[step.event.id](step.event)}
       </p>

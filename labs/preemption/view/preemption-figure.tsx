@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
+import { LabeledRange } from "@/lib/ui/figure/labeled-range";
 import { Nodes } from "./nodes";
 import type { Explored, PreemptorForm, Sieve, Strings } from "./types";
 import { pictureWords } from "./words";
@@ -36,32 +37,24 @@ export function PreemptionFigure({ locale, strings, start, explore }: Preemption
         aria-label={strings.pod}
         onSubmit={(event) => event.preventDefault()}
       >
-        <label className={styles.range}>
-          <span>
-            {strings.priority} <output>{form.priority}</output>
-          </span>
-          <input
-            type="range"
-            min={0}
-            max={100}
-            step={5}
-            value={form.priority}
-            onChange={(event) => change({ priority: Number(event.target.value) })}
-          />
-        </label>
-        <label className={styles.range}>
-          <span>
-            {strings.cpu} <output>{form.cpu / 1000}</output>
-          </span>
-          <input
-            type="range"
-            min={1000}
-            max={9000}
-            step={500}
-            value={form.cpu}
-            onChange={(event) => change({ cpu: Number(event.target.value) })}
-          />
-        </label>
+        <LabeledRange
+          label={strings.priority}
+          text={String(form.priority)}
+          min={0}
+          max={100}
+          step={5}
+          value={form.priority}
+          onChange={(priority) => change({ priority })}
+        />
+        <LabeledRange
+          label={strings.cpu}
+          text={String(form.cpu / 1000)}
+          min={1000}
+          max={9000}
+          step={500}
+          value={form.cpu}
+          onChange={(cpu) => change({ cpu })}
+        />
         <div className={styles.wishes}>
           {wishes.map((wish) => (
             <label key={wish}>

@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
+import { LabeledRange } from "@/lib/ui/figure/labeled-range";
 import { Table } from "./table";
 import type { Explored, Placed, PodForm, Strings } from "./types";
 import { tableWords } from "./words";
@@ -41,32 +42,24 @@ export function SchedulerFigure({ locale, strings, start, explore }: SchedulerFi
         aria-label={strings.pod}
         onSubmit={(event) => event.preventDefault()}
       >
-        <label className={styles.range}>
-          <span>
-            {strings.cpu} <output>{form.cpu / 1000}</output>
-          </span>
-          <input
-            type="range"
-            min={0}
-            max={5000}
-            step={250}
-            value={form.cpu}
-            onChange={(event) => change({ cpu: Number(event.target.value) })}
-          />
-        </label>
-        <label className={styles.range}>
-          <span>
-            {strings.memory} <output>{form.memory / 1024} GiB</output>
-          </span>
-          <input
-            type="range"
-            min={0}
-            max={10_240}
-            step={512}
-            value={form.memory}
-            onChange={(event) => change({ memory: Number(event.target.value) })}
-          />
-        </label>
+        <LabeledRange
+          label={strings.cpu}
+          text={String(form.cpu / 1000)}
+          min={0}
+          max={5000}
+          step={250}
+          value={form.cpu}
+          onChange={(cpu) => change({ cpu })}
+        />
+        <LabeledRange
+          label={strings.memory}
+          text={`${form.memory / 1024} GiB`}
+          min={0}
+          max={10_240}
+          step={512}
+          value={form.memory}
+          onChange={(memory) => change({ memory })}
+        />
         <div className={styles.wishes}>
           {wishes.map((wish) => (
             <label key={wish}>

@@ -1,6 +1,7 @@
 "use client";
 
 import { useCallback, useEffect, useState } from "react";
+import { StepButtons } from "@/lib/ui/figure/step-buttons";
 import { Controls } from "./controls";
 import { Picture } from "./picture";
 import type { Call, Step, Strings } from "./types";
@@ -47,34 +48,14 @@ export function WorkqueueFigure({ strings, story, run }: WorkqueueFigureProps) {
 
   return (
     <div className={styles.figure}>
-      <div
-        className={styles.steps}
-        role="group"
-        aria-label={strings.step(at + 1, steps.length, step.time)}
-      >
-        <button
-          type="button"
-          className={styles.button}
-          aria-disabled={at === 0}
-          onClick={() => go(at - 1)}
-        >
-          {strings.back}
-        </button>
-        <button
-          type="button"
-          className={styles.main}
-          aria-disabled={at >= steps.length - 1}
-          onClick={() => go(at + 1)}
-        >
-          {strings.next}
-        </button>
-        <button type="button" className={styles.button} onClick={() => tell(story, 0)}>
-          {strings.restart}
-        </button>
-        <span className={styles.count} aria-hidden>
-          {strings.step(at + 1, steps.length, step.time)}
-        </span>
-      </div>
+      <StepButtons
+        words={strings}
+        position={strings.step(at + 1, steps.length, step.time)}
+        at={at}
+        count={steps.length}
+        onGo={go}
+        onRestart={() => tell(story, 0)}
+      />
       <p className={styles.event} role="status">
         {strings.events[step.event.id](step.event)}
       </p>

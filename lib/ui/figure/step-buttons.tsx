@@ -1,0 +1,43 @@
+import styles from "./figure.module.css";
+
+export interface StepButtonsProps {
+  readonly words: { readonly back: string; readonly next: string; readonly restart: string };
+  /** Says in words where the story is. */
+  readonly position: string;
+  /** Index of the step that is shown. */
+  readonly at: number;
+  readonly count: number;
+  /** Also called with an index beyond either end, since the buttons stay focusable there. */
+  readonly onGo: (to: number) => void;
+  readonly onRestart: () => void;
+}
+
+/** Leads through the steps of a figure's story. */
+export function StepButtons({ words, position, at, count, onGo, onRestart }: StepButtonsProps) {
+  return (
+    <div className={styles.steps} role="group" aria-label={position}>
+      <button
+        type="button"
+        className={styles.button}
+        aria-disabled={at === 0}
+        onClick={() => onGo(at - 1)}
+      >
+        {words.back}
+      </button>
+      <button
+        type="button"
+        className={styles.main}
+        aria-disabled={at >= count - 1}
+        onClick={() => onGo(at + 1)}
+      >
+        {words.next}
+      </button>
+      <button type="button" className={styles.button} onClick={onRestart}>
+        {words.restart}
+      </button>
+      <span className={styles.count} aria-hidden>
+        {position}
+      </span>
+    </div>
+  );
+}
