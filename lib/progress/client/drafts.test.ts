@@ -160,12 +160,12 @@ describe("drafts in the browser", () => {
     globalThis.indexedDB = new IDBFactory();
     const elsewhere = page(server, "ada");
     await elsewhere.load();
-    await vi.waitFor(async () =>
-      expect(await elsewhere.history()).toMatchObject({
+    await expect
+      .poll(() => elsewhere.history())
+      .toMatchObject({
         whole: true,
         copies: [{ files: files("an hour's work"), why: "reset" }],
-      }),
-    );
+      });
   });
 
   it("whose session has ended wait on the device, and are saved after signing in again", async () => {

@@ -173,16 +173,12 @@ describe("a text that was on the screen for a second is the current one or in th
     ["a guest with several tabs", null, ["laptop"]],
     ["an account on one device", "ada", ["laptop"]],
     ["an account on two devices", "ada", ["laptop", "desk"]],
-  ] as const)(
-    "%s",
-    async (_who, owner, names) => {
-      await fc.assert(
-        fc.asyncProperty(fc.array(step, { maxLength: 25 }), (steps) => check(owner, names, steps)),
-        { numRuns, seed: 1 },
-      );
-    },
-    600_000,
-  );
+  ] as const)("%s", async (_who, owner, names) => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(step, { maxLength: 25 }), (steps) => check(owner, names, steps)),
+      { numRuns, seed: 1 },
+    );
+  });
 
   it("a guest who signs in to an account that has a text of its own", async () => {
     await fc.assert(
@@ -209,5 +205,5 @@ describe("a text that was on the screen for a second is the current one or in th
       ),
       { numRuns, seed: 1 },
     );
-  }, 600_000);
+  });
 });

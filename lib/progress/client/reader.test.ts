@@ -73,7 +73,7 @@ test("what a guest has done is known at once on the next page", async () => {
   const progress = await first.readerProgress();
   await progress.markLessonRead("workqueue");
   await progress.recordReport({ verdict: "passed", lab: "queue", labVersion: "1" } as Report);
-  await vi.waitFor(() => expect(first.currentReader().passed).toEqual(["queue"]));
+  await expect.poll(() => first.currentReader().passed).toEqual(["queue"]);
   expect((await page()).currentReader()).toMatchObject({
     viewer: null,
     lessons: ["workqueue"],
