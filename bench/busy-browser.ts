@@ -6,6 +6,7 @@ import type { BrowserGrader, BrowserGraderOptions } from "@/lib/grader/browser/c
 import { startBrowser, startSite } from "@/lib/grader/browser/testing/site";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { root } from "@/scripts/root.mjs";
 import { loops as endless } from "../tests/attacks/corpus/loops";
 import { submission, target } from "../tests/attacks/submission";
 import { startBusyLoops } from "../tests/helpers/busy-loops";
@@ -13,7 +14,6 @@ import { printTable, type Row } from "./table";
 
 // Verdicts in a browser on a busy computer: with 24 endless loops beside it, each lab's reference runs three times in a row in a new page, and then
 // every endless attack once. Needs what `npm run assets` builds. For some labs only, without the attacks: npx tsx bench/busy-browser.ts workqueue rbac
-const root = path.dirname(import.meta.dirname);
 const rounds = 3;
 const named = process.argv.slice(2);
 const labs =

@@ -4,6 +4,7 @@ import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import type { Report, SourceFiles } from "@/lib/contract/report";
+import { root } from "@/scripts/root.mjs";
 import { loops as endless } from "../tests/attacks/corpus/loops";
 import { submission, target } from "../tests/attacks/submission";
 import { startBusyLoops } from "../tests/helpers/busy-loops";
@@ -11,7 +12,6 @@ import { printTable, type Row } from "./table";
 
 // Verdicts on a busy machine: with 24 endless loops beside it, the site's own graders grade each lab's reference three times, and every endless
 // attack once. Takes a quarter of an hour. For some labs only, without the attacks: npx tsx bench/busy.ts workqueue rbac
-const root = path.dirname(import.meta.dirname);
 const loops = 24;
 const rounds = 3;
 const named = process.argv.slice(2);

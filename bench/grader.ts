@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import { createGraderPool } from "@/lib/grader/server/pool";
+import { root } from "@/scripts/root.mjs";
 import { printTable, quantile, type Row } from "./table";
 
 // The server's grader: real child processes, the workqueue lab's reference and starter. Needs `npx tsx scripts/build-labs.ts`.
-const root = path.dirname(import.meta.dirname);
 const lab = "workqueue";
 const rounds = 40;
 

@@ -4,6 +4,7 @@
  */
 import path from "node:path";
 import { chromium, type Page } from "@playwright/test";
+import { mean } from "d3-array";
 import { findChromium } from "../scripts/chromium";
 import { chromiumFlags } from "../tests/e2e/chromium-flags";
 import { printTable, quantile, type Row } from "./table";
@@ -57,13 +58,9 @@ function report(what: string, { intervals, work }: Driven): void {
   const missed = intervals.filter((ms) => ms > 25).length;
   rows.push({
     what,
-    figure: `${(1000 / mean(intervals)).toFixed(0)} frames/s; p95 ${quantile([...intervals], 0.95).toFixed(1)} ms; ${missed} of ${intervals.length} late; script p50 ${quantile([...work], 0.5).toFixed(1)} ms`,
+    figure: `${(1000 / (mean(intervals) ?? Number.NaN)).toFixed(0)} frames/s; p95 ${quantile([...intervals], 0.95).toFixed(1)} ms; ${missed} of ${intervals.length} late; script p50 ${quantile([...work], 0.5).toFixed(1)} ms`,
     goal: "60 frames/s",
   });
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
 /** Milliseconds from a search's last letter to the number of events found. */

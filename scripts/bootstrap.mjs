@@ -5,11 +5,12 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import util from "node:util";
 import { finished, startChild, startNode } from "./children.mjs";
+import { root } from "./root.mjs";
 
-export const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
+export { root };
 
 /** Whether this is a checkout. Else it comes built, as a package or in a container. */
 export const isCheckout = existsSync(path.join(root, "scripts", "build.ts"));

@@ -8,8 +8,7 @@ import type { CompiledFor } from "@/lib/grader/compile";
 import { digest, writeWhole } from "@/lib/grader/publish/files";
 import { labIds, readLab, type LabSources } from "./check/sources";
 import { buildKit } from "./cluster/kit";
-
-const root = path.dirname(import.meta.dirname);
+import { root } from "./root.mjs";
 
 function forCompiler({ definition: { id, files }, starter }: LabSources): [string, CompiledFor] {
   const given = files

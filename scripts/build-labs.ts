@@ -10,8 +10,8 @@ import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
 import { engineCode } from "@/lib/grader/publish/engine-code";
 import { LabError, publishLab } from "@/lib/grader/publish/publish-lab";
+import { root } from "./root.mjs";
 
-const root = path.dirname(import.meta.dirname);
 const buildDir = path.join(root, "build");
 
 /**

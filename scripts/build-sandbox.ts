@@ -19,8 +19,7 @@ import { build } from "esbuild";
 import type { SandboxIndex } from "@/lib/grader/browser/assets.server";
 import { sandboxPage } from "@/lib/grader/browser/frame/page";
 import type { LabManifest } from "@/lib/contract/lab";
-
-const root = path.dirname(import.meta.dirname);
+import { root } from "./root.mjs";
 
 /** @param keepOld whether to leave earlier versions where they are, for pages that are open */
 export async function buildSandbox({ keepOld = false } = {}): Promise<void> {

@@ -13,8 +13,8 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { build } from "esbuild";
+import { root } from "./root.mjs";
 
-const root = path.dirname(import.meta.dirname);
 const standalone = path.join(root, ".next", "standalone");
 
 for (const [from, to] of [

@@ -6,12 +6,11 @@
  *   tsx scripts/build.ts labs       single steps (scripts/build-steps.ts), and what they need
  */
 import { availableParallelism } from "node:os";
-import path from "node:path";
 import { steps, stepsFor } from "./build-steps";
 import { CommandFailed } from "./run-node";
 import { outdatedSteps, runSteps } from "./steps";
+import { root } from "./root.mjs";
 
-const root = path.dirname(import.meta.dirname);
 const named = process.argv.slice(2).filter((argument) => !argument.startsWith("--"));
 const assets = ["database", "labs", "types", "sandbox", "lessons", "cluster", "editor"];
 const wanted =

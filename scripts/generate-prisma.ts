@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { providers, schemaSource } from "../lib/db/schema-source";
+import { root } from "./root.mjs";
 
-const root = path.join(import.meta.dirname, "..");
 mkdirSync(path.join(root, "build"), { recursive: true });
 const folder = mkdtempSync(path.join(root, "build", "prisma-"));
 try {

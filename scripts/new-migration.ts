@@ -9,8 +9,8 @@ import { migrationsFolder } from "../lib/db/migrations";
 import { schemaDiff } from "../lib/db/schema-diff";
 import { migratedSchemaFile, type Provider, providers } from "../lib/db/schema-source";
 import { startPostgres } from "../tests/helpers/postgres";
+import { root } from "./root.mjs";
 
-const root = path.join(import.meta.dirname, "..");
 const name = process.argv[2];
 if (!name || !/^[a-z][a-z0-9_]*$/.test(name)) {
   console.error("Usage: npm run new-migration -- <name>   (lower case letters, digits and _)");

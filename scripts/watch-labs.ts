@@ -2,8 +2,8 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { watch } from "node:fs";
 import path from "node:path";
+import { root } from "./root.mjs";
 
-const root = path.dirname(import.meta.dirname);
 let timer: NodeJS.Timeout | undefined;
 let running = false;
 let again = false;

@@ -1,4 +1,4 @@
-import path from "node:path";
+import { root } from "@/scripts/root.mjs";
 import { batches } from "../../lib/classes/batches";
 import { newClassCode } from "../../lib/classes/codes";
 import { type Attempt, summarize } from "../../lib/classes/summary";
@@ -8,7 +8,6 @@ import type { Database } from "../../lib/db/client";
 import { gradeKey } from "../../lib/progress/testing";
 import { labIds, readDefinition } from "../../scripts/check/sources";
 
-const root = path.join(import.meta.dirname, "..", "..");
 const labs = await Promise.all(labIds(root).map((id) => readDefinition(root, id)));
 const items = [
   ...labs.map(({ id }) => `lab:${id}`),

@@ -9,10 +9,9 @@ import type { GuestEvent } from "@/lib/grader/harness/protocol";
 import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { engineCode } from "@/lib/grader/publish/engine-code";
 import { drain } from "@/lib/sim/testing/drain";
+import { root } from "@/scripts/root.mjs";
 import { nameOf, type Job } from "./measure";
 import type * as page from "./page";
-
-const root = path.join(import.meta.dirname, "..", "..");
 
 /** An engine that the kernel runs in. */
 export interface Host {

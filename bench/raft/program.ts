@@ -3,6 +3,7 @@ import { build } from "esbuild";
 import { readLab } from "@/scripts/check/sources";
 import type { Schedule, Simulation, SimulationOptions, FaultPlan } from "@/lib/sim";
 import { mutantPlugin } from "@/tests/helpers/with-mutant";
+import { root } from "@/scripts/root.mjs";
 
 /** The tests of one lab that search schedules, and what they search in. */
 export interface ScheduleTest {
@@ -33,8 +34,6 @@ export interface Program {
   readonly entries: readonly string[];
   readonly tests: readonly ScheduleTest[];
 }
-
-const root = path.dirname(path.dirname(import.meta.dirname));
 
 /** The names of a lab's mutants. */
 export async function mutantsOf(lab: string): Promise<string[]> {

@@ -4,9 +4,9 @@ import { afterAll, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
+import { root } from "@/scripts/root.mjs";
 import { forgeries, type Forgery } from "./corpus/forgeries";
 
-const root = path.join(import.meta.dirname, "..", "..");
 const pool = createGraderPool({ size: 2 });
 afterAll(() => pool.close());
 

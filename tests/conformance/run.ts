@@ -4,11 +4,11 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { root } from "@/scripts/root.mjs";
 import { adapters } from "./adapters";
 import { pending } from "./pending";
 import { runFolder, summary } from "./run-folder";
 
-const root = path.resolve(import.meta.dirname, "../..");
 const folder = path.resolve(root, process.env.VECTORS_DIR ?? "../shared/vectors");
 
 if (existsSync(folder)) {

@@ -10,6 +10,7 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { kernelScript } from "@/lib/sim/testing/script";
 import { seeds, traces } from "@/lib/sim/testing/traces";
+import { root } from "@/scripts/root.mjs";
 import { tabOf } from "../browsers/chromium";
 import { Firefox } from "../browsers/firefox";
 import type { Tab } from "../browsers/tab";
@@ -25,7 +26,6 @@ interface Case {
 
 // All three programs of each lab, before a release: EVERY_PROGRAM=1 npx playwright test engines
 const everyProgram = Boolean(process.env.EVERY_PROGRAM);
-const root = process.cwd();
 const seed = 7;
 const absent = [Firefox, WebKit].flatMap(({ missing }) => missing ?? []);
 

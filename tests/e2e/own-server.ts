@@ -1,9 +1,8 @@
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { chmodSync } from "node:fs";
 import path from "node:path";
+import { root } from "@/scripts/root.mjs";
 import { freePort } from "../helpers/free-port";
-
-const root = path.join(import.meta.dirname, "..", "..");
 
 /** With E2E_IMAGE the server is a container of that image, as locked up as compose.yaml has it; else the built one. */
 const image = process.env.E2E_IMAGE;

@@ -1,8 +1,7 @@
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
 import { readLab } from "@/scripts/check/sources";
-
-const root = path.resolve(import.meta.dirname, "../..");
+import { root } from "@/scripts/root.mjs";
 
 /**
  * Bundles a lab's reference with a mistake in it, wherever its files are imported.

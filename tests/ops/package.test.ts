@@ -3,9 +3,9 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { root } from "@/scripts/root.mjs";
 import { freePort } from "../helpers/free-port";
 
-const root = path.join(import.meta.dirname, "..", "..");
 const folder = mkdtempSync(path.join(tmpdir(), "reconcile package "));
 /** The package's own scripts without what it is built from, as npm would install them. */
 const installed = path.join(folder, "node_modules", "reconcile");

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { createServer, type AddressInfo } from "node:net";
 import path from "node:path";
 import { expect, test } from "vitest";
+import { root } from "@/scripts/root.mjs";
 
-const root = path.join(import.meta.dirname, "..", "..");
 const start = (PORT: string) =>
   spawnSync(process.execPath, [path.join(root, "scripts", "start.mjs")], {
     encoding: "utf8",

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import vm from "node:vm";
+import { root } from "@/scripts/root.mjs";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import type { Engine } from "../engine/engine";
@@ -13,8 +14,6 @@ import { engineCode } from "../publish/engine-code";
 import { gradeHere, publishLab } from "../publish/publish-lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { Rejections } from "../rejections";
-
-const root = path.join(import.meta.dirname, "..", "..", "..");
 
 export interface Built {
   readonly buildDir: string;

@@ -1,9 +1,9 @@
 import path from "node:path";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { root } from "@/scripts/root.mjs";
 import { engineCode } from "./engine-code";
 
-const root = path.resolve(import.meta.dirname, "../../..");
 const interfaceOf = (module: WebAssembly.Module) => [
   WebAssembly.Module.imports(module),
   WebAssembly.Module.exports(module),

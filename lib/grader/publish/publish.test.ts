@@ -9,12 +9,12 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { root } from "@/scripts/root.mjs";
 import { loadQuickJs } from "../engine/quickjs";
 import type { LabManifest } from "../../contract/lab";
 import { engineCode } from "./engine-code";
 import { LabError, publishLab } from "./publish-lab";
 
-const root = path.join(import.meta.dirname, "..", "..", "..");
 const engineFor = await loadQuickJs(await engineCode(root));
 let folder: string;
 let buildDir: string;

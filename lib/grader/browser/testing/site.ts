@@ -6,18 +6,9 @@ import { build } from "esbuild";
 import { chromium, type Browser } from "@playwright/test";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
 import { findChromium } from "@/scripts/chromium";
+import { root } from "@/scripts/root.mjs";
+import { chromiumFlags } from "@/tests/e2e/chromium-flags";
 import { readSandboxIndex } from "../assets.server";
-
-const root = path.join(import.meta.dirname, "..", "..", "..", "..");
-const chromiumFlags = [
-  "--no-sandbox",
-  "--disable-gpu",
-  "--disable-quic",
-  "--no-first-run",
-  "--disable-background-networking",
-  "--disable-component-update",
-  "--disable-sync",
-];
 
 /** A site of one page with the real site's policy, on which `createBrowserGrader` is a global. */
 export async function startSite(): Promise<{ readonly url: string; readonly server: Server }> {
