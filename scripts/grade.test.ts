@@ -7,7 +7,7 @@ import { limits } from "@/lib/grader/compile/limits";
 import { readArguments } from "./grade/arguments";
 import { readLab } from "./check/sources";
 import { readSubmission } from "./grade/files";
-import { root } from "./labs";
+import { buildLabs, root } from "./labs";
 import { UsageError, wordsOf } from "./grade/words";
 
 interface Result {
@@ -63,7 +63,9 @@ describe("npm run grade", () => {
   });
 
   it("fails the starter: exit code 1, the first failure in full, in the language asked for", async () => {
-    const { code, stdout } = await grade("workqueue", "starter", "--lang", "zh");
+    await buildLabs(["workqueue"]);
+    const { code, stdout, stderr } = await grade("workqueue", "starter", "--lang", "zh");
+    expect(stderr, "nothing has changed, so nothing is built").toBe("");
     expect(stdout).toMatch(
       /✗ 元素按加入的先后顺序取出\n {2}.*\n {2}Error: .*\n {2}queue\.ts 第 \d+ 行/,
     );

@@ -40,8 +40,9 @@ async function grade(given: GradeArguments): Promise<number> {
   const labs = labIds(root);
   if (!labs.includes(given.lab))
     throw new UsageError("unknownLab", { lab: given.lab, labs: labs.join(", ") });
-  if (!json) process.stderr.write(`${wordsOf(lang).cli.building}\n`);
-  await buildLabs([given.lab]);
+  await buildLabs([given.lab], () => {
+    if (!json) process.stderr.write(`${wordsOf(lang).cli.building}\n`);
+  });
   const manifest = readManifest(given.lab);
   if (!manifest) throw new UsageError("unknownLab", { lab: given.lab, labs: labs.join(", ") });
   const files = readSubmission(manifest, given.paths, limits.fileBytes, cwd);

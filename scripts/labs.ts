@@ -25,10 +25,14 @@ export class BuildFailed extends Error {
  * Builds the labs and the grader where they have changed, without adding to a command's output.
  *
  * @param only the labs that are needed; all of them if empty
+ * @param begins called only if there is something to build
  * @throws BuildFailed
  */
-export async function buildLabs(only: readonly string[] = []): Promise<void> {
-  if (canBuild && outdatedSteps(root, [labsStep()]).length > 0) await build([labsStep(only)]);
+export async function buildLabs(only: readonly string[] = [], begins = () => {}): Promise<void> {
+  const isDue = (step: Step) => outdatedSteps(root, [step]).length > 0;
+  if (!canBuild || !isDue(labsStep()) || !isDue(labsStep(only))) return;
+  begins();
+  await build([labsStep(only)]);
 }
 
 /**
@@ -44,6 +48,11 @@ export async function builtApiTypes(): Promise<string> {
 /** @throws BuildFailed */
 export async function buildCluster(): Promise<void> {
   if (canBuild) await build(stepsFor(["cluster"]));
+}
+
+/** @throws BuildFailed */
+export async function buildSandbox(): Promise<void> {
+  if (canBuild) await build(stepsFor(["sandbox"]));
 }
 
 async function build(steps: readonly Step[]): Promise<void> {
