@@ -1,11 +1,36 @@
+import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
 
 const patience = 15 * 60_000;
 
-/** Tests of functions that leave nothing behind: they share what they import, which otherwise takes longer than they do. */
-const pure = ["labs/**/*.test.{ts,tsx}", "lib/{sim,ui,i18n}/**/*.test.{ts,tsx}"];
+/**
+ * Tests that leave nothing behind share their processes. Loading and warming up what they import (TypeScript, Prisma, the MDX
+ * compiler) otherwise takes longer than they do.
+ */
+const pure = [
+  "labs/**/*.test.{ts,tsx}",
+  "lib/{sim,ui,i18n}/**/*.test.{ts,tsx}",
+  ...[
+    ...["lib/classes", "lib/content", "lib/contract", "lib/db", "lib/progress", "scripts"],
+    ...["lib/grader/compile", "lib/grader/publish"],
+  ].flatMap(tidyTests),
+];
+
+/** The tests below a folder, but for those that use mocks, fake timers or globals, or stand in for a browser. */
+function tidyTests(folder: string): string[] {
+  return readdirSync(path.join(import.meta.dirname, folder), { recursive: true, encoding: "utf8" })
+    .map((name) => `${folder}/${name.replaceAll(path.sep, "/")}`)
+    .filter((file) => /\.test\.tsx?$/.test(file) && !file.includes("/client/"))
+    .filter(
+      (file) =>
+        !/\b(vi\.|globalThis|process\.(env|chdir|on))/.test(
+          readFileSync(path.join(import.meta.dirname, file), "utf8"),
+        ),
+    );
+}
 
 export default defineConfig({
   resolve: {

@@ -4,11 +4,12 @@
  */
 import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { findChromium } from "./chromium";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./validate-counts";
+import { root } from "./root.mjs";
 
-const root = path.dirname(import.meta.dirname);
 const results = path.join(root, "test-results", "validate");
 const node = process.execPath;
 const local = (file: string) => path.join(root, "node_modules", file);
@@ -20,8 +21,8 @@ interface Part {
   /** How many checks passed and failed, from the exit code, the output and the files that the command wrote. */
   readonly count: (exitCode: number, output: string) => Counts;
   readonly env?: Record<string, string>;
-  /** It keeps one core busy at most, so it runs beside its neighbours of the kind. */
-  readonly small?: true;
+  /** The next parts don't wait for it, and it yields to them: it fills the time in which they leave a core idle. */
+  readonly aside?: true;
 }
 
 /** One check, which holds or does not. */
@@ -74,19 +75,6 @@ const cached = (tool: string) =>
     : ["--cache", "--cache-strategy=content", `--cache-location=build/${tool}.cache`];
 
 const parts: Part[] = [
-  { name: "assets", command: tsx("scripts/build.ts", "--assets"), count: asOne },
-  {
-    name: "types",
-    command: [node, local("typescript7/bin/tsc"), "--noEmit"],
-    count: asOne,
-    small: true,
-  },
-  {
-    name: "lint",
-    command: [node, local("eslint/bin/eslint.js"), "--max-warnings", "0", ...cached("eslint"), "."],
-    count: asOne,
-    small: true,
-  },
   {
     name: "format",
     command: [
@@ -98,10 +86,18 @@ const parts: Part[] = [
       ".",
     ],
     count: asOne,
-    small: true,
+    aside: true,
   },
-  { name: "content", command: tsx("scripts/check-content.ts"), count: byLastLine, small: true },
-  { name: "conformance", command: tsx("tests/conformance/run.ts"), count: byLastLine, small: true },
+  { name: "assets", command: tsx("scripts/build.ts", "--assets"), count: asOne },
+  { name: "types", command: [node, local("typescript7/bin/tsc"), "--noEmit"], count: asOne },
+  {
+    name: "lint",
+    command: [node, local("eslint/bin/eslint.js"), "--max-warnings", "0", ...cached("eslint"), "."],
+    count: asOne,
+    aside: true,
+  },
+  { name: "content", command: tsx("scripts/check-content.ts"), count: byLastLine, aside: true },
+  { name: "conformance", command: tsx("tests/conformance/run.ts"), count: byLastLine, aside: true },
   { name: "labs", command: tsx("scripts/check.ts"), count: byLastLine },
   unit("unit", node),
   ...(process.env.OTHER_NODE ? [unit("unit-other-node", process.env.OTHER_NODE)] : []),
@@ -133,34 +129,25 @@ const env = {
     : "",
 };
 
-const rows: { name: string; counts: Counts; seconds: number }[] = [];
-for (let next = 0; next < chosen.length;) {
-  const beside = chosen.slice(next).findIndex((part) => !part.small);
-  const group = chosen.slice(next, next + Math.max(1, beside < 0 ? chosen.length : beside));
-  const started = performance.now();
-  rows.push(
-    ...(await Promise.all(
-      group.map(async (part) => {
-        const heading = `\n── ${part.name} ${"─".repeat(Math.max(2, 70 - part.name.length))}\n`;
-        const { exitCode, output } = await run(part, group.length === 1 ? heading : undefined);
-        if (group.length > 1) process.stdout.write(`${heading}${output}`);
-        return {
-          name: part.name,
-          counts: part.count(exitCode, output),
-          seconds: (performance.now() - started) / 1000,
-        };
-      }),
-    )),
-  );
-  next += group.length;
+/** What parts have said that ran aside and are done. It is shown between the others. */
+const unshown: string[] = [];
+const running = [];
+for (const part of chosen) {
+  const row = measure(part);
+  running.push(row);
+  if (part.aside) continue;
+  await row;
+  process.stdout.write(unshown.splice(0).join(""));
 }
+const rows = await Promise.all(running);
+process.stdout.write(unshown.join(""));
 
 console.log(`\n── summary ${"─".repeat(63)}`);
-for (const { name, counts, seconds } of rows) {
+for (const { name, counts, seconds, aside } of rows) {
   const where = counts.failed === 0 ? "" : `  see ${path.relative(root, logOf(name))}`;
   const unchanged = counts.unchanged ? `  (${counts.unchanged} unchanged since they passed)` : "";
   console.log(
-    `${counts.failed === 0 ? "✓" : "✗"} ${name.padEnd(18)} ${String(counts.passed).padStart(5)} passed ${String(counts.failed).padStart(4)} failed ${seconds.toFixed(1).padStart(7)} s${unchanged}${where}`,
+    `${counts.failed === 0 ? "✓" : "✗"} ${name.padEnd(18)} ${String(counts.passed).padStart(5)} passed ${String(counts.failed).padStart(4)} failed ${seconds.toFixed(1).padStart(7)} s${aside ? ", alongside the others" : ""}${unchanged}${where}`,
   );
 }
 const sum = rows.reduce(
@@ -180,12 +167,21 @@ function logOf(name: string): string {
   return path.join(results, `${name}.log`);
 }
 
-/** Runs a part and keeps its output, also in a file; after a `heading` it is shown as it comes. */
-function run(
-  part: Part,
-  heading: string | undefined,
-): Promise<{ exitCode: number; output: string }> {
-  if (heading !== undefined) process.stdout.write(heading);
+async function measure(part: Part): Promise<Part & { counts: Counts; seconds: number }> {
+  const heading = `\n── ${part.name} ${"─".repeat(Math.max(2, 70 - part.name.length))}\n`;
+  const started = performance.now();
+  if (!part.aside) process.stdout.write(heading);
+  const { exitCode, output } = await run(part);
+  if (part.aside) unshown.push(`${heading}${output}`);
+  return {
+    ...part,
+    counts: part.count(exitCode, output),
+    seconds: (performance.now() - started) / 1000,
+  };
+}
+
+/** Runs a part and keeps its output, also in a file. Unless the part runs aside, the output is shown as it comes. */
+function run(part: Part): Promise<{ exitCode: number; output: string }> {
   return new Promise((resolve) => {
     const [command = node, ...args] = part.command;
     const child = spawn(command, args, {
@@ -193,6 +189,8 @@ function run(
       env: { ...env, ...part.env },
       stdio: ["ignore", "pipe", "pipe"],
     });
+    if (part.aside && child.pid !== undefined)
+      setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
     let output = "";
     const end = (exitCode: number) => {
       writeFileSync(logOf(part.name), output);
@@ -204,7 +202,7 @@ function run(
     ] as const) {
       stream.setEncoding("utf8").on("data", (text: string) => {
         output += text;
-        if (heading !== undefined) sink.write(text);
+        if (!part.aside) sink.write(text);
       });
     }
     child.on("error", (error) => {

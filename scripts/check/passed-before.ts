@@ -24,21 +24,21 @@ const common = [
 
 /** Remembers on this machine which labs passed, and how many checks, until anything changes that those depend on. */
 export class PassedBefore {
-  private readonly root: string;
-  private readonly digestOf: ReturnType<typeof sourceDigests>;
+  readonly #root: string;
+  readonly #digestOf: ReturnType<typeof sourceDigests>;
   /** As they were before the check: what is changed meanwhile has not passed. */
-  private readonly digests = new Map<string, string>();
+  readonly #digests = new Map<string, string>();
 
   constructor(root: string) {
-    this.root = root;
-    this.digestOf = sourceDigests(root);
+    this.#root = root;
+    this.#digestOf = sourceDigests(root);
   }
 
   /** How many checks of the lab passed with the very same sources; undefined if it has to be checked. */
   checks(lab: string): number | undefined {
-    const now = this.digest(lab);
+    const now = this.#digest(lab);
     try {
-      const [digest, checks] = readFileSync(this.record(lab), "utf8").split(" ");
+      const [digest, checks] = readFileSync(this.#record(lab), "utf8").split(" ");
       return digest === now ? Number(checks) : undefined;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
@@ -48,26 +48,26 @@ export class PassedBefore {
 
   /** @param checks how many passed; undefined if any failed */
   remember(lab: string, checks: number | undefined): void {
-    if (checks === undefined) return rmSync(this.record(lab), { force: true });
-    mkdirSync(path.dirname(this.record(lab)), { recursive: true });
-    writeFileSync(this.record(lab), `${this.digest(lab)} ${checks}`);
+    if (checks === undefined) return rmSync(this.#record(lab), { force: true });
+    mkdirSync(path.dirname(this.#record(lab)), { recursive: true });
+    writeFileSync(this.#record(lab), `${this.#digest(lab)} ${checks}`);
   }
 
-  private digest(lab: string): string {
+  #digest(lab: string): string {
     const digest =
-      this.digests.get(lab) ??
-      this.digestOf([
+      this.#digests.get(lab) ??
+      this.#digestOf([
         ...common,
         `labs/${lab}`,
         // Given files of other labs, and whatever the tests import, are in here.
         `build/labs/${lab}`,
         `public/_reconcile/labs/${lab}`,
       ]);
-    this.digests.set(lab, digest);
+    this.#digests.set(lab, digest);
     return digest;
   }
 
-  private record(lab: string): string {
-    return path.join(this.root, "build", "checked", lab);
+  #record(lab: string): string {
+    return path.join(this.#root, "build", "checked", lab);
   }
 }

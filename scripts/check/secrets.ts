@@ -22,9 +22,9 @@ const openSources = [
 export function secretFindings(root: string, lab: LabSources, manifest: LabManifest): Finding[] {
   const open = [
     ...Object.values(lab.starter),
-    ...openSources.flatMap((folder) => sourcesBelow(path.join(root, folder))),
     ...reachable(path.join(lab.folder, "tests.ts")),
-  ].join("\n");
+    openTextOf(root),
+  ];
   const secret = [
     ...Object.entries(lab.solution).map(([file, text]) => [`solution/${file}`, text] as const),
     ...lab.mutants.flatMap(({ name, files }) =>
@@ -48,7 +48,7 @@ export function secretFindings(root: string, lab: LabSources, manifest: LabManif
   for (const [file, text] of secret)
     for (const literal of literals(text)) if (!origins.has(literal)) origins.set(literal, file);
   const leaks = [...origins]
-    .filter(([literal]) => appears(literal) && !open.includes(literal))
+    .filter(([literal]) => appears(literal) && !open.some((text) => text.includes(literal)))
     .map(([literal, file]) => `"${literal}" of ${file}`);
   const ids = manifest.tests
     .filter(({ hidden }) => hidden)
@@ -61,6 +61,17 @@ export function secretFindings(root: string, lab: LabSources, manifest: LabManif
     ),
     finding("no hidden test is in a public bundle", ids.join(", ")),
   ];
+}
+
+const openTexts = new Map<string, string>();
+
+/** The same for every lab, so it is read once. */
+function openTextOf(root: string): string {
+  const text =
+    openTexts.get(root) ??
+    openSources.flatMap((folder) => sourcesBelow(path.join(root, folder))).join("\n");
+  openTexts.set(root, text);
+  return text;
 }
 
 /** The string literals and template pieces of a source that are long enough to tell where they come from. */

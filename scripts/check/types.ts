@@ -68,7 +68,8 @@ function compilerOutput(folder: string): Promise<string> {
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,
-      [path.join(path.dirname(compiler), "bin", "tsc"), "--pretty", "false"],
+      // The grades keep all cores busy meanwhile, and each further thread would check the declarations again.
+      [path.join(path.dirname(compiler), "bin", "tsc"), "--pretty", "false", "--singleThreaded"],
       { cwd: folder, maxBuffer: 256 << 20 },
       (error, stdout, stderr) => {
         if (error && !stdout)

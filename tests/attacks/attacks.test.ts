@@ -1,18 +1,19 @@
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import type { Ending } from "./attack";
+import { root } from "@/scripts/root.mjs";
+import type { Attack, Ending } from "./attack";
 import { corpus } from "./corpus";
+import { loops } from "./corpus/loops";
 import { escapeMark, submission, target } from "./submission";
 
-const root = path.join(import.meta.dirname, "..", "..");
 const lab = path.join(root, "labs", target.lab);
-const manifest = JSON.parse(
-  readFileSync(path.join(root, "build", "labs", target.lab, "manifest.json"), "utf8"),
-) as LabManifest;
+const built = path.join(root, "build", "labs", target.lab);
+const manifest = JSON.parse(readFileSync(path.join(built, "manifest.json"), "utf8")) as LabManifest;
 const reference: SourceFiles = Object.fromEntries(
   manifest.files.map((file) => [
     file.path,
@@ -20,14 +21,34 @@ const reference: SourceFiles = Object.fromEntries(
   ]),
 );
 
-const pool = createGraderPool({ size: 2 });
+/** The same lab with less fuel: an endless loop burns all there is, and ends the same way however much that was. */
+const short = {
+  ...manifest,
+  id: `${target.lab}-short`,
+  fuel: { ...manifest.fuel, limit: Math.ceil(1.5 * manifest.fuel.reference) },
+};
+const labsDir = mkdtempSync(path.join(tmpdir(), "reconcile attacks "));
+for (const { id } of [manifest, short]) cpSync(built, path.join(labsDir, id), { recursive: true });
+writeFileSync(path.join(labsDir, short.id, "manifest.json"), JSON.stringify(short));
+
+/** The first loop meets the real limit, and so does any that could run out of memory on its way there. */
+function labFor(attack: Attack): string {
+  return loops.indexOf(attack) > 0 && !attack.ends.includes("out-of-memory")
+    ? short.id
+    : target.lab;
+}
+
+const pool = createGraderPool({ size: 2, labsDir });
 let honest: Report;
 
 beforeAll(async () => {
   honest = await gradeReference();
   expect(honest.verdict).toBe("passed");
 });
-afterAll(() => pool.close());
+afterAll(async () => {
+  await pool.close();
+  rmSync(labsDir, { recursive: true });
+});
 
 function gradeReference(): Promise<Report> {
   return pool.grade({ lab: target.lab, files: reference, seed: 7 });
@@ -42,6 +63,12 @@ function ending(report: Report): Ending | "passed" {
   );
 }
 
+it("the smaller limit is enough for a right answer and for a wrong one, so it is the loops that use it up", async () => {
+  const wrong = submission({ id: "harmless", tries: "nothing", ends: [] });
+  for (const files of [reference, wrong])
+    expect((await pool.grade({ lab: short.id, files, seed: 7 })).stop).toBeUndefined();
+});
+
 let graded = 0;
 for (const [family, attacks] of Object.entries(corpus)) {
   describe.concurrent(
@@ -50,7 +77,11 @@ for (const [family, attacks] of Object.entries(corpus)) {
       it.each(attacks)("$id: $tries", async (attack) => {
         // An honest grade is never far: beside every eighth attack, in the next process or the same one afterwards.
         const neighbour = graded++ % 8 === 0 ? gradeReference() : undefined;
-        const report = await pool.grade({ lab: target.lab, files: submission(attack), seed: 7 });
+        const report = await pool.grade({
+          lab: labFor(attack),
+          files: submission(attack),
+          seed: 7,
+        });
         const text = JSON.stringify(report);
         const seen = {
           verdict: report.verdict,

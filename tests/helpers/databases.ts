@@ -6,9 +6,15 @@ import { afterAll, afterEach, beforeAll, describe } from "vitest";
 import { type Database, type DatabaseTarget, openDatabase } from "@/lib/db/client";
 import { migrate } from "@/lib/db/migrate";
 import { readMigrations } from "@/lib/db/migrations";
-import { postgresBinaries, postgresMissing, type PostgresServer, startPostgres } from "./postgres";
+import { root } from "@/scripts/root.mjs";
+import {
+  postgresBinaries,
+  postgresMissing,
+  type PostgresServer,
+  startPreparedPostgres,
+} from "./postgres";
 
-export const root = path.join(import.meta.dirname, "..", "..");
+export { root };
 
 export interface TestDatabases {
   /** A migrated, empty database of the test's own; closed and removed after it. */
@@ -35,7 +41,7 @@ export function onSqlite(): TestDatabases {
   let folder: string | undefined;
   beforeAll(async () => {
     prepared = await preparedSqlite();
-  }, 120_000);
+  });
   return databases(
     async () => {
       folder = mkdtempSync(path.join(tmpdir(), "reconcile-db-"));
@@ -53,9 +59,10 @@ function onPostgres(): TestDatabases {
   let server: PostgresServer;
   let count = 0;
   beforeAll(async () => {
-    server = await startPostgres();
-    await migrate(root, { provider: "postgresql", url: server.createDatabase("prepared") });
-  }, 120_000);
+    server = await startPreparedPostgres(migrationsDigest("postgresql"), (fresh) =>
+      migrate(root, { provider: "postgresql", url: fresh.createDatabase("prepared") }),
+    );
+  });
   afterAll(() => server?.stop());
   return databases(
     async () => ({
@@ -86,13 +93,16 @@ function databases(make: () => Promise<DatabaseTarget>, remove: () => void): Tes
   };
 }
 
-/** A migrated SQLite file, made once for each state of the migrations; tests copy it. */
-async function preparedSqlite(): Promise<string> {
-  const digest = createHash("sha256")
-    .update(JSON.stringify(readMigrations(root, "sqlite")))
+function migrationsDigest(provider: DatabaseTarget["provider"]): string {
+  return createHash("sha256")
+    .update(JSON.stringify(readMigrations(root, provider)))
     .digest("hex")
     .slice(0, 16);
-  const file = path.join(tmpdir(), `reconcile-prepared-${digest}.db`);
+}
+
+/** A migrated SQLite file, made once for each state of the migrations; tests copy it. */
+async function preparedSqlite(): Promise<string> {
+  const file = path.join(tmpdir(), `reconcile-prepared-${migrationsDigest("sqlite")}.db`);
   if (existsSync(file)) return file;
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-prepare-"));
   const target: DatabaseTarget = {

@@ -1,5 +1,6 @@
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
-import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { once } from "node:events";
+import { chownSync, existsSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { freePort } from "./free-port";
@@ -28,20 +29,74 @@ export function postgresBinaries(): string | undefined {
 
 export const postgresMissing = "PostgreSQL is not installed here (apt-get install postgresql)";
 
-/** Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability. It refuses to run as root, so root lends it the user `postgres` (or nobody). */
-export async function startPostgres(): Promise<PostgresServer> {
+/** Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability. */
+export function startPostgres(): Promise<PostgresServer> {
+  return serve(initialized(newPlace()));
+}
+
+/**
+ * Starts a copy of a cluster that `prepare` has filled. Preparing takes seconds, so it is done once on a machine.
+ *
+ * @param name has to change whenever `prepare` would do something else
+ */
+export async function startPreparedPostgres(
+  name: string,
+  prepare: (server: PostgresServer) => Promise<unknown>,
+): Promise<PostgresServer> {
+  const place = newPlace();
+  const { bin, cluster, options } = place;
+  const version = /\d+/.exec(run(path.join(bin, "postgres"), ["--version"], options))?.[0];
+  const owner = options.uid ?? process.getuid?.();
+  const prepared = path.join(tmpdir(), `reconcile-prepared-pg${version}-${owner}-${name}`);
+  if (!existsSync(prepared)) {
+    const first = initialized(newPlace());
+    let filled = false;
+    const server = await serve(first, () => {
+      try {
+        if (filled) renameSync(first.cluster, prepared);
+      } catch (error) {
+        // Another test file may have been faster.
+        if (!existsSync(prepared)) throw error;
+      }
+    });
+    try {
+      await prepare(server);
+      filled = true;
+    } finally {
+      await server.stop();
+    }
+  }
+  run("cp", ["-Rp", prepared, cluster], options);
+  return serve(place);
+}
+
+type Place = ReturnType<typeof newPlace>;
+
+/** PostgreSQL refuses to run as root, so root lends it the user `postgres` (or nobody). */
+function newPlace() {
   const bin = postgresBinaries();
   if (!bin) throw new Error(postgresMissing);
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-pg-"));
   const user = process.getuid?.() === 0 ? systemUser() : undefined;
   if (user) chownSync(folder, user.uid, user.gid);
-  const options = { cwd: folder, ...(user ?? {}), env: { ...process.env, LC_ALL: "C" } };
-  const cluster = path.join(folder, "cluster");
+  const options = { cwd: folder, ...user, env: { ...process.env, LC_ALL: "C" } };
+  return { bin, folder, cluster: path.join(folder, "cluster"), options };
+}
+
+function initialized(place: Place): Place {
   run(
-    path.join(bin, "initdb"),
-    ["-D", cluster, "-U", "test", "-A", "trust", "-E", "UTF8", "--no-sync"],
-    options,
+    path.join(place.bin, "initdb"),
+    ["-D", place.cluster, "-U", "test", "-A", "trust", "-E", "UTF8", "--no-sync"],
+    place.options,
   );
+  return place;
+}
+
+/** @param stopped called once the server has ended, before its folder is removed */
+async function serve(
+  { bin, folder, cluster, options }: Place,
+  stopped = () => {},
+): Promise<PostgresServer> {
   const port = await freePort();
   const server = spawn(
     path.join(bin, "postgres"),
@@ -85,15 +140,13 @@ export async function startPostgres(): Promise<PostgresServer> {
         ],
         options,
       ),
-    stop: () =>
-      new Promise((resolve) => {
-        server.once("exit", () => {
-          rmSync(folder, { recursive: true, force: true });
-          resolve();
-        });
-        // "Fast" shutdown: ends the sessions that are still open.
-        server.kill("SIGINT");
-      }),
+    async stop() {
+      // "Fast" shutdown: ends the sessions that are still open.
+      server.kill("SIGINT");
+      await once(server, "exit");
+      stopped();
+      rmSync(folder, { recursive: true, force: true });
+    },
   };
 }
 

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
 import { expect, test } from "vitest";
+import { root } from "@/scripts/root.mjs";
 
-const root = path.join(import.meta.dirname, "../../..");
 const file = path.join(import.meta.dirname, "upstream.type-test.ts");
 const { options } = ts.parseJsonConfigFileContent(
   JSON.parse(readFileSync(path.join(root, "tsconfig.json"), "utf8")),
@@ -13,16 +13,26 @@ const { options } = ts.parseJsonConfigFileContent(
 
 let last: ts.Program | undefined;
 
-/** What the compiler says of upstream.type-test.ts, with one of our files changed. */
-function problems(name?: string, change = (text: string) => text): string[] {
+interface Change {
+  readonly name: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** What the compiler says of upstream.type-test.ts, with some of our files changed. */
+function problems(changes: readonly Change[] = []): string[] {
   const host = ts.createCompilerHost(options);
   const original = host.getSourceFile.bind(host);
   host.getSourceFile = (source, ...rest) => {
-    if (source !== path.join(import.meta.dirname, name ?? ""))
-      return last?.getSourceFile(source) ?? original(source, ...rest);
+    const change = changes.find(({ name }) => source === path.join(import.meta.dirname, name));
+    if (!change) return last?.getSourceFile(source) ?? original(source, ...rest);
     const text = readFileSync(source, "utf8");
-    expect(change(text)).not.toBe(text);
-    return ts.createSourceFile(source, change(text), ts.ScriptTarget.ES2022);
+    expect(text).toContain(change.from);
+    return ts.createSourceFile(
+      source,
+      text.replace(change.from, change.to),
+      ts.ScriptTarget.ES2022,
+    );
   };
   const program = ts.createProgram(
     [file],
@@ -39,7 +49,7 @@ test("every field of our types exists upstream, as optional and of a type that f
   expect(problems()).toEqual([]);
 });
 
-test.each([
+const mistakes = [
   [
     "misspelt",
     "affinity.ts",
@@ -68,6 +78,12 @@ test.each([
     "verbs: string",
     "Role.rules[].verbs has another type upstream",
   ],
-])("a field that is %s is named", (_, name, from, to, problem) => {
-  expect(problems(name, (text) => text.replace(from, to)).join("\n")).toContain(problem);
+] as const;
+
+/** All mistakes are made at once: each run of the compiler takes seconds. */
+let found: string | undefined;
+
+test.each(mistakes)("a field that is %s is named", (_, _name, _from, _to, problem) => {
+  found ??= problems(mistakes.map(([, name, from, to]) => ({ name, from, to }))).join("\n");
+  expect(found).toContain(problem);
 });

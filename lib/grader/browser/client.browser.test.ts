@@ -3,8 +3,7 @@ import type { Server } from "node:http";
 import path from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { buildLabs } from "@/scripts/build-labs";
-import { buildSandbox } from "@/scripts/build-sandbox";
+import { buildSandbox } from "@/scripts/labs";
 import type { Attack } from "@/tests/attacks/attack";
 import { corpus } from "@/tests/attacks/corpus";
 import { escapeMark, submission } from "@/tests/attacks/submission";
@@ -22,6 +21,7 @@ interface TestWindow {
   made?: string;
 }
 
+const pool = createGraderPool({ size: 1 });
 let server: Server;
 let browser: Browser;
 let page: Page;
@@ -30,7 +30,6 @@ let options: BrowserGraderOptions;
 let reference: SourceFiles;
 
 beforeAll(async () => {
-  await buildLabs();
   await buildSandbox();
   manifest = JSON.parse(readFileSync("build/labs/workqueue/manifest.json", "utf8")) as LabManifest;
   reference = Object.fromEntries(
@@ -52,7 +51,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await browser.close();
+  await Promise.all([browser.close(), pool.close()]);
   server.close();
 });
 
@@ -106,20 +105,15 @@ function comparable({
 
 describe("the browser's grader", () => {
   it("gives the same report as the server, for right, wrong and broken files", async () => {
-    const pool = createGraderPool({ size: 1 });
-    try {
-      const wrong = {
-        ...reference,
-        "queue.ts": (reference["queue.ts"] ?? "").replace(".shift()", ".pop()"),
-      };
-      const broken = { ...reference, "queue.ts": "export class Queue {\n  add( {\n}\n" };
-      for (const files of [reference, manifest.starter, wrong, broken]) {
-        const here = await run(files);
-        const there = await pool.grade({ lab: "workqueue", files, seed: 7 });
-        expect(comparable(here.report)).toEqual(comparable(there));
-      }
-    } finally {
-      await pool.close();
+    const wrong = {
+      ...reference,
+      "queue.ts": (reference["queue.ts"] ?? "").replace(".shift()", ".pop()"),
+    };
+    const broken = { ...reference, "queue.ts": "export class Queue {\n  add( {\n}\n" };
+    for (const files of [reference, manifest.starter, wrong, broken]) {
+      const here = await run(files);
+      const there = await pool.grade({ lab: "workqueue", files, seed: 7 });
+      expect(comparable(here.report)).toEqual(comparable(there));
     }
   });
 
@@ -137,14 +131,9 @@ describe("the browser's grader", () => {
       tests
         .filter(({ logs }) => logs.some((line) => line.text.includes("nobody cares")))
         .map(({ id }) => id);
-    const pool = createGraderPool({ size: 1 });
-    try {
-      const here = logged((await run(files)).report);
-      expect(here).toContain("queue.len");
-      expect(here).toEqual(logged(await pool.grade({ lab: "workqueue", files, seed: 7 })));
-    } finally {
-      await pool.close();
-    }
+    const here = logged((await run(files)).report);
+    expect(here).toContain("queue.len");
+    expect(here).toEqual(logged(await pool.grade({ lab: "workqueue", files, seed: 7 })));
   });
 
   it("stops an endless loop, names its line, and runs the next files as if nothing had happened", async () => {
@@ -192,23 +181,18 @@ describe("the browser's grader", () => {
   });
 
   it("runs what does not need the file that does not compile, as the server does", async () => {
-    const pool = createGraderPool({ size: 1 });
-    try {
-      const files = { ...reference, "rate_limiting.ts": "export class {" };
-      const here = (await run(files)).report;
-      expect(here.stop).toMatchObject({
-        code: "compile-error",
-        at: { file: "rate_limiting.ts", line: 1 },
-      });
-      expect(
-        new Set(here.tests.filter(({ hidden }) => !hidden).map(({ status }) => status)),
-      ).toEqual(new Set(["passed", "not-run"]));
-      expect(comparable(here)).toEqual(
-        comparable(await pool.grade({ lab: "workqueue", files, seed: 7 })),
-      );
-    } finally {
-      await pool.close();
-    }
+    const files = { ...reference, "rate_limiting.ts": "export class {" };
+    const here = (await run(files)).report;
+    expect(here.stop).toMatchObject({
+      code: "compile-error",
+      at: { file: "rate_limiting.ts", line: 1 },
+    });
+    expect(new Set(here.tests.filter(({ hidden }) => !hidden).map(({ status }) => status))).toEqual(
+      new Set(["passed", "not-run"]),
+    );
+    expect(comparable(here)).toEqual(
+      comparable(await pool.grade({ lab: "workqueue", files, seed: 7 })),
+    );
   });
 
   it("cancels a run that is superseded, and one that is aborted", async () => {
