@@ -28,7 +28,7 @@ questions:
 
   - id: other-node
     prompt:
-      en: "Pods on the same node reach each other. Pods on different nodes do not. Where do you look first?"
+      en: "Pods on the same node can reach each other, but pods on different nodes cannot. Where do you look first?"
       zh: "同一节点上的 Pod 互通，不同节点上的 Pod 不通。应该先检查哪里？"
     options:
       - id: between
