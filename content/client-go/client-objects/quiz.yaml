@@ -62,8 +62,8 @@ questions:
 
   - id: throttled
     prompt:
-      en: "A controller with the default configuration makes 100 requests at once, and the server answers each within 10 ms. When is the last one sent?"
-      zh: "一个使用默认配置的控制器同时发起 100 个请求，服务端处理每个请求只需 10 ms。最后一个请求在多久之后发出？"
+      en: "A controller with the default configuration makes 100 requests to read pods, all at once and through one client set, and the server answers each within 10 ms. When is the last one sent?"
+      zh: "一个使用默认配置的控制器通过同一个 Clientset 同时发起 100 个读取 Pod 的请求，服务端处理每个请求只需 10 ms。最后一个请求在多久之后发出？"
     options:
       - id: second
         text: { en: "After about 1 s: 100 times 10 ms", zh: "约 1 秒：100 乘以 10 ms" }
