@@ -119,7 +119,7 @@ questions:
         text: { en: "From the object that is in the store", zh: "看存储里的对象" }
         explanation:
           en: "Apply the index function to the *stored* object, and you get exactly the values its key is listed under."
-          zh: "对存储里的对象调用索引函数，得到的正是它的 key 目前所在的索引值。"
+          zh: "对存储里的对象调用索引函数，就知道它的 key 目前记在哪些索引值下。"
       - id: arriving
         text: { en: "From the object that has just arrived", zh: "看刚收到的对象" }
         explanation:
@@ -150,7 +150,7 @@ questions:
       - id: lost
         text: { en: "DeltaFIFO lost events", zh: "DeltaFIFO 会丢失事件" }
         explanation:
-          en: "It keeps every delta, except the second of two deletions in a row."
+          en: "It keeps every delta, except that two deletions in a row become one."
           zh: "除了连续两次删除中的一次，它保留所有 delta。"
       - id: older
         text: { en: "DeltaFIFO could take an object back to an older version", zh: "DeltaFIFO 会让对象倒退到旧版本" }

@@ -29,10 +29,10 @@ questions:
   - id: skip
     prompt:
       en: "A resync begins. The store has `web@5`, and `Updated web@7` is waiting in the queue. What is queued for `web`?"
-      zh: "resync 开始时，存储里是 `web@5`，队列里有 `Updated web@7`。会为 `web` 排入什么？"
+      zh: "resync 开始时，存储里是 `web@5`，队列里有 `Updated web@7`。针对 `web`，这次 resync 会往队列里放什么？"
     options:
       - id: sync5
-        text: { en: "`Sync web@5`, behind the update", zh: "在它后面排入 `Sync web@5`" }
+        text: { en: "`Sync web@5`, behind the update", zh: "在更新之后放入 `Sync web@5`" }
         explanation:
           en: "It would be processed last, and take the store back from version 7 to 5."
           zh: "它会最后处理，使存储从版本 7 退回到 5。"
@@ -42,13 +42,13 @@ questions:
           en: "That would be harmless but useless: the handlers are about to get `web@7` anyway."
           zh: "没有害处，但没有必要：处理函数马上就会收到 `web@7`。"
       - id: front
-        text: { en: "`Sync web@5`, ahead of the update", zh: "在它前面排入 `Sync web@5`" }
+        text: { en: "`Sync web@5`, ahead of the update", zh: "在更新之前放入 `Sync web@5`" }
         explanation:
           en: "New entries only go to the end of a queue. Handlers would also be told about a state that is out of date."
           zh: "队列只能从末尾加入。而且处理函数会收到已经过时的状态。"
       - id: nothing
         correct: true
-        text: { en: "Nothing", zh: "什么也不排" }
+        text: { en: "Nothing", zh: "什么也不放" }
         explanation:
           en: "What is in the queue is newer than what is in the store, and the handlers will be notified of it anyway."
           zh: "队列里的内容比存储里的新，而且反正会通知处理函数。"
@@ -114,7 +114,7 @@ questions:
           zh: "那样的话，不再变化的对象它就永远看不到了。"
       - id: adds
         correct: true
-        text: { en: "An add for each object in the store, then changes from now on", zh: "存储里的每个对象各一次新增，然后是从现在起的变化" }
+        text: { en: "An add for each object in the store, then changes from now on", zh: "先收到存储里每个对象的新增通知，再收到此后的变化" }
         explanation:
           en: "These adds are marked as its initial list. No request is sent to the server."
           zh: "这些新增会标记为初始列表，并且不向服务端发送请求。"

@@ -5,7 +5,7 @@ questions:
       zh: "一个 worker 正在调和 `default/web`。其间来了三个事件，各加入一次 `default/web`。之后还会再调和它几次？"
     options:
       - id: none
-        text: { en: "Not at all, because a worker already has it", zh: "一次也没有，因为已经有 worker 在处理它" }
+        text: { en: "Not at all, because a worker already has it", zh: "不会再调和，因为已经有 worker 在处理它" }
         explanation:
           en: "The worker may have read the object before those changes. The key left *dirty* when the work started, so the adds mark it again."
           zh: "worker 读取对象时，这些变化可能还没发生。key 在开始处理时就离开了 *dirty*，所以这几次 add 会重新标记它。"

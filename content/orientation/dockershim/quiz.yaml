@@ -45,8 +45,8 @@ questions:
       - id: in-docker
         text: { en: "A part of Docker that implemented the CRI", zh: "Docker 中实现 CRI 的部分" }
         explanation:
-          en: "It was the other way round. It was part of Kubernetes, and that is why it was removed."
-          zh: "正好相反，它是 Kubernetes 的一部分，这也正是要移除它的原因。"
+          en: "It was the other way round. It was part of Kubernetes, so the Kubernetes developers had to maintain it. That is one reason why they removed it."
+          zh: "正好相反，它是 Kubernetes 的一部分，得由 Kubernetes 的开发者维护，这也是移除它的原因之一。"
       - id: cli
         text: { en: "A replacement for the `docker` command on nodes", zh: "节点上 `docker` 命令的替代品" }
         explanation:
@@ -114,7 +114,7 @@ questions:
         text: { en: "Success", zh: "成功" }
         explanation:
           en: "The container is not running, which is all that the kubelet wanted. An adapter for Docker has to turn Docker's 404 into a success."
-          zh: "容器没有在运行，kubelet 要的就是这个结果。Docker 的适配器要把 Docker 的 404 转成成功。"
+          zh: "容器没有在运行，kubelet 要的就是这个结果。所以 Docker 返回 404 时，适配器应当按成功处理。"
       - id: not-found
         text: { en: "`NOT_FOUND`, because there is no such container", zh: "`NOT_FOUND`，因为没有这个容器" }
         explanation:

@@ -74,7 +74,7 @@ questions:
         text: { en: "The API server refuses the change", zh: "API Server 拒绝修改" }
         explanation:
           en: "The API server does not need the controller manager, and does not know that it is missing."
-          zh: "API Server 不依赖控制器管理器，也不知道它不在。"
+          zh: "API Server 不依赖控制器管理器，也不知道它已经崩溃。"
       - id: later
         correct: true
         text: { en: "The change is stored, and the pods are created once a new leader takes over", zh: "修改被保存下来，等新 Leader 上任后才创建 Pod" }

@@ -75,7 +75,7 @@ questions:
         text: { en: "Index 7, term 4", zh: "索引 7，任期 4" }
         explanation:
           en: "The term is the same, but entry 8 is missing. That entry may be committed, and electing this candidate would lose it."
-          zh: "任期相同，但缺少第 8 条。那一条可能已经提交，让它当选就会丢失。"
+          zh: "任期相同，但缺少第 8 条。第 8 条可能已经提交，如果这个 Candidate 当选，它就丢了。"
 
   - id: timer-reset
     kind: multiple
@@ -147,7 +147,7 @@ questions:
         text: { en: "Split votes", zh: "选票分散，无人当选" }
         explanation:
           en: "Two servers can still ask at the same time. Random timeouts make this rare."
-          zh: "两台服务器仍可能同时发起预投票。让这种情况变少的是随机超时。"
+          zh: "两台服务器仍可能同时发起预投票。减少这种冲突要靠随机超时。"
       - id: disruption
         correct: true
         text: { en: "A server that returns from a partition forcing a healthy leader to step down", zh: "从分区中恢复的服务器让正常工作的 Leader 退位" }
@@ -158,4 +158,4 @@ questions:
         text: { en: "The election of a server with an old log", zh: "日志陈旧的服务器当选" }
         explanation:
           en: "Comparing the logs prevents that, with or without PreVote."
-          zh: "防止这一点的是日志比较，与 PreVote 无关。"
+          zh: "这靠投票前比较日志来防止，与 PreVote 无关。"

@@ -2,7 +2,7 @@ questions:
   - id: late-message
     prompt:
       en: "A follower has entries 1 to 5. A delayed AppendEntries from the current leader arrives, with `prevLogIndex` 1 and entries 2 and 3, which are the same as the follower's. What is in the follower's log afterwards?"
-      zh: "一个 Follower 有第 1 到 5 条。这时收到当前 Leader 一条迟到的 AppendEntries，`prevLogIndex` 为 1，包含第 2、3 条，与 Follower 的相同。之后它的日志里有什么？"
+      zh: "某个 Follower 的日志里已有第 1 到 5 条。这时收到当前 Leader 一条迟到的 AppendEntries，`prevLogIndex` 为 1，包含第 2、3 条，与 Follower 的相同。之后它的日志里有什么？"
     options:
       - id: three
         text: { en: "Entries 1 to 3, because the leader's log ends there", zh: "第 1 到 3 条，因为 Leader 的日志就到这里" }
@@ -18,7 +18,7 @@ questions:
       - id: rejected
         text: { en: "Entries 1 to 5, and the follower rejects the message as out of date", zh: "第 1 到 5 条，并且 Follower 以消息过时为由拒绝" }
         explanation:
-          en: "The message is from the current term, and the entry before it matches, so the follower accepts it. If it refused, the leader would start looking for a mismatch that does not exist."
+          en: "The message is from the current term, and the entry at `prevLogIndex` matches, so the follower accepts it. If it refused, the leader would start looking for a mismatch that does not exist."
           zh: "消息属于当前任期，前一个条目也一致，所以应该接受。如果拒绝，Leader 就会去查找并不存在的不一致。"
 
   - id: matching
