@@ -5,7 +5,7 @@ questions:
       zh: "一个 Role 包含 `apiGroups: [\"\"]`、`resources: [pods, deployments]` 和 `verbs: [get, list]`。有这个角色的用户能做什么？"
     options:
       - id: both
-        text: { en: "Get and list pods and Deployments", zh: "get、list Pod 和 Deployment" }
+        text: { en: "Get and list pods and Deployments", zh: "对 Pod 和 Deployment 执行 get 和 list" }
         explanation:
           en: "`\"\"` is only the core group. Deployments are in `apps`."
           zh: "`\"\"` 只表示核心组，而 Deployment 在 `apps` 组里。"
@@ -78,8 +78,8 @@ questions:
       - id: one
         text: { en: "`get, create, update` on leases, with `resourceNames: [leader]`", zh: "对 leases 的 `get, create, update`，`resourceNames: [leader]`" }
         explanation:
-          en: "A create request has no name in its path, so this rule never allows it."
-          zh: "create 请求的路径里没有名称，所以这条规则不会允许它。"
+          en: "The POST that creates the lease has no name in its path, so this rule does not allow it."
+          zh: "创建 lease 的 POST 请求，路径里没有名称，所以匹配不到这条规则。"
       - id: two
         correct: true
         text: { en: "`create` on leases without names, plus `get, update` with `resourceNames: [leader]`", zh: "对 leases 不限名称的 `create`，加上限定了 `resourceNames: [leader]` 的 `get, update`" }
@@ -135,8 +135,8 @@ questions:
         correct: true
         text: { en: "401", zh: "401" }
         explanation:
-          en: "Invalid credentials are an error, so that the client learns what is wrong."
-          zh: "凭据无效就是错误，这样客户端才知道问题在哪里。"
+          en: "The server rejects invalid credentials outright, so the client can tell what is wrong."
+          zh: "凭据无效时，服务端直接报错，这样客户端才知道问题在哪里。"
       - id: allowed
         text: { en: "What the owner of the token would get, with a warning", zh: "与令牌所有者相同，外加一个警告" }
         explanation:
@@ -163,4 +163,4 @@ questions:
         text: { en: "The role is created, but its binding is refused", zh: "角色创建成功，绑定时才被拒绝" }
         explanation:
           en: "The binding would be refused too, but it never gets that far: the role is checked as soon as it is written."
-          zh: "绑定也会被拒绝，但写入角色时就已经检查了。"
+          zh: "绑定确实也会被拒绝，但走不到那一步：写入角色时就通不过检查。"

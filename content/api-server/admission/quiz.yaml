@@ -87,7 +87,7 @@ questions:
         text: { en: "A and B", zh: "A 和 B" }
         explanation:
           en: "B is called again only if something changes the object after it, for example A in the second round."
-          zh: "只有 B 之后对象又被修改，才会再次调用 B，例如 A 在第二轮作了修改。"
+          zh: "调用 B 之后，除非对象又被修改（例如 A 在第二轮作了修改），否则不会再次调用 B。"
       - id: abc
         text: { en: "A, B and C", zh: "A、B 和 C" }
         explanation:
@@ -101,15 +101,15 @@ questions:
 
   - id: lockout
     prompt:
-      en: "A webhook for pods with the policy `Fail` is down. Because of it, its own pods cannot be created. What is the quickest way out?"
-      zh: "一个针对 Pod、策略为 `Fail` 的 webhook 停机了，结果它自己的 Pod 也无法创建。最快的解决办法是什么？"
+      en: "A webhook for pods, configured through the API with the policy `Fail`, is down. Because of it, its own pods cannot be created. What is the quickest way out?"
+      zh: "一个通过 API 配置、针对 Pod、策略为 `Fail` 的 webhook 停机了，结果它自己的 Pod 也无法创建。最快的解决办法是什么？"
     options:
       - id: delete
         correct: true
         text: { en: "Delete its configuration.", zh: "删除它的配置。" }
         explanation:
-          en: "No webhook is asked about webhook configurations, so this always works."
-          zh: "针对 webhook 配置的请求不会调用 webhook，所以总能成功。"
+          en: "Webhooks configured through the API are not asked about webhook configurations, so this one cannot block its own removal."
+          zh: "删除 webhook 配置时，不会调用通过 API 配置的 webhook，所以它无法阻止自己被删除。"
       - id: restart
         text: { en: "Restart the API server.", zh: "重启 API Server。" }
         explanation:

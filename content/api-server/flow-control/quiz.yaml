@@ -31,12 +31,12 @@ questions:
         text: { en: "Almost at once, when a seat becomes free", zh: "几乎立刻：一有空席位就轮到它" }
         explanation:
           en: "It waits in another queue, which has used less seat time than the others, so it goes next."
-          zh: "它在另一个队列里，而这个队列用得最少，所以下一个就轮到它。"
+          zh: "它在另一个队列里，而这个队列占用席位的时间最少，所以下一个就轮到它。"
       - id: last
         text: { en: "After the 300 that came first", zh: "等先来的 300 个执行完" }
         explanation:
           en: "That would happen with a single queue. Only requests in the same queue are served in order of arrival."
-          zh: "只有一个队列时才会这样。先来先服务只适用于同一个队列。"
+          zh: "所有请求共用一个队列时才会这样。先来先服务只适用于同一个队列。"
       - id: priority
         text: { en: "It depends on its priority within the level", zh: "取决于它在级别里的优先级" }
         explanation:

@@ -23,7 +23,7 @@ questions:
       - id: empty
         text: { en: "An empty list", zh: "空的 list" }
         explanation:
-          en: "Not even when the cache has just started. In that case you get a 429, unless you ask for a page (`limit`) without selectors, which etcd answers."
+          en: "The server does not do that, even if its cache has not been filled yet. In that case you get a 429, unless you ask for a page (`limit`) without selectors, which etcd answers."
           zh: "即使缓存刚刚启动也不会。那时返回 429；如果是不带选择器的分页请求（`limit`），则由 etcd 响应。"
 
   - id: too-old

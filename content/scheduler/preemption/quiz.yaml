@@ -95,7 +95,7 @@ questions:
       - id: batch-goes
         text: { en: "Batch pods are preempted, and the cache stays", zh: "抢占 batch，cache 留下" }
         explanation:
-          en: "This would work, but the scheduler does not find it. It first removes all lower-priority pods, including the cache, and then the affinity is not satisfied."
+          en: "This would work, but the scheduler never considers this option. It first removes all lower-priority pods, including the cache, and then the affinity is not satisfied."
           zh: "这样本来可行，但调度器找不到这个方案：它首先移走所有优先级更低的 Pod，包括 cache，这时亲和规则就不满足了。"
       - id: stuck
         correct: true

@@ -52,7 +52,7 @@ questions:
       - id: second
         text: { en: "Its one-second backoff expires", zh: "它 1 秒的退避结束了" }
         explanation:
-          en: "Time alone only moves pods out of backoffQ. A refused pod stays until an event may help it, or until five minutes have passed."
+          en: "The end of a backoff only releases pods that are in backoffQ. A refused pod stays until an event may help it, or until five minutes have passed."
           zh: "退避结束只能让 Pod 离开 backoffQ。被拒绝的 Pod 要等到可能有帮助的事件，或者过 5 分钟。"
 
   - id: error

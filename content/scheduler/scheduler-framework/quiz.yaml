@@ -113,10 +113,10 @@ questions:
       zh: "Extender 为一个 Pod 过滤节点需要 10 ms，其他步骤每个 Pod 需要 1 ms。调度器每秒能调度多少个 Pod？"
     options:
       - id: thousand
-        text: { en: "About 1,000, because the requests overlap", zh: "约 1000 个，因为请求可以重叠" }
+        text: { en: "About 1,000, because the requests overlap", zh: "约 1000 个，因为请求可以并发" }
         explanation:
           en: "Scheduling cycles run one after another, so the requests do not overlap."
-          zh: "调度周期依次进行，请求也就不会重叠。"
+          zh: "调度周期依次进行，请求也就不会并发。"
       - id: ninety
         correct: true
         text: { en: "About 90", zh: "约 90 个" }

@@ -14,7 +14,7 @@ questions:
         text: { en: "2.5", zh: "2.5" }
         explanation:
           en: "Running: 1 + 1 + 0.5 = 2.5. Starting: the init container and the sidecar that was started before it, 2 + 0.5 = 2.5. The larger of the two is 2.5."
-          zh: "运行时：1 + 1 + 0.5 = 2.5。启动时：init 容器加上在它之前启动的 sidecar，2 + 0.5 = 2.5。取较大者，是 2.5。"
+          zh: "运行阶段：1 + 1 + 0.5 = 2.5。启动阶段：init 容器加上在它之前启动的 sidecar，2 + 0.5 = 2.5。取较大者，是 2.5。"
       - id: four-half
         text: { en: "4.5: everything added up", zh: "4.5：全部相加" }
         explanation:
