@@ -8,6 +8,15 @@ const config = {
   experimental: {
     // Stopping `next dev` while it writes this cache can leave it broken, and every page then fails.
     turbopackFileSystemCacheForDev: false,
+    // Writing it takes a good part of a first build, and most folders never see a second one.
+    turbopackFileSystemCacheForBuild: Boolean(process.env.RECONCILE_REBUILD),
+    ...(process.env.NODE_ENV === "production" && {
+      // The built server never reads them.
+      turbopackSourceMaps: false,
+      turbopackInputSourceMaps: false,
+      // scripts/build-site.ts does it much faster.
+      turbopackMinify: { server: false, client: true },
+    }),
     // Most routes are rarely used. Loading them all at the start costs seconds and memory.
     preloadEntriesOnStart: false,
   },

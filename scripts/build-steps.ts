@@ -2,8 +2,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { runNode } from "./run-node";
 import type { Step } from "./steps";
-
-const root = path.dirname(import.meta.dirname);
+import { root } from "./root.mjs";
 
 /** What every step depends on: versions of the libraries, and how imports are resolved. */
 const project = ["package.json", "package-lock.json", "tsconfig.json"];
@@ -26,10 +25,19 @@ export const steps: readonly Step[] = [
     name: "site",
     title: "site",
     after: ["database"],
-    reads: [...project, "app", "labs", "lib", "next.config.mjs", "proxy.ts", "instrumentation.ts"],
+    reads: [
+      ...project,
+      "app",
+      "labs",
+      "lib",
+      "next.config.mjs",
+      "proxy.ts",
+      "instrumentation.ts",
+      "scripts/build-site.ts",
+    ],
     without: notInBundles,
     makes: [".next/BUILD_ID", ".next/standalone/server.js"],
-    run: () => runNode([packageFile("next/dist/bin/next"), "build"], root),
+    run: script("build-site.ts"),
   },
   {
     name: "types",

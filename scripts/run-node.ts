@@ -16,11 +16,15 @@ export class CommandFailed extends Error {
  *
  * @throws CommandFailed
  */
-export async function runNode(args: readonly string[], cwd: string): Promise<void> {
+export async function runNode(
+  args: readonly string[],
+  cwd: string,
+  env: Readonly<Record<string, string>> = {},
+): Promise<void> {
   const child = startNode(args, {
     cwd,
     stdio: ["ignore", "pipe", "pipe"],
-    env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1" },
+    env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1", ...env },
   });
   const [code, said, complained] = await Promise.all([
     finished(child),
