@@ -63,7 +63,7 @@ questions:
         text: { en: "The size in its old place", zh: "size 仍在旧位置" }
         explanation:
           en: "The object is pruned again after the conversion, so the old field does not survive."
-          zh: "转换之后还会裁剪一次，所以它留不下来。"
+          zh: "转换之后还会裁剪一次，所以旧字段留不下来。"
 
   - id: generation
     prompt:

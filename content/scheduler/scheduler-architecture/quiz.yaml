@@ -18,7 +18,7 @@ questions:
       - id: informer
         text: { en: "The informer has reported the pod on `n1`", zh: "调度器已经从 Informer 得知 Pod 在 `n1` 上" }
         explanation:
-          en: "It can only report what the API server knows, and the API server learns of it when the pod is bound."
+          en: "The informer can only report what the API server knows, and the API server does not learn of the decision until the pod is bound."
           zh: "Informer 的消息都来自 API Server，而 API Server 要到绑定时才知道。"
       - id: lock
         text: { en: "`n1` is locked in the API server", zh: "`n1` 在 API Server 里被加了锁" }

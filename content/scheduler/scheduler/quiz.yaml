@@ -1,7 +1,7 @@
 questions:
   - id: request
     prompt:
-      en: "A pod has two containers that request 1 CPU each. Its *first* init container is a sidecar that requests 0.5, and the second init container requests 2. There is no overhead. How much CPU must be left on a node?"
+      en: "A pod has two containers that request 1 CPU each. Its *first* init container is a sidecar that requests 0.5, and the second init container requests 2. There is no overhead. How much unrequested CPU does a node need for the pod to fit?"
       zh: "一个 Pod 有两个容器，各请求 1 个 CPU。init 容器中*排在第一*的是请求 0.5 的 sidecar，第二个请求 2。没有 overhead。节点至少要剩余多少 CPU？"
     options:
       - id: two
