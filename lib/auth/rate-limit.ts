@@ -22,6 +22,8 @@ export const limits = {
   submission: { name: "submission", attempts: 30, windowMs: 60_000 },
   // Each is kept, with a report of up to two megabytes.
   submissionDay: { name: "submission-day", attempts: 500, windowMs: 24 * 60 * 60_000 },
+  /** A mission of the capstone can be five times as large as a lab, and takes seconds to grade. */
+  missionDay: { name: "mission-day", attempts: 60, windowMs: 24 * 60 * 60_000 },
   draft: { name: "draft", attempts: 240, windowMs: 60_000 },
   merge: { name: "merge", attempts: 120, windowMs: 60_000 },
   export: { name: "export", attempts: 10, windowMs: 60 * 60_000 },

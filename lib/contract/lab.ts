@@ -81,6 +81,8 @@ export interface LabManifest extends LabDefinition {
   readonly translated: { readonly zh: Readonly<Record<string, string>> };
   /** The values that the lab's `@reconcile/api` has: all there are, or none if neither its files nor its tests use any. */
   readonly api: readonly string[];
+  /** Only for a mission of the capstone: the labs whose files may be sent, as `<lab>/<file>`. */
+  readonly parts?: Readonly<Record<string, Pick<LabManifest, "files" | "starter" | "api">>>;
   /** What the reference costs in the server's engine, in polls, and the limit made of it. */
   readonly fuel: { readonly reference: number; readonly limit: number };
   /** File names beside the manifest. `visible` may be sent to a browser, `full` (with hidden tests) and `solution` may not. */

@@ -3,6 +3,11 @@ import { z } from "zod";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 
+export interface FileLimits {
+  readonly bytes: number;
+  readonly files: number;
+}
+
 const fileLimits = { bytes: 200_000, files: 32, path: 120 } as const;
 
 const pathSchema = z
@@ -17,11 +22,11 @@ export const filesSchema = z
   .refine((files) => Object.keys(files).length > 0);
 
 /** Throws `too-large` or `bad-request`. NUL is refused because PostgreSQL cannot store it as text, and no source has one. */
-export function checkFiles(files: SourceFiles): void {
+export function checkFiles(files: SourceFiles, most: FileLimits = fileLimits): void {
   const entries = Object.entries(files);
   const bytes = entries.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);
-  if (bytes > fileLimits.bytes || entries.length > fileLimits.files)
-    throw new Problem("too-large", { bytes, limit: fileLimits.bytes });
+  if (bytes > most.bytes || entries.length > most.files)
+    throw new Problem("too-large", { bytes, limit: most.bytes });
   if (entries.some(([, text]) => text.includes("\0"))) throw new Problem("bad-request");
 }
 

@@ -3,7 +3,7 @@ import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import type { Report, SourceFiles, Verdict } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
-import { checkFiles, hashPacked, packFiles, unpackFiles } from "./files";
+import { checkFiles, type FileLimits, hashPacked, packFiles, unpackFiles } from "./files";
 import { nextTurn } from "./line";
 import { gradeIsGenuine } from "./signature";
 
@@ -13,6 +13,7 @@ export interface SubmittableLab {
   readonly version: string;
   readonly files: readonly { readonly path: string; readonly readonly?: boolean }[];
   readonly starter: SourceFiles;
+  readonly fileLimits?: FileLimits;
 }
 
 export interface SubmissionInput {
@@ -58,7 +59,7 @@ export async function submit(
   lab: SubmittableLab,
   input: SubmissionInput,
 ): Promise<SubmissionView> {
-  checkFiles(input.files);
+  checkFiles(input.files, lab.fileLimits);
   const files = packFiles(filesOfLab(lab, input.files));
   const key = {
     userId: viewer.id,

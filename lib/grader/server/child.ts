@@ -4,6 +4,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { compile } from "../compile";
+import { compileParts } from "../compile/parts";
 import { drive } from "../engine/drive";
 import type { Engine } from "../engine/engine";
 import { loadQuickJs } from "../engine/quickjs";
@@ -56,9 +57,9 @@ function engines(
 ): (order: GradeOrder) => Promise<Engine> {
   const known = new Map<string, Promise<Engine>>();
   return (order) => {
-    const key = `${order.lab}@${order.version}`;
-    const engine =
-      known.get(key) ?? readFile(path.join(labs, order.lab, order.bundle), "utf8").then(load);
+    const file = path.join(order.parts ? here : path.join(labs, order.lab), order.bundle);
+    const key = `${file}@${order.version}`;
+    const engine = known.get(key) ?? readFile(file, "utf8").then(load);
     known.delete(key);
     known.set(key, engine);
     engine.catch(() => known.delete(key));
@@ -73,13 +74,15 @@ async function grade(
   engineFor: (order: GradeOrder) => Promise<Engine>,
 ): Promise<ChildMessage> {
   const { id, seed, only, fuel, memoryBytes } = order;
-  const compiled = compile(order.files, {
-    ...order.compileFor,
-    files: order.compileFor.files.map(({ path: file, readonly }) => ({
-      path: file,
-      readonly: readonly ?? false,
-    })),
-  });
+  const compiled = order.parts
+    ? compileParts(order.files, order.parts)
+    : compile(order.files, {
+        ...order.compileFor,
+        files: order.compileFor.files.map(({ path: file, readonly }) => ({
+          path: file,
+          readonly: readonly ?? false,
+        })),
+      });
   if (!compiled.ok && compiled.modules.length === 0)
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
   const engine = await engineFor(order);

@@ -15,6 +15,7 @@ export interface GradeOrder {
     readonly starter: Readonly<Record<string, string>>;
     readonly api: readonly string[];
   };
+  readonly parts?: LabManifest["parts"];
   readonly seed: number;
   readonly only?: readonly string[];
   readonly fuel: number;
@@ -37,6 +38,8 @@ export function orderFor(
     bundle: manifest.bundles.full,
     version: manifest.version,
     compileFor: { files: manifest.files, starter: manifest.starter, api: manifest.api },
+    // The missions share one bundle, with a test for each.
+    ...(manifest.parts && { parts: manifest.parts, only: manifest.tests.map(({ id }) => id) }),
     ...(only ? { only } : {}),
     fuel: manifest.fuel.limit,
     memoryBytes: (manifest.limits?.memoryMb ?? memoryMb) * 2 ** 20,

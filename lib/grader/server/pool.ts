@@ -22,6 +22,8 @@ export interface GraderPoolOptions {
 
 export interface GradeRequest {
   readonly lab: string;
+  /** For a mission of the capstone, which has no folder among the labs. */
+  readonly manifest?: LabManifest | undefined;
   readonly files: SourceFiles;
   readonly seed: number;
   /** Ids of the tests to run; all if absent. A part of a lab never passes. */
@@ -75,7 +77,7 @@ class Pool implements GraderPool {
     const begun = performance.now();
     let manifest: LabManifest;
     try {
-      manifest = await this.#manifest(request.lab);
+      manifest = request.manifest ?? (await this.#manifest(request.lab));
     } catch (error) {
       return unknownLab(request, error, performance.now() - begun);
     }

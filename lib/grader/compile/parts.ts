@@ -1,0 +1,48 @@
+import type { LabManifest } from "../../contract/lab";
+import type { SourceFiles } from "../../contract/report";
+import { compile, type CompiledModule, type CompileResult } from ".";
+
+/** A module with these exports. It stays on its first line, so that errors in `fields` keep theirs. */
+const exporting = (id: string, path: string, fields: string): CompiledModule => ({
+  id,
+  path,
+  code: `(function(exports){Object.assign(exports,{${fields}})})`,
+  imports: {},
+  asyncBounds: [],
+});
+
+/**
+ * Compiles files of several labs, named `<lab>/<file>`, for tests that link them themselves. Each module exports its `code` and `imports` instead of
+ * running. A file outside these folders is data, and exports its `text`.
+ */
+export function compileParts(
+  files: SourceFiles,
+  parts: NonNullable<LabManifest["parts"]>,
+): CompileResult {
+  const entries = Object.entries(files);
+  const modules = entries
+    .filter(([path]) => !path.includes("/"))
+    .map(([path, text]) => exporting(path, path, `text:${JSON.stringify(text)}`));
+  for (const [name, lab] of Object.entries(parts)) {
+    const own = entries
+      .filter(([path]) => path.startsWith(`${name}/`))
+      .map(([path, text]) => [path.slice(name.length + 1), text]);
+    if (own.length === 0) continue;
+    const result = compile(Object.fromEntries(own), lab);
+    if (!result.ok) {
+      const { at } = result.stop;
+      const stop = { ...result.stop, ...(at && { at: { ...at, file: `${name}/${at.file}` } }) };
+      return { ok: false, stop, problems: [stop], modules: [] };
+    }
+    for (const { id, path, code, imports } of result.modules)
+      if (!(path in lab.starter))
+        modules.push(
+          exporting(
+            `${name}/${id}`,
+            `${name}/${path}`,
+            `imports:${JSON.stringify(imports)},code:${code}\n`,
+          ),
+        );
+  }
+  return { ok: true, modules };
+}
