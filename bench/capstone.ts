@@ -1,14 +1,20 @@
+import { readFileSync } from "node:fs";
+import { findMission } from "@/app/server/missions";
 import { mistakes } from "@/labs/cluster/live/mistakes";
+import { RecordedSession } from "@/labs/cluster/live/recording";
 import { Session } from "@/labs/cluster/live/session";
 import { missionsFor } from "@/labs/cluster/missions/missions";
 import { onCall } from "@/labs/cluster/missions/on-call";
+import { longestReplay, missionLab, submissionOf } from "@/labs/cluster/missions/verification";
+import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/cluster/built";
-import { buildCluster } from "@/scripts/labs";
+import { builtKit, builtLabs } from "@/scripts/cluster/built";
+import { buildCluster, buildLabs, root } from "@/scripts/labs";
 import { printTable, type Row } from "./table";
 
-// Switches on each famous mistake in a running cluster, and plays each mission. SEEDS: how many seeds of the last mission.
+// Switches on each famous mistake in a running cluster, and plays and verifies each mission. SEEDS: how many seeds of the last mission.
 
+await buildLabs();
 await buildCluster();
 const kit = builtKit();
 const rows: Row[] = [];
@@ -58,5 +64,47 @@ await tally("missions that their solution passes", missions, async ({ mission, s
     session.attempt?.grade.verdict !== "passed" && `${mission.id}, seed ${seed}:\n${transcript}`
   );
 });
+
+// The worst case for the server: every part is the student's, here with the reference's files.
+const sources = Object.fromEntries(
+  Object.entries(builtLabs()).map(([lab, { files }]) => [
+    lab,
+    Object.fromEntries(
+      files
+        .filter((file) => !file.readonly)
+        .map(({ path }) => [path, readFileSync(`${root}/labs/${lab}/solution/${path}`, "utf8")]),
+    ),
+  ]),
+);
+const opening = {
+  seed: 1,
+  locale: "en",
+  lineup: { own: Object.keys(sources), mistakes: [] },
+} as const;
+const pool = createGraderPool({ size: 1 });
+const longest = { ...onCall(1), solution: [`sleep ${longestReplay - 3}m`, ...onCall(1).solution] };
+await tally(
+  "missions that the server verifies",
+  [...missionsFor(1), longest],
+  async ({ id, solution }) => {
+    const played = new RecordedSession({ kit, drain, mission: id }, opening, {});
+    await played.session.tick(0);
+    await played.apply({ type: "run", lines: solution, isFast: true });
+    await played.session.tick(0);
+    const { recording } = played;
+    const lab = missionLab(id);
+    const files = submissionOf(recording, sources);
+    const report = await pool.grade({ lab, manifest: await findMission(lab), files, seed: 1 });
+    rows.push({
+      what: `replay of ${id}, ${Math.round(recording.end / 1000)} virtual s`,
+      figure: `${report.fuel} fuel, ${(report.realMs / 1000).toFixed(1)} s`,
+    });
+    return (
+      report.verdict !== "passed" &&
+      `${id}: ${JSON.stringify(report.stop ?? report.tests[0]?.failure)}`
+    );
+  },
+);
+await pool.close();
 
 printTable(rows);

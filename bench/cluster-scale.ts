@@ -1,46 +1,131 @@
-import { Session } from "@/labs/cluster/live/session";
-import { snapshotOf } from "@/labs/cluster/live/snapshot";
-import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/cluster/built";
-import { buildCluster } from "@/scripts/labs";
+/** The capstone's page with 1,000 nodes and 10,000 pods, in a real Chromium. Needs a build (`npm start` once). */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { chromium } from "@playwright/test";
+import { consoleWords } from "@/labs/cluster/view/console/words";
+import { findChromium } from "@/scripts/chromium";
+import { chromiumFlags } from "@/tests/e2e/chromium-flags";
+import { OwnServer } from "@/tests/e2e/own-server";
 import { printTable, type Row } from "./table";
 
-// The code of the capstone's worker, in Node, with ten pods per node. Times are processor times. NODES: 1,000 by default.
+type Watched = typeof window & { longestTask: number };
 
-await buildCluster();
-const kit = builtKit();
+const words = consoleWords.en;
+/** NODES: one of the sizes that the page offers. */
 const nodes = Number(process.env.NODES ?? 1_000);
+const pods = nodes * 10;
 const rows: Row[] = [];
 
-async function measure<T>(what: string, action: () => T | Promise<T>, goal?: string): Promise<T> {
-  const before = process.cpuUsage();
-  const result = await action();
-  const { user, system } = process.cpuUsage(before);
-  rows.push({ what, figure: `${((user + system) / 1e6).toFixed(2)} s`, goal });
-  return result;
+const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile bench "));
+const server = await OwnServer.start(dataDir);
+const browser = await chromium.launch({ executablePath: findChromium(), args: [...chromiumFlags] });
+const devtools = await browser.newBrowserCDPSession();
+const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+page.setDefaultTimeout(30 * 60_000);
+
+/** Seconds that each of the browser's renderers has computed. The page and the cluster's worker run in them. */
+async function processorTimes(): Promise<Map<number, number>> {
+  const { processInfo } = await devtools.send("SystemInfo.getProcessInfo");
+  const renderers = processInfo.filter(({ type }) => type === "renderer");
+  return new Map(renderers.map(({ id, cpuTime }) => [id, cpuTime]));
 }
 
-async function boot(size: number): Promise<Session> {
-  const session = new Session({ kit, drain, nodes: size });
-  await session.tick(0);
-  return session;
+async function measure(what: string, action: () => Promise<unknown>, goal?: string) {
+  const [before, start] = [await processorTimes(), performance.now()];
+  await action();
+  const seconds = (performance.now() - start) / 1000;
+  let used = 0;
+  for (const [id, time] of await processorTimes()) used += time - (before.get(id) ?? 0);
+  rows.push({ what, figure: `${seconds.toFixed(2)} s (processor ${used.toFixed(2)} s)`, goal });
 }
 
-await measure("boot 3 nodes", () => boot(3), "3 s");
-const session = await measure(`boot ${nodes} nodes`, () => boot(nodes));
-await measure(`start ${nodes * 10} pods`, () =>
-  session.play([
-    `kubectl create deployment web --image=web:1 --replicas=${nodes * 10}`,
-    "kubectl rollout status deployment/web --timeout=5m",
-  ]),
-);
-const { ready } = snapshotOf(session.live).totals;
-await measure("ten virtual seconds at rest", () => session.tick(10_000), "10 s");
-await measure("a snapshot for the drawing", () => snapshotOf(session.live));
-for (const line of ["kubectl get deployments", "kubectl get nodes", "kubectl get pods"])
-  await measure(line, () => session.play([line]));
-printTable([
-  ...rows,
-  { what: "pods ready", figure: String(ready), goal: String(nodes * 10) },
-  { what: "heap", figure: `${Math.round(process.memoryUsage().heapUsed / 2 ** 20)} MB` },
-]);
+/** The heap of the cluster's worker after a collection, in MB. Playwright has no session for a worker. */
+async function workerHeap(): Promise<number> {
+  const { targetInfos } = await devtools.send("Target.getTargets");
+  let bytes = 0;
+  let lastId = 0;
+  for (const { targetId } of targetInfos.filter(({ type }) => type === "worker")) {
+    const { sessionId } = await devtools.send("Target.attachToTarget", { targetId });
+    const ask = (method: string) =>
+      new Promise<{ usedSize: number }>((resolve, reject) => {
+        const id = ++lastId;
+        devtools.on("Target.receivedMessageFromTarget", ({ message }) => {
+          const answer = JSON.parse(message) as { id?: number; result?: { usedSize: number } };
+          if (answer.id !== id) return;
+          if (answer.result) resolve(answer.result);
+          else reject(new Error(message));
+        });
+        const message = JSON.stringify({ id, method });
+        devtools.send("Target.sendMessageToTarget", { sessionId, message }).catch(reject);
+      });
+    await ask("HeapProfiler.collectGarbage");
+    bytes += (await ask("Runtime.getHeapUsage")).usedSize;
+  }
+  return Math.round(bytes / 2 ** 20);
+}
+
+/** Waits in the page itself: Playwright's own polling slows down to twice a second. */
+const shown = (selector: string, text: RegExp) =>
+  page.waitForFunction(
+    ([selector, text]) => text.test(document.querySelector(selector)?.textContent ?? ""),
+    [selector, text] as const,
+    { polling: 20 },
+  );
+const totals = (ready: number, all: number, size: number) =>
+  shown("[data-box=node]", new RegExp(words.drawing.totals(ready, all, size)));
+const booted = (size: number) => totals(0, 0, size).then(() => shown("[role=timer]", /\d:\d\d/));
+
+async function command(line: string, answer: RegExp, when: string) {
+  const input = page.getByRole("textbox", { name: words.terminal.input });
+  await input.fill(line);
+  await measure(`${line.split(" --image")[0]}, ${when}`, async () => {
+    await page.keyboard.press("Enter");
+    await shown(".xterm-rows", answer);
+  });
+}
+
+try {
+  await measure(
+    "open the page and boot 3 nodes",
+    () => page.goto(`${server.url}/en/labs/cluster`).then(() => booted(3)),
+    "3 s",
+  );
+  await page.evaluate(() => {
+    const watched = window as Watched;
+    watched.longestTask = 0;
+    new PerformanceObserver((tasks) => {
+      for (const { duration } of tasks.getEntries())
+        watched.longestTask = Math.max(watched.longestTask, duration);
+    }).observe({ type: "longtask" });
+  });
+  await measure(`boot ${nodes} nodes`, async () => {
+    await page.getByLabel(words.size).selectOption(String(nodes));
+    await booted(nodes);
+  });
+  await measure(`until all ${pods} pods are ready`, async () => {
+    await command(
+      `kubectl create deployment web --image=web --replicas=${pods}`,
+      /created/,
+      "empty",
+    );
+    await shown("[data-box=node]", /[1-9]\d* of \d+ pods/);
+    await command("kubectl get deployments", /UP-TO-DATE/, "while pods start");
+    await totals(pods, pods, nodes);
+  });
+  await command("kubectl get replicasets", /DESIRED/, "all running");
+  await command("kubectl get nodes", /n999? +Ready/, "all running");
+  await command("kubectl get pods", /web-\w+-z\w+ +1\/1/, "all running");
+  await measure("ten seconds at rest", () => page.waitForTimeout(10_000));
+  const longest = await page.evaluate(() => (window as Watched).longestTask);
+  rows.push({
+    what: "the page's longest task",
+    figure: longest ? `${Math.round(longest)} ms` : "< 50 ms",
+  });
+  rows.push({ what: "the cluster's heap", figure: `${await workerHeap()} MB` });
+} finally {
+  await browser.close();
+  await server.stop();
+  rmSync(dataDir, { recursive: true, force: true });
+  printTable(rows);
+}

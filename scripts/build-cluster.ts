@@ -1,13 +1,15 @@
-/** Builds what the capstone's cluster runs on: build/cluster for `npm run cluster`, and public/_reconcile/cluster for the page. */
+/** Builds what the capstone's cluster runs on: build/cluster for `npm run cluster`, public/_reconcile/cluster for the page, and the server's replay. */
 import { rmSync } from "node:fs";
 import path from "node:path";
 import * as api from "@reconcile/api";
 import { build } from "esbuild";
 import { swappableParts } from "@/labs/cluster/live/swappable-parts";
 import type { CompiledFor } from "@/lib/grader/compile";
-import { digest, writeWhole } from "@/lib/grader/publish/files";
+import { engineName } from "@/lib/grader/engine/name";
+import { compilerDigest, digest, writeWhole } from "@/lib/grader/publish/files";
 import { labIds, readLab, type LabSources } from "./check/sources";
 import { buildKit } from "./cluster/kit";
+import { bundleReplay } from "./cluster/replay";
 import { root } from "./root.mjs";
 
 function forCompiler({ definition: { id, files }, starter }: LabSources): [string, CompiledFor] {
@@ -32,8 +34,9 @@ const { outputFiles } = await build({
   charset: "utf8",
   logLevel: "error",
 });
+const kit = await buildKit(root, labs);
 const data = {
-  "kit.json": JSON.stringify(await buildKit(root, labs)),
+  "kit.json": JSON.stringify(kit),
   "labs.json": JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
 };
 const served = { ...data, "worker.js": outputFiles[0]?.text ?? "" };
@@ -45,3 +48,11 @@ for (const [name, text] of Object.entries(served))
   writeWhole(path.join(published, version, name), text);
 for (const [name, text] of Object.entries({ ...data, version }))
   writeWhole(path.join(root, "build/cluster", name), text);
+
+// Beside the grader's process, which can't read build/cluster.
+const replay = await bundleReplay(root, kit);
+writeWhole(path.join(root, "build/grader/replay.js"), replay);
+writeWhole(
+  path.join(root, "build/cluster/replay-version"),
+  digest(replay, data["labs.json"], compilerDigest(root), engineName),
+);

@@ -85,7 +85,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: [...project, ...grading, "labs", "scripts/cluster", "scripts/build-cluster.ts"],
     without: /\.mdx$/,
-    makes: ["build/cluster/version", "public/_reconcile/cluster"],
+    makes: ["build/cluster/version", "build/grader/replay.js", "public/_reconcile/cluster"],
     run: script("build-cluster.ts"),
   },
   {

@@ -9,6 +9,7 @@ import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/pro
 import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
 import { GradeWatch } from "./grade-watch";
 import { announceChange } from "./grading-news";
+import { findMission, missionOf } from "./missions";
 
 export interface Grading {
   readonly queue: GradingQueue;
@@ -45,12 +46,14 @@ export async function startGrading(
     ...(size > 0 && processCounts(env).web !== 1 && { pollMs: remotePollMs }),
     onChange: announceChange,
     isCostly: ({ lab, stop, fuel }) =>
+      missionOf(lab) !== undefined ||
       stop?.code === "out-of-memory" ||
       stop?.code === "too-much-output" ||
       stop?.code === "too-slow" ||
       fuel > (labs.find(({ id }) => id === lab)?.fuel.limit ?? Infinity) / 2,
     grade: async ({ lab, files, seed, slowLane }, signal) => {
-      const report = await pool.grade({ lab, files, seed, slowLane, signal });
+      const manifest = await findMission(lab);
+      const report = await pool.grade({ lab, manifest, files, seed, slowLane, signal });
       watch.note(ownFailure(report));
       metrics?.grades.observe({ verdict: report.verdict }, report.realMs / 1000);
       return report;

@@ -4,9 +4,11 @@ import { fromTemplate } from "@/labs/cluster-autoscaler/solution/snapshot";
 import { NodeGroups, nodeGroupService, type NodeGroupSpec } from "./autoscaling/node-groups";
 import { ClusterClient } from "./client";
 import { EtcdProcess } from "@/labs/world/etcd/etcd-process";
+import { withAddresses } from "./node/addresses";
 import type { Machine } from "./node/machine";
 import { AnyImageRegistry } from "./node/registry";
 import { RpcServer } from "@/labs/world/rpc/rpc";
+import { StorageNode } from "@/labs/world/storage/storage-node";
 import { Cloud, cloudProcess, cloudService } from "./cloud/cloud";
 import type { Candidacy } from "./election";
 import type { Schemas } from "./openapi/schema";
@@ -25,6 +27,8 @@ export interface ClusterOptions {
   /** Parts to put in the place of the references. */
   readonly parts?: Partial<ClusterParts>;
   readonly nodes: readonly Node[];
+  /** More nodes, without a machine or a kubelet. The process `hollow-nodes` plays them all. */
+  readonly hollowNodes?: readonly Node[];
   /** What all containers do, such as `stopsAfter=200`; they run until they are stopped, unless told otherwise. */
   readonly program?: string;
   /** All of them unless given: a trace with fewer processes is easier to read. */
@@ -53,6 +57,7 @@ export class Cluster {
   readonly processes: string[] = [];
   readonly cloud: Cloud;
   readonly machines = new Map<string, Machine>();
+  readonly hollowNodes: ReadonlySet<string | undefined>;
   /** The user's way to the API server. */
   readonly client: ClusterClient;
   readonly #addons: readonly Addon[];
@@ -66,6 +71,7 @@ export class Cluster {
     {
       parts,
       nodes,
+      hollowNodes = [],
       program,
       addons = everyAddon,
       autoscaling,
@@ -83,12 +89,15 @@ export class Cluster {
       ...parts,
     };
     this.cloud = new Cloud(sim.clock);
+    this.hollowNodes = new Set(hollowNodes.map(({ metadata }) => metadata?.name));
     this.#addons = addons;
     this.#registry = new AnyImageRegistry(program);
-    this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], nodes.length, proxies);
+    const fixedNodes = nodes.length + hollowNodes.length;
+    this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
     this.#startControlPlane(Boolean(autoscaling ?? interactive));
     if (addons.includes("cloud")) this.#startCloud(autoscaling?.nodeGroups !== undefined);
     for (const [i, node] of nodes.entries()) this.#startNode(node, i + 1, i < proxies);
+    if (hollowNodes.length > 0) this.#startHollowNodes(hollowNodes, nodes.length + 1);
     this.client = sim.spawn("user", (cap) => new User(cap)).component!.client;
   }
 
@@ -225,6 +234,16 @@ export class Cluster {
         kubeProxyOn(name),
         (cap) => new this.#programs.KubeProxyProcess(cap, this.parts, machine()),
       );
+  }
+
+  #startHollowNodes(nodes: readonly Node[], firstNumber: number): void {
+    // The cloud controller deletes a silent node that the cloud doesn't know.
+    for (const { metadata } of nodes) new StorageNode(this.cloud.disks, metadata?.name ?? "");
+    const addressed = nodes.map((node, i) => withAddresses(node, firstNumber + i));
+    this.#spawn(
+      "hollow-nodes",
+      (cap) => new this.#programs.HollowNodesProcess(cap, this.parts, addressed),
+    );
   }
 
   #spawn<C extends Component>(

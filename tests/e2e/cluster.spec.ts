@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
@@ -31,7 +32,17 @@ async function passWorkqueue(page: Page, addition: string) {
   );
 }
 
-test("a passed lab runs in the cluster, which completes a mission from a link", async ({
+async function signUp(page: Page) {
+  await page.goto("/en/sign-up");
+  await page.getByLabel("Name").fill("Ada");
+  await page.locator("input[type=email]").fill(`capstone-${randomUUID()}@example.org`);
+  await page.getByLabel("Password").fill("quartz lantern biscuit meadow");
+  await button(page, messages.en.account.signUp.submit).click();
+  await expect(page).not.toHaveURL(/sign-up/);
+  await page.close();
+}
+
+test("a passed lab runs in the cluster, which completes a mission that the server verifies", async ({
   page,
 }) => {
   await passWorkqueue(page, 'console.log("my own queue");');
@@ -62,10 +73,16 @@ test("a passed lab runs in the cluster, which completes a mission from a link", 
   await expect(screen).toContainText("my own queue");
   await expectAccessibleInBothThemes(page);
 
+  const opening = page.waitForEvent("popup");
+  await page.getByRole("link", { name: words.verification.signIn }).click();
+  await signUp(await opening);
+  await button(page, words.verification.again).click();
+  await expect(page.getByText(words.verification.passed)).toBeVisible();
+
   await page.getByRole("radio", { name: /^RBAC/ }).check();
   await button(page, words.sources.mistake).click();
   await button(page, words.part.demo).click();
   await screen.scrollIntoViewIfNeeded();
   await expect(screen).toContainText(/--as=alice\s*yes/);
-  await expect(button(page, "1. Deploy and expose Done")).toBeVisible();
+  await expect(button(page, "1. Deploy and expose Verified")).toBeVisible();
 });

@@ -6,6 +6,7 @@ import { getCourse } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import { missionOf } from "@/app/server/missions";
 import { listSubmissions } from "@/lib/progress";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -78,7 +79,7 @@ async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer 
     );
   const rows = submissions.map((entry) => ({
     ...entry,
-    labTitle: titles.get(entry.lab) ?? entry.lab,
+    labTitle: titles.get(entry.lab) ?? missionOf(entry.lab)?.title[locale] ?? entry.lab,
     href: `/${locale}/progress/submissions/${entry.id}`,
   }));
   return (

@@ -1,8 +1,10 @@
 import { z } from "zod";
+import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { database } from "@/lib/db";
 import { filesSchema, listSubmissions, submit } from "@/lib/progress";
 import { requireLab } from "@/app/server/labs";
 import { change, json, read } from "@/app/server/json-route";
+import { findMission, withPartsSent } from "@/app/server/missions";
 import { wakeQueue } from "@/app/server/startup";
 
 export const GET = read(async ({ viewer, request }) => {
@@ -24,7 +26,10 @@ const submission = z.object({
 
 /** Stores files for grading and answers at once; the verdict comes by `/api/submissions/<id>/events`, or by asking again. */
 export const POST = change(submission, async ({ viewer, body }) => {
-  const stored = await submit(database(), viewer, await requireLab(body.lab), {
+  const mission = await findMission(body.lab);
+  if (mission) await countAttempt(database(), limits.missionDay, viewer.id);
+  const lab = mission ? withPartsSent(mission, body.files) : await requireLab(body.lab);
+  const stored = await submit(database(), viewer, lab, {
     files: body.files,
     browserRun: body.browserRun,
   });

@@ -1,5 +1,13 @@
 import { newBadRequest, StatusError, newInternalError } from "@reconcile/api";
-import type { Capabilities, Filter, HttpResponse, Json, Pod, RequestInfo } from "@reconcile/api";
+import type {
+  Capabilities,
+  Filter,
+  HttpResponse,
+  Json,
+  Node,
+  Pod,
+  RequestInfo,
+} from "@reconcile/api";
 import { queryOf } from "@/labs/world/apiserver/query";
 import { errorResponse } from "@/labs/world/apiserver/responses";
 import { HttpClient } from "@/labs/world/http/client";
@@ -48,6 +56,11 @@ export class PodLogs {
     if (!names.includes(container))
       throw newBadRequest(`container ${container} is not valid for pod ${name}`);
     if (!spec?.nodeName) return { status: 204, headers: {}, body: "" };
+    const node = await this.#client.getIn<Node>("nodes", "", spec.nodeName).catch(() => undefined);
+    if (node?.metadata?.labels?.type === "hollow")
+      throw newBadRequest(
+        `pod ${name} has no logs: ${spec.nodeName} is a hollow node, which runs no containers`,
+      );
     const kubelet =
       this.#kubelets.get(spec.nodeName) ??
       new HttpClient(this.#capabilities, spec.nodeName, { timeout: 3_000 });

@@ -1,5 +1,6 @@
 import {
   deepEqual,
+  metaNamespaceKeyFunc,
   type Lease,
   type Node,
   type Pod,
@@ -29,6 +30,8 @@ export class NodeLifecycleController {
   readonly #pods: SharedIndexInformer<Pod>;
   /** Each node's last sign of life, and when it was seen: only this clock counts, not the node's. */
   readonly #seen = new Map<string, { readonly renewTime: string; readonly at: number }>();
+  /** The keys of each node's ready pods. Found at most once a round, however many nodes are down. */
+  #readyPods: Map<string | undefined, string[]> | undefined;
 
   constructor(context: ControllerContext, client: ClusterClient) {
     this.#context = context;
@@ -42,6 +45,7 @@ export class NodeLifecycleController {
     const { clock, informers, log } = this.#context;
     await informers.waitForSync(clock);
     for (;;) {
+      this.#readyPods = undefined;
       for (const node of this.#nodes.getIndexer().list())
         try {
           await this.#monitor(node);
@@ -91,7 +95,8 @@ export class NodeLifecycleController {
 
   async #markPodsNotReady(node: string): Promise<void> {
     const lastTransitionTime = timestamp(this.#context.clock.now());
-    for (const { metadata, spec, status } of this.#pods.getIndexer().list()) {
+    for (const key of (this.#readyPods ??= this.#findReadyPods()).get(node) ?? []) {
+      const { metadata, spec, status } = this.#pods.getIndexer().getByKey(key) ?? {};
       const conditions = status?.conditions ?? [];
       if (spec?.nodeName !== node || !conditions.some(isReady)) continue;
       const changed = conditions.map((condition) =>
@@ -107,6 +112,17 @@ export class NodeLifecycleController {
           "status",
         );
     }
+  }
+
+  #findReadyPods(): Map<string | undefined, string[]> {
+    const found = new Map<string | undefined, string[]>();
+    for (const pod of this.#pods.getIndexer().list()) {
+      if (!pod.status?.conditions?.some(isReady)) continue;
+      const keys = found.get(pod.spec?.nodeName) ?? [];
+      keys.push(metaNamespaceKeyFunc(pod));
+      found.set(pod.spec?.nodeName, keys);
+    }
+    return found;
   }
 
   /** @param key of the taint that the node is to have; the others of its kind go */

@@ -6,7 +6,8 @@ import type { Programs } from "../cluster";
 
 /** A compiled module. `imports` maps each specifier to a module's id. */
 export interface Module {
-  readonly code: string;
+  /** A function expression, or its value where there is no `eval`. */
+  readonly code: string | Factory;
   readonly imports: Readonly<Record<string, string>>;
 }
 
@@ -28,13 +29,14 @@ export const moduleId = (lab: string, file: string) => `labs/${lab}/solution/${f
 const factories = new WeakMap<Module, Factory>();
 
 function factoryOf(module: Module): Factory {
+  if (typeof module.code !== "string") return module.code;
   if (!factories.has(module)) factories.set(module, (0, eval)(module.code) as Factory);
   return factories.get(module)!;
 }
 
 /**
  * Evaluates the cluster's programs with other files in place of some references. Whatever imports a reference gets the replacement, so a student's
- * informer ends up in every component. This runs the code: call it in the browser's sandbox, or on the machine of the person who wrote it.
+ * informer ends up in every component. This runs the code: call it in a sandbox, or on the machine of the person who wrote it.
  */
 export function link(table: ModuleTable, replacements: Replacements): Programs {
   const replaced = new Map<string, Module>();

@@ -1,5 +1,5 @@
 import type { RoundTripper, StorageClass } from "@reconcile/api";
-import { Simulation } from "@/lib/sim";
+import { Simulation, type SimulationOptions } from "@/lib/sim";
 import type { NodeGroupSpec } from "../autoscaling/node-groups";
 import { admin, Cluster, newNode, type Programs } from "../cluster";
 import type { Kit } from "../linker/kit";
@@ -13,7 +13,9 @@ import { Stored } from "./stored";
 
 export interface LiveOptions {
   readonly kit: Kit;
-  readonly drain: () => Promise<void>;
+  readonly drain?: () => Promise<void>;
+  /** In place of `drain`, for the grader's harness, which makes the simulations of a test itself. */
+  readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
   readonly nodes?: number;
   readonly replacements?: Replacements;
@@ -27,6 +29,9 @@ const seatsFor = (nodes: number) => Math.min(600, 40 + 3 * nodes);
 /** Above this size, only warnings become Events, only kubectl's messages are traced, and the remaining nodes get no kube-proxy. */
 const smallCluster = 10;
 
+/** Above this size, all nodes but the first {@link smallCluster} are hollow. */
+const mostMachines = 100;
+
 /** The cluster autoscaler's nodes. They are tainted, so that other pods that don't fit stay Pending. */
 const burstPool: NodeGroupSpec = {
   id: "burst",
@@ -37,6 +42,9 @@ const burstPool: NodeGroupSpec = {
     spec: { taints: [{ key: "burst", effect: "NoSchedule" }] },
   },
 };
+
+const isSameCode = (a: Replacements[string] = [], b: Replacements[string] = []) =>
+  a.length === b.length && a.every(({ id, code }, i) => id === b[i]?.id && code === b[i].code);
 
 /** A cluster for people to use: it runs without an end, restarts what crashes, and lets its parts be switched. */
 export class LiveCluster {
@@ -51,21 +59,34 @@ export class LiveCluster {
   readonly #nodes: number;
   #replacements: Replacements;
 
-  constructor({ kit, drain, seed = 1, nodes = 3, replacements = {}, startAt = 0 }: LiveOptions) {
+  constructor({
+    kit,
+    drain,
+    newSimulation = (options) => new Simulation(options),
+    seed = 1,
+    nodes = 3,
+    replacements = {},
+    startAt = 0,
+  }: LiveOptions) {
     this.#kit = kit;
     this.#nodes = nodes;
     this.recorder = new FlightRecorder(nodes > smallCluster ? "kubectl" : undefined);
     this.#replacements = replacements;
-    this.sim = new Simulation({
+    this.sim = newSimulation({
       seed,
-      drain,
+      ...(drain && { drain }),
       trace: { limit: 0, listener: this.recorder.listener },
       network: { delay: { kind: "uniform", min: 1, max: 3 } },
     });
     this.sim.advanceSync(startAt);
+    const machines = nodes > mostMachines ? smallCluster : nodes;
+    const names = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
     this.cluster = new Cluster(this.sim, {
       programs: this.#link(replacements),
-      nodes: Array.from({ length: nodes }, (_, i) => newNode(`n${i + 1}`)),
+      nodes: names.slice(0, machines).map((name) => newNode(name)),
+      hollowNodes: names
+        .slice(machines)
+        .map((name) => newNode(name, { labels: { type: "hollow" } })),
       proxies: smallCluster,
       ...(nodes <= smallCluster && { autoscaling: { nodeGroups: [burstPool] } }),
       interactive: { schemas: kit.schemas },
@@ -87,7 +108,7 @@ export class LiveCluster {
   switchParts(replacements: Replacements): string[] {
     const { cluster } = this;
     const changed = swappableParts.filter(
-      ({ lab }) => JSON.stringify(replacements[lab]) !== JSON.stringify(this.#replacements[lab]),
+      ({ lab }) => !isSameCode(replacements[lab], this.#replacements[lab]),
     );
     if (changed.length === 0) return [];
     cluster.use(this.#link(replacements));

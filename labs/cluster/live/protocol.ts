@@ -2,15 +2,9 @@ import type { Text } from "@/lib/contract/text";
 import type { Trace } from "@/lib/sim";
 import type { Replacements } from "../linker/link";
 import type { Grade } from "../missions/mission";
+import type { Input, Lineup, Recording } from "./recording";
 import type { Output } from "./session";
 import type { Snapshot } from "./snapshot";
-
-/** What runs in place of the references. */
-export interface Lineup {
-  readonly own: Replacements;
-  /** Labs whose famous mistake is switched on. */
-  readonly mistakes: readonly string[];
-}
 
 export interface Scene {
   readonly seed: number;
@@ -24,14 +18,14 @@ export type Request =
       readonly type: "boot";
       readonly scene: Scene;
       readonly lineup: Lineup;
+      readonly own: Replacements;
       readonly locale: keyof Text;
     }
-  | { readonly type: "switch"; readonly lineup: Lineup }
+  | Input
+  | { readonly type: "own"; readonly own: Replacements }
   | { readonly type: "tick" | "skip"; readonly ms: number }
-  | { readonly type: "run"; readonly lines: readonly string[]; readonly isFast: boolean }
-  | { readonly type: "aside" | "complete"; readonly line: string }
-  | { readonly type: "save"; readonly files: Readonly<Record<string, string>> }
-  | { readonly type: "interrupt" | "trace" };
+  | { readonly type: "complete"; readonly line: string }
+  | { readonly type: "trace" };
 
 export interface Status {
   readonly snapshot: Snapshot;
@@ -46,6 +40,8 @@ export interface Answer {
   readonly output?: readonly Output[];
   /** Files that commands have written. */
   readonly written?: Readonly<Record<string, string>>;
+  /** Sent once, when the mission has been passed. */
+  readonly recording?: Recording;
   readonly completions?: readonly string[];
   readonly trace?: Trace;
   /** The simulation can't go on. */

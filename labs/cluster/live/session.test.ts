@@ -78,6 +78,28 @@ describe("the controllers", () => {
   });
 });
 
+describe("a large cluster", () => {
+  it("runs pods on hollow nodes, which outlast a restart and confirm deletions", async () => {
+    const session = start({ nodes: 101 });
+    for (const name of ["a", "b"]) {
+      const spec = { nodeName: "n101", containers: [{ name, image: "web" }] };
+      const pod = { apiVersion: "v1", kind: "Pod", metadata: { name }, spec };
+      session.shell.files.set(name, JSON.stringify(pod));
+    }
+    await session.play(["kubectl apply -f a", "sleep 1", "fault kill hollow-nodes"]);
+    const pods = await session.play(["kubectl apply -f b", "sleep 4", "kubectl get pods -o wide"]);
+    expect(pods).toMatch(/^a +1\/1 +Running .* 10.128.101.2 +n101/m);
+    expect(pods).toMatch(/^b +1\/1 +Running .* 10.128.101.3 +n101/m);
+    expect(await session.play(["kubectl logs a"])).toContain("n101 is a hollow node");
+    expect(await session.play(["curl 10.128.101.2"])).toContain("Hello from a on n101");
+    await session.play(["kubectl delete pod a --timeout=2s"]);
+    expect(await session.play(["kubectl get pods -o name"])).toMatch(/name\npod\/b\n$/);
+    expect(session.live.stored.list("coordination.k8s.io/leases/kube-node-lease")).toHaveLength(
+      101,
+    );
+  });
+});
+
 describe("the shell", () => {
   const session = start({ nodes: 1 });
   const guestbook = session.shell.files.get("guestbook.yaml")!;

@@ -44,6 +44,10 @@ export class Session {
     return this.#state !== "idle";
   }
 
+  get hasQueuedLines(): boolean {
+    return this.#queue.length > 0;
+  }
+
   /** Whether time is to pass as fast as it can. */
   get isUrgent(): boolean {
     return (

@@ -28,6 +28,7 @@ export interface Snapshot {
   readonly nodes: readonly (PodGroup & { readonly name: string; readonly status: string })[];
   readonly unscheduled: PodGroup;
   readonly totals: { readonly nodes: number; readonly pods: number; readonly ready: number };
+  readonly hollowNodes: number;
   readonly faults: readonly ActiveFault[];
   readonly lastError: FlightRecorder["lastError"];
 }
@@ -73,6 +74,7 @@ export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveClust
       .map((name) => ({ name, status: nodes.get(name) ?? "Unknown", ...groupOn(name) })),
     unscheduled: groupOn(""),
     totals: { nodes: nodes.size, pods: pods.length, ready: pods.filter(isReady).length },
+    hollowNodes: cluster.hollowNodes.size,
     faults: faults.active,
     lastError: recorder.lastError,
   };

@@ -47,6 +47,9 @@ export async function request(
   const pod = stored
     .list<Pod>("pods")
     .find(({ status }) => status?.podIP === endpoint.ip && status.phase === "Running");
+  // A hollow node has no network to cross, and no container to refuse.
+  if (pod && cluster.hollowNodes.has(pod.spec?.nodeName))
+    return { ok: true, text: `Hello from ${pod.metadata?.name} on ${pod.spec?.nodeName} (hollow)` };
   const to = machines.find((one) => one.name === pod?.spec?.nodeName);
   if (!pod || !to) return timedOut;
   const networks = [...new Set([cluster.cloud.router, from.network, to.network])];

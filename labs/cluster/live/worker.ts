@@ -1,17 +1,20 @@
 /** The cluster's worker in the browser's sandbox. This is the only place on the page where a student's parts run. */
+import { replaceBuiltins } from "@/lib/grader/harness/builtins";
 import { installConsole } from "@/lib/grader/harness/console";
 import { printInline } from "@/lib/grader/harness/print";
 import type { Kit } from "../linker/kit";
-import { missionsFor } from "../missions/missions";
-import type { Answer, Lineup, Request } from "./protocol";
-import { Session } from "./session";
+import type { Answer, Request } from "./protocol";
+import { RecordedSession } from "./recording";
+import type { Session } from "./session";
 import { snapshotOf, type Snapshot } from "./snapshot";
 
 /** How long a tick may compute before the page gets an update, in real ms. */
 const slice = 120;
 
 let kit: Kit;
+let recorded: RecordedSession;
 let session: Session;
+let hasSentRecording = false;
 let shown: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
 let knownFiles = new Map<string, string>();
 
@@ -33,17 +36,15 @@ const drain = () =>
     isPosted = true;
   });
 
+// Sorting, dates and rounding have to be the server's, or its replay of a mission could go another way.
+replaceBuiltins(globalThis);
+
 const log = (values: readonly unknown[]) =>
   session?.live.recorder.log(values.map((value) => printInline(value)).join(" "));
 installConsole(globalThis, (_level, values) => log(values));
 self.addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
   log(["Uncaught (in promise)", event.reason]);
-});
-
-const replacementsOf = ({ own, mistakes }: Lineup) => ({
-  ...own,
-  ...Object.fromEntries(mistakes.map((lab) => [lab, kit.mistakes[lab] ?? []])),
 });
 
 /** A snapshot of a large cluster is expensive, so taking them gets at most a tenth of the time. */
@@ -59,13 +60,17 @@ function currentSnapshot(): Snapshot {
 
 async function tick(ms: number): Promise<Answer> {
   const deadline = performance.now() + slice;
-  await session.tick(ms, () => performance.now() < deadline);
+  const hasJustPassed = () => !hasSentRecording && session.attempt?.grade.verdict === "passed";
+  await session.tick(ms, () => performance.now() < deadline && !hasJustPassed());
+  const recording = hasJustPassed() && recorded.recording;
+  if (recording) hasSentRecording = true;
   const { shell, attempt, isBooting, isBusy, isUrgent } = session;
   const written = [...shell.files].filter(([name, text]) => knownFiles.get(name) !== text);
   knownFiles = new Map(shell.files);
   return {
     status: { snapshot: currentSnapshot(), grade: attempt?.grade, isBooting, isBusy, isUrgent },
     output: session.takeOutput(),
+    ...(recording && { recording }),
     ...(written.length > 0 && { written: Object.fromEntries(written) }),
   };
 }
@@ -73,35 +78,19 @@ async function tick(ms: number): Promise<Answer> {
 async function answer(request: Request): Promise<Answer | void> {
   switch (request.type) {
     case "boot": {
-      const { scene, locale, lineup } = request;
-      const mission = missionsFor(scene.seed).find(({ id }) => id === scene.mission);
-      session = new Session({
-        ...scene,
-        kit,
-        drain,
-        locale,
-        mission,
-        replacements: replacementsOf(lineup),
-      });
+      const { scene, locale, lineup, own } = request;
+      recorded = new RecordedSession({ ...scene, kit, drain }, { ...scene, locale, lineup }, own);
+      session = recorded.session;
       knownFiles = new Map(session.shell.files);
       return;
     }
-    case "save":
-      for (const [name, text] of Object.entries(request.files))
-        for (const files of [session.shell.files, knownFiles]) files.set(name, text);
+    case "own":
+      recorded.own = request.own;
       return;
-    case "switch":
-      return session.switchParts(replacementsOf(request.lineup));
     case "tick":
       return tick(request.ms);
     case "skip":
       return session.skip(request.ms);
-    case "run":
-      return session.run(request.lines, request.isFast);
-    case "aside":
-      return session.runAside(request.line);
-    case "interrupt":
-      return session.interrupt();
     case "complete":
       return { completions: session.shell.complete(request.line) };
     case "trace":
@@ -111,6 +100,11 @@ async function answer(request: Request): Promise<Answer | void> {
           ...session.live.cluster.processes,
         ]),
       };
+    case "save":
+      for (const [name, text] of Object.entries(request.files)) knownFiles.set(name, text);
+      return recorded.apply(request);
+    default:
+      return recorded.apply(request);
   }
 }
 

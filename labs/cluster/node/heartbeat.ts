@@ -1,4 +1,11 @@
-import { isNotFound, type Clock, type Lease, type NodeCondition } from "@reconcile/api";
+import {
+  isAlreadyExists,
+  isNotFound,
+  type Clock,
+  type Lease,
+  type Node,
+  type NodeCondition,
+} from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { ClusterClient } from "../client";
 import { changeNodeStatus, isNodeReady } from "../node-status";
@@ -8,6 +15,22 @@ const period = 10_000;
 const leaseDurationSeconds = 40;
 /** How often the kubelet posts a node status that has not changed, in ms. */
 export const nodeStatusReportFrequency = 300_000;
+
+/** How soon the kubelet tries again to register its node, in ms. */
+const retryPeriod = 500;
+
+export async function register(client: ClusterClient, node: Node, clock: Clock): Promise<void> {
+  for (;;) {
+    try {
+      await client.nodes().create(node);
+      return;
+    } catch (error) {
+      // It has been here before.
+      if (isAlreadyExists(error)) return;
+      await clock.sleep(retryPeriod);
+    }
+  }
+}
 
 /** Renews a node's Lease forever, and posts its Ready condition when that is wrong or due (pkg/kubelet/kubelet_node_status.go). */
 export async function keepAlive(client: ClusterClient, node: string, clock: Clock): Promise<never> {

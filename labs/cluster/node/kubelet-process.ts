@@ -1,5 +1,4 @@
 import {
-  isAlreadyExists,
   type AsyncComponent,
   type Capabilities,
   type Json,
@@ -10,15 +9,13 @@ import {
 import { HttpServer } from "@/labs/world/http/server";
 import { ClusterClient, selecting } from "../client";
 import type { ClientParts, NodeParts } from "../parts";
+import { withAddresses } from "./addresses";
 import { recordContainerEvents } from "./container-events";
 import { containerLogs, isListening } from "./containers";
-import { keepAlive } from "./heartbeat";
+import { keepAlive, register } from "./heartbeat";
 import type { Machine } from "./machine";
 import { atSocket } from "./socket";
 import { VolumeManager } from "./volume-manager";
-
-/** How soon the kubelet tries again to register its node, in ms. */
-const retryPeriod = 500;
 
 /** The kubelet as a process: it registers its node, hears of the pods that are bound to it, and runs them on its machine. */
 export class KubeletProcess implements AsyncComponent {
@@ -43,7 +40,7 @@ export class KubeletProcess implements AsyncComponent {
     const { name } = machine;
     this.#clock = clock;
     this.#nodeName = name;
-    this.#node = withAddresses(node, machine);
+    this.#node = withAddresses(node, machine.number);
     this.#client = new ClusterClient(capabilities, {
       commonName: `system:node:${name}`,
       organizations: ["system:nodes"],
@@ -101,7 +98,9 @@ export class KubeletProcess implements AsyncComponent {
 
   async start(): Promise<void> {
     await Promise.all([
-      this.#register().then(() => keepAlive(this.#client, this.#nodeName, this.#clock)),
+      register(this.#client, this.#node, this.#clock).then(() =>
+        keepAlive(this.#client, this.#nodeName, this.#clock),
+      ),
       this.#pods.run(),
       this.#tellFirst(),
       this.#running.run(),
@@ -117,19 +116,6 @@ export class KubeletProcess implements AsyncComponent {
     const pods = this.#pods.getIndexer().list();
     const phases = pods.map((pod) => this.#running.statuses.statusOf(pod).phase);
     return { running: phases.filter((phase) => phase === "Running").length };
-  }
-
-  async #register(): Promise<void> {
-    for (;;) {
-      try {
-        await this.#client.nodes().create(this.#node);
-        return;
-      } catch (error) {
-        // It has been here before.
-        if (isAlreadyExists(error)) return;
-        await this.#clock.sleep(retryPeriod);
-      }
-    }
   }
 
   /** Also that there are no pods is news: without it, the kubelet ends nothing that it finds on the machine. */
@@ -148,16 +134,4 @@ export class KubeletProcess implements AsyncComponent {
       this.#running.kubelet.update("api", this.#pods.getIndexer().list());
     });
   }
-}
-
-function withAddresses(node: Node, { name, address, podCIDR }: Machine): Node {
-  const addresses = [
-    { type: "InternalIP", address },
-    { type: "Hostname", address: name },
-  ];
-  return {
-    ...node,
-    spec: { ...node.spec, podCIDR, podCIDRs: [podCIDR] },
-    status: { ...node.status, addresses },
-  };
 }

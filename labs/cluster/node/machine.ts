@@ -7,6 +7,7 @@ import { routerAddress, type Cloud } from "../cloud/cloud";
 import type { NodeParts, StorageParts } from "../parts";
 import { withStagingFolder } from "@/labs/world/storage/staging-folder";
 import { StorageNode } from "@/labs/world/storage/storage-node";
+import { addressesOf } from "./addresses";
 import { CNIPodNetwork } from "./pod-network";
 
 export interface MachineOptions {
@@ -44,11 +45,11 @@ export class Machine {
     { name, number, clock, random, registry, cloud, storage }: MachineOptions,
     parts: NodeParts & StorageParts,
   ) {
-    const [high, low] = [number >> 8, number & 255];
+    const { address, podCIDR } = addressesOf(number);
     this.name = name;
     this.number = number;
-    this.address = `192.168.${high}.${low}`;
-    this.podCIDR = `10.${128 + high}.${low}.0/24`;
+    this.address = address;
+    this.podCIDR = podCIDR;
     this.network = new SimulatedNode(name, number, [`${this.address}/16`]);
     this.network.addRoute("0.0.0.0/0", routerAddress);
     this.netfilter = new Netfilter(parts.balancer(clock, random));

@@ -16,8 +16,17 @@ export function OwnCluster({
 }) {
   const [services] = useState(() => createServices(urls));
   const prefix = `${capstone.lab}/`;
-  const done = useReader()
-    .stages.filter((stage) => stage.startsWith(prefix))
+  const { stages, verified } = useReader();
+  const done = stages
+    .filter((stage) => stage.startsWith(prefix))
     .map((stage) => stage.slice(prefix.length));
-  return <ClusterConsole locale={locale} services={services} done={done} copy={copyText} />;
+  return (
+    <ClusterConsole
+      locale={locale}
+      services={services}
+      done={done}
+      verified={verified}
+      copy={copyText}
+    />
+  );
 }

@@ -1,9 +1,17 @@
-import type { ClusterServices, OwnParts } from "@/labs/cluster/view/console/store";
+import type { ClusterServices, OwnParts, Verification } from "@/labs/cluster/view/console/store";
 import { capstone } from "@/labs/cluster/view/console/words";
+import { missionLab } from "@/labs/cluster/view/missions";
+import type { SourceFiles } from "@/lib/contract/report";
 import type { SandboxUrls } from "@/lib/grader/browser/assets.server";
 import { fetchText, Sandbox } from "@/lib/grader/browser/client";
 import type { CompiledFor, CompileResult } from "@/lib/grader/compile";
-import { currentReader, knownProgress, readerProgress } from "@/lib/progress/client/reader";
+import {
+  currentReader,
+  knownProgress,
+  noteReader,
+  readerProgress,
+} from "@/lib/progress/client/reader";
+import { labSubmissions } from "@/lib/progress/client/submissions";
 import { passingFiles } from "./passing-files.client";
 
 export interface ClusterUrls extends SandboxUrls {
@@ -45,6 +53,7 @@ async function ownParts(urls: ClusterUrls, labs: readonly string[]): Promise<Own
   const { passed, verified } = currentReader();
   const done = labs.filter((lab) => passed.includes(lab) || verified.includes(lab));
   const own: Record<string, CompileResult["modules"]> = {};
+  const sources: Record<string, SourceFiles> = {};
   if (progress && done.length > 0) {
     const compiler = openWorker(urls.frame, urls.compiler);
     const known = fetch(`${urls.assets}/labs.json`).then(
@@ -55,13 +64,27 @@ async function ownParts(urls: ClusterUrls, labs: readonly string[]): Promise<Own
         const [{ [id]: lab }, files] = await Promise.all([known, passingFiles(progress, id)]);
         if (!lab || !files) return;
         const result = await compiler.call<CompileResult>({ lab, files });
-        if (typeof result !== "string" && result.ok)
-          own[id] = result.modules.filter(({ path }) => !(path in lab.starter));
+        if (typeof result === "string" || !result.ok) return;
+        own[id] = result.modules.filter(({ path }) => !(path in lab.starter));
+        sources[id] = Object.fromEntries(own[id].map(({ path }) => [path, files[path] ?? ""]));
       }),
     );
     compiler.close();
   }
-  return { own, unavailable: done.filter((lab) => !(lab in own)) };
+  return { own, files: sources, unavailable: done.filter((lab) => !(lab in own)) };
+}
+
+async function verify(id: string, files: SourceFiles, report: (news: Verification) => void) {
+  const lab = missionLab(id);
+  const hear = (news: Verification) => {
+    if (news.state === "graded" && news.report.verdict === "passed")
+      noteReader({ verified: [...new Set([...currentReader().verified, lab])] });
+    report(news);
+  };
+  const submissions = labSubmissions({ lab, labVersion: "", seed: 1 });
+  const answer = await submissions.submit(files);
+  hear(answer);
+  if (answer.state === "queued" || answer.state === "running") submissions.watch(answer.id, hear);
 }
 
 export function createServices(urls: ClusterUrls): ClusterServices {
@@ -71,5 +94,6 @@ export function createServices(urls: ClusterUrls): ClusterServices {
     ownParts: (labs) => ownParts(urls, labs),
     missionPassed: (id) =>
       void readerProgress().then((progress) => progress.markStagesDone(capstone.lab, [id])),
+    verify: (...args) => void verify(...args),
   };
 }

@@ -19,7 +19,7 @@ import { Terminal } from "./terminal";
 import { Toolbar } from "./toolbar";
 import { capstone, consoleWords } from "./words";
 
-interface Props extends Pick<MissionPanelProps, "done" | "copy"> {
+interface Props extends Pick<MissionPanelProps, "done" | "verified" | "copy"> {
   readonly locale: Locale;
   readonly services: ClusterServices;
 }
@@ -35,7 +35,7 @@ function linkedScene(): Scene {
   };
 }
 
-export function ClusterConsole({ locale, services, done, copy }: Props) {
+export function ClusterConsole({ locale, services, ...missions }: Props) {
   const words = consoleWords[locale];
   const [store] = useState(() => new ConsoleStore(services, locale));
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
@@ -92,7 +92,7 @@ export function ClusterConsole({ locale, services, done, copy }: Props) {
               {
                 value: "missions",
                 label: words.missions.title,
-                panel: <MissionPanel {...panel} done={done} copy={copy} />,
+                panel: <MissionPanel {...panel} {...missions} />,
               },
               { value: "files", label: words.files.title, panel: <FilesPanel {...panel} /> },
             ]}

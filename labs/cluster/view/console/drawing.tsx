@@ -1,5 +1,6 @@
 import { BookOpen, Bug, Check, Ellipsis, Minus, UserRound, X } from "lucide";
 import type { ReactNode } from "react";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { Icon } from "@/lib/ui/primitives/icon";
 import type { PodGroup } from "../../live/snapshot";
 import { homeOf, swappableParts, type SwappablePart } from "../../live/swappable-parts";
@@ -19,7 +20,14 @@ interface Props extends PanelProps {
 /** The control plane, with each part in the process that runs it, and the nodes with their pods. */
 export function Drawing({ state: { status, sources }, locale, selected, onSelect }: Props) {
   const { drawing: words, sources: names, faults: faultWords } = consoleWords[locale];
-  const { processes = [], nodes = [], faults = [], unscheduled, totals } = status?.snapshot ?? {};
+  const {
+    processes = [],
+    nodes = [],
+    faults = [],
+    unscheduled,
+    totals,
+    hollowNodes = 0,
+  } = status?.snapshot ?? {};
   const troubleOf = (name: string) =>
     faults
       .filter(({ target }) => target === name)
@@ -134,6 +142,9 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
                 <Pods {...unscheduled}>{words.unscheduled}</Pods>
               )}
             </div>
+            {hollowNodes > 0 && (
+              <p className={styles.hollow}>{inlineMarkup(words.hollow(hollowNodes))}</p>
+            )}
           </>,
         )}
         <div className={styles.extras}>

@@ -5,26 +5,25 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import type { Grade, Mission } from "../../missions/mission";
 import { missionsFor } from "../../missions/missions";
+import { missionLab } from "../../missions/verification";
 import styles from "./console.module.css";
 import type { PanelProps } from "./store";
+import { VerificationNote } from "./verification-note";
 import { consoleWords } from "./words";
 
 export interface MissionPanelProps extends PanelProps {
   /** Ids of the missions that the reader has completed. */
   readonly done: readonly string[];
+  /** Ids of the labs that the server has verified, missions included. */
+  readonly verified: readonly string[];
   readonly copy: (text: string) => Promise<boolean>;
 }
 
 const seedFor = (mission: string | undefined) =>
   mission === "on-call" ? 1 + Math.floor(Math.random() * 999_999) : 1;
 
-export function MissionPanel({
-  store,
-  state: { scene, status, isReplay },
-  locale,
-  done,
-  copy,
-}: MissionPanelProps) {
+export function MissionPanel({ store, state, locale, done, verified, copy }: MissionPanelProps) {
+  const { scene, status, isReplay } = state;
   const words = consoleWords[locale].missions;
   const panel = useRef<HTMLDivElement>(null);
   const [copied, setCopied] = useState("");
@@ -57,6 +56,7 @@ export function MissionPanel({
           {verdict === "passed" && (
             <Notice tone="ok" role="status" title={isReplay ? words.replayed : words.passed} />
           )}
+          <VerificationNote store={store} state={state} locale={locale} />
           {verdict === "failed" && <Notice tone="fail" role="alert" title={words.failed} />}
           <details key={mission.id}>
             <summary>{words.hint}</summary>
@@ -103,7 +103,11 @@ export function MissionPanel({
               <li key={id}>
                 <button type="button" onClick={() => start(id)}>
                   {i + 1}. {title[locale]}{" "}
-                  {done.includes(id) && <StatusMark status="passed">{words.done}</StatusMark>}
+                  {verified.includes(missionLab(id)) ? (
+                    <StatusMark status="verified">{words.verified}</StatusMark>
+                  ) : (
+                    done.includes(id) && <StatusMark status="passed">{words.done}</StatusMark>
+                  )}
                 </button>
               </li>
             ))}

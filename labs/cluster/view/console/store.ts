@@ -1,9 +1,13 @@
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Submissions } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Trace } from "@/lib/sim";
 import type { Replacements } from "../../linker/link";
-import type { Answer, Lineup, Request, Scene, Status } from "../../live/protocol";
+import type { Answer, Request, Scene, Status } from "../../live/protocol";
+import type { Lineup, Recording } from "../../live/recording";
 import type { Output } from "../../live/session";
 import { swappableParts } from "../../live/swappable-parts";
+import { isTooLong, submissionOf } from "../../missions/verification";
 import { manifests } from "../../shell/manifests";
 
 export interface Sandbox {
@@ -14,6 +18,8 @@ export interface Sandbox {
 
 export interface OwnParts {
   readonly own: Replacements;
+  /** The files that they were compiled from. */
+  readonly files: Readonly<Record<string, SourceFiles>>;
   /** Labs that were passed, but whose files can't be found or compiled. */
   readonly unavailable: readonly string[];
 }
@@ -23,7 +29,14 @@ export interface ClusterServices {
   openSandbox(): Sandbox;
   ownParts(labs: readonly string[]): Promise<OwnParts>;
   missionPassed(id: string): void;
+  /** Hands a mission to the server, and reports each step until it is graded. */
+  verify(id: string, files: SourceFiles, report: (verification: Verification) => void): void;
 }
+
+export type Verification =
+  | Awaited<ReturnType<Submissions["submit"]>>
+  | { readonly state: "sending" }
+  | { readonly state: "too-long" };
 
 export type Source = "mine" | "reference" | "mistake";
 
@@ -40,6 +53,7 @@ export interface ConsoleState {
   readonly isPaused: boolean;
   /** The mission's solution is being played, so a pass doesn't count. */
   readonly isReplay: boolean;
+  readonly verification?: Verification | undefined;
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -63,6 +77,7 @@ export class ConsoleStore {
   readonly #unprinted: (Output | "reset")[] = [];
   #print: ((output: Output | "reset") => void) | undefined;
   #sandbox: Sandbox | undefined;
+  #recording: Recording | undefined;
   #wake = () => {};
   #isUntouched = true;
   /** Whether anything was printed since the last greeting. */
@@ -89,7 +104,10 @@ export class ConsoleStore {
       this.#set({ parts, sources: { ...Object.fromEntries(mine), ...this.#state.sources } });
       if (mine.length === 0 || !this.#sandbox) return;
       if (this.#isUntouched) this.boot(this.#state.scene);
-      else this.choose({});
+      else {
+        void this.#call({ type: "own", own: parts.own });
+        this.choose({});
+      }
     });
     return () => this.#stop();
   }
@@ -98,12 +116,20 @@ export class ConsoleStore {
   boot(scene: Scene, script: readonly string[] = []): void {
     this.#stop();
     const sandbox = (this.#sandbox = this.#services.openSandbox());
-    this.#set({ scene, status: undefined, failure: undefined, isReplay: script.length > 0 });
+    this.#recording = undefined;
+    this.#set({
+      scene,
+      status: undefined,
+      failure: undefined,
+      verification: undefined,
+      isReplay: script.length > 0,
+    });
     if (this.#hasOutput) this.#output(["reset"]);
     this.#hasOutput = false;
-    void this.#call({ type: "boot", scene, lineup: this.#lineup(), locale: this.#locale });
+    const { own = {} } = this.#state.parts ?? {};
+    void this.#call({ type: "boot", scene, own, lineup: this.#lineup(), locale: this.#locale });
     if (script.length > 0) this.send({ type: "run", lines: script, isFast: true });
-    else this.send({ type: "save", files: this.#state.files });
+    else this.send({ type: "save", files: edited(this.#state.files) });
     this.#isUntouched = script.length === 0;
     void this.#keepTicking(sandbox);
   }
@@ -128,13 +154,23 @@ export class ConsoleStore {
     this.#set({ files });
     void this.#call({ type: "save", files: changed });
     try {
-      localStorage.setItem(
-        filesKey,
-        JSON.stringify(Object.entries(files).filter(([name, text]) => manifests[name] !== text)),
-      );
+      localStorage.setItem(filesKey, JSON.stringify(Object.entries(edited(files))));
     } catch {
       // Without storage, the files last as long as the page.
     }
+  }
+
+  /** Has the server replay the mission that was just completed. */
+  verify(): void {
+    const recording = this.#recording;
+    const { scene, parts } = this.#state;
+    if (!recording || !scene.mission) return;
+    if (isTooLong(recording)) return this.#set({ verification: { state: "too-long" } });
+    this.#set({ verification: { state: "sending" } });
+    const files = submissionOf(recording, parts?.files ?? {});
+    this.#services.verify(scene.mission, files, (verification) => {
+      if (this.#recording === recording) this.#set({ verification });
+    });
   }
 
   async complete(line: string): Promise<readonly string[]> {
@@ -160,7 +196,7 @@ export class ConsoleStore {
           ? 0
           : Math.min(now - last, 1_000) * this.#state.speed;
       last = now;
-      const { status, output = [], written } = await this.#call({ type: "tick", ms });
+      const { status, output = [], written, recording } = await this.#call({ type: "tick", ms });
       if (!status) return;
       const { scene, isReplay, files, status: before } = this.#state;
       // Scripts expect the original manifests, so edited ones are sent afterward.
@@ -169,13 +205,11 @@ export class ConsoleStore {
         void this.#call({ type: "save", files });
       }
       if (written) this.saveFiles(written);
-      if (
-        scene.mission &&
-        !isReplay &&
-        status.grade?.verdict === "passed" &&
-        before?.grade?.verdict !== "passed"
-      )
+      if (recording && scene.mission && !isReplay) {
+        this.#recording = recording;
         this.#services.missionPassed(scene.mission);
+        this.verify();
+      }
       this.#output(output);
       if (JSON.stringify(status) !== JSON.stringify(before)) this.#set({ status });
       if (!status.isUrgent)
@@ -203,9 +237,7 @@ export class ConsoleStore {
   #lineup(): Lineup {
     const { sources, parts } = this.#state;
     return {
-      own: Object.fromEntries(
-        Object.entries(parts?.own ?? {}).filter(([lab]) => sources[lab] === "mine"),
-      ),
+      own: Object.keys(parts?.own ?? {}).filter((lab) => sources[lab] === "mine"),
       mistakes: Object.keys(sources).filter((lab) => sources[lab] === "mistake"),
     };
   }
@@ -226,6 +258,9 @@ export class ConsoleStore {
     for (const listener of this.#listeners) listener();
   }
 }
+
+const edited = (files: ConsoleState["files"]) =>
+  Object.fromEntries(Object.entries(files).filter(([name, text]) => manifests[name] !== text));
 
 function storedFiles(): Record<string, string> {
   try {

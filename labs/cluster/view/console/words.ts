@@ -41,6 +41,8 @@ const en = {
     down: "down",
     unscheduled: "Waiting for a node",
     empty: "no pods",
+    hollow: (count: number) =>
+      `${count} of the nodes are hollow, as in Kubernetes' own scale tests: they send heartbeats and report their pods as ready, but run no containers. The control plane does all its usual work. Try \`kubectl create deployment web --image=web --replicas=10000\`.`,
     totals: (ready: number, pods: number, nodes: number) =>
       `${ready} of ${pods} pods ready on ${nodes} nodes`,
   },
@@ -90,6 +92,7 @@ const en = {
     all: "All missions",
     note: "Each mission starts a new cluster with the parts you've selected.",
     done: "Done",
+    verified: "Verified",
     open: "To do",
     holds: "Rule",
     broken: "Broken",
@@ -105,6 +108,25 @@ const en = {
     share: "Copy link",
     copied: "Link copied",
     notCopied: "Copy the link from the address bar",
+  },
+  verification: {
+    waiting: "The server is replaying your commands…",
+    passed: "Verified by the server",
+    failed: "The server's replay didn't complete the mission",
+    error: "The server couldn't replay the mission. That's not your fault.",
+    report: "See the report",
+    again: "Verify again",
+    guest: "Saved in this browser. To have the server verify it, keep this tab open and",
+    signIn: "sign in from a new one.",
+    tooLong: (minutes: number) =>
+      `The server only verifies runs of up to ${minutes} virtual minutes. To get the mark, start over and pause the clock while you think.`,
+    problems: {
+      offline: "The server can't be reached, so this isn't verified yet.",
+      server: "The server had a problem, so this isn't verified yet.",
+      "too-many": "You've sent too many submissions. Try again later.",
+      "too-large": "Your parts and manifests exceed 1 MB, which is too much to verify.",
+      refused: "The server refused this run. Reload the page and play the mission again.",
+    },
   },
   files: {
     title: "Files",
@@ -156,6 +178,8 @@ const zh: typeof en = {
     down: "已停机",
     unscheduled: "等待调度",
     empty: "没有 Pod",
+    hollow: (count) =>
+      `其中 ${count} 个是空心节点，Kubernetes 自己做规模测试也用这个办法：它们会发心跳、把 Pod 上报为就绪，但不运行容器。控制平面照常工作。试试 \`kubectl create deployment web --image=web --replicas=10000\`。`,
     totals: (ready, pods, nodes) => `${nodes} 个节点，${pods} 个 Pod，${ready} 个就绪`,
   },
   sources: { mine: "我的实现", reference: "参考实现", mistake: "经典错误" },
@@ -203,6 +227,7 @@ const zh: typeof en = {
     all: "全部任务",
     note: "每个任务都会用当前选定的组件启动一个新集群。",
     done: "已完成",
+    verified: "已验证",
     open: "未完成",
     holds: "规则",
     broken: "已违反",
@@ -218,6 +243,25 @@ const zh: typeof en = {
     share: "复制链接",
     copied: "链接已复制",
     notCopied: "请从地址栏复制链接",
+  },
+  verification: {
+    waiting: "服务器正在重放你的操作……",
+    passed: "已通过服务器验证",
+    failed: "服务器重放后，任务没有完成",
+    error: "服务器没能完成重放，这不是你的问题。",
+    report: "查看报告",
+    again: "重新验证",
+    guest: "结果已保存在当前浏览器中。想让服务器验证，请保留本页，并",
+    signIn: "在新标签页中登录。",
+    tooLong: (minutes) =>
+      `服务器只验证虚拟时间不超过 ${minutes} 分钟的记录。想拿到验证标记，请重新开始，思考时记得暂停时钟。`,
+    problems: {
+      offline: "连不上服务器，暂时无法验证。",
+      server: "服务器出了问题，暂时无法验证。",
+      "too-many": "提交次数太多，请稍后再试。",
+      "too-large": "组件和清单文件合计超过 1 MB，无法验证。",
+      refused: "服务器拒收了这次记录。请刷新页面，重做这个任务。",
+    },
   },
   files: {
     title: "文件",

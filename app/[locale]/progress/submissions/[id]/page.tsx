@@ -2,6 +2,7 @@ import { ArrowLeft } from "lucide";
 import type { Metadata } from "next";
 import { notFound, redirect } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
+import { findMission, missionOf } from "@/app/server/missions";
 import { getViewer, type Viewer } from "@/lib/auth";
 import { secrets } from "@/lib/config";
 import { database } from "@/lib/db";
@@ -42,7 +43,8 @@ export default async function SubmissionPage({ params }: Props) {
   if (!viewer)
     redirect(`/${locale}/sign-in?next=/${locale}/progress/submissions/${encodeURIComponent(id)}`);
   const submission = await find(viewer, id);
-  const lab = await findLab(submission.lab);
+  const mission = missionOf(submission.lab);
+  const lab = (await findMission(submission.lab)) ?? (await findLab(submission.lab));
   const text = messages[locale].progress.submission;
   const { report } = submission;
   const [handedIn, afterwards] = text.handedIn.split("{date}");
@@ -70,7 +72,7 @@ export default async function SubmissionPage({ params }: Props) {
           <Time at={submission.at} language={locale} />
           {afterwards}
         </span>
-        {report && <span>{text.seed.replace("{seed}", String(report.seed))}</span>}
+        {report && !mission && <span>{text.seed.replace("{seed}", String(report.seed))}</span>}
       </p>
       <div className={styles.actions}>
         {submission.verdict === "error" && (
@@ -82,8 +84,11 @@ export default async function SubmissionPage({ params }: Props) {
             problems={messages[locale].workspace.submit.problem}
           />
         )}
-        <RestoreDraft locale={locale} submissionId={id} />
-        <LinkButton size="small" href={`/${locale}/labs/${submission.lab}`}>
+        {!mission && <RestoreDraft locale={locale} submissionId={id} />}
+        <LinkButton
+          size="small"
+          href={`/${locale}/labs/${mission ? `cluster?mission=${mission.id}` : submission.lab}`}
+        >
           {text.toLab}
         </LinkButton>
       </div>

@@ -1,0 +1,99 @@
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { RecordedSession, replay, type Recording } from "@/labs/cluster/live/recording";
+import { submissionOf } from "@/labs/cluster/missions/verification";
+import type { SourceFiles } from "@/lib/contract/report";
+import { createGraderPool } from "@/lib/grader/server/pool";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit, builtLabs } from "@/scripts/cluster/built";
+import { findMission, withPartsSent } from "./missions";
+
+const stage = { kit: builtKit(), drain, mission: "deploy" };
+const pool = createGraderPool({ size: 1 });
+afterAll(() => pool.close());
+
+const workqueue = Object.fromEntries(
+  builtLabs()
+    .workqueue!.files.filter((file) => !file.readonly)
+    .map(({ path }) => [path, readFileSync(`labs/workqueue/solution/${path}`, "utf8")]),
+);
+
+let played: RecordedSession;
+let recording: Recording;
+
+// As in the page: ticks that end anywhere, an edited file, an interrupted command, a button, and a switch of parts.
+beforeAll(async () => {
+  const lineup = { own: ["workqueue"], mistakes: [] };
+  played = new RecordedSession(stage, { seed: 7, locale: "en", lineup }, {});
+  const { session } = played;
+  const five = session.shell.files.get("guestbook.yaml")!.replace("replicas: 3", "replicas: 5");
+  const type = (line: string) => ({ type: "run", lines: [line], isFast: false }) as const;
+  await session.tick(0);
+  for (const input of [
+    { type: "save", files: { "five.yaml": "half typed" } },
+    { type: "save", files: { "five.yaml": five } },
+    type("kubectl get pods -w"),
+    { type: "aside", line: "kubectl apply -f five.yaml" },
+    { type: "interrupt" },
+    type("kubectl expose deployment guestbook --port=80 --target-port=8080"),
+    { type: "switch", lineup: { ...lineup, mistakes: ["rbac"] } },
+  ] as const) {
+    await played.apply(input);
+    let slices = 0;
+    await session.tick(333.3, () => slices++ < 7);
+  }
+  await session.tick(60_000, () => session.attempt?.grade.verdict === "open");
+  recording = played.recording;
+});
+
+async function grade(lab: string, changes: Partial<Recording>, files: SourceFiles = workqueue) {
+  return pool.grade({
+    lab,
+    manifest: await findMission(lab),
+    files: submissionOf({ ...recording, ...changes }, { workqueue: files }),
+    seed: 1,
+  });
+}
+
+it("replays a recording event for event", async () => {
+  const { sim } = (await replay(stage, recording, {})).live;
+  await played.session.live.sim.run({ until: recording.end });
+  expect([sim.events, sim.now]).toEqual([played.session.live.sim.events, recording.end]);
+});
+
+it("records only the last text of an edit", () => {
+  expect(JSON.stringify(recording)).not.toContain("half typed");
+});
+
+it("verifies a completed mission in the sandbox", async () => {
+  expect(await grade("cluster-deploy", {})).toMatchObject({ verdict: "passed" });
+});
+
+it("judges a recording by the mission that it was sent for", async () => {
+  const { tests } = await grade("cluster-flood", { end: 0 });
+  expect(tests[0]?.failure?.message?.en).toContain("didn't reach a goal: A FlowSchema");
+});
+
+it("runs the student's parts, where they can't reach the host", async () => {
+  const [name = "", text] = Object.entries(workqueue)[0]!;
+  const files = { ...workqueue, [name]: `(globalThis as any).process.exit(0);\n${text}` };
+  const { tests } = await grade("cluster-deploy", {}, files);
+  expect(tests[0]?.failure).toMatchObject({
+    code: "threw",
+    at: { file: `workqueue/${name}`, line: 1 },
+  });
+});
+
+it("refuses a run that is too long to replay", async () => {
+  const { tests } = await grade("cluster-deploy", { end: 21 * 60_000 });
+  expect(tests[0]?.failure?.message?.en).toContain("up to 20 virtual minutes");
+});
+
+it("asks for all files of the parts that were sent, and for no others", async () => {
+  const sent = { [`workqueue/${Object.keys(workqueue)[0]}`]: "", "other/file.ts": "" };
+  const { files } = withPartsSent((await findMission("cluster-deploy"))!, sent);
+  expect(files.map(({ path }) => path)).toEqual([
+    "recording.json",
+    ...Object.keys(workqueue).map((path) => `workqueue/${path}`),
+  ]);
+});

@@ -1,0 +1,116 @@
+import type { Text } from "@/lib/contract/text";
+import type { Replacements } from "../linker/link";
+import { missionsFor } from "../missions/missions";
+import type { LiveOptions } from "./live-cluster";
+import { Session } from "./session";
+
+/** The labs whose part is not the reference. */
+export interface Lineup {
+  readonly own: readonly string[];
+  readonly mistakes: readonly string[];
+}
+
+/** Everything that a person can do to a cluster, apart from letting time pass. */
+export type Input =
+  | { readonly type: "run"; readonly lines: readonly string[]; readonly isFast: boolean }
+  | { readonly type: "aside"; readonly line: string }
+  | { readonly type: "interrupt" }
+  | { readonly type: "save"; readonly files: Readonly<Record<string, string>> }
+  | { readonly type: "switch"; readonly lineup: Lineup };
+
+export interface Opening {
+  readonly seed: number;
+  readonly locale: keyof Text;
+  readonly lineup: Lineup;
+}
+
+/** With the student's files, this is all it takes to run a mission again. Times are virtual ms. */
+export interface Recording extends Opening {
+  readonly inputs: readonly (Input & { readonly at: number })[];
+  readonly end: number;
+}
+
+type Stage = Pick<LiveOptions, "kit" | "drain" | "newSimulation" | "nodes"> & {
+  readonly mission?: string | undefined;
+};
+
+/** A session that notes each input with its virtual time. */
+export class RecordedSession {
+  readonly session: Session;
+  /** The student's compiled parts. A lineup picks from them. */
+  own: Replacements;
+  readonly #stage: Stage;
+  readonly #opening: Opening;
+  readonly #inputs: Recording["inputs"][number][] = [];
+  #hadQueuedLines = false;
+
+  constructor(stage: Stage, { seed, locale, lineup }: Opening, own: Replacements) {
+    this.own = own;
+    this.#stage = stage;
+    this.#opening = { seed, locale, lineup };
+    this.session = new Session({
+      ...stage,
+      seed,
+      locale,
+      mission: missionsFor(seed).find(({ id }) => id === stage.mission),
+      replacements: this.#replacementsOf(lineup),
+    });
+  }
+
+  get recording(): Recording {
+    return { ...this.#opening, inputs: [...this.#inputs], end: this.session.live.sim.now };
+  }
+
+  async apply(input: Input): Promise<void> {
+    const { session } = this;
+    const { sim } = session.live;
+    // A tick can stop between two events of one instant, and a time alone couldn't name that place.
+    await sim.run({ until: sim.now });
+    this.#note({ ...input, at: sim.now });
+    switch (input.type) {
+      case "run":
+        return session.run(input.lines, input.isFast);
+      case "aside":
+        return session.runAside(input.line);
+      case "interrupt":
+        return session.interrupt();
+      case "save":
+        for (const [name, text] of Object.entries(input.files)) session.shell.files.set(name, text);
+        return;
+      case "switch":
+        return session.switchParts(this.#replacementsOf(input.lineup));
+    }
+  }
+
+  /** The editor saves at each keystroke. Only the last text counts, unless a command may have read an earlier one. */
+  #note(input: Recording["inputs"][number]): void {
+    const last = this.#inputs.at(-1);
+    if (input.type === "save" && last?.type === "save" && !this.#hadQueuedLines)
+      this.#inputs.splice(-1, 1, { ...input, files: { ...last.files, ...input.files } });
+    else this.#inputs.push(input);
+    this.#hadQueuedLines = this.session.hasQueuedLines;
+  }
+
+  #replacementsOf({ own, mistakes }: Lineup): Replacements {
+    return Object.fromEntries([
+      ...own.map((lab) => [lab, this.own[lab] ?? []]),
+      ...mistakes.map((lab) => [lab, this.#stage.kit.mistakes[lab] ?? []]),
+    ]);
+  }
+}
+
+export async function replay(
+  stage: Stage,
+  recording: Recording,
+  own: Replacements,
+): Promise<Session> {
+  const again = new RecordedSession(stage, recording, own);
+  const { sim } = again.session.live;
+  for (const input of recording.inputs) {
+    await sim.run({ until: Math.min(input.at, recording.end) });
+    await again.apply(input);
+    again.session.takeOutput();
+  }
+  await sim.run({ until: recording.end });
+  return again.session;
+}

@@ -1,0 +1,59 @@
+import { Button } from "@/lib/ui/primitives/button";
+import { Link } from "@/lib/ui/primitives/link";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { longestReplay } from "../../missions/verification";
+import styles from "./console.module.css";
+import type { PanelProps } from "./store";
+import { consoleWords } from "./words";
+
+/** What the server says about the mission that was just completed. */
+export function VerificationNote({ store, state: { verification }, locale }: PanelProps) {
+  const words = consoleWords[locale].verification;
+  const again = (
+    <Button size="small" onClick={() => store.verify()}>
+      {words.again}
+    </Button>
+  );
+
+  function content() {
+    if (!verification) return null;
+    if (verification.state === "too-long") return words.tooLong(longestReplay);
+    if (verification.state === "refused") {
+      if (verification.problem !== "sign-in")
+        return (
+          <>
+            {words.problems[verification.problem]} {again}
+          </>
+        );
+      // In a new tab, so that this one keeps the recording.
+      return (
+        <>
+          <span>
+            {words.guest}{" "}
+            <a href={`/${locale}/sign-in`} target="_blank" rel="noreferrer">
+              {words.signIn}
+            </a>
+          </span>
+          {again}
+        </>
+      );
+    }
+    if (verification.state !== "graded")
+      return <StatusMark status="running">{words.waiting}</StatusMark>;
+    const { verdict } = verification.report;
+    if (verdict === "passed") return <StatusMark status="verified">{words.passed}</StatusMark>;
+    return (
+      <>
+        <StatusMark status={verdict}>{words[verdict]}</StatusMark>
+        <Link href={`/${locale}/progress/submissions/${verification.id}`}>{words.report}</Link>
+        {verdict === "error" && again}
+      </>
+    );
+  }
+
+  return (
+    <div role="status" className={styles.verification}>
+      {content()}
+    </div>
+  );
+}

@@ -1,0 +1,3 @@
+/** What the site needs to know about missions. */
+export { missionsFor } from "../missions/missions";
+export { missionLab, recordingFile } from "../missions/verification";
