@@ -2,6 +2,7 @@ import { JSException, QuickJS, type JSValueHandle, type QuickJSOptions } from "q
 import { Rejections } from "../rejections";
 import { EngineStop, type Engine, type EngineLimits, type Instance } from "./engine";
 import { engineName } from "./name";
+import { stepsExport, stepsPerUnit } from "./steps";
 
 /** Nothing of the machine: no time, no chance, no output. */
 const closedWorld: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
@@ -81,16 +82,22 @@ interface RejectedPromise {
 }
 
 class Run {
-  #spent = 0;
   readonly #limits: EngineLimits;
-  readonly poll: () => boolean;
+  /** The one budget of a run: the engine's own loops take single steps from it, and each poll takes a unit's worth. */
+  #steps = { value: 0n };
   readonly #rejections = new Rejections<number, RejectedPromise>();
   /** The harness waits to be told of them. */
   #asked = false;
 
   constructor(limits: EngineLimits) {
     this.#limits = limits;
-    this.poll = () => ++this.#spent > limits.fuel;
+  }
+
+  readonly poll = (): boolean => (this.#steps.value -= BigInt(stepsPerUnit)) < 0n;
+
+  /** Whole units used so far; more than the limit once the budget is overdrawn. */
+  get #spent(): number {
+    return this.#limits.fuel - Math.floor(Number(this.#steps.value) / stepsPerUnit);
   }
 
   readonly rejection = (promise: JSValueHandle, reason: JSValueHandle, handled: boolean): void => {
@@ -99,13 +106,20 @@ class Run {
   };
 
   bind(vm: QuickJS, tokens: Tokens): Instance {
+    const exports = vm._getExports() as unknown as Record<typeof stepsExport, { value: bigint }>;
+    this.#steps = exports[stepsExport];
+    this.#steps.value = BigInt((this.#limits.fuel + 1) * stepsPerUnit - 1);
     const functions = Object.fromEntries(
       methods.map((name) => [name, vm.importHandle(tokens[name])]),
     ) as Record<keyof Tokens, JSValueHandle>;
+    // Most pumps answer with the engine's one empty string, which need not be decoded.
+    const empty = vm.newString("").identity;
     const call = (name: keyof Tokens, ...args: JSValueHandle[]): string =>
       vm
         .callFunction(functions[name], vm.undefined, ...args)
-        .consume((result) => (result.isString ? result.toString() : ""));
+        .consume((result) =>
+          result.identity !== empty && result.isString ? result.toString() : "",
+        );
     const spent = () => Math.min(this.#spent, this.#limits.fuel);
     return {
       define: (module) =>

@@ -5,23 +5,17 @@ import { buffer, text } from "node:stream/consumers";
 import { build } from "esbuild";
 import { engineName } from "../engine/name";
 import { digest, readBytes, writeWhole } from "./files";
-import { inlinedSize } from "./inline-small";
 
 /**
- * The engine's code, for loadQuickJs: QuickJS as its package has it, with small functions put into their callers and its own loops counted
- * (make-engine.ts). It takes some seconds and is kept in build/engine.
+ * The engine's code, for loadQuickJs: QuickJS as its package has it, made faster and with its own loops counted
+ * (engine/make.ts). It takes some seconds and is kept in build/engine.
  */
 export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>> {
   const original = readFileSync(path.join(root, "node_modules/quickjs-wasi/quickjs.wasm"));
   const { version } = JSON.parse(
     readFileSync(path.join(root, "node_modules/binaryen/package.json"), "utf8"),
   ) as { version: string };
-  const kept = path.join(
-    root,
-    "build",
-    "engine",
-    `${digest(original, version, engineName, String(inlinedSize))}.wasm`,
-  );
+  const kept = path.join(root, "build", "engine", `${digest(original, version, engineName)}.wasm`);
   const known = readBytes(kept);
   if (known !== undefined) return known;
   const code = await make(root, original);
@@ -32,7 +26,7 @@ export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>>
 /** A plain Node does it: tsx would spend longer on reading binaryen's 15 MB of script than binaryen on its work. */
 async function make(root: string, original: Uint8Array): Promise<Uint8Array<ArrayBuffer>> {
   const { outputFiles } = await build({
-    entryPoints: [path.join(import.meta.dirname, "make-engine.ts")],
+    entryPoints: [path.join(import.meta.dirname, "engine", "make.ts")],
     bundle: true,
     write: false,
     platform: "node",

@@ -1,0 +1,39 @@
+import binaryen from "binaryen";
+import { is, rewrite, type List, type Node } from "./tree";
+
+/**
+ * Functions of up to this many instructions go into all their callers. With 30 the interpreter gets so large that Node 20 gives it
+ * a simpler register allocator, and the gain is lost.
+ */
+const small = 20;
+
+/** Renames every function that is to stay one to `$apart.…`: binaryen takes such wishes by name only. */
+export function markInlined(module: List, hot: readonly string[]): void {
+  const names = new Map<Node | undefined, string>();
+  for (const item of module) {
+    if (!is(item, "func")) continue;
+    const name = item[1] as string;
+    if (!hot.includes(name) && size(item) > small) names.set(name, `$apart.${name.slice(1)}`);
+  }
+  rewrite(module, (list) => {
+    if (list[0] === "elem") return list.map((item) => names.get(item) ?? item);
+    const name = names.get(list[1]);
+    if (name !== undefined && (list[0] === "func" || list[0] === "call")) list[1] = name;
+    return undefined;
+  });
+}
+
+/** An interpreter calls the same few functions at every step, and V8 does not inline them for this kind of module. */
+export function inline(module: binaryen.Module): void {
+  binaryen.setAlwaysInlineMaxSize(100_000);
+  binaryen.setPassArgument("no-inline", "apart.*");
+  // V8 optimizes by itself. These passes only drop dead branches and keep the frames small.
+  module.runPasses(["no-inline", "precompute", "vacuum", "inlining", "coalesce-locals", "vacuum"]);
+}
+
+function size(node: Node): number {
+  if (typeof node === "string" || ["param", "result", "local"].includes(node[0] as string))
+    return 0;
+  const own = node[0] === "then" || node[0] === "else" ? 0 : 1;
+  return node.reduce((sum: number, inner) => sum + size(inner), own);
+}
