@@ -24,7 +24,7 @@ export class ManualClock implements Clock {
       0,
       fn,
     );
-    const sequence = this.#events.sequence[slot] as number;
+    const sequence = slot.sequence;
     return { stop: () => this.#events.cancel(slot, sequence) };
   }
 
@@ -41,8 +41,8 @@ export class ManualClock implements Clock {
   advanceTo(time: number): void {
     while (this.#events.nextTime() <= time) {
       const slot = this.#events.pop();
-      const fn = this.#events.payload[slot] as () => void;
-      this.#now = this.#events.time[slot] as number;
+      const fn = slot.payload as () => void;
+      this.#now = slot.time;
       this.#events.release(slot);
       fn();
     }

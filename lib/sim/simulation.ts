@@ -9,7 +9,7 @@ import type { Process } from "./core/process";
 import { runAsync, runSync, type Outcome, type RunOptions } from "./core/run";
 import { begin, inject } from "./faults/apply";
 import type { Fault, PartitionFault } from "./faults/fault";
-import { checkLink, type LinkOptions } from "./network/options";
+import { checkLink, noOptions, type LinkOptions } from "./network/options";
 import { ProcessHandle } from "./process-handle";
 import { Code } from "./record/codes";
 import { TraceDigest } from "./record/digest";
@@ -67,7 +67,7 @@ export class Simulation {
   readonly #handles = new Map<string, ProcessHandle<unknown>>();
   #running = false;
 
-  constructor({ seed, drain, trace, network = {} }: SimulationOptions) {
+  constructor({ seed, drain, trace, network = noOptions }: SimulationOptions) {
     if (!Number.isSafeInteger(seed))
       throw new SimulationError("bad-argument", `A seed is a safe integer, not ${String(seed)}.`);
     this.seed = seed;

@@ -82,7 +82,7 @@ export function grantClock(kernel: Kernel, process: Process, life: number): Cloc
       callable(fn, "clock.setTimer");
       if (process.life !== life) return Object.freeze({ stop: () => false });
       const slot = kernel.after(process, ms, Kind.callback, fn);
-      const sequence = kernel.queue.sequence[slot] as number;
+      const sequence = slot.sequence;
       return Object.freeze({ stop: () => kernel.queue.cancel(slot, sequence) });
     },
   });
@@ -96,13 +96,16 @@ function grantTimers(kernel: Kernel, process: Process, life: number): Timers {
       const key = typeof name === "string" ? name : String(name);
       let timer = process.timers.get(key);
       if (timer === undefined)
-        process.timers.set(key, (timer = { name: key, slot: -1, sequence: -1 }));
+        process.timers.set(key, (timer = { name: key, slot: undefined, sequence: -1 }));
       kernel.setTimer(process, timer, ms);
     },
     cancel: (name: string) => {
       const timer = process.timers.get(name);
       if (timer === undefined || process.life !== life) return false;
-      const pending = timer.sequence >= 0 && kernel.queue.cancel(timer.slot, timer.sequence);
+      const pending =
+        timer.slot !== undefined &&
+        timer.sequence >= 0 &&
+        kernel.queue.cancel(timer.slot, timer.sequence);
       process.fired(timer);
       return pending;
     },

@@ -8,7 +8,7 @@ import { Relay, type RelayedEvent } from "../record/relay";
 import { stream } from "../random/streams";
 import { describeThrown, InvariantViolation } from "./errors";
 import { Process, type NamedTimer } from "./process";
-import { EventQueue, Kind } from "./queue";
+import { EventQueue, Kind, type Slot } from "./queue";
 import { scriptSource, testSource, timersOf } from "./ties";
 
 /** Why a run cannot go on. */
@@ -95,7 +95,7 @@ export class Kernel {
   }
 
   /** Queues something a process asked for; it is void if the process dies before. `ms` is time on the process's own clock. */
-  after(process: Process, ms: number, kind: number, payload: unknown): number {
+  after(process: Process, ms: number, kind: number, payload: unknown): Slot {
     const at = this.now + (ms > 0 ? ms / process.rate : 0);
     return this.queue.push(
       at,
@@ -111,7 +111,7 @@ export class Kernel {
   /** Sets a named timer, wherever it stands now. */
   setTimer(process: Process, timer: NamedTimer, ms: number): void {
     const { queue } = this;
-    if (timer.sequence >= 0) {
+    if (timer.slot !== undefined && timer.sequence >= 0) {
       const at = this.now + (ms > 0 ? ms / process.rate : 0);
       const sequence = queue.postpone(timer.slot, timer.sequence, at, this.current);
       if (sequence >= 0) {
@@ -121,7 +121,7 @@ export class Kernel {
       queue.cancel(timer.slot, timer.sequence);
     }
     timer.slot = this.after(process, ms, Kind.namedTimer, timer);
-    timer.sequence = queue.sequence[timer.slot] as number;
+    timer.sequence = timer.slot.sequence;
   }
 
   /** Queues a script: a fault, or a function of the test. */
@@ -133,10 +133,10 @@ export class Kernel {
   step(): void {
     const queue = this.queue;
     const slot = queue.pop();
-    this.now = queue.time[slot] as number;
-    const kind = queue.kind[slot] as number;
-    const process = this.processes[queue.process[slot] as number] as Process;
-    const origin = queue.origin[slot] as number;
+    this.now = slot.time;
+    const kind = slot.kind;
+    const process = this.processes[slot.process] as Process;
+    const origin = slot.origin;
     const dead =
       kind === Kind.deliver ? !process.running : kind !== Kind.script && process.life !== origin;
     if (process.pauses > 0 && !dead) {
@@ -144,8 +144,8 @@ export class Kernel {
       process.held.push(slot);
       return;
     }
-    const cause = queue.cause[slot] as number;
-    const payload = queue.payload[slot];
+    const cause = slot.cause;
+    const payload = slot.payload;
     queue.release(slot);
     this.touched = process.index;
     if (kind === Kind.deliver)
@@ -268,13 +268,8 @@ export class Kernel {
     process.running = false;
     process.life++;
     for (const slot of process.held) {
-      if (this.queue.kind[slot] === Kind.deliver) {
-        this.network.drop(
-          this.processes[this.queue.origin[slot] as number] as Process,
-          process,
-          "down",
-          id,
-        );
+      if (slot.kind === Kind.deliver) {
+        this.network.drop(this.processes[slot.origin] as Process, process, "down", id);
       }
       this.queue.discard(slot);
     }

@@ -1,6 +1,7 @@
 import type { Capabilities, Component, Envelope } from "../capabilities";
 import { StoredDisk } from "../disk/disk";
 import type { Link } from "../network/link";
+import type { Slot } from "./queue";
 
 /** Makes a component anew for each life of its process; an async function is a program by itself. */
 export type Factory = (capabilities: Capabilities) => Component | Promise<void>;
@@ -8,7 +9,7 @@ export type Factory = (capabilities: Capabilities) => Component | Promise<void>;
 /** A timer with a name, and its place in the queue; its sequence is -1 while it is not set. */
 export interface NamedTimer {
   readonly name: string;
-  slot: number;
+  slot: Slot | undefined;
   sequence: number;
 }
 
@@ -41,7 +42,7 @@ export class Process {
 
   pauses = 0;
   /** Queue slots that came due during a pause, in that order. */
-  held: number[] = [];
+  held: Slot[] = [];
 
   timers = new Map<string, NamedTimer>();
   inbox: Envelope[] = [];

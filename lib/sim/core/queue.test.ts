@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EventQueue, Kind } from "./queue";
+import { EventQueue, Kind, type Slot } from "./queue";
 import { rankOf } from "./ties";
 
 const seed = 12_345;
@@ -13,7 +13,7 @@ function drainQueue(queue: EventQueue): unknown[] {
   const order: unknown[] = [];
   while (queue.nextTime() < Infinity) {
     const slot = queue.pop();
-    order.push(queue.payload[slot]);
+    order.push(slot.payload);
     queue.release(slot);
   }
   return order;
@@ -49,7 +49,7 @@ describe("EventQueue", () => {
         fc.array(command, { minLength: 100, maxLength: 400, size: "max" }),
         (commands) => {
           const queue = newQueue();
-          const handles: { slot: number; sequence: number; source: number; id: number }[] = [];
+          const handles: { slot: Slot; sequence: number; source: number; id: number }[] = [];
           let model: { time: number; source: number; made: number; id: number }[] = [];
           let made = 0;
           const sort = () =>
@@ -64,7 +64,7 @@ describe("EventQueue", () => {
             const entry = model.find(({ id }) => id === handle?.id);
             if (op === "push") {
               const slot = push(queue, value, source, made);
-              handles.push({ slot, sequence: queue.sequence[slot] as number, source, id: made });
+              handles.push({ slot, sequence: slot.sequence, source, id: made });
               model.push({ time: value, source, made, id: made });
               made++;
             } else if (op === "cancel" && handle) {
@@ -80,7 +80,7 @@ describe("EventQueue", () => {
               sort();
               expect(queue.nextTime()).toBe(model[0]?.time);
               const slot = queue.pop();
-              expect(queue.payload[slot]).toBe(model.shift()?.id);
+              expect(slot.payload).toBe(model.shift()?.id);
               queue.release(slot);
             }
           }
@@ -94,14 +94,14 @@ describe("EventQueue", () => {
     const queue = newQueue();
     const first = push(queue, 11, 2, "put off");
     push(queue, 11, 2, "made later");
-    queue.postpone(first, queue.sequence[first] as number, 11, 0);
+    queue.postpone(first, first.sequence, 11, 0);
     expect(drainQueue(queue)).toEqual(["made later", "put off"]);
   });
 
   it("does not put off what is held, nor what had been, which has its place by then", () => {
     const queue = newQueue();
     const slot = push(queue, 1, 2);
-    const sequence = queue.sequence[slot] as number;
+    const sequence = slot.sequence;
     queue.nextTime();
     queue.hold(queue.pop());
     expect(queue.postpone(slot, sequence, 9, 0)).toBe(-1);
@@ -113,7 +113,7 @@ describe("EventQueue", () => {
   it("does not cancel the entry that has taken the slot of an earlier one", () => {
     const queue = newQueue();
     const slot = push(queue, 1);
-    const sequence = queue.sequence[slot] as number;
+    const sequence = slot.sequence;
     queue.nextTime();
     queue.release(queue.pop());
     expect(push(queue, 2)).toBe(slot);
@@ -125,9 +125,9 @@ describe("EventQueue", () => {
     const queue = newQueue();
     for (let i = 0; i < 100_000; i++) {
       const slot = push(queue, 1e9 + i);
-      queue.cancel(slot, queue.sequence[slot] as number);
+      queue.cancel(slot, slot.sequence);
     }
-    expect(queue.time.length).toBeLessThanOrEqual(1024);
+    expect(queue.slots.length).toBeLessThanOrEqual(1024);
     expect(queue.nextTime()).toBe(Infinity);
   });
 });

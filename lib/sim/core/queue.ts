@@ -13,10 +13,33 @@ export const Kind = {
 /** Entries there is room for at first; it doubles when it is full. */
 const firstSlots = 32;
 
+/** Holds one entry, and later the next. */
+export interface Slot {
+  readonly number: number;
+  /** When the entry is due as far as the line knows. */
+  time: number;
+  /** When it really is: later than `time` if it was put off. NaN while it is held, outside the line. */
+  due: number;
+  kind: number;
+  process: number;
+  cause: number;
+  /** Of a delivery, the process that sent the message; of all else, the life of the process that made the entry. */
+  origin: number;
+  payload: unknown;
+  /** Order of insertion. It changes with each use of the slot, which is how a stale handle is told from a live one. */
+  sequence: number;
+  /** The same as far as the line knows. */
+  order: number;
+  /** Where it comes from: a place of its own below {@link firstSource}, or the number of a source. */
+  source: number;
+  nextFree: Slot | undefined;
+}
+
 /**
  * The events to come: a line ordered by time, then by where they come from (see ties.ts), then order of insertion; the next one stands at its end.
  *
- * Entries live in slots of parallel typed arrays, so that an event costs no allocation; the line holds slot numbers. A heap of them costs an
+ * Entries live in slots that are used again, so that an event costs no allocation. Slots are objects because the server's engine takes
+ * a dozen instructions to store into an array, and one to store a property. The line holds slot numbers. A heap of them costs an
  * interpreter twice as much: what it saves is moving four bytes for each entry that waits longer than the new one, and that is one step of the engine.
  * A cancelled entry stays until it surfaces or until the dead outnumber the living, whichever is first: cancelling is O(1)
  * and memory stays linear in what is pending. One that is put off stays where it is as well, and takes its new place when it surfaces:
@@ -24,25 +47,10 @@ const firstSlots = 32;
  */
 export class EventQueue {
   size = 0;
-  /** When an entry is due as far as the line knows. */
-  time = new Float64Array(firstSlots);
-  /** When it really is: later than `time` if it was put off. NaN while it is held, outside the line. */
-  private due = new Float64Array(firstSlots);
-  kind = new Uint8Array(firstSlots);
-  process = new Int32Array(firstSlots);
-  cause = new Int32Array(firstSlots);
-  /** Of a delivery, the process that sent the message; of all else, the life of the process that made the entry. */
-  origin = new Int32Array(firstSlots);
-  payload: unknown[] = [];
-  /** Order of insertion; a slot's number changes with each use, which is how a stale handle is told from a live one. */
-  sequence = new Float64Array(firstSlots);
-  /** The same as far as the line knows. */
-  private order = new Float64Array(firstSlots);
-  /** Where it comes from: a place of its own below {@link firstSource}, or the number of a source. */
-  private source = new Float64Array(firstSlots);
+  /** Every slot that was ever needed, by its number. */
+  readonly slots: Slot[] = [];
   private line = new Int32Array(firstSlots);
-  private free: number[] = [];
-  private used = 0;
+  private free: Slot | undefined;
   private inserted = 0;
   private cancelled = 0;
   private readonly tieSeed: () => number;
@@ -60,19 +68,20 @@ export class EventQueue {
     cause: number,
     origin: number,
     payload: unknown,
-  ): number {
-    const slot = this.free.length > 0 ? (this.free.pop() as number) : this.newSlot();
+  ): Slot {
+    const slot = this.free ?? this.newSlot();
+    this.free = slot.nextFree;
     const sequence = this.inserted++;
-    this.time[slot] = time;
-    this.due[slot] = time;
-    this.source[slot] = source;
-    this.sequence[slot] = sequence;
-    this.order[slot] = sequence;
-    this.kind[slot] = kind;
-    this.process[slot] = process;
-    this.cause[slot] = cause;
-    this.origin[slot] = origin;
-    this.payload[slot] = payload;
+    slot.time = time;
+    slot.due = time;
+    slot.source = source;
+    slot.sequence = sequence;
+    slot.order = sequence;
+    slot.kind = kind;
+    slot.process = process;
+    slot.cause = cause;
+    slot.origin = origin;
+    slot.payload = payload;
     this.insert(slot);
     return slot;
   }
@@ -80,41 +89,41 @@ export class EventQueue {
   /** Virtual time of the next entry, or Infinity. Sheds cancelled entries on the way, and moves those that were put off. */
   nextTime(): number {
     while (this.size > 0) {
-      const slot = this.line[this.size - 1] as number;
+      const slot = this.slots[this.line[this.size - 1] as number] as Slot;
       // Not by its time: one that was put off to the moment at which it was due anyway comes after what was made for that moment meanwhile.
-      if (this.order[slot] === this.sequence[slot]) return this.time[slot] as number;
+      if (slot.order === slot.sequence) return slot.time;
       this.size--;
-      if (this.kind[slot] === Kind.cancelled) {
+      if (slot.kind === Kind.cancelled) {
         this.release(slot);
         this.cancelled--;
         continue;
       }
-      const due = this.due[slot] as number;
-      this.time[slot] = due;
-      this.order[slot] = this.sequence[slot] as number;
+      slot.time = slot.due;
+      slot.order = slot.sequence;
       this.insert(slot);
     }
     return Infinity;
   }
 
   /** Takes the first entry off the line. Its slot stays readable until {@link release}. Call {@link nextTime} first. */
-  pop(): number {
-    return this.line[--this.size] as number;
+  pop(): Slot {
+    return this.slots[this.line[--this.size] as number] as Slot;
   }
 
-  release(slot: number): void {
-    this.payload[slot] = undefined;
-    this.sequence[slot] = -1;
-    this.free.push(slot);
+  release(slot: Slot): void {
+    slot.payload = undefined;
+    slot.sequence = -1;
+    slot.nextFree = this.free;
+    this.free = slot;
   }
 
   /** Cancels the entry if it is still pending. */
-  cancel(slot: number, sequence: number): boolean {
-    if (this.sequence[slot] !== sequence) return false;
-    this.kind[slot] = Kind.cancelled;
+  cancel(slot: Slot, sequence: number): boolean {
+    if (slot.sequence !== sequence) return false;
+    slot.kind = Kind.cancelled;
     // No handle fits any more, and whoever reads the line sees that this one needs a second look. Its place stays as it is.
-    this.sequence[slot] = -1;
-    this.payload[slot] = undefined;
+    slot.sequence = -1;
+    slot.payload = undefined;
     this.cancelled++;
     if (this.cancelled > 256 && this.cancelled * 2 > this.size) this.compact();
     return true;
@@ -124,31 +133,31 @@ export class EventQueue {
    * Puts a pending entry off to a time that is no earlier, as if it were cancelled and made anew. Returns its new sequence; -1 if it is not
    * pending, or would have to come earlier.
    */
-  postpone(slot: number, sequence: number, time: number, cause: number): number {
-    if (this.sequence[slot] !== sequence || !(time >= (this.due[slot] as number))) return -1;
+  postpone(slot: Slot, sequence: number, time: number, cause: number): number {
+    if (slot.sequence !== sequence || !(time >= slot.due)) return -1;
     // One that had been held has taken the place of a script.
-    if ((this.source[slot] as number) < firstSource) return -1;
-    this.due[slot] = time;
-    this.cause[slot] = cause;
-    return (this.sequence[slot] = this.inserted++);
+    if (slot.source < firstSource) return -1;
+    slot.due = time;
+    slot.cause = cause;
+    return (slot.sequence = this.inserted++);
   }
 
   /** Keeps an entry that was taken off with {@link pop}; its handle stays valid. */
-  hold(slot: number): void {
-    this.due[slot] = NaN;
+  hold(slot: Slot): void {
+    slot.due = NaN;
   }
 
   /** Puts an entry that was held back, at another time. */
-  requeue(slot: number, time: number, source: number): void {
-    this.time[slot] = time;
-    this.due[slot] = time;
-    this.source[slot] = source;
+  requeue(slot: Slot, time: number, source: number): void {
+    slot.time = time;
+    slot.due = time;
+    slot.source = source;
     this.insert(slot);
   }
 
   /** Forgets an entry that was taken off with {@link pop} and has not been released. */
-  discard(slot: number): void {
-    if (this.kind[slot] === Kind.cancelled) this.cancelled--;
+  discard(slot: Slot): void {
+    if (slot.kind === Kind.cancelled) this.cancelled--;
     this.release(slot);
   }
 
@@ -156,69 +165,66 @@ export class EventQueue {
     const { line, size } = this;
     this.size = 0;
     for (let i = 0; i < size; i++) {
-      const slot = line[i] as number;
-      if (this.kind[slot] === Kind.cancelled) this.release(slot);
-      else line[this.size++] = slot;
+      const slot = this.slots[line[i] as number] as Slot;
+      if (slot.kind === Kind.cancelled) this.release(slot);
+      else line[this.size++] = slot.number;
     }
     this.cancelled = 0;
   }
 
   /** Puts an entry in its place, which is found by halves; what comes later moves by one. */
-  private insert(slot: number): void {
-    const { line, time: times } = this;
-    const time = times[slot] as number;
+  private insert(slot: Slot): void {
+    const line = this.line;
+    const time = slot.time;
     const size = this.size++;
     let low = 0;
     let high = size;
     while (low < high) {
       const middle = (low + high) >> 1;
-      const other = line[middle] as number;
-      const otherTime = times[other] as number;
-      if (otherTime < time || (otherTime === time && this.comesFirst(other, slot))) high = middle;
+      const other = this.slots[line[middle] as number] as Slot;
+      if (other.time < time || (other.time === time && this.comesFirst(other, slot))) high = middle;
       else low = middle + 1;
     }
-    // A compiler is faster by itself with a few, an interpreter is not with many.
-    if (size - low > 4) line.copyWithin(low + 1, low, size);
-    else for (let i = size; i > low; i--) line[i] = line[i - 1] as number;
-    line[low] = slot;
+    if (size - low > 1) line.copyWithin(low + 1, low, size);
+    else if (size > low) line[size] = line[low] as number;
+    line[low] = slot.number;
   }
 
   /** Whether `a` comes before `b`, which is due at the same time. */
-  private comesFirst(a: number, b: number): boolean {
-    const one = this.source[a] as number;
-    const other = this.source[b] as number;
+  private comesFirst(a: Slot, b: Slot): boolean {
+    const one = a.source;
+    const other = b.source;
     if (one !== other) {
-      const time = this.time[a] as number;
-      const byRank = this.rank(one, time) - this.rank(other, time);
+      const time = a.time;
+      const seed = this.tieSeed();
+      const byRank = rankOf(seed, one, time) - rankOf(seed, other, time);
       if (byRank !== 0) return byRank < 0;
     }
-    return (this.order[a] as number) < (this.order[b] as number);
+    return a.order < b.order;
   }
 
-  private rank(source: number, time: number): number {
-    return rankOf(this.tieSeed(), source, time);
-  }
-
-  private newSlot(): number {
-    if (this.used === this.time.length) this.grow();
-    return this.used++;
-  }
-
-  private grow(): void {
-    const size = this.used * 2;
-    const wider = <A extends Float64Array | Int32Array | Uint8Array>(to: A, from: A): A => {
-      to.set(from);
-      return to;
+  private newSlot(): Slot {
+    const number = this.slots.length;
+    if (number === this.line.length) {
+      const wider = new Int32Array(number * 2);
+      wider.set(this.line);
+      this.line = wider;
+    }
+    const slot: Slot = {
+      number,
+      time: 0,
+      due: 0,
+      kind: 0,
+      process: 0,
+      cause: 0,
+      origin: 0,
+      payload: undefined,
+      sequence: -1,
+      order: -1,
+      source: 0,
+      nextFree: undefined,
     };
-    this.time = wider(new Float64Array(size), this.time);
-    this.due = wider(new Float64Array(size), this.due);
-    this.source = wider(new Float64Array(size), this.source);
-    this.order = wider(new Float64Array(size), this.order);
-    this.sequence = wider(new Float64Array(size), this.sequence);
-    this.kind = wider(new Uint8Array(size), this.kind);
-    this.process = wider(new Int32Array(size), this.process);
-    this.cause = wider(new Int32Array(size), this.cause);
-    this.origin = wider(new Int32Array(size), this.origin);
-    this.line = wider(new Int32Array(size), this.line);
+    this.slots.push(slot);
+    return slot;
   }
 }

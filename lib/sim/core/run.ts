@@ -65,10 +65,11 @@ function ended(kernel: Kernel, goal: Goal, events: number): Outcome | undefined 
 }
 
 /** Whether the run surely goes on with another event: what is nearly always so, told without further ado. */
-function goesOn(kernel: Kernel, { deadline, reached, maxEvents }: Goal, events: number): boolean {
-  if (kernel.failure !== undefined || reached !== undefined || events >= maxEvents) return false;
+function goesOn(kernel: Kernel, goal: Goal, events: number): boolean {
+  if (kernel.failure !== undefined || goal.reached !== undefined || events >= goal.maxEvents)
+    return false;
   const next = kernel.queue.nextTime();
-  return next <= deadline && next < Infinity;
+  return next <= goal.deadline && next < Infinity;
 }
 
 /** Runs a program that uses no promises; throws at the first event that does. */

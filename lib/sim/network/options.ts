@@ -24,8 +24,12 @@ export interface LinkOptions {
 
 export const defaultLink: Required<LinkOptions> = { delay: 1, loss: 0, duplicate: 0, reorder: 0 };
 
+/** What most simulations say about their network. */
+export const noOptions: LinkOptions = Object.freeze({});
+
 /** Throws if an option is out of bounds; returns the options unchanged otherwise. */
 export function checkLink<O extends LinkOptions>(options: O): O {
+  if (options === noOptions) return options;
   for (const key of ["loss", "duplicate", "reorder"] as const) {
     const value = options[key];
     if (value !== undefined && !(value >= 0 && value <= 1)) {

@@ -18,8 +18,9 @@ export class Sfc32 {
 
   /** The next 32 bits, as an integer in [0, 2^32). */
   uint32(): number {
-    const { a, b, c } = this;
-    const sum = (a + b + this.counter) | 0;
+    const b = this.b;
+    const c = this.c;
+    const sum = (this.a + b + this.counter) | 0;
     this.counter = (this.counter + 1) | 0;
     this.a = b ^ (b >>> 9);
     this.b = (c + (c << 3)) | 0;

@@ -24,7 +24,10 @@ export function stream(seed: number, ...labels: readonly string[]): Sfc32 {
 export function randomFrom(make: () => Sfc32): Random {
   let made: Sfc32 | undefined;
   const int = (min: number, max: number): number => {
-    if (!isSafeInteger(min) || !isSafeInteger(max) || max < min) {
+    // Small integers, which nearly all are, are told without a call.
+    const small =
+      typeof min === "number" && typeof max === "number" && (min | 0) === min && (max | 0) === max;
+    if (!(small || (isSafeInteger(min) && isSafeInteger(max))) || max < min) {
       throw new SimulationError(
         "bad-argument",
         `random.int(${min}, ${max}) needs two integers, the smaller one first.`,
@@ -32,7 +35,7 @@ export function randomFrom(make: () => Sfc32): Random {
     }
     const source = (made ??= make());
     const span = max - min + 1;
-    if (span <= 4294967296) return min + floor(source.next() * span);
+    if (span <= 4294967296) return min + floor((source.uint32() / 4294967296) * span);
     const wide = (source.uint32() >>> 11) * 4294967296 + source.uint32();
     return min + floor((wide / 9007199254740992) * span);
   };
