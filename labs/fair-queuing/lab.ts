@@ -30,5 +30,6 @@ export default defineLab({
   ],
   buildsOn: ["handler-chain"],
   startsAt: "classify.subjects",
-  referenceFuel: 1587,
+  referenceFuel: 763,
+  limits: { fuel: 15_870 },
 });

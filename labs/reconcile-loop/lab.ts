@@ -20,5 +20,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "missing.one",
-  referenceFuel: 899,
+  referenceFuel: 381,
+  limits: { fuel: 8_990 },
 });

@@ -48,8 +48,12 @@ export interface LabDefinition {
    * build measures it, which takes some seconds.
    */
   readonly referenceFuel?: number;
-  /** `memoryMb`: what the student's code may take, 64 unless given. `wallMs` has no effect: no clock decides a verdict. */
-  readonly limits?: { readonly memoryMb?: number; readonly wallMs?: number };
+  /** `memoryMb`: what the student's code may take, 64 unless given. `fuel`: the least that it may take, so that solutions keep passing when the tests get cheaper. `wallMs` has no effect: no clock decides a verdict. */
+  readonly limits?: {
+    readonly memoryMb?: number;
+    readonly fuel?: number;
+    readonly wallMs?: number;
+  };
 }
 
 export function defineLab(definition: LabDefinition): LabDefinition {

@@ -48,7 +48,7 @@ export interface TestContext<M> {
   afresh(): M;
   /** The seed of this run; simulations made by {@link sim} take it unless told otherwise. */
   readonly seed: number;
-  /** A new simulation. It is traced; the trace of the last one made goes into the report if the test fails. */
+  /** A new simulation. If the test fails, it is run once more, and the trace of the last simulation made goes into the report. */
   sim(options?: Partial<SimulationOptions>): Simulation;
   /** `what` says, in both languages, what was compared: it heads the failure. */
   expect<T>(actual: T, what: Text): Expectation<T>;

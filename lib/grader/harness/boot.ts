@@ -10,6 +10,7 @@ import { Loader, type Factory } from "./loader";
 import { pow } from "./math";
 import type { GuestApi, Origin, StartOptions } from "./protocol";
 import { Runner } from "./runner";
+import { Untraced } from "./simulations";
 import { declare } from "./suite";
 
 /**
@@ -32,7 +33,7 @@ export function boot<M>(
     runner.log(level, values);
   });
   // `pow` and `api` are handed to every module: what hangs on them would last from one test to the next.
-  freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, pow, api]);
+  freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api]);
   return Object.freeze({
     define: (id: string, factory: unknown, imports: string, origin?: string) => {
       loader.define(

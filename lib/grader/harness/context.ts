@@ -7,7 +7,7 @@ import { AssertionFailed, outOfMemory, stuck } from "./failures";
 import { print } from "./print";
 import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
-import { Simulations } from "./simulations";
+import { Simulations, Untraced } from "./simulations";
 import { studentFrames, type Sources } from "./stack";
 
 /** A scene that a test plays by itself, one of many that differ in their seed. */
@@ -31,19 +31,28 @@ export class Running {
   private readonly sims = new Simulations();
   /** Whether simulations that are made now keep a trace. */
   private tracing: boolean;
+  /** Whether they do without all the same, in the hope that the test passes. */
+  private hopeful: boolean;
+  /** The test has looked for a trace that was not kept, so this run of it says nothing. */
+  missedTrace = false;
   private readonly sources: Sources;
   private readonly drain: () => Promise<void>;
   private readonly drainRejections: () => Promise<void>;
 
-  /** @param options `traced`: whether anybody will look at a trace of this test */
+  /**
+   * @param options `traced`: whether anybody would look at a trace of this test. `hopeful`: keep none for now; the test is run again if one
+   *   is needed
+   */
   constructor(options: {
     seed: number;
     sources: Sources;
     drain: () => Promise<void>;
     drainRejections: () => Promise<void>;
     traced: boolean;
+    hopeful?: boolean;
   }) {
     this.tracing = options.traced;
+    this.hopeful = options.hopeful ?? false;
     this.seed = options.seed;
     this.sources = options.sources;
     this.drain = options.drain;
@@ -58,6 +67,11 @@ export class Running {
   /** Virtual time of all simulations together. */
   get virtualMs(): number {
     return this.sims.virtualMs;
+  }
+
+  /** Whether the simulation that a failure would show has kept no trace, and a second run would. */
+  get lacksTrace(): boolean {
+    return this.sims.ofCase(this.difference) instanceof Untraced;
   }
 
   /** What tells this test's simulations apart from those of another engine. */
@@ -115,6 +129,7 @@ export class Running {
    * @param room characters that it may take in the report
    */
   trace(room: number): { trace?: Trace; traceFocus?: number } {
+    if (this.lacksTrace) return {};
     const sim = this.sims.ofCase(this.difference);
     const trace = sim && shownTrace(sim.trace(), room);
     if (!trace) return {};
@@ -134,6 +149,7 @@ export class Running {
     await this.drainRejections();
     forgetLines();
     this.sims.forget();
+    this.hopeful = false;
     await scene();
     throw thrown.value;
   }
@@ -185,6 +201,7 @@ export class Running {
       this.sims.forget();
       forgetLines();
       this.rejection = rejection;
+      this.hopeful = false;
       await this.played(() => scene(found?.schedule ?? schedule));
       if (this.failure) throw new AssertionFailed(this.failure);
       [this.seed, this.schedule] = [schedule.seed, undefined];
@@ -223,12 +240,11 @@ export class Running {
   }
 
   private sim(options: Partial<SimulationOptions> = {}): Simulation {
-    const sim = new Simulation({
-      seed: this.seed,
-      drain: this.drain,
-      ...(this.tracing ? {} : { trace: { limit: 0 } }),
-      ...options,
-    });
+    const all = { seed: this.seed, drain: this.drain, ...options };
+    let sim: Simulation;
+    if (options.trace !== undefined || (this.tracing && !this.hopeful)) sim = new Simulation(all);
+    else if (this.tracing) sim = new Untraced(all, () => (this.missedTrace = true));
+    else sim = new Simulation({ ...all, trace: { limit: 0 } });
     this.sims.add(sim);
     return sim;
   }

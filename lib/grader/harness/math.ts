@@ -126,8 +126,13 @@ function powNumber(base: number, exponent: number): number {
   return base < 0 && odd ? -size : size;
 }
 
+const powersOfTwo = Float64Array.from({ length: 1024 }, (_, n) => power(2, n));
+
 /** What `**` and Math.pow do in a lab. */
 export function pow(base: unknown, exponent: unknown): number | bigint {
+  // Back-offs double.
+  if (base === 2 && typeof exponent === "number" && (exponent & 0x7ff) === exponent)
+    return powersOfTwo[exponent] ?? Infinity;
   if (typeof base === "bigint" && typeof exponent === "bigint") return base ** exponent;
   return powNumber(+(base as number), +(exponent as number));
 }

@@ -51,7 +51,8 @@ export function printInline(value: unknown): string {
 export function equal(a: unknown, b: unknown): boolean | undefined {
   if (Object.is(a, b) || isScalar(a) || isScalar(b)) return Object.is(a, b);
   // Read here once and for all: a proxy that is read again knows how far its first answer was right.
-  [a, b] = [listed(a), listed(b)];
+  a = listed(a);
+  b = listed(b);
   if (sameLists(a, b)) return true;
   const seen: (object | symbol)[] = [];
   const identity = (value: object | symbol) => {
@@ -76,10 +77,17 @@ function listed(value: unknown): unknown {
   const copy = (one: unknown, depth: number): unknown => {
     if (!Array.isArray(one) || depth > listDepth) return one;
     const { length } = one;
+    if (length >>> 0 !== length) throw new RangeError("A proxy's length is no length.");
     if ((left -= length + 1) < 0) return one;
     const list: unknown[] = [];
-    list.length = length;
-    for (let i = 0; i < length; i++) if (i in one) list[i] = copy(one[i], depth + 1);
+    for (let i = 0; i < length; i++) {
+      if (!(i in one)) {
+        list.length++;
+        continue;
+      }
+      const item: unknown = one[i];
+      list.push(typeof item === "object" ? copy(item, depth + 1) : item);
+    }
     return list;
   };
   try {
@@ -104,6 +112,8 @@ function sameLists(a: unknown, b: unknown): boolean {
       // A hole reads as undefined, and is not equal to it.
       if (item === undefined) return false;
       const counterpart: unknown = other[i];
+      // Only 0 and -0 are `===` and not the same.
+      if (item === counterpart && item !== 0) continue;
       if (!Object.is(item, counterpart) && !same(item, counterpart, depth + 1)) return false;
     }
     return true;

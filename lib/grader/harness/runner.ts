@@ -12,6 +12,14 @@ import type { TestDefinition } from "./suite";
 const tracesKept = 4;
 const roomForTraces = 1_900_000;
 
+/** How one run of a test went. */
+interface Played {
+  readonly running: Running;
+  readonly failure: Failure | undefined;
+  /** It asked for a module that does not compile. */
+  readonly missedModule: boolean;
+}
+
 /** Runs a lab's tests, one after another, and tells what happens in events. */
 export class Runner {
   private events: GuestEvent[] = [];
@@ -106,7 +114,7 @@ export class Runner {
         this.events.push({ type: "started", test: test.id });
         // The host learns which test is running before it runs: it may never hear of this realm again.
         await this.drain();
-        await this.one(test, seed);
+        await this.one(test, seed, test.group !== this.tests[i - 1]?.group);
         // Every further test would do the same, at the same cost.
         if (this.exhausted) break;
       }
@@ -139,7 +147,23 @@ export class Runner {
     }
   }
 
-  private async one(test: TestDefinition, seed: number): Promise<void> {
+  /**
+   * Traces are a third of what a test costs, and nobody sees that of a test that passes. So a test runs without, and once more with one if
+   * it fails or reads its trace. The first of each stage always has one, for the digest that compares engines.
+   */
+  private async one(test: TestDefinition, seed: number, firstOfStage: boolean): Promise<void> {
+    let played = await this.play(test, seed, !firstOfStage);
+    const { running, failure, missedModule } = played;
+    const shown = failure !== undefined && this.traces < tracesKept && running.lacksTrace;
+    if ((shown || running.missedTrace) && !missedModule && !this.exhausted) {
+      const again = await this.play(test, seed, false);
+      // A second run is for the picture: it is no second chance.
+      if (again.failure || running.missedTrace) played = again;
+    }
+    if (!this.exhausted) this.report(test, played);
+  }
+
+  private async play(test: TestDefinition, seed: number, hopeful: boolean): Promise<Played> {
     const { sources } = this.loader;
     this.loader.missedOne();
     const running = new Running({
@@ -148,6 +172,7 @@ export class Runner {
       drain: this.drain,
       drainRejections: this.drainRejections,
       traced: !test.hidden,
+      hopeful,
     });
     this.running = running;
     const ended = new Promise<Failure | undefined>((resolve) => {
@@ -171,17 +196,17 @@ export class Runner {
     // What the student's code left running in the background, or rejected, belongs to this test, not to the next.
     await this.drainRejections();
     this.running = undefined;
-    if (!this.exhausted) this.report(test, running, failure);
+    return { running, failure, missedModule: this.loader.missedOne() };
   }
 
   private async body(test: TestDefinition, running: Running): Promise<void> {
     await test.body(running.context(() => this.loader.evaluate()));
   }
 
-  private report(test: TestDefinition, running: Running, failure: Failure | undefined): void {
+  private report(test: TestDefinition, { running, failure, missedModule }: Played): void {
     const status = failure ? "failed" : "passed";
     const { id, group, hidden } = test;
-    if (this.loader.missedOne()) {
+    if (missedModule) {
       this.events.push({
         type: "finished",
         report: { id, group, status: "not-run", hidden, virtualMs: 0, logs: [] },

@@ -1,4 +1,29 @@
-import type { Simulation } from "@/lib/sim";
+import { Simulation, type SimulationOptions, type Trace, type TraceEvent } from "@/lib/sim";
+
+/** A simulation that keeps no trace although its test may expect one. It tells when somebody looks for it. */
+export class Untraced extends Simulation {
+  readonly #missed: () => void;
+
+  constructor(options: SimulationOptions, missed: () => void) {
+    super({ ...options, trace: { limit: 0 } });
+    this.#missed = missed;
+  }
+
+  override trace(): Trace {
+    this.#missed();
+    return super.trace();
+  }
+
+  override event(id: number): TraceEvent | undefined {
+    this.#missed();
+    return super.event(id);
+  }
+
+  override traceHash(): string {
+    this.#missed();
+    return super.traceHash();
+  }
+}
 
 /** The simulations of one test. Those of scenes that are over are not kept: a test may make thousands. */
 export class Simulations {
@@ -48,11 +73,11 @@ export class Simulations {
   }
 
   /**
-   * What tells them apart from those of another engine. All of the last one's trace; of the others, which are the same scene with other
-   * seeds, how many events they took and when they ended: hashing every event would be a third of a grade.
+   * What tells them apart from those of another engine. How many events each took and when it ended, and all of the last one's trace,
+   * if it has one.
    */
   digests(): string {
-    const { last } = this;
+    const last = this.last instanceof Untraced ? undefined : this.last;
     return [
       ...this.past,
       ...this.open.map((sim) => (sim === last ? summary(sim) + sim.traceHash() : summary(sim))),

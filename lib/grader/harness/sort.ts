@@ -5,6 +5,7 @@ type Compare = (a: unknown, b: unknown) => number;
  * side effects does the same everywhere. `undefined` goes to the end without being compared, as the language has it.
  */
 export function sorted(items: readonly unknown[], compare: Compare | undefined): unknown[] {
+  if (items.length < 2) return items.slice();
   const less: Compare = compare ?? byText;
   const defined = items.filter((item) => item !== undefined);
   const result = mergeSort(defined, less);
@@ -13,7 +14,8 @@ export function sorted(items: readonly unknown[], compare: Compare | undefined):
 }
 
 function byText(a: unknown, b: unknown): number {
-  const [left, right] = [String(a), String(b)];
+  const left = String(a);
+  const right = String(b);
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
@@ -56,6 +58,7 @@ export const sorting = {
   sort(this: unknown[], compare?: Compare): unknown[] {
     if (compare !== undefined && typeof compare !== "function")
       throw new TypeError("The comparison function must be a function.");
+    if (Array.isArray(this) && this.length === 0) return this;
     const present: unknown[] = [];
     for (let i = 0; i < this.length; i++) if (i in this) present.push(this[i]);
     const result = sorted(present, compare);

@@ -134,7 +134,8 @@ export async function publishLab({
     bundles: { visible: "visible.js", full: "full.js" },
   };
   const reference = lab.referenceFuel ?? (await measuredFuel(engine, draft, solution));
-  const manifest: LabManifest = { ...draft, fuel: { reference, limit: fuelLimit(reference) } };
+  const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
+  const manifest: LabManifest = { ...draft, fuel: { reference, limit } };
   writeWhole(path.join(target, "visible.js"), visible.code);
   writeWhole(path.join(target, "full.js"), fullCode);
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));

@@ -138,6 +138,14 @@ test("a lab that says what its solution costs is published without grading it", 
   expect(manifest().fuel).toEqual({ reference: 300, limit: 3_000 });
 });
 
+test("a lab keeps a higher limit of fuel that it names", async () => {
+  edit("lab.ts", (text) =>
+    text.replace("startsAt:", "referenceFuel: 300, limits: { fuel: 7_000 }, startsAt:"),
+  );
+  await publish();
+  expect(manifest().fuel).toEqual({ reference: 300, limit: 7_000 });
+});
+
 test("a lab.ts of an earlier version is told to give each stage its minutes", async () => {
   edit("lab.ts", (text) => text.replace(/stages: .*/, "minutes: 15,"));
   await expect(publish()).rejects.toThrow(/lab\.ts: it gives no minutes to its stages. Write them/);

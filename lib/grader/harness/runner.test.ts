@@ -1,0 +1,86 @@
+import { describe, expect, test } from "vitest";
+import { drain } from "@/lib/sim/testing/drain";
+import { Loader } from "./loader";
+import type { GuestEvent } from "./protocol";
+import { Runner } from "./runner";
+import type { TestDefinition } from "./suite";
+
+type Body = TestDefinition["body"];
+const wrong = { en: "wrong", zh: "错误" };
+
+/** Runs tests of one stage. */
+async function run(...bodies: Body[]) {
+  const tests = bodies.map((body, i) => ({
+    id: `t${i}`,
+    group: "g",
+    title: wrong,
+    hidden: false,
+    body,
+  }));
+  const runner = new Runner(tests, new Loader({}));
+  runner.start({ seed: 1 });
+  const events: GuestEvent[] = [];
+  for (;;) {
+    await drain();
+    events.push(...(runner.pump() ?? []));
+    const last = events.at(-1);
+    if (last?.type !== "done") continue;
+    const reports = events.flatMap((event) => (event.type === "finished" ? [event.report] : []));
+    return { reports, digest: last.traceHash };
+  }
+}
+
+const passes: Body = () => undefined;
+
+/** A test with one observed process, and for each of its runs whether that was traced. */
+function observed(then: (run: number, ...given: Parameters<Body>) => void) {
+  const traced: boolean[] = [];
+  const body: Body = (t) => {
+    let looked = false;
+    t.sim().spawn("p", () => ({}), { observe: () => (looked = true) });
+    then(traced.push(looked), t);
+  };
+  return { traced, body };
+}
+
+describe("the trace of a test", () => {
+  test("is not recorded while the test passes, except in the first test of a stage", async () => {
+    const [first, second] = [observed(() => undefined), observed(() => undefined)];
+    await run(first.body, second.body);
+    expect([first.traced, second.traced]).toEqual([[true], [false]]);
+  });
+
+  test("of a stage's first test is in the digest", async () => {
+    const noting = (text: string) => run((t) => void t.sim().note(text));
+    expect((await noting("a")).digest).not.toBe((await noting("b")).digest);
+  });
+
+  test("comes from a second run if the test fails, for as many tests as a report has traces", async () => {
+    const failing = Array.from({ length: 5 }, () => observed((_, t) => t.fail(wrong)));
+    const { reports } = await run(passes, ...failing.map(({ body }) => body));
+    expect(failing.map(({ traced }) => traced.length)).toEqual([2, 2, 2, 2, 1]);
+    expect(reports[1]?.trace?.events.map(({ kind }) => kind)).toEqual(["start", "state"]);
+    expect(reports[5]).toMatchObject({ status: "failed", failure: { message: wrong } });
+  });
+
+  test("gives no second chance", async () => {
+    const { body } = observed((nth, t) => {
+      if (nth === 1) t.fail(wrong);
+    });
+    const [, report] = (await run(passes, body)).reports;
+    expect(report?.status).toBe("failed");
+    expect(report?.trace).toBeUndefined();
+  });
+
+  test.each([
+    [1, "passed"],
+    [0, "failed"],
+  ])("is there for a test that reads it and expects %i events", async (count, status) => {
+    const { reports } = await run(passes, (t) => {
+      const sim = t.sim();
+      sim.note("one");
+      t.expect(sim.trace().events.length, wrong).toBe(count);
+    });
+    expect(reports[1]?.status).toBe(status);
+  });
+});
