@@ -30,14 +30,18 @@ async function measure(
   verdict: string,
 ): Promise<{ each: number[]; all: number; differing: number }> {
   const pool = createGraderPool({ size, buildDir: path.join(root, "build") });
+  let edits = 0;
   const grade = async () => {
+    // As from a student: one file is new to the compiler. The comment keeps its length, since reading it costs fuel.
+    const edit = `// edit ${String(edits++).padStart(4, "0")}\n`;
+    const edited = { ...files, "queue.ts": `${files["queue.ts"]}${edit}` };
     const begun = performance.now();
-    const report = await pool.grade({ lab, files, seed: 1 });
+    const report = await pool.grade({ lab, files: edited, seed: 1 });
     if (report.verdict !== verdict)
       throw new Error(`expected ${verdict}: ${JSON.stringify(report.stop)}`);
     return { ms: performance.now() - begun, same: `${report.fuel} ${report.traceHash}` };
   };
-  await Promise.all(Array.from({ length: size * 3 }, grade));
+  await Promise.all(Array.from({ length: size * 10 }, grade));
   const begun = performance.now();
   const results: Awaited<ReturnType<typeof grade>>[] = [];
   for (let done = 0; done < count; done += size)
@@ -62,12 +66,12 @@ for (const [name, files, verdict] of [
   rows.push({
     what: `server grade, ${lab}, ${name}, warm, p50 of ${each.length}`,
     figure: ms(quantile(each, 0.5)),
-    ...(goal ? { goal: "<= 150 ms" } : {}),
+    ...(goal ? { goal: "<= 60 ms" } : {}),
   });
   rows.push({
     what: `server grade, ${lab}, ${name}, warm, p95 of ${each.length}`,
     figure: ms(quantile(each, 0.95)),
-    ...(goal ? { goal: "<= 400 ms" } : {}),
+    ...(goal ? { goal: "<= 150 ms" } : {}),
   });
   rows.push({
     what: `server grades a second and core, ${name}`,

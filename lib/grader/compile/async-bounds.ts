@@ -17,8 +17,11 @@ export function asyncBoundsOf(program: Program): AsyncBounds {
           column + 1,
         ]),
       );
-    for (const child of Object.values(node).flat() as unknown[])
+    for (const child of Object.values(node) as unknown[]) {
       if (isNode(child)) open.push({ node: child, isAsync: own });
+      else if (Array.isArray(child))
+        for (const one of child) if (isNode(one)) open.push({ node: one, isAsync: own });
+    }
   }
   return bounds;
 }

@@ -24,19 +24,20 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
     preserveDynamicImport: true,
   });
   const wrapped = head + code.replace(/^"use strict";/, "") + tail;
+  // Only browsers, which count rounds, ask where async functions are.
+  const locations = rounds !== undefined && code.includes("async");
   // Parsed as the engines will parse it: a script, in which `<!--` begins a comment.
   const program = parseJavaScript(wrapped, {
     ecmaVersion: "latest",
     sourceType: "script",
-    locations: true,
+    locations,
   });
   if (!isOneFunction(program, wrapped.length)) throw new Error("the module is not one function");
   const [before, after] =
     rounds === undefined ? ["", ""] : [`(function(__loop){var __rounds=${rounds};return`, "})"];
-  const asyncBounds = asyncBoundsOf(program).map(([line, column]): [number, number] => [
-    line,
-    line === 1 ? column + before.length : column,
-  ]);
+  const asyncBounds = (locations ? asyncBoundsOf(program) : []).map(
+    ([line, column]): [number, number] => [line, line === 1 ? column + before.length : column],
+  );
   return { code: `${before}${wrapped}${after}\n//# sourceURL=student/${path}`, asyncBounds };
 }
 

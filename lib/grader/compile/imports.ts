@@ -32,9 +32,9 @@ export interface ModuleShape {
 
 /** A file as the check of its imports needs it. */
 export interface LinkedFile {
-  readonly source: ts.SourceFile;
   readonly shape: ModuleShape;
-  readonly program: Program;
+  /** Its syntax trees. Rarely needed, and they may have to be made again. */
+  readonly trees: () => { readonly source: ts.SourceFile; readonly program: Program };
 }
 
 /** Whether a file takes values, not only types, from `@reconcile/api`. Throws a CompileError for a syntax error. */
@@ -160,17 +160,18 @@ export interface Importable {
  */
 export function link(
   path: string,
-  { source, shape, program }: LinkedFile,
+  { shape, trees }: LinkedFile,
   all: Importable,
 ): Record<string, string> {
   const targets: Record<string, string> = {};
   let inUse: ReadonlySet<string> | undefined;
   const isUsed = ({ local }: Taken): boolean =>
-    local !== undefined && (inUse ??= namesInUse(program)).has(local);
+    local !== undefined && (inUse ??= namesInUse(trees().program)).has(local);
   const isApiValue = ({ name }: Taken): boolean =>
     name === "*" ? all.api.length > 0 : all.api.includes(name);
   for (const { from, names, node, byRequire } of shape.imports) {
     const refuse = (text: Text, at = node) => {
+      const { source } = trees();
       throw new CompileError(text, positionOf(source, at.getStart(source)));
     };
     if (from === apiModule) {

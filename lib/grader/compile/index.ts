@@ -6,8 +6,9 @@ import { applyEdits } from "./edits";
 import { emit, type Emitted } from "./emit";
 import { checkEarlyErrors, eraseTypes } from "./erase";
 import { CompileError } from "./error";
-import { link, shapeOf, type ModuleShape } from "./imports";
+import { link, shapeOf, type LinkedFile, type ModuleShape } from "./imports";
 import { parse } from "./parse";
+import { RecentlyUsed } from "./recently-used";
 import { collect } from "./sources";
 import { checkSyntax, type Rewriting } from "./syntax";
 
@@ -90,57 +91,80 @@ export function compile(files: SourceFiles, lab: CompiledFor): CompileResult {
   return { ok: false, stop, problems: found, modules: isOneLeft ? modules : [] };
 }
 
-interface Prepared {
+interface Analysis {
   readonly source: SourceFile;
-  readonly shape: ModuleShape;
   readonly rewriting: Rewriting;
   /** Without types, and without what is to be rewritten. */
   readonly erased: string;
   readonly program: Program;
+}
+
+/** What is remembered of a file. Its syntax trees are not: they take fifty times the room. */
+interface Remembered {
+  readonly shape: ModuleShape;
   /** Made when the files are known to fit together. */
   emitted?: Emitted;
   rounds?: number | undefined;
 }
 
-/** Files compiled last, by path and text: those of the lab are the same each time, and of the student's most are since the last run. */
-const known = new Map<string, Prepared>();
-const filesKept = 40;
+interface Prepared extends LinkedFile {
+  readonly key: string;
+  readonly remembered: Remembered;
+  readonly trees: () => Analysis;
+}
+
+/** By path and text: the lab's files are always the same, and of a student's all but one or two are as they were the last time. */
+const known = new RecentlyUsed<Remembered>(24 * 2 ** 20);
 
 function prepare(path: string, text: string): Prepared {
   const key = `${path}\n${text}`;
-  const prepared = known.get(key) ?? analyse(path, text);
-  // Whatever was used last is at the end.
-  known.delete(key);
-  known.set(key, prepared);
-  const [oldest] = known.keys();
-  if (known.size > filesKept && oldest !== undefined) known.delete(oldest);
-  return prepared;
+  let analysis: Analysis | undefined;
+  const trees = () => (analysis ??= analyse(path, text));
+  let remembered = known.get(key);
+  if (remembered === undefined) {
+    remembered = { shape: shapeOf(trees().source, trees().rewriting.requires) };
+    known.set(key, remembered, bytesOf(key, remembered));
+  }
+  return { key, shape: remembered.shape, trees, remembered };
 }
 
-function analyse(path: string, text: string): Prepared {
+/** A generous guess: the text and the code made of it, and the nodes and names that the shape holds. */
+function bytesOf(key: string, { shape, emitted }: Remembered): number {
+  const { imports, exports, types, reexports } = shape;
+  const taken = imports.reduce((sum, { names }) => sum + 1 + names.length, 0);
+  return (
+    2 * (key.length + (emitted?.code.length ?? 0)) +
+    1_000 * taken +
+    100 * (exports.size + types.size + reexports.length + 10)
+  );
+}
+
+function analyse(path: string, text: string): Analysis {
   const source = parse(path, text);
   const rewriting = checkSyntax(source);
   const erased = eraseTypes(source, rewriting);
-  return {
-    source,
-    shape: shapeOf(source, rewriting.requires),
-    rewriting,
-    erased,
-    program: checkEarlyErrors(source, erased, rewriting),
-  };
+  return { source, rewriting, erased, program: checkEarlyErrors(source, erased, rewriting) };
 }
 
-function emitted(file: Prepared, path: string, rounds: number | undefined): Emitted {
-  if (file.emitted === undefined || file.rounds !== rounds) {
-    const { edits, counts } = file.rewriting;
-    file.emitted = emit(
-      applyEdits(file.erased, rounds === undefined ? edits : [...edits, ...counts]).text,
+function emitted(
+  { key, remembered, trees }: Prepared,
+  path: string,
+  rounds: number | undefined,
+): Emitted {
+  if (remembered.emitted === undefined || remembered.rounds !== rounds) {
+    const {
+      erased,
+      rewriting: { edits, counts },
+    } = trees();
+    remembered.emitted = emit(
+      applyEdits(erased, rounds === undefined ? edits : [...edits, ...counts]).text,
       path,
       rounds,
     );
-    file.rounds = rounds;
+    remembered.rounds = rounds;
+    known.set(key, remembered, bytesOf(key, remembered));
   }
-  return file.emitted;
+  return remembered.emitted;
 }
 
 /** Whatever else a compiler's stage throws says that the source is beyond it: too deep, or no complete module. */

@@ -19,7 +19,7 @@ export interface GraderFolders {
 
 interface Current {
   readonly id: number;
-  readonly onEvents: (json: string) => void;
+  readonly onEvents: (json: string, ms: number) => void;
   readonly settle: (outcome: OrderOutcome) => void;
 }
 
@@ -110,7 +110,7 @@ export class GraderChild {
   async grade(
     order: GradeOrder,
     silenceMs: number,
-    onEvents: (json: string) => void,
+    onEvents: (json: string, ms: number) => void,
     signal: AbortSignal | undefined,
   ): Promise<OrderOutcome> {
     const outcome = await new Promise<OrderOutcome>((resolve) => {
@@ -132,9 +132,9 @@ export class GraderChild {
       this.#current = {
         id: order.id,
         settle,
-        onEvents: (json) => {
+        onEvents: (json, ms) => {
           timer.refresh();
-          onEvents(json);
+          onEvents(json, ms);
         },
       };
       signal?.addEventListener("abort", abort);
@@ -173,7 +173,7 @@ export class GraderChild {
     if (!parsed.success) return current ? current.settle({ kind: "tampered" }) : this.kill();
     const said: ChildMessage = parsed.data;
     if (said.type === "ready" || !current || said.id !== current.id) return;
-    if (said.type === "events") current.onEvents(said.json);
+    if (said.type === "events") for (const [json, ms] of said.pumps) current.onEvents(json, ms);
     else
       current.settle({
         kind: "ended",
@@ -199,7 +199,13 @@ function withoutUndefined(
 
 /** Bounds of the process: memory of the engine and of V8, no files outside the build, no processes of its own. */
 function childArguments(readable: readonly string[]): string[] {
-  const bounds = ["--stack-size=3900", "--wasm-max-mem-pages=2048", "--max-old-space-size=192"];
+  const bounds = [
+    "--stack-size=3900",
+    "--wasm-max-mem-pages=2048",
+    "--max-old-space-size=192",
+    // V8 counts the memory of each instance against the heap, and would collect all of it after every second grade.
+    "--initial-old-space-size=96",
+  ];
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
   const stable = major > 23 || (major === 23 && minor >= 5) || (major === 22 && minor >= 13);
   // A comma separates folders on Node 20 and cannot be quoted.

@@ -69,6 +69,28 @@ function engines(
   };
 }
 
+/** Each message wakes the web process, so after the first, events are collected for this long, in ms. Most grades are over by then. */
+const collectMs = 250;
+
+function collected(id: number): { add: (json: string) => void; flush: () => void } {
+  const begun = performance.now();
+  let flushed = -Infinity;
+  let pumps: [string, number][] = [];
+  const flush = (): void => {
+    // Nobody waits for the warm-up, whose id is 0.
+    if (id > 0 && pumps.length > 0) say({ type: "events", id, pumps });
+    pumps = [];
+  };
+  const add = (json: string): void => {
+    const ms = performance.now() - begun;
+    pumps.push([json, ms]);
+    if (ms - flushed < collectMs) return;
+    flushed = ms;
+    flush();
+  };
+  return { add, flush };
+}
+
 async function grade(
   order: GradeOrder,
   engineFor: (order: GradeOrder) => Promise<Engine>,
@@ -86,15 +108,14 @@ async function grade(
   if (!compiled.ok && compiled.modules.length === 0)
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
   const engine = await engineFor(order);
+  const events = collected(id);
   const driven = await drive(
     engine,
     compiled.modules,
     { fuel, memoryBytes },
     only ? { seed, only } : { seed },
-    (json) => {
-      if (id > 0) say({ type: "events", id, json });
-    },
-  );
+    events.add,
+  ).finally(events.flush);
   return {
     type: "end",
     id,

@@ -60,7 +60,12 @@ const position = z.strictObject({
 /** What a child may say. The process runs hostile code: whatever is not of this form is taken as a sign that it has taken over. */
 export const childMessage = z.discriminatedUnion("type", [
   z.strictObject({ type: z.literal("ready") }),
-  z.strictObject({ type: z.literal("events"), id: z.int(), json: z.string().max(8_000_000) }),
+  z.strictObject({
+    type: z.literal("events"),
+    id: z.int(),
+    /** What the harness said, and how many ms into the grade. */
+    pumps: z.array(z.tuple([z.string().max(8_000_000), z.number().min(0)])),
+  }),
   z.strictObject({
     type: z.literal("end"),
     id: z.int(),

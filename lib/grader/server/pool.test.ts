@@ -222,7 +222,7 @@ describe("a child process that is broken or taken over", () => {
   }
   let others = 0;
   const answer = (body: string) =>
-    `process.send({ type: "ready" }); process.on("message", (order) => { const { id } = order; const events = (list) => process.send({ type: "events", id, json: JSON.stringify(list) }); ${body} });`;
+    `process.send({ type: "ready" }); process.on("message", (order) => { const { id } = order; const events = (list) => process.send({ type: "events", id, pumps: [[JSON.stringify(list), 0]] }); ${body} });`;
 
   test.each([
     ["does not start", "throw new Error('no');", "infrastructure", "error"],
@@ -251,7 +251,7 @@ describe("a child process that is broken or taken over", () => {
     [
       "sends events that are none",
       answer(
-        "process.send({ type: 'events', id, json: '[{' }); process.send({ type: 'end', id, fuel: 1 });",
+        "process.send({ type: 'events', id, pumps: [['[{', 0]] }); process.send({ type: 'end', id, fuel: 1 });",
       ),
       "tampered",
       "failed",
@@ -259,7 +259,7 @@ describe("a child process that is broken or taken over", () => {
     [
       "sends more than anybody can read",
       answer(
-        "process.send({ type: 'events', id, json: 'x'.repeat(9e6) }); process.send({ type: 'end', id, fuel: 1 });",
+        "process.send({ type: 'events', id, pumps: [['x'.repeat(9e6), 0]] }); process.send({ type: 'end', id, fuel: 1 });",
       ),
       "tampered",
       "failed",

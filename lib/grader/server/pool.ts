@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { readFile } from "node:fs/promises";
+import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { projectRoot } from "@/lib/config/root";
 import { ReportBuilder, stoppedReport } from "../build-report";
@@ -61,6 +61,10 @@ class Pool implements GraderPool {
   readonly #folders: GraderFolders;
   readonly #wallMs: number;
   readonly #closing = new AbortController();
+  readonly #manifests = new Map<
+    string,
+    { readonly stamp: string; readonly manifest: LabManifest }
+  >();
   #orders = 0;
   /** Whether children are to be ready before they are needed. */
   #ahead = false;
@@ -77,7 +81,7 @@ class Pool implements GraderPool {
     const begun = performance.now();
     let manifest: LabManifest;
     try {
-      manifest = request.manifest ?? (await this.#manifest(request.lab));
+      manifest = request.manifest ?? this.#manifest(request.lab);
     } catch (error) {
       return unknownLab(request, error, performance.now() - begun);
     }
@@ -138,8 +142,8 @@ class Pool implements GraderPool {
     const outcome = await child.grade(
       order,
       this.#wallMs,
-      (json) => {
-        builder.add(json, passed());
+      (json, ms) => {
+        builder.add(json, ms);
       },
       signal,
     );
@@ -195,14 +199,19 @@ class Pool implements GraderPool {
     }
   }
 
-  async #manifest(lab: string): Promise<LabManifest> {
+  /** Read again only when the lab has been built anew, as it is under `npm run dev`. */
+  #manifest(lab: string): LabManifest {
     if (!/^[a-z0-9][a-z0-9-]*$/.test(lab)) throw new Error("no such lab");
-    return JSON.parse(
-      await readFile(
-        path.join(/* turbopackIgnore: true */ this.#folders.labsDir, lab, "manifest.json"),
-        "utf8",
-      ),
+    const file = path.join(/* turbopackIgnore: true */ this.#folders.labsDir, lab, "manifest.json");
+    const { ino, size, ctimeMs } = statSync(/* turbopackIgnore: true */ file);
+    const stamp = `${ino} ${size} ${ctimeMs}`;
+    const known = this.#manifests.get(lab);
+    if (known?.stamp === stamp) return known.manifest;
+    const manifest = JSON.parse(
+      readFileSync(/* turbopackIgnore: true */ file, "utf8"),
     ) as LabManifest;
+    this.#manifests.set(lab, { stamp, manifest });
+    return manifest;
   }
 }
 
