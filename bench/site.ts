@@ -44,12 +44,12 @@ try {
   rows.push({
     what: `edit → verdict in the browser, p50 of ${samples.length}`,
     figure: `${quantile(samples, 0.5).toFixed(0)} ms`,
-    goal: "≤ 100 ms",
+    goal: "≤ 50 ms",
   });
   rows.push({
     what: `edit → verdict in the browser, p95 of ${samples.length}`,
     figure: `${quantile(samples, 0.95).toFixed(0)} ms`,
-    goal: "≤ 300 ms",
+    goal: "≤ 100 ms",
   });
 } finally {
   await browser.close();

@@ -1,6 +1,6 @@
 /** Runs a lab's tests against a student's modules, once; the frame takes a new worker for each run. */
 import type { CompiledModule } from "../../compile";
-import type { GuestApi, GuestEvent, Origin, StartOptions } from "../../harness/protocol";
+import { endsRun, type GuestApi, type Origin, type StartOptions } from "../../harness/protocol";
 import type { Stop } from "../../../contract/report";
 import { Rejections } from "../../rejections";
 import type { FromWorker, ToWorker } from "../protocol";
@@ -31,6 +31,12 @@ Object.defineProperty(self, "__loaded", {
 });
 const { port1, port2 } = new MessageChannel();
 const nextTask = port1.postMessage.bind(port1, null);
+const stopListeners = Event.prototype.stopImmediatePropagation;
+
+/** Whether stack traces call evaluated code by its `sourceURL`. WebKit's give it no name, and what is thrown there no place. */
+const namesEvaluated = /[ (@]student\/probe\.ts:1:\d/.test(
+  String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts")),
+);
 
 let api: GuestApi;
 let over = true;
@@ -42,14 +48,15 @@ let asked = false;
 
 // Promises that can settle have settled when a callback of the host begins: between tasks, and between two listeners of one
 // event. A task costs about 40 µs and a run has thousands of pumps, so each task calls many listeners.
-for (let i = 0; i < 128; i++)
-  port2.addEventListener("message", () => {
-    if (!over && resting === 0) pump();
+const listeners = 128;
+for (let i = 0; i <= listeners; i++)
+  port2.addEventListener("message", (event) => {
+    if (i < listeners && !over && resting === 0) return pump();
+    // Even a listener that does nothing costs its call.
+    stopListeners.call(event);
+    if (resting > 0) resting--;
+    if (!over) nextTask();
   });
-port2.addEventListener("message", () => {
-  if (resting > 0) resting--;
-  if (!over) nextTask();
-});
 port2.start();
 
 // Told in tasks of their own, which browsers queue by the end of the task in which it happened.
@@ -74,15 +81,19 @@ self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
 
 function run({ modules, start }: RunCall): void {
   for (const { id, path, code, imports, asyncBounds } of modules) {
-    // As a script with an address: WebKit gives evaluated code no name, and what is thrown there no place.
-    const address = createObjectURL(new Script(["__loaded=", code], { type: "text/javascript" }));
+    let address: string | undefined;
     try {
-      load(address);
+      // Loading a script from an address takes a trip to the browser's main process.
+      if (namesEvaluated) loaded = evaluate(code);
+      else {
+        address = createObjectURL(new Script(["__loaded=", code], { type: "text/javascript" }));
+        load(address);
+        revokeObjectURL(address);
+      }
     } catch (error) {
       // Early errors that only an engine finds, such as an invalid regular expression.
       return end({ code: "compile-error", message: String(error) });
     }
-    revokeObjectURL(address);
     // A file that does not compile is null.
     const factory =
       typeof loaded === "function"
@@ -94,7 +105,7 @@ function run({ modules, start }: RunCall): void {
       id,
       factory,
       JSON.stringify(imports),
-      JSON.stringify({ address, asyncBounds } satisfies Origin),
+      address && JSON.stringify({ address, asyncBounds } satisfies Origin),
     );
   }
   // Modules are evaluated now, and may loop.
@@ -126,6 +137,5 @@ function pump(): void {
   resting = asked ? 2 : 1;
   if (asked) return;
   post({ type: "progress", progress: events });
-  if (!(JSON.parse(events) as GuestEvent[]).some((event) => event.type === "done")) return;
-  end();
+  if (endsRun(events)) end();
 }
