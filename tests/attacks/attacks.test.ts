@@ -22,20 +22,13 @@ const reference: SourceFiles = Object.fromEntries(
 );
 
 /** The same lab with less fuel: an endless loop burns all there is, and ends the same way however much that was. */
-const short = {
-  ...manifest,
-  id: `${target.lab}-short`,
-  fuel: { ...manifest.fuel, limit: Math.ceil(1.5 * manifest.fuel.reference) },
-};
+const short = `${target.lab}-short`;
 const labsDir = mkdtempSync(path.join(tmpdir(), "reconcile attacks "));
-for (const { id } of [manifest, short]) cpSync(built, path.join(labsDir, id), { recursive: true });
-writeFileSync(path.join(labsDir, short.id, "manifest.json"), JSON.stringify(short));
+for (const id of [target.lab, short]) cpSync(built, path.join(labsDir, id), { recursive: true });
 
 /** The first loop meets the real limit, and so does any that could run out of memory on its way there. */
 function labFor(attack: Attack): string {
-  return loops.indexOf(attack) > 0 && !attack.ends.includes("out-of-memory")
-    ? short.id
-    : target.lab;
+  return loops.indexOf(attack) > 0 && !attack.ends.includes("out-of-memory") ? short : target.lab;
 }
 
 const pool = createGraderPool({ size: 2, labsDir });
@@ -44,6 +37,11 @@ let honest: Report;
 beforeAll(async () => {
   honest = await gradeReference();
   expect(honest.verdict).toBe("passed");
+  const fuel = { ...manifest.fuel, limit: Math.ceil(1.5 * honest.fuel) };
+  writeFileSync(
+    path.join(labsDir, short, "manifest.json"),
+    JSON.stringify({ ...manifest, id: short, fuel }),
+  );
 });
 afterAll(async () => {
   await pool.close();
@@ -66,7 +64,7 @@ function ending(report: Report): Ending | "passed" {
 it("the smaller limit is enough for a right answer and for a wrong one, so it is the loops that use it up", async () => {
   const wrong = submission({ id: "harmless", tries: "nothing", ends: [] });
   for (const files of [reference, wrong])
-    expect((await pool.grade({ lab: short.id, files, seed: 7 })).stop).toBeUndefined();
+    expect((await pool.grade({ lab: short, files, seed: 7 })).stop).toBeUndefined();
 });
 
 let graded = 0;
