@@ -94,6 +94,7 @@ export function createServices(urls: ClusterUrls): ClusterServices {
     ownParts: (labs) => ownParts(urls, labs),
     missionPassed: (id) =>
       void readerProgress().then((progress) => progress.markStagesDone(capstone.lab, [id])),
+    isGuest: () => currentReader().viewer === null,
     verify: (...args) => void verify(...args),
   };
 }

@@ -29,6 +29,7 @@ export interface ClusterServices {
   openSandbox(): Sandbox;
   ownParts(labs: readonly string[]): Promise<OwnParts>;
   missionPassed(id: string): void;
+  isGuest(): boolean;
   /** Hands a mission to the server, and reports each step until it is graded. */
   verify(id: string, files: SourceFiles, report: (verification: Verification) => void): void;
 }
@@ -208,7 +209,10 @@ export class ConsoleStore {
       if (recording && scene.mission && !isReplay) {
         this.#recording = recording;
         this.#services.missionPassed(scene.mission);
-        this.verify();
+        // A guest's code stays in the browser until they ask.
+        if (this.#services.isGuest())
+          this.#set({ verification: { state: "refused", problem: "sign-in" } });
+        else this.verify();
       }
       this.#output(output);
       if (JSON.stringify(status) !== JSON.stringify(before)) this.#set({ status });

@@ -115,9 +115,10 @@ const en = {
     failed: "The server's replay didn't complete the mission",
     error: "The server couldn't replay the mission. That's not your fault.",
     report: "See the report",
-    again: "Verify again",
-    guest: "Saved in this browser. To have the server verify it, keep this tab open and",
-    signIn: "sign in from a new one.",
+    again: "Verify now",
+    guest:
+      "Saved in this browser. To have the server verify it, sign in and come back to this tab.",
+    signIn: "Sign in (new tab)",
     tooLong: (minutes: number) =>
       `The server only verifies runs of up to ${minutes} virtual minutes. To get the mark, start over and pause the clock while you think.`,
     problems: {
@@ -250,9 +251,9 @@ const zh: typeof en = {
     failed: "服务器重放后，任务没有完成",
     error: "服务器没能完成重放，这不是你的问题。",
     report: "查看报告",
-    again: "重新验证",
-    guest: "结果已保存在当前浏览器中。想让服务器验证，请保留本页，并",
-    signIn: "在新标签页中登录。",
+    again: "立即验证",
+    guest: "结果已保存在当前浏览器中。想让服务器验证，请先登录，再回到本页。",
+    signIn: "登录（新标签页）",
     tooLong: (minutes) =>
       `服务器只验证虚拟时间不超过 ${minutes} 分钟的记录。想拿到验证标记，请重新开始，思考时记得暂停时钟。`,
     problems: {
