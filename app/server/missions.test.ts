@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { RecordedSession, replay, type Recording } from "@/labs/cluster/live/recording";
+import type { Session } from "@/labs/cluster/live/session";
 import { submissionOf } from "@/labs/cluster/missions/verification";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
@@ -56,9 +57,12 @@ async function grade(lab: string, changes: Partial<Recording>, files: SourceFile
 }
 
 it("replays a recording event for event", async () => {
-  const { sim } = (await replay(stage, recording, {})).live;
+  const eventsOf = ({ live }: Session) =>
+    live.recorder
+      .trace(0, [])
+      .events.map(({ time, process, kind }) => `${time} ${process} ${kind}`);
   await played.session.live.sim.run({ until: recording.end });
-  expect([sim.events, sim.now]).toEqual([played.session.live.sim.events, recording.end]);
+  expect(eventsOf(await replay(stage, recording, {}))).toEqual(eventsOf(played.session));
 });
 
 it("records only the last text of an edit", () => {

@@ -6,8 +6,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SubmittableLab } from "@/lib/progress/submissions";
 
-/** Twenty virtual minutes of the references cost 15,000 to 30,000. */
-const fuel = { reference: 30_000, limit: 60_000 };
+/** Twenty virtual minutes of the references cost 15,000 if the cluster is mostly at rest. */
+const fuel = { reference: 15_000, limit: 60_000 };
 /** The references of all parts are 184 files and half a megabyte. */
 const fileLimits = { bytes: 1_000_000, files: 300 };
 
