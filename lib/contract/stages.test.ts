@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { stageName, stagesOf, type StageResult } from "./stages";
+import { stageName, stagesOf, touchedStages, type StageResult } from "./stages";
 
 /** "a+- b--": stage a with a test that passes and one that fails, stage b with two that fail. */
 const results = (text: string): StageResult[] =>
@@ -41,6 +41,15 @@ describe("what a run says of the stages", () => {
     expect(states("a+- b+- c++ d-", ["a"])).toBe("a at-work; b begun; c done; d not-begun");
   });
 
+  it("does not take an untouched stage for begun, whatever passes by itself", () => {
+    const untouched = results("a+- b+- c+-").map((stage) => ({ ...stage, untouched: true }));
+    expect([...stagesOf(untouched, ["c"]).states.values()]).toEqual([
+      "at-work",
+      "not-begun",
+      "begun",
+    ]);
+  });
+
   it("knows that a stage was done before, even if nothing of it runs any more", () => {
     expect(states("a-- b?? c-", ["a", "b"])).toBe("a at-work; b begun; c not-begun");
   });
@@ -49,6 +58,15 @@ describe("what a run says of the stages", () => {
     expect(states("a++ b+", ["a"])).toBe("a done; b done");
     expect(states("a?? b?")).toBe("a at-work; b not-begun");
   });
+});
+
+it("takes a stage for touched when the code of its file has changed, not its comments", () => {
+  const lab = {
+    files: ["a", "b", "c"].map((stage) => ({ path: `${stage}.ts`, stage })),
+    starter: { "a.ts": "f(0);", "b.ts": "/** One. */\nf(0); // two", "c.ts": "f(0);" },
+  };
+  const files = { "a.ts": "f(1);", "b.ts": "/** 一。 */\r\nf(0); // 二\n" };
+  expect([...touchedStages(lab, files)]).toEqual(["a"]);
 });
 
 it("names a stage as instructions and hints do", () => {

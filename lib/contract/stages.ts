@@ -1,11 +1,12 @@
-import type { TestReport } from "./report";
+import type { LabFile } from "./lab";
+import type { SourceFiles, TestReport } from "./report";
 
 /**
  * How far a student is with a stage.
  *
  * - `done`: all its tests pass.
  * - `at-work`: the first stage that is not done. Its failures are what to look at.
- * - `begun`: a later stage of which a test passes, or which was done before: somebody works ahead, or has broken something.
+ * - `begun`: a later stage that the student has worked on and of which a test passes, or one that was done before and is broken now.
  * - `not-begun`: its failures say only that it is still to be written.
  */
 export type StageState = "done" | "at-work" | "begun" | "not-begun";
@@ -14,6 +15,8 @@ export interface StageResult {
   readonly id: string;
   /** Of each of its tests that students see. */
   readonly tests: readonly TestReport["status"][];
+  /** Nothing shows that the student has worked on it. Some tests pass on the starter, or as a side effect of earlier stages. */
+  readonly untouched?: boolean;
 }
 
 export interface Stages {
@@ -29,7 +32,8 @@ export interface Stages {
  * @param before ids of the stages that were done before this run
  */
 export function stagesOf(results: readonly StageResult[], before: readonly string[]): Stages {
-  const begun = (stage: StageResult) => stage.tests.includes("passed") || before.includes(stage.id);
+  const begun = (stage: StageResult) =>
+    (stage.tests.includes("passed") && !stage.untouched) || before.includes(stage.id);
   const current = results.findIndex((stage) => !isDone(stage));
   const last = results[current - 1];
   const next = results[current];
@@ -41,6 +45,23 @@ export function stagesOf(results: readonly StageResult[], before: readonly strin
     return [stage.id, begun(stage) ? "begun" : "not-begun"];
   });
   return { states: new Map(states), ...(finished && { finished }) };
+}
+
+/** Ids of the stages that open a file whose code is no longer the starter's. */
+export function touchedStages(
+  lab: {
+    readonly files: readonly Pick<LabFile, "path" | "stage">[];
+    readonly starter: SourceFiles;
+  },
+  files: SourceFiles,
+): ReadonlySet<string> {
+  // Comments don't count: the starter has them in either language.
+  const code = (text = "") => text.replace(/\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "");
+  return new Set(
+    lab.files.flatMap(({ path, stage }) =>
+      stage && path in files && code(files[path]) !== code(lab.starter[path]) ? [stage] : [],
+    ),
+  );
 }
 
 export function isDone({ tests }: Pick<StageResult, "tests">): boolean {

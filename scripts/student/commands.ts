@@ -64,14 +64,11 @@ export async function test(
     labsDir: testsOf(folder),
   });
   const run = async (signal?: AbortSignal) => {
-    const report = await pool.grade({
-      lab: lab.id,
-      files: codeIn(folder, lab),
-      seed: options.seed,
-    });
+    const files = codeIn(folder, lab);
+    const report = await pool.grade({ lab: lab.id, files, seed: options.seed });
     if (signal?.aborted) return;
     if (options.watch) console.clear();
-    terminal.report(report, lab);
+    terminal.report(report, lab, files);
     if (report.verdict === "passed") terminal.say(message("readyToSubmit"));
     if (options.watch) terminal.say(message("watching"));
   };

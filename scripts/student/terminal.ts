@@ -1,6 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import type { Report } from "@/lib/contract/report";
-import { isDone, stagesOf } from "@/lib/contract/stages";
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import { isDone, stagesOf, touchedStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import { exitCodes, printReport } from "../grade/print";
@@ -21,13 +21,14 @@ export class Terminal {
     (this.#json ? console.error : console.log)(text[this.lang]);
   }
 
-  report(report: Report, lab: LabManifest): void {
+  /** @param files what was graded, where it is known */
+  report(report: Report, lab: LabManifest, files?: SourceFiles): void {
     const { lang } = this;
     const color = process.stdout.isTTY && !process.env.NO_COLOR;
     console.log(
       this.#json
         ? JSON.stringify(report)
-        : printReport(byStage(report, lab), lab, { words: wordsOf(lang), lang, color }),
+        : printReport(byStage(report, lab, files), lab, { words: wordsOf(lang), lang, color }),
     );
     process.exitCode = exitCodes[report.verdict];
   }
@@ -43,10 +44,12 @@ export class Terminal {
 }
 
 /** As on the page, tests of stages that the student has not begun do not show as failures. */
-function byStage(report: Report, lab: LabManifest): Report {
+function byStage(report: Report, lab: LabManifest, files?: SourceFiles): Report {
+  const touched = files && touchedStages(lab, files);
   const results = lab.groups.map(({ id }) => ({
     id,
     tests: report.tests.filter((test) => test.group === id).map((test) => test.status),
+    untouched: touched?.has(id) === false,
   }));
   const { states } = stagesOf(
     results,

@@ -14,9 +14,12 @@ it("a line that several tests point at is marked once, with all their titles", (
   const lab = {
     groups: ["first", "later"].map((id) => ({ id, title: title(id) })),
     tests: [...tests("first", "a", "b", "c"), ...tests("later", "d")],
+    files: [],
+    starter: {},
   };
   const view = viewReport(lab, {
     report: report({ tests: [failed("a", 3), failed("b", 9), failed("c", 3), failed("d", 11)] }),
+    files: {},
     before: [],
   });
   // The stage of "d" is not begun: what it points at is still to be written.

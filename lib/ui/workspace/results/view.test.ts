@@ -16,9 +16,15 @@ const lab = {
     { id: "later", group: "delay", title, hidden: false },
     { id: "secret", group: "delay", title, hidden: true },
   ],
+  files: [{ path: "delay.ts", stage: "delay" }],
+  starter: { "delay.ts": "todo();" },
 };
 
-const ran = (of: Report, ...before: string[]) => ({ report: of, before });
+const ran = (of: Report, ...before: string[]) => ({
+  report: of,
+  files: { "delay.ts": "written();" },
+  before,
+});
 
 describe("a report as it is shown", () => {
   it("keeps the lab's order and gives every visible test a place", () => {
@@ -102,6 +108,13 @@ describe("a report as it is shown", () => {
       ["not-begun", "failed"],
       ["passed", "passed"],
     ]);
+    // What passes without any work on the stage is grey too, and is not counted.
+    const untouched = viewReport(more, { ...ran(report({ tests })), files: lab.starter });
+    expect(untouched.passed).toBe(0);
+    expect(untouched.groups[1]).toMatchObject({
+      state: "not-begun",
+      tests: [{ status: "not-begun", result: { status: "failed" } }, { status: "not-begun" }],
+    });
     // It worked once: this is a mistake.
     expect(statuses("delay")).toEqual([
       ["failed", "failed"],

@@ -1,7 +1,8 @@
-import type { TestTitle } from "@/lib/contract/lab";
-import type { Report, TestReport } from "@/lib/contract/report";
-import { type StageState, stagesOf, type Stages } from "@/lib/contract/stages";
+import type { LabFile, TestTitle } from "@/lib/contract/lab";
+import type { Report, SourceFiles, TestReport } from "@/lib/contract/report";
+import { type StageState, stagesOf, type Stages, touchedStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
+import type { FinishedRun } from "@/lib/contract/work";
 
 export interface TestView {
   readonly id: string;
@@ -36,17 +37,12 @@ export interface ReportView {
 interface Titles {
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
+  readonly files: readonly Pick<LabFile, "path" | "stage">[];
+  readonly starter: SourceFiles;
 }
 
-/**
- * A report with the lab's titles: every visible test has its place, also those that never ran.
- *
- * @param before ids of the stages that were done before this run
- */
-export function viewReport(
-  lab: Titles,
-  { report, before }: { readonly report: Report; readonly before: readonly string[] },
-): ReportView {
+/** A report with the lab's titles: every visible test has its place, also those that never ran. */
+export function viewReport(lab: Titles, { report, files, before }: FinishedRun): ReportView {
   const results = new Map(report.tests.map((test) => [test.id, test]));
   const ran = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
   const shown = lab.tests.filter((test) => !test.hidden || ran(test.id));
@@ -58,26 +54,24 @@ export function viewReport(
         .map((test) => view(test, results.get(test.id))),
     }))
     .filter((group) => group.tests.length > 0);
+  const touched = touchedStages(lab, files);
   const { states, finished } = stagesOf(
     stages.map(({ id, tests }) => ({
       id,
       tests: tests.map((test) => results.get(test.id)?.status ?? "not-run"),
+      untouched: !touched.has(id),
     })),
     before,
   );
   const groups = stages.map((group): GroupView => {
     const state = states.get(group.id) ?? "not-begun";
-    return {
-      ...group,
-      state,
-      tests:
-        state === "not-begun"
-          ? group.tests.map(notBegun)
-          : state === "begun" && !before.includes(group.id)
-            ? group.tests.map(stillToCome)
-            : group.tests,
-      passed: countPassed(group.tests),
-    };
+    const tests =
+      state === "not-begun"
+        ? notBegun(group.tests)
+        : state === "begun" && !before.includes(group.id)
+          ? group.tests.map(stillToCome)
+          : group.tests;
+    return { ...group, state, tests, passed: countPassed(tests) };
   });
   const all = groups.flatMap((group) => group.tests);
   // Whoever has just finished a stage is to see that, and nothing that is still to come.
@@ -102,8 +96,14 @@ function view(test: TestTitle, result: TestReport | undefined): TestView {
   };
 }
 
-function notBegun({ id, title, hidden }: TestView): TestView {
-  return { id, title, hidden, status: "not-begun" };
+/** All grey. Where some pass, the student may be working ahead in an earlier stage's file, so the failures can still be opened. */
+function notBegun(tests: readonly TestView[]): TestView[] {
+  const somePass = countPassed(tests) > 0;
+  return tests.map(({ result, ...test }) => ({
+    ...test,
+    status: "not-begun",
+    ...(somePass && result && { result }),
+  }));
 }
 
 /** Of a stage ahead of the student, some of which works already: what does not is no mistake yet, but can be looked at. */
