@@ -49,7 +49,7 @@ async function lessons(locale: string): Promise<string[]> {
 async function measure(locale: Locale, lesson: string): Promise<void> {
   await page.setViewportSize({ width: 1280, height: 900 });
   await page.goto(`${site}/${locale}/learn/${lesson}`);
-  for (const figure of await page.locator("figure[data-figure]").all()) {
+  for (const figure of await page.locator("article figure[data-figure]").all()) {
     const name = (await figure.getAttribute("data-figure")) ?? "";
     await figure.scrollIntoViewIfNeeded();
     await figure.locator("> [data-state=running]").waitFor();
@@ -67,7 +67,7 @@ async function measure(locale: Locale, lesson: string): Promise<void> {
 
 /** Makes the window just as wide as gives the frame this width, and waits until the figure has drawn itself anew. */
 async function heightAt(page: Page, name: string, width: number): Promise<number> {
-  const frame = page.locator(`figure[data-figure="${name}"]`);
+  const frame = page.locator(`article figure[data-figure="${name}"]`);
   for (let window = width, missing = 1; missing > 0; window += missing) {
     await page.setViewportSize({ width: window, height: 900 });
     missing = width - (await frame.evaluate((it) => it.clientWidth));

@@ -35,7 +35,11 @@ export function contentsModules(course: Course, locale: Locale): ContentsModule[
         id: lab.id,
         name: text.lab.replace("{title}", lab.title),
         href: `/${locale}/labs/${lab.id}`,
-        minutes: minutes(lab.minutes),
+        minutes: lab.split
+          ? text.split
+              .replace("{first}", String(lab.split.first))
+              .replace("{rest}", String(lab.split.rest))
+          : minutes(lab.minutes),
       })),
     })),
   }));

@@ -37,7 +37,6 @@ export default async function HomePage({ params }: Props) {
   const text = messages[locale].home;
   return (
     <Page>
-      <HomeAgenda locale={locale} />
       <Hero locale={locale} course={course} />
       {!course.home && (
         <>
@@ -100,12 +99,16 @@ function Hero({ locale, course }: { locale: Locale; course: Course }) {
           />
           {hasMap(course) && <LinkButton href="#map">{text.toMap}</LinkButton>}
         </div>
+        {!course.home && <p className={styles.promise}>{text.promise}</p>}
       </div>
       {!course.home && (
         <div className={styles.figure}>
           <LoopFigure text={text.loop} />
         </div>
       )}
+      <div className={styles.agenda}>
+        <HomeAgenda locale={locale} />
+      </div>
     </div>
   );
 }

@@ -11,7 +11,11 @@
   zh: 阶段 2：执行 plan。
 - en: "Called for each event. It has a flaw: see stage 3."
   zh: 每个事件调用一次。它有什么问题，阶段 3 见分晓。
-- en: "Three pods are wanted, and two are there: create one."
-  zh: 想要三个 Pod，现在有两个：新建一个。
-- en: ← how many are missing?
-  zh: ← 还缺几个？
+- en: "how many pods you want: 3"
+  zh: 想要几个 Pod：3
+- en: 'what you have: ["web-a", "web-b"]'
+  zh: 现有的：["web-a", "web-b"]
+- en: How many pods are missing?
+  zh: 还缺几个 Pod？
+- en: "Later: the names of the pods that have to go."
+  zh: 稍后再写：要删除的 Pod 的名字。

@@ -1,17 +1,27 @@
 import { defineLab } from "@/lib/contract/lab";
+import { opening } from "./opening";
 
 export default defineLab({
   id: "reconcile-loop",
   title: { en: "Write a control loop", zh: "写一个控制循环" },
   summary: {
-    en: "A controller that keeps as many pods running as you asked for. It starts as a function of five lines, and ends up surviving lost events, conflicts and deletions.",
-    zh: "一个让 Pod 数量始终符合要求的控制器：从五行的函数开始，直到事件丢失、写入冲突、对象删除都难不倒它。",
+    en: "A controller that keeps as many pods running as you asked for. After two short stages it works. Five more teach it to survive lost events, conflicts and deletions.",
+    zh: "一个让 Pod 数量始终符合要求的控制器。做完前两个阶段，它就能工作；后五个阶段再让它经得起事件丢失、写入冲突和对象删除。",
   },
   built: {
     en: "You have written the loop at the heart of every controller. Kubernetes' own ReplicaSet controller does the same, but reads from an informer's cache, so it has to remember what it has just created.",
     zh: "你写出了所有控制器共有的那个循环。Kubernetes 的 ReplicaSet 控制器做的是同样的事，只是它从 informer 的缓存读取，所以还要记住自己刚刚创建了什么。",
   },
-  stages: { missing: 6, drift: 7, events: 7, scaling: 7, deletion: 9, status: 9, bounded: 5 },
+  stages: { missing: 5, drift: 7, events: 7, scaling: 7, deletion: 9, status: 9, bounded: 5 },
+  milestone: {
+    stage: "drift",
+    title: { en: "A working control loop", zh: "一个能工作的控制循环" },
+    built: {
+      en: "Your code looks at the cluster, compares it with what you asked for, and repairs the difference. Every controller in Kubernetes works this way.",
+      zh: "你的代码会查看集群，与期望对比，再消除差异。Kubernetes 里的每个控制器都是这样工作的。",
+    },
+  },
+  opening,
   points: 20,
   files: [
     { path: "reconcile.ts", stage: "missing" },

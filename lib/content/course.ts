@@ -1,6 +1,6 @@
 import { curlyQuotes } from "./curly-quotes";
 import type { LabManifest } from "@/lib/contract/lab";
-import { stageName } from "@/lib/contract/stages";
+import { milestoneMinutes, stageName } from "@/lib/contract/stages";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Course, CourseLab, CourseLesson, CourseManifest } from "./types";
 
@@ -53,12 +53,14 @@ export function courseFor(
 
 function labCard(locale: Locale, lab: LabManifest | null): CourseLab[] {
   if (!lab) return [];
+  const split = milestoneMinutes(lab);
   return [
     {
       id: lab.id,
       title: curlyQuotes(lab.title[locale]),
       summary: curlyQuotes(lab.summary[locale]),
       minutes: lab.minutes,
+      ...(split && { split }),
       points: lab.points,
       stages: lab.groups.map(({ id, title }) => ({ id, name: stageName(title[locale]) })),
     },

@@ -35,6 +35,8 @@ export interface CourseLab {
   readonly title: string;
   readonly summary: string;
   readonly minutes: number;
+  /** Of a lab with a milestone: the minutes to it, and after it. */
+  readonly split?: { readonly first: number; readonly rest: number };
   readonly points: number;
   /** In their order. `name` is how texts call it: "Stage 2". */
   readonly stages: readonly { readonly id: string; readonly name: string }[];

@@ -20,6 +20,26 @@ export function starterPath(file: LabFile): string {
   return `${file.from === undefined ? "starter" : `../${file.from}`}/${file.path}`;
 }
 
+/** The stage after which the student has something complete, well before the lab's end. */
+export interface Milestone {
+  /** The last stage that belongs to it, by its group's id. */
+  readonly stage: string;
+  /** What the student has then, in a few words. */
+  readonly title: Text;
+  /** Shown when it is reached: what works now, and what the other stages add. */
+  readonly built: Text;
+}
+
+/** The lab's first stage as the first screen of its lesson: a small editor, the stage's tests and a figure. */
+export interface Opening {
+  /** The figure beside the editor: its name in labs/views.ts, its caption and its text alternative. */
+  readonly figure: { readonly name: string; readonly caption: Text; readonly text: Text };
+  /** What to do next. The reader sees the first step whose test does not pass yet. Backticks mark code. */
+  readonly steps: readonly { readonly test: string; readonly task: Text; readonly hint: Text }[];
+  /** Takes the place of the task when the stage is done. */
+  readonly done: Text;
+}
+
 /** What labs/<lab>/lab.ts says of a lab. The folder's name is its id and never changes. */
 export interface LabDefinition {
   /** The name of the lab's folder. Never changes: progress and links hang on it. */
@@ -35,6 +55,10 @@ export interface LabDefinition {
    * takes longer is two.
    */
   readonly stages: Readonly<Record<string, number>>;
+  /** An early, complete success. Pages give its minutes apart from the rest, and results count towards it first. */
+  readonly milestone?: Milestone;
+  /** Puts the first stage, with the first file, at the top of the lab's lesson. */
+  readonly opening?: Opening;
   /** What a pass is worth. No page shows it. */
   readonly points: number;
   /** The files that the student sees, written or given. */

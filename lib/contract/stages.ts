@@ -1,4 +1,4 @@
-import type { LabFile } from "./lab";
+import type { LabFile, LabManifest } from "./lab";
 import type { SourceFiles, TestReport } from "./report";
 
 /**
@@ -62,6 +62,25 @@ export function touchedStages(
       stage && path in files && code(files[path]) !== code(lab.starter[path]) ? [stage] : [],
     ),
   );
+}
+
+/** The stages up to and including the lab's milestone; none if it has no milestone. */
+export function milestoneStages({
+  groups,
+  milestone,
+}: Pick<LabManifest, "groups"> & {
+  readonly milestone?: { readonly stage: string } | undefined;
+}): string[] {
+  const ids = groups.map(({ id }) => id);
+  return milestone ? ids.slice(0, ids.indexOf(milestone.stage) + 1) : [];
+}
+
+/** Minutes to the lab's milestone, and after it. */
+export function milestoneMinutes(
+  lab: Pick<LabManifest, "groups" | "milestone" | "stages" | "minutes">,
+): { readonly first: number; readonly rest: number } | undefined {
+  const first = milestoneStages(lab).reduce((sum, id) => sum + (lab.stages[id] ?? 0), 0);
+  return first > 0 ? { first, rest: lab.minutes - first } : undefined;
 }
 
 export function isDone({ tests }: Pick<StageResult, "tests">): boolean {

@@ -7,8 +7,10 @@ const title = { en: "Keys", zh: "键" };
 function problems(
   stages: Record<string, number>,
   tests: Partial<LabManifest["tests"][number]>[] = [{}, { group: "rate-limited" }],
+  more: Pick<LabManifest, "milestone" | "opening"> = {},
 ): string[] {
   return stageFindings({
+    ...more,
     stages,
     groups: ["queue", "rate-limited"].map((id) => ({ id, title })),
     tests: tests.map((test) => ({ id: "a", group: "queue", title, hidden: false, ...test })),
@@ -37,6 +39,24 @@ it("names minutes of a stage that does not exist", () => {
 it("refuses a stage of more than 25 minutes", () => {
   expect(problems({ queue: 26, "rate-limited": 5 })).toEqual([
     expect.stringMatching(/^"queue" takes 26: make two groups/),
+  ]);
+});
+
+it("refuses a milestone at the lab's end, and a step of the opening that is not of the first stage", () => {
+  const tests = [{}, { id: "b", group: "rate-limited" }];
+  const named = (stage: string, test: string) =>
+    problems({ queue: 20, "rate-limited": 5 }, tests, {
+      milestone: { stage, title, built: title },
+      opening: {
+        figure: { name: "queue", caption: title, text: title },
+        steps: [{ test, task: title, hint: title }],
+        done: title,
+      },
+    });
+  expect(named("queue", "a")).toEqual([]);
+  expect(named("rate-limited", "b")).toEqual([
+    'lab.ts names "rate-limited": write one of queue',
+    '"b" is not one',
   ]);
 });
 

@@ -9,7 +9,9 @@ export function stageFindings({
   groups,
   tests,
   stages,
-}: Pick<LabManifest, "groups" | "tests" | "stages">): Finding[] {
+  milestone,
+  opening,
+}: Pick<LabManifest, "groups" | "tests" | "stages" | "milestone" | "opening">): Finding[] {
   const ids = groups.map((group) => group.id);
   const missing = ids.filter((group) => !((stages[group] ?? 0) > 0));
   const unknown = Object.keys(stages).filter((stage) => !ids.includes(stage));
@@ -43,6 +45,32 @@ export function stageFindings({
         .map((group) => `"${group}" has hidden tests only: put them into a group of tests.ts`)
         .join("; "),
     ),
+    ...(milestone
+      ? [
+          finding(
+            "the milestone is a stage before the last",
+            ids.slice(0, -1).includes(milestone.stage)
+              ? undefined
+              : `lab.ts names "${milestone.stage}": write one of ${ids.slice(0, -1).join(", ")}`,
+          ),
+        ]
+      : []),
+    ...(opening
+      ? [
+          finding(
+            "the opening's steps name visible tests of the first stage",
+            opening.steps
+              .filter(
+                (step) =>
+                  !tests.some(
+                    ({ id, group, hidden }) => id === step.test && group === ids[0] && !hidden,
+                  ),
+              )
+              .map((step) => `"${step.test}" is not one`)
+              .join("; "),
+          ),
+        ]
+      : []),
   ];
 }
 

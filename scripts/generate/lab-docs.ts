@@ -23,6 +23,8 @@ export const fillLabDocs = (markdown: string): string =>
     "begun-mutant": begun("mutants/sorts.patch"),
     lab: () => interfaceTable(contract, "LabDefinition"),
     file: () => interfaceTable(contract, "LabFile"),
+    milestone: () => interfaceTable(contract, "Milestone"),
+    opening: () => interfaceTable(contract, "Opening"),
     context: () => interfaceTable(testApi, "TestContext"),
     expectation: () => interfaceTable(testApi, "Expectation"),
   });

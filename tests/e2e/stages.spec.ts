@@ -2,6 +2,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { messages } from "@/lib/i18n/messages";
+import { expectAccessible } from "./axe";
 
 const words = messages.en.workspace;
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
@@ -11,24 +12,75 @@ const solution = readFileSync(
   "utf8",
 );
 
-test("one who starts here sees a pod missing, writes a line, and the pod appears", async ({
+test("a newcomer finishes a stage on the first lesson's first screen, and has a working loop in the lab", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.addInitScript(() =>
     localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" })),
   );
-  await page.goto("/en");
-  await page.getByRole("link", { name: "Start here" }).click();
-  const figure = page.locator('[data-figure="reconcile-loop"]');
-  const told = figure.getByRole("status");
-  await expect(told).toHaveText(/one is missing. Your function does not repair that yet/);
-  await expect(told).toBeInViewport({ ratio: 1 });
-  const editor = page.getByRole("textbox", { name: "reconcile.ts" });
-  await editor.fill((await editor.inputValue()).replace("= 0;", "= desired - actual.length;"));
-  await run(page).click();
-  await expect(page.locator('[data-test="missing.one"]')).toHaveAttribute("data-status", "passed");
-  await expect(figure.getByRole("button", { name: "Delete web-c" })).toBeVisible();
+  const opening = page.getByRole("region", { name: messages.en.lesson.opening.label });
+  const result = (id: string) => page.locator(`[data-test="${id}"]`);
+  async function write(file: string, before: string, after: string): Promise<void> {
+    const editor = page.getByRole("textbox", { name: file });
+    await expect(editor).toBeEditable();
+    await editor.fill((await editor.inputValue()).replace(before, after));
+  }
+
+  await test.step("the figure and the editor are on the first screen", async () => {
+    await page.goto("/en");
+    await page.getByRole("link", { name: "Start here" }).click();
+    await expect(page).toHaveURL(/\/learn\/why-kubernetes$/);
+    const told = opening.getByRole("figure").getByRole("status");
+    await expect(told).toHaveText(/one is missing. Your code can’t fix that yet/);
+    for (const part of [told, opening.getByRole("textbox"), run(page), result("missing.one")])
+      await expect(part).toBeInViewport({ ratio: 1 });
+  });
+
+  await test.step("one line turns the first test green, and the pod appears", async () => {
+    await write("reconcile.ts", "= 0;", "= desired - actual.length;");
+    await run(page).click();
+    await expect(result("missing.one")).toHaveAttribute("data-status", "passed");
+    await expect(opening.getByRole("button", { name: "Delete web-c" })).toBeVisible();
+    await expect(result("missing.surplus")).toContainText("actual-2");
+  });
+
+  await test.step("a typing error is named, and the task stays", async () => {
+    await write("reconcile.ts", "desired - actual.length;", "Math.max(desired - actual.length, 0;");
+    await page.keyboard.press("Control+Enter");
+    await expect(opening.getByText("reconcile.ts, line 6")).toBeVisible();
+    await expect(opening.getByText("Now the opposite case")).toBeVisible();
+  });
+
+  await test.step("the lab goes on with the same code, at the next stage", async () => {
+    await write("reconcile.ts", ", 0;", ", 0);");
+    await write("reconcile.ts", "= [];", "= actual.slice(desired);");
+    await run(page).click();
+    await expect(opening.getByText("Stage 1 done.")).toBeVisible();
+    await expectAccessible(page);
+    await write("reconcile.ts", "export", "// typed last\nexport");
+    await opening.getByRole("link", { name: "Continue in the lab" }).click();
+    await expect(page.getByRole("tab", { name: "controller.ts", selected: true })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^Stage 2 · / })).toBeInViewport();
+    await expect(page.getByText(words.welcome.submit)).toBeVisible();
+    await expect(page.getByLabel("Code of reconcile.ts")).toHaveValue(
+      /^\/\/ typed last[^]*actual\.slice/,
+    );
+  });
+
+  await test.step("two more lines are a complete success, and the other stages are not begun", async () => {
+    await write(
+      "controller.ts",
+      "// Stage 2: carry out the plan.",
+      `for (let i = 0; i < plan.create; i++) await pods.create(newPod(web));
+      for (const name of plan.delete) await pods.delete(name);`,
+    );
+    await run(page).click();
+    await expect(page.getByText("Done: A working control loop")).toBeVisible();
+    await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
+    await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
+    await expect(goOn(page)).toBeVisible();
+  });
 });
 
 test("a guest finishes a stage, finds it done after a reload, and goes on from the home page", async ({

@@ -1,15 +1,11 @@
 import { getTranslations } from "next-intl/server";
 import type { ReactNode } from "react";
-import room from "@/labs/figure-room.json";
 import { getCourse, getGlossary, readyLessons, renderMdx, type CompiledMdx } from "@/lib/content";
 import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { Locale } from "@/lib/i18n/locales";
 import { mdxComponents } from "@/lib/ui/mdx/components";
 import prose from "@/lib/ui/mdx/prose.module.css";
-import { LazyFigure } from "./lazy-figure.client";
-
-/** Heights of the running figures, as scripts/figure-room.ts measured them. */
-const rooms: Readonly<Record<string, Readonly<Record<Locale, readonly number[]>>>> = room;
+import { TextFigure } from "./text-figure";
 
 export interface MdxTextProps {
   readonly text: CompiledMdx;
@@ -49,15 +45,9 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
       return `/${locale}/labs/${id}`;
     },
     figure: (name, caption, alternative) => (
-      <LazyFigure
-        name={name}
-        caption={caption}
-        locale={locale}
-        room={rooms[name]?.[locale]}
-        strings={{ text: t("figureText"), loading: t("figureLoading"), failed: t("figureFailed") }}
-      >
+      <TextFigure name={name} caption={caption} locale={locale}>
         {alternative}
-      </LazyFigure>
+      </TextFigure>
     ),
     belowHeading,
   });

@@ -33,6 +33,7 @@ export function Continue({ locale, lessons, text }: Props) {
   return (
     <LinkButton
       kind="primary"
+      data-start={step.isStart || undefined}
       href={isStage ? `/${locale}/labs/${step.lab}` : `/${locale}/learn/${lesson.id}`}
     >
       {label

@@ -16,8 +16,8 @@ function step(done: Partial<Done>): string {
   return [...(isStart ? ["start:"] : []), ...Object.values(where)].join(" ");
 }
 
-it("leads to the first lab before anything is begun, and to its lesson after it", () => {
-  expect(step({})).toBe("start: stage loop loop-lab one");
+it("starts with the first lesson, goes on in its lab, and comes back to the text", () => {
+  expect(step({})).toBe("start: lesson loop");
   expect(step({ lab: "loop-lab" })).toBe("stage loop loop-lab one");
   expect(step({ passed: ["loop-lab"], lab: "loop-lab" })).toBe("lesson loop");
 });

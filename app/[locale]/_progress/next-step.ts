@@ -49,7 +49,8 @@ export function nextStep(course: readonly StepLesson[], reader: Done): Step | un
     const stages = stagesIn(lesson);
     if (reader.lessons.includes(lesson.id)) return stages;
     const reading: Step = { isStart, kind: "lesson", lesson: lesson.id };
-    // The course starts in a lab, and the lesson comes after it.
+    if (isStart) return [reading];
+    // The first lab begins at the top of its lesson, so the lesson's text is still to be read after it.
     if (lesson === course[0]) return [...stages, reading];
     // Who is at work in the lab knows what the lesson says.
     return lesson.labs.some(hasBegun) ? stages : [reading, ...stages];

@@ -2,6 +2,8 @@ import type { Metadata } from "next";
 import { getTranslations } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { getCourse } from "@/lib/content";
+import type { LabManifest } from "@/lib/contract/lab";
+import { milestoneMinutes } from "@/lib/contract/stages";
 import { isLocale } from "@/lib/i18n/locales";
 import { Link } from "@/lib/ui/primitives/link";
 import { Page } from "@/lib/ui/shell/page";
@@ -32,6 +34,10 @@ export default async function LabsPage({ params }: Props) {
     getCourse(locale),
   ]);
   const modules = labsByModule(course, labs);
+  const minutesOf = (lab: LabManifest) => {
+    const split = milestoneMinutes(lab);
+    return split ? t("split", split) : t("minutes", { minutes: lab.minutes });
+  };
   const cluster = clusterListing(locale);
   const last = course.modules.find(({ lessons }) =>
     lessons.some(({ id }) => id === cluster.lesson),
@@ -52,8 +58,7 @@ export default async function LabsPage({ params }: Props) {
                 </h3>
                 <p>{lab.summary[locale]}</p>
                 <p className={styles.facts}>
-                  {t("minutes", { minutes: lab.minutes })} ·{" "}
-                  {t("tests", { count: lab.tests.length })}{" "}
+                  {minutesOf(lab)} · {t("tests", { count: lab.tests.length })}{" "}
                   <LabMark
                     locale={locale}
                     lab={{ id: lab.id, stages: lab.groups.map(({ id }) => id) }}

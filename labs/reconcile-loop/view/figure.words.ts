@@ -20,7 +20,7 @@ const en: FigureWords = {
   fewer: "One fewer",
   delete: (pod) => `Delete ${pod}`,
   switch: { on: "Switch the loop on", off: "Switch the loop off" },
-  stuck: " Your function does not repair that yet.",
+  stuck: " Your code can’t fix that yet.",
   told: {
     observe: () => "The loop looks at what is wanted and what is there.",
     compare: ({ desired, pods }) => {

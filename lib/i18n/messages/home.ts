@@ -2,7 +2,8 @@ export const en = {
   title: "Learn how Kubernetes works by building it",
   lead: "Each lesson explains one part of the machine. In its lab you write that part in TypeScript and run it in a simulated cluster, in your own browser, where time, failures and the network are under control.",
   audience:
-    "You should be able to write TypeScript and have used kubectl. You need no cluster, no cloud and no account. Your first test passes within minutes. After that, a lesson takes up to half an hour to read, and its lab has stages of 5 to 25 minutes, each a good place to stop.",
+    "You should be able to write TypeScript and have used kubectl. You need no cluster, no cloud and no account. A lesson takes up to half an hour to read. Labs come in stages of 5 to 25 minutes, and you can stop after any of them.",
+  promise: "Two minutes to your first green test, under fifteen to a working control loop.",
   go: {
     start: "Start here",
     lesson: "Continue: {lesson}",
@@ -27,7 +28,7 @@ export const en = {
       },
       {
         name: "Build",
-        text: "Write it in the editor, stage by stage, with upstream's interfaces in TypeScript.",
+        text: "Write it in the editor, stage by stage, with upstream’s interfaces in TypeScript.",
       },
       {
         name: "See it graded",
@@ -61,7 +62,7 @@ export const en = {
   },
   map: {
     title: "The map of the machine",
-    lead: "Each region is a module, each part a lesson with its lab. Requests come in from the left; what changes flows on to those who act on it.",
+    lead: "Each region is a module, and each part is a lesson with its lab. Requests come in from the left, and changes flow on to the components that act on them.",
     open: "open now",
     planned: "planned",
     counts: "{open} of {all} lessons are open.",
@@ -74,6 +75,7 @@ export const en = {
     title: "All lessons and labs",
     lab: "Lab: {title}",
     minutes: "{minutes} min",
+    split: "{first} min, then {rest} more",
     read: "read",
     passed: "lab passed",
     verified: "lab verified",
@@ -125,7 +127,8 @@ export const zh: typeof en = {
   title: "亲手造一遍，弄懂 Kubernetes",
   lead: "每一课讲透一个组件。接着在配套实验里，用 TypeScript 把它写出来，放进浏览器里的模拟集群运行：时间、故障和网络，都由你掌控。",
   audience:
-    "会写 TypeScript、用过 kubectl 就能开始，不需要集群，不需要云，也不需要账号。几分钟就能通过第一个测试。之后每课阅读不超过半小时；实验分成若干阶段，每个阶段 5 到 25 分钟，做完一个就可以歇一歇。",
+    "会写 TypeScript、用过 kubectl 就能开始，不需要集群，不需要云，也不需要账号。每课阅读不超过半小时；实验分成若干阶段，每个阶段 5 到 25 分钟，做完一个就可以歇一歇。",
+  promise: "两分钟通过第一个测试，十五分钟内写出一个能工作的控制循环。",
   go: {
     start: "从这里开始",
     lesson: "继续学习：{lesson}",
@@ -190,6 +193,7 @@ export const zh: typeof en = {
     title: "全部课程与实验",
     lab: "实验：{title}",
     minutes: "{minutes} 分钟",
+    split: "{first} 分钟，进阶 {rest} 分钟",
     read: "已读",
     passed: "实验已通过",
     verified: "实验已验证通过",

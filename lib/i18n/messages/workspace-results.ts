@@ -2,9 +2,14 @@
 export const en = {
   stage: {
     done: "{stage} done, a good place to stop",
-    next: "Next: {title}, about {minutes} minutes.",
+    next: "Up next is {title}, about {minutes} minutes.",
     goOn: "Go on with {stage}",
     notBegun: "not begun",
+    further: "Going further",
+    reached: "Done: {title}",
+    stopOrGoOn:
+      "This is a good place to stop. If you want more, up next is {title}, about {minutes} minutes.",
+    read: "Read the lesson",
     all: "Stages",
     isDone: "done",
     nextStep: "Next: {title}",
@@ -15,6 +20,7 @@ export const en = {
     task: "Task: what to build, stage by stage.",
     code: "Code: the files to write; they are saved as you type.",
     results: "Results: press Run ({keys}) to see what works already.",
+    submit: "Submit: optional; it records your pass.",
     close: "Close",
   },
   results: {
@@ -22,6 +28,8 @@ export const en = {
     emptyHelp:
       "Press Run, or {keys} anywhere on this page. Your code runs here, in the browser; nothing is sent.",
     progress: "{passed} of {total} tests pass",
+    runOrSubmit:
+      "Run tests your code in this browser, as often as you like. Submit is for the end: the server grades the whole lab and records the pass in your account.",
     stale: "The code has changed since this run.",
     showHere: "This browser",
     showServer: "Server",
@@ -90,6 +98,10 @@ export const zh: typeof en = {
     next: "接下来是{title}，大约 {minutes} 分钟。",
     goOn: "继续{stage}",
     notBegun: "还没开始",
+    further: "进阶",
+    reached: "完成：{title}",
+    stopOrGoOn: "可以在这里歇一歇，也可以接着做{title}，大约 {minutes} 分钟。",
+    read: "阅读课文",
     all: "各个阶段",
     isDone: "已完成",
     nextStep: "下一步：{title}",
@@ -99,13 +111,16 @@ export const zh: typeof en = {
     label: "界面说明",
     task: "任务：分阶段介绍要实现什么。",
     code: "代码：在编辑器里写，边写边自动保存。",
-    results: "结果：点击“运行”（{keys}），看看哪些已经做对。",
+    results: "结果：点击“运行”（{keys}），查看测试结果。",
+    submit: "提交：可选，全部做完后由服务器记录成绩。",
     close: "关闭",
   },
   results: {
     empty: "还没有运行过",
     emptyHelp: "点击“运行”，或在本页任意位置按 {keys}。代码就在这个浏览器里运行，不会上传。",
     progress: "{total} 个测试，通过 {passed} 个",
+    runOrSubmit:
+      "“运行”在浏览器里测试代码，次数不限。全部做完后再“提交”：服务器会评测整个实验，通过后记入你的账号。",
     stale: "代码已修改，这是修改之前的结果。",
     showHere: "浏览器",
     showServer: "服务器",

@@ -7,6 +7,7 @@ export const en = {
     title: "Labs",
     lead: "Each lab is one component of Kubernetes, built and tested in your browser.",
     minutes: "about {minutes} min",
+    split: "about {first} min, then {rest} more",
     tests: "{count, plural, one {# test} other {# tests}}",
     open: "Open the lab",
     lesson: "Read the lesson",
@@ -30,6 +31,7 @@ export const en = {
   files: { label: "Files", readonly: "read-only" },
   run: {
     run: "Run",
+    help: "Run the tests in this browser, as often as you like ({keys})",
     stop: "Stop",
     running: "Running …",
     long: "This computer is busy or slow, so the tests get more time. You can wait, or submit and let the server grade.",
@@ -97,6 +99,7 @@ export const en = {
   ...saving.en,
   submit: {
     submit: "Submit",
+    help: "Have the server grade the whole lab and record a pass in your account",
     sending: "Submitting …",
     place: "Submitted. You are number {place} in line …",
     queued: "Submitted. Waiting for the grader …",
@@ -123,7 +126,8 @@ export const en = {
       server: "Something went wrong on the server. Your code is safe here; try again in a moment.",
     },
     guestTitle: "To have it recorded, you need an account",
-    guest: "Everything else works without one. Sign up, and the code in this browser comes along.",
+    guest:
+      "Submit has the server grade the whole lab and record your pass. To check your work, use Run: like everything else, it needs no account. If you sign up, the code in this browser comes along.",
     signUp: "Create an account",
     signIn: "Sign in",
     notNow: "Not now",
@@ -163,6 +167,7 @@ export const zh: typeof en = {
     title: "实验",
     lead: "每个实验对应 Kubernetes 的一个组件，直接在浏览器里编写和测试。",
     minutes: "约 {minutes} 分钟",
+    split: "约 {first} 分钟，进阶 {rest} 分钟",
     tests: "{count} 个测试",
     open: "打开实验",
     lesson: "阅读本课",
@@ -181,6 +186,7 @@ export const zh: typeof en = {
   files: { label: "文件", readonly: "只读" },
   run: {
     run: "运行",
+    help: "在浏览器里运行测试，次数不限（{keys}）",
     stop: "停止",
     running: "正在运行……",
     long: "这台电脑比较忙或比较慢，测试会得到更多时间。可以继续等，也可以直接提交，由服务器评测。",
@@ -247,6 +253,7 @@ export const zh: typeof en = {
   ...saving.zh,
   submit: {
     submit: "提交",
+    help: "交给服务器评测整个实验，通过后记入你的账号",
     sending: "正在提交……",
     place: "已提交，当前排在第 {place} 位……",
     queued: "已提交，正在排队等待评测……",
@@ -270,7 +277,8 @@ export const zh: typeof en = {
       server: "服务器出了问题。代码已存到本机，请稍后再试。",
     },
     guestTitle: "登录后才能记录成绩",
-    guest: "其余功能都不需要账号。注册之后，这个浏览器里的代码会一并带过去。",
+    guest:
+      "“提交”是让服务器评测整个实验并记录成绩。只想检查代码的话，点“运行”就行，它和其余功能一样不需要账号。注册之后，这个浏览器里的代码会一并带过去。",
     signUp: "注册账号",
     signIn: "登录",
     notNow: "暂时不用",

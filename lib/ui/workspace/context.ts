@@ -23,6 +23,7 @@ export interface WorkspaceValue {
   readonly viewer: Viewer;
   readonly progressHref: string;
   readonly next?: { readonly title: string; readonly href: string } | undefined;
+  readonly unreadLesson?: string | undefined;
   readonly setup: EditorSetup;
   /** A text of the lab in the reader's language. */
   readonly say: (text: Text) => string;

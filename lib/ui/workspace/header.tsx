@@ -26,13 +26,15 @@ export function Header() {
           kind="primary"
           className={styles.run}
           onClick={() => (running ? run.stop() : run.start())}
-          title={running ? keys("Mod", "Shift", "Enter") : keys("Mod", "Enter")}
+          title={
+            running ? keys("Mod", "Shift", "Enter") : t("run.help", { keys: keys("Mod", "Enter") })
+          }
           aria-keyshortcuts={running ? "Control+Shift+Enter" : "Control+Enter"}
         >
           {running ? <Icon of={Square} /> : <Icon of={Play} />}{" "}
           {running ? t("run.stop") : t("run.run")}
         </Button>
-        <Button size="small" busy={sending} onClick={submit}>
+        <Button size="small" busy={sending} title={t("submit.help")} onClick={submit}>
           {!sending && <Icon of={CloudUpload} />} {t("submit.submit")}
         </Button>
         <MoreMenu />

@@ -29,7 +29,7 @@ export function StageNav() {
     <nav aria-label={t("stage.all")} className={styles.stages}>
       <ol>
         {lab.groups.map((group, index) => (
-          <li key={group.id}>
+          <li key={group.id} data-milestone={group.id === lab.milestone?.stage || undefined}>
             <button
               type="button"
               title={`${say(group.title)} · ${t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}`}

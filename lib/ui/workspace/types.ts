@@ -1,4 +1,4 @@
-import type { LabFile, TestTitle } from "@/lib/contract/lab";
+import type { LabFile, Milestone, TestTitle } from "@/lib/contract/lab";
 import type { Report, SourceFiles, Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
@@ -14,6 +14,7 @@ export interface WorkspaceLab {
   readonly minutes: number;
   /** Minutes of each stage, by its group's id. */
   readonly stages: Readonly<Record<string, number>>;
+  readonly milestone?: Milestone | undefined;
   readonly points: number;
   readonly files: readonly Pick<LabFile, "path" | "readonly" | "stage">[];
   readonly starter: SourceFiles;

@@ -30,6 +30,8 @@ export interface WorkspaceInput {
   readonly progressHref: string;
   /** The lesson's next lab, or else the next lesson; absent at the end of the course. */
   readonly next?: { readonly title: string; readonly href: string } | undefined;
+  /** Address of the lab's lesson, if the course begins with the lab and the student has not read the lesson yet. */
+  readonly unreadLesson?: string | undefined;
 }
 
 /** Makes all that the parts of the workspace share. `announce` says something to screen readers. */
@@ -58,6 +60,16 @@ export function useWorkspaceValue(
 
   const drafts = useDrafts(services.drafts, files);
   const run = useRun(lab, services, files);
+  // Stages may have been done in the lesson or on another device: a first visit opens the file of the next one.
+  const { done } = run;
+  useEffect(() => {
+    if (!done || lastFile.get() !== "") return;
+    const next = lab.groups.findIndex(({ id }) => !done.includes(id));
+    const reached = lab.groups
+      .slice(0, next + 1)
+      .flatMap(({ id }) => lab.files.find(({ stage }) => stage === id) ?? []);
+    openFile((reached.at(-1) ?? lab.files[0])?.path ?? "");
+  }, [done, lab, lastFile, openFile]);
   const submission = useSubmission(services.submissions, viewer.signedIn);
   const monaco = useMonaco(
     setup,

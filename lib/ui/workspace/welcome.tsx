@@ -1,7 +1,7 @@
 "use client";
 import { X } from "lucide";
 import { useTranslations } from "next-intl";
-import { useSyncExternalStore } from "react";
+import { useEffect, useSyncExternalStore } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
@@ -25,6 +25,11 @@ function isFirstVisit(): boolean {
   return first && !closed;
 }
 
+function close(): void {
+  closed = true;
+  for (const listener of listeners) listener();
+}
+
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -34,26 +39,23 @@ function subscribe(listener: () => void): () => void {
 export function Welcome() {
   const t = useTranslations("workspace.welcome");
   const keys = useKeys();
-  const { hasResults } = useWorkspace();
+  // Not `hasResults`: results may have come along from the lesson.
+  const { run, submission } = useWorkspace();
+  const isAtWork = run.state.phase === "running" || submission.state.phase === "sending";
+  useEffect(() => {
+    if (isAtWork) close();
+  }, [isAtWork]);
   const isFirst = useSyncExternalStore(subscribe, isFirstVisit, () => false);
-  if (!isFirst || hasResults) return null;
+  if (!isFirst) return null;
   return (
     <aside className={styles.welcome} aria-label={t("label")}>
       <ul>
         <li>{t("task")}</li>
         <li>{t("code")}</li>
         <li>{t("results", { keys: keys("Mod", "Enter") })}</li>
+        <li>{t("submit")}</li>
       </ul>
-      <Button
-        size="small"
-        kind="quiet"
-        iconOnly
-        aria-label={t("close")}
-        onClick={() => {
-          closed = true;
-          for (const listener of listeners) listener();
-        }}
-      >
+      <Button size="small" kind="quiet" iconOnly aria-label={t("close")} onClick={close}>
         <Icon of={X} />
       </Button>
     </aside>

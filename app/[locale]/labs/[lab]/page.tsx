@@ -2,10 +2,9 @@ import type { Metadata } from "next";
 import { NextIntlClientProvider } from "next-intl";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
-import type { LabManifest } from "@/lib/contract/lab";
 import { getCourse, getLabTexts, getLesson, readyLessons } from "@/lib/content";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
-import { isLocale, type Locale } from "@/lib/i18n/locales";
+import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { findLab } from "../lab-data.server";
@@ -13,6 +12,7 @@ import { lessonsOf } from "../labs-by-module";
 import { editorSetup } from "./editor-setup.server";
 import { LabText } from "./lab-text";
 import styles from "./lab.module.css";
+import { workspaceLab } from "./workspace-lab";
 import { LabWorkspace } from "./workspace.client";
 
 interface Props {
@@ -59,22 +59,7 @@ export default async function LabPage({ params }: Props) {
         {/* While it is written, a lab changes under the open page: then the workspace begins anew, from the draft that is kept. */}
         <LabWorkspace
           key={lab.version}
-          lab={{
-            id: lab.id,
-            version: lab.version,
-            title: lab.title,
-            minutes: lab.minutes,
-            stages: lab.stages,
-            points: lab.points,
-            files: lab.files,
-            starter: { ...lab.starter, ...inLanguage(lab, locale, "written") },
-            given: inLanguage(lab, locale, "given"),
-            fuel: { limit: lab.fuel.limit },
-            api: lab.api,
-            groups: lab.groups,
-            built: lab.built,
-            tests: lab.tests,
-          }}
+          lab={workspaceLab(lab, locale)}
           grader={{ bundleUrl: labBundleUrl(lab.id, lab.version), sandbox: sandboxUrls(sandbox) }}
           setup={setup}
           locale={locale}
@@ -96,7 +81,8 @@ export default async function LabPage({ params }: Props) {
             lesson?.ok
               ? {
                   title: lesson.value.title,
-                  href: `/${locale}/learn/${lesson.value.id}`,
+                  // Past the opening, which is this lab again.
+                  href: `/${locale}/learn/${lesson.value.id}${lab.opening ? "#lesson-text" : ""}`,
                   body: <LabText text={lesson.value} locale={locale} />,
                 }
               : undefined
@@ -105,17 +91,6 @@ export default async function LabPage({ params }: Props) {
       </NextIntlClientProvider>
     </main>
   );
-}
-
-/** The files whose comments are in another language than the source's. */
-function inLanguage(
-  { files, translated }: LabManifest,
-  locale: Locale,
-  which: "written" | "given",
-): Record<string, string> {
-  if (locale !== "zh") return {};
-  const paths = files.filter((file) => Boolean(file.readonly) === (which === "given"));
-  return Object.fromEntries(paths.map(({ path }) => [path, translated.zh[path] ?? ""]));
 }
 
 /** In development: what is wrong with the lab's texts. A build with such texts does not exist. */

@@ -49,6 +49,7 @@ export function LabWorkspace({
       }}
       progressHref={`/${locale}/progress`}
       next={isRead ? next : lesson}
+      unreadLesson={isRead ? undefined : lesson?.href}
       guide={{ instructions, hints, lesson }}
     />
   );

@@ -1,5 +1,6 @@
 import { CalendarCheck, Clock } from "lucide";
 import { getFormatter, getTranslations } from "next-intl/server";
+import type { ReactNode } from "react";
 import type { Lesson } from "@/lib/content";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
@@ -8,16 +9,12 @@ import type { Place } from "./place-in-course";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
 
-/** Title, summary, facts and objectives; on narrower screens the lab too. */
-export async function LessonHead({ lesson, place }: { lesson: Lesson; place: Place }) {
-  const { locale, translation } = lesson;
-  const [t, format] = await Promise.all([
-    getTranslations({ locale, namespace: "lesson" }),
-    getFormatter({ locale }),
-  ]);
-  const date = format.dateTime(new Date(lesson.updated), { dateStyle: "long", timeZone: "UTC" });
+/** The module and the lesson's title. */
+export async function LessonTitle({ lesson, place }: { lesson: Lesson; place: Place }) {
+  const { locale } = lesson;
+  const t = await getTranslations({ locale, namespace: "lesson" });
   return (
-    <header className={styles.head}>
+    <>
       {place.module && (
         <p className={styles.module}>
           <Link href={`/${locale}#${place.module.id}`}>
@@ -26,6 +23,29 @@ export async function LessonHead({ lesson, place }: { lesson: Lesson; place: Pla
         </p>
       )}
       <h1 className={styles.title}>{lesson.title}</h1>
+    </>
+  );
+}
+
+/** Summary, facts and objectives below `children`, the title; on narrower screens the lab too. */
+export async function LessonHead({
+  lesson,
+  place,
+  children,
+}: {
+  lesson: Lesson;
+  place: Place;
+  children: ReactNode;
+}) {
+  const { locale, translation } = lesson;
+  const [t, format] = await Promise.all([
+    getTranslations({ locale, namespace: "lesson" }),
+    getFormatter({ locale }),
+  ]);
+  const date = format.dateTime(new Date(lesson.updated), { dateStyle: "long", timeZone: "UTC" });
+  return (
+    <header className={styles.head}>
+      {children}
       <p className={styles.summary}>{inlineMarkup(lesson.summary)}</p>
       <ul className={styles.facts}>
         <li>

@@ -27,7 +27,7 @@ export async function LessonLabs({
       title={lab.title}
       summary={lab.summary}
       heading={closing ? t("closing") : t("heading")}
-      minutes={t("minutes", { minutes: lab.minutes })}
+      minutes={"split" in lab ? t("split", lab.split) : t("minutes", { minutes: lab.minutes })}
       open={t("open")}
       state={
         <LabState

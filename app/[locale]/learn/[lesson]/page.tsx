@@ -9,8 +9,9 @@ import { Page } from "@/lib/ui/shell/page";
 import { MdxText } from "../../_content/mdx-text";
 import { ContentProblems } from "../../_content/content-problems";
 import { LessonEnd } from "./lesson-end";
-import { LessonHead } from "./lesson-head";
+import { LessonHead, LessonTitle } from "./lesson-head";
 import { LessonLabs } from "./lesson-labs";
+import { LessonOpening, openingLab } from "./lesson-opening";
 import { placeInCourse } from "./place-in-course";
 import { StaleSection } from "./stale-section";
 
@@ -57,17 +58,27 @@ export default async function LessonPage({ params }: Props) {
   const lesson = loaded.value;
   const stale = new Set(lesson.translation.stale);
   const entries = await contentsOf(locale, lesson.headings, lesson.quiz.length > 0);
+  const opening = await openingLab(place.labs);
+  const title = <LessonTitle lesson={lesson} place={place} />;
   return (
     <Page>
       {toProof}
       <ContentProblems locale={locale} issues={loaded.issues} />
-      <div className={styles.layout}>
+      {opening && (
+        <>
+          <div className={styles.openingTitle}>{title}</div>
+          <LessonOpening lab={opening} locale={locale} />
+        </>
+      )}
+      <div id="lesson-text" className={styles.layout}>
         <div className={styles.contents}>
           <div className={styles.sticky}>
             <Contents label={t("contents")} entries={entries} />
           </div>
         </div>
-        <LessonHead lesson={lesson} place={place} />
+        <LessonHead lesson={lesson} place={place}>
+          {!opening && title}
+        </LessonHead>
         <article className={styles.text}>
           <div className={styles.folded}>
             <FoldedContents label={t("contents")} entries={entries} />

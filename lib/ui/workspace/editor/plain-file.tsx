@@ -1,35 +1,46 @@
 "use client";
-import { useTranslations } from "next-intl";
 import { useEffect, useEffectEvent, useImperativeHandle, useLayoutEffect, useRef } from "react";
 import { isComposing } from "@/lib/ui/primitives/composing";
-import { useFiles, useWorkspace } from "../context";
-import { editorPreferences } from "../preferences";
-import { useStored } from "../stored";
+import { useFiles } from "../context";
+import type { FileStore } from "../file-store";
 import { useIsMac } from "../use-keyboard";
-import styles from "./editor.module.css";
 import { type Edited, indent, offsetOf, shift, toggleComment } from "./plain-text";
 import { TextHistory } from "./text-history";
 import type { EditorHandle } from "./types";
 import { writeText } from "./write-text";
 
-interface PlainFileProps {
+interface PlainFileProps extends Pick<
+  React.ComponentProps<"textarea">,
+  "hidden" | "className" | "style" | "aria-describedby"
+> {
+  readonly files: FileStore;
   readonly path: string;
-  readonly inFront: boolean;
-  readonly ref: React.Ref<EditorHandle>;
+  readonly label: string;
+  readonly readonly: boolean;
+  /** Whether Tab moves the focus instead of indenting. */
+  readonly tabLeaves: boolean;
+  /** A dialog is in front. */
+  readonly covered?: boolean;
+  readonly ref?: React.Ref<EditorHandle>;
 }
 
 /** One file in a text area, which holds its own text: React would put the cursor at the end whenever a text comes from outside. */
-export function PlainFile({ path, inFront, ref }: PlainFileProps) {
-  const t = useTranslations("workspace.edit");
-  const { files, isReadonly, dialog } = useWorkspace();
+export function PlainFile({
+  files,
+  path,
+  label,
+  readonly,
+  tabLeaves,
+  covered = false,
+  ref,
+  ...rest
+}: PlainFileProps) {
   const mac = useIsMac();
   useFiles(files);
   const text = files.shown(path);
-  const [{ tabLeaves, fontSize, wrap }] = useStored(editorPreferences);
   const area = useRef<HTMLTextAreaElement>(null);
   const composing = useRef(false);
   const history = useRef(new TextHistory(""));
-  const readonly = isReadonly(path);
 
   const onHistory = useEffectEvent(travel);
   useLayoutEffect(() => {
@@ -49,7 +60,7 @@ export function PlainFile({ path, inFront, ref }: PlainFileProps) {
   // What comes from elsewhere while the area is out of reach (another file, pane or a dialog is in front) is written when it is back.
   useEffect(() => {
     const field = area.current;
-    if (!field || dialog) return;
+    if (!field || covered) return;
     const write = () => {
       if (field.value === text || field.clientHeight === 0 || composing.current) return;
       // Undo does not reach back before the stored draft, which comes a moment after the page.
@@ -62,7 +73,7 @@ export function PlainFile({ path, inFront, ref }: PlainFileProps) {
     const seen = new ResizeObserver(write);
     seen.observe(field);
     return () => seen.disconnect();
-  }, [text, dialog, files]);
+  }, [text, covered, files]);
 
   /** As if somebody had typed it. */
   function edit(edited: Edited): void {
@@ -102,7 +113,7 @@ export function PlainFile({ path, inFront, ref }: PlainFileProps) {
       return;
     }
     if (/^(Arrow|Home|End|Page)/.test(event.key)) history.current.close();
-    const edited = keyEdit(event, mac, tabLeaves.plain, [
+    const edited = keyEdit(event, mac, tabLeaves, [
       field.value,
       field.selectionStart,
       field.selectionEnd,
@@ -116,10 +127,8 @@ export function PlainFile({ path, inFront, ref }: PlainFileProps) {
   return (
     <textarea
       ref={area}
-      hidden={!inFront}
-      className={styles.plain}
-      style={{ fontSize, whiteSpace: wrap ? "pre-wrap" : "pre" }}
-      aria-label={t("label", { file: path })}
+      {...rest}
+      aria-label={label}
       readOnly={readonly}
       spellCheck={false}
       autoCapitalize="off"

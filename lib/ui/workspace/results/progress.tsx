@@ -3,8 +3,16 @@ import { Progress as Base } from "@base-ui/react/progress";
 import { useTranslations } from "next-intl";
 import styles from "./results.module.css";
 
-/** How many of the tests pass, as words and as a bar. */
-export function Progress({ passed, total }: { readonly passed: number; readonly total: number }) {
+/** How many of the tests pass, as words and as a bar. `goal` names what they lead to, where that is not the whole lab. */
+export function Progress({
+  passed,
+  total,
+  goal,
+}: {
+  readonly passed: number;
+  readonly total: number;
+  readonly goal?: string | undefined;
+}) {
   const t = useTranslations("workspace.results");
   return (
     <Base.Root
@@ -13,7 +21,10 @@ export function Progress({ passed, total }: { readonly passed: number; readonly 
       className={styles.progress}
       getAriaValueText={() => t("progress", { passed, total })}
     >
-      <Base.Label className={styles.progressLabel}>{t("progress", { passed, total })}</Base.Label>
+      <Base.Label className={styles.progressLabel}>
+        {goal && <span className={styles.goal}>{goal} </span>}
+        {t("progress", { passed, total })}
+      </Base.Label>
       <Base.Track className={styles.progressTrack}>
         <Base.Indicator className={styles.progressBar} />
       </Base.Track>

@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "next-intl";
+import { Fragment } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
 import { Button } from "@/lib/ui/primitives/button";
@@ -22,7 +23,8 @@ export function ReportResults({
   readonly onServer: boolean;
 }) {
   const t = useTranslations("workspace.results");
-  const { lab, files, problems, showPane, openProblems } = useWorkspace();
+  const stage = useTranslations("workspace.stage");
+  const { lab, say, files, problems, showPane, openProblems } = useWorkspace();
   const { report } = run;
   const view = viewReport(lab, run);
   const text = useFiles(files);
@@ -40,7 +42,12 @@ export function ReportResults({
 
   return (
     <>
-      {report.tests.length > 0 && <Progress passed={view.passed} total={view.total} />}
+      {report.tests.length > 0 && (
+        <Progress
+          {...(view.toMilestone ?? { passed: view.passed, total: view.total })}
+          goal={view.toMilestone && lab.milestone && say(lab.milestone.title)}
+        />
+      )}
       {report.stop && <StopNotice stop={report.stop} seed={report.seed} engine={report.engine} />}
       {!onServer && !report.stop && report.verdict !== "passed" && typeErrors > 0 && (
         <Notice tone="warn" title={t("typeProblems", { count: typeErrors })}>
@@ -59,11 +66,17 @@ export function ReportResults({
       {view.finished && !onServer && <StageFinished {...view.finished} />}
       {report.tests.length > 0 &&
         view.groups.map((group) => (
-          <Group key={group.id} group={group} openId={view.firstFailure?.id} />
+          <Fragment key={group.id}>
+            <Group group={group} openId={view.firstFailure?.id} />
+            {group.id === lab.milestone?.stage && (
+              <p className={styles.further}>{stage("further")}</p>
+            )}
+          </Fragment>
         ))}
       {view.elsewhere > 0 && (
         <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}
+      {!onServer && !allPass && <p className={styles.quiet}>{t("runOrSubmit")}</p>}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { ArrowRight } from "lucide";
 import { useTranslations } from "next-intl";
 import { stageName } from "@/lib/contract/stages";
 import { Button } from "@/lib/ui/primitives/button";
+import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
@@ -11,19 +12,35 @@ import styles from "./results.module.css";
 /** A run has finished a stage: a good place to stop, and the way on. */
 export function StageFinished({ id, next }: { readonly id: string; readonly next: string }) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, goToStage } = useWorkspace();
+  const { lab, say, goToStage, unreadLesson } = useWorkspace();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
   };
+  const reached = lab.milestone?.stage === id ? lab.milestone : undefined;
   return (
-    <Notice tone="ok" title={t("done", { stage: stageName(title(id)) })}>
+    <Notice
+      tone="ok"
+      title={
+        reached
+          ? t("reached", { title: say(reached.title) })
+          : t("done", { stage: stageName(title(id)) })
+      }
+    >
+      {reached && <p className={styles.next}>{say(reached.built)}</p>}
       <p className={styles.next}>
-        {t("next", { title: title(next), minutes: lab.stages[next] ?? 0 })}
+        {t(reached ? "stopOrGoOn" : "next", { title: title(next), minutes: lab.stages[next] ?? 0 })}
       </p>
-      <Button size="small" kind="primary" onClick={() => goToStage(next)}>
-        {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />
-      </Button>
+      <div className={styles.ways}>
+        <Button size="small" kind="primary" onClick={() => goToStage(next)}>
+          {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />
+        </Button>
+        {reached && unreadLesson && (
+          <LinkButton size="small" href={unreadLesson}>
+            {t("read")}
+          </LinkButton>
+        )}
+      </div>
     </Notice>
   );
 }

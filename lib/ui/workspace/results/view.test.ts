@@ -122,6 +122,28 @@ describe("a report as it is shown", () => {
     ]);
   });
 
+  it("counts towards the milestone until the run that reaches it, then towards the whole lab", () => {
+    const counted = (
+      order: "passed" | "failed",
+      later: "passed" | "failed",
+      ...before: string[]
+    ) => {
+      const tests = [
+        test("dedup"),
+        test("order", { status: order }),
+        test("later", { status: later }),
+      ];
+      return viewReport(
+        { ...lab, milestone: { stage: "basics" } },
+        ran(report({ tests }), ...before),
+      ).toMilestone;
+    };
+    expect(counted("failed", "failed")).toEqual({ passed: 1, total: 2 });
+    expect(counted("passed", "failed")).toEqual({ passed: 2, total: 2 });
+    expect(counted("passed", "failed", "basics")).toBeUndefined();
+    expect(counted("passed", "passed")).toBeUndefined();
+  });
+
   it("names the tests that browser and server judge differently, for the same seed only", () => {
     const here = report({ tests: [test("dedup"), test("order")] });
     const there = report({

@@ -1,6 +1,12 @@
 import type { LabFile, TestTitle } from "@/lib/contract/lab";
 import type { Report, SourceFiles, TestReport } from "@/lib/contract/report";
-import { type StageState, stagesOf, type Stages, touchedStages } from "@/lib/contract/stages";
+import {
+  milestoneStages,
+  type StageState,
+  stagesOf,
+  type Stages,
+  touchedStages,
+} from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { FinishedRun } from "@/lib/contract/work";
 
@@ -28,6 +34,8 @@ export interface ReportView {
   readonly finished: Stages["finished"];
   readonly passed: number;
   readonly total: number;
+  /** The same for the stages up to the lab's milestone, until the run that reaches it. */
+  readonly toMilestone?: { readonly passed: number; readonly total: number };
   /** The first failure in the lab's order: what to look at next. */
   readonly firstFailure?: TestView;
   /** Hidden tests of the lab that this report says nothing about. */
@@ -39,6 +47,7 @@ interface Titles {
   readonly tests: readonly TestTitle[];
   readonly files: readonly Pick<LabFile, "path" | "stage">[];
   readonly starter: SourceFiles;
+  readonly milestone?: { readonly stage: string } | undefined;
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */
@@ -76,11 +85,18 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
   const all = groups.flatMap((group) => group.tests);
   // Whoever has just finished a stage is to see that, and nothing that is still to come.
   const firstFailure = finished ? undefined : all.find((test) => test.status === "failed");
+  const first = milestoneStages(lab);
+  const early = groups.flatMap((group) => (first.includes(group.id) ? group.tests : []));
+  const isEarly =
+    lab.milestone &&
+    !before.includes(lab.milestone.stage) &&
+    (countPassed(early) < early.length || finished?.id === lab.milestone.stage);
   return {
     groups,
     finished,
     passed: countPassed(all),
     total: all.length,
+    ...(isEarly && { toMilestone: { passed: countPassed(early), total: early.length } }),
     ...(firstFailure && { firstFailure }),
     elsewhere: lab.tests.length - shown.length,
   };

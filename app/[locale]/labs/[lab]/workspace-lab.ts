@@ -1,0 +1,35 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Locale } from "@/lib/i18n/locales";
+import type { WorkspaceLab } from "@/lib/ui/workspace/types";
+
+/** What a browser gets of a lab's manifest, with the starter in the reader's language. */
+export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
+  return {
+    id: lab.id,
+    version: lab.version,
+    title: lab.title,
+    minutes: lab.minutes,
+    stages: lab.stages,
+    milestone: lab.milestone,
+    points: lab.points,
+    files: lab.files,
+    starter: { ...lab.starter, ...inLanguage(lab, locale, "written") },
+    given: inLanguage(lab, locale, "given"),
+    fuel: { limit: lab.fuel.limit },
+    api: lab.api,
+    groups: lab.groups,
+    built: lab.built,
+    tests: lab.tests,
+  };
+}
+
+/** The files whose comments are in another language than the source's. */
+function inLanguage(
+  { files, translated }: LabManifest,
+  locale: Locale,
+  which: "written" | "given",
+): Record<string, string> {
+  if (locale !== "zh") return {};
+  const paths = files.filter((file) => Boolean(file.readonly) === (which === "given"));
+  return Object.fromEntries(paths.map(({ path }) => [path, translated.zh[path] ?? ""]));
+}

@@ -1,0 +1,63 @@
+import type { Opening } from "@/lib/contract/lab";
+
+/** Stage 1, as the first screen of the lesson. */
+export const opening: Opening = {
+  figure: {
+    name: "reconcile-loop",
+    caption: { en: "A loop, run by your function", zh: "由你的函数驱动的循环" },
+    text: {
+      en: "You want three pods, but only web-a and web-b exist. The loop sees that one is missing. As soon as your function says how many to create, web-c appears.",
+      zh: "想要三个 Pod，现在只有 web-a 和 web-b，循环发现少了一个。只要你的函数算出该新建几个，web-c 就会出现。",
+    },
+  },
+  steps: [
+    {
+      test: "missing.one",
+      task: {
+        en: "You asked Kubernetes for three pods, and only two are running. This function decides what to do about it. In line 6, replace the `0` with an expression for how many are missing. Then press Run.",
+        zh: "你向 Kubernetes 要了三个 Pod，现在只有两个在运行。该怎么办，由下面这个函数决定。请把第 6 行的 `0` 换成一个表达式，算出还缺几个，然后点击“运行”。",
+      },
+      hint: {
+        en: "You want `desired` pods, and you have `actual.length`. Subtract one from the other.",
+        zh: "想要 `desired` 个，现有 `actual.length` 个，两者相减。",
+      },
+    },
+    {
+      test: "missing.all",
+      task: {
+        en: "The first test is green, and the loop creates the third pod. But it is not always one that is missing. Work the number out from `desired` and `actual`.",
+        zh: "第一个测试通过了，循环会补上第三个 Pod。不过，缺的不一定总是一个。请根据 `desired` 和 `actual` 把它算出来。",
+      },
+      hint: {
+        en: "`desired - actual.length` is right however many are missing.",
+        zh: "不管缺几个，`desired - actual.length` 都是对的。",
+      },
+    },
+    {
+      test: "missing.surplus",
+      task: {
+        en: "That works: the loop creates the missing pod. Now the opposite case, too many pods. Then `missing` must be 0, not negative, and `extra` lists the pods to delete. Any of them will do.",
+        zh: "成功了，循环会补上缺少的 Pod。再看相反的情况：Pod 太多。这时 `missing` 应当是 0，不能是负数；`extra` 列出要删除的 Pod，删哪几个都行。",
+      },
+      hint: {
+        en: "`Math.max(n, 0)` is never negative. `actual.slice(desired)` returns the names after the first `desired`.",
+        zh: "`Math.max(n, 0)` 不会是负数。`actual.slice(desired)` 返回前 `desired` 个之后的所有名字。",
+      },
+    },
+    {
+      test: "missing.enough",
+      task: {
+        en: "One case is left. When the number of pods is right, there is nothing to create and nothing to delete.",
+        zh: "还剩一种情况：Pod 不多不少时，既不新建，也不删除。",
+      },
+      hint: {
+        en: "For three of three pods, return exactly `{ create: 0, delete: [] }`.",
+        zh: "想要三个、现有三个时，应当正好返回 `{ create: 0, delete: [] }`。",
+      },
+    },
+  ],
+  done: {
+    en: "Your function knows what to do. Two more lines carry it out, and you have a working control loop. Your code comes along.",
+    zh: "你的函数已经能算出该做什么。再写两行去执行它，就是一个能工作的控制循环。写好的代码会自动带过去。",
+  },
+};

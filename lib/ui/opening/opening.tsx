@@ -1,0 +1,184 @@
+"use client";
+import { ArrowRight, Play, Square } from "lucide";
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
+import { sameFiles } from "@/lib/contract/report";
+import type { Locale } from "@/lib/i18n/locales";
+import { PassedTests } from "../figure/passed-tests";
+import { Button } from "../primitives/button";
+import { Icon } from "../primitives/icon";
+import { Link } from "../primitives/link";
+import { LinkButton } from "../primitives/link-button";
+import { useFiles } from "../workspace/context";
+import { createFileStore } from "../workspace/file-store";
+import { lastRun } from "../workspace/run-state";
+import type { WorkspaceLab, WorkspaceServices } from "../workspace/types";
+import { useDrafts } from "../workspace/use-drafts";
+import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
+import { useRun } from "../workspace/use-run";
+import styles from "./opening.module.css";
+import { SmallEditor } from "./small-editor";
+import { type ShownTest, Stopped, Tests } from "./tests";
+import type { OpeningWords } from "./words";
+
+export interface OpeningProps {
+  readonly lab: WorkspaceLab;
+  readonly services: WorkspaceServices;
+  readonly locale: Locale;
+  readonly words: OpeningWords;
+  readonly labHref: string;
+  readonly steps: readonly {
+    readonly test: string;
+    readonly task: ReactNode;
+    readonly hint: ReactNode;
+  }[];
+  readonly done: ReactNode;
+  readonly figure: ReactNode;
+}
+
+/** A lab's first stage at the top of its lesson. Draft, runs and stage marks are the lab's own, so the work goes on there. */
+export function Opening({
+  lab,
+  services,
+  locale,
+  words,
+  labHref,
+  steps,
+  done,
+  figure,
+}: OpeningProps) {
+  const path = lab.files[0]?.path ?? "";
+  const { files, drafts, run, start } = useWork(lab, services);
+  const text = useFiles(files);
+  const mac = useIsMac();
+  const keys = useKeys();
+  const taskId = useId();
+
+  const last = lastRun(run.state);
+  const report = last?.report;
+  const tests = lab.tests
+    .filter(({ group, hidden }) => group === lab.groups[0]?.id && !hidden)
+    .map(({ id, title }): ShownTest => {
+      const result = report?.tests.find((test) => test.id === id);
+      return {
+        id,
+        title: title[locale],
+        status: result?.status ?? "not-run",
+        failure: result?.failure,
+      };
+    });
+  const passed = new Set(
+    report?.tests.flatMap(({ id, status }) => (status === "passed" ? [id] : [])),
+  );
+  const count = tests.filter(({ id }) => passed.has(id)).length;
+  const isDone = count === tests.length;
+  const isFurther = lab.groups.slice(1).some(({ id }) => run.done?.includes(id));
+
+  // A typing error stops the run before its tests. That is no reason to go back to the first step.
+  const open = steps.find(({ test }) => !passed.has(test)) ?? steps.at(-1);
+  const [step, setStep] = useState(open);
+  if (!report?.stop && step !== open) setStep(open);
+
+  const running = run.state.phase === "running";
+  const news =
+    running || !last || report?.stop
+      ? ""
+      : sameFiles(last.files, text)
+        ? words.progress.replace("{passed}", String(count)).replace("{total}", String(tests.length))
+        : words.stale;
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const command = commandOf(event.nativeEvent, true, mac);
+    if (command === "run") start();
+    else if (command === "stop") run.stop();
+    else if (command === "save") void services.drafts.flush();
+    else return;
+    event.preventDefault();
+  }
+
+  return (
+    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- shortcuts of the editor and the buttons inside
+    <section className={styles.opening} aria-label={words.label} onKeyDown={onKeyDown}>
+      <div className={styles.work}>
+        <div id={taskId} className={styles.task} data-done={isDone || undefined} aria-live="polite">
+          {isDone ? (
+            <>
+              <p>
+                <b>{words.stageDone}</b>
+                {locale !== "zh" && " "}
+                {isFurther ? words.further : done}
+              </p>
+              <LinkButton kind="primary" href={labHref}>
+                {words.goOn} <Icon of={ArrowRight} />
+              </LinkButton>
+            </>
+          ) : (
+            <p>{step?.task}</p>
+          )}
+        </div>
+        <div translate="no" className="notranslate">
+          <SmallEditor
+            files={files}
+            path={path}
+            label={words.code}
+            readonly={!drafts.loaded || drafts.status.conflict !== undefined}
+            describedBy={taskId}
+          />
+        </div>
+        <div className={styles.bar}>
+          <Button
+            kind={isDone ? "secondary" : "primary"}
+            className={styles.run}
+            aria-keyshortcuts="Control+Enter"
+            title={keys("Mod", "Enter")}
+            onClick={running ? run.stop : start}
+          >
+            <Icon of={running ? Square : Play} /> {running ? words.cancel : words.run}
+          </Button>
+          <p className={styles.news}>
+            <span role="status">{news}</span>
+            {!last && <span className={styles.here}>{words.here}</span>}
+          </p>
+          {!isDone && <Link href={labHref}>{words.toLab}</Link>}
+        </div>
+        {!running && report?.stop && <Stopped stop={report.stop} locale={locale} words={words} />}
+        {drafts.status.conflict && <p className={styles.problem}>{words.conflict}</p>}
+        {drafts.status.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
+        <noscript>
+          <p className={styles.problem}>{words.noScript}</p>
+        </noscript>
+        {!isDone && step && (
+          <details key={step.test} className={styles.hint}>
+            <summary>{words.hint}</summary>
+            <p>{step.hint}</p>
+          </details>
+        )}
+      </div>
+      <div className={styles.outcome}>
+        <PassedTests value={passed}>{figure}</PassedTests>
+        <Tests tests={tests} locale={locale} words={words} />
+      </div>
+    </section>
+  );
+}
+
+/** The lab's files, bound to its draft, and runs of them. */
+function useWork(lab: WorkspaceLab, services: WorkspaceServices) {
+  const [files] = useState(() =>
+    createFileStore(
+      lab.starter,
+      new Set(lab.files.flatMap(({ path, readonly }) => (readonly ? [path] : []))),
+    ),
+  );
+  const drafts = useDrafts(services.drafts, files);
+  const run = useRun(lab, services, files);
+  // Run may be pressed before the draft is there. It then runs the draft, not the starter.
+  const wished = useRef(false);
+  const startRun = run.start;
+  useEffect(() => {
+    if (!drafts.loaded || !wished.current) return;
+    wished.current = false;
+    startRun();
+  }, [drafts.loaded, startRun]);
+  const start = () => (drafts.loaded ? startRun() : void (wished.current = true));
+  return { files, drafts, run, start };
+}

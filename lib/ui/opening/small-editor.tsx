@@ -1,0 +1,46 @@
+"use client";
+import { useFiles } from "../workspace/context";
+import { PlainFile } from "../workspace/editor/plain-file";
+import type { FileStore } from "../workspace/file-store";
+import styles from "./opening.module.css";
+import { tint } from "./tint";
+
+interface Props {
+  readonly files: FileStore;
+  readonly path: string;
+  readonly label: string;
+  readonly readonly: boolean;
+  readonly describedBy: string;
+}
+
+/** The workspace's text area, laid over a coloured copy of its text. The copy gives it its size, and is there before any script. */
+export function SmallEditor({ files, path, label, readonly, describedBy }: Props) {
+  const text = useFiles(files)[path] ?? "";
+  return (
+    <div className={styles.editor}>
+      <div aria-hidden className={styles.numbers}>
+        {text.split("\n").map((_, index) => `${index + 1}\n`)}
+      </div>
+      <div className={styles.code}>
+        <div aria-hidden className={styles.copy}>
+          {tint(text).map(({ text, kind }, index) => (
+            <span key={index} data-kind={kind}>
+              {text}
+            </span>
+          ))}
+          {/* Keeps an empty last line. */}
+          {"\n"}
+        </div>
+        <PlainFile
+          files={files}
+          path={path}
+          label={label}
+          readonly={readonly}
+          tabLeaves
+          aria-describedby={describedBy}
+          className={styles.field}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+import { CircleCheck, CircleDashed, CircleX } from "lucide";
+import type { Failure, Position, Stop, TestReport } from "@/lib/contract/report";
+import type { Locale } from "@/lib/i18n/locales";
+import { Icon } from "../primitives/icon";
+import { VisuallyHidden } from "../primitives/visually-hidden";
+import styles from "./opening.module.css";
+import type { OpeningWords } from "./words";
+
+export interface ShownTest {
+  readonly id: string;
+  readonly title: string;
+  readonly status: TestReport["status"];
+  readonly failure?: Failure | undefined;
+}
+
+interface Language {
+  readonly locale: Locale;
+  readonly words: OpeningWords;
+}
+
+const icons = { passed: CircleCheck, failed: CircleX, "not-run": CircleDashed };
+
+/** The stage's tests. The first one that fails says why. */
+export function Tests({ tests, ...language }: Language & { readonly tests: readonly ShownTest[] }) {
+  const first = tests.find(({ status }) => status === "failed");
+  return (
+    <div>
+      <p className={styles.testsTitle}>{language.words.tests}</p>
+      <ul className={styles.tests}>
+        {tests.map((test) => (
+          <li key={test.id} data-test={test.id} data-status={test.status}>
+            <Icon of={icons[test.status]} size={16} />
+            <span>
+              {test.title} <VisuallyHidden>({language.words.status[test.status]})</VisuallyHidden>
+            </span>
+            {test === first && test.failure && <Why failure={test.failure} {...language} />}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Why({ failure, locale, words }: Language & { readonly failure: Failure }) {
+  const { code, message, thrown, expected, actual, at } = failure;
+  return (
+    <div className={styles.why}>
+      <p>{message?.[locale] ?? words.failure[code].title}</p>
+      {thrown && (
+        <p>
+          <code>{thrown}</code> {at && place(at, words)}
+        </p>
+      )}
+      {expected !== undefined && actual !== undefined && (
+        <dl>
+          <dt>{words.expected}</dt>
+          <dd>
+            <code>{expected}</code>
+          </dd>
+          <dt>{words.actual}</dt>
+          <dd>
+            <code>{actual}</code>
+          </dd>
+        </dl>
+      )}
+    </div>
+  );
+}
+
+/** Why a run ended before its tests did. */
+export function Stopped({ stop, locale, words }: Language & { readonly stop: Stop }) {
+  const message = stop.explanation?.[locale] ?? stop.message;
+  return (
+    <div role="alert" className={styles.problem}>
+      <b>{words.stop[stop.code].title}</b>
+      {message && <code>{message}</code>}
+      {stop.at && <span>{place(stop.at, words)}</span>}
+      {/* Its help speaks of other files' results, which are not shown here. */}
+      {stop.code !== "compile-error" && <span>{words.stop[stop.code].help}</span>}
+    </div>
+  );
+}
+
+function place({ file, line }: Position, words: OpeningWords): string {
+  return words.place.replace("{file}", file).replace("{line}", String(line));
+}
