@@ -58,10 +58,13 @@ class Student {
     this.lessons.push(lesson);
   }
 
-  /** Submits again once the last submission has its verdict. */
+  /** Notes when the oldest open submission got its verdict, to notice if it gets another. */
+  async watch(): Promise<void> {
+    const open = this.submitted.find(({ gradedAt }) => !gradedAt);
+    if (open) open.gradedAt = (await this.#api.submission(open.id)).gradedAt;
+  }
+
   async submit(): Promise<void> {
-    const last = this.submitted.at(-1);
-    if (last && !(last.gradedAt ??= (await this.#api.submission(last.id)).gradedAt)) return;
     const files = edited(Math.random() < 0.5 ? solution : { ...solution, "queue.ts": wrong });
     this.submitted.push({ id: await this.#api.submit(files), expected: verdictFor(files) });
   }
@@ -105,27 +108,36 @@ await onEachSite(students, async ({ db, people, start }) => {
   let working = true;
   const work = everyone.map(async (student) => {
     while (working) {
-      const steps = [student.save(), student.submit(), Math.random() < 0.25 && student.read()];
+      const steps = [
+        student.save(),
+        Math.random() < 0.25 && student.watch(),
+        Math.random() < 0.25 && student.read(),
+        Math.random() < 0.15 && student.submit(),
+      ];
       await Promise.all(steps.map((step) => step && step.catch(note)));
       await sleep(Math.random() * 600);
     }
   });
 
   // A process that is always killed while it warms up would never be caught in the middle of a write.
-  const atWork = {
-    grader: () => fetch(`${servers.grader.url}/api/readyz`),
-    async web() {
-      const before = sum((each) => each.saves);
-      while (sum((each) => each.saves) === before && refusals.length === 0) await sleep(20);
-    },
-  };
+  const done = { web: () => sum((each) => each.submitted.length), grader: () => db.grade.count() };
+  async function atWork(role: keyof typeof done): Promise<void> {
+    const [before, since] = [await done[role](), performance.now()];
+    while ((await done[role]()) === before) {
+      if (performance.now() - since > 300_000)
+        throw new Error(
+          `The ${role} process has done nothing for five minutes:\n${servers[role].output}`,
+        );
+      await sleep(100);
+    }
+  }
   const killed = { web: 0, grader: 0 };
   let left = kills;
   // Side by side, so one may die while the other is down or starting.
   await Promise.all(
     (["web", "grader"] as const).map(async (role) => {
       while (performance.now() - begun < minutes * 60_000 && left-- > 0) {
-        await atWork[role]();
+        await atWork(role);
         await sleep(Math.random() * 1_000);
         await servers[role].stop("SIGKILL");
         killed[role] += 1;
