@@ -93,10 +93,10 @@ export class GraderChild {
     this.#process.channel?.ref();
   }
 
-  /** Lets all other work on this machine go first, for the rest of this process's life. */
+  /** Lets other work go first, for the rest of this process's life. Any lower, and a busy machine would starve it. */
   lowerPriority(): void {
     try {
-      if (this.pid) setPriority(this.pid, 15);
+      if (this.pid) setPriority(this.pid, 10);
     } catch {
       // It has just ended, or its priority is already lower.
     }
