@@ -54,7 +54,7 @@ questions:
           en: "A plain delete never looks at budgets."
           zh: "普通的删除不会检查预算。"
       - id: taint
-        text: { en: "Removing pods with a NoExecute taint", zh: "用 NoExecute 污点赶走 Pod" }
+        text: { en: "Removing pods by putting a NoExecute taint on their node", zh: "用 NoExecute 污点赶走 Pod" }
         explanation:
           en: "This is often called eviction, but the controller sends a plain delete."
           zh: "虽然也常被叫作驱逐，但控制器发出的是普通的删除请求。"

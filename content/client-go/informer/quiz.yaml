@@ -151,7 +151,7 @@ questions:
         text: { en: "DeltaFIFO lost events", zh: "DeltaFIFO 会丢失事件" }
         explanation:
           en: "It keeps every delta, except that two deletions in a row become one."
-          zh: "除了连续两次删除中的一次，它保留所有 delta。"
+          zh: "它会保留所有 delta，只是把连续两次删除合并为一次。"
       - id: older
         text: { en: "DeltaFIFO could take an object back to an older version", zh: "DeltaFIFO 会让对象倒退到旧版本" }
         explanation:

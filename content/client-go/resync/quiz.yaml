@@ -35,7 +35,7 @@ questions:
         text: { en: "`Sync web@5`, behind the update", zh: "在更新之后放入 `Sync web@5`" }
         explanation:
           en: "It would be processed last, and take the store back from version 7 to 5."
-          zh: "它会最后处理，使存储从版本 7 退回到 5。"
+          zh: "它排在后面，处理之后，存储就从版本 7 退回到了 5。"
       - id: sync7
         text: { en: "`Sync web@7`", zh: "`Sync web@7`" }
         explanation:
@@ -97,7 +97,7 @@ questions:
           en: "The informer decides whether there are resyncs at all. A handler can opt out of them but cannot turn them on."
           zh: "是否 resync 由 Informer 决定。处理函数可以选择不参与，但不能自行开启。"
       - id: error
-        text: { en: "An error", zh: "一个错误" }
+        text: { en: "An error", zh: "调用会报错" }
         explanation:
           en: "There is no error, although one would help. The handler is added, but never resynced."
           zh: "要是报错倒好了，可惜不会。处理函数会正常加入，只是永远不会 resync。"

@@ -45,7 +45,7 @@ questions:
       - id: duplicate
         text: { en: "The next add gives it to a second worker", zh: "下一次 add 之后，由另一个 worker 处理" }
         explanation:
-          en: "That is what *processing* prevents. In this case it prevents it forever."
+          en: "That is what *processing* prevents. Without `done`, it blocks the key forever."
           zh: "*processing* 就是用来防止这种情况的。没有调用 `done`，它就会一直拦住这个 key。"
       - id: garbage
         text: { en: "It is removed when the object is deleted", zh: "对象删除时会被清除" }

@@ -13,7 +13,7 @@ questions:
         correct: true
         text: { en: "It deletes 2", zh: "删掉 2 个" }
         explanation:
-          en: "The difference is two pods too many. It does not matter how they came about."
+          en: "There are two pods too many. It does not matter how they got there."
           zh: "差异是多了两个。至于它们是怎么来的，并不重要。"
       - id: accept
         text: { en: "Nothing: more than enough is fine", zh: "什么也不做：多了没关系" }
@@ -62,7 +62,7 @@ questions:
         text: { en: "The same as the first one", zh: "与第一次相同" }
         explanation:
           en: "If the first one created a pod and the second did the same, there would be one too many. The code is the same, but what it does depends on what it finds."
-          zh: "如果第一次新建了一个 Pod，现在就会多出一个。相同的只是代码，做什么取决于看到的状态。"
+          zh: "如果第一次新建了一个 Pod，第二次也照做，就会多出一个。相同的只是代码，做什么取决于看到的状态。"
       - id: nothing
         correct: true
         text: { en: "Look, find no difference, and write nothing", zh: "查看，发现没有差异，什么也不写入" }
@@ -85,7 +85,7 @@ questions:
         text: { en: "kubectl tells a node to start a container", zh: "kubectl 通知某个节点启动容器" }
         explanation:
           en: "kubectl only changes a number in an object, and is done. It never talks to a node."
-          zh: "kubectl 只修改对象里的一个数字，然后就结束了，它根本不知道是哪个节点。"
+          zh: "kubectl 只修改对象里的一个数字，然后就结束了，从不与节点通信。"
       - id: controller-creates
         correct: true
         text: { en: "A controller creates the pod, without knowing on which node it will run", zh: "控制器新建这个 Pod，但不知道它会在哪个节点上运行" }
@@ -112,8 +112,8 @@ questions:
       - id: stays-down
         text: { en: "It stays down until the control plane is back", zh: "在控制平面恢复之前，它一直停着" }
         explanation:
-          en: "Restarting a container does not need the control plane. Replacing a lost node does."
-          zh: "重启容器不需要控制平面；节点坏了要在别处补上，才需要。"
+          en: "Restarting a container does not need the control plane. Replacing the pods of a failed node does."
+          zh: "重启容器不需要控制平面，在别处重建故障节点上的 Pod 才需要。"
       - id: kubelet
         correct: true
         text: { en: "The kubelet on that node restarts it", zh: "由该节点上的 kubelet 重启" }
@@ -140,7 +140,7 @@ questions:
         text: { en: "Create B a minute later", zh: "晚一分钟再创建 B" }
         explanation:
           en: "One day A will take two minutes to start, and B will crash again. Don't guess how long A takes: check whether it answers."
-          zh: "总有一天，A 需要两分钟才能启动。等固定的时间，不如去看实际状态。"
+          zh: "哪天 A 启动花了两分钟，B 照样会崩溃。与其猜 A 要多久，不如检查它有没有响应。"
       - id: retry
         correct: true
         text: { en: "Let B try again until A answers", zh: "让 B 不断重试，直到 A 有响应" }

@@ -9,7 +9,7 @@ questions:
         text: { en: "create 5, mod 5, version 1", zh: "create 5，mod 5，version 1" }
         explanation:
           en: "The two puts are 2 and 3, and the tombstone is 4. The second delete finds nothing, so it gets no revision. The put at 5 begins a new generation."
-          zh: "前两次写入的 revision 是 2 和 3，墓碑是 4。第二次删除没有找到 key，不占 revision。5 处的写入开始新的 generation。"
+          zh: "前两次写入的 revision 是 2 和 3，墓碑是 4。第二次删除没有找到 key，不占 revision。最后一次写入是 revision 5，开始一个新的 generation。"
       - id: six
         text: { en: "create 6, mod 6, version 1", zh: "create 6，mod 6，version 1" }
         explanation:
@@ -51,20 +51,20 @@ questions:
         text: { en: "It is written if the key's version equals the number of updates that the client has seen", zh: "如果 key 的 version 等于客户端见过的更新次数，就写入" }
         explanation:
           en: "The version starts over when a key is created again, so it could match an object that the client has never seen."
-          zh: "key 重新创建后，version 会从头计数，可能恰好与一个客户端从未见过的对象相同。"
+          zh: "key 重新创建后，version 会从头计数，即使数字恰好对得上，也可能已经是客户端从未见过的另一个对象。"
 
   - id: compact-keeps
     kind: multiple
     prompt:
       en: "One key was put at 5, 8 and 12. Another was put at 6 and deleted at 9. Then the store ran `compact(9)`. Which of these still work?"
-      zh: "一个 key 在 5、8、12 写入，另一个在 6 写入、在 9 删除。随后执行 `compact(9)`。下面哪些操作仍然可行？"
+      zh: "一个 key 在 revision 5、8、12 各写入一次，另一个在 revision 6 写入、revision 9 删除。随后执行 `compact(9)`。下面哪些操作仍然可行？"
     options:
       - id: at-nine
         correct: true
         text: { en: "Reading the first key at revision 9", zh: "读取第一个 key 在 revision 9 的值" }
         explanation:
           en: "You can still read at the revision of the compaction. The change at 8 is the key's value at 9, so it is kept."
-          zh: "压缩到的那个 revision 本身可读。8 处写入的内容就是 9 时的值，所以保留了下来。"
+          zh: "压缩到的那个 revision 本身可读。revision 8 写入的内容就是这个 key 在 revision 9 的值，所以保留了下来。"
       - id: at-eight
         text: { en: "Reading the first key at revision 8", zh: "读取第一个 key 在 revision 8 的值" }
         explanation:
@@ -72,12 +72,12 @@ questions:
           zh: "记录虽然还在，但 8 早于压缩位置，对任何 key 都返回 ErrCompacted。"
       - id: watch-nine
         correct: true
-        text: { en: "Watching from 9, and getting the deletion at 9", zh: "从 9 开始 watch，并收到 9 处的删除" }
+        text: { en: "Watching from 9, and getting the deletion at 9", zh: "从 9 开始 watch，并收到 revision 9 的删除事件" }
         explanation:
           en: "A tombstone at the revision of the compaction is kept for exactly this purpose (since 3.5.16)."
           zh: "压缩位置上的墓碑就是为此保留的（从 3.5.16 起）。"
       - id: watch-eight
-        text: { en: "Watching from 8, and getting the change at 8 first", zh: "从 8 开始 watch，并先收到 8 处的改动" }
+        text: { en: "Watching from 8, and getting the change at 8 first", zh: "从 8 开始 watch，并先收到 revision 8 的改动" }
         explanation:
           en: "Some changes from 8 on may have been deleted, so the watch is canceled, with compact revision 9."
           zh: "8 之后的改动可能已经不完整，所以这个 watch 会被取消，响应中的 compact revision 是 9。"

@@ -19,7 +19,7 @@ questions:
         text: { en: "Entries 1 to 5, and the follower rejects the message as out of date", zh: "第 1 到 5 条，并且 Follower 以消息过时为由拒绝" }
         explanation:
           en: "The message is from the current term, and the entry at `prevLogIndex` matches, so the follower accepts it. If it refused, the leader would start looking for a mismatch that does not exist."
-          zh: "消息属于当前任期，前一个条目也一致，所以应该接受。如果拒绝，Leader 就会去查找并不存在的不一致。"
+          zh: "消息属于当前任期，前一个条目也一致，所以应该接受。如果拒绝，Leader 就会误以为日志不一致，白白往前查找。"
 
   - id: matching
     prompt:
@@ -35,7 +35,7 @@ questions:
       - id: committed
         text: { en: "They are committed", zh: "都已经提交" }
         explanation:
-          en: "Two copies may not be a majority. And even a majority of copies commits an entry only if it is from the current leader's term."
+          en: "Two copies are not necessarily a majority. And even a majority of copies commits an entry only if it is from the current leader's term."
           zh: "两个副本不一定是多数。即使是多数，也只有当前 Leader 任期内的条目才能凭副本数提交。"
       - id: terms
         text: { en: "They have the same terms, but the commands may differ", zh: "任期相同，但命令可能不同" }
@@ -127,18 +127,18 @@ questions:
       zh: "客户端发送 `append x A`，没有收到回复，于是重发给另一台服务器。两个条目都提交了。靠什么保证 A 只追加一次？"
     options:
       - id: leader
-        text: { en: "The leader, which looks for the command in its log before appending it", zh: "Leader，它在追加之前先检查日志里有没有这个命令" }
+        text: { en: "The leader, which looks for the command in its log before appending it", zh: "靠 Leader 在追加之前检查日志里有没有这个命令" }
         explanation:
           en: "The part of the log with the first command may have been deleted, or this leader may not have received it yet."
           zh: "包含第一次命令的那部分日志可能已经删除，也可能这个 Leader 还没有收到。"
       - id: machine
         correct: true
-        text: { en: "The state machine, which remembers the number and result of each client's last command", zh: "状态机，它记住每个客户端最后一个命令的序号和结果" }
+        text: { en: "The state machine, which remembers the number and result of each client's last command", zh: "靠状态机记住每个客户端最后一个命令的序号和结果" }
         explanation:
           en: "It is the same on all servers, it survives a change of leader, and it is part of the snapshot."
           zh: "状态机在所有服务器上都相同，更换 Leader 后依然存在，而且包含在快照里。"
       - id: raft
-        text: { en: "Raft, which never commits the same command twice", zh: "Raft，它不会把同一个命令提交两次" }
+        text: { en: "Raft, which never commits the same command twice", zh: "靠 Raft 保证同一个命令不会提交两次" }
         explanation:
           en: "Raft does not look at the contents of commands. It sees two different entries."
           zh: "Raft 不解析命令的内容，在它看来这是两个不同的条目。"
