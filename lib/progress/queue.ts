@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
 import type { Database } from "@/lib/db";
 import type { Report } from "@/lib/contract/report";
@@ -69,6 +70,8 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
   const mostPerPerson = Math.max(1, options.concurrency - 1);
   const slowLaneWidth = Math.max(1, Math.floor(options.concurrency / 2));
   const stopping = new AbortController();
+  // Each running grade listens.
+  setMaxListeners(0, stopping.signal);
   const running = new Map<Promise<void>, GradingJob>();
   let idle: (() => void)[] = [];
   let claims = 0;

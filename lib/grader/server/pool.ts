@@ -91,17 +91,23 @@ class Pool implements GraderPool {
         stop,
         performance.now() - begun,
       );
-    const signal = request.signal
-      ? AbortSignal.any([request.signal, this.#closing.signal])
-      : this.#closing.signal;
-    const slot = await this.#take(signal, request.slowLane);
-    if (slot === undefined) return report({ code: "cancelled" });
+    // Not `AbortSignal.any`: on Node 20, these long-lived signals would remember every grade.
+    const cancel = new AbortController();
+    const abort = () => cancel.abort();
+    const ends = [this.#closing.signal, request.signal];
+    for (const end of ends) {
+      if (end?.aborted) abort();
+      end?.addEventListener("abort", abort);
+    }
+    const slot = await this.#take(cancel.signal, request.slowLane);
     try {
-      return await this.#run(slot, request, manifest, signal);
+      if (slot === undefined) return report({ code: "cancelled" });
+      return await this.#run(slot, request, manifest, cancel.signal);
     } catch (error) {
       return report({ code: "infrastructure", message: String(error).slice(0, 500) });
     } finally {
-      this.#free(slot);
+      for (const end of ends) end?.removeEventListener("abort", abort);
+      if (slot !== undefined) this.#free(slot);
     }
   }
 
