@@ -116,6 +116,10 @@ function trust(entry: string): string {
     throw new MutantRefused(
       `A part of what is changed in ${file} is staged: stage all of it, or nothing.`,
     );
+  if (state === "??")
+    throw new MutantRefused(
+      `${file} is new, and a mutant is a change to committed files. Undo the mistake, commit the correct solution, then make the mistake again.`,
+    );
   if (state !== " M" && state !== "M ")
     throw new MutantRefused(
       `${file} is new, gone or no longer a plain file ("${state}"): a mutant changes files only.`,
