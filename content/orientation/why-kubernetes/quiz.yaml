@@ -56,7 +56,7 @@ questions:
   - id: twice
     prompt:
       en: "The same event reaches a controller twice, and each time it reconciles. Nothing has changed in between. What should the second reconcile do?"
-      zh: "同一个事件两次到达控制器，每次都触发调和，其间没有任何变化。第二次调和应当做什么？"
+      zh: "控制器两次收到同一个事件，每次都执行调和，其间没有任何变化。第二次调和应当做什么？"
     options:
       - id: same
         text: { en: "The same as the first one", zh: "与第一次相同" }
@@ -65,14 +65,14 @@ questions:
           zh: "如果第一次新建了一个 Pod，第二次也照做，就会多出一个。相同的只是代码，做什么取决于看到的状态。"
       - id: nothing
         correct: true
-        text: { en: "Look, find no difference, and write nothing", zh: "查看，发现没有差异，什么也不写入" }
+        text: { en: "Look, find no difference, and write nothing", zh: "检查一遍状态，发现没有差异，不做任何写入" }
         explanation:
           en: "A reconcile is idempotent. That makes repeated events harmless."
           zh: "调和是幂等的，所以重复的事件没有害处。"
       - id: remember
-        text: { en: "Notice that the event is a copy, and skip it", zh: "识别出这是重复的事件，直接跳过" }
+        text: { en: "Notice that the event is a duplicate, and skip it", zh: "识别出这是重复的事件，直接跳过" }
         explanation:
-          en: "It would have to remember every event, and still fail when one is lost. Looking at the state solves both."
+          en: "It would have to remember every event, and it would still fail if one were lost. Looking at the state solves both problems."
           zh: "那就得记住每个事件，而事件一旦丢失，照样出错。查看状态则能同时解决这两个问题。"
 
   - id: who
@@ -107,7 +107,7 @@ questions:
   - id: control-plane-down
     prompt:
       en: "The API server and all controllers are down. A container on a healthy node crashes. What happens?"
-      zh: "API Server 和所有控制器都宕机了。一个正常节点上的容器崩溃了。会怎样？"
+      zh: "API Server 和所有控制器都宕机了。这时，某个正常节点上有容器崩溃，结果会怎样？"
     options:
       - id: stays-down
         text: { en: "It stays down until the control plane is back", zh: "在控制平面恢复之前，它一直停着" }
@@ -128,7 +128,7 @@ questions:
 
   - id: order
     prompt:
-      en: "Your application B crashes when it starts before database A. What fits Kubernetes best?"
+      en: "Your application B crashes if it starts before database A. Which approach fits Kubernetes best?"
       zh: "应用 B 如果先于数据库 A 启动，就会崩溃。哪种做法最符合 Kubernetes 的思路？"
     options:
       - id: order-field
