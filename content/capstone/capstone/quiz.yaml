@@ -33,10 +33,10 @@ questions:
           en: "The rules are already in each node's kernel."
           zh: "转发规则已经写在各节点的内核里了。"
       - id: replace
-        text: { en: "Replacing the pods of a node that dies", zh: "为宕机节点上的 Pod 创建替补" }
+        text: { en: "Replacing the pods of a node that dies", zh: "在别处重建宕机节点上的 Pod" }
         explanation:
           en: "A replacement is a new object, and it has to be stored."
-          zh: "替补的 Pod 是新对象，必须先写入存储。"
+          zh: "重建的 Pod 是新对象，必须先写入存储。"
       - id: restart
         correct: true
         text: { en: "Restarting a crashed container", zh: "重启崩溃的容器" }

@@ -43,7 +43,7 @@ questions:
           zh: "那段时间它没有运行，日志里自然什么也没有。"
       - id: look
         correct: true
-        text: { en: "It does not have to: it compares what is wanted with what is there", zh: "不必知道：它只需对比想要的与现有的" }
+        text: { en: "It does not have to: it compares what is wanted with what is there", zh: "不必知道：它只需对比期望状态与实际状态" }
         explanation:
           en: "That is what level-triggered means. The controller sees how many pods are missing now, and creates them, whatever the reason."
           zh: "这就是水平触发的含义。它看到差了几个 Pod，一次补齐即可。"
@@ -55,8 +55,8 @@ questions:
 
   - id: twice
     prompt:
-      en: "The same event reaches a controller twice, and each time it reconciles. Nothing has changed in between. What should the second reconcile do?"
-      zh: "控制器两次收到同一个事件，每次都执行调和，其间没有任何变化。第二次调和应当做什么？"
+      en: "The same event reaches a controller twice, and each time it reconciles. Nothing else changes in between. What should the second reconcile do?"
+      zh: "控制器两次收到同一个事件，每次都执行调和，其间没有发生其他变化。第二次调和应当做什么？"
     options:
       - id: same
         text: { en: "The same as the first one", zh: "与第一次相同" }
@@ -135,7 +135,7 @@ questions:
         text: { en: "Tell Kubernetes in B's Deployment that A comes first", zh: "在 B 的 Deployment 里声明 A 先启动" }
         explanation:
           en: "There is no such field. And it would not help when A is restarted a week later."
-          zh: "没有这样的字段。而且一周之后 A 重启时，它也帮不上忙。"
+          zh: "没有这样的字段。就算有，一周后 A 重启时，它也帮不上忙。"
       - id: sleep
         text: { en: "Create B a minute later", zh: "晚一分钟再创建 B" }
         explanation:
