@@ -15,7 +15,7 @@ export const opening: Opening = {
       test: "missing.one",
       task: {
         en: "You asked Kubernetes for three pods, and only two are running. This function decides what to do about it. In line 6, replace the `0` with an expression for how many are missing. Then press Run.",
-        zh: "你向 Kubernetes 要了三个 Pod，现在只有两个在运行。该怎么办，由下面这个函数决定。请把第 6 行的 `0` 换成一个表达式，算出还缺几个，然后点击“运行”。",
+        zh: "你声明了 3 个副本，现在只有 2 个 Pod 在运行。该怎么办，由下面这个函数决定。请把第 6 行的 `0` 换成一个表达式，算出还缺几个，然后点击“运行”。",
       },
       hint: {
         en: "You want `desired` pods, and you have `actual.length`. Subtract one from the other.",

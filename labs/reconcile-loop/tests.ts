@@ -18,7 +18,7 @@ export default suite<Modules>((lab) => {
   lab.group("scaling", { en: "Stage 4: up and down", zh: "阶段 4：扩容与缩容" }, () =>
     scalingTests(lab),
   );
-  lab.group("deletion", { en: "Stage 5: on the way out", zh: "阶段 5：正在删除" }, () =>
+  lab.group("deletion", { en: "Stage 5: on the way out", zh: "阶段 5：处理删除中的对象" }, () =>
     deletionTests(lab),
   );
   lab.group(

@@ -63,6 +63,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByRole("tab", { name: "controller.ts", selected: true })).toBeVisible();
     await expect(page.getByRole("heading", { name: /^Stage 2 · / })).toBeInViewport();
     await expect(page.getByText(words.welcome.submit)).toBeVisible();
+    await expect(page.getByRole("button", { name: "Go on with Stage 2" })).toHaveCount(0);
     await expect(page.getByLabel("Code of reconcile.ts")).toHaveValue(
       /^\/\/ typed last[^]*actual\.slice/,
     );
@@ -79,7 +80,21 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByText("Done: A working control loop")).toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
-    await expect(goOn(page)).toBeVisible();
+    await goOn(page).click();
+    await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
+    await expect(goOn(page)).toHaveCount(0);
+  });
+
+  await test.step("the task stays at its stage when the panes are rearranged", async () => {
+    await page.setViewportSize({ width: 1000, height: 768 });
+    await expect(page.getByRole("separator", { name: words.pane.resizeBelow })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
+  });
+
+  await test.step("a request that the API server refuses names the line that made it", async () => {
+    await write("controller.ts", "name of plan.delete", "name in plan.delete");
+    await run(page).click();
+    await expect(result("drift.deletes")).toContainText(/Go to controller\.ts, line \d+/);
   });
 });
 
@@ -116,7 +131,9 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
   await page.getByRole("tab", { name: words.guide.hints }).click();
   await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
-  await goOn(page).click();
+  await expect(goOn(page)).toHaveCount(0);
+  await page.getByRole("tab", { name: words.guide.task }).click();
+  await stages.getByRole("button", { name: "Stage 3" }).click();
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
   await run(page).click();
   await expect(page.locator('[data-state="at-work"]')).toContainText("Stage 3: delays");

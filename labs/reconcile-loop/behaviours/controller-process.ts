@@ -8,6 +8,7 @@ import {
   type Watch,
   type WatchEvent,
 } from "@reconcile/api";
+import { withCallSites } from "./call-sites";
 import type { Modules } from "./student";
 
 export type Event = WatchEvent<Pod | ReplicaSet>;
@@ -59,7 +60,10 @@ export class ControllerProcess {
     this.#options = options;
     this.#remote = new RemoteApi(capabilities);
     const { client } = this.#remote;
-    this.api = { pods: client.pods(), replicaSets: client.replicaSets() };
+    this.api = {
+      pods: withCallSites(client.pods()),
+      replicaSets: withCallSites(client.replicaSets()),
+    };
   }
 
   async start(): Promise<void> {

@@ -34,7 +34,7 @@ export function missingTests(lab: Builder): void {
       const plan = t.student.reconcile.reconcile(1, [...there]);
       t.expect(plan.create, {
         en: "How many pods to create when 1 is wanted and 3 are there (the names of the other 2 belong in the delete list)",
-        zh: "想要 1 个 Pod，现有 3 个，多出的 2 个应写进 delete 列表。此时 create 的值",
+        zh: "想要 1 个 Pod，现有 3 个（多出的 2 个应写进 delete 列表），应当新建的个数",
       }).toBe(0);
       const names: readonly string[] = plan.delete;
       t.expect(there.filter((name) => names.includes(name)).length, {

@@ -11,6 +11,8 @@ export interface SceneOptions extends Pick<WorldOptions, "collectsGarbage" | "ru
   readonly pods?: number;
   /** Whether the controller hears of events; without them, the test calls {@link Scene.pass}. */
   readonly watches?: boolean;
+  /** Whether the picture marks pods that are not ready. In most tests no pod ever starts. */
+  readonly showsReadiness?: boolean;
   /** That of the run unless given. */
   readonly seed?: number;
 }
@@ -24,12 +26,15 @@ export class Scene {
   readonly #t: Context;
   readonly #process: ProcessHandle<ControllerProcess>;
 
-  constructor(t: Context, { watches = true, seed = t.seed, ...options }: SceneOptions) {
+  constructor(
+    t: Context,
+    { watches = true, showsReadiness = false, seed = t.seed, ...options }: SceneOptions,
+  ) {
     this.#t = t;
     this.sim = t.sim({ seed });
     let show: () => Json = () => null;
     this.world = new World(this.sim, { ...options, show: () => show() });
-    show = () => this.#show();
+    show = () => this.#show(showsReadiness);
     this.#process = this.sim.spawn(
       "controller",
       (cap) =>
@@ -135,16 +140,21 @@ export class Scene {
     await this.world.client.pods().patch(name, merge, patch);
   }
 
-  #show(): Json {
+  #show(showsReadiness: boolean): Json {
     return {
       desired: this.replicaSet?.spec?.replicas ?? null,
       "status.replicas": this.replicaSet?.status?.replicas ?? null,
       pods: this.world
         .objects<Pod>("pods")
         .filter(({ metadata }) => metadata?.labels?.app === "web")
-        .map(({ metadata }) => ({
+        .map(({ metadata, status }) => ({
           name: metadata?.name ?? "",
           ending: metadata?.deletionTimestamp !== undefined,
+          ...(showsReadiness && {
+            ready: (status?.conditions ?? []).some(
+              (one) => one.type === "Ready" && one.status === "True",
+            ),
+          }),
         })),
     };
   }

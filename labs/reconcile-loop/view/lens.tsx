@@ -4,7 +4,7 @@ import type { Pod } from "@reconcile/api";
 import { frameLabel } from "@/labs/world/view/words";
 import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { Pods } from "./pods";
-import { podsWords } from "./words";
+import { fieldNames, podsWords } from "./words";
 
 /** The lab's runs: desired and actual pods as in the lesson, and what the controller heard. */
 function Picture({ moment, locale }: PictureProps) {
@@ -14,7 +14,11 @@ function Picture({ moment, locale }: PictureProps) {
 
 interface Shown {
   readonly desired: number;
-  readonly pods: readonly { readonly name: string; readonly ending: boolean }[];
+  readonly pods: readonly {
+    readonly name: string;
+    readonly ending: boolean;
+    readonly ready?: boolean;
+  }[];
 }
 
 /** What behaviours/scene.ts puts into the API server's state. */
@@ -40,5 +44,5 @@ function message(frame: Json, locale: Locale): string {
   return `${request.method} ${path.replace(/^.*\/namespaces\/default\//, "")}`;
 }
 
-const lens: TraceLens = { message, Picture };
+const lens: TraceLens = { message, fieldNames, Picture };
 export default lens;

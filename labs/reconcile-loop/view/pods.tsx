@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { CSSProperties, ReactNode } from "react";
 import styles from "./reconcile-loop.module.css";
 
 export interface PodsWords {
@@ -7,12 +7,17 @@ export interface PodsWords {
   /** Read out for a place where a pod should be. */
   readonly missing: string;
   readonly ending: string;
+  readonly notReady: string;
 }
 
 export interface PodsProps {
   readonly words: PodsWords;
   readonly desired: number;
-  readonly pods: readonly { readonly name: string; readonly ending?: boolean }[];
+  readonly pods: readonly {
+    readonly name: string;
+    readonly ending?: boolean;
+    readonly ready?: boolean;
+  }[];
   /** What stands behind the desired pods. */
   readonly controls?: ReactNode;
   /** How a pod is drawn that is there; its name unless given. */
@@ -22,8 +27,9 @@ export interface PodsProps {
 /** Desired pods above the actual ones, so that a gap shows where one is missing. */
 export function Pods({ words, desired, pods, controls, pod = (name) => name }: PodsProps) {
   const staying = pods.filter(({ ending }) => ending !== true).length;
+  const nameLength = Math.max(5, ...pods.map(({ name }) => name.length));
   return (
-    <div className={styles.comparison}>
+    <div className={styles.comparison} style={{ "--name-length": nameLength } as CSSProperties}>
       <div className={styles.name}>
         {words.desired} <b>{desired}</b>
         {controls}
@@ -37,10 +43,11 @@ export function Pods({ words, desired, pods, controls, pod = (name) => name }: P
         {words.actual} <b>{staying}</b>
       </div>
       <ul className={styles.pods}>
-        {pods.map(({ name, ending = false }) => (
-          <li key={name} className={styles.pod} data-ending={ending}>
+        {pods.map(({ name, ending = false, ready }) => (
+          <li key={name} className={styles.pod} data-ending={ending} data-ready={ready}>
             {pod(name)}
             {ending && <small>{words.ending}</small>}
+            {ready === false && <small>{words.notReady}</small>}
           </li>
         ))}
         {places(desired - staying).map((place) => (

@@ -3,6 +3,32 @@ import type { PodsWords } from "./pods";
 
 /** What stands in the picture of desired and actual pods, in the lesson's figure and beside a failed test's lanes. */
 export const podsWords: Readonly<Record<Locale, PodsWords>> = {
-  en: { desired: "Desired", actual: "Actual", missing: "missing", ending: "ending" },
-  zh: { desired: "期望", actual: "实际", missing: "缺少", ending: "终止中" },
+  en: {
+    desired: "Desired",
+    actual: "Actual",
+    missing: "missing",
+    ending: "ending",
+    notReady: "not ready",
+  },
+  zh: { desired: "期望", actual: "实际", missing: "缺少", ending: "终止中", notReady: "未就绪" },
+};
+
+/** The fields of the API server's and the controller's states. */
+export const fieldNames = {
+  zh: {
+    watches: "watch 数",
+    requests: "最近的请求",
+    shows: "集群现状",
+    desired: "期望副本数",
+    pods: "Pod",
+    name: "名称",
+    ending: "终止中",
+    ready: "就绪",
+    "waiting for onEvent": "待处理的事件",
+    "lost on the way": "途中丢失的事件",
+    "last call": "上次调用",
+    event: "事件",
+    writes: "写入",
+    error: "错误",
+  },
 };

@@ -62,7 +62,7 @@ export const en = {
     assertion: { title: "A value was not as expected", help: "Compare the two values below." },
     threw: {
       title: "Your code threw an error",
-      help: "Read the error, then check the line it came from.",
+      help: "Start with the error’s message: it says what went wrong.",
     },
     stuck: {
       title: "The test can never finish",
@@ -164,7 +164,7 @@ export const zh: typeof en = {
   },
   failure: {
     assertion: { title: "结果与期望不符", help: "请对比下面的两个值。" },
-    threw: { title: "你的代码抛出了异常", help: "先看异常内容，再检查抛出异常的那一行。" },
+    threw: { title: "你的代码抛出了异常", help: "先看异常信息，它说明了出错的原因。" },
     stuck: {
       title: "测试永远无法结束",
       help: "有代码在等待一个永远不会有结果的 Promise：已经没有任何定时器、消息或任务能让它完成。",

@@ -102,7 +102,7 @@ export const zh: typeof en = {
   lab: {
     heading: "配套实验",
     minutes: "约 {minutes} 分钟",
-    split: "约 {first} + {rest} 分钟",
+    split: "约 {first} 分钟，进阶 {rest} 分钟",
     open: "打开实验",
     passed: "已在本机通过",
     verified: "已验证通过",

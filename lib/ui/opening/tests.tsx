@@ -1,6 +1,7 @@
 import { CircleCheck, CircleDashed, CircleX } from "lucide";
 import type { Failure, Position, Stop, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
+import { parserMessage } from "@/lib/i18n/parser-message";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import styles from "./opening.module.css";
@@ -69,7 +70,7 @@ function Why({ failure, locale, words }: Language & { readonly failure: Failure 
 
 /** Why a run ended before its tests did. */
 export function Stopped({ stop, locale, words }: Language & { readonly stop: Stop }) {
-  const message = stop.explanation?.[locale] ?? stop.message;
+  const message = stop.explanation?.[locale] ?? parserMessage(stop.message ?? "", locale);
   return (
     <div role="alert" className={styles.problem}>
       <b>{words.stop[stop.code].title}</b>

@@ -196,6 +196,7 @@ export function TraceViewer({
           <div className={styles.beside}>
             {picture}
             <States
+              lens={lens}
               model={model}
               moment={moment}
               before={before}

@@ -1,6 +1,7 @@
 "use client";
 import { ChevronUp, CircleAlert, CircleCheck, CircleX } from "lucide";
-import { useTranslations } from "next-intl";
+import { useLocale, useTranslations } from "next-intl";
+import { parserMessage } from "@/lib/i18n/parser-message";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "./context";
 import styles from "./editor-pane.module.css";
@@ -10,6 +11,7 @@ import { Icon } from "../primitives/icon";
 export function ProblemsPanel() {
   const t = useTranslations("workspace.problems");
   const { problems, goTo, monaco, problemsOpen: open, openProblems } = useWorkspace();
+  const locale = useLocale() === "zh" ? "zh" : "en";
   const errors = problems.some((problem) => problem.severity === "error");
   const tone = errors ? "fail" : problems.length > 0 ? "warn" : "ok";
   const mark = errors ? CircleX : problems.length > 0 ? CircleAlert : CircleCheck;
@@ -40,7 +42,7 @@ export function ProblemsPanel() {
                 )}
                 <span className={styles.message}>
                   <VisuallyHidden>{t(problem.severity)}: </VisuallyHidden>
-                  {problem.message}
+                  {parserMessage(problem.message, locale)}
                 </span>
                 <span className={styles.where}>
                   {problem.file}:{problem.line}

@@ -7,12 +7,13 @@ import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
 import styles from "./stage-nav.module.css";
 import { stageHeading } from "./use-go-to-stage";
+import { useLayout } from "./use-layout";
 import { useStages } from "./use-stages";
 
 /** The lab's stages in a row above the instructions: which are done, which one is next, and a way to each. */
 export function StageNav() {
   const t = useTranslations("workspace");
-  const { lab, say, run, goToStage } = useWorkspace();
+  const { lab, say, run, goToStage, pane, guideTab } = useWorkspace();
   const { done, current } = useStages();
 
   // Whoever comes back to a lab finds the instructions where they left off.
@@ -24,6 +25,24 @@ export function StageNav() {
     if (current && current !== lab.groups[0])
       stageHeading(say(current.title))?.scrollIntoView({ block: "start" });
   }, [isRead, current, lab, say]);
+
+  // A pane that moves into another arrangement loses its scroll position. If it is hidden there, this waits until it is shown.
+  const layout = useLayout();
+  const placedIn = useRef(layout);
+  const hasMoved = useRef(false);
+  useEffect(() => {
+    if (placedIn.current !== undefined && placedIn.current !== layout) hasMoved.current = true;
+    placedIn.current = layout;
+    if (!hasMoved.current || guideTab !== "task") return;
+    const frame = requestAnimationFrame(() => {
+      const heading = current && stageHeading(say(current.title));
+      if (!heading) return;
+      hasMoved.current = false;
+      const wentToStage = document.activeElement?.matches("#workspace-instructions h2");
+      if (!wentToStage && current !== lab.groups[0]) heading.scrollIntoView({ block: "start" });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [layout, pane, guideTab, current, lab, say]);
 
   return (
     <nav aria-label={t("stage.all")} className={styles.stages}>

@@ -9,6 +9,9 @@ export interface Run {
   readonly state: RunState;
   /** Ids of the stages that were finished, in this run or before it; undefined until the records have been read. */
   readonly done: readonly string[] | undefined;
+  /** The last run ended during this visit, and the student has not moved on to a stage since. */
+  readonly isFresh: boolean;
+  moveOn(): void;
   /** Runs the files as they are now; a run that is under way is superseded. */
   start(seed?: number): void;
   stop(): void;
@@ -22,6 +25,7 @@ export function useRun(
   const [state, dispatch] = useReducer(runReducer, { phase: "idle" });
   const current = useRef<{ id: number; abort: AbortController } | null>(null);
   const [done, setDone] = useState<readonly string[]>();
+  const [isFresh, setFresh] = useState(false);
   /** The same for a run that ends before the records have been read. */
   const doneSoon = useRef<Promise<readonly string[]>>(undefined);
 
@@ -58,6 +62,7 @@ export function useRun(
           const all = [...new Set([...before, ...now])];
           doneSoon.current = Promise.resolve(all);
           setDone(all);
+          setFresh(true);
           runs.keep(run, now);
           onReport?.(report, text);
         });
@@ -72,6 +77,8 @@ export function useRun(
     dispatch({ type: "stopped", id: running.id });
   }, []);
 
+  const moveOn = useCallback(() => setFresh(false), []);
+
   useEffect(() => () => current.current?.abort.abort(), []);
-  return { state, done, start, stop };
+  return { state, done, isFresh, moveOn, start, stop };
 }

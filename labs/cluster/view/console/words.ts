@@ -141,7 +141,7 @@ const en = {
 const zh: typeof en = {
   title: "你自己的 Kubernetes",
   summary: "把你写过的组件拼成一个集群：用 kubectl 操作它，给它制造故障，再带它完成八个任务。",
-  lesson: "阅读课文",
+  lesson: "阅读课程内容",
   compiling: "正在查找你已通过的实验……",
   yours: (mine, all) => `${all} 个组件中，有 ${mine} 个在运行你的代码。`,
   noneYours: "目前用的都是参考实现。每通过一个实验，对应的组件就会换成你的代码。",

@@ -131,17 +131,19 @@ export function Lanes({
             clipped(ctx, left - 8, axis, right - left + 8, height - axis, () =>
               paintMarks(ctx, scene),
             );
-            paintNames(ctx, scene, words.whole);
           },
-    [scene, height, words],
+    [scene, height],
   );
   const paintPointers = useMemo(
     () =>
       scene === undefined
         ? undefined
-        : (ctx: CanvasRenderingContext2D) =>
-            paintOverlay(ctx, scene, { at, time, pinned, hovered }),
-    [scene, at, time, pinned, hovered],
+        : (ctx: CanvasRenderingContext2D) => {
+            paintOverlay(ctx, scene, { at, time, pinned, hovered });
+            // Last, so that no line runs through a name.
+            paintNames(ctx, scene, words.whole);
+          },
+    [scene, at, time, pinned, hovered, words],
   );
   useCanvas(ground, plan?.width ?? 0, height, paintBase);
   useCanvas(overlay, plan?.width ?? 0, height, paintPointers);
@@ -229,7 +231,7 @@ function nameWidth(
   return Math.max(
     0,
     ...model.lanes.slice(0, 200).map((name) => {
-      ctx.font = name === "" ? `italic ${12 * unit}px ${sans}` : `${12 * unit}px ${mono}`;
+      ctx.font = name === "" ? `${12 * unit}px ${sans}` : `${12 * unit}px ${mono}`;
       return ctx.measureText(name === "" ? whole : name).width;
     }),
   );

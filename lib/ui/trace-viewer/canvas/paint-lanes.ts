@@ -23,9 +23,12 @@ export function paintGround(ctx: Context, scene: Scene): void {
     clipped(ctx, plan.left, plan.axis, plan.width - plan.left, plan.head - plan.axis, () =>
       paintTrack(ctx, scene),
     );
-  if (!plan.namesAbove) {
-    ctx.fillStyle = palette.of.line;
-    ctx.fillRect(plan.left - 0.5, plan.axis, 1, height - plan.axis);
+  ctx.fillStyle = palette.of.line;
+  if (!plan.namesAbove) ctx.fillRect(plan.left - 0.5, plan.axis, 1, height - plan.axis);
+  for (const row of plan.rows) {
+    const top = plan.head + row * plan.laneHeight - scene.scroll;
+    if (row > 0 && top >= plan.head)
+      ctx.fillRect(0, Math.round(top) - 0.5, plan.namesAbove ? plan.width : plan.left, 1);
   }
 }
 
@@ -216,13 +219,11 @@ function paintTrack(ctx: Context, scene: Scene): void {
   }
 }
 
-/** The axis of virtual time, and hair lines where its marks are. */
-export function paintAxis(ctx: Context, scene: Scene): void {
-  const { plan, view, scale, palette, model, locale, height } = scene;
+/** The marks of the axis that are in view: their pixel and their time. */
+function marksOf(scene: Scene): { readonly at: number; readonly time: number }[] {
+  const { plan, view, scale, model } = scene;
   const [first, last] = eventsInView(scene);
-  ctx.font = `${11 * plan.unit}px ${palette.sans}`;
-  ctx.textBaseline = "middle";
-  const ticks = ticksOf(
+  return ticksOf(
     model,
     scale,
     view.from,
@@ -230,25 +231,38 @@ export function paintAxis(ctx: Context, scene: Scene): void {
     (72 * plan.unit) / view.zoom,
     first,
     last,
-  );
-  clipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
-    let free = -Infinity;
-    for (const tick of ticks) {
-      const at = Math.round(xOf(plan, view, tick.at));
-      ctx.fillStyle = palette.of.line;
-      ctx.globalAlpha = 0.6;
-      ctx.fillRect(at - 0.5, plan.axis - 3, 1, height);
-      ctx.globalAlpha = 1;
-      const label = ms(Math.round(tick.time * 10) / 10, locale);
-      const half = ctx.measureText(label).width / 2;
-      if (at - half < free || at - half < plan.left) continue;
-      ctx.fillStyle = palette.of["fig-time"];
-      ctx.fillText(label, at - half, plan.axis / 2);
-      free = at + half + 10;
-    }
-  });
+  ).map(({ at, time }) => ({ at: Math.round(xOf(plan, view, at)), time }));
+}
+
+/** The axis of virtual time, and hair lines where its marks are. */
+export function paintAxis(ctx: Context, scene: Scene): void {
+  const { plan, palette, height } = scene;
   ctx.fillStyle = palette.of.line;
+  clipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
+    ctx.globalAlpha = 0.6;
+    for (const { at } of marksOf(scene)) ctx.fillRect(at - 0.5, plan.axis - 3, 1, height);
+  });
   ctx.fillRect(0, plan.axis - 0.5, plan.width, 1);
+}
+
+/** Left and right edge of a pointer's time on the axis. */
+export type Badge = readonly [left: number, right: number];
+
+/** The times of the axis' marks, except where a badge would cover them. */
+export function paintTimes(ctx: Context, scene: Scene, badges: readonly Badge[]): void {
+  const { plan, palette, locale } = scene;
+  ctx.font = `${11 * plan.unit}px ${palette.sans}`;
+  ctx.textBaseline = "middle";
+  ctx.fillStyle = palette.of["fig-time"];
+  let free = plan.left;
+  for (const { at, time } of marksOf(scene)) {
+    const label = ms(Math.round(time * 10) / 10, locale);
+    const half = ctx.measureText(label).width / 2;
+    if (at - half < free) continue;
+    free = at + half + 10;
+    if (!badges.some(([left, right]) => at + half + 4 > left && at - half - 4 < right))
+      ctx.fillText(label, at - half, plan.axis / 2);
+  }
 }
 
 /** Names of the lanes, before them or above them. */
@@ -262,24 +276,20 @@ export function paintNames(ctx: Context, scene: Scene, whole: string): void {
       if (row < 0) return;
       const top = plan.head + row * plan.laneHeight - scene.scroll;
       if (top > height || top + plan.laneHeight < plan.head) return;
-      ctx.fillStyle = palette.of["ink-1"];
-      if (name === "") ctx.font = `italic ${12 * plan.unit}px ${palette.sans}`;
+      if (name === "") ctx.font = `${12 * plan.unit}px ${palette.sans}`;
       const at = plan.namesAbove ? top + 9 * plan.unit : y(scene, lane);
       const text = fitText(
         ctx,
         name === "" ? whole : name,
         (plan.namesAbove ? plan.width : plan.left) - 14,
       );
-      ctx.lineWidth = 4;
-      ctx.lineJoin = "round";
-      ctx.strokeStyle = palette.of["surface-1"];
-      if (plan.namesAbove) ctx.strokeText(text, 6, at);
+      if (plan.namesAbove) {
+        ctx.fillStyle = palette.of["surface-1"];
+        ctx.fillRect(3, at - 7 * plan.unit, ctx.measureText(text).width + 6, 14 * plan.unit);
+      }
+      ctx.fillStyle = palette.of["ink-1"];
       ctx.fillText(text, plan.namesAbove ? 6 : 8, at);
       ctx.font = `${12 * plan.unit}px ${palette.mono}`;
-      if (row > 0) {
-        ctx.fillStyle = palette.of.line;
-        ctx.fillRect(0, Math.round(top) - 0.5, plan.namesAbove ? plan.width : plan.left, 1);
-      }
     });
   });
 }

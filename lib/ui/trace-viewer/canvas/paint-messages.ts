@@ -131,8 +131,10 @@ function word(ctx: Context, scene: Scene, { arrow, x0, y0, x1, y1 }: Line, place
   const text = fitText(ctx, scene.wordOf(send), length - 10 * plan.unit);
   const { width } = ctx.measureText(text);
   const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2, width };
+  const begins = middle.x - ((width / 2) * Math.abs(x1 - x0)) / length;
   if (
     text.length < fewestLetters ||
+    (plan.namesAbove && begins < plan.namesEnd) ||
     placed.some(
       (other) =>
         Math.hypot(other.x - middle.x, other.y - middle.y) <

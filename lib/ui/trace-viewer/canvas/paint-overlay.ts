@@ -2,7 +2,7 @@ import { placeOfTime } from "../model/scale";
 import { causesOf, effectsOf } from "../model/causes";
 import { ms } from "../words/format";
 import { xOf } from "./plan";
-import { clipped } from "./paint-lanes";
+import { type Badge, clipped, paintTimes } from "./paint-lanes";
 import { trace } from "./paint-messages";
 import { type Scene, point } from "./scene";
 
@@ -31,22 +31,24 @@ export function paintOverlay(
   clipped(ctx, plan.left, 0, plan.width - plan.left, height, () => {
     if (scene.focus !== undefined)
       upright(ctx, scene, scene.scale.at[scene.focus]!, palette.of.fail, [4, 3]);
-    if (pinned !== undefined)
-      upright(
-        ctx,
-        scene,
-        scene.scale.at[pinned] ?? scene.scale.start,
-        palette.of.warn,
-        [2, 2],
-        ms(model.time[pinned] ?? model.start, scene.locale),
-        palette.of["surface-1"],
-      );
+    const pin =
+      pinned === undefined
+        ? undefined
+        : upright(
+            ctx,
+            scene,
+            scene.scale.at[pinned] ?? scene.scale.start,
+            palette.of.warn,
+            [2, 2],
+            ms(model.time[pinned] ?? model.start, scene.locale),
+            palette.of["surface-1"],
+          );
     const place =
       scene.horizon ??
       (at >= 0 && model.time[at] === time
         ? scene.scale.at[at]!
         : placeOfTime(model, scene.scale, time));
-    upright(
+    const cursor = upright(
       ctx,
       scene,
       place,
@@ -54,6 +56,11 @@ export function paintOverlay(
       [],
       ms(scene.horizon === undefined ? time : Math.floor(time), scene.locale),
       palette.of["ink-inverse"],
+    );
+    paintTimes(
+      ctx,
+      scene,
+      [pin, cursor].filter((badge) => badge !== undefined),
     );
   });
   clipped(ctx, plan.left - 10, plan.axis, plan.width - plan.left + 10, height - plan.axis, () => {
@@ -73,10 +80,10 @@ function upright(
   dash: number[],
   label?: string,
   ink?: string,
-): void {
+): Badge | undefined {
   const { plan, view, palette, height } = scene;
   const at = xOf(plan, view, place);
-  if (at < plan.left - 1 || at > plan.width + 1) return;
+  if (at < plan.left - 1 || at > plan.width + 1) return undefined;
   ctx.strokeStyle = colour;
   ctx.lineWidth = 1.5;
   ctx.setLineDash(dash);
@@ -85,7 +92,7 @@ function upright(
   ctx.lineTo(at, height);
   ctx.stroke();
   ctx.setLineDash([]);
-  if (label === undefined || ink === undefined) return;
+  if (label === undefined || ink === undefined) return undefined;
   ctx.font = `600 ${11 * plan.unit}px ${palette.sans}`;
   const wide = ctx.measureText(label).width + 10;
   const left = Math.max(plan.left, Math.min(at - wide / 2, plan.width - wide));
@@ -96,6 +103,7 @@ function upright(
   ctx.fillStyle = ink;
   ctx.textBaseline = "middle";
   ctx.fillText(label, left + 5, plan.axis / 2);
+  return [left, left + wide];
 }
 
 function ring(

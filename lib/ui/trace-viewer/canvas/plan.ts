@@ -10,6 +10,8 @@ export interface Plan {
   /** Left edge of the plot: names of lanes stand before it, or above their lanes where there is no room. */
   readonly left: number;
   readonly namesAbove: boolean;
+  /** Right edge of the longest name. */
+  readonly namesEnd: number;
   readonly axis: number;
   readonly trackRow: number;
   /** Height of axis and fault track together: what stays in place while lanes scroll. */
@@ -51,6 +53,7 @@ export function planOf(
   return {
     width,
     namesAbove,
+    namesEnd: longestName + 10,
     axis,
     trackRow,
     head,

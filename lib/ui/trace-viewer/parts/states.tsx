@@ -3,10 +3,11 @@ import { memo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
-import type { Moment } from "../lens";
+import type { Moment, TraceLens } from "../lens";
 import { diffJson } from "../model/diff";
 import type { TraceModel } from "../model/trace-model";
 import { brief } from "../words/format";
+import { nameFields } from "../words/name-fields";
 import { Glyph } from "./glyph";
 import { JsonView } from "./json-view";
 import styles from "./parts.module.css";
@@ -19,6 +20,7 @@ interface StatesProps {
   readonly pinned: boolean;
   readonly hidden: ReadonlySet<string>;
   readonly locale: Locale;
+  readonly lens?: TraceLens | undefined;
 }
 
 /** Each process's own state at this moment, and what has changed in it. */
@@ -29,6 +31,7 @@ export const States = memo(function States({
   pinned,
   hidden,
   locale,
+  lens,
 }: StatesProps) {
   const words = traceWords[locale];
   // Those that never show a state have nothing to say here, unless they are down or paused.
@@ -47,8 +50,11 @@ export const States = memo(function States({
       {pinned && before !== undefined && <p className={styles.quiet}>{words.pin.since}</p>}
       <ul>
         {shown.map((name) => {
-          const state = moment.states.get(name);
-          const changes = before === undefined ? [] : diffJson(before.states.get(name), state);
+          const state = nameFields(moment.states.get(name), locale, lens);
+          const changes =
+            before === undefined
+              ? []
+              : diffJson(nameFields(before.states.get(name), locale, lens), state);
           return (
             <li
               key={name}

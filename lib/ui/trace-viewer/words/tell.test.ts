@@ -30,7 +30,7 @@ describe("an event as a sentence", () => {
     expect(say(2)).toBe("n1 sends x to n2; it is lost");
     expect(say(3)).toBe("x from n1 to n2 is lost on the way");
     expect(say(4)).toBe("n2 gets Vote from n1, sent 2.5 ms before");
-    expect(say(4, "zh")).toBe("n2 收到 n1 的 Vote，2.5 ms 前发出");
+    expect(say(4, "zh")).toBe("n2 收到 n1 的 Vote，耗时 2.5 ms");
   });
 
   it("takes nothing but a text from a lens, which reads what a student's code has sent", () => {
@@ -169,4 +169,11 @@ describe("JSON in short", () => {
     );
     expect(brief("a very long text", 8)).toBe("a very …");
   });
+});
+
+it("names a state's fields as the lens does in the reader's language", () => {
+  const run = modelOf(traceOf(["n1"], [[0, "n1", "state", -1, { calls: [{ ok: 1, n: 2 }] }]]));
+  const lens = { fieldNames: { zh: { calls: "调用", ok: "成功" } } };
+  expect(tell(run, 0, "zh", lens)).toContain("{ 调用: [{ 成功: 1, n: 2 }] }");
+  expect(tell(run, 0, "en", lens)).toContain("{ calls: [{ ok: 1, n: 2 }] }");
 });

@@ -8,6 +8,7 @@ import { End } from "../model/arrows";
 import type { TraceModel } from "../model/trace-model";
 import { tellFault } from "./tell-fault";
 import { brief, ms } from "./format";
+import { nameFields } from "./name-fields";
 import { tellState } from "./tell-state";
 
 /** What names a message where the lens does not: the field that says which kind it is, or the whole in short. */
@@ -99,7 +100,12 @@ export function tell(
       return words[kind](fault === undefined ? brief(detail) : tellFault(fault, locale));
     }
     case "state":
-      return tellState(process, detail, stateBefore(model, index), locale);
+      return tellState(
+        process,
+        nameFields(detail, locale, lens),
+        nameFields(stateBefore(model, index), locale, lens),
+        locale,
+      );
     case "log": {
       const fields = field(detail, "fields");
       const said = `${textField(detail, "message")}${fields === undefined ? "" : ` ${brief(fields, 120)}`}`;

@@ -21,6 +21,8 @@ function tokenReader(): (name: string) => string {
 function applyTheme(api: MonacoApi): void {
   const token = tokenReader();
   const dark = document.documentElement.dataset.theme === "dark";
+  // Chinese has no italics; a browser would only slant it.
+  const isChinese = document.documentElement.lang.startsWith("zh");
   const rule = (name: string, color: string, fontStyle?: string) => ({
     token: name,
     foreground: token(color).slice(1),
@@ -31,7 +33,7 @@ function applyTheme(api: MonacoApi): void {
     inherit: true,
     rules: [
       rule("", "--ink-1"),
-      rule("comment", "--ink-3", "italic"),
+      rule("comment", "--ink-3", isChinese ? undefined : "italic"),
       rule("keyword", "--accent"),
       rule("string", "--ok"),
       rule("regexp", "--fail"),

@@ -5,6 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import { RunPicture } from "@/lib/ui/trace-viewer/run-picture";
 import { useWorkspace } from "../context";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import { Place } from "./place";
 import styles from "./results.module.css";
 import { ValueDiff } from "./value-diff";
@@ -31,7 +32,9 @@ export function FailureDetails({
   return (
     <>
       <p className={styles.says}>
-        {failure.message ? say(failure.message) : words(`${failure.code}.title`)}
+        <WholeNames
+          text={failure.message ? say(failure.message) : words(`${failure.code}.title`)}
+        />
         {compared &&
           failure.message &&
           !/[.!?:…。！？：]$/u.test(say(failure.message)) &&

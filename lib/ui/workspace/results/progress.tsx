@@ -3,7 +3,7 @@ import { Progress as Base } from "@base-ui/react/progress";
 import { useTranslations } from "next-intl";
 import styles from "./results.module.css";
 
-/** How many of the tests pass, as words and as a bar. `goal` names what they lead to, where that is not the whole lab. */
+/** How many of the tests pass, as words and as a bar. `goal` says which tests are counted, in a lab where that changes. */
 export function Progress({
   passed,
   total,

@@ -45,7 +45,12 @@ export function ReportResults({
       {report.tests.length > 0 && (
         <Progress
           {...(view.toMilestone ?? { passed: view.passed, total: view.total })}
-          goal={view.toMilestone && lab.milestone && say(lab.milestone.title)}
+          goal={
+            lab.milestone &&
+            (view.toMilestone
+              ? say(lab.milestone.title)
+              : stage("wholeLab", { count: lab.groups.length }))
+          }
         />
       )}
       {report.stop && <StopNotice stop={report.stop} seed={report.seed} engine={report.engine} />}

@@ -9,15 +9,20 @@ import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import styles from "./results.module.css";
 
-/** A run has finished a stage: a good place to stop, and the way on. */
+/** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({ id, next }: { readonly id: string; readonly next: string }) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, goToStage, unreadLesson } = useWorkspace();
+  const { lab, say, run, goToStage, unreadLesson } = useWorkspace();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
   };
   const reached = lab.milestone?.stage === id ? lab.milestone : undefined;
+  if (!run.isFresh) return null;
+  function goOn(): void {
+    run.moveOn();
+    goToStage(next);
+  }
   return (
     <Notice
       tone="ok"
@@ -32,7 +37,7 @@ export function StageFinished({ id, next }: { readonly id: string; readonly next
         {t(reached ? "stopOrGoOn" : "next", { title: title(next), minutes: lab.stages[next] ?? 0 })}
       </p>
       <div className={styles.ways}>
-        <Button size="small" kind="primary" onClick={() => goToStage(next)}>
+        <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />
         </Button>
         {reached && unreadLesson && (

@@ -12,8 +12,9 @@ import {
   Timer,
   Wrench,
 } from "lucide";
-import { useTranslations } from "next-intl";
+import { useLocale, useTranslations } from "next-intl";
 import type { Stop } from "@/lib/contract/report";
+import { parserMessage } from "@/lib/i18n/parser-message";
 import { Button } from "../../primitives/button";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
@@ -46,10 +47,13 @@ export function StopNotice({
   const words = useTranslations("grading.stop");
   const { lab, say, run, submit } = useWorkspace();
   const submission = useTranslations("workspace.submit");
+  const locale = useLocale() === "zh" ? "zh" : "en";
   const running = lab.tests.find((test) => test.id === stop.test);
   const kind = stopKind(stop.code);
   const { icon, tone } = looks[kind];
-  const message = stop.explanation ? say(stop.explanation) : stop.message;
+  const message = stop.explanation
+    ? say(stop.explanation)
+    : parserMessage(stop.message ?? "", locale);
   return (
     <div className={styles.stop} data-tone={tone} data-kind={kind}>
       <p className={styles.stopKind}>

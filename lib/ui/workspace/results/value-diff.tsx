@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import { type DiffRow, lineDiff } from "./line-diff";
 import styles from "./results.module.css";
 
@@ -22,11 +23,15 @@ function TwoValues({ expected, actual }: Values) {
     <dl className={styles.values}>
       <dt data-side="expected">{words("expected")}</dt>
       <dd>
-        <code>{expected}</code>
+        <code>
+          <WholeNames text={expected} />
+        </code>
       </dd>
       <dt data-side="actual">{words("actual")}</dt>
       <dd>
-        <code>{actual}</code>
+        <code>
+          <WholeNames text={actual} />
+        </code>
       </dd>
     </dl>
   );

@@ -89,6 +89,12 @@ describe("a report as it is shown", () => {
     expect(second.firstFailure?.id).toBe("later");
   });
 
+  it("does not call the stage that was reached not begun after a compile error", () => {
+    const broken = report({ tests: [], stop: { code: "compile-error" } });
+    expect(viewReport(lab, ran(broken, "basics")).groups[1]?.state).toBe("begun");
+    expect(viewReport(lab, ran(broken)).groups[1]?.state).toBe("not-begun");
+  });
+
   it("does not hold against a student what is still to come, even where some of it works", () => {
     const more = {
       ...lab,

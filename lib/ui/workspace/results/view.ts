@@ -72,8 +72,11 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
     })),
     before,
   );
+  // A run that ended early, as with a typing error, does not take back the stage that the student had reached.
+  const reached = report.stop && stages.find(({ id }) => !before.includes(id));
   const groups = stages.map((group): GroupView => {
-    const state = states.get(group.id) ?? "not-begun";
+    const found = states.get(group.id) ?? "not-begun";
+    const state = found === "not-begun" && group === reached ? "begun" : found;
     const tests =
       state === "not-begun"
         ? notBegun(group.tests)

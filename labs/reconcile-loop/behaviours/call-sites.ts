@@ -1,0 +1,24 @@
+import { StatusError } from "@reconcile/api";
+
+/**
+ * The same client, whose refusals have the stack of the call that asked. A refusal is made when the answer arrives, and by then no line of
+ * the student's is on the stack.
+ */
+export function withCallSites<Client extends object>(client: Client): Client {
+  return new Proxy(client, {
+    get(target, name) {
+      const member: unknown = Reflect.get(target, name);
+      if (typeof member !== "function") return member;
+      return (...args: unknown[]): unknown => {
+        const call = new Error();
+        const result: unknown = Reflect.apply(member, target, args);
+        if (!(result instanceof Promise)) return result;
+        return result.catch((error: unknown) => {
+          if (error instanceof StatusError)
+            Reflect.defineProperty(error, "stack", { value: call.stack });
+          throw error;
+        });
+      };
+    },
+  });
+}
