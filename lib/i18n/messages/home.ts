@@ -118,7 +118,7 @@ export const en = {
     "clustering-an-app": "Moving in",
     "asking-questions": "Asking",
     contributing: "Contributing",
-    "open-source-business": "Earning",
+    "open-source-business": "Business",
     capstone: "Your own Kubernetes",
   },
 };
@@ -235,7 +235,7 @@ export const zh: typeof en = {
     "clustering-an-app": "应用上集群",
     "asking-questions": "提问",
     contributing: "贡献",
-    "open-source-business": "盈利",
+    "open-source-business": "商业模式",
     capstone: "你自己的 Kubernetes",
   },
 };
