@@ -42,7 +42,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await run(page).click();
     await expect(result("missing.one")).toHaveAttribute("data-status", "passed");
     await expect(opening.getByRole("button", { name: "Delete web-c" })).toBeVisible();
-    await expect(result("missing.surplus")).toContainText("actual-2");
+    await expect(result("missing.surplus")).toContainText("your delete list is []");
   });
 
   await test.step("a typing error is named, and the task stays", async () => {
@@ -80,7 +80,14 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByText("Done: A working control loop")).toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
+    await expect(page.getByText("the bar will count the whole lab")).toBeVisible();
+    const shownStage = page
+      .getByRole("navigation", { name: words.stage.all })
+      .locator("[aria-current]");
+    await expect(shownStage).toContainText("Stage 2");
     await goOn(page).click();
+    await expect(shownStage).toContainText("Stage 3");
+    await expect(page.getByRole("progressbar")).toContainText("The whole lab");
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
     await expect(goOn(page)).toHaveCount(0);
   });

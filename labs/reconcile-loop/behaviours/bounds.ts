@@ -29,7 +29,7 @@ export function statusTests(lab: Builder): void {
       await scene.rest();
       const before = scene.writes.length;
       await scene.labelPod("web-b");
-      await scene.rest();
+      await scene.restWhile("no needless writes", () => scene.writes[before]);
       t.expect(scene.writes.slice(before), {
         en: "What the controller writes when 3 pods are wanted, 3 are there, and the status says so",
         zh: "想要 3 个 Pod，现有 3 个，status 也是 3，此时控制器写入的内容",

@@ -33,14 +33,18 @@ export function scalingTests(lab: Builder): void {
     { en: "Pods that are not ready go first", zh: "先删除未就绪的 Pod" },
     async (t) => {
       const scene = await Scene.of(t, { pods: 4, replicas: 4, showsReadiness: true });
-      for (const name of ["web-a", "web-c", "web-d"]) await scene.getReady(name);
+      const ready = ["web-a", "web-c", "web-d"];
+      for (const name of ready) await scene.getReady(name);
       await scene.rest();
       await scene.scale(3);
-      await scene.rest();
+      await scene.restWhile("ready pods stay", () => {
+        const gone = ready.find((name) => !scene.names.includes(name));
+        return gone && `DELETE ${gone}`;
+      });
       t.expect(scene.names, {
         en: "Pods that are left after scaling from 4 to 3, when all but web-b were ready",
         zh: "4 个 Pod 中只有 web-b 未就绪。缩容到 3 个后，留下的 Pod",
-      }).toEqual(["web-a", "web-c", "web-d"]);
+      }).toEqual(ready);
     },
   );
 }

@@ -32,15 +32,15 @@ export function missingTests(lab: Builder): void {
     (t) => {
       const there = ["web-a", "web-b", "web-c"];
       const plan = t.student.reconcile.reconcile(1, [...there]);
-      t.expect(plan.create, {
-        en: "How many pods to create when 1 is wanted and 3 are there (the names of the other 2 belong in the delete list)",
-        zh: "想要 1 个 Pod，现有 3 个（多出的 2 个应写进 delete 列表），应当新建的个数",
-      }).toBe(0);
       const names: readonly string[] = plan.delete;
       t.expect(there.filter((name) => names.includes(name)).length, {
-        en: `How many pods to delete when 1 is wanted and 3 are there; your list is ${JSON.stringify(names)}`,
-        zh: `想要 1 个 Pod，现有 3 个，应当删除的个数；你列出的是 ${JSON.stringify(names)}`,
+        en: `How many pods to delete when 1 is wanted and 3 are there (your delete list is ${JSON.stringify(names)})`,
+        zh: `想要 1 个 Pod，现有 3 个，应当删除的个数（你的 delete 列表是 ${JSON.stringify(names)}）`,
       }).toBe(2);
+      t.expect(plan.create, {
+        en: "There are too many pods already, so none should be created. How many your function creates",
+        zh: "Pod 已经多了，不该再新建。你的函数要新建的个数",
+      }).toBe(0);
     },
   );
 

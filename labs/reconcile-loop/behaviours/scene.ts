@@ -1,4 +1,4 @@
-import type { ProcessHandle, Simulation } from "@/lib/sim";
+import { InvariantViolation, type ProcessHandle, type Simulation } from "@/lib/sim";
 import { lineOf, World, type WorldOptions } from "@/labs/world/world";
 import type { Json, Pod, ReplicaSet } from "@reconcile/api";
 import { ControllerProcess } from "./controller-process";
@@ -97,6 +97,14 @@ export class Scene {
   /** Time for everything to happen that follows from what was done; too little for the connection's pings, which would fill the picture. */
   async rest(ms = 1_500): Promise<void> {
     await this.sim.advance(ms);
+  }
+
+  /** Like {@link rest}, but stops at the request that breaks the rule, so that the trace opens there. The test must then fail. */
+  async restWhile(rule: string, mistake: () => string | undefined): Promise<void> {
+    this.sim.invariant(rule, mistake);
+    await this.rest().catch((error: unknown) => {
+      if (!(error instanceof InvariantViolation)) throw error;
+    });
   }
 
   /** A pod that the ReplicaSet owns. */

@@ -29,7 +29,7 @@ function podsOf(state: Json | undefined): Shown | undefined {
   return shows?.pods && { desired: shows.desired ?? 0, pods: shows.pods };
 }
 
-/** `DELETE pods/web-a`, `DELETED web-a`: namespace, version and the object's other fields say nothing here. */
+/** `DELETE web-a`, `GET pods`, `DELETED web-a`: short enough for an arrow. Namespace, version and the object's other fields say nothing here. */
 function message(frame: Json, locale: Locale): string {
   const { request, text = "" } = frame as {
     readonly request?: { readonly method: string; readonly url: string };
@@ -41,7 +41,8 @@ function message(frame: Json, locale: Locale): string {
   }
   if (request === undefined) return frameLabel(frame, locale);
   const [path = ""] = request.url.split("?");
-  return `${request.method} ${path.replace(/^.*\/namespaces\/default\//, "")}`;
+  const [resource, ...object] = path.replace(/^.*\/namespaces\/default\//, "").split("/");
+  return `${request.method} ${object.join("/") || resource}`;
 }
 
 const lens: TraceLens = { message, fieldNames, Picture };

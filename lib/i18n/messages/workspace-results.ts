@@ -7,6 +7,8 @@ export const en = {
     notBegun: "not begun",
     further: "Going further",
     wholeLab: "The whole lab: all {count} stages",
+    countsAll:
+      "If you go on, the bar will count the whole lab, where you are at {passed} of {total}.",
     reached: "Done: {title}",
     stopOrGoOn:
       "This is a good place to stop. If you want more, up next is {title}, about {minutes} minutes.",
@@ -101,6 +103,7 @@ export const zh: typeof en = {
     notBegun: "还没开始",
     further: "进阶",
     wholeLab: "整个实验（共 {count} 个阶段）",
+    countsAll: "接着做的话，进度条会改为统计整个实验：共 {total} 个测试，你已通过 {passed} 个。",
     reached: "完成：{title}",
     stopOrGoOn: "可以在这里歇一歇，也可以接着做{title}，大约 {minutes} 分钟。",
     read: "阅读课程内容",

@@ -147,12 +147,14 @@ export function TraceViewer({
           <Button
             size="small"
             kind="quiet"
+            className={styles.enlarge}
+            title={words.enlarge}
             onClick={() => {
               player.stop();
               onEnlarge(run.at);
             }}
           >
-            <Icon of={Maximize} size={16} /> {words.enlarge}
+            <Icon of={Maximize} size={16} /> <span>{words.enlarge}</span>
           </Button>
         )}
       </div>

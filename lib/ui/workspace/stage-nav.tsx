@@ -8,13 +8,16 @@ import { useWorkspace } from "./context";
 import styles from "./stage-nav.module.css";
 import { stageHeading } from "./use-go-to-stage";
 import { useLayout } from "./use-layout";
+import { useShownStage } from "./use-shown-stage";
 import { useStages } from "./use-stages";
 
-/** The lab's stages in a row above the instructions: which are done, which one is next, and a way to each. */
+/** The lab's stages in a row above the instructions: which are done, which one is being read, and a way to each. */
 export function StageNav() {
   const t = useTranslations("workspace");
   const { lab, say, run, goToStage, pane, guideTab } = useWorkspace();
   const { done, current } = useStages();
+  const nav = useRef<HTMLElement>(null);
+  const shown = useShownStage(nav);
 
   // Whoever comes back to a lab finds the instructions where they left off.
   const opened = useRef(false);
@@ -45,14 +48,14 @@ export function StageNav() {
   }, [layout, pane, guideTab, current, lab, say]);
 
   return (
-    <nav aria-label={t("stage.all")} className={styles.stages}>
+    <nav ref={nav} aria-label={t("stage.all")} className={styles.stages}>
       <ol>
         {lab.groups.map((group, index) => (
           <li key={group.id} data-milestone={group.id === lab.milestone?.stage || undefined}>
             <button
               type="button"
               title={`${say(group.title)} · ${t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}`}
-              aria-current={group === current ? "step" : undefined}
+              aria-current={group.id === shown ? "step" : undefined}
               data-done={done.has(group.id) || undefined}
               onClick={() => goToStage(group.id)}
             >

@@ -128,8 +128,12 @@ function word(ctx: Context, scene: Scene, { arrow, x0, y0, x1, y1 }: Line, place
   )
     return;
   ctx.font = `${10.5 * plan.unit}px ${palette.sans}`;
-  const text = fitText(ctx, scene.wordOf(send), length - 10 * plan.unit);
-  const { width } = ctx.measureText(text);
+  // A label that nearly fits is set a little narrower instead of cut: its end is often the name that matters.
+  const whole = scene.wordOf(send);
+  const room = length - 4 * plan.unit;
+  const nearlyFits = ctx.measureText(whole).width * 0.8 <= room;
+  const text = nearlyFits ? whole : fitText(ctx, whole, length - 10 * plan.unit);
+  const width = Math.min(ctx.measureText(text).width, room);
   const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2, width };
   const begins = middle.x - ((width / 2) * Math.abs(x1 - x0)) / length;
   if (
@@ -151,9 +155,9 @@ function word(ctx: Context, scene: Scene, { arrow, x0, y0, x1, y1 }: Line, place
   ctx.lineWidth = 3;
   ctx.lineJoin = "round";
   ctx.strokeStyle = palette.of["surface-1"];
-  ctx.strokeText(text, -width / 2, -2);
+  ctx.strokeText(text, -width / 2, -2, width);
   ctx.fillStyle = palette.of["fig-message"];
-  ctx.fillText(text, -width / 2, -2);
+  ctx.fillText(text, -width / 2, -2, width);
   ctx.restore();
 }
 

@@ -24,7 +24,7 @@ export function ReportResults({
 }) {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, say, files, problems, showPane, openProblems } = useWorkspace();
+  const { lab, say, files, problems, showPane, openProblems, run: latest } = useWorkspace();
   const { report } = run;
   const view = viewReport(lab, run);
   const text = useFiles(files);
@@ -33,6 +33,10 @@ export function ReportResults({
     ? problems.filter((problem) => problem.severity === "error").length
     : 0;
   const allPass = report.verdict === "passed" && !onServer;
+  // The bar turns to the whole lab when the student leaves the milestone's card, so that it does not shrink at the next success.
+  const hasMovedOn = !onServer && !latest.isFresh && view.finished?.id === lab.milestone?.stage;
+  const toMilestone = hasMovedOn ? undefined : view.toMilestone;
+  const whole = { passed: view.passed, total: view.total };
 
   function showProblems(): void {
     showPane("editor");
@@ -44,10 +48,10 @@ export function ReportResults({
     <>
       {report.tests.length > 0 && (
         <Progress
-          {...(view.toMilestone ?? { passed: view.passed, total: view.total })}
+          {...(toMilestone ?? whole)}
           goal={
             lab.milestone &&
-            (view.toMilestone
+            (toMilestone
               ? say(lab.milestone.title)
               : stage("wholeLab", { count: lab.groups.length }))
           }
@@ -68,7 +72,7 @@ export function ReportResults({
         </Notice>
       )}
       {report.verdict === "passed" && <Passed />}
-      {view.finished && !onServer && <StageFinished {...view.finished} />}
+      {view.finished && !onServer && <StageFinished {...view.finished} whole={whole} />}
       {report.tests.length > 0 &&
         view.groups.map((group) => (
           <Fragment key={group.id}>

@@ -10,7 +10,15 @@ import { useWorkspace } from "../context";
 import styles from "./results.module.css";
 
 /** A run has just finished a stage: a good place to stop, and the way on. */
-export function StageFinished({ id, next }: { readonly id: string; readonly next: string }) {
+export function StageFinished({
+  id,
+  next,
+  whole,
+}: {
+  readonly id: string;
+  readonly next: string;
+  readonly whole: { readonly passed: number; readonly total: number };
+}) {
   const t = useTranslations("workspace.stage");
   const { lab, say, run, goToStage, unreadLesson } = useWorkspace();
   const title = (stage: string) => {
@@ -36,6 +44,7 @@ export function StageFinished({ id, next }: { readonly id: string; readonly next
       <p className={styles.next}>
         {t(reached ? "stopOrGoOn" : "next", { title: title(next), minutes: lab.stages[next] ?? 0 })}
       </p>
+      {reached && <p className={styles.next}>{t("countsAll", whole)}</p>}
       <div className={styles.ways}>
         <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />
