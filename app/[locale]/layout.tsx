@@ -12,7 +12,7 @@ import { preloadFonts } from "@/lib/ui/fonts";
 import { Footer } from "@/lib/ui/shell/footer";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
-import { Header } from "@/lib/ui/shell/header";
+import { Header, headerId } from "@/lib/ui/shell/header";
 import headerStyles from "@/lib/ui/shell/header.module.css";
 import { SoftNavigation } from "@/lib/ui/shell/soft-navigation";
 import { Account } from "./_account/account.client";
@@ -46,6 +46,8 @@ export default async function LocaleLayout({ children, params }: Props) {
     <html lang={languageTag[locale]} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: headScript }} />
+        {/* A slow computer would paint half of the header, and its buttons would then jump. */}
+        <link rel="expect" href={`#${headerId}`} blocking="render" />
       </head>
       <body>
         <Header
