@@ -181,7 +181,7 @@ export async function readJson(request: Request, maxBytes: number): Promise<unkn
   const bytes = await readBytes(request, maxBytes);
   try {
     const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    if (!escapedNul.test(text)) return JSON.parse(text);
+    if (!text.includes("\\u0000") || !escapedNul.test(text)) return JSON.parse(text);
   } catch {
     // Said below.
   }

@@ -10,6 +10,8 @@ export type Answer = (request: IncomingMessage, response: ServerResponse) => Pro
  * server closes a student's connection just as the next save arrives on it.
  */
 const keepAliveTimeout = 75_000;
+/** Connections that may wait to be accepted. A whole school can arrive at once, and one that is dropped retries only after seconds. */
+const backlog = 4096;
 
 /**
  * The site's HTTP server around `answer`. Unless a trusted proxy says where its clients come from, what a client says of that
@@ -31,7 +33,7 @@ export function siteServer(answer: Answer, { trustProxy }: { trustProxy: boolean
 /** Starts to listen. Rejects with what a person must put right. */
 export async function listen(server: Server, port: number, host: string): Promise<void> {
   try {
-    await once(server.listen(port, host), "listening");
+    await once(server.listen({ port, host, backlog }), "listening");
   } catch (error) {
     throw new Error(reason(error as NodeJS.ErrnoException, port));
   }
