@@ -156,6 +156,12 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
   await page.reload();
   await expect(page.getByRole("button", { name: words.edit.tabMoves })).toBeVisible();
 
+  await page.locator(".view-line").first().click({ button: "right" });
+  const menu = page.locator(".monaco-menu-container > .monaco-scrollable-element");
+  await expect(menu).toHaveCSS("background-color", /^rgb\(/);
+  await page.keyboard.press("Escape");
+  await expect(menu).toBeHidden();
+
   await more(page, words.tools.solution);
   await expect(page.getByRole("dialog", { name: words.solution.warnTitle })).toBeVisible();
   await page.getByRole("button", { name: words.solution.show }).click();

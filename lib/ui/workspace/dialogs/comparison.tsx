@@ -96,7 +96,7 @@ function SideBySide({
       for (const each of Object.values(models)) each.dispose();
     };
   }, [api, path, left, right, fontSize, wrap]);
-  return <div ref={place} className={styles.diff} />;
+  return <div ref={place} className={`${styles.diff} monaco-component`} />;
 }
 
 const signs = { same: "", expected: "−", actual: "+" };

@@ -53,6 +53,8 @@ export function MonacoEditor({
     <Editor
       path={`file:///${path}`}
       theme={themeName}
+      // Monaco puts its context menu beside the editor, where only this class gives it the theme's colors.
+      className="monaco-component"
       keepCurrentModel
       loading={null}
       onMount={setEditor}
