@@ -16,7 +16,7 @@ modules:
     title: { en: "State: etcd, Raft, ZooKeeper", zh: 状态：etcd、Raft 与 ZooKeeper }
     summary:
       en: Where a cluster keeps what it knows, and how several machines agree on it.
-      zh: 集群的状态存在哪里，多台机器又怎样就它达成一致。
+      zh: 集群的状态存在哪里，多台机器又怎样达成一致。
     lessons:
       - id: etcd
         labs: [mvcc-store]

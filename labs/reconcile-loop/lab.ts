@@ -15,7 +15,7 @@ export default defineLab({
   stages: { missing: 5, drift: 7, events: 7, scaling: 7, deletion: 9, status: 9, bounded: 5 },
   milestone: {
     stage: "drift",
-    title: { en: "A working control loop", zh: "一个能工作的控制循环" },
+    title: { en: "A working control loop", zh: "一个能跑起来的控制循环" },
     built: {
       en: "Your code looks at the cluster, compares it with what you asked for, and repairs the difference. Every controller in Kubernetes works this way.",
       zh: "你的代码会查看集群，与期望对比，再消除差异。Kubernetes 里的每个控制器都是这样工作的。",

@@ -15,8 +15,28 @@ const chinese = new Map([
   ["Invalid character.", "这里有无效字符。"],
 ]);
 
-/** TypeScript's commonest syntax errors in the reader's language. Any other message stays as it is. */
+const patterns: readonly (readonly [RegExp, string])[] = [
+  [/^'(.+)' expected\.$/, "这里缺少“$1”。"],
+  [/^Cannot find name '(.+)'\. Did you mean '(.+)'\?$/, "找不到名称“$1”。是不是想写“$2”？"],
+  [/^Cannot find name '([^']+)'\.$/, "找不到名称“$1”。是拼错了，还是忘了导入？"],
+  [
+    /^Property '(.+)' does not exist on type '(.+)'\. Did you mean '(.+)'\?$/,
+    "类型“$2”没有属性“$1”。是不是想写“$3”？",
+  ],
+  [/^Property '(.+)' does not exist on type '(.+)'\.$/, "类型“$2”没有属性“$1”。"],
+  [/^Type '(.+)' is not assignable to type '(.+)'\.$/, "不能把“$1”类型的值赋给“$2”类型。"],
+  [
+    /^Argument of type '(.+)' is not assignable to parameter of type '(.+)'\.$/,
+    "参数应当是“$2”类型，传入的却是“$1”。",
+  ],
+  [/^Expected ([\d-]+) arguments, but got (\d+)\.$/, "需要 $1 个参数，却传入了 $2 个。"],
+  [/^'(.+)' is possibly '(.+)'\.$/, "“$1”可能是 $2。"],
+  [/^Cannot assign to '(.+)' because it is a constant\.$/, "“$1”是常量，不能重新赋值。"],
+];
+
+/** TypeScript's commonest syntax and type errors in the reader's language. Any other message stays as it is. */
 export function parserMessage(message: string, locale: Locale): string {
   if (locale !== "zh") return message;
-  return chinese.get(message) ?? message.replace(/^'(.+)' expected\.$/, "这里缺少“$1”。");
+  const known = patterns.find(([pattern]) => pattern.test(message));
+  return chinese.get(message) ?? (known ? message.replace(...known) : message);
 }

@@ -84,7 +84,7 @@ export function deletionTests(lab: Builder): void {
       ).toEqual([]);
       t.expect(scene.world.objects<Pod>("pods").length, {
         en: "Pods after the ReplicaSet was deleted, and the garbage collector has removed its pods",
-        zh: "ReplicaSet 已删除，垃圾回收器也清理了它的 Pod，之后的 Pod 个数",
+        zh: "ReplicaSet 已删除，垃圾回收器也清理了它的 Pod。最终的 Pod 个数",
       }).toBe(0);
     },
   );

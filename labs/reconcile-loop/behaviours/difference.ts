@@ -10,7 +10,7 @@ export function missingTests(lab: Builder): void {
       const plan = t.student.reconcile.reconcile(3, ["web-a", "web-b"]);
       t.expect(plan.create, {
         en: "How many pods to create when 3 are wanted, and web-a and web-b are there",
-        zh: "想要 3 个 Pod，现有 web-a 和 web-b，应当新建的个数",
+        zh: "想要 3 个 Pod，现有 web-a 和 web-b。应当新建几个",
       }).toBe(1);
     },
   );
@@ -21,7 +21,7 @@ export function missingTests(lab: Builder): void {
     (t) => {
       t.expect(t.student.reconcile.reconcile(3, []).create, {
         en: "How many pods to create when 3 are wanted and there are none",
-        zh: "想要 3 个 Pod，现在一个也没有，应当新建的个数",
+        zh: "想要 3 个 Pod，现在一个也没有。应当新建几个",
       }).toBe(3);
     },
   );

@@ -27,7 +27,7 @@ export function eventTests(lab: Builder): void {
       await scene.rest();
       t.expect(scene.pods.length, {
         en: "Pods after web-b was deleted once, and the controller was told three times",
-        zh: "web-b 只删除了一次，控制器却收到三次通知，之后的 Pod 个数",
+        zh: "web-b 只删除了一次，控制器却收到三次通知。最终的 Pod 个数",
       }).toBe(3);
     },
   );

@@ -30,5 +30,7 @@ export const fieldNames = {
     event: "事件",
     writes: "写入",
     error: "错误",
+    "ready pods stay": "保留已就绪的 Pod",
+    "no needless writes": "不做多余的写入",
   },
 };

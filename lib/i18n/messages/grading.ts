@@ -114,8 +114,9 @@ export const zh: typeof en = {
   count: "{total} 个测试，通过 {passed} 个",
   seed: "随机种子 {seed}",
   at: "{file} 第 {line} 行第 {column} 列",
-  expected: "期望",
-  actual: "实际",
+  // Not 期望 and 实际: those are the course's words for desired and actual state.
+  expected: "应为",
+  actual: "实为",
   console: "控制台",
   faults: "能让它失败的最少故障（{processes}；随机种子 {seed}；运行到 {until} ms）",
   noFaults: "没有任何故障也会失败（{processes}；随机种子 {seed}；运行到 {until} ms）",

@@ -128,7 +128,7 @@ export const zh: typeof en = {
   lead: "每一课讲透一个组件。接着在配套实验里，用 TypeScript 把它写出来，放进浏览器里的模拟集群运行：时间、故障和网络，都由你掌控。",
   audience:
     "会写 TypeScript、用过 kubectl 就能开始，不需要集群，不需要云，也不需要账号。每课阅读不超过半小时；实验分成若干阶段，每个阶段 5 到 25 分钟，做完一个就可以歇一歇。",
-  promise: "两分钟通过第一个测试，十五分钟内写出一个能工作的控制循环。",
+  promise: "两分钟通过第一个测试，十五分钟内写出一个能跑起来的控制循环。",
   go: {
     start: "从这里开始",
     lesson: "继续学习：{lesson}",
@@ -167,8 +167,8 @@ export const zh: typeof en = {
       test: "重复到达的回复只算一次",
       message:
         "网络把 n2 的选票送达了两次：n1 只有五票中的两票，即自己的和 n2 的，却当上了 Leader。",
-      expected: "期望",
-      actual: "实际",
+      expected: "应为",
+      actual: "实为",
       should: "candidate",
       was: "leader",
       candidate: "Candidate，任期 1",

@@ -118,8 +118,11 @@ export function tell(
         `${textField(detail, "name")}${message === "" ? "" : `: ${message}`}`,
       );
     }
-    case "violation":
-      return words.violation(textField(detail, "invariant"), textField(detail, "message"));
+    case "violation": {
+      const rule = textField(detail, "invariant");
+      const names = new Map(Object.entries(lens?.fieldNames?.[locale] ?? {}));
+      return words.violation(names.get(rule) ?? rule, textField(detail, "message"));
+    }
     default: {
       const data = field(detail, "data");
       return `${textField(detail, "text")}${data === undefined ? "" : ` ${brief(data, 120)}`}`;
