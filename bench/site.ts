@@ -117,14 +117,17 @@ async function editToVerdict(chrome: Browser): Promise<number[]> {
   const editor = page.getByRole("textbox");
   const text = await editor.inputValue();
   const samples: number[] = [];
-  for (let run = 0; run <= runs; run++) {
+  // The results pane appears with the first run.
+  await page.keyboard.press("Control+Enter");
+  await page.getByText(words.results.allPassed, { exact: true }).waitFor();
+  for (let run = 0; run < runs; run++) {
     await editor.fill(`${text}\n// edit ${run}\n`);
-    if (run > 0) await page.getByText(words.results.stale).waitFor();
+    await page.getByText(words.results.stale).waitFor();
     // No named function in here: tsx would wrap it in a helper that the page does not have.
     await page.evaluate(
       ({ running, stale, verdictHas }) => {
         (window as Watched).verdict = new Promise<number>((resolve) => {
-          const results = document.getElementById("workspace-results") ?? document.body;
+          const results = document.getElementById("workspace-results")!;
           let pressed = 0;
           // On the window, since the workspace lets its shortcuts go no further.
           window.addEventListener(
@@ -151,8 +154,7 @@ async function editToVerdict(chrome: Browser): Promise<number[]> {
       { running: words.run.running, stale: words.results.stale, verdictHas: "tests pass" },
     );
     await page.keyboard.press("Control+Enter");
-    const ms = await page.evaluate(() => (window as Watched).verdict ?? Number.NaN);
-    if (run > 0) samples.push(ms);
+    samples.push(await page.evaluate(() => (window as Watched).verdict ?? Number.NaN));
   }
   const shown = await page.locator("#workspace-results").innerText();
   if (!/\b(\d+) of \1 tests pass/.test(shown))
