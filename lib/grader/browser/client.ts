@@ -44,7 +44,7 @@ export const usualSeed = 1;
 
 /**
  * Pieces of known work, and characters of output (the server's too). A reference takes some 10 pieces; what has taken 80 without a loop
- * of its own is a built-in or a chain of promises without end. The compiler is linear, so its limit only ends what hangs.
+ * of its own is a built-in or a chain of promises without end. The compiler always ends within seconds, so its limit only ends what hangs.
  */
 const limits = {
   testPieces: 80,

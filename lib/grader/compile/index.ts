@@ -48,7 +48,7 @@ export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
 };
 
 /**
- * Compiles a student's files to CommonJS factories. Pure (it remembers what it compiled last), linear in the sources' length, the same in the browser's worker
+ * Compiles a student's files to CommonJS factories. Pure (it remembers what it compiled last), the same in the browser's worker
  * and in the server's child. Read-only files are taken from the lab, whatever `files` says of them. Never throws: what is
  * wrong with the sources is the result's `stop`, always "compile-error", with a position where there is one.
  */

@@ -23,7 +23,7 @@ export function parseTree(path: string, text: string, kind = ts.ScriptKind.TS): 
   );
 }
 
-/** Parses one file; throws a CompileError that names what is wrong where it begins. Linear in the length of `text`. */
+/** Parses one file; throws a CompileError that names what is wrong where it begins. */
 export function parse(path: string, text: string): ts.SourceFile {
   const source = parseTree(path, text);
   const errors = syntaxErrors(source);

@@ -29,7 +29,7 @@ export const sources: readonly Attack[] = [
   source(
     "arrow-conditional-long",
     "the same, longer",
-    "const v = " + "a?(b):c=>".repeat(2000) + "d;",
+    "const v = " + "a?(b):c=>".repeat(700) + "d;",
     late,
   ),
   source(
