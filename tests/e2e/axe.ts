@@ -35,11 +35,21 @@ export async function expectAccessible(page: Page, rules = allRules): Promise<vo
   expect(found, `axe on ${page.url()}`).toEqual([]);
 }
 
-/** The same in the light and in the dark theme, which leaves all else on the page as it is. */
-export async function expectAccessibleInBothThemes(page: Page): Promise<void> {
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
-    await expectAccessible(page, colorScheme === "light" ? allRules : colorRules);
-  }
+export async function expectAccessibleIn(
+  page: Page,
+  colorScheme: "light" | "dark",
+  rules = allRules,
+): Promise<void> {
+  await page.emulateMedia({ colorScheme });
+  await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
+  await expectAccessible(page, rules);
 }
+
+/** A theme changes only colors, so the second one is checked only for those. */
+export async function expectAccessibleInBothThemes(page: Page): Promise<void> {
+  await expectAccessibleIn(page, "light");
+  await expectAccessibleIn(page, "dark", colorRules);
+}
+
+/** For a page that is checked in both languages: colors don't depend on the language, so each language takes one theme. */
+export const themeOf = { en: "light", zh: "dark" } as const;

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
-import { expectAccessibleInBothThemes } from "./axe";
+import { expectAccessibleIn, themeOf } from "./axe";
 
 const paths = [
   "",
@@ -22,20 +22,20 @@ async function overflow(page: Page): Promise<number> {
   );
 }
 
-// One browser window for the eight looks of a page: what it keeps of the first visit makes the others cheap.
+// One browser window for the four looks of a page: what it keeps of the first visit makes the others cheap.
 for (const path of paths) {
   test(`${path || "/"} is accessible and fits, in each language and theme, wide and narrow`, async ({
     page,
   }) => {
-    for (const [locale, tag] of Object.entries(languages)) {
+    for (const locale of ["en", "zh"] as const) {
       for (const [name, viewport] of Object.entries(widths)) {
         await test.step(`/${locale}${path}, ${name}`, async () => {
           await page.setViewportSize(viewport);
           await page.goto(`/${locale}${path}`);
-          await expect(page.locator("html")).toHaveAttribute("lang", tag);
+          await expect(page.locator("html")).toHaveAttribute("lang", languages[locale]);
           await expect(page.locator("h1")).toHaveCount(1);
           expect(await overflow(page)).toBe(0);
-          await expectAccessibleInBothThemes(page);
+          await expectAccessibleIn(page, themeOf[locale]);
         });
       }
     }

@@ -6,7 +6,7 @@ import { mutated } from "@/scripts/check/mutants";
 import { labSources } from "@/scripts/check/sources";
 import { messages } from "@/lib/i18n/messages";
 import { traceWords } from "@/lib/i18n/messages/trace";
-import { expectAccessible, expectAccessibleInBothThemes } from "./axe";
+import { expectAccessible, expectAccessibleIn, themeOf } from "./axe";
 
 const { solution, mutants } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "workqueue"),
@@ -234,7 +234,7 @@ test("a stored submission shows the run of what failed, once it is asked for", a
 for (const locale of ["en", "zh"] as const) {
   const said = traceWords[locale];
 
-  test(`the viewer fits into 320 pixels, and axe finds nothing in it, narrow or wide, light or dark (${locale})`, async ({
+  test(`the viewer fits into 320 pixels, and axe finds nothing in it, narrow or wide (${locale}, ${themeOf[locale]})`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 320, height: 800 });
@@ -258,13 +258,13 @@ for (const locale of ["en", "zh"] as const) {
     await expect(
       page.getByRole("tab", { name: messages[locale].workspace.pane.results }),
     ).toHaveCount(0);
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
     await enlargeButton.click();
     await dialog.getByRole("button", { name: said.filter.button }).click();
     for (const summary of [said.legend.title, said.keys.title])
       await dialog.getByText(summary, { exact: true }).click();
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
     await dialog.getByRole("radio", { name: said.table }).check();
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
   });
 }

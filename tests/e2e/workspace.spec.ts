@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
-import { expectAccessibleInBothThemes } from "./axe";
+import { expectAccessibleIn, themeOf } from "./axe";
 
 const folder = path.join(import.meta.dirname, "..", "..", "labs", "workqueue");
 const mine = lab.files.filter((file) => !file.readonly).map((file) => file.path);
@@ -261,21 +261,21 @@ test("a submission's verdict arrives by itself and is found again; an edit elsew
 });
 
 for (const locale of ["en", "zh"] as const) {
-  test(`axe finds nothing in the workspace, light or dark (${locale})`, async ({ page }) => {
+  test(`axe finds nothing in the workspace (${locale}, ${themeOf[locale]})`, async ({ page }) => {
     const said = messages[locale].workspace;
     await open(page, `/${locale}/labs/workqueue`);
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
     await page.getByRole("button", { name: said.run.run, exact: true }).click();
     await expect(firstTest(page)).toContainText(locale === "zh" ? "尚未实现" : "not written yet");
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
     await page.getByRole("tab", { name: said.guide.hints }).click();
     await page
       .getByRole("button", { name: said.hints.open.split("{")[0] })
       .first()
       .click();
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
     await page.setViewportSize({ width: 390, height: 800 });
     await page.getByRole("tab", { name: said.pane.editor }).click();
-    await expectAccessibleInBothThemes(page);
+    await expectAccessibleIn(page, themeOf[locale]);
   });
 }
