@@ -98,7 +98,7 @@ const parts: Part[] = [
   },
   { name: "content", command: tsx("scripts/check-content.ts"), count: byLastLine, aside: true },
   { name: "conformance", command: tsx("tests/conformance/run.ts"), count: byLastLine, aside: true },
-  { name: "labs", command: tsx("scripts/check.ts"), count: byLastLine },
+  { name: "labs", command: tsx("scripts/check.ts"), count: byLastLine, aside: true },
   unit("unit", node),
   ...(process.env.OTHER_NODE ? [unit("unit-other-node", process.env.OTHER_NODE)] : []),
   { name: "build", command: tsx("scripts/build.ts", "--if-changed"), count: asOne },

@@ -9,6 +9,7 @@ import { root } from "@/scripts/root.mjs";
 import type { Attack, Ending } from "./attack";
 import { corpus } from "./corpus";
 import { loops } from "./corpus/loops";
+import { recursion } from "./corpus/recursion";
 import { escapeMark, submission, target } from "./submission";
 
 const lab = path.join(root, "labs", target.lab);
@@ -29,6 +30,11 @@ for (const id of [target.lab, short]) cpSync(built, path.join(labsDir, id), { re
 /** The first loop meets the real limit, and so does any that could run out of memory on its way there. */
 function labFor(attack: Attack): string {
   return loops.indexOf(attack) > 0 && !attack.ends.includes("out-of-memory") ? short : target.lab;
+}
+
+/** A recursion overflows in the same way in each of the lab's fifty tests. The first few show that the next test survives it. */
+function testsFor(attack: Attack): { only?: string[] } {
+  return recursion.includes(attack) ? { only: manifest.tests.slice(0, 4).map(({ id }) => id) } : {};
 }
 
 const pool = createGraderPool({ size: 2, labsDir });
@@ -79,6 +85,7 @@ for (const [family, attacks] of Object.entries(corpus)) {
           lab: labFor(attack),
           files: submission(attack),
           seed: 7,
+          ...testsFor(attack),
         });
         const text = JSON.stringify(report);
         const seen = {

@@ -24,9 +24,30 @@ const reconcile = (args: string[], env = {}) =>
     env: { ...process.env, ...env },
   });
 
+/** The checkout's files, empty, with a host's secrets and data among them. In the real one npm takes half a minute to read node_modules. */
+function skeleton(): string {
+  const copy = path.join(folder, "checkout");
+  const sources = readdirSync(root, { withFileTypes: true })
+    .filter(({ name }) => !/^(\.|(node_modules|build|public|data|test-results)$)/.test(name))
+    .flatMap((entry) =>
+      entry.isFile()
+        ? [entry]
+        : readdirSync(path.join(root, entry.name), { withFileTypes: true, recursive: true }),
+    )
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)));
+  for (const file of [...sources, ".env", "data/reconcile.db"]) {
+    mkdirSync(path.dirname(path.join(copy, file)), { recursive: true });
+    writeFileSync(path.join(copy, file), "");
+  }
+  for (const file of ["package.json", ".gitignore"])
+    cpSync(path.join(root, file), path.join(copy, file));
+  return copy;
+}
+
 test("the package holds what running needs, and no tests, pages or data", () => {
   const { stdout } = spawnSync("npm", ["pack", "--dry-run", "--json", "--ignore-scripts"], {
-    cwd: root,
+    cwd: skeleton(),
     encoding: "utf8",
     maxBuffer: 64 << 20,
     shell: process.platform === "win32",

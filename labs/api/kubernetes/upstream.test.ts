@@ -1,17 +1,9 @@
-import { readFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
-import ts from "typescript";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { root } from "@/scripts/root.mjs";
-
-const file = path.join(import.meta.dirname, "upstream.type-test.ts");
-const { options } = ts.parseJsonConfigFileContent(
-  JSON.parse(readFileSync(path.join(root, "tsconfig.json"), "utf8")),
-  ts.sys,
-  root,
-);
-
-let last: ts.Program | undefined;
 
 interface Change {
   readonly name: string;
@@ -19,34 +11,38 @@ interface Change {
   readonly to: string;
 }
 
-/** What the compiler says of upstream.type-test.ts, with some of our files changed. */
-function problems(changes: readonly Change[] = []): string[] {
-  const host = ts.createCompilerHost(options);
-  const original = host.getSourceFile.bind(host);
-  host.getSourceFile = (source, ...rest) => {
-    const change = changes.find(({ name }) => source === path.join(import.meta.dirname, name));
-    if (!change) return last?.getSourceFile(source) ?? original(source, ...rest);
-    const text = readFileSync(source, "utf8");
-    expect(text).toContain(change.from);
-    return ts.createSourceFile(
-      source,
-      text.replace(change.from, change.to),
-      ts.ScriptTarget.ES2022,
-    );
-  };
-  const program = ts.createProgram(
-    [file],
-    { ...options, incremental: false, noEmit: true, plugins: [] },
-    host,
+/** What the native compiler says about upstream.type-test.ts, in a copy where some of our files are changed. */
+function problems(changes: readonly Change[] = []): string {
+  const copy = mkdtempSync(path.join(tmpdir(), "reconcile-upstream-"));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  for (const name of ["labs/api", "lib/sim", "tsconfig.json"])
+    cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
+  symlinkSync(path.join(root, "node_modules"), path.join(copy, "node_modules"), "junction");
+  const here = path.join(copy, "labs", "api", "kubernetes");
+  for (const { name, from, to } of changes) {
+    const text = readFileSync(path.join(here, name), "utf8");
+    expect(text).toContain(from);
+    writeFileSync(path.join(here, name), text.replace(from, to));
+  }
+  writeFileSync(
+    path.join(here, "tsconfig.json"),
+    JSON.stringify({
+      extends: "../../../tsconfig.json",
+      compilerOptions: { incremental: false },
+      files: ["upstream.type-test.ts"],
+      include: [],
+    }),
   );
-  last ??= program;
-  return ts
-    .getPreEmitDiagnostics(program, program.getSourceFile(file))
-    .map((d) => ts.flattenDiagnosticMessageText(d.messageText, "\n"));
+  const compiler = path.join(root, "node_modules", "typescript7", "bin", "tsc");
+  const { stdout, stderr } = spawnSync(process.execPath, [compiler, "--pretty", "false"], {
+    cwd: here,
+    encoding: "utf8",
+  });
+  return stdout + stderr;
 }
 
 test("every field of our types exists upstream, as optional and of a type that fits", () => {
-  expect(problems()).toEqual([]);
+  expect(problems()).toBe("");
 });
 
 const mistakes = [
@@ -84,6 +80,6 @@ const mistakes = [
 let found: string | undefined;
 
 test.each(mistakes)("a field that is %s is named", (_, _name, _from, _to, problem) => {
-  found ??= problems(mistakes.map(([, name, from, to]) => ({ name, from, to }))).join("\n");
+  found ??= problems(mistakes.map(([, name, from, to]) => ({ name, from, to })));
   expect(found).toContain(problem);
 });
