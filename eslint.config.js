@@ -155,18 +155,17 @@ export default tseslint.config(
         "error",
         ...onlyOnHttpsSyntax,
         {
-          selector: ':matches(PropertyDefinition, MethodDefinition)[accessibility="private"]',
+          selector: '[accessibility="private"]',
           message: "Private members are written #name.",
         },
       ],
     },
   },
-  // `private`, not #name: in the server's engine it is faster, which counts in kernel and harness; and traces show such fields of a lab's component.
+  // Every event of every grade passes through these classes, and the server's engine reads #name more slowly (docs/architecture.md).
   {
     files: [
-      "lib/sim/**/*.ts",
+      "lib/sim/{check,core,disk,network,random,record,search}/*.ts",
       "lib/grader/{harness,__fixtures__}/**/*.ts",
-      "labs/*/{starter,solution}/**/*.ts",
     ],
     ignores: ["**/*.test.ts"],
     rules: { "no-restricted-syntax": ["error", ...onlyOnHttpsSyntax] },

@@ -39,8 +39,8 @@
   zh: 阶段 2：选举定时器。服务器太久没有收到 Leader 的消息，就成为 Candidate。到期时调用 `Raft.onTimer("election")`。
 - en: Starts the timer again. Setting a timer replaces a pending one with the same name.
   zh: 重置定时器。设置定时器会替换同名的、尚未到期的那个。
-- en: 'Stage 2: this.timers.set("election", …)'
-  zh: 阶段 2：this.timers.set("election", …)
+- en: 'Stage 2: this.#timers.set("election", …)'
+  zh: 阶段 2：this.#timers.set("election", …)
 - en: What a server does with each kind of message. Raft.onMessage has already compared the terms, so no message here has a later term than the server's own.
   zh: 服务器对每种消息的处理。Raft.onMessage 已经比较过任期，所以这里的消息任期都不会高于服务器自己的。
 - en: Stage 1. Always answers with a RequestVoteResponse.

@@ -37,8 +37,8 @@
   zh: 构造请求时出现的第一个错误。
 - en: Stage 2 uses this. You still have to check for mistakes in the request.
   zh: 阶段 2 会用到它；对请求的检查仍由你来写。
-- en: Before anything is sent, throw this.error, or the mistake that the check before sending finds.
-  zh: 发送之前，先抛出 this.error 或预检发现的错误。
+- en: Before anything is sent, throw this.#error, or the mistake that the check before sending finds.
+  zh: 发送之前，先抛出 this.#error 或预检发现的错误。
 - en: "Stage 4: a watch does not wait for the rate limiter."
   zh: 阶段 4：watch 不等待限速器。
 - en: What the request refers to, for errors that the server does not explain.

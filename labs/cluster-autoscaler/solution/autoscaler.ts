@@ -37,20 +37,20 @@ export interface AutoscalerOptions {
 export class ClusterAutoscaler {
   /** The latest verdict on each node, and when to look at it again. */
   readonly verdicts = new Map<string, { verdict: Verdict; recheckAt: number }>();
-  private readonly timers = new ScaleDownTimers();
-  private readonly provisioning = new ProvisioningTracker();
-  private readonly options: AutoscalerOptions;
+  readonly #timers = new ScaleDownTimers();
+  readonly #provisioning = new ProvisioningTracker();
+  readonly #options: AutoscalerOptions;
 
   constructor(options: AutoscalerOptions) {
-    this.options = options;
+    this.#options = options;
   }
 
   runOnce(view: ClusterView): Action[] {
     if (!isHealthy(view)) {
-      this.timers.update([], view.now);
+      this.#timers.update([], view.now);
       return [];
     }
-    const timedOut = this.provisioning.update(view.groups, view.now);
+    const timedOut = this.#provisioning.update(view.groups, view.now);
     if (timedOut.length > 0)
       return timedOut.map(({ id, nodes }) => ({
         kind: "resize",
@@ -62,30 +62,30 @@ export class ClusterAutoscaler {
       ...state,
       pods: state.pods.filter((pod) => !isExpendable(pod)),
     }));
-    const snapshot = new Snapshot(this.options.filters, nodes);
-    const growth = this.scaleUp(snapshot, view);
-    this.updateVerdicts(snapshot, view);
-    return growth ? [growth] : this.scaleDown(snapshot, view);
+    const snapshot = new Snapshot(this.#options.filters, nodes);
+    const growth = this.#scaleUp(snapshot, view);
+    this.#updateVerdicts(snapshot, view);
+    return growth ? [growth] : this.#scaleDown(snapshot, view);
   }
 
   scaleDownFailed(now: number): void {
-    this.timers.scaleDownFailed(now);
+    this.#timers.scaleDownFailed(now);
   }
 
-  private scaleUp(snapshot: Snapshot, { pending, groups, now }: ClusterView): Action | undefined {
-    const { expanders = [leastWaste], random } = this.options;
+  #scaleUp(snapshot: Snapshot, { pending, groups, now }: ClusterView): Action | undefined {
+    const { expanders = [leastWaste], random } = this.#options;
     const pods = podsNeedingNodes(snapshot, pending, groups);
     if (pods.length === 0) return undefined;
-    const usable = groups.filter((group) => !this.provisioning.isBackedOff(group, now));
+    const usable = groups.filter((group) => !this.#provisioning.isBackedOff(group, now));
     const option = planScaleUp(snapshot, pods, usable, expanders, random);
     if (option === undefined) return undefined;
     const { group, nodeCount } = option;
-    this.provisioning.ordered(group, now);
-    this.timers.scaledUp(now);
+    this.#provisioning.ordered(group, now);
+    this.#timers.scaledUp(now);
     return { kind: "resize", group: group.id, targetSize: group.targetSize + nodeCount };
   }
 
-  private updateVerdicts(snapshot: Snapshot, { groups, pending, budgets, now }: ClusterView): void {
+  #updateVerdicts(snapshot: Snapshot, { groups, pending, budgets, now }: ClusterView): void {
     // Pods that are about to be scheduled need their room too.
     const soon = snapshot.fork();
     for (const pod of pending) if (!isExpendable(pod)) soon.schedule(pod);
@@ -106,19 +106,19 @@ export class ClusterAutoscaler {
         recheckAt: now + (simulationFailed ? config.unremovableNodeRecheckTimeout : 0),
       });
     }
-    this.timers.update(
+    this.#timers.update(
       candidates.filter((name) => verdicts.get(name) === "Unneeded"),
       now,
     );
   }
 
-  private scaleDown(snapshot: Snapshot, { groups, unready, budgets, now }: ClusterView): Action[] {
+  #scaleDown(snapshot: Snapshot, { groups, unready, budgets, now }: ClusterView): Action[] {
     const actions: Action[] = [];
     let drains = 0;
     for (const { nodes, minSize } of groups) {
       let size = nodes.length;
       for (const node of nodes) {
-        if (size <= minSize || !this.timers.isDue(node, !unready.includes(node), now)) continue;
+        if (size <= minSize || !this.#timers.isDue(node, !unready.includes(node), now)) continue;
         const { move, onCompletion } = planDrain(snapshot.get(node).pods, budgets, now);
         if (onCompletion.length > 0) continue;
         if (move.length > 0 && ++drains > config.maxDrainParallelism) continue;

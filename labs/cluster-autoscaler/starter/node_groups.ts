@@ -16,24 +16,24 @@ export interface NodeGroup {
 
 /** Notices when ordered machines never arrive, and keeps their group out of use for a while. */
 export class ProvisioningTracker {
-  private readonly orderedAt = new Map<string, number>();
-  private readonly backoffs = new Map<string, { duration: number; until: number }>();
+  readonly #orderedAt = new Map<string, number>();
+  readonly #backoffs = new Map<string, { duration: number; until: number }>();
 
   ordered(group: NodeGroup, now: number): void {
-    this.orderedAt.set(group.id, now);
+    this.#orderedAt.set(group.id, now);
   }
 
   /** Call this every round. Returns the groups whose orders have just timed out. */
   update(groups: readonly NodeGroup[], now: number): NodeGroup[] {
     const timedOut: NodeGroup[] = [];
     for (const group of groups) {
-      const since = this.orderedAt.get(group.id);
+      const since = this.#orderedAt.get(group.id);
       if (group.nodes.length >= group.targetSize) {
-        if (this.orderedAt.delete(group.id)) this.backoffs.delete(group.id);
+        if (this.#orderedAt.delete(group.id)) this.#backoffs.delete(group.id);
       } else if (since === undefined) {
         this.ordered(group, now);
       } else if (now - since >= config.maxNodeProvisionTime) {
-        this.backOff(group, now);
+        this.#backOff(group, now);
         timedOut.push(group);
       }
     }
@@ -41,15 +41,15 @@ export class ProvisioningTracker {
   }
 
   isBackedOff({ id }: NodeGroup, now: number): boolean {
-    return now < (this.backoffs.get(id)?.until ?? -Infinity);
+    return now < (this.#backoffs.get(id)?.until ?? -Infinity);
   }
 
-  private backOff({ id }: NodeGroup, now: number): void {
-    const last = this.backoffs.get(id);
+  #backOff({ id }: NodeGroup, now: number): void {
+    const last = this.#backoffs.get(id);
     const duration = last
       ? Math.min(2 * last.duration, config.maxNodeGroupBackoff)
       : config.initialNodeGroupBackoff;
-    this.backoffs.set(id, { duration, until: now + duration });
-    this.orderedAt.delete(id);
+    this.#backoffs.set(id, { duration, until: now + duration });
+    this.#orderedAt.delete(id);
   }
 }

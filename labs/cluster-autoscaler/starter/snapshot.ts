@@ -11,41 +11,41 @@ export type Filters = (pod: Pod, cluster: readonly NodeState[]) => (node: NodeSt
 
 /** An in-memory copy of the cluster to try things on. */
 export class Snapshot {
-  private readonly filters: Filters;
-  private readonly states: Map<string, NodeState>;
+  readonly #filters: Filters;
+  readonly #states: Map<string, NodeState>;
 
   constructor(filters: Filters, nodes: readonly NodeState[] = []) {
-    this.filters = filters;
-    this.states = new Map(nodes.map((state) => [state.name, state]));
+    this.#filters = filters;
+    this.#states = new Map(nodes.map((state) => [state.name, state]));
   }
 
   /** A copy that you can change without affecting this snapshot. */
   fork(): Snapshot {
-    return new Snapshot(this.filters, this.nodes());
+    return new Snapshot(this.#filters, this.nodes());
   }
 
   nodes(): NodeState[] {
-    return [...this.states.values()];
+    return [...this.#states.values()];
   }
 
   get(name: string): NodeState {
-    const state = this.states.get(name);
+    const state = this.#states.get(name);
     if (state === undefined) throw new Error(`the snapshot has no node named ${name}`);
     return state;
   }
 
   /** Adds an empty node that looks like `template`, and returns its name. */
   addNode(template: Node): string {
-    let number = this.states.size;
-    while (this.states.has(`simulated-${number}`)) number++;
+    let number = this.#states.size;
+    while (this.#states.has(`simulated-${number}`)) number++;
     const name = `simulated-${number}`;
-    this.states.set(name, { name, node: fromTemplate(template, name), pods: [] });
+    this.#states.set(name, { name, node: fromTemplate(template, name), pods: [] });
     return name;
   }
 
   /** Removes a node along with its pods. */
   removeNode(name: string): void {
-    this.states.delete(name);
+    this.#states.delete(name);
   }
 
   /**
@@ -54,8 +54,8 @@ export class Snapshot {
    */
   schedule(pod: Pod, names?: readonly string[]): boolean {
     const all = this.nodes();
-    const found = (names?.map((name) => this.get(name)) ?? all).find(this.filters(pod, all));
-    if (found) this.states.set(found.name, { ...found, pods: [...found.pods, pod] });
+    const found = (names?.map((name) => this.get(name)) ?? all).find(this.#filters(pod, all));
+    if (found) this.#states.set(found.name, { ...found, pods: [...found.pods, pod] });
     return found !== undefined;
   }
 }

@@ -13,25 +13,25 @@ import { prune } from "./pruning";
  * pkg/apiserver/customresource_handler.go.
  */
 export class CustomResourceCodec {
-  private readonly crd: CustomResourceDefinition;
-  private readonly converter: Pick<CRConverter, "convert">;
+  readonly #crd: CustomResourceDefinition;
+  readonly #converter: Pick<CRConverter, "convert">;
 
   constructor(crd: CustomResourceDefinition, converter: Pick<CRConverter, "convert">) {
-    this.crd = crd;
-    this.converter = converter;
+    this.#crd = crd;
+    this.#converter = converter;
   }
 
   /** Tidies up what a client has sent, in place. Returns the paths of fields that no schema knows. */
   decode(object: CustomResource): string[] {
-    const unknown = this.tidy(object);
-    applyDefaults(object, this.schemaFor(object));
+    const unknown = this.#tidy(object);
+    applyDefaults(object, this.#schemaFor(object));
     return unknown;
   }
 
   /** The object as it goes to etcd: in the storage version. */
   async encode(object: CustomResource): Promise<CustomResource> {
-    const storage = this.crd.spec.versions.find((version) => version.storage);
-    const [stored] = await this.to(storage?.name ?? "", [object]);
+    const storage = this.#crd.spec.versions.find((version) => version.storage);
+    const [stored] = await this.#to(storage?.name ?? "", [object]);
     return stored as CustomResource;
   }
 
@@ -39,25 +39,25 @@ export class CustomResourceCodec {
   async read(stored: readonly CustomResource[], version: string): Promise<CustomResource[]> {
     const objects = deepCopy(stored);
     for (const object of objects) this.decode(object);
-    return this.to(version, objects);
+    return this.#to(version, objects);
   }
 
-  private async to(version: string, objects: readonly CustomResource[]): Promise<CustomResource[]> {
-    const converted = deepCopy(await this.converter.convert(objects, version));
-    for (const object of converted) this.tidy(object);
+  async #to(version: string, objects: readonly CustomResource[]): Promise<CustomResource[]> {
+    const converted = deepCopy(await this.#converter.convert(objects, version));
+    for (const object of converted) this.#tidy(object);
     return [...converted];
   }
 
   /** Takes away what may not be there. */
-  private tidy(object: CustomResource): string[] {
-    const schema = this.schemaFor(object);
+  #tidy(object: CustomResource): string[] {
+    const schema = this.#schemaFor(object);
     const unknown = prune(object, schema, true);
     dropNulls(object, schema);
     return unknown;
   }
 
-  private schemaFor({ apiVersion = "" }: CustomResource): JSONSchemaProps | undefined {
-    const { group, versions } = this.crd.spec;
+  #schemaFor({ apiVersion = "" }: CustomResource): JSONSchemaProps | undefined {
+    const { group, versions } = this.#crd.spec;
     return versions.find(({ name }) => `${group}/${name}` === apiVersion)?.schema?.openAPIV3Schema;
   }
 }

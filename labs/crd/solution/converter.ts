@@ -6,12 +6,12 @@ import type { ConversionWebhook } from "./conversion_webhook";
  * pkg/apiserver/conversion.
  */
 export class CRConverter {
-  private readonly crd: CustomResourceDefinition;
-  private readonly webhook: ConversionWebhook;
+  readonly #crd: CustomResourceDefinition;
+  readonly #webhook: ConversionWebhook;
 
   constructor(crd: CustomResourceDefinition, webhook: ConversionWebhook) {
-    this.crd = crd;
-    this.webhook = webhook;
+    this.#crd = crd;
+    this.#webhook = webhook;
   }
 
   /** @param version one of the definition's, such as `v1` */
@@ -19,12 +19,12 @@ export class CRConverter {
     objects: readonly CustomResource[],
     version: string,
   ): Promise<readonly CustomResource[]> {
-    const apiVersion = `${this.crd.spec.group}/${version}`;
-    if (this.crd.spec.conversion?.strategy !== "Webhook")
+    const apiVersion = `${this.#crd.spec.group}/${version}`;
+    if (this.#crd.spec.conversion?.strategy !== "Webhook")
       return objects.map((object) => ({ ...object, apiVersion }));
     const others = objects.filter((object) => object.apiVersion !== apiVersion);
     if (others.length === 0) return objects;
-    const converted = await this.webhook.convert(deepCopy(others), apiVersion);
+    const converted = await this.#webhook.convert(deepCopy(others), apiVersion);
     if (converted.length !== others.length)
       throw failure(`returned ${converted.length} objects, expected ${others.length}`);
     const results = new Map(

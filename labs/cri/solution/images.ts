@@ -20,29 +20,29 @@ interface StoredImage extends UnpackedImage {
 
 /** The images on a node. An image is its content, and names are what was pulled: several may lead to one image. */
 export class Images implements ImageService {
-  private readonly registry: Registry;
+  readonly #registry: Registry;
   /** By id. */
-  private readonly images = new Map<string, StoredImage>();
+  readonly #images = new Map<string, StoredImage>();
 
   constructor(registry: Registry) {
-    this.registry = registry;
+    this.#registry = registry;
   }
 
   /** The image is there when all of it is: a pull that fails leaves nothing that a container could start from. */
   async pullImage({ image }: ImageSpec): Promise<string> {
     const reference = pullReference(image);
     const repository = `${reference.domain}/${reference.path}`;
-    const manifest = await this.registry.manifest(repository, reference.digest || reference.tag);
-    const known = this.images.get(manifest.config) ?? (await this.download(repository, manifest));
+    const manifest = await this.#registry.manifest(repository, reference.digest || reference.tag);
+    const known = this.#images.get(manifest.config) ?? (await this.#download(repository, manifest));
     // Another pull may have brought the same image meanwhile, and given it names.
-    const stored = this.images.get(manifest.config) ?? known;
-    this.images.set(stored.id, stored);
-    this.name(stored, reference, manifest);
+    const stored = this.#images.get(manifest.config) ?? known;
+    this.#images.set(stored.id, stored);
+    this.#name(stored, reference, manifest);
     return stored.id;
   }
 
   async listImages(): Promise<CRIImage[]> {
-    return [...this.images.values()].map(shown);
+    return [...this.#images.values()].map(shown);
   }
 
   async imageStatus({ image }: ImageSpec): Promise<CRIImage | undefined> {
@@ -52,25 +52,25 @@ export class Images implements ImageService {
 
   async removeImage({ image }: ImageSpec): Promise<void> {
     const stored = this.find(image);
-    if (stored !== undefined) this.images.delete(stored.id);
+    if (stored !== undefined) this.#images.delete(stored.id);
   }
 
   /** By an id or any of its names. */
   find(image: string): StoredImage | undefined {
     const id = imageId(image);
-    if (id !== undefined) return this.images.get(id);
+    if (id !== undefined) return this.#images.get(id);
     const name = formatReference(pullReference(image));
-    return [...this.images.values()].find(
+    return [...this.#images.values()].find(
       ({ repoTags, repoDigests }) => repoTags.has(name) || repoDigests.has(name),
     );
   }
 
   /** Fetches what no other image has brought already. */
-  private async download(repository: string, manifest: ImageManifest): Promise<StoredImage> {
-    const config = await this.registry.config(repository, manifest.config);
+  async #download(repository: string, manifest: ImageManifest): Promise<StoredImage> {
+    const config = await this.#registry.config(repository, manifest.config);
     const layers = new Map<string, readonly TarEntry[]>();
     for (const digest of manifest.layers)
-      layers.set(digest, this.layer(digest) ?? (await this.registry.layer(repository, digest)));
+      layers.set(digest, this.#layer(digest) ?? (await this.#registry.layer(repository, digest)));
     const rootfs = unpack(manifest.layers.map((digest) => layers.get(digest)!));
     return {
       id: manifest.config,
@@ -82,8 +82,8 @@ export class Images implements ImageService {
     };
   }
 
-  private layer(digest: string): readonly TarEntry[] | undefined {
-    for (const { layers } of this.images.values()) {
+  #layer(digest: string): readonly TarEntry[] | undefined {
+    for (const { layers } of this.#images.values()) {
       const layer = layers.get(digest);
       if (layer !== undefined) return layer;
     }
@@ -91,10 +91,10 @@ export class Images implements ImageService {
   }
 
   /** A tag belongs to one image only. It may have moved since it was pulled the last time. */
-  private name(stored: StoredImage, reference: Reference, { digest }: ImageManifest): void {
+  #name(stored: StoredImage, reference: Reference, { digest }: ImageManifest): void {
     if (reference.tag !== "") {
       const tag = formatReference(reference);
-      for (const { repoTags } of this.images.values()) repoTags.delete(tag);
+      for (const { repoTags } of this.#images.values()) repoTags.delete(tag);
       stored.repoTags.add(tag);
     }
     stored.repoDigests.add(formatReference({ ...reference, tag: "", digest }));

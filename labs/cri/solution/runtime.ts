@@ -63,8 +63,8 @@ const networkOf = ({ linux }: PodSandboxConfig) =>
  */
 export class ContainerRuntime implements RuntimeService {
   protected readonly parts: RuntimeParts;
-  private readonly sandboxes = new Map<string, Sandbox>();
-  private readonly containers = new Map<string, Container>();
+  readonly #sandboxes = new Map<string, Sandbox>();
+  readonly #containers = new Map<string, Container>();
 
   constructor(parts: RuntimeParts) {
     this.parts = parts;
@@ -76,38 +76,38 @@ export class ContainerRuntime implements RuntimeService {
     const oci = handlers[runtimeHandler];
     if (oci === undefined)
       throw new RpcError("INVALID_ARGUMENT", `no runtime for "${runtimeHandler}" is configured`);
-    reserve(this.sandboxes.values(), nameOfSandbox, config);
+    reserve(this.#sandboxes.values(), nameOfSandbox, config);
     const id = newId();
     const createdAt = clock.now();
     const sandbox: Sandbox = { id, config, createdAt, oci, ready: false, ip: "", netns: "" };
-    this.sandboxes.set(id, sandbox);
+    this.#sandboxes.set(id, sandbox);
     try {
       const own = networkOf(config) === "POD" ? await network.setUp(id) : {};
       Object.assign(sandbox, own, { ready: true });
     } catch (error) {
       await network.tearDown(id);
-      this.sandboxes.delete(id);
+      this.#sandboxes.delete(id);
       throw error;
     }
     return id;
   }
 
   async stopPodSandbox(id: string): Promise<void> {
-    const sandbox = this.sandboxes.get(id);
+    const sandbox = this.#sandboxes.get(id);
     if (sandbox === undefined) return;
-    await Promise.all(this.inside(id).map((container) => this.stopContainer(container.id, 0)));
+    await Promise.all(this.#inside(id).map((container) => this.stopContainer(container.id, 0)));
     await this.parts.network.tearDown(id);
     Object.assign(sandbox, { ready: false, ip: "" });
   }
 
   async removePodSandbox(id: string): Promise<void> {
     await this.stopPodSandbox(id);
-    await Promise.all(this.inside(id).map((container) => this.removeContainer(container.id)));
-    this.sandboxes.delete(id);
+    await Promise.all(this.#inside(id).map((container) => this.removeContainer(container.id)));
+    this.#sandboxes.delete(id);
   }
 
   async podSandboxStatus(id: string): Promise<PodSandboxStatus> {
-    const sandbox = this.sandbox(id);
+    const sandbox = this.#sandbox(id);
     const options = { network: networkOf(sandbox.config) };
     return {
       ...shownSandbox(sandbox),
@@ -117,21 +117,21 @@ export class ContainerRuntime implements RuntimeService {
   }
 
   async listPodSandbox(filter: PodSandboxFilter = {}): Promise<PodSandbox[]> {
-    return [...this.sandboxes.values()]
+    return [...this.#sandboxes.values()]
       .map(shownSandbox)
       .filter((sandbox) => matches(sandbox, filter));
   }
 
   async createContainer(podSandboxId: string, config: ContainerConfig): Promise<string> {
-    const sandbox = this.sandbox(podSandboxId);
+    const sandbox = this.#sandbox(podSandboxId);
     const image = this.parts.images.find(config.image.image);
     if (image === undefined)
       throw new RpcError("NOT_FOUND", `image "${config.image.image}" is not on the node`);
-    reserve(this.inside(podSandboxId), nameOfContainer, config);
+    reserve(this.#inside(podSandboxId), nameOfContainer, config);
     const id = this.parts.newId();
     await sandbox.oci.create(id, bundleOf(image, config, sandbox.netns));
     const createdAt = this.parts.clock.now();
-    this.containers.set(id, { id, sandbox, config, imageRef: image.id, createdAt });
+    this.#containers.set(id, { id, sandbox, config, imageRef: image.id, createdAt });
     return id;
   }
 
@@ -144,22 +144,22 @@ export class ContainerRuntime implements RuntimeService {
 
   /** The program gets SIGTERM and `timeout` ms to end by itself; then SIGKILL, which no program can ignore. */
   async stopContainer(id: string, timeout: number): Promise<void> {
-    const oci = this.containers.get(id)?.sandbox.oci;
-    if (oci === undefined || !this.runs(id)) return;
+    const oci = this.#containers.get(id)?.sandbox.oci;
+    if (oci === undefined || !this.#runs(id)) return;
     const ended = oci.wait(id);
     if (timeout > 0) {
       await oci.kill(id, "SIGTERM");
       await Promise.race([ended, this.parts.clock.sleep(timeout)]);
     }
-    if (this.runs(id)) await oci.kill(id, "SIGKILL");
+    if (this.#runs(id)) await oci.kill(id, "SIGKILL");
     await ended;
   }
 
   async removeContainer(id: string): Promise<void> {
     await this.stopContainer(id, 0);
     // Looked up only now: a call that was made twice must not remove it twice.
-    const container = this.containers.get(id);
-    this.containers.delete(id);
+    const container = this.#containers.get(id);
+    this.#containers.delete(id);
     await container?.sandbox.oci.delete(id);
   }
 
@@ -172,7 +172,7 @@ export class ContainerRuntime implements RuntimeService {
 
   async listContainers(filter: ContainerFilter = {}): Promise<CRIContainer[]> {
     const { podSandboxId } = filter;
-    return [...this.containers.values()]
+    return [...this.#containers.values()]
       .map(shownContainer)
       .filter(
         (container) =>
@@ -181,22 +181,22 @@ export class ContainerRuntime implements RuntimeService {
       );
   }
 
-  private runs(id: string): boolean {
-    return this.containers.get(id)?.sandbox.oci.state(id).status === "running";
+  #runs(id: string): boolean {
+    return this.#containers.get(id)?.sandbox.oci.state(id).status === "running";
   }
 
-  private inside(podSandboxId: string): Container[] {
-    return [...this.containers.values()].filter(({ sandbox }) => sandbox.id === podSandboxId);
+  #inside(podSandboxId: string): Container[] {
+    return [...this.#containers.values()].filter(({ sandbox }) => sandbox.id === podSandboxId);
   }
 
-  private sandbox(id: string): Sandbox {
-    const sandbox = this.sandboxes.get(id);
+  #sandbox(id: string): Sandbox {
+    const sandbox = this.#sandboxes.get(id);
     if (sandbox === undefined) throw new RpcError("NOT_FOUND", `sandbox "${id}": not found`);
     return sandbox;
   }
 
   protected container(id: string): Container {
-    const container = this.containers.get(id);
+    const container = this.#containers.get(id);
     if (container === undefined) throw new RpcError("NOT_FOUND", `container "${id}": not found`);
     return container;
   }

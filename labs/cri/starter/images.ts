@@ -20,12 +20,12 @@ interface StoredImage extends UnpackedImage {
 
 /** The images on a node. */
 export class Images implements ImageService {
-  private readonly registry: Registry;
+  readonly #registry: Registry;
   /** By id. */
-  private readonly images = new Map<string, StoredImage>();
+  readonly #images = new Map<string, StoredImage>();
 
   constructor(registry: Registry) {
-    this.registry = registry;
+    this.#registry = registry;
   }
 
   /** Stage 4. Fetches an image and returns its id. */
@@ -44,7 +44,7 @@ export class Images implements ImageService {
   }
 
   async listImages(): Promise<CRIImage[]> {
-    return [...this.images.values()].map(shown);
+    return [...this.#images.values()].map(shown);
   }
 
   async imageStatus({ image }: ImageSpec): Promise<CRIImage | undefined> {

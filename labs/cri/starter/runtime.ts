@@ -55,9 +55,9 @@ const states = {
 
 /** The part of a high-level runtime that runs pods. The methods that only read are given. */
 export class ContainerRuntime implements RuntimeService {
-  private readonly parts: RuntimeParts;
-  private readonly sandboxes = new Map<string, Sandbox>();
-  private readonly containers = new Map<string, Container>();
+  protected readonly parts: RuntimeParts;
+  readonly #sandboxes = new Map<string, Sandbox>();
+  readonly #containers = new Map<string, Container>();
 
   constructor(parts: RuntimeParts) {
     this.parts = parts;
@@ -79,12 +79,12 @@ export class ContainerRuntime implements RuntimeService {
   }
 
   async podSandboxStatus(id: string): Promise<PodSandboxStatus> {
-    const sandbox = this.sandbox(id);
+    const sandbox = this.#sandbox(id);
     return { ...shownSandbox(sandbox), network: { ip: sandbox.ip } };
   }
 
   async listPodSandbox(filter: PodSandboxFilter = {}): Promise<PodSandbox[]> {
-    return [...this.sandboxes.values()]
+    return [...this.#sandboxes.values()]
       .map(shownSandbox)
       .filter((sandbox) => matches(sandbox, filter));
   }
@@ -110,7 +110,7 @@ export class ContainerRuntime implements RuntimeService {
   }
 
   async containerStatus(id: string): Promise<CRIContainerStatus> {
-    const container = this.container(id);
+    const container = this.#container(id);
     const { podSandboxId: _, ...shown } = shownContainer(container);
     const { startedAt, finishedAt, exitCode } = container.sandbox.oci.state(id);
     return { ...shown, startedAt, finishedAt, exitCode };
@@ -118,7 +118,7 @@ export class ContainerRuntime implements RuntimeService {
 
   async listContainers(filter: ContainerFilter = {}): Promise<CRIContainer[]> {
     const { podSandboxId } = filter;
-    return [...this.containers.values()]
+    return [...this.#containers.values()]
       .map(shownContainer)
       .filter(
         (container) =>
@@ -127,18 +127,18 @@ export class ContainerRuntime implements RuntimeService {
       );
   }
 
-  private inside(podSandboxId: string): Container[] {
-    return [...this.containers.values()].filter(({ sandbox }) => sandbox.id === podSandboxId);
+  #inside(podSandboxId: string): Container[] {
+    return [...this.#containers.values()].filter(({ sandbox }) => sandbox.id === podSandboxId);
   }
 
-  private sandbox(id: string): Sandbox {
-    const sandbox = this.sandboxes.get(id);
+  #sandbox(id: string): Sandbox {
+    const sandbox = this.#sandboxes.get(id);
     if (sandbox === undefined) throw new RpcError("NOT_FOUND", `sandbox "${id}": not found`);
     return sandbox;
   }
 
-  private container(id: string): Container {
-    const container = this.containers.get(id);
+  #container(id: string): Container {
+    const container = this.#containers.get(id);
     if (container === undefined) throw new RpcError("NOT_FOUND", `container "${id}": not found`);
     return container;
   }

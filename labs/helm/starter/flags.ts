@@ -43,67 +43,67 @@ const maxNesting = 30;
 
 class SetParser {
   rest: string;
-  private readonly flag: Flag;
+  readonly #flag: Flag;
 
   constructor(flag: Flag) {
-    this.flag = flag;
+    this.#flag = flag;
     this.rest = flag.text;
   }
 
   assign(map: Values, depth: number): Values {
     if (depth > maxNesting)
       throw new Error(`a key can be nested at most ${maxNesting} levels deep`);
-    const [key, stop] = this.until(this.flag.kind === "--set-literal" ? "=[." : "=[.,");
+    const [key, stop] = this.#until(this.#flag.kind === "--set-literal" ? "=[." : "=[.,");
     if (key === "" && stop === "") return map;
     if (stop === "" || stop === ",") throw new Error(`key "${key}" has no value`);
-    const value = this.after(stop, get(map, key), depth);
+    const value = this.#after(stop, get(map, key), depth);
     if (key !== "") return set(map, key, value);
-    if (depth > 0) throw new Error(`"${this.flag.text}" has an empty key`);
+    if (depth > 0) throw new Error(`"${this.#flag.text}" has an empty key`);
     return map;
   }
 
-  private after(stop: string, existing: unknown, depth: number): unknown {
-    if (stop === "=") return this.value();
+  #after(stop: string, existing: unknown, depth: number): unknown {
+    if (stop === "=") return this.#value();
     if (stop === "." && (existing === undefined || isMap(existing)))
       return this.assign(existing ?? {}, depth + 1);
     if (stop === "[" && (existing === undefined || Array.isArray(existing)))
-      return this.item(existing ?? [], depth);
+      return this.#item(existing ?? [], depth);
     throw new Error(
-      `"${this.flag.text}" reaches into a value that is not a ${stop === "." ? "map" : "list"}`,
+      `"${this.#flag.text}" reaches into a value that is not a ${stop === "." ? "map" : "list"}`,
     );
   }
 
-  private item(list: unknown[], depth: number): unknown[] {
-    const [digits, closed] = this.until("]");
+  #item(list: unknown[], depth: number): unknown[] {
+    const [digits, closed] = this.#until("]");
     const index = Number(digits);
     if (!closed || !/^\d+$/.test(digits) || index > maxIndex)
       throw new Error(`index "${digits}" must be a number from 0 to ${maxIndex}`);
-    const [extra, stop] = this.until("=[.");
+    const [extra, stop] = this.#until("=[.");
     if (extra !== "") throw new Error(`unexpected data at end of array index: "${extra}"`);
     if (stop === "") return list;
     while (list.length < index) list.push(null);
     const existing = stop === "." && !isMap(list[index]) ? undefined : list[index];
-    list[index] = this.after(stop, existing ?? undefined, depth);
+    list[index] = this.#after(stop, existing ?? undefined, depth);
     return list;
   }
 
-  private value(): unknown {
-    if (this.flag.kind === "--set-literal") return this.until("")[0];
-    if (this.flag.kind === "--set-json") return this.json();
-    if (!this.rest.startsWith("{")) return this.scalar(this.until(",")[0]);
-    this.until("{");
+  #value(): unknown {
+    if (this.#flag.kind === "--set-literal") return this.#until("")[0];
+    if (this.#flag.kind === "--set-json") return this.#json();
+    if (!this.rest.startsWith("{")) return this.#scalar(this.#until(",")[0]);
+    this.#until("{");
     const items: unknown[] = [];
     for (;;) {
-      const [text, stop] = this.until(",}");
+      const [text, stop] = this.#until(",}");
       if (stop === "") throw new Error("list must terminate with '}'");
-      items.push(this.scalar(text));
+      items.push(this.#scalar(text));
       if (stop === "}") break;
     }
     this.rest = this.rest.replace(/^,/, "");
     return items;
   }
 
-  private json(): unknown {
+  #json(): unknown {
     let [text, depth] = ["", 0];
     for (const token of this.rest.match(/"(?:[^"\\]|\\.)*"|[^]/g) ?? []) {
       if (token === "," && depth === 0) break;
@@ -114,10 +114,10 @@ class SetParser {
     return JSON.parse(text.trim() || "null");
   }
 
-  private scalar(text: string): unknown {
-    if (this.flag.kind === "--set-string") return text;
-    if (this.flag.kind === "--set-file") {
-      const contents = get(this.flag.files, text);
+  #scalar(text: string): unknown {
+    if (this.#flag.kind === "--set-string") return text;
+    if (this.#flag.kind === "--set-file") {
+      const contents = get(this.#flag.files, text);
       if (contents === undefined) throw new Error(`open ${text}: no such file`);
       return contents;
     }
@@ -127,11 +127,11 @@ class SetParser {
     return isInt ? BigInt(text) : text;
   }
 
-  private until(stops: string): [text: string, stop: string] {
+  #until(stops: string): [text: string, stop: string] {
     const { rest } = this;
     let [text, at] = ["", 0];
     for (; at < rest.length && !stops.includes(rest.charAt(at)); at++) {
-      if (rest[at] === "\\" && this.flag.kind !== "--set-literal") at++;
+      if (rest[at] === "\\" && this.#flag.kind !== "--set-literal") at++;
       text += rest.charAt(at);
     }
     this.rest = rest.slice(at + 1);

@@ -45,142 +45,142 @@ const tokens = {
 
 class Parser {
   readonly defined: Templates = new Map();
-  private readonly name: string;
-  private readonly text: string;
-  private at = 0;
-  private line = 1;
-  private variables = ["$"];
-  private loops = 0;
-  private endedBy = "";
+  readonly #name: string;
+  readonly #text: string;
+  #at = 0;
+  #line = 1;
+  #variables = ["$"];
+  #loops = 0;
+  #endedBy = "";
 
   constructor(name: string, text: string) {
-    this.name = name;
-    this.text = text;
+    this.#name = name;
+    this.#text = text;
   }
 
   where(): string {
-    return `${this.name}:${this.line}`;
+    return `${this.#name}:${this.#line}`;
   }
 
   list(...ends: string[]): Node[] {
     const nodes: Node[] = [];
     for (;;) {
-      const raw = this.take(tokens.text) ?? "";
-      const open = this.take(tokens.open);
+      const raw = this.#take(tokens.text) ?? "";
+      const open = this.#take(tokens.open);
       const text = open?.includes("-") ? raw.trimEnd() : raw;
       if (text !== "") nodes.push({ kind: "text", text });
-      if (this.take(tokens.comment)) continue;
-      const keyword = open === undefined ? "" : this.take(tokens.keyword)?.trim();
+      if (this.#take(tokens.comment)) continue;
+      const keyword = open === undefined ? "" : this.#take(tokens.keyword)?.trim();
       if (keyword === "" || keyword === "end" || keyword === "else") {
         if (!ends.includes(keyword))
           throw new Error(
             keyword ? `unexpected {{${keyword}}}` : "unexpected EOF: missing {{end}}",
           );
-        if (keyword === "end") this.expect(tokens.close);
-        this.endedBy = keyword;
+        if (keyword === "end") this.#expect(tokens.close);
+        this.#endedBy = keyword;
         return nodes;
       }
       if (keyword === "define") {
         if (!ends.includes("")) throw new Error("define must be at the top level");
-        const name = this.templateName();
-        this.expect(tokens.close);
-        this.define(name);
-      } else nodes.push(this.action(keyword));
+        const name = this.#templateName();
+        this.#expect(tokens.close);
+        this.#define(name);
+      } else nodes.push(this.#action(keyword));
     }
   }
 
-  private action(keyword: string | undefined): Node {
+  #action(keyword: string | undefined): Node {
     switch (keyword) {
       case "if":
       case "with":
       case "range":
-        return this.block(keyword);
+        return this.#block(keyword);
       case "break":
       case "continue":
-        if (this.loops === 0) throw new Error(`{{${keyword}}} outside {{range}}`);
-        this.expect(tokens.close);
+        if (this.#loops === 0) throw new Error(`{{${keyword}}} outside {{range}}`);
+        this.#expect(tokens.close);
         return { kind: keyword };
       case "template":
       case "block": {
-        const name = this.templateName();
-        if (keyword === "template" && this.take(tokens.close)) return { kind: "template", name };
-        const pipeline = this.pipeline(tokens.close);
-        if (keyword === "block") this.define(name);
+        const name = this.#templateName();
+        if (keyword === "template" && this.#take(tokens.close)) return { kind: "template", name };
+        const pipeline = this.#pipeline(tokens.close);
+        if (keyword === "block") this.#define(name);
         return { kind: "template", name, pipeline };
       }
       default:
-        return { kind: "action", pipeline: this.pipeline(tokens.close) };
+        return { kind: "action", pipeline: this.#pipeline(tokens.close) };
     }
   }
 
-  private block(kind: Block["kind"]): Block {
-    const [variables, loops] = [[...this.variables], this.loops];
-    const pipeline = this.pipeline(tokens.close, kind === "range" ? 2 : 1);
-    if (kind === "range") this.loops++;
+  #block(kind: Block["kind"]): Block {
+    const [variables, loops] = [[...this.#variables], this.#loops];
+    const pipeline = this.#pipeline(tokens.close, kind === "range" ? 2 : 1);
+    if (kind === "range") this.#loops++;
     const body = this.list("else", "end");
-    this.loops = loops;
+    this.#loops = loops;
     let otherwise: Node[] = [];
-    if (this.endedBy === "else") {
-      const chained = this.take(tokens.elseBlock)?.trim();
-      if (chained === undefined) this.expect(tokens.close);
+    if (this.#endedBy === "else") {
+      const chained = this.#take(tokens.elseBlock)?.trim();
+      if (chained === undefined) this.#expect(tokens.close);
       else if (chained !== kind) throw new Error(`unexpected {{else ${chained}}} in ${kind}`);
-      otherwise = chained ? [this.block(kind)] : this.list("end");
+      otherwise = chained ? [this.#block(kind)] : this.list("end");
     }
-    this.variables = variables;
+    this.#variables = variables;
     return { kind, pipeline, body, otherwise };
   }
 
-  private define(name: string): void {
-    const { variables, loops } = this;
-    [this.variables, this.loops] = [["$"], 0];
+  #define(name: string): void {
+    const [variables, loops] = [this.#variables, this.#loops];
+    [this.#variables, this.#loops] = [["$"], 0];
     const body = this.list("end");
-    [this.variables, this.loops] = [variables, loops];
+    [this.#variables, this.#loops] = [variables, loops];
     if (isBlank(this.defined.get(name) ?? [])) this.defined.set(name, body);
     else if (!isBlank(body)) throw new Error(`multiple definition of template "${name}"`);
   }
 
-  private templateName(): string {
-    const operand = this.operand();
+  #templateName(): string {
+    const operand = this.#operand();
     if (operand?.kind !== "literal" || typeof operand.value !== "string")
       throw new Error("a template's name must be a quoted string");
     return operand.value;
   }
 
-  private pipeline(end: RegExp, maxVariables = 1): Pipeline {
+  #pipeline(end: RegExp, maxVariables = 1): Pipeline {
     const where = this.where();
-    const declaration = this.take(tokens.declaration) ?? "";
+    const declaration = this.#take(tokens.declaration) ?? "";
     const variables = declaration.match(/\$\w*/g) ?? [];
     if (variables.length > maxVariables) throw new Error("too many declarations");
-    this.variables.push(...variables);
+    this.#variables.push(...variables);
     const commands: [Operand, ...Operand[]][] = [];
     do {
-      const first = this.operand();
+      const first = this.#operand();
       if (first === undefined) break;
       if (first.kind === "literal" && commands.length > 0)
         throw new Error("non executable command in pipeline");
       const rest: Operand[] = [];
-      for (let next = this.operand(); next; next = this.operand()) rest.push(next);
+      for (let next = this.#operand(); next; next = this.#operand()) rest.push(next);
       commands.push([first, ...rest]);
-    } while (this.take(tokens.pipe));
-    this.expect(end);
+    } while (this.#take(tokens.pipe));
+    this.#expect(end);
     if (commands.length === 0) throw new Error("missing value for command");
     return { variables, assigns: !declaration.endsWith(":="), commands, where };
   }
 
-  private operand(): Operand | undefined {
-    const token = this.take(tokens.term)?.trim();
+  #operand(): Operand | undefined {
+    const token = this.#take(tokens.term)?.trim();
     if (token === undefined) return undefined;
-    const term = this.term(token);
-    const fields = (this.take(tokens.fields) ?? "").split(".").slice(1);
-    this.expect(tokens.boundary);
+    const term = this.#term(token);
+    const fields = (this.#take(tokens.fields) ?? "").split(".").slice(1);
+    this.#expect(tokens.boundary);
     return { ...term, fields };
   }
 
-  private term(token: string): Term {
+  #term(token: string): Term {
     if (token === "" || token === ".") return { kind: "dot" };
-    if (token === "(") return { kind: "group", pipeline: this.pipeline(tokens.closeGroup) };
+    if (token === "(") return { kind: "group", pipeline: this.#pipeline(tokens.closeGroup) };
     if (token.startsWith("$")) {
-      if (!this.variables.includes(token)) throw new Error(`undefined variable "${token}"`);
+      if (!this.#variables.includes(token)) throw new Error(`undefined variable "${token}"`);
       return { kind: "variable", name: token };
     }
     return isFunctionName(token)
@@ -188,19 +188,19 @@ class Parser {
       : { kind: "literal", value: literal(token) };
   }
 
-  private take(pattern: RegExp): string | undefined {
-    pattern.lastIndex = this.at;
-    const token = pattern.exec(this.text)?.[0];
+  #take(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.#at;
+    const token = pattern.exec(this.#text)?.[0];
     if (token) {
-      this.at += token.length;
-      this.line += token.split("\n").length - 1;
+      this.#at += token.length;
+      this.#line += token.split("\n").length - 1;
     }
     return token;
   }
 
-  private expect(pattern: RegExp): void {
-    if (this.take(pattern) !== undefined) return;
-    const next = this.text.slice(this.at).trimStart()[0];
+  #expect(pattern: RegExp): void {
+    if (this.#take(pattern) !== undefined) return;
+    const next = this.#text.slice(this.#at).trimStart()[0];
     throw new Error(next === undefined ? "unclosed action" : `unexpected "${next}" in action`);
   }
 }

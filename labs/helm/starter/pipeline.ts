@@ -14,31 +14,31 @@ export interface Environment {
 /** What a pipeline can see: the dot and the variables. */
 export class Scope {
   readonly dot: unknown;
-  private readonly parent: Scope | undefined;
-  private readonly variables = new Map<string, unknown>();
+  readonly #parent: Scope | undefined;
+  readonly #variables = new Map<string, unknown>();
 
   /** With a parent, the scope also sees the parent's variables. Without one, `$` is set to `dot`. */
   constructor(dot: unknown, parent?: Scope) {
     this.dot = dot;
-    this.parent = parent;
-    if (parent === undefined) this.variables.set("$", dot);
+    this.#parent = parent;
+    if (parent === undefined) this.#variables.set("$", dot);
   }
 
   /** Gives the pipeline's variables these values, in order. `:=` declares them in this scope, and `=` updates existing ones. */
   bind({ variables, assigns }: Pipeline, ...values: unknown[]): void {
     variables.forEach((name, i) =>
-      (assigns ? this.owner(name) : this).variables.set(name, values[i]),
+      (assigns ? this.#owner(name) : this).#variables.set(name, values[i]),
     );
   }
 
   read(name: string): unknown {
-    return this.owner(name).variables.get(name);
+    return this.#owner(name).#variables.get(name);
   }
 
-  private owner(name: string): Scope {
-    if (this.variables.has(name)) return this;
-    if (this.parent === undefined) throw new TemplateError("exec", `undefined variable: ${name}`);
-    return this.parent.owner(name);
+  #owner(name: string): Scope {
+    if (this.#variables.has(name)) return this;
+    if (this.#parent === undefined) throw new TemplateError("exec", `undefined variable: ${name}`);
+    return this.#parent.#owner(name);
   }
 }
 

@@ -68,33 +68,33 @@ export interface Revision extends Contents {
 
 /** The revisions of one release. Helm stores each in a Secret. */
 export class History {
-  private revisions: readonly Revision[] = [];
+  #revisions: readonly Revision[] = [];
 
   /** The revisions with one of these statuses, or all if you name none. Oldest first. */
   list(...statuses: Status[]): Revision[] {
-    return this.revisions.filter(
+    return this.#revisions.filter(
       ({ status }) => statuses.length === 0 || statuses.includes(status),
     );
   }
 
   /** Stores a new revision. To stay within `maxHistory`, drops the oldest ones, but never the last deployed one. */
   create(revision: Revision, maxHistory = 0): void {
-    if (this.revisions.some(({ number }) => number === revision.number))
+    if (this.#revisions.some(({ number }) => number === revision.number))
       throw new Error(`revision ${revision.number} already exists`);
     const deployed = this.list("deployed").at(-1);
-    const excess = maxHistory > 0 ? Math.max(0, this.revisions.length + 1 - maxHistory) : 0;
-    const dropped = this.revisions.filter((old) => old !== deployed).slice(0, excess);
-    this.revisions = [...this.revisions.filter((old) => !dropped.includes(old)), { ...revision }];
+    const excess = maxHistory > 0 ? Math.max(0, this.#revisions.length + 1 - maxHistory) : 0;
+    const dropped = this.#revisions.filter((old) => old !== deployed).slice(0, excess);
+    this.#revisions = [...this.#revisions.filter((old) => !dropped.includes(old)), { ...revision }];
   }
 
   setStatus(number: number, status: Status): void {
-    this.revisions = this.revisions.map((old) =>
+    this.#revisions = this.#revisions.map((old) =>
       old.number === number ? { ...old, status } : old,
     );
   }
 
   purge(): void {
-    this.revisions = [];
+    this.#revisions = [];
   }
 }
 

@@ -36,13 +36,13 @@ export function combineProposals(
 
 /** Makes the decisions for one HPA (reconcileAutoscaler in horizontal.go). */
 export class Autoscaler {
-  private recommendations: Recommendation[] = [];
-  private events: ScaleEvent[] = [];
+  #recommendations: Recommendation[] = [];
+  #events: ScaleEvent[] = [];
 
   decide({ now, spec, current, proposals, scaledToZero }: Round): Decision {
     const { minReplicas: min = 1, maxReplicas: max } = spec;
-    if (this.recommendations.length === 0)
-      this.recommendations.push({ replicas: current, time: now });
+    if (this.#recommendations.length === 0)
+      this.#recommendations.push({ replicas: current, time: now });
     if (current === 0 && !scaledToZero) return { replicas: 0, reason: "ScalingDisabled" };
     if (current > max) return { replicas: max, reason: "TooManyReplicas" };
     if (current < min) return { replicas: min, reason: "TooFewReplicas" };
@@ -50,22 +50,22 @@ export class Autoscaler {
     const recommended = combineProposals(current, proposals);
     if (recommended === undefined)
       return { replicas: current, reason: "FailedComputeMetricsReplicas" };
-    const history = this.recommendations.filter(({ time }) => now - time < retention);
+    const history = this.#recommendations.filter(({ time }) => now - time < retention);
     const { windows, rules } = withDefaults(spec.behavior);
     const desired = spec.behavior
       ? stabilize(current, recommended, history, windows, now)
       : highestRecommendation(recommended, history, windows.down, now);
-    this.recommendations = [...history, { replicas: recommended, time: now }];
+    this.#recommendations = [...history, { replicas: recommended, time: now }];
 
     const request = { current, desired, min, max };
     return spec.behavior
-      ? limitWithBehavior(request, rules, this.events, now)
+      ? limitWithBehavior(request, rules, this.#events, now)
       : limitWithoutBehavior(request);
   }
 
   /** Called once the API server has accepted a new replica count. */
   scaled(from: number, to: number, now: number): void {
-    this.events = this.events.filter(({ time }) => now - time < retention);
-    this.events.push({ change: to - from, time: now });
+    this.#events = this.#events.filter(({ time }) => now - time < retention);
+    this.#events.push({ change: to - from, time: now });
   }
 }

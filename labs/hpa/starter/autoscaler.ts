@@ -30,8 +30,8 @@ export function combineProposals(
 
 /** Makes the decisions for one HPA (reconcileAutoscaler in horizontal.go). */
 export class Autoscaler {
-  private recommendations: Recommendation[] = [];
-  private events: ScaleEvent[] = [];
+  #recommendations: Recommendation[] = [];
+  #events: ScaleEvent[] = [];
 
   decide({ now, spec, current, proposals, scaledToZero }: Round): Decision {
     throw new Error("not written yet: Autoscaler.decide");

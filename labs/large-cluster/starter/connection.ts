@@ -3,14 +3,14 @@ import type { Call, Result, RetryPolicy } from "./agent";
 
 /** Decides which request an agent sends next, and when. */
 export class Connection {
-  private readonly query: ListOptions;
-  private readonly random: Random;
-  private readonly retry: RetryPolicy;
+  readonly #query: ListOptions;
+  readonly #random: Random;
+  readonly #retry: RetryPolicy;
 
   constructor(query: ListOptions, random: Random, retry: RetryPolicy) {
-    this.query = query;
-    this.random = random;
-    this.retry = retry;
+    this.#query = query;
+    this.#random = random;
+    this.#retry = retry;
   }
 
   /** The first request after the agent starts. */

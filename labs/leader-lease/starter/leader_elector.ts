@@ -8,12 +8,12 @@ export class LeaderElector {
   observedRecord: LeaseSpec = {};
   /** When that was, by this process's own clock. */
   observedTime = 0;
-  private readonly config: LeaderElectionConfig;
-  private readonly stopping = new Stop();
+  readonly #config: LeaderElectionConfig;
+  readonly #stopping = new Stop();
 
   constructor(config: LeaderElectionConfig) {
     // Stage 6: some settings are refused here.
-    this.config = config;
+    this.#config = config;
   }
 
   /** The leader as far as this candidate knows; `""` if there is none. */
@@ -22,7 +22,7 @@ export class LeaderElector {
   }
 
   isLeader(): boolean {
-    return this.getLeader() === this.config.lock.identity;
+    return this.getLeader() === this.#config.lock.identity;
   }
 
   /**
@@ -43,7 +43,7 @@ export class LeaderElector {
 
   /** Ends `run`. */
   stop(): void {
-    this.stopping.stop();
+    this.#stopping.stop();
   }
 
   /**

@@ -12,11 +12,11 @@ export interface LeaseLockConfig {
 /** Stage 2. A Lease object as the thing that candidates compete for. */
 export class LeaseLock implements ResourceLock {
   readonly identity: string;
-  private readonly config: LeaseLockConfig;
+  readonly #config: LeaseLockConfig;
 
   constructor(config: LeaseLockConfig) {
     this.identity = config.identity;
-    this.config = config;
+    this.#config = config;
   }
 
   /** What the lease says: its `spec`. */

@@ -23,12 +23,12 @@ export type Receipt = "counted" | "duplicate" | "late";
 const keyOf = (...parts: (string | number)[]) => JSON.stringify(parts);
 
 export class Meter {
-  private readonly disk: Disk;
-  private readonly calendar: Calendar;
+  readonly #disk: Disk;
+  readonly #calendar: Calendar;
 
   constructor(disk: Disk, calendar: Calendar) {
-    this.disk = disk;
-    this.calendar = calendar;
+    this.#disk = disk;
+    this.#calendar = calendar;
   }
 
   /** The sender is acknowledged as soon as this returns, and may then discard the event. */

@@ -23,10 +23,10 @@ export class WriteTxn {
    * need it.
    */
   readonly events: EtcdEvent[] = [];
-  private readonly store: Store;
+  readonly #store: Store;
 
   constructor(store: Store) {
-    this.store = store;
+    this.#store = store;
     this.revision = store.currentRevision + 1;
   }
 

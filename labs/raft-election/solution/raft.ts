@@ -99,7 +99,7 @@ export class Raft implements RaftServer {
     this.votes.record(this.name, true);
     if (this.votes.result() === "won") return this.becomeLeader();
     const { lastIndex, lastTerm } = this.log;
-    this.broadcast({
+    this.#broadcast({
       type: "RequestVote",
       term: this.hardState.currentTerm,
       candidateId: this.name,
@@ -121,7 +121,7 @@ export class Raft implements RaftServer {
 
   protected sendHeartbeats(): void {
     this.capabilities.timers.set("heartbeat", this.config.heartbeatInterval);
-    this.broadcast({
+    this.#broadcast({
       type: "AppendEntries",
       term: this.hardState.currentTerm,
       leaderId: this.name,
@@ -132,7 +132,7 @@ export class Raft implements RaftServer {
     });
   }
 
-  private broadcast(message: RaftMessage): void {
+  #broadcast(message: RaftMessage): void {
     for (const server of this.config.servers) if (server !== this.name) this.send(server, message);
   }
 }

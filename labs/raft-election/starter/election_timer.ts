@@ -6,22 +6,22 @@ import type { Random, Timers } from "@reconcile/api";
  * called.
  */
 export class ElectionTimer {
-  private readonly timers: Timers;
-  private readonly random: Random;
-  private readonly electionTimeout: number;
+  readonly #timers: Timers;
+  readonly #random: Random;
+  readonly #electionTimeout: number;
 
   constructor(timers: Timers, random: Random, electionTimeout: number) {
-    this.timers = timers;
-    this.random = random;
-    this.electionTimeout = electionTimeout;
+    this.#timers = timers;
+    this.#random = random;
+    this.#electionTimeout = electionTimeout;
   }
 
   /** Starts the timer again. Setting a timer replaces a pending one with the same name. */
   reset(): void {
-    // Stage 2: this.timers.set("election", …)
+    // Stage 2: this.#timers.set("election", …)
   }
 
   stop(): void {
-    this.timers.cancel("election");
+    this.#timers.cancel("election");
   }
 }

@@ -5,22 +5,22 @@ import type { Disk, HardState, Term } from "@reconcile/api";
  * because others rely on what it has told them.
  */
 export class HardStateStore {
-  private readonly disk: Disk;
-  private state: HardState;
+  readonly #disk: Disk;
+  #state: HardState;
 
   constructor(disk: Disk) {
-    this.disk = disk;
+    this.#disk = disk;
     // A new server is in term 0 and has not voted. After a crash, there is
     // something on the disk.
-    this.state = { currentTerm: 0, votedFor: null };
+    this.#state = { currentTerm: 0, votedFor: null };
   }
 
   get currentTerm(): Term {
-    return this.state.currentTerm;
+    return this.#state.currentTerm;
   }
 
   get votedFor(): string | null {
-    return this.state.votedFor;
+    return this.#state.votedFor;
   }
 
   /** Changes both, and returns only when a crash can no longer undo the change. */

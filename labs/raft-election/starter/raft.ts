@@ -27,8 +27,8 @@ export class Raft implements RaftServer {
   role: RaftRole = "follower";
   leaderId: string | null = null;
   votes: Votes;
-  private readonly capabilities: Capabilities;
-  private readonly config: RaftConfig;
+  protected readonly capabilities: Capabilities;
+  protected readonly config: RaftConfig;
 
   constructor(capabilities: Capabilities, config: RaftConfig) {
     this.name = capabilities.name;
@@ -93,7 +93,7 @@ export class Raft implements RaftServer {
   }
 
   /** Sends a message to all other servers. */
-  private broadcast(message: RaftMessage): void {
+  #broadcast(message: RaftMessage): void {
     for (const server of this.config.servers) if (server !== this.name) this.send(server, message);
   }
 }

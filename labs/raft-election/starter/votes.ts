@@ -4,12 +4,12 @@ export type VoteResult = "won" | "lost" | "pending";
 /** Stage 2. The answers in one election. */
 export class Votes {
   /** All servers in the cluster, including those that never answer. */
-  private readonly servers: readonly string[];
+  readonly #servers: readonly string[];
   /** The answer of each server so far. The trace shows it if the field keeps this name. */
   readonly votes = new Map<string, boolean>();
 
   constructor(servers: readonly string[]) {
-    this.servers = servers;
+    this.#servers = servers;
   }
 
   record(server: string, granted: boolean): void {

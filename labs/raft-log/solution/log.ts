@@ -10,7 +10,7 @@ export interface Place {
 /** What Raft asks of a log, after etcd's raft/log.go (matchTerm, maybeAppend, findConflict, findConflictByTerm). */
 export class RaftLog extends Entries {
   /** Whether this log has an entry with this index and this term. By the log matching property it then agrees up to there. */
-  private matches({ index, term }: Place): boolean {
+  #matches({ index, term }: Place): boolean {
     return this.term(index) === term;
   }
 
@@ -20,8 +20,8 @@ export class RaftLog extends Entries {
    * @returns the index of the last of these entries (of `prev` if there are none), or undefined if the log does not have `prev`.
    */
   maybeAppend(prev: Place, entries: readonly Entry[]): number | undefined {
-    if (!this.matches(prev)) return undefined;
-    const first = entries.findIndex((entry) => !this.matches(entry));
+    if (!this.#matches(prev)) return undefined;
+    const first = entries.findIndex((entry) => !this.#matches(entry));
     const fresh = first === -1 ? undefined : entries[first];
     if (fresh !== undefined) {
       this.truncate(fresh.index);

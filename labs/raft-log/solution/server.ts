@@ -40,7 +40,7 @@ export class Server extends Raft {
   /** The newest snapshot, or null. */
   snapshot: Snapshot | null;
   /** Clients that wait for an entry to be applied, by its index. */
-  private readonly waiting = new Map<
+  readonly #waiting = new Map<
     number,
     { readonly client: string; readonly sequence: number; readonly term: Term }
   >();
@@ -61,21 +61,21 @@ export class Server extends Raft {
 
   override onTimer(name: string): void {
     super.onTimer(name);
-    this.afterwards();
+    this.#afterwards();
   }
 
   override onMessage(from: string, json: Json): void {
     const message = json as RaftMessage | ClientRequest;
-    if (message.type === "ClientRequest") this.onRequest(from, message);
-    else this.onRaftMessage(from, message);
-    this.afterwards();
+    if (message.type === "ClientRequest") this.#onRequest(from, message);
+    else this.#onRaftMessage(from, message);
+    this.#afterwards();
   }
 
-  private afterwards(): void {
+  #afterwards(): void {
     if (this.commitIndex > this.lastApplied) applyCommitted(this);
   }
 
-  private onRaftMessage(from: string, message: RaftMessage): void {
+  #onRaftMessage(from: string, message: RaftMessage): void {
     if (message.type === "RequestVote" || message.type === "RequestVoteResponse")
       return super.onMessage(from, message);
     if (message.term > this.hardState.currentTerm) this.becomeFollower(message.term, null);
@@ -83,18 +83,18 @@ export class Server extends Raft {
       case "AppendEntries":
         return this.send(
           from,
-          this.follows(message) ? handleAppendEntries(this, message) : this.refusal(),
+          this.#follows(message) ? handleAppendEntries(this, message) : this.#refusal(),
         );
       case "InstallSnapshot":
         return this.send(
           from,
-          this.follows(message) ? handleInstallSnapshot(this, message) : this.refusal(),
+          this.#follows(message) ? handleInstallSnapshot(this, message) : this.#refusal(),
         );
       case "AppendEntriesResponse":
-        return this.onAnswer(from, message);
+        return this.#onAnswer(from, message);
       case "InstallSnapshotResponse":
         // For the leader it is what any other answer is: so far this follower has what I have.
-        return this.onAnswer(from, {
+        return this.#onAnswer(from, {
           type: "AppendEntriesResponse",
           term: message.term,
           success: true,
@@ -104,25 +104,25 @@ export class Server extends Raft {
   }
 
   /** Whether a message comes from the leader of the current term. If so, this server follows it. */
-  private follows({ term, leaderId }: AppendEntries | InstallSnapshot): boolean {
+  #follows({ term, leaderId }: AppendEntries | InstallSnapshot): boolean {
     if (term < this.hardState.currentTerm) return false;
     this.becomeFollower(term, leaderId);
     this.electionTimer.reset();
     return true;
   }
 
-  private refusal(): AppendEntriesResponse {
+  #refusal(): AppendEntriesResponse {
     return { type: "AppendEntriesResponse", term: this.hardState.currentTerm, success: false };
   }
 
-  private onAnswer(from: string, response: AppendEntriesResponse): void {
+  #onAnswer(from: string, response: AppendEntriesResponse): void {
     if (this.role === "leader" && response.term === this.hardState.currentTerm)
       handleAppendEntriesResponse(this, from, response);
   }
 
-  private onRequest(client: string, { sequence, operation }: ClientRequest): void {
+  #onRequest(client: string, { sequence, operation }: ClientRequest): void {
     if (this.role !== "leader")
-      return this.respond(client, {
+      return this.#respond(client, {
         type: "ClientResponse",
         sequence,
         ok: false,
@@ -130,7 +130,7 @@ export class Server extends Raft {
       });
     const command: KeyValueCommand = { client, sequence, operation };
     // Noted before `propose` is called: a cluster of one server commits in it.
-    this.waiting.set(this.log.lastIndex + 1, {
+    this.#waiting.set(this.log.lastIndex + 1, {
       client,
       sequence,
       term: this.hardState.currentTerm,
@@ -140,11 +140,11 @@ export class Server extends Raft {
 
   /** Tells the client that waits for this entry, if one does here, what came of it. Call it once the entry has been applied. */
   answer(entry: Entry, value: Json): void {
-    const waiting = this.waiting.get(entry.index);
-    this.waiting.delete(entry.index);
+    const waiting = this.#waiting.get(entry.index);
+    this.#waiting.delete(entry.index);
     // Another leader's entry stands where this server had put the client's: the client has to ask again.
     if (waiting === undefined || waiting.term !== entry.term) return;
-    this.respond(waiting.client, {
+    this.#respond(waiting.client, {
       type: "ClientResponse",
       sequence: waiting.sequence,
       ok: true,
@@ -204,7 +204,7 @@ export class Server extends Raft {
     }
   }
 
-  private respond(client: string, response: ClientResponse): void {
+  #respond(client: string, response: ClientResponse): void {
     this.capabilities.net.send(client, response);
   }
 }

@@ -9,17 +9,17 @@ import type { Disk, Entry, Term } from "@reconcile/api";
  * position is index 0 with term 0.
  */
 export class Entries {
-  private readonly disk: Disk;
-  private base: { readonly index: number; readonly term: Term };
-  private entries: Entry[];
+  readonly #disk: Disk;
+  #base: { readonly index: number; readonly term: Term };
+  #entries: Entry[];
 
   constructor(disk: Disk) {
-    this.disk = disk;
-    this.base = (disk.read("log") ?? { index: 0, term: 0 }) as {
+    this.#disk = disk;
+    this.#base = (disk.read("log") ?? { index: 0, term: 0 }) as {
       readonly index: number;
       readonly term: Term;
     };
-    this.entries = disk
+    this.#entries = disk
       .keys()
       .filter((key) => key.startsWith("log/"))
       .map((key) => disk.read(key) as Entry);
@@ -27,27 +27,29 @@ export class Entries {
 
   /** The index of the first entry that is left, or of the next one if there is none. */
   get firstIndex(): number {
-    return this.base.index + 1;
+    return this.#base.index + 1;
   }
 
   get lastIndex(): number {
-    return this.base.index + this.entries.length;
+    return this.#base.index + this.#entries.length;
   }
 
   get lastTerm(): Term {
-    return this.entries.at(-1)?.term ?? this.base.term;
+    return this.#entries.at(-1)?.term ?? this.#base.term;
   }
 
   /** The term of the entry at `index`. Also works for the position just before the first entry. Undefined if the log does not reach that far, or if the entry was deleted. */
   term(index: number): Term | undefined {
-    return index === this.base.index ? this.base.term : this.entries[index - this.firstIndex]?.term;
+    return index === this.#base.index
+      ? this.#base.term
+      : this.#entries[index - this.firstIndex]?.term;
   }
 
   /** The entries from `from` to `to`, including both, as far as they exist. */
   slice(from: number, to = this.lastIndex): Entry[] {
-    return this.entries.slice(
+    return this.#entries.slice(
       Math.max(0, from - this.firstIndex),
-      Math.max(0, to - this.base.index),
+      Math.max(0, to - this.#base.index),
     );
   }
 
@@ -59,40 +61,40 @@ export class Entries {
           `The log ends at index ${this.lastIndex}; an entry with index ${entry.index} cannot be appended.`,
         );
       }
-      this.entries.push(entry);
-      this.disk.write(keyOf(entry.index), entry);
+      this.#entries.push(entry);
+      this.#disk.write(keyOf(entry.index), entry);
     }
   }
 
   /** Removes the entry at `index` and everything after it. */
   truncate(index: number): void {
-    for (const entry of this.entries.splice(Math.max(0, index - this.firstIndex)))
-      this.disk.delete(keyOf(entry.index));
+    for (const entry of this.#entries.splice(Math.max(0, index - this.firstIndex)))
+      this.#disk.delete(keyOf(entry.index));
   }
 
   /** Deletes the entries up to and including `index`. The others stay. */
   compact(index: number): void {
     const term = this.term(index);
-    if (term === undefined || index <= this.base.index) return;
-    for (const entry of this.entries.splice(0, index - this.base.index))
-      this.disk.delete(keyOf(entry.index));
-    this.startAfter(index, term);
+    if (term === undefined || index <= this.#base.index) return;
+    for (const entry of this.#entries.splice(0, index - this.#base.index))
+      this.#disk.delete(keyOf(entry.index));
+    this.#startAfter(index, term);
   }
 
   /** Deletes all entries. The log now begins after this position. */
   restore(index: number, term: Term): void {
     this.truncate(this.firstIndex);
-    this.startAfter(index, term);
+    this.#startAfter(index, term);
   }
 
   /** Makes everything that was written so far safe on disk. */
   sync(): void {
-    this.disk.sync();
+    this.#disk.sync();
   }
 
-  private startAfter(index: number, term: Term): void {
-    this.base = { index, term };
-    this.disk.write("log", this.base);
+  #startAfter(index: number, term: Term): void {
+    this.#base = { index, term };
+    this.#disk.write("log", this.#base);
   }
 }
 

@@ -18,15 +18,15 @@ export class Flow {
   paused = false;
   /** The index of the snapshot that was sent. */
   pendingSnapshot = 0;
-  private readonly maxInflight: number;
+  readonly #maxInflight: number;
   /** The last index of each message with entries that has not been answered. */
-  private inflight: number[] = [];
+  #inflight: number[] = [];
   /** The highest commit index that has been sent. */
-  private sentCommit = 0;
+  #sentCommit = 0;
 
   constructor(nextIndex: number, maxInflight: number) {
     this.nextIndex = nextIndex;
-    this.maxInflight = maxInflight;
+    this.#maxInflight = maxInflight;
   }
 
   /** Whether nothing may be sent at the moment. */
@@ -36,12 +36,12 @@ export class Flow {
 
   /** Whether the maximum number of messages with entries is under way. */
   get isFull(): boolean {
-    return this.state === "replicate" && this.inflight.length >= this.maxInflight;
+    return this.state === "replicate" && this.#inflight.length >= this.#maxInflight;
   }
 
   /** How many messages with entries are under way. */
   get inflightCount(): number {
-    return this.inflight.length;
+    return this.#inflight.length;
   }
 
   /** Call this after you have sent a message with this many entries, starting at `nextIndex`, together with the commit index. */
@@ -50,51 +50,51 @@ export class Flow {
     if (this.state === "replicate") {
       if (entries > 0) {
         this.nextIndex += entries;
-        this.inflight.push(this.nextIndex - 1);
+        this.#inflight.push(this.nextIndex - 1);
       }
       this.paused = this.isFull;
     }
-    this.sentCommit = commitIndex;
+    this.#sentCommit = commitIndex;
   }
 
   /** Messages whose entries do not go beyond `index` have arrived. */
   freeTo(index: number): void {
-    this.inflight = this.inflight.filter((last) => last > index);
+    this.#inflight = this.#inflight.filter((last) => last > index);
   }
 
   /** Whether it would help the follower to be sent this commit index. */
   canBumpCommit(commitIndex: number): boolean {
-    return commitIndex > this.sentCommit && this.sentCommit < this.nextIndex - 1;
+    return commitIndex > this.#sentCommit && this.#sentCommit < this.nextIndex - 1;
   }
 
   /** Starts again after the last entry that is known to match, or after the snapshot that was sent. */
   becomeProbe(): void {
     this.nextIndex = Math.max(this.matchIndex, this.pendingSnapshot) + 1;
-    this.reset("probe");
+    this.#reset("probe");
     this.forgetSentCommit();
   }
 
   becomeReplicate(): void {
     this.nextIndex = this.matchIndex + 1;
-    this.reset("replicate");
+    this.#reset("replicate");
   }
 
   becomeSnapshot(index: number): void {
-    this.reset("snapshot");
+    this.#reset("snapshot");
     this.pendingSnapshot = index;
     this.nextIndex = index + 1;
-    this.sentCommit = index;
+    this.#sentCommit = index;
   }
 
   /** After `nextIndex` was lowered: everything sent beyond it has not arrived. */
   forgetSentCommit(): void {
-    this.sentCommit = Math.min(this.sentCommit, this.nextIndex - 1);
+    this.#sentCommit = Math.min(this.#sentCommit, this.nextIndex - 1);
   }
 
-  private reset(state: Flow["state"]): void {
+  #reset(state: Flow["state"]): void {
     this.state = state;
     this.paused = false;
     this.pendingSnapshot = 0;
-    this.inflight = [];
+    this.#inflight = [];
   }
 }

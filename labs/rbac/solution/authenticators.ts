@@ -10,17 +10,17 @@ export class CertificateAuthenticator implements Authenticator {
 
 /** Whoever shows a token is who the token belongs to (authentication/request/bearertoken). A token that nobody has is an error, no other kind of credentials is. */
 export class BearerTokenAuthenticator implements Authenticator {
-  private readonly users: ReadonlyMap<string, UserInfo>;
+  readonly #users: ReadonlyMap<string, UserInfo>;
 
   /** @param users by token */
   constructor(users: ReadonlyMap<string, UserInfo>) {
-    this.users = users;
+    this.#users = users;
   }
 
   async authenticateRequest({ headers }: HttpRequest): Promise<AuthenticationResult | undefined> {
     const [scheme = "", token = ""] = (headers.authorization ?? "").trim().split(" ");
     if (scheme.toLowerCase() !== "bearer" || token === "") return undefined;
-    const user = this.users.get(token);
+    const user = this.#users.get(token);
     if (user === undefined) throw new Error("invalid bearer token");
     return { user };
   }
@@ -35,14 +35,14 @@ export class AnonymousAuthenticator implements Authenticator {
 
 /** Adds the group of everybody who is known (authentication/group/authenticated_group_adder.go). */
 export class AuthenticatedGroupAdder implements Authenticator {
-  private readonly authenticator: Authenticator;
+  readonly #authenticator: Authenticator;
 
   constructor(authenticator: Authenticator) {
-    this.authenticator = authenticator;
+    this.#authenticator = authenticator;
   }
 
   async authenticateRequest(request: HttpRequest): Promise<AuthenticationResult | undefined> {
-    const result = await this.authenticator.authenticateRequest(request);
+    const result = await this.#authenticator.authenticateRequest(request);
     if (result === undefined) return undefined;
     const { groups = [] } = result.user;
     if (groups.includes("system:authenticated") || groups.includes("system:unauthenticated"))

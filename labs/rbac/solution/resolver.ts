@@ -26,10 +26,10 @@ export interface Granted {
 
 /** Which rules a user has (DefaultRuleResolver of pkg/registry/rbac/validation/rule.go). */
 export class RuleResolver {
-  private readonly objects: RBACObjects;
+  readonly #objects: RBACObjects;
 
   constructor(objects: RBACObjects) {
-    this.objects = objects;
+    this.#objects = objects;
   }
 
   /**
@@ -37,9 +37,9 @@ export class RuleResolver {
    * says so in `errors`.
    */
   *rulesFor(user: UserInfo, namespace: string, errors: string[] = []): Iterable<Granted> {
-    const { clusterRoleBindings, roleBindings } = this.objects;
+    const { clusterRoleBindings, roleBindings } = this.#objects;
     for (const { metadata, subjects, roleRef } of clusterRoleBindings) {
-      yield* this.granted(
+      yield* this.#granted(
         `ClusterRoleBinding "${metadata?.name ?? ""}"`,
         subjects,
         roleRef,
@@ -51,7 +51,7 @@ export class RuleResolver {
     if (namespace === "") return;
     for (const { metadata, subjects, roleRef } of roleBindings) {
       if (metadata?.namespace !== namespace) continue;
-      yield* this.granted(
+      yield* this.#granted(
         `RoleBinding "${metadata.name ?? ""}/${namespace}"`,
         subjects,
         roleRef,
@@ -62,7 +62,7 @@ export class RuleResolver {
     }
   }
 
-  private *granted(
+  *#granted(
     binding: string,
     subjects: readonly Subject[] = [],
     roleRef: RoleRef,
@@ -87,7 +87,7 @@ export class RuleResolver {
 
   /** The rules of the role that a binding refers to. A Role is looked for in the binding's namespace; a ClusterRole has none. */
   rulesOf({ kind, name }: RoleRef, namespace: string): readonly PolicyRule[] | undefined {
-    const { roles, clusterRoles } = this.objects;
+    const { roles, clusterRoles } = this.#objects;
     const role =
       kind === "Role"
         ? roles.find(({ metadata }) => metadata?.name === name && metadata.namespace === namespace)

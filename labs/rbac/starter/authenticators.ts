@@ -9,11 +9,11 @@ export class CertificateAuthenticator implements Authenticator {
 
 /** Stage 3. Identifies the user by a bearer token. An unknown token is an error. Ignore other kinds of credentials. */
 export class BearerTokenAuthenticator implements Authenticator {
-  private readonly users: ReadonlyMap<string, UserInfo>;
+  readonly #users: ReadonlyMap<string, UserInfo>;
 
   /** @param users by token */
   constructor(users: ReadonlyMap<string, UserInfo>) {
-    this.users = users;
+    this.#users = users;
   }
 
   async authenticateRequest(request: HttpRequest): Promise<AuthenticationResult | undefined> {
@@ -30,10 +30,10 @@ export class AnonymousAuthenticator implements Authenticator {
 
 /** Stage 3. Adds the group of all authenticated users. */
 export class AuthenticatedGroupAdder implements Authenticator {
-  private readonly authenticator: Authenticator;
+  readonly #authenticator: Authenticator;
 
   constructor(authenticator: Authenticator) {
-    this.authenticator = authenticator;
+    this.#authenticator = authenticator;
   }
 
   async authenticateRequest(request: HttpRequest): Promise<AuthenticationResult | undefined> {

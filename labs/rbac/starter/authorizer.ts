@@ -4,10 +4,10 @@ import { ruleAllows } from "./rules";
 
 /** Stage 2. Allows what one of the user's rules allows, and has no opinion about anything else. */
 export class RBACAuthorizer implements Authorizer {
-  private readonly resolver: RuleResolver;
+  readonly #resolver: RuleResolver;
 
   constructor(resolver: RuleResolver) {
-    this.resolver = resolver;
+    this.#resolver = resolver;
   }
 
   async authorize(attributes: AuthorizerAttributes): Promise<AuthorizerResult> {

@@ -25,10 +25,10 @@ export interface Granted {
 
 /** Stage 2. Finds the rules that a user has. */
 export class RuleResolver {
-  private readonly objects: RBACObjects;
+  readonly #objects: RBACObjects;
 
   constructor(objects: RBACObjects) {
-    this.objects = objects;
+    this.#objects = objects;
   }
 
   /**

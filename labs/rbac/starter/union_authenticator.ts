@@ -7,15 +7,15 @@ import type { AuthenticationResult, Authenticator, HttpRequest } from "@reconcil
  * the result.
  */
 export class UnionAuthenticator implements Authenticator {
-  private readonly authenticators: readonly Authenticator[];
-  private readonly failOnError: boolean;
+  readonly #authenticators: readonly Authenticator[];
+  readonly #failOnError: boolean;
 
   constructor(
     authenticators: readonly Authenticator[],
     { failOnError = false }: { readonly failOnError?: boolean } = {},
   ) {
-    this.authenticators = authenticators;
-    this.failOnError = failOnError;
+    this.#authenticators = authenticators;
+    this.#failOnError = failOnError;
   }
 
   async authenticateRequest(request: HttpRequest): Promise<AuthenticationResult | undefined> {

@@ -2,10 +2,10 @@ import type { Authorizer, AuthorizerAttributes, AuthorizerResult } from "@reconc
 
 /** Stage 2. Asks several authorizers in order; the first one with an opinion decides. If none has, the result contains all their reasons, one per line. */
 export class UnionAuthorizer implements Authorizer {
-  private readonly authorizers: readonly Authorizer[];
+  readonly #authorizers: readonly Authorizer[];
 
   constructor(...authorizers: readonly Authorizer[]) {
-    this.authorizers = authorizers;
+    this.#authorizers = authorizers;
   }
 
   async authorize(attributes: AuthorizerAttributes): Promise<AuthorizerResult> {

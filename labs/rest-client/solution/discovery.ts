@@ -19,15 +19,15 @@ export class NoKindMatchError extends Error {
 
 /** What a server serves, asked the way every server answers: one request a group version. See client-go's discovery/discovery_client.go. */
 export class DiscoveryClient implements DiscoveryInterface {
-  private readonly client: RESTClient;
+  readonly #client: RESTClient;
 
   constructor(config: Config) {
-    this.client = new RESTClient(config, "", "");
+    this.#client = new RESTClient(config, "", "");
   }
 
   async serverGroups(): Promise<APIGroupList> {
-    const legacy = await this.optional<{ versions: string[] }>("/api");
-    const named = await this.optional<APIGroupList>("/apis");
+    const legacy = await this.#optional<{ versions: string[] }>("/api");
+    const named = await this.#optional<APIGroupList>("/apis");
     const versions = (legacy?.versions ?? []).map((version) => ({
       groupVersion: version,
       version,
@@ -39,7 +39,7 @@ export class DiscoveryClient implements DiscoveryInterface {
 
   serverResourcesForGroupVersion(groupVersion: string): Promise<APIResourceList> {
     const root = groupVersion.includes("/") ? "/apis" : "/api";
-    return this.client.get().absPath(root, groupVersion).do<APIResourceList>();
+    return this.#client.get().absPath(root, groupVersion).do<APIResourceList>();
   }
 
   async restMapping(kind: GroupVersionKind): Promise<RESTMapping> {
@@ -59,9 +59,9 @@ export class DiscoveryClient implements DiscoveryInterface {
   }
 
   /** A server may have no core group, or hide a list: that is no reason to see nothing at all. */
-  private async optional<T>(path: string): Promise<T | undefined> {
+  async #optional<T>(path: string): Promise<T | undefined> {
     try {
-      return await this.client.get().absPath(path).do<T>();
+      return await this.#client.get().absPath(path).do<T>();
     } catch (error) {
       if (isNotFound(error) || isForbidden(error)) return undefined;
       throw error;

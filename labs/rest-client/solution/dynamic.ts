@@ -11,12 +11,12 @@ import { ResourceClient } from "./resource_client";
 
 /** Any resource of any group: client-go's dynamic/simple.go. All of its requests share one rate limiter, whatever the group. */
 export class DynamicClient implements DynamicInterface {
-  private readonly config: Config;
-  private limiter: RequestRateLimiter | undefined;
+  readonly #config: Config;
+  #limiter: RequestRateLimiter | undefined;
 
   constructor(config: Config) {
-    this.config = config;
-    this.limiter = config.rateLimiter;
+    this.#config = config;
+    this.#limiter = config.rateLimiter;
   }
 
   resource({
@@ -25,11 +25,11 @@ export class DynamicClient implements DynamicInterface {
     resource,
   }: GroupVersionResource): NamespaceableResourceInterface<KubernetesObject> {
     const client = new RESTClient(
-      this.limiter ? { ...this.config, rateLimiter: this.limiter } : this.config,
+      this.#limiter ? { ...this.#config, rateLimiter: this.#limiter } : this.#config,
       group,
       version,
     );
-    this.limiter ??= client.rateLimiter;
+    this.#limiter ??= client.rateLimiter;
     return new DynamicResource(client, resource);
   }
 }
@@ -38,16 +38,16 @@ class DynamicResource
   extends ResourceClient<KubernetesObject>
   implements NamespaceableResourceInterface<KubernetesObject>
 {
-  private readonly restClient: RESTClient;
-  private readonly resourceName: string;
+  readonly #restClient: RESTClient;
+  readonly #resourceName: string;
 
   constructor(client: RESTClient, resource: string) {
     super(client, resource, undefined);
-    this.restClient = client;
-    this.resourceName = resource;
+    this.#restClient = client;
+    this.#resourceName = resource;
   }
 
   namespace(namespace: string): ResourceInterface<KubernetesObject> {
-    return new ResourceClient<KubernetesObject>(this.restClient, this.resourceName, namespace);
+    return new ResourceClient<KubernetesObject>(this.#restClient, this.#resourceName, namespace);
   }
 }

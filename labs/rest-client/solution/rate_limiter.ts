@@ -5,41 +5,41 @@ import type { Clock, RequestRateLimiter } from "@reconcile/api";
  * golang.org/x/time/rate.
  */
 export class TokenBucketRateLimiter implements RequestRateLimiter {
-  private readonly clock: Clock;
-  private readonly rate: number;
-  private readonly burst: number;
-  private tokens: number;
-  private last: number;
+  readonly #clock: Clock;
+  readonly #rate: number;
+  readonly #burst: number;
+  #tokens: number;
+  #last: number;
 
   constructor(clock: Clock, qps: number, burst: number) {
-    this.clock = clock;
-    this.rate = qps;
-    this.burst = burst;
-    this.tokens = burst;
-    this.last = clock.now();
+    this.#clock = clock;
+    this.#rate = qps;
+    this.#burst = burst;
+    this.#tokens = burst;
+    this.#last = clock.now();
   }
 
   qps(): number {
-    return this.rate;
+    return this.#rate;
   }
 
   tryAccept(): boolean {
-    this.refill();
-    if (this.tokens < 1) return false;
-    this.tokens -= 1;
+    this.#refill();
+    if (this.#tokens < 1) return false;
+    this.#tokens -= 1;
     return true;
   }
 
   async wait(): Promise<void> {
-    this.refill();
+    this.#refill();
     // A token may be taken before it is there: whoever comes next has to wait for one after it.
-    this.tokens -= 1;
-    if (this.tokens < 0) await this.clock.sleep((-this.tokens / this.rate) * 1000);
+    this.#tokens -= 1;
+    if (this.#tokens < 0) await this.#clock.sleep((-this.#tokens / this.#rate) * 1000);
   }
 
-  private refill(): void {
-    const now = this.clock.now();
-    this.tokens = Math.min(this.burst, this.tokens + ((now - this.last) * this.rate) / 1000);
-    this.last = now;
+  #refill(): void {
+    const now = this.#clock.now();
+    this.#tokens = Math.min(this.#burst, this.#tokens + ((now - this.#last) * this.#rate) / 1000);
+    this.#last = now;
   }
 }

@@ -6,76 +6,76 @@ import { StreamWatcher } from "./stream_watcher";
 
 /** A request that is being put together: client-go's rest/request.go. */
 export class Request implements RESTRequest {
-  private readonly client: RESTClient;
-  private readonly verb: string;
-  private readonly headers: Record<string, string> = { accept: "application/json, */*" };
-  private readonly params: [name: string, value: string][] = [];
-  private prefix: string[];
-  private ns: string | undefined;
-  private res = "";
-  private resourceName = "";
-  private sub: string[] = [];
-  private rest: string[] = [];
-  private payload: string | undefined;
-  private retries = 10;
-  private error: Error | undefined;
+  readonly #client: RESTClient;
+  readonly #verb: string;
+  readonly #headers: Record<string, string> = { accept: "application/json, */*" };
+  readonly #params: [name: string, value: string][] = [];
+  #prefix: string[];
+  #ns: string | undefined;
+  #res = "";
+  #resourceName = "";
+  #sub: string[] = [];
+  #rest: string[] = [];
+  #payload: string | undefined;
+  #retries = 10;
+  #error: Error | undefined;
 
   constructor(client: RESTClient, verb: string) {
-    this.client = client;
-    this.verb = verb;
-    this.prefix =
+    this.#client = client;
+    this.#verb = verb;
+    this.#prefix =
       client.group === "" ? ["api", client.version] : ["apis", client.group, client.version];
   }
 
   namespace(namespace: string): this {
-    if (this.ns !== undefined)
-      return this.fail(`namespace already set to "${this.ns}", cannot change to "${namespace}"`);
-    return this.checked("namespace", namespace, () => {
-      this.ns = namespace;
+    if (this.#ns !== undefined)
+      return this.#fail(`namespace already set to "${this.#ns}", cannot change to "${namespace}"`);
+    return this.#checked("namespace", namespace, () => {
+      this.#ns = namespace;
     });
   }
 
   resource(resource: string): this {
-    if (this.res !== "")
-      return this.fail(`resource already set to "${this.res}", cannot change to "${resource}"`);
-    return this.checked("resource", resource, () => {
-      this.res = resource;
+    if (this.#res !== "")
+      return this.#fail(`resource already set to "${this.#res}", cannot change to "${resource}"`);
+    return this.#checked("resource", resource, () => {
+      this.#res = resource;
     });
   }
 
   name(name: string): this {
-    if (name === "") return this.fail("resource name may not be empty");
-    if (this.resourceName !== "")
-      return this.fail(
-        `resource name already set to "${this.resourceName}", cannot change to "${name}"`,
+    if (name === "") return this.#fail("resource name may not be empty");
+    if (this.#resourceName !== "")
+      return this.#fail(
+        `resource name already set to "${this.#resourceName}", cannot change to "${name}"`,
       );
-    return this.checked("resource name", name, () => {
-      this.resourceName = name;
+    return this.#checked("resource name", name, () => {
+      this.#resourceName = name;
     });
   }
 
   subResource(...segments: string[]): this {
-    if (this.sub.length > 0)
-      return this.fail(
-        `subresource already set to "${this.sub.join("/")}", cannot change to "${segments.join("/")}"`,
+    if (this.#sub.length > 0)
+      return this.#fail(
+        `subresource already set to "${this.#sub.join("/")}", cannot change to "${segments.join("/")}"`,
       );
-    for (const segment of segments) this.checked("subresource", segment, () => {});
-    this.sub = segments;
+    for (const segment of segments) this.#checked("subresource", segment, () => {});
+    this.#sub = segments;
     return this;
   }
 
   suffix(...segments: string[]): this {
-    this.rest.push(...segments);
+    this.#rest.push(...segments);
     return this;
   }
 
   absPath(...segments: string[]): this {
-    this.prefix = segments;
+    this.#prefix = segments;
     return this;
   }
 
   param(name: string, value: string): this {
-    this.params.push([name, value]);
+    this.#params.push([name, value]);
     return this;
   }
 
@@ -90,36 +90,36 @@ export class Request implements RESTRequest {
   }
 
   setHeader(name: string, value: string): this {
-    this.headers[name.toLowerCase()] = value;
+    this.#headers[name.toLowerCase()] = value;
     return this;
   }
 
   body(object: unknown): this {
-    this.payload = JSON.stringify(object);
-    this.headers["content-type"] ??= "application/json";
+    this.#payload = JSON.stringify(object);
+    this.#headers["content-type"] ??= "application/json";
     return this;
   }
 
   maxRetries(count: number): this {
-    this.retries = Math.max(0, count);
+    this.#retries = Math.max(0, count);
     return this;
   }
 
   url(): string {
-    const namespace = this.ns ? ["namespaces", this.ns] : [];
+    const namespace = this.#ns ? ["namespaces", this.#ns] : [];
     const segments = [
-      ...this.prefix,
+      ...this.#prefix,
       ...namespace,
-      this.res.toLowerCase(),
-      this.resourceName,
-      ...this.sub,
-      ...this.rest,
+      this.#res.toLowerCase(),
+      this.#resourceName,
+      ...this.#sub,
+      ...this.#rest,
     ];
     const path = `/${segments
       .flatMap((segment) => segment.split("/"))
       .filter((segment) => segment !== "")
       .join("/")}`;
-    const query = [...this.params]
+    const query = [...this.#params]
       .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
       .map(([name, value]) => `${queryEscape(name)}=${queryEscape(value)}`)
       .join("&");
@@ -127,59 +127,59 @@ export class Request implements RESTRequest {
   }
 
   async do<T>(): Promise<T> {
-    this.check();
-    await this.client.rateLimiter?.wait();
-    const response = await sendWithRetry(this.client, this.http(), this.retries);
-    return await resultOf<T>(response, this.about());
+    this.#check();
+    await this.#client.rateLimiter?.wait();
+    const response = await sendWithRetry(this.#client, this.#http(), this.#retries);
+    return await resultOf<T>(response, this.#about());
   }
 
   async watch<T>(): Promise<Watch<T>> {
-    if (this.error) throw this.error;
-    const response = await sendWithRetry(this.client, this.http(), this.retries);
+    if (this.#error) throw this.#error;
+    const response = await sendWithRetry(this.#client, this.#http(), this.#retries);
     if (response.status === 200 && typeof response.body !== "string")
       return new StreamWatcher<T>(response.body);
-    await resultOf(response, this.about());
+    await resultOf(response, this.#about());
     throw new Error(`for request ${this.url()}, got status: ${response.status}`);
   }
 
   /** What the request is about, for errors that the server does not explain. */
-  private about() {
+  #about() {
     return {
-      verb: this.verb,
-      group: this.client.group,
-      resource: this.res,
-      name: this.resourceName,
+      verb: this.#verb,
+      group: this.#client.group,
+      resource: this.#res,
+      name: this.#resourceName,
     };
   }
 
   /** Throws what is wrong with the request, before anything is sent. */
-  private check(): void {
-    if (this.error) throw this.error;
-    if (this.ns !== "") return;
-    if (this.verb === "POST") throw new Error("an empty namespace may not be set during creation");
-    if (["GET", "PUT", "DELETE"].includes(this.verb) && this.resourceName !== "") {
+  #check(): void {
+    if (this.#error) throw this.#error;
+    if (this.#ns !== "") return;
+    if (this.#verb === "POST") throw new Error("an empty namespace may not be set during creation");
+    if (["GET", "PUT", "DELETE"].includes(this.#verb) && this.#resourceName !== "") {
       throw new Error("an empty namespace may not be set when a resource name is provided");
     }
   }
 
-  private http(): HttpRequest {
-    const request = { method: this.verb, url: this.url(), headers: { ...this.headers } };
-    return this.payload === undefined ? request : { ...request, body: this.payload };
+  #http(): HttpRequest {
+    const request = { method: this.#verb, url: this.url(), headers: { ...this.#headers } };
+    return this.#payload === undefined ? request : { ...request, body: this.#payload };
   }
 
-  private fail(message: string): this {
-    this.error ??= new Error(message);
+  #fail(message: string): this {
+    this.#error ??= new Error(message);
     return this;
   }
 
   /** A value that becomes one segment of the path must not be able to leave its place. */
-  private checked(what: string, value: string, set: () => void): this {
+  #checked(what: string, value: string, set: () => void): this {
     if (value === "." || value === "..")
-      return this.fail(`invalid ${what} "${value}": [may not be '${value}']`);
+      return this.#fail(`invalid ${what} "${value}": [may not be '${value}']`);
     const bad = ["/", "%"].find((character) => value.includes(character));
     if (bad !== undefined)
-      return this.fail(`invalid ${what} "${value}": [may not contain '${bad}']`);
-    if (!this.error) set();
+      return this.#fail(`invalid ${what} "${value}": [may not contain '${bad}']`);
+    if (!this.#error) set();
     return this;
   }
 }

@@ -18,23 +18,23 @@ import type {
  * One resource as requests: what every generated client does (client-go's gentype/type.go).
  */
 export class ResourceClient<T extends KubernetesObject> implements ResourceInterface<T> {
-  private readonly client: RESTInterface;
-  private readonly plural: string;
-  private readonly ns: string | undefined;
+  readonly #client: RESTInterface;
+  readonly #plural: string;
+  readonly #ns: string | undefined;
 
   /** @param namespace undefined for what lives in no namespace; `""`: of all namespaces */
   constructor(client: RESTInterface, resource: string, namespace: string | undefined) {
-    this.client = client;
-    this.plural = resource;
-    this.ns = namespace;
+    this.#client = client;
+    this.#plural = resource;
+    this.#ns = namespace;
   }
 
   create(object: T, options: CreateOptions = {}): Promise<T> {
-    return this.on(this.client.post()).versionedParams(options).body(object).do<T>();
+    return this.#on(this.#client.post()).versionedParams(options).body(object).do<T>();
   }
 
   update(object: T, options: UpdateOptions = {}): Promise<T> {
-    return this.on(this.client.put())
+    return this.#on(this.#client.put())
       .name(nameOf(object))
       .versionedParams(options)
       .body(object)
@@ -42,7 +42,7 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
   }
 
   updateStatus(object: T, options: UpdateOptions = {}): Promise<T> {
-    return this.on(this.client.put())
+    return this.#on(this.#client.put())
       .name(nameOf(object))
       .subResource("status")
       .versionedParams(options)
@@ -51,23 +51,23 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
   }
 
   async delete(name: string, options: DeleteOptions = {}): Promise<void> {
-    await this.on(this.client.delete()).name(name).body(options).do();
+    await this.#on(this.#client.delete()).name(name).body(options).do();
   }
 
   async deleteCollection(options: DeleteOptions, listOptions: ListOptions): Promise<void> {
-    await this.on(this.client.delete()).versionedParams(listOptions).body(options).do();
+    await this.#on(this.#client.delete()).versionedParams(listOptions).body(options).do();
   }
 
   get(name: string, options: GetOptions = {}): Promise<T> {
-    return this.on(this.client.get()).name(name).versionedParams(options).do<T>();
+    return this.#on(this.#client.get()).name(name).versionedParams(options).do<T>();
   }
 
   list(options: ListOptions): Promise<List<T>> {
-    return this.on(this.client.get()).versionedParams(options).do<List<T>>();
+    return this.#on(this.#client.get()).versionedParams(options).do<List<T>>();
   }
 
   watch(options: ListOptions): Promise<Watch<T>> {
-    return this.on(this.client.get())
+    return this.#on(this.#client.get())
       .versionedParams({ ...options, watch: true })
       .watch<T>();
   }
@@ -79,7 +79,7 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
     options: PatchOptions = {},
     ...subresources: string[]
   ): Promise<T> {
-    return this.on(this.client.patch(type))
+    return this.#on(this.#client.patch(type))
       .name(name)
       .subResource(...subresources)
       .versionedParams(options)
@@ -87,8 +87,8 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
       .do<T>();
   }
 
-  private on(request: RESTRequest): RESTRequest {
-    return (this.ns === undefined ? request : request.namespace(this.ns)).resource(this.plural);
+  #on(request: RESTRequest): RESTRequest {
+    return (this.#ns === undefined ? request : request.namespace(this.#ns)).resource(this.#plural);
   }
 }
 

@@ -6,18 +6,18 @@ import type { BodyStream, Watch, WatchEvent } from "@reconcile/api";
  * apimachinery's watch/streamwatcher.go.
  */
 export class StreamWatcher<T> implements Watch<T> {
-  private readonly body: BodyStream;
+  readonly #body: BodyStream;
   /** What has come and is not a whole line yet. */
-  private rest = "";
-  private ended = false;
+  #rest = "";
+  #ended = false;
 
   constructor(body: BodyStream) {
-    this.body = body;
+    this.#body = body;
   }
 
   async next(): Promise<WatchEvent<T> | undefined> {
-    const line = await this.line();
-    if (line === undefined || this.ended) return undefined;
+    const line = await this.#line();
+    if (line === undefined || this.#ended) return undefined;
     try {
       return JSON.parse(line) as WatchEvent<T>;
     } catch (error) {
@@ -37,24 +37,24 @@ export class StreamWatcher<T> implements Watch<T> {
   }
 
   stop(): void {
-    if (this.ended) return;
-    this.ended = true;
-    this.body.close();
+    if (this.#ended) return;
+    this.#ended = true;
+    this.#body.close();
   }
 
   /** The next line that is not empty. A line that the end of the stream cuts off was never said. */
-  private async line(): Promise<string | undefined> {
-    while (!this.ended) {
-      const end = this.rest.indexOf("\n");
+  async #line(): Promise<string | undefined> {
+    while (!this.#ended) {
+      const end = this.#rest.indexOf("\n");
       if (end >= 0) {
-        const line = this.rest.slice(0, end).trim();
-        this.rest = this.rest.slice(end + 1);
+        const line = this.#rest.slice(0, end).trim();
+        this.#rest = this.#rest.slice(end + 1);
         if (line !== "") return line;
         continue;
       }
-      const chunk = await this.body.read().catch(() => undefined);
+      const chunk = await this.#body.read().catch(() => undefined);
       if (chunk === undefined) return undefined;
-      this.rest += chunk;
+      this.#rest += chunk;
     }
     return undefined;
   }

@@ -18,10 +18,10 @@ export class NoKindMatchError extends Error {
 
 /** Stage 6. Finds out what a server serves. `client.get().absPath(…)` can request any path. */
 export class DiscoveryClient implements DiscoveryInterface {
-  private readonly client: RESTClient;
+  readonly #client: RESTClient;
 
   constructor(config: Config) {
-    this.client = new RESTClient(config, "", "");
+    this.#client = new RESTClient(config, "", "");
   }
 
   async serverGroups(): Promise<APIGroupList> {

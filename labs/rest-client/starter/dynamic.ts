@@ -10,10 +10,10 @@ import { ResourceClient } from "./resource_client";
 
 /** Stage 5. A client for any resource in any group. All its requests share one rate limiter. */
 export class DynamicClient implements DynamicInterface {
-  private readonly config: Config;
+  readonly #config: Config;
 
   constructor(config: Config) {
-    this.config = config;
+    this.#config = config;
   }
 
   resource({

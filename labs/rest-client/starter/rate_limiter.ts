@@ -6,10 +6,10 @@ import type { Clock, RequestRateLimiter } from "@reconcile/api";
  * until it arrives.
  */
 export class TokenBucketRateLimiter implements RequestRateLimiter {
-  private readonly clock: Clock;
+  readonly #clock: Clock;
 
   constructor(clock: Clock, qps: number, burst: number) {
-    this.clock = clock;
+    this.#clock = clock;
   }
 
   qps(): number {

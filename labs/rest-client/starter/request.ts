@@ -10,18 +10,18 @@ import { StreamWatcher } from "./stream_watcher";
  * do.
  */
 export class Request implements RESTRequest {
-  private readonly client: RESTClient;
-  private readonly verb: string;
+  readonly #client: RESTClient;
+  readonly #verb: string;
   /** Names are in lower case. */
-  private readonly headers: Record<string, string> = { accept: "application/json, */*" };
-  private payload: string | undefined;
-  private retries = 10;
+  readonly #headers: Record<string, string> = { accept: "application/json, */*" };
+  #payload: string | undefined;
+  #retries = 10;
   /** The first mistake made while the request was built. */
-  private error: Error | undefined;
+  #error: Error | undefined;
 
   constructor(client: RESTClient, verb: string) {
-    this.client = client;
-    this.verb = verb;
+    this.#client = client;
+    this.#verb = verb;
   }
 
   namespace(namespace: string): this {
@@ -57,18 +57,18 @@ export class Request implements RESTRequest {
   }
 
   setHeader(name: string, value: string): this {
-    this.headers[name.toLowerCase()] = value;
+    this.#headers[name.toLowerCase()] = value;
     return this;
   }
 
   body(object: unknown): this {
-    this.payload = JSON.stringify(object);
-    this.headers["content-type"] ??= "application/json";
+    this.#payload = JSON.stringify(object);
+    this.#headers["content-type"] ??= "application/json";
     return this;
   }
 
   maxRetries(count: number): this {
-    this.retries = Math.max(0, count);
+    this.#retries = Math.max(0, count);
     return this;
   }
 
@@ -78,30 +78,30 @@ export class Request implements RESTRequest {
 
   /** Stage 2 uses this. You still have to check for mistakes in the request. */
   async do<T>(): Promise<T> {
-    // Before anything is sent, throw this.error, or the mistake that the check before sending finds.
-    await this.client.rateLimiter?.wait();
-    const response = await sendWithRetry(this.client, this.http(), this.retries);
-    return await resultOf<T>(response, this.about());
+    // Before anything is sent, throw this.#error, or the mistake that the check before sending finds.
+    await this.#client.rateLimiter?.wait();
+    const response = await sendWithRetry(this.#client, this.#http(), this.#retries);
+    return await resultOf<T>(response, this.#about());
   }
 
   /** Stage 4: a watch does not wait for the rate limiter. */
   async watch<T>(): Promise<Watch<T>> {
-    if (this.error) throw this.error;
-    const response = await sendWithRetry(this.client, this.http(), this.retries);
+    if (this.#error) throw this.#error;
+    const response = await sendWithRetry(this.#client, this.#http(), this.#retries);
     if (response.status === 200 && typeof response.body !== "string")
       return new StreamWatcher<T>(response.body);
-    await resultOf(response, this.about());
+    await resultOf(response, this.#about());
     throw new Error(`for request ${this.url()}, got status: ${response.status}`);
   }
 
   /** What the request refers to, for errors that the server does not explain. */
-  private about() {
-    return { verb: this.verb, group: this.client.group, resource: "", name: "" };
+  #about() {
+    return { verb: this.#verb, group: this.#client.group, resource: "", name: "" };
   }
 
-  private http(): HttpRequest {
-    const request = { method: this.verb, url: this.url(), headers: { ...this.headers } };
-    return this.payload === undefined ? request : { ...request, body: this.payload };
+  #http(): HttpRequest {
+    const request = { method: this.#verb, url: this.url(), headers: { ...this.#headers } };
+    return this.#payload === undefined ? request : { ...request, body: this.#payload };
   }
 }
 

@@ -19,15 +19,15 @@ import type {
  * is written; the others follow its pattern.
  */
 export class ResourceClient<T extends KubernetesObject> implements ResourceInterface<T> {
-  private readonly client: RESTInterface;
-  private readonly plural: string;
-  private readonly ns: string | undefined;
+  readonly #client: RESTInterface;
+  readonly #plural: string;
+  readonly #ns: string | undefined;
 
   /** @param namespace undefined for resources without a namespace; `""` for all namespaces */
   constructor(client: RESTInterface, resource: string, namespace: string | undefined) {
-    this.client = client;
-    this.plural = resource;
-    this.ns = namespace;
+    this.#client = client;
+    this.#plural = resource;
+    this.#ns = namespace;
   }
 
   create(object: T, options: CreateOptions = {}): Promise<T> {
@@ -51,7 +51,7 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
   }
 
   get(name: string, options: GetOptions = {}): Promise<T> {
-    return this.on(this.client.get()).name(name).versionedParams(options).do<T>();
+    return this.#on(this.#client.get()).name(name).versionedParams(options).do<T>();
   }
 
   list(options: ListOptions): Promise<List<T>> {
@@ -72,7 +72,7 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
     throw new Error("not written yet: ResourceClient.patch");
   }
 
-  private on(request: RESTRequest): RESTRequest {
-    return (this.ns === undefined ? request : request.namespace(this.ns)).resource(this.plural);
+  #on(request: RESTRequest): RESTRequest {
+    return (this.#ns === undefined ? request : request.namespace(this.#ns)).resource(this.#plural);
   }
 }

@@ -6,10 +6,10 @@ import type { BodyStream, Watch, WatchEvent } from "@reconcile/api";
  * cut into chunks at any point.
  */
 export class StreamWatcher<T> implements Watch<T> {
-  private readonly body: BodyStream;
+  readonly #body: BodyStream;
 
   constructor(body: BodyStream) {
-    this.body = body;
+    this.#body = body;
   }
 
   async next(): Promise<WatchEvent<T> | undefined> {

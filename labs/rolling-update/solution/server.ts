@@ -2,42 +2,42 @@ import type { Host, Request } from "./host";
 
 /** The web server inside each pod. */
 export class Server {
-  private readonly host: Host;
-  private warm = false;
-  private draining = false;
-  private inFlight = 0;
+  readonly #host: Host;
+  #warm = false;
+  #draining = false;
+  #inFlight = 0;
 
   constructor(host: Host) {
-    this.host = host;
+    this.#host = host;
   }
 
   start(): void {
-    this.host.warmUp(() => {
-      this.warm = true;
+    this.#host.warmUp(() => {
+      this.#warm = true;
     });
   }
 
   /** Answers `GET /ready`. */
   isReady(): boolean {
-    return this.warm && !this.draining;
+    return this.#warm && !this.#draining;
   }
 
   onRequest(request: Request): void {
-    this.inFlight++;
-    this.host.work(request, () => {
+    this.#inFlight++;
+    this.#host.work(request, () => {
       request.respond();
-      this.inFlight--;
-      this.exitIfDrained();
+      this.#inFlight--;
+      this.#exitIfDrained();
     });
   }
 
   onSigterm(): void {
-    this.draining = true;
-    this.host.closeListener();
-    this.exitIfDrained();
+    this.#draining = true;
+    this.#host.closeListener();
+    this.#exitIfDrained();
   }
 
-  private exitIfDrained(): void {
-    if (this.draining && this.inFlight === 0) this.host.exit();
+  #exitIfDrained(): void {
+    if (this.#draining && this.#inFlight === 0) this.#host.exit();
   }
 }

@@ -2,14 +2,14 @@ import type { Host, Request } from "./host";
 
 /** The web server inside each pod. It works fine, as long as it is never started or stopped under load. */
 export class Server {
-  private readonly host: Host;
+  readonly #host: Host;
 
   constructor(host: Host) {
-    this.host = host;
+    this.#host = host;
   }
 
   start(): void {
-    this.host.warmUp(() => {});
+    this.#host.warmUp(() => {});
   }
 
   /** Answers `GET /ready`. */
@@ -18,10 +18,10 @@ export class Server {
   }
 
   onRequest(request: Request): void {
-    this.host.work(request, () => request.respond());
+    this.#host.work(request, () => request.respond());
   }
 
   onSigterm(): void {
-    this.host.exit();
+    this.#host.exit();
   }
 }

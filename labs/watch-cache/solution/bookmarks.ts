@@ -17,29 +17,29 @@ export function nextBookmarkTime(now: number, deadline: number | undefined): num
 
 /** Calls `send` whenever a bookmark is due. Upstream sorts all watchers into buckets of one second; here each has a timer. */
 export class BookmarkTimer {
-  private readonly clock: Clock;
-  private readonly deadline: number | undefined;
-  private readonly send: () => void;
-  private timer: Timer | undefined;
+  readonly #clock: Clock;
+  readonly #deadline: number | undefined;
+  readonly #send: () => void;
+  #timer: Timer | undefined;
 
   constructor(clock: Clock, deadline: number | undefined, send: () => void) {
-    this.clock = clock;
-    this.deadline = deadline;
-    this.send = send;
-    this.schedule();
+    this.#clock = clock;
+    this.#deadline = deadline;
+    this.#send = send;
+    this.#schedule();
   }
 
   stop(): void {
-    this.timer?.stop();
+    this.#timer?.stop();
   }
 
-  private schedule(): void {
-    const now = this.clock.now();
-    const next = nextBookmarkTime(now, this.deadline);
+  #schedule(): void {
+    const now = this.#clock.now();
+    const next = nextBookmarkTime(now, this.#deadline);
     if (next === undefined) return;
-    this.timer = this.clock.setTimer(next - now, () => {
-      this.schedule();
-      this.send();
+    this.#timer = this.#clock.setTimer(next - now, () => {
+      this.#schedule();
+      this.#send();
     });
   }
 }

@@ -17,31 +17,31 @@ export interface CacheWatcherOptions<T extends KubernetesObject> {
 /** One watch, with what its reader has not taken yet: k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go. */
 export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
   protected readonly input: WatchEvent<T>[] = [];
-  private readonly initial: WatchEvent<T>[];
-  private readonly options: CacheWatcherOptions<T>;
+  readonly #initial: WatchEvent<T>[];
+  readonly #options: CacheWatcherOptions<T>;
   /** The version up to which everything is on its way to the reader. */
-  private sent: number;
-  private stopped = false;
-  private wake: (() => void) | undefined;
-  private taken: (() => void) | undefined;
+  #sent: number;
+  #stopped = false;
+  #wake: (() => void) | undefined;
+  #taken: (() => void) | undefined;
 
   constructor(options: CacheWatcherOptions<T>) {
-    this.options = options;
-    this.sent = options.resourceVersion;
-    this.initial = [...options.initial].reverse();
+    this.#options = options;
+    this.#sent = options.resourceVersion;
+    this.#initial = [...options.initial].reverse();
   }
 
   add(event: WatchCacheEvent<T>): boolean {
-    if (this.stopped || event.resourceVersion <= this.options.resourceVersion) return true;
-    const told = toWatchEvent(event, this.options);
-    if (told !== undefined && !this.send(told)) return false;
-    this.sent = event.resourceVersion;
+    if (this.#stopped || event.resourceVersion <= this.#options.resourceVersion) return true;
+    const told = toWatchEvent(event, this.#options);
+    if (told !== undefined && !this.#send(told)) return false;
+    this.#sent = event.resourceVersion;
     return true;
   }
 
   addBookmark(bookmark: T, resourceVersion: number): boolean {
-    if (this.stopped || resourceVersion < this.sent) return true;
-    return this.send({ type: "BOOKMARK", object: bookmark });
+    if (this.#stopped || resourceVersion < this.#sent) return true;
+    return this.#send({ type: "BOOKMARK", object: bookmark });
   }
 
   /** Waits until there is room, or so many milliseconds. */
@@ -49,46 +49,46 @@ export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
     return new Promise((resolve) => {
       const done = () => {
         timer.stop();
-        this.taken = undefined;
+        this.#taken = undefined;
         resolve();
       };
       const timer = clock.setTimer(ms, done);
-      this.taken = done;
+      this.#taken = done;
     });
   }
 
   async next(): Promise<WatchEvent<T> | undefined> {
     for (;;) {
-      const event = this.initial.pop() ?? this.input.shift();
+      const event = this.#initial.pop() ?? this.input.shift();
       if (event !== undefined) {
-        this.taken?.();
+        this.#taken?.();
         return event;
       }
-      if (this.stopped) return undefined;
+      if (this.#stopped) return undefined;
       await new Promise<void>((resolve) => {
-        this.wake = resolve;
+        this.#wake = resolve;
       });
     }
   }
 
   stop(): void {
-    this.initial.length = 0;
+    this.#initial.length = 0;
     this.input.length = 0;
     this.close();
   }
 
   close(): void {
-    if (this.stopped) return;
-    this.stopped = true;
-    this.options.forget();
-    this.wake?.();
-    this.taken?.();
+    if (this.#stopped) return;
+    this.#stopped = true;
+    this.#options.forget();
+    this.#wake?.();
+    this.#taken?.();
   }
 
-  private send(event: WatchEvent<T>): boolean {
-    if (this.input.length >= this.options.chanSize) return false;
+  #send(event: WatchEvent<T>): boolean {
+    if (this.input.length >= this.#options.chanSize) return false;
     this.input.push(event);
-    this.wake?.();
+    this.#wake?.();
     return true;
   }
 }

@@ -45,13 +45,13 @@ const retryPeriod = 1_000;
 export class Cacher<T extends KubernetesObject> implements Storage<T> {
   protected readonly watchCache: WatchCache<T>;
   protected readonly dispatcher: Dispatcher<T>;
-  private readonly storage: Storage<T>;
-  private readonly config: CacherConfig<T>;
-  private ready = false;
+  readonly #storage: Storage<T>;
+  readonly #config: CacherConfig<T>;
+  #ready = false;
 
   constructor(storage: Storage<T>, config: CacherConfig<T>) {
-    this.storage = storage;
-    this.config = config;
+    this.#storage = storage;
+    this.#config = config;
     this.watchCache = new WatchCache<T>({
       ...config,
       keyFunc: ({ metadata }) =>
@@ -63,38 +63,38 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
   async run(): Promise<never> {
     for (;;) {
       try {
-        await this.listAndWatch();
+        await this.#listAndWatch();
       } catch (error) {
-        this.config.log?.warn(
-          `cacher (${this.config.groupResource.resource}): unexpected ListAndWatch error: ${(error as Error).message}; reinitializing...`,
+        this.#config.log?.warn(
+          `cacher (${this.#config.groupResource.resource}): unexpected ListAndWatch error: ${(error as Error).message}; reinitializing...`,
         );
       }
-      this.ready = false;
+      this.#ready = false;
       this.dispatcher.terminateAllWatchers();
-      await this.config.clock.sleep(retryPeriod);
+      await this.#config.clock.sleep(retryPeriod);
     }
   }
 
   create(key: string, object: T): Promise<T> {
-    return this.storage.create(key, object);
+    return this.#storage.create(key, object);
   }
 
   async get(key: string, options: StorageGetOptions = {}): Promise<T> {
     const { resourceVersion = "" } = options;
-    if (resourceVersion === "" || !this.ready) return this.storage.get(key, options);
-    await this.waitUntilFresh(resourceVersion);
+    if (resourceVersion === "" || !this.#ready) return this.#storage.get(key, options);
+    await this.#waitUntilFresh(resourceVersion);
     const object = this.watchCache.get(key);
     if (object === undefined)
-      throw newNotFound(this.config.groupResource, key.slice(key.lastIndexOf("/") + 1));
+      throw newNotFound(this.#config.groupResource, key.slice(key.lastIndexOf("/") + 1));
     return object;
   }
 
   async getList(prefix: string, options: ListOptions): Promise<List<T>> {
     const { resourceVersion = "" } = options;
-    if (shouldDelegateList(options) || (!this.ready && isPageOfAll(options)))
-      return this.storage.getList(prefix, options);
-    const selected = selectionOf(options, this.config.fieldsOf ?? metadataFields);
-    await this.waitUntilFresh(resourceVersion);
+    if (shouldDelegateList(options) || (!this.#ready && isPageOfAll(options)))
+      return this.#storage.getList(prefix, options);
+    const selected = selectionOf(options, this.#config.fieldsOf ?? metadataFields);
+    await this.#waitUntilFresh(resourceVersion);
     return {
       metadata: { resourceVersion: String(this.watchCache.resourceVersion) },
       items: this.watchCache.list(prefix).filter(selected),
@@ -108,15 +108,15 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
       allowWatchBookmarks = false,
       timeoutSeconds,
     } = options;
-    const { clock, fieldsOf = metadataFields, chanSize = 10 } = this.config;
+    const { clock, fieldsOf = metadataFields, chanSize = 10 } = this.#config;
     const scope = { key: prefix, selected: selectionOf(options, fieldsOf) };
     const requested = versionOf(resourceVersion);
     // The newest state is not in the cache yet, perhaps.
     const newest =
       sendInitialEvents && resourceVersion === ""
-        ? await this.storage.getList(prefix, options)
+        ? await this.#storage.getList(prefix, options)
         : undefined;
-    await this.waitUntilFresh(sendInitialEvents ? resourceVersion : "");
+    await this.#waitUntilFresh(sendInitialEvents ? resourceVersion : "");
 
     // From here to the end nothing is awaited: no event comes between what the reader gets first and what it gets then.
     const current = this.watchCache.resourceVersion;
@@ -133,7 +133,7 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     if (sendInitialEvents && allowWatchBookmarks)
       initial.push({
         type: "BOOKMARK",
-        object: this.bookmark(start, { "k8s.io/initial-events-end": "true" }),
+        object: this.#bookmark(start, { "k8s.io/initial-events-end": "true" }),
       });
     for (const event of this.watchCache.getAllEventsSince(start)) {
       const told = toWatchEvent(event, scope);
@@ -145,7 +145,7 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
         ? undefined
         : clock.setTimer(deadline - clock.now(), () => watcher.close());
     const bookmarks = allowWatchBookmarks
-      ? new BookmarkTimer(clock, deadline, () => this.sendBookmark(watcher))
+      ? new BookmarkTimer(clock, deadline, () => this.#sendBookmark(watcher))
       : undefined;
     const watcher = new CacheWatcher<T>({
       ...scope,
@@ -167,24 +167,24 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     update: UpdateFunc<T>,
     options: StorageUpdateOptions = {},
   ): Promise<T> {
-    return this.storage.guaranteedUpdate(key, update, options);
+    return this.#storage.guaranteedUpdate(key, update, options);
   }
 
   delete(key: string, options: StorageUpdateOptions = {}): Promise<T> {
-    return this.storage.delete(key, options);
+    return this.#storage.delete(key, options);
   }
 
   /** Fills the cache and keeps it up to date. Returns when only a new list can mend it. */
-  private async listAndWatch(): Promise<void> {
-    const { resourcePrefix, clock } = this.config;
-    const list = await this.storage.getList(resourcePrefix, {});
+  async #listAndWatch(): Promise<void> {
+    const { resourcePrefix, clock } = this.#config;
+    const list = await this.#storage.getList(resourcePrefix, {});
     this.watchCache.replace(list.items, versionOf(list.metadata?.resourceVersion ?? ""));
     this.dispatcher.lastProcessedResourceVersion = this.watchCache.resourceVersion;
-    this.ready = true;
+    this.#ready = true;
     for (;;) {
       try {
-        await this.follow(
-          await this.storage.watch(resourcePrefix, {
+        await this.#follow(
+          await this.#storage.watch(resourcePrefix, {
             resourceVersion: String(this.watchCache.resourceVersion),
             allowWatchBookmarks: true,
           }),
@@ -197,7 +197,7 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
   }
 
   /** Takes in what a watch brings until it ends. */
-  private async follow(watch: Watch<T>): Promise<void> {
+  async #follow(watch: Watch<T>): Promise<void> {
     for (let event = await watch.next(); event !== undefined; event = await watch.next()) {
       if (event.type === "ERROR") throw new StatusError(event.object);
       if (event.type === "BOOKMARK") {
@@ -211,18 +211,18 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     }
   }
 
-  private async waitUntilFresh(resourceVersion: string): Promise<void> {
-    if (!this.ready) throw newTooManyRequests("storage is (re)initializing", 1);
+  async #waitUntilFresh(resourceVersion: string): Promise<void> {
+    if (!this.#ready) throw newTooManyRequests("storage is (re)initializing", 1);
     await this.watchCache.waitUntilFresh(versionOf(resourceVersion));
   }
 
-  private sendBookmark(watcher: CacheWatcher<T>): void {
+  #sendBookmark(watcher: CacheWatcher<T>): void {
     const version = this.dispatcher.lastProcessedResourceVersion;
-    watcher.addBookmark(this.bookmark(version), version);
+    watcher.addBookmark(this.#bookmark(version), version);
   }
 
-  private bookmark(version: number, annotations?: Record<string, string>): T {
-    const empty = this.config.newFunc?.() ?? ({} as T);
+  #bookmark(version: number, annotations?: Record<string, string>): T {
+    const empty = this.#config.newFunc?.() ?? ({} as T);
     return {
       ...empty,
       metadata: { resourceVersion: String(version), ...(annotations && { annotations }) },

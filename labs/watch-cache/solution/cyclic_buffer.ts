@@ -17,12 +17,12 @@ export class CyclicBuffer<T extends KubernetesObject> {
   protected cache: (WatchCacheEvent<T> | undefined)[];
   protected startIndex = 0;
   protected endIndex = 0;
-  private readonly lowerBoundCapacity: number;
-  private readonly upperBoundCapacity: number;
+  readonly #lowerBoundCapacity: number;
+  readonly #upperBoundCapacity: number;
 
   constructor({ lowerBoundCapacity = 100, upperBoundCapacity = 100 * 1024 }: CapacityBounds = {}) {
-    this.lowerBoundCapacity = lowerBoundCapacity;
-    this.upperBoundCapacity = upperBoundCapacity;
+    this.#lowerBoundCapacity = lowerBoundCapacity;
+    this.#upperBoundCapacity = upperBoundCapacity;
     this.cache = new Array<undefined>(lowerBoundCapacity).fill(undefined);
   }
 
@@ -35,13 +35,13 @@ export class CyclicBuffer<T extends KubernetesObject> {
   }
 
   get oldest(): WatchCacheEvent<T> | undefined {
-    return this.size === 0 ? undefined : this.at(this.startIndex);
+    return this.size === 0 ? undefined : this.#at(this.startIndex);
   }
 
   push(event: WatchCacheEvent<T>): boolean {
     const before = this.startIndex;
     if (this.size === this.capacity) {
-      this.resize(event.recordTime);
+      this.#resize(event.recordTime);
       if (this.size === this.capacity) this.startIndex++;
     }
     this.cache[this.endIndex++ % this.capacity] = event;
@@ -52,10 +52,10 @@ export class CyclicBuffer<T extends KubernetesObject> {
     let [low, high] = [this.startIndex, this.endIndex];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if (this.at(middle).resourceVersion > resourceVersion) high = middle;
+      if (this.#at(middle).resourceVersion > resourceVersion) high = middle;
       else low = middle + 1;
     }
-    return Array.from({ length: this.endIndex - low }, (_, i) => this.at(low + i));
+    return Array.from({ length: this.endIndex - low }, (_, i) => this.#at(low + i));
   }
 
   clear(): void {
@@ -64,22 +64,22 @@ export class CyclicBuffer<T extends KubernetesObject> {
   }
 
   /** A full buffer doubles if even its oldest event is fresh, and halves if the latest quarter alone reaches back long enough. */
-  private resize(now: number): void {
-    const fresh = (index: number) => now - this.at(index).recordTime < eventFreshDuration;
-    if (fresh(this.startIndex)) this.moveTo(Math.min(this.capacity * 2, this.upperBoundCapacity));
+  #resize(now: number): void {
+    const fresh = (index: number) => now - this.#at(index).recordTime < eventFreshDuration;
+    if (fresh(this.startIndex)) this.#moveTo(Math.min(this.capacity * 2, this.#upperBoundCapacity));
     else if (!fresh(this.endIndex - Math.floor(this.capacity / 4)))
-      this.moveTo(Math.max(Math.floor(this.capacity / 2), this.lowerBoundCapacity));
+      this.#moveTo(Math.max(Math.floor(this.capacity / 2), this.#lowerBoundCapacity));
   }
 
-  private moveTo(capacity: number): void {
+  #moveTo(capacity: number): void {
     if (capacity === this.capacity) return;
     const moved = new Array<WatchCacheEvent<T> | undefined>(capacity).fill(undefined);
     this.startIndex = Math.max(this.startIndex, this.endIndex - capacity);
-    for (let i = this.startIndex; i < this.endIndex; i++) moved[i % capacity] = this.at(i);
+    for (let i = this.startIndex; i < this.endIndex; i++) moved[i % capacity] = this.#at(i);
     this.cache = moved;
   }
 
-  private at(index: number): WatchCacheEvent<T> {
+  #at(index: number): WatchCacheEvent<T> {
     return this.cache[index % this.capacity] as WatchCacheEvent<T>;
   }
 }

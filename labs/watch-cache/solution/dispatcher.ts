@@ -8,12 +8,12 @@ export class Dispatcher<T extends KubernetesObject> {
   /** Every watcher has been handed everything up to this version. */
   lastProcessedResourceVersion = 0;
   protected readonly watchers = new Set<CacheWatcher<T>>();
-  private readonly clock: Clock;
-  private readonly budget: TimeBudget;
+  readonly #clock: Clock;
+  readonly #budget: TimeBudget;
 
   constructor(clock: Clock) {
-    this.clock = clock;
-    this.budget = new TimeBudget(clock);
+    this.#clock = clock;
+    this.#budget = new TimeBudget(clock);
   }
 
   add(watcher: CacheWatcher<T>): void {
@@ -26,7 +26,7 @@ export class Dispatcher<T extends KubernetesObject> {
 
   async dispatch(event: WatchCacheEvent<T>): Promise<void> {
     const blocked = [...this.watchers].filter((watcher) => !watcher.add(event));
-    if (blocked.length > 0) await this.waitFor(blocked, event);
+    if (blocked.length > 0) await this.#waitFor(blocked, event);
     this.lastProcessedResourceVersion = event.resourceVersion;
   }
 
@@ -35,17 +35,14 @@ export class Dispatcher<T extends KubernetesObject> {
   }
 
   /** Those who have no room get one common grace. Whoever has none afterwards is cut off: it is better served by a new watch. */
-  private async waitFor(
-    blocked: readonly CacheWatcher<T>[],
-    event: WatchCacheEvent<T>,
-  ): Promise<void> {
-    const deadline = this.clock.now() + this.budget.takeAvailable();
+  async #waitFor(blocked: readonly CacheWatcher<T>[], event: WatchCacheEvent<T>): Promise<void> {
+    const deadline = this.#clock.now() + this.#budget.takeAvailable();
     for (const watcher of blocked) {
-      const left = deadline - this.clock.now();
+      const left = deadline - this.#clock.now();
       if (watcher.add(event)) continue;
-      if (left > 0) await watcher.waitForRoom(this.clock, left);
+      if (left > 0) await watcher.waitForRoom(this.#clock, left);
       if (!watcher.add(event)) watcher.close();
     }
-    this.budget.returnUnused(deadline - this.clock.now());
+    this.#budget.returnUnused(deadline - this.#clock.now());
   }
 }

@@ -35,40 +35,40 @@ const pageOfSelected = 500;
  * becomes an internal error.
  */
 export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
-  private readonly etcd: EtcdConnection;
-  private readonly resource: GroupResource;
-  private readonly fieldsOf: FieldsOf<T>;
+  readonly #etcd: EtcdConnection;
+  readonly #resource: GroupResource;
+  readonly #fieldsOf: FieldsOf<T>;
 
   constructor(
     etcd: EtcdConnection,
     resource: GroupResource,
     fieldsOf: FieldsOf<T> = metadataFields,
   ) {
-    this.etcd = etcd;
-    this.resource = resource;
-    this.fieldsOf = fieldsOf;
+    this.#etcd = etcd;
+    this.#resource = resource;
+    this.#fieldsOf = fieldsOf;
   }
 
   async create(key: string, object: T): Promise<T> {
-    const { succeeded, header } = await this.call(
-      this.etcd.txn({
+    const { succeeded, header } = await this.#call(
+      this.#etcd.txn({
         compare: [{ key, target: "mod", result: "=", modRevision: 0 }],
         success: [{ requestPut: { key, value: encode(object) } }],
       }),
     );
-    if (!succeeded) throw newAlreadyExists(this.resource, nameIn(key));
+    if (!succeeded) throw newAlreadyExists(this.#resource, nameIn(key));
     return versioned(object, header.revision);
   }
 
   async get(key: string, { resourceVersion = "" }: StorageGetOptions = {}): Promise<T> {
-    const { kvs, header } = await this.call(this.etcd.range({ key }));
-    this.mustNotBeNewer(resourceVersion, header.revision);
-    if (kvs[0] === undefined) throw newNotFound(this.resource, nameIn(key));
+    const { kvs, header } = await this.#call(this.#etcd.range({ key }));
+    this.#mustNotBeNewer(resourceVersion, header.revision);
+    if (kvs[0] === undefined) throw newNotFound(this.#resource, nameIn(key));
     return decode<T>(kvs[0]);
   }
 
   async getList(prefix: string, options: ListOptions): Promise<List<T>> {
-    const selected = selectionOf(options, this.fieldsOf);
+    const selected = selectionOf(options, this.#fieldsOf);
     const { limit = 0 } = options;
     const from = options.continue
       ? continueFrom(options.continue)
@@ -80,8 +80,8 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
     const items: T[] = [];
     let { start, revision } = from;
     for (;;) {
-      const page = await this.call(
-        this.etcd.range({
+      const page = await this.#call(
+        this.#etcd.range({
           key: prefix + start,
           rangeEnd: endOf(prefix),
           revision,
@@ -96,7 +96,7 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
         options.continue ? expiredContinue : expiredList,
       );
       if (from.revision === 0)
-        this.mustNotBeNewer(options.resourceVersion ?? "", page.header.revision);
+        this.#mustNotBeNewer(options.resourceVersion ?? "", page.header.revision);
       // All pages show the store as it was when the first one was read.
       if (revision === 0) revision = page.header.revision;
       for (const [i, kv] of page.kvs.entries()) {
@@ -117,7 +117,7 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
   }
 
   async watch(prefix: string, options: ListOptions): Promise<Watch<T>> {
-    const selected = selectionOf(options, this.fieldsOf);
+    const selected = selectionOf(options, this.#fieldsOf);
     const { resourceVersion = "" } = options;
     let initial: readonly T[] = [];
     let revision = versionOf(resourceVersion);
@@ -126,7 +126,7 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
       initial = now.items;
       revision = versionOf(now.metadata?.resourceVersion ?? "");
     }
-    const changes = this.etcd.watch({
+    const changes = this.#etcd.watch({
       key: prefix,
       rangeEnd: endOf(prefix),
       startRevision: revision + 1,
@@ -140,73 +140,73 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
     update: UpdateFunc<T>,
     { preconditions }: StorageUpdateOptions = {},
   ): Promise<T> {
-    let stored = await this.read(key);
+    let stored = await this.#read(key);
     for (;;) {
-      this.check(key, stored, preconditions);
+      this.#check(key, stored, preconditions);
       const changed = await update(decode<T>(stored));
       const value = encode(changed);
       // What changes nothing is not written, and makes no new version.
       if (value === stored.value) return decode<T>(stored);
-      const { succeeded, header, responses } = await this.call(
-        this.etcd.txn({
+      const { succeeded, header, responses } = await this.#call(
+        this.#etcd.txn({
           compare: [{ key, target: "mod", result: "=", modRevision: stored.modRevision }],
           success: [{ requestPut: { key, value } }],
           failure: [{ requestRange: { key } }],
         }),
       );
       if (succeeded) return versioned(changed, header.revision);
-      stored = this.found(key, responses[0]);
+      stored = this.#found(key, responses[0]);
     }
   }
 
   async delete(key: string, { preconditions }: StorageUpdateOptions = {}): Promise<T> {
-    let stored = await this.read(key);
+    let stored = await this.#read(key);
     for (;;) {
-      this.check(key, stored, preconditions);
-      const { succeeded, header, responses } = await this.call(
-        this.etcd.txn({
+      this.#check(key, stored, preconditions);
+      const { succeeded, header, responses } = await this.#call(
+        this.#etcd.txn({
           compare: [{ key, target: "mod", result: "=", modRevision: stored.modRevision }],
           success: [{ requestDeleteRange: { key } }],
           failure: [{ requestRange: { key } }],
         }),
       );
       if (succeeded) return versioned(decode<T>(stored), header.revision);
-      stored = this.found(key, responses[0]);
+      stored = this.#found(key, responses[0]);
     }
   }
 
-  private async read(key: string): Promise<KeyValue> {
-    return this.found(key, { responseRange: await this.call(this.etcd.range({ key })) });
+  async #read(key: string): Promise<KeyValue> {
+    return this.#found(key, { responseRange: await this.#call(this.#etcd.range({ key })) });
   }
 
-  private found(key: string, response: object | undefined): KeyValue {
+  #found(key: string, response: object | undefined): KeyValue {
     const kv = (
       response as { readonly responseRange?: { readonly kvs: readonly KeyValue[] } } | undefined
     )?.responseRange?.kvs[0];
-    if (kv === undefined) throw newNotFound(this.resource, nameIn(key));
+    if (kv === undefined) throw newNotFound(this.#resource, nameIn(key));
     return kv;
   }
 
-  private check(key: string, stored: KeyValue, { uid, resourceVersion }: Preconditions = {}): void {
+  #check(key: string, stored: KeyValue, { uid, resourceVersion }: Preconditions = {}): void {
     const found = decode<T>(stored).metadata;
     if (uid !== undefined && uid !== found?.uid) {
       throw newConflict(
-        this.resource,
+        this.#resource,
         nameIn(key),
         `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${found?.uid ?? ""}`,
       );
     }
     if (resourceVersion !== undefined && resourceVersion !== found?.resourceVersion)
-      throw newConflict(this.resource, nameIn(key), optimisticLockErrorMsg);
+      throw newConflict(this.#resource, nameIn(key), optimisticLockErrorMsg);
   }
 
   /** A client may have seen, through another server, what this etcd has not come to yet. */
-  private mustNotBeNewer(resourceVersion: string, revision: number): void {
+  #mustNotBeNewer(resourceVersion: string, revision: number): void {
     const wanted = versionOf(resourceVersion);
     if (wanted > revision) throw tooLargeResourceVersion(wanted, revision);
   }
 
-  private async call<R>(answer: Promise<R>, expired = expiredList): Promise<R> {
+  async #call<R>(answer: Promise<R>, expired = expiredList): Promise<R> {
     try {
       return await answer;
     } catch (error) {

@@ -13,11 +13,11 @@ import type {
  * selected is ADDED, and one that ceases to be is DELETED.
  */
 export class Etcd3Watch<T extends KubernetesObject> implements Watch<T> {
-  private readonly changes: WatchChan;
-  private readonly queue: WatchEvent<T>[];
-  private readonly selected: (object: T) => boolean;
-  private readonly decode: (kv: KeyValue) => T;
-  private over = false;
+  readonly #changes: WatchChan;
+  readonly #queue: WatchEvent<T>[];
+  readonly #selected: (object: T) => boolean;
+  readonly #decode: (kv: KeyValue) => T;
+  #over = false;
 
   constructor(
     changes: WatchChan,
@@ -25,46 +25,46 @@ export class Etcd3Watch<T extends KubernetesObject> implements Watch<T> {
     selected: (object: T) => boolean,
     decode: (kv: KeyValue) => T,
   ) {
-    this.changes = changes;
-    this.queue = initial.map((object) => ({ type: "ADDED", object }));
-    this.selected = selected;
-    this.decode = decode;
+    this.#changes = changes;
+    this.#queue = initial.map((object) => ({ type: "ADDED", object }));
+    this.#selected = selected;
+    this.#decode = decode;
   }
 
   async next(): Promise<WatchEvent<T> | undefined> {
-    while (this.queue.length === 0 && !this.over) {
-      const response = await this.changes.next();
+    while (this.#queue.length === 0 && !this.#over) {
+      const response = await this.#changes.next();
       for (const event of response?.events ?? []) {
-        if (lacksPast(event)) return this.end(expired);
-        const told = this.told(event);
-        if (told !== undefined) this.queue.push(told);
+        if (lacksPast(event)) return this.#end(expired);
+        const told = this.#told(event);
+        if (told !== undefined) this.#queue.push(told);
       }
       if (response?.canceled)
-        this.queue.push({ type: "ERROR", object: why(response.compactRevision).status });
-      if (response === undefined || response.canceled) this.over = true;
+        this.#queue.push({ type: "ERROR", object: why(response.compactRevision).status });
+      if (response === undefined || response.canceled) this.#over = true;
     }
-    return this.queue.shift();
+    return this.#queue.shift();
   }
 
   stop(): void {
-    this.over = true;
-    this.queue.length = 0;
-    this.changes.cancel();
+    this.#over = true;
+    this.#queue.length = 0;
+    this.#changes.cancel();
   }
 
   /** What came before can still be told; then it is over. */
-  private end(message: string): WatchEvent<T> | undefined {
-    this.queue.push({ type: "ERROR", object: newResourceExpired(message).status });
-    this.over = true;
-    this.changes.cancel();
-    return this.queue.shift();
+  #end(message: string): WatchEvent<T> | undefined {
+    this.#queue.push({ type: "ERROR", object: newResourceExpired(message).status });
+    this.#over = true;
+    this.#changes.cancel();
+    return this.#queue.shift();
   }
 
-  private told({ type, kv, prevKv }: EtcdEvent): WatchEvent<T> | undefined {
-    const before = prevKv === undefined ? undefined : this.decode(prevKv);
-    const now = type === "PUT" ? this.decode(kv) : undefined;
-    const was = before !== undefined && this.selected(before);
-    const is = now !== undefined && this.selected(now);
+  #told({ type, kv, prevKv }: EtcdEvent): WatchEvent<T> | undefined {
+    const before = prevKv === undefined ? undefined : this.#decode(prevKv);
+    const now = type === "PUT" ? this.#decode(kv) : undefined;
+    const was = before !== undefined && this.#selected(before);
+    const is = now !== undefined && this.#selected(now);
     if (is) return { type: was ? "MODIFIED" : "ADDED", object: now };
     if (!was) return undefined;
     // The last that was known of it, with the version at which it went.

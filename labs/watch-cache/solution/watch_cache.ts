@@ -22,27 +22,27 @@ export class WatchCache<T extends KubernetesObject> {
   resourceVersion = 0;
   protected readonly buffer: CyclicBuffer<T>;
   protected readonly store = new Map<string, T>();
-  private readonly config: WatchCacheConfig<T>;
-  private readonly waiting = new Set<() => void>();
-  private listResourceVersion = 0;
-  private removedEventSinceRelist = false;
+  readonly #config: WatchCacheConfig<T>;
+  readonly #waiting = new Set<() => void>();
+  #listResourceVersion = 0;
+  #removedEventSinceRelist = false;
 
   constructor(config: WatchCacheConfig<T>) {
-    this.config = config;
+    this.#config = config;
     this.buffer = new CyclicBuffer<T>(config);
   }
 
   replace(objects: readonly T[], resourceVersion: number): void {
     this.buffer.clear();
-    this.removedEventSinceRelist = false;
+    this.#removedEventSinceRelist = false;
     this.store.clear();
-    for (const object of objects) this.store.set(this.config.keyFunc(object), object);
-    this.listResourceVersion = resourceVersion;
+    for (const object of objects) this.store.set(this.#config.keyFunc(object), object);
+    this.#listResourceVersion = resourceVersion;
     this.updateResourceVersion(resourceVersion);
   }
 
   processEvent(type: WatchCacheEvent<T>["type"], object: T): WatchCacheEvent<T> {
-    const key = this.config.keyFunc(object);
+    const key = this.#config.keyFunc(object);
     const prevObject = this.store.get(key);
     const resourceVersion = versionOf(object.metadata?.resourceVersion ?? "");
     const event: WatchCacheEvent<T> = {
@@ -50,10 +50,10 @@ export class WatchCache<T extends KubernetesObject> {
       key,
       object,
       resourceVersion,
-      recordTime: this.config.clock.now(),
+      recordTime: this.#config.clock.now(),
       ...(prevObject && { prevObject }),
     };
-    if (this.buffer.push(event)) this.removedEventSinceRelist = true;
+    if (this.buffer.push(event)) this.#removedEventSinceRelist = true;
     if (type === "DELETED") this.store.delete(key);
     else this.store.set(key, object);
     this.updateResourceVersion(resourceVersion);
@@ -62,7 +62,7 @@ export class WatchCache<T extends KubernetesObject> {
 
   updateResourceVersion(resourceVersion: number): void {
     this.resourceVersion = resourceVersion;
-    for (const wake of [...this.waiting]) wake();
+    for (const wake of [...this.#waiting]) wake();
   }
 
   get(key: string): T | undefined {
@@ -75,33 +75,33 @@ export class WatchCache<T extends KubernetesObject> {
   }
 
   getAllEventsSince(resourceVersion: number): WatchCacheEvent<T>[] {
-    const oldest = this.removedEventSinceRelist
+    const oldest = this.#removedEventSinceRelist
       ? (this.buffer.oldest?.resourceVersion ?? 0)
-      : this.listResourceVersion + 1;
+      : this.#listResourceVersion + 1;
     if (resourceVersion < oldest - 1)
       throw newResourceExpired(`too old resource version: ${resourceVersion} (${oldest - 1})`);
     return this.buffer.since(resourceVersion);
   }
 
   async waitUntilFresh(resourceVersion: number): Promise<void> {
-    const deadline = this.config.clock.now() + blockTimeout;
+    const deadline = this.#config.clock.now() + blockTimeout;
     while (this.resourceVersion < resourceVersion) {
-      const left = deadline - this.config.clock.now();
+      const left = deadline - this.#config.clock.now();
       if (left <= 0) throw tooLargeResourceVersion(resourceVersion, this.resourceVersion);
-      await this.change(left);
+      await this.#change(left);
     }
   }
 
   /** Resolves when the version changes, or after so many milliseconds. */
-  private change(ms: number): Promise<void> {
+  #change(ms: number): Promise<void> {
     return new Promise((resolve) => {
       const wake = () => {
         timer.stop();
-        this.waiting.delete(wake);
+        this.#waiting.delete(wake);
         resolve();
       };
-      const timer = this.config.clock.setTimer(ms, wake);
-      this.waiting.add(wake);
+      const timer = this.#config.clock.setTimer(ms, wake);
+      this.#waiting.add(wake);
     });
   }
 }

@@ -17,14 +17,14 @@ export function nextBookmarkTime(now: number, deadline: number | undefined): num
 
 /** Stage 5. Calls `send` each time a bookmark is due, until `stop`. */
 export class BookmarkTimer {
-  private readonly clock: Clock;
-  private readonly deadline: number | undefined;
-  private readonly send: () => void;
+  readonly #clock: Clock;
+  readonly #deadline: number | undefined;
+  readonly #send: () => void;
 
   constructor(clock: Clock, deadline: number | undefined, send: () => void) {
-    this.clock = clock;
-    this.deadline = deadline;
-    this.send = send;
+    this.#clock = clock;
+    this.#deadline = deadline;
+    this.#send = send;
   }
 
   stop(): void {}

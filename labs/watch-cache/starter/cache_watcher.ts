@@ -19,10 +19,10 @@ export interface CacheWatcherOptions<T extends KubernetesObject> {
 export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
   // The trace shows this field if it keeps its name.
   protected readonly input: WatchEvent<T>[] = [];
-  private readonly options: CacheWatcherOptions<T>;
+  readonly #options: CacheWatcherOptions<T>;
 
   constructor(options: CacheWatcherOptions<T>) {
-    this.options = options;
+    this.#options = options;
   }
 
   /**

@@ -43,14 +43,14 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
   // The trace shows these fields if they keep their names.
   protected readonly watchCache: WatchCache<T>;
   protected readonly dispatcher: Dispatcher<T>;
-  private readonly storage: Storage<T>;
-  private readonly config: CacherConfig<T>;
+  readonly #storage: Storage<T>;
+  readonly #config: CacherConfig<T>;
   /** Whether the cache has been filled and is kept up to date, so that it can be read. */
-  private ready = false;
+  #ready = false;
 
   constructor(storage: Storage<T>, config: CacherConfig<T>) {
-    this.storage = storage;
-    this.config = config;
+    this.#storage = storage;
+    this.#config = config;
     this.watchCache = new WatchCache<T>({
       ...config,
       keyFunc: ({ metadata }) =>
@@ -65,7 +65,7 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
   }
 
   create(key: string, object: T): Promise<T> {
-    return this.storage.create(key, object);
+    return this.#storage.create(key, object);
   }
 
   async get(key: string, options: StorageGetOptions = {}): Promise<T> {

@@ -19,12 +19,12 @@ export class CyclicBuffer<T extends KubernetesObject> {
   protected cache: (WatchCacheEvent<T> | undefined)[];
   protected startIndex = 0;
   protected endIndex = 0;
-  private readonly lowerBoundCapacity: number;
-  private readonly upperBoundCapacity: number;
+  readonly #lowerBoundCapacity: number;
+  readonly #upperBoundCapacity: number;
 
   constructor({ lowerBoundCapacity = 100, upperBoundCapacity = 100 * 1024 }: CapacityBounds = {}) {
-    this.lowerBoundCapacity = lowerBoundCapacity;
-    this.upperBoundCapacity = upperBoundCapacity;
+    this.#lowerBoundCapacity = lowerBoundCapacity;
+    this.#upperBoundCapacity = upperBoundCapacity;
     this.cache = new Array<undefined>(lowerBoundCapacity).fill(undefined);
   }
 

@@ -9,12 +9,12 @@ export class Dispatcher<T extends KubernetesObject> {
   lastProcessedResourceVersion = 0;
   // The trace shows this field if it keeps its name.
   protected readonly watchers = new Set<CacheWatcher<T>>();
-  private readonly clock: Clock;
-  private readonly budget: TimeBudget;
+  readonly #clock: Clock;
+  readonly #budget: TimeBudget;
 
   constructor(clock: Clock) {
-    this.clock = clock;
-    this.budget = new TimeBudget(clock);
+    this.#clock = clock;
+    this.#budget = new TimeBudget(clock);
   }
 
   add(watcher: CacheWatcher<T>): void {

@@ -9,25 +9,25 @@ const [perSecond, most] = [50, 100];
  * (k8s.io/apiserver/pkg/storage/cacher/time_budget.go).
  */
 export class TimeBudget {
-  private readonly clock: Clock;
-  private budget = most;
-  private since: number;
+  readonly #clock: Clock;
+  #budget = most;
+  #since: number;
 
   constructor(clock: Clock) {
-    this.clock = clock;
-    this.since = clock.now();
+    this.#clock = clock;
+    this.#since = clock.now();
   }
 
   /** Takes the whole budget, in ms. Give back what you have not used. */
   takeAvailable(): number {
-    const seconds = Math.floor((this.clock.now() - this.since) / 1000);
-    this.since += seconds * 1000;
-    const taken = Math.min(most, this.budget + seconds * perSecond);
-    this.budget = 0;
+    const seconds = Math.floor((this.#clock.now() - this.#since) / 1000);
+    this.#since += seconds * 1000;
+    const taken = Math.min(most, this.#budget + seconds * perSecond);
+    this.#budget = 0;
     return taken;
   }
 
   returnUnused(ms: number): void {
-    this.budget = Math.min(most, this.budget + Math.max(0, ms));
+    this.#budget = Math.min(most, this.#budget + Math.max(0, ms));
   }
 }

@@ -20,10 +20,10 @@ export class WatchCache<T extends KubernetesObject> {
   // The trace shows these fields if they keep their names.
   protected readonly buffer: CyclicBuffer<T>;
   protected readonly store = new Map<string, T>();
-  private readonly config: WatchCacheConfig<T>;
+  readonly #config: WatchCacheConfig<T>;
 
   constructor(config: WatchCacheConfig<T>) {
-    this.config = config;
+    this.#config = config;
     this.buffer = new CyclicBuffer<T>(config);
   }
 
