@@ -94,6 +94,10 @@ const theCluster = {
   group: ["@/labs/cluster/**"],
   message: "The cluster is put together from labs: move what a lab needs of it to labs/world.",
 };
+const theCapstone = {
+  group: ["@/labs/capstone/**"],
+  message: "The capstone stands on the cluster and on all labs, so none of them may import it.",
+};
 const anyLab = {
   regex: "^@/labs/(?!world/)",
   message: "Every lab may stand on labs/world, so it stands on none.",
@@ -173,7 +177,32 @@ export default tseslint.config(
   // What tests of several labs need stands in labs/world, which stands on no lab; labs/cluster stands on all of them.
   {
     files: ["labs/**/*.{ts,tsx}"],
-    rules: { "no-restricted-imports": ["error", { patterns: [othersTests, theCluster] }] },
+    rules: {
+      "no-restricted-imports": ["error", { patterns: [othersTests, theCluster, theCapstone] }],
+    },
+  },
+  {
+    files: ["labs/capstone/**/*.{ts,tsx}"],
+    rules: { "no-restricted-imports": ["error", { patterns: [othersTests] }] },
+  },
+  {
+    files: ["labs/cluster/**/*.ts"],
+    ignores: [
+      "**/*.test.ts",
+      "labs/cluster/{cluster,parts,autoscaling-parts,programs,figure}.ts",
+      "labs/cluster/processes/{*-process,machine}.ts",
+      "labs/cluster/{scenarios,testing,view}/**",
+    ],
+    rules: {
+      "no-restricted-syntax": [
+        "error",
+        {
+          selector: "Program",
+          message:
+            "labs/cluster only wires components together. Put this in labs/world if it imports no lab, or in labs/<lab>/in-cluster.",
+        },
+      ],
+    },
   },
   {
     files: ["labs/world/**/*.{ts,tsx}"],

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { findMission } from "@/app/server/missions";
-import { mistakes } from "@/labs/cluster/live/mistakes";
-import { RecordedSession } from "@/labs/cluster/live/recording";
-import { Session } from "@/labs/cluster/live/session";
-import { missionsFor } from "@/labs/cluster/missions/missions";
-import { onCall } from "@/labs/cluster/missions/on-call";
-import { longestReplay, missionLab, submissionOf } from "@/labs/cluster/missions/verification";
+import { mistakes } from "@/labs/capstone/live/mistakes";
+import { RecordedSession } from "@/labs/capstone/live/recording";
+import { Session } from "@/labs/capstone/live/session";
+import { missionsFor } from "@/labs/capstone/missions/missions";
+import { onCall } from "@/labs/capstone/missions/on-call";
+import { longestReplay, missionLab, submissionOf } from "@/labs/capstone/missions/verification";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit, builtLabs } from "@/scripts/cluster/built";

@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import * as api from "@reconcile/api";
 import { build } from "esbuild";
-import { swappableParts } from "@/labs/cluster/live/swappable-parts";
+import { swappableParts } from "@/labs/capstone/live/swappable-parts";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { engineName } from "@/lib/grader/engine/name";
 import { compilerDigest, digest, writeWhole } from "@/lib/grader/publish/files";
@@ -25,7 +25,7 @@ const labs = await Promise.all(
   swappableParts.filter(({ lab }) => present.includes(lab)).map(({ lab }) => readLab(root, lab)),
 );
 const { outputFiles } = await build({
-  entryPoints: [path.join(root, "labs/cluster/live/worker.ts")],
+  entryPoints: [path.join(root, "labs/capstone/live/worker.ts")],
   bundle: true,
   minify: true,
   write: false,

@@ -2,10 +2,10 @@
 import path from "node:path";
 import { setImmediate as drain } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { Session, type SessionOptions } from "@/labs/cluster/live/session";
-import { swappableParts } from "@/labs/cluster/live/swappable-parts";
-import { missionsFor } from "@/labs/cluster/missions/missions";
-import { messageOf } from "@/labs/cluster/printers/format";
+import { Session, type SessionOptions } from "@/labs/capstone/live/session";
+import { swappableParts } from "@/labs/capstone/live/swappable-parts";
+import { missionsFor } from "@/labs/capstone/missions/missions";
+import { messageOf } from "@/labs/world/printers/format";
 import { isLocale } from "@/lib/i18n/locales";
 import { builtKit } from "./cluster/built";
 import { PartsFolder } from "./cluster/parts-folder";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { RecordedSession, replay, type Recording } from "@/labs/cluster/live/recording";
-import type { Session } from "@/labs/cluster/live/session";
-import { submissionOf } from "@/labs/cluster/missions/verification";
+import { RecordedSession, replay, type Recording } from "@/labs/capstone/live/recording";
+import type { Session } from "@/labs/capstone/live/session";
+import { submissionOf } from "@/labs/capstone/missions/verification";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { missionLab, missionsFor, recordingFile } from "@/labs/cluster/view/missions";
+import { missionLab, missionsFor, recordingFile } from "@/labs/capstone/view/missions";
 import { projectRoot } from "@/lib/config/root";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";

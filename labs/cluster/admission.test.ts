@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { HttpClient } from "@/labs/world/http/client";
 import type { AdmissionRequest, Pod } from "@reconcile/api";
-import { replicaSet } from "./scenario";
+import { replicaSet } from "./scenarios/scenario";
 import { pod, refusal, start, webhook } from "./testing/admission-scene";
 import { patched, spawnWebhook, type Verdict } from "./testing/webhook";
 

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import type { Pod } from "@reconcile/api";
-import { ClusterClient } from "./client";
+import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
 import { Cluster, newNode, summaryOf } from "./cluster";
-import { crashScenario, replicaSet } from "./scenario";
+import { crashScenario, replicaSet } from "./scenarios/scenario";
 
 async function until(
   cluster: Cluster,
@@ -46,7 +46,7 @@ describe("the cluster of the labs' references", () => {
     const sim = new Simulation({ seed: 1, drain, trace: { limit: 0 } });
     const cluster = new Cluster(sim, { nodes: [newNode("n1")] });
     const alice = sim.spawn("alice", (cap) => {
-      const client = new ClusterClient(cap, { commonName: "alice", organizations: ["devs"] });
+      const client = new RESTClusterClient(cap, { commonName: "alice", organizations: ["devs"] });
       return {
         start() {},
         client,

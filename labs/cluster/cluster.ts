@@ -1,17 +1,22 @@
 import type { Capabilities, Json, Node, Pod } from "@reconcile/api";
 import type { Component, ProcessHandle, Simulation } from "@/lib/sim";
 import { fromTemplate } from "@/labs/cluster-autoscaler/solution/snapshot";
-import { NodeGroups, nodeGroupService, type NodeGroupSpec } from "./autoscaling/node-groups";
-import { ClusterClient } from "./client";
+import {
+  NodeGroups,
+  nodeGroupService,
+  type NodeGroupSpec,
+} from "@/labs/cluster-autoscaler/in-cluster/node-groups";
+import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
+import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import { EtcdProcess } from "@/labs/world/etcd/etcd-process";
-import { withAddresses } from "./node/addresses";
-import type { Machine } from "./node/machine";
-import { AnyImageRegistry } from "./node/registry";
+import { withAddresses } from "@/labs/world/node/addresses";
+import type { Machine } from "./processes/machine";
+import { AnyImageRegistry } from "@/labs/world/node/registry";
 import { RpcServer } from "@/labs/world/rpc/rpc";
 import { StorageNode } from "@/labs/world/storage/storage-node";
-import { Cloud, cloudProcess, cloudService } from "./cloud/cloud";
-import type { Candidacy } from "./election";
-import type { Schemas } from "./openapi/schema";
+import { Cloud, cloudProcess, cloudService } from "@/labs/world/node/cloud";
+import type { Candidacy } from "@/labs/leader-lease/in-cluster/election";
+import type { Schemas } from "@/labs/world/openapi/schema";
 import type { ClusterParts } from "./parts";
 import * as references from "./programs";
 
@@ -266,7 +271,7 @@ class User {
   readonly client: ClusterClient;
 
   constructor(capabilities: Capabilities) {
-    this.client = new ClusterClient(capabilities, admin);
+    this.client = new RESTClusterClient(capabilities, admin);
   }
 
   start(): void {}

@@ -3,7 +3,7 @@ import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import type { Lease } from "@reconcile/api";
 import { Cluster, newNode, summaryOf } from "./cluster";
-import { replicaSet } from "./scenario";
+import { replicaSet } from "./scenarios/scenario";
 
 async function started() {
   const sim = new Simulation({ seed: 3, drain, trace: { limit: 0 } });

@@ -2,7 +2,7 @@ import type { Trace } from "@/lib/sim";
 import type { ScenarioAction } from "@/lib/sim/scenario";
 import { SharedInformer } from "@/labs/resync/solution/shared_informer";
 import { metaNamespaceKeyFunc, type KubernetesObject } from "@reconcile/api";
-import { missedDeletions, scene, sceneProcesses } from "./missed-deletions";
+import { missedDeletions, scene, sceneProcesses } from "./scenarios/missed-deletions";
 
 export { sceneProcesses };
 

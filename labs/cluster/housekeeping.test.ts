@@ -4,7 +4,7 @@ import { HttpClient } from "@/labs/world/http/client";
 import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import type { RequestInfo } from "@reconcile/api";
-import { withWatchTimeout } from "./apiserver/watch-timeout";
+import { withWatchTimeout } from "@/labs/world/kube-apiserver/watch-timeout";
 import { Cluster, newNode } from "./cluster";
 
 const minute = 60_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { replicaSet } from "./scenario";
+import { replicaSet } from "./scenarios/scenario";
 import { pod, refusal, start } from "./testing/admission-scene";
 
 describe("namespaces of the cluster", () => {

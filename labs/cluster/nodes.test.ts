@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import { Cluster, newNode } from "./cluster";
-import { replicaSet } from "./scenario";
+import { replicaSet } from "./scenarios/scenario";
 
 async function start() {
   const sim = new Simulation({ seed: 1, drain, trace: { limit: 0 } });

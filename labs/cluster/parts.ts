@@ -1,3 +1,4 @@
+import type { NetworkParts } from "@/labs/cni/in-cluster/pod-network";
 import { Bridge } from "@/labs/cni/solution/bridge";
 import { HostLocal } from "@/labs/cni/solution/host_local";
 import { syncRoutes } from "@/labs/cni/solution/node_routes";
@@ -19,17 +20,18 @@ import type { Chooser, RuleTable } from "@/labs/kube-proxy/solution/netfilter";
 import { Proxier } from "@/labs/kube-proxy/solution/proxier";
 import type { NodeInfo } from "@/labs/kube-proxy/solution/service_info";
 import { newKubelet } from "@/labs/kubelet/solution/new_kubelet";
-import type { LeaderElectionConfig } from "@/labs/leader-lease/solution/config";
 import { LeaderElector } from "@/labs/leader-lease/solution/leader_elector";
 import { LeaseStore } from "@/labs/mvcc-store/solution/lease";
 import { newAuthenticator } from "@/labs/rbac/solution/authentication";
 import { RBACAuthorizer } from "@/labs/rbac/solution/authorizer";
 import type { RuleResolver } from "@/labs/rbac/solution/resolver";
 import { UnionAuthorizer } from "@/labs/rbac/solution/union_authorizer";
-import { SharedInformer, type SharedInformerOptions } from "@/labs/resync/solution/shared_informer";
+import { SharedInformer } from "@/labs/resync/solution/shared_informer";
 import { syncDeployment } from "@/labs/rolling-update/solution/controller";
+import { claimKeys } from "@/labs/scheduler/framework/pod_info";
 import { Cacher } from "@/labs/watch-cache/solution/cacher";
 import type { Admission } from "@/labs/world/apiserver/admission";
+import type { ControllerTools } from "@/labs/world/client/parts";
 import type { StoredResource } from "@/labs/world/apiserver/strategy";
 import { defaultControllerRateLimiter } from "@/labs/workqueue/solution/rate_limiters";
 import { RateLimitingQueue } from "@/labs/workqueue/solution/rate_limiting";
@@ -37,7 +39,6 @@ import type {
   AsyncComponent,
   Authenticator,
   Authorizer,
-  CNIPlugin,
   CSIController,
   CSINodeService,
   Capabilities,
@@ -48,21 +49,20 @@ import type {
   KubernetesObject,
   Log,
   Mounter,
-  NodeNetwork,
-  PluginRunner,
+  Pod,
   Random,
   Registry,
   RuntimeService,
-  SharedFolder,
-  SharedIndexInformer,
   Storage,
-  TypedRateLimitingInterface,
 } from "@reconcile/api";
-import { autoscalingParts, type AutoscalingParts } from "./autoscaling/parts";
-import type { Candidacy } from "./election";
-import { newEventRecorder } from "./event-recorder";
-import { SchedulerProcess } from "./scheduler/scheduler-process";
-import { newAdmissionChain, type AdmissionConfig } from "./apiserver/admission";
+import { autoscalingParts, type AutoscalingParts } from "./autoscaling-parts";
+import type { Candidacy, ElectionParts } from "@/labs/leader-lease/in-cluster/election";
+import { newEventRecorder } from "@/labs/world/client/event-recorder";
+import { SchedulerProcess } from "./processes/scheduler-process";
+import {
+  newAdmissionChain,
+  type AdmissionConfig,
+} from "@/labs/admission-chain/in-cluster/admission";
 
 /** What a part is made with that needs time and a place to complain. */
 export interface PartConfig {
@@ -92,15 +92,7 @@ export interface ApiServerParts {
 }
 
 /** The replaceable parts of everything that speaks to the API server. */
-export interface ClientParts {
-  readonly informer: <T extends KubernetesObject>(
-    options: SharedInformerOptions<T>,
-  ) => SharedIndexInformer<T>;
-  readonly workQueue: (clock: Clock) => TypedRateLimitingInterface<string>;
-  readonly eventRecorder: typeof newEventRecorder;
-  /** Decides which of several controller managers or schedulers works. */
-  readonly leaderElector: (config: LeaderElectionConfig) => Pick<LeaderElector, "run">;
-}
+export interface ClientParts extends ControllerTools, ElectionParts {}
 
 /** The replaceable parts of the controller manager. */
 export interface ControllerParts {
@@ -109,18 +101,11 @@ export interface ControllerParts {
 }
 
 /** The replaceable parts of a node. */
-export interface NodeParts {
+export interface NodeParts extends NetworkParts {
   readonly newKubelet: typeof newKubelet;
   /** The images on the node. */
   readonly images: (registry: Registry) => RuntimeParts["images"];
   readonly containerRuntime: (parts: RuntimeParts) => RuntimeService;
-  /** Runs the plugins of a network. */
-  readonly networkRuntime: (
-    plugins: PluginRunner,
-    cache: SharedFolder,
-  ) => Pick<NetworkRuntime, "add" | "del">;
-  /** The CNI plugin that connects pods, with what assigns their addresses; `addresses` is the folder that says which are taken. */
-  readonly networkPlugin: (network: NodeNetwork, addresses: SharedFolder) => CNIPlugin;
   /** Leads packets to the pods of all nodes. */
   readonly syncRoutes: typeof syncRoutes;
   readonly proxier: (
@@ -181,6 +166,7 @@ export const referenceParts: ClusterParts = {
     return cacher;
   },
   informer: (options) => new SharedInformer(options),
+  indexers: { byClaim: (object) => claimKeys(object as Pod) },
   workQueue: (clock) =>
     new RateLimitingQueue<string>(defaultControllerRateLimiter(clock), { clock }),
   eventRecorder: newEventRecorder,

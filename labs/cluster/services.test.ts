@@ -3,7 +3,7 @@ import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import type { Service } from "@reconcile/api";
 import { Cluster, newNode } from "./cluster";
-import { replicaSet } from "./scenario";
+import { replicaSet } from "./scenarios/scenario";
 
 const web = (more: Service["spec"] = {}): Service => ({
   metadata: { name: "web" },

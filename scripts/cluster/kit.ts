@@ -2,15 +2,15 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { build, transform } from "esbuild";
 import { transform as toCommonJs } from "sucrase";
-import type { Kit } from "@/labs/cluster/linker/kit";
+import type { Kit } from "@/labs/capstone/linker/kit";
 import {
   entryId,
   moduleId,
   sharedModules,
   type Module,
   type ModuleTable,
-} from "@/labs/cluster/linker/link";
-import { mistakes } from "@/labs/cluster/live/mistakes";
+} from "@/labs/capstone/linker/link";
+import { mistakes } from "@/labs/capstone/live/mistakes";
 import type { LabSources } from "../check/sources";
 import { readSchemas } from "./schemas";
 
@@ -66,7 +66,7 @@ function compileMutant({ definition, mutants, solution }: LabSources, name: stri
   const mutant = mutants.find((one) => one.name === name);
   if (!mutant)
     throw new Error(
-      `labs/cluster/live/mistakes.ts: labs/${definition.id} has no mutant "${name}" that fits its reference.`,
+      `labs/capstone/live/mistakes.ts: labs/${definition.id} has no mutant "${name}" that fits its reference.`,
     );
   const siblings = definition.files.map(
     (file) => [`./${idOf(file.path)}`, idOf(file.path)] as const,

@@ -5,7 +5,7 @@ import {
   schemaName,
   type Schema,
   type Schemas,
-} from "@/labs/cluster/openapi/schema";
+} from "@/labs/world/openapi/schema";
 import { standardResources } from "@/labs/world/apiserver/resources/definitions";
 import { apiVersionOf } from "@/labs/world/apiserver/strategy";
 import { patchSchemaOf, type PatchSchema } from "@/labs/world/patch/schema";

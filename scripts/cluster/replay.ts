@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
-import type { Kit } from "@/labs/cluster/linker/kit";
+import type { Kit } from "@/labs/capstone/linker/kit";
 import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { writeWhole } from "@/lib/grader/publish/files";
 
@@ -13,7 +13,7 @@ export async function bundleReplay(root: string, { table, mistakes, schemas }: K
   const tests = path.join(root, "build/cluster/replay-entry.js");
   writeWhole(
     tests,
-    `import { replaySuite } from "../../labs/cluster/missions/replay-suite.ts";
+    `import { replaySuite } from "../../labs/capstone/missions/replay-suite.ts";
     export default replaySuite({
       table: ${object(table, withCode)},
       mistakes: ${object(mistakes, (modules) => `[${modules.map(withCode)}]`)},

@@ -6,7 +6,7 @@ import {
   schemaName,
   type Schema,
   type Schemas,
-} from "@/labs/cluster/openapi/schema";
+} from "@/labs/world/openapi/schema";
 import { standardResources } from "@/labs/world/apiserver/resources/definitions";
 
 /** The client's models say `string` for these. */

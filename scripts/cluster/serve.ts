@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Session, type SessionOptions } from "@/labs/cluster/live/session";
+import { Session, type SessionOptions } from "@/labs/capstone/live/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import { openGateway } from "./gateway";
 import type { PartsFolder } from "./parts-folder";

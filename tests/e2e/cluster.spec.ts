@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
-import { consoleWords } from "@/labs/cluster/view/console/words";
+import { consoleWords } from "@/labs/capstone/view/console/words";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessibleInBothThemes } from "./axe";

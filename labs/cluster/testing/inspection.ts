@@ -2,7 +2,7 @@ import { labelSelectorAsSelector, type Pod, type ReplicaSet, type Service } from
 import { podUidLabel } from "@/labs/kubelet/solution/pod_config";
 import { ping } from "@/labs/world/network/packet";
 import type { Cluster } from "../cluster";
-import type { Machine } from "../node/machine";
+import type { Machine } from "../processes/machine";
 
 /** What the namespace `default` of a cluster should have. */
 export interface Wanted {

@@ -1,6 +1,6 @@
 import type { Pod, ReplicaSet } from "@/labs/api";
-import { deletionCostAnnotation, deletionOrder } from "@/labs/cluster/controllers/deletion-order";
-import { budgetStatus } from "@/labs/cluster/controllers/disruption-controller";
+import { deletionCostAnnotation, deletionOrder } from "@/labs/world/controllers/deletion-order";
+import { budgetStatus } from "@/labs/rolling-update/in-cluster/disruption-controller";
 import {
   desiredReplicasAnnotation,
   maxReplicasAnnotation,

@@ -15,9 +15,9 @@ import {
 import type { RoundTripper } from "@reconcile/api";
 import pLimit from "p-limit";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { Session } from "@/labs/cluster/live/session";
-import { manifests } from "@/labs/cluster/shell/manifests";
-import { parsePipeline, piped } from "@/labs/cluster/shell/pipeline";
+import { Session } from "@/labs/capstone/live/session";
+import { manifests } from "@/labs/capstone/shell/manifests";
+import { parsePipeline, piped } from "@/labs/capstone/shell/pipeline";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/cluster/built";
 import { openGateway } from "@/scripts/cluster/gateway";

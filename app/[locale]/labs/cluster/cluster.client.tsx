@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
-import { ClusterConsole } from "@/labs/cluster/view/console/console";
-import { capstone } from "@/labs/cluster/view/console/words";
+import { ClusterConsole } from "@/labs/capstone/view/console/console";
+import { capstone } from "@/labs/capstone/view/console/words";
 import { copyText } from "@/lib/browser/copy-text";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";

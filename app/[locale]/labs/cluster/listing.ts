@@ -1,4 +1,4 @@
-import { capstone, consoleWords } from "@/labs/cluster/view/console/words";
+import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
 import type { Locale } from "@/lib/i18n/locales";
 
 /** The cluster as lists of labs show it. It has no lab.ts, because there is nothing to write. */

@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
-import { capstone, consoleWords } from "@/labs/cluster/view/console/words";
+import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
 import { getCourse, readyLessons } from "@/lib/content";
 import {
   clusterAssetsUrl,

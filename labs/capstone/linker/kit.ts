@@ -1,0 +1,10 @@
+import type { Schemas } from "@/labs/world/openapi/schema";
+import type { ModuleTable, Replacements } from "./link";
+
+/** What the build prepares for a cluster whose parts can be switched. */
+export interface Kit {
+  readonly table: ModuleTable;
+  readonly schemas: Schemas;
+  /** The files that each lab's famous mistake changes. */
+  readonly mistakes: Replacements;
+}

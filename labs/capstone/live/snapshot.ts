@@ -1,0 +1,81 @@
+import type { Lease, Node, Pod } from "@reconcile/api";
+import { isReady } from "@/labs/world/controllers/pod-state";
+import { nodeStatusText, podStatusText } from "@/labs/world/printers/status";
+import type { ActiveFault } from "./faults";
+import type { FlightRecorder } from "./flight-recorder";
+import type { LiveCluster } from "./live-cluster";
+
+export interface ShownPod {
+  readonly name: string;
+  readonly status: string;
+  readonly state: "ready" | "starting" | "failing" | "ending";
+}
+
+/** The first few pods of a node, and how many it has. */
+export interface PodGroup {
+  readonly pods: readonly ShownPod[];
+  readonly count: number;
+}
+
+/** What the drawing shows. Its size doesn't grow with the cluster. */
+export interface Snapshot {
+  readonly now: number;
+  readonly processes: readonly {
+    readonly name: string;
+    readonly running: boolean;
+    readonly leads: boolean;
+  }[];
+  readonly nodes: readonly (PodGroup & { readonly name: string; readonly status: string })[];
+  readonly unscheduled: PodGroup;
+  readonly totals: { readonly nodes: number; readonly pods: number; readonly ready: number };
+  readonly hollowNodes: number;
+  readonly faults: readonly ActiveFault[];
+  readonly lastError: FlightRecorder["lastError"];
+}
+
+const shownNodes = 6;
+const shownPods = 24;
+
+function shown(pod: Pod): ShownPod {
+  const status = podStatusText(pod);
+  const state = /Terminating|Completed/.test(status)
+    ? "ending"
+    : isReady(pod)
+      ? "ready"
+      : /Err|BackOff|Failed/.test(status)
+        ? "failing"
+        : "starting";
+  return { name: pod.metadata?.name ?? "", status, state };
+}
+
+export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveCluster): Snapshot {
+  const pods = stored.list<Pod>("pods");
+  const nodes = new Map(
+    stored.list<Node>("nodes").map((node) => [node.metadata?.name, nodeStatusText(node)]),
+  );
+  const leaders = stored
+    .list<Lease>("coordination.k8s.io/leases/kube-system")
+    .map(({ spec }) => spec?.holderIdentity?.split("_")[0]);
+  const groupOn = (node: string): PodGroup => {
+    const here = pods.filter(({ spec }) => (spec?.nodeName ?? "") === node);
+    return { pods: here.slice(0, shownPods).map(shown), count: here.length };
+  };
+  return {
+    now: sim.now,
+    processes: cluster.processes
+      .filter((name) => Number(/n(\d+)$/.exec(name)?.[1] ?? 0) <= shownNodes)
+      .map((name) => ({
+        name,
+        running: cluster.process(name).running,
+        leads: leaders.includes(name),
+      })),
+    nodes: [...cluster.machines.keys()]
+      .slice(0, shownNodes)
+      .map((name) => ({ name, status: nodes.get(name) ?? "Unknown", ...groupOn(name) })),
+    unscheduled: groupOn(""),
+    totals: { nodes: nodes.size, pods: pods.length, ready: pods.filter(isReady).length },
+    hollowNodes: cluster.hollowNodes.size,
+    faults: faults.active,
+    lastError: recorder.lastError,
+  };
+}

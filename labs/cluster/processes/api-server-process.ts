@@ -1,0 +1,220 @@
+import { DroppedRequests } from "@/labs/fair-queuing/solution/dropped_requests";
+import type { FlowController } from "@/labs/fair-queuing/solution/flow_controller";
+import { withPriorityAndFairness } from "@/labs/fair-queuing/solution/priority_and_fairness";
+import { Etcd3Storage } from "@/labs/watch-cache/solution/etcd3_storage";
+import { discovery } from "@/labs/world/apiserver/discovery";
+import {
+  clusterResources,
+  type ResourceDefinition,
+} from "@/labs/world/apiserver/resources/definitions";
+import { customResourceDefinitions } from "@/labs/crd/definition/resource";
+import { servedResources } from "@/labs/world/apiserver/served-resources";
+import { RemoteEtcd } from "@/labs/world/etcd/etcd-connection";
+import { HttpClient } from "@/labs/world/http/client";
+import { HttpServer } from "@/labs/world/http/server";
+import { RuleResolver } from "@/labs/rbac/solution/resolver";
+import type {
+  AsyncComponent,
+  Capabilities,
+  CustomResourceDefinition,
+  Json,
+  Log,
+  RequestHandler,
+  ServedResource,
+} from "@reconcile/api";
+
+import { InformerFactory } from "@/labs/world/client/informer-factory";
+import { withDecoding } from "@/labs/world/openapi/decoding";
+import { withOpenAPI } from "@/labs/world/openapi/documents";
+import type { Schemas } from "@/labs/world/openapi/schema";
+import type { ApiServerParts, ClientParts, StorageDecorator } from "../parts";
+import { accessReviews } from "@/labs/world/kube-apiserver/access-reviews";
+import {
+  newAdmissionConfig,
+  ReadyAdmission,
+  type AdmissionConfig,
+} from "@/labs/admission-chain/in-cluster/admission";
+import { ClusterIPs } from "@/labs/world/kube-apiserver/cluster-ips";
+import { runCompactor } from "@/labs/world/kube-apiserver/compactor";
+import { LiveCustomResources } from "@/labs/crd/in-cluster/custom-resources";
+import { DefinitionConditions } from "@/labs/crd/in-cluster/definition-conditions";
+import { evictions } from "@/labs/world/kube-apiserver/eviction";
+import { followConfiguration } from "@/labs/fair-queuing/in-cluster/flow-control";
+import { LiveRBAC } from "@/labs/rbac/in-cluster/live-rbac";
+import { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
+import { keepSystemNamespaces } from "@/labs/admission-chain/in-cluster/namespaces";
+import { PodLogs } from "@/labs/world/kube-apiserver/pod-logs";
+import { completed, discoverable } from "@/labs/world/kube-apiserver/resources";
+import { withTables } from "@/labs/world/kube-apiserver/tables";
+import { withWarnings } from "@/labs/world/kube-apiserver/warnings";
+import { withWatchTimeout } from "@/labs/world/kube-apiserver/watch-timeout";
+import { WebhookClients } from "@/labs/admission-chain/in-cluster/webhook-clients";
+
+/** How long the server waits for etcd, and how soon it notices that a watch of it is dead, in ms. */
+const etcdTimeouts = { timeout: 2_000, readIdleTimeout: 2_000, pingTimeout: 1_000 };
+
+/**
+ * kube-apiserver as a process: the handler chain in front of the registries of all resources, and these on a connection to etcd. It keeps nothing of its own:
+ * a crash loses its caches and its connections.
+ */
+export class ApiServerProcess implements AsyncComponent {
+  readonly #etcd: HttpClient;
+  readonly #webhooks: WebhookClients;
+  readonly #podLogs: PodLogs;
+  readonly #http: HttpServer;
+  readonly #log: Log;
+  readonly #clock: Capabilities["clock"];
+  readonly #client: LoopbackClient;
+  readonly #informers: InformerFactory;
+  readonly #admissionConfig: AdmissionConfig;
+  readonly #clusterIPs: ClusterIPs;
+  readonly #flowControl: FlowController;
+  readonly #definitionConditions: DefinitionConditions;
+  /** Requests by status code, for whoever looks on. */
+  readonly served: Record<string, number> = {};
+
+  constructor(
+    capabilities: Capabilities,
+    parts: ApiServerParts & ClientParts,
+    etcd = "etcd",
+    schemas: Schemas = {},
+  ) {
+    const { clock, log, random } = capabilities;
+    this.#clock = clock;
+    this.#log = log;
+    this.#etcd = new HttpClient(capabilities, etcd, etcdTimeouts);
+    this.#webhooks = new WebhookClients(capabilities);
+    this.#client = new LoopbackClient(() => resources, clock);
+    this.#podLogs = new PodLogs(capabilities, this.#client);
+    this.#informers = new InformerFactory(capabilities, parts);
+    this.#admissionConfig = newAdmissionConfig({
+      capabilities,
+      informers: this.#informers,
+      client: this.#client,
+      schemas,
+      resources: () => resources,
+      connect: this.#webhooks.connect,
+    });
+    const admission = new ReadyAdmission(
+      parts.admission(this.#admissionConfig),
+      () => this.#informers.hasSynced(),
+      clock,
+    );
+    const etcdConnection = new RemoteEtcd(this.#etcd.roundTrip);
+    const decorate = parts.storage({ clock, log });
+    const serve = (
+      definitions: readonly ResourceDefinition[],
+      decorated: StorageDecorator = (storage) => storage,
+    ) =>
+      servedResources({
+        resources: definitions,
+        storageFor: (resource) =>
+          decorated(
+            new Etcd3Storage(etcdConnection, resource.groupResource, resource.fieldsOf),
+            resource,
+          ),
+        admission,
+        identity: { clock, random },
+      });
+    const registries = serve(
+      [...clusterResources, customResourceDefinitions].map(completed),
+      decorate,
+    );
+    this.#clusterIPs = new ClusterIPs(registries, random);
+    const rbac = new LiveRBAC(this.#informers, this.#client);
+    const authorizer = parts.authorizer(new RuleResolver(rbac));
+    const builtIn = [
+      ...this.#clusterIPs.serve(registries),
+      evictions(registries, clock),
+      ...accessReviews(authorizer),
+    ];
+    let resources: readonly ServedResource[] = builtIn;
+    const definitions = this.#informers.for<CustomResourceDefinition>(
+      "customresourcedefinitions",
+      () => this.#client.listerWatcher("customresourcedefinitions"),
+    );
+    const definitionOf = (group: string, resource: string) =>
+      definitions.getIndexer().getByKey(`${resource}.${group}`);
+    const routerOf = () =>
+      withWarnings(
+        parts.routeTo,
+        resources,
+        discovery(
+          resources.map((one) => discoverable(one, definitionOf(one.group, one.resource))),
+          () => true,
+        ),
+      );
+    let router = routerOf();
+    const custom = new LiveCustomResources(
+      {
+        definitions,
+        parts: parts.customResources,
+        connect: this.#webhooks.connect,
+        // Without a cache: nobody could end it when the definition changes.
+        serve,
+      },
+      () => {
+        resources = [...builtIn, ...custom.resources];
+        router = routerOf();
+      },
+    );
+    this.#definitionConditions = new DefinitionConditions(
+      { clock, log, parts, informers: this.#informers },
+      this.#client,
+    );
+    this.#flowControl = parts.flowController({ clock });
+    followConfiguration(this.#flowControl, this.#informers, this.#client);
+    // Upstream has this filter in the place of the limits, before authorization. Here the chain is a student's, and knows no such filter.
+    const fair = withPriorityAndFairness(this.#flowControl, new DroppedRequests(clock));
+    const filters = [
+      fair,
+      withOpenAPI({ schemas, resources: () => resources, definitionOf }),
+      withDecoding(schemas, () => resources),
+      withTables(clock, definitionOf),
+      this.#podLogs.filter,
+      withWatchTimeout(capabilities),
+    ];
+    const handle = parts.buildHandlerChain(
+      {
+        clock,
+        log,
+        authenticator: parts.authenticator,
+        authorizer,
+        audit: () => {},
+        limits: { readOnly: Infinity, mutating: Infinity },
+      },
+      filters.reduceRight<RequestHandler>(
+        (next, filter) => filter(next),
+        (request, context) => router(request, context),
+      ),
+    );
+    this.#http = new HttpServer(capabilities, async (request) => {
+      const response = await handle(request);
+      this.served[response.status] = (this.served[response.status] ?? 0) + 1;
+      return response;
+    });
+  }
+
+  async start(): Promise<void> {
+    this.#flowControl.start();
+    const informers = this.#informers.run();
+    await this.#informers.waitForSync(this.#clock);
+    const own = { clock: this.#clock, log: this.#log };
+    await Promise.all([
+      informers,
+      keepSystemNamespaces(this.#admissionConfig.namespaces, this.#client, own),
+      this.#clusterIPs.repair(own),
+      runCompactor(new RemoteEtcd(this.#etcd.roundTrip), own),
+      this.#definitionConditions.run(),
+    ]);
+  }
+
+  onMessage(from: string, message: Json): void {
+    if (
+      !this.#etcd.onMessage(from, message) &&
+      !this.#webhooks.onMessage(from, message) &&
+      !this.#podLogs.onMessage(from, message)
+    )
+      this.#http.onMessage(from, message);
+  }
+}

@@ -1,0 +1,43 @@
+import type { AsyncComponent, Capabilities, CloudDisks, Json } from "@reconcile/api";
+import { IdentityServer } from "@/labs/csi/solution/identity";
+import { RpcClient } from "@/labs/world/rpc/rpc";
+import { cloudProcess, cloudService } from "@/labs/world/node/cloud";
+import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
+import type { ClusterClient } from "@/labs/world/client/cluster-client";
+import { InformerFactory } from "@/labs/world/client/informer-factory";
+import type { ClientParts, StorageParts } from "../parts";
+import { Attacher } from "@/labs/csi/in-cluster/attacher";
+import { Provisioner } from "@/labs/csi/in-cluster/provisioner";
+
+/** A driver's controller pod: the driver itself, and beside it the programs that call it for Kubernetes. */
+export class CSIControllerProcess implements AsyncComponent {
+  readonly #client: ClusterClient;
+  readonly #cloud: RpcClient;
+  readonly #capabilities: Capabilities;
+  readonly #parts: ClientParts & StorageParts;
+
+  constructor(capabilities: Capabilities, parts: ClientParts & StorageParts) {
+    this.#capabilities = capabilities;
+    this.#parts = parts;
+    this.#client = new RESTClusterClient(capabilities, {
+      commonName: "system:serviceaccount:kube-system:csi-controller",
+      organizations: [],
+    });
+    this.#cloud = new RpcClient(capabilities, cloudProcess, { timeout: 5_000 });
+  }
+
+  async start(): Promise<void> {
+    const { clock, log } = this.#capabilities;
+    const { name } = await new IdentityServer().getPluginInfo();
+    const driver = this.#parts.csiController(this.#cloud.service<CloudDisks>(cloudService));
+    const informers = new InformerFactory(this.#capabilities, this.#parts);
+    const context = { clock, log, parts: this.#parts, informers };
+    const provisioner = new Provisioner(context, this.#client, name, driver);
+    const attacher = new Attacher(context, this.#client, name, driver);
+    await Promise.all([informers.run(), provisioner.run(), attacher.run()]);
+  }
+
+  onMessage(from: string, message: Json): void {
+    if (!this.#cloud.onMessage(from, message)) this.#client.onMessage(from, message);
+  }
+}

@@ -1,0 +1,138 @@
+import {
+  type AsyncComponent,
+  type Capabilities,
+  type Json,
+  type Node,
+  type Pod,
+  type SharedIndexInformer,
+} from "@reconcile/api";
+import { HttpServer } from "@/labs/world/http/server";
+import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
+import { type ClusterClient, selecting } from "@/labs/world/client/cluster-client";
+import type { ClientParts, NodeParts } from "../parts";
+import { withAddresses } from "@/labs/world/node/addresses";
+import { recordContainerEvents } from "@/labs/world/node/container-events";
+import { containerLogs, isListening } from "@/labs/kubelet/in-cluster/containers";
+import { keepAlive, register } from "@/labs/world/node/heartbeat";
+import type { Machine } from "./machine";
+import { atSocket } from "@/labs/world/node/socket";
+import { VolumeManager } from "@/labs/csi/in-cluster/volume-manager";
+
+/** The kubelet as a process: it registers its node, hears of the pods that are bound to it, and runs them on its machine. */
+export class KubeletProcess implements AsyncComponent {
+  readonly #clock: Capabilities["clock"];
+  readonly #client: ClusterClient;
+  readonly #server: HttpServer;
+  readonly #nodeName: string;
+  readonly #node: Node;
+  readonly #pods: SharedIndexInformer<Pod>;
+  readonly #volumes: VolumeManager;
+  readonly #running: ReturnType<NodeParts["newKubelet"]>;
+  #isTelling = false;
+
+  /** @param node what it registers, beside what the machine knows itself */
+  constructor(
+    capabilities: Capabilities,
+    parts: ClientParts & NodeParts,
+    machine: Machine,
+    node: Node,
+  ) {
+    const { clock, random, log, disk } = capabilities;
+    const { name } = machine;
+    this.#clock = clock;
+    this.#nodeName = name;
+    this.#node = withAddresses(node, machine.number);
+    this.#client = new RESTClusterClient(capabilities, {
+      commonName: `system:node:${name}`,
+      organizations: ["system:nodes"],
+    });
+    this.#volumes = new VolumeManager({
+      ...{ clock, disk, log, client: this.#client, nodeName: name },
+      runtime: atSocket(machine.runtime, clock),
+      driver: atSocket(machine.csi, clock),
+      podOf: (uid) =>
+        this.#pods
+          .getIndexer()
+          .list()
+          .find(({ metadata }) => metadata?.uid === uid),
+    });
+    this.#server = new HttpServer(capabilities, ({ url }) =>
+      containerLogs(url, machine.runtime, clock, (key) => this.#pods.getIndexer().getByKey(key)),
+    );
+    const record = parts.eventRecorder(this.#client, clock, "kubelet");
+    this.#running = parts.newKubelet({
+      clock,
+      nodeName: name,
+      runtime: this.#volumes.runtime,
+      images: atSocket(machine.images, clock),
+      pods: (namespace) => this.#client.pods(namespace),
+      record: (pod, reason, message) => {
+        log.info(`${pod.metadata?.name}: ${reason}`, { message });
+        record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, message);
+      },
+      probe: async (type, pod, container) => {
+        const { httpGet, tcpSocket } = container[`${type}Probe`] ?? {};
+        const port = (httpGet ?? tcpSocket)?.port;
+        if (await isListening(machine.runtime, clock.now(), pod, container, port)) return "success";
+        const kind = type.replace(/^./, (first) => first.toUpperCase());
+        record(
+          pod,
+          "Warning",
+          "Unhealthy",
+          `${kind} probe failed: ${port ? `dial tcp :${port}: ` : ""}connection refused`,
+        );
+        return "failure";
+      },
+    });
+    const fieldSelector = `spec.nodeName=${name}`;
+    this.#pods = parts.informer({
+      listerWatcher: selecting(this.#client.pods(""), { fieldSelector }),
+      ...{ clock, random, log },
+    });
+    const tell = () => this.#tell();
+    const onUpdate = (old: Pod, pod: Pod) => {
+      recordContainerEvents(old, pod, record);
+      tell();
+    };
+    this.#pods.addEventHandler({ onAdd: tell, onUpdate, onDelete: tell });
+  }
+
+  async start(): Promise<void> {
+    await Promise.all([
+      register(this.#client, this.#node, this.#clock).then(() =>
+        keepAlive(this.#client, this.#nodeName, this.#clock),
+      ),
+      this.#pods.run(),
+      this.#tellFirst(),
+      this.#running.run(),
+      this.#volumes.run(),
+    ]);
+  }
+
+  onMessage(from: string, message: Json): void {
+    if (!this.#client.onMessage(from, message)) this.#server.onMessage(from, message);
+  }
+
+  show(): Json {
+    const pods = this.#pods.getIndexer().list();
+    const phases = pods.map((pod) => this.#running.statuses.statusOf(pod).phase);
+    return { running: phases.filter((phase) => phase === "Running").length };
+  }
+
+  /** Also that there are no pods is news: without it, the kubelet ends nothing that it finds on the machine. */
+  async #tellFirst(): Promise<void> {
+    while (!this.#pods.hasSynced()) await this.#clock.sleep(100);
+    this.#tell();
+  }
+
+  /** Tells the kubelet of all pods, once for all changes of this moment. */
+  #tell(): void {
+    // Half a list would look as if the other pods were gone.
+    if (this.#isTelling || !this.#pods.hasSynced()) return;
+    this.#isTelling = true;
+    this.#clock.setTimer(0, () => {
+      this.#isTelling = false;
+      this.#running.kubelet.update("api", this.#pods.getIndexer().list());
+    });
+  }
+}

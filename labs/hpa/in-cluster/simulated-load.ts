@@ -1,0 +1,31 @@
+import { parseQuantity, type KubernetesObject, type MetricSpec, type Pod } from "@reconcile/api";
+import { syncPeriod } from "../solution/config";
+import type { Reading } from "../solution/proposals";
+import { isReady } from "@/labs/world/controllers/pod-state";
+
+export const loadAnnotation = (metric: string) => `load.reconcile/${metric}`;
+
+/**
+ * Takes the place of the metrics APIs. Simulated containers do no work, so a workload declares its
+ * total load in an annotation, and its ready pods share it.
+ */
+export function readLoad(
+  metric: MetricSpec,
+  workload: KubernetesObject,
+  pods: readonly Pod[],
+  now: number,
+): Reading {
+  const shared = metric.object ?? metric.external;
+  const name =
+    (metric.resource ?? metric.containerResource ?? (metric.pods ?? shared)?.metric)?.name ?? "";
+  const declared = workload.metadata?.annotations?.[loadAnnotation(name)];
+  if (declared === undefined)
+    throw new Error(
+      `no load is simulated; annotate ${workload.metadata?.name} with ${loadAnnotation(name)}=<total>`,
+    );
+  const total = parseQuantity(declared).milliValue();
+  if (shared) return total;
+  const serving = pods.filter((pod) => isReady(pod) && !pod.metadata?.deletionTimestamp);
+  const sample = { value: Math.floor(total / serving.length), timestamp: now, window: syncPeriod };
+  return new Map(serving.map(({ metadata }) => [metadata?.name ?? "", sample]));
+}

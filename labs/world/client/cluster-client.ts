@@ -1,0 +1,71 @@
+import type {
+  Deployment,
+  EndpointSlice,
+  Event,
+  GroupVersionResource,
+  HorizontalPodAutoscaler,
+  Json,
+  KubernetesObject,
+  Lease,
+  ListOptions,
+  ListerWatcher,
+  Namespace,
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  ReplicaSet,
+  ResourceInterface,
+  Service,
+  VolumeAttachment,
+} from "@reconcile/api";
+
+export interface DiscoveredResource extends GroupVersionResource {
+  readonly kind: string;
+  readonly namespaced: boolean;
+}
+
+/** A component's way to the API server. Hand every message that the process gets to {@link onMessage}. */
+export interface ClusterClient {
+  onMessage(from: string, message: Json): boolean;
+  pods(namespace: string): ResourceInterface<Pod>;
+  namespaces(): ResourceInterface<Namespace>;
+  nodes(): ResourceInterface<Node>;
+  replicaSets(namespace: string): ResourceInterface<ReplicaSet>;
+  deployments(namespace: string): ResourceInterface<Deployment>;
+  horizontalPodAutoscalers(namespace: string): ResourceInterface<HorizontalPodAutoscaler>;
+  events(namespace: string): ResourceInterface<Event>;
+  services(namespace: string): ResourceInterface<Service>;
+  endpointSlices(namespace: string): ResourceInterface<EndpointSlice>;
+  claims(namespace: string): ResourceInterface<PersistentVolumeClaim>;
+  volumes(): ResourceInterface<PersistentVolume>;
+  volumeAttachments(): ResourceInterface<VolumeAttachment>;
+  leases(namespace: string): ResourceInterface<Lease>;
+  /** @param namespace `""`: of all; undefined for what lives in none */
+  resource<T extends KubernetesObject>(
+    group: string,
+    version: string,
+    resource: string,
+    namespace: string | undefined,
+  ): ResourceInterface<T>;
+  /** Every resource that lives in namespaces and can be deleted, as the server tells it. */
+  deletableNamespacedResources(): Promise<GroupVersionResource[]>;
+  deletableResources(): Promise<DiscoveredResource[]>;
+  /** Replaces a namespace's finalizers. */
+  finalize(namespace: Namespace): Promise<void>;
+  /** Deletes a pod if its disruption budget allows it. */
+  evict(pod: Pod): Promise<void>;
+  /** Puts a pod on a node. */
+  bind(pod: Pod, node: string): Promise<void>;
+}
+
+/** Lists and watches what the options select, besides what the caller asks for. */
+export function selecting<T extends KubernetesObject>(
+  client: ListerWatcher<T>,
+  selection: Pick<ListOptions, "fieldSelector" | "labelSelector">,
+): ListerWatcher<T> {
+  return {
+    list: (options) => client.list({ ...options, ...selection }),
+    watch: (options) => client.watch({ ...options, ...selection }),
+  };
+}

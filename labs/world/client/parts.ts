@@ -1,0 +1,29 @@
+import type {
+  Capabilities,
+  Clock,
+  Indexers,
+  KubernetesObject,
+  ListerWatcher,
+  SharedIndexInformer,
+  TypedRateLimitingInterface,
+} from "@reconcile/api";
+import type { newEventRecorder } from "./event-recorder";
+
+export interface InformerOptions<T extends KubernetesObject> extends Pick<
+  Capabilities,
+  "clock" | "random" | "log"
+> {
+  readonly listerWatcher: ListerWatcher<T>;
+  readonly indexers?: Indexers<T>;
+}
+
+/** What controllers need of client-go. Labs build these, so the world is handed them. */
+export interface ControllerTools {
+  readonly informer: <T extends KubernetesObject>(
+    options: InformerOptions<T>,
+  ) => SharedIndexInformer<T>;
+  /** The indices that every shared informer keeps, besides `byOwner`. */
+  readonly indexers: Indexers<KubernetesObject>;
+  readonly workQueue: (clock: Clock) => TypedRateLimitingInterface<string>;
+  readonly eventRecorder: typeof newEventRecorder;
+}
