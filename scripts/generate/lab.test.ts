@@ -53,3 +53,12 @@ it("notices what lab.ts says no longer, and leaves alone what was written by han
   expect(() => textOf("solution/indexer.ts")).toThrow(/ENOENT/);
   expect(textOf("solution/server.ts")).toBe("export class Server {}\n");
 });
+
+it("writes the types that tests share once the lab has behaviours/, and restores them after an edit", () => {
+  writeDerived(folder, lab);
+  mkdirSync(path.join(folder, "behaviours"));
+  expect(writeDerived(folder, lab)).toEqual(["behaviours/student.ts"]);
+  expect(textOf("behaviours/student.ts")).toContain("export type Modules = typeof solution;");
+  writeFileSync(path.join(folder, "behaviours/student.ts"), "export interface Modules {}\n");
+  expect([...staleFiles(folder, lab).keys()]).toEqual(["behaviours/student.ts"]);
+});

@@ -27,12 +27,24 @@ export function derivedFiles({
   return derived;
 }
 
+/** The types that the files in behaviours/ share. */
+const studentTypes = `// Written by \`npm run generate\`.
+import type { SuiteBuilder, TestContext } from "@/lib/grader/harness/api";
+import type * as solution from "../solution";
+
+/** The lab's modules, by file name without ".ts". */
+export type Modules = typeof solution;
+export type Context = TestContext<Modules>;
+export type Builder = SuiteBuilder<Modules>;
+`;
+
 /** What has to be written below the lab's folder, or removed (`undefined`), for it to say what lab.ts says. */
 export function staleFiles(
   folder: string,
   lab: Pick<LabDefinition, "id" | "files">,
 ): Map<string, string | undefined> {
   const derived = derivedFiles(lab);
+  if (existsSync(path.join(folder, "behaviours"))) derived["behaviours/student.ts"] = studentTypes;
   const textOf = (file: string) =>
     existsSync(path.join(folder, file)) ? readFileSync(path.join(folder, file), "utf8") : undefined;
   const stale = new Map<string, string | undefined>(

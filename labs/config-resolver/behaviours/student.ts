@@ -1,3 +1,4 @@
+// Written by `npm run generate`.
 import type { SuiteBuilder, TestContext } from "@/lib/grader/harness/api";
 import type * as solution from "../solution";
 

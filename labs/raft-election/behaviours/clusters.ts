@@ -4,7 +4,8 @@ import type { RaftStatus } from "@reconcile/api";
 import { agreed, play, schedulePlan, statusOf, type Ambush } from "../play";
 import { spawnServer } from "../server";
 import { electionTimeout, heartbeatInterval, neverAtRest } from "./scene";
-import { studentServer, type Builder, type Context } from "./student";
+import type { Builder, Context } from "./student";
+import { studentServer } from "./student-server";
 
 export function clusterTests(lab: Builder): void {
   lab.test(

@@ -2,7 +2,8 @@ import type { Text } from "@/lib/contract/text";
 import type { Client, ProcessHandle, Simulation } from "@/lib/sim";
 import type { Json, RaftConfig, RaftMessage, RaftServer, RaftStatus } from "@reconcile/api";
 import { spawnServer } from "../server";
-import { studentServer, type Context } from "./student";
+import type { Context } from "./student";
+import { studentServer } from "./student-server";
 
 /** etcd's defaults, in ms. */
 export const electionTimeout = 1000;
