@@ -4,7 +4,7 @@ import type { Pod } from "@reconcile/api";
 import { frameLabel } from "@/labs/world/view/words";
 import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { Pods } from "./pods";
-import { fieldNames, podsWords } from "./words";
+import { translations, podsWords } from "./words";
 
 /** The lab's runs: desired and actual pods as in the lesson, and what the controller heard. */
 function Picture({ moment, locale }: PictureProps) {
@@ -45,5 +45,5 @@ function message(frame: Json, locale: Locale): string {
   return `${request.method} ${object.join("/") || resource}`;
 }
 
-const lens: TraceLens = { message, fieldNames, Picture };
+const lens: TraceLens = { message, translations, Picture };
 export default lens;

@@ -14,7 +14,7 @@ export const podsWords: Readonly<Record<Locale, PodsWords>> = {
 };
 
 /** The fields of the API server's and the controller's states. */
-export const fieldNames = {
+export const translations = {
   zh: {
     watches: "watch 数",
     requests: "最近的请求",

@@ -52,7 +52,7 @@ export interface TraceLens {
   /** A short word on an arrow, e.g. "RequestVote 3". */
   message?(message: Json, locale: Locale): string;
   /** What invariants and the fields of states, at any depth, are called in a language other than the trace's. */
-  readonly fieldNames?: Partial<Record<Locale, Readonly<Record<string, string>>>>;
+  readonly translations?: Partial<Record<Locale, Readonly<Record<string, string>>>>;
   /** The lab's own picture of one moment, shown beside the lanes. */
   readonly Picture?: ComponentType<PictureProps>;
   /** The picture fits a narrow column, so a failed test shows it without being enlarged. */

@@ -8,7 +8,7 @@ export function nameFields<State extends Json | undefined>(
   locale: Locale,
   lens: TraceLens | undefined,
 ): State {
-  const names = lens?.fieldNames?.[locale];
+  const names = lens?.translations?.[locale];
   return names ? (renamed(state, new Map(Object.entries(names))) as State) : state;
 }
 

@@ -173,7 +173,7 @@ describe("JSON in short", () => {
 
 it("names a state's fields as the lens does in the reader's language", () => {
   const run = modelOf(traceOf(["n1"], [[0, "n1", "state", -1, { calls: [{ ok: 1, n: 2 }] }]]));
-  const lens = { fieldNames: { zh: { calls: "调用", ok: "成功" } } };
+  const lens = { translations: { zh: { calls: "调用", ok: "成功" } } };
   expect(tell(run, 0, "zh", lens)).toContain("{ 调用: [{ 成功: 1, n: 2 }] }");
   expect(tell(run, 0, "en", lens)).toContain("{ calls: [{ ok: 1, n: 2 }] }");
 });

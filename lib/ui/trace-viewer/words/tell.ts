@@ -120,7 +120,7 @@ export function tell(
     }
     case "violation": {
       const rule = textField(detail, "invariant");
-      const names = new Map(Object.entries(lens?.fieldNames?.[locale] ?? {}));
+      const names = new Map(Object.entries(lens?.translations?.[locale] ?? {}));
       return words.violation(names.get(rule) ?? rule, textField(detail, "message"));
     }
     default: {
