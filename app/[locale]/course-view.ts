@@ -6,14 +6,13 @@ import type { ContentsModule } from "@/lib/ui/home/contents";
 
 /** The course as the map shows it. A lesson that has no short name yet goes by its title. */
 export function atlasModules(course: Course, locale: Locale): AtlasModule[] {
-  const labels: Readonly<Record<string, string>> = messages[locale].home.parts;
   return course.modules.map(({ id, number, title, lessons }) => ({
     id,
     number,
     title,
     parts: lessons.map((lesson) => ({
       lesson: lesson.id,
-      label: labels[lesson.id] ?? lesson.title,
+      label: lesson.short ?? lesson.title,
       href: lessonHref(lesson, locale),
     })),
   }));

@@ -80,7 +80,6 @@ function hasMap(course: Course): boolean {
 
 function Hero({ locale, course }: { locale: Locale; course: Course }) {
   const text = messages[locale].home;
-  const labels: Readonly<Record<string, string>> = text.parts;
   return (
     <div className={styles.hero}>
       <div className={styles.opening}>
@@ -90,9 +89,9 @@ function Hero({ locale, course }: { locale: Locale; course: Course }) {
         <div className={styles.actions}>
           <Continue
             locale={locale}
-            lessons={readyLessons(course).map(({ id, title, labs }) => ({
+            lessons={readyLessons(course).map(({ id, title, short, labs }) => ({
               id,
-              label: labels[id] ?? title,
+              label: short ?? title,
               labs: labs.map((lab) => ({ id: lab.id, label: lab.title, stages: lab.stages })),
             }))}
             text={text.go}

@@ -29,10 +29,12 @@ export function courseFor(
       lessons: module.lessons.map((entry): CourseLesson => {
         const card = entry.planned ? null : cardOf(entry.id);
         const labs = entry.labs.flatMap((id) => labCard(locale, labOf(id)));
+        const short = entry.short && { short: entry.short[locale] };
         if (!card)
           return {
             id: entry.id,
             title: entry.planned?.[locale] ?? entry.id,
+            ...short,
             status: "planned",
             summary: "",
             minutes: 0,
@@ -41,6 +43,7 @@ export function courseFor(
         return {
           id: entry.id,
           title: card.title,
+          ...short,
           status: "ready",
           summary: card.summary,
           minutes: card.minutes,

@@ -51,6 +51,7 @@ function toManifest(course: z.output<typeof courseSchema>): CourseManifest {
       lessons: module.lessons.map((lesson) => ({
         id: lesson.id,
         path: lesson.path ?? `${module.id}/${lesson.id}`,
+        ...(lesson.short && { short: lesson.short }),
         labs: lesson.labs ?? [],
         planned: lesson.planned ?? null,
       })),

@@ -22,6 +22,8 @@ export interface CourseLesson {
   /** Stable: progress is kept under it, and it is the last part of the lesson's address. */
   readonly id: string;
   readonly title: string;
+  /** For where the title is too long, such as the map. */
+  readonly short?: string;
   /** A planned lesson has a title and nothing else: it is shown on the map, and no page leads to it. */
   readonly status: "ready" | "planned";
   readonly summary: string;
@@ -131,6 +133,7 @@ export interface ManifestLesson {
   readonly id: string;
   /** Folder below content/. */
   readonly path: string;
+  readonly short?: Text;
   readonly labs: readonly string[];
   /** Set while the lesson is yet to be written. */
   readonly planned: Text | null;

@@ -10,6 +10,11 @@ export const lessonEntry = z.strictObject({
     .describe(
       "Folder below `content/`; `<module>/<id>` unless given. Rename folders by this field, not by the id.",
     ),
+  short: text
+    .optional()
+    .describe(
+      "A name of two or three words for the map on the home page. Without it, the map shows the title.",
+    ),
   labs: z
     .array(id)
     .optional()

@@ -1,9 +1,10 @@
 import { readFileSync } from "node:fs";
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { en } from "@/lib/i18n/messages/home";
 import { regions } from "./atlas";
-import { hasGlyph } from "./glyphs/glyph";
+import { drawnLessons, Glyph } from "./glyphs/glyph";
 
 const course = parse(readFileSync("content/course.yaml", "utf8")) as {
   modules: { id: string; lessons: { id: string }[] }[];
@@ -15,8 +16,14 @@ describe("the map of the course", () => {
     expect([...regions].sort()).toEqual(course.modules.map((module) => module.id).sort());
   });
 
-  it("has a drawing and a short name for every lesson", () => {
-    const labels: Record<string, string> = en.parts;
-    expect(lessons.filter((lesson) => !hasGlyph(lesson) || !labels[lesson])).toEqual([]);
+  it("has a drawing for every lesson, a new one too", () => {
+    for (const lesson of [...lessons, "just-begun"])
+      expect(renderToStaticMarkup(createElement(Glyph, { lesson })), lesson).toMatch(
+        /<svg[^>]*><\w/,
+      );
+  });
+
+  it("has no drawing without a lesson", () => {
+    expect(drawnLessons.filter((lesson) => !lessons.includes(lesson))).toEqual([]);
   });
 });

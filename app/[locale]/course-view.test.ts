@@ -1,0 +1,29 @@
+import { expect, it } from "vitest";
+import { courseFor } from "@/lib/content/course";
+import { parseManifest } from "@/lib/content/manifest";
+import { atlasModules } from "./course-view";
+
+const { value: manifest } = parseManifest(`modules:
+  - id: state
+    title: { en: State, zh: 状态 }
+    summary: { en: Where it is kept., zh: 存在哪里。 }
+    lessons:
+      - { id: named, short: { en: Raft, zh: 选举 } }
+      - { id: later, short: { en: Log, zh: 日志 }, planned: { en: The log, zh: 日志复制 } }
+      - { id: unnamed }
+`);
+
+it("names a lesson on the map by its short name, or else by its title", () => {
+  const card = { title: "完整的标题", summary: "", minutes: 10 };
+  const course = courseFor(
+    "zh",
+    manifest!,
+    () => card,
+    () => null,
+  );
+  expect(atlasModules(course, "zh")[0]?.parts.map(({ label }) => label)).toEqual([
+    "选举",
+    "日志",
+    "完整的标题",
+  ]);
+});
