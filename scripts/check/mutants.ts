@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import type { SourceFiles } from "@/lib/contract/report";
 import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
+import { readText } from "@/lib/grader/publish/files";
 
 export * from "@/lib/grader/mutant";
 
@@ -32,12 +33,7 @@ export function readMutants(
           `mutants/${file} is no patch. A mutant is a patch of the reference: npm run mutant makes one.`,
         );
       mutants.push(
-        parseMutant(
-          path.basename(folder),
-          name,
-          readFileSync(path.join(patches, file), "utf8"),
-          written,
-        ),
+        parseMutant(path.basename(folder), name, readText(path.join(patches, file)) ?? "", written),
       );
     } catch (error) {
       if (!(error instanceof MutantError)) throw error;

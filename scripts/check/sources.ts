@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { starterPath, type LabDefinition, type LabFile } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { readText } from "@/lib/grader/publish/files";
 import { readMutants, type Mutant, type SpoiledMutant } from "./mutants";
 
 /** What a lab's folder holds. */
@@ -12,6 +13,12 @@ export interface LabSources {
   readonly solution: SourceFiles;
   readonly mutants: readonly Mutant[];
   readonly spoiled: readonly SpoiledMutant[];
+}
+
+function textOf(file: string): string {
+  const text = readText(file);
+  if (text === undefined) throw new Error(`${file} is missing.`);
+  return text;
 }
 
 /** Ids of the labs: folders with a lab.ts. */
@@ -37,9 +44,7 @@ export async function readDefinition(root: string, id: string): Promise<LabDefin
 /** @throws Error that names the file, when something is missing */
 export function labSources(folder: string, definition: LabDefinition): LabSources {
   const read = (from: (file: LabFile) => string, files = definition.files): SourceFiles =>
-    Object.fromEntries(
-      files.map((file) => [file.path, readFileSync(path.join(folder, from(file)), "utf8")]),
-    );
+    Object.fromEntries(files.map((file) => [file.path, textOf(path.join(folder, from(file)))]));
   const starter = read(starterPath);
   const written = read(
     (file) => `solution/${file.path}`,

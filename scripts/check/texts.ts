@@ -3,6 +3,7 @@ import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
+import { decodeText } from "@/lib/content/decode";
 import { unwrittenLines } from "@/lib/content/to-write";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "./sources";
@@ -103,7 +104,7 @@ function commentProblem(lab: string, untranslated: readonly string[]): string | 
 
 function read(folder: string, kind: string, lang: string): string | undefined {
   const file = path.join(folder, kind, `${lang}.mdx`);
-  return existsSync(file) ? readFileSync(file, "utf8").trim() || undefined : undefined;
+  return existsSync(file) ? decodeText(readFileSync(file)).trim() || undefined : undefined;
 }
 
 function repeated(ids: readonly string[]): string[] {
@@ -116,6 +117,8 @@ function unwritten(folder: string): string[] {
     .filter((file) => /\.(ts|mdx|patch)$/.test(file))
     .sort();
   return files.flatMap((file) =>
-    unwrittenLines(readFileSync(path.join(folder, file), "utf8")).map((line) => `${file}:${line}`),
+    unwrittenLines(decodeText(readFileSync(path.join(folder, file)))).map(
+      (line) => `${file}:${line}`,
+    ),
   );
 }

@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { Document } from "yaml";
 import { starterPath, type LabDefinition } from "@/lib/contract/lab";
 import { commentTexts } from "@/lib/grader/publish/comments";
+import { readText } from "@/lib/grader/publish/files";
 import {
   readTranslations,
   translationsFile,
@@ -33,7 +34,7 @@ function textsByFolder(
   );
   for (const file of [...new Set(files)].sort()) {
     const [folder = ""] = file.split("/");
-    const fresh = commentTexts(readFileSync(path.join(root, "labs", file), "utf8")).filter(
+    const fresh = commentTexts(readText(path.join(root, "labs", file)) ?? "").filter(
       (text) => !known.has(text),
     );
     for (const text of fresh) known.add(text);
@@ -52,7 +53,7 @@ export function writeCommentTexts(root: string, labs: readonly Lab[], apiTypes: 
     );
     const list: Translation[] = texts.map((en) => ({ en, zh: known.get(en) ?? "" }));
     const text = commentsFile(list);
-    if (list.length === 0 || (existsSync(file) && readFileSync(file, "utf8") === text)) continue;
+    if (list.length === 0 || readText(file) === text) continue;
     writeFileSync(file, text);
     written.push(path.posix.join(folder, translationsFile));
   }

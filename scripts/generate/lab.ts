@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { starterPath, type LabDefinition } from "@/lib/contract/lab";
+import { readText } from "@/lib/grader/publish/files";
 
 /**
  * What follows from lab.ts, by path below the lab's folder: it makes solution/ whole, as students' folders are. `index.ts` names all modules; a given
@@ -45,8 +46,7 @@ export function staleFiles(
 ): Map<string, string | undefined> {
   const derived = derivedFiles(lab);
   if (existsSync(path.join(folder, "behaviours"))) derived["behaviours/student.ts"] = studentTypes;
-  const textOf = (file: string) =>
-    existsSync(path.join(folder, file)) ? readFileSync(path.join(folder, file), "utf8") : undefined;
+  const textOf = (file: string) => readText(path.join(folder, file));
   const stale = new Map<string, string | undefined>(
     Object.entries(derived).filter(([file, text]) => textOf(file) !== text),
   );

@@ -27,10 +27,10 @@ export function readBytes(file: string): Uint8Array<ArrayBuffer> | undefined {
   }
 }
 
-/** Text as students get it: without what editors on Windows add to it. */
+/** Text as students get it: without a byte-order mark, and with \n at the end of each line. */
 export function readText(file: string): string | undefined {
   const bytes = readBytes(file);
-  return bytes && new TextDecoder().decode(bytes).replaceAll("\r\n", "\n");
+  return bytes && new TextDecoder().decode(bytes).replace(/\r\n?/g, "\n");
 }
 
 /** Digest of what the compiler is: its sources, and the versions of the libraries it stands on. */

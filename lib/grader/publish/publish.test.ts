@@ -138,6 +138,23 @@ test("a lab that says what its solution costs is published without grading it", 
   expect(manifest().fuel).toEqual({ reference: 300, limit: 3_000 });
 });
 
+test("a starter is the same whatever its line ends, with or without a byte-order mark", async () => {
+  const read = (name: string) => readFileSync(path.join(folder, "starter", name), "utf8");
+  const starter = { "counter.ts": read("counter.ts"), "step.ts": read("step.ts") };
+  edit("starter/counter.ts", (text) => text.replaceAll("\n", "\r"));
+  edit("starter/step.ts", (text) => `\ufeff${text.replaceAll("\n", "\r\n")}`);
+  await publish();
+  expect(manifest().starter).toEqual(starter);
+});
+
+test.each([
+  ["Latin-1", Buffer.from("\n// café\n", "latin1"), 2],
+  ["UTF-16", Buffer.from("\ufeff// 队列\n", "utf16le"), 1],
+])("a starter saved as %s is refused with its line", async (_, bytes, line) => {
+  writeFileSync(path.join(folder, "starter/counter.ts"), bytes);
+  await expect(publish()).rejects.toThrow(`starter/counter.ts:${line}: this line is not UTF-8`);
+});
+
 test("a lab keeps a higher limit of fuel that it names", async () => {
   edit("lab.ts", (text) =>
     text.replace("startsAt:", "referenceFuel: 300, limits: { fuel: 7_000 }, startsAt:"),

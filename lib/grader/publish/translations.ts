@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
+import { readText } from "./files";
 
 /** In a lab's folder, and in labs/api: what the comments there say in Chinese. */
 export const translationsFile = "comments.zh.yaml";
@@ -16,8 +17,8 @@ const parsed = new Map<string, readonly Translation[]>();
 
 export function readTranslations(folder: string): readonly Translation[] {
   const file = path.join(folder, translationsFile);
-  if (!existsSync(file)) return [];
-  const text = readFileSync(file, "utf8");
+  const text = existsSync(file) ? readText(file) : undefined;
+  if (text === undefined) return [];
   const list = parsed.get(text) ?? (parse(text) as readonly Translation[] | null) ?? [];
   parsed.set(text, list);
   return list;
