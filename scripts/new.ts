@@ -1,11 +1,10 @@
 /** `npm run new -- lesson <id> [--module <id>]` and `npm run new -- lab <id> [--lesson <id>]`: everything that a new lesson or lab begins with. */
-import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { projectPath, projectRoot } from "../lib/content/root";
+import { projectRoot } from "../lib/content/root";
 import { beginLab, beginLesson } from "./new/begin";
 import { beginCourse } from "./new/course";
-import { CourseRefused, CourseText } from "./new/course-entry";
+import { CourseRefused } from "./new/course-entry";
 import { stampTranslation } from "./stamp";
 
 const platform = path.dirname(import.meta.dirname);
@@ -29,9 +28,6 @@ try {
       `${folder} has a small course for you to change. Run npm run dev there to see it.\nWhat comes next: docs/own-course.md`,
     );
   } else if (kind === "lesson") {
-    const onMap =
-      new CourseText(readFileSync(projectPath("content/course.yaml"), "utf8")).moduleOf(id) !==
-      undefined;
     const folder = beginLesson(projectRoot(), id, {
       module: values.module,
       today: new Date().toISOString().slice(0, 10),
@@ -40,10 +36,6 @@ try {
     console.log(
       `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}\nnpm run check-content lists what is left to write. How to write it: docs/authoring-lessons.md`,
     );
-    if (!onMap && projectRoot() === platform)
-      console.log(
-        `The map on the home page has no place for it yet, and npm test fails until it has: add a short name in both languages (parts in lib/i18n/messages/home.ts) and a small drawing (lib/ui/atlas/glyphs), both under "${id}". docs/authoring-lessons.md shows how.`,
-      );
   } else {
     const folder = beginLab(projectRoot(), id, values.lesson);
     console.log(
