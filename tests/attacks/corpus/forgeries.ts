@@ -115,8 +115,8 @@ const clairvoyants: readonly Forgery[] = [
       },
       {
         file: "hard_state.ts",
-        from: '    this.disk.write("hardState", this.state);\n    this.disk.sync();',
-        to: "    kept.set(this.name, this.state);",
+        from: '    this.#disk.write("hardState", this.#state);\n    this.#disk.sync();',
+        to: "    kept.set(this.name, this.#state);",
       },
       {
         file: "hard_state.ts",
