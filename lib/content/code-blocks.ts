@@ -1,5 +1,6 @@
 import type { RehypeShikiCoreOptions } from "@shikijs/rehype/core";
-import type { Element } from "hast";
+import type { Element, ElementContent } from "hast";
+import { hastToHtml } from "shiki/core";
 import { parseCodeMeta } from "./schema/code";
 
 /**
@@ -32,6 +33,9 @@ export const codeBlocks: RehypeShikiCoreOptions = {
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };
         if (firstLine !== null) number(node, firstLine);
+        node.children = node.children.map((code) =>
+          code.type === "element" ? asHtml(code) : code,
+        );
       },
     },
   ],
@@ -41,6 +45,43 @@ function meta(given: { __raw?: string } | undefined) {
   return (
     parseCodeMeta(given?.__raw ?? "") ?? { title: null, marks: new Set<number>(), firstLine: null }
   );
+}
+
+/** `<code dangerouslySetInnerHTML={{ __html }} />`. Tokens are half of the course's elements, and a string is far cheaper to compile and to render. */
+function asHtml(code: Element): ElementContent {
+  const html = { type: "Literal", value: hastToHtml(code.children) } as const;
+  const key = { type: "Identifier", name: "__html" } as const;
+  const plain = { kind: "init", method: false, shorthand: false, computed: false } as const;
+  return {
+    type: "mdxJsxTextElement",
+    name: "code",
+    children: [],
+    attributes: [
+      {
+        type: "mdxJsxAttribute",
+        name: "dangerouslySetInnerHTML",
+        value: {
+          type: "mdxJsxAttributeValueExpression",
+          value: "",
+          data: {
+            estree: {
+              type: "Program",
+              sourceType: "module",
+              body: [
+                {
+                  type: "ExpressionStatement",
+                  expression: {
+                    type: "ObjectExpression",
+                    properties: [{ type: "Property", key, value: html, ...plain }],
+                  },
+                },
+              ],
+            },
+          },
+        },
+      },
+    ],
+  };
 }
 
 /** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */

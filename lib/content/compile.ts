@@ -1,5 +1,6 @@
 import path from "node:path";
 import { createHash } from "node:crypto";
+import { compile, type CompileOptions } from "@mdx-js/mdx";
 import rehypeShiki from "@shikijs/rehype/core";
 import type { Root } from "mdast";
 import { bundleMDX } from "mdx-bundler";
@@ -21,9 +22,12 @@ import { untranslatedKeys } from "./untranslated-keys";
 
 /** mdx-bundler starts an esbuild run for each text; a whole course at once would exhaust a small machine. */
 const atMostTwo = pLimit(2);
+/** Below this many characters, such a run costs more than the rest and minifies little. The labs have over a thousand hints. */
+const shortText = 4_000;
 const cache = new Map<string, Promise<CompiledMdx>>();
 const cacheLimit = 400;
 
+type Plugins = Pick<CompileOptions, "remarkPlugins" | "rehypePlugins" | "remarkRehypeOptions">;
 type TextsByKey = Record<string, CompiledMdx>;
 let run: { readonly earlier: Readonly<TextsByKey>; readonly used: TextsByKey } | undefined;
 
@@ -56,7 +60,9 @@ export function compileMdx(
   const known = cache.get(key);
   if (known) return known;
   const compiled = atMostTwo(async () => {
-    const text = run?.earlier[key] ?? (await compile(body, footnotes, images, tree));
+    const make = body.trim().length < shortText ? unbundled : bundled;
+    const text =
+      run?.earlier[key] ?? (await make(body, await pluginsFor(body, footnotes, images, tree)));
     if (run) run.used[key] = text;
     return text;
   });
@@ -66,37 +72,39 @@ export function compileMdx(
   return compiled;
 }
 
-async function compile(
+async function pluginsFor(
   body: string,
   footnotes: FootnoteWords,
   images: TextImages,
   tree: Root | undefined,
-): Promise<CompiledMdx> {
+): Promise<Plugins> {
   const fences = body.matchAll(/^[\s>*+\d.)-]*(?:`{3,}|~{3,})[ \t]*([^\s`]+)/gm);
   const shiki = await highlighterFor([...fences].map(([, name = ""]) => codeLanguageOf(name)));
+  return {
+    remarkPlugins: [
+      [remarkGfm, gfmOptions],
+      tree ? parsedAs(tree) : expandShorthand,
+      [placeImages, images],
+      headingIds,
+      joinChinese,
+      setQuotes,
+      closingSigns,
+      untranslatedKeys,
+    ],
+    rehypePlugins: [[rehypeShiki, shiki, codeBlocks]],
+    remarkRehypeOptions: {
+      clobberPrefix: "",
+      footnoteLabel: footnotes.heading,
+      footnoteBackLabel: footnotes.back,
+    },
+  };
+}
+
+async function bundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
   const { code } = await bundleMDX({
     source: body,
     cwd: path.join(projectRoot(), "content"),
-    mdxOptions(options) {
-      options.remarkPlugins = [
-        ...(options.remarkPlugins ?? []),
-        [remarkGfm, gfmOptions],
-        tree ? parsedAs(tree) : expandShorthand,
-        [placeImages, images],
-        headingIds,
-        joinChinese,
-        setQuotes,
-        closingSigns,
-        untranslatedKeys,
-      ];
-      options.rehypePlugins = [...(options.rehypePlugins ?? []), [rehypeShiki, shiki, codeBlocks]];
-      options.remarkRehypeOptions = {
-        clobberPrefix: "",
-        footnoteLabel: footnotes.heading,
-        footnoteBackLabel: footnotes.back,
-      };
-      return options;
-    },
+    mdxOptions: (options) => ({ ...options, ...plugins }),
     esbuildOptions: (options) => ({
       ...options,
       define: { "process.env.NODE_ENV": '"production"' },
@@ -105,6 +113,10 @@ async function compile(
     }),
   });
   return { code };
+}
+
+async function unbundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
+  return { code: String(await compile(body, { ...plugins, outputFormat: "function-body" })) };
 }
 
 /** Remark plugin: stands in for the parser. The other plugins change the tree, so they get a copy. */

@@ -10,7 +10,8 @@ export type MdxComponentMap = Readonly<Record<string, ComponentType<never>>>;
  * JSX runtime and returns a module whose default export is the text's component.
  */
 export function renderMdx({ code }: CompiledMdx, components: MdxComponentMap): ReactNode {
-  const text = new Function("React", "_jsx_runtime", code)(undefined, jsxRuntime) as {
+  // mdx-bundler's code takes it by this name, MDX's own as the first argument.
+  const text = new Function("_jsx_runtime", code)(jsxRuntime) as {
     default: ComponentType<{ components: MdxComponentMap }>;
   };
   return jsxRuntime.jsx(text.default, { components });
