@@ -24,14 +24,6 @@ const config = {
   reactStrictMode: true,
   // Types are checked by `npm run types`, once, with the native compiler; a second pass here would only repeat it.
   typescript: { ignoreBuildErrors: true },
-  // Read from the file system by name, where no import leads the tracer to them.
-  outputFileTracingIncludes: {
-    "/**": [
-      "node_modules/@prisma/schema-engine-wasm/**",
-      "node_modules/@libsql/**",
-      "node_modules/libsql/**",
-    ],
-  },
   // No page shows photographs, so the native library that would shrink them can be left out.
   images: { unoptimized: true },
   // Pages carry their own headers from proxy.ts; these are for what passes it by: files, and addresses that look like one.

@@ -10,7 +10,7 @@ import { projectPath, projectRoot } from "../lib/content/root";
 import { wholeContent } from "./whole-content";
 
 const files = diskFiles(projectRoot());
-const { issues, built, images } = await wholeContent();
+const { issues, built, images, files: checked } = await wholeContent();
 for (const issue of issues) console.error(formatIssue(issue));
 if (hasErrors(issues)) process.exit(1);
 
@@ -26,4 +26,9 @@ rmSync(target, { recursive: true, force: true });
 renameSync(next, target);
 rmSync(projectPath("public", imagesFolder), { recursive: true, force: true });
 await publishImages(files, images);
+// For check-content.ts, which would find the same.
+writeFileSync(
+  projectPath("build", "content-check.json"),
+  JSON.stringify({ issues, files: checked }),
+);
 console.log(`${built.size} files in ${builtFolder}`);

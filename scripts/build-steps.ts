@@ -6,7 +6,7 @@ import { root } from "./root.mjs";
 
 /** What every step depends on: versions of the libraries, and how imports are resolved. */
 const project = ["package.json", "package-lock.json", "tsconfig.json"];
-/** What a lab is made of besides its own folder; eslint.config.js sees to it that labs import nothing else. */
+/** What a lab is made of besides its own folder; scripts/lint/parts.mjs sees to it that labs import nothing else. */
 const grading = ["lib/sim", "lib/contract", "lib/grader", "lib/config"];
 const notInBundles = /\.(mdx|patch)$/;
 
@@ -18,7 +18,7 @@ export const steps: readonly Step[] = [
     after: [],
     reads: [...project, "prisma", "lib/db/schema-source.ts", "scripts/generate-prisma.ts"],
     makes: ["lib/db/generated/sqlite", "lib/db/generated/postgresql"],
-    run: script("generate-prisma.ts"),
+    run: bundled("generate-prisma.ts"),
   },
   labsStep(),
   {
@@ -37,7 +37,7 @@ export const steps: readonly Step[] = [
     ],
     without: notInBundles,
     makes: [".next/BUILD_ID", ".next/standalone/server.js"],
-    run: script("build-site.ts"),
+    run: bundled("build-site.ts"),
   },
   {
     name: "types",
@@ -52,7 +52,7 @@ export const steps: readonly Step[] = [
       "lib/grader/publish/files.ts",
     ],
     makes: ["build/api/index.json", "public/_reconcile/api"],
-    run: script("build-api-types.ts"),
+    run: bundled("build-api-types.ts"),
   },
   {
     name: "sandbox",
@@ -60,7 +60,7 @@ export const steps: readonly Step[] = [
     after: ["labs"],
     reads: ["scripts/build-sandbox.ts"],
     makes: ["build/sandbox/index.json", "public/_reconcile/labs", "public/_reconcile/sandbox"],
-    run: script("build-sandbox.ts"),
+    run: bundled("build-sandbox.ts"),
   },
   {
     name: "lessons",
@@ -76,8 +76,8 @@ export const steps: readonly Step[] = [
       "scripts/whole-content.ts",
     ],
     without: /\.patch$/,
-    makes: ["build/content"],
-    run: script("build-content.ts"),
+    makes: ["build/content", "build/content-check.json"],
+    run: bundled("build-content.ts"),
   },
   {
     name: "cluster",
@@ -103,7 +103,7 @@ export const steps: readonly Step[] = [
     reads: [...project, "public", "lib", "labs", "prisma", "scripts"],
     without: /^public\/_reconcile\//,
     makes: [".next/standalone/serve.mjs", ".next/standalone/public"],
-    run: script("build-server.ts"),
+    run: bundled("build-server.ts"),
   },
 ];
 
@@ -136,7 +136,24 @@ function packageFile(file: string): string {
 }
 
 function script(file: string, ...args: string[]): () => Promise<unknown> {
-  return () => runNode(["--import", "tsx", path.join(root, "scripts", file), ...args], root);
+  return () => runCompiler(["--import", "tsx", scriptFile(file), ...args]);
+}
+
+/** Faster than {@link script}, for scripts that load no lab.ts. */
+function bundled(file: string): () => Promise<unknown> {
+  return () => runCompiler([scriptFile("run-bundled.mjs"), scriptFile(file)]);
+}
+
+/** Compilers make much garbage. With more room, Node and esbuild (which is written in Go) collect it less often. */
+function runCompiler(args: readonly string[]): Promise<void> {
+  return runNode(["--min-semi-space-size=32", ...args], root, {
+    GOGC: "off",
+    GOMEMLIMIT: "500MiB",
+  });
+}
+
+function scriptFile(file: string): string {
+  return path.join(root, "scripts", file);
 }
 
 /** The editor is served by this site, under its version, so that browsers may keep it for ever. */

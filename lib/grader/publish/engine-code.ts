@@ -36,7 +36,8 @@ async function make(root: string, original: Uint8Array): Promise<Uint8Array<Arra
   });
   const maker = spawn(
     process.execPath,
-    ["--input-type=module", "--eval", outputFiles[0]?.text ?? ""],
+    // Optimizing binaryen would take longer than its work.
+    ["--liftoff-only", "--input-type=module", "--eval", outputFiles[0]?.text ?? ""],
     { cwd: root, stdio: "pipe" },
   );
   maker.stdin.end(original);

@@ -1,13 +1,14 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { constants, runInNewContext } from "node:vm";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import { takesFromApi } from "../compile/imports";
 import { drive } from "../engine/drive";
 import type { Engine } from "../engine/engine";
 import { engineName } from "../engine/name";
-import type { GuestDescription } from "../harness/protocol";
+import type { GuestApi, GuestDescription } from "../harness/protocol";
 import {
   starterPath,
   type LabDefinition,
@@ -26,7 +27,6 @@ import { allTranslations } from "./translations";
 /** A lab that cannot be published. The message says which and why. */
 export class LabError extends Error {}
 
-const memoryBytes = 64 * 2 ** 20;
 /** More than any reference may take. */
 const plenty = 1_000_000;
 
@@ -113,14 +113,7 @@ export async function publishLab({
     ...readonly,
   );
 
-  const engine = await engineFor(fullCode);
-  const {
-    groups,
-    tests: titles,
-    api,
-  } = JSON.parse(
-    (await engine.restore({ fuel: plenty, memoryBytes })).describe(),
-  ) as GuestDescription;
+  const { groups, tests: titles, api } = describe(fullCode);
   const draft: LabManifest = {
     ...lab,
     version,
@@ -133,7 +126,8 @@ export async function publishLab({
     fuel: { reference: 0, limit: plenty },
     bundles: { visible: "visible.js", full: "full.js" },
   };
-  const reference = lab.referenceFuel ?? (await measuredFuel(engine, draft, solution));
+  const reference =
+    lab.referenceFuel ?? (await measuredFuel(await engineFor(fullCode), draft, solution));
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
   const manifest: LabManifest = { ...draft, fuel: { reference, limit } };
   writeWhole(path.join(target, "visible.js"), visible.code);
@@ -141,6 +135,14 @@ export async function publishLab({
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
   inputs.remember([...new Set([visible, full].flatMap((bundle) => bundle?.inputs ?? []))]);
   return { id: lab.id, fresh: true };
+}
+
+/** A bundle holds no student's code, so V8 may run it. The sandbox's engine takes many times as long to read it. */
+function describe(bundle: string): GuestDescription {
+  const guest = runInNewContext(bundle, constants.DONT_CONTEXTIFY, {
+    filename: "harness.js",
+  }) as GuestApi;
+  return JSON.parse(guest.describe()) as GuestDescription;
 }
 
 function readAll(
