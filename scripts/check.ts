@@ -6,6 +6,7 @@
  */
 import { availableParallelism } from "node:os";
 import path from "node:path";
+import { setFlagsFromString } from "node:v8";
 import pLimit from "p-limit";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
@@ -23,6 +24,9 @@ import { typeErrors, type Variant } from "./check/types";
 import { untranslated } from "./generate/comments";
 import { staleFiles } from "./generate/lab";
 import { BuildFailed, buildLabs, builtApiTypes, canBuild, readManifest, root } from "./labs";
+
+// Each lab's code runs for a few seconds only, and Node 20 spends more on optimizing it than it gains. Later versions have no such flag.
+if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=1000000");
 
 const wanted = process.argv.slice(2);
 const known = labIds(root);

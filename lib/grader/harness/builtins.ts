@@ -148,7 +148,8 @@ function withoutStackHooks(): void {
     configurable: false,
   });
   Object.defineProperty(Error, "stackTraceLimit", {
-    value: 30,
+    // A host that reads no stacks has turned them off.
+    value: Error.stackTraceLimit === 0 ? 0 : 30,
     writable: false,
     configurable: false,
   });

@@ -11,6 +11,7 @@ import type { TrustedRun } from "./worker";
 
 /**
  * Grades an author's own programs on V8, in a thread that stays warm, which is many times faster than the sandbox.
+ * Its failures name no line of the program.
  * It is NOT a sandbox and counts no fuel: never give it a student's code.
  */
 export class TrustedGrader {

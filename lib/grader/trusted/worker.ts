@@ -21,6 +21,8 @@ parentPort?.on("message", (order: TrustedRun) => {
     () => process.exit(1),
   );
 });
+// Only verdicts are asked for here, and stacks can be a quarter of a run that is full of errors.
+Error.stackTraceLimit = 0;
 const api = runInThisContext(workerData as string, { filename: "harness.js" }) as GuestApi;
 
 async function run({ modules, start }: TrustedRun): Promise<string[]> {
