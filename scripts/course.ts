@@ -30,7 +30,7 @@ const child = startNode([...loader, path.join(workspace, "scripts", script), ...
   },
 });
 const [code] = (await once(child, "exit")) as [number | null];
-if (script === "generate.ts" && code === 0) copyGeneratedBack();
+if (script === "generate.ts") copyGeneratedBack();
 process.exit(code ?? 1);
 
 function update(): string | undefined {

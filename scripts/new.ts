@@ -1,15 +1,15 @@
-/** `npm run new -- lesson <id> [--module <id>]` and `npm run new -- lab <id> [--lesson <id>]`: everything that a new lesson or lab begins with. */
+/** `npm run new -- lesson <id> [--module <id>]` and `npm run new -- lab <id> [--lesson <id>] [--module <id>]`: everything that a new lesson or lab begins with. */
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { projectRoot } from "../lib/content/root";
-import { beginLab, beginLesson } from "./new/begin";
+import { beginLab, beginLesson, checkNewLab } from "./new/begin";
 import { beginCourse } from "./new/course";
 import { CourseRefused } from "./new/course-entry";
 import { stampTranslation } from "./stamp";
 
 const platform = path.dirname(import.meta.dirname);
 const usage =
-  "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)";
+  "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)";
 
 try {
   const {
@@ -28,18 +28,15 @@ try {
       `${folder} has a small course for you to change. Run npm run dev there to see it.\nWhat comes next: docs/own-course.md`,
     );
   } else if (kind === "lesson") {
-    const folder = beginLesson(projectRoot(), id, {
-      module: values.module,
-      today: new Date().toISOString().slice(0, 10),
-    });
-    await stampTranslation(id);
-    console.log(
-      `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}\nnpm run check-content lists what is left to write. How to write it: docs/authoring-lessons.md`,
-    );
+    await lesson(id, values.module);
   } else {
+    if (values.module !== undefined) {
+      checkNewLab(projectRoot(), id);
+      await lesson(values.lesson ?? id, values.module);
+    }
     const folder = beginLab(projectRoot(), id, values.lesson);
     console.log(
-      `${folder} is a small lab that works, to be made yours. npm run check -- ${id} says what is left to write.\nHow to write it: docs/authoring-labs.md`,
+      `${folder} is a small lab that works. Replace its code and its words, then run:\n  npm run generate -- ${id}\n  npm run check -- ${id}\nStep by step: docs/authoring-quick-start.md`,
     );
   }
 } catch (error) {
@@ -51,4 +48,13 @@ try {
     error instanceof CourseRefused ? error.message : `${(error as Error).message}\n${usage}`,
   );
   process.exitCode = 2;
+}
+
+async function lesson(id: string, module: string | undefined): Promise<void> {
+  const today = new Date().toISOString().slice(0, 10);
+  const folder = beginLesson(projectRoot(), id, { module, today });
+  await stampTranslation(id);
+  console.log(
+    `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}\nnpm run check-content lists what is left to write. Step by step: docs/authoring-quick-start.md`,
+  );
 }

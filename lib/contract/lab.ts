@@ -68,7 +68,7 @@ export interface LabDefinition {
   /** Id of the first test that the untouched starter must fail. */
   readonly startsAt: string;
   /**
-   * What the reference costs on the server, in fuel; a student's code may take ten times as much. `npm run check` says what to write here. Left out, each
+   * What the reference costs on the server, in fuel; a student's code may take ten times as much. `npm run generate -- <lab>` writes it. Left out, each
    * build measures it, which takes some seconds.
    */
   readonly referenceFuel?: number;

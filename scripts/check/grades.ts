@@ -12,7 +12,7 @@ const seeds = [
   0, 1, 2, 3, 4, 5, 6, 7, 42, 100, 1_000, 4_711, 65_535, 1_000_003, 0x7fffffff, 0xffffffff,
 ];
 /** Those that run in the sandbox, which also counts their cost. Every recorded grade uses seed 1. */
-const countedSeeds = [1, 0xffffffff];
+export const countedSeeds = [1, 0xffffffff];
 
 /**
  * What grading proves of a lab: the starter fails where it says, the reference passes, each mutant is caught by the test it names.
@@ -76,7 +76,7 @@ export function costProblem(stated: number | undefined, measured: number): strin
   const ratio = fuelLimit(stated ?? 0) / fuelLimit(measured);
   return stated !== undefined && ratio >= 0.8 && ratio <= 2
     ? undefined
-    : `it costs ${measured}. Write referenceFuel: ${measured} into lab.ts.`;
+    : `it costs ${measured}. Write referenceFuel: ${measured} into lab.ts, or let npm run generate -- <lab> write it.`;
 }
 
 /** Why the untouched starter does not fail first where lab.ts says. */

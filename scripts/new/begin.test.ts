@@ -21,6 +21,7 @@ import { gradeHere, publishLab } from "@/lib/grader/publish/publish-lab";
 import { diskFiles } from "@/lib/content/files";
 import { checkContent } from "@/lib/content/whole";
 import { apiTypes } from "@/scripts/build-api-types";
+import { measuredLab } from "../generate/measured";
 import { beginLab, beginLesson } from "./begin";
 import { CourseRefused } from "./course-entry";
 
@@ -43,6 +44,15 @@ modules:
     lessons: 
       - id: kubelet
         planned: { en: kubelet, zh: kubelet }
+`;
+const sorts = `killed-by: basics.order
+mistake: Sorts the keys.
+
+--- a/solution/store.ts
++++ b/solution/store.ts
+@@ -3,1 +3,1 @@
+-  return [...new Set(keys)];
++  return [...new Set(keys)].sort();
 `;
 let root: string;
 const course = () => readFileSync(path.join(root, "content/course.yaml"), "utf8");
@@ -85,6 +95,9 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
   beginLab(root, "store", "etcd");
   beginLab(root, "second", "etcd");
   expect(course()).toContain("      - id: etcd\n        labs: [store, second]\n  # The last one.");
+  // A new lab has no mistake yet. This is the one that the docs make in it.
+  mkdirSync(path.join(root, "labs/store/mutants"));
+  writeFileSync(path.join(root, "labs/store/mutants/sorts.patch"), sorts);
   const lab = await readLab(root, "store");
   const [mutant] = lab.mutants;
   if (mutant === undefined || lab.spoiled.length > 0)
@@ -129,6 +142,22 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
     lab.definition.startsAt,
     mutant.killedBy,
   ]);
+
+  // npm run generate corrects what is out of date in lab.ts, and nothing else.
+  const source = readFileSync(path.join(lab.folder, "lab.ts"), "utf8");
+  const engine = await engineFor(built("full.js"));
+  const measure = (text: string, stated: object, files = lab.solution) =>
+    measuredLab(text, { ...manifest, ...stated }, files, engine);
+  expect(await measure(source, {})).toEqual({ source });
+  const outdated = source.replace('"basics.repeats"', '"gone"').replace("Fuel: 0", "Fuel: 9_000");
+  const written = await measure(outdated, { startsAt: "gone", referenceFuel: 9_000 });
+  expect(written.source.replace(/Fuel: \d{1,3},/, "Fuel: 0,")).toBe(source);
+  const without = source.replace("  referenceFuel: 0,\n", "");
+  expect(await measure(without, { referenceFuel: undefined })).toEqual(written);
+  expect(await measure(outdated, { referenceFuel: 9_000 }, mistaken)).toEqual({
+    source: outdated,
+    problem: expect.stringContaining("basics.order"),
+  });
 });
 
 it.each([

@@ -35,6 +35,16 @@ export function beginLab(root: string, lab: string, lesson = lab): string {
   return folder;
 }
 
+/** Refuses a lab that could not be begun, so that its lesson is not begun without it. */
+export function checkNewLab(root: string, lab: string): void {
+  checkFree(root, path.join("labs", checkedId(lab)));
+}
+
+function checkFree(root: string, folder: string): void {
+  if (existsSync(path.join(root, folder)))
+    throw new CourseRefused(`There is a folder ${folder} already.`);
+}
+
 function checkedId(id: string): string {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
     throw new CourseRefused(
@@ -51,8 +61,7 @@ function plannedTitle(source: string, lesson: string): { en: string; zh: string 
 }
 
 function writeFolder(root: string, folder: string, files: Readonly<Record<string, string>>): void {
-  if (existsSync(path.join(root, folder)))
-    throw new CourseRefused(`There is a folder ${folder} already.`);
+  checkFree(root, folder);
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(root, folder, file)), { recursive: true });
     writeFileSync(path.join(root, folder, file), text);

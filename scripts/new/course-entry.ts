@@ -53,7 +53,7 @@ export class CourseText {
     const found = this.#find(lesson);
     if (found === undefined)
       throw new CourseRefused(
-        `There is no lesson "${lesson}". Begin it with: npm run new -- lesson ${lesson}`,
+        `There is no lesson "${lesson}". Name another with --lesson <id>, or add --module <id> to begin it with its lab.`,
       );
     const labs = found.entry.get("labs", true);
     if (isSeq(labs)) {

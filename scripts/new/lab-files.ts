@@ -2,8 +2,14 @@ import { toWrite } from "@/lib/content/to-write";
 import { commentsFile } from "../generate/comments";
 import { derivedFiles } from "../generate/lab";
 
-/** A complete small lab: one function, two tests, one mistake. Its words are still to be written, and its code to be replaced. */
+/**
+ * A complete small lab: one function and two tests. Its words are still to be written, and its code to be replaced. Its file
+ * has the lab's name and its stage a neutral one, so that nothing needs renaming.
+ */
 export function labFiles(lab: string): Record<string, string> {
+  const name = lab.replaceAll("-", "_");
+  const file = `${name}.ts`;
+  const comment = "Each key once, in the order in which they came.";
   return {
     "lab.ts": `import { defineLab } from "@/lib/contract/lab";
 
@@ -14,30 +20,21 @@ export default defineLab({
     en: "${toWrite.en} What the student builds, and what it is good for.",
     zh: "${toWrite.zh}学生要实现什么，有什么用。",
   },
-  built: {
-    en: "${toWrite.en} You have built … Say where it is at work in the world.",
-    zh: "${toWrite.zh}你实现了……并说明它在现实中用在哪里。",
-  },
-  stages: { unique: 15 },
+  stages: { basics: 15 },
   points: 10,
-  files: [{ path: "unique.ts" }],
+  files: [{ path: "${file}" }],
   buildsOn: [],
-  startsAt: "unique.repeats",
+  startsAt: "basics.repeats",
   referenceFuel: 0,
 });
 `,
-    "starter/unique.ts": `/** Each key once, in the order in which they came. */
+    [`starter/${file}`]: `/** ${comment} */
 export function unique(keys: readonly string[]): string[] {
   throw new Error("not written yet: unique");
 }
 `,
-    "comments.zh.yaml": commentsFile([
-      {
-        en: "Each key once, in the order in which they came.",
-        zh: "每个键只留一个，按出现的先后排列。",
-      },
-    ]),
-    "solution/unique.ts": `/** Each key once, in the order in which they came. */
+    "comments.zh.yaml": commentsFile([{ en: comment, zh: "每个键只留一个，按出现的先后排列。" }]),
+    [`solution/${file}`]: `/** ${comment} */
 export function unique(keys: readonly string[]): string[] {
   return [...new Set(keys)];
 }
@@ -45,83 +42,58 @@ export function unique(keys: readonly string[]): string[] {
     "tests.ts": `import { suite } from "@/lib/grader/harness/api";
 import type * as solution from "./solution";
 
+/** Heads a failure. Code reads the same in both languages. */
+const call = (code: string) => ({ en: code, zh: code });
+
 export default suite<typeof solution>((lab) => {
-  lab.group("unique", { en: "Stage 1: keys", zh: "阶段 1：键" }, () => {
-    lab.test(
-      "unique.repeats",
-      { en: "A key that comes twice is kept once", zh: "出现两次的键只留一个" },
-      (t) => {
-        t.expect(t.student.unique.unique(["a", "a"]), {
-          en: 'unique(["a", "a"])',
-          zh: 'unique(["a", "a"])',
-        }).toEqual(["a"]);
-      },
-    );
-    lab.test(
-      "unique.order",
-      { en: "Keys stay in the order in which they came", zh: "键保持出现的先后" },
-      (t) => {
-        t.expect(t.student.unique.unique(["b", "a", "b"]), {
-          en: 'unique(["b", "a", "b"])',
-          zh: 'unique(["b", "a", "b"])',
-        }).toEqual(["b", "a"]);
-      },
-    );
+  lab.group("basics", { en: "Stage 1: the basics", zh: "阶段 1：基础" }, () => {
+    lab.test("basics.repeats", { en: "Repeats are dropped", zh: "去掉重复的键" }, (t) => {
+      const { unique } = t.student.${name};
+      t.expect(unique(["a", "a"]), call('unique(["a", "a"])')).toEqual(["a"]);
+    });
+    lab.test("basics.order", { en: "Keys keep their order", zh: "键的顺序不变" }, (t) => {
+      const { unique } = t.student.${name};
+      t.expect(unique(["b", "a", "b"]), call('unique(["b", "a", "b"])')).toEqual(["b", "a"]);
+    });
   });
 });
 `,
-    ...derivedFiles({ id: lab, files: [{ path: "unique.ts" }] }),
-    "mutants/sorts.patch": `killed-by: unique.order
-mistake: Sorts the keys, so that the one that has waited longest may come last.
-
---- a/solution/unique.ts
-+++ b/solution/unique.ts
-@@ -1,4 +1,4 @@
- /** Each key once, in the order in which they came. */
- export function unique(keys: readonly string[]): string[] {
--  return [...new Set(keys)];
-+  return [...new Set(keys)].sort();
- }
-`,
+    ...derivedFiles({ id: lab, files: [{ path: file }] }),
     "instructions/en.mdx": `${toWrite.en} What you build, in two sentences.
 
-## Stage 1 · Keys
+## Stage 1 · The basics
 
-\`unique(keys)\` returns each key once, in the order in which they came.
+${toWrite.en} The rules that the tests check.
 `,
     "instructions/zh.mdx": `${toWrite.zh}用两句话说清要实现什么。
 
-## 阶段 1 · 键
+## 阶段 1 · 基础
 
-\`unique(keys)\` 把每个键只返回一次，按出现的先后排列。
+${toWrite.zh}测试会检查哪些规则。
 `,
-    "hints/en.mdx": `## Stage 1: Which collection?
+    "hints/en.mdx": `## Stage 1: Where to start
 
 ${toWrite.en} A question that leads to the idea.
 
-## Stage 1: A collection without repeats
+## Stage 1: The idea
 
-A \`Set\` holds each value once, and remembers the order.
+${toWrite.en} The idea, in a sentence.
 
 ## Stage 1: Nearly the whole answer
 
-\`\`\`ts
-return [...new Set(keys)];
-\`\`\`
+${toWrite.en} The few lines of code that matter.
 `,
-    "hints/zh.mdx": `## 阶段 1：用哪种集合？
+    "hints/zh.mdx": `## 阶段 1：从哪里入手
 
 ${toWrite.zh}一个能引出思路的问题。
 
-## 阶段 1：不重复的集合
+## 阶段 1：思路
 
-\`Set\` 里每个值只有一个，而且记得先后。
+${toWrite.zh}用一句话点明思路。
 
 ## 阶段 1：几乎就是答案
 
-\`\`\`ts
-return [...new Set(keys)];
-\`\`\`
+${toWrite.zh}最关键的几行代码。
 `,
   };
 }

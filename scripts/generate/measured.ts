@@ -1,0 +1,52 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Engine } from "@/lib/grader/engine/engine";
+import { gradeHere } from "@/lib/grader/publish/publish-lab";
+import { costProblem, countedSeeds } from "../check/grades";
+
+/** The stated cost may be far too low, and so may the limit that follows from it. */
+const plenty = { reference: 0, limit: 1_000_000 };
+
+/**
+ * Brings the fields of a lab.ts up to date that follow from its tests: `startsAt` and `referenceFuel`. A value that
+ * `npm run check` accepts stays as it is.
+ *
+ * @param manifest built from `source`
+ * @returns the new text, and why the cost could not be measured, if it could not
+ */
+export async function measuredLab(
+  source: string,
+  manifest: LabManifest,
+  solution: SourceFiles,
+  engine: Engine,
+): Promise<{ source: string; problem?: string }> {
+  const visible = manifest.tests.filter(({ hidden }) => !hidden).map(({ id }) => id);
+  if (visible.length > 0 && !visible.includes(manifest.startsAt))
+    source = source.replace(
+      /\bstartsAt: *(["']).*?\1/,
+      () => `startsAt: ${JSON.stringify(visible[0])}`,
+    );
+
+  let most = 0;
+  for (const seed of countedSeeds) {
+    const { verdict, stop, tests, fuel } = await gradeHere(
+      engine,
+      { ...manifest, fuel: plenty },
+      solution,
+      seed,
+    );
+    if (verdict !== "passed") {
+      const where = stop?.code ?? tests.find(({ status }) => status === "failed")?.id;
+      return { source, problem: `the solution does not pass (${where})` };
+    }
+    most = Math.max(most, fuel);
+  }
+  if (costProblem(manifest.referenceFuel, most) === undefined) return { source };
+  const field = `referenceFuel: ${most}`;
+  return {
+    source:
+      manifest.referenceFuel === undefined
+        ? source.replace(/^( *)startsAt:.*\n/m, `$&$1${field},\n`)
+        : source.replace(/\breferenceFuel: *[\d_]+/, field),
+  };
+}
