@@ -380,6 +380,30 @@ describe("a folder of cases", () => {
     expect((await run()).lines.join("\n")).not.toContain("✗");
   });
 
+  it("scores preferred node affinity against the best node, and an empty term as nothing", async () => {
+    const prefers = (weight: number, key: string) => ({
+      weight,
+      preference: { matchExpressions: [{ key, operator: "Exists" }] },
+    });
+    const terms = [prefers(2, "ssd"), prefers(6, "gpu"), { weight: 9, preference: {} }];
+    write("sched_node_affinity.json", {
+      op: "scoreNormalized",
+      pod: {
+        spec: {
+          affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } },
+        },
+      },
+      addedAffinity: null,
+      nodes: [
+        { metadata: { name: "a", labels: { ssd: "", gpu: "" } } },
+        { metadata: { name: "b", labels: { ssd: "" } } },
+        { metadata: { name: "c", labels: null } },
+      ],
+      scores: { a: 100, b: 25, c: 0 },
+    });
+    expect(await run()).toMatchObject({ passed: 1, failed: 0 });
+  });
+
   describe("of Raft", () => {
     const trace = (...steps: [cmd: string, ...output: string[]][]) => ({
       file: "mine.txt",
@@ -442,6 +466,26 @@ describe("a folder of cases", () => {
         ),
       );
       expect((await run()).lines.join("\n")).not.toContain("✗");
+    });
+
+    it("calls a follower inactive that the leader has never heard from", async () => {
+      write(
+        "raft_interaction_traces.json",
+        trace(
+          ["log-level none", "ok"],
+          ["add-nodes 3 voters=(1,2,3) index=3", "ok"],
+          ["campaign 1", "ok"],
+          ["stabilize 1 2", "ok"],
+          ["log-level debug", "ok"],
+          [
+            "status 1",
+            "1: StateReplicate match=4 next=5",
+            "2: StateReplicate match=4 next=5",
+            "3: StateProbe match=0 next=4 paused inactive",
+          ],
+        ),
+      );
+      expect(await run()).toMatchObject({ passed: 1, failed: 0 });
     });
 
     it("passes over a change of server 0", async () => {
