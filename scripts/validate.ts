@@ -69,10 +69,9 @@ const tsx = (script: string, ...args: string[]) => [
 ];
 
 /** Outside CI, a file that passed is not looked at again until it changes. */
-const cached = (tool: string) =>
-  process.env.CI
-    ? []
-    : ["--cache", "--cache-strategy=content", `--cache-location=build/${tool}.cache`];
+const cached = process.env.CI
+  ? []
+  : ["--cache", "--cache-strategy=content", "--cache-location=build/prettier.cache"];
 
 const parts: Part[] = [
   {
@@ -82,7 +81,7 @@ const parts: Part[] = [
       local("prettier/bin/prettier.cjs"),
       "--check",
       "--log-level=warn",
-      ...cached("prettier"),
+      ...cached,
       ".",
     ],
     count: asOne,
@@ -92,7 +91,7 @@ const parts: Part[] = [
   { name: "types", command: [node, local("typescript7/bin/tsc"), "--noEmit"], count: asOne },
   {
     name: "lint",
-    command: [node, local("eslint/bin/eslint.js"), "--max-warnings", "0", ...cached("eslint"), "."],
+    command: [node, local("oxlint/bin/oxlint")],
     count: asOne,
     aside: true,
   },

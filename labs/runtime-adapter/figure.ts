@@ -136,7 +136,7 @@ function noting(docker: DockerEngine, requests: string[]): DockerClient {
       return (...args: unknown[]) => {
         const path = paths[method];
         if (path !== undefined) requests.push(path);
-        return (docker[method] as (...args: unknown[]) => unknown).apply(docker, args);
+        return (docker[method] as (...args: unknown[]) => unknown)(...args);
       };
     },
   });

@@ -1,7 +1,7 @@
 /** Puts a text on the clipboard; false when the browser does not let it. Call it while a click or key press is handled. */
 export async function copyText(text: string): Promise<boolean> {
   try {
-    // eslint-disable-next-line no-restricted-syntax -- absent by plain http: what is thrown leads to the older way
+    // oxlint-disable-next-line reconcile/works-over-http -- absent by plain http: what is thrown leads to the older way
     await navigator.clipboard.writeText(text);
     return true;
   } catch {

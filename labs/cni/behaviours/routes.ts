@@ -102,7 +102,7 @@ export function routeTests(lab: Builder): void {
           const method = name as keyof NodeNetwork;
           return (...args: unknown[]) => {
             if (/^(add|delete)/.test(method)) changes.push(`${method} ${String(args[0])}`);
-            return (target[method] as (...args: unknown[]) => unknown).apply(target, args);
+            return (target[method] as (...args: unknown[]) => unknown)(...args);
           };
         },
       });

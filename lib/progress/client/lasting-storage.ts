@@ -7,7 +7,7 @@ let asked = false;
 export async function askForLastingStorage(): Promise<void> {
   if (asked || typeof navigator === "undefined") return;
   asked = true;
-  // eslint-disable-next-line no-restricted-syntax -- asked for, and done without where it is missing
+  // oxlint-disable-next-line reconcile/works-over-http -- asked for, and done without where it is missing
   const storage = navigator.storage as Partial<StorageManager> | undefined;
   try {
     if (!(await storage?.persisted?.())) await storage?.persist?.();

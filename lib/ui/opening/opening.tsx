@@ -96,7 +96,7 @@ export function Opening({
   }
 
   return (
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- shortcuts of the editor and the buttons inside
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- shortcuts of the editor and the buttons inside
     <section className={styles.opening} aria-label={words.label} onKeyDown={onKeyDown}>
       <div className={styles.work}>
         <div id={taskId} className={styles.task} data-done={isDone || undefined} aria-live="polite">

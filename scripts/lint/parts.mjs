@@ -1,0 +1,52 @@
+/**
+ * Who may import whom; docs/architecture.md says why. Each part may import itself. A file belongs to the first part that matches
+ * its path without the extension, and a file that belongs to none may not be imported.
+ */
+export const parts = {
+  sim: { files: "lib/sim", mayImport: [] },
+  contract: { files: "lib/contract|lib/grader/lab", mayImport: ["sim"] },
+  "grader-harness": { files: "lib/grader/harness", mayImport: ["sim", "contract"] },
+  grader: { files: "lib/grader", mayImport: ["sim", "contract", "grader-harness", "config"] },
+  "labs-api": { files: "labs/api", mayImport: ["sim"] },
+  "labs-view": {
+    files: "labs/[^/]+/view|labs/views",
+    mayImport: ["sim", "labs", "labs-api", "contract", "i18n", "ui"],
+  },
+  labs: { files: "labs", mayImport: ["sim", "labs-api", "contract", "grader-harness"] },
+  browser: { files: "lib/browser", mayImport: [] },
+  config: { files: "lib/config", mayImport: [] },
+  i18n: { files: "lib/i18n", mayImport: [] },
+  server: { files: "lib/server", mayImport: ["config", "i18n"] },
+  db: { files: "lib/db", mayImport: ["config"] },
+  content: { files: "lib/content", mayImport: ["db", "config", "i18n", "contract"] },
+  auth: { files: "lib/auth", mayImport: ["db", "config", "i18n"] },
+  progress: {
+    files: "lib/progress",
+    mayImport: ["browser", "db", "auth", "config", "i18n", "contract"],
+  },
+  classes: { files: "lib/classes", mayImport: ["db", "auth", "progress", "i18n", "contract"] },
+  admin: { files: "lib/admin", mayImport: ["db", "auth", "progress", "config", "i18n"] },
+  ui: { files: "lib/ui", mayImport: ["browser", "sim", "i18n", "contract", "labs-api"] },
+  app: {
+    files: "app|proxy|instrumentation",
+    mayImport: [
+      "browser",
+      "sim",
+      "grader",
+      "contract",
+      "grader-harness",
+      "config",
+      "i18n",
+      "db",
+      "content",
+      "classes",
+      "auth",
+      "progress",
+      "server",
+      "admin",
+      "ui",
+      "labs-view",
+      "labs-api",
+    ],
+  },
+};

@@ -1,0 +1,40 @@
+/** The project's own lint rules. .oxlintrc.json says where each applies. */
+import { imports } from "./imports.mjs";
+
+const ofNavigator =
+  /^(bluetooth|canShare|clearAppBadge|clipboard|credentials|deviceMemory|geolocation|getBattery|gpu|hid|keyboard|locks|login|mediaDevices|registerProtocolHandler|requestMediaKeySystemAccess|requestMIDIAccess|serial|serviceWorker|setAppBadge|share|storage|storageBuckets|usb|userAgentData|virtualKeyboard|wakeLock|xr)$/;
+const ofAnything =
+  /^(audioWorklet|cookieStore|getCoalescedEvents|measureUserAgentSpecificMemory|randomUUID|setSinkId|showDirectoryPicker|showOpenFilePicker|showSaveFilePicker|subtle)$/;
+
+/** A rule that reports every node that one of the selectors matches. */
+function forbid(selectors, message) {
+  return {
+    createOnce: (context) =>
+      Object.fromEntries(
+        selectors.map((selector) => [selector, (node) => context.report({ node, message })]),
+      ),
+  };
+}
+
+export default {
+  meta: { name: "reconcile" },
+  rules: {
+    imports,
+    // A classroom opens the site as http://192.168…. What a page can do without, it may use after asking whether it is there:
+    // such a place disables the rule for its line and says so.
+    "works-over-http": forbid(
+      [
+        `MemberExpression[property.name=${ofNavigator}]:matches([object.name="navigator"], [object.property.name="navigator"])`,
+        `VariableDeclarator:matches([init.name="navigator"], [init.property.name="navigator"]) > ObjectPattern > Property[key.name=${ofNavigator}]`,
+        `MemberExpression[property.name=${ofAnything}]`,
+        `ObjectPattern > Property[key.name=${ofAnything}]`,
+      ],
+      "Browsers offer this on https and localhost only. lib/browser has what works everywhere (randomId, copyText).",
+    ),
+    "only-wiring": forbid(
+      ["Program"],
+      "labs/cluster only wires components together. Put this in labs/world if it imports no lab, or in labs/<lab>/in-cluster.",
+    ),
+    "private-members": forbid(['[accessibility="private"]'], "Private members are written #name."),
+  },
+};
