@@ -45,8 +45,8 @@
   zh: 写入一个地址的规则，替换原有的规则。
 - en: The next packet of this connection is treated as a first one.
   zh: 这个连接的下一个包会被当作第一个包处理。
-- en: "`TCP 10.96.0.10:80`"
-  zh: "`TCP 10.96.0.10:80`"
+- en: "`TCP 10.96.0.25:80`"
+  zh: "`TCP 10.96.0.25:80`"
 - en: Whether an address is in one of these ranges. A range without a length, such as `192.168.0.1`, is one address.
   zh: 地址是否在这些范围之一内。没有写长度的范围就是一个地址，例如 `192.168.0.1`。
 - en: The place of the rule that decides about a packet; -1 if none fits.

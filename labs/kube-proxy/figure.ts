@@ -37,7 +37,7 @@ const node: NodeInfo = {
   localhostNodePorts: true,
 };
 const destinations = {
-  "cluster-ip": { ip: "10.96.0.10", port: 80 },
+  "cluster-ip": { ip: "10.96.0.25", port: 80 },
   "node-port": { ip: "192.168.0.1", port: 30080 },
   "load-balancer": { ip: "198.51.100.5", port: 80 },
 } as const;

@@ -15,7 +15,7 @@ import type { NodeInfo, ServicePortInfo } from "./starter/service_info";
 const conditions: readonly Condition[] = ["ready", "ready", "not ready", "ending", "ended"];
 const loadBalancer = "198.51.100.5";
 const packets = ["shop", "client", "node-1"].flatMap((from) => [
-  { from, to: "10.96.0.10", port: 80 },
+  { from, to: "10.96.0.25", port: 80 },
   { from, to: loadBalancer, port: 80 },
   { from, to: "192.168.0.1", port: 30080 },
   { from, to: "127.0.0.1", port: 30080 },

@@ -28,10 +28,10 @@ export function addressTests(lab: Builder): void {
         loadBalancerIPs: [loadBalancer],
       });
       t.expect([...scene.kernel.chains.keys()].sort(), {
-        en: "Port 80, node port 30080, cluster IP 10.96.0.10, external IP 192.0.2.9, load balancer 198.51.100.5. The node's own addresses are 192.168.0.1 and 127.0.0.1",
-        zh: "端口 80，节点端口 30080，集群 IP 10.96.0.10，外部 IP 192.0.2.9，负载均衡器 198.51.100.5。节点自己的地址是 192.168.0.1 和 127.0.0.1",
+        en: "Port 80, node port 30080, cluster IP 10.96.0.25, external IP 192.0.2.9, load balancer 198.51.100.5. The node's own addresses are 192.168.0.1 and 127.0.0.1",
+        zh: "端口 80，节点端口 30080，集群 IP 10.96.0.25，外部 IP 192.0.2.9，负载均衡器 198.51.100.5。节点自己的地址是 192.168.0.1 和 127.0.0.1",
       }).toEqual([
-        "TCP 10.96.0.10:80",
+        "TCP 10.96.0.25:80",
         "TCP 127.0.0.1:30080",
         "TCP 192.0.2.9:80",
         "TCP 192.168.0.1:30080",
@@ -41,7 +41,7 @@ export function addressTests(lab: Builder): void {
       t.expect([...plain.kernel.chains.keys()], {
         en: "A Service with nothing but a cluster IP. nodePort 0 means that there is none",
         zh: "只有集群 IP 的 Service。nodePort 为 0 表示没有节点端口",
-      }).toEqual(["TCP 10.96.0.10:80"]);
+      }).toEqual(["TCP 10.96.0.25:80"]);
     },
   );
 
@@ -59,7 +59,7 @@ export function addressTests(lab: Builder): void {
         internalPolicyLocal: true,
       });
       const fates = {
-        "cluster IP": scene.fate("shop", "10.96.0.10"),
+        "cluster IP": scene.fate("shop", "10.96.0.25"),
         "node port": scene.fate("client", "192.168.0.1", 30080),
         "external IP": scene.fate("client", "192.0.2.9"),
         "load balancer IP": scene.fate("client", loadBalancer),
@@ -116,13 +116,13 @@ export function addressTests(lab: Builder): void {
             .keys(),
         ].sort();
       t.expect(
-        { IPv4: answersAt("10.96.0.10"), IPv6: answersAt("fd00:96::a") },
+        { IPv4: answersAt("10.96.0.25"), IPv6: answersAt("fd00:96::a") },
         {
           en: "The node has the addresses 192.168.0.1 and fd00::1. A Service with both families comes as two ports, which share the node port 30080. The addresses of each",
           zh: "节点的地址是 192.168.0.1 和 fd00::1。双栈 Service 变成两个端口，共用节点端口 30080。两者各自的地址",
         },
       ).toEqual({
-        IPv4: ["TCP 10.96.0.10:80", "TCP 192.168.0.1:30080"],
+        IPv4: ["TCP 10.96.0.25:80", "TCP 192.168.0.1:30080"],
         IPv6: ["TCP [fd00:96::a]:80", "TCP [fd00::1]:30080"],
       });
     },

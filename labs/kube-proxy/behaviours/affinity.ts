@@ -26,11 +26,11 @@ class Connections {
   /** Each client opens a connection; which pods they get. Those of the first one take the whole way, so that the trace shows them. */
   open(port: ServicePortInfo, from = clients, backends = web): string[] {
     const to = backends.map(({ endpoint }) => endpoint);
-    this.scene.rules("TCP 10.96.0.10:80", [{ verdict: "forward", to, masquerade: true }], port);
+    this.scene.rules("TCP 10.96.0.25:80", [{ verdict: "forward", to, masquerade: true }], port);
     return from.map((ip) => {
       const endpoint =
         ip === client.ip
-          ? this.scene.connect("client", "10.96.0.10").flow.endpoint!
+          ? this.scene.connect("client", "10.96.0.25").flow.endpoint!
           : this.#balancer.choose(port, ip, to);
       return this.scene.nameOf(endpoint.ip);
     });

@@ -4,7 +4,7 @@ import type { Builder, Context } from "./student";
 
 const here = backend("web-1", "node-1");
 const there = backend("web-2", "node-2");
-const clusterIP = "10.96.0.10";
+const clusterIP = "10.96.0.25";
 const loadBalancer = "198.51.100.5";
 
 /** A node with the student's rules for a Service's cluster IP and for its load balancer's address. */

@@ -69,7 +69,7 @@ export function servicePort(fields: Partial<ServicePortInfo> = {}): ServicePortI
   return frozen({
     name: "default/web:http",
     protocol: "TCP",
-    clusterIP: "10.96.0.10",
+    clusterIP: "10.96.0.25",
     port: 80,
     nodePort: 0,
     externalIPs: [],
@@ -129,8 +129,8 @@ export class Scene {
 
   /** Sends a packet, so that the trace shows which endpoints were chosen. */
   show(endpoints: readonly EndpointInfo[]): void {
-    this.rules("TCP 10.96.0.10:80", [{ verdict: "forward", to: endpoints }]);
-    if (endpoints.length > 0) this.connect("shop", "10.96.0.10");
+    this.rules("TCP 10.96.0.25:80", [{ verdict: "forward", to: endpoints }]);
+    if (endpoints.length > 0) this.connect("shop", "10.96.0.25");
   }
 
   /** A pod is in another condition from now on, or `gone`. What kube-proxy hears of it is another matter. */

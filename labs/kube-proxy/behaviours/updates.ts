@@ -3,7 +3,7 @@ import type { Chain, Flow, RuleTable } from "../starter/netfilter";
 import { backend, node, Scene, type Backend } from "./scene";
 import type { Builder, Context } from "./student";
 
-const clusterIP = "10.96.0.10";
+const clusterIP = "10.96.0.25";
 const web1 = backend("web-1", "node-1");
 const web2 = backend("web-2", "node-2");
 const web3 = backend("web-3", "node-3");

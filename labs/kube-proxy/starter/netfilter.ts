@@ -60,7 +60,7 @@ export interface RuleTable {
   deleteFlow(flow: Flow): void;
 }
 
-/** `TCP 10.96.0.10:80` */
+/** `TCP 10.96.0.25:80` */
 export function addressKey(protocol: Protocol, ip: string, port: number): string {
   return `${protocol} ${endpointKey({ ip, port })}`;
 }

@@ -27,7 +27,7 @@ export interface ShownPod {
 export interface ShownWay {
   readonly sender: { readonly name: string; readonly ip: string };
   readonly node: string;
-  /** `TCP 10.96.0.10:80`; empty before the first packet. */
+  /** `TCP 10.96.0.25:80`; empty before the first packet. */
   readonly address: string;
   readonly verdict: string;
   /** The packet belonged to a connection that had begun before. */
