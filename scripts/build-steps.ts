@@ -1,5 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { writeEditorWords } from "./editor-words";
 import { runNode } from "./run-node";
 import type { Step } from "./steps";
 import { root } from "./root.mjs";
@@ -92,7 +93,7 @@ export const steps: readonly Step[] = [
     name: "editor",
     title: "editor",
     after: [],
-    reads: project,
+    reads: [...project, "scripts/editor-words.ts"],
     makes: ["public/_reconcile/monaco"],
     run: async () => copyMonaco(),
   },
@@ -162,8 +163,10 @@ function copyMonaco(): void {
     readFileSync(packageFile("monaco-editor/package.json"), "utf8"),
   ) as { version: string };
   const target = path.join(root, "public", "_reconcile", "monaco", version, "vs");
-  if (existsSync(path.join(target, "loader.js"))) return;
-  rmSync(path.join(root, "public", "_reconcile", "monaco"), { recursive: true, force: true });
-  mkdirSync(target, { recursive: true });
-  cpSync(packageFile("monaco-editor/min/vs"), target, { recursive: true });
+  if (!existsSync(path.join(target, "loader.js"))) {
+    rmSync(path.join(root, "public", "_reconcile", "monaco"), { recursive: true, force: true });
+    mkdirSync(target, { recursive: true });
+    cpSync(packageFile("monaco-editor/min/vs"), target, { recursive: true });
+  }
+  writeEditorWords(target);
 }

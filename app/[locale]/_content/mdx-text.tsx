@@ -35,7 +35,10 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
       changed: (since) => t("changed", { since }),
       diagram: t("diagram"),
     },
-    languageName: (language) => (isCodeLanguage(language) ? codeLanguages[language] : language),
+    languageName: (language) => {
+      if (language === "text") return t("plainText");
+      return isCodeLanguage(language) ? codeLanguages[language] : language;
+    },
     term: (id) => terms.get(id) ?? null,
     href: (written) => {
       const [, kind, id = "", rest = ""] = /^(lesson|lab):([^#]*)(.*)$/.exec(written) ?? [];

@@ -3,6 +3,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
+import { parserMessage } from "@/lib/i18n/parser-message";
 import { Notice } from "../primitives/notice";
 import { StatusMark, type Status } from "../primitives/status-mark";
 import styles from "./progress.module.css";
@@ -39,7 +40,7 @@ export function ReportList({ locale, report, lab, picture }: ReportListProps) {
             {report.verdict === "error"
               ? text.verdict.error
               : (report.stop.explanation?.[locale] ??
-                report.stop.message ??
+                (report.stop.message && parserMessage(report.stop.message, locale)) ??
                 text.stop[report.stop.code].help)}
           </p>
         </Notice>

@@ -30,6 +30,11 @@ async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
     late,
   ])) as unknown as [MonacoApi, Library[]];
   configureTypeScript(api, setup, libraries);
+  if (locale === "zh") {
+    // Written by scripts/editor-words.ts. The worker starts from a blob, so the address must be whole.
+    const customWorkerPath = new URL(`${setup.vs}/typescript-zh.js`, location.href).href;
+    api.typescript.typescriptDefaults.setWorkerOptions({ customWorkerPath });
+  }
   // The editor measures its letters when it is made; a font that arrives later must be measured again.
   void document.fonts?.load('14px "IBM Plex Mono"').then(() => api.editor.remeasureFonts());
   return api;
