@@ -13,9 +13,11 @@ export const podsWords: Readonly<Record<Locale, PodsWords>> = {
   zh: { desired: "期望", actual: "实际", missing: "缺少", ending: "终止中", notReady: "未就绪" },
 };
 
-/** The fields of the API server's and the controller's states. */
+/** The two processes, the fields of their states, and the invariants. */
 export const translations = {
   zh: {
+    apiserver: "API Server",
+    controller: "控制器",
     watches: "watch 数",
     requests: "最近的请求",
     shows: "集群现状",

@@ -33,8 +33,8 @@ export const en = {
   zoom: { label: "Zoom", in: "Closer", out: "Farther", fit: "All of it" },
   scale: {
     label: "Distances are",
-    time: "times",
-    order: "order",
+    time: "Times",
+    order: "Order",
     help: "Times: distances are durations. Order: every event has room, and silences are shortened.",
   },
   filter: {
@@ -59,8 +59,8 @@ export const en = {
   event: {
     label: "Event",
     detail: "Detail",
-    causedBy: "Because",
-    causes: "Therefore",
+    causedBy: "Caused by",
+    causes: "Led to",
     noCause: "Nothing in this trace caused it.",
     noEffect: "It caused nothing in this trace.",
     more: (count: string) => `and ${count} more`,
@@ -158,6 +158,8 @@ export const en = {
     resume: (p: string) => `${p} goes on`,
     send: (p: string, to: string, what: string, fate: string) =>
       `${p} sends ${what} to ${to}${fate}`,
+    answer: (p: string, to: string, what: string, fate: string) =>
+      `${p} answers ${to} with ${what}${fate}`,
     arrives: (ms: string) => `; it arrives ${ms} later`,
     arrivesAtOnce: "; it arrives at once",
     isLost: "; it is lost",
@@ -165,7 +167,9 @@ export const en = {
     isOpen: "; it is still under way at the end",
     deliver: (p: string, from: string, what: string, after: string) =>
       `${p} gets ${what} from ${from}${after}`,
-    sentBefore: (ms: string) => `, sent ${ms} before`,
+    deliverAnswer: (p: string, from: string, what: string, after: string) =>
+      `${p} gets the answer ${what} from ${from}${after}`,
+    sentBefore: (ms: string) => `, sent ${ms} earlier`,
     duplicate: (p: string, to: string) => `The network makes a copy of what ${p} sends to ${to}`,
     loss: (p: string, from: string, what: string) =>
       `${what} from ${from} to ${p} is lost on the way`,
@@ -289,10 +293,10 @@ export const zh: typeof en = {
   event: {
     label: "事件",
     detail: "详情",
-    causedBy: "起因",
-    causes: "引发",
-    noCause: "没有记录到引发它的事件。",
-    noEffect: "它没有引发别的事件。",
+    causedBy: "由这些事件引起",
+    causes: "它引起的事件",
+    noCause: "没有记录到引起它的事件。",
+    noEffect: "它没有引起别的事件。",
     more: (count) => `还有 ${count} 个`,
     focus: "在这里违反了规则",
   },
@@ -366,8 +370,8 @@ export const zh: typeof en = {
       ["Home End", "第一个、最后一个事件"],
       ["空格", "播放、暂停"],
       ["F", "跳到违反规则处"],
-      ["C", "跳到起因"],
-      ["E", "跳到引发的第一个事件"],
+      ["C", "跳到引起它的事件"],
+      ["E", "跳到它引起的第一个事件"],
       ["P", "标记这一时刻"],
       ["+ − 0", "放大、缩小、显示全部"],
     ],
@@ -386,12 +390,14 @@ export const zh: typeof en = {
     pause: (p) => `${p} 被暂停`,
     resume: (p) => `${p} 恢复运行`,
     send: (p, to, what, fate) => `${p} 向 ${to} 发送 ${what}${fate}`,
+    answer: (p, to, what, fate) => `${p} 向 ${to} 返回 ${what}${fate}`,
     arrives: (ms) => `，${ms} 后送达`,
     arrivesAtOnce: "，立即送达",
     isLost: "，途中丢失",
     isUnderWay: "，正在途中",
     isOpen: "，到轨迹结束时仍在途中",
-    deliver: (p, from, what, after) => `${p} 收到 ${from} 的 ${what}${after}`,
+    deliver: (p, from, what, after) => `${p} 收到 ${from} 发来的 ${what}${after}`,
+    deliverAnswer: (p, from, what, after) => `${p} 收到 ${from} 返回的 ${what}${after}`,
     sentBefore: (ms) => `，耗时 ${ms}`,
     duplicate: (p, to) => `网络把 ${p} 发给 ${to} 的消息复制了一份`,
     loss: (p, from, what) => `${from} 发给 ${p} 的 ${what} 在途中丢失`,

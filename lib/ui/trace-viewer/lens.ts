@@ -51,7 +51,7 @@ export interface TraceLens {
   spans?(trace: Trace, locale: Locale): readonly LaneSpan[];
   /** A short word on an arrow, e.g. "RequestVote 3". */
   message?(message: Json, locale: Locale): string;
-  /** What invariants and the fields of states, at any depth, are called in a language other than the trace's. */
+  /** What processes, invariants and the fields of states, at any depth, are called in a language other than the trace's. */
   readonly translations?: Partial<Record<Locale, Readonly<Record<string, string>>>>;
   /** The lab's own picture of one moment, shown beside the lanes. */
   readonly Picture?: ComponentType<PictureProps>;

@@ -57,11 +57,16 @@ export function RunPicture({ loadLens, result, locale, words }: RunPictureProps)
 
   if (trace === undefined || !some) return null;
   if (loaded === "failed") return <p className={styles.note}>{words.failed}</p>;
-  if (loaded === undefined) return <p className={styles.note}>{words.loading}</p>;
+  if (loaded === undefined)
+    return (
+      <p className={styles.loading} data-picture>
+        {words.loading}
+      </p>
+    );
   const { Viewer, lens } = loaded;
   const common = { trace, focus, locale, lens, schedule };
   return (
-    <div className={styles.picture}>
+    <div className={styles.picture} data-picture>
       <Viewer {...common} compact onEnlarge={setEnlarged} />
       <Dialog
         title={words.title}

@@ -125,21 +125,25 @@ export function TraceViewer({
             <Button
               size="small"
               kind="quiet"
+              className={classNames(isEverything(run.filter) && styles.terse)}
+              title={words.filter.button}
               aria-expanded={filtering}
               aria-controls={filterId}
               onClick={() => setFiltering(!filtering)}
             >
               <Icon of={FilterIcon} size={16} />{" "}
-              {isEverything(run.filter) ? words.filter.button : words.filter.active}
+              <span>{isEverything(run.filter) ? words.filter.button : words.filter.active}</span>
             </Button>
             <Button
               size="small"
               kind="quiet"
+              className={styles.terse}
+              title={pinned === undefined ? words.pin.pin : words.pin.unpin}
               aria-pressed={pinned !== undefined}
               onClick={() => run.setPinned(pinned === undefined ? run.at : undefined)}
             >
               <Icon of={pinned === undefined ? Pin : PinOff} size={16} />{" "}
-              {pinned === undefined ? words.pin.pin : words.pin.unpin}
+              <span>{pinned === undefined ? words.pin.pin : words.pin.unpin}</span>
             </Button>
           </>
         )}
@@ -147,7 +151,7 @@ export function TraceViewer({
           <Button
             size="small"
             kind="quiet"
-            className={styles.enlarge}
+            className={styles.terse}
             title={words.enlarge}
             onClick={() => {
               player.stop();
@@ -158,7 +162,9 @@ export function TraceViewer({
           </Button>
         )}
       </div>
-      {filtering && <FilterPanel model={model} run={run} locale={locale} id={filterId} />}
+      {filtering && (
+        <FilterPanel model={model} run={run} locale={locale} lens={lens} id={filterId} />
+      )}
       {pinned !== undefined && (
         <p className={styles.pinned}>
           {words.pin.pinned(ms(model.time[pinned] ?? model.start, locale))}{" "}

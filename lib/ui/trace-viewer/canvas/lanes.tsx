@@ -9,7 +9,15 @@ import { field } from "../model/fields";
 import type { RunView } from "../use-run-view";
 import { messageWord, tell } from "../words/tell";
 import { ms } from "../words/format";
-import { paintAxis, paintGround, paintNames, clipped } from "./paint-lanes";
+import { nameProcess } from "../words/name-fields";
+import {
+  type LaneName,
+  nameFont,
+  paintAxis,
+  paintGround,
+  paintNames,
+  clipped,
+} from "./paint-lanes";
 import { paintMarks } from "./paint-marks";
 import { paintMessages } from "./paint-messages";
 import { paintOverlay } from "./paint-overlay";
@@ -56,9 +64,17 @@ export function Lanes({
   const [hovered, setHovered] = useState(-1);
   const { view, at, time, selection, scale, setWidth, pinned, filter } = run;
 
+  const names = useMemo(
+    () =>
+      model.lanes.map((process): LaneName => {
+        const text = nameProcess(process, locale, lens);
+        return { text, isWord: text !== process };
+      }),
+    [model, locale, lens],
+  );
   const longestName = useMemo(
-    () => (palette === undefined ? 0 : nameWidth(model, palette, measure?.unit ?? 1, words.whole)),
-    [model, palette, measure?.unit, words],
+    () => (palette === undefined ? 0 : nameWidth(names, palette, measure?.unit ?? 1)),
+    [names, palette, measure?.unit],
   );
   const plan = useMemo(
     () =>
@@ -140,10 +156,9 @@ export function Lanes({
         ? undefined
         : (ctx: CanvasRenderingContext2D) => {
             paintOverlay(ctx, scene, { at, time, pinned, hovered });
-            // Last, so that no line runs through a name.
-            paintNames(ctx, scene, words.whole);
+            paintNames(ctx, scene, names);
           },
-    [scene, at, time, pinned, hovered, words],
+    [scene, at, time, pinned, hovered, names],
   );
   useCanvas(ground, plan?.width ?? 0, height, paintBase);
   useCanvas(overlay, plan?.width ?? 0, height, paintPointers);
@@ -220,19 +235,14 @@ function Hint({
   );
 }
 
-function nameWidth(
-  model: TraceModel,
-  { mono, sans }: Palette,
-  unit: number,
-  whole: string,
-): number {
+function nameWidth(names: readonly LaneName[], palette: Palette, unit: number): number {
   const ctx = document.createElement("canvas").getContext("2d");
   if (ctx === null) return 100;
   return Math.max(
     0,
-    ...model.lanes.slice(0, 200).map((name) => {
-      ctx.font = name === "" ? `${12 * unit}px ${sans}` : `${12 * unit}px ${mono}`;
-      return ctx.measureText(name === "" ? whole : name).width;
+    ...names.slice(0, 200).map((name) => {
+      ctx.font = nameFont(name, palette, unit);
+      return ctx.measureText(name.text).width;
     }),
   );
 }

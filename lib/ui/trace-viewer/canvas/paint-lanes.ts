@@ -3,8 +3,8 @@ import type { Stretch } from "../model/lives";
 import { placeOfTime, ticksOf } from "../model/scale";
 import { faultLabel } from "../words/tell-fault";
 import { ms } from "../words/format";
-import { fitText } from "./fit-text";
-import { toneColours } from "./palette";
+import { fitLines, fitText } from "./fit-text";
+import { type Palette, toneColours } from "./palette";
 import { laneY, trackY, xOf } from "./plan";
 import { eventsInView, type Scene, x, y } from "./scene";
 
@@ -24,11 +24,10 @@ export function paintGround(ctx: Context, scene: Scene): void {
       paintTrack(ctx, scene),
     );
   ctx.fillStyle = palette.of.line;
-  if (!plan.namesAbove) ctx.fillRect(plan.left - 0.5, plan.axis, 1, height - plan.axis);
+  ctx.fillRect(plan.left - 0.5, plan.axis, 1, height - plan.axis);
   for (const row of plan.rows) {
     const top = plan.head + row * plan.laneHeight - scene.scroll;
-    if (row > 0 && top >= plan.head)
-      ctx.fillRect(0, Math.round(top) - 0.5, plan.namesAbove ? plan.width : plan.left, 1);
+    if (row > 0 && top >= plan.head) ctx.fillRect(0, Math.round(top) - 0.5, plan.left, 1);
   }
 }
 
@@ -116,8 +115,6 @@ function paintSpans(ctx: Context, scene: Scene): void {
   const { plan, palette, scale, view, model, horizon } = scene;
   const inset = 3 * plan.unit;
   const limit = horizon ?? Infinity;
-  ctx.font = `${12 * plan.unit}px ${palette.mono}`;
-  const letter = ctx.measureText("0").width;
   ctx.font = `500 ${11 * plan.unit}px ${palette.sans}`;
   ctx.textBaseline = "top";
   for (const span of scene.spans) {
@@ -140,18 +137,11 @@ function paintSpans(ctx: Context, scene: Scene): void {
     ctx.fill();
     ctx.fillStyle = palette.of[edge];
     if (left > plan.left - 8) ctx.fillRect(left, top + 2, 2, tall - 4);
-    // Where lanes have their names above them, a label stands in the same line, to the right of the name.
-    const text = plan.namesAbove
-      ? Math.max(left + 7, 14 + span.process.length * letter)
-      : Math.max(left, plan.left) + 7;
+    const text = Math.max(left, plan.left) + 7;
     const room = Math.min(right, plan.width) - text - 4;
     if (room > 18) {
       ctx.fillStyle = palette.of["ink-2"];
-      ctx.fillText(
-        fitText(ctx, span.label, room),
-        text,
-        top + (plan.namesAbove ? 0.5 : 3) * plan.unit,
-      );
+      ctx.fillText(fitText(ctx, span.label, room), text, top + 3 * plan.unit);
     }
   }
 }
@@ -265,31 +255,31 @@ export function paintTimes(ctx: Context, scene: Scene, badges: readonly Badge[])
   }
 }
 
-/** Names of the lanes, before them or above them. */
-export function paintNames(ctx: Context, scene: Scene, whole: string): void {
-  const { model, plan, palette, height } = scene;
-  ctx.font = `${12 * plan.unit}px ${palette.mono}`;
+export interface LaneName {
+  readonly text: string;
+  /** A word of the reader's language, and not an identifier. */
+  readonly isWord: boolean;
+}
+
+export function nameFont({ isWord }: LaneName, { sans, mono }: Palette, unit: number): string {
+  return `${12 * unit}px ${isWord ? sans : mono}`;
+}
+
+/** The names before the lanes. A long one takes two lines. */
+export function paintNames(ctx: Context, scene: Scene, names: readonly LaneName[]): void {
+  const { plan, palette, height } = scene;
   ctx.textBaseline = "middle";
-  clipped(ctx, 0, plan.head, plan.namesAbove ? plan.width : plan.left, height - plan.head, () => {
-    model.lanes.forEach((name, lane) => {
-      const row = plan.rows[lane]!;
-      if (row < 0) return;
-      const top = plan.head + row * plan.laneHeight - scene.scroll;
-      if (top > height || top + plan.laneHeight < plan.head) return;
-      if (name === "") ctx.font = `${12 * plan.unit}px ${palette.sans}`;
-      const at = plan.namesAbove ? top + 9 * plan.unit : y(scene, lane);
-      const text = fitText(
-        ctx,
-        name === "" ? whole : name,
-        (plan.namesAbove ? plan.width : plan.left) - 14,
+  ctx.fillStyle = palette.of["ink-1"];
+  clipped(ctx, 0, plan.head, plan.left, height - plan.head, () => {
+    names.forEach((name, lane) => {
+      const at = y(scene, lane);
+      if (Number.isNaN(at) || at < plan.head - plan.laneHeight || at > height + plan.laneHeight)
+        return;
+      ctx.font = nameFont(name, palette, plan.unit);
+      const lines = fitLines(ctx, name.text, plan.left - 14);
+      lines.forEach((line, index) =>
+        ctx.fillText(line, 8, at + (index - (lines.length - 1) / 2) * 14 * plan.unit),
       );
-      if (plan.namesAbove) {
-        ctx.fillStyle = palette.of["surface-1"];
-        ctx.fillRect(3, at - 7 * plan.unit, ctx.measureText(text).width + 6, 14 * plan.unit);
-      }
-      ctx.fillStyle = palette.of["ink-1"];
-      ctx.fillText(text, plan.namesAbove ? 6 : 8, at);
-      ctx.font = `${12 * plan.unit}px ${palette.mono}`;
     });
   });
 }

@@ -1,5 +1,5 @@
 import { arrowsBetween, End } from "../model/arrows";
-import { fitText } from "./fit-text";
+import { type Line, paintLabels } from "./paint-labels";
 import { reach, xOf } from "./plan";
 import { eventsInView, type Scene, x, y } from "./scene";
 
@@ -7,18 +7,6 @@ type Context = CanvasRenderingContext2D;
 
 /** Closer together than this many pixels on average, messages are told as shades between lanes. */
 const closest = 5;
-const mostWords = 60;
-/** Less of a message's words says nothing. Status codes have three. */
-const fewestLetters = 3;
-
-/** A message as it is drawn: from its sender's lane to where it ends. */
-interface Line {
-  readonly arrow: number;
-  readonly x0: number;
-  readonly y0: number;
-  readonly x1: number;
-  readonly y1: number;
-}
 
 export function paintMessages(ctx: Context, scene: Scene): void {
   const [first, last] = eventsInView(scene);
@@ -58,8 +46,7 @@ function paintArrows(ctx: Context, scene: Scene, seen: readonly number[]): void 
   for (const line of lines)
     if (model.arrows.end[line.arrow] === End.arrived) head(ctx, line, plan.unit);
   ctx.fill();
-  const placed: Place[] = [];
-  if (lines.length <= mostWords) for (const line of lines) word(ctx, scene, line, placed);
+  paintLabels(ctx, scene, lines);
 }
 
 function lineOf(scene: Scene, arrow: number): Line | undefined {
@@ -106,59 +93,6 @@ function head(ctx: Context, { x0, y0, x1, y1 }: Line, unit: number): void {
   ctx.lineTo(x1 - along * cos + across * sin, y1 - along * sin - across * cos);
   ctx.lineTo(x1 - along * cos - across * sin, y1 - along * sin + across * cos);
   ctx.closePath();
-}
-
-interface Place {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-}
-
-/** What the message says, along its arrow, if there is room and no other word. */
-function word(ctx: Context, scene: Scene, { arrow, x0, y0, x1, y1 }: Line, placed: Place[]): void {
-  const { palette, plan, model } = scene;
-  const send = model.arrows.from[arrow]!;
-  const [left, right] = [Math.max(x0, plan.left), Math.min(x1, plan.width)];
-  const length = Math.hypot(x1 - x0, y1 - y0);
-  if (
-    send < 0 ||
-    right - left < 20 ||
-    model.arrows.copy[arrow] === 1 ||
-    (scene.horizon !== undefined && scene.scale.at[send]! > scene.horizon)
-  )
-    return;
-  ctx.font = `${10.5 * plan.unit}px ${palette.sans}`;
-  // A label that nearly fits is set a little narrower instead of cut: its end is often the name that matters.
-  const whole = scene.wordOf(send);
-  const room = length - 4 * plan.unit;
-  const nearlyFits = ctx.measureText(whole).width * 0.8 <= room;
-  const text = nearlyFits ? whole : fitText(ctx, whole, length - 10 * plan.unit);
-  const width = Math.min(ctx.measureText(text).width, room);
-  const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2, width };
-  const begins = middle.x - ((width / 2) * Math.abs(x1 - x0)) / length;
-  if (
-    text.length < fewestLetters ||
-    (plan.namesAbove && begins < plan.namesEnd) ||
-    placed.some(
-      (other) =>
-        Math.hypot(other.x - middle.x, other.y - middle.y) <
-        Math.max(16, (width + other.width) * 0.35),
-    )
-  )
-    return;
-  placed.push(middle);
-  ctx.save();
-  ctx.translate(middle.x, middle.y);
-  const angle = Math.atan2(y1 - y0, x1 - x0);
-  ctx.rotate(Math.abs(angle) > Math.PI / 2 ? angle - Math.PI : angle);
-  ctx.textBaseline = "bottom";
-  ctx.lineWidth = 3;
-  ctx.lineJoin = "round";
-  ctx.strokeStyle = palette.of["surface-1"];
-  ctx.strokeText(text, -width / 2, -2, width);
-  ctx.fillStyle = palette.of["fig-message"];
-  ctx.fillText(text, -width / 2, -2, width);
-  ctx.restore();
 }
 
 const column = 3;

@@ -7,11 +7,8 @@ import type { View } from "../model/view";
 /** Where lanes lie, in CSS pixels. Made anew when the size, the shown processes or the reader's font size change; never while scrubbing. */
 export interface Plan {
   readonly width: number;
-  /** Left edge of the plot: names of lanes stand before it, or above their lanes where there is no room. */
+  /** Left edge of the plot. The names of the lanes stand before it, where no arrow runs. */
   readonly left: number;
-  readonly namesAbove: boolean;
-  /** Right edge of the longest name. */
-  readonly namesEnd: number;
   readonly axis: number;
   readonly trackRow: number;
   /** Height of axis and fault track together: what stays in place while lanes scroll. */
@@ -34,33 +31,30 @@ export interface PlanInput {
   readonly longestName: number;
 }
 
-/** Narrower than this (at the usual font size), names stand above their lanes. */
-const narrow = 460;
+/** So many lanes fit a compact viewer at their full height, which gives the arrows' words more room. */
+const fewLanes = 3;
 const mostTrackRows = 4;
 
 export function planOf(
   model: TraceModel,
   { width, compact, unit, hidden, longestName }: PlanInput,
 ): Plan {
-  const namesAbove = width < narrow * unit;
   const axis = 22 * unit;
   const trackRow = 18 * unit;
   const trackRows = Math.min(model.faultRows, mostTrackRows);
   const head = axis + trackRows * trackRow + (trackRows > 0 ? 4 : 0);
-  const laneHeight = (compact ? 44 : 54) * unit;
+  const laneHeight = (compact && model.lanes.length > fewLanes ? 44 : 54) * unit;
   let row = 0;
   const rows = model.lanes.map((name) => (hidden.has(name) ? -1 : row++));
   return {
     width,
-    namesAbove,
-    namesEnd: longestName + 10,
     axis,
     trackRow,
     head,
     laneHeight,
     rows,
     unit,
-    left: namesAbove ? 0 : Math.min(Math.max(56 * unit, longestName + 20 * unit), 160 * unit),
+    left: Math.min(longestName + 20 * unit, 160 * unit, width / 3),
     height: head + row * laneHeight + 6,
   };
 }
@@ -68,9 +62,7 @@ export function planOf(
 /** Middle of a lane, its row scrolled by so many pixels; NaN for a hidden one. */
 export function laneY(plan: Plan, lane: number, scroll: number): number {
   const row = plan.rows[lane] ?? -1;
-  return row < 0
-    ? NaN
-    : plan.head + (row + (plan.namesAbove ? 0.6 : 0.5)) * plan.laneHeight - scroll;
+  return row < 0 ? NaN : plan.head + (row + 0.5) * plan.laneHeight - scroll;
 }
 
 /** Middle of a row of the fault track. */

@@ -137,10 +137,10 @@ describe("a plan", () => {
     expect(plan.height).toBeLessThan(planOf(burst, input).height);
   });
 
-  it("puts names above their lanes where there is no room beside them", () => {
-    expect(planOf(burst, { ...input, width: 320 })).toMatchObject({ namesAbove: true, left: 0 });
-    expect(planOf(burst, { ...input, width: 640, unit: 2 })).toMatchObject({ namesAbove: true });
-    expect(planOf(burst, input)).toMatchObject({ namesAbove: false });
+  it("gives the names a column of their own, of a third of the width at most", () => {
+    expect(planOf(burst, input).left).toBe(60);
+    expect(planOf(burst, { ...input, width: 300, longestName: 130 }).left).toBe(100);
+    expect(planOf(burst, { ...input, width: 630, longestName: 260, unit: 2 }).left).toBe(210);
   });
 
   it("draws a loss on the message's way, not on the lane that it never came to", () => {

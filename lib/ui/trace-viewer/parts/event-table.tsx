@@ -14,6 +14,7 @@ import { ms, number } from "../words/format";
 import { tell } from "../words/tell";
 import { Glyph } from "./glyph";
 import styles from "./parts.module.css";
+import { ProcessName } from "./process-name";
 
 const pageSize = 50;
 
@@ -102,7 +103,9 @@ export function EventTable({
                       )}
                     </button>
                   </td>
-                  <td>{event.process === "" ? words.whole : <code>{event.process}</code>}</td>
+                  <td>
+                    <ProcessName process={event.process} locale={locale} lens={lens} />
+                  </td>
                   <td>
                     <span className={styles.rowWhat}>
                       <Glyph kind={event.kind} />{" "}

@@ -3,6 +3,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { SearchInput } from "@/lib/ui/primitives/search-input";
+import type { TraceLens } from "../lens";
 import { everything, familiesIn, isEverything, type Filter } from "../model/filter";
 import { families, familyOf } from "../model/kinds";
 import type { TraceModel } from "../model/trace-model";
@@ -10,17 +11,20 @@ import type { RunView } from "../use-run-view";
 import { number } from "../words/format";
 import { Glyph } from "./glyph";
 import styles from "./parts.module.css";
+import { ProcessName } from "./process-name";
 
 /** Which processes, kinds of events and words are shown. Stepping, playing and the table keep to it. */
 export function FilterPanel({
   model,
   run,
   locale,
+  lens,
   id,
 }: {
   readonly model: TraceModel;
   readonly run: RunView;
   readonly locale: Locale;
+  readonly lens: TraceLens | undefined;
   readonly id: string;
 }) {
   const words = traceWords[locale];
@@ -38,7 +42,7 @@ export function FilterPanel({
               setFilter({ ...filter, hiddenProcesses: toggled(filter.hiddenProcesses, name) })
             }
           >
-            {name === "" ? words.whole : <code>{name}</code>}
+            <ProcessName process={name} locale={locale} lens={lens} />
           </Choice>
         ))}
       </fieldset>

@@ -79,9 +79,9 @@ describe("the chosen event", () => {
 
   it("says what led to it and what came of it, and whether it broke the rule", () => {
     expect(card(6)).toMatch(
-      /Here the rule was broken 12 ms n2 gets Vote from n1.*Because.*n1 sends Vote to n2.*timer “election” fires/,
+      /Here the rule was broken 12 ms n2 gets Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
     );
-    expect(card(3)).toMatch(/Therefore.*n1 sends Vote.*n1 is now/);
+    expect(card(3)).toMatch(/Led to.*n1 sends Vote.*n1 is now/);
   });
 
   it("knows nothing of what has not happened yet", () => {

@@ -11,6 +11,7 @@ import { nameFields } from "../words/name-fields";
 import { Glyph } from "./glyph";
 import { JsonView } from "./json-view";
 import styles from "./parts.module.css";
+import { ProcessName } from "./process-name";
 
 interface StatesProps {
   readonly model: TraceModel;
@@ -63,7 +64,7 @@ export const States = memo(function States({
               data-down={moment.down.has(name)}
             >
               <div className={styles.stateHead}>
-                <code>{name === "" ? words.whole : name}</code>{" "}
+                <ProcessName process={name} locale={locale} lens={lens} />{" "}
                 <Running moment={moment} name={name} locale={locale} />
               </div>
               {state === undefined ? (

@@ -1,4 +1,5 @@
 import type { Locale } from "@/lib/i18n/locales";
+import { traceWords } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
 import type { TraceLens } from "../lens";
 
@@ -10,6 +11,17 @@ export function nameFields<State extends Json | undefined>(
 ): State {
   const names = lens?.translations?.[locale];
   return names ? (renamed(state, new Map(Object.entries(names))) as State) : state;
+}
+
+/** What the lens calls an invariant or a process in the reader's language. */
+export function nameOf(name: string, locale: Locale, lens: TraceLens | undefined): string {
+  const names = lens?.translations?.[locale];
+  return names && Object.hasOwn(names, name) ? names[name]! : name;
+}
+
+/** The same for a lane. The one without a name is the simulation's own. */
+export function nameProcess(process: string, locale: Locale, lens: TraceLens | undefined): string {
+  return process === "" ? traceWords[locale].whole : nameOf(process, locale, lens);
 }
 
 function renamed(value: unknown, names: ReadonlyMap<string, string>): unknown {

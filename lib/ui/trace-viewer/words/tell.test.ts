@@ -29,8 +29,8 @@ describe("an event as a sentence", () => {
     expect(say(1)).toBe("n1 sends Vote to n2; it arrives 2.5 ms later");
     expect(say(2)).toBe("n1 sends x to n2; it is lost");
     expect(say(3)).toBe("x from n1 to n2 is lost on the way");
-    expect(say(4)).toBe("n2 gets Vote from n1, sent 2.5 ms before");
-    expect(say(4, "zh")).toBe("n2 收到 n1 的 Vote，耗时 2.5 ms");
+    expect(say(4)).toBe("n2 gets Vote from n1, sent 2.5 ms earlier");
+    expect(say(4, "zh")).toBe("n2 收到 n1 发来的 Vote，耗时 2.5 ms");
   });
 
   it("takes nothing but a text from a lens, which reads what a student's code has sent", () => {
@@ -176,4 +176,20 @@ it("names a state's fields as the lens does in the reader's language", () => {
   const lens = { translations: { zh: { calls: "调用", ok: "成功" } } };
   expect(tell(run, 0, "zh", lens)).toContain("{ 调用: [{ 成功: 1, n: 2 }] }");
   expect(tell(run, 0, "en", lens)).toContain("{ calls: [{ ok: 1, n: 2 }] }");
+});
+
+it("tells a response as an answer, between processes that the lens names", () => {
+  const run = modelOf(
+    traceOf(
+      ["server", "client"],
+      [
+        [0, "server", "send", -1, { to: "client", message: { status: 200 } }],
+        [1, "client", "deliver", 0, { from: "server" }],
+      ],
+    ),
+  );
+  const lens = { message: () => "200", translations: { zh: { client: "客户端" } } };
+  expect(tell(run, 0, "en", lens)).toBe("server answers client with 200; it arrives 1 ms later");
+  expect(tell(run, 0, "zh", lens)).toBe("server 向客户端返回 200，1 ms 后送达");
+  expect(tell(run, 1, "zh", lens)).toBe("客户端收到 server 返回的 200，耗时 1 ms");
 });

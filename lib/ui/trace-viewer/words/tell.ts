@@ -8,7 +8,7 @@ import { End } from "../model/arrows";
 import type { TraceModel } from "../model/trace-model";
 import { tellFault } from "./tell-fault";
 import { brief, ms } from "./format";
-import { nameFields } from "./name-fields";
+import { nameFields, nameOf, nameProcess } from "./name-fields";
 import { tellState } from "./tell-state";
 
 /** What names a message where the lens does not: the field that says which kind it is, or the whole in short. */
@@ -47,10 +47,22 @@ export function tell(
   lens?: TraceLens,
   until = Infinity,
 ): string {
+  const told = sentence(model, index, locale, lens, until);
+  // Chinese sentences set a name off with spaces, which is right for Latin names only.
+  return locale === "zh" ? told.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1") : told;
+}
+
+function sentence(
+  model: TraceModel,
+  index: number,
+  locale: Locale,
+  lens: TraceLens | undefined,
+  until: number,
+): string {
   const words = traceWords[locale].tell;
   const event = model.trace.events[index]!;
   const { detail, kind } = event;
-  const name = (process: string) => (process === "" ? traceWords[locale].whole : process);
+  const name = (process: string) => nameProcess(process, locale, lens);
   const process = name(event.process);
   const from = name(textField(detail, "from"));
   switch (kind) {
@@ -65,7 +77,7 @@ export function tell(
     case "crash":
       return words.crash(process, count(field(detail, "unsynced")));
     case "send":
-      return words.send(
+      return (isAnswer(field(detail, "message")) ? words.answer : words.send)(
         process,
         name(textField(detail, "to")),
         messageWord(field(detail, "message"), locale, lens),
@@ -76,7 +88,7 @@ export function tell(
     case "deliver": {
       const sent = source(model, index);
       const age = sent < 0 ? 0 : model.time[index]! - model.time[sent]!;
-      return words.deliver(
+      return (isAnswer(sentMessage(model, sent)) ? words.deliverAnswer : words.deliver)(
         process,
         from,
         messageWord(sentMessage(model, sent), locale, lens),
@@ -120,14 +132,18 @@ export function tell(
     }
     case "violation": {
       const rule = textField(detail, "invariant");
-      const names = new Map(Object.entries(lens?.translations?.[locale] ?? {}));
-      return words.violation(names.get(rule) ?? rule, textField(detail, "message"));
+      return words.violation(nameOf(rule, locale, lens), textField(detail, "message"));
     }
     default: {
       const data = field(detail, "data");
       return `${textField(detail, "text")}${data === undefined ? "" : ` ${brief(data, 120)}`}`;
     }
   }
+}
+
+/** Whether a message is the response to an HTTP request. */
+function isAnswer(message: Json | undefined): boolean {
+  return message !== undefined && typeof field(message, "status") === "number";
 }
 
 /** What a message that was delivered or lost said; undefined if the trace does not hold its sending. */
