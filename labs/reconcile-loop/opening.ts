@@ -57,7 +57,7 @@ export const opening: Opening = {
     },
   ],
   done: {
-    en: "Your function knows what to do. Two more lines carry it out, and you have a working control loop. Your code comes along.",
-    zh: "你的函数已经能算出该做什么。再写两行去执行它，就是一个能跑起来的控制循环。写好的代码会自动带过去。",
+    en: "Your function knows what to do. Next you carry it out on a simulated cluster, and you have a working control loop. Your code comes along.",
+    zh: "你的函数已经能算出该做什么。下一步在模拟集群上执行它，控制循环就能跑起来了。写好的代码会自动带过去。",
   },
 };

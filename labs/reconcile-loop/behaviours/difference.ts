@@ -1,4 +1,5 @@
 import { Scene } from "./scene";
+import { failAtSlip } from "./slips";
 import type { Builder } from "./student";
 
 /** Stage 1: the difference between two numbers, without any cluster. */
@@ -8,6 +9,7 @@ export function missingTests(lab: Builder): void {
     { en: "3 wanted, 2 there: create 1", zh: "想要 3 个，现有 2 个：新建 1 个" },
     (t) => {
       const plan = t.student.reconcile.reconcile(3, ["web-a", "web-b"]);
+      if (plan.create !== 1) failAtSlip(t, 3, ["web-a", "web-b"]);
       t.expect(plan.create, {
         en: "How many pods to create when 3 are wanted, and web-a and web-b are there",
         zh: "想要 3 个 Pod，现有 web-a 和 web-b。应当新建几个",
@@ -33,7 +35,9 @@ export function missingTests(lab: Builder): void {
       const there = ["web-a", "web-b", "web-c"];
       const plan = t.student.reconcile.reconcile(1, [...there]);
       const names: readonly string[] = plan.delete;
-      t.expect(there.filter((name) => names.includes(name)).length, {
+      const deleted = there.filter((name) => names.includes(name)).length;
+      if (deleted !== 2 || plan.create !== 0) failAtSlip(t, 1, there);
+      t.expect(deleted, {
         en: `How many pods to delete when 1 is wanted and 3 are there (your delete list is ${JSON.stringify(names)})`,
         zh: `想要 1 个 Pod，现有 3 个，应当删除的个数（你的 delete 列表是 ${JSON.stringify(names)}）`,
       }).toBe(2);

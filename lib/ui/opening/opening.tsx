@@ -17,7 +17,7 @@ import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
 import { useRun } from "../workspace/use-run";
 import styles from "./opening.module.css";
 import { SmallEditor } from "./small-editor";
-import { type ShownTest, Stopped, Tests } from "./tests";
+import { AtLine, type ShownTest, Stopped, Tests } from "./tests";
 import type { OpeningWords } from "./words";
 
 export interface OpeningProps {
@@ -79,10 +79,13 @@ export function Opening({
   if (!report?.stop && step !== open) setStep(open);
 
   const running = run.state.phase === "running";
+  const isCurrent = last !== undefined && sameFiles(last.files, text);
+  const failure = tests.find(({ status }) => status === "failed")?.failure;
+  const at = report?.stop ? report.stop.at : failure?.at;
   const news =
     running || !last || report?.stop
       ? ""
-      : sameFiles(last.files, text)
+      : isCurrent
         ? words.progress.replace("{passed}", String(count)).replace("{total}", String(tests.length))
         : words.stale;
 
@@ -122,6 +125,7 @@ export function Opening({
             label={words.code}
             readonly={!drafts.loaded || drafts.status.conflict !== undefined}
             describedBy={taskId}
+            markedLine={isCurrent && at?.file === path ? at.line : undefined}
           />
         </div>
         <div className={styles.bar}>
@@ -141,6 +145,9 @@ export function Opening({
           {!isDone && <Link href={labHref}>{words.toLab}</Link>}
         </div>
         {!running && report?.stop && <Stopped stop={report.stop} locale={locale} words={words} />}
+        {!running && !report?.stop && failure?.at && (
+          <AtLine failure={failure} at={failure.at} locale={locale} words={words} />
+        )}
         {drafts.status.conflict && <p className={styles.problem}>{words.conflict}</p>}
         {drafts.status.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
         <noscript>

@@ -11,10 +11,12 @@ interface Props {
   readonly label: string;
   readonly readonly: boolean;
   readonly describedBy: string;
+  /** The line that the last run points at. */
+  readonly markedLine: number | undefined;
 }
 
 /** The workspace's text area, laid over a coloured copy of its text. The copy gives it its size, and is there before any script. */
-export function SmallEditor({ files, path, label, readonly, describedBy }: Props) {
+export function SmallEditor({ files, path, label, readonly, describedBy, markedLine }: Props) {
   const text = useFiles(files)[path] ?? "";
   return (
     <div className={styles.editor}>
@@ -22,6 +24,9 @@ export function SmallEditor({ files, path, label, readonly, describedBy }: Props
         {text.split("\n").map((_, index) => `${index + 1}\n`)}
       </div>
       <div className={styles.code}>
+        {markedLine !== undefined && (
+          <div className={styles.mark} style={{ translate: `0 ${(markedLine - 1) * 100}%` }} />
+        )}
         <div aria-hidden className={styles.copy}>
           {tint(text).map(({ text, kind }, index) => (
             <span key={index} data-kind={kind}>

@@ -21,11 +21,11 @@ interface Language {
 
 const icons = { passed: CircleCheck, failed: CircleX, "not-run": CircleDashed };
 
-/** The stage's tests. The first one that fails says why. */
+/** The stage's tests. The first one that fails says why, unless it points at a line: see {@link AtLine}. */
 export function Tests({ tests, ...language }: Language & { readonly tests: readonly ShownTest[] }) {
   const first = tests.find(({ status }) => status === "failed");
   return (
-    <div>
+    <div className={styles.results} data-stuck={tests[0]?.status === "failed" || undefined}>
       <p className={styles.testsTitle}>{language.words.tests}</p>
       <ul className={styles.tests}>
         {tests.map((test) => (
@@ -34,7 +34,9 @@ export function Tests({ tests, ...language }: Language & { readonly tests: reado
             <span>
               {test.title} <VisuallyHidden>({language.words.status[test.status]})</VisuallyHidden>
             </span>
-            {test === first && test.failure && <Why failure={test.failure} {...language} />}
+            {test === first && test.failure && !test.failure.at && (
+              <Why failure={test.failure} {...language} />
+            )}
           </li>
         ))}
       </ul>
@@ -43,13 +45,13 @@ export function Tests({ tests, ...language }: Language & { readonly tests: reado
 }
 
 function Why({ failure, locale, words }: Language & { readonly failure: Failure }) {
-  const { code, message, thrown, expected, actual, at } = failure;
+  const { code, message, thrown, expected, actual } = failure;
   return (
     <div className={styles.why}>
       <p>{message?.[locale] ?? words.failure[code].title}</p>
       {thrown && (
         <p>
-          <code>{thrown}</code> {at && place(at, words)}
+          <code>{thrown}</code>
         </p>
       )}
       {expected !== undefined && actual !== undefined && (
@@ -64,6 +66,22 @@ function Why({ failure, locale, words }: Language & { readonly failure: Failure 
           </dd>
         </dl>
       )}
+    </div>
+  );
+}
+
+/** A failure that points at a line. It stands below the editor, where the line is marked. */
+export function AtLine({
+  failure,
+  at,
+  locale,
+  words,
+}: Language & { readonly failure: Failure; readonly at: Position }) {
+  return (
+    <div role="alert" className={styles.problem}>
+      <b>{failure.message?.[locale] ?? words.failure[failure.code].title}</b>
+      {failure.thrown && <code>{failure.thrown}</code>}
+      <span>{place(at, words)}</span>
     </div>
   );
 }
