@@ -37,8 +37,14 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
       await expect(part).toBeInViewport({ ratio: 1 });
   });
 
+  await test.step("a misspelled property is named, with its line", async () => {
+    await write("reconcile.ts", "= 0;", "= desired - actual.lenght;");
+    await run(page).click();
+    await expect(opening.getByRole("alert")).toHaveText(/“lenght”. Did you mean “length”.*line 6/);
+  });
+
   await test.step("one line turns the first test green, and the pod appears", async () => {
-    await write("reconcile.ts", "= 0;", "= desired - actual.length;");
+    await write("reconcile.ts", "lenght", "length");
     await run(page).click();
     await expect(result("missing.one")).toHaveAttribute("data-status", "passed");
     await expect(opening.getByRole("button", { name: "Delete web-c" })).toBeVisible();
@@ -90,6 +96,21 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByRole("progressbar")).toContainText("The whole lab");
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
     await expect(goOn(page)).toHaveCount(0);
+  });
+
+  await test.step("the next run brings the first failure's picture into view", async () => {
+    await run(page).click();
+    await expect(result("events.repeated").getByRole("slider")).toBeInViewport({ ratio: 1 });
+  });
+
+  await test.step("a look at the hints leaves the task where it was", async () => {
+    const later = page.getByRole("heading", { name: /^Stage 6 · / });
+    await page.getByRole("button", { name: /^Stage 6/ }).click();
+    await expect(later).toBeFocused();
+    await page.getByRole("tab", { name: words.guide.hints }).click();
+    await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
+    await page.getByRole("tab", { name: words.guide.task }).click();
+    await expect(later).toBeInViewport();
   });
 
   await test.step("the task stays at its stage when the panes are rearranged", async () => {
@@ -152,4 +173,12 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await page.goto("/en");
   await page.getByRole("link", { name: "Continue: Build the work queue, Stage 3" }).click();
   await expect(page).toHaveURL(/\/labs\/workqueue$/);
+});
+
+test("the full editor reports type errors in Chinese", async ({ page }) => {
+  await page.goto("/zh/labs/reconcile-loop");
+  await page.locator(".monaco-editor .view-lines").first().click();
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.insertText("export const twice: string = 2;");
+  await expect(page.locator("#workspace-problem-list")).toContainText("不能将类型");
 });

@@ -9,7 +9,8 @@ const schema = z.object({
     .object({ monaco: z.boolean(), plain: z.boolean() })
     .catch({ monaco: false, plain: true }),
   fontSize: z.number().int().min(11).max(24).catch(14),
-  wrap: z.boolean().catch(false),
+  /** On a phone, most of each line would be out of sight. */
+  wrap: z.boolean().catch(() => typeof innerWidth === "number" && innerWidth < 640),
 });
 
 export type EditorPreferences = z.infer<typeof schema>;

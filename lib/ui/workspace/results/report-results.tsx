@@ -59,12 +59,14 @@ export function ReportResults({
       )}
       {report.stop && <StopNotice stop={report.stop} seed={report.seed} engine={report.engine} />}
       {!onServer && !report.stop && report.verdict !== "passed" && typeErrors > 0 && (
-        <Notice tone="warn" title={t("typeProblems", { count: typeErrors })}>
-          <p>{t("typeProblemsHelp")}</p>
-          <Button size="small" onClick={showProblems}>
-            {t("showProblems")}
-          </Button>
-        </Notice>
+        <div data-type-errors>
+          <Notice tone="warn" title={t("typeProblems", { count: typeErrors })}>
+            <p>{t("typeProblemsHelp")}</p>
+            <Button size="small" onClick={showProblems}>
+              {t("showProblems")}
+            </Button>
+          </Notice>
+        </div>
       )}
       {allPass && (
         <Notice tone="ok" title={t("allPassed")}>

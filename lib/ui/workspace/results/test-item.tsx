@@ -22,7 +22,7 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
   const words = useTranslations("grading");
   const { say } = useWorkspace();
   // Details are made when they are looked at: a lab may have dozens of failures, each with a trace.
-  const [shown, setShown] = useState(open);
+  const [shown, setShown] = useState(false);
   const title = (
     <>
       <Icon of={icons[test.status]} size={16} className={styles.testIcon} />
@@ -48,7 +48,7 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
             {title}
             <Icon of={ChevronRight} size={16} className={styles.chevron} />
           </summary>
-          {shown && (
+          {(open || shown) && (
             <div className={styles.details}>
               {result.failure && <FailureDetails result={result} failure={result.failure} />}
               {result.logs.length > 0 && <ConsoleLines lines={result.logs} />}

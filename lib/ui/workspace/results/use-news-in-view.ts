@@ -1,8 +1,11 @@
 import { useEffect, useRef, type RefObject } from "react";
 
+/** Pixels from the top of a run's picture to the end of its lanes, usually. */
+const lanesHeight = 240;
+
 /**
  * Brings what is new into view when `news` changes: the top of the results, or, where the list is longer than its pane, the first
- * failure (below the progress, which sticks to the top). Only the pane scrolls, and the focus stays where it is.
+ * failure with its picture (below the progress, which sticks to the top). Only the pane scrolls, and the focus stays where it is.
  *
  * @param news names what is shown; undefined while nothing new is to be looked at
  * @param firstFailure id of the test to show, if one is to be shown rather than the top
@@ -19,12 +22,20 @@ export function useNewsInView(
     const test = [...element.querySelectorAll<HTMLElement>("[data-test]")].find(
       (item) => item.dataset.test === firstFailure,
     );
-    if (!test || test.getBoundingClientRect().bottom <= element.getBoundingClientRect().bottom)
-      return;
+    if (!test) return;
+    const seen = element.getBoundingClientRect();
+    const picture = test.querySelector("[data-picture]")?.getBoundingClientRect();
+    let bottom = picture ? picture.top + lanesHeight : test.getBoundingClientRect().bottom;
+    // Type errors, named at the top, say more than the picture does.
+    if (picture && element.querySelector("[data-type-errors]")) bottom = picture.top;
+    if (bottom <= seen.bottom) return;
     const covered =
       element.querySelector('[role="progressbar"]')?.getBoundingClientRect().height ?? 0;
-    element.scrollTop =
-      test.getBoundingClientRect().top - element.getBoundingClientRect().top - covered;
+    // With its stage's heading, where both fit.
+    const stageTop = (test.closest("[data-state]") ?? test).getBoundingClientRect().top;
+    const top =
+      bottom - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
+    element.scrollTop = top - seen.top - covered;
   }, [news, firstFailure]);
   return pane;
 }
