@@ -63,8 +63,10 @@ export function paintOverlay(
       [pin, cursor].filter((badge) => badge !== undefined),
     );
   });
-  clipped(ctx, plan.left - 10, plan.axis, plan.width - plan.left + 10, height - plan.axis, () => {
+  clipped(ctx, plan.left, plan.axis, plan.width - plan.left, height - plan.axis, () => {
     if (at >= 0) paintChain(ctx, scene, at);
+  });
+  clipped(ctx, plan.left - 10, plan.axis, plan.width - plan.left + 10, height - plan.axis, () => {
     if (hovered >= 0 && hovered !== at) ring(ctx, scene, hovered, palette.of["ink-2"], 1.25);
     if (scene.focus !== undefined) ring(ctx, scene, scene.focus, palette.of.fail, 2, 11);
     if (at >= 0) ring(ctx, scene, at, palette.of.accent, 2);
