@@ -22,8 +22,8 @@ export async function backup(
       throw new BackupError(`There is nothing to back up yet: no database at ${file}.`);
     // What a killed site left in its log.
     await whileUnused(target, async () => {
-      await openLog(file);
-      await closeLog(file);
+      openLog(file);
+      closeLog(file);
     });
   }
   const release = await holdDatabase(target);

@@ -70,6 +70,6 @@ export async function closeDatabase(): Promise<void> {
   const target = environment().database;
   await shared.reconcileDatabase?.$disconnect();
   if (!shared.reconcileDatabaseHold) return;
-  if (target.provider === "sqlite") await closeLog(sqliteFile(target));
+  if (target.provider === "sqlite") closeLog(sqliteFile(target));
   await shared.reconcileDatabaseHold();
 }

@@ -1,9 +1,9 @@
 import { mkdirSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
-import { PrismaLibSql } from "@prisma/adapter-libsql";
 import { PrismaPg } from "@prisma/adapter-pg";
 import { adapterFor, type DatabaseTarget, sqliteFile } from "./adapter";
+import { SqliteConnection } from "./sqlite-connection";
 
 /** Any constant will do, as long as it is ours. */
 const ADVISORY_KEY = 727_274_801;
@@ -44,14 +44,14 @@ export async function withMigrationLock<T>(
 export async function holdDatabase(target: DatabaseTarget): Promise<() => Promise<void>> {
   // PostgreSQL knows who is connected.
   if (target.provider === "postgresql") return () => Promise.resolve();
-  const client = lockFile(target);
-  await client.execute("BEGIN");
+  const file = lockFile(target);
+  file.executeScript("BEGIN");
   // Refused for the moment in which somebody else has the file to himself.
-  while (!(await succeeds(client.execute("SELECT * FROM sqlite_master"))))
+  while (!succeeds(() => file.execute("SELECT * FROM sqlite_master")))
     await new Promise((resolve) => setTimeout(resolve, 50));
   return async () => {
-    await client.execute("ROLLBACK");
-    client.close();
+    file.executeScript("ROLLBACK");
+    file.close();
   };
 }
 
@@ -90,17 +90,16 @@ interface Lock {
   release(): Promise<void>;
 }
 
-function lockFile(target: DatabaseTarget) {
+function lockFile(target: DatabaseTarget): SqliteConnection {
   mkdirSync(path.dirname(sqliteFile(target)), { recursive: true });
   // Waiting inside SQLite would block this process, and with it the holder if that is in this process too: ask, do not wait.
-  const config = { url: `${target.url}.lock`, timeout: 0 };
-  return new PrismaLibSql(config).createClient(config);
+  return new SqliteConnection(`${sqliteFile(target)}.lock`, 0);
 }
 
 /** False when another process has the lock. */
-async function succeeds(statement: Promise<unknown>): Promise<boolean> {
+function succeeds(statement: () => unknown): boolean {
   try {
-    await statement;
+    statement();
     return true;
   } catch (error) {
     if (String((error as { code?: unknown }).code).startsWith("SQLITE_BUSY")) return false;
@@ -108,29 +107,24 @@ async function succeeds(statement: Promise<unknown>): Promise<boolean> {
   }
 }
 
-/** Asks first in a way that leaves nothing behind: a refused statement of `execute` keeps a part of the lock until it is collected. */
-async function begins(client: ReturnType<typeof lockFile>, statement: string): Promise<boolean> {
-  // A COMMIT would wait for every running server, since each holds a read lock.
-  // Without a journal file, a backup to another disk works when this one is full.
-  const trial = `PRAGMA journal_mode = MEMORY; ${statement}; ROLLBACK`;
-  return (await succeeds(client.executeMultiple(trial))) && succeeds(client.execute(statement));
-}
-
 function sqliteLock(target: DatabaseTarget): Lock {
-  const client = lockFile(target);
+  const file = lockFile(target);
+  // Without a journal file, a backup to another disk works when this one is full.
+  const begins = (how: string) =>
+    succeeds(() => file.executeScript(`PRAGMA journal_mode = MEMORY; BEGIN ${how}`));
   let taken: "alone" | "beside others" | undefined;
   return {
     take: async () => {
-      if (await begins(client, "BEGIN EXCLUSIVE")) taken = "alone";
-      else if (await begins(client, "BEGIN IMMEDIATE")) taken = "beside others";
+      if (begins("EXCLUSIVE")) taken = "alone";
+      else if (begins("IMMEDIATE")) taken = "beside others";
       return taken !== undefined;
     },
     alone: () => taken === "alone",
     holder: () => Promise.resolve("another process"),
     release: async () => {
-      // Closing alone would let the lock live until the connection is collected.
-      if (taken) await client.execute("ROLLBACK");
-      client.close();
+      // A COMMIT would wait for every running server, since each holds a read lock.
+      if (taken) file.executeScript("ROLLBACK");
+      file.close();
     },
   };
 }

@@ -38,12 +38,12 @@ export function migrate(
       await first?.();
       if (target.provider === "postgresql" || !alone) return migrateLocked(root, target);
       const file = sqliteFile(target);
-      const logAside = await openLog(file);
+      const logAside = openLog(file);
       try {
         const migrated = await migrateLocked(root, target);
         return { ...migrated, ...(logAside && { logAside }) };
       } catch (error) {
-        await closeLog(file);
+        closeLog(file);
         throw error;
       }
     },

@@ -124,7 +124,7 @@ async function restoreSqlite(
   }
   await session.end(true);
   sync(stage);
-  const before = existsSync(file) ? await keepSqlite(file) : undefined;
+  const before = existsSync(file) ? keepSqlite(file) : undefined;
   beforeChange();
   renameSync(stage, file);
   for (const end of ["-wal", "-shm"]) rmSync(file + end, { force: true });
@@ -133,12 +133,12 @@ async function restoreSqlite(
 }
 
 /** Gives the database a second name, with all that is in its log. */
-async function keepSqlite(file: string): Promise<string> {
+function keepSqlite(file: string): string {
   let before = `${file}.before-restore`;
   for (let n = 2; existsSync(before); n += 1) before = `${file}.before-restore-${n}`;
   try {
-    await openLog(file);
-    await closeLog(file);
+    openLog(file);
+    closeLog(file);
   } catch {
     // Damaged, which may be why it is replaced: kept as it is.
     if (existsSync(`${file}-wal`)) copyFileSync(`${file}-wal`, `${before}-wal`);

@@ -1,6 +1,7 @@
-import { PrismaLibSql } from "@prisma/adapter-libsql";
-import { adapterFor, type DatabaseTarget } from "./adapter";
+import { adapterFor, type DatabaseTarget, sqliteFile } from "./adapter";
 import type { Provider } from "./schema-source";
+import { SqliteConnection } from "./sqlite-connection";
+import { readTime } from "./time";
 
 /** What a column holds, whatever the database calls it. */
 export type Kind = "text" | "integer" | "number" | "boolean" | "time";
@@ -61,16 +62,15 @@ const listed = (columns: Readonly<Record<string, Kind>>) =>
 /** Opens a session. One that reads sees one state of the database, however long it takes and whatever others write. */
 export function openSession(target: DatabaseTarget, purpose: "read" | "write"): Promise<Session> {
   return target.provider === "sqlite"
-    ? sqliteSession(target.url, purpose === "read")
+    ? sqliteSession(sqliteFile(target), purpose === "read")
     : postgresqlSession(target);
 }
 
-async function sqliteSession(url: string, reading: boolean): Promise<Session> {
-  const config = { url, timeout: 5_000 };
-  const client = new PrismaLibSql(config).createClient(config);
-  const query = async (sql: string) =>
-    (await client.execute(sql)).rows.map((row) => Array.from(row as ArrayLike<Value>));
-  if (reading) await client.execute("BEGIN");
+async function sqliteSession(file: string, reading: boolean): Promise<Session> {
+  const connection = new SqliteConnection(file);
+  const query = async (sql: string, args: readonly Value[] = []) =>
+    connection.execute(sql, args).rows as Value[][];
+  if (reading) connection.execute("BEGIN");
   return {
     provider: "sqlite",
     async tables(names) {
@@ -98,7 +98,8 @@ async function sqliteSession(url: string, reading: boolean): Promise<Session> {
     async *rows(table, columns) {
       for (let last: Value = -1; ;) {
         const rows = await query(
-          `SELECT ${listed(columns)}, rowid FROM ${quoted(table)} WHERE rowid > ${last} ORDER BY rowid LIMIT ${rowsAtATime}`,
+          `SELECT ${listed(columns)}, rowid FROM ${quoted(table)} WHERE rowid > ? ORDER BY rowid LIMIT ${rowsAtATime}`,
+          [last],
         );
         if (rows.length === 0) return;
         last = rows.at(-1)?.at(-1) ?? null;
@@ -114,14 +115,14 @@ async function sqliteSession(url: string, reading: boolean): Promise<Session> {
       const places = `(${Object.keys(columns)
         .map(() => "?")
         .join(", ")})`;
-      await client.execute({
-        sql: `INSERT INTO ${quoted(table)} (${listed(columns)}) VALUES ${rows.map(() => places).join(", ")}`,
+      connection.execute(
+        `INSERT INTO ${quoted(table)} (${listed(columns)}) VALUES ${rows.map(() => places).join(", ")}`,
         args,
-      });
+      );
     },
-    script: (sql) => client.executeMultiple(sql),
+    script: async (sql) => connection.executeScript(sql),
     async inAnyOrder(work) {
-      await client.execute("PRAGMA foreign_keys = OFF");
+      connection.execute("PRAGMA foreign_keys = OFF");
       await work();
       const [first] = await query("PRAGMA foreign_key_check");
       if (first)
@@ -130,22 +131,16 @@ async function sqliteSession(url: string, reading: boolean): Promise<Session> {
         );
     },
     async end() {
-      if (reading) await client.execute("ROLLBACK");
-      client.close();
+      if (reading) connection.execute("ROLLBACK");
+      connection.close();
     },
   };
 }
 
-/** SQLite has no type for times: Prisma writes them as text, `CURRENT_TIMESTAMP` in another form. */
 function fromSqlite(kind: Kind, value: Value): Value {
   if (value === null) return null;
   if (kind === "boolean") return Boolean(value);
-  if (kind !== "time") return value;
-  return new Date(
-    typeof value === "string" && /^[\d-]+ [\d:.]+$/.test(value)
-      ? `${value}Z`
-      : (value as string | number),
-  ).toISOString();
+  return kind === "time" ? readTime(value as string | number).toISOString() : value;
 }
 
 function toSqlite(kind: Kind, value: Value): Value {

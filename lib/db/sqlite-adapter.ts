@@ -12,8 +12,6 @@ type Statement = { readonly sql: string; readonly args: readonly unknown[] };
 type Connection = Awaited<ReturnType<PrismaLibSql["connect"]>>;
 
 const MEMORY = "file::memory:";
-/** How long a statement waits for another process's lock, in ms. */
-const BUSY_MS = 5_000;
 
 /**
  * libsql's adapter, changed for a busy server that must not lose what it has acknowledged:
@@ -40,17 +38,14 @@ export class SqliteAdapter extends PrismaLibSql {
 
   override createClient({ url }: Config): Client {
     const file = url.replace(/^file:/, "");
-    const connection = new SqliteConnection(file, BUSY_MS);
+    const connection = new SqliteConnection(file);
     connection.execute("PRAGMA journal_mode = WAL");
     // SQLite itself flushes only when it writes the log back.
     connection.execute("PRAGMA synchronous = NORMAL");
     // sqlite-log.ts writes the log back, since each new one needs its mark. It is cut to what it holds when it begins anew.
     connection.execute("PRAGMA wal_autocheckpoint = 0");
     connection.execute("PRAGMA journal_size_limit = 0");
-    const log =
-      file === ":memory:"
-        ? undefined
-        : new LogKeeper(file, { execute: async (sql) => connection.execute(sql) });
+    const log = file === ":memory:" ? undefined : new LogKeeper(file, connection);
     const executeMultiple = async (script: string) => connection.executeScript(script);
     // Only what Prisma's adapter calls. It lets no other statement in before one of these has ended.
     return {
@@ -58,7 +53,7 @@ export class SqliteAdapter extends PrismaLibSql {
       close: () => connection.close(),
       async execute({ sql, args }: Statement) {
         const result = connection.execute(sql, args);
-        if (!onlyReads(sql)) await log?.keepShort();
+        if (!onlyReads(sql)) log?.keepShort();
         return result;
       },
       async transaction() {
@@ -68,7 +63,7 @@ export class SqliteAdapter extends PrismaLibSql {
           if (!open) return;
           connection.execute(statement);
           open = false;
-          await log?.keepShort();
+          log?.keepShort();
         };
         return {
           executeMultiple,

@@ -29,7 +29,7 @@ export class SqliteConnection {
   readonly #prepared = new Map<string, Prepared>();
 
   /** @param busyMs how long a statement waits for another process's lock */
-  constructor(file: string, busyMs: number) {
+  constructor(file: string, busyMs = 5_000) {
     this.#db = explained(() => new Database(file, { timeout: busyMs }));
   }
 

@@ -1,10 +1,10 @@
 import { copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { PrismaLibSql } from "@prisma/adapter-libsql";
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SqliteAdapter } from "./sqlite-adapter";
+import { SqliteConnection } from "./sqlite-connection";
 import { closeLog, openLog, renewLog } from "./sqlite-log";
 
 let folder: string;
@@ -14,28 +14,23 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const inFolder = (name: string) => path.join(folder, name);
 
-function open(file: string) {
-  const config = { url: `file:${file}` };
-  return new PrismaLibSql(config).createClient(config);
-}
-
 /** A database file with one table of numbers, and its raw connection. */
-async function numbers(file: string) {
-  const client = open(file);
+function numbers(file: string) {
+  const client = new SqliteConnection(file);
   for (const sql of [
     "PRAGMA journal_mode = WAL",
     "PRAGMA wal_autocheckpoint = 0",
     "PRAGMA synchronous = OFF",
     "CREATE TABLE IF NOT EXISTS n (n INTEGER PRIMARY KEY, filling TEXT)",
   ])
-    await client.execute(sql);
+    client.execute(sql);
   return client;
 }
 
-async function content(file: string): Promise<number[]> {
-  const client = open(file);
-  const { rows } = await client.execute("SELECT n FROM n ORDER BY n");
-  expect((await client.execute("PRAGMA integrity_check")).rows[0]?.[0]).toBe("ok");
+function content(file: string): number[] {
+  const client = new SqliteConnection(file);
+  const { rows } = client.execute("SELECT n FROM n ORDER BY n");
+  expect(client.execute("PRAGMA integrity_check").rows[0]?.[0]).toBe("ok");
   client.close();
   return rows.map((row) => Number(row[0]));
 }
@@ -46,41 +41,40 @@ function crash(file: string, as: string): void {
 }
 
 describe("a crashed database's log", () => {
-  it("is used with its own file, and put aside when a copy from any earlier moment was put there", async () => {
+  it("is used with its own file, and put aside when a copy from any earlier moment was put there", () => {
     const step = fc.constantFrom("write", "write", "write much", "renew", "written back", "copy");
-    await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 14 }), async (steps) => {
+    fc.assert(
+      fc.property(fc.array(step, { minLength: 1, maxLength: 14 }), (steps) => {
         const run = mkdtempSync(inFolder("run-"));
         const file = path.join(run, "a.db");
-        const client = await numbers(file);
-        await openLog(file);
+        const client = numbers(file);
+        openLog(file);
         let last = 0;
         const copies: { file: string; last: number }[] = [];
         for (const [index, what] of steps.entries()) {
-          if (what === "write") await client.execute(`INSERT INTO n VALUES (${++last}, 'x')`);
+          if (what === "write") client.execute(`INSERT INTO n VALUES (${++last}, 'x')`);
           if (what === "write much")
-            await client.execute(`INSERT INTO n VALUES (${++last}, hex(zeroblob(9000)))`);
-          if (what === "renew")
-            await renewLog({ execute: (sql) => client.execute(sql) }, "PASSIVE");
-          if (what === "written back") await client.execute("PRAGMA wal_checkpoint(PASSIVE)");
+            client.execute(`INSERT INTO n VALUES (${++last}, hex(zeroblob(9000)))`);
+          if (what === "renew") renewLog(client, "PASSIVE");
+          if (what === "written back") client.execute("PRAGMA wal_checkpoint(PASSIVE)");
           if (what === "copy") {
             copies.push({ file: path.join(run, `copy-${index}`), last });
-            await client.execute(`VACUUM INTO '${copies.at(-1)?.file}'`);
+            client.execute(`VACUUM INTO '${copies.at(-1)?.file}'`);
           }
         }
         const all = (count: number) => Array.from({ length: count }, (_, n) => n + 1);
         const crashed = path.join(run, "crashed.db");
         crash(file, crashed);
-        expect(await openLog(crashed)).toBeUndefined();
-        expect(await content(crashed)).toEqual(all(last));
+        expect(openLog(crashed)).toBeUndefined();
+        expect(content(crashed)).toEqual(all(last));
         // A program that writes the log back in its own way leaves the next one without a mark.
         for (const copy of steps.includes("written back") ? [] : copies) {
           const restored = `${copy.file}-restored.db`;
           crash(file, restored);
           copyFileSync(copy.file, restored);
-          const aside = await openLog(restored);
+          const aside = openLog(restored);
           expect(aside && existsSync(aside)).toBe(true);
-          expect(await content(restored)).toEqual(all(copy.last));
+          expect(content(restored)).toEqual(all(copy.last));
         }
         client.close();
       }),
@@ -88,54 +82,54 @@ describe("a crashed database's log", () => {
     );
   });
 
-  it("without a mark, as an earlier version left it, is used", async () => {
-    const client = await numbers(inFolder("a.db"));
-    await client.execute("INSERT INTO n VALUES (1, 'x')");
+  it("without a mark, as an earlier version left it, is used", () => {
+    const client = numbers(inFolder("a.db"));
+    client.execute("INSERT INTO n VALUES (1, 'x')");
     crash(inFolder("a.db"), inFolder("b.db"));
-    expect(await openLog(inFolder("b.db"))).toBeUndefined();
-    expect(await content(inFolder("b.db"))).toEqual([1]);
+    expect(openLog(inFolder("b.db"))).toBeUndefined();
+    expect(content(inFolder("b.db"))).toEqual([1]);
     client.close();
   });
 
-  it("without a mark is put aside when it would damage the file", async () => {
-    const client = await numbers(inFolder("a.db"));
+  it("without a mark is put aside when it would damage the file", () => {
+    const client = numbers(inFolder("a.db"));
     for (let n = 1; n <= 40; n += 1)
-      await client.execute(`INSERT INTO n VALUES (${n}, hex(zeroblob(3000)))`);
+      client.execute(`INSERT INTO n VALUES (${n}, hex(zeroblob(3000)))`);
     // The copy has no gaps: the same rows are on other pages there.
-    await client.execute("DELETE FROM n WHERE n <= 20");
-    await client.execute(`VACUUM INTO '${inFolder("copy.db")}'`);
-    await client.execute("PRAGMA wal_checkpoint(TRUNCATE)");
-    await client.execute("INSERT INTO n VALUES (41, hex(zeroblob(3000)))");
+    client.execute("DELETE FROM n WHERE n <= 20");
+    client.execute(`VACUUM INTO '${inFolder("copy.db")}'`);
+    client.execute("PRAGMA wal_checkpoint(TRUNCATE)");
+    client.execute("INSERT INTO n VALUES (41, hex(zeroblob(3000)))");
     crash(inFolder("a.db"), inFolder("b.db"));
     copyFileSync(inFolder("copy.db"), inFolder("b.db"));
-    expect(await openLog(inFolder("b.db"))).toBeDefined();
-    expect(await content(inFolder("b.db"))).toHaveLength(20);
+    expect(openLog(inFolder("b.db"))).toBeDefined();
+    expect(content(inFolder("b.db"))).toHaveLength(20);
     client.close();
   });
 
-  it("is kept when the file it belongs to is gone", async () => {
-    await openLog(inFolder("a.db"));
+  it("is kept when the file it belongs to is gone", () => {
+    openLog(inFolder("a.db"));
     crash(inFolder("a.db"), inFolder("b.db"));
     rmSync(inFolder("b.db"));
-    expect(await openLog(inFolder("b.db"))).toBeDefined();
+    expect(openLog(inFolder("b.db"))).toBeDefined();
   });
 });
 
-it("closing leaves everything in the one file", async () => {
-  const client = await numbers(inFolder("a.db"));
-  await openLog(inFolder("a.db"));
-  await client.execute("INSERT INTO n VALUES (1, 'x')");
+it("closing leaves everything in the one file", () => {
+  const client = numbers(inFolder("a.db"));
+  openLog(inFolder("a.db"));
+  client.execute("INSERT INTO n VALUES (1, 'x')");
   client.close();
-  await closeLog(inFolder("a.db"));
+  closeLog(inFolder("a.db"));
   copyFileSync(inFolder("a.db"), inFolder("alone.db"));
-  expect(await content(inFolder("alone.db"))).toEqual([1]);
+  expect(content(inFolder("alone.db"))).toEqual([1]);
   expect(statSync(inFolder("a.db-wal"), { throwIfNoEntry: false })?.size ?? 0).toBe(0);
 });
 
 it("the site's connection writes a long log back by itself, and what a killed process had acknowledged is there", async () => {
   const adapter = await new SqliteAdapter(`file:${inFolder("a.db")}`).connect();
   const run = (sql: string) => adapter.executeRaw({ sql, args: [], argTypes: [] });
-  await openLog(inFolder("a.db"));
+  openLog(inFolder("a.db"));
   await run("CREATE TABLE n (n INTEGER PRIMARY KEY, filling TEXT)");
   for (let n = 1; n <= 12; n += 1) {
     const transaction = await adapter.startTransaction();
@@ -149,7 +143,7 @@ it("the site's connection writes a long log back by itself, and what a killed pr
   expect(statSync(inFolder("a.db")).size).toBeGreaterThan(4_000_000);
   expect(statSync(inFolder("a.db-wal")).size).toBeLessThan(5_500_000);
   crash(inFolder("a.db"), inFolder("b.db"));
-  expect(await openLog(inFolder("b.db"))).toBeUndefined();
-  expect(await content(inFolder("b.db"))).toHaveLength(12);
+  expect(openLog(inFolder("b.db"))).toBeUndefined();
+  expect(content(inFolder("b.db"))).toHaveLength(12);
   await adapter.dispose();
 });

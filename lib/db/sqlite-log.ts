@@ -9,7 +9,7 @@ import {
   rmSync,
   statSync,
 } from "node:fs";
-import { PrismaLibSql } from "@prisma/adapter-libsql";
+import { SqliteConnection } from "./sqlite-connection";
 
 /**
  * SQLite keeps what was written last in a log beside the database (`-wal`), and does not notice when the database under it is
@@ -23,22 +23,18 @@ const longLog = 4 << 20;
 const frameHeader = 24;
 const userVersion = 60;
 
-export interface Executor {
-  execute(sql: string): Promise<{ readonly rows: ArrayLike<ArrayLike<unknown>> }>;
-}
-
 /** Writes the log back into the file and begins a new, marked one. Must not be called in a transaction. */
-export async function renewLog({ execute }: Executor, mode: "PASSIVE" | "TRUNCATE"): Promise<void> {
-  await execute(`PRAGMA user_version = ${randomInt(2 ** 30) * 2}`);
-  await execute(`PRAGMA wal_checkpoint(${mode})`);
+export function renewLog(connection: SqliteConnection, mode: "PASSIVE" | "TRUNCATE"): void {
+  connection.execute(`PRAGMA user_version = ${randomInt(2 ** 30) * 2}`);
+  connection.execute(`PRAGMA wal_checkpoint(${mode})`);
   // In one transaction, since another process may be doing the same. While somebody reads an earlier state, the log is not begun
   // anew but goes on, and keeps the mark that it has.
-  await execute("BEGIN IMMEDIATE");
+  connection.execute("BEGIN IMMEDIATE");
   try {
-    const number = Number((await execute("PRAGMA user_version")).rows[0]?.[0]);
-    if (number % 2 === 0) await execute(`PRAGMA user_version = ${number + 1}`);
+    const number = Number(connection.execute("PRAGMA user_version").rows[0]?.[0]);
+    if (number % 2 === 0) connection.execute(`PRAGMA user_version = ${number + 1}`);
   } finally {
-    await execute("COMMIT");
+    connection.execute("COMMIT");
   }
 }
 
@@ -46,49 +42,43 @@ export async function renewLog({ execute }: Executor, mode: "PASSIVE" | "TRUNCAT
  * To be called before anything else opens the database, while no other process has it open: puts a log that belongs to another
  * file aside, and returns its new name; then begins a marked one.
  */
-export async function openLog(file: string): Promise<string | undefined> {
-  const aside = await setForeignLogAside(file);
-  await onConnection(file, (connection) => renewLog(connection, "TRUNCATE"));
+export function openLog(file: string): string | undefined {
+  const aside = setForeignLogAside(file);
+  onConnection(file, (connection) => renewLog(connection, "TRUNCATE"));
   return aside;
 }
 
 /** Leaves everything in the one file. */
-export function closeLog(file: string): Promise<void> {
-  return onConnection(file, async ({ execute }) => {
-    await execute("PRAGMA wal_checkpoint(TRUNCATE)");
-  });
+export function closeLog(file: string): void {
+  onConnection(file, (connection) => connection.execute("PRAGMA wal_checkpoint(TRUNCATE)"));
 }
 
-async function onConnection(
-  file: string,
-  work: (connection: Executor) => Promise<void>,
-): Promise<void> {
-  const config = { url: `file:${file}`, timeout: 5_000 };
-  const client = new PrismaLibSql(config).createClient(config);
+function onConnection<T>(file: string, work: (connection: SqliteConnection) => T): T {
+  const connection = new SqliteConnection(file);
   try {
-    await client.execute("PRAGMA journal_mode = WAL");
-    await work({ execute: (sql) => client.execute(sql) });
+    connection.execute("PRAGMA journal_mode = WAL");
+    return work(connection);
   } finally {
-    client.close();
+    connection.close();
   }
 }
 
 /** Writes the log back whenever it has grown long. */
 export class LogKeeper {
   readonly #file: string;
-  readonly #connection: Executor;
+  readonly #connection: SqliteConnection;
   #limit = longLog;
 
-  constructor(file: string, connection: Executor) {
+  constructor(file: string, connection: SqliteConnection) {
     this.#file = file;
     this.#connection = connection;
   }
 
   /** To be called between transactions. What was written is safe whether or not this succeeds. */
-  async keepShort(): Promise<void> {
+  keepShort(): void {
     if (this.#size() < this.#limit) return;
     try {
-      await renewLog(this.#connection, "PASSIVE");
+      renewLog(this.#connection, "PASSIVE");
     } catch (error) {
       console.error(
         `The database's log could not be written back (${String(error)}); this is tried again.`,
@@ -104,11 +94,11 @@ export class LogKeeper {
 }
 
 /** Reading the files here would end the locks that SQLite has on them in this process, if it had any. */
-async function setForeignLogAside(file: string, now = new Date()): Promise<string | undefined> {
+function setForeignLogAside(file: string, now = new Date()): string | undefined {
   const log = `${file}-wal`;
   if (
     !existsSync(log) ||
-    !(firstPagesIn(log).length > 0 ? isForeign(file, log) : await corrupts(file, log))
+    !(firstPagesIn(log).length > 0 ? isForeign(file, log) : corrupts(file, log))
   )
     return undefined;
   const aside = `${file}.log-of-another-file-${now.toISOString().replace(/\D/g, "").slice(0, 14)}`;
@@ -122,21 +112,24 @@ async function setForeignLogAside(file: string, now = new Date()): Promise<strin
  * Whether a log without a mark, as earlier versions and other programs leave it, makes a damaged database of a sound file. Tried
  * with copies of both. One that passes is trusted.
  */
-async function corrupts(file: string, log: string): Promise<boolean> {
+function corrupts(file: string, log: string): boolean {
   if (statSync(log).size <= 32 || !existsSync(file)) return false;
   const copy = `${file}.checking`;
-  const sound = async (withLog: boolean) => {
+  const sound = (withLog: boolean) => {
     for (const end of ["", "-wal", "-shm"]) rmSync(copy + end, { force: true });
     copyFileSync(file, copy);
     if (withLog) copyFileSync(log, `${copy}-wal`);
-    let answer: unknown;
-    await onConnection(copy, async ({ execute }) => {
-      answer = (await execute("PRAGMA quick_check(1)")).rows[0]?.[0];
-    }).catch(() => undefined);
-    return answer === "ok";
+    try {
+      const { rows } = onConnection(copy, (connection) =>
+        connection.execute("PRAGMA quick_check(1)"),
+      );
+      return rows[0]?.[0] === "ok";
+    } catch {
+      return false;
+    }
   };
   try {
-    return !(await sound(true)) && (await sound(false));
+    return !sound(true) && sound(false);
   } finally {
     for (const end of ["", "-wal", "-shm"]) rmSync(copy + end, { force: true });
   }
