@@ -68,7 +68,7 @@ async function measure({ db, target, people }: Site): Promise<void> {
     );
     await dispatcher.close();
   }
-  await time("find a turn", () => db.$transaction((tx) => nextTurn(tx, "person-0")));
+  await time("find a turn", () => db.$sql.transaction((tx) => nextTurn(tx, "person-0")));
   await time("read all places in line", () => readLine(db));
   await timeClaims("embedded", embeddedDispatcher);
   await timeClaims("embedded, slow lane full", embeddedDispatcher, true);

@@ -1,17 +1,16 @@
 import { getEventListeners, setMaxListeners } from "node:events";
 import { expect, test } from "vitest";
-import type { SubmissionDetail } from "@/lib/progress";
+import type { SubmissionResult } from "@/lib/progress";
 import { serverStopping } from "./grading-news";
 import { LineWatch } from "./line-watch";
 import { submissionEvents } from "./submission-events";
 
-const queued: SubmissionDetail = {
+const queued: SubmissionResult = {
   id: "s",
   lab: "l",
   labVersion: "v",
   state: "queued",
   at: 0,
-  files: {},
 };
 
 test("one person has twenty streams at most; closing one makes room, and others are not concerned", () => {

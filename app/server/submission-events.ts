@@ -1,6 +1,6 @@
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import type { SubmissionDetail } from "@/lib/progress";
+import type { SubmissionResult } from "@/lib/progress";
 import { readLine } from "@/lib/progress/line";
 import { onChangeOf, serverStopping } from "./grading-news";
 import { LineWatch } from "./line-watch";
@@ -27,7 +27,7 @@ function count(person: string, change: 1 | -1): void {
 export function submissionEvents(
   person: string,
   id: string,
-  load: () => Promise<SubmissionDetail>,
+  load: () => Promise<SubmissionResult>,
   signal: AbortSignal,
   watch: Pick<LineWatch, "follow"> = line,
 ): Response {
@@ -41,7 +41,7 @@ export function submissionEvents(
   const stream = new ReadableStream<Uint8Array>({
     async start(controller) {
       let last = "";
-      let told: Omit<SubmissionDetail, "files"> & { place?: number };
+      let told: SubmissionResult & { place?: number };
       let open = true;
       count(person, 1);
       const send = (text: string) => {
@@ -57,8 +57,7 @@ export function submissionEvents(
           const now = submission.delayed ? "delayed" : submission.state;
           if (!open || now === last) return;
           last = now;
-          const { files: _files, ...news } = submission;
-          tell(news);
+          tell(submission);
           if (submission.state === "graded") stop();
         } catch (error) {
           console.error(`events of submission ${id}:`, error);

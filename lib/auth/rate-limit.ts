@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { type Database, isUniqueViolation } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
 
 export interface Limit {
@@ -50,12 +51,12 @@ export async function countAttempt(
     await db.rateLimit.deleteMany({ where: { resetAt: { lte: now } } });
   }
   // One statement opens a window or counts in it, so attempts at the same moment cannot slip through.
-  const counted = await db.$executeRaw`
+  const counted = await db.$sql.run(sql`
     INSERT INTO "RateLimit" AS old ("key", "count", "resetAt") VALUES (${key}, 1, ${resetAt})
     ON CONFLICT ("key") DO UPDATE SET
       "count" = CASE WHEN old."resetAt" > ${now} THEN old."count" + 1 ELSE 1 END,
       "resetAt" = CASE WHEN old."resetAt" > ${now} THEN old."resetAt" ELSE excluded."resetAt" END
-    WHERE old."resetAt" <= ${now} OR old."count" < ${limit.attempts}`;
+    WHERE old."resetAt" <= ${now} OR old."count" < ${limit.attempts}`);
   if (counted === 1) return;
   const full = await db.rateLimit.findUnique({ where: { key } });
   const waitMs = (full?.resetAt ?? now).getTime() - now.getTime();

@@ -1,4 +1,5 @@
 import type { Database } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
 
 export type Role = "student" | "instructor" | "admin";
@@ -21,7 +22,9 @@ export interface SessionClaim {
 
 export type UserRow = NonNullable<Awaited<ReturnType<Database["user"]["findUnique"]>>>;
 
-export function viewerOf(user: UserRow): Viewer {
+type ViewerRow = Pick<UserRow, "id" | "email" | "name" | "role" | "locale" | "passwordHash">;
+
+export function viewerOf(user: ViewerRow): Viewer {
   return {
     id: user.id,
     email: user.email,
@@ -34,9 +37,10 @@ export function viewerOf(user: UserRow): Viewer {
 
 /** The viewer of a session, or null when the account is gone or its sessions were ended since. */
 export async function viewerOfSession(db: Database, claim: SessionClaim): Promise<Viewer | null> {
-  // Every request asks this, and `findUnique` costs half as much again: it tries to batch.
-  const user = await db.user.findFirst({ where: { id: claim.userId } });
-  return user?.sessionVersion === claim.sessionVersion && !user.disabledAt ? viewerOf(user) : null;
+  const [user] = await db.$sql.rows<ViewerRow>(sql`
+    SELECT "id", "email", "name", "role", "locale", "passwordHash" FROM "User"
+    WHERE "id" = ${claim.userId} AND "sessionVersion" = ${claim.sessionVersion} AND "disabledAt" IS NULL`);
+  return user ? viewerOf(user) : null;
 }
 
 /** Throws unless the viewer has one of the roles. */

@@ -3,12 +3,14 @@ import path from "node:path";
 
 const diskFull = /\b(ENOSPC|EDQUOT|SQLITE_FULL|53100)\b|disk is full|No space left/;
 const unreachable =
-  /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable)\b|Connection terminated|when trying to connect|the database system is/;
+  /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|when trying to connect|the database system is/;
 
 /** Whether an error from the database means trouble that a host has to fix, rather than a bug. */
 export function outageOf(error: unknown): "disk-full" | "database-broken" | undefined {
   if (!(error instanceof Error)) return undefined;
-  const text = `${(error as NodeJS.ErrnoException).code} ${error.message}`;
+  // Prisma's driver has PostgreSQL's code here.
+  const { originalCode } = (error.cause ?? {}) as { originalCode?: string };
+  const text = `${(error as NodeJS.ErrnoException).code} ${originalCode} ${error.message}`;
   if (diskFull.test(text)) return "disk-full";
   return unreachable.test(text) ? "database-broken" : outageOf(error.cause);
 }

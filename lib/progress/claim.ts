@@ -1,4 +1,5 @@
 import type { Database } from "@/lib/db";
+import { nothing, sql } from "@/lib/db/sql";
 import { unpackFiles } from "./files";
 import { inTurn } from "./line";
 import type { GradingJob } from "./record";
@@ -28,39 +29,25 @@ export async function claimSubmission(
 ): Promise<GradingJob | null> {
   for (;;) {
     const id = await nextInLine(db, now, mostPerPerson, choice);
-    if (id === undefined) return null;
-    const [row] = await db.submission.updateManyAndReturn({
-      where: { id, status: { not: "done" }, OR: unleased(now) },
-      data: {
-        status: "running",
-        leaseOwner,
-        leaseUntil: new Date(now.getTime() + leaseMs),
-        attempts: { increment: 1 },
-      },
-    });
+    if (id === null) return null;
+    const [row] = await db.$sql.rows<ClaimedRow>(sql`
+      UPDATE "Submission" SET "status" = 'running', "attempts" = "attempts" + 1,
+        "leaseOwner" = ${leaseOwner}, "leaseUntil" = ${new Date(now.getTime() + leaseMs)}
+      WHERE "id" = ${id} AND "status" <> 'done' AND ${unleased(now)}
+      RETURNING "userId", "lab", "labVersion", "files", "filesHash", "seed", "attempts", "browserTraceHash",
+        ${inSlowLane(now)} AS "slowLane"`);
     // Another process was quicker.
     if (!row) continue;
-    const user = await db.user.findUnique({
-      where: { id: row.userId },
-      select: { slowLaneUntil: true },
-    });
-    return {
-      submissionId: row.id,
-      userId: row.userId,
-      lab: row.lab,
-      labVersion: row.labVersion,
-      filesHash: row.filesHash,
-      files: unpackFiles(row.files),
-      seed: row.seed,
-      attempts: row.attempts,
-      browserTraceHash: row.browserTraceHash,
-      leaseOwner,
-      slowLane: (user?.slowLaneUntil ?? now) > now,
-    };
+    const files = unpackFiles(row.files);
+    return { ...row, submissionId: id, files, leaseOwner, slowLane: Boolean(row.slowLane) };
   }
 }
 
-const unleased = (now: Date) => [{ leaseUntil: null }, { leaseUntil: { lte: now } }];
+type ClaimedRow = Omit<GradingJob, "submissionId" | "files" | "leaseOwner"> & { files: string };
+
+const unleased = (now: Date) => sql`("leaseUntil" IS NULL OR "leaseUntil" <= ${now})`;
+const inSlowLane = (now: Date) =>
+  sql`EXISTS (SELECT 1 FROM "User" u WHERE u."id" = "userId" AND u."slowLaneUntil" > ${now})`;
 
 /** Reads the running submissions and the head of one index, however many are stored or waiting. */
 async function nextInLine(
@@ -68,30 +55,18 @@ async function nextInLine(
   now: Date,
   mostPerPerson: number,
   { id, fastOnly }: Choice,
-): Promise<string | undefined> {
-  const running = await db.submission.findMany({
-    where: { status: "running" },
-    select: { id: true, userId: true, leaseUntil: true },
-  });
-  const abandoned = running.find(
-    (row) => (row.leaseUntil ?? now) <= now && (id ?? row.id) === row.id,
-  );
-  if (abandoned) return abandoned.id;
-  const counts = new Map<string, number>();
-  for (const { userId } of running) counts.set(userId, (counts.get(userId) ?? 0) + 1);
-  const busy = [...counts].filter(([, count]) => count >= mostPerPerson).map(([userId]) => userId);
-  const next = await db.submission.findFirst({
-    where: {
-      status: "queued",
-      OR: unleased(now),
-      ...(id && { id }),
-      ...(busy.length > 0 && { userId: { notIn: busy } }),
-      ...(fastOnly && { user: { OR: [{ slowLaneUntil: null }, { slowLaneUntil: { lte: now } }] } }),
-    },
-    orderBy: inTurn,
-    select: { id: true },
-  });
-  return next?.id;
+): Promise<string | null> {
+  const free = sql`${unleased(now)} ${id ? sql`AND "id" = ${id}` : nothing}`;
+  const notBusy = sql`AND "userId" NOT IN (
+    SELECT "userId" FROM "Submission" WHERE "status" = 'running' GROUP BY "userId" HAVING COUNT(*) >= ${mostPerPerson})`;
+  const [next] = await db.$sql.rows<{ id: string | null }>(sql`SELECT COALESCE(
+    (SELECT "id" FROM "Submission" WHERE "status" = 'running' AND ${free} LIMIT 1),
+    (SELECT "id" FROM "Submission" WHERE "status" = 'queued' AND ${free}
+      ${mostPerPerson < Infinity ? notBusy : nothing}
+      ${fastOnly ? sql`AND NOT ${inSlowLane(now)}` : nothing}
+      ${inTurn} LIMIT 1)
+  ) AS "id"`);
+  return next?.id ?? null;
 }
 
 export async function moveToSlowLane(db: Database, userId: string): Promise<void> {

@@ -133,7 +133,7 @@ onEachDatabase("drafts", (databases) => {
       saveDraft(db, viewer, { lab: "queue", files: files(text), base, device: "one" });
     await save("1", 0);
     await save("2", 1);
-    const transactions = vi.spyOn(db, "$transaction");
+    const transactions = vi.spyOn(db.$sql, "transaction");
     for (let n = 2; n < 8; n += 1)
       expect(await save(`${n + 1}`, n)).toMatchObject({ result: "saved", revision: n + 1 });
     expect(transactions).not.toHaveBeenCalled();

@@ -1,5 +1,6 @@
 import type { Viewer } from "@/lib/auth/viewer";
-import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
+import type { Database } from "@/lib/db";
+import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
 import { Problem } from "@/lib/i18n/problem";
@@ -54,7 +55,67 @@ const denseCopies = 50;
 /** Bytes of all copies of an account, far more than anybody types: beyond it the oldest go, this many at a time. */
 export const copyRoom = { bytes: 50_000_000, dropped: 50 } as const;
 
-type DraftRow = NonNullable<Awaited<ReturnType<Database["draft"]["findUnique"]>>>;
+/** A text of a lab, as it is stored. */
+export interface StoredText {
+  readonly userId: string;
+  readonly lab: string;
+  /** Packed. */
+  readonly files: string;
+  readonly filesHash: string;
+  readonly device: string;
+  readonly browser: string;
+  readonly savedAt: Date;
+}
+
+interface DraftRow extends StoredText {
+  readonly revision: number;
+  readonly copiedAt: Date | null;
+}
+
+export function storedText(
+  viewer: Viewer,
+  { lab, files, device, browser = "" }: Writer & Pick<DraftSave, "lab" | "files">,
+  savedAt: Date,
+): StoredText {
+  const packed = packFiles(files);
+  const filesHash = hashPacked(packed);
+  return { userId: viewer.id, lab, files: packed, filesHash, device, browser, savedAt };
+}
+
+export async function readDraft(
+  db: Statements,
+  userId: string,
+  lab: string,
+): Promise<DraftRow | undefined> {
+  const [row] = await db.rows<DraftRow>(sql`
+    SELECT "userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt" AS "savedAt", "copiedAt"
+    FROM "Draft" WHERE "userId" = ${userId} AND "lab" = ${lab}`);
+  return row;
+}
+
+/** False if there is a draft already. */
+export async function createDraft(db: Statements, text: StoredText): Promise<boolean> {
+  const count = await db.run(sql`
+    INSERT INTO "Draft" ("userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt")
+    VALUES (${text.userId}, ${text.lab}, 1, ${text.files}, ${text.filesHash}, ${text.device}, ${text.browser}, ${text.savedAt})
+    ON CONFLICT DO NOTHING`);
+  return count === 1;
+}
+
+/** False unless the draft is at revision `base` and meets the `condition`. */
+export async function replaceDraft(
+  db: Statements,
+  text: StoredText,
+  base: number,
+  { copiedAt = null as Date | null, condition = nothing } = {},
+): Promise<boolean> {
+  const count = await db.run(sql`
+    UPDATE "Draft" SET "revision" = "revision" + 1, "files" = ${text.files}, "filesHash" = ${text.filesHash},
+      "device" = ${text.device}, "browser" = ${text.browser}, "updatedAt" = ${text.savedAt},
+      "copiedAt" = COALESCE(${copiedAt}, "copiedAt")
+    WHERE "userId" = ${text.userId} AND "lab" = ${text.lab} AND "revision" = ${base} ${condition}`);
+  return count === 1;
+}
 
 function viewOf(row: DraftRow): DraftView {
   return {
@@ -62,7 +123,7 @@ function viewOf(row: DraftRow): DraftView {
     files: unpackFiles(row.files),
     device: row.device,
     browser: row.browser,
-    savedAt: row.updatedAt.getTime(),
+    savedAt: row.savedAt.getTime(),
   };
 }
 
@@ -72,8 +133,8 @@ export async function getDraft(
   viewer: Viewer,
   lab: string,
 ): Promise<DraftView | null> {
-  const row = await db.draft.findUnique({ where: { userId_lab: { userId: viewer.id, lab } } });
-  return row && viewOf(row);
+  const row = await readDraft(db.$sql, viewer.id, lab);
+  return row ? viewOf(row) : null;
 }
 
 /**
@@ -87,157 +148,89 @@ export async function saveDraft(
   now = new Date(),
 ): Promise<SaveResult> {
   checkFiles(save.files);
-  const files = packFiles(save.files);
-  const next = {
-    files,
-    filesHash: hashPacked(files),
-    device: save.device,
-    browser: save.browser ?? "",
-    updatedAt: now,
-  };
-  const where = { userId: viewer.id, lab: save.lab };
+  const { base, device, why } = save;
+  const text = storedText(viewer, save, now);
   const recently = new Date(now.getTime() - COPY_EVERY_MS);
-  const saved = { result: "saved" as const, revision: save.base + 1, savedAt: now.getTime() };
-  if (!save.why) {
-    // Continued typing, which is nearly every save, is this one statement.
-    const typed = await db.draft.updateMany({
-      where: {
-        ...where,
-        revision: save.base,
-        device: save.device,
-        copiedAt: { gt: recently },
-        filesHash: { not: next.filesHash },
-      },
-      data: { ...next, revision: save.base + 1 },
-    });
-    if (typed.count === 1) return saved;
+  const saved = { result: "saved" as const, revision: base + 1, savedAt: now.getTime() };
+  // The first save is one statement. So is continued typing, which is nearly every save.
+  if (base === 0) {
+    if (await createDraft(db.$sql, text)) return saved;
+  } else if (!why) {
+    const condition = sql`AND "device" = ${device} AND "copiedAt" > ${recently} AND "filesHash" <> ${text.filesHash}`;
+    if (await replaceDraft(db.$sql, text, base, { condition })) return saved;
   }
-  try {
-    return await db.$transaction(async (tx) => {
-      const row = await tx.draft.findUnique({ where: { userId_lab: where } });
-      if (!row) {
-        await tx.draft.create({ data: { ...where, ...next, revision: 1 }, select: { lab: true } });
-        return { ...saved, revision: 1 };
-      }
-      // The same text again, such as after an answer that was lost on its way.
-      if (row.filesHash === next.filesHash)
-        return {
-          result: "saved" as const,
-          revision: row.revision,
-          savedAt: row.updatedAt.getTime(),
-        };
-      if (row.revision === save.base) {
-        const copied =
-          save.why !== undefined ||
-          row.device !== save.device ||
-          row.copiedAt === null ||
-          row.copiedAt <= recently;
-        if (copied)
-          await keepCopy(
-            tx,
-            {
-              ...where,
-              files: row.files,
-              device: row.device,
-              browser: row.browser,
-              savedAt: row.updatedAt,
-              why: save.why ?? "edit",
-            },
-            now,
-          );
-        const { count } = await tx.draft.updateMany({
-          where: { ...where, revision: save.base },
-          data: { ...next, revision: save.base + 1, ...(copied && { copiedAt: now }) },
-        });
-        if (count === 1) return saved;
-      }
-      const current = await tx.draft.findUniqueOrThrow({ where: { userId_lab: where } });
-      // A browser that did not hear the answer to its last save comes again with this text; it is no other version.
-      await keepCopy(
-        tx,
-        {
-          ...where,
-          files,
-          device: save.device,
-          browser: next.browser,
-          savedAt: now,
-          why: current.device === save.device ? "edit" : "conflict",
-        },
-        now,
-      );
-      return { result: "conflict" as const, current: viewOf(current) };
-    });
-  } catch (error) {
-    // Two first saves at once: the other one made the row.
-    if (isUniqueViolation(error)) return saveDraft(db, viewer, save, now);
-    throw error;
-  }
-}
-
-export interface Copy {
-  readonly userId: string;
-  readonly lab: string;
-  /** Packed. */
-  readonly files: string;
-  readonly device: string;
-  readonly browser: string;
-  readonly why: KeptWhy;
-  readonly savedAt: Date;
+  const result = await db.$sql.transaction(async (tx): Promise<SaveResult | undefined> => {
+    const row = await readDraft(tx, viewer.id, save.lab);
+    if (!row) return undefined;
+    // The same text again, such as after an answer that was lost on its way.
+    if (row.filesHash === text.filesHash)
+      return { ...saved, revision: row.revision, savedAt: row.savedAt.getTime() };
+    if (row.revision === base) {
+      const copied =
+        why !== undefined ||
+        row.device !== device ||
+        row.copiedAt === null ||
+        row.copiedAt <= recently;
+      if (copied) await keepCopy(tx, row, why ?? "edit", now);
+      if (await replaceDraft(tx, text, base, { copiedAt: copied ? now : null })) return saved;
+    }
+    const current = (await readDraft(tx, viewer.id, save.lab)) ?? row;
+    // A browser that did not hear the answer to its last save comes again with this text; it is no other version.
+    await keepCopy(tx, text, current.device === device ? "edit" : "conflict", now);
+    return { result: "conflict", current: viewOf(current) };
+  });
+  // There is no draft to build on, as after a backup was restored.
+  return result ?? saveDraft(db, viewer, { ...save, base: 0 }, now);
 }
 
 /** Keeps a copy of a text; of equal texts one is kept. */
-async function keepCopy(tx: Queryable, copy: Copy, now: Date): Promise<void> {
-  await storeCopy(tx, copy, now);
-  await dropOldestCopies(tx, copy.userId);
+async function keepCopy(tx: Statements, text: StoredText, why: KeptWhy, now: Date): Promise<void> {
+  await storeCopy(tx, text, why, now);
+  await dropOldestCopies(tx, text.userId);
 }
 
 /** Stores a copy of a text, whatever room there is: call {@link dropOldestCopies} when the last of several is stored. */
-export async function storeCopy(tx: Queryable, copy: Copy, now: Date): Promise<void> {
-  const { userId, lab, why, savedAt } = copy;
-  const filesHash = hashPacked(copy.files);
-  const where = { userId_lab_filesHash: { userId, lab, filesHash } };
-  const known = await tx.draftRevision.findUnique({ where, select: { savedAt: true } });
-  if (known) {
+export async function storeCopy(
+  tx: Statements,
+  { userId, lab, files, filesHash, device, browser, savedAt }: StoredText,
+  why: KeptWhy,
+  now: Date,
+): Promise<void> {
+  const ofLab = sql`"userId" = ${userId} AND "lab" = ${lab}`;
+  const added = await tx.run(sql`
+    INSERT INTO "DraftRevision" ("id", "userId", "lab", "files", "filesHash", "device", "browser", "why", "savedAt", "createdAt")
+    VALUES (${newId()}, ${userId}, ${lab}, ${files}, ${filesHash}, ${device}, ${browser}, ${why}, ${savedAt}, ${now})
+    ON CONFLICT ("userId", "lab", "filesHash") DO NOTHING`);
+  if (added === 0) {
     // It was kept as mere typing; now there is a reason to look for it, and a time.
-    if (why !== "edit" && savedAt > known.savedAt)
-      await tx.draftRevision.update({ where, data: { why, savedAt } });
+    if (why !== "edit")
+      await tx.run(sql`
+        UPDATE "DraftRevision" SET "why" = ${why}, "savedAt" = ${savedAt}
+        WHERE ${ofLab} AND "filesHash" = ${filesHash} AND "savedAt" < ${savedAt}`);
     return;
   }
-  // With an empty update, Prisma would read first, and two equal copies at once would collide.
-  await tx.draftRevision.upsert({
-    where,
-    create: { ...copy, filesHash },
-    update: { filesHash },
-    select: { id: true },
-  });
-  const copies = await tx.draftRevision.findMany({
-    where: { userId, lab },
-    select: { id: true, why: true, savedAt: true },
-  });
+  const copies = await tx.rows<{ id: string; why: string; savedAt: Date }>(
+    sql`SELECT "id", "why", "savedAt" FROM "DraftRevision" WHERE ${ofLab}`,
+  );
   const surplus = surplusCopies(
     copies.map((each) => ({ ...each, savedAt: each.savedAt.getTime() })),
     denseCopies,
     now.getTime(),
   );
-  if (surplus.length > 0)
-    await tx.draftRevision.deleteMany({ where: { id: { in: surplus.map(({ id }) => id) } } });
+  for (const { id } of surplus) await tx.run(sql`DELETE FROM "DraftRevision" WHERE "id" = ${id}`);
 }
 
 /** Makes the account's copies fit into their room. */
-export async function dropOldestCopies(tx: Queryable, userId: string): Promise<void> {
+export async function dropOldestCopies(tx: Statements, userId: string): Promise<void> {
   for (;;) {
     // Bytes, which a database knows of a text without reading it: to count the characters of all copies takes a hundred times as long.
-    const [all] = await tx.$queryRaw<
-      { bytes: bigint | number | null }[]
-    >`SELECT SUM(OCTET_LENGTH("files")) AS "bytes" FROM "DraftRevision" WHERE "userId" = ${userId}`;
-    if (Number(all?.bytes ?? 0) <= copyRoom.bytes) return;
-    const oldest = await tx.draftRevision.findMany({
-      where: { userId },
-      orderBy: { savedAt: "asc" },
-      take: copyRoom.dropped,
-      select: { id: true },
-    });
-    await tx.draftRevision.deleteMany({ where: { id: { in: oldest.map(({ id }) => id) } } });
+    const [all] = await tx.rows<{ bytes: number | null }>(
+      sql`SELECT SUM(OCTET_LENGTH("files")) AS "bytes" FROM "DraftRevision" WHERE "userId" = ${userId}`,
+    );
+    if ((all?.bytes ?? 0) <= copyRoom.bytes) return;
+    await tx.run(sql`
+      DELETE FROM "DraftRevision" WHERE "id" IN (
+        SELECT "id" FROM "DraftRevision" WHERE "userId" = ${userId} ORDER BY "savedAt" LIMIT ${copyRoom.dropped})`);
   }
 }
 
@@ -249,19 +242,7 @@ export async function keepDraft(
 ): Promise<void> {
   checkFiles(kept.files);
   const now = new Date();
-  await keepCopy(
-    db,
-    {
-      userId: viewer.id,
-      lab: kept.lab,
-      files: packFiles(kept.files),
-      device: kept.device,
-      browser: kept.browser ?? "",
-      why: kept.why,
-      savedAt: now,
-    },
-    now,
-  );
+  await keepCopy(db.$sql, storedText(viewer, kept, now), kept.why, now);
 }
 
 /** The viewer's texts of a lab as they once were, newest first: copies, and what was handed in. */

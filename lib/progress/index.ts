@@ -8,9 +8,11 @@ export { mergeProgress, mergeSchema } from "./merge";
 export { type GradingQueue, startGradingQueue } from "./queue";
 export { regradeTimeouts } from "./regrade";
 export {
+  getResult,
   getSubmission,
   listDivergences,
   listSubmissions,
   submit,
   type SubmissionDetail,
+  type SubmissionResult,
 } from "./submissions";

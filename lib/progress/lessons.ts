@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 
 export interface LessonState {
   readonly lesson: string;
@@ -21,6 +22,12 @@ export interface StageState {
   readonly doneAt: number;
 }
 
+type AnswerRow = Omit<AnswerState, "options" | "answeredAt"> & {
+  options: string;
+  answeredAt: Date;
+};
+const optionIds = z.array(z.string());
+
 /** The lessons that the viewer has read, their answers, and the stages they have finished. Times in ms since the epoch. */
 export async function getProgress(
   db: Database,
@@ -30,18 +37,21 @@ export async function getProgress(
   quizAnswers: readonly AnswerState[];
   stages: readonly StageState[];
 }> {
-  const where = { userId: viewer.id };
   const [lessons, answers, stages] = await Promise.all([
-    db.lessonProgress.findMany({ where, orderBy: { readAt: "asc" } }),
-    db.quizAnswer.findMany({ where, orderBy: { answeredAt: "asc" } }),
-    db.stageProgress.findMany({ where, orderBy: { doneAt: "asc" } }),
+    db.$sql.rows<{ lesson: string; readAt: Date }>(sql`
+      SELECT "lesson", "readAt" FROM "LessonProgress" WHERE "userId" = ${viewer.id} ORDER BY "readAt"`),
+    db.$sql.rows<AnswerRow>(sql`
+      SELECT "lesson", "question", "options", "correct", "answeredAt" FROM "QuizAnswer"
+      WHERE "userId" = ${viewer.id} ORDER BY "answeredAt"`),
+    db.$sql.rows<{ lab: string; stage: string; doneAt: Date }>(sql`
+      SELECT "lab", "stage", "doneAt" FROM "StageProgress" WHERE "userId" = ${viewer.id} ORDER BY "doneAt"`),
   ]);
   return {
     lessons: lessons.map(({ lesson, readAt }) => ({ lesson, readAt: readAt.getTime() })),
     quizAnswers: answers.map(({ lesson, question, options, correct, answeredAt }) => ({
       lesson,
       question,
-      options: z.array(z.string()).parse(JSON.parse(options)),
+      options: optionIds.parse(JSON.parse(options)),
       correct,
       answeredAt: answeredAt.getTime(),
     })),
@@ -58,10 +68,9 @@ export interface PassState {
 
 /** The labs that the viewer has passed for the record. */
 export async function getPasses(db: Database, viewer: Viewer): Promise<readonly PassState[]> {
-  const rows = await db.labPass.findMany({
-    where: { userId: viewer.id },
-    orderBy: { passedAt: "asc" },
-  });
+  const rows = await db.$sql.rows<Omit<PassState, "passedAt"> & { passedAt: Date }>(sql`
+    SELECT "lab", "labVersion", "submissionId", "passedAt" FROM "LabPass"
+    WHERE "userId" = ${viewer.id} ORDER BY "passedAt"`);
   return rows.map(({ lab, labVersion, submissionId, passedAt }) => ({
     lab,
     labVersion,

@@ -1,16 +1,16 @@
-import type { Database, Queryable } from "@/lib/db";
+import type { Database } from "@/lib/db";
+import { sql, type Statements } from "@/lib/db/sql";
 
 /**
  * Fair queuing: a submission gets its turn when it is stored, and graders take the lowest turn.
  * Turns are negative, so bulk work such as a regrade, which keeps the default of 0, comes last.
  */
 const firstTurn = -2_000_000_000;
-const hasTurn = { lt: 0 };
 /** Turns left free for other people between two submissions of one person. */
 const spacing = 10;
 
 const pending = { in: ["queued", "running"] };
-export const inTurn = [{ turn: "asc" as const }, { createdAt: "asc" as const }];
+export const inTurn = sql`ORDER BY "turn", "createdAt"`;
 
 /**
  * The turn of a person's next submission. It goes behind one submission of each waiting classmate,
@@ -18,14 +18,17 @@ export const inTurn = [{ turn: "asc" as const }, { createdAt: "asc" as const }];
  * its sender. Call it in the transaction that stores the submission.
  */
 export async function nextTurn(
-  tx: Queryable,
+  tx: Statements,
   userId: string,
 ): Promise<{ turn: number; share: string }> {
   // Locks the row: submissions sent at the same moment would otherwise all get the same turn.
-  await tx.$executeRaw`UPDATE "User" SET "slowLaneUntil" = "slowLaneUntil" WHERE "id" = ${userId}`;
-  const [line] = await tx.$queryRaw<
-    { share: string; current: bigint | null; own: bigint | null; classmates: bigint }[]
-  >`
+  await tx.run(sql`UPDATE "User" SET "slowLaneUntil" = "slowLaneUntil" WHERE "id" = ${userId}`);
+  const [line] = await tx.rows<{
+    share: string;
+    current: number | null;
+    own: number | null;
+    classmates: number;
+  }>(sql`
     WITH mine AS (SELECT COALESCE((
       SELECT m."classId" FROM "ClassMember" m JOIN "Class" c ON c."id" = m."classId"
       WHERE m."userId" = ${userId} AND c."archivedAt" IS NULL ORDER BY c."createdAt" DESC LIMIT 1
@@ -39,12 +42,9 @@ export async function nextTurn(
         AND s."share" = mine."share" AND "userId" = ${userId}) AS "own",
       (SELECT COUNT(DISTINCT "userId") FROM "Submission" s WHERE "status" = 'queued'
         AND s."share" = mine."share" AND "turn" <> 0) AS "classmates"
-    FROM mine`;
-  const start = Math.max(
-    Number(line?.current ?? firstTurn) + 1,
-    Number(line?.own ?? -Infinity) + spacing,
-  );
-  return { turn: Math.min(-1, start + Number(line?.classmates ?? 0)), share: line?.share ?? "" };
+    FROM mine`);
+  const start = Math.max((line?.current ?? firstTurn) + 1, (line?.own ?? -Infinity) + spacing);
+  return { turn: Math.min(-1, start + (line?.classmates ?? 0)), share: line?.share ?? "" };
 }
 
 /** A place in line, counting from 1, or why the submission has none. */
@@ -52,11 +52,9 @@ export type Standing = number | "running" | "delayed";
 
 /** The standing of every submission that a person is waiting for, by id. */
 export async function readLine(db: Database): Promise<ReadonlyMap<string, Standing>> {
-  const rows = await db.submission.findMany({
-    where: { status: pending, turn: hasTurn },
-    orderBy: inTurn,
-    select: { id: true, status: true, leaseUntil: true },
-  });
+  const rows = await db.$sql.rows<{ id: string; status: string; leaseUntil: Date | null }>(sql`
+    SELECT "id", "status", "leaseUntil" FROM "Submission"
+    WHERE "status" IN ('queued', 'running') AND "turn" < 0 ${inTurn}`);
   let place = 0;
   return new Map(
     rows.map(({ id, status, leaseUntil }) => [

@@ -1,10 +1,18 @@
 import { z } from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
-import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
-import type { KeptWhy } from "@/lib/contract/work";
+import type { Database } from "@/lib/db";
+import { sql, type Statements } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
-import { dropOldestCopies, storeCopy } from "./drafts";
-import { checkFiles, filesSchema, hashPacked, packFiles } from "./files";
+import {
+  createDraft,
+  dropOldestCopies,
+  readDraft,
+  replaceDraft,
+  storeCopy,
+  storedText,
+  type StoredText,
+} from "./drafts";
+import { checkFiles, filesSchema } from "./files";
 
 const id = z
   .string()
@@ -66,16 +74,14 @@ export interface MergeOutcome {
 /** What an account holds at most: ten times a whole course. The ids come from the browser, which may make up any number of them. */
 const room = { drafts: 200, lessons: 2_000, quizAnswers: 10_000, stages: 5_000 } as const;
 
-async function checkRoom(tx: Queryable, userId: string, input: MergeInput): Promise<void> {
-  const where = { userId };
-  const held = {
-    drafts: await tx.draft.count({ where }),
-    lessons: await tx.lessonProgress.count({ where }),
-    quizAnswers: await tx.quizAnswer.count({ where }),
-    stages: await tx.stageProgress.count({ where }),
-  };
+async function checkRoom(tx: Statements, userId: string, input: MergeInput): Promise<void> {
+  const [held] = await tx.rows<Record<keyof typeof room, number>>(sql`SELECT
+    (SELECT COUNT(*) FROM "Draft" WHERE "userId" = ${userId}) AS "drafts",
+    (SELECT COUNT(*) FROM "LessonProgress" WHERE "userId" = ${userId}) AS "lessons",
+    (SELECT COUNT(*) FROM "QuizAnswer" WHERE "userId" = ${userId}) AS "quizAnswers",
+    (SELECT COUNT(*) FROM "StageProgress" WHERE "userId" = ${userId}) AS "stages"`);
   for (const kind of ["drafts", "lessons", "quizAnswers", "stages"] as const) {
-    if (held[kind] + input[kind].length > room[kind])
+    if ((held?.[kind] ?? 0) + input[kind].length > room[kind])
       throw new Problem("too-large", { limit: room[kind] });
   }
 }
@@ -94,162 +100,89 @@ export async function mergeProgress(
   for (const { files } of [...input.drafts, ...input.kept]) checkFiles(files);
   // A clock that runs ahead must not win for ever.
   const at = (ms: number) => new Date(Math.min(ms, now.getTime()));
-  const { device, browser = "" } = input;
-  try {
-    return await db.$transaction(async (tx) => {
-      await checkRoom(tx, viewer.id, input);
-      let drafts = 0;
-      const bothKept: string[] = [];
-      for (const copy of input.kept) {
-        await storeCopy(
-          tx,
-          {
-            userId: viewer.id,
-            lab: copy.lab,
-            files: packFiles(copy.files),
-            device,
-            browser,
-            why: copy.why,
-            savedAt: at(copy.savedAt),
-          },
-          now,
-        );
-      }
-      for (const draft of input.drafts) {
-        const outcome = await mergeDraft(
-          tx,
-          viewer.id,
-          {
-            lab: draft.lab,
-            files: packFiles(draft.files),
-            device,
-            browser,
-            savedAt: at(draft.savedAt),
-          },
-          now,
-        );
-        if (outcome !== "known") drafts += 1;
-        if (outcome === "both") bothKept.push(draft.lab);
-      }
-      let lessons = 0;
-      for (const { lesson, readAt } of input.lessons)
-        lessons += await mergeLesson(tx, viewer.id, lesson, at(readAt));
-      let quizAnswers = 0;
-      for (const answer of input.quizAnswers)
-        quizAnswers += await mergeAnswer(tx, viewer.id, {
-          ...answer,
-          answeredAt: at(answer.answeredAt),
-        });
-      for (const { lab, stage, doneAt } of input.stages)
-        await mergeStage(tx, { userId: viewer.id, lab, stage, doneAt: at(doneAt) });
-      await dropOldestCopies(tx, viewer.id);
-      return { drafts, lessons, quizAnswers, bothKept };
-    });
-  } catch (error) {
-    // Two tabs merge the same work at the same moment: begin again, with what the other one stored.
-    if (isUniqueViolation(error)) return mergeProgress(db, viewer, input, now);
-    throw error;
-  }
-}
-
-interface IncomingDraft {
-  readonly lab: string;
-  readonly files: string;
-  readonly device: string;
-  readonly browser: string;
-  readonly savedAt: Date;
+  const { device, browser } = input;
+  const textOf = ({ lab, files, savedAt }: MergeInput["drafts"][number]) =>
+    storedText(viewer, { lab, files, device, browser }, at(savedAt));
+  return db.$sql.transaction(async (tx) => {
+    await checkRoom(tx, viewer.id, input);
+    let drafts = 0;
+    const bothKept: string[] = [];
+    for (const copy of input.kept) await storeCopy(tx, textOf(copy), copy.why, now);
+    for (const draft of input.drafts) {
+      const outcome = await mergeDraft(tx, textOf(draft), now);
+      if (outcome !== "known") drafts += 1;
+      if (outcome === "both") bothKept.push(draft.lab);
+    }
+    let lessons = 0;
+    for (const { lesson, readAt } of input.lessons)
+      lessons += await mergeLesson(tx, viewer.id, lesson, at(readAt));
+    let quizAnswers = 0;
+    for (const answer of input.quizAnswers)
+      quizAnswers += await mergeAnswer(tx, viewer.id, answer, at(answer.answeredAt));
+    for (const { lab, stage, doneAt } of input.stages)
+      await tx.run(sql`
+        INSERT INTO "StageProgress" AS known ("userId", "lab", "stage", "doneAt")
+        VALUES (${viewer.id}, ${lab}, ${stage}, ${at(doneAt)})
+        ON CONFLICT ("userId", "lab", "stage") DO UPDATE SET "doneAt" = excluded."doneAt"
+        WHERE excluded."doneAt" < known."doneAt"`);
+    await dropOldestCopies(tx, viewer.id);
+    return { drafts, lessons, quizAnswers, bothKept };
+  });
 }
 
 async function mergeDraft(
-  tx: Queryable,
-  userId: string,
-  incoming: IncomingDraft,
+  tx: Statements,
+  text: StoredText,
   now: Date,
 ): Promise<"new" | "known" | "both"> {
-  const { lab, files, device, browser, savedAt } = incoming;
-  const filesHash = hashPacked(files);
-  const why: KeptWhy = "merge";
-  const row = await tx.draft.findUnique({ where: { userId_lab: { userId, lab } } });
-  if (!row) {
-    await tx.draft.create({
-      data: { userId, lab, revision: 1, files, filesHash, device, browser, updatedAt: savedAt },
-    });
-    return "new";
-  }
+  const { userId, lab, filesHash } = text;
+  const row = await readDraft(tx, userId, lab);
+  // Another tab may be merging the same work at this moment.
+  if (!row) return (await createDraft(tx, text)) ? "new" : mergeDraft(tx, text, now);
   if (row.filesHash === filesHash) return "known";
-  const known = await tx.draftRevision.findUnique({
-    where: { userId_lab_filesHash: { userId, lab, filesHash } },
-    select: { id: true },
-  });
+  const [known] = await tx.rows(sql`
+    SELECT "id" FROM "DraftRevision" WHERE "userId" = ${userId} AND "lab" = ${lab} AND "filesHash" = ${filesHash}`);
   if (known) return "known";
   // Both texts are copied: if the answer is lost and the merge comes again, it finds its text here, though the draft has moved on.
-  await storeCopy(tx, { userId, lab, files, device, browser, savedAt, why }, now);
-  if (savedAt > row.updatedAt) {
-    await storeCopy(
-      tx,
-      {
-        userId,
-        lab,
-        files: row.files,
-        device: row.device,
-        browser: row.browser,
-        savedAt: row.updatedAt,
-        why,
-      },
-      now,
-    );
-    await tx.draft.updateMany({
-      where: { userId, lab, revision: row.revision },
-      data: { files, filesHash, device, browser, updatedAt: savedAt, revision: row.revision + 1 },
-    });
+  await storeCopy(tx, text, "merge", now);
+  if (text.savedAt > row.savedAt) {
+    await storeCopy(tx, row, "merge", now);
+    await replaceDraft(tx, text, row.revision);
   }
   return "both";
 }
 
+/** Resolves to 1 if it is new to the account, else to 0. So does {@link mergeAnswer}. */
 async function mergeLesson(
-  tx: Queryable,
+  tx: Statements,
   userId: string,
   lesson: string,
   readAt: Date,
 ): Promise<number> {
-  const where = { userId_lesson: { userId, lesson } };
-  const known = await tx.lessonProgress.findUnique({ where });
-  if (!known) await tx.lessonProgress.create({ data: { userId, lesson, readAt } });
-  else if (readAt < known.readAt) await tx.lessonProgress.update({ where, data: { readAt } });
-  return known ? 0 : 1;
-}
-
-async function mergeStage(
-  tx: Queryable,
-  data: { userId: string; lab: string; stage: string; doneAt: Date },
-): Promise<void> {
-  const { userId, lab, stage, doneAt } = data;
-  const where = { userId_lab_stage: { userId, lab, stage } };
-  const known = await tx.stageProgress.findUnique({ where });
-  if (!known) await tx.stageProgress.create({ data });
-  else if (doneAt < known.doneAt) await tx.stageProgress.update({ where, data: { doneAt } });
+  const added = await tx.run(sql`
+    INSERT INTO "LessonProgress" ("userId", "lesson", "readAt") VALUES (${userId}, ${lesson}, ${readAt})
+    ON CONFLICT DO NOTHING`);
+  if (added === 0)
+    await tx.run(sql`
+      UPDATE "LessonProgress" SET "readAt" = ${readAt}
+      WHERE "userId" = ${userId} AND "lesson" = ${lesson} AND "readAt" > ${readAt}`);
+  return added;
 }
 
 async function mergeAnswer(
-  tx: Queryable,
+  tx: Statements,
   userId: string,
-  answer: {
-    lesson: string;
-    question: string;
-    options: string[];
-    correct: boolean;
-    answeredAt: Date;
-  },
+  { lesson, question, correct, ...answer }: MergeInput["quizAnswers"][number],
+  answeredAt: Date,
 ): Promise<number> {
-  const { lesson, question } = answer;
-  const where = { userId_lesson_question: { userId, lesson, question } };
-  const data = {
-    options: JSON.stringify(answer.options),
-    correct: answer.correct,
-    answeredAt: answer.answeredAt,
-  };
-  const known = await tx.quizAnswer.findUnique({ where });
-  if (!known) await tx.quizAnswer.create({ data: { userId, lesson, question, ...data } });
-  else if (answer.answeredAt > known.answeredAt) await tx.quizAnswer.update({ where, data });
-  return known ? 0 : 1;
+  const options = JSON.stringify(answer.options);
+  const added = await tx.run(sql`
+    INSERT INTO "QuizAnswer" ("userId", "lesson", "question", "options", "correct", "answeredAt")
+    VALUES (${userId}, ${lesson}, ${question}, ${options}, ${correct}, ${answeredAt})
+    ON CONFLICT DO NOTHING`);
+  if (added === 0)
+    await tx.run(sql`
+      UPDATE "QuizAnswer" SET "options" = ${options}, "correct" = ${correct}, "answeredAt" = ${answeredAt}
+      WHERE "userId" = ${userId} AND "lesson" = ${lesson} AND "question" = ${question} AND "answeredAt" < ${answeredAt}`);
+  return added;
 }

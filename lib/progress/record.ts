@@ -1,4 +1,5 @@
 import type { Database } from "@/lib/db";
+import { sql } from "@/lib/db/sql";
 import type { Report } from "@/lib/contract/report";
 import { signGrade } from "./signature";
 
@@ -55,42 +56,24 @@ export async function recordGrade(
   });
   const diverged = hasDiverged(job, report);
   const now = new Date();
-  return db.$transaction(async (tx) => {
-    const ended = await tx.submission.updateMany({
-      where: { id: submissionId, status: "running", leaseOwner: job.leaseOwner },
-      data: { status: "done", leaseOwner: null, leaseUntil: null },
-    });
-    if (ended.count !== 1) return { recorded: false, diverged };
-    await tx.grade.create({
-      data: {
-        submissionId,
-        verdict,
-        report: text,
-        traceHash: report.traceHash,
-        fuel: Math.round(report.fuel),
-        engine: report.engine,
-        signature,
-        diverged,
-        createdAt: now,
-      },
-      select: { submissionId: true },
-    });
+  return db.$sql.transaction(async (tx) => {
+    const ended = await tx.run(sql`
+      UPDATE "Submission" SET "status" = 'done', "leaseOwner" = NULL, "leaseUntil" = NULL
+      WHERE "id" = ${submissionId} AND "status" = 'running' AND "leaseOwner" = ${job.leaseOwner}`);
+    if (ended !== 1) return { recorded: false, diverged };
+    await tx.run(sql`
+      INSERT INTO "Grade" ("submissionId", "verdict", "report", "traceHash", "fuel", "engine", "signature", "diverged", "createdAt")
+      VALUES (${submissionId}, ${verdict}, ${text}, ${report.traceHash}, ${Math.round(report.fuel)}, ${report.engine},
+        ${signature}, ${diverged}, ${now})`);
     // Gradebooks read a summary of each student's grades, which is now out of date.
-    await tx.transcript.upsert({
-      where: { userId },
-      create: { userId },
-      update: { revision: { increment: 1 }, stale: true },
-      select: { userId: true },
-    });
-    if (verdict === "passed") {
-      await tx.labPass.upsert({
-        where: { userId_lab: { userId, lab } },
-        create: { userId, lab, labVersion: report.labVersion, submissionId, passedAt: now },
-        // Changes nothing, but makes the upsert one statement.
-        update: { lab },
-        select: { lab: true },
-      });
-    }
+    await tx.run(sql`
+      INSERT INTO "Transcript" AS known ("userId") VALUES (${userId})
+      ON CONFLICT ("userId") DO UPDATE SET "revision" = known."revision" + 1, "stale" = TRUE`);
+    if (verdict === "passed")
+      await tx.run(sql`
+        INSERT INTO "LabPass" ("userId", "lab", "labVersion", "submissionId", "passedAt")
+        VALUES (${userId}, ${lab}, ${report.labVersion}, ${submissionId}, ${now})
+        ON CONFLICT DO NOTHING`);
     return { recorded: true, diverged };
   });
 }

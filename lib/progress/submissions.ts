@@ -1,6 +1,7 @@
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
-import { type Database, isUniqueViolation } from "@/lib/db";
+import type { Database } from "@/lib/db";
+import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
 import type { Report, SourceFiles, Verdict } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { checkFiles, type FileLimits, hashPacked, packFiles, unpackFiles } from "./files";
@@ -38,11 +39,14 @@ export interface SubmissionView {
   readonly diverged?: boolean;
 }
 
-export interface SubmissionDetail extends SubmissionView {
+export interface SubmissionResult extends SubmissionView {
   /** Whether the grade's signature is right. */
   readonly genuine?: boolean;
-  readonly files: SourceFiles;
   readonly report?: Report;
+}
+
+export interface SubmissionDetail extends SubmissionResult {
+  readonly files: SourceFiles;
 }
 
 /** Seed of every run for the record: the same files must not pass or fail by luck, nor by a seed that was searched for. */
@@ -61,47 +65,36 @@ export async function submit(
 ): Promise<SubmissionView> {
   checkFiles(input.files, lab.fileLimits);
   const files = packFiles(filesOfLab(lab, input.files));
-  const key = {
-    userId: viewer.id,
-    lab: lab.id,
-    labVersion: lab.version,
-    filesHash: hashPacked(files),
+  const filesHash = hashPacked(files);
+  const find = async (on: Statements) => {
+    const [row] = await on.rows<Row>(sql`
+      SELECT ${rowColumns} FROM ${withGrades}
+      WHERE "userId" = ${viewer.id} AND "lab" = ${lab.id} AND "labVersion" = ${lab.version} AND "filesHash" = ${filesHash}`);
+    return row;
   };
-  const earlier = await db.submission.findUnique({
-    where: { userId_lab_labVersion_filesHash: key },
-    include: { grade: true },
-  });
-  if (earlier && earlier.grade?.verdict !== "error")
-    return viewOf(earlier.grade ? earlier : await hurry(db, earlier));
+  const earlier = await find(db.$sql);
+  if (earlier && earlier.verdict !== "error")
+    return viewOf(earlier.verdict ? earlier : await hurry(db, earlier));
   await countAttempt(db, limits.submission, viewer.id);
   await countAttempt(db, limits.submissionDay, viewer.id);
   const run = input.browserRun;
   const comparable = run !== undefined && run.labVersion === lab.version && run.seed === recordSeed;
-  try {
-    if (earlier) return viewOf(await runAgain(db, earlier));
-    const stored = await db.$transaction(async (tx) =>
-      tx.submission.create({
-        data: {
-          ...key,
-          ...(await nextTurn(tx, viewer.id)),
-          files,
-          seed: recordSeed,
-          browserTraceHash: comparable ? run.traceHash : null,
-        },
-        omit: { files: true },
-      }),
-    );
-    return viewOf({ ...stored, grade: null });
-  } catch (error) {
-    if (!isUniqueViolation(error)) throw error;
-    // The same click twice: the other request stored it.
-    return viewOf(
-      await db.submission.findUniqueOrThrow({
-        where: { userId_lab_labVersion_filesHash: key },
-        include: { grade: true },
-      }),
-    );
-  }
+  const stored = await db.$sql.transaction(async (tx) => {
+    if (earlier) await runAgain(tx, earlier.id, viewer.id);
+    else {
+      const { turn, share } = await nextTurn(tx, viewer.id);
+      // After the same click twice, the other request may have stored it.
+      await tx.run(sql`
+        INSERT INTO "Submission" ("id", "userId", "lab", "labVersion", "files", "filesHash", "seed", "browserTraceHash", "turn", "share", "createdAt")
+        VALUES (${newId()}, ${viewer.id}, ${lab.id}, ${lab.version}, ${files}, ${filesHash}, ${recordSeed},
+          ${comparable ? run.traceHash : null}, ${turn}, ${share}, ${new Date()})
+        ON CONFLICT ("userId", "lab", "labVersion", "filesHash") DO NOTHING`);
+    }
+    return find(tx);
+  });
+  // The account was deleted in the meantime.
+  if (!stored) throw new Problem("not-found");
+  return viewOf(stored);
 }
 
 /** Has a submission that waits after a failure of ours tried again now. */
@@ -113,22 +106,16 @@ async function hurry(db: Database, row: Row): Promise<Row> {
   return count === 0 ? row : { ...row, leaseUntil: null };
 }
 
-function runAgain(db: Database, { id, userId }: Row): Promise<Row> {
-  return db.$transaction(async (tx) => {
-    const removed = await tx.grade.deleteMany({ where: { submissionId: id, verdict: "error" } });
-    if (removed.count === 1)
-      await tx.submission.update({
-        where: { id },
-        data: {
-          status: "queued",
-          attempts: 0,
-          leaseOwner: null,
-          leaseUntil: null,
-          ...(await nextTurn(tx, userId)),
-        },
-      });
-    return tx.submission.findUniqueOrThrow({ where: { id }, include: { grade: true } });
-  });
+async function runAgain(tx: Statements, id: string, userId: string): Promise<void> {
+  const removed = await tx.run(
+    sql`DELETE FROM "Grade" WHERE "submissionId" = ${id} AND "verdict" = 'error'`,
+  );
+  if (removed === 0) return;
+  const { turn, share } = await nextTurn(tx, userId);
+  await tx.run(sql`
+    UPDATE "Submission" SET "status" = 'queued', "attempts" = 0, "leaseOwner" = NULL, "leaseUntil" = NULL,
+      "turn" = ${turn}, "share" = ${share}
+    WHERE "id" = ${id}`);
 }
 
 /** Exactly the lab's files: what the reader may edit is theirs, the rest is the lab's own whatever was sent. */
@@ -144,17 +131,18 @@ function filesOfLab(lab: SubmittableLab, sent: SourceFiles): SourceFiles {
   );
 }
 
-const withGrade = { grade: true } as const;
-type Row = NonNullable<Awaited<ReturnType<Database["submission"]["findUnique"]>>> & {
-  grade: GradeRow | null;
-};
-type GradeRow = NonNullable<Awaited<ReturnType<Database["grade"]["findUnique"]>>>;
-/** A row of a list: two hundred files and reports would be too much to read for it. */
-type ShortRow = Omit<Row, "files" | "grade"> & { grade: Omit<GradeRow, "report"> | null };
+const withGrades = sql`"Submission" s LEFT JOIN "Grade" g ON g."submissionId" = s."id"`;
+/** Without files and report, which are large. */
+const rowColumns = sql`"id", "lab", "labVersion", "status", "leaseUntil", s."createdAt", "verdict", g."createdAt" AS "gradedAt", "diverged"`;
 
-function viewOf(row: ShortRow): SubmissionView {
-  const { grade } = row;
-  const state = grade ? "graded" : row.status === "running" ? "running" : "queued";
+type Row = Pick<SubmissionView, "id" | "lab" | "labVersion"> & {
+  status: string;
+  leaseUntil: Date | null;
+  createdAt: Date;
+} & ({ verdict: null } | { verdict: Verdict; gradedAt: Date; diverged: boolean });
+
+function viewOf(row: Row): SubmissionView {
+  const state = row.verdict ? "graded" : row.status === "running" ? "running" : "queued";
   return {
     id: row.id,
     lab: row.lab,
@@ -162,10 +150,10 @@ function viewOf(row: ShortRow): SubmissionView {
     state,
     at: row.createdAt.getTime(),
     ...(state === "queued" && row.leaseUntil && { delayed: true as const }),
-    ...(grade && {
-      verdict: grade.verdict as Verdict,
-      gradedAt: grade.createdAt.getTime(),
-      diverged: grade.diverged,
+    ...(row.verdict && {
+      verdict: row.verdict,
+      gradedAt: row.gradedAt.getTime(),
+      diverged: row.diverged,
     }),
   };
 }
@@ -176,47 +164,47 @@ export async function listSubmissions(
   viewer: Viewer,
   lab?: string,
 ): Promise<readonly SubmissionView[]> {
-  const rows = await db.submission.findMany({
-    where: { userId: viewer.id, ...(lab && { lab }) },
-    orderBy: [{ createdAt: "desc" }, { id: "desc" }],
-    take: 200,
-    omit: { files: true },
-    include: { grade: { omit: { report: true } } },
-  });
-  return rows.map((row) => viewOf(row));
+  const rows = await db.$sql.rows<Row>(sql`
+    SELECT ${rowColumns} FROM ${withGrades}
+    WHERE "userId" = ${viewer.id} ${lab ? sql`AND "lab" = ${lab}` : nothing}
+    ORDER BY s."createdAt" DESC, "id" DESC LIMIT 200`);
+  return rows.map(viewOf);
 }
 
-/** One of the viewer's submissions with files and report; throws `not-found` for anybody else's. */
+/** One of the viewer's submissions with its report; throws `not-found` for anybody else's. */
+export async function getResult(
+  db: Database,
+  viewer: Viewer,
+  gradeKey: string,
+  id: string,
+): Promise<SubmissionResult> {
+  const [row] = await db.$sql.rows<
+    Row & { filesHash: string; report: string; signature: string }
+  >(sql`
+    SELECT ${rowColumns}, "filesHash", "report", "signature" FROM ${withGrades}
+    WHERE "id" = ${id} AND "userId" = ${viewer.id}`);
+  if (!row) throw new Problem("not-found");
+  if (row.verdict === null) return viewOf(row);
+  const signed = { ...row, submissionId: id, userId: viewer.id };
+  return {
+    ...viewOf(row),
+    genuine: gradeIsGenuine(gradeKey, signed, row.signature),
+    report: JSON.parse(row.report) as Report,
+  };
+}
+
+/** As {@link getResult}, with the files. */
 export async function getSubmission(
   db: Database,
   viewer: Viewer,
   gradeKey: string,
   id: string,
 ): Promise<SubmissionDetail> {
-  const row = await db.submission.findFirst({
-    where: { id, userId: viewer.id },
-    include: withGrade,
-  });
+  const [row] = await db.$sql.rows<{ files: string }>(
+    sql`SELECT "files" FROM "Submission" WHERE "id" = ${id} AND "userId" = ${viewer.id}`,
+  );
   if (!row) throw new Problem("not-found");
-  const { grade } = row;
-  return {
-    ...viewOf(row),
-    files: unpackFiles(row.files),
-    ...(grade && {
-      genuine: gradeIsGenuine(
-        gradeKey,
-        {
-          ...grade,
-          submissionId: row.id,
-          userId: row.userId,
-          lab: row.lab,
-          filesHash: row.filesHash,
-        },
-        grade.signature,
-      ),
-      report: JSON.parse(grade.report) as Report,
-    }),
-  };
+  return { ...(await getResult(db, viewer, gradeKey, id)), files: unpackFiles(row.files) };
 }
 
 export interface Divergence {

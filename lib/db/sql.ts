@@ -1,0 +1,114 @@
+import { createHash, randomBytes } from "node:crypto";
+import { empty, type Sql, sqltag } from "@prisma/client/runtime/client";
+import {
+  type ColumnType,
+  ColumnTypeEnum,
+  type SqlDriverAdapter,
+  type SqlQuery,
+  type SqlQueryable,
+} from "@prisma/driver-adapter-utils";
+import { readTime } from "./time";
+
+/** Stands for a part of a statement that is left out. */
+export const nothing = empty;
+
+/** A statement, or a part of one, in SQL that both databases accept. Values become parameters. */
+export const sql: (
+  text: TemplateStringsArray,
+  ...values: (string | number | boolean | Date | null | Sql)[]
+) => Sql = sqltag;
+
+/**
+ * Runs statements on Prisma's connection, but not through its client, which costs several times as
+ * much as a simple statement. For what every student does all the time; docs/data.md has the rules.
+ */
+export interface Statements {
+  rows<Row>(statement: Sql): Promise<Row[]>;
+  /** Resolves to the number of rows that it changed. */
+  run(statement: Sql): Promise<number>;
+}
+
+export interface SqlClient extends Statements {
+  transaction<T>(work: (tx: Statements) => Promise<T>): Promise<T>;
+}
+
+export function sqlClient(connect: () => SqlDriverAdapter | Promise<SqlDriverAdapter>): SqlClient {
+  return {
+    ...statementsOn(connect),
+    async transaction(work) {
+      const transaction = await (await connect()).startTransaction();
+      const tx = statementsOn(() => transaction);
+      // PostgreSQL's adapter only frees the connection, and leaves the last statement to its caller.
+      const endsItself = transaction.options.usePhantomQuery;
+      let result;
+      try {
+        result = await work(tx);
+        if (!endsItself) await tx.run(sql`COMMIT`);
+      } catch (error) {
+        // If the connection is lost, the first error says more.
+        if (!endsItself) await tx.run(sql`ROLLBACK`).catch(() => undefined);
+        await transaction.rollback();
+        throw error;
+      }
+      await transaction.commit();
+      return result;
+    },
+  };
+}
+
+function statementsOn(connect: () => SqlQueryable | Promise<SqlQueryable>): Statements {
+  return {
+    async rows<Row>(statement: Sql) {
+      const on = await connect();
+      const { columnNames, columnTypes, rows } = await on.queryRaw(queryOf(statement, on));
+      return rows.map((values) => {
+        const row: Record<string, unknown> = {};
+        columnNames.forEach((name, at) => (row[name] = readValue(values[at], columnTypes[at])));
+        return row as Row;
+      });
+    },
+    async run(statement) {
+      const on = await connect();
+      return on.executeRaw(queryOf(statement, on));
+    },
+  };
+}
+
+/** A query that PostgreSQL prepares once for each connection, under this name. */
+export interface NamedQuery extends SqlQuery {
+  readonly name?: string;
+}
+
+const byValue = { scalarType: "unknown", arity: "scalar" } as const;
+
+function queryOf(statement: Sql, { provider }: SqlQueryable): NamedQuery {
+  const args = statement.values;
+  const argTypes = args.map(() => byValue);
+  if (provider === "sqlite") return { sql: statement.sql, args, argTypes };
+  const { text } = statement;
+  return { sql: text, args, argTypes, name: nameOf(text) };
+}
+
+const names = new Map<string, string>();
+
+/** A digest, since each of Next's bundles has its own copy of this module, and they share the connections. */
+function nameOf(text: string): string {
+  let name = names.get(text);
+  if (!name) names.set(text, (name = createHash("sha256").update(text).digest("base64url")));
+  return name;
+}
+
+function readValue(value: unknown, type: ColumnType | undefined): unknown {
+  if (value === null) return null;
+  if (type === ColumnTypeEnum.DateTime) return readTime(value as string);
+  if (type === ColumnTypeEnum.Boolean) return Boolean(value);
+  return type === ColumnTypeEnum.Int64 ? Number(value) : value;
+}
+
+let ids = 0;
+
+/** An id for a new row, where Prisma's client would make a cuid. Like those, later ones sort last. */
+export function newId(): string {
+  const count = (ids++ % 36 ** 4).toString(36).padStart(4, "0");
+  return `c${Date.now().toString(36)}${count}${randomBytes(6).toString("hex")}`;
+}
