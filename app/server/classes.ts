@@ -38,7 +38,7 @@ export function siteOrigin(headers: Headers): string {
     .origin;
 }
 
-export function askedLocale(request: Request, viewer: Viewer): Locale {
+export function askedLocale(request: Pick<Request, "headers" | "url">, viewer: Viewer): Locale {
   const asked = new URL(request.url).searchParams.get("locale") ?? "";
   return isLocale(asked) ? asked : viewer.locale;
 }

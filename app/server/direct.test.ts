@@ -30,5 +30,5 @@ it("an answer carries what every answer carries", async () => {
     "/api/progress",
   )?.(new Request("http://localhost/api/progress"));
   expect(answer?.status).toBe(401);
-  expect(answer?.headers.get("x-content-type-options")).toBe("nosniff");
+  expect(answer?.headers).toContainEqual(["x-content-type-options", "nosniff"]);
 });

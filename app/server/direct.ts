@@ -8,6 +8,7 @@ import { cookieOf } from "@/lib/auth/session-cookie";
 import { environment } from "@/lib/config";
 import { securityHeaders } from "@/lib/config/security-headers";
 import { isHttps, nameSite } from "@/lib/config/site-address";
+import type { Exchange, Incoming, Outgoing } from "@/lib/server/exchange";
 import { NextResponse } from "next/server";
 import type { Handler } from "./json-route";
 import { visitCookies } from "./visit-cookies";
@@ -31,7 +32,8 @@ export const directPaths = routes.map(([path]) => path);
 export function directAnswer(
   method: string,
   pathname: string,
-): ((request: Request) => Promise<Response>) | undefined {
+): Exchange | undefined {
+  if (!pathname.startsWith("/api/")) return undefined;
   for (const [path, handlers] of routes) {
     const params = match(path, pathname);
     const handler = Object.hasOwn(handlers, method) ? handlers[method] : undefined;
@@ -57,17 +59,24 @@ function match(pattern: string, pathname: string): Record<string, string> | unde
 
 /** What proxy.ts does for the framework's routes. */
 async function answer(
-  request: Request,
+  request: Incoming,
   handler: Handler,
   params: Record<string, string>,
-): Promise<Response> {
+): Promise<Outgoing> {
   const { NEXTAUTH_URL: configured } = environment();
   nameSite(request.headers, configured);
-  const response = await handler(request, { params: Promise.resolve(params) });
-  for (const [name, value] of Object.entries(securityHeaders)) response.headers.set(name, value);
+  const { status, headers, body } = await handler.direct(request, params);
   const cookies = await visitCookies(cookieOf(request), isHttps(request.headers, configured));
-  if (cookies.length === 0) return response;
-  const visited = new NextResponse(response.body, response);
-  for (const each of cookies) visited.cookies.set(each);
-  return visited;
+  return {
+    status,
+    headers: [...headers, ...Object.entries(securityHeaders), ...cookieHeaders(cookies)],
+    body,
+  };
+}
+
+function cookieHeaders(cookies: Awaited<ReturnType<typeof visitCookies>>) {
+  if (cookies.length === 0) return [];
+  const written = new NextResponse();
+  for (const each of cookies) written.cookies.set(each);
+  return written.headers.getSetCookie().map((cookie) => ["set-cookie", cookie] as const);
 }

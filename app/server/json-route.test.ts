@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it, vi } from "vitest";
 import { Problem } from "@/lib/i18n/problem";
-import { checkSameSite, problemResponse, readJson } from "./json-route";
+import { checkSameSite, problemAnswer, readJson } from "./json-route";
 
 const said = vi.spyOn(console, "warn").mockImplementation(() => undefined);
 afterAll(() => said.mockRestore());
@@ -111,7 +111,8 @@ describe("what a request says", () => {
 
 describe("an error's answer", () => {
   it("has a status, a code and words in both languages", async () => {
-    const response = problemResponse(new Problem("too-many-requests", { retryAfter: 12 }));
+    const answer = problemAnswer(new Problem("too-many-requests", { retryAfter: 12 }));
+const response = new Response(answer.body, answer);
     expect([response.status, response.headers.get("retry-after")]).toEqual([429, "12"]);
     expect(await response.json()).toMatchObject({
       code: "too-many-requests",

@@ -4,17 +4,23 @@ import { environment } from "@/lib/config";
 import { isOwnOrigin } from "@/lib/config/site-address";
 import { outageOf } from "@/lib/db/outage";
 import { Problem } from "@/lib/i18n/problem";
+import type { Incoming, Outgoing } from "@/lib/server/exchange";
 import { requestId } from "@/lib/server/request-id";
 import { serverReady } from "./startup";
 
 /** Of JSON, where a character of source may take six. */
 const usualMaxBytes = 1_300_000;
 
-type Context = { readonly params: Promise<Record<string, string | string[] | undefined>> };
-export type Handler = (request: Request, context: Context) => Promise<Response>;
+type Params = Readonly<Record<string, string | string[] | undefined>>;
+
+/** A route as the framework calls it. Our own server calls `direct` (direct.ts), which does the same work. */
+export interface Handler {
+  (request: Request, context: { readonly params: Promise<Params> }): Promise<Response>;
+  readonly direct: (request: Incoming, params: Params) => Promise<Outgoing>;
+}
 
 interface Asked<Body, Who> {
-  readonly request: Request;
+  readonly request: Incoming;
   readonly viewer: Who;
   readonly body: Body;
   /** A part of the path, such as the `[lab]` of `drafts/[lab]`. */
@@ -23,12 +29,12 @@ interface Asked<Body, Who> {
 
 /** A route that only reads, for somebody signed in. */
 export function read(answer: (asked: Asked<undefined, Viewer>) => Promise<unknown>): Handler {
-  return guarded(async (request, context) =>
+  return guarded(async (request, param) =>
     answer({
       request,
       viewer: await signedIn(request),
       body: undefined,
-      param: await paramsOf(context),
+      param,
     }),
   );
 }
@@ -39,14 +45,14 @@ export function change<Schema extends z.ZodType>(
   answer: (asked: Asked<z.infer<Schema>, Viewer>) => Promise<unknown>,
   maxBytes = usualMaxBytes,
 ): Handler {
-  return guarded(async (request, context) => {
+  return guarded(async (request, param) => {
     checkSameSite(request);
     const viewer = await signedIn(request);
     return answer({
       request,
       viewer,
       body: schema.parse(await readJson(request, maxBytes)),
-      param: await paramsOf(context),
+      param,
     });
   });
 }
@@ -56,40 +62,60 @@ export function changeByAnybody<Schema extends z.ZodType>(
   schema: Schema,
   answer: (asked: Asked<z.infer<Schema>, Viewer | null>) => Promise<unknown>,
 ): Handler {
-  return guarded(async (request, context) => {
+  return guarded(async (request, param) => {
     checkSameSite(request);
     return answer({
       request,
       viewer: await viewerOfRequest(request),
       body: schema.parse(await readJson(request, usualMaxBytes)),
-      param: await paramsOf(context),
+      param,
     });
   });
 }
 
 /** Answers with JSON (or the Response that was made); a Problem becomes its status, code and words in both languages. */
-export function guarded(answer: Answer): Handler {
-  return async (request, context) => {
+export function guarded(
+  answer: (request: Incoming, param: (name: string) => string) => Promise<unknown>,
+): Handler {
+  async function direct(request: Incoming, params: Params): Promise<Response | JsonAnswer> {
     try {
       await serverReady();
-      const result = await answer(request, context);
-      return result instanceof Response ? result : json(result ?? {}, 200);
+      const result = await answer(request, (name) => paramOf(params, name));
+      return result instanceof Response || result instanceof JsonAnswer
+        ? result
+        : json(result ?? {}, 200);
     } catch (error) {
-      return problemResponse(error, request);
+      return problemAnswer(error, request);
     }
+  }
+  const handler = async (request: Request, { params }: { params: Promise<Params> }) => {
+    const made = await direct(request, await params);
+    return made instanceof Response ? made : new Response(made.body, made);
   };
-}
-type Answer = (request: Request, context: Context) => Promise<unknown>;
-
-export function json(
-  value: unknown,
-  status: number,
-  headers: Record<string, string> = {},
-): Response {
-  return Response.json(value, { status, headers: { "cache-control": "no-store", ...headers } });
+  return Object.assign(handler, { direct });
 }
 
-export function problemResponse(error: unknown, request?: Request): Response {
+class JsonAnswer implements Outgoing {
+  readonly status: number;
+  readonly headers: [string, string][];
+  readonly body: string;
+
+  constructor(value: unknown, status: number, headers: Record<string, string>) {
+    this.status = status;
+    this.headers = Object.entries({
+      "content-type": "application/json",
+      "cache-control": "no-store",
+      ...headers,
+    });
+    this.body = JSON.stringify(value);
+  }
+}
+
+export function json(value: unknown, status: number, headers: Record<string, string> = {}): JsonAnswer {
+  return new JsonAnswer(value, status, headers);
+}
+
+export function problemAnswer(error: unknown, request?: Incoming): JsonAnswer {
   const problem =
     error instanceof Problem
       ? error
@@ -107,26 +133,23 @@ export function problemResponse(error: unknown, request?: Request): Response {
 }
 
 /** Logs the error. The answer carries the request's id, so a host can find the log line. */
-function ourFailure(error: unknown, request: Request | undefined): Problem {
+function ourFailure(error: unknown, request: Incoming | undefined): Problem {
   const id = requestId(request?.headers.get("x-request-id"));
   const path = request && new URL(request.url).pathname;
   console.error("request failed", { requestId: id, method: request?.method, path }, error);
   return new Problem(outageOf(error) ?? "internal", { requestId: id });
 }
 
-async function signedIn(request: Request): Promise<Viewer> {
+async function signedIn(request: Incoming): Promise<Viewer> {
   const viewer = await viewerOfRequest(request);
   if (!viewer) throw new Problem("sign-in-required");
   return viewer;
 }
 
-async function paramsOf(context: Context): Promise<(name: string) => string> {
-  const params = await context.params;
-  return (name) => {
-    const value = params[name];
-    if (typeof value !== "string" || value.includes("\0")) throw new Problem("not-found");
-    return value;
-  };
+function paramOf(params: Params, name: string): string {
+  const value = params[name];
+  if (typeof value !== "string" || value.includes("\0")) throw new Problem("not-found");
+  return value;
 }
 
 /**
@@ -134,7 +157,7 @@ async function paramsOf(context: Context): Promise<(name: string) => string> {
  * out, Origin; a JSON content type besides, which a form cannot send. A program that sends neither header has no cookies of
  * anybody else to abuse.
  */
-export function checkSameSite(request: Request, configured = environment().NEXTAUTH_URL): void {
+export function checkSameSite(request: Incoming, configured = environment().NEXTAUTH_URL): void {
   const { headers } = request;
   const site = headers.get("sec-fetch-site");
   const origin = headers.get("origin");
@@ -166,7 +189,7 @@ function tellHost(origin: string, headers: Headers, configured: string | undefin
 const escapedNul = /(?<!\\)(?:\\\\)*\\u0000/;
 
 /** Reads at most so many bytes, whatever the length that was announced. */
-export async function readBytes(request: Request, maxBytes: number): Promise<Buffer> {
+export async function readBytes(request: Incoming, maxBytes: number): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   for await (const chunk of (request.body ?? []) as AsyncIterable<Uint8Array>) {
@@ -177,10 +200,12 @@ export async function readBytes(request: Request, maxBytes: number): Promise<Buf
   return Buffer.concat(chunks);
 }
 
-export async function readJson(request: Request, maxBytes: number): Promise<unknown> {
+const utf8 = new TextDecoder("utf-8", { fatal: true });
+
+export async function readJson(request: Incoming, maxBytes: number): Promise<unknown> {
   const bytes = await readBytes(request, maxBytes);
   try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    const text = utf8.decode(bytes);
     if (!text.includes("\\u0000") || !escapedNul.test(text)) return JSON.parse(text);
   } catch {
     // Said below.

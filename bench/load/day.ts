@@ -19,7 +19,8 @@ export interface Outcome {
 const lab = "workqueue";
 const pages = ["/en/learn/workqueue", "/zh/learn/informer", "/en/labs/workqueue", "/en"];
 const compressed = { "accept-encoding": "gzip, deflate, br" };
-const agent = new Agent({ keepAlive: true, maxSockets: Infinity });
+/** Browsers keep their connections, too. */
+const agent = new Agent({ keepAlive: true, maxFreeSockets: Infinity });
 
 interface Answer {
   readonly status: number;
@@ -32,7 +33,7 @@ export async function pagesAlone(url: string): Promise<number[]> {
   for (let round = 0; round < 50; round++)
     for (const page of pages) {
       const begun = performance.now();
-      const { status } = await send(url + page, "GET", compressed);
+      const { status } = await send(new URL(url), page, "GET", compressed);
       if (status !== 200) throw new Error(`${page} was answered with ${status}.`);
       times.push(performance.now() - begun);
     }
@@ -41,17 +42,16 @@ export async function pagesAlone(url: string): Promise<number[]> {
 
 /** Times of one person's saves, one after another, on a site where nothing else happens. It also warms the server up. */
 export async function savesAlone(root: string, url: string, { cookie }: Person): Promise<number[]> {
-  const solution = solutionOf(root);
+  const saveOf = bodies({ device: "bench" }, solutionOf(root), "queue.ts");
   const times: number[] = [];
   // As many as one person may make in a minute.
   for (let revision = 0; revision < 240; revision++) {
-    const files = { ...solution, "queue.ts": `${solution["queue.ts"]}// ${revision}` };
     const begun = performance.now();
     const { status } = await send(
-      `${url}/api/drafts/${lab}`,
+      new URL(url), `/api/drafts/${lab}`,
       "PUT",
       { cookie, "if-match": `"${revision}"` },
-      { files, device: "bench" },
+      saveOf(String(revision)),
     );
     if (status !== 200) throw new Error(`A save was answered with ${status}.`);
     times.push(performance.now() - begun);
@@ -97,18 +97,17 @@ export async function work(
       await sleep(Math.min(ms - (performance.now() - begun), until - performance.now()));
     }
   }
-  const edited = (text: string): SourceFiles => ({
-    ...solution,
-    [file]: `${solution[file]}\n// ${text}\n`,
-  });
+  const saveOf = bodies({ device: "bench" }, solution, file);
+  const submissionOf = bodies({ lab }, solution, file);
+  const site = new URL(url);
 
   await Promise.all(
     people.map(async (person, number) => {
-      const ask = (method: string, at: string, body?: object, headers = {}) =>
-        send(url + at, method, { cookie: person.cookie, ...headers }, body);
+      const ask = (method: string, at: string, body?: Buffer, headers = {}) =>
+        send(site, at, method, { cookie: person.cookie, ...headers }, body);
       let turn = number;
       let revision = 0;
-      let acknowledged: SourceFiles | undefined;
+      let acknowledged: string | undefined;
       await Promise.all([
         every(10_000, async () => {
           await timed("page", () =>
@@ -116,23 +115,23 @@ export async function work(
           );
         }),
         every(5_000, async () => {
-          const files = edited(`${number} at ${Date.now()}`);
+          const comment = `${number} at ${Date.now()}`;
           const answer = await timed("save", () =>
             ask(
               "PUT",
               `/api/drafts/${lab}`,
-              { files, device: "bench" },
+saveOf(comment),
               { "if-match": `"${revision}"` },
             ),
           );
           if (answer?.status !== 200) return;
           revision = (JSON.parse(answer.text) as { revision: number }).revision;
-          acknowledged = files;
+          acknowledged = comment;
         }),
         every(60_000, async () => {
           const begun = performance.now();
           const answer = await timed("submit", () =>
-            ask("POST", "/api/submissions", { lab, files: edited(`${number}, ${Date.now()}`) }),
+            ask("POST", "/api/submissions", submissionOf(`${number}, ${Date.now()}`)),
           );
           if (answer?.status !== 202) return;
           const { id } = (JSON.parse(answer.text) as { submission: { id: string } }).submission;
@@ -148,7 +147,7 @@ export async function work(
       if (!acknowledged) return;
       const { text } = await ask("GET", `/api/drafts/${lab}`);
       const { draft } = JSON.parse(text) as { draft: { files: SourceFiles } };
-      if (draft.files[file] !== acknowledged[file]) lost += 1;
+      if (draft.files[file] !== `${solution[file]}\n// ${acknowledged}\n`) lost += 1;
     }),
   );
   agent.destroy();
@@ -165,35 +164,39 @@ export function solutionOf(root: string): SourceFiles {
   return { ...starter, ...Object.fromEntries(written.map((name) => [name, read(name)])) };
 }
 
+/** Makes bodies that differ in a comment at the end of one file. All the rest is encoded once. */
+function bodies(fields: object, files: SourceFiles, file: string): (comment: string) => Buffer {
+  const [before, after] = JSON.stringify({
+    ...fields,
+    files: { ...files, [file]: `${files[file]}\n// <comment>\n` },
+  })
+    .split("<comment>")
+    .map((part) => Buffer.from(part)) as [Buffer, Buffer];
+  return (comment) => Buffer.concat([before, Buffer.from(comment), after]);
+}
+
 /** `fetch` would cost more than the answers that are measured, on the same processor. */
 function send(
-  url: string,
+  { hostname, port }: URL,
+  path: string,
   method: string,
-  headers: Readonly<Record<string, string>>,
-  body?: object,
+  own: Readonly<Record<string, string>>,
+  body?: Buffer,
 ): Promise<Answer> {
+  const headers = { ...own, ...(body && { "content-type": "application/json" }) };
   return new Promise((resolve, reject) => {
-    const sent = request(
-      url,
-      {
-        agent,
-        method,
-        headers: { ...headers, ...(body && { "content-type": "application/json" }) },
-      },
-      (response) => {
-        const chunks: Buffer[] = [];
-        response.on("data", (chunk: Buffer) => chunks.push(chunk));
-        response.on("error", reject);
-        response.on("end", () =>
-          resolve({
-            status: response.statusCode ?? 0,
-            text: response.headers["content-encoding"] ? "" : Buffer.concat(chunks).toString(),
-          }),
-        );
-      },
-    );
+    const sent = request({ agent, hostname, port, path, method, headers }, (response) => {
+      const chunks: Buffer[] = [];
+      // Pages are received whole, but nobody reads them.
+      if (response.headers["content-encoding"]) response.resume();
+      else response.on("data", (chunk: Buffer) => chunks.push(chunk));
+      response.on("error", reject);
+      response.on("end", () =>
+        resolve({ status: response.statusCode ?? 0, text: Buffer.concat(chunks).toString() }),
+      );
+    });
     sent.on("error", reject);
-    sent.end(body && JSON.stringify(body));
+    sent.end(body);
   });
 }
 

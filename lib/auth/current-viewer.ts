@@ -18,7 +18,7 @@ export const getViewer: () => Promise<Viewer | null> = cache(async () => {
 });
 
 /** Who sends this request, for routes. */
-export async function viewerOfRequest(request: Request): Promise<Viewer | null> {
+export async function viewerOfRequest(request: Pick<Request, "method" | "url" | "headers">): Promise<Viewer | null> {
   const https = isHttps(request.headers, environment().NEXTAUTH_URL);
   const claim = (await sessionClaim(cookieOf(request), https)) ?? (await terminalClaim(request));
   return claim && viewerOfSession(database(), claim);

@@ -11,7 +11,7 @@ const renewAfterSeconds = 24 * 60 * 60;
 export type CookieOf = (name: string) => string | undefined;
 
 /** The cookies that a request came with. */
-export function cookieOf(request: Request): CookieOf {
+export function cookieOf(request: Pick<Request, "headers">): CookieOf {
   const pairs = (request.headers.get("cookie") ?? "").split(/;\s*/);
   return (name) => pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1);
 }

@@ -9,6 +9,7 @@ import { setFlagsFromString } from "node:v8";
 import type next from "next";
 import { type Environment, readEnvironment } from "@/lib/config/environment";
 import { processCounts } from "@/lib/config/machine";
+import type { Exchange } from "./exchange";
 import { listen, listenWhenFree, siteServer, type Answer } from "./http";
 import { keptPages } from "./kept-pages";
 import { structuredConsole } from "./log";
@@ -25,7 +26,7 @@ const site = globalThis as typeof globalThis & {
   reconcileDirect?: (
     method: string,
     pathname: string,
-  ) => ((request: Request) => Promise<Response>) | undefined;
+  ) => Exchange | undefined;
 };
 
 // On a machine with plenty of memory, V8 lets garbage grow to three times the live heap.

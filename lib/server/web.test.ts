@@ -1,14 +1,16 @@
 import { once } from "node:events";
 import { get, request, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { json, text } from "node:stream/consumers";
 import { afterEach, expect, it } from "vitest";
+import type { Exchange } from "./exchange";
 import { listen, siteServer } from "./http";
 import { answerAsWeb } from "./web";
 
 let server: Server | undefined;
 afterEach(() => server?.close());
 
-async function serve(answer: (request: Request) => Promise<Response>): Promise<string> {
+async function serve(answer: Exchange): Promise<string> {
   server = siteServer((incoming, outgoing) => answerAsWeb(answer, incoming, outgoing), {
     trustProxy: false,
   });
@@ -25,7 +27,7 @@ it("a request arrives whole, and so does the answer, each cookie by itself", asy
       {
         method: asked.method,
         path: new URL(asked.url).pathname + new URL(asked.url).search,
-        sent: await asked.json(),
+        sent: await json(asked.body as AsyncIterable<Uint8Array>),
         ifMatch: asked.headers.get("if-match"),
         host: asked.headers.get("x-forwarded-host"),
         protocol: asked.headers.get("x-forwarded-proto"),
@@ -74,7 +76,7 @@ it("events come as they happen, and the answer learns when nobody listens any mo
 });
 
 it("somebody who leaves in the middle of what they send harms nobody", async () => {
-  const url = await serve(async (asked) => new Response(await asked.text().catch(() => "cut")));
+  const url = await serve(async (asked) => ({ status: 200, headers: [], body: await text(asked.body as AsyncIterable<Uint8Array>).catch(() => "cut") }));
   const cut = request(url, { method: "POST", headers: { "content-length": "1000" } });
   cut.on("error", () => undefined);
   cut.write("half");

@@ -1,43 +1,58 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { pipeline } from "node:stream/promises";
+import type { Exchange, Incoming } from "./exchange";
 
-/** Answers a request of Node's server with a function of the web's `Request` and `Response`, which is how routes are written. */
+/** Answers a request of Node's server with a route's function. */
 export async function answerAsWeb(
-  answer: (request: Request) => Promise<Response>,
+  answer: Exchange,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
 ): Promise<void> {
-  const gone = new AbortController();
-  outgoing.once("close", () => outgoing.writableFinished || gone.abort());
-  const response = await answer(requestOf(incoming, gone.signal));
-  const cookies = response.headers.getSetCookie();
-  outgoing.statusCode = response.status;
-  for (const [name, value] of response.headers)
-    if (name !== "set-cookie") outgoing.setHeader(name, value);
-  if (cookies.length > 0) outgoing.setHeader("set-cookie", cookies);
-  if (response.body && response.headers.get("content-type")?.startsWith("text/event-stream")) {
-    outgoing.flushHeaders();
-    // It fails when nobody listens any more, which is how most of them end.
-    await pipeline(response.body, outgoing).catch(() => undefined);
-  } else outgoing.end(Buffer.from(await response.arrayBuffer()));
+  const { status, headers, body } = await answer(new NodeRequest(incoming, outgoing));
+  outgoing.statusCode = status;
+  for (const [name, value] of headers) outgoing.appendHeader(name, value);
+  if (body === null || typeof body === "string") outgoing.end(body);
+  else await stream(body, outgoing);
 }
 
-function requestOf(incoming: IncomingMessage, signal: AbortSignal): Request {
-  const headers = new Headers();
-  for (const [name, value] of Object.entries(incoming.headers))
-    if (value !== undefined) headers.set(name, Array.isArray(value) ? value.join(", ") : value);
-  // As the framework fills them in for what comes without a proxy.
-  if (!headers.has("x-forwarded-proto")) headers.set("x-forwarded-proto", "http");
-  if (!headers.has("x-forwarded-host")) headers.set("x-forwarded-host", headers.get("host") ?? "");
-  const method = incoming.method ?? "GET";
-  return new Request(new URL(incoming.url ?? "/", "http://localhost"), {
-    method,
-    headers,
-    signal,
-    ...(method !== "GET" && {
-      // Any sequence of bytes will do, which the type does not say.
-      body: incoming as unknown as ReadableStream,
-      duplex: "half",
-    }),
-  });
+/** Sends events as they come. There are few of them, so nothing waits for a slow reader. */
+async function stream(body: ReadableStream<Uint8Array>, outgoing: ServerResponse): Promise<void> {
+  const reader = body.getReader();
+  whenGone(outgoing, () => void reader.cancel().catch(() => undefined));
+  for (let next = await reader.read(); !next.done; next = await reader.read())
+    outgoing.write(next.value);
+  outgoing.end();
+}
+
+function whenGone(outgoing: ServerResponse, act: () => void): void {
+  if (outgoing.destroyed) act();
+  else outgoing.once("close", () => outgoing.writableFinished || act());
+}
+
+class NodeRequest implements Incoming {
+  readonly method: string;
+  readonly url: string;
+  readonly headers = new Headers();
+  readonly body: IncomingMessage;
+  readonly #outgoing: ServerResponse;
+  #gone: AbortController | undefined;
+
+  constructor(incoming: IncomingMessage, outgoing: ServerResponse) {
+    this.method = incoming.method ?? "GET";
+    this.url = `http://localhost${incoming.url}`;
+    this.body = incoming;
+    this.#outgoing = outgoing;
+    // As the framework fills them in for what comes without a proxy.
+    const direct = { "x-forwarded-proto": "http", "x-forwarded-host": incoming.headers.host ?? "" };
+    for (const [name, value] of Object.entries({ ...direct, ...incoming.headers }))
+      this.headers.set(name, String(value));
+  }
+
+  /** Made on demand: few routes want it. */
+  get signal(): AbortSignal {
+    if (!this.#gone) {
+      const gone = (this.#gone = new AbortController());
+      whenGone(this.#outgoing, () => gone.abort());
+    }
+    return this.#gone.signal;
+  }
 }

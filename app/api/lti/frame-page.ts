@@ -7,6 +7,7 @@ import { randomSecret } from "@/lib/classes/lti/tickets";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";
 import { Problem } from "@/lib/i18n/problem";
+import type { Incoming } from "@/lib/server/exchange";
 
 /** Ties a launch to the browser that started it. */
 export const browserCookie = "reconcile-lti";
@@ -50,7 +51,7 @@ export function seeOther(location: string): Response {
 
 /** A step of a launch: it reads a query or a form, and explains a refusal on a page. */
 export function launchStep(
-  answer: (params: URLSearchParams, request: Request) => Promise<Response>,
+  answer: (params: URLSearchParams, request: Incoming) => Promise<Response>,
 ): Handler {
   return guarded(async (request) => {
     try {

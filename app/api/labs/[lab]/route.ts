@@ -5,8 +5,8 @@ import { guarded } from "@/app/server/json-route";
 import { requireLab } from "@/app/server/labs";
 
 /** A lab for `reconcile get`. It is public, like the lab's page. */
-export const GET = guarded(async (request, { params }) => {
-  const lab = await requireLab(String((await params).lab));
+export const GET = guarded(async (request, param) => {
+  const lab = await requireLab(param("lab"));
   const locale = new URL(request.url).searchParams.get("lang") === "zh" ? "zh" : "en";
   return labKit(diskFiles(projectRoot()), lab, locale);
 });
