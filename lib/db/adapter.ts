@@ -10,6 +10,10 @@ export interface DatabaseTarget {
   readonly url: string;
 }
 
+/** PostgreSQL compresses each draft that is saved, by default with a slow method. Does nothing where it has no lz4, or the host has chosen. */
+const preferLz4 = `SELECT set_config(name, 'lz4', false) FROM pg_settings
+  WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)`;
+
 export function adapterFor(target: DatabaseTarget): SqlMigrationAwareDriverAdapterFactory {
   return target.provider === "sqlite"
     ? new SqliteAdapter(target.url)
@@ -20,6 +24,7 @@ export function adapterFor(target: DatabaseTarget): SqlMigrationAwareDriverAdapt
           connectionTimeoutMillis: 30_000,
           keepAlive: true,
           application_name: "reconcile",
+          onConnect: (client) => client.query(preferLz4),
         },
         // Prisma's own queries have no name: their texts vary without bound.
         { statementNameGenerator: (query: NamedQuery) => query.name ?? "" },

@@ -126,6 +126,14 @@ onEachDatabase("drafts", (databases) => {
     ]);
   });
 
+  it("start anew when the revision they build on is gone", async () => {
+    const db = await databases.fresh();
+    const viewer = await person(db);
+    const save = { lab: "queue", files: files("1"), base: 7, device: "one" };
+    expect(await saveDraft(db, viewer, save)).toMatchObject({ result: "saved", revision: 1 });
+    expect(await getDraft(db, viewer, "queue")).toMatchObject({ revision: 1, files: files("1") });
+  });
+
   it("are one statement to save while somebody types, and no copy is written", async () => {
     const db = await databases.fresh();
     const viewer = await person(db);
