@@ -10,13 +10,16 @@ import type { SourceFiles } from "@/lib/contract/report";
 
 const files = () => diskFiles(projectRoot());
 
-let builtLabs: Promise<ReadonlyMap<string, LabManifest>> | undefined;
+// Megabytes of starters: pages, routes and instrumentation are bundled apart, and each would keep its own copy.
+const shared = globalThis as typeof globalThis & {
+  reconcileLabs?: Promise<ReadonlyMap<string, LabManifest>> | undefined;
+};
 
 /** All labs that have been built, by id. They change only under `npm run dev`; a site that runs reads them once, since each save asks for one. */
 function labs(): Promise<ReadonlyMap<string, LabManifest>> {
   if (process.env.NODE_ENV !== "production") return readLabs();
-  return (builtLabs ??= readLabs().catch((error: unknown) => {
-    builtLabs = undefined;
+  return (shared.reconcileLabs ??= readLabs().catch((error: unknown) => {
+    shared.reconcileLabs = undefined;
     throw error;
   }));
 }
