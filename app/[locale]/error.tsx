@@ -9,27 +9,29 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 /** What a reader sees when a page failed on our side. Details stay in the server's log, under the reference shown here. */
 export default function ErrorPage({
   error,
-  reset,
+  retry,
 }: {
   error: Error & { digest?: string };
-  reset: () => void;
+  retry: () => void;
 }) {
   const locale = usePathname().startsWith("/zh") ? "zh" : "en";
   const text = messages[locale];
+  // Set by getViewer().
+  const outage = error.digest === "database-broken" || error.digest === "disk-full";
   return (
     <PlainMessage
-      title={text.title}
+      title={outage ? text.outage.title : text.title}
       actions={
         <>
-          <button type="button" className={buttonClass({ kind: "primary" })} onClick={reset}>
+          <button type="button" className={buttonClass({ kind: "primary" })} onClick={retry}>
             {text.retry}
           </button>
           <LinkButton href={`/${locale}`}>{text.home}</LinkButton>
         </>
       }
     >
-      <p>{text.explanation}</p>
-      {error.digest && (
+      <p>{outage ? text.outage.explanation : text.explanation}</p>
+      {error.digest && !outage && (
         <p>
           {text.reference} <code translate="no">{error.digest}</code>
         </p>

@@ -3,6 +3,7 @@ import { cache } from "react";
 import { environment } from "@/lib/config";
 import { isHttps } from "@/lib/config/site-address";
 import { database } from "@/lib/db";
+import { outageOf } from "@/lib/db/outage";
 import { cookieOf, sessionClaim } from "./session-cookie";
 import { terminalClaim } from "./terminal-token";
 import { type Viewer, viewerOfSession } from "./viewer";
@@ -14,11 +15,19 @@ export const getViewer: () => Promise<Viewer | null> = cache(async () => {
     (name) => jar.get(name)?.value,
     isHttps(await headers(), environment().NEXTAUTH_URL),
   );
-  return claim && viewerOfSession(database(), claim);
+  return claim && viewerOfSession(database(), claim).catch(markOutage);
 });
 
+/** Of a failure on the server, the error page (app/[locale]/error.tsx) gets nothing but the digest. */
+function markOutage(error: Error): never {
+  const digest = outageOf(error);
+  throw digest ? Object.assign(error, { digest }) : error;
+}
+
 /** Who sends this request, for routes. */
-export async function viewerOfRequest(request: Pick<Request, "method" | "url" | "headers">): Promise<Viewer | null> {
+export async function viewerOfRequest(
+  request: Pick<Request, "method" | "url" | "headers">,
+): Promise<Viewer | null> {
   const https = isHttps(request.headers, environment().NEXTAUTH_URL);
   const claim = (await sessionClaim(cookieOf(request), https)) ?? (await terminalClaim(request));
   return claim && viewerOfSession(database(), claim);

@@ -1,0 +1,40 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test } from "@playwright/test";
+import { postgresBinaries, postgresMissing, startPostgres } from "../helpers/postgres";
+import { OwnServer } from "./own-server";
+
+test.skip(!postgresBinaries(), postgresMissing);
+
+test("while PostgreSQL is down, pages that need it say so, and lessons still open", async ({
+  page,
+}) => {
+  const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile outage "));
+  const postgres = await startPostgres();
+  let server: OwnServer | undefined;
+  try {
+    try {
+      const env = { DATABASE_URL: postgres.createDatabase("site"), GRADER_SIZE: "1" };
+      server = await OwnServer.start(dataDir, undefined, env);
+      const data = { email: "ada@example.org", name: "Ada", password: "plum lantern river chalk" };
+      await expect(await page.request.post(`${server.url}/api/account`, { data })).toBeOK();
+    } finally {
+      await postgres.stop();
+    }
+    const heading = page.getByRole("heading", { level: 1 });
+    await page.goto(`${server.url}/en/progress`);
+    await expect(heading).toHaveText("The site can’t reach its database");
+    await page.goto(`${server.url}/zh/admin`);
+    await expect(heading).toHaveText("网站暂时连不上数据库");
+    const answer = await page.request.get(`${server.url}/api/progress`);
+    expect([answer.status(), await answer.json()]).toMatchObject([
+      503,
+      { code: "database-broken" },
+    ]);
+    await expect(await page.request.get(`${server.url}/en/learn/workqueue`)).toBeOK();
+  } finally {
+    await server?.stop();
+    rmSync(dataDir, { recursive: true, force: true });
+  }
+});
