@@ -29,10 +29,7 @@ const routes: readonly (readonly [path: string, handlers: Readonly<Record<string
 export const directPaths = routes.map(([path]) => path);
 
 /** Answers a request, or leaves it to the framework. */
-export function directAnswer(
-  method: string,
-  pathname: string,
-): Exchange | undefined {
+export function directAnswer(method: string, pathname: string): Exchange | undefined {
   if (!pathname.startsWith("/api/")) return undefined;
   for (const [path, handlers] of routes) {
     const params = match(path, pathname);

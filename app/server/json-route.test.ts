@@ -112,7 +112,7 @@ describe("what a request says", () => {
 describe("an error's answer", () => {
   it("has a status, a code and words in both languages", async () => {
     const answer = problemAnswer(new Problem("too-many-requests", { retryAfter: 12 }));
-const response = new Response(answer.body, answer);
+    const response = new Response(answer.body, answer);
     expect([response.status, response.headers.get("retry-after")]).toEqual([429, "12"]);
     expect(await response.json()).toMatchObject({
       code: "too-many-requests",

@@ -111,7 +111,11 @@ class JsonAnswer implements Outgoing {
   }
 }
 
-export function json(value: unknown, status: number, headers: Record<string, string> = {}): JsonAnswer {
+export function json(
+  value: unknown,
+  status: number,
+  headers: Record<string, string> = {},
+): JsonAnswer {
   return new JsonAnswer(value, status, headers);
 }
 

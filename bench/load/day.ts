@@ -48,7 +48,8 @@ export async function savesAlone(root: string, url: string, { cookie }: Person):
   for (let revision = 0; revision < 240; revision++) {
     const begun = performance.now();
     const { status } = await send(
-      new URL(url), `/api/drafts/${lab}`,
+      new URL(url),
+      `/api/drafts/${lab}`,
       "PUT",
       { cookie, "if-match": `"${revision}"` },
       saveOf(String(revision)),
@@ -117,12 +118,7 @@ export async function work(
         every(5_000, async () => {
           const comment = `${number} at ${Date.now()}`;
           const answer = await timed("save", () =>
-            ask(
-              "PUT",
-              `/api/drafts/${lab}`,
-saveOf(comment),
-              { "if-match": `"${revision}"` },
-            ),
+            ask("PUT", `/api/drafts/${lab}`, saveOf(comment), { "if-match": `"${revision}"` }),
           );
           if (answer?.status !== 200) return;
           revision = (JSON.parse(answer.text) as { revision: number }).revision;

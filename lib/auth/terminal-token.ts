@@ -18,7 +18,9 @@ export async function terminalToken(db: Database, viewer: Viewer): Promise<strin
 }
 
 /** What a request's bearer token says; null if it has no valid one, or asks for more than a token may. */
-export async function terminalClaim(request: Pick<Request, "method" | "url" | "headers">): Promise<SessionClaim | null> {
+export async function terminalClaim(
+  request: Pick<Request, "method" | "url" | "headers">,
+): Promise<SessionClaim | null> {
   const token = /^Bearer (\S+)$/.exec(request.headers.get("authorization") ?? "")?.[1];
   if (!token || !allowed.test(`${request.method} ${new URL(request.url).pathname}`)) return null;
   const { sub, sessionVersion } =

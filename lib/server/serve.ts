@@ -23,10 +23,7 @@ import { answerAsWeb } from "./web";
 const site = globalThis as typeof globalThis & {
   reconcileStop?: (requests: Promise<void>) => Promise<void>;
   reconcileCount?: CountRequest;
-  reconcileDirect?: (
-    method: string,
-    pathname: string,
-  ) => Exchange | undefined;
+  reconcileDirect?: (method: string, pathname: string) => Exchange | undefined;
 };
 
 // On a machine with plenty of memory, V8 lets garbage grow to three times the live heap.

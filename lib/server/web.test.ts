@@ -76,7 +76,11 @@ it("events come as they happen, and the answer learns when nobody listens any mo
 });
 
 it("somebody who leaves in the middle of what they send harms nobody", async () => {
-  const url = await serve(async (asked) => ({ status: 200, headers: [], body: await text(asked.body as AsyncIterable<Uint8Array>).catch(() => "cut") }));
+  const url = await serve(async (asked) => ({
+    status: 200,
+    headers: [],
+    body: await text(asked.body as AsyncIterable<Uint8Array>).catch(() => "cut"),
+  }));
   const cut = request(url, { method: "POST", headers: { "content-length": "1000" } });
   cut.on("error", () => undefined);
   cut.write("half");

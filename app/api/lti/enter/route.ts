@@ -32,7 +32,11 @@ export const POST = launchStep(async (form, request) => {
   return enter(request, form.get("ticket") ?? "", null);
 });
 
-async function enter(request: Pick<Request, "headers">, ticket: string, signedIn: Viewer | null): Promise<Response> {
+async function enter(
+  request: Pick<Request, "headers">,
+  ticket: string,
+  signedIn: Viewer | null,
+): Promise<Response> {
   const site = await classSite();
   const { launch } = await redeemTicket(site.db, "enter", ticket);
   const viewer = await accountFor(site.db, launch, signedIn);
