@@ -29,5 +29,6 @@ export default defineLab({
   ],
   buildsOn: ["mvcc-store"],
   startsAt: "window.since",
-  referenceFuel: 508,
+  referenceFuel: 212,
+  limits: { fuel: 5_080 },
 });

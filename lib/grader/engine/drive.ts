@@ -36,7 +36,9 @@ export async function drive(
       onEvents(json);
       done = endsRun(json);
     }
-    return { fuel: instance.fuel };
+    const { fuel } = instance;
+    instance.release();
+    return { fuel };
   } catch (error) {
     if (error instanceof EngineStop) return { stop: error.stop, fuel: instance.fuel };
     throw error;

@@ -13,7 +13,7 @@ export interface EngineLimits {
 export interface Engine {
   /** Name and version: part of what a grade is valid for. */
   readonly name: string;
-  /** A fresh instance in the state right after the bundle was evaluated. Instances share nothing. */
+  /** An instance in the state right after the bundle was evaluated, to the last byte. Runs share nothing. */
   restore(limits: EngineLimits): Promise<Instance>;
 }
 
@@ -25,6 +25,8 @@ export interface Instance {
   pump(): string;
   /** JSON of the lab's GuestDescription. */
   describe(): string;
+  /** The run has come to its end with nothing amiss, so another may overwrite its memory. No method may be called after this. */
+  release(): void;
   /** Interrupt polls so far. */
   readonly fuel: number;
 }

@@ -1,6 +1,7 @@
 import { JSException, QuickJS, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
 import { Rejections } from "../rejections";
 import { EngineStop, type Engine, type EngineLimits, type Instance } from "./engine";
+import { Image } from "./image";
 import { engineName } from "./name";
 import { stepsExport, stepsPerUnit } from "./steps";
 
@@ -43,36 +44,56 @@ export async function loadQuickJs(
   wasm: Uint8Array<ArrayBuffer>,
 ): Promise<(bundle: string) => Promise<Engine>> {
   const module = await WebAssembly.compile(wasm);
+  // A new instance costs a tenth of a small grade, most of it in page faults and in V8's collector.
+  let spare: Machine | undefined;
   return async (bundle) => {
-    const options = {
-      wasm: module,
-      wasi: closedWorld,
-      timezoneOffset: 0,
-      maxStackSize: guestStackBytes,
-    };
-    const vm = await QuickJS.create(options);
+    const { vm } = await newMachine(module);
     const api = vm.evalCode(bundle, "harness.js");
-    const handles = methods.map((name) => api.getProp(name));
     const tokens = Object.fromEntries(
-      methods.map((name, i) => [name, vm.exportHandle(handles[i] as JSValueHandle)]),
+      methods.map((name) => [name, vm.exportHandle(api.getProp(name))]),
     ) as Tokens;
     vm.runGC();
-    const snapshot = vm.snapshot();
+    vm.gcThreshold = gcThresholdBytes;
+    const image = new Image(vm);
     return {
       name: engineName,
       restore: async (limits) => {
-        const run = new Run(limits);
-        const restored = await QuickJS.restore(snapshot, {
-          ...options,
-          memoryLimit: limits.memoryBytes,
-          interruptHandler: run.poll,
-          onUnhandledRejection: run.rejection,
+        const used = spare;
+        spare = undefined;
+        const machine = used && image.fits(used.vm) ? used : await newMachine(module);
+        image.writeTo(machine.vm);
+        machine.vm._getExports().qjs_set_memory_limit(limits.memoryBytes);
+        machine.run = new Run(limits);
+        return machine.run.bind(machine.vm, tokens, () => {
+          machine.run = undefined;
+          if (image.fits(machine.vm)) spare = machine;
         });
-        restored.gcThreshold = gcThresholdBytes;
-        return run.bind(restored, tokens);
       },
     };
   };
+}
+
+/** An instance of the engine, and the run that it is at. */
+interface Machine {
+  readonly vm: QuickJS;
+  run: Run | undefined;
+}
+
+async function newMachine(wasm: WebAssembly.Module): Promise<Machine> {
+  const machine: Machine = {
+    run: undefined,
+    vm: await QuickJS.create({
+      wasm,
+      wasi: closedWorld,
+      timezoneOffset: 0,
+      maxStackSize: guestStackBytes,
+      interruptHandler: () => machine.run?.poll() ?? false,
+      onUnhandledRejection: (promise, reason, handled) => {
+        machine.run?.rejection(promise, reason, handled);
+      },
+    }),
+  };
+  return machine;
 }
 
 /** The promise is held because another one could get its identity once it is gone. */
@@ -105,7 +126,7 @@ class Run {
     else this.#rejections.add(promise.identity, { promise: promise.dup(), reason: reason.dup() });
   };
 
-  bind(vm: QuickJS, tokens: Tokens): Instance {
+  bind(vm: QuickJS, tokens: Tokens, release: () => void): Instance {
     const exports = vm._getExports() as unknown as Record<typeof stepsExport, { value: bigint }>;
     this.#steps = exports[stepsExport];
     this.#steps.value = BigInt((this.#limits.fuel + 1) * stepsPerUnit - 1);
@@ -114,9 +135,11 @@ class Run {
     ) as Record<keyof Tokens, JSValueHandle>;
     // Most pumps answer with the engine's one empty string, which need not be decoded.
     const empty = vm.newString("").identity;
+    // Not `vm.undefined`: the package would keep that handle from an earlier run.
+    const nothing = vm.getUndefined();
     const call = (name: keyof Tokens, ...args: JSValueHandle[]): string =>
       vm
-        .callFunction(functions[name], vm.undefined, ...args)
+        .callFunction(functions[name], nothing, ...args)
         .consume((result) =>
           result.identity !== empty && result.isString ? result.toString() : "",
         );
@@ -147,6 +170,7 @@ class Run {
           return events;
         }),
       describe: () => this.#guard(vm, () => call("describe")),
+      release,
       get fuel() {
         return spent();
       },

@@ -6,7 +6,7 @@ const bytesPerStep = 6;
 
 /**
  * QuickJS polls its host while it runs a script, but not while a built-in works: joining a list of four billion holes would go on uncounted.
- * So each turn of a loop in the engine's code takes a step from a budget that the host sets, and so does copying. The engine traps when the
+ * So each repeat of a loop in the engine's code takes a step from a budget that the host sets, and so does copying. The engine traps when the
  * budget is spent. A call to the host in that place would make every loop save its registers.
  * @returns the names of the functions that it adds
  * @param uncounted the loops in which the interpreter takes one instruction after the other: it polls by itself at each branch and call
@@ -15,11 +15,7 @@ export function countSteps(module: List, uncounted: readonly List[]): string[] {
   rewrite(module, (list) => {
     if (is(list, "memory.copy") || is(list, "memory.fill"))
       return ["call", `$counted.${list[0] as string}`, ...list.slice(1)];
-    if (list[0] === "loop" && !uncounted.includes(list)) {
-      const body = 1 + Number(typeof list[1] === "string");
-      list.splice(body + Number(is(list[body], "result")), 0, parse(take("(i64.const 1)")));
-    }
-    return undefined;
+    return list[0] === "loop" && !uncounted.includes(list) ? countRepeats(list) : undefined;
   });
   module.push(
     parse(`(global $steps (mut i64) (i64.const ${Number.MAX_SAFE_INTEGER}))`),
@@ -28,6 +24,23 @@ export function countSteps(module: List, uncounted: readonly List[]): string[] {
     counted("memory.fill"),
   );
   return ["$counted.memory.copy", "$counted.memory.fill"];
+}
+
+/** A branch to the loop's label now leaves a block, takes a step and begins again. Most loops, such as a look-up in a hash table, never do. */
+function countRepeats(loop: List): List {
+  const [, label, ...rest] = loop;
+  if (typeof label !== "string") return loop;
+  const result = is(rest[0], "result") ? rest.splice(0, 1) : [];
+  const [again, done] = [`${label}.again`, `${label}.done`];
+  const body =
+    result.length > 0 ? [["br", done, ["block", ...result, ...rest]]] : [...rest, ["br", done]];
+  const repeat = [parse(take("(i64.const 1)")), ["br", again]];
+  return [
+    "block",
+    done,
+    ...result,
+    ["loop", again, ...result, ["block", label, ...body], ...repeat],
+  ];
 }
 
 function take(steps: string): string {

@@ -1,45 +1,49 @@
-import { createHash } from "node:crypto";
+import { addFreeLists } from "./free-lists";
+import { checkBuild, find, functions, intercept } from "./known-build";
+import { rememberTransitions } from "./transitions";
 import { is, parse, pathTo, print, rewrite, unexpected, type List } from "./tree";
+
+const small = [
+  functions.JS_FreeValue,
+  functions.JS_FreeValueRT,
+  functions.js_poll_interrupts,
+  functions.find_own_property,
+  functions.set_value,
+  functions.blockSize,
+  functions.freeBlock,
+];
 
 /**
  * The package's QuickJS is compiled for size and with debugging aids, and a build of our own would need a C compiler at install. These
  * changes get back some of the speed. None changes what the engine computes.
- *
- * The module has no names, so all numbers in this file belong to the one build whose SHA-256 begins like this.
+ * @returns the loops around the interpreter's switch, and the functions that are worth inlining whatever their size
  */
-const knownBuild = "d4c9375f2b1ca4dc";
-
-/** Functions by their names in quickjs.c. */
-const functions = {
-  JS_CallInternal: "$80",
-  JS_FreeValue: "$27",
-  JS_FreeValueRT: "$28",
-  js_poll_interrupts: "$81",
-  find_own_property: "$87",
-  set_value: "$97",
-  /** The allocator's helpers for a block's size and for giving it back. */
-  blockSize: "$7",
-  freeBlock: "$11",
-};
-
-/** @returns the loops around the interpreter's switch, and the functions that are worth inlining whatever their size */
 export function speedUp(module: List, code: Uint8Array): { dispatchLoops: List[]; hot: string[] } {
-  if (!createHash("sha256").update(code).digest("hex").startsWith(knownBuild))
-    unexpected("it is not the build that speed-up.ts knows");
-  const { JS_CallInternal: interpreter, ...hot } = functions;
+  checkBuild(code);
   dropDumps(module);
   splitFree(module);
+  compareAddressesFirst(module);
+  addFreeLists(module);
+  const hot = [...small, ...rememberTransitions(module)];
   const path = pathTo(
-    find(module, interpreter),
+    find(module, functions.JS_CallInternal),
     (list) => is(list, "br_table") && list.length > 200,
   );
   const dispatchLoops = path.filter((list) => list[0] === "loop");
   dispatchDirectly(path.at(-1) as List, dispatchLoops.at(-1) as List, code);
-  return { dispatchLoops, hot: Object.values(hot) };
+  return { dispatchLoops, hot };
 }
 
-function find(module: List, name: string): List {
-  return module.find((item) => is(item, "func", name)) ?? unexpected(`it has no function ${name}`);
+/** Two equal strings are mostly the same one: a key of a Map, the result of `typeof`. */
+function compareAddressesFirst(module: List): void {
+  intercept(
+    module,
+    functions.js_string_eq,
+    `(param $a i32) (param $b i32) (result i32)
+    (if (result i32) (i32.eq (local.get $a) (local.get $b))
+      (then (i32.const 1))
+      (else (call $original (local.get $a) (local.get $b))))`,
+  );
 }
 
 /** After every instruction the interpreter looks whether it is to print it (`rt->dump_flags`). Nobody ever sets these flags. */
