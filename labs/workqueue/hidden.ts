@@ -98,24 +98,30 @@ export default suite<Modules>((lab) => {
           ];
           const students = make(t.student.rate_limiters);
           const expected = make(reference);
-          const answered: number[][] = [];
-          const right: number[][] = [];
+          const { random } = sim;
           for (let i = 0; i < 40; i++) {
-            await sim.advance(sim.random.int(0, 1) * sim.random.int(0, 400));
-            const item = sim.random.pick(["a", "b", "c"]);
-            const forget = sim.random.int(0, 7) === 0;
-            const answers = (limiters: typeof students) =>
-              limiters.flatMap((limiter) => {
-                if (forget) limiter.forget(item);
-                return [rounded(limiter.when(item)), limiter.numRequeues(item)];
+            await sim.advance(random.int(0, 1) * random.int(0, 400));
+            const item = random.pick(["a", "b", "c"]);
+            const forget = random.int(0, 7) === 0;
+            students.forEach((limiter, n) => {
+              const right = expected[n]!;
+              if (forget) {
+                limiter.forget(item);
+                right.forget(item);
+              }
+              const delay = limiter.when(item);
+              const rightDelay = right.when(item);
+              if (
+                (Object.is(delay, rightDelay) || Object.is(rounded(delay), rounded(rightDelay))) &&
+                Object.is(limiter.numRequeues(item), right.numRequeues(item))
+              )
+                return;
+              t.fail({
+                en: "The delays and failure counts of each limiter",
+                zh: "每种限速器的延迟与失败次数",
               });
-            answered.push(answers(students));
-            right.push(answers(expected));
+            });
           }
-          t.expect(answered, {
-            en: "The delays and failure counts of each limiter",
-            zh: "每种限速器的延迟与失败次数",
-          }).toEqual(right);
         }),
     );
 

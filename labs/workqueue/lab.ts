@@ -24,5 +24,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "queue.fifo",
-  referenceFuel: 69,
+  referenceFuel: 45,
 });

@@ -2,26 +2,38 @@ import { DelayingQueue } from "../solution/delaying";
 import { Scene, type AnyQueue, type Got } from "./scene";
 import type { Context } from "./student";
 
+const items = ["a", "b", "c", "d"];
 const actions = ["add", "add", "addAfter", "get", "get", "done", "done"];
+const lastActions = [...actions, "shutDown"];
 
-/** Calls of `get` that have been answered, and those that have not. Which of several waiting calls an item goes to is left open. */
+/** Calls `get` of a queue, one call at a time: which of several waiting calls an item goes to is left open. */
 class Gets {
-  readonly #answers: Got[] = [];
-  asked = 0;
+  readonly #queue: AnyQueue;
+  #state: "idle" | "waiting" | "answered" = "idle";
+  #answer: Got = "";
 
-  ask(queue: AnyQueue): void {
-    this.asked++;
-    void queue
-      .get()
-      .then((result) => this.#answers.push(result.shutdown ? "shutdown" : result.item));
+  constructor(queue: AnyQueue) {
+    this.#queue = queue;
   }
 
-  /** What was answered since the last call, in no particular order. */
-  take(): Got[] {
-    this.asked -= this.#answers.length;
-    return this.#answers.splice(0).sort();
+  ask(): void {
+    if (this.#state !== "idle") return;
+    this.#state = "waiting";
+    void this.#queue.get().then((result) => {
+      this.#answer = result.shutdown ? "shutdown" : result.item;
+      this.#state = "answered";
+    });
+  }
+
+  /** What was answered since the last call. */
+  take(): Got | typeof nothing {
+    if (this.#state !== "answered") return nothing;
+    this.#state = "idle";
+    return this.#answer;
   }
 }
+
+const nothing = Symbol("no answer");
 
 /**
  * Makes the same random calls to the student's queue and to the reference, and compares what both say after each: `len`, and what
@@ -38,41 +50,47 @@ export async function randomCalls(
     (config) => (delays ? new StudentsDelayingQueue<string>(config) : new Queue<string>(config)),
     { seed },
   );
-  const reference: AnyQueue = new DelayingQueue<string>({ clock: sim.clock });
-  const both = [queue, reference].map((queue) => ({
-    queue,
-    gets: new Gets(),
-    said: [] as (Got | number)[][],
-  }));
-  const working = new Set<string>();
-  const items = ["a", "b", "c", "d"];
+  const reference = new DelayingQueue<string>({ clock: sim.clock });
+  const gets = new Gets(queue);
+  const referenceGets = new Gets(reference);
+  const working: string[] = [];
+  const { random } = sim;
 
   for (let i = 0; i < calls; i++) {
-    const item = sim.random.pick(items);
+    const item = random.pick(items);
     // No two items become ready at the same time: which of them comes first is left open.
-    const ms = sim.random.int(-1, 40) + i / 1024;
-    const finished = working.size > 0 ? sim.random.pick([...working]) : undefined;
-    const action = sim.random.pick(i > calls - 8 ? [...actions, "shutDown"] : actions);
-    for (const { queue, gets } of both) {
-      if (action === "add") queue.add(item);
-      else if (action === "addAfter" && delays) queue.addAfter?.(item, ms);
-      else if (action === "get" && gets.asked === 0) gets.ask(queue);
-      else if (action === "done" && finished !== undefined) queue.done(finished);
-      else if (action === "shutDown") queue.shutDown();
+    const ms = random.int(-1, 40) + i / 1024;
+    const finished = working.length > 0 ? random.pick(working) : undefined;
+    const action = random.pick(i > calls - 8 ? lastActions : actions);
+    if (action === "add") {
+      queue.add(item);
+      reference.add(item);
+    } else if (action === "get") {
+      gets.ask();
+      referenceGets.ask();
+    } else if (action === "done" && finished !== undefined) {
+      queue.done(finished);
+      reference.done(finished);
+      working.splice(working.indexOf(finished), 1);
+    } else if (action === "addAfter" && delays) {
+      queue.addAfter?.(item, ms);
+      reference.addAfter(item, ms);
+    } else if (action === "shutDown") {
+      queue.shutDown();
+      reference.shutDown();
     }
-    if (action === "done" && finished !== undefined) working.delete(finished);
-    await sim.advance(sim.random.int(0, 1) * sim.random.int(0, 15));
-    const got = both.map(({ queue, gets, said }) => {
-      const answers = gets.take();
-      said.push([queue.len(), ...answers]);
-      return answers;
-    });
-    if (String(got[0]) !== String(got[1])) break;
-    for (const item of got[1] ?? []) if (item !== "shutdown") working.add(item);
+    await sim.advance(random.int(0, 1) * random.int(0, 15));
+    const got = gets.take();
+    const len = queue.len();
+    const expected = referenceGets.take();
+    if (got !== expected || !Object.is(len, reference.len()))
+      t.fail(
+        {
+          en: `len() and the result of get() after call ${i + 1}`,
+          zh: `第 ${i + 1} 次调用之后的 len() 与 get() 的结果`,
+        },
+        { expected: [reference.len(), expected], actual: [len, got] },
+      );
+    if (expected !== nothing && expected !== "shutdown") working.push(expected);
   }
-  const [students, expected] = both;
-  t.expect(students?.said, {
-    en: "len() and the result of get() after each call",
-    zh: "每次调用之后的 len() 与 get() 的结果",
-  }).toEqual(expected?.said);
 }
