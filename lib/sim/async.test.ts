@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Simulation } from "./index";
+import { Simulation, type SimulationOptions } from "./index";
 import { drain } from "./testing/drain";
 
 describe("programs with promises", () => {
@@ -20,6 +20,42 @@ describe("programs with promises", () => {
     });
     await sim.run();
     expect(order).toEqual(["a at 1", "b"]);
+  });
+
+  it("run alike whether the host says so by a promise or by a call", async () => {
+    const traceOf = async (host: Partial<SimulationOptions>) => {
+      const sim = new Simulation({ seed: 1, ...host });
+      for (const name of ["a", "b"])
+        sim.spawn(name, async ({ clock, random, log }) => {
+          for (let i = 0; i < 5; i++) {
+            await clock.sleep(random.int(0, 2));
+            for (let turns = 0; turns < 20; turns++) await null;
+            log.info("woke");
+          }
+        });
+      await sim.advance(2);
+      expect(await sim.run()).toMatchObject({ kind: "idle", waiting: [] });
+      return sim.trace();
+    };
+    expect(await traceOf({ whenDrained: (proceed) => setImmediate(proceed) })).toEqual(
+      await traceOf({ drain }),
+    );
+  });
+
+  it("let a promise that a synchronous event resolves settle before advance returns", async () => {
+    const sim = new Simulation({ seed: 1, drain });
+    let settled = false;
+    void new Promise<void>((resolve) => {
+      sim.spawn("a", ({ timers }) => ({
+        onStart: () => timers.set("go", 1),
+        onTimer: () => resolve(),
+      }));
+    })
+      .then(() => undefined)
+      .then(() => undefined)
+      .then(() => (settled = true));
+    await sim.advance(1);
+    expect(settled).toBe(true);
   });
 
   it("wake sleepers in the order of time, and in the order of falling asleep at the same time", async () => {

@@ -6,7 +6,7 @@ import { grantClock } from "./core/grant";
 import { copyJson } from "./core/json";
 import { Kernel, Unsettled, type Failure, type InvariantCheck } from "./core/kernel";
 import type { Process } from "./core/process";
-import { runAsync, runSync, type Outcome, type RunOptions } from "./core/run";
+import { runAsync, runSync, type Outcome, type RunOptions, type WhenDrained } from "./core/run";
 import { begin, inject } from "./faults/apply";
 import type { Fault, PartitionFault } from "./faults/fault";
 import { checkLink, noOptions, type LinkOptions } from "./network/options";
@@ -25,6 +25,8 @@ export interface SimulationOptions {
    * only a task of the host knows (setImmediate in Node, a MessageChannel in a browser).
    */
   readonly drain?: () => Promise<void>;
+  /** Instead of `drain`, and cheaper: calls `proceed` at that moment. */
+  readonly whenDrained?: (proceed: () => void) => void;
   /**
    * `limit`: events kept in the trace; later ones happen but are not kept. 200,000 unless told otherwise. With 0 nobody is asked for
    * state either, so that no `state` events take up ids. `listener` is called with every event, kept or not.
@@ -62,16 +64,15 @@ export class Simulation {
   readonly #kernel: Kernel;
   /** The test's last remark, and what that was caused by. */
   #noted = { id: -2, cause: -1 };
-  readonly #drain: (() => Promise<void>) | undefined;
+  readonly #whenDrained: WhenDrained | undefined;
   #digest: TraceDigest | undefined;
   readonly #handles = new Map<string, ProcessHandle<unknown>>();
-  #running = false;
 
-  constructor({ seed, drain, trace, network = noOptions }: SimulationOptions) {
+  constructor({ seed, drain, whenDrained, trace, network = noOptions }: SimulationOptions) {
     if (!Number.isSafeInteger(seed))
       throw new SimulationError("bad-argument", `A seed is a safe integer, not ${String(seed)}.`);
     this.seed = seed;
-    this.#drain = drain;
+    this.#whenDrained = drain ? (proceed, fail) => void drain().then(proceed, fail) : whenDrained;
     this.#kernel = new Kernel({
       seed,
       traceLimit: trace?.limit ?? 200_000,
@@ -186,44 +187,24 @@ export class Simulation {
   }
 
   /** Runs until the goal is reached, nothing is left to happen, or the limit of events. */
-  async run(options: RunOptions = {}): Promise<Outcome> {
-    this.#enter();
-    try {
-      return await runAsync(this.#kernel, this.#drain, options);
-    } finally {
-      this.#running = false;
-    }
+  run(options: RunOptions = {}): Promise<Outcome> {
+    return runAsync(this.#kernel, this.#whenDrained, options, asItIs);
   }
 
   /** Like {@link run}, for programs without promises: needs no drain, and is faster. */
   runSync(options: RunOptions = {}): Outcome {
-    this.#enter();
-    try {
-      return runSync(this.#kernel, options);
-    } finally {
-      this.#running = false;
-    }
-  }
-
-  #enter(): void {
-    if (this.#running)
-      throw new SimulationError(
-        "already-running",
-        "The simulation is running already; inside it, wait with clock.sleep instead.",
-      );
-    this.#running = true;
+    return runSync(this.#kernel, options);
   }
 
   /** Lets `ms` of virtual time pass, with all that is due. Throws if that takes more events than a run may. */
-  async advance(ms: number): Promise<void> {
-    const outcome = await this.run({ until: this.now + ms });
-    if (outcome.kind === "limit") throw tooManyEvents(outcome.events);
+  advance(ms: number): Promise<void> {
+    const kernel = this.#kernel;
+    return runAsync(kernel, this.#whenDrained, { until: kernel.now + ms }, withinLimit);
   }
 
   /** Like {@link advance}, for programs without promises. */
   advanceSync(ms: number): void {
-    const outcome = this.runSync({ until: this.now + ms });
-    if (outcome.kind === "limit") throw tooManyEvents(outcome.events);
+    withinLimit(this.runSync({ until: this.now + ms }));
   }
 
   /** Runs until the promise has settled, or until it is clear that it never will. */
@@ -328,6 +309,12 @@ function observer<C>(handle: ProcessHandle<C>, look: (component: C) => Json): ()
     if (text !== last && state !== undefined) handle.state(state);
     last = text;
   };
+}
+
+const asItIs = (outcome: Outcome): Outcome => outcome;
+
+function withinLimit(outcome: Outcome): void {
+  if (outcome.kind === "limit") throw tooManyEvents(outcome.events);
 }
 
 function tooManyEvents(events: number): SimulationError {

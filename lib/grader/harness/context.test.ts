@@ -6,6 +6,7 @@ const running = ({ traced = true } = {}) =>
     seed: 7,
     sources: new Map(),
     drain: () => Promise.resolve(),
+    whenDrained: queueMicrotask,
     drainRejections: () => Promise.resolve(),
     traced,
   });

@@ -37,6 +37,7 @@ export class Running {
   missedTrace = false;
   private readonly sources: Sources;
   private readonly drain: () => Promise<void>;
+  private readonly whenDrained: (proceed: () => void) => void;
   private readonly drainRejections: () => Promise<void>;
 
   /**
@@ -47,6 +48,7 @@ export class Running {
     seed: number;
     sources: Sources;
     drain: () => Promise<void>;
+    whenDrained: (proceed: () => void) => void;
     drainRejections: () => Promise<void>;
     traced: boolean;
     hopeful?: boolean;
@@ -56,6 +58,7 @@ export class Running {
     this.seed = options.seed;
     this.sources = options.sources;
     this.drain = options.drain;
+    this.whenDrained = options.whenDrained;
     this.drainRejections = options.drainRejections;
   }
 
@@ -240,7 +243,7 @@ export class Running {
   }
 
   private sim(options: Partial<SimulationOptions> = {}): Simulation {
-    const all = { seed: this.seed, drain: this.drain, ...options };
+    const all = { seed: this.seed, whenDrained: this.whenDrained, ...options };
     let sim: Simulation;
     if (options.trace !== undefined || (this.tracing && !this.hopeful)) sim = new Simulation(all);
     else if (this.tracing) sim = new Untraced(all, () => (this.missedTrace = true));

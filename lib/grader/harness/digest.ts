@@ -1,5 +1,8 @@
 const { imul } = Math;
 
+/** No code unit is like it. */
+const separator = 0x10000;
+
 /**
  * A running digest of what a run did: two lanes of FNV-1a's form over UTF-16 code units. It tells runs of two engines apart; it is no
  * protection, and need not be: a server believes only the digest it made itself.
@@ -13,11 +16,14 @@ export class RunDigest {
     let { low, high } = this;
     for (const field of fields) {
       const text = field === undefined ? "\u0001" : String(field);
-      for (let i = 0; i <= text.length; i++) {
-        const word = i < text.length ? text.charCodeAt(i) : 0x10000;
+      const length = text.length;
+      for (let i = 0; i < length; i++) {
+        const word = text.charCodeAt(i);
         low = imul(low ^ word, 0x01000193);
         high = imul(high ^ (word + (low >>> 11)), 0x85ebca6b);
       }
+      low = imul(low ^ separator, 0x01000193);
+      high = imul(high ^ (separator + (low >>> 11)), 0x85ebca6b);
     }
     this.low = low;
     this.high = high;

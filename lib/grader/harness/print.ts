@@ -81,12 +81,9 @@ function listed(value: unknown): unknown {
     if ((left -= length + 1) < 0) return one;
     const list: unknown[] = [];
     for (let i = 0; i < length; i++) {
-      if (!(i in one)) {
-        list.length++;
-        continue;
-      }
       const item: unknown = one[i];
-      list.push(typeof item === "object" ? copy(item, depth + 1) : item);
+      if (item === undefined && !(i in one)) list.length++;
+      else list[i] = typeof item === "object" ? copy(item, depth + 1) : item;
     }
     return list;
   };

@@ -23,6 +23,8 @@ interface Played {
 /** Runs a lab's tests, one after another, and tells what happens in events. */
 export class Runner {
   private events: GuestEvent[] = [];
+  /** Who waits for the next pump: a simulation, if it was the first to ask, and promises. */
+  private first: (() => void) | undefined;
   private waiting: (() => void)[] = [];
   private readonly digest = new RunDigest();
   private readonly tests: readonly TestDefinition[];
@@ -75,15 +77,26 @@ export class Runner {
    * @returns what happened; an empty list if the host is to tell of rejected promises first; undefined if it may go on at once
    */
   pump(): GuestEvent[] | undefined {
-    const { waiting } = this;
-    if (this.asking || (waiting.length === 0 && !this.asked && !this.finished)) {
+    const first = this.first;
+    const waiting = this.waiting;
+    // Nearly always a simulation waits alone. Events go first: the host must hear of them before any more student code runs.
+    if (first && waiting.length + this.events.length === 0 && !this.asking) {
+      this.asked = false;
+      this.first = undefined;
+      first();
+      return undefined;
+    }
+    const idle = !first && waiting.length === 0;
+    if (this.asking || (idle && !this.asked && !this.finished)) {
       this.asked = !this.asking;
       this.asking = false;
       return [];
     }
     this.asked = false;
-    if (waiting.length > 0) {
+    if (!idle) {
+      this.first = undefined;
       this.waiting = [];
+      if (first) void Promise.resolve().then(first);
       for (let i = 0; i < waiting.length; i++) (waiting[i] as () => void)();
     } else if (!this.finished) {
       if (this.giveUp) this.giveUp();
@@ -95,10 +108,16 @@ export class Runner {
     return events;
   }
 
-  private readonly drain = (): Promise<void> =>
-    new Promise((resolve) => {
-      this.waiting.push(resolve);
-    });
+  private readonly wait = (resolve: () => void): void => {
+    this.waiting.push(resolve);
+  };
+
+  private readonly drain = (): Promise<void> => new Promise(this.wait);
+
+  private readonly whenDrained = (proceed: () => void): void => {
+    if (this.first === undefined && this.waiting.length === 0) this.first = proceed;
+    else void this.drain().then(proceed);
+  };
 
   /** Like {@link drain}, and the host has told of all promises that were rejected up to now. */
   private readonly drainRejections = (): Promise<void> => {
@@ -170,6 +189,7 @@ export class Runner {
       seed,
       sources,
       drain: this.drain,
+      whenDrained: this.whenDrained,
       drainRejections: this.drainRejections,
       traced: !test.hidden,
       hopeful,

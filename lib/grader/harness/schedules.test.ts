@@ -145,7 +145,14 @@ describe("the search", () => {
       setImmediate(resolve);
     });
   const running = ({ traced = true } = {}) =>
-    new Running({ seed: 7, sources: new Map(), drain, drainRejections: drain, traced });
+    new Running({
+      seed: 7,
+      sources: new Map(),
+      drain,
+      whenDrained: setImmediate,
+      drainRejections: drain,
+      traced,
+    });
 
   test("keeps logs and simulations of the run that is shown, and of those that passed before it nothing but a digest", async () => {
     const run = running();

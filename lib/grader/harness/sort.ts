@@ -20,37 +20,25 @@ function byText(a: unknown, b: unknown): number {
 }
 
 function mergeSort(items: unknown[], compare: Compare): unknown[] {
+  const length = items.length;
   let from = items;
   let to: unknown[] = items.slice();
-  for (let width = 1; width < from.length; width *= 2) {
-    for (let low = 0; low < from.length; low += 2 * width)
-      merge(
-        from,
-        to,
-        low,
-        Math.min(low + width, from.length),
-        Math.min(low + 2 * width, from.length),
-        compare,
-      );
-    [from, to] = [to, from];
+  for (let width = 1; width < length; width *= 2) {
+    for (let at = 0; at < length;) {
+      const middle = at + width < length ? at + width : length;
+      const high = middle + width < length ? middle + width : length;
+      let left = at;
+      let right = middle;
+      while (left < middle && right < high)
+        to[at++] = compare(from[left], from[right]) > 0 ? from[right++] : from[left++];
+      while (left < middle) to[at++] = from[left++];
+      while (right < high) to[at++] = from[right++];
+    }
+    const merged = to;
+    to = from;
+    from = merged;
   }
   return from;
-}
-
-function merge(
-  from: unknown[],
-  to: unknown[],
-  low: number,
-  middle: number,
-  high: number,
-  compare: Compare,
-): void {
-  let left = low;
-  let right = middle;
-  for (let at = low; at < high; at++) {
-    const takeLeft = left < middle && (right >= high || !(compare(from[left], from[right]) > 0));
-    to[at] = takeLeft ? from[left++] : from[right++];
-  }
 }
 
 /** Array.prototype.sort and toSorted in these terms. */

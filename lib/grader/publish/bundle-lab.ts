@@ -31,7 +31,7 @@ export async function bundleLab(options: {
     target: "es2022",
     charset: "utf8",
     minifyWhitespace: true,
-    minifySyntax: true,
+    // No minifySyntax: it writes `a && b()` for `if (a) b()`, which takes the server's engine more instructions.
     legalComments: "none",
     logLevel: "silent",
   });

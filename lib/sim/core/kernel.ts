@@ -40,6 +40,8 @@ export class Kernel {
   /** Whether anybody looks at processes after an event: an invariant, or somebody who observes one. */
   watched = false;
   private readonly invariants: { readonly name: string; readonly check: InvariantCheck }[] = [];
+  /** A run is under way. */
+  running = false;
   now = 0;
   /** Id of the event being handled; what is done meanwhile is caused by it. */
   current = -1;
@@ -84,14 +86,16 @@ export class Kernel {
     return process;
   }
 
-  record(
-    process: Process,
-    code: number,
-    payload: Json,
-    cause: number = this.current,
-    peer = -1,
-  ): number {
-    return this.recorder.record(this.now, process.index, code, cause, peer, payload);
+  /** Without default values for its parameters, which would double what a call costs in QuickJS. */
+  record(process: Process, code: number, payload: Json, cause?: number, peer?: number): number {
+    return this.recorder.record(
+      this.now,
+      process.index,
+      code,
+      cause ?? this.current,
+      peer ?? -1,
+      payload,
+    );
   }
 
   /** Queues something a process asked for; it is void if the process dies before. `ms` is time on the process's own clock. */

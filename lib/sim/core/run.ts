@@ -30,7 +30,9 @@ interface Goal {
   readonly maxEvents: number;
 }
 
-function goalOf({ until, maxEvents = 1_000_000 }: RunOptions): Goal {
+function goalOf(options: RunOptions): Goal {
+  const until = options.until;
+  const maxEvents = options.maxEvents ?? 1_000_000;
   if (until === undefined) return { deadline: Infinity, reached: undefined, maxEvents };
   if (typeof until === "function") return { deadline: Infinity, reached: until, maxEvents };
   if (typeof until === "number") {
@@ -72,58 +74,104 @@ function goesOn(kernel: Kernel, goal: Goal, events: number): boolean {
   return next <= goal.deadline && next < Infinity;
 }
 
+function enter(kernel: Kernel): void {
+  if (kernel.running)
+    throw new SimulationError(
+      "already-running",
+      "The simulation is running already; inside it, wait with clock.sleep instead.",
+    );
+  kernel.running = true;
+}
+
 /** Runs a program that uses no promises; throws at the first event that does. */
 export function runSync(kernel: Kernel, options: RunOptions): Outcome {
-  const goal = goalOf(options);
-  for (let events = 0; ; events++) {
-    if (kernel.unsettled === Unsettled.surely) {
-      throw new SimulationError(
-        "needs-async",
-        "This program uses promises, which settle only after the caller has returned. Use `await run(…)` instead of `runSync(…)`.",
-      );
+  enter(kernel);
+  try {
+    const goal = goalOf(options);
+    for (let events = 0; ; events++) {
+      if (kernel.unsettled === Unsettled.surely) {
+        throw new SimulationError(
+          "needs-async",
+          "This program uses promises, which settle only after the caller has returned. Use `await run(…)` instead of `runSync(…)`.",
+        );
+      }
+      if (!goesOn(kernel, goal, events)) {
+        const outcome = ended(kernel, goal, events);
+        if (outcome !== undefined) return outcome;
+      }
+      kernel.step();
+      kernel.afterEvent();
     }
-    if (!goesOn(kernel, goal, events)) {
-      const outcome = ended(kernel, goal, events);
-      if (outcome !== undefined) return outcome;
-    }
-    kernel.step();
-    kernel.afterEvent();
+  } finally {
+    kernel.running = false;
   }
+}
+
+/** Calls `proceed` once the host's microtask queue is empty, or `fail` if it cannot tell. */
+export type WhenDrained = (proceed: () => void, fail: (error: unknown) => void) => void;
+
+function needsDrain(): never {
+  throw new SimulationError(
+    "needs-drain",
+    "This program uses promises, so that its host has to say when they have settled: pass `drain` to new Simulation(…), a function whose promise resolves once the microtask queue is empty (in Node: () => new Promise((resolve) => setImmediate(resolve))). A program without promises can be run with runSync(…).",
+  );
 }
 
 /**
  * Runs any program. After an event that may have made promises it waits until all that can settle have; a purely synchronous
- * event waits for nothing.
+ * event waits for nothing. It goes on by callback: in an interpreter, an `await` costs more than the event.
+ * @param answer makes the result of the outcome, or throws
  */
-export async function runAsync(
+export function runAsync<T>(
   kernel: Kernel,
-  drain: (() => Promise<void>) | undefined,
+  whenDrained: WhenDrained | undefined,
   options: RunOptions,
-): Promise<Outcome> {
-  const goal = goalOf(options);
-  // The caller may have made promises before it called.
-  if (drain !== undefined) kernel.unsettled = Unsettled.surely;
-  for (let events = 0; ; events++) {
-    if (kernel.unsettled !== Unsettled.no) {
+  answer: (outcome: Outcome) => T,
+): Promise<T> {
+  return new Promise((resolve, reject) => {
+    enter(kernel);
+    let goal: Goal;
+    let events = 0;
+    /** Nothing was left to happen, but a synchronous component may have resolved a promise of the test. */
+    let lastLook = false;
+    const fail = (error: unknown): void => {
+      kernel.running = false;
+      reject(error);
+    };
+    const proceed = (): void => {
+      try {
+        for (let drained = whenDrained !== undefined; ; drained = false) {
+          if (events > 0 && !lastLook) kernel.afterEvent();
+          const outcome = goesOn(kernel, goal, events) ? undefined : ended(kernel, goal, events);
+          if (outcome !== undefined) {
+            if (outcome.kind === "idle" && whenDrained !== undefined && !lastLook) {
+              lastLook = true;
+              return whenDrained(proceed, fail);
+            }
+            kernel.running = false;
+            // Promises that a synchronous event has resolved get two turns before the caller goes on.
+            return resolve(drained ? answer(outcome) : Promise.resolve(answer(outcome)));
+          }
+          lastLook = false;
+          kernel.step();
+          events++;
+          if (kernel.unsettled !== Unsettled.no) {
+            kernel.unsettled = Unsettled.no;
+            return (whenDrained ?? needsDrain)(proceed, fail);
+          }
+        }
+      } catch (error) {
+        fail(error);
+      }
+    };
+    try {
+      goal = goalOf(options);
+      // The caller may have made promises before it called.
+      if (whenDrained === undefined && kernel.unsettled === Unsettled.no) return proceed();
       kernel.unsettled = Unsettled.no;
-      if (drain === undefined) {
-        throw new SimulationError(
-          "needs-drain",
-          "This program uses promises, so that its host has to say when they have settled: pass `drain` to new Simulation(…), a function whose promise resolves once the microtask queue is empty (in Node: () => new Promise((resolve) => setImmediate(resolve))). A program without promises can be run with runSync(…).",
-        );
-      }
-      await drain();
+      (whenDrained ?? needsDrain)(proceed, fail);
+    } catch (error) {
+      fail(error);
     }
-    if (events > 0) kernel.afterEvent();
-    if (!goesOn(kernel, goal, events)) {
-      let outcome = ended(kernel, goal, events);
-      if (outcome?.kind === "idle" && drain !== undefined) {
-        // A synchronous component may have resolved a promise of the test.
-        await drain();
-        outcome = ended(kernel, goal, events);
-      }
-      if (outcome !== undefined) return outcome;
-    }
-    kernel.step();
-  }
+  });
 }

@@ -13,23 +13,24 @@ export class Sfc32 {
     this.b = b | 0;
     this.c = c | 0;
     // The author's advice: the first dozen outputs still show the seed.
-    for (let i = 0; i < 12; i++) this.uint32();
-  }
-
-  /** The next 32 bits, as an integer in [0, 2^32). */
-  uint32(): number {
-    const b = this.b;
-    const c = this.c;
-    const sum = (this.a + b + this.counter) | 0;
-    this.counter = (this.counter + 1) | 0;
-    this.a = b ^ (b >>> 9);
-    this.b = (c + (c << 3)) | 0;
-    this.c = (((c << 21) | (c >>> 11)) + sum) | 0;
-    return sum >>> 0;
+    for (let i = 0; i < 12; i++) this.next();
   }
 
   /** A number in [0, 1), with 32 random bits. */
   next(): number {
-    return this.uint32() / 4294967296;
+    const b = this.b;
+    const c = this.c;
+    const counter = this.counter;
+    const sum = (this.a + b + counter) >>> 0;
+    this.counter = (counter + 1) | 0;
+    this.a = b ^ (b >>> 9);
+    this.b = (c + (c << 3)) | 0;
+    this.c = (((c << 21) | (c >>> 11)) + sum) | 0;
+    return sum / 4294967296;
+  }
+
+  /** The next 32 bits, as an integer in [0, 2^32). */
+  uint32(): number {
+    return this.next() * 4294967296;
   }
 }

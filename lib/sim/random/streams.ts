@@ -23,29 +23,38 @@ export function stream(seed: number, ...labels: readonly string[]): Sfc32 {
 /** The {@link Random} capability over one stream, which is made when the first number is drawn: most processes never draw one. */
 export function randomFrom(make: () => Sfc32): Random {
   let made: Sfc32 | undefined;
-  const int = (min: number, max: number): number => {
-    // Small integers, which nearly all are, are told without a call.
-    const small =
-      typeof min === "number" && typeof max === "number" && (min | 0) === min && (max | 0) === max;
-    if (!(small || (isSafeInteger(min) && isSafeInteger(max))) || max < min) {
-      throw new SimulationError(
-        "bad-argument",
-        `random.int(${min}, ${max}) needs two integers, the smaller one first.`,
-      );
-    }
-    const source = (made ??= make());
-    const span = max - min + 1;
-    if (span <= 4294967296) return min + floor((source.uint32() / 4294967296) * span);
-    const wide = (source.uint32() >>> 11) * 4294967296 + source.uint32();
-    return min + floor((wide / 9007199254740992) * span);
-  };
   return Object.freeze({
     next: () => (made ??= make()).next(),
-    int,
+    int: (min: number, max: number): number => {
+      const source = (made ??= make());
+      // Small integers, which nearly all are, are told without a call.
+      if (
+        typeof min === "number" &&
+        typeof max === "number" &&
+        (min | 0) === min &&
+        (max | 0) === max &&
+        min <= max
+      )
+        return min + floor(source.next() * (max - min + 1));
+      return anyInt(source, min, max);
+    },
     pick: <T>(items: readonly T[]): T => {
-      if (items.length === 0)
-        throw new SimulationError("bad-argument", "random.pick was given an empty list.");
-      return items[int(0, items.length - 1)] as T;
+      const length = items.length;
+      if (length > 0) return items[floor((made ??= make()).next() * length)] as T;
+      throw new SimulationError("bad-argument", "random.pick was given an empty list.");
     },
   });
+}
+
+function anyInt(source: Sfc32, min: number, max: number): number {
+  if (!isSafeInteger(min) || !isSafeInteger(max) || max < min) {
+    throw new SimulationError(
+      "bad-argument",
+      `random.int(${min}, ${max}) needs two integers, the smaller one first.`,
+    );
+  }
+  const span = max - min + 1;
+  if (span <= 4294967296) return min + floor(source.next() * span);
+  const wide = (source.uint32() >>> 11) * 4294967296 + source.uint32();
+  return min + floor((wide / 9007199254740992) * span);
 }
