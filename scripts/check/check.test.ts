@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { apiTypes } from "../build-api-types";
 import { buildLabs, readManifest, root } from "../labs";
-import { costProblem, startProblem } from "./grades";
+import { costProblem, solutionFindings, startProblem } from "./grades";
 import { orderFindings } from "./order";
 import { secretFindings } from "./secrets";
 import { readLab } from "./sources";
@@ -103,6 +103,18 @@ describe("the check of labs", () => {
     expect(startProblem("add.once", tests, report)).toBeUndefined();
     expect(startProblem("add.twice", tests, report)).toBe("it failed add.once");
     expect(startProblem("unique.repeats", tests, report)).toContain('startsAt: "add.once"');
+  });
+
+  it("says once that a solution fails with every seed, and otherwise names the seed", () => {
+    const report = (seed: number, status: string) =>
+      ({ seed, verdict: status, tests: [{ id: "add.once", status }] }) as unknown as Report;
+    const said = "it failed add.once. To see why: npm run grade -- queue labs/queue/solution";
+    expect(problems(solutionFindings("queue", [report(1, "failed"), report(2, "failed")]))).toEqual(
+      [said],
+    );
+    expect(problems(solutionFindings("queue", [report(1, "passed"), report(2, "failed")]))).toEqual(
+      [`${said} --seed 2`],
+    );
   });
 
   it("notices a limit that has nothing to do with what the reference costs, and says what to write", () => {

@@ -42,19 +42,13 @@ export async function gradeFindings(
       ? report
       : pool.grade({ lab: id, files: lab.solution, seed });
   });
-  const solution = references.map(async (graded) => {
-    const report = await graded;
-    return finding(
-      `solution passes with seed ${report.seed}`,
-      report.verdict === "passed" ? undefined : whatHappened(report),
-    );
-  });
-  const cost = Promise.all(references).then((reports) =>
+  const solution = Promise.all(references).then((reports) => [
+    ...solutionFindings(id, reports),
     finding(
       "lab.ts says what the solution costs",
       costProblem(lab.definition.referenceFuel, Math.max(...reports.map(({ fuel }) => fuel))),
     ),
-  );
+  ]);
   const mutants = lab.mutants.map(async (mutant) => {
     const what = `mutant ${mutant.name} is caught by ${mutant.killedBy}`;
     if (!visible.includes(mutant.killedBy))
@@ -68,7 +62,24 @@ export async function gradeFindings(
     const report = await pool.grade({ lab: id, files, seed: 1, only: visible });
     return finding(what, firstFailureIsNot(mutant.killedBy, report));
   });
-  return Promise.all([starter, ...solution, cost, ...mutants]);
+  return (await Promise.all([starter, solution, ...mutants])).flat();
+}
+
+/** One finding for each seed, or a single one if the solution fails in the same way with all of them. */
+export function solutionFindings(lab: string, reports: readonly Report[]): Finding[] {
+  const problems = reports.map((report) =>
+    report.verdict === "passed" ? undefined : whatHappened(report),
+  );
+  const why = `To see why: npm run grade -- ${lab} labs/${lab}/solution`;
+  const [first] = problems;
+  if (first !== undefined && problems.every((problem) => problem === first))
+    return [finding("solution passes", `${first}. ${why}`)];
+  return reports.map(({ seed }, i) =>
+    finding(
+      `solution passes with seed ${seed}`,
+      problems[i] && `${problems[i]}. ${why} --seed ${seed}`,
+    ),
+  );
 }
 
 /** A limit of eight to twenty times the cost is as good as one of ten: so the figure need not follow every change of the kernel. */
