@@ -117,24 +117,31 @@ describe("the browser's grader", () => {
     }
   });
 
-  it("shows a rejected promise that nobody handled with the test it belongs to", async () => {
-    const text = reference["queue.ts"] ?? "";
-    const files = {
-      ...reference,
-      "queue.ts": text.replace(
-        "  len(): number {",
-        "  len(): number {\n    if (this.queue.length === 2) void Promise.reject(new Error('nobody cares'));",
-      ),
-    };
-    expect(files["queue.ts"]).not.toBe(text);
-    const logged = ({ tests }: Report) =>
-      tests
-        .filter(({ logs }) => logs.some((line) => line.text.includes("nobody cares")))
-        .map(({ id }) => id);
-    const here = logged((await run(files)).report);
-    expect(here).toContain("queue.len");
-    expect(here).toEqual(logged(await pool.grade({ lab: "workqueue", files, seed: 7 })));
-  });
+  // Browsers keep quiet about what a script of another origin throws, and the lab's bundle must not count as one.
+  it.each([
+    ["Promise.reject(new Error('nobody cares'))", "nobody cares"],
+    ["(async () => this.clock.sleep(NaN))()", "clock.sleep needs"],
+  ])(
+    "shows a rejected promise that nobody handled with the test it belongs to: %s",
+    async (rejected, said) => {
+      const text = reference["queue.ts"] ?? "";
+      const files = {
+        ...reference,
+        "queue.ts": text.replace(
+          "  len(): number {",
+          `  len(): number {\n    if (this.queue.length === 2) void ${rejected};`,
+        ),
+      };
+      expect(files["queue.ts"]).not.toBe(text);
+      const logged = ({ tests }: Report) =>
+        tests
+          .filter(({ logs }) => logs.some((line) => line.text.includes(said)))
+          .map(({ id }) => id);
+      const here = logged((await run(files)).report);
+      expect(here).toContain("queue.len");
+      expect(here).toEqual(logged(await pool.grade({ lab: "workqueue", files, seed: 7 })));
+    },
+  );
 
   it("stops an endless loop, names its line, and runs the next files as if nothing had happened", async () => {
     const text = reference["queue.ts"] ?? "";

@@ -127,10 +127,10 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const ran = await persistently(() => {
       builder = new ReportBuilder({ ...about, hidden: false });
       let output = 0;
-      const onProgress = (json: unknown): void => {
+      const onProgress = (json: unknown, at: number): void => {
         output += String(json).length;
         flooded ||= output > limits.output;
-        if (!flooded) builder.add(String(json), passed());
+        if (!flooded) builder.add(String(json), at);
       };
       return runner.call({ modules: result.modules, start: { seed } } satisfies RunCall, {
         pieces,
@@ -197,6 +197,8 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
 export class Sandbox {
   readonly #options: () => Promise<FrameOptions>;
   #frame: Promise<FrameHost> | undefined;
+  /** What `#frame` has resolved to. */
+  #host: FrameHost | undefined;
   #closed = false;
 
   constructor(options: () => Promise<FrameOptions>) {
@@ -205,7 +207,8 @@ export class Sandbox {
 
   /** @throws Error when the frame's scripts cannot be fetched */
   async call(data: unknown, options: CallOptions): Promise<CallOutcome> {
-    return (await this.#open()).call(data, options);
+    // At once if the frame is there: after an `await`, the page would first render that a run has begun.
+    return (this.#host ?? (await this.#open())).call(data, options);
   }
 
   warm(): void {
@@ -225,12 +228,14 @@ export class Sandbox {
     this.#frame ??= this.#options()
       .then((options) => {
         if (this.#closed) throw new Error("The grader is closed.");
-        return new FrameHost({
+        this.#host = new FrameHost({
           ...options,
           onClose: () => {
             this.#frame = undefined;
+            this.#host = undefined;
           },
         });
+        return this.#host;
       })
       .catch((error: unknown) => {
         this.#frame = undefined;

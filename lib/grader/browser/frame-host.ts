@@ -32,8 +32,8 @@ export interface CallOptions {
   /** How long all of it may take, waiting included, while the page is awake, in ms. */
   readonly longestMs: number;
   readonly signal: AbortSignal;
-  /** What the worker tells on its way. */
-  readonly onProgress?: (progress: unknown) => void;
+  /** What the worker tells on its way, and when it did by the frame's clock, in ms. */
+  readonly onProgress?: (progress: unknown, at: number) => void;
 }
 
 interface Call extends CallOptions {
@@ -154,7 +154,7 @@ export class FrameHost {
       if (call.done >= call.pieces) this.#end(call, { type: "late" });
       else this.#watch();
     } else if (message.type === "progress") {
-      call.onProgress?.(message.progress);
+      for (const [progress, at] of message.progress) call.onProgress?.(progress, at);
       if (call.done > 0) this.#watch();
     } else if (message.type === "result") call.settle({ type: "result", result: message.result });
     else call.settle({ type: "broken", message: message.message, begun: true });

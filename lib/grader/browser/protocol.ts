@@ -18,8 +18,12 @@ export type FromFrame =
   | { readonly type: "begun"; readonly id: number }
   /** While the worker was at the call, another one did one more piece of known work. */
   | { readonly type: "pace"; readonly id: number }
-  /** Where the call has got to; the last one is what is known of a call that had to be killed. */
-  | { readonly type: "progress"; readonly id: number; readonly progress: unknown }
+  /** Where the call has got to, and when by the frame's clock, in ms. The last one is what is known of a call that had to be killed. */
+  | {
+      readonly type: "progress";
+      readonly id: number;
+      readonly progress: readonly (readonly [progress: unknown, at: number])[];
+    }
   | { readonly type: "result"; readonly id: number; readonly result: unknown }
   /** The worker failed. `id` is that of the call, or -1 where there was none. */
   | { readonly type: "fault"; readonly id: number; readonly message: string };

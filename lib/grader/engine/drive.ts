@@ -13,7 +13,7 @@ export interface Driven {
 const outputLimit = 8_000_000;
 
 /**
- * Runs a student's modules against a lab in a fresh instance. `onEvents` gets what the harness reports, unread, as it happens;
+ * Runs a student's modules against a lab, from its memory image. `onEvents` gets what the harness reports, unread, as it happens;
  * whether it makes a pass is for others to say.
  */
 export async function drive(

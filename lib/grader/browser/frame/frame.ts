@@ -15,6 +15,10 @@ let ready = false;
 const waiting: { readonly id: number; readonly data: unknown }[] = [];
 let current = -1;
 let stopPace: (() => void) | undefined;
+/** Each message wakes the page, so progress is collected for this long, in ms. Most runs are over by then. */
+const collectMs = 100;
+let untold: [progress: unknown, at: number][] = [];
+let untoldTimer: ReturnType<typeof setTimeout> | undefined;
 
 // Only the page around us, and only its first word, which brings the port for all others.
 window.addEventListener(
@@ -41,7 +45,15 @@ window.addEventListener(
 );
 
 function tell(message: FromFrame): void {
+  tellProgress();
   port.postMessage(message);
+}
+
+function tellProgress(): void {
+  if (untold.length === 0) return;
+  clearTimeout(untoldTimer);
+  port.postMessage({ type: "progress", id: current, progress: untold } satisfies FromFrame);
+  untold = [];
 }
 
 function spawn(): void {
@@ -64,8 +76,10 @@ function hear(message: FromWorker): void {
   if (message.type === "ready") {
     ready = true;
   } else if (message.type === "progress") {
-    if (id >= 0) tell({ ...message, id });
+    if (id >= 0 && untold.push([message.progress, performance.now()]) === 1)
+      untoldTimer = setTimeout(tellProgress, collectMs);
   } else {
+    tellProgress();
     current = -1;
     stopPace?.();
     stopPace = undefined;

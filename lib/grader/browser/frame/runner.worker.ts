@@ -33,10 +33,10 @@ const { port1, port2 } = new MessageChannel();
 const nextTask = port1.postMessage.bind(port1, null);
 const stopListeners = Event.prototype.stopImmediatePropagation;
 
+const probe = String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts"));
 /** Whether stack traces call evaluated code by its `sourceURL`. WebKit's give it no name, and what is thrown there no place. */
-const namesEvaluated = /[ (@]student\/probe\.ts:1:\d/.test(
-  String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts")),
-);
+const namesEvaluated = /[ (@]student\/probe\.ts:1:\d/.test(probe);
+const isV8 = /^\s+at /m.test(probe);
 
 let api: GuestApi;
 let over = true;
@@ -71,7 +71,7 @@ self.addEventListener("rejectionhandled", ({ promise }) => {
 self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
   try {
     if (data.type === "setup") {
-      api = evaluate(data.setup as string) as GuestApi;
+      api = evaluateBundle(data.setup as string);
       post({ type: "ready" });
     } else run(data.data as RunCall);
   } catch (error) {
@@ -79,17 +79,30 @@ self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
   }
 });
 
+/** With this comment V8 compiles all functions while the worker waits, and not one by one during the run. Its `eval` ignores it. */
+function evaluateBundle(bundle: string): GuestApi {
+  if (!isV8) return evaluate(bundle) as GuestApi;
+  loadScript(bundle, "//# allFunctionsCalledOnLoad\n");
+  return loaded as GuestApi;
+}
+
+/** Evaluates an expression as a script of its own, into `loaded`. @returns the script's address */
+function loadScript(expression: string, head = ""): string {
+  const address = createObjectURL(
+    new Script([head, "__loaded=", expression], { type: "text/javascript" }),
+  );
+  load(address);
+  revokeObjectURL(address);
+  return address;
+}
+
 function run({ modules, start }: RunCall): void {
   for (const { id, path, code, imports, asyncBounds } of modules) {
     let address: string | undefined;
     try {
       // Loading a script from an address takes a trip to the browser's main process.
       if (namesEvaluated) loaded = evaluate(code);
-      else {
-        address = createObjectURL(new Script(["__loaded=", code], { type: "text/javascript" }));
-        load(address);
-        revokeObjectURL(address);
-      }
+      else address = loadScript(code);
     } catch (error) {
       // Early errors that only an engine finds, such as an invalid regular expression.
       return end({ code: "compile-error", message: String(error) });
