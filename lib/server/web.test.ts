@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { get, request, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, connect } from "node:net";
 import { json, text } from "node:stream/consumers";
 import { afterEach, expect, it } from "vitest";
 import type { Exchange } from "./exchange";
@@ -87,4 +87,16 @@ it("somebody who leaves in the middle of what they send harms nobody", async () 
   await once(server as Server, "request");
   cut.destroy();
   expect(await (await fetch(url, { method: "POST", body: "whole" })).text()).toBe("whole");
+});
+
+it("a connection serves the next request after a body that was refused halfway", async () => {
+  const url = await serve(async ({ body }) => {
+    for await (const _chunk of body as AsyncIterable<Uint8Array>) break;
+    return { status: 413, headers: [], body: "" };
+  });
+  const socket = connect(Number(new URL(url).port), "127.0.0.1");
+  const head = "POST / HTTP/1.1\r\nhost: site\r\ncontent-length: 1000000\r\n\r\n";
+  socket.write(head + "x".repeat(1_000_000));
+  socket.write("GET / HTTP/1.1\r\nhost: site\r\nconnection: close\r\n\r\n");
+  expect((await text(socket)).match(/HTTP\/1.1 413/g)).toHaveLength(2);
 });

@@ -8,6 +8,8 @@ export async function answerAsWeb(
   outgoing: ServerResponse,
 ): Promise<void> {
   const { status, headers, body } = await answer(new NodeRequest(incoming, outgoing));
+  // The rest of a body that was too large would block the connection.
+  incoming.resume();
   outgoing.statusCode = status;
   for (const [name, value] of headers) outgoing.appendHeader(name, value);
   if (body === null || typeof body === "string") outgoing.end(body);
@@ -32,14 +34,14 @@ class NodeRequest implements Incoming {
   readonly method: string;
   readonly url: string;
   readonly headers = new Headers();
-  readonly body: IncomingMessage;
+  readonly body: AsyncIterable<Uint8Array>;
   readonly #outgoing: ServerResponse;
   #gone: AbortController | undefined;
 
   constructor(incoming: IncomingMessage, outgoing: ServerResponse) {
     this.method = incoming.method ?? "GET";
     this.url = `http://localhost${incoming.url}`;
-    this.body = incoming;
+    this.body = incoming.iterator({ destroyOnReturn: false });
     this.#outgoing = outgoing;
     // As the framework fills them in for what comes without a proxy.
     const direct = { "x-forwarded-proto": "http", "x-forwarded-host": incoming.headers.host ?? "" };
