@@ -101,6 +101,10 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
   await test.step("the next run brings the first failure's picture into view", async () => {
     await run(page).click();
     await expect(result("events.repeated").getByRole("slider")).toBeInViewport({ ratio: 1 });
+    await expect(result("events.deleted")).toBeInViewport();
+    await expect(result("events.repeated")).toContainText(
+      "Your controller got DELETED web-b for the second time and created 1 pod",
+    );
   });
 
   await test.step("a look at the hints leaves the task where it was", async () => {
@@ -123,6 +127,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await write("controller.ts", "name of plan.delete", "name in plan.delete");
     await run(page).click();
     await expect(result("drift.deletes")).toContainText(/Go to controller\.ts, line \d+/);
+    await expect(page.locator('[data-state="at-work"]')).toContainText(words.stage.broken);
   });
 });
 
@@ -159,7 +164,8 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
   await page.getByRole("tab", { name: words.guide.hints }).click();
   await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
-  await expect(goOn(page)).toHaveCount(0);
+  // The offer stands until it is taken.
+  await expect(goOn(page)).toBeVisible();
   await page.getByRole("tab", { name: words.guide.task }).click();
   await stages.getByRole("button", { name: "Stage 3" }).click();
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
@@ -169,6 +175,13 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
     "data-status",
     "failed",
   );
+
+  await page.goto("/en/progress");
+  await expect(page.getByRole("progressbar")).toHaveAttribute(
+    "aria-valuetext",
+    /^2 of \d+ stages$/,
+  );
+  await expect(page.getByRole("row", { name: /work queue/i }).first()).toContainText("not taken");
 
   await page.goto("/en");
   await page.getByRole("link", { name: "Continue: Build the work queue, Stage 3" }).click();

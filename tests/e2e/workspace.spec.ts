@@ -80,7 +80,7 @@ test("nothing runs on load; a run opens the first failure, types are checked whi
     await paste(page, `${rest}export const kind = Kind.A；\n`);
     const named = page
       .locator("#workspace-problem-list")
-      .getByRole("button", { name: /； is a full-width character/ });
+      .getByRole("button", { name: /“；” is a full-width semicolon/ });
     await expect(named).toContainText("queue.ts:3");
     await paste(page, `${rest}export const kind = Kind.A;\n`);
     await expect(named).toHaveCount(0);

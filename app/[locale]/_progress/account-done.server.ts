@@ -35,7 +35,7 @@ export async function accountDone(viewer: Viewer): Promise<Done> {
   ]);
   const right: Record<string, number> = {};
   for (const answer of quizAnswers)
-    if (answer.correct) right[answer.lesson] = (right[answer.lesson] ?? 0) + 1;
+    right[answer.lesson] = (right[answer.lesson] ?? 0) + Number(answer.correct);
   return {
     read: lessons.map((entry) => entry.lesson),
     right,

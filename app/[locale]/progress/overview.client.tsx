@@ -47,18 +47,15 @@ async function doneHere(lessons: readonly string[]): Promise<Here> {
     progress.storage(),
   ]);
   const right = await Promise.all(
-    lessons.map(
-      async (lesson) =>
-        [
-          lesson,
-          [...(await progress.quizAnswers(lesson)).values()].filter((answer) => answer.correct)
-            .length,
-        ] as const,
-    ),
+    lessons.map(async (lesson) => {
+      const answers = [...(await progress.quizAnswers(lesson)).values()];
+      const count = answers.filter((answer) => answer.correct).length;
+      return answers.length > 0 ? [[lesson, count] as const] : [];
+    }),
   );
   return {
     read: [...read.keys()],
-    right: Object.fromEntries(right),
+    right: Object.fromEntries(right.flat()),
     local: passes.map((pass) => pass.lab),
     stages: stages.map(({ lab, stage }) => `${lab}/${stage}`),
     kept: storage === "device",

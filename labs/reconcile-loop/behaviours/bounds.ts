@@ -1,3 +1,4 @@
+import { expectPods } from "./counts";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
@@ -13,9 +14,10 @@ export function statusTests(lab: Builder): void {
       const scene = await Scene.of(t, { pods: 1 });
       await scene.scale(4);
       await scene.rest();
-      t.expect(scene.replicaSet?.status?.replicas, {
-        en: "status.replicas after scaling to 4",
-        zh: "扩容到 4 个之后的 status.replicas",
+      const reported = scene.replicaSet?.status?.replicas;
+      t.expect(reported, {
+        en: `Someone scaled web to 4 pods. Its status.replicas should now be 4, but it is ${reported ?? "not set"}.`,
+        zh: `web 已扩容到 4 个 Pod，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
       }).toBe(4);
     },
   );
@@ -31,8 +33,8 @@ export function statusTests(lab: Builder): void {
       await scene.labelPod("web-b");
       await scene.restWhile("no needless writes", () => scene.writes[before]);
       t.expect(scene.writes.slice(before), {
-        en: "What the controller writes when 3 pods are wanted, 3 are there, and the status says so",
-        zh: "想要 3 个 Pod，现有 3 个，status 也是 3，此时控制器写入的内容",
+        en: "3 pods are wanted, 3 are there, and the status already says so. Your controller should have written nothing, but it sent a write to the API server.",
+        zh: "想要 3 个 Pod，现有 3 个，status 也已经是 3。控制器不该再写入，它却向 API Server 发出了写请求。",
       }).toEqual([]);
     },
   );
@@ -45,14 +47,15 @@ export function statusTests(lab: Builder): void {
       scene.world.faults.next({ verb: "update", resource: "replicasets/status" }, "outrun");
       await scene.scale(4);
       await scene.rest();
-      t.expect(scene.replicaSet?.status?.replicas, {
-        en: "status.replicas in the end, when someone else changed the ReplicaSet between reading and writing",
-        zh: "读取之后、写入之前，ReplicaSet 被别人修改过，最后的 status.replicas",
+      const reported = scene.replicaSet?.status?.replicas;
+      t.expect(reported, {
+        en: `Someone else changed the ReplicaSet between your read and your write, so the write was refused. After another pass, status.replicas should be 4, but it is ${reported ?? "not set"}.`,
+        zh: `在你读取之后、写入之前，别人修改了 ReplicaSet，所以写入被拒绝。再运行一轮后，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
       }).toBe(4);
       const updates = scene.writes.filter((line) => line.startsWith("update"));
       t.expect(updates.length, {
-        en: "Attempts to write the status. Sending the refused object again is no use: it will always be refused",
-        zh: "写入 status 的次数：同一个对象被拒绝过一次，以后每次都会被拒绝",
+        en: `Your controller tried to write the status ${updates.length} times, and should need 10 at most. An object that was refused once is refused every time, so read the ReplicaSet again first.`,
+        zh: `你的控制器尝试写入 status 共 ${updates.length} 次，不应超过 10 次。被拒绝过的对象再发多少次都会被拒绝，请先重新读取 ReplicaSet。`,
       }).toBeLessThanOrEqual(10);
     },
   );
@@ -74,14 +77,15 @@ export function boundedTests(lab: Builder): void {
       const scene = await Scene.of(t);
       await scene.scale(15);
       await scene.rest();
-      t.expect(largest(scene, "create"), {
-        en: "The largest number of pods created in one pass, after scaling from 3 to 15",
-        zh: "从 3 个扩容到 15 个，一轮中新建的最多个数",
+      const most = largest(scene, "create");
+      t.expect(most, {
+        en: `Someone scaled from 3 pods to 15. One pass should create 10 pods at most, but one of yours created ${most}.`,
+        zh: `从 3 个 Pod 扩容到 15 个时，一轮最多只能新建 10 个，你的控制器却在一轮里新建了 ${most} 个。`,
       }).toBeLessThanOrEqual(10);
-      t.expect(scene.pods.length, {
-        en: "Pods in the end, after scaling from 3 to 15",
-        zh: "从 3 个扩容到 15 个，最后的 Pod 个数",
-      }).toBe(15);
+      expectPods(t, scene, 15, {
+        en: "Someone scaled from 3 pods to 15, and your controller has finished its passes.",
+        zh: "有人把 Pod 从 3 个扩容到 15 个，控制器已处理完所有事件。",
+      });
     },
   );
 
@@ -94,14 +98,15 @@ export function boundedTests(lab: Builder): void {
       await scene.rest();
       await scene.scale(0);
       await scene.rest();
-      t.expect(largest(scene, "delete"), {
-        en: "The largest number of pods deleted in one pass, after scaling from 15 to 0",
-        zh: "从 15 个缩容到 0 个，一轮中删除的最多个数",
+      const most = largest(scene, "delete");
+      t.expect(most, {
+        en: `Someone scaled from 15 pods to 0. One pass should delete 10 pods at most, but one of yours deleted ${most}.`,
+        zh: `从 15 个 Pod 缩容到 0 个时，一轮最多只能删除 10 个，你的控制器却在一轮里删除了 ${most} 个。`,
       }).toBeLessThanOrEqual(10);
-      t.expect(scene.pods.length, {
-        en: "Pods in the end, after scaling from 15 to 0",
-        zh: "从 15 个缩容到 0 个，最后的 Pod 个数",
-      }).toBe(0);
+      expectPods(t, scene, 0, {
+        en: "Someone scaled from 15 pods to 0, and your controller has finished its passes.",
+        zh: "有人把 Pod 从 15 个缩容到 0 个，控制器已处理完所有事件。",
+      });
     },
   );
 }

@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { expectPods, podCount } from "./counts";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
@@ -8,10 +9,10 @@ export function scalingTests(lab: Builder): void {
     const scene = await Scene.of(t);
     await scene.scale(5);
     await scene.rest();
-    t.expect(scene.pods.length, {
-      en: "Pods after kubectl scale --replicas=5",
-      zh: "执行 kubectl scale --replicas=5 之后的 Pod 个数",
-    }).toBe(5);
+    expectPods(t, scene, 5, {
+      en: "Someone ran kubectl scale --replicas=5.",
+      zh: "有人执行了 kubectl scale --replicas=5。",
+    });
   });
 
   lab.test(
@@ -21,10 +22,10 @@ export function scalingTests(lab: Builder): void {
       const scene = await Scene.of(t);
       await scene.scale(0);
       await scene.rest();
-      t.expect(scene.pods.length, {
-        en: "Pods after kubectl scale --replicas=0",
-        zh: "执行 kubectl scale --replicas=0 之后的 Pod 个数",
-      }).toBe(0);
+      expectPods(t, scene, 0, {
+        en: "Someone ran kubectl scale --replicas=0.",
+        zh: "有人执行了 kubectl scale --replicas=0。",
+      });
     },
   );
 
@@ -41,9 +42,10 @@ export function scalingTests(lab: Builder): void {
         const gone = ready.find((name) => !scene.names.includes(name));
         return gone && `DELETE ${gone}`;
       });
+      const deleted = [...ready, "web-b"].filter((name) => !scene.names.includes(name));
       t.expect(scene.names, {
-        en: "Pods that are left after scaling from 4 to 3, when all but web-b were ready",
-        zh: "4 个 Pod 中只有 web-b 未就绪。缩容到 3 个后，留下的 Pod",
+        en: `Someone scaled from 4 pods to 3. Only web-b was not ready, so your controller should have deleted it. It deleted ${deleted.join(", ") || "nothing"}. These are the pods that are left:`,
+        zh: `从 4 个 Pod 缩容到 3 个时，只有 web-b 未就绪，应当只删除它。你的控制器${deleted.length === 0 ? "却一个也没删" : `删除了 ${deleted.join("、")}`}。留下的 Pod 如下：`,
       }).toEqual(ready);
     },
   );
@@ -59,8 +61,8 @@ export function deletionTests(lab: Builder): void {
       await scene.deletePod("web-b");
       await scene.rest();
       t.expect(scene.pods.length, {
-        en: "Pods that will stay, soon after kubectl delete pod web-b (web-b takes 30 s to shut down, and has a deletionTimestamp)",
-        zh: "执行 kubectl delete pod web-b 之后不久，会留下来的 Pod 个数（web-b 需要 30 s 才能终止，它带有 deletionTimestamp）",
+        en: `web-b was deleted and takes 30 s to shut down (it has a deletionTimestamp). Your controller should replace it right away. Not counting pods that are shutting down, web should now have 3, but it has ${scene.pods.length}.`,
+        zh: `web-b 已被删除，但要 30 秒才能退出（它带有 deletionTimestamp），控制器应当立即补上新的。不算正在终止的 Pod，此时应当有 3 个，实际却有 ${scene.pods.length} 个。`,
       }).toBe(3);
     },
   );
@@ -78,13 +80,14 @@ export function deletionTests(lab: Builder): void {
       t.expect(
         scene.controller.passes.flatMap(({ error = [] }) => error),
         {
-          en: "Errors thrown by onEvent after kubectl delete replicaset web",
-          zh: "执行 kubectl delete replicaset web 之后，onEvent 抛出的错误",
+          en: "Someone deleted the ReplicaSet. Your onEvent should then do nothing, but it threw an error.",
+          zh: "有人删除了 ReplicaSet。这时 onEvent 应当什么也不做，它却抛出了错误。",
         },
       ).toEqual([]);
-      t.expect(scene.world.objects<Pod>("pods").length, {
-        en: "Pods after the ReplicaSet was deleted, and the garbage collector has removed its pods",
-        zh: "ReplicaSet 已删除，垃圾回收器也清理了它的 Pod。最终的 Pod 个数",
+      const left = scene.world.objects<Pod>("pods").length;
+      t.expect(left, {
+        en: `The ReplicaSet was deleted, and the garbage collector removed its pods. No pod should be left, but the cluster still has ${podCount(left)}.`,
+        zh: `ReplicaSet 已删除，垃圾回收器也清理了它的 Pod。集群里不该再有 Pod，实际却还有 ${left} 个。`,
       }).toBe(0);
     },
   );

@@ -19,6 +19,8 @@ export type Post = (events: readonly Event[]) => readonly Event[];
 /** One call of the student's `onEvent`, and what it wrote. */
 export interface Pass {
   readonly event: string;
+  /** How often this very event has been delivered, this time included. */
+  readonly delivery: number;
   readonly writes: readonly string[];
   /** Why it failed; it is called again. */
   readonly error?: string;
@@ -52,6 +54,7 @@ export class ControllerProcess {
   readonly #options: ControllerOptions;
   readonly #arrived: Event[] = [];
   readonly #mail: Event[] = [];
+  readonly #handled = new Map<Event, number>();
   #lost: string[] = [];
   #wake = () => {};
 
@@ -93,7 +96,7 @@ export class ControllerProcess {
     return {
       "waiting for onEvent": this.#mail.map(nameOfEvent),
       ...(this.#lost.length > 0 && { "lost on the way": this.#lost }),
-      ...(last && { "last call": { ...last } }),
+      ...(last && { calls: this.passes.length, "last call": { ...last } }),
     };
   }
 
@@ -138,8 +141,11 @@ export class ControllerProcess {
       if (!(thrown instanceof StatusError)) throw thrown;
       error = `${thrown.status.code ?? 0} ${thrown.message}`;
     }
+    const delivery = (this.#handled.get(event) ?? 0) + 1;
+    if (error === undefined) this.#handled.set(event, delivery);
     this.passes.push({
       event: nameOfEvent(event),
+      delivery,
       writes: this.#options.writes().slice(before),
       ...(error === undefined ? {} : { error }),
     });

@@ -1,3 +1,4 @@
+import { expectCreate, expectPods } from "./counts";
 import { Scene } from "./scene";
 import { failAtSlip } from "./slips";
 import type { Builder } from "./student";
@@ -10,10 +11,10 @@ export function missingTests(lab: Builder): void {
     (t) => {
       const plan = t.student.reconcile.reconcile(3, ["web-a", "web-b"]);
       if (plan.create !== 1) failAtSlip(t, 3, ["web-a", "web-b"]);
-      t.expect(plan.create, {
-        en: "How many pods to create when 3 are wanted, and web-a and web-b are there",
-        zh: "想要 3 个 Pod，现有 web-a 和 web-b。应当新建几个",
-      }).toBe(1);
+      expectCreate(t, plan.create, 1, {
+        en: "You want 3 pods and have 2",
+        zh: "想要 3 个 Pod，现有 2 个",
+      });
     },
   );
 
@@ -21,10 +22,10 @@ export function missingTests(lab: Builder): void {
     "missing.all",
     { en: "3 wanted, none there: create 3", zh: "想要 3 个，一个也没有：新建 3 个" },
     (t) => {
-      t.expect(t.student.reconcile.reconcile(3, []).create, {
-        en: "How many pods to create when 3 are wanted and there are none",
-        zh: "想要 3 个 Pod，现在一个也没有。应当新建几个",
-      }).toBe(3);
+      expectCreate(t, t.student.reconcile.reconcile(3, []).create, 3, {
+        en: "You want 3 pods and have none",
+        zh: "想要 3 个 Pod，现在一个也没有",
+      });
     },
   );
 
@@ -38,13 +39,13 @@ export function missingTests(lab: Builder): void {
       const deleted = there.filter((name) => names.includes(name)).length;
       if (deleted !== 2 || plan.create !== 0) failAtSlip(t, 1, there);
       t.expect(deleted, {
-        en: `How many pods to delete when 1 is wanted and 3 are there (your delete list is ${JSON.stringify(names)})`,
-        zh: `想要 1 个 Pod，现有 3 个，应当删除的个数（你的 delete 列表是 ${JSON.stringify(names)}）`,
+        en: `Your function should name 2 of web-a, web-b and web-c to delete, but your delete list is ${JSON.stringify(names)}.`,
+        zh: `你的函数应当从 web-a、web-b、web-c 中选出 2 个删除，但它返回的 delete 列表是 ${JSON.stringify(names)}。`,
       }).toBe(2);
-      t.expect(plan.create, {
-        en: "There are too many pods already, so none should be created. How many your function creates",
-        zh: "Pod 已经多了，不该再新建。你的函数要新建的个数",
-      }).toBe(0);
+      expectCreate(t, plan.create, 0, {
+        en: "There are too many pods already",
+        zh: "Pod 已经多了",
+      });
     },
   );
 
@@ -53,8 +54,8 @@ export function missingTests(lab: Builder): void {
     { en: "3 wanted, 3 there: do nothing", zh: "想要 3 个，现有 3 个：什么也不做" },
     (t) => {
       t.expect(t.student.reconcile.reconcile(3, ["web-a", "web-b", "web-c"]), {
-        en: "What to do when 3 pods are wanted and 3 are there",
-        zh: "想要 3 个 Pod，现有 3 个，应当做的事",
+        en: "The number of pods is right, so your function should create nothing and delete nothing. It returned a different plan.",
+        zh: "Pod 不多不少，你的函数应当既不新建也不删除，但它返回了别的计划。",
       }).toEqual({ create: 0, delete: [] });
     },
   );
@@ -68,10 +69,10 @@ export function driftTests(lab: Builder): void {
     async (t) => {
       const scene = await Scene.of(t, { pods: 0, watches: false });
       await scene.pass();
-      t.expect(scene.pods.length, {
-        en: "Pods after one pass, when 3 are wanted and there were none",
-        zh: "想要 3 个 Pod，起初一个也没有，一轮之后的个数",
-      }).toBe(3);
+      expectPods(t, scene, 3, {
+        en: "There were no pods, and your sync ran once.",
+        zh: "起初一个 Pod 也没有，你的 sync 运行了一轮。",
+      });
     },
   );
 
@@ -81,10 +82,10 @@ export function driftTests(lab: Builder): void {
     async (t) => {
       const scene = await Scene.of(t, { pods: 5, watches: false });
       await scene.pass();
-      t.expect(scene.pods.length, {
-        en: "Pods after one pass, when 3 are wanted and 5 were there",
-        zh: "想要 3 个 Pod，起初有 5 个，一轮之后的个数",
-      }).toBe(3);
+      expectPods(t, scene, 3, {
+        en: "There were 5 pods, and your sync ran once.",
+        zh: "起初有 5 个 Pod，你的 sync 运行了一轮。",
+      });
     },
   );
 
@@ -100,10 +101,10 @@ export function driftTests(lab: Builder): void {
       await scene.pass();
       await scene.deletePod("web-b");
       await scene.pass();
-      t.expect(scene.pods.length, {
-        en: "Pods of web after kubectl delete pod web-b and another pass",
-        zh: "执行 kubectl delete pod web-b 并再运行一轮之后，web 的 Pod 个数",
-      }).toBe(3);
+      expectPods(t, scene, 3, {
+        en: "Someone deleted web-b, and your sync ran again.",
+        zh: "有人删除了 web-b，随后你的 sync 又运行了一轮。",
+      });
     },
   );
 }

@@ -1,3 +1,4 @@
+import { expectPods } from "./counts";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -10,10 +11,10 @@ export function eventTests(lab: Builder): void {
       const scene = await Scene.of(t);
       await scene.deletePod("web-b");
       await scene.rest();
-      t.expect(scene.pods.length, {
-        en: "Pods after kubectl delete pod web-b",
-        zh: "执行 kubectl delete pod web-b 之后的 Pod 个数",
-      }).toBe(3);
+      expectPods(t, scene, 3, {
+        en: "Someone deleted web-b, and your controller got the event.",
+        zh: "有人删除了 web-b，控制器也收到了事件。",
+      });
     },
   );
 
@@ -25,10 +26,10 @@ export function eventTests(lab: Builder): void {
       scene.controller.post = (events) => events.flatMap((event) => [event, event, event]);
       await scene.deletePod("web-b");
       await scene.rest();
-      t.expect(scene.pods.length, {
-        en: "Pods after web-b was deleted once, and the controller was told three times",
-        zh: "web-b 只删除了一次，控制器却收到三次通知。最终的 Pod 个数",
-      }).toBe(3);
+      expectPods(t, scene, 3, {
+        en: "web-b was deleted once, but your controller got the event three times.",
+        zh: "web-b 只被删除了一次，但这个事件控制器收到了三次。",
+      });
     },
   );
 
@@ -45,10 +46,10 @@ export function eventTests(lab: Builder): void {
       await scene.rest();
       await scene.labelPod("web-a");
       await scene.rest();
-      t.expect(scene.pods.length, {
-        en: "Pods after the controller missed that web-b was deleted, and then heard that web-a has a new label",
-        zh: "控制器错过了 web-b 被删除的事件，之后得知 web-a 多了一个标签，此时的 Pod 个数",
-      }).toBe(3);
+      expectPods(t, scene, 3, {
+        en: "web-b was deleted, and that event was lost. Later your controller got an event about a new label on web-a.",
+        zh: "web-b 被删除，但这个事件丢失了。后来 web-a 多了一个标签，控制器收到了这个事件。",
+      });
     },
   );
 
@@ -66,10 +67,10 @@ export function eventTests(lab: Builder): void {
       await scene.rest();
       scene.controller.release();
       await scene.rest();
-      t.expect(scene.pods.length, {
-        en: "Pods in the end. web was scaled to 5, two pods were deleted, and web was scaled to 2, but all of these events reached the controller late",
-        zh: "扩容到 5、删除两个 Pod、再缩容到 2，控制器很晚才得知这一切，最后的 Pod 个数",
-      }).toBe(2);
+      expectPods(t, scene, 2, {
+        en: "Someone scaled to 5, deleted two pods and scaled to 2. Your controller got these events late, and in reverse order.",
+        zh: "有人先扩容到 5 个，又删除两个 Pod，再缩容到 2 个。控制器很晚才收到这些事件，而且顺序是反的。",
+      });
     },
   );
 
@@ -99,8 +100,8 @@ async function randomEvents(t: Context, seed: number): Promise<void> {
   scene.controller.post = (events) => events;
   await scene.addPod("web-last");
   await scene.rest();
-  t.expect(scene.pods.length, {
-    en: "Pods in the end, when 3 are wanted",
-    zh: "想要 3 个 Pod，最后的个数",
-  }).toBe(3);
+  expectPods(t, scene, 3, {
+    en: "Pods were added and deleted at random. Some events were lost or repeated, but the last one did arrive.",
+    zh: "测试随机增删了几个 Pod，其间有的事件丢失，有的重复，但最后一个事件正常送达。",
+  });
 }

@@ -1,32 +1,30 @@
 import type { Locale } from "@/lib/i18n/locales";
-import type { Json } from "@/lib/sim";
+import type { Json, Trace } from "@/lib/sim";
 import type { Pod } from "@reconcile/api";
 import { frameLabel } from "@/labs/world/view/words";
-import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
+import type { LaneSpan, PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
+import { callsOf, clusterOf, wrongCall } from "./calls";
 import { Pods } from "./pods";
+import { tellState } from "./sentences";
 import { translations, podsWords } from "./words";
 
 /** The lab's runs: desired and actual pods as in the lesson, and what the controller heard. */
 function Picture({ moment, locale }: PictureProps) {
-  const shown = podsOf(moment.states.get("apiserver"));
+  const shown = clusterOf(moment.states.get("apiserver"));
   return shown && <Pods words={podsWords[locale]} {...shown} />;
 }
 
-interface Shown {
-  readonly desired: number;
-  readonly pods: readonly {
-    readonly name: string;
-    readonly ending: boolean;
-    readonly ready?: boolean;
-  }[];
-}
-
-/** What behaviours/scene.ts puts into the API server's state. */
-function podsOf(state: Json | undefined): Shown | undefined {
-  const { shows } = (state ?? {}) as {
-    readonly shows?: { desired: number | null } & Omit<Shown, "desired">;
-  };
-  return shows?.pods && { desired: shows.desired ?? 0, pods: shows.pods };
+/** Each call of `onEvent` that took time, with its event: a repeated event has only one arrow, but a call for each delivery. */
+function spans(trace: Trace): LaneSpan[] {
+  return callsOf(trace)
+    .filter(({ from, to }) => to > from)
+    .map(({ from, to, event, delivery = 1 }) => ({
+      process: "controller",
+      from,
+      to,
+      label: delivery > 1 ? `${event} #${delivery}` : event,
+      tone: delivery > 1 ? "warn" : "muted",
+    }));
 }
 
 /** `DELETE web-a`, `GET pods`, `DELETED web-a`: short enough for an arrow. Namespace, version and the object's other fields say nothing here. */
@@ -45,5 +43,12 @@ function message(frame: Json, locale: Locale): string {
   return `${request.method} ${object.join("/") || resource}`;
 }
 
-const lens: TraceLens = { message, translations, Picture };
+const lens: TraceLens = {
+  message,
+  state: tellState,
+  focus: wrongCall,
+  spans,
+  translations,
+  Picture,
+};
 export default lens;

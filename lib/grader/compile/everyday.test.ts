@@ -135,20 +135,36 @@ describe("text as it is pasted", () => {
   test.each([
     [
       "const a = 1;\nconst b = “x”;",
-      'queue.ts:2:11 “ is a typographic quotation mark. Code needs " here. There is 1 more',
+      'queue.ts:2:11 This is a typographic quotation mark (“). Code needs a straight one (") here. There is 1 more',
     ],
     [
       "const a = 'it’;\nconst b = 1;",
-      "queue.ts:1:14 ’ is a typographic quotation mark. Code needs ' here.",
+      "queue.ts:1:14 This is a typographic quotation mark (’). Code needs a straight one (') here.",
     ],
-    ["const a = 1；", "queue.ts:1:12 ； is a full-width character. Code needs ; here."],
+    [
+      "const a = 1；",
+      "queue.ts:1:12 “；” is a full-width semicolon. Code needs the plain semicolon “;” here.",
+    ],
     [
       "const a = f（1，2）；",
-      "queue.ts:1:12 （ is a full-width character. Code needs ( here. There are 3 more",
+      "queue.ts:1:12 “（” is a full-width parenthesis. Code needs the plain parenthesis “(” here. There are 3 more",
     ],
-    ["const a = b ？ 1 ： 2", "queue.ts:1:13 ？ is a full-width character. Code needs ? here."],
-    ["const a = 【1】", "queue.ts:1:11 【 is a full-width character. Code needs [ here."],
-    ["const a = 2 – 1;", "queue.ts:1:13 – is a typographic character. Code needs - here."],
+    [
+      "const a = b ？ 1 ： 2",
+      "queue.ts:1:13 “？” is a full-width question mark. Code needs the plain question mark “?” here.",
+    ],
+    [
+      "const a = 【1】",
+      "queue.ts:1:11 “【” is a full-width bracket. Code needs the plain bracket “[” here.",
+    ],
+    [
+      "const a = 2 – 1;",
+      "queue.ts:1:13 “–” is a typographic character. Code needs the plain minus sign “-” here.",
+    ],
+    [
+      "const a = b。c;",
+      "queue.ts:1:12 “。” is a full-width period. Code needs the plain period “.” here.",
+    ],
     ["const a\u2060 = 1;", "queue.ts:1:8 There is an invisible character here (U+2060)"],
     ["```ts\nexport const a = 1;\n```\n", "queue.ts:1:1 This line (```) is Markdown"],
     [

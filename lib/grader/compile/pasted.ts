@@ -170,20 +170,42 @@ function strangeCharacter(
   return { text: { en: text.en + en, zh: text.zh + zh }, at: cause.start };
 }
 
+/** What the marks of code are called. Unnamed, one reads as the punctuation of the sentence around it. */
+const names: readonly (readonly [marks: string, name: Text])[] = [
+  [".", { en: "period", zh: "句号" }],
+  [",", { en: "comma", zh: "逗号" }],
+  [";", { en: "semicolon", zh: "分号" }],
+  [":", { en: "colon", zh: "冒号" }],
+  ["?", { en: "question mark", zh: "问号" }],
+  ["!", { en: "exclamation mark", zh: "感叹号" }],
+  ["()", { en: "parenthesis", zh: "括号" }],
+  ["[]", { en: "bracket", zh: "方括号" }],
+  ["{}", { en: "brace", zh: "花括号" }],
+  ["<>", { en: "angle bracket", zh: "尖括号" }],
+  ["=", { en: "equals sign", zh: "等号" }],
+  ["+", { en: "plus sign", zh: "加号" }],
+  ["-", { en: "minus sign", zh: "减号" }],
+  ["`", { en: "backtick", zh: "反引号" }],
+];
+
 function typed(character: string, form: string): Text {
-  if (/^["'`]$/.test(form))
+  if (/^["']$/.test(form))
     return {
-      en: `${character} is a typographic quotation mark. Code needs ${form} here.`,
-      zh: `这里的 ${character} 是中文引号，代码中要写成英文引号 ${form}。`,
+      en: `This is a typographic quotation mark (${character}). Code needs a straight one (${form}) here.`,
+      zh: `这里用了中文引号（${character}），代码中要用英文引号（${form}）。`,
     };
+  const name = names.find(([marks]) => marks.includes(form))?.[1] ?? {
+    en: "character",
+    zh: "字符",
+  };
   if (character.charCodeAt(0) >= 0x3000)
     return {
-      en: `${character} is a full-width character. Code needs ${form} here.`,
-      zh: `这里的 ${character} 是全角符号，代码中要写成半角的 ${form}。`,
+      en: `“${character}” is a full-width ${name.en}. Code needs the plain ${name.en} “${form}” here.`,
+      zh: `这里的“${character}”是全角${character === "、" ? "顿号" : name.zh}，代码中要用半角${name.zh}“${form}”。`,
     };
   return {
-    en: `${character} is a typographic character. Code needs ${form} here.`,
-    zh: `这里的 ${character} 是排版符号，代码中要写成 ${form}。`,
+    en: `“${character}” is a typographic character. Code needs ${form.length > 1 ? "" : `the plain ${name.en} `}“${form}” here.`,
+    zh: `这里的“${character}”是排版符号，代码中要用半角${name.zh}“${form}”。`,
   };
 }
 

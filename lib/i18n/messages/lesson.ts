@@ -12,7 +12,7 @@ export const en = {
   lab: {
     heading: "The lab",
     minutes: "{minutes} min",
-    split: "{first} min, then {rest} more",
+    split: "basics {first} min, advanced {rest} min",
     open: "Open the lab",
     passed: "Passed on this device",
     verified: "Verified",
@@ -103,7 +103,7 @@ export const zh: typeof en = {
   lab: {
     heading: "配套实验",
     minutes: "约 {minutes} 分钟",
-    split: "约 {first} 分钟，进阶 {rest} 分钟",
+    split: "基础 {first} 分钟，进阶 {rest} 分钟",
     open: "打开实验",
     passed: "已在本机通过",
     verified: "已验证通过",

@@ -65,6 +65,7 @@ export const en = {
     noEffect: "It caused nothing in this trace.",
     more: (count: string) => `and ${count} more`,
     focus: "Here the rule was broken",
+    mistake: "This is where it went wrong",
   },
   states: {
     label: "States",
@@ -242,7 +243,7 @@ export const zh: typeof en = {
   picture: "泳道",
   table: "表格",
   view: "查看方式",
-  whole: "全局",
+  whole: "模拟环境",
   ms: (ms) => `${ms} ms`,
   none: "第一个事件之前",
   truncated: "这次运行较长，这里只有一部分事件。",
@@ -299,6 +300,7 @@ export const zh: typeof en = {
     noEffect: "它没有引起别的事件。",
     more: (count) => `还有 ${count} 个`,
     focus: "在这里违反了规则",
+    mistake: "问题出在这里",
   },
   states: {
     label: "状态",

@@ -2,16 +2,17 @@
 export const en = {
   stage: {
     done: "{stage} done, a good place to stop",
-    next: "Up next is {title}, about {minutes} minutes.",
+    next: "Up next is {title}, <whole>about {minutes} minutes.</whole>",
     goOn: "Go on with {stage}",
     notBegun: "not begun",
+    broken: "This stage passed before and still counts as done, but a later change broke it.",
     further: "Going further",
     wholeLab: "The whole lab: all {count} stages",
     countsAll:
       "If you go on, the bar will count the whole lab, where you are at {passed} of {total}.",
     reached: "Done: {title}",
     stopOrGoOn:
-      "This is a good place to stop. If you want more, up next is {title}, about {minutes} minutes.",
+      "This is a good place to stop. If you want more, up next is {title}, <whole>about {minutes} minutes.</whole>",
     read: "Read the lesson",
     all: "Stages",
     isDone: "done",
@@ -98,14 +99,15 @@ export const en = {
 export const zh: typeof en = {
   stage: {
     done: "{stage} 完成，可以在这里歇一歇",
-    next: "接下来是{title}，大约 {minutes} 分钟。",
+    next: "接下来是{title}，<whole>大约 {minutes} 分钟。</whole>",
     goOn: "继续{stage}",
     notBegun: "还没开始",
+    broken: "这个阶段之前通过了，仍算已完成；但后来的改动让它的测试失败了。",
     further: "进阶",
     wholeLab: "整个实验（共 {count} 个阶段）",
     countsAll: "接着做的话，进度条会改为统计整个实验：共 {total} 个测试，你已通过 {passed} 个。",
     reached: "完成：{title}",
-    stopOrGoOn: "可以在这里歇一歇，也可以接着做{title}，大约 {minutes} 分钟。",
+    stopOrGoOn: "可以在这里歇一歇，也可以接着做{title}，<whole>大约 {minutes} 分钟。</whole>",
     read: "阅读课程内容",
     all: "各个阶段",
     isDone: "已完成",

@@ -177,7 +177,8 @@ function useWork(lab: WorkspaceLab, services: WorkspaceServices) {
     ),
   );
   const drafts = useDrafts(services.drafts, files);
-  const run = useRun(lab, services, files);
+  // The link to the lab is the way on, so the lab does not offer it again.
+  const run = useRun(lab, services, files, false);
   // Run may be pressed before the draft is there. It then runs the draft, not the starter.
   const wished = useRef(false);
   const startRun = run.start;

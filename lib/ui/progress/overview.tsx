@@ -20,7 +20,7 @@ export interface ProgressLesson {
 export interface Done {
   /** Ids of lessons. */
   read: readonly string[];
-  /** Questions answered right, by lesson. */
+  /** Questions answered right, by lesson; a quiz that was never tried has no entry. */
   right: Readonly<Record<string, number>>;
   /** Labs that the server has passed. */
   verified: readonly string[];
@@ -30,7 +30,7 @@ export interface Done {
   stages: readonly string[];
 }
 
-/** The course, with what has been done of it: three counts, then lesson by lesson. */
+/** The course, with what has been done of it: the labs under way, the counts that are above zero, then lesson by lesson. */
 export function Overview({
   locale,
   lessons,
@@ -53,28 +53,32 @@ export function Overview({
   const of = (count: number, all: number) =>
     text.summary.of.replace("{done}", String(count)).replace("{all}", String(all));
   const read = lessons.filter((lesson) => done.read.includes(lesson.id)).length;
+  const underWay = labs
+    .filter(({ id }) => !done.verified.includes(id) && !done.local.includes(id))
+    .map((lab) => {
+      const value = stagesDone(lab, done);
+      return {
+        label: lab.title,
+        value,
+        max: lab.stages.length,
+        text: stageCount(lab, value, locale),
+      };
+    });
+  const totals = [
+    { label: text.summary.lessons, value: read, max: lessons.length },
+    { label: text.summary.quizzes, value: right, max: questions },
+    { label: text.summary.labs, value: passed, max: labs.length },
+  ].map((bar) => ({ ...bar, text: of(bar.value, bar.max) }));
+  const bars = [...underWay, ...totals].filter(({ value }) => value > 0);
   return (
     <>
-      <div className={styles.summary}>
-        <ProgressBar
-          label={text.summary.lessons}
-          value={read}
-          max={lessons.length}
-          text={of(read, lessons.length)}
-        />
-        <ProgressBar
-          label={text.summary.quizzes}
-          value={right}
-          max={questions}
-          text={of(right, questions)}
-        />
-        <ProgressBar
-          label={text.summary.labs}
-          value={passed}
-          max={labs.length}
-          text={of(passed, labs.length)}
-        />
-      </div>
+      {bars.length > 0 && (
+        <div className={styles.summary}>
+          {bars.map((bar) => (
+            <ProgressBar key={bar.label} {...bar} />
+          ))}
+        </div>
+      )}
       <h2 className={styles.heading}>{text.lessons}</h2>
       <Table label={text.lessons}>
         <thead>
@@ -95,13 +99,7 @@ export function Overview({
                   </StatusMark>
                 )}
               </th>
-              <td>
-                {lesson.questions > 0
-                  ? text.quizScore
-                      .replace("{right}", String(done.right[lesson.id] ?? 0))
-                      .replace("{all}", String(lesson.questions))
-                  : text.noQuiz}
-              </td>
+              <td>{quizMark(lesson, done, locale)}</td>
               <td>
                 {lesson.labs.map((lab) => (
                   <div key={lab.id} className={styles.lab}>
@@ -117,22 +115,38 @@ export function Overview({
   );
 }
 
-function labMark({ id: lab, stages }: ProgressLesson["labs"][number], done: Done, locale: Locale) {
+type ProgressLab = ProgressLesson["labs"][number];
+
+function stagesDone({ id: lab, stages }: ProgressLab, done: Done): number {
+  return stages.filter(({ id }) => done.stages.includes(`${lab}/${id}`)).length;
+}
+
+function stageCount({ stages }: ProgressLab, finished: number, locale: Locale): string {
+  return messages[locale].stages
+    .replace("{done}", String(finished))
+    .replace("{all}", String(stages.length));
+}
+
+function quizMark({ id, questions }: ProgressLesson, done: Done, locale: Locale) {
   const text = messages[locale];
-  if (done.verified.includes(lab))
+  const right = done.right[id];
+  if (questions === 0) return text.noQuiz;
+  if (right === undefined) return <StatusMark status="planned">{text.quizUntried}</StatusMark>;
+  return text.quizScore.replace("{right}", String(right)).replace("{all}", String(questions));
+}
+
+function labMark(lab: ProgressLab, done: Done, locale: Locale) {
+  const text = messages[locale];
+  if (done.verified.includes(lab.id))
     return <StatusMark status="verified">{text.verified}</StatusMark>;
-  if (done.local.includes(lab))
+  if (done.local.includes(lab.id))
     return (
       <span title={text.localHint}>
         <StatusMark status="local">{text.local}</StatusMark>
       </span>
     );
-  const finished = stages.filter(({ id }) => done.stages.includes(`${lab}/${id}`)).length;
+  const finished = stagesDone(lab, done);
   if (finished > 0)
-    return (
-      <StatusMark status="open">
-        {text.stages.replace("{done}", String(finished)).replace("{all}", String(stages.length))}
-      </StatusMark>
-    );
+    return <StatusMark status="open">{stageCount(lab, finished, locale)}</StatusMark>;
   return <StatusMark status="planned">{text.unread}</StatusMark>;
 }

@@ -51,6 +51,15 @@ export interface TraceLens {
   spans?(trace: Trace, locale: Locale): readonly LaneSpan[];
   /** A short word on an arrow, e.g. "RequestVote 3". */
   message?(message: Json, locale: Locale): string;
+  /** A process's new state as a sentence without its full stop. Where it is undefined, the state's fields are listed. */
+  state?(
+    process: string,
+    state: Json,
+    before: Json | undefined,
+    locale: Locale,
+  ): string | undefined;
+  /** Index of the event at which a failed run went wrong. Asked only where no invariant broke and nothing threw. */
+  focus?(trace: Trace): number | undefined;
   /** What processes, invariants and the fields of states, at any depth, are called in a language other than the trace's. */
   readonly translations?: Partial<Record<Locale, Readonly<Record<string, string>>>>;
   /** The lab's own picture of one moment, shown beside the lanes. */

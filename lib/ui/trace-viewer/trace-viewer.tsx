@@ -11,6 +11,7 @@ import { Lanes } from "./canvas/lanes";
 import { keysOf } from "./keys";
 import type { TraceLens } from "./lens";
 import { isEverything } from "./model/filter";
+import { focusOf } from "./model/focus";
 import { momentAt } from "./model/moment";
 import { modelOf } from "./model/trace-model";
 import { Announcer } from "./parts/announcer";
@@ -51,7 +52,7 @@ export interface TraceViewerProps {
 /** A recorded run: lanes, messages, faults and states, to be scrubbed, stepped, played, filtered, compared, and read as a table. */
 export function TraceViewer({
   trace,
-  focus,
+  focus: reported,
   locale,
   lens,
   schedule,
@@ -61,6 +62,10 @@ export function TraceViewer({
 }: TraceViewerProps) {
   const words = traceWords[locale];
   const model = useMemo(() => modelOf(trace), [trace]);
+  const { focus, focusIsEnd } = useMemo(
+    () => focusOf(trace, reported, lens),
+    [trace, reported, lens],
+  );
   const view = useRunView(
     model,
     { at: openAt ?? focus ?? Math.max(0, model.size - 1), scale: "order" },
@@ -83,8 +88,6 @@ export function TraceViewer({
       pinned !== undefined ? momentAt(model, pinned) : at > 0 ? momentAt(model, at - 1) : undefined,
     [model, at, pinned],
   );
-  const kind = focus === undefined ? undefined : trace.events[focus]?.kind;
-  const focusIsEnd = focus === trace.events.length - 1 && kind !== "violation" && kind !== "error";
   const card = { model, at, locale, lens, focus, focusIsEnd, compact, onGo: run.moveTo };
   const picture = lens?.Picture !== undefined && (
     <SafePicture of={lens.Picture} moment={moment} before={before} locale={locale} />

@@ -3,13 +3,14 @@ import { useCallback, useEffect, useReducer, useRef, useState } from "react";
 import type { FileStore } from "./file-store";
 import { viewReport } from "./results/view";
 import { type RunState, runReducer } from "./run-state";
+import { createStored, useStored } from "./stored";
 import type { WorkspaceLab, WorkspaceServices } from "./types";
 
 export interface Run {
   readonly state: RunState;
   /** Ids of the stages that were finished, in this run or before it; undefined until the records have been read. */
   readonly done: readonly string[] | undefined;
-  /** The last run ended during this visit, and the student has not moved on to a stage since. */
+  /** The student has not moved on to a stage since the last run. A reload does not change that. */
   readonly isFresh: boolean;
   moveOn(): void;
   /** Runs the files as they are now; a run that is under way is superseded. */
@@ -17,15 +18,18 @@ export interface Run {
   stop(): void;
 }
 
+/** @param offersNext whether the page offers the next stage after a run, and waits for `moveOn` */
 export function useRun(
   lab: WorkspaceLab,
   { runner, runs, onReport }: Pick<WorkspaceServices, "runner" | "runs" | "onReport">,
   files: FileStore,
+  offersNext = true,
 ): Run {
   const [state, dispatch] = useReducer(runReducer, { phase: "idle" });
   const current = useRef<{ id: number; abort: AbortController } | null>(null);
   const [done, setDone] = useState<readonly string[]>();
-  const [isFresh, setFresh] = useState(false);
+  const [fresh] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
+  const [isFresh, setFresh] = useStored(fresh);
   /** The same for a run that ends before the records have been read. */
   const doneSoon = useRef<Promise<readonly string[]>>(undefined);
 
@@ -62,12 +66,12 @@ export function useRun(
           const all = [...new Set([...before, ...now])];
           doneSoon.current = Promise.resolve(all);
           setDone(all);
-          setFresh(true);
+          setFresh(offersNext);
           runs.keep(run, now);
           onReport?.(report, text);
         });
     },
-    [lab, runner, runs, files, onReport],
+    [lab, runner, runs, files, onReport, offersNext, setFresh],
   );
 
   const stop = useCallback(() => {
@@ -77,7 +81,7 @@ export function useRun(
     dispatch({ type: "stopped", id: running.id });
   }, []);
 
-  const moveOn = useCallback(() => setFresh(false), []);
+  const moveOn = useCallback(() => setFresh(false), [setFresh]);
 
   useEffect(() => () => current.current?.abort.abort(), []);
   return { state, done, isFresh, moveOn, start, stop };

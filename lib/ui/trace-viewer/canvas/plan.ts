@@ -43,9 +43,11 @@ export function planOf(
   const trackRow = 18 * unit;
   const trackRows = Math.min(model.faultRows, mostTrackRows);
   const head = axis + trackRows * trackRow + (trackRows > 0 ? 4 : 0);
-  const laneHeight = (compact && model.lanes.length > fewLanes ? 44 : 54) * unit;
+  const omitted = compact && hasOnlyNotes(model) ? "" : undefined;
+  const lanes = model.lanes.filter((name) => name !== omitted).length;
+  const laneHeight = (compact && lanes > fewLanes ? 44 : 54) * unit;
   let row = 0;
-  const rows = model.lanes.map((name) => (hidden.has(name) ? -1 : row++));
+  const rows = model.lanes.map((name) => (hidden.has(name) || name === omitted ? -1 : row++));
   return {
     width,
     axis,
@@ -57,6 +59,17 @@ export function planOf(
     left: Math.min(longestName + 20 * unit, 160 * unit, width / 3),
     height: head + row * laneHeight + 6,
   };
+}
+
+/** Whether the simulation's own lane holds nothing but the test's remarks. In the short stretch that a compact viewer shows, it would be empty. */
+function hasOnlyNotes({ lanes, trace }: TraceModel): boolean {
+  return (
+    lanes.length > 1 &&
+    trace.events.every(
+      ({ process, kind }) =>
+        process !== "" || kind === "note" || kind === "fault" || kind === "heal",
+    )
+  );
 }
 
 /** Middle of a lane, its row scrolled by so many pixels; NaN for a hidden one. */

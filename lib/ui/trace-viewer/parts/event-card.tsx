@@ -65,7 +65,7 @@ export const EventCard = memo(function EventCard({
     <section className={styles.card} aria-label={words.label}>
       {at === focus && !focusIsEnd && (
         <p className={styles.focusMark}>
-          <Glyph kind="violation" /> {words.focus}
+          <Glyph kind="violation" /> {event.kind === "state" ? words.mistake : words.focus}
         </p>
       )}
       <p className={styles.what}>

@@ -19,7 +19,7 @@ export function messageWord(
   room = 28,
 ): string {
   if (message === undefined || message === null) return traceWords[locale].tell.message;
-  const said = lensWord(message, locale, lens);
+  const said = lensWord(() => lens?.message?.(message, locale));
   if (said !== undefined && said !== "")
     return said.length > room ? `${said.slice(0, room - 1)}…` : said;
   for (const name of ["type", "kind", "method", "op"]) {
@@ -30,9 +30,9 @@ export function messageWord(
 }
 
 /** A lens reads what a student's code has sent; one that stumbles, or takes what it finds there for a text, says nothing. */
-function lensWord(message: Json, locale: Locale, lens: TraceLens | undefined): string | undefined {
+function lensWord(ask: () => unknown): string | undefined {
   try {
-    const word: unknown = lens?.message?.(message, locale);
+    const word = ask();
     return typeof word === "string" ? word : undefined;
   } catch {
     return undefined;
@@ -111,13 +111,18 @@ function sentence(
       const fault = faultOf(detail);
       return words[kind](fault === undefined ? brief(detail) : tellFault(fault, locale));
     }
-    case "state":
-      return tellState(
-        process,
-        nameFields(detail, locale, lens),
-        nameFields(stateBefore(model, index), locale, lens),
-        locale,
+    case "state": {
+      const before = stateBefore(model, index);
+      return (
+        lensWord(() => lens?.state?.(event.process, detail, before, locale)) ??
+        tellState(
+          process,
+          nameFields(detail, locale, lens),
+          nameFields(before, locale, lens),
+          locale,
+        )
       );
+    }
     case "log": {
       const fields = field(detail, "fields");
       const said = `${textField(detail, "message")}${fields === undefined ? "" : ` ${brief(fields, 120)}`}`;

@@ -12,9 +12,12 @@ import type { GroupView } from "./view";
 export function Group({
   group,
   openId,
+  onServer,
 }: {
   readonly group: GroupView;
   readonly openId: string | undefined;
+  /** The server's report does not know which stages were done before. */
+  readonly onServer: boolean;
 }) {
   const t = useTranslations("workspace");
   const { lab, say } = useWorkspace();
@@ -36,6 +39,7 @@ export function Group({
             </VisuallyHidden>
           </span>
         )}
+        {group.isBroken && !onServer && <span className={styles.broken}>{t("stage.broken")}</span>}
         <Icon of={ChevronRight} size={16} className={styles.chevron} />
       </summary>
       <ul className={styles.tests}>

@@ -78,7 +78,7 @@ export function ReportResults({
       {report.tests.length > 0 &&
         view.groups.map((group) => (
           <Fragment key={group.id}>
-            <Group group={group} openId={view.firstFailure?.id} />
+            <Group group={group} openId={view.firstFailure?.id} onServer={onServer} />
             {group.id === lab.milestone?.stage && (
               <p className={styles.further}>{stage("further")}</p>
             )}

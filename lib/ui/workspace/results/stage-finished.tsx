@@ -1,6 +1,7 @@
 "use client";
 import { ArrowRight } from "lucide";
 import { useTranslations } from "next-intl";
+import type { ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -8,6 +9,8 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
 import styles from "./results.module.css";
+
+const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
 
 /** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({
@@ -42,7 +45,11 @@ export function StageFinished({
     >
       {reached && <p className={styles.next}>{say(reached.built)}</p>}
       <p className={styles.next}>
-        {t(reached ? "stopOrGoOn" : "next", { title: title(next), minutes: lab.stages[next] ?? 0 })}
+        {t.rich(reached ? "stopOrGoOn" : "next", {
+          title: title(next),
+          minutes: lab.stages[next] ?? 0,
+          whole: unbroken,
+        })}
       </p>
       {reached && <p className={styles.next}>{t("countsAll", whole)}</p>}
       <div className={styles.ways}>

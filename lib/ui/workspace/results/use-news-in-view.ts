@@ -31,10 +31,11 @@ export function useNewsInView(
     if (bottom <= seen.bottom) return;
     const covered =
       element.querySelector('[role="progressbar"]')?.getBoundingClientRect().height ?? 0;
-    // With its stage's heading, where both fit.
+    // The stage's heading and the tests that pass are news too: they stay in view if the failure's words fit below them.
     const stageTop = (test.closest("[data-state]") ?? test).getBoundingClientRect().top;
+    const wordsEnd = picture?.top ?? bottom;
     const top =
-      bottom - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
+      wordsEnd - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
     element.scrollTop = top - seen.top - covered;
   }, [news, firstFailure]);
   return pane;

@@ -89,6 +89,16 @@ describe("a report as it is shown", () => {
     expect(second.firstFailure?.id).toBe("later");
   });
 
+  it("calls a stage broken only if it was done before and fails now", () => {
+    const failing = report({ tests: [test("dedup", { status: "failed" }), test("later")] });
+    const broken = (run: ReturnType<typeof ran>) =>
+      viewReport(lab, run).groups.map(({ isBroken }) => isBroken);
+    expect(broken(ran(failing, "basics", "delay"))).toEqual([true, false]);
+    expect(broken(ran(failing))).toEqual([false, false]);
+    const stopped = report({ tests: [], stop: { code: "compile-error" } });
+    expect(broken(ran(stopped, "basics"))).toEqual([false, false]);
+  });
+
   it("does not call the stage that was reached not begun after a compile error", () => {
     const broken = report({ tests: [], stop: { code: "compile-error" } });
     expect(viewReport(lab, ran(broken, "basics")).groups[1]?.state).toBe("begun");

@@ -24,6 +24,8 @@ export interface GroupView {
   readonly id: string;
   readonly title: Text;
   readonly state: StageState;
+  /** It was done before this run, and now a test of it fails. */
+  readonly isBroken: boolean;
   readonly tests: readonly TestView[];
   readonly passed: number;
 }
@@ -83,7 +85,8 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
         : state === "begun" && !before.includes(group.id)
           ? group.tests.map(stillToCome)
           : group.tests;
-    return { ...group, state, tests, passed: countPassed(tests) };
+    const isBroken = before.includes(group.id) && tests.some(({ status }) => status === "failed");
+    return { ...group, state, isBroken, tests, passed: countPassed(tests) };
   });
   const all = groups.flatMap((group) => group.tests);
   // Whoever has just finished a stage is to see that, and nothing that is still to come.

@@ -1,0 +1,92 @@
+import type { Json, Trace } from "@/lib/sim";
+
+/** One call of `onEvent`, as behaviours/controller-process.ts shows it. */
+export interface Call {
+  readonly event: string;
+  readonly delivery?: number;
+  readonly writes: readonly string[];
+  readonly error?: string;
+}
+
+export interface ControllerState {
+  readonly "waiting for onEvent"?: readonly string[];
+  readonly "lost on the way"?: readonly string[];
+  readonly calls?: number;
+  readonly "last call"?: Call;
+}
+
+export interface Cluster {
+  readonly desired: number;
+  readonly pods: readonly {
+    readonly name: string;
+    readonly ending: boolean;
+    readonly ready?: boolean;
+  }[];
+}
+
+/** What behaviours/scene.ts puts into the API server's state. */
+export function clusterOf(state: Json | undefined): Cluster | undefined {
+  const { shows } = (state ?? {}) as {
+    readonly shows?: { desired: number | null } & Omit<Cluster, "desired">;
+  };
+  return shows?.pods && { desired: shows.desired ?? 0, pods: shows.pods };
+}
+
+export function controllerOf(state: Json | undefined): ControllerState {
+  return (state ?? {}) as ControllerState;
+}
+
+export function writesOf({ writes }: Call, start: string): readonly string[] {
+  return writes.filter((line) => line.startsWith(start));
+}
+
+interface EndedCall extends Call {
+  /** Index of the event at which it had ended. */
+  readonly index: number;
+  readonly from: number;
+  readonly to: number;
+  /** How many pods too many there were by then; negative if too few. */
+  readonly surplus: number;
+}
+
+export function callsOf({ events }: Trace): EndedCall[] {
+  const calls: EndedCall[] = [];
+  let surplus = 0;
+  let before: ControllerState = {};
+  let began: number | undefined;
+  events.forEach(({ kind, process, detail, time }, index) => {
+    if (kind !== "state") return;
+    if (process !== "controller") {
+      const cluster = clusterOf(detail);
+      if (cluster) surplus = cluster.pods.filter(({ ending }) => !ending).length - cluster.desired;
+      return;
+    }
+    const now = controllerOf(detail);
+    if (now["last call"] && now.calls !== before.calls) {
+      calls.push({ ...now["last call"], index, from: began ?? time, to: time, surplus });
+      began = undefined;
+    }
+    if (now["waiting for onEvent"]?.length) began ??= time;
+    before = now;
+  });
+  return calls;
+}
+
+/** The limit of stage 7. */
+const mostWrites = 10;
+
+/** Where a failed run went wrong: the first call since the last kubectl command that did too much or threw, or else the last chance to act. */
+export function wrongCall(trace: Trace): number | undefined {
+  const command = trace.events.findLastIndex(({ kind }) => kind === "note");
+  const calls = callsOf(trace).filter(({ index }) => index > command);
+  const overdoes = (call: EndedCall) => {
+    const created = writesOf(call, "create pods").length;
+    const deleted = writesOf(call, "delete pods").length;
+    return (
+      Math.max(created, deleted) > mostWrites ||
+      (created > 0 && call.surplus > 0) ||
+      (deleted > 0 && call.surplus < 0)
+    );
+  };
+  return (calls.find(overdoes) ?? calls.find(({ error }) => error) ?? calls.at(-1))?.index;
+}

@@ -1,0 +1,44 @@
+import { expect, it } from "vitest";
+import type { Json } from "@/lib/sim";
+import { traceOf } from "@/lib/ui/trace-viewer/model/testing";
+import { modelOf } from "@/lib/ui/trace-viewer/model/trace-model";
+import { tell } from "@/lib/ui/trace-viewer/words/tell";
+import lens from "./lens";
+
+const cluster = (count: number): Json => ({
+  shows: {
+    desired: 3,
+    pods: Array.from({ length: count }, (_, i) => ({ name: `web-${i}`, ending: false })),
+  },
+});
+const event = "DELETED web-b";
+const after = (calls: number, writes = ["create pods default"]): Json => ({
+  "waiting for onEvent": Array.from({ length: 3 - calls }, () => event),
+  ...(calls > 0 && { calls, "last call": { event, delivery: calls, writes } }),
+});
+
+it("opens a run with a repeated event at the call that made one pod too many, and says so", () => {
+  const trace = traceOf(
+    ["apiserver", "controller"],
+    [
+      [0, "controller", "state", -1, after(0)],
+      [1, "apiserver", "state", -1, cluster(3)],
+      [2, "controller", "state", -1, after(1)],
+      [3, "apiserver", "state", -1, cluster(4)],
+      [4, "controller", "state", -1, after(2)],
+      [6, "controller", "state", -1, after(3, [])],
+    ],
+  );
+  const say = (index: number, locale: "en" | "zh") => tell(modelOf(trace), index, locale, lens);
+  expect(lens.focus?.(trace)).toBe(4);
+  expect(say(3, "en")).toBe("web has 4 pods and should have 3");
+  expect(say(4, "en")).toBe(
+    "Your controller got DELETED web-b for the second time and created 1 pod",
+  );
+  expect(say(5, "zh")).toBe("你的控制器收到 DELETED web-b（第 3 次），没有写入任何内容");
+  expect(lens.spans?.(trace, "en").map(({ from, to, label }) => [from, to, label])).toEqual([
+    [0, 2, event],
+    [2, 4, `${event} #2`],
+    [4, 6, `${event} #3`],
+  ]);
+});

@@ -1,0 +1,26 @@
+import type { Trace } from "@/lib/sim";
+import type { TraceLens } from "../lens";
+
+export interface Focus {
+  /** Index of the event to open on. */
+  readonly focus: number | undefined;
+  /** Nothing is known to be wrong there: it is only where the run ended. */
+  readonly focusIsEnd: boolean;
+}
+
+/** Where a run opens: at the event that the report names, or, if that is merely the last one, where the lens finds the mistake. */
+export function focusOf(trace: Trace, reported: number | undefined, lens?: TraceLens): Focus {
+  const kind = reported === undefined ? undefined : trace.events[reported]?.kind;
+  const isEnd = reported === trace.events.length - 1 && kind !== "violation" && kind !== "error";
+  const found = isEnd ? lensFocus(trace, lens) : undefined;
+  return { focus: found ?? reported, focusIsEnd: isEnd && found === undefined };
+}
+
+/** A lens reads what a student's code has done, and may stumble over it. */
+function lensFocus(trace: Trace, lens: TraceLens | undefined): number | undefined {
+  try {
+    return lens?.focus?.(trace);
+  } catch {
+    return undefined;
+  }
+}
