@@ -49,8 +49,8 @@ export function statusTests(lab: Builder): void {
       await scene.rest();
       const reported = scene.replicaSet?.status?.replicas;
       t.expect(reported, {
-        en: `Someone else changed the ReplicaSet between your read and your write, so the write was refused. After another pass, status.replicas should be 4, but it is ${reported ?? "not set"}.`,
-        zh: `在你读取之后、写入之前，别人修改了 ReplicaSet，所以写入被拒绝。再运行一轮后，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
+        en: `Someone scaled web to 4 pods. In this test, the first write of the status is refused with a conflict. After another pass, status.replicas should be 4, but it is ${reported ?? "not set"}.`,
+        zh: `web 已扩容到 4 个 Pod。在这个测试里，第一次写入 status 会因冲突被拒绝。再运行一轮后，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
       }).toBe(4);
       const updates = scene.writes.filter((line) => line.startsWith("update"));
       t.expect(updates.length, {

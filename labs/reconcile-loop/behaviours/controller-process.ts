@@ -55,6 +55,7 @@ export class ControllerProcess {
   readonly #arrived: Event[] = [];
   readonly #mail: Event[] = [];
   readonly #handled = new Map<Event, number>();
+  #shown: { readonly pass: Pass; readonly time: number } | undefined;
   #lost: string[] = [];
   #wake = () => {};
 
@@ -92,7 +93,7 @@ export class ControllerProcess {
   }
 
   show(): Json {
-    const last = this.passes.at(-1);
+    const last = this.#shown?.pass;
     return {
       "waiting for onEvent": this.#mail.map(nameOfEvent),
       ...(this.#lost.length > 0 && { "lost on the way": this.#lost }),
@@ -143,12 +144,17 @@ export class ControllerProcess {
     }
     const delivery = (this.#handled.get(event) ?? 0) + 1;
     if (error === undefined) this.#handled.set(event, delivery);
-    this.passes.push({
+    const pass = {
       event: nameOfEvent(event),
       delivery,
       writes: this.#options.writes().slice(before),
       ...(error === undefined ? {} : { error }),
-    });
+    };
+    this.passes.push(pass);
+    // Calls that return at once share one state in the trace with the call before them, and must not hide what it wrote.
+    const time = this.#capabilities.clock.now();
+    if (this.#shown?.time !== time || this.#shown.pass.writes.length === 0)
+      this.#shown = { pass, time };
     return error === undefined;
   }
 }

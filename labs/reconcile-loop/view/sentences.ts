@@ -12,7 +12,7 @@ const en = {
   again: (event: string, delivery: number) =>
     `${event} for the ${delivery === 2 ? "second" : "third"} time`,
   called: (event: string, deeds: readonly string[]) =>
-    `Your controller got ${event} and ${deeds.join(" and ") || "wrote nothing"}`,
+    `Your controller got ${[event, ...deeds.slice(0, -1)].join(", ")} and ${deeds.at(-1) ?? "wrote nothing"}`,
   failed: (event: string, error: string) =>
     `Your controller got ${event} and threw an error: ${error}`,
   created: (count: number) => `created ${pods(count)}`,

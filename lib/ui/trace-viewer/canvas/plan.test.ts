@@ -4,7 +4,7 @@ import { traceOf } from "../model/testing";
 import { modelOf } from "../model/trace-model";
 import { planOf } from "./plan";
 
-it("leaves the simulation's lane out of a compact picture when it holds only remarks", () => {
+it("leaves the simulation's lane out of a compact picture when it holds only remarks and timers", () => {
   const rows = (kind: TraceKind, compact: boolean) => {
     const trace = traceOf(
       ["n1"],
@@ -17,6 +17,7 @@ it("leaves the simulation's lane out of a compact picture when it holds only rem
     return planOf(modelOf(trace), input).rows;
   };
   expect(rows("note", true)).toEqual([-1, 0]);
+  expect(rows("timer", true)).toEqual([-1, 0]);
   expect(rows("note", false)).toEqual([0, 1]);
   expect(rows("violation", true)).toEqual([0, 1]);
 });

@@ -43,7 +43,7 @@ export function planOf(
   const trackRow = 18 * unit;
   const trackRows = Math.min(model.faultRows, mostTrackRows);
   const head = axis + trackRows * trackRow + (trackRows > 0 ? 4 : 0);
-  const omitted = compact && hasOnlyNotes(model) ? "" : undefined;
+  const omitted = compact && onlyStages(model) ? "" : undefined;
   const lanes = model.lanes.filter((name) => name !== omitted).length;
   const laneHeight = (compact && lanes > fewLanes ? 44 : 54) * unit;
   let row = 0;
@@ -61,14 +61,14 @@ export function planOf(
   };
 }
 
-/** Whether the simulation's own lane holds nothing but the test's remarks. In the short stretch that a compact viewer shows, it would be empty. */
-function hasOnlyNotes({ lanes, trace }: TraceModel): boolean {
+/** Kinds of events that only stage a run. Faults have a track of their own. */
+const staging: ReadonlySet<string> = new Set(["note", "timer", "fault", "heal"]);
+
+/** Whether the simulation's own lane holds nothing else. In the short stretch that a compact viewer shows, it would be empty. */
+function onlyStages({ lanes, trace }: TraceModel): boolean {
   return (
     lanes.length > 1 &&
-    trace.events.every(
-      ({ process, kind }) =>
-        process !== "" || kind === "note" || kind === "fault" || kind === "heal",
-    )
+    trace.events.every(({ process, kind }) => process !== "" || staging.has(kind))
   );
 }
 

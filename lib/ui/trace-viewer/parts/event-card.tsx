@@ -2,6 +2,7 @@
 import { memo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
+import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import type { TraceLens } from "../lens";
 import { causesOf, effectsOf } from "../model/causes";
 import type { TraceModel } from "../model/trace-model";
@@ -72,7 +73,7 @@ export const EventCard = memo(function EventCard({
         <Glyph kind={event.kind} />{" "}
         <span>
           <span className={styles.when}>{ms(model.time[at]!, locale)}</span>{" "}
-          {tell(model, at, locale, lens, until)}
+          <WholeNames text={tell(model, at, locale, lens, until)} />
         </span>
       </p>
       {(!compact || causes.length > 0) && <p className={styles.heading}>{words.causedBy}</p>}
