@@ -17,7 +17,8 @@ export default defineConfig({
   testDir: "tests/e2e",
   outputDir: "test-results/e2e",
   fullyParallel: true,
-  workers: 2,
+  // One more than a small machine has cores: a test often waits for a server or a timer.
+  workers: 3,
   retries: 0,
   forbidOnly: Boolean(process.env.CI),
   // What a test waits for comes sooner or later, however busy the machine; these only end what hangs.
