@@ -17,5 +17,5 @@
   zh: 现有的：["web-a", "web-b"]
 - en: How many pods are missing?
   zh: 还缺几个 Pod？
-- en: "Later: the names of the pods that have to go."
-  zh: 稍后再写：要删除的 Pod 的名字。
+- en: Which pods have to go? List their names.
+  zh: 哪些 Pod 是多余的？列出它们的名字。

@@ -25,6 +25,15 @@ describe("over the network", () => {
     expect(await sim.drive(() => outcomeOf(client.pods().get("db")))).toMatch(/^404 NotFound/);
   });
 
+  it("a list in place of a name deletes nothing", async () => {
+    const { sim, world } = worldOf();
+    const { client } = connect(sim);
+    await sim.drive(() => client.pods().create(podOf("web")));
+    const deleted = sim.drive(() => client.pods().delete([] as unknown as string));
+    await expect(deleted).rejects.toThrow("expected one name, but got the list []");
+    expect(world.objects("pods")).toHaveLength(1);
+  });
+
   it("what is stored outlives the server, and watches do not", async () => {
     const { sim, world } = worldOf();
     const { client } = connect(sim);

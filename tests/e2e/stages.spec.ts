@@ -86,7 +86,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByText("Done: A working control loop")).toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
-    await expect(page.getByText("the bar will count the whole lab")).toBeVisible();
+    await expect(page.getByText("With the later stages, the lab has 22 tests")).toBeVisible();
     const shownStage = page
       .getByRole("navigation", { name: words.stage.all })
       .locator("[aria-current]");

@@ -4,7 +4,7 @@ export function reconcile(
 ) {
   // How many pods are missing?
   const missing = 0;
-  // Later: the names of the pods that have to go.
+  // Which pods have to go? List their names.
   const extra: string[] = [];
 
   return { create: missing, delete: extra };

@@ -207,6 +207,9 @@ function nameOf({ metadata }: KubernetesObject): string {
 
 /** An empty name would turn a request for one object into one for all of them. */
 function mustBeNamed(name: string): string {
+  // Types don't stop a student's run, and an empty list would name the whole collection.
+  if (Array.isArray(name))
+    throw new TypeError(`expected one name, but got the list ${JSON.stringify(name)}`);
   if (name === "") throw new Error("resource name may not be empty");
   return name;
 }

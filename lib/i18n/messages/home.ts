@@ -153,7 +153,7 @@ export const zh: typeof en = {
     title: "全部课程与实验",
     lab: "实验：{title}",
     minutes: "{minutes} 分钟",
-    split: "基础 {first} 分钟，进阶 {rest} 分钟",
+    split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",
     read: "已读",
     passed: "实验已通过",
     verified: "实验已验证通过",

@@ -103,7 +103,7 @@ export const zh: typeof en = {
   lab: {
     heading: "配套实验",
     minutes: "约 {minutes} 分钟",
-    split: "基础 {first} 分钟，进阶 {rest} 分钟",
+    split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",
     open: "打开实验",
     passed: "已在本机通过",
     verified: "已验证通过",

@@ -8,8 +8,7 @@ export const en = {
     broken: "This stage passed before and still counts as done, but a later change broke it.",
     further: "Going further",
     wholeLab: "The whole lab: all {count} stages",
-    countsAll:
-      "If you go on, the bar will count the whole lab, where you are at {passed} of {total}.",
+    countsAll: "With the later stages, the lab has {total} tests.",
     reached: "Done: {title}",
     stopOrGoOn:
       "This is a good place to stop. If you want more, up next is {title}, <whole>about {minutes} minutes.</whole>",
@@ -105,7 +104,7 @@ export const zh: typeof en = {
     broken: "这个阶段之前通过了，仍算已完成；但后来的改动让它的测试失败了。",
     further: "进阶",
     wholeLab: "整个实验（共 {count} 个阶段）",
-    countsAll: "接着做的话，进度条会改为统计整个实验：共 {total} 个测试，你已通过 {passed} 个。",
+    countsAll: "算上后面的阶段，整个实验共有 {total} 个测试。",
     reached: "完成：{title}",
     stopOrGoOn: "可以在这里歇一歇，也可以接着做{title}，<whole>大约 {minutes} 分钟。</whole>",
     read: "阅读课程内容",

@@ -167,7 +167,7 @@ export const zh: typeof en = {
     title: "实验",
     lead: "每个实验对应 Kubernetes 的一个组件，直接在浏览器里编写和测试。",
     minutes: "约 {minutes} 分钟",
-    split: "基础 {first} 分钟，进阶 {rest} 分钟",
+    split: "基础\u00a0{first}\u00a0分钟，进阶\u00a0{rest}\u00a0分钟",
     tests: "{count} 个测试",
     open: "打开实验",
     lesson: "阅读本课",

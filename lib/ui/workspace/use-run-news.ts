@@ -40,9 +40,11 @@ export function useRunNews({ lab, run, submission, announce }: News): void {
           next: name(view.finished.next),
         });
       if (!view.firstFailure) return t("results.announcePassed", { total: view.total });
+      // The same count as the bar shows.
+      const { passed, total } = view.toMilestone ?? view;
       return t("results.announceFailed", {
-        passed: view.passed,
-        total: view.total,
+        passed,
+        total,
         title: view.firstFailure.title[locale],
       });
     }

@@ -74,7 +74,7 @@ export function ReportResults({
         </Notice>
       )}
       {report.verdict === "passed" && <Passed />}
-      {view.finished && !onServer && <StageFinished {...view.finished} whole={whole} />}
+      {view.finished && !onServer && <StageFinished {...view.finished} total={view.total} />}
       {report.tests.length > 0 &&
         view.groups.map((group) => (
           <Fragment key={group.id}>

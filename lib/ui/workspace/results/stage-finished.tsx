@@ -16,11 +16,12 @@ const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</
 export function StageFinished({
   id,
   next,
-  whole,
+  total,
 }: {
   readonly id: string;
   readonly next: string;
-  readonly whole: { readonly passed: number; readonly total: number };
+  /** How many tests the whole lab has. */
+  readonly total: number;
 }) {
   const t = useTranslations("workspace.stage");
   const { lab, say, run, goToStage, unreadLesson } = useWorkspace();
@@ -51,7 +52,7 @@ export function StageFinished({
           whole: unbroken,
         })}
       </p>
-      {reached && <p className={styles.next}>{t("countsAll", whole)}</p>}
+      {reached && <p className={styles.next}>{t("countsAll", { total })}</p>}
       <div className={styles.ways}>
         <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />
