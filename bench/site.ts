@@ -108,6 +108,8 @@ async function editToVerdict(chrome: Browser): Promise<number[]> {
     localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" })),
   );
   await page.goto(`${again.url}/en/labs/${lab.id}`);
+  // Until the editor is there, a click on a tab is lost.
+  await page.getByRole("textbox").waitFor();
   for (const { path: file } of lab.files.filter((one) => !one.readonly).reverse()) {
     await page.getByRole("tab", { name: file }).click();
     await page
