@@ -202,6 +202,20 @@ describe("the browser's grader", () => {
     );
   });
 
+  it("runs the files it is given, whichever it has checked before", async () => {
+    const verdicts = await page.evaluate(
+      async ([given, right]) => {
+        const lab = (globalThis as unknown as TestWindow).grader.createBrowserGrader(given);
+        await lab.check(right);
+        const reports = [await lab.run(given.lab.starter), await lab.run(right)];
+        lab.dispose();
+        return reports.map(({ verdict }) => verdict);
+      },
+      [options, reference] as const,
+    );
+    expect(verdicts).toEqual(["failed", "passed"]);
+  });
+
   it("cancels a run that is superseded, and one that is aborted", async () => {
     const codes = await page.evaluate(
       async ([given, sources, endless]) => {

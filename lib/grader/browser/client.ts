@@ -73,6 +73,8 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   const disposal = new AbortController();
   const texts = new Map<string, Promise<string>>();
   let running: AbortController | undefined;
+  /** What `check` compiled last. A run of these very files goes straight to the runner. */
+  let checked: { readonly files: SourceFiles; readonly compiled: CallOutcome } | undefined;
 
   const text = (url: string): Promise<string> => {
     let found = texts.get(url);
@@ -108,9 +110,12 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const passed = (): number => performance.now() - begun;
     const about = { manifest: lab, seed, files, engine };
 
-    const compiled = await persistently(() =>
-      compiler.call(files, { pieces: limits.compilePieces, longestMs, signal }),
-    );
+    const compiled =
+      checked?.files === files
+        ? checked.compiled
+        : await persistently(() =>
+            compiler.call(files, { pieces: limits.compilePieces, longestMs, signal }),
+          );
     // A compiler that hangs is our fault, whatever it was given.
     if (compiled.type !== "result")
       return stoppedReport(
@@ -180,8 +185,10 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       const compiled = await compiler
         .call(files, { pieces: limits.compilePieces, longestMs, signal: disposal.signal })
         .catch(() => undefined);
-      const result = compiled?.type === "result" ? (compiled.result as CompileResult) : undefined;
-      return result?.ok === false ? result.problems : [];
+      if (compiled?.type !== "result") return [];
+      checked = { files, compiled };
+      const result = compiled.result as CompileResult;
+      return result.ok ? [] : result.problems;
     },
     warm() {
       if (!disposal.signal.aborted) for (const part of [compiler, runner]) part.warm();

@@ -156,8 +156,12 @@ export class FrameHost {
     } else if (message.type === "progress") {
       for (const [progress, at] of message.progress) call.onProgress?.(progress, at);
       if (call.done > 0) this.#watch();
-    } else if (message.type === "result") call.settle({ type: "result", result: message.result });
-    else call.settle({ type: "broken", message: message.message, begun: true });
+    } else if (message.type === "result") {
+      call.settle({ type: "result", result: message.result });
+      // Starting a worker takes a core, so the page paints the result first.
+      if (this.#options.fresh)
+        requestAnimationFrame(() => setTimeout(() => this.#send({ type: "prepare" })));
+    } else call.settle({ type: "broken", message: message.message, begun: true });
   }
 
   #measure(call: Call): void {

@@ -8,6 +8,8 @@ export type ToFrame =
       readonly fresh: boolean;
     }
   | { readonly type: "call"; readonly id: number; readonly data: unknown }
+  /** Start the worker for the next call, if there is none. */
+  | { readonly type: "prepare" }
   /** Measure from now on how much the worker can have done for the call that it is at. */
   | { readonly type: "pace"; readonly id: number };
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Stop } from "@/lib/contract/report";
 import { withoutEchoes } from "./editor/diagnostics";
-import { asProblems } from "./use-compile-problems";
+import { createFileStore } from "./file-store";
+import { asProblems, compileAhead } from "./use-compile-problems";
 
 const at = { file: "queue.ts", line: 2, column: 5 };
 const strange: Stop = {
@@ -33,5 +34,20 @@ describe("what keeps code from being compiled", () => {
     expect(
       withoutEchoes([marker("typescript", 2), marker("compiler", 2), marker("typescript", 3)]),
     ).toEqual([marker("compiler", 2), marker("typescript", 3)]);
+  });
+});
+
+describe("compiling ahead of a run", () => {
+  it("begins at once, skips what was typed over meanwhile, and ends with the newest text", async () => {
+    const files = createFileStore({ "queue.ts": "" }, new Set());
+    const compiled: unknown[] = [];
+    const edited = compileAhead(async (text) => compiled.push(text["queue.ts"]), files);
+    const type = (text: string) => {
+      files.edit("queue.ts", text);
+      return edited();
+    };
+    await Promise.all(["a", "ab", "abc"].map(type));
+    await type("abcd");
+    expect(compiled).toEqual(["a", "abc", "abcd"]);
   });
 });

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
-import type { Stop } from "@/lib/contract/report";
+import type { SourceFiles, Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
@@ -35,7 +35,11 @@ export function useCompileProblems(
       timer = setTimeout(() => void check(), pause);
     };
     later(pauses.opening);
-    const unsubscribe = files.subscribe(() => later(pauses.typing));
+    const compile = compileAhead(async (text) => gone || runner.check(text), files);
+    const unsubscribe = files.subscribe(() => {
+      void compile();
+      later(pauses.typing);
+    });
     return () => {
       gone = true;
       clearTimeout(timer);
@@ -43,6 +47,24 @@ export function useCompileProblems(
     };
   }, [runner, files, ready]);
   return problems;
+}
+
+/** Returns what to call after an edit, so that a run finds its files compiled. One text at a time: a run never waits behind a queue of old ones. */
+export function compileAhead(
+  compile: (text: SourceFiles) => Promise<unknown>,
+  files: FileStore,
+): () => Promise<void> {
+  let busy = false;
+  return async () => {
+    if (busy) return;
+    busy = true;
+    let text;
+    do {
+      text = files.get();
+      await compile(text);
+    } while (text !== files.get());
+    busy = false;
+  };
 }
 
 /** As entries of the list of problems. `explained`: only what the lab says in its own words; the full editor finds the rest by itself. */

@@ -9,7 +9,7 @@ import { startPace } from "./pace";
 let port: MessagePort;
 let opened: Extract<ToFrame, { type: "open" }>;
 let workerUrl = "";
-let worker: Worker;
+let worker: Worker | undefined;
 let ready = false;
 /** Calls that wait for a worker, then the one that it is at. */
 const waiting: { readonly id: number; readonly data: unknown }[] = [];
@@ -32,6 +32,8 @@ window.addEventListener(
         tell({ type: "opened", id: -1 });
         workerUrl = URL.createObjectURL(new Blob([data.source], { type: "text/javascript" }));
         spawn();
+      } else if (data.type === "prepare") {
+        if (!worker) spawn();
       } else if (data.type === "pace") {
         const { id } = data;
         if (id === current) stopPace ??= startPace(() => tell({ type: "pace", id }));
@@ -85,16 +87,18 @@ function hear(message: FromWorker): void {
     stopPace = undefined;
     tell({ ...message, id });
     if (message.type === "fault" || opened.fresh) {
-      worker.terminate();
-      // A worker that cannot even start would be started for ever.
-      if (message.type === "result" || id >= 0) spawn();
+      worker?.terminate();
+      // A worker that cannot even start would be started for ever. After a result, the page says when to start the next.
+      if (message.type === "result") worker = undefined;
+      else if (id >= 0) spawn();
     }
   }
   next();
 }
 
 function next(): void {
-  if (!ready || current >= 0) return;
+  if (!worker && waiting.length > 0) spawn();
+  if (!worker || !ready || current >= 0) return;
   const call = waiting.shift();
   if (!call) return;
   current = call.id;
