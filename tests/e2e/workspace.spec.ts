@@ -103,12 +103,11 @@ test("an endless loop can be stopped, is stopped and named by itself, and the pa
   const starter = await editor.inputValue();
   const add = 'throw new Error("not written yet: Queue.add");';
   // What has no loop is measured for a while before it is stopped.
-  await editor.fill(
-    starter.replace(
-      add,
-      "const again = (): Promise<void> => Promise.resolve().then(again); again();",
-    ),
+  const endless = starter.replace(
+    add,
+    "const again = (): Promise<void> => Promise.resolve().then(again); again();",
   );
+  await editor.fill(endless);
   await run(page).click();
   await page.getByRole("button", { name: words.run.stop, exact: true }).click();
   await expect(page.getByText(words.results.cancelledFirst)).toBeVisible();
@@ -124,6 +123,12 @@ test("an endless loop can be stopped, is stopped and named by itself, and the pa
   await editor.fill(starter);
   await run(page).click();
   await expect(firstTest(page)).toContainText("not written yet");
+
+  // With results in view the running state comes a moment later, and Stop with it.
+  await editor.fill(endless);
+  await run(page).click();
+  await page.getByRole("button", { name: words.run.stop, exact: true }).click();
+  await expect(page.locator("#workspace-results")).toContainText(words.results.cancelled);
 });
 
 test("from load to verdict by keyboard alone, out of the full editor and on; the reference comes when it is asked for", async ({

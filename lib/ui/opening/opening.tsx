@@ -12,7 +12,7 @@ import { useFiles } from "../workspace/context";
 import { createFileStore } from "../workspace/file-store";
 import { lastRun } from "../workspace/run-state";
 import type { WorkspaceLab, WorkspaceServices } from "../workspace/types";
-import { useDrafts } from "../workspace/use-drafts";
+import { useDrafts, useDraftStatus } from "../workspace/use-drafts";
 import { commandOf, useIsMac, useKeys } from "../workspace/use-keyboard";
 import { useRun } from "../workspace/use-run";
 import styles from "./opening.module.css";
@@ -48,6 +48,7 @@ export function Opening({
 }: OpeningProps) {
   const path = lab.files[0]?.path ?? "";
   const { files, drafts, run, start } = useWork(lab, services);
+  const saved = useDraftStatus(services.drafts);
   const text = useFiles(files);
   const mac = useIsMac();
   const keys = useKeys();
@@ -123,7 +124,7 @@ export function Opening({
             files={files}
             path={path}
             label={words.code}
-            readonly={!drafts.loaded || drafts.status.conflict !== undefined}
+            readonly={!drafts.loaded || saved.conflict !== undefined}
             describedBy={taskId}
             markedLine={isCurrent && at?.file === path ? at.line : undefined}
           />
@@ -148,8 +149,8 @@ export function Opening({
         {!running && !report?.stop && failure?.at && (
           <AtLine failure={failure} at={failure.at} locale={locale} words={words} />
         )}
-        {drafts.status.conflict && <p className={styles.problem}>{words.conflict}</p>}
-        {drafts.status.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
+        {saved.conflict && <p className={styles.problem}>{words.conflict}</p>}
+        {saved.state === "failed" && <p className={styles.problem}>{words.unsaved}</p>}
         <noscript>
           <p className={styles.problem}>{words.noScript}</p>
         </noscript>

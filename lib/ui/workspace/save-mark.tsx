@@ -14,6 +14,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { useFiles, useWorkspace } from "./context";
 import { type SaveView, saveView } from "./save-view";
 import styles from "./save-mark.module.css";
+import { useDraftStatus } from "./use-drafts";
 import { Icon } from "../primitives/icon";
 
 const looks: Record<SaveView, { icon: IconNode; tone: string }> = {
@@ -30,12 +31,13 @@ export function SaveMark() {
   const t = useTranslations("workspace.save");
   const tools = useTranslations("workspace.tools");
   const {
-    drafts: { status },
+    services,
     files,
     submission: { state },
     viewer,
     showDialog,
   } = useWorkspace();
+  const status = useDraftStatus(services.drafts);
   const stored = state.phase === "stored" ? state : undefined;
   const view = saveView(status, useFiles(files), stored);
   const verdict =

@@ -6,16 +6,14 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "./context";
 import styles from "./save-notice.module.css";
+import { useDraftStatus } from "./use-drafts";
 
 /** What keeps the text from being where its writer expects it. Nobody is interrupted in typing: it is said, and stays until it is over. */
 export function SaveNotice() {
   const t = useTranslations("workspace.save");
   const locale = useLocale() === "zh" ? "zh" : "en";
-  const {
-    drafts: { status },
-    viewer,
-    showDialog,
-  } = useWorkspace();
+  const { services, viewer, showDialog } = useWorkspace();
+  const status = useDraftStatus(services.drafts);
   if (status.conflict) {
     return (
       <div role="alert" className={styles.notice}>

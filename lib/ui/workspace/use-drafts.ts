@@ -8,7 +8,6 @@ import type { FileStore } from "./file-store";
 const nothingYet: DraftStatus = { state: "device" };
 
 export interface DraftControl {
-  readonly status: DraftStatus;
   /** False until the stored draft is in the editor: before that nothing may be typed, or it would be lost. */
   readonly loaded: boolean;
   /** Ends a conflict with the text chosen. */
@@ -20,6 +19,19 @@ export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
   const [loaded, setLoaded] = useState(false);
   useEffect(() => bindDrafts(drafts, files, () => setLoaded(true)), [drafts, files]);
 
+  const choose = useCallback(
+    (text: SourceFiles) => {
+      void drafts.resolve(text);
+      files.replace(text, "elsewhere");
+      files.settle();
+    },
+    [drafts, files],
+  );
+  return { loaded, choose };
+}
+
+/** Where the newest text is. It changes twice with every edit, so only the parts that show it should ask. */
+export function useDraftStatus(drafts: Drafts): DraftStatus {
   const subscribe = useCallback(
     (listener: () => void) => drafts.subscribe(() => listener()),
     [drafts],
@@ -31,16 +43,7 @@ export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
     if (!sameStatus(shown.current, now)) shown.current = now;
     return shown.current;
   }, [drafts]);
-  const status = useSyncExternalStore(subscribe, read, () => nothingYet);
-  const choose = useCallback(
-    (text: SourceFiles) => {
-      void drafts.resolve(text);
-      files.replace(text, "elsewhere");
-      files.settle();
-    },
-    [drafts, files],
-  );
-  return { status, loaded, choose };
+  return useSyncExternalStore(subscribe, read, () => nothingYet);
 }
 
 function sameStatus(a: DraftStatus, b: DraftStatus): boolean {

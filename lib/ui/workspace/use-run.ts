@@ -1,5 +1,6 @@
 "use client";
 import { useCallback, useEffect, useReducer, useRef, useState } from "react";
+import { sameFiles } from "@/lib/contract/report";
 import type { FileStore } from "./file-store";
 import { viewReport } from "./results/view";
 import { type RunState, runReducer } from "./run-state";
@@ -18,6 +19,16 @@ export interface Run {
   stop(): void;
 }
 
+/** A run that ends within this many milliseconds goes straight from the old results to the new ones. */
+const quickMs = 150;
+
+interface Started {
+  readonly id: number;
+  readonly abort: AbortController;
+  /** Enters the running state, unless that has happened. */
+  readonly show: () => void;
+}
+
 /** @param offersNext whether the page offers the next stage after a run, and waits for `moveOn` */
 export function useRun(
   lab: WorkspaceLab,
@@ -26,7 +37,7 @@ export function useRun(
   offersNext = true,
 ): Run {
   const [state, dispatch] = useReducer(runReducer, { phase: "idle" });
-  const current = useRef<{ id: number; abort: AbortController } | null>(null);
+  const current = useRef<Started>(null);
   const [done, setDone] = useState<readonly string[]>();
   const [fresh] = useState(() => createStored(`reconcile.fresh.${lab.id}`, false, Boolean));
   const [isFresh, setFresh] = useStored(fresh);
@@ -46,22 +57,35 @@ export function useRun(
     };
   }, [runs]);
 
+  const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
   const start = useCallback(
     (seed?: number) => {
       current.current?.abort.abort();
-      const mine = { id: (current.current?.id ?? 0) + 1, abort: new AbortController() };
+      const id = (current.current?.id ?? 0) + 1;
+      let isShown = false;
+      const mine: Started = {
+        id,
+        abort: new AbortController(),
+        show() {
+          if (!isShown && !mine.abort.signal.aborted) dispatch({ type: "start", id });
+          isShown = true;
+        },
+      };
       current.current = mine;
-      dispatch({ type: "start", id: mine.id });
       const text = files.get();
+      // Without an edit the results will look the same, so the running state is the only sign that anything happened.
+      if (reportedFiles && !sameFiles(reportedFiles, text)) setTimeout(mine.show, quickMs);
+      else mine.show();
       void runner
         .run(text, { signal: mine.abort.signal, ...(seed !== undefined && { seed }) })
         .then(async (report) => {
           const before = (await doneSoon.current) ?? [];
-          const run = { report, files: text, before };
-          dispatch({ type: "finished", id: mine.id, run });
           if (mine.abort.signal.aborted) return;
-          const now = viewReport(lab, run).groups.flatMap(({ id, state }) =>
-            state === "done" ? [id] : [],
+          const run = { report, files: text, before };
+          mine.show();
+          dispatch({ type: "finished", id, run });
+          const now = viewReport(lab, run).groups.flatMap((group) =>
+            group.state === "done" ? [group.id] : [],
           );
           const all = [...new Set([...before, ...now])];
           doneSoon.current = Promise.resolve(all);
@@ -71,12 +95,13 @@ export function useRun(
           onReport?.(report, text);
         });
     },
-    [lab, runner, runs, files, onReport, offersNext, setFresh],
+    [lab, runner, runs, files, onReport, offersNext, setFresh, reportedFiles],
   );
 
   const stop = useCallback(() => {
     const running = current.current;
     if (!running) return;
+    running.show();
     running.abort.abort();
     dispatch({ type: "stopped", id: running.id });
   }, []);

@@ -41,7 +41,8 @@ export function Welcome() {
   const keys = useKeys();
   // Not `hasResults`: results may have come along from the lesson.
   const { run, submission } = useWorkspace();
-  const isAtWork = run.state.phase === "running" || submission.state.phase === "sending";
+  const isAtWork =
+    run.state.phase === "running" || run.isFresh || submission.state.phase === "sending";
   useEffect(() => {
     if (isAtWork) close();
   }, [isAtWork]);

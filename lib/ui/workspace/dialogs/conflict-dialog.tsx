@@ -3,6 +3,7 @@ import { useTranslations } from "next-intl";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog, DialogClose } from "@/lib/ui/primitives/dialog";
 import { useWorkspace } from "../context";
+import { useDraftStatus } from "../use-drafts";
 import { useMoment } from "../use-moment";
 import { betterVersion, filesOnlyIn } from "../versions";
 import { Comparison } from "./comparison";
@@ -12,8 +13,8 @@ import styles from "./versions.module.css";
 export function ConflictDialog() {
   const t = useTranslations("workspace");
   const moment = useMoment();
-  const { drafts, dialog, showDialog } = useWorkspace();
-  const { conflict } = drafts.status;
+  const { services, drafts, dialog, showDialog } = useWorkspace();
+  const { conflict } = useDraftStatus(services.drafts);
   if (!conflict) return null;
   const { here, there, hereSavedAt, thereSavedAt, thereBrowser } = conflict;
   const better = betterVersion(conflict);

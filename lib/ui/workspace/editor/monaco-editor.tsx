@@ -1,7 +1,7 @@
 "use client";
 import { Editor } from "@monaco-editor/react";
 import type * as monaco from "monaco-editor";
-import { useEffect, useImperativeHandle, useState } from "react";
+import { useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
@@ -38,15 +38,22 @@ export function MonacoEditor({
     () => showMarks(api, marks, { line: styles.markLine ?? "", glyph: styles.markGlyph ?? "" }),
     [api, marks],
   );
-  const isRunning = run.state.phase === "running";
-  // Suggestions would cover the results.
+  // Suggestions would cover the results. The end of a long run leaves them alone: the student may be typing again.
+  const wasRunning = useRef(false);
   useEffect(() => {
-    if (isRunning) editor?.trigger("run", "hideSuggestWidget", {});
-  }, [editor, isRunning]);
+    if (!wasRunning.current) editor?.trigger("run", "hideSuggestWidget", {});
+    wasRunning.current = run.state.phase === "running";
+  }, [editor, run.state]);
   // Where Tab goes is one switch for all editors of a page; it is set where the option is read, not where an editor is made.
   useEffect(
     () => editor?.updateOptions({ tabFocusMode: preferences.tabLeaves.monaco }),
     [editor, preferences.tabLeaves.monaco],
+  );
+  // Making options forces the page's styles to be computed, and new ones make Monaco check all of its own.
+  const { fontSize, wrap } = preferences;
+  const options = useMemo(
+    () => editorOptions({ label, readonly, fontSize, wrap }),
+    [label, readonly, fontSize, wrap],
   );
 
   return (
@@ -58,12 +65,7 @@ export function MonacoEditor({
       keepCurrentModel
       loading={null}
       onMount={setEditor}
-      options={editorOptions({
-        label,
-        readonly,
-        fontSize: preferences.fontSize,
-        wrap: preferences.wrap,
-      })}
+      options={options}
     />
   );
 }

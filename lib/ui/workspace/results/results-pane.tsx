@@ -36,7 +36,7 @@ export function ResultsPane() {
   const plain =
     shown !== undefined && !onServer && !shown.report.stop && run.state.phase === "reported";
   const scroll = useNewsInView(
-    run.state.phase === "running" ? undefined : `${name} ${run.state.phase}`,
+    run.state.phase === "running" ? undefined : shown?.report,
     plain ? viewReport(lab, shown).firstFailure?.id : undefined,
   );
 

@@ -1,4 +1,5 @@
 import { useEffect, useRef, type RefObject } from "react";
+import type { Report } from "@/lib/contract/report";
 
 /** Pixels from the top of a run's picture to the end of its lanes, usually. */
 const lanesHeight = 240;
@@ -7,11 +8,11 @@ const lanesHeight = 240;
  * Brings what is new into view when `news` changes: the top of the results, or, where the list is longer than its pane, the first
  * failure with its picture (below the progress, which sticks to the top). Only the pane scrolls, and the focus stays where it is.
  *
- * @param news names what is shown; undefined while nothing new is to be looked at
+ * @param news the report that is shown; undefined while nothing new is to be looked at
  * @param firstFailure id of the test to show, if one is to be shown rather than the top
  */
 export function useNewsInView(
-  news: string | undefined,
+  news: Report | undefined,
   firstFailure: string | undefined,
 ): RefObject<HTMLDivElement | null> {
   const pane = useRef<HTMLDivElement>(null);
