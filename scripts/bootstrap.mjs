@@ -55,18 +55,29 @@ export async function ensureInstalled() {
   const mark = path.join(root, "node_modules", ".reconcile-lock");
   if (existsSync(mark) && readFileSync(mark, "utf8") === lock) return;
   say("Installing dependencies (about a minute the first time) …");
-  const npm = startChild("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
-    cwd: root,
-    stdio: ["ignore", "ignore", "inherit"],
-    shell: process.platform === "win32",
-    // `npm start` may run with NODE_ENV=production; the build needs the development dependencies all the same.
-    env: { ...process.env, NODE_ENV: "development" },
-  });
-  if ((await finished(npm)) !== 0)
+  // npm's cache saves a third of the time, but may not know the newest versions yet.
+  if (!(await npmCi("--prefer-offline", "--silent")) && !(await npmCi("--loglevel=error")))
     fail(
       "npm ci failed (see above). Is the package registry reachable? Run the command again once it is.",
     );
   writeFileSync(mark, lock);
+}
+
+/** Resolves to whether it worked. */
+async function npmCi(...flags) {
+  const npm = startChild("npm", ["ci", "--no-audit", "--no-fund", ...flags], {
+    cwd: root,
+    stdio: ["ignore", "ignore", "inherit"],
+    shell: process.platform === "win32",
+    env: {
+      ...process.env,
+      // `npm start` may run with NODE_ENV=production; the build needs the development dependencies all the same.
+      NODE_ENV: "development",
+      // npm parses large lists of versions, and with more room it collects garbage less often.
+      NODE_OPTIONS: `--max-semi-space-size=64 ${process.env.NODE_OPTIONS ?? ""}`,
+    },
+  });
+  return (await finished(npm)) === 0;
 }
 
 /** Runs one of the project's TypeScript scripts with this Node and resolves to its exit code. */
