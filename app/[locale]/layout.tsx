@@ -9,10 +9,10 @@ import { productVersion } from "@/lib/config/version";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { preloadFonts } from "@/lib/ui/fonts";
-import { Footer } from "@/lib/ui/shell/footer";
+import { Footer, footerId } from "@/lib/ui/shell/footer";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
-import { Header, headerId } from "@/lib/ui/shell/header";
+import { Header } from "@/lib/ui/shell/header";
 import headerStyles from "@/lib/ui/shell/header.module.css";
 import { SoftNavigation } from "@/lib/ui/shell/soft-navigation";
 import { Account } from "./_account/account.client";
@@ -46,8 +46,8 @@ export default async function LocaleLayout({ children, params }: Props) {
     <html lang={languageTag[locale]} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: headScript }} />
-        {/* A slow computer would paint half of the header, and its buttons would then jump. */}
-        <link rel="expect" href={`#${headerId}`} blocking="render" />
+        {/* A slow computer would paint half of a row, which would then jump when the rest is parsed. */}
+        <link rel="expect" href={`#${footerId}`} blocking="render" />
       </head>
       <body>
         <Header

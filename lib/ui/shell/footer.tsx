@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
 import styles from "./footer.module.css";
 
+export const footerId = "site-footer";
+
 export interface FooterProps {
   /** What this is and under which terms, in a sentence. */
   note: ReactNode;
@@ -11,7 +13,7 @@ export interface FooterProps {
 /** The bottom of every page but the workspace. */
 export function Footer({ note, label, links }: FooterProps) {
   return (
-    <footer className={styles.footer}>
+    <footer id={footerId} className={styles.footer}>
       <div className={styles.row}>
         <p className={styles.note}>{note}</p>
         <nav aria-label={label}>

@@ -13,8 +13,6 @@ import { SignInLink } from "./sign-in-link";
 import { SkipLink } from "./skip-link";
 import { ThemeMenu } from "./theme-menu";
 
-export const headerId = "site-header";
-
 export interface HeaderText {
   name: string;
   skip: string;
@@ -45,7 +43,7 @@ export interface HeaderProps {
 export function Header({ locale, text, account }: HeaderProps) {
   const root = `/${locale}`;
   return (
-    <header id={headerId} className={styles.header}>
+    <header className={styles.header}>
       <SkipLink>{text.skip}</SkipLink>
       <div className={styles.row}>
         <Link href={root} className={styles.brand} aria-label={text.home}>
