@@ -7,7 +7,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import util from "node:util";
-import { finished, startChild, startNode } from "./children.mjs";
+import { finished, startNode } from "./children.mjs";
+import { install } from "./install.mjs";
 import { root } from "./root.mjs";
 
 export { root };
@@ -54,30 +55,12 @@ export async function ensureInstalled() {
     .digest("hex");
   const mark = path.join(root, "node_modules", ".reconcile-lock");
   if (existsSync(mark) && readFileSync(mark, "utf8") === lock) return;
-  say("Installing dependencies (about a minute the first time) …");
-  // npm's cache saves a third of the time, but may not know the newest versions yet.
-  if (!(await npmCi("--prefer-offline", "--silent")) && !(await npmCi("--loglevel=error")))
+  say("Installing dependencies (up to a minute the first time) …");
+  if (!(await install(root)))
     fail(
       "npm ci failed (see above). Is the package registry reachable? Run the command again once it is.",
     );
   writeFileSync(mark, lock);
-}
-
-/** Resolves to whether it worked. */
-async function npmCi(...flags) {
-  const npm = startChild("npm", ["ci", "--no-audit", "--no-fund", ...flags], {
-    cwd: root,
-    stdio: ["ignore", "ignore", "inherit"],
-    shell: process.platform === "win32",
-    env: {
-      ...process.env,
-      // `npm start` may run with NODE_ENV=production; the build needs the development dependencies all the same.
-      NODE_ENV: "development",
-      // npm parses large lists of versions, and with more room it collects garbage less often.
-      NODE_OPTIONS: `--max-semi-space-size=64 ${process.env.NODE_OPTIONS ?? ""}`,
-    },
-  });
-  return (await finished(npm)) === 0;
 }
 
 /** Runs one of the project's TypeScript scripts with this Node and resolves to its exit code. */
