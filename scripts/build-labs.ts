@@ -3,8 +3,10 @@
  * what has changed. Solutions and hidden tests stay in build/, which no web server serves.
  */
 import { existsSync, readdirSync, rmSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import pLimit from "p-limit";
 import type { Engine } from "@/lib/grader/engine/engine";
 import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import { bundleChild } from "@/lib/grader/publish/bundle-child";
@@ -27,15 +29,11 @@ export async function buildLabs(only: readonly string[] = []): Promise<string[]>
   let engines: Promise<(bundle: string) => Promise<Engine>> | undefined;
   const engineFor = async (bundle: string) =>
     (await (engines ??= engineCode(root).then(loadQuickJs)))(bundle);
-  for (const id of only.length > 0 ? only : labs) {
-    const { fresh } = await publishLab({
-      root,
-      folder: path.join(root, "labs", id),
-      buildDir,
-      engineFor,
-    });
-    if (fresh) said.push(`labs/${id}`);
-  }
+  // esbuild bundles the next labs on other cores while this process reads the last one.
+  const published = await pLimit(availableParallelism()).map(only.length > 0 ? only : labs, (id) =>
+    publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor }),
+  );
+  for (const { id, fresh } of published) if (fresh) said.push(`labs/${id}`);
   const built = path.join(buildDir, "labs");
   for (const id of existsSync(built) ? readdirSync(built) : []) {
     if (!labs.includes(id)) rmSync(path.join(built, id), { recursive: true, force: true });
