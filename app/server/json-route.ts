@@ -1,4 +1,4 @@
-import { type z, ZodError } from "zod";
+import * as z from "zod";
 import { type Viewer, viewerOfRequest } from "@/lib/auth";
 import { environment } from "@/lib/config";
 import { isOwnOrigin } from "@/lib/config/site-address";
@@ -123,7 +123,7 @@ export function problemAnswer(error: unknown, request?: Incoming): JsonAnswer {
   const problem =
     error instanceof Problem
       ? error
-      : error instanceof ZodError
+      : error instanceof z.ZodError
         ? new Problem("bad-request", {
             fields: error.issues.slice(0, 20).map((issue) => issue.path.join(".").slice(0, 200)),
           })

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { isLocale } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";

@@ -2,7 +2,7 @@ import type { NextAuthOptions, User } from "next-auth";
 import CredentialsProvider from "next-auth/providers/credentials";
 import GithubProvider from "next-auth/providers/github";
 import type { OAuthConfig } from "next-auth/providers/oauth";
-import { z } from "zod";
+import * as z from "zod";
 import { type Environment, environment, secrets } from "@/lib/config";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";

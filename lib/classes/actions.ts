@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { Scope } from "./access";
 import { assign, extend, termsSchema, unassign, updateAssignment } from "./assignments";
 import { addComment, commentSchema, deleteComment, markCommentsRead } from "./attempts";

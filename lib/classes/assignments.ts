@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";

@@ -1,5 +1,5 @@
 import { IANAZone } from "luxon";
-import { z } from "zod";
+import * as z from "zod";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";

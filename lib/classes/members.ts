@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, requireInstructor, requireMember, type Scope } from "./access";
 import { checkName } from "./classes";

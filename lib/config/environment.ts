@@ -1,6 +1,6 @@
 import path from "node:path";
 import { Cron } from "croner";
-import { z } from "zod";
+import * as z from "zod";
 import { settingsFolder } from "./root";
 
 const optional = z.string().trim().min(1).optional();

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 
 const secretsSchema = z.object({ session: z.string().min(32), grade: z.string().min(32) });
 export type Secrets = z.infer<typeof secretsSchema>;

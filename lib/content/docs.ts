@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { environmentSchema } from "@/lib/config/environment";
 import { issueCodes } from "./issue";
 import { codeLanguages } from "./schema/code";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 
 /** What a schema's complaint is in an author's words; each says what the field must be. For `safeParse`'s `error`. */
 export function fieldMessage(issue: z.core.$ZodRawIssue): string | undefined {

@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import type * as z from "zod";
 import type { Locale } from "@/lib/i18n/locales";
 import { errorAt, type ContentIssue } from "./issue";
 import { glossarySchema } from "./schema/glossary";

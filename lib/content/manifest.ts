@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import type * as z from "zod";
 import { errorAt, type ContentIssue } from "./issue";
 import { courseSchema } from "./schema/course";
 import type { CourseManifest } from "./types";

@@ -10,7 +10,7 @@ import {
   type Document,
   type Node,
 } from "yaml";
-import type { z } from "zod";
+import type * as z from "zod";
 import { checkEncoding } from "./decode";
 import { fieldMessage } from "./field-words";
 import { errorAt, type ContentIssue } from "./issue";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { Json } from "@/lib/sim";
 import type { GuestEvent } from "./harness/protocol";
 

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { z } from "zod";
+import * as z from "zod";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 

@@ -1,5 +1,5 @@
 import { parseAllDocuments } from "yaml";
-import type { z } from "zod";
+import type * as z from "zod";
 import type { Event, Pod } from "@/labs/api";
 import { decodeText, plainSpaces } from "@/lib/content/decode";
 import type { Text } from "@/lib/contract/text";

@@ -1,5 +1,5 @@
 // The fields that the diagnosis reads. All others are dropped, so a container's env is never printed.
-import { z } from "zod";
+import * as z from "zod";
 
 const text = z.string();
 const time = text.refine((value) => !Number.isNaN(Date.parse(value)));

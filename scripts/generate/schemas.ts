@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { courseSchema } from "@/lib/content/schema/course";
 import { glossarySchema } from "@/lib/content/schema/glossary";
 import { frontMatterSchema } from "@/lib/content/schema/lesson";

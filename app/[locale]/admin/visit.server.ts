@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { notFound, redirect } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
-import { z } from "zod";
+import * as z from "zod";
 import { getViewer } from "@/lib/auth";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import * as admin from "@/lib/i18n/messages/admin";

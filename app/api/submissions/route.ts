@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { database } from "@/lib/db";
 import { filesSchema, listSubmissions, submit } from "@/lib/progress";

@@ -2,7 +2,7 @@
  * Assignment and Grade Services 2.0, as a reconcile loop: compare the gradebook with what the LMS
  * last accepted, and send the difference. Passes, extensions and outages all take the same path.
  */
-import { z } from "zod";
+import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireInstructor, type Scope, type Site } from "../access";
 import type { Assignment } from "../assignments";

@@ -1,5 +1,5 @@
 /** Names and Role Provisioning Services 2.0. */
-import { z } from "zod";
+import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { type Member, requireEditable, type Scope } from "../access";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";

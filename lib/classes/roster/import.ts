@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type Member, requireEditable, type Scope } from "../access";
 import { newInviteCode } from "../codes";
 import { columnKinds } from "./columns";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 
 /** A row of a roster. What is not known is empty. */
 export interface Person {

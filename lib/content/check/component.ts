@@ -1,5 +1,5 @@
 import type { Nodes } from "mdast";
-import type { z } from "zod";
+import type * as z from "zod";
 import { errorAt, type ContentIssue } from "../issue";
 import { fieldMessage } from "../field-words";
 import type { KnownIds } from "../known";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { locales } from "@/lib/i18n/locales";
 import { id, prose } from "./text";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { curlyQuotesAroundCode } from "../curly-quotes";
 
 /** Ids stand in addresses, in stored progress and in files: lower-case words with hyphens, never changed once published. */

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { LabManifest } from "../../contract/lab";
 import type { SourceFiles, Stop } from "../../contract/report";
 

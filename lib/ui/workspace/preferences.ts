@@ -1,5 +1,5 @@
 "use client";
-import { z } from "zod";
+import * as z from "zod";
 import { createStored } from "./stored";
 
 const schema = z.object({

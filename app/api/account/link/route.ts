@@ -1,5 +1,5 @@
 import { cookies } from "next/headers";
-import { z } from "zod";
+import * as z from "zod";
 import { linkCookie } from "@/app/server/link-cookie";
 import { change } from "@/app/server/json-route";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { changePassword, signInHere } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { change } from "@/app/server/json-route";

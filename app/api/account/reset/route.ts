@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { changeByAnybody, json } from "@/app/server/json-route";
 import { clientAddress, signInHere } from "@/lib/auth";
 import { requestReset, resetPassword } from "@/lib/auth/password-reset";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { terminalToken } from "@/lib/auth/terminal-token";
 import { database } from "@/lib/db";
 import { change } from "@/app/server/json-route";

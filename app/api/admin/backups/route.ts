@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { change } from "@/app/server/json-route";
 import { backUpNow } from "@/lib/admin/backups";
 import { environment } from "@/lib/config";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { change, json } from "@/app/server/json-route";
 import { createUser } from "@/lib/admin/users";
 import { database } from "@/lib/db";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { countHere, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { classSite } from "@/app/server/classes";
 import { change } from "@/app/server/json-route";
 import { classSchema } from "@/lib/classes/classes";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { change } from "@/app/server/json-route";
 import { removePlatform, savePlatform } from "@/lib/classes/lti/platforms";
 import { database } from "@/lib/db";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { classScope } from "@/app/server/classes";
 import { change } from "@/app/server/json-route";
 import { wakeQueue } from "@/app/server/startup";

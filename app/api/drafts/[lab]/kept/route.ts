@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { countHere, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { filesSchema, keepDraft, listKept } from "@/lib/progress";

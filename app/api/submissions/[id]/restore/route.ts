@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { database } from "@/lib/db";
 import { restoreSubmission } from "@/lib/progress";
 import { change } from "@/app/server/json-route";
