@@ -1687,6 +1687,10 @@
   zh: 插件放行。所有插件都放行之后，Pod 继续。
 - en: "Ends the waiting: the pod is unschedulable."
   zh: 结束等待：Pod 无法调度。
+- en: A waiting pod that a plugin has looked up.
+  zh: 插件查到的、正在等待的 Pod。
+- en: "Ends the waiting with an Error. The pod does not count as unschedulable: it backs off and is tried again."
+  zh: 以 Error 结束等待。Pod 不算无法调度，退避之后会重试。
 - en: Pods for which a preemption has made room; filters count them as being there (for pods of no higher priority).
   zh: 抢占已为其腾出位置的 Pod。过滤优先级不更高的 Pod 时，把它们算作已在节点上。
 - en: What the scheduler writes to the API server. Each rejects with a StatusError.
@@ -1717,8 +1721,8 @@
   zh: 打分、归一化、加权。结果与 `nodes` 的顺序相同。Go 中返回 Error 状态的情况，这里抛出错误。
 - en: "`Wait`: somebody has to allow the pod; see {@link waitOnPermit}."
   zh: "`Wait`：还需要插件放行，见 {@link waitOnPermit}。"
-- en: Resolves when the pod is allowed (success), rejected or out of time (Unschedulable). At once if it does not wait.
-  zh: Pod 被放行（成功）、被拒绝或超时（Unschedulable）时完成。如果不需要等待，立即完成。
+- en: Resolves when the pod is allowed (success), rejected or out of time (Unschedulable), or preempted (Error). At once if it does not wait.
+  zh: Pod 被放行（成功）、被拒绝或超时（Unschedulable）、被抢占（Error）时完成。如果不需要等待，立即完成。
 - en: The part of the framework that finding a node for one pod needs.
   zh: 框架中为一个 Pod 寻找节点所需的部分。
 - en: Where a pod is to go.

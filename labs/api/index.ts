@@ -268,6 +268,7 @@ export type {
   PostFilterPlugin,
   PostFilterReturn,
   PreBindPlugin,
+  PreemptibleWaitingPod,
   PreEnqueuePlugin,
   PreFilterExtensions,
   PreFilterOutcome,

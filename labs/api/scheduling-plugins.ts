@@ -187,6 +187,12 @@ export interface WaitingPod {
   reject(pluginName: string, message: string): void;
 }
 
+/** A waiting pod that a plugin has looked up. */
+export interface PreemptibleWaitingPod extends WaitingPod {
+  /** Ends the waiting with an Error. The pod does not count as unschedulable: it backs off and is tried again. */
+  preempt(pluginName: string, message: string): void;
+}
+
 /** Pods for which a preemption has made room; filters count them as being there (for pods of no higher priority). */
 export interface PodNominator {
   addNominatedPod(podInfo: PodInfo, nominatingInfo?: NominatingInfo): void;
@@ -231,7 +237,7 @@ export interface FrameworkHandle extends PodNominator {
     nodeInfo: NodeInfo,
   ): PluginStatus | undefined;
   iterateOverWaitingPods(callback: (waiting: WaitingPod) => void): void;
-  getWaitingPod(uid: string): WaitingPod | undefined;
+  getWaitingPod(uid: string): PreemptibleWaitingPod | undefined;
   /** False if no such pod waits. */
   rejectWaitingPod(uid: string): boolean;
   /** Moves the pods to the active queue, if they wait elsewhere. */
@@ -277,7 +283,7 @@ export interface Framework extends FrameworkHandle {
   runReservePluginsUnreserve(state: CycleState, pod: Pod, nodeName: string): void;
   /** `Wait`: somebody has to allow the pod; see {@link waitOnPermit}. */
   runPermitPlugins(state: CycleState, pod: Pod, nodeName: string): PluginStatus | undefined;
-  /** Resolves when the pod is allowed (success), rejected or out of time (Unschedulable). At once if it does not wait. */
+  /** Resolves when the pod is allowed (success), rejected or out of time (Unschedulable), or preempted (Error). At once if it does not wait. */
   waitOnPermit(pod: Pod): Promise<PluginStatus | undefined>;
   runPreBindPlugins(
     state: CycleState,

@@ -49,8 +49,8 @@ export class Scene {
   readonly activated: string[] = [];
   /** Pods that were taken away in thought. */
   readonly taken: string[] = [];
-  /** Waiting pods that were rejected. */
-  readonly rejected: string[] = [];
+  /** Waiting pods that were preempted or rejected. */
+  readonly sentBack: string[] = [];
   readonly #t: Context;
   readonly #sketch = new Sketch();
   readonly #process: ProcessHandle<unknown>;
@@ -236,7 +236,7 @@ export class Scene {
     void this.framework
       .waitOnPermit(pod)
       .then((status) =>
-        this.rejected.push(
+        this.sentBack.push(
           `${nameOf(pod)}: ${status?.plugin ?? "nobody"}: ${status?.reasons.join(", ") ?? ""}`,
         ),
       );

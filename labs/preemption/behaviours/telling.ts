@@ -62,19 +62,19 @@ export function tellingTests(lab: Builder): void {
   lab.test(
     "plugin.waiting",
     {
-      en: "A victim that is waiting in Permit is rejected, not deleted",
-      zh: "还在 Permit 等待的牺牲者被拒绝，而不是删除",
+      en: "A victim that is waiting in Permit goes back to the queue and is not deleted",
+      zh: "还在 Permit 等待的牺牲者退回队列，而不是被删除",
     },
     async (t) => {
       const cluster = scene(t, three, { waiting: ["p3"] });
       const { calls } = await cluster.preempt(vip);
       t.expect(
-        { rejected: cluster.rejected, calls: of(calls, "p3") },
+        { sentBack: cluster.sentBack, calls: of(calls, "p3") },
         {
-          en: "p3 is only assumed on the node, because it is waiting in Permit. The requests and rejections",
-          zh: "p3 只是 assume 到了节点上：它还在 Permit 等待。各次请求和拒绝",
+          en: "p3 is only assumed on the node, because it is waiting in Permit. The pods whose waiting was ended, and the requests for p3",
+          zh: "p3 只是 assume 到了节点上：它还在 Permit 等待。被结束等待的 Pod，以及对 p3 的请求",
         },
-      ).toEqual({ rejected: ["p3: DefaultPreemption: preempted"], calls: [] });
+      ).toEqual({ sentBack: ["p3: DefaultPreemption: preempted"], calls: [] });
     },
   );
 

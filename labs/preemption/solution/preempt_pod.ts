@@ -13,7 +13,7 @@ export async function preemptPod(
   const waiting = framework.getWaitingPod(podUID(victim));
   if (waiting !== undefined) {
     // It waits in Permit and was never bound: it goes back to the queue, and need not be deleted.
-    waiting.reject("DefaultPreemption", "preempted");
+    waiting.preempt("DefaultPreemption", "preempted");
     return;
   }
   const condition: PodCondition = {

@@ -4,7 +4,7 @@ import { disruptionTarget, podUID, preemptionByScheduler } from "./pods";
 /**
  * Stage 5. Removes one victim. Rejects if the API server returns an error. If
  * the victim is still waiting in Permit, framework.getWaitingPod(uid) returns
- * it, and waiting.reject(plugin, message) ends the waiting. Otherwise use
+ * it, and waiting.preempt(plugin, message) ends the waiting. Otherwise use
  * framework.client.patchPodStatus(pod, { condition }) and
  * framework.client.deletePod(pod).
  */

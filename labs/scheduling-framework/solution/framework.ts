@@ -22,6 +22,7 @@ import {
   type PostFilterPlugin,
   type PostFilterReturn,
   type PreBindPlugin,
+  type PreemptibleWaitingPod,
   type PreEnqueuePlugin,
   type PreFilterOutcome,
   type PreFilterPlugin,
@@ -67,6 +68,7 @@ export class SchedulerFramework implements Framework {
   readonly client: SchedulerClient;
   readonly #config: FrameworkConfig;
   readonly #waitingPods = new WaitingPodsMap();
+  readonly #preempted = new Set<WaitingPod>();
   readonly #plugins: readonly FrameworkPlugin[];
   readonly #preFilters: readonly PreFilterPlugin[];
   readonly #filters: readonly FilterPlugin[];
@@ -253,7 +255,12 @@ export class SchedulerFramework implements Framework {
   }
 
   waitOnPermit(pod: Pod): Promise<PluginStatus | undefined> {
-    return waitOnPermit(this.#waitingPods, pod);
+    const waiting = this.#waitingPods.get(pod.metadata?.uid ?? "");
+    const answer = waitOnPermit(this.#waitingPods, pod);
+    if (waiting === undefined) return answer;
+    return answer.then((status) =>
+      this.#preempted.delete(waiting) && status ? { ...status, code: "Error" } : status,
+    );
   }
 
   runPreBindPlugins(
@@ -276,8 +283,22 @@ export class SchedulerFramework implements Framework {
     this.#waitingPods.iterate(callback);
   }
 
-  getWaitingPod(uid: string): WaitingPod | undefined {
-    return this.#waitingPods.get(uid);
+  getWaitingPod(uid: string): PreemptibleWaitingPod | undefined {
+    const waiting = this.#waitingPods.get(uid);
+    return (
+      waiting && {
+        pod: waiting.pod,
+        get pendingPlugins() {
+          return waiting.pendingPlugins;
+        },
+        allow: (plugin) => waiting.allow(plugin),
+        reject: (plugin, message) => waiting.reject(plugin, message),
+        preempt: (plugin, message) => {
+          if (waiting.pendingPlugins.length > 0) this.#preempted.add(waiting);
+          waiting.reject(plugin, message);
+        },
+      }
+    );
   }
 
   rejectWaitingPod(uid: string): boolean {
