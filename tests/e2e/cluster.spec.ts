@@ -56,6 +56,23 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await input.fill("kubectl apply -f gu");
   await input.press("Tab");
   await expect(input).toHaveValue("kubectl apply -f guestbook.yaml ");
+  // dispatchEvent returns false if the page has taken the key. 229 is how Safari marks an input method's last key.
+  expect(
+    await input.evaluate((field) =>
+      [
+        {
+          key: "s",
+          code: "KeyS",
+          ...(/Mac/.test(navigator.platform) ? { metaKey: true } : { ctrlKey: true }),
+        },
+        { key: "ArrowUp", keyCode: 229 },
+      ].map((press) =>
+        field.dispatchEvent(
+          new KeyboardEvent("keydown", { ...press, bubbles: true, cancelable: true }),
+        ),
+      ),
+    ),
+  ).toEqual([false, true]);
   await input.press("Enter");
   for (const line of [
     "kubectl expose deploy guestbook --port=80 --target-port=8080",
@@ -71,6 +88,7 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   const screen = page.locator(".xterm-rows");
   await screen.scrollIntoViewIfNeeded();
   await expect(screen).toContainText("my own queue");
+  await expect(screen).toHaveJSProperty("translate", false);
   await expectAccessibleInBothThemes(page);
 
   const opening = page.waitForEvent("popup");

@@ -46,7 +46,7 @@ export default async function OverviewPage(props: AdminProps) {
         label={text.processes}
         items={site.processes}
         columns={{
-          [text.process]: ({ host, pid }) => <code>{`${host}/${pid}`}</code>,
+          [text.process]: ({ host, pid }) => <code translate="no">{`${host}/${pid}`}</code>,
           [text.role]: ({ role }) => text.roles[role as Environment["ROLE"]],
           [text.graders]: ({ graders }) => graders,
           [text.version]: ({ version }) => version,

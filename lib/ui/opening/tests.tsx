@@ -51,18 +51,18 @@ function Why({ failure, locale, words }: Language & { readonly failure: Failure 
       <p>{message?.[locale] ?? words.failure[code].title}</p>
       {thrown && (
         <p>
-          <code>{thrown}</code>
+          <code translate="no">{thrown}</code>
         </p>
       )}
       {expected !== undefined && actual !== undefined && (
         <dl>
           <dt>{words.expected}</dt>
           <dd>
-            <code>{expected}</code>
+            <code translate="no">{expected}</code>
           </dd>
           <dt>{words.actual}</dt>
           <dd>
-            <code>{actual}</code>
+            <code translate="no">{actual}</code>
           </dd>
         </dl>
       )}
@@ -80,7 +80,7 @@ export function AtLine({
   return (
     <div role="alert" className={styles.problem}>
       <b>{failure.message?.[locale] ?? words.failure[failure.code].title}</b>
-      {failure.thrown && <code>{failure.thrown}</code>}
+      {failure.thrown && <code translate="no">{failure.thrown}</code>}
       <span>{place(at, words)}</span>
     </div>
   );
@@ -92,7 +92,7 @@ export function Stopped({ stop, locale, words }: Language & { readonly stop: Sto
   return (
     <div role="alert" className={styles.problem}>
       <b>{words.stop[stop.code].title}</b>
-      {message && <code>{message}</code>}
+      {message && <code translate="no">{message}</code>}
       {stop.at && <span>{place(stop.at, words)}</span>}
       {/* Its help speaks of other files' results, which are not shown here. */}
       {stop.code !== "compile-error" && <span>{words.stop[stop.code].help}</span>}

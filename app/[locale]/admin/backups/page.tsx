@@ -33,7 +33,7 @@ export default async function BackupsPage(props: AdminProps) {
         items={listBackups(env)}
         empty={text.none}
         columns={{
-          [text.file]: ({ name }) => <code>{name}</code>,
+          [text.file]: ({ name }) => <code translate="no">{name}</code>,
           [text.made]: ({ at }) => <Time at={at} language={language} />,
           [text.size]: ({ bytes }) => formatBytes(bytes),
         }}

@@ -15,7 +15,7 @@ export default async function SiteSettingsPage(props: AdminProps) {
         label={words.pages.settings}
         items={settingsInForce(environment())}
         columns={{
-          [text.name]: ({ name }) => <code>{name}</code>,
+          [text.name]: ({ name }) => <code translate="no">{name}</code>,
           [text.value]: ({ value }) => value || "–",
           [text.source]: ({ set }) => (set ? <strong>{text.set}</strong> : text.default),
         }}

@@ -69,7 +69,7 @@ export function StudentRecord({ page, record }: Props) {
             {comments.toReversed().map((comment) => (
               <li key={comment.id}>
                 <Link href={`${page.base}/attempts/${comment.submissionId}#${comment.id}`}>
-                  <code>
+                  <code translate="no">
                     {comment.file}:{comment.line}
                   </code>
                 </Link>

@@ -5,6 +5,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Tabs } from "@/lib/ui/primitives/tabs";
+import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import type { Scene } from "../../live/protocol";
 import { swappableParts } from "../../live/swappable-parts";
 import { missionsFor } from "../../missions/missions";
@@ -35,11 +36,24 @@ function linkedScene(): Scene {
   };
 }
 
+/** Files are saved as they are typed. Ctrl+S would only open the browser's dialog for saving the page. */
+function useSaveKey(): void {
+  const mac = useIsMac();
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      if (commandOf(event, true, mac) === "save") event.preventDefault();
+    }
+    window.addEventListener("keydown", onKeyDown);
+    return () => window.removeEventListener("keydown", onKeyDown);
+  }, [mac]);
+}
+
 export function ClusterConsole({ locale, services, ...missions }: Props) {
   const words = consoleWords[locale];
   const [store] = useState(() => new ConsoleStore(services, locale));
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
   const [selected, select] = useState<string>();
+  useSaveKey();
   useEffect(() => store.start(linkedScene()), [store]);
   useEffect(() => {
     const { mission, seed } = store.state().scene;

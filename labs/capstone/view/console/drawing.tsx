@@ -1,6 +1,7 @@
 import { BookOpen, Bug, Check, Ellipsis, Minus, UserRound, X } from "lucide";
 import type { ReactNode } from "react";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
 import type { PodGroup } from "../../live/snapshot";
 import { homeOf, swappableParts, type SwappablePart } from "../../live/swappable-parts";
@@ -103,7 +104,12 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
           </span>
         ))}
       </div>
-      <div className={styles.plane} role="radiogroup" aria-labelledby="cluster-drawing">
+      <div
+        translate="no"
+        className={classNames("notranslate", styles.plane)}
+        role="radiogroup"
+        aria-labelledby="cluster-drawing"
+      >
         {box("controller-manager")}
         {box("scheduler")}
         {wire("controller-manager")}

@@ -16,6 +16,7 @@ export function FilesPanel({ store, state: { files }, locale }: PanelProps) {
         <select
           className={styles.select}
           aria-label={words.file}
+          translate="no"
           value={name}
           onChange={({ target }) => setName(target.value)}
         >
@@ -48,6 +49,7 @@ export function FilesPanel({ store, state: { files }, locale }: PanelProps) {
       <textarea
         className={styles.editor}
         aria-label={name}
+        translate="no"
         rows={12}
         wrap="off"
         spellCheck={false}

@@ -2,6 +2,8 @@ import "@xterm/xterm/css/xterm.css";
 import type { Terminal as Xterm } from "@xterm/xterm";
 import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from "react";
 import { Button } from "@/lib/ui/primitives/button";
+import { classNames } from "@/lib/ui/primitives/class-names";
+import { isComposing } from "@/lib/ui/primitives/composing";
 import styles from "./console.module.css";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
@@ -101,7 +103,7 @@ export function Terminal({
     } = event;
     const isLeaving = shiftKey || line === "" || lastKey.current === "Escape";
     lastKey.current = key;
-    if (event.nativeEvent.isComposing) return;
+    if (isComposing(event)) return;
     if (key === "Tab" && !isLeaving) void complete(selectionEnd ?? line.length);
     else if (key === "ArrowUp" || key === "ArrowDown") recall(key === "ArrowUp" ? -1 : 1);
     else if (key === "PageUp" || key === "PageDown")
@@ -123,7 +125,7 @@ export function Terminal({
   return (
     <section className={styles.terminal} aria-label={words.title}>
       <div className={styles.scroller}>
-        <div ref={screen} className={styles.screen} />
+        <div ref={screen} translate="no" className={classNames("notranslate", styles.screen)} />
       </div>
       <form
         className={styles.prompt}
@@ -138,6 +140,7 @@ export function Terminal({
           aria-label={words.input}
           aria-describedby="terminal-keys"
           placeholder={isBusy ? "" : "kubectl get pods"}
+          translate="no"
           autoCapitalize="off"
           autoComplete="off"
           autoCorrect="off"

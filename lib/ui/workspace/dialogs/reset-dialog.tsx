@@ -68,7 +68,7 @@ function Choice() {
                 )
               }
             />
-            <code>{file.path}</code>
+            <code translate="no">{file.path}</code>
             <span className={styles.detail}>
               {file.changed ? t("changed", { count: file.lines }) : t("unchanged")}
             </span>

@@ -44,7 +44,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
           </SettingsSection>
           <SettingsSection id="code" title={t.join.code}>
             <p>
-              <code>{formatCode(code)}</code>
+              <code translate="no">{formatCode(code)}</code>
             </p>
             <ActionDialog
               {...action("replace-code")}
