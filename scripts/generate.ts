@@ -3,6 +3,7 @@
  * Labs that are named are also formatted and measured.
  */
 import path from "node:path";
+import { LabError } from "@/lib/grader/publish/lab-error";
 import { labIds, readLab } from "./check/sources";
 import "./content-docs";
 import { writeTree } from "./course/mirror";
@@ -28,13 +29,14 @@ for (const id of labIds(root)) {
   for (const file of writeDerived(folder, definition))
     console.log(`${path.join("labs", id, file)} written`);
 }
-for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
-  console.log(`${path.join("labs", file)} written`);
-
 try {
+  for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
+    console.log(`${path.join("labs", file)} written`);
   if (named.length > 0 && !(await measureLabs(named))) process.exitCode = 1;
 } catch (error) {
-  if (!(error instanceof BuildFailed)) throw error;
-  console.error(`The lab could not be built:\n${error.output}`);
+  if (error instanceof LabError) console.error(error.message);
+  else if (error instanceof BuildFailed)
+    console.error(`The lab could not be built:\n${error.output}`);
+  else throw error;
   process.exitCode = 1;
 }

@@ -109,16 +109,17 @@ describe("a mutant's patch", () => {
       writeFileSync(path.join(folder, "mutants", "good.patch"), head + diff("heap.ts", "pop\n"));
       writeFileSync(path.join(folder, "mutants", "headless.patch"), diff("heap.ts", "pop\n"));
       writeFileSync(path.join(folder, "mutants", "whole.ts"), "export {};\n");
+      writeFileSync(
+        path.join(folder, "mutants", "wide.patch"),
+        `\ufeff${head}${diff("heap.ts", "pop\n")}`,
+        "utf16le",
+      );
       const { mutants, spoiled } = readMutants(folder, written);
       expect(mutants.map(({ name }) => name)).toEqual(["good"]);
-      expect(
-        spoiled.map(({ name, problem }) => [
-          name,
-          problem.includes("killed-by") || problem.includes("is no patch"),
-        ]),
-      ).toEqual([
-        ["headless", true],
-        ["whole.ts", true],
+      expect(spoiled).toEqual([
+        { name: "headless", problem: expect.stringContaining("killed-by") },
+        { name: "whole.ts", problem: expect.stringContaining("is no patch") },
+        { name: "wide", problem: expect.stringContaining("wide.patch:1 is not plain UTF-8") },
       ]);
     } finally {
       rmSync(folder, { recursive: true });

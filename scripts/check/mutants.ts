@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
+import { checkEncoding } from "@/lib/content/decode";
 import type { SourceFiles } from "@/lib/contract/report";
 import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
 import { readText } from "@/lib/grader/publish/files";
@@ -32,9 +33,13 @@ export function readMutants(
         throw new MutantError(
           `mutants/${file} is no patch. A mutant is a patch of the reference: npm run mutant makes one.`,
         );
-      mutants.push(
-        parseMutant(path.basename(folder), name, readText(path.join(patches, file)) ?? "", written),
-      );
+      const text = readText(path.join(patches, file)) ?? "";
+      const garbled = checkEncoding(file, text);
+      if (garbled)
+        throw new MutantError(
+          `mutants/${file}:${garbled.line} is not plain UTF-8. Save the file as UTF-8; in Windows PowerShell, > writes UTF-16.`,
+        );
+      mutants.push(parseMutant(path.basename(folder), name, text, written));
     } catch (error) {
       if (!(error instanceof MutantError)) throw error;
       spoiled.push({ name, problem: error.message });

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
+import { decodeText, plainSpaces } from "@/lib/content/decode";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 
@@ -21,7 +22,8 @@ export function orderFindings(
 
 /** Ids of the labs in the order of study. */
 export function labsInOrder(root: string): string[] {
-  const { modules } = parse(readFileSync(path.join(root, "content", "course.yaml"), "utf8")) as {
+  const text = decodeText(readFileSync(path.join(root, "content", "course.yaml")));
+  const { modules } = parse(plainSpaces(text)) as {
     modules: { lessons?: { labs?: string[] }[] }[];
   };
   return modules.flatMap(({ lessons = [] }) => lessons.flatMap(({ labs = [] }) => labs));

@@ -21,11 +21,11 @@ import { inChinese } from "./comments";
 import { compilerDigest, digest, readText, writeWhole } from "./files";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
+import { LabError } from "./lab-error";
 import { openProblem } from "./open";
 import { allTranslations } from "./translations";
 
-/** A lab that cannot be published. The message says which and why. */
-export class LabError extends Error {}
+export { LabError };
 
 /** More than any reference may take. */
 const plenty = 1_000_000;

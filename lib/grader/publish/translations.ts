@@ -1,7 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { parse } from "yaml";
+import { isSeq, parseDocument } from "yaml";
 import { readText } from "./files";
+import { LabError } from "./lab-error";
 
 /** In a lab's folder, and in labs/api: what the comments there say in Chinese. */
 export const translationsFile = "comments.zh.yaml";
@@ -15,13 +16,39 @@ export interface Translation {
 /** By a file's text. Every lab's build asks for all files, and parsing YAML is slow. */
 const parsed = new Map<string, readonly Translation[]>();
 
+/** @throws LabError for a file that would be misread */
 export function readTranslations(folder: string): readonly Translation[] {
   const file = path.join(folder, translationsFile);
   const text = existsSync(file) ? readText(file) : undefined;
   if (text === undefined) return [];
-  const list = parsed.get(text) ?? (parse(text) as readonly Translation[] | null) ?? [];
+  const list = parsed.get(text) ?? parseTranslations(file, text);
   parsed.set(text, list);
   return list;
+}
+
+function parseTranslations(file: string, text: string): Translation[] {
+  const fault = (position: number, advice: string) =>
+    new LabError(`${file}:${text.slice(0, position).split("\n").length}: ${advice}`);
+  const garbled = text.search(/[\uFFFD\0]/);
+  if (garbled >= 0)
+    throw fault(
+      garbled,
+      "this line is not UTF-8. Open the file in the encoding it was saved in (GBK, UTF-16, …) and save it as UTF-8.",
+    );
+
+  const form =
+    'each entry is "- en: …" with "  zh: …" below it, indented with plain spaces. Put double quotes around a text that has ": " in it or begins with a sign such as ` or [.';
+  const { contents, errors } = parseDocument(text);
+  if (errors[0]) throw fault(errors[0].pos[0], form);
+  if (contents === null) return [];
+  if (!isSeq(contents)) throw fault(contents.range[0], form);
+  return contents.items.map((item) => {
+    const { en, zh, ...others } = (item.toJSON() ?? {}) as Record<string, unknown>;
+    const chinese = zh ?? "";
+    if (typeof en !== "string" || typeof chinese !== "string" || Object.keys(others).length > 0)
+      throw fault(item.range[0], form);
+    return { en, zh: chinese };
+  });
 }
 
 /** Everything that is translated, by the English. Labs share files, and so texts. */

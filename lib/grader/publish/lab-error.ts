@@ -1,0 +1,2 @@
+/** A lab that cannot be published. The message says which and why. */
+export class LabError extends Error {}

@@ -1,0 +1,34 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { LabError } from "./lab-error";
+import { readTranslations, translationsFile } from "./translations";
+
+const folder = mkdtempSync(path.join(tmpdir(), "translations-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function read(content: string | Buffer) {
+  writeFileSync(path.join(folder, translationsFile), content);
+  return readTranslations(folder);
+}
+
+test("translations are read as Windows saves them, and may be still to write", () => {
+  expect(read("\ufeff- en: A queue.\r\n  zh: 队列。\r\n- en: A key.\r\n  zh:\r\n")).toEqual([
+    { en: "A queue.", zh: "队列。" },
+    { en: "A key.", zh: "" },
+  ]);
+  expect(read("# Nothing yet.\n")).toEqual([]);
+});
+
+test.each([
+  ["GBK", Buffer.from("- en: A queue.\n  zh: \xb6\xd3\xc1\xd0\n", "latin1"), /:2: .*as UTF-8/],
+  ["UTF-16", Buffer.from("\ufeff- en: A queue.\n", "utf16le"), /:1: .*as UTF-8/],
+  ["a text that begins with code", "- en: A key.\n  zh: `key` 是键\n", /:2: .*double quotes/],
+  ["a text that is a list", "- en: a\n  zh: 一\n- en: b\n  zh: [二]\n", /:3: .*double quotes/],
+  ["a misspelt field", "- en: A key.\n  cn: 键\n", /:1: each entry is/],
+  ["no list", "A key: 键\n", /:1: each entry is/],
+])("%s is refused with its line", (_what, content, says) => {
+  expect(() => read(content)).toThrow(LabError);
+  expect(() => read(content)).toThrow(says);
+});
