@@ -29,11 +29,11 @@ export class CSIControllerProcess implements AsyncComponent {
   async start(): Promise<void> {
     const { clock, log } = this.#capabilities;
     const { name } = await new IdentityServer().getPluginInfo();
-    const driver = this.#parts.csiController(this.#cloud.service<CloudDisks>(cloudService));
+    const service = this.#parts.csiController(this.#cloud.service<CloudDisks>(cloudService));
     const informers = new InformerFactory(this.#capabilities, this.#parts);
     const context = { clock, log, parts: this.#parts, informers };
-    const provisioner = new Provisioner(context, this.#client, name, driver);
-    const attacher = new Attacher(context, this.#client, name, driver);
+    const provisioner = new Provisioner(context, this.#client, { name, service });
+    const attacher = new Attacher(context, this.#client, { name, service });
     await Promise.all([informers.run(), provisioner.run(), attacher.run()]);
   }
 

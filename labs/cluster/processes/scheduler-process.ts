@@ -10,7 +10,6 @@ import { PriorityQueue } from "@/labs/scheduling-queue/solution/priority_queue";
 import { Cache } from "@/labs/scheduling-queue/solution/scheduler_cache";
 import {
   metaNamespaceKeyFunc,
-  type AsyncComponent,
   type Capabilities,
   type FrameworkHandle,
   type Json,
@@ -20,11 +19,9 @@ import {
   type WeightedPlugin,
 } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
-import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
-import type { ClusterClient } from "@/labs/world/client/cluster-client";
-import { InformerFactory } from "@/labs/world/client/informer-factory";
-import { workAsLeader, type Candidacy } from "@/labs/leader-lease/in-cluster/election";
+import type { Candidacy } from "@/labs/leader-lease/in-cluster/election";
 import type { ClientParts } from "../parts";
+import { ElectedProcess } from "./elected-process";
 import {
   addStorageHandlers,
   nodeHandler,
@@ -40,35 +37,22 @@ const schedulerName = "default-scheduler";
 const newPodInfo = (pod: Pod) => new ParsedPodInfo(pod);
 
 /** kube-scheduler as a process: the informers, the queue, the cache, the framework with its default plugins, and the loop that ties them together. */
-export class SchedulerProcess implements AsyncComponent {
-  readonly #capabilities: Capabilities;
-  readonly #client: ClusterClient;
-  readonly #informers: InformerFactory;
+export class SchedulerProcess extends ElectedProcess {
   readonly #pods: SharedIndexInformer<Pod>;
   readonly #queue: PriorityQueue;
   readonly #snapshot = new Snapshot();
   readonly #scheduler: Scheduler;
 
-  readonly #parts: ClientParts;
-  readonly #candidacy: Candidacy | undefined;
-
   constructor(capabilities: Capabilities, parts: ClientParts, candidacy?: Candidacy) {
+    super("system:kube-scheduler", capabilities, parts, candidacy);
     const { clock, random } = capabilities;
-    this.#capabilities = capabilities;
-    this.#parts = parts;
-    this.#candidacy = candidacy;
-    this.#client = new RESTClusterClient(capabilities, {
-      commonName: "system:kube-scheduler",
-      organizations: [],
-    });
-    this.#informers = new InformerFactory(capabilities, parts);
-    this.#pods = this.#informers.for("pods", () => this.#client.pods(""));
-    const others = informersOf(this.#informers, this.#client);
+    this.#pods = this.informers.for("pods", () => this.client.pods(""));
+    const others = informersOf(this.informers, this.client);
     const listers = listersOf(others);
-    const record = parts.eventRecorder(this.#client, clock, schedulerName);
+    const record = parts.eventRecorder(this.client, clock, schedulerName);
     const framework = new SchedulerFramework({
       clock,
-      client: new RemoteSchedulerClient(this.#client, record),
+      client: new RemoteSchedulerClient(this.client, record),
       listers,
       snapshot: () => this.#snapshot,
       queue: () => this.#queue,
@@ -83,8 +67,8 @@ export class SchedulerProcess implements AsyncComponent {
       enqueueExtensions: withInTreeEvents(framework.enqueueExtensions(), listers),
     });
     addStorageHandlers(others, this.#queue);
-    this.#informers
-      .for("nodes", () => this.#client.nodes())
+    this.informers
+      .for("nodes", () => this.client.nodes())
       .addEventHandler(nodeHandler(cache, this.#queue));
     this.#pods.addEventHandler(podHandler(cache, this.#queue, schedulerName));
     this.#scheduler = new Scheduler({
@@ -101,27 +85,11 @@ export class SchedulerProcess implements AsyncComponent {
     });
   }
 
-  start(): Promise<void> {
-    return workAsLeader(
-      {
-        capabilities: this.#capabilities,
-        client: this.#client,
-        parts: this.#parts,
-        candidacy: this.#candidacy,
-      },
-      () => this.#work(),
-    );
-  }
-
-  async #work(): Promise<void> {
-    const informers = this.#informers.run();
-    await this.#informers.waitForSync(this.#capabilities.clock);
+  protected async work(): Promise<void> {
+    const informers = this.informers.run();
+    await this.informers.waitForSync(this.capabilities.clock);
     this.#queue.run();
     await Promise.all([informers, this.#scheduler.run()]);
-  }
-
-  onMessage(from: string, message: Json): void {
-    this.#client.onMessage(from, message);
   }
 
   show(): Json {
@@ -135,7 +103,7 @@ export class SchedulerProcess implements AsyncComponent {
   }
 
   #plugins(handle: FrameworkHandle, listers: Listers): WeightedPlugin[] {
-    const { random } = this.#capabilities;
+    const { random } = this.capabilities;
     const podLister = {
       get: (namespace: string, name: string) =>
         this.#pods.getIndexer().getByKey(`${namespace}/${name}`),
@@ -156,7 +124,7 @@ export class SchedulerProcess implements AsyncComponent {
     message: string,
     nominatedNodeName: string | undefined,
   ): Promise<void> {
-    const { clock, log } = this.#capabilities;
+    const { clock, log } = this.capabilities;
     log.info(`${metaNamespaceKeyFunc(pod)}: ${message}`);
     const latest = this.#pods.getIndexer().get(pod);
     const known = latest?.status?.conditions?.find(({ type }) => type === "PodScheduled");
@@ -174,7 +142,7 @@ export class SchedulerProcess implements AsyncComponent {
       lastTransitionTime: timestamp(clock.now()),
     };
     try {
-      await new RemoteSchedulerClient(this.#client).patchPodStatus(latest, {
+      await new RemoteSchedulerClient(this.client).patchPodStatus(latest, {
         condition,
         ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }),
       });

@@ -1,29 +1,16 @@
-import { isConflict, isNotFound, type CSIController, type VolumeAttachment } from "@reconcile/api";
+import { isConflict, isNotFound, type VolumeAttachment } from "@reconcile/api";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
-import { Controller, type ControllerContext } from "@/labs/world/controllers/controller";
-import { volumeCalls, volumeInformers } from "./volumes";
+import type { ControllerContext } from "@/labs/world/controllers/controller";
+import { Sidecar, type Driver } from "./sidecar";
+import { volumeCalls } from "./volumes";
 
 const finalizer = "external-attacher/disks-csi-reconcile";
 
 /** Lets the driver attach what a VolumeAttachment wants, and detach what is to be deleted: what external-attacher does. */
-export class Attacher extends Controller {
-  readonly #client: ClusterClient;
-  readonly #driver: string;
-  readonly #service: CSIController;
-  readonly #objects: ReturnType<typeof volumeInformers>;
-
-  constructor(
-    context: ControllerContext,
-    client: ClusterClient,
-    driver: string,
-    service: CSIController,
-  ) {
-    super(context);
-    this.#client = client;
-    this.#driver = driver;
-    this.#service = service;
-    this.#objects = volumeInformers(context.informers, client);
-    this.#objects.attachments.addEventHandler({
+export class Attacher extends Sidecar {
+  constructor(context: ControllerContext, client: ClusterClient, driver: Driver) {
+    super(context, client, driver);
+    this.objects.attachments.addEventHandler({
       onAdd: (attachment) => this.enqueue(attachment),
       onUpdate: (_old, attachment) => this.enqueue(attachment),
       onDelete: () => {},
@@ -31,8 +18,8 @@ export class Attacher extends Controller {
   }
 
   protected async reconcile(name: string): Promise<void> {
-    const attachment = this.#objects.attachments.getIndexer().getByKey(name);
-    if (attachment?.spec.attacher !== this.#driver) return;
+    const attachment = this.objects.attachments.getIndexer().getByKey(name);
+    if (attachment?.spec.attacher !== this.driver.name) return;
     try {
       if (attachment.metadata?.deletionTimestamp !== undefined) await this.#detach(attachment);
       else if (!attachment.status?.attached) await this.#attach(attachment);
@@ -44,7 +31,7 @@ export class Attacher extends Controller {
 
   /** The finalizer comes first: without it, the attachment could disappear, and the volume stay attached. */
   async #attach(attachment: VolumeAttachment): Promise<void> {
-    const client = this.#client.volumeAttachments();
+    const client = this.client.volumeAttachments();
     const held = attachment.metadata?.finalizers?.includes(finalizer)
       ? attachment
       : await client.update({
@@ -53,7 +40,7 @@ export class Attacher extends Controller {
         });
     const handle = this.#handleOf(attachment);
     if (handle === undefined) throw new Error(`the volume of ${attachment.metadata?.name} is gone`);
-    await volumeCalls({ controller: this.#service }).attach(handle, attachment.spec.nodeName);
+    await volumeCalls({ controller: this.driver.service }).attach(handle, attachment.spec.nodeName);
     await client.updateStatus({ ...held, status: { attached: true } });
   }
 
@@ -61,14 +48,17 @@ export class Attacher extends Controller {
     if (!attachment.metadata?.finalizers?.includes(finalizer)) return;
     const handle = this.#handleOf(attachment);
     if (handle !== undefined)
-      await volumeCalls({ controller: this.#service }).detach(handle, attachment.spec.nodeName);
-    await this.#client
+      await volumeCalls({ controller: this.driver.service }).detach(
+        handle,
+        attachment.spec.nodeName,
+      );
+    await this.client
       .volumeAttachments()
       .update({ ...attachment, metadata: { ...attachment.metadata, finalizers: [] } });
   }
 
   #handleOf({ spec }: VolumeAttachment): string | undefined {
     const name = spec.source.persistentVolumeName ?? "";
-    return this.#objects.volumes.getIndexer().getByKey(name)?.spec?.csi?.volumeHandle;
+    return this.objects.volumes.getIndexer().getByKey(name)?.spec?.csi?.volumeHandle;
   }
 }

@@ -3,39 +3,25 @@ import {
   isNotFound,
   metaNamespaceKeyFunc,
   parseQuantity,
-  type CSIController,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
 } from "@reconcile/api";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
-import { Controller, type ControllerContext } from "@/labs/world/controllers/controller";
-import { volumeCalls, volumeInformers } from "./volumes";
+import type { ControllerContext } from "@/labs/world/controllers/controller";
+import { Sidecar, type Driver } from "./sidecar";
+import { volumeCalls } from "./volumes";
 
 /** Makes a volume for each claim of its driver's classes, and deletes it when it is released: what external-provisioner does. Snapshots, topology and delayed binding are left out. */
-export class Provisioner extends Controller {
-  readonly #client: ClusterClient;
-  readonly #driver: string;
-  readonly #service: CSIController;
-  readonly #objects: ReturnType<typeof volumeInformers>;
+export class Provisioner extends Sidecar {
   readonly #classes;
 
-  /** @param driver its name, by which storage classes know it */
-  constructor(
-    context: ControllerContext,
-    client: ClusterClient,
-    driver: string,
-    service: CSIController,
-  ) {
-    super(context);
-    this.#client = client;
-    this.#driver = driver;
-    this.#service = service;
-    this.#objects = volumeInformers(context.informers, client);
+  constructor(context: ControllerContext, client: ClusterClient, driver: Driver) {
+    super(context, client, driver);
     this.#classes = context.informers.for("storageclasses", () =>
       client.resource<StorageClass>("storage.k8s.io", "v1", "storageclasses", undefined),
     );
-    for (const informer of [this.#objects.claims, this.#objects.volumes])
+    for (const informer of [this.objects.claims, this.objects.volumes])
       informer.addEventHandler({
         onAdd: (object) => this.enqueue(object),
         onUpdate: (_old, object) => this.enqueue(object),
@@ -44,7 +30,7 @@ export class Provisioner extends Controller {
     this.#classes.addEventHandler({
       // Claims may have been waiting for it.
       onAdd: () =>
-        this.#objects.claims
+        this.objects.claims
           .getIndexer()
           .list()
           .forEach((claim) => this.enqueue(claim)),
@@ -56,10 +42,10 @@ export class Provisioner extends Controller {
   /** @param key of a claim, or of a volume, which lives in no namespace */
   protected async reconcile(key: string): Promise<void> {
     if (key.includes("/")) {
-      const claim = this.#objects.claims.getIndexer().getByKey(key);
+      const claim = this.objects.claims.getIndexer().getByKey(key);
       if (claim !== undefined && !claim.spec?.volumeName) await this.#provision(claim);
     } else {
-      const volume = this.#objects.volumes.getIndexer().getByKey(key);
+      const volume = this.objects.volumes.getIndexer().getByKey(key);
       if (volume !== undefined) await this.#reclaim(volume);
     }
   }
@@ -68,14 +54,14 @@ export class Provisioner extends Controller {
     const { metadata, spec } = claim;
     const storageClass = this.#classes.getIndexer().getByKey(spec?.storageClassName ?? "");
     if (
-      storageClass?.provisioner !== this.#driver ||
+      storageClass?.provisioner !== this.driver.name ||
       storageClass.volumeBindingMode === "WaitForFirstConsumer" ||
       metadata?.deletionTimestamp !== undefined
     )
       return;
     const { name = "", namespace = "", uid = "" } = metadata ?? {};
     const { storage = "1Gi" } = spec?.resources?.requests ?? {};
-    const calls = volumeCalls({ controller: this.#service }, uid);
+    const calls = volumeCalls({ controller: this.driver.service }, uid);
     const volumeHandle = await calls.create(parseQuantity(storage).value());
     const volume: PersistentVolume = {
       metadata: { name: `pvc-${uid}` },
@@ -85,12 +71,12 @@ export class Provisioner extends Controller {
         claimRef: { apiVersion: "v1", kind: "PersistentVolumeClaim", namespace, name, uid },
         persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? "Delete",
         storageClassName: metaNamespaceKeyFunc(storageClass),
-        csi: { driver: this.#driver, volumeHandle },
+        csi: { driver: this.driver.name, volumeHandle },
       },
       status: { phase: "Available" },
     };
     try {
-      await this.#client.volumes().create(volume);
+      await this.client.volumes().create(volume);
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
     }
@@ -98,11 +84,11 @@ export class Provisioner extends Controller {
 
   /** The driver refuses as long as the volume is attached somewhere: it is tried again. */
   async #reclaim({ metadata, spec, status }: PersistentVolume): Promise<void> {
-    if (spec?.csi?.driver !== this.#driver || status?.phase !== "Released") return;
+    if (spec?.csi?.driver !== this.driver.name || status?.phase !== "Released") return;
     if (spec.persistentVolumeReclaimPolicy !== "Delete") return;
-    await volumeCalls({ controller: this.#service }).delete(spec.csi.volumeHandle);
+    await volumeCalls({ controller: this.driver.service }).delete(spec.csi.volumeHandle);
     try {
-      await this.#client.volumes().delete(metadata?.name ?? "");
+      await this.client.volumes().delete(metadata?.name ?? "");
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
