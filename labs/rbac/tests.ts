@@ -1,9 +1,11 @@
 import { suite } from "@/lib/grader/harness/api";
 import { authenticationTests } from "./behaviours/authentication";
-import { bindingTests, unionTests } from "./behaviours/bindings";
-import { aggregationTests, coversTests, grantTests } from "./behaviours/giving";
+import { bindingTests } from "./behaviours/bindings";
+import { coversTests } from "./behaviours/covers";
+import { aggregationTests, grantTests } from "./behaviours/giving";
 import { ruleTests } from "./behaviours/rules";
 import type { Modules } from "./behaviours/student";
+import { unionTests } from "./behaviours/union";
 
 export default suite<Modules>((lab) => {
   lab.group("rules", { en: "Stage 1: a rule", zh: "阶段 1：一条规则" }, () => ruleTests(lab));

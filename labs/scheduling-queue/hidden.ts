@@ -1,6 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
 import { newQueuedPodInfo, podKey } from "./starter/queued_pod";
-import { randomRun } from "./behaviours/cache";
+import { randomRun } from "./behaviours/binding";
 import { given, pod } from "./behaviours/scene";
 import type { Modules } from "./behaviours/student";
 

@@ -1,5 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
-import { bindingTests, cacheTests } from "./behaviours/cache";
+import { bindingTests } from "./behaviours/binding";
+import { cacheTests } from "./behaviours/cache";
 import { changeTests } from "./behaviours/changes";
 import { eventTests } from "./behaviours/events";
 import { moveTests } from "./behaviours/moves";
