@@ -13,7 +13,7 @@ import type { RunView } from "../use-run-view";
 import { ms, number } from "../words/format";
 import { tell } from "../words/tell";
 import { Glyph } from "./glyph";
-import styles from "./parts.module.css";
+import styles from "./event-table.module.css";
 import { ProcessName } from "./process-name";
 
 const pageSize = 50;

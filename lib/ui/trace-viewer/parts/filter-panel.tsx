@@ -10,7 +10,7 @@ import type { TraceModel } from "../model/trace-model";
 import type { RunView } from "../use-run-view";
 import { number } from "../words/format";
 import { Glyph } from "./glyph";
-import styles from "./parts.module.css";
+import styles from "./filter-panel.module.css";
 import { ProcessName } from "./process-name";
 
 /** Which processes, kinds of events and words are shown. Stepping, playing and the table keep to it. */

@@ -1,7 +1,7 @@
 import type { TraceKind } from "@/lib/sim";
 import { familyOf } from "../model/kinds";
 import { shapes } from "../canvas/shapes";
-import styles from "./parts.module.css";
+import styles from "./glyph.module.css";
 
 /** The mark of a kind of event, as on the lanes. */
 export function Glyph({ kind }: { readonly kind: TraceKind }) {

@@ -2,7 +2,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import { kinds } from "../model/kinds";
 import { Glyph } from "./glyph";
-import styles from "./parts.module.css";
+import styles from "./help.module.css";
 
 /** What the marks and lines of the picture mean, and what the keys do. */
 export function Help({ locale }: { readonly locale: Locale }) {
