@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/sim";
+import { fieldsOf, objectsOf, type Fields } from "@/lib/ui/trace-viewer/read-json";
 
 /** A line of an object, as YAML has it. */
 export interface ShownLine {
@@ -15,19 +16,16 @@ export interface ShownStep {
   readonly errors: readonly string[] | undefined;
 }
 
-type Fields = Readonly<Record<string, Json | undefined>>;
-
 /** Reads the way of an object from the states of a trace's processes; undefined if there is none. */
 export function journeyOf(states: ReadonlyMap<string, Json>): readonly ShownStep[] | undefined {
-  const state = [...states.values()].find((one) => isObject(one) && Array.isArray(one.steps)) as
-    Fields | undefined;
+  const state = objectsOf([...states.values()]).find((one) => Array.isArray(one.steps));
   if (state === undefined) return undefined;
   return stepsOf(state.steps as readonly Json[]);
 }
 
 /** Steps with the lines in which each object differs from what it was before. */
 export function stepsOf(steps: readonly unknown[]): readonly ShownStep[] {
-  const all = steps.filter((step) => isObject(step)) as Fields[];
+  const all = objectsOf(steps as readonly Json[]);
   return all.map(({ step, object, errors }, i) => {
     const before = all.slice(0, i).findLast((one) => nameOf(one.object) === nameOf(object));
     return {
@@ -40,8 +38,7 @@ export function stepsOf(steps: readonly unknown[]): readonly ShownStep[] {
 
 /** Whose object it is: a list has several on their way at once. */
 function nameOf(object: Json | undefined): Json | undefined {
-  const metadata = isObject(object) ? object.metadata : undefined;
-  return isObject(metadata) ? metadata.name : undefined;
+  return fieldsOf(fieldsOf(object).metadata).name;
 }
 
 /** A value as YAML has it: what there was before, and what there is now. Undefined: nothing. */
@@ -81,9 +78,6 @@ function textOf(value: Json | undefined): string {
   const isPlain = typeof value === "string" && !/^(-?[\d.]+|true|false|null|)$/.test(value);
   return isPlain ? value : (JSON.stringify(value) ?? "");
 }
-
-const isObject = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** An object or a list with something in it. */
 const isFilled = (value: Json | undefined): boolean =>

@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/sim";
+import { fieldsOf, objectsOf, type Fields } from "@/lib/ui/trace-viewer/read-json";
 
 export interface ShownContainer {
   readonly name: string;
@@ -18,8 +19,6 @@ export interface ShownNode {
   /** Containers that share no pod's network. */
   readonly others: readonly ShownContainer[];
 }
-
-type Fields = Readonly<Record<string, Json | undefined>>;
 
 /**
  * What an engine or a runtime has on its node, from its state in a trace. Docker knows no pods: there a sandbox is a container whose name says so, or
@@ -65,10 +64,5 @@ function shown({ name, state }: Fields): ShownContainer {
 }
 
 function listOf(state: Json | undefined, field: string): Fields[] {
-  const list = (state as Fields | null | undefined)?.[field];
-  if (!Array.isArray(list)) return [];
-  return list.filter(
-    (each): each is Record<string, Json> =>
-      typeof each === "object" && each !== null && "id" in each,
-  );
+  return objectsOf(fieldsOf(state)[field]).filter((each) => "id" in each);
 }

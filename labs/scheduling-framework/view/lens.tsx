@@ -2,6 +2,7 @@ import type { Json } from "@/lib/sim";
 import type { Locale } from "@/lib/i18n/locales";
 import { punctuation } from "@/lib/i18n/punctuation";
 import type { Moment, PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
+import { objectOf, type Fields } from "@/lib/ui/trace-viewer/read-json";
 import styles from "./lens.module.css";
 
 const scheduling = [
@@ -137,14 +138,9 @@ function toneOf(answer: string): string {
   return answer === "Skip" || answer === "Wait" || answer === "…" ? "later" : "no";
 }
 
-type Fields = { readonly [name: string]: Json | undefined };
-
 /** The state of the scheduler's process. A student's may lack any of it. */
 function stateOf({ states }: Moment): Fields | undefined {
-  const state = states.get("scheduler");
-  return typeof state === "object" && state !== null && !Array.isArray(state)
-    ? (state as Fields)
-    : undefined;
+  return objectOf(states.get("scheduler"));
 }
 
 function callsOf(value: Json | undefined): Call[] {

@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/sim";
+import type { Fields } from "../read-json";
 
 /** One place at which two values differ; an absent side was not there. */
 export interface Change {
@@ -40,5 +41,3 @@ export function diffJson(before: Json | undefined, after: Json | undefined, limi
     }
   }
 }
-
-type Fields = { readonly [key: string]: Json | undefined };

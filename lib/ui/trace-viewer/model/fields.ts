@@ -1,10 +1,9 @@
 import type { Fault, Json } from "@/lib/sim";
+import { objectOf } from "../read-json";
 
 /** Reading details of events: a report's trace is what a student's run said, so every field may be missing or of another type. */
 export function field(detail: Json, name: string): Json | undefined {
-  return typeof detail === "object" && detail !== null && !Array.isArray(detail)
-    ? (detail as { readonly [key: string]: Json | undefined })[name]
-    : undefined;
+  return objectOf(detail)?.[name];
 }
 
 export function textField(detail: Json, name: string): string {
