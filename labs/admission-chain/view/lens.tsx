@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/sim";
+import type { AnyFrame } from "@/labs/world/http/frames";
 import type { Locale } from "@/lib/i18n/locales";
 import { punctuation } from "@/lib/i18n/punctuation";
 import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
@@ -45,13 +46,6 @@ const lens: TraceLens = {
 };
 export default lens;
 
-interface Frame {
-  readonly http?: string;
-  readonly status?: number;
-  readonly body?: string;
-  readonly request?: { readonly body?: string };
-}
-
 interface Review {
   readonly request?: {
     readonly operation?: string;
@@ -64,7 +58,7 @@ interface Review {
 
 function labelOf(message: Json, locale: Locale): string {
   const { allowed, denied, patch, nothing } = words[locale];
-  const frame = message as unknown as Frame;
+  const frame = message as unknown as Partial<AnyFrame>;
   if (frame.http === "request") {
     const {
       operation = "?",

@@ -1,5 +1,6 @@
 import type { Locale } from "@/lib/i18n/locales";
 import type { Json } from "@/lib/sim";
+import type { AnyFrame } from "@/labs/world/http/frames";
 import type { PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import styles from "./lens.module.css";
 
@@ -47,15 +48,8 @@ const words: Readonly<
   },
 };
 
-interface Frame {
-  readonly http?: string;
-  readonly status?: number;
-  readonly text?: string;
-  readonly request?: { readonly method: string; readonly url: string };
-}
-
 function wordOf(message: Json): string {
-  const { http = "", status, text, request } = message as unknown as Frame;
+  const { http = "", status, text, request } = message as unknown as Partial<AnyFrame>;
   // The namespace and the version say nothing here.
   if (request !== undefined)
     return `${request.method} ${request.url.replace(/^\/apis?\/(apps\/)?v1\/|namespaces\/default\//g, "").replace(/^\/v3\//, "")}`.slice(

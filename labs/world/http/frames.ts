@@ -21,6 +21,15 @@ export type Frame =
   /** The server knows no such exchange, or its stream broke: what TCP says by a reset. */
   | { readonly http: "reset"; readonly id: number };
 
+/** A frame of any kind, for a lens that labels it by the fields it has. */
+export interface AnyFrame {
+  readonly http: Frame["http"];
+  readonly request?: HttpRequest;
+  readonly status?: number;
+  readonly body?: string;
+  readonly text?: string;
+}
+
 /** What a client gets to hear; the rest is for a server. Two processes may be both to each other. */
 const forClients: ReadonlySet<Frame["http"]> = new Set([
   "response",
