@@ -2,15 +2,15 @@
  * Builds labs, their types and what browsers get of them, once its parent says so; it has loaded by then all that this takes. Run by
  * watch-labs.ts. A process for each time: a lab's definition, once imported, would not be read again.
  */
-import path from "node:path";
 import { LabError } from "@/lib/grader/publish/publish-lab";
 import { buildApiTypes } from "./build-api-types";
 import { buildLabs } from "./build-labs";
 import { buildSandbox } from "./build-sandbox";
+import { root } from "./root.mjs";
 import { forgetSteps } from "./steps";
 
 process.once("message", () => {
-  forgetSteps(path.dirname(import.meta.dirname));
+  forgetSteps(root);
   void buildLabs()
     .then(async () => {
       // First what the open page is waiting for.
