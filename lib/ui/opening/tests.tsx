@@ -1,7 +1,8 @@
 import { CircleCheck, CircleDashed, CircleX } from "lucide";
 import type { Failure, Position, Stop, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
-import { parserMessage } from "@/lib/i18n/parser-message";
+import { engineMessage } from "@/lib/i18n/engine-message";
+import { stopMessage } from "@/lib/i18n/stop-message";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import styles from "./opening.module.css";
@@ -51,7 +52,7 @@ function Why({ failure, locale, words }: Language & { readonly failure: Failure 
       <p>{message?.[locale] ?? words.failure[code].title}</p>
       {thrown && (
         <p>
-          <code translate="no">{thrown}</code>
+          <code translate="no">{engineMessage(thrown, locale)}</code>
         </p>
       )}
       {expected !== undefined && actual !== undefined && (
@@ -80,7 +81,7 @@ export function AtLine({
   return (
     <div role="alert" className={styles.problem}>
       <b>{failure.message?.[locale] ?? words.failure[failure.code].title}</b>
-      {failure.thrown && <code translate="no">{failure.thrown}</code>}
+      {failure.thrown && <code translate="no">{engineMessage(failure.thrown, locale)}</code>}
       <span>{place(at, words)}</span>
     </div>
   );
@@ -88,7 +89,7 @@ export function AtLine({
 
 /** Why a run ended before its tests did. */
 export function Stopped({ stop, locale, words }: Language & { readonly stop: Stop }) {
-  const message = stop.explanation?.[locale] ?? parserMessage(stop.message ?? "", locale);
+  const message = stopMessage(stop, locale);
   return (
     <div role="alert" className={styles.problem}>
       <b>{words.stop[stop.code].title}</b>

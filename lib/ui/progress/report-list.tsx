@@ -3,7 +3,8 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
-import { parserMessage } from "@/lib/i18n/parser-message";
+import { engineMessage } from "@/lib/i18n/engine-message";
+import { stopMessage } from "@/lib/i18n/stop-message";
 import { Notice } from "../primitives/notice";
 import { StatusMark, type Status } from "../primitives/status-mark";
 import styles from "./progress.module.css";
@@ -39,9 +40,7 @@ export function ReportList({ locale, report, lab, picture }: ReportListProps) {
           <p>
             {report.verdict === "error"
               ? text.verdict.error
-              : (report.stop.explanation?.[locale] ??
-                (report.stop.message && parserMessage(report.stop.message, locale)) ??
-                text.stop[report.stop.code].help)}
+              : stopMessage(report.stop, locale) || text.stop[report.stop.code].help}
           </p>
         </Notice>
       )}
@@ -106,7 +105,7 @@ function FailureText({ locale, failure }: { locale: Locale; failure: Failure }) 
       <p>{failure.message?.[locale] ?? text.failure[failure.code].title}</p>
       {failure.thrown && (
         <p>
-          <code translate="no">{failure.thrown}</code>
+          <code translate="no">{engineMessage(failure.thrown, locale)}</code>
         </p>
       )}
       {failure.expected !== undefined && (

@@ -1,7 +1,7 @@
 "use client";
 import { ChevronUp, CircleAlert, CircleCheck, CircleX } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
-import { parserMessage } from "@/lib/i18n/parser-message";
+import { stopMessage } from "@/lib/i18n/stop-message";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "./context";
 import styles from "./editor-pane.module.css";
@@ -42,7 +42,7 @@ export function ProblemsPanel() {
                 )}
                 <span className={styles.message}>
                   <VisuallyHidden>{t(problem.severity)}: </VisuallyHidden>
-                  {parserMessage(problem.message, locale)}
+                  {stopMessage(problem, locale)}
                 </span>
                 <span className={styles.where}>
                   {problem.file}:{problem.line}

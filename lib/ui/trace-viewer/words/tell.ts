@@ -1,4 +1,5 @@
 import { bisectLeft } from "d3-array";
+import { engineMessage } from "@/lib/i18n/engine-message";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
@@ -132,7 +133,10 @@ function sentence(
       const message = textField(detail, "message");
       return words.error(
         process,
-        `${textField(detail, "name")}${message === "" ? "" : `: ${message}`}`,
+        engineMessage(
+          `${textField(detail, "name")}${message === "" ? "" : `: ${message}`}`,
+          locale,
+        ),
       );
     }
     case "violation": {

@@ -2,6 +2,7 @@
 import { useLocale, useTranslations } from "next-intl";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
+import { engineMessage } from "@/lib/i18n/engine-message";
 import { RunPicture } from "@/lib/ui/trace-viewer/run-picture";
 import { useWorkspace } from "../context";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
@@ -45,7 +46,7 @@ export function FailureDetails({
         <figure className={styles.figure}>
           <figcaption>{t("thrown")}</figcaption>
           <Scrollable label={t("thrown")} className={styles.message}>
-            {failure.thrown}
+            {engineMessage(failure.thrown, locale)}
           </Scrollable>
         </figure>
       )}

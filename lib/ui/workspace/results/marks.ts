@@ -1,10 +1,8 @@
 import type { Report } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
-import { parserMessage } from "@/lib/i18n/parser-message";
+import { stopMessage } from "@/lib/i18n/stop-message";
 import type { Mark } from "../editor/types";
 import type { ReportView } from "./view";
-
-const parserText = (en: string): Text => ({ en, zh: parserMessage(en, "zh") });
 
 /** The lines of the student's files that a report points at, each with the titles of what failed there. Stages that are not begun have none. */
 export function failureMarks(
@@ -22,7 +20,7 @@ export function failureMarks(
   if (stop?.at)
     found.unshift({
       at: stop.at,
-      label: say(stop.explanation ?? parserText(stop.message ?? stop.code)),
+      label: say({ en: stopMessage(stop, "en"), zh: stopMessage(stop, "zh") }) || stop.code,
     });
 
   const lines = new Map<string, Mark>();

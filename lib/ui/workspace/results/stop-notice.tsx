@@ -14,7 +14,7 @@ import {
 } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
 import type { Stop } from "@/lib/contract/report";
-import { parserMessage } from "@/lib/i18n/parser-message";
+import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "../../primitives/button";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
@@ -51,9 +51,7 @@ export function StopNotice({
   const running = lab.tests.find((test) => test.id === stop.test);
   const kind = stopKind(stop.code);
   const { icon, tone } = looks[kind];
-  const message = stop.explanation
-    ? say(stop.explanation)
-    : parserMessage(stop.message ?? "", locale);
+  const message = stopMessage(stop, locale);
   return (
     <div className={styles.stop} data-tone={tone} data-kind={kind}>
       <p className={styles.stopKind}>
