@@ -22,8 +22,8 @@ export const en = {
       help: "Fix that line. Tests that do not need this file have run; their results are below.",
     },
     "load-error": {
-      title: "A module failed while it was loading",
-      help: "The code at the top level of a file threw, or imports something that is not there. You can import your own files (“./queue”) and what “@reconcile/api” has.",
+      title: "Your code failed while it was loading",
+      help: "Code outside any function threw an error, so no test could run. If a name is missing, import it from one of the lab’s files or from “@reconcile/api”.",
     },
     "too-slow": {
       title: "Stopped: the code does far more work than it should",
@@ -127,8 +127,8 @@ export const zh: typeof en = {
       help: "请修改这一行。用不到这个文件的测试照常运行，结果在下面。",
     },
     "load-error": {
-      title: "模块加载失败",
-      help: "文件的顶层代码抛出了异常，或者导入了不存在的模块。可以导入的只有你自己的文件（如“./queue”），以及“@reconcile/api”。",
+      title: "代码在加载时出错了",
+      help: "函数之外的代码抛出了异常，所以测试都没能运行。如果缺少某个名称，请从本实验的文件或“@reconcile/api”导入。",
     },
     "too-slow": {
       title: "已停止：计算量远超所需",

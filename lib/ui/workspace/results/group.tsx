@@ -20,6 +20,7 @@ export function Group({
   readonly onServer: boolean;
 }) {
   const t = useTranslations("workspace");
+  const status = useTranslations("grading.status");
   const { lab, say } = useWorkspace();
   const total = group.tests.length;
   return (
@@ -31,6 +32,8 @@ export function Group({
           <span className={styles.count}>
             {t("stage.notBegun")} · {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
           </span>
+        ) : group.tests.every(({ status }) => status === "not-run") ? (
+          <span className={styles.count}>{status("not-run")}</span>
         ) : (
           <span className={styles.count}>
             <span aria-hidden>{t("results.groupCount", { passed: group.passed, total })}</span>

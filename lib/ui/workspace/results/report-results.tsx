@@ -46,7 +46,8 @@ export function ReportResults({
 
   return (
     <>
-      {report.tests.length > 0 && (
+      {report.stop && <StopNotice stop={report.stop} seed={report.seed} engine={report.engine} />}
+      {report.tests.some(({ status }) => status !== "not-run") && (
         <Progress
           {...(toMilestone ?? whole)}
           goal={
@@ -57,7 +58,6 @@ export function ReportResults({
           }
         />
       )}
-      {report.stop && <StopNotice stop={report.stop} seed={report.seed} engine={report.engine} />}
       {!onServer && !report.stop && report.verdict !== "passed" && typeErrors > 0 && (
         <div data-type-errors>
           <Notice tone="warn" title={t("typeProblems", { count: typeErrors })}>

@@ -26,6 +26,9 @@ const ran = (of: Report, ...before: string[]) => ({
   before,
 });
 
+const states = (run: ReturnType<typeof ran>) =>
+  viewReport(lab, run).groups.map(({ state }) => state);
+
 describe("a report as it is shown", () => {
   it("keeps the lab's order and gives every visible test a place", () => {
     const view = viewReport(
@@ -101,8 +104,17 @@ describe("a report as it is shown", () => {
 
   it("does not call the stage that was reached not begun after a compile error", () => {
     const broken = report({ tests: [], stop: { code: "compile-error" } });
-    expect(viewReport(lab, ran(broken, "basics")).groups[1]?.state).toBe("begun");
-    expect(viewReport(lab, ran(broken)).groups[1]?.state).toBe("not-begun");
+    expect(states(ran(broken, "basics"))).toEqual(["begun", "at-work"]);
+    expect(states(ran(broken))).toEqual(["at-work", "not-begun"]);
+    // The same run may finish the stage before it.
+    const half = report({ tests: [test("dedup"), test("order")], stop: { code: "compile-error" } });
+    expect(states(ran(half))).toEqual(["done", "begun"]);
+  });
+
+  it("nor after a mistake that breaks the stages before it, such as a missing import", () => {
+    const tests = ["dedup", "order", "later"].map((id) => test(id, { status: "failed" }));
+    expect(states(ran(report({ tests }), "basics"))).toEqual(["at-work", "begun"]);
+    expect(states(ran(report({ tests })))).toEqual(["at-work", "not-begun"]);
   });
 
   it("does not hold against a student what is still to come, even where some of it works", () => {

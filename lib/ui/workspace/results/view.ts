@@ -74,11 +74,20 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
     })),
     before,
   );
-  // A run that ended early, as with a typing error, does not take back the stage that the student had reached.
-  const reached = report.stop && stages.find(({ id }) => !before.includes(id));
+  // A mistake that ends the run early, or breaks earlier stages (a missing import does), does not take back the stage that the student had reached.
+  const isSetBack = report.stop !== undefined || before.some((id) => states.get(id) === "at-work");
+  const reached =
+    isSetBack && stages.find(({ id }) => !before.includes(id) && states.get(id) !== "done");
+  // Where the code did not even load, nothing speaks against the earlier stages.
+  const hasNotRun = !lab.tests.some(({ id }) => ran(id)) && !report.stop?.test;
+  const stateOf = (stage: (typeof stages)[number]): StageState => {
+    const found = states.get(stage.id) ?? "not-begun";
+    if (reached && hasNotRun && found === "at-work" && stage !== reached) return "begun";
+    if (stage !== reached) return found;
+    return hasNotRun ? "at-work" : found === "not-begun" ? "begun" : found;
+  };
   const groups = stages.map((group): GroupView => {
-    const found = states.get(group.id) ?? "not-begun";
-    const state = found === "not-begun" && group === reached ? "begun" : found;
+    const state = stateOf(group);
     const tests =
       state === "not-begun"
         ? notBegun(group.tests)
