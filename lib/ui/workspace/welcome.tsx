@@ -1,7 +1,7 @@
 "use client";
 import { X } from "lucide";
 import { useTranslations } from "next-intl";
-import { useEffect, useSyncExternalStore } from "react";
+import { useEffect, useState, useSyncExternalStore } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
@@ -14,28 +14,23 @@ const welcomed = createStored("reconcile.welcomed", false, (stored) => stored ==
 
 /** Decided once a page, so that the lines stay for the whole first visit. */
 let first: boolean | undefined;
-let closed = false;
-const listeners = new Set<() => void>();
+/** The student has run something or closed the lines: the next lab that this page shows goes without them. */
+let isSettledIn = false;
 
 function isFirstVisit(): boolean {
   if (first === undefined) {
     first = !welcomed.get();
     if (first) welcomed.set(true);
   }
-  return first && !closed;
+  return first;
 }
 
-function close(): void {
-  closed = true;
-  for (const listener of listeners) listener();
-}
+const neverChanges = () => () => {};
 
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
-
-/** On the first visit to a lab, until something has run: where the task, the code and the results are. Never again after that. */
+/**
+ * On the first visit to a lab: where the task, the code and the results are. It stands below the panes and stays until it is closed, so
+ * that nothing moves by itself.
+ */
 export function Welcome() {
   const t = useTranslations("workspace.welcome");
   const keys = useKeys();
@@ -44,10 +39,17 @@ export function Welcome() {
   const isAtWork =
     run.state.phase === "running" || run.isFresh || submission.state.phase === "sending";
   useEffect(() => {
-    if (isAtWork) close();
+    if (isAtWork) isSettledIn = true;
   }, [isAtWork]);
-  const isFirst = useSyncExternalStore(subscribe, isFirstVisit, () => false);
-  if (!isFirst) return null;
+  const isFirst = useSyncExternalStore(neverChanges, isFirstVisit, () => false);
+  const [isOpen, setOpen] = useState(() => !isSettledIn);
+  if (!isFirst || !isOpen) return null;
+
+  function close(): void {
+    isSettledIn = true;
+    setOpen(false);
+  }
+
   return (
     <aside className={styles.welcome} aria-label={t("label")}>
       <ul>

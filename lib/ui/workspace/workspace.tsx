@@ -40,12 +40,12 @@ export function Workspace({
           ))}
         </nav>
         <Header />
-        <Welcome />
         <Panes
           instructions={<Guide {...guide} />}
           editor={<EditorPane />}
           results={<ResultsPane />}
         />
+        <Welcome />
         {region}
       </div>
       <SolutionDialog />
