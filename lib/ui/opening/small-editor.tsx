@@ -23,28 +23,30 @@ export function SmallEditor({ files, path, label, readonly, describedBy, markedL
       <div aria-hidden className={styles.numbers}>
         {text.split("\n").map((_, index) => `${index + 1}\n`)}
       </div>
-      <div className={styles.code}>
-        {markedLine !== undefined && (
-          <div className={styles.mark} style={{ translate: `0 ${(markedLine - 1) * 100}%` }} />
-        )}
-        <div aria-hidden className={styles.copy}>
-          {tint(text).map(({ text, kind }, index) => (
-            <span key={index} data-kind={kind}>
-              {text}
-            </span>
-          ))}
-          {/* Keeps an empty last line. */}
-          {"\n"}
+      <div className={styles.scroller}>
+        <div className={styles.code}>
+          {markedLine !== undefined && (
+            <div className={styles.mark} style={{ translate: `0 ${(markedLine - 1) * 100}%` }} />
+          )}
+          <div aria-hidden className={styles.copy}>
+            {tint(text).map(({ text, kind }, index) => (
+              <span key={index} data-kind={kind}>
+                {text}
+              </span>
+            ))}
+            {/* Keeps an empty last line. */}
+            {"\n"}
+          </div>
+          <PlainFile
+            files={files}
+            path={path}
+            label={label}
+            readonly={readonly}
+            tabLeaves
+            aria-describedby={describedBy}
+            className={styles.field}
+          />
         </div>
-        <PlainFile
-          files={files}
-          path={path}
-          label={label}
-          readonly={readonly}
-          tabLeaves
-          aria-describedby={describedBy}
-          className={styles.field}
-        />
       </div>
     </div>
   );
