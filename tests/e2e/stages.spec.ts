@@ -58,6 +58,14 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(opening.getByText("Now the opposite case")).toBeVisible();
   });
 
+  await test.step("a long line scrolls, and the line numbers stay", async () => {
+    await write("reconcile.ts", "missing?", `missing${"?".repeat(150)}`);
+    await opening
+      .getByRole("textbox")
+      .evaluate((code) => code.scrollIntoView({ block: "nearest", inline: "end" }));
+    await expect(opening.getByText(/^1\s+2\s+3\s/)).toBeInViewport({ ratio: 1 });
+  });
+
   await test.step("the lab goes on with the same code, at the next stage", async () => {
     await write("reconcile.ts", ", 0;", ", 0);");
     await write("reconcile.ts", "= [];", "= actual.slice(desired);");
@@ -84,6 +92,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     );
     await run(page).click();
     await expect(page.getByText("Done: A working control loop")).toBeVisible();
+    await expect(page.getByText(words.welcome.submit), "a run moves nothing").toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
     await expect(page.getByText("With the later stages, the lab has 22 tests")).toBeVisible();
@@ -100,7 +109,9 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
 
   await test.step("the next run brings the first failure's picture into view", async () => {
     await run(page).click();
-    await expect(result("events.repeated").getByRole("slider")).toBeInViewport({ ratio: 1 });
+    const picture = result("events.repeated").getByRole("region", { name: words.trace.title });
+    await expect(picture.getByRole("figure")).toContainText("Actual 4");
+    await expect(picture).toBeInViewport({ ratio: 1 });
     await expect(result("events.deleted")).toBeInViewport();
     await expect(result("events.repeated")).toContainText(
       "Your controller got DELETED web-b for the second time and created 1 pod",

@@ -8,10 +8,15 @@ import { Pods } from "./pods";
 import { tellState } from "./sentences";
 import { translations, podsWords } from "./words";
 
+/** More pods than this are a number, and their names would only fill the column. */
+const mostNamed = 9;
+
 /** The lab's runs: desired and actual pods as in the lesson, and what the controller heard. */
 function Picture({ moment, locale }: PictureProps) {
   const shown = clusterOf(moment.states.get("apiserver"));
-  return shown && <Pods words={podsWords[locale]} {...shown} />;
+  if (!shown) return null;
+  const isDense = Math.max(shown.desired, shown.pods.length) > mostNamed;
+  return <Pods words={podsWords[locale]} {...shown} size={isDense ? "dense" : "small"} />;
 }
 
 /** Each call of `onEvent` that took time, with its event: a repeated event has only one arrow, but a call for each delivery. */
@@ -50,5 +55,6 @@ const lens: TraceLens = {
   spans,
   translations,
   Picture,
+  inlinePicture: true,
 };
 export default lens;

@@ -18,6 +18,8 @@ export interface PodsProps {
     readonly ending?: boolean;
     readonly ready?: boolean;
   }[];
+  /** `small` shrinks to fit a narrow column; `dense` also hides the names. */
+  readonly size?: "small" | "dense";
   /** What stands behind the desired pods. */
   readonly controls?: ReactNode;
   /** How a pod is drawn that is there; its name unless given. */
@@ -25,11 +27,15 @@ export interface PodsProps {
 }
 
 /** Desired pods above the actual ones, so that a gap shows where one is missing. */
-export function Pods({ words, desired, pods, controls, pod = (name) => name }: PodsProps) {
+export function Pods({ words, desired, pods, size, controls, pod = (name) => name }: PodsProps) {
   const staying = pods.filter(({ ending }) => ending !== true).length;
   const nameLength = Math.max(5, ...pods.map(({ name }) => name.length));
   return (
-    <div className={styles.comparison} style={{ "--name-length": nameLength } as CSSProperties}>
+    <div
+      className={styles.comparison}
+      data-size={size}
+      style={{ "--name-length": nameLength } as CSSProperties}
+    >
       <div className={styles.name}>
         {words.desired} <b>{desired}</b>
         {controls}

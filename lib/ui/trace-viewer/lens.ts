@@ -64,6 +64,6 @@ export interface TraceLens {
   readonly translations?: Partial<Record<Locale, Readonly<Record<string, string>>>>;
   /** The lab's own picture of one moment, shown beside the lanes. */
   readonly Picture?: ComponentType<PictureProps>;
-  /** The picture fits a narrow column, so a failed test shows it without being enlarged. */
+  /** The picture fits a narrow column, so a failed test shows it there instead of the lanes. */
   readonly inlinePicture?: boolean;
 }

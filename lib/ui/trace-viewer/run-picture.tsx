@@ -5,17 +5,23 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import type { TraceLens } from "./lens";
 import styles from "./run-picture.module.css";
+import type { RunSummaryProps } from "./run-summary";
 import type { TraceViewerProps } from "./trace-viewer";
 
 interface Loaded {
+  readonly Summary: ComponentType<RunSummaryProps>;
   readonly Viewer: ComponentType<TraceViewerProps>;
   readonly lens: TraceLens | undefined;
 }
 
 /** The viewer, and the lens of the lab. They are no part of a page until the first failure is looked at. */
 async function load(loadLens: LoadLens | undefined): Promise<Loaded> {
-  const [{ TraceViewer }, lens] = await Promise.all([import("./trace-viewer"), loadLens?.()]);
-  return { Viewer: TraceViewer, lens };
+  const [{ RunSummary }, { TraceViewer }, lens] = await Promise.all([
+    import("./run-summary"),
+    import("./trace-viewer"),
+    loadLens?.(),
+  ]);
+  return { Summary: RunSummary, Viewer: TraceViewer, lens };
 }
 
 export type LoadLens = () => Promise<TraceLens | undefined>;
@@ -63,11 +69,11 @@ export function RunPicture({ loadLens, result, locale, words }: RunPictureProps)
         {words.loading}
       </p>
     );
-  const { Viewer, lens } = loaded;
+  const { Summary, Viewer, lens } = loaded;
   const common = { trace, focus, locale, lens, schedule };
   return (
     <div className={styles.picture} data-picture>
-      <Viewer {...common} compact onEnlarge={setEnlarged} />
+      <Summary {...common} onEnlarge={setEnlarged} />
       <Dialog
         title={words.title}
         closeLabel={words.close}

@@ -1,5 +1,5 @@
 "use client";
-import { Filter as FilterIcon, Maximize, Pin, PinOff } from "lucide";
+import { Filter as FilterIcon, Pin, PinOff } from "lucide";
 import { useId, useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
@@ -19,7 +19,7 @@ import { Controls, PaceChoice } from "./parts/controls";
 import { EventCard } from "./parts/event-card";
 import { EventTable } from "./parts/event-table";
 import { FilterPanel } from "./parts/filter-panel";
-import { Help } from "./parts/help";
+import { Help, Marks } from "./parts/help";
 import { Overview } from "./parts/overview";
 import { ScheduleNote } from "./parts/schedule-note";
 import { Segments } from "./parts/segments";
@@ -41,10 +41,6 @@ export interface TraceViewerProps {
   readonly lens?: TraceLens | undefined;
   /** The faults of the run and its seed, told in sentences beside the picture. */
   readonly schedule?: Schedule | undefined;
-  /** Lanes, steps and the chosen event only: for a narrow column beside other things. */
-  readonly compact?: boolean;
-  /** Offers to enlarge; called with the chosen event, for a viewer that opens on it (`openAt`). */
-  readonly onEnlarge?: (at: number) => void;
   /** Index of the event to open on, where that is not `focus`. */
   readonly openAt?: number | undefined;
 }
@@ -56,8 +52,6 @@ export function TraceViewer({
   locale,
   lens,
   schedule,
-  compact = false,
-  onEnlarge,
   openAt,
 }: TraceViewerProps) {
   const words = traceWords[locale];
@@ -88,7 +82,7 @@ export function TraceViewer({
       pinned !== undefined ? momentAt(model, pinned) : at > 0 ? momentAt(model, at - 1) : undefined,
     [model, at, pinned],
   );
-  const card = { model, at, locale, lens, focus, focusIsEnd, compact, onGo: run.moveTo };
+  const card = { model, at, locale, lens, focus, focusIsEnd, compact: false, onGo: run.moveTo };
   const picture = lens?.Picture !== undefined && (
     <SafePicture of={lens.Picture} moment={moment} before={before} locale={locale} />
   );
@@ -97,7 +91,6 @@ export function TraceViewer({
     <section
       translate="no"
       className={classNames("notranslate", styles.viewer)}
-      data-compact={compact}
       aria-label={words.title}
     >
       {schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />}
@@ -109,10 +102,9 @@ export function TraceViewer({
           size={model.size}
           focus={focus}
           focusIsEnd={focusIsEnd}
-          compact={compact}
         />
-        {!compact && <PaceChoice player={player} paces={paces} locale={locale} />}
-        {!compact && <ZoomControls run={run} zoom={zoom} locale={locale} />}
+        <PaceChoice player={player} paces={paces} locale={locale} />
+        <ZoomControls run={run} zoom={zoom} locale={locale} />
         <Segments
           label={words.view}
           value={shown}
@@ -123,47 +115,29 @@ export function TraceViewer({
           onChange={setShown}
           className={styles.last}
         />
-        {!compact && (
-          <>
-            <Button
-              size="small"
-              kind="quiet"
-              className={classNames(isEverything(run.filter) && styles.terse)}
-              title={words.filter.button}
-              aria-expanded={filtering}
-              aria-controls={filterId}
-              onClick={() => setFiltering(!filtering)}
-            >
-              <Icon of={FilterIcon} size={16} />{" "}
-              <span>{isEverything(run.filter) ? words.filter.button : words.filter.active}</span>
-            </Button>
-            <Button
-              size="small"
-              kind="quiet"
-              className={styles.terse}
-              title={pinned === undefined ? words.pin.pin : words.pin.unpin}
-              aria-pressed={pinned !== undefined}
-              onClick={() => run.setPinned(pinned === undefined ? run.at : undefined)}
-            >
-              <Icon of={pinned === undefined ? Pin : PinOff} size={16} />{" "}
-              <span>{pinned === undefined ? words.pin.pin : words.pin.unpin}</span>
-            </Button>
-          </>
-        )}
-        {onEnlarge && (
-          <Button
-            size="small"
-            kind="quiet"
-            className={styles.terse}
-            title={words.enlarge}
-            onClick={() => {
-              player.stop();
-              onEnlarge(run.at);
-            }}
-          >
-            <Icon of={Maximize} size={16} /> <span>{words.enlarge}</span>
-          </Button>
-        )}
+        <Button
+          size="small"
+          kind="quiet"
+          className={classNames(isEverything(run.filter) && styles.terse)}
+          title={words.filter.button}
+          aria-expanded={filtering}
+          aria-controls={filterId}
+          onClick={() => setFiltering(!filtering)}
+        >
+          <Icon of={FilterIcon} size={16} />{" "}
+          <span>{isEverything(run.filter) ? words.filter.button : words.filter.active}</span>
+        </Button>
+        <Button
+          size="small"
+          kind="quiet"
+          className={styles.terse}
+          title={pinned === undefined ? words.pin.pin : words.pin.unpin}
+          aria-pressed={pinned !== undefined}
+          onClick={() => run.setPinned(pinned === undefined ? run.at : undefined)}
+        >
+          <Icon of={pinned === undefined ? Pin : PinOff} size={16} />{" "}
+          <span>{pinned === undefined ? words.pin.pin : words.pin.unpin}</span>
+        </Button>
       </div>
       {filtering && (
         <FilterPanel model={model} run={run} locale={locale} lens={lens} id={filterId} />
@@ -176,7 +150,6 @@ export function TraceViewer({
           </Button>
         </p>
       )}
-      {compact && lens?.inlinePicture === true && picture}
       {shown === "lanes" ? (
         <Lanes
           model={model}
@@ -184,7 +157,7 @@ export function TraceViewer({
           locale={locale}
           lens={lens}
           focus={focusIsEnd ? undefined : focus}
-          compact={compact}
+          compact={false}
           onKey={keysOf(model, run, player, zoom, focus)}
         />
       ) : (
@@ -197,28 +170,25 @@ export function TraceViewer({
           focusIsEnd={focusIsEnd}
         />
       )}
-      {!compact && <Overview model={model} run={run} focus={focusIsEnd ? undefined : focus} />}
+      <Overview model={model} run={run} focus={focusIsEnd ? undefined : focus} />
+      <Marks trace={trace} locale={locale} />
       {trace.truncated && <p className={styles.note}>{words.truncated}</p>}
-      {compact ? (
+      <div className={styles.below} data-pictured={lens?.Picture !== undefined}>
         <EventCard {...card} />
-      ) : (
-        <div className={styles.below} data-pictured={lens?.Picture !== undefined}>
-          <EventCard {...card} />
-          <div className={styles.beside}>
-            {picture}
-            <States
-              lens={lens}
-              model={model}
-              moment={moment}
-              before={before}
-              pinned={pinned !== undefined}
-              hidden={run.filter.hiddenProcesses}
-              locale={locale}
-            />
-          </div>
+        <div className={styles.beside}>
+          {picture}
+          <States
+            lens={lens}
+            model={model}
+            moment={moment}
+            before={before}
+            pinned={pinned !== undefined}
+            hidden={run.filter.hiddenProcesses}
+            locale={locale}
+          />
         </div>
-      )}
-      {!compact && <Help locale={locale} />}
+      </div>
+      <Help locale={locale} />
       <Announcer model={model} at={run.at} quiet={player.playing} locale={locale} lens={lens} />
     </section>
   );

@@ -26,11 +26,10 @@ interface ControlsProps {
   readonly focus: number | undefined;
   /** What the failure's button says: a broken rule, or merely where the run ended. */
   readonly focusIsEnd: boolean;
-  readonly compact: boolean;
 }
 
 /** Buttons that move through a run. One that cannot do anything now stays where it is and says so. */
-export function Controls({ run, player, locale, size, focus, focusIsEnd, compact }: ControlsProps) {
+export function Controls({ run, player, locale, size, focus, focusIsEnd }: ControlsProps) {
   const words = traceWords[locale].play;
   const { list } = run.selection;
   const [first, last] = [list[0] ?? 0, list.at(-1) ?? 0];
@@ -55,7 +54,7 @@ export function Controls({ run, player, locale, size, focus, focusIsEnd, compact
   };
   return (
     <div role="group" aria-label={words.label} className={styles.controls}>
-      {!compact && button(words.first, ChevronFirst, run.at > first, () => run.moveTo(first))}
+      {button(words.first, ChevronFirst, run.at > first, () => run.moveTo(first))}
       {button(words.back, StepBack, run.at > first, stepping(-1))}
       {button(
         player.playing ? words.pause : words.play,
@@ -64,7 +63,7 @@ export function Controls({ run, player, locale, size, focus, focusIsEnd, compact
         player.toggle,
       )}
       {button(words.forward, StepForward, run.at < last, stepping(1))}
-      {!compact && button(words.last, ChevronLast, run.at < last, () => run.moveTo(last))}
+      {button(words.last, ChevronLast, run.at < last, () => run.moveTo(last))}
       <span className={styles.position} aria-hidden>
         {size === 0 ? "" : `${number(run.at + 1, locale)} / ${number(size, locale)}`}
       </span>

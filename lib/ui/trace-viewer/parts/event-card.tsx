@@ -23,6 +23,8 @@ interface EventCardProps {
   readonly focus: number | undefined;
   readonly focusIsEnd: boolean;
   readonly compact: boolean;
+  /** The sentence alone: without lanes, its mark, time and causes refer to nothing. */
+  readonly plain?: boolean;
   /** Virtual time that a running simulation has got to: nothing is told of what comes after it. */
   readonly until?: number;
   readonly onGo: (index: number) => void;
@@ -37,6 +39,7 @@ export const EventCard = memo(function EventCard({
   focus,
   focusIsEnd,
   compact,
+  plain = false,
   until = Infinity,
   onGo,
 }: EventCardProps) {
@@ -48,7 +51,7 @@ export const EventCard = memo(function EventCard({
         <p className={styles.quiet}>{traceWords[locale].none}</p>
       </section>
     );
-  const causes = causesOf(model, at, shownCauses);
+  const causes = plain ? [] : causesOf(model, at, shownCauses);
   const effects = effectsOf(model, at, shownEffects + 1).filter(
     (index) => model.time[index]! <= until,
   );
@@ -70,9 +73,9 @@ export const EventCard = memo(function EventCard({
         </p>
       )}
       <p className={styles.what}>
-        <Glyph kind={event.kind} />{" "}
+        {!plain && <Glyph kind={event.kind} />}{" "}
         <span>
-          <span className={styles.when}>{ms(model.time[at]!, locale)}</span>{" "}
+          {!plain && <span className={styles.when}>{ms(model.time[at]!, locale)}</span>}{" "}
           <WholeNames text={tell(model, at, locale, lens, until)} />
         </span>
       </p>

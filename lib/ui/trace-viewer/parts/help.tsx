@@ -1,8 +1,28 @@
+import { useMemo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
+import type { Trace } from "@/lib/sim";
 import { kinds } from "../model/kinds";
 import { Glyph } from "./glyph";
 import styles from "./help.module.css";
+
+/** The marks that this run has, each with its name. */
+export function Marks({ trace, locale }: { readonly trace: Trace; readonly locale: Locale }) {
+  const words = traceWords[locale];
+  const present = useMemo(() => new Set(trace.events.map(({ kind }) => kind)), [trace]);
+  return (
+    <ul className={styles.marks} aria-label={words.legend.marks}>
+      {present.has("send") && <Line words={words.legend.message} path="M0 8 H26" tip />}
+      {kinds
+        .filter((kind) => present.has(kind) && kind !== "send" && kind !== "deliver")
+        .map((kind) => (
+          <li key={kind}>
+            <Glyph kind={kind} /> {words.kinds[kind]}
+          </li>
+        ))}
+    </ul>
+  );
+}
 
 /** What the marks and lines of the picture mean, and what the keys do. */
 export function Help({ locale }: { readonly locale: Locale }) {

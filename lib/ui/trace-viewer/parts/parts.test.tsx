@@ -1,10 +1,13 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
 import { traceWords } from "@/lib/i18n/messages/trace";
+import type { TraceLens } from "../lens";
 import { momentAt } from "../model/moment";
 import { traceOf } from "../model/testing";
 import { modelOf } from "../model/trace-model";
+import { RunSummary } from "../run-summary";
 import { EventCard } from "./event-card";
+import { Marks } from "./help";
 import { ScheduleNote } from "./schedule-note";
 import { States } from "./states";
 
@@ -114,4 +117,36 @@ describe("states", () => {
   it("show what was before, compared with a pinned moment", () => {
     expect(states(7, 2, true)).toMatch(/term 2 was 1 role candidate was follower/);
   });
+});
+
+describe("a run in a narrow column", () => {
+  const lens: TraceLens = { Picture: ({ moment }) => `[${moment.time}]`, inlinePicture: true };
+  const summary = (focus: number) =>
+    text(
+      renderToStaticMarkup(
+        <RunSummary
+          trace={model.trace}
+          focus={focus}
+          locale="en"
+          lens={lens}
+          onEnlarge={() => undefined}
+        />,
+      ),
+    );
+
+  it("is one sentence, the lab's picture of that moment, and one button", () => {
+    expect(summary(6)).toMatch(
+      /^Here the rule was broken n2 gets Vote from n1, sent 3 ms earlier At that moment \[12\] Step through the run$/,
+    );
+  });
+
+  it("does not blame the last event where no mistake is known", () => {
+    expect(summary(7)).toBe("When the test ended [13] Step through the run");
+  });
+});
+
+it("the legend names the marks of this run, and no others", () => {
+  expect(text(renderToStaticMarkup(<Marks trace={model.trace} locale="en" />))).toBe(
+    "message start crash state change timer",
+  );
 });

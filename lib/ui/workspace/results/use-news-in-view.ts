@@ -1,8 +1,8 @@
 import { useEffect, useRef, type RefObject } from "react";
 import type { Report } from "@/lib/contract/report";
 
-/** Pixels from the top of a run's picture to the end of its lanes, usually. */
-const lanesHeight = 240;
+/** Pixels from the top of a run's picture to the end of its button, usually. It may not have loaded yet. */
+const pictureHeight = 230;
 
 /**
  * Brings what is new into view when `news` changes: the top of the results, or, where the list is longer than its pane, the first
@@ -26,17 +26,16 @@ export function useNewsInView(
     if (!test) return;
     const seen = element.getBoundingClientRect();
     const picture = test.querySelector("[data-picture]")?.getBoundingClientRect();
-    let bottom = picture ? picture.top + lanesHeight : test.getBoundingClientRect().bottom;
+    let bottom = picture ? picture.top + pictureHeight : test.getBoundingClientRect().bottom;
     // Type errors, named at the top, say more than the picture does.
     if (picture && element.querySelector("[data-type-errors]")) bottom = picture.top;
     if (bottom <= seen.bottom) return;
     const covered =
       element.querySelector('[role="progressbar"]')?.getBoundingClientRect().height ?? 0;
-    // The stage's heading and the tests that pass are news too: they stay in view if the failure's words fit below them.
+    // The stage's heading and the tests that pass are news too: they stay in view if the failure fits below them.
     const stageTop = (test.closest("[data-state]") ?? test).getBoundingClientRect().top;
-    const wordsEnd = picture?.top ?? bottom;
     const top =
-      wordsEnd - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
+      bottom - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
     element.scrollTop = top - seen.top - covered;
   }, [news, firstFailure]);
   return pane;

@@ -17,10 +17,13 @@ export function ValueDiff(values: Values) {
   return isShort ? <TwoValues {...values} /> : <Lines {...values} />;
 }
 
+/** Numbers share a row. A list stands below its label, where it has the whole width. */
 function TwoValues({ expected, actual }: Values) {
   const words = useTranslations("grading");
+  const length = Math.max(expected.length, actual.length);
+  const layout = length <= 6 ? "row" : length <= 20 ? "beside" : "below";
   return (
-    <dl className={styles.values}>
+    <dl className={styles.values} data-layout={layout}>
       <dt data-side="expected">{words("expected")}</dt>
       <dd>
         <code>

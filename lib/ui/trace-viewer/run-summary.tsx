@@ -1,0 +1,120 @@
+"use client";
+import { Flag, Maximize } from "lucide";
+import { useMemo } from "react";
+import { traceWords } from "@/lib/i18n/messages/trace";
+import { Button } from "@/lib/ui/primitives/button";
+import { classNames } from "@/lib/ui/primitives/class-names";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Lanes } from "./canvas/lanes";
+import { keysOf } from "./keys";
+import { focusOf } from "./model/focus";
+import { momentAt } from "./model/moment";
+import { modelOf } from "./model/trace-model";
+import { Announcer } from "./parts/announcer";
+import { EventCard } from "./parts/event-card";
+import { Marks } from "./parts/help";
+import { SafePicture } from "./parts/safe-picture";
+import { ScheduleNote } from "./parts/schedule-note";
+import type { TraceViewerProps } from "./trace-viewer";
+import styles from "./trace-viewer.module.css";
+import { usePlayer, useStopping } from "./use-player";
+import { useRunView } from "./use-run-view";
+import { useThrottled } from "./use-throttled";
+import { zoomOf } from "./zoom";
+
+export interface RunSummaryProps extends Omit<TraceViewerProps, "openAt"> {
+  /** Called with the chosen event, for the full viewer to open on. */
+  readonly onEnlarge: (at: number) => void;
+}
+
+/** A failed run in a narrow column: where it went wrong, in the lab's own picture if that fits, or else in lanes. */
+export function RunSummary({
+  trace,
+  focus: reported,
+  locale,
+  lens,
+  schedule,
+  onEnlarge,
+}: RunSummaryProps) {
+  const words = traceWords[locale];
+  const model = useMemo(() => modelOf(trace), [trace]);
+  const { focus, focusIsEnd } = useMemo(
+    () => focusOf(trace, reported, lens),
+    [trace, reported, lens],
+  );
+  const view = useRunView(
+    model,
+    { at: focus ?? Math.max(0, model.size - 1), scale: "order" },
+    locale,
+    lens,
+  );
+  const player = usePlayer(model, view, { by: "events", rate: 3 });
+  const run = useStopping(view, player);
+  const { at, time } = useThrottled(run.at, run.time);
+  const moment = useMemo(() => momentAt(model, at, time), [model, at, time]);
+  const before = useMemo(() => (at > 0 ? momentAt(model, at - 1) : undefined), [model, at]);
+  const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
+  const Picture = lens?.inlinePicture ? lens.Picture : undefined;
+  const isEnd = focusIsEnd || focus === undefined;
+  const buttons = (
+    <div className={styles.bar}>
+      <Button
+        size="small"
+        onClick={() => {
+          player.stop();
+          onEnlarge(run.at);
+        }}
+      >
+        <Icon of={Maximize} size={16} /> {words.enlarge}
+      </Button>
+      {focus !== undefined && !Picture && (
+        <Button
+          size="small"
+          kind="quiet"
+          aria-disabled={run.at === focus}
+          onClick={() => run.moveTo(focus)}
+        >
+          <Icon of={Flag} size={16} /> {focusIsEnd ? words.play.end : words.play.failure}
+        </Button>
+      )}
+    </div>
+  );
+
+  return (
+    <section
+      translate="no"
+      className={classNames("notranslate", styles.viewer)}
+      aria-label={words.title}
+    >
+      {schedule !== undefined && <ScheduleNote schedule={schedule} locale={locale} />}
+      {Picture ? (
+        <>
+          {/* The last event of a run is rarely its mistake. */}
+          {!isEnd && <EventCard {...card} plain />}
+          <figure className={styles.moment}>
+            <figcaption>{isEnd ? words.moment.end : words.moment.focus}</figcaption>
+            <SafePicture of={Picture} moment={moment} before={before} locale={locale} />
+          </figure>
+          {buttons}
+        </>
+      ) : (
+        <>
+          <Lanes
+            model={model}
+            run={run}
+            locale={locale}
+            lens={lens}
+            focus={focusIsEnd ? undefined : focus}
+            compact
+            onKey={keysOf(model, run, player, zoomOf(run, run.width), focus)}
+          />
+          <Marks trace={trace} locale={locale} />
+          {buttons}
+          <EventCard {...card} />
+          <Announcer model={model} at={run.at} quiet={player.playing} locale={locale} lens={lens} />
+        </>
+      )}
+      {trace.truncated && <p className={styles.note}>{words.truncated}</p>}
+    </section>
+  );
+}
