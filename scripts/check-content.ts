@@ -1,12 +1,16 @@
-/** Checks all content without building it: one line an issue, then `N passed, N failed`, counted by files. Warnings fail nothing. */
+/**
+ * `npm run check-content [-- <lesson or lab>…]`: checks all content, or those lessons with their labs, without building it. One line an
+ * issue, then `N passed, N failed`, counted by files. Warnings fail nothing.
+ */
 import { readFileSync } from "node:fs";
-import { formatIssue } from "../lib/content/issue";
+import { formatIssue, hasErrors } from "../lib/content/issue";
 import { projectPath, projectRoot } from "../lib/content/root";
 import type { WholeContent } from "../lib/content/whole";
 import { stepsFor } from "./build-steps";
 import { outdatedSteps } from "./steps";
 
-const { issues, files } = await check();
+const named = process.argv.slice(2);
+const { issues, files } = await (named.length > 0 ? checkNamed() : checkAll());
 for (const issue of issues) console.log(formatIssue(issue));
 const failed = new Set(
   issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
@@ -14,8 +18,20 @@ const failed = new Set(
 console.log(`${files.filter((file) => !failed.has(file)).length} passed, ${failed.size} failed`);
 process.exitCode = failed.size > 0 ? 1 : 0;
 
+async function checkNamed(): Promise<WholeContent> {
+  const { partOfContent } = await import("./whole-content");
+  const content = await partOfContent(named);
+  const unknown = named.find((id) => !content.files.some((file) => file.includes(`/${id}/`)));
+  // A course.yaml that cannot be read has no lessons, and that is what to report.
+  if (unknown !== undefined && !hasErrors(content.issues)) {
+    console.error(`There is no written lesson or lab "${unknown}" in content/course.yaml.`);
+    process.exit(2);
+  }
+  return content;
+}
+
 /** The build makes the same check. What it found holds until a source changes. */
-async function check(): Promise<Pick<WholeContent, "issues" | "files">> {
+async function checkAll(): Promise<Pick<WholeContent, "issues" | "files">> {
   if (outdatedSteps(projectRoot(), stepsFor(["lessons"])).length === 0)
     return JSON.parse(readFileSync(projectPath("build", "content-check.json"), "utf8"));
   const { wholeContent } = await import("./whole-content");

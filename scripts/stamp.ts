@@ -15,7 +15,7 @@ export async function stampTranslation(
   lesson: string,
   only: readonly string[] = [],
 ): Promise<Stamped[] | undefined> {
-  const folder = (await readProject(diskFiles(projectRoot()))).lessons.get(lesson);
+  const folder = (await readProject(diskFiles(projectRoot()), [lesson])).lessons.get(lesson);
   if (folder === undefined) return undefined;
   const stamped: Stamped[] = [];
   for (const translation of Object.values(folder.documents)) {

@@ -29,3 +29,8 @@ export async function wholeContent(): Promise<WholeContent> {
   writeWhole(file, JSON.stringify({ compiler, texts } satisfies Cache));
   return content;
 }
+
+/** Checks some lessons and their labs. It leaves the cache alone, which has to hold the whole course. */
+export async function partOfContent(ids: readonly string[]): Promise<WholeContent> {
+  return checkContent(diskFiles(projectRoot()), await textRenderer(), ids);
+}

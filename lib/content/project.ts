@@ -10,6 +10,7 @@ import { labIds, readLab } from "./labs";
 import { imageFile } from "./image";
 import { readLessonFolder, type LessonFolder } from "./lesson-folder";
 import { manifestFile, parseManifest } from "./manifest";
+import { partOf, type Part } from "./part";
 import type { Course, CourseManifest, ManifestLesson } from "./types";
 
 /** All content, read and checked, not compiled. */
@@ -19,10 +20,18 @@ export interface Project {
   readonly glossary: Glossary;
   readonly known: KnownIds;
   readonly issues: readonly ContentIssue[];
+  /** What `lessons` and `issues` cover. */
+  readonly part: Part;
 }
 
-/** Reads the whole course. Never throws for bad content: what cannot be used is left out and named in `issues`. */
-export async function readProject(files: ContentFiles): Promise<Project> {
+/**
+ * Reads the whole course. Never throws for bad content: what cannot be used is left out and named in `issues`.
+ * @param only ids of lessons or labs, to read no more than their part of it
+ */
+export async function readProject(
+  files: ContentFiles,
+  only: readonly string[] = [],
+): Promise<Project> {
   const issues: ContentIssue[] = [];
   const manifestText = await files.read(manifestFile);
   const parsed = manifestText === null ? null : parseManifest(manifestText);
@@ -47,18 +56,36 @@ export async function readProject(files: ContentFiles): Promise<Project> {
     figures: await figureNames(files),
   };
   const lineOf = parsed?.lineOf ?? (() => 1);
+  const part = partOf(entries, only);
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
     issues.push(...unknownLabs(entry, known, lineOf(entry.id)));
-    if (entry.planned) continue;
+    if (entry.planned || !part(`content/${entry.path}/`)) continue;
     const folder = await readLessonFolder(files, entry, known, lineOf(entry.id));
     lessons.set(entry.id, folder);
     issues.push(...folder.issues);
   }
-  issues.push(...checkAnchors(lessons));
+  // A link to a heading may lead out of the part.
+  const texts = [...lessons.values()].flatMap(({ documents }) => Object.values(documents));
+  const targets = new Map(lessons);
+  for (const entry of entries)
+    if (
+      !entry.planned &&
+      !lessons.has(entry.id) &&
+      texts.some(({ body }) => body.includes(`lesson:${entry.id}#`))
+    )
+      targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
+  issues.push(...checkAnchors(targets));
   if (parsed?.value)
     issues.push(...unnamedLabs(entries, known), ...(await strayFiles(files, entries, lessons)));
-  return { manifest, lessons, glossary: glossary?.value ?? { terms: [] }, known, issues };
+  return {
+    manifest,
+    lessons,
+    glossary: glossary?.value ?? { terms: [] },
+    known,
+    issues: issues.filter(({ file }) => part(file)),
+    part,
+  };
 }
 
 /** The course map in one language, with what the lab build says of labs. */

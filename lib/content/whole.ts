@@ -24,12 +24,17 @@ export interface WholeContent {
   readonly images: readonly TextImage[];
 }
 
-/** Reads, checks and compiles everything: the build's content step and the check are this. */
+/**
+ * Reads, checks and compiles everything: the build's content step and the check are this.
+ * @param only ids of lessons or labs, to check no more than their part of the course
+ */
 export async function checkContent(
   files: ContentFiles,
   render: RenderText = () => {},
+  only: readonly string[] = [],
 ): Promise<WholeContent> {
-  const project = await readProject(files);
+  const project = await readProject(files, only);
+  const labs = new Set([...project.known.labs].filter((lab) => project.part(`labs/${lab}/`)));
   const issues = new Set(project.issues);
   const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const built = new Map<string, unknown>();
@@ -53,7 +58,7 @@ export async function checkContent(
       built.set(builtFile.lesson(id, locale), lesson.value);
       rendered(folder.documents[locale]?.file ?? id, locale, lesson.value);
     }
-    for (const lab of project.known.labs) {
+    for (const lab of labs) {
       for (const kind of ["instructions", "hints"]) read.add(`labs/${lab}/${kind}/${locale}.mdx`);
       const texts = await readLabTexts(files, lab, locale, project.known);
       texts?.issues.forEach((issue) => issues.add(issue));
@@ -69,7 +74,7 @@ export async function checkContent(
       rendered(`labs/${lab}/hints/${locale}.mdx`, locale, ...hints);
     }
   }
-  for (const issue of await checkCode(files, project.known.labs)) issues.add(issue);
+  for (const issue of await checkCode(files, labs)) issues.add(issue);
   const sorted = [...issues].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
-  return { issues: sorted, files: [...read], built, images };
+  return { issues: sorted, files: [...read].filter(project.part), built, images };
 }
