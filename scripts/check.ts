@@ -11,7 +11,7 @@ import pLimit from "p-limit";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Finding } from "./check/finding";
-import { finding } from "./check/finding";
+import { finding, findingLines } from "./check/finding";
 import { gradeFindings } from "./check/grades";
 import { mutated } from "./check/mutants";
 import { orderFindings } from "./check/order";
@@ -78,8 +78,7 @@ try {
   for (const { id, findings } of due.length > 0 ? checks(due, pool) : []) {
     process.stdout.write(`${id}\n`);
     const found = await findings;
-    for (const { what, problem } of found)
-      process.stdout.write(problem === undefined ? `  ✓ ${what}\n` : `  ✗ ${what}: ${problem}\n`);
+    for (const line of findingLines(found)) process.stdout.write(`  ${line}\n`);
     const wrong = found.filter(({ problem }) => problem !== undefined).length;
     passed += found.length - wrong;
     failed += wrong;

@@ -11,6 +11,7 @@ for (const [name, fill] of [
   const file = projectPath(name);
   const before = readFileSync(file, "utf8");
   const after = fill(before);
-  if (after !== before) writeFileSync(file, after);
-  console.log(after === before ? `${name} is up to date` : `${name} written`);
+  if (after === before) continue;
+  writeFileSync(file, after);
+  console.log(`${name} written`);
 }

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { apiTypes } from "../build-api-types";
 import { buildLabs, readManifest, root } from "../labs";
+import { findingLines } from "./finding";
 import { costProblem, solutionFindings, startProblem } from "./grades";
 import { orderFindings } from "./order";
 import { secretFindings } from "./secrets";
@@ -115,6 +116,11 @@ describe("the check of labs", () => {
     expect(problems(solutionFindings("queue", [report(1, "passed"), report(2, "failed")]))).toEqual(
       [`${said} --seed 2`],
     );
+    const mixed = [report(1, "passed"), report(2, "failed"), report(3, "passed")];
+    expect(findingLines(solutionFindings("queue", mixed))).toEqual([
+      "✓ solution passes with 2 of 3 seeds",
+      `✗ solution passes with seed 2: ${said} --seed 2`,
+    ]);
   });
 
   it("notices a limit that has nothing to do with what the reference costs, and says what to write", () => {

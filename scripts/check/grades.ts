@@ -74,12 +74,14 @@ export function solutionFindings(lab: string, reports: readonly Report[]): Findi
   const [first] = problems;
   if (first !== undefined && problems.every((problem) => problem === first))
     return [finding("solution passes", `${first}. ${why}`)];
-  return reports.map(({ seed }, i) =>
-    finding(
+  const passed = problems.filter((problem) => problem === undefined).length;
+  return reports.map(({ seed }, i) => ({
+    summary: `solution passes with ${passed} of ${reports.length} seeds`,
+    ...finding(
       `solution passes with seed ${seed}`,
       problems[i] && `${problems[i]}. ${why} --seed ${seed}`,
     ),
-  );
+  }));
 }
 
 /** A limit of eight to twenty times the cost is as good as one of ten: so the figure need not follow every change of the kernel. */
