@@ -1,16 +1,17 @@
 /**
  * `npm run generate [-- <lab>…]`: writes anew what follows from other sources. `npm test` fails while any of it is stale.
- * Labs that are named are also formatted and measured.
+ * Labs that are named are also formatted and measured, and their starters are begun from their solutions.
  */
 import path from "node:path";
 import { LabError } from "@/lib/grader/publish/lab-error";
-import { labIds, readLab } from "./check/sources";
+import { labIds, readDefinition, readLab } from "./check/sources";
 import "./content-docs";
 import { writeTree } from "./course/mirror";
 import { editorFiles, schemaFiles } from "./generate/schemas";
 import { writeCommentTexts } from "./generate/comments";
 import { writeDerived } from "./generate/lab";
 import { formatLab, measureLabs } from "./generate/named-labs";
+import { beginStarters } from "./generate/starter";
 import { BuildFailed, builtApiTypes, root } from "./labs";
 
 const named = process.argv.slice(2);
@@ -19,7 +20,17 @@ if (unknown !== undefined) {
   console.error(`There is no lab "${unknown}". Labs: ${labIds(root).join(", ")}.`);
   process.exit(2);
 }
-for (const id of named) await formatLab(id);
+for (const id of named) {
+  const folder = path.join("labs", id);
+  const { written, left } = beginStarters(path.join(root, folder), await readDefinition(root, id));
+  for (const file of written) console.log(`${path.join(folder, file)} written from the solution`);
+  for (const file of left)
+    console.error(
+      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be begun from a solution that has no syntax error and exports nothing but functions and types.`,
+    );
+  if (left.length > 0) process.exit(1);
+  await formatLab(id);
+}
 
 writeTree(root, new Map([...schemaFiles(), ...editorFiles("./schemas")]));
 const definitions = [];

@@ -10,6 +10,11 @@ import { stampTranslation } from "./stamp";
 const platform = path.dirname(import.meta.dirname);
 const usage =
   "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)";
+const guide = "Step by step: docs/authoring-quick-start.md";
+const lastSteps = (lesson: string) => [
+  `  npm run stamp-translation -- ${lesson}`,
+  `  npm run check-content -- ${lesson}`,
+];
 
 try {
   const {
@@ -29,14 +34,22 @@ try {
     );
   } else if (kind === "lesson") {
     await lesson(id, values.module);
+    console.log(`When you have written it:\n${lastSteps(id).join("\n")}\n${guide}`);
   } else {
     if (values.module !== undefined) {
       checkNewLab(projectRoot(), id);
       await lesson(values.lesson ?? id, values.module);
     }
     const folder = beginLab(projectRoot(), id, values.lesson);
+    const steps = [
+      `  npm run generate -- ${id}`,
+      ...(values.module === undefined
+        ? [`  npm run check-content -- ${id}`]
+        : lastSteps(values.lesson ?? id)),
+      `  npm run check -- ${id}`,
+    ];
     console.log(
-      `${folder} is a small lab that works. Replace its code and its words, then run:\n  npm run generate -- ${id}\n  npm run check -- ${id}\nStep by step: docs/authoring-quick-start.md`,
+      `${folder} is a small lab that works. Replace its code and its words, then run:\n${steps.join("\n")}\n${guide}`,
     );
   }
 } catch (error) {
@@ -55,6 +68,6 @@ async function lesson(id: string, module: string | undefined): Promise<void> {
   const folder = beginLesson(projectRoot(), id, { module, today });
   await stampTranslation(id);
   console.log(
-    `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}\nnpm run check-content lists what is left to write. Step by step: docs/authoring-quick-start.md`,
+    `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}`,
   );
 }

@@ -8,8 +8,8 @@ import { unwrittenLines } from "@/lib/content/to-write";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 
-/** A lab gives at least so many hints, from a nudge to nearly the answer. */
-const leastHints = 3;
+/** Three hints lead from a nudge to nearly the answer. A very short lab has fewer steps to take: one hint for every five minutes. */
+const leastHints = (minutes: number) => Math.min(3, Math.max(1, Math.ceil(minutes / 5)));
 
 /**
  * That everything a student reads is there in both languages, and that ids are what they should be.
@@ -35,7 +35,10 @@ export function textFindings(
         .map(([name]) => name)
         .join(", "),
     ),
-    finding("hints exist in both languages, step by step", hintProblem(lab.folder)),
+    finding(
+      "hints exist in both languages, step by step",
+      hintProblem(lab.folder, manifest.minutes),
+    ),
     finding(
       "instructions exist in both languages",
       (["en", "zh"] as const).filter((lang) => !read(lab.folder, "instructions", lang)).join(", "),
@@ -83,13 +86,13 @@ function missingParts(
     .map((name) => `instructions/${lang}.mdx has no "## ${name} · …"`);
 }
 
-function hintProblem(folder: string): string | undefined {
+function hintProblem(folder: string, minutes: number): string | undefined {
   const counts = (["en", "zh"] as const).map(
     (lang) => (read(folder, "hints", lang) ?? "").match(/^## /gm)?.length ?? 0,
   );
   if (counts[0] !== counts[1]) return `${counts[0]} in English, ${counts[1]} in Chinese`;
-  return (counts[0] ?? 0) < leastHints
-    ? `${counts[0]}; at least ${leastHints} are needed`
+  return (counts[0] ?? 0) < leastHints(minutes)
+    ? `a lab of ${minutes} minutes needs at least ${leastHints(minutes)}, and hints/en.mdx has ${counts[0]}. Each ## heading begins a hint`
     : undefined;
 }
 

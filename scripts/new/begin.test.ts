@@ -13,6 +13,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { readLab } from "../check/sources";
 import { costProblem } from "../check/grades";
 import { mutated } from "../check/mutants";
+import { textFindings } from "../check/texts";
 import { typeErrors } from "../check/types";
 import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -85,9 +86,7 @@ it("begins a lesson that was planned, and one that was not, with all else of the
       ),
   );
   const { issues } = await checkContent(diskFiles(root));
-  // The command stamps the translation when the files are there.
-  const left = issues.filter(({ code }) => code !== "translation-unstamped");
-  expect(left.filter(({ level }) => level === "error")).toEqual([]);
+  expect(issues.filter(({ level }) => level === "error")).toEqual([]);
 });
 
 it("begins a lab, type-checked, whose reference passes, whose starter fails and whose mistake is caught", async () => {
@@ -137,6 +136,17 @@ it("begins a lab, type-checked, whose reference passes, whose starter fails and 
     (await graded(files)).tests.find(({ status }) => status === "failed")?.id;
   const { verdict, fuel } = await graded({ ...lab.solution });
   expect(verdict).toBe("passed");
+  expect(JSON.stringify(await graded(mistaken))).toContain(JSON.stringify('unique(["b","a","b"])'));
+  // One hint will do for its five minutes, and for no longer lab.
+  const hintProblem = (minutes: number) =>
+    textFindings(lab, { ...manifest, minutes }).find(({ what }) => what.startsWith("hints"))
+      ?.problem;
+  expect([manifest.minutes, 6, 11, 90].map(hintProblem)).toEqual([
+    undefined,
+    expect.stringContaining("at least 2,"),
+    expect.stringContaining("at least 3,"),
+    expect.stringContaining("at least 3,"),
+  ]);
   expect(costProblem(lab.definition.referenceFuel, fuel)).toBeUndefined();
   expect([await firstFailure({ ...lab.starter }), await firstFailure(mistaken)]).toEqual([
     lab.definition.startsAt,
@@ -167,6 +177,11 @@ it.each([
     "cannot be an id",
   ],
   ["a lesson without a module", () => beginLesson(root, "runc", { today }), "Modules: state, node"],
+  [
+    "a module that is not there",
+    () => beginLesson(root, "runc", { module: "nodes", today }),
+    'There is no module "nodes".',
+  ],
   [
     "a lesson that is there",
     () => {

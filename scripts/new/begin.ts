@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
+import { toWrite } from "@/lib/content/to-write";
 import { CourseRefused, CourseText } from "./course-entry";
 import { labFiles } from "./lab-files";
 import { lessonFiles } from "./lesson-files";
@@ -16,7 +17,7 @@ export function beginLesson(
   const id = checkedId(lesson);
   const source = readFileSync(path.join(root, courseFile), "utf8");
   const course = new CourseText(source);
-  const title = plannedTitle(source, id) ?? { en: id, zh: id };
+  const title = plannedTitle(source, id) ?? { en: `${toWrite.en} ${id}`, zh: `${toWrite.zh}${id}` };
   course.addLesson(id, module);
   const folder = path.join("content", course.moduleOf(id) ?? "", id);
   writeFolder(root, folder, lessonFiles(id, today, title));

@@ -40,7 +40,7 @@ export class CourseText {
     const ids = modules.map((one) => String(one.get("id")));
     if (target === undefined)
       throw new CourseRefused(
-        `Name the lesson's module: npm run new -- lesson ${lesson} --module ${ids[0] ?? "…"}\nModules: ${ids.join(", ")}`,
+        `${module === undefined ? `The lesson "${lesson}" needs a module.` : `There is no module "${module}".`} Name one of these with --module <id>.\nModules: ${ids.join(", ")}`,
       );
     const lessons = target.get("lessons") as YAMLSeq<YAMLMap>;
     const last = lessons.items[lessons.items.length - 1] as YAMLMap;

@@ -1,13 +1,15 @@
 import { toWrite } from "@/lib/content/to-write";
 
-/** A lesson that can be opened, with everything that one needs and nothing said yet. `translated` is stamped afterwards. */
+/** A lesson that can be opened, with everything that one needs and nothing said yet. `translated` is filled in afterwards. */
 export function lessonFiles(
   lesson: string,
   today: string,
   title: { readonly en: string; readonly zh: string },
 ): Record<string, string> {
-  const head = (name: string, summary: string, objective: string) =>
-    `---\ntitle: ${JSON.stringify(name)}\nsummary: ${JSON.stringify(summary)}\nminutes: 15\nupdated: ${today}\nobjectives:\n  - ${JSON.stringify(objective)}\n---\n`;
+  const head = (name: string, summary: string, objective: string, more = "") =>
+    `---\ntitle: ${JSON.stringify(name)}\nsummary: ${JSON.stringify(summary)}\nminutes: 5\nupdated: ${today}\nobjectives:\n  - ${JSON.stringify(objective)}\n${more}---\n`;
+  const stamps =
+    "# Leave this to `npm run stamp-translation`: it records which English text was translated.\ntranslated: {}\n";
   return {
     "en.mdx": `${head(title.en, `${toWrite.en} What the page is about, in one or two sentences.`, `${toWrite.en} What the reader can do afterwards`)}
 ${toWrite.en} Begin with something that the reader has seen go wrong.
@@ -19,12 +21,8 @@ ${toWrite.en} Say it, then show it.
 ## In short {#summary}
 
 - ${toWrite.en} What the reader should keep, in three to five lines.
-
-## Build it {#lab}
-
-${toWrite.en} What the reader builds in the lab, in two or three sentences. Remove this section if there is no lab.
 `,
-    "zh.mdx": `${head(title.zh, `${toWrite.zh}用一两句话说清这一课讲什么。`, `${toWrite.zh}读完以后能做到什么`)}
+    "zh.mdx": `${head(title.zh, `${toWrite.zh}用一两句话说清这一课讲什么。`, `${toWrite.zh}读完以后能做到什么`, stamps)}
 ${toWrite.zh}从读者见过的一次故障讲起。
 
 ## 第一个要点 {#first-idea}
@@ -34,10 +32,6 @@ ${toWrite.zh}先说清楚，再演示。
 ## 小结 {#summary}
 
 - ${toWrite.zh}读者该记住什么，三到五行。
-
-## 动手写 {#lab}
-
-${toWrite.zh}用两三句话说清实验里要实现什么。没有实验就删掉这一节。
 `,
     "quiz.yaml": `questions:
   - id: first

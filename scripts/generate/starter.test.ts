@@ -1,0 +1,71 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { sampleStarter } from "../new/lab-files";
+import { beginStarters, starterOf } from "./starter";
+
+it("keeps a solution's signatures, their comments and their types, and nothing of the answer", () => {
+  const solution = `import type { Pod } from "@reconcile/api";
+import { round } from "./given";
+
+export type Surge = number | string;
+
+const percent = 100;
+function share(text: string): number {
+  return parseInt(text, 10) / percent;
+}
+
+// The trick is to multiply first.
+/** How many more. */
+export function more(surge: Surge, pods: Pod[]): { count: number } {
+  return { count: round(share(String(surge)) * pods.length) };
+}
+`;
+  expect(starterOf(solution)).toBe(`import type { Pod } from "@reconcile/api";
+
+export type Surge = number | string;
+
+/** How many more. */
+export function more(surge: Surge, pods: Pod[]): { count: number } {
+  throw new Error("not written yet: more");
+}
+`);
+});
+
+it.each([
+  "export class Queue {}",
+  "export const two = () => 2;",
+  "export { one as uno };",
+  "export function open() {",
+])("makes no starter of a solution with `%s`", (more) =>
+  expect(starterOf(`export function one() { return 1; }\n${more}`)).toBeUndefined(),
+);
+
+it("replaces the sample and what is missing, and never what an author wrote", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile-starter-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const code = "export function one(): number {\n  return 1;\n}\n";
+  const texts = {
+    "solution/sample.ts": code,
+    "solution/missing.ts": code,
+    "solution/own.ts": code,
+    "solution/given.ts": code,
+    "solution/queue.ts": "export class Queue {}\n",
+    "starter/sample.ts": sampleStarter,
+    "starter/own.ts": "// Mine.\n",
+  };
+  for (const name of ["solution", "starter"]) mkdirSync(path.join(folder, name));
+  for (const [file, text] of Object.entries(texts)) writeFileSync(path.join(folder, file), text);
+  const files = ["sample", "missing", "own", "given", "queue"].map((name) => ({
+    path: `${name}.ts`,
+    readonly: name === "given",
+  }));
+  expect(beginStarters(folder, { files })).toEqual({
+    written: ["starter/sample.ts", "starter/missing.ts"],
+    left: ["starter/queue.ts"],
+  });
+  const starter = (name: string) => readFileSync(path.join(folder, "starter", name), "utf8");
+  expect(starter("sample.ts")).toContain("not written yet: one");
+  expect(starter("own.ts")).toBe("// Mine.\n");
+});
