@@ -1,6 +1,6 @@
-/** Runs inside the image for check-image.sh: confirms the lockdown, starts the site, signs up and passes a lab. */
+/** Runs inside the image for check-image.sh: confirms the lockdown, starts the site, passes a lab, backs up and restores. */
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
@@ -16,19 +16,29 @@ const { Cmd, Env, Healthcheck, WorkingDir } = JSON.parse(process.argv[2]);
 process.chdir(WorkingDir);
 const options = { env: Object.fromEntries(Env.map((each) => each.split("="))), stdio: "inherit" };
 const run = (command, ...args) => execFileSync(command, args, options);
-const server = spawn(Cmd[0], Cmd.slice(1), options);
 
 let cookie = "";
 const ask = (path, body) =>
   fetch(`http://127.0.0.1:3000${path}`, {
-    headers: { cookie, "content-type": "application/json" },
+    // An idle connection could be closed unnoticed while a command blocks this process.
+    headers: { cookie, connection: "close", "content-type": "application/json" },
     ...(body && { method: "POST", body: JSON.stringify(body) }),
   });
 
-while (!(await ask("/api/healthz").catch(() => undefined))) {
-  assert.equal(server.exitCode ?? server.signalCode, null, "The server did not start.");
-  await setTimeout(200);
+/** Starts the site, and returns the way to stop it. */
+async function start() {
+  const server = spawn(Cmd[0], Cmd.slice(1), options);
+  while (!(await ask("/api/healthz").catch(() => undefined))) {
+    assert.equal(server.exitCode ?? server.signalCode, null, "The server did not start.");
+    await setTimeout(200);
+  }
+  return async () => {
+    server.kill("SIGTERM");
+    assert.deepEqual(await once(server, "exit"), [0, null]);
+  };
 }
+
+let stop = await start();
 for (const path of ["/api/readyz", "/en/learn/workqueue", "/zh/labs/workqueue"])
   assert.equal((await ask(path)).status, 200, path);
 
@@ -55,6 +65,32 @@ assert.match(
 run(...Healthcheck.Test.slice(1));
 run("node", "scripts/admin.mjs", "status");
 run("node", "scripts/data.mjs", "backup");
-server.kill("SIGTERM");
-assert.deepEqual(await once(server, "exit"), [0, null]);
+
+// The round trip of docs/self-hosting.md: the backup goes through standard output and input.
+const backup = execFileSync("node", ["scripts/data.mjs", "backup", "-"], {
+  ...options,
+  stdio: ["ignore", "pipe", "inherit"],
+});
+const restore = () =>
+  spawnSync("node", ["scripts/data.mjs", "restore", "-"], {
+    ...options,
+    stdio: "pipe",
+    input: backup,
+    encoding: "utf8",
+  });
+const submitted = async () =>
+  (await (await ask("/api/submissions")).json()).submissions.map(({ id }) => id);
+
+const later = await (await ask("/api/submissions", { lab: "workqueue", files: starter })).json();
+await (await ask(`/api/submissions/${later.submission.id}/events`)).text();
+assert.equal((await submitted()).length, 2);
+assert.match(restore().stderr, /The site is running/);
+await stop();
+const restored = restore();
+assert.equal(restored.status, 0, restored.stderr);
+stop = await start();
+// The old session is valid, the pass is there, and what came after the backup is gone.
+assert.deepEqual(await submitted(), [submission.id]);
+assert.match(await (await ask(`/api/submissions/${submission.id}`)).text(), /"verdict":"passed"/);
+await stop();
 console.log("The image works.");
