@@ -56,6 +56,10 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await input.fill("kubectl apply -f gu");
   await input.press("Tab");
   await expect(input).toHaveValue("kubectl apply -f guestbook.yaml ");
+  await input.press("ControlOrMeta+z");
+  await expect(input).toHaveValue("kubectl apply -f gu");
+  await input.press("ControlOrMeta+Shift+z");
+  await expect(input).toHaveValue("kubectl apply -f guestbook.yaml ");
   // dispatchEvent returns false if the page has taken the key. 229 is how Safari marks an input method's last key.
   expect(
     await input.evaluate((field) =>
@@ -103,4 +107,18 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await screen.scrollIntoViewIfNeeded();
   await expect(screen).toContainText(/--as=alice\s*yes/);
   await expect(button(page, "1. Deploy and expose Verified")).toBeVisible();
+
+  await input.fill("half a line");
+  await input.press("ArrowUp");
+  await expect(input).toHaveValue(/^journal/);
+  await input.press("ControlOrMeta+z");
+  await expect(input).toHaveValue("half a line");
+
+  await page.getByRole("tab", { name: words.files.title }).click();
+  const manifest = page.getByRole("textbox", { name: "guestbook.yaml" });
+  await manifest.fill("# mine");
+  await button(page, words.files.restore).click();
+  await expect(manifest).toHaveValue(/kind: Deployment/);
+  await manifest.press("ControlOrMeta+z");
+  await expect(manifest).toHaveValue("# mine");
 });

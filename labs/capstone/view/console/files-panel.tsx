@@ -1,6 +1,7 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { quote } from "shell-quote";
 import { Button } from "@/lib/ui/primitives/button";
+import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
 import { manifests } from "../../shell/manifests";
 import styles from "./console.module.css";
 import type { PanelProps } from "./store";
@@ -46,18 +47,42 @@ export function FilesPanel({ store, state: { files }, locale }: PanelProps) {
           </Button>
         )}
       </div>
-      <textarea
-        className={styles.editor}
-        aria-label={name}
-        translate="no"
-        rows={12}
-        wrap="off"
-        spellCheck={false}
-        autoCapitalize="off"
-        value={files[name]}
-        onChange={({ target }) => store.saveFiles({ [name]: target.value })}
+      <FileText
+        key={name}
+        name={name}
+        text={files[name] ?? ""}
+        save={(text) => store.saveFiles({ [name]: text })}
       />
       <p className={styles.note}>{words.note}</p>
     </div>
+  );
+}
+
+/** Keyed by the file's name, so that undo never brings back another file's text. */
+function FileText({
+  name,
+  text,
+  save,
+}: {
+  readonly name: string;
+  readonly text: string;
+  readonly save: (text: string) => void;
+}) {
+  const area = useRef<HTMLTextAreaElement>(null);
+  const undo = useUndo(area, text, save);
+  return (
+    <textarea
+      ref={area}
+      className={styles.editor}
+      aria-label={name}
+      translate="no"
+      rows={12}
+      wrap="off"
+      spellCheck={false}
+      autoCapitalize="off"
+      value={text}
+      onChange={undo.onChange}
+      onKeyDown={undo.onKeyDown}
+    />
   );
 }

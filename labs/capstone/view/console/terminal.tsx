@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } 
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { isComposing } from "@/lib/ui/primitives/composing";
+import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
 import styles from "./console.module.css";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
@@ -31,6 +32,7 @@ export function Terminal({
   const history = useRef({ lines: [] as string[], at: 0, draft: "" });
   const lastKey = useRef("");
   const [line, setLine] = useState("");
+  const undo = useUndo(input, line, setLine);
 
   useEffect(() => {
     const element = screen.current;
@@ -104,6 +106,7 @@ export function Terminal({
     const isLeaving = shiftKey || line === "" || lastKey.current === "Escape";
     lastKey.current = key;
     if (isComposing(event)) return;
+    undo.onKeyDown(event);
     if (key === "Tab" && !isLeaving) void complete(selectionEnd ?? line.length);
     else if (key === "ArrowUp" || key === "ArrowDown") recall(key === "ArrowUp" ? -1 : 1);
     else if (key === "PageUp" || key === "PageDown")
@@ -147,7 +150,7 @@ export function Terminal({
           spellCheck={false}
           enterKeyHint="send"
           value={line}
-          onChange={({ target }) => setLine(target.value)}
+          onChange={undo.onChange}
           onKeyDown={onKeyDown}
           onPaste={onPaste}
         />

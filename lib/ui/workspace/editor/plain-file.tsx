@@ -5,7 +5,7 @@ import { useFiles } from "../context";
 import type { FileStore } from "../file-store";
 import { useIsMac } from "../use-keyboard";
 import { type Edited, indent, offsetOf, shift, toggleComment } from "./plain-text";
-import { TextHistory } from "./text-history";
+import { historyKey, stepKind, TextHistory } from "./text-history";
 import type { EditorHandle } from "./types";
 import { writeText } from "./write-text";
 
@@ -136,10 +136,9 @@ export function PlainFile({
       autoComplete="off"
       onChange={(event) => {
         const { value, selectionStart, selectionEnd } = event.target;
-        const { inputType } = event.nativeEvent as InputEvent;
         history.current.record(
           { text: value, start: selectionStart, end: selectionEnd },
-          letterByLetter.has(inputType) ? inputType : undefined,
+          stepKind(event.nativeEvent),
         );
         files.edit(path, value);
       }}
@@ -152,24 +151,6 @@ export function PlainFile({
       onCompositionEnd={() => void (composing.current = false)}
     />
   );
-}
-
-/** Changes of which several make one step of undo. */
-const letterByLetter = new Set([
-  "insertText",
-  "insertCompositionText",
-  "deleteContentBackward",
-  "deleteContentForward",
-]);
-
-function historyKey(
-  event: React.KeyboardEvent,
-  mac: boolean,
-): "historyUndo" | "historyRedo" | undefined {
-  if (event.altKey || !(mac ? event.metaKey : event.ctrlKey)) return undefined;
-  const key = event.key.toLowerCase();
-  if (key === "z") return event.shiftKey ? "historyRedo" : "historyUndo";
-  return key === "y" && !mac && !event.shiftKey ? "historyRedo" : undefined;
 }
 
 /** What a key does to the text: Tab, and the keys of other editors that a browser answers in ways of its own, such as ⌘[ with the page before. */

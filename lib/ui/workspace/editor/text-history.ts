@@ -54,3 +54,27 @@ export class TextHistory {
     return step;
   }
 }
+
+/** Changes of which several make one step of undo. */
+const letterByLetter = new Set([
+  "insertText",
+  "insertCompositionText",
+  "deleteContentBackward",
+  "deleteContentForward",
+]);
+
+/** The `kind` to record an input event with. */
+export function stepKind(event: Event): string | undefined {
+  const { inputType } = event as InputEvent;
+  return letterByLetter.has(inputType) ? inputType : undefined;
+}
+
+export function historyKey(
+  event: React.KeyboardEvent,
+  mac: boolean,
+): "historyUndo" | "historyRedo" | undefined {
+  if (event.altKey || !(mac ? event.metaKey : event.ctrlKey)) return undefined;
+  const key = event.key.toLowerCase();
+  if (key === "z") return event.shiftKey ? "historyRedo" : "historyUndo";
+  return key === "y" && !mac && !event.shiftKey ? "historyRedo" : undefined;
+}
