@@ -17,6 +17,9 @@
   zh: 把文本按 UTF-8 编码成 base64。
 - en: Decodes base64 with UTF-8 in it. Throws an Error if it is not valid base64.
   zh: 把 base64 解码成 UTF-8 文本。不是合法的 base64 时抛出 Error。
+- en: illegal base64 data
+  zh: base64 数据不合法
+  keep: true
 - en: The versions of a resource that the server knows.
   zh: 服务器所知的同一资源的各个版本。
 - en: The same resource in all versions. The given one may be among them.
@@ -63,6 +66,9 @@
   zh: 控制器看到这个 cause，就知道不必重试。
 - en: If the name is not generated yet, the prefix that it will have.
   zh: 名称尚未生成时，使用它的前缀。
+- en: this namespace may not be deleted
+  zh: 这个命名空间不允许删除
+  keep: true
 - en: Stage 6. What has to be remembered about mutating webhooks from the first round to the second. Each webhook is identified by its uid.
   zh: 阶段 6：变更型 webhook 在第一轮记下、第二轮要用的信息。webhook 以 uid 区分。
 - en: The object as the webhooks left it after their last run.
@@ -81,6 +87,9 @@
   zh: 阶段 4：调用 webhook，得到允许该请求的响应时完成。webhook 拒绝请求时，抛出 StatusError；无法调用或响应无效时，抛出 CallingWebhookError。
 - en: "There was no valid answer from a webhook. That is not a denial: the webhook's failurePolicy decides what happens to the request."
   zh: 无法调用 webhook，或者响应无效。这不等于 webhook 拒绝了请求：接下来怎么办，由它的 failurePolicy 决定。
+- en: "failed calling webhook $1: $2"
+  zh: 调用 webhook $1 失败：$2
+  keep: true
 - en: "`<configuration>/<webhook>/<n>`. Names within a configuration can occur more than once, so n numbers equal ones from 0."
   zh: "`<configuration>/<webhook>/<n>`：同一配置里的名称可以重复，n 给同名的 webhook 从 0 开始编号。"
 - en: Stage 3. All webhooks of all configurations, in the order in which they are called.

@@ -93,6 +93,8 @@
   zh: 删除节点和它上面的 Pod。
 - en: Puts the pod on the first of these nodes (by default, all of them) that passes the filters. Returns false if none does.
   zh: 在这些节点（默认是全部）里，把 Pod 放到第一个通过过滤的节点上。都放不下则返回 false。
+- en: the snapshot has no node named $1
+  zh: 快照里没有名为 $1 的节点
 - en: Decides when an unneeded node has waited long enough. Times are in ms.
   zh: 判断多余的节点是否已经等够了时间。时间的单位是 ms。
 - en: Called every round with all the nodes that are unneeded right now.

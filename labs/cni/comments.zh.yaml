@@ -33,12 +33,36 @@
   zh: 已给出：地址文件的内容，表明地址属于谁。
 - en: Given. The sets of ranges in the configuration.
   zh: 已给出：配置里的各组范围。
+- en: no IP ranges specified
+  zh: 没有指定 IP 地址范围
+  keep: true
 - en: Throws if a plugin would have to refuse these names.
   zh: 如果插件必须拒绝这些名称，就抛出错误。
 - en: What is wrong with the id; undefined if nothing is.
   zh: id 有什么问题；没有问题时为 undefined。
 - en: Linux has room for 15 bytes.
   zh: Linux 只留了 15 个字节。
+- en: missing containerID
+  zh: 缺少 containerID
+  keep: true
+- en: "invalid characters in containerID: $1"
+  zh: containerID 含有非法字符：$1
+  keep: true
+- en: missing network name
+  zh: 缺少网络名称
+  keep: true
+- en: "invalid characters found in network name: $1"
+  zh: 网络名称含有非法字符：$1
+  keep: true
+- en: interface name is empty
+  zh: 网卡名称为空
+  keep: true
+- en: "interface name is too long: $1"
+  zh: 网卡名称太长：$1
+  keep: true
+- en: "invalid interface name: $1"
+  zh: 网卡名称不合法：$1
+  keep: true
 - en: "A network: the plugins that connect a container to it, in order."
   zh: 一个网络：把容器接入它的各个插件，按顺序排列。
 - en: The version of the specification in which runtime and plugins speak.
@@ -55,6 +79,43 @@
   zh: 列表支持的版本里，这里认识的最高版本。只有 `cniVersion` 时，原样采用。
 - en: A switch is true, false, or one of these words as text.
   zh: 开关的值是 true、false，或者写成文本的这两个词。
+- en: "$1: no plugin configs found"
+  zh: $1：没有找到插件配置
+  keep: true
+- en: no net configuration with name "$1"
+  zh: 找不到名为“$1”的网络配置
+  keep: true
+- en: "configuration list: no name"
+  zh: 配置列表缺少 name
+  keep: true
+- en: "configuration list: `loadOnlyInlinedPlugins` is true, and no 'plugins' key"
+  zh: 配置列表的 loadOnlyInlinedPlugins 为 true，却没有 plugins 字段
+  keep: true
+- en: "configuration list: no plugins in list"
+  zh: 配置列表里没有任何插件
+  keep: true
+- en: "configuration list: invalid cniVersion"
+  zh: 配置列表的 cniVersion 不合法
+  keep: true
+- en: "configuration list: invalid cniVersions"
+  zh: 配置列表的 cniVersions 不合法
+  keep: true
+- en: "plugin configuration: missing 'type'"
+  zh: 插件配置缺少 type
+  keep: true
+- en: "plugin configuration: invalid name or cniVersion of $1"
+  zh: 插件 $1 的配置中，name 或 cniVersion 不合法
+- en: "plugin configuration: invalid capabilities of $1"
+  zh: 插件 $1 的配置中，capabilities 不合法
+- en: "configuration list: invalid value $1 for $2"
+  zh: 配置列表中 $2 的值 $1 不合法
+  keep: true
+- en: $1 is not an object
+  zh: $1 必须是对象
+- en: a configuration list
+  zh: 配置列表
+- en: a plugin's configuration
+  zh: 插件配置
 - en: Stage 7. Makes the pods of all other nodes reachable from the node `self`. It is called again whenever a node has come, gone or changed.
   zh: 阶段 7：让节点 `self` 能访问其他所有节点上的 Pod。每当有节点加入、离开或变化，都会再次调用。
 - en: A range in which nothing is left to a default.
@@ -77,6 +138,13 @@
   zh: 每个协议族只取第一个地址；至少要有一个。
 - en: Without the fields that say nothing, as Go's `omitempty` leaves them out.
   zh: 去掉没有内容的字段，与 Go 的 `omitempty` 一致。
+- en: the plugin has written no result
+  zh: 插件没有输出结果
+- en: "cannot convert: no valid IP addresses"
+  zh: 没有有效的 IP 地址，无法转换
+  keep: true
+- en: unknown version "$1" of a result
+  zh: 无法识别结果的版本“$1”
 - en: What the runtime can tell a plugin that asks for it, such as `portMappings`.
   zh: 插件有需要时，运行时能告诉它的参数，例如 `portMappings`。
 - en: Runs the plugins of a network, one after another.
@@ -103,7 +171,16 @@
   zh: 已给出：记录中属于这个网络的所有连接。
 - en: "Stage 6. What a plugin reads: its own configuration, and what the runtime adds."
   zh: 阶段 6：插件读到的内容，包括它自己的配置，以及运行时补充的字段。
+- en: version $1 does not support the CHECK command
+  zh: $1 版本不支持 CHECK 命令
+  keep: true
+- en: failed to find plugin "$1"
+  zh: 找不到插件“$1”
+  keep: true
 - en: The versions of the specification, from the oldest to the newest that is known here.
   zh: 规范的各个版本，从最早的到这里认识的最新版本。
 - en: Whether `version` is `other`, or newer. Throws if one of them is no version; "" stands for 0.1.0.
   zh: '`version` 是否等于或新于 `other`。只要有一个不是版本号就抛出错误；"" 表示 0.1.0。'
+- en: invalid version "$1"
+  zh: 版本号“$1”不合法
+  keep: true

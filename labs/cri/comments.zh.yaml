@@ -33,6 +33,10 @@
   zh: 只有目录遇到目录时才合并。路径上的其他内容都先删除，以免顺着链接写到别处。
 - en: Two names for one file.
   zh: 一个文件，两个名称。
+- en: "invalid whiteout: $1"
+  zh: whiteout 文件不合法：$1
+- en: no file to link to at $1
+  zh: 链接的目标文件 $1 不存在
 - en: An image reference in its parts. A part that is absent is "".
   zh: 镜像引用的各个部分。没有的部分是 ""。
 - en: The registry's host, with its port.
@@ -49,6 +53,11 @@
   zh: 如果文本是镜像 id（完整的，或只有 64 位数字），返回这个 id；是名称则返回 undefined。已给出。
 - en: The text before and behind the character at `at`; with -1, all of it and undefined.
   zh: "`at` 处字符之前和之后的文本；`at` 为 -1 时，返回全部文本和 undefined。"
+- en: 'invalid reference format: "$1"'
+  zh: 镜像引用的格式不对：“$1”
+  keep: true
+- en: '"$1" is an id, not a name'
+  zh: “$1”是 ID，不是名称
 - en: What the runtime needs.
   zh: 运行时的依赖。
 - en: A new id each time, for a sandbox or a container.
@@ -73,6 +82,22 @@
   zh: 如果 `others` 中已有同名的，就报错。每次新的尝试都有新名称，所以重名说明是重复的调用。
 - en: Whether all fields and labels of the filter match.
   zh: 过滤条件中的字段和标签是否全部匹配。
+- en: no runtime for "$1" is configured
+  zh: 没有为“$1”配置运行时
+  keep: true
+- en: image "$1" is not on the node
+  zh: 节点上没有镜像“$1”
+- en: sandbox "$1" is not ready
+  zh: 沙箱“$1”尚未就绪
+- en: 'sandbox "$1": not found'
+  zh: 找不到沙箱“$1”
+  keep: true
+- en: 'container "$1": not found'
+  zh: 找不到容器“$1”
+  keep: true
+- en: name "$1" is reserved for "$2"
+  zh: 名称“$1”已被“$2”占用
+  keep: true
 - en: Stage 6. What a low-level runtime needs to make a container. `netns` is the network namespace of the pod's sandbox.
   zh: 阶段 6：低层运行时创建容器所需的一切。`netns` 是 Pod 沙箱的网络命名空间。
 - en: Stage 3. The layer that makes `upper` of `lower`, sorted by path.

@@ -9,12 +9,22 @@
   zh: 驱动的 Controller 服务：由你在阶段 1 到 3 写的函数，加上一个完整驱动的其他调用组成。它不在内存里保存状态：崩溃之后，做过什么只有云还知道。已给出。
 - en: The token is the id of a page's last entry, so changes between two pages do not shift the next one.
   zh: 令牌就是这一页最后一项的 id，所以翻页期间的增删不会使下一页错位。
+- en: no disk has such a size
+  zh: 没有符合容量要求的磁盘
+- en: no snapshot $1
+  zh: 快照 $1 不存在
+- en: no volume $1
+  zh: 卷 $1 不存在
+- en: startingToken comes from no list
+  zh: startingToken 无效：它不是之前的列表请求返回的
 - en: The driver's node service, with your functions of stages 4 and 5. It runs on every node and keeps nothing in memory. Given.
   zh: 驱动的 Node 服务，使用你在阶段 4 和 5 写的函数。它在每个节点上运行，不在内存里保存状态。已给出。
 - en: ControllerExpandVolume has enlarged the disk. Now its file system grows, too.
   zh: ControllerExpandVolume 已经扩大了磁盘，现在轮到文件系统。
 - en: The volume's device, if it is mounted at this path.
   zh: 卷的设备；前提是它挂载在这个路径上。
+- en: $1 is not at $2
+  zh: $1 没有挂载在 $2
 - en: Stage 3. Attaches a volume to a node.
   zh: 阶段 3：把卷挂接到节点。
 - en: Stage 3. Detaches it from that node, or from all nodes if `nodeId` is "".
@@ -47,6 +57,10 @@
   zh: 是否允许同一节点上的多个 Pod 同时使用这个卷。
 - en: A disk in the form of CSI's answers.
   zh: 把磁盘转成 CSI 响应里的形式。
+- en: $1 is missing
+  zh: $1 不能为空
+- en: $1 cannot be changed
+  zh: $1 不允许修改
 - en: Stage 5. Shows a staged volume to one pod, at `targetPath`.
   zh: 阶段 5：让一个 Pod 在 `targetPath` 看到已暂存的卷。
 - en: Stage 5. Leaves nothing at `targetPath`, not even the folder.
@@ -59,6 +73,10 @@
   zh: 复制来源（快照或磁盘）及其大小。不存在时，以 `NOT_FOUND` 失败。
 - en: One snapshot for each name, as with volumes.
   zh: 与卷一样，一个名称对应一个快照。
+- en: no source $1
+  zh: 数据源 $1 不存在
+- en: $1 is a snapshot of $2
+  zh: $1 已经是 $2 的快照
 - en: Stage 4. Mounts an attached volume once for the whole node.
   zh: 阶段 4：在节点上挂载已挂接的卷，整个节点只挂载一次。
 - en: Stage 4. No error if nothing is mounted there.

@@ -81,12 +81,58 @@
   zh: "`-f` 或 `--set-json '{…}'` 给出的 values 树。`path=value` 形式的参数返回 undefined。"
 - en: A copy of `values` with the flag's assignments applied, such as `a.b=1,list[0].name=x,c={x,y}`.
   zh: 在 `values` 的副本上执行参数里的赋值，例如 `a.b=1,list[0].name=x,c={x,y}`。
+- en: a values file must contain a map
+  zh: values 文件的顶层必须是 map
+- en: a key can be nested at most $1 levels deep
+  zh: 键最多只能嵌套 $1 层
+- en: key "$1" has no value
+  zh: 键“$1”没有值
+  keep: true
+- en: '"$1" has an empty key'
+  zh: “$1”里有空的键
+- en: '"$1" reaches into a value that is not a $2'
+  zh: “$1”要访问某个值的内部，但这个值不是 $2
+- en: index "$1" must be a number from 0 to $2
+  zh: 下标“$1”必须是 0 到 $2 之间的数字
+- en: 'unexpected data at end of array index: "$1"'
+  zh: 数组下标后面有多余的内容：“$1”
+  keep: true
+- en: list must terminate with '}'
+  zh: 列表必须以“}”结尾
+  keep: true
+- en: "open $1: no such file"
+  zh: 无法打开 $1：文件不存在
+  keep: true
 - en: "The function library: Go's built-ins, Sprig's functions and Helm's converters. Left out are dates, durations, random values, keys and certificates, URL parsing, `html`, `js` and TOML."
   zh: 函数库：Go 的内置函数、Sprig 的函数和 Helm 的格式转换函数。不含日期、时长、随机值、密钥与证书、URL 解析、`html`、`js` 和 TOML。
 - en: Helm's decoders don't fail. They return the error message in place of the data.
   zh: Helm 的解码函数不会失败，而是把错误信息当作结果返回。
 - en: Helm doesn't resolve names unless you pass --enable-dns.
   zh: 不加 --enable-dns 时，Helm 不解析域名。
+- en: invalid type for comparison
+  zh: 这种类型不能比较
+  keep: true
+- en: "incompatible types for comparison: $1 and $2"
+  zh: $1 和 $2 类型不同，不能比较
+  keep: true
+- en: can't index $1 with $2
+  zh: 不能用 $2 作为 $1 的下标
+  keep: true
+- en: "index out of range: $1"
+  zh: 下标越界：$1
+  keep: true
+- en: len of type $1
+  zh: $1 类型的值没有长度
+  keep: true
+- en: "$1json: cannot unmarshal $2 into Go value of type $3"
+  zh: $1无法把 JSON 中的 $2 解析成 Go 的 $3 类型
+  keep: true
+- en: "error unmarshaling JSON: while decoding JSON: "
+  zh: JSON 反序列化失败：
+  keep: true
+- en: illegal base32 data
+  zh: base32 数据不合法
+  keep: true
 - en: How Go tests and prints values.
   zh: Go 如何判断真假、如何打印值。
 - en: False, 0, "", nil, an empty list and an empty map are false. Everything else is true.
@@ -95,6 +141,8 @@
   zh: 按 Go 的格式打印：`[a b]`、`map[k:v]`、`1e+06`。
 - en: Go rounds an exact tie to the even digit, while JavaScript rounds it up.
   zh: 恰好处于中间时，Go 向偶数舍入，JavaScript 则向上进位。
+- en: unknown escape $1
+  zh: 无法识别转义序列 $1
 - en: Runs a chart's hooks (Helm's pkg/action/hooks.go).
   zh: 执行 chart 的 hook（Helm 的 pkg/action/hooks.go）。
 - en: Runs the hooks for an event such as `pre-upgrade`, one at a time. Throws if one fails.
@@ -103,10 +151,61 @@
   zh: 把渲染出的文件转成对象和 hook，并按 Helm 的下发顺序排列。
 - en: A stable sort. Unknown kinds go last, in alphabetical order.
   zh: 稳定排序。未知的 kind 按字母顺序排在最后。
+- en: a manifest must be a map
+  zh: 清单的顶层必须是 map
+- en: "YAML parse error on $1: $2"
+  zh: 解析 $1 的 YAML 时出错：$2
+  keep: true
 - en: The lexer and parser for Go templates.
   zh: Go 模板的词法和语法分析。
 - en: Parses `text` and returns its nodes. Also adds it and each `define` in it to `templates`, replacing any of the same name.
   zh: 解析 `text` 并返回节点，同时把它和其中的每个 `define` 存入 `templates`，覆盖同名的模板。
+- en: unexpected {{$1}}
+  zh: 这里不能出现 {{$1}}
+  keep: true
+- en: "unexpected EOF: missing {{end}}"
+  zh: 模板已经结束，但还缺少 {{end}}
+  keep: true
+- en: define must be at the top level
+  zh: define 只能写在最外层
+- en: "{{$1}} outside {{range}}"
+  zh: "{{$1}} 只能写在 {{range}} 里面"
+  keep: true
+- en: unexpected {{else $1}} in $2
+  zh: $2 里不能出现 {{else $1}}
+  keep: true
+- en: multiple definition of template "$1"
+  zh: 模板“$1”重复定义
+  keep: true
+- en: a template's name must be a quoted string
+  zh: 模板名称必须是带引号的字符串
+- en: too many declarations
+  zh: 声明的变量太多
+  keep: true
+- en: non executable command in pipeline
+  zh: 管道里有不能执行的命令
+  keep: true
+- en: missing value for command
+  zh: 命令缺少值
+  keep: true
+- en: undefined variable "$1"
+  zh: 变量“$1”未定义
+  keep: true
+- en: unclosed action
+  zh: 模板动作没有闭合
+  keep: true
+- en: unexpected "$1" in action
+  zh: 模板动作里不能出现“$1”
+  keep: true
+- en: "malformed character constant: $1"
+  zh: 字符常量的格式不对：$1
+  keep: true
+- en: function "$1" not defined
+  zh: 函数“$1”未定义
+  keep: true
+- en: 'bad number syntax: "$1"'
+  zh: 数字的写法不对：“$1”
+  keep: true
 - en: "What a pipeline can see: the dot and the variables."
   zh: 管道能看到的内容：点和变量。
 - en: With a parent, the scope also sees the parent's variables. Without one, `$` is set to `dot`.
@@ -117,6 +216,30 @@
   zh: 求管道的值，没有值时返回 undefined。不会给管道的变量赋值。
 - en: This is why `(.a).b` is safe when `a` is missing, and `.a.b` is not.
   zh: 所以 `a` 不存在时，`(.a).b` 不报错，`.a.b` 却会。
+- en: "undefined variable: $1"
+  zh: 变量未定义：$1
+  keep: true
+- en: nil is not a command
+  zh: nil 不能当作命令
+  keep: true
+- en: nil pointer evaluating interface {}.$1
+  zh: 无法从 nil 中读取字段 $1
+  keep: true
+- en: can't evaluate field $1 in type $2
+  zh: 无法从 $2 类型的值中读取字段 $1
+  keep: true
+- en: map has no entry for key "$1"
+  zh: map 里没有键“$1”
+  keep: true
+- en: can't give argument to non-function
+  zh: 它不是函数，不能传参数
+  keep: true
+- en: wrong number of args for $1
+  zh: $1 的参数个数不对
+  keep: true
+- en: "error calling $1: $2"
+  zh: 调用 $1 时出错：$2
+  keep: true
 - en: "What identifies an object: API group, kind, namespace and name."
   zh: 对象的标识：API 组、kind、命名空间和名字。
 - en: "Whether the object has the annotation `helm.sh/resource-policy: keep`."
@@ -147,6 +270,32 @@
   zh: 要回滚到的修订版本。
 - en: "Runs `undo` after a failure. Returns the error to throw: `failedAndUndone`, or `failedAndNotUndone` if `undo` throws."
   zh: 失败后执行 `undo`，返回应抛出的错误：`failedAndUndone`；如果 `undo` 也失败，则是 `failedAndNotUndone`。
+- en: revision $1 already exists
+  zh: 修订版本 $1 已存在
+- en: cannot reuse a name that is still in use
+  zh: 这个名称还在使用中，不能重复使用
+  keep: true
+- en: the release has no deployed revision
+  zh: 这个 release 没有已部署的修订版本
+- en: another operation (install/upgrade/rollback) is in progress
+  zh: 另一个操作（安装、升级或回滚）正在进行
+  keep: true
+- en: release not found
+  zh: 找不到这个 release
+  keep: true
+- en: the release has no such revision
+  zh: 这个 release 没有指定的修订版本
+- en: invalid release revision
+  zh: release 的修订版本号不合法
+  keep: true
+- en: the release is already deleted
+  zh: 这个 release 已经删除了
+- en: the operation failed
+  zh: 操作失败
+- en: the operation failed and has been undone
+  zh: 操作失败，已撤销
+- en: the operation failed and could not be undone
+  zh: 操作失败，而且无法撤销
 - en: Versions and ranges, following Masterminds/semver. Its rules for prereleases differ from npm's.
   zh: 版本与版本范围，遵循 Masterminds/semver。它对预发布版本的处理与 npm 不同。
 - en: Numbers sort before words, and a release sorts after its prereleases.
@@ -157,10 +306,31 @@
   zh: 范围的各个分支。版本必须满足其中某个分支的全部条件。
 - en: Why the version is outside the range. Empty if it is inside.
   zh: 版本不在范围内的原因。在范围内时为空。
+- en: invalid semantic version "$1"
+  zh: “$1”不是合法的语义化版本号
+  keep: true
+- en: 'improper constraint: "$1"'
+  zh: 版本约束不合法：“$1”
+  keep: true
 - en: "Makes a template function that checks its arguments. The signature has one letter for each: `a` anything, `s` string, `b` bool, `i` int, `l` list, `m` map, `n` cast to an int, `f` cast to a float. A final `*` repeats the last letter."
   zh: 创建一个会检查参数的模板函数。签名里每个字母对应一个参数：`a` 任意值，`s` 字符串，`b` 布尔值，`i` 整数，`l` 列表，`m` map，`n` 转成整数，`f` 转成浮点数。末尾的 `*` 表示最后一个可以重复。
+- en: "wrong number of args: want $1 got $2"
+  zh: 参数个数不对：需要 $1 个，实际传了 $2 个
+  keep: true
+- en: wrong type for value; expected $1; got $2
+  zh: 值的类型不对：需要 $1，实际是 $2
+  keep: true
 - en: Sprig calculates in decimal, so 0.1 + 0.2 is 0.3.
   zh: Sprig 用十进制计算，所以 0.1 + 0.2 等于 0.3。
+- en: a sequence can have at most $1 numbers
+  zh: 一个序列最多只能有 $1 个数
+- en: $1 is not a map
+  zh: $1 不是 map
+- en: slice index out of bounds
+  zh: 切片下标越界
+  keep: true
+- en: division by zero
+  zh: 除数不能为零
 - en: Unlike JavaScript, Go skips an empty match right after another match.
   zh: 与 JavaScript 不同，Go 会跳过紧跟在上一个匹配之后的空匹配。
 - en: One piece of a parsed template. The parser has already trimmed the whitespace around `{{-` and `-}}`.
@@ -193,6 +363,39 @@
   zh: 像 Helm 一样读取一个 YAML 1.1 文档：`yes` 是 true，`010` 是 8。不支持复合键。
 - en: Skips to the next token and returns its column, or -1 at the end of the document.
   zh: 跳到下一个记号并返回它的列号，文档结束时返回 -1。
+- en: "yaml: line $1: $2"
+  zh: YAML 第 $1 行：$2
+  keep: true
+- en: did not find expected key
+  zh: 这里应该有一个键
+  keep: true
+- en: found a tab character in the indentation
+  zh: 缩进里不能有制表符
+  keep: true
+- en: $1 are not allowed in this context
+  zh: 这里不能出现$1
+  keep: true
+- en: block sequence entries
+  zh: 块序列的条目
+- en: mapping values
+  zh: 映射的值
+- en: unknown anchor '$1' referenced
+  zh: 引用了未定义的锚点“$1”
+  keep: true
+- en: found character that cannot start any token
+  zh: 不能以这个字符开头
+  keep: true
+- en: mapping values are not allowed in this context
+  zh: 这里不能出现映射的值
+  keep: true
+- en: found an unclosed quote
+  zh: 引号没有闭合
+- en: invalid map key
+  zh: map 的键不合法
+  keep: true
+- en: did not find expected ',' or '$1'
+  zh: 这里缺少“,”或“$1”
+  keep: true
 - en: "YAML as Helm writes it: sorted keys, long lines wrapped, no final newline. `pretty` indents lists and doesn't wrap."
   zh: 按 Helm 的格式输出 YAML：键排序，长行折行，末尾不换行。`pretty` 会缩进列表，且不折行。
 - en: Punctuation sorts before numbers, and numbers, by value, before letters.

@@ -9,6 +9,30 @@
   zh: 用你在阶段 1 到 3 写的函数计算一项指标。指标不可用时抛出异常。
 - en: Sidecars count too, and a single container without a request makes the metric unusable.
   zh: Sidecar 也算在内。只要有一个容器没写 request，这项指标就不可用。
+- en: the $1 metric has no target
+  zh: $1 指标没有设置目标值
+- en: "unable to get metrics for resource $1: no metrics returned from resource metrics API"
+  zh: 无法获取资源 $1 的指标：资源指标 API 没有返回数据
+  keep: true
+- en: no metrics returned from custom metrics API
+  zh: 自定义指标 API 没有返回数据
+  keep: true
+- en: no metrics returned matched known pods
+  zh: 返回的指标与已知的 Pod 都对不上
+  keep: true
+- en: did not receive metrics for targeted pods (pods might be unready)
+  zh: 没有收到目标 Pod 的指标（Pod 可能尚未就绪）
+  keep: true
+- en: the pods' requests for $1 add up to zero
+  zh: 这些 Pod 的 $1 请求量之和为零
+- en: missing request for $1 in container $2 of Pod $3
+  zh: Pod $3 的容器 $2 没有设置 $1 请求量
+  keep: true
+- en: the $1 target must be greater than zero
+  zh: $1 的目标值必须大于零
+- en: no pods returned by selector while calculating replica count
+  zh: 计算副本数时，选择器没有选中任何 Pod
+  keep: true
 - en: What the controller knows in one round.
   zh: 控制器在一轮里掌握的信息。
 - en: The workload's `spec.replicas`.

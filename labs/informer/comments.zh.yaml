@@ -49,6 +49,12 @@
   zh: 所有索引，按名称查找。其中没有空集合，否则不断出现又消失的索引值会占满内存。
 - en: Takes the key out of the sets in which the old object was, and puts it into those of the new one.
   zh: 把 key 从旧对象的索引值下移除，再加到新对象的索引值下。
+- en: "indexer conflict: $1"
+  zh: 索引重名：$1
+  keep: true
+- en: Index with name $1 does not exist
+  zh: 名为 $1 的索引不存在
+  keep: true
 - en: Brings the store up to date, change by change, and says each time what that meant (tools/cache/controller.go).
   zh: 逐个处理变化：更新存储，并通知处理函数实际发生了什么（tools/cache/controller.go）。
 - en: What the type says is how the news came. What it means depends on what was known.
@@ -95,6 +101,9 @@
   zh: 把 watch 收到的事件转交出去，直到 watch 结束。收到 ERROR 事件时抛出其中的错误。
 - en: A bookmark says how far the server has come, and nothing else.
   zh: bookmark 只说明服务端进行到了哪个版本。
+- en: "very short watch: it ended at once, and no event came"
+  zh: watch 刚建立就结束了，没有收到任何事件
+  keep: true
 - en: Each delay is this many times as long as the last.
   zh: 每次延迟是上一次的多少倍。
 - en: The maximum delay before jitter, in ms.

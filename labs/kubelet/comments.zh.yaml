@@ -149,6 +149,22 @@
   zh: 容器的拉取策略要求时就拉取镜像。现在拿不到镜像时抛出 StartError。
 - en: Two failures have names of their own, with which the runtime's message begins.
   zh: 有两种失败有自己的名字，运行时的消息以该名字开头。
+- en: '"$1" is not the name of an image'
+  zh: “$1”不是合法的镜像名称
+- en: 'Failed to inspect image "$1": $2'
+  zh: 查询镜像“$1”失败：$2
+  keep: true
+- en: Image "$1" is not present
+  zh: 节点上没有镜像“$1”
+- en: Back-off pulling image "$1"
+  zh: 镜像“$1”处于退避期，稍后再拉取
+  keep: true
+- en: 'Failed to pull image "$1": $2'
+  zh: 拉取镜像“$1”失败：$2
+  keep: true
+- en: pull QPS exceeded
+  zh: 拉取镜像的频率超过了 QPS 上限
+  keep: true
 - en: The pod's containers may be started.
   zh: 可以启动 Pod 的普通容器了。
 - en: An init container has failed for good, so the pod has.
@@ -323,6 +339,9 @@
   zh: "`CrashLoopBackOff`、`ErrImagePull`、`ImagePullBackOff` 等。"
 - en: "@param delay in ms"
   zh: "@param delay 单位毫秒"
+- en: back-off $1 restarting failed container=$2 pod=$3
+  zh: Pod $3 的容器 $2 运行失败，退避 $1 后再重启
+  keep: true
 - en: "Pods that nobody has to ask the API server for: their manifests lie in a folder on the node, or at a URL. The control plane itself is started like this (pkg/kubelet/config/common.go, pkg/kubelet/pod/mirror_client.go). Given."
   zh: 不需要经过 API Server 的 Pod：它们的清单放在节点的一个目录里，或者在某个 URL 上。控制平面自己就是这样启动的（pkg/kubelet/config/common.go，pkg/kubelet/pod/mirror_client.go）。已写好。
 - en: Where the kubelet learns which pods to run.
@@ -417,3 +436,19 @@
   zh: '`"25.5%"` 就是 0.255。'
 - en: "Go's way to write a duration: `1m30s`."
   zh: Go 的时长写法：`1m30s`。
+- en: grace period must be specified for the soft eviction threshold $1
+  zh: 软驱逐阈值 $1 必须指定宽限期
+  keep: true
+- en: unsupported eviction signal $1
+  zh: 不支持驱逐信号 $1
+  keep: true
+- en: eviction threshold $1 must be more than nothing and at most 100%
+  zh: 驱逐阈值 $1 必须大于 0，且不超过 100%
+- en: $1 must be positive
+  zh: $1 必须是正数
+- en: $1 must not be negative
+  zh: $1 不能是负数
+- en: '"$1" is not a percentage'
+  zh: “$1”不是百分比
+- en: '"$1" is not a duration such as 1m30s'
+  zh: “$1”不是合法的时长，应写成 1m30s 这样的形式

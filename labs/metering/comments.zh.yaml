@@ -57,3 +57,17 @@
   zh: 解析 SPDX 许可证表达式。优先级从高到低是 `WITH`、`AND`、`OR`。
 - en: Parses one entry of a list of approved licenses.
   zh: 解析许可证白名单里的一项。
+- en: expected $1 in $2, but found $3
+  zh: 解析 $2 出错。应为：$1；实际为：$3
+- en: a known exception
+  zh: 已知的例外条款
+- en: a LicenseRef
+  zh: LicenseRef 标识符
+- en: a known license
+  zh: 已知的许可证
+- en: AND or OR
+  zh: AND 或 OR
+- en: the end
+  zh: 表达式结尾
+- en: $1 names several licenses; list them separately
+  zh: $1 包含多个许可证，请分开列出

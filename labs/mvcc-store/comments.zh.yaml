@@ -23,6 +23,14 @@
   zh: 在不晚于 `main` 的记录中，删除 `keep` 返回 false 的。传给 `keep` 的就是追加时的那个 `Revision` 对象：`Set` 比较的是对象引用，数值相同的另一个对象不算。
 - en: The index of the first record that is not before `revision`.
   zh: 第一条不早于 `revision` 的记录的下标。
+- en: "the backend was written at $1.$2 after $3.$4: every change needs a revision of its own, and they must ascend"
+  zh: backend 在写入 $3.$4 之后又写入了 $1.$2：每次修改都要有自己的 revision，而且必须递增
+- en: "the backend has nothing at revision $1.$2: $3"
+  zh: backend 里没有 revision $1.$2 的记录：$3
+- en: it was never written
+  zh: 这条记录从未写入
+- en: it was never written, or compact($1) asked `keep` about it and was told no
+  zh: 这条记录要么从未写入，要么在 compact($1) 时因为 keep 返回 false 而被删掉了
 - en: "The connection between the store and the client of a watch: a queue of responses with room for 128, like a buffered channel in Go. The store sends and never waits; the client reads, and waits if there is nothing."
   zh: store 与 watch 客户端之间的通道：最多缓冲 128 个响应的队列，相当于 Go 的带缓冲 channel。store 只管发送，从不等待；客户端读取，没有响应时等待。
 - en: The responses that have not been read yet, oldest first.
@@ -37,6 +45,30 @@
   zh: 各种错误的消息，与 etcd 相同（api/v3rpc/rpctypes/error.go）。
 - en: 'Creates an error to throw: `throw etcdError("ErrCompacted")`.'
   zh: 创建要抛出的错误：`throw etcdError("ErrCompacted")`。
+- en: "etcdserver: key is not provided"
+  zh: 请求没有提供键
+  keep: true
+- en: "etcdserver: too many operations in txn request"
+  zh: 事务里的操作太多
+  keep: true
+- en: "etcdserver: duplicate key given in txn request"
+  zh: 事务里有重复的键
+  keep: true
+- en: "etcdserver: mvcc: required revision has been compacted"
+  zh: 请求的 revision 已被压缩
+  keep: true
+- en: "etcdserver: mvcc: required revision is a future revision"
+  zh: 请求的 revision 比当前的还新
+  keep: true
+- en: "etcdserver: requested lease not found"
+  zh: 找不到请求的租约
+  keep: true
+- en: "etcdserver: lease already exists"
+  zh: 租约已存在
+  keep: true
+- en: "etcdserver: too large lease TTL"
+  zh: 租约的 TTL 太大
+  keep: true
 - en: One life of a key, from its creation to its deletion. After the tombstone of a deleted key comes an empty generation, in case the key comes back.
   zh: key 从创建到删除的整个过程。已删除的 key，墓碑之后还有一个空的 generation，供下次写入使用。
 - en: The revision of the first put; undefined while the generation is empty.

@@ -61,6 +61,8 @@
   zh: 让此前写入磁盘的内容全部落盘。
 - en: Keys are sorted as text. With leading zeros, that is also the order of the indices.
   zh: key 按文本排序，补足前导零才与索引的顺序一致。
+- en: The log ends at index $1; an entry with index $2 cannot be appended.
+  zh: 日志的最后一个索引是 $1，不能追加索引为 $2 的条目。
 - en: Given. How a leader sends to one follower, as in etcd's tracker/progress.go.
   zh: 已给出：Leader 怎样向一个 Follower 发送，与 etcd 的 tracker/progress.go 相同。
 - en: "- `probe`: it is not known yet how far the follower's log matches. One message with entries at a time, until one is accepted."

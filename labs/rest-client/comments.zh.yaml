@@ -23,6 +23,9 @@
   zh: 服务端没有这种 kind 的资源。
 - en: Stage 6. Finds out what a server serves. `client.get().absPath(…)` can request any path.
   zh: 阶段 6：查询服务端提供哪些资源。用 `client.get().absPath(…)` 可以请求任意路径。
+- en: no matches for kind "$1" in version "$2"
+  zh: 版本“$2”中没有“$1”这种资源类型
+  keep: true
 - en: Stage 5. A client for any resource in any group. All its requests share one rate limiter.
   zh: 阶段 5：用于任意组、任意资源的客户端。所有请求共用一个限速器。
 - en: Stage 3. A bucket of at most `burst` tokens that starts full and gains `qps` tokens a second, evenly. A caller that takes a token in advance has to wait until it arrives.
@@ -45,6 +48,9 @@
   zh: 请求针对什么，用于服务端没有说明的错误。
 - en: "Escapes a name or value in a query as Go's url.QueryEscape does: everything except letters, digits and `-_.~`. A space becomes a plus."
   zh: 转义查询参数的名称或值，与 Go 的 url.QueryEscape 相同：字母、数字和 `-_.~` 以外的字符都转义，空格转成加号。
+- en: "for request $1, got status: $2"
+  zh: 请求 $1 返回了状态码 $2
+  keep: true
 - en: Stage 5. The requests for one resource, as in every generated client. `get` is written; the others follow its pattern.
   zh: 阶段 5：把对一种资源的操作转成请求，每个生成的客户端都是这样做的。`get` 已经写好，其余照此实现。
 - en: '@param namespace undefined for resources without a namespace; `""` for all namespaces'

@@ -19,6 +19,8 @@
   zh: 记下这个副本数的计算依据，之后的同步靠它发现 `spec.replicas` 变了。
 - en: Gives the new ReplicaSet its revision, and the Deployment's annotations and `minReadySeconds`.
   zh: 给新 ReplicaSet 写上版本号，以及 Deployment 的注解和 `minReadySeconds`。
+- en: nextStep returned "create", but the new ReplicaSet already exists
+  zh: nextStep 返回了 "create"，但新的 ReplicaSet 已经存在
 - en: The counts and conditions that `kubectl rollout status` reads (pkg/controller/deployment/progress.go).
   zh: "`kubectl rollout status` 读取的计数和 condition（pkg/controller/deployment/progress.go）。"
 - en: A stuck rollout causes no events, so the controller has to come back for the deadline by itself.

@@ -57,6 +57,11 @@
   zh: 权重，不小于 1，决定 0–100 的分数占多大比重。
 - en: "RunScorePlugins of framework/runtime: each plugin scores all nodes, brings its scores to 0–100, and they are weighted and added up. Plugins whose PreScore said Skip are left out."
   zh: framework/runtime 的 RunScorePlugins：每个插件给所有节点打分，把分数归一化到 0–100，再加权累加。PreScore 返回 Skip 的插件不参与。
+- en: "normalizing scores of $1: $2"
+  zh: 归一化 $1 的分数时出错：$2
+- en: plugin "$1" returns an invalid score $2, it should in the range of [$3, $4] after normalizing
+  zh: 插件“$1”给出的分数 $2 不合法：归一化之后应在 [$3, $4] 之内
+  keep: true
 - en: What the algorithm needs besides.
   zh: 算法还需要的其他选项。
 - en: Where ties are decided; the only chance in it.
@@ -75,10 +80,16 @@
   zh: 抢占为该 Pod 腾出位置的节点，前提是 Pod 现在放得下。
 - en: "PreFilter refused the pod: that is true of every node."
   zh: PreFilter 拒绝了 Pod，所以原因对每个节点都成立。
+- en: no nodes available to schedule pods
+  zh: 没有可用于调度 Pod 的节点
+  keep: true
 - en: A node with all its scores added up.
   zh: 节点及其总分。
 - en: "One of the nodes with the highest total, each as likely as the other: the k-th of them takes the place with a chance of 1/k (reservoir sampling)."
   zh: 从总分最高的节点中选出一个，概率相同：第 k 个以 1/k 的概率取代之前选中的（蓄水池抽样）。
+- en: empty priorityList
+  zh: 节点的打分列表为空
+  keep: true
 - en: How many pods each domain has, constraint by constraint.
   zh: 每条约束下，各个域有多少个 Pod。
 - en: "`counts[i]`: value of the topology key → pods, for the domains that constraint i counts."
@@ -89,6 +100,8 @@
   zh: plugins/podtopologyspread/filtering.go：任何一个域都不能比 Pod 最少的域多出太多。
 - en: "A domain without any pod has to be known as well: it is the least used one."
   zh: 没有 Pod 的域也要记录，因为它就是最少的。
+- en: "PodTopologySpread: PreFilter did not run"
+  zh: PodTopologySpread 的 PreFilter 还没有运行
 - en: "The number of pods in each topology domain: key of a node label → value → pods. A domain without pods has no entry."
   zh: 每个拓扑域有多少个 Pod：从节点标签的 key，到标签的取值，再到 Pod 数。不包含没有 Pod 的域。
 - en: Is the node in any domain that has pods, for any label key?

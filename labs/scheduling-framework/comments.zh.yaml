@@ -13,6 +13,9 @@
   zh: 运行一个 profile 的插件（framework/runtime/framework.go 的 frameworkImpl）。各扩展点有各自的文件。
 - en: A plugin that can refuse a pod and says nothing of events waits for every event.
   zh: 可能拒绝 Pod、又没有注册事件的插件，等待所有事件。
+- en: no queue sort plugin is enabled for profile $1
+  zh: 调度配置 $1 没有启用队列排序插件
+  keep: true
 - en: The loop of kube-scheduler (scheduleOne in pkg/scheduler/schedule_one.go).
   zh: kube-scheduler 的主循环（pkg/scheduler/schedule_one.go 的 scheduleOne）。
 - en: Schedules pods until the queue is closed.

@@ -23,6 +23,24 @@
   zh: list 从哪里继续，以及读取哪个 revision。对客户端不透明。
 - en: Told below.
   zh: 在下面统一报错。
+- en: "Precondition failed: UID in precondition: $1, UID in object meta: $2"
+  zh: 前置条件不满足：要求的 UID 是 $1，对象的 UID 却是 $2
+  keep: true
+- en: The provided continue parameter is too old to display a consistent list result. You must start a new list without the continue parameter.
+  zh: continue 参数太旧，已无法返回一致的列表。请去掉 continue 参数，重新发起 list 请求。
+  keep: true
+- en: The resourceVersion for the provided list is too old.
+  zh: 这次 list 请求的 resourceVersion 太旧。
+  keep: true
+- en: "etcdserver: request timed out ($1)"
+  zh: etcd 请求超时（$1）
+  keep: true
+- en: 'Invalid value: "$1": strconv.ParseUint: parsing "$2": invalid syntax'
+  zh: “$1”不合法：无法把“$2”解析为无符号整数
+  keep: true
+- en: continue key is not valid
+  zh: continue 令牌无效
+  keep: true
 - en: "Changes of keys as changes of objects: k8s.io/apiserver/pkg/storage/etcd3/watcher.go. To a watcher with a selector an object that comes to be selected is ADDED, and one that ceases to be is DELETED."
   zh: 把 key 的变化转换成对象的变化：k8s.io/apiserver/pkg/storage/etcd3/watcher.go。对带选择器的 watcher 来说，新选中的对象是 ADDED，不再选中的是 DELETED。
 - en: What came before can still be told; then it is over.

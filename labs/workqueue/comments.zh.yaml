@@ -13,6 +13,8 @@
   zh: 唤醒等待最久的那一个。没有等待者时什么也不做，信号不会留到以后。
 - en: Wakes everyone who is waiting.
   zh: 唤醒所有等待者。
+- en: "wait() was called 10,000 times, and nobody was woken: it returns a promise, so `await` it"
+  zh: wait() 已被调用 10,000 次，却没有任何等待者被唤醒。它返回的是 Promise，请加上 await
 - en: An item that will be added later.
   zh: 延迟加入的元素。
 - en: When it will be added, in milliseconds of virtual time.

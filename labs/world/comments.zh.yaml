@@ -53,6 +53,32 @@
   zh: 上游是原地修改列表的，新元素会占用删除元素后在末尾空出的位置。
 - en: Puts the items that the patch names in its order. The others stay ahead of the items they were ahead of.
   zh: 补丁提到的元素按补丁的顺序排列，其余元素原来在谁前面，现在仍在谁前面。
+- en: a strategic merge patch must be a JSON object
+  zh: 策略合并补丁必须是 JSON 对象
+- en: "invalid patch format: $1 must be a list"
+  zh: 补丁格式不对：$1 必须是列表
+  keep: true
+- en: invalid patch format of retainKeys
+  zh: 补丁中 retainKeys 的格式不对
+  keep: true
+- en: lists of lists are not supported
+  zh: 不支持列表里嵌套列表
+  keep: true
+- en: cannot merge lists without merge key
+  zh: 没有合并键，无法合并列表
+  keep: true
+- en: "map: $1 does not contain declared merge key: $2"
+  zh: map $1 里缺少声明的合并键 $2
+  keep: true
+- en: "unknown patch type: $1 in map: $2"
+  zh: map $2 里的补丁类型 $1 无法识别
+  keep: true
+- en: merging lists cannot yet be specified in the patch
+  zh: 暂不支持在补丁里指定合并列表
+  keep: true
+- en: "The order in patch list: $1 doesn't match $setElementOrder list: $2"
+  zh: 补丁列表 $1 的顺序与 $setElementOrder 列表 $2 不一致
+  keep: true
 - en: The most links that are followed for one path. Linux stops at 40, too.
   zh: 解析一条路径时最多跟随的链接数，与 Linux 一样是 40。
 - en: "The key in `tree` for a path from an archive: `./etc/` becomes `etc`. Links to directories on the way are followed, but a link at the very end is not: if `bin` is a link to `usr/bin`, then `bin/sh` becomes `usr/bin/sh`, and `bin` stays `bin`. No `..` leads out of the root."
@@ -69,3 +95,8 @@
   zh: "`rm -rf`：删除一个路径，以及它下面的一切。路径不存在时不报错。"
 - en: "Puts a node at a path, in the place of what is there, and creates missing directories above it. What is below the path stays. Many archives begin with an entry for the root itself (`./`): it changes nothing."
   zh: 把文件放到指定路径，替换原有的文件，并补齐缺少的上级目录。路径下面的内容保持不变。很多归档的第一个条目是根目录自身（`./`），放入它不产生任何变化。
+- en: "$1: too many levels of symbolic links"
+  zh: $1：符号链接的层数太多
+  keep: true
+- en: $1 is not a directory
+  zh: $1 不是目录

@@ -71,6 +71,9 @@
   zh: ZooKeeper 拒绝请求时的错误：`throw new KeeperException("NoNode", path)`。已给出。
 - en: The code of an error; undefined if it is not a KeeperException.
   zh: 错误的 code；如果不是 KeeperException，返回 undefined。
+- en: KeeperErrorCode = $1$2
+  zh: ZooKeeper 请求失败，错误码：$1$2
+  keep: true
 - en: Stage 7. Chooses one of several clients as the leader.
   zh: 阶段 7。从几个客户端中选出一个 Leader。
 - en: "@param root the znode below which all candidates make their offers"

@@ -92,6 +92,12 @@ export interface TestTitle {
   readonly hidden: boolean;
 }
 
+/** What a lab's files throw, with `$1`, `$2`, … where values go. */
+export interface LabMessage extends Text {
+  /** Its English is shown in Chinese pages too: it is upstream's wording, or a test compares it. */
+  readonly keep?: true;
+}
+
 /** What the build writes of a lab (build/labs/<id>/manifest.json): all that graders and pages need, as data. */
 export interface LabManifest extends LabDefinition {
   /** Digest of harness, kernel, tests and compiler: the version a grade is valid for. */
@@ -107,6 +113,7 @@ export interface LabManifest extends LabDefinition {
    * everybody.
    */
   readonly translated: { readonly zh: Readonly<Record<string, string>> };
+  readonly messages?: readonly LabMessage[];
   /** The values that the lab's `@reconcile/api` has: all there are, or none if neither its files nor its tests use any. */
   readonly api: readonly string[];
   /** Only for a mission of the capstone: the labs whose files may be sent, as `<lab>/<file>`. */

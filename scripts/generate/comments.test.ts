@@ -3,7 +3,7 @@ import { labIds, readLab } from "../check/sources";
 import { builtApiTypes, root } from "../labs";
 import { untranslated } from "./comments";
 
-it("a Chinese reader gets every comment in Chinese", async () => {
+it("a Chinese reader gets every comment and exception in Chinese", async () => {
   const labs = await Promise.all(labIds(root).map((id) => readLab(root, id)));
   expect(
     untranslated(

@@ -4,6 +4,7 @@ import { Document } from "yaml";
 import { starterPath, type LabDefinition } from "@/lib/contract/lab";
 import { commentTexts } from "@/lib/grader/publish/comments";
 import { readText } from "@/lib/grader/publish/files";
+import { messageTexts } from "@/lib/grader/publish/messages";
 import {
   readTranslations,
   translationsFile,
@@ -21,7 +22,7 @@ export function commentsFile(list: readonly Translation[]): string {
   return document.toString({ lineWidth: 0 });
 }
 
-/** The texts of all comments that students read, by the folder below labs/ that they belong to. Each is in one folder only. */
+/** The texts of all comments and exceptions that students read, by the folder below labs/ that they belong to. Each is in one folder only. */
 function textsByFolder(
   root: string,
   labs: readonly Lab[],
@@ -34,7 +35,8 @@ function textsByFolder(
   );
   for (const file of [...new Set(files)].sort()) {
     const [folder = ""] = file.split("/");
-    const fresh = commentTexts(readText(path.join(root, "labs", file)) ?? "").filter(
+    const source = readText(path.join(root, "labs", file)) ?? "";
+    const fresh = [...new Set([...commentTexts(source), ...messageTexts(source)])].filter(
       (text) => !known.has(text),
     );
     for (const text of fresh) known.add(text);
@@ -49,9 +51,9 @@ export function writeCommentTexts(root: string, labs: readonly Lab[], apiTypes: 
   for (const [folder, texts] of textsByFolder(root, labs, apiTypes)) {
     const file = path.join(root, "labs", folder, translationsFile);
     const known = new Map(
-      readTranslations(path.dirname(file)).map(({ en, zh }) => [en, zh] as const),
+      readTranslations(path.dirname(file)).map((entry) => [entry.en, entry] as const),
     );
-    const list: Translation[] = texts.map((en) => ({ en, zh: known.get(en) ?? "" }));
+    const list: Translation[] = texts.map((en) => known.get(en) ?? { en, zh: "" });
     const text = commentsFile(list);
     if (list.length === 0 || readText(file) === text) continue;
     writeFileSync(file, text);

@@ -3,6 +3,7 @@ import { formatFaults, type Schedule } from "@/lib/sim";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Failure, Position, Report, Stop, TestReport } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
+import { thrownMessage } from "@/lib/i18n/lab-message";
 import { lineDiff } from "./line-diff";
 import { fill, type Words } from "./words";
 
@@ -19,7 +20,7 @@ type Style = "green" | "red" | "dim" | "bold";
 /** The report for a terminal: tests by behaviour, then the first failure in full. Ends without a line feed. */
 export function printReport(
   report: Report,
-  lab: Pick<LabManifest, "title" | "groups" | "tests">,
+  lab: Pick<LabManifest, "title" | "groups" | "tests" | "messages">,
   options: PrintOptions,
 ): string {
   const { words, lang } = options;
@@ -67,7 +68,7 @@ function printStop(
 
 function printFailure(
   test: TestReport,
-  lab: Pick<LabManifest, "tests">,
+  lab: Pick<LabManifest, "tests" | "messages">,
   { words, lang }: PrintOptions,
   paint: Painter,
 ): string[] {
@@ -77,7 +78,7 @@ function printFailure(
   return [
     paint("red", `✗ ${name}`),
     ...indent(failure.message?.[lang] ?? title),
-    ...indent(failure.thrown ?? ""),
+    ...indent(thrownMessage(failure.thrown ?? "", lang, lab.messages)),
     ...place(failure.at, words),
     ...printValues(failure, words, paint),
     ...(failure.message ? [] : indent(help).map((line) => paint("dim", line))),

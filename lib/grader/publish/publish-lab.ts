@@ -22,8 +22,9 @@ import { compilerDigest, digest, readText, writeWhole } from "./files";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
 import { LabError } from "./lab-error";
+import { messageTexts } from "./messages";
 import { openProblem } from "./open";
-import { allTranslations } from "./translations";
+import { allEntries, allTranslations } from "./translations";
 
 export { LabError };
 
@@ -69,6 +70,8 @@ export async function publishLab({
   const inZh = Object.fromEntries(
     lab.files.map((file) => [file.path, inChinese(starter[file.path] ?? "", translations)]),
   );
+  const thrown = new Set(Object.values(starter).flatMap(messageTexts));
+  const messages = allEntries(root).filter(({ en }) => thrown.has(en));
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
   const target = path.join(buildDir, "labs", lab.id);
@@ -76,7 +79,7 @@ export async function publishLab({
     publisherDigest(root),
     compilerDigest(root),
     engineName,
-    JSON.stringify([lab, starter, inZh, solution, existsSync(hidden)]),
+    JSON.stringify([lab, starter, inZh, messages, solution, existsSync(hidden)]),
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
@@ -122,6 +125,7 @@ export async function publishLab({
     tests: titles,
     starter,
     translated: { zh: inZh },
+    messages,
     api,
     fuel: { reference: 0, limit: plenty },
     bundles: { visible: "visible.js", full: "full.js" },

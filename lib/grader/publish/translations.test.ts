@@ -21,12 +21,19 @@ test("translations are read as Windows saves them, and may be still to write", (
   expect(read("# Nothing yet.\n")).toEqual([]);
 });
 
+test("a message can keep its English", () => {
+  expect(read("- en: not found\n  zh: 找不到\n  keep: true\n")).toEqual([
+    { en: "not found", zh: "找不到", keep: true },
+  ]);
+});
+
 test.each([
   ["GBK", Buffer.from("- en: A queue.\n  zh: \xb6\xd3\xc1\xd0\n", "latin1"), /:2: .*as UTF-8/],
   ["UTF-16", Buffer.from("\ufeff- en: A queue.\n", "utf16le"), /:1: .*as UTF-8/],
   ["a text that begins with code", "- en: A key.\n  zh: `key` 是键\n", /:2: .*double quotes/],
   ["a text that is a list", "- en: a\n  zh: 一\n- en: b\n  zh: [二]\n", /:3: .*double quotes/],
   ["a misspelt field", "- en: A key.\n  cn: 键\n", /:1: each entry is/],
+  ["a `keep` that is a word", "- en: a\n  zh: 一\n  keep: 是\n", /:1: write "keep: true"/],
   ["no list", "A key: 键\n", /:1: each entry is/],
 ])("%s is refused with its line", (_what, content, says) => {
   expect(() => read(content)).toThrow(LabError);

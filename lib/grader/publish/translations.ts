@@ -4,13 +4,15 @@ import { isSeq, parseDocument } from "yaml";
 import { readText } from "./files";
 import { LabError } from "./lab-error";
 
-/** In a lab's folder, and in labs/api: what the comments there say in Chinese. */
+/** In a lab's folder, and in labs/api: what the comments and exceptions there say in Chinese. */
 export const translationsFile = "comments.zh.yaml";
 
 export interface Translation {
   readonly en: string;
   /** Empty while nobody has written it. */
   readonly zh: string;
+  /** Of an exception whose English a student has to recognize, such as upstream's own: both are shown. */
+  readonly keep?: true;
 }
 
 /** By a file's text. Every lab's build asks for all files, and parsing YAML is slow. */
@@ -43,22 +45,26 @@ function parseTranslations(file: string, text: string): Translation[] {
   if (contents === null) return [];
   if (!isSeq(contents)) throw fault(contents.range[0], form);
   return contents.items.map((item) => {
-    const { en, zh, ...others } = (item.toJSON() ?? {}) as Record<string, unknown>;
+    const { en, zh, keep, ...others } = (item.toJSON() ?? {}) as Record<string, unknown>;
     const chinese = zh ?? "";
     if (typeof en !== "string" || typeof chinese !== "string" || Object.keys(others).length > 0)
       throw fault(item.range[0], form);
-    return { en, zh: chinese };
+    if (keep !== undefined && typeof keep !== "boolean")
+      throw fault(item.range[0], 'write "keep: true", or leave it out.');
+    return { en, zh: chinese, ...(keep && { keep }) };
   });
 }
 
-/** Everything that is translated, by the English. Labs share files, and so texts. */
-export function allTranslations(root: string): ReadonlyMap<string, string> {
+/** Everything that is translated. Labs share files, and so texts. */
+export function allEntries(root: string): Translation[] {
   const labs = path.join(root, "labs");
-  return new Map(
-    readdirSync(labs)
-      .sort()
-      .flatMap((lab) => readTranslations(path.join(labs, lab)))
-      .filter(({ zh }) => zh)
-      .map(({ en, zh }) => [en, zh]),
-  );
+  return readdirSync(labs)
+    .sort()
+    .flatMap((lab) => readTranslations(path.join(labs, lab)))
+    .filter(({ zh }) => zh);
+}
+
+/** The Chinese of everything that is translated, by the English. */
+export function allTranslations(root: string): ReadonlyMap<string, string> {
+  return new Map(allEntries(root).map(({ en, zh }) => [en, zh]));
 }

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
-import type { LabManifest } from "@/lib/contract/lab";
+import type { LabManifest, LabMessage } from "@/lib/contract/lab";
 import type { Failure, Report, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
-import { engineMessage } from "@/lib/i18n/engine-message";
+import { thrownMessage } from "@/lib/i18n/lab-message";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Notice } from "../primitives/notice";
 import { StatusMark, type Status } from "../primitives/status-mark";
@@ -18,7 +18,7 @@ const marks: Record<TestReport["status"], Status> = {
 interface ReportListProps {
   locale: Locale;
   report: Report;
-  lab: Pick<LabManifest, "groups" | "tests"> | null;
+  lab: Pick<LabManifest, "groups" | "tests" | "messages"> | null;
   /** What shows the run of a failed test that has a trace. */
   picture: (test: TestReport) => ReactNode;
 }
@@ -55,6 +55,7 @@ export function ReportList({ locale, report, lab, picture }: ReportListProps) {
                   <TestEntry
                     locale={locale}
                     test={test}
+                    messages={lab?.messages}
                     title={titles.get(test.id) ?? test.id}
                     open={test === first}
                     picture={test.trace && picture(test)}
@@ -71,12 +72,14 @@ export function ReportList({ locale, report, lab, picture }: ReportListProps) {
 function TestEntry({
   locale,
   test,
+  messages,
   title,
   open,
   picture,
 }: {
   locale: Locale;
   test: TestReport;
+  messages: readonly LabMessage[] | undefined;
   title: string;
   open: boolean;
   picture: ReactNode;
@@ -91,13 +94,21 @@ function TestEntry({
   return (
     <details open={open}>
       <summary className={styles.test}>{line}</summary>
-      <FailureText locale={locale} failure={test.failure} />
+      <FailureText locale={locale} failure={test.failure} messages={messages} />
       {picture}
     </details>
   );
 }
 
-function FailureText({ locale, failure }: { locale: Locale; failure: Failure }) {
+function FailureText({
+  locale,
+  failure,
+  messages,
+}: {
+  locale: Locale;
+  failure: Failure;
+  messages: readonly LabMessage[] | undefined;
+}) {
   const text = grading[locale];
   const { at } = failure;
   return (
@@ -105,7 +116,9 @@ function FailureText({ locale, failure }: { locale: Locale; failure: Failure }) 
       <p>{failure.message?.[locale] ?? text.failure[failure.code].title}</p>
       {failure.thrown && (
         <p>
-          <code translate="no">{engineMessage(failure.thrown, locale)}</code>
+          <code translate="no" className={styles.thrown}>
+            {thrownMessage(failure.thrown, locale, messages)}
+          </code>
         </p>
       )}
       {failure.expected !== undefined && (

@@ -1,4 +1,4 @@
-import type { LabFile, Milestone, TestTitle } from "@/lib/contract/lab";
+import type { LabFile, LabMessage, Milestone, TestTitle } from "@/lib/contract/lab";
 import type { Report, SourceFiles, Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
@@ -20,6 +20,8 @@ export interface WorkspaceLab {
   readonly starter: SourceFiles;
   /** What to show of given files, where it differs from the starter: comments in the reader's language. */
   readonly given?: SourceFiles | undefined;
+  /** What its files throw, for a page that is not in English. */
+  readonly messages?: readonly LabMessage[] | undefined;
   /** What a run may cost on the server. */
   readonly fuel: { readonly limit: number };
   /** The values that its code can import from `@reconcile/api`. */

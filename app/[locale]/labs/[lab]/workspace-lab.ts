@@ -15,6 +15,7 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     files: lab.files,
     starter: { ...lab.starter, ...inLanguage(lab, locale, "written") },
     given: inLanguage(lab, locale, "given"),
+    ...(locale === "zh" && { messages: lab.messages }),
     fuel: { limit: lab.fuel.limit },
     api: lab.api,
     groups: lab.groups,

@@ -2,7 +2,7 @@
 import { useLocale, useTranslations } from "next-intl";
 import type { Failure, TestReport } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
-import { engineMessage } from "@/lib/i18n/engine-message";
+import { thrownMessage } from "@/lib/i18n/lab-message";
 import { RunPicture } from "@/lib/ui/trace-viewer/run-picture";
 import { useWorkspace } from "../context";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
@@ -26,7 +26,7 @@ export function FailureDetails({
   const words = useTranslations("grading.failure");
   const picture = useTranslations("workspace.trace");
   const locale = useLocale() === "zh" ? "zh" : "en";
-  const { services, say } = useWorkspace();
+  const { lab, services, say } = useWorkspace();
   const { seed } = result;
   const { expected, actual } = failure;
   const compared = expected !== undefined && actual !== undefined && { expected, actual };
@@ -46,7 +46,7 @@ export function FailureDetails({
         <figure className={styles.figure}>
           <figcaption>{t("thrown")}</figcaption>
           <Scrollable label={t("thrown")} className={styles.message}>
-            {engineMessage(failure.thrown, locale)}
+            {thrownMessage(failure.thrown, locale, lab.messages)}
           </Scrollable>
         </figure>
       )}
