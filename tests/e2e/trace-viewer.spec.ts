@@ -81,6 +81,9 @@ test("a failed test opens on the event that it failed at; from there one steps, 
   expect(await viewerIsLoaded()).toBe(true);
 
   const opened = Number(await lanes(item).getAttribute("aria-valuenow"));
+  await lanes(item).press("Home");
+  await item.getByRole("button", { name: /^To (the broken rule|where it ended)$/ }).click();
+  await expect(item.getByRole("button", { name: words.enlarge })).toBeFocused();
   const dialog = await enlarge(page);
   const slider = lanes(dialog);
   const states = dialog.getByRole("region", { name: words.states.label });

@@ -1,6 +1,6 @@
 "use client";
 import { Flag, Maximize } from "lucide";
-import { useMemo } from "react";
+import { useMemo, useRef } from "react";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -56,9 +56,11 @@ export function RunSummary({
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
   const Picture = lens?.inlinePicture ? lens.Picture : undefined;
   const isEnd = focusIsEnd || focus === undefined;
+  const enlarge = useRef<HTMLButtonElement>(null);
   const buttons = (
     <div className={styles.bar}>
       <Button
+        ref={enlarge}
         size="small"
         onClick={() => {
           player.stop();
@@ -67,12 +69,15 @@ export function RunSummary({
       >
         <Icon of={Maximize} size={16} /> {words.enlarge}
       </Button>
-      {focus !== undefined && !Picture && (
+      {focus !== undefined && run.at !== focus && (
         <Button
           size="small"
           kind="quiet"
-          aria-disabled={run.at === focus}
-          onClick={() => run.moveTo(focus)}
+          onClick={() => {
+            run.moveTo(focus);
+            // This button is about to go.
+            enlarge.current?.focus();
+          }}
         >
           <Icon of={Flag} size={16} /> {focusIsEnd ? words.play.end : words.play.failure}
         </Button>
