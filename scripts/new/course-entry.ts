@@ -35,12 +35,10 @@ export class CourseText {
       this.#replace(line, end(planned.value as Node), "");
       return;
     }
-    const modules = this.#modules();
-    const target = modules.find((one) => one.get("id") === module);
-    const ids = modules.map((one) => String(one.get("id")));
+    const target = this.#modules().find((one) => one.get("id") === module);
     if (target === undefined)
       throw new CourseRefused(
-        `${module === undefined ? `The lesson "${lesson}" needs a module.` : `There is no module "${module}".`} Name one of these with --module <id>.\nModules: ${ids.join(", ")}`,
+        `${module === undefined ? `The lesson "${lesson}" needs a module.` : `There is no module "${module}".`} Name one of these with --module <id>.\n${this.#moduleList()}`,
       );
     const lessons = target.get("lessons") as YAMLSeq<YAMLMap>;
     const last = lessons.items[lessons.items.length - 1] as YAMLMap;
@@ -53,7 +51,7 @@ export class CourseText {
     const found = this.#find(lesson);
     if (found === undefined)
       throw new CourseRefused(
-        `There is no lesson "${lesson}". Name another with --lesson <id>, or add --module <id> to begin it with its lab.`,
+        `There is no lesson "${lesson}". Name another with --lesson <id>, or add --module <id> to begin it with its lab.\n${this.#moduleList()}`,
       );
     const labs = found.entry.get("labs", true);
     if (isSeq(labs)) {
@@ -70,6 +68,11 @@ export class CourseText {
   #modules(): YAMLMap[] {
     const modules = parseDocument(this.#source).get("modules");
     return isSeq(modules) ? modules.items.filter(isMap) : [];
+  }
+
+  #moduleList(): string {
+    const ids = this.#modules().map((one) => String(one.get("id")));
+    return `Modules: ${ids.join(", ")}`;
   }
 
   #find(lesson: string): Found | undefined {
