@@ -5,6 +5,9 @@ import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/chromium";
 import { chromiumFlags } from "./tests/e2e/chromium-flags";
 import { freePort } from "./tests/helpers/free-port";
+import { optimizeLate } from "./tests/helpers/short-lived";
+
+optimizeLate();
 
 // The built server, with data of its own; or a server that runs already (E2E_BASE_URL=http://localhost:3000).
 const running = process.env.E2E_BASE_URL;

@@ -3,6 +3,9 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
+import { optimizeLate, shortLivedFlags } from "./tests/helpers/short-lived";
+
+optimizeLate();
 
 const patience = 15 * 60_000;
 
@@ -42,6 +45,7 @@ export default defineConfig({
   test: {
     // Vitest's own number leaves a core free: of two, half.
     maxWorkers: availableParallelism(),
+    execArgv: [...shortLivedFlags, "--min-semi-space-size=16"],
     // Only what hangs comes near them: no test may fail because a machine is slow or busy.
     testTimeout: patience,
     hookTimeout: patience,

@@ -6,6 +6,7 @@ import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
+import { shortLivedFlags } from "../tests/helpers/short-lived";
 import { findChromium } from "./chromium";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./validate-counts";
 import { root } from "./root.mjs";
@@ -78,6 +79,8 @@ const parts: Part[] = [
     name: "format",
     command: [
       node,
+      ...shortLivedFlags,
+      "--min-semi-space-size=64",
       local("prettier/bin/prettier.cjs"),
       "--check",
       "--log-level=warn",
