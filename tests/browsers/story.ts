@@ -65,6 +65,8 @@ export async function studentsStory(
     await tab.open(`${site}/en/labs/workqueue`);
     await isThere(tab);
     await tab.open(`${site}/en/sign-up?next=/en/labs/workqueue`);
+    // Sent before the page's scripts have taken it over, the form would only load the page again.
+    await until(tab, `document.querySelector("next-route-announcer")`);
     await fill(tab, `//input[@name="name"]`, "Ada");
     await fill(tab, `//input[@name="email"]`, `${randomUUID()}@example.org`);
     await fill(tab, `//input[@name="newPassword"]`, "tin whistle orbit lamp");
@@ -85,8 +87,15 @@ export async function studentsStory(
 /** Resolves when the editor shows the reference. */
 async function isThere(tab: Tab): Promise<void> {
   await tab.click(`//*[@role="tab"][contains(., "queue.ts")]`);
+  await until(
+    tab,
+    `[...document.querySelectorAll("textarea")].some(({ value }) => value.includes("return this.queue.length;"))`,
+  );
+}
+
+async function until(tab: Tab, condition: string): Promise<void> {
   await tab.evaluate(`new Promise((resolve) => {
-    const look = () => [...document.querySelectorAll("textarea")].some(({ value }) => value.includes("return this.queue.length;")) ? resolve(null) : setTimeout(look, 50);
+    const look = () => ${condition} ? resolve(null) : setTimeout(look, 50);
     look();
   })`);
 }

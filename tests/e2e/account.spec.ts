@@ -1,12 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "@playwright/test";
 import { expectAccessible } from "./axe";
+import { hydrated } from "./hydrated";
 
 const password = "quartz lantern biscuit meadow";
 
 test("an account, from its first to its last minute", async ({ page }) => {
   const email = `reader-${randomUUID()}@example.org`;
   await page.goto("/en/sign-up");
+  await hydrated(page.locator("main form"));
   await page.getByLabel("Name").fill("Ada");
   await page.getByLabel("E-mail").fill(email);
   await page.getByLabel("Password").fill("password12");
@@ -65,6 +67,7 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await expect(page.getByRole("link", { name: "Sign in" })).toBeVisible();
 
   await page.goto("/zh/sign-in?next=/zh/settings");
+  await hydrated(page.locator("main form"));
   await page.getByLabel("邮箱").fill(email);
   await page.getByLabel("密码").fill(password);
   await page.getByRole("button", { name: "登录" }).click();

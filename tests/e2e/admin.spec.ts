@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { expectAccessible } from "./axe";
+import { hydrated } from "./hydrated";
 import { OwnServer } from "./own-server";
 
 const password = "plum lantern river chalk";
@@ -15,7 +16,6 @@ test("an admin lets a student into a closed site with two web processes, then di
   const server = await OwnServer.start(dataDir, undefined, {
     REGISTRATION: "closed",
     WEB_PROCESSES: "2",
-    GRADER_SIZE: "1",
     METRICS_TOKEN,
   });
   const admin = await browser.newPage({ baseURL: server.url });
@@ -24,7 +24,7 @@ test("an admin lets a student into a closed site with two web processes, then di
   try {
     const data = { email: "ada@example.org", name: "Ada", password };
     expect((await admin.request.post("/api/account", { data })).status()).toBe(403);
-    const adminToken = /\n {6}(\S+)\n/.exec(server.output)?.[1];
+    const adminToken = await server.adminToken();
     await admin.request.post("/api/account", { data: { ...data, adminToken } });
 
     await admin.goto("/en/admin/users");
@@ -38,9 +38,7 @@ test("an admin lets a student into a closed site with two web processes, then di
     await expectAccessible(admin);
 
     await student.goto(link);
-    await student.waitForFunction(() =>
-      Object.keys(document.forms[0] ?? {}).some((key) => key.startsWith("__reactProps")),
-    );
+    await hydrated(student.getByLabel("New password"));
     await student.getByLabel("New password").fill(password);
     await student.getByRole("button", { name: "Set password" }).click();
     await expect(student).toHaveURL("/en/progress");

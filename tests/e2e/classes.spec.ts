@@ -88,7 +88,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
   const rowOf = (n: number) => page.getByRole("row").filter({ hasText: student(n).studentNumber });
   try {
     const teacher = { name: "Grace Lin", email: "grace@example.org" };
-    const adminToken = /one-time token[^]*?\n\s+(\S+)\n/.exec(server.output)?.[1];
+    const adminToken = await server.adminToken();
     await post(page.request, "/api/account", { ...teacher, password, adminToken });
 
     const link = await test.step("an instructor makes a class from a messy roster", async () => {

@@ -6,6 +6,7 @@ import { consoleWords } from "@/labs/capstone/view/console/words";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessibleInBothThemes } from "./axe";
+import { hydrated } from "./hydrated";
 
 const words = consoleWords.en;
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
@@ -34,6 +35,7 @@ async function passWorkqueue(page: Page, addition: string) {
 
 async function signUp(page: Page) {
   await page.goto("/en/sign-up");
+  await hydrated(page.locator("main form"));
   await page.getByLabel("Name").fill("Ada");
   await page.locator("input[type=email]").fill(`capstone-${randomUUID()}@example.org`);
   await page.getByLabel("Password").fill("quartz lantern biscuit meadow");

@@ -1,6 +1,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
+import { hydrated } from "./hydrated";
 
 const words = messages.en.workspace;
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
@@ -160,6 +161,7 @@ test("a translated page keeps its code, copies what was written, and goes on wor
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.goto("/en/learn/workqueue");
   const block = page.locator("[data-code]").first();
+  await hydrated(block);
   const code = await block.locator("pre").textContent();
   const inline = await page.locator("article p code").allTextContents();
   await translate(page);
@@ -237,8 +239,10 @@ test("nothing moves while a lesson loads, so that a link leads to its heading, a
   await page.goto(`/en/learn/raft-election#${id}`);
   const heading = page.locator(`#${id}`);
   await expect(heading).toBeInViewport();
+  const other = page.getByRole("link", { name: "中文" }).first();
+  await hydrated(other);
   // As a hand does it: click() would first scroll the page, to move the link out of the room that is kept for the header it is in.
-  const link = await page.getByRole("link", { name: "中文" }).first().boundingBox();
+  const link = await other.boundingBox();
   await page.mouse.click((link?.x ?? 0) + 5, (link?.y ?? 0) + 5);
   await expect(page).toHaveURL(`/zh/learn/raft-election#${id}`);
   await expect(heading).toBeInViewport();

@@ -1,5 +1,6 @@
 import { expect, test } from "@playwright/test";
 import { expectAccessible } from "./axe";
+import { hydrated } from "./hydrated";
 
 const lesson = "/en/learn/workqueue";
 
@@ -12,6 +13,7 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
 
   await test.step("a quiz is answered by keyboard, explains every option, and is remembered", async () => {
     const question = page.getByRole("group", { name: /Question 1 of 5/ });
+    await hydrated(question);
     await question.getByRole("button", { name: "Check" }).click();
     await expect(question.getByRole("status")).toHaveText("Choose an answer first.");
 
@@ -37,6 +39,7 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
 
   await test.step("pressing the mark records that the lesson was read", async () => {
     const mark = page.getByRole("button", { name: "Mark as read" });
+    await hydrated(mark);
     await mark.click();
     await expect(page.getByText("✓ Read")).toBeVisible();
     await page.reload();
@@ -46,9 +49,11 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
 
   await test.step("the table of contents follows the reader", async () => {
     const contents = page.getByRole("navigation", { name: "On this page" }).first();
-    await contents.getByRole("link").nth(4).click();
+    const link = contents.getByRole("link").nth(4);
+    const id = (await link.getAttribute("href")) ?? "";
+    await link.click();
+    await expect(page).toHaveURL(`${lesson}${id}`);
     await expect(contents.locator("[aria-current=location]")).toHaveCount(1);
-    const id = new URL(page.url()).hash;
     await expect(contents.locator("[aria-current=location]")).toHaveAttribute("href", id);
     await expect(page.locator(`h2${id}, h3${id}`)).toBeInViewport();
   });
@@ -79,6 +84,8 @@ test("a lesson counts as read when there was time to read it, not when it was sc
   await page.clock.install();
   await page.goto("/en/learn/resync");
   const mark = page.getByRole("button", { name: "Mark as read" });
+  // The time on the screen is counted from then on.
+  await hydrated(mark);
   await mark.scrollIntoViewIfNeeded();
   await page.clock.runFor("01:00");
   await expect(mark).toBeVisible();

@@ -15,7 +15,7 @@ test("while PostgreSQL is down, pages that need it say so, and lessons still ope
   let server: OwnServer | undefined;
   try {
     try {
-      const env = { DATABASE_URL: postgres.createDatabase("site"), GRADER_SIZE: "1" };
+      const env = { DATABASE_URL: postgres.createDatabase("site") };
       server = await OwnServer.start(dataDir, undefined, env);
       const data = { email: "ada@example.org", name: "Ada", password: "plum lantern river chalk" };
       await expect(await page.request.post(`${server.url}/api/account`, { data })).toBeOK();

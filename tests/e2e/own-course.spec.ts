@@ -8,6 +8,7 @@ import { messages } from "@/lib/i18n/messages";
 import * as terminal from "@/lib/i18n/messages/terminal";
 import { freePort } from "../helpers/free-port";
 import { expectAccessibleInBothThemes } from "./axe";
+import { hydrated } from "./hydrated";
 
 const program = path.resolve("scripts", "reconcile.mjs");
 const running: ChildProcessWithoutNullStreams[] = [];
@@ -78,7 +79,9 @@ test("an instructor serves a course of their own, and a student passes its lab f
   const account = { name: "Mei", email: "mei@example.test", password: "a long way to the bank" };
   await expect(await page.request.post(`${site}/api/account`, { data: account })).toBeOK();
   await page.goto(`${site}/en/settings`);
-  await page.getByRole("button", { name: terminal.en.settings.create }).click();
+  const create = page.getByRole("button", { name: terminal.en.settings.create });
+  await hydrated(create);
+  await create.click();
   const token = await page.locator('[name="terminal-token"]').inputValue();
   await expectAccessibleInBothThemes(page);
 

@@ -1,6 +1,7 @@
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { chmodSync } from "node:fs";
 import path from "node:path";
+import { expect } from "@playwright/test";
 import { root } from "@/scripts/root.mjs";
 import { freePort } from "../helpers/free-port";
 
@@ -61,13 +62,21 @@ export class OwnServer {
   ): Promise<OwnServer> {
     // The container's user is not the one that made the folder.
     if (image) chmodSync(dataDir, 0o777);
-    const server = new OwnServer(port ?? (await freePort()), dataDir, env);
+    // Each grader takes seconds to warm up, and a test has work for one.
+    const server = new OwnServer(port ?? (await freePort()), dataDir, { GRADER_SIZE: "1", ...env });
     while (server.#child.exitCode === null) {
       const answer = await fetch(`${server.url}/api/healthz`).catch(() => undefined);
       if (answer?.ok) return server;
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
     throw new Error(`The server ended before it could serve:\n${server.output}`);
+  }
+
+  /** The token of the first start. What is printed may arrive after the first answer. */
+  async adminToken(): Promise<string | undefined> {
+    const printed = /one-time token[^]*?\n\s+(\S+)\n/;
+    await expect.poll(() => this.output).toMatch(printed);
+    return printed.exec(this.output)?.[1];
   }
 
   get #container(): string {

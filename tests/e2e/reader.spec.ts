@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
+import { hydrated } from "./hydrated";
 
 // Pages are the same for everybody; who reads them, and what they have done, comes in afterwards.
 
@@ -11,6 +12,7 @@ const readMarks = (page: Page) => page.locator("#contents + *").getByText(home.c
 
 async function signUp(page: Page, name: string, next: string): Promise<void> {
   await page.goto(`/en/sign-up?next=${next}`);
+  await hydrated(page.locator("main form"));
   await page.getByLabel(account.name, { exact: true }).fill(name);
   await page.getByLabel(account.email, { exact: true }).fill(`${randomUUID()}@example.org`);
   await page.getByLabel(account.password, { exact: true }).fill("tin whistle orbit lamp");
@@ -60,6 +62,7 @@ test("each reader finds their own name and marks, on every page and on the first
   await test.step("and nothing of it is left for the next person", async () => {
     await page.reload();
     await menuOf(page, "Ada").click();
+    await hydrated(page.getByRole("button", { name: site.signOut }));
     await page.getByRole("button", { name: site.signOut }).click();
     await expect(page.getByRole("link", { name: site.signIn })).toBeVisible();
     await expect(readMarks(page)).toHaveCount(0);
@@ -74,7 +77,9 @@ test("a link is followed within the open page, with a page from memory", async (
   await page.evaluate(() => document.documentElement.setAttribute("data-open", ""));
   for (const path of [lesson, "/en/labs/workqueue"]) {
     const answer = page.waitForResponse((response) => response.url().includes(`${path}?_rsc`));
-    await page.locator(`main a[href="${path}"]:visible`).first().click();
+    const link = page.locator(`main a[href="${path}"]:visible`).first();
+    await hydrated(link);
+    await link.click();
     expect((await (await answer).allHeaders()).etag).toMatch(/^W\//);
     await expect(page).toHaveURL(new RegExp(`${path}$`));
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();

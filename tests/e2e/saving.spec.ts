@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessible } from "./axe";
+import { hydrated } from "./hydrated";
 
 const words = messages.en.workspace;
 const account = messages.en.account;
@@ -23,6 +24,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
   const [email, password] = [`saving-${randomUUID()}@example.org`, "tin whistle orbit lamp"];
   await context.addInitScript(plainEditor);
   await page.goto(`/en/sign-up?next=${address}`);
+  await hydrated(page.locator("main form"));
   await page.getByLabel(account.name, { exact: true }).fill("Ada");
   await page.getByLabel(account.email, { exact: true }).fill(email);
   await page.getByLabel(account.password, { exact: true }).fill(password);
@@ -81,6 +83,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
     await context.clearCookies();
     await editor(page).fill("// written after the session ended\n");
     await page.getByRole("alert").getByRole("link", { name: words.save.signIn }).click();
+    await hydrated(page.getByLabel(account.password, { exact: true }));
     await page.getByLabel(account.email, { exact: true }).fill(email);
     await page.getByLabel(account.password, { exact: true }).fill(password);
     await page.getByRole("button", { name: account.signIn.submit, exact: true }).click();

@@ -1,4 +1,5 @@
 import { expect, test } from "@playwright/test";
+import { hydrated } from "./hydrated";
 
 test.describe("languages", () => {
   test("the first visit follows the browser's language", async ({ request }) => {
@@ -22,10 +23,10 @@ test.describe("languages", () => {
     const headings = page.locator("main h2[id]");
     const id = await headings.nth(2).getAttribute("id");
     await headings.nth(2).evaluate((heading) => heading.scrollIntoView());
+    const other = page.getByRole("link", { name: "中文" });
+    await hydrated(other);
     // A click by coordinates would first scroll the page to look for what is under the sticky header.
-    await page
-      .getByRole("link", { name: "中文" })
-      .evaluate((link: HTMLAnchorElement) => link.click());
+    await other.evaluate((link: HTMLAnchorElement) => link.click());
     await expect(page).toHaveURL(new RegExp(`/zh/learn/workqueue#${id}$`));
     await expect(page.locator(`[id="${id}"]`)).toBeInViewport();
   });
@@ -38,6 +39,7 @@ test.describe("theme", () => {
     page,
   }) => {
     await page.goto("/en");
+    await hydrated(page.getByLabel(/^Theme: /));
     await page.getByLabel(/^Theme: /).click();
     await page.getByRole("button", { name: "Dark" }).click();
     await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");

@@ -5,6 +5,7 @@ import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import type { Locale } from "@/lib/i18n/locales";
+import { hydrated } from "./hydrated";
 import { OwnServer } from "./own-server";
 
 // The product in one thin line, in each language, with a restart of the server in the middle.
@@ -51,6 +52,7 @@ for (const locale of ["en", "zh"] as const) {
 
       await test.step("an account takes the guest's work along", async () => {
         await page.goto(`/${locale}/sign-up`);
+        await hydrated(page.locator("main form"));
         await page.getByLabel(words.account.email, { exact: true }).fill("student@example.org");
         await page.getByLabel(words.account.name, { exact: true }).fill("Ada");
         await page
@@ -96,7 +98,9 @@ for (const locale of ["en", "zh"] as const) {
 /** The plain text area, as somebody with a screen reader would set it; Monaco has tests of its own. */
 async function usePlainEditor(page: Page, locale: Locale): Promise<void> {
   await page.goto(`/${locale}/settings`);
-  await page.getByLabel(messages[locale].account.settings.editors.plain).check();
+  const plain = page.getByLabel(messages[locale].account.settings.editors.plain);
+  await hydrated(plain);
+  await plain.check();
   await page.goto(`/${locale}/labs/workqueue`);
   await page.getByRole("textbox").first().waitFor();
 }

@@ -7,6 +7,7 @@ import { labSources } from "@/scripts/check/sources";
 import { messages } from "@/lib/i18n/messages";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import { expectAccessible, expectAccessibleIn, themeOf } from "./axe";
+import { hydrated } from "./hydrated";
 
 const { solution, mutants } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "workqueue"),
@@ -217,6 +218,7 @@ test("from failure to cause and back by keyboard alone, and across the breakpoin
 test("a stored submission shows the run of what failed, once it is asked for", async ({ page }) => {
   const account = messages.en.account;
   await page.goto("/en/sign-up");
+  await hydrated(page.locator("main form"));
   await page.getByLabel(account.name, { exact: true }).fill("Grace");
   await page.getByLabel(account.email, { exact: true }).fill(`viewer-${randomUUID()}@example.org`);
   await page.getByLabel(account.password, { exact: true }).fill("tin whistle orbit lamp");

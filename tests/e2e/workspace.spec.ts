@@ -5,6 +5,7 @@ import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessibleIn, themeOf } from "./axe";
+import { hydrated } from "./hydrated";
 
 const folder = path.join(import.meta.dirname, "..", "..", "labs", "workqueue");
 const mine = lab.files.filter((file) => !file.readonly).map((file) => file.path);
@@ -216,6 +217,7 @@ test("a submission's verdict arrives by itself and is found again; an edit elsew
 }) => {
   const account = messages.en.account;
   await page.goto("/en/sign-up");
+  await hydrated(page.locator("main form"));
   await page.getByLabel(account.name, { exact: true }).fill("Ada");
   await page
     .getByLabel(account.email, { exact: true })
