@@ -17,7 +17,7 @@ export async function formatLab(id: string): Promise<void> {
     const text = readFileSync(filepath, "utf8");
     // The build reports a syntax error, and says where it is.
     const formatted = await prettier.format(text, { ...options, filepath }).catch(() => text);
-    if (formatted !== text) write(filepath, formatted);
+    if (formatted !== text) write(filepath, formatted, "formatted");
   }
 }
 
@@ -45,7 +45,7 @@ export async function measureLabs(ids: readonly string[]): Promise<boolean> {
       solution,
       await engineFor(bundle),
     );
-    if (source !== before) write(path.join(folder, "lab.ts"), source);
+    if (source !== before) write(path.join(folder, "lab.ts"), source, "updated");
     if (problem === undefined) continue;
     console.error(
       `labs/${id}: ${problem}, so its cost was not measured. To see why: npm run grade -- ${id} labs/${id}/solution`,
@@ -55,7 +55,7 @@ export async function measureLabs(ids: readonly string[]): Promise<boolean> {
   return all;
 }
 
-function write(file: string, text: string): void {
+function write(file: string, text: string, what: string): void {
   writeFileSync(file, text);
-  console.log(`${path.relative(root, file)} written`);
+  console.log(`${path.relative(root, file)} ${what}`);
 }

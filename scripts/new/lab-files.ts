@@ -32,7 +32,7 @@ export default defineLab({
   points: 10,
   files: [{ path: "${file}" }],
   buildsOn: [],
-  // \`npm run generate -- ${lab}\` keeps these two right. 0 is enough for a small lab.
+  // \`npm run generate -- ${lab}\` sets these: the first test, and the solution's cost in computation.
   startsAt: "basics.repeats",
   referenceFuel: 0,
 });

@@ -14,7 +14,7 @@ export function lessonFiles(
     "en.mdx": `${head(title.en, `${toWrite.en} What the page is about, in one or two sentences.`, `${toWrite.en} What the reader can do afterwards`)}
 ${toWrite.en} Begin with something that the reader has seen go wrong.
 
-## The first idea {#first-idea}
+## ${toWrite.en} The first idea {#first-idea}
 
 ${toWrite.en} Say it, then show it.
 
@@ -25,7 +25,7 @@ ${toWrite.en} Say it, then show it.
     "zh.mdx": `${head(title.zh, `${toWrite.zh}用一两句话说清这一课讲什么。`, `${toWrite.zh}读完以后能做到什么`, stamps)}
 ${toWrite.zh}从读者见过的一次故障讲起。
 
-## 第一个要点 {#first-idea}
+## ${toWrite.zh}第一个要点 {#first-idea}
 
 ${toWrite.zh}先说清楚，再演示。
 
