@@ -7,8 +7,9 @@ const password = "quartz lantern biscuit meadow";
 
 test("an account, from its first to its last minute", async ({ page }) => {
   const email = `reader-${randomUUID()}@example.org`;
-  await page.goto("/en/sign-up");
-  await hydrated(page.locator("main form"));
+  // Sent before the scripts have come, the form would load the page again and lose what was typed.
+  const html = await (await page.goto("/en/sign-up"))?.text();
+  expect(html).toMatch(/<button disabled="" type="submit"[^>]*>Create account/);
   await page.getByLabel("Name").fill("Ada");
   await page.getByLabel("E-mail").fill(email);
   await page.getByLabel("Password").fill("password12");

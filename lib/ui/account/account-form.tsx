@@ -4,6 +4,7 @@ import { useEffect, useRef, type ReactNode } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { Button } from "../primitives/button";
 import { Notice } from "../primitives/notice";
+import { useHydrated } from "../primitives/use-hydrated";
 import styles from "./account.module.css";
 import { useForm, type Outcome } from "./use-form";
 import { refusal } from "./words";
@@ -29,6 +30,7 @@ export function AccountForm({
   children,
 }: AccountFormProps) {
   const { state, busy, onSubmit } = useForm(submit);
+  const hydrated = useHydrated();
   const form = useRef<HTMLFormElement>(null);
   const problem = refusal(state, locale);
   useEffect(() => {
@@ -44,7 +46,7 @@ export function AccountForm({
       )}
       {children((field) => (problem?.field === field ? problem.words : undefined))}
       <div className={styles.actions}>
-        <Button type="submit" kind={kind} busy={busy}>
+        <Button type="submit" kind={kind} busy={busy} disabled={!hydrated}>
           {submitLabel}
         </Button>
         <span role="status" className={styles.done}>

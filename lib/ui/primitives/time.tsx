@@ -1,8 +1,6 @@
 "use client";
 
-import { useSyncExternalStore } from "react";
-
-const never = () => () => undefined;
+import { useHydrated } from "./use-hydrated";
 
 /** A moment by the reader's own clock. The server does not know their zone: what it writes says UTC, until the page has come alive. */
 export function Time({
@@ -15,11 +13,7 @@ export function Time({
   language: string;
   className?: string;
 }) {
-  const here = useSyncExternalStore(
-    never,
-    () => true,
-    () => false,
-  );
+  const here = useHydrated();
   const format = new Intl.DateTimeFormat(language, {
     dateStyle: "medium",
     timeStyle: "short",

@@ -8,7 +8,8 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import progress from "@/lib/ui/progress/progress.module.css";
 import styles from "./code.module.css";
 import { Input } from "./fields.client";
-import { ActionForm, type ActionFormProps, useHydrated } from "./forms.client";
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
+import { ActionForm, type ActionFormProps } from "./forms.client";
 
 /** A file of nothing but line breaks must not become 200,000 elements. The rest shares the last row. */
 const maxRows = 3000;

@@ -3,7 +3,7 @@
 import { type ComponentProps, useId } from "react";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
 import field from "@/lib/ui/primitives/field.module.css";
-import { useHydrated } from "./forms.client";
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 
 type InputProps = ComponentProps<typeof TextInput> & {
   name: string;

@@ -1,7 +1,7 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { type FormEvent, type ReactNode, useState, useSyncExternalStore } from "react";
+import { type FormEvent, type ReactNode, useState } from "react";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-forms";
@@ -11,16 +11,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import type { ButtonLook } from "@/lib/ui/primitives/button-class";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
-
-const never = () => () => undefined;
-
-/** False until the page's script runs. Controls that need it stay disabled, so no click is lost. */
-export const useHydrated = () =>
-  useSyncExternalStore(
-    never,
-    () => true,
-    () => false,
-  );
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 
 export async function send<T>(
   locale: Locale,

@@ -14,7 +14,8 @@ import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
 import { Choice } from "../../_parts/fields.client";
-import { send, useHydrated } from "../../_parts/forms.client";
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
+import { send } from "../../_parts/forms.client";
 
 const maxBytes = 2_000_000;
 const marks = { add: "passed", update: "open", none: "planned", skip: "warning" } as const;
