@@ -36,8 +36,8 @@ export const opening: Opening = {
     {
       test: "missing.surplus",
       task: {
-        en: "That works: the loop creates the missing pod. Now the opposite case, too many pods. Then `missing` must be 0, not negative, and `extra` lists the pods to delete. Any of them will do.",
-        zh: "成功了，循环会补上缺少的 Pod。再看相反的情况：Pod 太多。这时 `missing` 应当是 0，不能是负数；`extra` 列出要删除的 Pod，删哪几个都行。",
+        en: "That works: the loop creates the missing pod. Now the opposite case, too many pods. Then `missing` (line 6) must be 0, not negative, and `extra` (line 8) lists the pods to delete. Any of them will do.",
+        zh: "成功了，循环会补上缺少的 Pod。再看相反的情况：Pod 太多。这时第 6 行的 `missing` 应当是 0，不能是负数；第 8 行的 `extra` 列出要删除的 Pod，删哪几个都行。",
       },
       hint: {
         en: "`Math.max(n, 0)` is never negative. `actual.slice(desired)` returns the names after the first `desired`.",

@@ -9,5 +9,10 @@ interface Said {
 
 /** Why a run stopped, in the reader's language: the grader's explanation, or else what the compiler or the engine said. */
 export function stopMessage({ explanation, message = "" }: Said, locale: Locale): string {
-  return explanation?.[locale] ?? engineMessage(parserMessage(message, locale), locale);
+  // Explanations mark code with backticks, but are shown as plain text.
+  const code = locale === "zh" ? / ?`([^`]+)` ?/g : /`([^`]+)`/g;
+  return (
+    explanation?.[locale].replace(code, "“$1”") ??
+    engineMessage(parserMessage(message, locale), locale)
+  );
 }

@@ -57,6 +57,8 @@ export class ControllerProcess {
   readonly #handled = new Map<Event, number>();
   #shown: { readonly pass: Pass; readonly time: number } | undefined;
   #lost: string[] = [];
+  /** Whether `onEvent` is running, for the first event in the mail. */
+  #isHandling = false;
   #wake = () => {};
 
   constructor(capabilities: Capabilities, options: ControllerOptions) {
@@ -94,10 +96,13 @@ export class ControllerProcess {
 
   show(): Json {
     const last = this.#shown?.pass;
+    const waiting = this.#mail.map(nameOfEvent);
+    const handling = this.#isHandling ? waiting.shift() : undefined;
     return {
-      "waiting for onEvent": this.#mail.map(nameOfEvent),
+      ...(handling && { "now handling": handling }),
+      "waiting for onEvent": waiting,
       ...(this.#lost.length > 0 && { "lost on the way": this.#lost }),
-      ...(last && { calls: this.passes.length, "last call": { ...last } }),
+      ...(last && { calls: this.passes.length, "last call": shown(last) }),
     };
   }
 
@@ -136,12 +141,14 @@ export class ControllerProcess {
   async #handle(event: Event): Promise<boolean> {
     const before = this.#options.writes().length;
     let error: string | undefined;
+    this.#isHandling = true;
     try {
       await this.#options.controller.onEvent(this.api, event);
     } catch (thrown) {
       if (!(thrown instanceof StatusError)) throw thrown;
       error = `${thrown.status.code ?? 0} ${thrown.message}`;
     }
+    this.#isHandling = false;
     const delivery = (this.#handled.get(event) ?? 0) + 1;
     if (error === undefined) this.#handled.set(event, delivery);
     const pass = {
@@ -161,6 +168,11 @@ export class ControllerProcess {
 
 type PodClient = ReturnType<RemoteApi["client"]["pods"]>;
 type ReplicaSetClient = ReturnType<RemoteApi["client"]["replicaSets"]>;
+
+/** Only a repeated delivery is worth a mention. */
+function shown({ delivery, ...pass }: Pass): Json {
+  return { ...pass, ...(delivery > 1 && { delivery }) };
+}
 
 /** `DELETED web-b` */
 function nameOfEvent({ type, object }: Event): string {

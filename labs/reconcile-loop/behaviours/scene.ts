@@ -25,6 +25,7 @@ export class Scene {
   readonly world: World;
   readonly #t: Context;
   readonly #process: ProcessHandle<ControllerProcess>;
+  readonly #gotReady: string[] = [];
 
   constructor(
     t: Context,
@@ -131,6 +132,7 @@ export class Scene {
     const ready = { type: "Ready", status: "True" };
     const status = { phase: "Running", conditions: [ready] };
     await this.world.client.pods().patch(name, merge, { status }, {}, "status");
+    this.#gotReady.push(name);
     this.world.show();
   }
 
@@ -149,21 +151,25 @@ export class Scene {
   }
 
   #show(showsReadiness: boolean): Json {
+    const pods = this.world
+      .objects<Pod>("pods")
+      .filter(({ metadata }) => metadata?.labels?.app === "web");
+    const deleted = this.#gotReady.filter(
+      (name) => !pods.some((pod) => pod.metadata?.name === name),
+    );
     return {
+      ...(deleted.length > 0 && { deleted }),
       desired: this.replicaSet?.spec?.replicas ?? null,
       "status.replicas": this.replicaSet?.status?.replicas ?? null,
-      pods: this.world
-        .objects<Pod>("pods")
-        .filter(({ metadata }) => metadata?.labels?.app === "web")
-        .map(({ metadata, status }) => ({
-          name: metadata?.name ?? "",
-          ending: metadata?.deletionTimestamp !== undefined,
-          ...(showsReadiness && {
-            ready: (status?.conditions ?? []).some(
-              (one) => one.type === "Ready" && one.status === "True",
-            ),
-          }),
-        })),
+      pods: pods.map(({ metadata, status }) => ({
+        name: metadata?.name ?? "",
+        ending: metadata?.deletionTimestamp !== undefined,
+        ...(showsReadiness && {
+          ready: (status?.conditions ?? []).some(
+            (one) => one.type === "Ready" && one.status === "True",
+          ),
+        }),
+      })),
     };
   }
 }

@@ -9,6 +9,7 @@ export interface Call {
 }
 
 export interface ControllerState {
+  readonly "now handling"?: string;
   readonly "waiting for onEvent"?: readonly string[];
   readonly "lost on the way"?: readonly string[];
   readonly calls?: number;
@@ -22,6 +23,8 @@ export interface Cluster {
     readonly ending: boolean;
     readonly ready?: boolean;
   }[];
+  /** Ready pods that are gone. */
+  readonly deleted?: readonly string[];
 }
 
 /** What behaviours/scene.ts puts into the API server's state. */
@@ -29,7 +32,9 @@ export function clusterOf(state: Json | undefined): Cluster | undefined {
   const { shows } = (state ?? {}) as {
     readonly shows?: { desired: number | null } & Omit<Cluster, "desired">;
   };
-  return shows?.pods && { desired: shows.desired ?? 0, pods: shows.pods };
+  return (
+    shows?.pods && { desired: shows.desired ?? 0, pods: shows.pods, deleted: shows.deleted ?? [] }
+  );
 }
 
 export function controllerOf(state: Json | undefined): ControllerState {
@@ -66,10 +71,25 @@ export function callsOf({ events }: Trace): EndedCall[] {
       calls.push({ ...now["last call"], index, from: began ?? time, to: time, surplus });
       began = undefined;
     }
-    if (now["waiting for onEvent"]?.length) began ??= time;
+    if (now["now handling"] || now["waiting for onEvent"]?.length) began ??= time;
     before = now;
   });
   return calls;
+}
+
+/** The call that was still running when the run ended, and since when. */
+export function openCall(trace: Trace): { event: string; from: number } | undefined {
+  let open: ReturnType<typeof openCall>;
+  let calls: number | undefined;
+  for (const { kind, process, detail, time } of trace.events) {
+    if (kind !== "state" || process !== "controller") continue;
+    const now = controllerOf(detail);
+    const event = now["now handling"];
+    if (event === undefined) open = undefined;
+    else if (!open || now.calls !== calls) open = { event, from: time };
+    calls = now.calls;
+  }
+  return open;
 }
 
 /** The limit of stage 7. */

@@ -42,3 +42,15 @@ it("opens a run with a repeated event at the call that made one pod too many, an
     [4, 6, `${event} #3`],
   ]);
 });
+
+it("shows the call that is still running when a run ends", () => {
+  const trace = traceOf(
+    ["controller"],
+    [
+      [1, "controller", "state", -1, { "now handling": event, "waiting for onEvent": [] }],
+      [2, "controller", "state", -1, { "now handling": event, "waiting for onEvent": [event] }],
+    ],
+  );
+  expect(tell(modelOf(trace), 0, "en", lens)).toBe(`Your controller is handling ${event}`);
+  expect(lens.spans?.(trace, "en")).toMatchObject([{ from: 1, to: Infinity, label: event }]);
+});

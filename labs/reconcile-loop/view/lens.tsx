@@ -3,7 +3,7 @@ import type { Json, Trace } from "@/lib/sim";
 import type { Pod } from "@reconcile/api";
 import { frameLabel } from "@/labs/world/view/words";
 import type { LaneSpan, PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
-import { callsOf, clusterOf, wrongCall } from "./calls";
+import { callsOf, clusterOf, openCall, wrongCall } from "./calls";
 import { Pods } from "./pods";
 import { tellState } from "./sentences";
 import { translations, podsWords } from "./words";
@@ -21,15 +21,21 @@ function Picture({ moment, locale }: PictureProps) {
 
 /** Each call of `onEvent` that took time, with its event: a repeated event has only one arrow, but a call for each delivery. */
 function spans(trace: Trace): LaneSpan[] {
-  return callsOf(trace)
+  const open = openCall(trace);
+  const ended = callsOf(trace)
     .filter(({ from, to }) => to > from)
-    .map(({ from, to, event, delivery = 1 }) => ({
+    .map(({ from, to, event, delivery = 1 }): LaneSpan => ({
       process: "controller",
       from,
       to,
       label: delivery > 1 ? `${event} #${delivery}` : event,
       tone: delivery > 1 ? "warn" : "muted",
     }));
+  if (!open) return ended;
+  return [
+    ...ended,
+    { process: "controller", from: open.from, to: Infinity, label: open.event, tone: "muted" },
+  ];
 }
 
 /** `DELETE web-a`, `GET pods`, `DELETED web-a`: short enough for an arrow. Namespace, version and the object's other fields say nothing here. */
@@ -53,6 +59,7 @@ const lens: TraceLens = {
   state: tellState,
   focus: wrongCall,
   spans,
+  spansLegend: { en: "onEvent is handling this event", zh: "onEvent 正在处理这个事件" },
   translations,
   Picture,
   inlinePicture: true,

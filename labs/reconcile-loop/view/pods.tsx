@@ -8,6 +8,7 @@ export interface PodsWords {
   readonly missing: string;
   readonly ending: string;
   readonly notReady: string;
+  readonly deleted: string;
 }
 
 export interface PodsProps {
@@ -18,6 +19,8 @@ export interface PodsProps {
     readonly ending?: boolean;
     readonly ready?: boolean;
   }[];
+  /** Pods that should have stayed. They are drawn, but not counted. */
+  readonly deleted?: readonly string[];
   /** `small` shrinks to fit a narrow column; `dense` also hides the names. */
   readonly size?: "small" | "dense";
   /** What stands behind the desired pods. */
@@ -27,7 +30,15 @@ export interface PodsProps {
 }
 
 /** Desired pods above the actual ones, so that a gap shows where one is missing. */
-export function Pods({ words, desired, pods, size, controls, pod = (name) => name }: PodsProps) {
+export function Pods({
+  words,
+  desired,
+  pods,
+  deleted = [],
+  size,
+  controls,
+  pod = (name) => name,
+}: PodsProps) {
   const staying = pods.filter(({ ending }) => ending !== true).length;
   const nameLength = Math.max(5, ...pods.map(({ name }) => name.length));
   return (
@@ -54,6 +65,12 @@ export function Pods({ words, desired, pods, size, controls, pod = (name) => nam
             {pod(name)}
             {ending && <small>{words.ending}</small>}
             {ready === false && <small>{words.notReady}</small>}
+          </li>
+        ))}
+        {deleted.map((name) => (
+          <li key={name} className={styles.pod} data-deleted>
+            <s>{name}</s>
+            <small>{words.deleted}</small>
           </li>
         ))}
         {places(desired - staying).map((place) => (

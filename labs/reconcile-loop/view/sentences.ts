@@ -19,6 +19,7 @@ const en = {
   deleted: (count: number) => `deleted ${pods(count)}`,
   updated: (count: number) => `sent ${count === 1 ? "an update" : `${count} updates`}`,
   lost: (events: string) => `Your controller never got ${events}`,
+  handling: (event: string) => `Your controller is handling ${event}`,
   waiting: (events: string) => `Your controller still has to handle ${events}`,
   idle: "Your controller is waiting for events",
 };
@@ -35,6 +36,7 @@ const zh: typeof en = {
   deleted: (count) => `删除了 ${count} 个 Pod`,
   updated: (count) => `发出了 ${count} 次更新`,
   lost: (events) => `事件 ${events} 在途中丢失，控制器没有收到`,
+  handling: (event) => `你的控制器正在处理 ${event}`,
   waiting: (events) => `你的控制器还要处理 ${events}`,
   idle: "你的控制器正在等待事件",
 };
@@ -66,6 +68,9 @@ export function tellState(
     return tellCall(call, locale) + (lost.length > 0 ? say.stop + say.lost(list(lost)) : "");
   const newlyLost = lost.slice(then["lost on the way"]?.length ?? 0);
   if (newlyLost.length > 0) return say.lost(list(newlyLost));
+  const handling = now["now handling"];
+  if (handling && (waiting.length === 0 || handling !== then["now handling"]))
+    return say.handling(handling);
   return waiting.length > 0 ? say.waiting(list(waiting)) : say.idle;
 }
 

@@ -9,12 +9,27 @@ export const podsWords: Readonly<Record<Locale, PodsWords>> = {
     missing: "missing",
     ending: "ending",
     notReady: "not ready",
+    deleted: "deleted",
   },
-  zh: { desired: "期望", actual: "实际", missing: "缺少", ending: "终止中", notReady: "未就绪" },
+  zh: {
+    desired: "期望",
+    actual: "实际",
+    missing: "缺少",
+    ending: "终止中",
+    notReady: "未就绪",
+    deleted: "被误删",
+  },
 };
 
 /** The two processes, the fields of their states, and the invariants. */
 export const translations = {
+  en: {
+    deleted: "deleted while ready",
+    "waiting for onEvent": "next in line",
+    calls: "finished calls",
+    "last call": "last finished call",
+    delivery: "times delivered",
+  },
   zh: {
     apiserver: "API Server",
     controller: "控制器",
@@ -26,10 +41,12 @@ export const translations = {
     name: "名称",
     ending: "终止中",
     ready: "就绪",
-    "waiting for onEvent": "待处理的事件",
+    deleted: "被误删的就绪 Pod",
+    "now handling": "正在处理",
+    "waiting for onEvent": "排队中的事件",
     "lost on the way": "途中丢失的事件",
-    "last call": "上次调用",
-    calls: "调用次数",
+    "last call": "上一次完成的调用",
+    calls: "已完成的调用",
     event: "事件",
     delivery: "第几次送达",
     writes: "写入",

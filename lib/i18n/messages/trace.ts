@@ -33,10 +33,10 @@ export const en = {
   },
   zoom: { label: "Zoom", in: "Closer", out: "Farther", fit: "All of it" },
   scale: {
-    label: "Distances are",
-    time: "Times",
-    order: "Order",
-    help: "Times: distances are durations. Order: every event has room, and silences are shortened.",
+    label: "Spacing of events",
+    time: "Spaced by time",
+    order: "Evenly spaced",
+    help: "Evenly spaced: every event has room, and long waits are shortened. Spaced by time: distances show how long things took.",
   },
   filter: {
     button: "Filter",
@@ -121,6 +121,7 @@ export const en = {
     title: "How to read it",
     marks: "Marks in this run",
     message: "message",
+    span: "what the process is doing",
     sent: "a message, from sending to delivery",
     lost: "lost on the way",
     copy: "a copy made by the network",
@@ -272,9 +273,9 @@ export const zh: typeof en = {
   zoom: { label: "缩放", in: "放大", out: "缩小", fit: "显示全部" },
   scale: {
     label: "横轴间距",
-    time: "按时间",
-    order: "按顺序",
-    help: "按时间：间距就是时长。按顺序：每个事件都有位置，较长的空闲会缩短。",
+    time: "按时间排开",
+    order: "均匀排开",
+    help: "均匀排开：每个事件都有位置，较长的空闲会缩短。按时间排开：间距就是时长。",
   },
   filter: {
     button: "筛选",
@@ -359,6 +360,7 @@ export const zh: typeof en = {
     title: "图例",
     marks: "这次运行中的标记",
     message: "消息",
+    span: "进程当时的状态",
     sent: "一条消息，从发送到送达",
     lost: "途中丢失",
     copy: "网络复制的一份",

@@ -127,7 +127,7 @@ export const en = {
     },
     guestTitle: "To have it recorded, you need an account",
     guest:
-      "Submit has the server grade the whole lab and record your pass. To check your work, use Run: like everything else, it needs no account. If you sign up, the code in this browser comes along.",
+      "Submit has the server grade the whole lab and record your pass. Run needs no account, and your code and finished stages are saved in this browser without submitting. If you sign up, they come along.",
     signUp: "Create an account",
     signIn: "Sign in",
     notNow: "Not now",
@@ -278,7 +278,7 @@ export const zh: typeof en = {
     },
     guestTitle: "登录后才能记录成绩",
     guest:
-      "“提交”是让服务器评测整个实验并记录成绩。只想检查代码的话，点“运行”就行，它和其余功能一样不需要账号。注册之后，这个浏览器里的代码会一并带过去。",
+      "“提交”是让服务器评测整个实验并记录成绩。“运行”不需要账号；即使不提交，代码和已完成的阶段也会保存在这个浏览器里，注册后一并带过去。",
     signUp: "注册账号",
     signIn: "登录",
     notNow: "暂时不用",

@@ -49,6 +49,8 @@ export interface PictureProps {
 export interface TraceLens {
   /** Shaded stretches of lanes, e.g. "leader, term 3". Called once for a trace. */
   spans?(trace: Trace, locale: Locale): readonly LaneSpan[];
+  /** What those stretches are, for the legend. */
+  readonly spansLegend?: Readonly<Record<Locale, string>>;
   /** A short word on an arrow, e.g. "RequestVote 3". */
   message?(message: Json, locale: Locale): string;
   /** A process's new state as a sentence without its full stop. Where it is undefined, the state's fields are listed. */

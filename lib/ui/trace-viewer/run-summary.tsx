@@ -113,7 +113,7 @@ export function RunSummary({
             compact
             onKey={keysOf(model, run, player, zoomOf(run, run.width), focus)}
           />
-          <Marks trace={trace} locale={locale} />
+          <Marks trace={trace} locale={locale} lens={lens} />
           {buttons}
           <EventCard {...card} />
           <Announcer model={model} at={run.at} quiet={player.playing} locale={locale} lens={lens} />

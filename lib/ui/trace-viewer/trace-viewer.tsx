@@ -171,7 +171,7 @@ export function TraceViewer({
         />
       )}
       <Overview model={model} run={run} focus={focusIsEnd ? undefined : focus} />
-      <Marks trace={trace} locale={locale} />
+      <Marks trace={trace} locale={locale} lens={lens} />
       {trace.truncated && <p className={styles.note}>{words.truncated}</p>}
       <div className={styles.below} data-pictured={lens?.Picture !== undefined}>
         <EventCard {...card} />

@@ -3,7 +3,8 @@ import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import { punctuation } from "@/lib/i18n/punctuation";
-import type { LaneSpan, TraceLens } from "../lens";
+import type { TraceLens } from "../lens";
+import { spansOf } from "../model/spans";
 import type { TraceModel } from "../model/trace-model";
 import { field } from "../model/fields";
 import type { RunView } from "../use-run-view";
@@ -92,7 +93,7 @@ export function Lanes({
   const plotWidth = plan === undefined ? 0 : plan.width - plan.left;
   useEffect(() => setWidth(plotWidth), [setWidth, plotWidth]);
 
-  const spans = useMemo(() => spansOf(model, lens, locale), [model, lens, locale]);
+  const spans = useMemo(() => spansOf(model.trace, lens, locale), [model, lens, locale]);
   const wordOf = useCallback(
     (send: number) => messageWord(field(model.trace.events[send]!.detail, "message"), locale, lens),
     [model, locale, lens],
@@ -245,17 +246,4 @@ function nameWidth(names: readonly LaneName[], palette: Palette, unit: number): 
       return ctx.measureText(name.text).width;
     }),
   );
-}
-
-/** A lens reads what a student's code has said; one that stumbles shades nothing. */
-function spansOf(
-  model: TraceModel,
-  lens: TraceLens | undefined,
-  locale: Locale,
-): readonly LaneSpan[] {
-  try {
-    return lens?.spans?.(model.trace, locale) ?? [];
-  } catch {
-    return [];
-  }
 }

@@ -3,19 +3,25 @@ import type { Scene } from "./scene";
 
 type Context = CanvasRenderingContext2D;
 
-/** A message as it is drawn: from its sender's lane to where it ends. */
-export interface Line {
-  readonly arrow: number;
+interface Segment {
   readonly x0: number;
   readonly y0: number;
   readonly x1: number;
   readonly y1: number;
 }
 
-interface Place {
-  readonly x: number;
-  readonly y: number;
+/** A message as it is drawn: from its sender's lane to where it ends. */
+export interface Line extends Segment {
+  readonly arrow: number;
+}
+
+/** A row of a label, as the line through the middle of its letters. */
+interface Row extends Segment {
+  readonly text: string;
+  readonly side: Side;
   readonly width: number;
+  /** Where it begins, in pixels along the arrow from the arrow's middle. */
+  readonly start: number;
 }
 
 /** Above an arrow, or below it. */
@@ -28,6 +34,7 @@ const fewestLetters = 3;
 const narrowest = 0.85;
 /** Pixels from an arrow to the middle of its label's letters. */
 const aside = 7;
+const letterHeight = 10;
 
 /** What the messages say, along their arrows, where there is room. */
 export function paintLabels(ctx: Context, scene: Scene, lines: readonly Line[]): void {
@@ -39,7 +46,7 @@ export function paintLabels(ctx: Context, scene: Scene, lines: readonly Line[]):
   ctx.lineJoin = "round";
   ctx.strokeStyle = palette.of["surface-1"];
   ctx.fillStyle = palette.of["fig-message"];
-  const placed: Place[] = [];
+  const placed: Row[] = [];
   for (const line of lines) {
     const send = model.arrows.from[line.arrow]!;
     const isToCome = horizon !== undefined && scene.scale.at[send]! > horizon;
@@ -55,43 +62,48 @@ function paintLabel(
   line: Line,
   label: string,
   lines: readonly Line[],
-  placed: Place[],
+  placed: Row[],
 ): void {
   const { x0, y0, x1, y1 } = line;
   const angle = Math.atan2(y1 - y0, x1 - x0);
   const room = Math.hypot(x1 - x0, y1 - y0) - 12 * plan.unit;
   const middle = { x: (x0 + x1) / 2, y: (y0 + y1) / 2 };
   const offset = aside * plan.unit;
-  const spot = (side: Side) => ({
-    x: middle.x - side * offset * Math.sin(angle),
-    y: middle.y + side * offset * Math.cos(angle),
-  });
-  const free = ([-1, 1] as const).filter((side) =>
-    lines.every((other) => other === line || distance(spot(side), other) > offset),
-  );
-  const rows = labelRows(ctx, label, room, free.length === 2).map((text, index) => ({
-    text,
-    side: free[index] ?? -1,
-    width: Math.min(ctx.measureText(text).width, room),
-  }));
-  const [first] = rows;
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const row = (text: string, side: Side, slide: number): Row => {
+    const width = Math.min(ctx.measureText(text).width, room);
+    const start = (slide * (room - width) - width) / 2;
+    const x = middle.x + start * cos - side * offset * sin;
+    const y = middle.y + start * sin + side * offset * cos;
+    return { text, side, width, start, x0: x, y0: y, x1: x + width * cos, y1: y + width * sin };
+  };
+  const [first, second] = labelRows(ctx, label, room, true);
   if (first === undefined) return;
-  const width = Math.max(...rows.map((row) => row.width));
-  const place = { ...spot(first.side), width };
-  const half = (width / 2) * Math.cos(angle) + offset;
-  const isCut = middle.x - half < plan.left || middle.x + half > plan.width;
-  const isTaken = placed.some(
-    (other) =>
-      Math.hypot(other.x - place.x, other.y - place.y) < Math.max(16, (width + other.width) * 0.35),
+  const choices = [
+    ...(second === undefined ? [] : [[row(first, -1, 0), row(second, 1, 0)]]),
+    ...[0, -1, 1].flatMap((slide) => [[row(first, -1, slide)], [row(first, 1, slide)]]),
+  ].filter((rows) =>
+    rows.every(
+      (each) =>
+        each.x0 - offset >= plan.left &&
+        each.x1 + offset <= plan.width &&
+        placed.every((other) => gap(each, other) >= letterHeight * plan.unit),
+    ),
   );
-  if (isCut || isTaken) return;
-  placed.push(place);
+  const isClear = (each: Row) =>
+    lines.every((other) => other === line || gap(each, other) >= (letterHeight / 2) * plan.unit);
+  // A label may cover an arrow if it has to, but never another label.
+  const rows =
+    choices.find((choice) => choice.every(isClear)) ??
+    choices.find((choice) => choice.length === 1);
+  if (rows === undefined) return;
+  placed.push(...rows);
   ctx.save();
   ctx.translate(middle.x, middle.y);
   ctx.rotate(angle);
-  for (const { text, side, width } of rows) {
-    ctx.strokeText(text, -width / 2, side * offset, width);
-    ctx.fillText(text, -width / 2, side * offset, width);
+  for (const { text, side, width, start } of rows) {
+    ctx.strokeText(text, start, side * offset, width);
+    ctx.fillText(text, start, side * offset, width);
   }
   ctx.restore();
 }
@@ -113,7 +125,24 @@ export function labelRows(
   return cut.length < fewestLetters ? [] : [cut];
 }
 
-function distance({ x, y }: { x: number; y: number }, { x0, y0, x1, y1 }: Line): number {
+/** The shortest distance between two segments; 0 where they cross. */
+export function gap(a: Segment, b: Segment): number {
+  if (straddles(a, b) && straddles(b, a)) return 0;
+  return Math.min(
+    distance(a.x0, a.y0, b),
+    distance(a.x1, a.y1, b),
+    distance(b.x0, b.y0, a),
+    distance(b.x1, b.y1, a),
+  );
+}
+
+/** Whether the ends of `a` lie on different sides of the line through `b`. */
+function straddles(a: Segment, b: Segment): boolean {
+  const side = (x: number, y: number) => (b.x1 - b.x0) * (y - b.y0) - (b.y1 - b.y0) * (x - b.x0);
+  return side(a.x0, a.y0) * side(a.x1, a.y1) < 0;
+}
+
+function distance(x: number, y: number, { x0, y0, x1, y1 }: Segment): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const along = ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1);
   const share = Math.max(0, Math.min(along, 1));

@@ -5,7 +5,7 @@ import { faultLabel } from "../words/tell-fault";
 import { ms } from "../words/format";
 import { fitLines, fitText } from "./fit-text";
 import { type Palette, toneColours } from "./palette";
-import { laneY, trackY, xOf } from "./plan";
+import { laneY, tallLane, trackY, xOf } from "./plan";
 import { eventsInView, type Scene, x, y } from "./scene";
 
 type Context = CanvasRenderingContext2D;
@@ -117,6 +117,9 @@ function paintSpans(ctx: Context, scene: Scene): void {
   const limit = horizon ?? Infinity;
   ctx.font = `500 ${11 * plan.unit}px ${palette.sans}`;
   ctx.textBaseline = "top";
+  // Arrows reach the lowest process from above, so its words go below its line where they fit.
+  const lowest = model.lanes.findLastIndex((name, lane) => name !== "" && plan.rows[lane]! >= 0);
+  const isTall = plan.laneHeight >= tallLane * plan.unit;
   for (const span of scene.spans) {
     const lane = model.lanes.indexOf(span.process);
     const middle = lane < 0 ? NaN : laneY(plan, lane, scene.scroll);
@@ -141,7 +144,8 @@ function paintSpans(ctx: Context, scene: Scene): void {
     const room = Math.min(right, plan.width) - text - 4;
     if (room > 18) {
       ctx.fillStyle = palette.of["ink-2"];
-      ctx.fillText(fitText(ctx, span.label, room), text, top + 3 * plan.unit);
+      const down = isTall && lane === lowest ? tall - 13 * plan.unit : 3 * plan.unit;
+      ctx.fillText(fitText(ctx, span.label, room), text, top + down);
     }
   }
 }

@@ -33,6 +33,8 @@ export interface PlanInput {
 
 /** So many lanes fit a compact viewer at their full height, which gives the arrows' words more room. */
 const fewLanes = 3;
+/** The height of so few lanes in a full viewer. It leaves room for words below the marks of states. */
+export const tallLane = 72;
 const mostTrackRows = 4;
 
 export function planOf(
@@ -45,7 +47,7 @@ export function planOf(
   const head = axis + trackRows * trackRow + (trackRows > 0 ? 4 : 0);
   const omitted = compact && onlyStages(model) ? "" : undefined;
   const lanes = model.lanes.filter((name) => name !== omitted).length;
-  const laneHeight = (compact && lanes > fewLanes ? 44 : 54) * unit;
+  const laneHeight = (lanes > fewLanes ? (compact ? 44 : 54) : compact ? 54 : tallLane) * unit;
   let row = 0;
   const rows = model.lanes.map((name) => (hidden.has(name) || name === omitted ? -1 : row++));
   return {

@@ -2,14 +2,26 @@ import { useMemo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import type { Trace } from "@/lib/sim";
+import { toneColours } from "../canvas/palette";
+import type { TraceLens } from "../lens";
 import { kinds } from "../model/kinds";
+import { spansOf } from "../model/spans";
 import { Glyph } from "./glyph";
 import styles from "./help.module.css";
 
 /** The marks that this run has, each with its name. */
-export function Marks({ trace, locale }: { readonly trace: Trace; readonly locale: Locale }) {
+export function Marks({
+  trace,
+  locale,
+  lens,
+}: {
+  readonly trace: Trace;
+  readonly locale: Locale;
+  readonly lens?: TraceLens | undefined;
+}) {
   const words = traceWords[locale];
   const present = useMemo(() => new Set(trace.events.map(({ kind }) => kind)), [trace]);
+  const tone = useMemo(() => spansOf(trace, lens, locale)[0]?.tone, [trace, lens, locale]);
   return (
     <ul className={styles.marks} aria-label={words.legend.marks}>
       {present.has("send") && <Line words={words.legend.message} path="M0 8 H26" tip />}
@@ -20,6 +32,19 @@ export function Marks({ trace, locale }: { readonly trace: Trace; readonly local
             <Glyph kind={kind} /> {words.kinds[kind]}
           </li>
         ))}
+      {tone && (
+        <li>
+          <span
+            className={styles.spanSwatch}
+            style={{
+              background: `var(--${toneColours[tone][0]})`,
+              borderColor: `var(--${toneColours[tone][1]})`,
+            }}
+            aria-hidden
+          />{" "}
+          {lens?.spansLegend?.[locale] ?? words.legend.span}
+        </li>
+      )}
     </ul>
   );
 }

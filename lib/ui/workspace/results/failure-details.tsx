@@ -77,20 +77,24 @@ export function FailureDetails({
       />
       {/* Without simulated time, these two say nothing to a student. */}
       {result.virtualMs > 0 && (
-        <dl className={styles.facts}>
-          <div>
-            <dt>{t("virtualTime")}</dt>
-            <dd>{t("ms", { ms: result.virtualMs })}</dd>
-          </div>
-          {seed !== undefined && (
+        <details className={styles.frames}>
+          <summary>{t("simulation")}</summary>
+          <p className={styles.quiet}>{t("simulationHelp")}</p>
+          <dl className={styles.facts}>
             <div>
-              <dt>{t("seed")}</dt>
-              <dd>
-                <code>{seed}</code>
-              </dd>
+              <dt>{t("virtualTime")}</dt>
+              <dd>{t("ms", { ms: result.virtualMs })}</dd>
             </div>
-          )}
-        </dl>
+            {seed !== undefined && (
+              <div>
+                <dt>{t("seed")}</dt>
+                <dd>
+                  <code>{seed}</code>
+                </dd>
+              </div>
+            )}
+          </dl>
+        </details>
       )}
     </>
   );

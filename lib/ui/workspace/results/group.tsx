@@ -23,12 +23,17 @@ export function Group({
   const status = useTranslations("grading.status");
   const { lab, say } = useWorkspace();
   const total = group.tests.length;
+  const isKept = group.isKept && !onServer;
   return (
     <details className={styles.group} data-state={group.state} open={group.state === "at-work"}>
       <summary className={styles.groupHead}>
-        {group.state === "done" && <Icon of={CircleCheck} size={16} className={styles.tick} />}
+        {(group.state === "done" || isKept) && (
+          <Icon of={CircleCheck} size={16} className={styles.tick} />
+        )}
         <h3 className={styles.groupTitle}>{say(group.title)}</h3>
-        {group.state === "not-begun" ? (
+        {isKept ? (
+          <span className={styles.count}>{t("stage.kept")}</span>
+        ) : group.state === "not-begun" ? (
           <span className={styles.count}>
             {t("stage.notBegun")} · {t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}
           </span>

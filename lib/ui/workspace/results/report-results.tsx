@@ -37,6 +37,8 @@ export function ReportResults({
   const hasMovedOn = !onServer && !latest.isFresh && view.finished?.id === lab.milestone?.stage;
   const toMilestone = hasMovedOn ? undefined : view.toMilestone;
   const whole = { passed: view.passed, total: view.total };
+  // A count that leaves out finished stages would look like lost progress.
+  const hasKept = !onServer && view.groups.some(({ isKept }) => isKept);
 
   function showProblems(): void {
     showPane("editor");
@@ -46,8 +48,15 @@ export function ReportResults({
 
   return (
     <>
-      {report.stop && <StopNotice stop={report.stop} seed={report.seed} engine={report.engine} />}
-      {report.tests.some(({ status }) => status !== "not-run") && (
+      {report.stop && (
+        <StopNotice
+          stop={report.stop}
+          seed={report.seed}
+          engine={report.engine}
+          hasFinishedStages={!onServer && run.before.length > 0}
+        />
+      )}
+      {!hasKept && report.tests.some(({ status }) => status !== "not-run") && (
         <Progress
           {...(toMilestone ?? whole)}
           goal={

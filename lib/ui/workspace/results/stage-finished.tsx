@@ -1,7 +1,7 @@
 "use client";
 import { ArrowRight } from "lucide";
 import { useTranslations } from "next-intl";
-import type { ReactNode } from "react";
+import { Children, type ReactNode } from "react";
 import { stageName } from "@/lib/contract/stages";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -11,6 +11,21 @@ import { useWorkspace } from "../context";
 import styles from "./results.module.css";
 
 const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
+
+/** A stage's title, with no line break inside "Stage 3:". */
+function titled(chunks: ReactNode): ReactNode {
+  const title = Children.toArray(chunks)
+    .filter((chunk) => typeof chunk === "string")
+    .join("");
+  const name = stageName(title);
+  if (name === title) return title;
+  return (
+    <>
+      {unbroken(title.slice(0, name.length + 1))}
+      {title.slice(name.length + 1)}
+    </>
+  );
+}
 
 /** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({
@@ -50,9 +65,11 @@ export function StageFinished({
           title: title(next),
           minutes: lab.stages[next] ?? 0,
           whole: unbroken,
+          stage: titled,
         })}
       </p>
       {reached && <p className={styles.next}>{t("countsAll", { total })}</p>}
+      <p className={styles.next}>{t("saved")}</p>
       <div className={styles.ways}>
         <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />

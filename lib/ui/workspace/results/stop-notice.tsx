@@ -38,10 +38,12 @@ export function StopNotice({
   stop,
   seed,
   engine,
+  hasFinishedStages,
 }: {
   readonly stop: Stop;
   readonly seed: number;
   readonly engine: string;
+  readonly hasFinishedStages: boolean;
 }) {
   const t = useTranslations("workspace.results");
   const words = useTranslations("grading.stop");
@@ -66,6 +68,7 @@ export function StopNotice({
       {stop.at && <Place at={stop.at} />}
       {running && <p>{t("during", { title: say(running.title) })}</p>}
       <p>{words(`${stop.code}.help`)}</p>
+      {hasFinishedStages && (kind === "compile" || kind === "run") && <p>{t("nothingLost")}</p>}
       {(kind === "busy" || kind === "ours") && (
         <p className={styles.stopActions}>
           <Button size="small" kind="primary" onClick={() => run.start(seed)}>

@@ -19,24 +19,40 @@ export function useNewsInView(
   useEffect(() => {
     const element = pane.current;
     if (!element || news === undefined) return;
-    element.scrollTop = 0;
-    const test = [...element.querySelectorAll<HTMLElement>("[data-test]")].find(
-      (item) => item.dataset.test === firstFailure,
-    );
-    if (!test) return;
-    const seen = element.getBoundingClientRect();
-    const picture = test.querySelector("[data-picture]")?.getBoundingClientRect();
-    let bottom = picture ? picture.top + pictureHeight : test.getBoundingClientRect().bottom;
-    // Type errors, named at the top, say more than the picture does.
-    if (picture && element.querySelector("[data-type-errors]")) bottom = picture.top;
-    if (bottom <= seen.bottom) return;
-    const covered =
-      element.querySelector('[role="progressbar"]')?.getBoundingClientRect().height ?? 0;
-    // The stage's heading and the tests that pass are news too: they stay in view if the failure fits below them.
-    const stageTop = (test.closest("[data-state]") ?? test).getBoundingClientRect().top;
-    const top =
-      bottom - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
-    element.scrollTop = top - seen.top - covered;
+    const show = () => bringIntoView(element, firstFailure);
+    show();
+    // After a reload the pane gets its width a frame later, and every line wraps anew. So follow its size until the reader takes over.
+    const sizes = new ResizeObserver(show);
+    sizes.observe(element);
+    const listening = new AbortController();
+    const stop = () => {
+      sizes.disconnect();
+      listening.abort();
+    };
+    for (const type of ["wheel", "pointerdown", "keydown", "focusin"])
+      element.addEventListener(type, stop, { passive: true, signal: listening.signal });
+    return stop;
   }, [news, firstFailure]);
   return pane;
+}
+
+function bringIntoView(element: HTMLElement, firstFailure: string | undefined): void {
+  element.scrollTop = 0;
+  const test = [...element.querySelectorAll<HTMLElement>("[data-test]")].find(
+    (item) => item.dataset.test === firstFailure,
+  );
+  if (!test) return;
+  const seen = element.getBoundingClientRect();
+  const picture = test.querySelector("[data-picture]")?.getBoundingClientRect();
+  let bottom = picture ? picture.top + pictureHeight : test.getBoundingClientRect().bottom;
+  // Type errors, named at the top, say more than the picture does.
+  if (picture && element.querySelector("[data-type-errors]")) bottom = picture.top;
+  if (bottom <= seen.bottom) return;
+  const covered =
+    element.querySelector('[role="progressbar"]')?.getBoundingClientRect().height ?? 0;
+  // The stage's heading and the tests that pass are news too: they stay in view if the failure fits below them.
+  const stageTop = (test.closest("[data-state]") ?? test).getBoundingClientRect().top;
+  const top =
+    bottom - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
+  element.scrollTop = top - seen.top - covered;
 }

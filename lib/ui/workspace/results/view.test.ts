@@ -102,6 +102,14 @@ describe("a report as it is shown", () => {
     expect(broken(ran(stopped, "basics"))).toEqual([false, false]);
   });
 
+  it("keeps a finished stage that a compile error did not let run", () => {
+    const stopped = report({ tests: [], stop: { code: "compile-error" } });
+    const kept = (run: ReturnType<typeof ran>) =>
+      viewReport(lab, run).groups.map(({ isKept }) => isKept);
+    expect(kept(ran(stopped, "basics"))).toEqual([true, false]);
+    expect(kept(ran(stopped))).toEqual([false, false]);
+  });
+
   it("does not call the stage that was reached not begun after a compile error", () => {
     const broken = report({ tests: [], stop: { code: "compile-error" } });
     expect(states(ran(broken, "basics"))).toEqual(["begun", "at-work"]);

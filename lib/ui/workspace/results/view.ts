@@ -26,6 +26,8 @@ export interface GroupView {
   readonly state: StageState;
   /** It was done before this run, and now a test of it fails. */
   readonly isBroken: boolean;
+  /** It was done before this run, which ended too early to say anything against it. */
+  readonly isKept: boolean;
   readonly tests: readonly TestView[];
   readonly passed: number;
 }
@@ -95,7 +97,13 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
           ? group.tests.map(stillToCome)
           : group.tests;
     const isBroken = before.includes(group.id) && tests.some(({ status }) => status === "failed");
-    return { ...group, state, isBroken, tests, passed: countPassed(tests) };
+    const isKept =
+      report.stop !== undefined &&
+      before.includes(group.id) &&
+      !isBroken &&
+      state !== "done" &&
+      !tests.some(({ id }) => id === report.stop?.test);
+    return { ...group, state, isBroken, isKept, tests, passed: countPassed(tests) };
   });
   const all = groups.flatMap((group) => group.tests);
   // Whoever has just finished a stage is to see that, and nothing that is still to come.
