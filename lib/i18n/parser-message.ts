@@ -13,6 +13,7 @@ const chinese = new Map([
   ["Unterminated template literal.", "模板字符串缺少结尾的反引号。"],
   ["Unexpected keyword or identifier.", "这里不应出现这个关键字或名称。"],
   ["Invalid character.", "这里有无效字符。"],
+  ["Cannot use keyword 'await' outside an async function", "“await”只能在 async 函数内部使用。"],
   ["Decimals with leading zeros are not allowed.", "数字不能以多余的 0 开头。"],
   [
     "An identifier or keyword cannot immediately follow a numeric literal.",
