@@ -34,9 +34,9 @@ export const en = {
   zoom: { label: "Zoom", in: "Closer", out: "Farther", fit: "All of it" },
   scale: {
     label: "Spacing of events",
-    time: "Spaced by time",
+    time: "By time",
     order: "Evenly spaced",
-    help: "Evenly spaced: every event has room, and long waits are shortened. Spaced by time: distances show how long things took.",
+    help: "Evenly spaced: every event has room, and long waits are shortened. By time: distances show how long things took.",
   },
   filter: {
     button: "Filter",
