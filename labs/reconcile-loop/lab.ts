@@ -17,8 +17,8 @@ export default defineLab({
     stage: "drift",
     title: { en: "A working control loop", zh: "一个能跑起来的控制循环" },
     built: {
-      en: "Your code looks at the cluster, compares it with what you asked for, and repairs the difference. Every controller in Kubernetes works this way.",
-      zh: "你的代码会查看集群，与期望对比，再消除差异。Kubernetes 里的每个控制器都是这样工作的。",
+      en: "Your code observes, compares and acts, like every controller in Kubernetes.",
+      zh: "观察、比较、行动：Kubernetes 的每个控制器都和你的代码一样工作。",
     },
   },
   opening,

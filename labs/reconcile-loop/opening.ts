@@ -25,8 +25,8 @@ export const opening: Opening = {
     {
       test: "missing.all",
       task: {
-        en: "The first test is green, and the loop creates the third pod. But it is not always one that is missing. Work the number out from `desired` and `actual`.",
-        zh: "第一个测试通过了，循环会补上第三个 Pod。不过，缺的不一定总是一个。请根据 `desired` 和 `actual` 把它算出来。",
+        en: "More than one pod can be missing. Work the number out from `desired` and `actual`.",
+        zh: "缺的 Pod 不一定只有一个。请根据 `desired` 和 `actual` 算出个数。",
       },
       hint: {
         en: "`desired - actual.length` is right however many are missing.",
@@ -36,8 +36,8 @@ export const opening: Opening = {
     {
       test: "missing.surplus",
       task: {
-        en: "That works: the loop creates the missing pod. Now the opposite case, too many pods. Then `missing` (line 6) must be 0, not negative, and `extra` (line 8) lists the pods to delete. Any of them will do.",
-        zh: "成功了，循环会补上缺少的 Pod。再看相反的情况：Pod 太多。这时第 6 行的 `missing` 应当是 0，不能是负数；第 8 行的 `extra` 列出要删除的 Pod，删哪几个都行。",
+        en: "Now the opposite case, too many pods. Then `missing` (line 6) must be 0, not negative, and `extra` (line 8) lists the pods to delete. Any of them will do.",
+        zh: "再看相反的情况：Pod 太多。这时第 6 行的 `missing` 应当是 0，不能是负数；第 8 行的 `extra` 列出要删除的 Pod，删哪几个都行。",
       },
       hint: {
         en: "`Math.max(n, 0)` is never negative. `actual.slice(desired)` returns the names after the first `desired`.",

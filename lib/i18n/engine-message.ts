@@ -29,7 +29,7 @@ const patterns: readonly (readonly [RegExp, string])[] = [
   [/^not a function$/, "调用的不是函数"],
   [/^(.+?) is not a function(?:\. \(In .*)?$/, "$1 不是函数"],
   [/^(.+?) is not a constructor(?: \(evaluating .*)?$/, "$1 不是构造函数，不能用 new 调用"],
-  [/^(?:(\S+) is not defined|Can't find variable: (.+))$/, "$1$2 未定义。是拼错了，还是忘了导入？"],
+  [/^(?:(\S+) is not defined|Can't find variable: (.+))$/, "$1$2 未定义"],
   [
     /^(?:[Cc]an(?:not|'t) access (?:lexical declaration )?'(.+)' before initialization\.?|(\S+) is not initialized)$/,
     "$1$2 还没有初始化就被使用了",

@@ -95,14 +95,12 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByText(words.welcome.submit), "a run moves nothing").toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
-    await expect(page.getByText("With the later stages, the lab has 22 tests")).toBeVisible();
     const shownStage = page
       .getByRole("navigation", { name: words.stage.all })
       .locator("[aria-current]");
     await expect(shownStage).toContainText("Stage 2");
     await goOn(page).click();
     await expect(shownStage).toContainText("Stage 3");
-    await expect(page.getByRole("progressbar")).toContainText("The whole lab");
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
     await expect(goOn(page)).toHaveCount(0);
   });
@@ -110,7 +108,9 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
   await test.step("the next run brings the first failure's picture into view", async () => {
     await run(page).click();
     const picture = result("events.repeated").getByRole("region", { name: words.trace.title });
-    await expect(picture.getByRole("figure")).toContainText("Actual 4");
+    await expect(picture.getByRole("figure")).toContainText("Actual 5");
+    await expect(result("events.repeated")).toContainText("but it has 5");
+    await expect(page.getByRole("progressbar")).toContainText(/Stages 1–3 of 7 \d+ of 12 tests/);
     await expect(picture).toBeInViewport({ ratio: 1 });
     await expect(result("events.deleted")).toBeInViewport();
     await expect(result("events.repeated")).toContainText(
@@ -134,9 +134,11 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
   });
 
-  await test.step("a request that the API server refuses names the line that made it", async () => {
+  await test.step("for…in is named, with its line and the stage that it broke", async () => {
     await write("controller.ts", "name of plan.delete", "name in plan.delete");
     await run(page).click();
+    await expect(result("drift.deletes")).toContainText("No pod is named “0”");
+    await expect(page.getByRole("heading", { name: /^Stage 2: / })).toBeInViewport();
     await expect(result("drift.deletes")).toContainText(/Go to controller\.ts, line \d+/);
     await expect(page.locator('[data-state="at-work"]')).toContainText(words.stage.broken);
   });

@@ -2,14 +2,18 @@ import { StatusError } from "@reconcile/api";
 
 /**
  * The same client, whose refusals have the stack of the call that asked. A refusal is made when the answer arrives, and by then no line of
- * the student's is on the stack.
+ * the student's is on the stack. `check` sees each call first, while that line still is.
  */
-export function withCallSites<Client extends object>(client: Client): Client {
+export function withCallSites<Client extends object>(
+  client: Client,
+  check?: (method: string | symbol, args: readonly unknown[]) => void,
+): Client {
   return new Proxy(client, {
     get(target, name) {
       const member: unknown = Reflect.get(target, name);
       if (typeof member !== "function") return member;
       return (...args: unknown[]): unknown => {
+        check?.(name, args);
         const call = new Error();
         const result: unknown = Reflect.apply(member, target, args);
         if (!(result instanceof Promise)) return result;

@@ -34,6 +34,8 @@ export interface ControllerOptions {
   readonly watches: boolean;
   /** Is called when there is no end to the events that the controller causes itself. */
   readonly onEndless: () => never;
+  /** Is called with the name of each pod that the controller asks to delete. */
+  readonly onDelete: (name: unknown) => void;
 }
 
 /** Twice as many passes as any test needs. */
@@ -67,7 +69,9 @@ export class ControllerProcess {
     this.#remote = new RemoteApi(capabilities);
     const { client } = this.#remote;
     this.api = {
-      pods: withCallSites(client.pods()),
+      pods: withCallSites(client.pods(), (method, [name]) => {
+        if (method === "delete") options.onDelete(name);
+      }),
       replicaSets: withCallSites(client.replicaSets()),
     };
   }

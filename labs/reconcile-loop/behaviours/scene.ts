@@ -2,6 +2,7 @@ import { InvariantViolation, type ProcessHandle, type Simulation } from "@/lib/s
 import { lineOf, World, type WorldOptions } from "@/labs/world/world";
 import type { Json, Pod, ReplicaSet } from "@reconcile/api";
 import { ControllerProcess } from "./controller-process";
+import { failAtIndex } from "./slips";
 import type { Context } from "./student";
 
 export interface SceneOptions extends Pick<WorldOptions, "collectsGarbage" | "runsPods"> {
@@ -43,6 +44,7 @@ export class Scene {
           controller: t.student.controller,
           writes: () => this.writes,
           watches,
+          onDelete: (name) => failAtIndex(t, name),
           onEndless: () =>
             t.fail({
               en: "The controller never comes to rest: each pass changes something, which causes events, and these lead to the next pass. Once there are as many pods as are wanted, a pass must change nothing.",

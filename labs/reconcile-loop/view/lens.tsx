@@ -63,5 +63,6 @@ const lens: TraceLens = {
   translations,
   Picture,
   inlinePicture: true,
+  pictureAtEnd: true,
 };
 export default lens;

@@ -68,4 +68,6 @@ export interface TraceLens {
   readonly Picture?: ComponentType<PictureProps>;
   /** The picture fits a narrow column, so a failed test shows it there instead of the lanes. */
   readonly inlinePicture?: boolean;
+  /** That picture shows how the run ended, not the event that `focus` found: for failure messages that describe the end. */
+  readonly pictureAtEnd?: boolean;
 }

@@ -51,8 +51,17 @@ export function RunSummary({
   const player = usePlayer(model, view, { by: "events", rate: 3 });
   const run = useStopping(view, player);
   const { at, time } = useThrottled(run.at, run.time);
-  const moment = useMemo(() => momentAt(model, at, time), [model, at, time]);
-  const before = useMemo(() => (at > 0 ? momentAt(model, at - 1) : undefined), [model, at]);
+  // A lens finds the first wrong step, but the failure's message is about how the run ended. The picture has to agree with the message.
+  const showsEnd = lens?.pictureAtEnd === true && focus !== reported;
+  const shown = showsEnd ? model.size - 1 : at;
+  const moment = useMemo(
+    () => momentAt(model, shown, showsEnd ? undefined : time),
+    [model, shown, showsEnd, time],
+  );
+  const before = useMemo(
+    () => (shown > 0 ? momentAt(model, shown - 1) : undefined),
+    [model, shown],
+  );
   const card = { model, at, locale, lens, focus, focusIsEnd, compact: true, onGo: run.moveTo };
   const Picture = lens?.inlinePicture ? lens.Picture : undefined;
   const isEnd = focusIsEnd || focus === undefined;
@@ -97,7 +106,7 @@ export function RunSummary({
           {/* The last event of a run is rarely its mistake. */}
           {!isEnd && <EventCard {...card} plain />}
           <figure className={styles.moment}>
-            <figcaption>{isEnd ? words.moment.end : words.moment.focus}</figcaption>
+            <figcaption>{isEnd || showsEnd ? words.moment.end : words.moment.focus}</figcaption>
             <SafePicture of={Picture} moment={moment} before={before} locale={locale} />
           </figure>
           {buttons}

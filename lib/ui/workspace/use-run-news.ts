@@ -41,7 +41,7 @@ export function useRunNews({ lab, run, submission, announce }: News): void {
         });
       if (!view.firstFailure) return t("results.announcePassed", { total: view.total });
       // The same count as the bar shows.
-      const { passed, total } = view.toMilestone ?? view;
+      const { passed, total } = view.soFar ?? view;
       return t("results.announceFailed", {
         passed,
         total,

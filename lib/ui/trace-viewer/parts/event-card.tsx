@@ -67,7 +67,8 @@ export const EventCard = memo(function EventCard({
     ));
   return (
     <section className={styles.card} aria-label={words.label}>
-      {at === focus && !focusIsEnd && (
+      {/* A violation's own sentence already says that a rule was broken. */}
+      {at === focus && !focusIsEnd && !(plain && event.kind === "violation") && (
         <p className={styles.focusMark}>
           <Glyph kind="violation" /> {event.kind === "state" ? words.mistake : words.focus}
         </p>

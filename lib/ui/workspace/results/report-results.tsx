@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import { Fragment } from "react";
 import { sameFiles } from "@/lib/contract/report";
+import { milestoneStages } from "@/lib/contract/stages";
 import type { FinishedRun } from "@/lib/contract/work";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -24,7 +25,7 @@ export function ReportResults({
 }) {
   const t = useTranslations("workspace.results");
   const stage = useTranslations("workspace.stage");
-  const { lab, say, files, problems, showPane, openProblems, run: latest } = useWorkspace();
+  const { lab, say, files, problems, showPane, openProblems } = useWorkspace();
   const { report } = run;
   const view = viewReport(lab, run);
   const text = useFiles(files);
@@ -33,10 +34,15 @@ export function ReportResults({
     ? problems.filter((problem) => problem.severity === "error").length
     : 0;
   const allPass = report.verdict === "passed" && !onServer;
-  // The bar turns to the whole lab when the student leaves the milestone's card, so that it does not shrink at the next success.
-  const hasMovedOn = !onServer && !latest.isFresh && view.finished?.id === lab.milestone?.stage;
-  const toMilestone = hasMovedOn ? undefined : view.toMilestone;
-  const whole = { passed: view.passed, total: view.total };
+  const { passed, total } = view.soFar ?? view;
+  const count = lab.groups.length;
+  const goal =
+    lab.milestone &&
+    (!view.soFar
+      ? stage("wholeLab", { count })
+      : view.soFar.stages === milestoneStages(lab).length
+        ? say(lab.milestone.title)
+        : stage("soFar", { last: view.soFar.stages, count }));
   // A count that leaves out finished stages would look like lost progress.
   const hasKept = !onServer && view.groups.some(({ isKept }) => isKept);
 
@@ -57,15 +63,7 @@ export function ReportResults({
         />
       )}
       {!hasKept && report.tests.some(({ status }) => status !== "not-run") && (
-        <Progress
-          {...(toMilestone ?? whole)}
-          goal={
-            lab.milestone &&
-            (toMilestone
-              ? say(lab.milestone.title)
-              : stage("wholeLab", { count: lab.groups.length }))
-          }
-        />
+        <Progress passed={passed} total={total} goal={goal} />
       )}
       {!onServer && !report.stop && report.verdict !== "passed" && typeErrors > 0 && (
         <div data-type-errors>
@@ -83,7 +81,7 @@ export function ReportResults({
         </Notice>
       )}
       {report.verdict === "passed" && <Passed />}
-      {view.finished && !onServer && <StageFinished {...view.finished} total={view.total} />}
+      {view.finished && !onServer && <StageFinished {...view.finished} />}
       {report.tests.length > 0 &&
         view.groups.map((group) => (
           <Fragment key={group.id}>

@@ -28,16 +28,7 @@ function titled(chunks: ReactNode): ReactNode {
 }
 
 /** A run has just finished a stage: a good place to stop, and the way on. */
-export function StageFinished({
-  id,
-  next,
-  total,
-}: {
-  readonly id: string;
-  readonly next: string;
-  /** How many tests the whole lab has. */
-  readonly total: number;
-}) {
+export function StageFinished({ id, next }: { readonly id: string; readonly next: string }) {
   const t = useTranslations("workspace.stage");
   const { lab, say, run, goToStage, unreadLesson } = useWorkspace();
   const title = (stage: string) => {
@@ -68,8 +59,7 @@ export function StageFinished({
           stage: titled,
         })}
       </p>
-      {reached && <p className={styles.next}>{t("countsAll", { total })}</p>}
-      <p className={styles.next}>{t("saved")}</p>
+      {id === lab.groups[0]?.id && <p className={styles.next}>{t("saved")}</p>}
       <div className={styles.ways}>
         <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />

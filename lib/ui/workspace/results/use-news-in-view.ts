@@ -6,7 +6,7 @@ const pictureHeight = 230;
 
 /**
  * Brings what is new into view when `news` changes: the top of the results, or, where the list is longer than its pane, the first
- * failure with its picture (below the progress, which sticks to the top). Only the pane scrolls, and the focus stays where it is.
+ * failure with its picture (below its stage's heading, which sticks to the top). Only the pane scrolls, and the focus stays where it is.
  *
  * @param news the report that is shown; undefined while nothing new is to be looked at
  * @param firstFailure id of the test to show, if one is to be shown rather than the top
@@ -48,11 +48,11 @@ function bringIntoView(element: HTMLElement, firstFailure: string | undefined): 
   // Type errors, named at the top, say more than the picture does.
   if (picture && element.querySelector("[data-type-errors]")) bottom = picture.top;
   if (bottom <= seen.bottom) return;
-  const covered =
-    element.querySelector('[role="progressbar"]')?.getBoundingClientRect().height ?? 0;
-  // The stage's heading and the tests that pass are news too: they stay in view if the failure fits below them.
-  const stageTop = (test.closest("[data-state]") ?? test).getBoundingClientRect().top;
+  const stage = test.closest("[data-state]") ?? test;
+  const heading = stage.querySelector("summary")?.getBoundingClientRect().height ?? 0;
+  // The tests that pass are news too: they stay in view if the failure fits below them.
+  const stageTop = stage.getBoundingClientRect().top;
   const top =
-    bottom - stageTop <= seen.height - covered ? stageTop : test.getBoundingClientRect().top;
-  element.scrollTop = top - seen.top - covered;
+    bottom - stageTop <= seen.height ? stageTop : test.getBoundingClientRect().top - heading;
+  element.scrollTop = top - seen.top;
 }

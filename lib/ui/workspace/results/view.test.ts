@@ -158,7 +158,7 @@ describe("a report as it is shown", () => {
     ]);
   });
 
-  it("counts towards the milestone until the run that reaches it, then towards the whole lab", () => {
+  it("counts towards the milestone until the run that reaches it, then the stages that are begun", () => {
     const counted = (
       order: "passed" | "failed",
       later: "passed" | "failed",
@@ -172,12 +172,23 @@ describe("a report as it is shown", () => {
       return viewReport(
         { ...lab, milestone: { stage: "basics" } },
         ran(report({ tests }), ...before),
-      ).toMilestone;
+      ).soFar;
     };
-    expect(counted("failed", "failed")).toEqual({ passed: 1, total: 2 });
-    expect(counted("passed", "failed")).toEqual({ passed: 2, total: 2 });
+    expect(counted("failed", "failed")).toEqual({ passed: 1, total: 2, stages: 1 });
+    expect(counted("passed", "failed")).toEqual({ passed: 2, total: 2, stages: 1 });
     expect(counted("passed", "failed", "basics")).toBeUndefined();
     expect(counted("passed", "passed")).toBeUndefined();
+  });
+
+  it("leaves stages that are not begun out of the count after the milestone", () => {
+    const longer = {
+      ...lab,
+      milestone: { stage: "basics" },
+      tests: [...lab.tests, { id: "last", group: "empty", title, hidden: false }],
+    };
+    const failing = ["later", "last"].map((id) => test(id, { status: "failed" }));
+    const run = ran(report({ tests: [test("dedup"), test("order"), ...failing] }), "basics");
+    expect(viewReport(longer, run).soFar).toEqual({ passed: 2, total: 3, stages: 2 });
   });
 
   it("names the tests that browser and server judge differently, for the same seed only", () => {

@@ -38,8 +38,8 @@ export interface ReportView {
   readonly finished: Stages["finished"];
   readonly passed: number;
   readonly total: number;
-  /** The same for the stages up to the lab's milestone, until the run that reaches it. */
-  readonly toMilestone?: { readonly passed: number; readonly total: number };
+  /** In a lab with a milestone, the same for its first so many stages: those up to the milestone, later those that are begun. */
+  readonly soFar?: { readonly passed: number; readonly total: number; readonly stages: number };
   /** The first failure in the lab's order: what to look at next. */
   readonly firstFailure?: TestView;
   /** Hidden tests of the lab that this report says nothing about. */
@@ -114,12 +114,20 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
     lab.milestone &&
     !before.includes(lab.milestone.stage) &&
     (countPassed(early) < early.length || finished?.id === lab.milestone.stage);
+  const begun = groups.findLastIndex(
+    ({ id, state }) => before.includes(id) || (finished ? state === "done" : state !== "not-begun"),
+  );
+  const counted = groups.slice(0, Math.max(first.length, isEarly ? 0 : begun + 1));
+  const soFar = counted.flatMap((group) => group.tests);
   return {
     groups,
     finished,
     passed: countPassed(all),
     total: all.length,
-    ...(isEarly && { toMilestone: { passed: countPassed(early), total: early.length } }),
+    ...(lab.milestone &&
+      counted.length < groups.length && {
+        soFar: { passed: countPassed(soFar), total: soFar.length, stages: counted.length },
+      }),
     ...(firstFailure && { firstFailure }),
     elsewhere: lab.tests.length - shown.length,
   };
