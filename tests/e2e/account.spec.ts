@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "@playwright/test";
 import { expectAccessible } from "./axe";
 import { hydrated } from "./hydrated";
+import { signOut } from "./sign-out";
 
 const password = "quartz lantern biscuit meadow";
 
@@ -45,10 +46,10 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await page.getByRole("button", { name: "Change password" }).click();
   await expect(page.getByText("Password changed.")).toBeVisible();
 
-  await page.getByLabel("Account: Ada L.").click();
-  await page.getByRole("button", { name: "Sign out" }).click();
+  await signOut(page, "Ada L.");
 
   // A browser that keeps no cookie: next-auth gets a token back that it does not know.
+  await hydrated(page.getByRole("link", { name: "Sign in" }));
   await page.getByRole("link", { name: "Sign in" }).click();
   await expect(page).toHaveURL(/\/en\/sign-in\?next=%2Fen%2Fsettings$/);
   await page.route("**/api/auth/csrf", (route) =>
@@ -63,9 +64,7 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await page.unroute("**/api/auth/csrf");
   await page.getByRole("button", { name: "Sign in" }).click();
   await expect(page).toHaveURL(/\/en\/settings$/);
-  await page.getByLabel("Account: Ada L.").click();
-  await page.getByRole("button", { name: "Sign out" }).click();
-  await expect(page.getByRole("link", { name: "Sign in" })).toBeVisible();
+  await signOut(page, "Ada L.");
 
   await page.goto("/zh/sign-in?next=/zh/settings");
   await hydrated(page.locator("main form"));
@@ -75,9 +74,11 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await expect(page.getByRole("alert").filter({ hasText: "邮箱或密码不正确" })).toBeVisible();
   await page.getByLabel("密码").fill(next);
   await page.getByRole("button", { name: "登录" }).click();
-  await expect(page).toHaveURL(/\/zh\/settings$/);
+  await expect(page).toHaveURL("/zh/settings");
 
-  await page.getByRole("button", { name: "删除账号" }).click();
+  const remove = page.getByRole("button", { name: "删除账号" });
+  await hydrated(remove);
+  await remove.click();
   await expect(page.getByRole("dialog")).toBeVisible();
   await expectAccessible(page);
   await page.getByRole("dialog").getByLabel("当前密码").fill(next);

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { hydrated } from "./hydrated";
+import { signOut } from "./sign-out";
 
 // Pages are the same for everybody; who reads them, and what they have done, comes in afterwards.
 
@@ -17,6 +18,7 @@ async function signUp(page: Page, name: string, next: string): Promise<void> {
   await page.getByLabel(account.email, { exact: true }).fill(`${randomUUID()}@example.org`);
   await page.getByLabel(account.password, { exact: true }).fill("tin whistle orbit lamp");
   await page.getByRole("button", { name: account.signUp.submit }).click();
+  await expect(page).toHaveURL(next);
 }
 
 test("each reader finds their own name and marks, on every page and on the first paint", async ({
@@ -26,7 +28,9 @@ test("each reader finds their own name and marks, on every page and on the first
   await signUp(page, "Ada", lesson);
   await expect(menuOf(page, "Ada")).toBeVisible();
   await expect(page.getByRole("link", { name: site.signIn })).toBeHidden();
-  await page.getByRole("button", { name: messages.en.lesson.read.mark }).click();
+  const mark = page.getByRole("button", { name: messages.en.lesson.read.mark });
+  await hydrated(mark);
+  await mark.click();
   await expect(page.getByText(`✓ ${messages.en.lesson.read.done}`)).toBeVisible();
 
   await test.step("after following a link, and after loading the page anew", async () => {
@@ -61,10 +65,7 @@ test("each reader finds their own name and marks, on every page and on the first
 
   await test.step("and nothing of it is left for the next person", async () => {
     await page.reload();
-    await menuOf(page, "Ada").click();
-    await hydrated(page.getByRole("button", { name: site.signOut }));
-    await page.getByRole("button", { name: site.signOut }).click();
-    await expect(page.getByRole("link", { name: site.signIn })).toBeVisible();
+    await signOut(page, "Ada");
     await expect(readMarks(page)).toHaveCount(0);
     await signUp(page, "Grace", "/en");
     await expect(menuOf(page, "Grace")).toBeVisible();
