@@ -1,6 +1,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
+import { expectBriefly } from "./briefly";
 import { hydrated } from "./hydrated";
 
 const words = messages.en.workspace;
@@ -125,9 +126,10 @@ test("keys belong to the input method while it composes; Ctrl+S saves and says s
       );
     }),
   }));
-  await page.keyboard.press("ControlOrMeta+s");
+  await expectBriefly(page.locator("#workspace-editor"), words.save.nowDevice, () =>
+    page.keyboard.press("ControlOrMeta+s"),
+  );
   expect(await press.evaluate(({ taken }) => taken)).toBe(true);
-  await expect(page.locator("#workspace-editor").getByText(words.save.nowDevice)).toBeVisible();
   await page.reload();
   await expect(editor(page)).toHaveValue("// 调和");
 });

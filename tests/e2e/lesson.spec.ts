@@ -1,5 +1,6 @@
 import { expect, test } from "@playwright/test";
 import { expectAccessible } from "./axe";
+import { expectBriefly } from "./briefly";
 import { hydrated } from "./hydrated";
 
 const lesson = "/en/learn/workqueue";
@@ -70,8 +71,8 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
 
   await test.step("code is copied without its line numbers", async () => {
     const block = page.locator("[data-code]").first();
-    await block.getByRole("button", { name: "Copy" }).click();
-    await expect(block.getByRole("button", { name: "Copied" })).toBeVisible();
+    const copy = block.getByRole("button", { name: "Copy" });
+    await expectBriefly(copy, "Copied", () => copy.click());
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
       await block.locator("pre").textContent(),
     );

@@ -232,7 +232,9 @@ test("a stored submission shows the run of what failed, once it is asked for", a
 
   await page.goto("/en/progress");
   await page.locator('a[href*="/progress/submissions/"]').first().click();
-  await page.getByRole("button", { name: messages.en.workspace.trace.show }).first().click();
+  const show = page.getByRole("button", { name: messages.en.workspace.trace.show }).first();
+  await hydrated(show);
+  await show.click();
   await expect(lanes(page)).toHaveAttribute("aria-valuetext", /queue is now .*processing: \[api\]/);
 });
 
