@@ -48,6 +48,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await run(page).click();
     await expect(result("missing.one")).toHaveAttribute("data-status", "passed");
     await expect(opening.getByRole("button", { name: "Delete web-c" })).toBeVisible();
+    await expect(opening.getByText(/^Good, \d of 4 tests pass/)).toBeVisible();
     await expect(result("missing.surplus")).toContainText("your delete list is []");
   });
 
@@ -56,6 +57,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await page.keyboard.press("Control+Enter");
     await expect(opening.getByText("reconcile.ts, line 6")).toBeVisible();
     await expect(opening.getByText("Now the opposite case")).toBeVisible();
+    await expect(opening.getByText(/^Good, /)).toHaveCount(0);
   });
 
   await test.step("a long line scrolls, and the line numbers stay", async () => {
@@ -103,6 +105,16 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(shownStage).toContainText("Stage 3");
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
     await expect(goOn(page)).toHaveCount(0);
+  });
+
+  await test.step("Submit says that stages are left, and can still be had", async () => {
+    await page.getByRole("button", { name: words.submit.submit, exact: true }).click();
+    await page
+      .getByRole("dialog", { name: "5 of 7 stages are still to do" })
+      .getByRole("button", { name: words.submit.anyway })
+      .click();
+    await page.getByRole("button", { name: words.submit.notNow }).click();
+    await expect(page.getByRole("dialog")).toHaveCount(0);
   });
 
   await test.step("the next run brings the first failure's picture into view", async () => {

@@ -28,7 +28,7 @@ export function eventTests(lab: Builder): void {
       await scene.rest();
       expectPods(t, scene, 3, {
         en: "web-b was deleted once, but your controller got the event three times.",
-        zh: "web-b 只被删除了一次，但这个事件控制器收到了三次。",
+        zh: "web-b 只被删除了一次，控制器却收到了三次删除事件。",
       });
     },
   );

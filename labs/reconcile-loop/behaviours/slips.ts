@@ -37,8 +37,8 @@ export function failAtSlip(t: Context, desired: number, names: readonly string[]
 export function failAtIndex(t: Context, name: unknown): void {
   if ((typeof name !== "string" && typeof name !== "number") || !/^\d+$/.test(`${name}`)) return;
   t.fail({
-    en: `No pod is named “${name}”. Did you write for…in? That gives you a list's indexes. To get the names, use for…of.`,
-    zh: `没有名叫“${name}”的 Pod。是不是写成了 for…in？它遍历的是下标，要得到名字，请用 for…of。`,
+    en: `No pod is named “${name}”. Did you write for...in? That gives you a list's indexes. To get the names, use for...of.`,
+    zh: `没有名叫“${name}”的 Pod。是不是写成了 for...in？它遍历的是下标，要得到名字，请用 for...of。`,
   });
 }
 

@@ -54,3 +54,23 @@ it("shows the call that is still running when a run ends", () => {
   expect(tell(modelOf(trace), 0, "en", lens)).toBe(`Your controller is handling ${event}`);
   expect(lens.spans?.(trace, "en")).toMatchObject([{ from: 1, to: Infinity, label: event }]);
 });
+
+it("tells a broken rule as what the controller did", () => {
+  const detail = { invariant: "ready pods stay", message: "DELETE web-d" };
+  const trace = traceOf(["controller"], [[1, "controller", "violation", -1, detail]]);
+  expect(tell(modelOf(trace), 0, "en", lens)).toBe(
+    "The rule “ready pods stay” is broken: your controller deleted web-d",
+  );
+});
+
+it("lists the cluster as flat fields", () => {
+  const pods = [{ name: "web-b", ending: false, ready: false }];
+  const state = { revision: 7, watches: 2, requests: [], shows: { desired: 3, pods } };
+  expect(lens.fields?.("apiserver", state)).toEqual({
+    desired: 3,
+    pods: ["web-b"],
+    "not ready": ["web-b"],
+    "status.replicas": null,
+    requests: [],
+  });
+});

@@ -4,8 +4,9 @@ import type { Pod } from "@reconcile/api";
 import { frameLabel } from "@/labs/world/view/words";
 import type { LaneSpan, PictureProps, TraceLens } from "@/lib/ui/trace-viewer/lens";
 import { callsOf, clusterOf, openCall, wrongCall } from "./calls";
+import { fieldsOf } from "./fields";
 import { Pods } from "./pods";
-import { tellState } from "./sentences";
+import { tellState, tellViolation } from "./sentences";
 import { translations, podsWords } from "./words";
 
 /** More pods than this are a number, and their names would only fill the column. */
@@ -57,6 +58,8 @@ function message(frame: Json, locale: Locale): string {
 const lens: TraceLens = {
   message,
   state: tellState,
+  fields: fieldsOf,
+  violation: tellViolation,
   focus: wrongCall,
   spans,
   spansLegend: { en: "onEvent is handling this event", zh: "onEvent 正在处理这个事件" },

@@ -21,6 +21,8 @@ const en = {
   lost: (events: string) => `Your controller never got ${events}`,
   handling: (event: string) => `Your controller is handling ${event}`,
   waiting: (events: string) => `Your controller still has to handle ${events}`,
+  removed: (name: string) => `your controller deleted ${name}`,
+  sent: (request: string) => `your controller sent “${request}”`,
   idle: "Your controller is waiting for events",
 };
 
@@ -38,6 +40,8 @@ const zh: typeof en = {
   lost: (events) => `事件 ${events} 在途中丢失，控制器没有收到`,
   handling: (event) => `你的控制器正在处理 ${event}`,
   waiting: (events) => `你的控制器还要处理 ${events}`,
+  removed: (name) => `你的控制器删除了 ${name}`,
+  sent: (request) => `你的控制器发出了请求“${request}”`,
   idle: "你的控制器正在等待事件",
 };
 
@@ -72,6 +76,12 @@ export function tellState(
   if (handling && (waiting.length === 0 || handling !== then["now handling"]))
     return say.handling(handling);
   return waiting.length > 0 ? say.waiting(list(waiting)) : say.idle;
+}
+
+/** The lab's invariants name the request that broke them, which by itself reads like an order. */
+export function tellViolation(_rule: string, request: string, locale: Locale): string {
+  const [, deleted] = /^DELETE (.+)/.exec(request) ?? [];
+  return deleted ? words[locale].removed(deleted) : words[locale].sent(request);
 }
 
 function tellCall(call: Call, locale: Locale): string {

@@ -24,6 +24,7 @@ export const podsWords: Readonly<Record<Locale, PodsWords>> = {
 /** The two processes, the fields of their states, and the invariants. */
 export const translations = {
   en: {
+    requests: "latest requests",
     deleted: "deleted while ready",
     "waiting for onEvent": "next in line",
     calls: "finished calls",
@@ -41,6 +42,7 @@ export const translations = {
     name: "名称",
     ending: "终止中",
     ready: "就绪",
+    "not ready": "未就绪",
     deleted: "被误删的就绪 Pod",
     "now handling": "正在处理",
     "waiting for onEvent": "排队中的事件",

@@ -15,10 +15,10 @@ export const en = {
     cancel: "Cancel",
   },
   save: {
-    label: "Saved where: {where}",
+    label: "Your code: {where}",
     unsaved: "Not saved yet",
     device: "On this device",
-    server: "On the server",
+    server: "Saved to your account",
     graded: "Graded",
     gradedPassed: "Graded: passed",
     gradedFailed: "Graded: not passed",
@@ -29,7 +29,7 @@ export const en = {
     deviceHelp: "Kept in this browser; it survives a reload or a crash.",
     deviceGuestHelp:
       "Kept in this browser; it survives a reload or a crash. With an account it follows you to other devices.",
-    serverHelp: "Kept in your account and in this browser.",
+    serverHelp: "Kept in your account and in this browser. To have it graded, press Submit.",
     gradedHelp: "Exactly this code was graded on the server.",
     failedHelp: "Your code is only in this page. Download it before you leave.",
     conflictHelp:
@@ -111,10 +111,10 @@ export const zh: typeof en = {
     cancel: "取消",
   },
   save: {
-    label: "保存位置：{where}",
+    label: "代码状态：{where}",
     unsaved: "尚未保存",
     device: "已存到本机",
-    server: "已存到服务器",
+    server: "已保存到账号",
     graded: "已评测",
     gradedPassed: "已评测：通过",
     gradedFailed: "已评测：未通过",
@@ -124,7 +124,7 @@ export const zh: typeof en = {
     unsavedHelp: "最新的改动还只在页面中，马上就会写入。",
     deviceHelp: "保存在这个浏览器里，刷新或崩溃都不会丢。",
     deviceGuestHelp: "保存在这个浏览器里，刷新或崩溃都不会丢。注册账号后，换一台设备也能接着写。",
-    serverHelp: "保存在你的账号里，这个浏览器里也有一份。",
+    serverHelp: "保存在你的账号里，这个浏览器里也有一份。要评测，请点“提交”。",
     gradedHelp: "服务器评测过的正是这份代码。",
     failedHelp: "代码只存在于当前页面，离开之前请先下载。",
     conflictHelp: "这份代码在另一台设备上也改过。两个版本都已保留，请选择一个。",

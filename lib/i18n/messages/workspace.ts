@@ -125,6 +125,12 @@ export const en = {
         "The server did not accept these files. Reload the page: the lab may have been updated.",
       server: "Something went wrong on the server. Your code is safe here; try again in a moment.",
     },
+    unfinishedTitle: "{left} of {count} stages {left, plural, one {is} other {are}} still to do",
+    unfinished:
+      "Submit grades the whole lab, so it won’t pass until they are all done. Your finished stages are saved already. In a class, your instructor sees only what you submit.",
+    anyway: "Submit anyway",
+    reminder:
+      "You are signed in, but this code is not submitted yet. To have it graded, press Submit.",
     guestTitle: "To have it recorded, you need an account",
     guest:
       "Submit has the server grade the whole lab and record your pass. Run needs no account, and your code and finished stages are saved in this browser without submitting. If you sign up, they come along.",
@@ -276,6 +282,11 @@ export const zh: typeof en = {
       refused: "服务器没有接受这些文件。实验可能已更新，请刷新页面。",
       server: "服务器出了问题。代码已存到本机，请稍后再试。",
     },
+    unfinishedTitle: "共 {count} 个阶段，还有 {left} 个没完成",
+    unfinished:
+      "“提交”评测的是整个实验，全部做完才能通过。已完成的阶段已经自动保存。如果你加入了班级，老师只能看到提交过的内容。",
+    anyway: "仍然提交",
+    reminder: "你已登录，但这份代码还没有提交。要评测，请再点一次“提交”。",
     guestTitle: "登录后才能记录成绩",
     guest:
       "“提交”是让服务器评测整个实验并记录成绩。“运行”不需要账号；即使不提交，代码和已完成的阶段也会保存在这个浏览器里，注册后一并带过去。",

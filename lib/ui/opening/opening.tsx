@@ -83,12 +83,12 @@ export function Opening({
   const isCurrent = last !== undefined && sameFiles(last.files, text);
   const failure = tests.find(({ status }) => status === "failed")?.failure;
   const at = report?.stop ? report.stop.at : failure?.at;
+  const counted = (text: string) =>
+    text.replace("{passed}", String(count)).replace("{total}", String(tests.length));
+  // Some tests pass on the starter, so success begins with the first step's.
+  const isGoing = !report?.stop && passed.has(steps[0]?.test ?? "");
   const news =
-    running || !last || report?.stop
-      ? ""
-      : isCurrent
-        ? words.progress.replace("{passed}", String(count)).replace("{total}", String(tests.length))
-        : words.stale;
+    running || !last || report?.stop ? "" : isCurrent ? counted(words.progress) : words.stale;
 
   function onKeyDown(event: KeyboardEvent): void {
     const command = commandOf(event.nativeEvent, true, mac);
@@ -116,7 +116,11 @@ export function Opening({
               </LinkButton>
             </>
           ) : (
-            <p>{step?.task}</p>
+            <p>
+              {isGoing && <b className={styles.going}>{counted(words.going)}</b>}
+              {isGoing && locale !== "zh" && " "}
+              {step?.task}
+            </p>
           )}
         </div>
         <div translate="no" className="notranslate">
@@ -140,7 +144,9 @@ export function Opening({
             <Icon of={running ? Square : Play} /> {running ? words.cancel : words.run}
           </Button>
           <p className={styles.news}>
-            <span role="status">{news}</span>
+            <span role="status" className={isGoing && isCurrent ? styles.going : undefined}>
+              {news}
+            </span>
             {!last && <span className={styles.here}>{words.here}</span>}
           </p>
           {!isDone && <Link href={labHref}>{words.toLab}</Link>}

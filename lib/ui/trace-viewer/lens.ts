@@ -60,6 +60,10 @@ export interface TraceLens {
     before: Json | undefined,
     locale: Locale,
   ): string | undefined;
+  /** The fields to list for a process's state, where the state itself is too deep or says too much. */
+  fields?(process: string, state: Json): Json;
+  /** What broke an invariant, in the reader's language, from the invariant's message. */
+  violation?(rule: string, message: string, locale: Locale): string;
   /** Index of the event at which a failed run went wrong. Asked only where no invariant broke and nothing threw. */
   focus?(trace: Trace): number | undefined;
   /** What processes, invariants and the fields of states, at any depth, are called in a language other than the trace's. */

@@ -13,7 +13,7 @@ import type { SubmissionControl } from "./use-submission";
 export const paneNames = ["instructions", "editor", "results"] as const;
 export type PaneName = (typeof paneNames)[number];
 export type DialogName =
-  "solution" | "settings" | "shortcuts" | "conflict" | "guest" | "history" | "reset";
+  "solution" | "settings" | "shortcuts" | "conflict" | "guest" | "history" | "reset" | "unfinished";
 export type GuideTab = "task" | "hints" | "lesson";
 
 /** What the parts of the workspace share. Made once by `useWorkspaceValue`. */
@@ -43,7 +43,9 @@ export interface WorkspaceValue {
   readonly marks: readonly Mark[];
   readonly run: Run;
   readonly submission: SubmissionControl;
+  /** Asks first if the last run shows that stages are still to be begun. */
   readonly submit: () => void;
+  readonly submitAnyway: () => void;
   readonly drafts: DraftControl;
   /** Writes the code down at once, and says where to. */
   readonly save: () => void;

@@ -4,6 +4,7 @@ import {
   BadgeCheck,
   CircleAlert,
   CircleDashed,
+  CircleX,
   CloudCheck,
   HardDrive,
   type IconNode,
@@ -25,6 +26,7 @@ const looks: Record<SaveView, { icon: IconNode; tone: string }> = {
   failed: { icon: CircleAlert, tone: "fail" },
   conflict: { icon: Split, tone: "warn" },
 };
+const notPassed = { icon: CircleX, tone: "fail" };
 
 /** Where the newest text is, always in view; pressing it says what that means. */
 export function SaveMark() {
@@ -44,7 +46,7 @@ export function SaveMark() {
     stored?.submission.state === "graded" ? stored.submission.report.verdict : undefined;
   const word =
     view === "graded" ? (verdict === "passed" ? t("gradedPassed") : t("gradedFailed")) : t(view);
-  const tone = view === "graded" && verdict !== "passed" ? "fail" : looks[view].tone;
+  const { icon, tone } = view === "graded" && verdict !== "passed" ? notPassed : looks[view];
 
   if (view === "conflict") {
     return (
@@ -58,7 +60,7 @@ export function SaveMark() {
   return (
     <Popover.Root>
       <Popover.Trigger className={styles.mark} data-tone={tone} data-state={view}>
-        <Icon of={looks[view].icon} size={14} />{" "}
+        <Icon of={icon} size={14} />{" "}
         <span key={word} className={styles.word}>
           {word}
           {status.link && ` · ${t(`link.${status.link}`)}`}

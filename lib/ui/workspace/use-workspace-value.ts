@@ -10,7 +10,7 @@ import { useMonaco } from "./editor/use-monaco";
 import { createFileStore } from "./file-store";
 import { editorPreferences } from "./preferences";
 import { failureMarks } from "./results/marks";
-import { viewReport } from "./results/view";
+import { stagesLeft, viewReport } from "./results/view";
 import { lastRun } from "./run-state";
 import { createStored, useStored } from "./stored";
 import type { EditorSetup, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
@@ -129,8 +129,7 @@ export function useWorkspaceValue(
     [run, drafts.loaded, announce, t],
   );
 
-  const submit = useCallback(() => {
-    if (!drafts.loaded) return void (wish.current = "submit");
+  const submitAnyway = useCallback(() => {
     if (!viewer.signedIn) return showDialog("guest");
     const last = lastRun(run.state);
     // The hash of a whole run of these very files; the server compares it with its own.
@@ -138,7 +137,14 @@ export function useWorkspaceValue(
     announce(t("submit.announce"));
     showPane("results");
     submission.send(files.get(), comparable ? last?.report.traceHash : undefined);
-  }, [drafts.loaded, viewer.signedIn, run.state, files, submission, announce, t]);
+  }, [viewer.signedIn, run.state, files, submission, announce, t]);
+
+  const submit = useCallback(() => {
+    if (!drafts.loaded) return void (wish.current = "submit");
+    const last = lastRun(run.state);
+    if (last && stagesLeft(viewReport(lab, last)).length > 0) showDialog("unfinished");
+    else submitAnyway();
+  }, [drafts.loaded, lab, run.state, submitAnyway]);
 
   useEffect(() => {
     if (!drafts.loaded || !wish.current) return;
@@ -172,6 +178,7 @@ export function useWorkspaceValue(
     problemsOpen,
     openProblems,
     submit,
+    submitAnyway,
     announce,
     problems:
       problems.length > 0 || monaco.phase === "ready"

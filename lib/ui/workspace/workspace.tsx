@@ -10,11 +10,13 @@ import { ResetDialog } from "./dialogs/reset-dialog";
 import { SettingsDialog } from "./dialogs/settings-dialog";
 import { ShortcutsDialog } from "./dialogs/shortcuts-dialog";
 import { SolutionDialog } from "./dialogs/solution-dialog";
+import { UnfinishedDialog } from "./dialogs/unfinished-dialog";
 import { EditorPane } from "./editor-pane";
 import { Guide, type GuideContents } from "./guide";
 import { Header } from "./header";
 import { Panes } from "./panes";
 import { ResultsPane } from "./results/results-pane";
+import { SubmitReminder } from "./submit-reminder";
 import { useCommands } from "./use-commands";
 import { useWorkspaceValue, type WorkspaceInput } from "./use-workspace-value";
 import { Welcome } from "./welcome";
@@ -40,6 +42,7 @@ export function Workspace({
           ))}
         </nav>
         <Header />
+        <SubmitReminder />
         <Panes
           instructions={<Guide {...guide} />}
           editor={<EditorPane />}
@@ -54,6 +57,7 @@ export function Workspace({
       <ConflictDialog />
       <HistoryDialog />
       <ResetDialog />
+      <UnfinishedDialog />
       <GuestDialog />
     </WorkspaceContext>
   );

@@ -46,16 +46,17 @@ export const States = memo(function States({
     event === undefined
       ? undefined
       : event.process || model.trace.events.find((other) => other.id === event.cause)?.process;
+  const stateOf = (name: string, { states }: Moment) => {
+    const state = states.get(name);
+    return nameFields(state && (lens?.fields?.(name, state) ?? state), locale, lens);
+  };
   return (
     <section className={styles.states} aria-label={words.states.label}>
       {pinned && before !== undefined && <p className={styles.quiet}>{words.pin.since}</p>}
       <ul>
         {shown.map((name) => {
-          const state = nameFields(moment.states.get(name), locale, lens);
-          const changes =
-            before === undefined
-              ? []
-              : diffJson(nameFields(before.states.get(name), locale, lens), state);
+          const state = stateOf(name, moment);
+          const changes = before === undefined ? [] : diffJson(stateOf(name, before), state);
           return (
             <li
               key={name}

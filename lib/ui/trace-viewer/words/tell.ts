@@ -141,7 +141,9 @@ function sentence(
     }
     case "violation": {
       const rule = textField(detail, "invariant");
-      return words.violation(nameOf(rule, locale, lens), textField(detail, "message"));
+      const message = textField(detail, "message");
+      const what = lens?.violation?.(rule, message, locale) ?? message;
+      return words.violation(nameOf(rule, locale, lens), what);
     }
     default: {
       const data = field(detail, "data");

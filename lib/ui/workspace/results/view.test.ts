@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { report, test } from "../testing/reports";
-import { divergences, viewReport } from "./view";
+import { divergences, stagesLeft, viewReport } from "./view";
 
 const title = { en: "t", zh: "题" };
 const lab = {
@@ -28,6 +28,18 @@ const ran = (of: Report, ...before: string[]) => ({
 
 const states = (run: ReturnType<typeof ran>) =>
   viewReport(lab, run).groups.map(({ state }) => state);
+
+it("names the stages left only when some are finished and others not begun", () => {
+  const left = (...failed: string[]) => {
+    const tests = ["dedup", "order", "later"].map((id) =>
+      test(id, { status: failed.includes(id) ? "failed" : "passed" }),
+    );
+    return stagesLeft(viewReport(lab, ran(report({ tests })))).map(({ id }) => id);
+  };
+  expect(left("later")).toEqual(["delay"]);
+  expect(left("order", "later")).toEqual([]);
+  expect(left()).toEqual([]);
+});
 
 describe("a report as it is shown", () => {
   it("keeps the lab's order and gives every visible test a place", () => {

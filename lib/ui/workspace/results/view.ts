@@ -174,3 +174,10 @@ export function divergences(here: Report, server: Report): readonly string[] {
     .filter((test) => there.has(test.id) && there.get(test.id) !== test.status)
     .map((test) => test.id);
 }
+
+/** The stages still to do, if some are finished and others not begun: a submission would then fail on work that was never tried. */
+export function stagesLeft({ groups }: ReportView): readonly GroupView[] {
+  const left = groups.filter(({ state, isKept }) => state !== "done" && !isKept);
+  const isPartWay = left.length < groups.length && left.some(({ state }) => state === "not-begun");
+  return isPartWay ? left : [];
+}
