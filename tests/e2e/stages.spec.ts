@@ -60,6 +60,15 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(opening.getByText(/^Good, /)).toHaveCount(0);
   });
 
+  await test.step("when half of a step is done, the task says what is left", async () => {
+    await write("reconcile.ts", "Math.max(desired - actual.length, 0;", "desired - actual.length;");
+    await write("reconcile.ts", "= [];", "= actual.slice(desired);");
+    await run(page).click();
+    await expect(opening.getByRole("textbox")).toHaveAccessibleDescription(
+      /Your delete list is right.*create: -2/,
+    );
+  });
+
   await test.step("a long line scrolls, and the line numbers stay", async () => {
     await write("reconcile.ts", "missing?", `missing${"?".repeat(150)}`);
     await opening
@@ -69,8 +78,11 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
   });
 
   await test.step("the lab goes on with the same code, at the next stage", async () => {
-    await write("reconcile.ts", ", 0;", ", 0);");
-    await write("reconcile.ts", "= [];", "= actual.slice(desired);");
+    await write(
+      "reconcile.ts",
+      "desired - actual.length;",
+      "Math.max(desired - actual.length, 0);",
+    );
     await run(page).click();
     await expect(opening.getByText("Stage 1 done.")).toBeVisible();
     await expectAccessible(page);
@@ -109,10 +121,10 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
 
   await test.step("Submit says that stages are left, and can still be had", async () => {
     await page.getByRole("button", { name: words.submit.submit, exact: true }).click();
-    await page
-      .getByRole("dialog", { name: "5 of 7 stages are still to do" })
-      .getByRole("button", { name: words.submit.anyway })
-      .click();
+    const question = page.getByRole("dialog", { name: "5 of 7 stages are still to do" });
+    await expect(question).toContainText(words.submit.noteGuest);
+    await expect(question).not.toContainText(words.submit.noteSignedIn);
+    await question.getByRole("button", { name: words.submit.anyway }).click();
     await page.getByRole("button", { name: words.submit.notNow }).click();
     await expect(page.getByRole("dialog")).toHaveCount(0);
   });

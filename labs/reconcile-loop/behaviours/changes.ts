@@ -38,14 +38,15 @@ export function scalingTests(lab: Builder): void {
       for (const name of ready) await scene.getReady(name);
       await scene.rest();
       await scene.scale(3);
-      await scene.restWhile("ready pods stay", () => {
+      await scene.restWhile("pods that are not ready go first", () => {
         const gone = ready.find((name) => !scene.names.includes(name));
         return gone && `DELETE ${gone}`;
       });
-      const deleted = [...ready, "web-b"].filter((name) => !scene.names.includes(name));
+      // If a ready pod is gone, the broken rule names it.
+      const isUntouched = [...ready, "web-b"].every((name) => scene.names.includes(name));
       t.expect(scene.names, {
-        en: `Someone scaled from 4 pods to 3. Only web-b was not ready, so your controller should have deleted it. It deleted ${deleted.join(", ") || "nothing"}. These are the pods that are left:`,
-        zh: `从 4 个 Pod 缩容到 3 个时，只有 web-b 未就绪，应当只删除它。你的控制器${deleted.length === 0 ? "却一个也没删" : `删除了 ${deleted.join("、")}`}。留下的 Pod 如下：`,
+        en: `Someone scaled from 4 pods to 3. Only web-b was not ready, so your controller should have deleted it. ${isUntouched ? "It deleted nothing. " : ""}These are the pods that are left:`,
+        zh: `从 4 个 Pod 缩容到 3 个时，只有 web-b 未就绪，应当只删除它。${isUntouched ? "你的控制器却一个也没删。" : ""}留下的 Pod 如下：`,
       }).toEqual(ready);
     },
   );

@@ -43,8 +43,8 @@ export function missingTests(lab: Builder): void {
         zh: `你的函数应当从 web-a、web-b、web-c 中选出 2 个删除，但它返回的 delete 列表是 ${JSON.stringify(names)}。`,
       }).toBe(2);
       expectCreate(t, plan.create, 0, {
-        en: "There are too many pods already",
-        zh: "Pod 已经多了",
+        en: "Your delete list is right. But there are too many pods already",
+        zh: "delete 列表写对了。不过 Pod 已经多了",
       });
     },
   );

@@ -41,6 +41,11 @@ export function controllerOf(state: Json | undefined): ControllerState {
   return (state ?? {}) as ControllerState;
 }
 
+/** A pod is added and deleted only once, so two such events of one name are the same event. Two MODIFIED events may differ. */
+export function happensOnce(event: string): boolean {
+  return /^(ADDED|DELETED) /.test(event);
+}
+
 export function writesOf({ writes }: Call, start: string): readonly string[] {
   return writes.filter((line) => line.startsWith(start));
 }

@@ -1,13 +1,18 @@
 import type { Json } from "@/lib/sim";
-import { clusterOf, controllerOf } from "./calls";
+import { clusterOf, controllerOf, happensOnce } from "./calls";
 
 /** A state as flat fields, without the API server's revision and watches, which this lab does not teach. */
 export function fieldsOf(process: string, state: Json): Json {
   if (process === "controller") {
     const { "last call": call, ...rest } = controllerOf(state);
-    if (!call) return rest;
+    const { "now handling": handling, "waiting for onEvent": waiting = [] } = rest;
+    const again = waiting.filter(
+      (name, i) => happensOnce(name) && (name === handling || waiting.indexOf(name) < i),
+    );
+    const mail = { ...rest, ...(again.length > 0 && { repeated: [...new Set(again)] }) };
+    if (!call) return mail;
     const { event, ...outcome } = call;
-    return { ...rest, "last call": event, ...outcome };
+    return { ...mail, "last call": event, ...outcome };
   }
   const { requests = [], shows } = state as {
     readonly requests?: readonly string[];

@@ -33,7 +33,7 @@ it("opens a run with a repeated event at the call that made one pod too many, an
   expect(lens.focus?.(trace)).toBe(4);
   expect(say(3, "en")).toBe("web has 4 pods and should have 3");
   expect(say(4, "en")).toBe(
-    "Your controller got DELETED web-b for the second time and created 1 pod",
+    "Your controller got DELETED web-b for the second time and created 1 pod. That was delivery #2, and #3 starts now",
   );
   expect(say(5, "zh")).toBe("你的控制器收到 DELETED web-b（第 3 次），没有写入任何内容");
   expect(lens.spans?.(trace, "en").map(({ from, to, label }) => [from, to, label])).toEqual([
@@ -56,11 +56,27 @@ it("shows the call that is still running when a run ends", () => {
 });
 
 it("tells a broken rule as what the controller did", () => {
-  const detail = { invariant: "ready pods stay", message: "DELETE web-d" };
+  const detail = { invariant: "pods that are not ready go first", message: "DELETE web-d" };
   const trace = traceOf(["controller"], [[1, "controller", "violation", -1, detail]]);
   expect(tell(modelOf(trace), 0, "en", lens)).toBe(
-    "The rule “ready pods stay” is broken: your controller deleted web-d",
+    "The rule “pods that are not ready go first” is broken: your controller deleted web-d",
   );
+});
+
+it("says which waiting events are repeats", () => {
+  const waiting = [
+    event,
+    "ADDED web-x",
+    "ADDED web-x",
+    "ADDED web-y",
+    "MODIFIED web",
+    "MODIFIED web",
+  ];
+  const state = { "now handling": event, "waiting for onEvent": waiting };
+  expect(lens.fields?.("controller", state)).toEqual({
+    ...state,
+    repeated: [event, "ADDED web-x"],
+  });
 });
 
 it("lists the cluster as flat fields", () => {

@@ -30,7 +30,7 @@ function spans(trace: Trace): LaneSpan[] {
       from,
       to,
       label: delivery > 1 ? `${event} #${delivery}` : event,
-      tone: delivery > 1 ? "warn" : "muted",
+      tone: "muted",
     }));
   if (!open) return ended;
   return [
@@ -62,7 +62,10 @@ const lens: TraceLens = {
   violation: tellViolation,
   focus: wrongCall,
   spans,
-  spansLegend: { en: "onEvent is handling this event", zh: "onEvent 正在处理这个事件" },
+  spansLegend: {
+    en: "onEvent is handling this event (#2, #3: the same event again)",
+    zh: "onEvent 正在处理这个事件（#2、#3 表示重复送达）",
+  },
   translations,
   Picture,
   inlinePicture: true,

@@ -69,7 +69,7 @@ export function Pods({
         ))}
         {deleted.map((name) => (
           <li key={name} className={styles.pod} data-deleted>
-            <s>{name}</s>
+            {name}
             <small>{words.deleted}</small>
           </li>
         ))}

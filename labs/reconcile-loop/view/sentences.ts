@@ -1,6 +1,6 @@
 import type { Locale } from "@/lib/i18n/locales";
 import type { Json } from "@/lib/sim";
-import { type Call, clusterOf, controllerOf, writesOf } from "./calls";
+import { type Call, clusterOf, controllerOf, happensOnce, writesOf } from "./calls";
 
 const pods = (count: number) => `${count} ${count === 1 ? "pod" : "pods"}`;
 
@@ -13,6 +13,7 @@ const en = {
     `${event} for the ${delivery === 2 ? "second" : "third"} time`,
   called: (event: string, deeds: readonly string[]) =>
     `Your controller got ${[event, ...deeds.slice(0, -1)].join(", ")} and ${deeds.at(-1) ?? "wrote nothing"}`,
+  third: "That was delivery #2, and #3 starts now",
   failed: (event: string, error: string) =>
     `Your controller got ${event} and threw an error: ${error}`,
   created: (count: number) => `created ${pods(count)}`,
@@ -33,6 +34,7 @@ const zh: typeof en = {
   ending: (names) => `另有 ${names} 正在终止`,
   again: (event, delivery) => `${event}（第 ${delivery} 次）`,
   called: (event, deeds) => `你的控制器收到 ${event}，${deeds.join("，") || "没有写入任何内容"}`,
+  third: "第 2 次到此处理完毕，紧接着是第 3 次（#3）",
   failed: (event, error) => `你的控制器收到 ${event}，抛出了错误：${error}`,
   created: (count) => `新建了 ${count} 个 Pod`,
   deleted: (count) => `删除了 ${count} 个 Pod`,
@@ -68,8 +70,17 @@ export function tellState(
   const [now, then] = [controllerOf(state), controllerOf(before)];
   const { "last call": call, "waiting for onEvent": waiting = [] } = now;
   const lost = now["lost on the way"] ?? [];
-  if (call && now.calls !== then.calls)
-    return tellCall(call, locale) + (lost.length > 0 ? say.stop + say.lost(list(lost)) : "");
+  if (call && now.calls !== then.calls) {
+    // One call ends at the moment the next begins, so this step is marked in the next call's band.
+    const next = now["now handling"] ?? waiting[0];
+    const isThirdNext =
+      call.delivery === 2 && !call.error && next === call.event && happensOnce(next);
+    return [
+      tellCall(call, locale),
+      ...(isThirdNext ? [say.third] : []),
+      ...(lost.length > 0 ? [say.lost(list(lost))] : []),
+    ].join(say.stop);
+  }
   const newlyLost = lost.slice(then["lost on the way"]?.length ?? 0);
   if (newlyLost.length > 0) return say.lost(list(newlyLost));
   const handling = now["now handling"];

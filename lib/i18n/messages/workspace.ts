@@ -127,7 +127,9 @@ export const en = {
     },
     unfinishedTitle: "{left} of {count} stages {left, plural, one {is} other {are}} still to do",
     unfinished:
-      "Submit grades the whole lab, so it won’t pass until they are all done. Your finished stages are saved already. In a class, your instructor sees only what you submit.",
+      "Submit grades the whole lab, so it won’t pass until they are all done. Your finished stages are saved already. {note}",
+    noteSignedIn: "In a class, your instructor sees only what you submit.",
+    noteGuest: "To submit, you need an account.",
     anyway: "Submit anyway",
     reminder:
       "You are signed in, but this code is not submitted yet. To have it graded, press Submit.",
@@ -283,8 +285,9 @@ export const zh: typeof en = {
       server: "服务器出了问题。代码已存到本机，请稍后再试。",
     },
     unfinishedTitle: "共 {count} 个阶段，还有 {left} 个没完成",
-    unfinished:
-      "“提交”评测的是整个实验，全部做完才能通过。已完成的阶段已经自动保存。如果你加入了班级，老师只能看到提交过的内容。",
+    unfinished: "“提交”评测的是整个实验，全部做完才能通过。已完成的阶段已经自动保存。{note}",
+    noteSignedIn: "如果你加入了班级，老师只能看到提交过的内容。",
+    noteGuest: "提交需要先登录或注册账号。",
     anyway: "仍然提交",
     reminder: "你已登录，但这份代码还没有提交。要评测，请再点一次“提交”。",
     guestTitle: "登录后才能记录成绩",

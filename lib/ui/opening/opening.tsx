@@ -76,8 +76,12 @@ export function Opening({
 
   // A typing error stops the run before its tests. That is no reason to go back to the first step.
   const open = steps.find(({ test }) => !passed.has(test)) ?? steps.at(-1);
-  const [step, setStep] = useState(open);
-  if (!report?.stop && step !== open) setStep(open);
+  const stuck = tests.find(({ id }) => id === open?.test)?.failure;
+  const why = stuck?.message?.[locale];
+  const [{ step, firstWhy }, setStep] = useState({ step: open, firstWhy: why });
+  if (!report?.stop && step !== open) setStep({ step: open, firstWhy: why });
+  // A step that now fails for another reason is partly done, so its test says better what is left.
+  const left = why !== firstWhy && !stuck?.at ? why : undefined;
 
   const running = run.state.phase === "running";
   const isCurrent = last !== undefined && sameFiles(last.files, text);
@@ -119,7 +123,7 @@ export function Opening({
             <p>
               {isGoing && <b className={styles.going}>{counted(words.going)}</b>}
               {isGoing && locale !== "zh" && " "}
-              {step?.task}
+              {isGoing && left ? left : step?.task}
             </p>
           )}
         </div>

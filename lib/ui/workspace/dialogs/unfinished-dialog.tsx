@@ -11,7 +11,7 @@ import { lastRun } from "../run-state";
 /** Submit was pressed part of the way through the lab: says what the verdict will be about before it comes. */
 export function UnfinishedDialog() {
   const t = useTranslations("workspace");
-  const { lab, say, run, dialog, showDialog, goToStage, submitAnyway } = useWorkspace();
+  const { lab, say, viewer, run, dialog, showDialog, goToStage, submitAnyway } = useWorkspace();
   const last = lastRun(run.state);
   const left = last ? stagesLeft(viewReport(lab, last)) : [];
   const [next] = left;
@@ -33,7 +33,9 @@ export function UnfinishedDialog() {
   return (
     <Dialog
       title={t("submit.unfinishedTitle", { left: left.length, count: lab.groups.length })}
-      description={t("submit.unfinished")}
+      description={t("submit.unfinished", {
+        note: t(viewer.signedIn ? "submit.noteSignedIn" : "submit.noteGuest"),
+      })}
       closeLabel={t("close")}
       open={dialog === "unfinished"}
       onOpenChange={(open) => showDialog(open ? "unfinished" : undefined)}

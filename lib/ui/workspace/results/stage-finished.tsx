@@ -12,7 +12,7 @@ import styles from "./results.module.css";
 
 const unbroken = (text: ReactNode) => <span className={styles.unbroken}>{text}</span>;
 
-/** A stage's title, with no line break inside "Stage 3:". */
+/** A stage's title, with no line break inside "Stage 3:" or inside a Chinese word. */
 function titled(chunks: ReactNode): ReactNode {
   const title = Children.toArray(chunks)
     .filter((chunk) => typeof chunk === "string")
@@ -22,7 +22,7 @@ function titled(chunks: ReactNode): ReactNode {
   return (
     <>
       {unbroken(title.slice(0, name.length + 1))}
-      {title.slice(name.length + 1)}
+      <span className={styles.wholeWords}>{title.slice(name.length + 1)}</span>
     </>
   );
 }
