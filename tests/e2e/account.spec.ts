@@ -67,7 +67,6 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await signOut(page, "Ada L.");
 
   await page.goto("/zh/sign-in?next=/zh/settings");
-  await hydrated(page.locator("main form"));
   await page.getByLabel("邮箱").fill(email);
   await page.getByLabel("密码").fill(password);
   await page.getByRole("button", { name: "登录" }).click();

@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
@@ -6,16 +5,14 @@ import { consoleWords } from "@/labs/capstone/view/console/words";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessibleInBothThemes } from "./axe";
-import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
 
 const words = consoleWords.en;
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 async function passWorkqueue(page: Page, addition: string) {
-  await page.addInitScript(() => {
-    if (window === top)
-      localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" }));
-  });
+  await preferPlainEditor(page);
   await page.goto("/en/labs/workqueue");
   for (const { path: name } of lab.files.filter((file) => !file.readonly)) {
     const text = readFileSync(
@@ -31,17 +28,6 @@ async function passWorkqueue(page: Page, addition: string) {
   await page.waitForFunction(() =>
     localStorage.getItem("reconcile-reader")?.includes('"passed":["workqueue"]'),
   );
-}
-
-async function signUp(page: Page) {
-  await page.goto("/en/sign-up");
-  await hydrated(page.locator("main form"));
-  await page.getByLabel("Name").fill("Ada");
-  await page.locator("input[type=email]").fill(`capstone-${randomUUID()}@example.org`);
-  await page.getByLabel("Password").fill("quartz lantern biscuit meadow");
-  await button(page, messages.en.account.signUp.submit).click();
-  await expect(page).not.toHaveURL(/sign-up/);
-  await page.close();
 }
 
 test("a passed lab runs in the cluster, which completes a mission that the server verifies", async ({
@@ -99,7 +85,9 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
 
   const opening = page.waitForEvent("popup");
   await page.getByRole("link", { name: words.verification.signIn }).click();
-  await signUp(await opening);
+  const other = await opening;
+  await signUp(other);
+  await other.close();
   await button(page, words.verification.again).click();
   await expect(page.getByText(words.verification.passed)).toBeVisible();
 

@@ -3,18 +3,14 @@ import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectBriefly } from "./briefly";
 import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
 
 const words = messages.en.workspace;
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
 
 /** The lab with the text area, in which Tab indents. */
 async function openPlain(page: Page): Promise<void> {
-  await page.addInitScript(() =>
-    localStorage.setItem(
-      "reconcile.editor",
-      JSON.stringify({ editor: "plain", tabLeaves: { monaco: false, plain: false } }),
-    ),
-  );
+  await preferPlainEditor(page, { tabLeaves: { monaco: false, plain: false } });
   await page.goto("/en/labs/workqueue");
   await expect(editor(page)).toBeVisible();
 }

@@ -1,31 +1,21 @@
-import { randomUUID } from "node:crypto";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { hydrated } from "./hydrated";
 import { signOut } from "./sign-out";
+import { signUp } from "./sign-up";
 
 // Pages are the same for everybody; who reads them, and what they have done, comes in afterwards.
 
-const { account, site, home } = messages.en;
+const { site, home } = messages.en;
 const lesson = "/en/learn/workqueue";
 const menuOf = (page: Page, name: string) => page.getByLabel(`${site.account}: ${name}`);
 const readMarks = (page: Page) => page.locator("#contents + *").getByText(home.contents.read);
-
-async function signUp(page: Page, name: string, next: string): Promise<void> {
-  await page.goto(`/en/sign-up?next=${next}`);
-  await hydrated(page.locator("main form"));
-  await page.getByLabel(account.name, { exact: true }).fill(name);
-  await page.getByLabel(account.email, { exact: true }).fill(`${randomUUID()}@example.org`);
-  await page.getByLabel(account.password, { exact: true }).fill("tin whistle orbit lamp");
-  await page.getByRole("button", { name: account.signUp.submit }).click();
-  await expect(page).toHaveURL(next);
-}
 
 test("each reader finds their own name and marks, on every page and on the first paint", async ({
   page,
   context,
 }) => {
-  await signUp(page, "Ada", lesson);
+  await signUp(page, { name: "Ada", next: lesson });
   await expect(menuOf(page, "Ada")).toBeVisible();
   await expect(page.getByRole("link", { name: site.signIn })).toBeHidden();
   const mark = page.getByRole("button", { name: messages.en.lesson.read.mark });
@@ -67,7 +57,7 @@ test("each reader finds their own name and marks, on every page and on the first
     await page.reload();
     await signOut(page, "Ada");
     await expect(readMarks(page)).toHaveCount(0);
-    await signUp(page, "Grace", "/en");
+    await signUp(page, { name: "Grace", next: "/en" });
     await expect(menuOf(page, "Grace")).toBeVisible();
     await expect(readMarks(page)).toHaveCount(0);
   });

@@ -1,16 +1,14 @@
-import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessible } from "./axe";
-import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
 
 const words = messages.en.workspace;
 const account = messages.en.account;
 const address = "/en/labs/workqueue";
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
-const plainEditor = () =>
-  localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" }));
 
 async function more(page: Page, item: string): Promise<void> {
   await page.getByRole("button", { name: words.tools.more }).click();
@@ -21,14 +19,8 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
   page,
   context,
 }) => {
-  const [email, password] = [`saving-${randomUUID()}@example.org`, "tin whistle orbit lamp"];
-  await context.addInitScript(plainEditor);
-  await page.goto(`/en/sign-up?next=${address}`);
-  await hydrated(page.locator("main form"));
-  await page.getByLabel(account.name, { exact: true }).fill("Ada");
-  await page.getByLabel(account.email, { exact: true }).fill(email);
-  await page.getByLabel(account.password, { exact: true }).fill(password);
-  await page.getByRole("button", { name: account.signUp.submit }).click();
+  await preferPlainEditor(context);
+  const { email, password } = await signUp(page, { next: address });
   await expect(editor(page)).toHaveValue(/class Queue/);
   const onServer = page.locator('[data-state="server"]');
 
@@ -83,7 +75,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
     await context.clearCookies();
     await editor(page).fill("// written after the session ended\n");
     await page.getByRole("alert").getByRole("link", { name: words.save.signIn }).click();
-    await hydrated(page.getByLabel(account.password, { exact: true }));
+    await expect(page).toHaveURL(/sign-in/);
     await page.getByLabel(account.email, { exact: true }).fill(email);
     await page.getByLabel(account.password, { exact: true }).fill(password);
     await page.getByRole("button", { name: account.signIn.submit, exact: true }).click();
@@ -95,7 +87,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
 test("a browser that stores nothing is said to, and the code can be downloaded", async ({
   page,
 }) => {
-  await page.addInitScript(plainEditor);
+  await preferPlainEditor(page);
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException("denied", "SecurityError");

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessible } from "./axe";
+import { preferPlainEditor } from "./plain-editor";
 
 const words = messages.en.workspace;
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
@@ -16,9 +17,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.addInitScript(() =>
-    localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" })),
-  );
+  await preferPlainEditor(page);
   const opening = page.getByRole("region", { name: messages.en.lesson.opening.label });
   const result = (id: string) => page.locator(`[data-test="${id}"]`);
   async function write(file: string, before: string, after: string): Promise<void> {
@@ -172,9 +171,7 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.addInitScript(() =>
-    localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" })),
-  );
+  await preferPlainEditor(page);
   await page.goto("/en");
   await expect(page.getByRole("link", { name: /^Start here/ })).toBeVisible();
 

@@ -7,6 +7,7 @@ import { messages } from "@/lib/i18n/messages";
 import type { Locale } from "@/lib/i18n/locales";
 import { hydrated } from "./hydrated";
 import { OwnServer } from "./own-server";
+import { signUp } from "./sign-up";
 
 // The product in one thin line, in each language, with a restart of the server in the middle.
 const solution = path.join(import.meta.dirname, "..", "..", "labs", "workqueue", "solution");
@@ -51,15 +52,7 @@ for (const locale of ["en", "zh"] as const) {
       });
 
       await test.step("an account takes the guest's work along", async () => {
-        await page.goto(`/${locale}/sign-up`);
-        await hydrated(page.locator("main form"));
-        await page.getByLabel(words.account.email, { exact: true }).fill("student@example.org");
-        await page.getByLabel(words.account.name, { exact: true }).fill("Ada");
-        await page
-          .getByLabel(words.account.password, { exact: true })
-          .fill("tin whistle orbit lamp");
-        await page.getByRole("button", { name: words.account.signUp.submit }).click();
-        await expect(page).not.toHaveURL(/sign-up/);
+        await signUp(page, { locale });
         await page.goto(`/${locale}/labs/workqueue`);
         await expect(page.getByText(words.workspace.save.server).first()).toBeVisible();
       });

@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
@@ -8,6 +7,8 @@ import { messages } from "@/lib/i18n/messages";
 import { traceWords } from "@/lib/i18n/messages/trace";
 import { expectAccessible, expectAccessibleIn, themeOf } from "./axe";
 import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
 
 const { solution, mutants } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "workqueue"),
@@ -24,9 +25,7 @@ const words = traceWords.en;
 
 /** Opens the lab with the plain text area and writes a solution with a known mistake, a file after the other. */
 async function write(page: Page, locale: "en" | "zh" = "en"): Promise<void> {
-  await page.addInitScript(() =>
-    localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" })),
-  );
+  await preferPlainEditor(page);
   await page.goto(`/${locale}/labs/workqueue`);
   // On a narrow screen the panes are tabs.
   if ((page.viewportSize()?.width ?? 0) < 800)
@@ -83,7 +82,7 @@ test("a failed test opens on the event that it failed at; from there one steps, 
 
   const opened = Number(await lanes(item).getAttribute("aria-valuenow"));
   await lanes(item).press("Home");
-  await item.getByRole("button", { name: /^To (the broken rule|where it ended)$/ }).click();
+  await item.getByRole("button", { name: /^To (the failure|where it ended)$/ }).click();
   await expect(item.getByRole("button", { name: words.enlarge })).toBeFocused();
   const dialog = await enlarge(page);
   const slider = lanes(dialog);
@@ -216,14 +215,7 @@ test("from failure to cause and back by keyboard alone, and across the breakpoin
 });
 
 test("a stored submission shows the run of what failed, once it is asked for", async ({ page }) => {
-  const account = messages.en.account;
-  await page.goto("/en/sign-up");
-  await hydrated(page.locator("main form"));
-  await page.getByLabel(account.name, { exact: true }).fill("Grace");
-  await page.getByLabel(account.email, { exact: true }).fill(`viewer-${randomUUID()}@example.org`);
-  await page.getByLabel(account.password, { exact: true }).fill("tin whistle orbit lamp");
-  await page.getByRole("button", { name: account.signUp.submit }).click();
-  await expect(page).not.toHaveURL(/sign-up/);
+  await signUp(page);
   await fail(page);
   await page
     .getByRole("button", { name: messages.en.workspace.submit.submit, exact: true })

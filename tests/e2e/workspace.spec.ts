@@ -1,11 +1,11 @@
-import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessibleIn, themeOf } from "./axe";
-import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
 
 const folder = path.join(import.meta.dirname, "..", "..", "labs", "workqueue");
 const mine = lab.files.filter((file) => !file.readonly).map((file) => file.path);
@@ -19,17 +19,27 @@ async function open(page: Page, url = address): Promise<void> {
   await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
 }
 
-/** The same with the plain text area, which is quicker to load and to type into. */
+/** The same with the plain text area. */
 async function openPlain(page: Page, url = address): Promise<void> {
-  await page.addInitScript(() =>
-    localStorage.setItem("reconcile.editor", JSON.stringify({ editor: "plain" })),
-  );
+  await preferPlainEditor(page);
   await page.goto(url);
   await expect(page.getByRole("textbox", { name: /queue\.ts/ })).toBeVisible();
 }
 
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
 const firstTest = (page: Page) => page.locator(`[data-test="${lab.startsAt}"]`);
+
+/** The page presses Stop as soon as it is there, because a busy test can come after the run has ended by itself. */
+async function runAndStop(page: Page): Promise<void> {
+  await run(page).evaluate((button: HTMLElement, stop) => {
+    new MutationObserver((_, observer) => {
+      if (button.textContent.trim() !== stop) return;
+      observer.disconnect();
+      setTimeout(() => button.click());
+    }).observe(button, { subtree: true, childList: true, characterData: true });
+  }, words.run.stop);
+  await run(page).click();
+}
 
 /** Pastes a whole text in the place of what the full editor shows. As typed text, each line would be indented once more. */
 async function paste(page: Page, text: string): Promise<void> {
@@ -109,8 +119,7 @@ test("an endless loop can be stopped, is stopped and named by itself, and the pa
     "const again = (): Promise<void> => Promise.resolve().then(again); again();",
   );
   await editor.fill(endless);
-  await run(page).click();
-  await page.getByRole("button", { name: words.run.stop, exact: true }).click();
+  await runAndStop(page);
   await expect(page.getByText(words.results.cancelledFirst)).toBeVisible();
   await expect(page.getByRole("status").filter({ hasText: words.run.cancelled })).toBeAttached();
 
@@ -127,8 +136,7 @@ test("an endless loop can be stopped, is stopped and named by itself, and the pa
 
   // With results in view the running state comes a moment later, and Stop with it.
   await editor.fill(endless);
-  await run(page).click();
-  await page.getByRole("button", { name: words.run.stop, exact: true }).click();
+  await runAndStop(page);
   await expect(page.locator("#workspace-results")).toContainText(words.results.cancelled);
 });
 
@@ -215,16 +223,7 @@ test("the text area does what the full editor does: files, problems, formatting"
 test("a submission's verdict arrives by itself and is found again; an edit elsewhere is kept and asked about", async ({
   page,
 }) => {
-  const account = messages.en.account;
-  await page.goto("/en/sign-up");
-  await hydrated(page.locator("main form"));
-  await page.getByLabel(account.name, { exact: true }).fill("Ada");
-  await page
-    .getByLabel(account.email, { exact: true })
-    .fill(`workspace-${randomUUID()}@example.org`);
-  await page.getByLabel(account.password, { exact: true }).fill("tin whistle orbit lamp");
-  await page.getByRole("button", { name: account.signUp.submit }).click();
-  await expect(page).not.toHaveURL(/sign-up/);
+  await signUp(page);
 
   await openPlain(page);
   for (const file of mine) {
