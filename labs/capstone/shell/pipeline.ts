@@ -1,6 +1,7 @@
 import { parse } from "shell-quote";
 import { ExplainedError, integer } from "../kubectl/command";
 import { parseFlags } from "../kubectl/flags";
+import { refuseStrangeSigns } from "./signs";
 
 const unsupported = (what: string) =>
   new ExplainedError({
@@ -14,7 +15,9 @@ export function parsePipeline(line: string): {
   filters: string[][];
   file?: string;
 } {
-  if (/['"]/.test(line.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|#.*/g, "")))
+  const bare = line.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|#.*/g, "");
+  refuseStrangeSigns(bare);
+  if (/['"]/.test(bare))
     throw new ExplainedError({ en: "a quote is not closed", zh: "有引号没有闭合" });
   const argv: string[] = [];
   const filters: string[][] = [];

@@ -1,4 +1,5 @@
 import ts from "typescript";
+import { nameOfSign, plainFormOf } from "../../contract/signs";
 import type { Text } from "../../contract/text";
 
 /** What is wrong, and the offset where it stands. */
@@ -94,57 +95,17 @@ const invalidCharacter = 1127;
 const unterminatedString = 1002;
 const mergeConflict = 1185;
 
-/** What the keys of a Chinese keyboard layout type instead; all else of this kind is found by its code. */
-const plain: Readonly<Record<string, string>> = {
-  "“": '"',
-  "”": '"',
-  "„": '"',
-  "‟": '"',
-  "″": '"',
-  "‘": "'",
-  "’": "'",
-  "‚": "'",
-  "‛": "'",
-  "′": "'",
-  "´": "'",
-  "。": ".",
-  "、": ",",
-  "【": "[",
-  "】": "]",
-  "〔": "[",
-  "〕": "]",
-  "「": '"',
-  "」": '"',
-  "『": '"',
-  "』": '"',
-  "《": "<",
-  "》": ">",
-  "〈": "<",
-  "〉": ">",
-  "…": "...",
-  "—": "-",
-  "–": "-",
-  "−": "-",
-  "‐": "-",
-  "‑": "-",
+/** Signs that stand for something in TypeScript only. */
+const operators: Readonly<Record<string, string>> = {
   "×": "*",
   "÷": "/",
   "·": "`",
-  "￥": "$",
   "≤": "<=",
   "≥": ">=",
   "≠": "!==",
   "→": "=>",
   "⇒": "=>",
 };
-
-function plainFormOf(character: string): string | undefined {
-  const code = character.charCodeAt(0);
-  return (
-    plain[character] ??
-    (code >= 0xff01 && code <= 0xff5e ? String.fromCharCode(code - 0xfee0) : undefined)
-  );
-}
 
 /** A character that no code has: named with what belongs there, and with how many there are. */
 function strangeCharacter(
@@ -159,7 +120,7 @@ function strangeCharacter(
   );
   if (!cause) return undefined;
   const character = String.fromCodePoint(source.text.codePointAt(cause.start) ?? 0);
-  const form = plainFormOf(character);
+  const form = operators[character] ?? plainFormOf(character);
   const more = strange.length - 1;
   const en =
     more === 0
@@ -170,34 +131,13 @@ function strangeCharacter(
   return { text: { en: text.en + en, zh: text.zh + zh }, at: cause.start };
 }
 
-/** What the marks of code are called. Unnamed, one reads as the punctuation of the sentence around it. */
-const names: readonly (readonly [marks: string, name: Text])[] = [
-  [".", { en: "period", zh: "句号" }],
-  [",", { en: "comma", zh: "逗号" }],
-  [";", { en: "semicolon", zh: "分号" }],
-  [":", { en: "colon", zh: "冒号" }],
-  ["?", { en: "question mark", zh: "问号" }],
-  ["!", { en: "exclamation mark", zh: "感叹号" }],
-  ["()", { en: "parenthesis", zh: "括号" }],
-  ["[]", { en: "bracket", zh: "方括号" }],
-  ["{}", { en: "brace", zh: "花括号" }],
-  ["<>", { en: "angle bracket", zh: "尖括号" }],
-  ["=", { en: "equals sign", zh: "等号" }],
-  ["+", { en: "plus sign", zh: "加号" }],
-  ["-", { en: "minus sign", zh: "减号" }],
-  ["`", { en: "backtick", zh: "反引号" }],
-];
-
 function typed(character: string, form: string): Text {
   if (/^["']$/.test(form))
     return {
       en: `This is a typographic quotation mark (${character}). Code needs a straight one (${form}) here.`,
       zh: `这里用了中文引号（${character}），代码中要用英文引号（${form}）。`,
     };
-  const name = names.find(([marks]) => marks.includes(form))?.[1] ?? {
-    en: "character",
-    zh: "字符",
-  };
+  const name = nameOfSign(form);
   if (character.charCodeAt(0) >= 0x3000)
     return {
       en: `“${character}” is a full-width ${name.en}. Code needs the plain ${name.en} “${form}” here.`,

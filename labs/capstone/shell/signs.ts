@@ -1,0 +1,36 @@
+import { nameOfSign, plainFormOf } from "@/lib/contract/signs";
+import type { Text } from "@/lib/contract/text";
+import { ExplainedError } from "../kubectl/command";
+
+/** In a command, these come from other keys than in code. */
+const inCommands: Readonly<Record<string, string>> = { "—": "--", "、": "/" };
+
+/** Throws at the first smart quote or full-width sign. @param bare a line without its quoted parts */
+export function refuseStrangeSigns(bare: string): void {
+  for (const sign of bare) {
+    const form = inCommands[sign] ?? plainFormOf(sign);
+    if (form === undefined) continue;
+    const { en, zh } = advice(sign, form);
+    throw new ExplainedError({
+      en: `${en} To use it as text, put it inside straight quotes.`,
+      zh: `${zh}如果它是文本的一部分，请把文本放进英文引号里。`,
+    });
+  }
+}
+
+function advice(sign: string, form: string): Text {
+  if (form === '"' || form === "'")
+    return {
+      en: `this is a typographic quotation mark (${sign}). Type a straight one (${form}) instead.`,
+      zh: `命令里有中文引号（${sign}），请改用英文引号（${form}）。`,
+    };
+  const name = nameOfSign(form);
+  const kind =
+    sign.charCodeAt(0) >= 0x3000
+      ? { en: `full-width ${name.en}`, zh: `全角${sign === "、" ? "顿号" : name.zh}` }
+      : { en: "typographic character", zh: "排版符号" };
+  return {
+    en: `"${sign}" is a ${kind.en}. Type "${form}" instead.`,
+    zh: `“${sign}”是${kind.zh}，请改用半角${name.zh}“${form}”。`,
+  };
+}
