@@ -97,6 +97,7 @@ export function Terminal({
   }
 
   function onKeyDown(event: KeyboardEvent<HTMLInputElement>) {
+    if (isComposing(event)) return;
     const {
       key,
       ctrlKey,
@@ -105,7 +106,6 @@ export function Terminal({
     } = event;
     const isLeaving = shiftKey || line === "" || lastKey.current === "Escape";
     lastKey.current = key;
-    if (isComposing(event)) return;
     undo.onKeyDown(event);
     if (key === "Tab" && !isLeaving) void complete(selectionEnd ?? line.length);
     else if (key === "ArrowUp" || key === "ArrowDown") recall(key === "ArrowUp" ? -1 : 1);
