@@ -42,6 +42,8 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
 
   const input = page.getByRole("textbox", { name: words.terminal.input });
   await input.fill("kubectl apply -f gu");
+  // An Escape that ends an input method's word doesn't make Tab leave the field.
+  await input.dispatchEvent("keydown", { key: "Escape", isComposing: true });
   await input.press("Tab");
   await expect(input).toHaveValue("kubectl apply -f guestbook.yaml ");
   await input.press("ControlOrMeta+z");
@@ -111,4 +113,51 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await expect(manifest).toHaveValue(/kind: Deployment/);
   await manifest.press("ControlOrMeta+z");
   await expect(manifest).toHaveValue("# mine");
+});
+
+test("a manifest survives another tab, a reload and a full storage", async ({ page, context }) => {
+  const field = (tab: Page, name = "guestbook.yaml") => tab.getByRole("textbox", { name });
+  async function openFiles(tab: Page) {
+    await tab.goto("/en/labs/cluster");
+    // The clock shows that the page is hydrated.
+    await expect(tab.getByRole("timer")).toHaveText(/\d:\d\d/);
+    await button(tab, words.clock.pause).click();
+    await tab.getByRole("tab", { name: words.files.title }).click();
+  }
+  const choose = (tab: Page, name: string) =>
+    tab.getByRole("combobox", { name: words.files.file, exact: true }).selectOption(name);
+
+  await test.step("two tabs keep each other's files", async () => {
+    const other = await context.newPage();
+    await Promise.all([openFiles(page), openFiles(other)]);
+    await field(page).fill("# one");
+    await expect(field(other)).toHaveValue("# one");
+    await choose(other, "burst.yaml");
+    await field(other, "burst.yaml").fill("# other");
+    await choose(page, "burst.yaml");
+    await expect(field(page, "burst.yaml")).toHaveValue("# other");
+    await other.close();
+  });
+
+  await test.step("after a reload, there is nothing to undo", async () => {
+    await openFiles(page);
+    await field(page).press("ControlOrMeta+z");
+    await expect(field(page)).toHaveValue("# one");
+  });
+
+  await test.step("a full storage is announced, with a download", async () => {
+    await page.evaluate(() => {
+      Storage.prototype.setItem = () => {
+        throw new DOMException("full", "QuotaExceededError");
+      };
+    });
+    await field(page).fill("# too much");
+    await expect(
+      page.getByRole("alert").filter({ hasText: words.files.reasons.full }),
+    ).toBeVisible();
+    await expect(page.getByText(words.files.saved)).toHaveCount(0);
+    const downloading = page.waitForEvent("download");
+    await button(page, words.files.download("guestbook.yaml")).click();
+    expect(readFileSync(await (await downloading).path(), "utf8")).toBe("# too much");
+  });
 });

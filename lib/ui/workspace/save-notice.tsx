@@ -5,6 +5,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { useWorkspace } from "./context";
+import { download } from "./download";
 import styles from "./save-notice.module.css";
 import { useDraftStatus } from "./use-drafts";
 
@@ -73,15 +74,4 @@ function Downloads() {
         ))}
     </span>
   );
-}
-
-function download(path: string, text: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type: "text/plain;charset=utf-8" }));
-  const link = Object.assign(document.createElement("a"), {
-    href: url,
-    download: path.split("/").at(-1),
-  });
-  link.click();
-  // The browser has to begin before the address ends.
-  setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -18,6 +18,7 @@ import { PartPanel } from "./part-panel";
 import { ConsoleStore, type ClusterServices, type PanelProps } from "./store";
 import { Terminal } from "./terminal";
 import { Toolbar } from "./toolbar";
+import { UnsavedNotice } from "./unsaved-notice";
 import { capstone, consoleWords } from "./words";
 
 interface Props extends Pick<MissionPanelProps, "done" | "verified" | "copy"> {
@@ -97,6 +98,7 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
             locale={locale}
             isBusy={Boolean(state.status?.isBusy && !state.status.isBooting)}
           />
+          <UnsavedNotice {...panel} />
           <Tabs
             className={styles.tabs}
             panelClassName={styles.tabPanel}
@@ -126,7 +128,7 @@ function Trouble({ store, state: { failure, status }, locale }: PanelProps) {
   if (failure)
     return (
       <Notice tone="fail" role="alert" title={words.failure[failure.kind]}>
-        {failure.message && <p>{failure.message}</p>}
+        {failure.message && <p translate="no">{failure.message}</p>}
         {failure.kind !== "broken" && (
           <Button
             size="small"
@@ -142,7 +144,7 @@ function Trouble({ store, state: { failure, status }, locale }: PanelProps) {
   if (!lastError || now - lastError.time > crashShownFor) return null;
   return (
     <Notice tone="warn" role="status" title={words.crashed(lastError.process)}>
-      {lastError.text}
+      <span translate="no">{lastError.text}</span>
     </Notice>
   );
 }

@@ -7,10 +7,9 @@ import styles from "./console.module.css";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
 
-export function FilesPanel({ store, state: { files }, locale }: PanelProps) {
+export function FilesPanel({ store, state: { files, hasReadFiles, unsaved }, locale }: PanelProps) {
   const words = consoleWords[locale].files;
   const [name, setName] = useState("guestbook.yaml");
-  const original = manifests[name];
   return (
     <div className={styles.stack}>
       <div className={styles.row}>
@@ -34,26 +33,25 @@ export function FilesPanel({ store, state: { files }, locale }: PanelProps) {
         >
           {words.apply}
         </Button>
-        {original && (
-          <Button
-            size="small"
-            kind="quiet"
-            onClick={() =>
-              files[name] !== original &&
-              store.saveFiles({ [name]: original, [`${name}.bak`]: files[name] ?? "" })
-            }
-          >
+        {manifests[name] && (
+          <Button size="small" kind="quiet" onClick={() => store.restoreFile(name)}>
             {words.restore}
           </Button>
         )}
       </div>
-      <FileText
-        key={name}
-        name={name}
-        text={files[name] ?? ""}
-        save={(text) => store.saveFiles({ [name]: text })}
-      />
-      <p className={styles.note}>{words.note}</p>
+      {/* Undo starts from the first text, which has to be the stored one. */}
+      {hasReadFiles && (
+        <FileText
+          key={name}
+          name={name}
+          text={files[name] ?? ""}
+          save={(text) => store.saveFiles({ [name]: text })}
+        />
+      )}
+      <p className={styles.note}>
+        {!unsaved && words.saved}
+        {words.add}
+      </p>
     </div>
   );
 }

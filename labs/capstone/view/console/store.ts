@@ -9,6 +9,7 @@ import type { Output } from "../../live/session";
 import { swappableParts } from "../../live/swappable-parts";
 import { isTooLong, submissionOf } from "../../missions/verification";
 import { manifests } from "../../shell/manifests";
+import { changedFrom, freeBackupName, KeptFiles, type Files, type Unsaved } from "./kept-files";
 
 export interface Sandbox {
   /** Never rejects. `late`: the code in it didn't return. `broken`: the sandbox itself failed. */
@@ -55,12 +56,14 @@ export interface ConsoleState {
   /** The mission's solution is being played, so a pass doesn't count. */
   readonly isReplay: boolean;
   readonly verification?: Verification | undefined;
-  readonly files: Readonly<Record<string, string>>;
+  readonly files: Files;
+  /** Until then, `files` are the shipped ones. */
+  readonly hasReadFiles: boolean;
+  readonly unsaved?: Unsaved | undefined;
 }
 
 /** In real ms. */
 const tickPeriod = 150;
-const filesKey = "reconcile.cluster.files";
 
 /** The page's side of the cluster: it drives the clock, and keeps what survives a reset. */
 export class ConsoleStore {
@@ -71,9 +74,11 @@ export class ConsoleStore {
     isPaused: false,
     isReplay: false,
     files: manifests,
+    hasReadFiles: false,
   };
   readonly #services: ClusterServices;
   readonly #locale: Locale;
+  readonly #kept = new KeptFiles();
   readonly #listeners = new Set<() => void>();
   readonly #unprinted: (Output | "reset")[] = [];
   #print: ((output: Output | "reset") => void) | undefined;
@@ -81,6 +86,8 @@ export class ConsoleStore {
   #recording: Recording | undefined;
   #wake = () => {};
   #isUntouched = true;
+  /** Scripts expect the original manifests, so edited ones are sent afterward. */
+  #isPlayingScript = false;
   /** Whether anything was printed since the last greeting. */
   #hasOutput = true;
 
@@ -98,7 +105,8 @@ export class ConsoleStore {
 
   /** Boots the references right away, and switches to the student's parts once they are compiled. Returns a function that stops it. */
   start(scene: Scene): () => void {
-    this.#set({ files: { ...manifests, ...storedFiles() } });
+    this.#set({ files: this.#kept.read(), hasReadFiles: true });
+    const unwatch = this.#kept.watch(() => this.#takeFiles());
     this.boot(scene);
     void this.#services.ownParts(swappableParts.map(({ lab }) => lab)).then((parts) => {
       const mine = Object.keys(parts.own).map((lab) => [lab, "mine"] as const);
@@ -110,7 +118,10 @@ export class ConsoleStore {
         this.choose({});
       }
     });
-    return () => this.#stop();
+    return () => {
+      unwatch();
+      this.#stop();
+    };
   }
 
   /** Starts over with an empty cluster. @param script commands to play once it is up */
@@ -118,6 +129,7 @@ export class ConsoleStore {
     this.#stop();
     const sandbox = (this.#sandbox = this.#services.openSandbox());
     this.#recording = undefined;
+    this.#isPlayingScript = script.length > 0;
     this.#set({
       scene,
       status: undefined,
@@ -130,7 +142,7 @@ export class ConsoleStore {
     const { own = {} } = this.#state.parts ?? {};
     void this.#call({ type: "boot", scene, own, lineup: this.#lineup(), locale: this.#locale });
     if (script.length > 0) this.send({ type: "run", lines: script, isFast: true });
-    else this.send({ type: "save", files: edited(this.#state.files) });
+    else this.send({ type: "save", files: changedFrom(manifests, this.#state.files) });
     this.#isUntouched = script.length === 0;
     void this.#keepTicking(sandbox);
   }
@@ -150,15 +162,17 @@ export class ConsoleStore {
     void this.#call(request).then(() => this.#wake());
   }
 
-  saveFiles(changed: Readonly<Record<string, string>>): void {
-    const files = { ...this.#state.files, ...changed };
-    this.#set({ files });
-    void this.#call({ type: "save", files: changed });
-    try {
-      localStorage.setItem(filesKey, JSON.stringify(Object.entries(edited(files))));
-    } catch {
-      // Without storage, the files last as long as the page.
-    }
+  saveFiles(changed: Files): void {
+    this.#kept.save(changed);
+    this.#takeFiles();
+  }
+
+  /** Brings back a shipped manifest, and keeps the edited text beside it. */
+  restoreFile(name: string): void {
+    const files = this.#kept.read();
+    const [original, text] = [manifests[name], files[name]];
+    if (original === undefined || text === undefined || text === original) return;
+    this.saveFiles({ [name]: original, [freeBackupName(name, files)]: text });
   }
 
   /** Has the server replay the mission that was just completed. */
@@ -188,8 +202,14 @@ export class ConsoleStore {
     this.#output([]);
   }
 
+  #takeFiles(): void {
+    const files = this.#kept.read();
+    const changed = changedFrom(this.#state.files, files);
+    this.#set({ files, unsaved: this.#kept.unsaved });
+    if (!this.#isPlayingScript) void this.#call({ type: "save", files: changed });
+  }
+
   async #keepTicking(sandbox: Sandbox): Promise<void> {
-    let hasFiles = false;
     for (let last = performance.now(); this.#sandbox === sandbox;) {
       const now = performance.now();
       const ms =
@@ -200,9 +220,8 @@ export class ConsoleStore {
       const { status, output = [], written, recording } = await this.#call({ type: "tick", ms });
       if (!status) return;
       const { scene, isReplay, files, status: before } = this.#state;
-      // Scripts expect the original manifests, so edited ones are sent afterward.
-      if (isReplay && !hasFiles && !status.isBusy) {
-        hasFiles = true;
+      if (this.#isPlayingScript && !status.isBusy) {
+        this.#isPlayingScript = false;
         void this.#call({ type: "save", files });
       }
       if (written) this.saveFiles(written);
@@ -260,17 +279,6 @@ export class ConsoleStore {
   #set(change: Partial<ConsoleState>): void {
     this.#state = { ...this.#state, ...change };
     for (const listener of this.#listeners) listener();
-  }
-}
-
-const edited = (files: ConsoleState["files"]) =>
-  Object.fromEntries(Object.entries(files).filter(([name, text]) => manifests[name] !== text));
-
-function storedFiles(): Record<string, string> {
-  try {
-    return Object.fromEntries(JSON.parse(localStorage.getItem(filesKey) ?? "[]"));
-  } catch {
-    return {};
   }
 }
 

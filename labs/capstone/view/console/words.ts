@@ -134,7 +134,15 @@ const en = {
     file: "File",
     apply: "Apply",
     restore: "Restore the original",
-    note: "Saved in this browser. To add a file: cat guestbook.yaml > mine.yaml",
+    saved: "Saved in this browser. ",
+    add: "To add a file: cat guestbook.yaml > mine.yaml",
+    unsaved: "Your changes are not saved",
+    reasons: {
+      full: "This browser's storage is full. Download these files before you close or reload the page:",
+      refused:
+        "This browser doesn't let the site store anything. Download these files before you close or reload the page:",
+    },
+    download: (name: string) => `Download ${name}`,
   },
 };
 
@@ -269,7 +277,14 @@ const zh: typeof en = {
     file: "文件",
     apply: "应用",
     restore: "恢复原始内容",
-    note: "内容保存在当前浏览器中。新建文件：cat guestbook.yaml > mine.yaml",
+    saved: "内容保存在当前浏览器中。",
+    add: "新建文件：cat guestbook.yaml > mine.yaml",
+    unsaved: "修改未能保存",
+    reasons: {
+      full: "浏览器的存储空间已满。关闭或刷新页面前，请先下载这些文件：",
+      refused: "浏览器不允许本站存储数据。关闭或刷新页面前，请先下载这些文件：",
+    },
+    download: (name) => `下载 ${name}`,
   },
 };
 

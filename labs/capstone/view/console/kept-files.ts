@@ -1,0 +1,71 @@
+import { manifests } from "../../shell/manifests";
+
+export type Files = Readonly<Record<string, string>>;
+
+/** The files that last only as long as the page, and why. */
+export interface Unsaved {
+  readonly reason: "full" | "refused";
+  readonly names: readonly string[];
+}
+
+/** Holds `[name, text]` pairs of the files that differ from the shipped ones. */
+const key = "reconcile.cluster.files";
+
+export const changedFrom = (before: Files, files: Files): Files =>
+  Object.fromEntries(Object.entries(files).filter(([name, text]) => before[name] !== text));
+
+/** The terminal's files in the browser's storage, which all tabs share. */
+export class KeptFiles {
+  /** A function, since even naming `localStorage` throws where site data is blocked. */
+  readonly #storage: () => Pick<Storage, "getItem" | "setItem">;
+  #stored: Files = {};
+  #pending: Files = {};
+  #unsaved: Unsaved | undefined;
+
+  constructor(storage: () => Pick<Storage, "getItem" | "setItem"> = () => localStorage) {
+    this.#storage = storage;
+  }
+
+  get unsaved(): Unsaved | undefined {
+    return this.#unsaved;
+  }
+
+  /** All files, with what other tabs have stored by now. */
+  read(): Files {
+    try {
+      const text = this.#storage().getItem(key);
+      if (text !== null) this.#stored = Object.fromEntries(JSON.parse(text));
+    } catch {
+      // What was read last stays. The next save reports a storage that refuses.
+    }
+    return { ...manifests, ...this.#stored, ...this.#pending };
+  }
+
+  /** Leaves other files as they are stored. What can't be stored is tried again with the next save. */
+  save(changed: Files): void {
+    this.#pending = { ...this.#pending, ...changed };
+    const edited = changedFrom(manifests, this.read());
+    try {
+      this.#storage().setItem(key, JSON.stringify(Object.entries(edited)));
+      this.#stored = edited;
+      this.#pending = {};
+      this.#unsaved = undefined;
+    } catch (error) {
+      const isFull = error instanceof DOMException && error.name === "QuotaExceededError";
+      this.#unsaved = { reason: isFull ? "full" : "refused", names: Object.keys(this.#pending) };
+    }
+  }
+
+  /** Calls back when another tab has saved. Returns a function that stops it. */
+  watch(onChange: () => void): () => void {
+    const listener = (event: StorageEvent) => event.key === key && onChange();
+    window.addEventListener("storage", listener);
+    return () => window.removeEventListener("storage", listener);
+  }
+}
+
+export function freeBackupName(name: string, files: Files): string {
+  let backup = `${name}.bak`;
+  for (let n = 2; backup in files; n++) backup = `${name}.bak${n}`;
+  return backup;
+}
