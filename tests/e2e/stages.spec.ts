@@ -42,6 +42,16 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(opening.getByRole("alert")).toHaveText(/“lenght”. Did you mean “length”.*line 6/);
   });
 
+  await test.step("Ctrl+S doesn't open the browser's dialog", async () => {
+    // dispatchEvent returns false if the page has taken the key.
+    const isLeftToBrowser = await opening.getByRole("textbox").evaluate((field) => {
+      const mod = /Mac/.test(navigator.platform) ? "metaKey" : "ctrlKey";
+      const press = { key: "s", code: "KeyS", [mod]: true, bubbles: true, cancelable: true };
+      return field.dispatchEvent(new KeyboardEvent("keydown", press));
+    });
+    expect(isLeftToBrowser).toBe(false);
+  });
+
   await test.step("one line turns the first test green, and the pod appears", async () => {
     await write("reconcile.ts", "lenght", "length");
     await run(page).click();
