@@ -48,13 +48,21 @@ export function checkNode() {
     );
 }
 
-/** Installs the dependencies when they are missing or the lock file has changed since they were installed. */
-export async function ensureInstalled() {
-  const lock = createHash("sha256")
+const mark = path.join(root, "node_modules", ".reconcile-lock");
+const lockDigest = () =>
+  createHash("sha256")
     .update(readFileSync(path.join(root, "package-lock.json")))
     .digest("hex");
-  const mark = path.join(root, "node_modules", ".reconcile-lock");
-  if (existsSync(mark) && readFileSync(mark, "utf8") === lock) return;
+
+/** Whether {@link ensureInstalled} has nothing to do. */
+export function isInstalled() {
+  return existsSync(mark) && readFileSync(mark, "utf8") === lockDigest();
+}
+
+/** Installs the dependencies when they are missing or the lock file has changed since they were installed. */
+export async function ensureInstalled() {
+  if (isInstalled()) return;
+  const lock = lockDigest();
   say("Installing dependencies (up to a minute the first time) …");
   if (!(await install(root)))
     fail(

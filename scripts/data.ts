@@ -2,7 +2,8 @@
  * node scripts/data.mjs backup [file | -]    one file with everything that the site has; the site may be running
  * node scripts/data.mjs restore <file | ->   puts it in place of what is there; the site must be stopped
  */
-import { createReadStream, statSync } from "node:fs";
+import { statSync } from "node:fs";
+import { open } from "node:fs/promises";
 import path from "node:path";
 import { backupName, backupPath, streamBackup, writeBackup } from "@/lib/admin/backups";
 import { formatBytes } from "@/lib/admin/status";
@@ -13,6 +14,13 @@ import { restore } from "@/lib/db/restore";
 /** Relative paths are meant from where the person stands, also when npm has moved to the project's folder. */
 const given = (file: string) => path.resolve(process.env.INIT_CWD ?? process.cwd(), file);
 
+function givenFile(file: string): string {
+  const target = given(file);
+  if (statSync(target, { throwIfNoEntry: false })?.isDirectory())
+    throw new Error(`${target} is a folder. Name a file in it.`);
+  return target;
+}
+
 async function makeBackup(
   file = backupPath(environment(), backupName("reconcile")),
 ): Promise<string> {
@@ -20,7 +28,7 @@ async function makeBackup(
     await streamBackup(environment(), process.stdout);
     return "The backup is written.";
   }
-  const target = given(file);
+  const target = givenFile(file);
   await writeBackup(environment(), target);
   return `The backup is ${target} (${formatBytes(statSync(target).size)}). It holds the site's secrets: keep it where others cannot read it.`;
 }
@@ -28,12 +36,9 @@ async function makeBackup(
 async function restoreBackup(file: string | undefined): Promise<string> {
   if (!file) throw new Error("Which backup? Usage: npm run restore -- <file>");
   const { database, dataDir, NEXTAUTH_SECRET: session, GRADE_SECRET: grade } = environment();
-  const { header, tables, before } = await restore(
-    projectRoot(),
-    database,
-    dataDir,
-    file === "-" ? process.stdin : createReadStream(given(file)),
-  );
+  // Opened first: a stream that fails to open while nobody reads it yet ends the process.
+  const input = file === "-" ? process.stdin : (await open(givenFile(file))).createReadStream();
+  const { header, tables, before } = await restore(projectRoot(), database, dataDir, input);
   const differing = [
     session && session !== header.secrets.session ? "NEXTAUTH_SECRET" : "",
     grade && grade !== header.secrets.grade ? "GRADE_SECRET" : "",

@@ -1,0 +1,66 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { openDatabase } from "@/lib/db/client";
+import { isInstalled } from "@/scripts/bootstrap.mjs";
+import { onEachDatabase, root } from "../helpers/databases";
+
+onEachDatabase("the backup and restore commands", (databases, provider) => {
+  it("bring back the data and the secrets, and name a path that is no file", async ({ skip }) => {
+    skip(
+      !isInstalled(),
+      "the commands would install the dependencies anew; npm test does that first",
+    );
+    const db = await databases.fresh();
+    const folder = realpathSync(mkdtempSync(path.join(tmpdir(), "reconcile host ")));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const run = (...args: string[]) => {
+      const { status, stderr } = spawnSync(
+        process.execPath,
+        [path.join(root, "scripts", "data.mjs"), ...args],
+        {
+          encoding: "utf8",
+          // Nothing else, since the environment or the checkout's .env may name a real site.
+          env: {
+            NODE_ENV: "production",
+            INIT_CWD: folder,
+            RECONCILE_FOLDER: folder,
+            DATA_DIR: path.join(folder, "data"),
+            DATABASE_URL: databases.target().url,
+          },
+        },
+      );
+      return { status, said: stderr.trim() };
+    };
+    const secretsFile = path.join(folder, "data", "secrets.json");
+
+    const ada = await db.user.create({ data: { email: "ada@example.org", name: "Ada" } });
+    const made = run("backup", "monday");
+    expect(made.status, made.said).toBe(0);
+    const secrets = readFileSync(secretsFile, "utf8");
+    await db.user.updateMany({ data: { name: "Somebody else" } });
+    await db.$disconnect();
+    rmSync(secretsFile);
+
+    expect.soft(run("restore", "nope")).toEqual({
+      status: 1,
+      said: `✗ There is no file ${path.join(folder, "nope")}.`,
+    });
+    mkdirSync(path.join(folder, "safe"));
+    // Refused before any database is opened, so once is enough.
+    for (const command of provider === "sqlite" ? ["restore", "backup"] : [])
+      expect.soft(run(command, "safe")).toEqual({
+        status: 1,
+        said: `✗ ${path.join(folder, "safe")} is a folder. Name a file in it.`,
+      });
+
+    const restored = run("restore", "monday");
+    expect(restored.status, restored.said).toBe(0);
+    expect(readFileSync(secretsFile, "utf8")).toBe(secrets);
+    const again = openDatabase(databases.target());
+    const users = await again.user.findMany().finally(() => again.$disconnect());
+    expect(users).toEqual([ada]);
+  });
+});
