@@ -2,6 +2,7 @@
 # Builds the image for amd64 and arm64, and runs this machine's with a read-only root, no capabilities and no network.
 # It needs neither Docker nor an image registry: the base is Debian from debootstrap, plus the Node.js on the PATH.
 # Run it as root, with buildah and debootstrap installed. Arguments go to `buildah build`.
+# It runs on SQLite and, where that is installed, on PostgreSQL.
 # BASE_ROOT names a debootstrap folder to reuse.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,7 +12,9 @@ for tool in buildah debootstrap ip; do
 done
 
 work=$(mktemp -d)
-trap 'buildah rm --all >/dev/null; rm -rf --one-file-system "$work"' EXIT
+# Apart from the rest, since PostgreSQL does not run as root.
+cluster=$(mktemp -d)
+trap 'buildah rm --all >/dev/null; rm -rf --one-file-system "$work" "$cluster"' EXIT
 # Its own storage, so the check leaves nothing behind.
 buildah() { command buildah --root "$work/storage" --runroot "$work/run" "$@"; }
 
@@ -36,9 +39,24 @@ config=$(buildah inspect --type image localhost/reconcile |
 user=$(node -p 'JSON.parse(process.argv[1]).User' "$config")
 image=$(buildah mount "$(buildah from --pull=never localhost/reconcile)")
 
+# Outside the image, but in its network and process namespaces: nobody else can reach it, and it ends with the story.
+start_postgres() (
+  cd "$cluster"
+  chown nobody .
+  as_nobody() { LC_ALL=C setpriv --reuid nobody --regid nogroup --clear-groups "$@" </dev/null >/dev/null; }
+  as_nobody "$postgres/initdb" -D data -U reconcile -A trust -E UTF8 --no-sync
+  as_nobody "$postgres/pg_ctl" start -D data -l log -t 900 \
+    -o "-h 127.0.0.1 -p 5432 -k $cluster -c fsync=off -c dynamic_shared_memory_type=mmap" || { cat log >&2; exit 1; }
+)
+
 # What a container runtime would set up. buildah has no option for a read-only root.
 run_locked_down() {
   ip link set lo up
+  local url=
+  if [ "$1" = postgresql ]; then
+    start_postgres
+    url=postgresql://reconcile@127.0.0.1:5432/postgres
+  fi
   mount --bind "$image" "$image"
   mount --bind "$image/data" "$image/data"
   mount -t proc proc "$image/proc"
@@ -49,11 +67,20 @@ run_locked_down() {
   mount -o remount,bind,ro "$image"
   exec chroot "$image" /usr/bin/setpriv --reuid "${user%:*}" --regid "${user#*:}" --clear-groups \
     --bounding-set -all --inh-caps -all --no-new-privs \
-    /usr/bin/env -i /usr/local/bin/node --input-type=module - "$config"
+    /usr/bin/env -i /usr/local/bin/node --input-type=module - "$config" "$url"
 }
-export -f run_locked_down
-export image user config
-unshare --net --mount --pid --kill-child bash -euc run_locked_down <deploy/image-story.mjs
+initdb=$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)
+[ -x "$initdb" ] || initdb=$(command -v initdb || true)
+postgres=${initdb%/*}
+export -f start_postgres run_locked_down
+export image user config cluster postgres
+story() { unshare --net --mount --ipc --pid --kill-child bash -euc "run_locked_down $1" <deploy/image-story.mjs; }
+story sqlite
+if [ -n "$postgres" ]; then
+  story postgresql
+else
+  echo "Skipped on PostgreSQL, which is not installed here (apt-get install postgresql)."
+fi
 
 # The other architecture's image can't run here. Build it on an empty base, which proves that the build needs no
 # emulation, and check that all native code in it is for that architecture (the ELF header's e_machine).

@@ -14,7 +14,10 @@ assert.deepEqual(Object.keys(networkInterfaces()), ["lo"]);
 
 const { Cmd, Env, Healthcheck, WorkingDir } = JSON.parse(process.argv[2]);
 process.chdir(WorkingDir);
-const options = { env: Object.fromEntries(Env.map((each) => each.split("="))), stdio: "inherit" };
+const env = Object.fromEntries(Env.map((each) => each.split("=")));
+const postgresUrl = process.argv[3];
+if (postgresUrl) env.DATABASE_URL = postgresUrl;
+const options = { env, stdio: "inherit" };
 const run = (command, ...args) => execFileSync(command, args, options);
 
 let cookie = "";
@@ -88,9 +91,10 @@ assert.match(restore().stderr, /The site is running/);
 await stop();
 const restored = restore();
 assert.equal(restored.status, 0, restored.stderr);
+assert.match(restored.stderr, postgresUrl ? /schema before_restore_/ : /db\.before-restore/);
 stop = await start();
 // The old session is valid, the pass is there, and what came after the backup is gone.
 assert.deepEqual(await submitted(), [submission.id]);
 assert.match(await (await ask(`/api/submissions/${submission.id}`)).text(), /"verdict":"passed"/);
 await stop();
-console.log("The image works.");
+console.log(`The image works on ${postgresUrl ? "PostgreSQL" : "SQLite"}.`);
