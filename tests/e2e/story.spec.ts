@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
+import { SqliteConnection } from "@/lib/db/sqlite-connection";
 import { messages } from "@/lib/i18n/messages";
 import type { Locale } from "@/lib/i18n/locales";
 import { hydrated } from "./hydrated";
@@ -16,6 +17,7 @@ const written = lab.files.filter((file) => !file.readonly).map((file) => file.pa
 for (const locale of ["en", "zh"] as const) {
   test(`from the first page to a verified pass that survives a restart (${locale})`, async ({
     browser,
+    request,
   }) => {
     const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile story "));
     let server = await OwnServer.start(dataDir);
@@ -79,7 +81,27 @@ for (const locale of ["en", "zh"] as const) {
         await expect(page.getByText(words.workspace.save.gradedPassed).first()).toBeVisible();
       });
 
+      // The restart wrote the log back, so only something newer shows that stopping does.
+      const data = {
+        email: "last@example.org",
+        name: "Last",
+        password: "plum lantern river chalk",
+      };
+      await expect(await request.post(`${server.url}/api/account`, { data })).toBeOK();
       expect(await server.stop("SIGTERM"), "SIGTERM ends the server cleanly").toBe(0);
+
+      await test.step("the stopped site's database is whole in its one file", () => {
+        const file = path.join(dataDir, "reconcile.db");
+        expect.soft(statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0).toBe(0);
+        const copy = path.join(dataDir, "alone.db");
+        copyFileSync(file, copy);
+        const alone = new SqliteConnection(copy);
+        const grades = alone.execute("SELECT verdict FROM Grade").rows;
+        const users = alone.execute("SELECT email FROM User").rows;
+        alone.close();
+        expect(grades).toEqual([["passed"]]);
+        expect(users).toContainEqual([data.email]);
+      });
     } finally {
       await context.close();
       await server.stop("SIGKILL").catch(() => undefined);
