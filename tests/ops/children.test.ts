@@ -1,7 +1,9 @@
 import { spawn, type ChildProcess } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 const children = pathToFileURL(
   path.join(import.meta.dirname, "..", "..", "scripts", "children.mjs"),
@@ -51,5 +53,23 @@ test("so does the end of the shell that npm put between", async () => {
     { npm_lifecycle_event: "start" },
   );
   shell.kill("SIGTERM");
+  await expect(ended).resolves.toBeUndefined();
+});
+
+// Only Linux tells who is behind the shell.
+test.runIf(process.platform === "linux")("so does a killed npm, whose shell lives on", async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile npm "));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  // With a second command, no shell replaces itself with the first.
+  const start = `"${process.execPath}" --input-type=module -e "$PARENT"; true`;
+  writeFileSync(path.join(folder, "package.json"), JSON.stringify({ scripts: { start } }));
+  const { process: npm, ended } = await started("npm", ["start", "--silent", "--prefix", folder], {
+    npm_config_update_notifier: "false",
+  });
+  onTestFinished(() => {
+    // After a failure they would run for ever.
+    if (npm.pid && !npm.stdout?.readableEnded) process.kill(-npm.pid, "SIGKILL");
+  });
+  npm.kill("SIGKILL");
   await expect(ended).resolves.toBeUndefined();
 });
