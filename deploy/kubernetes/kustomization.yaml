@@ -6,6 +6,7 @@ resources:
   - namespace.yaml
   - web.yaml
   - grader.yaml
+  - restore.yaml
   - ingress.yaml
   - network-policy.yaml
 images:
