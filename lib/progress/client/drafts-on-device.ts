@@ -25,6 +25,8 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
   /** The text that this page began with: a version of its own, however soon somebody types on. */
   let first: SourceFiles | undefined;
   let copied = 0;
+  /** Room was made, and nothing could be written since: more would only cost the history. */
+  let madeRoomInVain = false;
 
   const copy = ({ files, at, browser }: WrittenText, why: KeptWhy): Stores["kept"] =>
     // The account has what came from there, and makes copies of mere typing itself; a guest's are sent on sign-in.
@@ -43,9 +45,11 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
       await storage.update("kept", id, () => undefined);
   }
 
-  /** The disk, or this site's part of it, is full: older copies of all labs make room for what is written now. */
+  /** The disk, or this site's part of it, is full: older copies of all labs make room, but none that the account still has to get. */
   async function makeRoom(storage: Storage): Promise<void> {
-    const copies = [...(await storage.all("kept"))].sort((a, b) => a.savedAt - b.savedAt);
+    const copies = (await storage.all("kept"))
+      .filter(({ synced }) => synced)
+      .sort((a, b) => a.savedAt - b.savedAt);
     for (const { id } of copies.slice(0, Math.ceil(copies.length / 2)))
       await storage.update("kept", id, () => undefined);
   }
@@ -99,10 +103,12 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
         try {
           await storage.writeDraft(lab, change);
         } catch (error) {
-          if (!isFull(error)) throw error;
+          if (!isFull(error) || madeRoomInVain) throw error;
+          madeRoomInVain = true;
           await makeRoom(storage);
           await storage.writeDraft(lab, change);
         }
+        madeRoomInVain = false;
         known = text.files;
         if (storage.kind === "memory") return "refused";
         void askForLastingStorage();

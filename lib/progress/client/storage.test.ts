@@ -4,6 +4,7 @@ import { openDB } from "idb";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { databaseName } from "./database-name";
 import { labDrafts } from "./drafts";
+import { draftsOnDevice } from "./drafts-on-device";
 import { browserProgress } from "./progress";
 
 const files = (text: string) => ({ "queue.ts": text });
@@ -86,11 +87,15 @@ it("opens the database anew when the browser has closed it, as after somebody cl
 });
 
 it("makes room among the copies when the disk is full, and says so when that does not help", async () => {
-  const drafts = labDrafts({ progress: browserProgress(null), lab: "queue", delays: never });
+  const progress = browserProgress(null);
+  const other = draftsOnDevice(progress.opened, "other");
+  await other.write({ files: files("now"), at: 10 }, { base: 0, synced: false }, [
+    { files: files("before a reset"), at: 0, why: "reset" },
+    ...[1, 2, 3, 4, 5, 6, 7, 8].map((at) => ({ files: files(`${at}`), at, why: "edit" as const })),
+  ]);
+  const left = async () => (await other.copies()).map((copy) => copy.files["queue.ts"]).sort();
+  const drafts = labDrafts({ progress, lab: "queue", delays: never });
   await drafts.load();
-  for (const text of ["a", "b", "c", "d"]) drafts.save(files(text), "reset");
-  await drafts.flush();
-  expect((await drafts.history()).copies).toHaveLength(3);
   const put = vi.spyOn(IDBObjectStore.prototype, "put");
   const full = () => {
     throw new DOMException("full", "QuotaExceededError");
@@ -99,10 +104,17 @@ it("makes room among the copies when the disk is full, and says so when that doe
   drafts.save(files("e"));
   await drafts.flush();
   expect(drafts.status().state).toBe("device");
-  expect((await drafts.history()).copies.length).toBeLessThan(3);
+  expect(await left()).toEqual(["5", "6", "7", "8", "before a reset"]);
   put.mockImplementation(full);
-  drafts.save(files("f"));
-  await drafts.flush();
+  for (const text of ["f", "g", "h"]) {
+    drafts.save(files(text));
+    await drafts.flush();
+  }
+  expect(await left(), "what did not help is not tried again").toEqual([
+    "7",
+    "8",
+    "before a reset",
+  ]);
   expect(drafts.status()).toMatchObject({ state: "failed", problem: "full" });
   put.mockRestore();
   await drafts.flush();
