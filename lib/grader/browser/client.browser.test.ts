@@ -223,8 +223,9 @@ describe("the browser's grader", () => {
         const first = lab.run(endless);
         const abort = new AbortController();
         const second = lab.run(endless, { signal: abort.signal });
-        setTimeout(() => abort.abort(), 300);
-        const ended = [await first, await second].map((report) => report.stop?.code);
+        const superseded = await first;
+        abort.abort();
+        const ended = [superseded, await second].map((report) => report.stop?.code);
         const last = await lab.run(sources, { seed: 7 });
         lab.dispose();
         return [...ended, last.verdict];
@@ -259,6 +260,14 @@ describe("the browser's grader", () => {
       expect(report).toMatchObject({ verdict: "error", stop: { code: "infrastructure" } });
     },
   );
+
+  it("does not blame the student's memory when the compiler dies", async () => {
+    const compiler = "/dying.js";
+    const body = `onmessage = ({ data }) => { if (data.type === "call") throw new Error("dead"); postMessage({ type: "ready" }); };`;
+    await page.route(`**${compiler}`, (route) => route.fulfill({ body }), { times: 1 });
+    const { report } = await run(reference, { sandbox: { ...options.sandbox, compiler } });
+    expect(report).toMatchObject({ verdict: "error", stop: { code: "infrastructure" } });
+  });
 
   it("keeps the sandbox out of reach: an opaque origin, no network, not to be framed elsewhere", async () => {
     const { policy } = await readSandboxIndex();

@@ -116,13 +116,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         : await persistently(() =>
             compiler.call(files, { pieces: limits.compilePieces, longestMs, signal }),
           );
-    // A compiler that hangs is our fault, whatever it was given.
-    if (compiled.type !== "result")
-      return stoppedReport(
-        about,
-        stopOf(compiled, { code: "infrastructure", message: "The compiler did not finish." }),
-        passed(),
-      );
+    if (compiled.type !== "result") return stoppedReport(about, compilerStop(compiled), passed());
     const result = compiled.result as CompileResult;
     if (result.modules.length === 0)
       return stoppedReport(about, result.ok ? { code: "infrastructure" } : result.stop, passed());
@@ -150,7 +144,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         ? { code: "too-much-output" as const }
         : ran.type === "result"
           ? endOf(ran.result as RunEnd, files)
-          : stopOf(ran, { code: "timeout" });
+          : runnerStop(ran);
     return builder.finish({ fuel: 0, realMs: passed(), ...(stop && { stop }) });
   }
 
@@ -265,8 +259,17 @@ async function persistently(call: () => Promise<CallOutcome>): Promise<CallOutco
   }
 }
 
-function stopOf(outcome: Exclude<CallOutcome, { type: "result" }>, late: Stop): Stop {
-  if (outcome.type === "late") return late;
+type NoResult = Exclude<CallOutcome, { type: "result" }>;
+
+/** A compiler that hangs or dies is our fault, whatever it was given. */
+function compilerStop(outcome: NoResult): Stop {
+  if (outcome.type === "busy" || outcome.type === "cancelled") return { code: outcome.type };
+  const message = outcome.type === "late" ? "The compiler did not finish." : outcome.message;
+  return { code: "infrastructure", message };
+}
+
+function runnerStop(outcome: NoResult): Stop {
+  if (outcome.type === "late") return { code: "timeout" };
   if (outcome.type === "busy" || outcome.type === "cancelled") return { code: outcome.type };
   return { code: outcome.begun ? "out-of-memory" : "infrastructure", message: outcome.message };
 }
