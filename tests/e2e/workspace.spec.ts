@@ -182,6 +182,20 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
   await expect(page.locator(".monaco-diff-editor")).toContainText("#drained");
 });
 
+test("on a slow link one can begin in the plain editor, and take the text to the full one", async ({
+  page,
+}) => {
+  let arrive = () => {};
+  const arrived = new Promise<void>((resolve) => (arrive = resolve));
+  await page.route("**/editor.main.js", (route) => arrived.then(() => route.continue()));
+  await page.goto(address, { waitUntil: "commit" });
+  await page.getByRole("button", { name: words.edit.plainMeanwhile }).click();
+  await page.getByRole("textbox", { name: /queue\.ts/ }).fill("// meanwhile\n");
+  arrive();
+  await page.getByRole("button", { name: words.edit.retry }).click();
+  await expect(page.locator(".monaco-editor .view-line").first()).toHaveText(/meanwhile/);
+});
+
 test("the draft survives a reload, and a reset can be undone", async ({ page }) => {
   await openPlain(page);
   const editor = page.getByRole("textbox", { name: /queue\.ts/ });

@@ -49,7 +49,8 @@ export const en = {
   },
   edit: {
     loading: "Loading the editor …",
-    failed: "The editor could not be loaded. A plain one is here instead; everything else works.",
+    plainMeanwhile: "Use a plain editor for now",
+    failed: "The full editor hasn’t loaded, so here is a plain one. Everything else works.",
     retry: "Try the full editor again",
     label: "Code of {file}",
     tabMoves: "Tab moves focus. To indent with it:",
@@ -212,7 +213,8 @@ export const zh: typeof en = {
   },
   edit: {
     loading: "正在加载编辑器……",
-    failed: "编辑器加载失败，已换成纯文本框，其余功能不受影响。",
+    plainMeanwhile: "先用纯文本框",
+    failed: "完整编辑器没有加载出来，已换成纯文本框，其余功能不受影响。",
     retry: "重新加载完整编辑器",
     label: "{file} 的代码",
     tabMoves: "想用 Tab 缩进，先按",

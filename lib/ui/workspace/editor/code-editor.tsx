@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "next-intl";
+import { useEffect, useState } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
@@ -14,13 +15,7 @@ export function CodeEditor() {
   const common = { path: activePath, ref: editorRef };
 
   if (!drafts.loaded || monaco.phase === "loading")
-    return (
-      <div className={styles.frame}>
-        <p role="status" className={styles.loading}>
-          {t("loading")}
-        </p>
-      </div>
-    );
+    return <Loading giveUp={monaco.phase === "loading" ? monaco.giveUp : undefined} />;
   return (
     <>
       {monaco.phase === "failed" && (
@@ -44,5 +39,30 @@ export function CodeEditor() {
         )}
       </div>
     </>
+  );
+}
+
+/** How long the editor may load before the plain one is offered, in ms. */
+const offerAfterMs = 4_000;
+
+/** No clock gives the full editor up: on a slow link it is still on its way. */
+function Loading({ giveUp }: { readonly giveUp: (() => void) | undefined }) {
+  const t = useTranslations("workspace.edit");
+  const [slow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), offerAfterMs);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <div className={styles.frame}>
+      <div role="status" className={styles.loading}>
+        <p>{t("loading")}</p>
+        {slow && giveUp && (
+          <Button size="small" onClick={giveUp}>
+            {t("plainMeanwhile")}
+          </Button>
+        )}
+      </div>
+    </div>
   );
 }

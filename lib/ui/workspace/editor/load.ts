@@ -4,9 +4,6 @@ import type { MonacoApi } from "./themes";
 
 let loading: Promise<MonacoApi> | undefined;
 
-/** How long the editor may take to arrive before the plain one steps in. Milliseconds of real time. */
-const patience = 30_000;
-
 /**
  * Loads Monaco from this server, once a page, and sets TypeScript up as the graders have it. Rejects where a part of
  * it cannot be had; a later call tries again.
@@ -22,12 +19,9 @@ export function loadMonaco(setup: EditorSetup, locale: string): Promise<MonacoAp
 async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
   if (locale === "zh") await loadWords(`${setup.vs}/nls/lang/zh-cn.js`);
   loader.config({ paths: { vs: setup.vs } });
-  const late = new Promise<never>((_, reject) => {
-    setTimeout(() => reject(new Error("The editor took too long to load.")), patience);
-  });
-  const [api, libraries] = (await Promise.race([
-    Promise.all([loader.init(), loadLibraries(setup)]),
-    late,
+  const [api, libraries] = (await Promise.all([
+    loader.init(),
+    loadLibraries(setup),
   ])) as unknown as [MonacoApi, Library[]];
   configureTypeScript(api, setup, libraries);
   if (locale === "zh") {

@@ -9,7 +9,8 @@ import { followTheme, type MonacoApi } from "./themes";
 import type { Problem } from "./types";
 
 export type MonacoState =
-  | { readonly phase: "off" | "loading" }
+  | { readonly phase: "off" }
+  | { readonly phase: "loading"; readonly giveUp: () => void }
   | { readonly phase: "ready"; readonly api: MonacoApi }
   | { readonly phase: "failed"; readonly retry: () => void };
 
@@ -29,6 +30,7 @@ export function useMonaco(
   onProblems: (problems: readonly Problem[]) => void,
 ): MonacoState {
   const [attempt, setAttempt] = useState(0);
+  const [givenUp, setGivenUp] = useState(false);
   const [loaded, setLoaded] = useState<Loaded>({ phase: "loading" });
 
   useEffect(() => {
@@ -37,7 +39,7 @@ export function useMonaco(
   }, [setup, locale, wanted]);
 
   useEffect(() => {
-    if (!wanted || !ready) return;
+    if (!wanted || !ready || givenUp) return;
     let gone = false;
     const cleanups: (() => void)[] = [];
     loadMonaco(setup, locale).then(
@@ -58,11 +60,12 @@ export function useMonaco(
       onProblems([]);
       setLoaded({ phase: "loading" });
     };
-  }, [setup, files, locale, wanted, ready, onProblems, attempt]);
+  }, [setup, files, locale, wanted, ready, onProblems, attempt, givenUp]);
 
   if (!wanted) return { phase: "off" };
+  if (givenUp) return { phase: "failed", retry: () => setGivenUp(false) };
   if (loaded.phase === "ready") return loaded;
   return loaded.phase === "failed"
     ? { phase: "failed", retry: () => setAttempt(attempt + 1) }
-    : { phase: "loading" };
+    : { phase: "loading", giveUp: () => setGivenUp(true) };
 }
