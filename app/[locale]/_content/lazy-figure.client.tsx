@@ -27,8 +27,8 @@ export function LazyFigure({ name, caption, locale, strings, room, children }: L
     if (!place.current) return;
     let gone = false;
     const near = new IntersectionObserver(
-      ([entry]) => {
-        if (!entry?.isIntersecting) return;
+      (entries) => {
+        if (!entries.some((entry) => entry.isIntersecting)) return;
         near.disconnect();
         const load = views[name]?.figure;
         if (!load) return setFailed(true);

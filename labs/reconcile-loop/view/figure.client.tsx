@@ -108,8 +108,8 @@ function useSeen(place: React.RefObject<HTMLElement | null>): boolean {
   useEffect(() => {
     if (!place.current) return;
     const observer = new IntersectionObserver(
-      ([entry]) => {
-        if (entry?.isIntersecting) setSeen(true);
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) setSeen(true);
       },
       { threshold: 0.6 },
     );

@@ -51,8 +51,9 @@ export function ReadMark({
         Math.max(momentMs, (minutes * 60_000) / fastest - onScreen.ms),
       );
     };
-    const seen = new IntersectionObserver(([entry]) => {
-      atEnd = entry?.isIntersecting ?? false;
+    const seen = new IntersectionObserver((entries) => {
+      // A busy page hears of several changes at once.
+      atEnd = entries.at(-1)?.isIntersecting ?? false;
       look();
     });
     const changed = () => {
