@@ -31,7 +31,7 @@ export function openDatabase(target: DatabaseTarget): Database {
   const options = {
     adapter: { provider: factory.provider, adapterName: factory.adapterName, connect },
     // `maxWait`: a transaction waits for those before it (SQLite runs one at a time); `timeout` ends one that hangs.
-    transactionOptions: { maxWait: 10_000, timeout: 15_000 },
+    transactionOptions: { maxWait: 60_000, timeout: 60_000 },
   };
   const client =
     target.provider === "sqlite"

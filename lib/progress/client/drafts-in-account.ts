@@ -56,6 +56,8 @@ export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device
       const answer = await call<{ revision: number; savedAt: number }>(fetcher, "PUT", url, body, {
         headers: { "if-match": `"${base}"` },
         keepalive,
+        // A save is sent again by itself, and the next one waits for it.
+        patienceMs: 15_000,
       });
       if (answer.kind === "ok") return { kind: "saved", ...answer.value };
       if (answer.kind === "problem" && answer.status === 412) {

@@ -33,7 +33,7 @@ export async function call<T>(
   method: "GET" | "PUT" | "POST" | "PATCH" | "DELETE",
   url: string,
   body?: unknown,
-  { headers = {}, keepalive = false, patienceMs = 15_000 }: CallOptions = {},
+  { headers = {}, keepalive = false, patienceMs = 60_000 }: CallOptions = {},
 ): Promise<Answer<T>> {
   let response: Response;
   try {
