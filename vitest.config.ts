@@ -3,7 +3,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
-import { optimizeLate, shortLivedFlags } from "./tests/helpers/short-lived";
+import { optimizeLate, shortLivedFlags } from "./tests/helpers/short-lived.ts";
 
 optimizeLate();
 

@@ -1,9 +1,18 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { NextRequest } from "next/server";
 import { expect, it, vi } from "vitest";
+import { sessionCookie } from "@/lib/auth/session-cookie";
+import { proxy } from "@/proxy";
 import { directAnswer, directPaths } from "./direct";
 
 vi.mock("./startup", () => ({ serverReady: () => Promise.resolve() }));
+// With a session, the real route would open a database.
+vi.mock("@/app/api/viewer/route", () => ({
+  GET: { direct: () => Promise.resolve({ status: 200, headers: [], body: "" }) },
+}));
+// It loads only through the framework, and is for pages alone.
+vi.mock("next-intl/middleware", () => ({ default: () => undefined }));
 
 it("each route stands where the framework finds it, too", () => {
   for (const route of directPaths)
@@ -31,4 +40,19 @@ it("an answer carries what every answer carries", async () => {
   )?.(new Request("http://localhost/api/progress"));
   expect(answer?.status).toBe(401);
   expect(answer?.headers).toContainEqual(["x-content-type-options", "nosniff"]);
+});
+
+it("a session of the day before yesterday is renewed, here as by the framework", async () => {
+  vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
+  vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
+  vi.useFakeTimers({ now: Date.now() - 2 * 24 * 60 * 60_000, toFake: ["Date"] });
+  const { name, value } = await sessionCookie({ userId: "ada", sessionVersion: 1 }, true);
+  vi.useRealTimers();
+  const request = () =>
+    new NextRequest("https://localhost/api/viewer", { headers: { cookie: `${name}=${value}` } });
+  const renewed = expect.stringMatching(`^${name}=(?!${value})[^;]`) as string;
+
+  const answer = await directAnswer("GET", "/api/viewer")?.(request());
+  expect(answer?.headers).toContainEqual(["set-cookie", renewed]);
+  expect((await proxy(request())).headers.getSetCookie()).toContainEqual(renewed);
 });

@@ -1,6 +1,6 @@
 import type * as nodeCrypto from "node:crypto";
 import { scryptSync } from "node:crypto";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { Problem } from "@/lib/i18n/problem";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { changePassword, deleteAccount, signIn, signUp } from "./accounts";
@@ -84,6 +84,9 @@ onEachDatabase("accounts", (databases) => {
   });
 
   it("are guarded against guessing, which keeps nobody else at the same address out, nor the owner on a device of theirs", async () => {
+    // The waits between guesses must not run out on a slow machine.
+    vi.useFakeTimers({ toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
     const db = await databases.fresh();
     await signUp(db, ada, "school");
     await signUp(db, { ...ada, email: "grace@example.org" }, "school");

@@ -14,6 +14,8 @@ import { getSubmission, submit } from "./submissions";
 import { gradeKey, lab, person, reportOf } from "./testing";
 
 const input = { files: { "queue.ts": "// mine" } };
+/** A lease that outlasts any test, in ms. */
+const long = 3_600_000;
 const quiet = (): void => undefined;
 
 /** Starts another process's queue and kills it in the middle of a grade, with no chance to say anything. */
@@ -48,7 +50,7 @@ onEachDatabase("the grading queue", (databases, provider) => {
     const viewer = await person(db);
     const { id } = await submit(db, viewer, lab, input);
     const slow = await claimSubmission(db, "elsewhere/1/a/0", 1_000, new Date(Date.now() - 10_000));
-    const quick = await claimSubmission(db, "elsewhere/1/a/1", 60_000);
+    const quick = await claimSubmission(db, "elsewhere/1/a/1", long);
     if (!slow || !quick) throw new Error("both should have claimed it");
     const outcomes = await Promise.all([
       recordGrade(db, gradeKey, slow, reportOf(slow, { verdict: "failed" })),
@@ -70,7 +72,7 @@ onEachDatabase("the grading queue", (databases, provider) => {
       await waits(many, 4),
     ];
     const claim = async () => {
-      const job = await claimSubmission(db, "elsewhere/1/a/0", 60_000, new Date(), 2);
+      const job = await claimSubmission(db, "elsewhere/1/a/0", long, new Date(), 2);
       return job?.submissionId;
     };
     expect(await claim()).toBe(flood[0]);
@@ -89,7 +91,7 @@ onEachDatabase("the grading queue", (databases, provider) => {
     for (let n = 0; n < 5; n += 1)
       await submit(db, viewer, lab, { files: { "queue.ts": `// ${n}` } });
     const claims = await Promise.all(
-      Array.from({ length: 8 }, (_, n) => claimSubmission(db, `elsewhere/1/a/${n}`, 60_000)),
+      Array.from({ length: 8 }, (_, n) => claimSubmission(db, `elsewhere/1/a/${n}`, long)),
     );
     const taken = claims.flatMap((job) => (job ? [job.submissionId] : []));
     expect(new Set(taken).size).toBe(5);

@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { listKept, restoreSubmission, saveDraft } from "./drafts";
 import { getPasses } from "./lessons";
@@ -76,6 +76,9 @@ onEachDatabase("submissions", (databases) => {
   });
 
   it("are refused when they come too fast, though not when they are the same again", async () => {
+    // All in one minute, however slow the machine.
+    vi.useFakeTimers({ toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
     const db = await databases.fresh();
     const viewer = await person(db);
     for (let n = 0; n < 30; n += 1)

@@ -70,4 +70,4 @@ test("each rule applies where it should, and only there", () => {
   } finally {
     rmSync(project, { recursive: true });
   }
-}, 120_000);
+});

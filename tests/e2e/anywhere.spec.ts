@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { test } from "@playwright/test";
+import { expect, test } from "@playwright/test";
+import { messages } from "@/lib/i18n/messages";
 import { findChromium } from "@/scripts/chromium";
 import { tabOf } from "../browsers/chromium";
 import { Firefox } from "../browsers/firefox";
@@ -10,7 +11,9 @@ import { WebKit } from "../browsers/webkit";
 import { freePort } from "../helpers/free-port";
 import { nginxMissing, startNginx } from "../helpers/nginx";
 import { chromiumFlags } from "./chromium-flags";
+import { hydrated } from "./hydrated";
 import { OwnServer } from "./own-server";
+import { signUp } from "./sign-up";
 
 // One story, wherever the site is opened from. A name that is not localhost has fewer of a browser's features without https.
 const name = "learn.test";
@@ -23,6 +26,38 @@ test.use({
 
 test("the student's story by plain http under another name", async ({ page, baseURL }) => {
   await studentsStory(tabOf(page), `http://${name}:${new URL(baseURL ?? "").port}`, test.step);
+});
+
+test("by plain http, code is copied, and marks and answers reach the account", async ({
+  browser,
+  baseURL,
+}) => {
+  const context = await browser.newContext({ baseURL: baseURL?.replace("localhost", name) ?? "" });
+  const page = await context.newPage();
+  await signUp(page, { next: "/en/learn/workqueue" });
+  expect(await page.evaluate(() => isSecureContext)).toBe(false);
+
+  const question = page.getByRole("group", { name: /Question 1 of/ });
+  await hydrated(question);
+  await question.getByRole("radio").first().check();
+  await question.getByRole("button", { name: "Check" }).click();
+  const mark = page.getByRole("button", { name: messages.en.lesson.read.mark });
+  await hydrated(mark);
+  await mark.click();
+  await expect
+    .poll(() => page.evaluate(async () => (await fetch("/api/progress")).json()))
+    .toMatchObject({ lessons: [{ lesson: "workqueue" }], quizAnswers: [{ lesson: "workqueue" }] });
+
+  const block = page.locator("[data-code]").first();
+  await hydrated(block);
+  await block.getByRole("button", { name: "Copy" }).click();
+  // Without https a page can't read the clipboard, so it is pasted.
+  await page.evaluate(() => document.body.appendChild(document.createElement("textarea")).focus());
+  await page.keyboard.press("ControlOrMeta+v");
+  await expect(page.locator("body > textarea")).toHaveValue(
+    (await block.locator("pre").textContent()) ?? "",
+  );
+  await context.close();
 });
 
 test(`the student's story behind nginx${nginxMissing ? `: skipped, ${nginxMissing}` : ""}`, async ({

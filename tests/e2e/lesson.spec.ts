@@ -1,9 +1,24 @@
-import { expect, test } from "@playwright/test";
+import { expect, test, type Page } from "@playwright/test";
+import { databaseName } from "@/lib/progress/client/database-name";
 import { expectAccessible } from "./axe";
 import { expectBriefly } from "./briefly";
 import { hydrated } from "./hydrated";
 
 const lesson = "/en/learn/workqueue";
+
+/** A quiz shows its verdict before the answer is stored. */
+function answersStored(page: Page): Promise<number> {
+  return page.evaluate(async (name) => {
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+    // Opening it would create it.
+    if (!(await indexedDB.databases()).some((one) => one.name === name)) return 0;
+    const db = await result(indexedDB.open(name));
+    return result(db.transaction("answers").objectStore("answers").count()).finally(() =>
+      db.close(),
+    );
+  }, databaseName(null));
+}
 
 test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async ({
   page,
@@ -29,6 +44,7 @@ test("a lesson by keyboard and mouse: quiz, mark, contents, terms, code", async 
       await expect(option).toHaveAccessibleDescription(/correct/);
     await expectAccessible(page);
 
+    await expect.poll(() => answersStored(page)).toBe(1);
     await page.reload();
     await expect(options.first()).toBeChecked();
     await expect(verdict).toBeVisible();

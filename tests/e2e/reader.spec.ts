@@ -20,7 +20,11 @@ test("each reader finds their own name and marks, on every page and on the first
   await expect(page.getByRole("link", { name: site.signIn })).toBeHidden();
   const mark = page.getByRole("button", { name: messages.en.lesson.read.mark });
   await hydrated(mark);
-  await mark.click();
+  // A reload could cut it off, and the next browser would look too early.
+  await Promise.all([
+    page.waitForResponse((answer) => answer.request().postData()?.includes("readAt") === true),
+    mark.click(),
+  ]);
   await expect(page.getByText(`✓ ${messages.en.lesson.read.done}`)).toBeVisible();
 
   await test.step("after following a link, and after loading the page anew", async () => {

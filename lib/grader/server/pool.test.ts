@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { getPriority } from "node:os";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { buildFixture, type Built } from "../__fixtures__/grading";
 import { createGraderPool, type GraderPool, type GraderPoolOptions } from "./pool";
 
@@ -202,6 +202,21 @@ describe("waiting and ending", () => {
     expect(await small.grade({ lab: "probe", files: ok, seed: 1 })).toMatchObject({
       stop: { code: "cancelled" },
     });
+  });
+});
+
+test("a process that is warmed has made a grade before it takes its first order", async () => {
+  const buildDir = path.join(lab.buildDir, "warmed");
+  for (const folder of ["labs", "grader"])
+    cpSync(path.join(lab.buildDir, folder), path.join(buildDir, folder), { recursive: true });
+  const warmed = createGraderPool({ size: 1, buildDir });
+  onTestFinished(() => warmed.close());
+  warmed.warm();
+  // Files that don't compile need no bundle, so only the warm-up can have read it.
+  await warmed.grade({ lab: "probe", files: { "probe.ts": "export {" }, seed: 1 });
+  rmSync(path.join(buildDir, "labs", "probe", lab.manifest.bundles.full));
+  expect(await warmed.grade({ lab: "probe", files: ok, seed: 1 })).toMatchObject({
+    verdict: "passed",
   });
 });
 
