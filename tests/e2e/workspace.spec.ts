@@ -190,7 +190,9 @@ test("on a slow link one can begin in the plain editor, and take the text to the
   await page.route("**/editor.main.js", (route) => arrived.then(() => route.continue()));
   await page.goto(address, { waitUntil: "commit" });
   await page.getByRole("button", { name: words.edit.plainMeanwhile }).click();
-  await page.getByRole("textbox", { name: /queue\.ts/ }).fill("// meanwhile\n");
+  const plain = page.getByRole("textbox", { name: /queue\.ts/ });
+  await expect(plain).toBeFocused();
+  await plain.fill("// meanwhile\n");
   arrive();
   await page.getByRole("button", { name: words.edit.retry }).click();
   await expect(page.locator(".monaco-editor .view-line").first()).toHaveText(/meanwhile/);

@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
+import { flushSync } from "react-dom";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useWorkspace } from "../context";
@@ -14,8 +15,7 @@ export function CodeEditor() {
   const { monaco, activePath, isReadonly, editorRef, drafts } = useWorkspace();
   const common = { path: activePath, ref: editorRef };
 
-  if (!drafts.loaded || monaco.phase === "loading")
-    return <Loading giveUp={monaco.phase === "loading" ? monaco.giveUp : undefined} />;
+  if (!drafts.loaded || monaco.phase === "loading") return <Loading />;
   return (
     <>
       {monaco.phase === "failed" && (
@@ -46,8 +46,9 @@ export function CodeEditor() {
 const offerAfterMs = 4_000;
 
 /** No clock gives the full editor up: on a slow link it is still on its way. */
-function Loading({ giveUp }: { readonly giveUp: (() => void) | undefined }) {
+function Loading() {
   const t = useTranslations("workspace.edit");
+  const { monaco, drafts, editorRef } = useWorkspace();
   const [slow, setSlow] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setSlow(true), offerAfterMs);
@@ -57,8 +58,14 @@ function Loading({ giveUp }: { readonly giveUp: (() => void) | undefined }) {
     <div className={styles.frame}>
       <div role="status" className={styles.loading}>
         <p>{t("loading")}</p>
-        {slow && giveUp && (
-          <Button size="small" onClick={giveUp}>
+        {slow && drafts.loaded && monaco.phase === "loading" && (
+          <Button
+            size="small"
+            onClick={() => {
+              flushSync(monaco.giveUp);
+              editorRef.current?.focus();
+            }}
+          >
             {t("plainMeanwhile")}
           </Button>
         )}
