@@ -19,7 +19,9 @@ describe("a sign from an input method or a word processor", () => {
     ["k get po ｜ grep web", '"｜" is a full-width vertical bar. Type "|"', "半角竖线“|”"],
     ["k get po 》 a.txt", 'Type ">"', "半角尖括号“>”"],
     ["k run a --image=web：1", 'full-width colon. Type ":"', "半角冒号“:”"],
-    ["k get deploy、web", 'Type "/"', "全角顿号"],
+    ["k get deploy、web", 'Chinese comma. Type "/"', "全角顿号"],
+    ["k scale deploy web –replicas=2", 'Type "--"', "“--”"],
+    ["k apply –f a.yaml", 'Type "-"', "“-”"],
     ["k scale deploy web —replicas=2", 'typographic character. Type "--"', "“--”"],
   ])("is named in %s", (line, en, zh) => {
     expect(refusalOf(line)?.en).toContain(en);

@@ -7,8 +7,11 @@ const inCommands: Readonly<Record<string, string>> = { "—": "--", "、": "/" }
 
 /** Throws at the first smart quote or full-width sign. @param bare a line without its quoted parts */
 export function refuseStrangeSigns(bare: string): void {
-  for (const sign of bare) {
-    const form = inCommands[sign] ?? plainFormOf(sign);
+  for (const { 0: sign, index } of bare.matchAll(/./gu)) {
+    // A word processor makes one dash of the two before a long flag.
+    const form = /^\s–[a-z]{3}/.test(bare.slice(index - 1))
+      ? "--"
+      : (inCommands[sign] ?? plainFormOf(sign));
     if (form === undefined) continue;
     const { en, zh } = advice(sign, form);
     throw new ExplainedError({
@@ -26,9 +29,11 @@ function advice(sign: string, form: string): Text {
     };
   const name = nameOfSign(form);
   const kind =
-    sign.charCodeAt(0) >= 0x3000
-      ? { en: `full-width ${name.en}`, zh: `全角${sign === "、" ? "顿号" : name.zh}` }
-      : { en: "typographic character", zh: "排版符号" };
+    sign === "、"
+      ? { en: "Chinese comma", zh: "全角顿号" }
+      : sign.charCodeAt(0) >= 0x3000
+        ? { en: `full-width ${name.en}`, zh: `全角${name.zh}` }
+        : { en: "typographic character", zh: "排版符号" };
   return {
     en: `"${sign}" is a ${kind.en}. Type "${form}" instead.`,
     zh: `“${sign}”是${kind.zh}，请改用半角${name.zh}“${form}”。`,

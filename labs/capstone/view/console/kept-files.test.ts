@@ -36,13 +36,23 @@ describe("the kept files", () => {
     const long = "x".repeat(100);
     storage.room = 50;
     one.save({ a: long });
-    other.save({ a: "short", b: "2" });
+    other.save({ b: "2" });
     expect(one.read()).toMatchObject({ a: long, b: "2" });
     expect(one.unsaved).toEqual({ reason: "full", names: ["a"] });
     storage.room = Infinity;
     one.save({ c: "3" });
     expect(one.unsaved).toBeUndefined();
     expect(other.read()).toMatchObject({ a: long, b: "2", c: "3" });
+  });
+
+  it("put what didn't fit aside when another tab saves that file", () => {
+    const { storage, one, other } = twoTabs();
+    storage.room = 0;
+    one.save({ a: "older" });
+    storage.room = Infinity;
+    other.save({ a: "newer" });
+    one.save({ b: "2" });
+    expect(other.read()).toMatchObject({ a: "newer", "a.bak": "older", b: "2" });
   });
 
   it("last as long as the page where storage is refused", () => {

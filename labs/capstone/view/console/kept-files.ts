@@ -20,21 +20,21 @@ export class KeptFiles {
   readonly #storage: () => Pick<Storage, "getItem" | "setItem">;
   #stored: Files = {};
   #pending: Files = {};
-  #unsaved: Unsaved | undefined;
+  #reason: Unsaved["reason"] | undefined;
 
   constructor(storage: () => Pick<Storage, "getItem" | "setItem"> = () => localStorage) {
     this.#storage = storage;
   }
 
   get unsaved(): Unsaved | undefined {
-    return this.#unsaved;
+    return this.#reason && { reason: this.#reason, names: Object.keys(this.#pending) };
   }
 
   /** All files, with what other tabs have stored by now. */
   read(): Files {
     try {
       const text = this.#storage().getItem(key);
-      if (text !== null) this.#stored = Object.fromEntries(JSON.parse(text));
+      if (text !== null) this.#take(Object.fromEntries(JSON.parse(text)));
     } catch {
       // What was read last stays. The next save reports a storage that refuses.
     }
@@ -43,16 +43,16 @@ export class KeptFiles {
 
   /** Leaves other files as they are stored. What can't be stored is tried again with the next save. */
   save(changed: Files): void {
+    const edited = changedFrom(manifests, { ...this.read(), ...changed });
     this.#pending = { ...this.#pending, ...changed };
-    const edited = changedFrom(manifests, this.read());
     try {
       this.#storage().setItem(key, JSON.stringify(Object.entries(edited)));
       this.#stored = edited;
       this.#pending = {};
-      this.#unsaved = undefined;
+      this.#reason = undefined;
     } catch (error) {
       const isFull = error instanceof DOMException && error.name === "QuotaExceededError";
-      this.#unsaved = { reason: isFull ? "full" : "refused", names: Object.keys(this.#pending) };
+      this.#reason = isFull ? "full" : "refused";
     }
   }
 
@@ -61,6 +61,16 @@ export class KeptFiles {
     const listener = (event: StorageEvent) => event.key === key && onChange();
     window.addEventListener("storage", listener);
     return () => window.removeEventListener("storage", listener);
+  }
+
+  /** An unsaved text steps aside for what another tab has since saved under its name. */
+  #take(stored: Files): void {
+    for (const [name, text] of Object.entries(this.#pending)) {
+      if (stored[name] === this.#stored[name]) continue;
+      const { [name]: _, ...others } = this.#pending;
+      this.#pending = { ...others, [freeBackupName(name, { ...stored, ...others })]: text };
+    }
+    this.#stored = stored;
   }
 }
 

@@ -138,9 +138,9 @@ const en = {
     add: "To add a file: cat guestbook.yaml > mine.yaml",
     unsaved: "Your changes are not saved",
     reasons: {
-      full: "This browser's storage is full. Download these files before you close or reload the page:",
+      full: "This browser's storage is full. Download these files before you leave or reload the page:",
       refused:
-        "This browser doesn't let the site store anything. Download these files before you close or reload the page:",
+        "This browser doesn't let the site store anything. Download these files before you leave or reload the page:",
     },
     download: (name: string) => `Download ${name}`,
   },
@@ -281,8 +281,8 @@ const zh: typeof en = {
     add: "新建文件：cat guestbook.yaml > mine.yaml",
     unsaved: "修改未能保存",
     reasons: {
-      full: "浏览器的存储空间已满。关闭或刷新页面前，请先下载这些文件：",
-      refused: "浏览器不允许本站存储数据。关闭或刷新页面前，请先下载这些文件：",
+      full: "浏览器的存储空间已满。离开或刷新页面前，请先下载这些文件：",
+      refused: "浏览器不允许本站存储数据。离开或刷新页面前，请先下载这些文件：",
     },
     download: (name) => `下载 ${name}`,
   },
