@@ -50,7 +50,7 @@ export const en = {
   edit: {
     loading: "Loading the editor …",
     plainMeanwhile: "Use a plain editor for now",
-    failed: "The full editor hasn’t loaded, so here is a plain one. Everything else works.",
+    failed: "The full editor didn’t load, so here is a plain one. Everything else works.",
     retry: "Try the full editor again",
     label: "Code of {file}",
     tabMoves: "Tab moves focus. To indent with it:",

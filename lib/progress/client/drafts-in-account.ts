@@ -30,6 +30,8 @@ export type Saved =
 
 /** Browsers let a page that is going send so much, in all. */
 const lastBytes = 60_000;
+/** Saves wait in line behind a request for the draft, and are sent again by themselves. */
+const patienceMs = 15_000;
 
 /** A lab's draft and its history in the account. Nothing here rejects. */
 export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device: string) {
@@ -56,8 +58,7 @@ export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device
       const answer = await call<{ revision: number; savedAt: number }>(fetcher, "PUT", url, body, {
         headers: { "if-match": `"${base}"` },
         keepalive,
-        // A save is sent again by itself, and the next one waits for it.
-        patienceMs: 15_000,
+        patienceMs,
       });
       if (answer.kind === "ok") return { kind: "saved", ...answer.value };
       if (answer.kind === "problem" && answer.status === 412) {
@@ -79,7 +80,13 @@ export function draftsInAccount(fetch: Fetch, lab: string, owner: string, device
     async text(): Promise<
       { readonly kind: "text"; readonly text: ServerText } | { readonly kind: "none" } | Unreached
     > {
-      const answer = await call<{ draft: ToldDraft | null; now?: number }>(fetcher, "GET", url);
+      const answer = await call<{ draft: ToldDraft | null; now?: number }>(
+        fetcher,
+        "GET",
+        url,
+        undefined,
+        { patienceMs },
+      );
       if (answer.kind !== "ok") return unreached(answer);
       const { draft, now } = answer.value;
       return draft ? { kind: "text", text: textOf(draft, now) } : { kind: "none" };

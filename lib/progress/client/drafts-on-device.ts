@@ -46,12 +46,16 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
   }
 
   /** The disk, or this site's part of it, is full: older copies of all labs make room, but none that the account still has to get. */
-  async function makeRoom(storage: Storage): Promise<void> {
+  async function makeRoom(storage: Storage, needed: number): Promise<void> {
     const copies = (await storage.all("kept"))
       .filter(({ synced }) => synced)
       .sort((a, b) => a.savedAt - b.savedAt);
-    for (const { id } of copies.slice(0, Math.ceil(copies.length / 2)))
+    let freed = 0;
+    for (const [index, { id, files }] of copies.entries()) {
+      if (index >= copies.length / 2 && freed >= needed) return;
       await storage.update("kept", id, () => undefined);
+      freed += sizeOf(files);
+    }
   }
 
   return {
@@ -105,7 +109,8 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
         } catch (error) {
           if (!isFull(error) || madeRoomInVain) throw error;
           madeRoomInVain = true;
-          await makeRoom(storage);
+          // The text that is replaced becomes a copy.
+          await makeRoom(storage, 2 * sizeOf(text.files));
           await storage.writeDraft(lab, change);
         }
         madeRoomInVain = false;
@@ -147,6 +152,8 @@ export function draftsOnDevice(opened: Promise<Storage>, lab: string) {
     },
   };
 }
+
+const sizeOf = (files: SourceFiles) => JSON.stringify(files).length;
 
 function isFull(error: unknown): boolean {
   return error instanceof DOMException && error.name === "QuotaExceededError";

@@ -119,5 +119,9 @@ it("makes room among the copies when the disk is full, and says so when that doe
   put.mockRestore();
   await drafts.flush();
   expect(drafts.status()).toMatchObject({ state: "device" });
+  vi.spyOn(IDBObjectStore.prototype, "put").mockImplementationOnce(full);
+  drafts.save(files("long ".repeat(100)));
+  await drafts.flush();
+  expect(await left(), "a long text takes more than half").toEqual(["before a reset"]);
   drafts.close();
 });
