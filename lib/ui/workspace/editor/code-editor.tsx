@@ -1,9 +1,9 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { useEffect, useState } from "react";
 import { flushSync } from "react-dom";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
+import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { useWorkspace } from "../context";
 import styles from "./editor.module.css";
 import { MonacoEditor } from "./monaco-editor";
@@ -49,11 +49,7 @@ const offerAfterMs = 4_000;
 function Loading() {
   const t = useTranslations("workspace.edit");
   const { monaco, drafts, editorRef } = useWorkspace();
-  const [slow, setSlow] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setSlow(true), offerAfterMs);
-    return () => clearTimeout(timer);
-  }, []);
+  const slow = useElapsed(offerAfterMs);
   return (
     <div className={styles.frame}>
       <div role="status" className={styles.loading}>

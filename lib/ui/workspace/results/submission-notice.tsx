@@ -1,11 +1,11 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { useEffect, useState } from "react";
 import { sameFiles } from "@/lib/contract/report";
 import type { FinishedRun } from "@/lib/contract/work";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { useElapsed } from "@/lib/ui/primitives/use-elapsed";
 import { Link } from "../../primitives/link";
 import { useFiles, useWorkspace } from "../context";
 import styles from "./results.module.css";
@@ -92,11 +92,7 @@ function Waiting({
 }) {
   const t = useTranslations("workspace.submit");
   const { progressHref } = useWorkspace();
-  const [long, setLong] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setLong(true), usual);
-    return () => clearTimeout(timer);
-  }, []);
+  const long = useElapsed(usual);
   return (
     <div className={styles.bar}>
       <StatusMark status={state}>{place > 1 ? t("place", { place }) : t(state)}</StatusMark>
