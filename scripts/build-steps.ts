@@ -9,7 +9,7 @@ import { root } from "./root.mjs";
 const project = ["package.json", "package-lock.json", "tsconfig.json"];
 /** What a lab is made of besides its own folder; scripts/lint/parts.mjs sees to it that labs import nothing else. */
 const grading = ["lib/sim", "lib/contract", "lib/grader", "lib/config"];
-const notInBundles = /\.(mdx|patch)$/;
+const notInBundles = /\.(mdx|patch)$|\/survivors\.txt$/;
 
 /** The build. Of those that could begin, the first in the list does: the longest way to the end comes first. */
 export const steps: readonly Step[] = [

@@ -16,6 +16,7 @@ import { gradeFindings } from "./check/grades";
 import { mutated } from "./check/mutants";
 import { orderFindings } from "./check/order";
 import { PassedBefore } from "./check/passed-before";
+import { sampleFindings } from "./check/sample";
 import { secretFindings } from "./check/secrets";
 import { labIds, labSources, readDefinition, type LabSources } from "./check/sources";
 import { stageFindings } from "./check/stages";
@@ -136,7 +137,9 @@ async function check(
     types,
     oneLabPerCore(() => {
       const quick = new TrustedGrader(manifest, buildDir);
-      return gradeFindings(lab, manifest, graders, quick).finally(() => quick.close());
+      return gradeFindings(lab, manifest, graders, quick)
+        .then(async (found) => [...found, ...(await sampleFindings(lab, manifest, graders, quick))])
+        .finally(() => quick.close());
     }),
   ]);
   const typed = variants(lab).map(({ name }) =>
@@ -162,6 +165,7 @@ function variants(lab: LabSources): Variant[] {
   const named = [
     { name: "starter", files: lab.starter },
     { name: "solution", files: lab.solution },
+    ...(lab.alternative ? [{ name: "alternative", files: lab.alternative }] : []),
     ...lab.mutants.map((mutant) => ({
       name: `mutant ${mutant.name}`,
       files: mutated(lab.solution, mutant),

@@ -24,7 +24,7 @@ Settings are environment variables, such as PORT=8080 and DATA_DIR=/srv/reconcil
 
 /** These need the build tools, which only a checkout has. */
 const authoring =
-  "build new generate stamp-translation check-content mutant gallery figure-room".split(" ");
+  "build new generate stamp-translation check-content mutant mutate gallery figure-room".split(" ");
 
 const [command = "start", ...args] = process.argv.slice(2);
 // Paths and data are meant from where the command was typed; a checkout has its data beside its sources.

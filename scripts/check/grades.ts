@@ -1,5 +1,5 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import type { Report } from "@/lib/contract/report";
+import type { Report, SourceFiles } from "@/lib/contract/report";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
@@ -13,9 +13,10 @@ const seeds = [
 ];
 /** Those that run in the sandbox, which also counts their cost. Every recorded grade uses seed 1. */
 export const countedSeeds = [1, 0xffffffff];
+const alternativeSeeds = [1, 2, 3, 4];
 
 /**
- * What grading proves of a lab: the starter fails where it says, the reference passes, each mutant is caught by the test it names.
+ * What grading proves of a lab: the starter fails where it says, the reference and the second solution pass, each mutant is caught by the test it names.
  * Most runs are made on V8, as in a student's browser. The sandbox has the last word on any that do not go as expected.
  */
 export async function gradeFindings(
@@ -34,14 +35,19 @@ export async function gradeFindings(
         startProblem(lab.definition.startsAt, visible, report),
       ),
     );
-  const references = seeds.map(async (seed) => {
-    const report = countedSeeds.includes(seed)
-      ? undefined
-      : await quick.grade(lab.solution, { seed });
-    return report?.verdict === "passed"
-      ? report
-      : pool.grade({ lab: id, files: lab.solution, seed });
-  });
+  const gradeCorrect = async (files: SourceFiles, seed: number, counted: boolean) => {
+    const report = counted ? undefined : await quick.grade(files, { seed });
+    return report?.verdict === "passed" ? report : pool.grade({ lab: id, files, seed });
+  };
+  const references = seeds.map((seed) =>
+    gradeCorrect(lab.solution, seed, countedSeeds.includes(seed)),
+  );
+  const { alternative } = lab;
+  const second = alternative
+    ? Promise.all(alternativeSeeds.map((seed) => gradeCorrect(alternative, seed, seed === 1))).then(
+        (reports) => solutionFindings(id, reports, "alternative"),
+      )
+    : [];
   const solution = Promise.all(references).then((reports) => [
     ...solutionFindings(id, reports),
     finding(
@@ -62,23 +68,27 @@ export async function gradeFindings(
     const report = await pool.grade({ lab: id, files, seed: 1, only: visible });
     return finding(what, firstFailureIsNot(mutant.killedBy, report));
   });
-  return (await Promise.all([starter, solution, ...mutants])).flat();
+  return (await Promise.all([starter, solution, second, ...mutants])).flat();
 }
 
 /** One finding for each seed, or a single one if the solution fails in the same way with all of them. */
-export function solutionFindings(lab: string, reports: readonly Report[]): Finding[] {
+export function solutionFindings(
+  lab: string,
+  reports: readonly Report[],
+  folder = "solution",
+): Finding[] {
   const problems = reports.map((report) =>
     report.verdict === "passed" ? undefined : whatHappened(report),
   );
-  const why = `To see why: npm run grade -- ${lab} labs/${lab}/solution`;
+  const why = `To see why: npm run grade -- ${lab} labs/${lab}/${folder}`;
   const [first] = problems;
   if (first !== undefined && problems.every((problem) => problem === first))
-    return [finding("solution passes", `${first}. ${why}`)];
+    return [finding(`${folder} passes`, `${first}. ${why}`)];
   const passed = problems.filter((problem) => problem === undefined).length;
   return reports.map(({ seed }, i) => ({
-    summary: `solution passes with ${passed} of ${reports.length} seeds`,
+    summary: `${folder} passes with ${passed} of ${reports.length} seeds`,
     ...finding(
-      `solution passes with seed ${seed}`,
+      `${folder} passes with seed ${seed}`,
       problems[i] && `${problems[i]}. ${why} --seed ${seed}`,
     ),
   }));

@@ -20,6 +20,7 @@ const common = [
   "scripts/check",
   "scripts/check.ts",
   "scripts/generate",
+  "scripts/mutate",
 ];
 
 /** Remembers on this machine which labs passed, and how many checks, until anything changes that those depend on. */

@@ -11,6 +11,8 @@ export interface LabSources {
   readonly folder: string;
   readonly starter: SourceFiles;
   readonly solution: SourceFiles;
+  /** A second correct solution with another design, if the lab has one in alternative/. */
+  readonly alternative?: SourceFiles;
   readonly mutants: readonly Mutant[];
   readonly spoiled: readonly SpoiledMutant[];
 }
@@ -46,16 +48,17 @@ export function labSources(folder: string, definition: LabDefinition): LabSource
   const read = (from: (file: LabFile) => string, files = definition.files): SourceFiles =>
     Object.fromEntries(files.map((file) => [file.path, textOf(path.join(folder, from(file)))]));
   const starter = read(starterPath);
-  const written = read(
-    (file) => `solution/${file.path}`,
-    definition.files.filter((file) => !file.readonly),
-  );
+  const editable = definition.files.filter((file) => !file.readonly);
+  const written = read((file) => `solution/${file.path}`, editable);
   // What the student may not change is in one place, which is not the solution's folder.
   return {
     definition,
     folder,
     starter,
     solution: { ...starter, ...written },
+    ...(existsSync(path.join(folder, "alternative")) && {
+      alternative: { ...starter, ...read((file) => `alternative/${file.path}`, editable) },
+    }),
     ...readMutants(folder, written),
   };
 }

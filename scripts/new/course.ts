@@ -16,6 +16,7 @@ const commands = [
   "check-content",
   "check",
   "mutant",
+  "mutate",
   "gallery",
   "figure-room",
   "grade",

@@ -37,6 +37,24 @@ export interface SchedulePlan {
   readonly maxRuns?: number;
 }
 
+/** Which failures {@link TestContext.failEachCall} injects. */
+export interface FailurePlan {
+  /** Of the calls with the same name, only the first so many fail (3 unless given). This bounds the cost of code that makes many calls. */
+  readonly perName?: number;
+  /** Calls whose name matches fail in a second way too: the call takes effect, but its response is lost. Use it for writes. */
+  readonly lostResponses?: RegExp;
+}
+
+/** The calls that the student's code makes to the outside in one run of a scenario. At most one of them fails. */
+export interface Calls {
+  /** A copy of `service` whose async methods can fail with `error()`. Their calls are named `<name>.<method>`. */
+  wrap<T extends object>(name: string, service: T, error?: () => unknown): T;
+  /** Counts a call that `wrap` does not fit, such as a synchronous one or an HTTP request, and returns how the test must make it fail. */
+  next(name: string): "refused" | "lost-response" | undefined;
+  /** The name of the call that has failed in this run, or `undefined` if none has yet. */
+  readonly failed: string | undefined;
+}
+
 /** What a test is handed. `M` maps each of the student's modules (path without ".ts") to what it exports. */
 export interface TestContext<M> {
   /** The student's modules, evaluated afresh for this test. */
@@ -66,6 +84,11 @@ export interface TestContext<M> {
     plan: SchedulePlan,
     run: (schedule: Schedule, sim: Simulation) => void | Promise<void>,
   ): Promise<void>;
+  /**
+   * Runs `scenario` once without failures, and then once for each call that it counted through `calls`, with that call failing. A failure
+   * message starts with the call that failed. {@link student} is evaluated again for each run.
+   */
+  failEachCall(scenario: (calls: Calls) => void | Promise<void>, plan?: FailurePlan): Promise<void>;
 }
 
 export interface SuiteBuilder<M> {

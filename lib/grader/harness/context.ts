@@ -4,6 +4,7 @@ import type { SchedulePlan, TestContext } from "./api";
 import { Lines } from "./console";
 import { type Difference, expectation } from "./expect";
 import { AssertionFailed, outOfMemory, stuck } from "./failures";
+import { CallRecorder, explain, failuresOf, type InjectedFailure } from "./failing-calls";
 import { print } from "./print";
 import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
@@ -26,6 +27,8 @@ export class Running {
   seed: number;
   /** The schedule of the scene that was run last, if it had one. */
   schedule: Schedule | undefined;
+  /** The call that is made to fail in the current scene, if any. */
+  private injected: InjectedFailure | undefined;
   /** Ends a scene that waits for what will never happen, and lets the test go on; absent if none is being played. */
   giveUpScene: (() => void) | undefined;
   private readonly sims = new Simulations();
@@ -82,6 +85,11 @@ export class Running {
     return this.sims.digests();
   }
 
+  /** The failure as it is reported: with the call that was made to fail, if there was one. */
+  explained(failure: Failure | undefined): Failure | undefined {
+    return failure && this.injected ? explain(failure, this.injected) : failure;
+  }
+
   /** @param evaluate the student's modules, evaluated afresh each time */
   context(evaluate: () => Record<string, object>): TestContext<Record<string, object>> {
     const seed = this.seed;
@@ -122,6 +130,24 @@ export class Running {
           },
         );
         this.seed = seed;
+      },
+      failEachCall: async (scenario, plan = {}) => {
+        const run = async (injected?: InjectedFailure): Promise<readonly string[]> => {
+          let names: readonly string[] = [];
+          const scene = async () => {
+            const calls = new CallRecorder(injected);
+            student = evaluate();
+            await scenario(calls);
+            names = calls.names;
+          };
+          this.injected = injected;
+          this.sims.begin();
+          await (this.tracing ? this.tracedIfItFails(scene) : scene());
+          if (this.failure) throw new AssertionFailed(this.failure);
+          return names;
+        };
+        for (const injected of failuresOf(await run(), plan)) await run(injected);
+        this.injected = undefined;
       },
     };
   }

@@ -51,6 +51,8 @@ export interface StartOptions {
   readonly seed: number;
   /** Ids of the tests to run; all if absent. */
   readonly only?: readonly string[];
+  /** Run the tests in the order of `only`, stop at the first failure, and report no trace. Such a run is not a grade. */
+  readonly failFast?: boolean;
 }
 
 export interface GuestDescription {

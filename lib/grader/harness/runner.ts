@@ -125,17 +125,23 @@ export class Runner {
     return this.drain();
   };
 
-  private async all({ seed, only }: StartOptions): Promise<void> {
+  private async all({ seed, only, failFast }: StartOptions): Promise<void> {
+    const tests =
+      failFast && only
+        ? only.flatMap((id) => this.tests.filter((test) => test.id === id))
+        : this.tests;
+    if (failFast) this.traces = tracesKept;
     if (await this.loads()) {
-      for (let i = 0; i < this.tests.length; i++) {
-        const test = this.tests[i] as TestDefinition;
+      for (let i = 0; i < tests.length; i++) {
+        const test = tests[i] as TestDefinition;
         if (only && !only.includes(test.id)) continue;
         this.events.push({ type: "started", test: test.id });
         // The host learns which test is running before it runs: it may never hear of this realm again.
         await this.drain();
-        await this.one(test, seed, test.group !== this.tests[i - 1]?.group);
+        const failed = await this.one(test, seed, !failFast && test.group !== tests[i - 1]?.group);
         // Every further test would do the same, at the same cost.
         if (this.exhausted) break;
+        if (failed && failFast) break;
       }
     }
     this.end(this.exhausted);
@@ -169,8 +175,9 @@ export class Runner {
   /**
    * Traces are a third of what a test costs, and nobody sees that of a test that passes. So a test runs without, and once more with one if
    * it fails or reads its trace. The first of each stage always has one, for the digest that compares engines.
+   * @returns whether the test failed
    */
-  private async one(test: TestDefinition, seed: number, firstOfStage: boolean): Promise<void> {
+  private async one(test: TestDefinition, seed: number, firstOfStage: boolean): Promise<boolean> {
     let played = await this.play(test, seed, !firstOfStage);
     const { running, failure, missedModule } = played;
     const shown = failure !== undefined && this.traces < tracesKept && running.lacksTrace;
@@ -180,6 +187,7 @@ export class Runner {
       if (again.failure || running.missedTrace) played = again;
     }
     if (!this.exhausted) this.report(test, played);
+    return played.failure !== undefined;
   }
 
   private async play(test: TestDefinition, seed: number, hopeful: boolean): Promise<Played> {
@@ -212,7 +220,7 @@ export class Runner {
     });
     const thrown = await ended;
     this.giveUp = undefined;
-    const failure = running.failure ?? thrown;
+    const failure = running.explained(running.failure ?? thrown);
     // What the student's code left running in the background, or rejected, belongs to this test, not to the next.
     await this.drainRejections();
     this.running = undefined;

@@ -6,8 +6,14 @@ import type { LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
-import type { StartOptions } from "../harness/protocol";
+import type { GuestEvent, StartOptions } from "../harness/protocol";
 import type { TrustedRun } from "./worker";
+
+export interface Outcome {
+  readonly passed: boolean;
+  /** The test that failed. Undefined if all passed, or if the program failed while it was loaded. */
+  readonly test?: string | undefined;
+}
 
 /**
  * Grades an author's own programs on V8, in a thread that stays warm, which is many times faster than the sandbox.
@@ -35,6 +41,34 @@ export class TrustedGrader {
       const builder = new ReportBuilder({ ...start, manifest, files, hidden: true, engine: "v8" });
       for (const json of events) builder.add(json, 0);
       return builder.finish({ fuel: 0, realMs: 0 });
+    });
+  }
+
+  /**
+   * Runs the tests in the given order until one fails. A program whose loops make more than `rounds` iterations in one file fails.
+   * Undefined in the same cases as {@link grade}.
+   */
+  firstFailure(
+    files: SourceFiles,
+    tests: readonly string[],
+    rounds: number,
+    patienceMs = 30_000,
+  ): Promise<Outcome | undefined> {
+    return this.#inTurn(async () => {
+      const { ok, modules } = compile(files, { ...this.#manifest, rounds });
+      const start = { seed: 1, only: tests, failFast: true };
+      const output = ok && (await this.#run({ modules, start, counted: true }, patienceMs));
+      if (!output) return undefined;
+      let running: string | undefined;
+      for (const event of output.flatMap((json) => JSON.parse(json) as GuestEvent[])) {
+        if (event.type === "started") running = event.test;
+        if (
+          event.type === "stopped" ||
+          (event.type === "finished" && event.report.status !== "passed")
+        )
+          return { passed: false, test: running };
+      }
+      return { passed: true };
     });
   }
 

@@ -10,8 +10,14 @@ import { Rejections } from "../rejections";
 export interface TrustedRun {
   readonly modules: readonly CompiledModule[];
   readonly start: StartOptions;
+  /** Whether the modules were compiled to count loop iterations. */
+  readonly counted?: boolean;
 }
 
+/** A module's factory or, if it counts loop iterations, a function that returns the factory. */
+type Evaluated = (stopLoop: () => void) => unknown;
+
+const tooSlow = JSON.stringify([{ type: "stopped", stop: { code: "too-slow" } }]);
 const rejections = new Rejections<Promise<unknown>, unknown>();
 process.on("unhandledRejection", (reason, promise) => rejections.add(promise, reason));
 process.on("rejectionHandled", (promise) => rejections.handled(promise));
@@ -25,16 +31,19 @@ parentPort?.on("message", (order: TrustedRun) => {
 Error.stackTraceLimit = 0;
 const api = runInThisContext(workerData as string, { filename: "harness.js" }) as GuestApi;
 
-async function run({ modules, start }: TrustedRun): Promise<string[]> {
-  api.reset();
-  for (const { id, path, code, imports } of modules)
-    api.define(
-      id,
-      runInThisContext(code, { filename: `student/${path}` }),
-      JSON.stringify(imports),
-    );
-  api.start(JSON.stringify(start));
+async function run({ modules, start, counted }: TrustedRun): Promise<string[]> {
   const events: string[] = [];
+  // The program may catch the error, so the event is what counts.
+  const stopLoop = () => {
+    if (events.at(-1) !== tooSlow) events.push(tooSlow);
+    throw new Error("The loop was stopped.");
+  };
+  api.reset();
+  for (const { id, path, code, imports } of modules) {
+    const module = runInThisContext(code, { filename: `student/${path}` }) as Evaluated;
+    api.define(id, counted ? module(stopLoop) : module, JSON.stringify(imports));
+  }
+  api.start(JSON.stringify(start));
   for (let json = ""; !endsRun(json);) {
     await setImmediate();
     if (json === "[]") for (const reason of rejections.take()) api.rejected(reason);

@@ -1,0 +1,74 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { GraderPool } from "@/lib/grader/server/pool";
+import type { Outcome, TrustedGrader } from "@/lib/grader/trusted/grader";
+import { withChange, type Change } from "./changes";
+
+/** Finds a test that catches a change to the reference. */
+export class Judge {
+  readonly #manifest: LabManifest;
+  readonly #solution: SourceFiles;
+  readonly #sandbox: GraderPool;
+  readonly #quick: TrustedGrader;
+  /** Tests that caught a change, the latest last. Neighboring changes tend to fail the same test. */
+  readonly #recent = new Set<string>();
+  /** Loop iterations after which a program counts as endless. */
+  #rounds = 0;
+
+  constructor(
+    manifest: LabManifest,
+    solution: SourceFiles,
+    sandbox: GraderPool,
+    quick: TrustedGrader,
+  ) {
+    this.#manifest = manifest;
+    this.#solution = solution;
+    this.#sandbox = sandbox;
+    this.#quick = quick;
+  }
+
+  /** Call this first. It also sets the limit for loops, to at least ten times what the reference needs. */
+  async referencePasses(): Promise<boolean> {
+    const tests = this.#manifest.tests.map(({ id }) => id);
+    for (let rounds = 1e4; rounds <= 1e8; rounds *= 10) {
+      this.#rounds = 10 * rounds;
+      if ((await this.#quick.firstFailure(this.#solution, tests, rounds))?.passed) return true;
+    }
+    return false;
+  }
+
+  /** @param suspect the test to try first */
+  async judge(change: Change, suspect?: string): Promise<Outcome> {
+    const files = withChange(this.#solution, change);
+    const outcome =
+      (await this.#quick.firstFailure(files, this.#order(change, suspect), this.#rounds)) ??
+      (await this.#inSandbox(files));
+    if (outcome.test !== undefined) {
+      this.#recent.delete(outcome.test);
+      this.#recent.add(outcome.test);
+    }
+    return outcome;
+  }
+
+  /** The likeliest tests first. Hidden ones are last, so one of them is named only if no visible test fails. */
+  #order({ file }: Change, suspect: string | undefined): string[] {
+    const { tests, files } = this.#manifest;
+    const stage = files.find(({ path }) => path === file)?.stage;
+    const recent = [...this.#recent].slice(-3);
+    const rank = ({ id, group, hidden }: LabManifest["tests"][number]): number => {
+      if (hidden) return 0;
+      if (id === suspect) return 6;
+      return recent.includes(id) ? 3 + recent.indexOf(id) : group === stage ? 2 : 1;
+    };
+    return tests.toSorted((a, b) => rank(b) - rank(a)).map(({ id }) => id);
+  }
+
+  /** For a program that hangs or runs out of memory on V8. Fuel decides here, and no clock. */
+  async #inSandbox(files: SourceFiles): Promise<Outcome> {
+    const report = await this.#sandbox.grade({ lab: this.#manifest.id, files, seed: 1 });
+    if (report.verdict === "error")
+      throw new Error(`The sandbox failed: ${report.stop?.message ?? report.stop?.code}`);
+    const test = report.tests.find(({ status }) => status === "failed")?.id ?? report.stop?.test;
+    return { passed: report.verdict === "passed", test };
+  }
+}

@@ -1,0 +1,64 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Change } from "./changes";
+import type { Outcomes } from "./run";
+import { listFile, type SurvivorList } from "./survivors";
+
+export interface MutationReport {
+  readonly lines: readonly string[];
+  /** Whether every survivor is listed, and every entry of the list survives. */
+  readonly ok: boolean;
+}
+
+export function mutationReport(
+  { id: lab, tests }: Pick<LabManifest, "id" | "tests">,
+  changes: readonly Change[],
+  outcomes: Outcomes,
+  { entries, problems }: SurvivorList,
+): MutationReport {
+  const hidden = new Set(tests.filter((test) => test.hidden).map(({ id }) => id));
+  const survivors = changes.filter(({ id }) => outcomes[id]?.passed);
+  const unlisted = survivors.filter(({ id }) => !entries.has(id));
+  const hiddenOnly = changes.filter(({ id }) => hidden.has(outcomes[id]?.test ?? ""));
+  const stale = [...entries]
+    .filter(([id]) => outcomes[id]?.passed === false)
+    .map(
+      ([id, { line }]) =>
+        `${listFile}:${line} lists a change that ${outcomes[id]?.test ?? "loading"} catches. Delete the line.`,
+    );
+  const listed = (kind: string) =>
+    survivors.filter(({ id }) => entries.get(id)?.kind === kind).length;
+  const located = ({ file, line, id }: Change) => `labs/${lab}/solution/${file}:${line}  ${id}`;
+  return {
+    lines: [
+      ...section(
+        "Only a hidden test catches these. If a student is likely to make the mistake, add a visible test:",
+        hiddenOnly.map(located),
+      ),
+      ...section(
+        `These pass all tests. Add a test, simplify the reference, or copy the text after the line number into labs/${lab}/${listFile} and append " -- same: <reason>" or " -- open: <reason>":`,
+        unlisted.map(located),
+      ),
+      ...section(`Problems in labs/${lab}/${listFile}:`, [...problems, ...stale]),
+      `${lab}: ${changes.length} changes, ${changes.length - survivors.length} caught, ${listed("same")} listed as same, ${listed("open")} listed as open, ${unlisted.length} not listed`,
+    ],
+    ok: unlisted.length + problems.length + stale.length === 0,
+  };
+}
+
+function section(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`), ""];
+}
+
+/** Redraws one line of a terminal. Prints nothing into a file or a pipe. */
+export function showProgress(
+  stream: NodeJS.WriteStream,
+  lab: string,
+  done: number,
+  total: number,
+): void {
+  if (!stream.isTTY) return;
+  stream.cursorTo(0);
+  stream.clearLine(0);
+  const bar = "#".repeat(Math.floor((30 * done) / total)).padEnd(30, "-");
+  if (done < total) stream.write(`${lab} [${bar}] ${done}/${total}`);
+}
