@@ -1,0 +1,35 @@
+import type { Clock, Random } from "@reconcile/api";
+
+export interface BackoffOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** The first delay, before jitter, in ms. */
+  readonly duration: number;
+  /** Each delay is this many times as long as the last. */
+  readonly factor: number;
+  /** The maximum delay before jitter, in ms. */
+  readonly cap: number;
+  /** How much a delay can be extended, as a part of itself: 1 means up to twice as long. */
+  readonly jitter: number;
+  /** After this time the delays start again with the first one, in ms. */
+  readonly resetInterval: number;
+}
+
+/** Counts the steps, and starts over when there was none for `resetInterval`. */
+export class Backoff {
+  readonly #options: BackoffOptions;
+  #steps = 0;
+  #expiresAt = Infinity;
+
+  constructor(options: BackoffOptions) {
+    this.#options = options;
+  }
+
+  step(): number {
+    const { clock, random, duration, factor, cap, jitter, resetInterval } = this.#options;
+    if (clock.now() > this.#expiresAt) this.#steps = 0;
+    this.#expiresAt = clock.now() + resetInterval;
+    const delay = Math.min(duration * factor ** this.#steps++, cap);
+    return delay + delay * jitter * random.next();
+  }
+}
