@@ -16,5 +16,7 @@ export const fillLabDocs = (markdown: string): string =>
     milestone: () => interfaceTable(contract, "Milestone"),
     opening: () => interfaceTable(contract, "Opening"),
     context: () => interfaceTable(testApi, "TestContext"),
+    calls: () => interfaceTable(testApi, "Calls"),
+    failures: () => interfaceTable(testApi, "FailurePlan"),
     expectation: () => interfaceTable(testApi, "Expectation"),
   });
