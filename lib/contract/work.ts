@@ -72,12 +72,19 @@ export interface FinishedRun {
   readonly files: SourceFiles;
   /** Ids of the stages that were done before it. */
   readonly before: readonly string[];
+  /** Ids of the stages that were finished in an earlier version of the lab and have not passed since. Absent if no update is known. */
+  readonly outdated?: readonly string[];
 }
 
 /** What is kept of the runs of one lab: it is there again after a reload. */
 export interface Runs {
   /** Never rejects. `done`: ids of the stages that were ever finished. */
-  load(): Promise<{ readonly last?: FinishedRun; readonly done: readonly string[] }>;
+  load(): Promise<
+    { readonly last?: FinishedRun; readonly done: readonly string[] } & Pick<
+      FinishedRun,
+      "outdated"
+    >
+  >;
   /** Keeps the results, and the mark of each stage that is done in them. Never rejects. */
   keep(run: FinishedRun, done: readonly string[]): Promise<void>;
 }
@@ -96,7 +103,14 @@ export type Submission =
       /** Its place in line, counting from 1. */
       readonly place?: number;
     }
-  | { readonly state: "graded"; readonly id: string; readonly at: number; readonly report: Report };
+  | {
+      readonly state: "graded";
+      readonly id: string;
+      readonly at: number;
+      readonly report: Report;
+      /** It failed, and the student has a recorded pass that is from an earlier version of the lab. */
+      readonly passedEarlierVersion?: true;
+    };
 
 /** Submissions of one lab. */
 export interface Submissions {

@@ -53,6 +53,30 @@ onEachDatabase("submissions", (databases) => {
     });
   });
 
+  it("that fail say so if only an earlier version of the lab was passed", async () => {
+    const db = await databases.fresh();
+    const viewer = await person(db);
+    const graded = async (version: string, code: string) => {
+      const { id } = await submit(db, viewer, { ...lab, version }, { files: { "queue.ts": code } });
+      const queue = await startGradingQueue({
+        db,
+        gradeKey,
+        concurrency: 1,
+        grade: async (job) => reportOf(job, { verdict: code === "right" ? "passed" : "failed" }),
+      });
+      await queue.whenIdle();
+      await queue.close();
+      return (await getSubmission(db, viewer, gradeKey, id)).passedEarlierVersion;
+    };
+    expect(await graded("v1", "wrong")).toBeUndefined();
+    await graded("v1", "right");
+    expect(await graded("v1", "broken afterwards")).toBeUndefined();
+    expect(await graded("v2", "wrong")).toBe(true);
+    expect(await getPasses(db, viewer)).toMatchObject([{ lab: "queue", labVersion: "v1" }]);
+    await graded("v2", "right");
+    expect(await graded("v2", "broken afterwards")).toBeUndefined();
+  });
+
   it("are out of anybody else's reach", async () => {
     const db = await databases.fresh();
     const [one, other] = [await person(db), await person(db, "admin")];

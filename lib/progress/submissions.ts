@@ -43,6 +43,8 @@ export interface SubmissionResult extends SubmissionView {
   /** Whether the grade's signature is right. */
   readonly genuine?: boolean;
   readonly report?: Report;
+  /** It failed, and the viewer has passed an earlier version of the lab but not this one. */
+  readonly passedEarlierVersion?: true;
 }
 
 export interface SubmissionDetail extends SubmissionResult {
@@ -190,7 +192,20 @@ export async function getResult(
     ...viewOf(row),
     genuine: gradeIsGenuine(gradeKey, signed, row.signature),
     report: JSON.parse(row.report) as Report,
+    ...(row.verdict === "failed" &&
+      (await passedOnlyEarlierVersion(db, viewer, row)) && { passedEarlierVersion: true as const }),
   };
+}
+
+async function passedOnlyEarlierVersion(
+  db: Database,
+  viewer: Viewer,
+  failed: Row,
+): Promise<boolean> {
+  const passes = await db.$sql.rows<{ labVersion: string }>(sql`
+    SELECT DISTINCT "labVersion" FROM ${withGrades}
+    WHERE "userId" = ${viewer.id} AND "lab" = ${failed.lab} AND "verdict" = 'passed' AND s."createdAt" <= ${failed.createdAt}`);
+  return passes.length > 0 && passes.every(({ labVersion }) => labVersion !== failed.labVersion);
 }
 
 /** As {@link getResult}, with the files. */

@@ -102,7 +102,9 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
   // The server also runs hidden tests, whose titles the folder does not have.
   const { manifest, hiddenTests } = await ask<LabKit>(account, `/api/labs/${lab.id}`);
   for (let pause = 250; ; pause = Math.min(2 * pause, 4_000)) {
-    const { report } = (await ask<Answer>(account, `/api/submissions/${id}`)).submission;
+    const { submission } = await ask<Answer>(account, `/api/submissions/${id}`);
+    const { report } = submission;
+    if (submission.passedEarlierVersion) terminal.say(message("newTests"));
     if (report)
       return terminal.report(report, { ...manifest, tests: [...manifest.tests, ...hiddenTests] });
     await sleep(pause);

@@ -2,6 +2,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { messages } from "@/lib/i18n/messages";
+import { runsDatabaseName } from "@/lib/progress/client/database-name";
 import { expectAccessible } from "./axe";
 import { preferPlainEditor } from "./plain-editor";
 
@@ -231,6 +232,52 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await page.getByRole("link", { name: "Continue: Build the work queue, Stage 3" }).click();
   await expect(page).toHaveURL(/\/labs\/workqueue$/);
 });
+
+test("code that fails after the lab was updated is told of new tests, and keeps its stages", async ({
+  page,
+}) => {
+  await preferPlainEditor(page);
+  await page.goto("/en/labs/workqueue");
+  const editor = page.getByRole("textbox", { name: "queue.ts" });
+  const notice = page.getByText(words.results.newTests);
+  const wrong = `${solution}\nQueue.prototype.len = () => -1;`;
+  await editor.fill(solution);
+  await run(page).click();
+  await expect(page.getByText("Stage 2 done, a good place to stop")).toBeVisible();
+  await expect.poll(() => ageLastRun(page)).toBe(true);
+
+  await page.reload();
+  await editor.fill(wrong);
+  await run(page).click();
+  await expect(notice).toBeVisible();
+  await expect(page.getByText(words.stage.broken)).toHaveCount(0);
+  const stages = page.getByRole("navigation", { name: words.stage.all });
+  await expect(stages.getByRole("button", { name: "(done)" })).toHaveCount(2);
+
+  // Once the stages have passed the new tests, a failure is the student's own change again.
+  await editor.fill(solution);
+  await run(page).click();
+  await expect(notice).toHaveCount(0);
+  await editor.fill(wrong);
+  await run(page).click();
+  await expect(page.getByText(words.stage.broken).first()).toBeVisible();
+  await expect(notice).toHaveCount(0);
+});
+
+/** Makes the stored run one of an earlier version of the lab. False until the page has stored it. */
+function ageLastRun(page: Page): Promise<boolean> {
+  return page.evaluate(async (name) => {
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const database = await result(indexedDB.open(name));
+    const runs = database.transaction("runs", "readwrite").objectStore("runs");
+    const stored = await result(runs.openCursor());
+    if (!stored) return false;
+    stored.value.report.labVersion = "earlier";
+    stored.update(stored.value);
+    return new Promise<boolean>((resolve) => (runs.transaction.oncomplete = () => resolve(true)));
+  }, runsDatabaseName(null));
+}
 
 test("the full editor reports type errors in Chinese", async ({ page }) => {
   await page.goto("/zh/labs/reconcile-loop");

@@ -40,6 +40,7 @@ export const en = {
   watching: "Watching for changes. Press Ctrl+C to stop.",
   readyToSubmit: "To have your pass recorded, run: reconcile submit",
   submitted: "Submitted. The verdict will appear here and at {page}",
+  newTests: "This lab has new tests since you passed it. Your recorded pass still counts.",
   outdated:
     "The site has a newer version of this lab. To update the tests, run: reconcile get {lab} .",
   passedLabs: "{passed} of {total} labs passed.",
@@ -84,6 +85,7 @@ export const zh: typeof en = {
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
   readyToSubmit: "要记录成绩，请运行：reconcile submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
+  newTests: "你通过之后，这个实验增加了新的测试。已记录的成绩仍然有效。",
   outdated: "站点上的这个实验有新版本。更新测试：reconcile get {lab} .",
   passedLabs: "共 {total} 个实验，已通过 {passed} 个。",
 };

@@ -77,6 +77,9 @@ export const en = {
     verifiedEarlierHelp:
       "The server recorded the pass of your submission. You have changed the code since.",
     failedOnServer: "The server’s grade: not passed",
+    newTests: "This lab has new tests",
+    newTestsHelp:
+      "The tests were updated after you passed them, so code that passed then can fail now. Your finished stages and recorded passes still count.",
     divergence: "Your browser and the server disagree",
     divergenceHelp:
       "A test has a different result here and there. The server’s result counts. Please tell the people who run this site.",
@@ -175,6 +178,9 @@ export const zh: typeof en = {
     verifiedHelp: "服务器评测了这些文件，并记录了成绩。",
     verifiedEarlierHelp: "服务器已记录你提交的那一版的成绩。之后你又改过代码。",
     failedOnServer: "服务器评测：未通过",
+    newTests: "这个实验增加了新的测试",
+    newTestsHelp:
+      "你通过之后，测试更新过，所以当时能通过的代码现在可能失败。已完成的阶段和已记录的成绩仍然有效。",
     divergence: "浏览器与服务器的结果不一致",
     divergenceHelp: "有测试在两边的结果不同，以服务器为准。请告知本站的管理员。",
     kind: {

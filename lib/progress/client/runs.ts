@@ -15,11 +15,11 @@ export function labRuns({ progress, lab, labVersion }: LabRunsOptions): Runs {
         const storage = await progress.opened;
         const last = await storage.get("runs", lab);
         const stages = await progress.stagesDone();
-        return {
-          done: stages.flatMap((record) => (record.lab === lab ? [record.stage] : [])),
-          // Results of an earlier version's tests would be shown under titles of this one.
-          ...(last?.report.labVersion === labVersion && { last }),
-        };
+        const done = stages.flatMap((record) => (record.lab === lab ? [record.stage] : []));
+        if (!last) return { done };
+        // Results of an earlier version's tests would be shown under titles of this one.
+        if (last.report.labVersion !== labVersion) return { done, outdated: done };
+        return { done, last, ...(last.outdated && { outdated: last.outdated }) };
       } catch {
         return { done: [] };
       }

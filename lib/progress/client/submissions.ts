@@ -11,13 +11,14 @@ export interface LabSubmissionsOptions {
 }
 
 /** As the API tells it; the report comes with the verdict. */
-interface Told {
+export interface Told {
   readonly id: string;
   readonly state: "queued" | "running" | "graded";
   readonly delayed?: true;
   readonly place?: number;
   readonly at: number;
   readonly report?: Report;
+  readonly passedEarlierVersion?: true;
 }
 
 const POLL_MS = 1_500;
@@ -64,9 +65,19 @@ function waiting({ id, at, delayed, place }: Told, state: "queued" | "running"):
   return { state, id, at, ...(delayed && { delayed }), ...(place && { place }) };
 }
 
-function heard(told: Told): Submission | undefined {
+/** Undefined for a graded submission that came without its report. */
+export function heard(told: Told): Submission | undefined {
   if (told.state !== "graded") return waiting(told, told.state);
-  return told.report && { state: "graded", id: told.id, at: told.at, report: told.report };
+  const { id, at, report, passedEarlierVersion } = told;
+  return (
+    report && {
+      state: "graded",
+      id,
+      at,
+      report,
+      ...(passedEarlierVersion && { passedEarlierVersion }),
+    }
+  );
 }
 
 async function ask(fetcher: Fetch, id: string): Promise<Submission | undefined> {

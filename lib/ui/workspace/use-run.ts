@@ -43,11 +43,13 @@ export function useRun(
   const [isFresh, setFresh] = useStored(fresh);
   /** The same for a run that ends before the records have been read. */
   const doneSoon = useRef<Promise<readonly string[]>>(undefined);
+  const outdated = useRef<readonly string[]>(undefined);
 
   useEffect(() => {
     let gone = false;
     doneSoon.current = runs.load().then((kept) => {
       if (gone) return kept.done;
+      outdated.current = kept.outdated;
       if (kept.last) dispatch({ type: "restored", run: kept.last });
       setDone(kept.done);
       return kept.done;
@@ -81,12 +83,14 @@ export function useRun(
         .then(async (report) => {
           const before = (await doneSoon.current) ?? [];
           if (mine.abort.signal.aborted) return;
-          const run = { report, files: text, before };
-          mine.show();
-          dispatch({ type: "finished", id, run });
-          const now = viewReport(lab, run).groups.flatMap((group) =>
+          const result = { report, files: text, before };
+          const now = viewReport(lab, result).groups.flatMap((group) =>
             group.state === "done" ? [group.id] : [],
           );
+          outdated.current = outdated.current?.filter((stage) => !now.includes(stage));
+          const run = { ...result, ...(outdated.current && { outdated: outdated.current }) };
+          mine.show();
+          dispatch({ type: "finished", id, run });
           const all = [...new Set([...before, ...now])];
           doneSoon.current = Promise.resolve(all);
           setDone(all);

@@ -1,13 +1,7 @@
-import type { Report, SourceFiles } from "@/lib/contract/report";
+import type { SourceFiles } from "@/lib/contract/report";
 import type { Submission } from "@/lib/contract/work";
 import { getJson } from "@/lib/progress/client/http";
-
-interface Told {
-  readonly id: string;
-  readonly state: "queued" | "running" | "graded";
-  readonly delayed?: true;
-  readonly at: number;
-}
+import { heard, type Told } from "@/lib/progress/client/submissions";
 
 /** The viewer's newest submission to a lab, with its files: a verdict that came while nobody looked is found so. */
 export async function latestSubmission(
@@ -18,12 +12,10 @@ export async function latestSubmission(
   );
   const newest = listed?.submissions[0];
   if (!newest) return undefined;
-  const found = await getJson<{ submission: Told & { files: SourceFiles; report?: Report } }>(
+  const found = await getJson<{ submission: Told & { files: SourceFiles } }>(
     `/api/submissions/${encodeURIComponent(newest.id)}`,
   );
   if (!found) return undefined;
-  const { id, state, delayed, at, files, report } = found.submission;
-  if (state !== "graded")
-    return { files, submission: { id, at, state, ...(delayed && { delayed }) } };
-  return report && { files, submission: { id, at, state, report } };
+  const submission = heard(found.submission);
+  return submission && { files: found.submission.files, submission };
 }

@@ -62,6 +62,11 @@ export function ReportResults({
           hasFinishedStages={!onServer && run.before.length > 0}
         />
       )}
+      {view.groups.some(({ failsNewTests }) => failsNewTests) && (
+        <Notice tone="info" title={t("newTests")}>
+          {t("newTestsHelp")}
+        </Notice>
+      )}
       {!hasKept && report.tests.some(({ status }) => status !== "not-run") && (
         <Progress passed={passed} total={total} goal={goal} />
       )}

@@ -10,14 +10,19 @@ import { RunBar } from "./run-bar";
 import { SourceSwitch, useReportSource } from "./source-switch";
 import { SubmissionNotice } from "./submission-notice";
 import { useNewsInView } from "./use-news-in-view";
-import { viewReport } from "./view";
+import { passedBeforeUpdate, viewReport } from "./view";
 
 /** What the newest run said, here or on the server. */
 export function ResultsPane() {
   const t = useTranslations("workspace");
   const { lab, run, submission } = useWorkspace();
-  const here = lastRun(run.state);
   const stored = submission.state.phase === "stored" ? submission.state : undefined;
+  const stages = lab.groups.map(({ id }) => id);
+  // The account knows of a pass from before an update even if this browser has never run the lab.
+  const update = stored &&
+    passedBeforeUpdate(stored.submission, lab.version) && { outdated: stages };
+  const last = lastRun(run.state);
+  const here = last && { ...update, ...last };
   // A run that the server could not finish has nothing to show; the notice says all there is.
   const graded =
     stored?.submission.state === "graded" && stored.submission.report.verdict !== "error"
@@ -25,7 +30,8 @@ export function ResultsPane() {
           report: stored.submission.report,
           files: stored.files,
           // The server's verdict is about the whole lab: no stage is new in it.
-          before: lab.groups.map(({ id }) => id),
+          before: stages,
+          ...update,
         }
       : undefined;
   const source = useReportSource(here, graded);

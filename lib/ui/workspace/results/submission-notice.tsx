@@ -61,7 +61,7 @@ export function SubmissionNotice({ here }: { readonly here: FinishedRun | undefi
           {progress}
         </Notice>
       )}
-      {report.verdict === "failed" && (
+      {report.verdict === "failed" && !state.submission.passedEarlierVersion && (
         <Notice tone="fail" title={t("results.failedOnServer")}>
           {progress}
         </Notice>

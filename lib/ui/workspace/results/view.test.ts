@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Report } from "@/lib/contract/report";
 import { report, test } from "../testing/reports";
-import { divergences, stagesLeft, viewReport } from "./view";
+import { divergences, passedBeforeUpdate, stagesLeft, viewReport } from "./view";
 
 const title = { en: "t", zh: "题" };
 const lab = {
@@ -39,6 +39,24 @@ it("names the stages left only when some are finished and others not begun", () 
   expect(left("later")).toEqual(["delay"]);
   expect(left("order", "later")).toEqual([]);
   expect(left()).toEqual([]);
+});
+
+it("tells a stage that fails new tests from one that a change broke", () => {
+  const tests = [test("dedup", { status: "failed" }), test("order"), test("later")];
+  const basics = (outdated: string[]) =>
+    viewReport(lab, { ...ran(report({ tests }), "basics"), outdated }).groups[0];
+  expect(basics(["basics"])).toMatchObject({ failsNewTests: true, isBroken: false });
+  expect(basics(["delay"])).toMatchObject({ failsNewTests: false, isBroken: true });
+});
+
+it("knows from the latest submission that a pass is older than the lab", () => {
+  const graded = (part: Partial<Report>) =>
+    ({ state: "graded", id: "s", at: 0, report: report(part) }) as const;
+  const failed = graded({ verdict: "failed", labVersion: "v1" });
+  expect(passedBeforeUpdate(graded({ verdict: "passed", labVersion: "v1" }), "v2")).toBe(true);
+  expect(passedBeforeUpdate(graded({ verdict: "passed", labVersion: "v2" }), "v2")).toBe(false);
+  expect(passedBeforeUpdate(failed, "v2")).toBe(false);
+  expect(passedBeforeUpdate({ ...failed, passedEarlierVersion: true }, "v1")).toBe(true);
 });
 
 describe("a report as it is shown", () => {

@@ -8,7 +8,7 @@ import {
   touchedStages,
 } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
-import type { FinishedRun } from "@/lib/contract/work";
+import type { FinishedRun, Submission } from "@/lib/contract/work";
 
 export interface TestView {
   readonly id: string;
@@ -26,6 +26,8 @@ export interface GroupView {
   readonly state: StageState;
   /** It was done before this run, and now a test of it fails. */
   readonly isBroken: boolean;
+  /** It was done in an earlier version of the lab, and fails a test of this one. Such a stage is not `isBroken`. */
+  readonly failsNewTests: boolean;
   /** It was done before this run, which ended too early to say anything against it. */
   readonly isKept: boolean;
   readonly tests: readonly TestView[];
@@ -55,7 +57,10 @@ interface Titles {
 }
 
 /** A report with the lab's titles: every visible test has its place, also those that never ran. */
-export function viewReport(lab: Titles, { report, files, before }: FinishedRun): ReportView {
+export function viewReport(
+  lab: Titles,
+  { report, files, before, outdated = [] }: FinishedRun,
+): ReportView {
   const results = new Map(report.tests.map((test) => [test.id, test]));
   const ran = (id: string) => (results.get(id)?.status ?? "not-run") !== "not-run";
   const shown = lab.tests.filter((test) => !test.hidden || ran(test.id));
@@ -96,14 +101,16 @@ export function viewReport(lab: Titles, { report, files, before }: FinishedRun):
         : state === "begun" && !before.includes(group.id)
           ? group.tests.map(stillToCome)
           : group.tests;
-    const isBroken = before.includes(group.id) && tests.some(({ status }) => status === "failed");
+    const fails = tests.some(({ status }) => status === "failed");
+    const failsNewTests = fails && outdated.includes(group.id);
+    const isBroken = fails && before.includes(group.id) && !failsNewTests;
     const isKept =
       report.stop !== undefined &&
       before.includes(group.id) &&
-      !isBroken &&
+      !fails &&
       state !== "done" &&
       !tests.some(({ id }) => id === report.stop?.test);
-    return { ...group, state, isBroken, isKept, tests, passed: countPassed(tests) };
+    return { ...group, state, isBroken, failsNewTests, isKept, tests, passed: countPassed(tests) };
   });
   const all = groups.flatMap((group) => group.tests);
   // Whoever has just finished a stage is to see that, and nothing that is still to come.
@@ -173,6 +180,13 @@ export function divergences(here: Report, server: Report): readonly string[] {
   return judged(here)
     .filter((test) => there.has(test.id) && there.get(test.id) !== test.status)
     .map((test) => test.id);
+}
+
+/** Whether the student's latest submission shows that their only recorded pass is from an earlier version of the lab. */
+export function passedBeforeUpdate(submission: Submission, labVersion: string): boolean {
+  if (submission.state !== "graded") return false;
+  const { report, passedEarlierVersion = false } = submission;
+  return report.verdict === "passed" ? report.labVersion !== labVersion : passedEarlierVersion;
 }
 
 /** The stages still to do, if some are finished and others not begun: a submission would then fail on work that was never tried. */

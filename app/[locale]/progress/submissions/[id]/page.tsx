@@ -46,6 +46,7 @@ export default async function SubmissionPage({ params }: Props) {
   const mission = missionOf(submission.lab);
   const lab = (await findMission(submission.lab)) ?? (await findLab(submission.lab));
   const text = messages[locale].progress.submission;
+  const { results } = messages[locale].workspace;
   const { report } = submission;
   const [handedIn, afterwards] = text.handedIn.split("{date}");
   const labTitle = lab?.title[locale] ?? submission.lab;
@@ -95,6 +96,11 @@ export default async function SubmissionPage({ params }: Props) {
       {lab && lab.version !== submission.labVersion && (
         <Notice tone="info" className={styles.note}>
           {text.otherVersion}
+        </Notice>
+      )}
+      {submission.passedEarlierVersion && !mission && (
+        <Notice tone="info" title={results.newTests} className={styles.note}>
+          {results.newTestsHelp}
         </Notice>
       )}
       {submission.diverged && (
