@@ -1,5 +1,7 @@
 import {
+  canonicalIP,
   CNIError,
+  compareIPs,
   parseCIDR,
   type CNIAddress,
   type CNIArgs,
@@ -12,7 +14,7 @@ import { candidates, completeRange, type CompleteRange } from "./ranges";
 
 /**
  * Gives out the addresses of one node (plugins, ipam/host-local). An address is taken while there is a file of its name, which says whose it is. Upstream also locks
- * the folder; here `create` alone decides between two that want the same address. Requested addresses, DNS and routes are left out.
+ * the folder; here `create` alone decides between two that want the same address. DNS and routes are left out. Requested addresses are not part of the lab's task.
  */
 export class HostLocal implements CNIPlugin {
   readonly #folder: SharedFolder;
@@ -22,15 +24,29 @@ export class HostLocal implements CNIPlugin {
   }
 
   async add(args: CNIArgs, config: CNIPluginConfig): Promise<CNIResult> {
-    const [taken] = await this.#addressesOf(ownerOf(args));
-    if (taken !== undefined)
-      throw new CNIError(100, `${args.containerID} has the address ${taken} already`);
+    const owner = ownerOf(args);
+    const held = await this.#addressesOf(owner);
+    const requested = requestedIPs(config);
     const ips: CNIAddress[] = [];
     try {
-      for (const [set, ranges] of rangeSetsOf(config).entries())
-        ips.push(await this.#reserve(ownerOf(args), ranges, set));
+      for (const [set, ranges] of rangeSetsOf(config).entries()) {
+        const request = takeRequest(requested, ranges);
+        if (request === undefined && held.length > 0)
+          throw new CNIError(100, `${args.containerID} has the address ${held[0]} already`);
+        ips.push(
+          request === undefined
+            ? await this.#reserve(owner, ranges, set)
+            : await this.#reserveRequested(owner, ranges, set, request),
+        );
+      }
+      if (requested.size > 0)
+        throw new CNIError(
+          100,
+          `failed to allocate all requested IPs: ${[...requested].join(" ")}`,
+        );
     } catch (error) {
-      await this.del(args);
+      for (const ip of await this.#addressesOf(owner))
+        if (!held.includes(ip)) await this.#folder.remove(ip);
       throw error;
     }
     return { ips };
@@ -49,6 +65,22 @@ export class HostLocal implements CNIPlugin {
       return candidate;
     }
     throw new CNIError(100, noneLeft(ranges));
+  }
+
+  async #reserveRequested(
+    owner: string,
+    ranges: readonly CompleteRange[],
+    set: number,
+    { ip, range: { subnet, gateway } }: Request,
+  ): Promise<CNIAddress> {
+    if (ip === gateway) throw new CNIError(100, `requested ip ${ip} is subnet's gateway`);
+    if (!(await this.#folder.create(ip, owner)))
+      throw new CNIError(
+        100,
+        `requested IP address ${ip} is not available in range set ${textOf(ranges)}`,
+      );
+    await this.#folder.write(`last_reserved_ip.${set}`, ip);
+    return { address: `${ip}/${parseCIDR(subnet).prefixLength}`, gateway };
   }
 
   async del(args: CNIArgs): Promise<void> {
@@ -106,12 +138,50 @@ function rangeSetsOf({ ipam }: CNIPluginConfig): CompleteRange[][] {
   return sets.map((ranges) => ranges.map(completeRange));
 }
 
+/** A requested address, and the range that contains it. */
+interface Request {
+  readonly ip: string;
+  readonly range: CompleteRange;
+}
+
+/** The addresses that the runtime asks for in `args.cni.ips` or `runtimeConfig.ips`. A prefix length is ignored. */
+function requestedIPs(config: CNIPluginConfig): Set<string> {
+  const { args, runtimeConfig } = config as {
+    args?: { cni?: { ips?: string[] } };
+    runtimeConfig?: { ips?: string[] };
+  };
+  const texts = [...(args?.cni?.ips ?? []), ...(runtimeConfig?.ips ?? [])];
+  return new Set(
+    texts.map((text) => (text.includes("/") ? parseCIDR(text).ip : canonicalIP(text))),
+  );
+}
+
+/** Removes and returns the first requested address that is in one of the ranges. */
+function takeRequest(
+  requested: Set<string>,
+  ranges: readonly CompleteRange[],
+): Request | undefined {
+  for (const ip of requested) {
+    const range = ranges.find(
+      ({ rangeStart, rangeEnd }) =>
+        compareIPs(rangeStart, ip) <= 0 && compareIPs(ip, rangeEnd) <= 0,
+    );
+    if (range === undefined) continue;
+    requested.delete(ip);
+    return { ip, range };
+  }
+  return undefined;
+}
+
 function hasFree(ranges: readonly CompleteRange[], taken: ReadonlySet<string>): boolean {
   for (const { address } of candidates(ranges)) if (!taken.has(parseCIDR(address).ip)) return true;
   return false;
 }
 
 function noneLeft(ranges: readonly CompleteRange[]): string {
-  const text = ranges.map(({ rangeStart, rangeEnd }) => `${rangeStart}-${rangeEnd}`).join(",");
-  return `no IP addresses available in range set: ${text}`;
+  return `no IP addresses available in range set: ${textOf(ranges)}`;
+}
+
+function textOf(ranges: readonly CompleteRange[]): string {
+  return ranges.map(({ rangeStart, rangeEnd }) => `${rangeStart}-${rangeEnd}`).join(",");
 }

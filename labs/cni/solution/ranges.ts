@@ -1,4 +1,5 @@
 import {
+  canonicalIP,
   CNIError,
   compareIPs,
   isIPv6,
@@ -13,7 +14,8 @@ import {
 export type CompleteRange = Required<AddressRange>;
 
 /** Fills in what the configuration leaves out, and refuses what does not fit (plugins, host-local/backend/allocator/range.go, Canonicalize). */
-export function completeRange(range: AddressRange): CompleteRange {
+export function completeRange(configured: AddressRange): CompleteRange {
+  const range = withCanonicalIPs(configured);
   const { subnet } = range;
   const { ip, prefixLength, first, last } = parseCIDR(subnet);
   if (prefixLength > (isIPv6(first) ? 126 : 30))
@@ -50,6 +52,16 @@ export function* candidates(
 
 function contains({ rangeStart, rangeEnd }: CompleteRange, ip: string): boolean {
   return compareIPs(rangeStart, ip) <= 0 && compareIPs(ip, rangeEnd) <= 0;
+}
+
+/** Addresses are compared as text, and an IPv6 address has many spellings. */
+function withCanonicalIPs(range: AddressRange): AddressRange {
+  const result = { ...range };
+  for (const field of ["rangeStart", "rangeEnd", "gateway"] as const) {
+    const ip = range[field];
+    if (ip !== undefined) result[field] = canonicalIP(ip);
+  }
+  return result;
 }
 
 function* between({ subnet, gateway }: CompleteRange, from: string, to: string) {

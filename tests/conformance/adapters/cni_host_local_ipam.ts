@@ -1,13 +1,18 @@
-import type { CNIAddress, CNIPluginConfig } from "@/labs/api";
+import type { CNIPluginConfig } from "@/labs/api";
 import { HostLocal } from "@/labs/cni/solution/host_local";
 import { MemoryFolder } from "@/labs/world/network/folder";
 import { Fields } from "../fields";
 import type { Adapter } from "../types";
 
+/** The vectors' description names neither a requested address nor a step's error, so these spellings are all read. */
+const requestFields = ["requestedIP", "requested", "request", "ip"];
+const errorFields = ["errorPrefix", "error", "expectError"];
+
 /** host-local's allocator: what it gives out after others have taken some, and in which order. */
 export const cniHostLocalIpam: Adapter = async (testCase) => {
   const fields = new Fields(testCase, "case");
   const folder = new MemoryFolder();
+  const plugin = new HostLocal(folder);
   const config: CNIPluginConfig = {
     type: "host-local",
     ipam: {
@@ -15,35 +20,26 @@ export const cniHostLocalIpam: Adapter = async (testCase) => {
       ranges: [fields.strings("subnets").map((subnet) => ({ subnet }))],
     },
   };
-  const get = async (id: string): Promise<CNIAddress | undefined> =>
-    (await new HostLocal(folder).add(argsOf(id), config)).ips?.[0];
+  const get = (step: Fields, id: string): Promise<void> => {
+    const ips = requestFields.filter((name) => !step.isNil(name)).map((name) => step.string(name));
+    return checkAddress(step, async () => {
+      const result = await plugin.add(argsOf(id), { ...config, runtimeConfig: { ips } });
+      return result.ips?.[0]?.address;
+    });
+  };
   switch (fields.string("op")) {
     case "get": {
       for (const [ip, id] of Object.entries(fields.json<Record<string, string>>("reserved")))
         folder.files.set(ip, `${id}\r\neth0`);
       const last = fields.string("lastReservedIP");
       if (last !== "") folder.files.set("last_reserved_ip.0", last);
-      if (fields.has("errorPrefix")) {
-        const prefix = fields.string("errorPrefix");
-        const message = await get("ID").then(
-          (ip) => JSON.stringify(ip),
-          (error: Error) => error.message,
-        );
-        fields.equal(message.slice(0, prefix.length), prefix, "the error's beginning");
-      } else {
-        const ip = await get("ID");
-        fields.equal(ip?.address.split("/")[0], fields.string("expect"), "the address");
-      }
+      await get(fields, "ID");
       break;
     }
     case "sequence":
       for (const step of fields.list("steps")) {
-        if (step.has("release")) {
-          await new HostLocal(folder).del(argsOf(step.string("release")));
-        } else {
-          const ip = await get(step.string("get"));
-          step.equal(ip?.address, step.string("expect"), "the address");
-        }
+        if (step.has("release")) await plugin.del(argsOf(step.string("release")));
+        else await get(step, step.string("get"));
         step.finish();
       }
       break;
@@ -52,6 +48,24 @@ export const cniHostLocalIpam: Adapter = async (testCase) => {
   }
   fields.finish();
 };
+
+/** Expects an address, with or without its prefix length, or an error: `true` for any, or the start of its message. */
+async function checkAddress(step: Fields, add: () => Promise<string | undefined>): Promise<void> {
+  const [error = false] = errorFields
+    .filter((name) => !step.isNil(name))
+    .map((name) => step.json<string | boolean>(name));
+  if (error === false) {
+    const [address, expected] = [await add(), step.string("expect")];
+    step.equal(expected.includes("/") ? address : address?.split("/")[0], expected, "the address");
+    return;
+  }
+  const prefix = error === true ? "" : error;
+  const outcome = await add().then(
+    (address) => ({ address }),
+    ({ message }: Error) => ({ error: message.slice(0, prefix.length) }),
+  );
+  step.equal(outcome, { error: prefix }, "the outcome");
+}
 
 function argsOf(containerID: string) {
   return { containerID, ifName: "eth0" };
