@@ -79,6 +79,8 @@
   zh: "`--set-file` 能读到的文件。"
 - en: The tree of values in `-f` or `--set-json '{…}'`. Undefined for a flag of the form `path=value`.
   zh: "`-f` 或 `--set-json '{…}'` 给出的 values 树。`path=value` 形式的参数返回 undefined。"
+- en: A values file can hold several YAML documents. Their maps are merged, and the later document wins.
+  zh: 一个 values 文件可以包含多个 YAML 文档。各文档的 map 逐层合并，冲突时以后面的文档为准。
 - en: A copy of `values` with the flag's assignments applied, such as `a.b=1,list[0].name=x,c={x,y}`.
   zh: 在 `values` 的副本上执行参数里的赋值，例如 `a.b=1,list[0].name=x,c={x,y}`。
 - en: a values file must contain a map

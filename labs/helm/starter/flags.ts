@@ -25,9 +25,23 @@ export interface Flag {
 export function treeOf({ kind, text }: Flag): Values | undefined {
   if (kind === "--set-json" && text.trimStart().startsWith("{")) return JSON.parse(text) as Values;
   if (kind !== "-f") return undefined;
-  const values = parseYaml(text) ?? {};
-  if (!isMap(values)) throw new Error("a values file must contain a map");
-  return values;
+  return text
+    .split(/^---[ \t]*(?:#.*)?$/m)
+    .map((document) => {
+      const values = parseYaml(document) ?? {};
+      if (!isMap(values)) throw new Error("a values file must contain a map");
+      return values;
+    })
+    .reduce(mergeDocument);
+}
+
+/** A values file can hold several YAML documents. Their maps are merged, and the later document wins. */
+function mergeDocument(earlier: Values, later: Values): Values {
+  for (const [key, value] of Object.entries(later)) {
+    const existing = get(earlier, key);
+    set(earlier, key, isMap(existing) && isMap(value) ? mergeDocument(existing, value) : value);
+  }
+  return earlier;
 }
 
 /** A copy of `values` with the flag's assignments applied, such as `a.b=1,list[0].name=x,c={x,y}`. */

@@ -76,8 +76,11 @@ export const helmDependencies = helmAdapter({
     checkResult(fields, () =>
       pathsOf(enabledCharts(namedChart(fields, file), valuesAt(fields, "values"))).sort(),
     ),
-  importValues: (fields, file) =>
-    checkResult(fields, () => importValues(namedChart(fields, file)).values),
+  // As in Helm's ProcessDependencies, aliases and conditions are resolved before anything is imported.
+  importValues(fields, file) {
+    const [chart, values] = [namedChart(fields, file), valuesAt(fields, "values")];
+    checkResult(fields, () => importValues(enabledCharts(chart, values)).values);
+  },
   renderValues(fields, file) {
     const [chart, values] = [namedChart(fields, file), valuesAt(fields, "values")];
     checkResult(fields, () => coalesceValues(importValues(enabledCharts(chart, values)), values));
