@@ -45,6 +45,8 @@
   zh: 检查 `anyOf`、`oneOf`、`allOf` 和 `not`。`errorsOf` 要返回其中一个 schema 在这个值上发现的错误。已给出。
 - en: The errors of the schema that fits best.
   zh: 最接近符合的那个 schema 发现的错误。
+- en: The exception's message is left out because it differs between JavaScript engines.
+  zh: 不附带异常消息，因为它因 JavaScript 引擎而异。
 - en: Reports the first problem with a text's length or form, and whether it is of the right format.
   zh: 报告文本长度或形式上的第一个问题，以及格式是否正确。
 - en: Whether a number fits the schema's type and format, such as `int32`.

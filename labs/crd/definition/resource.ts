@@ -2,7 +2,7 @@ import type { CustomResourceDefinition } from "@reconcile/api";
 import type { ResourceDefinition } from "@/labs/world/apiserver/resources/definitions";
 import type { ResourceStrategy, WithSpec } from "@/labs/world/apiserver/strategy";
 import { storedVersionsAfter } from "../solution/stored_versions";
-import { definitionErrors } from "./validate";
+import { definitionErrors, withRequiredFields } from "./validate";
 
 const group = "apiextensions.k8s.io";
 
@@ -13,10 +13,12 @@ const strategy: ResourceStrategy<CustomResourceDefinition> = {
   version: "v1",
   namespaced: false,
   allowUnconditionalUpdate: false,
-  applyDefaults({ spec }) {
+  applyDefaults(crd) {
+    crd.spec = withRequiredFields(crd.spec);
+    const { spec } = crd;
     const { names } = spec;
     names.singular ||= names.kind.toLowerCase();
-    names.listKind ||= `${names.kind}List`;
+    if (names.kind !== "") names.listKind ||= `${names.kind}List`;
     spec.conversion ??= { strategy: "None" };
     const { service } = spec.conversion.webhook?.clientConfig ?? {};
     if (service !== undefined) service.port ??= 443;

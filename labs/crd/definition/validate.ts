@@ -20,14 +20,17 @@ import { schemaHas } from "./schema-walk";
 import { selectableFieldErrors } from "./selectable-fields";
 import { columnErrors, deprecationErrors, scaleErrors } from "./version-rules";
 
+type Spec = CustomResourceDefinition["spec"];
+
 /**
  * Whether a CustomResourceDefinition can be accepted: apiextensions-apiserver pkg/apis/apiextensions/validation. What was wrong in the old one is tolerated. Paths are those of v1;
  * upstream names a schema that all versions share `spec.validation`.
  */
 export function definitionErrors(
-  crd: CustomResourceDefinition,
+  given: CustomResourceDefinition,
   old?: CustomResourceDefinition,
 ): FieldError[] {
+  const crd = { ...given, spec: withRequiredFields(given.spec) };
   const { spec, status, metadata } = crd;
   const checks = old === undefined ? firstChecks : checksFor(old, crd);
   return [
@@ -47,6 +50,16 @@ export function definitionErrors(
         ]
       : []),
   ];
+}
+
+/** A client can omit required fields. Go decodes them as empty values, which validation then reports. */
+export function withRequiredFields(spec: Partial<Spec> | undefined): Spec {
+  return {
+    ...spec,
+    group: spec?.group ?? "",
+    names: { ...spec?.names, plural: spec?.names?.plural ?? "", kind: spec?.names?.kind ?? "" },
+    versions: spec?.versions ?? [],
+  } as Spec;
 }
 
 function nameErrors({ metadata, spec }: CustomResourceDefinition): FieldError[] {
@@ -116,7 +129,7 @@ function specErrors({ spec }: CustomResourceDefinition, checks: DefinitionChecks
 function versionErrors(
   path: string,
   version: CustomResourceDefinitionVersion,
-  { preserveUnknownFields }: CustomResourceDefinition["spec"],
+  { preserveUnknownFields }: Spec,
   checks: DefinitionChecks,
 ): FieldError[] {
   const { name, schema, subresources, additionalPrinterColumns = [], served } = version;

@@ -13,7 +13,8 @@ export function prune(
 ): string[] {
   const pruned: string[] = [];
   visit("", value, isResourceRoot ? { ...schema, "x-kubernetes-embedded-resource": true } : schema);
-  return pruned;
+  // Upstream never reports a top-level apiVersion, kind or metadata as unknown, even when it removes them.
+  return pruned.filter((path) => !metaFields.includes(path));
 
   function visit(
     path: string,

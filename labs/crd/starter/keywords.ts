@@ -125,6 +125,16 @@ function tooMany(field: string, count: number, most = Infinity): FieldError[] {
   return count > most ? [{ type: "FieldValueTooMany", field, badValue: count, detail }] : [];
 }
 
+function patternErrors(path: string, text: string, pattern: string): FieldError[] {
+  try {
+    const matches = new RegExp(pattern, "u").test(text);
+    return matches ? [] : [invalid(path, text, `should match '${pattern}'`)];
+  } catch {
+    // The exception's message is left out because it differs between JavaScript engines.
+    return [invalid(path, text, `should match '${pattern}, but pattern is invalid'`)];
+  }
+}
+
 /** Reports the first problem with a text's length or form, and whether it is of the right format. */
 function textErrors(path: string, text: string, schema: JSONSchemaProps): FieldError[] {
   const { minLength = 0, maxLength = Infinity, pattern = "", format = "", type } = schema;
@@ -138,8 +148,7 @@ function textErrors(path: string, text: string, schema: JSONSchemaProps): FieldE
     });
   else if (length < minLength)
     found.push(invalid(path, text, `should be at least ${minLength} chars long`));
-  else if (!new RegExp(pattern, "u").test(text))
-    found.push(invalid(path, text, `should match '${pattern}'`));
+  else found.push(...patternErrors(path, text, pattern));
   if ((type === undefined || type === "string") && !hasFormat(text, format))
     found.push(
       fieldTypeInvalid(

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { CustomResourceDefinition, FieldError, JSONSchemaProps } from "@/labs/api";
 import { schemaAt } from "@/labs/crd/definition/selectable-fields";
-import { definitionErrors } from "@/labs/crd/definition/validate";
+import { definitionErrors, withRequiredFields } from "@/labs/crd/definition/validate";
 import { storedVersionsErrors } from "@/labs/crd/solution/stored_versions";
 import { Fields } from "../fields";
 import type { Adapter } from "../types";
@@ -56,7 +56,8 @@ const shared = {
 } as const;
 
 /** Errors with their paths in upstream's internal form. What is wrong with a schema that all versions share counts once. */
-function inInternalForm({ spec: { versions } }: CustomResourceDefinition) {
+function inInternalForm({ spec }: CustomResourceDefinition) {
+  const { versions } = withRequiredFields(spec);
   const isShared = (key: keyof typeof shared) =>
     versions[0]?.[key] !== undefined &&
     versions.every((version) => isDeepStrictEqual(version[key], versions[0]?.[key]));
