@@ -74,6 +74,13 @@ describe("configuration", () => {
     expect(schema.metadata?.name).toBe("catch-all");
   });
 
+  it("sends a user without groups, whom no default schema matches, to catch-all", () => {
+    const controller = new FlowController({ clock: new ManualClock() });
+    const info = { isResourceRequest: false, path: "/healthz", verb: "get", namespace: "" };
+    const { flow, level } = controller.classify(info as never, { username: "carol" });
+    expect([flow, level.configuration.metadata?.name]).toEqual(["catch-all/carol", "catch-all"]);
+  });
+
   it("leaves requests alone that are under way when their level changes", async () => {
     const clock = new ManualClock();
     const controller = new FlowController({ clock });

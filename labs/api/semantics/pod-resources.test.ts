@@ -102,6 +102,30 @@ describe("what a pod requests", () => {
     };
     expect(requests(spec, { useStatusResources: true }, infeasible)).toEqual({ cpu: "3" });
   });
+
+  test.each([
+    ["Deferred", "900m"],
+    ["Infeasible", "300m"],
+  ])("with a sidecar whose resize is %s is %s", (reason, cpu) => {
+    const running = (name: string, cpu: string) => ({
+      name,
+      ready: true,
+      restartCount: 0,
+      image: "",
+      imageID: "",
+      resources: { requests: { cpu } },
+    });
+    const spec = {
+      containers: [container({ cpu: "100m" })],
+      initContainers: [{ ...sidecar({ cpu: "800m" }), name: "proxy" }],
+    };
+    const status: PodStatus = {
+      conditions: [{ type: "PodResizePending", status: "True", reason }],
+      containerStatuses: [running("c", "100m")],
+      initContainerStatuses: [running("proxy", "200m")],
+    };
+    expect(requests(spec, { useStatusResources: true }, status)).toEqual({ cpu });
+  });
 });
 
 test("limits: overhead counts only where there is a limit", () => {

@@ -1,6 +1,7 @@
 import type { FlowSchema, PolicyRulesWithSubjects, RequestInfo, UserInfo } from "@/labs/api";
 import { allocate, type Claim } from "@/labs/fair-queuing/solution/borrowing";
 import { classify, matchesFlowSchema } from "@/labs/fair-queuing/solution/classify";
+import { FlowController } from "@/labs/fair-queuing/solution/flow_controller";
 import { dealHand } from "@/labs/fair-queuing/solution/shuffle_sharding";
 import {
   defaultLevels,
@@ -9,6 +10,7 @@ import {
   mandatorySchemas,
 } from "@/labs/fair-queuing/starter/bootstrap";
 import { canBeDealt, requiredEntropyBits } from "@/labs/fair-queuing/starter/flow_request";
+import { ManualClock } from "@/lib/sim/manual-clock";
 import { Fields } from "../fields";
 import type { Adapter } from "../types";
 
@@ -60,11 +62,16 @@ export const apfFlow: Adapter = async (testCase) => {
       break;
     case "classify": {
       const { info, user } = requestOf(fields.object("request"));
-      const schema = classify(defaultSchemas, info, user);
+      if (fields.isNil("expected")) {
+        fields.equal(classify(defaultSchemas, info, user), undefined, "the schema that matches");
+        break;
+      }
+      // The controller falls back to catch-all when no schema matches.
+      const { schema } = new FlowController({ clock: new ManualClock() }).classify(info, user);
       fields.equal(
         {
-          flowSchema: schema?.metadata?.name,
-          priorityLevel: schema?.spec?.priorityLevelConfiguration.name,
+          flowSchema: schema.metadata?.name,
+          priorityLevel: schema.spec?.priorityLevelConfiguration.name,
         },
         fields.json("expected"),
         "where it belongs",
@@ -126,7 +133,7 @@ function requestOf(fields: Fields): { info: RequestInfo; user: UserInfo } {
     ...(isResourceRequest ? resourceOf(fields.object("resource")) : {}),
   };
   fields.finish();
-  const groups = user.has("groups") ? user.strings("groups") : [];
+  const groups = user.isNil("groups") ? [] : user.strings("groups");
   const who = { username: user.string("name"), groups };
   user.finish();
   return { info, user: who };

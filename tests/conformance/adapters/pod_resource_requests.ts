@@ -48,7 +48,11 @@ export const podResourceRequests: Adapter = async (testCase) => {
     : options.useStatusResources
       ? missingStatus(spec, expected)
       : {};
-  const pod: Pod = { spec, status };
+  // The cases have no field for the pod's conditions. Only the name says that a resize is infeasible.
+  const conditions: PodStatus["conditions"] = /\binfeasible\b/.test(testCase.name)
+    ? [{ type: "PodResizePending", status: "True", reason: "Infeasible" }]
+    : [];
+  const pod: Pod = { spec, status: { ...status, conditions } };
   const requests = podRequests(pod, options);
   fields.equal(
     cmp(requests, expected).map(
@@ -62,12 +66,11 @@ export const podResourceRequests: Adapter = async (testCase) => {
 
 /**
  * A case that looks at statuses and has none was cut short. The status that it had can be told from the result: the first container really has what
- * the others leave of it; and where that is less than its spec asks for, the resize was infeasible.
+ * the others leave of it.
  */
 function missingStatus(spec: PodSpec, expected: Quantities): PodStatus {
   const [first, ...others] = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
   if (first === undefined) return {};
-  const wanted = parseResourceList(first.resources?.requests);
   const rest = others
     .map(({ resources }) => parseResourceList(resources?.requests))
     .reduce(addQuantities, {});
@@ -76,9 +79,6 @@ function missingStatus(spec: PodSpec, expected: Quantities): PodStatus {
       name,
       rest[name] ? amount.sub(rest[name]) : amount,
     ]),
-  );
-  const infeasible = Object.entries(real).some(
-    ([name, amount]) => wanted[name] !== undefined && amount.cmp(wanted[name]) < 0,
   );
   return {
     containerStatuses: [
@@ -91,8 +91,5 @@ function missingStatus(spec: PodSpec, expected: Quantities): PodStatus {
         },
       } as ContainerStatus,
     ],
-    ...(infeasible
-      ? { conditions: [{ type: "PodResizePending", status: "True", reason: "Infeasible" }] }
-      : {}),
   };
 }

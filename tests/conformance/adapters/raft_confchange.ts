@@ -6,6 +6,7 @@ import {
   type ConfChange,
   type Membership,
 } from "@/labs/raft-log/membership/changer";
+import type { Json } from "@/lib/sim/capabilities";
 import { Fields } from "../fields";
 import type { Adapter } from "../types";
 
@@ -24,7 +25,7 @@ export const raftConfchange: Adapter = async (testCase) => {
   for (const [lastIndex, step] of fields.list("steps").entries()) {
     const op = step.string("op");
     const changes = step.has("changes") ? step.strings("changes").map(readChange) : [];
-    const autoLeave = step.has("autoleave") && step.boolean("autoleave");
+    const autoLeave = readAutoLeave(step);
     let error: string | undefined;
     try {
       switch (op) {
@@ -57,6 +58,21 @@ export const raftConfchange: Adapter = async (testCase) => {
   }
   fields.finish();
 };
+
+/** Upstream's argument `autoleave=true`: a field of the step, or in its `args` as a map or as words. */
+function readAutoLeave(step: Fields): boolean {
+  const args = step.optional<string | string[] | Record<string, Json>>("args", {
+    autoleave: step.optional("autoleave", false),
+  });
+  const words =
+    typeof args === "string" || Array.isArray(args)
+      ? [args].flat()
+      : Object.entries(args).map(([name, value]) => `${name}=${String(value)}`);
+  const text = words.join(" ");
+  if (!/^(autoleave=(true|false))?$/.test(text))
+    throw new Error(`the adapter does not know the arguments ${JSON.stringify(text)}`);
+  return text === "autoleave=true";
+}
 
 function readChange(text: string): ConfChange {
   const kind = kinds[text.charAt(0)];
