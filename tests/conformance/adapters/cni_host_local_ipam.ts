@@ -4,10 +4,6 @@ import { MemoryFolder } from "@/labs/world/network/folder";
 import { Fields } from "../fields";
 import type { Adapter } from "../types";
 
-/** The vectors' description names neither a requested address nor a step's error, so these spellings are all read. */
-const requestFields = ["requestedIP", "requested", "request", "ip"];
-const errorFields = ["errorPrefix", "error", "expectError"];
-
 /** host-local's allocator: what it gives out after others have taken some, and in which order. */
 export const cniHostLocalIpam: Adapter = async (testCase) => {
   const fields = new Fields(testCase, "case");
@@ -21,7 +17,7 @@ export const cniHostLocalIpam: Adapter = async (testCase) => {
     },
   };
   const get = (step: Fields, id: string): Promise<void> => {
-    const ips = requestFields.filter((name) => !step.isNil(name)).map((name) => step.string(name));
+    const ips = step.isNil("requestedIP") ? [] : [step.string("requestedIP")];
     return checkAddress(step, async () => {
       const result = await plugin.add(argsOf(id), { ...config, runtimeConfig: { ips } });
       return result.ips?.[0]?.address;
@@ -49,17 +45,14 @@ export const cniHostLocalIpam: Adapter = async (testCase) => {
   fields.finish();
 };
 
-/** Expects an address, with or without its prefix length, or an error: `true` for any, or the start of its message. */
+/** Expects an address, with or without its prefix length, or the start of an error's message. */
 async function checkAddress(step: Fields, add: () => Promise<string | undefined>): Promise<void> {
-  const [error = false] = errorFields
-    .filter((name) => !step.isNil(name))
-    .map((name) => step.json<string | boolean>(name));
-  if (error === false) {
+  if (step.isNil("errorPrefix")) {
     const [address, expected] = [await add(), step.string("expect")];
     step.equal(expected.includes("/") ? address : address?.split("/")[0], expected, "the address");
     return;
   }
-  const prefix = error === true ? "" : error;
+  const prefix = step.string("errorPrefix");
   const outcome = await add().then(
     (address) => ({ address }),
     ({ message }: Error) => ({ error: message.slice(0, prefix.length) }),
