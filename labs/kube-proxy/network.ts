@@ -59,11 +59,17 @@ export class Network {
     from: string,
     destination: string,
     port: number,
-    { protocol = "TCP", sourcePort = ++this.#ports }: Partial<Packet> = {},
+    { protocol = "TCP", source, sourcePort = ++this.#ports }: Partial<Packet> = {},
   ): { readonly flow: Flow; readonly ending: Ending } {
     const host = this.#hosts.get(from)?.component;
     const own = this.#node.addresses.find((ip) => isIPv6(ip) === isIPv6(destination)) ?? "";
-    const packet = { protocol, source: host?.host.ip ?? own, sourcePort, destination, port };
+    const packet = {
+      protocol,
+      source: source ?? host?.host.ip ?? own,
+      sourcePort,
+      destination,
+      port,
+    };
     const sender = host ?? this.#router;
     this.#sim.at(this.#sim.now, () => sender.begin(packet));
     this.#sim.runSync();

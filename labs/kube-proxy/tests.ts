@@ -2,6 +2,7 @@ import { suite } from "@/lib/grader/harness/api";
 import { addressTests } from "./behaviours/addresses";
 import { affinityTests } from "./behaviours/affinity";
 import { endpointTests } from "./behaviours/endpoints";
+import { flowTests } from "./behaviours/flows";
 import { policyTests } from "./behaviours/policies";
 import type { Modules } from "./behaviours/student";
 import { updateTests } from "./behaviours/updates";
@@ -21,7 +22,8 @@ export default suite<Modules>((lab) => {
     { en: "Stage 4: what a packet meets", zh: "阶段 4：数据包的转发路径" },
     () => addressTests(lab),
   );
-  lab.group("updates", { en: "Stage 5: keeping up with changes", zh: "阶段 5：跟上变化" }, () =>
-    updateTests(lab),
-  );
+  lab.group("updates", { en: "Stage 5: keeping up with changes", zh: "阶段 5：跟上变化" }, () => {
+    updateTests(lab);
+    flowTests(lab);
+  });
 });

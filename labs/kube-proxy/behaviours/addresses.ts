@@ -14,6 +14,11 @@ function serving(t: Context, fields: Partial<ServicePortInfo>, on: NodeInfo = no
   return scene;
 }
 
+/** The sorted keys of the student's table. */
+function addressesOf(t: Context, fields: Partial<ServicePortInfo>, on: NodeInfo): string[] {
+  return [...t.student.addresses.rulesByAddress(servicePort(fields), [], on).keys()].sort();
+}
+
 export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.all",
@@ -73,6 +78,22 @@ export function addressTests(lab: Builder): void {
         "external IP": "to web-1, web-2, masqueraded",
         "load balancer IP": "to web-1, web-2, masqueraded",
       });
+      const local = serving(t, {
+        nodePort: 30080,
+        externalIPs: ["192.0.2.9"],
+        loadBalancerIPs: [loadBalancer],
+        externalPolicyLocal: true,
+      });
+      for (const [ip, port, expected] of [
+        ["10.96.0.25", 80, "to web-1, web-2, masqueraded"],
+        ["192.168.0.1", 30080, "to web-1"],
+        ["192.0.2.9", 80, "to web-1"],
+        [loadBalancer, 80, "to web-1"],
+      ] as const)
+        t.expect(local.fate("client", ip, port), {
+          en: `externalPolicyLocal is true, internalPolicyLocal is false, and the cluster IP is 10.96.0.25. A packet from outside the cluster to ${ip}:${port}`,
+          zh: `externalPolicyLocal 为 true，internalPolicyLocal 为 false，集群 IP 是 10.96.0.25。从集群外发往 ${ip}:${port} 的包`,
+        }).toBe(expected);
     },
   );
 
@@ -109,12 +130,7 @@ export function addressTests(lab: Builder): void {
     },
     (t) => {
       const dual = { ...node, addresses: ["192.168.0.1", "fd00::1"] };
-      const answersAt = (clusterIP: string) =>
-        [
-          ...t.student.addresses
-            .rulesByAddress(servicePort({ clusterIP, nodePort: 30080 }), [], dual)
-            .keys(),
-        ].sort();
+      const answersAt = (clusterIP: string) => addressesOf(t, { clusterIP, nodePort: 30080 }, dual);
       t.expect(
         { IPv4: answersAt("10.96.0.25"), IPv6: answersAt("fd00:96::a") },
         {
@@ -169,6 +185,122 @@ export function addressTests(lab: Builder): void {
         en: "healthCheckNodePort is 32000. The load balancer asks over TCP, even for a UDP Service. kube-proxy itself answers, so the node has to accept the packet",
         zh: "healthCheckNodePort 为 32000。即使 Service 用的是 UDP，负载均衡器也通过 TCP 询问。由 kube-proxy 自己回答，所以节点要接收这个包",
       }).toBe("accept");
+    },
+  );
+
+  lab.test(
+    "addresses.several",
+    {
+      en: "Every IP address gets an entry, with the port's protocol",
+      zh: "每个 IP 地址都有自己的条目，协议与端口一致",
+    },
+    (t) => {
+      const fields = {
+        protocol: "UDP",
+        port: 53,
+        nodePort: 30053,
+        healthCheckNodePort: 32000,
+        externalPolicyLocal: true,
+        externalIPs: ["192.0.2.90", "192.0.2.9", "10.96.0.2"],
+        loadBalancerIPs: ["198.51.100.5", "198.51.100.50"],
+      } as const;
+      const on = { ...node, addresses: ["192.168.0.1", "fd00::1", "192.168.0.10"] };
+      t.expect(addressesOf(t, fields, on), {
+        en: `The addresses of an IPv4 port with ${JSON.stringify(fields)}, on a node with ${on.addresses.join(", ")}`,
+        zh: `IPv4 端口的配置是 ${JSON.stringify(fields)}，节点的地址是 ${on.addresses.join("、")}。得到的地址`,
+      }).toEqual([
+        "TCP 192.168.0.10:32000",
+        "TCP 192.168.0.1:32000",
+        "UDP 10.96.0.25:53",
+        "UDP 10.96.0.2:53",
+        "UDP 192.0.2.90:53",
+        "UDP 192.0.2.9:53",
+        "UDP 192.168.0.10:30053",
+        "UDP 192.168.0.1:30053",
+        "UDP 198.51.100.50:53",
+        "UDP 198.51.100.5:53",
+      ]);
+    },
+  );
+
+  lab.test(
+    "addresses.node-port-rules",
+    {
+      en: "A node port must pass both the range rule and the loopback rule",
+      zh: "节点端口要同时满足地址范围和回环地址两条规则",
+    },
+    (t) => {
+      const addresses = [
+        "192.168.1.1",
+        "192.168.1.10",
+        "192.168.10.1",
+        "127.0.0.1",
+        "::1",
+        "fd00::1",
+      ];
+      const cases: [clusterIP: string, settings: Partial<NodeInfo>, expected: string[]][] = [
+        ["fd00:96::a", { localhostNodePorts: true }, ["[fd00::1]"]],
+        ["fd00:96::a", { localhostNodePorts: false }, ["[fd00::1]"]],
+        ["fd00:96::a", { nodePortAddresses: ["::/0"] }, ["[fd00::1]"]],
+        [
+          "10.96.0.25",
+          { nodePortAddresses: ["192.168.1.1"], localhostNodePorts: true },
+          ["192.168.1.1"],
+        ],
+        ["10.96.0.25", { nodePortAddresses: ["192.168.1.10/32"] }, ["192.168.1.10"]],
+        [
+          "10.96.0.25",
+          { nodePortAddresses: ["127.0.0.0/8", "192.168.1.0/24"], localhostNodePorts: false },
+          ["192.168.1.10", "192.168.1.1"],
+        ],
+        [
+          "10.96.0.25",
+          { nodePortAddresses: ["192.168.10.0/24", "127.0.0.0/8"], localhostNodePorts: true },
+          ["127.0.0.1", "192.168.10.1"],
+        ],
+        ["10.96.0.25", { nodePortAddresses: ["172.16.0.0/12"] }, []],
+      ];
+      for (const [clusterIP, settings, expected] of cases)
+        t.expect(
+          addressesOf(
+            t,
+            { clusterIP, nodePort: 30080 },
+            { ...node, addresses, ...settings },
+          ).filter((key) => key.endsWith(":30080")),
+          {
+            en: `The node has ${addresses.join(", ")} and ${JSON.stringify(settings)}. Where the node port of the cluster IP ${clusterIP} answers`,
+            zh: `节点的地址是 ${addresses.join("、")}，配置为 ${JSON.stringify(settings)}。集群 IP ${clusterIP} 的节点端口在哪些地址上提供服务`,
+          },
+        ).toEqual(expected.map((ip) => `TCP ${ip}:30080`));
+    },
+  );
+
+  lab.test(
+    "addresses.source-senders",
+    {
+      en: "Source ranges apply to every sender, at every load balancer IP",
+      zh: "来源范围对所有来源、负载均衡器的每个 IP 都生效",
+    },
+    (t) => {
+      const scene = serving(t, {
+        externalIPs: ["192.0.2.9"],
+        loadBalancerIPs: [loadBalancer, "198.51.100.50"],
+        loadBalancerSourceRanges: ["203.0.113.7/32"],
+        externalPolicyLocal: true,
+      });
+      for (const [from, source, to, expected] of [
+        ["client", "203.0.113.7", "198.51.100.50", "to web-1"],
+        ["client", "203.0.113.70", "198.51.100.50", "drop"],
+        ["client", "203.0.113.70", "192.0.2.9", "to web-1"],
+        ["shop", "10.244.1.99", "10.96.0.25", "to web-1, web-2"],
+        ["shop", "10.244.1.99", loadBalancer, "drop"],
+        ["node-1", "192.168.0.1", loadBalancer, "drop"],
+        ["client", loadBalancer, loadBalancer, "drop"],
+      ] as const)
+        t.expect(scene.fate(from, to, 80, { source }), {
+          en: `Only 203.0.113.7/32 may use the load balancer (198.51.100.5 and 198.51.100.50), and externalPolicyLocal is true. A packet from ${source} to ${to}`,
+          zh: `只有 203.0.113.7/32 可以使用负载均衡器（198.51.100.5 和 198.51.100.50），externalPolicyLocal 为 true。从 ${source} 发往 ${to} 的包`,
+        }).toBe(expected);
     },
   );
 }

@@ -149,8 +149,8 @@ export class Scene {
   }
 
   /** All that may become of such a packet: `to web-1, web-2`, `to web-1, masqueraded`, `reject`, `drop`, `accept`, `none`. */
-  fate(from: string, to: string, port = 80): string {
-    const { flow } = this.connect(from, to, port);
+  fate(from: string, to: string, port = 80, packet?: Partial<Packet>): string {
+    const { flow } = this.connect(from, to, port, packet);
     if (flow.verdict !== "forward") return flow.verdict;
     const rule = this.kernel.chains.get(flow.address)!.rules[flow.rule]!;
     const endpoints = rule.to ?? [];

@@ -1,94 +1,16 @@
-import type { EndpointSlice, Service, ServiceSpec } from "@reconcile/api";
-import type { Chain, Flow, RuleTable } from "../starter/netfilter";
-import { backend, node, Scene, type Backend } from "./scene";
-import type { Builder, Context } from "./student";
-
-const clusterIP = "10.96.0.25";
-const web1 = backend("web-1", "node-1");
-const web2 = backend("web-2", "node-2");
-const web3 = backend("web-3", "node-3");
-
-function service(name: string, ip = clusterIP, spec: Partial<ServiceSpec> = {}): Service {
-  const ports = [{ name: "http", port: 80 }];
-  return { metadata: { namespace: "default", name }, spec: { clusterIP: ip, ports, ...spec } };
-}
-
-function slice(
-  name: string,
-  of: string,
-  backends: readonly Backend[],
-  annotations: Record<string, string> = {},
-): EndpointSlice {
-  const labels = { "kubernetes.io/service-name": of };
-  return {
-    metadata: { namespace: "default", name, labels, annotations },
-    addressType: "IPv4",
-    ports: [
-      { name: "http", port: 8080 },
-      { name: "dns", port: 5353, protocol: "UDP" },
-    ],
-    endpoints: backends.map(({ host, endpoint: { ip, ready, serving, terminating } }) => ({
-      addresses: [ip],
-      nodeName: host.node!,
-      conditions: { ready, serving, terminating },
-    })),
-  };
-}
-
-/** A node whose rules the student's Proxier writes; what it writes is noted. */
-class ProxiedNode implements RuleTable {
-  readonly scene: Scene;
-  readonly #proxier: InstanceType<Context["student"]["proxier"]["Proxier"]>;
-  #writes: string[] = [];
-
-  constructor(t: Context) {
-    this.scene = new Scene(t, [web1, web2, web3]);
-    this.#proxier = new t.student.proxier.Proxier(node, this);
-  }
-
-  /** Tells the Proxier of objects. */
-  hear(...objects: readonly (Service | EndpointSlice)[]): this {
-    for (const object of objects) {
-      const key = `default/${object.metadata?.name}`;
-      if ("endpoints" in object) this.#proxier.onEndpointSliceUpdate(key, object);
-      else this.#proxier.onServiceUpdate(key, object as Service);
-    }
-    return this;
-  }
-
-  /** Tells the Proxier of a Service or a slice that was deleted. */
-  loses(kind: "Service" | "EndpointSlice", name: string): this {
-    if (kind === "Service") this.#proxier.onServiceUpdate(`default/${name}`, undefined);
-    else this.#proxier.onEndpointSliceUpdate(`default/${name}`, undefined);
-    return this;
-  }
-
-  /** Returns what was written. */
-  sync(): string[] {
-    this.#writes = [];
-    this.#proxier.syncProxyRules();
-    this.scene.sim.note(`syncProxyRules: ${this.#writes.length}`);
-    return this.#writes;
-  }
-
-  set(address: string, chain: Chain): void {
-    this.#writes.push(`set ${address}`);
-    this.scene.kernel.set(address, chain);
-  }
-
-  delete(address: string): void {
-    this.#writes.push(`delete ${address}`);
-    this.scene.kernel.delete(address);
-  }
-
-  flows(): readonly Flow[] {
-    return this.scene.kernel.flows();
-  }
-
-  deleteFlow(flow: Flow): void {
-    this.scene.kernel.deleteFlow(flow);
-  }
-}
+import type { ServiceSpec } from "@reconcile/api";
+import {
+  clusterIP,
+  inNamespace,
+  ProxiedNode,
+  service,
+  slice,
+  web1,
+  web2,
+  web3,
+} from "./proxied-node";
+import { backend } from "./scene";
+import type { Builder } from "./student";
 
 export function updateTests(lab: Builder): void {
   lab.test(
@@ -231,6 +153,277 @@ export function updateTests(lab: Builder): void {
         en: "A TCP connection to web-1 is left alone: client and kernel learn by themselves that it has ended",
         zh: "到 web-1 的 TCP 连接不用处理：客户端和内核自己会发现它已结束",
       }).toBe("web-1");
+    },
+  );
+
+  lab.test(
+    "updates.slices",
+    {
+      en: "The rules follow slices that are added, changed and deleted",
+      zh: "EndpointSlice 的新增、修改和删除都会反映到规则里",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const expectFate = (en: string, zh: string, expected: string) => {
+        proxied.sync();
+        t.expect(proxied.scene.fate("shop", clusterIP), {
+          en: `${en}. A packet to web after the next sync`,
+          zh: `${zh}。同步之后发往 web 的包`,
+        }).toBe(expected);
+      };
+      proxied.loses("EndpointSlice", "unknown").loses("Service", "unknown").hear(service("web"));
+      expectFate("The Service web has no slice yet", "Service web 还没有 EndpointSlice", "reject");
+      proxied.hear(slice("web-a", "web", [web1]));
+      expectFate(
+        "The new slice web-a (web-1) arrived",
+        "新的 EndpointSlice web-a（web-1）到达",
+        "to web-1",
+      );
+      proxied.hear(slice("web-ab", "web", [web2]), slice("web", "web", [web1]));
+      expectFate(
+        "The slices web-ab (web-2) and web (also web-1) were added",
+        "又增加了 EndpointSlice web-ab（web-2）和 web（也是 web-1）",
+        "to web-1, web-2",
+      );
+      proxied.loses("EndpointSlice", "web-a");
+      expectFate(
+        "Of the slices web-a, web-ab and web, only web-a was deleted",
+        "web-a、web-ab、web 三个 EndpointSlice 中只删除了 web-a",
+        "to web-1, web-2",
+      );
+      proxied.hear(slice("web", "web", [web3]));
+      expectFate(
+        "In the slice web, web-3 replaced web-1",
+        "EndpointSlice web 里的 web-1 换成了 web-3",
+        "to web-2, web-3",
+      );
+      proxied.loses("EndpointSlice", "web").loses("EndpointSlice", "web-ab");
+      expectFate("All slices were deleted", "所有 EndpointSlice 都被删除", "reject");
+      proxied.hear(slice("web-a", "web", [web1]));
+      expectFate(
+        "The slice web-a (web-1) was created again",
+        "重新创建了 EndpointSlice web-a（web-1）",
+        "to web-1",
+      );
+      proxied.loses("Service", "web");
+      expectFate(
+        "The Service was deleted, but its slice was not",
+        "Service 被删除，它的 EndpointSlice 还在",
+        "none",
+      );
+      proxied.hear(service("web"));
+      expectFate(
+        "The same Service was created again, and its slice web-a (web-1) is still there",
+        "重新创建了同一个 Service，它的 EndpointSlice web-a（web-1）一直都在",
+        "to web-1",
+      );
+    },
+  );
+
+  lab.test(
+    "updates.namespaces",
+    {
+      en: "A slice belongs to the Service in its own namespace",
+      zh: "EndpointSlice 只属于同一命名空间里的 Service",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const other = "default-2";
+      const fates = () => ({
+        default: proxied.scene.fate("shop", clusterIP),
+        [other]: proxied.scene.fate("shop", "10.96.0.26"),
+      });
+      proxied
+        .hear(
+          service("web"),
+          slice("web-a", "web", [web1]),
+          inNamespace(other, service("web", "10.96.0.26")),
+          inNamespace(other, slice("web-a", "web", [web2])),
+        )
+        .sync();
+      t.expect(fates(), {
+        en: "The namespaces default and default-2 each have a Service web and a slice web-a, with web-1 in default and web-2 in default-2. The label names a Service in the slice's own namespace. Packets to the two Services",
+        zh: "命名空间 default 和 default-2 各有一个 Service web 和 EndpointSlice web-a，端点分别是 web-1 和 web-2。标签指的是同一命名空间里的 Service。发往这两个 Service 的包",
+      }).toEqual({ default: "to web-1", [other]: "to web-2" });
+      proxied
+        .loses("EndpointSlice", "web-a")
+        .loses("Service", "web")
+        .hear(inNamespace(other, slice("web-b", "web", [web3])))
+        .sync();
+      t.expect(fates(), {
+        en: "The Service and the slice in default were deleted, and default-2 got a second slice (web-3). Packets to the two addresses",
+        zh: "default 里的 Service 和 EndpointSlice 被删除，default-2 里多了一个 EndpointSlice（web-3）。发往这两个地址的包",
+      }).toEqual({ default: "none", [other]: "to web-2, web-3" });
+    },
+  );
+
+  lab.test(
+    "updates.owner",
+    {
+      en: "Only the label's exact value says which Service a slice belongs to",
+      zh: "EndpointSlice 属于哪个 Service，只看标签的完整取值",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const fates = () => ({
+        web: proxied.scene.fate("shop", clusterIP),
+        "web-v2": proxied.scene.fate("shop", "10.96.0.26"),
+      });
+      const unlabeled = {
+        ...slice("web-c", "web", [web3]),
+        metadata: { namespace: "default", name: "web-c" },
+      };
+      proxied
+        .hear(
+          service("web-v2", "10.96.0.26"),
+          service("web"),
+          slice("manual", "web", [web1]),
+          slice("web-v2-a", "web-v2", [web2]),
+          slice("my-web-a", "my-web", [web3]),
+          unlabeled,
+        )
+        .sync();
+      t.expect(fates(), {
+        en: "The slice manual (web-1) is labeled web, and web-v2-a (web-2) is labeled web-v2. web-3 is in a slice labeled my-web and in one without labels. Packets to the Services web and web-v2",
+        zh: "EndpointSlice manual（web-1）的标签是 web，web-v2-a（web-2）的标签是 web-v2。web-3 在另外两个 EndpointSlice 里，一个标签是 my-web，一个没有标签。发往 Service web 和 web-v2 的包",
+      }).toEqual({ web: "to web-1", "web-v2": "to web-2" });
+      proxied.hear(slice("manual", "web-v2", [web1])).sync();
+      t.expect(fates(), {
+        en: "The label of the slice manual (web-1) changed from web to web-v2. That changes both Services. Packets to them",
+        zh: "EndpointSlice manual（web-1）的标签从 web 改成了 web-v2，两个 Service 都受影响。发往它们的包",
+      }).toEqual({ web: "reject", "web-v2": "to web-1, web-2" });
+      proxied.loses("EndpointSlice", "manual").loses("Service", "web").sync();
+      t.expect(fates(), {
+        en: "The slice manual (now labeled web-v2) and the Service web were deleted. Packets to the two addresses",
+        zh: "EndpointSlice manual（标签已是 web-v2）和 Service web 被删除。发往这两个地址的包",
+      }).toEqual({ web: "none", "web-v2": "to web-2" });
+    },
+  );
+
+  lab.test(
+    "updates.addresses",
+    {
+      en: "A sync writes exactly the addresses that were added, changed or removed",
+      zh: "同步只写入新增、变化和删除的那些地址",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const http = { name: "http", port: 80 };
+      const ports = [http, { name: "admin", port: 8080 }];
+      proxied
+        .hear(
+          service("api", "10.96.0.250"),
+          service("web", clusterIP, { ports }),
+          slice("web-a", "web", [web1]),
+        )
+        .sync();
+      const [short, long, external] = [
+        "TCP 10.96.0.25:80",
+        "TCP 10.96.0.25:8080",
+        "TCP 10.96.0.2:80",
+      ];
+      let before: Partial<ServiceSpec> = { ports };
+      const changes: [spec: Partial<ServiceSpec>, writes: string[]][] = [
+        [{ ports: [http] }, [`delete ${long}`]],
+        [{ ports }, [`set ${long}`]],
+        [{ ports: ports.slice(1) }, [`delete ${short}`]],
+        [
+          { ports: [http], externalIPs: ["10.96.0.2"] },
+          [`delete ${long}`, `set ${short}`, `set ${external}`],
+        ],
+        [
+          { ports: [http], externalIPs: ["10.96.0.2"], sessionAffinity: "ClientIP" },
+          [`set ${short}`, `set ${external}`],
+        ],
+        [
+          {
+            ports: [http],
+            externalIPs: ["10.96.0.2"],
+            sessionAffinity: "ClientIP",
+            selector: { app: "web" },
+          },
+          [],
+        ],
+        [{ type: "ExternalName" }, [`delete ${short}`, `delete ${external}`]],
+        [{ type: "ExternalName", externalName: "example.com" }, []],
+        [{ clusterIPs: [clusterIP, "fd00:96::a"] }, [`set ${short}`, "set TCP [fd00:96::a]:80"]],
+      ];
+      for (const [spec, writes] of changes) {
+        t.expect(
+          proxied
+            .hear(service("web", clusterIP, spec))
+            .sync()
+            .sort(),
+          {
+            en: `The spec of web (10.96.0.25) changed from ${JSON.stringify(before)} to ${JSON.stringify(spec)}. What the sync writes. A chain consists of its port and its rules`,
+            zh: `web（10.96.0.25）的 spec 从 ${JSON.stringify(before)} 改为 ${JSON.stringify(spec)}。同步写入的内容。每个地址的内容包括 port 和 rules 两部分`,
+          },
+        ).toEqual(writes);
+        before = spec;
+      }
+    },
+  );
+
+  lab.test(
+    "updates.ports",
+    {
+      en: "Each port of a Service leads to its own port on the pods",
+      zh: "Service 的每个端口通向 Pod 上各自的端口",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const ports = [
+        { name: "http", port: 53 },
+        { name: "dns", port: 53, protocol: "UDP" as const },
+      ];
+      proxied.hear(service("web", clusterIP, { ports }), slice("web-a", "web", [web1])).sync();
+      for (const [protocol, target] of [
+        ["TCP", 8080],
+        ["UDP", 5353],
+      ] as const)
+        t.expect(proxied.scene.connect("shop", clusterIP, 53, { protocol }).flow.endpoint?.port, {
+          en: `The Service has port 53 twice: TCP leads to 8080 on the pods, and UDP to 5353. The pod port that a ${protocol} packet reaches`,
+          zh: `Service 有两个 53 端口：TCP 通向 Pod 的 8080，UDP 通向 5353。${protocol} 包到达的 Pod 端口`,
+        }).toBe(target);
+      proxied
+        .hear({ ...slice("web-a", "web", [web1]), ports: [{ name: "http", port: 808 }] })
+        .sync();
+      t.expect(proxied.scene.connect("shop", clusterIP, 53).flow.endpoint?.port, {
+        en: "The slice's TCP port changed from 8080 to 808, and its pods stayed the same. The pod port that a new connection reaches",
+        zh: "EndpointSlice 的 TCP 端口从 8080 改为 808，Pod 不变。新连接到达的 Pod 端口",
+      }).toBe(808);
+    },
+  );
+
+  lab.test(
+    "updates.swap",
+    {
+      en: "Two Services can swap their addresses between two syncs",
+      zh: "两次同步之间，两个 Service 可以互换地址",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const [first, second] = ["192.0.2.1", "192.0.2.10"];
+      const a = (ip: string) => service("a", "10.96.0.1", { externalIPs: [ip] });
+      const b = (ip: string) => service("b", "10.96.0.2", { externalIPs: [ip] });
+      const fates = () => ({
+        [first]: proxied.scene.fate("client", first),
+        [second]: proxied.scene.fate("client", second),
+      });
+      proxied
+        .hear(a(first), b(second), slice("a-1", "a", [web1]), slice("b-1", "b", [web2]))
+        .sync();
+      proxied.hear(a(second), b(first)).sync();
+      t.expect(fates(), {
+        en: `The Services a (web-1) and b (web-2) swapped their external IPs: b now has ${first}, and a has ${second}. Packets to both`,
+        zh: `Service a（web-1）和 b（web-2）互换了外部 IP：现在 b 是 ${first}，a 是 ${second}。发往这两个地址的包`,
+      }).toEqual({ [first]: "to web-2, masqueraded", [second]: "to web-1, masqueraded" });
+      proxied.loses("Service", "a").hear(b(second)).sync();
+      proxied.loses("EndpointSlice", "a-1").sync();
+      t.expect(fates(), {
+        en: `a was deleted, and b took over its address ${second}. One sync later, a's slice was deleted too. Packets to both addresses`,
+        zh: `a 被删除，b 接手了它的地址 ${second}。同步一次之后，a 的 EndpointSlice 也被删除。发往这两个地址的包`,
+      }).toEqual({ [first]: "none", [second]: "to web-2, masqueraded" });
     },
   );
 }

@@ -1,0 +1,179 @@
+import type { ServiceSpec } from "@reconcile/api";
+import { endpointKey } from "../starter/service_info";
+import { clusterIP, ProxiedNode, service, slice, web1, web2, web3 } from "./proxied-node";
+import { backend } from "./scene";
+import type { Builder } from "./student";
+
+const dns = { name: "dns", port: 53, protocol: "UDP" } as const;
+const dnsService = (name = "dns", ip = clusterIP, spec: Partial<ServiceSpec> = {}) =>
+  service(name, ip, { ports: [dns], ...spec });
+
+function query({ scene }: ProxiedNode, to = clusterIP, port = 53, sourcePort = 5000): void {
+  scene.connect("shop", to, port, { protocol: "UDP", sourcePort });
+}
+
+/** The flows that the kernel remembers and forwards, such as `UDP 10.96.0.25:53 → 10.244.1.1:5353`. */
+function flowsOf(proxied: ProxiedNode): string[] {
+  return proxied
+    .flows()
+    .flatMap(({ address, endpoint }) => (endpoint ? `${address} → ${endpointKey(endpoint)}` : []))
+    .sort();
+}
+
+/** Stage 5, rule 5: which UDP flows are deleted. */
+export function flowTests(lab: Builder): void {
+  lab.test(
+    "updates.udp-serving",
+    {
+      en: "A UDP flow is deleted when its endpoint stops serving and another one serves",
+      zh: "端点不再服务、且另有端点能服务时，才删除 UDP 连接",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      // The kernel also remembers this packet, which met no rule and has no endpoint.
+      query(proxied, clusterIP, 53, 4999);
+      proxied.hear(dnsService(), slice("dns-a", "dns", [web1])).sync();
+      query(proxied);
+      const ended = backend("web-1", "node-1", "ended");
+      proxied.hear(slice("dns-a", "dns", [ended, backend("web-2", "node-2", "not ready")])).sync();
+      t.expect(flowsOf(proxied), {
+        en: "The flow's endpoint web-1 stopped serving, and no other endpoint is serving. The flow has nowhere better to go. The flows after the sync",
+        zh: "连接的端点 web-1 不再服务，其他端点也都不能服务，这个连接没有更好的去处。同步之后的连接",
+      }).toEqual(["UDP 10.96.0.25:53 → 10.244.1.1:5353"]);
+      proxied.hear(slice("dns-a", "dns", [ended, backend("web-2", "node-2", "ending")])).sync();
+      t.expect(flowsOf(proxied), {
+        en: "The flow's endpoint web-1 is still in the slice but no longer serving. web-2 is terminating and serving. The flows after the sync",
+        zh: "连接的端点 web-1 还在 EndpointSlice 里，但已不能服务；web-2 正在终止，仍能服务。同步之后的连接",
+      }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "updates.udp-all",
+    {
+      en: "Stale UDP flows are deleted at all addresses of all changed Services",
+      zh: "有变化的 Service，每个地址上失效的 UDP 连接都要删除",
+    },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const exposed = {
+        ports: [
+          { name: "http", port: 53 },
+          { ...dns, nodePort: 30053 },
+        ],
+        externalIPs: ["192.0.2.9"],
+      };
+      const balanced = {
+        ...dnsService("dns", clusterIP, exposed),
+        status: { loadBalancer: { ingress: [{ ip: "198.51.100.5" }] } },
+      };
+      proxied
+        .hear(
+          balanced,
+          dnsService("log", "10.96.0.26"),
+          slice("dns-a", "dns", [web1]),
+          slice("log-a", "log", [web2]),
+        )
+        .sync();
+      for (const to of [clusterIP, "192.0.2.9", "198.51.100.5", "10.96.0.26"]) query(proxied, to);
+      query(proxied, clusterIP, 53, 5001);
+      query(proxied, "192.168.0.1", 30053);
+      proxied.scene.connect("shop", clusterIP, 53);
+      proxied
+        .loses("EndpointSlice", "dns-a")
+        .hear(slice("dns-b", "dns", [web2]), slice("log-a", "log", [web1]))
+        .sync();
+      t.expect(flowsOf(proxied), {
+        en: "The Services dns and log swapped their pods. There were UDP flows to both cluster IPs, an external IP, a load balancer IP and a node port, and one TCP connection, which must stay. The flows after the sync",
+        zh: "Service dns 和 log 互换了 Pod。此前两个集群 IP、外部 IP、负载均衡器 IP 和节点端口上都有 UDP 连接，另有一个应当保留的 TCP 连接。同步之后的连接",
+      }).toEqual(["TCP 10.96.0.25:53 → 10.244.1.1:8080"]);
+    },
+  );
+
+  lab.test(
+    "updates.udp-endpoint",
+    {
+      en: "A flow's endpoint is compared by its whole IP address and port",
+      zh: "比较连接的端点时，要看完整的 IP 地址和端口",
+    },
+    (t) => {
+      const web10 = backend("web-10", "node-1");
+      for (const [from, fromPort, to, toPort] of [
+        [web1, 53, web10, 53],
+        [web10, 53, web1, 53],
+        [web1, 53, web1, 5353],
+        [web1, 5353, web1, 53],
+      ] as const) {
+        const proxied = new ProxiedNode(t, [web1, web10]);
+        proxied
+          .hear(dnsService(), {
+            ...slice("dns-a", "dns", [from]),
+            ports: [{ ...dns, port: fromPort }],
+          })
+          .sync();
+        query(proxied);
+        proxied.hear({ ...slice("dns-a", "dns", [to]), ports: [{ ...dns, port: toPort }] }).sync();
+        const [before, after] = [`${from.endpoint.ip}:${fromPort}`, `${to.endpoint.ip}:${toPort}`];
+        t.expect(flowsOf(proxied), {
+          en: `A UDP flow went to ${before}. That endpoint was replaced by ${after}, which is a different one. The flows after the sync`,
+          zh: `UDP 连接原来发往 ${before}，这个端点被换成了另一个端点 ${after}。同步之后的连接`,
+        }).toEqual([]);
+      }
+    },
+  );
+
+  lab.test(
+    "updates.udp-others",
+    { en: "Flows to endpoints that still serve are kept", zh: "端点仍能服务的连接要保留" },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      const ports = [dns, { name: "dns2", port: 5353, protocol: "UDP" } as const];
+      const twoPorts = (...backends: (typeof web1)[]) => ({
+        ...slice("dns-a", "dns", backends),
+        ports: [
+          { ...dns, port: 1053 },
+          { ...ports[1]!, port: 2053 },
+        ],
+      });
+      proxied
+        .hear(
+          dnsService("dns", clusterIP, { ports }),
+          twoPorts(web2),
+          dnsService("dns-2", "10.96.0.250"),
+          slice("dns-2-a", "dns-2", [web3]),
+          dnsService("d", "10.96.0.2"),
+          slice("d-a", "d", [web3]),
+        )
+        .sync();
+      for (const to of [clusterIP, "10.96.0.250", "10.96.0.2"]) query(proxied, to);
+      query(proxied, clusterIP, 5353);
+      const before = flowsOf(proxied);
+      proxied
+        .hear(
+          dnsService("dns", clusterIP, { ports, internalTrafficPolicy: "Local" }),
+          twoPorts(web1, web2),
+        )
+        .sync();
+      t.expect(flowsOf(proxied), {
+        en: "The Service at 10.96.0.25 got a second pod and a Local policy. Two other Services, at similar addresses, did not change. Every flow's endpoint is still serving. The flows after the sync",
+        zh: "10.96.0.25 上的 Service 多了一个 Pod，并改用 Local 策略；地址相近的另外两个 Service 没有变化。所有连接的端点都仍能服务。同步之后的连接",
+      }).toEqual(before);
+    },
+  );
+
+  lab.test(
+    "updates.udp-order",
+    { en: "Flows are deleted after the rules are written", zh: "先写规则，再删除连接" },
+    (t) => {
+      const proxied = new ProxiedNode(t);
+      proxied.hear(dnsService(), slice("dns-a", "dns", [web1])).sync();
+      query(proxied);
+      proxied.onFlowDeleted = ({ packet }) => void proxied.scene.kernel.receive(packet);
+      proxied.hear(slice("dns-a", "dns", [web2])).sync();
+      t.expect(flowsOf(proxied), {
+        en: "web-2 (10.244.2.2) replaced web-1. The client's next packet arrives right after its flow is deleted, and follows the rules of that moment. The flows after the sync",
+        zh: "web-2（10.244.2.2）取代了 web-1。连接刚被删除，客户端的下一个包就到了，它会按当时的规则转发。同步之后的连接",
+      }).toEqual(["UDP 10.96.0.25:53 → 10.244.2.2:5353"]);
+    },
+  );
+}
