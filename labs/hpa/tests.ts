@@ -1,5 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
 import { decideStage, decideTests } from "./behaviours/decide";
+import { historyTests } from "./behaviours/history";
 import { limitTests } from "./behaviours/limits";
 import { missingTests } from "./behaviours/missing";
 import { podTests } from "./behaviours/pods";
@@ -19,5 +20,8 @@ export default suite<Modules>((lab) => {
     stabilizeTests(lab),
   );
   lab.group("limits", { en: "Stage 5: rate limits", zh: "阶段 5：限速" }, () => limitTests(lab));
-  lab.group("decide", decideStage, () => decideTests(lab));
+  lab.group("decide", decideStage, () => {
+    decideTests(lab);
+    historyTests(lab);
+  });
 });

@@ -4,7 +4,8 @@ import { pods } from "./limits";
 import { chart } from "./scene";
 import type { Builder, Context, Modules } from "./student";
 
-type Spec = Partial<HorizontalPodAutoscalerSpec>;
+export type Spec = Partial<HorizontalPodAutoscalerSpec>;
+type Decision = ReturnType<InstanceType<Modules["autoscaler"]["Autoscaler"]>["decide"]>;
 
 export const decideStage = { en: "Stage 6: the whole decision", zh: "阶段 6：完整的决策" };
 
@@ -80,6 +81,7 @@ export function decideTests(lab: Builder): void {
       expectCombined(t, [3, 8, 6], 8);
       expectCombined(t, [0, 2], 2);
       expectCombined(t, [0], 0);
+      expectCombined(t, [9, 10], 10);
     },
   );
 
@@ -94,6 +96,13 @@ export function decideTests(lab: Builder): void {
       expectCombined(t, [undefined, 5], 5);
       expectCombined(t, [undefined, 2], undefined);
       expectCombined(t, [undefined], undefined);
+      expectCombined(t, [8, undefined, 2], 8);
+      expectCombined(t, [4, undefined], undefined);
+      expectCombined(t, [], undefined);
+      t.expect(t.student.autoscaler.combineProposals(0, [undefined]), {
+        en: "combineProposals(0, [undefined]): no metric could be read",
+        zh: "combineProposals(0, [undefined])：所有指标都读不到",
+      }).toBe(undefined);
     },
   );
 
@@ -105,11 +114,33 @@ export function decideTests(lab: Builder): void {
         [12, 10, "TooManyReplicas"],
         [1, 3, "TooFewReplicas"],
         [5, 5, "FailedComputeMetricsReplicas"],
+        [10, 10, "FailedComputeMetricsReplicas"],
+        [3, 3, "FailedComputeMetricsReplicas"],
       ] as const)
         t.expect(decideOnce(t, { minReplicas: 3, maxReplicas: 10 }, current), {
           en: `${current} replicas, min 3, max 10, and a broken metric`,
           zh: `${current} 个副本，下限 3，上限 10，指标读不到`,
         }).toEqual({ replicas, reason });
+      for (const [current, replicas, reason] of [
+        [11, 10, "TooManyReplicas"],
+        [2, 3, "TooFewReplicas"],
+      ] as const)
+        t.expect(
+          decideOnce(
+            t,
+            {
+              minReplicas: 3,
+              maxReplicas: 10,
+              behavior: { scaleDown: { stabilizationWindowSeconds: 0 } },
+            },
+            current,
+            5,
+          ),
+          {
+            en: `${current} replicas, min 3, max 10, and the metric calls for 5. The bound comes first`,
+            zh: `${current} 个副本，下限 3，上限 10，指标需要 5 个。上下限优先`,
+          },
+        ).toEqual({ replicas, reason });
     },
   );
 
@@ -126,6 +157,10 @@ export function decideTests(lab: Builder): void {
         en: "The HPA scaled to zero, min is 0, and the metric calls for 3",
         zh: "HPA 自己缩到了 0，下限 0，指标需要 3 个副本",
       }).toEqual({ replicas: 3, reason: "DesiredWithinRange" });
+      t.expect(decideOnce(t, { minReplicas: 2 }, 0, 3, true), {
+        en: "The HPA scaled to zero, and min has since been raised to 2",
+        zh: "HPA 自己缩到了 0，之后下限被改为 2",
+      }).toEqual({ replicas: 2, reason: "TooFewReplicas" });
     },
   );
 
@@ -148,6 +183,7 @@ export function decideTests(lab: Builder): void {
     },
     (t) => {
       expectSeries(t, {}, 10, [2, 2, 2, 2, 2, 2], [10, 10, 10, 10, 10, 2]);
+      expectSeries(t, { minReplicas: 0 }, 1, [0, 0, 0, 0, 0, 0], [1, 1, 1, 1, 1, 0]);
     },
   );
 
@@ -211,6 +247,42 @@ export function decideTests(lab: Builder): void {
         en: "Successive replica counts as the load goes 1, 4, 1, 4, 1 cores, at half a core per pod",
         zh: "负载依次为 1、4、1、4、1 核，每个 Pod 的目标是半核，副本数的变化过程",
       }).toEqual([2, 4, 8, 2]);
+    },
+  );
+
+  lab.test(
+    "decide.limits",
+    {
+      en: "A decision keeps to min and max, and names the reason",
+      zh: "决策遵守上下限，并给出原因",
+    },
+    (t) => {
+      const atOnce = { scaleDown: { stabilizationWindowSeconds: 0 } };
+      const cases: [Spec, current: number, proposal: number, Decision][] = [
+        [{ maxReplicas: 7 }, 5, 20, { replicas: 7, reason: "TooManyReplicas" }],
+        [{}, 1, 20, { replicas: 4, reason: "ScaleUpLimit" }],
+        [{ behavior: {} }, 1, 20, { replicas: 5, reason: "ScaleUpLimit" }],
+        [{ maxReplicas: 7, behavior: {} }, 5, 20, { replicas: 7, reason: "TooManyReplicas" }],
+        [{ minReplicas: 3, behavior: atOnce }, 5, 1, { replicas: 3, reason: "TooFewReplicas" }],
+        [{ minReplicas: 3, behavior: {} }, 5, 1, { replicas: 5, reason: "DesiredWithinRange" }],
+      ];
+      for (const [spec, current, proposal, expected] of cases)
+        t.expect(decideOnce(t, spec, current, proposal), {
+          en: `The first round with ${current} replicas and the spec ${JSON.stringify(spec)}. The metric calls for ${proposal}`,
+          zh: `第一轮：${current} 个副本，spec 为 ${JSON.stringify(spec)}，指标需要 ${proposal} 个`,
+        }).toEqual(expected);
+      const round = { now: 0, spec: hpaSpec(), current: 5, scaledToZero: false };
+      for (const [proposals, expected] of [
+        [[2, undefined], { replicas: 5, reason: "FailedComputeMetricsReplicas" }],
+        [[2, undefined, 8], { replicas: 8, reason: "DesiredWithinRange" }],
+      ] as const)
+        t.expect(
+          new t.student.autoscaler.Autoscaler().decide({ ...round, proposals: [...proposals] }),
+          {
+            en: `The first round with 5 replicas and the proposals ${proposals.map(String).join(", ")}`,
+            zh: `第一轮：5 个副本，各项指标依次需要 ${proposals.map(String).join("、")} 个`,
+          },
+        ).toEqual(expected);
     },
   );
 }

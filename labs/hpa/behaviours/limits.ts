@@ -48,6 +48,11 @@ export function limitTests(lab: Builder): void {
         [3, 50, 6, "ScaleUpLimit"],
         [1, 50, 4, "ScaleUpLimit"],
         [5, 50, 10, "TooManyReplicas"],
+        [1, 4, 4, "DesiredWithinRange"],
+        [1, 5, 4, "ScaleUpLimit"],
+        [0, 5, 4, "ScaleUpLimit"],
+        [8, 10, 10, "DesiredWithinRange"],
+        [8, 11, 10, "TooManyReplicas"],
         [9, 1, 1, "DesiredWithinRange"],
         [9, 0, 1, "TooFewReplicas"],
       ] as const)
@@ -55,6 +60,10 @@ export function limitTests(lab: Builder): void {
           en: `From ${current} to ${desired} replicas, with min 1 and max 10`,
           zh: `从 ${current} 个副本调到 ${desired} 个，下限 1，上限 10`,
         }).toEqual({ replicas, reason });
+      t.expect(t.student.limits.limitWithoutBehavior({ current: 8, desired: 2, min: 3, max: 10 }), {
+        en: "From 8 to 2 replicas, with min 3 and max 10",
+        zh: "从 8 个副本调到 2 个，下限 3，上限 10",
+      }).toEqual({ replicas: 3, reason: "TooFewReplicas" });
     },
   );
 
@@ -71,6 +80,15 @@ export function limitTests(lab: Builder): void {
         en: "Net change over 60 s, after +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago)",
         zh: "60 s 前 +7，45 s 前 +5，15 s 前 -2，最近 60 s 的净变化",
       }).toBe(3);
+      for (const [period, expected] of [
+        [15, 0],
+        [16, -2],
+        [61, 10],
+      ] as const)
+        t.expect(t.student.limits.changeInPeriod(events, period, now), {
+          en: `Net change over ${period} s, after +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago)`,
+          zh: `60 s 前 +7，45 s 前 +5，15 s 前 -2，最近 ${period} s 的净变化`,
+        }).toBe(expected);
     },
   );
 
@@ -82,6 +100,10 @@ export function limitTests(lab: Builder): void {
       expectLimit(t, "down", select("Max", pods(3)), 7);
       expectLimit(t, "up", select("Max", percent(1)), 11);
       expectLimit(t, "down", select("Max", percent(1)), 9);
+      expectLimit(t, "up", select("Max", percent(25)), 13);
+      expectLimit(t, "down", select("Max", percent(25)), 7);
+      expectLimit(t, "up", select("Max", percent(1500)), 160);
+      expectLimit(t, "down", select("Max", percent(100)), 0);
     },
   );
 
@@ -100,6 +122,11 @@ export function limitTests(lab: Builder): void {
         expectLimit(t, "up", select(policy, pods(2), percent(50)), up);
         expectLimit(t, "down", select(policy, pods(2), percent(50)), down);
       }
+      const several = [pods(3), pods(5), pods(1), pods(2)];
+      expectLimit(t, "up", select("Max", ...several), 15);
+      expectLimit(t, "down", select("Min", ...several), 9);
+      expectLimit(t, "up", select("Disabled", pods(2)), 10, -4);
+      expectLimit(t, "down", select("Disabled", pods(2)), 10, 4);
     },
   );
 
@@ -113,6 +140,11 @@ export function limitTests(lab: Builder): void {
       expectLimit(t, "up", select("Max", percent(100)), 12, 4);
       expectLimit(t, "down", select("Max", pods(3)), 9, -2);
       expectLimit(t, "up", select("Max", pods(5), pods(3, 15)), 13, 4);
+      expectLimit(t, "down", select("Max", percent(50)), 8, -6);
+      expectLimit(t, "down", select("Max", percent(100)), 0, -100);
+      expectLimit(t, "up", select("Max", percent(25)), 10, 2);
+      expectLimit(t, "up", select("Min", pods(3, 15), pods(5)), 11, 4);
+      expectLimit(t, "up", select("Max", pods(3), pods(2, 30)), 12, 2);
     },
   );
 
@@ -138,6 +170,14 @@ export function limitTests(lab: Builder): void {
         [10, 14, 14, "DesiredWithinRange"],
         [10, 8, 8, "DesiredWithinRange"],
         [10, 30, 14, "ScaleUpLimit"],
+        [10, 15, 14, "ScaleUpLimit"],
+        [18, 20, 20, "DesiredWithinRange"],
+        [18, 21, 20, "TooManyReplicas"],
+        [4, 3, 3, "DesiredWithinRange"],
+        [4, 2, 3, "TooFewReplicas"],
+        [10, 7, 8, "ScaleDownLimit"],
+        [20, 21, 20, "TooManyReplicas"],
+        [3, 2, 3, "TooFewReplicas"],
         [16, 30, 20, "TooManyReplicas"],
         [10, 1, 8, "ScaleDownLimit"],
         [5, 1, 3, "TooFewReplicas"],
@@ -147,6 +187,49 @@ export function limitTests(lab: Builder): void {
           {
             en: `From ${current} to ${desired} replicas, with min 3, max 20, and at most 4 pods up or 2 down`,
             zh: `从 ${current} 个副本调到 ${desired} 个，下限 3，上限 20，最多加 4 个或减 2 个`,
+          },
+        ).toEqual({ replicas, reason });
+    },
+  );
+
+  lab.test(
+    "limits.other-direction",
+    {
+      en: "Changes in the other direction also move the start of the period",
+      zh: "反方向的变化同样影响周期起点的副本数",
+    },
+    (t) => {
+      expectLimit(t, "up", select("Max", pods(4)), 18, -4);
+      expectLimit(t, "down", select("Max", pods(2)), 4, 4);
+      expectLimit(t, "up", select("Max", percent(50)), 24, -6);
+      expectLimit(t, "down", select("Max", percent(50)), 4, 2);
+    },
+  );
+
+  lab.test(
+    "limits.with-history",
+    {
+      en: "limitWithBehavior counts past changes in both directions",
+      zh: "limitWithBehavior 在两个方向上都要算上过去的变化",
+    },
+    (t) => {
+      const rules = { up: select("Max", pods(4)), down: select("Max", pods(2)) };
+      for (const [change, desired, replicas, reason] of [
+        [3, 15, 11, "ScaleUpLimit"],
+        [4, 15, 10, "ScaleUpLimit"],
+        [-1, 5, 9, "ScaleDownLimit"],
+        [-2, 5, 10, "ScaleDownLimit"],
+      ] as const)
+        t.expect(
+          t.student.limits.limitWithBehavior(
+            { current: 10, desired, min: 3, max: 20 },
+            rules,
+            [{ change, time: now - 30_000 }],
+            now,
+          ),
+          {
+            en: `From 10 to ${desired} replicas, with at most 4 pods up or 2 down a minute (change 30 s ago: ${change})`,
+            zh: `从 10 个副本调到 ${desired} 个，每分钟最多加 4 个或减 2 个（30 s 前的变化：${change}）`,
           },
         ).toEqual({ replicas, reason });
     },

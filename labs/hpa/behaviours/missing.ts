@@ -12,6 +12,9 @@ export interface Fleet {
 const names = (prefix: string, length: number) =>
   Array.from({ length }, (_, i) => `${prefix}-${i}`);
 
+const ratioOf = (values: ReadonlyMap<string, number>) =>
+  [...values.values()].reduce((sum, value) => sum + value, 0) / values.size / 50;
+
 export function replicasOf(
   modules: Modules,
   { usage, unready = 0, missing = 0, current }: Fleet,
@@ -21,12 +24,10 @@ export function replicasOf(
     unready: names("unready", unready),
     missing: names("missing", missing),
   };
-  const ratio = (values: ReadonlyMap<string, number>) =>
-    [...values.values()].reduce((sum, value) => sum + value, 0) / values.size / 50;
   return modules.replica_calculator.replicasForPods(
     current,
     groups,
-    { ratio, busy: () => 100 },
+    { ratio: ratioOf, busy: () => 100 },
     tenPercent(),
   );
 }
@@ -48,6 +49,8 @@ export function missingTests(lab: Builder): void {
       expectReplicas(t, { current: 2, usage: [80, 90] }, 4);
       expectReplicas(t, { current: 2, usage: [52, 54] }, 2);
       expectReplicas(t, { current: 2, usage: [40, 40, 40] }, 3);
+      expectReplicas(t, { current: 6, usage: [100, 100] }, 4);
+      expectReplicas(t, { current: 2, usage: [40, 40, 40], unready: 1 }, 3);
     },
   );
 
@@ -61,6 +64,9 @@ export function missingTests(lab: Builder): void {
       expectReplicas(t, { current: 3, usage: [110, 110], missing: 1 }, 5);
       expectReplicas(t, { current: 3, usage: [80, 80], missing: 1 }, 3);
       expectReplicas(t, { current: 3, usage: [80, 80], unready: 1 }, 3);
+      expectReplicas(t, { current: 4, usage: [150, 150], missing: 1, unready: 1 }, 6);
+      expectReplicas(t, { current: 3, usage: [100, 110], missing: 1, unready: 1 }, 3);
+      expectReplicas(t, { current: 3, usage: [120, 120], missing: 2, unready: 2 }, 3);
     },
   );
 
@@ -73,6 +79,9 @@ export function missingTests(lab: Builder): void {
     (t) => {
       expectReplicas(t, { current: 4, usage: [10, 10, 10], missing: 1 }, 3);
       expectReplicas(t, { current: 5, usage: [20, 20, 20], unready: 2 }, 2);
+      expectReplicas(t, { current: 9, usage: [5, 5, 5, 5], missing: 2, unready: 3 }, 5);
+      expectReplicas(t, { current: 9, usage: [20, 20], missing: 1, unready: 3 }, 9);
+      expectReplicas(t, { current: 3, usage: [0, 0], missing: 1 }, 2);
     },
   );
 
@@ -83,6 +92,8 @@ export function missingTests(lab: Builder): void {
       expectReplicas(t, { current: 4, usage: [40], missing: 3 }, 4);
       expectReplicas(t, { current: 4, usage: [70], unready: 3 }, 4);
       expectReplicas(t, { current: 4, usage: [50], missing: 3 }, 4);
+      expectReplicas(t, { current: 8, usage: [40], missing: 1 }, 8);
+      expectReplicas(t, { current: 2, usage: [50], missing: 1, unready: 2 }, 2);
     },
   );
 
@@ -95,6 +106,59 @@ export function missingTests(lab: Builder): void {
     (t) => {
       expectReplicas(t, { current: 2, usage: [10, 10], missing: 1 }, 2);
       expectReplicas(t, { current: 6, usage: [90, 90], unready: 1 }, 6);
+    },
+  );
+
+  lab.test(
+    "missing.busy",
+    {
+      en: "Each missing pod is filled in with its own busy value",
+      zh: "每个缺失的 Pod 用它自己的满载值补齐",
+    },
+    (t) => {
+      const busy: Record<string, number> = { small: 10, large: 190 };
+      const groups = {
+        ready: new Map([
+          ["a", 0],
+          ["b", 0],
+          ["c", 0],
+          ["d", 0],
+          ["e", 0],
+          ["f", 0],
+        ]),
+        unready: [],
+        missing: ["small", "large"],
+      };
+      const target = { ratio: ratioOf, busy: (pod: string) => busy[pod] ?? 0 };
+      t.expect(t.student.replica_calculator.replicasForPods(8, groups, target, tenPercent()), {
+        en: "8 replicas with a target of 50: six ready pods at 0, and two missing pods for which target.busy returns 10 and 190",
+        zh: "8 个副本，目标值 50：六个就绪 Pod 的值为 0，另有两个缺失，target.busy 对它们分别返回 10 和 190",
+      }).toBe(4);
+    },
+  );
+
+  lab.test(
+    "missing.tolerance",
+    {
+      en: "The tolerance applies to the ratio after the gaps are filled",
+      zh: "容差针对的是补全数据之后的比值",
+    },
+    (t) => {
+      const replicas = (usage: number, up: number) =>
+        t.student.replica_calculator.replicasForPods(
+          2,
+          { ready: new Map([["a", usage]]), unready: [], missing: ["b"] },
+          { ratio: ratioOf, busy: () => 100 },
+          { up, down: 0.1 },
+        );
+      for (const [usage, up, expected] of [
+        [125, 0.5, 2],
+        [105, 0, 3],
+      ] as const)
+        t.expect(replicas(usage, up), {
+          en: `2 replicas with a 50% target and a scale-up tolerance of ${up}: one ready pod at ${usage}%, and one missing`,
+          zh: `2 个副本，目标 50%，扩容容差 ${up}：一个就绪 Pod 的利用率为 ${usage}%，另一个缺失`,
+        }).toBe(expected);
     },
   );
 }

@@ -82,4 +82,19 @@ export function stabilizeTests(lab: Builder): void {
       expectSeries(t, 2, 3, [4, 9, 3, 3, 3], [4, 4, 4, 4, 3]);
     },
   );
+
+  lab.test(
+    "stabilize.whole-window",
+    {
+      en: "Every recommendation in a window counts, including 0",
+      zh: "窗口内的每个推荐值都算数，包括 0",
+    },
+    (t) => {
+      expectSeries(t, 0, 5, [2, 9, 10, 3, 2], [2, 9, 10, 10, 10]);
+      expectSeries(t, 5, 0, [12, 10, 2, 9, 12], [12, 10, 2, 2, 2]);
+      expectSeries(t, 3, 0, [0, 4, 10, 9, 12], [0, 0, 0, 4, 9]);
+      expectSeries(t, 0, 2, [3, 0, 0, 0], [3, 3, 0, 0]);
+      expectSeries(t, 3, 1, [6, 6, 2, 8, 8, 8], [6, 6, 2, 2, 2, 8]);
+    },
+  );
 }
