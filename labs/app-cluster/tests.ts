@@ -1,7 +1,9 @@
 import { suite } from "@/lib/grader/harness/api";
-import { applyTests, installTests } from "./behaviours/install";
-import { planTests, templateTests, workloadTests } from "./behaviours/manifests";
+import { applyTests } from "./behaviours/apply";
+import { installTests } from "./behaviours/install";
+import { templateTests, workloadTests } from "./behaviours/manifests";
 import { orderTests } from "./behaviours/order";
+import { planTests } from "./behaviours/plan";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {

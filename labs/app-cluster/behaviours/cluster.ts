@@ -1,3 +1,5 @@
+import { newServiceUnavailable } from "@reconcile/api";
+import type { Calls } from "@/lib/grader/harness/api";
 import type { Simulation } from "@/lib/sim";
 import type { ApiClient } from "../../world/apiserver/client";
 import { RemoteApi, World } from "../../world/world";
@@ -27,13 +29,16 @@ export class TestCluster {
   readonly history: string[] = [];
   /** How long a process takes to become ready; 1,500 ms unless set. */
   readonly startupMs = new Map<string, number>();
+  /** The processes whose Jobs fail instead of completing. */
+  readonly failingJobs = new Set<string>();
   readonly #t: Context;
   readonly #sim: Simulation;
   readonly #cluster: Cluster;
   readonly #started = new Set<string>();
   #draw = () => {};
 
-  constructor(t: Context) {
+  /** @param calls lets the installer's requests fail with a 503 */
+  constructor(t: Context, calls?: Calls) {
     this.#t = t;
     this.#sim = t.sim({ network: { delay: 1 } });
     this.world = new World(this.#sim);
@@ -42,12 +47,23 @@ export class TestCluster {
       return {
         clock: cap.clock,
         random: cap.random,
-        client: (kind: Manifest["kind"]) => clientOf(api.client, kind),
+        client: (kind: Manifest["kind"]) => {
+          const client = clientOf(api.client, kind);
+          return calls?.wrap(kind, client, () => newServiceUnavailable("etcd is down")) ?? client;
+        },
         start() {},
         onMessage: (...delivery: Parameters<RemoteApi["onMessage"]>) =>
           void api.onMessage(...delivery),
       };
     }).component as Cluster;
+  }
+
+  get now(): number {
+    return this.#sim.now;
+  }
+
+  after(ms: number, act: () => Promise<unknown>): void {
+    this.#sim.clock.setTimer(ms, async () => void (await act()));
   }
 
   /** The verbs of the write requests since the last call. */
@@ -101,12 +117,13 @@ export class TestCluster {
         const name = live.spec?.template.spec?.containers[0]?.name ?? "";
         this.#record(`start ${name}`);
         this.#sim.clock.setTimer(this.startupMs.get(name) ?? 1500, async () => {
+          const fails = this.failingJobs.has(name);
           const metadata = { ...live.metadata, resourceVersion: "" };
           await clientOf(this.world.client, kind).updateStatus({
-            ...withReadyStatus(live),
+            ...withFinalStatus(live, fails),
             metadata,
           });
-          this.#record(`ready ${name}`);
+          this.#record(`${fails ? "failed" : "ready"} ${name}`);
         });
       }
     }
@@ -134,9 +151,12 @@ export class TestCluster {
   }
 }
 
-function withReadyStatus(live: Workload): Workload {
+function withFinalStatus(live: Workload, fails: boolean): Workload {
   if (live.kind === "Job")
-    return { ...live, status: { conditions: [{ type: "Complete", status: "True" }] } };
+    return {
+      ...live,
+      status: { conditions: [{ type: fails ? "Failed" : "Complete", status: "True" }] },
+    };
   const replicas = live.spec?.replicas ?? 1;
   return {
     ...live,

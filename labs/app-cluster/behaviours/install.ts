@@ -1,105 +1,9 @@
-import {
-  newServiceUnavailable,
-  type ConfigMap,
-  type DeploymentStatus,
-  type JobStatus,
-} from "@reconcile/api";
+import type { DeploymentStatus, JobStatus } from "@reconcile/api";
 import { processOf } from "../samples";
-import type { Manifest } from "../starter/app";
-import { clientOf, TestCluster } from "./cluster";
+import { config } from "./apply";
+import { TestCluster } from "./cluster";
 import { outcome, workloadOf } from "./scene";
 import type { Builder } from "./student";
-
-const config = (data: Record<string, string>): Manifest => ({
-  apiVersion: "v1",
-  kind: "ConfigMap",
-  metadata: { name: "api" },
-  data,
-});
-const stored = ({ world }: TestCluster) => world.objects<ConfigMap>("configmaps")[0];
-
-export function applyTests(lab: Builder): void {
-  lab.test(
-    "apply.create",
-    {
-      en: "A missing object is created, and a changed one is updated",
-      zh: "对象不存在就创建，有变化就更新",
-    },
-    async (t) => {
-      const cluster = new TestCluster(t);
-      await cluster.apply(config({ a: "1", b: "1" }));
-      t.expect(stored(cluster)?.data, {
-        en: "The stored data after the first apply",
-        zh: "第一次 apply 后保存的数据",
-      }).toEqual({ a: "1", b: "1" });
-      await cluster.apply(config({ a: "2" }));
-      t.expect(stored(cluster)?.data, {
-        en: "The stored data after changing a and removing b",
-        zh: "修改 a、删除 b 之后保存的数据",
-      }).toEqual({ a: "2" });
-    },
-  );
-  lab.test(
-    "apply.repeat",
-    { en: "Applying the same manifest again writes nothing", zh: "重复应用同一份清单不产生写入" },
-    async (t) => {
-      const manifest = workloadOf(t, "Deployment", "api");
-      const cluster = new TestCluster(t);
-      await cluster.apply(manifest);
-      await cluster.apply(manifest);
-      t.expect(cluster.takeWrites(), {
-        en: "The writes from applying one Deployment twice",
-        zh: "同一个 Deployment 应用两次所产生的写请求",
-      }).toEqual(["create"]);
-    },
-  );
-  lab.test(
-    "apply.metadata",
-    {
-      en: "An update keeps other people's labels and annotations",
-      zh: "更新时保留别人添加的标签和注解",
-    },
-    async (t) => {
-      const cluster = new TestCluster(t);
-      await clientOf(cluster.world.client, "ConfigMap").create({
-        ...config({}),
-        metadata: { name: "api", labels: { team: "chat" }, annotations: { backup: "daily" } },
-      });
-      await cluster.apply(config({ a: "2" }));
-      const { labels, annotations } = stored(cluster)?.metadata ?? {};
-      t.expect([labels?.team, annotations?.backup], {
-        en: "The team label and the backup annotation after an update",
-        zh: "更新后的 team 标签和 backup 注解",
-      }).toEqual(["chat", "daily"]);
-    },
-  );
-  lab.test(
-    "apply.conflict",
-    { en: "A conflict is retried with a fresh copy", zh: "发生冲突时重新读取再试" },
-    async (t) => {
-      const cluster = new TestCluster(t);
-      await cluster.apply(config({ a: "1" }));
-      cluster.world.faults.next({ verb: "update" }, "outrun");
-      await cluster.apply(config({ a: "2" }));
-      t.expect(stored(cluster)?.data, {
-        en: "The stored data after a conflict",
-        zh: "发生冲突后保存的数据",
-      }).toEqual({ a: "2" });
-    },
-  );
-  lab.test(
-    "apply.errors",
-    { en: "A failed read doesn't mean that the object is missing", zh: "读取失败不等于对象不存在" },
-    async (t) => {
-      const cluster = new TestCluster(t);
-      cluster.world.faults.next({ verb: "get" }, newServiceUnavailable("etcd is down"));
-      t.expect(await cluster.apply(config({})).then(() => "", String), {
-        en: "The error that apply throws when get returns 503",
-        zh: "get 返回 503 时 apply 抛出的错误",
-      }).toContain("etcd is down");
-    },
-  );
-}
 
 export function installTests(lab: Builder): void {
   lab.test(
@@ -135,6 +39,22 @@ export function installTests(lab: Builder): void {
         en: "isReady for a ConfigMap",
         zh: "ConfigMap 的 isReady",
       }).toBe(true);
+      check(2, { observedGeneration: 2 }, false);
+      check(2, { observedGeneration: 2, replicas: 2, readyReplicas: 2 }, false);
+      check(0, { observedGeneration: 2, replicas: 1 }, false);
+      check(2, { ...done, readyReplicas: 3 }, false);
+      t.expect(
+        t.student.install.isReady({
+          apiVersion: "v1",
+          kind: "Service",
+          metadata: { generation: 1 },
+          spec: { type: "LoadBalancer" },
+        }),
+        {
+          en: "isReady for a Service",
+          zh: "Service 的 isReady",
+        },
+      ).toBe(true);
     },
   );
   lab.test(
@@ -144,10 +64,36 @@ export function installTests(lab: Builder): void {
       zh: "根据 condition 判断 Job 是完成还是失败",
     },
     (t) => {
-      const cases: [JobStatus, boolean | string][] = [
+      const cases: [JobStatus | undefined, boolean | string][] = [
         [{ failed: 1, active: 1 }, false],
         [{ conditions: [{ type: "Complete", status: "False" }] }, false],
         [{ conditions: [{ type: "Complete", status: "True" }] }, true],
+        [undefined, false],
+        [{ succeeded: 1 }, false],
+        [{ conditions: [{ type: "Failed", status: "False" }] }, false],
+        [{ conditions: [{ type: "Complete", status: "Unknown" }] }, false],
+        [{ conditions: [{ type: "Suspended", status: "True" }] }, false],
+        [{ conditions: [{ type: "FailureTarget", status: "True" }] }, false],
+        [
+          {
+            conditions: [
+              { type: "SuccessCriteriaMet", status: "True" },
+              { type: "Complete", status: "True" },
+              { type: "Failed", status: "False" },
+            ],
+          },
+          true,
+        ],
+        [
+          {
+            conditions: [
+              { type: "FailureTarget", status: "True" },
+              { type: "Failed", status: "True" },
+              { type: "Complete", status: "False" },
+            ],
+          },
+          "job-failed: migrate",
+        ],
         [{ conditions: [{ type: "Failed", status: "True" }] }, "job-failed: migrate"],
       ];
       for (const [status, expected] of cases)
@@ -226,5 +172,136 @@ export function installTests(lab: Builder): void {
         zh: "只剩 api 未安装时，第二次执行的写请求",
       }).toEqual(["create"]);
     },
+  );
+
+  lab.test(
+    "install.new-workload",
+    {
+      en: "Deployments and StatefulSets are ready by the same rule",
+      zh: "Deployment 和 StatefulSet 的就绪规则相同",
+    },
+    (t) => {
+      const done = { observedGeneration: 10, replicas: 1, updatedReplicas: 1, readyReplicas: 1 };
+      const cases = [
+        [1, 1, undefined, false],
+        [0, 1, undefined, false],
+        [0, 1, { replicas: 0 }, false],
+        [1, 10, done, true],
+        [1, 10, { ...done, observedGeneration: 9 }, false],
+        [1, 10, { ...done, updatedReplicas: 0 }, false],
+        [1, 10, { ...done, readyReplicas: 0, availableReplicas: 1 }, false],
+      ] as const;
+      for (const [kind, name] of [
+        ["Deployment", "api"],
+        ["StatefulSet", "cron"],
+      ] as const)
+        for (const [replicas, generation, status, expected] of cases)
+          t.expect(
+            t.student.install.isReady({
+              ...workloadOf(t, kind, name, { replicas }),
+              metadata: { generation },
+              status,
+            }),
+            {
+              en: `isReady for a ${kind} with generation ${generation}, ${replicas} desired replicas and the status ${JSON.stringify(status)}`,
+              zh: `${kind} 的 generation 为 ${generation}、期望 ${replicas} 个副本、状态为 ${JSON.stringify(status)} 时的 isReady`,
+            },
+          ).toBe(expected);
+    },
+  );
+
+  lab.test(
+    "install.timeout",
+    {
+      en: "A timeout names every object that isn't ready, and stops the install",
+      zh: "超时时列出所有未就绪的对象，并停止安装",
+    },
+    async (t) => {
+      const cluster = new TestCluster(t);
+      cluster.startupMs.set("api", 4300).set("cache", 2500).set("db", 60_000);
+      const processes = [
+        processOf("api", { port: 80, config: {} }),
+        processOf("cache"),
+        processOf("db", { exclusive: true }),
+        processOf("web", { dependsOn: ["cache"] }),
+      ];
+      t.expect(await cluster.install(processes), {
+        en: "The outcome with a timeout of 3 s, when api needs 4.3 s, cache 2.5 s and db a minute. api and db also have a Service of the same name, which is ready at once",
+        zh: "限时 3 秒，api 需要 4.3 秒，cache 需要 2.5 秒，db 需要一分钟时的结果。api 和 db 还各有一个同名的 Service，它们立即就绪",
+      }).toBe("timeout: api, db");
+      t.expect(
+        cluster.history.filter((line) => line.endsWith("web")),
+        {
+          en: "What happened to web, which is in the next wave",
+          zh: "下一批中的 web 发生了什么",
+        },
+      ).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "install.polls",
+    {
+      en: "The installer polls once a second, and moves on when a poll succeeds",
+      zh: "安装器每秒轮询一次，就绪后立即继续",
+    },
+    async (t) => {
+      const cluster = new TestCluster(t);
+      cluster.startupMs.set("api", 1100);
+      await cluster.install([processOf("api")]);
+      t.expect(Math.floor(cluster.now / 100) / 10, {
+        en: "After how many seconds install returns, when api is ready after 1.1 s",
+        zh: "api 在 1.1 秒后就绪，install 在几秒后返回",
+      }).toBe(2);
+    },
+  );
+
+  lab.test(
+    "install.job-fails",
+    { en: "A failed Job stops the install", zh: "Job 失败时停止安装" },
+    async (t) => {
+      const cluster = new TestCluster(t);
+      cluster.failingJobs.add("migrate");
+      cluster.startupMs.set("migrate", 500).set("db", 60_000);
+      const migrate = processOf("migrate", { once: true });
+      const processes = [processOf("db"), migrate, processOf("api", { dependsOn: ["migrate"] })];
+      t.expect(await cluster.install(processes), {
+        en: "The outcome when the Job migrate fails after 0.5 s, while db in the same wave isn't ready yet",
+        zh: "Job migrate 在 0.5 秒后失败，而同一批的 db 还没有就绪，此时的结果",
+      }).toBe(
+        `job-failed: ${t.student.workload.workload({ name: "chat", processes }, migrate).metadata?.name}`,
+      );
+    },
+  );
+
+  lab.test(
+    "install.any-failure",
+    {
+      en: "A failed request never lets the next wave start early",
+      zh: "请求失败时，下一批不能提前启动",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const cluster = new TestCluster(t, calls);
+          const objects = [
+            processOf("db", { config: {} }),
+            processOf("api", { dependsOn: ["db"] }),
+          ];
+          cluster.startupMs.set("db", 500).set("api", 500);
+          const result = await cluster.install(objects).catch(String);
+          const all = ["start db", "ready db", "start api", "ready api"];
+          if (result !== "installed")
+            t.expect(result, {
+              en: "The error that install throws. Let the request's own error through",
+              zh: "install 抛出的错误。请把请求本身的错误抛出来",
+            }).toContain("etcd is down");
+          t.expect(cluster.history, {
+            en: `What happened before install ended with "${result}"`,
+            zh: `install 以“${result}”结束之前发生的事`,
+          }).toEqual(result === "installed" ? all : all.slice(0, cluster.history.length));
+        },
+        { perName: 2 },
+      ),
   );
 }

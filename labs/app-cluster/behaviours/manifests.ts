@@ -1,6 +1,8 @@
-import { isWorkload } from "../observe";
-import { labels, outcome, planOf, templateOf, workloadOf } from "./scene";
-import type { Builder, Context } from "./student";
+import type { StatefulSetSpec } from "@reconcile/api";
+import { processOf } from "../samples";
+import type { Process } from "../starter/app";
+import { labels, outcome, templateOf, workloadOf } from "./scene";
+import type { Builder } from "./student";
 
 export function templateTests(lab: Builder): void {
   lab.test(
@@ -27,6 +29,22 @@ export function templateTests(lab: Builder): void {
           zh: "api 和一次性任务 migrate 的重启策略",
         },
       ).toEqual(["Always", "Never"]);
+      for (const name of ["mongo", "cron", "migrate"]) {
+        const other = templateOf(t, name).spec;
+        t.expect(
+          {
+            enableServiceLinks: other?.enableServiceLinks,
+            restartPolicy: other?.restartPolicy ?? "Always",
+          },
+          {
+            en: `The pod settings of ${name}`,
+            zh: `${name} 的 Pod 设置`,
+          },
+        ).toEqual({
+          enableServiceLinks: false,
+          restartPolicy: name === "migrate" ? "Never" : "Always",
+        });
+      }
     },
   );
   lab.test(
@@ -46,6 +64,14 @@ export function templateTests(lab: Builder): void {
         en: "The probe of cron, which has no port",
         zh: "没有端口的 cron 的探针",
       }).toBe(undefined);
+      t.expect(templateOf(t, "cron").container?.ports ?? [], {
+        en: "The ports of cron, which has none",
+        zh: "没有端口的 cron 的 ports",
+      }).toEqual([]);
+      t.expect(templateOf(t, "mongo").container?.readinessProbe?.tcpSocket?.port, {
+        en: "The port of the readiness probe of mongo, which is not public",
+        zh: "不对外的 mongo 的就绪探针端口",
+      }).toBe(27017);
     },
   );
   lab.test(
@@ -83,6 +109,24 @@ export function templateTests(lab: Builder): void {
         en: "The volumes and mounts of cron, which needs none",
         zh: "cron 不需要卷，它的卷和挂载点",
       }).toEqual([]);
+      const mongo = templateOf(t, "mongo");
+      t.expect(
+        {
+          volumes: mongo.spec?.volumes ?? [],
+          mounts: mongo.container?.volumeMounts?.map(({ name }) => name),
+        },
+        {
+          en: "The volumes and mounts of mongo, with data but no config",
+          zh: "只有数据、没有配置的 mongo 的卷和挂载点",
+        },
+      ).toEqual({ volumes: [], mounts: ["data"] });
+      t.expect(
+        templateOf(t, "api").container?.volumeMounts?.map(({ name }) => name),
+        {
+          en: "The mounts of api, with config but no data",
+          zh: "只有配置、没有数据的 api 的挂载点",
+        },
+      ).toEqual(["config"]);
     },
   );
   lab.test(
@@ -94,6 +138,39 @@ export function templateTests(lab: Builder): void {
         en: "The checksum/config annotation",
         zh: "checksum/config 注解",
       }).toBe(t.student.app.checksum(config));
+      const files = { "b.yaml": "1", "a.yaml": "2" };
+      t.expect(
+        templateOf(t, "migrate", { config: files }).metadata?.annotations?.["checksum/config"],
+        {
+          en: "The checksum/config annotation of a one-time task with two config files",
+          zh: "有两个配置文件的一次性任务的 checksum/config 注解",
+        },
+      ).toBe(t.student.app.checksum(files));
+    },
+  );
+
+  lab.test(
+    "template.several-addresses",
+    {
+      en: "Each dependency with a port gets its own variable",
+      zh: "每个有端口的依赖都有自己的环境变量",
+    },
+    (t) => {
+      const dependsOn = ["seed", "rpc-msg-gateway", "db"];
+      const web = processOf("web", { port: 80, dependsOn });
+      const processes = [
+        processOf("db-2", { port: 2 }),
+        processOf("rpc-msg", { port: 3 }),
+        processOf("db", { port: 5432, public: true }),
+        processOf("rpc-msg-gateway", { port: 10140 }),
+        processOf("seed"),
+        web,
+      ];
+      const { spec } = t.student.template.podTemplate({ name: "chat", processes }, web);
+      t.expect(spec?.containers[0]?.env?.map(({ name, value }) => `${name}=${value}`).sort(), {
+        en: "The env of web, which depends on seed (no port), rpc-msg-gateway and db. The application also has db-2 and rpc-msg",
+        zh: "web 依赖 seed（没有端口）、rpc-msg-gateway 和 db，应用里另有 db-2 和 rpc-msg。web 的 env",
+      }).toEqual(["DB_ADDRESS=db:5432", "RPC_MSG_GATEWAY_ADDRESS=rpc-msg-gateway:10140"]);
     },
   );
 }
@@ -190,85 +267,81 @@ export function workloadTests(lab: Builder): void {
       }).toBe(undefined);
     },
   );
-}
 
-const servicesOf = (t: Context) =>
-  planOf(t)
-    .flat()
-    .filter((one) => one.kind === "Service");
+  lab.test(
+    "workload.rules",
+    {
+      en: "The first rule that applies picks the workload",
+      zh: "第一条适用的规则决定工作负载的类型",
+    },
+    (t) => {
+      const cases: [
+        kind: "Deployment" | "StatefulSet",
+        name: string,
+        changes: Partial<Process>,
+        claims: number,
+      ][] = [
+        ["Deployment", "api", { replicas: undefined }, 0],
+        ["Deployment", "api", { coordinated: true, replicas: 3 }, 0],
+        ["Deployment", "cron", { coordinated: true }, 0],
+        ["StatefulSet", "cron", { replicas: 0 }, 0],
+        ["StatefulSet", "cron", { replicas: 1 }, 0],
+        ["StatefulSet", "mongo", {}, 1],
+        ["StatefulSet", "mongo", { replicas: 0 }, 1],
+        ["StatefulSet", "mongo", { exclusive: true }, 1],
+        ["StatefulSet", "mongo", { exclusive: true, coordinated: true, replicas: 2 }, 1],
+      ];
+      for (const [kind, name, changes, claims] of cases) {
+        const { metadata, spec } = workloadOf(t, kind, name, changes);
+        const stateful = spec as StatefulSetSpec | undefined;
+        t.expect(
+          {
+            name: metadata?.name,
+            replicas: spec?.replicas ?? 1,
+            selector: spec?.selector,
+            claims: stateful?.volumeClaimTemplates?.length ?? 0,
+            serviceName: stateful?.serviceName,
+          },
+          {
+            en: `The ${kind} for ${name} with ${JSON.stringify(changes)}`,
+            zh: `${name} 加上 ${JSON.stringify(changes)} 之后生成的 ${kind}`,
+          },
+        ).toEqual({
+          name,
+          replicas: changes.replicas ?? 1,
+          selector: { matchLabels: labels(name) },
+          claims,
+          serviceName: kind === "StatefulSet" ? name : undefined,
+        });
+      }
+      workloadOf(t, "Job", "migrate", { exclusive: true });
+    },
+  );
 
-export function planTests(lab: Builder): void {
   lab.test(
-    "plan.waves",
-    { en: "Workloads follow the start order", zh: "工作负载按启动顺序分批" },
-    (t) => {
-      t.expect(
-        planOf(t).map((wave) =>
-          wave
-            .filter(isWorkload)
-            .map(({ spec }) => spec?.template.spec?.containers[0]?.name)
-            .sort(),
-        ),
-        { en: "The processes in each wave", zh: "每一批中的进程" },
-      ).toEqual([["mongo"], ["migrate"], ["rpc-msg"], ["api", "cron"]]);
-    },
-  );
-  lab.test(
-    "plan.config",
+    "workload.template",
     {
-      en: "A ConfigMap comes before the workload that mounts it",
-      zh: "ConfigMap 排在使用它的工作负载之前",
+      en: "Every workload contains the whole pod template",
+      zh: "每种工作负载都包含完整的 Pod 模板",
     },
     (t) => {
-      const objects = (planOf(t).at(-1) ?? []).filter(
-        ({ kind, metadata }) => metadata?.name === "api" && kind !== "Service",
-      );
-      t.expect(
-        objects.map(({ kind }) => kind),
-        {
-          en: "api's objects in the last wave, apart from Services",
-          zh: "最后一批中 api 的对象（Service 除外）",
-        },
-      ).toEqual(["ConfigMap", "Deployment"]);
-      t.expect(objects.find((one) => one.kind === "ConfigMap")?.data, {
-        en: "The ConfigMap's data",
-        zh: "ConfigMap 的 data",
-      }).toEqual({ "api.yaml": "log: info" });
-    },
-  );
-  lab.test(
-    "plan.services",
-    {
-      en: "Only public processes are exposed, and StatefulSets get headless Services",
-      zh: "只暴露对外的进程，StatefulSet 使用无头 Service",
-    },
-    (t) => {
-      t.expect(
-        servicesOf(t)
-          .map(
-            ({ metadata, spec }) =>
-              `${metadata?.name}: ${spec?.clusterIP === "None" ? "headless" : (spec?.type ?? "ClusterIP")} [${spec?.ports?.map(({ port }) => port).join() ?? ""}]`,
-          )
-          .sort(),
-        { en: "The Services and their ports", zh: "各 Service 及其端口" },
-      ).toEqual([
-        "api-public: LoadBalancer [10002]",
-        "api: ClusterIP [10002]",
-        "cron: headless []",
-        "mongo: headless [27017]",
-        "rpc-msg: ClusterIP [10280]",
-      ]);
-    },
-  );
-  lab.test(
-    "plan.selectors",
-    { en: "A Service selects only its own process", zh: "Service 只选中自己的进程" },
-    (t) => {
-      for (const { metadata: { name = "" } = {}, spec } of servicesOf(t))
-        t.expect(spec?.selector, {
-          en: `The selector of the Service ${name}`,
-          zh: `Service ${name} 的 selector`,
-        }).toEqual(labels(name.replace("-public", "")));
+      const changes = { config: { "a.yaml": "" } };
+      for (const [kind, name] of [
+        ["Deployment", "api"],
+        ["StatefulSet", "mongo"],
+        ["StatefulSet", "cron"],
+        ["Job", "migrate"],
+      ] as const) {
+        const { metadata, spec } = templateOf(t, name, changes);
+        const template = workloadOf(t, kind, name, changes).spec?.template;
+        t.expect(
+          { metadata: template?.metadata, spec: template?.spec },
+          {
+            en: `The template in the ${kind} for ${name}, compared with what podTemplate returns`,
+            zh: `${name} 的 ${kind} 中的模板，应与 podTemplate 的返回值一致`,
+          },
+        ).toEqual({ metadata, spec });
+      }
     },
   );
 }

@@ -1,4 +1,5 @@
-import { expectOrder } from "./scene";
+import { processOf } from "../samples";
+import { expectOrder, outcome } from "./scene";
 import type { Builder } from "./student";
 
 export function orderTests(lab: Builder): void {
@@ -19,6 +20,17 @@ export function orderTests(lab: Builder): void {
         [["api", "mongo", "migrate"], ["migrate", "mongo"], ["mongo"]],
         [["mongo"], ["migrate"], ["api"]],
       );
+      expectOrder(
+        t,
+        [["db"], ["cache", "db"], ["api", "db"], ["web", "cache", "api", "db"]],
+        [["db"], ["api", "cache"], ["web"]],
+      );
+      expectOrder(t, [["db"], ["api", "db", "db"]], [["db"], ["api"]]);
+      expectOrder(
+        t,
+        [["db-2", "api"], ["api", "db"], ["db"], ["d", "db-2"]],
+        [["db"], ["api"], ["db-2"], ["d"]],
+      );
     },
   );
   lab.test(
@@ -27,6 +39,9 @@ export function orderTests(lab: Builder): void {
     (t) => {
       expectOrder(t, [["api", "mnogo"], ["mongo"]], "unknown-dependency: mnogo");
       expectOrder(t, [["api"], ["api"]], "duplicate: api");
+      expectOrder(t, [["mongo"], ["api", "mongo", "mongo-2"]], "unknown-dependency: mongo-2");
+      expectOrder(t, [["mongo-2"], ["api", "mongo"]], "unknown-dependency: mongo");
+      expectOrder(t, [["web"], ["api"], ["mongo"], ["api", "mongo"]], "duplicate: api");
     },
   );
   lab.test(
@@ -42,6 +57,28 @@ export function orderTests(lab: Builder): void {
         "cycle: group, user",
       );
       expectOrder(t, [["api", "api"]], "cycle: api");
+      expectOrder(
+        t,
+        [
+          ["web", "api"],
+          ["api", "a"],
+          ["a", "b"],
+          ["b", "c"],
+          ["c", "a"],
+        ],
+        "cycle: a, b, c",
+      );
+      const two = [
+        ["a", "b"],
+        ["b", "a", "c"],
+        ["c", "d"],
+        ["d", "c"],
+      ];
+      const processes = two.map(([name = "", ...dependsOn]) => processOf(name, { dependsOn }));
+      t.expect<unknown>(["cycle: a, b", "cycle: c, d"], {
+        en: "a and b depend on each other, c and d depend on each other, and b depends on c. The AppError must name exactly one of the two cycles",
+        zh: "a 和 b 互相依赖，c 和 d 互相依赖，b 还依赖 c。AppError 应当只列出其中一个环",
+      }).toContain(outcome(t, () => t.student.order.startOrder(processes)));
     },
   );
 }

@@ -1,0 +1,139 @@
+import { isWorkload } from "../observe";
+import { processOf } from "../samples";
+import type { Manifest, Process } from "../starter/app";
+import { labels, planOf } from "./scene";
+import type { Builder, Context } from "./student";
+
+const servicesOf = (t: Context) =>
+  planOf(t)
+    .flat()
+    .filter((one) => one.kind === "Service");
+
+/** Such as `v1 Service db ClusterIP headless [5432]`. A Job's name is left out, because it depends on the template. */
+function describe(manifest: Manifest): string {
+  const type = `${manifest.apiVersion} ${manifest.kind}`;
+  if (manifest.kind === "Job") return type;
+  if (manifest.kind !== "Service") return `${type} ${manifest.metadata?.name}`;
+  const { type: serviceType = "ClusterIP", clusterIP, ports = [] } = manifest.spec ?? {};
+  return `${type} ${manifest.metadata?.name} ${serviceType}${clusterIP === "None" ? " headless" : ""} [${ports.map(({ port }) => port).join()}]`;
+}
+
+export function planTests(lab: Builder): void {
+  lab.test(
+    "plan.waves",
+    { en: "Workloads follow the start order", zh: "工作负载按启动顺序分批" },
+    (t) => {
+      t.expect(
+        planOf(t).map((wave) =>
+          wave
+            .filter(isWorkload)
+            .map(({ spec }) => spec?.template.spec?.containers[0]?.name)
+            .sort(),
+        ),
+        { en: "The processes in each wave", zh: "每一批中的进程" },
+      ).toEqual([["mongo"], ["migrate"], ["rpc-msg"], ["api", "cron"]]);
+    },
+  );
+  lab.test(
+    "plan.config",
+    {
+      en: "A ConfigMap comes before the workload that mounts it",
+      zh: "ConfigMap 排在使用它的工作负载之前",
+    },
+    (t) => {
+      const objects = (planOf(t).at(-1) ?? []).filter(
+        ({ kind, metadata }) => metadata?.name === "api" && kind !== "Service",
+      );
+      t.expect(
+        objects.map(({ kind }) => kind),
+        {
+          en: "api's objects in the last wave, apart from Services",
+          zh: "最后一批中 api 的对象（Service 除外）",
+        },
+      ).toEqual(["ConfigMap", "Deployment"]);
+      t.expect(objects.find((one) => one.kind === "ConfigMap")?.data, {
+        en: "The ConfigMap's data",
+        zh: "ConfigMap 的 data",
+      }).toEqual({ "api.yaml": "log: info" });
+    },
+  );
+  lab.test(
+    "plan.services",
+    {
+      en: "Only public processes are exposed, and StatefulSets get headless Services",
+      zh: "只暴露对外的进程，StatefulSet 使用无头 Service",
+    },
+    (t) => {
+      t.expect(
+        servicesOf(t)
+          .map(
+            ({ metadata, spec }) =>
+              `${metadata?.name}: ${spec?.clusterIP === "None" ? "headless" : (spec?.type ?? "ClusterIP")} [${spec?.ports?.map(({ port }) => port).join() ?? ""}]`,
+          )
+          .sort(),
+        { en: "The Services and their ports", zh: "各 Service 及其端口" },
+      ).toEqual([
+        "api-public: LoadBalancer [10002]",
+        "api: ClusterIP [10002]",
+        "cron: headless []",
+        "mongo: headless [27017]",
+        "rpc-msg: ClusterIP [10280]",
+      ]);
+    },
+  );
+  lab.test(
+    "plan.selectors",
+    { en: "A Service selects only its own process", zh: "Service 只选中自己的进程" },
+    (t) => {
+      for (const { metadata: { name = "" } = {}, spec } of servicesOf(t))
+        t.expect(spec?.selector, {
+          en: `The selector of the Service ${name}`,
+          zh: `Service ${name} 的 selector`,
+        }).toEqual(labels(name.replace("-public", "")));
+    },
+  );
+
+  lab.test(
+    "plan.objects",
+    { en: "Each process contributes its objects, in order", zh: "每个进程按顺序生成自己的对象" },
+    (t) => {
+      const config = { "a.yaml": "" };
+      const data = { path: "/data", size: "1Gi" };
+      const [configMap, deployment, statefulSet] = [
+        "v1 ConfigMap x",
+        "apps/v1 Deployment x",
+        "apps/v1 StatefulSet x",
+      ];
+      const exposed = "v1 Service x-public LoadBalancer [80]";
+      const cases: [Partial<Process>, string[]][] = [
+        [{}, [deployment]],
+        [{ config: {} }, [configMap, deployment]],
+        [
+          { config, port: 80, public: true },
+          [configMap, "v1 Service x ClusterIP [80]", exposed, deployment],
+        ],
+        [
+          { config, data, port: 80, public: true },
+          [configMap, "v1 Service x ClusterIP headless [80]", exposed, statefulSet],
+        ],
+        [{ data, coordinated: true }, ["v1 Service x ClusterIP headless []", statefulSet]],
+        [{ exclusive: true, coordinated: true }, [deployment]],
+        [
+          { exclusive: true, coordinated: true, port: 80, public: false, replicas: 0 },
+          ["v1 Service x ClusterIP [80]", deployment],
+        ],
+        [{ config, once: true, exclusive: true }, [configMap, "batch/v1 Job"]],
+      ];
+      for (const [fields, expected] of cases)
+        t.expect(
+          planOf(t, { name: "chat", processes: [processOf("x", fields)] }).map((wave) =>
+            wave.map(describe),
+          ),
+          {
+            en: `The plan for one process x with ${JSON.stringify(fields)}`,
+            zh: `只有一个进程 x，配置为 ${JSON.stringify(fields)}，生成的部署计划`,
+          },
+        ).toEqual([expected]);
+    },
+  );
+}
