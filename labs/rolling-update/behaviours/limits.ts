@@ -27,6 +27,9 @@ export function limitsTests(lab: Builder): void {
       expectLimits(t, { maxSurge: "25%", maxUnavailable: "25%" }, 10, [3, 2]);
       expectLimits(t, { maxSurge: "25%", maxUnavailable: "25%" }, 1, [1, 0]);
       expectLimits(t, { maxUnavailable: "39%" }, 10, [0, 3]);
+      expectLimits(t, { maxSurge: "21%" }, 10, [3, 0]);
+      expectLimits(t, { maxSurge: "7%", maxUnavailable: "29%" }, 100, [7, 29]);
+      expectLimits(t, { maxSurge: "200%", maxUnavailable: 9 }, 3, [6, 9]);
     },
   );
   lab.test(
@@ -37,6 +40,9 @@ export function limitsTests(lab: Builder): void {
     },
     (t) => {
       expectLimits(t, { maxSurge: 0, maxUnavailable: "10%" }, 5, [0, 1]);
+      expectLimits(t, {}, 5, [0, 1]);
+      expectLimits(t, { maxSurge: "0%", maxUnavailable: 0 }, 5, [0, 1]);
+      expectLimits(t, { maxSurge: "25%", maxUnavailable: "25%" }, 0, [0, 1]);
     },
   );
   lab.test(
@@ -55,6 +61,23 @@ export function limitsTests(lab: Builder): void {
         en: "The limits of the Recreate strategy",
         zh: "Recreate 策略的上下限",
       }).toEqual({ surge: 0, unavailable: 0 });
+      for (const [replicas, maxSurge, maxUnavailable, surge, unavailable] of [
+        [10, "25%", "25%", 3, 2],
+        [2, 5, 1, 5, 1],
+        [5, 0, "10%", 0, 1],
+        [0, "25%", "25%", 0, 0],
+      ] as const)
+        t.expect(
+          limitsOf({ ...web(replicas, maxSurge, maxUnavailable), status: { replicas: 20 } }),
+          {
+            en: `${replicas} desired replicas with maxSurge ${maxSurge} and maxUnavailable ${maxUnavailable}, while 20 pods exist`,
+            zh: `期望 ${replicas} 个副本，maxSurge 为 ${maxSurge}，maxUnavailable 为 ${maxUnavailable}，现有 20 个 Pod`,
+          },
+        ).toEqual({ surge, unavailable });
+      t.expect(limitsOf(web(5, 1, 1, { strategy: {} })), {
+        en: "5 replicas with an empty strategy, which means a rolling update with both settings missing",
+        zh: "5 个副本，strategy 为空，即滚动更新且两个参数都没有设置",
+      }).toEqual({ surge: 0, unavailable: 1 });
     },
   );
 }

@@ -9,18 +9,23 @@ function timedOut(
   t: Context,
   reason: string,
   seconds: number,
-  progressDeadlineSeconds = 600,
+  progressDeadlineSeconds: number | null = 600,
 ): boolean {
   const condition = {
     type: "Progressing",
-    status: reason.endsWith("Exceeded") ? "False" : "True",
+    status: /Exceeded|Error/.test(reason) ? "False" : "True",
     reason,
     lastTransitionTime: timestamp(0),
     lastUpdateTime: timestamp(900_000),
   } as const;
   const deployment = {
-    ...web(5, 1, 0, { progressDeadlineSeconds }),
-    status: { conditions: [condition] },
+    ...web(5, 1, 0, { progressDeadlineSeconds: progressDeadlineSeconds ?? undefined }),
+    status: {
+      conditions: [
+        { type: "Available", status: "True", lastUpdateTime: timestamp(0) } as const,
+        condition,
+      ],
+    },
   };
   return t.student.progress.hasTimedOut(deployment, 900_000 + seconds * 1000);
 }
@@ -38,6 +43,10 @@ export function progressTests(lab: Builder): void {
         { replicas: 6 },
         { updatedReplicas: 4 },
         { availableReplicas: 4 },
+        { replicas: 4 },
+        { updatedReplicas: 6 },
+        { availableReplicas: 6 },
+        { replicas: 4, updatedReplicas: 4, readyReplicas: 4, availableReplicas: 4 },
       ].entries()) {
         const counts = { ...all, ...change };
         t.expect(t.student.progress.isComplete(web(5, 1, 1), counts), {
@@ -45,6 +54,11 @@ export function progressTests(lab: Builder): void {
           zh: `期望 5 个副本，${JSON.stringify(counts)} 是否算完成`,
         }).toBe(i === 0);
       }
+      const none = { replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0 };
+      t.expect(t.student.progress.isComplete(web(0), none), {
+        en: "Whether 0 replicas are complete without any pod",
+        zh: "期望 0 个副本、也没有任何 Pod 时是否算完成",
+      }).toBe(true);
     },
   );
   lab.test(
@@ -62,6 +76,12 @@ export function progressTests(lab: Builder): void {
         [{ readyReplicas: 5 }, true],
         [{ availableReplicas: 4 }, true],
         [{ readyReplicas: 3 }, false],
+        [{ availableReplicas: 2 }, false],
+        [{ replicas: 7 }, false],
+        [{ updatedReplicas: 1 }, false],
+        [{ replicas: 8, updatedReplicas: 3 }, true],
+        [{ readyReplicas: 5, availableReplicas: 2 }, true],
+        [{ replicas: 5, readyReplicas: 3, availableReplicas: 2 }, true],
         [{ replicas: 5, updatedReplicas: 1 }, false],
       ] as const;
       for (const [change, expected] of cases) {
@@ -91,6 +111,12 @@ export function progressTests(lab: Builder): void {
           zh: "没有 Progressing condition 时是否超时",
         },
       ).toBe(false);
+      for (const reason of ["NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetCreateError"])
+        for (const seconds of [30, 30.5])
+          t.expect(timedOut(t, reason, seconds, 30), {
+            en: `Timed out ${seconds} s after lastUpdateTime, with the reason ${reason} and a deadline of 30 s`,
+            zh: `reason 为 ${reason}，期限为 30 s，lastUpdateTime 之后 ${seconds} s 是否超时`,
+          }).toBe(seconds > 30);
     },
   );
   lab.test(
@@ -112,6 +138,11 @@ export function progressTests(lab: Builder): void {
         en: "Timed out after the deadline was turned off",
         zh: "关闭期限之后是否仍算超时",
       }).toBe(false);
+      for (const reason of ["ReplicaSetUpdated", "ProgressDeadlineExceeded"])
+        t.expect(timedOut(t, reason, 86_400, null), {
+          en: `Timed out after a day with the reason ${reason}, when progressDeadlineSeconds is unset`,
+          zh: `没有设置 progressDeadlineSeconds，reason 为 ${reason}，一天之后是否超时`,
+        }).toBe(false);
     },
   );
 }

@@ -1,6 +1,7 @@
 import type { ReplicaSet } from "@reconcile/api";
 import { imageOf } from "../play/rollout";
 import { revisionAnnotation } from "../starter/objects";
+import { hashLabel } from "../starter/templates";
 import { set, template, unchanged, web } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -16,8 +17,8 @@ function expired(
   revisionHistoryLimit: number | undefined,
   sets: ReplicaSet[],
 ): string[] {
-  return t.student.revisions
-    .expiredReplicaSets(web(3, 1, 0, { revisionHistoryLimit }), sets)
+  const deployment = web(3, 1, 0, { revisionHistoryLimit });
+  return unchanged(t, sets, () => t.student.revisions.expiredReplicaSets(deployment, [...sets]))
     .map(imageOf)
     .sort();
 }
@@ -55,6 +56,31 @@ export function revisionsTests(lab: Builder): void {
         en: "The older of two matches",
         zh: "两个都匹配时较老的那个",
       }).toBe("web-v1");
+      const labeled = (labels: Record<string, string>) =>
+        web(3, 1, 0, { template: template("v1", labels) });
+      for (const [labels, expected] of [
+        [{ [hashLabel]: "copied" }, "web-v1"],
+        [{ track: "canary" }, undefined],
+        [{ [`${hashLabel}-note`]: "x" }, undefined],
+      ] as const) {
+        const deployment = labeled(labels);
+        t.expect(
+          unchanged(t, deployment, () =>
+            t.student.revisions.findNewReplicaSet(deployment, [set(1, 3)]),
+          )?.metadata?.name,
+          {
+            en: `The match for template v1 when the Deployment's template also has the labels ${JSON.stringify(labels)}. Only the hash label is ignored, on both sides`,
+            zh: `Deployment 的模板多了标签 ${JSON.stringify(labels)} 时，与模板 v1 匹配的 ReplicaSet。两边都只忽略哈希标签`,
+          },
+        ).toBe(expected);
+      }
+      t.expect(
+        find("v1", [{ ...twin, spec: set(1, 3).spec }, set(1, 0, { revision: 9 }), set(10, 0)]),
+        {
+          en: "The older of two matches, when it is empty and has the higher revision",
+          zh: "两个都匹配，较老的那个是空的、版本号也更大时的结果",
+        },
+      ).toBe("web-v1");
     },
   );
   lab.test("revisions.number", { en: "Revisions only go up", zh: "版本号只增不减" }, (t) => {
@@ -68,6 +94,16 @@ export function revisionsTests(lab: Builder): void {
       en: "Revision 7 after all older ones were deleted",
       zh: "旧版本全部删除之后的版本 7",
     }).toBe(7);
+    for (const [own, expected] of [
+      [3, 6],
+      [5, 6],
+      [6, 6],
+      [8, 8],
+    ] as const)
+      t.expect(revisionFor(set(own, 0), [set(1, 0), set(2, 0, { revision: 5 }), set(4, 3)]), {
+        en: `A ReplicaSet with revision ${own}, when the old revisions are 1, 5 and 4`,
+        zh: `旧版本号为 1、5、4 时，现有版本号为 ${own} 的 ReplicaSet`,
+      }).toBe(expected);
   });
   lab.test(
     "revisions.history",
@@ -88,6 +124,15 @@ export function revisionsTests(lab: Builder): void {
           zh: "上限为 4、未设置、0 时，三个里各删除几个",
         },
       ).toEqual([0, 0, 3]);
+      const twelve = Array.from({ length: 12 }, (_, i) => set(12 - i, 0));
+      t.expect(expired(t, undefined, twelve), {
+        en: "Deleted from revisions 1 to 12, with the default limit",
+        zh: "版本 1 到 12，使用默认上限时删除的",
+      }).toEqual(["v1", "v2"]);
+      t.expect(expired(t, 3, sets), {
+        en: "Deleted from three with limit 3",
+        zh: "上限为 3 时，三个里删除的",
+      }).toEqual([]);
     },
   );
   lab.test(
@@ -112,6 +157,18 @@ export function revisionsTests(lab: Builder): void {
       t.expect(expired(t, 1, [set(1, 0), going]), {
         en: "Deleted with limit 1, when one of two is already being deleted",
         zh: "上限为 1、两个里已有一个正在删除时，还要删除的",
+      }).toEqual([]);
+      t.expect(expired(t, 1, [set(1, 0), going, set(3, 0)]), {
+        en: "Deleted with limit 1, when v2 is already being deleted, and v1 and v3 are empty",
+        zh: "上限为 1，v2 正在删除，v1、v3 为空时，还要删除的",
+      }).toEqual(["v1"]);
+      t.expect(expired(t, 2, [set(1, 0), set(2, 0), set(3, 2)]), {
+        en: "Deleted with limit 2, when v3 has pods. It counts toward the limit like any other",
+        zh: "上限为 2，v3 还有 Pod 时删除的。它同样占用一个名额",
+      }).toEqual(["v1"]);
+      t.expect(expired(t, 0, [{ ...set(1, 0), status: { replicas: 0 } }]), {
+        en: "Deleted with limit 0, when the only ReplicaSet has no observedGeneration yet",
+        zh: "上限为 0，唯一的 ReplicaSet 还没有 observedGeneration 时删除的",
       }).toEqual([]);
     },
   );
@@ -154,6 +211,14 @@ export function revisionsTests(lab: Builder): void {
         en: "The Deployment's annotations after the rollback",
         zh: "回滚之后 Deployment 的注解",
       }).toEqual(notes("2", "launch"));
+      const named = withMetadata(deployment, { labels: { team: "shop" }, resourceVersion: "7" });
+      const { annotations: _, ...rest } =
+        unchanged(t, [named, sets], () => t.student.revisions.rollback(named, [...sets], 0))
+          .metadata ?? {};
+      t.expect(rest, {
+        en: "The rest of the Deployment's metadata after the rollback",
+        zh: "回滚之后 Deployment 的其余 metadata",
+      }).toEqual({ name: "web", labels: { team: "shop" }, resourceVersion: "7" });
     },
   );
   lab.test(
@@ -178,6 +243,63 @@ export function revisionsTests(lab: Builder): void {
         throws(() => rollback(running("v2", true), sets, 0)),
         { en: "Whether a paused Deployment throws", zh: "Deployment 已暂停时是否抛出异常" },
       ).toBe(true);
+      t.expect(
+        throws(() => rollback(running("v2", true), sets, 1)),
+        {
+          en: "Whether a paused Deployment throws for an explicit revision",
+          zh: "Deployment 已暂停、指定了版本号时是否抛出异常",
+        },
+      ).toBe(true);
+      t.expect(
+        throws(() => rollback(running("v12"), [set(10, 0), set(12, 3)], 1)),
+        {
+          en: "Whether revision 1 throws when the history has revisions 10 and 12",
+          zh: "历史里只有版本 10 和 12 时，回滚到版本 1 是否抛出异常",
+        },
+      ).toBe(true);
+    },
+  );
+
+  lab.test(
+    "revisions.target",
+    { en: "A rollback finds its target by revision number", zh: "回滚按版本号确定目标" },
+    (t) => {
+      const sets = [
+        set(1, 3, { revision: 12 }),
+        set(2, 0, { revision: 10 }),
+        set(3, 0, { revision: 1 }),
+        set(4, 0, { revision: 9 }),
+      ];
+      for (const [revision, image] of [
+        [0, "v2"],
+        [1, "v3"],
+        [9, "v4"],
+        [12, "v1"],
+      ] as const)
+        t.expect(t.student.revisions.rollback(running("v1"), [...sets], revision).spec?.template, {
+          en: `The template after a rollback to revision ${revision}, when v1, v2, v3, v4 have revisions 12, 10, 1, 9`,
+          zh: `v1、v2、v3、v4 的版本号为 12、10、1、9，回滚到版本 ${revision} 之后的模板`,
+        }).toEqual(template(image));
+    },
+  );
+
+  lab.test(
+    "revisions.whole-template",
+    { en: "A rollback replaces the whole template", zh: "回滚会替换整个模板" },
+    (t) => {
+      const old = (labels = {}) => {
+        const { metadata, spec } = template("v1", { track: "stable", ...labels });
+        return { metadata: { ...metadata, annotations: { config: "a" } }, spec };
+      };
+      const target = {
+        ...set(1, 0),
+        spec: { replicas: 0, selector: {}, template: old({ [hashLabel]: "h1" }) },
+      };
+      const deployment = web(3, 1, 0, { template: template("v2", { feature: "cart" }) });
+      t.expect(t.student.revisions.rollback(deployment, [target, set(2, 3)], 0).spec?.template, {
+        en: "The template after a rollback to a revision with other labels and an annotation",
+        zh: "目标版本的标签不同，还带有注解，回滚之后的模板",
+      }).toEqual(old());
     },
   );
 }

@@ -47,6 +47,8 @@ export const recreate = { strategy: { type: "Recreate" } } as const;
 
 interface SetOptions {
   readonly available?: number;
+  /** `status.replicas`, which lags behind the size. */
+  readonly pods?: number;
   readonly revision?: number;
   /** The annotations `desired-replicas` and `max-replicas`. */
   readonly scaledFor?: readonly [number, number];
@@ -56,7 +58,7 @@ interface SetOptions {
 export function set(
   version: number,
   replicas: number,
-  { available = replicas, revision = version, scaledFor }: SetOptions = {},
+  { available = replicas, pods = replicas, revision = version, scaledFor }: SetOptions = {},
 ): ReplicaSet {
   const annotations = {
     [revisionAnnotation]: String(revision),
@@ -77,7 +79,12 @@ export function set(
       selector: {},
       template: template(`v${version}`, { [hashLabel]: `h${version}` }),
     },
-    status: { replicas, availableReplicas: available, observedGeneration: 1 },
+    status: {
+      replicas: pods,
+      readyReplicas: pods,
+      availableReplicas: available,
+      observedGeneration: 1,
+    },
   };
 }
 
@@ -93,9 +100,10 @@ export function expectSizes(
   sets: readonly ReplicaSet[],
   decide: () => readonly ReplicaSet[],
   expected: Record<string, number>,
+  note: Text = { en: "", zh: "" },
 ): void {
   const before = sets.map(shownSet);
-  const after = { ...sizes(sets), ...sizes(unchanged(t, sets, decide)) };
+  const after = { ...sizes(sets), ...sizes(unchanged(t, [deployment, sets], decide)) };
   if (before.every(({ image }) => after[image] === expected[image])) return;
   const sim = t.sim();
   sim.spawn("deployment", () => ({}));
@@ -103,7 +111,8 @@ export function expectSizes(
     desired: sizeOf(deployment),
     sets: before.map((each) => ({ ...each, size: `${each.size} → ${after[each.image]}` })),
   });
-  t.expect(after, describe(deployment, before)).toEqual(expected);
+  const { en, zh } = describe(deployment, before);
+  t.expect(after, { en: en + note.en, zh: zh + note.zh }).toEqual(expected);
 }
 
 /** Fails if the call modifies objects that belong to the controller's cache. */

@@ -15,7 +15,8 @@ function started(t: Context) {
     server,
     calls,
     finishNext: () => pending.shift()?.(),
-    request: () => server.onRequest({ respond: () => void calls.push("respond") }),
+    finishLast: () => pending.pop()?.(),
+    request: (call = "respond") => server.onRequest({ respond: () => void calls.push(call) }),
   };
 }
 
@@ -84,6 +85,49 @@ export function serverTests(lab: Builder): void {
         en: "The calls after SIGTERM, with nothing in flight",
         zh: "没有在途请求时，SIGTERM 之后的调用",
       }).toContain("exit");
+    },
+  );
+
+  lab.test(
+    "server.any-order",
+    { en: "Requests may finish in any order", zh: "请求可以按任意顺序完成" },
+    (t) => {
+      const { server, calls, finishNext, finishLast, request } = started(t);
+      finishNext();
+      for (const name of ["a", "b", "c"]) request(`respond ${name}`);
+      t.expect(server.isReady(), {
+        en: "isReady() with three requests in flight",
+        zh: "有三个在途请求时的 isReady()",
+      }).toBe(true);
+      finishLast();
+      server.onSigterm();
+      finishLast();
+      finishLast();
+      t.expect(calls, {
+        en: "The calls when requests a, b and c arrive, c finishes, SIGTERM comes, and then b and a finish",
+        zh: "请求 a、b、c 依次到达，c 先完成，随后收到 SIGTERM，再依次完成 b 和 a，期间的调用",
+      }).toEqual(["respond c", "closeListener", "respond b", "respond a", "exit"]);
+    },
+  );
+
+  lab.test(
+    "server.early-sigterm",
+    { en: "SIGTERM can arrive during the warm-up", zh: "预热期间也可能收到 SIGTERM" },
+    (t) => {
+      const idle = started(t);
+      idle.server.onSigterm();
+      t.expect(idle.calls, {
+        en: "The calls after SIGTERM during the warm-up, with nothing in flight",
+        zh: "预热期间收到 SIGTERM、没有在途请求时的调用",
+      }).toContain("exit");
+      const { server, finishNext, request } = started(t);
+      request();
+      server.onSigterm();
+      finishNext();
+      t.expect(server.isReady(), {
+        en: "isReady() when the warm-up ends after SIGTERM, with a request in flight",
+        zh: "有在途请求，收到 SIGTERM 之后预热才结束，此时的 isReady()",
+      }).toBe(false);
     },
   );
 }

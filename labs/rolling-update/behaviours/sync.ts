@@ -1,6 +1,7 @@
-import type { DeploymentSpec } from "@reconcile/api";
-import { brokenImage, Rollout } from "../play/rollout";
-import { recreate, sizes, template, web } from "./scene";
+import type { Deployment, DeploymentSpec, ReplicaSet } from "@reconcile/api";
+import { brokenImage, imageOf, Rollout } from "../play/rollout";
+import { annotatedNumber, desiredReplicasAnnotation, sizeOf } from "../starter/objects";
+import { recreate, set, sizes, template, unchanged, web } from "./scene";
 import type { Builder, Context } from "./student";
 
 /** Runs v1, then releases `image`. */
@@ -18,6 +19,36 @@ function release(
   rollout.edit({ template: template(image), ...change });
   rollout.advance(40_000);
   return rollout;
+}
+
+/** Calls `nextStep` once. `expected` is "create", or the action and the sizes after it, such as "roll v1=0 v2=3". */
+function expectStep(
+  t: Context,
+  deployment: Deployment,
+  oldSets: ReplicaSet[],
+  newSet: ReplicaSet | undefined,
+  oldPods: number,
+  expected: string,
+): void {
+  const sets = newSet ? [...oldSets, newSet] : oldSets;
+  const step = unchanged(t, [deployment, sets], () =>
+    t.student.sync.nextStep(deployment, newSet, [...oldSets], oldPods),
+  );
+  const after = step.action === "create" ? {} : sizes([...sets, ...step.replicaSets]);
+  const { replicas, paused, strategy } = deployment.spec ?? {};
+  const spec = JSON.stringify({ replicas, paused, strategy });
+  const listed = (some: readonly ReplicaSet[]) =>
+    some
+      .map((each) => {
+        const desired = annotatedNumber(each, desiredReplicasAnnotation);
+        return `${imageOf(each)}=${sizeOf(each)}${desired === undefined ? "" : ` (desired-replicas ${desired})`}`;
+      })
+      .join(", ") || "-";
+  const [old, current] = [listed(oldSets), listed(sets.slice(oldSets.length))];
+  t.expect([step.action, ...Object.entries(after).map((entry) => entry.join("="))].join(" "), {
+    en: `The action and the sizes after it, for ${spec}. Old ReplicaSets: ${old}. New ReplicaSet: ${current}. oldPods: ${oldPods}`,
+    zh: `spec 为 ${spec}，旧 ReplicaSet：${old}，新 ReplicaSet：${current}，oldPods：${oldPods}。返回的 action 和之后的副本数`,
+  }).toBe(expected);
 }
 
 export function syncTests(lab: Builder): void {
@@ -120,6 +151,93 @@ export function syncTests(lab: Builder): void {
         en: "How many versions ran at once, counting terminating pods",
         zh: "算上正在终止的 Pod，最多有几个版本同时运行",
       }).toBe(1);
+    },
+  );
+
+  lab.test(
+    "sync.scale-rule",
+    { en: "Pausing and scaling come before every other rule", zh: "暂停和扩缩容优先于其他规则" },
+    (t) => {
+      const [one, four] = [{ scaledFor: [1, 2] }, { scaledFor: [4, 5] }] as const;
+      expectStep(t, web(4), [set(1, 0)], set(2, 1, one), 0, "scale v1=0 v2=4");
+      expectStep(t, web(4), [set(1, 1, one)], undefined, 1, "scale v1=4");
+      expectStep(t, web(2), [set(1, 4, four)], set(2, 0), 4, "scale v1=2 v2=0");
+      expectStep(
+        t,
+        web(4),
+        [set(1, 3, four)],
+        set(2, 1, { scaledFor: [2, 3] }),
+        3,
+        "scale v1=3 v2=2",
+      );
+      expectStep(
+        t,
+        web(4),
+        [set(1, 3, four), set(2, 1, { scaledFor: [2, 3] })],
+        undefined,
+        4,
+        "scale v1=3 v2=2",
+      );
+      expectStep(t, web(4), [set(1, 0)], set(2, 2, { scaledFor: [0, 0] }), 0, "scale v1=0 v2=4");
+      expectStep(t, web(4, 0, 0, recreate), [set(1, 1, one)], undefined, 1, "scale v1=4");
+      expectStep(
+        t,
+        web(4, 0, 0, { ...recreate, paused: true }),
+        [set(1, 4, four)],
+        undefined,
+        4,
+        "scale v1=4",
+      );
+      expectStep(
+        t,
+        web(4, 1, 0, { paused: true }),
+        [set(1, 4, four)],
+        set(2, 0),
+        4,
+        "scale v1=4 v2=0",
+      );
+      expectStep(t, web(4), [set(1, 4)], undefined, 4, "create");
+      expectStep(t, web(4), [set(1, 4, four)], set(2, 0, one), 4, "roll v1=4 v2=1");
+    },
+  );
+
+  lab.test(
+    "sync.recreate-rule",
+    {
+      en: "Recreate waits for both the old sizes and the old pods",
+      zh: "Recreate 既要等旧副本数归零，也要等旧 Pod 退出",
+    },
+    (t) => {
+      const deployment = web(1, 0, 0, recreate);
+      expectStep(
+        t,
+        deployment,
+        [set(1, 0), set(2, 1, { available: 0 })],
+        undefined,
+        0,
+        "roll v1=0 v2=0",
+      );
+      expectStep(t, deployment, [set(1, 1), set(2, 1)], set(3, 0), 2, "roll v1=0 v2=0 v3=0");
+      expectStep(t, deployment, [set(1, 0)], undefined, 1, "roll v1=0");
+      expectStep(t, deployment, [set(1, 0)], set(2, 0), 1, "roll v1=0 v2=0");
+      expectStep(t, deployment, [set(1, 0)], undefined, 0, "create");
+      expectStep(t, deployment, [set(1, 0)], set(2, 0), 0, "roll v1=0 v2=1");
+    },
+  );
+
+  lab.test(
+    "sync.one-step",
+    {
+      en: "One sync resizes the new ReplicaSet or the old ones, not both",
+      zh: "一次同步只调整新 ReplicaSet 或旧 ReplicaSet 中的一方",
+    },
+    (t) => {
+      const deployment = web(4, 1, 1);
+      expectStep(t, deployment, [], undefined, 0, "create");
+      expectStep(t, deployment, [set(1, 4)], set(2, 0), 4, "roll v1=4 v2=1");
+      expectStep(t, deployment, [set(1, 1)], set(2, 5), 1, "roll v1=1 v2=4");
+      expectStep(t, deployment, [set(1, 4)], set(2, 1), 4, "roll v1=2 v2=1");
+      expectStep(t, deployment, [set(1, 0)], set(2, 4), 0, "roll v1=0 v2=4");
     },
   );
 }

@@ -135,4 +135,24 @@ export function trafficTests(lab: Builder): void {
     { en: "With random delays, no request is lost", zh: "延迟随机变化，也不丢请求" },
     (t) => expectNoLoss(t, losses, { replicas: 2 }),
   );
+
+  lab.test(
+    "traffic.every-size",
+    {
+      en: "No size from one to five pods can spare one",
+      zh: "从一个到五个 Pod，哪种规模都一个不能少",
+    },
+    (t) => {
+      for (const replicas of [1, 2, 3, 4, 5]) {
+        const spec = t.student.manifest.webSpec("v1", replicas);
+        t.expect(
+          { replicas: spec.replicas, unavailable: t.student.limits.limitsOf({ spec }).unavailable },
+          {
+            en: `The size of webSpec for ${replicas} replicas, and how many pods its strategy lets be unavailable. At 90% load, the others can't take over for even one`,
+            zh: `${replicas} 个副本时 webSpec 的副本数，以及它的策略允许几个 Pod 不可用。负载已达 90%，少一个 Pod，其余的就接不住`,
+          },
+        ).toEqual({ replicas, unavailable: 0 });
+      }
+    },
+  );
 }
