@@ -1,6 +1,7 @@
-import type { VolumeAccessMode } from "@reconcile/api";
+import type { ControllerPublishVolumeRequest, VolumeAccessMode } from "@reconcile/api";
+import { DirectDriver } from "./direct-driver";
 import { StorageScene, capabilityOf } from "./storage-scene";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 
 interface Publish {
   readonly readonly?: boolean;
@@ -30,6 +31,39 @@ const unpublish = (scene: StorageScene, volumeId: string, nodeId: string) =>
 /** A disk for each test, made without the student's driver. */
 const diskOf = async (scene: StorageScene) =>
   (await scene.play.cloud.createDisk("data", { sizeBytes: 10 * 2 ** 30 })).id;
+
+/** ControllerPublishVolume of vol-1 for n1, for one node and writable, unless `change` says otherwise. */
+const attachRequest = (change: Partial<ControllerPublishVolumeRequest> = {}) => ({
+  volumeId: "vol-1",
+  nodeId: "n1",
+  volumeCapability: capabilityOf(),
+  readonly: false,
+  ...change,
+});
+
+/** Makes these calls one after another, for one new disk. */
+async function expectCodes(
+  t: Context,
+  steps: readonly [change: Partial<ControllerPublishVolumeRequest>, code: string][],
+): Promise<void> {
+  const direct = new DirectDriver(t);
+  direct.cloud.addNode("n10", { uses: () => false });
+  await direct.disk("data");
+  const attached: string[] = [];
+  for (const [change, expected] of steps) {
+    const request = attachRequest(change);
+    const call = JSON.stringify(request);
+    const before = attached.join(", ") || "-";
+    t.expect(
+      await direct.outcome(({ controller }) => controller.controllerPublishVolume(request)),
+      {
+        en: `ControllerPublishVolume(${call}). The cloud has the disk vol-1 and the nodes n1, n2 and n10. Calls that succeeded before: ${before}`,
+        zh: `ControllerPublishVolume(${call}) 的结果。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
+      },
+    ).toBe(expected);
+    if (expected === "OK") attached.push(call);
+  }
+}
 
 export function attachTests(lab: Builder): void {
   lab.test(
@@ -182,5 +216,90 @@ export function attachTests(lab: Builder): void {
         zh: '磁盘在 n1 和 n2 上。nodeId 为 "n2" 时调用之后它在哪里；重新挂接到两个节点，nodeId 为 "" 时调用之后又在哪里',
       }).toEqual([["data 10 GiB on n1"], ["data 10 GiB"]]);
     },
+  );
+
+  lab.test(
+    "attach.check-order",
+    { en: "The situations are checked in the order of the table", zh: "按表格的顺序检查各种情况" },
+    (t) =>
+      expectCodes(t, [
+        [{ volumeId: "" }, "INVALID_ARGUMENT"],
+        [{ volumeId: "vol-99", volumeCapability: undefined }, "INVALID_ARGUMENT"],
+        [{ nodeId: "n10", readonly: true }, "OK"],
+        [{ nodeId: "n10", readonly: true }, "OK"],
+        [{ nodeId: "n10" }, "ALREADY_EXISTS"],
+        [
+          { nodeId: "n10", readonly: true, volumeCapability: capabilityOf(undefined, "xfs") },
+          "ALREADY_EXISTS",
+        ],
+        [{ nodeId: "n100" }, "NOT_FOUND"],
+        [{ nodeId: "n" }, "NOT_FOUND"],
+        [{ nodeId: "n1", readonly: true }, "FAILED_PRECONDITION"],
+        [{ volumeCapability: capabilityOf("SINGLE_NODE_MULTI_WRITER") }, "FAILED_PRECONDITION"],
+      ]),
+  );
+
+  lab.test(
+    "attach.several",
+    {
+      en: "Each attachment of a multi-node volume has its own use",
+      zh: "多节点的卷，每次挂接都有各自的用途",
+    },
+    (t) => {
+      const volumeCapability = capabilityOf("MULTI_NODE_MULTI_WRITER");
+      return expectCodes(t, [
+        [{ volumeCapability }, "OK"],
+        [{ volumeCapability, nodeId: "n10", readonly: true }, "OK"],
+        [{ volumeCapability, nodeId: "n10", readonly: true }, "OK"],
+        [{ volumeCapability }, "OK"],
+        [{ volumeCapability, nodeId: "n10" }, "ALREADY_EXISTS"],
+        [{ nodeId: "n10", readonly: true }, "ALREADY_EXISTS"],
+        [{ volumeCapability: capabilityOf("MULTI_NODE_READER_ONLY"), nodeId: "n2" }, "OK"],
+      ]);
+    },
+  );
+
+  lab.test(
+    "detach.others",
+    { en: "Detaching from one node leaves all others alone", zh: "从一个节点分离，不影响其他节点" },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      direct.cloud.addNode("n10", { uses: () => false });
+      const volumeId = await direct.disk("data", "n10", "n1");
+      await direct.disk("other", "n1");
+      for (const nodeId of ["n2", "n100", "n1", "n1"])
+        await direct.expectAfter(
+          `ControllerUnpublishVolume(data, ${nodeId})`,
+          ({ controller }) => controller.controllerUnpublishVolume({ volumeId, nodeId }),
+          [nodeId === "n1" ? "disk data on n10" : "disk data on n10 on n1", "disk other on n1"],
+        );
+    },
+  );
+
+  lab.test(
+    "attach.any-failure",
+    {
+      en: "An error of the cloud is passed on, and attaching or detaching can be repeated",
+      zh: "云的错误要原样返回，挂接和分离都可以重试",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const direct = new DirectDriver(t, calls);
+          const volumeId = await direct.disk("data");
+          await direct.expectAfter(
+            "ControllerPublishVolume(data, n1)",
+            ({ controller }) => controller.controllerPublishVolume(attachRequest()),
+            ["disk data on n1"],
+          );
+          await direct.cloud.attachDisk(volumeId, "n2");
+          await direct.expectAfter(
+            'ControllerUnpublishVolume(data, "")',
+            ({ controller }) => controller.controllerUnpublishVolume({ volumeId, nodeId: "" }),
+            ["disk data"],
+          );
+        },
+        { lostResponses: /tachDisk/ },
+      ),
   );
 }

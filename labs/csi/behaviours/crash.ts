@@ -1,5 +1,6 @@
 import type { VolumeUser } from "../starter/volume_calls";
-import { fileOf, web } from "./order";
+import { callOf, fileOf, moved, stateOf, web } from "./order";
+import { DirectDriver } from "./direct-driver";
 import { StorageScene } from "./storage-scene";
 import type { Builder } from "./student";
 
@@ -53,6 +54,54 @@ export function crashTests(lab: Builder): void {
         await scene.settled();
         if (scene.play.crashIsPending) return;
       }
+    },
+  );
+
+  lab.test(
+    "crash.failed-call",
+    {
+      en: "Whichever call fails, the next run completes the work",
+      zh: "无论哪个调用失败，下一次运行都能补完",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const direct = new DirectDriver(t, calls, "driver");
+          for (const users of [[web], [moved], undefined])
+            await direct.expectAfter(
+              callOf(users),
+              () => direct.reconcile("data", users),
+              stateOf(users),
+            );
+        },
+        { perName: 2 },
+      ),
+  );
+
+  lab.test(
+    "crash.moving",
+    {
+      en: "Cut off while a pod moves, and then the plan changes again",
+      zh: "Pod 迁移途中被打断，之后计划又变了",
+    },
+    async (t) => {
+      for (const next of [[web], undefined])
+        await t.failEachCall(
+          async (calls) => {
+            const direct = new DirectDriver(t, calls, "driver");
+            direct.canFail = false;
+            await direct.repeat(callOf([web]), () => direct.reconcile("data", [web]));
+            direct.canFail = true;
+            await direct.outcome(() => direct.reconcile("data", [moved]));
+            direct.canFail = false;
+            await direct.expectAfter(
+              `${callOf([moved])} → ${callOf(next)}`,
+              () => direct.reconcile("data", next),
+              stateOf(next),
+            );
+          },
+          { perName: 1, lostResponses: /n2|Unpublish/ },
+        );
     },
   );
 

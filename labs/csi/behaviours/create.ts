@@ -1,4 +1,5 @@
 import { rpcCodeOf } from "@reconcile/api";
+import { DirectDriver } from "./direct-driver";
 import { GiB, StorageScene, requestOf } from "./storage-scene";
 import type { Builder } from "./student";
 
@@ -124,6 +125,10 @@ export function createTests(lab: Builder): void {
           zh: "两个调用都没有找到磁盘，都去创建；名称已被占用，云拒绝了后一个。OK 和 ABORTED 以外的结果：收到这样的结果，Kubernetes 会以为没有操作正在进行",
         },
       ).toEqual([]);
+      t.expect(codes, {
+        en: "The results of the two calls. At least one must succeed",
+        zh: "两个调用的结果，至少要有一个成功",
+      }).toContain("OK");
     },
   );
 
@@ -145,5 +150,93 @@ export function createTests(lab: Builder): void {
         zh: "DeleteVolume 调用两次的结果，以及剩下的磁盘",
       }).toEqual(["OK", "OK", []]);
     },
+  );
+
+  lab.test(
+    "create.names",
+    {
+      en: "Disks with similar names or ids are different disks",
+      zh: "名称或 id 相近的磁盘是不同的磁盘",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      const names = Array.from({ length: 10 }, (_, i) => `data-${10 - i}`);
+      const ids: string[] = [];
+      for (const name of [...names, "data-100", "vol-1", "data-5"])
+        await direct.repeat(`CreateVolume(${name})`, async ({ controller }) =>
+          ids.push((await controller.createVolume(requestOf(name))).volume.volumeId),
+        );
+      t.expect(ids.slice(9), {
+        en: "The disks data-10 down to data-2 exist as vol-1 to vol-9. The ids that CreateVolume returns for data-1, data-100, a disk named vol-1, and data-5 again",
+        zh: "磁盘 data-10 到 data-2 已经存在，id 依次是 vol-1 到 vol-9。再为 data-1、data-100、名为 vol-1 的磁盘和 data-5 调用 CreateVolume，返回的 id",
+      }).toEqual(["vol-10", "vol-11", "vol-12", "vol-6"]);
+      const left = [...names.slice(1), "data-100", "vol-1"].map((name) => `disk ${name}`);
+      for (const what of [
+        "DeleteVolume(vol-1)",
+        "DeleteVolume(vol-1), repeated while vol-10 exists",
+      ])
+        await direct.expectAfter(
+          what,
+          ({ controller }) => controller.deleteVolume({ volumeId: "vol-1" }),
+          left,
+        );
+    },
+  );
+
+  lab.test(
+    "create.options",
+    { en: "The disk gets the size and the options of the request", zh: "磁盘的大小和选项来自请求" },
+    async (t) => {
+      for (const [capacityRange, gib] of [
+        [{ requiredBytes: 1.5 * GiB, limitBytes: 8 * GiB }, 2],
+        [undefined, 1],
+      ] as const) {
+        const direct = new DirectDriver(t);
+        const request = requestOf("data", { capacityRange, mutableParameters: { iops: "3000" } });
+        let capacityBytes = 0;
+        await direct.repeat(
+          "CreateVolume(data)",
+          async ({ controller }) =>
+            ({ capacityBytes } = (await controller.createVolume(request)).volume),
+        );
+        const [disk] = await direct.cloud.listDisks();
+        t.expect(
+          { sizeBytes: disk?.sizeBytes, capacityBytes, performance: disk?.performance },
+          {
+            en: `The disk's size, the size in the response and the disk's settings, for the capacityRange ${JSON.stringify(capacityRange)} and 3000 iops`,
+            zh: `capacityRange 为 ${JSON.stringify(capacityRange)}、iops 为 3000 时，磁盘的大小、响应里的大小和磁盘的设置`,
+          },
+        ).toEqual({
+          sizeBytes: gib * GiB,
+          capacityBytes: gib * GiB,
+          performance: { iops: "3000" },
+        });
+      }
+    },
+  );
+
+  lab.test(
+    "create.any-failure",
+    {
+      en: "An error of the cloud is passed on, and the call can be repeated",
+      zh: "云的错误要原样返回，调用可以重试",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const direct = new DirectDriver(t, calls);
+          await direct.expectAfter(
+            "CreateVolume(data)",
+            ({ controller }) => controller.createVolume(requestOf("data")),
+            ["disk data"],
+          );
+          await direct.expectAfter(
+            "DeleteVolume(data)",
+            ({ controller }) => controller.deleteVolume({ volumeId: "vol-1" }),
+            [],
+          );
+        },
+        { lostResponses: /createDisk|deleteDisk/ },
+      ),
   );
 }

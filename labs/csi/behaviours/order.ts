@@ -1,13 +1,29 @@
 import type { VolumeUser } from "../starter/volume_calls";
+import { DirectDriver } from "./direct-driver";
 import { StorageScene } from "./storage-scene";
 import type { Builder } from "./student";
 
 export const web: VolumeUser = { pod: "web", node: "n1" };
 const worker: VolumeUser = { pod: "worker", node: "n1" };
-const moved: VolumeUser = { pod: "web", node: "n2" };
+export const moved: VolumeUser = { pod: "web", node: "n2" };
 
 /** Where a pod finds the volume of the claim data. */
 export const fileOf = (pod: string) => `/kubelet/pods/${pod}/volumes/pvc-data/mount/a.txt`;
+
+/** What `DirectDriver.state` shows when these pods, all on one node, have the claim's volume. */
+export function stateOf(users: readonly VolumeUser[] | undefined, claim = "data"): string[] {
+  if (users === undefined) return [];
+  const node = users[0]?.node;
+  if (node === undefined) return [`disk pvc-${claim}`];
+  return [
+    `disk pvc-${claim} on ${node}`,
+    `mount ${node}:/kubelet/plugins/pvc-${claim}/globalmount`,
+    ...users.map(({ pod }) => `mount ${node}:/kubelet/pods/${pod}/volumes/pvc-${claim}/mount`),
+  ];
+}
+
+export const callOf = (users: readonly VolumeUser[] | undefined, claim = "data") =>
+  `reconcileVolume(${claim}, ${users ? `[${users.map(({ pod, node }) => `${pod}@${node}`).join(", ")}]` : "undefined"})`;
 
 /** Disks that were detached while they were in use, as a line for each. */
 const accidents = (scene: StorageScene) =>
@@ -111,6 +127,76 @@ export function orderTests(lab: Builder): void {
         en: "The pod and its claim are deleted at once. Disks, mounts and folders that are left",
         zh: "Pod 和它的 PVC 同时删除。剩下的磁盘、挂载和目录",
       }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "order.record",
+    {
+      en: "The record lists the pods that have the volume, and is deleted with the claim",
+      zh: "记录里是正在使用卷的 Pod，PVC 删除时记录也删除",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t, undefined, "driver");
+      const [web1, web10] = [
+        { pod: "web-1", node: "n1" },
+        { pod: "web-10", node: "n1" },
+      ];
+      const elsewhere = [{ ...web1, node: "n2" }, moved];
+      const other = stateOf([web], "data-2");
+      await direct.expectAfter(
+        callOf([web], "data-2"),
+        () => direct.reconcile("data-2", [web]),
+        other,
+      );
+      for (const users of [
+        undefined,
+        [],
+        [web1],
+        [web10],
+        [web1, web10],
+        [web1, web10],
+        [web1],
+        [web, worker, web1],
+        elsewhere,
+        [],
+        undefined,
+        [web],
+        undefined,
+      ]) {
+        await direct.expectAfter(callOf(users), () => direct.reconcile("data", users), [
+          ...other,
+          ...stateOf(users),
+        ]);
+        const sorted = (some?: readonly VolumeUser[]) =>
+          some && [...new Set(some.map(({ pod, node }) => `${pod}@${node}`))].sort();
+        t.expect(sorted(direct.records.get("data")), {
+          en: `The record of the claim after ${callOf(users)}`,
+          zh: `${callOf(users)} 之后这个 PVC 的记录`,
+        }).toEqual(sorted(users));
+      }
+    },
+  );
+
+  lab.test(
+    "order.undisturbed",
+    { en: "A pod that stays never loses its volume", zh: "留下的 Pod 一刻也不会失去它的卷" },
+    async (t) => {
+      const direct = new DirectDriver(t, undefined, "driver");
+      await direct.repeat(callOf([web, worker]), () => direct.reconcile("data", [web, worker]));
+      const { n1 } = direct.nodes;
+      const unmounted: string[] = [];
+      const unmount = n1.unmount.bind(n1);
+      n1.unmount = (path) => {
+        unmounted.push(path);
+        return unmount(path);
+      };
+      const users = [{ pod: "cron", node: "n1" }, worker];
+      await direct.repeat(callOf(users), () => direct.reconcile("data", users));
+      t.expect(unmounted, {
+        en: "What is unmounted when web ends, cron starts, and worker stays",
+        zh: "web 结束、cron 启动、worker 不变时，被卸载的路径",
+      }).toEqual(["/kubelet/pods/web/volumes/pvc-data/mount"]);
     },
   );
 }

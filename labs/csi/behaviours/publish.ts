@@ -1,4 +1,8 @@
-import type { VolumeAccessMode } from "@reconcile/api";
+import type { NodePublishVolumeRequest, VolumeAccessMode } from "@reconcile/api";
+import type { StorageNode } from "@/labs/world/storage/storage-node";
+import { mountOptions } from "../starter/messages";
+import type { CSIDriverClient } from "../starter/volume_calls";
+import { DirectDriver } from "./direct-driver";
 import { StorageScene, capabilityOf, staging } from "./storage-scene";
 import type { Builder } from "./student";
 
@@ -34,12 +38,37 @@ const unpublish = (scene: StorageScene, volumeId: string, pod: string) =>
 /** A disk that is attached and staged, without the student's driver. */
 async function staged(scene: StorageScene): Promise<string> {
   const id = await scene.attached();
-  const device = (await scene.node.findDevice(id)) ?? "";
-  await scene.node.format(device, "ext4");
-  await scene.node.makeDir(staging);
-  await scene.node.mount(device, staging, []);
+  await mountDisk(scene.node, id);
   scene.sim.process("n1").observe();
   return id;
+}
+
+/** NodePublishVolume of vol-1 on n1 for the pod web, unless `change` says otherwise. */
+const publishCall =
+  (change: Partial<NodePublishVolumeRequest> = {}) =>
+  (driver: CSIDriverClient) =>
+    driver
+      .node("n1")
+      .nodePublishVolume({
+        volumeId: "vol-1",
+        stagingTargetPath: staging,
+        targetPath: pathOf("web"),
+        volumeCapability: capabilityOf(),
+        readonly: false,
+        ...change,
+      });
+
+const unpublishCall =
+  (volumeId = "vol-1", targetPath = pathOf("web")) =>
+  (driver: CSIDriverClient) =>
+    driver.node("n1").nodeUnpublishVolume({ volumeId, targetPath });
+
+/** Mounts a disk that is attached to the node, without the student's driver. */
+async function mountDisk(node: StorageNode, id: string, path = staging): Promise<void> {
+  const device = (await node.findDevice(id)) ?? "";
+  await node.format(device, "ext4");
+  await node.makeDir(path);
+  await node.mount(device, path, []);
 }
 
 export function publishTests(lab: Builder): void {
@@ -177,5 +206,126 @@ export function publishTests(lab: Builder): void {
         zh: "驱动卸载后崩溃，Kubernetes 再调用一次：这次的结果，以及目录是否还在",
       }).toEqual(["OK", false]);
     },
+  );
+
+  lab.test(
+    "publish.fields",
+    {
+      en: "A request that lacks a required field is INVALID_ARGUMENT",
+      zh: "缺少必填字段的请求，返回 INVALID_ARGUMENT",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      await mountDisk(direct.nodes.n1, await direct.disk("data", "n1"));
+      for (const change of [{ volumeId: "" }, { targetPath: "" }, { volumeCapability: undefined }])
+        t.expect(await direct.outcome(publishCall(change)), {
+          en: `NodePublishVolume without ${Object.keys(change).join()}`,
+          zh: `缺少 ${Object.keys(change).join()} 的 NodePublishVolume`,
+        }).toBe("INVALID_ARGUMENT");
+      await direct.repeat("NodePublishVolume", publishCall());
+      t.expect(await direct.outcome(publishCall({ stagingTargetPath: "" })), {
+        en: "NodePublishVolume without stagingTargetPath, for a pod that has the volume already",
+        zh: "Pod 已经有这个卷，再调用一次缺少 stagingTargetPath 的 NodePublishVolume",
+      }).toBe("FAILED_PRECONDITION");
+    },
+  );
+
+  lab.test(
+    "publish.read-only",
+    {
+      en: "A read-only mount has its own options, and isn't a writable one",
+      zh: "只读挂载有自己的选项，不能当作可写挂载",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      await mountDisk(direct.nodes.n1, await direct.disk("data", "n1"));
+      for (const what of ["NodePublishVolume(readonly)", "NodePublishVolume(readonly, repeated)"])
+        await direct.repeat(what, publishCall({ readonly: true }));
+      t.expect((await direct.nodes.n1.list()).slice(1), {
+        en: "The pod's mount after a read-only NodePublishVolume",
+        zh: "以只读方式调用 NodePublishVolume 之后，Pod 的挂载",
+      }).toEqual([
+        {
+          device: staging,
+          path: pathOf("web"),
+          opts: ["bind", ...mountOptions(capabilityOf(), true)],
+        },
+      ]);
+      t.expect(await direct.outcome(publishCall()), {
+        en: "A writable NodePublishVolume at a path that is mounted read-only. The mount has all requested options, but also ro",
+        zh: "路径已经以只读方式挂载，再以可写方式调用 NodePublishVolume。请求的选项它都有，但还多了 ro",
+      }).toBe("ALREADY_EXISTS");
+      await direct.expectAfter("NodePublishVolume(readonly)", publishCall({ readonly: true }), [
+        "disk data on n1",
+        `mount n1:${staging}`,
+        `mount n1:${pathOf("web")}`,
+      ]);
+      t.expect(
+        await direct.outcome(publishCall({ readonly: true, targetPath: pathOf("worker") })),
+        {
+          en: "A read-only NodePublishVolume for a second pod, with the access mode SINGLE_NODE_WRITER",
+          zh: "访问模式为 SINGLE_NODE_WRITER，以只读方式为第二个 Pod 调用 NodePublishVolume",
+        },
+      ).toBe("FAILED_PRECONDITION");
+      t.expect(direct.nodes.n1.emptyFolders, {
+        en: "Empty folders after that refusal. Check first, and create the directory last",
+        zh: "这次拒绝之后留下的空目录。应当先检查，最后再创建目录",
+      }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "publish.paths",
+    {
+      en: "Volumes and pods at similar paths don't affect each other",
+      zh: "路径相近的卷和 Pod 互不影响",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      const state: string[] = [];
+      for (const name of ["10", "1", "100"]) {
+        const [stagingTargetPath, targetPath] = [`/staging/vol-${name}`, `/pods/web/vol-${name}`];
+        const volumeId = await direct.disk(name, "n1");
+        const call = publishCall({ volumeId, stagingTargetPath, targetPath });
+        t.expect(await direct.outcome(call), {
+          en: `NodePublishVolume while nothing is mounted at ${stagingTargetPath}. Other volumes on the node: ${state.join(", ") || "none"}`,
+          zh: `${stagingTargetPath} 上还没有挂载时调用 NodePublishVolume。节点上的其他卷：${state.join("、") || "无"}`,
+        }).toBe("FAILED_PRECONDITION");
+        await mountDisk(direct.nodes.n1, volumeId, stagingTargetPath);
+        state.push(`disk ${name} on n1`, `mount n1:${stagingTargetPath}`, `mount n1:${targetPath}`);
+        await direct.expectAfter(
+          `NodePublishVolume(${stagingTargetPath}, ${targetPath})`,
+          call,
+          state,
+        );
+      }
+      await direct.expectAfter(
+        "NodeUnpublishVolume(/pods/web/vol-1)",
+        unpublishCall("vol-2", "/pods/web/vol-1"),
+        state.filter((line) => line !== "mount n1:/pods/web/vol-1"),
+      );
+    },
+  );
+
+  lab.test(
+    "publish.any-failure",
+    {
+      en: "An error on the node is passed on, and publishing can be repeated",
+      zh: "节点上的错误要原样返回，发布可以重试",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const direct = new DirectDriver(t, calls);
+          await mountDisk(direct.nodes.n1, await direct.disk("data", "n1"));
+          const before = await direct.state();
+          await direct.expectAfter("NodePublishVolume", publishCall(), [
+            ...before,
+            `mount n1:${pathOf("web")}`,
+          ]);
+          await direct.expectAfter("NodeUnpublishVolume", unpublishCall(), before);
+        },
+        { lostResponses: /makeDir/ },
+      ),
   );
 }

@@ -1,4 +1,6 @@
 import type { CreateVolumeRequest } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
+import { DirectDriver } from "./direct-driver";
 import { GiB, StorageScene, capabilityOf, requestOf } from "./storage-scene";
 import type { Builder } from "./student";
 
@@ -143,6 +145,103 @@ export function refuseTests(lab: Builder): void {
         en: "DeleteVolume of a disk that is attached to n1. Without an error, Kubernetes would forget the disk, and it would cost money forever",
         zh: "磁盘还挂接在 n1 上时调用 DeleteVolume。如果不报错，Kubernetes 就会忘掉这块磁盘，而它会一直计费",
       }).toEqual(["FAILED_PRECONDITION", ["data 10 GiB on n1"]]);
+    },
+  );
+
+  lab.test(
+    "refuse.copy",
+    {
+      en: "A copy is at least as large as its source, and outlives it",
+      zh: "副本不小于来源，也不依赖来源继续存在",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      const volumeId = await direct.disk("data");
+      const { id: snapshotId } = await direct.cloud.createSnapshot("nightly", volumeId);
+      const small = {
+        capacityRange: { requiredBytes: GiB },
+        volumeContentSource: { snapshot: { snapshotId } },
+      };
+      const expectCode = async (request: CreateVolumeRequest, expected: string, what: Text) =>
+        t
+          .expect(await direct.outcome(({ controller }) => controller.createVolume(request)), what)
+          .toBe(expected);
+      await expectCode(
+        requestOf("copy", { ...small, capacityRange: { limitBytes: 5 * GiB } }),
+        "OUT_OF_RANGE",
+        {
+          en: "CreateVolume of at most 5 GiB, from a snapshot of 10 GiB",
+          zh: "用 10 GiB 的快照创建最大 5 GiB 的卷",
+        },
+      );
+      const create = async (what: string) => {
+        let volume: unknown;
+        await direct.repeat(
+          what,
+          async ({ controller }) =>
+            ({ volume } = await controller.createVolume(requestOf("copy", small))),
+        );
+        t.expect(volume, {
+          en: `The volume that ${what} returns. It asks for at least 1 GiB, from a snapshot of 10 GiB`,
+          zh: `${what} 返回的卷。请求要求至少 1 GiB，来源是 10 GiB 的快照`,
+        }).toEqual({
+          volumeId: "vol-3",
+          capacityBytes: 10 * GiB,
+          contentSource: small.volumeContentSource,
+        });
+      };
+      await create("CreateVolume(copy)");
+      await expectCode(
+        requestOf("copy", { volumeContentSource: { volume: { volumeId } } }),
+        "ALREADY_EXISTS",
+        {
+          en: "CreateVolume(copy) from a volume, when the disk copy was made from a snapshot",
+          zh: "磁盘 copy 来自快照，再以另一个卷为来源调用 CreateVolume(copy)",
+        },
+      );
+      await direct.repeat("CreateVolume(blank)", ({ controller }) =>
+        controller.createVolume(requestOf("blank")),
+      );
+      await expectCode(requestOf("blank", small), "ALREADY_EXISTS", {
+        en: "CreateVolume(blank) from a snapshot, when the disk blank was created empty",
+        zh: "磁盘 blank 是空白创建的，再以快照为来源调用 CreateVolume(blank)",
+      });
+      await direct.cloud.deleteSnapshot(snapshotId);
+      await create("CreateVolume(copy, after the snapshot was deleted)");
+    },
+  );
+
+  lab.test(
+    "refuse.existing",
+    {
+      en: "An existing disk is compared with the range and the parameters",
+      zh: "已有的磁盘要与大小范围和参数比较",
+    },
+    async (t) => {
+      const direct = new DirectDriver(t);
+      await direct.repeat("CreateVolume(data)", ({ controller }) =>
+        controller.createVolume(requestOf("data")),
+      );
+      const cases: [Partial<CreateVolumeRequest>, string][] = [
+        [{ capacityRange: { requiredBytes: 10 * GiB, limitBytes: 10 * GiB } }, "OK"],
+        [{ capacityRange: undefined }, "OK"],
+        [{ capacityRange: { requiredBytes: 10 * GiB + 1 } }, "ALREADY_EXISTS"],
+        [{ parameters: { type: "ssd" } }, "ALREADY_EXISTS"],
+        [
+          { volumeCapabilities: [capabilityOf(), capabilityOf("MULTI_NODE_MULTI_WRITER")] },
+          "ALREADY_EXISTS",
+        ],
+      ];
+      for (const [change, expected] of cases)
+        t.expect(
+          await direct.outcome(({ controller }) =>
+            controller.createVolume(requestOf("data", change)),
+          ),
+          {
+            en: `The disk data has 10 GiB (${10 * GiB} bytes), for one node, without parameters. CreateVolume(data) with ${JSON.stringify(change)}`,
+            zh: `磁盘 data 有 10 GiB（${10 * GiB} 字节），供单个节点使用，没有参数。用 ${JSON.stringify(change)} 调用 CreateVolume(data)`,
+          },
+        ).toBe(expected);
     },
   );
 }
