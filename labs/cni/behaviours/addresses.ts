@@ -164,4 +164,87 @@ export function addressTests(lab: Builder): void {
       });
     },
   );
+
+  lab.test(
+    "addresses.last-files",
+    { en: "Each set of ranges has its own last address", zh: "每组范围各自记录上次的地址" },
+    async (t) => {
+      const scene = new Scene(t);
+      const config = configOf("n1", [
+        [{ subnet: "10.0.0.0/29" }, { subnet: "10.0.1.0/29" }],
+        [{ subnet: "fd00:10::/120" }],
+      ]);
+      const { files } = scene.folder();
+      files.set("last_reserved_ip.0", "10.0.0.6").set("last_reserved_ip.1", "fd00:10::9");
+      scene.reserve({ "10.0.1.2": "db/eth0" });
+      t.expect(await add(scene, "web", config), {
+        en: "The addresses of ADD. The first set has the ranges 10.0.0.0/29 and 10.0.1.0/29, and 10.0.1.2 is taken. last_reserved_ip.0 is 10.0.0.6, and last_reserved_ip.1 is fd00:10::9",
+        zh: "ADD 得到的地址。第一组范围是 10.0.0.0/29 和 10.0.1.0/29，其中 10.0.1.2 已被占用。last_reserved_ip.0 是 10.0.0.6，last_reserved_ip.1 是 fd00:10::9",
+      }).toBe("10.0.1.3/29 fd00:10::a/120");
+      t.expect([files.get("last_reserved_ip.0"), files.get("last_reserved_ip.1")], {
+        en: "last_reserved_ip.0 and last_reserved_ip.1 when that ADD returns",
+        zh: "这次 ADD 返回时，last_reserved_ip.0 和 last_reserved_ip.1 的内容",
+      }).toEqual(["10.0.1.3", "fd00:10::a"]);
+    },
+  );
+
+  lab.test(
+    "addresses.owners",
+    {
+      en: "DEL frees all addresses of exactly this container and interface",
+      zh: "DEL 释放这个容器的这个接口的全部地址，不多也不少",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const others = {
+        "10.0.0.20": "web/eth10",
+        "10.0.0.3": "my-web/eth1",
+        "10.0.0.4": "web/eth",
+        "10.0.0.5": "eb/eth1",
+        "10.0.0.6": "web2/eth1",
+      };
+      scene.reserve({
+        ...others,
+        "10.0.0.2": "web/eth1",
+        "10.0.0.7": "db/eth0",
+        "fd00:10::2": "web/eth1",
+      });
+      const config = configOf("n1", [[{ subnet: "10.0.0.0/24" }], [{ subnet: "fd00:10::/120" }]]);
+      await scene.call("DEL web eth1 and DEL db eth0 at once", () =>
+        Promise.all([
+          scene.ipam().del(argsOf("web", "eth1"), config),
+          scene.ipam().del(argsOf("db"), config),
+        ]),
+      );
+      t.expect(scene.reserved(), {
+        en: `Addresses still taken after DEL of web/eth1 (10.0.0.2 and fd00:10::2) and db/eth0 (10.0.0.7). The other owners are ${JSON.stringify(others)}`,
+        zh: `对 web/eth1（10.0.0.2 和 fd00:10::2）和 db/eth0（10.0.0.7）执行 DEL 之后，仍被占用的地址。其他地址的所有者是 ${JSON.stringify(others)}`,
+      }).toEqual(Object.keys(others));
+    },
+  );
+
+  lab.test(
+    "addresses.rollback",
+    {
+      en: "A failed ADD frees all that it took, and nothing else",
+      zh: "失败的 ADD 释放自己占到的全部地址，别的不动",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const config = configOf("n1", [
+        [{ subnet: "10.0.0.0/29" }],
+        [{ subnet: "fd00:10::/120" }],
+        [{ subnet: "10.0.1.0/30" }],
+      ]);
+      scene.reserve({ "10.0.0.2": "web/eth1", "10.0.1.2": "db/eth0" });
+      const outcome = await scene.fails("ADD web", () => scene.ipam().add(argsOf("web"), config));
+      t.expect(
+        { outcome, reserved: scene.reserved() },
+        {
+          en: "ADD for web/eth0 with three sets of ranges, of which the last is full. 10.0.0.2 belongs to web/eth1, and 10.0.1.2 to db/eth0",
+          zh: "为 web/eth0 执行 ADD，三组范围中最后一组已满。10.0.0.2 属于 web/eth1，10.0.1.2 属于 db/eth0",
+        },
+      ).toEqual({ outcome: "an error", reserved: ["10.0.0.2", "10.0.1.2"] });
+    },
+  );
 }

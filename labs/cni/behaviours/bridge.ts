@@ -1,4 +1,4 @@
-import { Scene, argsOf, configOf } from "./scene";
+import { Scene, argsOf, configOf, dualStack } from "./scene";
 import type { Builder } from "./student";
 
 export function bridgeTests(lab: Builder): void {
@@ -99,16 +99,100 @@ export function bridgeTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new Scene(t);
-      const config = configOf("n1", [
-        [{ subnet: "10.244.1.0/24" }],
-        [{ subnet: "fd00:10:244:1::/64" }],
-      ]);
+      const config = dualStack();
       scene.network().addNamespace(argsOf("web").netns);
       await scene.call("ADD web", () => scene.bridge().add(argsOf("web"), config));
       t.expect([scene.ping("web", "192.168.0.1"), scene.ping("web", "fd00::1")], {
         en: "Packets from web to the node's two addresses, 192.168.0.1 and fd00::1. IPv6's default route is ::/0",
         zh: "从 web 发往节点两个地址 192.168.0.1 和 fd00::1 的数据包。IPv6 的默认路由是 ::/0",
       }).toEqual(["reached", "reached"]);
+      scene.network().addNamespace(argsOf("db").netns);
+      const { ips, routes } = await scene.call("ADD db", () =>
+        scene.bridge().add(argsOf("db"), config),
+      );
+      t.expect(
+        { ips, routes },
+        {
+          en: "ips and routes of a second container with both families",
+          zh: "第二个双栈容器的 ips 和 routes",
+        },
+      ).toEqual({
+        ips: [
+          { address: "10.244.1.3/24", gateway: "10.244.1.1", interface: 2 },
+          { address: "fd00:10:244:1::3/64", gateway: "fd00:10:244:1::1", interface: 2 },
+        ],
+        routes: [
+          { dst: "0.0.0.0/0", gw: "10.244.1.1" },
+          { dst: "::/0", gw: "fd00:10:244:1::1" },
+        ],
+      });
+    },
+  );
+
+  lab.test(
+    "bridge.config",
+    { en: "Names, version and gateway come from the request", zh: "名称、版本和网关都来自请求" },
+    async (t) => {
+      for (const [bridge, name] of [
+        ["br-pods", "br-pods"],
+        [undefined, "cni0"],
+      ] as const) {
+        const scene = new Scene(t);
+        const network = scene.network();
+        const args = argsOf("web", "net1");
+        network.addBridge(`${name}1`);
+        network.addNamespace(args.netns);
+        const { bridge: _, ...base } = configOf("n1", [
+          [{ subnet: "10.244.1.128/25", gateway: "10.244.1.254" }],
+        ]);
+        const config = { ...base, cniVersion: "1.0.0", ...(bridge && { bridge }) };
+        const {
+          cniVersion,
+          interfaces = [],
+          routes,
+        } = await scene.call("ADD web", () => scene.bridge().add(args, config));
+        const onNode = (link = "") => network.links().find((each) => each.name === link);
+        t.expect(
+          {
+            cniVersion,
+            bridge: `${interfaces[0]?.name} ${onNode(name)?.addresses.join()}`,
+            pluggedInto: onNode(interfaces[1]?.name)?.master,
+            container: `${interfaces[2]?.name} ${network
+              .links(args.netns)
+              .find((each) => each.name === "net1")
+              ?.addresses.join()}`,
+            routes,
+          },
+          {
+            en: `ADD of the interface net1, with cniVersion 1.0.0, bridge ${bridge}, the subnet 10.244.1.128/25 and the gateway 10.244.1.254. The node already has an unrelated bridge ${name}1`,
+            zh: `为接口 net1 执行 ADD：cniVersion 为 1.0.0，bridge 为 ${bridge}，子网是 10.244.1.128/25，网关是 10.244.1.254。节点上已有一个无关的网桥 ${name}1`,
+          },
+        ).toEqual({
+          cniVersion: "1.0.0",
+          bridge: `${name} 10.244.1.254/25`,
+          pluggedInto: name,
+          container: "net1 10.244.1.129/25",
+          routes: [{ dst: "0.0.0.0/0", gw: "10.244.1.254" }],
+        });
+      }
+    },
+  );
+
+  lab.test(
+    "bridge.existing",
+    {
+      en: "An existing bridge gets the gateway's address if it lacks it",
+      zh: "已有的网桥缺少网关地址时，给它加上",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.network().addBridge("cni0");
+      scene.network().addAddress("cni0", "fe80::1/64");
+      await scene.pod("web");
+      t.expect(scene.ping("web", "10.244.1.1"), {
+        en: "A packet from web to its gateway. Before ADD, cni0 existed with only the IPv6 address fe80::1",
+        zh: "从 web 发往网关的数据包。ADD 之前 cni0 已经存在，只有 IPv6 地址 fe80::1",
+      }).toBe("reached");
     },
   );
 }

@@ -62,6 +62,11 @@ export function chainTests(lab: Builder): void {
         en: "The outcome of add, and the plugins that ran, when tuning fails",
         zh: "tuning 出错时，add 的结果以及运行过的插件",
       }).toEqual(["an error", "ADD bridge", "ADD tuning"]);
+      await scene.call("del web", () => scene.runtime().del(dbnet, web));
+      t.expect(scene.runs[0]?.config.prevResult, {
+        en: "The prevResult of a del after that failed add. Only a complete add is remembered",
+        zh: "add 失败之后再执行 del，插件收到的 prevResult。只有完整的 add 才会缓存结果",
+      }).toBe(undefined);
     },
   );
 
@@ -95,7 +100,10 @@ export function chainTests(lab: Builder): void {
       await scene.call("add web", () => scene.runtime().add(dbnet, web));
       scene.take();
       scene.failing.set("DEL tuning", 11);
-      await scene.fails("del web", () => scene.runtime().del(dbnet, web));
+      t.expect(await scene.fails("del web", () => scene.runtime().del(dbnet, web)), {
+        en: "The outcome of a del in which tuning fails",
+        zh: "tuning 出错时，del 的结果",
+      }).toBe("an error");
       t.expect(scene.take(), {
         en: "The plugins of a del in which tuning fails with code 11, try again later",
         zh: "tuning 以错误码 11（稍后重试）失败时，del 运行的插件",
@@ -134,6 +142,14 @@ export function chainTests(lab: Builder): void {
         en: "The plugins of check when the network has disableCheck: true",
         zh: "网络配置了 disableCheck: true 时，check 运行的插件",
       }).toEqual([]);
+      scene.failing.set("CHECK tuning", 100);
+      const outcome = await scene.fails("check web", () =>
+        scene.runtime().check({ ...dbnet, disableGC: true }, web),
+      );
+      t.expect([outcome, ...scene.take()], {
+        en: "The outcome of check, and the plugins that ran, when tuning fails",
+        zh: "tuning 出错时，check 的结果以及运行过的插件",
+      }).toEqual(["an error", "CHECK bridge", "CHECK tuning"]);
     },
   );
 
@@ -173,5 +189,203 @@ export function chainTests(lab: Builder): void {
         zh: "gc 的结果，以及告诉 portmap 的有效连接",
       }).toEqual(["an error", "b"]);
     },
+  );
+
+  lab.test(
+    "chain.every-request",
+    {
+      en: "Every command builds its requests by the same rules",
+      zh: "每个命令都按同样的规则生成请求",
+    },
+    async (t) => {
+      const scene = new ChainScene(t);
+      const entry = {
+        type: "tuning",
+        name: "old",
+        cniVersion: "0.3.1",
+        capabilities: { mac: false, mtu: true, ips: true, bandwidth: true },
+      };
+      const network = { ...dbnet, plugins: [entry] };
+      const attachment = {
+        ...web,
+        capabilityArgs: { mac: "02:00:00:00:00:01", mtu: 0, ips: ["10.0.0.9"], ipsec: true },
+      };
+      const before = JSON.stringify(network);
+      const expected = {
+        type: "tuning",
+        name: "dbnet",
+        cniVersion: "1.1.0",
+        runtimeConfig: { mtu: 0, ips: ["10.0.0.9"] },
+      };
+      for (const command of ["add", "check", "del", "add", "gc"] as const) {
+        const runtime = scene.runtime();
+        await scene.call(
+          command,
+          async () =>
+            void (await (command === "gc"
+              ? runtime.gc(network, [])
+              : runtime[command](network, attachment))),
+        );
+        const [run] = scene.runs.splice(0);
+        const { prevResult: _, ...config } = run?.config ?? { type: "" };
+        t.expect(
+          { args: run?.args, config },
+          {
+            en: `What the plugin gets first in ${command}, without prevResult. The network is ${before}, and capabilityArgs is ${JSON.stringify(attachment.capabilityArgs)}`,
+            zh: `${command} 中插件第一次收到的内容（不含 prevResult）。网络配置是 ${before}，capabilityArgs 是 ${JSON.stringify(attachment.capabilityArgs)}`,
+          },
+        ).toEqual({ args: web, config: expected });
+      }
+    },
+  );
+
+  lab.test(
+    "chain.reads-results",
+    {
+      en: "Every plugin's output goes through readResult",
+      zh: "每个插件的输出都要经过 readResult",
+    },
+    async (t) => {
+      const scene = new ChainScene(t);
+      scene.omitsVersion = true;
+      const result = await scene.call("add web", () =>
+        scene.runtime().add({ ...dbnet, cniVersion: "1.0.0" }, web),
+      );
+      t.expect(
+        [
+          ...scene.runs.map(({ config }) =>
+            config.prevResult ? config.prevResult.cniVersion : "no prevResult",
+          ),
+          result.cniVersion,
+        ],
+        {
+          en: "The cniVersion in each plugin's prevResult and in the result of add. The network has 1.0.0, and the plugins leave the version out",
+          zh: "各插件收到的 prevResult 以及 add 的返回值里的 cniVersion。网络的版本是 1.0.0，插件的输出里没有写版本",
+        },
+      ).toEqual(["no prevResult", "1.0.0", "1.0.0", "1.0.0"]);
+    },
+  );
+
+  lab.test(
+    "chain.gc-valid",
+    {
+      en: "gc deletes exactly the stale attachments of its own network",
+      zh: "gc 只删除本网络中已失效的连接",
+    },
+    async (t) => {
+      const scene = new ChainScene(t);
+      const network = { ...dbnet, plugins: [{ type: "bridge" }, { type: "tuning" }] };
+      for (const owner of ["web/net1", "web/eth0", "web/net10", "db/eth0", "db-2/eth0", "d/eth0"]) {
+        const [containerID = "", ifName = ""] = owner.split("/");
+        await scene.call(`add ${owner}`, () =>
+          scene.runtime().add(network, { ...web, containerID, ifName }),
+        );
+      }
+      await scene.call("add cache/eth0 to dbnet-2", () =>
+        scene.runtime().add({ ...network, name: "dbnet-2" }, { ...web, containerID: "cache" }),
+      );
+      scene.take();
+      const valid = [
+        { containerID: "web", ifname: "net1" },
+        { containerID: "db", ifname: "eth0" },
+      ];
+      const gc = () => scene.runtime().gc(network, valid);
+      const deleted = () =>
+        scene.runs
+          .filter(({ what }) => what === "DEL tuning")
+          .map(({ args }) => `${args.containerID}/${args.ifName}`)
+          .sort();
+      const stale = ["d/eth0", "db-2/eth0", "web/eth0", "web/net10"];
+      scene.failing.set("DEL tuning", 11);
+      t.expect(
+        { outcome: await scene.fails("gc", gc), deleted: deleted(), last: scene.take().slice(-2) },
+        {
+          en: "gc of dbnet with web/net1 and db/eth0 as the valid attachments, while every DEL fails. cache/eth0 is attached to another network, dbnet-2",
+          zh: "对 dbnet 执行 gc，有效连接是 web/net1 和 db/eth0，每次 DEL 都失败。cache/eth0 连接的是另一个网络 dbnet-2",
+        },
+      ).toEqual({ outcome: "an error", deleted: stale, last: ["GC bridge", "GC tuning"] });
+      scene.failing.clear();
+      for (const [what, expected] of [
+        ["gc, now that DEL works", stale],
+        ["gc, once more", []],
+      ] as const) {
+        await scene.call(what, gc);
+        t.expect(deleted(), {
+          en: `The attachments deleted by ${what}. One is forgotten when its del has succeeded`,
+          zh: `${expected.length > 0 ? "DEL 恢复正常后再执行 gc" : "之后又执行一次 gc"}，被删除的连接。del 成功之后，连接才从缓存里去掉`,
+        }).toEqual([...expected]);
+        t.expect(
+          scene.runs
+            .splice(0)
+            .slice(-2)
+            .map(({ config }) => config),
+          {
+            en: "The configurations that the two plugins get for GC",
+            zh: "两个插件执行 GC 时收到的配置",
+          },
+        ).toEqual(
+          network.plugins.map((plugin) => ({
+            ...plugin,
+            name: "dbnet",
+            cniVersion: "1.1.0",
+            "cni.dev/valid-attachments": valid,
+          })),
+        );
+      }
+    },
+  );
+
+  lab.test(
+    "chain.gc-settings",
+    { en: "gc respects disableGC and the network's version", zh: "gc 遵守 disableGC 和网络的版本" },
+    async (t) => {
+      for (const [settings, expected] of [
+        [{ disableGC: true }, []],
+        [{ cniVersion: "1.0.0" }, ["DEL bridge"]],
+        [{ disableCheck: true }, ["DEL bridge", "GC bridge"]],
+      ] as const) {
+        const scene = new ChainScene(t);
+        const network = { ...dbnet, plugins: [{ type: "bridge" }], ...settings };
+        await scene.call("add web", () => scene.runtime().add(network, web));
+        scene.take();
+        await scene.call("gc, valid: none", () => scene.runtime().gc(network, []));
+        t.expect(scene.take(), {
+          en: `The plugins of gc with an empty list, for a network with ${JSON.stringify(settings)} and one attachment`,
+          zh: `网络配置为 ${JSON.stringify(settings)}，有一个连接。有效连接的列表为空时，gc 运行的插件`,
+        }).toEqual([...expected]);
+      }
+    },
+  );
+
+  lab.test(
+    "chain.cache-fails",
+    {
+      en: "add and del succeed only if the cache was updated",
+      zh: "缓存更新成功，add 和 del 才算成功",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const scene = new ChainScene(t, { calls });
+          const network = { ...dbnet, plugins: [{ type: "bridge" }] };
+          for (const [command, expected] of [
+            ["add", "ADD bridge ← nothing"],
+            ["del", "DEL bridge ← bridge"],
+            ["del", "DEL bridge ← nothing"],
+          ] as const) {
+            if (
+              (await scene.fails(`${command} web`, () =>
+                scene.runtime()[command](network, web),
+              )) === "an error"
+            )
+              return;
+            t.expect(scene.takeResults(), {
+              en: "The plugin and its prevResult in one of the calls add, del and del, which have all reported success so far",
+              zh: "依次执行 add、del、del，到目前为止都报告成功。其中一次运行的插件和它收到的 prevResult",
+            }).toEqual([expected]);
+          }
+        },
+        { perName: 1 },
+      ),
   );
 }

@@ -1,6 +1,6 @@
 import type { CNIResult } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
-import { Scene, argsOf, configOf } from "./scene";
+import { Scene, argsOf, configOf, dualStack } from "./scene";
 import type { Builder } from "./student";
 
 /** What can happen to a container's network while it runs. */
@@ -122,6 +122,140 @@ export function checkTests(lab: Builder): void {
         en: "Addresses taken afterwards. STATUS only looks",
         zh: "之后被占用的地址。STATUS 只查看，不改变",
       }).toEqual(["10.0.0.2"]);
+    },
+  );
+
+  lab.test(
+    "checks.exact",
+    {
+      en: "CHECK compares every address and route exactly",
+      zh: "CHECK 逐一精确比较每个地址和每条路由",
+    },
+    async (t) => {
+      const args = argsOf("web", "net1");
+      const { netns } = args;
+      const config = { ...dualStack(), bridge: "br0" };
+      const replaceAddress = (address: string) => (scene: Scene) => {
+        scene.network().deleteAddress("net1", "10.244.1.2/24", netns);
+        scene.network().addAddress("net1", address, netns);
+      };
+      const replaceRoute = (dst: string, gw: string) => (scene: Scene) => {
+        scene.network().deleteRoute("0.0.0.0/0", netns);
+        scene.network().addRoute(dst, gw, netns);
+      };
+      const cases: [what: Text, change: (scene: Scene, port: string) => void, outcome: string][] = [
+        [
+          { en: "another plugin added an address", zh: "别的插件多加了一个地址" },
+          (scene) => scene.network().addAddress("net1", "10.9.0.2/24", netns),
+          "no error",
+        ],
+        [
+          { en: "10.244.1.2/24 became 10.244.1.20/24", zh: "10.244.1.2/24 变成了 10.244.1.20/24" },
+          replaceAddress("10.244.1.20/24"),
+          "an error",
+        ],
+        [
+          { en: "10.244.1.2/24 became 10.244.1.2/16", zh: "10.244.1.2/24 变成了 10.244.1.2/16" },
+          replaceAddress("10.244.1.2/16"),
+          "an error",
+        ],
+        [
+          { en: "the IPv6 address was deleted", zh: "IPv6 地址被删除" },
+          (scene) => scene.network().deleteAddress("net1", "fd00:10:244:1::2/64", netns),
+          "an error",
+        ],
+        [
+          { en: "the IPv6 default route was deleted", zh: "IPv6 默认路由被删除" },
+          (scene) => scene.network().deleteRoute("::/0", netns),
+          "an error",
+        ],
+        [
+          {
+            en: "the default route's gateway became 10.244.1.10",
+            zh: "默认路由的网关变成了 10.244.1.10",
+          },
+          replaceRoute("0.0.0.0/0", "10.244.1.10"),
+          "an error",
+        ],
+        [
+          {
+            en: "the default route became a route to 10.0.0.0/8",
+            zh: "默认路由变成了通向 10.0.0.0/8 的路由",
+          },
+          replaceRoute("10.0.0.0/8", "10.244.1.1"),
+          "an error",
+        ],
+        [
+          { en: "the cable was deleted", zh: "线缆被删除" },
+          (scene, port) => scene.network().deleteLink(port),
+          "an error",
+        ],
+        [
+          {
+            en: "the bridge was deleted and created again, without the cable",
+            zh: "网桥被删除又重建，线缆没有插回去",
+          },
+          (scene) => {
+            scene.network().deleteLink("br0");
+            scene.network().addBridge("br0");
+          },
+          "an error",
+        ],
+        [
+          {
+            en: "its addresses were reserved for web/net10 and db/net1 instead",
+            zh: "它的地址被改为保留给 web/net10 和 db/net1",
+          },
+          (scene) => scene.reserve({ "10.244.1.2": "web/net10", "fd00:10:244:1::2": "db/net1" }),
+          "an error",
+        ],
+      ];
+      for (const [what, change, expected] of cases) {
+        const scene = new Scene(t);
+        scene.network().addNamespace(netns);
+        const prevResult = await scene.call("ADD web", () => scene.bridge().add(args, config));
+        change(scene, prevResult.interfaces?.[1]?.name ?? "");
+        t.expect(
+          await scene.fails("CHECK web", () =>
+            scene.bridge().check(args, { ...config, prevResult }),
+          ),
+          {
+            en: `CHECK of web's interface net1, with IPv4 and IPv6 on the bridge br0, after ${what.en}`,
+            zh: `web 的接口 net1 有 IPv4 和 IPv6 地址，连在网桥 br0 上。${what.zh}之后的 CHECK`,
+          },
+        ).toBe(expected);
+      }
+    },
+  );
+
+  lab.test(
+    "checks.status-sets",
+    {
+      en: "STATUS needs a free address in every set, in any of its ranges",
+      zh: "STATUS 要求每一组都有空闲地址，在组内哪个范围都可以",
+    },
+    async (t) => {
+      const config = configOf("n1", [
+        [{ subnet: "10.0.0.0/30" }, { subnet: "10.0.1.0/30" }],
+        [{ subnet: "fd00::/126" }],
+      ]);
+      for (const [taken, expected] of [
+        [["10.0.0.2", "10.0.1.20", "fd00::3"], "no error"],
+        [["10.0.1.2", "fd00::2"], "no error"],
+        [["10.0.0.2", "10.0.1.2"], "CNIError 50"],
+        [["fd00::2", "fd00::3"], "CNIError 50"],
+      ] as const) {
+        const scene = new Scene(t);
+        scene.reserve(Object.fromEntries(taken.map((ip, i) => [ip, `pod-${i}/eth0`])));
+        scene.folder().files.set("last_reserved_ip.0", "10.0.1.2");
+        t.expect(
+          (await scene.outcome("STATUS", () => scene.bridge().status(config))).split(":")[0],
+          {
+            en: `STATUS for the sets [10.0.0.0/30, 10.0.1.0/30] and [fd00::/126], when ${taken.join(", ")} are taken`,
+            zh: `两组范围是 [10.0.0.0/30, 10.0.1.0/30] 和 [fd00::/126]，${taken.join("、")} 已被占用时的 STATUS`,
+          },
+        ).toBe(expected);
+      }
     },
   );
 }

@@ -1,6 +1,6 @@
 import type { CNIPlugin, CNIPluginConfig } from "@reconcile/api";
 import { killedAnywhere } from "./life";
-import { Scene, argsOf, configOf } from "./scene";
+import { Scene, argsOf, configOf, dualStack } from "./scene";
 import type { Builder } from "./student";
 
 /** What a pod has on its node: its interface, and the address that is reserved. */
@@ -212,11 +212,200 @@ export function cleanupTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       await scene.pod("web");
-      await scene.fails("GC without cni.dev/valid-attachments", () => scene.bridge().gc(gc()));
+      const outcome = await scene.fails("GC without cni.dev/valid-attachments", () =>
+        scene.bridge().gc(gc()),
+      );
       t.expect(scene.reserved(), {
         en: "Addresses taken after a GC whose configuration lacks cni.dev/valid-attachments. An empty list says that no container is left; a missing one says nothing",
         zh: "配置里缺少 cni.dev/valid-attachments 时，GC 之后仍被占用的地址。空列表表示没有容器了；缺少列表则什么也没有说明",
       }).toEqual(["10.244.1.2"]);
+      t.expect(outcome, {
+        en: "The outcome of GC without the list",
+        zh: "缺少列表时 GC 的结果",
+      }).toBe("an error");
+      await scene.call("GC, valid: none", () => scene.bridge().gc(gc([])));
+      t.expect(scene.reserved(), {
+        en: "Addresses taken after a GC with an empty list",
+        zh: "列表为空时，GC 之后仍被占用的地址",
+      }).toEqual([]);
     },
+  );
+
+  lab.test(
+    "cleanup.gc-owners",
+    {
+      en: "An attachment is valid only with both its container and its interface",
+      zh: "容器和接口都对得上，连接才算有效",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const owners = {
+        "10.244.1.2": "web/net1",
+        "10.244.1.20": "web/net10",
+        "10.244.1.3": "web/eth0",
+        "10.244.1.4": "db/eth0",
+        "10.244.1.5": "db-2/eth0",
+        "10.244.1.6": "b/eth0",
+        "10.244.1.7": "web/net",
+        "fd00:10:244:1::2": "web/net1",
+        "fd00:10:244:1::3": "db/net1",
+      };
+      scene.reserve(owners);
+      const { files } = scene.folder();
+      files.set("last_reserved_ip.0", "10.244.1.20").set("last_reserved_ip.1", "fd00:10:244:1::3");
+      const valid = [
+        { containerID: "web", ifname: "net1" },
+        { containerID: "db", ifname: "eth0" },
+      ];
+      await scene.call("GC", () =>
+        scene.bridge().gc({ ...dualStack(), "cni.dev/valid-attachments": valid }),
+      );
+      t.expect([...files.keys()].sort(), {
+        en: `The files after GC with web/net1 and db/eth0 as the valid attachments. The owners were ${JSON.stringify(owners)}`,
+        zh: `有效连接是 web/net1 和 db/eth0，GC 之后剩下的文件。原来的所有者是 ${JSON.stringify(owners)}`,
+      }).toEqual([
+        "10.244.1.2",
+        "10.244.1.4",
+        "fd00:10:244:1::2",
+        "last_reserved_ip.0",
+        "last_reserved_ip.1",
+      ]);
+    },
+  );
+
+  lab.test(
+    "cleanup.one-interface",
+    { en: "DEL touches only the interface that it names", zh: "DEL 只处理指定的那个接口" },
+    async (t) => {
+      const scene = new Scene(t);
+      await scene.pod("web");
+      const before = left(scene, "web");
+      const second = argsOf("web", "eth01");
+      const config = { ...configOf("n1", [[{ subnet: "fd00:10::/120" }]]), bridge: "cni1" };
+      await scene.call("ADD web eth01", () => scene.bridge().add(second, config));
+      for (const what of ["DEL web eth01", "DEL web eth01, again"]) {
+        await scene.call(what, () => scene.bridge().del(second, config));
+        t.expect(left(scene, "web"), {
+          en: `What web has after ${what}. Its eth0 is another attachment`,
+          zh: `${what} 之后 web 还有什么。它的 eth0 是另一个连接`,
+        }).toEqual(before);
+      }
+      scene.network().deleteLink("eth0", second.netns);
+      await scene.call("DEL web eth0", del(scene, "web"));
+      t.expect(left(scene, "web"), {
+        en: "What is left after DEL of an interface that someone had deleted already",
+        zh: "接口已经被人删掉，再执行 DEL 之后还留着什么",
+      }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "cleanup.refused",
+    {
+      en: "ADD fails cleanly without a free address, or on a bridge with a similar one",
+      zh: "没有空闲地址，或网桥的地址只是相近时，ADD 失败且不留痕迹",
+    },
+    async (t) => {
+      const full = new Scene(t);
+      full.reserve({ "10.0.0.2": "db/eth0" });
+      const similar = new Scene(t);
+      similar.network().addBridge("cni0");
+      for (const address of ["fe80::1/64", "10.244.1.10/24"])
+        similar.network().addAddress("cni0", address);
+      const cases = [
+        [
+          full,
+          configOf("n1", [[{ subnet: "10.0.0.0/30" }]]),
+          ["address 10.0.0.2"],
+          { en: "the only address belongs to db", zh: "唯一的地址属于 db" },
+        ],
+        [
+          similar,
+          configOf(),
+          [],
+          {
+            en: "cni0 has 10.244.1.10/24, and the gateway is 10.244.1.1",
+            zh: "cni0 的地址是 10.244.1.10/24，而网关是 10.244.1.1",
+          },
+        ],
+      ] as const;
+      for (const [scene, config, expected, when] of cases) {
+        scene.network().addNamespace(argsOf("web").netns);
+        const outcome = await scene.fails("ADD web", () =>
+          scene.bridge().add(argsOf("web"), config),
+        );
+        t.expect(
+          { outcome, left: left(scene, "web") },
+          {
+            en: `ADD web, and what is on the node afterwards, when ${when.en}`,
+            zh: `${when.zh}时，ADD web 的结果，以及之后节点上的东西`,
+          },
+        ).toEqual({ outcome: "an error", left: [...expected] });
+      }
+    },
+  );
+
+  lab.test(
+    "cleanup.any-failure",
+    {
+      en: "Whichever call fails, ADD does all or nothing, and DEL doesn't claim success",
+      zh: "无论哪个调用失败，ADD 要么全做，要么不做，DEL 也不谎报成功",
+    },
+    (t) =>
+      t.failEachCall(
+        async (calls) => {
+          const scene = new Scene(t);
+          scene.network().addNamespace(argsOf("web").netns);
+          const plugin = scene.failingBridge(calls);
+          if (
+            (await scene.fails("ADD web", () => plugin.add(argsOf("web"), configOf()))) ===
+            "an error"
+          )
+            return t
+              .expect(left(scene, "web"), {
+                en: "What is left after ADD has failed",
+                zh: "ADD 失败之后留下的东西",
+              })
+              .toEqual([]);
+          t.expect(
+            { ping: scene.ping("web", "192.168.0.1"), reserved: scene.reserved().length },
+            {
+              en: "ADD reported success. A packet from web to the node, and the number of addresses taken",
+              zh: "ADD 报告成功。从 web 发往节点的数据包，以及被占用的地址个数",
+            },
+          ).toEqual({ ping: "reached", reserved: 1 });
+          if (
+            (await scene.fails("DEL web", () => plugin.del(argsOf("web"), configOf()))) ===
+            "no error"
+          )
+            t.expect(left(scene, "web"), {
+              en: "What is left after DEL reported success. The runtime repeats only a DEL that fails",
+              zh: "DEL 报告成功之后留下的东西。只有报错的 DEL，运行时才会重试",
+            }).toEqual([]);
+        },
+        { perName: 2 },
+      ),
+  );
+
+  lab.test(
+    "cleanup.gc-failure",
+    {
+      en: "GC frees nothing that is valid, and doesn't hide an error",
+      zh: "GC 不释放有效的地址，也不隐瞒错误",
+    },
+    (t) =>
+      t.failEachCall(async (calls) => {
+        const scene = new Scene(t);
+        scene.reserve({ "10.244.1.2": "a/eth0", "10.244.1.3": "b/eth0" });
+        const outcome = await scene.fails("GC, valid: b", () =>
+          scene.failingBridge(calls).gc(gc(["b"])),
+        );
+        const reserved = t.expect(scene.reserved(), {
+          en: `Addresses taken after a GC that ended with ${outcome}. Only 10.244.1.3 has a valid owner`,
+          zh: `GC 结束（${outcome}）之后被占用的地址。只有 10.244.1.3 的所有者是有效的`,
+        });
+        if (outcome === "no error") reserved.toEqual(["10.244.1.3"]);
+        else reserved.toContain("10.244.1.3");
+      }),
   );
 }

@@ -1,4 +1,11 @@
-import { CNIError, type CNIArgs, type CNIPluginConfig, type PluginRunner } from "@reconcile/api";
+import {
+  CNIError,
+  type CNIArgs,
+  type CNIPluginConfig,
+  type PluginRunner,
+  type SharedFolder,
+} from "@reconcile/api";
+import type { Calls } from "@/lib/grader/harness/api";
 import type { Simulation } from "@/lib/sim";
 import { MemoryFolder } from "@/labs/world/network/folder";
 import type { NetworkConfig } from "../solution/network_config";
@@ -35,17 +42,24 @@ export class ChainScene {
   readonly runs: Run[] = [];
   /** `ADD tuning` to the code of the error with which it fails. */
   readonly failing = new Map<string, number>();
+  /** Whether the plugins leave `cniVersion` out of their results. */
+  omitsVersion = false;
   readonly #t: Context;
-  readonly #cache: MemoryFolder;
+  readonly #cache: SharedFolder;
   readonly #missing: readonly string[];
   /** The runs of the present call, for the trace. */
   #shown: { what: string; given: string; code: number }[] = [];
 
-  constructor(t: Context, { missing = [] as readonly string[] } = {}) {
+  /** `calls` decides which call to the cache fails. */
+  constructor(
+    t: Context,
+    { missing = [], calls }: { missing?: readonly string[]; calls?: Calls } = {},
+  ) {
     this.#t = t;
     this.#missing = missing;
     this.sim = t.sim();
-    this.#cache = new MemoryFolder(this.sim.clock);
+    const cache = new MemoryFolder(this.sim.clock);
+    this.#cache = calls?.wrap("cache", cache) ?? cache;
   }
 
   /** The student's runtime, just started: only its cache is from before. */
@@ -68,6 +82,7 @@ export class ChainScene {
         if (code !== undefined) throw new CNIError(code, `${config.type} cannot do that`);
         if (command !== "ADD") return undefined;
         const search = [...(config.prevResult?.dns?.search ?? []), config.type];
+        if (this.omitsVersion) return { dns: { search } };
         return { ...config.prevResult, cniVersion: config.cniVersion, dns: { search } };
       },
     };

@@ -58,6 +58,32 @@ export function rangeTests(lab: Builder): void {
         en: "completeRange of a range in which every field is given",
         zh: "所有字段都已给出时，completeRange 的结果",
       }).toEqual(range);
+      const defaults = {
+        subnet: "10.0.1.128/25",
+        rangeStart: "10.0.1.129",
+        rangeEnd: "10.0.1.254",
+        gateway: "10.0.1.129",
+      };
+      const inSmall = {
+        subnet: "10.0.0.0/28",
+        rangeStart: "10.0.0.1",
+        rangeEnd: "10.0.0.14",
+        gateway: "10.0.0.1",
+      };
+      for (const [base, given] of [
+        [defaults, {}],
+        [defaults, { rangeStart: "10.0.1.200" }],
+        [defaults, { rangeEnd: "10.0.1.200" }],
+        [defaults, { gateway: "10.0.1.200" }],
+        [inSmall, { rangeStart: "10.0.0.9", rangeEnd: "10.0.0.10" }],
+        [inSmall, { rangeStart: "10.0.0.9", rangeEnd: "10.0.0.9" }],
+      ] as const) {
+        const partial = { subnet: base.subnet, ...given };
+        t.expect(t.student.ranges.completeRange(partial), {
+          en: `completeRange(${JSON.stringify({ subnet: base.subnet, ...given })}). Each default depends only on the subnet`,
+          zh: `completeRange(${JSON.stringify({ subnet: base.subnet, ...given })})。每个默认值都只取决于子网`,
+        }).toEqual({ ...base, ...given });
+      }
     },
   );
 
@@ -83,6 +109,25 @@ export function rangeTests(lab: Builder): void {
         en: "The code of the CNIError for each of these ranges. 7 is an invalid configuration: without the error, containers would get addresses that reach nobody",
         zh: "这几个范围各自得到的 CNIError 错误码。7 表示配置无效；如果不报错，容器就会拿到无法通信的地址",
       }).toEqual(Object.fromEntries(Object.keys(odd).map((name) => [name, 7])));
+      const cases: [AddressRange, number | string][] = [
+        [{ subnet: "10.0.0.0/30" }, "no error"],
+        [{ subnet: "10.0.0.0/32" }, 7],
+        [{ subnet: "10.0.0.0/31", rangeStart: "10.0.0.0", rangeEnd: "10.0.0.1" }, 7],
+        [{ subnet: "10.0.1.0/16" }, 7],
+        [{ subnet: "fd00::/126" }, "no error"],
+        [{ subnet: "fd00::/32" }, "no error"],
+        [{ subnet: "fd00::/127" }, 7],
+        [{ subnet: "fd00::/128" }, 7],
+        [{ subnet: "fd00::5/64" }, 7],
+        [{ subnet: "10.0.1.0/24", rangeStart: "10.0.0.9" }, 7],
+        [{ subnet: "10.0.1.0/24", rangeEnd: "10.0.10.9" }, 7],
+        [{ subnet: "10.0.1.0/25", rangeEnd: "10.0.1.128" }, 7],
+      ];
+      for (const [range, expected] of cases)
+        t.expect(refusal(t, range), {
+          en: `The code of the CNIError from completeRange(${JSON.stringify(range)})`,
+          zh: `completeRange(${JSON.stringify(range)}) 抛出的 CNIError 错误码`,
+        }).toBe(expected);
     },
   );
 
@@ -137,6 +182,69 @@ export function rangeTests(lab: Builder): void {
         en: "The first candidate if the last address, 10.9.9.9, is in neither range: an administrator has changed the configuration",
         zh: "上次的地址 10.9.9.9 不在任何范围里（有人改过配置）时，第一个候选地址",
       }).toBe("10.0.0.2");
+    },
+  );
+
+  lab.test(
+    "ranges.whole-round",
+    {
+      en: "Every address comes exactly once, wherever the search starts",
+      zh: "无论从哪里开始，每个地址都恰好出现一次",
+    },
+    (t) => {
+      const ranges = [
+        {
+          subnet: "10.0.0.0/24",
+          rangeStart: "10.0.0.9",
+          rangeEnd: "10.0.0.12",
+          gateway: "10.0.0.11",
+        },
+        {
+          subnet: "10.0.2.0/23",
+          rangeStart: "10.0.2.255",
+          rangeEnd: "10.0.3.1",
+          gateway: "10.0.3.1",
+        },
+        {
+          subnet: "10.0.1.0/25",
+          rangeStart: "10.0.1.10",
+          rangeEnd: "10.0.1.11",
+          gateway: "10.0.1.1",
+        },
+      ];
+      const all = [
+        "10.0.0.9/24 via 10.0.0.11",
+        "10.0.0.10/24 via 10.0.0.11",
+        "10.0.0.12/24 via 10.0.0.11",
+        "10.0.2.255/23 via 10.0.3.1",
+        "10.0.3.0/23 via 10.0.3.1",
+        "10.0.1.10/25 via 10.0.1.1",
+        "10.0.1.11/25 via 10.0.1.1",
+      ];
+      const starts: [last: string | undefined, start: number][] = [
+        [undefined, 0],
+        ...all.map((line, i): [string, number] => [line.slice(0, line.indexOf("/")), i + 1]),
+        ["10.0.0.11", 2],
+        ["10.0.3.1", 5],
+        ["10.0.0.8", 0],
+        ["10.0.1.100", 0],
+        ["10.0.2.7", 0],
+      ];
+      const given = ranges
+        .map(({ rangeStart, rangeEnd }) => `${rangeStart}-${rangeEnd}`)
+        .join(", ");
+      for (const [last, start] of starts) {
+        const found: string[] = [];
+        for (const { address, gateway } of t.student.ranges.candidates(
+          ranges.map((range) => ({ ...range })),
+          last,
+        ))
+          if (found.push(`${address} via ${gateway}`) > all.length) break;
+        t.expect(found, {
+          en: `The candidates of the ranges ${given}, when last is ${last}`,
+          zh: `范围是 ${given}，last 为 ${last} 时的候选地址`,
+        }).toEqual([...all.slice(start), ...all.slice(0, start)]);
+      }
     },
   );
 }

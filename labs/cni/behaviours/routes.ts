@@ -142,4 +142,82 @@ export function routeTests(lab: Builder): void {
       }).toEqual(["10.244.2.0/24 via 192.168.0.2", "fd00:10:244:2::/64 via fd00::2"]);
     },
   );
+
+  lab.test(
+    "routes.other-nodes",
+    {
+      en: "Every other node with a range and an address gets a route",
+      zh: "其他节点只要有范围和地址，就都有路由",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const nodes = [
+        nodeOf(4, { status: { addresses: [{ type: "ExternalIP", address: "192.168.0.4" }] } }),
+        nodeOf(5, { spec: {}, status: {} }),
+        nodeOf(1),
+        nodeOf(10),
+        nodeOf(6, {
+          metadata: { name: "n" },
+          spec: { podCIDRs: ["fd00:10:244:6::/64", "10.244.6.0/24"] },
+        }),
+        nodeOf(7, {
+          status: {
+            addresses: ["fd00::7", "192.168.0.7"].map((address) => ({
+              type: "InternalIP",
+              address,
+            })),
+          },
+        }),
+      ];
+      await sync(t, scene, "n1", nodes);
+      t.expect(through(scene).sort(), {
+        en: "The routes of n1, which has no pod yet. n4 has no InternalIP, n5 has no range, and n10 is ordinary. The node named n has an IPv6 range and 10.244.6.0/24, but only an IPv4 address. n7 lists its IPv6 address first",
+        zh: "n1（还没有 Pod）的路由。n4 没有 InternalIP，n5 没有范围，n10 是普通节点；名为 n 的节点有一个 IPv6 范围和 10.244.6.0/24，却只有 IPv4 地址；n7 的 IPv6 地址排在前面",
+      }).toEqual([
+        "10.244.10.0/24 via 192.168.0.10",
+        "10.244.6.0/24 via 192.168.0.6",
+        "10.244.7.0/24 via 192.168.0.7",
+      ]);
+    },
+  );
+
+  lab.test(
+    "routes.stale",
+    {
+      en: "Every stale route in clusterCIDR is deleted, and none outside it",
+      zh: "clusterCIDR 内过时的路由全部删除，范围之外的一条也不动",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const foreign = [
+        "10.24.0.0/16 via 192.168.0.9",
+        "10.245.0.0/24 via 192.168.0.2",
+        "::/0 via fd00::fe",
+      ];
+      const stale = [
+        "10.244.2.0/24 via 192.168.0.20",
+        "10.244.30.0/24 via 192.168.0.3",
+        "10.244.3.0/25 via 192.168.0.3",
+        "10.244.40.0/24 via 192.168.0.4",
+        "10.244.1.0/24 via 192.168.0.9",
+        "fd00:10:244:9::/64 via fd00::9",
+      ];
+      for (const route of [...foreign, ...stale]) {
+        const [dst = "", gw = ""] = route.split(" via ");
+        scene.network().addRoute(dst, gw);
+      }
+      await sync(t, scene, "n1", [nodeOf(1), nodeOf(2), nodeOf(3), nodeOf(40)]);
+      t.expect(through(scene).sort(), {
+        en: `The routes of n1 after a sync for n1, n2, n3 and n40. clusterCIDR is ${cluster.join(", ")}. Before, it had ${[...foreign, ...stale].join(", ")}`,
+        zh: `节点是 n1、n2、n3 和 n40，同步之后 n1 的路由。clusterCIDR 是 ${cluster.join("、")}。同步之前的路由：${[...foreign, ...stale].join("、")}`,
+      }).toEqual(
+        [
+          ...foreign,
+          "10.244.2.0/24 via 192.168.0.2",
+          "10.244.3.0/24 via 192.168.0.3",
+          "10.244.40.0/24 via 192.168.0.40",
+        ].sort(),
+      );
+    },
+  );
 }

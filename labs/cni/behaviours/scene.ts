@@ -5,10 +5,12 @@ import {
   type CNIPlugin,
   type CNIPluginConfig,
   type Json,
+  type NodeNetwork,
 } from "@reconcile/api";
+import type { Calls } from "@/lib/grader/harness/api";
 import type { Simulation } from "@/lib/sim";
 import { MemoryFolder } from "@/labs/world/network/folder";
-import { SimulatedNode } from "@/labs/world/network/node";
+import { NetworkError, SimulatedNode } from "@/labs/world/network/node";
 import { addressOf, ping } from "@/labs/world/network/packet";
 import { Life } from "./life";
 import type { Context } from "./student";
@@ -84,6 +86,31 @@ export class Scene {
     return new bridge.Bridge(life.lends(this.network(node)), ipam);
   }
 
+  /** Writes host-local's files without the student's code. Each owner is written as `container/interface`. */
+  reserve(owners: Readonly<Record<string, string>>): void {
+    for (const [ip, owner] of Object.entries(owners))
+      this.folder().files.set(ip, owner.replace("/", "\r\n"));
+  }
+
+  /** The bridge plugin with host-local behind it. `calls` decides which call to the folder, or which change to the network, fails. */
+  failingBridge(calls: Calls): CNIPlugin {
+    const { bridge, host_local } = this.#t.student;
+    const network = new Proxy(this.network(), {
+      get:
+        (target, name) =>
+        (...args: unknown[]) => {
+          const method = String(name);
+          if (/^(add|set|delete)/.test(method) && calls.next(`network.${method}`))
+            throw new NetworkError(method, "No buffer space available");
+          return (target[name as keyof NodeNetwork] as (...args: unknown[]) => unknown)(...args);
+        },
+    });
+    return new bridge.Bridge(
+      network,
+      new host_local.HostLocal(calls.wrap("folder", this.folder())),
+    );
+  }
+
   /** Makes a pod's network namespace and connects it with the bridge plugin. Returns the pod's address. */
   async pod(name: string, node = "n1"): Promise<string> {
     this.network(node).addNamespace(argsOf(name).netns);
@@ -150,6 +177,11 @@ export function configOf(
     bridge: "cni0",
     ipam: { type: "host-local", ranges },
   };
+}
+
+/** The configuration of n1 with an IPv4 and an IPv6 set of ranges. */
+export function dualStack(): CNIPluginConfig {
+  return configOf("n1", [[{ subnet: "10.244.1.0/24" }], [{ subnet: "fd00:10:244:1::/64" }]]);
 }
 
 /** Errors by which a plugin or the kernel refuses something. Others are mistakes in the code, and shown as such. */
