@@ -1,5 +1,5 @@
 import { suite } from "@/lib/grader/harness/api";
-import { randomFaults } from "./behaviours/faults";
+import { randomFaults } from "./behaviours/random-faults";
 import type { Modules } from "./behaviours/student";
 
 /** Run on the server only. */

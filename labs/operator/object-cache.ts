@@ -22,6 +22,8 @@ export class ObjectCache<T extends KubernetesObject> {
   readonly #onChange: (object: T) => void;
   /** As text, by name: each list gets objects of its own. */
   #objects = new Map<string, string>();
+  /** The same texts in the order of names, until something changes. */
+  #sorted: string[] | undefined;
   #selector = { text: "", selector: everything() };
   #isSynced = () => {};
 
@@ -37,9 +39,11 @@ export class ObjectCache<T extends KubernetesObject> {
   list({ labelSelector = "" }: ListOptions): Promise<List<T>> {
     if (this.#selector.text !== labelSelector)
       this.#selector = { text: labelSelector, selector: parseLabelSelector(labelSelector) };
-    const items = [...this.#objects]
+    this.#sorted ??= [...this.#objects]
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([, text]) => JSON.parse(text) as T)
+      .map(([, text]) => text);
+    const items = this.#sorted
+      .map((text) => JSON.parse(text) as T)
       .filter(({ metadata }) => this.#selector.selector.matches(metadata?.labels ?? {}));
     return Promise.resolve({ metadata: {}, items });
   }
@@ -61,6 +65,7 @@ export class ObjectCache<T extends KubernetesObject> {
     this.#objects = new Map(
       items.map((object) => [object.metadata?.name ?? "", JSON.stringify(object)]),
     );
+    this.#sorted = undefined;
     // What has gone in the meantime is a change, too.
     for (const text of before.values()) this.#onChange(JSON.parse(text) as T);
     for (const object of items) this.#onChange(object);
@@ -73,6 +78,7 @@ export class ObjectCache<T extends KubernetesObject> {
       const name = object.metadata?.name ?? "";
       if (event.type === "DELETED") this.#objects.delete(name);
       else this.#objects.set(name, JSON.stringify(object));
+      this.#sorted = undefined;
       this.#onChange(object);
     }
   }

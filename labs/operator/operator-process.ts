@@ -1,5 +1,6 @@
 import {
   getControllerOf,
+  newServiceUnavailable,
   RpcError,
   StatusError,
   type AsyncComponent,
@@ -24,6 +25,8 @@ export type OperatorModules = Pick<typeof solution, "operator">;
 export interface OperatorHooks {
   readonly etcdClusters: ResourcePath;
   readonly now: () => string;
+  /** Whether this request, such as `create pods` or `snapshotSave`, fails without reaching its server. */
+  readonly refuses: (request: string) => boolean;
   /** Called behind each request that has changed something. */
   readonly onWrite: (write: string) => Promise<void> | void;
   /** Called behind each pass, with why it failed. */
@@ -161,6 +164,10 @@ export class OperatorProcess implements AsyncComponent {
         const found: unknown = target[method as keyof T];
         if (typeof found !== "function") return found;
         return async (...args: unknown[]) => {
+          if (this.#hooks.refuses(`${String(method)} ${resource}`.trim()))
+            throw resource === ""
+              ? new RpcError("UNAVAILABLE", "etcdserver: request timed out")
+              : newServiceUnavailable("the API server is overloaded");
           const result = (await found.apply(target, args)) as unknown;
           if (looks.test(String(method))) return result;
           const [first] = args;

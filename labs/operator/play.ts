@@ -50,6 +50,8 @@ export class OperatorPlay {
   readonly errors: string[] = [];
   /** Why the last pass failed; undefined if it did not. */
   error: string | undefined;
+  /** Decides which of the operator's requests fail, such as `create pods` or `snapshotSave`. */
+  refuses: (request: string) => boolean = () => false;
   readonly #sim: Simulation;
   readonly #objects: StoredObjects;
   #passes = 0;
@@ -63,10 +65,18 @@ export class OperatorPlay {
    */
   constructor(sim: Simulation, modules: () => OperatorModules, onPass = () => {}) {
     this.#sim = sim;
+    let placed = 0;
     this.world = new World(sim, {
       resources: [...used, customResource(etcdClusters, "status")],
       collectsGarbage: true,
-      runsPods: { nodes, pace: { starts: Infinity, getsReady: Infinity, ends: 200 } },
+      // Pods get their node when they are created, which saves a write and a pass for each.
+      admission: {
+        admit: ({ object }) => {
+          const { spec } = (object ?? {}) as Pod;
+          if (spec?.containers !== undefined) spec.nodeName ??= nodes[placed++ % nodes.length];
+        },
+      },
+      runsPods: { pace: { starts: Infinity, getsReady: Infinity, ends: 200 } },
     });
     this.#objects = new StoredObjects(this.world.store);
     this.etcd = new EtcdServers(this.world.client, this.world.store, sim.clock, () => {
@@ -81,6 +91,7 @@ export class OperatorPlay {
         new OperatorProcess(cap, modules(), {
           etcdClusters,
           now: () => timestamp(cap.clock.now()),
+          refuses: (request) => this.refuses(request),
           onWrite: (write) => this.#written(write),
           onPass: (error) => {
             this.#passes++;
@@ -127,14 +138,17 @@ export class OperatorPlay {
 
   // What people do with kubectl, and what happens to nodes.
 
-  async create(size: number, version = "3.5.21"): Promise<void> {
+  async create(size: number, version = "3.5.21", finalizers?: string[]): Promise<void> {
     this.#sim.note(`kubectl apply: EtcdCluster db, size ${size}, version ${version}`);
-    const db: EtcdCluster = { metadata: { name: "db" }, spec: { size, version } };
+    const db: EtcdCluster = {
+      metadata: { name: "db", ...(finalizers && { finalizers }) },
+      spec: { size, version },
+    };
     await this.#clusters.create(db);
   }
 
-  /** A cluster that has been running for long, with all members up. */
-  async adopt(size: number, version = "3.5.21"): Promise<void> {
+  /** A cluster that has been running for long, with all members up. Their ordinals count from 0 unless they are given. */
+  async adopt(size: number, version = "3.5.21", ordinals?: readonly number[]): Promise<void> {
     this.#sim.note(
       `The EtcdCluster db, size ${size}, version ${version}, has been running for long`,
     );
@@ -144,7 +158,7 @@ export class OperatorPlay {
       return { ...object, metadata: { ...object.metadata, ownerReferences } };
     };
     await this.world.client.services().create(owned(newService(db)));
-    const names = Array.from({ length: size }, (_, ordinal) => memberName(db, ordinal));
+    const names = Array.from({ length: size }, (_, i) => memberName(db, ordinals?.[i] ?? i));
     const claims = names.map((name) => this.#claims.create(owned(newClaim(db, name))));
     this.etcd.adopt(await Promise.all(claims));
     for (const name of names)

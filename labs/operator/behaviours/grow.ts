@@ -46,6 +46,12 @@ export function growTests(lab: Builder): void {
         en: "Errors on the way to three members. etcd takes one learner at a time",
         zh: "增加到三个成员的过程中出现的错误。etcd 一次只接受一个 learner",
       }).toEqual([]);
+      const { passes } = scene.play;
+      await scene.rest(2_000);
+      t.expect(scene.play.passes - passes, {
+        en: "Passes in 2 s, after all three members have their vote. Return {} when there is nothing left to do",
+        zh: "三个成员都获得投票权之后，2 秒内又运行了几轮。没有事情可做时应当返回 {}",
+      }).toBe(0);
     },
   );
 

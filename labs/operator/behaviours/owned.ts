@@ -71,6 +71,41 @@ export function ownedTests(lab: Builder): void {
       }).toEqual([]);
     },
   );
+
+  lab.test(
+    "owned.read-fails",
+    { en: "A failed read doesn't mean that the cluster is gone", zh: "读取失败不等于集群已经不在" },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.play.refuses = (request) => request === "get etcdclusters" && scene.sim.now < 400;
+      await scene.play.create(1);
+      await scene.rest();
+      scene
+        .expect(services(scene), {
+          en: "Services after api.clusters.get failed with a 503 at first. Only a NotFound error means that there is nothing to do; throw any other, so that the pass is repeated",
+          zh: "api.clusters.get 起初以 503 失败，之后的 Service。只有 NotFound 才表示无事可做；其他错误要抛出去，这一轮才会重试",
+        })
+        .toEqual(["Service db"]);
+    },
+  );
+
+  lab.test(
+    "owned.service-lost",
+    { en: "A deleted Service is created again", zh: "Service 被删除后会重新创建" },
+    async (t) => {
+      const scene = await Scene.of(t, 1);
+      const end = scene.sim.now + 400;
+      scene.play.refuses = (request) => request === "create services" && scene.sim.now < end;
+      await scene.play.world.client.services().delete("db");
+      await scene.rest();
+      scene
+        .expect(services(scene), {
+          en: "Services after someone deleted the Service of a running cluster, and the first attempt to create it again failed with a 503",
+          zh: "运行中的集群的 Service 被人删除，第一次重新创建又以 503 失败，之后的 Service",
+        })
+        .toEqual(["Service db"]);
+    },
+  );
 }
 
 const services = ({ play }: Scene) => play.objects.filter((object) => object.startsWith("Service"));

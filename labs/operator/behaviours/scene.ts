@@ -1,5 +1,6 @@
 import type { Simulation } from "@/lib/sim";
 import type { Text } from "@/lib/contract/text";
+import type { Calls } from "@/lib/grader/harness/api";
 import { OperatorPlay } from "../play";
 import type { EtcdCluster } from "../starter/cluster";
 import type { Context } from "./student";
@@ -30,9 +31,9 @@ export class Scene {
   }
 
   /** A cluster of this size that has been running for long, and that the operator has seen. */
-  static async of(t: Context, size: number): Promise<Scene> {
+  static async of(t: Context, size: number, ordinals?: readonly number[]): Promise<Scene> {
     const scene = new Scene(t);
-    await scene.play.adopt(size);
+    await scene.play.adopt(size, undefined, ordinals);
     await scene.rest();
     scene.play.etcd.outages.length = 0;
     return scene;
@@ -46,6 +47,16 @@ export class Scene {
   condition(type: string): string {
     const found = this.cluster?.status?.conditions?.find((one) => one.type === type);
     return found?.status ?? "missing";
+  }
+
+  /** From now on, `calls` decides which requests fail, among those that match. */
+  failThrough(calls: Calls, requests = /./): void {
+    this.play.refuses = (request) => requests.test(request) && calls.next(request) !== undefined;
+  }
+
+  /** The operator's writes so far that start like this. */
+  writes(start: string): string[] {
+    return this.play.writes.filter((write) => write.startsWith(start));
   }
 
   /** Lets time pass until this is so, or for a minute. A little more follows, in which nothing should change any more. */
@@ -98,4 +109,12 @@ export class Scene {
 /** `["db-0", "db-1", "db-2"]` for 3. */
 export function membersUpTo(size: number): string[] {
   return Array.from({ length: size }, (_, ordinal) => `db-${ordinal}`);
+}
+
+/** What a cluster with these members consists of, in the order of `OperatorPlay.objects`. */
+export function objectsOf(members: readonly string[]): string[] {
+  return [
+    "Service db",
+    ...["PersistentVolumeClaim", "Pod"].flatMap((kind) => members.map((name) => `${kind} ${name}`)),
+  ];
 }

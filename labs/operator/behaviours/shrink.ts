@@ -1,4 +1,4 @@
-import { membersUpTo, Scene } from "./scene";
+import { membersUpTo, objectsOf, Scene } from "./scene";
 import type { Builder } from "./student";
 
 /** Stage 4: a member leaves etcd first, then its pod ends, then its disk goes. */
@@ -89,6 +89,45 @@ export function shrinkTests(lab: Builder): void {
           zh: "Operator 在 memberRemove 之后立即被杀掉，集群最终的对象个数（Service、PVC、Pod）",
         })
         .toBe(3);
+    },
+  );
+
+  lab.test(
+    "shrink.learner",
+    { en: "A learner that never started can be removed", zh: "从未启动的 learner 也能移除" },
+    async (t) => {
+      const scene = await Scene.of(t, 1);
+      scene.play.etcd.stuck.add("db-1");
+      await scene.play.change({ size: 2 });
+      await scene.rest();
+      await scene.play.change({ size: 1 });
+      await scene.reach(["db-0"], {
+        en: "size went from 1 to 2 and back, while the pod db-1 could not start. A learner counts as a member",
+        zh: "size 从 1 改为 2 又改回 1，其间 Pod db-1 始终无法启动（learner 也算成员）",
+      });
+    },
+  );
+
+  lab.test(
+    "shrink.names",
+    { en: "db-1 and db-10 are different members", zh: "db-1 和 db-10 是不同的成员" },
+    async (t) => {
+      for (const [down, staying] of [
+        ["db-1", "db-10"],
+        ["db-10", "db-1"],
+      ] as const) {
+        const scene = await Scene.of(t, 3, [0, 1, 10]);
+        scene.play.etcd.stuck.add(down);
+        await scene.play.losePod(down);
+        await scene.play.change({ size: 2 });
+        await scene.until(() => scene.play.objects.length === 5, 10_000);
+        scene
+          .expect(scene.play.objects, {
+            en: `Objects of a cluster with the members db-0, db-1 and db-10, after size became 2 while ${down} was down`,
+            zh: `集群的成员是 db-0、db-1 和 db-10。${down} 不在线时 size 改为 2，之后集群的对象`,
+          })
+          .toEqual(objectsOf(["db-0", staying]));
+      }
     },
   );
 }

@@ -1,4 +1,5 @@
 import type { Condition } from "@reconcile/api";
+import { conditionOf, reported, type MemberState } from "./reported";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
 
@@ -48,6 +49,19 @@ export function statusTests(lab: Builder): void {
         en: "lastTransitionTime after status became False",
         zh: "status 变为 False 之后的 lastTransitionTime",
       }).toBe(late);
+      const other = { ...available("False", late), type: "AvailableSoon" };
+      const shorter = { ...available("False", late), type: "Avail" };
+      const several = [{ ...other }, { ...shorter }, available("True", early)];
+      const next = { ...available("True", late), message: "new", observedGeneration: 2 };
+      t.student.status.setStatusCondition(several, { ...next });
+      t.expect(Object.fromEntries(several.map((one) => [one.type, one])), {
+        en: "The conditions after Available=True, the last of three, was set again with a new message and observedGeneration",
+        zh: "三个 condition 中最后一个是 Available=True，用新的 message 和 observedGeneration 再次设置之后的结果",
+      }).toEqual({
+        AvailableSoon: other,
+        Avail: shorter,
+        Available: { ...next, lastTransitionTime: early },
+      });
     },
   );
 
@@ -131,6 +145,127 @@ export function statusTests(lab: Builder): void {
         en: "What the operator writes after kubectl label pod db-0 seen=yes",
         zh: "执行 kubectl label pod db-0 seen=yes 之后，Operator 写入的内容",
       }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "status.majority",
+    {
+      en: "Available needs more than half of the voting members",
+      zh: "Available 要求超过一半有投票权的成员健康",
+    },
+    async (t) => {
+      const cases: [members: MemberState[] | undefined, available: string][] = [
+        [undefined, "False"],
+        [["healthy"], "True"],
+        [["healthy", "down"], "False"],
+        [["down", "healthy", "healthy", "down"], "False"],
+        [["down", "healthy", "healthy", "healthy"], "True"],
+        [["healthy", "copying learner"], "True"],
+        [["healthy", "down", "healthy learner"], "False"],
+        [["healthy", "down", "down", "healthy learner"], "False"],
+        [["healthy", "healthy", "down", "healthy learner"], "True"],
+      ];
+      for (const [members, expected] of cases) {
+        const status = await reported(t, members);
+        const given = members?.join(", ");
+        t.expect(conditionOf(status, "Available")?.status, {
+          en: given
+            ? `Available, when etcd's members are: ${given}. A learner has no vote`
+            : "Available, when no member answers",
+          zh: given
+            ? `etcd 的成员依次是 ${given} 时的 Available。learner 没有投票权`
+            : "没有成员响应时的 Available",
+        }).toBe(expected);
+        if (members !== undefined)
+          t.expect(status?.memberCount, {
+            en: `memberCount, when etcd's members are: ${given}. Every member counts`,
+            zh: `etcd 的成员依次是 ${given} 时的 memberCount。每个成员都要计入`,
+          }).toBe(members.length);
+      }
+    },
+  );
+
+  lab.test(
+    "status.changes",
+    {
+      en: "Every change is written, and the rest of the status is kept",
+      zh: "有变化就写入，status 的其余部分保持不变",
+    },
+    async (t) => {
+      const first = await reported(t, ["healthy"]);
+      for (const {
+        type,
+        reason,
+        message,
+        observedGeneration,
+        lastTransitionTime,
+      } of first?.conditions ?? [])
+        t.expect(
+          {
+            reason: typeof reason,
+            message: typeof message,
+            observedGeneration,
+            lastTransitionTime,
+          },
+          {
+            en: `The fields of the new condition ${type}, for generation 1 at ${early}`,
+            zh: `generation 为 1、时间为 ${early} 时，新的 condition ${type} 的各个字段`,
+          },
+        ).toEqual({
+          reason: "string",
+          message: "string",
+          observedGeneration: 1,
+          lastTransitionTime: early,
+        });
+      const foreign = { ...available("True", early), type: "Audited" };
+      const status = { ...first, conditions: [foreign, ...(first?.conditions ?? [])] };
+      const cases: [members: MemberState[], generation: number, since: string][] = [
+        [["healthy"], 2, early],
+        [["healthy", "copying learner"], 1, early],
+        [["down"], 1, late],
+      ];
+      for (const [members, generation, since] of cases) {
+        const next = await reported(t, members, { status, generation, now: late });
+        const condition = conditionOf(next, "Available");
+        t.expect(
+          {
+            observedGeneration: next?.observedGeneration,
+            memberCount: next?.memberCount,
+            Available: `generation ${condition?.observedGeneration}, since ${condition?.lastTransitionTime}`,
+            Audited: conditionOf(next, "Audited"),
+          },
+          {
+            en: `At ${early}, generation 1 had one healthy member, and someone else set the condition Audited. At ${late}, generation ${generation} has: ${members.join(", ")}. The status after reportStatus`,
+            zh: `${early} 时 generation 为 1，有一个健康的成员，别人还设置了 condition Audited。${late} 时 generation 为 ${generation}，成员依次是 ${members.join(", ")}。reportStatus 之后的 status`,
+          },
+        ).toEqual({
+          observedGeneration: generation,
+          memberCount: members.length,
+          Available: `generation ${generation}, since ${since}`,
+          Audited: foreign,
+        });
+      }
+    },
+  );
+
+  lab.test(
+    "status.first",
+    {
+      en: "The status is written even while the members can't be repaired",
+      zh: "即使成员一时修不好，status 也要更新",
+    },
+    async (t) => {
+      const scene = await Scene.of(t, 1);
+      scene.play.refuses = (request) => request === "create pods";
+      await scene.play.losePod("db-0");
+      await scene.rest(1_000);
+      scene
+        .expect(scene.condition("Available"), {
+          en: "Available, when the only pod is lost and creating a new one keeps failing. Call reportStatus before reconcileMembers",
+          zh: "唯一的 Pod 丢失，重新创建又一直失败，此时的 Available。reportStatus 要在 reconcileMembers 之前调用",
+        })
+        .toBe("False");
     },
   );
 }
