@@ -37,8 +37,8 @@ export default suite<Modules>((lab) => {
       },
       (t) =>
         t.seeds(4, async (seed) => {
-          const expected = await play(new NodeScene({ ...t, student: reference }, seed));
-          const actual = await play(new NodeScene(t, seed));
+          const expected = await play(new NodeScene({ ...t, student: reference }, { seed }));
+          const actual = await play(new NodeScene(t, { seed }));
           t.expect(actual, { en: "Calls and lists", zh: "各次调用与列表" }).toEqual(expected);
         }),
     );

@@ -34,5 +34,5 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "reference.parts",
-  referenceFuel: 469,
+  referenceFuel: 144,
 });

@@ -3,6 +3,8 @@ import { bundleTests } from "./behaviours/bundles";
 import { changeTests } from "./behaviours/changes";
 import { containerTests } from "./behaviours/containers";
 import { endingTests } from "./behaviours/endings";
+import { failureTests } from "./behaviours/failures";
+import { imageStoreTests } from "./behaviours/image-store";
 import { imageTests } from "./behaviours/images";
 import { layerTests } from "./behaviours/layers";
 import { policyTests } from "./behaviours/policies";
@@ -18,9 +20,10 @@ export default suite<Modules>((lab) => {
   lab.group("changes", { en: "Stage 3: making a layer", zh: "阶段 3：生成一层" }, () =>
     changeTests(lab),
   );
-  lab.group("images", { en: "Stage 4: images on a node", zh: "阶段 4：节点上的镜像" }, () =>
-    imageTests(lab),
-  );
+  lab.group("images", { en: "Stage 4: images on a node", zh: "阶段 4：节点上的镜像" }, () => {
+    imageTests(lab);
+    imageStoreTests(lab);
+  });
   lab.group("policy", { en: "Stage 5: when to pull", zh: "阶段 5：何时拉取" }, () =>
     policyTests(lab),
   );
@@ -29,5 +32,6 @@ export default suite<Modules>((lab) => {
     sandboxTests(lab);
     containerTests(lab);
     endingTests(lab);
+    failureTests(lab);
   });
 });

@@ -110,4 +110,76 @@ export function bundleTests(lab: Builder): void {
       }).toEqual(["bin", "bin/web"]);
     },
   );
+
+  lab.test(
+    "bundle.empty",
+    {
+      en: "An empty command, args or workingDir counts as not set",
+      zh: "command、args 或 workingDir 为空，等同于没有设置",
+    },
+    (t) => {
+      const image = { Entrypoint: ["/bin/web"], Cmd: ["--port", "80"], WorkingDir: "/srv" };
+      const { args, cwd } = bundle(t, image, { command: [], args: [], workingDir: "" }).config
+        .process;
+      t.expect(
+        { args, cwd },
+        {
+          en: 'The pod has command: [], args: [] and workingDir: "". The values of the image should apply',
+          zh: 'Pod 设置了 command: []、args: [] 和 workingDir: ""，应当使用镜像里的值',
+        },
+      ).toEqual({ args: ["/bin/web", "--port", "80"], cwd: "/srv" });
+      const plain = bundle(t, { Cmd: ["/bin/sh"], WorkingDir: "" }).config.process;
+      t.expect(
+        { args: plain.args, cwd: plain.cwd },
+        {
+          en: 'The process of an image that has only Cmd: ["/bin/sh"] and WorkingDir: ""',
+          zh: '镜像只有 Cmd: ["/bin/sh"] 和 WorkingDir: "" 时的 process',
+        },
+      ).toEqual({ args: ["/bin/sh"], cwd: "/" });
+    },
+  );
+
+  lab.test(
+    "bundle.variables",
+    {
+      en: "Variables are matched by their whole name, and may be empty",
+      zh: "环境变量按完整的名称匹配，值可以为空",
+    },
+    (t) => {
+      const envs = [
+        { key: "HOME", value: "/app" },
+        { key: "PROXY", value: "" },
+        { key: "MODE", value: "prod" },
+      ];
+      const { env } = bundle(t, { Env: ["HOME_DIR=/home", "PROXY=on", "LANG="] }, { envs }).config
+        .process;
+      t.expect([...env].sort(), {
+        en: "The image sets HOME_DIR=/home, PROXY=on and an empty LANG. The pod sets HOME=/app, MODE=prod and an empty PROXY. process.env",
+        zh: "镜像设置了 HOME_DIR=/home、PROXY=on 和空的 LANG，Pod 设置了 HOME=/app、MODE=prod 和空的 PROXY。此时的 process.env",
+      }).toEqual(["HOME=/app", "HOME_DIR=/home", "LANG=", "MODE=prod", "PROXY="]);
+    },
+  );
+
+  lab.test(
+    "bundle.image-stays",
+    {
+      en: "The bundle has the image's files, and the image's configuration stays as it is",
+      zh: "bundle 包含镜像的文件，镜像的配置保持不变",
+    },
+    (t) => {
+      const config = () => ({ Entrypoint: ["/bin/web"], Cmd: ["-v"], Env: ["MODE=dev"] });
+      const image = imageWith(config());
+      for (const container of [{ args: ["--help"], envs: [{ key: "MODE", value: "prod" }] }, {}]) {
+        const { rootfs } = t.student.bundle.bundleOf(image, containerOf("web", container), "");
+        t.expect([...rootfs.keys()].sort(), {
+          en: "The bundle's rootfs should have the paths of the image",
+          zh: "bundle 的 rootfs 应当包含镜像里的各个路径",
+        }).toEqual(["bin", "bin/web"]);
+        t.expect(image.config, {
+          en: "bundleOf changed the image's configuration, which the next container uses too",
+          zh: "bundleOf 改动了镜像的配置，而下一个容器也要用它",
+        }).toEqual(config());
+      }
+    },
+  );
 }

@@ -1,4 +1,4 @@
-import type { FileTree, Random } from "@reconcile/api";
+import type { FileNode, FileTree, Random } from "@reconcile/api";
 import { linesOf, treeOf } from "../file-lines";
 import type { Builder, Context } from "./student";
 
@@ -62,6 +62,99 @@ export function changeTests(lab: Builder): void {
         en: "The path etc was a directory and is a file now. There is no directory in which a whiteout for etc/hosts could stand",
         zh: "etc 原来是目录，现在是文件。已经没有目录可以放 etc/hosts 的 whiteout 了",
       }).toEqual(["etc"]);
+    },
+  );
+
+  lab.test(
+    "changes.fields",
+    { en: "A change in any field counts", zh: "任何字段变了都算改动" },
+    (t) => {
+      const cases: [FileNode, FileNode][] = [
+        [
+          { type: "symlink", linkname: "v1" },
+          { type: "symlink", linkname: "v2" },
+        ],
+        [
+          { type: "file", content: "1", uid: 0 },
+          { type: "file", content: "1", uid: 1000 },
+        ],
+        [
+          { type: "file", content: "1" },
+          { type: "file", content: "1", mode: 0o755 },
+        ],
+        [
+          { type: "file", content: "1", mode: 0o755 },
+          { type: "file", content: "1" },
+        ],
+        [
+          { type: "file", content: "1" },
+          { type: "file", content: "" },
+        ],
+        [
+          { type: "dir", mode: 0o755 },
+          { type: "dir", mode: 0o700 },
+        ],
+        [{ type: "file" }, { type: "dir" }],
+      ];
+      for (const [old, now] of cases) {
+        const layer = t.student.changes.changesBetween(
+          new Map([["a", old]]),
+          new Map([["a", { ...now }]]),
+        );
+        const [from, to] = [JSON.stringify(old), JSON.stringify(now)];
+        // Fields that are undefined count as absent.
+        t.expect<unknown>(JSON.parse(JSON.stringify(layer)), {
+          en: `The layer after the path "a" changed from ${from} to ${to}`,
+          zh: `路径 a 从 ${from} 变成 ${to} 之后的层`,
+        }).toEqual([{ ...now, path: now.type === "dir" ? "a/" : "a" }]);
+      }
+    },
+  );
+
+  lab.test(
+    "changes.whiteouts",
+    {
+      en: "A whiteout is an empty file in the directory of the deleted path",
+      zh: "whiteout 是一个空文件，与被删除的路径在同一目录",
+    },
+    (t) => {
+      const kept = ["usr/", "usr/lib/"];
+      const lower = treeOf([
+        ...kept,
+        "usr/lib/a = 1",
+        "tmp/",
+        "tmp/b/",
+        "tmp/b/c = 1",
+        "tmp2 = 1",
+        "bin/",
+        "bin/sh = 1",
+      ]);
+      const original = linesOf(lower);
+      const layer = t.student.changes.changesBetween(lower, treeOf([...kept, "bin -> usr"]));
+      t.expect(
+        layer.map(
+          ({ path, type, content = "" }) => `${path}: ${type}${content && ` with ${content}`}`,
+        ),
+        {
+          en: "The layer after deleting usr/lib/a, the directory tmp and the file tmp2, and replacing the directory bin with a link",
+          zh: "删除 usr/lib/a、目录 tmp 和文件 tmp2，并把目录 bin 换成链接之后的层",
+        },
+      ).toEqual([".wh.tmp: file", ".wh.tmp2: file", "bin: symlink", "usr/lib/.wh.a: file"]);
+      t.expect(linesOf(lower), {
+        en: "changesBetween must not change the lower file system, which other images share",
+        zh: "changesBetween 不能改动下层的文件系统，别的镜像也在用它",
+      }).toEqual(original);
+    },
+  );
+
+  lab.test(
+    "changes.sorted",
+    { en: "Entries are sorted by their final path", zh: "条目按最终的路径排序" },
+    (t) => {
+      t.expect(changed(t, ["z = 1"], ["b = 1", "a/", "a/x = 1", "a.txt = 1", "Makefile = 1"]), {
+        en: "The order of the entries. Compare with <, after adding the slash of a directory and the prefix of a whiteout",
+        zh: "条目的顺序。先给目录加上斜杠、给 whiteout 加上前缀，再用 < 比较",
+      }).toEqual([".wh.z", "Makefile", "a.txt", "a/", "a/x", "b"]);
     },
   );
 

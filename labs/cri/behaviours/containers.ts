@@ -1,4 +1,4 @@
-import { containerOf, NodeScene, sandboxOf } from "./node-scene";
+import { containerOf, NodeScene, sandboxOf, webManifest } from "./node-scene";
 import type { Builder } from "./student";
 
 export function containerTests(lab: Builder): void {
@@ -122,6 +122,76 @@ export function containerTests(lab: Builder): void {
         en: "runPodSandbox with a handler that is not configured. Running the pod with less isolation than it asked for would be worse than an error",
         zh: "使用未配置的 handler 调用 runPodSandbox。以低于要求的隔离级别运行 Pod，比报错更糟",
       }).toBe("INVALID_ARGUMENT");
+      const sandboxes = (await scene.runtime.listPodSandbox()).length;
+      t.expect(
+        { sandboxes, addressesInUse: scene.network.given.size },
+        {
+          en: "The refused third pod should have neither a sandbox nor an address",
+          zh: "第三个 Pod 被拒绝，不应当占用沙箱或地址",
+        },
+      ).toEqual({ sandboxes: 2, addressesInUse: 2 });
+    },
+  );
+
+  lab.test(
+    "runtime.records",
+    {
+      en: "The status shows the creation time and the image's id",
+      zh: "状态里有创建时间和镜像的 id",
+    },
+    async (t) => {
+      const scene = new NodeScene(t);
+      await scene.pull("web:1");
+      const { runtime, sim } = scene;
+      const sandboxAt = sim.now;
+      const web = await scene.sandbox("web");
+      await sim.advance(100);
+      const id = await scene.call("CreateContainer web", () =>
+        runtime.createContainer(web, containerOf("web"), sandboxOf("web")),
+      );
+      const { createdAt, imageRef } = await runtime.containerStatus(id);
+      t.expect(
+        {
+          sandbox: (await runtime.podSandboxStatus(web)).createdAt,
+          container: createdAt,
+          imageRef,
+        },
+        {
+          en: "createdAt of a sandbox and of a container created 100 ms later, and the container's imageRef, which is the id of its image",
+          zh: "沙箱和 100 ms 之后创建的容器各自的 createdAt，以及容器的 imageRef（即镜像的 id）",
+        },
+      ).toEqual({ sandbox: sandboxAt, container: sandboxAt + 100, imageRef: webManifest.config });
+    },
+  );
+
+  lab.test(
+    "runtime.stop-early",
+    {
+      en: "Stopping waits only as long as the container runs",
+      zh: "停止容器时，容器一结束就不再等待",
+    },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const web = await scene.sandbox("web");
+      for (const [attempt, program, timeout, expected] of [
+        [0, "slow", 2_000, "CONTAINER_EXITED 0 after 500 ms"],
+        [1, "slow", 1, "CONTAINER_EXITED 137 after 1 ms"],
+        [2, "sh", 0, "CONTAINER_EXITED 137 after 0 ms"],
+      ] as const) {
+        const id = await scene.container(web, "stubborn", {
+          metadata: { name: "app", attempt },
+          command: [program],
+        });
+        const before = scene.sim.now;
+        await scene.call(`StopContainer, ${timeout} ms`, () =>
+          scene.runtime.stopContainer(id, timeout),
+        );
+        const needs = program === "slow" ? 500 : 0;
+        t.expect(`${await scene.state(id)} after ${scene.sim.now - before} ms`, {
+          en: `stopContainer with a timeout of ${timeout} ms, for a container that exits ${needs} ms after SIGTERM. 137 means SIGKILL`,
+          zh: `容器收到 SIGTERM 后 ${needs} ms 退出，以 ${timeout} ms 的超时调用 stopContainer 的结果。137 表示被 SIGKILL 结束`,
+        }).toBe(expected);
+      }
     },
   );
 }

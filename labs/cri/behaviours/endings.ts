@@ -92,4 +92,38 @@ export function endingTests(lab: Builder): void {
       }).toEqual(Object.fromEntries(calls.map(([what]) => [what, "no error"])));
     },
   );
+
+  lab.test(
+    "runtime.remove-one",
+    {
+      en: "Removing a pod leaves other pods alone, and frees its name",
+      zh: "删除一个 Pod 不影响其他 Pod，它的名称可以再用",
+    },
+    async (t) => {
+      const scene = new NodeScene(t);
+      const [other, web] = [await scene.sandbox("other"), await scene.sandbox("web", "runsc")];
+      const outside = await scene.container(other);
+      await scene.container(web, "stubborn");
+      const before = scene.sim.now;
+      await scene.call("StopPodSandbox web", () => scene.runtime.stopPodSandbox(web));
+      t.expect(scene.sim.now - before, {
+        en: "stopPodSandbox gives no grace period. The ms it took for a container that ignores SIGTERM",
+        zh: "stopPodSandbox 不留宽限期。容器不理会 SIGTERM 时，它用了多少毫秒",
+      }).toBe(0);
+      await scene.call("RemovePodSandbox web", () => scene.runtime.removePodSandbox(web));
+      await scene.sandbox("web");
+      const left = await scene.runtime.listContainers();
+      t.expect(
+        left.map(({ id, state }) => `${id === outside ? "other" : "web"}: ${state}`),
+        {
+          en: "The containers on the node, by pod, after the pod web was stopped and removed",
+          zh: "停止并删除 Pod web 之后，节点上各个 Pod 的容器",
+        },
+      ).toEqual(["other: CONTAINER_RUNNING"]);
+      t.expect(scene.runsc.show().length, {
+        en: "The removed pod used the handler runsc. The number of containers left in that runtime",
+        zh: "被删除的 Pod 使用 handler runsc。这个低层运行时里剩下的容器数",
+      }).toBe(0);
+    },
+  );
 }

@@ -1,4 +1,5 @@
-import { NodeScene, newerWeb, web } from "./node-scene";
+import { ImageRegistry } from "@/labs/world/runtime/image-registry";
+import { NodeScene, newerWeb, web, webManifest } from "./node-scene";
 import type { Builder } from "./student";
 
 export function imageTests(lab: Builder): void {
@@ -7,9 +8,8 @@ export function imageTests(lab: Builder): void {
     { en: "A pulled image is on the node", zh: "拉取之后，镜像就在节点上" },
     async (t) => {
       const scene = new NodeScene(t);
-      const manifest = scene.registry.push(web);
       const id = await scene.pull("web:1");
-      t.expect(id === manifest.config ? "the digest of the image's configuration" : id, {
+      t.expect(id === webManifest.config ? "the digest of the image's configuration" : id, {
         en: "What pullImage returned: the image's id, which is the same on every node",
         zh: "pullImage 的返回值：镜像的 id，在所有节点上都相同",
       }).toBe("the digest of the image's configuration");
@@ -51,7 +51,7 @@ export function imageTests(lab: Builder): void {
     { en: "An image can be found by its digest and its id", zh: "可以按摘要和 id 找到镜像" },
     async (t) => {
       const scene = new NodeScene(t);
-      const { digest } = scene.registry.push(web);
+      const { digest } = webManifest;
       const id = await scene.pull(`web@${digest}`);
       const status = await scene.call("ImageStatus by id", () =>
         scene.images.imageStatus({ image: id }),
@@ -90,9 +90,10 @@ export function imageTests(lab: Builder): void {
     "images.moved-tag",
     { en: "A tag that has moved leaves its old image", zh: "标签移走之后，旧镜像不再拥有它" },
     async (t) => {
-      const scene = new NodeScene(t);
+      const registry = new ImageRegistry([web]);
+      const scene = new NodeScene(t, { registry });
       await scene.pull("web:stable");
-      scene.registry.push({ ...newerWeb, refs: ["docker.io/library/web:stable"] });
+      registry.push({ ...newerWeb, refs: ["docker.io/library/web:stable"] });
       await scene.pull("web:stable");
       t.expect(await scene.named(), {
         en: "repoTags of each image, after web:stable was pulled, moved to another image and pulled again. The old image stays, but without a name",

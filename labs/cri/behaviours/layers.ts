@@ -1,4 +1,4 @@
-import type { FileTree } from "@reconcile/api";
+import type { FileTree, TarEntry } from "@reconcile/api";
 import { layerOf, linesOf } from "../file-lines";
 import { outcome } from "./refusal";
 import type { Builder, Context } from "./student";
@@ -29,6 +29,18 @@ function applied(t: Context, lower: FileTree, lines: readonly string[]): FileTre
   );
 }
 
+/** Each case is a lower layer, the layer on top of it, and the file system that they should give. */
+function expectStacks(
+  t: Context,
+  ...cases: readonly (readonly [string[], string[], string[]])[]
+): void {
+  for (const [lower, upper, expected] of cases)
+    t.expect(stack(t, lower, upper), {
+      en: `The file system after applying [${upper.join(", ")}] on top of [${lower.join(", ")}]`,
+      zh: `在 [${lower.join(", ")}] 之上应用 [${upper.join(", ")}] 之后的文件系统`,
+    }).toEqual(expected);
+}
+
 export function layerTests(lab: Builder): void {
   lab.test("layers.adds", { en: "A layer adds its files", zh: "一层把自己的文件加进来" }, (t) => {
     t.expect(stack(t, ["./etc/", "./etc/hosts = local"], ["app = 1"]), {
@@ -41,12 +53,12 @@ export function layerTests(lab: Builder): void {
     "layers.lower-stays",
     { en: "The layer below stays as it is", zh: "下面的层保持不变" },
     (t) => {
-      const lower = applied(t, new Map(), ["app = 1"]);
-      t.student.layers.applyLayer(lower, layerOf(["app = 2", "more = 1"]));
+      const lower = applied(t, new Map(), ["app = 1", "old = 1"]);
+      t.student.layers.applyLayer(lower, layerOf(["app = 2", "more = 1", ".wh.old"]));
       t.expect(linesOf(lower), {
         en: "The lower file system after another one was made from it. Other images are built on the same layers, so change a copy",
         zh: "在它之上又应用一层之后，下层的文件系统。别的镜像也建立在同样的层上，所以要改的是副本",
-      }).toEqual(["app = 1"]);
+      }).toEqual(["app = 1", "old = 1"]);
     },
   );
 
@@ -154,6 +166,107 @@ export function layerTests(lab: Builder): void {
         en: "How applyLayer ends for the entry etc/.wh. A broken archive must not become an image",
         zh: "应用含有 etc/.wh. 的层，applyLayer 的结果。有问题的归档不能变成镜像",
       }).toBe("an error");
+    },
+  );
+
+  lab.test(
+    "layers.types",
+    {
+      en: "A directory replaces a file or a link, and a link replaces a directory",
+      zh: "目录可以替换文件或链接，链接也可以替换目录",
+    },
+    (t) => {
+      expectStacks(
+        t,
+        [["data = 1"], ["data/", "data/a = 2"], ["data/", "data/a = 2"]],
+        [
+          ["usr/", "bin -> usr"],
+          ["bin/", "bin/sh = 1"],
+          ["bin/", "bin/sh = 1", "usr/"],
+        ],
+        [["bin/", "bin/sh = 1"], ["bin -> usr"], ["bin -> usr"]],
+        [["a = 1", "b/", "b/c = 2"], ["b => a"], ["a = 1", "b = 1"]],
+        [["a = 1"], ["./", "a = 2", "a = 3"], ["a = 3"]],
+      );
+    },
+  );
+
+  lab.test(
+    "layers.attributes",
+    {
+      en: "Files and directories get the permissions and owner of their entry",
+      zh: "文件和目录的权限、属主以条目为准",
+    },
+    (t) => {
+      const layer = (mode: number, uid: number): TarEntry[] => [
+        { path: "etc/", type: "dir", mode, uid },
+        { path: "app", type: "file", content: "1", mode, uid },
+        { path: "copy", type: "hardlink", linkname: "app" },
+      ];
+      const lower = t.student.layers.applyLayer(new Map(), layer(0o755, 0));
+      const upper = t.student.layers.applyLayer(lower, layer(0o700, 1000));
+      const attributes = (tree: FileTree, path: string) =>
+        `mode ${tree.get(path)?.mode?.toString(8)}, uid ${tree.get(path)?.uid}`;
+      for (const path of ["etc", "app", "copy"]) {
+        t.expect(attributes(upper, path), {
+          en: `A second layer gives the directory etc and the file app new attributes, and copy is a hard link to app. The attributes of ${path}`,
+          zh: `第二层给目录 etc 和文件 app 设置了新的属性，copy 是 app 的硬链接。${path} 的属性`,
+        }).toBe("mode 700, uid 1000");
+        t.expect(attributes(lower, path), {
+          en: `applyLayer changed ${path} in the lower file system. Put a new node there instead of changing the old one`,
+          zh: `applyLayer 改动了下层文件系统里的 ${path}。应当放入新节点，而不是修改旧节点`,
+        }).toBe("mode 755, uid 0");
+      }
+    },
+  );
+
+  lab.test(
+    "layers.locate",
+    {
+      en: "Entries, whiteouts and hard links all find their place with locate",
+      zh: "普通条目、whiteout 和硬链接都用 locate 确定位置",
+    },
+    (t) => {
+      const linked = ["bin -> usr", "usr/", "usr/sh = 1"];
+      expectStacks(
+        t,
+        [linked, ["bin/ls = 2"], ["bin -> usr", "usr/", "usr/ls = 2", "usr/sh = 1"]],
+        [linked, ["bin/.wh.sh"], ["bin -> usr", "usr/"]],
+        [linked, ["./bin/.wh..wh..opq"], ["bin -> usr", "usr/"]],
+        [linked, [".wh.bin"], ["usr/", "usr/sh = 1"]],
+        [linked, ["ash => ./bin/sh"], ["ash = 1", ...linked]],
+      );
+    },
+  );
+
+  lab.test(
+    "layers.whiteout-names",
+    { en: "A whiteout removes exactly what it names", zh: "whiteout 只删除它指明的内容" },
+    (t) => {
+      expectStacks(
+        t,
+        [["a = 1"], ["my.wh.a = 2", ".what = 3"], [".what = 3", "a = 1", "my.wh.a = 2"]],
+        [["a = 1", ".a = 2"], [".wh..a", ".wh.missing"], ["a = 1"]],
+        [
+          ["etc/", "etc/a = 1", "etc2/", "etc2/a = 2"],
+          ["etc/.wh..wh..opq"],
+          ["etc/", "etc2/", "etc2/a = 2"],
+        ],
+        [["a = 1", "etc/", "etc/b = 2"], ["c = 3", ".wh..wh..opq"], ["c = 3"]],
+      );
+    },
+  );
+
+  lab.test(
+    "layers.missing-target",
+    { en: "A hard link to a missing file is an error", zh: "硬链接指向的文件不存在时报错" },
+    async (t) => {
+      const lower = applied(t, new Map(), ["old = 1"]);
+      for (const lines of [["copy => missing"], ["copy => old", ".wh.old"]])
+        t.expect(await outcome(() => t.student.layers.applyLayer(lower, layerOf(lines))), {
+          en: `applyLayer should throw for [${lines.join(", ")}]: the target of the hard link does not exist`,
+          zh: `应用 [${lines.join(", ")}] 时，硬链接的目标不存在，applyLayer 应当抛出错误`,
+        }).toBe("an error");
     },
   );
 }

@@ -2,6 +2,7 @@ import {
   RpcError,
   type ContainerConfig,
   type Json,
+  type OCIRuntime,
   type PodSandboxConfig,
   type Registry,
   type RuntimeService,
@@ -12,6 +13,7 @@ import { idMaker } from "@/labs/world/runtime/node-parts";
 import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
 import { NodeNetwork } from "@/labs/world/runtime/pod-network";
 import { RegistryServer, RemoteRegistry } from "@/labs/world/runtime/registry-server";
+import { wrapped, type Around } from "@/labs/world/wrapped";
 import { layerOf } from "../file-lines";
 import type { Context, Modules } from "./student";
 
@@ -20,7 +22,7 @@ const layers = {
   base: layerOf(["bin/", "bin/sh = shell", "etc/", "etc/os-release = base"]),
   web: layerOf(["bin/web = serves"]),
   "web-2": layerOf(["bin/web = serves faster"]),
-  stubborn: layerOf(["bin/stubborn = stopsAfter=3600000"]),
+  stubborn: layerOf(["bin/stubborn = stopsAfter=3600000", "bin/slow = stopsAfter=500"]),
   job: layerOf(["bin/job = exitsAfter=100 exitCode=3"]),
 } as const;
 type LayerName = keyof typeof layers;
@@ -42,10 +44,21 @@ const offered = [
 
 const layerNames = new Map(Object.entries(layers).map(([name, layer]) => [digestOf(layer), name]));
 
+/** Computing digests is costly, so scenes share this registry. Tests must not push to it. */
+const usualRegistry = new ImageRegistry(offered);
+export const webManifest = usualRegistry.push(web);
+
+interface SceneOptions {
+  readonly seed?: number;
+  /** For tests that push images. */
+  readonly registry?: ImageRegistry;
+  /** Runs around each call to the network, and around each call that changes something in a low-level runtime. */
+  readonly around?: Around;
+}
+
 /** A node with the student's runtime in the process `containerd`, and the registries in another. */
 export class NodeScene {
   readonly sim: Simulation;
-  readonly registry = new ImageRegistry(offered);
   readonly network = new NodeNetwork();
   /** The usual low-level runtime, and the one for pods whose RuntimeClass asks for gVisor. */
   readonly runc: LowLevelRuntime;
@@ -59,12 +72,12 @@ export class NodeScene {
   readonly #t: Context;
   #shown = "";
 
-  constructor(t: Context, seed = t.seed) {
+  constructor(t: Context, { seed = t.seed, registry = usualRegistry, around }: SceneOptions = {}) {
     this.#t = t;
     this.sim = t.sim({ seed });
     this.runc = new LowLevelRuntime(this.sim.clock);
     this.runsc = new LowLevelRuntime(this.sim.clock);
-    this.sim.spawn("registry", (cap) => new RegistryServer(cap, this.registry));
+    this.sim.spawn("registry", (cap) => new RegistryServer(cap, registry));
     const { component } = this.sim.spawn("containerd", (cap) => {
       const remote = new RemoteRegistry(cap);
       return {
@@ -78,8 +91,8 @@ export class NodeScene {
       clock: this.sim.clock,
       newId: idMaker(3),
       images: this.images,
-      network: this.network,
-      handlers: { "": this.runc, runsc: this.runsc },
+      network: around ? wrapped(this.network, around) : this.network,
+      handlers: { "": around ? intercepted(this.runc, around) : this.runc, runsc: this.runsc },
     });
   }
 
@@ -192,10 +205,14 @@ export class NodeScene {
   }
 
   /** Pulls the image, and creates and starts a container that is called like it. */
-  async container(sandbox: string, name = "web"): Promise<string> {
+  async container(
+    sandbox: string,
+    name = "web",
+    config?: Partial<ContainerConfig>,
+  ): Promise<string> {
     await this.pull(`${name}:1`);
     const id = await this.call(`CreateContainer ${name}`, () =>
-      this.runtime.createContainer(sandbox, containerOf(name), sandboxOf("")),
+      this.runtime.createContainer(sandbox, containerOf(name, config), sandboxOf("")),
     );
     await this.call(`StartContainer ${name}`, () => this.runtime.startContainer(id));
     return id;
@@ -207,6 +224,19 @@ export class NodeScene {
     );
     return state === "CONTAINER_EXITED" ? `${state} ${exitCode}` : state;
   }
+}
+
+function intercepted(oci: OCIRuntime, around: Around): OCIRuntime {
+  const changing = wrapped(oci, around);
+  return {
+    create: (id, bundle) => changing.create(id, bundle),
+    start: (id) => changing.start(id),
+    kill: (id, signal) => changing.kill(id, signal),
+    delete: (id) => changing.delete(id),
+    exec: (id, command) => changing.exec(id, command),
+    state: (id) => oci.state(id),
+    wait: (id) => oci.wait(id),
+  };
 }
 
 function told(error: Error): string {

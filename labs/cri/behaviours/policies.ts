@@ -1,5 +1,7 @@
 import type { PullPolicy } from "../solution/pull_policy";
 import { NodeScene } from "./node-scene";
+import { outcome } from "./refusal";
+import { digestOf, SmallRegistry } from "./small-registry";
 import type { Builder } from "./student";
 
 export function policyTests(lab: Builder): void {
@@ -11,7 +13,15 @@ export function policyTests(lab: Builder): void {
     },
     (t) => {
       const digest = `sha256:${"ab".repeat(32)}`;
-      const images = ["web", "web:latest", "web:1", "localhost:5000/web", `web@${digest}`];
+      const images = [
+        "web",
+        "web:latest",
+        "web:1",
+        "localhost:5000/web",
+        `web@${digest}`,
+        "web:latest-rc",
+        `web:latest@${digest}`,
+      ];
       const policies = images.map((image) => t.student.pull_policy.defaultPullPolicy(image));
       t.expect(Object.fromEntries(images.map((image, i) => [image, policies[i]])), {
         en: 'defaultPullPolicy. The tag "latest" can mean another image tomorrow, and no tag means the same as "latest". A digest never changes',
@@ -22,6 +32,8 @@ export function policyTests(lab: Builder): void {
         "web:1": "IfNotPresent",
         "localhost:5000/web": "Always",
         [`web@${digest}`]: "IfNotPresent",
+        "web:latest-rc": "IfNotPresent",
+        [`web:latest@${digest}`]: "Always",
       });
     },
   );
@@ -73,6 +85,59 @@ export function policyTests(lab: Builder): void {
         en: "What ensureImage returned for an image that was there. The container is created from this id, even if the tag moves meanwhile",
         zh: "镜像已经存在时，ensureImage 的返回值。容器用这个 id 创建，即使标签在此期间移走也不受影响",
       }).toBe(id);
+    },
+  );
+
+  lab.test(
+    "policy.moved-tag",
+    {
+      en: "After a pull, the id of the pulled image is returned",
+      zh: "拉取之后，返回刚拉取的镜像的 id",
+    },
+    async (t) => {
+      const registry = new SmallRegistry().push("web:latest", "1", "a");
+      const images = new t.student.images.Images(registry);
+      for (const [policy, id] of [
+        ["IfNotPresent", "1"],
+        ["Never", "1"],
+        ["IfNotPresent", "1"],
+        ["Always", "2"],
+      ] as const) {
+        t.expect(await t.student.pull_policy.ensureImage(images, "quay.io/web", policy), {
+          en: `The id from ensureImage with ${policy}. The tag means image 11… in the first call, and then moves to image 22…`,
+          zh: `策略为 ${policy} 时 ensureImage 返回的 id。第一次调用时标签指向镜像 11…，之后移到了镜像 22…`,
+        }).toBe(digestOf(id));
+        registry.push("web:latest", "2", "b");
+      }
+    },
+  );
+
+  lab.test(
+    "policy.failure",
+    {
+      en: "ensureImage fails if a call to the runtime fails",
+      zh: "对运行时的调用失败时，ensureImage 也失败",
+    },
+    async (t) => {
+      for (const [policy, present] of [
+        ["Always", true],
+        ["IfNotPresent", false],
+      ] as const)
+        await t.failEachCall(async (calls) => {
+          const images = new t.student.images.Images(new SmallRegistry().push("web:1", "1", "a"));
+          if (present) await images.pullImage({ image: "quay.io/web:1" });
+          const ended = await outcome(() =>
+            t.student.pull_policy.ensureImage(
+              calls.wrap("images", images),
+              "quay.io/web:1",
+              policy,
+            ),
+          );
+          t.expect(ended === "no error" ? "succeeds" : "fails", {
+            en: `ensureImage with ${policy} should pass an error on, and succeed otherwise`,
+            zh: `策略为 ${policy} 时，ensureImage 遇到错误应当抛出，否则应当成功`,
+          }).toBe(calls.failed ? "fails" : "succeeds");
+        });
     },
   );
 }

@@ -146,18 +146,123 @@ export function referenceTests(lab: Builder): void {
     { en: "A runtime pulls by a tag or by a digest", zh: "运行时按标签或摘要拉取" },
     (t) => {
       const { pullReference } = t.student.reference;
-      const tags = table(["nginx", "nginx:1.29", `nginx:1.29@${digest}`], (input) => {
-        const { tag, digest: by } = pullReference(input);
-        return { tag, digest: by };
-      });
+      const tags = table(
+        ["nginx", "nginx:1.29", `nginx@${digest}`, `nginx:1.29@${digest}`],
+        (input) => {
+          const { tag, digest: by } = pullReference(input);
+          return { tag, digest: by };
+        },
+      );
       t.expect(tags, {
         en: 'Tag and digest to pull by. The tag "latest" is only filled in if there is neither. With a digest, the tag is not needed',
         zh: "拉取时使用的标签与摘要。两者都没有才补上 latest；有了摘要，标签就多余了",
       }).toEqual({
         nginx: { tag: "latest", digest: "" },
         "nginx:1.29": { tag: "1.29", digest: "" },
+        [`nginx@${digest}`]: { tag: "", digest },
         [`nginx:1.29@${digest}`]: { tag: "", digest },
       });
+    },
+  );
+
+  lab.test(
+    "reference.combinations",
+    { en: "Every combination of parts is split correctly", zh: "各个部分任意组合，都能正确拆分" },
+    (t) => {
+      const none = { domain: "", tag: "", digest: "" };
+      for (const [input, parts] of [
+        [`web@${digest}`, { path: "web", digest }],
+        [`localhost:5000/web@${digest}`, { domain: "localhost:5000", path: "web", digest }],
+        ["team/web:RC_1", { domain: "team", path: "web", tag: "RC_1" }],
+        ["[::1]:5000/a/b/web:1", { domain: "[::1]:5000", path: "a/b/web", tag: "1" }],
+        ["localhost:5000/a/b", { domain: "localhost:5000", path: "a/b" }],
+        ["a/b", { domain: "a", path: "b" }],
+      ] as const)
+        t.expect(t.student.reference.parseReference(input), {
+          en: `parseReference("${input}") returned the wrong parts`,
+          zh: `parseReference("${input}") 拆分的结果不对`,
+        }).toEqual({ ...none, ...parts });
+    },
+  );
+
+  lab.test(
+    "reference.limits",
+    {
+      en: "A path may have 255 characters, and no part may be empty",
+      zh: "路径最长可以有 255 个字符，任何部分都不能为空",
+    },
+    async (t) => {
+      const { parseReference } = t.student.reference;
+      t.expect(await outcome(() => parseReference(`quay.io/${"a".repeat(255)}:1`)), {
+        en: "parseReference should accept a path of exactly 255 characters. The domain and the tag do not count",
+        zh: "路径恰好有 255 个字符时，parseReference 应当接受。域名和标签不计入长度",
+      }).toBe("no error");
+      for (const input of [
+        "web@",
+        `@${digest}`,
+        "/web",
+        "quay.io/",
+        ":1",
+        "web:1:2",
+        `web:@${digest}`,
+        `web@${digest}@${digest}`,
+      ])
+        t.expect(await outcome(() => parseReference(input)), {
+          en: `parseReference("${input}") should be refused`,
+          zh: `parseReference("${input}") 应当报错`,
+        }).toBe("INVALID_ARGUMENT");
+    },
+  );
+
+  lab.test(
+    "reference.normalize",
+    {
+      en: "Normalizing fills in the registry and changes nothing else",
+      zh: "补全名称时只补仓库地址，其余部分不变",
+    },
+    (t) => {
+      const { normalizeReference, formatReference } = t.student.reference;
+      for (const [input, expected] of [
+        ["index.docker.io/nginx", "docker.io/library/nginx"],
+        ["library/nginx", "docker.io/library/nginx"],
+        ["my.app:1.29", "docker.io/library/my.app:1.29"],
+        ["localhost", "docker.io/library/localhost"],
+        ["localhost2/web", "docker.io/localhost2/web"],
+        ["team/web:1.2", "docker.io/team/web:1.2"],
+        ["team/my.app/web", "docker.io/team/my.app/web"],
+        ["myRegistry/web", "myRegistry/web"],
+        ["mirror.docker.io/web", "mirror.docker.io/web"],
+        ["index.docker.io.cn/web", "index.docker.io.cn/web"],
+        [`nginx:1@${digest}`, `docker.io/library/nginx:1@${digest}`],
+      ] as const)
+        t.expect(formatReference(normalizeReference(input)), {
+          en: `normalizeReference("${input}") returned the wrong full name`,
+          zh: `normalizeReference("${input}") 补全的名称不对`,
+        }).toBe(expected);
+    },
+  );
+
+  lab.test(
+    "reference.id",
+    {
+      en: "An image id or a malformed name cannot be normalized",
+      zh: "镜像 id 和格式错误的名称不能补全",
+    },
+    async (t) => {
+      const id = digest.slice("sha256:".length);
+      for (const [input, expected] of [
+        [id, "INVALID_ARGUMENT"],
+        [id.slice(1), "no error"],
+        [`${id}0`, "no error"],
+        [`team/${id}`, "no error"],
+        ["Web", "INVALID_ARGUMENT"],
+        ["web:", "INVALID_ARGUMENT"],
+        ["/web", "INVALID_ARGUMENT"],
+      ] as const)
+        t.expect(await outcome(() => t.student.reference.normalizeReference(input)), {
+          en: `The result of normalizeReference("${input}"). It refuses malformed names, and exactly 64 hexadecimal digits`,
+          zh: `normalizeReference("${input}") 的结果。格式错误的名称，以及恰好 64 位的十六进制数字，都要拒绝`,
+        }).toBe(expected);
     },
   );
 }

@@ -55,4 +55,28 @@ export function sandboxTests(lab: Builder): void {
       }).toEqual(["ALREADY_EXISTS", "no error"]);
     },
   );
+
+  lab.test(
+    "runtime.overlapping",
+    {
+      en: "A call that is repeated while the first one runs makes no second sandbox",
+      zh: "第一次调用还没结束就重复调用，也不会产生第二个沙箱",
+    },
+    async (t) => {
+      const scene = new NodeScene(t);
+      await scene.call("RunPodSandbox web, twice at once", () =>
+        Promise.allSettled(
+          [0, 0].map((attempt) => scene.runtime.runPodSandbox(sandboxOf("web", attempt))),
+        ),
+      );
+      const sandboxes = (await scene.runtime.listPodSandbox()).length;
+      t.expect(
+        { sandboxes, addressesInUse: scene.network.given.size },
+        {
+          en: "runPodSandbox was called twice at once with the same metadata. Remember the sandbox before you wait for the network, so that reserve finds it",
+          zh: "用相同的 metadata 同时调用了两次 runPodSandbox。应当先登记沙箱再等待网络，这样 reserve 才能发现它",
+        },
+      ).toEqual({ sandboxes: 1, addressesInUse: 1 });
+    },
+  );
 }
