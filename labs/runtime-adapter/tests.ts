@@ -1,6 +1,7 @@
 import { suite } from "@/lib/grader/harness/api";
 import { containerTests } from "./behaviours/containers";
 import { endingTests } from "./behaviours/endings";
+import { failureTests } from "./behaviours/failures";
 import { pathTests } from "./behaviours/paths";
 import { removalTests } from "./behaviours/removal";
 import { sandboxTests } from "./behaviours/sandbox";
@@ -13,9 +14,10 @@ export default suite<Modules>((lab) => {
     { en: "Stage 2: containers in the sandbox", zh: "阶段 2：沙箱里的容器" },
     () => containerTests(lab),
   );
-  lab.group("endings", { en: "Stage 3: errors and endings", zh: "阶段 3：错误与停止" }, () =>
-    endingTests(lab),
-  );
+  lab.group("endings", { en: "Stage 3: errors and endings", zh: "阶段 3：错误与停止" }, () => {
+    endingTests(lab);
+    failureTests(lab);
+  });
   lab.group(
     "paths",
     { en: "Stage 4: one pod, two runtimes", zh: "阶段 4：一个 Pod，两种运行时" },

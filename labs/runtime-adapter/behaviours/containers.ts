@@ -1,5 +1,6 @@
-import type { CRIContainer, DockerContainerState } from "@reconcile/api";
-import { NodeScene } from "./node-scene";
+import type { ContainerFilter, CRIContainer, DockerContainerState } from "@reconcile/api";
+import { DirectNode } from "./direct";
+import { containerOf, NodeScene, sandboxOf } from "./node-scene";
 import type { Builder } from "./student";
 
 const images = ["web:1", "job:1", "stubborn:1"];
@@ -155,6 +156,94 @@ export function containerTests(lab: Builder): void {
         labelSelector: ["app", "store"],
         both: ["app"],
       });
+    },
+  );
+
+  lab.test(
+    "container.other-states",
+    {
+      en: "A container that is restarting or being removed is in an unknown state",
+      zh: "正在重启或正在删除的容器，状态为未知",
+    },
+    async (t) => {
+      const node = new DirectNode(t);
+      const [, id = ""] = await node.pod("web", "app");
+      const app = await node.engine.inspectContainer(id);
+      for (const state of ["restarting", "removing"] as const)
+        t.expect(t.student.containers.containerState({ ...app, state }), {
+          en: `containerState of a container in the state ${state}`,
+          zh: `容器处于 ${state} 状态时，containerState 的结果`,
+        }).toBe("CONTAINER_UNKNOWN");
+    },
+  );
+
+  lab.test(
+    "container.status",
+    {
+      en: "containerStatus returns the container's own metadata, labels and exit code",
+      zh: "containerStatus 返回容器自己的元数据、标签和退出码",
+    },
+    async (t) => {
+      const node = new DirectNode(t);
+      const [sandbox] = await node.pod("web", "app");
+      const own = {
+        metadata: { name: "app", attempt: 1 },
+        labels: { tier: "front" },
+        annotations: { note: "hello" },
+      };
+      const { metadata, labels, annotations, exitCode } = await node.sim.drive(async () => {
+        const config = containerOf("app", "stubborn:1", { ...own, labels: { ...own.labels } });
+        const id = await node.shim.createContainer(
+          sandbox,
+          config,
+          sandboxOf("web", { labels: { of: "pod" } }),
+        );
+        await node.engine.startContainer(id);
+        await node.engine.stopContainer(id, 0);
+        return node.shim.containerStatus(id);
+      });
+      t.expect(
+        { metadata, labels, annotations, exitCode },
+        {
+          en: "containerStatus of the second attempt of app, after it was killed",
+          zh: "app 的第二个实例被强制结束之后，containerStatus 的结果",
+        },
+      ).toEqual({ ...own, exitCode: 137 });
+    },
+  );
+
+  lab.test(
+    "container.filter-together",
+    { en: "No field of a filter replaces another", zh: "过滤条件的各个字段不会互相取代" },
+    async (t) => {
+      const node = new DirectNode(t);
+      const [web, app = "", proxy = ""] = await node.pod("web", "app", "proxy");
+      const [db] = await node.pod("db", "app");
+      await node.sim.drive(() => node.engine.stopContainer(proxy, 0));
+      const cases: [string, ContainerFilter, string[]][] = [
+        ["id: web/app, state: exited", { id: app, state: "CONTAINER_EXITED" }, []],
+        ["id: web/app, podSandboxId: db", { id: app, podSandboxId: db }, []],
+        ["id: web/app, labelSelector: a=b", { id: app, labelSelector: { a: "b" } }, []],
+        ["id: web/POD", { id: web }, []],
+        ["id: gone", { id: "gone" }, []],
+        [
+          "podSandboxId: web, state: running",
+          { podSandboxId: web, state: "CONTAINER_RUNNING", labelSelector: {} },
+          ["app"],
+        ],
+        ["state: exited", { state: "CONTAINER_EXITED" }, ["proxy"]],
+      ];
+      for (const [what, filter, expected] of cases) {
+        const original = JSON.stringify(filter);
+        t.expect(names(await node.sim.drive(() => node.shim.listContainers(filter))), {
+          en: `Pod web has app (running) and proxy (exited). Pod db has app (running). The result of listContainers({ ${what} })`,
+          zh: `Pod web 有 app（运行中）和 proxy（已退出），Pod db 有 app（运行中）。listContainers({ ${what} }) 的结果`,
+        }).toEqual(expected);
+        t.expect(JSON.stringify(filter), {
+          en: "listContainers must not change the filter that it was given",
+          zh: "listContainers 不能改动传入的过滤条件",
+        }).toBe(original);
+      }
     },
   );
 }

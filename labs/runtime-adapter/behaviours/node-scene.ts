@@ -174,11 +174,14 @@ export class NodeScene {
 
   /** The same as `pod/container state`; the pause container is called POD. */
   async short(): Promise<string[]> {
-    return (await this.ps()).map(({ name, state }) => {
-      const [, container, pod] = name.split("_");
-      return `${pod}/${container} ${state}`;
-    });
+    return (await this.ps()).map(shortName);
   }
+}
+
+/** `web/app running` */
+export function shortName({ name, state }: DockerContainer): string {
+  const [, container, pod] = name.split("_");
+  return `${pod}/${container} ${state}`;
 }
 
 /** Refusals of Docker and of a runtime are told of in tests' words. Anything else is a mistake in the code, and shown as such. */

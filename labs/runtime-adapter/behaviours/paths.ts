@@ -1,4 +1,5 @@
 import type { Pod } from "@reconcile/api";
+import { DirectNode, expectDoneOrError } from "./direct";
 import { NodeScene } from "./node-scene";
 import type { Builder, Context } from "./student";
 
@@ -138,6 +139,56 @@ export function pathTests(lab: Builder): void {
           "web/sidecar: CONTAINER_EXITED, restartCount 0",
         ]);
       }
+    },
+  );
+
+  lab.test(
+    "pod.run-failure",
+    {
+      en: "runPod waits for every call, and fails if one fails",
+      zh: "runPod 等待每一次调用，有一次失败就报错",
+    },
+    async (t) => {
+      await t.failEachCall((calls) => {
+        const node = new DirectNode(t);
+        const pod = podOf("web", "app=web:1", "task=job:1");
+        return expectDoneOrError(t, node, calls, [
+          "runPod(web)",
+          () => t.student.kubelet.runPod(node.shim, node.images, pod),
+          ["web/POD running", "web/app running", "web/task running"],
+        ]);
+      });
+    },
+  );
+
+  lab.test(
+    "pod.kill-failure",
+    {
+      en: "killPod stops only its own pod, and fails if a call fails",
+      zh: "killPod 只停止自己的 Pod，有调用失败就报错",
+    },
+    async (t) => {
+      await t.failEachCall(async (calls) => {
+        const node = new DirectNode(t);
+        await node.pod("db", "app");
+        const [sandbox] = await node.pod("web", "app");
+        const from = node.sim.now;
+        let returned = false;
+        const kill = async () => {
+          await t.student.kubelet.killPod(node.shim, sandbox, 2_000);
+          returned = true;
+        };
+        await expectDoneOrError(t, node, calls, [
+          "killPod(web, 2000)",
+          kill,
+          ["db/POD running", "db/app running", "web/POD exited", "web/app exited"],
+        ]);
+        if (returned)
+          t.expect(node.sim.now - from, {
+            en: "killPod(web, 2000) reported success, but the container, which ignores SIGTERM, did not get its grace period. The ms it took",
+            zh: "killPod(web, 2000) 报告成功，但不理会 SIGTERM 的容器没有得到完整的宽限期。实际用时（ms）",
+          }).toBeGreaterThanOrEqual(2_000);
+      });
     },
   );
 }

@@ -1,5 +1,6 @@
 import type { Pod } from "@reconcile/api";
-import { NodeScene } from "./node-scene";
+import { DirectNode } from "./direct";
+import { containerOf, NodeScene, sandboxOf } from "./node-scene";
 import { podOf } from "./paths";
 import type { Builder, Context } from "./student";
 
@@ -76,6 +77,94 @@ export function removalTests(lab: Builder): void {
         en: "An older node: the kubelet speaks to Docker through your DockerShim. What the agent reports",
         zh: "旧节点：kubelet 经过你的 DockerShim 使用 Docker。agent 上报的内容",
       }).toEqual(["default/web/app", "default/db/store"]);
+    },
+  );
+
+  lab.test(
+    "removal.paths",
+    {
+      en: "Only the socket and the directories above it count",
+      zh: "只有套接字本身和它的上级目录才算",
+    },
+    (t) => {
+      for (const [paths, reported] of [
+        [["/run", "/run/", "/var", "/var/run"], true],
+        [
+          [
+            "/var/run/docker",
+            "/ru",
+            "/var/ru",
+            "/docker",
+            "/var/run/docker.sock.bak",
+            "/run/containerd",
+            "/srv/run/docker.sock",
+            "/docker.sock",
+          ],
+          false,
+        ],
+      ] as const)
+        for (const path of paths)
+          t.expect(t.student.node_agent.podsUsingDocker([mounting("agent", path)]), {
+            en: `podsUsingDocker for a pod that mounts ${path}`,
+            zh: `Pod 挂载 ${path} 时，podsUsingDocker 的结果`,
+          }).toEqual(reported ? ["default/agent"] : []);
+    },
+  );
+
+  lab.test(
+    "removal.volumes",
+    {
+      en: "All volumes are checked, and each pod is reported once",
+      zh: "检查所有的卷，每个 Pod 只报告一次",
+    },
+    (t) => {
+      const volumes = [
+        { name: "cache", emptyDir: {} },
+        ...["/var/log", "/run", "/var/run"].map((path, i) => ({
+          name: `host-${i}`,
+          hostPath: { path },
+        })),
+      ];
+      const pod = (namespace: string, count: number): Pod => ({
+        metadata: { name: "agent", namespace },
+        spec: { containers: [], volumes: volumes.slice(0, count) },
+      });
+      t.expect(
+        t.student.node_agent.podsUsingDocker([pod("a", 4), pod("b", 2), pod("c", 3), pod("d", 0)]),
+        {
+          en: "a/agent has an emptyDir and mounts /var/log, /run and /var/run. b/agent has the first two of these volumes, c/agent the first three, d/agent none",
+          zh: "a/agent 有一个 emptyDir，并挂载 /var/log、/run 和 /var/run。b/agent 只有前两个卷，c/agent 有前三个，d/agent 没有卷",
+        },
+      ).toEqual(["a/agent", "c/agent"]);
+    },
+  );
+
+  lab.test(
+    "removal.running-only",
+    {
+      en: "The agent reports only running containers, each with its pod's namespace",
+      zh: "agent 只上报运行中的容器，并带上 Pod 的命名空间",
+    },
+    async (t) => {
+      const node = new DirectNode(t);
+      const pod = {
+        ...podOf("web", "app=web:1"),
+        metadata: { name: "web", namespace: "shop", uid: "1" },
+      };
+      const reported = await node.sim.drive(async () => {
+        const sandbox = await t.student.kubelet.runPod(node.shim, node.images, pod);
+        const labels = { [t.student.pod_config.containerNameLabel]: "later" };
+        await node.shim.createContainer(
+          sandbox,
+          containerOf("later", "web:1", { labels }),
+          sandboxOf("web"),
+        );
+        return t.student.node_agent.runningContainers({ runtime: node.shim, docker: node.engine });
+      });
+      t.expect(reported, {
+        en: "The pod shop/web has the running container app, and one that was created but not started. What the agent reports",
+        zh: "Pod shop/web 有运行中的容器 app，还有一个已创建但未启动的容器。agent 上报的内容",
+      }).toEqual(["shop/web/app"]);
     },
   );
 }

@@ -1,3 +1,4 @@
+import { DirectNode, expectDoneOrError } from "./direct";
 import { NodeScene, sandboxOf } from "./node-scene";
 import type { Builder } from "./student";
 
@@ -90,6 +91,81 @@ export function sandboxTests(lab: Builder): void {
       ).toEqual([
         { metadata: config.metadata, labels: { app: "shop" }, annotations: { note: "hello" } },
       ]);
+    },
+  );
+
+  lab.test(
+    "sandbox.states",
+    {
+      en: "In every state but running, the sandbox is not ready",
+      zh: "除了 running，其他状态下沙箱都不就绪",
+    },
+    async (t) => {
+      const node = new DirectNode(t);
+      const [id] = await node.pod("web");
+      const pause = await node.engine.inspectContainer(id);
+      for (const state of [
+        "created",
+        "paused",
+        "restarting",
+        "removing",
+        "exited",
+        "dead",
+      ] as const)
+        t.expect(t.student.sandbox.sandboxState({ ...pause, state }), {
+          en: `sandboxState of a pause container in the state ${state}`,
+          zh: `pause 容器处于 ${state} 状态时，sandboxState 的结果`,
+        }).toBe("SANDBOX_NOTREADY");
+    },
+  );
+
+  lab.test(
+    "sandbox.own-status",
+    {
+      en: "podSandboxStatus describes the sandbox that was asked for",
+      zh: "podSandboxStatus 返回的是所查询的那个沙箱",
+    },
+    async (t) => {
+      const node = new DirectNode(t);
+      await node.pod("web");
+      const config = sandboxOf("web", { labels: { app: "shop" } });
+      const metadata = { ...config.metadata, namespace: "staging", attempt: 1 };
+      const id = await node.sim.drive(() => node.shim.runPodSandbox({ ...config, metadata }));
+      const status = await node.sim.drive(() => node.shim.podSandboxStatus(id));
+      t.expect(
+        { id: status.id, metadata: status.metadata, labels: status.labels, ip: status.network.ip },
+        {
+          en: "podSandboxStatus of the second of two pods named web",
+          zh: "两个 Pod 都叫 web，对第二个调用 podSandboxStatus 的结果",
+        },
+      ).toEqual({
+        id,
+        metadata,
+        labels: { app: "shop" },
+        ip: (await node.engine.inspectContainer(id)).ipAddress,
+      });
+      t.expect(config.labels, {
+        en: "runPodSandbox must not change the labels in the config that it was given",
+        zh: "runPodSandbox 不能改动传入的配置里的标签",
+      }).toEqual({ app: "shop" });
+    },
+  );
+
+  lab.test(
+    "sandbox.failure",
+    {
+      en: "runPodSandbox succeeds only if the pause container runs",
+      zh: "pause 容器运行起来，runPodSandbox 才算成功",
+    },
+    async (t) => {
+      await t.failEachCall((calls) => {
+        const node = new DirectNode(t);
+        return expectDoneOrError(t, node, calls, [
+          "runPodSandbox(web)",
+          () => node.shim.runPodSandbox(sandboxOf("web")),
+          ["web/POD running"],
+        ]);
+      });
     },
   );
 }
