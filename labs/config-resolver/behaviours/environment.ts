@@ -1,4 +1,4 @@
-import type { Container, PodSpec, Service, ServiceSpec } from "@reconcile/api";
+import type { ConfigMap, Container, PodSpec, Service, ServiceSpec } from "@reconcile/api";
 import { showState } from "../../world/show-state";
 import { boardOf } from "../observe";
 import { expectLayer } from "./scene";
@@ -13,11 +13,19 @@ const pod = (container: Partial<Container> = {}): PodSpec => ({
 });
 
 function envOf(t: Context, spec: PodSpec, ...services: Service[]) {
-  const env = t.student.environment.containerEnv(spec, services, [
+  const configMaps = (): ConfigMap[] => [
+    { metadata: { name: "prod-old" } },
+    { metadata: { name: "blank" }, data: { WS_PORT: "" } },
     { metadata: { name: "prod" }, data: { WS_PORT: "2", RPC_PORT: "2" } },
     { metadata: { name: "base" }, data: { API_PORT: "1", WS_PORT: "1", RPC_PORT: "1" } },
-  ]);
+  ];
+  const given = configMaps();
+  const env = t.student.environment.containerEnv(spec, services, given);
   showState(t.sim(), "server", boardOf({ env }));
+  t.expect(given, {
+    en: "containerEnv must not change the ConfigMaps, which other pods use too",
+    zh: "containerEnv 不能改动 ConfigMap，其他 Pod 也在使用它们",
+  }).toEqual(configMaps());
   return { ...env };
 }
 
@@ -97,16 +105,18 @@ export function environmentTests(lab: Builder): void {
         en: "The variables from a missing optional ConfigMap",
         zh: "可选的 ConfigMap 不存在时的变量",
       }).toEqual({});
-      let thrown = "";
-      try {
-        envOf(t, pod({ envFrom: [{ configMapRef: { name: "extras" } }] }));
-      } catch (error) {
-        thrown = String(error);
+      for (const configMapRef of [{ name: "extras" }, { name: "extras", optional: false }]) {
+        let thrown = "";
+        try {
+          envOf(t, pod({ envFrom: [{ configMapRef }] }));
+        } catch (error) {
+          thrown = String(error);
+        }
+        t.expect(thrown, {
+          en: "The error thrown for a missing required ConfigMap",
+          zh: "必需的 ConfigMap 不存在时抛出的错误",
+        }).toContain("extras");
       }
-      t.expect(thrown, {
-        en: "The error thrown for a missing required ConfigMap",
-        zh: "必需的 ConfigMap 不存在时抛出的错误",
-      }).toContain("extras");
     },
   );
   lab.test(
@@ -127,6 +137,103 @@ export function environmentTests(lab: Builder): void {
           t,
           { env: { API_PORT: `${protocol}://10.96.0.7:80`, WS_PORT: "oops" } },
           ["ws_port=oops (WS_PORT)"],
+          ["service-link (API_PORT)"],
+        );
+    },
+  );
+
+  lab.test(
+    "environment.services",
+    {
+      en: "Every Service is considered, each with its own first port",
+      zh: "逐个处理所有 Service，各自使用第一个端口",
+    },
+    (t) => {
+      const ports: ServiceSpec["ports"] = [
+        { port: 443, targetPort: 8443 },
+        { port: 53, protocol: "UDP" },
+      ];
+      const services = [
+        service("db", { clusterIP: "None" }),
+        service("web", { clusterIP: "10.96.0.8", ports }),
+        service("api"),
+      ];
+      const { WEB_PORT, WEB_SERVICE_PORT, API_PORT } = envOf(
+        t,
+        { ...pod(), enableServiceLinks: true },
+        ...services,
+      );
+      t.expect(
+        { WEB_PORT, WEB_SERVICE_PORT, API_PORT },
+        {
+          en: "The variables for a headless Service db, then web (ports 443 and 53/UDP), then api",
+          zh: "依次有无头 Service db、web（端口 443 和 53/UDP）和 api 时注入的变量",
+        },
+      ).toEqual({
+        WEB_PORT: "tcp://10.96.0.8:443",
+        WEB_SERVICE_PORT: "443",
+        API_PORT: "tcp://10.96.0.7:80",
+      });
+    },
+  );
+
+  lab.test(
+    "environment.sources",
+    {
+      en: "A source with nothing to add doesn't affect the sources after it",
+      zh: "没有内容的来源不影响后面的来源",
+    },
+    (t) => {
+      const envFrom = [
+        { secretRef: { name: "base" } },
+        { configMapRef: { name: "extras", optional: true }, prefix: "X_" },
+        { configMapRef: { name: "prod-old" } },
+        { configMapRef: { name: "prod", optional: true } },
+      ];
+      const spec = pod({ envFrom, env: [{ name: "MODE", value: "dev" }] });
+      spec.containers.push({ name: "sidecar", env: [{ name: "OTHER", value: "1" }] });
+      t.expect(envOf(t, { ...spec, enableServiceLinks: false }), {
+        en: "The first container's variables, with service links off. envFrom has a Secret, a missing optional ConfigMap with a prefix, one without data, and prod, which is optional and exists",
+        zh: "关闭 Service 注入后第一个容器的变量。envFrom 依次是：Secret、带前缀但不存在的可选 ConfigMap、没有 data 的 ConfigMap，以及可选且存在的 prod",
+      }).toEqual({ WS_PORT: "2", RPC_PORT: "2", MODE: "dev" });
+    },
+  );
+
+  lab.test(
+    "environment.empty",
+    { en: "An empty value overrides an earlier one too", zh: "空值同样会覆盖之前的值" },
+    (t) => {
+      const envFrom = [{ configMapRef: { name: "base" } }, { configMapRef: { name: "blank" } }];
+      const env = [
+        { name: "API_PORT", value: "4" },
+        { name: "API_PORT", value: "" },
+        { name: "RPC_PORT" },
+      ];
+      t.expect(envOf(t, pod({ envFrom, env })), {
+        en: 'A ConfigMap sets three ports to 1. A later one sets WS_PORT to "". Then env sets API_PORT to 4 and to "", and lists RPC_PORT without a value, which means ""',
+        zh: '一个 ConfigMap 把三个端口都设为 1，后一个把 WS_PORT 设为 ""。env 再把 API_PORT 先后设为 4 和 ""，并列出没有 value 的 RPC_PORT（即 ""）',
+      }).toEqual({ API_PORT: "", WS_PORT: "", RPC_PORT: "" });
+    },
+  );
+
+  lab.test(
+    "environment.not-a-link",
+    {
+      en: "Only a setting's own variable, with a value like tcp://…, is a service link",
+      zh: "只有配置项自己的变量取值形如 tcp://… 时，才算 Service 注入的值",
+    },
+    (t) => {
+      const link = "tcp://10.96.0.7:80";
+      expectLayer(
+        t,
+        { env: { DB_PORT: link, MY_API_PORT: link, API_PORT_80_TCP: link, ws_port: "1" } },
+        [],
+      );
+      for (const value of ["0", "tcp", "http://web:80", "xtcp://web:80"])
+        expectLayer(
+          t,
+          { env: { WS_PORT: "", API_PORT: link, PROMETHEUS_PORT: value } },
+          [`prometheus_port=${value} (PROMETHEUS_PORT)`],
           ["service-link (API_PORT)"],
         );
     },

@@ -27,6 +27,12 @@ export function flagTests(lab: Builder): void {
       expectLayer(t, { args: ["--ws-port=1", "--ws-port=2"] }, ["ws_port=2 (--ws-port)"]);
       expectLayer(
         t,
+        { args: ["--api-port=81", "--ws-port=1", "--port=80"] },
+        ["api_port=80 (--port)", "ws_port=1 (--ws-port)"],
+        ["deprecated (--port)"],
+      );
+      expectLayer(
+        t,
         { args: ["--port=80", "--api-port=81"] },
         ["api_port=81 (--api-port)"],
         ["deprecated (--port)"],
@@ -60,6 +66,47 @@ export function flagTests(lab: Builder): void {
         { args: ["--ws-port", "--rpc-port=4002", "--api-port"] },
         ["rpc_port=4002 (--rpc-port)"],
         ["syntax (--ws-port)", "syntax (--api-port)"],
+      );
+    },
+  );
+
+  lab.test(
+    "flags.values",
+    { en: "A value is kept exactly as it was typed", zh: "值保持输入时的原样" },
+    (t) => {
+      for (const value of ["4000=5", "-1", "40--00", "0", "007"]) {
+        const entries = [`prometheus_port=${value} (--prometheus-port)`];
+        expectLayer(t, { args: [`--prometheus-port=${value}`] }, entries);
+        expectLayer(t, { args: ["--prometheus-port", value] }, entries);
+      }
+    },
+  );
+
+  lab.test("flags.exact", { en: "A flag has to match exactly", zh: "参数名必须完全一致" }, (t) => {
+    for (const flag of ["--ws", "--ws-port-old", "--ports", "--WS-PORT"])
+      expectLayer(t, { args: [`${flag}=1`] }, [], [`unknown (${flag})`]);
+  });
+
+  lab.test(
+    "flags.strays",
+    {
+      en: "Only a flag that has no value yet takes the next argument",
+      zh: "只有还没有值的参数，才会取走下一项作为值",
+    },
+    (t) => {
+      expectLayer(t, { args: ["a--b", "c"] }, [], ["unknown (a--b)", "unknown (c)"]);
+      expectLayer(t, { args: ["--typo=1", "2"] }, [], ["unknown (--typo)", "unknown (2)"]);
+      expectLayer(
+        t,
+        { args: ["--typo", "--ws-port", "1", "2"] },
+        ["ws_port=1 (--ws-port)"],
+        ["unknown (--typo)", "unknown (2)"],
+      );
+      expectLayer(
+        t,
+        { args: ["--ws-port", "--typo"] },
+        [],
+        ["syntax (--ws-port)", "unknown (--typo)"],
       );
     },
   );
@@ -109,4 +156,51 @@ export function fileTests(lab: Builder): void {
       ["duplicate (config.yaml:2)"],
     );
   });
+
+  lab.test(
+    "file.comments",
+    {
+      en: "A # starts a comment only at the start of a line or after whitespace",
+      zh: "# 只有在行首或空白之后才表示注释",
+    },
+    (t) => {
+      expectLayer(t, { file: "ws_port: 40#00" }, ["ws_port=40#00 (config.yaml:1)"]);
+      expectLayer(t, { file: "ws_port: 40#00 # a # b" }, ["ws_port=40#00 (config.yaml:1)"]);
+      expectLayer(t, { file: "\n \t\n  # api_port: 1\n  ws_port: 4000\t#old  " }, [
+        "ws_port=4000 (config.yaml:4)",
+      ]);
+      expectLayer(t, { file: "ws_port: # none" }, [], ["syntax (config.yaml:1)"]);
+    },
+  );
+
+  lab.test(
+    "file.values",
+    {
+      en: "Only one matching pair of quotes is removed from a value",
+      zh: "值的两端只去掉一对相同的引号",
+    },
+    (t) => {
+      for (const value of [`"4000`, `4000'`, `"4000'`, `4"00"0`, "tcp://host:80", "40 00", "0"])
+        expectLayer(t, { file: `ws_port: ${value}` }, [`ws_port=${value} (config.yaml:1)`]);
+      expectLayer(t, { file: `ws_port: "'4000'"` }, ["ws_port='4000' (config.yaml:1)"]);
+    },
+  );
+
+  lab.test("file.keys", { en: "A key has to match exactly", zh: "键名必须完全一致" }, (t) => {
+    for (const key of ["ws", "ws_port_old", "old-ws_port", "WS_PORT"])
+      expectLayer(t, { file: `${key}: 1` }, [], ["unknown (config.yaml:1)"]);
+  });
+
+  lab.test(
+    "file.continues",
+    { en: "Parsing continues after a bad line", zh: "遇到写错的行之后继续解析" },
+    (t) => {
+      expectLayer(
+        t,
+        { file: "oops\nws_port: 1\napi_port: 2\nws_port: 1\nws_port: 3\nrpc_port: 2" },
+        ["ws_port=1 (config.yaml:2)", "api_port=2 (config.yaml:3)", "rpc_port=2 (config.yaml:6)"],
+        ["syntax (config.yaml:1)", "duplicate (config.yaml:4)", "duplicate (config.yaml:5)"],
+      );
+    },
+  );
 }

@@ -63,6 +63,60 @@ export function reloadTests(lab: Builder): void {
       load("ws_port: 5000", [5000, 3001, 3002, 9090]);
     },
   );
+
+  lab.test(
+    "reload.toggle",
+    {
+      en: "An optional listener can be turned off and on again",
+      zh: "可选的监听可以关闭，再重新打开",
+    },
+    (t) => {
+      const load = startServer(t);
+      load("ws_port: 1", [1, 3001, 3002, 9090]);
+      load("ws_port: 0\nprometheus_port: 0", [0, 3001, 3002, 0]);
+      load("api_port: 9090\nprometheus_port: 1", [3000, 9090, 3002, 1]);
+    },
+  );
+
+  lab.test(
+    "reload.rollback-all",
+    {
+      en: "A rollback closes all new ports, keeps the old ones, and keeps the warnings",
+      zh: "回滚时关闭所有新端口，保留旧端口，警告照常返回",
+    },
+    (t) => {
+      const load = startServer(t, { args: ["--port=80"] });
+      const [warning, taken] = ["deprecated (--port)", `prometheus_port: ${takenPort}`];
+      load(taken, [], [warning, "in-use (config.yaml:1)"]);
+      load("", [3000, 80, 3002, 9090], [warning]);
+      load(
+        `ws_port: 9090\nrpc_port: 5002\n${taken}`,
+        [3000, 80, 3002, 9090],
+        [warning, "in-use (config.yaml:3)"],
+      );
+      load(
+        "ws_port: 80",
+        [3000, 80, 3002, 9090],
+        [warning, "conflict (--port)", "conflict (config.yaml:1)"],
+      );
+    },
+  );
+
+  lab.test(
+    "reload.same-ports",
+    {
+      en: "A new configuration is activated even if its ports are the same",
+      zh: "端口没有变化时，新配置同样要生效",
+    },
+    (t) => {
+      const load = startServer(t);
+      load("", [3000, 3001, 3002, 9090]);
+      t.expect(load("ws_port: 3000", [3000, 3001, 3002, 9090])[0]?.origin, {
+        en: "The active origin of ws_port, after the file set it to the port that it already had by default",
+        zh: "配置文件把 ws_port 设成它原本的默认端口之后，生效配置里它的出处",
+      }).toBe("config.yaml:1");
+    },
+  );
 }
 
 export function watchTests(lab: Builder): void {
@@ -111,5 +165,46 @@ export function watchTests(lab: Builder): void {
         ],
         [next],
       ),
+  );
+
+  lab.test(
+    "watch.in-a-row",
+    { en: "The two reads that agree must be in a row", zh: "两次相同的读取必须是连续的" },
+    async (t) => {
+      for (const between of [undefined, "", firstFile, "ws_port: 6000"])
+        await expectChanges(
+          t,
+          [
+            [next, 1000],
+            [between, 1000],
+            [next, 1000],
+            [firstFile, 2000],
+          ],
+          [],
+        );
+    },
+  );
+
+  lab.test(
+    "watch.reported",
+    {
+      en: "Contents are compared with the last ones reported, and passed on unchanged",
+      zh: "与上次通知的内容比较，并原样传给 onChange",
+    },
+    async (t) => {
+      const text = `${next}\n`;
+      await expectChanges(
+        t,
+        [
+          [text, 2000],
+          ["ws_port: 6", 1000],
+          [text, 2000],
+          [undefined, 2000],
+          [text, 2000],
+          [next, 2000],
+        ],
+        [text, next],
+      );
+    },
   );
 }

@@ -53,7 +53,21 @@ export function resolveTests(lab: Builder): void {
     { en: "A port is all digits and at most 65535", zh: "端口只能由数字组成，最大为 65535" },
     (t) => {
       expectPorts(t, { env: { API_PORT: "65535" } }, [3000, 65535, 3002, 9090]);
-      for (const API_PORT of ["65536", "80a", "8e3", "80.5", "-1"])
+      for (const API_PORT of ["1", "9", "080"])
+        expectPorts(t, { env: { API_PORT } }, [3000, Number(API_PORT), 3002, 9090]);
+      for (const API_PORT of [
+        "65536",
+        "100000",
+        "80a",
+        "a80",
+        "8e3",
+        "80.5",
+        "-1",
+        "+80",
+        " 80",
+        "0x50",
+        "00",
+      ])
         expectPorts(t, { env: { API_PORT } }, undefined, ["invalid (API_PORT)"]);
     },
   );
@@ -62,6 +76,9 @@ export function resolveTests(lab: Builder): void {
     { en: "0 turns off an optional listener", zh: "0 表示关闭可选的监听" },
     (t) => {
       expectPorts(t, { args: ["--prometheus-port=0"] }, [3000, 3001, 3002, 0]);
+      expectPorts(t, { env: { WS_PORT: "0" }, file: "ws_port: 4000" }, [0, 3001, 3002, 9090]);
+      expectPorts(t, { env: { WS_PORT: "65536" } }, undefined, ["invalid (WS_PORT)"]);
+      expectPorts(t, { file: 'ws_port: "x"' }, undefined, ["invalid (config.yaml:1)"]);
       expectPorts(t, { args: ["--api-port=0"] }, undefined, ["invalid (--api-port)"]);
     },
   );
@@ -98,6 +115,79 @@ export function resolveTests(lab: Builder): void {
         [80, 81, 3002, 9090],
       );
       expectPorts(t, { file: "ws_port: 0\nprometheus_port: 0" }, [0, 3001, 3002, 0]);
+    },
+  );
+
+  lab.test(
+    "resolve.same-value",
+    {
+      en: "A value that equals the winner is still listed as overridden",
+      zh: "与最终取值相同的值，同样算被覆盖",
+    },
+    (t) => {
+      const sources = {
+        args: ["--port=3001"],
+        env: { API_PORT: "tcp://10.96.0.7:80" },
+        file: "api_port: 3001",
+      };
+      const config = expectPorts(
+        t,
+        sources,
+        [3000, 3001, 3002, 9090],
+        ["deprecated (--port)", "service-link (API_PORT)"],
+      );
+      t.expect(
+        { origin: config?.[1]?.origin, overrides: config?.[1]?.overrides },
+        {
+          en: "api_port, when --port and the file both repeat the default, and API_PORT is a service link",
+          zh: "--port 和配置文件都写了默认值，API_PORT 是 Service 注入的值时，api_port 的出处",
+        },
+      ).toEqual({ origin: "--port", overrides: ["config.yaml:1", "default"] });
+    },
+  );
+
+  lab.test(
+    "resolve.every-error",
+    {
+      en: "Every invalid entry and every error from a parser rejects the configuration",
+      zh: "任何无效的值、解析时的任何错误，都会使配置被拒绝",
+    },
+    (t) => {
+      expectPorts(
+        t,
+        { args: ["--api-port=80"], env: { API_PORT: "0", RPC_PORT: "x" }, file: "api_port: x" },
+        undefined,
+        ["invalid (API_PORT)", "invalid (RPC_PORT)", "invalid (config.yaml:1)"],
+      );
+      expectPorts(t, { file: "ws_port: 1\nws_port: 2" }, undefined, ["duplicate (config.yaml:2)"]);
+      expectPorts(t, { args: ["--ws-port"] }, undefined, ["syntax (--ws-port)"]);
+    },
+  );
+
+  lab.test(
+    "resolve.conflict-once",
+    {
+      en: "Each setting in a conflict is reported once, and only if there is no other error",
+      zh: "没有其他错误时才报告冲突，每个配置项只报一次",
+    },
+    (t) => {
+      expectPorts(
+        t,
+        { args: ["--port=1"], env: { WS_PORT: "01" }, file: "rpc_port: 1\napi_port: 2" },
+        undefined,
+        [
+          "deprecated (--port)",
+          "conflict (--port)",
+          "conflict (WS_PORT)",
+          "conflict (config.yaml:1)",
+        ],
+      );
+      expectPorts(t, { env: { WS_PORT: "9090", RPC_PORT: "x" } }, undefined, [
+        "invalid (RPC_PORT)",
+      ]);
+      expectPorts(t, { env: { WS_PORT: "9090" }, args: ["--typo=1"] }, undefined, [
+        "unknown (--typo)",
+      ]);
     },
   );
 }

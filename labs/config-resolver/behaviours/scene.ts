@@ -26,12 +26,16 @@ export function expectLayer(
   problems: string[] = [],
 ): void {
   const { flags, environment, file } = t.student;
+  const given = JSON.stringify(source);
   let layer: Layer | undefined;
   if (source.args) layer = flags.parseFlags(source.args);
   else if (source.env) layer = environment.parseEnv(source.env);
   else layer = file.parseFile(source.file ?? "");
   showState(t.sim(), "server", boardOf(source, layer));
-  const given = JSON.stringify(source);
+  t.expect(JSON.stringify(source), {
+    en: "The parser must not change its input, which is parsed again on every reload",
+    zh: "解析函数不能改动输入，每次重新加载都要再解析一遍",
+  }).toBe(given);
   t.expect(
     layer?.entries?.map(({ name, value, origin }) => `${name}=${value} (${origin})`).sort(),
     {
@@ -102,7 +106,11 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
       step(`listen(${port})`);
     },
     close(port) {
-      open.delete(port);
+      if (!open.delete(port))
+        t.fail({
+          en: `close(${port}) was called, but the server isn't listening on that port.${port === 0 ? " 0 means that the listener is off." : ""}`,
+          zh: `调用了 close(${port})，但服务器并没有监听这个端口。${port === 0 ? "0 表示不监听。" : ""}`,
+        });
       step(`close(${port})`);
     },
     activate(next) {
@@ -110,7 +118,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
       step("activate()");
     },
   };
-  return (file: string, ports: number[], problems: string[] = []): void => {
+  return (file: string, ports: number[], problems: string[] = []): Config => {
     sources = { ...empty, ...fixed, file };
     const reported = t.student.reload.reload(server, sources);
     step("reload()", reported);
@@ -124,6 +132,7 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
       en: `The open ports after loading ${given}`,
       zh: `加载 ${given} 后正在监听的端口`,
     }).toEqual(ports.filter((port) => port !== 0).sort());
+    return config;
   };
 }
 
@@ -141,12 +150,16 @@ export async function expectChanges(
   const sim = t.sim();
   let file: string | undefined = firstFile;
   const changes: string[] = [];
+  const reads = new Set<number>();
   sim.spawn("server", ({ clock, log }) => ({
     start: () =>
       t.student.watch.watchFile(
         clock,
         firstFile,
-        () => file,
+        () => {
+          reads.add(clock.now());
+          return file;
+        },
         (text) => {
           changes.push(text);
           log.info(`onChange(${JSON.stringify(text)})`);
@@ -164,4 +177,9 @@ export async function expectChanges(
     en: `The calls to onChange while the file went from "${firstFile}" to ${story}`,
     zh: `文件从 "${firstFile}" 依次变为 ${story}，onChange 收到的内容`,
   }).toEqual(expected);
+  const [first = 0, second = 0] = reads;
+  t.expect(second - first, {
+    en: "The ms between two reads of the file",
+    zh: "相邻两次读取文件的间隔（ms）",
+  }).toBe(1000);
 }
