@@ -58,4 +58,79 @@ export function backoffTests(lab: Builder): void {
       }).toEqual([3_000, 3_000, 4_800]);
     },
   );
+
+  lab.test(
+    "backoff.boundary",
+    { en: "Exactly two minutes are not enough for a reset", zh: "恰好两分钟还不够重置" },
+    (t) => {
+      t.expect(delays(t, 0, [1_000, 1_120, 1_240.001]), {
+        en: "Delays for a failure, one exactly 120 s later, and one 120.001 s after that",
+        zh: "一次失败、恰好 120 s 后再失败、又过 120.001 s 再失败，三次的等待时间",
+      }).toEqual([800, 1_600, 800]);
+    },
+  );
+
+  lab.test(
+    "backoff.long-outage",
+    {
+      en: "The delay stays at the cap in a long outage",
+      zh: "长时间故障时，等待时间一直保持在上限",
+    },
+    (t) => {
+      const seconds = Array.from({ length: 40 }, (_, i) => i * 30);
+      t.expect([...new Set(delays(t, 0, seconds).slice(6))], {
+        en: "The distinct delays from the 7th to the 40th failure in a row",
+        zh: "连续失败时，第 7 次到第 40 次出现过的等待时间",
+      }).toEqual([30_000]);
+    },
+  );
+
+  lab.test(
+    "backoff.long-retry-after",
+    {
+      en: "Retry-After can exceed the cap, and applies only to its own failure",
+      zh: "Retry-After 可以超过上限，且只对这一次失败有效",
+    },
+    (t) => {
+      const backoff = t.student.backoff.newBackoff({ next: () => 0 });
+      const [busy, refused] = [
+        newTooManyRequests("try again later", 60),
+        new Error("connection refused"),
+      ];
+      t.expect(
+        [busy, refused, busy, refused].map((error, i) => backoff.delay(error, i * 100_000)),
+        {
+          en: "Delays for four failures 100 s apart. The first and the third have Retry-After: 60",
+          zh: "四次失败各相隔 100 s，第一次和第三次带有 Retry-After: 60。各次的等待时间",
+        },
+      ).toEqual([60_000, 1_600, 60_000, 6_400]);
+    },
+  );
+
+  lab.test(
+    "backoff.independent",
+    {
+      en: "Each policy has its own state, and each delay its own jitter",
+      zh: "每个策略有自己的状态，每次等待有自己的抖动",
+    },
+    (t) => {
+      let chance = 0;
+      const [a, b] = [0, 1].map(() => t.student.backoff.newBackoff({ next: () => chance }));
+      const seen = (
+        [
+          [a, 0],
+          [a, 0.5],
+          [b, 0.25],
+          [a, 0],
+        ] as const
+      ).map(([policy, next], second) => {
+        chance = next;
+        return policy?.delay(new Error("connection refused"), second * 1000);
+      });
+      t.expect(seen, {
+        en: "Delays for failures of the policies a, a, b and a, while random.next() is 0, 0.5, 0.25 and 0",
+        zh: "策略 a、a、b、a 依次失败，random.next() 依次为 0、0.5、0.25、0 时的等待时间",
+      }).toEqual([800, 2_400, 1_000, 3_200]);
+    },
+  );
 }

@@ -1,4 +1,9 @@
-import { newResourceExpired, newTooManyRequests } from "@reconcile/api";
+import {
+  newResourceExpired,
+  newServiceUnavailable,
+  newTooManyRequests,
+  type Random,
+} from "@reconcile/api";
 import { capacity, runHerd, type Incident } from "../play/herd";
 import { nodeCount } from "../play/pods";
 import type { Call, Result } from "../starter/agent";
@@ -139,6 +144,128 @@ export function herdTests(lab: Builder): void {
         en: "Seconds between the shortest and the longest timeout",
         zh: "最长与最短的超时相差的秒数",
       }).toBeGreaterThanOrEqual(100);
+    },
+  );
+
+  lab.test(
+    "herd.sequence",
+    {
+      en: "Every request has the whole query, and the last version seen",
+      zh: "每个请求都带上完整的查询条件和最后见到的版本",
+    },
+    (t) => {
+      const labelSelector = "logs!=off";
+      const query = { fieldSelector, labelSelector };
+      const connection = new t.student.connection.Connection(query, t.sim().random, {
+        delay: () => 900,
+      });
+      const failed = (error: unknown): Result => ({ kind: "failed", error });
+      const [refused, unavailable] = [
+        failed(new Error("connection refused")),
+        failed(newServiceUnavailable("503")),
+      ];
+      const history: string[] = [];
+      connection.first();
+      for (const [what, events, result, resourceVersion] of [
+        ["503", [], unavailable, undefined],
+        ["list: 7", [], listed, "7"],
+        ["closed", [], { kind: "closed" }, "7"],
+        ["events 9 and 10, connection refused", ["9", "10"], refused, "10"],
+        ["503", [], unavailable, "10"],
+        ["event 11, 410", ["11"], failed(newResourceExpired("410")), undefined],
+        ["list: 3", [], { kind: "listed", resourceVersion: "3" }, "3"],
+        ["closed", [], { kind: "closed" }, "3"],
+        ["410", [], failed(newResourceExpired("410")), undefined],
+      ] as const) {
+        history.push(what);
+        for (const version of events) connection.onEvent(version);
+        const call = connection.next(result, 0);
+        const { options } = call;
+        t.expect(
+          {
+            ...summary(call),
+            query: [options.fieldSelector, options.labelSelector],
+            bookmarks: call.verb === "list" || options.allowWatchBookmarks,
+          },
+          {
+            en: `The next request after: ${history.join(" → ")}`,
+            zh: `依次经历 ${history.join(" → ")} 之后的下一个请求`,
+          },
+        ).toEqual({
+          verb: resourceVersion ? "watch" : "list",
+          resourceVersion,
+          after: result.kind === "failed" ? 900 : 0,
+          query: [fieldSelector, labelSelector],
+          bookmarks: true,
+        });
+      }
+      t.expect(query, {
+        en: "The query that the Connection was given must not be changed",
+        zh: "传给 Connection 的查询条件不能被改动",
+      }).toEqual({ fieldSelector, labelSelector });
+    },
+  );
+
+  lab.test(
+    "herd.policy",
+    {
+      en: "The retry policy hears of each failure once, with its error and time",
+      zh: "每次失败都通知重试策略一次，并带上错误和时间",
+    },
+    (t) => {
+      const asked: string[] = [];
+      const connection = new t.student.connection.Connection({ fieldSelector }, t.sim().random, {
+        delay: (error, now) =>
+          asked.push(`${error instanceof Error ? error.message : String(error)} at ${now}`),
+      });
+      connection.first();
+      connection.next({ kind: "failed", error: newTooManyRequests("429", 1) }, 10);
+      connection.next(listed, 20);
+      connection.next({ kind: "closed" }, 30);
+      connection.next({ kind: "failed", error: new Error("refused") }, 40);
+      connection.next({ kind: "failed", error: newResourceExpired("410") }, 50);
+      t.expect(asked, {
+        en: "The calls to retry.delay for a 429, a list, a closed watch, a refused connection and a 410, 10 ms apart",
+        zh: "依次出现 429、list 成功、watch 关闭、连接被拒、410，各相隔 10 ms。对 retry.delay 的各次调用",
+      }).toEqual(["429 at 10", "refused at 40", "410 at 50"]);
+    },
+  );
+
+  lab.test(
+    "herd.ranges",
+    {
+      en: "The first wait and every timeout use their whole range",
+      zh: "首次等待和每次超时都用满各自的范围",
+    },
+    (t) => {
+      for (const [chance, wait, timeout] of [
+        [0, 0, 300],
+        [0.999999, 30, 600],
+      ] as const) {
+        // Every way to draw a number gives the lowest one, or the highest.
+        const random: Random = {
+          next: () => chance,
+          int: (min, max) => (chance === 0 ? min : max),
+          pick: (items) => items[Math.floor(chance * items.length)]!,
+        };
+        const connection = new t.student.connection.Connection({ fieldSelector }, random, {
+          delay: () => 900,
+        });
+        const { after } = connection.first();
+        const timeouts = [listed, { kind: "failed", error: new Error("refused") } as const].map(
+          (result) => {
+            const { timeoutSeconds = 0 } = connection.next(result, 0).options;
+            return Math.ceil(timeoutSeconds / 10) * 10;
+          },
+        );
+        t.expect(
+          { wait: Math.ceil(after / 1000), timeouts },
+          {
+            en: `With the ${chance === 0 ? "lowest" : "highest"} random numbers: the first wait (rounded up to seconds), and timeoutSeconds (rounded up to 10) after a list and after a failure`,
+            zh: `随机数总是取${chance === 0 ? "最小" : "最大"}值时，首次等待的秒数（向上取整），以及 list 之后、失败之后的 timeoutSeconds（向上取整到 10 的倍数）`,
+          },
+        ).toEqual({ wait, timeouts: [timeout, timeout] });
+      }
     },
   );
   lab.test("herd.start", { en: "5,000 agents start at once", zh: "5000 个 agent 同时启动" }, (t) =>

@@ -1,4 +1,9 @@
-import { isResourceExpired, newTooManyRequests, type ListOptions } from "@reconcile/api";
+import {
+  isResourceExpired,
+  newServiceUnavailable,
+  newTooManyRequests,
+  type ListOptions,
+} from "@reconcile/api";
 import { censusSelector, PagedServer, type Paging } from "../play/paged-server";
 import { expectWithin } from "./budget";
 import type { Builder, Context } from "./student";
@@ -95,6 +100,95 @@ export function pagesTests(lab: Builder): void {
           zh: "发出了几个请求，以及是否抛出了 429",
         },
       ).toEqual({ calls: 1, threw: true });
+    },
+  );
+
+  lab.test(
+    "pages.last",
+    { en: "An empty token ends the list, like a missing one", zh: "令牌为空字符串时列表同样结束" },
+    async (t) => {
+      for (const metadata of [{ continue: "" }, { resourceVersion: "7" }]) {
+        let sent = 0;
+        const list = async ({ limit }: ListOptions) => {
+          expectWithin(t, ++sent, 1, {
+            en: `Requests for a list whose only page has the metadata ${JSON.stringify(metadata)}`,
+            zh: `列表只有一页，metadata 为 ${JSON.stringify(metadata)} 时的请求数`,
+          });
+          t.expect(limit, { en: "The limit of the request", zh: "请求的 limit" }).toBe(500);
+          return {
+            metadata,
+            items: ["a", "b", "a"].map((namespace) => ({ metadata: { namespace } })),
+          };
+        };
+        t.expect(Object.fromEntries(await t.student.census.countPods(list, censusSelector)), {
+          en: "The counts for one page with pods in the namespaces a, b and a",
+          zh: "只有一页，Pod 依次位于命名空间 a、b、a 时的统计结果",
+        }).toEqual({ a: 2, b: 1 });
+      }
+    },
+  );
+
+  lab.test(
+    "pages.twice",
+    { en: "Every count survives two expired tokens", zh: "每次统计都允许令牌过期两次" },
+    async (t) => {
+      for (const shop of [5, 6])
+        await expectCensus(t, {
+          pods: { shop },
+          pageSize: () => 2,
+          expires: (request) => request === 3 || request === 5,
+        });
+    },
+  );
+
+  lab.test(
+    "pages.progress",
+    {
+      en: "Pages that succeed don't reset the number of expired tokens",
+      zh: "中途读取成功，不会把令牌过期的次数清零",
+    },
+    async (t) => {
+      const server = new PagedServer({
+        pods: { shop: 8 },
+        pageSize: () => 2,
+        expires: (request) => request % 3 === 0 && request < 10,
+      });
+      t.expect(await count(t, server).then(() => false, isResourceExpired), {
+        en: "The token expires three times, each time after two pages. Whether countPods threw the 410",
+        zh: "每读完两页令牌就过期，一共三次。countPods 是否抛出了 410",
+      }).toBe(true);
+    },
+  );
+
+  lab.test(
+    "pages.any-failure",
+    {
+      en: "An error on any page is thrown, not turned into a partial count",
+      zh: "任何一页出错都要抛出，不能返回不完整的统计",
+    },
+    async (t) => {
+      await t.failEachCall(
+        async (calls) => {
+          const server = new PagedServer({
+            pods: { shop: 4 },
+            pageSize: () => 2,
+            expires: (request) => request === 2,
+          });
+          const error = newServiceUnavailable("etcd is down");
+          const ended = await count(
+            t,
+            calls.wrap("server", server, () => error),
+          ).then(
+            (counts) => `counts ${counts.get("shop")} pods`,
+            (thrown) => (thrown === error ? "throws the 503" : `throws ${String(thrown)}`),
+          );
+          t.expect(ended, {
+            en: "How countPods ends for a list of two pages whose token expires once",
+            zh: "列表共两页、令牌过期一次时，countPods 的结果",
+          }).toBe(calls.failed ? "throws the 503" : "counts 4 pods");
+        },
+        { perName: 4 },
+      );
     },
   );
 }

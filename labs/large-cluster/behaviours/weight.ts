@@ -1,7 +1,7 @@
 import { deepCopy, type Pod } from "@reconcile/api";
 import { megabytes, megabytesSent, negotiate } from "../play/list-cost";
 import { podAt } from "../play/pods";
-import { fieldsInUse } from "../starter/agent";
+import { fieldsInUse, formatAnnotation } from "../starter/agent";
 import { expectWithin } from "./budget";
 import type { Builder, Context } from "./student";
 
@@ -50,6 +50,12 @@ export function weightTests(lab: Builder): void {
     { en: "A trimmed pod keeps everything that is used", zh: "裁剪后的 Pod 保留所有用得到的字段" },
     (t) => {
       expectUsable(t, podAt("node-1", 9));
+      expectUsable(t, podAt("node-1", 25));
+      expectUsable(t, {
+        metadata: { annotations: { [formatAnnotation]: "" } },
+        spec: { containers: [{ name: "b" }, { name: "a" }], initContainers: [{ name: "init" }] },
+        status: { phase: "Pending" },
+      });
       expectUsable(t, { metadata: { name: "bare" }, spec: { containers: [{ name: "app" }] } });
     },
   );
@@ -61,5 +67,19 @@ export function weightTests(lab: Builder): void {
         en: "MB for 150,000 trimmed pods, measured as JSON",
         zh: "150000 个裁剪后的 Pod 按 JSON 计算的大小（MB）",
       }),
+  );
+
+  lab.test(
+    "weight.no-format",
+    {
+      en: "A pod without the format annotation is trimmed too",
+      zh: "没有格式注解的 Pod 同样要裁剪",
+    },
+    (t) => {
+      expectWithin(t, megabytes(t.student.weight.trimPod(podAt("node-1", 7))), 60, {
+        en: "MB for 150,000 trimmed pods that have annotations, but not the format annotation",
+        zh: "150000 个带有其他注解、但没有格式注解的 Pod 裁剪后的大小（MB）",
+      });
+    },
   );
 }

@@ -30,6 +30,35 @@ function report(
 const gapsOf = (writes: readonly { at: number }[]) =>
   writes.slice(1).map(({ at }, i) => Math.round((at - (writes[i]?.at ?? 0)) / 1000));
 
+/** The checks at which a reporter writes, counting from 0. `statusAt` is the status at each check, and the writes at `failing` fail. */
+function checksThatWrite(
+  t: Context,
+  checks: number,
+  statusAt: (check: number) => Json,
+  failing: readonly number[] = [],
+): number[] {
+  const clock = new ManualClock();
+  let firstAt: number | undefined;
+  const check = () => Math.round((clock.now() - (firstAt ??= clock.now())) / 10_000);
+  const written: number[] = [];
+  t.student.reporter.startReporter({
+    clock,
+    random: t.sim().random,
+    // A read before the first write doesn't start the count.
+    read: () => statusAt(firstAt === undefined ? 0 : check()),
+    write(status) {
+      written.push(check());
+      t.expect(status, {
+        en: `Check ${check()} should write the status that is current at that time`,
+        zh: `第 ${check()} 次检查写入的应当是此刻的状态`,
+      }).toEqual(statusAt(check()));
+      return !failing.includes(check());
+    },
+  });
+  clock.advanceTo(checks * 10_000);
+  return written;
+}
+
 export function writesTests(lab: Builder): void {
   lab.test(
     "writes.period",
@@ -100,6 +129,68 @@ export function writesTests(lab: Builder): void {
         },
         { accepted, failed: [], downFor: 0 },
       );
+    },
+  );
+
+  lab.test(
+    "writes.first",
+    {
+      en: "Every agent writes at its first check, somewhere in the first 10 s",
+      zh: "每个 agent 都在最初 10 s 内的第一次检查时写入",
+    },
+    (t) => {
+      const times = report(t, 10_000, () => 1, { agents: 60 }).map(({ at }) => at);
+      t.expect(times.length, {
+        en: "Writes in the first 10 s by 60 agents that have the same status",
+        zh: "60 个状态相同的 agent 在最初 10 s 内的写入次数",
+      }).toBe(60);
+      t.expect(Math.max(...times) - Math.min(...times), {
+        en: "The ms between the earliest and the latest first write. The checks should be spread over the whole 10 s",
+        zh: "最早与最晚的首次写入相隔的毫秒数。首次检查应当分散在整个 10 s 里",
+      }).toBeGreaterThanOrEqual(7_000);
+      for (const status of [null, {}])
+        t.expect(
+          checksThatWrite(t, 3, () => status && {}),
+          {
+            en: `The checks that write, counting from 0, when the status is always ${JSON.stringify(status)}`,
+            zh: `状态一直是 ${JSON.stringify(status)} 时，第几次检查会写入（从 0 算起）`,
+          },
+        ).toEqual([0]);
+    },
+  );
+
+  lab.test(
+    "writes.five-minutes",
+    {
+      en: "The refresh comes exactly 5 minutes after the last successful write",
+      zh: "距上次成功写入恰好 5 分钟时刷新",
+    },
+    (t) => {
+      t.expect(
+        checksThatWrite(t, 70, (check) => ({ logs: { files: [check < 5 ? 1 : 2] } }), [35]),
+        {
+          en: "The checks that write, counting from 0. A nested field changes at check 5, and the write at check 35 fails. 5 minutes are 30 checks",
+          zh: "第几次检查会写入（从 0 算起）。第 5 次检查时嵌套的字段变了，第 35 次的写入失败。5 分钟是 30 次检查",
+        },
+      ).toEqual([0, 5, 35, 36, 66]);
+    },
+  );
+
+  lab.test(
+    "writes.last-success",
+    {
+      en: "The status is compared with the last one that was written successfully",
+      zh: "与上次成功写入的状态比较",
+    },
+    (t) => {
+      const files = [1, 2, 1, 2, 3, 1];
+      t.expect(
+        checksThatWrite(t, 8, (check) => ({ files: files[check] ?? 1 }), [1, 3]),
+        {
+          en: "The checks that write, counting from 0, when the statuses are 1, 2, 1, 2, 3, 1 and both writes of 2 fail",
+          zh: "状态依次为 1、2、1、2、3、1，两次写入 2 都失败时，第几次检查会写入（从 0 算起）",
+        },
+      ).toEqual([0, 1, 3, 4, 5]);
     },
   );
 }
