@@ -1,5 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
 import { exitTests, waitingTests } from "./behaviours/containers";
+import { exitRuleTests } from "./behaviours/exit-rules";
 import { inspectTests } from "./behaviours/inspect";
 import { schedulingTests, setupTests } from "./behaviours/pending";
 import { podTests } from "./behaviours/pod";
@@ -9,9 +10,10 @@ export default suite<Modules>((lab) => {
   lab.group("waiting", { en: "Stage 1: it won't start", zh: "阶段 1：启动不了" }, () =>
     waitingTests(lab),
   );
-  lab.group("exit", { en: "Stage 2: it keeps crashing", zh: "阶段 2：反复崩溃" }, () =>
-    exitTests(lab),
-  );
+  lab.group("exit", { en: "Stage 2: it keeps crashing", zh: "阶段 2：反复崩溃" }, () => {
+    exitTests(lab);
+    exitRuleTests(lab);
+  });
   lab.group("scheduling", { en: "Stage 3: it has no node", zh: "阶段 3：调度不上" }, () =>
     schedulingTests(lab),
   );

@@ -90,6 +90,63 @@ export function waitingTests(lab: Builder): void {
       expectWaiting(t, pullBackOff(), { cause: "unknown", object: image });
     },
   );
+
+  lab.test(
+    "waiting.own-image",
+    {
+      en: "Only Failed events that name exactly this image count",
+      zh: "只有 Failed 事件、且镜像名完全一致的才作数",
+    },
+    (t) => {
+      const events = [
+        event("Failed", messages.noAccess, 1),
+        event("Failed", `Failed to pull image "${image}": something new`, 2),
+        event("Failed", `Failed to pull image "${image}.1": not found`, 3),
+        event("Failed", `Failed to pull image "mirror/${image}": not found`, 4),
+        event("BackOff", messages.noTag, 5),
+      ];
+      for (const status of [pullBackOff(), waiting("ErrImagePull", "something new")])
+        expectWaiting(
+          t,
+          { ...status, image: "web:old" },
+          { cause: "image.noAccess", object: image, evidence: messages.noAccess },
+          { events },
+        );
+    },
+  );
+
+  lab.test(
+    "waiting.tables",
+    {
+      en: "The reason decides which table is used, and whether the image is the object",
+      zh: "由 reason 决定查哪张表，以及 object 是不是镜像",
+    },
+    (t) => {
+      for (const [reason, cause] of [
+        ["InvalidImageName", "image.badName"],
+        ["ErrImageNeverPull", "image.neverPull"],
+        ["RegistryUnavailable", "image.registryUnreachable"],
+      ] as const)
+        expectWaiting(t, waiting(reason, "see the log"), {
+          cause,
+          object: image,
+          evidence: "see the log",
+        });
+      expectWaiting(t, waiting("ErrImagePull", "something new"), {
+        cause: "unknown",
+        object: image,
+        evidence: "ErrImagePull: something new",
+      });
+      const events = [event("Failed", messages.noTag), event("Failed", messages.noSecret)];
+      expectWaiting(
+        t,
+        waiting("CreateContainerError", "something new"),
+        { cause: "unknown", object: undefined },
+        { events },
+      );
+      expectWaiting(t, container(exited(1), { lastState: pullBackOff().state }), undefined);
+    },
+  );
 }
 
 export function exitTests(lab: Builder): void {

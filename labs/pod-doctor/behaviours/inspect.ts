@@ -1,3 +1,4 @@
+import type { Event } from "@reconcile/api";
 import {
   crashing,
   event,
@@ -80,6 +81,8 @@ export function inspectTests(lab: Builder): void {
       for (const [nodes, shared] of [
         [["n2", "n2"], "n2"],
         [["n2", "n2", "n3"], undefined],
+        [["n2", "n3", "n2"], undefined],
+        [["n2", "n2", "n2"], "n2"],
         [["n2"], undefined],
       ] as const) {
         const cluster = new Snapshot();
@@ -139,6 +142,127 @@ export function inspectTests(lab: Builder): void {
         en: `Reads of each event's involvedObject, with ${size} pods`,
         zh: `共 ${size} 个 Pod 时，每个事件的 involvedObject 被读取的次数`,
       }).toBeLessThanOrEqual(30);
+    },
+  );
+
+  lab.test(
+    "inspect.no-node",
+    {
+      en: "A pod without a node shares it with nobody",
+      zh: "没有节点的 Pod 不算与其他 Pod 同处一个节点",
+    },
+    (t) => {
+      for (const nodes of [
+        ["n1", undefined, "n1"],
+        [undefined, "n1", "n1"],
+        [undefined, undefined],
+      ]) {
+        const cluster = new Snapshot();
+        for (const [i, nodeName] of nodes.entries())
+          cluster.add(`web-${i}`, {
+            spec: { containers: [], nodeName },
+            status: { reason: "DeadlineExceeded" },
+          });
+        const where = nodes.map((node) => node ?? "<none>").join(", ");
+        t.expect(inspect(t, cluster)[0]?.node, {
+          en: `The finding's node, with pods on ${where}`,
+          zh: `Pod 位于 ${where} 时，问题的 node`,
+        }).toBe(undefined);
+      }
+    },
+  );
+
+  lab.test(
+    "inspect.keys",
+    {
+      en: "A finding has one cause and one object, and each pod keeps its own diagnosis",
+      zh: "一个问题只有一个根因和一个对象，每个 Pod 保留自己的诊断",
+    },
+    (t) => {
+      const cluster = new Snapshot()
+        .add("b", podWith([waiting("CreateContainerConfigError", 'configmap "db" not found')]))
+        .add("c", podWith([waiting("CreateContainerConfigError", 'configmap "db" not found')]))
+        .add("d", podWith([crashing(exited(41))]))
+        .add("e", podWith([{ ...crashing(exited(42)), name: "proxy" }]))
+        .add("f", podWith([crashing(exited(43))]))
+        .add("a", lacks("db"));
+      expectFindings(
+        t,
+        cluster,
+        "app.error: shop/d shop/e shop/f",
+        "config.configMapMissing: shop/b shop/c",
+        "config.secretMissing: shop/a",
+      );
+      t.expect(
+        inspect(t, cluster)[0]?.affected.find(({ name }) => name === "shop/e")?.diagnosis.evidence,
+        {
+          en: "The evidence for the pod shop/e, which exited with 42",
+          zh: "Pod shop/e 以 42 退出，它的证据",
+        },
+      ).toContain("42");
+    },
+  );
+
+  lab.test(
+    "inspect.namespaces",
+    {
+      en: "Pods of the same name in two namespaces each get their own events",
+      zh: "两个命名空间里的同名 Pod，各看各的事件",
+    },
+    (t) => {
+      const cluster = new Snapshot().add("db-0", podWith([running(true)]));
+      const metadata = { namespace: "staging", name: "db-0", uid: "other" };
+      cluster.pods.unshift({ ...podWith([pullBackOff()]), metadata });
+      const involvedObject = { kind: "Pod", ...metadata };
+      const series = { count: 2, lastObservedTime: event("", "", 9).lastTimestamp };
+      cluster.events.push(
+        { ...event("Failed", messages.noAccess, 1), series, involvedObject },
+        { ...event("Failed", messages.noTag, 2), involvedObject },
+      );
+      expectFindings(t, cluster, "image.noAccess: staging/db-0");
+    },
+  );
+
+  lab.test(
+    "inspect.controllers",
+    {
+      en: "Each controller is judged by its own newest attempt",
+      zh: "每个控制器只看自己最近的一次尝试",
+    },
+    (t) => {
+      const cluster = new Snapshot().add("web-1", lacks("db"));
+      const record = (controller: string, one: Event) => {
+        const [namespace, kind, name] = controller.split("/");
+        cluster.events.push({ ...one, involvedObject: { namespace, kind, name, uid: controller } });
+      };
+      record("shop/ReplicaSet/mail", event("FailedCreate", messages.quota, 2));
+      record("shop/ReplicaSet/mail", event("SuccessfulCreate", "Created pod", 1));
+      record("shop/ReplicaSet/mail", event("SuccessfulDelete", "Deleted pod", 3));
+      record("shop/Job/mail", event("SuccessfulCreate", "Created pod", 5));
+      record("shop/Job/mail", event("FailedCreate", messages.quota, 4));
+      record("staging/ReplicaSet/mail", event("SuccessfulCreate", "Created pod", 6));
+      record("shop/Job/report", event("FailedCreate", messages.quota, 7));
+      record("shop/Job/cleanup", event("FailedDelete", "denied", 8));
+      expectFindings(
+        t,
+        cluster,
+        "quota.exceeded: shop/Job/report shop/ReplicaSet/mail",
+        "config.secretMissing: shop/web-1",
+      );
+      const [quota] = inspect(t, cluster);
+      t.expect(quota?.object, {
+        en: "The object of the quota finding",
+        zh: "配额问题的 object",
+      }).toBe("compute");
+      record("shop/Job/report", event("FailedCreate", "denied by a webhook", 9));
+      t.expect(
+        inspect(t, cluster).find(({ cause }) => cause === "unknown")?.affected[0]?.diagnosis
+          .evidence,
+        {
+          en: "The evidence for a controller whose newest failure matches no pattern",
+          zh: "控制器最近一次失败不符合任何已知模式时，它的证据",
+        },
+      ).toContain("denied by a webhook");
     },
   );
 }

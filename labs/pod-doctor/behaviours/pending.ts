@@ -1,6 +1,6 @@
 import type { Event, Pod } from "@reconcile/api";
 import { event, messages, podWith, running, unscheduled, waiting } from "../samples";
-import { expectDiagnosis, type Expected } from "./scene";
+import { expectDiagnosis, expectSameOrder, type Expected } from "./scene";
 import type { Builder, Context } from "./student";
 
 const rejected = (reasons: string) => unscheduled(`0/6 nodes are available: ${reasons}.`);
@@ -11,13 +11,15 @@ function expectScheduling(t: Context, pod: Pod, expected: Expected): void {
 }
 
 function expectSetup(t: Context, events: Event[], expected: Expected): void {
+  const given = [...events];
   expectDiagnosis(
     t,
     podWith([waiting("ContainerCreating")]),
     events,
-    t.student.setup.diagnoseSetup(events),
+    t.student.setup.diagnoseSetup(given),
     expected,
   );
+  expectSameOrder(t, "diagnoseSetup", given, events);
 }
 
 export function schedulingTests(lab: Builder): void {
@@ -106,6 +108,77 @@ export function schedulingTests(lab: Builder): void {
       });
     },
   );
+
+  lab.test(
+    "scheduling.other-conditions",
+    {
+      en: "Only a PodScheduled condition that is False counts",
+      zh: "只有状态为 False 的 PodScheduled 才作数",
+    },
+    (t) => {
+      const ready = { type: "Ready", status: "False" } as const;
+      const scheduled = {
+        type: "PodScheduled",
+        reason: "Unschedulable",
+        message: "6 Insufficient cpu",
+      };
+      expectScheduling(t, { status: { phase: "Pending" } }, undefined);
+      expectScheduling(
+        t,
+        { status: { conditions: [ready, { ...scheduled, status: "Unknown" }] } },
+        undefined,
+      );
+      expectScheduling(
+        t,
+        { status: { conditions: [ready, { ...scheduled, status: "False" }] } },
+        { cause: "schedule.cpu" },
+      );
+      const gated = unscheduled("Scheduling is blocked", "SchedulingGated");
+      gated.spec?.schedulingGates?.push({ name: "example.com/approval" });
+      expectScheduling(t, gated, {
+        cause: "schedule.gated",
+        object: "example.com/budget",
+        evidence: "Scheduling is blocked",
+      });
+    },
+  );
+
+  lab.test(
+    "scheduling.parts",
+    {
+      en: "A part starts at a comma that is followed by a number",
+      zh: "逗号后面跟着数字，才是新的一条原因",
+    },
+    (t) => {
+      const old = (key: string) => `1 node(s) had taint {${key}: }, that the pod didn't tolerate`;
+      expectScheduling(
+        t,
+        rejected(
+          `${old("node-role.kubernetes.io/master")}, ${old("gpu")}, 12 node(s) were unschedulable`,
+        ),
+        { cause: "schedule.taint", object: "gpu" },
+      );
+      expectScheduling(
+        t,
+        rejected(`${tainted(1, "gpu")}, 12 Insufficient nvidia.com/gpu, 3 Insufficient cpu`),
+        {
+          cause: "schedule.resource",
+          object: "nvidia.com/gpu",
+          evidence: "12 Insufficient nvidia.com/gpu",
+        },
+      );
+      expectScheduling(
+        t,
+        rejected(`${tainted(1, "node-role.kubernetes.io/infra")}, 5 node(s) were unschedulable`),
+        { cause: "schedule.taint", object: "node-role.kubernetes.io/infra" },
+      );
+      expectScheduling(t, rejected("1 node(s) had no license, 5 Insufficient cpu"), {
+        cause: "unknown",
+        evidence: "had no license",
+      });
+      expectScheduling(t, unscheduled("", "SchedulerError"), { cause: "unknown" });
+    },
+  );
 }
 
 export function setupTests(lab: Builder): void {
@@ -153,6 +226,46 @@ export function setupTests(lab: Builder): void {
           [event("FailedMount", messages.noSecretFile, 1), event(reason, "")],
           undefined,
         );
+    },
+  );
+
+  lab.test(
+    "setup.after-pull",
+    { en: "Warnings after the last pull still apply", zh: "最后一次拉取之后的警告仍然作数" },
+    (t) => {
+      const pulledTwice = [
+        event("Pulled", "", 1),
+        event("FailedMount", messages.noSecretFile, 2),
+        event("Pulling", "", 3),
+      ];
+      expectSetup(t, pulledTwice, undefined);
+      expectSetup(t, [...pulledTwice, event("FailedCreatePodSandBox", messages.noAddress, 4)], {
+        cause: "network.setup",
+      });
+      expectSetup(
+        t,
+        [...pulledTwice, event("FailedSync", "older", 4), event("FailedSync", "newer", 5)],
+        { cause: "unknown", evidence: "newer" },
+      );
+    },
+  );
+
+  lab.test(
+    "setup.types",
+    { en: "An event's type decides whether it is a warning", zh: "是不是警告，由事件的 type 决定" },
+    (t) => {
+      expectSetup(t, [], undefined);
+      expectSetup(t, [event("SandboxChanged", messages.noAddress)], undefined);
+      const warning = { ...event("NetworkDown", "network is not ready", 1), type: "Warning" };
+      expectSetup(
+        t,
+        [
+          warning,
+          event("FailedScheduling", messages.noSecret, 2),
+          event("SuccessfulAttachVolume", "", 3),
+        ],
+        { cause: "network.setup" },
+      );
     },
   );
 }

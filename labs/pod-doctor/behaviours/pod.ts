@@ -1,3 +1,4 @@
+import type { Pod, PodCondition } from "@reconcile/api";
 import {
   container,
   crashing,
@@ -173,6 +174,170 @@ export function podTests(lab: Builder): void {
         podWith([running(true)], { conditions: [{ type: "Ready", status: "False", reason }] }),
         { cause: "unknown", evidence: reason },
       );
+    },
+  );
+
+  lab.test(
+    "pod.precedence",
+    { en: "When several rules apply, the first one wins", zh: "多条规则同时适用时，以第一条为准" },
+    (t) => {
+      const conditions: PodCondition[] = [
+        { type: "PodScheduled", status: "False", message: "3 Insufficient cpu" },
+        { type: "DisruptionTarget", status: "True", message: "drained" },
+      ];
+      const metadata = {
+        deletionTimestamp: "2026-05-04T10:20:00Z",
+        finalizers: ["first", "second"],
+      };
+      const pod = (status: Pod["status"], more: Pod = {}) => ({
+        ...podWith([container(exited(1))], { phase: "Succeeded", ...status }),
+        ...more,
+      });
+      expectPod(t, pod({ conditions, reason: "DeadlineExceeded" }, { metadata }), {
+        cause: "pod.deadline",
+      });
+      expectPod(t, pod({ conditions, reason: "BrandNew", message: "why" }), {
+        cause: "unknown",
+        evidence: "BrandNew: why",
+      });
+      expectPod(t, pod({ conditions }, { metadata }), {
+        cause: "pod.disrupted",
+        evidence: "drained",
+      });
+      const unscheduledOnly = { conditions: conditions.slice(0, 1) };
+      expectPod(t, pod(unscheduledOnly, { metadata }), {
+        cause: "pod.terminating",
+        object: "first",
+      });
+      expectPod(t, pod({}, { metadata: { deletionTimestamp: metadata.deletionTimestamp } }), {
+        cause: "pod.terminating",
+      });
+      expectPod(t, pod(unscheduledOnly, { metadata: { finalizers: ["first"] } }), {
+        cause: "schedule.cpu",
+      });
+      const events = [
+        event("FailedMount", messages.noSecretFile),
+        event("NodeNotReady", "Node is not ready"),
+      ];
+      expectPod(t, pod({ phase: "Pending" }), { cause: "app.error" }, events);
+      expectPod(t, podWith([running(true, exited(137, "OOMKilled"))]), {
+        cause: "app.outOfMemory",
+      });
+      expectPod(
+        t,
+        podWith([waiting("ContainerCreating")]),
+        { cause: "config.secretMissing" },
+        events.slice(0, 1),
+      );
+      expectPod(t, podWith([waiting("ContainerCreating")]), { cause: "unknown" }, events.slice(1));
+      expectPod(t, podWith([running(true)]), { cause: "none" }, events);
+      expectPod(
+        t,
+        podWith([running(true)], { conditions: [{ type: "Ready", status: "Unknown" }] }),
+        { cause: "node.lost", evidence: "Node is not ready" },
+        events,
+      );
+      expectPod(
+        t,
+        podWith([running(true)], { conditions: [] }),
+        { cause: "unknown" },
+        events.slice(0, 1),
+      );
+    },
+  );
+
+  lab.test(
+    "pod.by-name",
+    {
+      en: "A container is matched with its spec, log and events by its whole name",
+      zh: "按完整的名称对应容器的 spec、日志和事件",
+    },
+    (t) => {
+      const logs = new Map([["app-proxy", "exec /proxy: exec format error"]]);
+      const proxy = { ...crashing(exited(1)), name: "app-proxy" };
+      const specs = [
+        { name: "app-proxy", image: "proxy:9" },
+        { name: "app", image },
+      ];
+      const platform = {
+        cause: "image.platform",
+        container: "app-proxy",
+        object: "proxy:9",
+      } as const;
+      const pod = podWith([running(true), proxy]);
+      expectPod(t, { ...pod, spec: { containers: specs } }, platform, [], logs);
+      const init = podWith([waiting("PodInitializing")], { initContainerStatuses: [proxy] });
+      expectPod(
+        t,
+        { ...init, spec: { containers: specs.slice(1), initContainers: specs.slice(0, 1) } },
+        platform,
+        [],
+        logs,
+      );
+      const hook = event("FailedPostStartHook", "PostStartHook failed");
+      const both = podWith([
+        crashing(exited(1)),
+        { ...waiting("InvalidImageName"), name: "app-proxy" },
+      ]);
+      expectPod(
+        t,
+        both,
+        { cause: "app.error", container: "app", object: undefined },
+        [{ ...hook, involvedObject: { fieldPath: "spec.containers{app-proxy}" } }],
+        logs,
+      );
+      expectPod(t, both, { cause: "app.hook", container: "app" }, [hook]);
+      expectPod(t, podWith([waiting("CreateContainerConfigError", messages.noSecret)]), {
+        cause: "config.secretMissing",
+        container: "app",
+        object: "db-password",
+        evidence: messages.noSecret,
+      });
+    },
+  );
+
+  lab.test(
+    "pod.policies",
+    {
+      en: "The pod's policy applies to regular containers only, and only sidecars are skipped",
+      zh: "Pod 的重启策略只管普通容器，被跳过的只有 sidecar",
+    },
+    (t) => {
+      const withPolicy = (pod: Pod, restartPolicy: "Always" | "OnFailure" | "Never"): Pod => ({
+        ...pod,
+        spec: { containers: [], ...pod.spec, restartPolicy },
+      });
+      const done = container(exited(0, "Completed"), { name: "upload" });
+      const failed = { ...done, state: exited(1) };
+      expectPod(t, withPolicy(podWith([done, crashing(exited(1))]), "OnFailure"), {
+        cause: "app.error",
+        container: "app",
+      });
+      expectPod(
+        t,
+        withPolicy(podWith([running(true)], { initContainerStatuses: [done] }), "Always"),
+        { cause: "none" },
+      );
+      expectPod(
+        t,
+        withPolicy(podWith([running(true)], { initContainerStatuses: [done] }, true), "Never"),
+        { cause: "app.finished", container: "upload" },
+      );
+      expectPod(
+        t,
+        withPolicy(
+          podWith([waiting("PodInitializing")], {
+            initContainerStatuses: [failed],
+            phase: "Failed",
+          }),
+          "Never",
+        ),
+        { cause: "app.error", container: "upload" },
+      );
+      expectPod(t, withPolicy(podWith([failed], { phase: "Failed" }), "Always"), {
+        cause: "app.error",
+        container: "upload",
+      });
     },
   );
 }

@@ -26,8 +26,22 @@ export function expectDiagnosis(
   });
   t.expect(actual?.cause, what("cause")).toBe(expected?.cause);
   for (const field of ["container", "object"] as const)
-    if (expected?.[field]) t.expect(actual?.[field], what(field)).toBe(expected[field]);
+    if (expected && field in expected) t.expect(actual?.[field], what(field)).toBe(expected[field]);
   if (expected?.evidence) t.expect(actual?.evidence, what("evidence")).toContain(expected.evidence);
+}
+
+/** `given` is the copy of `events` that the student's function got. */
+export function expectSameOrder(
+  t: Context,
+  name: string,
+  given: readonly Event[],
+  events: readonly Event[],
+): void {
+  if (given.length !== events.length || given.some((event, i) => event !== events[i]))
+    t.fail({
+      en: `${name} changed the list of events that it was given. Sort or reverse a copy.`,
+      zh: `${name} 改动了传入的事件列表。排序或反转之前请先复制。`,
+    });
 }
 
 const listed = (facts: object) =>
@@ -77,7 +91,9 @@ export function expectPod(
 }
 
 export function inspect(t: Context, { pods, events }: Snapshot): Finding[] {
-  const findings = t.student.inspect.inspect(pods, events);
+  const given = [...events];
+  const findings = t.student.inspect.inspect(pods, given);
+  expectSameOrder(t, "inspect", given, events);
   if (!Array.isArray(findings) || !findings.every((one) => Array.isArray(one?.affected)))
     t.fail({
       en: "inspect must return an array of findings, each with an affected array.",
