@@ -4,6 +4,7 @@ import { conditionTests } from "./behaviours/conditions";
 import { endingTests } from "./behaviours/ending";
 import { evictionTests } from "./behaviours/eviction";
 import { initTests } from "./behaviours/init";
+import { initStateTests } from "./behaviours/init-states";
 import { loopTests } from "./behaviours/loop";
 import { phaseTests } from "./behaviours/phase";
 import { probeTests } from "./behaviours/probes";
@@ -11,6 +12,7 @@ import { restartTests } from "./behaviours/restarts";
 import { sourceTests } from "./behaviours/sources";
 import type { Modules } from "./behaviours/student";
 import { syncTests } from "./behaviours/sync";
+import { wakingTests } from "./behaviours/waking";
 
 export default suite<Modules>((lab) => {
   lab.group(
@@ -26,7 +28,10 @@ export default suite<Modules>((lab) => {
   lab.group(
     "init",
     { en: "Stage 3: init containers and sidecars", zh: "阶段 3：init 容器与 sidecar" },
-    () => initTests(lab),
+    () => {
+      initTests(lab);
+      initStateTests(lab);
+    },
   );
   lab.group("probes", { en: "Stage 4: probes", zh: "阶段 4：探针" }, () => probeTests(lab));
   lab.group("phase", { en: "Stage 5: the pod's phase", zh: "阶段 5：Pod 的 phase" }, () =>
@@ -41,7 +46,10 @@ export default suite<Modules>((lab) => {
     { en: "Stage 8: which pods, from where", zh: "阶段 8：哪些 Pod，来自哪里" },
     () => sourceTests(lab),
   );
-  lab.group("loop", { en: "Stage 9: the loop", zh: "阶段 9：同步循环" }, () => loopTests(lab));
+  lab.group("loop", { en: "Stage 9: the loop", zh: "阶段 9：同步循环" }, () => {
+    loopTests(lab);
+    wakingTests(lab);
+  });
   lab.group("ending", { en: "Stage 10: graceful shutdown", zh: "阶段 10：优雅终止" }, () =>
     endingTests(lab),
   );

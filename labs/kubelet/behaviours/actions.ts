@@ -1,4 +1,4 @@
-import { decide, manifest } from "./forms";
+import { decide, expectDecisions, inSandbox, manifest } from "./forms";
 import type { Builder } from "./student";
 
 const running = { sandboxes: ["ready 0"] };
@@ -190,6 +190,211 @@ export function actionTests(lab: Builder): void {
         en: 'kubectl debug has added two ephemeral containers. "first" has exited, "second" was never started. What is decided',
         zh: "kubectl debug 加入了两个临时容器：first 已经结束，second 还没有启动过。决定做什么",
       }).toEqual(["start second"]);
+    },
+  );
+
+  lab.test(
+    "actions.last-container",
+    {
+      en: "A failed probe of the only container ends the pod only if the container's policy is Never",
+      zh: "唯一的容器探针失败时，只有它的策略为 Never，Pod 才结束",
+    },
+    (t) => {
+      const unwell = inSandbox({ app: "running" }, { probes: { app: "liveness failure" } });
+      const replace = ["stop app (liveness)", "start app"];
+      const never = manifest(["app"], { restartPolicy: "Never" });
+      expectDecisions(
+        t,
+        [
+          "The liveness probe fails, and the pod's policy is OnFailure",
+          "存活探针失败，Pod 的策略为 OnFailure",
+          manifest(["app"], { restartPolicy: "OnFailure" }),
+          unwell,
+          replace,
+        ],
+        [
+          "The liveness probe fails, and the pod's policy is Never",
+          "存活探针失败，Pod 的策略为 Never",
+          never,
+          unwell,
+          ["end the whole pod"],
+        ],
+        [
+          "The liveness probe fails. The container's own policy is Never, the pod's is Always",
+          "存活探针失败。容器自己的策略为 Never，Pod 的为 Always",
+          manifest([{ name: "app", restartPolicy: "Never" }]),
+          unwell,
+          ["end the whole pod"],
+        ],
+        [
+          "The liveness probe fails and the image has changed, with the policy Never",
+          "策略为 Never，存活探针失败，镜像也变了",
+          never,
+          { ...unwell, outdated: ["app"] },
+          ["stop app (changed)", "start app"],
+        ],
+      );
+    },
+  );
+
+  lab.test(
+    "actions.left-alone",
+    {
+      en: "Nothing else is a reason to stop or start a container",
+      zh: "其他情况都不是停止或启动容器的理由",
+    },
+    (t) => {
+      const pod = manifest(["job", "app"], { restartPolicy: "OnFailure" });
+      const containers = { job: "exited 0", app: "running, exited 1" };
+      expectDecisions(
+        t,
+        [
+          "app fails its readiness probe",
+          "app 的就绪探针失败",
+          pod,
+          inSandbox(containers, { probes: { app: "readiness failure" } }),
+          ["nothing"],
+        ],
+        [
+          "The startup result of app is still unknown",
+          "app 的启动探针结果还是 unknown",
+          pod,
+          inSandbox(containers, { probes: { app: "startup unknown" } }),
+          ["nothing"],
+        ],
+        [
+          "The previous container named app failed its liveness probe, and the new one runs",
+          "上一个 app 容器的存活探针失败过，新的正在运行",
+          pod,
+          inSandbox(containers, { probes: { "app-1": "liveness failure" } }),
+          ["nothing"],
+        ],
+        [
+          "With OnFailure, job has succeeded with an older image",
+          "策略为 OnFailure，job 已用旧镜像成功结束",
+          pod,
+          inSandbox(containers, { outdated: ["job"] }),
+          ["nothing"],
+        ],
+        [
+          "With OnFailure, job has succeeded in an earlier sandbox",
+          "策略为 OnFailure，job 已在以前的沙箱里成功结束",
+          pod,
+          inSandbox({ ...containers, job: "exited 0 before" }),
+          ["nothing"],
+        ],
+        [
+          "The sandbox is ready, and has no containers yet",
+          "沙箱已就绪，里面还没有容器",
+          pod,
+          inSandbox(),
+          ["start job", "start app"],
+        ],
+        [
+          "job was created but never started, and app does not exist",
+          "job 已创建但从未启动，app 还不存在",
+          pod,
+          inSandbox({ job: "created" }),
+          ["start job", "start app"],
+        ],
+      );
+    },
+  );
+
+  lab.test(
+    "actions.unfinished",
+    {
+      en: "In a new sandbox, only work that is really finished is skipped",
+      zh: "换新沙箱时，只跳过确实已经完成的工作",
+    },
+    (t) => {
+      const lost = (containers: Record<string, string>) => ({ sandboxes: ["lost 0"], containers });
+      const [never, onFailure] = [
+        manifest(["a", "b"], { restartPolicy: "Never" }),
+        manifest(["a", "b"], { restartPolicy: "OnFailure" }),
+      ];
+      const again = ["end the whole pod", "make sandbox 1"];
+      expectDecisions(
+        t,
+        [
+          "The sandbox is lost. With OnFailure, a still runs, and b failed after an earlier success",
+          "沙箱丢失。策略为 OnFailure，a 还在运行，b 先成功过、后来失败了",
+          onFailure,
+          lost({ a: "running", b: "exited 1, exited 0" }),
+          [...again, "start a", "start b"],
+        ],
+        [
+          "The sandbox is lost. With OnFailure, a was never created, and b succeeded at its second try",
+          "沙箱丢失。策略为 OnFailure，a 从未创建，b 第二次运行时成功",
+          onFailure,
+          lost({ b: "exited 0, exited 1" }),
+          [...again, "start a"],
+        ],
+        [
+          "The sandbox is lost. Both containers have succeeded. a has its own policy OnFailure, and the pod's is Always",
+          "沙箱丢失。两个容器都已成功；a 自己的策略为 OnFailure，Pod 的为 Always",
+          manifest([{ name: "a", restartPolicy: "OnFailure" }, "b"]),
+          lost({ a: "exited 0", b: "exited 0" }),
+          [...again, "start b"],
+        ],
+        [
+          "The sandbox is lost. With Never, a was never created, and b still runs",
+          "沙箱丢失。策略为 Never，a 从未创建，b 还在运行",
+          never,
+          lost({ b: "running" }),
+          ["end the whole pod"],
+        ],
+        [
+          "With Never, the runtime has a container a, but no sandbox, so attempt is 0",
+          "策略为 Never，运行时里有容器 a，但没有沙箱，所以 attempt 为 0",
+          never,
+          { containers: { a: "exited 1" } },
+          ["end the whole pod", "make sandbox 0", "start a", "start b"],
+        ],
+      );
+    },
+  );
+
+  lab.test(
+    "actions.debug-once",
+    {
+      en: "A debugging container needs a working sandbox, and does not keep the pod alive",
+      zh: "调试容器需要正常的沙箱，也不会让 Pod 继续存活",
+    },
+    (t) => {
+      const ephemeralContainers = ["first", "second"].map((name) => ({ name, image: "web:1" }));
+      const pod = manifest(["app"], { restartPolicy: "OnFailure", ephemeralContainers });
+      expectDecisions(
+        t,
+        [
+          "Two ephemeral containers are new",
+          "新加了两个临时容器",
+          pod,
+          inSandbox({ app: "running" }),
+          ["start first", "start second"],
+        ],
+        [
+          "One ephemeral container ran in an earlier sandbox, and the other is in an unknown state",
+          "一个临时容器在以前的沙箱里运行过，另一个状态未知",
+          pod,
+          inSandbox({ app: "running", first: "exited 0 before", second: "unknown" }),
+          ["nothing"],
+        ],
+        [
+          "Two ephemeral containers are new, and there is no sandbox",
+          "新加了两个临时容器，但还没有沙箱",
+          pod,
+          {},
+          ["end the whole pod", "make sandbox 0", "start app"],
+        ],
+        [
+          "app has succeeded, and only ephemeral containers run",
+          "app 已成功结束，只有临时容器还在运行",
+          pod,
+          inSandbox({ app: "exited 0", first: "running", second: "running" }),
+          ["end the whole pod"],
+        ],
+      );
     },
   );
 }

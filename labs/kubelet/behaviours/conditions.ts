@@ -164,4 +164,137 @@ export function conditionTests(lab: Builder): void {
       });
     },
   );
+
+  lab.test(
+    "conditions.types",
+    {
+      en: "Each condition has its own type, whether it is true or not",
+      zh: "无论是否为 True，每个 condition 都带有自己的 type",
+    },
+    (t) => {
+      const { containersReadyCondition, readyCondition, initializedCondition } =
+        t.student.conditions;
+      const pod = manifest(["app"], {
+        initContainers: [{ name: "migrate" }],
+        readinessGates: [{ conditionType: "lb" }],
+      });
+      const ready = statusesOf({ migrate: "ended 0", app: "started" });
+      for (const statuses of [undefined, [], ready])
+        for (const phase of ["Running", "Succeeded", "Failed"] as const)
+          for (const status of ["True", "False"] as const)
+            t.expect(
+              [
+                containersReadyCondition(pod, statuses, phase).type,
+                readyCondition(pod, statuses, phase, [{ type: "lb", status }]).type,
+                initializedCondition(pod, statuses, phase).type,
+              ],
+              {
+                en: `The types from containersReadyCondition, readyCondition and initializedCondition, in the phase ${phase} with ${statuses?.length ?? "unknown"} container statuses`,
+                zh: `phase 为 ${phase}、容器状态有 ${statuses?.length ?? "未知"} 个时，containersReadyCondition、readyCondition 和 initializedCondition 返回的 type`,
+              },
+            ).toEqual(["ContainersReady", "Ready", "Initialized"]);
+    },
+  );
+
+  lab.test(
+    "conditions.started-not-ready",
+    {
+      en: "A sidecar that has started but is not ready counts for Initialized only",
+      zh: "已启动但未就绪的 sidecar，只满足 Initialized",
+    },
+    (t) => {
+      const { containersReadyCondition, initializedCondition } = t.student.conditions;
+      const pod = manifest(["app"], { initContainers: [sidecar("proxy")] });
+      const unready = (states: Record<string, string>) =>
+        statusesOf(states).map((status) => ({ ...status, ready: false }));
+      t.expect(inWords(initializedCondition(pod, unready({ proxy: "started" }), "Pending")), {
+        en: "Initialized, when the sidecar proxy has started but is not ready",
+        zh: "sidecar proxy 已启动完成但未就绪时的 Initialized",
+      }).toBe("True");
+      t.expect(
+        inWords(
+          containersReadyCondition(pod, unready({ app: "started", proxy: "started" }), "Running"),
+        ),
+        {
+          en: "ContainersReady, when the sidecar proxy and the container app have started but are not ready",
+          zh: "sidecar proxy 和普通容器 app 都已启动完成但未就绪时的 ContainersReady",
+        },
+      ).toBe("False, ContainersNotReady: containers with unready status: [proxy app]");
+      t.expect(inWords(containersReadyCondition(pod, [], "Pending")), {
+        en: "ContainersReady, when statuses is an empty list",
+        zh: "statuses 是空列表时的 ContainersReady",
+      }).toBe("False, ContainersNotReady: containers with unknown status: [proxy app]");
+    },
+  );
+
+  lab.test(
+    "conditions.all-gates",
+    {
+      en: "Ready needs every readiness gate, and takes over the reasons of ContainersReady",
+      zh: "Ready 要求所有就绪门控都通过，并沿用 ContainersReady 的 reason",
+    },
+    (t) => {
+      const { readyCondition } = t.student.conditions;
+      const pod = manifest(["app"], {
+        readinessGates: ["dns", "lb", "mesh"].map((conditionType) => ({ conditionType })),
+      });
+      const statuses = statusesOf({ app: "started" });
+      const conditions: PodCondition[] = [
+        { type: "lb-old", status: "True" },
+        { type: "dns", status: "True" },
+        { type: "lb", status: "Unknown" },
+        { type: "ContainersReady", status: "False" },
+      ];
+      const gated = inWords(readyCondition(pod, statuses, "Running", conditions));
+      for (const part of [
+        "False, ReadinessGatesNotReady",
+        'gate "lb" is not "True", but Unknown',
+        'gate "mesh" does not exist',
+      ])
+        t.expect(gated, {
+          en: "Ready of a pod with three readiness gates: dns is True, lb is Unknown, and mesh has no condition",
+          zh: "Pod 有三个就绪门控：dns 为 True，lb 为 Unknown，mesh 没有对应的 condition。此时的 Ready",
+        }).toContain(part);
+      for (const [ofPod, known, phase, expected] of [
+        [manifest(["app"]), statuses, "Running", "True"],
+        [pod, undefined, "Running", "False, UnknownContainerStatuses"],
+        [pod, statusesOf({ app: "ended 1" }), "Failed", "False, PodFailed"],
+        [pod, statusesOf({ app: "ended 0" }), "Succeeded", "False, PodCompleted"],
+      ] as const)
+        t.expect(inWords(readyCondition(ofPod, known, phase, conditions)), {
+          en: `Ready in the phase ${phase}, ${ofPod === pod ? "with unmet" : "without"} readiness gates, ${known ? "with" : "without"} container statuses`,
+          zh: `phase 为 ${phase}、${ofPod === pod ? "就绪门控未通过" : "没有就绪门控"}、${known ? "有" : "没有"}容器状态时的 Ready`,
+        }).toBe(expected);
+    },
+  );
+
+  lab.test(
+    "conditions.proof",
+    {
+      en: "A regular container that has run proves that the pod is initialized",
+      zh: "有普通容器运行过，就说明 Pod 已初始化",
+    },
+    (t) => {
+      const pod = manifest(["app", "log"], { initContainers: [{ name: "migrate" }] });
+      const incomplete =
+        "False, ContainersNotInitialized: containers with incomplete status: [migrate]";
+      for (const [states, phase, expected] of [
+        [{ app: "waiting", log: "ended 1" }, "Failed", "True"],
+        [{ app: "waiting", log: "running" }, "Running", "True"],
+        [{ migrate: "ended 1", app: "waiting" }, "Failed", incomplete],
+        [{ migrate: "started", app: "waiting" }, "Pending", incomplete],
+        [{ migrate: "ended 0", app: "ended 0", log: "ended 0" }, "Succeeded", "True, PodCompleted"],
+      ] as const) {
+        // A plain init container is ready only once it has succeeded.
+        const statuses = statusesOf(states).map((status) => ({
+          ...status,
+          ready: status.ready && !status.started,
+        }));
+        t.expect(inWords(t.student.conditions.initializedCondition(pod, statuses, phase)), {
+          en: `Initialized of a pod with the init container migrate, in the phase ${phase}, given ${JSON.stringify(states)}`,
+          zh: `Pod 有 init 容器 migrate，phase 为 ${phase}，容器状态为 ${JSON.stringify(states)} 时的 Initialized`,
+        }).toBe(expected);
+      }
+    },
+  );
 }

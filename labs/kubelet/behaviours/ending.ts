@@ -1,6 +1,7 @@
 import type { Pod } from "@reconcile/api";
-import { manifest, sidecar } from "./forms";
+import { inSandbox, manifest, runtimeStatus, sidecar } from "./forms";
 import { OnePod } from "./one-pod";
+import { ScriptedNode } from "./scripted-node";
 import type { Builder } from "./student";
 
 /** Runs the pod, ends it, and says when each container and at last the sandbox ended: `4 s: app`. */
@@ -140,6 +141,173 @@ export function endingTests(lab: Builder): void {
         en: "The container app fails its liveness probe and ignores SIGTERM. The pod's grace period is 30 s, the probe's 4 s. How many seconds the restart takes",
         zh: "app 存活探针失败，并且不理会 SIGTERM。Pod 的宽限期为 30 秒，探针自己的为 4 秒。重启用了几秒",
       }).toEqual(4);
+    },
+  );
+
+  lab.test(
+    "ending.precedence",
+    {
+      en: "gracePeriodOf takes the first value that is set, even if it is 0",
+      zh: "gracePeriodOf 取第一个设置了的值，0 也算",
+    },
+    (t) => {
+      const app = { name: "app", livenessProbe: grace(4), startupProbe: grace(0) };
+      const [pod, plain] = [manifest([app], grace(9)), { name: "app", livenessProbe: {} }];
+      const deleted = (seconds: number) =>
+        manifest([app], grace(9), { deletionGracePeriodSeconds: seconds });
+      for (const [ofPod, container, reason, seconds] of [
+        [pod, app, "startup", 0],
+        [pod, app, "changed", 9],
+        [pod, app, "unknown", 9],
+        [pod, app, undefined, 9],
+        [pod, plain, "liveness", 9],
+        [deleted(60), app, "liveness", 60],
+        [deleted(0), app, "liveness", 0],
+        [manifest([app], grace(0)), app, undefined, 0],
+      ] as const) {
+        const given = JSON.stringify({
+          deletion: ofPod.metadata?.deletionGracePeriodSeconds,
+          pod: ofPod.spec?.terminationGracePeriodSeconds,
+          ...(container === app && { livenessProbe: 4, startupProbe: 0 }),
+        });
+        t.expect(t.student.termination.gracePeriodOf(ofPod, container, reason), {
+          en: `gracePeriodOf with the reason ${reason}, when these grace periods are set, in seconds: ${given}`,
+          zh: `各处设置的宽限期（秒）为 ${given}，reason 为 ${reason} 时，gracePeriodOf 的结果`,
+        }).toBe(seconds * 1_000);
+      }
+    },
+  );
+
+  lab.test(
+    "ending.everything",
+    {
+      en: "killPod stops everything that may be running, in order, and fails if a call fails",
+      zh: "killPod 按顺序停止所有可能在运行的东西，有调用失败就报错",
+    },
+    async (t) => {
+      await t.failEachCall(
+        async (calls) => {
+          const node = new ScriptedNode(t, calls);
+          const initContainers = [
+            { name: "fetch" },
+            sidecar("log"),
+            sidecar("mesh"),
+            sidecar("proxy"),
+          ];
+          const pod = manifest(["app", "job"], { initContainers });
+          const containers = {
+            log: "running",
+            mesh: "unknown",
+            proxy: "exited 1",
+            fetch: "running",
+            app: "unknown, running",
+            job: "exited 0",
+            debug: "running",
+          };
+          const status = runtimeStatus({ sandboxes: ["ready 1", "ready 0"], containers });
+          const ended = await node.run(() =>
+            t.student.termination.killPod(pod, status, node.services),
+          );
+          t.expect(ended, {
+            en: "killPod should wait for all its calls, and must not hide a failure",
+            zh: "killPod 应当等待所有调用完成，并且不能隐瞒失败",
+          }).toBe(calls.failed ? "fails" : "succeeds");
+          if (calls.failed) return;
+          const stops = node.begun.filter((call) => call.includes("stopContainer"));
+          // The task does not say when plain init containers and ephemeral containers are stopped.
+          t.expect(stops.map((call) => call.replace(/.*: (?=.*(fetch|debug))/, "")).sort(), {
+            en: "The sidecars are log, mesh (unknown) and proxy (exited). The init container fetch, the ephemeral container debug and two containers named app may be running, and job has exited. When each stop began, if each takes 1 s",
+            zh: "sidecar 依次是 log、mesh（状态未知）和 proxy（已退出）。init 容器 fetch、临时容器 debug 和两个名为 app 的容器都可能在运行，job 已退出。每次停止需要 1 秒，各自开始的时间",
+          }).toEqual([
+            "0 s: stopContainer app",
+            "0 s: stopContainer app-1",
+            "1 s: stopContainer mesh",
+            "2 s: stopContainer log",
+            "stopContainer debug",
+            "stopContainer fetch",
+          ]);
+          t.expect(
+            node.begun
+              .slice(-2)
+              .map((call) => call.split(": ")[1])
+              .sort(),
+            {
+              en: "The pod has two ready sandboxes. The last two calls should stop them",
+              zh: "Pod 有两个就绪的沙箱，最后两次调用应当停止它们",
+            },
+          ).toEqual(["stopPodSandbox sandbox-0", "stopPodSandbox sandbox-1"]);
+          t.expect(
+            pod.spec?.initContainers?.map(({ name }) => name),
+            {
+              en: "killPod must not reorder the init containers in the pod's spec. Reverse a copy",
+              zh: "killPod 不能打乱 Pod spec 里 init 容器的顺序，反转之前请先复制",
+            },
+          ).toEqual(["fetch", "log", "mesh", "proxy"]);
+        },
+        { perName: 6 },
+      );
+    },
+  );
+
+  lab.test(
+    "ending.deadline",
+    {
+      en: "Neither a hook nor the wait for a turn goes beyond the deadline",
+      zh: "钩子和排队等待都不会超过截止时间",
+    },
+    async (t) => {
+      const hooked = (seconds: number) => ({ lifecycle: { preStop: { sleep: { seconds } } } });
+      for (const [hook, turn, deadline, at, timeout] of [
+        [60, 0, 10, 10, 2],
+        [0, 60, 10, 10, 2],
+        [3, 5, 10, 5, 5],
+        [5, 3, 10, 5, 5],
+        [3, 60, 10, 10, 2],
+        [0, 9, 10, 9, 2],
+        [3, 60, 0, 0, 2],
+      ] as const) {
+        const node = new ScriptedNode(t);
+        const container = { name: "app", ...(hook > 0 && hooked(hook)) };
+        await node.run(() =>
+          t.student.termination.stopContainer(
+            "id-app",
+            container,
+            deadline * 1_000,
+            node.services,
+            node.sim.clock.sleep(turn * 1_000),
+          ),
+        );
+        t.expect(
+          { calls: node.begun, timeout: node.timeouts.app },
+          {
+            en: `stopContainer with a preStop hook of ${hook} s, a turn that comes at ${turn} s and a deadline at ${deadline} s. When the runtime was called, and with what timeout`,
+            zh: `preStop 钩子 ${hook} 秒，第 ${turn} 秒轮到它，截止时间为第 ${deadline} 秒。stopContainer 何时调用运行时，超时是多少`,
+          },
+        ).toEqual({ calls: [`${at} s: stopContainer app`], timeout: timeout * 1_000 });
+      }
+    },
+  );
+
+  lab.test(
+    "ending.own-period",
+    {
+      en: "killPod uses the grace period it is given, and a sidecar's hook runs while it waits",
+      zh: "killPod 使用传入的宽限期；sidecar 的钩子在排队期间就执行",
+    },
+    async (t) => {
+      const node = new ScriptedNode(t);
+      await node.sim.advance(100_000);
+      const lifecycle = { preStop: { sleep: { seconds: 3 } } };
+      const pod = manifest(["app"], {
+        initContainers: [sidecar("proxy", { lifecycle })],
+        ...grace(30),
+      });
+      const status = runtimeStatus(inSandbox({ proxy: "running", app: "running" }));
+      await node.run(() => t.student.termination.killPod(pod, status, node.services, 8_000));
+      t.expect(node.timeouts, {
+        en: "killPod is given 8000 ms instead of the pod's 30 s. app takes 1 s to stop, and the sidecar proxy has a preStop hook of 3 s. The timeouts that the runtime got",
+        zh: "传给 killPod 的宽限期是 8000 ms，而不是 Pod 的 30 秒。app 需要 1 秒才能停止，sidecar proxy 有 3 秒的 preStop 钩子。运行时收到的超时",
+      }).toEqual({ app: 8_000, proxy: 5_000 });
     },
   );
 }

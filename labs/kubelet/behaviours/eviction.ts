@@ -21,7 +21,7 @@ interface Form {
   readonly priority?: number;
 }
 
-function usageOf(name: string, resource: string, { uses, requests, priority = 0 }: Form) {
+function usageOf(name: string, resource: string, { uses, requests, priority }: Form) {
   const pod: Pod = {
     metadata: { name },
     spec: {
@@ -36,12 +36,14 @@ function usageOf(name: string, resource: string, { uses, requests, priority = 0 
 
 function rank(t: Context, signal: Signal, pods: Readonly<Record<string, Form>>): string[] {
   const { resource } = t.student.thresholds.signals[signal];
-  return t.student.eviction
-    .rankPods(
-      signal,
-      Object.entries(pods).map(([name, form]) => usageOf(name, resource, form)),
-    )
-    .map(({ pod }) => pod.metadata?.name ?? "");
+  const given = Object.entries(pods).map(([name, form]) => usageOf(name, resource, form));
+  const names = (list: typeof given) => list.map(({ pod }) => pod.metadata?.name ?? "");
+  const ranked = names(t.student.eviction.rankPods(signal, given));
+  t.expect(names(given), {
+    en: "rankPods must not reorder the list that it was given. Sort a copy",
+    zh: "rankPods 不能打乱传入的列表，请对副本排序",
+  }).toEqual(Object.keys(pods));
+  return ranked;
 }
 
 export function evictionTests(lab: Builder): void {
@@ -147,6 +149,107 @@ export function evictionTests(lab: Builder): void {
           zh: "greedy 没有请求，用了 900Mi；unmeasured 优先级为 1000，但没有统计数据。驱逐的先后",
         },
       ).toEqual(["unmeasured", "greedy"]);
+      t.expect(rank(t, "memory.available", { a: {}, b: {} }).sort(), {
+        en: "Two pods have no statistics and the same priority. rankPods should return both, in any order",
+        zh: "两个 Pod 都没有统计数据，优先级也相同。rankPods 应当返回这两个 Pod，顺序不限",
+      }).toEqual(["a", "b"]);
+    },
+  );
+
+  lab.test(
+    "eviction.reclaim",
+    {
+      en: "The minimum reclaim counts only when it is asked for, and may be a percentage",
+      zh: "最小回收量只在指定时才计入，也可以是百分比",
+    },
+    (t) => {
+      const thresholds = t.student.thresholds.parseThresholds({
+        evictionHard: {
+          "pid.available": "100",
+          "memory.available": "100Mi",
+          "nodefs.available": "10Gi",
+        },
+        evictionMinimumReclaim: { "nodefs.available": "25%" },
+      });
+      for (const [signal, left, withMinReclaim, expected] of [
+        ["nodefs.available", "34Gi of 100Gi", false, false],
+        ["nodefs.available", "34Gi of 100Gi", true, true],
+        ["nodefs.available", "35Gi of 100Gi", true, false],
+        ["memory.available", "99Mi of 8Gi", true, true],
+        ["memory.available", "100Mi of 8Gi", true, false],
+        ["memory.available", "0 of 8Gi", false, true],
+      ] as const) {
+        const met = t.student.eviction.thresholdsMet(
+          thresholds,
+          leftOf({ [signal]: left }),
+          withMinReclaim || undefined,
+        );
+        t.expect(met, {
+          en: `thresholdsMet ${withMinReclaim ? "with" : "without"} the minimum reclaim, when ${signal} is ${left}. The thresholds are 100Mi of memory, and 10Gi of nodefs with a minimum reclaim of 25%`,
+          zh: `${signal} 为 ${left}、${withMinReclaim ? "计入" : "不计"}最小回收量时，thresholdsMet 的结果。阈值：内存 100Mi；nodefs 10Gi，最小回收量 25%`,
+        }).toEqual(thresholds.filter((threshold) => expected && threshold.signal === signal));
+      }
+    },
+  );
+
+  lab.test(
+    "eviction.since",
+    {
+      en: "Each threshold's grace period counts from when that threshold was first met",
+      zh: "每个阈值的宽限期，从它自己触发时算起",
+    },
+    (t) => {
+      const thresholds = t.student.thresholds.parseThresholds({
+        evictionSoft: { "memory.available": "500Mi", "nodefs.available": "10%" },
+        evictionSoftGracePeriod: { "memory.available": "1m", "nodefs.available": "1m" },
+      });
+      const since = new Map(
+        thresholds.map((each) => [each, each.signal === "memory.available" ? 40_001 : 40_000]),
+      );
+      t.expect(
+        t.student.eviction.thresholdsMetGracePeriod(since, 100_000).map(({ signal }) => signal),
+        {
+          en: "Two thresholds have a grace period of 1 minute. Memory has been short since 40,001 ms, nodefs since 40,000 ms. thresholdsMetGracePeriod at 100,000 ms",
+          zh: "两个阈值的宽限期都是 1 分钟。内存从 40001 ms 起不足，nodefs 从 40000 ms 起不足。100000 ms 时 thresholdsMetGracePeriod 的结果",
+        },
+      ).toEqual(["nodefs.available"]);
+    },
+  );
+
+  lab.test(
+    "eviction.criteria",
+    {
+      en: "Each criterion breaks the ties of the one before, for the signal's own resource",
+      zh: "前一个条件相同时才看下一个，比较的是信号对应的资源",
+    },
+    (t) => {
+      const pairs: [Form, Form][] = [
+        [{ priority: 9 }, { priority: 10 }],
+        [{ priority: 10 }, { uses: "0" }],
+        [
+          { uses: "1025", requests: "1Ki", priority: 10 },
+          { uses: "1Ki", requests: "1Ki" },
+        ],
+        [{ uses: "1Mi", priority: -1 }, { uses: "1Gi" }],
+        [{ uses: "1Mi" }, { uses: "1Gi", priority: 1 }],
+        [
+          { uses: "1Mi", requests: "1Gi", priority: 9 },
+          { uses: "1Gi", requests: "1Gi", priority: 10 },
+        ],
+        [
+          { uses: "2Gi", requests: "1Gi" },
+          { uses: "8Gi", requests: "7500Mi" },
+        ],
+      ];
+      for (const [first, second] of pairs)
+        for (const pods of [
+          { first, second },
+          { second, first },
+        ])
+          t.expect(rank(t, "nodefs.available", pods), {
+            en: `The order of eviction for nodefs.available, given this use of ephemeral-storage: ${JSON.stringify(pods)}`,
+            zh: `ephemeral-storage 的使用情况为 ${JSON.stringify(pods)} 时，nodefs.available 触发的驱逐顺序`,
+          }).toEqual(["first", "second"]);
     },
   );
 

@@ -8,7 +8,7 @@ type ProbeType = "startup" | "liveness" | "readiness";
 export interface SeenNode {
   /** `ready 0`: state and attempt. The newest first; none unless given. */
   readonly sandboxes?: readonly string[];
-  /** `running`, `exited 1`, `created`, `unknown`, by the container's name. ` before`: in the sandbox before the newest. */
+  /** `running`, `exited 1`, `created`, `unknown`, by the container's name. ` before`: in the sandbox before the newest. Several containers of one name are separated by commas, the newest first. */
   readonly containers?: Readonly<Record<string, string>>;
   /** What was started from another image than the manifest has now. */
   readonly outdated?: readonly string[];
@@ -38,7 +38,7 @@ export function sidecar(name: string, more: Partial<Container> = {}): Container 
   return { name, image: "web:1", restartPolicy: "Always", ...more };
 }
 
-/** What the runtime reports. Ids are made of names: container `app` has the id `id-app`. */
+/** What the runtime reports. Ids are made of names: container `app` has the id `id-app`, and the one before it `id-app-1`. */
 export function runtimeStatus({
   sandboxes = [],
   containers = {},
@@ -57,22 +57,41 @@ export function runtimeStatus({
   });
   return {
     sandboxes: list,
-    containers: Object.entries(containers).map(([name, text]) => {
-      const words = text.split(" ");
-      return {
-        id: `id-${name}`,
-        name,
-        sandboxId: words.includes("before") ? "sandbox-before" : (list[0]?.id ?? ""),
-        state: words[0] as "running",
-        exitCode: words[0] === "exited" ? Number(words[1]) : 0,
-        image: outdated.includes(name) ? "web:0" : "web:1",
-        imageRef: "sha256:a1",
-        restartCount: 0,
-        startedAt: 0,
-        finishedAt: 0,
-      };
-    }),
+    containers: Object.entries(containers).flatMap(([name, history]) =>
+      history.split(", ").map((text, age) => {
+        const words = text.split(" ");
+        return {
+          id: age === 0 ? `id-${name}` : `id-${name}-${age}`,
+          name,
+          sandboxId: words.includes("before") ? "sandbox-before" : (list[0]?.id ?? ""),
+          state: words[0] as "running",
+          exitCode: words[0] === "exited" ? Number(words[1]) : 0,
+          image: outdated.includes(name) ? "web:0" : "web:1",
+          imageRef: "sha256:a1",
+          restartCount: 0,
+          startedAt: 0,
+          finishedAt: 0,
+        };
+      }),
+    ),
   };
+}
+
+/** Each case is a situation in English and in Chinese, the pod, the node, and the actions that should follow. */
+export function expectDecisions(
+  t: Context,
+  ...cases: readonly (readonly [en: string, zh: string, Pod, SeenNode, string[]])[]
+): void {
+  for (const [en, zh, pod, seen, expected] of cases)
+    t.expect(decide(t, pod, seen), {
+      en: `${en}. The actions that computePodActions returned`,
+      zh: `${zh}。computePodActions 返回的动作`,
+    }).toEqual(expected);
+}
+
+/** A node with a ready sandbox and these containers. */
+export function inSandbox(containers: SeenNode["containers"] = {}, more: SeenNode = {}): SeenNode {
+  return { sandboxes: ["ready 0"], containers, ...more };
 }
 
 /** What the student's kubelet decides to do, in words. The node that it sees is in the trace. */

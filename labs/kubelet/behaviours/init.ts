@@ -1,13 +1,7 @@
-import { decide, manifest, sidecar, type SeenNode } from "./forms";
+import { decide, inSandbox, manifest, sidecar } from "./forms";
 import type { Builder } from "./student";
 
-const ready = { sandboxes: ["ready 0"] };
-const seen = (containers: SeenNode["containers"] = {}, more: SeenNode = {}): SeenNode => ({
-  ...ready,
-  containers,
-  ...more,
-});
-const plain = (...names: string[]) => names.map((name) => ({ name, image: "web:1" }));
+export const plain = (...names: string[]) => names.map((name) => ({ name, image: "web:1" }));
 
 export function initTests(lab: Builder): void {
   lab.test(
@@ -21,10 +15,10 @@ export function initTests(lab: Builder): void {
       t.expect(
         {
           "no sandbox yet": decide(t, pod, {}),
-          "a sandbox, and nothing in it": decide(t, pod, seen()),
-          "fetch runs": decide(t, pod, seen({ fetch: "running" })),
-          "fetch has succeeded": decide(t, pod, seen({ fetch: "exited 0" })),
-          "both have": decide(t, pod, seen({ fetch: "exited 0", migrate: "exited 0" })),
+          "a sandbox, and nothing in it": decide(t, pod, inSandbox()),
+          "fetch runs": decide(t, pod, inSandbox({ fetch: "running" })),
+          "fetch has succeeded": decide(t, pod, inSandbox({ fetch: "exited 0" })),
+          "both have": decide(t, pod, inSandbox({ fetch: "exited 0", migrate: "exited 0" })),
         },
         {
           en: "What is decided for a pod with the init containers fetch and migrate, and the container app",
@@ -51,7 +45,7 @@ export function initTests(lab: Builder): void {
         decide(
           t,
           manifest(["app"], { restartPolicy, initContainers: plain("fetch", "migrate") }),
-          seen({ fetch: "exited 0", migrate: state }),
+          inSandbox({ fetch: "exited 0", migrate: state }),
         );
       t.expect(
         {
@@ -81,9 +75,13 @@ export function initTests(lab: Builder): void {
       const pod = manifest(["app"], { initContainers: plain("fetch", "migrate") });
       t.expect(
         {
-          "app runs, no trace of either": decide(t, pod, seen({ app: "running" })),
-          "migrate has succeeded, no trace of fetch": decide(t, pod, seen({ migrate: "exited 0" })),
-          "app failed, no trace of either": decide(t, pod, seen({ app: "exited 1" })),
+          "app runs, no trace of either": decide(t, pod, inSandbox({ app: "running" })),
+          "migrate has succeeded, no trace of fetch": decide(
+            t,
+            pod,
+            inSandbox({ migrate: "exited 0" }),
+          ),
+          "app failed, no trace of either": decide(t, pod, inSandbox({ app: "exited 1" })),
         },
         {
           en: "Ended containers are removed from a node after a while. What is decided when fetch, or both, are gone",
@@ -126,7 +124,7 @@ export function initTests(lab: Builder): void {
         decide(
           t,
           pod,
-          seen({ proxy: "running" }, result ? { probes: { proxy: `startup ${result}` } } : {}),
+          inSandbox({ proxy: "running" }, result ? { probes: { proxy: `startup ${result}` } } : {}),
         );
       t.expect(
         {
@@ -163,8 +161,12 @@ export function initTests(lab: Builder): void {
       const unwell = { probes: { proxy: "liveness failure" } };
       t.expect(
         {
-          "log and proxy run": decide(t, pod, seen({ log: "running", proxy: "running" }, unwell)),
-          "log is gone": decide(t, pod, seen({ proxy: "running" }, unwell)),
+          "log and proxy run": decide(
+            t,
+            pod,
+            inSandbox({ log: "running", proxy: "running" }, unwell),
+          ),
+          "log is gone": decide(t, pod, inSandbox({ proxy: "running" }, unwell)),
         },
         {
           en: "The sidecar proxy has started, and now fails its liveness probe. Before it comes the sidecar log, after it the init container fetch. What is decided",
@@ -203,17 +205,17 @@ export function initTests(lab: Builder): void {
           "log has ended": decide(
             t,
             pod,
-            seen({ log: "exited 0", proxy: "running", app: "running" }),
+            inSandbox({ log: "exited 0", proxy: "running", app: "running" }),
           ),
           "proxy fails its liveness probe": decide(
             t,
             pod,
-            seen({ log: "running", proxy: "running", app: "running" }, unwell),
+            inSandbox({ log: "running", proxy: "running", app: "running" }, unwell),
           ),
           "app is done": decide(
             t,
             pod,
-            seen({ log: "exited 0", proxy: "running", app: "exited 0" }),
+            inSandbox({ log: "exited 0", proxy: "running", app: "exited 0" }),
           ),
         },
         {

@@ -9,6 +9,7 @@ interface Case {
   readonly init?: readonly Container[];
   readonly terminal?: boolean;
   readonly initialized?: boolean;
+  readonly source?: "file";
 }
 
 /** `running`, `started`, `waiting`, `ended 1`, `crashing 1` (waits after an end with 1), by the container's name. */
@@ -35,15 +36,33 @@ export function statusesOf(states: Readonly<Record<string, string>>): ContainerS
 export function phaseTests(lab: Builder): void {
   const phaseOf = (
     t: Context,
-    containers: readonly string[],
+    containers: readonly (string | Container)[],
     states: Readonly<Record<string, string>>,
-    { policy = "Always", init = [], terminal = false, initialized = false }: Case = {},
+    { policy = "Always", init = [], terminal = false, initialized = false, source }: Case = {},
   ): PodPhase =>
     t.student.phase.getPhase(
-      manifest(containers, { restartPolicy: policy, initContainers: [...init] }),
+      manifest(
+        containers,
+        { restartPolicy: policy, initContainers: [...init] },
+        source && { annotations: { "kubernetes.io/config.source": source } },
+      ),
       statusesOf(states),
       { terminal, initialized },
     );
+
+  /** Each case is the states of the containers `a` and `b` and of the init containers, the rest of the pod, and its phase. */
+  const expectPhases = (
+    t: Context,
+    ...cases: readonly (readonly [Record<string, string>, Case, PodPhase])[]
+  ): void => {
+    for (const [states, facts, expected] of cases) {
+      const given = `${JSON.stringify(states)}, ${JSON.stringify(facts)}`;
+      t.expect(phaseOf(t, ["a", "b"], states, facts), {
+        en: `The phase of a pod with the regular containers a and b, given ${given}`,
+        zh: `Pod 有普通容器 a 和 b，条件为 ${given} 时的 phase`,
+      }).toBe(expected);
+    }
+  };
 
   lab.test(
     "phase.start",
@@ -208,6 +227,117 @@ export function phaseTests(lab: Builder): void {
         "the API server says Succeeded": "Succeeded",
         "from Running back to Pending": "Pending",
       });
+    },
+  );
+
+  lab.test(
+    "phase.every-init",
+    {
+      en: "Every plain init container has to stop, and any of them can fail the pod",
+      zh: "每个普通的 init 容器都要结束，任何一个都可能让 Pod 失败",
+    },
+    (t) => {
+      const init = [{ name: "fetch" }, { name: "migrate" }];
+      const running = { a: "running", b: "running", fetch: "ended 0" };
+      expectPhases(
+        t,
+        [{ ...running, migrate: "ended 0" }, { init, policy: "Never" }, "Running"],
+        [{ ...running, migrate: "running" }, { init }, "Pending"],
+        [{ ...running, migrate: "waiting" }, { init }, "Pending"],
+        [running, { init }, "Pending"],
+        [{ migrate: "crashing 2" }, { init, policy: "Never" }, "Failed"],
+        [{ migrate: "ended 1" }, { init: [{ name: "migrate", restartPolicy: "Never" }] }, "Failed"],
+        [
+          { migrate: "ended 1" },
+          { init: [{ name: "migrate", restartPolicy: "OnFailure" }], policy: "Never" },
+          "Pending",
+        ],
+      );
+    },
+  );
+
+  lab.test(
+    "phase.every-sidecar",
+    {
+      en: "A sidecar keeps the pod Pending only until the pod is initialized, or while it waits",
+      zh: "sidecar 只在等待时，或 Pod 初始化之前，才让 Pod 处于 Pending",
+    },
+    (t) => {
+      const init = [sidecar("log"), sidecar("proxy")];
+      const running = { a: "running", b: "running", log: "started" };
+      expectPhases(
+        t,
+        [{ ...running, proxy: "waiting" }, { init, initialized: true }, "Pending"],
+        [running, { init, initialized: true }, "Pending"],
+        [{ ...running, proxy: "running" }, { init }, "Pending"],
+        [{ ...running, proxy: "running" }, { init, initialized: true }, "Running"],
+        [{ ...running, proxy: "started" }, { init }, "Running"],
+        [{ ...running, proxy: "crashing 1" }, { init }, "Running"],
+      );
+    },
+  );
+
+  lab.test(
+    "phase.mixed",
+    {
+      en: "A pod is Running while any container runs or will be restarted",
+      zh: "只要有容器在运行或将要重启，Pod 就是 Running",
+    },
+    (t) => {
+      expectPhases(
+        t,
+        [{ a: "ended 1", b: "running" }, { policy: "Never", terminal: true }, "Running"],
+        [{ a: "ended 1", b: "waiting" }, { policy: "Never" }, "Pending"],
+        [{ a: "ended 137", b: "ended 0" }, { policy: "Never" }, "Failed"],
+        [{ a: "ended 0", b: "ended 0" }, { policy: "Always" }, "Running"],
+        [{ a: "ended 0", b: "crashing 1" }, { terminal: true }, "Failed"],
+        [{ a: "ended 0", b: "ended 1" }, { terminal: true, source: "file" }, "Running"],
+        [
+          { a: "ended 0", b: "ended 1" },
+          { terminal: true, source: "file", policy: "Never" },
+          "Failed",
+        ],
+      );
+      t.expect(phaseOf(t, [{ name: "app", restartPolicy: "Never" }], { app: "ended 1" }), {
+        en: "The only container has failed. Its own policy is Never, and the pod's is Always. The phase",
+        zh: "唯一的容器失败了，它自己的策略为 Never，Pod 的为 Always。此时的 phase",
+      }).toBe("Failed");
+    },
+  );
+
+  lab.test(
+    "phase.next",
+    {
+      en: "nextPhase keeps a final phase, and a reason only with its phase",
+      zh: "nextPhase 保留最终的 phase；reason 只随它的 phase 保留",
+    },
+    (t) => {
+      const why = { reason: "Evicted", message: "low on memory" };
+      for (const [computed, previous, api, expected] of [
+        ["Succeeded", { phase: "Running" }, { phase: "Failed" }, { phase: "Failed" }],
+        ["Succeeded", { phase: "Failed", ...why }, {}, { phase: "Failed", ...why }],
+        ["Failed", { phase: "Succeeded" }, { phase: "Running" }, { phase: "Succeeded" }],
+        ["Failed", { phase: "Running", ...why }, { phase: "Running", ...why }, { phase: "Failed" }],
+        [
+          "Running",
+          { phase: "Running", ...why },
+          { phase: "Pending" },
+          { phase: "Running", ...why },
+        ],
+        ["Failed", { phase: "Failed" }, { phase: "Failed", ...why }, { phase: "Failed", ...why }],
+        ["Running", { phase: "Running", ...why }, { phase: "Failed" }, { phase: "Failed" }],
+      ] as const) {
+        const { phase, reason, message } = t.student.phase.nextPhase(
+          computed,
+          { ...previous },
+          { ...api },
+        );
+        const call = `nextPhase("${computed}", ${JSON.stringify(previous)}, ${JSON.stringify(api)})`;
+        t.expect<unknown>(
+          { phase, ...(reason && { reason }), ...(message && { message }) },
+          { en: `The result of ${call}`, zh: `${call} 的结果` },
+        ).toEqual(expected);
+      }
     },
   );
 }

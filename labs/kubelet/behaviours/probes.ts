@@ -1,90 +1,6 @@
-import type { Container, Pod, PodStatus, Probe } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
-import type { Builder, Context, Modules } from "./student";
-
-type ProbeType = ConstructorParameters<Modules["probe_worker"]["ProbeWorker"]>[0]["type"];
-
-interface Seen {
-  readonly id?: string;
-  readonly state?: "running" | "waiting" | "terminated";
-  readonly started?: boolean;
-  readonly phase?: "Running" | "Succeeded";
-}
-
-/** A worker that is told by hand what there is to see, and what the container answers. */
-class Probing {
-  readonly #sim;
-  readonly #results;
-  readonly #worker;
-  readonly #type: ProbeType;
-  #status: PodStatus | undefined;
-  #answer: "success" | "failure" = "success";
-  #id = "";
-  /** How often the container was really asked. */
-  asked = 0;
-
-  constructor(t: Context, type: ProbeType, probe: Probe = {}, pod: Pod = {}) {
-    this.#type = type;
-    this.#sim = t.sim();
-    this.#results = new t.student.probe_results.ProbeResults();
-    const container: Container = {
-      name: "app",
-      [`${type}Probe`]: { successThreshold: 1, failureThreshold: 1, ...probe },
-    };
-    this.#worker = new t.student.probe_worker.ProbeWorker({
-      type,
-      pod: { ...pod, spec: { containers: [container], ...pod.spec } },
-      container,
-      clock: this.#sim.clock,
-      podStatus: () => this.#status,
-      probe: async () => {
-        this.asked++;
-        return this.#answer;
-      },
-      results: this.#results,
-    });
-  }
-
-  /** What the kubelet now knows of the container. It has started at this moment, if it runs. */
-  see({ id = "c1", state = "running", started = true, phase = "Running" }: Seen = {}): this {
-    const states = {
-      running: { startedAt: timestamp(this.#sim.now) },
-      waiting: {},
-      terminated: { exitCode: 1 },
-    };
-    this.#id = id;
-    this.#status = {
-      phase,
-      containerStatuses: [
-        {
-          name: "app",
-          containerID: id,
-          state: { [state]: states[state] },
-          started,
-          ready: false,
-          restartCount: 0,
-          image: "web:1",
-          imageID: "sha256:a1",
-        },
-      ],
-    };
-    return this;
-  }
-
-  /** One period after the other, with these answers: + is success, - failure. Returns the result after each. */
-  async answers(answers: string): Promise<string> {
-    const results: string[] = [];
-    for (const answer of answers) {
-      this.#answer = answer === "+" ? "success" : "failure";
-      const goesOn = await this.#worker.doProbe();
-      const result = this.#results.get(this.#id) ?? "none";
-      this.#sim.state("kubelet", { probe: this.#type, container: this.#id, result });
-      results.push(goesOn ? result : `${result}, and ends`);
-      await this.#sim.advance(1_000);
-    }
-    return results.join(" ");
-  }
-}
+import { Probing, type ProbeType, type Seen } from "./probing";
+import type { Builder } from "./student";
 
 export function probeTests(lab: Builder): void {
   lab.test(
@@ -254,6 +170,161 @@ export function probeTests(lab: Builder): void {
           zh: "Pod 带有 deletionTimestamp。存活探针回答 - 之后、就绪探针依次回答 +- 之后的结果",
         },
       ).toEqual({ liveness: "success, and ends", readiness: "success failure" });
+    },
+  );
+
+  lab.test(
+    "probes.not-yet",
+    {
+      en: "Without a container there is no result, and the worker keeps waiting",
+      zh: "还没有容器时没有结果，继续等待",
+    },
+    async (t) => {
+      for (const [en, zh, probing] of [
+        ["The pod has no status", "Pod 还没有状态", new Probing(t, "readiness")],
+        [
+          "The container has no status",
+          "容器还没有状态",
+          new Probing(t, "readiness").seeNoContainer(),
+        ],
+        [
+          "The container's status has no containerID",
+          "容器的状态里还没有 containerID",
+          new Probing(t, "readiness").see({ id: "", state: "waiting" }),
+        ],
+      ] as const)
+        t.expect(await probing.answers("+"), {
+          en: `${en} yet. doProbe should set no result and return true`,
+          zh: `${zh}。doProbe 不应当设置结果，并且应当返回 true`,
+        }).toBe("none");
+    },
+  );
+
+  lab.test(
+    "probes.sidecar",
+    {
+      en: "A sidecar is probed too, even while the pod is Pending",
+      zh: "sidecar 同样要探测，Pod 处于 Pending 时也一样",
+    },
+    async (t) => {
+      const probing = new Probing(t, "startup").see({
+        sidecar: true,
+        phase: "Pending",
+        started: undefined,
+      });
+      t.expect(await probing.answers("+"), {
+        en: "The startup result of a sidecar after one successful probe. Its status is in initContainerStatuses, and has no field started yet",
+        zh: "sidecar 探测成功一次之后，启动探针的结果。它的状态在 initContainerStatuses 里，还没有 started 字段",
+      }).toBe("success");
+    },
+  );
+
+  lab.test(
+    "probes.defaults",
+    {
+      en: "By default, three failures or one success change the result",
+      zh: "默认连续失败三次或成功一次，结果就改变",
+    },
+    async (t) => {
+      const absent = {
+        failureThreshold: undefined,
+        successThreshold: undefined,
+        initialDelaySeconds: 1,
+      };
+      t.expect(await new Probing(t, "readiness", absent).see().answers("++----+"), {
+        en: "A readiness probe has no thresholds, and an initial delay of one period. The result after each of the answers ++----+",
+        zh: "就绪探针没有设置阈值，初始延迟为一个周期。依次回答 ++----+ 时，每次之后的结果",
+      }).toBe("failure success success success failure failure success");
+    },
+  );
+
+  lab.test(
+    "probes.replaced",
+    {
+      en: "A new container starts with the initial result, and the old result is removed",
+      zh: "新容器从初始结果开始，旧结果被清除",
+    },
+    async (t) => {
+      const probing = new Probing(t, "startup", { failureThreshold: 2 }).see({ started: false });
+      t.expect(await probing.answers("--+"), {
+        en: "A startup probe has failureThreshold 2. The result after each of the answers --+. After a failure, the worker is on hold",
+        zh: "启动探针的 failureThreshold 为 2。依次回答 --+ 时，每次之后的结果。失败之后应当进入 onHold",
+      }).toBe("unknown failure failure");
+      t.expect(await probing.see({ id: "c2", started: false }).answers("-+"), {
+        en: "The container that failed its startup probe was replaced. The result after each of the new one's answers -+",
+        zh: "启动探针失败的容器已被替换。新容器依次回答 -+ 时，每次之后的结果",
+      }).toBe("unknown success");
+      t.expect(probing.resultOf("c1"), {
+        en: "The old container's result should be removed. Call stop() before you remember the new id",
+        zh: "旧容器的结果应当被清除。先调用 stop()，再记下新的 id",
+      }).toBe("none");
+    },
+  );
+
+  lab.test(
+    "probes.order",
+    {
+      en: "The checks in doProbe come in the given order",
+      zh: "doProbe 的各项判断要按给定的顺序进行",
+    },
+    async (t) => {
+      const late = { initialDelaySeconds: 60 };
+      const deleted = { metadata: { deletionTimestamp: timestamp(0) } };
+      const onFailure = { spec: { containers: [], restartPolicy: "OnFailure" as const } };
+      const held = new Probing(t, "startup", {}, onFailure).see({ started: false });
+      await held.answers("+");
+      for (const [en, zh, probing, expected] of [
+        [
+          "The pod has failed",
+          "Pod 已失败",
+          new Probing(t, "liveness").see({ phase: "Failed" }),
+          "none, and ends",
+        ],
+        [
+          "A startup probe has succeeded and is on hold, and then the container exits",
+          "启动探针已成功并进入 onHold，随后容器退出",
+          held.see({ state: "terminated", exitCode: 0 }),
+          "success",
+        ],
+        [
+          "With OnFailure, the container has exited with 0",
+          "策略为 OnFailure，容器以 0 退出",
+          new Probing(t, "liveness", late, onFailure).see({
+            state: "terminated",
+            exitCode: 0,
+            started: false,
+          }),
+          "failure, and ends",
+        ],
+        [
+          "With OnFailure, the container has exited with 1",
+          "策略为 OnFailure，容器以 1 退出",
+          new Probing(t, "liveness", late, onFailure).see({ state: "terminated", started: false }),
+          "failure",
+        ],
+        [
+          "The pod is being deleted, and the container is waiting",
+          "Pod 正在删除，容器处于 waiting",
+          new Probing(t, "liveness", {}, deleted).see({ state: "waiting" }),
+          "failure",
+        ],
+        [
+          "The pod is being deleted during the initial delay of a startup probe",
+          "启动探针还在初始延迟内，Pod 就被删除",
+          new Probing(t, "startup", late, deleted).see({ started: false }),
+          "success, and ends",
+        ],
+        [
+          "The pod is being deleted before the container has started, and this is a liveness probe",
+          "容器还没启动完成，Pod 就被删除；这是存活探针",
+          new Probing(t, "liveness", {}, deleted).see({ started: false }),
+          "success, and ends",
+        ],
+      ] as const)
+        t.expect(await probing.answers("+"), {
+          en: `${en}. The result after doProbe, with "and ends" if it returned false`,
+          zh: `${zh}。doProbe 之后的结果；“and ends”表示它返回了 false`,
+        }).toBe(expected);
     },
   );
 }

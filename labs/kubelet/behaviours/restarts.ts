@@ -1,4 +1,5 @@
 import type { Container } from "@reconcile/api";
+import { ManualClock } from "@/lib/sim/manual-clock";
 import { manifest, runtimeStatus } from "./forms";
 import type { Builder } from "./student";
 
@@ -165,6 +166,89 @@ export function restartTests(lab: Builder): void {
           zh: "两次很快退出后的等待秒数（early）；随后运行了 10 分零 1 秒才退出，再很快退出一次（late）",
         },
       ).toEqual({ early: [10, 20], late: [0, 10] });
+    },
+  );
+
+  lab.test(
+    "restarts.fallback",
+    {
+      en: "Without a matching rule, the container's policy decides for any exit code",
+      zh: "没有匹配的规则时，任何退出码都由容器的策略决定",
+    },
+    (t) => {
+      const app: Container = {
+        name: "app",
+        restartPolicy: "OnFailure",
+        restartPolicyRules: [{ action: "Restart", exitCodes: { operator: "In", values: [42] } }],
+      };
+      const pod = manifest([app], { restartPolicy: "Never" });
+      for (const code of [0, 2, 137, -1])
+        t.expect(t.student.restarts.restartsAfter(code, app, pod), {
+          en: `restartsAfter(${code}) for a container with the policy OnFailure and a rule for 42, in a pod with the policy Never`,
+          zh: `容器的策略为 OnFailure，另有一条针对 42 的规则，Pod 的策略为 Never。restartsAfter(${code}) 的结果`,
+        }).toBe(code !== 0);
+    },
+  );
+
+  lab.test(
+    "restarts.newest",
+    {
+      en: "Only the newest container of that name counts, and a deleted pod starts nothing",
+      zh: "只看同名容器中最新的一个；正在删除的 Pod 什么都不启动",
+    },
+    (t) => {
+      const app: Container = { name: "app", restartPolicy: "OnFailure" };
+      const pod = manifest([app], { restartPolicy: "Always" });
+      const deleted = { ...pod, metadata: { deletionTimestamp: "2026-01-01T00:00:00Z" } };
+      for (const [history, expected] of [
+        ["exited 0, exited 1", false],
+        ["exited 1, exited 0", true],
+        ["running, exited 1", false],
+        ["exited 0 before", false],
+        ["created, exited 0", true],
+        ["unknown", true],
+      ] as const) {
+        const status = runtimeStatus({
+          sandboxes: ["ready 1"],
+          containers: { "app-proxy": "exited 1", app: history },
+        });
+        t.expect(t.student.restarts.shouldContainerBeRestarted(app, pod, status), {
+          en: `shouldContainerBeRestarted for a container whose own policy is OnFailure. Its containers, newest first: ${history.replace("before", "in an earlier sandbox")}`,
+          zh: `容器自己的策略为 OnFailure，同名容器从新到旧依次是：${history.replace("before", "（在以前的沙箱里）")}。shouldContainerBeRestarted 的结果`,
+        }).toBe(expected);
+        t.expect(t.student.restarts.shouldContainerBeRestarted(app, deleted, status), {
+          en: `shouldContainerBeRestarted in a pod that has a deletionTimestamp, for a container that is: ${history}`,
+          zh: `Pod 带有 deletionTimestamp，容器状态为 ${history} 时，shouldContainerBeRestarted 的结果`,
+        }).toBe(false);
+      }
+    },
+  );
+
+  lab.test(
+    "restarts.cap",
+    {
+      en: "The delay grows up to 5 minutes, separately for each key",
+      zh: "等待时间最长 5 分钟，每个 key 各算各的",
+    },
+    (t) => {
+      const clock = new ManualClock();
+      const backOff = new t.student.restarts.CrashLoopBackOff(clock);
+      const delays: number[] = [];
+      for (let crash = 0; crash < 8; crash++) {
+        const finishedAt = clock.now();
+        const delay = backOff.delay("web/app", finishedAt);
+        delays.push(delay / 1_000);
+        clock.advanceTo(finishedAt + delay);
+        if (delay > 0) backOff.delay("web/app", finishedAt);
+      }
+      t.expect(delays, {
+        en: "The delays in seconds for a container that exits right after each start, the first time at 0 ms",
+        zh: "容器每次一启动就退出，第一次在 0 ms。各次等待的秒数",
+      }).toEqual([0, 10, 20, 40, 80, 160, 300, 300]);
+      t.expect(backOff.delay("web/log", clock.now()), {
+        en: "The delay before the first restart of another container, while web/app is in back-off",
+        zh: "web/app 处于退避期间，另一个容器第一次重启前的等待时间",
+      }).toBe(0);
     },
   );
 }
