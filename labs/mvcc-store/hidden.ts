@@ -86,5 +86,9 @@ function randomCalls(t: Context, seed: number): void {
     expected.push(perform(reference, op));
     said.push(perform(student, op));
   }
-  t.expect(said, { en: "What each call returns", zh: "每次调用的返回" }).toEqual(expected);
+  // Compared as JSON: an optional field may be left out or be undefined.
+  t.expect(JSON.parse(JSON.stringify(said)) as unknown, {
+    en: "What each call returns",
+    zh: "每次调用的返回",
+  }).toEqual(JSON.parse(JSON.stringify(expected)));
 }

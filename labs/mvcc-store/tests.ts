@@ -1,10 +1,14 @@
 import { suite } from "@/lib/grader/harness/api";
+import { compactionTests } from "./behaviours/compaction";
+import { compareTests } from "./behaviours/compare";
 import { indexTests } from "./behaviours/key-index";
 import { leaseTests } from "./behaviours/lease";
-import { storeTests, compactionTests } from "./behaviours/store";
+import { slowWatchTests } from "./behaviours/slow-watch";
+import { storeTests } from "./behaviours/store";
 import type { Modules } from "./behaviours/student";
-import { txnTests, refusedTxnTests } from "./behaviours/txn";
-import { watchTests, slowWatchTests } from "./behaviours/watch";
+import { txnTests } from "./behaviours/txn";
+import { refusedTxnTests } from "./behaviours/txn-limits";
+import { watchTests } from "./behaviours/watch";
 
 export default suite<Modules>((lab) => {
   lab.group("index", { en: "Stage 1: the index of a key", zh: "阶段 1：单个 key 的索引" }, () =>
@@ -18,6 +22,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group("txn", { en: "Stage 4: transactions", zh: "阶段 4：事务" }, () => {
     txnTests(lab);
+    compareTests(lab);
   });
   lab.group("limits", { en: "Stage 5: what is refused", zh: "阶段 5：拒绝哪些事务" }, () => {
     refusedTxnTests(lab);

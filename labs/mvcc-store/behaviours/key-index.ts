@@ -158,6 +158,28 @@ export function indexTests(lab: Builder): void {
   );
 
   lab.test(
+    "index.tombstone-refused",
+    {
+      en: "A tombstone for a key that does not exist changes nothing",
+      zh: "key 不存在时，tombstone 不做任何改动",
+    },
+    (t) => {
+      const fresh = new t.student.key_index.KeyIndex();
+      t.expect(
+        { returned: fresh.tombstone(at(2)), isEmpty: fresh.isEmpty },
+        {
+          en: "The key was never put. What tombstone(2.0) returns, and isEmpty afterwards",
+          zh: "key 从未写入。tombstone(2.0) 的返回值，以及之后的 isEmpty",
+        },
+      ).toEqual({ returned: false, isEmpty: true });
+      t.expect(indexOf(t, "2 -3 -4").since(0).map(text), {
+        en: "The key was put at 2 and deleted at 3. Its revisions after another tombstone at 4",
+        zh: "key 在 2 处写入、3 处删除。在 4 处再次 tombstone 之后，它的全部 revision",
+      }).toEqual(["2.0", "3.0"]);
+    },
+  );
+
+  lab.test(
     "index.compact",
     {
       en: "Compaction keeps the newest revision up to its own, and drops older ones",
@@ -249,6 +271,63 @@ export function indexTests(lab: Builder): void {
         10: "does not exist",
         12: "modified 12.0 · created 12.0 · version 1",
       });
+    },
+  );
+
+  lab.test(
+    "index.compact-before",
+    {
+      en: "A compaction keeps a generation that began after its revision",
+      zh: "压缩点之后才开始的 generation 原样保留",
+    },
+    (t) => {
+      for (const [history, what] of [
+        ["6 7", { en: "The key was put at 6 and 7", zh: "key 在 6、7 处写入" }],
+        [
+          "2 -3 6 7",
+          {
+            en: "The key was put at 2, deleted at 3, and put at 6 and 7",
+            zh: "key 在 2 处写入、3 处删除，又在 6、7 处写入",
+          },
+        ],
+      ] as const) {
+        const index = indexOf(t, history);
+        const available = new Set<Revision>();
+        index.compact(4, available);
+        t.expect(
+          {
+            available: [...available].map(text),
+            left: index.since(0).map(text),
+            isEmpty: index.isEmpty,
+          },
+          { en: `${what.en}. The result of compact(4)`, zh: `${what.zh}。compact(4) 的结果` },
+        ).toEqual({ available: [], left: ["6.0", "7.0"], isEmpty: false });
+      }
+    },
+  );
+
+  lab.test(
+    "index.compact-then-put",
+    {
+      en: "After a compaction, the next put continues the key's version",
+      zh: "压缩之后再写入，version 接着往下数",
+    },
+    (t) => {
+      const index = indexOf(t, "2 3 4");
+      index.compact(4, new Set());
+      index.put(at(10));
+      expectStates(
+        t,
+        index,
+        {
+          en: "The key was put at 2, 3 and 4; then compact(4), and a put at 10",
+          zh: "key 在 2、3、4 处写入；compact(4) 之后又在 10 处写入",
+        },
+        {
+          9: "modified 4.0 · created 2.0 · version 3",
+          10: "modified 10.0 · created 2.0 · version 4",
+        },
+      );
     },
   );
 }

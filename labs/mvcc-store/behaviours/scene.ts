@@ -10,6 +10,9 @@ import type {
 } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { rangeText, storeStateJson } from "../observe";
+import type { Store } from "../solution/store";
+import type { TxnStore } from "../solution/txn";
+import type { WatchableStore } from "../solution/watch";
 import type { Context } from "./student";
 import { kvText, refused } from "./words";
 
@@ -116,3 +119,12 @@ export class Scene<S extends AnyStore> {
 
 /** Every key there is. */
 export const all: KeyRange = { key: "\0", rangeEnd: "\0" };
+
+export const storeScene = (t: Context): Scene<Store> =>
+  new Scene(t, (config) => new t.student.store.Store(config));
+
+export const txnScene = (t: Context): Scene<TxnStore> =>
+  new Scene(t, (config) => new t.student.txn.TxnStore(config));
+
+export const watchScene = (t: Context): Scene<WatchableStore> =>
+  new Scene(t, (config) => new t.student.watch.WatchableStore(config));

@@ -1,9 +1,7 @@
 import type { EtcdEvent } from "@reconcile/api";
-import { Scene, all } from "./scene";
-import type { Builder, Context } from "./student";
+import { Scene, all, storeScene } from "./scene";
+import type { Builder } from "./student";
 import { eventTextWithBefore, kvText } from "./words";
-
-const plain = (t: Context) => new Scene(t, (config) => new t.student.store.Store(config));
 
 export function storeTests(lab: Builder): void {
   lab.test(
@@ -13,7 +11,7 @@ export function storeTests(lab: Builder): void {
       zh: "每次写入都是 store 的新 revision，也是该 key 的新 version",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       t.expect(scene.put("a", "1").header.revision, {
         en: "A new store is at revision 1. The revision in the response to put(a=1)",
         zh: "新 store 的 revision 是 1。put(a=1) 返回的 revision",
@@ -42,7 +40,7 @@ export function storeTests(lab: Builder): void {
       zh: "范围查询按 key 的顺序返回，不含右端",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.puts("b=1 a/2=2 a=3 c=4 a/1=5");
       scene.expectValues({ key: "a", rangeEnd: "c" }, ["a=3", "a/1=5", "a/2=2", "b=1"], {
         en: "From a to c",
@@ -67,7 +65,7 @@ export function storeTests(lab: Builder): void {
     "store.limit",
     { en: "A limit shortens the list, but not the count", zh: "limit 只截断列表，不影响 count" },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.puts("a=1 b=2 c=3");
       const asked = (request: { limit?: number; countOnly?: boolean }) => {
         const { kvs, more, count } = scene.store.range({ ...all, ...request });
@@ -89,6 +87,14 @@ export function storeTests(lab: Builder): void {
         en: "Three keys, countOnly",
         zh: "三个 key，countOnly",
       }).toEqual({ keys: [], more: false, count: 3 });
+      t.expect(asked({ limit: -1 }), {
+        en: "Three keys, limit -1: no limit",
+        zh: "三个 key，limit 为 -1：不限",
+      }).toEqual({ keys: ["a", "b", "c"], more: false, count: 3 });
+      t.expect(asked({ limit: 1 }), {
+        en: "Three keys, limit 1",
+        zh: "三个 key，limit 为 1",
+      }).toEqual({ keys: ["a"], more: true, count: 3 });
     },
   );
 
@@ -99,7 +105,7 @@ export function storeTests(lab: Builder): void {
       zh: "删除也占一个 revision；再次写入的 key 从头开始",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.puts("a=1 a=2");
       const { deleted, header } = scene.del("a");
       t.expect(
@@ -125,7 +131,7 @@ export function storeTests(lab: Builder): void {
       zh: "没有删到任何 key，就什么都不改变，revision 也不变",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.put("a", "1");
       const { deleted, header } = scene.del("x", "y");
       t.expect(
@@ -151,7 +157,7 @@ export function storeTests(lab: Builder): void {
       zh: "一次删除多个 key，只占一个 revision",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.puts("a/1=1 a/2=2 b=3");
       const { deleted, header } = scene.del("a/", "a0");
       t.expect(
@@ -170,13 +176,27 @@ export function storeTests(lab: Builder): void {
   );
 
   lab.test(
+    "store.put-lease",
+    { en: "A key has the lease of its last put, or none", zh: "key 的 lease 以最后一次写入为准" },
+    (t) => {
+      const scene = storeScene(t);
+      scene.put("a", "1", 7);
+      scene.put("a", "1");
+      scene.expectKvs({ key: "a" }, ["a=1 · created 2 · modified 3 · version 2"], {
+        en: "put(a=1) with lease 7, then put(a=1) without a lease. The key a",
+        zh: "先用租约 7 put(a=1)，再不带租约 put(a=1)。key a",
+      });
+    },
+  );
+
+  lab.test(
     "store.prev-kv",
     {
       en: "prevKv is returned only if the request asked for it",
       zh: "请求了 prevKv，才返回之前的内容",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       const first = scene.act("put(a=1, prevKv)", (store) =>
         store.put({ key: "a", value: "1", prevKv: true }),
       );
@@ -242,13 +262,74 @@ export function storeTests(lab: Builder): void {
   );
 
   lab.test(
+    "store.deleted-keys",
+    {
+      en: "Deleted keys count neither toward a limit nor toward a later deletion",
+      zh: "已删除的 key 不占 limit 的名额，也不会再被删一次",
+    },
+    (t) => {
+      const scene = storeScene(t);
+      scene.puts("a=1 b=2 c=3");
+      scene.del("a");
+      scene.del("c");
+      const { kvs, more, count } = scene.store.range({ ...all, limit: 1 });
+      t.expect(
+        { keys: kvs.map(({ key }) => key), more, count },
+        {
+          en: "a, b and c were put, then a and c were deleted. A range of everything with limit 1",
+          zh: "写入 a、b、c 之后删除了 a 和 c。以 limit 1 查询全部",
+        },
+      ).toEqual({ keys: ["b"], more: false, count: 1 });
+      t.expect(scene.del("a", "d").deleted, {
+        en: "Only b is left. The number of keys that deleteRange from a to d deletes",
+        zh: "只剩下 b。deleteRange 从 a 到 d 删除的 key 数",
+      }).toBe(1);
+      t.expect(kvText(scene.store.put({ key: "b", value: "4", prevKv: true }).prevKv), {
+        en: "b was deleted. prevKv of put(b=4)",
+        zh: "b 已删除。put(b=4) 的 prevKv",
+      }).toBe("nothing");
+    },
+  );
+
+  lab.test(
+    "store.records",
+    {
+      en: "Each change is a record in the backend, and a tombstone has only a key and a revision",
+      zh: "每次改动都是 backend 里的一条记录；墓碑只有 key 和 revision",
+    },
+    (t) => {
+      const scene = storeScene(t);
+      scene.put("a", "1", 7);
+      scene.put("b", "");
+      scene.del("a", "c");
+      t.expect(
+        scene.store.backend
+          .since(0)
+          .map(
+            ({ revision, kv, tombstone }) =>
+              `${revision.main}.${revision.sub}: ${tombstone ? "tombstone " : ""}${kvText(kv)}`,
+          ),
+        {
+          en: "put(a=1) with lease 7, put(b) with an empty value, deleteRange from a to c. The records in the backend",
+          zh: "用租约 7 put(a=1)，put(b) 的值为空，再 deleteRange 从 a 到 c。backend 里的记录",
+        },
+      ).toEqual([
+        "2.0: a=1 · created 2 · modified 2 · version 1 · lease 7",
+        "3.0: b= · created 3 · modified 3 · version 1",
+        "4.0: tombstone a= · created 0 · modified 4 · version 0",
+        "4.1: tombstone b= · created 0 · modified 4 · version 0",
+      ]);
+    },
+  );
+
+  lab.test(
     "store.past",
     {
       en: "A range at an old revision shows the store as it was then",
       zh: "在旧 revision 上查询，看到的是当时的 store",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.puts("a=1 b=2 a=3");
       scene.del("b");
       scene.put("c", "4");
@@ -290,7 +371,7 @@ export function storeTests(lab: Builder): void {
       zh: "不能读取未来的 revision，key 不能为空",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = storeScene(t);
       scene.put("a", "1");
       scene.expectRefused("ErrFutureRev", (store) => store.range({ key: "a", revision: 3 }), {
         en: "range(a) at 3, while the store is at 2",
@@ -313,138 +394,6 @@ export function storeTests(lab: Builder): void {
         en: "after requests that were refused",
         zh: "几次请求都被拒绝之后",
       });
-    },
-  );
-}
-
-export function compactionTests(lab: Builder): void {
-  lab.test(
-    "store.compact",
-    {
-      en: "After a compaction you can read at its revision, but not before",
-      zh: "压缩之后，该 revision 仍可读，更早的不行",
-    },
-    (t) => {
-      const scene = plain(t);
-      scene.puts("a=1 a=2 b=3 a=4");
-      scene.compact(4);
-      const done = {
-        en: "put(a=1) at 2, put(a=2) at 3, put(b=3) at 4, put(a=4) at 5; compact(4)",
-        zh: "2：put(a=1)，3：put(a=2)，4：put(b=3)，5：put(a=4)；compact(4)",
-      };
-      scene.expectRefused("ErrCompacted", (store) => store.range({ ...all, revision: 3 }), {
-        en: "a range at 3 after compact(4)",
-        zh: "compact(4) 之后在 3 上查询",
-      });
-      scene.expectKvs(
-        { ...all, revision: 4 },
-        ["a=2 · created 2 · modified 3 · version 2", "b=3 · created 4 · modified 4 · version 1"],
-        { en: `${done.en}. Everything at 4`, zh: `${done.zh}。revision 4 时的全部内容` },
-      );
-      scene.expectKvs(
-        all,
-        ["a=4 · created 2 · modified 5 · version 3", "b=3 · created 4 · modified 4 · version 1"],
-        { en: `${done.en}. Everything now`, zh: `${done.zh}。现在的全部内容` },
-      );
-      scene.expectRevision(5, { en: "a compaction is not a change", zh: "压缩不算改动" });
-    },
-  );
-
-  lab.test(
-    "store.compact-refuses",
-    {
-      en: "You cannot compact the same revision twice, an older one, or a future one",
-      zh: "已压缩的位置不能再压缩，未来的 revision 也不能",
-    },
-    (t) => {
-      const scene = plain(t);
-      scene.puts("a=1 a=2 a=3");
-      scene.compact(3);
-      scene.expectRefused("ErrCompacted", (store) => store.compact(3), {
-        en: "compact(3) after compact(3)",
-        zh: "compact(3) 之后再 compact(3)",
-      });
-      scene.expectRefused("ErrCompacted", (store) => store.compact(2), {
-        en: "compact(2) after compact(3)",
-        zh: "compact(3) 之后再 compact(2)",
-      });
-      scene.expectRefused("ErrFutureRev", (store) => store.compact(5), {
-        en: "compact(5), while the store is at 4",
-        zh: "store 在 4 时 compact(5)",
-      });
-      scene.compact(4);
-      scene.expectValues(all, ["a=3"], {
-        en: "The store is at 4. Everything in it after compact(3) and compact(4)",
-        zh: "store 在 4，先后 compact(3)、compact(4)，之后的全部内容",
-      });
-    },
-  );
-
-  lab.test(
-    "store.compact-deleted",
-    {
-      en: "A key that was deleted before a compaction can come back",
-      zh: "压缩之前删掉的 key 可以重新写入",
-    },
-    (t) => {
-      const scene = plain(t);
-      scene.puts("a=1 b=2");
-      scene.del("a");
-      scene.compact(3);
-      scene.expectValues({ ...all, revision: 3 }, ["a=1", "b=2"], {
-        en: "a was deleted at 4; compact(3). Everything at 3, when a still existed",
-        zh: "a 在 4 处删除；compact(3)。revision 3 时（它还在）的全部内容",
-      });
-      scene.compact(4);
-      scene.expectValues({ ...all, revision: 4 }, ["b=2"], {
-        en: "a was deleted at 4; compact(4). Everything at 4",
-        zh: "a 在 4 处删除；compact(4)。revision 4 时的全部内容",
-      });
-      scene.put("b", "3");
-      scene.compact(5);
-      scene.put("a", "4");
-      scene.expectKvs({ key: "a" }, ["a=4 · created 6 · modified 6 · version 1"], {
-        en: "a was deleted at 4, compact(5), put(a=4) at 6. The key a",
-        zh: "a 在 4 处删除，compact(5)，6：put(a=4)。key a",
-      });
-      scene.expectValues({ ...all, revision: 5 }, ["b=3"], {
-        en: "The same. Everything at 5",
-        zh: "同上。revision 5 时的全部内容",
-      });
-    },
-  );
-
-  lab.test(
-    "store.compact-frees",
-    {
-      en: "After a compaction, the index and the backend keep only what can still be read",
-      zh: "再也读不到的内容，会从索引和 backend 里删除",
-    },
-    (t) => {
-      const scene = plain(t);
-      scene.puts("a=1 a=2 b=3");
-      scene.del("b");
-      scene.put("c", "4");
-      scene.compact(6);
-      const done = {
-        en: "put(a=1) at 2, put(a=2) at 3, put(b=3) at 4, delete(b) at 5, put(c=4) at 6; compact(6)",
-        zh: "2：put(a=1)，3：put(a=2)，4：put(b=3)，5：delete(b)，6：put(c=4)；compact(6)",
-      };
-      const { backend, index } = scene.store;
-      t.expect(
-        backend.since(0).map(({ revision, kv }) => `${revision.main}: ${kv.key}`),
-        {
-          en: `${done.en}. The records that the backend still has`,
-          zh: `${done.zh}。backend 里剩下的记录`,
-        },
-      ).toEqual(["3: a", "6: c"]);
-      t.expect(
-        [...index.ascend()].map(([key]) => key),
-        {
-          en: `${done.en}. The keys that are still in the index: b must be gone`,
-          zh: `${done.zh}。索引里剩下的 key，其中不应再有 b`,
-        },
-      ).toEqual(["a", "c"]);
     },
   );
 }

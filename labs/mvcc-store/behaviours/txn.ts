@@ -1,13 +1,8 @@
-import type { Compare, RequestOp, TxnRequest } from "@reconcile/api";
-import { race } from "./race";
-import { Scene, all } from "./scene";
-import type { Builder, Context } from "./student";
+import type { Compare, RequestOp } from "@reconcile/api";
+import { del, put, range } from "./operations";
+import { all, txnScene } from "./scene";
+import type { Builder } from "./student";
 import { kvText, refused } from "./words";
-
-const plain = (t: Context) => new Scene(t, (config) => new t.student.txn.TxnStore(config));
-
-const put = (key: string, value: string): RequestOp => ({ requestPut: { key, value } });
-const range = (key: string): RequestOp => ({ requestRange: { key } });
 
 export function txnTests(lab: Builder): void {
   lab.test(
@@ -17,7 +12,7 @@ export function txnTests(lab: Builder): void {
       zh: "比较并交换：条件成立执行 then，否则执行 else",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.put("a", "1");
       const swap = (modRevision: number, value: string) =>
         scene.act(`txn: if mod(a) = ${modRevision} then put(a=${value}) else get(a)`, (store) =>
@@ -59,7 +54,7 @@ export function txnTests(lab: Builder): void {
       zh: "一个事务的所有改动同属一个 revision；没有改动就没有新 revision",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.put("c", "0");
       const { header, responses } = scene.act("txn: put(b=2), put(a=1), delete(c)", (store) =>
         store.txn({
@@ -99,7 +94,7 @@ export function txnTests(lab: Builder): void {
       zh: "每种比较都针对对应的字段",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.puts("x=0 a=m a=m");
       const ask = (compare: Compare) => scene.store.txn({ compare: [compare] }).succeeded;
       const key = "a";
@@ -151,7 +146,7 @@ export function txnTests(lab: Builder): void {
       zh: "所有比较都成立，才执行 then",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.puts("a=1 b=2");
       const ask = (...values: string[]) =>
         scene.store.txn({
@@ -180,7 +175,7 @@ export function txnTests(lab: Builder): void {
       zh: "不存在的 key：数字都是 0，任何 value 比较都不成立",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.put("a", "1");
       scene.del("a");
       const create = () =>
@@ -219,7 +214,7 @@ export function txnTests(lab: Builder): void {
       zh: "对范围的比较，要对其中每个 key 都成立",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.puts("a/1=x a/2=x b=y");
       const ask = (key: string, rangeEnd: string) =>
         scene.store.txn({ compare: [{ key, rangeEnd, target: "value", result: "=", value: "x" }] })
@@ -241,7 +236,7 @@ export function txnTests(lab: Builder): void {
       zh: "事务里的每个操作都能看到之前操作的结果",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.put("a", "1");
       const { responses } = scene.act(
         "txn: get(a), put(a=2), get(a), delete(b), put(c=3), get(everything)",
@@ -270,13 +265,41 @@ export function txnTests(lab: Builder): void {
   );
 
   lab.test(
+    "txn.deletes",
+    {
+      en: "A key that a transaction has deleted is gone for its later operations",
+      zh: "事务删掉的 key，后面的操作就看不到了",
+    },
+    (t) => {
+      const scene = txnScene(t);
+      scene.puts("a=1 b=2 c=3");
+      const { responses } = scene.act("txn: delete(b), get(b), delete(a to d)", (store) =>
+        store.txn({ success: [del("b"), range("b"), del("a", "d")] }),
+      );
+      t.expect(
+        responses.map((response) =>
+          "responseRange" in response
+            ? `found ${response.responseRange.count}`
+            : "responseDeleteRange" in response
+              ? `deleted ${response.responseDeleteRange.deleted}`
+              : "put",
+        ),
+        {
+          en: "a, b and c exist. The responses to [delete(b), get(b), delete(a to d)]",
+          zh: "已有 a、b、c。[delete(b), get(b), delete(a 到 d)] 的各个响应",
+        },
+      ).toEqual(["deleted 1", "found 0", "deleted 2"]);
+    },
+  );
+
+  lab.test(
     "txn.atomic",
     {
       en: "A transaction that cannot be carried out changes nothing",
       zh: "无法执行的事务不留下任何改动",
     },
     (t) => {
-      const scene = plain(t);
+      const scene = txnScene(t);
       scene.puts("a=1 a=2 a=3");
       scene.compact(3);
       const attempt = (ops: RequestOp[], failure: RequestOp[] = []) =>
@@ -306,70 +329,45 @@ export function txnTests(lab: Builder): void {
         en: "put(b=1); the else branch, which does not run, contains a range at 99",
         zh: "put(b=1)；没有执行的 else 分支里在 99 上查询",
       }).toBe("no error");
+      scene.expectKvs({ key: "b" }, ["b=1 · created 5 · modified 5 · version 1"], {
+        en: "The key b after that. The three failed transactions must have left nothing behind",
+        zh: "之后的 key b：三个失败的事务不应留下任何痕迹",
+      });
     },
   );
-}
 
-export function refusedTxnTests(lab: Builder): void {
   lab.test(
-    "txn.refuses",
+    "txn.else",
     {
-      en: "At most 128 operations, and no key may be put twice",
-      zh: "最多 128 个操作，同一个 key 不能写两次",
+      en: "The else branch can write too, and it is also all or nothing",
+      zh: "else 分支同样可以写入，同样要么全做、要么全不做",
     },
     (t) => {
-      const scene = plain(t);
-      const many = (count: number) => Array.from({ length: count }, (_, i) => put(`k${i}`, "1"));
-      const attempt = (request: TxnRequest) => refused(() => scene.store.txn(request));
-      t.expect(attempt({ success: many(128) }), { en: "128 puts", zh: "128 次写入" }).toBe(
-        "no error",
-      );
-      t.expect(attempt({ success: many(129) }), { en: "129 puts", zh: "129 次写入" }).toBe(
-        "ErrTooManyOps",
-      );
+      const scene = txnScene(t);
+      const otherwise = (...failure: RequestOp[]) =>
+        scene.act("txn: if version(a) = 9 then put(a=then) else …", (store) =>
+          store.txn({
+            compare: [{ key: "a", target: "version", result: "=", version: 9 }],
+            success: [put("a", "then")],
+            failure,
+          }),
+        );
+      t.expect(otherwise(put("b", "else")).header.revision, {
+        en: "The store is at 1, and the else branch puts b. The revision in the response",
+        zh: "store 在 1，else 分支写入 b。响应里的 revision",
+      }).toBe(2);
       t.expect(
-        attempt({
-          compare: Array.from(
-            { length: 129 },
-            () => ({ key: "a", target: "version", result: "=", version: 0 }) as const,
-          ),
-        }),
-        { en: "129 comparisons", zh: "129 次比较" },
-      ).toBe("ErrTooManyOps");
-      t.expect(attempt({ compare: [{ key: "", target: "version", result: "=", version: 0 }] }), {
-        en: "A comparison with an empty key",
-        zh: "对空 key 的比较",
-      }).toBe("ErrEmptyKey");
-      t.expect(attempt({ success: [put("a", "1"), put("b", "1"), put("a", "2")] }), {
-        en: "put(a=1), put(b=1), put(a=2)",
-        zh: "put(a=1)、put(b=1)、put(a=2)",
-      }).toBe("ErrDuplicateKey");
-      t.expect(
-        attempt({
-          success: [put("a/1", "1"), { requestDeleteRange: { key: "a/", rangeEnd: "a0" } }],
-        }),
+        refused(() => otherwise(put("c", "else"), { requestRange: { key: "a", revision: 99 } })),
         {
-          en: "put(a/1), and delete(a/*), which contains it",
-          zh: "put(a/1)，以及包含它的 delete(a/*)",
+          en: "The else branch puts c, then reads at revision 99",
+          zh: "else 分支先写入 c，再在 revision 99 上查询",
         },
-      ).toBe("ErrDuplicateKey");
-      t.expect(attempt({ failure: [put("a", "1"), put("a", "2")] }), {
-        en: "A duplicate in the branch that does not run",
-        zh: "没有执行的分支里有重复的 key",
-      }).toBe("ErrDuplicateKey");
-      t.expect(attempt({ success: [put("a", "1")], failure: [put("a", "2")] }), {
-        en: "The same key in both branches, of which only one runs",
-        zh: "两个分支里有同一个 key；只会执行其中之一",
-      }).toBe("no error");
+      ).toBe("ErrFutureRev");
+      scene.put("d", "1");
+      scene.expectValues(all, ["b=else", "d=1"], {
+        en: "Everything in the store after these two transactions and put(d=1)",
+        zh: "这两个事务和 put(d=1) 之后的全部内容",
+      });
     },
-  );
-
-  lab.test(
-    "txn.race",
-    {
-      en: "Clients that compare and swap do not lose each other's changes",
-      zh: "客户端都用比较并交换，就不会覆盖彼此的改动",
-    },
-    (t) => t.seeds(2, (seed) => race(t, seed)),
   );
 }

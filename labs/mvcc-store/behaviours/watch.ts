@@ -1,16 +1,13 @@
 import { Reader } from "./reader";
-import { Scene, all } from "./scene";
-import type { Builder, Context } from "./student";
-import { crowd } from "./crowd";
-
-const plain = (t: Context) => new Scene(t, (config) => new t.student.watch.WatchableStore(config));
+import { all, watchScene } from "./scene";
+import type { Builder } from "./student";
 
 export function watchTests(lab: Builder): void {
   lab.test(
     "watch.now",
     { en: "A watch reports every change from now on", zh: "watch 推送此后的每一次变化" },
     async (t) => {
-      const scene = plain(t);
+      const scene = watchScene(t);
       scene.put("a", "1");
       const reader = new Reader(scene, { key: "a" });
       await scene.sim.advance(0);
@@ -30,6 +27,10 @@ export function watchTests(lab: Builder): void {
         en: "The revision in the header of the first response",
         zh: "第一个响应 header 里的 revision",
       }).toBe(3);
+      t.expect(
+        { canceled: first?.canceled, compactRevision: first?.compactRevision },
+        { en: "The other fields of the first response", zh: "第一个响应的其他字段" },
+      ).toEqual({ canceled: false, compactRevision: 0 });
     },
   );
 
@@ -37,7 +38,7 @@ export function watchTests(lab: Builder): void {
     "watch.keys",
     { en: "A watch reports only its own keys", zh: "watch 只推送范围内的 key" },
     async (t) => {
-      const scene = plain(t);
+      const scene = watchScene(t);
       const readers = {
         one: new Reader(scene, { key: "a" }, { name: "one" }),
         prefix: new Reader(scene, { key: "a/", rangeEnd: "a0" }, { name: "prefix" }),
@@ -70,7 +71,7 @@ export function watchTests(lab: Builder): void {
       zh: "从过去开始的 watch 先补上历史，再继续",
     },
     async (t) => {
-      const scene = plain(t);
+      const scene = watchScene(t);
       scene.puts("a=1 b=2 a=3");
       scene.del("a");
       const reader = new Reader(scene, { ...all, startRevision: 3 });
@@ -93,7 +94,7 @@ export function watchTests(lab: Builder): void {
       zh: "同一个 revision 的事件在同一个响应里",
     },
     async (t) => {
-      const scene = plain(t);
+      const scene = watchScene(t);
       scene.puts("a/1=1 a/2=2");
       const live = new Reader(scene, { key: "a/", rangeEnd: "a0" }, { name: "live" });
       await scene.sim.advance(0);
@@ -146,7 +147,7 @@ export function watchTests(lab: Builder): void {
       zh: "起始 revision 还没到的 watch，到了才开始推送",
     },
     async (t) => {
-      const scene = plain(t);
+      const scene = watchScene(t);
       const reader = new Reader(scene, { ...all, startRevision: 4 });
       await reader.settle();
       scene.puts("a=1 b=2 c=3 d=4");
@@ -159,13 +160,69 @@ export function watchTests(lab: Builder): void {
   );
 
   lab.test(
+    "watch.start",
+    {
+      en: "The start revision is included, and 0 means the next change",
+      zh: "起始 revision 本身包含在内；0 表示从下一次变化开始",
+    },
+    async (t) => {
+      const scene = watchScene(t);
+      scene.puts("a=1 a=2");
+      const events = ["2: PUT a=1", "3: PUT a=2", "4: PUT a=3"];
+      const cases = [
+        [3, events.slice(1)],
+        [1, events],
+        [4, events.slice(2)],
+        [0, events.slice(2)],
+      ] as const;
+      const readers = cases.map(
+        ([startRevision]) =>
+          new Reader(scene, { key: "a", startRevision }, { name: `from-${startRevision}` }),
+      );
+      await scene.sim.advance(1_000);
+      scene.put("a", "3");
+      await scene.sim.advance(0);
+      for (const [i, [start, expected]] of cases.entries())
+        t.expect(readers[i]!.events, {
+          en: `The store is at 3 when a watch from ${start} is opened. A second later it is up to date, so put(a=3) must be sent at once. Its events`,
+          zh: `store 在 3 时从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
+        }).toEqual(expected);
+    },
+  );
+
+  lab.test(
+    "watch.past-again",
+    {
+      en: "Every watch from the past catches up, even if it has missed nothing",
+      zh: "每个从过去开始的 watch 都能追上，即使它什么也没错过",
+    },
+    async (t) => {
+      const scene = watchScene(t);
+      scene.put("a", "1");
+      const quiet = new Reader(scene, { key: "b", startRevision: 2 }, { name: "quiet" });
+      await quiet.settle();
+      scene.put("b", "2");
+      const later = new Reader(scene, { key: "a", startRevision: 2 }, { name: "later" });
+      await later.settle();
+      t.expect(quiet.texts, {
+        en: "put(a=1) at 2, a watch of b from 2, and a second later put(b=2). Its responses, of which none may be empty",
+        zh: "2：put(a=1)；从 2 开始 watch b；一秒后 put(b=2)。它收到的响应（不应有空响应）",
+      }).toEqual(["3: PUT b=2"]);
+      t.expect(later.events, {
+        en: "A watch of a from 2, opened after the first watch had caught up. Its events",
+        zh: "第一个 watch 追上之后，再从 2 开始 watch a。它收到的事件",
+      }).toEqual(["2: PUT a=1"]);
+    },
+  );
+
+  lab.test(
     "watch.prev-kv",
     {
       en: "A watch sends prevKv only if the request asked for it",
       zh: "请求了 prevKv，watch 才附上 key 之前的内容",
     },
     async (t) => {
-      const scene = plain(t);
+      const scene = watchScene(t);
       scene.puts("a=1 a=2");
       const past = new Reader(
         scene,
@@ -203,163 +260,55 @@ export function watchTests(lab: Builder): void {
       }).toEqual(["4: PUT a=3", "5: DELETE a", "6: PUT a=4"]);
     },
   );
-}
-
-export function slowWatchTests(lab: Builder): void {
-  lab.test(
-    "watch.compacted",
-    {
-      en: "A watch from a compacted revision is canceled, and says where to start again",
-      zh: "从已压缩的 revision 开始的 watch 会被取消，并说明可以从哪里继续",
-    },
-    async (t) => {
-      const scene = plain(t);
-      scene.puts("a=1 a=2 b=3");
-      scene.del("b");
-      scene.compact(5);
-      scene.put("a", "5");
-      const old = new Reader(scene, { ...all, startRevision: 4 }, { name: "old" });
-      const edge = new Reader(scene, { ...all, startRevision: 5, prevKv: true }, { name: "edge" });
-      await old.settle();
-      scene.put("c", "4");
-      await old.settle();
-      const done = {
-        en: "put(a=1) at 2, put(a=2) at 3, put(b=3) at 4, delete(b) at 5; compact(5); put(a=5) at 6",
-        zh: "2：put(a=1)，3：put(a=2)，4：put(b=3)，5：delete(b)；compact(5)；6：put(a=5)",
-      };
-      t.expect(
-        { responses: old.texts, ended: old.ended },
-        { en: `${done.en}. A watch from 4`, zh: `${done.zh}。从 4 开始的 watch` },
-      ).toEqual({ responses: ["canceled, compacted at 5"], ended: true });
-      t.expect(old.tooLate, {
-        en: `${done.en}. What was still sent on the channel of the watch from 4 after its last response`,
-        zh: `${done.zh}。从 4 开始的 watch 收到最后一个响应之后，还往它的通道里发的内容`,
-      }).toEqual([]);
-      t.expect(edge.eventsWithBefore, {
-        en: `${done.en}. A watch from 5 with prevKv (the state at 4 has been compacted, the one at 5 has not), then put(c=4)`,
-        zh: `${done.zh}。从 5 开始、带 prevKv 的 watch（4 处的内容已压缩，5 处的没有），然后 put(c=4)`,
-      }).toEqual(["5: DELETE b", "6: PUT a=5 (was 2)", "7: PUT c=4"]);
-    },
-  );
 
   lab.test(
-    "watch.cancel",
+    "watch.prev-kv-shared",
     {
-      en: "After cancel() a watch sends nothing more, and its stream ends",
-      zh: "cancel() 之后 watch 不再推送，响应流也随之结束",
+      en: "One watch's prevKv setting does not affect the others",
+      zh: "一个 watch 要不要 prevKv，不影响其他 watch",
     },
     async (t) => {
-      const scene = plain(t);
-      const reader = new Reader(scene, { key: "a" });
-      const other = new Reader(scene, { key: "a" }, { name: "other" });
-      await scene.sim.advance(0);
-      scene.put("a", "1");
-      await reader.settle();
-      reader.cancel();
-      scene.put("a", "2");
-      await reader.settle();
-      t.expect(
-        { events: reader.events, ended: reader.ended },
-        {
-          en: "put(a=1), cancel(), put(a=2). Events of the watch",
-          zh: "put(a=1)、cancel()、put(a=2)",
-        },
-      ).toEqual({ events: ["2: PUT a=1"], ended: true });
-      t.expect(reader.tooLate, {
-        en: "put(a=1), cancel(), put(a=2). What was still sent on the channel of the canceled watch",
-        zh: "put(a=1)、cancel()、put(a=2)。还往已取消的 watch 的通道里发的内容",
-      }).toEqual([]);
-      t.expect(other.events, {
-        en: "Another watch of the same key, which was not canceled",
-        zh: "同一个 key 上另一个没有取消的 watch",
-      }).toEqual(["2: PUT a=1", "3: PUT a=2"]);
-    },
-  );
-
-  lab.test(
-    "watch.slow",
-    {
-      en: "A slow reader delays nobody, and later gets everything it missed",
-      zh: "读得慢的客户端不会拖住别人，没收到的事件之后会补上",
-    },
-    async (t) => {
-      const scene = plain(t);
-      const slow = new Reader(scene, { key: "a" }, { name: "slow", paused: true });
-      const fast = new Reader(scene, { key: "a" }, { name: "fast" });
-      await scene.sim.advance(0);
-      const revisions = Array.from({ length: 160 }, (_, i) => i + 2);
-      for (const revision of revisions) scene.store.put({ key: "a", value: String(revision) });
-      await fast.settle();
-      t.expect(fast.events.length, {
-        en: "160 puts while one reader is not reading. How many events another reader got meanwhile",
-        zh: "一个客户端不读，期间写入 160 次。另一个客户端收到的事件数",
-      }).toBe(160);
-      slow.resume();
-      await slow.settle();
-      scene.put("a", "last");
-      await slow.settle();
-      const received = new Set(slow.events);
-      const missing = revisions.filter(
-        (revision) => !received.has(`${revision}: PUT a=${revision}`),
-      );
-      t.expect(
-        { missing, events: slow.events.length, last: slow.events.at(-1) },
-        {
-          en: "The slow reader reads again, then there is one more put. Revisions it never got, its number of events, and the last event",
-          zh: "慢的客户端恢复读取，之后又写入一次。它始终没收到的 revision、事件数、最后一个事件",
-        },
-      ).toEqual({ missing: [], events: 161, last: "162: PUT a=last" });
-      t.expect(
-        slow.events.every((event, i) => event.startsWith(`${i + 2}: `)),
-        {
-          en: "Whether the slow reader's events arrived in the order of their revisions",
-          zh: "慢的客户端收到的事件，是否按 revision 的顺序到达",
-        },
-      ).toBe(true);
-    },
-  );
-
-  lab.test(
-    "watch.slow-compacted",
-    {
-      en: "A slow reader that can no longer catch up is told so, and does not silently miss events",
-      zh: "慢的客户端落下的事件如果已被压缩，会收到通知，而不是悄悄漏掉",
-    },
-    async (t) => {
-      const scene = plain(t);
-      const slow = new Reader(scene, { key: "a" }, { name: "slow", paused: true });
-      await scene.sim.advance(0);
-      for (let revision = 2; revision <= 201; revision++)
-        scene.store.put({ key: "a", value: String(revision) });
-      scene.compact(201);
+      const scene = watchScene(t);
+      scene.puts("a=1 a=2");
+      const open = (prevKv: boolean, name: string) =>
+        new Reader(scene, { key: "a", startRevision: 3, prevKv }, { name });
+      const readers = [open(false, "first"), open(true, "second"), open(false, "third")];
       await scene.sim.advance(1_000);
-      slow.resume();
-      await slow.settle();
-      const { length } = slow.events;
-      t.expect(
-        slow.events.every((event, i) => event.startsWith(`${i + 2}: `)),
-        {
-          en: "200 puts while a reader is not reading, compact(201), then it reads. Whether its events follow each other without a gap",
-          zh: "写入 200 次，期间客户端不读；compact(201) 之后才开始读。收到的事件是否连续，没有遗漏",
-        },
-      ).toBe(true);
-      if (length === 200) return;
-      t.expect(
-        { last: slow.texts.at(-1), ended: slow.ended },
-        {
-          en: `The reader got ${length} of 200 events. If the rest has been compacted, its last response must say so`,
-          zh: `它收到了 200 个事件中的 ${length} 个。其余的如果已被压缩，最后一个响应必须说明`,
-        },
-      ).toEqual({ last: "canceled, compacted at 201", ended: true });
+      scene.put("a", "3");
+      await scene.sim.advance(0);
+      for (const [i, reader] of readers.entries())
+        t.expect(reader.eventsWithBefore, {
+          en: `put(a=1), put(a=2), three watches from 3, then put(a=3). Only watch 2 asked for prevKv. The events of watch ${i + 1}`,
+          zh: `put(a=1)、put(a=2)，从 3 开始三个 watch，再 put(a=3)。只有第 2 个请求了 prevKv。第 ${i + 1} 个收到的事件`,
+        }).toEqual(
+          i === 1 ? ["3: PUT a=2 (was 1)", "4: PUT a=3 (was 2)"] : ["3: PUT a=2", "4: PUT a=3"],
+        );
     },
   );
 
   lab.test(
-    "watch.crowd",
+    "watch.at-once",
     {
-      en: "Many writers, many readers: each reader gets every change once, in order",
-      zh: "多个客户端同时写入和 watch：每个 watch 都按顺序收到每次变化，不重不漏",
+      en: "A watcher that is up to date gets a change at once, whatever other watchers wait for",
+      zh: "已追上的 watcher 立即收到变化，不受其他 watcher 影响",
     },
-    (t) => t.seeds(2, (seed) => crowd(t, seed)),
+    async (t) => {
+      const scene = watchScene(t);
+      new Reader(scene, { key: "a", startRevision: 9 }, { name: "future" });
+      const readers = [0, 2].map(
+        (startRevision) =>
+          [
+            startRevision,
+            new Reader(scene, { key: "a", startRevision }, { name: `from-${startRevision}` }),
+          ] as const,
+      );
+      scene.put("a", "1");
+      await scene.sim.advance(0);
+      for (const [start, reader] of readers)
+        t.expect(reader.events, {
+          en: `The store is at 1. A watch from 9 and one from ${start} are opened, then a is put at 2. What the second watch has got before any time passes`,
+          zh: `store 在 1。先后打开从 9 开始和从 ${start} 开始的 watch，然后在 2 处写入 a。时间还没有前进时，后一个 watch 收到的事件`,
+        }).toEqual(["2: PUT a=1"]);
+    },
   );
 }
