@@ -15,7 +15,7 @@ function cacheOf(
       start() {},
       cache: new t.student.watch_cache.WatchCache<Pod>({
         clock,
-        keyFunc: (object) => keyOf(nameOf(object)),
+        keyFunc: (object) => keyOf(nameOf(object), object.metadata?.namespace),
         ...bounds,
       }),
     }),
@@ -101,6 +101,34 @@ export function cacheTests(lab: Builder): void {
   );
 
   lab.test(
+    "cache.keys",
+    {
+      en: "Objects are stored, listed and sorted by key, not by name",
+      zh: "对象按 key 而不是按名称来保存、列出和排序",
+    },
+    (t) => {
+      const { cache, replace, change } = cacheOf(t);
+      replace([pod("web", 4, { namespace: "dev" }), pod("db", 2, { namespace: "dev2" })], 10);
+      t.expect(change("ADDED", pod("web", 11, { namespace: "app" })).prevObject, {
+        en: "The cache has dev/web. prevObject of the event that adds app/web",
+        zh: "缓存里有 dev/web。新增 app/web 的事件的 prevObject",
+      }).toBe(undefined);
+      const state = {
+        en: "The cache has app/web@11, dev/web@4 and dev2/db@2",
+        zh: "缓存里有 app/web@11、dev/web@4、dev2/db@2",
+      };
+      t.expect(cache.list(prefix).map(show), {
+        en: `${state.en}. A list of everything`,
+        zh: `${state.zh}。列出全部`,
+      }).toEqual(["web@11", "web@4", "db@2"]);
+      t.expect(cache.list(`${prefix}dev/`).map(show), {
+        en: `${state.en}. A list of the namespace dev`,
+        zh: `${state.zh}。列出命名空间 dev`,
+      }).toEqual(["web@4"]);
+    },
+  );
+
+  lab.test(
     "cache.since",
     {
       en: "Events are available from the version of the list on",
@@ -153,6 +181,53 @@ export function cacheTests(lab: Builder): void {
   );
 
   lab.test(
+    "cache.expired-stays",
+    {
+      en: "Once an event has been dropped, older versions stay expired",
+      zh: "只要丢弃过事件，更早的版本就一直是过期的",
+    },
+    async (t) => {
+      const { sim, replace, change, since } = cacheOf(t, {
+        lowerBoundCapacity: 2,
+        upperBoundCapacity: 4,
+      });
+      replace([pod("web", 4)], 10);
+      for (const version of [14, 15]) change("MODIFIED", pod("web", version));
+      t.expect(since(10), {
+        en: "A list at 10, then events 14 and 15 fill the window. Nothing has been dropped. getAllEventsSince(10)",
+        zh: "版本 10 的 list 之后，事件 14、15 填满了窗口，还没有丢弃任何事件。getAllEventsSince(10)",
+      }).toEqual([14, 15]);
+      await sim.advance(80_000);
+      for (const version of [16, 17, 18]) change("MODIFIED", pod("web", version));
+      t.expect(since(14), {
+        en: "80 s later, 16 and 17 replace them, and 18 makes the window grow, so the last push dropped nothing. getAllEventsSince(14)",
+        zh: "80 s 之后，16、17 挤掉了它们；18 使窗口扩容，所以最后一次 push 没有丢弃事件。getAllEventsSince(14)",
+      }).toBe("410 too old resource version: 14 (15)");
+    },
+  );
+
+  lab.test(
+    "cache.progress",
+    {
+      en: "updateResourceVersion changes only the version",
+      zh: "updateResourceVersion 只改变版本",
+    },
+    (t) => {
+      const { cache, replace, change, since } = cacheOf(t);
+      replace([pod("web", 4)], 10);
+      change("MODIFIED", pod("web", 11));
+      cache.updateResourceVersion(20);
+      t.expect(
+        { version: cache.resourceVersion, events: since(10) },
+        {
+          en: "A list at 10, event 11, then updateResourceVersion(20). resourceVersion, and getAllEventsSince(10)",
+          zh: "版本 10 的 list、事件 11，然后 updateResourceVersion(20)。resourceVersion，以及 getAllEventsSince(10)",
+        },
+      ).toEqual({ version: 20, events: [11] });
+    },
+  );
+
+  lab.test(
     "cache.relist",
     {
       en: "A new list replaces everything, including the window",
@@ -184,6 +259,10 @@ export function cacheTests(lab: Builder): void {
         en: "After MODIFIED web@31: the object before the change, and getAllEventsSince(30)",
         zh: "之后 MODIFIED web@31：变化之前的对象，以及 getAllEventsSince(30)",
       }).toEqual(["web@27", [31]]);
+      t.expect(since(20), {
+        en: "getAllEventsSince(20) after that. The events from before the list must be gone from the window",
+        zh: "之后的 getAllEventsSince(20)。list 之前的事件不应再留在窗口里",
+      }).toBe("410 too old resource version: 20 (30)");
     },
   );
 
@@ -217,6 +296,36 @@ export function cacheTests(lab: Builder): void {
   );
 
   lab.test(
+    "cache.fresh-all",
+    {
+      en: "An event or a new list wakes every request that waits for its version",
+      zh: "事件或新的 list 会唤醒所有在等这个版本的请求",
+    },
+    async (t) => {
+      const { sim, cache, replace, change } = cacheOf(t);
+      replace([], 9);
+      const done: number[] = [];
+      for (const version of [30, 10, 10])
+        cache.waitUntilFresh(version).then(
+          () => done.push(version),
+          () => {},
+        );
+      change("ADDED", pod("web", 10));
+      await sim.advance(0);
+      t.expect([...done], {
+        en: "Requests wait for the versions 30, 10 and 10. Which have resolved after event 10",
+        zh: "三个请求分别在等版本 30、10、10。事件 10 到来后完成的请求",
+      }).toEqual([10, 10]);
+      replace([], 30);
+      await sim.advance(0);
+      t.expect(done, {
+        en: "Which have resolved after replace([], 30)",
+        zh: "replace([], 30) 之后完成的请求",
+      }).toEqual([10, 10, 30]);
+    },
+  );
+
+  lab.test(
     "cache.too-large",
     {
       en: "After 3 s the answer is that the version is too large",
@@ -235,12 +344,12 @@ export function cacheTests(lab: Builder): void {
             statusCause(error, "ResourceVersionTooLarge") !== undefined,
           ),
       );
-      await sim.advance(2_500);
+      await sim.advance(2_999);
       change("MODIFIED", pod("web", 11));
       await sim.advance(10_000);
       t.expect(done, {
         en: "waitUntilFresh(50), while the cache gets no further than version 11. When it rejects (in ms), with which error, and whether the error has the cause ResourceVersionTooLarge",
-        zh: "waitUntilFresh(50)，缓存在 2500 ms 到达 11，之后不再前进：何时被拒绝（ms）、怎样拒绝、原因里是否有 ResourceVersionTooLarge",
+        zh: "waitUntilFresh(50)，缓存在 2999 ms 到达 11，之后不再前进：何时被拒绝（ms）、怎样拒绝、原因里是否有 ResourceVersionTooLarge",
       }).toEqual([3_000, "504 Timeout: Too large resource version: 50, current: 11", true]);
     },
   );

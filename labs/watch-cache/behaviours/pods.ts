@@ -4,14 +4,16 @@ import type { WatchCacheEvent } from "../solution/watch_cache_event";
 export const prefix = "/registry/pods/";
 export const pods = { group: "", resource: "pods" };
 
-export const keyOf = (name: string): string => `${prefix}default/${name}`;
+export const keyOf = (name: string, namespace = "default"): string =>
+  `${prefix}${namespace}/${name}`;
 
 export interface PodFields {
+  readonly namespace?: string;
   readonly labels?: Record<string, string>;
   readonly annotations?: Record<string, string>;
 }
 
-/** A pod of the namespace "default"; without a version it is one that is not stored yet. */
+/** A pod, by default of the namespace "default"; without a version it is one that is not stored yet. */
 export function pod(name: string, version?: number, fields: PodFields = {}): Pod {
   return {
     kind: "Pod",
@@ -31,6 +33,11 @@ export const versionOf = ({ metadata }: Pod): number => Number(metadata?.resourc
 /** `web@7`. */
 export const show = (object: Pod): string =>
   `${nameOf(object)}@${object.metadata?.resourceVersion ?? "?"}`;
+
+/** A custom `fieldsOf`: the field `spec.nodeName` is a pod's annotation `node`. */
+export const fieldsOf = (object: Pod): Record<string, string> => ({
+  "spec.nodeName": object.metadata?.annotations?.node ?? "",
+});
 
 export const initialEventsEnd = "k8s.io/initial-events-end";
 

@@ -193,7 +193,7 @@ export class Scene {
 }
 
 /** Reason and code of a StatusError, or the error's message. */
-function refusal(error: unknown): string {
+export function refusal(error: unknown): string {
   const { status, message } = error as {
     status?: { reason?: string; code?: number };
     message?: string;
@@ -204,7 +204,7 @@ function refusal(error: unknown): string {
 }
 
 /** Reads one watch. */
-class Reader {
+export class Reader {
   /** What came: events, then `end`. */
   readonly lines: string[] = [];
   /** When each of them came, in ms. */

@@ -125,6 +125,14 @@ export function watcherTests(lab: Builder): void {
         en: "toWatchEvent for a watcher of the namespace other",
         zh: "命名空间 other 的 watcher：toWatchEvent 的结果",
       }).toBe("nothing");
+      t.expect(line(cacheEvent("DELETED", red(8, { color: "blue" }), { before: red5 })), {
+        en: "A red pod is deleted, and the object in the event is blue. toWatchEvent must use the object from before",
+        zh: "删除一个红色的 Pod，而事件里的对象是蓝色的。toWatchEvent 应当使用变化之前的对象",
+      }).toBe("DELETED web@8 (red)");
+      t.expect(line(cacheEvent("DELETED", red(8), { before: red5 }), "/registry/pods/other/"), {
+        en: "toWatchEvent of a deletion in default, for a watcher of the namespace other",
+        zh: "default 里的删除事件，对命名空间 other 的 watcher：toWatchEvent 的结果",
+      }).toBe("nothing");
     },
   );
 
@@ -189,6 +197,37 @@ export function watcherTests(lab: Builder): void {
   );
 
   lab.test(
+    "watcher.bookmarks",
+    {
+      en: "A bookmark is queued like an event, unless it is too old",
+      zh: "bookmark 和事件一样排队，过旧的除外",
+    },
+    async (t) => {
+      const { sim, add, watcher } = watcherOf(t, { chanSize: 1 });
+      const got: string[] = [];
+      void watcher.next().then((event) => got.push(event === undefined ? "end" : told(event)));
+      t.expect(watcher.addBookmark(pod("", 9), 9), {
+        en: "The watch began at 10. addBookmark skips version 9, which is not a lack of room. What it returns",
+        zh: "watch 从 10 开始。addBookmark 跳过版本 9，但这不是因为没有空位。它的返回值",
+      }).toBe(true);
+      t.expect(watcher.addBookmark(pod("", 12), 12), {
+        en: "What addBookmark returns for version 12",
+        zh: "addBookmark 对版本 12 的返回值",
+      }).toBe(true);
+      await sim.advance(0);
+      t.expect(got, {
+        en: "next() was waiting when the bookmarks 9 and 12 were added. What it resolves to",
+        zh: "next() 等待期间加入了 9 和 12 两个 bookmark。它的结果",
+      }).toEqual(["BOOKMARK @12"]);
+      watcher.addBookmark(pod("", 13), 13);
+      t.expect(add(14)[0], {
+        en: "chanSize is 1, and a bookmark is waiting. What add returns",
+        zh: "chanSize 是 1，已有一个 bookmark 在等待。add 的返回值",
+      }).toBe(false);
+    },
+  );
+
+  lab.test(
     "watcher.close",
     {
       en: "After the server has closed a watch, waiting events can still be read",
@@ -238,6 +277,61 @@ export function watcherTests(lab: Builder): void {
   );
 
   lab.test(
+    "watcher.over",
+    {
+      en: "A closed watch accepts nothing more, and stop() still discards what is waiting",
+      zh: "已关闭的 watch 不再接收任何内容；stop() 仍会丢弃等待中的事件",
+    },
+    async (t) => {
+      const closed = watcherOf(t, {
+        chanSize: 2,
+        initial: [{ type: "ADDED", object: pod("db", 9) }],
+      });
+      closed.add(11);
+      closed.watcher.close();
+      t.expect(
+        { returned: closed.watcher.addBookmark(pod("", 12), 12), read: await closed.read() },
+        {
+          en: "One initial event, add 11, close(), then addBookmark. What addBookmark returns, and what the client reads",
+          zh: "一个初始事件，add 11，close()，然后 addBookmark。addBookmark 的返回值，以及客户端读到的内容",
+        },
+      ).toEqual({ returned: true, read: ["ADDED db@9", "MODIFIED web@11", "end"] });
+      const { add, read, watcher, forgotten } = watcherOf(t, { chanSize: 1 });
+      add(11);
+      watcher.close();
+      t.expect(add(12)[0], {
+        en: "What add returns if the watch is full and closed",
+        zh: "watch 已满并且已关闭时，add 的返回值",
+      }).toBe(true);
+      watcher.stop();
+      t.expect(
+        { read: await read(), forgotten: forgotten() },
+        {
+          en: "add 11, close(), stop(). What the client reads, and how often forget was called",
+          zh: "add 11、close()、stop()。客户端读到的内容，以及 forget 被调用的次数",
+        },
+      ).toEqual({ read: ["end"], forgotten: 1 });
+    },
+  );
+
+  lab.test(
+    "watcher.stop-wakes",
+    { en: "stop() wakes a reader that is waiting", zh: "stop() 会唤醒正在等待的读取方" },
+    async (t) => {
+      const { sim, watcher } = watcherOf(t);
+      let result = "still waiting";
+      void watcher.next().then((event) => (result = event === undefined ? "end" : told(event)));
+      await sim.advance(0);
+      watcher.stop();
+      await sim.advance(0);
+      t.expect(result, {
+        en: "stop() while next() is waiting: what next() resolves to",
+        zh: "next() 等待时 stop()：它的结果",
+      }).toBe("end");
+    },
+  );
+
+  lab.test(
     "watcher.room",
     {
       en: "waitForRoom waits for the client to read, but not forever",
@@ -264,6 +358,31 @@ export function watcherTests(lab: Builder): void {
         en: "waitForRoom(50) at 0, 100 and 200 ms. The client reads an event at 120 ms, and the watch is closed at 210 ms. When each call resolves",
         zh: "在 0、100、200 ms 各 waitForRoom(50)；客户端在 120 取走一个，watch 在 210 关闭。各在何时返回",
       }).toEqual(["nobody reads, 50 ms at 50", "read at 120 at 120", "closed at 210 at 210"]);
+    },
+  );
+
+  lab.test(
+    "watcher.room-again",
+    {
+      en: "The timer of an earlier waitForRoom does not disturb the next one",
+      zh: "上一次 waitForRoom 的定时器不影响下一次",
+    },
+    async (t) => {
+      const { sim, add, watcher } = watcherOf(t, { chanSize: 1 });
+      add(11);
+      void watcher.waitForRoom(sim.clock, 50);
+      void watcher.next();
+      await sim.advance(10);
+      add(12);
+      let resolvedAt: number | undefined;
+      void watcher.waitForRoom(sim.clock, 100).then(() => (resolvedAt = sim.now));
+      await sim.advance(60);
+      watcher.stop();
+      await sim.advance(100);
+      t.expect(resolvedAt, {
+        en: "waitForRoom(50) at 0 ms ends early because the client reads. waitForRoom(100) begins at 10 ms, and the client stops the watch at 70 ms. When the second call resolves",
+        zh: "0 ms 时的 waitForRoom(50) 因客户端读取而提前结束。10 ms 时 waitForRoom(100)，客户端在 70 ms 时 stop()。第二次调用何时返回",
+      }).toBe(70);
     },
   );
 

@@ -137,4 +137,97 @@ export function windowTests(lab: Builder): void {
       }).toEqual(from(35, 5));
     },
   );
+
+  lab.test(
+    "window.resize-edges",
+    {
+      en: "A window is resized only when it is full, and the age of one exact event decides",
+      zh: "窗口满了才调整容量，依据的是特定位置上事件的年龄",
+    },
+    (t) => {
+      /** The capacity after one more push at 75 s, if the events so far came at these times. */
+      const expectCapacity = (times: readonly number[], expected: number) => {
+        const { buffer, push } = windowOf(t, { lowerBoundCapacity: 5, upperBoundCapacity: 20 });
+        for (const [i, at] of times.entries()) push([i + 1], at);
+        push([times.length + 1], 75_000);
+        t.expect(buffer.capacity, {
+          en: `Lower limit 5, upper limit 20, and events at ${times.join(", ")} ms. The capacity after one more at 75000 ms`,
+          zh: `下限 5，上限 20，各事件的时间是 ${times.join("、")} ms。75000 ms 时再推入一个之后的容量`,
+        }).toBe(expected);
+      };
+      expectCapacity([1, 1, 1, 1], 5);
+      expectCapacity([1, 1, 1, 1, 1], 10);
+      expectCapacity([0, 1, 1, 1, 1], 5);
+      expectCapacity([0, 0, 0, 0, 0, 0, 0, 0, 0], 10);
+      expectCapacity([0, 0, 0, 0, 0, 0, 0, 0, 1, 1], 10);
+      expectCapacity([0, 0, 0, 0, 0, 0, 0, 0, 0, 1], 5);
+      expectCapacity([...Array<number>(16).fill(0), 1, 1, 1, 1], 10);
+    },
+  );
+
+  lab.test(
+    "window.halves",
+    {
+      en: "The capacity is halved only once, and not below the lower limit",
+      zh: "容量每次只减半一次，且不低于下限",
+    },
+    (t) => {
+      for (const [lowerBoundCapacity, upperBoundCapacity, expected] of [
+        [3, 12, 6],
+        [4, 6, 4],
+      ] as const) {
+        const { buffer, push } = windowOf(t, { lowerBoundCapacity, upperBoundCapacity });
+        push(from(1, upperBoundCapacity), 0);
+        push([20], 80_000);
+        t.expect(buffer.capacity, {
+          en: `The lower limit is ${lowerBoundCapacity}, and the window is full with ${upperBoundCapacity} events from 0 s. Its capacity after one more at 80 s`,
+          zh: `下限是 ${lowerBoundCapacity}，窗口里装满了 0 s 时的 ${upperBoundCapacity} 个事件。80 s 时再推入一个之后的容量`,
+        }).toBe(expected);
+      }
+    },
+  );
+
+  lab.test(
+    "window.grows-wrapped",
+    {
+      en: "A window that has wrapped around keeps its events in order when it grows",
+      zh: "已经绕回的窗口扩容后，事件的顺序不变",
+    },
+    (t) => {
+      const { push, since } = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 8 });
+      push(from(1, 4), 0);
+      push(from(5, 4), 80_000);
+      t.expect(
+        { dropped: push([9], 80_000)[0], events: since(0) },
+        {
+          en: "Capacity 4. Events 5 to 8 have replaced four old ones, and event 9 makes the window grow. What that push returns, and since(0)",
+          zh: "容量 4。事件 5～8 挤掉了四个旧事件，事件 9 使窗口扩容。这次 push 的返回值，以及 since(0)",
+        },
+      ).toEqual({ dropped: false, events: from(5, 5) });
+    },
+  );
+
+  lab.test(
+    "window.clear",
+    {
+      en: "A cleared window is empty, and can be filled again",
+      zh: "清空之后窗口是空的，还可以继续使用",
+    },
+    (t) => {
+      const { buffer, push, since } = windowOf(t, { lowerBoundCapacity: 3, upperBoundCapacity: 3 });
+      push(from(1, 5));
+      buffer.clear();
+      t.expect(
+        { size: buffer.size, oldest: buffer.oldest, events: since(0) },
+        { en: "The window after five events and clear()", zh: "推入五个事件再 clear() 之后的窗口" },
+      ).toEqual({ size: 0, oldest: undefined, events: [] });
+      t.expect(
+        { dropped: push([9])[0], oldest: buffer.oldest?.resourceVersion, events: since(0) },
+        {
+          en: "What the next push, of event 9, returns, and the window after it",
+          zh: "接着推入事件 9：push 的返回值，以及之后的窗口",
+        },
+      ).toEqual({ dropped: false, oldest: 9, events: [9] });
+    },
+  );
 }
