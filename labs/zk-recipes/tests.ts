@@ -2,6 +2,7 @@ import { suite } from "@/lib/grader/harness/api";
 import { electionTests } from "./behaviours/election";
 import { fenceTests } from "./behaviours/fence";
 import { lockTests } from "./behaviours/lock";
+import { lockErrorTests } from "./behaviours/lock-errors";
 import { nodesTests } from "./behaviours/nodes";
 import { persistentTests } from "./behaviours/persistent";
 import { sequenceTests } from "./behaviours/sequence";
@@ -32,8 +33,13 @@ export default suite<Modules>((lab) => {
   lab.group("persistent", { en: "Stage 5: watches that stay", zh: "阶段 5：持久 watch" }, () =>
     persistentTests(lab),
   );
-  lab.group("lock", { en: "Stage 6: a lock without a herd", zh: "阶段 6：没有羊群效应的锁" }, () =>
-    lockTests(lab),
+  lab.group(
+    "lock",
+    { en: "Stage 6: a lock without a herd", zh: "阶段 6：没有羊群效应的锁" },
+    () => {
+      lockTests(lab);
+      lockErrorTests(lab);
+    },
   );
   lab.group("election", { en: "Stage 7: one leader", zh: "阶段 7：选出一个 Leader" }, () =>
     electionTests(lab),

@@ -1,5 +1,7 @@
+import type { ZooKeeper } from "@reconcile/api";
 import type { LeaderElectionSupport } from "../solution/leader_election";
 import type { ProcessHandle } from "@/lib/sim";
+import { beforeFirstRead, newestFirst } from "./calls";
 import { EnsembleScene, type Guest } from "./ensemble-scene";
 import type { Builder, Context } from "./student";
 
@@ -7,6 +9,8 @@ interface Candidate {
   readonly name: string;
   readonly guest: ProcessHandle<Guest>;
   readonly election: LeaderElectionSupport;
+  /** The arguments of all calls of its listener. */
+  readonly told: readonly boolean[];
 }
 
 /** Candidates that make their offers below /election. */
@@ -20,18 +24,21 @@ class ElectionScene extends EnsembleScene {
     this.#modules = t.student;
   }
 
-  async candidate(name: string): Promise<Candidate> {
+  /** @param around may change what the candidate's client does */
+  async candidate(name: string, around = (zk: ZooKeeper) => zk): Promise<Candidate> {
     const guest = this.guest(name);
     const { zk, shown } = guest.component!;
     const { LeaderElectionSupport: Election } = this.#modules.leader_election;
-    const election = new Election(zk, "/election", `${name}.example`, (isLeader) => {
+    const told: boolean[] = [];
+    const election = new Election(around(zk), "/election", `${name}.example`, (isLeader) => {
+      told.push(isLeader);
       if (isLeader) this.leaders.add(name);
       else this.leaders.delete(name);
       shown.doing = isLeader ? "leads" : "follows";
     });
     await this.result(`${name}: start`, () => election.start());
     await this.advance(200);
-    return { name, guest, election };
+    return { name, guest, election, told };
   }
 }
 
@@ -64,6 +71,59 @@ export function electionTests(lab: Builder): void {
         en: "b calls getLeaderHostName; a, which leads, calls stop; b asks again. The two answers, and who leads then",
         zh: "b 调用 getLeaderHostName；Leader a 调用 stop；b 再查一次。两次的结果，以及此时的 Leader",
       }).toEqual(["a.example", "b.example", "b"]);
+    },
+  );
+
+  lab.test(
+    "election.unsorted",
+    {
+      en: "The lowest number wins, whatever the order of the list",
+      zh: "不论列表的顺序如何，编号最小的当选",
+    },
+    async (t) => {
+      const scene = new ElectionScene(t);
+      await scene.candidate("b", newestFirst);
+      const { election } = await scene.candidate("a", newestFirst);
+      t.expect(
+        {
+          leaders: [...scene.leaders],
+          name: await scene.result("a: getLeaderHostName", () => election.getLeaderHostName()),
+        },
+        {
+          en: "b joins, then a, and getChildren lists the newest first. Who leads, and what getLeaderHostName returns",
+          zh: "b、a 依次加入，getChildren 把最新的节点排在最前。谁是 Leader，以及 getLeaderHostName 的返回值",
+        },
+      ).toEqual({ leaders: ["b"], name: "b.example" });
+    },
+  );
+
+  lab.test(
+    "election.stop",
+    {
+      en: "A candidate that has stopped has no offer, and can start again",
+      zh: "stop 之后候选者的节点被删除，之后还可以重新 start",
+    },
+    async (t) => {
+      const scene = new ElectionScene(t);
+      const { election, told } = await scene.candidate("a");
+      await scene.result("a: stop", () => election.stop());
+      t.expect(
+        { told: [...told], offers: scene.server.tree.getChildren("/election") },
+        {
+          en: "The only candidate calls stop. The calls of its listener, and the offers, at the moment when stop returns",
+          zh: "唯一的候选者调用 stop。stop 返回的那一刻，它的 listener 收到过的调用，以及剩下的节点",
+        },
+      ).toEqual({ told: [true, false], offers: [] });
+      t.expect(await scene.result("a: getLeaderHostName", () => election.getLeaderHostName()), {
+        en: "getLeaderHostName without any candidate",
+        zh: "没有候选者时的 getLeaderHostName",
+      }).toBe(undefined);
+      await scene.result("a: start", () => election.start());
+      await scene.advance(200);
+      t.expect(told, {
+        en: "The calls of its listener after it has called start again",
+        zh: "再次 start 之后，它的 listener 收到过的调用",
+      }).toEqual([true, false, true]);
     },
   );
 
@@ -119,6 +179,53 @@ export function electionTests(lab: Builder): void {
   );
 
   lab.test(
+    "election.stop-late",
+    {
+      en: "A candidate that stops just as its turn comes does not become the leader",
+      zh: "刚好轮到自己时 stop 的候选者，不会成为 Leader",
+    },
+    async (t) => {
+      const scene = new ElectionScene(t);
+      const a = await scene.candidate("a");
+      const b = await scene.candidate("b");
+      await scene.result("a: stop", () => a.election.stop());
+      // b has heard of it, and is waiting for the list of children.
+      await scene.advance(5);
+      await scene.result("b: stop", () => b.election.stop());
+      await scene.advance(200);
+      t.expect([...scene.leaders], {
+        en: "a stops. b calls stop while it is reading the list, in which its own offer is now the lowest. Who leads afterwards",
+        zh: "a stop 之后，b 正在读取列表（其中它的节点编号最小）时也调用了 stop。之后谁是 Leader",
+      }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "election.just-gone",
+    {
+      en: "The candidate ahead may leave just before you begin to watch",
+      zh: "前一个候选者可能恰好在你开始 watch 之前离开",
+    },
+    async (t) => {
+      for (const [ahead, leader] of [
+        [["b"], "c"],
+        [["a", "b"], "a"],
+      ] as const) {
+        const scene = new ElectionScene(t);
+        const candidates: Candidate[] = [];
+        for (const name of ahead) candidates.push(await scene.candidate(name));
+        await scene.candidate("c", (zk) =>
+          beforeFirstRead(zk, () => candidates.at(-1)!.election.stop()),
+        );
+        t.expect([...scene.leaders], {
+          en: `The candidates ahead of c are: ${ahead.join(", ")}. c sees b's offer in the list, but b stops before c watches it. Who leads`,
+          zh: `排在 c 前面的是 ${ahead.join("、")}。c 在列表里看到了 b 的节点，但还没 watch，b 就 stop 了。谁是 Leader`,
+        }).toEqual([leader]);
+      }
+    },
+  );
+
+  lab.test(
     "election.cut",
     {
       en: "A leader that is cut off steps down before another takes over",
@@ -167,6 +274,39 @@ export function electionTests(lab: Builder): void {
         en: "a leads and notices that its connection is broken. Who leads at this moment, and who leads once a is connected again, still with the same session",
         zh: "Leader a 发现连接中断。此刻的 Leader，以及 a 用原来的会话重新连上之后的 Leader",
       }).toEqual([[], ["a"]]);
+    },
+  );
+
+  lab.test(
+    "election.follower-cut",
+    {
+      en: "A follower that is cut off stays a follower, and its listener is not called",
+      zh: "断开连接的 Follower 仍是 Follower，它的 listener 不会被调用",
+    },
+    async (t) => {
+      const scene = new ElectionScene(t);
+      await scene.candidate("a");
+      const b = await scene.candidate("b");
+      const { zk } = b.guest.component!;
+      let heal = scene.sim.partition(["b"], ["zookeeper"]);
+      await scene.sim.run({ until: () => zk.state === "Disconnected" });
+      heal();
+      await scene.advance(1_500);
+      t.expect([...b.told], {
+        en: "a leads. b loses its connection, and gets it back with the same session. The calls of b's listener",
+        zh: "a 是 Leader。b 断开后又以同一个会话连上。b 的 listener 收到的调用",
+      }).toEqual([]);
+      heal = scene.sim.partition(["b"], ["zookeeper"]);
+      await scene.advance(10_000);
+      heal();
+      await scene.advance(1_500);
+      t.expect(
+        { state: zk.state, told: b.told },
+        {
+          en: "Then b is cut off until its session has ended, and its watcher is called. b's state, and the calls of its listener",
+          zh: "随后 b 一直断开到会话结束，它的 watcher 被调用。b 的状态，以及 listener 收到的调用",
+        },
+      ).toEqual({ state: "Expired", told: [] });
     },
   );
 }

@@ -72,6 +72,59 @@ export function fenceTests(lab: Builder): void {
   );
 
   lab.test(
+    "fence.no-lock",
+    {
+      en: "Before lock() and after unlock(), there is no token",
+      zh: "lock() 之前和 unlock() 之后都没有 token",
+    },
+    async (t) => {
+      const scene = new LockScene(t);
+      const a = scene.contender("a");
+      const token = () =>
+        scene.result("a: fencingToken", () =>
+          a.lock
+            .fencingToken()
+            .then(
+              String,
+              (error: unknown) => t.student.keeper_exception.codeOf(error) ?? String(error),
+            ),
+        );
+      t.expect(await token(), {
+        en: "What fencingToken fails with before lock()",
+        zh: "lock() 之前 fencingToken 抛出的错误",
+      }).toBe("NoNode");
+      await scene.queue(a);
+      await token();
+      await scene.release(a);
+      t.expect(await token(), {
+        en: "What fencingToken fails with after unlock()",
+        zh: "unlock() 之后 fencingToken 抛出的错误",
+      }).toBe("NoNode");
+    },
+  );
+
+  lab.test(
+    "fence.data-changed",
+    {
+      en: "A change of the znode's data does not affect the order of tokens",
+      zh: "修改 znode 的数据不影响 token 的大小顺序",
+    },
+    async (t) => {
+      const scene = new LockScene(t);
+      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      await scene.queue(a);
+      await scene.queue(b);
+      scene.server.tree.setData(a.lock.node ?? "", "a note");
+      const first = await scene.result("a: fencingToken", () => a.lock.fencingToken());
+      await scene.release(a);
+      t.expect(await scene.result("b: fencingToken", () => b.lock.fencingToken()), {
+        en: `While b waits, somebody sets the data of a's znode. a's token is ${first}. The token of b, the next holder, must be higher`,
+        zh: `b 等待期间，有人修改了 a 的节点的数据。a 的 token 是 ${first}。下一个持有者 b 的 token 应当更大`,
+      }).toBeGreaterThanOrEqual(first + 1);
+    },
+  );
+
+  lab.test(
     "fence.refuses",
     {
       en: "Once a newer token was seen, older ones are refused",
@@ -102,6 +155,29 @@ export function fenceTests(lab: Builder): void {
         en: "Token 8 has passed, then the storage crashes and restarts. Do tokens 5 and 8 pass",
         zh: "token 8 通过之后，存储崩溃并重启。token 5 和 8 能否通过",
       }).toEqual([false, true]);
+    },
+  );
+
+  lab.test(
+    "fence.highest",
+    {
+      en: "The fence keeps the highest token, compared as a number",
+      zh: "fence 记住的是最大的 token，按数字比较",
+    },
+    (t) => {
+      const { fence, crash } = fenceOf(t);
+      t.expect(
+        [0, 9, 10, 9].map((token) => fence().admit(token)),
+        {
+          en: "Whether the tokens 0, 9, 10 and 9 pass, in this order",
+          zh: "token 0、9、10、9 依次是否通过",
+        },
+      ).toEqual([true, true, true, false]);
+      crash();
+      t.expect(fence().admit(9), {
+        en: "Whether 9 passes after a crash of the storage",
+        zh: "存储崩溃重启之后，9 是否通过",
+      }).toBe(false);
     },
   );
 

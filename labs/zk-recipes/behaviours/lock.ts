@@ -1,4 +1,5 @@
 import type { ZooKeeper } from "@reconcile/api";
+import { beforeFirstRead, newestFirst } from "./calls";
 import { LockScene } from "./queue";
 import type { Builder } from "./student";
 
@@ -88,6 +89,74 @@ export function lockTests(lab: Builder): void {
   );
 
   lab.test(
+    "lock.no-polling",
+    { en: "A client that waits for the lock sends no requests", zh: "等锁的客户端不发送请求" },
+    async (t) => {
+      const scene = new LockScene(t);
+      for (const name of ["a", "b"]) await scene.queue(scene.contender(name));
+      const before = scene.server.requests.length;
+      await scene.advance(1_500);
+      t.expect(scene.server.requests.slice(before, before + 4), {
+        en: "a holds the lock, and b should wait until its watcher is called. The first requests that ZooKeeper gets in the next 1.5 s",
+        zh: "a 持有锁，b 应当等到自己的 watcher 被调用。之后 1.5 s 内 ZooKeeper 收到的前几个请求",
+      }).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "lock.unsorted",
+    { en: "The order of the list of children does not matter", zh: "子节点列表的顺序不影响结果" },
+    async (t) => {
+      const scene = new LockScene(t);
+      const all = ["c", "b", "a"].map((name) => scene.contender(name, `${name}-guid`, newestFirst));
+      for (const contender of all) await scene.queue(contender);
+      const holders = [...scene.holders];
+      await scene.release(all[0]!);
+      t.expect(
+        {
+          first: holders,
+          next: scene.holders,
+          woken: scene.server.events.map((event) => event.split(":")[0]),
+        },
+        {
+          en: "c, b and a queue up in this order, and getChildren lists the newest first. Who has the lock first, who has it next, and who gets an event",
+          zh: "c、b、a 依次排队，getChildren 把最新的节点排在最前。先持有锁的、接着持有锁的，以及收到事件的客户端",
+        },
+      ).toEqual({ first: ["c"], next: ["b"], woken: ["b"] });
+    },
+  );
+
+  lab.test(
+    "lock.again",
+    {
+      en: "A client that has given the lock back can queue up again",
+      zh: "释放锁之后，客户端可以重新排队",
+    },
+    async (t) => {
+      const scene = new LockScene(t);
+      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      await scene.queue(a);
+      scene.holders.length = 0;
+      await scene.result("a: unlock", () => a.lock.unlock());
+      t.expect(scene.server.tree.getChildren("/lock"), {
+        en: "The znodes below /lock at the moment when unlock() returns",
+        zh: "unlock() 返回的那一刻，/lock 下的节点",
+      }).toEqual([]);
+      await scene.queue(b);
+      await scene.queue(a);
+      t.expect([...scene.holders], {
+        en: "b takes the lock, and a calls lock() again. Who has the lock",
+        zh: "b 拿到锁之后，a 再次调用 lock()。谁持有锁",
+      }).toEqual(["b"]);
+      await scene.release(b);
+      t.expect([...scene.holders], {
+        en: "Who has it after b has given it back",
+        zh: "b 释放之后，谁持有锁",
+      }).toEqual(["a"]);
+    },
+  );
+
+  lab.test(
     "lock.gap",
     {
       en: "If a client in the middle of the queue gives up, nobody jumps the queue",
@@ -122,22 +191,38 @@ export function lockTests(lab: Builder): void {
       const a = scene.contender("a");
       await scene.queue(a);
       // b has read the list, and a is in it. Before b looks at a's znode, a deletes it.
-      const late = (zk: ZooKeeper): ZooKeeper =>
-        withCalls(zk, {
-          async exists(path, watcher) {
-            if (a.lock.node !== undefined) await a.lock.unlock();
-            return zk.exists(path, watcher);
-          },
-          async getData(path, watcher) {
-            if (a.lock.node !== undefined) await a.lock.unlock();
-            return zk.getData(path, watcher);
-          },
-        });
+      const late = (zk: ZooKeeper) => beforeFirstRead(zk, () => a.lock.unlock());
       await scene.queue(scene.contender("b", "b-guid", late));
       t.expect(scene.holders.at(-1), {
         en: "b sees a's znode in the list. Then a gives the lock back, and only after that b asks for a's znode. Who got the lock last",
         zh: "b 在列表里看到 a 的 znode；随后 a 释放了锁，b 这时才去查询 a 的 znode。最后得到锁的客户端",
       }).toBe("b");
+    },
+  );
+
+  lab.test(
+    "lock.waiter-gone",
+    {
+      en: "If the client ahead has just left, the lock may still belong to another",
+      zh: "前一个客户端刚离开时，锁可能仍在别人手里",
+    },
+    async (t) => {
+      const scene = new LockScene(t);
+      const [a, b] = [scene.contender("a"), scene.contender("b")];
+      await scene.queue(a);
+      await scene.queue(b);
+      const removeB = () => scene.server.tree.delete(b.lock.node ?? "");
+      b.guest.crash();
+      await scene.queue(scene.contender("c", "c-guid", (zk) => beforeFirstRead(zk, removeB)));
+      t.expect([...scene.holders], {
+        en: "a holds the lock, and b waits. b's znode is deleted just before c begins to watch it. Who has the lock",
+        zh: "a 持有锁，b 在等待。c 正要 watch b 的节点时，它被删除了。谁持有锁",
+      }).toEqual(["a"]);
+      await scene.release(a);
+      t.expect([...scene.holders], {
+        en: "Who has it after a has given it back",
+        zh: "a 释放之后，谁持有锁",
+      }).toEqual(["c"]);
     },
   );
 
@@ -223,14 +308,4 @@ export function lockTests(lab: Builder): void {
         }).toBe(6);
       }),
   );
-}
-
-/** The same client, with some of its calls replaced. */
-function withCalls(zk: ZooKeeper, calls: Partial<ZooKeeper>): ZooKeeper {
-  return new Proxy(zk, {
-    get(target, name) {
-      const own: unknown = calls[name as keyof ZooKeeper] ?? target[name as keyof ZooKeeper];
-      return typeof own === "function" ? (own.bind(target) as unknown) : own;
-    },
-  });
 }

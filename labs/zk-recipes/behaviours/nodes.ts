@@ -1,3 +1,5 @@
+import type { Stat } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
 import type { Builder } from "./student";
 import { outcome, treeOf } from "./tree";
 
@@ -34,6 +36,16 @@ export function nodesTests(lab: Builder): void {
           zh: "树是空的。create(/app/config)、getData(/app) 和 exists(/app) 的结果",
         },
       ).toEqual({ create: "NoNode", getData: "NoNode", exists: undefined });
+      t.expect(
+        {
+          setData: outcome(t, () => tree.setData("/app", "")),
+          getChildren: outcome(t, () => tree.getChildren("/app")),
+        },
+        {
+          en: "The tree is empty. setData(/app) and getChildren(/app)",
+          zh: "树是空的。setData(/app) 和 getChildren(/app)",
+        },
+      ).toEqual({ setData: "NoNode", getChildren: "NoNode" });
     },
   );
 
@@ -184,6 +196,118 @@ export function nodesTests(lab: Builder): void {
         en: "Different zxids of these 6 changes",
         zh: "这 6 次改动中不同的 zxid 个数",
       }).toBe(6);
+    },
+  );
+
+  lab.test(
+    "nodes.stat",
+    {
+      en: "Each change updates only its own fields of the Stat",
+      zh: "每种改动只更新 Stat 里对应的字段",
+    },
+    (t) => {
+      const tree = treeOf(t, "/app");
+      const created = tree.exists("/app");
+      const zxid = created?.czxid ?? 0;
+      const expectStat = (
+        stat: Stat | undefined,
+        after: Text,
+        [czxid, mzxid, pzxid, version]: number[],
+      ) =>
+        t
+          .expect(
+            { czxid: stat?.czxid, mzxid: stat?.mzxid, pzxid: stat?.pzxid, version: stat?.version },
+            {
+              en: `/app was created with zxid ${zxid}. Its Stat ${after.en}`,
+              zh: `/app 创建时的 zxid 是 ${zxid}。${after.zh}，它的 Stat`,
+            },
+          )
+          .toEqual({ czxid, mzxid, pzxid, version });
+      expectStat(
+        tree.setData("/app", ""),
+        { en: "as returned by setData with the same data", zh: "用相同的数据 setData 时" },
+        [zxid, zxid + 1, zxid, 1],
+      );
+      tree.create("/app/a", "");
+      tree.setData("/app/a", "new");
+      expectStat(
+        tree.getData("/app").stat,
+        { en: "after a child was created and changed", zh: "创建并修改一个子节点之后" },
+        [zxid, zxid + 1, zxid + 2, 1],
+      );
+      tree.delete("/app/a");
+      expectStat(tree.exists("/app"), { en: "after the child was deleted", zh: "删除子节点之后" }, [
+        zxid,
+        zxid + 1,
+        zxid + 4,
+        1,
+      ]);
+      tree.delete("/app");
+      tree.create("/app", "");
+      expectStat(
+        tree.exists("/app"),
+        { en: "after it was deleted and created again", zh: "删除并重新创建之后" },
+        [zxid + 6, zxid + 6, zxid + 6, 0],
+      );
+      expectStat(
+        created,
+        {
+          en: "as read at the beginning, which later changes must not alter",
+          zh: "最初读到的那一份不应随之后的改动而变化",
+        },
+        [zxid, zxid, zxid, 0],
+      );
+    },
+  );
+
+  lab.test(
+    "nodes.refused",
+    { en: "A refused request changes nothing", zh: "被拒绝的请求不做任何改动" },
+    (t) => {
+      const tree = treeOf(t, "/app", "/app/a");
+      const state = () => ({
+        root: { ...tree.exists("/") },
+        app: { ...tree.exists("/app") },
+        a: { ...tree.exists("/app/a") },
+        data: tree.getData("/app").data,
+      });
+      const before = state();
+      const requests: [string, () => unknown, string][] = [
+        ["create(/app)", () => tree.create("/app", "new"), "NodeExists"],
+        ["setData(/app, version 1)", () => tree.setData("/app", "new", 1), "BadVersion"],
+        ["delete(/app/a, version 1)", () => tree.delete("/app/a", 1), "BadVersion"],
+        ["delete(/app)", () => tree.delete("/app"), "NotEmpty"],
+      ];
+      for (const [name, request, code] of requests)
+        t.expect(
+          { code: outcome(t, request), ...state() },
+          {
+            en: `/app and /app/a are at version 0. The outcome of ${name}, and the znodes afterwards`,
+            zh: `/app 和 /app/a 的版本都是 0。${name} 的结果，以及之后的各个 znode`,
+          },
+        ).toEqual({ code, ...before });
+    },
+  );
+
+  lab.test(
+    "nodes.prefix",
+    {
+      en: "A znode whose path begins with another one's is not its child",
+      zh: "路径以另一个 znode 的路径开头，不等于是它的子节点",
+    },
+    (t) => {
+      const tree = treeOf(t, "/app", "/apple");
+      t.expect(
+        {
+          children: tree.getChildren("/app"),
+          deletion: outcome(t, () => tree.delete("/app")),
+          left: tree.getChildren("/"),
+        },
+        {
+          en: "There are /app and /apple. The children of /app, the outcome of delete(/app), and the children of / after that",
+          zh: "已有 /app 和 /apple。/app 的子节点、delete(/app) 的结果，以及之后 / 的子节点",
+        },
+      ).toEqual({ children: [], deletion: "OK", left: ["apple"] });
     },
   );
 }

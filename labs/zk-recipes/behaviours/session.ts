@@ -24,6 +24,22 @@ export function sessionTests(lab: Builder): void {
         outcome(t, () => tree.create("/services/a/child", "", "PERSISTENT", 7)),
         { en: "A child of the ephemeral znode a", zh: "在临时节点 a 下创建子节点" },
       ).toBe("NoChildrenForEphemerals");
+      t.expect(tree.exists("/services/a/child"), {
+        en: "exists of that child, whose creation was refused",
+        zh: "创建被拒绝之后，对这个子节点的 exists",
+      }).toBe(undefined);
+      const numbered = tree.create("/services/n-", "", "EPHEMERAL_SEQUENTIAL", 1);
+      t.expect(
+        { path: numbered, owner: tree.exists(numbered)?.ephemeralOwner },
+        {
+          en: "Session 1 creates the third child of /services with EPHEMERAL_SEQUENTIAL",
+          zh: "会话 1 以 EPHEMERAL_SEQUENTIAL 创建 /services 的第三个子节点",
+        },
+      ).toEqual({ path: "/services/n-0000000002", owner: 1 });
+      t.expect(
+        outcome(t, () => tree.create(`${numbered}/child`, "", "EPHEMERAL", 1)),
+        { en: "An ephemeral child of that znode", zh: "在这个节点下再创建临时节点" },
+      ).toBe("NoChildrenForEphemerals");
     },
   );
 
@@ -43,6 +59,54 @@ export function sessionTests(lab: Builder): void {
         en: "Session 1 has a and b (ephemeral) and kept (persistent), session 2 has other (ephemeral). What is left after killSession(1)",
         zh: "会话 1 创建了 a、b（临时）和 kept（持久），会话 2 创建了 other（临时）。killSession(1) 之后还剩",
       }).toEqual(["kept", "other"]);
+    },
+  );
+
+  lab.test(
+    "session.kill-parents",
+    {
+      en: "The end of a session changes the parents of its znodes like a deletion",
+      zh: "会话结束时，父节点的变化与普通删除相同",
+    },
+    (t) => {
+      const tree = treeOf(t, "/a", "/b");
+      const paths = created(tree, "EPHEMERAL_SEQUENTIAL", "/a/n-", "/b/n-");
+      const last = tree.exists("/b")?.pzxid ?? 0;
+      tree.killSession(1);
+      for (const [i, parent] of ["/a", "/b"].entries()) {
+        const stat = tree.exists(parent);
+        t.expect(
+          {
+            child: tree.exists(paths[i]!),
+            cversion: stat?.cversion,
+            newPzxid: (stat?.pzxid ?? 0) > last,
+          },
+          {
+            en: `Session 1 had one ephemeral znode below /a and one below /b. ${parent} and its child after killSession(1)`,
+            zh: `会话 1 在 /a 和 /b 下各有一个临时节点。killSession(1) 之后的 ${parent} 和它的子节点`,
+          },
+        ).toEqual({ child: undefined, cversion: 2, newPzxid: true });
+      }
+    },
+  );
+
+  lab.test(
+    "session.kill-successor",
+    {
+      en: "A session does not own a znode that another one has created at the same path",
+      zh: "别的会话在同一路径上重新创建的 znode，不属于原来的会话",
+    },
+    (t) => {
+      const tree = treeOf(t);
+      created(tree, "EPHEMERAL", "/master", "/gone");
+      tree.delete("/master");
+      tree.delete("/gone");
+      tree.create("/master", "", "EPHEMERAL", 2);
+      tree.killSession(1);
+      t.expect(tree.getChildren("/"), {
+        en: "Session 1 created /master and /gone, and both were deleted. Session 2 created /master again. What is left after killSession(1)",
+        zh: "会话 1 创建的 /master 和 /gone 都已删除，会话 2 又创建了 /master。killSession(1) 之后剩下的节点",
+      }).toEqual(["master"]);
     },
   );
 
@@ -130,6 +194,60 @@ export function sessionTests(lab: Builder): void {
         en: "Two sessions, the first was closed. Calls of expire in the next 20 s",
         zh: "共有两个会话，第一个已经关闭。之后 20 s 内 expire 的调用",
       }).toEqual([second.sessionId]);
+    },
+  );
+
+  lab.test(
+    "session.exact",
+    {
+      en: "Each session ends at its own tick, with the timeout that it was granted",
+      zh: "每个会话按协商后的超时时间，在各自的 tick 结束",
+    },
+    async (t) => {
+      const sim = t.sim();
+      const ends = new Map<number, number>();
+      const tracker = new t.student.session_tracker.SessionTracker(sim.clock, (session) =>
+        ends.set(session, sim.now),
+      );
+      await sim.advance(1_000);
+      const cases = [
+        { asked: 100, touched: false, timeout: 6_000, end: 9_000 },
+        { asked: 7_000, touched: false, timeout: 7_000, end: 9_000 },
+        { asked: 100, touched: true, timeout: 6_000, end: 12_000 },
+        { asked: 10_000, touched: true, timeout: 10_000, end: 15_000 },
+        { asked: 900_000, touched: false, timeout: 60_000, end: 63_000 },
+      ].map((one) => ({ ...one, session: tracker.createSession(one.asked) }));
+      await sim.advance(2_000);
+      for (const { touched, session } of cases)
+        if (touched) tracker.touchSession(session.sessionId);
+      await sim.advance(61_000);
+      for (const { asked, touched, timeout, end, session } of cases)
+        t.expect(
+          { timeout: session.timeout, end: ends.get(session.sessionId) },
+          {
+            en: `A tick has 3000 ms. A session asks for ${asked} ms, and is last heard from at ${touched ? 3000 : 1000} ms. Its timeout, and when it expires`,
+            zh: `一个 tick 是 3000 ms。会话请求 ${asked} ms 的超时时间，最后一次通信在 ${touched ? 3000 : 1000} ms。它得到的超时时间，以及过期的时刻`,
+          },
+        ).toEqual({ timeout, end });
+    },
+  );
+
+  lab.test(
+    "session.ids",
+    {
+      en: "The id of a session is never 0, and is never used again",
+      zh: "会话的 id 不为 0，也不会被再次使用",
+    },
+    (t) => {
+      const { tracker } = track(t);
+      const first = tracker.createSession(6_000).sessionId;
+      tracker.closeSession(first);
+      tracker.closeSession(first);
+      const second = tracker.createSession(6_000).sessionId;
+      t.expect(new Set([0, first, second]).size, {
+        en: `A session is created and closed twice, then another is created. Their ids are ${first} and ${second}. How many different numbers these and 0 are`,
+        zh: `创建一个会话并关闭两次，再创建一个。两个 id 是 ${first} 和 ${second}。连同 0 在内有几个不同的数`,
+      }).toBe(3);
     },
   );
 

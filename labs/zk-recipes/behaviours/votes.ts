@@ -39,6 +39,11 @@ export function votesTests(lab: Builder): void {
         en: "Is a vote better than itself?",
         zh: "选票是否比它自己更好",
       }).toBe(false);
+      const large = (leader: number, zxid: bigint): Vote => ({ leader, zxid, epoch: 1 });
+      t.expect(totalOrderPredicate(large(1, 2n ** 60n + 1n), large(2, 2n ** 60n)), {
+        en: "A zxid can be a bigint. Whether server 1 with zxid 2^60 + 1 is better than server 2 with 2^60",
+        zh: "zxid 可以是 bigint。zxid 为 2^60 + 1 的服务器 1 是否优于 zxid 为 2^60 的服务器 2",
+      }).toBe(true);
     },
   );
 
@@ -82,10 +87,133 @@ export function votesTests(lab: Builder): void {
       }).toEqual([3, 3, 3]);
     },
   );
+
+  lab.test(
+    "votes.adopts",
+    {
+      en: "A server passes on a vote that is better than its current one",
+      zh: "收到比当前更好的选票，服务器就改投并通知其他服务器",
+    },
+    (t) => {
+      const { election, sent } = serverOne(t, 5);
+      election.receive(4, forServer(4));
+      election.receive(3, forServer(3));
+      t.expect(
+        sent.filter((leader, i) => leader !== sent[i - 1]),
+        {
+          en: "Server 1 starts, then gets a vote for 4, then a worse one for 3. The servers for which it has sent votes, in order",
+          zh: "服务器 1 启动后先收到投给 4 的票，再收到较差的、投给 3 的票。它依次发出的选票投给了谁",
+        },
+      ).toEqual([1, 4]);
+    },
+  );
+
+  lab.test(
+    "votes.counts",
+    {
+      en: "Each server counts once, with its latest vote, and half is not enough",
+      zh: "每台服务器只按最新的选票计一票，刚好一半不够",
+    },
+    async (t) => {
+      const { sim, election } = serverOne(t, 4);
+      election.receive(2, forServer(2));
+      election.receive(4, forServer(4));
+      election.receive(4, forServer(4));
+      await sim.advance(1_000);
+      t.expect(election.leader, {
+        en: "There are 4 servers. Server 1 votes for 4, and has got a vote for 2 from server 2, and the vote of server 4 twice. Its leader",
+        zh: "共有 4 台服务器。服务器 1 投给 4，它收到了服务器 2 投给 2 的票，还两次收到服务器 4 的票。它认定的 Leader",
+      }).toBe(undefined);
+      election.receive(2, forServer(4));
+      await sim.advance(1_000);
+      t.expect(election.leader, {
+        en: "Then server 2 changes its vote to 4. The leader of server 1",
+        zh: "随后服务器 2 改投 4。服务器 1 认定的 Leader",
+      }).toBe(4);
+    },
+  );
+
+  lab.test(
+    "votes.alone",
+    { en: "The only server of an ensemble elects itself", zh: "只有一台服务器时，它选自己" },
+    async (t) => {
+      const { sim, election } = serverOne(t, 1);
+      await sim.advance(1_000);
+      t.expect(election.leader, {
+        en: "The ensemble has one server. Its leader after 1 s",
+        zh: "集群只有一台服务器。1 s 之后它认定的 Leader",
+      }).toBe(1);
+    },
+  );
+
+  lab.test(
+    "votes.wait",
+    {
+      en: "The wait begins with the majority, and votes that are not better do not extend it",
+      zh: "达到多数时开始等待；不是更好的选票不会延长等待",
+    },
+    async (t) => {
+      const { sim, election } = serverOne(t, 5);
+      election.receive(5, forServer(5));
+      await sim.advance(100);
+      election.receive(4, forServer(5));
+      await sim.advance(150);
+      election.receive(3, forServer(5));
+      election.receive(2, forServer(2));
+      const what = (ms: number) => ({
+        en: `Server 5 has a majority from 100 ms on. At 250 ms, one more vote for 5 and a worse vote arrive. The leader of server 1 at ${ms} ms`,
+        zh: `从 100 ms 起服务器 5 得到多数。250 ms 时又来了一张投给 5 的票和一张较差的票。${ms} ms 时服务器 1 认定的 Leader`,
+      });
+      await sim.advance(49);
+      t.expect(election.leader, what(299)).toBe(undefined);
+      await sim.advance(1);
+      t.expect(election.leader, what(300)).toBe(5);
+    },
+  );
+
+  lab.test(
+    "votes.overruled",
+    {
+      en: "A better vote ends the wait, and needs a majority of its own",
+      zh: "更好的选票会中止等待，而且它自己也需要得到多数",
+    },
+    async (t) => {
+      const { sim, election } = serverOne(t, 5);
+      for (const from of [2, 3, 4]) election.receive(from, forServer(4));
+      await sim.advance(100);
+      election.receive(5, forServer(5));
+      await sim.advance(1_000);
+      t.expect(election.leader, {
+        en: "Servers 1 to 4 vote for 4. After 100 ms, server 1 gets a better vote, for 5, which only two of five servers support. Its leader a second later",
+        zh: "服务器 1～4 都投给 4。100 ms 后服务器 1 收到更好的、投给 5 的票，但五台中只有两台支持 5。一秒之后它认定的 Leader",
+      }).toBe(undefined);
+      election.receive(4, forServer(5));
+      await sim.advance(200);
+      t.expect(election.leader, {
+        en: "Then server 4 votes for 5 too. The leader of server 1 after 200 ms",
+        zh: "随后服务器 4 也改投 5。200 ms 之后服务器 1 认定的 Leader",
+      }).toBe(5);
+    },
+  );
 }
 
 const vote = (leader: number, zxid: number, epoch: number): Vote => ({ leader, zxid, epoch });
 const wordsOf = ({ leader, zxid, epoch }: Vote) => `server ${leader}, zxid ${zxid}, epoch ${epoch}`;
+
+/** A vote for one of several servers with the same data, so that the higher id is better. */
+const forServer = (id: number): Vote => vote(id, 7, 1);
+
+/** Server 1, which has begun to look for a leader. The test delivers the votes of the others. */
+function serverOne(t: Context, size: number) {
+  const sim = t.sim();
+  const sent: number[] = [];
+  const { FastLeaderElection } = t.student.fast_leader_election;
+  const election = new FastLeaderElection(forServer(1), size, sim.clock, ({ leader }) =>
+    sent.push(leader),
+  );
+  election.lookForLeader();
+  return { sim, election, sent };
+}
 
 /** Whom each server takes for the leader in the end. `slow`: how long messages of the last one take. */
 async function elect(

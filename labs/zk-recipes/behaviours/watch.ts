@@ -92,6 +92,80 @@ export function watchTests(lab: Builder): void {
   );
 
   lab.test(
+    "watch.tables",
+    {
+      en: "Each read sets a watch in its own table, and on its own path only",
+      zh: "每种读操作只在对应的表里、只对自己的路径设置 watch",
+    },
+    (t) => {
+      const tree = treeOf(t, "/app", "/app/a");
+      const [data, children] = [listener(), listener()];
+      tree.exists("/app", data.hear);
+      tree.getData("/app", data.hear);
+      tree.getChildren("/app/a", children.hear);
+      outcome(t, () => tree.getChildren("/app/b", children.hear));
+      tree.create("/app/b", "");
+      tree.create("/app/b/deep", "");
+      tree.delete("/app/a");
+      t.expect(data.heard, {
+        en: "exists and getData of /app with a watcher; then znodes below /app are created and deleted. What the watcher hears",
+        zh: "带 watcher 对 /app 调用 exists 和 getData，然后在 /app 下创建和删除节点。watcher 收到的事件",
+      }).toEqual([]);
+      t.expect(children.heard, {
+        en: "getChildren with a watcher of /app/a, and of /app/b, which fails. Then /app/b and /app/b/deep are created, and /app/a is deleted. What the watcher hears",
+        zh: "带 watcher 对 /app/a 和 /app/b 调用 getChildren，后者失败。然后创建 /app/b 和 /app/b/deep，删除 /app/a。watcher 收到的事件",
+      }).toEqual(["NodeDeleted /app/a"]);
+    },
+  );
+
+  lab.test(
+    "watch.sequential",
+    {
+      en: "A sequential znode triggers the watches on its full name",
+      zh: "顺序节点触发的是完整名称上的 watch",
+    },
+    (t) => {
+      const tree = treeOf(t);
+      const { heard, hear } = listener();
+      tree.exists("/job-", hear);
+      tree.exists("/job-0000000000", hear);
+      tree.create("/job-", "", "PERSISTENT_SEQUENTIAL");
+      t.expect(heard, {
+        en: "A client watches /job- and /job-0000000000. What it hears when /job- is created as a sequential znode",
+        zh: "客户端 watch 了 /job- 和 /job-0000000000。以顺序节点创建 /job- 时它收到的事件",
+      }).toEqual(["NodeCreated /job-0000000000"]);
+    },
+  );
+
+  lab.test(
+    "watch.suppress",
+    {
+      en: "A suppressed watcher is not called, but its watch is used up",
+      zh: "被 suppress 的 watcher 不会被调用，但它的 watch 同样失效",
+    },
+    (t) => {
+      const watches = new t.student.watch_manager.WatchManager();
+      const [first, second] = [listener(), listener()];
+      t.expect(
+        [first, first, second].map(({ hear }) => watches.addWatch("/app", hear)),
+        {
+          en: "What addWatch(/app) returns for one watcher, for the same again, and for another",
+          zh: "对一个 watcher、同一个 watcher、另一个 watcher，addWatch(/app) 依次的返回值",
+        },
+      ).toEqual([true, false, true]);
+      watches.triggerWatch("/app", "NodeDeleted", new Set([first.hear]));
+      watches.triggerWatch("/app", "NodeCreated");
+      t.expect(
+        { first: first.heard, second: second.heard },
+        {
+          en: "Two watchers watch /app. NodeDeleted is triggered with the first in suppress, then NodeCreated without suppress. What each hears",
+          zh: "两个 watcher 都在 watch /app。先触发 NodeDeleted（suppress 里是第一个），再触发 NodeCreated（不带 suppress）。各自收到的事件",
+        },
+      ).toEqual({ first: [], second: ["NodeDeleted /app"] });
+    },
+  );
+
+  lab.test(
     "watch.deleted",
     {
       en: "A deletion is reported once, whatever the client has read",
@@ -126,6 +200,13 @@ export function watchTests(lab: Builder): void {
         en: "setData with a wrong version and a second create, both on a watched znode: their outcomes, and what the watcher hears",
         zh: "对被 watch 的 znode，用错误的版本 setData，再重复 create：两者的结果，以及 watcher 收到的事件",
       }).toEqual(["BadVersion", "NodeExists"]);
+      tree.create("/config/a", "");
+      outcome(t, () => tree.delete("/config"));
+      tree.setData("/config", "new");
+      t.expect(heard, {
+        en: "Then a deletion of /config is refused because it has a child, and a setData succeeds. What the watcher hears",
+        zh: "随后删除 /config 因为有子节点而被拒绝，接着 setData 成功。watcher 收到的事件",
+      }).toEqual(["NodeDataChanged /config"]);
     },
   );
 
@@ -178,6 +259,60 @@ export function watchTests(lab: Builder): void {
         en: "/config is set to v2, deleted, and created with v3. What a watcher reads each time, at the moment when it is called",
         zh: "/config 先改为 v2，再删除，再以 v3 创建。watcher 每次被调用时读到的内容",
       }).toEqual(["v2", "nothing", "v3"]);
+    },
+  );
+
+  lab.test(
+    "watch.stat-first",
+    {
+      en: "The whole change is made before any watcher is called",
+      zh: "整个改动完成之后，才调用 watcher",
+    },
+    (t) => {
+      const tree = treeOf(t, "/app");
+      const state = () => ({
+        children: [...tree.getChildren("/app")],
+        parent: { ...tree.exists("/app") },
+        child: { ...tree.exists("/app/a") },
+      });
+      const changes: [string, () => unknown][] = [
+        ["create(/app/a)", () => tree.create("/app/a", "")],
+        ["setData(/app/a)", () => tree.setData("/app/a", "new")],
+        ["delete(/app/a)", () => tree.delete("/app/a")],
+      ];
+      for (const [name, change] of changes) {
+        const seen: unknown[] = [];
+        tree.exists("/app/a", () => seen.push(state()));
+        tree.getChildren("/app", () => seen.push(state()));
+        change();
+        for (const one of seen)
+          t.expect(one, {
+            en: `What a watcher reads while it is called for ${name}. It must be the state after the change`,
+            zh: `watcher 因 ${name} 被调用时读到的内容，应当是改动完成之后的状态`,
+          }).toEqual(state());
+      }
+    },
+  );
+
+  lab.test(
+    "watch.all-removed",
+    {
+      en: "All watches on a path are removed before the first watcher is called",
+      zh: "调用第一个 watcher 之前，这个路径上的 watch 已全部移除",
+    },
+    (t) => {
+      const watches = new t.student.watch_manager.WatchManager();
+      let calls = 0;
+      for (let i = 0; i < 2; i++)
+        watches.addWatch("/app", ({ type }) => {
+          calls++;
+          if (type === "NodeCreated") watches.triggerWatch("/app", "NodeDeleted");
+        });
+      watches.triggerWatch("/app", "NodeCreated");
+      t.expect(calls, {
+        en: "Two watchers watch /app once. Each reacts to NodeCreated by triggering another event on /app. How often they are called in total",
+        zh: "两个 watcher 各对 /app 设置了一次性 watch，收到 NodeCreated 时都会在 /app 上再触发一个事件。它们一共被调用的次数",
+      }).toBe(2);
     },
   );
 
