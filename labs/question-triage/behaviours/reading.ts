@@ -1,3 +1,4 @@
+import { items } from "../starter/post";
 import { expectMissing, expectSections, fenced } from "./scene";
 import type { Builder } from "./student";
 
@@ -14,6 +15,29 @@ export function sectionTests(lab: Builder): void {
       );
     },
   );
+
+  lab.test(
+    "sections.levels",
+    {
+      en: "A heading has one to six # and a space, and may be indented",
+      zh: "标题是一到六个 # 加一个空格，前面可以有缩进",
+    },
+    (t) => {
+      expectSections(
+        t,
+        "# One\n  a  \n \t \n  ###### Six \nb\n####### Seven\nSee issue # 5",
+        { heading: "One", prose: ["a"] },
+        { heading: "Six", prose: ["b", "####### Seven", "See issue # 5"] },
+      );
+      expectSections(
+        t,
+        "## Logs\na\n## Logs\nb",
+        { heading: "Logs", prose: ["a"] },
+        { heading: "Logs", prose: ["b"] },
+      );
+      expectSections(t, "");
+    },
+  );
   lab.test(
     "sections.code",
     { en: "A comment in a code block isn't a heading", zh: "代码块里的注释不是标题" },
@@ -24,12 +48,31 @@ export function sectionTests(lab: Builder): void {
       });
     },
   );
+
+  lab.test(
+    "sections.fences",
+    {
+      en: "A line of three backticks opens or closes a code block, with any language or none",
+      zh: "三个反引号的行开启或结束代码块，带不带语言名都一样",
+    },
+    (t) => {
+      expectSections(t, "```\n  a\n\n```\nb\n  ```c++\nc\n  ```\nd", {
+        prose: ["b", "d"],
+        code: ["a", "c"],
+      });
+      expectSections(t, "Type ```\n``\nb", { prose: ["Type ```", "``", "b"] });
+      expectSections(t, "## Logs\n```\nnever closed", { heading: "Logs", code: ["never closed"] });
+    },
+  );
   lab.test(
     "sections.comments",
     { en: "The template's hidden instructions are removed", zh: "去掉模板中隐藏的填写说明" },
     (t) => {
       expectSections(t, "<!-- Example:\nv1.37.0 -->\nIt hangs.\n<!-- Thanks! -->", {
         prose: ["It hangs."],
+      });
+      expectSections(t, "It <!-- a -> b -->hangs<!---->.\n<!--\n## Steps\n```\n-->\nAgain.", {
+        prose: ["It hangs.", "Again."],
       });
     },
   );
@@ -42,6 +85,10 @@ export function sectionTests(lab: Builder): void {
         `## Steps\n_No response_\n- [ ] I searched\n## Logs\n${fenced("")}\n## Version\n${fenced("v1.37.0")}`,
         { heading: "Version", code: ["v1.37.0"] },
       );
+      expectSections(t, "## Steps\n  N/A\r\n## Logs\n> quoted\nnone", {
+        heading: "Logs",
+        prose: ["none"],
+      });
     },
   );
 }
@@ -101,6 +148,52 @@ export function missingTests(lab: Builder): void {
         "version",
         "expected",
         "logs",
+        "search",
+      ]);
+    },
+  );
+
+  lab.test(
+    "missing.version-heading",
+    {
+      en: "Any line under a version heading can be the number, in code too",
+      zh: "版本标题下的任何一行都可以是版本号，代码块里的也算",
+    },
+    (t) => {
+      const allButVersion = items.filter((item) => item !== "version");
+      expectMissing(t, `## Version\n${fenced("client\n1.37.0")}`, allButVersion);
+      expectMissing(t, "## Version\nSee below\n1.37.0", allButVersion);
+      expectMissing(t, "## Version\nlatest\n## Load\n1.37", [...items]);
+    },
+  );
+
+  lab.test(
+    "missing.heading-only",
+    {
+      en: "A heading's words count only through its own cue, and are not a line",
+      zh: "标题里的词只通过标题的模式起作用，不算正文",
+    },
+    (t) => {
+      expectMissing(t, "## What should I add?\nNothing", [...items]);
+      expectMissing(t, "Steps and output", [...items]);
+    },
+  );
+
+  lab.test(
+    "missing.any-line",
+    { en: "Every line of every section is checked on its own", zh: "每一节的每一行都单独检查" },
+    (t) => {
+      expectMissing(t, `Hello\n1. Drain a node\n## More\npanic: nil map\n${fenced("x")}`, [
+        "actual",
+        "version",
+        "expected",
+        "search",
+      ]);
+      expectMissing(t, fenced("$ kubectl drain n1\nE0102 drain.go"), [
+        "actual",
+        "steps",
+        "version",
+        "expected",
         "search",
       ]);
     },

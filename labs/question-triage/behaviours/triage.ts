@@ -1,5 +1,5 @@
 import { actionable, incomplete } from "./corpus";
-import { expectVerdict, postOf } from "./scene";
+import { expectVerdict, fenced, postOf } from "./scene";
 import type { Builder } from "./student";
 
 const accepted = ["kind/bug"];
@@ -35,6 +35,26 @@ export function triageTests(lab: Builder): void {
       );
     },
   );
+
+  lab.test(
+    "triage.each-required",
+    {
+      en: "Each of actual, steps and version is required on its own",
+      zh: "actual、steps、version 缺少任何一项都要追问",
+    },
+    (t) => {
+      expectVerdict(t, { body: "I ran v1.37.0." }, needsInformation, [
+        "actual",
+        "expected",
+        "logs",
+      ]);
+      expectVerdict(t, { body: "v1.37.0 hangs, but should not." }, needsInformation, [
+        "steps",
+        "logs",
+        "search",
+      ]);
+    },
+  );
   lab.test(
     "triage.welcome",
     { en: "A reply to a newcomer starts with a welcome", zh: "回复新人时先表示欢迎" },
@@ -46,6 +66,24 @@ export function triageTests(lab: Builder): void {
         "version",
       ]);
       expectVerdict(t, { firstTime: true, body: `${noVersion} v1.37.0` }, accepted, []);
+      expectVerdict(
+        t,
+        { firstTime: true, title: "How do I drain?" },
+        ["kind/support"],
+        ["welcome", "try-the-forum"],
+      );
+      expectVerdict(
+        t,
+        { firstTime: true, title: "A vulnerability" },
+        [],
+        ["welcome", "report-privately"],
+      );
+      expectVerdict(
+        t,
+        { firstTime: true, channel: "chat", body: noVersion },
+        [],
+        ["welcome", "version"],
+      );
     },
   );
   lab.test(
@@ -58,6 +96,8 @@ export function triageTests(lab: Builder): void {
       expectVerdict(t, { title: "Feature request: drain by label" }, ["kind/feature"], []);
       expectVerdict(t, { title: "How do I drain a node?" }, ["kind/support"], ["try-the-forum"]);
       expectVerdict(t, { body: `How do I put this? ${noVersion}` }, needsInformation, ["version"]);
+      expectVerdict(t, { body: `Feature request? ${noVersion}` }, needsInformation, ["version"]);
+      expectVerdict(t, { title: "How do I file a feature request?" }, ["kind/feature"], []);
     },
   );
   lab.test(
@@ -69,6 +109,10 @@ export function triageTests(lab: Builder): void {
     (t) => {
       expectVerdict(t, { channel: "chat", title: "How do I drain a node?" }, [], []);
       expectVerdict(t, { channel: "chat", body: noVersion }, [], ["version"]);
+      expectVerdict(t, { channel: "chat", title: "Feature request: drain" }, [], []);
+      expectVerdict(t, { channel: "chat", body: `${noVersion} v1.37.0` }, [], []);
+      expectVerdict(t, { channel: "chat", title: "A vulnerability" }, [], ["report-privately"]);
+      expectVerdict(t, { firstTime: true, channel: "chat", title: "How do I drain?" }, [], []);
     },
   );
   lab.test(
@@ -109,6 +153,19 @@ export function triageTests(lab: Builder): void {
         needsInformation,
         ["version"],
       );
+      const comments = [
+        { from: "other", body: "Hm." },
+        { from: "author", body: "Well?" },
+      ] as const;
+      expectVerdict(t, { title: "How do I drain?", comments }, ["kind/support"], []);
+      expectVerdict(t, { title: "A vulnerability", comments }, [], []);
+      expectVerdict(t, { channel: "chat", comments }, [], []);
+      expectVerdict(
+        t,
+        { firstTime: true, comments: [{ from: "other", body: "Hi" }] },
+        needsInformation,
+        [],
+      );
     },
   );
   lab.test(
@@ -129,6 +186,63 @@ export function triageTests(lab: Builder): void {
           body: "v1.36.2 exits\n## Steps",
           comments: [question, { from: "author", body: "Any news?" }],
         },
+        needsInformation,
+        [],
+      );
+    },
+  );
+
+  lab.test(
+    "triage.security-where",
+    {
+      en: "A vulnerability counts in any prose of the author, but not in code or in other people's comments",
+      zh: "作者写的任何正文里提到漏洞都算；代码和别人的评论不算",
+    },
+    (t) => {
+      const text = "Hello\n## More\nBy the way\nit is an auth bypass";
+      expectVerdict(t, { title: "Feature request: fix a vulnerability" }, [], ["report-privately"]);
+      expectVerdict(t, { comments: [{ from: "author", body: text }] }, [], ["report-privately"]);
+      expectVerdict(
+        t,
+        { body: noVersion, comments: [{ from: "other", body: text }] },
+        needsInformation,
+        [],
+      );
+      expectVerdict(t, { body: `${noVersion}\n${fenced("0 vulnerabilities")}` }, needsInformation, [
+        "version",
+      ]);
+    },
+  );
+
+  lab.test(
+    "triage.all-comments",
+    {
+      en: "All of the author's comments count, each parsed on its own",
+      zh: "作者的每条评论都算，而且各自单独解析",
+    },
+    (t) => {
+      const byAuthor = (...bodies: string[]) =>
+        bodies.map((body) => ({ from: "author", body }) as const);
+      expectVerdict(
+        t,
+        { comments: byAuthor("It hangs.", "I ran a drain.", "v1.37.0") },
+        accepted,
+        [],
+      );
+      expectVerdict(
+        t,
+        { body: "v1.37.0 hangs", comments: byAuthor("## Steps", "Any news?") },
+        needsInformation,
+        ["steps", "expected", "logs"],
+      );
+      expectVerdict(t, { title: "# Steps", body: "v1.37.0 hangs" }, needsInformation, [
+        "steps",
+        "expected",
+        "logs",
+      ]);
+      expectVerdict(
+        t,
+        { body: noVersion, comments: [{ from: "other", body: "Same on v1.37.0" }] },
         needsInformation,
         [],
       );
