@@ -3,6 +3,7 @@ import { campaignTests } from "./behaviours/campaigns";
 import { clusterTests } from "./behaviours/clusters";
 import { leadingTests } from "./behaviours/leading";
 import type { Modules } from "./behaviours/student";
+import { termTests } from "./behaviours/terms";
 import { votingTests } from "./behaviours/voting";
 
 export default suite<Modules>((lab) => {
@@ -12,9 +13,10 @@ export default suite<Modules>((lab) => {
   lab.group("campaign", { en: "Stage 2: getting elected", zh: "阶段 2：竞选" }, () =>
     campaignTests(lab),
   );
-  lab.group("lead", { en: "Stage 3: leading and following", zh: "阶段 3：领导与跟随" }, () =>
-    leadingTests(lab),
-  );
+  lab.group("lead", { en: "Stage 3: leading and following", zh: "阶段 3：领导与跟随" }, () => {
+    leadingTests(lab);
+    termTests(lab);
+  });
   lab.group(
     "cluster",
     { en: "Stage 4: a cluster in which things fail", zh: "阶段 4：会出故障的集群" },

@@ -95,6 +95,26 @@ export function campaignTests(lab: Builder): void {
   );
 
   lab.test(
+    "campaign.range",
+    {
+      en: "The timeout comes from the configuration, and is less than twice electionTimeout",
+      zh: "超时时间由配置决定，并且小于 electionTimeout 的两倍",
+    },
+    async (t) => {
+      const scene = new Scene(t, { timeout: 2 });
+      await scene.advance(70);
+      const gaps = scene.campaigns().map(({ at }, i, all) => at - (all[i - 1]?.at ?? 0));
+      t.expect(
+        { campaigned: gaps.length > 0, outside: gaps.filter((gap) => gap < 2 || gap >= 4) },
+        {
+          en: "electionTimeout is 2 ms, and nobody answers n1 for 70 ms. Whether it started elections, and its timeouts outside the range [2, 4)",
+          zh: "electionTimeout 是 2 ms，70 ms 内没有人回复 n1。它是否发起了选举，以及不在 [2, 4) 之内的超时时间",
+        },
+      ).toEqual({ campaigned: true, outside: [] });
+    },
+  );
+
+  lab.test(
     "campaign.own-vote-first",
     {
       en: "The candidate's own vote is on disk before it asks others for theirs",
@@ -170,6 +190,11 @@ export function campaignTests(lab: Builder): void {
         en: "n2 votes for n1, while n3 and n4 refuse: two votes out of five servers. Whether n1 leads",
         zh: "n2 投了 n1，n3 和 n4 拒绝：五票中的两票。n1 是否当上了 Leader",
       }).toBe(false);
+      await scene.answerVote("n5", term, true);
+      scene.expectRole("leader", {
+        en: "n5 votes for n1 too: three out of five, despite the two refusals. n1's role",
+        zh: "n5 也投给了 n1：虽然有两票拒绝，仍是五票中的三票。n1 的角色",
+      });
     },
   );
 
@@ -192,6 +217,23 @@ export function campaignTests(lab: Builder): void {
         en: "Time between the start of the first election and the next, in ms. A candidate that tries again at once gives nobody else a chance to win",
         zh: "两次选举相隔多久（ms）：如果一被拒绝就马上再次竞选，别人也没有机会当选",
       }).toBeGreaterThanOrEqual(electionTimeout);
+    },
+  );
+
+  lab.test(
+    "campaign.keeps-own-vote",
+    {
+      en: "A candidate has used its vote, even if it loses",
+      zh: "候选者的票已经投给了自己，即使落选也不能再投",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const { term } = await scene.untilCampaign();
+      for (const name of ["n2", "n3"]) await scene.answerVote(name, term, false);
+      t.expect(await scene.requestVote("n2", term), {
+        en: `All others have refused n1 in term ${term}. Then n2 asks for its vote in the same term. n1's answer`,
+        zh: `在任期 ${term}，其他服务器都拒绝了 n1。随后 n2 在同一任期请求它的选票。n1 的回复`,
+      }).toEqual({ term, voteGranted: false });
     },
   );
 
@@ -228,6 +270,27 @@ export function campaignTests(lab: Builder): void {
       scene.expectRole("candidate", {
         en: `The first vote of term ${second.term} arrives. With its own vote, n1 has two out of five; n2's vote from term ${first.term} no longer counts. n1's role`,
         zh: `任期 ${second.term} 的第一张选票到了：加上自己的是五票中的两票。n2 在任期 ${first.term} 投给 n1 的那一票不算数。n1 的角色`,
+      });
+    },
+  );
+
+  lab.test(
+    "campaign.old-refusals",
+    {
+      en: "Refusals from an earlier election do not count either",
+      zh: "上一次选举中的拒绝同样不算数",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      const first = await scene.untilCampaign();
+      await scene.answerVote("n2", first.term, false);
+      const { term } = await scene.untilCampaign();
+      await scene.answerVote("n3", first.term, false);
+      await scene.answerVote("n2", first.term, false);
+      await scene.answerVote("n2", term, true);
+      scene.expectRole("leader", {
+        en: `n2 and n3 refused n1 in term ${first.term}; some of these answers arrive late. In term ${term}, n2 votes for n1. n1's role`,
+        zh: `在任期 ${first.term}，n2 和 n3 拒绝了 n1，部分回复迟到了。在任期 ${term}，n2 投给了 n1。n1 的角色`,
       });
     },
   );

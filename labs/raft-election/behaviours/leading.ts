@@ -10,7 +10,7 @@ export function leadingTests(lab: Builder): void {
       zh: "新 Leader 当选后立刻告知所有服务器",
     },
     async (t) => {
-      const scene = new Scene(t);
+      const scene = new Scene(t, { log: [1] });
       const { term } = await scene.untilCampaign();
       await scene.answerVote("n2", term, true);
       const heartbeat = {
@@ -142,6 +142,10 @@ export function leadingTests(lab: Builder): void {
           zh: "随后 n2 投给 n1 的票才到，已经晚了。n1 的 status()",
         },
       ).toEqual({ role: "follower", leaderId: "n3" });
+      t.expect(await scene.requestVote("n2", term), {
+        en: `Then n2 asks for n1's vote in term ${term}, in which n1 has voted for itself. n1's answer`,
+        zh: `随后 n2 在任期 ${term} 请求 n1 的选票，而 n1 在这个任期已经投给了自己。n1 的回复`,
+      }).toEqual({ term, voteGranted: false });
     },
   );
 
@@ -215,6 +219,66 @@ export function leadingTests(lab: Builder): void {
         en: "n1 voted for n2 in term 5. n3 asks for a vote in the same term every 400 ms, and is refused each time. Whether n1 started an election within 2000 ms of its vote. Otherwise one server that can never win could keep all others from trying",
         zh: "n1 在任期 5 投给了 n2。n3 在同一任期每 400 ms 来拉一次票，每次都被拒绝。n1 是否在投票之后 2000 ms 内发起了选举：否则一台永远不可能当选的服务器，会让其他服务器也没有机会",
       });
+    },
+  );
+
+  lab.test(
+    "timer.grant-again",
+    {
+      en: "Granting the same vote again also postpones the election",
+      zh: "重复投出同一张票，同样推迟自己的选举",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      for (let i = 0; i < 4; i++) {
+        await scene.requestVote("n2", 1);
+        await scene.advanceWithoutCampaign(0.9 * electionTimeout, {
+          en: "Every 900 ms n2 repeats its request for term 1, and n1 grants it. Elections that n1 starts nevertheless",
+          zh: "n2 每 900 ms 重发一次任期 1 的请求，n1 每次都同意。n1 仍然发起的选举",
+        });
+      }
+    },
+  );
+
+  lab.test(
+    "timer.ignored",
+    {
+      en: "Neither an old message nor a candidate with a worse log postpones the election",
+      zh: "旧任期的消息和日志落后的候选者都不会推迟选举",
+    },
+    async (t) => {
+      const scene = new Scene(t, { log: [1] });
+      await scene.heartbeat("n2", 5);
+      const begun = scene.sim.now;
+      await repeat(scene, 5, async () => {
+        await scene.requestVote("n3", 5);
+        await scene.requestVote("n3", 4, { index: 1, term: 1 });
+        await scene.answerVote("n3", 4, true);
+      });
+      expectElection(t, scene, begun, {
+        en: "n1 is in term 5, and its leader has gone silent. Every 400 ms it gets a request with a worse log, and a request and a vote from term 4. Whether n1 started an election within 2000 ms",
+        zh: "n1 在任期 5，它的 Leader 已经没有消息。每 400 ms 它收到一个日志落后的请求，以及任期 4 的一个请求和一张选票。n1 是否在 2000 ms 内发起了选举",
+      });
+    },
+  );
+
+  lab.test(
+    "timer.candidate-follows",
+    {
+      en: "A candidate that begins to follow a leader resets its timer",
+      zh: "候选者转而跟随 Leader 时，重置选举定时器",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      for (let i = 0; i < 3; i++) {
+        const { term } = await scene.untilCampaign();
+        await scene.advance(0.99 * electionTimeout);
+        await scene.heartbeat("n2", term);
+        await scene.advanceWithoutCampaign(0.99 * electionTimeout, {
+          en: "990 ms into its election, n1 hears from the leader of that term. Elections that it starts in the next 990 ms",
+          zh: "选举开始 990 ms 后，n1 收到了这个任期的 Leader 的心跳。之后 990 ms 内它发起的选举",
+        });
+      }
     },
   );
 

@@ -40,11 +40,18 @@ export class Scene {
   readonly #others = new Map<string, Client>();
   #crashAfter: RaftMessage["type"] | undefined;
 
-  constructor(t: Context, { servers = 3, log = [] as readonly number[], seed = t.seed } = {}) {
+  constructor(
+    t: Context,
+    { servers = 3, log = [] as readonly number[], seed = t.seed, timeout = electionTimeout } = {},
+  ) {
     this.#t = t;
     this.sim = t.sim({ seed });
     this.servers = Array.from({ length: servers }, (_, i) => `n${i + 1}`);
-    const config: RaftConfig = { servers: this.servers, electionTimeout, heartbeatInterval };
+    const config: RaftConfig = {
+      servers: this.servers,
+      electionTimeout: timeout,
+      heartbeatInterval,
+    };
     const make = studentServer(t);
     this.#server = spawnServer(this.sim, "n1", make, {
       config,

@@ -34,6 +34,10 @@ export function votingTests(lab: Builder): void {
         en: "n1 voted for n2 in term 1; then n3 asks in the same term. n1's answer to n3",
         zh: "n1 在任期 1 已经投给 n2，n3 又在同一任期来拉票。n1 给 n3 的回复",
       }).toEqual({ term: 1, voteGranted: false });
+      t.expect(scene.status.votedFor, {
+        en: "n1's status().votedFor after that refusal",
+        zh: "拒绝之后，n1 的 status().votedFor",
+      }).toBe("n2");
     },
   );
 
@@ -70,6 +74,10 @@ export function votingTests(lab: Builder): void {
         en: "n1's term afterwards. A term never goes down",
         zh: "之后 n1 的任期：任期只升不降",
       }).toBe(5);
+      t.expect(await scene.requestVote("n2", 4), {
+        en: "An old request of n2, for which n1 has voted in term 5, arrives from term 4. n1's answer",
+        zh: "n1 在任期 5 投给了 n2，现在收到 n2 在任期 4 的旧请求。n1 的回复",
+      }).toEqual({ term: 5, voteGranted: false });
     },
   );
 
@@ -121,6 +129,10 @@ export function votingTests(lab: Builder): void {
         en: "n3's log ends exactly like n1's. Equally up to date is enough. n1's answer in term 3",
         zh: "n3 的日志末尾与 n1 完全相同：“至少一样新”就够了。n1 在任期 3 的回复",
       }).toEqual({ term: 3, voteGranted: true });
+      t.expect(await scene.requestVote("n2", 4, { index: 10, term: 2 }), {
+        en: "n2's log has grown, and ends with index 10, term 2. n1's answer in term 4",
+        zh: "n2 的日志变长了，最后一条是索引 10、任期 2。n1 在任期 4 的回复",
+      }).toEqual({ term: 4, voteGranted: true });
     },
   );
 
@@ -159,6 +171,36 @@ export function votingTests(lab: Builder): void {
         en: "n1 learned of term 7 from a candidate that it refused because of its older log. Then n1 crashed and started again. Now n3 asks in term 6, with a log as good as n1's. n1's answer",
         zh: "n1 拒绝了一个日志较旧的 Candidate，但由此得知了任期 7；随后崩溃并重启。现在 n3 在任期 6 来拉票，日志和 n1 一样新。n1 的回复",
       }).toEqual({ term: 7, voteGranted: false });
+    },
+  );
+
+  lab.test(
+    "vote.after-refusal",
+    {
+      en: "A refused request from a later term frees the vote, and the new vote is saved",
+      zh: "更高任期的请求即使被拒绝，也会清空旧的投票；新投出的票同样要落盘",
+    },
+    async (t) => {
+      const scene = new Scene(t, { log: [1] });
+      const good = { index: 1, term: 1 };
+      await scene.requestVote("n2", 2, good);
+      scene.crashAfterSending("RequestVoteResponse");
+      await scene.requestVote("n2", 3);
+      await scene.restart();
+      const state = () => ({
+        currentTerm: scene.status.currentTerm,
+        votedFor: scene.status.votedFor,
+      });
+      t.expect(state(), {
+        en: "n1 voted for n2 in term 2. It refused a request from term 3 because of its log, and crashed as the answer left. Its state after the restart",
+        zh: "n1 在任期 2 投给了 n2。它因为日志而拒绝了任期 3 的请求，并在回复发出的瞬间崩溃。重启之后它的状态",
+      }).toEqual({ currentTerm: 3, votedFor: null });
+      await scene.requestVote("n3", 3, good);
+      await scene.restart();
+      t.expect(state(), {
+        en: "Then n3 asks in term 3 with a good log, and n1 restarts again. Its state",
+        zh: "随后日志足够新的 n3 在任期 3 请求投票，n1 再次重启。它的状态",
+      }).toEqual({ currentTerm: 3, votedFor: "n3" });
     },
   );
 
