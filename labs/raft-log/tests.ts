@@ -1,12 +1,15 @@
 import { suite } from "@/lib/grader/harness/api";
+import { answerTests } from "./behaviours/answers";
 import { applyTests } from "./behaviours/apply";
 import { figureEightTests } from "./behaviours/figure-eight";
 import { followerTests } from "./behaviours/follower";
-import { leaderTests, progressTests } from "./behaviours/leader";
+import { leaderTests } from "./behaviours/leader";
 import { logTests } from "./behaviours/log";
 import { visibleOrdeals } from "./behaviours/ordeals";
+import { progressTests } from "./behaviours/progress";
 import { ordeals } from "./behaviours/schedules";
-import { snapshotTests, sentSnapshotTests } from "./behaviours/snapshot";
+import { sentSnapshotTests } from "./behaviours/sent-snapshot";
+import { snapshotTests } from "./behaviours/snapshot";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
@@ -27,6 +30,7 @@ export default suite<Modules>((lab) => {
   );
   lab.group("leader", { en: "Stage 3: the leader", zh: "阶段 3：Leader" }, () => {
     leaderTests(lab);
+    answerTests(lab);
     figureEightTests(lab);
     lab.test(
       "leader.faults",

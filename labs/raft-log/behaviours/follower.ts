@@ -45,6 +45,24 @@ export function followerTests(lab: Builder): void {
   );
 
   lab.test(
+    "follower.durable-replaced",
+    {
+      en: "Entries that replace others are on disk too, even if the log gets shorter",
+      zh: "替换旧条目的新条目同样要落盘，即使日志变短了",
+    },
+    (t) => {
+      const lone = new Lone(t, { log: [1, 1, 1] });
+      lone.crashAfter = (message) => message.type === "AppendEntriesResponse";
+      lone.append({ prevLogIndex: 1, prevLogTerm: 1, entries: entries([2], 2) });
+      lone.restart();
+      t.expect(lone.terms, {
+        en: "n1's log had the terms 1, 1, 1. It replaced entries 2 and 3 with one from term 2, acknowledged it, and crashed. The terms in its log after the restart",
+        zh: "n1 日志的任期原是 1、1、1。它用一个任期 2 的条目替换了条目 2、3，确认之后随即崩溃。重启后日志里的任期",
+      }).toEqual([1, 2]);
+    },
+  );
+
+  lab.test(
     "follower.rejects",
     {
       en: "A rejection names the rejected entry, and a position where the logs may match",
@@ -149,6 +167,11 @@ export function followerTests(lab: Builder): void {
         en: "n1 has four entries from term 1. The leader of term 2 sends a heartbeat with prevLogIndex 2 and leaderCommit 3. But the leader's entry 3 may be a different one. success, matchIndex, and n1's commitIndex",
         zh: "n1 有四条任期 1 的条目。任期 2 的 Leader 发来心跳，prevLogIndex 为 2，leaderCommit 为 3：可 Leader 的第 3 条未必就是 n1 的第 3 条。success、matchIndex 和 n1 的 commitIndex",
       }).toEqual([true, 2, 2]);
+      lone.append({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 4 });
+      t.expect(lone.server.commitIndex, {
+        en: "n1 rejects a message with leaderCommit 4, because its entry 4 is from another term. Its commitIndex",
+        zh: "n1 的条目 4 任期不同，因此拒绝了一条 leaderCommit 为 4 的消息。它的 commitIndex",
+      }).toBe(2);
     },
   );
 }

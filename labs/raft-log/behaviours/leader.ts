@@ -7,128 +7,8 @@ function rejectedAt3(t: Context): Lone {
   lone.lead();
   lone.acknowledge("n2", 2);
   lone.ask(1);
-  lone.tell("n2", {
-    type: "AppendEntriesResponse",
-    term: 2,
-    success: false,
-    prevLogIndex: 3,
-    conflictIndex: 2,
-    conflictTerm: 2,
-  });
+  lone.reject("n2", 3, 2, 2);
   return lone;
-}
-
-export function progressTests(lab: Builder): void {
-  lab.test(
-    "progress.matches",
-    {
-      en: "matchIndex only goes up: an old answer changes nothing",
-      zh: "matchIndex 只升不降：旧的回复什么也不改变",
-    },
-    (t) => {
-      const progress = new t.student.progress.Progress(5, 10);
-      const steps = [4, 7, 6, 7].map((index) => [
-        progress.maybeUpdate(index),
-        progress.matchIndex,
-        progress.nextIndex,
-      ]);
-      t.expect(steps, {
-        en: "A follower with nextIndex 5 confirms, in turn, entries up to 4, 7, 6 (an old answer), and 7 again. What maybeUpdate() returns, matchIndex, and nextIndex",
-        zh: "某个 Follower 的 nextIndex 为 5，它依次回复一致到 4、7、6（旧的回复）、再一次 7。maybeUpdate() 的返回值、matchIndex 和 nextIndex",
-      }).toEqual([
-        [true, 4, 5],
-        [true, 7, 8],
-        [false, 7, 8],
-        [false, 7, 8],
-      ]);
-      const ahead = new t.student.progress.Progress(10, 10);
-      ahead.maybeUpdate(4);
-      t.expect(ahead.nextIndex, {
-        en: "nextIndex is 10, because entries up to 9 are already under way. The follower confirms entries up to 4. The others must not be sent a second time. nextIndex",
-        zh: "nextIndex 为 10，因为到第 9 条都已在途；Follower 回复一致到 4。nextIndex：在途的条目不重发",
-      }).toBe(10);
-    },
-  );
-
-  lab.test(
-    "progress.backs-up",
-    {
-      en: "nextIndex goes back to the hint, but never behind what is known to match",
-      zh: "nextIndex 按提示回退，但绝不退到已经一致的部分",
-    },
-    (t) => {
-      const probe = (match: number, next: number, rejected: number, hint: number) => {
-        const progress = new t.student.progress.Progress(next, 10);
-        progress.maybeUpdate(match);
-        progress.nextIndex = next;
-        return [progress.maybeDecrTo(rejected, hint), progress.nextIndex];
-      };
-      t.expect([probe(0, 10, 9, 5), probe(0, 10, 9, 9), probe(3, 10, 9, 1), probe(0, 10, 7, 5)], {
-        en: "In the state probe, with nextIndex 10: a rejection of entry 9 with hint 5; of 9 with hint 9; of 9 with hint 1, although entries up to 3 are known to match; and an old rejection of 7. What maybeDecrTo() returns, and nextIndex",
-        zh: "探测状态，nextIndex 为 10：在 9 处被拒绝，提示 5；在 9 处被拒绝，提示 9；在 9 处被拒绝，提示 1，但已知前 3 条一致；在 7 处的一个旧的拒绝。maybeDecrTo() 的返回值和 nextIndex",
-      }).toEqual([
-        [true, 6],
-        [true, 9],
-        [true, 4],
-        [false, 10],
-      ]);
-      const replicate = (rejected: number) => {
-        const progress = new t.student.progress.Progress(4, 10);
-        progress.maybeUpdate(5);
-        progress.becomeReplicate();
-        progress.nextIndex = 9;
-        return [progress.maybeDecrTo(rejected, rejected), progress.nextIndex];
-      };
-      t.expect([replicate(4), replicate(5), replicate(8)], {
-        en: "In the state replicate, with matchIndex 5 and nextIndex 9: old rejections of entries 4 and 5, which match by now, and a rejection of 8. What maybeDecrTo() returns, and nextIndex",
-        zh: "复制状态，matchIndex 为 5、nextIndex 为 9：在 4 处和 5 处（如今已经一致）的旧的拒绝，以及在 8 处的拒绝。maybeDecrTo() 的返回值和 nextIndex",
-      }).toEqual([
-        [false, 9],
-        [false, 9],
-        [true, 6],
-      ]);
-    },
-  );
-
-  lab.test(
-    "progress.forgets-commit",
-    {
-      en: "If a message is rejected, its commit index has to be sent again",
-      zh: "随被拒绝的消息发出的提交索引，要再发一次",
-    },
-    (t) => {
-      const progress = new t.student.progress.Progress(10, 10);
-      const canBump = () => progress.canBumpCommit(8);
-      progress.sent(1, 8);
-      const steps = [canBump()];
-      progress.maybeDecrTo(9, 5);
-      progress.maybeUpdate(7);
-      steps.push(canBump());
-      t.expect(steps, {
-        en: "In the state probe, with nextIndex 10: commitIndex 8 was sent together with entry 10. The follower rejects the message with hint 5, so it has not used that commit index. Later it confirms entries up to 7, and could use it. canBumpCommit(8) before the rejection, and at the end. If only the second is wrong, forgetSentCommit() was not called",
-        zh: "探测状态，nextIndex 为 10：随第 10 条发出了 commitIndex 8。这条被拒绝，提示 5，所以 Follower 没有采用其中的提交索引。后来一致到 7，就需要再发一次。被拒绝之前以及最后的 canBumpCommit(8)。如果只有后一个不对，说明没有调用 forgetSentCommit()",
-      }).toEqual([false, true]);
-    },
-  );
-
-  lab.test(
-    "commit.majority",
-    {
-      en: "committedIndex() is the largest index that a majority has reached",
-      zh: "committedIndex() 返回多数派都已达到的位置",
-    },
-    (t) => {
-      const { committedIndex } = t.student.commit;
-      const cases = [[5], [5, 7], [9, 7, 8], [0, 0, 12], [4, 100, 5, 3, 10], [20, 3, 10, 9]];
-      t.expect(
-        cases.map((matches) => committedIndex(matches)),
-        {
-          en: `The largest index that a majority has reached, for ${cases.map((matches) => `[${matches.join(", ")}]`).join(", ")}`,
-          zh: `下列各组里多数派到达的位置：${cases.map((matches) => `[${matches.join(", ")}]`).join("、")}`,
-        },
-      ).toEqual([5, 5, 8, 0, 5, 9]);
-    },
-  );
 }
 
 export function leaderTests(lab: Builder): void {
@@ -216,16 +96,7 @@ export function leaderTests(lab: Builder): void {
       lone.lead();
       lone.heard("n2");
       const reject = (prevLogIndex: number, conflictIndex: number, conflictTerm: number) =>
-        appends(
-          lone.tell("n2", {
-            type: "AppendEntriesResponse",
-            term: 8,
-            success: false,
-            prevLogIndex,
-            conflictIndex,
-            conflictTerm,
-          }),
-        );
+        appends(lone.reject("n2", prevLogIndex, conflictIndex, conflictTerm));
       t.expect(reject(10, 10, 3), {
         en: "n1 leads in term 8 with the terms 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8. n2's log has the terms 1, 1, 1, 2, 2, 2, 3, 3, 3, 3. n2 rejects entry 10 and says that its own entry 10 is from term 3. What n1 sends next",
         zh: "n1 在任期 8 领导，日志里各条的任期为 1、1、1、4、4、5、5、6、6、6、8。n2 的日志里各条的任期为 1、1、1、2、2、2、3、3、3、3：它拒绝了第 10 条，并回复自己的第 10 条任期为 3。n1 接下来发送的内容",
@@ -247,18 +118,7 @@ export function leaderTests(lab: Builder): void {
       lone.ask(1);
       lone.heard("n2");
       const sent: string[][] = [appends(lone.acknowledge("n2", 2))];
-      sent.push(
-        appends(
-          lone.tell("n2", {
-            type: "AppendEntriesResponse",
-            term: 2,
-            success: false,
-            prevLogIndex: 3,
-            conflictIndex: 2,
-            conflictTerm: 2,
-          }),
-        ),
-      );
+      sent.push(appends(lone.reject("n2", 3, 2, 2)));
       t.expect(sent, {
         en: "Entry 3 was sent to n2 and got lost. In its answer to a heartbeat n2 confirms only entry 2. So the leader sends an empty message with prevLogIndex 3; n2 rejects it; the leader sends the entry again. What n1 sends",
         zh: "第 3 条发给 n2，途中丢失。n2 回复心跳：仍是 2。Leader 用不带条目的消息询问第 3 条；n2 没有；Leader 重新发送。n1 发送的内容",

@@ -108,6 +108,12 @@ export function logTests(lab: Builder): void {
         en: "maybeAppend() must return the last entry in the message, since the message says nothing about later ones",
         zh: "maybeAppend() 只能确认消息包含的条目，所以返回其中最后一条的索引",
       }).toBe(3);
+      log.maybeAppend({ index: 2, term: 1 }, []);
+      log.maybeAppend({ index: 3, term: 1 }, entries([1], 4));
+      t.expect(terms(), {
+        en: "The terms after a message without entries, and one that is refused",
+        zh: "再收到一条不带条目的消息和一条被拒绝的消息之后，日志里的任期",
+      }).toEqual([1, 1, 2, 2, 2]);
     },
   );
 
@@ -126,6 +132,48 @@ export function logTests(lab: Builder): void {
         zh: "日志里各条的任期为 1、1、2。一条消息在第 1 条之后带着 1、2、2、3：第 2、3 条已经有了，第 4、5 条还没有。此时日志里的任期",
       }).toEqual([1, 1, 2, 2, 3]);
       t.expect(last, { en: "What maybeAppend() returned", zh: "maybeAppend() 的返回值" }).toBe(5);
+    },
+  );
+
+  lab.test(
+    "log.conflict-later",
+    {
+      en: "A conflict can be anywhere in a message, and the new entry can be from an earlier term",
+      zh: "冲突可能出现在消息的任何位置，新条目的任期也可能更小",
+    },
+    (t) => {
+      const { log, terms, show } = logOf(t, [1, 1, 3, 3, 3]);
+      log.maybeAppend({ index: 1, term: 1 }, entries([1, 2], 2));
+      show();
+      t.expect(terms(), {
+        en: "A log with the terms 1, 1, 3, 3, 3. A message contains, for the position after entry 1, the terms 1, 2. The terms in the log",
+        zh: "日志的任期是 1、1、3、3、3。一条消息要在条目 1 之后写入任期 1、2 的条目。之后日志里的任期",
+      }).toEqual([1, 1, 2]);
+    },
+  );
+
+  lab.test(
+    "log.compacted",
+    {
+      en: "After a compaction, only positions whose term is still known match",
+      zh: "压缩之后，只有任期仍然已知的位置才能匹配",
+    },
+    (t) => {
+      const { log, terms, show } = logOf(t, [1, 1, 2, 2, 2]);
+      log.compact(2);
+      t.expect(log.maybeAppend({ index: 0, term: 0 }, []), {
+        en: "Entries 1 and 2 have been deleted. maybeAppend() after index 0, term 0",
+        zh: "条目 1、2 已删除。在索引 0、任期 0 之后 maybeAppend()",
+      }).toBe(undefined);
+      const last = log.maybeAppend({ index: 2, term: 1 }, entries([2, 3], 3));
+      show();
+      t.expect(
+        { last, terms: terms() },
+        {
+          en: "Entries 3 to 5 are from term 2. Entries from terms 2 and 3 arrive for the position after entry 2. What maybeAppend() returns, and the terms in the log",
+          zh: "条目 3～5 的任期是 2。在条目 2 之后写入任期 2、3 的条目。maybeAppend() 的返回值，以及日志里的任期",
+        },
+      ).toEqual({ last: 4, terms: [2, 3] });
     },
   );
 
@@ -156,6 +204,10 @@ export function logTests(lab: Builder): void {
         { index: 5, term: 4 },
         { index: 3, term: 0 },
       ]);
+      t.expect(find(10, 9), {
+        en: "findConflictByTerm() for index 10, which is not there yet",
+        zh: "对还不存在的索引 10 调用 findConflictByTerm()",
+      }).toEqual({ index: 10, term: 0 });
     },
   );
 }

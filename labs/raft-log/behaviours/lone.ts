@@ -245,6 +245,24 @@ export class Lone {
     });
   }
 
+  /** A rejection by another server of the leader n1's message after `prevLogIndex`. */
+  reject(
+    from: string,
+    prevLogIndex: number,
+    conflictIndex: number,
+    conflictTerm: number,
+  ): RaftMessage[] {
+    const term = this.server.hardState.currentTerm;
+    return this.tell(from, {
+      type: "AppendEntriesResponse",
+      term,
+      success: false,
+      prevLogIndex,
+      conflictIndex,
+      conflictTerm,
+    });
+  }
+
   /** The client asks for an operation; the answer, if there is one, is in its inbox. */
   ask(sequence: number, value = String(sequence)): void {
     this.client.send("n1", {

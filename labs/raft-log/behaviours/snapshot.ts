@@ -1,27 +1,7 @@
-import type { Json, KeyValueCommand, Snapshot } from "@reconcile/api";
-import { Lone, appends, entries, entry } from "./lone";
-import type { Builder, Context } from "./student";
-
-/** A snapshot after entry `index`, with `x` as entry `index` put it: made by the student's own store. */
-function snapshotOf(t: Context, index: number, term = 1): Snapshot {
-  const store = new t.student.kv.KeyValue();
-  for (let i = 1; i <= index; i++) store.apply(entry(i, term));
-  return {
-    lastIncludedIndex: index,
-    lastIncludedTerm: term,
-    data: { applied: index, state: store.snapshot() },
-  };
-}
-
-/** What x holds on the server; applied past its log, so at the end of a test. */
-function valueOfX(lone: Lone): Json {
-  const command: KeyValueCommand = {
-    client: "reader",
-    sequence: 1,
-    operation: { op: "get", key: "x" },
-  };
-  return lone.server.machine.apply({ index: lone.server.lastApplied + 1, term: 9, command });
-}
+import type { Json, KeyValueCommand, KeyValueOperation } from "@reconcile/api";
+import { Lone, entries } from "./lone";
+import { snapshotOf, valueOfX } from "./snapshot-fixtures";
+import type { Builder } from "./student";
 
 export function snapshotTests(lab: Builder): void {
   lab.test(
@@ -89,6 +69,45 @@ export function snapshotTests(lab: Builder): void {
   );
 
   lab.test(
+    "snapshot.at-applied",
+    {
+      en: "A snapshot ends at lastApplied, counts from the previous one, and is on disk at once",
+      zh: "快照止于 lastApplied，从上一个快照起计数，并且立即落盘",
+    },
+    (t) => {
+      const lone = new Lone(t, {
+        log: [1, 1, 1, 1, 2, 2, 2],
+        term: 2,
+        snapshotCount: 3,
+        catchUpEntries: 1,
+      });
+      const commit = (leaderCommit: number) => {
+        lone.append({ prevLogIndex: 7, prevLogTerm: 2, leaderCommit });
+        lone.handle.crash();
+        lone.restart();
+        const { snapshot, log } = lone.server;
+        return {
+          index: snapshot?.lastIncludedIndex,
+          term: snapshot?.lastIncludedTerm,
+          firstInLog: log.firstIndex,
+        };
+      };
+      const what = (index: number) => ({
+        en: `snapshotCount is 3, catchUpEntries is 1, and the log has the terms 1, 1, 1, 1, 2, 2, 2. Entries up to ${index} are committed, and n1 crashes. Its snapshot and its log after the restart`,
+        zh: `snapshotCount 是 3，catchUpEntries 是 1，日志的任期是 1、1、1、1、2、2、2。提交到条目 ${index} 之后 n1 崩溃。重启后它的快照和日志`,
+      });
+      t.expect(commit(4), what(4)).toEqual({ index: 4, term: 1, firstInLog: 4 });
+      t.expect(commit(6), what(6)).toEqual({ index: 4, term: 1, firstInLog: 4 });
+      t.expect(commit(7), what(7)).toEqual({ index: 7, term: 2, firstInLog: 7 });
+      lone.expectRules();
+      t.expect(valueOfX(lone), {
+        en: "Each entry put its own number into x. The value of x, restored from the last snapshot",
+        zh: "每个条目都把自己的编号写入 x。从最后一个快照恢复出来的 x 的值",
+      }).toBe("7");
+    },
+  );
+
+  lab.test(
     "snapshot.sessions",
     {
       en: "A snapshot includes which operations have been executed",
@@ -133,131 +152,45 @@ export function snapshotTests(lab: Builder): void {
       ).toBe("A");
     },
   );
-}
-
-export function sentSnapshotTests(lab: Builder): void {
-  lab.test(
-    "snapshot.sends",
-    {
-      en: "A follower that needs deleted entries gets the snapshot, and then the entries after it",
-      zh: "Follower 需要的条目已经删去时，发给它快照，再发后面的条目",
-    },
-    (t) => {
-      const snapshot = snapshotOf(t, 5);
-      const lone = new Lone(t, { log: [1, 1, 1], compacted: 3, snapshot });
-      lone.lead();
-      lone.heard("n2");
-      const sent = lone.tell("n2", {
-        type: "AppendEntriesResponse",
-        term: 2,
-        success: false,
-        prevLogIndex: 6,
-        conflictIndex: 1,
-        conflictTerm: 1,
-      });
-      t.expect(sent, {
-        en: "n1 leads in term 2, with a snapshot after entry 5 and entries 4 to 7 in its log. n2 rejects entry 6, because its log ends at entry 1. What n2 is sent",
-        zh: "n1 在任期 2 领导，有截至第 5 条的快照和第 4 到 7 条。n2 拒绝第 6 条：它的日志只到第 1 条。发给 n2 的内容",
-      }).toEqual([{ type: "InstallSnapshot", term: 2, leaderId: "n1", ...snapshot }]);
-      lone.ask(1);
-      const meanwhile = lone.heard("n2");
-      const then = appends(
-        lone.tell("n2", { type: "InstallSnapshotResponse", term: 2, matchIndex: 5 }),
-      );
-      t.expect([meanwhile, then], {
-        en: "A client sends an operation. n2 must get nothing before it has the snapshot. Then n2 confirms everything up to entry 5. What it is sent",
-        zh: "客户端请求一个操作：n2 有快照之前，什么也不发给它。随后 n2 回复已有前 5 条。发给它的内容",
-      }).toEqual([[], ["after 5 of term 1: 1, 2, 2"]]);
-    },
-  );
 
   lab.test(
-    "snapshot.installs",
+    "snapshot.copy",
     {
-      en: "A follower has the snapshot on disk before it confirms it",
-      zh: "Follower 先安装快照并落盘，再回复",
+      en: "A snapshot is a copy, and restoring it replaces the whole state",
+      zh: "快照是一份副本；恢复快照会替换全部状态",
     },
     (t) => {
-      const snapshot = snapshotOf(t, 5);
-      const up = new Lone(t, { log: [1] });
-      up.install(snapshot);
-      t.expect([up.server.lastApplied, up.server.commitIndex], {
-        en: "n1 has one entry and receives a snapshot after entry 5. Its state machine is now at entry 5. lastApplied and commitIndex",
-        zh: "n1 只有一个条目，收到截至第 5 条的快照。它的 lastApplied 和 commitIndex：状态机现在已经有了全部内容",
-      }).toEqual([5, 5]);
-      const lone = new Lone(t, { log: [1] });
-      lone.crashAfter = (message) => message.type === "InstallSnapshotResponse";
-      const answer = lone.install(snapshot);
-      t.expect(answer, {
-        en: "n1 has one entry and receives a snapshot after entry 5. n1's answer",
-        zh: "n1 只有一个条目，收到截至第 5 条的快照。n1 的回复",
-      }).toEqual({ type: "InstallSnapshotResponse", term: 2, matchIndex: 5 });
-      lone.restart();
-      t.expect([lone.server.lastApplied, lone.server.log.firstIndex, lone.server.log.lastTerm], {
-        en: "n1 crashes right after the answer. After the restart: lastApplied, the first index in its log, and the term of the entry before it",
-        zh: "它刚发出回复就崩溃了。重启之后：lastApplied、日志的第一个索引，以及其前一条的任期",
-      }).toEqual([5, 6, 1]);
-      lone.append({ prevLogIndex: 5, prevLogTerm: 1, entries: entries([2], 6), leaderCommit: 6 });
-      lone.expectRules();
-      t.expect(valueOfX(lone), {
-        en: "Entry 6 arrives, is committed, and puts 6 into x. The value of x",
-        zh: "第 6 条随后到来并提交，把 6 写入 x。x 的值",
-      }).toBe("6");
-    },
-  );
-
-  lab.test(
-    "snapshot.stale",
-    {
-      en: "A snapshot is ignored if everything in it is already committed",
-      zh: "快照里的条目都已提交时，不安装",
-    },
-    (t) => {
-      const lone = new Lone(t);
-      lone.append({ entries: entries([2, 2, 2, 2]), leaderCommit: 4 });
-      const answer = lone.install(snapshotOf(t, 2, 2));
-      lone.expectRules();
-      t.expect([answer, lone.server.lastApplied, lone.terms], {
-        en: "n1 has applied four entries. A snapshot after entry 2 arrives late. The answer must say how far n1 has committed; lastApplied and the log must stay as they are",
-        zh: "n1 已应用四条，这时一份截至第 2 条的快照迟到了。回复应当说明 n1 提交到了哪里；lastApplied 和日志不变",
-      }).toEqual([{ type: "InstallSnapshotResponse", term: 2, matchIndex: 4 }, 4, [2, 2, 2, 2]]);
-    },
-  );
-
-  lab.test(
-    "snapshot.keeps",
-    {
-      en: "If the log contains the snapshot's last entry, the entries after it stay",
-      zh: "日志里有快照的最后一条时，它后面的条目保留",
-    },
-    (t) => {
-      const lone = new Lone(t);
-      lone.append({ entries: entries([2, 2, 2, 2]), leaderCommit: 1 });
-      const answer = lone.install(snapshotOf(t, 3, 2));
-      t.expect([answer, lone.server.commitIndex, lone.server.log.lastIndex], {
-        en: "n1 has four entries from term 2, of which one is committed, and receives a snapshot after entry 3 from term 2. Its log contains that entry, so it only has to commit up to there, and keeps entry 4, which it has acknowledged. The answer, commitIndex, and the last index in the log",
-        zh: "n1 有四条任期 2 的条目，提交了一条，收到截至任期 2 第 3 条的快照：它的日志里就有这一条，只需提交到这里；第 4 条 n1 已经确认过，必须保留。回复、commitIndex 和日志的最后索引",
-      }).toEqual([{ type: "InstallSnapshotResponse", term: 2, matchIndex: 3 }, 3, 4]);
-    },
-  );
-
-  lab.test(
-    "snapshot.compacted",
-    {
-      en: "A follower accepts a message about entries that it has already committed and deleted",
-      zh: "前一条已经提交并压缩掉时，Follower 照样接受",
-    },
-    (t) => {
-      const lone = new Lone(t, { log: [1], compacted: 5, snapshot: snapshotOf(t, 5) });
-      const answer = lone.append({
-        prevLogIndex: 3,
-        prevLogTerm: 1,
-        entries: entries([1, 1, 1], 4),
-      });
-      t.expect([answer.success, answer.matchIndex], {
-        en: "n1 has a snapshot after entry 5, and entry 6 in its log. A leader that does not know this yet sends entries 4 to 6, with prevLogIndex 3. n1 must accept, and confirm at least what it has committed. success and matchIndex",
-        zh: "n1 有截至第 5 条的快照，日志里是第 6 条。还不了解它的 Leader 发来第 3 条之后的第 4 到 6 条。n1 应当接受，并至少确认到自己已提交的位置。success 和 matchIndex",
-      }).toEqual([true, 5]);
+      const store = new t.student.kv.KeyValue();
+      let index = 0;
+      const apply = (client: string, sequence: number, operation: KeyValueOperation) =>
+        store.apply({ index: ++index, term: 1, command: { client, sequence, operation } });
+      apply("a", 1, { op: "put", key: "x", value: "A" });
+      apply("reader", 1, { op: "get", key: "x" });
+      const snapshot = store.snapshot();
+      const stored = JSON.parse(JSON.stringify(snapshot)) as Json;
+      for (const [data, which] of [
+        [snapshot, { en: "the snapshot", zh: "快照" }],
+        [snapshot, { en: "the same snapshot again", zh: "同一个快照（第二次）" }],
+        [stored, { en: "the snapshot as read back from JSON", zh: "从 JSON 读回的快照" }],
+      ] as const) {
+        apply("a", 2, { op: "append", key: "x", value: "B" });
+        apply("b", 1, { op: "put", key: "y", value: "C" });
+        store.restore(data);
+        const repeatedGet = apply("reader", 1, { op: "get", key: "x" });
+        apply("a", 2, { op: "append", key: "x", value: "b" });
+        apply("b", 1, { op: "append", key: "y", value: "c" });
+        t.expect(
+          {
+            repeatedGet,
+            x: apply("c", 1, { op: "get", key: "x" }),
+            y: apply("c", 2, { op: "get", key: "y" }),
+          },
+          {
+            en: `A snapshot is taken when x is A. After more operations on x and y, the store restores ${which.en}. A get from before the snapshot arrives again; then b and c are appended to x and y, with the numbers of the undone operations. The results`,
+            zh: `x 的值是 A 时生成快照。又对 x、y 做了一些操作之后，恢复${which.zh}。快照之前的一个 get 再次到达；随后用被撤销的那些操作的编号，向 x、y 分别追加 b、c。结果`,
+          },
+        ).toEqual({ repeatedGet: "A", x: "Ab", y: "c" });
+      }
     },
   );
 }
