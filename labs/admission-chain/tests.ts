@@ -1,9 +1,15 @@
 import { suite } from "@/lib/grader/harness/api";
-import { callTests, policyTests } from "./behaviours/calling";
-import { chainTests, tolerationTests } from "./behaviours/chain";
-import { matchTests, ruleTests } from "./behaviours/matching";
+import { callTests } from "./behaviours/calling";
+import { chainTests } from "./behaviours/chain";
+import { matchTests } from "./behaviours/matching";
 import { mutatingTests } from "./behaviours/mutating";
+import { policyTests } from "./behaviours/policy";
+import { reviewTests } from "./behaviours/reviews";
+import { roundTests } from "./behaviours/rounds";
+import { ruleTests } from "./behaviours/rules";
+import { selectingTests } from "./behaviours/selecting";
 import type { Modules } from "./behaviours/student";
+import { tolerationTests } from "./behaviours/tolerations";
 import { validatingTests } from "./behaviours/validating";
 
 export default suite<Modules>((lab) => {
@@ -19,17 +25,20 @@ export default suite<Modules>((lab) => {
     { en: "Stage 3: which webhooks are called", zh: "阶段 3：调用哪些 webhook" },
     () => {
       matchTests(lab);
+      selectingTests(lab);
     },
   );
   lab.group("calling", { en: "Stage 4: a call", zh: "阶段 4：一次调用" }, () => {
     callTests(lab);
+    reviewTests(lab);
   });
   lab.group("policy", { en: "Stage 5: the failure policy", zh: "阶段 5：失败策略" }, () => {
     policyTests(lab);
   });
-  lab.group("mutating", { en: "Stage 6: mutating webhooks", zh: "阶段 6：变更型 webhook" }, () =>
-    mutatingTests(lab),
-  );
+  lab.group("mutating", { en: "Stage 6: mutating webhooks", zh: "阶段 6：变更型 webhook" }, () => {
+    mutatingTests(lab);
+    roundTests(lab);
+  });
   lab.group(
     "validating",
     { en: "Stage 7: validating webhooks", zh: "阶段 7：验证型 webhook" },

@@ -1,5 +1,4 @@
 import { countedClock } from "@/lib/sim";
-import { newForbidden } from "@reconcile/api";
 import type {
   AdmissionAttributes,
   AdmissionResponse,
@@ -168,6 +167,14 @@ export function callTests(lab: Builder): void {
         ],
         [
           { reason: "Forbidden" },
+          `400: admission webhook "hook.example.com" denied the request: Forbidden`,
+        ],
+        [
+          { message: "broken", reason: "InternalError", code: 500 },
+          `500: admission webhook "hook.example.com" denied the request: broken`,
+        ],
+        [
+          { message: "", reason: "Forbidden", code: 399 },
           `400: admission webhook "hook.example.com" denied the request: Forbidden`,
         ],
         [
@@ -413,47 +420,6 @@ export function callTests(lab: Builder): void {
         en: "The result for a webhook with side effects if the request is not a dry run",
         zh: "不是 dry run 的请求，webhook 有副作用：调用的结果",
       }).toBe("allowed");
-    },
-  );
-}
-
-export function policyTests(lab: Builder): void {
-  lab.test(
-    "policy.failure",
-    {
-      en: "If a call fails, the request is refused unless failurePolicy is Ignore; a denial always refuses it",
-      zh: "调用失败就拒绝请求，除非 failurePolicy 为 Ignore；webhook 的拒绝则始终有效",
-    },
-    async (t) => {
-      const under = async (error: () => Error, failurePolicy?: "Fail" | "Ignore") => {
-        const scene = new Scene(t);
-        const hook = webhook("hook", failurePolicy === undefined ? {} : { failurePolicy });
-        const ending = await scene.call("underFailurePolicy", request(), () =>
-          t.student.failure_policy.underFailurePolicy(hook, scene.log, async () => {
-            throw error();
-          }),
-        );
-        return [outcome(ending), scene.warnings.length];
-      };
-      const failed = () =>
-        new t.student.webhook_errors.CallingWebhookError(
-          "hook.example.com",
-          "failed to call webhook: no route to host",
-        );
-      const refused = `500: Internal error occurred: failed calling webhook "hook.example.com": failed to call webhook: no route to host`;
-      t.expect([await under(failed), await under(failed, "Fail"), await under(failed, "Ignore")], {
-        en: "A CallingWebhookError without a failurePolicy, with Fail, and with Ignore: the result, and the number of warnings in the log",
-        zh: "CallingWebhookError；没有 failurePolicy、为 Fail、为 Ignore：结果，以及日志里的警告条数",
-      }).toEqual([
-        [refused, 1],
-        [refused, 1],
-        ["allowed", 1],
-      ]);
-      const denied = () => newForbidden({ group: "", resource: "pods" }, "web", "no");
-      t.expect((await under(denied, "Ignore"))[0], {
-        en: "A StatusError, which means a denial, with Ignore",
-        zh: "StatusError（也就是拒绝），policy 为 Ignore：结果",
-      }).toBe(`403: pods "web" is forbidden: no`);
     },
   );
 }

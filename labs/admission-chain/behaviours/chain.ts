@@ -1,6 +1,6 @@
 import { newForbidden } from "@reconcile/api";
-import type { AdmissionAttributes, AdmissionPlugin, Pod, Toleration } from "@reconcile/api";
-import { labelsOf, pod, request } from "./requests";
+import type { AdmissionAttributes, AdmissionPlugin } from "@reconcile/api";
+import { labelsOf, request } from "./requests";
 import { Scene, outcome } from "./scene";
 import type { Builder, Context } from "./student";
 
@@ -144,6 +144,24 @@ export function chainTests(lab: Builder): void {
         en: "An UPDATE. a only handles CREATE, b handles everything but DELETE, v handles nothing. Which plugins were called, and what handles() of the chain returns for UPDATE and DELETE",
         zh: "UPDATE 请求；a 只处理 CREATE，b 处理除 DELETE 以外的操作，v 什么都不处理：调用了哪些插件，以及链的 handles() 对 UPDATE 和 DELETE 的返回值",
       }).toEqual([["b sees none"], true, false]);
+      const both = new Scene(t);
+      await through(
+        t,
+        both,
+        [
+          { ...validator(both, "v"), handles: () => false },
+          {
+            ...mutator(both, "b"),
+            ...validator(both, "b"),
+            handles: (operation) => operation === "UPDATE",
+          },
+        ],
+        request({ operation: "UPDATE" }),
+      );
+      t.expect(both.steps, {
+        en: "An UPDATE. v handles nothing. b comes after it, handles only UPDATE, and has both admit and validate. Which plugins were called",
+        zh: "一个 UPDATE 请求。v 不处理任何操作；排在它后面的 b 只处理 UPDATE，同时有 admit 和 validate。哪些插件被调用了",
+      }).toEqual(["b sees none", "b judges b"]);
     },
   );
 
@@ -178,125 +196,66 @@ export function chainTests(lab: Builder): void {
       }).toEqual([["a sees none", "round 1", "a sees a", "round 2"], ["a sees none"]]);
     },
   );
-}
-
-const keys = {
-  notReady: "node.kubernetes.io/not-ready",
-  unreachable: "node.kubernetes.io/unreachable",
-};
-const read = ({ key = "*", operator = "Equal", effect, tolerationSeconds }: Toleration): string =>
-  `${key.replace("node.kubernetes.io/", "")} ${operator} ${effect ?? "*"}${tolerationSeconds === undefined ? "" : ` ${tolerationSeconds} s`}`;
-
-export function tolerationTests(lab: Builder): void {
-  const admitted = async (
-    t: Context,
-    attributes: AdmissionAttributes,
-  ): Promise<string[] | string> => {
-    const plugin = new t.student.default_toleration_seconds.DefaultTolerationSeconds();
-    const ending = await new Scene(t).call("DefaultTolerationSeconds.admit", attributes, () =>
-      plugin.admit(attributes),
-    );
-    return "error" in ending
-      ? outcome(ending)
-      : ((attributes.object as Pod).spec?.tolerations ?? []).map(read);
-  };
-  const tolerating = (...tolerations: Toleration[]) =>
-    request({ object: pod({}, { containers: [], tolerations }) });
 
   lab.test(
-    "tolerations.added",
+    "chain.context",
     {
-      en: "A pod may stay for 300 s on a node that is not ready or unreachable",
-      zh: "Pod 在未就绪或不可达的节点上可以再留 300 秒",
+      en: "Each admit starts with a new ReinvocationContext, which lasts for both rounds",
+      zh: "每次 admit 都使用新的 ReinvocationContext，两轮共用这一个",
     },
     async (t) => {
-      t.expect(await admitted(t, tolerating({ key: "gpu", operator: "Exists" })), {
-        en: "The tolerations of a pod that already had one, for gpu",
-        zh: "一个自带 gpu 容忍的 Pod，最终的容忍",
-      }).toEqual([
-        "gpu Exists *",
-        "not-ready Exists NoExecute 300 s",
-        "unreachable Exists NoExecute 300 s",
+      const seen: string[] = [];
+      const chain = new t.student.admission_chain.AdmissionChain([
+        {
+          name: "remembering",
+          handles: () => true,
+          async admit({ reinvocation: context }) {
+            if (context === undefined) return;
+            const { isReinvoke, shouldReinvoke, values } = context;
+            seen.push(
+              isReinvoke
+                ? `round 2: ${values.size} values`
+                : `round 1: ${values.size} values, shouldReinvoke ${shouldReinvoke}`,
+            );
+            values.set("remembering", true);
+            context.shouldReinvoke = true;
+          },
+        },
       ]);
+      const attributes = request();
+      await chain.admit(attributes);
+      await chain.admit(attributes);
+      const rounds = ["round 1: 0 values, shouldReinvoke false", "round 2: 1 values"];
+      t.expect(seen, {
+        en: "A plugin stores one value in the context and asks for a second round. admit is called twice with the same attributes. The context that the plugin saw",
+        zh: "插件在上下文里存入一个值，并要求第二轮。用同一份 attributes 调用两次 admit，插件看到的上下文",
+      }).toEqual([...rounds, ...rounds]);
     },
   );
 
   lab.test(
-    "tolerations.kept",
+    "chain.refuse-later",
     {
-      en: "A pod's own tolerations for these taints are kept",
-      zh: "Pod 自己对这些污点的容忍原样保留",
+      en: "In the second round, plugins are chosen as in the first, and may still refuse",
+      zh: "第二轮选择插件的方式与第一轮相同，插件仍然可以拒绝请求",
     },
     async (t) => {
-      t.expect(
-        await admitted(
-          t,
-          tolerating({
-            key: keys.notReady,
-            operator: "Exists",
-            effect: "NoExecute",
-            tolerationSeconds: 5,
-          }),
-        ),
-        {
-          en: "A pod that stays for only 5 s on a node that is not ready",
-          zh: "在未就绪节点上只停留 5 秒的 Pod",
-        },
-      ).toEqual(["not-ready Exists NoExecute 5 s", "unreachable Exists NoExecute 300 s"]);
-      t.expect(await admitted(t, tolerating({ operator: "Exists" })), {
-        en: "A pod that tolerates everything: operator Exists, without a key or an effect",
-        zh: "容忍一切的 Pod：没有 key 和 effect，operator 为 Exists",
-      }).toEqual(["* Exists *"]);
-      t.expect(
-        await admitted(
-          t,
-          tolerating({ key: keys.unreachable, operator: "Exists", effect: "NoSchedule" }),
-        ),
-        {
-          en: "A pod that tolerates unreachable with the effect NoSchedule, which does not cover NoExecute",
-          zh: "对 unreachable 只容忍 NoSchedule 的 Pod，这与 NoExecute 无关",
-        },
-      ).toEqual([
-        "unreachable Exists NoSchedule",
-        "not-ready Exists NoExecute 300 s",
-        "unreachable Exists NoExecute 300 s",
+      const scene = new Scene(t);
+      const ended = await through(t, scene, [
+        mutator(scene, "a", { handles: () => false }),
+        mutator(scene, "b", {
+          async admit({ reinvocation, resource, name }) {
+            await scene.clock.sleep(10);
+            if (reinvocation?.isReinvoke) throw newForbidden(resource, name, "second round");
+            if (reinvocation) reinvocation.shouldReinvoke = true;
+          },
+        }),
+        mutator(scene, "c"),
       ]);
-    },
-  );
-
-  lab.test(
-    "tolerations.pods-only",
-    {
-      en: "Only pods are changed, not their subresources, and nothing is added twice",
-      zh: "只处理 Pod，不处理其子资源，也不重复添加",
-    },
-    async (t) => {
-      t.expect(await admitted(t, request({ operation: "UPDATE", subresource: "status" })), {
-        en: "An UPDATE of pods/status: tolerations of the pod",
-        zh: "对 pods/status 的 UPDATE：Pod 的容忍",
-      }).toEqual([]);
-      const deployment = request({
-        resource: { group: "apps", version: "v1", resource: "deployments" },
-        kind: { group: "apps", version: "v1", kind: "Deployment" },
-      });
-      t.expect(await admitted(t, deployment), {
-        en: "A Deployment: tolerations in its spec",
-        zh: "Deployment：spec 里的容忍",
-      }).toEqual([]);
-      const metrics = request({
-        resource: { group: "metrics.k8s.io", version: "v1", resource: "pods" },
-        kind: { group: "metrics.k8s.io", version: "v1", kind: "PodMetrics" },
-      });
-      t.expect(await admitted(t, metrics), {
-        en: "An object of the resource pods in the group metrics.k8s.io, which is not a pod",
-        zh: "metrics.k8s.io 组的 pods，并不是 Pod",
-      }).toEqual([]);
-      const twice = request();
-      await admitted(t, twice);
-      t.expect(await admitted(t, twice), {
-        en: "A pod that goes through admission twice",
-        zh: "同一个 Pod 经过两次准入之后的容忍",
-      }).toEqual(["not-ready Exists NoExecute 300 s", "unreachable Exists NoExecute 300 s"]);
+      t.expect([ended, scene.steps], {
+        en: "a handles nothing. b asks for a second round, and refuses the request in it. The result of admit, and the calls to a and c",
+        zh: "a 不处理任何操作。b 要求第二轮，并在第二轮拒绝请求。admit 的结果，以及对 a 和 c 的调用",
+      }).toEqual([`403: pods "web" is forbidden: second round`, ["c sees none"]]);
     },
   );
 }

@@ -8,123 +8,42 @@ import { namespaces, pod, request, webhook } from "./requests";
 import { outcome, versions } from "./scene";
 import type { Builder, Context } from "./student";
 
-const rule = (more: Partial<RuleWithOperations> = {}): RuleWithOperations => ({
+export const rule = (more: Partial<RuleWithOperations> = {}): RuleWithOperations => ({
   operations: ["*"],
   apiGroups: ["*"],
   apiVersions: ["*"],
   resources: ["*/*"],
   ...more,
 });
-const node = request({
+export const node = request({
   kind: { group: "", version: "v1", kind: "Node" },
   resource: { group: "", version: "v1", resource: "nodes" },
   namespace: "",
   name: "n1",
 });
-const namespace = request({
+export const namespace = request({
   kind: { group: "", version: "v1", kind: "Namespace" },
   resource: { group: "", version: "v1", resource: "namespaces" },
   namespace: "shop",
   name: "shop",
   object: namespaces.shop,
 });
-const deployment = request({
+export const deployment = request({
   kind: { group: "apps", version: "v1", kind: "Deployment" },
   resource: { group: "apps", version: "v1", resource: "deployments" },
 });
 
-export function ruleTests(lab: Builder): void {
-  lab.test(
-    "rules.lists",
-    {
-      en: "A rule matches by operation, group and version, and * matches all of them",
-      zh: "规则按操作、组、版本匹配；* 代表全部",
-    },
-    (t) => {
-      const matches = (more: Partial<RuleWithOperations>, attributes = request()) =>
-        t.student.rules.matchesRule(rule(more), attributes);
-      t.expect(
-        [
-          matches({}),
-          matches({ operations: ["UPDATE", "CREATE"] }),
-          matches({ operations: ["UPDATE"] }),
-        ],
-        {
-          en: "Creating a pod, with a rule for all operations; for UPDATE and CREATE; for UPDATE",
-          zh: "创建 Pod，规则分别针对：所有操作；UPDATE 和 CREATE；UPDATE。是否匹配",
-        },
-      ).toEqual([true, true, false]);
-      t.expect(
-        [
-          matches({ apiGroups: ["", "batch"] }),
-          matches({ apiGroups: ["apps"] }),
-          matches({ apiGroups: [""] }, deployment),
-        ],
-        {
-          en: 'A pod, with a rule for the groups "" and batch; with one for apps; and a Deployment, with a rule for ""',
-          zh: 'Pod，规则的组为 "" 和 batch；Pod，规则的组为 apps；Deployment，规则的组为 ""。是否匹配',
-        },
-      ).toEqual([true, false, false]);
-      t.expect(
-        [
-          matches({ apiVersions: ["v1"] }),
-          matches({ apiVersions: ["v1beta1"] }),
-          matches({ apiVersions: [] }),
-        ],
-        {
-          en: "A pod, with a rule for v1; for v1beta1; without any version",
-          zh: "Pod，规则的版本为 v1；为 v1beta1；一个都没有。是否匹配",
-        },
-      ).toEqual([true, false, false]);
-    },
-  );
-
-  lab.test(
-    "rules.resources",
-    {
-      en: "pods/* and */* include subresources, but pods and * do not",
-      zh: "子资源是另一回事：pods/* 和 */* 包括它，pods 和 * 不包括",
-    },
-    (t) => {
-      const status = request({ operation: "UPDATE", subresource: "status" });
-      const table = (attributes: AdmissionAttributes) =>
-        ["pods", "*", "pods/status", "*/status", "pods/*", "*/*", "nodes/*"]
-          .filter((pattern) =>
-            t.student.rules.matchesRule(rule({ resources: [pattern] }), attributes),
-          )
-          .join(" ");
-      t.expect(table(request()), {
-        en: "Which of these match pods: pods, *, pods/status, */status, pods/*, */*, nodes/*",
-        zh: "匹配 pods 的有哪些：pods、*、pods/status、*/status、pods/*、*/*、nodes/*",
-      }).toBe("pods * pods/* */*");
-      t.expect(table(status), {
-        en: "Which of them match pods/status",
-        zh: "匹配 pods/status 的有哪些",
-      }).toBe("pods/status */status pods/* */*");
-    },
-  );
-
-  lab.test(
-    "rules.scope",
-    {
-      en: "The scope is Namespaced or Cluster, and a Namespace itself is cluster-scoped",
-      zh: "Namespaced 或 Cluster；Namespace 对象本身属于集群范围",
-    },
-    (t) => {
-      const of = (attributes: AdmissionAttributes) =>
-        (["Namespaced", "Cluster", "*"] as const)
-          .filter((scope) => t.student.rules.matchesRule(rule({ scope }), attributes))
-          .join(" ");
-      t.expect([of(request()), of(node), of(namespace)], {
-        en: "The scopes that match a pod; a node; and the namespace shop, whose request names shop as its namespace",
-        zh: "分别匹配 Pod、Node 和名为 shop 的 Namespace 的 scope；最后一个请求的 namespace 字段就是 shop",
-      }).toEqual(["Namespaced *", "Cluster *", "Cluster *"]);
-    },
-  );
-}
+export const customNamespace = request({
+  kind: { group: "example.com", version: "v1", kind: "Namespace" },
+  resource: { group: "example.com", version: "v1", resource: "namespaces" },
+});
 
 /** "called", "not called", or what went wrong. */
-function called(t: Context, hook: ValidatingWebhook, attributes: AdmissionAttributes): string {
+export function called(
+  t: Context,
+  hook: ValidatingWebhook,
+  attributes: AdmissionAttributes,
+): string {
   try {
     const invocation = t.student.matcher.shouldCallHook(hook, attributes, {
       namespaces: { get: (name) => namespaces[name] },
@@ -298,6 +217,20 @@ export function matchTests(lab: Builder): void {
         en: "The deletion of a ValidatingWebhookConfiguration, with a webhook for everything. If it were called, it could prevent its own removal",
         zh: "删除一个 ValidatingWebhookConfiguration，webhook 针对一切：它会阻止自己被删除",
       }).toBe("not called");
+      for (const [group, name, expected] of [
+        [kind.group, "MutatingWebhookConfiguration", "not called"],
+        ["example.com", kind.kind, "called"],
+      ] as const) {
+        const other = {
+          ...attributes,
+          kind: { group, version: "v1", kind: name },
+          resource: { group, version: "v1", resource: `${name.toLowerCase()}s` },
+        };
+        t.expect(called(t, webhook("h", { rules: all }), other), {
+          en: `The deletion of a ${name} of the group ${group}, with a webhook for everything`,
+          zh: `删除 ${group} 组的 ${name}，webhook 匹配一切请求`,
+        }).toBe(expected);
+      }
     },
   );
 
@@ -326,6 +259,32 @@ export function matchTests(lab: Builder): void {
         "20-mesh/sidecar.example.com/0",
         "20-mesh/certs.example.com/0",
       ]);
+      const names = ["mesh-v2", "mesh", "9", "Zone", "10"];
+      const given = names.map((name) => ({ metadata: { name }, webhooks: [webhook("x")] }));
+      t.expect(
+        t.student.webhook_source.hooksOf(given).map(({ uid }) => uid),
+        {
+          en: `The uids for the configurations ${names.join(", ")}, which each have a webhook x. Compare their names with <, and count within each configuration`,
+          zh: `配置 ${names.join("、")} 各有一个 webhook x，它们的 uid。请用 < 比较配置名，并在每个配置内部单独编号`,
+        },
+      ).toEqual(["10", "9", "Zone", "mesh", "mesh-v2"].map((name) => `${name}/x.example.com/0`));
+      t.expect(
+        given.map(({ metadata }) => metadata.name),
+        {
+          en: "The list that was passed to hooksOf. It is read-only, so sort a copy",
+          zh: "传给 hooksOf 的列表。它是只读的，请先复制再排序",
+        },
+      ).toEqual(names);
+      const thrice = [
+        { metadata: { name: "c" }, webhooks: [webhook("x"), webhook("x"), webhook("x")] },
+      ];
+      t.expect(
+        t.student.webhook_source.hooksOf(thrice).map(({ uid }) => uid),
+        {
+          en: "The uids of three webhooks with the same name",
+          zh: "三个同名 webhook 的 uid",
+        },
+      ).toEqual([0, 1, 2].map((n) => `c/x.example.com/${n}`));
     },
   );
 }

@@ -9,14 +9,14 @@ import { Scene, cut, outcome, type Answer, type Server } from "./scene";
 import type { Builder, Context } from "./student";
 
 /** A server that adds its label, and again each time it is asked. */
-const labels =
+export const labels =
   (name: string): Answer =>
   () =>
     addLabel(name);
 const sees = ({ object }: AdmissionRequest) => labelsOf(object);
 
 /** The webhooks, each a configuration of its own that is named after it, between the plugins before and after. */
-function mutating(
+export function mutating(
   t: Context,
   servers: Readonly<Record<string, Answer | Server>>,
   hooks: readonly MutatingWebhook[],
@@ -30,7 +30,9 @@ function mutating(
 ) {
   const scene = new Scene(t, servers);
   const plugin = new t.student.mutating_webhook.MutatingAdmissionWebhook(
-    scene.config(...hooks.map((one) => ({ metadata: { name: one.name }, webhooks: [one] }))),
+    scene.config(
+      ...hooks.map((one, i) => ({ metadata: { name: `${one.name}-${i}` }, webhooks: [one] })),
+    ),
   );
   const chain = new t.student.admission_chain.AdmissionChain([
     ...before.map((make) => make(scene)),
@@ -45,7 +47,7 @@ function mutating(
 }
 
 /** A plugin that gives the object a label, the same each time. */
-const plugin =
+export const plugin =
   (name: string, when: (attributes: AdmissionAttributes) => boolean = () => true) =>
   (scene: Scene): AdmissionPlugin => ({
     name,
@@ -62,7 +64,7 @@ const plugin =
         };
     },
   });
-const asked = (scene: Scene) =>
+export const asked = (scene: Scene) =>
   scene.steps.filter((step) => !step.endsWith("→")).map((step) => step.replace(" ←", ""));
 
 export function mutatingTests(lab: Builder): void {
@@ -204,6 +206,22 @@ export function mutatingTests(lab: Builder): void {
       }).toBe(
         `500: Internal error occurred: admission webhook "a.example.com" attempted to modify the object, which is not supported for this operation`,
       );
+      for (const [en, zh, text] of [
+        ["not base64", "不是 base64", "%%%"],
+        ["a JSON object instead of a list", "是 JSON 对象而不是列表", "e30="],
+      ] as const) {
+        const { admit } = mutating(t, { a: () => ({ ...patch(), patch: text }) }, [webhook("a")]);
+        t.expect(await admit(request()), {
+          en: `A patch that is ${en}, from a webhook with Fail`,
+          zh: `策略为 Fail 的 webhook 返回的 patch ${zh}`,
+        }).toBe(
+          `500: Internal error occurred: failed calling webhook "a.example.com": received undecodable patch in webhook response: …`,
+        );
+      }
+      t.expect(await run(() => ({ allowed: true }), request({ operation: "DELETE" })), {
+        en: "A DELETE that the webhook allows without a patch",
+        zh: "webhook 允许了一个 DELETE，没有返回 patch",
+      }).toBe("allowed");
     },
   );
 

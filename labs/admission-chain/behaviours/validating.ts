@@ -1,4 +1,5 @@
-import type { ValidatingWebhook } from "@reconcile/api";
+import type { ValidatingWebhook, ValidatingWebhookConfiguration } from "@reconcile/api";
+import { deployment, rule } from "./matching";
 import { addLabel, labelsOf, request, webhook } from "./requests";
 import { Scene, cut, outcome, type Answer, type Server } from "./scene";
 import type { Builder, Context } from "./student";
@@ -96,6 +97,67 @@ export function validatingTests(lab: Builder): void {
         `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
         `400: admission webhook "b.example.com" denied the request without explanation`,
       ]);
+    },
+  );
+
+  lab.test(
+    "validating.first-error",
+    {
+      en: "A failed call and a denial are both errors: the earlier one wins, and all warnings are kept",
+      zh: "调用失败和拒绝都是错误：先到的为准，所有警告都保留",
+    },
+    async (t) => {
+      const { scene, attributes, validate } = validating(
+        t,
+        { a: { delay: 100, answer: () => ({ allowed: false, warnings: ["from a"] }) } },
+        [webhook("other", { rules: [] }), webhook("a"), webhook("nobody")],
+      );
+      t.expect([await validate(), `${scene.sim.now} ms`, attributes.warnings], {
+        en: "The first webhook does not match, a denies with a warning after 100 ms, and the call to nobody fails at once. The result of validate, when it ended, and the warnings",
+        zh: "第一个 webhook 不匹配，a 在 100 ms 后拒绝并给出警告，对 nobody 的调用立即失败。validate 的结果、结束时间和警告",
+      }).toEqual([
+        `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
+        "100 ms",
+        ["from a"],
+      ]);
+    },
+  );
+
+  lab.test(
+    "validating.matching",
+    {
+      en: "Webhooks of all current configurations are called, as shouldCallHook decides",
+      zh: "当前所有配置里的 webhook 都按 shouldCallHook 的决定调用",
+    },
+    async (t) => {
+      const scene = new Scene(t, { a: allow });
+      let configurations: ValidatingWebhookConfiguration[] = [];
+      const plugin = new t.student.validating_webhook.ValidatingAdmissionWebhook({
+        ...scene.config(),
+        configurations: () => configurations,
+      });
+      await plugin.validate(deployment);
+      const namespaceSelector = { matchLabels: { team: "shop" } };
+      configurations = ["apps", "extensions"].map((name) => ({
+        metadata: { name },
+        webhooks: [
+          webhook("a", {
+            rules: [rule({ apiGroups: [name] })],
+            namespaceSelector,
+            failurePolicy: "Ignore",
+          }),
+        ],
+      }));
+      await scene.call("validate", deployment, () => plugin.validate(deployment));
+      t.expect(scene.requests.map((one) => one.request.kind.group).sort(), {
+        en: "After a first request, two configurations are added. Each has a webhook a: one for apps, one for extensions. The groups in the reviews for a Deployment",
+        zh: "处理完第一个请求后新增了两个配置，各有一个 webhook a，分别针对 apps 和 extensions。一个 Deployment 请求发出的各个 review 里的组",
+      }).toEqual(["apps", "extensions"]);
+      const gone = { ...deployment, namespace: "gone" };
+      t.expect(outcome(await scene.call("validate", gone, () => plugin.validate(gone))), {
+        en: "The namespace does not exist, so shouldCallHook throws. That is no failed call, so Ignore does not apply. The result of validate",
+        zh: "命名空间不存在，shouldCallHook 抛出异常。这不是调用失败，Ignore 不适用。validate 的结果",
+      }).toBe(`404: namespaces "gone" not found`);
     },
   );
 

@@ -1,0 +1,185 @@
+import type {
+  AdmissionPlugin,
+  MutatingWebhook,
+  MutatingWebhookConfiguration,
+} from "@reconcile/api";
+import { asked, labels, mutating, plugin } from "./mutating";
+import { addLabel, labelsOf, request, webhook } from "./requests";
+import { Scene, type Answer } from "./scene";
+import type { Builder, Context } from "./student";
+
+const again = { reinvocationPolicy: "IfNeeded" } as const;
+const allow: Answer = () => ({ allowed: true });
+
+/** The servers that one request reaches, in order. a and b add a label, quiet changes nothing, and broken answers 503. */
+async function calls(
+  t: Context,
+  hooks: MutatingWebhook[],
+  plugins?: Parameters<typeof mutating>[3],
+): Promise<string> {
+  const all: Record<string, Answer> = {
+    a: labels("a"),
+    b: labels("b"),
+    quiet: allow,
+    broken: () => ({ status: 503, headers: {}, body: "" }),
+  };
+  const used = Object.entries(all).filter(([name]) =>
+    hooks.some(({ clientConfig }) => clientConfig.url === `https://${name}/admit`),
+  );
+  const { scene, admit } = mutating(t, Object.fromEntries(used), hooks, plugins);
+  await admit(request());
+  return asked(scene).join(" ");
+}
+
+export function roundTests(lab: Builder): void {
+  lab.test(
+    "mutating.denied",
+    {
+      en: "A denial ends the request at once, even with Ignore",
+      zh: "即使策略是 Ignore，拒绝也会立即终止请求",
+    },
+    async (t) => {
+      const { scene, admit } = mutating(
+        t,
+        { a: () => ({ ...addLabel("a"), allowed: false }), b: allow },
+        [webhook("a", { failurePolicy: "Ignore" }), webhook("b")],
+      );
+      t.expect([await admit(request()), asked(scene)], {
+        en: "a has the policy Ignore and denies the request. The result of admit, and which of a and b were called",
+        zh: "a 的策略是 Ignore，它拒绝了请求。admit 的结果，以及 a 和 b 中哪些被调用了",
+      }).toEqual([
+        `400: admission webhook "a.example.com" denied the request without explanation`,
+        ["a"],
+      ]);
+    },
+  );
+
+  lab.test(
+    "mutating.who-is-marked",
+    {
+      en: "A webhook is called again only if it was called before the change and still matches",
+      zh: "只有在变更之前被调用过、且仍然匹配的 webhook 才会被再次调用",
+    },
+    async (t) => {
+      const first = { ...again, name: "0.example.com" };
+      const cases: [string, string, MutatingWebhook[], string][] = [
+        [
+          "broken (IfNeeded, Ignore) fails",
+          "broken（IfNeeded、Ignore）调用失败",
+          [webhook("broken", { ...first, failurePolicy: "Ignore" })],
+          "broken b broken",
+        ],
+        [
+          "a (IfNeeded) selects the label b, so it does not match at first",
+          "a（IfNeeded）选择标签 b，所以起初不匹配",
+          [webhook("a", { ...first, objectSelector: { matchLabels: { b: "yes" } } })],
+          "b",
+        ],
+        [
+          "a (IfNeeded) selects objects without the label b",
+          "a（IfNeeded）选择没有标签 b 的对象",
+          [
+            webhook("a", {
+              ...first,
+              objectSelector: { matchExpressions: [{ key: "b", operator: "DoesNotExist" }] },
+            }),
+          ],
+          "a b",
+        ],
+        [
+          "a (Never) and quiet (IfNeeded) are called",
+          "先调用 a（Never）和 quiet（IfNeeded）",
+          [
+            webhook("a", { ...first, reinvocationPolicy: "Never" }),
+            webhook("quiet", { ...again, name: "1.example.com" }),
+          ],
+          "a quiet b quiet",
+        ],
+        [
+          "quiet (IfNeeded) is called, which has the same name as b",
+          "先调用与 b 同名的 quiet（IfNeeded）",
+          [webhook("quiet", { ...again, name: "b.example.com" })],
+          "quiet b quiet",
+        ],
+      ];
+      for (const [en, zh, before, expected] of cases)
+        t.expect(await calls(t, [...before, webhook("b")]), {
+          en: `First ${en}. Then b, without a reinvocationPolicy, adds the label b. Which webhooks were called`,
+          zh: `${zh}。随后，没有 reinvocationPolicy 的 b 添加标签 b。哪些 webhook 被调用了`,
+        }).toBe(expected);
+    },
+  );
+
+  lab.test(
+    "mutating.plugin-changes",
+    {
+      en: "Only a real change causes more calls, and a plugin's change in place is one",
+      zh: "只有真正的变更才会引发更多调用，插件的原地修改也算变更",
+    },
+    async (t) => {
+      const inPlace = (): AdmissionPlugin => ({
+        name: "p",
+        handles: () => true,
+        async admit({ object, reinvocation }) {
+          if (reinvocation?.isReinvoke) Object.assign(object?.metadata?.labels ?? {}, { p: "yes" });
+        },
+      });
+      t.expect(await calls(t, [webhook("a", again)], { before: [inPlace] }), {
+        en: "a (IfNeeded) adds a label. In the second round, a plugin before it changes the labels in place. Which webhooks were called",
+        zh: "a（IfNeeded）添加了一个标签。第二轮中，排在它前面的插件原地修改了标签。哪些 webhook 被调用了",
+      }).toBe("a a");
+      t.expect(await calls(t, [webhook("a", again)], { after: [plugin("p")] }), {
+        en: "a (IfNeeded) adds a label, and the plugin p after it adds another. What was called",
+        zh: "a（IfNeeded）添加了一个标签，排在它后面的插件 p 又添加了一个。发生了哪些调用",
+      }).toBe("a p a p");
+      const before = { before: [plugin("a")] };
+      t.expect(await calls(t, [webhook("a", again)], before), {
+        en: "The plugin a adds a label, and the webhook a (IfNeeded) sets it to the same value. There must be no second round. What was called",
+        zh: "插件 a 添加了一个标签，webhook a（IfNeeded）把它设成相同的值。不应有第二轮。发生了哪些调用",
+      }).toBe("a a");
+    },
+  );
+
+  lab.test(
+    "mutating.concurrent",
+    {
+      en: "Requests that overlap do not share their marks, and each reads the current configurations",
+      zh: "同时处理的请求不共用标记，每个请求都读取当前的配置",
+    },
+    async (t) => {
+      const scene = new Scene(t, {
+        a: labels("a"),
+        b: {
+          delay: 10,
+          answer: ({ name }) => (name === "first" ? addLabel("b") : { allowed: true }),
+        },
+      });
+      let configurations: MutatingWebhookConfiguration[] = [];
+      const chain = new t.student.admission_chain.AdmissionChain([
+        new t.student.mutating_webhook.MutatingAdmissionWebhook({
+          ...scene.config(),
+          configurations: () => configurations,
+        }),
+      ]);
+      await chain.admit(request());
+      configurations = [
+        { metadata: { name: "all" }, webhooks: [webhook("a", again), webhook("b")] },
+      ];
+      const [first, second] = [request({ name: "first" }), request({ name: "second" })];
+      await scene.call("admit, twice at once", first, () =>
+        Promise.all([chain.admit(first), chain.admit(second)]),
+      );
+      const count = (name: string) =>
+        scene.requests.filter((one) => one.request.name === name).length;
+      t.expect(
+        [first, second].map(
+          ({ name, object }) => `${name}: ${count(name)} calls, labels ${labelsOf(object)}`,
+        ),
+        {
+          en: "The webhooks a (IfNeeded) and b are configured after the plugin has served a request. Then two requests overlap; a changes both, b only the first",
+          zh: "插件处理过一个请求之后，才配置了 webhook a（IfNeeded）和 b。随后两个请求同时到来：a 两个都修改，b 只修改第一个",
+        },
+      ).toEqual(["first: 3 calls, labels a b", "second: 2 calls, labels a"]);
+    },
+  );
+}

@@ -1,0 +1,213 @@
+import type {
+  AdmissionAttributes,
+  LabelSelector,
+  RuleWithOperations,
+  ValidatingWebhook,
+} from "@reconcile/api";
+import type { ResourceVersions } from "../starter/config";
+import { called, customNamespace, deployment, namespace, node, rule } from "./matching";
+import { pod, request, webhook } from "./requests";
+import type { Builder } from "./student";
+
+type Case = [en: string, zh: string, attributes: AdmissionAttributes, expected: string];
+
+const without = (key: string): LabelSelector => ({
+  matchExpressions: [{ key, operator: "DoesNotExist" }],
+});
+
+/** Deployments exist in three versions, and their scale in two. */
+const threeVersions: ResourceVersions = {
+  equivalentResourcesFor: ({ group, resource }, subresource) =>
+    (subresource === "scale" ? ["v1", "v1beta1"] : ["v1", "v1beta1", "v1beta2"]).map((version) => ({
+      group,
+      version,
+      resource,
+    })),
+  kindFor: ({ group, version }, subresource) => ({
+    group,
+    version,
+    kind: subresource === "scale" ? "Scale" : "Deployment",
+  }),
+  convert: (object) => object,
+};
+
+export function selectingTests(lab: Builder): void {
+  lab.test(
+    "match.absent-object",
+    {
+      en: "An object without labels can match an objectSelector, but an absent object cannot",
+      zh: "没有标签的对象可以匹配 objectSelector，不存在的对象则不行",
+    },
+    (t) => {
+      const hook = webhook("h", { rules: [rule()], objectSelector: without("skip") });
+      const skip = pod({ skip: "yes" });
+      const empty = request({ operation: "CONNECT", object: undefined, oldObject: undefined });
+      const cases: Case[] = [
+        [
+          "creating a pod with that label",
+          "创建带有该标签的 Pod",
+          request({ object: skip }),
+          "not called",
+        ],
+        [
+          "deleting a pod with that label",
+          "删除带有该标签的 Pod",
+          request({ operation: "DELETE", oldObject: skip }),
+          "not called",
+        ],
+        [
+          "creating a pod without any labels",
+          "创建没有任何标签的 Pod",
+          request({ object: { metadata: { name: "web" } } }),
+          "called",
+        ],
+        [
+          "an UPDATE that removes that label",
+          "去掉该标签的 UPDATE",
+          request({ operation: "UPDATE", oldObject: skip }),
+          "called",
+        ],
+        [
+          "creating a node with that label",
+          "创建带有该标签的节点",
+          { ...node, object: { metadata: { labels: { skip: "yes" } } } },
+          "not called",
+        ],
+      ];
+      for (const [en, zh, attributes, expected] of cases)
+        t.expect(called(t, hook, attributes), {
+          en: `A webhook for objects without the label skip, and ${en}`,
+          zh: `webhook 选择没有 skip 标签的对象，请求是${zh}`,
+        }).toBe(expected);
+      t.expect(called(t, webhook("h", { rules: [rule()] }), empty), {
+        en: "A webhook without an objectSelector, and a request that has no object at all",
+        zh: "webhook 没有 objectSelector，请求不带任何对象",
+      }).toBe("called");
+    },
+  );
+
+  lab.test(
+    "match.whose-labels",
+    {
+      en: "namespaceSelector reads the new object's labels only when a Namespace is written",
+      zh: "只有写入 Namespace 时，namespaceSelector 才读取新对象的标签",
+    },
+    (t) => {
+      const hook = webhook("h", {
+        rules: [rule()],
+        namespaceSelector: { matchLabels: { team: "kitchen" } },
+      });
+      const kitchen = pod({ team: "kitchen" });
+      const created = (team: string): AdmissionAttributes => ({
+        ...namespace,
+        namespace: "new",
+        name: "new",
+        object: { metadata: { name: "new", labels: { team } } },
+      });
+      const cases: Case[] = [
+        [
+          "creating a namespace with team=kitchen",
+          "创建带有 team=kitchen 的命名空间",
+          created("kitchen"),
+          "called",
+        ],
+        [
+          "creating a namespace with team=shop",
+          "创建带有 team=shop 的命名空间",
+          created("shop"),
+          "not called",
+        ],
+        [
+          'creating a namespace with team=shop, in a request whose namespace is ""',
+          '创建带有 team=shop 的命名空间，请求的 namespace 为 ""',
+          { ...created("shop"), namespace: "" },
+          "not called",
+        ],
+        [
+          "a pod in shop that has the name kitchen and the label team=kitchen",
+          "创建 shop 中名为 kitchen、带有 team=kitchen 的 Pod",
+          request({ name: "kitchen", object: kitchen }),
+          "not called",
+        ],
+        [
+          "an object in shop with team=kitchen, of the custom resource namespaces.example.com",
+          "在 shop 中创建自定义资源 namespaces.example.com 的对象，它带有 team=kitchen",
+          { ...customNamespace, object: kitchen },
+          "not called",
+        ],
+      ];
+      for (const [en, zh, attributes, expected] of cases)
+        t.expect(called(t, hook, attributes), {
+          en: `A webhook for namespaces with team=kitchen, and ${en}`,
+          zh: `webhook 选择带有 team=kitchen 的命名空间，请求是${zh}`,
+        }).toBe(expected);
+      const unlabeled = t.student.matcher.shouldCallHook(
+        webhook("h", { namespaceSelector: without("skip") }),
+        request(),
+        {
+          namespaces: { get: (name) => ({ metadata: { name } }) },
+          versions: threeVersions,
+        },
+      );
+      t.expect(unlabeled !== undefined, {
+        en: "A webhook for namespaces without the label skip, and a pod in a namespace without any labels. Is it called?",
+        zh: "webhook 选择没有 skip 标签的命名空间，Pod 所在的命名空间没有任何标签。是否调用？",
+      }).toBe(true);
+      const old = [rule({ apiGroups: ["extensions"] })];
+      for (const field of ["namespaceSelector", "objectSelector"]) {
+        t.expect(
+          called(
+            t,
+            webhook("h", { rules: old, [field]: { matchLabels: { team: "kitchen" } } }),
+            deployment,
+          ),
+          {
+            en: `A webhook whose rule matches another version of the request, and whose ${field} does not match`,
+            zh: `webhook 的规则匹配请求的另一个版本，但它的 ${field} 不匹配`,
+          },
+        ).toBe("not called");
+      }
+    },
+  );
+
+  lab.test(
+    "match.which-version",
+    {
+      en: "The request's own version wins; otherwise the first rule with a match decides",
+      zh: "优先使用请求本身的版本；否则由第一条能匹配的规则决定",
+    },
+    (t) => {
+      const of = (...versions: string[]): RuleWithOperations[] =>
+        versions.map((version) => rule({ apiVersions: version.split(",") }));
+      const cases: [Partial<ValidatingWebhook>, subresource: string, expected: string][] = [
+        [{ rules: of("v1beta2", "v1beta1") }, "", "v1beta2 Deployment"],
+        [{ rules: of("v1beta2,v1beta1") }, "", "v1beta1 Deployment"],
+        [{ rules: of("v2", "v1beta2"), matchPolicy: "Equivalent" }, "", "v1beta2 Deployment"],
+        [{ rules: of("v2", "v1"), matchPolicy: "Exact" }, "", "v1 Deployment"],
+        [{ rules: of("v1beta2", "v1beta1") }, "scale", "v1beta1 Scale"],
+        [{ rules: of("v2") }, "", "not called"],
+        [{ rules: undefined }, "", "not called"],
+      ];
+      for (const [more, subresource, expected] of cases) {
+        const found = t.student.matcher.shouldCallHook(
+          webhook("h", more),
+          { ...deployment, subresource },
+          { namespaces: { get: () => ({}) }, versions: threeVersions },
+        );
+        const rules = JSON.stringify(more.rules?.map(({ apiVersions }) => apiVersions) ?? []);
+        const [what, known] =
+          subresource === ""
+            ? ["deployments", "v1, v1beta1, v1beta2"]
+            : ["deployments/scale", "v1, v1beta1"];
+        const policy = more.matchPolicy ?? "Equivalent";
+        t.expect(
+          found === undefined ? "not called" : `${found.resource.version} ${found.kind.kind}`,
+          {
+            en: `A request for ${what} in v1, which exists in ${known}. The webhook (${policy}) has rules for the versions ${rules}. The version and kind that it gets`,
+            zh: `请求针对 v1 的 ${what}，该资源有 ${known} 这些版本。webhook（${policy}）各条规则的版本为 ${rules}。它收到的版本和 kind`,
+          },
+        ).toBe(expected);
+      }
+    },
+  );
+}
