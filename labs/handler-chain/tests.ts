@@ -1,4 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
+import { accountingTests } from "./behaviours/accounting";
+import { dispatchErrorTests, dispatchTests } from "./behaviours/dispatch";
 import { impersonationTests } from "./behaviours/impersonation";
 import { infoTests } from "./behaviours/info";
 import { limitTests } from "./behaviours/limits";
@@ -30,13 +32,16 @@ export default suite<Modules>((lab) => {
     { en: "Stage 4: limits, timeouts and records", zh: "阶段 4：限流、超时与审计" },
     () => {
       limitTests(lab);
+      accountingTests(lab);
     },
   );
   lab.group("order", { en: "Stage 5: the order", zh: "阶段 5：顺序" }, () => orderTests(lab));
   lab.group("routes", { en: "Stage 6: the resource", zh: "阶段 6：资源" }, () => {
     routeTests(lab);
+    dispatchTests(lab);
   });
   lab.group("bodies", { en: "Stage 7: bodies and errors", zh: "阶段 7：请求体与错误" }, () => {
     bodyTests(lab);
+    dispatchErrorTests(lab);
   });
 });

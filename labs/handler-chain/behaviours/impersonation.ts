@@ -1,4 +1,5 @@
-import type { UserInfo } from "@reconcile/api";
+import type { AuthorizerAttributes, UserInfo } from "@reconcile/api";
+import { alice, contextOf, through } from "./direct";
 import { behind, pods } from "./filter-scene";
 import { request, told } from "./scene";
 import type { Builder, Context } from "./student";
@@ -158,6 +159,102 @@ export function impersonationTests(lab: Builder): void {
         en: "Impersonation headers that the next handler still sees, and the user of a request without any",
         zh: "后面的处理器还能看到的伪装请求头，以及没有这些头的请求的用户",
       }).toEqual([[], { username: "alice", groups: ["system:authenticated"] }]);
+    },
+  );
+
+  lab.test(
+    "impersonation.context",
+    {
+      en: "The context names the sender as impersonator, and the new user inherits nothing from them",
+      zh: "context 把发送者记为 impersonator，新用户不继承发送者的任何信息",
+    },
+    async (t) => {
+      const filter = t.student.impersonation.withImpersonation({
+        authorize: async () => ({ decision: "Allow" }),
+      });
+      const rest = { as: "", body: {}, "x-impersonate-note": "kept" };
+      for (const [headers, user] of [
+        [{ "impersonate-user": "bob" }, { username: "bob", groups: ["system:authenticated"] }],
+        [
+          { "impersonate-user": "system:anonymous", "impersonate-group": "ops,qa" },
+          { username: "system:anonymous", groups: ["ops", "qa", "system:unauthenticated"] },
+        ],
+        [{}, undefined],
+      ] satisfies [object, UserInfo | undefined][]) {
+        const sent = request("POST", pods, { ...rest, ...headers });
+        const context = contextOf(t, sent);
+        const { passed } = await through(filter, sent, context);
+        t.expect([userIn(context), context.impersonator, passed], {
+          en: `alice sends a request with the headers ${JSON.stringify(headers)}. The context's user and impersonator, and the requests that reach the next handler`,
+          zh: `alice 发送的请求带有请求头 ${JSON.stringify(headers)}。context 里的 user 和 impersonator，以及到达下一个 handler 的请求`,
+        }).toEqual([user ?? alice, user && alice, [request("POST", pods, rest)]]);
+      }
+    },
+  );
+
+  lab.test(
+    "impersonation.each-check",
+    {
+      en: "Every check is about the sender and the core group, and any one that fails stops the request",
+      zh: "每次检查都针对发送者和核心组，任何一次不通过都会终止请求",
+    },
+    async (t) => {
+      const sent = request("PUT", "/apis/apps/v1/namespaces/bank/deployments/web/scale", {
+        "impersonate-user": "system:serviceaccount:shop:robot",
+        "impersonate-group": "ops,qa",
+      });
+      const asked: Partial<AuthorizerAttributes>[] = [];
+      const recording = t.student.impersonation.withImpersonation({
+        authorize: async ({
+          user,
+          resourceRequest,
+          apiGroup,
+          namespace,
+          resource,
+          subresource,
+          name,
+        }) => {
+          asked.push({ user, resourceRequest, apiGroup, namespace, resource, subresource, name });
+          return { decision: "Allow" };
+        },
+      });
+      await through(recording, sent, contextOf(t, sent));
+      for (const [resource, namespace, name] of [
+        ["serviceaccounts", "shop", "robot"],
+        ["groups", "", "ops"],
+        ["groups", "", "qa"],
+      ] as const) {
+        t.expect(
+          asked.find((one) => one.name === name),
+          {
+            en: `alice scales a Deployment in bank as the service account shop/robot, with the groups ops and qa. The attributes of the check for ${name}`,
+            zh: `alice 以 ServiceAccount shop/robot 的身份（组为 ops 和 qa）扩缩 bank 中的 Deployment。针对 ${name} 的那次检查的属性`,
+          },
+        ).toEqual({
+          user: alice,
+          resourceRequest: true,
+          apiGroup: "",
+          namespace,
+          resource,
+          subresource: "",
+          name,
+        });
+        for (const failure of ["Deny", "an error"]) {
+          const context = contextOf(t, sent);
+          const filter = t.student.impersonation.withImpersonation({
+            authorize: async (attributes) => {
+              if (attributes.name !== name) return { decision: "Allow" };
+              if (failure === "Deny") return { decision: "Deny" };
+              throw new Error("the authorizer fails");
+            },
+          });
+          const result = await through(filter, sent, context).catch(() => undefined);
+          t.expect([result?.passed.length ?? 0, context.user?.username, context.impersonator], {
+            en: `The check for ${name} ends with ${failure}, and the others are allowed. How often the next handler was called, and the context's user and impersonator`,
+            zh: `针对 ${name} 的检查${failure === "Deny" ? "返回 Deny" : "出错"}，其余都被允许。下一个 handler 被调用的次数，以及 context 里的 user 和 impersonator`,
+          }).toEqual([0, "alice", undefined]);
+        }
+      }
     },
   );
 }

@@ -10,7 +10,13 @@ function expectInfo(
   expected: Partial<
     Pick<
       RequestInfo,
-      Shown | "isResourceRequest" | "fieldSelector" | "labelSelector" | "apiPrefix" | "parts"
+      | Shown
+      | "isResourceRequest"
+      | "fieldSelector"
+      | "labelSelector"
+      | "apiPrefix"
+      | "parts"
+      | "path"
     >
   >,
 ): void {
@@ -51,6 +57,13 @@ export function infoTests(lab: Builder): void {
         name: "web",
       });
       expectInfo(t, "GET", "/api/v1/nodes/n1", { namespace: "", resource: "nodes", name: "n1" });
+      expectInfo(t, "GET", "/apis/storage.k8s.io/v1beta1/storageclasses?limit=5", {
+        isResourceRequest: true,
+        path: "/apis/storage.k8s.io/v1beta1/storageclasses",
+        apiGroup: "storage.k8s.io",
+        apiVersion: "v1beta1",
+        resource: "storageclasses",
+      });
     },
   );
 
@@ -73,6 +86,9 @@ export function infoTests(lab: Builder): void {
         verb: "get",
         resource: "",
       });
+      expectInfo(t, "HEAD", "/healthz?watch=true", { path: "/healthz", verb: "head", parts: [] });
+      for (const url of ["/", "/api", "/apis/apps", "/apis/apps/v1", "/apiserver/apps/v1/pods"])
+        expectInfo(t, "DELETE", url, { isResourceRequest: false, verb: "delete", path: url });
     },
   );
 
@@ -112,6 +128,12 @@ export function infoTests(lab: Builder): void {
         verb: "deletecollection",
         name: "",
       });
+      expectInfo(t, "GET", "/api/v1/pods?watch=0", { verb: "list" });
+      for (const value of ["yes", ""])
+        expectInfo(t, "GET", `/api/v1/pods?watch=${value}`, { verb: "watch" });
+      expectInfo(t, "GET", "/api/v1/pods?allowWatchBookmarks=true", { verb: "list" });
+      expectInfo(t, "POST", "/api/v1/nodes?watch=true", { verb: "create" });
+      expectInfo(t, "DELETE", "/api/v1/nodes?watch=true", { verb: "deletecollection" });
     },
   );
 
@@ -129,6 +151,18 @@ export function infoTests(lab: Builder): void {
         name: "web",
         subresource: "proxy",
         parts: ["pods", "web", "proxy", "healthz", "ready"],
+      });
+      expectInfo(t, "PATCH", "/api/v1/nodes/n1/status", {
+        namespace: "",
+        name: "n1",
+        subresource: "status",
+        parts: ["nodes", "n1", "status"],
+      });
+      expectInfo(t, "GET", "/api/v1/namespaces/status/pods/status", {
+        namespace: "status",
+        resource: "pods",
+        name: "status",
+        subresource: "",
       });
     },
   );
@@ -168,6 +202,11 @@ export function infoTests(lab: Builder): void {
         namespace: "shop",
         name: "",
       });
+      expectInfo(t, "DELETE", "/api/v1/namespaces/shop", {
+        verb: "delete",
+        parts: ["namespaces", "shop"],
+      });
+      expectInfo(t, "GET", "/api/v1/nodes/namespaces/status", { namespace: "", resource: "nodes" });
     },
   );
 
@@ -197,6 +236,32 @@ export function infoTests(lab: Builder): void {
         verb: "list",
         name: "",
       });
+      for (const [selector, name] of [
+        ["status.phase=Running,metadata.name=web", "web"],
+        ["metadata.name=web,status.phase=Running", "web"],
+        ["metadata.name!=web", ""],
+        ["metadata.namespace=shop", ""],
+        ["spec.metadata.name=web", ""],
+      ] as const)
+        expectInfo(t, "GET", `/api/v1/pods?fieldSelector=${selector.replaceAll("=", "%3D")}`, {
+          name,
+        });
+      const both = "fieldSelector=metadata.name%3Ddb&labelSelector=app%3Ddb";
+      for (const [method, url] of [
+        ["GET", `/api/v1/nodes?watch=true&${both}`],
+        ["DELETE", `/api/v1/nodes?${both}`],
+      ] as const)
+        expectInfo(t, method, url, { fieldSelector: "metadata.name=db", labelSelector: "app=db" });
+      expectInfo(t, "GET", `/api/v1/nodes/n1?${both}`, {
+        verb: "get",
+        name: "n1",
+        fieldSelector: "",
+        labelSelector: "",
+      });
+      expectInfo(t, "GET", "/api/v1/pods?labelSelector=metadata.name%3Dweb", {
+        name: "",
+        fieldSelector: "",
+      });
     },
   );
 
@@ -211,6 +276,20 @@ export function infoTests(lab: Builder): void {
         resource: "pods",
       });
       expectInfo(t, "GET", "/api/v1/watch", { isResourceRequest: false, verb: "get" });
+      expectInfo(t, "GET", "/apis/apps/v1/watch/namespaces/shop/deployments/web/status", {
+        verb: "watch",
+        apiGroup: "apps",
+        namespace: "shop",
+        name: "web",
+        subresource: "status",
+        parts: ["deployments", "web", "status"],
+      });
+      expectInfo(t, "GET", "/apis/apps/v1/watch", { isResourceRequest: false, verb: "get" });
+      expectInfo(t, "GET", "/api/v1/namespaces/watch/pods/watch", {
+        verb: "get",
+        namespace: "watch",
+        name: "watch",
+      });
     },
   );
 }

@@ -166,6 +166,14 @@ export function orderTests(lab: Builder): void {
         en: "The authenticator takes 5 s, but the timeout is 1 s: the answers to a list and to a watch",
         zh: "认证器要 5 秒，请求限时 1 秒：一个 list 和一个 watch 得到的响应",
       }).toEqual(["504 Timeout", "200"]);
+      const slow = new Scene(t, {
+        authenticates: 70_000,
+        serve: (doubles) => t.student.chain.buildHandlerChain(doubles, echo({ road: [] })),
+      });
+      t.expect([told(await slow.send(request("GET", pods))), `${slow.sim.now} ms`], {
+        en: "The authenticator takes 70 s, and the configuration has no requestTimeout: the answer, and when it came",
+        zh: "认证器需要 70 s，配置里没有 requestTimeout：响应，以及响应的时间",
+      }).toEqual(["504 Timeout", "60000 ms"]);
     },
   );
 

@@ -1,3 +1,5 @@
+import type { AuthorizerAttributes, AuthorizerResult, RequestContext } from "@reconcile/api";
+import { alice, contextOf, through } from "./direct";
 import { behind, pods, holding } from "./filter-scene";
 import { request, told } from "./scene";
 import type { Builder } from "./student";
@@ -36,6 +38,10 @@ export function whoTests(lab: Builder): void {
         en: "A request whose token the authenticator rejects",
         zh: "令牌被认证器拒绝的请求",
       }).toBe("401 Unauthorized");
+      t.expect((await scene.send(request("GET", pods, { as: "bad" }))).message, {
+        en: "The message of the 401. It must not tell a stranger why the token was rejected",
+        zh: "401 的消息。它不应告诉陌生人令牌被拒绝的原因",
+      }).toBe("Unauthorized");
     },
   );
 
@@ -51,6 +57,37 @@ export function whoTests(lab: Builder): void {
         en: "alice's token is valid, but the handler after authentication throws. withAuthentication must only catch errors of the authenticator, and let this one pass",
         zh: "alice 的令牌有效，而认证后面的处理器抛出异常。withAuthentication 只处理认证器的拒绝，这个异常要照样往外抛",
       }).toBe("no answer: Error: the handler fails");
+    },
+  );
+
+  lab.test(
+    "authn.passes-on",
+    {
+      en: "Only an authenticated request is passed on, with everything but its credentials",
+      zh: "只有通过认证的请求才会继续传递，除凭据之外的内容都保留",
+    },
+    async (t) => {
+      const rest = {
+        as: "",
+        body: {},
+        "content-type": "application/json",
+        "impersonate-user": "bob",
+      };
+      for (const known of [true, false]) {
+        const context: RequestContext = { audit: {} };
+        const filter = t.student.authentication.withAuthentication({
+          authenticateRequest: async () => (known ? { user: alice } : undefined),
+        });
+        const { passed } = await through(
+          filter,
+          request("POST", pods, { ...rest, as: "alice" }),
+          context,
+        );
+        t.expect([passed, context.user], {
+          en: `The authenticator returns ${known ? "alice" : "undefined"}. The requests that reach the next handler, and the user in the context that the filter was given`,
+          zh: `认证器返回 ${known ? "alice" : "undefined"}。到达下一个 handler 的请求，以及传给过滤器的那个 context 里的用户`,
+        }).toEqual(known ? [[request("POST", pods, rest)], alice] : [[], undefined]);
+      }
     },
   );
 
@@ -114,6 +151,34 @@ export function whoTests(lab: Builder): void {
           },
         ],
       ]);
+      for (const [url, expected] of [
+        [
+          "/apis/batch/v2/jobs?watch=1",
+          { resourceRequest: true, verb: "watch", apiVersion: "v2", path: "/apis/batch/v2/jobs" },
+        ],
+        [
+          "/metrics?name=x",
+          { resourceRequest: false, verb: "get", apiVersion: "", path: "/metrics" },
+        ],
+      ] as const) {
+        const sent = request("GET", url);
+        let seen: Partial<AuthorizerAttributes> = {};
+        const filter = t.student.authorization.withAuthorization({
+          authorize: async (attributes) => {
+            seen = attributes;
+            return { decision: "Allow" };
+          },
+        });
+        await through(filter, sent, contextOf(t, sent));
+        const { user, resourceRequest, verb, apiVersion, path } = seen;
+        t.expect(
+          { user, resourceRequest, verb, apiVersion, path },
+          {
+            en: `Attributes that the authorizer received for GET ${url}`,
+            zh: `GET ${url} 时鉴权器收到的属性`,
+          },
+        ).toEqual({ user: alice, ...expected });
+      }
     },
   );
 
@@ -161,6 +226,22 @@ export function whoTests(lab: Builder): void {
           en: `The answer to ${method} ${url} by alice, who has no permission`,
           zh: `alice 无权执行 ${method} ${url}，得到的响应`,
         }).toEqual(["403 Forbidden", message]);
+      }
+      const start = 'forbidden: User "alice" cannot post path "/metrics"';
+      for (const [result, message] of [
+        [{ decision: "NoOpinion", reason: "no rule" }, `${start}: no rule`],
+        [{ decision: "Deny", reason: "" }, start],
+      ] satisfies [AuthorizerResult, string][]) {
+        const sent = request("POST", "/metrics?x=1");
+        const { answer, passed } = await through(
+          t.student.authorization.withAuthorization({ authorize: async () => result }),
+          sent,
+          contextOf(t, sent),
+        );
+        t.expect([answer.message, passed.length], {
+          en: `The authorizer answers ${JSON.stringify(result)} to POST /metrics?x=1. The message of the 403, and how often the next handler was called`,
+          zh: `鉴权器对 POST /metrics?x=1 返回 ${JSON.stringify(result)}。403 的消息，以及下一个 handler 被调用的次数`,
+        }).toEqual([message, 0]);
       }
     },
   );
