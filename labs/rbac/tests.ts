@@ -3,6 +3,8 @@ import { authenticationTests } from "./behaviours/authentication";
 import { bindingTests } from "./behaviours/bindings";
 import { coversTests } from "./behaviours/covers";
 import { aggregationTests, grantTests } from "./behaviours/giving";
+import { grantingTests } from "./behaviours/granting";
+import { resolvingTests } from "./behaviours/resolving";
 import { ruleTests } from "./behaviours/rules";
 import type { Modules } from "./behaviours/student";
 import { unionTests } from "./behaviours/union";
@@ -11,6 +13,7 @@ export default suite<Modules>((lab) => {
   lab.group("rules", { en: "Stage 1: a rule", zh: "阶段 1：一条规则" }, () => ruleTests(lab));
   lab.group("bindings", { en: "Stage 2: bindings", zh: "阶段 2：绑定" }, () => {
     bindingTests(lab);
+    resolvingTests(lab);
     unionTests(lab);
   });
   lab.group("authn", { en: "Stage 3: who is asking", zh: "阶段 3：请求来自谁" }, () =>
@@ -21,6 +24,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group("granting", { en: "Stage 5: granting permissions", zh: "阶段 5：授予权限" }, () => {
     grantTests(lab);
+    grantingTests(lab);
     aggregationTests(lab);
   });
 });

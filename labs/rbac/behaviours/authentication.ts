@@ -89,7 +89,11 @@ export function authenticationTests(lab: Builder): void {
       const cases = [
         ["Bearer t-alice", "alice [devs]"],
         ["bearer t-alice", "alice [devs]"],
+        ["BEARER t-alice", "alice [devs]"],
         ["Bearer stolen", "error: invalid bearer token"],
+        ["Bearer T-ALICE", "error: invalid bearer token"],
+        ["Bearers t-alice", "nobody"],
+        ["Bearer ", "nobody"],
         ["Basic YWxpY2U6eA==", "nobody"],
         ["Bearer", "nobody"],
         [undefined, "nobody"],
@@ -144,6 +148,20 @@ export function authenticationTests(lab: Builder): void {
         "two rejections, and nobody: error: expired, unknown",
         "nobody, and nobody: nobody",
       ]);
+      const union = of({
+        authenticateRequest: (sent) =>
+          ("authorization" in sent.headers ? rejects("expired") : silent).authenticateRequest(sent),
+      })();
+      t.expect(
+        [
+          await ask("first", () => union, { authorization: "Bearer old" }),
+          await ask("second", () => union, {}),
+        ],
+        {
+          en: "Two requests to the same union. Its only authenticator rejects the first, and finds no credentials in the second",
+          zh: "同一个 union 处理两个请求。它唯一的认证器拒绝了第一个，在第二个里没有找到凭据",
+        },
+      ).toEqual(["first: error: expired", "second: nobody"]);
     },
   );
 
@@ -211,6 +229,22 @@ export function authenticationTests(lab: Builder): void {
         "nobody: nobody",
         "an anonymous user: system:anonymous [system:unauthenticated]",
       ]);
+      const bare: Authenticator = {
+        authenticateRequest: async () => ({ user: { username: "carol" } }),
+      };
+      for (const [words, inner, expected] of [
+        ["carol, without groups", bare, "carol [system:authenticated]"],
+        [
+          "guest, in devs and system:unauthenticated",
+          constant("guest", ["devs", "system:unauthenticated"]),
+          "guest [devs, system:unauthenticated]",
+        ],
+        ["a rejection", rejects("expired"), "error: expired"],
+      ] as const)
+        t.expect(await ask(words, adder(inner), {}), {
+          en: "The result of AuthenticatedGroupAdder",
+          zh: "AuthenticatedGroupAdder 的结果",
+        }).toBe(`${words}: ${expected}`);
     },
   );
 
@@ -278,6 +312,32 @@ export function authenticationTests(lab: Builder): void {
         "Bearer stolen: error: invalid bearer token",
         "nothing, anonymous: false: nobody",
       ]);
+      const cases: [string, boolean, Shown, string][] = [
+        [
+          "a certificate and an unknown token",
+          true,
+          { certificate, authorization: "Bearer stolen" },
+          "root [system:authenticated, system:masters]",
+        ],
+        [
+          "Basic t-alice",
+          true,
+          { authorization: "Basic t-alice" },
+          "system:anonymous [system:unauthenticated]",
+        ],
+        [
+          "Bearer t-alice",
+          false,
+          { authorization: "Bearer t-alice" },
+          "alice [devs, system:authenticated]",
+        ],
+        ["Bearer stolen", false, { authorization: "Bearer stolen" }, "error: invalid bearer token"],
+      ];
+      for (const [words, anonymous, shown, expected] of cases)
+        t.expect(await ask(words, make(anonymous), shown), {
+          en: `The result of newAuthenticator with anonymous: ${anonymous}`,
+          zh: `anonymous 为 ${anonymous} 时 newAuthenticator 的结果`,
+        }).toBe(`${words}: ${expected}`);
     },
   );
 }

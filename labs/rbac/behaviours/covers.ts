@@ -12,6 +12,21 @@ async function compare(t: Context, owner: PolicyRule[], servant: PolicyRule[]): 
   return [covered ? "covered" : "not covered", ...uncovered.map(ruleText).sort()];
 }
 
+/** Checks which pieces are missing, for one servant rule each and without a server. */
+function compareEach(
+  t: Context,
+  cases: readonly [owner: PolicyRule[], servant: PolicyRule, missing: string[]][],
+): void {
+  for (const [owner, servant, missing] of cases) {
+    const [has, wants] = [owner.map(ruleText).join("; "), ruleText(servant)];
+    const { covered, uncovered } = t.student.covers.covers(owner, [servant]);
+    t.expect([covered, uncovered.map(ruleText).sort()], {
+      en: `Owner: "${has}". Does that cover "${wants}", and which pieces are missing?`,
+      zh: `所有者的规则是“${has}”。它是否覆盖“${wants}”？缺少哪些部分？`,
+    }).toEqual([missing.length === 0, missing]);
+  }
+}
+
 export function coversTests(lab: Builder): void {
   lab.test(
     "covers.together",
@@ -52,6 +67,28 @@ export function coversTests(lab: Builder): void {
           zh: "已有：“get pods”、“get /healthz”。“get,delete pods,secrets”和“get /healthz,/metrics”中缺什么",
         },
       ).toEqual(["not covered", "delete pods", "delete secrets", "get /metrics", "get secrets"]);
+      const mixed = { ...can("get", "pods"), nonResourceURLs: ["/metrics"] };
+      compareEach(t, [
+        [[can("get", "pods"), can("delete", "secrets")], can("delete", "pods"), ["delete pods"]],
+        [
+          [can("get", "jobs.batch")],
+          { ...can("get", "jobs"), apiGroups: ["batch", "", "apps"] },
+          ["get jobs", "get jobs.apps"],
+        ],
+        [[{ verbs: ["get"], resources: ["pods"] }], can("get", "pods"), ["get pods"]],
+        [
+          [can("get", "/metrics")],
+          can("get,post,put", "/metrics"),
+          ["post /metrics", "put /metrics"],
+        ],
+        [
+          [can("get", "/metrics,/healthz")],
+          can("get", "/healthz,/healthz/etcd"),
+          ["get /healthz/etcd"],
+        ],
+        [[], mixed, ["get /metrics", "get pods"]],
+        [[mixed], mixed, []],
+      ]);
     },
   );
 
@@ -77,6 +114,25 @@ export function coversTests(lab: Builder): void {
         en: 'Owner: "get secrets". Does that cover "get secrets (b, c)"?',
         zh: "已有：“get secrets”。是否覆盖“get secrets (b, c)”？",
       }).toEqual(["covered"]);
+      compareEach(t, [
+        [
+          [can("get", "secrets", "a"), can("get", "secrets", "b")],
+          can("get", "secrets", "a", "b"),
+          [],
+        ],
+        [
+          [can("get", "secrets", "*")],
+          can("get", "secrets", "a", "b"),
+          ["get secrets (a)", "get secrets (b)"],
+        ],
+        [[can("*", "*", "a")], { ...can("get", "secrets"), resourceNames: [] }, ["get secrets"]],
+        [[{ ...can("get", "secrets"), resourceNames: [] }], can("get", "secrets", "a"), []],
+        [
+          [can("get", "secrets", "a")],
+          { ...can("get", "secrets", "a"), nonResourceURLs: ["/metrics"] },
+          ["get /metrics"],
+        ],
+      ]);
     },
   );
 
@@ -131,6 +187,24 @@ export function coversTests(lab: Builder): void {
         en: 'Owner: "get pods". Does that cover "get pods/log"?',
         zh: "已有：“get pods”。是否覆盖“get pods/log”？",
       }).toEqual(["not covered", "get pods/log"]);
+      compareEach(t, [
+        [[can("get,list", "pods")], can("*", "pods"), ["* pods"]],
+        [[can("get", "pods")], can("get", "pods.*"), ["get pods.*"]],
+        [[can("get", "pods,*")], can("get", "pods/log,*/scale,*"), []],
+        [
+          [can("get", "pods/scale")],
+          can("get", "*/scale,nodes/scale"),
+          ["get */scale", "get nodes/scale"],
+        ],
+        [
+          [can("get", "*/scale")],
+          can("get", "*/scale,pods/status,scale,*"),
+          ["get *", "get pods/status", "get scale"],
+        ],
+        [[can("get", "pods/*")], can("get", "pods/log"), ["get pods/log"]],
+        [[can("get", "/logs/a,/logs/b/*")], can("get", "/logs/*"), ["get /logs/*"]],
+        [[{ verbs: ["*"], nonResourceURLs: ["*"] }], can("get", "pods"), ["get pods"]],
+      ]);
     },
   );
 }

@@ -1,4 +1,4 @@
-import type { ClusterRole, PolicyRule } from "@reconcile/api";
+import { deepCopy, type ClusterRole, type PolicyRule } from "@reconcile/api";
 import type { RBACObjects } from "../solution/resolver";
 import { Scene, can, clusterRole, role, ruleText, user } from "./scene";
 import type { Builder, Context } from "./student";
@@ -314,6 +314,52 @@ export function aggregationTests(lab: Builder): void {
         en: "The rules of view. Its first selector matches a and b, its second aa and b; a and b have one rule in common. Selector by selector, sorted by name within each",
         zh: "view 的规则：第一个选择器选中 a 和 b，第二个选中 aa 和 b；a 和 b 有一条相同的规则。先按选择器的顺序，再在每个选择器内按名称排",
       }).toEqual(["get shared", "get a", "get b", "get c"]);
+    },
+  );
+
+  lab.test(
+    "aggregation.duplicates",
+    {
+      en: "Only rules that are equal in every field are duplicates, and the inputs stay as they are",
+      zh: "所有字段都相同的规则才算重复，输入保持不变",
+    },
+    (t) => {
+      const { verbs, ...rest } = can("get", "pods");
+      const roles = (): ClusterRole[] => [
+        { ...view, metadata: { name: "nested", labels: toView }, rules: [can("get", "nested")] },
+        part("b", toView, { ...rest, verbs }, can("get", "/healthz"), can("get", "/metrics")),
+        { metadata: { name: "unlabeled" }, rules: [can("get", "secrets")] },
+        { metadata: { name: "empty", labels: toView } },
+        part(
+          "a",
+          toView,
+          can("get", "pods"),
+          can("get", "pods", "web"),
+          can("get", "pods.metrics"),
+          can("get", "pods"),
+        ),
+        deepCopy(view),
+      ];
+      const [target, all] = [deepCopy(view), roles()];
+      t.expect(t.student.aggregation.aggregatedRules(target, all).map(ruleText), {
+        en: "The rules of view. a and b have get pods three times, once with its fields in another order. nested is aggregated itself, empty has no rules, one role has no labels, and the list has a copy of view",
+        zh: "view 的规则。a 和 b 里共有三条 get pods，其中一条的字段顺序不同。nested 本身也是聚合角色，empty 没有规则，有一个角色没有标签，列表里还有 view 的一个副本",
+      }).toEqual([
+        "get pods",
+        "get pods (web)",
+        "get pods.metrics",
+        "get /healthz",
+        "get /metrics",
+        "get nested",
+      ]);
+      t.expect([target, all], {
+        en: "The role and the list after aggregatedRules. They come from a cache, and must not change",
+        zh: "调用 aggregatedRules 之后的角色和列表。它们来自缓存，不应改变",
+      }).toEqual([view, roles()]);
+      t.expect(t.student.aggregation.aggregatedRules({ ...view, aggregationRule: {} }, all), {
+        en: "The rules of a role whose aggregationRule has no selectors, and which had a rule before",
+        zh: "角色原先有一条规则，它的 aggregationRule 没有任何选择器。聚合后的规则",
+      }).toEqual([]);
     },
   );
 }

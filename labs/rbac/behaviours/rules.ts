@@ -18,6 +18,15 @@ async function judge(t: Context, rule: PolicyRule, cases: readonly Case[]): Prom
   }
 }
 
+/** Compares rules with one request each, without a server. */
+function judgeEach(t: Context, cases: readonly (readonly [PolicyRule, ...Case])[]): void {
+  for (const [rule, question, expected] of cases)
+    t.expect(t.student.rules.ruleAllows(rule, question), {
+      en: `Does the rule ${JSON.stringify(rule)} allow ${asked(question)}?`,
+      zh: `规则 ${JSON.stringify(rule)} 是否允许 ${asked(question)}？`,
+    }).toBe(expected);
+}
+
 export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.verb-group-resource",
@@ -40,6 +49,14 @@ export function ruleTests(lab: Builder): void {
       ]);
       await judge(t, { verbs: ["get"], resources: ["pods"] }, [
         [wants("get", "pods web", { in: "shop" }), false],
+      ]);
+      judgeEach(t, [
+        [can("delete", "pods"), wants("deletecollection", "pods"), false],
+        [can("get", "pod,podtemplates"), wants("get", "pods web"), false],
+        [can("get", "roles.k8s.io"), wants("get", "roles.rbac.k8s.io view"), false],
+        [{ verbs: ["get"], apiGroups: [""] }, wants("get", "pods web"), false],
+        [{ ...can("get", "pods"), verbs: [] }, wants("get", "pods web"), false],
+        [can("get", "pods,jobs.batch"), wants("get", "jobs.batch backup"), true],
       ]);
     },
   );
@@ -64,6 +81,14 @@ export function ruleTests(lab: Builder): void {
         [wants("get", "pods/log web", { in: "shop" }), true],
         [wants("get", "deployments.apps web", { in: "shop" }), false],
       ]);
+      judgeEach(t, [
+        [
+          { verbs: ["get", "*"], apiGroups: ["", "*"], resources: ["pods", "*"] },
+          wants("delete", "jobs.batch backup"),
+          true,
+        ],
+        [can("get", "pods"), wants("*", "pods"), false],
+      ]);
     },
   );
 
@@ -82,6 +107,11 @@ export function ruleTests(lab: Builder): void {
         [wants("get", "pods/log web", { in: "shop" }), true],
         [wants("get", "pods web", { in: "shop" }), false],
         [wants("get", "pods/exec web", { in: "shop" }), false],
+      ]);
+      judgeEach(t, [
+        [can("get", "pods/status"), wants("get", "nodes/status n1"), false],
+        [can("get", "pods,nodes/status"), wants("get", "pods/status web"), false],
+        [can("get", "status"), wants("get", "pods/status web"), false],
       ]);
     },
   );
@@ -103,6 +133,12 @@ export function ruleTests(lab: Builder): void {
         [wants("get", "pods/log web", { in: "shop" }), false],
         [wants("get", "pods web", { in: "shop" }), false],
       ]);
+      judgeEach(t, [
+        [can("get", "*/scale"), wants("get", "scale web"), false],
+        [can("get", "*/log,*/"), wants("get", "pods web"), false],
+        [can("get", "*/log"), wants("get", "pods/logs web"), false],
+        [can("get", "*/*"), wants("get", "pods/log web"), false],
+      ]);
     },
   );
 
@@ -120,6 +156,14 @@ export function ruleTests(lab: Builder): void {
         [wants("list", "configmaps", { in: "shop" }), false],
         [wants("create", "configmaps", { in: "shop" }), false],
         [wants("list", "configmaps settings", { in: "shop" }), true],
+      ]);
+      judgeEach(t, [
+        [{ ...can("list", "pods"), resourceNames: [] }, wants("list", "pods"), true],
+        [can("get", "pods", "*"), wants("get", "pods web"), false],
+        [can("get", "pods", "we", "web-1"), wants("get", "pods web"), false],
+        [can("*", "*", "web"), wants("get", "pods db"), false],
+        [can("get", "pods/log", "web"), wants("get", "pods/log db"), false],
+        [can("get", "pods/log", "web"), wants("get", "pods/log web"), true],
       ]);
     },
   );
@@ -146,6 +190,12 @@ export function ruleTests(lab: Builder): void {
         [wants("get", "secrets key", { in: "shop" }), false],
         [wants("get", "/metrics"), true],
       ]);
+      const mixed = { ...can("get", "pods", "web"), nonResourceURLs: ["*"] };
+      judgeEach(t, [
+        [mixed, wants("get", "/metrics"), true],
+        [mixed, wants("get", "pods web"), true],
+        [mixed, { ...wants("get", "nodes n1"), path: "/api/v1/nodes/n1" }, false],
+      ]);
     },
   );
 
@@ -170,6 +220,13 @@ export function ruleTests(lab: Builder): void {
       await judge(t, can("get", "/*/etcd"), [
         [wants("get", "/healthz/etcd"), false],
         [wants("get", "/*/etcd"), true],
+      ]);
+      judgeEach(t, [
+        [can("get", "/logs/*"), wants("get", "/debug/logs/kubelet"), false],
+        [can("get", "/logs/*"), wants("get", "/logs/"), true],
+        [can("get", "/*/etcd"), wants("get", "/*/etcd/ready"), false],
+        [can("get", "/*/etcd*"), wants("get", "/healthz/etcd"), false],
+        [can("get", "/v1.0/*"), wants("get", "/v1x0/a"), false],
       ]);
     },
   );

@@ -54,6 +54,16 @@ export function unionTests(lab: Builder): void {
         en: "Only NoOpinion: the decision, the reasons (one per line), and which authorizers were asked",
         zh: "都没有意见：决定、原因（每行一个）、询问过哪些授权器",
       }).toEqual(["NoOpinion", "no relationship found\nRBAC: nothing", "node, silent, rbac"]);
+      const union = new t.student.union_authorizer.UnionAuthorizer(node);
+      await union.authorize(question);
+      t.expect((await union.authorize(question)).reason, {
+        en: "The reason for a second request to the same union. It must not remember the reasons for the first",
+        zh: "同一个 union 处理第二个请求时的原因。它不应记住第一个请求的原因",
+      }).toBe("no relationship found");
+      t.expect(await ask(silent), {
+        en: "Only NoOpinion without a reason: the decision, the reason, and which authorizers were asked",
+        zh: "只有不带原因的 NoOpinion：决定、原因，以及询问了哪些鉴权器",
+      }).toEqual(["NoOpinion", "", "silent"]);
     },
   );
 }
