@@ -3,6 +3,7 @@ import { borrowTests } from "./behaviours/borrow";
 import { classifyTests } from "./behaviours/classify";
 import { fairTests } from "./behaviours/fair";
 import { filterTests } from "./behaviours/filter";
+import { passingTests } from "./behaviours/passing";
 import { queueTests } from "./behaviours/queues";
 import { shardTests } from "./behaviours/shard";
 import { seatTests } from "./behaviours/seats";
@@ -29,5 +30,8 @@ export default suite<Modules>((lab) => {
   lab.group("borrow", { en: "Stage 6: borrowed seats", zh: "阶段 6：借用席位" }, () =>
     borrowTests(lab),
   );
-  lab.group("filter", { en: "Stage 7: the filter", zh: "阶段 7：过滤器" }, () => filterTests(lab));
+  lab.group("filter", { en: "Stage 7: the filter", zh: "阶段 7：过滤器" }, () => {
+    filterTests(lab);
+    passingTests(lab);
+  });
 });

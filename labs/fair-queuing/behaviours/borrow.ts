@@ -1,5 +1,5 @@
 import type { PriorityLevelConfiguration } from "@reconcile/api";
-import type { Claim } from "../solution/borrowing";
+import type { Claim, LevelLimits } from "../solution/borrowing";
 import { LevelScene } from "./level-scene";
 import type { Builder } from "./student";
 
@@ -71,6 +71,40 @@ export function borrowTests(lab: Builder): void {
         { nominal: 50, min: 5, max: 150 },
         { nominal: 50, min: 33, max: 75 },
       ]);
+      const exempt: PriorityLevelConfiguration = {
+        spec: { type: "Exempt", exempt: { nominalConcurrencyShares: 20, lendablePercent: 50 } },
+      };
+      const cases: [PriorityLevelConfiguration, others: number, expected: LevelLimits][] = [
+        [level("a", 7), 93, { nominal: 7, min: 7, max: 107 }],
+        [level("a", 1), 0, { nominal: 100, min: 100, max: 200 }],
+        [level("a", 0), 10, { nominal: 0, min: 0, max: 100 }],
+        [
+          level("a", 10, { lendablePercent: 100, borrowingLimitPercent: 0 }),
+          90,
+          { nominal: 10, min: 0, max: 10 },
+        ],
+        [
+          level("a", 10, { lendablePercent: 14, borrowingLimitPercent: 214 }),
+          90,
+          { nominal: 10, min: 9, max: 31 },
+        ],
+        [
+          level("a", 50, { lendablePercent: 29, borrowingLimitPercent: 29 }),
+          50,
+          { nominal: 50, min: 35, max: 65 },
+        ],
+        [
+          level("a", 99, { lendablePercent: 99, borrowingLimitPercent: 99 }),
+          1,
+          { nominal: 99, min: 1, max: 197 },
+        ],
+        [exempt, 60, { nominal: 25, min: 12, max: 125 }],
+      ];
+      for (const [one, others, expected] of cases)
+        t.expect(t.student.borrowing.limitsOf([level("others", others), one], 100)[1], {
+          en: `The limits of ${JSON.stringify(one.spec)}, with 100 seats and ${others} other shares. Multiply before you divide, or floating-point errors change the rounding`,
+          zh: `共 100 个席位，其他优先级有 ${others} 份额，${JSON.stringify(one.spec)} 的限额。请先乘后除，否则浮点误差会改变取整结果`,
+        }).toEqual(expected);
     },
   );
 
@@ -93,6 +127,10 @@ export function borrowTests(lab: Builder): void {
         { target: 120, lower: 50, upper: 150 },
         { target: 30, lower: 20, upper: 150 },
       ]);
+      t.expect(of(300, 200), {
+        en: "The claim of the same level if it needed 200 on average. The target may be above upper",
+        zh: "同一个优先级平均需要 200 个席位时的申请。target 可以高于 upper",
+      }).toEqual({ target: 200, lower: 50, upper: 150 });
     },
   );
 
@@ -169,6 +207,39 @@ export function borrowTests(lab: Builder): void {
           zh: "10 个席位：两个级别各至少要 8 个；两个级别各最多要 3 个",
         },
       ).toEqual([undefined, undefined]);
+    },
+  );
+
+  lab.test(
+    "borrow.edges",
+    {
+      en: "allocate works at the bounds themselves, and for very small and very large targets",
+      zh: "恰好落在边界上，或者 target 极小、极大时，allocate 也要正确",
+    },
+    (t) => {
+      const cases: [total: number, Claim[], expected: number[] | undefined][] = [
+        [16, [claim(8, 8), claim(20, 8)], [8, 8]],
+        [15, [claim(8, 8), claim(20, 8)], undefined],
+        [7, [claim(2, 0, 3), claim(2, 0, 3)], undefined],
+        [10, [claim(4, 4, 4), claim(6, 6, 6)], [4, 6]],
+        [0, [claim(4), claim(6)], [0, 0]],
+        [40, [claim(0.0005), claim(0.003)], [10, 30]],
+        [600, [claim(50, 10, 60), claim(0)], [60, 540]],
+        [
+          100,
+          [claim(900, 0, 90), claim(5, 5, 8), claim(1, 0, 50), claim(30, 0, 40)],
+          [90, 5, 0.16, 4.84],
+        ],
+        [29, [claim(7, 0, 29)], [29]],
+      ];
+      for (const [total, claims, expected] of cases) {
+        const call = `allocate(${total}, ${JSON.stringify(claims)})`;
+        const seats = t.student.borrowing.allocate(total, claims);
+        const close = seats?.map((each, i) =>
+          Math.abs(each - (expected?.[i] ?? NaN)) < 0.007 ? expected?.[i] : each,
+        );
+        t.expect(close, { en: call, zh: call }).toEqual(expected);
+      }
     },
   );
 

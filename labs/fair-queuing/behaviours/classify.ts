@@ -1,4 +1,10 @@
-import type { FlowSchema, PolicyRulesWithSubjects, RequestInfo, UserInfo } from "@reconcile/api";
+import type {
+  FlowSchema,
+  PolicyRulesWithSubjects,
+  RequestInfo,
+  ResourcePolicyRule,
+  UserInfo,
+} from "@reconcile/api";
 import { requestInfoOf } from "@/labs/handler-chain/solution/request_info";
 import type { Builder, Context } from "./student";
 
@@ -106,6 +112,37 @@ export function classifyTests(lab: Builder): void {
           "ServiceAccount shop/*",
         ],
       });
+      const account = (name: string) =>
+        ({ kind: "ServiceAccount", serviceAccount: { namespace: "shop", name } }) as const;
+      const cases: [PolicyRulesWithSubjects["subjects"], UserInfo, boolean][] = [
+        [[{ kind: "User", user: { name: "bob" } }, subjects["User alice"]], alice, true],
+        [
+          [
+            { kind: "User", user: { name: "dev" } },
+            { kind: "Group", group: { name: "alice" } },
+          ],
+          alice,
+          false,
+        ],
+        [
+          [
+            { kind: "User", user: { name: "ali" } },
+            { kind: "Group", group: { name: "system" } },
+          ],
+          alice,
+          false,
+        ],
+        [[{ kind: "Group", group: { name: "system:authenticated" } }], alice, true],
+        [everyone, { username: "bob" }, true],
+        [[account("rob"), account("robot-2")], robot, false],
+        [[account("robot"), account("*")], { username: "system:serviceaccount:bank:robot" }, false],
+        [[account("*")], { username: `oidc:${robot.username}` }, false],
+      ];
+      for (const [some, user, expected] of cases)
+        t.expect(matched(t, { subjects: some, ...anything }, [pods], user).length > 0, {
+          en: `Do the subjects ${JSON.stringify(some)} match ${JSON.stringify(user)}?`,
+          zh: `主体 ${JSON.stringify(some)} 是否匹配 ${JSON.stringify(user)}？`,
+        }).toBe(expected);
     },
   );
 
@@ -233,6 +270,55 @@ export function classifyTests(lab: Builder): void {
   );
 
   lab.test(
+    "classify.one-rule",
+    {
+      en: "One rule of the right kind must describe the whole request",
+      zh: "必须有一条种类正确的规则完整地描述请求",
+    },
+    (t) => {
+      const resources = (...some: Partial<ResourcePolicyRule>[]) => ({
+        resourceRules: some.map((more) => ({ ...anyResource, ...more })),
+      });
+      const paths = (verb: string, url: string) => ({ verbs: [verb], nonResourceURLs: [url] });
+      const cases: [Omit<PolicyRulesWithSubjects, "subjects">, request: string, boolean][] = [
+        [resources({ verbs: ["delete"] }, { namespaces: ["bank", "shop"] }), pods, true],
+        [resources({ verbs: ["delete"] }, { resources: ["nodes"] }), pods, false],
+        [resources({ resources: ["pod"] }, { namespaces: ["sho", "shop-2"] }), pods, false],
+        [resources({ clusterScope: false }), "GET /api/v1/nodes", false],
+        [resources({ resources: ["pods/*", "status"] }), `${pods}/web/status`, false],
+        [resources({}), `${pods}/web/status`, true],
+        [resources({}), "GET /healthz", false],
+        [{ nonResourceRules: [paths("*", "*")] }, pods, false],
+        [{ nonResourceRules: [paths("post", "*"), paths("get", "*")] }, "GET /version", true],
+        [
+          { nonResourceRules: [paths("post", "*"), paths("get", "/healthz")] },
+          "GET /debug/healthz/etcd",
+          false,
+        ],
+        [{ nonResourceRules: [paths("get", "/logs/*")] }, "GET /logs", false],
+        [{ nonResourceRules: [paths("get", "/logs/*")] }, "GET /logs-old/a", false],
+        [{ nonResourceRules: [paths("get", "/logs/*")] }, "GET /logs/pods/web", true],
+      ];
+      for (const [rules, request, expected] of cases)
+        t.expect(matched(t, { subjects: everyone, ...rules }, [request]).length > 0, {
+          en: `Does ${JSON.stringify(rules)} match ${request}?`,
+          zh: `${JSON.stringify(rules)} 是否匹配 ${request}？`,
+        }).toBe(expected);
+      const alices = [{ kind: "User" as const, user: { name: "alice" } }];
+      const twice = schemaOf("test", 1, [{ subjects: alices }, { subjects: alices, ...anything }]);
+      t.expect(
+        [twice, { spec: { priorityLevelConfiguration: { name: "low" } } }].map((schema) =>
+          t.student.classify.matchesFlowSchema(schema, infoOf(pods), alice),
+        ),
+        {
+          en: "Does alice match a schema whose first entry names her and no request, and whose second names her and every request? And a schema without rules?",
+          zh: "schema 的第一项写了 alice 但没有任何请求，第二项写了 alice 和所有请求，alice 是否匹配？没有 rules 的 schema 呢？",
+        },
+      ).toEqual([true, false]);
+    },
+  );
+
+  lab.test(
     "classify.precedence",
     {
       en: "Of several matching schemas, the lowest matchingPrecedence decides, then the name",
@@ -256,6 +342,26 @@ export function classifyTests(lab: Builder): void {
           zh: "从以下各组中选出的 schema：a 9000、b 800、c 10000；b 800、a 800；a 2000 和一个没有写的（按 1000 算）；一个什么都不匹配的、a 500；只有一个什么都不匹配的",
         },
       ).toEqual(["b", "a", "default", "a", undefined]);
+      for (const [schemas, expected] of [
+        [[all("a", 800), all("b", 800)], "a"],
+        [[all("c", 800), all("a", 800), all("b", 800)], "a"],
+        [[all("b", 1000), all("a")], "a"],
+        [[all("b"), all("a", 1000)], "a"],
+        [[all("a"), all("b", 999)], "b"],
+      ] satisfies [FlowSchema[], string][]) {
+        const told = () =>
+          schemas
+            .map(({ metadata, spec }) => `${metadata?.name} ${spec?.matchingPrecedence ?? "-"}`)
+            .join(", ");
+        const before = told();
+        t.expect(
+          [t.student.classify.classify(schemas, infoOf(pods), alice)?.metadata?.name, told()],
+          {
+            en: `The schema chosen from ${before} (- has no precedence), and the list afterwards, which must not change`,
+            zh: `从 ${before}（- 表示没有优先级）中选出的 schema，以及调用之后的列表（不应改变）`,
+          },
+        ).toEqual([expected, before]);
+      }
     },
   );
 

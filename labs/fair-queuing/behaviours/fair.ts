@@ -1,3 +1,4 @@
+import { DirectQueues, hashFor } from "./direct";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
@@ -130,6 +131,123 @@ export function fairTests(lab: Builder): void {
         en: "busy has used three of four seats for a while, because nobody else needed them. Then the server is idle for a moment. Now busy and new send 60 requests each. How many of busy and of new start in the next 100 ms",
         zh: "有一阵子没有别人需要，busy 用了四个席位中的三个。之后服务器空闲了片刻。现在 busy 和 new 各发来 60 个请求。接下来 100 ms 内，busy 和 new 各开始了几个",
       }).toEqual("about the same");
+    },
+  );
+
+  lab.test(
+    "fair.keeps-sending",
+    {
+      en: "Sending more requests does not cancel what a flow has used",
+      zh: "继续发送请求并不能抵消一个流已经用掉的时间",
+    },
+    async (t) => {
+      const level = new DirectQueues(t, 1, { queues: 2 });
+      for (let i = 0; i < 20; i++) {
+        await level.send("quick", { hash: hashFor(t, 2, 0), takes: 50 }, 2);
+        await level.send("slow", { hash: hashFor(t, 2, 1), takes: 300 });
+        await level.advance(90);
+      }
+      const slow = level.started.filter((flow) => flow === "slow").length;
+      t.expect(slow === 3 || slow === 4 ? "3 or 4" : slow, {
+        en: "One seat. Every 90 ms, quick sends two requests of 50 ms, and slow sends one of 300 ms. How many of slow have started after 1,800 ms, of which it is entitled to half",
+        zh: "一个席位。每隔 90 ms，quick 发送两个耗时 50 ms 的请求，slow 发送一个耗时 300 ms 的请求。1800 ms 里 slow 应得一半时间，它有几个请求开始了",
+      }).toBe("3 or 4");
+    },
+  );
+
+  lab.test(
+    "fair.newcomer",
+    {
+      en: "Whatever happened before, a new flow gets an equal share: no more, and no less",
+      zh: "无论之前发生过什么，新来的流都得到均等的份额，不多也不少",
+    },
+    async (t) => {
+      const of = (queue: number, takes = 100) => ({ hash: hashFor(t, 4, queue), takes });
+      const pasts: [
+        en: string,
+        zh: string,
+        seats: number,
+        before: (level: DirectQueues) => Promise<void>,
+      ][] = [
+        [
+          "the server was idle for 5 s before busy came",
+          "busy 到来之前，服务器空闲了 5 s",
+          1,
+          async (level) => {
+            await level.advance(5_000);
+            await level.send("busy", of(0), 12);
+            await level.advance(150);
+          },
+        ],
+        [
+          "busy has had all three seats for 600 ms",
+          "busy 独占三个席位 600 ms",
+          3,
+          async (level) => {
+            await level.send("busy", of(0), 32);
+            await level.advance(650);
+          },
+        ],
+        [
+          "busy has shared the seat with two other flows, which are done",
+          "busy 曾与另外两个流共用席位，它们已经结束",
+          1,
+          async (level) => {
+            await level.send("busy", of(0, 500), 3);
+            await level.send("busy", of(0), 20);
+            for (const queue of [1, 2]) await level.send("other", of(queue, 500), 2);
+            await level.advance(4_250);
+          },
+        ],
+        [
+          "the requests of two other flows timed out long ago",
+          "另外两个流的请求早已超时",
+          1,
+          async (level) => {
+            await level.send("busy", of(0, 2_000));
+            await level.send("busy", of(0), 12);
+            for (const queue of [1, 2]) await level.send("other", { ...of(queue), waitLimit: 10 });
+            await level.advance(2_050);
+          },
+        ],
+        [
+          "another flow has had one of two seats for 2 s, with a single request",
+          "另一个流用一个请求占用了两个席位中的一个，持续 2 s",
+          2,
+          async (level) => {
+            await level.send("other", of(1, 2_000));
+            await level.send("busy", of(0, 2_000));
+            await level.send("busy", of(0), 12);
+            await level.advance(2_050);
+          },
+        ],
+        [
+          "the limit was raised from 1 to 2 near the end of a long request",
+          "在一个长请求快结束时，限额从 1 提高到 2",
+          1,
+          async (level) => {
+            await level.send("busy", of(0, 2_000));
+            await level.send("busy", of(0), 14);
+            await level.advance(1_990);
+            level.queueSet.setConcurrencyLimit(2);
+            await level.advance(60);
+          },
+        ],
+      ];
+      for (const [en, zh, seats, before] of pasts) {
+        const level = new DirectQueues(t, seats, { queues: 4 });
+        await before(level);
+        const earlier = level.started.length;
+        await level.send("new", of(3), 9);
+        await level.advance(Math.ceil(900 / seats) + 50);
+        const count = level.started
+          .slice(earlier, earlier + 9)
+          .filter((flow) => flow === "new").length;
+        t.expect(count >= 3 && count <= 6 ? "about half" : count, {
+          en: `busy has requests of 100 ms waiting, and ${en}. Now new sends nine such requests. How many of the next nine starts are those of new`,
+          zh: `busy 有耗时 100 ms 的请求在排队，此前${zh}。现在 new 发送九个同样的请求。接下来开始的九个请求里有几个属于 new`,
+        }).toBe("about half");
+      }
     },
   );
 

@@ -69,7 +69,7 @@ export function filterTests(lab: Builder): void {
       const [late] = await scene.send("robot", pods);
       await scene.advance(14_999);
       const before = stateOf(late!);
-      await scene.advance(2);
+      await scene.advance(1);
       const { status, headers = {}, body } = late?.response ?? {};
       t.expect(
         {

@@ -69,7 +69,7 @@ export class LevelScene {
     this.#controller = controller!;
   }
 
-  /** So many requests of this level are there at any time from now on. Each takes 500 ms. */
+  /** So many requests of this level are there at any time from now on. Each takes 1.5 s. */
   keep(name: Name, count: number): void {
     this.sim.note(`${name} always has ${count} requests`);
     for (let i = 0; i < count; i++) void this.#repeat(name);
@@ -88,7 +88,7 @@ export class LevelScene {
             started = true;
             this.#waiting[name]--;
             this.#executing[name]++;
-            await this.sim.clock.sleep(500);
+            await this.sim.clock.sleep(1_500);
             this.#executing[name]--;
           },
         );

@@ -1,4 +1,5 @@
 import { countedClock } from "@/lib/sim";
+import { DirectQueues, hashFor } from "./direct";
 import { QueueScene } from "./queue-scene";
 import type { Builder } from "./student";
 
@@ -189,6 +190,103 @@ export function queueTests(lab: Builder): void {
         en: "Six requests and one seat. How many requests are being carried out after setConcurrencyLimit(3), after setConcurrencyLimit(1), and 10 ms later, when the first three are done",
         zh: "六个请求，一个席位。调用 setConcurrencyLimit(3) 之后、setConcurrencyLimit(1) 之后，以及 10 ms 后前三个都结束时，各有几个请求在执行",
       }).toEqual([3, 3, 1]);
+    },
+  );
+
+  lab.test(
+    "queues.oldest-first",
+    {
+      en: "The oldest request goes first, and one that times out gives up only its own place",
+      zh: "最早的请求先执行；超时的请求只让出自己的位置",
+    },
+    async (t) => {
+      const level = new DirectQueues(t, 1, { queueLengthLimit: 3 });
+      await level.send("a", { takes: 100, waitLimit: 20 });
+      await level.send("b");
+      await level.send("c", { waitLimit: 30 });
+      await level.send("d", { waitLimit: 115 });
+      await level.advance(40);
+      await level.send("e");
+      await level.send("f");
+      await level.advance(100);
+      t.expect(level.events, {
+        en: "One seat, and one queue for three requests. a takes 100 ms, the others 10 ms. b, c and d wait, c for at most 30 ms and d for at most 115 ms. e and f come at 40 ms. When each starts or is refused",
+        zh: "一个席位，一个最多排三个请求的队列。a 执行 100 ms，其余各 10 ms。b、c、d 排队，c 最多等 30 ms，d 最多等 115 ms。e 和 f 在 40 ms 到达。各请求开始或被拒绝的时间",
+      }).toEqual([
+        "0 ms: a",
+        "30 ms: c time-out",
+        "40 ms: f queue-full",
+        "100 ms: b",
+        "110 ms: d",
+        "120 ms: e",
+      ]);
+      t.expect(level.timers.running, {
+        en: "Timers still running after all requests have ended or were refused",
+        zh: "所有请求都已结束或被拒绝之后，仍在运行的定时器",
+      }).toBe(0);
+    },
+  );
+
+  lab.test(
+    "queues.no-room-needed",
+    {
+      en: "A request that finds a free seat needs no room in a queue",
+      zh: "有空闲席位的请求不需要队列里的位置",
+    },
+    async (t) => {
+      const level = new DirectQueues(t, 2, { queueLengthLimit: 0 });
+      for (const flow of ["a", "b", "c"]) await level.send(flow);
+      t.expect(level.events, {
+        en: "There are two seats, and queueLengthLimit is 0. What becomes of a, b and c",
+        zh: "有两个席位，queueLengthLimit 为 0。a、b、c 的结果",
+      }).toEqual(["0 ms: a", "0 ms: b", "0 ms: c queue-full"]);
+    },
+  );
+
+  lab.test(
+    "queues.balanced",
+    {
+      en: "A flow spreads its requests over its hand, and uses no other queue",
+      zh: "一个流把请求分散到自己手牌里的队列，不使用其他队列",
+    },
+    async (t) => {
+      const level = new DirectQueues(t, 1, { queues: 3, handSize: 2, queueLengthLimit: 2 });
+      await level.send("a", { hash: hashFor(t, 3, 0, 1) }, 3);
+      await level.send("b", { hash: hashFor(t, 3, 1, 2) }, 4);
+      t.expect(level.events, {
+        en: "One seat, and three queues for two requests each. a has the queues 0 and 1 and sends three requests, so one waits in each. b has the queues 1 and 2 and sends four. Starts and refusals",
+        zh: "一个席位，三个队列，每个最多排两个请求。a 的手牌是队列 0 和 1，它发送三个请求，于是两个队列各排一个。b 的手牌是队列 1 和 2，它发送四个。开始和被拒绝的请求",
+      }).toEqual(["0 ms: a", "0 ms: b queue-full"]);
+    },
+  );
+
+  lab.test(
+    "queues.any-failure",
+    {
+      en: "With or without queues, a failed request frees exactly one seat",
+      zh: "无论有没有队列，失败的请求都恰好释放一个席位",
+    },
+    async (t) => {
+      for (const queues of [1, 0]) {
+        const level = new DirectQueues(t, 1, { queues, handSize: queues });
+        await level.send("a", { fails: "throws" });
+        await level.send("b", { fails: "rejects" });
+        await level.advance(10);
+        level.queueSet.setConcurrencyLimit(2);
+        await level.send("c", {}, 3);
+        t.expect(level.events.toSorted(), {
+          en: `One seat, and config.queues is ${queues}. The execute of a throws at once, and that of b rejects after 10 ms. Then the limit is raised to 2, and c sends three requests. Starts, errors and refusals`,
+          zh: `一个席位，config.queues 为 ${queues}。a 的 execute 立即抛出异常，b 的 execute 在 10 ms 后失败。随后限额提高到 2，c 发送三个请求。开始、出错和被拒绝的请求`,
+        }).toEqual([
+          "0 ms: a",
+          "0 ms: a error",
+          "0 ms: b",
+          "10 ms: b error",
+          "10 ms: c",
+          "10 ms: c",
+          ...(queues === 0 ? ["10 ms: c concurrency-limit"] : []),
+        ]);
+      }
     },
   );
 }

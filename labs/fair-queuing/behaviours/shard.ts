@@ -80,4 +80,23 @@ export function shardTests(lab: Builder): void {
       }).toBeGreaterThanOrEqual(99);
     },
   );
+
+  lab.test(
+    "shard.every-hand",
+    { en: "Every possible hand is dealt equally often", zh: "每一种可能的手牌出现的次数都相同" },
+    (t) => {
+      const counts = new Map<string, number>();
+      for (let i = 0n; i < 120n; i++) {
+        const hand = t.student.shuffle_sharding
+          .dealHand(2n ** 63n + i, 6, 3)
+          .toSorted()
+          .join(" ");
+        counts.set(hand, (counts.get(hand) ?? 0) + 1);
+      }
+      t.expect([...counts.values()], {
+        en: "There are 6 × 5 × 4 = 120 ways to deal 3 of 6 queues, and 20 different hands. How often each hand is dealt for 120 hashes in a row. Divide the hash by the number of queues that are left",
+        zh: "从 6 个队列里发 3 个，有 6 × 5 × 4 = 120 种发法、20 种不同的手牌。连续 120 个哈希值下每种手牌出现的次数。每次都要用剩余队列的数量去除哈希值",
+      }).toEqual(Array.from({ length: 20 }, () => 6));
+    },
+  );
 }
