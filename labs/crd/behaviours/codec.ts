@@ -1,4 +1,4 @@
-import type { CustomResource, CustomResourceDefinition } from "@reconcile/api";
+import { deepCopy, type CustomResource, type CustomResourceDefinition } from "@reconcile/api";
 import { databases, webhook } from "../databases";
 import { customResources, type CustomResourceParts } from "../registry/custom-resources";
 import { World } from "@/labs/world/world";
@@ -78,6 +78,92 @@ export function codecTests(lab: Builder): void {
         zh: "传给 read 的那个对象，读取之后。它来自缓存",
       }).toEqual(old);
     },
+  );
+
+  lab.test(
+    "codec.around-conversion",
+    {
+      en: "Objects are tidied on both sides of one conversion, each with the schema of its version",
+      zh: "在一次转换的前后都要整理对象，各用自己版本的 schema",
+    },
+    async (t) => {
+      const crd = databases({ storage: "v2" });
+      const [v1, v2] = crd.spec.versions;
+      if (v1 && v2) crd.spec.versions = [{ ...v1, name: "v2beta1" }, v1, v2];
+      const asked: unknown[] = [];
+      const codec = new t.student.codec.CustomResourceCodec(crd, {
+        async convert(objects, version) {
+          asked.push(deepCopy(objects));
+          return objects.map((object) => ({
+            ...object,
+            apiVersion: `example.com/${version}`,
+            spec: { ...(object.spec as object), engine: null, junk: 1 },
+          }));
+        },
+      });
+      const tidy = (version: string, spec: object) => ({ ...database(version, {}), spec });
+      const sent = database("v2", { engine: null, size: "1Gi" });
+      codec.decode(sent);
+      t.expect(sent, {
+        en: "A Database of v2 after decode. It has engine null, which has no default, and size, which only v1 and v2beta1 know",
+        zh: "v2 的 Database 经过 decode 之后。它的 engine 为 null 且没有默认值，还带有只有 v1 和 v2beta1 才认识的 size",
+      }).toEqual(tidy("v2", { replicas: 1, backups: false }));
+      t.expect(await codec.encode(database("v1", { size: "1Gi" })), {
+        en: "A Database of v1 with a size, encoded for v2. The converter keeps size, sets engine to null and adds the field junk",
+        zh: "带有 size 的 v1 Database 编码为 v2。转换器保留了 size，把 engine 设为 null，并添加了字段 junk",
+      }).toEqual(tidy("v2", {}));
+      asked.length = 0;
+      const stored = () => [
+        database("v1", { engine: null, backups: true }),
+        database("v2", { size: "1Gi" }),
+      ];
+      const given = stored();
+      const read = await codec.read(given, "v1");
+      t.expect(asked, {
+        en: "What read passes to each call of the converter, for a Database of v1 with engine null and backups, and one of v2 with a size",
+        zh: "读取两个 Database：一个是 v1，engine 为 null 且带有 backups；一个是 v2，带有 size。read 每次调用转换器时传入的对象",
+      }).toEqual([
+        [
+          tidy("v1", { replicas: 1, size: "10Gi" }),
+          database("v2", { replicas: 1, backups: false }),
+        ],
+      ]);
+      t.expect(read, {
+        en: "The same two objects as read returns them in v1. The converter sets engine to null and adds the field junk",
+        zh: "read 以 v1 返回的这两个对象。转换器把 engine 设为 null，并添加了字段 junk",
+      }).toEqual([tidy("v1", { replicas: 1, size: "10Gi" }), tidy("v1", { replicas: 1 })]);
+      t.expect(given, {
+        en: "The objects that were given to read, afterwards",
+        zh: "传给 read 的对象在调用之后的样子",
+      }).toEqual(stored());
+    },
+  );
+
+  lab.test(
+    "codec.failure",
+    {
+      en: "If the conversion fails, nothing is stored or returned",
+      zh: "转换失败时，不存储也不返回任何对象",
+    },
+    (t) =>
+      t.failEachCall(async (calls) => {
+        const crd = databases({ storage: "v2", strategy: "Webhook" });
+        const codec = new t.student.codec.CustomResourceCodec(
+          crd,
+          new t.student.converter.CRConverter(crd, calls.wrap("webhook", webhook)),
+        );
+        const outcome = await codec
+          .encode(database("v1", {}))
+          .then(() => codec.read([database("v1", {})], "v2"))
+          .then(
+            () => "resolved",
+            () => "rejected",
+          );
+        t.expect(outcome, {
+          en: "The outcome of encode and then read, for a Database of v1 that has to become v2",
+          zh: "先 encode 再 read 一个需要转换成 v2 的 v1 Database，得到的结果",
+        }).toBe(calls.failed === undefined ? "resolved" : "rejected");
+      }),
   );
 
   lab.test(

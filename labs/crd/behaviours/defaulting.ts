@@ -1,4 +1,4 @@
-import type { JSONSchemaProps } from "@reconcile/api";
+import { deepCopy, type JSONSchemaProps } from "@reconcile/api";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
 
@@ -11,6 +11,29 @@ function applyDefaults<T>(t: Context, value: T, schema: JSONSchemaProps): T {
   return journey.show("defaulted", object);
 }
 
+const listOf = (items: JSONSchemaProps): JSONSchemaProps => ({ type: "array", items });
+const mapOf = (values: JSONSchemaProps): JSONSchemaProps => ({
+  type: "object",
+  additionalProperties: values,
+});
+const withA = (a: JSONSchemaProps): JSONSchemaProps => ({ type: "object", properties: { a } });
+
+/** Checks what one of the two functions makes of each value. */
+function expectEach(
+  t: Context,
+  name: "applyDefaults" | "dropNulls",
+  cases: readonly [JSONSchemaProps | undefined, sent: unknown, expected: unknown][],
+): void {
+  for (const [schema, sent, expected] of cases) {
+    const value = deepCopy(sent);
+    t.student.defaulting[name](value, schema);
+    const call = `${name}(${JSON.stringify(sent)}, ${JSON.stringify(schema)})`;
+    t.expect(value, { en: `The value after ${call}`, zh: `调用 ${call} 之后的值` }).toEqual(
+      expected,
+    );
+  }
+}
+
 export function defaultingTests(lab: Builder): void {
   lab.test(
     "defaulting.missing",
@@ -21,6 +44,16 @@ export function defaultingTests(lab: Builder): void {
         en: "{} with the default 10Gi for size",
         zh: "{}，size 的默认值是 10Gi",
       }).toEqual({ size: "10Gi" });
+      expectEach(t, "applyDefaults", [
+        [
+          { properties: { a: { default: 0 }, b: { default: false }, c: { default: "" } } },
+          {},
+          { a: 0, b: false, c: "" },
+        ],
+        [withA({ ...size, nullable: true }), {}, { a: "10Gi" }],
+        [withA({ type: "string" }), { unknown: [{}] }, { unknown: [{}] }],
+        [undefined, { a: [null] }, { a: [null] }],
+      ]);
     },
   );
 
@@ -117,6 +150,16 @@ export function defaultingTests(lab: Builder): void {
         en: "size, limit and the first of sizes are null, and have the default 10Gi. Only limit is nullable",
         zh: "size、limit 和 sizes 的第一个元素都是 null，默认值都是 10Gi。只有 limit 是 nullable",
       }).toEqual({ size: "10Gi", limit: null, sizes: ["10Gi", "1Gi"] } as never);
+      expectEach(t, "applyDefaults", [
+        [mapOf(size), { a: null, b: "" }, { a: "10Gi", b: "" }],
+        [listOf({ ...size, nullable: true }), [null], [null]],
+        [listOf({ type: "integer", default: 1 }), [0, null], [0, 1]],
+        [listOf({ type: "integer", default: 0 }), [null], [0]],
+        [listOf({ ...withA(size), default: {} }), [null], [{ a: "10Gi" }]],
+        [listOf(listOf(withA(size))), [null, [{}, "text"]], [null, [{ a: "10Gi" }, "text"]]],
+        [withA(withA(size)), { a: null }, { a: null }],
+        [withA({ type: "array" }), { a: [null] }, { a: [null] }],
+      ]);
     },
   );
 
@@ -139,6 +182,20 @@ export function defaultingTests(lab: Builder): void {
         en: "A second object with the default labels { app: db }, after the labels of the first one were changed",
         zh: "先修改第一个对象的 labels，再看第二个对象得到的默认值 { app: db }",
       }).toEqual({ labels: { app: "db" } });
+      const tagged = (): JSONSchemaProps => ({ type: "object", default: { tags: ["db"] } });
+      for (const [holder, value] of [
+        [listOf(tagged()), [null, null]],
+        [mapOf(tagged()), { a: null, b: null }],
+      ] as const) {
+        const before = JSON.stringify(holder);
+        t.student.defaulting.applyDefaults(value, holder);
+        const [one, other] = Object.values(value) as ({ tags?: string[] } | null)[];
+        one?.tags?.push("changed");
+        t.expect([other, JSON.stringify(holder)], {
+          en: `Two nulls get the default of ${before}. Then a tag is added to the first. The second one, and the schema`,
+          zh: `两个 null 按 ${before} 填入默认值，随后给第一个添加一个 tag。第二个的值，以及 schema`,
+        }).toEqual([{ tags: ["db"] }, before]);
+      }
     },
   );
 
@@ -171,6 +228,15 @@ export function defaultingTests(lab: Builder): void {
         en: "dropNulls for engine, limit (nullable), size (has a default) and storage.name, all of them null. applyDefaults will replace that of size",
         zh: "engine、limit（nullable）、size（有默认值）和 storage.name 都是 null，经过 dropNulls。size 的 null 之后由 applyDefaults 替换",
       }).toEqual({ limit: null, size: null, storage: {} } as never);
+      expectEach(t, "dropNulls", [
+        [listOf(withA(text)), [null, { a: null }, { a: "" }], [null, {}, { a: "" }]],
+        [mapOf({ type: "integer" }), { a: null, b: 0, c: null }, { b: 0 }],
+        [mapOf(withA(text)), { x: { a: null } }, { x: {} }],
+        [withA({ type: "boolean", default: false }), { a: null }, { a: null }],
+        [withA({ ...withA(text), nullable: true, default: {} }), { a: { a: null } }, { a: {} }],
+        [withA(text), { b: null, c: [{ a: null }] }, { b: null, c: [{ a: null }] }],
+        [undefined, { a: null }, { a: null }],
+      ]);
     },
   );
 }

@@ -1,4 +1,4 @@
-import type { JSONSchemaProps } from "@reconcile/api";
+import { deepCopy, type JSONSchemaProps } from "@reconcile/api";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
 
@@ -86,6 +86,17 @@ export function pruningTests(lab: Builder): void {
         en: "A Database after pruning with isResourceRoot. The schema names spec.engine only. The metadata within spec is a field like any other",
         zh: "以 isResourceRoot 裁剪一个 Database。schema 只写了 spec.engine。spec 里面的 metadata 只是普通字段",
       }).toEqual({ ...database, spec: { engine: "postgres" } });
+      const schema = object({ metadata: { type: "object" } });
+      const whole = { kind: "Database", metadata: { name: "main" } };
+      for (const isRoot of [true, false]) {
+        const value = deepCopy(whole);
+        if (isRoot) t.student.pruning.prune(value, schema, true);
+        else t.student.pruning.prune(value, schema);
+        t.expect(value as unknown, {
+          en: `An object with a kind and a name after pruning ${isRoot ? "with" : "without"} isResourceRoot. The schema only says that metadata is an object`,
+          zh: `带有 kind 和名字的对象，${isRoot ? "指定" : "不指定"} isResourceRoot 时裁剪的结果。schema 只说明 metadata 是对象`,
+        }).toEqual(isRoot ? whole : { metadata: {} });
+      }
     },
   );
 
@@ -142,6 +153,61 @@ export function pruningTests(lab: Builder): void {
         en: "What prune returns for an object with the unknown fields replica (in spec) and nam (in its second user)",
         zh: "对象的 spec 里有未知字段 replica，第二个用户里有未知字段 nam，prune 返回的结果",
       }).toEqual(["spec.replica", "spec.users[1].nam"]);
+    },
+  );
+
+  lab.test(
+    "pruning.nested",
+    {
+      en: "Each rule holds wherever its schema stands, and every removed field is reported once",
+      zh: "无论 schema 位于哪一层，每条规则都成立；每个被删除的字段只报告一次",
+    },
+    (t) => {
+      const list = (items: JSONSchemaProps): JSONSchemaProps => ({ type: "array", items });
+      const keeps = { "x-kubernetes-preserve-unknown-fields": true };
+      const embedded = object({ spec: object({}) }, { "x-kubernetes-embedded-resource": true });
+      const meta = { kind: "Pod", metadata: { name: "db" } };
+      const cases: [JSONSchemaProps, sent: unknown, left: unknown, paths: string[]][] = [
+        [
+          object({ b: text }),
+          { a: null, b: null, c: 0, d: { e: 1 }, constructor: "" },
+          { b: null },
+          ["a", "c", "constructor", "d"],
+        ],
+        [list(list(object({}))), [[{}], [null, { a: 1 }]], [[{}], [null, {}]], ["[1][1].a"]],
+        [
+          { type: "object", additionalProperties: object({}) },
+          { a: { x: 1 }, b: { x: 1 } },
+          { a: {}, b: {} },
+          ["a.x", "b.x"],
+        ],
+        [{ type: "object" }, { kind: "Pod" }, {}, ["kind"]],
+        [
+          list(embedded),
+          [{ ...meta, spec: { kind: "Job" } }],
+          [{ ...meta, spec: {} }],
+          ["[0].spec.kind"],
+        ],
+        [{ ...embedded, properties: { metadata: { type: "object" } } }, meta, meta, []],
+        [list(object({}, keeps)), [{ a: { b: 1 } }], [{ a: { b: 1 } }], []],
+        [
+          object({ b: list(object({})) }, keeps),
+          { a: 1, b: [{ c: 1 }] },
+          { a: 1, b: [{}] },
+          ["b[0].c"],
+        ],
+      ];
+      for (const [schema, sent, left, paths] of cases) {
+        const value = { spec: deepCopy(sent) };
+        const removed = t.student.pruning.prune(value, object({ spec: schema }));
+        t.expect([value.spec, removed.toSorted()], {
+          en: `spec is ${JSON.stringify(sent)}, and its schema is ${JSON.stringify(schema)}. What is left of it, and the paths that prune returns`,
+          zh: `spec 是 ${JSON.stringify(sent)}，它的 schema 是 ${JSON.stringify(schema)}。裁剪后剩下的内容，以及 prune 返回的路径`,
+        }).toEqual([
+          left,
+          paths.map((path) => (path.startsWith("[") ? `spec${path}` : `spec.${path}`)),
+        ]);
+      }
     },
   );
 }

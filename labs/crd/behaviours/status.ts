@@ -1,4 +1,4 @@
-import type { CustomResource } from "@reconcile/api";
+import { deepCopy, type CustomResource } from "@reconcile/api";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
 
@@ -58,6 +58,14 @@ export function statusTests(lab: Builder): void {
         en: "The same, for a kind without the subresource. There, the status is a field like any other",
         zh: "同样的请求，但类型没有 status 子资源。这时 status 只是普通字段",
       }).toEqual({ ...expected, status: { readyReplicas: 5 } });
+      for (const object of [{}, { metadata: { generation: 7 } }] as CustomResource[]) {
+        const sent = JSON.stringify(object);
+        t.student.strategy.prepareForCreate(object, false);
+        t.expect(object, {
+          en: `The new object ${sent} after prepareForCreate`,
+          zh: `新对象 ${sent} 经过 prepareForCreate 之后`,
+        }).toEqual({ metadata: { generation: 1 } });
+      }
     },
   );
 
@@ -144,6 +152,58 @@ export function statusTests(lab: Builder): void {
         en: "An update of the subresource with another status, another spec and a new label",
         zh: "对 status 子资源的更新，带有新的 status、新的 spec 和新的标签",
       }).toEqual({ ...stored, status: { readyReplicas: 0 } });
+      const { status: _, ...withoutStatus } = stored;
+      const bare = update(
+        t,
+        { metadata: { name: "main", generation: 9 }, data: 1 },
+        (object, old) => t.student.strategy.prepareForStatusUpdate(object, old),
+      );
+      t.expect(bare, {
+        en: "An update of the subresource with no status and no spec, but with generation 9 and a new field data",
+        zh: "对子资源的更新没有 status 和 spec，但带有 generation 9 和新字段 data",
+      }).toEqual(withoutStatus);
+    },
+  );
+
+  lab.test(
+    "status.any-field",
+    {
+      en: "Every field outside of metadata counts for the generation, and the client cannot set it",
+      zh: "metadata 之外的每个字段都影响 generation，客户端不能自己设置它",
+    },
+    (t) => {
+      const [ready, idle] = [{ status: { ready: 1 } }, { status: { ready: 0 } }];
+      const cases: [
+        old: object,
+        sent: object,
+        hasStatus: boolean,
+        expected: object,
+        generation: number,
+      ][] = [
+        [{ data: 1 }, { data: 2 }, true, { data: 2 }, 5],
+        [{}, { data: 1 }, true, { data: 1 }, 5],
+        [{ data: 1 }, {}, true, {}, 5],
+        [{ spec: { a: 1, b: 2 } }, { spec: { b: 2, a: 1 } }, false, { spec: { a: 1, b: 2 } }, 4],
+        [ready, {}, true, ready, 4],
+        [{}, ready, true, {}, 4],
+        [ready, { ...idle, data: 1 }, true, { ...ready, data: 1 }, 5],
+        [ready, {}, false, {}, 5],
+      ];
+      for (const [old, sent, hasStatus, expected, number] of cases) {
+        const object: CustomResource = {
+          ...deepCopy(sent),
+          metadata: { generation: 9, labels: { a: "b" } },
+        };
+        t.student.strategy.prepareForUpdate(
+          object,
+          { ...deepCopy(old), metadata: { generation: 4 } },
+          hasStatus,
+        );
+        t.expect(object as unknown, {
+          en: `An update from ${JSON.stringify(old)} in generation 4 to ${JSON.stringify(sent)}, ${hasStatus ? "with" : "without"} the status subresource. The client also sends a label and generation 9`,
+          zh: `把 generation 为 4 的 ${JSON.stringify(old)} 更新为 ${JSON.stringify(sent)}，${hasStatus ? "有" : "没有"} status 子资源。客户端还发来了一个标签和 generation 9`,
+        }).toEqual({ ...expected, metadata: { generation: number, labels: { a: "b" } } });
+      }
     },
   );
 }

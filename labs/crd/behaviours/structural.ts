@@ -24,6 +24,25 @@ const object = (properties: Record<string, JSONSchemaProps>): JSONSchemaProps =>
   properties,
 });
 
+/** Checks the errors of each schema, which stands at the path `s`. */
+function expectEach(
+  t: Context,
+  place: "root" | "field" | "item",
+  cases: readonly [JSONSchemaProps, errors: string[]][],
+): void {
+  for (const [schema, expected] of cases) {
+    const call = `structuralErrors("s", ${JSON.stringify(schema)}, "${place}")`;
+    const found = t.student.structural.structuralErrors("s", schema, place);
+    t.expect(found.map(({ field, type }) => `${field}: ${reasons[type] ?? type}`).sort(), {
+      en: `The errors from ${call}`,
+      zh: `${call} 返回的错误`,
+    }).toEqual(expected.map((error) => `s.${error}`));
+  }
+}
+
+const text: JSONSchemaProps = { type: "string" };
+const keeps: JSONSchemaProps = { "x-kubernetes-preserve-unknown-fields": true };
+
 export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.types",
@@ -49,6 +68,14 @@ export function structuralTests(lab: Builder): void {
         "properties[labels].additionalProperties.type: required",
         "properties[users].items.type: required",
       ]);
+      expectEach(t, "item", [
+        [
+          { properties: { a: object({ b: {} }) } },
+          ["properties[a].properties[b].type: required", "type: required"],
+        ],
+        [{ type: "object", additionalProperties: true }, []],
+        [{ type: "object", additionalProperties: { type: "array", items: text } }, []],
+      ]);
     },
   );
 
@@ -70,6 +97,11 @@ export function structuralTests(lab: Builder): void {
         en: "What is wrong with port and config. The anyOf of port is the one form in which types may stand there (withoutIntOrString)",
         zh: "port 和 config 有什么错误。port 的 anyOf 是唯一允许在里面写 type 的形式（withoutIntOrString）",
       }).toEqual([]);
+      expectEach(t, "field", [
+        [{ ...keeps, properties: { a: {} } }, ["properties[a].type: required"]],
+        [{ "x-kubernetes-preserve-unknown-fields": false }, ["type: required"]],
+        [{ type: "array", items: { "x-kubernetes-int-or-string": true } }, []],
+      ]);
     },
   );
 
@@ -91,6 +123,11 @@ export function structuralTests(lab: Builder): void {
           zh: "没有 type 的 schema、字符串的 schema、没有 items 的列表，各有什么错误",
         },
       ).toEqual([["type: required"], ["type: invalid"], ["properties[users].items: required"]]);
+      expectEach(t, "root", [
+        [{ type: "array" }, ["items: required", "type: invalid"]],
+        [{ ...keeps, type: "string" }, ["type: invalid"]],
+      ]);
+      expectEach(t, "item", [[{ ...keeps, type: "array" }, ["items: required"]]]);
     },
   );
 
@@ -132,6 +169,20 @@ export function structuralTests(lab: Builder): void {
         en: "What is wrong with a oneOf that names the type of the items of users",
         zh: "oneOf 里写了 users 元素的 type，有什么错误",
       }).toEqual(["oneOf[0].properties[users].items.type: forbidden"]);
+      expectEach(t, "item", [
+        [
+          {
+            ...object({ a: text, b: text }),
+            not: { type: "object", properties: { a: { anyOf: [text] }, b: { default: "" } } },
+          },
+          [
+            "not.properties[a].anyOf[0].type: forbidden",
+            "not.properties[b].default: forbidden",
+            "not.type: forbidden",
+          ],
+        ],
+        [{ "x-kubernetes-int-or-string": true, oneOf: [text] }, ["oneOf[0].type: forbidden"]],
+      ]);
     },
   );
 
@@ -150,6 +201,34 @@ export function structuralTests(lab: Builder): void {
         en: "What is wrong with an allOf that restricts engine and size, of which the schema knows engine only. Pruning would remove size before anybody checks it",
         zh: "allOf 限制了 engine 和 size，而 schema 只定义了 engine，有什么错误。size 还没检查就会被裁剪掉",
       }).toEqual(["properties[size]: required"]);
+      const names = (name: string, inner: JSONSchemaProps = {}) => ({
+        properties: { [name]: inner },
+      });
+      expectEach(t, "root", [
+        [
+          { type: "object", anyOf: [names("a"), { not: names("b") }] },
+          ["properties[a]: required", "properties[b]: required"],
+        ],
+        [
+          {
+            ...object({ a: object({ b: text }) }),
+            oneOf: [names("a", names("b")), names("a", names("a"))],
+          },
+          ["properties[a].properties[a]: required"],
+        ],
+        [
+          { ...object({ a: text }), not: names("a", { items: {} }) },
+          ["properties[a].items: required"],
+        ],
+        [
+          {
+            ...object({ a: { type: "array", items: object({ b: text }) } }),
+            allOf: [names("a", { items: { properties: { b: {}, c: {} } } })],
+          },
+          ["properties[a].items.properties[c]: required"],
+        ],
+      ]);
+      expectEach(t, "field", [[{ type: "object", anyOf: [names("a")] }, []]]);
     },
   );
 }

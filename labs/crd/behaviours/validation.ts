@@ -18,6 +18,27 @@ function problems(t: Context, value: unknown, schema: JSONSchemaProps, path = ""
 const wrongType = (path: string, is: string, wanted: string) =>
   `${path}: Invalid value: "${is}": ${path} in body must be of type ${wanted}: "${is}"`;
 
+/** Checks the kinds and paths of the errors for each value, which stands at `spec`. */
+function expectEach(
+  t: Context,
+  cases: readonly [JSONSchemaProps, value: unknown, errors: string[], old?: unknown][],
+): void {
+  for (const [schema, value, expected, old] of cases) {
+    const found = t.student.validation.validateValue("spec", value, schema, old);
+    const call = `validateValue("spec", ${[value, schema, ...(old === undefined ? [] : [old])].map((one) => JSON.stringify(one)).join(", ")})`;
+    t.expect(
+      found.map((error) => fieldErrorText(error).split(": ").slice(0, 2).join(": ")).sort(),
+      {
+        en: `The path and kind of each error from ${call}`,
+        zh: `${call} 返回的每个错误的路径和种类`,
+      },
+    ).toEqual(expected);
+  }
+}
+
+const invalid = (path = "spec") => `${path}: Invalid value`;
+const text: JSONSchemaProps = { type: "string" };
+
 export function validationTests(lab: Builder): void {
   lab.test(
     "validation.type",
@@ -54,6 +75,17 @@ export function validationTests(lab: Builder): void {
         en: "What is wrong with 3 as a number; with 1.5, 80 and http as int-or-string; with a list where the schema names no type",
         zh: "3 作为 number；1.5、80、http 作为 int-or-string；schema 没有写类型时的列表。各有什么错误",
       }).toEqual([[], [wrongType("b", "number", "integer,string")], [], [], []]);
+      expectEach(t, [
+        [{ type: "number" }, 1.5, []],
+        [{ type: "number" }, "1", [invalid()]],
+        [text, 0, [invalid()]],
+        [{ type: "object" }, [], [invalid()]],
+        [port, true, [invalid()]],
+      ]);
+      t.expect(problems(t, 1.5, { type: "integer" }, "a"), {
+        en: "The errors for 1.5 where an integer belongs",
+        zh: "应该是整数的地方写了 1.5，得到的错误",
+      }).toContain(wrongType("a", "number", "integer"));
     },
   );
 
@@ -74,6 +106,13 @@ export function validationTests(lab: Builder): void {
           zh: "null 作为字符串，以及作为 nullable 的字符串，各有什么错误",
         },
       ).toEqual([[wrongType("size", "null", "string")], []]);
+      expectEach(t, [
+        [{ ...text, nullable: true }, false, [invalid()]],
+        [{ ...text, nullable: false }, null, [invalid()]],
+        [{}, null, []],
+        [{ "x-kubernetes-int-or-string": true, nullable: true }, null, []],
+        [{ type: "object", nullable: true, required: ["a"], not: {} }, null, []],
+      ]);
     },
   );
 
@@ -99,6 +138,17 @@ export function validationTests(lab: Builder): void {
         wrongType("labels.app", "integer", "string"),
         wrongType("users[1].name", "integer", "string"),
       ]);
+      expectEach(t, [
+        [{ items: text }, [1, "a", null], [invalid("spec[0]"), invalid("spec[2]")]],
+        [{ items: { items: text } }, [[], ["a", 1]], [invalid("spec[1][1]")]],
+        [
+          { properties: { a: text, b: text, c: text } },
+          { unknown: 1, a: null, b: false },
+          [invalid("spec.a"), invalid("spec.b")],
+        ],
+        [{ type: "array" }, [1], []],
+        [{ type: "array", items: text }, "a", [invalid()]],
+      ]);
     },
   );
 
@@ -110,6 +160,19 @@ export function validationTests(lab: Builder): void {
         en: "What is wrong with a Database without spec.engine",
         zh: "Database 没有 spec.engine，有什么错误",
       }).toEqual(["spec.engine: Required value"]);
+      const required = { required: ["a", "b", "c"] };
+      expectEach(t, [
+        [required, { b: 1 }, ["spec.a: Required value", "spec.c: Required value"]],
+        [required, { a: 0, b: false, c: "" }, []],
+        [{ required: ["a"], properties: { a: { ...text, nullable: true } } }, { a: null }, []],
+        [
+          { required: ["a"], properties: { b: text } },
+          { b: 1 },
+          ["spec.a: Required value", invalid("spec.b")],
+        ],
+        [{ properties: { storage: required } }, {}, []],
+        [required, [], []],
+      ]);
     },
   );
 
@@ -125,6 +188,13 @@ export function validationTests(lab: Builder): void {
         zh: "engine 写了 oracle，有什么错误",
       }).toEqual([
         'spec.engine: Unsupported value: "oracle": supported values: "postgres", "mysql"',
+      ]);
+      const unsupported = ["spec: Unsupported value"];
+      expectEach(t, [
+        [{ enum: [1, { a: 1, b: [2] }] }, { b: [2], a: 1 }, []],
+        [{ enum: [1, 0] }, 0, []],
+        [{ enum: ["0"] }, 0, unsupported],
+        [{ ...text, nullable: true, enum: ["a"] }, null, unsupported],
       ]);
     },
   );
@@ -148,6 +218,11 @@ export function validationTests(lab: Builder): void {
         "spec.replicas: Invalid value: 0: spec.replicas in body should be greater than or equal to 1",
         'spec: Invalid value: "": "spec" must not validate the schema (not)',
       ]);
+      expectEach(t, [
+        [{ minimum: 1 }, 0, [invalid()]],
+        [{ minItems: 2, items: text }, [1], [invalid(), invalid("spec[0]")]],
+        [{ anyOf: [{ minimum: 5 }, { maximum: 1 }] }, 0, []],
+      ]);
     },
   );
 
@@ -167,6 +242,23 @@ export function validationTests(lab: Builder): void {
         en: "An update changes the engine from oracle to db2, which is not allowed either",
         zh: "这次更新把 engine 从 oracle 改成 db2，db2 也不在允许的范围内",
       }).toEqual(['spec.engine: Unsupported value: "db2": supported values: "postgres", "mysql"']);
+      const fields = { properties: { a: text, b: text } };
+      expectEach(t, [
+        [{ minimum: 1 }, 0, [], 0],
+        [text, null, [], null],
+        [fields, { a: 0, b: "new" }, [], { a: 0, b: "old" }],
+        [{ ...fields, required: ["c"] }, { b: "", a: "" }, [], { a: "", b: "" }],
+        [{ required: ["c"] }, { a: 1 }, ["spec.c: Required value"], { a: 1, c: 1 }],
+        [fields, { a: 1, b: 1 }, [invalid("spec.b")], { a: 1 }],
+        [fields, { a: null }, [invalid("spec.a")], {}],
+        [fields, { a: 1 }, [invalid("spec.a")], null],
+        [
+          { additionalProperties: { items: text } },
+          { a: [1], b: ["new", 2] },
+          [invalid("spec.b[1]")],
+          { a: [1], b: ["old"] },
+        ],
+      ]);
     },
   );
 }

@@ -1,4 +1,4 @@
-import type { CustomResource, FieldError } from "@reconcile/api";
+import { deepCopy, type CustomResource, type FieldError } from "@reconcile/api";
 import { databases, webhook } from "../databases";
 import { Journey } from "./journey";
 import type { Builder, Context } from "./student";
@@ -54,6 +54,14 @@ export function versionTests(lab: Builder): void {
         en: "A new definition that stores v1; then it stores v2; then v1 again",
         zh: "新的定义以 v1 存储；之后改为 v2；之后又改回 v1",
       }).toEqual([["v1"], ["v1", "v2"], ["v1", "v2"]]);
+      const stored = ["v2", "v1beta1"];
+      t.expect([after(stored, "v3", "*v1"), stored], {
+        en: "The stored versions are v2 and v1beta1. The definition now has only v3 and v1, and stores v1. The result, and the list that was passed in, which must not change",
+        zh: "已存储的版本是 v2 和 v1beta1。定义现在只有 v3 和 v1，存储版本是 v1。返回值，以及传入的列表（不应改变）",
+      }).toEqual([
+        ["v2", "v1beta1", "v1"],
+        ["v2", "v1beta1"],
+      ]);
     },
   );
 
@@ -92,6 +100,14 @@ export function versionTests(lab: Builder): void {
         ["status.storedVersions"],
         ["status.storedVersions"],
       ]);
+      t.expect(errors(["v1beta1", "v2", "v3"], "*v1", "v2", "v3beta1").sort(), {
+        en: "Fields with errors if v1beta1, v2 and v3 are stored, and the versions are v1 (the storage version), v2 and v3beta1",
+        zh: "已存储 v1beta1、v2、v3，而现有版本是 v1（存储版本）、v2、v3beta1 时，有错误的字段",
+      }).toEqual(["status.storedVersions", "status.storedVersions[0]", "status.storedVersions[2]"]);
+      t.expect([errors(["v1"], "*v1", "v2"), errors([], "v1")], {
+        en: "Fields with errors if only v1 is stored and v2 has never been; and if nothing is stored and no version is the storage version",
+        zh: "只存储过 v1、从未存储过 v2 时；以及列表为空、也没有存储版本时，有错误的字段",
+      }).toEqual([[], ["status.storedVersions"]]);
     },
   );
 
@@ -116,6 +132,19 @@ export function versionTests(lab: Builder): void {
         en: "The object that was given to convert, afterwards",
         zh: "传给 convert 的那个对象，转换之后",
       }).toEqual(old);
+      const { conversion: _, ...spec } = databases().spec;
+      const plain = new t.student.converter.CRConverter(
+        { ...databases(), spec: { ...spec, group: "db.io" } },
+        { convert: () => Promise.reject(new Error("the webhook was called")) },
+      );
+      const objects = [old, database("other", "v2", {})].map((object) => ({
+        ...object,
+        apiVersion: object.apiVersion?.replace("example.com", "db.io"),
+      }));
+      t.expect(await plain.convert(objects, "v2"), {
+        en: "Two objects as v2, for a definition of the group db.io that has no conversion at all",
+        zh: "定义属于 db.io 组，完全没有 conversion 字段。两个对象转换成 v2 的结果",
+      }).toEqual(objects.map((object) => ({ ...object, apiVersion: "db.io/v2" })));
     },
   );
 
@@ -219,6 +248,102 @@ export function versionTests(lab: Builder): void {
           zh: "webhook 返回的对象是否被接受",
         }).toBe(`${name}: ${name === "the right object" ? "accepted" : "refused"}`);
       }
+    },
+  );
+
+  lab.test(
+    "versions.pairs",
+    {
+      en: "Each converted object is checked against its own original, and gets that one's metadata",
+      zh: "每个转换后的对象都与它自己的原对象比对，并取得原对象的元数据",
+    },
+    async (t) => {
+      const inNamespace = (namespace: string, version: string): CustomResource => ({
+        ...database("main", version, {}),
+        metadata: {
+          name: "main",
+          namespace,
+          uid: `uid-${namespace}`,
+          resourceVersion: `rv-${namespace}`,
+          labels: { from: namespace },
+        },
+      });
+      const made = () => [
+        inNamespace("shop", "v2"),
+        inNamespace("bank", "v2beta1"),
+        inNamespace("mall", "v1"),
+      ];
+      const objects = made();
+      const through = (change: (good: CustomResource[]) => CustomResource[]) =>
+        new t.student.converter.CRConverter(databases({ strategy: "Webhook" }), {
+          convert: async (some, apiVersion) =>
+            change(some.map((object) => ({ ...deepCopy(object), apiVersion }))),
+        }).convert(objects, "v2");
+      const annotate = ({
+        metadata: { labels: _, ...metadata } = {},
+        ...object
+      }: CustomResource): CustomResource => ({
+        ...object,
+        metadata: { ...metadata, annotations: { new: "yes" } },
+      });
+      const converted = await through((good) =>
+        good
+          .map(annotate)
+          .map((one) => ({ ...one, metadata: { ...one.metadata, resourceVersion: "0" } })),
+      );
+      t.expect(converted, {
+        en: "Three objects called main, in v2, v2beta1 and v1, as v2. The webhook removes the labels, adds an annotation and changes the resourceVersion",
+        zh: "三个都叫 main 的对象，版本分别是 v2、v2beta1 和 v1，转换成 v2。webhook 去掉了标签，添加了注解，并修改了 resourceVersion",
+      }).toEqual([
+        inNamespace("shop", "v2"),
+        annotate(inNamespace("bank", "v2")),
+        annotate(inNamespace("mall", "v2")),
+      ]);
+      t.expect(objects, {
+        en: "The objects that were given to convert, afterwards",
+        zh: "传给 convert 的对象在调用之后的样子",
+      }).toEqual(made());
+      const last =
+        (change: (object: CustomResource) => CustomResource) => (good: CustomResource[]) => [
+          ...good.slice(0, -1),
+          ...good.slice(-1).map(change),
+        ];
+      const mistakes: [string, string, (good: CustomResource[]) => CustomResource[]][] = [
+        ["one object too many", "多了一个对象", (good) => [...good, ...good.slice(-1)]],
+        [
+          "another namespace in the last object",
+          "最后一个对象的命名空间变了",
+          last((one) => ({ ...one, metadata: { ...one.metadata, namespace: "shop" } })),
+        ],
+        [
+          "no metadata in the last object",
+          "最后一个对象没有 metadata",
+          last(({ metadata: _, ...one }) => one),
+        ],
+        [
+          "another group in the last object",
+          "最后一个对象的组变了",
+          last((one) => ({ ...one, apiVersion: "db.io/v2" })),
+        ],
+        [
+          "an error",
+          "返回错误",
+          () => {
+            throw new Error("connection refused");
+          },
+        ],
+      ];
+      for (const [en, zh, change] of mistakes)
+        t.expect(
+          await through(change).then(
+            () => "accepted",
+            () => "refused",
+          ),
+          {
+            en: `The webhook is asked for two objects, and answers with ${en}`,
+            zh: `请 webhook 转换两个对象，它的响应：${zh}`,
+          },
+        ).toBe("refused");
     },
   );
 }
