@@ -4,7 +4,7 @@ import { merged } from "./behaviours/cluster";
 import { Session, type Step } from "./behaviours/session";
 import { stages } from "./behaviours/stages";
 import type { Context, Modules } from "./behaviours/student";
-import { page } from "./behaviours/templates";
+import { page } from "./behaviours/charts";
 import * as reference from "./solution";
 
 function picker(t: Context) {

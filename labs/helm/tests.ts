@@ -1,9 +1,12 @@
 import { suite } from "@/lib/grader/harness/api";
-import { hookTests, mergeTests } from "./behaviours/cluster";
+import { chartTests } from "./behaviours/charts";
+import { mergeTests } from "./behaviours/cluster";
+import { rollbackHistoryTests, upgradeHistoryTests } from "./behaviours/histories";
+import { hookTests } from "./behaviours/hooks";
 import { rollbackTests, upgradeTests } from "./behaviours/releases";
 import { stages } from "./behaviours/stages";
 import type { Modules } from "./behaviours/student";
-import { chartTests, templateTests } from "./behaviours/templates";
+import { templateTests } from "./behaviours/templates";
 import { defaultTests, valueTests } from "./behaviours/values";
 
 export default suite<Modules>((lab) => {
@@ -13,6 +16,12 @@ export default suite<Modules>((lab) => {
   lab.group("chart", stages.chart, () => chartTests(lab));
   lab.group("merge", stages.merge, () => mergeTests(lab));
   lab.group("hooks", stages.hooks, () => hookTests(lab));
-  lab.group("upgrade", stages.upgrade, () => upgradeTests(lab));
-  lab.group("rollback", stages.rollback, () => rollbackTests(lab));
+  lab.group("upgrade", stages.upgrade, () => {
+    upgradeTests(lab);
+    upgradeHistoryTests(lab);
+  });
+  lab.group("rollback", stages.rollback, () => {
+    rollbackTests(lab);
+    rollbackHistoryTests(lab);
+  });
 });

@@ -1,10 +1,10 @@
 import { applyMergePatch } from "@reconcile/api";
 import { ClusterFailure, FakeCluster } from "../fake-cluster";
-import type { Hook, Manifest } from "../starter/release";
+import type { Manifest } from "../starter/release";
 import { check } from "./check";
 import type { Builder, Context } from "./student";
 
-const object = (
+export const object = (
   name: string,
   spec: object = {},
   kind = "Deployment",
@@ -153,6 +153,17 @@ export function mergeTests(lab: Builder): void {
         },
       ];
       updated(t, { previous: [object("db"), object("gone")], next: [], live }, [], live);
+      const annotated = { ...object("cache"), metadata: { ...live[0]!.metadata, name: "cache" } };
+      updated(
+        t,
+        {
+          previous: [object("gone"), object("db"), annotated, object("old")],
+          next: [],
+          live: [...live, object("cache"), object("old")],
+        },
+        ["delete cache", "delete old"],
+        live,
+      );
     },
   );
   lab.test(
@@ -172,106 +183,107 @@ export function mergeTests(lab: Builder): void {
       );
     },
   );
-}
 
-const hook = (name: string, weight: number, ...deletePolicies: string[]): Hook => ({
-  object: object(name, {}, "Job", "batch/v1"),
-  events: ["pre-install", "pre-upgrade"],
-  weight,
-  deletePolicies,
-});
-
-function ran(t: Context, hooks: Hook[], expected: string[], ...failures: RegExp[]): void {
-  const kube = new FakeCluster();
-  kube.failures = failures;
-  try {
-    t.student.hooks.runHooks(kube, hooks, "pre-upgrade");
-  } catch (error) {
-    if (!(error instanceof ClusterFailure)) throw error;
-    kube.calls.push("throw");
-  }
-  const shown = hooks.map(({ object: { kind, metadata }, ...rest }) => ({
-    kind,
-    ...metadata,
-    ...rest,
-  }));
-  check(
-    t,
-    { en: "What runHooks did for pre-upgrade", zh: "runHooks 处理 pre-upgrade 时做的事" },
-    { hooks: shown },
-    kube.calls,
-    expected,
-  );
-}
-
-const runs = (...names: string[]) => names.flatMap((name) => [`create ${name}`, `wait ${name}`]);
-
-export function hookTests(lab: Builder): void {
   lab.test(
-    "hooks.order",
+    "merge.identity",
     {
-      en: "Hooks run one at a time, by weight and then by name",
-      zh: "hook 逐个执行，先比权重，再比名字",
+      en: "Objects are matched by group, kind, namespace and name, but not by version",
+      zh: "对象按组、kind、命名空间和名字对应，与版本无关",
     },
     (t) => {
-      const hooks = Object.entries({ a: 10, c: 2, b: 2, d: -1 }).map(([name, weight]) =>
-        hook(name, weight, "hook-failed"),
-      );
-      ran(
+      const db = (namespace: string, spec: object, version = "v1"): Manifest => ({
+        ...object("db", spec, "Database", `example.com/${version}`),
+        metadata: { name: "db", namespace },
+      });
+      const [shop, bank] = [db("shop", { size: 1 }), db("bank", { size: 2 })];
+      updated(
         t,
-        [...hooks, { ...hook("later", 0), events: ["post-upgrade"] }],
-        runs("d", "b", "c", "a"),
+        { previous: [shop, bank], next: [shop], live: [shop, bank] },
+        ["delete db"],
+        [shop],
+      );
+      updated(
+        t,
+        { previous: [shop], next: [db("shop", { size: 1 }, "v2")], live: [shop] },
+        ["patch db"],
+        [db("shop", { size: 1 }, "v2")],
+      );
+      updated(
+        t,
+        { previous: [], next: [shop], live: [db("shop", { size: 9 })] },
+        [],
+        [db("shop", { size: 9 })],
       );
     },
   );
+
   lab.test(
-    "hooks.default",
+    "merge.lists",
     {
-      en: "By default, a hook is deleted just before its next run",
-      zh: "默认情况下，hook 到下次执行前才被删除",
+      en: "update sends a strategic patch for a built-in kind, so an injected sidecar stays",
+      zh: "update 对内置类型发送 strategic patch，所以注入的 sidecar 得以保留",
     },
     (t) => {
-      ran(
-        t,
-        [hook("a", 0), hook("b", 0, "before-hook-creation")],
-        ["delete a", ...runs("a"), "delete b", ...runs("b")],
-      );
-      ran(
-        t,
-        [
-          {
-            ...hook("crd", 0),
-            object: object("crd", {}, "CustomResourceDefinition", "apiextensions.k8s.io/v1"),
-          },
-        ],
-        runs("crd"),
-      );
-    },
-  );
-  lab.test(
-    "hooks.succeeded",
-    {
-      en: "hook-succeeded waits until all hooks are done",
-      zh: "hook-succeeded 要等所有 hook 结束才删除",
-    },
-    (t) =>
-      ran(
-        t,
-        [hook("config", 0, "hook-succeeded"), hook("migrate", 1, "hook-succeeded")],
-        [...runs("config", "migrate"), "delete migrate", "delete config"],
-      ),
-  );
-  lab.test(
-    "hooks.failed",
-    { en: "A failed hook stops the rest", zh: "一个 hook 失败，后面的都不再执行" },
-    (t) => {
-      const hooks = (policy: string) => [
-        hook("a", 0, "hook-succeeded"),
-        hook("b", 1, policy),
-        hook("c", 2, "hook-succeeded"),
+      const pod = (...images: string[]) => [
+        object(
+          "web",
+          { containers: images.map((image) => ({ name: image.split(":")[0], image })) },
+          "Pod",
+          "v1",
+        ),
       ];
-      ran(t, hooks("hook-succeeded"), [...runs("a", "b"), "delete a", "throw"], /wait b/);
-      ran(t, hooks("hook-failed"), [...runs("a", "b"), "delete b", "delete a", "throw"], /wait b/);
+      updated(
+        t,
+        { previous: pod("app:1"), next: pod("app:2"), live: pod("app:1", "sidecar:1") },
+        ["patch web"],
+        pod("app:2", "sidecar:1"),
+      );
+      updated(
+        t,
+        {
+          previous: [object("web", { replicas: 1 })],
+          next: [object("web", { replicas: 2 })],
+          live: [object("web", { replicas: 2 })],
+        },
+        [],
+        [object("web", { replicas: 2 })],
+      );
+    },
+  );
+
+  lab.test(
+    "merge.failure",
+    {
+      en: "If a call to the cluster fails, update throws its error",
+      zh: "对集群的任何一次调用失败，update 都抛出该错误",
+    },
+    (t) => {
+      const previous = [object("web", { replicas: 1 }), object("old")];
+      for (const call of [
+        "get new",
+        "create new",
+        "get web",
+        "patch web",
+        "get old",
+        "delete old",
+      ]) {
+        const kube = new FakeCluster(previous);
+        kube.failures = [new RegExp(call)];
+        let outcome = "no error";
+        try {
+          t.student.update.update(kube, previous, [object("new"), object("web", { replicas: 2 })]);
+        } catch (error) {
+          if (!(error instanceof ClusterFailure)) throw error;
+          outcome = error.message;
+        }
+        check(
+          t,
+          { en: `What update throws if "${call}" fails`, zh: `“${call}”失败时 update 抛出的错误` },
+          { calls: kube.calls },
+          outcome,
+          `"${call}" failed`,
+        );
+      }
     },
   );
 }

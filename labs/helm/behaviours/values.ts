@@ -23,6 +23,14 @@ function flags(t: Context, typed: [Flag["kind"], string][], expected: Values) {
   );
 }
 
+/** Changes every map and list in a value. */
+function scribble(value: unknown): void {
+  if (typeof value !== "object" || value === null) return;
+  Object.values(value).forEach(scribble);
+  if (Array.isArray(value)) value.push("changed");
+  else Object.assign(value, { changed: true });
+}
+
 export function valueTests(lab: Builder): void {
   lab.test(
     "values.merge",
@@ -36,6 +44,18 @@ export function valueTests(lab: Builder): void {
       );
       tables(t, { args: ["c"] }, { args: ["a", "b"] }, { args: ["c"] });
       tables(t, { a: "x", b: { c: 1 } }, { a: { c: 1 }, b: "x" }, { a: "x", b: { c: 1 } });
+      tables(
+        t,
+        { a: {}, b: { c: 1 }, c: ["x"], d: [] },
+        { a: { c: 1 }, b: ["x"], c: { c: 1 }, d: [1] },
+        { a: { c: 1 }, b: { c: 1 }, c: ["x"], d: [] },
+      );
+      tables(
+        t,
+        { a: { b: { c: 1 } }, own: 1 },
+        { a: { b: { d: 2 } }, constructor: "x" },
+        { a: { b: { c: 1, d: 2 } }, own: 1, constructor: "x" },
+      );
     },
   );
   lab.test(
@@ -44,6 +64,7 @@ export function valueTests(lab: Builder): void {
     (t) => {
       const high = { replicas: 0, tls: false, tag: "" };
       tables(t, high, { replicas: 3, tls: true, tag: "1" }, high);
+      tables(t, {}, high, high);
     },
   );
   lab.test(
@@ -54,6 +75,23 @@ export function valueTests(lab: Builder): void {
       tables(t, high, low, { probe: { period: 5 } });
       tables(t, high, low, { probe: { http: null, period: 5 } }, true);
       tables(t, { a: null, b: null }, { b: null, c: null }, { a: null, b: null, c: null });
+      tables(
+        t,
+        { a: null, b: null, c: null, d: { e: null } },
+        { a: 0, b: false, c: { d: 1 } },
+        { d: { e: null } },
+      );
+      tables(t, { a: { b: 1 }, c: 1 }, { a: null, c: null }, { a: { b: 1 }, c: 1 });
+      check(
+        t,
+        {
+          en: "coalesceTables({ a: null }, { a: 1 }), without keepNulls",
+          zh: "不传 keepNulls 的 coalesceTables({ a: null }, { a: 1 })",
+        },
+        {},
+        t.student.values.coalesceTables({ a: null }, { a: 1 }),
+        {},
+      );
     },
   );
   lab.test(
@@ -72,6 +110,23 @@ export function valueTests(lab: Builder): void {
         {},
         { high, low },
         { high: { a: {} }, low: { b: {} } },
+      );
+      const nested = () =>
+        [
+          { own: [{}], both: { a: [] }, wins: [{}] },
+          { other: { a: [{}] }, both: { b: {} }, wins: 1 },
+        ] as const;
+      const inputs = nested();
+      scribble(t.student.values.coalesceTables(...inputs));
+      check(
+        t,
+        {
+          en: "The inputs, after every map and list in the result was changed",
+          zh: "修改结果里的每个 map 和列表之后，传入的参数",
+        },
+        {},
+        inputs,
+        nested(),
       );
     },
   );
@@ -96,6 +151,18 @@ export function valueTests(lab: Builder): void {
         ],
         { tag: "c", args: ["v", "z"] },
       );
+      flags(
+        t,
+        [
+          ["--set", "a=y"],
+          ["--set-json", '{"a":"w","b":{"c":"w"}}'],
+          ["--set", "a=x"],
+          ["--set-json", 'b.d="v"'],
+          ["-f", "b: {c: f, e: f}"],
+        ],
+        { a: "x", b: { c: "w", d: "v", e: "f" } },
+      );
+      flags(t, [], {});
     },
   );
   lab.test(
@@ -117,9 +184,26 @@ export function valueTests(lab: Builder): void {
 }
 
 function coalesced(t: Context, chart: Chart, values: Values, expected: Values, keepNulls = false) {
-  const actual = t.student.values.coalesceValues(deepCopy(chart), deepCopy(values), keepNulls);
+  const given = deepCopy({ chart, values });
+  const actual = keepNulls
+    ? t.student.values.coalesceValues(given.chart, given.values, true)
+    : t.student.values.coalesceValues(given.chart, given.values);
   const call = `coalesceValues(chart, ${JSON.stringify(values)}, ${keepNulls})`;
   check(t, { en: call, zh: call }, { chart, values }, actual, expected);
+  unchanged(t, call, given, { chart, values });
+}
+
+function unchanged(t: Context, call: string, after: object, before: object): void {
+  check(
+    t,
+    {
+      en: `The arguments of ${call} afterwards. They must not change`,
+      zh: `调用 ${call} 之后的参数。它们不应改变`,
+    },
+    {},
+    after,
+    before,
+  );
 }
 
 const shop: Chart = {
@@ -173,6 +257,7 @@ export function defaultTests(lab: Builder): void {
         { db: { size: "9Gi", user: "shop", port: 5432, global: {} } },
       );
       coalesced(t, { name: "shop", subcharts: [{ name: "db" }] }, {}, { db: { global: {} } });
+      coalesced(t, shop, {}, { db: { size: "2Gi", user: "shop", port: 5432, global: {} } });
     },
   );
   lab.test(
@@ -184,6 +269,28 @@ export function defaultTests(lab: Builder): void {
     (t) =>
       coalesced(t, shop, { db: { user: null } }, { db: { size: "2Gi", port: 5432, global: {} } }),
   );
+  lab.test(
+    "defaults.nulls-below",
+    {
+      en: "Nulls and keepNulls work in the same way in subcharts",
+      zh: "null 和 keepNulls 在子 chart 里的作用相同",
+    },
+    (t) => {
+      const chart = {
+        name: "shop",
+        subcharts: [{ name: "db", values: { user: "root", token: null } }],
+      };
+      coalesced(t, chart, { db: { user: null }, other: null }, { db: { global: {} }, other: null });
+      coalesced(
+        t,
+        chart,
+        { db: { user: null } },
+        { db: { user: null, token: null, global: {} } },
+        true,
+      );
+    },
+  );
+
   lab.test(
     "defaults.global",
     { en: "Globals flow down, never up or sideways", zh: "global 只向下传，不向上，也不传给同级" },
@@ -201,6 +308,20 @@ export function defaultTests(lab: Builder): void {
         { db: { global: { region: "us" } } },
         { ...top, db: { ...below, backup: below }, cache: top },
       );
+      const image = { global: { image: { registry: "user", tag: "1", pull: "always" } } };
+      coalesced(
+        t,
+        {
+          name: "shop",
+          values: { global: { image: { registry: "shop", tag: "1" } } },
+          subcharts: [{ name: "db" }],
+        },
+        {
+          global: { image: { registry: "user" } },
+          db: { global: { image: { tag: "2", pull: "always" } } },
+        },
+        { global: { image: { registry: "user", tag: "1" } }, db: image },
+      );
     },
   );
   lab.test(
@@ -214,6 +335,8 @@ export function defaultTests(lab: Builder): void {
       upgraded(t, "default", {}, { defaults, values: { replicas: 5, host: "a" } });
       upgraded(t, "default", { host: "b" }, { defaults, values: { host: "b" } });
       upgraded(t, "reset", {}, { defaults, values: {} });
+      upgraded(t, "default", { replicas: 0 }, { defaults, values: { replicas: 0 } });
+      upgraded(t, "reset", { host: "b" }, { defaults, values: { host: "b" } });
     },
   );
   lab.test(
@@ -231,6 +354,34 @@ export function defaultTests(lab: Builder): void {
         { host: "b" },
         { defaults: { tag: "1", replicas: 5, host: "a" }, values },
       );
+      const configured = () =>
+        [
+          { chart: { name: "web", values: { added: true } }, values: { image: { tag: "2" } } },
+          {
+            chart: { name: "web", subcharts: [{ name: "db", values: { port: 1 } }] },
+            values: { image: { name: "web", tag: "1" } },
+          },
+        ] as const;
+      for (const mode of ["reuse", "resetThenReuse"] as const) {
+        const given = configured();
+        const [next, current] = configured();
+        const defaults =
+          mode === "reuse" ? { ...current.values, db: { port: 1, global: {} } } : next.chart.values;
+        check(
+          t,
+          {
+            en: `upgradeValues in the mode "${mode}", with nested values and an old subchart`,
+            zh: `模式为 "${mode}" 的 upgradeValues，values 有嵌套，旧 chart 带有子 chart`,
+          },
+          { current, next },
+          t.student.values.upgradeValues(...given, mode),
+          {
+            chart: { name: "web", values: defaults },
+            values: { image: { name: "web", tag: "2" } },
+          },
+        );
+        unchanged(t, "upgradeValues", given, configured());
+      }
     },
   );
 }
