@@ -4,7 +4,9 @@ import { choosingTests } from "./behaviours/choosing";
 import { fitTests } from "./behaviours/fit";
 import { messageTests } from "./behaviours/message";
 import { scoringTests } from "./behaviours/scoring";
+import { searchTests } from "./behaviours/search";
 import { spreadTests } from "./behaviours/spread";
+import { spreadCountTests } from "./behaviours/spread-counts";
 import type { Modules } from "./behaviours/student";
 import { taintTests, taintScoreTests } from "./behaviours/taints";
 import { weighingTests } from "./behaviours/weighing";
@@ -33,6 +35,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group("neighbours", { en: "Stage 5: spread pods out", zh: "阶段 5：让 Pod 分散开" }, () => {
     spreadTests(lab);
+    spreadCountTests(lab);
   });
   lab.group("affinity", { en: "Stage 6: pod affinity", zh: "阶段 6：Pod 亲和与反亲和" }, () => {
     affinityTests(lab);
@@ -42,6 +45,7 @@ export default suite<Modules>((lab) => {
     { en: "Stage 7: one node, or a reason", zh: "阶段 7：选出节点，或说明原因" },
     () => {
       messageTests(lab);
+      searchTests(lab);
       choosingTests(lab);
     },
   );

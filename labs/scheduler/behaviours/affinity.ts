@@ -34,12 +34,13 @@ const app = (name: string, on: string, rules: Parameters<typeof wants>[0] = {}) 
 const incoming = (name: string, rules: Parameters<typeof wants>[0]) =>
   pod("new", { labels: { app: name }, spec: wants(rules) });
 
-function ask(t: Context, pods: readonly Pod[], podToSchedule: Pod): Record<string, Answer> {
-  const scene = new Scene(
-    t,
-    [node("a1", { zone: "a" }), node("a2", { zone: "a" }), node("b1", { zone: "b" })],
-    pods,
-  );
+function ask(
+  t: Context,
+  pods: readonly Pod[],
+  podToSchedule: Pod,
+  nodes = [node("a1", { zone: "a" }), node("a2", { zone: "a" }), node("b1", { zone: "b" })],
+): Record<string, Answer> {
+  const scene = new Scene(t, nodes, pods);
   return scene.filter(
     new InterPodAffinity(scene.snapshot, t.student.affinity_rules.affinityStatus),
     podToSchedule,
@@ -65,6 +66,17 @@ export function affinityTests(lab: Builder): void {
         ask(t, [app("cache", "a1")], incoming("web", { near: [{ app: "cache", by: hostKey }] })),
         { en: "The pod has to be on the same node as cache", zh: "同样的要求，按主机" },
       ).toEqual({ a1: "fits", a2: far, b1: far });
+      t.expect(
+        ask(
+          t,
+          [app("cache", "a1"), app("cache", "a2")],
+          incoming("web", { near: [{ app: "cache", by: zoneKey }] }),
+        ),
+        {
+          en: "The pod has to be in the same zone as cache, and zone a has two cache pods",
+          zh: "Pod 要与 cache 同区，而 a 区有两个 cache Pod",
+        },
+      ).toEqual({ a1: "fits", a2: "fits", b1: far });
     },
   );
 
@@ -80,6 +92,21 @@ export function affinityTests(lab: Builder): void {
         en: "No node has a rack label, and no web pod is running yet. Even the first pod of a group needs a node with all the labels",
         zh: "没有节点带 rack 标签，也还没有 web Pod。即使是一组 Pod 中的第一个，也需要带有所需标签的节点",
       }).toEqual({ a1: far, a2: far, b1: far });
+      const two = incoming("web", {
+        near: [
+          { app: "web", by: zoneKey },
+          { app: "web", by: "rack" },
+        ],
+      });
+      const nodes = [
+        node("zone-only", { zone: "a" }),
+        node("rack-only", { labels: { rack: "r1" } }),
+        node("both", { zone: "a", labels: { rack: "" } }),
+      ];
+      t.expect(ask(t, [], two, nodes), {
+        en: 'The first pod of a group has a term by zone and one by rack. Two nodes have only one of the labels. The third has both, and its rack is ""',
+        zh: '一组 Pod 中的第一个有两条规则，分别按区和按 rack。两个节点各只有其中一个标签；第三个两个都有，rack 的值是 ""',
+      }).toEqual({ "zone-only": far, "rack-only": far, both: "fits" });
     },
   );
 
@@ -96,6 +123,16 @@ export function affinityTests(lab: Builder): void {
       t.expect(ask(t, [app("cache", "a1")], both), {
         en: "The pod has to be in the zone of cache, and on its node",
         zh: "既要与 cache 同区，又要与它同节点",
+      }).toEqual({ a1: "fits", a2: far, b1: far });
+      const reversed = incoming("web", {
+        near: [
+          { app: "cache", by: hostKey },
+          { app: "cache", by: zoneKey },
+        ],
+      });
+      t.expect(ask(t, [app("cache", "a1")], reversed), {
+        en: "The same two terms in the opposite order",
+        zh: "同样的两条规则，顺序相反",
       }).toEqual({ a1: "fits", a2: far, b1: far });
     },
   );
@@ -153,6 +190,22 @@ export function affinityTests(lab: Builder): void {
           zh: "按 rack 远离 db（没有节点带这个标签），按主机远离 web：不属于任何域的节点，不受这条规则限制",
         },
       ).toEqual({ a1: close, a2: "fits", b1: "fits" });
+      t.expect(
+        ask(
+          t,
+          [app("web", "a1"), app("web", "a2"), app("db", "b1")],
+          incoming("web", {
+            away: [
+              { app: "web", by: zoneKey },
+              { app: "cache", by: hostKey },
+            ],
+          }),
+        ),
+        {
+          en: "The pod must not share a zone with web or a node with cache. Zone a has two web pods, and there is no cache",
+          zh: "Pod 不能与 web 同区，也不能与 cache 同节点。a 区有两个 web Pod，集群里没有 cache",
+        },
+      ).toEqual({ a1: close, a2: close, b1: "fits" });
     },
   );
 
@@ -200,6 +253,45 @@ export function affinityTests(lab: Builder): void {
           zh: "a1 上有 cache，还有一个必须避开的 web；a2 上有 cache，还有排斥 web 的 db；b1 上什么都没有。每个节点只给一个原因",
         },
       ).toEqual({ a1: close, a2: refused, b1: far });
+      t.expect(
+        ask(
+          t,
+          pods,
+          incoming("web", {
+            near: [{ app: "queue", by: hostKey }],
+            away: [{ app: "web", by: hostKey }],
+          }),
+        ),
+        {
+          en: "The same cluster, but the pod has to be near queue, which runs nowhere. This reason comes before both kinds of anti-affinity",
+          zh: "同一个集群，但 Pod 必须与 queue 相邻，而 queue 并不存在。这个原因排在两种反亲和之前",
+        },
+      ).toEqual({ a1: far, a2: far, b1: far });
+    },
+  );
+
+  lab.test(
+    "affinity.first-away",
+    {
+      en: "Anti-affinity applies to the first pod of a group too",
+      zh: "一组 Pod 中的第一个同样受反亲和限制",
+    },
+    (t) => {
+      const pods = [app("db", "a1"), app("cache", "a2", { away: [{ app: "web", by: hostKey }] })];
+      t.expect(
+        ask(
+          t,
+          pods,
+          incoming("web", {
+            near: [{ app: "web", by: zoneKey }],
+            away: [{ app: "db", by: hostKey }],
+          }),
+        ),
+        {
+          en: "The first web pod has to be near web pods, and must not share a node with db, which runs on a1. A pod on a2 does not allow web pods on its node",
+          zh: "第一个 web Pod 必须与 web Pod 相邻，并且不能与 a1 上的 db 同节点。a2 上有个 Pod 不允许 web Pod 与它同节点",
+        },
+      ).toEqual({ a1: close, a2: refused, b1: "fits" });
     },
   );
 }

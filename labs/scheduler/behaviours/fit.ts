@@ -43,6 +43,19 @@ export function fitTests(lab: Builder): void {
         en: "The same node, and a pod that requests nothing",
         zh: "同一个节点，什么都不请求的 Pod",
       }).toEqual({ over: "fits" });
+      const twoOfEach = { cpu: "2", "ephemeral-storage": "2", "nvidia.com/gpu": "2" };
+      const shrunk = new Scene(
+        t,
+        [node("over", { more: { cpu: "1", "ephemeral-storage": "1", "nvidia.com/gpu": "1" } })],
+        [pod("a", { on: "over", more: twoOfEach })],
+      );
+      t.expect(
+        shrunk.filter(plugin, pod("web", { memory: "1Gi", more: { "nvidia.com/gpu": "0" } })),
+        {
+          en: "The node's CPU, ephemeral storage and GPUs are overcommitted. The pod requests memory and 0 GPUs",
+          zh: "节点的 CPU、临时存储和 GPU 都已超额。Pod 请求内存和 0 块 GPU",
+        },
+      ).toEqual({ over: "fits" });
     },
   );
 
@@ -103,6 +116,15 @@ export function fitTests(lab: Builder): void {
         en: "The pod requests nothing. The node last-place may run 2 pods and has 1; the node full may run 1 and has 1",
         zh: "Pod 什么都不请求。last-place 最多运行 2 个 Pod，已有 1 个；full 最多运行 1 个，已经有了",
       }).toEqual({ "last-place": "fits", full: "Unschedulable: Too many pods" });
+      const shrunk = new Scene(
+        t,
+        [node("closed", { pods: "0" }), node("over", { pods: "1" })],
+        [pod("a", { on: "over" }), pod("b", { on: "over" })],
+      );
+      t.expect(shrunk.filter(new t.student.fit.Fit(), pod("best-effort")), {
+        en: "The node closed may run 0 pods; the node over may run 1 and has 2. Too many pods is never unresolvable",
+        zh: "closed 最多运行 0 个 Pod；over 最多运行 1 个，却已有 2 个。Too many pods 的状态总是 Unschedulable",
+      }).toEqual({ closed: "Unschedulable: Too many pods", over: "Unschedulable: Too many pods" });
     },
   );
 
@@ -160,6 +182,69 @@ export function fitTests(lab: Builder): void {
       ).toEqual({
         plain: "UnschedulableAndUnresolvable: Insufficient nvidia.com/gpu",
         gpu: "fits",
+      });
+    },
+  );
+
+  lab.test(
+    "filter.fit-limits",
+    { en: "Every resource can be used up to its last unit", zh: "每种资源都可以恰好用完" },
+    (t) => {
+      const plugin = new t.student.fit.Fit();
+      for (const name of [
+        "cpu",
+        "memory",
+        "ephemeral-storage",
+        "hugepages-2Mi",
+        "nvidia.com/gpu",
+      ]) {
+        const has = (amount: number) => ({ more: { [name]: `${amount}` } });
+        const scene = new Scene(
+          t,
+          [
+            node("empty", has(2)),
+            node("exact", has(3)),
+            node("busy", has(2)),
+            node("small", has(1)),
+          ],
+          [
+            pod("a", { on: "exact", ...has(1) }),
+            pod("b", { on: "busy", ...has(1) }),
+            pod("idle", { on: "exact" }),
+          ],
+        );
+        t.expect(scene.filter(plugin, pod("web", has(2))), {
+          en: `The pod requests 2 of ${name}. The node empty has 2; exact has 3, with 1 requested; busy has 2, with 1 requested; small has 1`,
+          zh: `Pod 请求 2 个单位的 ${name}。节点 empty 有 2；exact 有 3，已占 1；busy 有 2，已占 1；small 只有 1`,
+        }).toEqual({
+          empty: "fits",
+          exact: "fits",
+          busy: `Unschedulable: Insufficient ${name}`,
+          small: `UnschedulableAndUnresolvable: Insufficient ${name}`,
+        });
+      }
+    },
+  );
+
+  lab.test(
+    "filter.fit-scalars",
+    {
+      en: "Every scalar resource is checked, in the order of the request",
+      zh: "按请求里的顺序检查每一种标量资源",
+    },
+    (t) => {
+      const scene = new Scene(t, [node("n", { more: { "example.com/nic": "1" } })]);
+      const more = {
+        "example.com/none": "0",
+        "example.com/nic": "1",
+        "nvidia.com/gpu": "1",
+        "amd.com/gpu": "1",
+      };
+      t.expect(scene.filter(new t.student.fit.Fit(), pod("train", { more })), {
+        en: "The pod requests 0 of example.com/none, and 1 each of example.com/nic, nvidia.com/gpu and amd.com/gpu. The node has only example.com/nic",
+        zh: "Pod 请求 0 个 example.com/none，以及 example.com/nic、nvidia.com/gpu、amd.com/gpu 各 1 个。节点只有 example.com/nic",
+      }).toEqual({
+        n: "UnschedulableAndUnresolvable: Insufficient nvidia.com/gpu, Insufficient amd.com/gpu",
       });
     },
   );

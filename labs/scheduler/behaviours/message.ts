@@ -156,6 +156,38 @@ export function messageTests(lab: Builder): void {
   );
 
   lab.test(
+    "choose.message-absent-merged",
+    {
+      en: "The reasons of absentNodesStatus are counted and sorted like the others",
+      zh: "absentNodesStatus 的原因与其他原因一起计数、排序",
+    },
+    (t) => {
+      const { fitErrorMessage } = t.student.fit_error;
+      const cpu = newStatus("Unschedulable", "Insufficient cpu");
+      const absentNodesStatus = newStatus("Unschedulable", "Insufficient cpu", "Too many pods");
+      t.expect(fitErrorMessage(3, diagnosis([[2, cpu]], { absentNodesStatus })), {
+        en: "2 of 3 nodes are short of CPU. The third is not in nodeToStatus, and absentNodesStatus has the reasons Insufficient cpu and Too many pods",
+        zh: "3 个节点里有 2 个 CPU 不足。第三个不在 nodeToStatus 里，absentNodesStatus 的原因是 Insufficient cpu 和 Too many pods",
+      }).toBe("0/3 nodes are available: 1 Too many pods, 3 Insufficient cpu.");
+      t.expect(fitErrorMessage(3, diagnosis([], { absentNodesStatus: taint })), {
+        en: "nodeToStatus is empty, so all 3 nodes have the absentNodesStatus",
+        zh: "nodeToStatus 为空，3 个节点的状态都是 absentNodesStatus",
+      }).toBe("0/3 nodes are available: 3 node(s) had untolerated taint(s).");
+      t.expect(fitErrorMessage(3, diagnosis([[2, cpu]])), {
+        en: "2 of 3 nodes are in nodeToStatus, and there is no absentNodesStatus",
+        zh: "3 个节点里有 2 个在 nodeToStatus 里，没有 absentNodesStatus",
+      }).toBe("0/3 nodes are available: 2 Insufficient cpu.");
+      t.expect(
+        fitErrorMessage(3, diagnosis([], { absentNodesStatus, preFilterMsg: "the claim is lost" })),
+        {
+          en: "With a preFilterMsg, absentNodesStatus must not appear",
+          zh: "有 preFilterMsg 时，不应出现 absentNodesStatus 的原因",
+        },
+      ).toBe("0/3 nodes are available: the claim is lost.");
+    },
+  );
+
+  lab.test(
     "choose.message-postfilter",
     { en: "The result of preemption comes last", zh: "抢占的结果放在最后" },
     (t) => {

@@ -119,3 +119,13 @@ function answerOf(
   if (verdict === undefined || verdict.code === "Success" || verdict.code === "Skip") return "fits";
   return `${verdict.code}: ${verdict.reasons.join(", ")}`;
 }
+
+/** The error that `action` throws, as text. */
+export function thrownBy(action: () => unknown): string {
+  try {
+    action();
+    return "no exception";
+  } catch (error) {
+    return String(error);
+  }
+}

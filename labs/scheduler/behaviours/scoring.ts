@@ -25,6 +25,14 @@ export function scoringTests(lab: Builder): void {
         en: "300, 100 and 200, normalized. Each is multiplied by 100 / 300, whatever the lowest score is, and rounded down",
         zh: "300、100、200 归一化之后：都乘以 100 / 300，与最低分无关；小数直接舍去，不四舍五入",
       }).toEqual([100, 33, 66]);
+      t.expect(normalized(t, [9, 10]), {
+        en: "9 and 10, normalized",
+        zh: "9、10 归一化之后",
+      }).toEqual([90, 100]);
+      t.expect(normalized(t, [1]), {
+        en: "A single score of 1, normalized",
+        zh: "只有一个分数 1，归一化之后",
+      }).toEqual([100]);
     },
   );
 
@@ -87,6 +95,10 @@ export function scoringTests(lab: Builder): void {
         en: "0 and 0, normalized with reverse. All nodes are equally good",
         zh: "0、0 反向归一化：都一样好",
       }).toEqual([100, 100]);
+      t.expect(normalized(t, [0, 0], { max: 10, reverse: true }), {
+        en: "0 and 0, normalized with reverse and maxScore 10",
+        zh: "0、0 反向归一化，maxScore 为 10",
+      }).toEqual([10, 10]);
     },
   );
 
@@ -107,6 +119,14 @@ export function scoringTests(lab: Builder): void {
         en: "5 of 4 CPUs, which counts as 0, and 8 of 16 GiB. This can happen because scores assume a request for containers without one",
         zh: "4 个 CPU 却占 5 个（算 0 分），16 GiB 中的 8 GiB。打分时，没有写请求的容器按假定值计算，所以可能超出",
       }).toBe(25);
+      t.expect(leastAllocated([5000], [4000], [1]), {
+        en: "5 of 4 CPUs, and no other resource",
+        zh: "4 个 CPU 却占 5 个，没有其他资源",
+      }).toBe(0);
+      t.expect(leastAllocated([0, 8], [4, 16], [1, 1]), {
+        en: "None of 4 CPUs (100) and 8 of 16 GiB (50). A resource counts even if nothing is requested",
+        zh: "4 个 CPU 一个也不占（100 分），16 GiB 占 8 GiB（50 分）。没有被请求的资源也要计入",
+      }).toBe(75);
     },
   );
 
@@ -123,6 +143,14 @@ export function scoringTests(lab: Builder): void {
         en: "5 of 4 CPUs, which counts as full",
         zh: "4 个 CPU 却占 5 个：按占满计算，最高 100",
       }).toBe(100);
+      t.expect(mostAllocated([1, 2], [3, 3], [1, 1]), {
+        en: "1 of 3 CPUs (33, rounded down) and 2 of 3 GiB (66, rounded down). The mean of 33 and 66 is rounded down again",
+        zh: "3 个 CPU 占 1 个（向下取整得 33），3 GiB 占 2 GiB（向下取整得 66）。33 与 66 的平均值再向下取整",
+      }).toBe(49);
+      t.expect(mostAllocated([8, 0], [4, 16], [1, 1]), {
+        en: "8 of 4 CPUs (100) and none of 16 GiB (0). Each resource is limited to 100 before the mean is taken",
+        zh: "4 个 CPU 却占 8 个（100 分），16 GiB 内存不占（0 分）。先把每种资源限制在 100 以内，再求平均",
+      }).toBe(50);
     },
   );
 
@@ -165,6 +193,10 @@ export function scoringTests(lab: Builder): void {
         en: "A node with none of the resources",
         zh: "节点没有任何一种资源",
       }).toEqual([0, 0]);
+      t.expect(of([1, 1, 4], [0, 4, 8], [5, 3, 1]), {
+        en: "The node has nothing of the first resource (weight 5), although 1 is requested. Then come 1 of 4 CPUs (weight 3) and 4 of 8 GiB (weight 1): leastAllocated and mostAllocated",
+        zh: "第一种资源（权重 5）请求了 1，但节点没有；后面是 4 个 CPU 占 1 个（权重 3）、8 GiB 占 4 GiB（权重 1）。leastAllocated 与 mostAllocated 的结果",
+      }).toEqual([68, 31]);
     },
   );
 
@@ -202,6 +234,10 @@ export function scoringTests(lab: Builder): void {
         en: "The node has nothing of the third resource, which must be left out",
         zh: "节点没有第三种资源：不计入",
       }).toBe(87);
+      t.expect(score([1, 1, 8, 2], [0, 4, 16, 2]), {
+        en: "The node has nothing of the first of four resources. The other three have the shares 0.25, 0.5 and 1, so the deviation is 0.31",
+        zh: "四种资源里，节点没有第一种。其余三种的占比是 0.25、0.5、1：标准差 0.31",
+      }).toBe(68);
     },
   );
 
@@ -221,6 +257,10 @@ export function scoringTests(lab: Builder): void {
         en: "Half of the CPUs with weight 3, and half of the memory with weight 1. Only the other scorers use the weights",
         zh: "CPU 占一半，权重 3；内存占一半，权重 1：权重只用于另外两个打分插件",
       }).toBe(100);
+      t.expect(balancedAllocation([1, 12], [4, 16], [3, 1]), {
+        en: "Shares of 0.25 with weight 3 and 0.75 with weight 1. The deviation is 0.25, whatever the weights are",
+        zh: "占比 0.25（权重 3）和 0.75（权重 1）：标准差是 0.25，与权重无关",
+      }).toBe(75);
     },
   );
 

@@ -1,30 +1,9 @@
-import type { FilterPlugin, PreFilterPlugin, TopologySpreadConstraint } from "@reconcile/api";
+import type { FilterPlugin, PreFilterPlugin } from "@reconcile/api";
 import { MapCycleState } from "../framework/cycle_state";
-import { hostKey, node, pod, selects, zoneKey } from "@/labs/world/manifests";
+import { hostKey, node, pod, zoneKey } from "@/labs/world/manifests";
 import { Scene } from "./scene";
+import { evenly, spreading, uneven, unlabelled, web, webs } from "./spread-scene";
 import type { Builder } from "./student";
-
-const web = { app: "web" };
-const uneven = "Unschedulable: node(s) didn't match pod topology spread constraints";
-const unlabelled =
-  "UnschedulableAndUnresolvable: node(s) didn't match pod topology spread constraints (missing required label)";
-
-function evenly(
-  topologyKey: string,
-  more: Partial<TopologySpreadConstraint> = {},
-): TopologySpreadConstraint {
-  return {
-    maxSkew: 1,
-    topologyKey,
-    whenUnsatisfiable: "DoNotSchedule",
-    ...selects("app=web"),
-    ...more,
-  };
-}
-
-const spreading = (...topologySpreadConstraints: TopologySpreadConstraint[]) =>
-  pod("new", { labels: web, spec: { topologySpreadConstraints } });
-const webs = (...nodes: string[]) => nodes.map((on, i) => pod(`web-${i}`, { on, labels: web }));
 
 export function spreadTests(lab: Builder): void {
   lab.test(

@@ -1,3 +1,6 @@
+import type { PreScorePlugin, ScorePlugin, Toleration } from "@reconcile/api";
+import { MapCycleState } from "../framework/cycle_state";
+import { IncrementalNodeInfo } from "../framework/node_info";
 import { node, pod } from "@/labs/world/manifests";
 import { Scene } from "./scene";
 import type { Builder } from "./student";
@@ -50,6 +53,18 @@ export function taintTests(lab: Builder): void {
           zh: "Pod 容忍 dedicated=gpu:NoSchedule；另一个节点的污点是 dedicated=db:NoSchedule",
         },
       ).toEqual({ gpu: "fits", db: untolerated });
+      t.expect(
+        scene.filter(
+          new t.student.taint_toleration.TaintToleration(),
+          pod("train", {
+            tolerations: [{ key: "dedicated", operator: "Exists", effect: "NoExecute" }],
+          }),
+        ),
+        {
+          en: "The pod tolerates the key dedicated only with NoExecute, but both taints have NoSchedule",
+          zh: "Pod 只容忍 effect 为 NoExecute 的 dedicated，而两个污点的 effect 都是 NoSchedule",
+        },
+      ).toEqual({ gpu: untolerated, db: untolerated });
     },
   );
 
@@ -76,6 +91,22 @@ export function taintTests(lab: Builder): void {
           zh: "现在两个都容忍；没有写 effect 的容忍对所有 effect 有效",
         },
       ).toEqual({ both: "fits" });
+      t.expect(
+        scene.filter(
+          plugin,
+          pod("train", {
+            tolerations: [{ key: "maintenance", operator: "Exists", effect: "NoExecute" }],
+          }),
+        ),
+        {
+          en: "The pod tolerates only the second taint",
+          zh: "Pod 只容忍第二个污点",
+        },
+      ).toEqual({ both: untolerated });
+      t.expect(scene.filter(plugin, pod("agent", { tolerations: [{ operator: "Exists" }] })), {
+        en: "The pod has a single toleration without a key, which covers every taint",
+        zh: "Pod 只有一条不带 key 的容忍，它能容忍所有污点",
+      }).toEqual({ both: "fits" });
     },
   );
 
@@ -156,6 +187,43 @@ export function taintScoreTests(lab: Builder): void {
           zh: "NoSchedule 的容忍不覆盖 PreferNoSchedule 的污点",
         },
       ).toEqual({ one: 50, two: 0 });
+    },
+  );
+
+  lab.test(
+    "score.taints-count",
+    {
+      en: "score returns the number of PreferNoSchedule taints that the pod does not tolerate",
+      zh: "score 返回 Pod 不能容忍的 PreferNoSchedule 污点个数",
+    },
+    (t) => {
+      const taints = [
+        "a=1:PreferNoSchedule",
+        "a=1:NoExecute",
+        "b=1:PreferNoSchedule",
+        "c:PreferNoSchedule",
+      ];
+      const info = new IncrementalNodeInfo(node("n", { taints }));
+      const plugin: PreScorePlugin & ScorePlugin = new t.student.taint_toleration.TaintToleration();
+      const cases: [Toleration[], number][] = [
+        [[], 3],
+        [[{ key: "a", operator: "Exists" }], 2],
+        [[{ key: "b", operator: "Equal", value: "2" }], 3],
+        [[{ key: "b", operator: "Equal", value: "1" }], 2],
+        [[{ operator: "Exists" }], 0],
+      ];
+      const cycles = cases.map(([tolerations, expected]) => ({
+        tolerations,
+        expected,
+        one: pod("web", { tolerations }),
+        state: new MapCycleState(),
+      }));
+      for (const { state, one } of cycles) plugin.preScore(state, one, [info]);
+      for (const { state, one, tolerations, expected } of cycles)
+        t.expect(plugin.score(state, one, info), {
+          en: `The node has the taints ${taints.join(", ")}. preScore was called for several pods, each with its own state. The score before normalizing for the tolerations ${JSON.stringify(tolerations)}`,
+          zh: `节点的污点是 ${taints.join("、")}。已对多个 Pod 调用过 preScore，各带各的 state。容忍为 ${JSON.stringify(tolerations)} 的 Pod 在归一化之前的分数`,
+        }).toBe(expected);
     },
   );
 }

@@ -2,7 +2,8 @@ import type { NodeInfo, NodePluginScores, ScorePlugin } from "@reconcile/api";
 import { MapCycleState } from "../framework/cycle_state";
 import { IncrementalNodeInfo } from "../framework/node_info";
 import { node, pod } from "@/labs/world/manifests";
-import { Scene } from "./scene";
+import { Fixed } from "../starter/fixed";
+import { Scene, thrownBy } from "./scene";
 import type { Builder, Context } from "./student";
 
 /** A plugin that gives the scores it is told to. */
@@ -82,6 +83,13 @@ export function weighingTests(lab: Builder): void {
         { name: "Emptiness", score: 60 },
         { name: "Taste", score: 150 },
       ]);
+      t.expect(result[1]?.rawScores, {
+        en: "a's rawScores: each plugin's score without its weight",
+        zh: "a 的 rawScores：每个插件未乘权重的分数",
+      }).toEqual([
+        { name: "Emptiness", score: 60 },
+        { name: "Taste", score: 50 },
+      ]);
     },
   );
 
@@ -122,6 +130,44 @@ export function weighingTests(lab: Builder): void {
   );
 
   lab.test(
+    "score.each-plugin",
+    {
+      en: "Each plugin gets the state and the pod, and normalizes only its own scores, once",
+      zh: "每个插件都拿到 state 和 Pod，并且只对自己的分数归一化一次",
+    },
+    (t) => {
+      const state = new MapCycleState();
+      state.write("divisor", new Fixed(2));
+      const halving = (name: string, raw: number): ScorePlugin => ({
+        name,
+        score: (cycle, one) =>
+          cycle.read("divisor") !== undefined && one.metadata?.name === "web" ? raw : 0,
+        normalizeScore(cycle, _pod, scores) {
+          const divisor = cycle.read<Fixed<number>>("divisor")?.value ?? 1;
+          for (const one of scores) one.score /= divisor;
+          return { code: "Success", reasons: [this.name] };
+        },
+      });
+      const plugins = [halving("First", 80), scripted("Plain", { b: 7 }), halving("Last", 20)];
+      const result = run(
+        t,
+        plugins.map((plugin) => ({ plugin, weight: 1 })),
+        infos("a", "b"),
+        state,
+      );
+      t.expect(
+        result.map(
+          ({ name, scores }) => `${name}: ${scores.map(({ score }) => score).join(" + ")}`,
+        ),
+        {
+          en: "First gives each node 80, and Last gives 20. Both halve their scores in normalizeScore, using a value in the state, and return the status Success. Plain gives a 0 and b 7. The scores of each node",
+          zh: "First 给每个节点 80 分，Last 给 20 分；两者的 normalizeScore 都按 state 里的值把分数减半，并返回 Success。Plain 给 a 0 分、b 7 分。各节点的分数",
+        },
+      ).toEqual(["a: 40 + 0 + 10", "b: 40 + 7 + 10"]);
+    },
+  );
+
+  lab.test(
     "score.skipped",
     { en: "A plugin in skipScorePlugins is left out", zh: "返回 Skip 的插件不参与打分" },
     (t) => {
@@ -146,6 +192,28 @@ export function weighingTests(lab: Builder): void {
         en: "The scores of a, with Taste in state.skipScorePlugins",
         zh: "state.skipScorePlugins 里有 Taste。a 的各项分数",
       }).toEqual([{ name: "Emptiness", score: 60 }]);
+      const skipped = { plugin: silent, weight: 3 };
+      t.expect(
+        run(
+          t,
+          [skipped, { plugin: scripted("Emptiness", { a: 60 }), weight: 2 }],
+          infos("a"),
+          state,
+        )[0]?.totalScore,
+        {
+          en: "The skipped plugin comes first, and then one that gives 60 with weight 2. The total of a",
+          zh: "被跳过的插件排在前面，后一个插件给 60 分，权重为 2。a 的总分",
+        },
+      ).toBe(120);
+      t.expect(
+        run(t, [skipped], infos("a"), state).map(
+          ({ name, totalScore }) => `${name}: ${totalScore}`,
+        ),
+        {
+          en: "The only plugin is skipped. The nodes with their totals",
+          zh: "唯一的插件被跳过。各节点及其总分",
+        },
+      ).toEqual(["a: 0"]);
     },
   );
 
@@ -153,28 +221,17 @@ export function weighingTests(lab: Builder): void {
     "score.normalize-fails",
     { en: "If normalizeScore fails, an error is thrown", zh: "归一化失败是错误" },
     (t) => {
-      let message = "no exception";
-      try {
-        run(
-          t,
-          [
-            {
-              plugin: scripted("Broken", { a: 60 }, () => ({
-                code: "Error",
-                reasons: ["the lister is broken"],
-              })),
-              weight: 1,
-            },
-          ],
-          infos("a"),
-        );
-      } catch (error) {
-        message = String(error);
+      for (const code of ["Error", "Unschedulable"] as const) {
+        const plugin = scripted("Broken", { a: 60 }, () => ({
+          code,
+          reasons: ["the lister is broken", "try later"],
+        }));
+        const message = thrownBy(() => run(t, [{ plugin, weight: 1 }], infos("a")));
+        t.expect(message.includes("the lister is broken") && message.includes("try later"), {
+          en: `Whether an error was thrown that contains both reasons of the status. normalizeScore returned the code ${code}, and the result was: ${message}`,
+          zh: `normalizeScore 返回 ${code}。抛出的异常是否包含状态里的两个原因；实际：${message}`,
+        }).toBe(true);
       }
-      t.expect(message.includes("the lister is broken"), {
-        en: `Whether an error was thrown that contains the status's reason. normalizeScore returned the code Error, and the result was: ${message}`,
-        zh: `normalizeScore 返回 Error。是否抛出了带有其原因的异常；实际：${message}`,
-      }).toBe(true);
     },
   );
 
@@ -200,6 +257,18 @@ export function weighingTests(lab: Builder): void {
           zh: "同一个插件给出不同分数时的结果。如果有分数不在 0 到 100 之间，就抛出 Error，因为能给 1000 分的插件会压倒其他所有插件",
         },
       ).toEqual(["0: accepted", "100: accepted", "101: refused", "-1: refused"]);
+      const doubling = scripted("Greedy", { a: 10, b: 60 }, (_state, _pod, scores) => {
+        for (const one of scores) one.score *= 2;
+        return undefined;
+      });
+      t.expect(
+        thrownBy(() => run(t, [{ plugin: doubling, weight: 1 }], infos("a", "b"))) !==
+          "no exception",
+        {
+          en: "normalizeScore turns 10 and 60 into 20 and 120. Whether an error was thrown",
+          zh: "normalizeScore 把 10 和 60 变成 20 和 120。是否抛出了异常",
+        },
+      ).toBe(true);
     },
   );
 }
