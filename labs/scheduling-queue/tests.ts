@@ -1,11 +1,17 @@
 import { suite } from "@/lib/grader/harness/api";
-import { bindingTests } from "./behaviours/binding";
+import { activationTests } from "./behaviours/activation";
+import { backoffTests } from "./behaviours/backoff";
+import { bindingTests, randomTests } from "./behaviours/binding";
 import { cacheTests } from "./behaviours/cache";
 import { changeTests } from "./behaviours/changes";
 import { eventTests } from "./behaviours/events";
+import { failureCaseTests } from "./behaviours/failure-cases";
+import { gateTests } from "./behaviours/gates";
+import { idleTests } from "./behaviours/idle";
 import { moveTests } from "./behaviours/moves";
-import { backoffTests, orderTests } from "./behaviours/order";
+import { orderTests } from "./behaviours/order";
 import { nominationTests } from "./behaviours/nominations";
+import { requeueTests } from "./behaviours/requeue";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
@@ -20,6 +26,7 @@ export default suite<Modules>((lab) => {
     { en: "Stage 3: wait for what can help", zh: "阶段 3：等待有帮助的事件" },
     () => {
       eventTests(lab);
+      requeueTests(lab);
     },
   );
   lab.group(
@@ -27,13 +34,16 @@ export default suite<Modules>((lab) => {
     { en: "Stage 4: events during an attempt", zh: "阶段 4：调度期间发生的事件" },
     () => {
       moveTests(lab);
+      idleTests(lab);
     },
   );
   lab.group(
     "changes",
     { en: "Stage 5: pods change while they wait", zh: "阶段 5：等待中的 Pod 会变化" },
     () => {
+      gateTests(lab);
       changeTests(lab);
+      activationTests(lab);
     },
   );
   lab.group("nominations", { en: "Stage 6: nominations", zh: "阶段 6：提名" }, () => {
@@ -47,6 +57,8 @@ export default suite<Modules>((lab) => {
     { en: "Stage 8: when scheduling or binding fails", zh: "阶段 8：调度或绑定失败时" },
     () => {
       bindingTests(lab);
+      failureCaseTests(lab);
+      randomTests(lab);
     },
   );
 });

@@ -41,19 +41,21 @@ export function bindingTests(lab: Builder): void {
       const context = { queue, cache, newPodInfo: given.newPodInfo, getPod: (one: Pod) => one };
       if (info !== undefined)
         t.student.failure_handler.handleSchedulingFailure(context, info, {
-          unschedulablePlugins: new Set(["Fit"]),
-          pendingPlugins: new Set(["Volumes"]),
+          unschedulablePlugins: new Set(["Fit", "Ports"]),
+          pendingPlugins: new Set(["Volumes", "Claims"]),
         });
       t.expect(
         queue.unschedulablePods().map(({ unschedulablePlugins, pendingPlugins }) => ({
-          unschedulablePlugins: [...unschedulablePlugins],
-          pendingPlugins: [...pendingPlugins],
+          unschedulablePlugins: [...unschedulablePlugins].sort(),
+          pendingPlugins: [...pendingPlugins].sort(),
         })),
         {
-          en: "Fit returned Unschedulable for a, and Volumes returned Pending. The two sets of the pod in unschedulablePods",
-          zh: "a 被拒绝：Fit 返回 Unschedulable，Volumes 返回 Pending。unschedulablePods 里各 Pod 的这两个集合",
+          en: "Fit and Ports returned Unschedulable for a, and Volumes and Claims returned Pending. The two sets of the pod in unschedulablePods",
+          zh: "a 被拒绝：Fit 和 Ports 返回 Unschedulable，Volumes 和 Claims 返回 Pending。unschedulablePods 里各 Pod 的这两个集合",
         },
-      ).toEqual([{ unschedulablePlugins: ["Fit"], pendingPlugins: ["Volumes"] }]);
+      ).toEqual([
+        { unschedulablePlugins: ["Fit", "Ports"], pendingPlugins: ["Claims", "Volumes"] },
+      ]);
     },
   );
 
@@ -235,7 +237,9 @@ export function bindingTests(lab: Builder): void {
       ).toEqual({ b: "unschedulablePods" });
     },
   );
+}
 
+export function randomTests(lab: Builder): void {
   lab.test(
     "binding.random",
     {

@@ -27,6 +27,14 @@ export function cacheTests(lab: Builder): void {
         attempt(() => cache.assumePod(asking("a", "500m", "n2"))),
         { en: "The result of assuming a again, on n2", zh: "把 a 再次 assume 到 n2 的结果" },
       ).toBe("an exception");
+      cache.finishBinding(asking("a", "500m", "n1"));
+      t.expect(
+        { used: used(), assumed: cache.isAssumedPod(asking("a", "500m", "n1")) },
+        {
+          en: "After the rejected second assumePod and finishBinding, a must still be assumed on n1, because only the informer confirms it",
+          zh: "第二次 assumePod 失败，随后调用了 finishBinding。a 应当仍是 assume 在 n1 上，因为只有 Informer 能确认它",
+        },
+      ).toEqual({ used: { n1: "500m, 1 pods", n2: "0m, 0 pods" }, assumed: true });
     },
   );
 
@@ -61,6 +69,18 @@ export function cacheTests(lab: Builder): void {
         en: "b is assumed on n1, but the informer reports it on n2, because someone else has bound it",
         zh: "把 b assume 到 n1，但 Informer 通知它在 n2：被别的程序绑定了",
       }).toEqual({ n1: "500m, 1 pods", n2: "250m, 1 pods" });
+      cache.assumePod(asking("c", "100m", "n2"));
+      cache.addPod(asking("c", "200m", "n2"));
+      cache.addPod(asking("c", "200m", "n2"));
+      t.expect(used()["n2"], {
+        en: "n2 has b (250m). c is assumed there with 100m, and the informer reports it twice, with 200m. The resources in use on n2",
+        zh: "n2 上已有 b（250m）。c 以 100m 被 assume 到 n2，随后 Informer 两次通知它请求 200m。n2 已用的资源",
+      }).toBe("450m, 2 pods");
+      cache.removePod(asking("b", "250m", "n2"));
+      t.expect(used(), {
+        en: "b, which was assumed on n1 and confirmed on n2, is removed",
+        zh: "移除 b。它曾被 assume 到 n1，后来在 n2 上得到确认",
+      }).toEqual({ n1: "500m, 1 pods", n2: "200m, 1 pods" });
     },
   );
 
@@ -111,6 +131,10 @@ export function cacheTests(lab: Builder): void {
       t.expect(used(), { en: "a is resized from 500m to 300m", zh: "a 从 500m 缩到 300m" }).toEqual(
         { n1: "300m, 1 pods" },
       );
+      t.expect(cache.isAssumedPod(asking("a", "300m", "n1")), {
+        en: "isAssumedPod for a confirmed pod after an update",
+        zh: "已确认的 Pod 更新之后的 isAssumedPod",
+      }).toBe(false);
       cache.removePod(asking("a", "100m", "n1"));
       t.expect(used(), {
         en: "a is removed, with an object that requests 100m",
@@ -133,6 +157,45 @@ export function cacheTests(lab: Builder): void {
         en: "Pod a is assumed and bound. Before the informer has confirmed it, it reports that pod a was deleted (removePod)",
         zh: "a 已 assume 并绑定；Informer 还没有通知绑定，就通知 a 已删除：removePod",
       }).toEqual({ n1: "0m, 0 pods" });
+      t.expect(cache.isAssumedPod(asking("a", "500m", "n1")), {
+        en: "isAssumedPod after removePod",
+        zh: "removePod 之后的 isAssumedPod",
+      }).toBe(false);
+      cache.assumePod(asking("b", "500m", "n1"));
+      cache.removePod(asking("b", "500m"));
+      t.expect(used(), {
+        en: "b is assumed on n1 and deleted before it is bound, so the object passed to removePod has no nodeName",
+        zh: "b 被 assume 到 n1，还没绑定就被删除了，所以传给 removePod 的对象没有 nodeName",
+      }).toEqual({ n1: "0m, 0 pods" });
+    },
+  );
+
+  lab.test(
+    "cache.namesakes",
+    {
+      en: "Pods with the same name and different uids are counted separately",
+      zh: "同名但 uid 不同的 Pod 分别计入",
+    },
+    (t) => {
+      const { cache, used } = cacheOf(t, "n1");
+      const [old, recreated] = [asking("a", "500m", "n1", "old"), asking("a", "200m", "n1", "new")];
+      cache.addPod(old);
+      t.expect(
+        attempt(() => cache.assumePod(recreated)),
+        {
+          en: "The cache still has a deleted pod a. The result of assuming a new pod a, which has another uid",
+          zh: "缓存里还有已删除的 Pod a。assume 一个 uid 不同的新 Pod a 的结果",
+        },
+      ).toBe("accepted");
+      t.expect(
+        { old: cache.isAssumedPod(old), recreated: cache.isAssumedPod(recreated) },
+        { en: "isAssumedPod for both pods", zh: "对两个 Pod 调用 isAssumedPod" },
+      ).toEqual({ old: false, recreated: true });
+      cache.removePod(old);
+      t.expect(used(), {
+        en: "The old pod (500m) is removed, and the new one (200m) stays",
+        zh: "移除旧 Pod（500m），新 Pod（200m）保留",
+      }).toEqual({ n1: "200m, 1 pods" });
     },
   );
 
@@ -181,6 +244,41 @@ export function cacheTests(lab: Builder): void {
         en: "a is on n1. The node n1 is deleted and created again, but a was not reported as deleted",
         zh: "a 在 n1 上。节点 n1 被删除，又重新创建；其间没有收到 a 已删除的通知",
       }).toEqual({ n1: "500m, 1 pods" });
+    },
+  );
+
+  lab.test(
+    "cache.node-pods",
+    {
+      en: "A node that appears gets exactly its current pods",
+      zh: "节点出现时，恰好计入它现有的那些 Pod",
+    },
+    (t) => {
+      const { cache, used } = cacheOf(t, "n1", "n2");
+      cache.addPod(asking("elsewhere", "1", "n2"));
+      cache.addPod(asking("resized", "500m", "n1"));
+      cache.assumePod(asking("assumed", "20m", "n1"));
+      cache.assumePod(asking("forgotten", "2", "n1"));
+      cache.removeNode(node("n1"));
+      t.expect(used(), { en: "n1 is removed", zh: "n1 被移除" }).toEqual({ n2: "1000m, 1 pods" });
+      cache.updatePod(asking("resized", "500m", "n1"), asking("resized", "300m", "n1"));
+      cache.forgetPod(asking("forgotten", "2", "n1"));
+      cache.addNode(node("n1"));
+      t.expect(used(), {
+        en: "While n1 was gone, one of its pods was resized to 300m, and one was forgotten. A third is still assumed, with 20m. Now n1 is added again",
+        zh: "n1 不在的这段时间里，它的一个 Pod 缩到了 300m，另一个被 forget；第三个（20m）仍是 assume 的。现在 n1 重新加入",
+      }).toEqual({ n1: "320m, 2 pods", n2: "1000m, 1 pods" });
+      cache.updateNode(node("n1"), node("n1", { cpu: "8" }));
+      t.expect(
+        {
+          used: used()["n1"],
+          milliCPU: cache.updateSnapshot().nodeInfos().get("n1")?.allocatable.milliCPU,
+        },
+        {
+          en: "n1 is updated from 4 to 8 CPUs. Its resources in use, and its allocatable CPU",
+          zh: "n1 从 4 个 CPU 更新为 8 个。它已用的资源，以及可分配的 CPU",
+        },
+      ).toEqual({ used: "320m, 2 pods", milliCPU: 8000 });
     },
   );
 }

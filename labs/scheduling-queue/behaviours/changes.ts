@@ -1,157 +1,8 @@
-import { ActionType, wildCardEvent, type Pod } from "@reconcile/api";
-import { newQueuedPodInfo } from "../starter/queued_pod";
-import { Scene, fit, gates, given, nameOf, nodeAdd, places, plugin, pod, volumeAdd } from "./scene";
-import type { Builder, Context } from "./student";
-
-const gated = (name: string): Pod =>
-  pod(name, 0, { spec: { schedulingGates: [{ name: "quota" }] } });
-const gatedScene = (t: Context) =>
-  new Scene(t, { preEnqueuePlugins: [gates], enqueueExtensions: [gates, fit] });
+import { ActionType, type Pod, type QueuedPodInfo } from "@reconcile/api";
+import { Scene, fit, nameOf, nodeAdd, places, plugin, pod } from "./scene";
+import type { Builder } from "./student";
 
 export function changeTests(lab: Builder): void {
-  lab.test(
-    "gate.closed",
-    {
-      en: "A gated pod is not tried, whatever happens",
-      zh: "被门控的 Pod 不会调度，无论发生什么事件",
-    },
-    async (t) => {
-      const scene = gatedScene(t);
-      scene.add(gated("a"));
-      t.expect(await scene.popName(), {
-        en: "pop() after a pod with a scheduling gate was added",
-        zh: "加入一个带 schedulingGates 的 Pod 之后的 pop()",
-      }).toBe("waiting");
-      t.expect(
-        scene.queue.unschedulablePods().map(({ gatingPlugin }) => gatingPlugin),
-        {
-          en: "Which plugin gates the pod, according to unschedulablePods()",
-          zh: "unschedulablePods()：被谁拦住",
-        },
-      ).toEqual(["SchedulingGates"]);
-      scene.event(nodeAdd);
-      scene.event(wildCardEvent);
-      await scene.pass(400_000);
-      t.expect(await scene.popName(), {
-        en: "pop() after a node was added, everything was moved, and more than five minutes have passed",
-        zh: "新增节点、移动全部、过了五分多钟之后的 pop()",
-      }).toBe("waiting");
-    },
-  );
-
-  lab.test(
-    "gate.opens",
-    { en: "When its last gate is removed, a pod is tried at once", zh: "门控一移除就立即调度" },
-    async (t) => {
-      const scene = gatedScene(t);
-      scene.add(gated("a"));
-      await scene.pass(500);
-      scene.act("gates eliminated", () => scene.queue.update(gated("a"), pod("a")));
-      t.expect(
-        scene.places,
-        places(
-          "An update removes the gate of pod a, which was never tried, so it has no backoff.",
-          "一次更新移除了门控。它从未失败过，不必退避。",
-        ),
-      ).toEqual({ a: "activeQ" });
-      const info = await scene.take(t, "a");
-      t.expect(info.gatingPlugin, {
-        en: "Which plugin gates the pod now",
-        zh: "现在被谁拦住",
-      }).toBe(undefined);
-    },
-  );
-
-  lab.test(
-    "gate.asks",
-    {
-      en: "The plugin that gates a pod is asked first, and the others only if it agrees",
-      zh: "先问当前拦住它的插件，通过了再问其他的",
-    },
-    (t) => {
-      const asked: string[] = [];
-      const open = new Set<string>();
-      const gate = (name: string) => ({
-        name,
-        preEnqueue: () => {
-          asked.push(name);
-          return open.has(name)
-            ? name === "first"
-              ? { code: "Success" as const, reasons: [] }
-              : undefined
-            : { code: "Unschedulable" as const, reasons: [] };
-        },
-      });
-      const info = newQueuedPodInfo(given.newPodInfo(pod("a")), 0);
-      info.gatingPlugin = "second";
-      const run = () =>
-        t.student.pre_enqueue.runPreEnqueuePlugins(
-          [gate("first"), gate("second"), gate("third")],
-          info,
-          (name) => [{ resource: "Node", actionType: 1, customLabel: name }],
-        );
-      run();
-      t.expect(
-        {
-          asked: [...asked],
-          gate: info.gatingPlugin,
-          unschedulablePlugins: [...info.unschedulablePlugins],
-        },
-        {
-          en: 'The plugin "second" gates the pod and still refuses. Which plugins were asked, which one gates the pod, and which ones have refused it',
-          zh: "second 拦着它，仍然不放行。问了哪些插件，被谁拦住，哪些算作拒绝它的插件",
-        },
-      ).toEqual({ asked: ["second"], gate: "second", unschedulablePlugins: ["second"] });
-      asked.length = 0;
-      open.add("second");
-      open.add("first");
-      run();
-      t.expect(
-        {
-          asked: [...asked],
-          gate: info.gatingPlugin,
-          events: info.gatingPluginEvents.map(({ customLabel }) => customLabel),
-        },
-        {
-          en: 'The plugins "second" and "first" agree ("first" returns the code Success), and "third" refuses. Which plugins were asked, which one gates the pod, and whose events count',
-          zh: "second、first 放行（first 返回 Success），third 不放行。问了哪些插件，被谁拦住，要等谁注册的事件",
-        },
-      ).toEqual({ asked: ["second", "first", "third"], gate: "third", events: ["third"] });
-    },
-  );
-
-  lab.test(
-    "gate.its-event",
-    {
-      en: "Only an event that the gating plugin has registered can move a gated pod",
-      zh: "只有拦住它的插件所注册的事件，才会再检查一次门控",
-    },
-    async (t) => {
-      let open = false;
-      const quota = {
-        ...plugin("Quota", { resource: "PersistentVolume", actionType: ActionType.Add }),
-        preEnqueue: () => (open ? undefined : { code: "Unschedulable" as const, reasons: [] }),
-      };
-      const scene = new Scene(t, { preEnqueuePlugins: [quota], enqueueExtensions: [quota, fit] });
-      scene.add(pod("a"));
-      open = true;
-      scene.event(nodeAdd);
-      scene.event(wildCardEvent);
-      await scene.pass(400_000);
-      t.expect(
-        scene.places,
-        places(
-          "a is gated by Quota, which waits for volumes. Quota would agree by now. But only a node is added, the wildcard event arrives, and more than five minutes pass.",
-          "Quota 拦着 a，在等存储卷。它现在愿意放行，但发生的只是节点事件、通配事件，以及过了五分多钟。",
-        ),
-      ).toEqual({ a: "unschedulablePods" });
-      scene.event(volumeAdd);
-      t.expect(scene.places, places("A volume is added.", "新增一个存储卷。")).toEqual({
-        a: "activeQ",
-      });
-    },
-  );
-
   lab.test(
     "update.order",
     {
@@ -213,6 +64,50 @@ export function changeTests(lab: Builder): void {
   );
 
   lab.test(
+    "update.in-place",
+    {
+      en: "An update replaces the object, and keeps the pod's place and timestamp",
+      zh: "更新只替换对象，Pod 的位置和 timestamp 不变",
+    },
+    async (t) => {
+      const scene = new Scene(t, { run: false, popFromBackoffQ: true });
+      scene.add(pod("failed", 3), pod("refused", 2), pod("ready", 1));
+      await scene.pass(300);
+      await scene.tryInVain(t, "failed");
+      await scene.tryInVain(t, "refused", "Fit");
+      await scene.pass(100);
+      for (const name of ["failed", "refused", "ready"])
+        scene.act(`label ${name}`, () =>
+          scene.queue.update(pod(name), pod(name, 0, { labels: { v: "2" } })),
+        );
+      const shown = (list: readonly QueuedPodInfo[]) =>
+        list.map(
+          (info) =>
+            `${nameOf(info)}: v=${info.podInfo.pod.metadata?.labels?.["v"] ?? ""}, ${info.timestamp} ms`,
+        );
+      t.expect(
+        {
+          activeQ: shown(scene.queue.podsInActiveQ()),
+          backoffQ: shown(scene.queue.podsInBackoffQ()),
+          unschedulablePods: shown(scene.queue.unschedulablePods()),
+        },
+        {
+          en: 'The pod "ready" was added at 0 ms, and at 300 ms "failed" returned with an error and "refused" with a refusal. At 400 ms each gets the label v=2. Their labels and timestamps',
+          zh: "ready 在 0 ms 加入；300 ms 时 failed 出错归队，refused 被拒绝归队。400 ms 时三个都加上标签 v=2。它们的标签和 timestamp",
+        },
+      ).toEqual({
+        activeQ: ["ready: v=2, 0 ms"],
+        backoffQ: ["failed: v=2, 300 ms"],
+        unschedulablePods: ["refused: v=2, 300 ms"],
+      });
+      t.expect([await scene.popName(), await scene.popName()], {
+        en: "What two pops return. A pod that failed with an error must not be taken early, even after an update",
+        zh: "两次 pop 的结果。出错的 Pod 即使更新过，也不能提前取出",
+      }).toEqual(["ready", "waiting"]);
+    },
+  );
+
+  lab.test(
     "update.helps",
     {
       en: "An update is also an event, which moves a refused pod only if it can help",
@@ -227,7 +122,7 @@ export function changeTests(lab: Builder): void {
       scene.add(pod("a", 2), pod("b", 1));
       await scene.tryInVain(t, "a", "Fit");
       await scene.tryInVain(t, "b", "Labels");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       for (const name of ["a", "b"])
         scene.act(`label ${name}`, () =>
           scene.queue.update(pod(name), pod(name, 0, { labels: { app: "x" } })),
@@ -298,7 +193,7 @@ export function changeTests(lab: Builder): void {
       scene.add(pod("a", 2), pod("b", 1));
       await scene.tryInVain(t, "a", "Labels");
       await scene.tryInVain(t, "b", "Tolerations");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       for (const name of ["a", "b"])
         scene.act(`update ${name}`, () =>
           scene.queue.update(
@@ -352,6 +247,49 @@ export function changeTests(lab: Builder): void {
   );
 
   lab.test(
+    "update.in-flight-changes",
+    {
+      en: "All changes of a pod in flight are remembered, but they do not shorten its backoff",
+      zh: "在途 Pod 的每处变化都要记下，但不会缩短退避",
+    },
+    async (t) => {
+      const relaxed = (one: object | undefined) =>
+        (one as Pod | undefined)?.spec?.tolerations !== undefined;
+      const scene = new Scene(t, {
+        run: false,
+        enqueueExtensions: [
+          plugin(
+            "Tolerations",
+            { resource: "TargetPod", actionType: ActionType.UpdatePodToleration },
+            (_one, oldObj, newObj) => (!relaxed(oldObj) && relaxed(newObj) ? "Queue" : "QueueSkip"),
+          ),
+        ],
+      });
+      const update = (name: string) =>
+        scene.act(`update ${name}`, () =>
+          scene.queue.update(
+            pod(name),
+            pod(name, 0, { labels: { app: "x" }, spec: { tolerations: [{ operator: "Exists" }] } }),
+          ),
+        );
+      scene.add(pod("flying", 2), pod("waiting", 1));
+      await scene.pass(300);
+      const info = await scene.take(t, "flying");
+      update("flying");
+      scene.refuse(info, "Tolerations");
+      await scene.tryInVain(t, "waiting", "Tolerations");
+      update("waiting");
+      t.expect(
+        scene.places,
+        places(
+          'Both pods get a label and a toleration in one update: "flying" while it is in flight, "waiting" right after its refusal. The plugin that refused them waits for a toleration that newObj has and oldObj lacks.',
+          "两个 Pod 都在一次更新里加了标签和容忍：flying 更新时正在途，waiting 更新时刚被拒绝。拒绝它们的插件在等一条 newObj 有、oldObj 没有的容忍。",
+        ),
+      ).toEqual({ flying: "backoffQ", waiting: "backoffQ" });
+    },
+  );
+
+  lab.test(
     "update.unknown",
     { en: "An update of an unknown pod adds it", zh: "收到未知 Pod 的更新，就加入队列" },
     async (t) => {
@@ -366,100 +304,6 @@ export function changeTests(lab: Builder): void {
         en: "What three pops return. b has the higher priority",
         zh: "三次 pop 的结果；b 的优先级更高",
       }).toEqual(["b", "a", "waiting"]);
-    },
-  );
-
-  lab.test(
-    "delete.anywhere",
-    {
-      en: "A deleted pod is removed from wherever it is",
-      zh: "删除 Pod 时，无论它在哪里等待都要移除",
-    },
-    async (t) => {
-      const scene = new Scene(t);
-      scene.add(pod("helped", 4), pod("refused", 3), pod("failed", 2));
-      await scene.tryInVain(t, "helped", "Fit");
-      scene.event(nodeAdd);
-      await scene.tryInVain(t, "refused", "Volumes");
-      await scene.tryInVain(t, "failed");
-      scene.add(pod("ready", 1));
-      for (const name of ["helped", "refused", "failed", "ready"])
-        scene.act(`delete ${name}`, () => scene.queue.delete(pod(name)));
-      t.expect(
-        scene.places,
-        places(
-          'Four pods are deleted: "refused" from unschedulablePods, "ready" from activeQ, and from backoffQ "helped" (refused, then a node was added) and "failed" (an error).',
-          "refused 在 unschedulablePods，ready 在 active 队列，helped（被拒绝，后来新增的节点对它有帮助）和 failed（出错）在 backoffQ。四个全部删除。",
-        ),
-      ).toEqual({});
-      await scene.pass(20_000);
-      t.expect(await scene.popName(), { en: "pop(), 20 s later", zh: "20 秒后的 pop()" }).toBe(
-        "waiting",
-      );
-    },
-  );
-
-  lab.test(
-    "activate.now",
-    {
-      en: "activate moves a pod to the active queue at once, and ignores unknown pods",
-      zh: "activate 结束等待与退避；忽略未知的 Pod",
-    },
-    async (t) => {
-      const scene = new Scene(t);
-      scene.add(pod("refused", 3), pod("failed", 2));
-      await scene.tryInVain(t, "refused", "Fit");
-      await scene.tryInVain(t, "failed");
-      scene.act("activate", () =>
-        scene.queue.activate([pod("refused"), pod("failed"), pod("stranger")]),
-      );
-      t.expect(
-        scene.places,
-        places(
-          'Three pods are activated: "refused" is in unschedulablePods, "failed" is in backoff after an error, and "stranger" was never added.',
-          "refused 被拒绝，failed 出错，stranger 从未加入。三个都 activate。",
-        ),
-      ).toEqual({ refused: "activeQ", failed: "activeQ" });
-    },
-  );
-
-  lab.test(
-    "activate.gated",
-    { en: "activate does not get a pod past its gate", zh: "activate 不能越过门控" },
-    async (t) => {
-      const scene = gatedScene(t);
-      scene.add(gated("a"));
-      scene.act("activate", () => scene.queue.activate([gated("a")]));
-      t.expect(
-        scene.places,
-        places(
-          "a has a scheduling gate, and is activated.",
-          "a 带有 schedulingGates，被 activate。",
-        ),
-      ).toEqual({ a: "unschedulablePods" });
-    },
-  );
-
-  lab.test(
-    "activate.in-flight",
-    {
-      en: "If a pod is activated while in flight, it is tried again, but no other pod is",
-      zh: "在途时被 activate 的 Pod 会重试，其他 Pod 不受影响",
-    },
-    async (t) => {
-      const scene = new Scene(t);
-      scene.add(pod("a", 2), pod("b", 1));
-      const [a, b] = [await scene.take(t, "a"), await scene.take(t, "b")];
-      scene.act("activate a", () => scene.queue.activate([pod("a")]));
-      scene.refuse(a, "Fit");
-      scene.refuse(b, "Fit");
-      t.expect(
-        scene.places,
-        places(
-          "a and b are in flight. a is activated, then both are refused.",
-          "两个都在途，activate a，随后都被拒绝。",
-        ),
-      ).toEqual({ a: "backoffQ", b: "unschedulablePods" });
     },
   );
 }

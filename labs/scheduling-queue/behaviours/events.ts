@@ -35,7 +35,7 @@ export function eventTests(lab: Builder): void {
       scene.add(pod("room", 2), pod("volume", 1));
       await scene.tryInVain(t, "room", "Fit");
       await scene.tryInVain(t, "volume", "Volumes");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event({ resource: "Node", actionType: ActionType.UpdateNodeLabel });
       t.expect(
         scene.places,
@@ -134,9 +134,14 @@ export function eventTests(lab: Builder): void {
       }).toBe(1);
       info.pendingPlugins.add("Volumes");
       scene.refuse(info, "Fit");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event(nodeAdd);
+      for (const queued of scene.queue.podsInActiveQ()) queued.backoffExpiration = 1_000;
       const again = await scene.take(t, "a");
+      t.expect(again.backoffExpiration, {
+        en: "backoffExpiration of a pod that has had a backoff and is popped again",
+        zh: "经历过退避的 Pod 再次被 pop 之后的 backoffExpiration",
+      }).toBe(undefined);
       t.expect(
         {
           attempts: again.attempts,
@@ -170,7 +175,7 @@ export function eventTests(lab: Builder): void {
       scene.add(pod("a", 2), pod("other", 1));
       await scene.tryInVain(t, "a", "Fit");
       await scene.tryInVain(t, "other", "Volumes");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event(nodeAdd, { cpu: 1 });
       t.expect(
         { asked, places: scene.places },
@@ -209,7 +214,7 @@ export function eventTests(lab: Builder): void {
       });
       scene.add(pod("a"));
       await scene.tryInVain(t, "a", "Fit");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event(nodeAdd);
       t.expect(scene.places, places("Fit's hint throws.", "Fit 的 hint 抛出异常。")).toEqual({
         a: "activeQ",
@@ -232,7 +237,7 @@ export function eventTests(lab: Builder): void {
       });
       scene.add(pod("a"));
       await scene.tryInVain(t, "a", "Fit", "Ports");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event(nodeAdd);
       t.expect(
         scene.places,
@@ -263,7 +268,7 @@ export function eventTests(lab: Builder): void {
       scene.add(pod("a", 2), pod("b", 1));
       await scene.tryInVain(t, "a", "Fit");
       await scene.tryInVain(t, "b", "Spread");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event({ resource: "Node", actionType: ActionType.UpdateNodeLabel });
       scene.event(podDelete);
       t.expect(

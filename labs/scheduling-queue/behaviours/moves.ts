@@ -1,8 +1,10 @@
-import { wildCardEvent } from "@reconcile/api";
-import { Scene, fit, nodeAdd, places, pod, podDelete, volumeAdd } from "./scene";
+import { ActionType, wildCardEvent, type ClusterEvent } from "@reconcile/api";
+import { Scene, fit, namesake, nodeAdd, places, plugin, pod, podDelete, volumeAdd } from "./scene";
 import type { Builder } from "./student";
 
-/** What else moves a pod: what came while it was in flight, the wildcard event, the time, an idle scheduler. */
+const labelChange: ClusterEvent = { resource: "Node", actionType: ActionType.UpdateNodeLabel };
+
+/** What else moves a pod: what came while it was in flight, the wildcard event, the time. */
 export function moveTests(lab: Builder): void {
   lab.test(
     "events.in-flight",
@@ -79,6 +81,115 @@ export function moveTests(lab: Builder): void {
           "a 在途时先新增节点，再新增存储卷。归队时，Fit 拒绝了它，正在等节点；Volumes 返回 Pending，而它等的卷已经有了。",
         ),
       ).toEqual({ a: "activeQ" });
+      const again = await scene.take(t, "a");
+      scene.event(labelChange);
+      scene.event(volumeAdd);
+      scene.event(nodeAdd);
+      again.pendingPlugins.add("Volumes");
+      scene.refuse(again, "Fit");
+      t.expect(
+        scene.places,
+        places(
+          "The same again, but first a node's label changes, which helps no plugin, then the volume is added, and then the node.",
+          "再来一次，但这次先是节点标签变化（对哪个插件都没有帮助），然后新增存储卷，最后新增节点。",
+        ),
+      ).toEqual({ a: "activeQ" });
+    },
+  );
+
+  lab.test(
+    "events.in-flight-trimmed",
+    {
+      en: "Deleting old events does not shift the events of other pods",
+      zh: "删除旧事件不会让其他 Pod 的事件错位",
+    },
+    async (t) => {
+      const scene = new Scene(t, { run: false });
+      scene.add(pod("a", 5), pod("b", 4), pod("c", 3), pod("d", 2), namesake(pod("d", 1)));
+      await scene.pass(300);
+      await scene.take(t, "a");
+      scene.event(nodeAdd);
+      scene.event(nodeAdd);
+      scene.act("done a", () => scene.queue.done("a"));
+      await scene.take(t, "b");
+      scene.event(nodeAdd);
+      const c = await scene.take(t, "c");
+      scene.event(volumeAdd);
+      scene.act("done b", () => scene.queue.done("b"));
+      const d = await scene.take(t, "d");
+      scene.refuse(c, "Volumes");
+      scene.event(nodeAdd);
+      const last = await scene.take(t, "other/d");
+      scene.act("done b again", () => scene.queue.done("b"));
+      scene.refuse(d, "Fit");
+      scene.refuse(last, "Fit");
+      t.expect(
+        scene.places,
+        places(
+          "Pods a and b come and go, and old events are deleted. The volume that c waits for and the node that d waits for are each added right after that pod's pop. other/d also waits for a node, but is popped after the last one.",
+          "a 和 b 先后被 pop 又结束，旧事件随之删除。c 等待的存储卷、d 等待的节点，都紧接着各自的 pop 新增。other/d 也在等节点，但它是在最后一个节点新增之后才被 pop 的。",
+        ),
+      ).toEqual({ c: "backoffQ", d: "backoffQ", "other/d": "unschedulablePods" });
+    },
+  );
+
+  lab.test(
+    "events.in-flight-again",
+    {
+      en: "Events from an earlier attempt do not count again",
+      zh: "上一次调度期间的事件不会再算一次",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.add(pod("slow", 2), pod("a", 1));
+      await scene.take(t, "slow");
+      const info = await scene.take(t, "a");
+      scene.event(nodeAdd);
+      scene.refuse(info, "Fit");
+      await scene.pass(3_000);
+      await scene.tryInVain(t, "a", "Fit");
+      t.expect(
+        scene.places,
+        places(
+          'A node is added during the first attempt of a, so it gets a second one, during which nothing happens. The pod "slow" is in flight all the time.',
+          "a 第一次调度期间新增了节点，于是它得到第二次调度，这次什么也没发生。slow 一直在途。",
+        ),
+      ).toEqual({ a: "unschedulablePods" });
+    },
+  );
+
+  lab.test(
+    "events.in-flight-kept",
+    {
+      en: "A remembered event keeps its objects, whatever else happens in the queue",
+      zh: "无论队列里还发生什么，记下的事件都连同对象一起保留",
+    },
+    async (t) => {
+      const told: unknown[] = [];
+      const scene = new Scene(t, {
+        run: false,
+        enqueueExtensions: [
+          plugin("Fit", nodeAdd, (one, oldObj, newObj) => {
+            if (one.metadata?.name === "a") told.push(oldObj, newObj);
+            return "Queue";
+          }),
+        ],
+      });
+      scene.add(pod("waiting", 2), pod("a", 1));
+      await scene.pass(300);
+      await scene.tryInVain(t, "waiting", "Fit");
+      const info = await scene.take(t, "a");
+      scene.event(nodeAdd, { cpu: 8 }, { cpu: 1 }, () => true);
+      scene.add(pod("a", 1));
+      await scene.pop();
+      scene.refuse(info, "Fit");
+      t.expect(
+        { told: told.slice(0, 2), places: scene.places },
+        {
+          en: 'While a is in flight, an event with a preCheck moves the pod "waiting". Then a is added again, and a pop drops that copy. When a returns: the oldObj and newObj that its hint receives, and where each pod is',
+          zh: "a 在途时，一个带 preCheck 的事件移动了 waiting。随后 a 又被加入一次，pop 丢掉了这个重复项。a 归队时，hint 收到的 oldObj、newObj，以及各个 Pod 的位置",
+        },
+      ).toEqual({ told: [{ cpu: 1 }, { cpu: 8 }], places: { waiting: "backoffQ", a: "backoffQ" } });
     },
   );
 
@@ -90,7 +201,7 @@ export function moveTests(lab: Builder): void {
       scene.add(pod("a", 2), pod("b", 1));
       await scene.tryInVain(t, "a", "Fit");
       await scene.tryInVain(t, "b", "Fit");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event(podDelete, undefined, {}, (one) => one.metadata?.name !== "a");
       t.expect(
         scene.places,
@@ -141,7 +252,7 @@ export function moveTests(lab: Builder): void {
       scene.add(pod("a", 2), pod("b", 1));
       await scene.tryInVain(t, "a", "Fit");
       await scene.tryInVain(t, "b", "SomethingElse");
-      await scene.pass(20_000);
+      await scene.pass(3_000);
       scene.event(wildCardEvent);
       t.expect(
         scene.places,
@@ -187,21 +298,24 @@ export function moveTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, { enqueueExtensions: [fit] });
       scene.add(pod("a"));
-      await scene.pass(10_000);
+      await scene.pass(29_999);
       await scene.tryInVain(t, "a", "Fit");
-      await scene.pass(299_000);
-      t.expect(
-        scene.places,
-        places("It is 299 s after the refusal.", "被拒绝之后 299 秒。"),
-      ).toEqual({
-        a: "unschedulablePods",
-      });
-      await scene.pass(32_000);
+      await scene.pass(300_000);
       t.expect(
         scene.places,
         places(
-          "It is 331 s after the refusal. The queue checks for such pods every 30 s.",
-          "被拒绝之后 331 秒；每 30 秒检查一次停留过久的 Pod。",
+          "a was refused at 29,999 ms, exactly five minutes ago.",
+          "a 在 29999 ms 被拒绝，现在恰好过了五分钟。",
+        ),
+      ).toEqual({
+        a: "unschedulablePods",
+      });
+      await scene.pass(1);
+      t.expect(
+        scene.places,
+        places(
+          "1 ms later, at 330 s, the queue checks for such pods, as it does every 30 s.",
+          "再过 1 ms 就是第 330 秒，队列每 30 秒检查一次停留过久的 Pod。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -229,46 +343,30 @@ export function moveTests(lab: Builder): void {
   );
 
   lab.test(
-    "events.idle",
+    "events.leftover-each",
     {
-      en: "An idle scheduler takes pods out of backoff early if they were refused, but not if they failed with an error",
-      zh: "空闲的调度器会提前取走退避中的 Pod，但不取出错的",
+      en: "Each check moves the pods that have waited too long since their last refusal",
+      zh: "每次检查都移动自上次被拒绝以来停留过久的 Pod",
     },
     async (t) => {
-      const scene = new Scene(t, { popFromBackoffQ: true });
-      scene.add(pod("refused", 3), pod("important", 2), pod("broken", 1));
-      await scene.pass(300);
-      await scene.tryInVain(t, "refused", "Fit");
-      await scene.pass(50);
-      const important = await scene.take(t, "important");
-      scene.refuse(important, "Fit");
-      scene.refuse(await scene.take(t, "broken"));
-      important.podInfo.pod.spec!.priority = 100;
-      scene.event(nodeAdd);
-      t.expect([await scene.popName(), await scene.popName(), await scene.popName()], {
-        en: 'popFromBackoffQ is on. The pods "refused" and "important" were refused by Fit, and "broken" is in backoff after an error. A node is added, so the first two go to backoff too, with Fit still in their unschedulablePlugins. What three pops return. The backoffs end in the same second, so priority decides',
-        zh: "popFromBackoffQ 打开。refused 和 important 被 Fit 拒绝，broken 出错退避中。新增节点，refused 和 important 也开始退避，unschedulablePlugins 里仍有 Fit。立刻 pop 三次：它们的退避在同一秒结束，由优先级决定",
-      }).toEqual(["important", "refused", "waiting"]);
-    },
-  );
-
-  lab.test(
-    "events.idle-last",
-    {
-      en: "While a pod is in the active queue, none is taken out of backoff early",
-      zh: "active 队列里还有 Pod，就不取退避中的",
-    },
-    async (t) => {
-      const scene = new Scene(t, { popFromBackoffQ: true });
-      scene.add(pod("refused", 5));
-      await scene.pass(300);
-      await scene.tryInVain(t, "refused", "Fit");
-      scene.event(nodeAdd);
-      scene.add(pod("new", 1));
-      t.expect([await scene.popName(), await scene.popName()], {
-        en: 'The pod "refused" (priority 5) is in backoff, and "new" (priority 1) is in the active queue. What two pops return',
-        zh: "refused（优先级 5）在退避，new（优先级 1）在 active 队列。两次 pop 的结果",
-      }).toEqual(["new", "refused"]);
+      const scene = new Scene(t, { podMaxInUnschedulablePods: 5_000 });
+      scene.add(pod("a", 4), pod("b", 3), pod("often", 2), pod("exact", 1));
+      await scene.tryInVain(t, "a", "Fit");
+      await scene.tryInVain(t, "b", "Volumes");
+      await scene.pass(24_999);
+      const often = await scene.take(t, "often");
+      often.unschedulableCount = 4;
+      scene.refuse(often, "Fit");
+      await scene.pass(1);
+      await scene.tryInVain(t, "exact", "Fit");
+      await scene.pass(5_000);
+      t.expect(
+        scene.places,
+        places(
+          'podMaxInUnschedulablePods is 5000, and all pods were added at 0 ms. a and b were refused at 0 ms, "often" at 24,999 ms with a backoff of 10 s, and "exact" at 25,000 ms. The first check has just run, at 30,000 ms.',
+          "podMaxInUnschedulablePods 为 5000，所有 Pod 都在 0 ms 加入。a 和 b 在 0 ms 被拒绝；often 在 24999 ms 被拒绝，退避 10 秒；exact 在 25000 ms 被拒绝。30000 ms 时刚做完第一次检查。",
+        ),
+      ).toEqual({ a: "activeQ", b: "activeQ", often: "backoffQ", exact: "unschedulablePods" });
     },
   );
 }

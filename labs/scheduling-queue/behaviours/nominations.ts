@@ -1,5 +1,24 @@
-import { Scene, given, pod } from "./scene";
+import type { NominatingInfo, Pod } from "@reconcile/api";
+import { Scene, given, nameOf, namesake, nodeAdd, pod } from "./scene";
 import type { Builder } from "./student";
+
+const naming = (nominatedNodeName: string, name = "a", priority = 0): Pod =>
+  pod(name, priority, { status: { nominatedNodeName } });
+const override = (nominatedNodeName: string): NominatingInfo => ({
+  nominatedNodeName,
+  nominatingMode: "override",
+});
+
+/** All nominations, as "pod on node". */
+function nominations({ queue }: Scene): string[] {
+  return ["", "n1", "n2"]
+    .flatMap((node) =>
+      queue
+        .nominatedPodsForNode(node)
+        .map((podInfo) => `${nameOf({ podInfo })} on ${node || '""'}`),
+    )
+    .sort();
+}
 
 export function nominationTests(lab: Builder): void {
   lab.test(
@@ -81,6 +100,56 @@ export function nominationTests(lab: Builder): void {
   );
 
   lab.test(
+    "nominate.replaces",
+    { en: "A pod has only its latest nomination", zh: "Pod 只保留最新的一次提名" },
+    (t) => {
+      const scene = new Scene(t, { run: false });
+      for (const [info, expected] of [
+        [override("n2"), ["a on n2"]],
+        [override("n2"), ["a on n2"]],
+        [{ nominatedNodeName: "n2", nominatingMode: "noop" }, ["a on n1"]],
+        [override(""), []],
+      ] as const) {
+        scene.act("nominate a", () =>
+          scene.queue.addNominatedPod(given.newPodInfo(naming("n1")), info),
+        );
+        t.expect(nominations(scene), {
+          en: `The status of a names n1, and a is nominated several times in a row. The nominations after addNominatedPod with ${JSON.stringify(info)}`,
+          zh: `a 的 status 写着 n1，并且连续被提名多次。以 ${JSON.stringify(info)} 调用 addNominatedPod 之后的提名`,
+        }).toEqual([...expected]);
+      }
+    },
+  );
+
+  lab.test(
+    "nominate.ends-one",
+    {
+      en: "Ending a nomination affects only that pod, and is final",
+      zh: "结束提名只影响这一个 Pod，而且不会恢复",
+    },
+    (t) => {
+      const scene = new Scene(t, { run: false });
+      const { queue } = scene;
+      for (const one of [pod("a"), namesake(pod("a"))])
+        queue.addNominatedPod(given.newPodInfo(one), override("n1"));
+      scene.act("end the nomination of default/a", () =>
+        queue.deleteNominatedPodIfExists(pod("a")),
+      );
+      t.expect(nominations(scene), {
+        en: "default/a and other/a are nominated for n1. The nominations after that of default/a was ended",
+        zh: "default/a 和 other/a 都被提名到 n1。结束 default/a 的提名之后，剩下的提名",
+      }).toEqual(["other/a on n1"]);
+      scene.act("update default/a", () =>
+        queue.updateNominatedPod(pod("a"), given.newPodInfo(pod("a"))),
+      );
+      t.expect(nominations(scene), {
+        en: "The nominations after an update of default/a that names no node",
+        zh: "default/a 又有一次没有写节点的更新。之后的提名",
+      }).toEqual(["other/a on n1"]);
+    },
+  );
+
+  lab.test(
     "nominate.update",
     {
       en: "An update that does not mention the nomination does not end it",
@@ -124,6 +193,14 @@ export function nominationTests(lab: Builder): void {
         { n1: on("n1"), n2: on("n2") },
         { en: "After another update, which removes the name", zh: "又一次更新去掉了它之后" },
       ).toEqual({ n1: [], n2: [] });
+      scene.queue.addNominatedPod(given.newPodInfo(naming("n1")), override("n2"));
+      scene.act("update", () =>
+        scene.queue.updateNominatedPod(naming("n1"), given.newPodInfo(naming("n1"))),
+      );
+      t.expect(nominations(scene), {
+        en: "a is nominated for n2 in memory. Then comes an update that names n1 before and after, so the status counts",
+        zh: "a 在内存里被提名到 n2。随后的一次更新前后都写着 n1，所以以 status 为准",
+      }).toEqual(["a on n1"]);
     },
   );
 
@@ -173,6 +250,40 @@ export function nominationTests(lab: Builder): void {
           zh: "deleteNominatedPodIfExists(a) 之后：n2 的提名，以及 a 在哪里等待",
         },
       ).toEqual({ n2: [], places: { a: "activeQ" } });
+    },
+  );
+
+  lab.test(
+    "nominate.anywhere",
+    {
+      en: "A nomination follows the pod's status wherever the pod waits",
+      zh: "无论 Pod 在哪里等待，提名都跟随它的 status",
+    },
+    async (t) => {
+      const scene = new Scene(t, { run: false });
+      scene.add(naming("n1", "helped", 2), naming("n1", "refused", 1));
+      t.expect(nominations(scene), {
+        en: "The nominations after two pods whose status names n1 were added",
+        zh: "加入两个 status 写着 n1 的 Pod 之后的提名",
+      }).toEqual(["helped on n1", "refused on n1"]);
+      await scene.pass(300);
+      await scene.tryInVain(t, "helped", "Fit");
+      await scene.tryInVain(t, "refused", "Volumes");
+      scene.event(nodeAdd);
+      for (const name of ["helped", "refused", "unknown"])
+        scene.act(`update ${name}`, () =>
+          scene.queue.update(naming("n1", name), naming("n2", name)),
+        );
+      t.expect(nominations(scene), {
+        en: 'The pod "helped" is in backoff, "refused" is in unschedulablePods, and "unknown" was never added. The nominations after each gets an update that names n2',
+        zh: "helped 在退避，refused 在 unschedulablePods，unknown 从未加入。三个都收到写着 n2 的更新之后的提名",
+      }).toEqual(["helped on n2", "refused on n2", "unknown on n2"]);
+      for (const name of ["helped", "refused", "unknown"])
+        scene.act(`delete ${name}`, () => scene.queue.delete(pod(name)));
+      t.expect(nominations(scene), {
+        en: "The nominations after all three were deleted",
+        zh: "三个都被删除之后的提名",
+      }).toEqual([]);
     },
   );
 }

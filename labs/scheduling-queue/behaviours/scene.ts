@@ -48,6 +48,14 @@ export function pod(
   };
 }
 
+/** A pod with the same name in the namespace `other`. */
+export function namesake(one: Pod): Pod {
+  return {
+    ...one,
+    metadata: { ...one.metadata, namespace: "other", uid: `other-${one.metadata?.uid ?? ""}` },
+  };
+}
+
 export function plugin(
   name: string,
   event: ClusterEvent,
@@ -231,8 +239,10 @@ export class Scene {
   }
 }
 
-export function nameOf({ podInfo: { pod: one } }: QueuedPodInfo): string {
-  return one.metadata?.name ?? "";
+/** The pod's name, with its namespace unless that is `default`. */
+export function nameOf({ podInfo: { pod: one } }: Pick<QueuedPodInfo, "podInfo">): string {
+  const { name = "", namespace = "default" } = one.metadata ?? {};
+  return namespace === "default" ? name : `${namespace}/${name}`;
 }
 
 /** Says where pods lie. */

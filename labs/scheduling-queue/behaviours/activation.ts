@@ -1,0 +1,156 @@
+import { gated, gatedScene } from "./gates";
+import { Scene, namesake, nodeAdd, places, pod } from "./scene";
+import type { Builder } from "./student";
+
+/** `delete` and `activate` take a pod out of the place where it waits. */
+export function activationTests(lab: Builder): void {
+  lab.test(
+    "delete.anywhere",
+    {
+      en: "A deleted pod is removed from wherever it is",
+      zh: "删除 Pod 时，无论它在哪里等待都要移除",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.add(pod("helped", 4), pod("refused", 3), pod("failed", 2));
+      await scene.tryInVain(t, "helped", "Fit");
+      scene.event(nodeAdd);
+      await scene.tryInVain(t, "refused", "Volumes");
+      await scene.tryInVain(t, "failed");
+      scene.add(pod("ready", 1));
+      for (const name of ["helped", "refused", "failed", "ready"])
+        scene.act(`delete ${name}`, () => scene.queue.delete(pod(name)));
+      t.expect(
+        scene.places,
+        places(
+          'Four pods are deleted: "refused" from unschedulablePods, "ready" from activeQ, and from backoffQ "helped" (refused, then a node was added) and "failed" (an error).',
+          "refused 在 unschedulablePods，ready 在 active 队列，helped（被拒绝，后来新增的节点对它有帮助）和 failed（出错）在 backoffQ。四个全部删除。",
+        ),
+      ).toEqual({});
+      await scene.pass(3_000);
+      t.expect(await scene.popName(), { en: "pop(), 3 s later", zh: "3 秒后的 pop()" }).toBe(
+        "waiting",
+      );
+    },
+  );
+
+  lab.test(
+    "activate.now",
+    {
+      en: "activate moves a pod to the active queue at once, and ignores unknown pods",
+      zh: "activate 结束等待与退避；忽略未知的 Pod",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.add(pod("refused", 3), pod("failed", 2));
+      await scene.tryInVain(t, "refused", "Fit");
+      await scene.tryInVain(t, "failed");
+      scene.act("activate", () =>
+        scene.queue.activate([pod("refused"), pod("failed"), pod("stranger")]),
+      );
+      t.expect(
+        scene.places,
+        places(
+          'Three pods are activated: "refused" is in unschedulablePods, "failed" is in backoff after an error, and "stranger" was never added.',
+          "refused 被拒绝，failed 出错，stranger 从未加入。三个都 activate。",
+        ),
+      ).toEqual({ refused: "activeQ", failed: "activeQ" });
+    },
+  );
+
+  lab.test(
+    "activate.every-pod",
+    { en: "activate handles every pod in its list", zh: "activate 处理列表里的每一个 Pod" },
+    async (t) => {
+      const scene = new Scene(t, { run: false });
+      scene.add(pod("flying", 3), pod("helped", 2));
+      await scene.pass(300);
+      await scene.take(t, "flying");
+      await scene.tryInVain(t, "helped", "Fit");
+      scene.event(nodeAdd);
+      await scene.pop();
+      scene.act("activate", () =>
+        scene.queue.activate([pod("stranger"), pod("flying"), pod("helped")]),
+      );
+      t.expect(
+        { popped: await scene.popName(), places: scene.places },
+        {
+          en: 'A pop() is waiting. An unknown pod, a pod in flight and "helped", which is in backoff after a refusal, are activated in this order. What pop() returns, and the pods that are left in the queue',
+          zh: "有一个 pop() 在等待。依次 activate 未知的 Pod、在途的 Pod，以及被拒绝后正在退避的 helped。pop() 的结果，以及队列里还剩什么",
+        },
+      ).toEqual({ popped: "helped", places: {} });
+    },
+  );
+
+  lab.test(
+    "activate.gated",
+    { en: "activate does not get a pod past its gate", zh: "activate 不能越过门控" },
+    async (t) => {
+      const scene = gatedScene(t);
+      scene.add(gated("a"));
+      scene.act("activate", () => scene.queue.activate([gated("a")]));
+      t.expect(
+        scene.places,
+        places(
+          "a has a scheduling gate, and is activated.",
+          "a 带有 schedulingGates，被 activate。",
+        ),
+      ).toEqual({ a: "unschedulablePods" });
+    },
+  );
+
+  lab.test(
+    "activate.in-flight",
+    {
+      en: "If a pod is activated while in flight, it is tried again, but no other pod is",
+      zh: "在途时被 activate 的 Pod 会重试，其他 Pod 不受影响",
+    },
+    async (t) => {
+      const scene = new Scene(t);
+      scene.add(pod("a", 2), pod("b", 1));
+      const [a, b] = [await scene.take(t, "a"), await scene.take(t, "b")];
+      scene.act("activate a", () => scene.queue.activate([pod("a")]));
+      scene.refuse(a, "Fit");
+      scene.refuse(b, "Fit");
+      t.expect(
+        scene.places,
+        places(
+          "a and b are in flight. a is activated, then both are refused.",
+          "两个都在途，activate a，随后都被拒绝。",
+        ),
+      ).toEqual({ a: "backoffQ", b: "unschedulablePods" });
+    },
+  );
+
+  lab.test(
+    "update.namesakes",
+    {
+      en: "update, activate and delete do not touch a pod with the same name",
+      zh: "update、activate 和 delete 不会影响同名的其他 Pod",
+    },
+    async (t) => {
+      const scene = new Scene(t, { run: false });
+      scene.add(pod("a", 2), pod("b", 1));
+      await scene.tryInVain(t, "a", "Fit");
+      await scene.take(t, "b");
+      scene.act("activate other/a", () => scene.queue.activate([namesake(pod("a"))]));
+      scene.act("update other/a", () => scene.queue.update(undefined, namesake(pod("a"))));
+      t.expect(
+        scene.places,
+        places(
+          "default/a was refused. The unknown pod other/a is activated, and then updated.",
+          "default/a 被拒绝。先 activate 未知的 other/a，再更新它。",
+        ),
+      ).toEqual({ a: "unschedulablePods", "other/a": "activeQ" });
+      scene.act("delete other/a", () => scene.queue.delete(namesake(pod("a"))));
+      t.expect(scene.places, places("other/a is deleted.", "other/a 被删除。")).toEqual({
+        a: "unschedulablePods",
+      });
+      scene.act("update b", () => scene.queue.update(undefined, pod("b", 1, { uid: "new" })));
+      t.expect(scene.places["b"], {
+        en: "b is in flight, and an update arrives for a new pod with the same name and another uid. Where the new pod is",
+        zh: "b 在途，这时收到一个同名但 uid 不同的新 Pod 的更新。新 Pod 所在的位置",
+      }).toBe("activeQ");
+    },
+  );
+}
