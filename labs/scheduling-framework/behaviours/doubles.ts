@@ -22,6 +22,8 @@ export class QueueDouble extends Nominator implements SchedulingQueue {
   readonly #unschedulable: QueuedPodInfo[] = [];
   readonly #inFlight = new Set<string>();
   #wake: () => void = () => {};
+  /** How many events the queue was told about. */
+  events = 0;
 
   constructor(less: QueueSortPlugin["less"], newPodInfo: (pod: Pod) => PodInfo) {
     super();
@@ -69,7 +71,9 @@ export class QueueDouble extends Nominator implements SchedulingQueue {
   inFlightPods(): readonly string[] {
     return [...this.#inFlight];
   }
-  moveAllToActiveOrBackoffQueue(): void {}
+  moveAllToActiveOrBackoffQueue(): void {
+    this.events += 1;
+  }
   update(): void {}
   delete(): void {}
   activate(): void {}

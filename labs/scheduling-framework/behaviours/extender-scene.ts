@@ -1,14 +1,22 @@
+import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
+import { noClient, noListers } from "@/labs/scheduler/framework/nothing";
+import { Snapshot } from "@/labs/scheduler/framework/snapshot";
+import { Nominator } from "@/labs/scheduling-queue/solution/nominator";
 import { HttpClient } from "@/labs/world/http/client";
 import { HttpServer } from "@/labs/world/http/server";
+import { node } from "@/labs/world/manifests";
 import type {
   ExtenderArgs,
   ExtenderConfig,
   ExtenderFilterResult,
+  FrameworkPlugin,
   HostPriority,
   HttpRequest,
   HttpResponse,
   Json,
 } from "@reconcile/api";
+import { CallLog } from "./call-log";
+import { pod } from "./scene";
 import type { Context } from "./student";
 
 type Answer = ExtenderFilterResult | readonly HostPriority[] | { readonly status: number };
@@ -105,4 +113,37 @@ export class ExtenderScene {
         : String(settled.error)
       : `never settled (${settled.kind})`;
   }
+}
+
+export const namesOf = (args: ExtenderArgs) =>
+  args.NodeNames ?? args.Nodes?.items.map(({ metadata }) => metadata?.name ?? "") ?? [];
+
+/** Places one pod with the student's framework, one plugin and these extenders; the message if it does not work. */
+export async function schedule(
+  scene: ExtenderScene,
+  t: Context,
+  extenders: readonly ReturnType<ExtenderScene["extender"]>[],
+  names: readonly string[],
+  plugin?: FrameworkPlugin,
+): Promise<{ readonly host: string }> {
+  const snapshot = new Snapshot(names.map((name) => node(name)));
+  const { clock, random } = scene.capabilities;
+  const queue = Object.assign(new Nominator(), { activate: () => {} });
+  const log = new CallLog(scene.sim);
+  const framework = new t.student.framework.SchedulerFramework({
+    clock,
+    client: noClient,
+    listers: noListers,
+    snapshot: () => snapshot,
+    queue: () => queue,
+    plugins: () =>
+      plugin === undefined ? [] : [{ plugin: names.length > 10 ? plugin : log.recorded(plugin) }],
+  });
+  const algorithm = new t.student.extender_algorithm.ExtenderAlgorithm(framework, extenders, {
+    random,
+  });
+  const result = await scene.outcome("schedulePod", () =>
+    algorithm.schedulePod(new MapCycleState(), pod("p"), snapshot),
+  );
+  return { host: typeof result === "string" ? result : result.suggestedHost };
 }

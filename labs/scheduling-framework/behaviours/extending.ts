@@ -1,8 +1,3 @@
-import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
-import { noClient, noListers } from "@/labs/scheduler/framework/nothing";
-import { Snapshot } from "@/labs/scheduler/framework/snapshot";
-import { node } from "@/labs/world/manifests";
-import { Nominator } from "@/labs/scheduling-queue/solution/nominator";
 import type {
   ExtenderArgs,
   ExtenderConfig,
@@ -10,13 +5,10 @@ import type {
   FrameworkPlugin,
   Pod,
 } from "@reconcile/api";
-import { CallLog } from "./call-log";
-import { ExtenderScene } from "./extender-scene";
+import { ExtenderScene, namesOf, schedule } from "./extender-scene";
 import { nodes, pod } from "./scene";
-import type { Builder, Context } from "./student";
+import type { Builder } from "./student";
 
-const namesOf = (args: ExtenderArgs) =>
-  args.NodeNames ?? args.Nodes?.items.map(({ metadata }) => metadata?.name ?? "") ?? [];
 /** Only nodes whose number is even pass. */
 const evenOnly = (args: ExtenderArgs): ExtenderFilterResult => {
   const passed = namesOf(args).filter((name) => Number(name.slice(1)) % 2 === 0);
@@ -162,6 +154,19 @@ export function extenderTests(lab: Builder): void {
           zh: "没有 filterVerb 和 prioritizeVerb 时，应当全部通过、没有分数。节点数，以及发送的请求数",
         },
       ).toEqual([1, 0]);
+      const two = scene.extender("gpu", { managedResources: ["amd.com/gpu", "nvidia.com/gpu"] });
+      const container = { name: "gpu", resources: { requests: { "nvidia.com/gpu": "1" } } };
+      t.expect(
+        {
+          second: two.isInterested(pod("p", 0, { containers: [{ name: "web" }, container] })),
+          init: two.isInterested(pod("p", 0, { initContainers: [container] })),
+          similarName: two.isInterested(asking("p", "nvidia.com/gpu.shared")),
+        },
+        {
+          en: "managedResources contains amd.com/gpu and nvidia.com/gpu. isInterested if a second container requests nvidia.com/gpu, if an init container does, and for nvidia.com/gpu.shared",
+          zh: "它管理 amd.com/gpu 和 nvidia.com/gpu。第二个容器请求 nvidia.com/gpu、init 容器请求它，以及请求 nvidia.com/gpu.shared 时是否感兴趣",
+        },
+      ).toEqual({ second: true, init: true, similarName: false });
     },
   );
 
@@ -344,34 +349,4 @@ export function extenderTests(lab: Builder): void {
       }).toBe(true);
     },
   );
-}
-
-/** Places one pod with the student's framework, one plugin and these extenders; the message if it does not work. */
-async function schedule(
-  scene: ExtenderScene,
-  t: Context,
-  extenders: readonly ReturnType<ExtenderScene["extender"]>[],
-  names: readonly string[],
-  plugin?: FrameworkPlugin,
-): Promise<{ readonly host: string }> {
-  const snapshot = new Snapshot(names.map((name) => node(name)));
-  const { clock, random } = scene.capabilities;
-  const queue = Object.assign(new Nominator(), { activate: () => {} });
-  const log = new CallLog(scene.sim);
-  const framework = new t.student.framework.SchedulerFramework({
-    clock,
-    client: noClient,
-    listers: noListers,
-    snapshot: () => snapshot,
-    queue: () => queue,
-    plugins: () =>
-      plugin === undefined ? [] : [{ plugin: names.length > 10 ? plugin : log.recorded(plugin) }],
-  });
-  const algorithm = new t.student.extender_algorithm.ExtenderAlgorithm(framework, extenders, {
-    random,
-  });
-  const result = await scene.outcome("schedulePod", () =>
-    algorithm.schedulePod(new MapCycleState(), pod("p"), snapshot),
-  );
-  return { host: typeof result === "string" ? result : result.suggestedHost };
 }

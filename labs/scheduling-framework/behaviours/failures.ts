@@ -107,6 +107,10 @@ export function failureTests(lab: Builder): void {
           zh: "Filter 返回 Error。对 PostFilter 的调用、Pod 在哪里、上报的原因",
         },
       ).toEqual({ postFilter: [], places: { p: "backoffQ" }, reasons: ["SchedulerError"] });
+      t.expect(scene.reports[0]?.message, {
+        en: "The message in the report, which must keep the cause",
+        zh: "上报的消息，其中应当保留出错的原因",
+      }).toContain("the lister is broken");
     },
   );
 

@@ -1,18 +1,15 @@
 import { MapCycleState } from "@/labs/scheduler/framework/cycle_state";
-import type { Code, PermitReturn, PluginStatus, ReservePlugin } from "@reconcile/api";
+import type { PermitReturn, PluginStatus, ReservePlugin, WaitingPod } from "@reconcile/api";
 import { CallLog } from "./call-log";
-import { pod } from "./scene";
+import { namesake, pod } from "./scene";
+import { says, shown } from "./statuses";
 import type { Builder, Context } from "./student";
 
-const says = (code: Code, ...reasons: string[]): PluginStatus => ({ code, reasons });
-const shown = (status: PluginStatus | undefined) =>
-  status === undefined
-    ? "Success"
-    : `${status.code} of ${status.plugin ?? "nobody"}: ${status.reasons.join(", ")}`;
+const waits = (timeout: number): PermitReturn => ({ status: says("Wait"), timeout });
 const state = () => new MapCycleState();
 
 /** A pod that may be waiting, in a process of its own. */
-function permitScene(t: Context) {
+function permitScene(t: Context, one = pod("p")) {
   const sim = t.sim();
   const waitingPods = new t.student.waiting_pods.WaitingPodsMap();
   const pending = () => [...(waitingPods.get("p")?.pendingPlugins ?? [])];
@@ -32,7 +29,7 @@ function permitScene(t: Context) {
         clock,
         waitingPods,
         state(),
-        pod("p"),
+        one,
         "n1",
       );
       host.observe();
@@ -41,7 +38,7 @@ function permitScene(t: Context) {
     /** Begins to wait for the answer. */
     wait: () => {
       answer = "waiting";
-      t.student.permit.waitOnPermit(waitingPods, pod("p")).then(
+      t.student.permit.waitOnPermit(waitingPods, one).then(
         (status) => {
           answer = shown(status);
           sim.note(answer);
@@ -219,6 +216,10 @@ export function reservingTests(lab: Builder): void {
         en: "P1 allows the pod, and P2 rejects it",
         zh: "P1 放行，P2 拒绝",
       }).toBe("Unschedulable of P2: the group is too small");
+      t.expect(scene.waitingPods.get("p") === undefined, {
+        en: "Whether the rejected pod is no longer in the map of waiting pods",
+        zh: "被拒绝的 Pod 是否已从等待中的 Pod 里移除",
+      }).toBe(true);
     },
   );
 
@@ -238,6 +239,84 @@ export function reservingTests(lab: Builder): void {
         en: "The pod is rejected at once, and waitOnPermit is called a second later",
         zh: "立刻被拒绝，一秒之后才调用 waitOnPermit",
       }).toBe("Unschedulable of P1: no");
+    },
+  );
+
+  lab.test(
+    "permit.final",
+    {
+      en: "The first decision is final, whichever plugin makes it",
+      zh: "第一个结果就是最终结果，不管来自哪个插件",
+    },
+    async (t) => {
+      const decisions: [string, string, (waiting: WaitingPod) => void, string][] = [
+        [
+          "P1 allows the pod twice",
+          "P1 放行了两次",
+          (waiting) => {
+            waiting.allow("P1");
+            waiting.allow("P1");
+          },
+          "waiting",
+        ],
+        [
+          "P1 and P2 allow the pod, and then P1 rejects it",
+          "P1 和 P2 都放行，随后 P1 又拒绝",
+          (waiting) => {
+            waiting.allow("P1");
+            waiting.allow("P2");
+            waiting.reject("P1", "late");
+          },
+          "Success",
+        ],
+        [
+          "P1 rejects the pod, P2 does too, and then both allow it",
+          "P1 拒绝，P2 也拒绝，随后两个又都放行",
+          (waiting) => {
+            waiting.reject("P1", "first");
+            waiting.reject("P2", "second");
+            waiting.allow("P1");
+            waiting.allow("P2");
+          },
+          "Unschedulable of P1: first",
+        ],
+        [
+          "Preemption, which had not returned Wait, rejects the pod",
+          "没有要求等待的 Preemption 拒绝了 Pod",
+          (waiting) => waiting.reject("Preemption", "preempted"),
+          "Unschedulable of Preemption: preempted",
+        ],
+      ];
+      for (const [en, zh, decide, expected] of decisions) {
+        const scene = permitScene(t);
+        scene.permit(waits(60_000), waits(60_000));
+        const waiting = scene.waitingPods.get("p");
+        if (waiting !== undefined) decide(waiting);
+        scene.wait();
+        t.expect(await scene.now(), {
+          en: `P1 and P2 return Wait. ${en}. The result of waitOnPermit, which is called after that`,
+          zh: `P1 和 P2 返回 Wait。${zh}。之后才调用的 waitOnPermit 的结果`,
+        }).toBe(expected);
+      }
+    },
+  );
+
+  lab.test(
+    "permit.by-uid",
+    { en: "A waiting pod is found by its uid", zh: "按 uid 查找等待中的 Pod" },
+    async (t) => {
+      const scene = permitScene(t, namesake(pod("p")));
+      scene.permit(waits(60_000));
+      scene.wait();
+      t.expect(await scene.now(), {
+        en: "waitOnPermit for a waiting pod with the name p and the uid other-p",
+        zh: "对名为 p、uid 为 other-p 的等待中的 Pod 调用 waitOnPermit",
+      }).toBe("waiting");
+      scene.waitingPods.get("other-p")?.allow("P1");
+      t.expect([await scene.now(), scene.waitingPods.get("other-p") === undefined], {
+        en: "After the pod is allowed: the result of waitOnPermit, and whether the pod is no longer in the map of waiting pods",
+        zh: "放行之后 waitOnPermit 的结果，以及 Pod 是否已不再等待",
+      }).toEqual(["Success", true]);
     },
   );
 
@@ -266,97 +345,62 @@ export function reservingTests(lab: Builder): void {
   );
 
   lab.test(
+    "permit.allowed-in-time",
+    { en: "A plugin that has allowed the pod no longer times out", zh: "已经放行的插件不会再超时" },
+    async (t) => {
+      const scene = permitScene(t);
+      scene.permit(waits(1_000), waits(10_000));
+      await scene.now(500);
+      scene.wait();
+      scene.waitingPods.get("p")?.allow("P1");
+      t.expect(await scene.now(9_499), {
+        en: "The timeouts are 1 s for P1 and 10 s for P2. At 500 ms waitOnPermit is called, and P1 allows the pod. The result at 9999 ms",
+        zh: "P1 的超时是 1 秒，P2 是 10 秒。500 ms 时调用 waitOnPermit，P1 也在这时放行。9999 ms 时的结果",
+      }).toBe("waiting");
+      t.expect((await scene.now(1)).split(":")[0], {
+        en: "The result 10 s after Permit",
+        zh: "Permit 之后 10 秒时的结果",
+      }).toBe("Unschedulable of P2");
+    },
+  );
+
+  lab.test(
+    "permit.no-timeout",
+    {
+      en: "A plugin that waits without a timeout has a timeout of 0",
+      zh: "要求等待却没有给出超时，超时就是 0",
+    },
+    async (t) => {
+      for (const [timeout, answer] of [
+        ["none", { status: says("Wait") }],
+        ["0", waits(0)],
+      ] as const) {
+        const scene = permitScene(t);
+        scene.permit(answer);
+        scene.wait();
+        t.expect((await scene.now()).split(":")[0], {
+          en: `P1 returns Wait (timeout: ${timeout}). The result before any time has passed`,
+          zh: `P1 返回 Wait（超时：${timeout === "none" ? "未给出" : timeout}）。时间还没有流逝时的结果`,
+        }).toBe("Unschedulable of P1");
+      }
+    },
+  );
+
+  lab.test(
     "permit.cap",
     { en: "No pod waits for longer than 15 minutes", zh: "等待不超过 15 分钟" },
     async (t) => {
       const scene = permitScene(t);
       scene.permit({ status: says("Wait"), timeout: 86_400_000 });
       scene.wait();
-      t.expect(await scene.now(899_000), {
-        en: "The plugin asks for a day, and 899 s have passed",
-        zh: "插件要求一天；过了 899 秒",
+      t.expect(await scene.now(899_999), {
+        en: "The plugin asks for a day, and 899.999 s have passed",
+        zh: "插件要求一天；过了 899.999 秒",
       }).toBe("waiting");
-      t.expect((await scene.now(2_000)).split(":")[0], {
-        en: "The same after 901 s",
-        zh: "过了 901 秒",
+      t.expect((await scene.now(1)).split(":")[0], {
+        en: "The same after 900 s",
+        zh: "过了 900 秒",
       }).toBe("Unschedulable of P1");
-    },
-  );
-
-  lab.test(
-    "bind.first",
-    {
-      en: "The first Bind plugin that does not return Skip binds the pod",
-      zh: "由第一个不返回 Skip 的 Bind 插件完成绑定",
-    },
-    async (t) => {
-      const log = new CallLog(t.sim());
-      const run = async (...statuses: (PluginStatus | undefined)[]) => {
-        log.clear();
-        const plugins = statuses.map((status, i) =>
-          log.recorded({ name: `B${i + 1}`, bind: () => Promise.resolve(status) }),
-        );
-        return [
-          shown(await t.student.bind.runBindPlugins(plugins, state(), pod("p"), "n1")),
-          ...log.lines(),
-        ];
-      };
-      t.expect(await run(says("Skip"), undefined, undefined), {
-        en: "B1 returns Skip, B2 binds, and there is a B3. The status, and the calls",
-        zh: "B1 返回 Skip，B2 绑定，后面还有 B3。状态，以及调用了哪些插件",
-      }).toEqual(["Success", "bind B1 on n1", "bind B2 on n1"]);
-      t.expect(await run(says("Error", "conflict"), undefined), {
-        en: "B1 fails. No other plugin may try",
-        zh: "B1 失败，不能再交给其他插件。状态，以及调用了哪些插件",
-      }).toEqual(['Error of B1: running Bind plugin "B1": conflict', "bind B1 on n1"]);
-      t.expect((await run(says("Skip")))[0]?.split(" ")[0], {
-        en: "All plugins return Skip. The status",
-        zh: "全都返回 Skip 时的状态",
-      }).toBe("Skip");
-    },
-  );
-
-  lab.test(
-    "bind.pre",
-    {
-      en: "PreBind: plugins with nothing to do are left out, and the first failure ends it",
-      zh: "PreBind：没有事要做的插件不调用，遇到第一个失败就终止",
-    },
-    async (t) => {
-      const log = new CallLog(t.sim());
-      const cycle = state();
-      const plugin = (name: string, flight?: Code, status?: PluginStatus) =>
-        log.recorded({
-          name,
-          preBindPreFlight: () => (flight === undefined ? undefined : { status: says(flight) }),
-          preBind: () => Promise.resolve(status),
-        });
-      const status = await t.student.bind.runPreBindPlugins(
-        [
-          plugin("Idle", "Skip"),
-          plugin("Attach"),
-          plugin("Claim", "Success", says("Error", "gone")),
-          plugin("Last"),
-        ],
-        cycle,
-        pod("p"),
-        "n1",
-      );
-      t.expect(
-        {
-          status: shown(status),
-          calls: log.lines("preBind"),
-          skipped: [...cycle.skipPreBindPlugins],
-        },
-        {
-          en: "Idle's PreBindPreFlight returns Skip, and Claim's PreBind fails",
-          zh: "Idle 的 preBindPreFlight 返回 Skip，Claim 的 PreBind 失败",
-        },
-      ).toEqual({
-        status: 'Error of Claim: running PreBind plugin "Claim": gone',
-        calls: ["preBind Attach on n1", "preBind Claim on n1"],
-        skipped: ["Idle"],
-      });
     },
   );
 }

@@ -27,6 +27,14 @@ export function pod(name: string, priority = 0, spec: Partial<PodSpec> = {}): Po
   };
 }
 
+/** A pod with the same name in the namespace `other`. */
+export function namesake(one: Pod): Pod {
+  return {
+    ...one,
+    metadata: { ...one.metadata, namespace: "other", uid: `other-${one.metadata?.uid ?? ""}` },
+  };
+}
+
 export const podInfo = (one: Pod) => new ParsedPodInfo(one);
 
 /** Nodes without anything on them. */
@@ -57,6 +65,8 @@ export class SchedulerScene {
   /** The pods as the informer has them. */
   readonly pods = new Map<string, Pod>();
   readonly reports: Report[] = [];
+  /** Where the pods were at the time of the last report. */
+  placesAtReport: Record<string, string> | undefined;
   readonly #host: { observe(): void };
 
   constructor(
@@ -92,6 +102,7 @@ export class SchedulerScene {
           getPod: (one) => this.pods.get(metaNamespaceKeyFunc(one)),
           algorithm: new t.student.schedule_one.ScheduleAlgorithm(framework, { random }),
           report: (one, { reason, message, nominatingInfo }) => {
+            this.placesAtReport = this.places;
             this.reports.push({
               pod: one.metadata?.name ?? "",
               reason,
