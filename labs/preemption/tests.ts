@@ -3,6 +3,8 @@ import { choiceTests } from "./behaviours/choice";
 import { costTests } from "./behaviours/cost";
 import { decidingTests } from "./behaviours/deciding";
 import { dryRunTests } from "./behaviours/dry-run";
+import { eligibilityTests } from "./behaviours/eligibility";
+import { executorTests } from "./behaviours/executor";
 import type { Modules } from "./behaviours/student";
 import { tellingTests } from "./behaviours/telling";
 import { victimsTests } from "./behaviours/victims";
@@ -21,9 +23,11 @@ export default suite<Modules>((lab) => {
     choiceTests(lab);
   });
   lab.group("plugin", { en: "Stage 4: decide", zh: "阶段 4：做出决定" }, () => {
+    eligibilityTests(lab);
     decidingTests(lab);
   });
   lab.group("telling", { en: "Stage 5: remove the victims", zh: "阶段 5：移走牺牲者" }, () => {
     tellingTests(lab);
+    executorTests(lab);
   });
 });

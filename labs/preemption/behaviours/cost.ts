@@ -23,6 +23,10 @@ function split({ student }: Context, pods: readonly Pod[], pdbs: readonly PodDis
 }
 
 const web = [1, 2, 3].map((i) => pod(`web-${i}`, { app: "web" }));
+const anyApp = (allowed: number): PodDisruptionBudget => ({
+  ...budget("any", allowed),
+  spec: { selector: { matchExpressions: [{ key: "app", operator: "Exists" }] } },
+});
 const db = pod("db", { app: "db" });
 
 export function costTests(lab: Builder): void {
@@ -73,6 +77,28 @@ export function costTests(lab: Builder): void {
           zh: "kubelet 还没有处理 unseen：它没有启动时间，移走它没有损失。更重要的 Pod",
         },
       ).toBe("young");
+      t.expect(
+        moreImportant(
+          t,
+          pod("a", { priority: 5, start: 10 }),
+          pod("b", { priority: 5, start: 10 }),
+        ),
+        {
+          en: "The more important of two pods with the same priority and start time",
+          zh: "优先级和启动时间都相同的两个 Pod，哪个更重要",
+        },
+      ).toBe("neither");
+      t.expect(moreImportant(t, pod("a", { priority: 5 }), pod("b", { priority: 5 })), {
+        en: "The more important of two pods with the same priority that have not started",
+        zh: "优先级相同、都还没有启动的两个 Pod，哪个更重要",
+      }).toBe("neither");
+      t.expect(
+        moreImportant(t, pod("zero", { priority: 0, start: 30 }), pod("none", { start: 10 })),
+        {
+          en: "The more important of a pod with priority 0 and an older pod without a priority",
+          zh: "优先级为 0 的 Pod 与启动更早、没写优先级的 Pod，哪个更重要",
+        },
+      ).toBe("none");
     },
   );
 
@@ -120,6 +146,27 @@ export function costTests(lab: Builder): void {
         en: "One budget has an invalid selector (In without values), and another allows no disruption of app=db. The first protects no pod, but the second must still count. The protected pods and the others",
         zh: "一个预算的选择器无效（In 没有给出值），另一个针对 app=db，不允许任何中断：前者不保护任何 Pod，后者仍然有效。受保护的 Pod，以及其余的",
       }).toEqual({ violating: ["db"], nonViolating: ["web-1"] });
+      const twins = [web[0]!, pod("web-1", { app: "web", namespace: "test" })];
+      t.expect(split(t, twins, [budget("web", 1), budget("web", 1, { namespace: "test" })]), {
+        en: "The namespaces default and test each have a pod web-1 and a budget with the same name that allows 1 disruption. The protected pods and the others",
+        zh: "命名空间 default 和 test 各有一个 Pod web-1，以及一个允许 1 次中断的同名预算。受保护的 Pod，以及其余的",
+      }).toEqual({ violating: [], nonViolating: ["web-1", "web-1"] });
+      t.expect(
+        split(
+          t,
+          [db],
+          [
+            budget("db", 0, { namespace: "test" }),
+            budget("", 0),
+            budget("web", 0),
+            budget("db", 0),
+          ],
+        ).violating,
+        {
+          en: "Only the last of four budgets applies to db, and it allows no disruption. The protected pods",
+          zh: "四个预算里只有最后一个针对 db，它不允许任何中断。受保护的 Pod",
+        },
+      ).toEqual(["db"]);
     },
   );
 
@@ -134,6 +181,10 @@ export function costTests(lab: Builder): void {
         en: "disruptionsAllowed is 1, and web-1 is in disruptedPods, so it is already counted. web-2 may go, and web-3 is protected. The protected pods and the others",
         zh: "web-1 在 disruptedPods 里，所以 disruptionsAllowed 的 1 已经不含它：web-2 可以离开，web-3 不行。受保护的 Pod，以及其余的",
       }).toEqual({ violating: ["web-3"], nonViolating: ["web-1", "web-2"] });
+      t.expect(split(t, web, [budget("web", 0, { disrupted: ["web-2"] })]), {
+        en: "disruptionsAllowed is 0, and web-2 is in disruptedPods, so the budget does not protect it. The protected pods and the others",
+        zh: "disruptionsAllowed 是 0，而 web-2 在 disruptedPods 里，所以预算不保护它。受保护的 Pod，以及其余的",
+      }).toEqual({ violating: ["web-1", "web-3"], nonViolating: ["web-2"] });
     },
   );
 
@@ -141,14 +192,21 @@ export function costTests(lab: Builder): void {
     "cost.budget-several",
     { en: "A pod counts for every budget that selects it", zh: "Pod 对每个选中它的预算都计数" },
     (t) => {
-      const both = {
-        ...budget("web", 3),
-        spec: { selector: { matchExpressions: [{ key: "app", operator: "Exists" as const }] } },
-      };
-      t.expect(split(t, [...web, db], [budget("web", 0), both]), {
+      t.expect(split(t, [...web, db], [budget("web", 0), anyApp(3)]), {
         en: "One budget allows no disruption of web pods, and another allows 3 disruptions of pods with any app. The three web pods use up the second budget too, although the first one protects them. The protected pods and the others",
         zh: "一个预算不允许任何 web Pod 离开，另一个允许 3 个带 app 标签的 Pod 离开。三个 web Pod 虽然已被第一个保护，也会用完第二个。受保护的 Pod，以及其余的",
       }).toEqual({ violating: ["web-1", "web-2", "web-3", "db"], nonViolating: [] });
+      t.expect(split(t, [web[0]!], [budget("web", 1), anyApp(0)]).violating, {
+        en: "The first budget for web-1 allows a disruption, and the second allows none. The protected pods",
+        zh: "针对 web-1 的第一个预算允许 1 次中断，第二个不允许。受保护的 Pod",
+      }).toEqual(["web-1"]);
+      t.expect(
+        split(t, [web[0]!], [budget("web", 0, { disrupted: ["web-1"] }), anyApp(0)]).violating,
+        {
+          en: "web-1 is in disruptedPods of the first budget only, and the second allows no disruption. The protected pods",
+          zh: "web-1 只在第一个预算的 disruptedPods 里，第二个预算不允许任何中断。受保护的 Pod",
+        },
+      ).toEqual(["web-1"]);
     },
   );
 }

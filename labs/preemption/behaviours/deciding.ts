@@ -1,136 +1,41 @@
-import { newStatus } from "@/labs/scheduler/starter/status";
-import { node, pod } from "./manifests";
+import type { Pod, Random } from "@reconcile/api";
+import { nameOf } from "../picture";
+import { again, vip } from "./eligibility";
+import { budget, node, pod } from "./manifests";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
-const vip = pod("vip", { priority: 100, cpu: "2" });
-const again = pod("vip", { priority: 100, cpu: "2", nominated: "a" });
+const lowest: Random = {
+  next: () => 0,
+  int: (min) => min,
+  pick: <T>(items: readonly T[]) => items[0] as T,
+};
+const defaults = { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 };
 
-function refusal(
-  { student }: Context,
+/** What the evaluator passes to `prepareCandidate`, one line for each call. */
+function decide(
+  t: Context,
   scene: Scene,
-  code?: "Unschedulable" | "UnschedulableAndUnresolvable",
-): string {
-  return (
-    student.eligible.notEligibleToPreempt(
-      again,
-      scene.info("a"),
-      code === undefined ? undefined : newStatus(code),
-    ) ?? "may preempt"
+  preemptor: Pod,
+  random = lowest,
+  args = defaults,
+): string[] {
+  const prepared: string[] = [];
+  const evaluator = new t.student.evaluator.Evaluator(
+    scene.framework,
+    {
+      prepareCandidate: ({ name, victims }, one) =>
+        void prepared.push(`${victims.pods.map(nameOf).join(", ")} on ${name} for ${nameOf(one)}`),
+    },
+    random,
+    args,
   );
+  const { state, diagnosis } = scene.framework.findFeasible(preemptor);
+  evaluator.preempt(state, preemptor, diagnosis);
+  return prepared;
 }
 
 export function decidingTests(lab: Builder): void {
-  lab.test(
-    "plugin.never",
-    {
-      en: "A pod with preemptionPolicy Never does not preempt",
-      zh: "preemptionPolicy 为 Never 的 Pod 不抢占",
-    },
-    (t) => {
-      t.expect(
-        t.student.eligible.notEligibleToPreempt(
-          pod("meek", { priority: 100, spec: { preemptionPolicy: "Never" } }),
-          undefined,
-          undefined,
-        ),
-        {
-          en: "The reason why a pod with the policy Never may not preempt",
-          zh: "策略为 Never 的 Pod 为什么不能抢占",
-        },
-      ).toBe("not eligible due to preemptionPolicy=Never.");
-      t.expect(
-        t.student.eligible.notEligibleToPreempt(vip, undefined, undefined) ?? "may preempt",
-        {
-          en: "The reason for a pod without a policy or a nomination. It may preempt, so there must be none",
-          zh: "没有写策略、也没有被提名的 Pod 不能抢占的原因（应当没有）",
-        },
-      ).toBe("may preempt");
-    },
-  );
-
-  lab.test(
-    "plugin.waits",
-    {
-      en: "While its victims are shutting down, a pod does not preempt more pods",
-      zh: "自己节点上的牺牲者正在退出时，不再抢占",
-    },
-    (t) => {
-      const leaving = "not eligible due to a terminating pod on the nominated node.";
-      t.expect(
-        refusal(
-          t,
-          new Scene(
-            t,
-            [node("a")],
-            [pod("p1", { on: "a", priority: 1, terminating: "preempted" })],
-          ),
-          "Unschedulable",
-        ),
-        {
-          en: "vip is nominated for a, where its victim is shutting down. The reason why it may not preempt",
-          zh: "vip 被提名到 a，它的牺牲者正在那里终止。它不能再抢占的原因",
-        },
-      ).toBe(leaving);
-      t.expect(
-        refusal(
-          t,
-          new Scene(t, [node("a")], [pod("p1", { on: "a", priority: 1 })]),
-          "Unschedulable",
-        ),
-        {
-          en: "No pod on node a is shutting down, so someone else has taken the room",
-          zh: "a 上没有正在终止的 Pod：位置已经被占用，不必再等",
-        },
-      ).toBe("may preempt");
-      t.expect(
-        refusal(
-          t,
-          new Scene(t, [node("a")], [pod("p1", { on: "a", priority: 1, terminating: "deleted" })]),
-          "Unschedulable",
-        ),
-        {
-          en: "The pod that is shutting down was deleted by someone else: it has no condition DisruptionTarget with the reason PreemptionByScheduler",
-          zh: "正在终止的 Pod 是别人删的：没有原因为 PreemptionByScheduler 的 DisruptionTarget condition",
-        },
-      ).toBe("may preempt");
-      t.expect(
-        refusal(
-          t,
-          new Scene(
-            t,
-            [node("a")],
-            [pod("king", { on: "a", priority: 500, terminating: "preempted" })],
-          ),
-          "Unschedulable",
-        ),
-        {
-          en: "The pod that is shutting down has a higher priority, so it was not preempted for vip",
-          zh: "正在终止的 Pod 优先级更高：它是为别人被抢占的",
-        },
-      ).toBe("may preempt");
-    },
-  );
-
-  lab.test(
-    "plugin.waits-in-vain",
-    {
-      en: "If the nominated node can no longer take the pod, it may preempt elsewhere",
-      zh: "被提名的节点再也放不下它时，可以去别处抢占",
-    },
-    (t) => {
-      const scene = new Scene(
-        t,
-        [node("a")],
-        [pod("p1", { on: "a", priority: 1, terminating: "preempted" })],
-      );
-      t.expect(refusal(t, scene, "UnschedulableAndUnresolvable"), {
-        en: "A victim is shutting down on node a, but node a was cordoned, and the filters now return UnschedulableAndUnresolvable",
-        zh: "a 上有牺牲者正在终止，但 a 被 cordon 了：过滤插件返回 UnschedulableAndUnresolvable",
-      }).toBe("may preempt");
-    },
-  );
-
   lab.test(
     "plugin.nominates",
     {
@@ -235,6 +140,63 @@ export function decidingTests(lab: Builder): void {
   );
 
   lab.test(
+    "plugin.moves-on",
+    {
+      en: "A pod preempts elsewhere if its nominated node is gone or can no longer take it",
+      zh: "被提名的节点已不存在或再也放不下它时，Pod 到别处抢占",
+    },
+    (t) => {
+      const pods = [
+        pod("p1", { on: "a", priority: 1, terminating: "preempted" }),
+        pod("p2", { on: "b", priority: 2, cpu: "3" }),
+      ];
+      const scene = new Scene(t, [node("a", "4", { cordoned: true }), node("b")], pods, {
+        quiet: true,
+      });
+      t.expect(decide(t, scene, again), {
+        en: "vip's victim is shutting down on its nominated node a, which was cordoned. What is passed to prepareCandidate",
+        zh: "vip 的牺牲者正在被提名的节点 a 上终止，但 a 被 cordon 了。传给 prepareCandidate 的内容",
+      }).toEqual(["p2 on b for vip"]);
+      t.expect(decide(t, scene, pod("vip", { priority: 100, cpu: "2", nominated: "deleted" })), {
+        en: "vip's nominated node no longer exists. What is passed to prepareCandidate",
+        zh: "vip 被提名的节点已经不存在。传给 prepareCandidate 的内容",
+      }).toEqual(["p2 on b for vip"]);
+      t.expect(
+        decide(
+          t,
+          scene,
+          pod("meek", { priority: 100, cpu: "2", spec: { preemptionPolicy: "Never" } }),
+        ),
+        {
+          en: "A pod without a nomination has the policy Never. What is passed to prepareCandidate",
+          zh: "没有被提名的 Pod，策略为 Never。传给 prepareCandidate 的内容",
+        },
+      ).toEqual([]);
+    },
+  );
+
+  lab.test(
+    "plugin.budgets",
+    {
+      en: "The decision takes the cluster's budgets into account",
+      zh: "做决定时要考虑集群里的预算",
+    },
+    (t) => {
+      const pods = [
+        pod("web", { on: "a", priority: 1, cpu: "3", app: "web" }),
+        pod("batch", { on: "b", priority: 9, cpu: "3" }),
+      ];
+      t.expect(
+        decide(t, new Scene(t, [node("a"), node("b")], pods, { pdbs: [budget("web", 0)] }), vip),
+        {
+          en: "The victim on a is less important than the one on b, but a budget protects it. What is passed to prepareCandidate",
+          zh: "a 上的牺牲者不如 b 上的重要，但受预算保护。传给 prepareCandidate 的内容",
+        },
+      ).toEqual(["batch on b for vip"]);
+    },
+  );
+
+  lab.test(
     "plugin.random-offset",
     { en: "The dry run starts at a random node", zh: "试运行从随机的节点开始" },
     (t) => {
@@ -262,6 +224,71 @@ export function decidingTests(lab: Builder): void {
         en: "Three equal nodes, of which one candidate is enough. The nodes that were chosen in 40 attempts. Each must be chosen at times, or pods on the first one would always suffer",
         zh: "三个一样的节点，1 个候选就够。40 次尝试中被抢占的节点：每个都应轮到，否则总是抢占第一个节点的 Pod",
       }).toEqual(names);
+    },
+  );
+
+  lab.test(
+    "plugin.potential-nodes",
+    {
+      en: "The offset and the number of candidates refer only to the nodes that are tried",
+      zh: "offset 和候选数量都只按要尝试的节点计算",
+    },
+    (t) => {
+      const tried = ["a", "b", "c", "d"];
+      const priorities = [3, 1, 9, 5];
+      const cordoned = ["x", "y", "z"].map((name) => node(name, "4", { cordoned: true }));
+      const scene = new Scene(
+        t,
+        [...tried.map((name) => node(name)), ...cordoned],
+        tried.map((name, i) => pod(`on-${name}`, { on: name, priority: priorities[i], cpu: "3" })),
+        { quiet: true },
+      );
+      const highest = { ...lowest, int: (_min: number, max: number) => max };
+      t.expect(
+        decide(t, scene, vip, highest, {
+          minCandidateNodesPercentage: 50,
+          minCandidateNodesAbsolute: 1,
+        }),
+        {
+          en: "Of 7 nodes only a to d are Unschedulable, with victims of priority 3, 1, 9 and 5. 50% of them are enough, and random.int returns its upper limit, so d and a are tried. What is passed to prepareCandidate",
+          zh: "7 个节点里只有 a 到 d 是 Unschedulable，牺牲者的优先级依次是 3、1、9、5。找到其中 50% 就够，random.int 返回上限，所以应当尝试 d 和 a。传给 prepareCandidate 的内容",
+        },
+      ).toEqual(["on-a on a for vip"]);
+      t.expect(
+        decide(t, scene, vip, highest, {
+          minCandidateNodesPercentage: 0,
+          minCandidateNodesAbsolute: 1,
+        }),
+        {
+          en: "The same, but one candidate is enough, so only d is tried",
+          zh: "同上，但 1 个候选就够，所以只尝试 d",
+        },
+      ).toEqual(["on-d on d for vip"]);
+    },
+  );
+
+  lab.test(
+    "plugin.undiagnosed",
+    {
+      en: "A node without a status in the diagnosis is not tried",
+      zh: "诊断结果里没有状态的节点不尝试",
+    },
+    (t) => {
+      const scene = new Scene(t, [node("a")], [pod("p1", { on: "a", priority: 1, cpu: "3" })]);
+      const { state, diagnosis } = scene.framework.findFeasible(vip);
+      const evaluator = new t.student.evaluator.Evaluator(
+        scene.framework,
+        { prepareCandidate: () => {} },
+        lowest,
+        defaults,
+      );
+      t.expect(
+        evaluator.preempt(state, vip, { ...diagnosis, nodeToStatus: new Map() }).status.code,
+        {
+          en: "The only node has a lower pod, but is not in diagnosis.nodeToStatus, because PreFilter left it out. The code of the result",
+          zh: "唯一的节点上有优先级更低的 Pod，但它被 PreFilter 排除了，不在 diagnosis.nodeToStatus 里。结果的 code",
+        },
+      ).toBe("Unschedulable");
     },
   );
 }

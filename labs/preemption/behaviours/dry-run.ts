@@ -28,6 +28,10 @@ export function dryRunTests(lab: Builder): void {
         en: "The same with 50% and at least 2",
         zh: "配置为 50%，至少 2 个",
       }).toBe("50: 25");
+      t.expect(enough(100, 29, 1), {
+        en: "The same with 29% and at least 1. Multiply before you divide: in floating point 29 / 100 * 100 is 28.999…",
+        zh: "配置为 29%，至少 1 个。要先乘后除：浮点数里 29 / 100 * 100 得 28.999…",
+      }).toBe("100: 29");
     },
   );
 
@@ -202,6 +206,45 @@ export function dryRunTests(lab: Builder): void {
           zh: "2 个候选就够，但 a、b、c 上的牺牲者都受预算保护，d 上的第一个不受保护。要找到它，把它排在最前，并且不再检查 e",
         },
       ).toEqual({ first: "d: on-d", lookedAtE: false });
+      t.expect(candidates.slice(1, 3), {
+        en: "The next two candidates, which violate the budget, in the order in which they were found",
+        zh: "接下来两个违反预算的候选，按找到的顺序",
+      }).toEqual(["a: on-a (1 protected)", "b: on-b (1 protected)"]);
+    },
+  );
+
+  lab.test(
+    "choice.what-counts",
+    {
+      en: "Candidates count toward the number even if they violate a budget, but other nodes do not",
+      zh: "违反预算的候选也计入数量，不是候选的节点则不计",
+    },
+    (t) => {
+      const scene = new Scene(
+        t,
+        names.map((name) => node(name)),
+        [
+          pod("on-a", { on: "a", cpu: "3" }),
+          pod("king", { on: "b", priority: 500, cpu: "3" }),
+          pod("on-c", { on: "c", cpu: "3", app: "web" }),
+          pod("on-d", { on: "d", cpu: "3" }),
+          pod("queen", { on: "e", priority: 500, cpu: "3" }),
+        ],
+        { pdbs: [budget("web", 0)], quiet: true },
+      );
+      for (const [offset, enough, candidates, others] of [
+        [0, 2, ["a: on-a", "c: on-c (1 protected)"], ["b"]],
+        [1, 5, ["d: on-d", "a: on-a", "c: on-c (1 protected)"], ["b", "e"]],
+      ] as const) {
+        const result = scene.dryRun(vip, { offset, enough });
+        t.expect(
+          { candidates: result.candidates, others: Object.keys(result.others).sort() },
+          {
+            en: `a and d are candidates, c is one that violates a budget, and b and e have no lower pods. The offset is ${offset}, and ${enough} candidates are enough. The candidates, and the nodes in nodeToStatus`,
+            zh: `a 和 d 是候选，c 是违反预算的候选，b 和 e 上没有优先级更低的 Pod。offset 为 ${offset}，${enough} 个候选就够。候选，以及 nodeToStatus 里的节点`,
+          },
+        ).toEqual({ candidates: [...candidates], others: [...others] });
+      }
     },
   );
 }

@@ -41,7 +41,7 @@ export function pod(
     ...made,
     metadata: {
       ...made.metadata,
-      uid: `uid-${name}`,
+      uid: namespace === undefined ? `uid-${name}` : `uid-${namespace}-${name}`,
       ...(namespace === undefined ? {} : { namespace }),
       ...(terminating === undefined ? {} : { deletionTimestamp: noon(0) }),
     },

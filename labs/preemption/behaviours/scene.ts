@@ -2,6 +2,7 @@ import type {
   Listers,
   Node,
   NodeInfo,
+  NominatingInfo,
   Pod,
   PodDisruptionBudget,
   PostFilterReturn,
@@ -29,6 +30,8 @@ export interface SceneOptions {
   readonly fails?: (call: string) => Error | undefined;
   /** Pods that the API server does not know any more. */
   readonly gone?: readonly string[];
+  /** Called when pods are sent to the active queue. */
+  readonly onActivate?: () => void;
   /** Draws nothing: for many questions. */
   readonly quiet?: boolean;
 }
@@ -66,6 +69,7 @@ export class Scene {
       waiting = [],
       fails = () => undefined,
       gone = [],
+      onActivate = () => {},
       quiet = false,
     }: SceneOptions = {},
   ) {
@@ -102,6 +106,7 @@ export class Scene {
       ],
       activated: (list) => {
         this.activated.push(...list.map(nameOf));
+        onActivate();
       },
       ...(quiet
         ? {}
@@ -186,7 +191,7 @@ export class Scene {
     this.#sketch.chose(nominatingInfo?.nominatedNodeName, status.reasons.join(", ") || undefined);
     this.#process.observe();
     return {
-      nominated: nominatingInfo === undefined ? "none" : `"${nominatingInfo.nominatedNodeName}"`,
+      nominated: nominationText(nominatingInfo),
       status: [status.code, ...status.reasons].join(": "),
     };
   }
@@ -241,6 +246,12 @@ export class Scene {
         ),
       );
   }
+}
+
+function nominationText(info: NominatingInfo | undefined): string {
+  if (info === undefined) return "none";
+  const mode = info.nominatingMode === "override" ? "" : ` with the mode ${info.nominatingMode}`;
+  return `"${info.nominatedNodeName}"${mode}`;
 }
 
 /** "web-1, web-2", and how many budgets would be broken. */

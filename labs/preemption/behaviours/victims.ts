@@ -85,6 +85,34 @@ export function victimsTests(lab: Builder): void {
   );
 
   lab.test(
+    "victims.importance",
+    {
+      en: "Start times and all kinds of priorities decide who is put back first",
+      zh: "启动时间和各种取值的优先级共同决定谁先放回",
+    },
+    (t) => {
+      const pods = [
+        pod("young", { on: "a", priority: -10, start: 30 }),
+        pod("old", { on: "a", priority: -10, start: 20 }),
+        pod("oldest", { on: "a", priority: -10, start: 10 }),
+        pod("higher", { on: "a", priority: -9, start: 40 }),
+      ];
+      t.expect(new Scene(t, [node("a")], pods).victims(pod("plain", { cpu: "2" })), {
+        en: 'A pod without a priority needs 2 of 4 CPUs. "higher" has priority -9, and "oldest", "old" and "young" have -10 and started in this order. The victims, the most important first',
+        zh: "没写优先级的 Pod 需要 4 个 CPU 中的 2 个。higher 的优先级是 -9；oldest、old、young 都是 -10，并按这个顺序启动。牺牲者，最重要的在前",
+      }).toBe("old, young");
+      const twins = [
+        pod("web", { on: "a", priority: 9, cpu: "2" }),
+        pod("web", { on: "a", priority: 1, cpu: "2", namespace: "test" }),
+      ];
+      t.expect(new Scene(t, [node("a")], twins).victims(vip("2")), {
+        en: "Two pods with the same name in two namespaces use 2 CPUs each, and vip needs 2. Only one has to go",
+        zh: "两个命名空间里的同名 Pod 各占 2 个 CPU，vip 需要 2 个。只需移走一个",
+      }).toBe("web");
+    },
+  );
+
+  lab.test(
     "victims.budget-first",
     {
       en: "Pods that a budget protects are put back before all others",
@@ -119,6 +147,14 @@ export function victimsTests(lab: Builder): void {
         en: "There are four web pods with priorities 1 to 4, and one disruption is allowed. web-4 uses it up, so the others are protected. vip needs 3 CPUs. web-3 is put back, and three pods have to go",
         zh: "四个 web Pod，优先级 1 到 4，允许 1 次中断：web-4 可以离开，其余受保护。vip 需要 3 个 CPU，于是 web-3 放回，移走三个",
       }).toBe("web-4, web-2, web-1 (2 protected)");
+      const mixed = [
+        pod("web-king", { on: "a", priority: 500, app: "web" }),
+        pod("web", { on: "a", priority: 1, cpu: "3", app: "web" }),
+      ];
+      t.expect(new Scene(t, [node("a")], mixed, { pdbs: [budget("web", 1)] }).victims(vip("2")), {
+        en: "One disruption is allowed. web-king is more important than vip and cannot be a victim, so it must not use up the budget",
+        zh: "预算允许 1 次中断。web-king 比 vip 更重要，不可能成为牺牲者，所以不应消耗预算",
+      }).toBe("web");
     },
   );
 
@@ -136,6 +172,14 @@ export function victimsTests(lab: Builder): void {
       t.expect(new Scene(t, [node("a")], pods).victims(vip("1")), {
         en: "There is enough room, but hermit does not allow vip on its node. The plugins only count correctly if they are told about every pod that is removed or put back",
         zh: "资源够，但 hermit 的反亲和规则不允许与 vip 同节点。每次移走、放回都要通知插件，它们的统计才正确",
+      }).toBe("hermit");
+      const ranked = [
+        pod("hermit", { on: "a", priority: 2, spec: away("vip") }),
+        pod("other", { on: "a", priority: 1 }),
+      ];
+      t.expect(new Scene(t, [node("a")], ranked).victims(vip("1")), {
+        en: 'The same, but hermit is put back first. When it is removed again, the plugins must be told, or "other" seems not to fit',
+        zh: "同上，但 hermit 先被放回。再次移走它时也要通知插件，否则 other 看起来也放不回去",
       }).toBe("hermit");
     },
   );
