@@ -1,7 +1,7 @@
 import type { Random } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { suite } from "@/lib/grader/harness/api";
-import { budget, outcomes } from "./behaviours/drain";
+import { budget, outcomes } from "./behaviours/drain-scene";
 import { now } from "./behaviours/scene";
 import type { Context, Modules } from "./behaviours/student";
 import { machine, nodeWith, replica, replicas, snapshotOf } from "./fixtures";

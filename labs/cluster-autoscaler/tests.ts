@@ -1,6 +1,7 @@
 import { suite } from "@/lib/grader/harness/api";
 import { downTests } from "./behaviours/down";
 import { drainTests } from "./behaviours/drain";
+import { drainOrderTests } from "./behaviours/drain-order";
 import { estimateTests } from "./behaviours/estimate";
 import { expandTests } from "./behaviours/expand";
 import { karpenterTests } from "./behaviours/karpenter";
@@ -16,9 +17,10 @@ export default suite<Modules>((lab) => {
     expandTests(lab),
   );
   lab.group("up", { en: "Stage 3: scaling up", zh: "阶段 3：扩容" }, () => upTests(lab));
-  lab.group("drain", { en: "Stage 4: pods that keep a node", zh: "阶段 4：阻止缩容的 Pod" }, () =>
-    drainTests(lab),
-  );
+  lab.group("drain", { en: "Stage 4: pods that keep a node", zh: "阶段 4：阻止缩容的 Pod" }, () => {
+    drainTests(lab);
+    drainOrderTests(lab);
+  });
   lab.group("down", { en: "Stage 5: unneeded nodes", zh: "阶段 5：多余的节点" }, () =>
     downTests(lab),
   );

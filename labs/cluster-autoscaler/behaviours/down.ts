@@ -2,19 +2,41 @@ import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { nameOf, nodeWith, replica, replicas, snapshotOf } from "../fixtures";
 import { annotations } from "../starter/config";
 import type { NodeState } from "../starter/snapshot";
-import { budget } from "./drain";
+import { budget, safeToEvict } from "./drain-scene";
 import { now, show, untouched } from "./scene";
 import type { Builder, Context } from "./student";
 
 function verdicts(t: Context, ...nodes: NodeState[]): Record<string, string> {
+  return verdictsFor(
+    t,
+    nodes.map(({ name }) => name),
+    nodes,
+  );
+}
+
+function verdictsFor(t: Context, names: string[], nodes: NodeState[]): Record<string, string> {
   const snapshot = snapshotOf(...nodes);
-  const names = nodes.map(({ name }) => name);
   const found = untouched(t, snapshot, () =>
-    t.student.scale_down.findUnneeded(snapshot, names, [budget("payments", 0)], now),
+    t.student.scale_down.findUnneeded(
+      snapshot,
+      names,
+      [budget("payments", 0), budget("shop", 1)],
+      now,
+    ),
   );
   show(t, nodes, [], (name) => found.get(name));
   return Object.fromEntries(found);
 }
+
+function annotated(state: NodeState, scaleDownDisabled: string): NodeState {
+  const metadata = {
+    ...state.node.metadata,
+    annotations: { [annotations.scaleDownDisabled]: scaleDownDisabled },
+  };
+  return { ...state, node: { ...state.node, metadata } };
+}
+
+const onlyOn = (name: string) => ({ spec: { nodeSelector: { "kubernetes.io/hostname": name } } });
 
 function expectVerdicts(
   t: Context,
@@ -45,6 +67,11 @@ export function downTests(lab: Builder): void {
             zh: `4 核中申请了 1 核，16 GiB 中申请了 ${memory} GiB，节点利用率`,
           },
         ).toBe(expected);
+      const pods = [replica("web", 2), replica("cache", 0.5, { memory: 8 })];
+      t.expect(t.student.scale_down.nodeUtilization(nodeWith("a", pods), now), {
+        en: "Utilization of a node with 4 cores and 16 GiB whose pods request 2/1 and 0.5/8 cores/GiB",
+        zh: "4 核 16 GiB 的节点上，两个 Pod 的核数/GiB 为 2/1 和 0.5/8，节点利用率",
+      }).toBe(0.625);
     },
   );
 
@@ -71,6 +98,21 @@ export function downTests(lab: Builder): void {
           zh: "4 核里，2 核是固定开销，1 核属于普通副本，1 核属于卡在终止中的 Pod",
         },
       ).toBe(0.5);
+      const leaving = replica("leaving", 0.5, {
+        memory: 6,
+        metadata: { deletionTimestamp: timestamp(now) },
+      });
+      t.expect(
+        t.student.scale_down.nodeUtilization(
+          nodeWith("a", [replica("agent", 1, { memory: 8 }), leaving]),
+          now,
+          (pod) => nameOf(pod) === "agent",
+        ),
+        {
+          en: "Of 16 GiB, 8 are overhead, and 6 belong to a pod that has only just been deleted, which still counts",
+          zh: "16 GiB 里，8 GiB 是固定开销，6 GiB 属于刚刚被删除的 Pod（仍要计入）",
+        },
+      ).toBe(0.75);
     },
   );
 
@@ -87,6 +129,7 @@ export function downTests(lab: Builder): void {
         { a: "Unneeded", b: "NotUnderutilized", c: "Unneeded" },
       );
       expectVerdicts(t, { a: [2], b: [3] }, { a: "NoPlaceToMovePods", b: "NotUnderutilized" });
+      expectVerdicts(t, { a: [2.01], b: [] }, { a: "NotUnderutilized", b: "Unneeded" });
     },
   );
 
@@ -94,14 +137,9 @@ export function downTests(lab: Builder): void {
     "down.blocked",
     { en: "An annotation or a single pod can keep a node", zh: "一条注解或一个 Pod 就能留住节点" },
     (t) => {
-      const pinned = nodeWith("a");
-      pinned.node.metadata = {
-        name: "a",
-        annotations: { [annotations.scaleDownDisabled]: "true" },
-      };
       const found = verdicts(
         t,
-        pinned,
+        annotated(nodeWith("a"), "true"),
         nodeWith("b", [replica("api", 1, { metadata: { namespace: "payments" } })]),
       );
       t.expect(found, {
@@ -116,6 +154,72 @@ export function downTests(lab: Builder): void {
   );
 
   lab.test(
+    "down.first-verdict",
+    { en: "A node gets the first verdict that applies", zh: "节点得到第一个符合条件的结论" },
+    (t) => {
+      const bare = (cpu: number) => [replica("debug", cpu, { owner: "" })];
+      t.expect(
+        verdicts(
+          t,
+          annotated(nodeWith("a", bare(4)), "true"),
+          nodeWith("b", bare(4)),
+          nodeWith("c", [replica("web"), ...bare(1)]),
+        ),
+        {
+          en: "Each node runs a pod without an owner. a is full and has scale-down disabled, b is full, and c is half full",
+          zh: "每个节点上都有一个没有属主的 Pod。a 已满且禁用了缩容，b 已满，c 用了一半",
+        },
+      ).toEqual({ a: "ScaleDownDisabledAnnotation", b: "NotUnderutilized", c: "NotReplicated" });
+      t.expect(verdicts(t, annotated(nodeWith("a"), "false")), {
+        en: "An empty node with scale-down-disabled=false",
+        zh: "scale-down-disabled=false 的空节点",
+      }).toEqual({ a: "Unneeded" });
+      t.expect(verdicts(t, nodeWith("a", [replica("logs", 3, { owner: "DaemonSet" })])), {
+        en: "A DaemonSet pod requests 3 of 4 cores. findUnneeded treats nothing as overhead",
+        zh: "DaemonSet Pod 申请了 4 核中的 3 核。findUnneeded 不把任何 Pod 当作固定开销",
+      }).toEqual({ a: "NotUnderutilized" });
+    },
+  );
+
+  lab.test(
+    "down.only-move",
+    {
+      en: "Only the pods in the move list need a new place",
+      zh: "只有 move 列表里的 Pod 需要新的位置",
+    },
+    (t) => {
+      const pods = [
+        replica("batch", 1, { metadata: safeToEvict("on-completion") }),
+        replica("mirror", 1, { metadata: { annotations: { "kubernetes.io/config.mirror": "1" } } }),
+        replica("stuck", 2, { metadata: { deletionTimestamp: timestamp(0) } }),
+      ];
+      t.expect(verdicts(t, nodeWith("a", pods)), {
+        en: "The only node runs an on-completion pod and a mirror pod with 1 core each, and a 2-core pod stuck terminating",
+        zh: "唯一的节点上有 on-completion 的 Pod 和镜像 Pod（各 1 核），还有一个卡在终止中的 2 核 Pod",
+      }).toEqual({ a: "Unneeded" });
+    },
+  );
+
+  lab.test(
+    "down.candidates",
+    {
+      en: "Only the candidates get a verdict, in the order given, but any node can take pods",
+      zh: "只按给定的顺序判断候选节点，但任何节点都可以接收 Pod",
+    },
+    (t) => {
+      const nodes = ["a", "b"].map((name) => nodeWith(name, [replica(`web-${name}`)]));
+      t.expect(verdictsFor(t, ["b"], nodes), {
+        en: "Nodes a and b each run a 1-core pod, and only b is a candidate",
+        zh: "节点 a 和 b 上各有一个 1 核的 Pod，候选节点只有 b",
+      }).toEqual({ b: "Unneeded" });
+      t.expect(verdictsFor(t, ["b", "a"], nodes), {
+        en: "The same nodes, with the candidates b and a in this order",
+        zh: "同样的节点，候选节点依次是 b、a",
+      }).toEqual({ b: "Unneeded", a: "NoPlaceToMovePods" });
+    },
+  );
+
+  lab.test(
     "down.together",
     { en: "Two nodes can't both count on each other", zh: "两个节点不能互相指望对方接手" },
     (t) => {
@@ -125,6 +229,12 @@ export function downTests(lab: Builder): void {
         { a: [1], b: [1], c: [3] },
         { a: "Unneeded", b: "NoPlaceToMovePods", c: "NotUnderutilized" },
       );
+      expectVerdicts(
+        t,
+        { a: [1], b: [4], c: [1] },
+        { a: "Unneeded", b: "NotUnderutilized", c: "NoPlaceToMovePods" },
+      );
+      expectVerdicts(t, { a: [1, 1], b: [3] }, { a: "NoPlaceToMovePods", b: "NotUnderutilized" });
     },
   );
 
@@ -137,13 +247,41 @@ export function downTests(lab: Builder): void {
         { a: [3.5], b: [0.5, 1], c: [3.5] },
         { a: "NotUnderutilized", b: "NoPlaceToMovePods", c: "NotUnderutilized" },
       );
-      const picky = replica("picky", 1, {
-        spec: { nodeSelector: { "kubernetes.io/hostname": "a" } },
-      });
+      const picky = replica("picky", 1, onlyOn("a"));
       t.expect(verdicts(t, nodeWith("a", [picky]), nodeWith("b", [replica("web")])), {
         en: "The pod on a can't run anywhere else, and the pod on b fits on a",
         zh: "a 上的 Pod 去不了别处，b 上的 Pod 能放到 a 上",
       }).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
+      t.expect(
+        verdictsFor(
+          t,
+          ["a", "b"],
+          [
+            nodeWith("c", [replica("db", 3)]),
+            nodeWith("a", [replica("web"), picky]),
+            nodeWith("b", [replica("api", 1, onlyOn("c"))]),
+          ],
+        ),
+        {
+          en: "c has 1 core free. The first pod on a fits there, but the second can't move. The 1-core pod on b can only go to c",
+          zh: "c 还剩 1 核。a 上的第一个 Pod 能放过去，第二个却迁不走。b 上 1 核的 Pod 只能去 c",
+        },
+      ).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
+      t.expect(
+        verdictsFor(
+          t,
+          ["a", "b", "c"],
+          [
+            nodeWith("a", [replica("web")]),
+            nodeWith("b", [replica("big", 2, onlyOn("b"))]),
+            nodeWith("c", [replica("api", 2)]),
+          ],
+        ),
+        {
+          en: "The 1-core pod on a moves to b, whose own 2-core pod can't move. The removal of a stays in the simulation, so the 2-core pod on c finds no room",
+          zh: "a 上 1 核的 Pod 迁到 b，而 b 自己的 2 核 Pod 迁不走。模拟中 a 仍然是已删除的，所以 c 上 2 核的 Pod 无处可去",
+        },
+      ).toEqual({ a: "Unneeded", b: "NoPlaceToMovePods", c: "NoPlaceToMovePods" });
     },
   );
 
@@ -159,6 +297,20 @@ export function downTests(lab: Builder): void {
         { a: [2], b: [1], c: [1] },
         { a: "Unneeded", b: "Unneeded", c: "NoPlaceToMovePods" },
       );
+    },
+  );
+
+  lab.test(
+    "down.budgets-stay",
+    { en: "Moving a pod doesn't use up its budget", zh: "迁走 Pod 不会消耗 PDB 的额度" },
+    (t) => {
+      const nodes = ["a", "b"].map((name) =>
+        nodeWith(name, [replica(`web-${name}`, 1, { metadata: { namespace: "shop" } })]),
+      );
+      t.expect(verdictsFor(t, ["a", "b"], [nodeWith("c"), ...nodes]), {
+        en: "The pods on a and b share a budget that allows one disruption, and c has room for both",
+        zh: "a 和 b 上的 Pod 共用一个允许中断一个的 PDB，c 放得下它们两个",
+      }).toEqual({ a: "Unneeded", b: "Unneeded" });
     },
   );
 }

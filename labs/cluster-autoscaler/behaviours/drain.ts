@@ -1,59 +1,18 @@
-import type { Pod, PodDisruptionBudget, Volume } from "@reconcile/api";
+import type { Pod } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
-import type { Text } from "@/lib/contract/text";
-import { nameOf, nodeWith, replica, type PodDetails } from "../fixtures";
+import { replica } from "../fixtures";
 import { annotations } from "../starter/config";
-import { now, show } from "./scene";
-import type { Builder, Context, Modules } from "./student";
-
-/** A budget that covers every pod in its namespace. */
-export function budget(namespace: string, disruptionsAllowed: number): PodDisruptionBudget {
-  return {
-    metadata: { namespace },
-    spec: { selector: {} },
-    status: {
-      disruptionsAllowed,
-      currentHealthy: 2,
-      desiredHealthy: 2 - disruptionsAllowed,
-      expectedPods: 2,
-    },
-  };
-}
-
-/** What the drain plan says about each pod, by name. */
-export function outcomes(
-  modules: Modules,
-  pods: Pod[],
-  budgets: PodDisruptionBudget[] = [],
-): Record<string, string> {
-  const plan = modules.drain.planDrain(pods, budgets, now);
-  const found: Record<string, string> = {};
-  if (plan.blocking) found[nameOf(plan.blocking.pod)] = plan.blocking.reason;
-  for (const list of ["move", "daemonSet", "onCompletion"] as const)
-    for (const pod of plan[list]) found[nameOf(pod)] = list;
-  return found;
-}
-
-function expectOutcome(
-  t: Context,
-  what: Text,
-  details: PodDetails,
-  expected: string,
-  ...budgets: PodDisruptionBudget[]
-) {
-  const pods = [replica("app", 1, details)];
-  const outcome = outcomes(t.student, pods, budgets).app;
-  show(t, [nodeWith("a", pods)], [], () => outcome);
-  t.expect(outcome, what).toBe(expected);
-}
-
-const safeToEvict = (value: string) => ({ annotations: { [annotations.safeToEvict]: value } });
-const system = (minutes: number) => ({
-  namespace: "kube-system",
-  creationTimestamp: timestamp(now - minutes * 60_000),
-});
-const mounting = (...volumes: Volume[]) => ({ spec: { volumes } });
-const scratch = (name: string) => ({ name, emptyDir: {} });
+import {
+  budget,
+  expectOutcome,
+  mounting,
+  outcomes,
+  safeToEvict,
+  scratch,
+  system,
+} from "./drain-scene";
+import { now } from "./scene";
+import type { Builder } from "./student";
 
 export function drainTests(lab: Builder): void {
   lab.test(
@@ -73,6 +32,21 @@ export function drainTests(lab: Builder): void {
         en: "A replica, a DaemonSet pod, a mirror pod, and a pod stuck terminating",
         zh: "普通副本、DaemonSet Pod、镜像 Pod 和卡在终止中的 Pod 各一个",
       }).toEqual({ web: "move", daemon: "daemonSet" });
+      const mirror = { annotations: { "kubernetes.io/config.mirror": "1" } };
+      const deletedAt = (time: number) => ({ deletionTimestamp: timestamp(time) });
+      const more = [
+        replica("mirror", 1, { owner: "Node", metadata: mirror }),
+        replica("stuck-daemon", 1, { owner: "DaemonSet", metadata: deletedAt(0) }),
+        {
+          ...replica("failed-daemon", 1, { owner: "DaemonSet" }),
+          status: { phase: "Failed" as const },
+        },
+        replica("leaving", 1, { metadata: deletedAt(now) }),
+      ];
+      t.expect(outcomes(t.student, more), {
+        en: "A mirror pod, a DaemonSet pod stuck terminating, a failed DaemonSet pod, and a replica that has only just been deleted",
+        zh: "依次是镜像 Pod、卡在终止中的 DaemonSet Pod、已失败的 DaemonSet Pod，以及刚刚被删除的普通副本",
+      }).toEqual({ "failed-daemon": "daemonSet", leaving: "move" });
     },
   );
 
@@ -102,6 +76,52 @@ export function drainTests(lab: Builder): void {
   );
 
   lab.test(
+    "drain.controllers",
+    {
+      en: "A pod moves if its controller is one of the replicated kinds",
+      zh: "控制器属于 replicatedKinds 的 Pod 可以迁走",
+    },
+    (t) => {
+      for (const owner of ["ReplicationController", "StatefulSet", "Job"])
+        expectOutcome(
+          t,
+          { en: `A pod controlled by a ${owner}`, zh: `由 ${owner} 控制的 Pod` },
+          { owner },
+          "move",
+        );
+      const reference = (kind: string, controller: boolean) => ({
+        apiVersion: "v1",
+        kind,
+        name: "app",
+        uid: kind,
+        controller,
+      });
+      expectOutcome(
+        t,
+        {
+          en: "A pod whose only owner is a ReplicaSet that isn't its controller",
+          zh: "唯一的属主是 ReplicaSet，但它不是这个 Pod 的控制器",
+        },
+        { metadata: { ownerReferences: [reference("ReplicaSet", false)] } },
+        "NotReplicated",
+      );
+      expectOutcome(
+        t,
+        {
+          en: "A pod with two owners, of which the second is its controlling ReplicaSet",
+          zh: "Pod 有两个属主，第二个是控制它的 ReplicaSet",
+        },
+        {
+          metadata: {
+            ownerReferences: [reference("ConfigMap", false), reference("ReplicaSet", true)],
+          },
+        },
+        "move",
+      );
+    },
+  );
+
+  lab.test(
     "drain.annotation",
     { en: "safe-to-evict has three values", zh: "safe-to-evict 有三种取值" },
     (t) => {
@@ -120,6 +140,32 @@ export function drainTests(lab: Builder): void {
           { owner, metadata: safeToEvict(value) },
           expected,
         );
+    },
+  );
+
+  lab.test(
+    "drain.stops",
+    {
+      en: "The plan names the first blocking pod, and keeps the lists so far",
+      zh: "计划里记录第一个阻止缩容的 Pod，并保留此前的各个列表",
+    },
+    (t) => {
+      const pods = [
+        replica("daemon", 1, { owner: "DaemonSet" }),
+        replica("batch", 1, { metadata: safeToEvict("on-completion") }),
+        replica("web"),
+        replica("first", 1, { owner: "" }),
+        replica("second", 1, { owner: "" }),
+      ];
+      t.expect(outcomes(t.student, pods), {
+        en: "A DaemonSet pod, an on-completion pod and a replica, followed by two pods without an owner",
+        zh: "依次是 DaemonSet Pod、on-completion 的 Pod、普通副本，以及两个没有属主的 Pod",
+      }).toEqual({
+        daemon: "daemonSet",
+        batch: "onCompletion",
+        web: "move",
+        first: "NotReplicated",
+      });
     },
   );
 
@@ -155,6 +201,31 @@ export function drainTests(lab: Builder): void {
         "move",
         budget("kube-system", 1),
       );
+      expectOutcome(
+        t,
+        {
+          en: "A kube-system pod that is exactly one hour old",
+          zh: "恰好创建了一小时的 kube-system Pod",
+        },
+        { metadata: system(60) },
+        "UnmovableKubeSystemPod",
+      );
+      expectOutcome(
+        t,
+        {
+          en: "A new kube-system pod, when the only budget covers other pods",
+          zh: "刚创建的 kube-system Pod，唯一的 PDB 针对的是别的 Pod",
+        },
+        { metadata: system(1) },
+        "UnmovableKubeSystemPod",
+        { ...budget("kube-system", 1), spec: { selector: { matchLabels: { app: "dns" } } } },
+      );
+      expectOutcome(
+        t,
+        { en: "A new pod in kube-public", zh: "kube-public 里刚创建的 Pod" },
+        { metadata: { ...system(1), namespace: "kube-public" } },
+        "move",
+      );
     },
   );
 
@@ -186,6 +257,27 @@ export function drainTests(lab: Builder): void {
         ),
         "move",
       );
+      expectOutcome(
+        t,
+        {
+          en: "A pod with an in-memory emptyDir, and then one whose medium is empty",
+          zh: "Pod 先有一个内存 emptyDir，还有一个 medium 为空字符串的 emptyDir",
+        },
+        mounting(
+          { name: "shm", emptyDir: { medium: "Memory" } },
+          { name: "tmp", emptyDir: { medium: "" } },
+        ),
+        "LocalStorageRequested",
+      );
+      expectOutcome(
+        t,
+        {
+          en: "A pod with an emptyDir whose medium is HugePages",
+          zh: "emptyDir 的 medium 为 HugePages 的 Pod",
+        },
+        mounting({ name: "pages", emptyDir: { medium: "HugePages" } }),
+        "LocalStorageRequested",
+      );
     },
   );
 
@@ -196,6 +288,7 @@ export function drainTests(lab: Builder): void {
       for (const [names, expected] of [
         ["tmp,tmp2", "move"],
         ["tmp2", "LocalStorageRequested"],
+        ["tmp", "LocalStorageRequested"],
       ] as const)
         expectOutcome(
           t,
@@ -209,6 +302,18 @@ export function drainTests(lab: Builder): void {
           },
           expected,
         );
+      expectOutcome(
+        t,
+        {
+          en: "The hostPath logs, with safe-to-evict-local-volumes=logs",
+          zh: "有名为 logs 的 hostPath，safe-to-evict-local-volumes=logs",
+        },
+        {
+          ...mounting({ name: "logs", hostPath: { path: "/var/log" } }),
+          metadata: { annotations: { [annotations.safeToEvictLocalVolumes]: "logs" } },
+        },
+        "move",
+      );
     },
   );
 
@@ -234,6 +339,22 @@ export function drainTests(lab: Builder): void {
         budget("default", 1),
         budget("other", 0),
       );
+      expectOutcome(
+        t,
+        {
+          en: "Three budgets cover the pod, and only the second allows no disruptions",
+          zh: "三个 PDB 都覆盖这个 Pod，只有第二个不允许中断",
+        },
+        {},
+        "NotEnoughPdb",
+        budget("default", 1),
+        budget("default", 0),
+        budget("default", 1),
+      );
+      t.expect(outcomes(t.student, [replica("web-1"), replica("web-2")], [budget("default", 1)]), {
+        en: "Two pods whose budget allows one disruption. Each is checked against the budget as it is",
+        zh: "两个 Pod 的 PDB 允许中断一个。每个 Pod 都按 PDB 原本的额度判断",
+      }).toEqual({ "web-1": "move", "web-2": "move" });
     },
   );
 }

@@ -4,9 +4,14 @@ import { showOrder, untouched } from "./scene";
 import type { Builder, Context } from "./student";
 
 function estimate(t: Context, pods: Pod[], maxNodes = 10, snapshot = snapshotOf()) {
+  const before = pods.map(nameOf);
   const result = untouched(t, snapshot, () =>
     t.student.estimator.estimate(snapshot, pods, machine(4), maxNodes),
   );
+  t.expect(pods.map(nameOf), {
+    en: "The read-only list of pods you were given. Sort a copy of it",
+    zh: "传入的只读 Pod 列表。请对它的副本排序",
+  }).toEqual(before);
   showOrder(t, pods, machine(4), result.nodeCount);
   return { nodeCount: result.nodeCount, pods: result.pods.map(nameOf).sort() };
 }
@@ -55,6 +60,54 @@ export function estimateTests(lab: Builder): void {
   );
 
   lab.test(
+    "estimate.size",
+    {
+      en: "A pod's size is the sum of its shares of CPU and memory",
+      zh: "Pod 的大小是 CPU 占比与内存占比之和",
+    },
+    (t) => {
+      for (const [cpu, memory] of [
+        [3, 1],
+        [1.5, 12],
+      ] as const) {
+        const pods = [replica("lopsided", cpu, { memory }), replica("even", 2.75, { memory: 8 })];
+        t.expect(estimate(t, pods, 1).pods, {
+          en: `One node with 4 cores and 16 GiB has room for either lopsided (${cpu} cores, ${memory} GiB) or even (2.75 cores, 8 GiB). The larger one is placed`,
+          zh: `一个 4 核 16 GiB 的节点只放得下 lopsided（${cpu} 核，${memory} GiB）和 even（2.75 核，8 GiB）中的一个，应当放较大的那个`,
+        }).toEqual(["even"]);
+      }
+      t.expect(
+        estimate(t, [replica("cache", 1.5, { memory: 8 }), replica("web", 3, { memory: 6 })], 1)
+          .pods,
+        {
+          en: "One node with 4 cores and 16 GiB has room for either cache (1.5 cores, 8 GiB) or web (3 cores, 6 GiB). The larger one is placed",
+          zh: "一个 4 核 16 GiB 的节点只放得下 cache（1.5 核，8 GiB）和 web（3 核，6 GiB）中的一个，应当放较大的那个",
+        },
+      ).toEqual(["web"]);
+    },
+  );
+
+  lab.test(
+    "estimate.oldest-first",
+    {
+      en: "A pod goes to the oldest new node that has room",
+      zh: "Pod 放到最早加入、又放得下的新节点上",
+    },
+    (t) => {
+      const pods = [
+        replica("a", 3, { memory: 8 }),
+        replica("b", 2, { memory: 10 }),
+        replica("c", 1, { memory: 6 }),
+        replica("d", 2),
+      ];
+      t.expect(estimate(t, pods).nodeCount, {
+        en: "Nodes with 4 cores and 16 GiB needed for pods of 3/8, 2/10, 1/6 and 2/1 cores/GiB. The third pod fits on both nodes, and must go to the first",
+        zh: "各 Pod 的核数/GiB 为 3/8、2/10、1/6、2/1，需要几个 4 核 16 GiB 的节点。第三个 Pod 两个节点都放得下，应当放到第一个上",
+      }).toBe(2);
+    },
+  );
+
+  lab.test(
     "estimate.no-fit",
     { en: "No node is added for a pod that couldn't use it", zh: "Pod 用不上的节点不加" },
     (t) => {
@@ -81,6 +134,14 @@ export function estimateTests(lab: Builder): void {
         en: "Pods of 3, 2 and 1 cores, and at most one 4-core node",
         zh: "各 Pod 分别申请 3、2、1 核，最多加一个 4 核节点",
       }).toEqual({ nodeCount: 1, pods: ["web-1", "web-3"] });
+      t.expect(estimate(t, replicas("web", [6, 1]), 1), {
+        en: "Pods of 6 and 1 cores, and at most one 4-core node. The node that stays empty must not use up the limit",
+        zh: "各 Pod 分别申请 6、1 核，最多加一个 4 核节点。空着的节点不应占用名额",
+      }).toEqual({ nodeCount: 1, pods: ["web-2"] });
+      t.expect(estimate(t, [replica("web")], 0), {
+        en: "One pod, and maxNodes is 0",
+        zh: "一个 Pod，maxNodes 为 0",
+      }).toEqual({ nodeCount: 0, pods: [] });
     },
   );
 
@@ -92,6 +153,10 @@ export function estimateTests(lab: Builder): void {
         en: "New nodes for one pod when the snapshot already has a node",
         zh: "快照里已有一个节点时，一个 Pod 需要的新节点数",
       }).toBe(1);
+      t.expect(estimate(t, replicas("web", [3, 3, 3]), 2, snapshotOf(nodeWith("old"))).nodeCount, {
+        en: "New nodes for three 3-core pods when maxNodes is 2. The existing node takes no pod and doesn't count toward the limit",
+        zh: "三个 3 核的 Pod，maxNodes 为 2，需要的新节点数。已有的节点不接收 Pod，也不占用名额",
+      }).toBe(2);
     },
   );
 }

@@ -29,6 +29,15 @@ export function expandTests(lab: Builder): void {
           zh: "方案 a、b、c 分别能调度 3、2、3 个 Pod",
         },
       ).toEqual(["a", "c"]);
+      t.expect(
+        ids(
+          t.student.expanders.mostPods([option("a", 1, 9), option("b", 1, 9), option("c", 3, 10)]),
+        ),
+        {
+          en: "Options a, b and c place 9, 9 and 10 pods",
+          zh: "方案 a、b、c 分别能调度 9、9、10 个 Pod",
+        },
+      ).toEqual(["c"]);
     },
   );
 
@@ -53,6 +62,18 @@ export function expandTests(lab: Builder): void {
           zh: "方案 a、b、c、d 分别增加 3、0、2、2 个节点",
         },
       ).toEqual(["c", "d"]);
+      t.expect(ids(t.student.expanders.leastNodes([option("a", 10), option("b", 9)])), {
+        en: "Options a and b add 10 and 9 nodes",
+        zh: "方案 a、b 分别增加 10、9 个节点",
+      }).toEqual(["b"]);
+      t.expect(ids(t.student.expanders.leastNodes([option("a", 2), option("b", 1)])), {
+        en: "Options a and b add 2 nodes and 1 node",
+        zh: "方案 a、b 分别增加 2、1 个节点",
+      }).toEqual(["b"]);
+      t.expect(ids(t.student.expanders.leastNodes([option("a", 0)])), {
+        en: "The only option adds no nodes",
+        zh: "唯一的方案不增加节点",
+      }).toEqual([]);
     },
   );
 
@@ -74,6 +95,30 @@ export function expandTests(lab: Builder): void {
         en: "The pods total 4 cores and 4 GiB. As nodes × cores/GiB, a is 1 × 4/32, b 1 × 4/8, c 1 × 16/4, d 2 × 3/4, e 2 × 2/4",
         zh: "Pod 共需 4 核 4 GiB。各方案的节点数 × 核数/GiB：a 为 1 × 4/32，b 为 1 × 4/8，c 为 1 × 16/4，d 为 2 × 3/4，e 为 2 × 2/4",
       }).toEqual(["b", "e"]);
+      t.expect(
+        ids(
+          t.student.expanders.leastWaste([
+            option("a", 1, 1, machine(8, 8)),
+            option("b", 1, 3, machine(16, 16)),
+          ]),
+        ),
+        {
+          en: "Each pod requests 1 core and 1 GiB. a places 1 pod on a node with 8 cores and 8 GiB, and b places 3 on a node with 16 and 16",
+          zh: "每个 Pod 申请 1 核 1 GiB。a 把 1 个 Pod 放到 8 核 8 GiB 的节点上，b 把 3 个放到 16 核 16 GiB 的节点上",
+        },
+      ).toEqual(["b"]);
+      t.expect(
+        ids(
+          t.student.expanders.leastWaste([
+            option("a", 1, 2, machine(3, 4)),
+            option("b", 1, 2, machine(2, 8)),
+          ]),
+        ),
+        {
+          en: "a leaves 1/3 of the CPU and 1/2 of the memory unrequested. b leaves no CPU and 3/4 of the memory",
+          zh: "a 闲置 1/3 的 CPU 和 1/2 的内存；b 不闲置 CPU，闲置 3/4 的内存",
+        },
+      ).toEqual(["b"]);
     },
   );
 
@@ -108,6 +153,48 @@ export function expandTests(lab: Builder): void {
             zh: `节点组为 ${groups.join("、")}，/large/ 的优先级是 9，/spot/ 是 50`,
           },
         ).toEqual([...expected]);
+    },
+  );
+
+  lab.test(
+    "expand.priority-low",
+    {
+      en: "Any match beats no match, even with a priority of 0 or below",
+      zh: "只要匹配到规则就胜过没有匹配的，即使优先级是 0 或负数",
+    },
+    (t) => {
+      for (const priority of [0, -10])
+        t.expect(
+          ids(
+            t.student.expanders.byPriority(
+              [option("other"), option("spot")],
+              [{ priority, pattern: /spot/ }],
+            ),
+          ),
+          {
+            en: `The groups other and spot, with /spot/ at priority ${priority}`,
+            zh: `节点组为 other、spot，/spot/ 的优先级是 ${priority}`,
+          },
+        ).toEqual(["spot"]);
+    },
+  );
+
+  lab.test(
+    "expand.priority-order",
+    {
+      en: "The highest matching priority counts, wherever its rule is in the list",
+      zh: "不管规则排在哪里，都只取匹配到的最高优先级",
+    },
+    (t) => {
+      const rules = [
+        { priority: 50, pattern: /spot/ },
+        { priority: 9, pattern: /large/ },
+        { priority: 20, pattern: /gpu/ },
+      ];
+      t.expect(ids(t.student.expanders.byPriority([option("gpu"), option("spot-large")], rules)), {
+        en: "The groups gpu and spot-large, with the rules /spot/ at 50, /large/ at 9 and /gpu/ at 20, in this order",
+        zh: "节点组为 gpu、spot-large，规则依次是 /spot/ 50、/large/ 9、/gpu/ 20",
+      }).toEqual(["spot-large"]);
     },
   );
 }

@@ -57,6 +57,33 @@ export function timerTests(lab: Builder): void {
   );
 
   lab.test(
+    "timers.each-node",
+    { en: "Each node has its own timer", zh: "每个节点单独计时" },
+    (t) => {
+      const timers = new t.student.timers.ScaleDownTimers();
+      const minute = 60_000;
+      timers.update(["a", "b"], 100 * minute);
+      timers.update(["c", "a"], 105 * minute);
+      timers.update(["b", "c", "a"], 106 * minute);
+      for (const [now, expected] of [
+        [110 * minute - 1, []],
+        [110 * minute, ["a"]],
+        [115 * minute, ["a", "c"]],
+        [116 * minute, ["a", "b", "c"]],
+      ] as const) {
+        timers.update(["b", "c", "a"], now);
+        t.expect(
+          ["a", "b", "c", "d"].filter((name) => timers.isDue(name, true, now)),
+          {
+            en: `a is unneeded from minute 100, and c from minute 105. b is unneeded from minute 100, except in minute 105. d is always needed. The nodes that are due at ${now} ms`,
+            zh: `a 从第 100 分钟起多余，c 从第 105 分钟起多余。b 从第 100 分钟起多余，但第 105 分钟用得上。d 一直用得上。${now} ms 时可以删除的节点`,
+          },
+        ).toEqual([...expected]);
+      }
+    },
+  );
+
+  lab.test(
     "timers.pauses",
     { en: "A scale-up or a failure pauses all removals", zh: "扩容或缩容失败之后，暂停删除节点" },
     (t) => {
@@ -72,6 +99,46 @@ export function timerTests(lab: Builder): void {
         en: "The minute when the node is due after a scale-up in minute 5 and a failure in minute 6",
         zh: "第 5 分钟扩容，第 6 分钟缩容失败，第几分钟可以删除",
       }).toBe(15);
+      t.expect(dueAt(t, { failedAt: 4, scaledUpAt: 5 }), {
+        en: "The minute when the node is due after a failure in minute 4 and a scale-up in minute 5",
+        zh: "第 4 分钟缩容失败，第 5 分钟扩容，第几分钟可以删除",
+      }).toBe(15);
+      t.expect(dueAt(t, { scaledUpAt: 5, failedAt: 14 }), {
+        en: "The minute when the node is due after a scale-up in minute 5 and a failure in minute 14",
+        zh: "第 5 分钟扩容，第 14 分钟缩容失败，第几分钟可以删除",
+      }).toBe(17);
+      t.expect(dueAt(t, { ready: false, scaledUpAt: 15 }), {
+        en: "The minute when an unready node is due after a scale-up in minute 15. Its own timer keeps running",
+        zh: "第 15 分钟扩过容，未就绪节点第几分钟可以删除。它自己的计时不受影响",
+      }).toBe(25);
+      t.expect(dueAt(t, { scaledUpAt: 5, neededAt: 6 }), {
+        en: "The minute when the node is due after a scale-up in minute 5, if it was needed in minute 6. Timers also restart during a pause",
+        zh: "第 5 分钟扩容，节点在第 6 分钟用得上，第几分钟可以删除。暂停期间同样要重新计时",
+      }).toBe(17);
+    },
+  );
+
+  lab.test(
+    "timers.last-pause",
+    { en: "A pause runs from the last scale-up or failure", zh: "暂停从最近一次扩容或失败算起" },
+    (t) => {
+      for (const [method, minutes] of [
+        ["scaledUp", 10],
+        ["scaleDownFailed", 3],
+      ] as const) {
+        const timers = new t.student.timers.ScaleDownTimers();
+        timers.update(["a"], 0);
+        timers[method](20 * 60_000);
+        timers[method](21 * 60_000);
+        const end = (21 + minutes) * 60_000;
+        t.expect(
+          { justBefore: timers.isDue("a", true, end - 1), atTheEnd: timers.isDue("a", true, end) },
+          {
+            en: `${method} is called in minutes 20 and 21. Whether a node that is unneeded from minute 0 is due just before and at minute ${21 + minutes}`,
+            zh: `第 20、21 分钟各调用一次 ${method}。从第 0 分钟起多余的节点，在第 ${21 + minutes} 分钟之前的一刻和这一刻能否删除`,
+          },
+        ).toEqual({ justBefore: false, atTheEnd: true });
+      }
     },
   );
 
