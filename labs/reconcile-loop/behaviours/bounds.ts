@@ -1,6 +1,7 @@
+import type { Text } from "@/lib/contract/text";
 import { expectPods } from "./counts";
 import { Scene } from "./scene";
-import type { Builder } from "./student";
+import type { Builder, Context } from "./student";
 
 /** Stage 6: the status says what is there, and is written when that has changed. */
 export function statusTests(lab: Builder): void {
@@ -19,6 +20,7 @@ export function statusTests(lab: Builder): void {
         en: `Someone scaled web to 4 pods. Its status.replicas should now be 4, but it is ${reported ?? "not set"}.`,
         zh: `web 已扩容到 4 个 Pod，status.replicas 应当是 4，实际却${reported === undefined ? "没有写入" : `是 ${reported}`}。`,
       }).toBe(4);
+      await expectCounts(t);
     },
   );
 
@@ -41,7 +43,10 @@ export function statusTests(lab: Builder): void {
 
   lab.test(
     "status.conflict",
-    { en: "A conflict is settled by looking again", zh: "遇到冲突，就重新读取" },
+    {
+      en: "After a conflict or another error, the next pass tries again",
+      zh: "遇到冲突或其他错误，下一轮再试",
+    },
     async (t) => {
       const scene = await Scene.of(t);
       scene.world.faults.next({ verb: "update", resource: "replicasets/status" }, "outrun");
@@ -57,8 +62,72 @@ export function statusTests(lab: Builder): void {
         en: `Your controller tried to write the status ${updates.length} times, and should need 10 at most. An object that was refused once is refused every time, so read the ReplicaSet again first.`,
         zh: `你的控制器尝试写入 status 共 ${updates.length} 次，不应超过 10 次。被拒绝过的对象再发多少次都会被拒绝，请先重新读取 ReplicaSet。`,
       }).toBeLessThanOrEqual(10);
+      await expectRetries(t);
     },
   );
+}
+
+/** Single passes, so that a later one cannot correct a wrong number. */
+async function expectCounts(t: Context): Promise<void> {
+  const runsPods = { nodes: ["n1"], pace: { ends: 30_000 } };
+  const scene = await Scene.of(t, { replicas: 2, pods: 1, watches: false, runsPods });
+  const expectStatus = async (wanted: number, story: Text): Promise<void> => {
+    await scene.pass();
+    const reported = scene.replicaSet?.status?.replicas ?? 0;
+    t.expect(reported, {
+      en: `${story.en} After that pass, status.replicas should be ${wanted}, but it is ${reported}.`,
+      zh: `${story.zh}这一轮之后，status.replicas 应当是 ${wanted}，实际却是 ${reported}。`,
+    }).toBe(wanted);
+  };
+  await expectStatus(1, {
+    en: "2 pods are wanted, and your sync found 1. Report the number that it found.",
+    zh: "想要 2 个 Pod，sync 看到的是 1 个。status 要写看到的个数。",
+  });
+  await scene.deletePod("web-a");
+  const before = scene.writes.length;
+  await expectStatus(1, {
+    en: "Your sync found 2 pods, but web-a is shutting down and does not count.",
+    zh: "sync 看到 2 个 Pod，但 web-a 正在终止，不应计入。",
+  });
+  t.expect(
+    scene.writes.slice(before).filter((line) => line.startsWith("update")),
+    {
+      en: "Not counting web-a, which is shutting down, there was 1 pod, and the status already said so. Your controller wrote the status anyway.",
+      zh: "不算正在终止的 web-a，现有 1 个 Pod，status 也已经是 1，你的控制器却又写了一次 status。",
+    },
+  ).toEqual([]);
+  await scene.scale(0);
+  await scene.pass();
+  await expectStatus(0, {
+    en: "Someone scaled to 0, and your sync found no pod that is not shutting down.",
+    zh: "有人缩容到 0 个，除了正在终止的，sync 没有看到任何 Pod。",
+  });
+}
+
+/** No event follows a refused request, so only an error from `onEvent` leads to another pass. */
+async function expectRetries(t: Context): Promise<void> {
+  const scene = await Scene.of(t, { replicas: 1, pods: 1 });
+  for (const [call, target, replicas] of [
+    ["pods.create", { verb: "create", resource: "pods" }, 2],
+    ["pods.delete", { verb: "delete", resource: "pods" }, 1],
+    ["pods.list", { verb: "list", resource: "pods" }, 2],
+  ] as const) {
+    scene.refuseNext(target);
+    await scene.scale(replicas);
+    await scene.rest();
+    expectPods(t, scene, replicas, {
+      en: `Someone scaled to ${replicas}, and ${call} failed once with a 503. Await each request and let its error through, so that onEvent is called again.`,
+      zh: `有人把副本数改为 ${replicas}，而 ${call} 有一次返回了 503。每个请求都要 await，并让错误继续抛出，onEvent 才会被再次调用。`,
+    });
+  }
+  scene.refuseNext({ verb: "update", resource: "replicasets/status" });
+  await scene.scale(1);
+  await scene.rest();
+  const reported = scene.replicaSet?.status?.replicas;
+  t.expect(reported, {
+    en: `Someone scaled to 1, and updateStatus failed once with a 503. Await it and let the error through, so that onEvent is called again. status.replicas should now be 1, but it is ${reported}.`,
+    zh: `有人缩容到 1 个，而 updateStatus 有一次返回了 503。要 await 它，并让错误继续抛出，onEvent 才会被再次调用。此时 status.replicas 应当是 1，实际却是 ${reported}。`,
+  }).toBe(1);
 }
 
 /** Stage 7: one pass does not take for ever, however much there is to do. */
@@ -96,6 +165,7 @@ export function boundedTests(lab: Builder): void {
       const scene = await Scene.of(t);
       await scene.scale(15);
       await scene.rest();
+      await scene.getReady("web-b");
       await scene.scale(0);
       await scene.rest();
       const most = largest(scene, "delete");
@@ -107,6 +177,16 @@ export function boundedTests(lab: Builder): void {
         en: "Someone scaled from 15 pods to 0, and your controller has finished its passes.",
         zh: "有人把 Pod 从 15 个缩容到 0 个，控制器已处理完所有事件。",
       });
+      const [first = []] = scene.controller.passes
+        .map(({ writes }) => writes.filter((line) => line.startsWith("delete pods")))
+        .filter((deletions) => deletions.length > 0);
+      t.expect(
+        first.filter((line) => line.endsWith("/web-b")),
+        {
+          en: "Of 15 pods, only web-b was ready. Pods that are not ready go first, even when it takes several passes, but your first pass deleted web-b.",
+          zh: "15 个 Pod 中只有 web-b 已就绪。即使要分几轮删除，也应当先删未就绪的，你的控制器却在第一轮就删除了 web-b。",
+        },
+      ).toEqual([]);
     },
   );
 }

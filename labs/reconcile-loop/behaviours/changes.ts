@@ -36,6 +36,7 @@ export function scalingTests(lab: Builder): void {
       const scene = await Scene.of(t, { pods: 4, replicas: 4, showsReadiness: true });
       const ready = ["web-a", "web-c", "web-d"];
       for (const name of ready) await scene.getReady(name);
+      await scene.failProbe("web-b");
       await scene.rest();
       await scene.scale(3);
       await scene.restWhile("pods that are not ready go first", () => {
@@ -76,6 +77,7 @@ export function deletionTests(lab: Builder): void {
     },
     async (t) => {
       const scene = await Scene.of(t, { collectsGarbage: true });
+      const before = scene.writes.length;
       await scene.deleteReplicaSet();
       await scene.rest();
       t.expect(
@@ -90,6 +92,19 @@ export function deletionTests(lab: Builder): void {
         en: `The ReplicaSet was deleted, and the garbage collector removed its pods. No pod should be left, but the cluster still has ${podCount(left)}.`,
         zh: `ReplicaSet 已删除，垃圾回收器也清理了它的 Pod。集群里不该再有 Pod，实际却还有 ${left} 个。`,
       }).toBe(0);
+      t.expect(scene.writes.slice(before), {
+        en: "The ReplicaSet was deleted. Your controller should leave the pods to the garbage collector, but it sent a write to the API server.",
+        zh: "ReplicaSet 已删除。控制器应当把 Pod 留给垃圾回收器处理，它却向 API Server 发出了写请求。",
+      }).toEqual([]);
+
+      const failing = await Scene.of(t, { replicas: 1, pods: 1 });
+      failing.refuseNext({ verb: "get", resource: "replicasets" });
+      await failing.scale(2);
+      await failing.rest();
+      expectPods(t, failing, 2, {
+        en: "Someone scaled to 2, and replicaSets.get failed once with a 503. Only isNotFound(error) means that the ReplicaSet is gone. Let other errors through, so that onEvent is called again.",
+        zh: "有人扩容到 2 个，而 replicaSets.get 有一次返回了 503。只有 isNotFound(error) 才表示 ReplicaSet 已被删除；其他错误要继续抛出，onEvent 才会被再次调用。",
+      });
     },
   );
 }

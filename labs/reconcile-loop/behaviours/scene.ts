@@ -1,6 +1,6 @@
 import { InvariantViolation, type ProcessHandle, type Simulation } from "@/lib/sim";
 import { lineOf, World, type WorldOptions } from "@/labs/world/world";
-import type { Json, Pod, ReplicaSet } from "@reconcile/api";
+import { newServiceUnavailable, type Json, type Pod, type ReplicaSet } from "@reconcile/api";
 import { ControllerProcess } from "./controller-process";
 import { failAtIndex } from "./slips";
 import type { Context } from "./student";
@@ -17,6 +17,8 @@ export interface SceneOptions extends Pick<WorldOptions, "collectsGarbage" | "ru
   /** That of the run unless given. */
   readonly seed?: number;
 }
+
+type Target = Parameters<World["faults"]["next"]>[0];
 
 const writing: readonly string[] = ["create", "update", "patch", "delete", "deletecollection"];
 
@@ -136,6 +138,18 @@ export class Scene {
     await this.world.client.pods().patch(name, merge, { status }, {}, "status");
     this.#gotReady.push(name);
     this.world.show();
+  }
+
+  /** The pod runs, but its readiness probe fails. */
+  async failProbe(name: string): Promise<void> {
+    const status = { phase: "Running", conditions: [{ type: "Ready", status: "False" }] };
+    await this.world.client.pods().patch(name, merge, { status }, {}, "status");
+    this.world.show();
+  }
+
+  /** The API server answers the next such request with a 503. */
+  refuseNext(target: Target): void {
+    this.world.faults.next(target, newServiceUnavailable("the server is restarting"));
   }
 
   async scale(replicas: number): Promise<void> {
