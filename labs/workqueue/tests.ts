@@ -1,5 +1,6 @@
 import { suite } from "@/lib/grader/harness/api";
 import { delayingTests } from "./behaviours/delaying";
+import { limiterTests } from "./behaviours/limiters";
 import { measuringTests, queueTests } from "./behaviours/queue";
 import { rateLimitedTests } from "./behaviours/rate-limited";
 import { shutdownTests } from "./behaviours/shutdown";
@@ -14,7 +15,8 @@ export default suite<Modules>((lab) => {
     shutdownTests(lab);
   });
   lab.group("delaying", { en: "Stage 3: delays", zh: "阶段 3：延迟" }, () => delayingTests(lab));
-  lab.group("rate-limited", { en: "Stage 4: rate limits", zh: "阶段 4：限速" }, () =>
-    rateLimitedTests(lab),
-  );
+  lab.group("rate-limited", { en: "Stage 4: rate limits", zh: "阶段 4：限速" }, () => {
+    limiterTests(lab);
+    rateLimitedTests(lab);
+  });
 });

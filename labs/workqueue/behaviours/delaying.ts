@@ -56,6 +56,17 @@ export function delayingTests(lab: Builder): void {
         en: "right after addAfter(db, -5)",
         zh: "刚调用 addAfter(db, -5) 之后",
       });
+      addAfter("dns", 1);
+      scene.expectLen(2, {
+        en: "right after addAfter(dns, 1), which has to wait",
+        zh: "刚调用 addAfter(dns, 1) 之后，dns 还需要等待",
+      });
+      const runs = new RecordedRuns(scene);
+      await scene.run();
+      t.expect(runs.list, {
+        en: "addAfter(api, 0), addAfter(db, -5), addAfter(dns, 1). What a worker got, and when. An item that is added at once must not wait as well",
+        zh: "addAfter(api, 0)、addAfter(db, -5)、addAfter(dns, 1)：worker 何时得到什么。立即加入的元素不应再进入等待",
+      }).toEqual(["0 ms: api", "0 ms: db", "1 ms: dns"]);
     },
   );
 
@@ -107,6 +118,16 @@ export function delayingTests(lab: Builder): void {
         en: 'The item "other" was delayed by 100 ms, and "late" by 300 ms. Then "late" was delayed by 20 ms, so it has to move to the front (heap.fix). What a waiting worker got, and when',
         zh: "other 延迟 100 ms；late 排在它后面，先延迟 300 ms 再延迟 20 ms，于是排到了前面（heap.fix）。等待中的 worker 何时得到什么",
       }).toEqual(["20 ms: late", "100 ms: other"]);
+      const apart = delaying(t);
+      const once = new RecordedRuns(apart.scene);
+      apart.addAfter("api", 100);
+      await apart.scene.advance(80);
+      apart.addAfter("api", 50);
+      await apart.scene.run();
+      t.expect(once.list, {
+        en: "addAfter(api, 100) at 0 ms, and addAfter(api, 50) at 80 ms. Compare the times, not the durations. When a waiting worker got api",
+        zh: "0 ms 时 addAfter(api, 100)，80 ms 时 addAfter(api, 50)。要比较的是到期时刻，而不是时长。等待中的 worker 何时得到 api",
+      }).toEqual(["100 ms: api"]);
     },
   );
 
@@ -147,6 +168,17 @@ export function delayingTests(lab: Builder): void {
         en: "addAfter(api, 100) at 0 ms, add(api) at 10 ms. When a waiting worker got api",
         zh: "0 ms 时 addAfter(api, 100)，10 ms 时 add(api)。等待中的 worker 何时得到 api",
       }).toEqual(["10 ms: api", "100 ms: api"]);
+      const queued = delaying(t);
+      queued.scene.add("api", "db");
+      queued.addAfter("api", 100);
+      queued.addAfter("db", 10);
+      await queued.scene.advance(20);
+      const later = new RecordedRuns(queued.scene);
+      await queued.scene.run();
+      t.expect(later.list, {
+        en: "api and db are queued, then come addAfter(api, 100) and addAfter(db, 10). A worker starts at 20 ms. db becomes ready while it is still queued, so it comes once. What the worker got, and when",
+        zh: "api 和 db 已在排队，随后 addAfter(api, 100)、addAfter(db, 10)。worker 在 20 ms 时启动。db 到期时还在队列里，所以只出现一次。worker 何时得到什么",
+      }).toEqual(["20 ms: api", "20 ms: db", "100 ms: api"]);
     },
   );
 

@@ -16,6 +16,11 @@ export function queueTests(lab: Builder): void {
         en: "After adding api, db and dns: what three calls of get() return",
         zh: "依次加入 api、db、dns，三次 get() 依次返回的元素",
       });
+      scene.add("", "ui");
+      await scene.expectGets(["", "ui"], {
+        en: 'After adding "" and ui: what two calls of get() return. An empty string is an item too',
+        zh: '依次加入 "" 和 ui，两次 get() 返回的元素。空字符串也是一个元素',
+      });
     },
   );
 
@@ -31,6 +36,12 @@ export function queueTests(lab: Builder): void {
       scene.expectLen(1, {
         en: "after one of them was taken. An item that a worker has does not count",
         zh: "两个中取走了一个；worker 手里的不算",
+      });
+      scene.add("dns", "log", "ui");
+      await scene.gets(1);
+      scene.expectLen(3, {
+        en: "after five items were added and two were taken",
+        zh: "共加入五个元素，取走了两个",
       });
     },
   );
@@ -292,6 +303,18 @@ export function queueTests(lab: Builder): void {
         "after done(api) has queued api. That was already counted when api was added",
         "done(api) 让 api 排队；它在加入时已经计数",
       );
+      t.expect(scene.metrics.workDuration.length, {
+        en: "How often metrics.done() was called for api. It must also be called when done(api) queues api again",
+        zh: "对 api 调用 metrics.done() 的次数。done(api) 让 api 重新排队时，也要调用它",
+      }).toBe(1);
+      await scene.gets(3);
+      scene.add("dns");
+      await scene.settle();
+      expectMetrics(
+        { adds: 4, depth: 0 },
+        "after all items were taken, and dns went to a worker that was already waiting",
+        "元素已全部取走，随后加入的 dns 交给了正在等待的 worker",
+      );
     },
   );
 }
@@ -331,6 +354,21 @@ export function measuringTests(lab: Builder): void {
       t.expect(scene.metrics.longestRunningProcessor, {
         en: "The age of the longest work in progress, 1 s after shutDown(), while a worker has db. It was 0 before the shutdown, and must not be updated after it (metrics.stop())",
         zh: "worker 取走 db，随后调用了 shutDown()；1 s 之后。此前它是 0，关闭之后不再刷新（metrics.stop()）",
+      }).toBe(0);
+      const { adds } = scene.metrics;
+      scene.add("late");
+      t.expect(scene.metrics.adds - adds, {
+        en: "How often the metrics counted an add after shutDown(). The item is ignored, so it never becomes dirty",
+        zh: "shutDown() 之后的 add 被指标计数的次数。这个元素会被忽略，不会变脏",
+      }).toBe(0);
+      const draining = plain(t, { measured: true });
+      draining.add("api");
+      await draining.gets(1);
+      draining.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain());
+      await draining.advance(1000);
+      t.expect(draining.metrics.longestRunningProcessor, {
+        en: "The age of the longest work in progress, 1 s after shutDownWithDrain(). A drain must call metrics.stop() when it begins, too",
+        zh: "shutDownWithDrain() 之后 1 s，处理得最久的元素已经处理了多久。排空开始时也要调用 metrics.stop()",
       }).toBe(0);
     },
   );

@@ -28,6 +28,11 @@ export function shutdownTests(lab: Builder): void {
         en: "api and db were in the queue when shutDown() was called. Four calls of get()",
         zh: "shutDown() 时 api 和 db 还在排队。四次 get()",
       });
+      scene.act("shutDown()", (queue) => queue.shutDown());
+      await scene.expectGets(["shutdown"], {
+        en: "get() after a second shutDown()",
+        zh: "再次调用 shutDown() 之后的 get()",
+      });
     },
   );
 
@@ -124,6 +129,35 @@ export function shutdownTests(lab: Builder): void {
         en: "get() after the drain, which is a shutdown too",
         zh: "排空也是关闭。get()",
       });
+      const twice = plain(t);
+      twice.add("api");
+      await twice.gets(1);
+      const idle = [twice.ask(), twice.ask()];
+      await twice.settle();
+      const drains = [1, 2].map(() =>
+        twice.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain()),
+      );
+      await twice.settle();
+      t.expect(
+        idle.map((get) => get.now()),
+        {
+          en: "One worker has api, and two were waiting in get() when a drain began. What the two get",
+          zh: "一个 worker 手里有 api，另外两个在 get() 中等待，这时开始排空。这两个 worker 得到的结果",
+        },
+      ).toEqual(["shutdown", "shutdown"]);
+      t.expect(twice.queue.shuttingDown(), {
+        en: "shuttingDown() during a drain",
+        zh: "排空期间的 shuttingDown()",
+      }).toBe(true);
+      twice.done("api");
+      await twice.settle();
+      t.expect(
+        drains.map((each) => each.now()),
+        {
+          en: "Two calls of shutDownWithDrain(), after done(api). Both must be woken",
+          zh: "done(api) 之后，两次 shutDownWithDrain() 的状态。两个都要唤醒",
+        },
+      ).toEqual(["resolved", "resolved"]);
     },
   );
 
