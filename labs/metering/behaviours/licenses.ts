@@ -8,13 +8,14 @@ export const known = {
     "MIT",
     "ISC",
     "Apache-2.0",
+    "MPL-1.1",
     "MPL-2.0",
     "GPL-2.0-only",
     "GPL-2.0-or-later",
     "GPL-3.0-only",
     "BUSL-1.1",
   ],
-  exceptions: ["Classpath-exception-2.0"],
+  exceptions: ["Classpath-exception-2.0", "GCC-exception-2.0"],
 };
 
 function expectUsable(t: Context, text: string, approved: string[], expected: boolean) {
@@ -29,17 +30,23 @@ function expectUsable(t: Context, text: string, approved: string[], expected: bo
 }
 
 /**
- * Audits a project that depends on `web` and approves only MIT. Each package is its license, then
+ * Audits a project that depends on `direct` and approves only MIT. Each package is its license, then
  * its dependencies.
  */
-function audit(t: Context, graph: Record<string, string[]>): string[] {
+function audit(t: Context, graph: Record<string, string[]>, direct = ["web"]): string[] {
   const packages = new Map(
     Object.entries(graph).map(([name, [text, ...dependencies]]) => [
       name,
       { license: text ? parseExpression(text, known) : undefined, dependencies },
     ]),
   );
-  return [...t.student.licenses.audit(["web"], packages, [{ license: "MIT" }])].sort();
+  const given = [...direct];
+  const unusable = [...t.student.licenses.audit(given, packages, [{ license: "MIT" }])].sort();
+  t.expect(given, {
+    en: "The caller's list of direct dependencies after audit(), which must not change it",
+    zh: "audit() 之后，调用方的直接依赖列表。这个列表不能被修改",
+  }).toEqual(direct);
+  return unusable;
 }
 
 export function licenseTests(lab: Builder): void {
@@ -51,6 +58,17 @@ export function licenseTests(lab: Builder): void {
       expectUsable(t, "BUSL-1.1 OR MIT", ["MIT"], true);
       expectUsable(t, "MIT AND BUSL-1.1", ["MIT"], false);
       expectUsable(t, "(MIT OR MPL-2.0) AND ISC", ["ISC", "MIT"], true);
+      expectUsable(t, "MIT OR BUSL-1.1", ["MIT"], true);
+      expectUsable(t, "MIT OR ISC", ["ISC", "MIT"], true);
+      expectUsable(t, "BUSL-1.1 OR ISC", ["MIT"], false);
+      expectUsable(t, "BUSL-1.1 AND MIT", ["MIT"], false);
+      expectUsable(t, "BUSL-1.1 AND ISC", ["MIT"], false);
+      expectUsable(t, "BUSL-1.1 OR (MIT AND MPL-2.0)", ["MIT"], false);
+      expectUsable(t, "MIT AND (BUSL-1.1 OR ISC)", ["ISC", "MIT"], true);
+      t.expect(t.student.licenses.satisfies({ license: "MIT" }, []), {
+        en: 'Is "MIT" usable if you approve nothing?',
+        zh: "白名单为空时，“MIT”能否使用",
+      }).toBe(false);
     },
   );
 
@@ -63,6 +81,8 @@ export function licenseTests(lab: Builder): void {
     (t) => {
       expectUsable(t, "GPL-2.0-or-later", ["GPL-3.0-only"], true);
       expectUsable(t, "GPL-2.0-only", ["GPL-3.0-only"], false);
+      expectUsable(t, "GPL-3.0-only", ["GPL-2.0-or-later"], true);
+      expectUsable(t, "MPL-1.1+", ["MPL-2.0"], true);
     },
   );
 
@@ -74,6 +94,15 @@ export function licenseTests(lab: Builder): void {
       expectUsable(t, classpath, [classpath], true);
       expectUsable(t, "GPL-2.0-only", [classpath], false);
       expectUsable(t, classpath, ["GPL-2.0-only"], false);
+      expectUsable(t, classpath, ["GPL-2.0-only WITH GCC-exception-2.0"], false);
+      expectUsable(t, classpath, ["GPL-2.0-only", classpath], true);
+      expectUsable(t, classpath, ["GPL-2.0-only", "MIT WITH Classpath-exception-2.0"], false);
+      expectUsable(
+        t,
+        "GPL-2.0-or-later WITH Classpath-exception-2.0",
+        ["GPL-3.0-only WITH Classpath-exception-2.0"],
+        true,
+      );
     },
   );
 
@@ -83,7 +112,13 @@ export function licenseTests(lab: Builder): void {
     (t) => {
       for (const [text, expected] of [
         ["GPL-3.0-only OR MIT", "A"],
+        ["MIT OR MPL-2.0", "A"],
+        ["GPL-3.0-only OR MPL-2.0", "B"],
+        ["GPL-3.0-only OR BUSL-1.1", "X"],
         ["MPL-2.0 AND GPL-3.0-only", "X"],
+        ["GPL-3.0-only AND MIT", "X"],
+        ["MIT AND ISC", "A"],
+        ["MIT AND (GPL-2.0-only OR MPL-2.0)", "B"],
         ["(MPL-2.0 OR GPL-2.0-only) AND MIT", "B"],
       ] as const)
         t.expect(t.student.licenses.asfCategory(parseExpression(text, known)), {
@@ -107,6 +142,21 @@ export function licenseTests(lab: Builder): void {
         en: "Only MIT is approved, and web (MIT) → orm (BUSL) → driver (GPL) → orm. Nothing depends on unused",
         zh: "白名单只有 MIT，依赖链是 web（MIT）→ orm（BUSL）→ driver（GPL）→ orm，没有包依赖 unused",
       }).toEqual(["driver", "orm"]);
+      const shared = {
+        web: ["MIT", "log", "orm"],
+        cli: ["ISC", "orm", "csv"],
+        log: ["MIT", "web"],
+        orm: ["BUSL-1.1"],
+        csv: ["ISC"],
+      };
+      t.expect(audit(t, shared, ["web", "cli", "orm", "cli"]), {
+        en: "direct is web, cli, orm and cli again. web (MIT) → log (MIT) → web; web and cli (ISC) → orm (BUSL); cli → csv (ISC). Return each unusable package once",
+        zh: "直接依赖是 web、cli、orm，cli 重复出现。web（MIT）→ log（MIT）→ web；web 和 cli（ISC）→ orm（BUSL）；cli → csv（ISC）。每个不可用的包只返回一次",
+      }).toEqual(["cli", "csv", "orm"]);
+      t.expect(audit(t, { web: ["BUSL-1.1 OR MIT", "orm"], orm: ["MIT AND BUSL-1.1"] }), {
+        en: "Only MIT is approved, and web (BUSL OR MIT) → orm (MIT AND BUSL)",
+        zh: "白名单只有 MIT，依赖链是 web（BUSL OR MIT）→ orm（MIT AND BUSL）",
+      }).toEqual(["orm"]);
     },
   );
 
@@ -118,6 +168,10 @@ export function licenseTests(lab: Builder): void {
         en: "web depends on snippet, which has no license, and on unknown, which isn't in the map",
         zh: "web 依赖没有许可证的 snippet，以及不在 Map 里的 unknown",
       }).toEqual(["snippet", "unknown"]);
+      t.expect(audit(t, { web: ["", "orm", "gone"], orm: ["BUSL-1.1", "gone"] }, ["lost", "web"]), {
+        en: "direct is lost, which isn't in the map, and web. web has no license, but you still ship its dependencies: orm (BUSL) and gone, which isn't in the map and which orm needs too",
+        zh: "直接依赖是不在 Map 里的 lost，以及 web。web 没有许可证，但它的依赖照样会发布：orm（BUSL），以及不在 Map 里的 gone（orm 也依赖它）",
+      }).toEqual(["gone", "lost", "orm", "web"]);
     },
   );
 }

@@ -24,6 +24,19 @@ export function onceTests(lab: Builder): void {
         en: "The usage of a customer with no events",
         zh: "没有任何事件的客户的用量",
       }).toBe(0);
+      billing.meter.record({ ...usageEvent("4", 0, 3), customer: "globex" });
+      t.expect(
+        { acme: billing.totals()[0], globex: billing.meter.usage("globex", 0) },
+        {
+          en: "Period 0, after acme used 10 units and globex 3",
+          zh: "acme 用了 10，globex 用了 3，各自第 0 期的用量",
+        },
+      ).toEqual({ acme: 10, globex: 3 });
+      billing.meter.record({ ...usageEvent("5", 1_000, 4), customer: "acme1" });
+      t.expect(billing.meter.usage(customer, 11), {
+        en: "The usage of acme in period 11, after acme1 used 4 units in period 1",
+        zh: "acme1 在第 1 期用了 4 之后，acme 第 11 期的用量",
+      }).toBe(0);
     },
   );
 
@@ -38,6 +51,20 @@ export function onceTests(lab: Builder): void {
       en: "Usage after two events of 5 units and one retry",
       zh: "两个用量为 5 的事件加一次重试之后的用量",
     }).toBe(10);
+    for (const [field, value] of [
+      ["customer", "globex"],
+      ["time", 1_100],
+      ["units", 9],
+    ] as const)
+      t.expect(billing.meter.record({ ...first, [field]: value }), {
+        en: `The receipt for event 1 again, now with ${field} ${value}. Only source and id identify an event`,
+        zh: `再次收到事件 1，但 ${field} 变成了 ${value}，得到的回执。事件只由 source 和 id 确定`,
+      }).toBe("duplicate");
+    const empty = usageEvent("3", 2_000, 0);
+    t.expect([billing.deliver(empty), billing.deliver(empty)], {
+      en: "Receipts for an event of 0 units, and for its retry",
+      zh: "用量为 0 的事件及其重试，各自的回执",
+    }).toEqual(["counted", "duplicate"]);
   });
 
   lab.test(
@@ -57,6 +84,18 @@ export function onceTests(lab: Builder): void {
           zh: "node1 的 11 号、node2 的 11 号、node11 的 1 号事件，各自的回执",
         },
       ).toEqual(["counted", "counted", "counted"]);
+      for (const separator of "/:-_.,;|#@ ") {
+        const [source, id] = [`a${separator}b`, `b${separator}c`];
+        billing.meter.record(usageEvent("c", 0, 1, source));
+        t.expect(billing.meter.record(usageEvent(id, 0, 1, "a")), {
+          en: `The receipt for id "${id}" from source "a", after id "c" from source "${source}". keyOf keeps such keys apart`,
+          zh: `先收到发送方 "${source}" 的事件 "c"，再收到发送方 "a" 的事件 "${id}"，后者的回执。keyOf 生成的 key 不会混淆`,
+        }).toBe("counted");
+      }
+      t.expect(billing.meter.record(usageEvent("0", 0, 5, customer)), {
+        en: 'The receipt for id "0" from source "acme", when the customer acme has usage in period 0. Ids and totals need different keys',
+        zh: '客户 acme 在第 0 期已有用量，这时收到发送方 "acme" 的事件 "0"，得到的回执。id 和用量不能共用同一个 key',
+      }).toBe("counted");
     },
   );
 
@@ -76,6 +115,16 @@ export function onceTests(lab: Builder): void {
         en: "The receipt for a retry after the crash",
         zh: "重启后收到重试，得到的回执",
       }).toBe("duplicate");
+      billing.deliver(usageEvent("2", 200, 7));
+      billing.restart();
+      t.expect(billing.totals()[0], {
+        en: "Usage after 5 units, a crash, 7 more units and another crash",
+        zh: "记录用量 5，崩溃，再记录用量 7，再次崩溃之后的用量",
+      }).toBe(12);
+      t.expect(billing.deliver(event), {
+        en: "The receipt for a retry of the first event after the second crash",
+        zh: "第二次崩溃之后收到第一个事件的重试，得到的回执",
+      }).toBe("duplicate");
     },
   );
 
@@ -83,23 +132,29 @@ export function onceTests(lab: Builder): void {
     "once.atomic",
     { en: "The id and the units are stored together", zh: "id 和用量要一起落盘" },
     (t) => {
-      const event = usageEvent("1", 100, 5);
-      let syncsLeft = Infinity;
-      const process = t.sim().spawn("meter", ({ disk }) => {
-        const failing: Disk = { ...disk, sync: () => (syncsLeft-- > 0 ? disk.sync() : undefined) };
-        const { Meter } = t.afresh().meter;
-        return { onStart() {}, meter: new Meter(failing, calendar) };
-      });
-      syncsLeft = 1;
-      process.component!.meter.record({ ...event });
-      process.crash();
-      process.restart();
-      const { meter } = process.component!;
-      meter.record(event);
-      t.expect(meter.usage(customer, 0), {
-        en: "The power fails right after record's first sync(), and the event of 5 units is retried. The usage",
-        zh: "record 第一次 sync() 之后立刻断电，这个用量为 5 的事件随后被重试，最终的用量",
-      }).toBe(5);
+      expectAtomic(t, false);
     },
   );
+}
+
+/** Cuts the power after `record`'s first sync, then retries the event. If `late`, the event's period is closed. */
+export function expectAtomic(t: Context, late: boolean): void {
+  const event = usageEvent("1", 100, 5);
+  let syncsLeft = Infinity;
+  const process = t.sim().spawn("meter", ({ disk }) => {
+    const failing: Disk = { ...disk, sync: () => (syncsLeft-- > 0 ? disk.sync() : undefined) };
+    const { Meter } = t.afresh().meter;
+    return { onStart() {}, meter: new Meter(failing, calendar) };
+  });
+  if (late) process.component!.meter.close(0, 1_200);
+  syncsLeft = 1;
+  process.component!.meter.record({ ...event });
+  process.crash();
+  process.restart();
+  const { meter } = process.component!;
+  meter.record(event);
+  t.expect(meter.usage(customer, late ? 1 : 0), {
+    en: `The power fails right after record's first sync(), and the ${late ? "late " : ""}event of 5 units is retried. The usage`,
+    zh: `record 第一次 sync() 之后立刻断电，这个用量为 5 的${late ? "迟到" : ""}事件随后被重试，最终的用量`,
+  }).toBe(5);
 }
