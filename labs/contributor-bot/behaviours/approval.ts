@@ -1,6 +1,7 @@
 import { pullRequest, sampleRepo } from "../project";
-import type { Commit } from "../starter/github";
+import type { Commit, OwnersFile, Repo } from "../starter/github";
 import { check } from "./check";
+import { conversation } from "./review";
 import type { Builder, Context } from "./student";
 
 function folders(t: Context, repo = sampleRepo()) {
@@ -26,6 +27,17 @@ function folders(t: Context, repo = sampleRepo()) {
 
 const [kubelet, api] = ["pkg/kubelet/pod.go", "api/types.go"];
 
+/** A repository without an OWNERS file at the root, and with `noParentOwners` halfway down. */
+function nestedRepo(): Repo {
+  const owners = new Map<string, OwnersFile>([
+    ["pkg", { approvers: ["priya", "Lee"] }],
+    ["pkg/api", { approvers: ["amir"], noParentOwners: true }],
+    ["pkg/api/v1", { approvers: ["ken"], noParentOwners: false }],
+    ["pkg/apis", { approvers: [], reviewers: ["mei"] }],
+  ]);
+  return sampleRepo({ owners });
+}
+
 export function ownersTests(lab: Builder): void {
   lab.test(
     "owners.chain",
@@ -36,12 +48,19 @@ export function ownersTests(lab: Builder): void {
       chain("pkg/kubeletconfig", ["pkg", ""]);
       chain("pkg", ["pkg", ""]);
       chain("", [""]);
+      const nested = folders(t, nestedRepo());
+      nested.chain("pkg/apis/core/v1", ["pkg/apis", "pkg"]);
+      nested.chain("docs", []);
     },
   );
   lab.test(
     "owners.no-parent",
     { en: "noParentOwners ends the chain", zh: "遇到 noParentOwners 就不再向上" },
-    (t) => folders(t).chain("api/v1", ["api"]),
+    (t) => {
+      folders(t).chain("api/v1", ["api"]);
+      folders(t).chain("api", ["api"]);
+      folders(t, nestedRepo()).chain("pkg/api/v1", ["pkg/api/v1", "pkg/api"]);
+    },
   );
   lab.test(
     "owners.required",
@@ -55,6 +74,19 @@ export function ownersTests(lab: Builder): void {
       required([kubelet, "pkg/util.go"], ["pkg"]);
       required([kubelet, api, "go.mod"], ["", "api"]);
       folders(t, sampleRepo({ owners: new Map() })).required([api], [""]);
+      required(["pkg/util.go", kubelet], ["pkg"]);
+      required([], []);
+      const nested = folders(t, nestedRepo());
+      nested.required(["pkg/apis/a.go", "pkg/api/a.go"], ["pkg/api", "pkg/apis"]);
+      nested.required(["pkg/api/v1/a.go", "pkg/a.go"], ["pkg", "pkg/api/v1"]);
+      nested.required(["pkg/a.go", "go.mod", "docs/a.md"], ["", "pkg"]);
+      const siblings = new Map(
+        ["pkg/api", "pkg/apis"].map((folder) => [folder, { approvers: [] }]),
+      );
+      folders(t, sampleRepo({ owners: siblings })).required(
+        ["pkg/api/a.go", "pkg/apis/a.go"],
+        ["pkg/api", "pkg/apis"],
+      );
     },
   );
   lab.test(
@@ -66,6 +98,30 @@ export function ownersTests(lab: Builder): void {
       unapproved([kubelet, api], ["KEN", "amir"], []);
       unapproved([kubelet, api], ["rosa"], ["api"]);
       unapproved([kubelet, "pkg/util.go"], ["ken"], ["pkg"]);
+      unapproved([kubelet, api], [], ["api", "pkg/kubelet"]);
+      unapproved([kubelet, api], ["mei", "priya"], ["api"]);
+      const nested = folders(t, nestedRepo());
+      nested.unapproved(["pkg/apis/a.go", "pkg/api/v1/a.go"], ["lee"], ["pkg/api/v1"]);
+      nested.unapproved(["pkg/apis/a.go", "pkg/api/v1/a.go"], ["amir", "mei"], ["pkg/apis"]);
+      nested.unapproved(["go.mod"], ["priya"], [""]);
+    },
+  );
+
+  lab.test(
+    "owners.reviewers",
+    {
+      en: "With ownersOnly, the OWNERS files decide who can use /lgtm",
+      zh: "开启 ownersOnly 后，由 OWNERS 文件决定谁能用 /lgtm",
+    },
+    (t) => {
+      const say = conversation(
+        t,
+        "lgtm",
+        pullRequest(),
+        sampleRepo({ ownersOnly: true, members: ["amir"] }),
+      );
+      say("amir", "/lgtm", [], "notAllowed");
+      say("mei", "/lgtm", ["lgtm"]);
     },
   );
 }
@@ -75,8 +131,9 @@ function approving(
   selfApprove: boolean,
   said: [string, string][],
   expected: string[],
+  author = "nora",
 ): void {
-  const pr = pullRequest({ comments: said.map(([by, text]) => ({ by, text })) });
+  const pr = pullRequest({ author, comments: said.map(([by, text]) => ({ by, text })) });
   const users = t.student.signatures.approvingUsers(sampleRepo({ selfApprove }), pr);
   check(
     t,
@@ -88,6 +145,13 @@ function approving(
     users.map((user) => user.toLowerCase()).sort(),
     expected,
   );
+  t.expect(
+    pr.comments.map(({ by, text }) => [by, text]),
+    {
+      en: "pr.comments after approvingUsers(), which must not change them",
+      zh: "approvingUsers() 之后的 pr.comments。评论不能被修改",
+    },
+  ).toEqual(said);
 }
 
 export function signaturesTests(lab: Builder): void {
@@ -116,6 +180,64 @@ export function signaturesTests(lab: Builder): void {
         ["amir"],
       );
       approving(t, false, [["ken", "/approve cancel\n/approve"]], ["ken"]);
+      approving(t, false, [["ken", "/approve\n/approve cancel"]], []);
+      approving(
+        t,
+        false,
+        [
+          ["Ken", "/approve"],
+          ["ken", "/remove-approve"],
+        ],
+        [],
+      );
+      approving(
+        t,
+        false,
+        [
+          ["ken", "/approve"],
+          ["ken", "/approve"],
+          ["ken", "/approve cancel"],
+        ],
+        [],
+      );
+      approving(
+        t,
+        false,
+        [
+          ["ken", "/approve"],
+          ["ken", "/approve cancel"],
+          ["ken", "/approve"],
+        ],
+        ["ken"],
+      );
+      approving(
+        t,
+        false,
+        [
+          ["kenny", "/approve"],
+          ["ken", "/approve cancel"],
+        ],
+        ["kenny"],
+      );
+      approving(
+        t,
+        false,
+        [
+          ["nora", "/approve"],
+          ["mei", "/lgtm"],
+          ["lee", "/approve no-issue"],
+        ],
+        ["lee", "nora"],
+      );
+      const comments = [
+        { by: "ken", text: "", review: "APPROVED" },
+        { by: "mei", text: "/lgtm" },
+      ];
+      const repo = sampleRepo({ reviewActsAsApprove: true, lgtmActsAsApprove: true });
+      t.expect([...t.student.signatures.approvingUsers(repo, pullRequest({ comments }))].sort(), {
+        en: "Who approves after an approving review by ken and /lgtm by mei, in a repository where both count. votesIn knows these settings",
+        zh: "仓库设置为评审通过和 /lgtm 都算批准。ken 评审通过、mei 评论 /lgtm 之后，批准的人。votesIn 会处理这些设置",
+      }).toEqual(["ken", "mei"]);
     },
   );
   lab.test(
@@ -124,18 +246,47 @@ export function signaturesTests(lab: Builder): void {
     (t) => {
       approving(t, true, [], ["nora"]);
       approving(t, true, [["nora", "/approve cancel"]], []);
+      approving(t, true, [["nora", "/approve cancel"]], [], "Nora");
+      approving(t, true, [["NORA", "/approve"]], ["nora"], "Nora");
+      approving(
+        t,
+        true,
+        [
+          ["nora", "/approve cancel"],
+          ["nora", "/approve"],
+        ],
+        ["nora"],
+      );
+      approving(
+        t,
+        true,
+        [
+          ["nora", "Ready."],
+          ["mei", "/approve cancel"],
+          ["ken", "/approve"],
+        ],
+        ["ken", "nora"],
+      );
     },
   );
   lab.test(
     "signatures.dco",
     { en: "Every commit except a merge needs a sign-off", zh: "除合并提交外，每个提交都要签署" },
     (t) => {
-      const unsigned = [{ message: "Fix a typo" }, { message: "Explain the Signed-off-by: line" }];
+      const unsigned = [
+        { message: "Fix a typo" },
+        { message: "Explain the Signed-off-by: line" },
+        { message: "Signed-off-by lines are checked now" },
+        { message: "Quote\n\n  Signed-off-by: Nora" },
+        { message: "Merge two loops", merge: false },
+      ];
       const commits: Commit[] = [
         { message: "Add a test\n\nSigned-off-by: Nora <nora@example.com>" },
         ...unsigned,
         { message: "Merge master", merge: true },
         { message: "Rename\n\nsigned-off-by: Nora" },
+        { message: "SIGNED-OFF-BY: Nora" },
+        { message: "Move\r\n\r\nSigned-off-by: Nora\r\nCo-authored-by: Ken" },
       ];
       check(
         t,

@@ -3,7 +3,7 @@ import type { Reply } from "../starter/github";
 import { check } from "./check";
 import type { Builder, Context } from "./student";
 
-function conversation(
+export function conversation(
   t: Context,
   plugin: "hold" | "lgtm",
   pr = pullRequest(),
@@ -39,6 +39,18 @@ export function reviewTests(lab: Builder): void {
         say("stranger", "/hold for the release", held);
         say("nora", text, []);
       }
+      const labeled = conversation(
+        t,
+        "hold",
+        pullRequest({ labels: new Set(["lgtm", "do-not-merge/work-in-progress"]) }),
+      );
+      const others = ["lgtm", "do-not-merge/work-in-progress"];
+      labeled("mei", "/hold cancel", others);
+      for (const text of ["/hold cancel it is fixed", "/unhold", "/remove-hold thanks"]) {
+        labeled("nora", "/hold", [...others, ...held]);
+        labeled("mei", "/hold", [...others, ...held]);
+        labeled("stranger", text, others);
+      }
     },
   );
   lab.test(
@@ -46,8 +58,26 @@ export function reviewTests(lab: Builder): void {
     { en: "A command starts a line, in upper or lower case", zh: "命令必须位于行首，不区分大小写" },
     (t) => {
       const say = conversation(t, "hold");
-      for (const text of ["Should we /hold this?", "> /hold", "/holdings"]) say("mei", text, []);
+      for (const text of ["Should we /hold this?", "> /hold", " /hold", "/holdings", "/hold-on"])
+        say("mei", text, []);
       say("mei", "One question.\r\n/HOLD\r\nThanks!", held);
+      for (const text of [
+        "Thanks!",
+        "> /hold cancel",
+        "Try /unhold",
+        "Try /remove-hold",
+        "/unholding",
+        "/remove-hold-all",
+      ])
+        say("mei", text, held);
+      for (const text of [
+        "Fixed.\r\n/Hold Cancel\r\nThanks!",
+        "Fixed.\n/UNHOLD ",
+        "Fixed.\n/Remove-Hold\n",
+      ]) {
+        say("mei", text, []);
+        say("mei", "/hold cancellation is broken", held);
+      }
     },
   );
   lab.test(
@@ -63,6 +93,47 @@ export function reviewTests(lab: Builder): void {
       say("stranger", "/lgtm cancel", ["lgtm"], "notAllowed");
       say("ken", "/remove-lgtm", []);
       say("ken", "/lgtm no-issue", ["lgtm"]);
+      for (const text of [
+        "Thanks!",
+        "/lgtm",
+        "> /lgtm cancel",
+        "Try /remove-lgtm",
+        "/lgtm cancel later",
+        "/lgtm cancelled",
+        "/remove-lgtm later",
+      ])
+        say("mei", text, ["lgtm"]);
+      say("stranger", "/remove-lgtm", ["lgtm"], "notAllowed");
+      say("stranger", "/lgtm", ["lgtm"], "notAllowed");
+      say("MEI", "Wait.\r\n/LGTM Cancel \r\nSorry!", []);
+      for (const text of ["/lgtm cancel", "/lgtm no-issue yet", "/lgtm-ish", "Try /lgtm", " /lgtm"])
+        say("mei", text, []);
+      say("stranger", "/lgtm cancel", [], "notAllowed");
+      say("mei", "/lgtm once the tests pass\n/LGTM No-Issue \nThey do.", ["lgtm"]);
+      say("ken", "Wait.\n/Remove-LGTM \nSorry!", []);
+
+      const pr = pullRequest();
+      const stored = conversation(
+        t,
+        "lgtm",
+        pr,
+        sampleRepo({ storeTreeHash: true, collaborators: ["lee"] }),
+      );
+      const expectRecorded = (text: string, assignees: string[], reviewedTree?: string) =>
+        t
+          .expect(
+            { assignees: pr.assignees, reviewedTree: pr.reviewedTree },
+            {
+              en: `What setLgtm has recorded after ${text}. Call it with the commenter for every allowed command`,
+              zh: `${text} 之后 setLgtm 记录的内容。每条被允许的命令都要以评论者的身份调用它`,
+            },
+          )
+          .toEqual({ assignees, reviewedTree });
+      stored("lee", "/lgtm", ["lgtm"], "treeHash");
+      stored("ken", "/lgtm", ["lgtm"]);
+      expectRecorded("lee: /lgtm, ken: /lgtm", ["lee", "ken"], "t1");
+      stored("ken", "/lgtm cancel", []);
+      expectRecorded("ken: /lgtm cancel", ["lee", "ken"]);
     },
   );
   lab.test(
@@ -75,6 +146,16 @@ export function reviewTests(lab: Builder): void {
         "/lgtm cancel",
         [],
       );
+      const pr = pullRequest({ labels: new Set(["lgtm"]), reviewedTree: "t1" });
+      const say = conversation(t, "lgtm", pr, sampleRepo({ storeTreeHash: true }));
+      say("nora", "Thanks!", ["lgtm"]);
+      say("nora", "/lgtm no-issue", ["lgtm"], "ownPullRequest");
+      say("NORA", "/remove-lgtm", []);
+      t.expect(pr.reviewedTree, {
+        en: "reviewedTree after the author removed lgtm. setLgtm clears it",
+        zh: "作者撤销 lgtm 之后的 reviewedTree。setLgtm 会清除它",
+      }).toBe(undefined);
+      say("nor", "/lgtm", [], "notAllowed");
     },
   );
   lab.test(
@@ -85,7 +166,11 @@ export function reviewTests(lab: Builder): void {
     },
     (t) => {
       for (const reviewedTree of [undefined, "t1", "t2"]) {
-        const pr = pullRequest({ labels: new Set(["approved", "lgtm"]), tree: "t2", reviewedTree });
+        const pr = pullRequest({
+          labels: new Set([...held, "approved", "lgtm"]),
+          tree: "t2",
+          reviewedTree,
+        });
         t.student.review.onPush(pr);
         check(
           t,
@@ -95,9 +180,15 @@ export function reviewTests(lab: Builder): void {
           },
           { prs: [pr] },
           [...pr.labels],
-          reviewedTree === "t2" ? ["approved", "lgtm"] : ["approved"],
+          reviewedTree === "t2" ? [...held, "approved", "lgtm"] : [...held, "approved"],
         );
       }
+      const unreviewed = pullRequest({ reviewedTree: "t1" });
+      t.student.review.onPush(unreviewed);
+      t.expect([...unreviewed.labels], {
+        en: "The labels after a push with tree t1 and reviewedTree t1, if there was no lgtm before",
+        zh: "原本没有 lgtm，tree 和 reviewedTree 都是 t1 时，推送之后的标签",
+      }).toEqual([]);
     },
   );
 }

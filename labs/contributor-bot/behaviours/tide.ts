@@ -23,6 +23,7 @@ function next(
     number === undefined
       ? { kind }
       : { kind, number, head: prs.find((pr) => pr.number === number)?.head };
+  const [givenPrs, givenRuns] = [[...prs], [...runs]];
   check(
     t,
     {
@@ -30,9 +31,16 @@ function next(
       zh: "base 为 m2 时，对图中这些 PR 的下一步动作",
     },
     { prs, runs, base: "m2" },
-    t.student.tide.nextAction(prs, runs, "m2"),
+    t.student.tide.nextAction(givenPrs, givenRuns, "m2"),
     expected,
   );
+  t.expect(
+    { prs: givenPrs.map((pr) => pr.number), runs: givenRuns },
+    {
+      en: "The caller's lists after nextAction(). Copy a list before you sort or reverse it",
+      zh: "nextAction() 之后调用方的两个列表。排序或反转之前要先复制",
+    },
+  ).toEqual({ prs: prs.map((pr) => pr.number), runs });
 }
 
 export function tideTests(lab: Builder): void {
@@ -41,12 +49,40 @@ export function tideTests(lab: Builder): void {
     next(t, [ready(1, "kind/bug")], passed, "merge", 1);
     for (const label of ["lgtm", "approved"])
       next(t, [pullRequest({ labels: new Set([label]) })], passed, "wait");
-    for (const label of ["do-not-merge/hold", "do-not-merge/work-in-progress", "cncf-cla: no"])
+    for (const label of [
+      "do-not-merge/hold",
+      "do-not-merge/work-in-progress",
+      "needs-rebase",
+      "dco-signoff: no",
+      "cncf-cla: no",
+    ])
       next(t, [ready(1, label)], passed, "wait");
     t.expect(t.student.tide.nextAction([{ ...ready(1), state: "closed" }], passed, "m2"), {
       en: "The action for a closed pull request",
       zh: "对已关闭 PR 的动作",
     }).toEqual({ kind: "wait" });
+    t.expect(t.student.tide.nextAction([{ ...ready(1), state: "merged" }], passed, "m2"), {
+      en: "The action for a pull request that is already merged",
+      zh: "对已合并 PR 的动作",
+    }).toEqual({ kind: "wait" });
+    next(
+      t,
+      [
+        ready(
+          1,
+          "cncf-cla: yes",
+          "needs-rebase-bot",
+          "do-not-merge-docs",
+          "area/do-not-merge/docs",
+        ),
+      ],
+      passed,
+      "merge",
+      1,
+    );
+    next(t, [ready(1, "needs-rebase"), ready(2)], passed, "test", 2);
+    next(t, [ready(1, "needs-rebase")], [], "wait");
+    next(t, [], passed, "wait");
   });
   lab.test(
     "tide.stale",
@@ -57,6 +93,10 @@ export function tideTests(lab: Builder): void {
     (t) => {
       next(t, [ready(1)], [run(1, "success", "m1")], "test", 1);
       next(t, [ready(1)], [run(1, "success", "m2", "c0")], "test", 1);
+      next(t, [ready(1)], [run(2, "success", "m2", "c1")], "test", 1);
+      next(t, [ready(1)], [run(1, "pending", "m2", "c0")], "test", 1);
+      next(t, [ready(1)], [run(1, "success"), run(1, "success", "m1")], "test", 1);
+      next(t, [ready(1)], [run(1, "success"), run(1, "pending", "m2", "c0")], "merge", 1);
     },
   );
   lab.test(
@@ -73,6 +113,14 @@ export function tideTests(lab: Builder): void {
       next(t, [ready(9), ready(10, "do-not-merge/hold")], [run(10, "pending")], "test", 9);
       next(t, prs(), [run(9, "pending"), run(10, "success")], "merge", 10);
       next(t, prs(), [run(10, "success"), run(9, "success")], "merge", 9);
+      next(t, prs(), [run(9, "success"), run(10, "success")], "merge", 9);
+      next(t, prs(), [run(9, "pending")], "wait");
+      next(t, prs(), [run(9, "success", "m1")], "test", 9);
+      next(t, prs(), [run(9, "success", "m1"), run(10, "success")], "merge", 10);
+      next(t, prs(), [run(9, "success"), run(9, "pending")], "wait");
+      next(t, prs(), [run(9, "pending"), run(9, "success")], "merge", 9);
+      next(t, prs(), [run(9, "pending"), run(9, "success", "m1")], "test", 9);
+      next(t, [ready(11), ready(9), ready(10)], [], "test", 9);
     },
   );
   lab.test(
@@ -83,6 +131,11 @@ export function tideTests(lab: Builder): void {
       next(t, [ready(1)], [run(1, "failure"), run(1, "success")], "merge", 1);
       next(t, [ready(1)], [run(1, "success"), run(1, "failure")], "wait");
       next(t, [ready(1)], [run(1, "failure", "m2", "c0")], "test", 1);
+      next(t, [ready(1), ready(2)], [run(1, "failure"), run(2, "success")], "merge", 2);
+      next(t, [ready(1), ready(2)], [run(1, "pending"), run(1, "failure")], "test", 2);
+      next(t, [ready(1), ready(2)], [run(1, "failure"), run(1, "pending")], "wait");
+      next(t, [ready(1)], [run(1, "failure", "m0"), run(1, "success", "m1")], "test", 1);
+      next(t, [ready(1)], [run(2, "failure", "m2", "c1")], "test", 1);
     },
   );
   lab.test(
