@@ -1,7 +1,10 @@
 import { suite } from "@/lib/grader/harness/api";
 import { addressTests } from "./behaviours/address";
-import { clientTests, discoveryTests } from "./behaviours/clients";
-import { sendTests, limiterTests } from "./behaviours/send";
+import { clientTests } from "./behaviours/clients";
+import { discoveryTests } from "./behaviours/discovery";
+import { limiterTests } from "./behaviours/limiter";
+import { retryTests } from "./behaviours/retry";
+import { sendTests } from "./behaviours/send";
 import type { Modules } from "./behaviours/student";
 import { watchTests } from "./behaviours/watch";
 
@@ -11,6 +14,7 @@ export default suite<Modules>((lab) => {
   );
   lab.group("send", { en: "Stage 2: sending and retrying", zh: "阶段 2：发送与重试" }, () => {
     sendTests(lab);
+    retryTests(lab);
   });
   lab.group("limiter", { en: "Stage 3: limiting the rate", zh: "阶段 3：限速" }, () => {
     limiterTests(lab);

@@ -89,6 +89,27 @@ export function addressTests(lab: Builder): void {
         en: 'absPath("/apis", "apps/v1"), which replaces the beginning of the path',
         zh: 'absPath("/apis", "apps/v1") 取代路径的开头部分',
       }).toBe("/apis/apps/v1");
+      const pod = () => core(t).get().resource("pods").name("web");
+      for (const [what, request, expected] of [
+        ['subResource("a", "b")', pod().subResource("a", "b"), "/api/v1/pods/web/a/b"],
+        [
+          'suffix("a", "b").suffix("c").subResource("proxy")',
+          pod().suffix("a", "b").suffix("c").subResource("proxy"),
+          "/api/v1/pods/web/proxy/a/b/c",
+        ],
+        ['suffix("/a//b")', pod().suffix("/a//b"), "/api/v1/pods/web/a/b"],
+        [
+          'namespace("default").absPath("/x/", "//y///z/")',
+          pod().namespace("default").absPath("/x/", "//y///z/"),
+          "/x/y/z/namespaces/default/pods/web",
+        ],
+        ['absPath("/x").absPath("y")', pod().absPath("/x").absPath("y"), "/y/pods/web"],
+      ] as const)
+        for (const call of [1, 2])
+          t.expect(request.url(), {
+            en: `Call ${call} of url(), after resource("pods").name("web").${what}`,
+            zh: `resource("pods").name("web").${what} 之后，第 ${call} 次调用 url()`,
+          }).toBe(expected);
     },
   );
 
@@ -100,6 +121,13 @@ export function addressTests(lab: Builder): void {
         en: 'resource("Pods") and name("Web"). Only the resource changes to lower case',
         zh: 'resource("Pods")，name("Web")：资源写成小写，名称保持原样',
       }).toBe("/api/v1/namespaces/default/pods/Web");
+      t.expect(
+        core(t).get().namespace("Prod").resource("ConfigMaps").name("a").subResource("Log").url(),
+        {
+          en: 'namespace("Prod"), resource("ConfigMaps"), name("a") and subResource("Log")',
+          zh: 'namespace("Prod")、resource("ConfigMaps")、name("a")、subResource("Log")',
+        },
+      ).toBe("/api/v1/namespaces/Prod/configmaps/a/Log");
     },
   );
 
@@ -125,6 +153,13 @@ export function addressTests(lab: Builder): void {
           zh: 'param("z", "2")、param("z", "1")、param("a", "3")：一个名称可以有多个值，它们之间保持原来的顺序',
         },
       ).toBe("/api/v1/pods?a=3&z=2&z=1");
+      t.expect(
+        core(t).get().param("a1", "x").param("b&c", "").param("a", "y").param("a1", "x").url(),
+        {
+          en: 'param("a1", "x"), param("b&c", ""), param("a", "y"), param("a1", "x"). Sort by the name alone, escape it too, and keep every parameter',
+          zh: 'param("a1", "x")、param("b&c", "")、param("a", "y")、param("a1", "x")：只按名称排序，名称也要转义，每个参数都要保留',
+        },
+      ).toBe("/api/v1?a=y&a1=x&a1=x&b%26c=");
     },
   );
 
@@ -150,6 +185,15 @@ export function addressTests(lab: Builder): void {
       }).toBe(
         "/api/v1/pods?allowWatchBookmarks=true&dryRun=All&dryRun=None&labelSelector=app%3Dweb&limit=500",
       );
+      const request = core(t)
+        .get()
+        .param("a", "1")
+        .versionedParams({ limit: 0, resourceVersion: "0", dryRun: [] })
+        .versionedParams({ a: 2, b: 1 });
+      t.expect(request.url(), {
+        en: 'param("a", "1"), versionedParams({ limit: 0, resourceVersion: "0", dryRun: [] }), versionedParams({ a: 2, b: 1 })',
+        zh: 'param("a", "1")、versionedParams({ limit: 0, resourceVersion: "0", dryRun: [] })、versionedParams({ a: 2, b: 1 })',
+      }).toBe("/api/v1?a=1&a=2&b=1&resourceVersion=0");
     },
   );
 
@@ -188,6 +232,47 @@ export function addressTests(lab: Builder): void {
           () => client.get().resource("pods").resource("nodes"),
           `resource already set to "pods", cannot change to "nodes"`,
         ],
+        [
+          'namespace("").namespace("b")',
+          () => client.get().namespace("").namespace("b"),
+          `namespace already set to "", cannot change to "b"`,
+        ],
+        [
+          'name("a").name("b")',
+          () => client.get().name("a").name("b"),
+          `resource name already set to "a", cannot change to "b"`,
+        ],
+        [
+          'subResource("a").subResource("b")',
+          () => client.get().subResource("a").subResource("b"),
+          `subresource already set to "a", cannot change to "b"`,
+        ],
+        ['name(".")', () => client.get().name("."), `invalid resource name ".": [may not be '.']`],
+        [
+          'name("a%2Fb")',
+          () => client.get().name("a%2Fb"),
+          `invalid resource name "a%2Fb": [may not contain '%']`,
+        ],
+        [
+          'namespace("..").name("")',
+          () => client.get().namespace("..").name(""),
+          `invalid namespace "..": [may not be '..']`,
+        ],
+        [
+          'resource("a/b")',
+          () => client.get().resource("a/b"),
+          `invalid resource "a/b": [may not contain '/']`,
+        ],
+        [
+          'subResource("a", "..")',
+          () => client.get().subResource("a", ".."),
+          `invalid subresource "..": [may not be '..']`,
+        ],
+        [
+          'post().namespace("").resource(".")',
+          () => client.post().namespace("").resource("."),
+          `invalid resource ".": [may not be '.']`,
+        ],
       ] as const;
       for (const [what, make, expected] of cases) {
         t.expect(thrownBy(make), {
@@ -212,6 +297,13 @@ export function addressTests(lab: Builder): void {
         }).toBe(expected);
       }
       t.expect(scene.lines, { en: "Requests that were sent", zh: "发送出去的请求" }).toEqual([]);
+      await scene.call('name("..a.b") … do()', () =>
+        client.get().resource("pods").name("..a.b").do(),
+      );
+      t.expect(scene.lines, {
+        en: 'Requests that were sent for name("..a.b"). A name may contain dots',
+        zh: 'name("..a.b") 发送出去的请求。名称里可以有点号',
+      }).toEqual(["GET /api/v1/pods/..a.b"]);
     },
   );
 
@@ -245,6 +337,40 @@ export function addressTests(lab: Builder): void {
         en: "Requests that were sent. Only the list of all namespaces is allowed",
         zh: "只有跨所有命名空间的 list 发送出去",
       }).toEqual(["GET /api/v1/pods"]);
+      for (const verb of ["put", "delete"] as const) {
+        const what = `${verb}().namespace("").resource("pods").name("web").do()`;
+        const ending = await scene.call(what, () =>
+          client[verb]().namespace("").resource("pods").name("web").do(),
+        );
+        t.expect(shown(ending), { en: `The result of ${what}`, zh: `${what} 的结果` }).toBe(
+          "an empty namespace may not be set when a resource name is provided",
+        );
+      }
+      for (const [what, request, expected] of [
+        ['post().resource("nodes")', client.post().resource("nodes"), "POST /api/v1/nodes"],
+        [
+          'get().resource("nodes").name("n1")',
+          client.get().resource("nodes").name("n1"),
+          "GET /api/v1/nodes/n1",
+        ],
+        [
+          'delete().namespace("").resource("pods")',
+          client.delete().namespace("").resource("pods"),
+          "DELETE /api/v1/pods",
+        ],
+        [
+          'patch(…).namespace("").resource("nodes").name("n1")',
+          client.patch("application/merge-patch+json").namespace("").resource("nodes").name("n1"),
+          "PATCH /api/v1/nodes/n1",
+        ],
+      ] as const) {
+        const before = scene.lines.length;
+        await scene.call(what, () => request.do());
+        t.expect(scene.lines.slice(before), {
+          en: `Requests that were sent for ${what}, which is not one of the two refused kinds`,
+          zh: `${what} 不属于要拒绝的两类请求。发送出去的请求`,
+        }).toEqual([expected]);
+      }
     },
   );
 }

@@ -1,13 +1,9 @@
 import type { Pod } from "@reconcile/api";
+import { failure } from "./requests";
 import { Scene, json, shown } from "./scene";
 import type { Builder } from "./student";
 
 const pod: Pod = { metadata: { name: "web", namespace: "default" } };
-const forbidden = (status: number, reason: string) =>
-  json(
-    { kind: "Status", apiVersion: "v1", status: "Failure", reason, code: status, message: "no" },
-    status,
-  );
 
 export function clientTests(lab: Builder): void {
   lab.test(
@@ -63,6 +59,75 @@ export function clientTests(lab: Builder): void {
   );
 
   lab.test(
+    "typed.arguments",
+    {
+      en: "Each method sends its options and its body, and passes on the result",
+      zh: "每个方法都要发送选项和请求体，并返回结果",
+    },
+    async (t) => {
+      const stored = { metadata: { name: "web", resourceVersion: "7" } };
+      let response = json(stored);
+      const scene = new Scene(t, () => response, { qps: -1 });
+      const pods = new t.student.typed.CoreV1Client(scene.config).pods("default");
+      const [dryRun, now, patch] = [
+        { dryRun: ["All"] },
+        { gracePeriodSeconds: 0 },
+        [{ op: "remove", path: "/a" }],
+      ];
+      const jsonPatch = "application/json-patch+json";
+      const cases: [method: string, call: () => Promise<unknown>, path: string, body?: unknown][] =
+        [
+          ["create", () => pods.create(pod, dryRun), "?dryRun=All", pod],
+          ["update", () => pods.update(pod, dryRun), "/web?dryRun=All", pod],
+          ["updateStatus", () => pods.updateStatus(pod, dryRun), "/web/status?dryRun=All", pod],
+          ["patch", () => pods.patch("web", jsonPatch, patch, dryRun), "/web?dryRun=All", patch],
+          ["patch", () => pods.patch("web", jsonPatch, patch, {}, "a", "b"), "/web/a/b", patch],
+          ["list", () => pods.list({ limit: 2, continue: "x" }), "?continue=x&limit=2"],
+          ["delete", () => pods.delete("web", dryRun), "/web", dryRun],
+          ["deleteCollection", () => pods.deleteCollection(now, { limit: 2 }), "?limit=2", now],
+        ];
+      for (const [method, call, path, body] of cases) {
+        response = json(stored);
+        const result = shown(await scene.call(method, call));
+        const request = scene.requests.at(-1);
+        t.expect(
+          { url: request?.url, body: request?.body },
+          {
+            en: `The request that ${method} sent. Options are query parameters, but those of a deletion are the body`,
+            zh: `${method} 发出的请求。选项放在查询参数里，只有删除选项放在请求体里`,
+          },
+        ).toEqual({ url: `/api/v1/namespaces/default/pods${path}`, body: JSON.stringify(body) });
+        if (method === "patch")
+          t.expect(request?.headers["content-type"], {
+            en: "The Content-Type of a JSON patch",
+            zh: "JSON patch 的 Content-Type",
+          }).toBe(jsonPatch);
+        if (!method.startsWith("delete"))
+          t.expect(result, {
+            en: `What ${method} resolved to. It must be the server's response`,
+            zh: `${method} 的结果，应当是服务端的响应`,
+          }).toEqual(stored);
+        response = failure(404, "NotFound");
+        t.expect(shown(await scene.call(`${method}, refused`, call)), {
+          en: `The error of ${method} when the server answers 404`,
+          zh: `服务端返回 404 时 ${method} 的错误`,
+        }).toBe("NotFound (404)");
+      }
+      for (const options of [{ limit: 2 }, { limit: 2, watch: false }]) {
+        const given = { ...options };
+        await scene.call("watch", () => pods.watch(given));
+        t.expect(
+          { request: scene.lines.at(-1), options: given },
+          {
+            en: `The request for watch(${JSON.stringify(options)}), and the caller's options afterward`,
+            zh: `watch(${JSON.stringify(options)}) 发出的请求，以及调用之后调用方的选项`,
+          },
+        ).toEqual({ request: "GET /api/v1/namespaces/default/pods?limit=2&watch=true", options });
+      }
+    },
+  );
+
+  lab.test(
     "typed.no-name",
     {
       en: "An update or deletion without a name is not sent",
@@ -79,6 +144,16 @@ export function clientTests(lab: Builder): void {
         en: 'The results of update with an object without a name, and of delete(""); and the requests that were sent',
         zh: '更新没有名称的对象、调用 delete("") 的结果，以及发送的请求',
       }).toEqual([["resource name may not be empty", "resource name may not be empty"], []]);
+      for (const method of ["update", "updateStatus"] as const) {
+        const ending = await scene.call(`${method}({})`, () => pods[method]({}));
+        t.expect(
+          { rejected: "error" in ending, sent: scene.lines },
+          {
+            en: `${method} of an object without metadata`,
+            zh: `对没有 metadata 的对象调用 ${method}`,
+          },
+        ).toEqual({ rejected: true, sent: [] });
+      }
     },
   );
 
@@ -114,6 +189,23 @@ export function clientTests(lab: Builder): void {
         "GET /apis/apps/v1/namespaces/default/deployments/web",
         "GET /apis/example.com/v1alpha1/widgets?limit=2",
       ]);
+      const widgets = (group: string, version: string) =>
+        client.resource({ group, version, resource: "widgets" });
+      const all = widgets("example.com", "v1");
+      const [a, b] = [all.namespace("a"), all.namespace("b")];
+      for (const [what, resource, path] of [
+        ['namespace("a")', a, "example.com/v1/namespaces/a"],
+        ['namespace("b")', b, "example.com/v1/namespaces/b"],
+        ["resource(example.com/v1)", all, "example.com/v1"],
+        ["resource(example.org/v1)", widgets("example.org", "v1"), "example.org/v1"],
+      ] as const) {
+        const before = scene.lines.length;
+        await scene.call(`get from ${what}`, () => resource.get("w"));
+        t.expect(scene.lines.slice(before), {
+          en: `One dynamic client has made several clients for widgets, which must not affect each other. get("w") of the one from ${what}`,
+          zh: `同一个动态客户端创建了多个 widgets 客户端，它们不应互相影响。来自 ${what} 的那个调用 get("w")`,
+        }).toEqual([`GET /apis/${path}/widgets/w`]);
+      }
     },
   );
 
@@ -134,110 +226,33 @@ export function clientTests(lab: Builder): void {
         en: "Lists of three resources at once, with 1 request a second and a burst of 1. When they arrived, in ms",
         zh: "每秒 1 个请求、突发 1 个，同时 list 三种资源：各请求到达的时刻（ms）",
       }).toEqual([0, 1000, 2000]);
-    },
-  );
-}
-
-export function discoveryTests(lab: Builder): void {
-  lab.test(
-    "discovery.groups",
-    {
-      en: "serverGroups() returns the core group together with the named groups",
-      zh: "serverGroups() 返回核心组和所有具名组",
-    },
-    async (t) => {
-      const apps = { name: "apps", versions: [{ groupVersion: "apps/v1", version: "v1" }] };
-      const serve = (core: () => ReturnType<typeof json>) =>
-        new Scene(
-          t,
-          ({ url }) => (url === "/api" ? core() : json({ kind: "APIGroupList", groups: [apps] })),
-          { qps: -1 },
-        );
-      const names = async (scene: Scene) => {
-        const ending = await scene.call("serverGroups()", () =>
-          new t.student.discovery.DiscoveryClient(scene.config).serverGroups(),
-        );
-        return "value" in ending
-          ? (
-              ending.value as { groups: { name: string; versions: { groupVersion: string }[] }[] }
-            ).groups.map(
-              ({ name, versions }) =>
-                `${name || "core"}: ${versions.map((v) => v.groupVersion).join(" ")}`,
-            )
-          : shown(ending);
-      };
-      t.expect(await names(serve(() => json({ kind: "APIVersions", versions: ["v1"] }))), {
-        en: "The names and versions of the groups from /api and /apis",
-        zh: "由 /api 和 /apis 得到的组名与版本",
-      }).toEqual(["core: v1", "apps: apps/v1"]);
-      t.expect(await names(serve(() => forbidden(403, "Forbidden"))), {
-        en: "The groups when /api is forbidden. Those from /apis must still be there",
-        zh: "/api 被禁止访问时得到的组：/apis 里的应当还在",
-      }).toEqual(["apps: apps/v1"]);
-      t.expect(await names(serve(() => forbidden(500, "InternalError"))), {
-        en: "The error when /api fails for any other reason",
-        zh: "/api 因其他原因失败时的错误",
-      }).toBe("InternalError (500)");
-    },
-  );
-
-  lab.test(
-    "discovery.mapping",
-    {
-      en: "restMapping() finds the resource for a kind",
-      zh: "restMapping() 找出某个 kind 对应的资源",
-    },
-    async (t) => {
-      const verbs = ["get"];
-      const resources = [
-        {
-          name: "deployments/status",
-          singularName: "",
-          namespaced: true,
-          kind: "Deployment",
-          verbs,
-        },
-        {
-          name: "deployments",
-          singularName: "deployment",
-          namespaced: true,
-          kind: "Deployment",
-          verbs,
-        },
-        {
-          name: "deployments/scale",
-          singularName: "",
-          namespaced: true,
-          group: "autoscaling",
-          version: "v1",
-          kind: "Scale",
-          verbs,
-        },
-      ];
-      const scene = new Scene(
-        t,
-        () => json({ kind: "APIResourceList", groupVersion: "apps/v1", resources }),
-        { qps: -1 },
+      const deployments = client.resource({
+        group: "apps",
+        version: "v1",
+        resource: "deployments",
+      });
+      await scene.call("two lists of another group", () =>
+        Promise.all([deployments.list({}), deployments.namespace("default").list({})]),
       );
-      const client = new t.student.discovery.DiscoveryClient(scene.config);
-      const found = await scene.call("restMapping(apps/v1 Deployment)", () =>
-        client.restMapping({ group: "apps", version: "v1", kind: "Deployment" }),
+      t.expect(scene.times.slice(3), {
+        en: "Then two lists of apps/v1 at 2000 ms, one of them in a namespace. All groups and namespaces share the limiter. When they arrived, in ms",
+        zh: "随后在 2000 ms 时发起两次 apps/v1 的 list，其中一次指定了命名空间。所有组和命名空间共用限速器。各请求到达的时刻（ms）",
+      }).toEqual([3000, 4000]);
+      const rateLimiter = new t.student.rate_limiter.TokenBucketRateLimiter(
+        scene.config.clock,
+        1,
+        1,
       );
-      const { resource, namespaced } =
-        "value" in found
-          ? (found.value as { resource: { resource: string }; namespaced: boolean })
-          : { resource: { resource: String(shown(found)) }, namespaced: false };
-      t.expect([scene.lines, resource.resource, namespaced], {
-        en: "The request, the resource for Deployment, and whether it is namespaced",
-        zh: "发出的请求，Deployment 对应的资源，以及它是否属于命名空间",
-      }).toEqual([["GET /apis/apps/v1"], "deployments", true]);
-      const missing = await scene.call("restMapping(apps/v1 Scale)", () =>
-        client.restMapping({ group: "apps", version: "v1", kind: "Scale" }),
-      );
-      t.expect(shown(missing), {
-        en: "The error for Scale, which exists only as a subresource",
-        zh: "Scale 只作为子资源存在：restMapping() 的错误",
-      }).toBe('no matches for kind "Scale" in version "apps/v1"');
+      const nodes = new t.student.dynamic.DynamicClient({ ...scene.config, rateLimiter }).resource({
+        group: "",
+        version: "v1",
+        resource: "nodes",
+      });
+      await scene.call("a list with config.rateLimiter", () => nodes.list({}));
+      t.expect(rateLimiter.tryAccept(), {
+        en: "A dynamic client got a bucket with one token as config.rateLimiter, and sent a request. Whether the token is still there",
+        zh: "动态客户端通过 config.rateLimiter 得到一个只有一个令牌的桶，并发送了一个请求。令牌是否还在",
+      }).toBe(false);
     },
   );
 }

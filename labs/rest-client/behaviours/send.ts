@@ -1,38 +1,7 @@
-import type { HttpResponse } from "@reconcile/api";
-import { Scene, json, shown, statusOf, type Answer } from "./scene";
-import type { Builder, Context } from "./student";
-
-const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "web", namespace: "default" } };
-const text = (
-  status: number,
-  body: string,
-  contentType = "text/plain",
-  headers: Record<string, string> = {},
-): HttpResponse => ({ status, headers: { "content-type": contentType, ...headers }, body });
-const busy = (seconds: string) =>
-  json(
-    {
-      kind: "Status",
-      apiVersion: "v1",
-      status: "Failure",
-      reason: "TooManyRequests",
-      code: 429,
-      message: "slow down",
-    },
-    429,
-    { "retry-after": seconds },
-  );
-
-/** Where the limiter is not what a test is about. */
-const unlimited = { qps: -1 };
-
-function start(t: Context, answer: Answer, config: ConstructorParameters<typeof Scene>[2] = {}) {
-  const scene = new Scene(t, answer, config);
-  const client = new t.student.rest_client.RESTClient(scene.config, "", "v1");
-  const pods = (verb: "get" | "post" | "put" | "delete" = "get") =>
-    client[verb]().namespace("default").resource("pods");
-  return { scene, client, pods };
-}
+import { newGenericServerResponse, type HttpResponse } from "@reconcile/api";
+import { pod, start, text } from "./requests";
+import { json, shown, statusOf } from "./scene";
+import type { Builder } from "./student";
 
 export function sendTests(lab: Builder): void {
   lab.test(
@@ -73,6 +42,17 @@ export function sendTests(lab: Builder): void {
         "application/json",
         JSON.stringify(pod),
       ]);
+      for (const [code, body] of [
+        [206, pod],
+        [200, { kind: "Backup", status: "Failure" }],
+        [200, null],
+      ] as const) {
+        const one = start(t, () => json(body, code));
+        t.expect(shown(await one.scene.call(`the server answers ${code}`, () => one.pods().do())), {
+          en: `What do() resolves to for a ${code} with the body ${JSON.stringify(body)}`,
+          zh: `状态码为 ${code}、响应体为 ${JSON.stringify(body)} 时，do() 得到的结果`,
+        }).toEqual(body);
+      }
     },
   );
 
@@ -172,205 +152,45 @@ export function sendTests(lab: Builder): void {
   );
 
   lab.test(
-    "send.retry-after",
+    "send.generic-details",
     {
-      en: "If the server sends Retry-After, the client waits that long and tries again",
-      zh: "服务端要求 n 秒后重试，就等 n 秒再重试",
+      en: "An error without a Status describes the request and the response",
+      zh: "没有 Status 的错误要写明请求和响应的情况",
     },
     async (t) => {
-      const { scene, pods } = start(
-        t,
-        (_, n) =>
-          n === 0
-            ? busy("2")
-            : n === 1
-              ? text(503, "", "text/plain", { "retry-after": "1" })
-              : json(pod),
-        unlimited,
-      );
-      const ending = await scene.call("get the pod web", () => pods().name("web").do());
-      t.expect(scene.times, {
-        en: "A 429 with Retry-After: 2, a 503 with Retry-After: 1, then a 200. When the requests arrived, in ms",
-        zh: "先是带 Retry-After: 2 的 429，再是带 Retry-After: 1 的 503，最后 200。各请求到达的时刻（ms）",
-      }).toEqual([0, 2000, 3000]);
-      t.expect(shown(ending), {
-        en: "What do() finally resolved to",
-        zh: "do() 最终的结果",
-      }).toEqual(pod);
-      const { scene: now, pods: nowPods } = start(
-        t,
-        (_, n) => (n === 0 ? busy("0") : json(pod)),
-        unlimited,
-      );
-      await now.call("get the pod web", () => nowPods().name("web").do());
-      t.expect(now.times, {
-        en: "A 429 with Retry-After: 0, then a 200. There is no need to wait. When the requests arrived, in ms",
-        zh: "先是带 Retry-After: 0 的 429，再是 200：立即重试。各请求到达的时刻（ms）",
-      }).toEqual([0, 0]);
-      const { scene: date, pods: datePods } = start(
-        t,
-        () => busy("Wed, 21 Oct 2026 07:28:00 GMT"),
-        unlimited,
-      );
-      await date.call("get the pod web", () => datePods().name("web").do());
-      t.expect(date.times, {
-        en: "A 429 whose Retry-After is a date and not a number of seconds. It must be ignored. When the requests arrived, in ms",
-        zh: "429 带的 Retry-After 是日期，不是整数秒：当作没有。各请求到达的时刻（ms）",
-      }).toEqual([0]);
-    },
-  );
-
-  lab.test(
-    "send.no-header-no-retry",
-    { en: "Without Retry-After there is no retry", zh: "没有 Retry-After 就不重发" },
-    async (t) => {
-      for (const [status, reason] of [
-        [503, "ServiceUnavailable (503)"],
-        [429, "TooManyRequests (429)"],
-        [500, "InternalError (500)"],
-      ] as const) {
-        const { scene, pods } = start(t, () => text(status, ""));
-        const ending = await scene.call(`the server answers ${status}`, () => pods().do());
-        t.expect([scene.requests.length, shown(ending)], {
-          en: `The number of requests and the result of do() when the server answers ${status} without Retry-After`,
-          zh: `服务端返回 ${status} 且没有 Retry-After：发送的请求数，以及 do() 的结果`,
-        }).toEqual([1, reason]);
+      const about = { verb: "PUT", group: "apps", resource: "deployments", name: "web" };
+      const cases: [HttpResponse, serverMessage: string, retryAfterSeconds?: number][] = [
+        [{ status: 502, headers: {}, body: " no upstream\n" }, "no upstream"],
+        [
+          text(502, "<p>down</p>", "text/html; charset=utf-8", { "retry-after": "12" }),
+          "<p>down</p>",
+          12,
+        ],
+        [json({ error: "down" }, 500), "unknown"],
+        [json({ kind: "Status", status: "Success" }, 500), "unknown"],
+        [text(502, "{}", "application/json; profile=text/plain"), "unknown"],
+        [json({}, 207), "unknown"],
+        [json({}, 199), "unknown"],
+      ];
+      for (const [response, serverMessage, retryAfterSeconds = 0] of cases) {
+        const { status } = newGenericServerResponse({
+          code: response.status,
+          verb: about.verb,
+          resource: { group: about.group, resource: about.resource },
+          name: about.name,
+          serverMessage,
+          retryAfterSeconds,
+          isUnexpectedResponse: true,
+        });
+        const actual = await t.student.result.resultOf(response, about).then(
+          () => "no error",
+          (error: { status?: unknown }) => error.status ?? String(error),
+        );
+        t.expect(actual, {
+          en: `The status of the error that resultOf throws for a PUT of deployments.apps web, given ${JSON.stringify(response)}`,
+          zh: `对 deployments.apps web 的 PUT 得到响应 ${JSON.stringify(response)}，resultOf 抛出的错误的 status`,
+        }).toEqual(status);
       }
-      const { scene, pods } = start(t, () => text(404, "", "text/plain", { "retry-after": "1" }));
-      await scene.call("404 with Retry-After", () => pods().do());
-      t.expect(scene.requests.length, {
-        en: "The number of requests when the server answers 404 with Retry-After. Only a 429 or a 5xx leads to a retry",
-        zh: "只有 429 和 5xx 才重发：返回带 Retry-After 的 404 之后的请求数",
-      }).toBe(1);
-    },
-  );
-
-  lab.test(
-    "send.retry-limit",
-    {
-      en: "The client gives up after maxRetries, by default 10",
-      zh: "重试 maxRetries 次后放弃，默认 10 次",
-    },
-    async (t) => {
-      const { scene, pods } = start(t, () => busy("1"), unlimited);
-      const ending = await scene.call("the server is always busy", () => pods().do());
-      t.expect([scene.requests.length, shown(ending)], {
-        en: "A server always answers 429 with Retry-After: 1. The number of requests it received, and the result of do()",
-        zh: "服务端始终返回 429 和 Retry-After: 1：它收到的请求数，以及 do() 的结果",
-      }).toEqual([11, "TooManyRequests (429)"]);
-      const impatient = start(t, () => busy("1"), unlimited);
-      await impatient.scene.call("maxRetries(0)", () => impatient.pods().maxRetries(0).do());
-      t.expect(impatient.scene.requests.length, {
-        en: "The number of requests with maxRetries(0)",
-        zh: "同样的情况，maxRetries(0)：它收到的请求数",
-      }).toBe(1);
-    },
-  );
-
-  lab.test(
-    "send.connection",
-    {
-      en: "If the connection fails, a GET is sent again after 1 s, but a write is not",
-      zh: "连接失败后，GET 在 1 秒后重发，写操作不重发",
-    },
-    async (t) => {
-      const scene = new Scene(
-        t,
-        (_, n) => {
-          if (n === 0) throw new Error("the server panics");
-          return json(pod);
-        },
-        unlimited,
-      );
-      const client = new t.student.rest_client.RESTClient(scene.config, "", "v1");
-      const got = await scene.call("get, and the connection is reset", () =>
-        client.get().namespace("default").resource("pods").name("web").do(),
-      );
-      t.expect([scene.times, shown(got)], {
-        en: "A GET whose connection fails once: when the requests arrived, in ms, and the result of do()",
-        zh: "连接失败一次的 GET：各请求到达的时刻（ms），以及 do() 的结果",
-      }).toEqual([[0, 1000], pod]);
-      const second = new Scene(
-        t,
-        () => {
-          throw new Error("the server panics");
-        },
-        unlimited,
-      );
-      const writer = new t.student.rest_client.RESTClient(second.config, "", "v1");
-      const put = await second.call("put, and the connection is reset", () =>
-        writer.put().namespace("default").resource("pods").name("web").body(pod).do(),
-      );
-      const bare = await second.call("the same without a client", () =>
-        second.config.roundTripper({ method: "PUT", url: "/", headers: {}, body: "" }),
-      );
-      t.expect([second.lines[0], second.lines.length - 1, shown(put)], {
-        en: "A PUT whose connection fails, so that nobody knows whether it was carried out. The request, how often it was sent, and the error of do(), which must be that of the connection",
-        zh: "PUT 的连接失败，无法判断它是否已经执行。发送的请求、请求的个数，以及 do() 的错误（应当就是连接的错误）",
-      }).toEqual(["PUT /api/v1/namespaces/default/pods/web", 1, shown(bare)]);
-    },
-  );
-}
-
-export function limiterTests(lab: Builder): void {
-  lab.test(
-    "limiter.burst",
-    {
-      en: "A burst is sent at once, and after that qps requests a second, evenly",
-      zh: "先放过一批突发请求，之后每秒 qps 个，间隔均匀",
-    },
-    async (t) => {
-      const { scene, pods } = start(t, () => json(pod));
-      await scene.call("13 requests at once", () =>
-        Promise.all(Array.from({ length: 13 }, () => pods().do())),
-      );
-      t.expect(scene.times, {
-        en: "13 requests with the default limits (5 a second, burst 10). When they arrived, in ms",
-        zh: "默认限速（每秒 5 个，突发 10 个）下同时发出 13 个请求：各请求到达的时刻（ms）",
-      }).toEqual([...Array.from({ length: 10 }, () => 0), 200, 400, 600]);
-    },
-  );
-
-  lab.test(
-    "limiter.cap",
-    {
-      en: "The bucket fills up while the client is idle, but never above the burst",
-      zh: "空闲会把令牌桶装满，但不会超过 burst",
-    },
-    async (t) => {
-      const { scene, pods } = start(t, () => json(pod), { qps: 10, burst: 2 });
-      await scene.sim.advance(60_000);
-      await scene.call("4 requests after a minute of rest", () =>
-        Promise.all(Array.from({ length: 4 }, () => pods().do())),
-      );
-      t.expect(
-        scene.times.map((time) => time - 60_000),
-        {
-          en: "10 requests a second, burst 2. After an idle minute there are 4 requests. When they arrived, in ms",
-          zh: "每秒 10 个、突发 2 个，空闲一分钟之后：4 个请求到达的时刻（ms）",
-        },
-      ).toEqual([0, 0, 100, 200]);
-      const limiter = new t.student.rate_limiter.TokenBucketRateLimiter(scene.config.clock, 10, 2);
-      t.expect([limiter.tryAccept(), limiter.tryAccept(), limiter.tryAccept()], {
-        en: "tryAccept() three times on a full bucket of 2",
-        zh: "对装满的、容量为 2 的桶连续调用三次 tryAccept()",
-      }).toEqual([true, true, false]);
-    },
-  );
-
-  lab.test(
-    "limiter.retries",
-    { en: "A retry needs a token too", zh: "重试也要消耗令牌" },
-    async (t) => {
-      const { scene, pods } = start(t, (_, n) => (n === 0 ? busy("1") : json(pod)), {
-        qps: 0.5,
-        burst: 1,
-      });
-      await scene.call("a request that is told to come back", () => pods().do());
-      t.expect(scene.times, {
-        en: "One request every 2 s, burst 1. The server asks for a retry after 1 s, but the next token comes only after 2 s. When the requests arrived, in ms",
-        zh: "每 2 秒一个、突发 1 个；服务端要求 1 秒后重试，而令牌还要再等一秒。各请求到达的时刻（ms）",
-      }).toEqual([0, 2000]);
     },
   );
 }

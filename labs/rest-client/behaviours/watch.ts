@@ -42,6 +42,18 @@ export function watchTests(lab: Builder): void {
           zh: "来了三行，每行一个数据块，然后流结束。next() 给出的事件",
         },
       ).toEqual(["ADDED web", "MODIFIED web", "DELETED db"]);
+      t.expect(
+        await readAll(t, streamOf([`\n${line("ADDED", "web")}\n\n${line("DELETED", "db")}`, "\n"])),
+        {
+          en: "Two events, with empty lines before, between and after them. The events from next()",
+          zh: "两个事件，前后和中间都有空行。next() 给出的事件",
+        },
+      ).toEqual(["ADDED web", "DELETED db"]);
+      const expired = `${JSON.stringify({ type: "ERROR", object: { kind: "Status", reason: "Expired" } })}\n`;
+      t.expect(await readAll(t, streamOf([expired])), {
+        en: "The server sends an ERROR event with the reason Expired. It is an event like any other. The events from next()",
+        zh: "服务端发来 reason 为 Expired 的 ERROR 事件，它和其他事件一样原样返回。next() 给出的事件",
+      }).toEqual(["ERROR Expired"]);
     },
   );
 
@@ -70,6 +82,18 @@ export function watchTests(lab: Builder): void {
         en: "The same lines in two chunks, with an empty chunk between them. Only undefined means the end",
         zh: "同样的几行分成两块，中间夹着一个空数据块：只有 undefined 才是结尾",
       }).toEqual(expected);
+      const open = new t.student.stream_watcher.StreamWatcher<object>(
+        streamOf([lines], { open: true }),
+      );
+      const third = await new Scene(t, () => json({})).call("next(), three times", async () => {
+        await open.next();
+        await open.next();
+        return (await open.next())?.type;
+      });
+      t.expect(shown(third), {
+        en: "Three lines arrived in one chunk, and the stream stays open. The type of the third event, which must not wait for another chunk",
+        zh: "三行在同一个数据块里到达，流保持打开。第三个事件的类型：它不应等待下一个数据块",
+      }).toBe("DELETED");
     },
   );
 
@@ -115,6 +139,25 @@ export function watchTests(lab: Builder): void {
           zh: "一行事件，一行不是 JSON 的内容，又一行事件",
         },
       ).toEqual(["ADDED web", "ERROR InternalError"]);
+      t.expect(
+        await readAll(t, streamOf([`${line("ADDED", "web")}<html>\n${line("DELETED", "web")}`])),
+        {
+          en: "An event, a line that is not JSON and another event, all in one chunk. Lines that are already buffered must not be returned after the ERROR",
+          zh: "同一个数据块里依次是一个事件、一行不是 JSON 的内容、又一个事件。ERROR 之后，缓冲区里剩下的行也不能再返回",
+        },
+      ).toEqual(["ADDED web", "ERROR InternalError"]);
+      const event = await new t.student.stream_watcher.StreamWatcher<object>(
+        streamOf(["<html>\n"]),
+      ).next();
+      const status = event?.type === "ERROR" ? event.object : undefined;
+      const [cause] = status?.details?.causes ?? [];
+      t.expect(
+        { code: status?.code, cause: cause?.reason, hasMessage: Boolean(cause?.message) },
+        {
+          en: "The status in the ERROR event: its code, the cause that isUnexpectedResponse adds, and whether there is a serverMessage",
+          zh: "ERROR 事件里的 status：状态码、isUnexpectedResponse 产生的 cause，以及是否带有 serverMessage",
+        },
+      ).toEqual({ code: 500, cause: "UnexpectedServerResponse", hasMessage: true });
     },
   );
 
@@ -144,6 +187,22 @@ export function watchTests(lab: Builder): void {
         en: "What the waiting next() resolved to, and whether the body was closed",
         zh: "等待中的 next() 的结果，以及响应体是否已关闭",
       }).toEqual([undefined, true]);
+      let arrive: ((chunk: string) => void) | undefined;
+      const racing = new t.student.stream_watcher.StreamWatcher<object>({
+        read: () =>
+          new Promise((resolve) => {
+            arrive = resolve;
+          }),
+        close: () => arrive?.(lines),
+      });
+      scene.sim.at(scene.sim.now + 10, () => racing.stop());
+      t.expect(
+        shown(await scene.call("next() waits; a chunk arrives with stop()", () => racing.next())),
+        {
+          en: "next() is waiting, and a chunk arrives just as stop() is called. What next() resolves to",
+          zh: "next() 正在等待，调用 stop() 的同时恰好有数据块到达。next() 的结果",
+        },
+      ).toBe(undefined);
     },
   );
 
