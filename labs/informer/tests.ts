@@ -1,18 +1,22 @@
 import { suite } from "@/lib/grader/harness/api";
 import { backoffTests } from "./behaviours/backoff";
 import { deltaFifoTests } from "./behaviours/delta-fifo";
+import { failureTests } from "./behaviours/failures";
 import { faultTests } from "./behaviours/faults";
 import { listenerTests, processDeltasTests } from "./behaviours/handlers";
 import { indexerTests } from "./behaviours/indexer";
 import { informerTests } from "./behaviours/informer";
-import { reflectorTests, failureTests } from "./behaviours/reflector";
+import { recoveryTests } from "./behaviours/recovery";
+import { reflectorTests } from "./behaviours/reflector";
+import { replaceTests } from "./behaviours/replace";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
   lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：存储" }, () => indexerTests(lab));
-  lab.group("queue", { en: "Stage 2: the queue of deltas", zh: "阶段 2：DeltaFIFO" }, () =>
-    deltaFifoTests(lab),
-  );
+  lab.group("queue", { en: "Stage 2: the queue of deltas", zh: "阶段 2：DeltaFIFO" }, () => {
+    deltaFifoTests(lab);
+    replaceTests(lab);
+  });
   lab.group("reflector", { en: "Stage 3: list and watch", zh: "阶段 3：list 与 watch" }, () => {
     backoffTests(lab);
     reflectorTests(lab);
@@ -22,6 +26,7 @@ export default suite<Modules>((lab) => {
     { en: "Stage 4: when a list or a watch fails", zh: "阶段 4：list 或 watch 失败时" },
     () => {
       failureTests(lab);
+      recoveryTests(lab);
     },
   );
   lab.group(

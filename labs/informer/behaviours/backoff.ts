@@ -87,6 +87,25 @@ export function backoffTests(lab: Builder): void {
         en: "The next step after another 121 s",
         zh: "再过 121 s 之后的 step()",
       }).toEqual([800, 1_600]);
+      await sim.advance(1_000);
+      const late = new t.student.backoff.Backoff({
+        clock: sim.clock,
+        random: always(0.5),
+        duration: 100,
+        factor: 3,
+        cap: 1_000,
+        jitter: 0.2,
+        resetInterval: 5_000,
+      });
+      const delays: number[] = [];
+      for (const pause of [0, 1_000, 1_000, 1_000, 5_001, 1_000, 5_001]) {
+        await sim.advance(pause);
+        delays.push(Math.round(late.step()));
+      }
+      t.expect(delays, {
+        en: "duration 100, factor 3, cap 1000, jitter 0.2, resetInterval 5000, and random.next() returns 0.5. Steps after pauses of 0, 1000, 1000, 1000, 5001, 1000 and 5001 ms",
+        zh: "duration 100、factor 3、cap 1000、jitter 0.2、resetInterval 5000，random.next() 返回 0.5。依次间隔 0、1000、1000、1000、5001、1000、5001 ms 调用 step()",
+      }).toEqual([110, 330, 990, 1_100, 110, 330, 110]);
     },
   );
 }

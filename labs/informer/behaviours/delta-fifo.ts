@@ -1,82 +1,7 @@
-import {
-  metaNamespaceKeyFunc,
-  type Delta,
-  type Deltas,
-  type KeyListerGetter,
-  type Pod,
-} from "@reconcile/api";
-import type { Simulation } from "@/lib/sim";
-import { informerStateJson } from "@/labs/world/pod-watch/observe";
-import { keyOfName, nameOf, pod, showDelta, showDeltas } from "@/labs/world/pod-watch/pods";
-import type { Builder, Context } from "./student";
-
-/** A student's queue as a process, and what it was asked. */
-class QueueScene {
-  readonly sim: Simulation;
-  readonly queue: ReturnType<typeof make>;
-  readonly #show: () => void;
-  readonly #popped: string[][] = [];
-  #asked = false;
-
-  /** @param known what the store has; without it, there is no store */
-  constructor(t: Context, known?: readonly Pod[]) {
-    this.sim = t.sim();
-    const host = this.sim.spawn("queue", () => ({ start() {}, queue: make(t, known) }), {
-      observe: ({ queue }) => informerStateJson(queue),
-    });
-    this.queue = host.component!.queue;
-    this.#show = () => host.observe();
-  }
-
-  act(what: string, action: (queue: ReturnType<typeof make>) => void): void {
-    this.sim.note(what);
-    action(this.queue);
-    this.#show();
-  }
-
-  /** Pops once, at this moment: `["Added web@1", …]`; "waiting" if nothing came. A pop that still waits is not made twice. */
-  async pop(): Promise<string | readonly string[]> {
-    if (!this.#asked) {
-      this.sim.note("pop");
-      this.#asked = true;
-      void this.queue
-        .pop((deltas) => {
-          this.#popped.push(deltas.map(showDelta));
-        })
-        .then(
-          () => {
-            this.#asked = false;
-          },
-          (error: unknown) => this.sim.reportUnhandled(error),
-        );
-    }
-    await this.sim.advance(0);
-    this.#show();
-    return this.#popped.shift() ?? "waiting";
-  }
-
-  /** Pops everything that is queued. */
-  async popAll(): Promise<(string | readonly string[])[]> {
-    const popped: (string | readonly string[])[] = [];
-    for (let i = 0; i < 20; i++) {
-      const got = await this.pop();
-      if (got === "waiting") break;
-      popped.push(got);
-    }
-    return popped;
-  }
-}
-
-function make(t: Context, known?: readonly Pod[]) {
-  const knownObjects: KeyListerGetter<Pod> | undefined = known && {
-    listKeys: () => known.map((obj) => keyOfName(nameOf(obj))),
-    getByKey: (key) => known.find((obj) => keyOfName(nameOf(obj)) === key),
-  };
-  return new t.student.delta_fifo.DeltaFIFO<Pod>({
-    keyFunc: metaNamespaceKeyFunc,
-    ...(knownObjects ? { knownObjects } : {}),
-  });
-}
+import type { Pod } from "@reconcile/api";
+import { pod, showDelta, showDeltas } from "@/labs/world/pod-watch/pods";
+import { QueueScene } from "./queue-scene";
+import type { Builder } from "./student";
 
 export function deltaFifoTests(lab: Builder): void {
   lab.test(
@@ -100,6 +25,15 @@ export function deltaFifoTests(lab: Builder): void {
         en: "A second pop, when nothing else is queued",
         zh: "web 已经取走，队列里没有别的：再 pop 一次",
       }).toBe("waiting");
+      scene.act("update web@3 twice, add web@3", (queue) => {
+        queue.update(pod("web", 3));
+        queue.update(pod("web", 3));
+        queue.add(pod("web", 3));
+      });
+      t.expect(await scene.pop(), {
+        en: "update(web@3) twice, then add(web@3), while a pop is waiting. Only deletions are merged",
+        zh: "pop 等待期间，两次 update(web@3)，再 add(web@3)。只有删除才会合并",
+      }).toEqual(["Updated web@3", "Updated web@3", "Added web@3"]);
     },
   );
 
@@ -180,6 +114,43 @@ export function deltaFifoTests(lab: Builder): void {
   );
 
   lab.test(
+    "fifo.several-pops",
+    {
+      en: "When several pops wait, each key goes to one, and close ends the rest",
+      zh: "多个 pop 同时等待时，每个 key 只交给其中一个，close 结束其余的",
+    },
+    async (t) => {
+      const scene = new QueueScene(t);
+      const results = ["waiting", "waiting", "waiting", "waiting"];
+      for (const i of results.keys())
+        void scene.queue
+          .pop(() => {})
+          .then(
+            (deltas) => (results[i] = showDeltas(deltas)),
+            (error: unknown) => scene.sim.reportUnhandled(error),
+          );
+      await scene.sim.advance(0);
+      scene.act("replace [a@1, b@2]", (queue) => queue.replace([pod("a", 1), pod("b", 2)], "2"));
+      await scene.sim.advance(0);
+      t.expect([...results].sort(), {
+        en: "Four pops were waiting when replace([a@1, b@2]) was called. What they resolved to",
+        zh: "四个 pop 正在等待时调用 replace([a@1, b@2])。各自的结果",
+      }).toEqual(["Replaced a@1", "Replaced b@2", "waiting", "waiting"]);
+      const before = scene.queue.isClosed();
+      scene.act("close", (queue) => queue.close());
+      await scene.sim.advance(0);
+      t.expect([...results].sort(), {
+        en: "What the four pops have resolved to after close()",
+        zh: "close() 之后四个 pop 的结果",
+      }).toEqual(["Replaced a@1", "Replaced b@2", "nothing", "nothing"]);
+      t.expect([before, scene.queue.isClosed()], {
+        en: "isClosed() before and after close()",
+        zh: "close() 之前和之后的 isClosed()",
+      }).toEqual([false, true]);
+    },
+  );
+
+  lab.test(
     "fifo.process",
     {
       en: "process is called once per pop, and the queue is not touched in between",
@@ -233,6 +204,46 @@ export function deltaFifoTests(lab: Builder): void {
         en: "delete(ghost@7), which is neither queued nor in the store. Its deletion has been reported after an earlier list",
         zh: "delete(ghost@7)：它既不在队列也不在存储中，说明之前的 list 已经报告过它的删除",
       }).toEqual([]);
+      const alone = new QueueScene(t);
+      alone.act("delete ghost@1, add web@2, delete web@3", (queue) => {
+        queue.delete(pod("ghost", 1));
+        queue.add(pod("web", 2));
+        queue.delete(pod("web", 3));
+      });
+      t.expect(await alone.popAll(), {
+        en: "delete(ghost@1), add(web@2), delete(web@3), on a queue without knownObjects",
+        zh: "没有 knownObjects 的队列：delete(ghost@1)、add(web@2)、delete(web@3)",
+      }).toEqual([["Added web@2", "Deleted web@3"]]);
+    },
+  );
+
+  lab.test(
+    "fifo.no-gap",
+    {
+      en: "A deletion that arrives during a pop is not lost",
+      zh: "pop 进行期间到达的删除不会丢失",
+    },
+    async (t) => {
+      // Whenever the deletion comes, web is either still queued or already in the store.
+      for (let awaits = 0; awaits < 5; awaits++) {
+        const known: Pod[] = [];
+        const scene = new QueueScene(t, known);
+        const processed: string[] = [];
+        scene.act("add web@1, pop", (queue) => {
+          queue.add(pod("web", 1));
+          void queue.pop((deltas) => {
+            known.push(pod("web", 1));
+            processed.push(...deltas.map(showDelta));
+          });
+        });
+        for (let i = 0; i < awaits; i++) await Promise.resolve();
+        scene.act("delete web@2", (queue) => queue.delete(pod("web", 2)));
+        const rest = await scene.popAll();
+        t.expect([...processed, ...rest.flat()], {
+          en: "add(web@1), a pop whose process stores web, and delete(web@2) right after it. With an await between taking the key and calling process, web is neither queued nor stored, and its deletion is dropped. All deltas that were popped",
+          zh: "add(web@1)，然后 pop（process 会把 web 写入存储），紧接着 delete(web@2)。如果取出 key 和调用 process 之间有 await，web 就既不在队列也不在存储里，删除会被丢弃。pop 出来的所有 delta",
+        }).toEqual(["Added web@1", "Deleted web@2"]);
+      }
     },
   );
 
@@ -278,166 +289,15 @@ export function deltaFifoTests(lab: Builder): void {
         en: "update(web@5), delete(web@6), add(web@7), delete(web@8). The two deletions are not next to each other",
         zh: "update(web@5)、delete(web@6)、add(web@7)、delete(web@8)：两次删除并不相邻",
       }).toEqual([["Updated web@5", "Deleted web@6", "Added web@7", "Deleted web@8"]]);
-    },
-  );
-
-  lab.test(
-    "fifo.replace",
-    {
-      en: "replace queues Replaced for each object in the list, and tombstones for missing ones",
-      zh: "list 中有的产生 Replaced，缺少的产生墓碑",
-    },
-    async (t) => {
-      const scene = new QueueScene(t, [pod("a", 1), pod("b", 2), pod("c", 3)]);
-      scene.act("replace [a@7, d@6]", (queue) => queue.replace([pod("a", 7), pod("d", 6)], "7"));
-      t.expect((await scene.popAll()).map(String).sort(), {
-        en: "a, b and c are in the store; replace([a@7, d@6])",
-        zh: "存储里有 a、b、c；replace([a@7, d@6])",
-      }).toEqual([
-        "Deleted tombstone of b@2",
-        "Deleted tombstone of c@3",
-        "Replaced a@7",
-        "Replaced d@6",
-      ]);
-    },
-  );
-
-  lab.test(
-    "fifo.replace-queued",
-    {
-      en: "A tombstone contains the newest known object, even if it is only in the queue",
-      zh: "墓碑携带已知的最新对象，队列里的也算",
-    },
-    async (t) => {
-      const scene = new QueueScene(t, [pod("a", 1), pod("b", 2)]);
-      scene.act("update a@5, add n@6, delete b@7; replace []", (queue) => {
-        queue.update(pod("a", 5));
-        queue.add(pod("n", 6));
-        queue.delete(pod("b", 7));
-        queue.replace([], "9");
+      scene.act("update, tombstone, delete", (queue) => {
+        queue.update(pod("web", 9));
+        queue.delete({ key: "default/web", obj: pod("web", 9) });
+        queue.delete(pod("web", 10));
       });
       t.expect(await scene.popAll(), {
-        en: "a@1 and b@2 are in the store. update(a@5), add(n@6), delete(b@7), then an empty list. a and n need tombstones with their newest state; b's deletion is already queued",
-        zh: "存储里有 a@1、b@2。update(a@5)、add(n@6)、delete(b@7)，然后是空的 list：a 和 n 的墓碑里是最新的状态，b 的删除早已报告过",
-      }).toEqual([
-        ["Updated a@5", "Deleted tombstone of a@5"],
-        ["Added n@6", "Deleted tombstone of n@6"],
-        ["Deleted b@7"],
-      ]);
-    },
-  );
-
-  lab.test(
-    "fifo.replace-twice",
-    { en: "A tombstone never contains another tombstone", zh: "墓碑里不会再套墓碑" },
-    async (t) => {
-      const scene = new QueueScene(t, [pod("a", 1)]);
-      scene.act("replace [], twice", (queue) => {
-        queue.replace([], "9");
-        queue.add(pod("a", 10));
-        queue.replace([], "11");
-        queue.replace([], "12");
-      });
-      t.expect(await scene.popAll(), {
-        en: "a@1 is in the store. replace([]), add(a@10), then replace([]) twice",
-        zh: "存储里有 a@1。replace([])、add(a@10)，然后两次 replace([])",
-      }).toEqual([["Deleted tombstone of a@1", "Added a@10", "Deleted tombstone of a@10"]]);
-    },
-  );
-
-  lab.test(
-    "fifo.has-synced",
-    {
-      en: "hasSynced is true when everything from the first list has been popped",
-      zh: "首次 list 的内容全部 pop 之后才算已同步",
-    },
-    async (t) => {
-      const scene = new QueueScene(t, [pod("old", 1)]);
-      const said: boolean[] = [scene.queue.hasSynced()];
-      scene.act("replace [a, b, a, b]", (queue) =>
-        queue.replace([pod("a", 2), pod("b", 3), pod("a", 2), pod("b", 3)], "3"),
-      );
-      said.push(scene.queue.hasSynced());
-      scene.act("update c", (queue) => queue.update(pod("c", 4)));
-      for (let i = 0; i < 4; i++) {
-        await scene.pop();
-        said.push(scene.queue.hasSynced());
-      }
-      t.expect(said, {
-        en: "hasSynced() at first; after replace([a, b, a, b]) with old in the store; and after each of four pops (a, b, old's tombstone, c). The first list led to three keys",
-        zh: "hasSynced()：一开始；存储中有 old 时 replace([a, b, a, b]) 之后；再到四次 pop（a、b、old 的墓碑、c）各自之后。首次 list 涉及三个 key",
-      }).toEqual([false, false, false, false, true, true]);
-    },
-  );
-
-  lab.test(
-    "fifo.empty-list",
-    { en: "After an empty first list, hasSynced is true at once", zh: "空的 list 立即算已同步" },
-    (t) => {
-      const scene = new QueueScene(t, []);
-      scene.act("replace []", (queue) => queue.replace([], "5"));
-      t.expect(scene.queue.hasSynced(), {
-        en: "hasSynced() after replace([]) with an empty store",
-        zh: "存储为空时 replace([]) 之后的 hasSynced()：没有什么可等",
-      }).toBe(true);
-    },
-  );
-
-  lab.test(
-    "fifo.initial",
-    {
-      en: "process is told whether a pop belongs to the first list",
-      zh: "process 的参数说明变化是否属于首次 list",
-    },
-    async (t) => {
-      const scene = new QueueScene(t, []);
-      const told: string[] = [];
-      scene.act("replace [a, b], update c, replace [a, d]", (queue) => {
-        queue.replace([pod("a", 1), pod("b", 2)], "2");
-        queue.update(pod("c", 3));
-        queue.replace([pod("a", 1), pod("b", 2), pod("d", 4)], "4");
-      });
-      for (let i = 0; i < 4; i++) {
-        scene.act(
-          "pop",
-          (queue) =>
-            void queue.pop((deltas: Deltas<Pod>, initial: boolean) => {
-              const [first] = deltas as readonly Delta<Pod>[];
-              told.push(`${first === undefined ? "?" : showDelta(first)}: ${String(initial)}`);
-            }),
-        );
-        await scene.sim.advance(0);
-      }
-      t.expect(told, {
-        en: "The second argument of process: true for everything from the first list, false for all later pops",
-        zh: "process 的第二个参数：首次 list 带来的为 true，之后的为 false",
-      }).toEqual([
-        "Replaced a@1: true",
-        "Replaced b@2: true",
-        "Updated c@3: false",
-        "Replaced d@4: false",
-      ]);
-    },
-  );
-
-  lab.test(
-    "fifo.call-before-list",
-    {
-      en: "If another method was called before the first list, there is nothing to wait for",
-      zh: "之前已有过调用，就不再等 list",
-    },
-    (t) => {
-      for (const call of ["add", "update", "delete"] as const) {
-        const scene = new QueueScene(t, []);
-        scene.act(`${call} a, replace [b]`, (queue) => {
-          queue[call](pod("a", 1));
-          queue.replace([pod("b", 2)], "2");
-        });
-        t.expect(scene.queue.hasSynced(), {
-          en: `${call}(a) on an empty queue, then replace([b]), and nothing has been popped. hasSynced(), which only waits for a list if that list comes first${call === "delete" ? ". The deletion is dropped, but it still counts as a call" : ""}`,
-          zh: `队列为空时 ${call}(a)，然后 replace([b])，还没有 pop。hasSynced()：只有最先到来的 list 才说明一开始有什么${call === "delete" ? "；这次删除虽然被丢弃，也算调用过" : ""}`,
-        }).toBe(true);
-      }
+        en: "update(web@9), delete(tombstone of web@9), delete(web@10). The delta before the two deletions stays",
+        zh: "update(web@9)、delete(web@9 的墓碑)、delete(web@10)：两次删除之前的 delta 要保留",
+      }).toEqual([["Updated web@9", "Deleted web@10"]]);
     },
   );
 }

@@ -83,6 +83,13 @@ export function processDeltasTests(lab: Builder): void {
         "add db@3; the store has db@3, web@1",
         "delete web@4; the store has nothing",
       ]);
+      t.expect(
+        processing(t, [{ type: "Deleted", object: { key: "default/web", obj: undefined } }]),
+        {
+          en: "The store has web@1, and a tombstone without an object arrives. What the handler was called with, and what it found in the store",
+          zh: "存储里有 web@1，来了一个不带对象的墓碑。处理函数得到的内容，以及当时存储里的内容",
+        },
+      ).toEqual(["delete tombstone of default/web; the store has nothing"]);
     },
   );
 
@@ -102,6 +109,21 @@ export function processDeltasTests(lab: Builder): void {
           zh: "一次 pop 带来 web 的四个 delta。处理函数得到的内容",
         },
       ).toEqual(["update web@1 to web@2", "delete web@3", "add web@4", "update web@4 to web@5"]);
+      t.expect(
+        processing(
+          t,
+          [
+            delta("Replaced", pod("db", 2)),
+            delta("Updated", pod("db", 3)),
+            delta("Sync", pod("db", 3)),
+          ],
+          true,
+        ).map((line) => line.split(";")[0]),
+        {
+          en: "A pop from the first list returned Replaced db@2, Updated db@3 and Sync db@3. What the handler is called with",
+          zh: "首次 list 的一次 pop 带来 Replaced db@2、Updated db@3、Sync db@3。处理函数得到的内容",
+        },
+      ).toEqual(["add db@2 (initial)", "update db@2 to db@3", "update db@3 to db@3"]);
     },
   );
 }
@@ -172,6 +194,20 @@ export function listenerTests(lab: Builder): void {
         en: "The handler is async and takes 50 ms. When its calls begin and end",
         zh: "处理函数是异步的，需要 50 ms。每次调用何时开始、何时结束",
       }).toEqual(["begins add a@1", "ends add a@1", "begins add b@2", "ends add b@2"]);
+      order.length = 0;
+      listener.add({ type: "update", oldObj: pod("a", 1), newObj: pod("a", 3) });
+      listener.add({ type: "delete", oldObj: { key: "default/b", obj: pod("b", 2) } });
+      listener.add({ type: "add", newObj: pod("c", 4), isInInitialList: true });
+      await sim.advance(500);
+      t.expect(order, {
+        en: "Then come an update, a deletion and an add. Each of the three methods may return a promise. When the calls begin and end",
+        zh: "随后是一次更新、一次删除和一次新增。三个方法都可能返回 Promise。每次调用何时开始、何时结束",
+      }).toEqual(
+        ["update a@1 to a@3", "delete tombstone of b@2", "add c@4 (initial)"].flatMap((call) => [
+          `begins ${call}`,
+          `ends ${call}`,
+        ]),
+      );
     },
   );
 
@@ -203,6 +239,25 @@ export function listenerTests(lab: Builder): void {
         en: "Each handler call takes 50 ms. hasSynced(): before the informer has synced; after that, during the first of two initial adds; during the second; after both; during a later add; after that one",
         zh: "处理函数每次需要 50 ms。hasSynced()：Informer 尚未同步时；同步之后、正在处理两个初始新增中的第一个；第二个；两个都处理完；正在处理之后的新增；处理完之后",
       }).toEqual([false, false, false, true, true, true]);
+      const mixed = listening(t, 50);
+      mixed.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: false });
+      mixed.listener.add({ type: "update", oldObj: pod("a", 1), newObj: pod("a", 2) });
+      mixed.listener.add({ type: "delete", oldObj: pod("a", 3) });
+      mixed.listener.add({ type: "add", newObj: pod("b", 4), isInInitialList: true });
+      for (const ms of [0, 60, 110, 160, 210]) {
+        await mixed.sim.advance(ms - mixed.sim.now);
+        t.expect(mixed.listener.hasSynced(), {
+          en: `Each call takes 50 ms. An ordinary add, an update and a deletion are ahead of one initial add. hasSynced() at ${ms} ms`,
+          zh: `每次调用需要 50 ms。一个初始新增排在普通的新增、更新和删除之后。${ms} ms 时的 hasSynced()`,
+        }).toBe(ms > 200);
+      }
+      const early = listening(t, 50, () => false);
+      early.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: true });
+      await early.sim.advance(100);
+      t.expect(early.listener.hasSynced(), {
+        en: "hasSynced() when the handler has processed an initial add, but the informer has not synced yet",
+        zh: "处理函数已处理完一个初始新增，但 Informer 尚未同步时的 hasSynced()",
+      }).toBe(false);
     },
   );
 

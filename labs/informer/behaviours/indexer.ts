@@ -30,6 +30,16 @@ function store(
   return { store: host.component!.store, act };
 }
 
+/** "an error" if the call throws, otherwise "nothing". */
+function thrownBy(call: () => unknown): string {
+  try {
+    call();
+    return "nothing";
+  } catch {
+    return "an error";
+  }
+}
+
 export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.store",
@@ -70,6 +80,15 @@ export function indexerTests(lab: Builder): void {
         en: "getByKey for a deleted object",
         zh: "已删除对象的 getByKey",
       }).toBe("nothing");
+      const staging = { metadata: { name: "web", namespace: "staging", resourceVersion: "5" } };
+      act("update web@4 in default, add web@5 in staging", () => {
+        cache.update(pod("web", 4));
+        cache.add(staging);
+      });
+      t.expect(showAll(cache.list()), {
+        en: "list() after update(default/web@4) on an empty store, and add(staging/web@5)",
+        zh: "对空的存储调用 update(default/web@4)，再 add(staging/web@5) 之后的 list()",
+      }).toEqual(["web@4", "web@5"]);
     },
   );
 
@@ -103,16 +122,33 @@ export function indexerTests(lab: Builder): void {
         en: 'index("node", obj), which returns all objects on the same node as obj',
         zh: 'index("node", obj)：与 obj 在同一节点上的对象',
       }).toEqual(["c@1"]);
-      let thrown = "nothing";
-      try {
-        cache.byIndex("zone", "z1");
-      } catch {
-        thrown = "an error";
-      }
-      t.expect(thrown, {
-        en: "What byIndex throws if there is no such index",
-        zh: "索引不存在时，byIndex 抛出的错误",
-      }).toBe("an error");
+      t.expect(
+        thrownBy(() => cache.byIndex("zone", "z1")),
+        {
+          en: "What byIndex throws if there is no such index",
+          zh: "索引不存在时，byIndex 抛出的错误",
+        },
+      ).toBe("an error");
+      for (const [call, find] of [
+        ['indexKeys("zone", "z1")', () => cache.indexKeys("zone", "z1")],
+        ['index("zone", obj)', () => cache.index("zone", pod("x", 1))],
+      ] as const)
+        t.expect(thrownBy(find), {
+          en: `What ${call} throws if there is no such index`,
+          zh: `索引不存在时，${call} 抛出的错误`,
+        }).toBe("an error");
+      t.expect(cache.indexKeys("node", "n9"), {
+        en: "indexKeys for a value that no object has",
+        zh: "没有对象具有该值时的 indexKeys",
+      }).toEqual([]);
+      t.expect(showAll(cache.index("node", pod("a", 2))), {
+        en: 'index("node", obj) for an obj without a node. The values of obj count, not those of the stored a',
+        zh: 'obj 不在任何节点上时的 index("node", obj)。以 obj 自己的索引值为准，而不是存储里的 a',
+      }).toEqual([]);
+      t.expect(showAll(cache.byIndex("role", "n1")), {
+        en: 'byIndex("role", "n1"). n1 is a value of the index "node" only',
+        zh: 'byIndex("role", "n1")：n1 只是索引 node 的值',
+      }).toEqual([]);
     },
   );
 
@@ -179,6 +215,18 @@ export function indexerTests(lab: Builder): void {
         en: "listIndexFuncValues after a was deleted from n1, and b moved from n2 to n3. Values without objects must be removed, or they fill the memory over time",
         zh: "listIndexFuncValues：n1 上的 a 已删除，b 从 n2 移到 n3。最后一个对象离开后，值本身也要去掉，否则几个月后内存里全是空的值",
       }).toEqual(["n3"]);
+      act("add c, d on n3; delete c with a tombstone", () => {
+        cache.add(pod("c", 5, { node: "n3", labels: { roles: "front api" } }));
+        cache.add(pod("d", 6, { node: "n3" }));
+        cache.delete({ key: "default/c", obj: pod("c", 1, { node: "n1" }) });
+      });
+      t.expect(
+        { n3: cache.indexKeys("node", "n3"), roles: cache.listIndexFuncValues("role") },
+        {
+          en: "b, c and d are on n3, and only c has roles (front, api). c is deleted with a tombstone of an older state. The keys for n3, and the values of the index role",
+          zh: "b、c、d 都在 n3 上，只有 c 有角色（front、api）。用带有旧状态的墓碑删除 c 之后，n3 下的 key，以及索引 role 的值",
+        },
+      ).toEqual({ n3: ["default/b", "default/d"], roles: [] });
     },
   );
 
@@ -213,6 +261,13 @@ export function indexerTests(lab: Builder): void {
           zh: "更新之后，web 只剩 api，不再有 front",
         },
       ).toEqual({ front: [], api: ["db@2", "web@3"] });
+      act("db changes from api to cache and batch", () =>
+        cache.update(pod("db", 4, { labels: { roles: "cache batch" } })),
+      );
+      t.expect(showAll(cache.index("role", pod("x", 1, { labels: { roles: "none api batch" } }))), {
+        en: 'web has api, and db has cache and batch. index("role", obj) for an obj with none, api and batch. One shared value is enough',
+        zh: 'web 有 api，db 有 cache 和 batch。obj 有 none、api、batch 时的 index("role", obj)：有一个值相同就算匹配',
+      }).toEqual(["db@4", "web@3"]);
     },
   );
 
@@ -235,6 +290,18 @@ export function indexerTests(lab: Builder): void {
           zh: "原来有 n1 上的 a；之后 replace([n1 上的 b, n2 上的 c])",
         },
       ).toEqual({ all: ["b@2", "c@3"], n1: ["b@2"] });
+      act("replace by nothing", () => cache.replace([], "4"));
+      t.expect(
+        {
+          all: cache.listKeys(),
+          nodes: cache.listIndexFuncValues("node"),
+          n1: cache.indexKeys("node", "n1"),
+        },
+        {
+          en: "After replace([]): the keys, the values of the index node, and its keys for n1",
+          zh: "replace([]) 之后：所有的 key、索引 node 的值，以及 n1 下的 key",
+        },
+      ).toEqual({ all: [], nodes: [], n1: [] });
     },
   );
 
@@ -254,16 +321,31 @@ export function indexerTests(lab: Builder): void {
         en: 'a was stored before the index was added. byIndex("node", "n1")',
         zh: 'a 在索引之前加入：byIndex("node", "n1")',
       }).toEqual(["a@1"]);
-      let thrown = "nothing";
-      try {
-        cache.addIndexers({ node: () => [] });
-      } catch {
-        thrown = "an error";
-      }
-      t.expect(thrown, {
-        en: "What addIndexers throws if the name is taken",
-        zh: "索引名已被占用时，addIndexers 抛出的错误",
-      }).toBe("an error");
+      t.expect(
+        thrownBy(() => cache.addIndexers({ node: () => [] })),
+        {
+          en: "What addIndexers throws if the name is taken",
+          zh: "索引名已被占用时，addIndexers 抛出的错误",
+        },
+      ).toBe("an error");
+      act("add b, then two more indexes, then c", () => {
+        cache.add(pod("b", 2, { node: "n1" }));
+        cache.addIndexers({ first: () => ["x"], second: () => ["y"] });
+        cache.add(pod("c", 3, { node: "n1" }));
+      });
+      for (const [name, value] of [
+        ["node", "n1"],
+        ["first", "x"],
+        ["second", "y"],
+      ] as const)
+        t.expect(showAll(cache.byIndex(name, value)), {
+          en: `a and b were stored, then the indexes first and second were added, then c. All three have the value. byIndex("${name}", "${value}")`,
+          zh: `先存入 a 和 b，再添加索引 first 和 second，最后存入 c。三个对象都有这个值：byIndex("${name}", "${value}")`,
+        }).toEqual(["a@1", "b@2", "c@3"]);
+      t.expect(Object.keys(cache.getIndexers()).sort(), {
+        en: "The names in getIndexers()",
+        zh: "getIndexers() 里的索引名",
+      }).toEqual(["first", "node", "role", "second"]);
     },
   );
 }

@@ -120,8 +120,17 @@ export function informerTests(lab: Builder): void {
       zh: "慢的处理函数既不拖累存储，也不拖累别的处理函数",
     },
     async (t) => {
-      const { scene, storage, recorders, informer } = starting(t, { handlers: [10_000, 0] });
+      const { scene, storage, recorders, registrations, informer } = starting(t, {
+        handlers: [10_000, 0],
+      });
       await scene.sim.advance(100);
+      t.expect(
+        registrations.map((registration) => registration.hasSynced()),
+        {
+          en: "hasSynced() of a slow handler and of a fast one, 100 ms after the start",
+          zh: "启动 100 ms 之后，慢的和快的处理函数各自的 hasSynced()",
+        },
+      ).toEqual([false, true]);
       scene.act("five updates of web", () => {
         for (let i = 0; i < 5; i++) storage.update("web");
       });
@@ -218,6 +227,10 @@ export function informerTests(lab: Builder): void {
         ended = "resolved";
       });
       await scene.sim.advance(100);
+      t.expect(ended, {
+        en: "Whether run() has resolved before stop()",
+        zh: "stop() 之前 run() 是否已经结束",
+      }).toBe("not");
       recorder.take();
       scene.act("stop, then update web", () => {
         informer.stop();
@@ -242,6 +255,21 @@ export function informerTests(lab: Builder): void {
         en: "What addEventHandler throws after stop()",
         zh: "stop() 之后，addEventHandler 抛出的错误",
       }).toBe("an error");
+      const busy = starting(t, { handlers: [1_000, 1_000] });
+      await busy.scene.sim.advance(100);
+      busy.scene.act("stop", () => busy.informer.stop());
+      await busy.scene.sim.advance(2_000);
+      t.expect(
+        busy.recorders.map(({ heard }) => heard),
+        {
+          en: "stop() was called while two handlers were busy with web, and db was waiting. What each was called with",
+          zh: "两个处理函数正在处理 web、db 还在等待时调用了 stop()。各自得到的内容",
+        },
+      ).toEqual([["add web@101 (initial)"], ["add web@101 (initial)"]]);
+      t.expect(busy.scene.server.watches, {
+        en: "How many watches are still open on the server after stop()",
+        zh: "stop() 之后，服务端仍然打开的 watch 数",
+      }).toBe(0);
     },
   );
 }

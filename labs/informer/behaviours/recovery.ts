@@ -1,0 +1,227 @@
+import type { Pod, Status, WatchEvent } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
+import { expired, tooManyRequests, unavailable } from "@/labs/world/pod-watch/api-server";
+import { pod } from "@/labs/world/pod-watch/pods";
+import { Scripted, type Reply } from "./scripted";
+import type { Builder, Context } from "./student";
+
+const listed: Reply = {};
+const added: WatchEvent<Pod> = { type: "ADDED", object: pod("web", 11) };
+const failsWith = (object: Status): Reply => ({ events: [added, { type: "ERROR", object }] });
+
+/** Expects the requests that follow the first `skipped` ones. */
+async function expectRequests(
+  t: Context,
+  story: Text,
+  replies: readonly Reply[],
+  skipped: number,
+  expected: readonly string[],
+): Promise<void> {
+  const it = new Scripted(t, replies);
+  await it.sim.advance(10_000);
+  t.expect(it.requests.slice(skipped), {
+    en: `${story.en}. There is no jitter, so backoffs take 800 ms, 1600 ms, and so on. The next requests`,
+    zh: `${story.zh}。这里没有抖动，退避时间依次是 800 ms、1600 ms……接下来的请求`,
+  }).toEqual([...expected]);
+}
+
+/** Stage 4: the next request after each kind of failure, and its exact time. */
+export function recoveryTests(lab: Builder): void {
+  lab.test(
+    "reflector.watch-errors",
+    {
+      en: "Every failed watch is followed by a backoff, then by a watch or a list",
+      zh: "watch 每次失败都先退避，再重新 watch 或 list",
+    },
+    async (t) => {
+      const lost = Object.assign(new Error("connection refused"), { name: "ConnectionError" });
+      const afterEvent = (code: number): Text => ({
+        en: `A watch sends web@11, then an ERROR event with ${code}`,
+        zh: `watch 先发来 web@11，再发来 ${code} 的 ERROR 事件`,
+      });
+      const refused = (why: string): Text => ({
+        en: `After a list at version 10, the watch cannot be opened (${why})`,
+        zh: `list 得到版本 10 之后，watch 无法建立（${why}）`,
+      });
+      for (const [story, reply, request] of [
+        [afterEvent(410), failsWith(expired), 'list from "11"'],
+        [afterEvent(503), failsWith(unavailable), 'list from "11"'],
+        [afterEvent(429), failsWith(tooManyRequests), 'watch from "11"'],
+        [refused("410"), { refusal: expired }, 'list from "10"'],
+        [refused("503"), { refusal: unavailable }, 'list from "10"'],
+        [refused("429"), { refusal: tooManyRequests }, 'watch from "10"'],
+        [refused("ConnectionError"), { refusal: lost }, 'watch from "10"'],
+      ] as const)
+        await expectRequests(t, story, [listed, reply], 2, [`800 ms: ${request}`]);
+      await expectRequests(
+        t,
+        { en: "Three watches in a row are refused with 429", zh: "连续三个 watch 都被 429 拒绝" },
+        [listed, ...Array<Reply>(3).fill({ refusal: tooManyRequests })],
+        2,
+        [800, 2_400, 5_600].map((ms) => `${ms} ms: watch from "10"`),
+      );
+      await expectRequests(
+        t,
+        {
+          en: "Two watches in a row are refused with 503, and each list succeeds",
+          zh: "连续两个 watch 都被 503 拒绝，list 每次都成功",
+        },
+        [listed, { refusal: unavailable }, listed, { refusal: unavailable }],
+        4,
+        ['2400 ms: list from "10"'],
+      );
+    },
+  );
+
+  lab.test(
+    "reflector.list-errors",
+    {
+      en: "A list that fails for another reason is repeated with the same version",
+      zh: "list 因其他原因失败时，用同一个版本重试",
+    },
+    async (t) => {
+      await expectRequests(
+        t,
+        { en: "The first list is refused with 503", zh: "首次 list 被 503 拒绝" },
+        [{ refusal: unavailable }],
+        1,
+        ['800 ms: list from "0"'],
+      );
+      const cases: [Text, Reply[], string][] = [
+        [
+          { en: "the next list gets a 429", zh: "随后的 list 返回 429" },
+          [{ refusal: tooManyRequests }],
+          'list from "11"',
+        ],
+        [
+          {
+            en: 'the next list gets a 410, and the list from "" gets a 503',
+            zh: '随后的 list 返回 410，从 "" 开始的 list 又返回 503',
+          },
+          [{ refusal: expired }, { refusal: unavailable }],
+          "list from",
+        ],
+      ];
+      for (const [story, refusals, request] of cases) {
+        const it = new Scripted(t, [listed, failsWith(expired), ...refusals]);
+        await it.sim.advance(1_599);
+        const before = 2 + refusals.length;
+        t.expect(it.requests.slice(before), {
+          en: `A watch fails after web@11. At 800 ms, ${story.en}. Requests in the next 799 ms, which belong to a backoff`,
+          zh: `watch 在 web@11 之后失败。800 ms 时，${story.zh}。此后 799 ms 仍在退避，其间的请求`,
+        }).toEqual([]);
+        await it.sim.advance(5_000);
+        t.expect(it.requests[before] ?? "none", {
+          en: `A watch fails after web@11, and ${story.en}. The request after the backoff`,
+          zh: `watch 在 web@11 之后失败，${story.zh}。退避之后的请求`,
+        }).toContain(request);
+      }
+    },
+  );
+
+  lab.test(
+    "reflector.short-each",
+    {
+      en: "Each watch is judged by its own duration and its own events",
+      zh: "每个 watch 只看它自己的时长和事件",
+    },
+    async (t) => {
+      await expectRequests(
+        t,
+        {
+          en: "A watch ends after 999 ms without any event",
+          zh: "watch 持续 999 ms 后结束，没有任何事件",
+        },
+        [listed, { lasts: 999 }],
+        2,
+        ['1799 ms: list from "10"'],
+      );
+      await expectRequests(
+        t,
+        {
+          en: "A watch ends after 1001 ms without any event",
+          zh: "watch 持续 1001 ms 后结束，没有任何事件",
+        },
+        [listed, { lasts: 1_001 }],
+        2,
+        ['1001 ms: watch from "10"'],
+      );
+      await expectRequests(
+        t,
+        {
+          en: "A watch sends web@11 and ends at 2000 ms. The next one ends after 100 ms without any event",
+          zh: "一个 watch 发来 web@11，在 2000 ms 时结束。下一个 watch 只持续了 100 ms，没有任何事件",
+        },
+        [listed, { events: [added], lasts: 2_000 }, { lasts: 100 }],
+        3,
+        ['2900 ms: list from "11"'],
+      );
+    },
+  );
+
+  lab.test(
+    "reflector.stop-anywhere",
+    {
+      en: "Whenever stop is called, run resolves and nothing else happens",
+      zh: "无论何时调用 stop，run 都立即结束，此后不再有任何动作",
+    },
+    async (t) => {
+      const cases: [Text, Reply[]][] = [
+        [{ en: "before a slow list arrives", zh: "缓慢的 list 返回之前" }, [{ delay: 200 }]],
+        [
+          { en: "before a slow list gets a 410", zh: "缓慢的 list 返回 410 之前" },
+          [{ delay: 200, refusal: expired }],
+        ],
+        [
+          { en: 'before a slow list from "" arrives', zh: '从 "" 开始的 list 返回之前' },
+          [{ refusal: expired }, { delay: 200 }],
+        ],
+        [
+          { en: "before a slow watch opens", zh: "缓慢的 watch 建立之前" },
+          [listed, { delay: 200, events: [added] }],
+        ],
+        [
+          { en: "before a slow watch is refused", zh: "缓慢的 watch 被拒绝之前" },
+          [listed, { delay: 200, refusal: tooManyRequests }],
+        ],
+        [{ en: "during a quiet watch", zh: "没有事件的 watch 期间" }, [listed, {}]],
+        [{ en: "just as an event arrives", zh: "事件恰好到达时" }, [listed, { lastEvent: added }]],
+        [
+          { en: "during the backoff after a refused watch", zh: "watch 被拒绝后的退避期间" },
+          [listed, { refusal: tooManyRequests }],
+        ],
+        [
+          {
+            en: "during the backoff after an ERROR event with 429",
+            zh: "429 的 ERROR 事件之后的退避期间",
+          },
+          [listed, { ...failsWith(tooManyRequests), lasts: 50 }],
+        ],
+      ];
+      for (const [when, replies] of cases) {
+        const it = new Scripted(t, replies);
+        await it.sim.advance(100);
+        const before = it.requests.length;
+        const wasOpen = it.openWatches > 0;
+        it.store.take();
+        it.sim.note("stop");
+        it.reflector.stop();
+        await it.sim.advance(1);
+        const { hasEnded } = it;
+        await it.sim.advance(5_000);
+        t.expect(
+          {
+            hasEnded,
+            requests: it.requests.slice(before),
+            store: it.store.take(),
+            leftOpen: wasOpen && it.openWatches > 0,
+          },
+          {
+            en: `stop() was called ${when.en}. Whether run() resolved at once, and in the next 5 s: the requests, the calls to the store, and whether an open watch was left open`,
+            zh: `在${when.zh}调用 stop()。run() 是否立即结束；以及之后 5 s 内的请求、存储得到的内容、原本打开的 watch 是否仍未关闭`,
+          },
+        ).toEqual({ hasEnded: true, requests: [], store: [], leftOpen: false });
+      }
+    },
+  );
+}
