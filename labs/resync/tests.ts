@@ -1,6 +1,8 @@
 import { suite } from "@/lib/grader/harness/api";
 import { faultTests } from "./behaviours/faults";
+import { handlerTests } from "./behaviours/handlers";
 import { informerTests } from "./behaviours/informer";
+import { listenerTests } from "./behaviours/listener";
 import { queueTests, reflectorTests } from "./behaviours/parts";
 import { processorTests } from "./behaviours/processor";
 import type { Modules } from "./behaviours/student";
@@ -13,10 +15,14 @@ export default suite<Modules>((lab) => {
   lab.group(
     "processor",
     { en: "Stage 2: which handlers, and when", zh: "阶段 2：通知谁，何时通知" },
-    () => processorTests(lab),
+    () => {
+      listenerTests(lab);
+      processorTests(lab);
+    },
   );
   lab.group("informer", { en: "Stage 3: the shared informer", zh: "阶段 3：共享 Informer" }, () => {
     informerTests(lab);
+    handlerTests(lab);
     faultTests(lab);
   });
 });

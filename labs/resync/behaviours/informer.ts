@@ -1,67 +1,6 @@
-import type { Pod } from "@reconcile/api";
 import { expired } from "@/labs/world/pod-watch/api-server";
-import { Recorder } from "@/labs/world/pod-watch/recorder";
-import { Scene } from "@/labs/world/pod-watch/scene";
-import { Storage } from "@/labs/world/pod-watch/storage";
-import type { Builder, Context } from "./student";
-
-/** A handler that notes when it hears of what has not changed, in seconds. */
-class Resynced extends Recorder {
-  readonly seconds: number[] = [];
-  readonly #now: () => number;
-
-  constructor(now: () => number) {
-    super();
-    this.#now = now;
-  }
-
-  override onUpdate(oldObj: Pod, newObj: Pod): void {
-    void super.onUpdate(oldObj, newObj);
-    if (oldObj.metadata?.resourceVersion === newObj.metadata?.resourceVersion)
-      this.seconds.push(Math.round(this.#now() / 1_000));
-  }
-}
-
-interface Setting {
-  /** The informer's own period, in ms; none unless given. */
-  readonly resyncPeriod?: number;
-  /** A handler for each: the period it asks for, or "default". */
-  readonly handlers: readonly (number | "default")[];
-  readonly beforePop?: number;
-}
-
-/** An informer of web@101. */
-function starting(t: Context, { resyncPeriod, handlers, beforePop }: Setting) {
-  const storage = new Storage();
-  storage.create("web");
-  const recorders: Resynced[] = [];
-  const scene = new Scene(
-    t.sim(),
-    (world) => {
-      const informer = new t.student.shared_informer.SharedInformer<Pod>({
-        ...world,
-        ...(resyncPeriod === undefined ? {} : { resyncPeriod }),
-        ...(beforePop === undefined ? {} : { beforePop: () => world.clock.sleep(beforePop) }),
-      });
-      for (const period of handlers) {
-        const recorder = new Resynced(() => world.clock.now());
-        recorders.push(recorder);
-        if (period === "default") informer.addEventHandler(recorder);
-        else informer.addEventHandlerWithResyncPeriod(recorder, period);
-      }
-      return informer;
-    },
-    { storage },
-  );
-  /** What each handler has heard of, unchanged, since the last call: seconds. */
-  const seconds = () => recorders.map((recorder) => recorder.seconds.splice(0));
-  const add = (period: number) => {
-    const recorder = new Resynced(() => scene.sim.now);
-    recorders.push(recorder);
-    return scene.subject.addEventHandlerWithResyncPeriod(recorder, period);
-  };
-  return { scene, storage, recorders, seconds, add, informer: scene.subject };
-}
+import { starting } from "./starting";
+import type { Builder } from "./student";
 
 export function informerTests(lab: Builder): void {
   lab.test(
@@ -99,6 +38,12 @@ export function informerTests(lab: Builder): void {
         en: "The informer's period is 3 s. One handler was added by addEventHandler, another asked for 5 s. The informer only checks every 3 s, so 5 s become 6. When each was resynced, in seconds",
         zh: "周期 3 s；一个用 addEventHandler 加入，一个要求 5 s。每 3 s 才检查一次，所以 5 s 变成 6 s。各自 resync 的时刻（秒）",
       }).toEqual([[3, 6, 9], [6]]);
+      const lowered = starting(t, { resyncPeriod: 3_000, handlers: [1_000, "default", 2_000] });
+      await lowered.scene.sim.advance(4_500);
+      t.expect(lowered.seconds(), {
+        en: "The informer's period is 3 s. The handlers asked for 1 s, for the default and for 2 s. The check period becomes 1 s, but the default stays 3 s. When each was resynced within 4.5 s, in seconds",
+        zh: "Informer 的周期是 3 s，三个处理函数依次要求 1 s、默认周期和 2 s。检查周期变成 1 s，但默认周期仍是 3 s。4.5 s 内各自 resync 的时刻（秒）",
+      }).toEqual([[1, 2, 3, 4], [3], [2, 4]]);
     },
   );
 
@@ -106,12 +51,24 @@ export function informerTests(lab: Builder): void {
     "informer.minimum",
     { en: "A handler is resynced at most once a second", zh: "任何处理函数每秒至多 resync 一次" },
     async (t) => {
-      const { scene, seconds } = starting(t, { resyncPeriod: 60_000, handlers: [10] });
+      const { scene, seconds } = starting(t, { resyncPeriod: 60_000, handlers: [1] });
       await scene.sim.advance(3_500);
       t.expect(seconds(), {
-        en: "A handler asked for 10 ms. When it was resynced within 3.5 s, in seconds",
-        zh: "处理函数要求 10 ms。前 3.5 秒内的 resync 时刻（秒）",
+        en: "A handler asked for 1 ms. When it was resynced within 3.5 s, in seconds",
+        zh: "处理函数要求 1 ms。前 3.5 秒内的 resync 时刻（秒）",
       }).toEqual([[1, 2, 3]]);
+      const nearly = starting(t, { resyncPeriod: 60_000, handlers: [700] });
+      await nearly.scene.sim.advance(3_500);
+      t.expect(nearly.seconds(), {
+        en: "A handler asked for 700 ms. That counts as one second, also for the check period. When it was resynced within 3.5 s, in seconds",
+        zh: "处理函数要求 700 ms。它按 1 秒算，检查周期也是如此。前 3.5 秒内的 resync 时刻（秒）",
+      }).toEqual([[1, 2, 3]]);
+      const fast = starting(t, { resyncPeriod: 250, handlers: ["default"] });
+      await fast.scene.sim.advance(2_400);
+      t.expect(fast.seconds(), {
+        en: "The informer's own period is 250 ms, and a handler was added by addEventHandler. When it was resynced within 2.4 s, in seconds",
+        zh: "Informer 自身的周期是 250 ms，处理函数由 addEventHandler 加入。前 2.4 秒内的 resync 时刻（秒）",
+      }).toEqual([[1, 2]]);
     },
   );
 
@@ -142,15 +99,12 @@ export function informerTests(lab: Builder): void {
       await scene.sim.advance(500);
       add(1_000);
       add(7_000);
+      add(0);
       await scene.sim.advance(16_000);
       t.expect(seconds(), {
-        en: "The period is 4 s. After half a second, handlers that ask for 1 s and for 7 s are added. The first one gets 4 s too, and the informer checks at 4, 8, 12 and 16 s. When each was resynced within 16.5 s, in seconds",
-        zh: "周期 4 s。半秒之后加入要求 1 s 和 7 s 的处理函数：1 s 按 4 s 算，从加入时计；检查时刻是 4、8、12、16 s。16.5 s 内各自 resync 的时刻（秒）",
-      }).toEqual([
-        [4, 8, 12, 16],
-        [8, 12, 16],
-        [8, 16],
-      ]);
+        en: "The period is 4 s. After half a second, handlers that ask for 1 s, for 7 s and for 0 are added. The first one gets 4 s too, and the informer checks at 4, 8, 12 and 16 s. When each was resynced within 16.5 s, in seconds",
+        zh: "周期 4 s。半秒之后加入要求 1 s、7 s 和 0 的处理函数：1 s 按 4 s 算，从加入时计；检查时刻是 4、8、12、16 s。16.5 s 内各自 resync 的时刻（秒）",
+      }).toEqual([[4, 8, 12, 16], [8, 12, 16], [8, 16], []]);
     },
   );
 
@@ -211,121 +165,6 @@ export function informerTests(lab: Builder): void {
         ["update web@101 to web@101", "update db@102 to db@103"],
         ["update db@102 to db@103"],
       ]);
-    },
-  );
-
-  lab.test(
-    "informer.late-handler",
-    {
-      en: "A handler that is added late first gets all existing objects, then every change",
-      zh: "后来加入的处理函数先收到已有对象，再收到每次变化",
-    },
-    async (t) => {
-      const { scene, storage, recorders, add } = starting(t, { handlers: ["default"] });
-      const idle = new t.student.shared_informer.SharedInformer<Pod>({
-        listerWatcher: { list: () => new Promise(() => {}), watch: () => new Promise(() => {}) },
-        clock: scene.sim.clock,
-        random: scene.sim.random,
-      });
-      t.expect(idle.hasSynced(), {
-        en: "hasSynced() of an informer that has not started",
-        zh: "尚未运行的 Informer 的 hasSynced()",
-      }).toBe(false);
-      storage.create("db");
-      await scene.sim.advance(1_000);
-      for (const recorder of recorders) recorder.take();
-      let registration: { hasSynced(): boolean } | undefined;
-      scene.act("a second handler; web is updated", () => {
-        registration = add(0);
-        storage.update("web");
-      });
-      const early = registration?.hasSynced();
-      await scene.sim.advance(100);
-      t.expect(
-        recorders.map((recorder) => recorder.take()),
-        {
-          en: "The store has web@101 and db@102. A second handler is added, and web is updated right after that. What the first and the second handler were called with",
-          zh: "存储里有 web@101 和 db@102；加入第二个处理函数，随即更新 web。第一个和第二个分别得到的内容",
-        },
-      ).toEqual([
-        ["update web@101 to web@103"],
-        ["add web@101 (initial)", "add db@102 (initial)", "update web@101 to web@103"],
-      ]);
-      t.expect([early, registration?.hasSynced()], {
-        en: "hasSynced() of the new registration: right after it was added, and 100 ms later",
-        zh: "它的注册句柄的 hasSynced()：刚加入时，以及 100 ms 之后",
-      }).toEqual([false, true]);
-    },
-  );
-
-  lab.test(
-    "informer.remove",
-    { en: "A handler that was removed is not called any more", zh: "移除的处理函数不再得到通知" },
-    async (t) => {
-      const { scene, storage, recorders, add, informer } = starting(t, { handlers: ["default"] });
-      await scene.sim.advance(100);
-      const registration = add(0);
-      await scene.sim.advance(100);
-      for (const recorder of recorders) recorder.take();
-      scene.act("remove the second handler, twice; update web", () => {
-        informer.removeEventHandler(registration);
-        informer.removeEventHandler(registration);
-        storage.update("web");
-      });
-      await scene.sim.advance(100);
-      t.expect(
-        recorders.map((recorder) => recorder.take()),
-        {
-          en: "What the two handlers were called with after web@102",
-          zh: "web@102 之后，两个处理函数得到的内容",
-        },
-      ).toEqual([["update web@101 to web@102"], []]);
-    },
-  );
-
-  lab.test(
-    "informer.stop",
-    {
-      en: "After stop no handler is called, run resolves, and no handler can be added",
-      zh: "stop 之后不再通知，run 结束，也不能再加处理函数",
-    },
-    async (t) => {
-      const { scene, storage, seconds, recorders, informer, add } = starting(t, {
-        resyncPeriod: 2_000,
-        handlers: ["default"],
-      });
-      const other = new t.student.shared_informer.SharedInformer<Pod>({
-        listerWatcher: { list: () => new Promise(() => {}), watch: () => new Promise(() => {}) },
-        clock: scene.sim.clock,
-        random: scene.sim.random,
-        resyncPeriod: 2_000,
-      });
-      let ended = "running";
-      void other.run().then(() => {
-        ended = "resolved";
-      });
-      await scene.sim.advance(2_500);
-      seconds();
-      for (const recorder of recorders) recorder.take();
-      scene.act("stop, update web", () => {
-        informer.stop();
-        other.stop();
-        storage.update("web");
-      });
-      await scene.sim.advance(10_000);
-      let thrown = "nothing";
-      try {
-        add(0);
-      } catch {
-        thrown = "an error";
-      }
-      t.expect(
-        { heard: recorders[0]?.take(), run: ended, stopped: informer.isStopped(), thrown },
-        {
-          en: "10 s after stop(): the calls to the handler, run() of a second informer that was stopped, isStopped(), and what adding a handler threw",
-          zh: "stop() 之后 10 s：得到的通知，另一个被停止的 Informer 的 run()，isStopped()，再加处理函数时抛出的错误",
-        },
-      ).toEqual({ heard: [], run: "resolved", stopped: true, thrown: "an error" });
     },
   );
 }

@@ -52,6 +52,15 @@ export function queueTests(lab: Builder): void {
         en: "The store has web@5 and db@3, and resync() is called. What the pops return",
         zh: "存储里有 web@5 和 db@3；resync()。pop 的结果",
       }).toEqual(["Sync db@3", "Sync web@5"]);
+      act("resync twice", () => {
+        tested.resync();
+        tested.resync();
+      });
+      await sim.advance(10);
+      t.expect(popped.slice(2).map(String).sort(), {
+        en: "After those pops, resync() is called twice in a row. The second call finds both objects queued. What the pops return",
+        zh: "这些 pop 之后，连续调用两次 resync()。第二次调用时两个对象都已在队列里。pop 的结果",
+      }).toEqual(["Sync db@3", "Sync web@5"]);
     },
   );
 
@@ -73,6 +82,15 @@ export function queueTests(lab: Builder): void {
         en: "web@7 and the deletion of db are in the queue when resync() is called. After them, Sync web@5 would take the store back in time, and Sync db@3 would bring db back to life. What the pops return",
         zh: "resync() 到来时，web@7 和 db 的删除还在队列里。若在后面追加 Sync web@5，存储会倒退；追加 Sync db@3，已删除的 db 又会出现。pop 的结果",
       }).toEqual(["Deleted db@8", "Sync api@4", "Updated web@7"]);
+      act("replace [web@10, db@11], resync", () => {
+        tested.replace([pod("web", 10), pod("db", 11)], "11");
+        tested.resync();
+      });
+      await sim.advance(10);
+      t.expect(popped.slice(3).map(String).sort(), {
+        en: "Then a list with web@10 and db@11 is queued when resync() is called. Any queued delta counts, whatever its type. What the pops return",
+        zh: "随后带有 web@10 和 db@11 的 list 还在队列里时调用 resync()。无论排队的 delta 是什么类型，都要跳过。pop 的结果",
+      }).toEqual(["Deleted tombstone of api@4", "Replaced db@11", "Replaced web@10"]);
     },
   );
 

@@ -1,18 +1,10 @@
-import type { Pod, ResourceEventHandler } from "@reconcile/api";
+import type { Pod } from "@reconcile/api";
+import type { Text } from "@/lib/contract/text";
 import { Recorder } from "@/labs/world/pod-watch/recorder";
 import { pod } from "@/labs/world/pod-watch/pods";
 import { informerStateJson } from "@/labs/world/pod-watch/observe";
+import { listener } from "./listener";
 import type { Builder, Context } from "./student";
-
-function listener(t: Context, handler: ResourceEventHandler<Pod>, resyncPeriod: number, now = 0) {
-  return new t.student.resync_listener.ResyncListener<Pod>({
-    handler,
-    upstreamHasSynced: () => true,
-    requestedResyncPeriod: resyncPeriod,
-    resyncPeriod,
-    now,
-  });
-}
 
 /** A student's processor that runs, with a listener for each period. */
 function processor(t: Context, periods: readonly number[]) {
@@ -42,65 +34,6 @@ function processor(t: Context, periods: readonly number[]) {
 }
 
 export function processorTests(lab: Builder): void {
-  lab.test(
-    "listener.due",
-    { en: "A listener is due one period after its last resync", zh: "监听器记录自己何时该 resync" },
-    (t) => {
-      const tested = listener(t, new Recorder(), 3_000, 1_000);
-      const said = [3_999, 4_000, 5_500].map((now) => tested.shouldResync(now));
-      tested.determineNextResync(5_500);
-      said.push(tested.shouldResync(8_499), tested.shouldResync(8_500));
-      t.expect(said, {
-        en: "Created at 1000 with a period of 3000. shouldResync(3999), (4000), (5500); then determineNextResync(5500); shouldResync(8499), (8500)",
-        zh: "1000 时创建，周期 3000。shouldResync(3999)、(4000)、(5500)；然后 determineNextResync(5500)；shouldResync(8499)、(8500)",
-      }).toEqual([false, true, true, false, true]);
-      const slower = listener(t, new Recorder(), 1_000, 0);
-      slower.setResyncPeriod(3_000);
-      const due = [slower.shouldResync(999), slower.shouldResync(1_000)];
-      slower.determineNextResync(1_000);
-      t.expect([...due, slower.shouldResync(3_999), slower.shouldResync(4_000)], {
-        en: "Created at 0 with a period of 1000. setResyncPeriod(3000) must not change the time that is already set. shouldResync(999), (1000); determineNextResync(1000); shouldResync(3999), (4000)",
-        zh: "0 时创建，周期 1000；setResyncPeriod(3000) 不改变已经确定的时刻。shouldResync(999)、(1000)；determineNextResync(1000)；shouldResync(3999)、(4000)",
-      }).toEqual([false, true, false, true]);
-      const never = listener(t, new Recorder(), 0, 0);
-      t.expect(
-        [0, 1, 1e9].map((now) => never.shouldResync(now)),
-        {
-          en: "shouldResync() at different times, with a period of 0",
-          zh: "周期为 0 时，不同时刻的 shouldResync()",
-        },
-      ).toEqual([false, false, false]);
-      never.setResyncPeriod(500);
-      t.expect(never.shouldResync(1e9), {
-        en: "shouldResync() after setResyncPeriod(500)",
-        zh: "setResyncPeriod(500) 之后 shouldResync() 的结果",
-      }).toBe(true);
-    },
-  );
-
-  lab.test(
-    "listener.period",
-    {
-      en: "determineResyncPeriod returns at least the check period",
-      zh: "determineResyncPeriod：不比 Informer 检查得更频繁",
-    },
-    (t) => {
-      const { determineResyncPeriod } = t.student.resync_listener;
-      t.expect(
-        [
-          [5_000, 2_000],
-          [1_000, 2_000],
-          [0, 2_000],
-          [5_000, 0],
-        ].map(([desired, check]) => determineResyncPeriod(desired!, check!)),
-        {
-          en: "desired 5000, check 2000; desired 1000, check 2000; desired 0; check 0, which means no resyncs at all",
-          zh: "determineResyncPeriod 的返回值：期望 5000、检查 2000；期望 1000、检查 2000；期望 0；检查 0：这个 Informer 不做 resync",
-        },
-      ).toEqual([5_000, 2_000, 0, 0]);
-    },
-  );
-
   lab.test(
     "processor.distribute",
     {
@@ -137,6 +70,17 @@ export function processorTests(lab: Builder): void {
           zh: "resync 期间的一次真正的变化：各自得到的通知数",
         },
       ).toEqual([1, 1]);
+      const late = new Recorder();
+      tested.addListener(listener(t, late, 0));
+      await resync(2);
+      t.expect(late.take(), {
+        en: "A listener with period 0 is added after shouldResync(), then an unchanged web@2 is distributed. A new listener takes part at first. What it was called with",
+        zh: "shouldResync() 之后加入一个周期为 0 的监听器，随后分发没变的 web@2。新的监听器一开始总是参与。它得到的内容",
+      }).toEqual(["update web@2 to web@2"]);
+      t.expect(await resync(2), {
+        en: "One more unchanged object, without another shouldResync(). The second listener still takes part. How many notifications the first two got",
+        zh: "没有再调用 shouldResync()，又分发一个没变的对象。第二个监听器仍然参与。前两个监听器各自得到的通知数",
+      }).toEqual([0, 1]);
     },
   );
 
@@ -165,6 +109,36 @@ export function processorTests(lab: Builder): void {
   );
 
   lab.test(
+    "processor.check-period",
+    {
+      en: "A new check period changes each period, starting from the requested one",
+      zh: "检查周期改变后，按各监听器要求的周期重新计算",
+    },
+    (t) => {
+      const tested = new t.student.shared_processor.SharedProcessor<Pod>(t.sim().clock);
+      const cases = [
+        [0, 0],
+        [1_000, 2_000],
+        [3_000, 3_000],
+      ] as const;
+      const listeners = cases.map(([requested]) =>
+        listener(t, new Recorder(), requested && 5_000, 0, requested),
+      );
+      for (const one of listeners) tested.addListener(one);
+      tested.resyncCheckPeriodChanged(9_000);
+      tested.resyncCheckPeriodChanged(2_000);
+      for (const [i, [requested, expected]] of cases.entries()) {
+        const one = listeners[i]!;
+        one.determineNextResync(0);
+        t.expect([1_000, 2_000, 3_000, 5_000, 9_000].find((now) => one.shouldResync(now)) ?? 0, {
+          en: `The period of a listener that requested ${requested}, after resyncCheckPeriodChanged(9000) and then (2000). 0 means never`,
+          zh: `监听器要求的周期是 ${requested}。先后调用 resyncCheckPeriodChanged(9000) 和 (2000) 之后，它的周期（0 表示从不）`,
+        }).toBe(expected);
+      }
+    },
+  );
+
+  lab.test(
     "processor.late",
     {
       en: "A listener that is added later is started, and one that is removed is stopped",
@@ -185,6 +159,52 @@ export function processorTests(lab: Builder): void {
         en: "There is one listener, and a second one is added. web is distributed; the first listener is removed (twice); db is distributed. What each was called with",
         zh: "先有一个监听器；加入第二个；分发 web；移除第一个（两次）；分发 db。各自得到的内容",
       }).toEqual([["add web@1"], ["add web@1", "add db@2"]]);
+    },
+  );
+
+  lab.test(
+    "processor.buffered",
+    {
+      en: "A listener works through its buffer only between run and its removal or stop",
+      zh: "监听器只在 run 之后、被移除或 stop 之前处理缓冲区",
+    },
+    async (t) => {
+      const sim = t.sim();
+      const tested = new t.student.shared_processor.SharedProcessor<Pod>(sim.clock);
+      const recorders = [1, 2, 3].map(() => new Recorder(() => sim.clock.sleep(100)));
+      const [removed, ...others] = recorders.map((recorder, i) =>
+        listener(t, recorder, i === 0 ? 10 : 0),
+      );
+      for (const one of [removed!, ...others]) tested.addListener(one);
+      for (const name of ["a", "b", "c"])
+        tested.distribute({ type: "add", newObj: pod(name, 1), isInInitialList: false }, false);
+      const expectCalls = async (ms: number, expected: number[], when: Text): Promise<void> => {
+        await sim.advance(ms);
+        t.expect(
+          recorders.map(({ heard }) => heard.length),
+          {
+            en: `Three listeners have three notifications each, and a call takes 100 ms. How many calls each has begun ${when.en}`,
+            zh: `三个监听器各有三条通知，每次调用需要 100 ms。${when.zh}，各自已开始的调用数`,
+          },
+        ).toEqual(expected);
+      };
+      await expectCalls(50, [0, 0, 0], { en: "before run()", zh: "run() 之前" });
+      void tested.run();
+      await expectCalls(50, [1, 1, 1], { en: "50 ms after run()", zh: "run() 之后 50 ms" });
+      tested.removeListener(removed!);
+      await expectCalls(100, [1, 2, 2], {
+        en: "after 150 ms, if the first was removed at 50 ms",
+        zh: "第一个在 50 ms 时被移除，到 150 ms 时",
+      });
+      t.expect(tested.shouldResync(), {
+        en: "shouldResync() after the only listener with a period was removed",
+        zh: "唯一有周期的监听器被移除之后，shouldResync() 的结果",
+      }).toBe(false);
+      tested.stop();
+      await expectCalls(500, [1, 2, 2], {
+        en: "in the end, if stop() was called at 150 ms",
+        zh: "在 150 ms 时调用 stop()，到最后",
+      });
     },
   );
 
@@ -258,6 +278,11 @@ export function processorTests(lab: Builder): void {
         en: "Whether they differ. If they were all the same, all informers would resync at the same moment",
         zh: "各个周期是否不同：如果只抽一次随机数，所有 Informer 就会同时 resync",
       }).toBe(true);
+      const many = Array.from({ length: 200 }, next);
+      t.expect([many.some((period) => period < 12_000), many.some((period) => period > 18_000)], {
+        en: "Whether 200 periods use the whole range: is one below 12,000, and is one above 18,000",
+        zh: "200 个周期是否覆盖整个范围：有没有小于 12,000 的，有没有大于 18,000 的",
+      }).toEqual([true, true]);
     },
   );
 }
