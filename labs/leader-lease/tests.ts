@@ -5,7 +5,9 @@ import { leadTests } from "./behaviours/lead";
 import { lockTests } from "./behaviours/lock";
 import { quorumTests } from "./behaviours/quorum";
 import { releaseTests } from "./behaviours/release";
+import { runTests } from "./behaviours/running";
 import type { Modules } from "./behaviours/student";
+import { tryTests } from "./behaviours/tries";
 import { versionTests } from "./behaviours/versions";
 
 export default suite<Modules>((lab) => {
@@ -17,9 +19,17 @@ export default suite<Modules>((lab) => {
   lab.group("lock", { en: "Stage 2: a lock made of an object", zh: "阶段 2：用对象做锁" }, () =>
     lockTests(lab),
   );
-  lab.group("acquire", { en: "Stage 3: one try", zh: "阶段 3：一次尝试" }, () => acquireTests(lab));
-  lab.group("lead", { en: "Stage 4: leading, and losing it", zh: "阶段 4：获得与失去领导权" }, () =>
-    leadTests(lab),
+  lab.group("acquire", { en: "Stage 3: one try", zh: "阶段 3：一次尝试" }, () => {
+    acquireTests(lab);
+    tryTests(lab);
+  });
+  lab.group(
+    "lead",
+    { en: "Stage 4: leading, and losing it", zh: "阶段 4：获得与失去领导权" },
+    () => {
+      leadTests(lab);
+      runTests(lab);
+    },
   );
   lab.group("release", { en: "Stage 5: giving it back", zh: "阶段 5：主动交还" }, () =>
     releaseTests(lab),

@@ -6,6 +6,7 @@ import { Election } from "../play";
 import { defaultTimes } from "../starter/config";
 import type { Work } from "../solution/elected_work";
 import { Scene } from "./scene";
+import { Solo, heldBy, unavailable } from "./solo";
 import type { Builder, Context } from "./student";
 
 const hour = 3_600_000;
@@ -47,6 +48,25 @@ export function clusterTests(lab: Builder): void {
         "retryPeriod 0": "refused",
         "no identity": "refused",
       });
+      for (const [change, expected] of [
+        [{ leaseDuration: 10_001 }, "accepted"],
+        [{ leaseDuration: 9_000 }, "refused"],
+        [{ renewDeadline: 2_200 }, "refused"],
+        [{ retryPeriod: 1 }, "accepted"],
+        [{ retryPeriod: -1 }, "refused"],
+      ] as const) {
+        let outcome = "accepted";
+        try {
+          t.student.election_times.validateTimes({ ...defaultTimes, ...change });
+        } catch {
+          outcome = "refused";
+        }
+        const times = JSON.stringify({ ...defaultTimes, ...change });
+        t.expect(outcome, {
+          en: `What validateTimes does with ${times}`,
+          zh: `validateTimes 对 ${times} 的反应`,
+        }).toBe(expected);
+      }
     },
   );
 
@@ -83,6 +103,23 @@ export function clusterTests(lab: Builder): void {
         "cm-1 after 36 s": "not healthy",
         "cm-2": "healthy",
       });
+      const solo = new Solo(t, undefined, { leaseDuration: 12_000 });
+      await solo.tries();
+      await solo.until(5_000);
+      await solo.tries();
+      for (const ms of [17_500, 17_501]) {
+        await solo.until(ms);
+        let outcome = "healthy";
+        try {
+          solo.elector.check(500);
+        } catch {
+          outcome = "not healthy";
+        }
+        t.expect(outcome, {
+          en: `leaseDuration is 12 s, and the last renewal was at 5000 ms. check(500) at ${ms} ms`,
+          zh: `leaseDuration 是 12 s，最后一次续约在 5000 ms。${ms} ms 时 check(500) 的结果`,
+        }).toBe(ms === 17_500 ? "healthy" : "not healthy");
+      }
     },
   );
 
@@ -147,6 +184,45 @@ export function clusterTests(lab: Builder): void {
         en: "The work takes 3 s to wind down. The state 2.5 s and 3.5 s after elector.stop()",
         zh: "收到停止信号之后，工作还需要 3 s 才结束。elector.stop() 之后 2.5 s 和 3.5 s 的情况",
       }).toEqual(['the work is running, holder "cm-1"', 'the work has ended, holder ""']);
+    },
+  );
+
+  lab.test(
+    "cluster.work-follows",
+    {
+      en: "The work runs only while the candidate leads",
+      zh: "只有担任 Leader 期间，工作才会运行",
+    },
+    async (t) => {
+      for (const [holder, expected, en, zh] of [
+        ["cm-2", [], "cm-1 is stopped before it ever leads", "cm-1 还没当上 Leader 就被叫停"],
+        [
+          "",
+          ["started", "stopped"],
+          "cm-1 leads, and then cannot renew its lease",
+          "cm-1 当上 Leader，随后续约失败",
+        ],
+      ] as const) {
+        const work: string[] = [];
+        const solo = new Solo(t, heldBy(holder), {}, ({ callbacks: _, ...config }) =>
+          t.student.elected_work.electorFor(config, async (stop) => {
+            work.push(stop.stopped ? "started with a stopped Stop" : "started");
+            await new Promise<void>((resolve) => void stop.onStop(resolve));
+            work.push("stopped");
+          }),
+        );
+        await solo.runUntil(1_000);
+        if (holder === "") solo.intercept = unavailable;
+        else solo.elector.stop();
+        await solo.until(15_000);
+        t.expect(
+          { work, hasEnded: solo.events.length > 0 },
+          {
+            en: `${en}. What happened to the work of electorFor, and whether run() resolved`,
+            zh: `${zh}。electorFor 的工作经历了什么，以及 run() 是否结束`,
+          },
+        ).toEqual({ work: [...expected], hasEnded: true });
+      }
     },
   );
 

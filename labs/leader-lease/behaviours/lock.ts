@@ -63,6 +63,20 @@ export function lockTests(lab: Builder): void {
         en: "Both have read that the lease is cm-0's. Now both write their own name into it. If both succeeded, both would lead. So send the Lease with the resourceVersion that was read",
         zh: "两个都读到 Lease 属于 cm-0，现在都要把自己的名字写进去。如果都成功，就会有两个 Leader。所以要带上读到的 resourceVersion",
       }).toEqual(["done", "Conflict", "held by cm-1"]);
+      t.expect(await scene.outcome(() => second.update({ holderIdentity: "cm-2" })), {
+        en: "cm-2 repeats its update without reading first",
+        zh: "cm-2 没有重新读取，就再次更新",
+      }).toBe("Conflict");
+      t.expect(
+        [
+          await scene.outcome(() => second.get()),
+          await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
+        ],
+        {
+          en: "cm-2 reads the lease again, and then updates it. Each get must ask the server, and keep the new version",
+          zh: "cm-2 重新读取 Lease，然后更新。每次 get 都要请求服务端，并保存新的版本",
+        },
+      ).toEqual([{ holderIdentity: "cm-1" }, "done"]);
     },
   );
 
@@ -97,7 +111,7 @@ export function lockTests(lab: Builder): void {
     },
     async (t) => {
       const scene = new LockScene(t);
-      await scene.put({ holderIdentity: "cm-0" }, { team: "platform" });
+      await scene.put({ holderIdentity: "cm-0", leaseTransitions: 3 }, { team: "platform" });
       const lock = scene.lock("cm-1");
       await scene.outcome(() => lock.get());
       await scene.outcome(() => lock.update({ holderIdentity: "cm-1" }));
@@ -108,6 +122,13 @@ export function lockTests(lab: Builder): void {
           zh: "有人给 Lease 对象打了标签。cm-1 拿到它之后的样子。更新会替换整个对象，所以把读到的对象换上新的 spec 再发回去",
         },
       ).toEqual({ labels: { team: "platform" }, holder: "cm-1" });
+      t.expect(
+        { annotations: scene.lease?.metadata?.annotations, spec: scene.lease?.spec },
+        {
+          en: 'The annotations and the spec after update({ holderIdentity: "cm-1" }). The record replaces the whole spec',
+          zh: 'update({ holderIdentity: "cm-1" }) 之后的注解和 spec。传入的记录会替换整个 spec',
+        },
+      ).toEqual({ annotations: { team: "platform" }, spec: { holderIdentity: "cm-1" } });
     },
   );
 }
@@ -134,7 +155,7 @@ class LockScene {
   async put(spec: Lease["spec"] & object, labels: Record<string, string> = {}): Promise<void> {
     await this.#world.client
       .leases(leaseNamespace)
-      .create({ metadata: { name: leaseName, labels }, spec });
+      .create({ metadata: { name: leaseName, labels, annotations: labels }, spec });
   }
 
   /** What a call came to: its value, `"done"`, or the reason of an error. */

@@ -69,6 +69,26 @@ export function quorumTests(lab: Builder): void {
         "a of a, b, c, d, while d is down": true,
         "a, the only one": false,
       });
+      const members = [up("etcd-10"), down("etcd-1"), up("etcd-11")];
+      t.expect(mayRemoveMember(members, "etcd-1"), {
+        en: "Whether etcd-1, which is down, may be removed while etcd-10 and etcd-11 are up",
+        zh: "etcd-10 和 etcd-11 正常，能否移除连不上的 etcd-1",
+      }).toBe(true);
+      t.expect(
+        members.map(({ name }) => name),
+        {
+          en: "The caller's list after mayRemoveMember, which must not change it",
+          zh: "mayRemoveMember 之后调用方的列表。这个列表不能被修改",
+        },
+      ).toEqual(["etcd-10", "etcd-1", "etcd-11"]);
+      const five = [down("a"), down("b"), up("c"), up("d"), up("e")];
+      t.expect(
+        { b: mayRemoveMember(five, "b"), e: mayRemoveMember(five, "e") },
+        {
+          en: "Of the members a to e, a and b are down. Whether b may be removed, and whether e may be",
+          zh: "成员 a 到 e 中，a 和 b 连不上。能否移除 b，能否移除 e",
+        },
+      ).toEqual({ b: true, e: false });
     },
   );
 
@@ -122,6 +142,14 @@ export function quorumTests(lab: Builder): void {
         "three members, one of them down": false,
         "the two that are left": true,
       });
+      t.expect(mayAddMember([down("a"), up("b"), up("c"), up("d"), up("e")]), {
+        en: "Whether a member may be added to five, of which the first is down. Four of six would be a quorum, but all must be connected",
+        zh: "五个成员中第一个连不上，能否添加成员。六个里有四个也够多数，但规则要求所有成员都连得上",
+      }).toBe(false);
+      t.expect(mayAddMember([up("a")]), {
+        en: "Whether a member may be added to a cluster of one",
+        zh: "能否向只有一个成员的集群添加成员",
+      }).toBe(true);
     },
   );
 }

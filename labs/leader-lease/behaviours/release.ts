@@ -1,4 +1,5 @@
 import { Scene } from "./scene";
+import { Solo, conflict, hang, heldBy, unavailable } from "./solo";
 import type { Builder } from "./student";
 
 export function releaseTests(lab: Builder): void {
@@ -30,6 +31,21 @@ export function releaseTests(lab: Builder): void {
         { holderIdentity: "", leaseDurationSeconds: 1, leaseTransitions: 4 },
         false,
       ]);
+      const solo = new Solo(t);
+      await solo.tries();
+      await solo.until(1_500);
+      solo.lease = heldBy("cm-1");
+      await solo.sim.drive(() => solo.elector.release());
+      t.expect(solo.lease, {
+        en: "The lease after release() at 1500 ms. When cm-1 read it, it had 3 transitions",
+        zh: "1500 ms 时 release() 之后的 Lease。cm-1 读到它时，leaseTransitions 是 3",
+      }).toEqual({
+        holderIdentity: "",
+        leaseDurationSeconds: 1,
+        acquireTime: t.student.micro_time.microTime(1_500),
+        renewTime: t.student.micro_time.microTime(1_500),
+        leaseTransitions: 3,
+      });
     },
   );
 
@@ -66,6 +82,60 @@ export function releaseTests(lab: Builder): void {
         en: "cm-1 had the lease, and has not noticed that cm-2 took it. The result of cm-1's release(), and the holder. Look at what the lease says now",
         zh: "cm-1 曾持有 Lease，还没发现它已被 cm-2 拿走。cm-1 的 release() 的结果和 Lease 的持有者。要看 Lease 现在的内容",
       }).toEqual([true, "cm-2"]);
+      const solo = new Solo(t);
+      await solo.tries();
+      solo.failNext("update", () => (solo.lease = heldBy("cm-2")));
+      t.expect([await solo.sim.drive(() => solo.elector.release()), solo.lease?.holderIdentity], {
+        en: "cm-2 takes the lease between cm-1's read and its write. The result of release(), and the holder. After a conflict, check the holder again",
+        zh: "在 cm-1 读取之后、写入之前，cm-2 拿走了 Lease。release() 的结果和 Lease 的持有者。冲突之后要重新检查持有者",
+      }).toEqual([true, "cm-2"]);
+    },
+  );
+
+  lab.test(
+    "release.fails",
+    {
+      en: "release returns false after another error, or after renewDeadline",
+      zh: "遇到其他错误，或者过了 renewDeadline，release 返回 false",
+    },
+    async (t) => {
+      for (const [verb, fault, ms, en, zh] of [
+        ["get", "refused", 0, "fails with a 503", "返回 503"],
+        ["update", "refused", 0, "fails with a 503", "返回 503"],
+        ["get", "hangs", 10_000, "hangs", "卡住"],
+        ["update", "hangs", 10_000, "hangs", "卡住"],
+        [
+          "update",
+          "conflicts",
+          10_000,
+          "ends in a conflict after 900 ms",
+          "在 900 ms 后以冲突告终",
+        ],
+      ] as const) {
+        const solo = new Solo(t);
+        await solo.tries();
+        const faults = {
+          refused: unavailable,
+          hangs: hang,
+          conflicts: () => solo.sim.clock.sleep(900).then(conflict),
+        };
+        solo.failNext(verb, faults[fault], Infinity);
+        let outcome = "still waiting";
+        solo.elector.release().then(
+          (result) => (outcome = `${result} after ${Math.floor(solo.sim.now / 1_000)} s`),
+          (error: unknown) => solo.sim.reportUnhandled(error),
+        );
+        await solo.until(11_000);
+        const from = solo.requests.length;
+        await solo.until(15_000);
+        t.expect(
+          { outcome, laterRequests: solo.verbs(from) },
+          {
+            en: `cm-1 calls release(), and every ${verb} ${en}. The outcome, and the requests after renewDeadline (10 s)`,
+            zh: `cm-1 调用 release()，每次 ${verb} 都${zh}。结果，以及 renewDeadline（10 s）之后的请求`,
+          },
+        ).toEqual({ outcome: `false after ${ms / 1_000} s`, laterRequests: [] });
+      }
     },
   );
 
@@ -128,6 +198,43 @@ export function releaseTests(lab: Builder): void {
         en: "cm-1 was stopped, and its work may still be going on somewhere. The holder of the lease 3 s later",
         zh: "cm-1 被叫停，但它的工作也许还没有全部结束。3 s 之后 Lease 的持有者",
       }).toBe("cm-1");
+    },
+  );
+
+  lab.test(
+    "release.when",
+    {
+      en: "run releases the lease only if it has led, and waits for the release",
+      zh: "run 只在当过 Leader 之后才释放 Lease，并且等待释放完成",
+    },
+    async (t) => {
+      const waiting = new Solo(t, heldBy("cm-2"), { releaseOnCancel: true });
+      await waiting.runUntil(1_000);
+      waiting.elector.stop();
+      await waiting.until(2_000);
+      t.expect(waiting.verbs(1), {
+        en: "cm-1 has never led, and is stopped. Its requests after that",
+        zh: "cm-1 从未当过 Leader，被叫停。此后它发出的请求",
+      }).toEqual([]);
+
+      const leading = new Solo(t, undefined, { releaseOnCancel: true });
+      await leading.runUntil(1_000);
+      leading.failNext("update", () => leading.sim.clock.sleep(500));
+      leading.elector.stop();
+      await leading.until(2_000);
+      t.expect(leading.events.slice(1), {
+        en: "The leader is stopped at 1000 ms, and the release takes 500 ms. The process exits when run() resolves, so run() must wait for it",
+        zh: "Leader 在 1000 ms 时被叫停，释放需要 500 ms。run() 一结束进程就会退出，所以 run() 要等待释放完成",
+      }).toEqual(["1000 ms: onStoppedLeading", "1500 ms: run() resolved"]);
+
+      const failing = new Solo(t, undefined, { releaseOnCancel: true });
+      await failing.runUntil(1_000);
+      failing.intercept = () => (failing.events.length === 1 ? unavailable() : undefined);
+      await failing.until(15_000);
+      t.expect(failing.lease?.holderIdentity, {
+        en: "cm-1's renewals fail until it gives up, and then the server recovers. It has been the leader, so it releases the lease. The holder",
+        zh: "cm-1 续约一直失败，直到放弃，随后服务端恢复。它当过 Leader，所以要释放 Lease。Lease 的持有者",
+      }).toBe("");
     },
   );
 }

@@ -1,5 +1,6 @@
 import type { LeaseCandidate } from "../solution/lease_candidates";
 import { Scene } from "./scene";
+import { Solo, heldBy, unavailable } from "./solo";
 import type { Builder } from "./student";
 
 /** A candidate that behaves like one version, and is another. */
@@ -45,6 +46,30 @@ export function versionTests(lab: Builder): void {
         "both behave like 1.36, a is 1.37, b is 1.36": "b",
         "both 1.36, b has been there longer": "b",
       });
+      const ranked = [
+        candidate("a", "1.35.0", "1.37.0", { created: 10_000 }),
+        candidate("b", "1.36.0", "1.36.9", { created: 10_000 }),
+        candidate("c", "v1.36", "1.36.10", { created: 900 }),
+        candidate("d", "1.36.0", "1.36.10", { created: 1_000 }),
+      ];
+      for (const [i, better] of ranked.entries())
+        for (const worse of ranked.slice(i + 1)) {
+          const { compareCandidates } = t.student.lease_candidates;
+          t.expect([compareCandidates(better, worse), compareCandidates(worse, better)], {
+            en: `compareCandidates of ${JSON.stringify(better)} and ${JSON.stringify(worse)}, and with the arguments swapped`,
+            zh: `${JSON.stringify(better)} 与 ${JSON.stringify(worse)} 的 compareCandidates，以及交换参数之后的结果`,
+          }).toEqual([-1, 1]);
+        }
+      for (const order of ["abcd", "dabc", "cbad"]) {
+        const given = [...order].map((name) => ranked.find((each) => each.name === name)!);
+        t.expect(
+          { picked: pickBestLeader(given)?.name, order: given.map(({ name }) => name).join("") },
+          {
+            en: `a has the oldest emulationVersion, and the candidates are listed as ${order}. Who is picked, and the caller's list afterward`,
+            zh: `a 的 emulationVersion 最旧，候选者按 ${order} 的顺序给出。选中的候选者，以及之后调用方的列表`,
+          },
+        ).toEqual({ picked: "a", order });
+      }
     },
   );
 
@@ -66,6 +91,19 @@ export function versionTests(lab: Builder): void {
           zh: "a（模拟的版本写着 latest）和 b（1.37.0）之中选谁；唯一的候选者没有写明程序版本时，选谁",
         },
       ).toEqual(["b", "nobody"]);
+      for (const [versions, expected] of [
+        [{ emulationVersion: "1.36.0", binaryVersion: "v1.37" }, true],
+        [{ emulationVersion: "1.36.0", binaryVersion: "latest" }, false],
+        [{ emulationVersion: "1.36.0" }, false],
+        [{ binaryVersion: "1.36.0" }, false],
+      ] as const)
+        t.expect(
+          t.student.lease_candidates.isValidCandidate({ name: "a", created: 0, ...versions }),
+          {
+            en: `isValidCandidate for ${JSON.stringify(versions)}`,
+            zh: `${JSON.stringify(versions)} 的 isValidCandidate`,
+          },
+        ).toBe(expected);
     },
   );
 
@@ -95,6 +133,22 @@ export function versionTests(lab: Builder): void {
         "nobody else": false,
         "no candidates": false,
       });
+      for (const [other, expected] of [
+        [candidate("b", "latest"), false],
+        [candidate("b", "1.37.0"), false],
+        [candidate("b", "1.36.0", "1.36.0", { created: 2_000 }), false],
+        [candidate("b", "1.36.0", "1.36.0", { created: 500 }), true],
+      ] as const) {
+        const present = { ...leader, created: 1_000 };
+        t.expect(shouldReelect([other], present), {
+          en: `a 1.36 leads, and was created at 1000. shouldReelect if the only candidate in the list is ${JSON.stringify(other)}`,
+          zh: `a（1.36，创建于 1000）是 Leader。列表里唯一的候选者是 ${JSON.stringify(other)} 时，shouldReelect 的结果`,
+        }).toBe(expected);
+      }
+      t.expect(shouldReelect([{ ...leader }], leader), {
+        en: "shouldReelect if the only candidate is a copy of the leader",
+        zh: "唯一的候选者是 Leader 自己的副本时，shouldReelect 的结果",
+      }).toBe(false);
     },
   );
 
@@ -136,6 +190,24 @@ export function versionTests(lab: Builder): void {
         "a 1.37 wants another rule than b 1.37": "an error",
         "no candidates": "an error",
       });
+      const wanting = (text: string) =>
+        text.split(", ").map((part, i) => {
+          const [binaryVersion, strategy] = part.split(" wants ");
+          return candidate(`cm-${i}`, `1.${5 - i}.0`, binaryVersion, { strategy: strategy! });
+        });
+      for (const [text, expected] of [
+        ["1.9 wants A", "A"],
+        ["1.10 wants A, 1.9 wants B", "A"],
+        ["1.9 wants A, 1.11 wants B, 1.10 wants C", "B"],
+        ["1.10 wants A, 1.10 wants A", "A"],
+        ["1.10 wants A, 1.9 wants B, 1.9 wants C", "A"],
+        ["1.10 wants A, 1.9 wants A, v1.10.0 wants B", "an error"],
+        ["1.10 wants A, 1.10 wants A, 1.10 wants B", "an error"],
+      ] as const)
+        t.expect(outcome(...wanting(text)), {
+          en: `The strategy that is picked, by binaryVersion: ${text}`,
+          zh: `各候选者的 binaryVersion 和想要的策略是 ${text.replaceAll(" wants ", " → ")}，选出的策略`,
+        }).toBe(expected);
     },
   );
 
@@ -169,6 +241,68 @@ export function versionTests(lab: Builder): void {
   );
 
   lab.test(
+    "versions.own-and-valid",
+    {
+      en: "A coordinated candidate renews only a lease that is its own and still valid",
+      zh: "协调选主时，只为属于自己且仍然有效的 Lease 续约",
+    },
+    async (t) => {
+      const lease = heldBy("cm-1", { strategy: "OldestEmulationVersion", preferredHolder: "" });
+      const solo = new Solo(t, lease);
+      const expectTry = async (
+        ms: number,
+        renews: boolean,
+        en: string,
+        zh: string,
+      ): Promise<void> => {
+        await solo.until(ms);
+        const before = solo.lease;
+        const result = await solo.sim.drive(() => solo.elector.tryCoordinatedRenew());
+        t.expect(
+          { result, lease: solo.lease },
+          {
+            en: `${en}. tryCoordinatedRenew at ${ms} ms, and the lease afterward`,
+            zh: `${zh}。${ms} ms 时 tryCoordinatedRenew 的结果，以及之后的 Lease`,
+          },
+        ).toEqual({
+          result: renews,
+          lease: renews ? { ...before, renewTime: t.student.micro_time.microTime(ms) } : before,
+        });
+      };
+      await expectTry(
+        1_000,
+        true,
+        "The server has given the lease to cm-1, and only renewTime may change",
+        "服务端把 Lease 给了 cm-1，只有 renewTime 可以改变",
+      );
+      for (const verb of ["get", "update"] as const) {
+        solo.failNext(verb, unavailable);
+        await expectTry(2_000, false, `The ${verb} fails with a 503`, `${verb} 返回 503`);
+      }
+      await expectTry(
+        16_500,
+        false,
+        "cm-1 last renewed its lease of 15 s at 1000 ms",
+        "cm-1 的 Lease 有效期 15 s，最后一次续约在 1000 ms",
+      );
+      solo.lease = heldBy("cm-1", { preferredHolder: "cm-2" });
+      await expectTry(
+        17_000,
+        false,
+        "The lease is cm-1's, but preferredHolder is cm-2",
+        "Lease 属于 cm-1，但 preferredHolder 是 cm-2",
+      );
+      solo.lease = heldBy("cm-2");
+      await expectTry(18_000, false, "The lease is cm-2's", "Lease 属于 cm-2");
+      t.expect(solo.elector.getLeader(), {
+        en: "getLeader() after reading cm-2's lease",
+        zh: "读到 cm-2 的 Lease 之后的 getLeader()",
+      }).toBe("cm-2");
+      await expectTry(40_000, false, "cm-2's lease has expired", "cm-2 的 Lease 已经到期");
+    },
+  );
+
+  lab.test(
     "versions.end-of-term",
     {
       en: "If the API server prefers another leader, the present one stops renewing",
@@ -186,6 +320,15 @@ export function versionTests(lab: Builder): void {
         en: "The API server gave the lease to cm-1, and has now written preferredHolder: cm-2 into it. Who led before that, and how many lead within 20 s after it",
         zh: "API Server 先把 Lease 给了 cm-1，现在又写入 preferredHolder: cm-2。此前的 Leader，以及此后 20 s 内 Leader 的个数",
       }).toEqual(["cm-1", "0 leads"]);
+      const solo = new Solo(t, heldBy(""), { coordinated: true });
+      await solo.runUntil(3_000);
+      t.expect(
+        { holder: solo.lease?.holderIdentity, callbacks: solo.events },
+        {
+          en: "run() with coordinated set finds a free lease, and must wait for the server to give it one. The state after 3 s",
+          zh: "设置了 coordinated 的 run() 读到没有持有者的 Lease，它要等服务端来分配。3 s 之后的情况",
+        },
+      ).toEqual({ holder: "", callbacks: [] });
     },
   );
 }
