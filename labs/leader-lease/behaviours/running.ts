@@ -1,6 +1,12 @@
 import { Solo, hang, heldBy, highest, lowest, unavailable } from "./solo";
 import type { Builder } from "./student";
 
+/** A release that was not asked for is a mistake of stage 5, whose tests explain it. */
+function withoutRelease(solo: Solo): Solo {
+  solo.elector.release = async () => true;
+  return solo;
+}
+
 /** Stage 4: the callbacks of `run`, and its exact times. */
 export function runTests(lab: Builder): void {
   lab.test(
@@ -47,7 +53,7 @@ export function runTests(lab: Builder): void {
         [unavailable, "fails", "都失败"],
         [hang, "hangs", "都卡住"],
       ] as const) {
-        const solo = new Solo(t);
+        const solo = withoutRelease(new Solo(t));
         solo.intercept = () => {
           const { now } = solo.sim;
           if (now > 17_000) return fault();
@@ -98,7 +104,7 @@ export function runTests(lab: Builder): void {
           "担任 Leader，正在等待续约的响应",
         ],
       ] as const) {
-        const solo = new Solo(t, heldBy(holder));
+        const solo = withoutRelease(new Solo(t, heldBy(holder)));
         solo.intercept = () => (solo.sim.now > hangsFrom ? hang() : undefined);
         await solo.runUntil(3_000);
         const from = solo.requests.length;

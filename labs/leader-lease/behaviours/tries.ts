@@ -37,7 +37,7 @@ export function tryTests(lab: Builder): void {
             en: "What cm-1 remembers after it has written the lease at 1500 ms",
             zh: "cm-1 在 1500 ms 时写入 Lease 之后记住的内容",
           },
-        ).toEqual({ observedRecord: solo.lease, observedTime: 1_500 });
+        ).toEqual({ observedRecord: solo.lease!, observedTime: 1_500 });
       }
     },
   );

@@ -71,15 +71,11 @@ export function retryTests(lab: Builder): void {
         () => busy("Wed, 21 Oct 2026 07:28:00 GMT"),
         unlimited,
       );
-      const refused = await date.call("get the pod web", () => datePods().name("web").do());
+      await date.call("get the pod web", () => datePods().name("web").do());
       t.expect(date.times, {
         en: "A 429 whose Retry-After is a date and not a number of seconds. It must be ignored. When the requests arrived, in ms",
         zh: "429 带的 Retry-After 是日期，不是整数秒：当作没有。各请求到达的时刻（ms）",
       }).toEqual([0]);
-      t.expect(shown(refused), {
-        en: "The error of do() for that 429",
-        zh: "对这个 429，do() 的错误",
-      }).toBe("TooManyRequests (429)");
       const write = start(
         t,
         (_, n) => (n === 0 ? text(500, "", "text/plain", { "retry-after": "12" }) : json(pod)),
@@ -121,6 +117,11 @@ export function retryTests(lab: Builder): void {
           zh: `只有 429 和 5xx 才重发：返回带 Retry-After 的 ${status} 之后的请求数`,
         }).toBe(1);
       }
+      const { scene, pods } = start(t, () => busy("soon"));
+      t.expect(shown(await scene.call("429 with Retry-After: soon", () => pods().do())), {
+        en: "The error of do() for a 429 whose Retry-After is not a number of seconds",
+        zh: "429 带的 Retry-After 不是整数秒时，do() 的错误",
+      }).toBe("TooManyRequests (429)");
     },
   );
 

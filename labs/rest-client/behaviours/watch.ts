@@ -42,13 +42,6 @@ export function watchTests(lab: Builder): void {
           zh: "来了三行，每行一个数据块，然后流结束。next() 给出的事件",
         },
       ).toEqual(["ADDED web", "MODIFIED web", "DELETED db"]);
-      t.expect(
-        await readAll(t, streamOf([`\n${line("ADDED", "web")}\n\n${line("DELETED", "db")}`, "\n"])),
-        {
-          en: "Two events, with empty lines before, between and after them. The events from next()",
-          zh: "两个事件，前后和中间都有空行。next() 给出的事件",
-        },
-      ).toEqual(["ADDED web", "DELETED db"]);
       const expired = `${JSON.stringify({ type: "ERROR", object: { kind: "Status", reason: "Expired" } })}\n`;
       t.expect(await readAll(t, streamOf([expired])), {
         en: "The server sends an ERROR event with the reason Expired. It is an event like any other. The events from next()",
@@ -94,6 +87,13 @@ export function watchTests(lab: Builder): void {
         en: "Three lines arrived in one chunk, and the stream stays open. The type of the third event, which must not wait for another chunk",
         zh: "三行在同一个数据块里到达，流保持打开。第三个事件的类型：它不应等待下一个数据块",
       }).toBe("DELETED");
+      t.expect(
+        await readAll(t, streamOf([`\n${line("ADDED", "web")}\n\n${line("DELETED", "db")}`, "\n"])),
+        {
+          en: "Two events, with empty lines before, between and after them. The events from next()",
+          zh: "两个事件，前后和中间都有空行。next() 给出的事件",
+        },
+      ).toEqual(["ADDED web", "DELETED db"]);
     },
   );
 

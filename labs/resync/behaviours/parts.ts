@@ -52,15 +52,6 @@ export function queueTests(lab: Builder): void {
         en: "The store has web@5 and db@3, and resync() is called. What the pops return",
         zh: "存储里有 web@5 和 db@3；resync()。pop 的结果",
       }).toEqual(["Sync db@3", "Sync web@5"]);
-      act("resync twice", () => {
-        tested.resync();
-        tested.resync();
-      });
-      await sim.advance(10);
-      t.expect(popped.slice(2).map(String).sort(), {
-        en: "After those pops, resync() is called twice in a row. The second call finds both objects queued. What the pops return",
-        zh: "这些 pop 之后，连续调用两次 resync()。第二次调用时两个对象都已在队列里。pop 的结果",
-      }).toEqual(["Sync db@3", "Sync web@5"]);
     },
   );
 
@@ -91,6 +82,15 @@ export function queueTests(lab: Builder): void {
         en: "Then a list with web@10 and db@11 is queued when resync() is called. Any queued delta counts, whatever its type. What the pops return",
         zh: "随后带有 web@10 和 db@11 的 list 还在队列里时调用 resync()。无论排队的 delta 是什么类型，都要跳过。pop 的结果",
       }).toEqual(["Deleted tombstone of api@4", "Replaced db@11", "Replaced web@10"]);
+      act("resync twice", () => {
+        tested.resync();
+        tested.resync();
+      });
+      await sim.advance(10);
+      t.expect(popped.slice(6).map(String).sort(), {
+        en: "After those pops, resync() is called twice in a row. The second call finds all objects queued. What the pops return",
+        zh: "这些 pop 之后，连续调用两次 resync()。第二次调用时所有对象都已在队列里。pop 的结果",
+      }).toEqual(["Sync api@4", "Sync db@3", "Sync web@5"]);
     },
   );
 

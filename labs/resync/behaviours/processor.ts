@@ -70,16 +70,9 @@ export function processorTests(lab: Builder): void {
           zh: "resync 期间的一次真正的变化：各自得到的通知数",
         },
       ).toEqual([1, 1]);
-      const late = new Recorder();
-      tested.addListener(listener(t, late, 0));
-      await resync(2);
-      t.expect(late.take(), {
-        en: "A listener with period 0 is added after shouldResync(), then an unchanged web@2 is distributed. A new listener takes part at first. What it was called with",
-        zh: "shouldResync() 之后加入一个周期为 0 的监听器，随后分发没变的 web@2。新的监听器一开始总是参与。它得到的内容",
-      }).toEqual(["update web@2 to web@2"]);
       t.expect(await resync(2), {
-        en: "One more unchanged object, without another shouldResync(). The second listener still takes part. How many notifications the first two got",
-        zh: "没有再调用 shouldResync()，又分发一个没变的对象。第二个监听器仍然参与。前两个监听器各自得到的通知数",
+        en: "One more unchanged object, without another shouldResync(). The second listener still takes part. How many notifications each got",
+        zh: "没有再调用 shouldResync()，又分发一个没变的对象。第二个监听器仍然参与。各自得到的通知数",
       }).toEqual([0, 1]);
     },
   );
@@ -145,7 +138,7 @@ export function processorTests(lab: Builder): void {
       zh: "运行中加入的监听器也会运行，移除的会停止",
     },
     async (t) => {
-      const { sim, tested, listeners, recorders } = processor(t, [0]);
+      const { sim, tested, listeners, recorders, resync } = processor(t, [0]);
       await sim.advance(10);
       const late = new Recorder();
       tested.addListener(listener(t, late, 0));
@@ -159,6 +152,14 @@ export function processorTests(lab: Builder): void {
         en: "There is one listener, and a second one is added. web is distributed; the first listener is removed (twice); db is distributed. What each was called with",
         zh: "先有一个监听器；加入第二个；分发 web；移除第一个（两次）；分发 db。各自得到的内容",
       }).toEqual([["add web@1"], ["add web@1", "add db@2"]]);
+      tested.shouldResync();
+      const newest = new Recorder();
+      tested.addListener(listener(t, newest, 0));
+      await resync(1);
+      t.expect(newest.take(), {
+        en: "A listener with period 0 is added after shouldResync(), then an unchanged web@1 is distributed. A new listener takes part at first. What it was called with",
+        zh: "shouldResync() 之后加入一个周期为 0 的监听器，随后分发没变的 web@1。新的监听器一开始总是参与。它得到的内容",
+      }).toEqual(["update web@1 to web@1"]);
     },
   );
 

@@ -355,21 +355,6 @@ export function measuringTests(lab: Builder): void {
         en: "The age of the longest work in progress, 1 s after shutDown(), while a worker has db. It was 0 before the shutdown, and must not be updated after it (metrics.stop())",
         zh: "worker 取走 db，随后调用了 shutDown()；1 s 之后。此前它是 0，关闭之后不再刷新（metrics.stop()）",
       }).toBe(0);
-      const { adds } = scene.metrics;
-      scene.add("late");
-      t.expect(scene.metrics.adds - adds, {
-        en: "How often the metrics counted an add after shutDown(). The item is ignored, so it never becomes dirty",
-        zh: "shutDown() 之后的 add 被指标计数的次数。这个元素会被忽略，不会变脏",
-      }).toBe(0);
-      const draining = plain(t, { measured: true });
-      draining.add("api");
-      await draining.gets(1);
-      draining.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain());
-      await draining.advance(1000);
-      t.expect(draining.metrics.longestRunningProcessor, {
-        en: "The age of the longest work in progress, 1 s after shutDownWithDrain(). A drain must call metrics.stop() when it begins, too",
-        zh: "shutDownWithDrain() 之后 1 s，处理得最久的元素已经处理了多久。排空开始时也要调用 metrics.stop()",
-      }).toBe(0);
     },
   );
 }

@@ -40,7 +40,7 @@ export function shutdownTests(lab: Builder): void {
     "queue.shutdown-adds",
     { en: "After shutDown(), add() is ignored", zh: "shutDown() 之后的 add 被忽略" },
     async (t) => {
-      const scene = plain(t);
+      const scene = plain(t, { measured: true });
       scene.add("api");
       await scene.gets(1);
       scene.act("shutDown()", (queue) => queue.shutDown());
@@ -54,6 +54,12 @@ export function shutdownTests(lab: Builder): void {
         en: "While a worker has api, it was added after shutDown(). done(api) must not queue it. The next get()",
         zh: "shutDown() 之后、api 还在处理时又加入了 api：done(api) 不应让它排队。下一次 get()",
       });
+      const { adds } = scene.metrics;
+      scene.add("late");
+      t.expect(scene.metrics.adds - adds, {
+        en: "How often the metrics counted an add after shutDown(). The item is ignored, so it never becomes dirty",
+        zh: "shutDown() 之后的 add 被指标计数的次数。这个元素会被忽略，不会变脏",
+      }).toBe(0);
     },
   );
 
@@ -158,6 +164,15 @@ export function shutdownTests(lab: Builder): void {
           zh: "done(api) 之后，两次 shutDownWithDrain() 的状态。两个都要唤醒",
         },
       ).toEqual(["resolved", "resolved"]);
+      const draining = plain(t, { measured: true });
+      draining.add("api");
+      await draining.gets(1);
+      draining.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain());
+      await draining.advance(1000);
+      t.expect(draining.metrics.longestRunningProcessor, {
+        en: "The age of the longest work in progress, 1 s after shutDownWithDrain(). A drain must call metrics.stop() when it begins, too",
+        zh: "shutDownWithDrain() 之后 1 s，处理得最久的元素已经处理了多久。排空开始时也要调用 metrics.stop()",
+      }).toBe(0);
     },
   );
 
