@@ -15,7 +15,7 @@ function describe(manifest: Manifest): string {
   if (manifest.kind === "Job") return type;
   if (manifest.kind !== "Service") return `${type} ${manifest.metadata?.name}`;
   const { type: serviceType = "ClusterIP", clusterIP, ports = [] } = manifest.spec ?? {};
-  return `${type} ${manifest.metadata?.name} ${serviceType}${clusterIP === "None" ? " headless" : ""} [${ports.map(({ port }) => port).join()}]`;
+  return `${type} ${manifest.metadata?.name} ${serviceType}${clusterIP === "None" ? " headless" : ""} [${ports.map(({ port }) => String(port)).join()}]`;
 }
 
 export function planTests(lab: Builder): void {
