@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { environment } from "@/lib/config";
 import { sqliteFile } from "@/lib/db/adapter";
+import { logMissingWarning } from "@/lib/db/sqlite-log";
 import { parseCommand, usage, UsageError } from "./admin/commands";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
 
@@ -15,7 +16,7 @@ try {
       throw new Error(
         `There is no database at ${sqliteFile(env.database)}. Use the site's DATA_DIR or DATABASE_URL, or start the site once.`,
       );
-    await migrateDatabase();
+    if ((await migrateDatabase()).logMissing) console.error(`\n  ${logMissingWarning}\n`);
     console.log(await run(database(), env).finally(closeDatabase));
   }
 } catch (error) {

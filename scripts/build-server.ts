@@ -68,6 +68,8 @@ await build({
   logLevel: "error",
   // There already; libsql is native.
   external: ["next", "libsql", "pg-native"],
+  // Prisma's adapter imports this client, which lib/db replaces. Its Node version would load libsql even on PostgreSQL.
+  alias: { "@libsql/client": "@libsql/client/web" },
   // What bundled CommonJS asks Node for.
   banner: {
     js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url), __filename = import.meta.filename, __dirname = import.meta.dirname;',

@@ -6,6 +6,7 @@ import { ensureAdminToken } from "@/lib/auth/admin-token";
 import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
+import { logMissingWarning } from "@/lib/db/sqlite-log";
 import type { CountRequest } from "@/lib/server/observe";
 import { cannotStart, isWorker, tellHost } from "@/lib/server/process";
 import { type Grading, startGrading } from "./grading";
@@ -90,7 +91,10 @@ async function start(): Promise<Server> {
 }
 
 async function prepareDatabase(): Promise<void> {
-  const { applied, backup, logAside } = await migrateDatabase({ signal: serverStopping() });
+  const { applied, backup, logAside, logMissing } = await migrateDatabase({
+    signal: serverStopping(),
+  });
+  if (logMissing) tellHost(logMissingWarning);
   if (logAside)
     tellHost(
       `The database was replaced by another file, such as a backup, and is used as it is now. What had not yet been written back to the\n  former file is kept in ${logAside}; you can delete it when nothing is missing.`,

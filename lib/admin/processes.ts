@@ -3,11 +3,10 @@ import { hostname } from "node:os";
 import type { Secrets } from "@/lib/config/secrets";
 import { productVersion } from "@/lib/config/version";
 import type { Database } from "@/lib/db";
+import { silenceMs } from "@/lib/db/lock";
 import { isAlive } from "@/lib/progress/claim";
 
 export const heartbeatMs = 5_000;
-/** A process that has been silent this long is gone. */
-const silenceMs = 30_000;
 
 const secretNames = ["NEXTAUTH_SECRET", "GRADE_SECRET"];
 

@@ -1,8 +1,7 @@
-import { PrismaPg } from "@prisma/adapter-pg";
-import type { SqlMigrationAwareDriverAdapterFactory } from "@prisma/driver-adapter-utils";
+import type { SqlDriverAdapter } from "@prisma/driver-adapter-utils";
+import { connectPostgresql } from "./postgresql";
 import type { Provider } from "./schema-source";
-import type { NamedQuery } from "./sql";
-import { SqliteAdapter } from "./sqlite-adapter";
+import { loadSqlite } from "./sqlite-connection";
 
 export interface DatabaseTarget {
   readonly provider: Provider;
@@ -10,25 +9,19 @@ export interface DatabaseTarget {
   readonly url: string;
 }
 
-/** PostgreSQL compresses each draft that is saved, by default with a slow method. Does nothing where it has no lz4, or the host has chosen. */
-const preferLz4 = `SELECT set_config(name, 'lz4', false) FROM pg_settings
-  WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)`;
+/** How Prisma's client and its schema engine identify each database's driver. */
+export const drivers = {
+  sqlite: { provider: "sqlite", adapterName: "@prisma/adapter-libsql" },
+  postgresql: { provider: "postgres", adapterName: "@prisma/adapter-pg" },
+} as const;
 
-export function adapterFor(target: DatabaseTarget): SqlMigrationAwareDriverAdapterFactory {
-  return target.provider === "sqlite"
-    ? new SqliteAdapter(target.url)
-    : new PrismaPg(
-        {
-          connectionString: target.url,
-          max: 10,
-          connectionTimeoutMillis: 30_000,
-          keepAlive: true,
-          application_name: "reconcile",
-          onConnect: (client) => client.query(preferLz4),
-        },
-        // Prisma's own queries have no name: their texts vary without bound.
-        { statementNameGenerator: (query: NamedQuery) => query.name ?? "" },
-      );
+/** Opens a connection through Prisma's driver adapter. Close it with `dispose()`. */
+export async function connect(target: DatabaseTarget): Promise<SqlDriverAdapter> {
+  if (target.provider === "postgresql") return connectPostgresql(target.url);
+  await loadSqlite();
+  // Imported only now, because it needs SQLite's native module too.
+  const { SqliteAdapter } = await import("./sqlite-adapter");
+  return new SqliteAdapter(target.url).connect();
 }
 
 /** The path of an SQLite database. */

@@ -1,5 +1,5 @@
 import type { SqlDriverAdapter } from "@prisma/driver-adapter-utils";
-import { adapterFor, type DatabaseTarget } from "./adapter";
+import { connect, drivers, type DatabaseTarget } from "./adapter";
 import { PrismaClient as PostgresqlClient } from "./generated/postgresql/client";
 import { PrismaClient as SqliteClient } from "./generated/sqlite/client";
 import { type SqlClient, sqlClient } from "./sql";
@@ -16,11 +16,10 @@ export type Queryable = Omit<
 
 /** Opens a database. Close it with `$disconnect()`. */
 export function openDatabase(target: DatabaseTarget): Database {
-  const factory = adapterFor(target);
   // Prisma's client opens and closes the connection; `$sql` shares it.
   let connection: SqlDriverAdapter | undefined;
-  const connect = async () => {
-    const opened = await factory.connect();
+  const open = async () => {
+    const opened = await connect(target);
     const dispose = opened.dispose.bind(opened);
     opened.dispose = () => {
       connection = undefined;
@@ -29,7 +28,7 @@ export function openDatabase(target: DatabaseTarget): Database {
     return (connection = opened);
   };
   const options = {
-    adapter: { provider: factory.provider, adapterName: factory.adapterName, connect },
+    adapter: { ...drivers[target.provider], connect: open },
     // `maxWait`: a transaction waits for those before it (SQLite runs one at a time); `timeout` ends one that hangs.
     transactionOptions: { maxWait: 60_000, timeout: 60_000 },
   };

@@ -1,12 +1,16 @@
 import { mkdirSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
-import { PrismaPg } from "@prisma/adapter-pg";
-import { adapterFor, type DatabaseTarget, sqliteFile } from "./adapter";
-import { SqliteConnection } from "./sqlite-connection";
+import type { Transaction } from "@prisma/driver-adapter-utils";
+import { type DatabaseTarget, sqliteFile } from "./adapter";
+import { ask, beginLongTransaction, connectPostgresql, endTransaction } from "./postgresql";
+import { loadSqlite, SqliteConnection } from "./sqlite-connection";
 
 /** Any constant will do, as long as it is ours. */
 const ADVISORY_KEY = 727_274_801;
+
+/** A process whose heartbeat has been silent this long is gone. */
+export const silenceMs = 30_000;
 
 export interface Waiting {
   /** Told for whom this waits, at once and then now and again. */
@@ -18,7 +22,7 @@ export interface Waiting {
 /**
  * Runs `work` while no other process migrates the same database; waits for one that does, for as long as it takes. `alone` tells
  * whether nobody else has the database open (SQLite only: see {@link holdDatabase}).
- * The lock ends with the process that holds it, however that ends: an advisory lock of PostgreSQL's session, and beside an
+ * The lock ends with the process that holds it, however that ends: an advisory lock of a PostgreSQL transaction, and beside an
  * SQLite database a file that SQLite itself locks.
  */
 export async function withMigrationLock<T>(
@@ -26,7 +30,9 @@ export async function withMigrationLock<T>(
   work: (alone: boolean) => Promise<T>,
   { say = console.log, signal }: Waiting = {},
 ): Promise<T> {
-  const lock = target.provider === "sqlite" ? sqliteLock(target) : await postgresqlLock(target.url);
+  const lock = await (target.provider === "sqlite"
+    ? sqliteLock(target)
+    : postgresqlLock(target.url));
   try {
     for (let tries = 0; !(await lock.take()); tries += 1) {
       signal?.throwIfAborted();
@@ -44,7 +50,7 @@ export async function withMigrationLock<T>(
 export async function holdDatabase(target: DatabaseTarget): Promise<() => Promise<void>> {
   // PostgreSQL knows who is connected.
   if (target.provider === "postgresql") return () => Promise.resolve();
-  const file = lockFile(target);
+  const file = await lockFile(target);
   file.executeScript("BEGIN");
   // Refused for the moment in which somebody else has the file to himself.
   while (!succeeds(() => file.execute("SELECT * FROM sqlite_master")))
@@ -60,8 +66,10 @@ export async function whileUnused<T>(
   target: DatabaseTarget,
   work: () => Promise<T>,
 ): Promise<T | undefined> {
-  if (target.provider === "postgresql" && (await otherConnections(target)) > 0) return undefined;
-  const lock = target.provider === "sqlite" ? sqliteLock(target) : await postgresqlLock(target.url);
+  if (target.provider === "postgresql" && (await isInUse(target.url))) return undefined;
+  const lock = await (target.provider === "sqlite"
+    ? sqliteLock(target)
+    : postgresqlLock(target.url));
   try {
     return (await lock.take()) && lock.alone() ? await work() : undefined;
   } finally {
@@ -69,15 +77,24 @@ export async function whileUnused<T>(
   }
 }
 
-/** How many others use the database. The server's connections carry the same name as this process's. */
-async function otherConnections(target: DatabaseTarget): Promise<number> {
-  const adapter = await adapterFor(target).connect();
+async function isInUse(url: string): Promise<boolean> {
+  const connection = await connectPostgresql(url);
+  const exists = async (query: string) =>
+    Boolean(await ask(connection, `SELECT EXISTS (${query})`));
   try {
-    const sql = `SELECT count(*)::int FROM pg_stat_activity
-      WHERE datname = current_database() AND application_name = current_setting('application_name') AND pid <> pg_backend_pid()`;
-    return Number((await adapter.queryRaw({ sql, args: [], argTypes: [] })).rows[0]?.[0]);
+    // The server's connections carry the same name as this process's.
+    if (!connection.pooled)
+      return await exists(`SELECT FROM pg_stat_activity WHERE datname = current_database() AND usename = session_user
+        AND application_name = current_setting('application_name') AND pid <> pg_backend_pid()`);
+    // A pooler keeps its connections after the site has stopped, so only heartbeats tell.
+    const since = new Date(Date.now() - silenceMs).toISOString();
+    return (
+      (await exists(
+        `SELECT FROM pg_class WHERE oid = to_regclass('"SiteProcess"') AND has_table_privilege(oid, 'SELECT')`,
+      )) && (await exists(`SELECT FROM "SiteProcess" WHERE "seenAt" > '${since}'`))
+    );
   } finally {
-    await adapter.dispose();
+    await connection.dispose();
   }
 }
 
@@ -90,7 +107,8 @@ interface Lock {
   release(): Promise<void>;
 }
 
-function lockFile(target: DatabaseTarget): SqliteConnection {
+async function lockFile(target: DatabaseTarget): Promise<SqliteConnection> {
+  await loadSqlite();
   mkdirSync(path.dirname(sqliteFile(target)), { recursive: true });
   // Waiting inside SQLite would block this process, and with it the holder if that is in this process too: ask, do not wait.
   return new SqliteConnection(`${sqliteFile(target)}.lock`, 0);
@@ -107,8 +125,8 @@ function succeeds(statement: () => unknown): boolean {
   }
 }
 
-function sqliteLock(target: DatabaseTarget): Lock {
-  const file = lockFile(target);
+async function sqliteLock(target: DatabaseTarget): Promise<Lock> {
+  const file = await lockFile(target);
   // Without a journal file, a backup to another disk works when this one is full.
   const begins = (how: string) =>
     succeeds(() => file.executeScript(`PRAGMA journal_mode = MEMORY; BEGIN ${how}`));
@@ -129,26 +147,37 @@ function sqliteLock(target: DatabaseTarget): Lock {
   };
 }
 
+/** The lock belongs to a transaction that stays open. Behind a pooler, a session's lock would outlive the process that took it. */
 async function postgresqlLock(url: string): Promise<Lock> {
-  // The lock lives as long as this one connection, so it must not be closed for being idle while the migration runs on others.
-  const adapter = await new PrismaPg({
-    connectionString: url,
-    max: 1,
-    idleTimeoutMillis: 0,
-    keepAlive: true,
-    application_name: `reconcile on ${hostname()}, process ${process.pid}`,
-  }).connect();
-  const ask = async (sql: string) =>
-    (await adapter.queryRaw({ sql, args: [], argTypes: [] })).rows[0]?.[0];
+  const connection = await connectPostgresql(
+    url,
+    `reconcile on ${hostname()}, process ${process.pid}`,
+  );
+  let open: Transaction | undefined;
+  const end = async () => {
+    if (open) await endTransaction(open, false);
+    open = undefined;
+  };
   return {
-    take: async () => (await ask(`SELECT pg_try_advisory_lock(${ADVISORY_KEY})::text`)) === "true",
+    async take() {
+      open = await beginLongTransaction(connection);
+      if (await ask(open, `SELECT pg_try_advisory_xact_lock(${ADVISORY_KEY})`)) return true;
+      // Processes that wait must not use up a pooler's connections.
+      await end();
+      return false;
+    },
     alone: () => true,
     holder: async () =>
       String(
-        (await ask(`SELECT application_name FROM pg_locks JOIN pg_stat_activity USING (pid)
-      WHERE locktype = 'advisory' AND objid = ${ADVISORY_KEY} AND granted AND datname = current_database()`)) ??
-          "another process",
+        (await ask(
+          connection,
+          `SELECT application_name FROM pg_locks JOIN pg_stat_activity USING (pid)
+      WHERE locktype = 'advisory' AND objid = ${ADVISORY_KEY} AND granted AND datname = current_database()`,
+        )) ?? "another process",
       ),
-    release: () => adapter.dispose(),
+    async release() {
+      await end();
+      await connection.dispose();
+    },
   };
 }

@@ -88,6 +88,13 @@ describe("migrating an SQLite database", () => {
     );
   });
 
+  it("can be started again after the first start failed", async () => {
+    const copy = project();
+    addMigration(copy, "29990101000000_broken", 'CREATE TABLE "User" ("id" TEXT);');
+    await expect(migrate(copy, target)).rejects.toThrow(/already exists[^]*Nothing was changed/);
+    expect((await migrate(root, target)).applied).toContain("20261120200954_initial");
+  });
+
   it("refuses a migration that was edited after it was applied", async () => {
     const copy = project();
     const file = addMigration(copy, "29990101000000_later", 'CREATE TABLE "Later" ("id" TEXT);');

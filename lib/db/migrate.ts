@@ -1,10 +1,14 @@
 import { existsSync, renameSync, rmSync } from "node:fs";
+import type { SqlDriverAdapter } from "@prisma/driver-adapter-utils";
 import type { MigrationList, SchemaEngine } from "@prisma/schema-engine-wasm";
-import { adapterFor, type DatabaseTarget, sqliteFile } from "./adapter";
+import { connect, type DatabaseTarget, sqliteFile } from "./adapter";
 import { type Waiting, withMigrationLock } from "./lock";
+import { inOneTransaction } from "./migration-transaction";
 import { readMigrations } from "./migrations";
+import { explainRefusal } from "./outage";
+import { ask, checkCanCreateTables } from "./postgresql";
 import { withSchemaEngine } from "./schema-engine";
-import { closeLog, openLog } from "./sqlite-log";
+import { closeLog, lacksLog, openLog } from "./sqlite-log";
 
 const filters = { externalTables: [], externalEnums: [] };
 
@@ -18,6 +22,8 @@ export interface Migrated {
   readonly backup?: string;
   /** Where the log of another SQLite database was put that lay beside this one. */
   readonly logAside?: string;
+  /** Whether the SQLite file was taken from a running or crashed site without its log, and may lack the last writes. */
+  readonly logMissing?: boolean;
 }
 
 /**
@@ -38,10 +44,11 @@ export function migrate(
       await first?.();
       if (target.provider === "postgresql" || !alone) return migrateLocked(root, target);
       const file = sqliteFile(target);
+      const logMissing = lacksLog(file);
       const logAside = openLog(file);
       try {
         const migrated = await migrateLocked(root, target);
-        return { ...migrated, ...(logAside && { logAside }) };
+        return { ...migrated, ...(logAside && { logAside }), ...(logMissing && { logMissing }) };
       } catch (error) {
         closeLog(file);
         throw error;
@@ -57,26 +64,68 @@ async function migrateLocked(root: string, target: DatabaseTarget): Promise<Migr
     throw new MigrationError(
       `No migrations in ${migrationsList.baseDir}. Is the installation whole?`,
     );
+  const connection = await connect(target);
+  const applyOn = (on: SqlDriverAdapter, isNew: boolean) =>
+    withSchemaEngine(root, target.provider, on, async (engine) =>
+      isNew
+        ? {
+            applied: (await engine.applyMigrations({ migrationsList, filters }))
+              .appliedMigrationNames,
+          }
+        : upgrade(engine, target, migrationsList),
+    );
+  let atomic = true;
   try {
-    return await withSchemaEngine(root, target, (engine) => apply(engine, target, migrationsList));
+    if (target.provider === "postgresql")
+      return await inOneTransaction(connection, async (inside) =>
+        applyOn(inside, await prepareIfNew(inside, target.url)),
+      );
+    // Asked first, since the engine takes the missing table for an error with libsql.
+    if (!(await ask(connection, "SELECT 1 FROM sqlite_master WHERE name = '_prisma_migrations'")))
+      return await inOneTransaction(connection, (inside) => applyOn(inside, true));
+    // SQLite cannot rebuild a table that others refer to inside a transaction. The database is copied first instead.
+    atomic = false;
+    return await applyOn(connection, false);
   } catch (error) {
     if (error instanceof MigrationError) throw error;
-    throw new MigrationError(
-      `Migrating the database failed: ${reason(error)}\n${recovery(target)}`,
-      { cause: error },
-    );
+    const advice = atomic
+      ? "Nothing was changed. Fix the cause and start again."
+      : recovery(target);
+    throw new MigrationError(`Migrating the database failed: ${reason(error)}\n${advice}`, {
+      cause: error,
+    });
+  } finally {
+    await connection.dispose();
   }
 }
 
-async function apply(
+/** Whether PostgreSQL holds no site yet. In that case, checks that one can be created there. */
+async function prepareIfNew(on: SqlDriverAdapter, url: string): Promise<boolean> {
+  if (await ask(on, `SELECT to_regclass('"LabPass"') IS NOT NULL`)) return false;
+  await checkCanCreateTables(
+    async (sql) => (await on.queryRaw({ sql, args: [], argTypes: [] })).rows,
+    url,
+  );
+  const others = await ask(
+    on,
+    `SELECT string_agg(tablename, ', ' ORDER BY tablename) FROM (SELECT tablename FROM pg_tables
+      WHERE schemaname = current_schema() AND tablename NOT IN ('_prisma_migrations', 'spatial_ref_sys') LIMIT 5) AS some_tables`,
+  );
+  if (others)
+    throw new MigrationError(
+      `The schema ${await ask(on, "SELECT current_schema()::text")} already has tables (${others}), but no complete Reconcile site. Nothing was changed.\nUse an empty database or a schema of the site's own. If the tables are left from a first start that was interrupted, drop them.`,
+    );
+  // Earlier versions recorded a first migration that had failed.
+  if (await ask(on, "SELECT to_regclass('_prisma_migrations') IS NOT NULL"))
+    await on.executeScript("DELETE FROM _prisma_migrations WHERE finished_at IS NULL");
+  return true;
+}
+
+async function upgrade(
   engine: SchemaEngine,
   target: DatabaseTarget,
   migrationsList: MigrationList,
 ): Promise<Migrated> {
-  if (!(await hasHistory(target)))
-    return {
-      applied: (await engine.applyMigrations({ migrationsList, filters })).appliedMigrationNames,
-    };
   const found = await engine.diagnoseMigrationHistory({
     migrationsList,
     optInToShadowDatabase: false,
@@ -112,20 +161,6 @@ async function apply(
   return { applied: appliedMigrationNames, ...(backup && { backup }) };
 }
 
-/** Whether any migration was ever begun here. Asked first, since the engine takes the missing table for an error with libsql. */
-async function hasHistory(target: DatabaseTarget): Promise<boolean> {
-  const adapter = await adapterFor(target).connect();
-  try {
-    const sql =
-      target.provider === "sqlite"
-        ? "SELECT name FROM sqlite_master WHERE name = '_prisma_migrations'"
-        : "SELECT table_name::text FROM information_schema.tables WHERE table_name = '_prisma_migrations' AND table_schema = current_schema()";
-    return (await adapter.queryRaw({ sql, args: [], argTypes: [] })).rows.length > 0;
-  } finally {
-    await adapter.dispose();
-  }
-}
-
 function refuse(names: readonly string[], what: string, advice: string): void {
   if (names.length > 0)
     throw new MigrationError(`The migration ${names.join(", ")} ${what}.\n${advice}`);
@@ -133,14 +168,14 @@ function refuse(names: readonly string[], what: string, advice: string): void {
 
 function recovery(target: DatabaseTarget): string {
   return target.provider === "sqlite"
-    ? `The newest copy from before a migration is ${sqliteFile(target)}.before-…; copy it over ${sqliteFile(target)} and start the earlier version again. A new installation that failed at its very first start can delete the database.`
+    ? `The newest copy from before a migration is ${sqliteFile(target)}.before-…; copy it over ${sqliteFile(target)} and start the earlier version again. If the site never started, delete the database instead.`
     : "Restore the newest backup (npm run restore) with the version that made it, or repair the database by hand and mark the migration with `prisma migrate resolve`.";
 }
 
 /** What the engine said, without the stack of its own sources. */
 function reason(error: unknown): string {
   const { message } = error as { message?: unknown };
-  return typeof message === "string" ? message : String(error);
+  return explainRefusal(error) ?? (typeof message === "string" ? message : String(error));
 }
 
 /** Copies the database as it is before the migration `next`; never over an earlier copy. Returns the copy's path. */
@@ -150,7 +185,7 @@ async function copySqlite(target: DatabaseTarget, next: string): Promise<string>
   for (let n = 2; existsSync(copy); n += 1) copy = `${base}-${n}`;
   const unfinished = `${copy}.unfinished`;
   rmSync(unfinished, { force: true });
-  const adapter = await adapterFor(target).connect();
+  const adapter = await connect(target);
   try {
     await adapter.executeRaw({
       sql: "VACUUM INTO ?",

@@ -15,23 +15,72 @@ export function outageOf(error: unknown): "disk-full" | "database-broken" | unde
   return unreachable.test(text) ? "database-broken" : outageOf(error.cause);
 }
 
-/** Prisma's driver gives only these names as its message. */
-const refusals: Readonly<Record<string, string>> = {
-  DatabaseNotReachable: "Check that it is running, and the host and port in DATABASE_URL.",
-  DatabaseDoesNotExist: "Create the database (createdb), or correct its name in DATABASE_URL.",
-  DatabaseAccessDenied: "Check the user in DATABASE_URL, and the server's pg_hba.conf.",
-  AuthenticationFailed: "Check the user and password in DATABASE_URL.",
-  TooManyConnections: "Raise the server's max_connections, or run fewer processes.",
+/** What Prisma's driver keeps of an error. As its message it often gives only the `kind`. */
+interface DriverError {
+  readonly kind?: string;
+  readonly originalCode?: string;
+  readonly originalMessage?: string;
+  /** Of a TLS error. */
+  readonly reason?: string;
+}
+
+/** Advice by the kind and text of an error. The first match counts. */
+const refusals: readonly (readonly [RegExp, string])[] = [
+  [
+    /does not support SSL/,
+    "Turn on TLS on the server, or remove sslmode from DATABASE_URL if the network is trusted.",
+  ],
+  [
+    /^TlsConnectionError.*(altnames|does not match)/,
+    "Use the host name that the certificate is for in DATABASE_URL. With sslmode=verify-ca and sslrootcert=<file>, the name is not checked.",
+  ],
+  [
+    /^TlsConnectionError.*(expired|not yet valid)/,
+    "Check this machine's clock, or have the server's certificate renewed.",
+  ],
+  [
+    /^TlsConnectionError/,
+    "If the server's certificate comes from a private CA, get the CA's certificate from your provider and add sslrootcert=<file> to DATABASE_URL.\nTo encrypt without checking the certificate, as psql does, use sslmode=require&uselibpqcompat=true.",
+  ],
+  [/valid client certificate/, "Add sslcert=<file> and sslkey=<file> to DATABASE_URL."],
+  [
+    /no encryption|SSL off|SSL required/,
+    "If the server requires TLS, add sslmode=verify-full to DATABASE_URL. Otherwise check the user, and the server's pg_hba.conf.",
+  ],
+  [/statement pooling/, "Set PgBouncer's pool_mode to transaction or session."],
+  [
+    /unsupported startup parameter/,
+    "The pooler does not pass this on. Remove it from DATABASE_URL, and set it with ALTER ROLE … SET instead.",
+  ],
+  [
+    /^(DatabaseNotReachable|SocketTimeout|ConnectionClosed)/,
+    "Check that it is running, and the host and port in DATABASE_URL.",
+  ],
+  [
+    /^DatabaseDoesNotExist|no such database/,
+    "Create the database (createdb), or correct its name in DATABASE_URL.",
+  ],
+  [/^AuthenticationFailed|authentication failed/, "Check the user and password in DATABASE_URL."],
+  [/^DatabaseAccessDenied/, "Check the user in DATABASE_URL, and the server's pg_hba.conf."],
+  [/^TooManyConnections/, "Raise the server's max_connections, or run fewer processes."],
+];
+
+/** By SQLSTATE, for statements that fail on a working connection. */
+const denials: Readonly<Record<string, string>> = {
+  "42501":
+    "The user in DATABASE_URL needs CONNECT on the database and CREATE on the schema, and must own the site's tables.",
+  "25006": "DATABASE_URL must lead to the primary server, not to a read-only replica.",
 };
 
-/** Why PostgreSQL could not be connected to, and what to do. Undefined for any other error. */
+/** Why PostgreSQL refused a connection or a statement, and what to do. Undefined for any other error. */
 export function explainRefusal(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const { kind = "", originalMessage = "no answer" } = (error.cause ?? {}) as Record<
-    string,
-    string
-  >;
-  return refusals[kind] && `Cannot connect to PostgreSQL: ${originalMessage}.\n${refusals[kind]}`;
+  const { kind, originalCode = "", originalMessage, reason } = (error.cause ?? {}) as DriverError;
+  if (!kind) return undefined;
+  const said = (originalMessage ?? reason ?? "no answer").trim();
+  if (denials[originalCode]) return `PostgreSQL refused: ${said}.\n${denials[originalCode]}`;
+  const advice = refusals.find(([pattern]) => pattern.test(`${kind} ${said}`))?.[1];
+  return advice && `Cannot connect to PostgreSQL: ${said}.\n${advice}`;
 }
 
 /** Throws, with the command that fixes it, if this user cannot write to the folder or to those of its files that exist. */

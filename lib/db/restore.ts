@@ -18,8 +18,10 @@ import { BackupError, decode, type Header, newer, type TableLine } from "./backu
 import { TableChecksum } from "./checksum";
 import { whileUnused } from "./lock";
 import { scriptsOf, tableNames } from "./migrations";
+import { checkCanCreateTables } from "./postgresql";
 import { providers } from "./schema-source";
 import { openSession, type Session, type Value } from "./session";
+import { releaseClosedFiles } from "./sqlite-connection";
 import { closeLog, openLog } from "./sqlite-log";
 
 type Checksums = ReadonlyMap<string, TableChecksum>;
@@ -55,7 +57,7 @@ export async function restore(
     const pending: Pending = { id, secrets: header.secrets };
     let tables: Checksums = new Map();
     const load = async (session: Session) => {
-      tables = await fill(root, session, header, contents);
+      tables = await fill(root, session, id, header, contents);
     };
     const before =
       target.provider === "sqlite"
@@ -66,7 +68,7 @@ export async function restore(
   });
   if (!restored)
     throw new BackupError(
-      "The site is running. Stop it, restore the backup, and start it again. Nothing was changed.",
+      `The site is running. Stop it, restore the backup, and start it again. Nothing was changed.${target.provider === "postgresql" ? "\nBehind a pooler such as PgBouncer, restore through that pooler, and wait 30 seconds if the site was killed." : ""}`,
     );
   return restored;
 }
@@ -79,7 +81,7 @@ interface Pending {
 const pendingFile = (dataDir: string) =>
   path.join(/* turbopackIgnore: true */ dataDir, "secrets.json.restoring");
 const stageFile = (target: DatabaseTarget) => `${sqliteFile(target)}.restoring`;
-const schemaBefore = (id: string) => `before_restore_${id}`;
+const keptAs = (id: string) => `before_restore_${id}`;
 
 /** Written just before the database changes; whether it did change then decides about the secrets. */
 function announce(dataDir: string, pending: Pending): void {
@@ -92,9 +94,7 @@ export async function finishRestore(target: DatabaseTarget, dataDir: string): Pr
   if (existsSync(file)) {
     const { id, secrets } = JSON.parse(readFileSync(file, "utf8")) as Pending;
     if (
-      target.provider === "sqlite"
-        ? !existsSync(stageFile(target))
-        : await hasSchema(target, schemaBefore(id))
+      target.provider === "sqlite" ? !existsSync(stageFile(target)) : await wasCommitted(target, id)
     ) {
       const current = path.join(/* turbopackIgnore: true */ dataDir, "secrets.json");
       if (existsSync(current)) copyFileSync(current, `${current}.before-restore-${id}`);
@@ -119,16 +119,18 @@ async function restoreSqlite(
     await load(session);
   } catch (error) {
     await session.end(false);
+    await releaseClosedFiles();
     rmSync(stage, { force: true });
     throw error;
   }
   await session.end(true);
-  sync(stage);
+  syncFile(stage);
   const before = existsSync(file) ? keepSqlite(file) : undefined;
+  await releaseClosedFiles();
   beforeChange();
   renameSync(stage, file);
   for (const end of ["-wal", "-shm"]) rmSync(file + end, { force: true });
-  sync(path.dirname(file));
+  syncFolder(path.dirname(file));
   return before;
 }
 
@@ -158,27 +160,54 @@ async function restorePostgresql(
   load: (session: Session) => Promise<void>,
   id: string,
   beforeChange: () => void,
-): Promise<string> {
+): Promise<string | undefined> {
   const session = await openSession(target, "write");
   let whole = false;
   try {
-    const names = [...tableNames(root), "_prisma_migrations"].map((name) => `'${name}'`).join(", ");
-    await session.script(`CREATE SCHEMA ${schemaBefore(id)}; DO $$ DECLARE t text; BEGIN
-      FOR t IN SELECT table_name::text FROM information_schema.tables WHERE table_schema = current_schema() AND table_type = 'BASE TABLE' AND table_name IN (${names})
-      LOOP EXECUTE format('ALTER TABLE %I SET SCHEMA ${schemaBefore(id)}', t); END LOOP; END $$`);
+    await checkCanCreateTables(session.query, target.url);
+    const before = await keepPostgresql(root, session, keptAs(id));
     await load(session);
     beforeChange();
     whole = true;
+    return before;
   } finally {
     await session.end(whole);
   }
-  return `the schema ${schemaBefore(id)}`;
+}
+
+/** Moves the site's tables out of the way, if it has any. Resolves to where they are now. */
+async function keepPostgresql(
+  root: string,
+  session: Session,
+  name: string,
+): Promise<string | undefined> {
+  const ours = new Set([...tableNames(root), "_prisma_migrations"]);
+  const tables = (
+    await session.query("SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()")
+  )
+    .map(([table]) => String(table))
+    .filter((table) => ours.has(table));
+  if (tables.length === 0) return undefined;
+  const [rights] = await session.query(
+    "SELECT has_database_privilege(current_database(), 'CREATE')",
+  );
+  if (rights?.[0]) {
+    await session.script(`CREATE SCHEMA ${name}`);
+    for (const table of tables) await session.script(`ALTER TABLE "${table}" SET SCHEMA ${name}`);
+    return `the schema ${name}`;
+  }
+  // Copied rather than renamed, since a renamed table's indexes would keep the names that the new ones need.
+  for (const table of tables)
+    await session.script(`CREATE TABLE "${name}_${table}" AS TABLE "${table}"`);
+  await session.script(`DROP TABLE ${tables.map((table) => `"${table}"`).join(", ")}`);
+  return `the tables ${name}_*`;
 }
 
 /** Makes the tables in the form that the backup's data have, with the history that later migrations go on from, and fills them. */
 async function fill(
   root: string,
   session: Session,
+  id: string,
   header: Header,
   contents: AsyncIterable<TableLine | Value[]>,
 ): Promise<Checksums> {
@@ -188,8 +217,9 @@ async function fill(
   for (const { sql } of migrations) await session.script(sql);
   await session.script(historyTable[session.provider]);
   const now = new Date().toISOString();
-  const history = migrations.map(({ name, sql }) => [
-    randomUUID(),
+  const history = migrations.map(({ name, sql }, index) => [
+    // Shows later that this restore was committed.
+    index === 0 ? keptAs(id) : randomUUID(),
     createHash("sha256").update(sql).digest("hex"),
     now,
     name,
@@ -258,10 +288,16 @@ const historyTable = {
   postgresql: `CREATE TABLE "_prisma_migrations" ("id" VARCHAR(36) PRIMARY KEY NOT NULL, "checksum" VARCHAR(64) NOT NULL, "finished_at" TIMESTAMPTZ, "migration_name" VARCHAR(255) NOT NULL, "logs" TEXT, "rolled_back_at" TIMESTAMPTZ, "started_at" TIMESTAMPTZ NOT NULL DEFAULT now(), "applied_steps_count" INTEGER NOT NULL DEFAULT 0)`,
 };
 
-async function hasSchema(target: DatabaseTarget, name: string): Promise<boolean> {
+async function wasCommitted(target: DatabaseTarget, id: string): Promise<boolean> {
   const session = await openSession(target, "read");
+  const exists = async (query: string) => (await session.query(query)).length > 0;
   try {
-    return (await session.query(`SELECT 1 FROM pg_namespace WHERE nspname = '${name}'`)).length > 0;
+    return (
+      // Earlier versions left only this trace.
+      (await exists(`SELECT 1 FROM pg_namespace WHERE nspname = '${keptAs(id)}'`)) ||
+      ((await exists("SELECT 1 WHERE to_regclass('_prisma_migrations') IS NOT NULL")) &&
+        (await exists(`SELECT 1 FROM _prisma_migrations WHERE id = '${keptAs(id)}'`)))
+    );
   } finally {
     await session.end(false);
   }
@@ -271,11 +307,20 @@ async function hasSchema(target: DatabaseTarget, name: string): Promise<boolean>
 function writeDurably(file: string, text: string): void {
   writeFileSync(`${file}.new`, text, { mode: 0o600, flush: true });
   renameSync(`${file}.new`, file);
-  sync(path.dirname(file));
+  syncFolder(path.dirname(file));
 }
 
-function sync(file: string): void {
-  const descriptor = openSync(file, "r");
+/** Windows flushes only a file that is open for writing. */
+function syncFile(file: string): void {
+  sync(openSync(file, "r+"));
+}
+
+/** Makes a rename durable. Windows has no such call for a folder; its file system journals renames. */
+function syncFolder(folder: string): void {
+  if (process.platform !== "win32") sync(openSync(folder, "r"));
+}
+
+function sync(descriptor: number): void {
   try {
     fsyncSync(descriptor);
   } finally {

@@ -1,4 +1,4 @@
-import type { DatabaseTarget } from "./adapter";
+import { connect, type DatabaseTarget } from "./adapter";
 import { withSchemaEngine } from "./schema-engine";
 import { migratedSchemaSource, schemaSource } from "./schema-source";
 
@@ -15,7 +15,8 @@ export async function schemaDiff(
   start: DiffStart,
 ): Promise<string> {
   const { provider } = target;
-  return withSchemaEngine(root, target, async (engine) => {
+  const connection = await connect(target);
+  return withSchemaEngine(root, provider, connection, async (engine) => {
     const files = [{ path: "schema.prisma", content: schemaSource(root, provider) }];
     const before = start === "migrated" ? migratedSchemaSource(root, provider) : undefined;
     const { stdout } = await engine.diff({
@@ -32,5 +33,5 @@ export async function schemaDiff(
     });
     const sql = (stdout ?? "").trim();
     return sql === "-- This is an empty migration." ? "" : sql;
-  });
+  }).finally(() => connection.dispose());
 }

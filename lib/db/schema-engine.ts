@@ -3,12 +3,11 @@ import path from "node:path";
 import {
   bindMigrationAwareSqlAdapterFactory,
   type SqlDriverAdapter,
-  type SqlMigrationAwareDriverAdapterFactory,
 } from "@prisma/driver-adapter-utils";
 import type { SchemaEngine } from "@prisma/schema-engine-wasm";
 import type * as bindingsType from "@prisma/schema-engine-wasm/schema_engine_bg";
-import { adapterFor, type DatabaseTarget } from "./adapter";
-import { schemaSource } from "./schema-source";
+import { drivers } from "./adapter";
+import { type Provider, schemaSource } from "./schema-source";
 
 /**
  * Runs `work` with Prisma's schema engine as WebAssembly: the official one, with no binary to download. `root` is the
@@ -17,51 +16,28 @@ import { schemaSource } from "./schema-source";
  */
 export async function withSchemaEngine<T>(
   root: string,
-  target: DatabaseTarget,
+  provider: Provider,
+  connection: SqlDriverAdapter,
   work: (engine: SchemaEngine) => Promise<T>,
 ): Promise<T> {
   const bindings = await import("@prisma/schema-engine-wasm/schema_engine_bg");
   await load(bindings, root);
-  const schema: [string, string] = ["schema.prisma", schemaSource(root, target.provider)];
-  const { factory, disconnect } = disposable(target);
+  const schema: [string, string] = ["schema.prisma", schemaSource(root, provider)];
   const engine = await bindings.SchemaEngine.new(
     { datamodels: [schema] },
     () => undefined,
-    bindMigrationAwareSqlAdapterFactory(factory),
+    bindMigrationAwareSqlAdapterFactory({
+      ...drivers[provider],
+      // The engine must not close what belongs to the caller.
+      connect: async () => Object.create(connection, { dispose: { value: async () => undefined } }),
+      connectToShadowDb: () => Promise.reject(new Error("No shadow database is used.")),
+    }),
   );
   try {
     return await work(engine);
   } finally {
     engine.free();
-    await disconnect();
   }
-}
-
-/** The engine opens connections and leaves them open: keep hold of them. */
-function disposable(target: DatabaseTarget): {
-  factory: SqlMigrationAwareDriverAdapterFactory;
-  disconnect: () => Promise<void>;
-} {
-  const factory = adapterFor(target);
-  const open: SqlDriverAdapter[] = [];
-  const remember = async (connecting: Promise<SqlDriverAdapter>) => {
-    const adapter = await connecting;
-    open.push(adapter);
-    // A migration that a power failure takes back is applied again; there is no need to wait for the disk at each statement.
-    if (target.provider === "sqlite") await adapter.executeScript("PRAGMA synchronous = NORMAL");
-    return adapter;
-  };
-  return {
-    factory: {
-      provider: factory.provider,
-      adapterName: factory.adapterName,
-      connect: () => remember(factory.connect()),
-      connectToShadowDb: () => remember(factory.connectToShadowDb()),
-    },
-    disconnect: async () => {
-      await Promise.all(open.map((adapter) => adapter.dispose()));
-    },
-  };
 }
 
 type Bindings = typeof bindingsType;

@@ -1,6 +1,7 @@
-import { adapterFor, type DatabaseTarget, sqliteFile } from "./adapter";
+import { connect, type DatabaseTarget, sqliteFile } from "./adapter";
+import { beginLongTransaction, endTransaction, withoutCreateSchema } from "./postgresql";
 import type { Provider } from "./schema-source";
-import { SqliteConnection } from "./sqlite-connection";
+import { loadSqlite, SqliteConnection } from "./sqlite-connection";
 import { readTime } from "./time";
 
 /** What a column holds, whatever the database calls it. */
@@ -67,6 +68,7 @@ export function openSession(target: DatabaseTarget, purpose: "read" | "write"): 
 }
 
 async function sqliteSession(file: string, reading: boolean): Promise<Session> {
+  await loadSqlite();
   const connection = new SqliteConnection(file);
   const query = async (sql: string, args: readonly Value[] = []) =>
     connection.execute(sql, args).rows as Value[][];
@@ -149,8 +151,13 @@ function toSqlite(kind: Kind, value: Value): Value {
 }
 
 async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
-  const adapter = await adapterFor(target).connect();
-  const transaction = await adapter.startTransaction("REPEATABLE READ");
+  const adapter = await connect(target);
+  const transaction = await beginLongTransaction(adapter, "REPEATABLE READ").catch(
+    async (error: unknown) => {
+      await adapter.dispose();
+      throw error;
+    },
+  );
   const query = async (sql: string) =>
     (await transaction.queryRaw({ sql, args: [], argTypes: [] })).rows as Value[][];
   const run = (sql: string, args: unknown[] = []) =>
@@ -208,7 +215,7 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
       await run(`INSERT INTO ${quoted(table)} (${listed(columns)}) VALUES ${places}`, rows.flat());
     },
     script: async (sql) => {
-      await run(sql);
+      await run(withoutCreateSchema(sql));
     },
     async inAnyOrder(work) {
       await run(alterReferences("DEFERRABLE INITIALLY DEFERRED"));
@@ -218,9 +225,8 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
     },
     async end(keep) {
       try {
-        await run(keep ? "COMMIT" : "ROLLBACK");
+        await endTransaction(transaction, keep);
       } finally {
-        await transaction.rollback();
         await adapter.dispose();
       }
     },
@@ -228,5 +234,5 @@ async function postgresqlSession(target: DatabaseTarget): Promise<Session> {
 }
 
 const alterReferences = (how: string) => `DO $$ DECLARE c record; BEGIN
-  FOR c IN SELECT conrelid::regclass AS t, conname FROM pg_constraint WHERE contype = 'f' AND connamespace = current_schema()::regnamespace
+  FOR c IN SELECT conrelid::regclass AS t, conname FROM pg_constraint WHERE contype = 'f' AND connamespace = quote_ident(current_schema())::regnamespace
   LOOP EXECUTE format('ALTER TABLE %s ALTER CONSTRAINT %I ${how}', c.t, c.conname); END LOOP; END $$`;

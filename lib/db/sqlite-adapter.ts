@@ -3,7 +3,7 @@ import { open, type FileHandle } from "node:fs/promises";
 import path from "node:path";
 import { PrismaLibSql } from "@prisma/adapter-libsql";
 import { SharedFlush } from "./flush";
-import { SqliteConnection } from "./sqlite-connection";
+import { loadSqlite, SqliteConnection } from "./sqlite-connection";
 import { LogKeeper } from "./sqlite-log";
 
 type Config = ConstructorParameters<typeof PrismaLibSql>[0];
@@ -31,6 +31,7 @@ export class SqliteAdapter extends PrismaLibSql {
   }
 
   override async connect(): Promise<Connection> {
+    await loadSqlite();
     const connection = await super.connect();
     if (this.#url !== MEMORY) flushWrites(connection, `${this.#url.slice("file:".length)}-wal`);
     return connection;
@@ -50,10 +51,13 @@ export class SqliteAdapter extends PrismaLibSql {
     // Only what Prisma's adapter calls. It lets no other statement in before one of these has ended.
     return {
       executeMultiple,
-      close: () => connection.close(),
+      close() {
+        log?.stop();
+        connection.close();
+      },
       async execute({ sql, args }: Statement) {
         const result = connection.execute(sql, args);
-        if (!onlyReads(sql)) log?.keepShort();
+        if (!onlyReads(sql)) log?.afterWrite();
         return result;
       },
       async transaction() {
@@ -63,7 +67,7 @@ export class SqliteAdapter extends PrismaLibSql {
           if (!open) return;
           connection.execute(statement);
           open = false;
-          log?.keepShort();
+          log?.afterWrite();
         };
         return {
           executeMultiple,

@@ -1,9 +1,11 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import Database from "libsql";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { SqliteConnection } from "./sqlite-connection";
+import { loadSqlite, releaseClosedFiles, SqliteConnection } from "./sqlite-connection";
+
+await loadSqlite();
 
 function connect(file = ":memory:"): SqliteConnection {
   const connection = new SqliteConnection(file, 0);
@@ -69,4 +71,17 @@ it("commits what comes after a write that found the database busy", () => {
   one.execute("COMMIT");
   other.execute("INSERT INTO t VALUES (3)");
   expect(one.execute("SELECT a FROM t ORDER BY a").rows).toEqual([[0], [1], [2], [3]]);
+});
+
+it("lets go of its file on request, which Windows needs before it renames one", async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile release "));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const connection = new SqliteConnection(path.join(folder, "a.db"));
+  connection.execute("PRAGMA journal_mode = WAL");
+  connection.execute("CREATE TABLE t (a)");
+  connection.execute("SELECT a FROM t");
+  connection.close();
+  await releaseClosedFiles();
+  // SQLite deletes the log when it really closes the database.
+  expect(existsSync(path.join(folder, "a.db-wal"))).toBe(false);
 });

@@ -1,7 +1,39 @@
+import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import type Libsql from "libsql";
 
-// Left to Node: the bundler would rename the package, and the native module must be loaded only once.
-const { default: Database } = await import(/* turbopackIgnore: true */ "libsql");
+let Database: typeof Libsql;
+
+/** Loads SQLite's native module. Call it before opening a connection. A site on PostgreSQL never does, and runs without one. */
+export async function loadSqlite(): Promise<void> {
+  try {
+    // Left to Node: the bundler would rename the package, and the native module must be loaded only once.
+    Database ??= (await import(/* turbopackIgnore: true */ "libsql")).default;
+  } catch (error) {
+    const { platform, arch } = process;
+    const advice =
+      platform === "win32" && arch === "arm64"
+        ? "It has no build for Windows on ARM. Install the x64 version of Node, which Windows runs too, and delete node_modules"
+        : "It is built for Linux and macOS on x64 and arm64, and for Windows on x64. There, delete node_modules and install again, with optional dependencies";
+    throw new Error(
+      `SQLite's driver (libsql) cannot be loaded on ${platform}-${arch}: ${(error as Error).message.split("\n")[0]}\n${advice}. Or use PostgreSQL, by setting DATABASE_URL.`,
+      { cause: error },
+    );
+  }
+}
+
+/**
+ * Resolves when connections that were closed have let go of their files. libsql keeps a file open until all statements on it
+ * have been garbage-collected, and Windows does not rename, replace or delete a file that SQLite has open.
+ */
+export async function releaseClosedFiles(): Promise<void> {
+  setFlagsFromString("--expose-gc");
+  (runInNewContext("gc") as () => void)();
+  // Native objects are finalized in a later turn of the event loop.
+  await setImmediate();
+  await setImmediate();
+}
 
 export interface Result {
   readonly columns: readonly string[];
@@ -30,7 +62,12 @@ export class SqliteConnection {
 
   /** @param busyMs how long a statement waits for another process's lock */
   constructor(file: string, busyMs = 5_000) {
+    if (!Database) throw new Error("Call loadSqlite() before opening an SQLite connection.");
     this.#db = explained(() => new Database(file, { timeout: busyMs }));
+  }
+
+  get inTransaction(): boolean {
+    return this.#db.inTransaction;
   }
 
   execute(sql: string, args: readonly unknown[] = []): Result {

@@ -2,10 +2,12 @@ import { copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from "node:fs
 import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { SqliteAdapter } from "./sqlite-adapter";
-import { SqliteConnection } from "./sqlite-connection";
-import { closeLog, openLog, renewLog } from "./sqlite-log";
+import { loadSqlite, SqliteConnection } from "./sqlite-connection";
+import { closeLog, lacksLog, openLog, renewLog, writeBackMs } from "./sqlite-log";
+
+await loadSqlite();
 
 let folder: string;
 beforeEach(() => {
@@ -122,6 +124,7 @@ it("closing leaves everything in the one file", () => {
   client.close();
   closeLog(inFolder("a.db"));
   copyFileSync(inFolder("a.db"), inFolder("alone.db"));
+  expect(lacksLog(inFolder("alone.db"))).toBe(false);
   expect(content(inFolder("alone.db"))).toEqual([1]);
   expect(statSync(inFolder("a.db-wal"), { throwIfNoEntry: false })?.size ?? 0).toBe(0);
 });
@@ -146,4 +149,33 @@ it("the site's connection writes a long log back by itself, and what a killed pr
   expect(openLog(inFolder("b.db"))).toBeUndefined();
   expect(content(inFolder("b.db"))).toHaveLength(12);
   await adapter.dispose();
+});
+
+it("a copy of a running site's file has what was written a few seconds ago, and is recognized as such a copy", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const adapter = await new SqliteAdapter(`file:${inFolder("a.db")}`).connect();
+  const statement = (sql: string) => ({ sql, args: [], argTypes: [] });
+  const copy = (name: string) => {
+    copyFileSync(inFolder("a.db"), inFolder(name));
+    expect(lacksLog(inFolder(name))).toBe(true);
+    return content(inFolder(name));
+  };
+  openLog(inFolder("a.db"));
+  await adapter.executeRaw(statement("CREATE TABLE n (n INTEGER PRIMARY KEY)"));
+  await adapter.executeRaw(statement("INSERT INTO n VALUES (1)"));
+  vi.advanceTimersByTime(writeBackMs);
+  expect(copy("first.db")).toEqual([1]);
+
+  // A transaction that is open at that moment is left alone.
+  await adapter.executeRaw(statement("INSERT INTO n VALUES (2)"));
+  const transaction = await adapter.startTransaction();
+  await transaction.executeRaw(statement("INSERT INTO n VALUES (3)"));
+  vi.advanceTimersByTime(writeBackMs);
+  await transaction.rollback();
+  vi.advanceTimersByTime(writeBackMs);
+  expect(copy("second.db")).toEqual([1, 2]);
+  expect(lacksLog(inFolder("a.db"))).toBe(false);
+  await adapter.dispose();
+  expect(vi.getTimerCount()).toBe(0);
 });

@@ -20,6 +20,8 @@ import { SqliteConnection } from "./sqlite-connection";
 
 /** After so many bytes a log is written back: every read looks through it. */
 const longLog = 4 << 20;
+/** A write reaches the database file itself after this time, even on a quiet site. People copy that file alone. */
+export const writeBackMs = 5_000;
 const frameHeader = 24;
 const userVersion = 60;
 
@@ -48,35 +50,62 @@ export function openLog(file: string): string | undefined {
   return aside;
 }
 
+export const logMissingWarning =
+  "The database file was copied from a running or crashed site without its log (the file ending in -wal), so the last changes may be missing.\n  If the original still exists, stop that site and copy it again, or make a backup there and restore it here.";
+
+/** Whether the file's number says that a log continues it, and there is none. The same conditions apply as for {@link openLog}. */
+export function lacksLog(file: string): boolean {
+  if (!existsSync(file) || existsSync(`${file}-wal`)) return false;
+  const bytes = readAt(file, userVersion, 4);
+  const number = bytes.length === 4 ? bytes.readUInt32BE() : 0;
+  return number > 0 && number % 2 === 0;
+}
+
 /** Leaves everything in the one file. */
 export function closeLog(file: string): void {
-  onConnection(file, (connection) => connection.execute("PRAGMA wal_checkpoint(TRUNCATE)"));
+  onConnection(file, (connection) => connection.executeScript("PRAGMA wal_checkpoint(TRUNCATE)"));
 }
 
 function onConnection<T>(file: string, work: (connection: SqliteConnection) => T): T {
   const connection = new SqliteConnection(file);
   try {
-    connection.execute("PRAGMA journal_mode = WAL");
+    connection.executeScript("PRAGMA journal_mode = WAL");
     return work(connection);
   } finally {
     connection.close();
   }
 }
 
-/** Writes the log back whenever it has grown long. */
+/** Writes the log back whenever it has grown long, and a few seconds after a write. */
 export class LogKeeper {
   readonly #file: string;
   readonly #connection: SqliteConnection;
   #limit = longLog;
+  #timer: NodeJS.Timeout | undefined;
 
   constructor(file: string, connection: SqliteConnection) {
     this.#file = file;
     this.#connection = connection;
   }
 
-  /** To be called between transactions. What was written is safe whether or not this succeeds. */
-  keepShort(): void {
-    if (this.#size() < this.#limit) return;
+  afterWrite(): void {
+    if (this.#size() >= this.#limit) this.#writeBack();
+    else this.#schedule();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #schedule(): void {
+    this.#timer ??= setTimeout(() => this.#writeBack(), writeBackMs).unref();
+  }
+
+  /** What was written is safe whether or not this succeeds. */
+  #writeBack(): void {
+    this.stop();
+    if (this.#connection.inTransaction) return this.#schedule();
     try {
       renewLog(this.#connection, "PASSIVE");
     } catch (error) {
@@ -120,10 +149,12 @@ function corrupts(file: string, log: string): boolean {
     copyFileSync(file, copy);
     if (withLog) copyFileSync(log, `${copy}-wal`);
     try {
-      const { rows } = onConnection(copy, (connection) =>
-        connection.execute("PRAGMA quick_check(1)"),
+      // As a script that fails, not as a query: a prepared statement would keep the copy open, and Windows could not delete it.
+      onConnection(copy, (connection) =>
+        connection.executeScript(`CREATE TEMP TABLE result (said TEXT CHECK (said = 'ok'));
+          INSERT INTO result SELECT * FROM main.pragma_quick_check(1)`),
       );
-      return rows[0]?.[0] === "ok";
+      return true;
     } catch {
       return false;
     }

@@ -1,4 +1,5 @@
 import type { Database } from "@/lib/db";
+import { connectionOptions } from "@/lib/db/postgresql";
 import type { GradingJob } from "./record";
 
 /** Tries to claim the named submission, or else the next in line. */
@@ -29,13 +30,21 @@ const stepAsideMs = 500;
 export async function pgBossDispatcher(db: Database, url: string): Promise<Dispatcher> {
   const { default: PgBoss } = await import("pg-boss");
   const boss = new PgBoss({
-    connectionString: url,
-    application_name: "reconcile",
+    ...connectionOptions(url),
     max: 2,
     schedule: false,
   });
   boss.on("error", (error) => console.warn("The job queue lost a database connection:", error));
-  await boss.start();
+  try {
+    await boss.start();
+  } catch (error) {
+    const { message } = error as Error;
+    if (!message.includes("permission denied")) throw error;
+    throw new Error(
+      `The job queue (pg-boss) cannot create or use its schema "pgboss": ${message}.\nSet QUEUE=embedded for all processes, which needs no schema. Or have the database's owner grant this user CREATE on the database.`,
+      { cause: error },
+    );
+  }
   // "short" allows one waiting job per key.
   await boss.createQueue(name, { name, policy: "short", retryLimit: 0 });
   let resynced = -Infinity;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
-import { SqliteConnection } from "@/lib/db/sqlite-connection";
+import { loadSqlite, SqliteConnection } from "@/lib/db/sqlite-connection";
 import { messages } from "@/lib/i18n/messages";
 import type { Locale } from "@/lib/i18n/locales";
 import { hydrated } from "./hydrated";
@@ -90,7 +90,8 @@ for (const locale of ["en", "zh"] as const) {
       await expect(await request.post(`${server.url}/api/account`, { data })).toBeOK();
       expect(await server.stop("SIGTERM"), "SIGTERM ends the server cleanly").toBe(0);
 
-      await test.step("the stopped site's database is whole in its one file", () => {
+      await test.step("the stopped site's database is whole in its one file", async () => {
+        await loadSqlite();
         const file = path.join(dataDir, "reconcile.db");
         expect.soft(statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0).toBe(0);
         const copy = path.join(dataDir, "alone.db");

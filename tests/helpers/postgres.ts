@@ -1,6 +1,14 @@
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { chownSync, existsSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
+import {
+  chownSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { freePort } from "./free-port";
@@ -10,6 +18,8 @@ export interface PostgresServer {
   createDatabase(name: string, like?: string): string;
   /** The database's structure as SQL, in an order of its own. */
   structure(name: string): string;
+  /** Runs SQL in a database as the superuser, and returns the rows as text. */
+  sql(name: string, statements: string): string;
   stop(): Promise<void>;
 }
 
@@ -29,9 +39,22 @@ export function postgresBinaries(): string | undefined {
 
 export const postgresMissing = "PostgreSQL is not installed here (apt-get install postgresql)";
 
-/** Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability. */
-export function startPostgres(): Promise<PostgresServer> {
-  return serve(initialized(newPlace()));
+/**
+ * Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability.
+ *
+ * @param files written into the cluster's folder first, such as pg_hba.conf
+ */
+export function startPostgres(
+  files: Readonly<Record<string, string>> = {},
+): Promise<PostgresServer> {
+  const place = initialized(newPlace());
+  for (const [name, text] of Object.entries(files)) {
+    const file = path.join(place.cluster, name);
+    writeFileSync(file, text, { mode: 0o600 });
+    const { uid, gid } = place.options;
+    if (uid !== undefined && gid !== undefined) chownSync(file, uid, gid);
+  }
+  return serve(place);
 }
 
 /**
@@ -114,7 +137,7 @@ async function serve(
     ],
     { ...options, stdio: ["ignore", "ignore", "pipe"] },
   );
-  await ready(server);
+  await ready(server, "ready to accept connections");
   return {
     createDatabase(name, like) {
       run(
@@ -140,6 +163,12 @@ async function serve(
         ],
         options,
       ),
+    sql: (name, statements) =>
+      run(
+        path.join(bin, "psql"),
+        ["-XAtq", "-c", statements, `postgresql://test@127.0.0.1:${port}/${name}`],
+        options,
+      ).trim(),
     async stop() {
       // "Fast" shutdown: ends the sessions that are still open.
       server.kill("SIGINT");
@@ -161,7 +190,7 @@ function run(
   return result.stdout;
 }
 
-function systemUser(): { uid: number; gid: number } {
+export function systemUser(): { uid: number; gid: number } {
   for (const name of ["postgres", "nobody"]) {
     const [uid, gid] = ["-u", "-g"].map((flag) =>
       spawnSync("id", [flag, name], { encoding: "utf8" }),
@@ -173,15 +202,15 @@ function systemUser(): { uid: number; gid: number } {
 }
 
 /** Resolves when the server says that it takes connections. */
-function ready(server: ChildProcess): Promise<void> {
+export function ready(server: ChildProcess, words: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let output = "";
     server.stderr?.on("data", (chunk: Buffer) => {
       output += chunk.toString();
-      if (output.includes("ready to accept connections")) resolve();
+      if (output.includes(words)) resolve();
     });
     server.once("exit", (code) =>
-      reject(new Error(`postgres ended with code ${code}:\n${output}`)),
+      reject(new Error(`${server.spawnfile} ended with code ${code}:\n${output}`)),
     );
   });
 }
