@@ -3,6 +3,7 @@ import { homedir } from "node:os";
 import path from "node:path";
 import * as z from "zod";
 import { readText } from "@/lib/grader/publish/files";
+import { type Reply, send, unreachable } from "./network";
 import { message, Refusal } from "./words";
 
 const loginSchema = z.object({ site: z.url(), token: z.string() });
@@ -49,22 +50,33 @@ export async function ask<Answer>(
   route: string,
   body?: object,
 ): Promise<Answer> {
-  const response = await fetch(site + route, {
-    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
-    redirect: "manual",
-    ...(body && { method: "POST", body: JSON.stringify(body) }),
-  }).catch((error: Error) => {
-    const reason = (error.cause as NodeJS.ErrnoException | undefined)?.code ?? error.message;
-    throw new Refusal(message("unreachable", { site, reason }));
-  });
-  const answer: unknown = await response.json().catch(() => undefined);
-  if (response.ok && answer) return answer as Answer;
-  const { status } = response;
-  if (status === 401) throw new Refusal(message("expired", { site }));
-  throw new Refusal(
-    problemSchema.safeParse(answer).data?.message ??
-      (status >= 500
-        ? message("unreachable", { site, reason: `HTTP ${status}` })
-        : message("notReconcile", { site, status })),
-  );
+  const url = new URL(site + route);
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  const reply = await send(url, headers, body && JSON.stringify(body));
+  const answer = parseJson(reply.body);
+  if (reply.status >= 200 && reply.status < 300 && answer) return answer as Answer;
+  if (reply.status === 401) throw new Refusal(message("expired", { site }));
+  const problem = problemSchema.safeParse(answer).data;
+  throw problem ? new Refusal(problem.message) : foreignReply(site, reply);
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Explains a response that came from something between the student and the site. */
+function foreignReply(site: string, { status, location, proxy }: Reply): Refusal {
+  const reason = `HTTP ${status}`;
+  if (proxy && status === 407) return unreachable(site, reason, "adviceProxyPassword", proxy);
+  if (proxy && (status === 403 || status >= 500))
+    return unreachable(site, reason, "adviceProxy", proxy);
+  if (status >= 500) return unreachable(site, reason, "adviceRestarting");
+  if (status === 413) return new Refusal(message("tooLargeForProxy", { site }));
+  const other = location && URL.canParse(location, site) ? new URL(location, site).origin : site;
+  if (other !== site) return new Refusal(message("redirected", { site, other }));
+  return new Refusal(message("notReconcile", { site, status }));
 }

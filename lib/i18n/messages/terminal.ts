@@ -44,6 +44,30 @@ export const en = {
   outdated:
     "The site has a newer version of this lab. To update the tests, run: reconcile get {lab} .",
   passedLabs: "{passed} of {total} labs passed.",
+  adviceName:
+    "The name {host} was not found. Check its spelling and your connection. Some sites can be reached only through the campus network or its VPN. If your network needs a proxy, set the environment variables HTTPS_PROXY and HTTP_PROXY.",
+  adviceRefused:
+    "Check the address and its port. If the site does not open in your browser either, tell your instructor.",
+  adviceNetwork:
+    "Check your connection. If the site opens in your browser, your network may need a proxy: set the environment variables HTTPS_PROXY and HTTP_PROXY.",
+  adviceRestarting: "The site may be restarting. Try again in a minute, then tell your instructor.",
+  adviceProxy:
+    "The request was sent through the proxy {proxy}. Check that address in HTTPS_PROXY or HTTP_PROXY. To connect directly, add {host} to the environment variable NO_PROXY.",
+  adviceProxyPassword:
+    "The proxy {proxy} wants a user name and password. Put them in HTTPS_PROXY and HTTP_PROXY, like this: http://name:password@proxy.example.edu:3128",
+  adviceCertificate:
+    "Node does not trust the certificate. If your school has its own certificate authority, get its certificate as a PEM file, and set the environment variable NODE_EXTRA_CA_CERTS to that file's path. Otherwise tell your instructor: the site may not be sending its whole certificate chain.",
+  adviceCertificateName:
+    "The certificate is for another name than {host}. Use the address that your instructor gave you. On public Wi-Fi, sign in to the network in your browser first.",
+  adviceClock:
+    "The certificate has expired or is not valid yet. Check this computer's date. If it is right, tell your instructor.",
+  adviceNoTls: "This address does not accept HTTPS. Try it with http://, or check the port.",
+  badProxy:
+    "{name} is not a proxy's URL. Example: http://name:password@proxy.example.edu:3128. Percent-encode special characters in the password, such as %23 for #.",
+  redirected:
+    "{site} redirects to {other}. If that is the site, sign in with that address. If it is your network's sign-in page, open it in your browser first.",
+  tooLargeForProxy:
+    "A proxy in front of {site} refused the request as too large (HTTP 413). Ask your instructor to raise its limit to 10 MB (in nginx, client_max_body_size).",
 };
 
 export const zh: typeof en = {
@@ -88,4 +112,26 @@ export const zh: typeof en = {
   newTests: "你通过之后，这个实验增加了新的测试。已记录的成绩仍然有效。",
   outdated: "站点上的这个实验有新版本。更新测试：reconcile get {lab} .",
   passedLabs: "共 {total} 个实验，已通过 {passed} 个。",
+  adviceName:
+    "找不到域名 {host}。请检查拼写和网络连接。有些站点只能通过校园网或 VPN 访问。如果你的网络需要代理，请设置环境变量 HTTPS_PROXY 和 HTTP_PROXY。",
+  adviceRefused: "请检查网址和端口。如果浏览器也打不开这个站点，请告诉老师。",
+  adviceNetwork:
+    "请检查网络连接。如果浏览器能打开这个站点，你的网络可能需要代理：请设置环境变量 HTTPS_PROXY 和 HTTP_PROXY。",
+  adviceRestarting: "站点可能正在重启。请过一分钟再试，仍然不行就告诉老师。",
+  adviceProxy:
+    "这个请求走的是代理 {proxy}。请检查 HTTPS_PROXY 或 HTTP_PROXY 里的地址。想直接连接，就把 {host} 加到环境变量 NO_PROXY 里。",
+  adviceProxyPassword:
+    "代理 {proxy} 需要用户名和密码。请写进 HTTPS_PROXY 和 HTTP_PROXY，例如：http://name:password@proxy.example.edu:3128",
+  adviceCertificate:
+    "Node 不信任这张证书。如果学校有自己的证书颁发机构（CA），请下载它的 PEM 格式证书，并把环境变量 NODE_EXTRA_CA_CERTS 设为该文件的路径。否则请告诉老师：站点的证书链可能不完整。",
+  adviceCertificateName:
+    "证书上的域名不是 {host}。请使用老师给的网址。如果连的是公共 Wi-Fi，请先在浏览器里完成上网认证。",
+  adviceClock: "证书已过期或尚未生效。请检查本机日期；如果日期没错，请告诉老师。",
+  adviceNoTls: "这个网址不支持 HTTPS。请改用 http:// 试试，或者检查端口。",
+  badProxy:
+    "{name} 不是有效的代理地址。例如：http://name:password@proxy.example.edu:3128。密码里的特殊字符要做百分号编码，比如 # 写成 %23。",
+  redirected:
+    "{site} 跳转到了 {other}。如果那就是课程站点，请用那个网址登录；如果是上网认证页面，请先在浏览器里完成认证。",
+  tooLargeForProxy:
+    "请求太大，被 {site} 前面的代理拒绝了（HTTP 413）。请老师把代理的上限调到 10 MB（nginx 里是 client_max_body_size）。",
 };
