@@ -38,16 +38,29 @@ export async function mailResetLink(
   const { subject, body } = account[viewerOf(user).locale].reset.mail;
   const { createTransport } = await import("nodemailer");
   try {
-    await createTransport(env.SMTP_URL).sendMail({
+    await createTransport(insistingOnTls(env.SMTP_URL)).sendMail({
       from: env.MAIL_FROM,
       to: { name: "", address: user.email },
       subject,
       text: body.replace("{link}", new URL(link, env.NEXTAUTH_URL).href),
     });
   } catch (error) {
-    console.error("Could not send e-mail. Check SMTP_URL and MAIL_FROM.", error);
+    const advice =
+      (error as { code?: unknown }).code === "ETLS"
+        ? "The mail server did not complete STARTTLS, so the password was not sent. Use its TLS port in SMTP_URL: smtps://…:465 or smtp://…:587. For a relay on this machine, add ?requireTLS=false."
+        : "Check SMTP_URL and MAIL_FROM.";
+    console.error(`Could not send e-mail. ${advice}`, error);
     throw new Problem("mail-failed");
   }
+}
+
+/** Nodemailer otherwise sends the password in clear text when the server, or somebody in between, does not offer STARTTLS. */
+function insistingOnTls(smtpUrl: string): string {
+  const { password, searchParams } = new URL(smtpUrl);
+  if (!password || searchParams.has("requireTLS") || searchParams.get("ignoreTLS") === "true")
+    return smtpUrl;
+  // Nodemailer ignores options that are given beside a URL.
+  return smtpUrl.replace(/#.*|$/, `${smtpUrl.includes("?") ? "&" : "?"}requireTLS=true`);
 }
 
 /**

@@ -1,0 +1,67 @@
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { SMTPServer } from "smtp-server";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { mailResetLink } from "./password-reset";
+import type { UserRow } from "./viewer";
+
+const user = {
+  id: "1",
+  email: "ada@example.org",
+  name: "Ada",
+  locale: "en",
+  settings: "{}",
+} as UserRow;
+
+/** Sends a link through a server that accepts passwords in clear text too, and returns what the server and the log saw. */
+async function mail(offersTls: boolean, query: string) {
+  const logins: { password: unknown; secure: boolean }[] = [];
+  const smtp = new SMTPServer({
+    disabledCommands: offersTls ? [] : ["STARTTLS"],
+    allowInsecureAuth: true,
+    disableReverseLookup: true,
+    onAuth({ password }, { secure }, done) {
+      logins.push({ password, secure });
+      done(null, { user: "site" });
+    },
+    onData: (stream, _session, done) => void stream.resume().once("end", done),
+  });
+  const server = smtp.listen(0, "127.0.0.1");
+  onTestFinished(() => void smtp.close());
+  await once(server, "listening");
+  const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  onTestFinished(() => log.mockRestore());
+  const sent = await mailResetLink(user, "/en/reset-password#token", {
+    SMTP_URL: `smtp://site:p%23ss@127.0.0.1:${(server.address() as AddressInfo).port}${query}`,
+    MAIL_FROM: "learn@example.org",
+    NEXTAUTH_URL: "https://learn.example.org",
+  }).then(
+    () => true,
+    () => false,
+  );
+  return { sent, logins, logged: log.mock.calls[0]?.[0] as unknown };
+}
+
+it("keeps the password from a server that offers no TLS, and logs why", async () => {
+  for (const query of ["", "?name=learn.example.org"])
+    expect(await mail(false, query)).toEqual({
+      sent: false,
+      logins: [],
+      logged: expect.stringContaining("STARTTLS"),
+    });
+});
+
+it("sends the password after STARTTLS", async () => {
+  // The test server's certificate is self-signed.
+  expect(await mail(true, "?tls.rejectUnauthorized=false")).toMatchObject({
+    sent: true,
+    logins: [{ password: "p#ss", secure: true }],
+  });
+});
+
+it("sends it in clear text only if the host has asked for that", async () => {
+  expect(await mail(false, "?requireTLS=false")).toMatchObject({
+    sent: true,
+    logins: [{ secure: false }],
+  });
+});
