@@ -105,6 +105,10 @@ describe("what a request says", () => {
       await expect(read(body)).rejects.toMatchObject({ code: "bad-request" });
     await expect(read(JSON.stringify("x".repeat(1_000)))).rejects.toMatchObject({
       code: "too-large",
+      text: {
+        en: expect.stringContaining("the limit is 1 kB"),
+        zh: expect.stringContaining("1 kB"),
+      },
     });
   });
 });

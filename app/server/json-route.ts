@@ -4,6 +4,7 @@ import { environment } from "@/lib/config";
 import { isOwnOrigin } from "@/lib/config/site-address";
 import { outageOf } from "@/lib/db/outage";
 import { Problem } from "@/lib/i18n/problem";
+import { TooLarge } from "@/lib/i18n/too-large";
 import type { Incoming, Outgoing } from "@/lib/server/exchange";
 import { requestId } from "@/lib/server/request-id";
 import { serverReady } from "./startup";
@@ -198,7 +199,7 @@ export async function readBytes(request: Incoming, maxBytes: number): Promise<Bu
   let size = 0;
   for await (const chunk of (request.body ?? []) as AsyncIterable<Uint8Array>) {
     size += chunk.byteLength;
-    if (size > maxBytes) throw new Problem("too-large", { limit: maxBytes });
+    if (size > maxBytes) throw new TooLarge("request", maxBytes);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

@@ -230,7 +230,14 @@ onEachDatabase("drafts", (databases) => {
         base: 0,
         device: "one",
       }),
-    ).rejects.toMatchObject({ code: "too-large" });
+    ).rejects.toMatchObject({ code: "too-large", message: expect.stringContaining("200 kB") });
+    const many = Object.fromEntries(Array.from({ length: 33 }, (_, n) => [`${n}.ts`, ""]));
+    await expect(
+      saveDraft(db, viewer, { lab: "queue", files: many, base: 0, device: "one" }),
+    ).rejects.toMatchObject({
+      code: "too-large",
+      message: "There are too many files: the limit is 32.",
+    });
     await expect(
       saveDraft(db, viewer, { lab: "queue", files: files("\0"), base: 0, device: "one" }),
     ).rejects.toMatchObject({ code: "bad-request" });

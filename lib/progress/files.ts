@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import * as z from "zod";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
+import { TooLarge } from "@/lib/i18n/too-large";
 
 export interface FileLimits {
   readonly bytes: number;
@@ -25,8 +26,8 @@ export const filesSchema = z
 export function checkFiles(files: SourceFiles, most: FileLimits = fileLimits): void {
   const entries = Object.entries(files);
   const bytes = entries.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);
-  if (bytes > most.bytes || entries.length > most.files)
-    throw new Problem("too-large", { bytes, limit: most.bytes });
+  if (bytes > most.bytes) throw new TooLarge("source", most.bytes, { bytes });
+  if (entries.length > most.files) throw new TooLarge("files", most.files, { bytes });
   if (entries.some(([, text]) => text.includes("\0"))) throw new Problem("bad-request");
 }
 

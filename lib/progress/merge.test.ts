@@ -167,6 +167,7 @@ onEachDatabase("a guest's work that joins an account", (databases) => {
     for (let n = 0; n < 4; n += 1) await mergeProgress(db, viewer, lessons(500 * n, 500));
     await expect(mergeProgress(db, viewer, lessons(2_000, 1))).rejects.toMatchObject({
       code: "too-large",
+      message: expect.stringContaining("at most 2000 lessons"),
     });
   });
 

@@ -2,7 +2,7 @@ import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { sql, type Statements } from "@/lib/db/sql";
-import { Problem } from "@/lib/i18n/problem";
+import { TooLarge } from "@/lib/i18n/too-large";
 import {
   createDraft,
   dropOldestCopies,
@@ -81,8 +81,7 @@ async function checkRoom(tx: Statements, userId: string, input: MergeInput): Pro
     (SELECT COUNT(*) FROM "QuizAnswer" WHERE "userId" = ${userId}) AS "quizAnswers",
     (SELECT COUNT(*) FROM "StageProgress" WHERE "userId" = ${userId}) AS "stages"`);
   for (const kind of ["drafts", "lessons", "quizAnswers", "stages"] as const) {
-    if ((held?.[kind] ?? 0) + input[kind].length > room[kind])
-      throw new Problem("too-large", { limit: room[kind] });
+    if ((held?.[kind] ?? 0) + input[kind].length > room[kind]) throw new TooLarge(kind, room[kind]);
   }
 }
 

@@ -1,0 +1,24 @@
+import { en, zh } from "./messages/limits";
+import { Problem } from "./problem";
+
+/** A `too-large` problem whose message names the limit that was exceeded. */
+export class TooLarge extends Problem {
+  readonly #text: Problem["text"];
+
+  /** @param limit in bytes for a request or source, otherwise a count */
+  constructor(
+    what: keyof typeof en,
+    limit: number,
+    details: Readonly<Record<string, unknown>> = {},
+  ) {
+    super("too-large", { ...details, limit });
+    const size = limit < 1e6 ? `${limit / 1e3} kB` : `${limit / 1e6} MB`;
+    const fill = (text: string) => text.replace("{size}", size).replace("{limit}", String(limit));
+    this.#text = { en: fill(en[what]), zh: fill(zh[what]) };
+    this.message = this.#text.en;
+  }
+
+  override get text(): Problem["text"] {
+    return this.#text;
+  }
+}
