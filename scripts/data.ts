@@ -5,7 +5,8 @@
 import { statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
-import { backupName, backupPath, streamBackup, writeBackup } from "@/lib/admin/backups";
+import { backupsWouldVanish } from "@/lib/admin/backup-place";
+import { backupName, newBackupPath, streamBackup, writeBackup } from "@/lib/admin/backups";
 import { formatBytes } from "@/lib/admin/status";
 import { environment, projectRoot } from "@/lib/config";
 import { explainRefusal } from "@/lib/db/outage";
@@ -22,15 +23,22 @@ function givenFile(file: string): string {
 }
 
 async function makeBackup(
-  file = backupPath(environment(), backupName("reconcile")),
+  file = newBackupPath(environment(), backupName("reconcile")),
 ): Promise<string> {
   if (file === "-") {
+    if (process.stdout.isTTY)
+      throw new Error(
+        "Standard output is a terminal, which would corrupt the backup. Name a file instead of -. With docker compose exec, add -T; with kubectl exec, leave out -t.",
+      );
     await streamBackup(environment(), process.stdout);
-    return "The backup is written.";
+    return "The backup was sent to standard output. PowerShell before 7.4 corrupts it with > or |: there, name a file instead of - and copy that file.";
   }
   const target = givenFile(file);
   await writeBackup(environment(), target);
-  return `The backup is ${target} (${formatBytes(statSync(target).size)}). It holds the site's secrets: keep it where others cannot read it.`;
+  const written = `The backup is ${target} (${formatBytes(statSync(target).size)}). It holds the site's secrets: keep it where others cannot read it.`;
+  return backupsWouldVanish({ ...environment(), backupDir: path.dirname(target) })
+    ? `${written}\n  This folder is deleted with the pod. Copy the file out now, with kubectl cp.`
+    : written;
 }
 
 async function restoreBackup(file: string | undefined): Promise<string> {

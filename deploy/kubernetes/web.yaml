@@ -50,8 +50,9 @@ spec:
           livenessProbe:
             httpGet: { path: /api/healthz, port: http }
             timeoutSeconds: 5
+          # Not /api/readyz: that fails on every pod at once while the database is down, and lessons need none.
           readinessProbe:
-            httpGet: { path: /api/readyz, port: http }
+            httpGet: { path: /api/healthz, port: http }
             timeoutSeconds: 5
           # Keeps serving until the ingress has dropped this pod.
           lifecycle:

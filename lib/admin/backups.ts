@@ -11,13 +11,15 @@ import path from "node:path";
 import type { Writable } from "node:stream";
 import { audit } from "@/lib/auth/audit";
 import { requireRole } from "@/lib/auth/viewer";
-import { type Environment, projectRoot, secrets } from "@/lib/config";
+import { projectRoot, secrets } from "@/lib/config";
 import { productVersion } from "@/lib/config/version";
 import type { Database } from "@/lib/db";
 import { backup } from "@/lib/db/backup";
+import { Problem } from "@/lib/i18n/problem";
 import type { Actor } from "./actor";
+import { type BackupPlace, backupsWouldVanish } from "./backup-place";
 
-export type BackupSettings = Pick<Environment, "database" | "backupDir">;
+export type BackupSettings = BackupPlace;
 
 export interface BackupFile {
   readonly name: string;
@@ -32,6 +34,12 @@ export function backupName(prefix: "reconcile" | "scheduled", at = new Date()): 
 
 export function backupPath({ backupDir }: BackupSettings, name: string): string {
   return path.join(/* turbopackIgnore: true */ backupDir, name);
+}
+
+/** Where a new backup goes. Throws `backups-would-vanish` rather than report a backup that will not be there. */
+export function newBackupPath(env: BackupSettings, name: string): string {
+  if (backupsWouldVanish(env)) throw new Problem("backups-would-vanish");
+  return backupPath(env, name);
 }
 
 export function streamBackup({ database }: BackupSettings, output: Writable): Promise<void> {
@@ -65,7 +73,7 @@ export async function backUpNow(
 ): Promise<string> {
   requireRole(actor, "admin");
   try {
-    await writeBackup(env, backupPath(env, name));
+    await writeBackup(env, newBackupPath(env, name));
   } catch (error) {
     await audit(db, actor, "backup-failed", {
       detail: (error as NodeJS.ErrnoException).code ?? "",

@@ -1,5 +1,5 @@
 import http from "node:http";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 // The handler below its adapters to frameworks; the package does not export it by name.
 import { AuthHandler, type RequestInternal } from "../../node_modules/next-auth/core/index.js";
 import { onEachDatabase } from "@/tests/helpers/databases";
@@ -9,6 +9,7 @@ import {
   startOidcProvider,
   type TestProvider,
 } from "@/tests/helpers/oidc-provider";
+import { environment } from "@/lib/config";
 import type * as dbModule from "@/lib/db";
 import type { Database } from "@/lib/db";
 import { signUp } from "./accounts";
@@ -153,6 +154,24 @@ onEachDatabase("signing in through OpenID Connect", (databases) => {
       redirect: expect.stringContaining("/sign-in?error=link-required") as string,
       userId: undefined,
     });
+  });
+
+  it("accepts an address without email_verified only from a provider that the host trusts", async () => {
+    const db = await fresh();
+    const warned = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+    onTestFinished(() => warned.mockRestore());
+    const signIn = async (person: Person) =>
+      (await new Browser().signIn(person, "id-token")).userId;
+    const entra = { sub: "2", email: "lei@example.edu", name: "Lei" };
+    expect(await signIn(entra)).toBeUndefined();
+    expect(warned).toHaveBeenCalledWith(expect.stringContaining("OIDC_TRUST_EMAIL=1"));
+
+    Object.assign(environment(), { OIDC_TRUST_EMAIL: "1" });
+    onTestFinished(() => void Object.assign(environment(), { OIDC_TRUST_EMAIL: "0" }));
+    for (const doubt of [{ email_verified: false }, { xms_edov: false }, { email: undefined }])
+      expect(await signIn({ ...entra, ...doubt })).toBeUndefined();
+    const id = await signIn(entra);
+    expect(await db.user.findMany()).toMatchObject([{ id, email: entra.email }]);
   });
 
   it("connects the provider to the account of somebody who asked for it", async () => {

@@ -112,13 +112,12 @@ async function external(
   linkTo: Viewer | null,
   cookie: CookieOf,
 ): Promise<boolean | string> {
-  const claims: Partial<z.infer<typeof profileSchema>> =
-    profileSchema.safeParse(profile).data ?? {};
+  const claims: Claims = profileSchema.safeParse(profile).data ?? {};
   const identity: ExternalIdentity = {
     provider,
     providerAccountId,
     email: claims.email ?? undefined,
-    emailVerified: String(claims.email_verified) === "true",
+    emailVerified: isVerified(provider, claims),
     name: user.name ?? undefined,
   };
   try {
@@ -132,6 +131,7 @@ async function external(
     return true;
   } catch (error) {
     if (error instanceof Problem) {
+      if (error.code === "email-unverified" && provider === "oidc") explainUnverified(claims);
       // Where next-auth was to lead to: the page that one came from, for whoever signs in another way now.
       const next =
         cookie("__Secure-next-auth.callback-url") ?? cookie("next-auth.callback-url") ?? "";
@@ -143,7 +143,33 @@ async function external(
   }
 }
 
-const profileSchema = z.object({ email: z.string().nullish(), email_verified: z.unknown() });
+const profileSchema = z.object({
+  email: z.string().nullish(),
+  email_verified: z.unknown().optional(),
+  /** Microsoft Entra ID's optional claim: whether the owner of the address's domain is verified. */
+  xms_edov: z.unknown().optional(),
+});
+type Claims = z.infer<typeof profileSchema>;
+
+/** OIDC_TRUST_EMAIL applies only where the provider is silent. An address that it calls unverified stays so. */
+function isVerified(provider: string, { email_verified, xms_edov }: Claims): boolean {
+  const trusted = provider === "oidc" && environment().OIDC_TRUST_EMAIL === "1";
+  if (!trusted) return String(email_verified) === "true";
+  return ["true", "1"].includes(String(email_verified ?? xms_edov ?? true));
+}
+
+/** Tells the host about causes that the person who signs in cannot fix. */
+function explainUnverified({ email, email_verified }: Claims): void {
+  if (!email)
+    console.warn(
+      "A sign-in was refused because the OIDC provider sent no email claim. Give the person an e-mail address there, and let the provider release it to this site.",
+    );
+  else if (email_verified === undefined && environment().OIDC_TRUST_EMAIL === "0")
+    console.warn(
+      "A sign-in was refused because the OIDC provider does not send email_verified, as is usual for Microsoft Entra ID. If people cannot choose their own address there, set OIDC_TRUST_EMAIL=1.",
+    );
+}
+
 const githubEmails = z.array(
   z.object({ email: z.string(), primary: z.boolean(), verified: z.boolean() }),
 );

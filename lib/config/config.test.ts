@@ -29,6 +29,10 @@ describe("the environment", () => {
     ["NEXTAUTH_URL", { NEXTAUTH_URL: "learn.example.org:3000" }],
     ["NEXTAUTH_URL", { NEXTAUTH_URL: "https://example.org/courses" }],
     ["GRADE_SECRET", { ROLE: "grader", DATABASE_URL: "postgres://db/site" }],
+    [
+      "OIDC_ISSUER",
+      { OIDC_ISSUER: "https://login.microsoftonline.com/common/v2.0", OIDC_TRUST_EMAIL: "1" },
+    ],
     ["QUEUE", { QUEUE: "pg-boss" }],
     ["BACKUP_SCHEDULE", { BACKUP_SCHEDULE: "every night" }],
     ["REGISTRATION_DOMAINS", { REGISTRATION_DOMAINS: "https://example.edu" }],

@@ -83,10 +83,16 @@ export const environmentSchema = z
       .url()
       .optional()
       .describe(
-        "Issuer of an OpenID Connect provider, which must vouch for people's e-mail addresses (`email_verified`). Its callback address is `/api/auth/callback/oidc`.",
+        "Issuer of an OpenID Connect provider, which must vouch for people's e-mail addresses (`email_verified`, or see `OIDC_TRUST_EMAIL`). Its callback address is `/api/auth/callback/oidc`.",
       ),
     OIDC_CLIENT_ID: optional.describe("Client id at that provider."),
     OIDC_CLIENT_SECRET: optional.describe("Client secret at that provider."),
+    OIDC_TRUST_EMAIL: z
+      .enum(["0", "1"])
+      .default("0")
+      .describe(
+        "`1`: accept that provider's e-mail addresses although it does not send `email_verified`. Needed for [Microsoft Entra ID](#microsoft-entra-id).",
+      ),
     OIDC_NAME: z
       .string()
       .trim()
@@ -152,7 +158,9 @@ export const environmentSchema = z
       .min(1)
       .default(7)
       .describe("How many scheduled backups to keep."),
-    BACKUP_DIR: optional.describe("Folder for backups; `backups` in `DATA_DIR` by default."),
+    BACKUP_DIR: optional.describe(
+      "Folder for backups; `backups` in `DATA_DIR` by default. On Kubernetes it must be on a persistent volume.",
+    ),
     METRICS_TOKEN: z
       .string()
       .min(16, "must have at least 16 characters")
@@ -185,6 +193,15 @@ export const environmentSchema = z
         refuse(name, `is needed with ROLE=${value.ROLE}, and must be the same for all processes`);
     if (value.SMTP_URL && !value.NEXTAUTH_URL)
       refuse("NEXTAUTH_URL", "is needed for the links in e-mails");
+    // Whoever creates a tenant there can give its users any address.
+    if (
+      value.OIDC_TRUST_EMAIL === "1" &&
+      /\/(common|organizations|consumers)(\/v2\.0)?\/?$/i.test(value.OIDC_ISSUER ?? "")
+    )
+      refuse(
+        "OIDC_ISSUER",
+        "must name your own tenant with OIDC_TRUST_EMAIL=1: https://login.microsoftonline.com/<tenant ID>/v2.0",
+      );
     whole(["SMTP_URL", "MAIL_FROM"]);
     whole(["GITHUB_ID", "GITHUB_SECRET"]);
     whole(["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET"]);
@@ -203,6 +220,8 @@ export type Environment = z.infer<typeof environmentSchema> & {
   /** Absolute. */
   readonly dataDir: string;
   readonly backupDir: string;
+  /** Whether this process runs on Kubernetes. */
+  readonly inPod: boolean;
   readonly queue: "embedded" | "pg-boss";
   readonly database: { readonly provider: "sqlite" | "postgresql"; readonly url: string };
 };
@@ -227,7 +246,8 @@ export function readEnvironment(source: Source): Environment {
   );
   const spread = database.provider === "postgresql" && values.ROLE !== "all";
   const queue = values.QUEUE ?? (spread ? "pg-boss" : "embedded");
-  return { ...values, dataDir, backupDir, database, queue };
+  const inPod = Boolean(source.KUBERNETES_SERVICE_HOST);
+  return { ...values, dataDir, backupDir, inPod, database, queue };
 }
 
 function parse<T>(schema: z.ZodType<T>, source: Source): T {

@@ -64,6 +64,10 @@ export async function decode(
   const first = await lines.next();
   if (first.done) throw new BackupError("The file is empty. Look for another copy of the backup.");
   const begun = first.value.subarray(0, 200).toString("latin1");
+  if (reEncoded.test(begun))
+    throw new BackupError(
+      `This file was converted to text${/^(\xff\xfe|\xfe\xff)/.test(begun) ? " (UTF-16)" : ""} on its way here, as PowerShell before 7.4 does with > and |. A backup cannot be recovered from that. Nothing was changed.\nMake a new one without redirection: name a file, and copy it with docker compose cp or kubectl cp.`,
+    );
   if (begun.startsWith("SQLite format 3"))
     throw new BackupError(
       "This is an SQLite database, not a backup of `npm run backup`. If it is a copy of Reconcile's, stop the site and copy it over the database (data/reconcile.db).",
@@ -89,6 +93,11 @@ export function newer({ product, made }: Header): BackupError {
   );
 }
 
+/** A byte order mark, or gzip's first byte without its second, which no text encoding leaves as it is. */
+const reEncoded = /^(\xff\xfe|\xfe\xff|(\xef\xbb\xbf)?\x1f)/;
+/** What `npm run backup -- -` prints on standard output before the backup. */
+const npmBanner = /^\r?\n> .*\r?\n> .*\r?\n\r?\n/;
+
 const newline = 10;
 const cutOff = () =>
   new BackupError(
@@ -96,7 +105,7 @@ const cutOff = () =>
   );
 const damaged = () =>
   new BackupError(
-    "The file is damaged: its contents do not match their checksum. Copy it again, or take another backup. Nothing was changed.",
+    "The file is damaged: its contents do not match their checksum. A terminal, PowerShell or a transfer in text mode can cause this. Copy it again, or take another backup. Nothing was changed.",
   );
 
 async function* contentsOf(
@@ -137,11 +146,12 @@ function parse(line: Buffer): unknown {
 async function unpacked(input: AsyncIterable<Buffer>): Promise<AsyncIterable<Buffer>> {
   const chunks = input[Symbol.asyncIterator]();
   let begun = Buffer.alloc(0);
-  while (begun.length < 2) {
+  while (begun.length < 512) {
     const next = await chunks.next();
     if (next.done) break;
     begun = Buffer.concat([begun, next.value]);
   }
+  begun = begun.subarray(npmBanner.exec(begun.toString("latin1", 0, 512))?.[0].length);
   const whole = Readable.from(
     (async function* () {
       if (begun.length > 0) yield begun;

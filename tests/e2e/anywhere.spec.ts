@@ -61,17 +61,22 @@ test("by plain http, code is copied, and marks and answers reach the account", a
 });
 
 test(`the student's story behind nginx${nginxMissing ? `: skipped, ${nginxMissing}` : ""}`, async ({
-  page,
+  browser,
 }) => {
   test.skip(nginxMissing !== undefined, nginxMissing);
   const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile behind "));
   const port = await freePort();
-  const site = `http://${name}:${port}`;
-  const server = await OwnServer.start(dataDir, undefined, { NEXTAUTH_URL: site });
-  const nginx = await startNginx(port, server.url.replace("localhost", "127.0.0.1"));
+  const site = `https://${name}:${port}`;
+  const server = await OwnServer.start(dataDir, undefined, {
+    NEXTAUTH_URL: site,
+    TRUST_PROXY: "1",
+  });
+  const nginx = await startNginx(port, server.port);
+  const context = await browser.newContext({ ignoreHTTPSErrors: true });
   try {
-    await studentsStory(tabOf(page), site, test.step);
+    await studentsStory(tabOf(await context.newPage()), site, test.step);
   } finally {
+    await context.close();
     await nginx.stop();
     await server.stop("SIGKILL");
     rmSync(dataDir, { recursive: true, force: true });

@@ -1,7 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
+import { parseAllDocuments } from "yaml";
+import { root } from "@/scripts/root.mjs";
 import { postgresBinaries, postgresMissing, startPostgres } from "../helpers/postgres";
 import { OwnServer } from "./own-server";
 
@@ -33,6 +35,25 @@ test("while PostgreSQL is down, pages that need it say so, and lessons still ope
       { code: "database-broken" },
     ]);
     await expect(await page.request.get(`${server.url}/en/learn/workqueue`)).toBeOK();
+
+    // Kubernetes sends no traffic to a pod that fails a probe.
+    const [web] = parseAllDocuments(
+      readFileSync(path.join(root, "deploy/kubernetes/web.yaml"), "utf8"),
+    );
+    for (const probe of ["readinessProbe", "livenessProbe"]) {
+      const route = web?.getIn([
+        "spec",
+        "template",
+        "spec",
+        "containers",
+        0,
+        probe,
+        "httpGet",
+        "path",
+      ]);
+      await expect(await page.request.get(server.url + String(route))).toBeOK();
+    }
+    expect((await page.request.get(`${server.url}/api/readyz`)).status()).toBe(503);
   } finally {
     await server?.stop();
     rmSync(dataDir, { recursive: true, force: true });

@@ -1,53 +1,56 @@
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { root } from "@/scripts/root.mjs";
 import { program } from "../browsers/programs";
+import { opensslMissing, privateCa } from "./certificates";
+import { ready } from "./ready";
 
 const nginx = program("nginx");
 
 /** What is not installed here, and how to install it. */
 export const nginxMissing = nginx
-  ? undefined
+  ? opensslMissing
   : "nginx is not installed here (apt-get install nginx)";
 
-/** Starts an nginx on the loopback address that passes everything on to `target`, with `proxy_pass` and not one line more. */
-export async function startNginx(port: number, target: string): Promise<{ stop(): Promise<void> }> {
+/**
+ * Starts an nginx with the `server` block of docs/self-hosting.md. Only the two ports and the certificate's files are replaced.
+ * It serves HTTPS on the loopback address, with a certificate from the CA `ca`.
+ */
+export async function startNginx(
+  port: number,
+  sitePort: number,
+): Promise<{ ca: string; stop(): Promise<void> }> {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-nginx-"));
+  const { caFile } = privateCa(folder);
+  const docs = readFileSync(path.join(root, "docs", "self-hosting.md"), "utf8");
+  const block = (/```nginx\n([^]*?)```/.exec(docs)?.[1] ?? "")
+    .replace("listen 443 ", `listen 127.0.0.1:${port} `)
+    .replace("127.0.0.1:3000;", `127.0.0.1:${sitePort};`)
+    .replace(/\S+\.pem;/, "server.pem;")
+    .replace(/\S+\.key;/, "server.key;");
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
     .map((what) => `${what}_temp_path ${folder}/${what};`)
     .join(" ");
   const config = path.join(folder, "nginx.conf");
   writeFileSync(
     config,
-    `daemon off; master_process off; pid ${folder}/pid;
+    `daemon off; master_process off; pid ${folder}/pid; error_log stderr notice;
     events {}
-    http { access_log off; ${temporary} server { listen 127.0.0.1:${port}; location / { proxy_pass ${target}; } } }`,
+    http { access_log off; ${temporary}\n${block} }`,
   );
-  let said = "";
   const child = spawn(nginx ?? "", ["-p", folder, "-e", "stderr", "-c", config], {
     stdio: ["ignore", "ignore", "pipe"],
   });
-  child.stderr.on("data", (chunk: Buffer) => {
-    said += chunk.toString();
-  });
-  const ended = new Promise<void>((resolve) => {
-    child.once("exit", () => {
-      resolve();
-    });
-  });
-  while (
-    !(await fetch(`http://127.0.0.1:${port}/api/healthz`).then(
-      (answer) => answer.ok,
-      () => false,
-    ))
-  ) {
-    if (child.exitCode !== null) throw new Error(`nginx ended:\n${said}`);
-  }
+  // It says this once its port is open.
+  await ready(child, "event method");
   return {
+    ca: readFileSync(caFile, "utf8"),
     async stop() {
-      child.kill();
-      await ended;
+      child.kill("SIGKILL");
+      await once(child, "exit");
       rmSync(folder, { recursive: true, force: true });
     },
   };

@@ -7,6 +7,8 @@ export interface Person {
   readonly sub: string;
   readonly email?: string;
   readonly email_verified?: boolean;
+  /** Microsoft Entra ID sends this on request, and never `email_verified`. */
+  readonly xms_edov?: boolean;
   readonly name?: string;
 }
 
@@ -43,7 +45,7 @@ export async function startOidcProvider(client: {
       clients: [
         { client_id: client.id, client_secret: client.secret, redirect_uris: [client.redirectUri] },
       ],
-      claims: { email: ["email", "email_verified"], profile: ["name"] },
+      claims: { email: ["email", "email_verified", "xms_edov"], profile: ["name"] },
       conformIdTokenClaims: claimsIn === "userinfo",
       cookies: { keys: ["a key that is only for tests"] },
       features: { devInteractions: { enabled: false } },

@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { program } from "../browsers/programs";
 import { freePort } from "./free-port";
-import { ready, systemUser } from "./postgres";
+import { systemUser } from "./postgres";
+import { ready } from "./ready";
 
 const pgbouncer = program("pgbouncer");
 

@@ -1,4 +1,4 @@
-import { spawn, spawnSync, type ChildProcess } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
   chownSync,
@@ -12,6 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { freePort } from "./free-port";
+import { ready } from "./ready";
 
 export interface PostgresServer {
   /** Makes a database, empty or like another one, and returns its address. */
@@ -199,18 +200,4 @@ export function systemUser(): { uid: number; gid: number } {
       return { uid: Number(uid.stdout), gid: Number(gid.stdout) };
   }
   throw new Error("PostgreSQL does not run as root, and there is no other user to lend it.");
-}
-
-/** Resolves when the server says that it takes connections. */
-export function ready(server: ChildProcess, words: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    let output = "";
-    server.stderr?.on("data", (chunk: Buffer) => {
-      output += chunk.toString();
-      if (output.includes(words)) resolve();
-    });
-    server.once("exit", (code) =>
-      reject(new Error(`${server.spawnfile} ended with code ${code}:\n${output}`)),
-    );
-  });
 }

@@ -177,6 +177,19 @@ onEachDatabase("administration", (databases) => {
     expect(await admin("status")).toContain("The last backup failed.");
   });
 
+  it("refuses a backup that would vanish with its pod, and does not count it as made", async () => {
+    const { db, env } = await site();
+    const inPod = readEnvironment({
+      KUBERNETES_SERVICE_HOST: "10.96.0.1",
+      DATABASE_URL: "postgresql://127.0.0.1:1/unused",
+      DATA_DIR: "/no-volume-here",
+    });
+    await refused(backUpNow(db, await person(db, "admin"), inPod), "backups-would-vanish");
+    await refused(scheduledBackup(db, inPod, new Date()), "backups-would-vanish");
+    expect(await db.auditEntry.count({ where: { action: "backup" } })).toBe(0);
+    expect(await parseCommand(["status"])(db, env)).toContain("The last backup failed.");
+  });
+
   it("lets a second process open the database of a running site", async () => {
     await databases.fresh();
     const release = await holdDatabase(databases.target());

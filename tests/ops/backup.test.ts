@@ -178,6 +178,11 @@ onEachDatabase("a backup", (databases) => {
       [file.subarray(0, file.length - 20), /cut off/],
       [gzipSync(lines.slice(0, -200)), /cut off/],
       [changed("@example.org", "@example.com"), /damaged/],
+      // Windows PowerShell's >, PowerShell 7.3's >, Out-File -Encoding utf8, and a pipe into a program.
+      [Buffer.from(`\ufeff${file.toString("latin1")}`, "utf16le"), /UTF-16.*PowerShell/],
+      [Buffer.from(file.toString()), /PowerShell before 7.4/],
+      [Buffer.from(`\ufeff${file.toString("latin1")}`), /PowerShell before 7.4/],
+      [Buffer.from(file.map((byte) => (byte > 127 ? 63 : byte))), /PowerShell before 7.4/],
       [gzipSync('{"name":"another"}\n'), /not a backup of Reconcile/],
       [Buffer.from("PK\u0003\u0004 and so on"), /not a backup of Reconcile/],
       [Buffer.from("SQLite format 3\0…"), /copy it over the database/],
@@ -191,6 +196,8 @@ onEachDatabase("a backup", (databases) => {
     // Packed twice, or unpacked on the way, it is whole.
     await restored(target, gzipSync(file));
     await restored(target, Buffer.from(lines));
+    const banner = "\n> reconcile@0.1.0 backup\n> node scripts/data.mjs backup -\n\n";
+    expect((await decode(Readable.from([Buffer.from(banner), file]))).header).toEqual(header);
     expect(await everything(target)).toEqual(before);
   });
 });

@@ -268,7 +268,7 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
           claimSubmission(db, "test/1/a/0", 60_000, new Date(), Infinity, { id: next }),
         );
         await dispatcher.close();
-        expect(job?.id).toBe(id);
+        expect(job?.submissionId).toBe(id);
 
         const membership = await joinSite(db, secrets, { role: "all", graders: 1 });
         expect(await whileUnused(target, async () => "unused")).toBeUndefined();

@@ -9,7 +9,7 @@ export const en = {
   "not-found": "There is no such thing here, or it is not yours.",
   "sign-in-required": "Sign in first. Your work is safe in this browser.",
   forbidden: "Your account may not do this.",
-  "too-large": "This is too large to be stored: at most 200 kB of source in all.",
+  "too-large": "This is too large for the site to accept. Shorten it and try again.",
   "too-many-requests": "Too many attempts. Wait a little, then try again.",
   "unknown-lab": "There is no such lab.",
   "wrong-files": "These are not the files of this lab. Reload the page and try again.",
@@ -21,6 +21,8 @@ export const en = {
     "The site cannot grade solutions at the moment. What is submitted is kept and graded later. The server’s log says why.",
   "disk-full":
     "The server’s disk is full, so nothing can be stored right now. Your work is safe in this browser. Tell the site’s administrator.",
+  "backups-would-vanish":
+    "Backups can’t be made here, because the backup folder is deleted with this Kubernetes pod. Mount a persistent volume and set BACKUP_DIR to it, or copy a backup out of the pod as docs/scaling.md describes.",
   "registration-closed": "Sign-up is closed on this site. Ask its administrator for an account.",
   "email-domain":
     "This site only accepts addresses at certain domains. Use your school or work address.",
@@ -64,7 +66,7 @@ export const zh: Messages = {
   "not-found": "没有这项内容，或者它不属于你。",
   "sign-in-required": "请先登录。你的代码还在这个浏览器里，不会丢失。",
   forbidden: "你的账号没有这个权限。",
-  "too-large": "内容太大，无法保存：源码总共不能超过 200 kB。",
+  "too-large": "内容太大，网站无法接收。请缩短后重试。",
   "too-many-requests": "尝试次数过多，请稍后再试。",
   "unknown-lab": "没有这个实验。",
   "wrong-files": "这些文件与实验要求的不一致。请刷新页面后重试。",
@@ -74,6 +76,8 @@ export const zh: Messages = {
   "database-broken": "网站的数据库无法读写，具体原因见服务器日志。",
   "grading-broken": "网站暂时无法评测。已提交的代码会保留，稍后再评测。具体原因见服务器日志。",
   "disk-full": "服务器磁盘已满，暂时无法保存。你的代码还在这个浏览器里，请联系网站管理员。",
+  "backups-would-vanish":
+    "无法在这里备份：备份目录会随这个 Kubernetes Pod 一起删除。请挂载持久卷并把 BACKUP_DIR 指向它，或者按 docs/scaling.md 的说明把备份从 Pod 里复制出来。",
   "registration-closed": "本站已关闭注册，请联系管理员开通账号。",
   "email-domain": "本站只接受指定域名的邮箱，请使用学校或单位的邮箱。",
   "account-disabled": "这个账号已停用，需要由管理员重新启用。",

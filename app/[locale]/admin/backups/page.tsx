@@ -1,7 +1,9 @@
+import { backupsWouldVanish } from "@/lib/admin/backup-place";
 import { lastBackupFailed, listBackups } from "@/lib/admin/backups";
 import { formatBytes } from "@/lib/admin/status";
 import { environment } from "@/lib/config";
 import { database } from "@/lib/db";
+import * as errors from "@/lib/i18n/messages/errors";
 import { AdminPage, List } from "@/lib/ui/admin/admin-page";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Time } from "@/lib/ui/primitives/time";
@@ -14,6 +16,12 @@ export default async function BackupsPage(props: AdminProps) {
   const { locale, language, words } = await adminVisit(props);
   const text = words.backups;
   const env = environment();
+  if (backupsWouldVanish(env))
+    return (
+      <AdminPage locale={locale} current="backups">
+        <Notice tone="warn">{errors[locale]["backups-would-vanish"]}</Notice>
+      </AdminPage>
+    );
   return (
     <AdminPage locale={locale} current="backups">
       {(await lastBackupFailed(database())) && <Notice tone="fail">{text.failed}</Notice>}
