@@ -82,11 +82,14 @@ async function isInUse(url: string): Promise<boolean> {
   const exists = async (query: string) =>
     Boolean(await ask(connection, `SELECT EXISTS (${query})`));
   try {
-    // The server's connections carry the same name as this process's.
-    if (!connection.pooled)
-      return await exists(`SELECT FROM pg_stat_activity WHERE datname = current_database() AND usename = session_user
-        AND application_name = current_setting('application_name') AND pid <> pg_backend_pid()`);
-    // A pooler keeps its connections after the site has stopped, so only heartbeats tell.
+    if (!connection.pooled) {
+      // The server's connections carry the same name as this process's.
+      const others = `SELECT FROM pg_stat_activity WHERE datname = current_database()
+        AND application_name = current_setting('application_name') AND pid <> pg_backend_pid()`;
+      if (!(await exists(others))) return false;
+      if (await exists(`${others} AND usename = session_user`)) return true;
+    }
+    // Another user's connections may be another site's, and a pooler keeps its own after the site has stopped. Only heartbeats tell.
     const since = new Date(Date.now() - silenceMs).toISOString();
     return (
       (await exists(

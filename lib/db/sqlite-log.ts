@@ -55,7 +55,7 @@ export const logMissingWarning =
 
 /** Whether the file's number says that a log continues it, and there is none. The same conditions apply as for {@link openLog}. */
 export function lacksLog(file: string): boolean {
-  if (!existsSync(file) || existsSync(`${file}-wal`)) return false;
+  if (!existsSync(file) || statSync(`${file}-wal`, { throwIfNoEntry: false })?.size) return false;
   const bytes = readAt(file, userVersion, 4);
   const number = bytes.length === 4 ? bytes.readUInt32BE() : 0;
   return number > 0 && number % 2 === 0;

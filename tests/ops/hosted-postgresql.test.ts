@@ -129,12 +129,22 @@ describe.skipIf(missing)(`hosted PostgreSQL${missing ? `: skipped, ${missing}` :
     );
     await finishRestore(target, dataDir);
     expect(ensureSecrets(dataDir)).toEqual(own);
+    // One that was killed just after it committed must.
+    const id = /\d+/.exec(kept ?? "")?.[0];
+    writeFileSync(path.join(dataDir, "secrets.json.restoring"), JSON.stringify({ id, secrets }));
+    await finishRestore(target, dataDir);
+    expect(ensureSecrets(dataDir)).toEqual(secrets);
 
     const db = openDatabase(target);
     onTestFinished(() => db.$disconnect());
     await expect(pgBossDispatcher(db, target.url)).rejects.toThrow(
       /permission denied for database few.*\nSet QUEUE=embedded/,
     );
+
+    // A restore by the database's owner notices the running site too.
+    await joinSite(db, secrets, { role: "all", graders: 1 });
+    const owner = at(target.url.replace("//few@", "//test@"));
+    expect(await whileUnused(owner, async () => "unused")).toBeUndefined();
   });
 
   it("keeps a site in the user's own schema, beside other people's tables, through a restore and an update", async () => {
