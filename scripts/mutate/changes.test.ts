@@ -24,6 +24,7 @@ test.each([
   ],
   ["return a ?? 9;", "a ?? 9 => a ?? 10", "return a ?? 10;"],
   ['return a("Running");', 'a("Running") => a("changed")', 'return a("changed");'],
+  ['return a("changed");', 'a("changed") => a("other")', 'return a("other");'],
   ["return a.some(b);", "a.some(b) => (every)", "return a.every(b);"],
   ["return deepCopy(a);", "deepCopy(a) => (no deepCopy)", "return (a);"],
 ])("`%s` has the change %s", (body, id, changed) => {

@@ -140,7 +140,8 @@ function constantEdits(node: ts.Node): Edit[] {
   else if (node.kind === ts.SyntaxKind.FalseKeyword) text = "true";
   else if (ts.isNumericLiteral(node)) text = String(Number(node.text) + 1);
   // A name such as "Running", but no sentence: tests need not compare the wording of messages.
-  else if (ts.isStringLiteral(node) && /^\w\S*$/.test(node.text)) text = '"changed"';
+  else if (ts.isStringLiteral(node) && /^\w\S*$/.test(node.text))
+    text = node.text === "changed" ? '"other"' : '"changed"';
   if (text === undefined) return [];
   const context = ts.isPrefixUnaryExpression(node.parent) ? node.parent.parent : node.parent;
   return [{ node, text, shown: context.getWidth() <= 50 ? context : node }];
