@@ -3,6 +3,9 @@ import { expectPods } from "./counts";
 import { Scene } from "./scene";
 import type { Builder, Context } from "./student";
 
+/** A deleted pod stays in the list for 30 s. */
+const runsPods = { nodes: ["n1"], pace: { ends: 30_000 } };
+
 /** Stage 6: the status says what is there, and is written when that has changed. */
 export function statusTests(lab: Builder): void {
   lab.test(
@@ -38,6 +41,15 @@ export function statusTests(lab: Builder): void {
         en: "3 pods are wanted, 3 are there, and the status already says so. Your controller should have written nothing, but it sent a write to the API server.",
         zh: "想要 3 个 Pod，现有 3 个，status 也已经是 3。控制器不该再写入，它却向 API Server 发出了写请求。",
       }).toEqual([]);
+      const ending = await Scene.of(t, { replicas: 1, pods: 2, watches: false, runsPods });
+      await ending.deletePod("web-a");
+      await ending.pass();
+      const written = ending.writes.length;
+      await ending.pass();
+      t.expect(ending.writes.slice(written), {
+        en: "Not counting web-a, which is shutting down, there is 1 pod, and the status already says so. Your controller should have written nothing, but it sent a write to the API server.",
+        zh: "不算正在终止的 web-a，现有 1 个 Pod，status 也已经是 1。控制器不该再写入，它却向 API Server 发出了写请求。",
+      }).toEqual([]);
     },
   );
 
@@ -69,7 +81,6 @@ export function statusTests(lab: Builder): void {
 
 /** Single passes, so that a later one cannot correct a wrong number. */
 async function expectCounts(t: Context): Promise<void> {
-  const runsPods = { nodes: ["n1"], pace: { ends: 30_000 } };
   const scene = await Scene.of(t, { replicas: 2, pods: 1, watches: false, runsPods });
   const expectStatus = async (wanted: number, story: Text): Promise<void> => {
     await scene.pass();
@@ -84,18 +95,10 @@ async function expectCounts(t: Context): Promise<void> {
     zh: "想要 2 个 Pod，sync 看到的是 1 个。status 要写看到的个数。",
   });
   await scene.deletePod("web-a");
-  const before = scene.writes.length;
   await expectStatus(1, {
     en: "Your sync found 2 pods, but web-a is shutting down and does not count.",
     zh: "sync 看到 2 个 Pod，但 web-a 正在终止，不应计入。",
   });
-  t.expect(
-    scene.writes.slice(before).filter((line) => line.startsWith("update")),
-    {
-      en: "Not counting web-a, which is shutting down, there was 1 pod, and the status already said so. Your controller wrote the status anyway.",
-      zh: "不算正在终止的 web-a，现有 1 个 Pod，status 也已经是 1，你的控制器却又写了一次 status。",
-    },
-  ).toEqual([]);
   await scene.scale(0);
   await scene.pass();
   await expectStatus(0, {
@@ -107,6 +110,9 @@ async function expectCounts(t: Context): Promise<void> {
 /** No event follows a refused request, so only an error from `onEvent` leads to another pass. */
 async function expectRetries(t: Context): Promise<void> {
   const scene = await Scene.of(t, { replicas: 1, pods: 1 });
+  // The first write of the status causes an event, which would hide a swallowed error.
+  await scene.labelPod("web-a");
+  await scene.rest();
   for (const [call, target, replicas] of [
     ["pods.create", { verb: "create", resource: "pods" }, 2],
     ["pods.delete", { verb: "delete", resource: "pods" }, 1],
