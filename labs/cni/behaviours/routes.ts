@@ -66,6 +66,11 @@ export function routeTests(lab: Builder): void {
         en: "A packet from web to its own bridge. The route to 10.244.1.0/24 without a gateway is the one to this node's pods",
         zh: "从 web 发往本节点网桥的数据包。10.244.1.0/24 那条没有网关的路由，通向本节点的 Pod",
       }).toBe("reached");
+      const direct = scene.network().routes();
+      t.expect(direct, {
+        en: "The routes of n1 afterwards. The one to its own pods has no gw, so it must stay",
+        zh: "之后 n1 的路由。通向本节点 Pod 的那条没有 gw，必须保留",
+      }).toContain({ dst: "10.244.1.0/24", dev: "cni0" });
     },
   );
 
