@@ -201,25 +201,6 @@ export function downTests(lab: Builder): void {
   );
 
   lab.test(
-    "down.candidates",
-    {
-      en: "Only the candidates get a verdict, in the order given, but any node can take pods",
-      zh: "只按给定的顺序判断候选节点，但任何节点都可以接收 Pod",
-    },
-    (t) => {
-      const nodes = ["a", "b"].map((name) => nodeWith(name, [replica(`web-${name}`)]));
-      t.expect(verdictsFor(t, ["b"], nodes), {
-        en: "Nodes a and b each run a 1-core pod, and only b is a candidate",
-        zh: "节点 a 和 b 上各有一个 1 核的 Pod，候选节点只有 b",
-      }).toEqual({ b: "Unneeded" });
-      t.expect(verdictsFor(t, ["b", "a"], nodes), {
-        en: "The same nodes, with the candidates b and a in this order",
-        zh: "同样的节点，候选节点依次是 b、a",
-      }).toEqual({ b: "Unneeded", a: "NoPlaceToMovePods" });
-    },
-  );
-
-  lab.test(
     "down.together",
     { en: "Two nodes can't both count on each other", zh: "两个节点不能互相指望对方接手" },
     (t) => {
@@ -267,6 +248,21 @@ export function downTests(lab: Builder): void {
           zh: "c 还剩 1 核。a 上的第一个 Pod 能放过去，第二个却迁不走。b 上 1 核的 Pod 只能去 c",
         },
       ).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
+    },
+  );
+
+  lab.test(
+    "down.real-utilization",
+    {
+      en: "Utilization comes from the real cluster, not the simulation",
+      zh: "利用率看真实的集群，不看模拟结果",
+    },
+    (t) => {
+      expectVerdicts(
+        t,
+        { a: [2], b: [1], c: [1] },
+        { a: "Unneeded", b: "Unneeded", c: "NoPlaceToMovePods" },
+      );
       t.expect(
         verdictsFor(
           t,
@@ -286,17 +282,21 @@ export function downTests(lab: Builder): void {
   );
 
   lab.test(
-    "down.real-utilization",
+    "down.candidates",
     {
-      en: "Utilization comes from the real cluster, not the simulation",
-      zh: "利用率看真实的集群，不看模拟结果",
+      en: "Only the candidates get a verdict, in the order given, but any node can take pods",
+      zh: "只按给定的顺序判断候选节点，但任何节点都可以接收 Pod",
     },
     (t) => {
-      expectVerdicts(
-        t,
-        { a: [2], b: [1], c: [1] },
-        { a: "Unneeded", b: "Unneeded", c: "NoPlaceToMovePods" },
-      );
+      const nodes = ["a", "b"].map((name) => nodeWith(name, [replica(`web-${name}`)]));
+      t.expect(verdictsFor(t, ["b"], nodes), {
+        en: "Nodes a and b each run a 1-core pod, and only b is a candidate",
+        zh: "节点 a 和 b 上各有一个 1 核的 Pod，候选节点只有 b",
+      }).toEqual({ b: "Unneeded" });
+      t.expect(verdictsFor(t, ["b", "a"], nodes), {
+        en: "The same nodes, with the candidates b and a in this order",
+        zh: "同样的节点，候选节点依次是 b、a",
+      }).toEqual({ b: "Unneeded", a: "NoPlaceToMovePods" });
     },
   );
 

@@ -212,16 +212,6 @@ export function drainTests(lab: Builder): void {
       );
       expectOutcome(
         t,
-        {
-          en: "A new kube-system pod, when the only budget covers other pods",
-          zh: "刚创建的 kube-system Pod，唯一的 PDB 针对的是别的 Pod",
-        },
-        { metadata: system(1) },
-        "UnmovableKubeSystemPod",
-        { ...budget("kube-system", 1), spec: { selector: { matchLabels: { app: "dns" } } } },
-      );
-      expectOutcome(
-        t,
         { en: "A new pod in kube-public", zh: "kube-public 里刚创建的 Pod" },
         { metadata: { ...system(1), namespace: "kube-public" } },
         "move",
@@ -355,6 +345,16 @@ export function drainTests(lab: Builder): void {
         en: "Two pods whose budget allows one disruption. Each is checked against the budget as it is",
         zh: "两个 Pod 的 PDB 允许中断一个。每个 Pod 都按 PDB 原本的额度判断",
       }).toEqual({ "web-1": "move", "web-2": "move" });
+      expectOutcome(
+        t,
+        {
+          en: "A new kube-system pod, when the only budget covers other pods",
+          zh: "刚创建的 kube-system Pod，唯一的 PDB 针对的是别的 Pod",
+        },
+        { metadata: system(1) },
+        "UnmovableKubeSystemPod",
+        { ...budget("kube-system", 1), spec: { selector: { matchLabels: { app: "dns" } } } },
+      );
     },
   );
 }

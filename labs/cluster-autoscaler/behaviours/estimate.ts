@@ -60,34 +60,6 @@ export function estimateTests(lab: Builder): void {
   );
 
   lab.test(
-    "estimate.size",
-    {
-      en: "A pod's size is the sum of its shares of CPU and memory",
-      zh: "Pod 的大小是 CPU 占比与内存占比之和",
-    },
-    (t) => {
-      for (const [cpu, memory] of [
-        [3, 1],
-        [1.5, 12],
-      ] as const) {
-        const pods = [replica("lopsided", cpu, { memory }), replica("even", 2.75, { memory: 8 })];
-        t.expect(estimate(t, pods, 1).pods, {
-          en: `One node with 4 cores and 16 GiB has room for either lopsided (${cpu} cores, ${memory} GiB) or even (2.75 cores, 8 GiB). The larger one is placed`,
-          zh: `一个 4 核 16 GiB 的节点只放得下 lopsided（${cpu} 核，${memory} GiB）和 even（2.75 核，8 GiB）中的一个，应当放较大的那个`,
-        }).toEqual(["even"]);
-      }
-      t.expect(
-        estimate(t, [replica("cache", 1.5, { memory: 8 }), replica("web", 3, { memory: 6 })], 1)
-          .pods,
-        {
-          en: "One node with 4 cores and 16 GiB has room for either cache (1.5 cores, 8 GiB) or web (3 cores, 6 GiB). The larger one is placed",
-          zh: "一个 4 核 16 GiB 的节点只放得下 cache（1.5 核，8 GiB）和 web（3 核，6 GiB）中的一个，应当放较大的那个",
-        },
-      ).toEqual(["web"]);
-    },
-  );
-
-  lab.test(
     "estimate.oldest-first",
     {
       en: "A pod goes to the oldest new node that has room",
@@ -142,6 +114,34 @@ export function estimateTests(lab: Builder): void {
         en: "One pod, and maxNodes is 0",
         zh: "一个 Pod，maxNodes 为 0",
       }).toEqual({ nodeCount: 0, pods: [] });
+    },
+  );
+
+  lab.test(
+    "estimate.size",
+    {
+      en: "A pod's size is the sum of its shares of CPU and memory",
+      zh: "Pod 的大小是 CPU 占比与内存占比之和",
+    },
+    (t) => {
+      for (const [cpu, memory] of [
+        [3, 1],
+        [1.5, 12],
+      ] as const) {
+        const pods = [replica("lopsided", cpu, { memory }), replica("even", 2.75, { memory: 8 })];
+        t.expect(estimate(t, pods, 1).pods, {
+          en: `One node with 4 cores and 16 GiB has room for either lopsided (${cpu} cores, ${memory} GiB) or even (2.75 cores, 8 GiB). The larger one is placed`,
+          zh: `一个 4 核 16 GiB 的节点只放得下 lopsided（${cpu} 核，${memory} GiB）和 even（2.75 核，8 GiB）中的一个，应当放较大的那个`,
+        }).toEqual(["even"]);
+      }
+      t.expect(
+        estimate(t, [replica("cache", 1.5, { memory: 8 }), replica("web", 3, { memory: 6 })], 1)
+          .pods,
+        {
+          en: "One node with 4 cores and 16 GiB has room for either cache (1.5 cores, 8 GiB) or web (3 cores, 6 GiB). The larger one is placed",
+          zh: "一个 4 核 16 GiB 的节点只放得下 cache（1.5 核，8 GiB）和 web（3 核，6 GiB）中的一个，应当放较大的那个",
+        },
+      ).toEqual(["web"]);
     },
   );
 

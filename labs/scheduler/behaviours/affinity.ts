@@ -92,21 +92,6 @@ export function affinityTests(lab: Builder): void {
         en: "No node has a rack label, and no web pod is running yet. Even the first pod of a group needs a node with all the labels",
         zh: "没有节点带 rack 标签，也还没有 web Pod。即使是一组 Pod 中的第一个，也需要带有所需标签的节点",
       }).toEqual({ a1: far, a2: far, b1: far });
-      const two = incoming("web", {
-        near: [
-          { app: "web", by: zoneKey },
-          { app: "web", by: "rack" },
-        ],
-      });
-      const nodes = [
-        node("zone-only", { zone: "a" }),
-        node("rack-only", { labels: { rack: "r1" } }),
-        node("both", { zone: "a", labels: { rack: "" } }),
-      ];
-      t.expect(ask(t, [], two, nodes), {
-        en: 'The first pod of a group has a term by zone and one by rack. Two nodes have only one of the labels. The third has both, and its rack is ""',
-        zh: '一组 Pod 中的第一个有两条规则，分别按区和按 rack。两个节点各只有其中一个标签；第三个两个都有，rack 的值是 ""',
-      }).toEqual({ "zone-only": far, "rack-only": far, both: "fits" });
     },
   );
 
@@ -157,6 +142,21 @@ export function affinityTests(lab: Builder): void {
         en: "A web pod has to be near cache, and there is no cache. The exception is only for pods that match their own terms",
         zh: "web Pod 必须与 cache 相邻，而现在没有 cache：它自己不符合规则，所以不能例外",
       }).toEqual({ a1: far, a2: far, b1: far });
+      const two = incoming("web", {
+        near: [
+          { app: "web", by: zoneKey },
+          { app: "web", by: "rack" },
+        ],
+      });
+      const nodes = [
+        node("zone-only", { zone: "a" }),
+        node("rack-only", { labels: { rack: "r1" } }),
+        node("both", { zone: "a", labels: { rack: "" } }),
+      ];
+      t.expect(ask(t, [], two, nodes), {
+        en: 'The first pod of a group has a term by zone and one by rack. Two nodes have only one of the labels. The third has both, and its rack is ""',
+        zh: '一组 Pod 中的第一个有两条规则，分别按区和按 rack。两个节点各只有其中一个标签；第三个两个都有，rack 的值是 ""',
+      }).toEqual({ "zone-only": far, "rack-only": far, both: "fits" });
     },
   );
 

@@ -64,6 +64,40 @@ export function changeTests(lab: Builder): void {
   );
 
   lab.test(
+    "update.helps",
+    {
+      en: "An update is also an event, which moves a refused pod only if it can help",
+      zh: "更新也是事件：有帮助才移动被拒绝的 Pod",
+    },
+    async (t) => {
+      const label = plugin("Labels", {
+        resource: "TargetPod",
+        actionType: ActionType.UpdatePodLabel,
+      });
+      const scene = new Scene(t, { enqueueExtensions: [fit, label] });
+      scene.add(pod("a", 2), pod("b", 1));
+      await scene.tryInVain(t, "a", "Fit");
+      await scene.tryInVain(t, "b", "Labels");
+      await scene.pass(3_000);
+      for (const name of ["a", "b"])
+        scene.act(`label ${name}`, () =>
+          scene.queue.update(pod(name), pod(name, 0, { labels: { app: "x" } })),
+        );
+      t.expect(
+        scene.places,
+        places(
+          "Both pods get a label. b was refused by a plugin that waits for that, a was not.",
+          "两个都加了标签。拒绝 b 的插件在等这个，拒绝 a 的不是。",
+        ),
+      ).toEqual({ a: "unschedulablePods", b: "activeQ" });
+      t.expect(scene.queue.unschedulablePods()[0]?.podInfo.pod.metadata?.labels, {
+        en: "The labels of a in the queue. The new object must be stored, even if the pod does not move",
+        zh: "队列里 a 的对象也应换成新的：它的标签",
+      }).toEqual({ app: "x" });
+    },
+  );
+
+  lab.test(
     "update.in-place",
     {
       en: "An update replaces the object, and keeps the pod's place and timestamp",
@@ -104,40 +138,6 @@ export function changeTests(lab: Builder): void {
         en: "What two pops return. A pod that failed with an error must not be taken early, even after an update",
         zh: "两次 pop 的结果。出错的 Pod 即使更新过，也不能提前取出",
       }).toEqual(["ready", "waiting"]);
-    },
-  );
-
-  lab.test(
-    "update.helps",
-    {
-      en: "An update is also an event, which moves a refused pod only if it can help",
-      zh: "更新也是事件：有帮助才移动被拒绝的 Pod",
-    },
-    async (t) => {
-      const label = plugin("Labels", {
-        resource: "TargetPod",
-        actionType: ActionType.UpdatePodLabel,
-      });
-      const scene = new Scene(t, { enqueueExtensions: [fit, label] });
-      scene.add(pod("a", 2), pod("b", 1));
-      await scene.tryInVain(t, "a", "Fit");
-      await scene.tryInVain(t, "b", "Labels");
-      await scene.pass(3_000);
-      for (const name of ["a", "b"])
-        scene.act(`label ${name}`, () =>
-          scene.queue.update(pod(name), pod(name, 0, { labels: { app: "x" } })),
-        );
-      t.expect(
-        scene.places,
-        places(
-          "Both pods get a label. b was refused by a plugin that waits for that, a was not.",
-          "两个都加了标签。拒绝 b 的插件在等这个，拒绝 a 的不是。",
-        ),
-      ).toEqual({ a: "unschedulablePods", b: "activeQ" });
-      t.expect(scene.queue.unschedulablePods()[0]?.podInfo.pod.metadata?.labels, {
-        en: "The labels of a in the queue. The new object must be stored, even if the pod does not move",
-        zh: "队列里 a 的对象也应换成新的：它的标签",
-      }).toEqual({ app: "x" });
     },
   );
 
