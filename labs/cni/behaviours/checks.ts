@@ -143,7 +143,11 @@ export function checkTests(lab: Builder): void {
         scene.network().deleteRoute("0.0.0.0/0", netns);
         scene.network().addRoute(dst, gw, netns);
       };
-      const cases: [what: Text, change: (scene: Scene, port: string) => void, outcome: string][] = [
+      const cases: [
+        what: Text,
+        change: (scene: Scene, port: string) => void,
+        outcome: "an error" | "no error",
+      ][] = [
         [
           { en: "another plugin added an address", zh: "别的插件多加了一个地址" },
           (scene) => scene.network().addAddress("net1", "10.9.0.2/24", netns),

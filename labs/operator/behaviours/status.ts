@@ -155,7 +155,7 @@ export function statusTests(lab: Builder): void {
       zh: "Available 要求超过一半有投票权的成员健康",
     },
     async (t) => {
-      const cases: [members: MemberState[] | undefined, available: string][] = [
+      const cases: [members: MemberState[] | undefined, available: "True" | "False"][] = [
         [undefined, "False"],
         [["healthy"], "True"],
         [["healthy", "down"], "False"],
