@@ -2,6 +2,11 @@ import path from "node:path";
 import { Cron } from "croner";
 import * as z from "zod";
 import { settingsFolder } from "./root";
+import {
+  cutsCredentialsShort,
+  encodeCredentials,
+  mailCredentialsAreWhole,
+} from "./url-credentials";
 
 const optional = z.string().trim().min(1).optional();
 const secret = z.string().min(32, "must have at least 32 characters");
@@ -64,6 +69,7 @@ export const environmentSchema = z
     DATABASE_URL: z
       .string()
       .regex(/^(file:|postgres(ql)?:\/\/)/, "must begin with file:, postgres:// or postgresql://")
+      .refine((url) => url.startsWith("file:") || !cutsCredentialsShort(url), encodeCredentials)
       .optional()
       .describe(
         "`postgresql://…` for PostgreSQL, `file:…` for another SQLite file; `reconcile.db` in `DATA_DIR` if absent.",
@@ -140,6 +146,7 @@ export const environmentSchema = z
       ),
     SMTP_URL: z
       .url({ protocol: /^smtps?$/, error: "must look like smtps://user:password@mail.example.org" })
+      .refine(mailCredentialsAreWhole, encodeCredentials)
       .optional()
       .describe(
         "Mail server for password resets: `smtps://user:password@mail.example.org`, or `smtp://…:587` for STARTTLS.",
