@@ -9,6 +9,8 @@ resources:
   - restore.yaml
   - ingress.yaml
   - network-policy.yaml
+# A volume for backups, and one every night. It needs storage that several nodes can mount.
+# components: [backups]
 images:
   - name: reconcile
     newName: registry.example.org/reconcile

@@ -14,9 +14,11 @@ spec:
       ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
+    # PostgreSQL and PgBouncer. The port in DATABASE_URL must be listed here, or the pods time out as they start.
     # Add a `to` with your database's address or labels.
     - ports:
         - port: 5432
+        - port: 6432
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
