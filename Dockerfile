@@ -11,19 +11,19 @@ WORKDIR /app
 # For build machines behind a proxy with a certificate of its own: a PEM bundle in the build context, and its name here.
 ARG EXTRA_CA_CERTS=
 ENV NEXT_TELEMETRY_DISABLED=1 NODE_EXTRA_CA_CERTS=${EXTRA_CA_CERTS:+/app/$EXTRA_CA_CERTS}
-COPY package.json package-lock.json .npmrc ${EXTRA_CA_CERTS} ./
-COPY scripts/*.mjs ./scripts/
-# `npm ci`, with the record that keeps the build from installing again.
-RUN node -e "import('./scripts/bootstrap.mjs').then((tools) => tools.ensureInstalled())"
-COPY . .
-RUN npm run build
-# SQLite is the only native code that the site runs. Swap in the target's.
+# Only these files come before the installs, so that an edit to any other one reuses them. BuildKit takes an empty name for the
+# whole context, hence the default.
+COPY package.json package-lock.json .npmrc ${EXTRA_CA_CERTS:-.npmrc} ./
+RUN npm ci --include=dev --ignore-scripts --loglevel=error
+# SQLite is the only native code that the site runs. Fetch the target's.
 ARG TARGETARCH
 RUN cpu=$(echo "${TARGETARCH:-$(node -p process.arch)}" | sed s/amd64/x64/) \
   && mkdir /native /data && cp package.json package-lock.json .npmrc /native \
-  && npm ci --prefix /native --omit=dev --ignore-scripts --cpu="$cpu" --loglevel=error \
+  && npm ci --prefix /native --omit=dev --ignore-scripts --cpu="$cpu" --loglevel=error
+COPY . .
+RUN node --import tsx scripts/build.ts \
   && rm -r .next/standalone/node_modules/@libsql/linux-* \
-  && cp -r /native/node_modules/@libsql/linux-"$cpu"-* .next/standalone/node_modules/@libsql/
+  && cp -r /native/node_modules/@libsql/linux-* .next/standalone/node_modules/@libsql/
 
 FROM ${NODE_IMAGE} AS run
 ARG NODE_IMAGE

@@ -5,14 +5,15 @@ services:
     build: .
     image: reconcile
     ports:
-      - "${PORT:-3000}:3000"
+      # On the address in HOST, or without it on all of this machine's.
+      - "${HOST:+[${HOST}]:}${PORT:-3000}:3000"
     volumes:
       - data:/data
     # Every setting of docs/self-hosting.md can go in .env.
     env_file:
       - { path: .env, required: false }
     environment:
-      # Fixed inside the container. PORT in .env is the port on this machine.
+      # Fixed inside the container. PORT and HOST in .env are those on this machine.
       PORT: 3000
       HOST: 0.0.0.0
       DATA_DIR: /data
