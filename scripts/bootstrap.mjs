@@ -6,15 +6,17 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import util from "node:util";
-import { finished, startNode } from "./children.mjs";
-import { install } from "./install.mjs";
+import { finished, startNode, startNpm } from "./children.mjs";
 import { root } from "./root.mjs";
+import { describe, readSettings } from "./settings.mjs";
 
 export { root };
 
 /** Whether this is a checkout. Else it comes built, as a package or in a container. */
 export const isCheckout = existsSync(path.join(root, "scripts", "build.ts"));
+
+/** How to start the site here. `--no-install`, because the name `reconcile` on the npm registry belongs to somebody else. */
+export const startCommand = isCheckout ? "npm start" : "npx --no-install reconcile";
 
 /** Ends the process with a message for a person: what happened and what to do. */
 export function fail(message) {
@@ -27,16 +29,31 @@ export function say(message) {
   console.error(`  ${message}`);
 }
 
-/** Reads the settings in `.env`. Variables that are already set win. */
-export function loadSettings() {
-  const file = path.join(process.env.RECONCILE_FOLDER ?? root, ".env");
-  if (!existsSync(file)) return;
-  const bytes = readFileSync(file);
-  // Windows tools write UTF-16 or a byte order mark.
-  const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]] ?? "utf-8";
-  const lines = new TextDecoder(encoding).decode(bytes).split(/\r\n?|\n/);
-  const text = lines.map((line) => line.trim()).join("\n");
-  for (const [name, value] of Object.entries(util.parseEnv(text))) process.env[name] ??= value;
+let settingProblems;
+
+/** Reads the settings in `.env`, once. Variables that are already set win. Returns what is wrong with them. */
+function loadSettings() {
+  if (settingProblems) return settingProblems;
+  const { values, problems } = readSettings(process.env.RECONCILE_FOLDER ?? root, process.env);
+  for (const [name, value] of Object.entries(values)) process.env[name] ??= value;
+  return (settingProblems = problems);
+}
+
+/**
+ * Loads the settings and prints what is wrong with them. Exits if a security setting is in doubt.
+ * @param {(setting: string) => boolean} [matters] which settings this command depends on
+ */
+export function checkSettings(matters = () => true) {
+  const problems = loadSettings();
+  const fatal = problems.filter(({ fatal, setting }) => fatal && (!setting || matters(setting)));
+  // The process that started this one has already printed the warnings.
+  if (!process.env.RECONCILE_SETTINGS_CHECKED)
+    for (const problem of problems) if (!fatal.includes(problem)) say(`! ${describe(problem)}`);
+  process.env.RECONCILE_SETTINGS_CHECKED = "1";
+  if (fatal.length > 0)
+    fail(
+      `Reconcile stopped, because a security setting is in doubt.\n${fatal.map(describe).join("\n")}`,
+    );
 }
 
 export function checkNode() {
@@ -63,8 +80,15 @@ export function isInstalled() {
 export async function ensureInstalled() {
   if (isInstalled()) return;
   const lock = lockDigest();
-  say("Installing dependencies (up to a minute the first time) …");
-  if (!(await install(root)))
+  say("Installing dependencies (a minute or two the first time) …");
+  // The build tools are development dependencies, which NODE_ENV=production or omit=dev would leave out.
+  // The npm that started us passes its own options on, as in `npm pack --dry-run` or `npm install --global`.
+  const flags = ["--include=dev", "--no-dry-run", "--no-global", "--loglevel=error"];
+  const npm = startNpm(["ci", ...flags], {
+    cwd: root,
+    stdio: ["ignore", "ignore", "inherit"],
+  });
+  if ((await finished(npm)) !== 0)
     fail(
       "npm ci failed (see above). Is the package registry reachable? Run the command again once it is.",
     );
@@ -113,7 +137,10 @@ export async function runBuilt(file) {
 /** Runs one of the commands `scripts/<name>.ts`: from its source in a checkout, else as it was built. */
 export async function runCommand(name, args) {
   checkNode();
-  loadSettings();
+  // A doubt about sign-up must not cost a night's backup, but these two must not open the wrong database.
+  if (name === "admin" || name === "data")
+    checkSettings((setting) => /^(DATA_DIR|DATABASE_URL|(NEXTAUTH|GRADE)_SECRET)$/.test(setting));
+  else loadSettings();
   if (isCheckout) {
     await ensureInstalled();
     process.exit(await runScript(`scripts/${name}.ts`, args));

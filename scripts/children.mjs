@@ -1,13 +1,18 @@
 /**
  * Child processes that end with this one, whatever ends it: a signal to this process alone, to npm, or to the whole group; or a
  * kill that leaves it no time. Each child leads a process group of its own, so that its own children are reached as well.
+ *
+ * Windows has neither groups nor signals: `kill` ends a process on the spot. There the console itself passes Ctrl+C to every
+ * process, a server is asked to stop by a message, and Node ends all children when their parent exits.
  */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 
-const groups = process.platform !== "win32";
+const windows = process.platform === "win32";
+/** Windows reports Ctrl+Break as SIGBREAK, and a closed console window as SIGHUP. */
+const stopSignals = ["SIGINT", "SIGTERM", ...(windows ? ["SIGBREAK", "SIGHUP"] : [])];
 const guard = pathToFileURL(path.join(import.meta.dirname, "end-with-parent.mjs")).href;
 /** Before an install or a build that was asked to end is ended, in ms. */
 const patienceMs = 5_000;
@@ -23,7 +28,7 @@ export function stopSignal() {
 /** Starts a command. Signals to this process are passed on to it and to all that it started. */
 export function startChild(command, args, options = {}) {
   listen();
-  const child = spawn(command, args, { detached: groups, ...options });
+  const child = spawn(command, args, { detached: !windows, ...options });
   running.add(child);
   child.once("exit", () => running.delete(child));
   return child;
@@ -35,6 +40,20 @@ export function startNode(args, options = {}) {
     ...options,
     env: { ...(options.env ?? process.env), RECONCILE_PARENT: String(process.pid) },
   });
+}
+
+/** As {@link startChild}, for npm. On Windows that is a batch file, which needs a shell, so no argument may need quotes. */
+export function startNpm(args, options = {}) {
+  return windows
+    ? startChild(["npm", ...args].join(" "), [], { ...options, shell: true })
+    : startChild("npm", args, options);
+}
+
+/** Asks a server to finish its requests and exit. On Windows it needs an IPC channel (lib/server/stop.ts). */
+export function stopChild(child) {
+  // oxlint-disable-next-line reconcile/no-stop-signal -- not on Windows
+  if (!windows) child.kill("SIGTERM");
+  else if (child.connected) child.send("stop", () => undefined);
 }
 
 /** Resolves to the exit code of a child that has work to do; if this process was asked to end meanwhile, it ends then. */
@@ -62,7 +81,7 @@ let listening = false;
 function listen() {
   if (listening) return;
   listening = true;
-  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => stopChildren(signal));
+  for (const signal of stopSignals) process.on(signal, () => stopChildren(signal));
   if (process.env.npm_lifecycle_event) watchNpm();
 }
 
@@ -77,9 +96,10 @@ function stopChildren(signal) {
   }, patienceMs).unref();
 }
 
-function send({ pid }, signal) {
+function send(child, signal) {
+  if (windows && signal !== "SIGKILL") return stopChild(child);
   try {
-    process.kill(groups ? -pid : pid, signal);
+    process.kill(windows ? child.pid : -child.pid, signal);
   } catch {
     // It has just ended.
   }

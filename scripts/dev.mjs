@@ -2,6 +2,7 @@
 import path from "node:path";
 import {
   checkNode,
+  checkSettings,
   ensureInstalled,
   fail,
   handOverToCourse,
@@ -10,8 +11,9 @@ import {
 } from "./bootstrap.mjs";
 import { startNode, stopSignal } from "./children.mjs";
 
-await handOverToCourse("dev.mjs");
 checkNode();
+checkSettings();
+await handOverToCourse("dev.mjs");
 await ensureInstalled();
 if ((await runScript("scripts/build.ts", ["--assets"])) !== 0)
   fail("The labs or lessons could not be built (see above).");
@@ -25,7 +27,8 @@ const next = startNode(
     path.join(root, "node_modules", "next", "dist", "bin", "next"),
     "dev",
     "-p",
-    process.env.PORT ?? "3000",
+    process.env.PORT || "3000",
+    ...(process.env.HOST ? ["--hostname", process.env.HOST] : []),
   ],
   {
     cwd: root,

@@ -8,9 +8,9 @@ const parent = Number(process.env.RECONCILE_PARENT);
 // Not for what this process starts in turn.
 delete process.env.RECONCILE_PARENT;
 
-if (isMainThread && parent) {
-  const target = process.platform === "win32" ? process.pid : 0;
-  const watch = `setInterval(() => { if (process.ppid !== ${parent}) process.kill(${target}, "SIGTERM"); }, 250)`;
+// On Windows the parent's id never changes, and Node itself ends a process together with its parent.
+if (isMainThread && parent && process.platform !== "win32") {
+  const watch = `setInterval(() => { if (process.ppid !== ${parent}) process.kill(0, "SIGTERM"); }, 250)`;
   new Worker(watch, {
     eval: true,
     execArgv: [],

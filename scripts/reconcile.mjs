@@ -1,10 +1,10 @@
 #!/usr/bin/env node
-/** `npx reconcile [command]`: what `npm start`, `npm run grade` and so on do in a checkout, for whoever installed the package. */
+/** `reconcile [command]`: what `npm start`, `npm run grade` and so on do in a checkout, for whoever installed the package. */
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isCheckout, root, runCommand } from "./bootstrap.mjs";
 
-const usage = `Usage: reconcile [command]
+const usage = `Usage: npx --no-install reconcile [command]
 
   start                     serves the site; its data is in the folder data/ here. The command if none is named
   grade <lab> <files…>      grades files in the server's sandbox (--json, --seed N, --lang zh)
@@ -16,10 +16,11 @@ const usage = `Usage: reconcile [command]
   admin <command>           manages accounts, and shows the queue, settings and audit log
   --help, --version
 
-For students who work in their own editor (reconcile test --help says more):
+For students who work in their own editor (test --help says more):
   login <address>, logout, get <lab>, test [--watch], submit, status
 
-Settings are environment variables, such as PORT=8080 and DATA_DIR=/srv/reconcile.
+Settings, such as PORT=8080, go in the file .env here, or in the environment.
+Keep --no-install: the package "reconcile" on the npm registry is somebody else's.
 `;
 
 /** These need the build tools, which only a checkout has. */

@@ -1,5 +1,5 @@
 /**
- * `npm start` and `npx reconcile`: to a running site. A checkout is installed and built first where its sources changed; a package
+ * `npm start` and `reconcile start`: to a running site. A checkout is installed and built first where its sources changed; a package
  * comes built. Secrets, database and migrations are the server's own business when it starts (instrumentation.ts), so that
  * the container goes the same way.
  */
@@ -9,25 +9,27 @@ import { createServer } from "node:net";
 import path from "node:path";
 import {
   checkNode,
+  checkSettings,
   ensureInstalled,
   fail,
   handOverToCourse,
   isCheckout,
-  loadSettings,
   root,
   runScript,
   say,
+  startCommand,
 } from "./bootstrap.mjs";
-import { startNode, stopSignal } from "./children.mjs";
+import { startNode, stopChild, stopSignal } from "./children.mjs";
 import { acceptUpdates } from "./releases.mjs";
 
 // Without .env, which each server reads for itself: an update picks up changes to it.
 const shellEnvironment = { ...process.env };
 checkNode();
-loadSettings();
+checkSettings();
 
-const command = isCheckout ? "npm start" : "npx reconcile";
-const dataDir = path.resolve(process.env.RECONCILE_FOLDER ?? root, process.env.DATA_DIR || "data");
+const host = process.env.HOST?.trim() || "0.0.0.0";
+const settingsFolder = process.env.RECONCILE_FOLDER ?? root;
+const dataDir = path.resolve(settingsFolder, process.env.DATA_DIR || "data");
 
 await handOverToCourse("start.mjs");
 const port = readPort(process.env.PORT || "3000");
@@ -39,6 +41,18 @@ if (isCheckout) {
     fail("The build failed (see above).");
 }
 serve();
+
+/** Every shell sets variables in its own way, and `.env` works in all of them. */
+function howToSet(line) {
+  const name = line.split("=")[0];
+  const wins = shellEnvironment[name] === undefined ? "" : `, unset ${name} in your shell`;
+  return `put ${line} in ${path.join(settingsFolder, ".env")}${wins}, and run ${startCommand} again.`;
+}
+
+function localAddress(port) {
+  if (["0.0.0.0", "::", "127.0.0.1"].includes(host)) return `http://localhost:${port}`;
+  return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
+}
 
 function readPort(text) {
   const value = Number(text);
@@ -60,7 +74,7 @@ function checkDataDir() {
         ? `Give it to this user: chown -R ${process.getuid()}:${process.getgid()} "${dataDir}"\nOr name`
         : "Name";
     fail(
-      `The site keeps its data in ${dataDir}, and cannot write there (${error.code}).\n${chown} a folder where it can: DATA_DIR=/path/to/data ${command}`,
+      `The site keeps its data in ${dataDir}, and cannot write there (${error.code}).\n${chown} a folder where it can: ${howToSet("DATA_DIR=<folder>")}`,
     );
   }
 }
@@ -72,21 +86,26 @@ function checkPort(wanted) {
     probe.once("error", async (error) => {
       if (error.code === "EADDRINUSE")
         fail(
-          `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open http://localhost:${wanted}` : ""}.\nStop what uses it, or choose another: PORT=${wanted + 1} ${command}`,
+          `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
         );
       if (error.code === "EACCES")
         fail(
-          `Port ${wanted} may not be opened by this user. Choose one above 1023: PORT=3000 ${command}`,
+          // Windows also reserves ranges of high ports, for Hyper-V and WSL.
+          `Port ${wanted} is reserved, or may not be opened by this user.\nChoose another: ${howToSet(`PORT=${wanted === 8080 ? 3000 : 8080}`)}`,
+        );
+      if (["EADDRNOTAVAIL", "ENOTFOUND", "EAI_AGAIN"].includes(error.code))
+        fail(
+          `HOST is "${host}", which is not an address of this machine (${error.code}).\nUse 127.0.0.1 for this machine only, or remove HOST to serve on all of its addresses.`,
         );
       fail(`Port ${wanted} cannot be opened: ${error.message}`);
     });
-    probe.listen(wanted, process.env.HOST ?? "0.0.0.0", () => probe.close(resolve));
+    probe.listen(wanted, host, () => probe.close(resolve));
   });
 }
 
 async function isReconcile(port) {
   try {
-    const answer = await fetch(`http://localhost:${port}/api/healthz`, {
+    const answer = await fetch(`${localAddress(port)}/api/healthz`, {
       signal: AbortSignal.timeout(2_000),
     });
     return typeof (await answer.json()).ok === "boolean";
@@ -96,11 +115,13 @@ async function isReconcile(port) {
 }
 
 function serve() {
+  // Node reads these as it starts, before the server could load them from .env.
+  const { NODE_EXTRA_CA_CERTS, NODE_OPTIONS } = process.env;
   const launch = (folder, env = {}) => {
     const child = startNode([path.join(folder, "scripts", "serve.mjs")], {
       cwd: folder,
       stdio: ["ignore", "inherit", "inherit", "ipc"],
-      env: { ...shellEnvironment, ...env, PORT: String(port) },
+      env: { ...shellEnvironment, NODE_EXTRA_CA_CERTS, NODE_OPTIONS, ...env, PORT: String(port) },
     });
     return child.on("exit", (code, signal) => {
       if (child !== server) return;
@@ -108,20 +129,20 @@ function serve() {
       process.exit(0);
     });
   };
-  let server = launch(root);
+  let server = launch(root, { RECONCILE_SETTINGS_CHECKED: "1" });
   void announce(server);
   if (!isCheckout) return;
   acceptUpdates(root, async (release) => {
     const successor = launch(release, {
       RECONCILE_SUCCESSOR: "1",
       RECONCILE_ROOT: release,
-      RECONCILE_FOLDER: process.env.RECONCILE_FOLDER ?? root,
+      RECONCILE_FOLDER: settingsFolder,
     });
     const [word] = await Promise.race([once(successor, "message"), once(successor, "exit")]);
     if (word !== "ready") return false;
     const old = server;
     server = successor;
-    old.kill("SIGTERM");
+    stopChild(old);
     await once(old, "exit");
     say("Switched to the new version.");
     return true;
@@ -130,7 +151,7 @@ function serve() {
 
 /** Prints the address once the site answers, and not before. */
 async function announce(server) {
-  const address = `http://localhost:${port}`;
+  const address = localAddress(port);
   while (server.exitCode === null) {
     try {
       if ((await fetch(`${address}/api/healthz`)).ok) {

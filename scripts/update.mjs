@@ -3,13 +3,14 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { checkNode, fail, handOverToCourse, root, say } from "./bootstrap.mjs";
+import { checkNode, checkSettings, fail, handOverToCourse, root, say } from "./bootstrap.mjs";
 import { isRunning, keepOldAssets, offerRelease, register, releasesOf } from "./releases.mjs";
 
 const sources = ["app", "content", "labs", "lib", "prisma", "public", "scripts"];
 const outputs = [".next", "public/_reconcile", "lib/db/generated", "build"];
 
 checkNode();
+checkSettings();
 await handOverToCourse("update.mjs");
 if (!isRunning(root, "site"))
   fail("No site is running from this checkout. Run npm start: it builds what has changed.");

@@ -4,7 +4,8 @@ import type { Server } from "node:http";
 const requestsMs = 5_000;
 
 /**
- * SIGTERM and SIGINT end this process in good order: no new connections; requests that are under way finish; then the site itself
+ * SIGTERM, SIGINT and the parent's message "stop" (Windows has no signal to send) end this process in good order:
+ * no new connections; requests that are under way finish; then the site itself
  * closes. `closeSite` hears at once that the end has begun, and gets a promise of the last answer. An end that was asked for
  * is a success.
  */
@@ -24,7 +25,10 @@ export function stopOnSignals(
     }
     process.exit(0);
   };
-  for (const signal of ["SIGTERM", "SIGINT"] as const) process.on(signal, () => void stop());
+  // Windows reports Ctrl+Break as SIGBREAK, and a closed console window as SIGHUP.
+  const ofWindows = process.platform === "win32" ? ["SIGBREAK", "SIGHUP"] : [];
+  for (const signal of ["SIGTERM", "SIGINT", ...ofWindows]) process.on(signal, () => void stop());
+  process.on("message", (message) => message === "stop" && void stop());
   // Whoever read our output may have ended before us.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
 }

@@ -37,7 +37,8 @@ export function startWorkers(count: number): Workers {
     ready: Promise.all(Array.from({ length: count }, start)),
     async stop() {
       stopping = true;
-      for (const worker of exits.keys()) worker.process.kill("SIGTERM");
+      // Not a signal, which on Windows would kill them in the middle of their requests.
+      for (const worker of exits.keys()) worker.send("stop", () => undefined);
       await Promise.all(exits.values());
     },
   };

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
+import { pathToFileURL } from "node:url";
 import { starterPath, type LabDefinition, type LabFile } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { readText } from "@/lib/grader/publish/files";
@@ -39,8 +40,8 @@ export async function readLab(root: string, id: string): Promise<LabSources> {
 }
 
 export async function readDefinition(root: string, id: string): Promise<LabDefinition> {
-  return ((await import(path.join(root, "labs", id, "lab.ts"))) as { default: LabDefinition })
-    .default;
+  const file = pathToFileURL(path.join(root, "labs", id, "lab.ts"));
+  return ((await import(file.href)) as { default: LabDefinition }).default;
 }
 
 /** @throws Error that names the file, when something is missing */

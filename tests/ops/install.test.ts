@@ -1,65 +1,101 @@
-import { execFileSync } from "node:child_process";
+/** The real npm and the real start scripts, with a registry of one package. */
+import { execFile, execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
-import { install } from "@/scripts/install.mjs";
+import { expect, onTestFinished, test } from "vitest";
+import { writeWhole } from "@/lib/grader/publish/files";
+import * as terminal from "@/lib/i18n/messages/terminal";
+import { root } from "@/scripts/root.mjs";
 
-const name = "@school/bell";
-const usualPlace = `/${name}/-/bell-1.0.0.tgz`;
-
-/** Installs a project with one dependency from a registry that keeps the archive at `place`. */
-async function installFrom(place: string): Promise<string[]> {
-  const root = mkdtempSync(path.join(tmpdir(), "reconcile install "));
-  const write = (file: string, value: unknown) =>
-    writeFileSync(path.join(root, file), JSON.stringify(value));
-  mkdirSync(path.join(root, "package"));
-  write("package/package.json", { name, version: "1.0.0" });
-  const archive = execFileSync("tar", ["-czf", "-", "package"], { cwd: root });
+/** A registry that has the package `name`, whose program is `code`, and an empty folder to work in. */
+async function registryWith(name: string, code: string) {
+  const folder = mkdtempSync(path.join(tmpdir(), "reconcile install "));
+  const manifest = { name, version: "1.0.0", bin: { [name]: "index.js" } };
+  writeWhole(path.join(folder, "package/package.json"), JSON.stringify(manifest));
+  writeWhole(path.join(folder, "package/index.js"), `#!/usr/bin/env node\n${code}`);
+  const archive = execFileSync("tar", ["-czf", "-", "package"], { cwd: folder });
   const integrity = `sha512-${createHash("sha512").update(archive).digest("base64")}`;
 
-  const asked: string[] = [];
   const registry = createServer(({ url = "", headers }, response) => {
-    asked.push(decodeURIComponent(url));
-    const dist = { integrity, tarball: `http://${headers.host}${place}` };
-    const versions = { "1.0.0": { name, version: "1.0.0", dist } };
-    if (url === place) response.end(archive);
-    else if (url.endsWith(".tgz")) response.writeHead(404).end();
-    else response.end(JSON.stringify({ name, versions }));
+    const dist = { integrity, tarball: `http://${headers.host}/archive.tgz` };
+    const list = {
+      name,
+      "dist-tags": { latest: "1.0.0" },
+      versions: { "1.0.0": { ...manifest, dist } },
+    };
+    response.end(url.endsWith(".tgz") ? archive : JSON.stringify(list));
   }).listen(0, "127.0.0.1");
   await once(registry, "listening");
   onTestFinished(() => {
-    vi.unstubAllEnvs();
     registry.close();
-    rmSync(root, { recursive: true });
+    rmSync(folder, { recursive: true });
   });
-  const { port } = registry.address() as AddressInfo;
-  vi.stubEnv("npm_config_registry", `http://127.0.0.1:${port}/`);
-  vi.stubEnv("npm_config_noproxy", "127.0.0.1");
-  vi.stubEnv("npm_config_cache", path.join(root, "cache"));
 
-  const project = { name: "site", dependencies: { [name]: "1.0.0" } };
-  const packages = { "": project, [`node_modules/${name}`]: { version: "1.0.0", integrity } };
-  const lock = { lockfileVersion: 3, packages };
-  write("package.json", project);
-  write("package-lock.json", lock);
-  writeFileSync(path.join(root, ".npmrc"), "update-notifier=false\n");
-
-  expect(await install(root)).toBe(true);
-  expect(existsSync(path.join(root, "node_modules", name, "package.json"))).toBe(true);
-  expect(readFileSync(path.join(root, "package-lock.json"), "utf8")).toBe(JSON.stringify(lock));
-  expect(existsSync(path.join(root, "build", "install"))).toBe(false);
-  return asked;
+  const project = path.join(folder, "project");
+  const write = (file: string, value: unknown) =>
+    writeWhole(path.join(project, file), JSON.stringify(value));
+  write("package.json", {});
+  const env = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([each]) => !/^npm_/i.test(each))),
+    npm_config_registry: `http://127.0.0.1:${(registry.address() as AddressInfo).port}/`,
+    npm_config_noproxy: "127.0.0.1",
+    npm_config_cache: path.join(folder, "cache"),
+    npm_config_update_notifier: "false",
+    NODE_ENV: "production" as const,
+  };
+  const run = (line: string, cwd = project) =>
+    new Promise<{ ok: boolean; output: string }>((resolve) =>
+      execFile(line, { cwd, env, shell: true }, (error, stdout, stderr) =>
+        resolve({ ok: !error, output: stdout + stderr }),
+      ),
+    );
+  return { project, integrity, write, run };
 }
 
-test("the install asks the registry for archives only", async () => {
-  expect(await installFrom(usualPlace)).toEqual([usualPlace]);
+test("npm pack in a fresh clone installs the build tools, despite omit=dev, and builds once", async () => {
+  const { project, integrity, write, run } = await registryWith(
+    "tsx",
+    'require("node:fs").writeFileSync("built.txt", "", { flag: "wx" }); process.exit(0);',
+  );
+  for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
+    cpSync(path.join(root, "scripts", name), path.join(project, "scripts", name));
+  const own = { name: "site", version: "1.0.0", devDependencies: { tsx: "1.0.0" } };
+  write("package.json", { ...own, scripts: { prepare: "node scripts/prepare.mjs" } });
+  write("package-lock.json", {
+    lockfileVersion: 3,
+    packages: { "": own, "node_modules/tsx": { version: "1.0.0", integrity, dev: true } },
+  });
+  writeWhole(path.join(project, ".npmrc"), "omit=dev\naudit=false\n");
+  writeWhole(path.join(project, "scripts/build.ts"), "");
+
+  const { ok, output } = await run("npm pack --dry-run");
+  expect(ok, output).toBe(true);
+  expect(output).toContain("built.txt");
 });
 
-test("the install also works with a registry that keeps its archives elsewhere", async () => {
-  expect(await installFrom("/files/7.tgz")).toEqual([usualPlace, `/${name}`, "/files/7.tgz"]);
+test("the command that students are told runs the installed package, and never the registry's", async () => {
+  const { project, run } = await registryWith(
+    "reconcile",
+    'console.log("ran with", process.argv.slice(2).join(" "));',
+  );
+  const command = /then run there: (.*)/.exec(terminal.en.got)?.[1] ?? "";
+
+  const elsewhere = await run(command);
+  expect(elsewhere).toEqual({
+    ok: false,
+    output: expect.not.stringContaining("ran with") as string,
+  });
+
+  await run("npm install --no-audit reconcile");
+  writeWhole(path.join(project, "workqueue", "queue.ts"), "");
+  expect(existsSync(path.join(project, "node_modules", "reconcile"))).toBe(true);
+  expect(await run(command, path.join(project, "workqueue"))).toEqual({
+    ok: true,
+    output: "ran with test --watch\n",
+  });
 });

@@ -88,7 +88,23 @@ test("a folder that cannot hold the data is named, with another way", async () =
   expect(stderr).toContain(
     `keeps its data in ${path.join(folder, "data")}, and cannot write there`,
   );
-  expect(stderr).toContain("DATA_DIR=/path/to/data npx reconcile");
+  expect(stderr).toMatch(
+    /put DATA_DIR=<folder> in .*\.env, and run npx --no-install reconcile again/,
+  );
+});
+
+test("a security setting in doubt stops the start, but not a student's command or a backup", () => {
+  const file = path.join(folder, ".env");
+  writeFileSync(file, "; ours\nREGISTRATION: closed\n");
+  const [start, student, backup] = ["start", "status", "backup"].map((name) => reconcile([name]));
+  rmSync(file);
+  expect(start?.status).toBe(1);
+  expect(start?.stderr).toMatch(
+    /! .*\.env, line 1: [^]*in doubt.\n.*\.env, line 2: .*REGISTRATION=/,
+  );
+  // These two get as far as this package can.
+  expect(student?.stderr.trim()).toMatch(/^✗ The site has not been built/);
+  expect(backup?.stderr).toMatch(/! .*line 2: [^]*The site has not been built/);
 });
 
 test("a package that was never built says so", () => {

@@ -19,7 +19,9 @@ test("npm start with a port that is taken names it and another way, before anyth
   await new Promise((resolve) => holder.close(resolve));
   expect(status).toBe(1);
   expect(stderr).toContain(`Port ${port} is already in use.`);
-  expect(stderr).toContain(`PORT=${port + 1} npm start`);
+  expect(stderr).toContain(
+    `put PORT=${port + 1} in ${path.join(root, ".env")}, unset PORT in your`,
+  );
   expect(stderr).not.toContain("[1/");
 });
 

@@ -37,11 +37,12 @@ const processorMs = 300_000;
  */
 function watched(): (grading: boolean) => void {
   const parent = process.ppid;
+  const outOfTime = process.platform === "win32" ? "SIGKILL" : "SIGVTALRM";
   const watch = `
     const used = () => process.cpuUsage().user / 1_000 + process.cpuUsage().system / 1_000;
     let until = Infinity;
     require("node:worker_threads").parentPort.on("message", (grading) => { until = grading ? used() + ${processorMs} : Infinity; });
-    setInterval(() => { if (process.ppid !== ${parent}) process.kill(process.pid, "SIGKILL"); if (used() > until) process.kill(process.pid, "SIGVTALRM"); }, 500)`;
+    setInterval(() => { if (process.ppid !== ${parent}) process.kill(process.pid, "SIGKILL"); if (used() > until) process.kill(process.pid, "${outOfTime}"); }, 500)`;
   const worker = new Worker(watch, { eval: true, resourceLimits: { maxOldGenerationSizeMb: 8 } });
   worker.unref();
   process.on("disconnect", () => process.exit(0));

@@ -1,0 +1,114 @@
+/**
+ * The names that `.env` may set, and what a misspelled one was meant to be. They are needed before any package is installed, so
+ * they can't come from lib/config/environment.ts; a test compares the two.
+ */
+
+/** If one of these is lost or misread, the site is open to more people than intended, or runs on other data or keys. */
+const security = [
+  "REGISTRATION",
+  "REGISTRATION_DOMAINS",
+  "HOST",
+  "TRUST_PROXY",
+  "DATA_DIR",
+  "DATABASE_URL",
+  "NEXTAUTH_URL",
+  "NEXTAUTH_SECRET",
+  "GRADE_SECRET",
+  "GITHUB_ID",
+  "GITHUB_SECRET",
+  "OIDC_ISSUER",
+  "OIDC_CLIENT_ID",
+  "OIDC_CLIENT_SECRET",
+  "SMTP_URL",
+  "METRICS_TOKEN",
+];
+
+const ordinary = [
+  "PORT",
+  "OIDC_NAME",
+  "GRADER_SIZE",
+  "WEB_PROCESSES",
+  "ROLE",
+  "QUEUE",
+  "MAIL_FROM",
+  "BACKUP_SCHEDULE",
+  "BACKUP_KEEP",
+  "BACKUP_DIR",
+  "LOG_LEVEL",
+];
+
+export const serverSettings = [...security, ...ordinary];
+
+/** With those of the start scripts and of compose.yaml. */
+const settings = [...serverSettings, "COURSE_DIR", "CPU_LIMIT", "MEMORY_LIMIT", "PIDS_LIMIT"];
+
+/** What other software calls our settings, in the form that {@link letters} returns. The first match counts. */
+const synonyms = [
+  [/(REGISTRATION|REGISTER|SIGNUP|ALLOWED|EMAIL).*DOMAIN/, "REGISTRATION_DOMAINS"],
+  [/REGISTRATION|REGISTER|SIGNUP/, "REGISTRATION"],
+  [/^(HOSTNAME|BIND|LISTEN)(ADDR|ADDRESS)?$/, "HOST"],
+  [/^(DB|POSTGRES|POSTGRESQL)(URL|URI)$/, "DATABASE_URL"],
+  [/^(AUTH|BASE|SITE|PUBLIC)URL$/, "NEXTAUTH_URL"],
+  [/^(AUTH|SESSION)SECRET$/, "NEXTAUTH_SECRET"],
+  [/^GITHUBCLIENTID$/, "GITHUB_ID"],
+  [/^GITHUBCLIENTSECRET$/, "GITHUB_SECRET"],
+  [/^(SMTP|E?MAIL)FROM$/, "MAIL_FROM"],
+  [/^(SMTP|E?MAIL)(URL|HOST|SERVER|PORT|USER|USERNAME|PASS|PASSWORD)$/, "SMTP_URL"],
+];
+
+export const isSetting = (name) => settings.includes(name);
+export const isSecuritySetting = (name) => security.includes(name);
+export const holdsSecret = (name) => /_(SECRET|TOKEN)$/.test(name);
+
+/** Variables of Node, npm, Compose, PostgreSQL's client and the system, which are at home in `.env` too. */
+export function isForAnotherProgram(name) {
+  return /^((NODE|NEXT|NPM|COMPOSE|DOCKER|BUILDKIT|LC|SSL_CERT)_\w+|PG[A-Z]+|\w+_PROXY|TZ|LANG|NO_COLOR|TMPDIR)$/i.test(
+    name,
+  );
+}
+
+/** The setting that `name` is, apart from case, punctuation and a typo or two. */
+export function settingSpelledLike(name) {
+  const typed = letters(name);
+  const [best] = settings
+    .map((setting) => ({ setting, edits: editDistance(typed, letters(setting)) }))
+    .filter(({ setting, edits }) => edits <= (setting.length > 9 ? 2 : 1))
+    .sort((a, b) => a.edits - b.edits);
+  return best?.setting;
+}
+
+/** The setting that does what other software does with a variable of this name. */
+export function settingKnownAs(name) {
+  return synonyms.find(([pattern]) => pattern.test(letters(name)))?.[1];
+}
+
+/** The first setting that is assigned somewhere inside `text`, as when two lines have run together. */
+export function settingAssignedIn(text) {
+  return new RegExp(`(?<![?&])(${settings.join("|")}) *=`).exec(text)?.[1];
+}
+
+function letters(name) {
+  return name
+    .normalize("NFKC")
+    .toUpperCase()
+    .replace(/[^\p{L}\d]/gu, "")
+    .replace(/^RECONCILE/, "");
+}
+
+/** Counts inserted, deleted, replaced and swapped letters. */
+function editDistance(a, b) {
+  const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
+  for (let i = 1; i <= a.length; i++) {
+    const row = (rows[i] = [i]);
+    for (let j = 1; j <= b.length; j++) {
+      const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
+      row[j] = Math.min(
+        row[j - 1] + 1,
+        rows[i - 1][j] + 1,
+        rows[i - 1][j - 1] + (a[i - 1] === b[j - 1] ? 0 : 1),
+        swapped ? rows[i - 2][j - 2] + 1 : Infinity,
+      );
+    }
+  }
+  return rows[a.length][b.length];
+}

@@ -1,0 +1,89 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import fc from "fast-check";
+import { afterAll, describe, expect, it } from "vitest";
+import { parseEnvFile } from "@/scripts/env-file.mjs";
+import { root } from "@/scripts/root.mjs";
+
+/** `config` needs no engine. */
+const compose = [["docker-compose"], ["docker", "compose"]].find(([command = "", ...args]) =>
+  /Docker Compose/.test(String(spawnSync(command, [...args, "version"]).stdout)),
+);
+const skipped = compose
+  ? ""
+  : ": skipped, Compose is not installed here (conda-forge: docker-compose)";
+
+const folder = mkdtempSync(path.join(tmpdir(), "reconcile-compose-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+interface Service {
+  readonly environment: Record<string, string>;
+  readonly ports: unknown[];
+}
+
+function services(): Record<string, Service> {
+  const [command = "", ...args] = compose ?? [];
+  const json = execFileSync(command, [...args, "config", "--format=json"], {
+    cwd: folder,
+    encoding: "utf8",
+    env: { ...process.env, HOST: undefined, PORT: undefined },
+  });
+  // The output is a Compose file again, so its dollar signs are doubled.
+  const config = JSON.parse(json.replaceAll("$$", "$")) as { services: Record<string, Service> };
+  return config.services;
+}
+
+describe.skipIf(!compose)(`the real Docker Compose${skipped}`, () => {
+  it("gets the same values from every .env that npm start has no warning about", () => {
+    const text = fc.string({ unit: fc.constantFrom(..."antZ0 \t#${}\\'\"`=:é\n"), maxLength: 6 });
+    const file = fc
+      .tuple(
+        fc.constantFrom("A=", "A = ", "export A=", "\ufeff  A="),
+        fc.constantFrom("", "'", '"'),
+        text,
+        fc.constantFrom("\n", "\r\n", " # note\n", "\t# note\n", "#note\n"),
+      )
+      .map(([name, quote, value, end]) => `${name}${quote}${value}${quote}${end}B=1\n`);
+    const quiet = fc
+      .sample(file, { seed: 1, numRuns: 1_000 })
+      .map((content) => ({ content, ...parseEnvFile(Buffer.from(content)) }))
+      .filter(({ problems }) => problems.length === 0);
+    expect(quiet.length).toBeGreaterThan(300);
+
+    for (const [index, { content }] of quiet.entries())
+      writeFileSync(path.join(folder, `${index}.env`), content);
+    const declared = quiet.map((_, index) => [index, { image: "a", env_file: `${index}.env` }]);
+    writeFileSync(
+      path.join(folder, "compose.yaml"),
+      JSON.stringify({ services: Object.fromEntries(declared) as unknown }),
+    );
+    const read = services();
+    for (const [index, { content, entries }] of quiet.entries())
+      expect(read[index]?.environment, JSON.stringify(content)).toEqual(
+        Object.fromEntries(entries.map(({ name, value }) => [name, value])),
+      );
+  });
+
+  it.each([undefined, "127.0.0.1", "::1"])("publishes the port on HOST=%s", (host) => {
+    cpSync(path.join(root, "compose.yaml"), path.join(folder, "compose.yaml"));
+    writeFileSync(path.join(folder, ".env"), `PORT=8080\n${host ? `HOST=${host}` : ""}\n`);
+    const { ports, environment } = services().reconcile!;
+    expect(ports).toEqual([
+      { mode: "ingress", protocol: "tcp", host_ip: host, published: "8080", target: 3000 },
+    ]);
+    expect(environment).toMatchObject({ HOST: "0.0.0.0", PORT: "3000" });
+  });
+});
+
+it("the Dockerfile copies no source before it has installed the dependencies", () => {
+  const dockerfile = readFileSync(path.join(root, "Dockerfile"), "utf8");
+  const sources = [
+    ...dockerfile.slice(0, dockerfile.lastIndexOf("npm ci")).matchAll(/^COPY (.*) \S+$/gm),
+  ]
+    .flatMap(([, names = ""]) => names.split(" "))
+    // An argument without a default is empty, which BuildKit takes for the whole context.
+    .map((name) => name.replace(/\$\{\w+(?::-(.*))?\}/, "$1"));
+  expect(new Set(sources)).toEqual(new Set(["package.json", "package-lock.json", ".npmrc"]));
+});
