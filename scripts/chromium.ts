@@ -51,7 +51,7 @@ export function findChromium(): string {
   }
   if (!now)
     throw new Error(
-      "The browser tests need a Chromium. Install one (Debian: apt-get install chromium) or name it: CHROMIUM_PATH=/path/to/chromium npm test",
+      "The browser tests need a Chromium. Install one (Debian: apt-get install chromium) or set the environment variable CHROMIUM_PATH to its path.",
     );
   return now;
 }

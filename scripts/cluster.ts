@@ -28,7 +28,7 @@ try {
 function usage(): string {
   return clusterWords[locale].usage.replace(
     "npm run cluster --",
-    canBuild ? "$&" : "npx reconcile cluster",
+    canBuild ? "$&" : "npx --no-install reconcile cluster",
   );
 }
 

@@ -33,7 +33,7 @@ try {
 
 function usage(): string {
   const text = wordsOf(lang).cli.usage;
-  return canBuild ? text : text.replace("npm run grade --", "npx reconcile grade");
+  return canBuild ? text : text.replace("npm run grade --", "npx --no-install reconcile grade");
 }
 
 async function grade(given: GradeArguments): Promise<number> {

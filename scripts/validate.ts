@@ -159,7 +159,7 @@ const sum = rows.reduce(
 const unchanged = rows.reduce((all, { counts }) => all + (counts.unchanged ?? 0), 0);
 if (unchanged > 0)
   console.log(
-    `Not run, because nothing has changed since they passed on this machine: ${unchanged} checks. CI=true npm test runs them, too.`,
+    `Not run, because nothing has changed since they passed on this machine: ${unchanged} checks. With the environment variable CI set to true, they run too.`,
   );
 console.log(`${sum.passed} passed, ${sum.failed} failed`);
 process.exitCode = sum.failed === 0 ? 0 : 1;

@@ -133,7 +133,7 @@ const commands: Readonly<Record<string, Command>> = {
   },
 };
 
-export const usage = `Usage: npm run admin -- <command>   (installed: npx reconcile admin <command>)\n\n${table(
+export const usage = `Usage: npm run admin -- <command>   (installed: npx --no-install reconcile admin <command>)\n\n${table(
   Object.entries(commands).map(([name, { takes, does }]) => [`  ${name} ${takes}`, does]),
 )}`;
 

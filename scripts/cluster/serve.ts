@@ -34,7 +34,7 @@ export async function serve(
   writeFileSync(kubeconfig, gateway.kubeconfig);
   const setting =
     process.platform === "win32"
-      ? `$env:KUBECONFIG="${kubeconfig}"`
+      ? `PowerShell:  $env:KUBECONFIG="${kubeconfig}"\n  cmd:         set "KUBECONFIG=${kubeconfig}"`
       : `export KUBECONFIG="${kubeconfig}"`;
   console.log(
     `${words.ready(gateway.url)}\n\n  ${setting}\n  kubectl get nodes\n\n${words.prompt}`,

@@ -4,12 +4,12 @@ const save = `  kubectl get pods -A -o json > pods.json
 export const words = {
   usage: {
     en: `Usage: npm run doctor -- <files…> [--json] [--all] [--lang en|zh]
-       npx reconcile doctor <files…>
+       npx --no-install reconcile doctor <files…>
 
 Explains why pods aren't running. Reads JSON or YAML; "-" is standard input.
 ${save}`,
     zh: `用法：npm run doctor -- <文件…> [--json] [--all] [--lang en|zh]
-      npx reconcile doctor <文件…>
+      npx --no-install reconcile doctor <文件…>
 
 分析 Pod 为什么跑不起来。支持 JSON 和 YAML；“-”表示标准输入。
 ${save}`,

@@ -1,25 +1,18 @@
 /** The project's own lint rules. .oxlintrc.json says where each applies. */
+import { forbid } from "./forbid.mjs";
 import { imports } from "./imports.mjs";
+import { windowsRules } from "./windows.mjs";
 
 const ofNavigator =
   /^(bluetooth|canShare|clearAppBadge|clipboard|credentials|deviceMemory|geolocation|getBattery|gpu|hid|keyboard|locks|login|mediaDevices|registerProtocolHandler|requestMediaKeySystemAccess|requestMIDIAccess|serial|serviceWorker|setAppBadge|share|storage|storageBuckets|usb|userAgentData|virtualKeyboard|wakeLock|xr)$/;
 const ofAnything =
   /^(audioWorklet|cookieStore|getCoalescedEvents|measureUserAgentSpecificMemory|randomUUID|setSinkId|showDirectoryPicker|showOpenFilePicker|showSaveFilePicker|subtle)$/;
 
-/** A rule that reports every node that one of the selectors matches. */
-function forbid(selectors, message) {
-  return {
-    createOnce: (context) =>
-      Object.fromEntries(
-        selectors.map((selector) => [selector, (node) => context.report({ node, message })]),
-      ),
-  };
-}
-
 export default {
   meta: { name: "reconcile" },
   rules: {
     imports,
+    ...windowsRules,
     // A classroom opens the site as http://192.168…. What a page can do without, it may use after asking whether it is there:
     // such a place disables the rule for its line and says so.
     "works-over-http": forbid(

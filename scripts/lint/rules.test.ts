@@ -46,6 +46,23 @@ const cases: [file: string, text: string, ...broken: string[]][] = [
   ["lib/ui/hook.ts", inComponent("if (a) useRef(0);"), "rules-of-hooks"],
   ["lib/ui/ref.tsx", inComponent("const r = useRef(a); return <p>{r.current}</p>;"), "refs"],
   ["lib/ui/image.tsx", 'export const a = <img src="a" />;', "alt-text"],
+  ["scripts/path.ts", 'await import(path.join(root, "lab.ts"));', "import-url"],
+  ["scripts/variable.mjs", "await import(file);", "import-url"],
+  ["scripts/template.ts", "await import(`${root}/lab.ts`);", "import-url"],
+  ["scripts/url.ts", "await import(pathToFileURL(file).href); await import(`./${name}.mjs`);"],
+  ["scripts/pathname.ts", 'read(new URL(".", import.meta.url).pathname);', "file-url"],
+  ["scripts/scheme.ts", "load(`file://${file}`);", "file-url"],
+  ["scripts/request.ts", "route(new URL(request.url).pathname);"],
+  ["scripts/npm.ts", 'spawnSync("npm", ["ci"]);', "npm-needs-shell"],
+  ["scripts/bin.ts", 'spawn("node_modules/.bin/tsx");', "npm-needs-shell"],
+  ["scripts/shell.ts", 'spawnSync("npm", ["ci"], { shell: windows });'],
+  ["lib/server/term.ts", 'child.kill("SIGTERM");', "no-stop-signal"],
+  ["lib/server/kill.ts", 'child.kill("SIGKILL"); process.kill(pid, 0);'],
+  ["scripts/advice.ts", 'say("Run: PORT=3001 npm start");', "no-posix-advice"],
+  ["scripts/advice.mjs", "say(`${why} Run: CI=true npm test`);", "no-posix-advice"],
+  ["lib/db/read.ts", 'const fd = openSync(file, "r"); fsyncSync(fd);', "fsync-needs-write"],
+  ["lib/db/write.ts", 'const fd = openSync(file, "r+"); fsyncSync(fd);'],
+  ["lib/db/folder.ts", 'if (process.platform !== "win32") fsyncSync(openSync(folder, "r"));'],
 ];
 
 test("each rule applies where it should, and only there", () => {

@@ -39,7 +39,7 @@ export function TerminalToken({
           <div role="status">
             {text.run}
             <br />
-            <Code>npx reconcile login {location.origin}</Code>
+            <Code>npx --no-install reconcile login {location.origin}</Code>
           </div>
           <Field name="terminal-token" label={text.token} hint={text.hint}>
             <TextInput readOnly value={token} onFocus={(event) => event.currentTarget.select()} />

@@ -9,7 +9,7 @@ export const en = {
     copy: "Copy the token",
     copied: "Copied",
   },
-  usage: `Usage: reconcile <command> [--lang en|zh]
+  usage: `Usage: npx --no-install reconcile <command> [--lang en|zh]
 
   login <address>      sign in to a site with a token from its settings page
   logout               forget the token on this computer
@@ -18,31 +18,32 @@ export const en = {
   submit [folder]      have the server grade your code for the record (--json)
   status               list the labs and what you have passed`,
   badAddress:
-    '"{address}" is not a site\'s address. Example: reconcile login https://learn.example.org',
+    '"{address}" is not a site\'s address. Example: npx --no-install reconcile login https://learn.example.org',
   askToken: "Create a token at {page}\nand paste it here: ",
   badToken: "That is not a token. Copy all of it from {page} and try again.",
   signedIn: "Signed in to {site} as {name}.",
   signedOut: "The token has been removed from this computer.",
-  notSignedIn: "You are not signed in. Run: reconcile login <address of the site>",
-  expired: "{site} did not accept the token. To get a new one, run: reconcile login {site}",
+  notSignedIn: "You are not signed in. Run: npx --no-install reconcile login <address of the site>",
+  expired:
+    "{site} did not accept the token. To get a new one, run: npx --no-install reconcile login {site}",
   unreachable:
-    "Cannot reach {site} ({reason}). Your files are safe, and reconcile test works offline.",
+    "Cannot reach {site} ({reason}). Your files are safe, and npx --no-install reconcile test works offline.",
   notReconcile:
     "{site} did not answer like a Reconcile site (HTTP {status}). Check the address, including http or https.",
-  unknownLab: 'There is no lab "{lab}". To see them all, run: reconcile status',
+  unknownLab: 'There is no lab "{lab}". To see them all, run: npx --no-install reconcile status',
   noLabHere:
-    "{folder} is not a lab's folder. Change to one, or create one with: reconcile get <lab>",
+    "{folder} is not a lab's folder. Change to one, or create one with: npx --no-install reconcile get <lab>",
   otherLab: '{folder} already holds the lab "{lab}". Choose another folder.',
   cannotWrite: "Cannot use {path} ({reason}). Choose a folder that you can write to.",
-  got: "The lab is in {folder}. Start with INSTRUCTIONS.md, then run there: reconcile test --watch",
+  got: "The lab is in {folder}. Start with INSTRUCTIONS.md, then run there: npx --no-install reconcile test --watch",
   fromDraft: "It has the code that you last saved on the site.",
   kept: "Your files were left as they are: {files}",
   watching: "Watching for changes. Press Ctrl+C to stop.",
-  readyToSubmit: "To have your pass recorded, run: reconcile submit",
+  readyToSubmit: "To have your pass recorded, run: npx --no-install reconcile submit",
   submitted: "Submitted. The verdict will appear here and at {page}",
   newTests: "This lab has new tests since you passed it. Your recorded pass still counts.",
   outdated:
-    "The site has a newer version of this lab. To update the tests, run: reconcile get {lab} .",
+    "The site has a newer version of this lab. To update the tests, run: npx --no-install reconcile get {lab} .",
   passedLabs: "{passed} of {total} labs passed.",
   adviceName:
     "The name {host} was not found. Check its spelling and your connection. Some sites can be reached only through the campus network or its VPN. If your network needs a proxy, set the environment variables HTTPS_PROXY and HTTP_PROXY.",
@@ -81,7 +82,7 @@ export const zh: typeof en = {
     copy: "复制令牌",
     copied: "已复制",
   },
-  usage: `用法：reconcile <命令> [--lang en|zh]
+  usage: `用法：npx --no-install reconcile <命令> [--lang en|zh]
 
   login <网址>         用设置页生成的令牌登录站点
   logout               删除本机保存的令牌
@@ -89,28 +90,31 @@ export const zh: typeof en = {
   test [目录]          运行公开测试，离线也能用（--watch、--seed N、--json）
   submit [目录]        交给服务器评测并记录成绩（--json）
   status               列出全部实验和通过情况`,
-  badAddress: "“{address}”不是站点的网址。例如：reconcile login https://learn.example.org",
+  badAddress:
+    "“{address}”不是站点的网址。例如：npx --no-install reconcile login https://learn.example.org",
   askToken: "请到 {page} 生成令牌，\n然后粘贴到这里：",
   badToken: "这不是令牌。请到 {page} 完整复制后再试。",
   signedIn: "已登录 {site}，账号：{name}。",
   signedOut: "已删除本机保存的令牌。",
-  notSignedIn: "你还没有登录。请运行：reconcile login <站点网址>",
-  expired: "{site} 不接受这个令牌。请重新登录：reconcile login {site}",
-  unreachable: "连不上 {site}（{reason}）。你的文件不受影响，reconcile test 离线也能用。",
+  notSignedIn: "你还没有登录。请运行：npx --no-install reconcile login <站点网址>",
+  expired: "{site} 不接受这个令牌。请重新登录：npx --no-install reconcile login {site}",
+  unreachable:
+    "连不上 {site}（{reason}）。你的文件不受影响，npx --no-install reconcile test 离线也能用。",
   notReconcile:
     "{site} 看起来不是 Reconcile 站点（HTTP {status}）。请检查网址，注意区分 http 和 https。",
-  unknownLab: "没有名为“{lab}”的实验。查看全部实验：reconcile status",
-  noLabHere: "{folder} 不是实验目录。请进入实验目录，或者先下载一个：reconcile get <实验>",
+  unknownLab: "没有名为“{lab}”的实验。查看全部实验：npx --no-install reconcile status",
+  noLabHere:
+    "{folder} 不是实验目录。请进入实验目录，或者先下载一个：npx --no-install reconcile get <实验>",
   otherLab: "{folder} 里已经有实验“{lab}”了，请换一个目录。",
   cannotWrite: "无法使用 {path}（{reason}）。请换一个可写的目录。",
-  got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：reconcile test --watch",
+  got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：npx --no-install reconcile test --watch",
   fromDraft: "里面是你上次在网站上保存的代码。",
   kept: "这些文件保持原样：{files}",
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
-  readyToSubmit: "要记录成绩，请运行：reconcile submit",
+  readyToSubmit: "要记录成绩，请运行：npx --no-install reconcile submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   newTests: "你通过之后，这个实验增加了新的测试。已记录的成绩仍然有效。",
-  outdated: "站点上的这个实验有新版本。更新测试：reconcile get {lab} .",
+  outdated: "站点上的这个实验有新版本。更新测试：npx --no-install reconcile get {lab} .",
   passedLabs: "共 {total} 个实验，已通过 {passed} 个。",
   adviceName:
     "找不到域名 {host}。请检查拼写和网络连接。有些站点只能通过校园网或 VPN 访问。如果你的网络需要代理，请设置环境变量 HTTPS_PROXY 和 HTTP_PROXY。",

@@ -1,0 +1,33 @@
+/** Commands that the docs and messages tell people to type. */
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { root } from "@/scripts/root.mjs";
+
+/** The lines below these folders, and of the README, that match. */
+function linesWith(pattern: RegExp, folders: readonly string[]): string[] {
+  const files = folders.flatMap((folder) =>
+    readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" })
+      .filter(
+        (name) => /\.(mdx?|tsx?|mjs|yaml)$/.test(name) && !/\.test\.|^db.generated/.test(name),
+      )
+      .map((name) => path.join(folder, name)),
+  );
+  return ["README.md", "CHANGELOG.md", ...files].flatMap((file) =>
+    readFileSync(path.join(root, file), "utf8")
+      .split("\n")
+      .filter((line) => pattern.test(line))
+      .map((line) => `${file}: ${line}`),
+  );
+}
+
+it("never fetches the package `reconcile`, which on the npm registry is somebody else's", () => {
+  const fetches = /\b(npx|npm (exec|x|i|install|add))( -(?!-no-install)\S+)* reconcile(?![\w-])/;
+  const everywhere = ["app", "content", "deploy", "docs", "examples", "labs", "lib", "scripts"];
+  expect(linesWith(fetches, everywhere)).toEqual([]);
+});
+
+it("gives no advice in the docs that only a POSIX shell understands", () => {
+  const posixOnly = /\b[A-Z][A-Z_]+=\S* +(npm|npx|node|docker) |echo .*>> *\.env/;
+  expect(linesWith(posixOnly, ["docs"])).toEqual([]);
+});
