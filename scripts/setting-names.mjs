@@ -19,6 +19,7 @@ const security = [
   "OIDC_ISSUER",
   "OIDC_CLIENT_ID",
   "OIDC_CLIENT_SECRET",
+  "OIDC_TRUST_EMAIL",
   "SMTP_URL",
   "METRICS_TOKEN",
 ];

@@ -38,4 +38,5 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      - run: npm ci --include=dev
       - run: npm run check-windows
