@@ -1,0 +1,9 @@
+/** Records the step "site" as done, after run.ts has copied its result from Linux. It runs on Windows, since the record includes Node's version. */
+import { stepsFor } from "@/scripts/build-steps";
+import { root } from "@/scripts/root.mjs";
+import { outdatedSteps, runSteps } from "@/scripts/steps";
+
+const site = outdatedSteps(root, stepsFor(["site"]))
+  .filter(({ step }) => step.name === "site")
+  .map(({ step, digest }) => ({ step: { ...step, run: async () => undefined }, digest }));
+await runSteps(root, site, { atOnce: 1, ended: () => undefined });
