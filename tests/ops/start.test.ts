@@ -1,7 +1,10 @@
 import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { root } from "@/scripts/root.mjs";
 
 const start = (PORT: string) =>
@@ -29,4 +32,27 @@ test.each(["abc", "0", "70000", "3000.5"])("npm start refuses %s as a port", (po
   const { status, stderr } = start(port);
   expect(status).toBe(1);
   expect(stderr).toContain(`it is "${port}"`);
+});
+
+test("npm run dev passes HOST and PORT from .env on to Next", () => {
+  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile dev "));
+  onTestFinished(() => rmSync(checkout, { recursive: true }));
+  for (const name of readdirSync(path.join(root, "scripts")).filter((file) => /\.mjs$/.test(file)))
+    cpSync(path.join(root, "scripts", name), path.join(checkout, "scripts", name));
+  // It has nothing to install or build.
+  for (const [file, text] of Object.entries({
+    "package-lock.json": "",
+    "node_modules/.reconcile-lock": createHash("sha256").digest("hex"),
+    "node_modules/tsx/index.js": "process.exit(0)",
+    "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
+    ".env": "HOST=127.0.0.1\nPORT=3456\n",
+  })) {
+    mkdirSync(path.dirname(path.join(checkout, file)), { recursive: true });
+    writeFileSync(path.join(checkout, file), text);
+  }
+  const { stdout } = spawnSync(process.execPath, [path.join(checkout, "scripts", "dev.mjs")], {
+    encoding: "utf8",
+    env: { ...process.env, HOST: undefined, PORT: undefined },
+  });
+  expect(stdout).toBe("dev -p 3456 --hostname 127.0.0.1\n");
 });

@@ -18,7 +18,10 @@ export interface Machine {
 /** Without what npm and the developer's own site have set. */
 const inherited = Object.fromEntries(
   Object.entries(process.env).filter(
-    ([name]) => !/^(npm_|init_cwd$|node$|reconcile_|course_dir$|data(base_url|_dir)$|host$|port$)/i.test(name),
+    ([name]) =>
+      !/^(npm_|init_cwd$|node$|reconcile_|course_dir$|data(base_url|_dir)$|host$|port$)/i.test(
+        name,
+      ),
   ),
 ) as NodeJS.ProcessEnv;
 
@@ -39,7 +42,11 @@ export function realWindows(): Machine {
 
 /** Keeps Wine's prefix and Node for Windows in `folder`. */
 export function wine(folder: string): Machine {
-  for (const [name, from] of Object.entries({ wine: "wine wine64", script: "bsdutils", ld: "binutils" }))
+  for (const [name, from] of Object.entries({
+    wine: "wine wine64",
+    script: "bsdutils",
+    ld: "binutils",
+  }))
     if (!program(name)) throw new Error(`${name} is missing. On Debian: apt-get install ${from}`);
   const node = process.env.WINDOWS_NODE ?? fetchNode(path.join(folder, "node"));
   const prefix = path.join(folder, "wine");
@@ -52,11 +59,17 @@ export function wine(folder: string): Machine {
     // No offer to download .NET and a browser.
     WINEDLLOVERRIDES: "mscoree=;mshtml=",
     ...(certificates && { NODE_EXTRA_CA_CERTS: onDriveZ(certificates) }),
-    ...(process.env.npm_config_cache && { npm_config_cache: onDriveZ(process.env.npm_config_cache) }),
+    ...(process.env.npm_config_cache && {
+      npm_config_cache: onDriveZ(process.env.npm_config_cache),
+    }),
   };
   execFileSync("wine", ["winecfg", "-v", "win10"], { env: base, stdio: "ignore" });
   addProcessPrng(path.join(prefix, "drive_c", "windows", "system32"));
-  const version = execFileSync("wine", ["--version"], { env: base, encoding: "utf8", stdio: "pipe" });
+  const version = execFileSync("wine", ["--version"], {
+    env: base,
+    encoding: "utf8",
+    stdio: "pipe",
+  });
   return {
     name: version.trim(),
     // `script` provides the terminal that Wine turns into a console.
@@ -92,6 +105,9 @@ function addProcessPrng(system: string): void {
   if (existsSync(library)) return;
   mkdirSync(system, { recursive: true });
   const exports = path.join(system, "bcryptprimitives.def");
-  writeFileSync(exports, "LIBRARY bcryptprimitives\nEXPORTS\nProcessPrng = advapi32.SystemFunction036\n");
+  writeFileSync(
+    exports,
+    "LIBRARY bcryptprimitives\nEXPORTS\nProcessPrng = advapi32.SystemFunction036\n",
+  );
   execFileSync("ld", ["-m", "i386pep", "--shared", "-e", "0", "-o", library, exports]);
 }

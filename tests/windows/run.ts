@@ -5,7 +5,15 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -21,7 +29,9 @@ const onWindows = process.platform === "win32";
 const machine = onWindows ? realWindows() : wine(folder);
 // With a space in its path, as in many home folders.
 const home = path.join(folder, onWindows ? "" : "wine/drive_c", "My Course");
-const [site, student, logs] = ["reconcile", "student", "logs"].map((name) => path.join(home, name)) as [string, string, string];
+const [site, student, logs] = ["reconcile", "student", "logs"].map((name) =>
+  path.join(home, name),
+) as [string, string, string];
 const port = await freePort();
 const address = `http://127.0.0.1:${port}`;
 
@@ -39,10 +49,14 @@ function start(line: string, cwd: string, input = ""): Command {
   const name = String(commands.length);
   writeFileSync(path.join(logs, `${name}.in`), input);
   writeFileSync(path.join(logs, `${name}.out`), "");
-  const console = machine.start(`${line} > ..\\logs\\${name}.out 2>&1 < ..\\logs\\${name}.in`, cwd, {
-    // Keeps the student's login out of the developer's own profile.
-    ...(onWindows && { APPDATA: path.join(student, "profile") }),
-  });
+  const console = machine.start(
+    `${line} > ..\\logs\\${name}.out 2>&1 < ..\\logs\\${name}.in`,
+    cwd,
+    {
+      // Keeps the student's login out of the developer's own profile.
+      ...(onWindows && { APPDATA: path.join(student, "profile") }),
+    },
+  );
   console.stdout?.resume();
   console.stderr?.resume();
   const output = () => `> ${line}\n${readFileSync(path.join(logs, `${name}.out`), "utf8")}`;
@@ -67,6 +81,23 @@ async function startSite(): Promise<Command> {
   return command;
 }
 
+/** Next's own build creates junctions, which Wine does not have. Its output is the same on every system, as in the package. */
+async function buildSiteOnLinux(): Promise<void> {
+  await run("npm run build -- database");
+  console.log("  Wine has no junctions, so Next's step of the build runs on Linux.");
+  execFileSync(process.execPath, ["--import", "tsx", "scripts/build.ts", "site"], {
+    cwd: root,
+    stdio: "inherit",
+  });
+  rmSync(path.join(site, ".next"), { recursive: true, force: true });
+  rmSync(path.join(site, "build", "steps", "server"), { force: true });
+  mkdirSync(path.join(site, ".next"));
+  // -L, since Node's cp leaves nested links as they are in some versions.
+  const built = ["BUILD_ID", "standalone", "static"].map((name) => path.join(root, ".next", name));
+  execFileSync("cp", ["-RL", ...built, path.join(site, ".next")]);
+  await run("node --import tsx tests\\windows\\accept-site.ts");
+}
+
 let cookie = "";
 async function ask<T>(route: string, body?: unknown): Promise<T> {
   const response = await fetch(address + route, {
@@ -75,12 +106,23 @@ async function ask<T>(route: string, body?: unknown): Promise<T> {
   });
   const text = await response.text();
   assert.ok(response.ok, `${route}: ${response.status} ${text.slice(0, 500)}`);
-  cookie ||= route === "/api/account" ? response.headers.getSetCookie().map((each) => each.split(";")[0]).join("; ") : "";
+  cookie ||=
+    route === "/api/account"
+      ? response.headers
+          .getSetCookie()
+          .map((each) => each.split(";")[0])
+          .join("; ")
+      : "";
   return (response.headers.get("content-type")?.includes("json") ? JSON.parse(text) : text) as T;
 }
 
-const account = (name: string) => ({ name, email: `${name}@example.org`, password: "plum lantern river chalk" });
-const submissions = async () => (await ask<{ submissions: unknown[] }>("/api/submissions")).submissions;
+const account = (name: string) => ({
+  name,
+  email: `${name}@example.org`,
+  password: "plum lantern river chalk",
+});
+const submissions = async () =>
+  (await ask<{ submissions: unknown[] }>("/api/submissions")).submissions;
 const reconcile = "node ..\\reconcile\\scripts\\reconcile.mjs";
 const solution = path.join(site, "labs", "workqueue", "solution");
 let files: Record<string, string> = {};
@@ -97,7 +139,11 @@ async function interrupt(name: string): Promise<number | undefined> {
   answered.catch(() => undefined);
   await once(signUp, "continue");
   machine.pressCtrlC(server.console);
-  const answers = () => ask("/api/healthz").then(() => true, () => false);
+  const answers = () =>
+    ask("/api/healthz").then(
+      () => true,
+      () => false,
+    );
   while (await answers()) await setTimeout(50);
   signUp.end(JSON.stringify(account(name)));
   const [response] = await answered;
@@ -110,13 +156,23 @@ async function interrupt(name: string): Promise<number | undefined> {
 
 const steps: Record<string, () => Promise<void>> = {
   async "npm start installs, builds and serves"() {
-    for (const old of [student, logs, path.join(site, "data")]) rmSync(old, { recursive: true, force: true });
+    for (const old of [student, logs, path.join(site, "data")])
+      rmSync(old, { recursive: true, force: true });
     for (const each of [student, logs]) mkdirSync(each, { recursive: true });
-    const tracked = execFileSync("git", ["ls-files", "-zco", "--exclude-standard"], { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 });
+    const tracked = execFileSync("git", ["ls-files", "-zco", "--exclude-standard"], {
+      cwd: root,
+      encoding: "utf8",
+      maxBuffer: 1 << 26,
+    });
     for (const file of tracked.split("\0"))
-      if (file && existsSync(path.join(root, file))) cpSync(path.join(root, file), path.join(site, file));
+      if (file && existsSync(path.join(root, file)))
+        cpSync(path.join(root, file), path.join(site, file));
     // As Notepad saves it.
-    writeFileSync(path.join(site, ".env"), `\ufeffPORT=${port}\r\nHOST=127.0.0.1\r\nGRADER_SIZE=1\r\nWEB_PROCESSES=1\r\n`);
+    writeFileSync(
+      path.join(site, ".env"),
+      `\ufeffPORT=${port}\r\nHOST=127.0.0.1\r\nGRADER_SIZE=1\r\nWEB_PROCESSES=1\r\n`,
+    );
+    if (!onWindows) await buildSiteOnLinux();
     server = await startSite();
     for (const page of ["/en/learn/workqueue", "/zh/labs/workqueue"]) await ask(page);
   },
@@ -126,9 +182,14 @@ const steps: Record<string, () => Promise<void>> = {
     const manifest = readFileSync(path.join(site, "build/labs/workqueue/manifest.json"), "utf8");
     const names = Object.keys((JSON.parse(manifest) as { starter: object }).starter);
     files = Object.fromEntries(
-      names.filter((name) => existsSync(path.join(solution, name))).map((name) => [name, readFileSync(path.join(solution, name), "utf8")]),
+      names
+        .filter((name) => existsSync(path.join(solution, name)))
+        .map((name) => [name, readFileSync(path.join(solution, name), "utf8")]),
     );
-    const { submission } = await ask<{ submission: { id: string } }>("/api/submissions", { lab: "workqueue", files });
+    const { submission } = await ask<{ submission: { id: string } }>("/api/submissions", {
+      lab: "workqueue",
+      files,
+    });
     assert.match(await ask(`/api/submissions/${submission.id}/events`), /"verdict":"passed"/);
     await ask("/api/readyz");
   },
@@ -152,7 +213,8 @@ const steps: Record<string, () => Promise<void>> = {
 
   async "Ctrl+C lets a request finish, and leaves everything in reconcile.db"() {
     assert.equal(await interrupt("grace"), 201);
-    for (const log of ["wal", "shm"]) rmSync(path.join(site, "data", `reconcile.db-${log}`), { force: true });
+    for (const log of ["wal", "shm"])
+      rmSync(path.join(site, "data", `reconcile.db-${log}`), { force: true });
     assert.match(await run("npm run admin -- users"), /grace@example\.org/);
   },
 
@@ -181,7 +243,9 @@ for (const [title, step] of Object.entries(steps)) {
     console.log(`✓ ${title} (${Math.round((performance.now() - began) / 1000)} s)`);
   } catch (error) {
     failed++;
-    console.log(`✗ ${title}\n${(error as Error).stack}\nThe later steps were not run. Logs: ${logs}`);
+    console.log(
+      `✗ ${title}\n${(error as Error).stack}\nThe later steps were not run. Logs: ${logs}`,
+    );
     break;
   }
 }
