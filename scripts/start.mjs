@@ -5,8 +5,10 @@
  */
 import { once } from "node:events";
 import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
+import { get } from "node:http";
 import { createServer } from "node:net";
 import path from "node:path";
+import { text } from "node:stream/consumers";
 import {
   checkNode,
   checkSettings,
@@ -103,15 +105,21 @@ function checkPort(wanted) {
   });
 }
 
-async function isReconcile(port) {
+/** The health check's response, if something answers. Not with `fetch`, whose socket options fail under Wine. */
+async function askHealth(port, signal) {
   try {
-    const answer = await fetch(`${localAddress(port)}/api/healthz`, {
-      signal: AbortSignal.timeout(2_000),
-    });
-    return typeof (await answer.json()).ok === "boolean";
+    const request = get(`${localAddress(port)}/api/healthz`, { agent: false, signal });
+    const [response] = await once(request, "response");
+    request.on("error", () => undefined);
+    return { status: response.statusCode, body: await text(response) };
   } catch {
-    return false;
+    return undefined;
   }
+}
+
+async function isReconcile(port) {
+  const answer = await askHealth(port, AbortSignal.timeout(2_000));
+  return /^\{"ok":(true|false)\b/.test(answer?.body ?? "");
 }
 
 function serve() {
@@ -153,16 +161,10 @@ function serve() {
 async function announce(server) {
   const address = localAddress(port);
   while (server.exitCode === null) {
-    try {
-      if ((await fetch(`${address}/api/healthz`)).ok) {
-        say(
-          `\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${dataDir})\n`,
-        );
-        return;
-      }
-    } catch {
-      // Not listening yet.
-    }
+    if ((await askHealth(port))?.status === 200)
+      return say(
+        `\n  Reconcile is ready: ${address}\n  (stop it with Ctrl+C; its data is in ${dataDir})\n`,
+      );
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }
