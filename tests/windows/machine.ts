@@ -7,8 +7,16 @@ import { program } from "../browsers/programs";
 export interface Machine {
   /** For the report. */
   readonly name: string;
-  /** `line` must not contain quotes. The process closes when all that it started has ended. */
-  start(line: string, cwd: string, env: Readonly<Record<string, string>>): ChildProcess;
+  /**
+   * @param line without quotes
+   * @param openWhile a file. As long as it exists, the console stays open, as a person's window does after the prompt is back.
+   */
+  start(
+    line: string,
+    cwd: string,
+    env: Readonly<Record<string, string>>,
+    openWhile?: string,
+  ): ChildProcess;
   /** Reaches every process of the console, as the key does. */
   pressCtrlC(console: ChildProcess): void;
   /** Ends what is still running. */
@@ -39,6 +47,10 @@ export function realWindows(): Machine {
     },
   };
 }
+
+/** Windows keeps a console for as long as any process uses it. A terminal hangs up on them when its first one ends. */
+const inConsole =
+  'wine cmd /c "$LINE"; code=$?; while [ -e "$OPEN_WHILE" ]; do sleep 0.2; done; exit $code';
 
 /** Keeps Wine's prefix and Node for Windows in `folder`. */
 export function wine(folder: string): Machine {
@@ -73,10 +85,10 @@ export function wine(folder: string): Machine {
   return {
     name: version.trim(),
     // `script` provides the terminal that Wine turns into a console.
-    start: (line, cwd, env) =>
-      spawn("script", ["-qec", 'exec wine cmd /c "$LINE"', "/dev/null"], {
+    start: (line, cwd, env, openWhile = "") =>
+      spawn("script", ["-qec", inConsole, "/dev/null"], {
         cwd,
-        env: { ...base, ...env, LINE: line },
+        env: { ...base, ...env, LINE: line, OPEN_WHILE: openWhile, SHELL: "/bin/sh" },
       }),
     pressCtrlC: ({ stdin }) => void stdin?.write("\x03"),
     // Only this prefix's processes.

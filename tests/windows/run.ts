@@ -32,6 +32,7 @@ const home = path.join(folder, onWindows ? "" : "wine/drive_c", "My Course");
 const [site, student, logs] = ["reconcile", "student", "logs"].map((name) =>
   path.join(home, name),
 ) as [string, string, string];
+const pidFile = path.join(site, ".releases", "site.pid");
 const port = await freePort();
 const address = `http://127.0.0.1:${port}`;
 
@@ -45,7 +46,7 @@ const commands: Command[] = [];
 const running = ({ console }: Command) => console.exitCode === null && console.signalCode === null;
 
 /** Node for Windows can't write to a Unix pipe, so input and output are files. */
-function start(line: string, cwd: string, input = ""): Command {
+function start(line: string, cwd: string, input = "", openWhile?: string): Command {
   const name = String(commands.length);
   writeFileSync(path.join(logs, `${name}.in`), input);
   writeFileSync(path.join(logs, `${name}.out`), "");
@@ -56,6 +57,7 @@ function start(line: string, cwd: string, input = ""): Command {
       // Keeps the student's login out of the developer's own profile.
       ...(onWindows && { APPDATA: path.join(student, "profile") }),
     },
+    openWhile,
   );
   console.stdout?.resume();
   console.stderr?.resume();
@@ -73,7 +75,7 @@ async function run(line: string, { cwd = site, input = "", status = 0 } = {}): P
 }
 
 async function startSite(): Promise<Command> {
-  const command = start("npm start", site);
+  const command = start("npm start", site, "", pidFile);
   while (!command.output().includes("Reconcile is ready")) {
     assert.ok(running(command), command.output());
     await setTimeout(500);
@@ -150,13 +152,13 @@ async function interrupt(name: string): Promise<number | undefined> {
   response.resume();
   await server.closed;
   // npm and cmd don't wait for the server.
-  while (existsSync(path.join(site, ".releases", "site.pid"))) await setTimeout(100);
+  while (existsSync(pidFile)) await setTimeout(100);
   return response.statusCode;
 }
 
 const steps: Record<string, () => Promise<void>> = {
   async "npm start installs, builds and serves"() {
-    for (const old of [student, logs, path.join(site, "data")])
+    for (const old of [student, logs, path.join(site, "data"), pidFile])
       rmSync(old, { recursive: true, force: true });
     for (const each of [student, logs]) mkdirSync(each, { recursive: true });
     const tracked = execFileSync("git", ["ls-files", "-zco", "--exclude-standard"], {
@@ -228,7 +230,7 @@ const steps: Record<string, () => Promise<void>> = {
   async "Ctrl+C stops a site with several web processes"() {
     machine.pressCtrlC(server.console);
     await server.closed;
-    while (existsSync(path.join(site, ".releases", "site.pid"))) await setTimeout(100);
+    while (existsSync(pidFile)) await setTimeout(100);
     assert.doesNotMatch(server.output(), /✗|"level":"error"/);
   },
 };
