@@ -57,7 +57,7 @@ export function labSources(folder: string, definition: LabDefinition): LabSource
     folder,
     starter,
     solution: { ...starter, ...written },
-    ...(existsSync(path.join(folder, "alternative")) && {
+    ...(editable.some((file) => existsSync(path.join(folder, "alternative", file.path))) && {
       alternative: { ...starter, ...read((file) => `alternative/${file.path}`, editable) },
     }),
     ...readMutants(folder, written),

@@ -4,6 +4,8 @@ import type { GraderPool } from "@/lib/grader/server/pool";
 import type { Outcome, TrustedGrader } from "@/lib/grader/trusted/grader";
 import { withChange, type Change } from "./changes";
 
+const hourMs = 3_600_000;
+
 /** Finds a test that catches a change to the reference. */
 export class Judge {
   readonly #manifest: LabManifest;
@@ -14,6 +16,8 @@ export class Judge {
   readonly #recent = new Set<string>();
   /** Loop iterations after which a program counts as endless. */
   #rounds = 0;
+  /** How long a change may run on V8 before the sandbox takes over. This affects only speed: both give the same verdict. */
+  #patienceMs = 0;
 
   constructor(
     manifest: LabManifest,
@@ -27,12 +31,15 @@ export class Judge {
     this.#quick = quick;
   }
 
-  /** Call this first. It also sets the limit for loops, to at least ten times what the reference needs. */
+  /** Call this first. It also sets the limits for loops and time, to at least ten times what the reference needs. */
   async referencePasses(): Promise<boolean> {
     const tests = this.#manifest.tests.map(({ id }) => id);
     for (let rounds = 1e4; rounds <= 1e8; rounds *= 10) {
+      const started = performance.now();
+      const outcome = await this.#quick.firstFailure(this.#solution, tests, rounds, hourMs);
       this.#rounds = 10 * rounds;
-      if ((await this.#quick.firstFailure(this.#solution, tests, rounds))?.passed) return true;
+      this.#patienceMs = Math.max(30_000, 10 * (performance.now() - started));
+      if (outcome?.passed) return true;
     }
     return false;
   }
@@ -41,8 +48,12 @@ export class Judge {
   async judge(change: Change, suspect?: string): Promise<Outcome> {
     const files = withChange(this.#solution, change);
     const outcome =
-      (await this.#quick.firstFailure(files, this.#order(change, suspect), this.#rounds)) ??
-      (await this.#inSandbox(files));
+      (await this.#quick.firstFailure(
+        files,
+        this.#order(change, suspect),
+        this.#rounds,
+        this.#patienceMs,
+      )) ?? (await this.#inSandbox(files));
     if (outcome.test !== undefined) {
       this.#recent.delete(outcome.test);
       this.#recent.add(outcome.test);

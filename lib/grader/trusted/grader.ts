@@ -52,7 +52,7 @@ export class TrustedGrader {
     files: SourceFiles,
     tests: readonly string[],
     rounds: number,
-    patienceMs = 30_000,
+    patienceMs: number,
   ): Promise<Outcome | undefined> {
     return this.#inTurn(async () => {
       const { ok, modules } = compile(files, { ...this.#manifest, rounds });
