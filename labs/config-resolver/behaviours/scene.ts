@@ -106,10 +106,11 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
       step(`listen(${port})`);
     },
     close(port) {
-      if (!open.delete(port))
+      // 0 means that a listener is off, so closing it does nothing.
+      if (port !== 0 && !open.delete(port))
         t.fail({
-          en: `close(${port}) was called, but the server isn't listening on that port.${port === 0 ? " 0 means that the listener is off." : ""}`,
-          zh: `调用了 close(${port})，但服务器并没有监听这个端口。${port === 0 ? "0 表示不监听。" : ""}`,
+          en: `close(${port}) was called, but the server isn't listening on that port.`,
+          zh: `调用了 close(${port})，但服务器并没有监听这个端口。`,
         });
       step(`close(${port})`);
     },

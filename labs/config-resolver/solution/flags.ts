@@ -6,7 +6,7 @@ export function parseFlags(args: readonly string[]): Layer {
   const problems: Problem[] = [];
   const rest = [...args];
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    const [origin = "", ...inline] = arg.split("=");
+    const [origin = "", ...inline] = arg.startsWith("--") ? arg.split("=") : [arg];
     const takesNext = origin.startsWith("--") && !rest[0]?.startsWith("--");
     const value = inline.length > 0 ? inline.join("=") : takesNext ? rest.shift() : undefined;
     const setting = settings.find(
