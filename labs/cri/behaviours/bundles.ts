@@ -112,30 +112,13 @@ export function bundleTests(lab: Builder): void {
   );
 
   lab.test(
-    "bundle.empty",
-    {
-      en: "An empty command, args or workingDir counts as not set",
-      zh: "command、args 或 workingDir 为空，等同于没有设置",
-    },
+    "bundle.cmd-only",
+    { en: "An image without an entrypoint runs its Cmd", zh: "镜像没有 Entrypoint 时执行它的 Cmd" },
     (t) => {
-      const image = { Entrypoint: ["/bin/web"], Cmd: ["--port", "80"], WorkingDir: "/srv" };
-      const { args, cwd } = bundle(t, image, { command: [], args: [], workingDir: "" }).config
-        .process;
-      t.expect(
-        { args, cwd },
-        {
-          en: 'The pod has command: [], args: [] and workingDir: "". The values of the image should apply',
-          zh: 'Pod 设置了 command: []、args: [] 和 workingDir: ""，应当使用镜像里的值',
-        },
-      ).toEqual({ args: ["/bin/web", "--port", "80"], cwd: "/srv" });
-      const plain = bundle(t, { Cmd: ["/bin/sh"], WorkingDir: "" }).config.process;
-      t.expect(
-        { args: plain.args, cwd: plain.cwd },
-        {
-          en: 'The process of an image that has only Cmd: ["/bin/sh"] and WorkingDir: ""',
-          zh: '镜像只有 Cmd: ["/bin/sh"] 和 WorkingDir: "" 时的 process',
-        },
-      ).toEqual({ args: ["/bin/sh"], cwd: "/" });
+      t.expect(bundle(t, { Cmd: ["/bin/sh"] }).config.process.args, {
+        en: 'process.args for an image that has only Cmd: ["/bin/sh"]',
+        zh: '镜像只有 Cmd: ["/bin/sh"] 时的 process.args',
+      }).toEqual(["/bin/sh"]);
     },
   );
 

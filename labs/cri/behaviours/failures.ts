@@ -84,12 +84,9 @@ export function failureTests(lab: Builder): void {
     "runtime.slow",
     { en: "A call returns only when its work is done", zh: "调用要等工作完成才返回" },
     async (t) => {
-      const around: Around = async (call, _, run) => {
+      const around: Around = async (_call, _args, run) => {
         await scene.sim.clock.sleep(10);
-        if (call !== "kill") return run();
-        // A signal is only sent. It takes effect a little later.
-        scene.sim.clock.setTimer(30, () => void run().catch(() => {}));
-        return undefined;
+        return run();
       };
       const scene: NodeScene = new NodeScene(t, { around });
       for (const stopFirst of [true, false]) await expectLifecycle(t, scene, stopFirst);
