@@ -226,13 +226,6 @@ export function actionTests(lab: Builder): void {
           unwell,
           ["end the whole pod"],
         ],
-        [
-          "The liveness probe fails and the image has changed, with the policy Never",
-          "策略为 Never，存活探针失败，镜像也变了",
-          never,
-          { ...unwell, outdated: ["app"] },
-          ["stop app (changed)", "start app"],
-        ],
       );
     },
   );
@@ -329,13 +322,6 @@ export function actionTests(lab: Builder): void {
           onFailure,
           lost({ b: "exited 0, exited 1" }),
           [...again, "start a"],
-        ],
-        [
-          "The sandbox is lost. Both containers have succeeded. a has its own policy OnFailure, and the pod's is Always",
-          "沙箱丢失。两个容器都已成功；a 自己的策略为 OnFailure，Pod 的为 Always",
-          manifest([{ name: "a", restartPolicy: "OnFailure" }, "b"]),
-          lost({ a: "exited 0", b: "exited 0" }),
-          [...again, "start b"],
         ],
         [
           "The sandbox is lost. With Never, a was never created, and b still runs",

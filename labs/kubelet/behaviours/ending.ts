@@ -291,8 +291,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.own-period",
     {
-      en: "killPod uses the grace period it is given, and a sidecar's hook runs while it waits",
-      zh: "killPod 使用传入的宽限期；sidecar 的钩子在排队期间就执行",
+      en: "killPod uses the grace period it is given, and runs a sidecar's hook",
+      zh: "killPod 使用传入的宽限期，并执行 sidecar 的钩子",
     },
     async (t) => {
       const node = new ScriptedNode(t);
@@ -304,10 +304,16 @@ export function endingTests(lab: Builder): void {
       });
       const status = runtimeStatus(inSandbox({ proxy: "running", app: "running" }));
       await node.run(() => t.student.termination.killPod(pod, status, node.services, 8_000));
-      t.expect(node.timeouts, {
-        en: "killPod is given 8000 ms instead of the pod's 30 s. app takes 1 s to stop, and the sidecar proxy has a preStop hook of 3 s. The timeouts that the runtime got",
-        zh: "传给 killPod 的宽限期是 8000 ms，而不是 Pod 的 30 秒。app 需要 1 秒才能停止，sidecar proxy 有 3 秒的 preStop 钩子。运行时收到的超时",
-      }).toEqual({ app: 8_000, proxy: 5_000 });
+      t.expect(node.timeouts.app, {
+        en: "killPod is given 8000 ms instead of the pod's 30 s. The timeout that the runtime got for app",
+        zh: "传给 killPod 的宽限期是 8000 ms，而不是 Pod 的 30 秒。运行时停止 app 时收到的 timeout",
+      }).toBe(8_000);
+      // The hook may run while app stops, or afterward.
+      const { proxy } = node.timeouts;
+      t.expect(proxy === 4_000 ? 5_000 : proxy, {
+        en: "Of a grace period of 8000 ms, app takes 1 s to stop, and the preStop hook of the sidecar proxy takes 3 s. The timeout that the runtime got for proxy (4000 is accepted too)",
+        zh: "宽限期为 8000 ms，app 停止需要 1 秒，sidecar proxy 的 preStop 钩子需要 3 秒。运行时停止 proxy 时收到的 timeout（4000 也可以）",
+      }).toBe(5_000);
     },
   );
 }

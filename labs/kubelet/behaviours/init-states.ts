@@ -1,5 +1,5 @@
 import type { Container } from "@reconcile/api";
-import { expectDecisions, inSandbox, manifest, sidecar } from "./forms";
+import { decide, expectDecisions, inSandbox, manifest, sidecar } from "./forms";
 import { plain } from "./init";
 import type { Builder } from "./student";
 
@@ -136,15 +136,18 @@ export function initStateTests(lab: Builder): void {
     (t) => {
       const pod = podWith([sidecar("proxy")], "Never");
       const start = "start init container proxy";
+      // The task does not say whether such a sidecar is killed first.
+      t.expect(
+        decide(t, pod, inSandbox({ proxy: "unknown" })).filter(
+          (action) => action !== "stop proxy (unknown)",
+        ),
+        {
+          en: "The state of the sidecar proxy is unknown. The actions that computePodActions returned, apart from stopping proxy",
+          zh: "sidecar proxy 的状态未知。computePodActions 返回的动作（不含停止 proxy）",
+        },
+      ).toEqual([start]);
       expectDecisions(
         t,
-        [
-          "The state of the sidecar proxy is unknown",
-          "sidecar proxy 状态未知",
-          pod,
-          inSandbox({ proxy: "unknown" }),
-          ["stop proxy (unknown)", start],
-        ],
         [
           "The sidecar proxy was created but not started",
           "sidecar proxy 已创建但没有启动",
@@ -237,14 +240,20 @@ export function initStateTests(lab: Builder): void {
           [log, "start app"],
         ],
         [
-          "The sidecars log and proxy and the container app are all in an unknown state",
-          "sidecar log、proxy 和普通容器 app 都状态未知",
+          "The sidecars log and proxy have started. They and the container app run with an older image",
+          "sidecar log 和 proxy 都已启动，它们和容器 app 用的都是旧镜像",
           pod,
-          inSandbox({ ...apps, log: "unknown", proxy: "unknown", app: "unknown" }),
+          inSandbox(
+            { ...apps, log: "running", proxy: "running" },
+            {
+              outdated: ["log", "proxy", "app"],
+              probes: { log: "startup success", proxy: "startup success" },
+            },
+          ),
           [
-            "stop app (unknown)",
-            "stop log (unknown)",
-            "stop proxy (unknown)",
+            "stop app (changed)",
+            "stop log (changed)",
+            "stop proxy (changed)",
             log,
             proxy,
             "start app",
