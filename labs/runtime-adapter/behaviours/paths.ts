@@ -89,6 +89,22 @@ export function pathTests(lab: Builder): void {
   );
 
   lab.test(
+    "pod.shared-image",
+    {
+      en: "An image that two containers share is pulled once",
+      zh: "两个容器共用的镜像只拉取一次",
+    },
+    async (t) => {
+      const scene = new NodeScene(t, "cri");
+      await run(t, scene, podOf("web", "app=web:1", "sidecar=web:1"));
+      t.expect(scene.calls.filter((call) => call === "pullImage").length, {
+        en: "Two containers have the same image, which is not on the node yet. When the second one's turn comes, it is. The number of pulls",
+        zh: "两个容器使用同一个镜像，起初它不在节点上，轮到第二个容器时已经在了。拉取的次数",
+      }).toBe(1);
+    },
+  );
+
+  lab.test(
     "pod.same",
     {
       en: "The same pod looks the same on both runtimes",
