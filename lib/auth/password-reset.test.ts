@@ -14,7 +14,7 @@ const user = {
 } as UserRow;
 
 /** Sends a link through a server that accepts passwords in clear text too, and returns what the server and the log saw. */
-async function mail(offersTls: boolean, query: string) {
+async function mail(offersTls: boolean, query: string, host = "127.0.0.1") {
   const logins: { password: unknown; secure: boolean }[] = [];
   const smtp = new SMTPServer({
     disabledCommands: offersTls ? [] : ["STARTTLS"],
@@ -26,13 +26,13 @@ async function mail(offersTls: boolean, query: string) {
     },
     onData: (stream, _session, done) => void stream.resume().once("end", done),
   });
-  const server = smtp.listen(0, "127.0.0.1");
+  const server = smtp.listen(0, host);
   onTestFinished(() => void smtp.close());
   await once(server, "listening");
   const log = vi.spyOn(console, "error").mockImplementation(() => undefined);
   onTestFinished(() => log.mockRestore());
   const sent = await mailResetLink(user, "/en/reset-password#token", {
-    SMTP_URL: `smtp://site:p%23ss@127.0.0.1:${(server.address() as AddressInfo).port}${query}`,
+    SMTP_URL: `smtp://site:p%23ss@${host}:${(server.address() as AddressInfo).port}${query}`,
     MAIL_FROM: "learn@example.org",
     NEXTAUTH_URL: "https://learn.example.org",
   }).then(
@@ -42,14 +42,18 @@ async function mail(offersTls: boolean, query: string) {
   return { sent, logins, logged: log.mock.calls[0]?.[0] as unknown };
 }
 
-it("keeps the password from a server that offers no TLS, and logs why", async () => {
-  for (const query of ["", "?name=learn.example.org"])
-    expect(await mail(false, query)).toEqual({
-      sent: false,
-      logins: [],
-      logged: expect.stringContaining("STARTTLS"),
-    });
-});
+// Only Linux has a second loopback address, which here stands for another machine.
+it.runIf(process.platform === "linux")(
+  "keeps the password from a server that offers no TLS, and logs why",
+  async () => {
+    for (const query of ["", "?name=learn.example.org"])
+      expect(await mail(false, query, "127.0.0.2")).toEqual({
+        sent: false,
+        logins: [],
+        logged: expect.stringContaining("STARTTLS"),
+      });
+  },
+);
 
 it("sends the password after STARTTLS", async () => {
   // The test server's certificate is self-signed.
@@ -59,9 +63,9 @@ it("sends the password after STARTTLS", async () => {
   });
 });
 
-it("sends it in clear text only if the host has asked for that", async () => {
-  expect(await mail(false, "?requireTLS=false")).toMatchObject({
-    sent: true,
-    logins: [{ secure: false }],
-  });
+it("sends it in clear text to a relay on this machine, or if the host has asked for that", async () => {
+  const clear = { sent: true, logins: [{ password: "p#ss", secure: false }] };
+  expect(await mail(false, "")).toMatchObject(clear);
+  if (process.platform === "linux")
+    expect(await mail(false, "?requireTLS=false", "127.0.0.2")).toMatchObject(clear);
 });

@@ -47,7 +47,7 @@ export async function mailResetLink(
   } catch (error) {
     const advice =
       (error as { code?: unknown }).code === "ETLS"
-        ? "The mail server did not complete STARTTLS, so the password was not sent. Use its TLS port in SMTP_URL: smtps://…:465 or smtp://…:587. For a relay on this machine, add ?requireTLS=false."
+        ? "The mail server did not complete STARTTLS, so the password was not sent. Use its TLS port in SMTP_URL: smtps://…:465 or smtp://…:587. For a relay on a network that you trust, add ?requireTLS=false."
         : "Check SMTP_URL and MAIL_FROM.";
     console.error(`Could not send e-mail. ${advice}`, error);
     throw new Problem("mail-failed");
@@ -56,7 +56,9 @@ export async function mailResetLink(
 
 /** Nodemailer otherwise sends the password in clear text when the server, or somebody in between, does not offer STARTTLS. */
 function insistingOnTls(smtpUrl: string): string {
-  const { password, searchParams } = new URL(smtpUrl);
+  const { hostname, password, searchParams } = new URL(smtpUrl);
+  // To a relay on this machine, the password crosses no network.
+  if (["localhost", "127.0.0.1", "[::1]"].includes(hostname)) return smtpUrl;
   if (!password || searchParams.has("requireTLS") || searchParams.get("ignoreTLS") === "true")
     return smtpUrl;
   // Nodemailer ignores options that are given beside a URL.
