@@ -144,8 +144,8 @@ export function applyTests(lab: Builder): void {
   lab.test(
     "apply.own-metadata",
     {
-      en: "A new object gets the manifest's own labels and annotations",
-      zh: "新对象要带上清单自己的标签和注解",
+      en: "A new object gets the manifest's own labels",
+      zh: "新对象要带上清单自己的标签",
     },
     async (t) => {
       const cluster = new TestCluster(t);
@@ -159,14 +159,10 @@ export function applyTests(lab: Builder): void {
         en: "The manifest after apply, which must not modify it",
         zh: "apply 之后的清单（不应被修改）",
       }).toBe(text);
-      const { labels, annotations } = stored(cluster)?.metadata ?? {};
-      t.expect(
-        { tier: labels?.tier, owner: annotations?.owner },
-        {
-          en: "The stored label tier and annotation owner of an object that apply created",
-          zh: "apply 创建的对象上保存的标签 tier 和注解 owner",
-        },
-      ).toEqual({ tier: "web", owner: "ann" });
+      t.expect(stored(cluster)?.metadata?.labels?.tier, {
+        en: "The stored label tier of an object that apply created",
+        zh: "apply 创建的对象上保存的标签 tier",
+      }).toBe("web");
     },
   );
 

@@ -315,6 +315,14 @@ export function workloadTests(lab: Builder): void {
         });
       }
       workloadOf(t, "Job", "migrate", { exclusive: true });
+      const unsafe = { exclusive: true, replicas: 2 };
+      t.expect(
+        outcome(t, () => workloadOf(t, "Job", "migrate", unsafe).kind),
+        {
+          en: "The workload or the AppError for a process with once, exclusive and 2 replicas. The rule for once comes first",
+          zh: "进程同时有 once、exclusive 和 2 个副本时，得到的工作负载或 AppError。once 的规则排在最前面",
+        },
+      ).toBe("Job");
     },
   );
 
