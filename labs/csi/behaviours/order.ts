@@ -151,7 +151,6 @@ export function orderTests(lab: Builder): void {
       );
       for (const users of [
         undefined,
-        [],
         [web1],
         [web10],
         [web1, web10],

@@ -74,9 +74,9 @@ export function limitsTests(lab: Builder): void {
             zh: `期望 ${replicas} 个副本，maxSurge 为 ${maxSurge}，maxUnavailable 为 ${maxUnavailable}，现有 20 个 Pod`,
           },
         ).toEqual({ surge, unavailable });
-      t.expect(limitsOf(web(5, 1, 1, { strategy: {} })), {
-        en: "5 replicas with an empty strategy, which means a rolling update with both settings missing",
-        zh: "5 个副本，strategy 为空，即滚动更新且两个参数都没有设置",
+      t.expect(limitsOf(web(5, 1, 1, { strategy: { type: "RollingUpdate" } })), {
+        en: "5 replicas with the RollingUpdate strategy and no rollingUpdate field, so both settings are missing",
+        zh: "5 个副本，策略是 RollingUpdate，但没有 rollingUpdate 字段，即两个参数都没有设置",
       }).toEqual({ surge: 0, unavailable: 1 });
     },
   );
