@@ -356,6 +356,8 @@ export class EtcdServers implements EtcdClient {
     const state = pod.spec?.containers[0]?.env?.find(
       (variable) => variable.name === "ETCD_INITIAL_CLUSTER_STATE",
     )?.value;
+    if (state !== "new" && state !== "existing")
+      return `${name}: invalid value "${state}" for ETCD_INITIAL_CLUSTER_STATE`;
     const wasEmpty = disk.owner === undefined;
     if (disk.owner !== undefined) {
       const { database, member } = disk.owner;

@@ -233,7 +233,7 @@ export function statusTests(lab: Builder): void {
             observedGeneration: next?.observedGeneration,
             memberCount: next?.memberCount,
             Available: `generation ${condition?.observedGeneration}, since ${condition?.lastTransitionTime}`,
-            Audited: conditionOf(next, "Audited"),
+            Audited: conditionOf(next, "Audited")?.status,
           },
           {
             en: `At ${early}, generation 1 had one healthy member, and someone else set the condition Audited. At ${late}, generation ${generation} has: ${members.join(", ")}. The status after reportStatus`,
@@ -243,7 +243,7 @@ export function statusTests(lab: Builder): void {
           observedGeneration: generation,
           memberCount: members.length,
           Available: `generation ${generation}, since ${since}`,
-          Audited: foreign,
+          Audited: "True",
         });
       }
     },

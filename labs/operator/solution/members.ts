@@ -33,7 +33,7 @@ export async function reconcileMembers(
     return lookAgain;
   }
 
-  for (const member of members) {
+  for (const member of withDisksFirst(members, seen)) {
     if (member.started && !claims.has(member.name) && (await isGone(api.claims, member.name))) {
       await api.etcd.memberRemove(member.id);
       return lookAgain;
@@ -118,6 +118,12 @@ async function isGone<T extends KubernetesObject>(
     if (!isNotFound(error)) throw error;
     return true;
   }
+}
+
+/** etcd needs a majority to remove a member that lost its disk, so the members that only lack a pod must get it first. */
+function withDisksFirst(members: readonly Member[], { claims }: Seen): Member[] {
+  const withDisk = members.filter(({ name }) => claims.has(name));
+  return [...withDisk, ...members.filter((member) => !withDisk.includes(member))];
 }
 
 function byName(members: readonly Member[], name: string): Member | undefined {
