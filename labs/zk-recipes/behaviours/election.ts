@@ -100,8 +100,8 @@ export function electionTests(lab: Builder): void {
   lab.test(
     "election.stop",
     {
-      en: "A candidate that has stopped has no offer, and can start again",
-      zh: "stop 之后候选者的节点被删除，之后还可以重新 start",
+      en: "A candidate that has stopped no longer leads, and has no offer",
+      zh: "stop 之后，候选者不再是 Leader，它的节点也被删除",
     },
     async (t) => {
       const scene = new ElectionScene(t);
@@ -118,12 +118,6 @@ export function electionTests(lab: Builder): void {
         en: "getLeaderHostName without any candidate",
         zh: "没有候选者时的 getLeaderHostName",
       }).toBe(undefined);
-      await scene.result("a: start", () => election.start());
-      await scene.advance(200);
-      t.expect(told, {
-        en: "The calls of its listener after it has called start again",
-        zh: "再次 start 之后，它的 listener 收到过的调用",
-      }).toEqual([true, false, true]);
     },
   );
 

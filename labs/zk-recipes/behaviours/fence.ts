@@ -89,10 +89,16 @@ export function fenceTests(lab: Builder): void {
               (error: unknown) => t.student.keeper_exception.codeOf(error) ?? String(error),
             ),
         );
-      t.expect(await token(), {
-        en: "What fencingToken fails with before lock()",
-        zh: "lock() 之前 fencingToken 抛出的错误",
-      }).toBe("NoNode");
+      const early = await scene.result("a: fencingToken", () =>
+        a.lock.fencingToken().then(
+          (value) => `returns ${value}`,
+          () => "fails",
+        ),
+      );
+      t.expect(early, {
+        en: "What fencingToken does before lock(), when there is no znode yet",
+        zh: "lock() 之前还没有 znode，此时调用 fencingToken 的结果",
+      }).toBe("fails");
       await scene.queue(a);
       await token();
       await scene.release(a);

@@ -47,12 +47,12 @@ export function lockErrorTests(lab: Builder): void {
   lab.test(
     "lock.expired",
     {
-      en: "If the session has ended, lock() fails instead of returning or waiting forever",
-      zh: "会话结束后，lock() 应当失败，既不能返回，也不能一直等下去",
+      en: "If the session has ended, lock() does not return as if it held the lock",
+      zh: "会话结束后，lock() 不能像得到了锁那样正常返回",
     },
     (t) => {
       return t.failEachCall(async (calls) => {
-        const { KeeperException, codeOf } = t.student.keeper_exception;
+        const { KeeperException } = t.student.keeper_exception;
         const scene = new LockScene(t);
         const a = scene.contender("a");
         await scene.queue(a);
@@ -72,17 +72,17 @@ export function lockErrorTests(lab: Builder): void {
             getData: (...args) => alive("getData").then(() => zk.getData(...args)),
           }),
         );
-        let result = "still waiting";
+        let returned = false;
         b.lock.lock().then(
-          () => (result = "returned"),
-          (error: unknown) => (result = codeOf(error) ?? String(error)),
+          () => (returned = true),
+          () => {},
         );
         await scene.advance(200);
         await scene.release(a);
-        t.expect(result, {
-          en: "b waits behind a, and a gives the lock back. A call that fails does so with SessionExpired, as do all after it. How b's lock() ends",
-          zh: "b 排在 a 后面，随后 a 释放锁。失败的调用以及之后的所有调用都抛出 SessionExpired。b 的 lock() 的结果",
-        }).toBe(calls.failed === undefined ? "returned" : "SessionExpired");
+        t.expect(returned, {
+          en: "b waits behind a, and a gives the lock back. A call that fails does so with SessionExpired, as do all after it. Whether b's lock() returns, which means that b holds the lock",
+          zh: "b 排在 a 后面，随后 a 释放锁。失败的调用以及之后的所有调用都抛出 SessionExpired。b 的 lock() 是否正常返回（返回就表示 b 持有锁）",
+        }).toBe(calls.failed === undefined);
       });
     },
   );

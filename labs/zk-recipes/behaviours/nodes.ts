@@ -264,7 +264,7 @@ export function nodesTests(lab: Builder): void {
     "nodes.refused",
     { en: "A refused request changes nothing", zh: "被拒绝的请求不做任何改动" },
     (t) => {
-      const tree = treeOf(t, "/app", "/app/a");
+      const tree = treeOf(t, "/app", "/app/a", "/other");
       const state = () => ({
         root: { ...tree.exists("/") },
         app: { ...tree.exists("/app") },
@@ -278,7 +278,8 @@ export function nodesTests(lab: Builder): void {
         ["delete(/app/a, version 1)", () => tree.delete("/app/a", 1), "BadVersion"],
         ["delete(/app)", () => tree.delete("/app"), "NotEmpty"],
       ];
-      for (const [name, request, code] of requests)
+      for (const [name, request, code] of requests) {
+        const last = tree.setData("/other", "").mzxid;
         t.expect(
           { code: outcome(t, request), ...state() },
           {
@@ -286,6 +287,11 @@ export function nodesTests(lab: Builder): void {
             zh: `/app 和 /app/a 的版本都是 0。${name} 的结果，以及之后的各个 znode`,
           },
         ).toEqual({ code, ...before });
+        t.expect(tree.setData("/other", "").mzxid, {
+          en: `The last change had zxid ${last}, and then ${name} was refused, which must not use up a number. The zxid of the next change`,
+          zh: `上一次变更的 zxid 是 ${last}，随后 ${name} 被拒绝，被拒绝的请求不应占用编号。下一次变更的 zxid`,
+        }).toBe(last + 1);
+      }
     },
   );
 
