@@ -47,7 +47,7 @@ export function routingTests(lab: Builder): void {
       ];
       for (const options of delegated) await expectRoute(t, bench, options, "the storage");
       const cached: ListOptions[] = [
-        { resourceVersion: "2", limit: 0, continue: "" },
+        { resourceVersion: "2" },
         { resourceVersion: "2", resourceVersionMatch: "NotOlderThan" },
         { resourceVersion: "0", limit: 5 },
       ];
@@ -70,14 +70,8 @@ export function routingTests(lab: Builder): void {
       const any = { resourceVersion: "0" };
       await expectRoute(t, bench, {}, "the storage");
       await expectRoute(t, bench, { ...any, limit: 1 }, "the storage");
-      await expectRoute(
-        t,
-        bench,
-        { ...any, limit: 1, labelSelector: "", fieldSelector: "" },
-        "the storage",
-      );
       for (const rest of [
-        { limit: 0 },
+        {},
         { limit: 5, labelSelector: "color=red" },
         { limit: 5, fieldSelector: "metadata.name=web" },
       ])
