@@ -91,8 +91,8 @@
   zh: 应当担任 Leader 的候选者；没有则为 undefined。
 - en: Whether one of the candidates would be a better leader than the present one.
   zh: 候选者中是否有比现任 Leader 更合适的。
-- en: The strategy that the newest candidates want. Throws if they do not agree, or if there are none.
-  zh: 版本最新的候选者想要的策略。如果它们意见不一，或者没有候选者，就抛出错误。
+- en: The strategy that the newest candidates want. Throws if they do not agree, or if there are none. Kubernetes reads the list only once, so it also throws if two older candidates disagree before it has seen a newer one. You may do the same.
+  zh: 版本最新的候选者想要的策略。如果它们意见不一，或者没有候选者，就抛出错误。Kubernetes 只遍历一遍列表，所以如果两个旧版本的候选者意见不一，而此前还没遇到更新的版本，它也会抛出错误。你也可以这样实现。
 - en: Leases of one namespace.
   zh: 某个命名空间里的 Lease。
 - en: The name of the Lease object, such as `kube-scheduler`.

@@ -247,8 +247,9 @@ export function versionTests(lab: Builder): void {
       zh: "协调选主时，只为属于自己且仍然有效的 Lease 续约",
     },
     async (t) => {
-      const lease = heldBy("cm-1", { strategy: "OldestEmulationVersion", preferredHolder: "" });
-      const solo = new Solo(t, lease);
+      const solo = new Solo(t, heldBy("cm-1", { preferredHolder: "" }));
+      // A renewal may keep an empty preferredHolder or leave it out.
+      const stored = () => ({ preferredHolder: "", ...solo.lease });
       const expectTry = async (
         ms: number,
         renews: boolean,
@@ -256,10 +257,10 @@ export function versionTests(lab: Builder): void {
         zh: string,
       ): Promise<void> => {
         await solo.until(ms);
-        const before = solo.lease;
+        const before = stored();
         const result = await solo.sim.drive(() => solo.elector.tryCoordinatedRenew());
         t.expect(
-          { result, lease: solo.lease },
+          { result, lease: stored() },
           {
             en: `${en}. tryCoordinatedRenew at ${ms} ms, and the lease afterward`,
             zh: `${zh}。${ms} ms 时 tryCoordinatedRenew 的结果，以及之后的 Lease`,

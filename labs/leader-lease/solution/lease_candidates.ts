@@ -42,7 +42,10 @@ export function shouldReelect(
   return best !== undefined && compareCandidates(leader, best) > 0;
 }
 
-/** The strategy of the newest candidates. Throws if they do not agree, or if there are none. */
+/**
+ * The strategy of the newest candidates. Throws if they do not agree, or if there are none. Like
+ * Kubernetes, it also throws if two older candidates disagree before a newer one is seen.
+ */
 export function pickBestStrategy(candidates: readonly LeaseCandidate[]): string {
   const [first, ...others] = candidates;
   if (first === undefined) throw new Error("there are no candidates");

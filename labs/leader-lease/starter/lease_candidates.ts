@@ -41,7 +41,9 @@ export function shouldReelect(
 
 /**
  * The strategy that the newest candidates want. Throws if they do not agree, or
- * if there are none.
+ * if there are none. Kubernetes reads the list only once, so it also throws if
+ * two older candidates disagree before it has seen a newer one. You may do the
+ * same.
  */
 export function pickBestStrategy(candidates: readonly LeaseCandidate[]): string {
   throw new Error("not written yet: pickBestStrategy");
