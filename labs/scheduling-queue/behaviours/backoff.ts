@@ -9,7 +9,7 @@ export function backoffTests(lab: Builder): void {
     (t) => {
       const { backoffDuration } = t.student.backoff_queue;
       t.expect(
-        [0, 1, 2, 3, 4, 5, 60, 2000].map(
+        [0, 1, 2, 3, 4, 5, 32, 33, 60, 2000].map(
           (count) => `${count}: ${backoffDuration(count, 1000, 10_000)}`,
         ),
         {
@@ -23,6 +23,8 @@ export function backoffTests(lab: Builder): void {
         "3: 4000",
         "4: 8000",
         "5: 10000",
+        "32: 10000",
+        "33: 10000",
         "60: 10000",
         "2000: 10000",
       ]);
