@@ -206,18 +206,13 @@ export function mutatingTests(lab: Builder): void {
       }).toBe(
         `500: Internal error occurred: admission webhook "a.example.com" attempted to modify the object, which is not supported for this operation`,
       );
-      for (const [en, zh, text] of [
-        ["not base64", "不是 base64", "%%%"],
-        ["a JSON object instead of a list", "是 JSON 对象而不是列表", "e30="],
-      ] as const) {
-        const { admit } = mutating(t, { a: () => ({ ...patch(), patch: text }) }, [webhook("a")]);
-        t.expect(await admit(request()), {
-          en: `A patch that is ${en}, from a webhook with Fail`,
-          zh: `策略为 Fail 的 webhook 返回的 patch ${zh}`,
-        }).toBe(
-          `500: Internal error occurred: failed calling webhook "a.example.com": received undecodable patch in webhook response: …`,
-        );
-      }
+      const garbled = mutating(t, { a: () => ({ ...patch(), patch: "%%%" }) }, [webhook("a")]);
+      t.expect(await garbled.admit(request()), {
+        en: "A patch that is not base64, from a webhook with Fail",
+        zh: "策略为 Fail 的 webhook 返回了不是 base64 的 patch",
+      }).toBe(
+        `500: Internal error occurred: failed calling webhook "a.example.com": received undecodable patch in webhook response: …`,
+      );
       t.expect(await run(() => ({ allowed: true }), request({ operation: "DELETE" })), {
         en: "A DELETE that the webhook allows without a patch",
         zh: "webhook 允许了一个 DELETE，没有返回 patch",

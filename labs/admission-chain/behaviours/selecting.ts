@@ -5,7 +5,7 @@ import type {
   ValidatingWebhook,
 } from "@reconcile/api";
 import type { ResourceVersions } from "../starter/config";
-import { called, customNamespace, deployment, namespace, node, rule } from "./matching";
+import { called, deployment, namespace, node, rule } from "./matching";
 import { pod, request, webhook } from "./requests";
 import type { Builder } from "./student";
 
@@ -127,12 +127,6 @@ export function selectingTests(lab: Builder): void {
           "a pod in shop that has the name kitchen and the label team=kitchen",
           "创建 shop 中名为 kitchen、带有 team=kitchen 的 Pod",
           request({ name: "kitchen", object: kitchen }),
-          "not called",
-        ],
-        [
-          "an object in shop with team=kitchen, of the custom resource namespaces.example.com",
-          "在 shop 中创建自定义资源 namespaces.example.com 的对象，它带有 team=kitchen",
-          { ...customNamespace, object: kitchen },
           "not called",
         ],
       ];

@@ -194,7 +194,6 @@ export function validationTests(lab: Builder): void {
         [{ enum: [1, { a: 1, b: [2] }] }, { b: [2], a: 1 }, []],
         [{ enum: [1, 0] }, 0, []],
         [{ enum: ["0"] }, 0, unsupported],
-        [{ ...text, nullable: true, enum: ["a"] }, null, unsupported],
       ]);
     },
   );

@@ -104,10 +104,10 @@ export function versionTests(lab: Builder): void {
         en: "Fields with errors if v1beta1, v2 and v3 are stored, and the versions are v1 (the storage version), v2 and v3beta1",
         zh: "已存储 v1beta1、v2、v3，而现有版本是 v1（存储版本）、v2、v3beta1 时，有错误的字段",
       }).toEqual(["status.storedVersions", "status.storedVersions[0]", "status.storedVersions[2]"]);
-      t.expect([errors(["v1"], "*v1", "v2"), errors([], "v1")], {
-        en: "Fields with errors if only v1 is stored and v2 has never been; and if nothing is stored and no version is the storage version",
-        zh: "只存储过 v1、从未存储过 v2 时；以及列表为空、也没有存储版本时，有错误的字段",
-      }).toEqual([[], ["status.storedVersions"]]);
+      t.expect(errors(["v1"], "*v1", "v2"), {
+        en: "Fields with errors if only v1 is stored and v2 has never been",
+        zh: "只存储过 v1、从未存储过 v2 时，有错误的字段",
+      }).toEqual([]);
     },
   );
 

@@ -9,7 +9,7 @@ import { answerOf, request, told, type Answer } from "./scene";
 import type { Builder, Context } from "./student";
 
 const pods = "/api/v1/namespaces/shop/pods";
-const body = { metadata: { name: "db", labels: { app: "db" } } };
+const body = { metadata: { name: "web", labels: { app: "web" } } };
 const stored = { metadata: { name: "stored" } };
 const merge = "application/merge-patch+json";
 const where = { namespace: "shop", user: alice };
@@ -98,11 +98,11 @@ export function dispatchTests(lab: Builder): void {
           }).toEqual(stored);
       }
       const storage = recording();
-      await route(t, storage, request("POST", `${pods}/web/binding`, { body }));
+      await route(t, storage, request("POST", `${pods}/db/binding`, { body }));
       t.expect(storage.calls[0]?.[2], {
-        en: "The object that is created by a POST of pods/web/binding whose body has the name db",
-        zh: "POST pods/web/binding，请求体里的名字是 db。实际创建的对象",
-      }).toEqual({ metadata: { ...body.metadata, name: "web" } });
+        en: "The object that is created by a POST of pods/db/binding whose body has the name web",
+        zh: "POST pods/db/binding，请求体里的名字是 web。实际创建的对象",
+      }).toEqual({ metadata: { ...body.metadata, name: "db" } });
     },
   );
 
@@ -148,7 +148,7 @@ export function dispatchTests(lab: Builder): void {
         const answer = await route(
           t,
           storage,
-          request(method, url, method === "GET" ? {} : { body }),
+          request(method, url, method === "GET" ? {} : { body: { metadata: { name: "shop" } } }),
         );
         const [called, first] = storage.calls[0] ?? [];
         t.expect(
@@ -177,7 +177,7 @@ export function dispatchErrorTests(lab: Builder): void {
       for (const [method, type, text, expected] of [
         ["PUT", "application/json", "[]", bad],
         ["PUT", merge, "{}", unsupported],
-        ["POST", "application/json-patch+json", "[]", unsupported],
+        ["POST", merge, "{}", unsupported],
         ["POST", "text/plain", "{}", unsupported],
         ["POST", "application/json", '"web"', bad],
         ["DELETE", "application/json", "{", bad],

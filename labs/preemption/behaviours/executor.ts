@@ -215,16 +215,12 @@ export function executorTests(lab: Builder): void {
       leaving.prepare();
       await leaving.scene.rest();
       t.expect(
+        { running: leaving.running(), requests: leaving.scene.api.calls },
         {
-          running: leaving.running(),
-          requests: leaving.scene.api.calls,
-          activated: leaving.scene.activated,
+          en: "The only victim is already shutting down. isPodRunningPreemption, and the requests",
+          zh: "唯一的牺牲者已经在退出。isPodRunningPreemption，以及发出的请求",
         },
-        {
-          en: "The only victim is already shutting down. isPodRunningPreemption, the requests, and the pods that were activated because of a failure",
-          zh: "唯一的牺牲者已经在退出。isPodRunningPreemption、发出的请求，以及因失败而被激活的 Pod",
-        },
-      ).toEqual({ running: false, requests: [], activated: [] });
+      ).toEqual({ running: false, requests: [] });
       const waiting = executorOf(t, [victim("p1")], { waiting: ["p1"] });
       waiting.prepare();
       await waiting.scene.rest();

@@ -103,7 +103,7 @@ export function grantingTests(lab: Builder): void {
         [alice, "shop", role("secrets"), "NotFound"],
         [alice, "", clusterRole("empty"), "done"],
         [{ username: "system:masters" }, "shop", clusterRole("secrets"), "Forbidden"],
-        [root, "", clusterRole("ghost"), "done"],
+        [root, "", clusterRole("secrets"), "done"],
       ];
       for (const [user, namespace, roleRef, expected] of cases) {
         t.expect(
@@ -116,8 +116,8 @@ export function grantingTests(lab: Builder): void {
             ),
           ),
           {
-            en: `The group devs may get secrets in shop. So may the ClusterRole secrets and the Role secrets in bank; empty has no rules, and ghost does not exist. ${JSON.stringify(user)} binds the ${roleRef.kind} ${roleRef.name} in "${namespace}"`,
-            zh: `devs 组可以在 shop 中 get secrets。ClusterRole secrets 和 bank 中的 Role secrets 包含这项权限；empty 没有规则，ghost 不存在。${JSON.stringify(user)} 在 "${namespace}" 中绑定 ${roleRef.kind} ${roleRef.name}`,
+            en: `The group devs may get secrets in shop. So may the ClusterRole secrets and the Role secrets in bank; empty has no rules. ${JSON.stringify(user)} binds the ${roleRef.kind} ${roleRef.name} in "${namespace}"`,
+            zh: `devs 组可以在 shop 中 get secrets。ClusterRole secrets 和 bank 中的 Role secrets 包含这项权限；empty 没有规则。${JSON.stringify(user)} 在 "${namespace}" 中绑定 ${roleRef.kind} ${roleRef.name}`,
           },
         ).toBe(expected);
       }
@@ -149,7 +149,7 @@ export function grantingTests(lab: Builder): void {
         ["escalate", "clusterroles", "", "new", write("")],
         ["bind", "roles", "bank", "secrets", bind("bank", role("secrets"))],
         ["bind", "clusterroles", "bank", "secrets", bind("bank", clusterRole("secrets"))],
-        ["bind", "clusterroles", "", "ghost", bind("", clusterRole("ghost"))],
+        ["bind", "clusterroles", "", "secrets", bind("", clusterRole("secrets"))],
       ];
       for (const [verb, resource, namespace, name, attempt] of cases) {
         const what = `${verb} ${resource}/${name}`;

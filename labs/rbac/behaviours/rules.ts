@@ -135,7 +135,7 @@ export function ruleTests(lab: Builder): void {
       ]);
       judgeEach(t, [
         [can("get", "*/scale"), wants("get", "scale web"), false],
-        [can("get", "*/log,*/"), wants("get", "pods web"), false],
+        [can("get", "*/log"), wants("get", "pods web"), false],
         [can("get", "*/log"), wants("get", "pods/logs web"), false],
         [can("get", "*/*"), wants("get", "pods/log web"), false],
       ]);

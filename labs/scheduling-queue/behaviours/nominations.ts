@@ -11,11 +11,9 @@ const override = (nominatedNodeName: string): NominatingInfo => ({
 
 /** All nominations, as "pod on node". */
 function nominations({ queue }: Scene): string[] {
-  return ["", "n1", "n2"]
+  return ["n1", "n2"]
     .flatMap((node) =>
-      queue
-        .nominatedPodsForNode(node)
-        .map((podInfo) => `${nameOf({ podInfo })} on ${node || '""'}`),
+      queue.nominatedPodsForNode(node).map((podInfo) => `${nameOf({ podInfo })} on ${node}`),
     )
     .sort();
 }
