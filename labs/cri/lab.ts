@@ -35,4 +35,5 @@ export default defineLab({
   buildsOn: [],
   startsAt: "reference.parts",
   referenceFuel: 144,
+  limits: { fuel: 4_690 },
 });

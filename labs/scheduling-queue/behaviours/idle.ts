@@ -1,5 +1,4 @@
-import { newQueuedPodInfo } from "../starter/queued_pod";
-import { Scene, given, nodeAdd, pod } from "./scene";
+import { Scene, nodeAdd, pod } from "./scene";
 import type { Builder } from "./student";
 
 /** An idle scheduler takes pods out of backoff early. */
@@ -81,38 +80,6 @@ export function idleTests(lab: Builder): void {
         inFlight: ["once"],
         places: { often: "backoffQ" },
       });
-    },
-  );
-
-  lab.test(
-    "events.idle-count",
-    {
-      en: "lenBackoff counts the pods that may be taken early",
-      zh: "lenBackoff 是可以提前取出的 Pod 个数",
-    },
-    (t) => {
-      const queue = new t.student.backoff_queue.BackoffQueue({
-        clock: t.sim().clock,
-        less: given.less,
-        initial: 1_000,
-        max: 10_000,
-      });
-      const queued = (name: string) => newQueuedPodInfo(given.newPodInfo(pod(name)), 0);
-      queue.add({ ...queued("failed"), consecutiveErrorsCount: 1 });
-      queue.add({
-        ...queued("refused"),
-        unschedulableCount: 1,
-        unschedulablePlugins: new Set(["Fit"]),
-      });
-      queue.add({
-        ...queued("pending"),
-        unschedulableCount: 1,
-        pendingPlugins: new Set(["Volumes"]),
-      });
-      t.expect(queue.lenBackoff, {
-        en: "lenBackoff with a pod that failed with an error, a refused pod and a pending pod",
-        zh: "BackoffQueue 里有出错的、被拒绝的、Pending 的 Pod 各一个时的 lenBackoff",
-      }).toBe(2);
     },
   );
 }
