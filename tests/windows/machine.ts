@@ -48,9 +48,9 @@ export function realWindows(): Machine {
   };
 }
 
-/** Windows keeps a console for as long as any process uses it. A terminal hangs up on them when its first one ends. */
+/** Windows keeps a console for as long as any process uses it. A terminal kills them when its shell ends, so the shell must survive Ctrl+C and wait. */
 const inConsole =
-  'wine cmd /c "$LINE"; code=$?; while [ -e "$OPEN_WHILE" ]; do sleep 0.2; done; exit $code';
+  'trap : INT; wine cmd /c "$LINE"; code=$?; while [ -e "$OPEN_WHILE" ]; do sleep 0.2; done; exit $code';
 
 /** Keeps Wine's prefix and Node for Windows in `folder`. */
 export function wine(folder: string): Machine {
