@@ -260,10 +260,19 @@ export function layerTests(lab: Builder): void {
   lab.test(
     "layers.missing-target",
     { en: "A hard link to a missing file is an error", zh: "硬链接指向的文件不存在时报错" },
-    async (t) => {
+    (t) => {
       const lower = applied(t, new Map(), ["old = 1"]);
+      // The task does not say which kind of error.
+      const ending = (lines: readonly string[]) => {
+        try {
+          t.student.layers.applyLayer(lower, layerOf(lines));
+          return "no error";
+        } catch {
+          return "an error";
+        }
+      };
       for (const lines of [["copy => missing"], ["copy => old", ".wh.old"]])
-        t.expect(await outcome(() => t.student.layers.applyLayer(lower, layerOf(lines))), {
+        t.expect(ending(lines), {
           en: `applyLayer should throw for [${lines.join(", ")}]: the target of the hard link does not exist`,
           zh: `应用 [${lines.join(", ")}] 时，硬链接的目标不存在，applyLayer 应当抛出错误`,
         }).toBe("an error");
