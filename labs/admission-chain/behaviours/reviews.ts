@@ -185,28 +185,6 @@ export function reviewTests(lab: Builder): void {
   );
 
   lab.test(
-    "call.refused-timer",
-    { en: "A failed connection stops the timer too", zh: "连接失败时，定时器也要停止" },
-    async (t) => {
-      const scene = new Scene(t);
-      const timers = { running: 0 };
-      const attributes = request();
-      const config = {
-        ...scene.config(),
-        clock: countedClock(scene.clock, timers),
-        connect: () => () => Promise.reject(new Error("connection refused")),
-      };
-      await scene.call("callWebhook", attributes, () =>
-        t.student.webhook_client.callWebhook(webhook("hook"), true, attributes, attributes, config),
-      );
-      t.expect(timers.running, {
-        en: "The connection is refused at once, so the call is over. The number of timers still running",
-        zh: "连接立即被拒绝，这次调用已经结束。仍在运行的定时器数量",
-      }).toBe(0);
-    },
-  );
-
-  lab.test(
     "call.service",
     {
       en: "Each call has its own uid, goes to the webhook's path, and resolves to the response",

@@ -3,6 +3,7 @@ import {
   type HttpRequest,
   type RESTStorage,
   type ServedResource,
+  type StorageContext,
 } from "@reconcile/api";
 import { alice, contextOf, ok } from "./direct";
 import { answerOf, request, told, type Answer } from "./scene";
@@ -44,8 +45,13 @@ function recording({ without, error }: { without?: string; error?: Error } = {})
   for (const [method] of verbs) {
     if (method === without) continue;
     Object.assign(storage, {
-      async [method](this: typeof storage, ...args: unknown[]) {
-        this.calls.push([method, ...args]);
+      async [method](
+        this: typeof storage,
+        context: Partial<StorageContext> | undefined,
+        ...args: unknown[]
+      ) {
+        // A router may also offer `warnings`.
+        this.calls.push([method, { namespace: context?.namespace, user: context?.user }, ...args]);
         if (error) throw error;
         if (method === "watch") return { next: async () => undefined, stop() {} };
         return method === "update" ? { object: stored, created: false } : stored;

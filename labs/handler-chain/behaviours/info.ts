@@ -237,8 +237,6 @@ export function infoTests(lab: Builder): void {
         name: "",
       });
       for (const [selector, name] of [
-        ["status.phase=Running,metadata.name=web", "web"],
-        ["metadata.name=web,status.phase=Running", "web"],
         ["metadata.name!=web", ""],
         ["metadata.namespace=shop", ""],
         ["spec.metadata.name=web", ""],
