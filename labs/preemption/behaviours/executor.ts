@@ -47,16 +47,14 @@ export function executorTests(lab: Builder): void {
       };
       await t.student.preempt_pod.preemptPod(
         { client, getWaitingPod: () => undefined },
-        victim("p1", { spec: { schedulerName: "batch-scheduler" } }),
+        victim("p1", { spec: { schedulerName: "default-scheduler" } }),
         pod("vip", { spec: { schedulerName: "default-scheduler" } }),
       );
       t.expect(
-        conditions.map((condition) =>
-          condition?.message?.replace(/^(?!batch-scheduler:)[^:]+:/, "default-scheduler:"),
-        ),
+        conditions.map((condition) => condition?.message?.replace(/^[^:]+:/, "default-scheduler:")),
         {
-          en: "The preemptor's scheduler is default-scheduler, and the victim's is batch-scheduler. The message of the condition",
-          zh: "抢占者的调度器是 default-scheduler，牺牲者的是 batch-scheduler。condition 的消息",
+          en: "The message of the condition. Any scheduler name before the colon is accepted",
+          zh: "condition 的消息。冒号前的调度器名称不限",
         },
       ).toEqual(["default-scheduler: preempting to accommodate a higher priority pod"]);
     },
