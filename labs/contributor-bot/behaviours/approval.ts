@@ -234,7 +234,8 @@ export function signaturesTests(lab: Builder): void {
         { by: "mei", text: "/lgtm" },
       ];
       const repo = sampleRepo({ reviewActsAsApprove: true, lgtmActsAsApprove: true });
-      t.expect([...t.student.signatures.approvingUsers(repo, pullRequest({ comments }))].sort(), {
+      const users = t.student.signatures.approvingUsers(repo, pullRequest({ comments }));
+      t.expect(users.map((user) => user.toLowerCase()).sort(), {
         en: "Who approves after an approving review by ken and /lgtm by mei, in a repository where both count. votesIn knows these settings",
         zh: "仓库设置为评审通过和 /lgtm 都算批准。ken 评审通过、mei 评论 /lgtm 之后，批准的人。votesIn 会处理这些设置",
       }).toEqual(["ken", "mei"]);

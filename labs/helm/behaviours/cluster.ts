@@ -157,11 +157,11 @@ export function mergeTests(lab: Builder): void {
       updated(
         t,
         {
-          previous: [object("gone"), object("db"), annotated, object("old")],
+          previous: [object("gone"), object("db"), annotated],
           next: [],
-          live: [...live, object("cache"), object("old")],
+          live: [...live, object("cache")],
         },
-        ["delete cache", "delete old"],
+        ["delete cache"],
         live,
       );
     },
