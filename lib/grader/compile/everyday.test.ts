@@ -16,6 +16,10 @@ function asTypeScript(source: string): Record<string, unknown> {
 describe("everyday TypeScript does what TypeScript makes of it", () => {
   test.each([
     [
+      "a returned call without a space after return",
+      "function f() { return[2, 1].sort(); }\nexport const a = f();",
+    ],
+    [
       "parameter properties",
       "export class A { y = 1; constructor(private x: number, public readonly z = x * 2, w?: string) { this.y += this.x; } }\nexport const a = new A(3);",
     ],

@@ -173,7 +173,8 @@ function rewrite(
 ): void {
   // `return f(x)` → `return __last=(f(x))`: the function stays on the stack while `f` runs, in every engine.
   const value = returnedCall(node, source);
-  if (value) to.edits.push(...around(value, depth, "__last=("));
+  // The space is for `return[…]` and `return(…)`.
+  if (value) to.edits.push(...around(value, depth, " __last=("));
   if (ts.isBinaryExpression(node)) rewritePower(source, node, depth, to.edits, refuse);
   else if (ts.isIterationStatement(node, false)) countRounds(source, node, depth, to.counts);
   else if (ts.isClassLike(node)) lowerParameterProperties(source, node, to, refuse);
