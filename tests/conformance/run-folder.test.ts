@@ -329,7 +329,8 @@ describe("a folder of cases", () => {
       containers: [{ name: "c", resources: { requests: { cpu: "4" } } }],
       expected: { cpu: expected },
     });
-    write("pod_resource_requests.json", resized("2"), resized("4"), resized("6"));
+    const infeasible = { ...resized("2"), name: "resized, infeasible" };
+    write("pod_resource_requests.json", infeasible, resized("4"), resized("6"));
     expect(await run()).toMatchObject({ passed: 3, failed: 0 });
   });
 
