@@ -21,7 +21,7 @@ if (labs.length === 0 || unknown !== undefined)
     [
       ...(unknown === undefined || unknown === "--help" ? [] : [`There is no lab "${unknown}".`]),
       "Usage: npm run mutate -- <lab>… [--survivors]",
-      "  --survivors  skip the changes that a visible test caught in the last run",
+      "  --survivors  skip unlisted changes that a visible test caught in the last run",
       `Labs: ${known.join(", ")}`,
     ].join("\n"),
   );
@@ -42,7 +42,8 @@ async function mutate(id: string): Promise<boolean> {
   const earlier = loadOutcomes(buildDir, id);
   const visible = new Set(manifest.tests.filter(({ hidden }) => !hidden).map((test) => test.id));
   const changes = all.filter(
-    (change) => !survivorsOnly || !visible.has(earlier[change.id]?.test ?? ""),
+    (change) =>
+      !survivorsOnly || list.entries.has(change.id) || !visible.has(earlier[change.id]?.test ?? ""),
   );
   const judged =
     (await judgeAll({
