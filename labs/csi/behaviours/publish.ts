@@ -47,16 +47,14 @@ async function staged(scene: StorageScene): Promise<string> {
 const publishCall =
   (change: Partial<NodePublishVolumeRequest> = {}) =>
   (driver: CSIDriverClient) =>
-    driver
-      .node("n1")
-      .nodePublishVolume({
-        volumeId: "vol-1",
-        stagingTargetPath: staging,
-        targetPath: pathOf("web"),
-        volumeCapability: capabilityOf(),
-        readonly: false,
-        ...change,
-      });
+    driver.node("n1").nodePublishVolume({
+      volumeId: "vol-1",
+      stagingTargetPath: staging,
+      targetPath: pathOf("web"),
+      volumeCapability: capabilityOf(),
+      readonly: false,
+      ...change,
+    });
 
 const unpublishCall =
   (volumeId = "vol-1", targetPath = pathOf("web")) =>

@@ -23,14 +23,12 @@ const unstage = (scene: StorageScene, volumeId: string) =>
 const stageCall =
   (change: Partial<NodeStageVolumeRequest> = {}) =>
   (driver: CSIDriverClient) =>
-    driver
-      .node("n1")
-      .nodeStageVolume({
-        volumeId: "vol-1",
-        stagingTargetPath: staging,
-        volumeCapability: capabilityOf(),
-        ...change,
-      });
+    driver.node("n1").nodeStageVolume({
+      volumeId: "vol-1",
+      stagingTargetPath: staging,
+      volumeCapability: capabilityOf(),
+      ...change,
+    });
 
 const unstageCall =
   (volumeId = "vol-1", stagingTargetPath = staging) =>
