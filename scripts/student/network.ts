@@ -2,9 +2,9 @@ import { once } from "node:events";
 import http, { type IncomingMessage } from "node:http";
 import https from "node:https";
 import { text } from "node:stream/consumers";
-import { checkServerIdentity } from "node:tls";
 import { ProxyAgent } from "proxy-agent";
 import type { Text } from "@/lib/contract/text";
+import { TunnelAgent } from "./tunnel-agent";
 import { message, Refusal } from "./words";
 
 export interface Reply {
@@ -59,14 +59,14 @@ export async function send(
   const stop = new AbortController();
   const { signal } = stop;
   // The signal also ends a connection to the proxy that the request does not own yet.
-  const agent = new ProxyAgent({ getProxyForUrl: () => via?.href ?? "", signal });
-  const request = (url.protocol === "https:" ? https : http).request(url, {
+  const options = { getProxyForUrl: () => via?.href ?? "", signal };
+  const secure = url.protocol === "https:";
+  const agent = via && secure ? new TunnelAgent(options) : new ProxyAgent(options);
+  const request = (secure ? https : http).request(url, {
     method: body === undefined ? "GET" : "POST",
     headers,
     agent,
     signal,
-    // Through a tunnel to an IP address, Node would compare the certificate with "localhost".
-    checkServerIdentity: (_name, certificate) => checkServerIdentity(hostOf(url), certificate),
   });
   const timer = setTimeout(() => stop.abort(), patienceMs);
   // An error after the response has begun reaches us through the response.
