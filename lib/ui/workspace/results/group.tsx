@@ -48,6 +48,7 @@ export function Group({
           </span>
         )}
         {group.isBroken && !onServer && <span className={styles.broken}>{t("stage.broken")}</span>}
+        {group.failsNewTests && <span className={styles.broken}>{t("stage.newTests")}</span>}
         <Icon of={ChevronRight} size={16} className={styles.chevron} />
       </summary>
       <ul className={styles.tests}>
