@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** `reconcile [command]`: what `npm start`, `npm run grade` and so on do in a checkout, for whoever installed the package. */
+/** `reconcile [command]`: what `npm start`, `npm run grade` and so on do in a checkout, for users of the installed package. */
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isCheckout, root, runCommand } from "./bootstrap.mjs";

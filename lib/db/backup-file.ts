@@ -95,7 +95,7 @@ export function newer({ product, made }: Header): BackupError {
 
 /** A byte order mark, or gzip's first byte without its second, which no text encoding leaves as it is. */
 const reEncoded = /^(\xff\xfe|\xfe\xff|(\xef\xbb\xbf)?\x1f)/;
-/** What `npm run backup -- -` prints on standard output before the backup. */
+/** The banner that `npm run backup -- -` prints on standard output before the backup. */
 const npmBanner = /^\r?\n> .*\r?\n> .*\r?\n\r?\n/;
 
 const newline = 10;

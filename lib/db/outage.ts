@@ -15,7 +15,7 @@ export function outageOf(error: unknown): "disk-full" | "database-broken" | unde
   return unreachable.test(text) ? "database-broken" : outageOf(error.cause);
 }
 
-/** What Prisma's driver keeps of an error. As its message it often gives only the `kind`. */
+/** The fields of an error from Prisma's driver. As its message it often gives only the `kind`. */
 interface DriverError {
   readonly kind?: string;
   readonly originalCode?: string;

@@ -102,7 +102,7 @@ export class LogKeeper {
     this.#timer ??= setTimeout(() => this.#writeBack(), writeBackMs).unref();
   }
 
-  /** What was written is safe whether or not this succeeds. */
+  /** Committed data is safe whether or not this succeeds. */
   #writeBack(): void {
     this.stop();
     if (this.#connection.inTransaction) return this.#schedule();

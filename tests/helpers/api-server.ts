@@ -21,7 +21,7 @@ const [etcd, apiServer] = [program("etcd"), program("kube-apiserver")];
 const beside = path.join(path.dirname(apiServer ?? ""), "kubectl");
 const kubectl = apiServer && existsSync(beside) ? beside : "kubectl";
 
-/** What is not installed here, and how to install it. */
+/** The missing programs, and how to install them. */
 export const apiServerMissing =
   etcd && apiServer
     ? undefined

@@ -10,7 +10,7 @@ import { ready } from "./ready";
 
 const nginx = program("nginx");
 
-/** What is not installed here, and how to install it. */
+/** The missing programs, and how to install them. */
 export const nginxMissing = nginx
   ? opensslMissing
   : "nginx is not installed here (apt-get install nginx)";

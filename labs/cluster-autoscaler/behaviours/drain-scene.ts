@@ -20,7 +20,7 @@ export function budget(namespace: string, disruptionsAllowed: number): PodDisrup
   };
 }
 
-/** What the drain plan says about each pod, by name. */
+/** The drain plan's decision for each pod, by name. */
 export function outcomes(
   modules: Modules,
   pods: Pod[],

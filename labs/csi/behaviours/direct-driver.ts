@@ -29,7 +29,7 @@ export class DirectDriver {
   readonly cloud: DiskCloud;
   readonly nodes: Readonly<Record<"n1" | "n2", StorageNode>>;
   readonly driver: CSIDriverClient;
-  /** What `reconcileVolume` has recorded, by claim. */
+  /** The records that `reconcileVolume` has made, by claim. */
   readonly records = new Map<string, readonly VolumeUser[]>();
   /** While this is false, calls are neither counted nor made to fail. */
   canFail = true;

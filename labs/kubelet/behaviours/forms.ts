@@ -38,7 +38,7 @@ export function sidecar(name: string, more: Partial<Container> = {}): Container 
   return { name, image: "web:1", restartPolicy: "Always", ...more };
 }
 
-/** What the runtime reports. Ids are made of names: container `app` has the id `id-app`, and the one before it `id-app-1`. */
+/** The status that the runtime reports. Ids are made of names: container `app` has the id `id-app`, and the one before it `id-app-1`. */
 export function runtimeStatus({
   sandboxes = [],
   containers = {},

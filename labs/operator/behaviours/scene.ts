@@ -111,7 +111,7 @@ export function membersUpTo(size: number): string[] {
   return Array.from({ length: size }, (_, ordinal) => `db-${ordinal}`);
 }
 
-/** What a cluster with these members consists of, in the order of `OperatorPlay.objects`. */
+/** The objects of a cluster with these members, in the order of `OperatorPlay.objects`. */
 export function objectsOf(members: readonly string[]): string[] {
   return [
     "Service db",

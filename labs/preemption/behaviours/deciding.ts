@@ -12,7 +12,7 @@ const lowest: Random = {
 };
 const defaults = { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 };
 
-/** What the evaluator passes to `prepareCandidate`, one line for each call. */
+/** The arguments that the evaluator passes to `prepareCandidate`, one line for each call. */
 function decide(
   t: Context,
   scene: Scene,

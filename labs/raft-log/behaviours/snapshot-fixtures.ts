@@ -13,7 +13,7 @@ export function snapshotOf(t: Context, index: number, term = 1): Snapshot {
   };
 }
 
-/** What x holds on the server; applied past its log, so at the end of a test. */
+/** The value of x on the server; applied past its log, so at the end of a test. */
 export function valueOfX(lone: Lone): Json {
   const command: KeyValueCommand = {
     client: "reader",

@@ -53,7 +53,7 @@ export class DirectNode {
     };
   }
 
-  /** What `docker ps -a` shows at the moment when the call returns, as `pod/container state`, or else `an error`. */
+  /** The output of `docker ps -a` at the moment when the call returns, as `pod/container state`, or else `an error`. */
   after(what: string, call: () => Promise<unknown>): Promise<string[] | "an error"> {
     this.sim.note(what);
     return this.sim.drive(async () => {

@@ -57,7 +57,7 @@ async function expectCodes(
   }
 }
 
-/** What a code leads to at most extension points. */
+/** The result of a status code at most extension points. */
 const usual = {
   Success: "Success",
   Unschedulable: "Unschedulable",

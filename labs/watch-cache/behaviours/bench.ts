@@ -15,7 +15,7 @@ interface Request {
   readonly at: number;
 }
 
-/** What a watch of the storage delivers next: an event, its end, or an error with which `next()` rejects. */
+/** The next result of a watch on the storage: an event, its end, or an error with which `next()` rejects. */
 export type Delivery = WatchEvent<Pod> | undefined | Error;
 
 export class MemoryStorage implements Pick<Storage<Pod>, Request["method"]> {
