@@ -3,11 +3,8 @@ import type { FlowController } from "@/labs/fair-queuing/solution/flow_controlle
 import { withPriorityAndFairness } from "@/labs/fair-queuing/solution/priority_and_fairness";
 import { Etcd3Storage } from "@/labs/watch-cache/solution/etcd3_storage";
 import { discovery } from "@/labs/world/apiserver/discovery";
-import {
-  clusterResources,
-  type ResourceDefinition,
-} from "@/labs/world/apiserver/resources/definitions";
-import { customResourceDefinitions } from "@/labs/crd/definition/resource";
+import type { ResourceDefinition } from "@/labs/world/apiserver/resources/definitions";
+import { customResourceDefinitionKind } from "@/labs/crd/in-cluster/definition-kind";
 import { servedResources } from "@/labs/world/apiserver/served-resources";
 import { RemoteEtcd } from "@/labs/world/etcd/etcd-connection";
 import { HttpClient } from "@/labs/world/http/client";
@@ -44,7 +41,8 @@ import { LiveRBAC } from "@/labs/rbac/in-cluster/live-rbac";
 import { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
 import { keepSystemNamespaces } from "@/labs/admission-chain/in-cluster/namespaces";
 import { PodLogs } from "@/labs/world/kube-apiserver/pod-logs";
-import { completed, discoverable } from "@/labs/world/kube-apiserver/resources";
+import { servedKinds } from "@/labs/world/registry/kinds";
+import { discoverable, indexKinds, withKindWarnings } from "@/labs/world/registry/serving";
 import { withTables } from "@/labs/world/kube-apiserver/tables";
 import { withWarnings } from "@/labs/world/kube-apiserver/warnings";
 import { withWatchTimeout } from "@/labs/world/kube-apiserver/watch-timeout";
@@ -52,6 +50,9 @@ import { WebhookClients } from "@/labs/admission-chain/in-cluster/webhook-client
 
 /** How long the server waits for etcd, and how soon it notices that a watch of it is dead, in ms. */
 const etcdTimeouts = { timeout: 2_000, readIdleTimeout: 2_000, pingTimeout: 1_000 };
+
+const kinds = [...servedKinds, customResourceDefinitionKind];
+const kindOf = indexKinds(kinds);
 
 /**
  * kube-apiserver as a process: the handler chain in front of the registries of all resources, and these on a connection to etcd. It keeps nothing of its own:
@@ -113,12 +114,11 @@ export class ApiServerProcess implements AsyncComponent {
             new Etcd3Storage(etcdConnection, resource.groupResource, resource.fieldsOf),
             resource,
           ),
-        admission,
+        admission: withKindWarnings(admission, kindOf),
         identity: { clock, random },
       });
-    const registries = serve(
-      [...clusterResources, customResourceDefinitions].map(completed),
-      decorate,
+    const registries = kinds.flatMap((kind) =>
+      serve([kind], kind.watchCache ? decorate : undefined),
     );
     this.#clusterIPs = new ClusterIPs(registries, random);
     const rbac = new LiveRBAC(this.#informers, this.#client);
@@ -140,7 +140,12 @@ export class ApiServerProcess implements AsyncComponent {
         parts.routeTo,
         resources,
         discovery(
-          resources.map((one) => discoverable(one, definitionOf(one.group, one.resource))),
+          resources.map((one) =>
+            discoverable(
+              one,
+              kindOf(one.group, one.resource) ?? definitionOf(one.group, one.resource)?.spec.names,
+            ),
+          ),
           () => true,
         ),
       );
@@ -170,7 +175,7 @@ export class ApiServerProcess implements AsyncComponent {
       fair,
       withOpenAPI({ schemas, resources: () => resources, definitionOf }),
       withDecoding(schemas, () => resources),
-      withTables(clock, definitionOf),
+      withTables(clock, kindOf, definitionOf),
       this.#podLogs.filter,
       withWatchTimeout(capabilities),
     ];

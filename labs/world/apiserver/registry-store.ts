@@ -301,7 +301,8 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
   }
 
   #mustBeValid(object: T, ...found: readonly (readonly FieldError[] | undefined)[]): void {
-    const errors = [...metadataProblems(object), ...found.flatMap((some) => some ?? [])];
+    const { validateMetadata = metadataProblems } = this.#strategy;
+    const errors = [...validateMetadata(object), ...found.flatMap((some) => some ?? [])];
     if (errors.length > 0)
       throw newInvalid(this.#strategy.kind, object.metadata?.name ?? "", errors);
   }

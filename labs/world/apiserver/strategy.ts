@@ -23,6 +23,8 @@ export interface ResourceStrategy<T extends KubernetesObject> {
   prepareForUpdate?(object: T, old: T): void;
   /** The same for the sub-resource `status`, which changes nothing else unless told otherwise. */
   prepareForStatusUpdate?(object: T, old: T): void;
+  /** Replaces the short check of names and owner references that labs get. */
+  validateMetadata?(object: T): readonly FieldError[];
   validate?(object: T): readonly FieldError[];
   /** What is asked of new objects alone. */
   validateCreate?(object: T): readonly FieldError[];
@@ -37,6 +39,8 @@ export interface ResourceStrategy<T extends KubernetesObject> {
   desiredState?(object: T): unknown;
   /** What field selectors may ask for, beside name and namespace. */
   fieldsOf?(object: T): Readonly<Record<string, string>>;
+  /** What is different in the subresource `status`. */
+  readonly forStatus?: Partial<ResourceStrategy<T>>;
 }
 
 /** What a storage has to know of its resource. */
@@ -92,7 +96,11 @@ function keepAllButStatus<T extends WithSpec>(object: T, old: T): void {
 /** The same resource, seen through its status. */
 export function statusOf<T extends WithSpec>(strategy: ResourceStrategy<T>): ResourceStrategy<T> {
   const { prepareForStatusUpdate = keepAllButStatus } = strategy;
-  return { ...strategy, prepareForUpdate: prepareForStatusUpdate.bind(strategy) };
+  return {
+    ...strategy,
+    prepareForUpdate: prepareForStatusUpdate.bind(strategy),
+    ...strategy.forStatus,
+  };
 }
 
 /** Makes the new object the old one again, but for the version that the client has named. */

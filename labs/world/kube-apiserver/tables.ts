@@ -7,7 +7,8 @@ import type {
 } from "@reconcile/api";
 import { queryOf } from "../apiserver/query";
 import { LineReader } from "../http/lines";
-import { columnsOf } from "../printers/columns";
+import { age, customColumns, name } from "../printers/columns";
+import type { KindOf } from "../registry/serving";
 
 /** meta.k8s.io/v1 */
 export interface Table extends KubernetesObject {
@@ -27,6 +28,7 @@ const apiVersion = "meta.k8s.io/v1";
 /** Answers reads with a Table when the client asks for one. That is how kubectl prints kinds it has never heard of. */
 export function withTables(
   clock: Clock,
+  kindOf: KindOf,
   definitionOf: (group: string, resource: string) => CustomResourceDefinition | undefined,
 ): Filter {
   return (next) => async (request, context) => {
@@ -35,11 +37,10 @@ export function withTables(
     const isWanted = request.method === "GET" && request.headers.accept?.includes("as=Table");
     if (!isWanted || !info?.isResourceRequest || info.subresource || response.status !== 200)
       return response;
-    const columns = columnsOf(
-      info.resource,
-      info.apiVersion,
-      definitionOf(info.apiGroup, info.resource),
-    );
+    const definition = definitionOf(info.apiGroup, info.resource);
+    const columns = definition
+      ? customColumns(info.apiVersion, definition)
+      : (kindOf(info.apiGroup, info.resource)?.columns ?? [name, age]);
     const isWhole = queryOf(request.url).query.get("includeObject") === "Object";
     const tableOf = (found: KubernetesObject): Table => ({
       kind: "Table",

@@ -1,8 +1,11 @@
 import { fieldInvalid, fieldRequired } from "@reconcile/api";
 import type { FieldError, HorizontalPodAutoscaler } from "@reconcile/api";
+import { age, at, computed, name } from "../../printers/columns";
+import { select } from "../../printers/jsonpath";
+import { defineKind } from "../kind";
 
 /** Rejects the specs that would take a workload down or that have nothing to scale. */
-export function hpaErrors({ spec }: HorizontalPodAutoscaler): FieldError[] {
+function hpaErrors({ spec }: HorizontalPodAutoscaler): FieldError[] {
   if (!spec?.scaleTargetRef?.name) return [fieldRequired("spec.scaleTargetRef.name")];
   const { minReplicas = 1, maxReplicas = 0, metrics = [] } = spec;
   const lowest = metrics.some(({ type }) => type === "Object" || type === "External") ? 0 : 1;
@@ -24,3 +27,24 @@ export function hpaErrors({ spec }: HorizontalPodAutoscaler): FieldError[] {
     ];
   return [];
 }
+
+export const horizontalPodAutoscalers = defineKind<HorizontalPodAutoscaler>({
+  group: "autoscaling",
+  kind: "HorizontalPodAutoscaler",
+  resource: "horizontalpodautoscalers",
+  subresources: ["status"],
+  shortNames: ["hpa"],
+  categories: ["all"],
+  version: "v2",
+  validate: hpaErrors,
+  columns: [
+    name,
+    computed("Reference", (scaler) =>
+      select(scaler, ".spec.scaleTargetRef['kind','name']").join("/"),
+    ),
+    at("MinPods", ".spec.minReplicas", "1"),
+    at("MaxPods", ".spec.maxReplicas"),
+    at("Replicas", ".status.currentReplicas", "0"),
+    age,
+  ],
+});

@@ -1,0 +1,52 @@
+import type { CustomResourceDefinition, ServedResource } from "@reconcile/api";
+import type { Admission } from "../apiserver/admission";
+import type { Discoverable } from "../apiserver/discovery";
+import type { WithSpec } from "../apiserver/strategy";
+import type { ServedKind } from "./kind";
+
+/** Finds a built-in kind by its group and plural. */
+export type KindOf = (group: string, resource: string) => ServedKind | undefined;
+
+export function indexKinds(kinds: readonly ServedKind[]): KindOf {
+  const index = new Map(
+    kinds.map((kind) => [
+      `${kind.strategy.resource.group}/${kind.strategy.resource.resource}`,
+      kind,
+    ]),
+  );
+  return (group, resource) => index.get(`${group}/${resource}`);
+}
+
+/** Adds each kind's own warnings to a write that has passed validation. */
+export function withKindWarnings(admission: Admission, kindOf: KindOf): Admission {
+  return {
+    handles: (operation) => admission.handles(operation),
+    admit: (attributes) => admission.admit(attributes),
+    validate(attributes) {
+      const { resource, subresource, object, oldObject } = attributes;
+      if (object && !subresource) {
+        const kind = kindOf(resource.group, resource.resource);
+        attributes.warnings.push(
+          ...(kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? []),
+        );
+      }
+      return admission.validate(attributes);
+    },
+  };
+}
+
+/** Adds what kubectl looks up in discovery: short names, categories, and the kinds of subresources. */
+export function discoverable(
+  served: ServedResource,
+  names: ServedKind | CustomResourceDefinition["spec"]["names"] | undefined,
+): Discoverable {
+  const { resource } = served;
+  if (resource.endsWith("/scale"))
+    return { ...served, discovery: { group: "autoscaling", version: "v1", kind: "Scale" } };
+  if (resource === "pods/eviction")
+    return { ...served, discovery: { group: "policy", version: "v1" } };
+  return {
+    ...served,
+    discovery: { shortNames: names?.shortNames?.slice(), categories: names?.categories?.slice() },
+  };
+}
