@@ -1,10 +1,10 @@
 /** Next calls this once when the server starts, before it answers. */
 export async function register(): Promise<void> {
   if (process.env.NEXT_RUNTIME === "nodejs") {
-    const { startOrExit } = await import("./app/server/startup");
-    const { directAnswer } = await import("./app/server/direct");
-    (globalThis as { reconcileDirect?: typeof directAnswer }).reconcileDirect = directAnswer;
+    const { startOrExit } = await import("./lib/site/startup");
+    const { findDirectRoute } = await import("./app/api/direct-routes");
+    (globalThis as { reconcileDirect?: typeof findDirectRoute }).reconcileDirect = findDirectRoute;
     await startOrExit();
-    (await import("./app/server/classes")).startClassUpkeep();
+    (await import("./lib/site/classes")).startClassUpkeep();
   }
 }

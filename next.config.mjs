@@ -51,6 +51,14 @@ const config = {
       ],
     },
   ],
+  // URLs of earlier releases.
+  redirects: async () => [
+    {
+      source: "/:locale/classes/:id/assignments/:assignment/alike",
+      destination: "/:locale/classes/:id/assignments/:assignment/similarity",
+      permanent: true,
+    },
+  ],
   serverExternalPackages: [
     "esbuild",
     "mdx-bundler",

@@ -1,11 +1,11 @@
 import createIntlMiddleware from "next-intl/middleware";
 import { NextResponse, type NextRequest } from "next/server";
 import { headScript, nameScript } from "@/app/[locale]/first-paint";
-import { visitCookies } from "@/app/server/visit-cookies";
+import { visitCookies } from "@/lib/site/visit-cookies";
 import { contentSecurityPolicy, securityHeaders } from "@/lib/config/security-headers";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { routing } from "@/lib/i18n/routing";
-import { forEverybody } from "@/lib/server/for-everybody";
+import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
 
 const routeByLanguage = createIntlMiddleware(routing);
 const development = process.env.NODE_ENV === "development";
@@ -19,8 +19,8 @@ export async function proxy(request: NextRequest): Promise<NextResponse> {
   nameSite(request.headers, configured);
   const { pathname } = request.nextUrl;
   const isApi = pathname.startsWith("/api/") || pathname === "/metrics";
-  const everybodysNonce = request.headers.get(forEverybody);
-  const nonce = everybodysNonce ?? btoa(crypto.randomUUID());
+  const sharedNonce = request.headers.get(sharedRenderHeader);
+  const nonce = sharedNonce ?? btoa(crypto.randomUUID());
   const policy = contentSecurityPolicy(nonce, development, [headScript, nameScript]);
   // The framework reads the nonce from the request's policy and puts it on its own scripts.
   request.headers.set("content-security-policy", policy);
@@ -29,7 +29,7 @@ export async function proxy(request: NextRequest): Promise<NextResponse> {
   for (const [name, value] of Object.entries(securityHeaders)) response.headers.set(name, value);
   if (!isApi) response.headers.set("content-security-policy", policy);
   // What everybody gets has no cookies.
-  if (everybodysNonce !== null || makesSessions.test(pathname)) return response;
+  if (sharedNonce !== null || makesSessions.test(pathname)) return response;
   const cookies = await visitCookies(
     (name) => request.cookies.get(name)?.value,
     isHttps(request.headers, configured),

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { findMission } from "@/app/server/missions";
+import { findMission } from "@/lib/site/missions";
 import { mistakes } from "@/labs/capstone/live/mistakes";
 import { RecordedSession } from "@/labs/capstone/live/recording";
 import { Session } from "@/labs/capstone/live/session";

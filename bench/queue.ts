@@ -6,7 +6,7 @@
 import { viewerOf } from "@/lib/auth/viewer";
 import { claimSubmission } from "@/lib/progress/claim";
 import { type Dispatcher, embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
-import { nextTurn, readLine } from "@/lib/progress/line";
+import { nextTurn, readQueueOrder } from "@/lib/progress/queue-order";
 import { submit } from "@/lib/progress/submissions";
 import { lab } from "@/lib/progress/testing";
 import { onEachSite, type Site, sizes } from "./hosting/site";
@@ -69,7 +69,7 @@ async function measure({ db, target, people }: Site): Promise<void> {
     await dispatcher.close();
   }
   await time("find a turn", () => db.$sql.transaction((tx) => nextTurn(tx, "person-0")));
-  await time("read all places in line", () => readLine(db));
+  await time("read all places in line", () => readQueueOrder(db));
   await timeClaims("embedded", embeddedDispatcher);
   await timeClaims("embedded, slow lane full", embeddedDispatcher, true);
   if (target.provider === "postgresql")

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { environment } from "@/lib/config";
 import { sqliteFile } from "@/lib/db/adapter";
-import { logMissingWarning } from "@/lib/db/sqlite-log";
+import { logMissingWarning } from "@/lib/db/wal";
 import { parseCommand, usage, UsageError } from "./admin/commands";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
 

@@ -1,12 +1,12 @@
 /** Checks and compiles all content into build/content, so that the server needs no compiler. Exits 1, with a line an issue, when content is bad. */
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { builtFolder } from "../lib/content/built-files";
-import { diskFiles } from "../lib/content/files";
-import { publishImages } from "../lib/content/publish-images";
-import { imagesFolder } from "../lib/content/image";
-import { formatIssue, hasErrors } from "../lib/content/issue";
-import { projectPath, projectRoot } from "../lib/content/root";
+import { builtFolder } from "@/lib/content/store/built-files";
+import { diskFiles } from "@/lib/content/files/files";
+import { publishImages } from "@/lib/content/mdx/publish-images";
+import { imagesFolder } from "@/lib/content/mdx/image";
+import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
 import { wholeContent } from "./whole-content";
 
 const files = diskFiles(projectRoot());

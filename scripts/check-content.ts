@@ -3,9 +3,9 @@
  * issue, then `N passed, N failed`, counted by files. Warnings fail nothing.
  */
 import { readFileSync } from "node:fs";
-import { formatIssue, hasErrors } from "../lib/content/issue";
-import { projectPath, projectRoot } from "../lib/content/root";
-import type { WholeContent } from "../lib/content/whole";
+import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import type { WholeContent } from "@/lib/content/check/check-content";
 import { stepsFor } from "./build-steps";
 import { outdatedSteps } from "./steps";
 

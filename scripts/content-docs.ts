@@ -1,7 +1,7 @@
 /** Writes the generated parts of the documentation anew; unit tests fail while they are stale. Part of `npm run generate`. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { docsFiles, fillDocs } from "../lib/content/docs";
-import { projectPath } from "../lib/content/root";
+import { docsFiles, fillDocs } from "@/lib/content/schema/docs";
+import { projectPath } from "@/lib/content/files/root";
 import { fillLabDocs, labDocsFile } from "./generate/lab-docs";
 
 for (const [name, fill] of [

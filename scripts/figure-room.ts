@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { chromium, type Page } from "@playwright/test";
-import { projectPath } from "../lib/content/root";
+import { projectPath } from "@/lib/content/files/root";
 import { readText } from "../lib/grader/publish/files";
 import { locales, type Locale } from "../lib/i18n/locales";
 import { traceWords } from "../lib/i18n/messages/trace";

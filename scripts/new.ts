@@ -1,7 +1,7 @@
 /** `npm run new -- lesson <id> [--module <id>]` and `npm run new -- lab <id> [--lesson <id>] [--module <id>]`: everything that a new lesson or lab begins with. */
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { projectRoot } from "../lib/content/root";
+import { projectRoot } from "@/lib/content/files/root";
 import { beginLab, beginLesson, checkNewLab } from "./new/begin";
 import { beginCourse } from "./new/course";
 import { CourseRefused } from "./new/course-entry";

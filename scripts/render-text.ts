@@ -1,9 +1,9 @@
 import { createRequire } from "node:module";
 import { build } from "esbuild";
 import { codeLanguages, isCodeLanguage } from "../lib/content/schema/code";
-import type { RenderText } from "../lib/content/whole";
-import { projectPath, projectRoot } from "../lib/content/root";
-import type { renderMdx } from "../lib/content/render";
+import type { RenderText } from "@/lib/content/check/check-content";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import type { renderMdx } from "@/lib/content/mdx/render";
 import type { mdxComponents } from "../lib/ui/mdx/components";
 
 interface Bundle {

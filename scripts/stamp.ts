@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseDocument } from "yaml";
-import { diskFiles } from "../lib/content/files";
-import { splitFrontMatter } from "../lib/content/front-matter";
-import { readProject } from "../lib/content/project";
-import { projectPath, projectRoot } from "../lib/content/root";
+import { diskFiles } from "@/lib/content/files/files";
+import { splitFrontMatter } from "@/lib/content/files/front-matter";
+import { readProject } from "@/lib/content/read/project";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
 
 export interface Stamped {
   readonly file: string;

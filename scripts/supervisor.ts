@@ -2,8 +2,8 @@
  * The site without its pages: database, graders and upkeep. With ROLE=grader it serves only the
  * health checks; otherwise it supervises several web processes. lib/server/serve.ts comes here.
  */
-import { liveness, readiness } from "@/app/server/health";
-import { startOrExit, startServer, stopServer } from "@/app/server/startup";
+import { liveness, readiness } from "@/lib/site/health";
+import { startOrExit, startServer, stopServer } from "@/lib/site/startup";
 import { environment } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { listen, listenWhenFree, siteServer } from "@/lib/server/http";

@@ -1,9 +1,9 @@
 import path from "node:path";
-import { compiledTexts } from "../lib/content/compile";
-import { diskFiles } from "../lib/content/files";
-import { projectRoot } from "../lib/content/root";
+import { compiledTexts } from "@/lib/content/mdx/compile";
+import { diskFiles } from "@/lib/content/files/files";
+import { projectRoot } from "@/lib/content/files/root";
 import type { CompiledMdx } from "../lib/content/types";
-import { checkContent, type WholeContent } from "../lib/content/whole";
+import { checkContent, type WholeContent } from "@/lib/content/check/check-content";
 import { readText, writeWhole } from "../lib/grader/publish/files";
 import { textRenderer } from "./render-text";
 import { sourceDigests } from "./source-digests";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { courseFor } from "@/lib/content/course";
-import { parseManifest } from "@/lib/content/manifest";
+import { courseFor } from "@/lib/content/read/course";
+import { parseManifest } from "@/lib/content/read/manifest";
 import { atlasModules } from "./course-view";
 
 const { value: manifest } = parseManifest(`modules:

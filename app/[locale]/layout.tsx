@@ -35,7 +35,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   };
 }
 
-/** The frame of every page: the same for everybody, since pages are kept (lib/server/kept-pages.ts). */
+/** The frame of every page: the same for everybody, since pages are kept (lib/server/page-cache/page-cache.ts). */
 export default async function LocaleLayout({ children, params }: Props) {
   const { locale } = await params;
   if (!isLocale(locale)) notFound();

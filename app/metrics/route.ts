@@ -1,5 +1,5 @@
 import { createHash, timingSafeEqual } from "node:crypto";
-import { guarded } from "@/app/server/json-route";
+import { guarded } from "@/lib/site/json-route";
 import { siteMetrics } from "@/lib/admin/metrics";
 import { environment } from "@/lib/config";
 import { database } from "@/lib/db";

@@ -1,9 +1,9 @@
 import { root } from "@/scripts/root.mjs";
 import { batches } from "../../lib/classes/batches";
-import { newClassCode } from "../../lib/classes/codes";
-import { type Attempt, summarize } from "../../lib/classes/summary";
-import { dayMs } from "../../lib/classes/time";
-import { seal } from "../../lib/classes/transcripts";
+import { newClassCode } from "@/lib/classes/members/codes";
+import { type Attempt, summarize } from "@/lib/classes/gradebook/summary";
+import { dayMs } from "@/lib/classes/assignments/time";
+import { seal } from "@/lib/classes/attempts/transcripts";
 import type { Database } from "../../lib/db/client";
 import { gradeKey } from "../../lib/progress/testing";
 import { labIds, readDefinition } from "../../scripts/check/sources";

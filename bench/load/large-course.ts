@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { builtFile } from "@/lib/content/built-files";
+import { builtFile } from "@/lib/content/store/built-files";
 import type { Course } from "@/lib/content/types";
 import { locales } from "@/lib/i18n/locales";
 

@@ -2,7 +2,7 @@ import { AggregatorRegistry, Gauge, Histogram, Registry } from "prom-client";
 import type { Environment } from "@/lib/config";
 import type { Database } from "@/lib/db";
 import { readStorage } from "@/lib/db/storage";
-import { queueState } from "@/lib/progress/line";
+import { queueState } from "@/lib/progress/queue-order";
 import { liveProcesses } from "./processes";
 
 /** What one process measures. Its heartbeat takes the numbers to the database, so any web process can report the whole site. */

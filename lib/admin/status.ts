@@ -4,7 +4,7 @@ import type { Environment } from "@/lib/config";
 import { productVersion } from "@/lib/config/version";
 import type { Database } from "@/lib/db";
 import { readStorage } from "@/lib/db/storage";
-import { queueState } from "@/lib/progress/line";
+import { queueState } from "@/lib/progress/queue-order";
 import type { Actor } from "./actor";
 import { lastBackupFailed } from "./backups";
 import { liveProcesses } from "./processes";

@@ -1,7 +1,7 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import type { Catalog } from "./catalog";
+import type { Catalog } from "./assignments/catalog";
 
 export interface Site {
   readonly db: Database;

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import type { Scope } from "./access";
-import { assign, extend, termsSchema, unassign, updateAssignment } from "./assignments";
-import { addComment, commentSchema, deleteComment, markCommentsRead } from "./attempts";
+import { assign, extend, termsSchema, unassign, updateAssignment } from "./assignments/assignments";
+import { addComment, commentSchema, deleteComment, markCommentsRead } from "./attempts/attempts";
 import {
   adoptClass,
   classSchema,
@@ -13,8 +13,14 @@ import {
 import { disconnectCourse } from "./lti/courses";
 import { sendGradesNow } from "./lti/grades";
 import { importMembers } from "./lti/members";
-import { inviteMember, leaveClass, personSchema, removeMember, updateMember } from "./members";
-import { regrade } from "./regrade";
+import {
+  inviteMember,
+  leaveClass,
+  personSchema,
+  removeMember,
+  updateMember,
+} from "./members/members";
+import { regrade } from "./assignments/regrade";
 import { importRoster, previewRoster, rosterSchema } from "./roster/import";
 
 function action<Input, Output>(

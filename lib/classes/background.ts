@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Site } from "./access";
 import { sendDueGrades } from "./lti/grades";
-import { refreshStale } from "./transcripts";
+import { refreshStale } from "./attempts/transcripts";
 
 const intervalMs = 15_000;
 

@@ -4,7 +4,7 @@ import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { requireEditable, requireInstructor, type Scope } from "./access";
-import { newClassCode } from "./codes";
+import { newClassCode } from "./members/codes";
 
 export const classSchema = z.object({
   name: z.string(),

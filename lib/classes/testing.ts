@@ -7,9 +7,9 @@ import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
 import { gradeKey, lab as submittable, person, reportOf } from "@/lib/progress/testing";
 import { requireMember, type Scope } from "./access";
-import { type CatalogLab, createCatalog } from "./catalog";
+import { type CatalogLab, createCatalog } from "./assignments/catalog";
 import { createClass } from "./classes";
-import { joinClass } from "./join";
+import { joinClass } from "./members/join";
 
 const text = (en: string) => ({ en, zh: en });
 

@@ -1,11 +1,11 @@
 import type { Locale } from "@/lib/i18n/locales";
-import type { Proof } from "./proof";
-import type { ContentStore } from "./store";
+import type { Proof } from "./check/proofread";
+import type { ContentStore } from "./store/content-store";
 import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded } from "./types";
 
-export { readyLessons } from "./course";
-export { renderMdx } from "./render";
-export type { ContentIssue } from "./issue";
+export { readyLessons } from "./read/course";
+export { renderMdx } from "./mdx/render";
+export type { ContentIssue } from "./check/issue";
 export type * from "./types";
 
 let opened: Promise<ContentStore> | undefined;
@@ -17,8 +17,8 @@ let opened: Promise<ContentStore> | undefined;
 function store(): Promise<ContentStore> {
   return (opened ??=
     process.env.NODE_ENV === "production"
-      ? import("./built").then((built) => built.openBuilt())
-      : import("./live").then((live) => live.openLive()));
+      ? import("./store/built").then((built) => built.openBuilt())
+      : import("./store/live").then((live) => live.openLive()));
 }
 
 /** The course map. In development a lesson that cannot be read is missing from it; its own page says why. */

@@ -1,6 +1,6 @@
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
-import type { ContentIssue } from "./issue";
+import type { ContentIssue } from "./check/issue";
 
 /** What pages know of the course, in one language. Plain data: it may be handed to a client component. */
 export interface Course {

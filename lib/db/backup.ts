@@ -7,7 +7,7 @@ import { BackupError, encode, type Header, type TableLine } from "./backup-file"
 import { holdDatabase, whileUnused } from "./lock";
 import { tableNames } from "./migrations";
 import { openSession, type Session, type Value } from "./session";
-import { closeLog, openLog } from "./sqlite-log";
+import { closeLog, openLog } from "./wal";
 
 /** Writes everything that a site has to `output`, as it is at one moment; the site may go on meanwhile. Memory does not grow with the data. */
 export async function backup(

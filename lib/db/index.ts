@@ -7,7 +7,7 @@ import { holdDatabase, type Waiting } from "./lock";
 import { migrate, type Migrated } from "./migrate";
 import { checkOwner, explainRefusal, outageOf } from "./outage";
 import { finishRestore } from "./restore";
-import { closeLog } from "./sqlite-log";
+import { closeLog } from "./wal";
 
 export { type Database, isUniqueViolation, openDatabase, type Queryable } from "./client";
 export { migrate, MigrationError, type Migrated } from "./migrate";

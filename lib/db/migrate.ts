@@ -8,7 +8,7 @@ import { readMigrations } from "./migrations";
 import { explainRefusal } from "./outage";
 import { ask, checkCanCreateTables } from "./postgresql";
 import { withSchemaEngine } from "./schema-engine";
-import { closeLog, lacksLog, openLog } from "./sqlite-log";
+import { closeLog, lacksLog, openLog } from "./wal";
 
 const filters = { externalTables: [], externalEnums: [] };
 

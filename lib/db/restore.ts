@@ -22,7 +22,7 @@ import { checkCanCreateTables } from "./postgresql";
 import { providers } from "./schema-source";
 import { openSession, type Session, type Value } from "./session";
 import { releaseClosedFiles } from "./sqlite-connection";
-import { closeLog, openLog } from "./sqlite-log";
+import { closeLog, openLog } from "./wal";
 
 type Checksums = ReadonlyMap<string, TableChecksum>;
 

@@ -4,7 +4,7 @@ import path from "node:path";
 import { PrismaLibSql } from "@prisma/adapter-libsql";
 import { SharedFlush } from "./flush";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
-import { LogKeeper } from "./sqlite-log";
+import { LogKeeper } from "./wal";
 
 type Config = ConstructorParameters<typeof PrismaLibSql>[0];
 type Client = ReturnType<PrismaLibSql["createClient"]>;

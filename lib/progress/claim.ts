@@ -1,7 +1,7 @@
 import type { Database } from "@/lib/db";
 import { nothing, sql } from "@/lib/db/sql";
 import { unpackFiles } from "./files";
-import { inTurn } from "./line";
+import { inTurn } from "./queue-order";
 import type { GradingJob } from "./record";
 
 /** How long a costly run keeps its sender in the slow lane. */

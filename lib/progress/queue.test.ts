@@ -7,7 +7,7 @@ import { onEachDatabase, root, type TestDatabases } from "@/tests/helpers/databa
 import { claimSubmission } from "./claim";
 import { pgBossDispatcher } from "./dispatch";
 import { getPasses } from "./lessons";
-import { readLine } from "./line";
+import { readQueueOrder } from "./queue-order";
 import { startGradingQueue } from "./queue";
 import { recordGrade } from "./record";
 import { getSubmission, submit } from "./submissions";
@@ -279,7 +279,9 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
     await enroll("a", "flood", 3);
     for (const name of ["a1", "a2", "a3", "a4"]) await enroll("a", name);
     await enroll("b", "b1");
-    const places = [...(await readLine(db))].map(([id, place]) => `${place} ${names.get(id)}`);
+    const places = [...(await readQueueOrder(db))].map(
+      ([id, place]) => `${place} ${names.get(id)}`,
+    );
     const graded: (string | undefined)[] = [];
     const queue = await start({
       db,

@@ -5,7 +5,7 @@ import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
 import type { Report, SourceFiles, Verdict } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { checkFiles, type FileLimits, hashPacked, packFiles, unpackFiles } from "./files";
-import { nextTurn } from "./line";
+import { nextTurn } from "./queue-order";
 import { gradeIsGenuine } from "./signature";
 
 /** What a submission needs to know of its lab. */

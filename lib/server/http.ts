@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
 import { requestId } from "./request-id";
 
-export type Answer = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
+export type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
 
 /**
  * Longer than the minute for which proxies keep idle connections. With Node's five seconds, the
@@ -17,7 +17,10 @@ const backlog = 4096;
  * The site's HTTP server around `answer`. Unless a trusted proxy says where its clients come from, what a client says of that
  * itself is dropped: the framework then notes the address of the connection, and limits of attempts count by it.
  */
-export function siteServer(answer: Answer, { trustProxy }: { trustProxy: boolean }): Server {
+export function siteServer(
+  answer: RequestHandler,
+  { trustProxy }: { trustProxy: boolean },
+): Server {
   return createServer({ keepAliveTimeout }, (request, response) => {
     if (!trustProxy) delete request.headers["x-forwarded-for"];
     answer(request, response).catch((error: unknown) => {

@@ -1,7 +1,7 @@
 import { createServer, request as send, type IncomingHttpHeaders } from "node:http";
 import { duplexPair } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import type { Answer } from "./http";
+import type { RequestHandler } from "./http";
 
 export interface Rendered {
   readonly status: number;
@@ -15,7 +15,7 @@ const patienceMs = 60_000;
 export type Render = (path: string, headers: Readonly<Record<string, string>>) => Promise<Rendered>;
 
 /** Asks the site as a browser does, but without a network: each request has a connection of its own in this process. */
-export function renderer(site: Answer): Render {
+export function renderer(site: RequestHandler): Render {
   const server = createServer((request, response) => {
     site(request, response).catch((error: unknown) => response.destroy(error as Error));
   });

@@ -10,16 +10,16 @@ import type next from "next";
 import { type Environment, readEnvironment } from "@/lib/config/environment";
 import { processCounts } from "@/lib/config/machine";
 import type { Exchange } from "./exchange";
-import { listen, listenWhenFree, siteServer, type Answer } from "./http";
-import { keptPages } from "./kept-pages";
+import { listen, listenWhenFree, siteServer, type RequestHandler } from "./http";
+import { withPageCache } from "./page-cache/page-cache";
 import { structuredConsole } from "./log";
 import { type CountRequest, observeRequests } from "./observe";
 import { announceReady, cannotStart, isSuccessor, isWorker } from "./process";
 import { renderer } from "./render";
 import { stopOnSignals } from "./stop";
-import { answerAsWeb } from "./web";
+import { handleFetchRoute } from "./fetch-adapter";
 
-/** What the site leaves here when it starts (app/server/startup.ts): Next's bundles share no module with this one. */
+/** What the site leaves here when it starts (lib/site/startup.ts): Next's bundles share no module with this one. */
 const site = globalThis as typeof globalThis & {
   reconcileStop?: (requests: Promise<void>) => Promise<void>;
   reconcileCount?: CountRequest;
@@ -54,7 +54,7 @@ async function servePages(env: Environment): Promise<void> {
       const next = await handler;
       const pathname = request.url?.split("?", 1)[0] ?? "/";
       const direct = site.reconcileDirect?.(request.method ?? "GET", pathname);
-      await (direct ? answerAsWeb(direct, request, response) : next(request, response));
+      await (direct ? handleFetchRoute(direct, request, response) : next(request, response));
     },
     { trustProxy: TRUST_PROXY === "1" },
   );
@@ -69,7 +69,10 @@ async function servePages(env: Environment): Promise<void> {
   const listenFirst = !isSuccessor() && !isWorker();
   const handler = (listenFirst ? listen(server, port, hostname) : Promise.resolve()).then(
     async () =>
-      keptPages(await load({ dev: false, dir, hostname, port, httpServer: server }), NEXTAUTH_URL),
+      withPageCache(
+        await load({ dev: false, dir, hostname, port, httpServer: server }),
+        NEXTAUTH_URL,
+      ),
   );
   await handler;
   if (listenFirst) return;
@@ -80,7 +83,7 @@ async function servePages(env: Environment): Promise<void> {
 }
 
 /** Resolves when the site answers, however long its migration takes. */
-async function started(answer: Answer): Promise<void> {
+async function started(answer: RequestHandler): Promise<void> {
   try {
     await renderer(answer)("/api/healthz", { host: "localhost" });
   } catch (error) {
@@ -89,7 +92,7 @@ async function started(answer: Answer): Promise<void> {
   }
 }
 
-async function load(options: Parameters<typeof next>[0]): Promise<Answer> {
+async function load(options: Parameters<typeof next>[0]): Promise<RequestHandler> {
   const app = (await import("next")).default(options);
   await app.prepare();
   return app.getRequestHandler();

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { checkEncoding } from "@/lib/content/decode";
+import { checkEncoding } from "@/lib/content/files/decode";
 import type { SourceFiles } from "@/lib/contract/report";
 import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
 import { readText } from "@/lib/grader/publish/files";

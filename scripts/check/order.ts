@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
-import { decodeText, plainSpaces } from "@/lib/content/decode";
+import { decodeText, plainSpaces } from "@/lib/content/files/decode";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 

@@ -10,7 +10,7 @@ const common = [
   "labs/api",
   "labs/world",
   "lib/config",
-  "lib/content/to-write.ts",
+  "lib/content/check/placeholders.ts",
   "lib/contract",
   "lib/grader",
   "lib/i18n/locales.ts",

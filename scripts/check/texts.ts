@@ -3,8 +3,8 @@ import path from "node:path";
 import type { LabManifest } from "@/lib/contract/lab";
 import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
-import { decodeText } from "@/lib/content/decode";
-import { unwrittenLines } from "@/lib/content/to-write";
+import { decodeText } from "@/lib/content/files/decode";
+import { unwrittenLines } from "@/lib/content/check/placeholders";
 import { finding, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 

@@ -1,9 +1,9 @@
 import { parse, stringify } from "yaml";
-import { decodeText } from "@/lib/content/decode";
-import { figuresFile } from "@/lib/content/figures";
-import { glossaryFile, parseGlossary } from "@/lib/content/glossary";
-import { formatIssue } from "@/lib/content/issue";
-import { manifestFile, parseManifest } from "@/lib/content/manifest";
+import { decodeText } from "@/lib/content/files/decode";
+import { figuresFile } from "@/lib/content/read/figures";
+import { glossaryFile, parseGlossary } from "@/lib/content/read/glossary";
+import { formatIssue } from "@/lib/content/check/issue";
+import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { CourseRefused } from "../new/course-entry";
 import type { Tree } from "./mirror";
 

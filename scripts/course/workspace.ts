@@ -1,7 +1,7 @@
 import { cpSync, existsSync, rmSync } from "node:fs";
 import path from "node:path";
-import { figuresFile } from "@/lib/content/figures";
-import { manifestFile } from "@/lib/content/manifest";
+import { figuresFile } from "@/lib/content/read/figures";
+import { manifestFile } from "@/lib/content/read/manifest";
 import { stepsFor } from "../build-steps";
 import { CourseRefused } from "../new/course-entry";
 import { outdatedSteps, runSteps } from "../steps";

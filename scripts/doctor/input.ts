@@ -1,7 +1,7 @@
 import { parseAllDocuments } from "yaml";
 import type * as z from "zod";
 import type { Event, Pod } from "@/labs/api";
-import { decodeText, plainSpaces } from "@/lib/content/decode";
+import { decodeText, plainSpaces } from "@/lib/content/files/decode";
 import type { Text } from "@/lib/contract/text";
 import { eventSchema, podSchema } from "./schema";
 import { words } from "./words";

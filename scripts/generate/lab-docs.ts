@@ -1,5 +1,5 @@
 import path from "node:path";
-import { fillDocs } from "@/lib/content/docs";
+import { fillDocs } from "@/lib/content/schema/docs";
 import { root } from "../labs";
 import { interfaceTable } from "./interface-table";
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import * as z from "zod";
-import { splitFrontMatter } from "@/lib/content/front-matter";
+import { splitFrontMatter } from "@/lib/content/files/front-matter";
 import { schemaFiles } from "./schemas";
 
 const read = (file: string) => readFileSync(file, "utf8");

@@ -27,6 +27,13 @@ export const parts = {
   classes: { files: "lib/classes", mayImport: ["db", "auth", "progress", "i18n", "contract"] },
   admin: { files: "lib/admin", mayImport: ["db", "auth", "progress", "config", "i18n"] },
   ui: { files: "lib/ui", mayImport: ["browser", "sim", "i18n", "contract", "labs-api"] },
+  site: {
+    files: "lib/site",
+    mayImport: [
+      ...["contract", "config", "i18n", "db", "grader", "content", "classes", "auth", "progress"],
+      ...["server", "admin", "labs-view"],
+    ],
+  },
   app: {
     files: "app|proxy|instrumentation",
     mayImport: [
@@ -43,6 +50,7 @@ export const parts = {
       "auth",
       "progress",
       "server",
+      "site",
       "admin",
       "ui",
       "labs-view",

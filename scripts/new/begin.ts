@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
-import { toWrite } from "@/lib/content/to-write";
+import { toWrite } from "@/lib/content/check/placeholders";
 import { CourseRefused, CourseText } from "./course-entry";
 import { labFiles } from "./lab-files";
 import { lessonFiles } from "./lesson-files";

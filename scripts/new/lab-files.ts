@@ -1,4 +1,4 @@
-import { toWrite } from "@/lib/content/to-write";
+import { toWrite } from "@/lib/content/check/placeholders";
 import { commentsFile } from "../generate/comments";
 import { derivedFiles } from "../generate/lab";
 

@@ -1,4 +1,4 @@
-import { toWrite } from "@/lib/content/to-write";
+import { toWrite } from "@/lib/content/check/placeholders";
 
 /** A lesson that can be opened, with everything that one needs and nothing said yet. `translated` is filled in afterwards. */
 export function lessonFiles(

@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeEach, expect, it } from "vitest";
-import { diskFiles } from "@/lib/content/files";
-import { labKit } from "@/lib/content/lab-kit";
+import { diskFiles } from "@/lib/content/files/files";
+import { labKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import { buildLabs, builtApiTypes, readManifest, root } from "../labs";
 import { labIn, writeLab } from "./lab-folder";

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import type { LabKit } from "@/lib/content/lab-kit";
+import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
 import { tsconfigOptions } from "@/lib/grader/compile/options";

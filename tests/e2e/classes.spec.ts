@@ -4,7 +4,7 @@ import path from "node:path";
 import { type APIRequestContext, expect, type Page, request, test } from "@playwright/test";
 import Papa from "papaparse";
 import definition from "@/labs/workqueue/lab";
-import { dayMs, toLocalTime } from "@/lib/classes/time";
+import { dayMs, toLocalTime } from "@/lib/classes/assignments/time";
 import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { en as insights } from "@/lib/i18n/messages/class-insights";

@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import styles from "@/lib/ui/account/account.module.css";
 import type { FormState, Outcome } from "@/lib/ui/account/use-form";
-import { refusal } from "@/lib/ui/account/words";
+import { refusal } from "@/lib/ui/account/messages";
 import { Button } from "@/lib/ui/primitives/button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { signInWith } from "./sign-in.client";

@@ -2,7 +2,7 @@
 
 import type { Locale } from "@/lib/i18n/locales";
 import { AccountForm } from "@/lib/ui/account/account-form";
-import { accountText } from "@/lib/ui/account/words";
+import { accountText } from "@/lib/ui/account/messages";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
 import { send } from "./api.client";
 

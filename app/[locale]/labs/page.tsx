@@ -9,7 +9,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Page } from "@/lib/ui/shell/page";
 import { LabMark } from "../_progress/lesson-mark.client";
 import { clusterListing } from "./cluster/listing";
-import { allLabs } from "./lab-data.server";
+import { allLabs } from "@/lib/site/labs";
 import { labsByModule } from "./labs-by-module";
 import styles from "./labs.module.css";
 

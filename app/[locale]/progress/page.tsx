@@ -6,7 +6,7 @@ import { getCourse } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
-import { missionOf } from "@/app/server/missions";
+import { missionOf } from "@/lib/site/missions";
 import { listSubmissions } from "@/lib/progress";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";

@@ -27,7 +27,7 @@ vi.mock("node:crypto", async (original) => {
   };
   return { ...crypto, scrypt };
 });
-vi.mock("@/app/server/startup", () => ({ serverReady: () => Promise.resolve() }));
+vi.mock("@/lib/site/startup", () => ({ serverReady: () => Promise.resolve() }));
 vi.mock("next/headers", () => ({
   headers: () => Promise.resolve(current.headers),
   cookies: () =>

@@ -8,12 +8,12 @@ import {
   updateProfile,
 } from "@/lib/auth";
 import { database } from "@/lib/db";
-import { change, changeByAnybody, json, read } from "@/app/server/json-route";
+import { mutation, publicMutation, json, query } from "@/lib/site/json-route";
 
 const text = z.string().max(1000);
 
 /** Signs up, and in. */
-export const POST = changeByAnybody(
+export const POST = publicMutation(
   z.object({
     email: text,
     password: text,
@@ -28,17 +28,17 @@ export const POST = changeByAnybody(
   },
 );
 
-export const GET = read(async ({ viewer }) => ({
+export const GET = query(async ({ viewer }) => ({
   viewer,
   linked: await linkedProviders(database(), viewer),
 }));
 
-export const PATCH = change(
+export const PATCH = mutation(
   z.object({ name: text.optional(), locale: z.enum(["en", "zh"]).optional() }),
   async ({ viewer, body }) => ({ viewer: await updateProfile(database(), viewer, body) }),
 );
 
 /** Deletes the account and all its data. */
-export const DELETE = change(z.object({ password: text.optional() }), async ({ viewer, body }) =>
+export const DELETE = mutation(z.object({ password: text.optional() }), async ({ viewer, body }) =>
   deleteAccount(database(), viewer, body),
 );

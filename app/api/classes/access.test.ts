@@ -4,7 +4,7 @@ import path from "node:path";
 import type { ReactNode } from "react";
 import { renderToReadableStream } from "react-dom/server";
 import { expect, it, vi } from "vitest";
-import type { Handler } from "@/app/server/json-route";
+import type { Handler } from "@/lib/site/json-route";
 import type { Viewer } from "@/lib/auth";
 import type { Site } from "@/lib/classes/access";
 import { type ActionName, actions } from "@/lib/classes/actions";
@@ -27,13 +27,13 @@ vi.mock("@/lib/db", async (original) => ({
   ...(await original<object>()),
   database: () => current.site.db,
 }));
-vi.mock("@/app/server/classes", async (original) => ({
+vi.mock("@/lib/site/classes", async (original) => ({
   ...(await original<object>()),
   classSite: async () => current.site,
   classScope: async (viewer: Viewer, classId: string) => ({ ...current.site, viewer, classId }),
 }));
-vi.mock("@/app/server/startup", () => ({ serverReady: vi.fn(), wakeQueue: vi.fn() }));
-vi.mock("@/app/[locale]/labs/lab-data.server", () => ({ findLab: async () => null }));
+vi.mock("@/lib/site/startup", () => ({ serverReady: vi.fn(), wakeQueue: vi.fn() }));
+vi.mock("@/lib/site/labs", () => ({ findLab: async () => null }));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-run.client", () => ({}));
 vi.mock("next-intl/server", () => ({ setRequestLocale: vi.fn() }));
 vi.mock("next/headers", () => ({ headers: async () => new Headers() }));
@@ -65,7 +65,7 @@ const pages: Record<string, readonly Visitor[]> = {
   "/platforms": ["admin"],
   "/[id]": members,
   "/[id]/assignments": instructor,
-  "/[id]/assignments/[assignment]/alike": instructor,
+  "/[id]/assignments/[assignment]/similarity": instructor,
   "/[id]/assignments/[assignment]/regrade": instructor,
   "/[id]/attempts/[attempt]": concerned,
   "/[id]/compare": instructor,

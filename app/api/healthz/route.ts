@@ -1,3 +1,3 @@
-export { liveness as GET } from "@/app/server/health";
+export { liveness as GET } from "@/lib/site/health";
 
 export const dynamic = "force-dynamic";

@@ -1,5 +1,5 @@
 import { getCourse, readyLessons } from "@/lib/content";
-import { guarded } from "@/app/server/json-route";
+import { guarded } from "@/lib/site/json-route";
 
 /** The labs in the order of study, for `reconcile status`. */
 export const GET = guarded(async (request) => {

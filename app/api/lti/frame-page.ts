@@ -2,7 +2,7 @@
  * The few pages that an LMS may show in a frame. The rest of the site refuses to be framed, and
  * browsers withhold cookies there, so these are plain forms that carry a ticket.
  */
-import { guarded, type Handler, readBytes } from "@/app/server/json-route";
+import { guarded, type Handler, readBytes } from "@/lib/site/json-route";
 import { randomSecret } from "@/lib/classes/lti/tickets";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";

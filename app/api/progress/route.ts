@@ -1,10 +1,10 @@
 import { database } from "@/lib/db";
 import { getPasses, getProgress } from "@/lib/progress";
-import { read } from "@/app/server/json-route";
-import { checkAccount } from "../drafts/account-meant";
+import { query } from "@/lib/site/json-route";
+import { checkAccount } from "../drafts/expected-account";
 
 /** Who is asking and what they have done: all that a page which is the same for everybody has to learn of its reader. */
-export const GET = read(async ({ viewer, request }) => {
+export const GET = query(async ({ viewer, request }) => {
   checkAccount(request, viewer);
   return {
     viewer: { id: viewer.id, name: viewer.name || viewer.email },

@@ -1,3 +1,3 @@
-export { readiness as GET } from "@/app/server/health";
+export { readiness as GET } from "@/lib/site/health";
 
 export const dynamic = "force-dynamic";

@@ -2,12 +2,12 @@ import * as z from "zod";
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { database } from "@/lib/db";
 import { filesSchema, listSubmissions, submit } from "@/lib/progress";
-import { requireLab } from "@/app/server/labs";
-import { change, json, read } from "@/app/server/json-route";
-import { findMission, withPartsSent } from "@/app/server/missions";
-import { wakeQueue } from "@/app/server/startup";
+import { requireLab } from "@/lib/site/require-lab";
+import { mutation, json, query } from "@/lib/site/json-route";
+import { findMission, withPartsSent } from "@/lib/site/missions";
+import { wakeQueue } from "@/lib/site/startup";
 
-export const GET = read(async ({ viewer, request }) => {
+export const GET = query(async ({ viewer, request }) => {
   const lab = new URL(request.url).searchParams.get("lab")?.replaceAll("\0", "");
   return { submissions: await listSubmissions(database(), viewer, lab) };
 });
@@ -25,7 +25,7 @@ const submission = z.object({
 });
 
 /** Stores files for grading and answers at once; the verdict comes by `/api/submissions/<id>/events`, or by asking again. */
-export const POST = change(submission, async ({ viewer, body }) => {
+export const POST = mutation(submission, async ({ viewer, body }) => {
   const mission = await findMission(body.lab);
   if (mission) await countAttempt(database(), limits.missionDay, viewer.id);
   const lab = mission ? withPartsSent(mission, body.files) : await requireLab(body.lab);

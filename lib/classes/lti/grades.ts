@@ -5,8 +5,8 @@
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
 import { requireInstructor, type Scope, type Site } from "../access";
-import type { Assignment } from "../assignments";
-import { loadGradebook, workOf } from "../gradebook";
+import type { Assignment } from "../assignments/assignments";
+import { loadGradebook, workOf } from "../gradebook/gradebook";
 import { spec } from "./claims";
 import { openService, reasonOf, type Service, ServiceError } from "./client";
 import { webUrl } from "./platforms";

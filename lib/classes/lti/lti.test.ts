@@ -5,7 +5,7 @@ import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { courseRole, LtiPlatform } from "@/tests/helpers/lti-platform";
 import { actions } from "../actions";
-import { listMembers } from "../members";
+import { listMembers } from "../members/members";
 import { attempt, enroll, newClass } from "../testing";
 import { accountFor } from "./accounts";
 import { spec } from "./claims";

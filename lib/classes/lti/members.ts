@@ -3,7 +3,7 @@ import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { type Member, requireEditable, type Scope } from "../access";
-import { newInviteCode } from "../codes";
+import { newInviteCode } from "../members/codes";
 import { type Launch, profileOf, profileSchema, roleOf, spec } from "./claims";
 import { openService, reasonOf } from "./client";
 

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { type Member, requireEditable, type Scope } from "../access";
-import { newInviteCode } from "../codes";
+import { newInviteCode } from "../members/codes";
 import { columnKinds } from "./columns";
 import { maxColumns, parseRoster, type Roster, type RosterRow, type RowProblem } from "./parse";
 import { nameKey, type Person } from "./person";

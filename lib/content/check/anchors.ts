@@ -1,7 +1,7 @@
 import { visit } from "unist-util-visit";
-import { errorAt, type ContentIssue } from "../issue";
-import type { LessonFolder } from "../lesson-folder";
-import { quizSection } from "../outline";
+import { errorAt, type ContentIssue } from "./issue";
+import type { LessonFolder } from "../read/lesson-folder";
+import { quizSection } from "../read/outline";
 
 /** Links into other lessons (`lesson:<id>#<heading>`) must find their heading. Needs all lessons, so it runs when all are read. */
 export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): ContentIssue[] {

@@ -1,8 +1,8 @@
 import type { Nodes } from "mdast";
 import type * as z from "zod";
-import { errorAt, type ContentIssue } from "../issue";
-import { fieldMessage } from "../field-words";
-import type { KnownIds } from "../known";
+import { errorAt, type ContentIssue } from "./issue";
+import { fieldMessage } from "../files/field-messages";
+import type { KnownIds } from "./known-names";
 import { componentDocs, type ComponentName } from "../schema/components";
 
 type JsxNode = Extract<Nodes, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;

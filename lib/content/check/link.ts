@@ -1,7 +1,7 @@
 import type { Link, Parents } from "mdast";
-import { errorAt, type ContentIssue } from "../issue";
-import type { KnownIds } from "../known";
-import type { MdxDocument } from "../lesson-document";
+import { errorAt, type ContentIssue } from "./issue";
+import type { KnownIds } from "./known-names";
+import type { MdxDocument } from "../read/lesson-document";
 
 /**
  * Links to other pages name ids, never addresses: `lesson:workqueue`, `lesson:informer#store`, `lab:workqueue`, `#heading`;

@@ -1,7 +1,7 @@
 import type { Parents, Text } from "mdast";
-import { errorAt, type ContentIssue } from "../issue";
-import { calloutKinds } from "../shorthand";
-import { formulaMessage } from "../syntax";
+import { errorAt, type ContentIssue } from "./issue";
+import { calloutKinds } from "../mdx/shorthand";
+import { formulaMessage } from "../mdx/syntax";
 
 const han = "\\p{Script=Han}\\u2018-\\u201d\\u3000-\\u303f\\uff00-\\uffef";
 

@@ -1,11 +1,11 @@
 import type { Nodes, Parents } from "mdast";
 import { visit } from "unist-util-visit";
 import type { Locale } from "@/lib/i18n/locales";
-import { errorAt, type ContentIssue } from "../issue";
-import type { KnownIds } from "../known";
-import type { MdxDocument } from "../lesson-document";
+import { errorAt, type ContentIssue } from "./issue";
+import type { KnownIds } from "./known-names";
+import type { MdxDocument } from "../read/lesson-document";
 import { isCodeLanguage, codeLanguages, parseCodeMeta } from "../schema/code";
-import { braceMessage, importMessage } from "../syntax";
+import { braceMessage, importMessage } from "../mdx/syntax";
 import { checkImage } from "./image";
 import { checkComponent } from "./component";
 import { checkBareAddress, checkLink } from "./link";

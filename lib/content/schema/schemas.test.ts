@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type * as z from "zod";
-import { parseYaml } from "../yaml";
+import { parseYaml } from "../files/yaml";
 import { componentDocs } from "./components";
 import { courseSchema } from "./course";
 import { glossarySchema } from "./glossary";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { curlyQuotesAroundCode } from "../curly-quotes";
+import { curlyQuotesAroundCode } from "../mdx/curly-quotes";
 
 /** Ids stand in addresses, in stored progress and in files: lower-case words with hyphens, never changed once published. */
 export const idPattern = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;

@@ -22,7 +22,7 @@ export const en = {
     fixed: " (moved on)",
     likely: "Likely mistake",
   },
-  alike: {
+  similarity: {
     title: "Similarity",
     hint: "A hint, not a verdict",
     hintText:
@@ -78,7 +78,7 @@ export const zh: typeof en = {
     fixed: "（已解决）",
     likely: "可能的错误",
   },
-  alike: {
+  similarity: {
     title: "查重",
     hint: "仅供参考，不能作为结论",
     hintText:

@@ -13,7 +13,7 @@ import {
 } from "./draft-state";
 import { joinHistories } from "./history";
 import type { Fetch } from "./http";
-import { lastWords } from "./last-words";
+import { unloadBuffer } from "./unload-buffer";
 import type { OwnedProgress } from "./progress";
 import { accountHasDraft } from "./storage";
 import type { LabDrafts } from "./types";
@@ -56,7 +56,7 @@ export function labDrafts({
       : new BroadcastChannel(`reconcile:${progress.owner ?? ""}:${lab}`);
   const onDevice = draftsOnDevice(progress.opened, lab);
   const account = draftsInAccount(fetcher, lab, progress.owner ?? "", device);
-  const words = lastWords(progress.owner, lab);
+  const words = unloadBuffer(progress.owner, lab);
   const timers = { device: timer(() => void write()), server: timer(() => void send()) };
   /** Texts that were replaced for a reason, until the device has them. */
   let replaced: (WrittenText & { readonly why: KeptWhy })[] = [];

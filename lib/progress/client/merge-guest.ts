@@ -1,6 +1,6 @@
 import { deviceId } from "./device";
 import { call, type Fetch } from "./http";
-import { labsWithWords, lastWords } from "./last-words";
+import { labsWithBufferedEdits, unloadBuffer } from "./unload-buffer";
 import { copyKey, type Storage, type StoreName, type Stores } from "./storage";
 import type { MergeResult } from "./types";
 
@@ -109,9 +109,9 @@ function worthSending(copies: Unsent["kept"]): Unsent["kept"] {
 }
 
 /** A guest who went to sign in right after typing left words that no page has taken up yet. */
-export async function takeUpWords(guest: Storage): Promise<void> {
-  for (const lab of labsWithWords(null)) {
-    const words = lastWords(null, lab);
+export async function recoverBufferedEdits(guest: Storage): Promise<void> {
+  for (const lab of labsWithBufferedEdits(null)) {
+    const words = unloadBuffer(null, lab);
     for (const { files, at } of words.find()) {
       await guest.writeDraft(lab, (now) => {
         const newer = !now || at >= now.savedAt;

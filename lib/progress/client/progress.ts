@@ -1,5 +1,11 @@
 import { asAccount, call, type Fetch } from "./http";
-import { answerKey, mergeGuestWork, sendToAccount, stageKey, takeUpWords } from "./merge-guest";
+import {
+  answerKey,
+  mergeGuestWork,
+  sendToAccount,
+  stageKey,
+  recoverBufferedEdits,
+} from "./merge-guest";
 import { openStorage, type Storage } from "./storage";
 import type { BrowserProgress, MergeResult, QuizAnswer, StageDone } from "./types";
 
@@ -47,7 +53,7 @@ export function browserProgress(
     if (owner === null) return null;
     const guest = await openStorage(null);
     try {
-      await takeUpWords(guest);
+      await recoverBufferedEdits(guest);
       return await mergeGuestWork(guest, await own, fetcher);
     } catch {
       return null; // The guest's records stay where they are.

@@ -7,7 +7,7 @@ import { Notice } from "../primitives/notice";
 import { useHydrated } from "../primitives/use-hydrated";
 import styles from "./account.module.css";
 import { useForm, type Outcome } from "./use-form";
-import { refusal } from "./words";
+import { refusal } from "./messages";
 
 export interface AccountFormProps {
   locale: Locale;

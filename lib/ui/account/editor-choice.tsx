@@ -5,7 +5,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import { editorPreferences } from "../workspace/preferences";
 import styles from "./account.module.css";
-import { accountText } from "./words";
+import { accountText } from "./messages";
 
 /** Which editor the labs use; takes effect at once, and is kept in this browser. */
 export function EditorChoice({ locale }: { locale: Locale }) {

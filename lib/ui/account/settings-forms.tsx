@@ -7,7 +7,7 @@ import { Field, TextInput } from "../primitives/field";
 import { Select } from "../primitives/select";
 import { AccountForm } from "./account-form";
 import type { Outcome } from "./use-form";
-import { accountText } from "./words";
+import { accountText } from "./messages";
 
 export function ProfileForm({
   locale,

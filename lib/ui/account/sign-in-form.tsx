@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { Field, TextInput } from "../primitives/field";
 import { AccountForm } from "./account-form";
 import type { Outcome } from "./use-form";
-import { accountText } from "./words";
+import { accountText } from "./messages";
 
 export function SignInForm({
   locale,

@@ -5,7 +5,7 @@ import { Field, TextInput } from "../primitives/field";
 import styles from "./account.module.css";
 import { AccountForm } from "./account-form";
 import type { Outcome } from "./use-form";
-import { accountText } from "./words";
+import { accountText } from "./messages";
 
 export interface NewAccount {
   name: string;

@@ -3,7 +3,7 @@ import { classNames } from "../primitives/class-names";
 import styles from "./code-block.module.css";
 import { CopyButton } from "./copy-button";
 import { scrollable } from "./scrollable";
-import type { MdxWords } from "./words";
+import type { MdxWords } from "./messages";
 
 /** What lib/content writes on a highlighted <pre>. */
 export interface CodeBlockProps extends ComponentProps<"pre"> {

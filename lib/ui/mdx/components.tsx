@@ -5,7 +5,7 @@ import { CodeBlock, type CodeBlockProps } from "./code-block";
 import { Diagram, type DiagramProps } from "./diagram/diagram";
 import { Message, Process, Queue, Store, Words } from "./diagram/parts";
 import styles from "./prose.module.css";
-import type { MdxWords } from "./words";
+import type { MdxWords } from "./messages";
 import { Table } from "./table";
 import { Term } from "./term";
 import { Code } from "../primitives/code";

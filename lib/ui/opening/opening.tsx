@@ -18,7 +18,7 @@ import { useRun } from "../workspace/use-run";
 import styles from "./opening.module.css";
 import { SmallEditor } from "./small-editor";
 import { AtLine, type ShownTest, Stopped, Tests } from "./tests";
-import type { OpeningWords } from "./words";
+import type { OpeningWords } from "./messages";
 
 export interface OpeningProps {
   readonly lab: WorkspaceLab;

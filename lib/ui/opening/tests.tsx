@@ -6,7 +6,7 @@ import { stopMessage } from "@/lib/i18n/stop-message";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import styles from "./opening.module.css";
-import type { OpeningWords } from "./words";
+import type { OpeningWords } from "./messages";
 
 export interface ShownTest {
   readonly id: string;

@@ -1,7 +1,7 @@
 import { findUsers } from "@/lib/admin/users";
 import { database } from "@/lib/db";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
-import { accountText } from "@/lib/ui/account/words";
+import { accountText } from "@/lib/ui/account/messages";
 import { AdminPage, List, Pager } from "@/lib/ui/admin/admin-page";
 import styles from "@/lib/ui/admin/admin.module.css";
 import { Button } from "@/lib/ui/primitives/button";

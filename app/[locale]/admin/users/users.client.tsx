@@ -5,7 +5,7 @@ import { useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
 import * as admin from "@/lib/i18n/messages/admin";
 import { AccountForm } from "@/lib/ui/account/account-form";
-import { accountText } from "@/lib/ui/account/words";
+import { accountText } from "@/lib/ui/account/messages";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Field, TextInput } from "@/lib/ui/primitives/field";

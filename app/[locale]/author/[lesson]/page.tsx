@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation";
 import { getProof } from "@/lib/content";
-import type { Passage } from "@/lib/content/proof";
+import type { Passage } from "@/lib/content/check/proofread";
 import { isLocale, languageTag, locales, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { LinkButton } from "@/lib/ui/primitives/link-button";

@@ -1,6 +1,6 @@
 "use client";
 
-import type { Status } from "@/lib/classes/result";
+import type { Status } from "@/lib/classes/gradebook/result";
 import { Link } from "@/lib/ui/primitives/link";
 
 export type Cell = readonly [status: Status, label: string, detail: string, attemptId: string];

@@ -1,6 +1,6 @@
-import type { Assignment } from "@/lib/classes/assignments";
-import { columnOf, type Gradebook, type GradebookRow } from "@/lib/classes/gradebook";
-import type { Result } from "@/lib/classes/result";
+import type { Assignment } from "@/lib/classes/assignments/assignments";
+import { columnOf, type Gradebook, type GradebookRow } from "@/lib/classes/gradebook/gradebook";
+import type { Result } from "@/lib/classes/gradebook/result";
 import { Link } from "@/lib/ui/primitives/link";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { flagsOf } from "../_parts/marks";

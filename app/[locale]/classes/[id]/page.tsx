@@ -1,6 +1,6 @@
-import { filters, sectionsOf, selectRows } from "@/lib/classes/filter";
-import { getGradebook } from "@/lib/classes/gradebook";
-import { getStudentRecord } from "@/lib/classes/student";
+import { filters, sectionsOf, selectRows } from "@/lib/classes/gradebook/filter";
+import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
 import { Button } from "@/lib/ui/primitives/button";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";

@@ -1,8 +1,8 @@
-import type { Agenda } from "@/lib/classes/student";
+import type { Agenda } from "@/lib/classes/gradebook/student-record";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { markOf } from "./marks";
-import { clockOf } from "./words";
+import { clockOf } from "./messages";
 
 /** An agenda in words, so that the home page needs no messages in its script. */
 export function agendaView({ classes, work, unread }: Agenda, locale: Locale) {

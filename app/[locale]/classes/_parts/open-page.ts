@@ -1,14 +1,14 @@
 import type { Metadata } from "next";
 import { notFound, redirect } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
-import { classScope } from "@/app/server/classes";
+import { classScope } from "@/lib/site/classes";
 import { getViewer } from "@/lib/auth";
 import { requireMember } from "@/lib/classes/access";
 import type { ActionName } from "@/lib/classes/actions";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { Problem } from "@/lib/i18n/problem";
-import { clockOf } from "./words";
+import { clockOf } from "./messages";
 
 export interface PageProps<Name extends string = never> {
   params: Promise<Record<"locale" | Name, string>>;

@@ -1,5 +1,5 @@
-import type { getStudentRecord } from "@/lib/classes/student";
-import { toLocalTime } from "@/lib/classes/time";
+import type { getStudentRecord } from "@/lib/classes/gradebook/student-record";
+import { toLocalTime } from "@/lib/classes/assignments/time";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -12,7 +12,7 @@ import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
 import { AttemptMark, flagsOf, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
-import { blockerTitle, lateRule } from "./words";
+import { blockerTitle, lateRule } from "./messages";
 
 interface Props {
   page: ClassPage;

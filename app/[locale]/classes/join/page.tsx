@@ -1,5 +1,5 @@
 import { redirect } from "next/navigation";
-import { findInvitation } from "@/lib/classes/join";
+import { findInvitation } from "@/lib/classes/members/join";
 import { database } from "@/lib/db";
 import * as progress from "@/lib/i18n/messages/progress";
 import { Problem } from "@/lib/i18n/problem";

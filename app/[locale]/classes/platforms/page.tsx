@@ -1,5 +1,5 @@
 import { headers } from "next/headers";
-import { siteOrigin } from "@/app/server/classes";
+import { siteOrigin } from "@/lib/site/classes";
 import { listPlatforms, type Platform } from "@/lib/classes/lti/platforms";
 import { database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/lti";

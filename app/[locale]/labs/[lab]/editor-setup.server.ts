@@ -2,7 +2,7 @@ import { typeCheckOptions } from "@/lib/grader/compile/options";
 import type { Locale } from "@/lib/i18n/locales";
 import type { EditorSetup } from "@/lib/ui/workspace/types";
 import project from "@/package.json" with { type: "json" };
-import { apiTypesUrl } from "../lab-data.server";
+import { apiTypesUrl } from "@/lib/site/labs";
 
 /** The editor checks types with the options and declarations that `npm run check` has. */
 export async function editorSetup(locale: Locale): Promise<EditorSetup> {

@@ -7,7 +7,7 @@ import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browse
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
-import { findLab } from "../lab-data.server";
+import { findLab } from "@/lib/site/labs";
 import { lessonsOf } from "../labs-by-module";
 import { editorSetup } from "./editor-setup.server";
 import { LabText } from "./lab-text";

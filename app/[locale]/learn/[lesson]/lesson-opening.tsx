@@ -8,7 +8,7 @@ import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import styles from "@/lib/ui/opening/opening.module.css";
 import { TextFigure } from "../../_content/text-figure";
 import { workspaceLab } from "../../labs/[lab]/workspace-lab";
-import { findLab } from "../../labs/lab-data.server";
+import { findLab } from "@/lib/site/labs";
 import { LazyOpening } from "./lazy-opening.client";
 
 type OpeningLab = LabManifest & { readonly opening: Opening };

@@ -1,10 +1,10 @@
 import { countAttempt, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress";
-import { read } from "@/app/server/json-route";
+import { query } from "@/lib/site/json-route";
 
 /** Everything stored about the account, as a file, which is sent as it is read. */
-export const GET = read(async ({ viewer }) => {
+export const GET = query(async ({ viewer }) => {
   await countAttempt(database(), limits.export, viewer.id);
   const pieces = exportAccount(database(), viewer);
   const encoder = new TextEncoder();

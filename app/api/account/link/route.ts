@@ -1,10 +1,10 @@
 import { cookies } from "next/headers";
 import * as z from "zod";
-import { linkCookie } from "@/app/server/link-cookie";
-import { change } from "@/app/server/json-route";
+import { linkCookie } from "@/lib/site/link-cookie";
+import { mutation } from "@/lib/site/json-route";
 
 /** For the next minutes a sign-in at another provider is connected to this account. */
-export const POST = change(z.object({}), async () => {
+export const POST = mutation(z.object({}), async () => {
   (await cookies()).set(linkCookie, "1", {
     httpOnly: true,
     sameSite: "lax",

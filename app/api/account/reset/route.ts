@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { changeByAnybody, json } from "@/app/server/json-route";
+import { publicMutation, json } from "@/lib/site/json-route";
 import { clientAddress, signInHere } from "@/lib/auth";
 import { requestReset, resetPassword } from "@/lib/auth/password-reset";
 import { database } from "@/lib/db";
@@ -7,13 +7,13 @@ import { database } from "@/lib/db";
 const text = z.string().max(1000);
 
 /** Mails a reset link. The answer is the same whether or not the address has an account. */
-export const POST = changeByAnybody(z.object({ email: text }), async ({ body, request }) => {
+export const POST = publicMutation(z.object({ email: text }), async ({ body, request }) => {
   await requestReset(database(), body.email, clientAddress(request.headers));
   return json({}, 202);
 });
 
 /** Sets the password with a link's token, and signs in. */
-export const PATCH = changeByAnybody(
+export const PATCH = publicMutation(
   z.object({ token: text, password: text }),
   async ({ body, request }) => {
     const viewer = await resetPassword(database(), body.token, body.password);

@@ -2,8 +2,8 @@ import { cookies } from "next/headers";
 import type { NextRequest } from "next/server";
 import NextAuth, { type NextAuthOptions } from "next-auth";
 import { authOptions, getViewer, knowThisDevice } from "@/lib/auth";
-import { serverReady } from "@/app/server/startup";
-import { linkCookie } from "@/app/server/link-cookie";
+import { serverReady } from "@/lib/site/startup";
+import { linkCookie } from "@/lib/site/link-cookie";
 
 interface Context {
   readonly params: Promise<{ nextauth: string[] }>;

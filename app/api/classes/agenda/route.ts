@@ -1,8 +1,8 @@
 import { agendaView } from "@/app/[locale]/classes/_parts/agenda-view";
-import { askedLocale, classSite } from "@/app/server/classes";
-import { read } from "@/app/server/json-route";
-import { getAgenda } from "@/lib/classes/student";
+import { askedLocale, classSite } from "@/lib/site/classes";
+import { query } from "@/lib/site/json-route";
+import { getAgenda } from "@/lib/classes/gradebook/student-record";
 
-export const GET = read(async ({ viewer, request }) =>
+export const GET = query(async ({ viewer, request }) =>
   agendaView(await getAgenda(await classSite(), viewer), askedLocale(request, viewer)),
 );

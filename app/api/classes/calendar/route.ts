@@ -1,9 +1,9 @@
-import { askedLocale, classSite, download, siteOrigin } from "@/app/server/classes";
-import { read } from "@/app/server/json-route";
-import { calendarOf } from "@/lib/classes/calendar";
-import { getAgenda } from "@/lib/classes/student";
+import { askedLocale, classSite, download, siteOrigin } from "@/lib/site/classes";
+import { query } from "@/lib/site/json-route";
+import { calendarOf } from "@/lib/classes/assignments/calendar";
+import { getAgenda } from "@/lib/classes/gradebook/student-record";
 
-export const GET = read(async ({ viewer, request }) => {
+export const GET = query(async ({ viewer, request }) => {
   const agenda = await getAgenda(await classSite(), viewer);
   const calendar = calendarOf(agenda, siteOrigin(request.headers), askedLocale(request, viewer));
   return download(calendar, "text/calendar", "assignments.ics");

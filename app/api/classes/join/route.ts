@@ -1,9 +1,9 @@
 import * as z from "zod";
-import { change } from "@/app/server/json-route";
-import { joinClass } from "@/lib/classes/join";
+import { mutation } from "@/lib/site/json-route";
+import { joinClass } from "@/lib/classes/members/join";
 import { database } from "@/lib/db";
 
-export const POST = change(
+export const POST = mutation(
   z.object({
     code: z.string().max(500),
     name: z.string().optional(),

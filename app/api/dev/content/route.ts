@@ -1,4 +1,4 @@
-import { watchContent } from "@/lib/content/watch";
+import { watchContent } from "@/lib/content/files/watch";
 
 export const dynamic = "force-dynamic";
 

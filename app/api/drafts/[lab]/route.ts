@@ -3,12 +3,12 @@ import { countHere, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { filesSchema, getDraft, saveDraft } from "@/lib/progress";
-import { change, json, read } from "@/app/server/json-route";
-import { requireLab } from "@/app/server/labs";
-import { browserOf, checkAccount } from "../account-meant";
+import { mutation, json, query } from "@/lib/site/json-route";
+import { requireLab } from "@/lib/site/require-lab";
+import { browserOf, checkAccount } from "../expected-account";
 
 /** The account's draft; `{ draft: null }` where there is none yet. `now` tells a device with a wrong clock what the times mean. */
-export const GET = read(async ({ viewer, request, param }) => {
+export const GET = query(async ({ viewer, request, param }) => {
   checkAccount(request, viewer);
   const draft = await getDraft(database(), viewer, param("lab"));
   return json({ draft, now: Date.now() }, 200, draft ? { etag: `"${draft.revision}"` } : {});
@@ -21,7 +21,7 @@ const save = z.object({
 });
 
 /** Saves on top of the revision that If-Match names ("0": none yet). 412 with the account's text when it has moved on. */
-export const PUT = change(save, async ({ viewer, request, body, param }) => {
+export const PUT = mutation(save, async ({ viewer, request, body, param }) => {
   checkAccount(request, viewer);
   const lab = await requireLab(param("lab"));
   const base = /^"(\d{1,9})"$/.exec(request.headers.get("if-match") ?? "")?.[1];

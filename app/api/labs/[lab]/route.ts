@@ -1,8 +1,8 @@
 import { projectRoot } from "@/lib/config/root";
-import { diskFiles } from "@/lib/content/files";
-import { labKit } from "@/lib/content/lab-kit";
-import { guarded } from "@/app/server/json-route";
-import { requireLab } from "@/app/server/labs";
+import { diskFiles } from "@/lib/content/files/files";
+import { labKit } from "@/lib/content/read/lab-kit";
+import { guarded } from "@/lib/site/json-route";
+import { requireLab } from "@/lib/site/require-lab";
 
 /** A lab for `reconcile get`. It is public, like the lab's page. */
 export const GET = guarded(async (request, param) => {

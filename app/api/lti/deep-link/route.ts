@@ -1,4 +1,4 @@
-import { classSite, siteOrigin } from "@/app/server/classes";
+import { classSite, siteOrigin } from "@/lib/site/classes";
 import { deepLinkResponse } from "@/lib/classes/lti/deep-link";
 import * as messages from "@/lib/i18n/messages/lti";
 import { escapeHtml, framePage, hiddenField, launchStep } from "../frame-page";

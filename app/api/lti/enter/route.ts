@@ -1,4 +1,4 @@
-import { classSite, siteOrigin } from "@/app/server/classes";
+import { classSite, siteOrigin } from "@/lib/site/classes";
 import { signInHere, type Viewer, viewerOfRequest } from "@/lib/auth";
 import { cookieOf } from "@/lib/auth/session-cookie";
 import { accountFor } from "@/lib/classes/lti/accounts";

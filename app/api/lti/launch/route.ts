@@ -1,5 +1,5 @@
-import { itemOptions } from "@/app/[locale]/classes/_parts/words";
-import { classSite, siteOrigin } from "@/app/server/classes";
+import { itemOptions } from "@/app/[locale]/classes/_parts/messages";
+import { classSite, siteOrigin } from "@/lib/site/classes";
 import { verifyLaunch } from "@/lib/classes/lti/launch";
 import { issueTicket } from "@/lib/classes/lti/tickets";
 import * as classes from "@/lib/i18n/messages/classes";

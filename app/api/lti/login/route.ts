@@ -1,4 +1,4 @@
-import { siteOrigin } from "@/app/server/classes";
+import { siteOrigin } from "@/lib/site/classes";
 import { clientAddress, countHere } from "@/lib/auth";
 import { cookieOf } from "@/lib/auth/session-cookie";
 import { beginLogin } from "@/lib/classes/lti/launch";

@@ -1,14 +1,14 @@
 import { countAttempt, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { mergeProgress, mergeSchema } from "@/lib/progress";
-import { change } from "@/app/server/json-route";
-import { browserOf, checkAccount } from "../../drafts/account-meant";
+import { mutation } from "@/lib/site/json-route";
+import { browserOf, checkAccount } from "../../drafts/expected-account";
 
 /** Several labs' drafts with their copies. */
 const maxBytes = 8_000_000;
 
 /** Joins a browser's work with the account's. May be repeated. */
-export const POST = change(
+export const POST = mutation(
   mergeSchema,
   async ({ viewer, request, body }) => {
     checkAccount(request, viewer);

@@ -4,7 +4,7 @@ import { environment } from "@/lib/config";
 import { database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
-import { accountText } from "@/lib/ui/account/words";
+import { accountText } from "@/lib/ui/account/messages";
 import { AdminPage, Facts } from "@/lib/ui/admin/admin-page";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Select } from "@/lib/ui/primitives/select";

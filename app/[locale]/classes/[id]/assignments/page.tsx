@@ -1,7 +1,7 @@
-import { type Assignment, listAssignments } from "@/lib/classes/assignments";
-import { sectionsOf } from "@/lib/classes/filter";
-import { listMembers } from "@/lib/classes/members";
-import { toLocalTime } from "@/lib/classes/time";
+import { type Assignment, listAssignments } from "@/lib/classes/assignments/assignments";
+import { sectionsOf } from "@/lib/classes/gradebook/filter";
+import { listMembers } from "@/lib/classes/members/members";
+import { toLocalTime } from "@/lib/classes/assignments/time";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -11,7 +11,7 @@ import { Choice, Input } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
-import { itemOptions, lateRule } from "../../_parts/words";
+import { itemOptions, lateRule } from "../../_parts/messages";
 
 export const generateMetadata = titled((t) => t.nav.assignments);
 
@@ -78,7 +78,7 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
       <td>{lab && dueAt !== null ? lateRule(locale, assignment.latePenalty) : "–"}</td>
       <td className={styles.tight}>
         {assignment.stages.length > 0 &&
-          (["alike", "regrade"] as const).map((tool) => (
+          (["similarity", "regrade"] as const).map((tool) => (
             <LinkButton
               key={tool}
               kind="quiet"

@@ -1,4 +1,4 @@
-import { compareAttempts } from "@/lib/classes/alike";
+import { compareAttempts } from "@/lib/classes/insights/similarity";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -7,17 +7,17 @@ import { CodeFile } from "../../_parts/code.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
 
-export const generateMetadata = titled((_t, locale) => insights[locale].alike.compare);
+export const generateMetadata = titled((_t, locale) => insights[locale].similarity.compare);
 
 export default async function ComparePage(props: PageProps<"id">) {
   const page = await openClass(props, "/assignments");
   const { a = "", b = "" } = page.query;
   const sides = await allowed(compareAttempts(page.scope, a, b));
-  const { alike } = insights[page.locale];
+  const { similarity } = insights[page.locale];
   return (
     <ClassFrame page={page} tab="assignments">
-      <Notice tone="info" title={alike.hint}>
-        {alike.marked}
+      <Notice tone="info" title={similarity.hint}>
+        {similarity.marked}
       </Notice>
       <div className={styles.sides}>
         {sides.map(({ student, attempt, files }, index) => (

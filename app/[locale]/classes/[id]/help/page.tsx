@@ -1,8 +1,8 @@
-import { knownFailures } from "@/app/server/known-failures";
-import { getGradebook } from "@/lib/classes/gradebook";
-import { blockingTests, stuckStudents } from "@/lib/classes/help";
-import { getLabWork } from "@/lib/classes/lab-work";
-import { commonMistakes } from "@/lib/classes/mistakes";
+import { knownFailures } from "@/lib/site/grading/known-failures";
+import { getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { blockingTests, stuckStudents } from "@/lib/classes/insights/help";
+import { getLabWork } from "@/lib/classes/attempts/lab-work";
+import { commonMistakes } from "@/lib/classes/insights/mistakes";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
@@ -14,7 +14,7 @@ import { Pending } from "../../_parts/live.client";
 import { Mistakes } from "../../_parts/mistakes";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { paginate } from "../../_parts/pager";
-import { blockerTitle, duration } from "../../_parts/words";
+import { blockerTitle, duration } from "../../_parts/messages";
 
 export const generateMetadata = titled((t) => t.nav.help);
 

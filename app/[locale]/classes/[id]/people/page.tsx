@@ -1,8 +1,8 @@
 import { headers } from "next/headers";
-import { siteOrigin } from "@/app/server/classes";
-import { formatCode } from "@/lib/classes/codes";
-import { matchesSearch } from "@/lib/classes/filter";
-import { listMembers } from "@/lib/classes/members";
+import { siteOrigin } from "@/lib/site/classes";
+import { formatCode } from "@/lib/classes/members/codes";
+import { matchesSearch } from "@/lib/classes/gradebook/filter";
+import { listMembers } from "@/lib/classes/members/members";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";

@@ -1,4 +1,4 @@
-import { formatCode } from "@/lib/classes/codes";
+import { formatCode } from "@/lib/classes/members/codes";
 import { getConnection } from "@/lib/classes/lti/courses";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";

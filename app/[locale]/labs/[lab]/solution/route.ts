@@ -1,4 +1,4 @@
-import { findLab, readSolution } from "../../lab-data.server";
+import { findLab, readSolution } from "@/lib/site/labs";
 
 /** The reference, as JSON. It is never part of the page; the workspace asks for it after a pass or a warning. */
 export async function GET(

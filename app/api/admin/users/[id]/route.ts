@@ -1,9 +1,9 @@
 import * as z from "zod";
-import { change } from "@/app/server/json-route";
+import { mutation } from "@/lib/site/json-route";
 import { deleteUser, roles, setDisabled, setRole } from "@/lib/admin/users";
 import { database } from "@/lib/db";
 
-export const PATCH = change(
+export const PATCH = mutation(
   z.union([z.strictObject({ role: z.enum(roles) }), z.strictObject({ disabled: z.boolean() })]),
   ({ viewer, body, param }) =>
     "role" in body
@@ -11,6 +11,6 @@ export const PATCH = change(
       : setDisabled(database(), viewer, param("id"), body.disabled),
 );
 
-export const DELETE = change(z.object({}), ({ viewer, param }) =>
+export const DELETE = mutation(z.object({}), ({ viewer, param }) =>
   deleteUser(database(), viewer, param("id")),
 );

@@ -1,14 +1,14 @@
 import * as z from "zod";
-import { classScope } from "@/app/server/classes";
-import { change } from "@/app/server/json-route";
-import { wakeQueue } from "@/app/server/startup";
+import { classScope } from "@/lib/site/classes";
+import { mutation } from "@/lib/site/json-route";
+import { wakeQueue } from "@/lib/site/startup";
 import { actions, isAction } from "@/lib/classes/actions";
 import { Problem } from "@/lib/i18n/problem";
 
 /** Room for a 2 MB roster in base64. */
 const maxBytes = 2_800_000;
 
-export const POST = change(
+export const POST = mutation(
   z.unknown(),
   async ({ viewer, body, param }) => {
     const name = param("action");

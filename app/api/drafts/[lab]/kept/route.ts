@@ -2,12 +2,12 @@ import * as z from "zod";
 import { countHere, limits } from "@/lib/auth";
 import { database } from "@/lib/db";
 import { filesSchema, keepDraft, listKept } from "@/lib/progress";
-import { change, json, read } from "@/app/server/json-route";
-import { requireLab } from "@/app/server/labs";
-import { browserOf, checkAccount } from "../../account-meant";
+import { mutation, json, query } from "@/lib/site/json-route";
+import { requireLab } from "@/lib/site/require-lab";
+import { browserOf, checkAccount } from "../../expected-account";
 
 /** Texts of the lab as they once were, newest first. */
-export const GET = read(async ({ viewer, request, param }) => {
+export const GET = query(async ({ viewer, request, param }) => {
   checkAccount(request, viewer);
   return { kept: await listKept(database(), viewer, param("lab")) };
 });
@@ -19,7 +19,7 @@ const keep = z.object({
 });
 
 /** Keeps a copy of a text that is about to be replaced. */
-export const POST = change(keep, async ({ viewer, request, body, param }) => {
+export const POST = mutation(keep, async ({ viewer, request, body, param }) => {
   checkAccount(request, viewer);
   const lab = await requireLab(param("lab"));
   countHere(limits.draft, viewer.id);

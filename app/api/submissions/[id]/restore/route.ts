@@ -1,11 +1,11 @@
 import * as z from "zod";
 import { database } from "@/lib/db";
 import { restoreSubmission } from "@/lib/progress";
-import { change } from "@/app/server/json-route";
-import { browserOf } from "@/app/api/drafts/account-meant";
+import { mutation } from "@/lib/site/json-route";
+import { browserOf } from "@/app/api/drafts/expected-account";
 
 /** Makes the submission's files the draft of its lab; what was the draft is kept as a copy. */
-export const POST = change(
+export const POST = mutation(
   z.object({ device: z.string().min(1).max(64) }),
   async ({ viewer, request, body, param }) =>
     restoreSubmission(database(), viewer, param("id"), {

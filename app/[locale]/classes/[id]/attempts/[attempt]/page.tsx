@@ -1,9 +1,9 @@
 import { StoredRun } from "@/app/[locale]/progress/submissions/[id]/stored-run.client";
-import { knownFailures } from "@/app/server/known-failures";
-import { getAttempt } from "@/lib/classes/attempts";
-import type { CatalogLab } from "@/lib/classes/catalog";
-import { likelyMistakes } from "@/lib/classes/mistakes";
-import type { Attempt } from "@/lib/classes/summary";
+import { knownFailures } from "@/lib/site/grading/known-failures";
+import { getAttempt } from "@/lib/classes/attempts/attempts";
+import type { CatalogLab } from "@/lib/classes/assignments/catalog";
+import { likelyMistakes } from "@/lib/classes/insights/mistakes";
+import type { Attempt } from "@/lib/classes/gradebook/summary";
 import { messages } from "@/lib/i18n/messages";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";

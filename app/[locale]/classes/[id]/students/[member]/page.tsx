@@ -1,4 +1,4 @@
-import { getStudentRecord } from "@/lib/classes/student";
+import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
 import { allowed, openClass, type PageProps, titled } from "../../../_parts/open-page";
 import { StudentRecord } from "../../../_parts/student-record";
 

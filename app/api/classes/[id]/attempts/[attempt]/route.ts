@@ -1,8 +1,8 @@
-import { classScope } from "@/app/server/classes";
-import { read } from "@/app/server/json-route";
-import { getAttempt } from "@/lib/classes/attempts";
+import { classScope } from "@/lib/site/classes";
+import { query } from "@/lib/site/json-route";
+import { getAttempt } from "@/lib/classes/attempts/attempts";
 
-export const GET = read(async ({ viewer, param }) => {
+export const GET = query(async ({ viewer, param }) => {
   const { files, report } = await getAttempt(
     await classScope(viewer, param("id")),
     param("attempt"),

@@ -1,0 +1,83 @@
+import { findLab, readSolution } from "@/lib/site/labs";
+import { findSimilar } from "@/lib/classes/insights/similarity";
+import { getAssignment } from "@/lib/classes/assignments/assignments";
+import * as insights from "@/lib/i18n/messages/class-insights";
+import { Link } from "@/lib/ui/primitives/link";
+import { Notice } from "@/lib/ui/primitives/notice";
+import styles from "../../../../_parts/classes.module.css";
+import { DataTable } from "../../../../_parts/data-table";
+import { ClassFrame } from "../../../../_parts/frame";
+import {
+  allowed,
+  openClass,
+  type PageProps,
+  titled,
+  withQuery,
+} from "../../../../_parts/open-page";
+
+export const generateMetadata = titled((_t, locale) => insights[locale].similarity.title);
+
+const pairsShown = 100;
+const percent = (share: number) => `${Math.floor(share * 100)}%`;
+
+export default async function AlikePage(props: PageProps<"id" | "assignment">) {
+  const { assignment: id } = await props.params;
+  const page = await openClass(props, `/assignments/${id}/similarity`);
+  const { t, locale, scope, base } = page;
+  const { similarity } = insights[locale];
+  const assignment = await allowed(getAssignment(scope, id));
+  const lab = await findLab(assignment.lab ?? "");
+  const { compared, pairs, likeReference } = await allowed(
+    findSimilar(scope, id, lab ? await readSolution(lab) : {}),
+  );
+  return (
+    <ClassFrame page={page} tab="assignments">
+      <h2>
+        {similarity.title} · {assignment.title[locale]}
+      </h2>
+      <Notice tone="info" title={similarity.hint}>
+        {similarity.hintText}
+      </Notice>
+      <p className={styles.block}>
+        {similarity.summary(compared, pairs.length)}{" "}
+        {pairs.length > pairsShown && similarity.top(pairsShown)}
+      </p>
+      {pairs.length > 0 && (
+        <DataTable
+          label={similarity.title}
+          head={[t.people.students, similarity.shared, t.actions]}
+        >
+          {pairs.slice(0, pairsShown).map(({ a, b, share }) => (
+            <tr key={a.attemptId + b.attemptId}>
+              <th scope="row">
+                {a.student.name} · {b.student.name}
+              </th>
+              <td>{percent(share)}</td>
+              <td>
+                <Link href={withQuery(`${base}/compare`, { a: a.attemptId, b: b.attemptId })}>
+                  {similarity.compare}
+                </Link>
+              </td>
+            </tr>
+          ))}
+        </DataTable>
+      )}
+      {likeReference.length > 0 && (
+        <>
+          <h3>{similarity.reference}</h3>
+          <p className={styles.note}>{similarity.referenceText}</p>
+          <DataTable label={similarity.reference} head={[t.person.name, similarity.shared]}>
+            {likeReference.map(({ student, attemptId, share }) => (
+              <tr key={attemptId}>
+                <th scope="row">
+                  <Link href={`${base}/attempts/${attemptId}`}>{student.name}</Link>
+                </th>
+                <td>{percent(share)}</td>
+              </tr>
+            ))}
+          </DataTable>
+        </>
+      )}
+    </ClassFrame>
+  );
+}

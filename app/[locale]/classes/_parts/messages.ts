@@ -1,0 +1,52 @@
+import { type Catalog, type CatalogLab, targetOf } from "@/lib/classes/assignments/catalog";
+import type { Locale } from "@/lib/i18n/locales";
+import * as classes from "@/lib/i18n/messages/classes";
+import * as grading from "@/lib/i18n/messages/grading";
+
+/** Formats times in a class's zone, so that everyone in it reads the same due date. */
+export function clockOf(locale: Locale, timeZone: string, namesZone = false) {
+  const options = {
+    timeZone,
+    month: "short",
+    day: "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+    timeZoneName: namesZone ? "short" : undefined,
+  } as const;
+  const near = new Intl.DateTimeFormat(locale, options);
+  const far = new Intl.DateTimeFormat(locale, { ...options, year: "numeric" });
+  const nearMs = 150 * 24 * 60 * 60_000;
+  return (at: number | Date | null) =>
+    at === null ? "–" : (Math.abs(Number(at) - Date.now()) < nearMs ? near : far).format(at);
+}
+
+export function duration(locale: Locale, ms: number): string {
+  const hours = ms / 3_600_000;
+  const [value, unit] =
+    hours >= 48 ? [hours / 24, "day"] : hours >= 2 ? [hours, "hour"] : [hours * 60, "minute"];
+  return Math.max(1, Math.round(value)).toLocaleString(locale, {
+    style: "unit",
+    unit,
+    unitDisplay: "long",
+  });
+}
+
+export function lateRule(locale: Locale, percent: number): string {
+  const { noPenalty, noCredit, penalty } = classes[locale].work;
+  return percent === 0 ? noPenalty : percent === 100 ? noCredit : penalty(percent);
+}
+
+export function blockerTitle(locale: Locale, lab: CatalogLab | undefined, blocker: string): string {
+  const stop = Object.entries(grading[locale].stop).find(([code]) => blocker === `stop:${code}`);
+  return stop?.[1].title ?? lab?.tests.find(({ id }) => id === blocker)?.title[locale] ?? blocker;
+}
+
+/** The course as an indented list: each lesson, its labs, and their stages. */
+export function itemOptions({ items }: Catalog, locale: Locale) {
+  const { kinds } = classes[locale].assignments;
+  return [...items.values()].map(({ id, title }) => {
+    const { lesson, stage } = targetOf(id);
+    const prefix = lesson ? kinds.lesson : stage ? "\u2003\u2003" : `\u2003${kinds.lab}`;
+    return { value: id, label: prefix + title[locale] };
+  });
+}

@@ -1,0 +1,58 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { NextRequest } from "next/server";
+import { expect, it, vi } from "vitest";
+import { sessionCookie } from "@/lib/auth/session-cookie";
+import { proxy } from "@/proxy";
+import { findDirectRoute, directPaths } from "./direct-routes";
+
+vi.mock("@/lib/site/startup", () => ({ serverReady: () => Promise.resolve() }));
+// With a session, the real route would open a database.
+vi.mock("@/app/api/viewer/route", () => ({
+  GET: { direct: () => Promise.resolve({ status: 200, headers: [], body: "" }) },
+}));
+// It loads only through the framework, and is for pages alone.
+vi.mock("next-intl/middleware", () => ({ default: () => undefined }));
+
+it("each route stands where the framework finds it, too", () => {
+  for (const route of directPaths)
+    expect(existsSync(path.join(import.meta.dirname, "..", route, "route.ts")), route).toBe(true);
+});
+
+it("what is not asked for all the time, or in another way, is left to the framework", () => {
+  expect(findDirectRoute("PUT", "/api/drafts/raft-log")).toBeDefined();
+  expect(findDirectRoute("GET", "/api/submissions/abc/events")).toBeDefined();
+  for (const [method, pathname] of [
+    ["DELETE", "/api/drafts/raft-log"],
+    ["constructor", "/api/drafts/raft-log"],
+    ["GET", "/api/drafts/"],
+    ["GET", "/api/drafts/raft%2Dlog"],
+    ["GET", "/api/drafts/raft-log/kept"],
+    ["GET", "/en/learn/informer"],
+  ] as const)
+    expect(findDirectRoute(method, pathname), `${method} ${pathname}`).toBeUndefined();
+});
+
+it("an answer carries what every answer carries", async () => {
+  const answer = await findDirectRoute(
+    "GET",
+    "/api/progress",
+  )?.(new Request("http://localhost/api/progress"));
+  expect(answer?.status).toBe(401);
+  expect(answer?.headers).toContainEqual(["x-content-type-options", "nosniff"]);
+});
+
+it("a session of the day before yesterday is renewed, here as by the framework", async () => {
+  vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
+  vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
+  vi.useFakeTimers({ now: Date.now() - 2 * 24 * 60 * 60_000, toFake: ["Date"] });
+  const { name, value } = await sessionCookie({ userId: "ada", sessionVersion: 1 }, true);
+  vi.useRealTimers();
+  const request = () =>
+    new NextRequest("https://localhost/api/viewer", { headers: { cookie: `${name}=${value}` } });
+  const renewed = expect.stringMatching(`^${name}=(?!${value})[^;]`) as string;
+
+  const answer = await findDirectRoute("GET", "/api/viewer")?.(request());
+  expect(answer?.headers).toContainEqual(["set-cookie", renewed]);
+  expect((await proxy(request())).headers.getSetCookie()).toContainEqual(renewed);
+});

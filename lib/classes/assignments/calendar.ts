@@ -1,0 +1,23 @@
+import ical from "ical-generator";
+import type { Locale } from "@/lib/i18n/locales";
+import * as messages from "@/lib/i18n/messages/classes";
+import type { Agenda } from "../gradebook/student-record";
+
+/** A student's due dates, extensions included. Importing a newer file updates the same events. */
+export function calendarOf({ work }: Agenda, origin: string, locale: Locale): string {
+  const calendar = ical({
+    name: messages[locale].agenda.title,
+    prodId: "//Reconcile//Classes//EN",
+  });
+  for (const { assignment, result, class: of } of work) {
+    if (result.dueAt === null) continue;
+    calendar.createEvent({
+      id: `${assignment.id}@reconcile`,
+      sequence: Math.floor(Date.now() / 60_000),
+      start: new Date(result.dueAt),
+      summary: `${assignment.title[locale]} (${of.name})`,
+      url: `${origin}/${locale}${assignment.path}`,
+    });
+  }
+  return calendar.toString();
+}

@@ -1,0 +1,47 @@
+import type { Gradebook, GradebookRow } from "./gradebook";
+import { statuses } from "./result";
+import type { Person } from "../roster/person";
+
+export const filters = ["overdue", "late", "stuck", "complete", "invited"] as const;
+
+export interface TableQuery {
+  readonly q?: string;
+  readonly section?: string;
+  readonly show?: string;
+  /** `name`, `total`, `seen` or an assignment's id; a leading minus reverses it. */
+  readonly sort?: string;
+}
+
+export function matchesSearch({ name, email, studentNumber }: Person, search = ""): boolean {
+  return `${name} ${email} ${studentNumber}`.toLowerCase().includes(search.trim().toLowerCase());
+}
+
+export const sectionsOf = (people: readonly Person[]) =>
+  [...new Set(people.map(({ section }) => section))].filter(Boolean).sort();
+
+function isShown({ student, results }: GradebookRow, show: string | undefined): boolean {
+  if (show === "invited") return student.userId === null;
+  if (show === "stuck") return results.some((result) => result?.stuck);
+  if (show === "complete") return results.every((result) => !result || result.doneAt !== undefined);
+  return !show || results.some((result) => result?.status === show);
+}
+
+export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
+  // Sorts Chinese names by pinyin, and others alphabetically.
+  const { compare } = new Intl.Collator("zh", { numeric: true });
+  const key = query.sort?.replace(/^-/, "");
+  const direction = query.sort?.startsWith("-") ? -1 : 1;
+  const column = book.assignments.findIndex(({ id }) => id === key);
+  const rank = (row: GradebookRow): number => {
+    if (key === "total") return row.total;
+    if (key === "seen") return row.lastSeen ?? 0;
+    const result = row.results[column];
+    return result
+      ? (statuses.length - statuses.indexOf(result.status)) * 100 + result.stagesPassed
+      : 0;
+  };
+  return book.rows
+    .filter((row) => matchesSearch(row.student, query.q) && isShown(row, query.show))
+    .filter(({ student }) => !query.section || student.section === query.section)
+    .sort((a, b) => direction * (rank(a) - rank(b) || compare(a.student.name, b.student.name)));
+}

@@ -1,0 +1,41 @@
+import { group, median } from "d3-array";
+import { columnOf, type Gradebook } from "../gradebook/gradebook";
+import type { LabWork } from "../attempts/lab-work";
+import { fulfills } from "../gradebook/result";
+import type { Attempt } from "../gradebook/summary";
+
+/** Students who are stuck, most recently active first, and once for each lab. */
+export function stuckStudents(book: Gradebook) {
+  const all = book.assignments.flatMap((assignment) =>
+    columnOf(book, assignment.id).flatMap(({ result: { stuck, blocker, attemptId }, ...rest }) =>
+      stuck && blocker ? { ...rest, assignment, blocker, attemptId } : [],
+    ),
+  );
+  const once = new Map(all.map((each) => [each.attemptId, each]));
+  return [...once.values()].sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
+}
+
+/** The attempts before the assignment was done. Experiments after a pass are not trouble. */
+export function beforePass(attempts: readonly Attempt[], stage?: string): readonly Attempt[] {
+  const pass = attempts.findIndex((attempt) => fulfills(attempt, stage));
+  return pass < 0 ? attempts : attempts.slice(0, pass);
+}
+
+/** Which test stops how many students, and for how long: until their next attempt gets past it. */
+export function blockingTests({ students, assignment, now }: LabWork) {
+  const stops = students.flatMap(({ attempts, result }) => {
+    const spent = new Map<string, number>();
+    for (const [index, { blocker, at }] of beforePass(attempts, assignment.stage).entries())
+      if (blocker)
+        spent.set(blocker, (spent.get(blocker) ?? 0) + (attempts[index + 1]?.at ?? now) - at);
+    return [...spent].map(([test, ms]) => ({ test, ms, still: result.blocker?.test === test }));
+  });
+  return [...group(stops, ({ test }) => test)]
+    .map(([test, list]) => ({
+      test,
+      now: list.filter(({ still }) => still).length,
+      ever: list.length,
+      medianMs: median(list, ({ ms }) => ms) ?? 0,
+    }))
+    .sort((a, b) => b.now - a.now || b.ever - a.ever);
+}

@@ -1,0 +1,118 @@
+import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
+import type { Viewer } from "@/lib/auth/viewer";
+import { type Database, isUniqueViolation } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import type { Member } from "../access";
+import { checkName } from "../classes";
+import { normalizeCode } from "./codes";
+import { nameKey } from "../roster/person";
+
+const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
+const seatGuesses = { ...codeGuesses, name: "class-seat" };
+
+/** What a class code or a personal invitation leads to. */
+export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
+  await countAttempt(db, codeGuesses, viewer.id);
+  const code = normalizeCode(typed);
+  const seat = await db.classMember.findUnique({
+    where: { inviteCode: code },
+    include: { class: true },
+  });
+  const found = seat?.class ?? (await db.class.findUnique({ where: { code } }));
+  if (!found) throw new Problem("code-unknown");
+  await forgetOneAttempt(db, codeGuesses, viewer.id);
+  const own = await db.classMember.findFirst({ where: { classId: found.id, userId: viewer.id } });
+  // An instructor who tries out a link must not use it up.
+  const joined = own !== null && (!seat || own.role === "instructor");
+  if (!joined && (found.archivedAt || (!seat && found.admission === "closed")))
+    throw new Problem("class-closed");
+  return { class: found, seat, joined };
+}
+
+export async function joinClass(
+  db: Database,
+  viewer: Viewer,
+  input: { code: string; name?: string; studentNumber?: string },
+): Promise<{ id: string }> {
+  const invitation = await findInvitation(db, viewer, input.code);
+  const { id, admission } = invitation.class;
+  if (invitation.joined) return { id };
+  const name = checkName(input.name ?? viewer.name);
+  const studentNumber = input.studentNumber?.normalize("NFKC").trim() ?? "";
+  const seat = invitation.seat ?? (await findSeat(db, viewer, id, name, studentNumber));
+  if (!seat && admission === "roster") throw new Problem("not-on-roster");
+  try {
+    if (seat) await claimSeat(db, viewer, seat);
+    else
+      await db.classMember.create({
+        data: {
+          classId: id,
+          userId: viewer.id,
+          name,
+          email: viewer.email,
+          studentNumber,
+          joinedAt: new Date(),
+        },
+      });
+  } catch (error) {
+    // A double click: the other request has joined.
+    if (!isUniqueViolation(error)) throw error;
+  }
+  return { id };
+}
+
+/** Students only: e-mail addresses are not verified, so one must never make an instructor. */
+async function findSeat(
+  db: Database,
+  viewer: Viewer,
+  classId: string,
+  name: string,
+  number: string,
+) {
+  await countAttempt(db, seatGuesses, viewer.id);
+  const seats = await db.classMember.findMany({
+    where: { classId, role: "student" },
+    omit: { ltiScores: true },
+  });
+  const free = seats.filter((seat) => seat.userId === null);
+  const byEmail = free.find((seat) => seat.email === viewer.email);
+  if (byEmail) return byEmail;
+  const sameName = (seat: Member) => nameKey(seat.name) === nameKey(name);
+  const byNumber =
+    number && seats.find((seat) => seat.studentNumber.toLowerCase() === number.toLowerCase());
+  if (!byNumber) return free.find((seat) => !seat.email && !seat.studentNumber && sameName(seat));
+  if (byNumber.userId !== null || !sameName(byNumber)) throw new Problem("not-on-roster");
+  return byNumber;
+}
+
+/** Gives a free seat to the viewer. If they already have one, the two are merged. */
+export function claimSeat(db: Database, viewer: Viewer, seat: Member): Promise<void> {
+  return db.$transaction(async (tx) => {
+    const own = await tx.classMember.findFirst({
+      where: { classId: seat.classId, userId: viewer.id },
+      include: { extensions: true },
+    });
+    if (own?.id === seat.id) return;
+    if (own) {
+      await tx.lineComment.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
+      const assignmentId = { in: own.extensions.map((each) => each.assignmentId) };
+      await tx.extension.deleteMany({ where: { memberId: seat.id, assignmentId } });
+      await tx.extension.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
+      await tx.classMember.delete({ where: { id: own.id } });
+    }
+    const { count } = await tx.classMember.updateMany({
+      where: { id: seat.id, userId: null },
+      data: {
+        userId: viewer.id,
+        role: own?.role === "instructor" ? own.role : seat.role,
+        email: seat.email || viewer.email,
+        studentNumber: seat.studentNumber || own?.studentNumber,
+        section: seat.section || own?.section,
+        ltiUserId: seat.ltiUserId ?? own?.ltiUserId,
+        inviteCode: null,
+        joinedAt: own?.joinedAt ?? new Date(),
+      },
+    });
+    if (count === 0) throw new Problem("code-unknown");
+  });
+}

@@ -1,0 +1,81 @@
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireInstructor, requireMember, type Scope } from "../access";
+import { checkName } from "../classes";
+import { newInviteCode } from "./codes";
+import { isEmail } from "../roster/person";
+
+export const personSchema = z.object({
+  name: z.string(),
+  email: z.string().trim().toLowerCase().default(""),
+  studentNumber: z.string().trim().max(80).default(""),
+  section: z.string().trim().max(80).default(""),
+});
+type PersonInput = z.infer<typeof personSchema>;
+
+export async function listMembers(scope: Scope) {
+  await requireInstructor(scope);
+  return scope.db.classMember.findMany({
+    where: { classId: scope.classId },
+    omit: { ltiScores: true },
+    include: { user: { select: { email: true } } },
+    orderBy: [{ section: "asc" }, { studentNumber: "asc" }, { name: "asc" }, { id: "asc" }],
+  });
+}
+
+async function checkPerson({ db, classId }: Scope, person: PersonInput, ownId = "") {
+  const { email, studentNumber, section } = person;
+  if (email && !isEmail(email)) throw new Problem("email-invalid");
+  const keys = [...(email ? [{ email }] : []), ...(studentNumber ? [{ studentNumber }] : [])];
+  if (
+    keys.length > 0 &&
+    (await db.classMember.count({ where: { classId, id: { not: ownId }, OR: keys } }))
+  )
+    throw new Problem("member-exists");
+  return { name: checkName(person.name), email, studentNumber, section };
+}
+
+export async function inviteMember(
+  scope: Scope,
+  input: PersonInput & { role: "student" | "instructor" },
+) {
+  const { id: classId } = await requireEditable(scope);
+  return scope.db.classMember.create({
+    data: {
+      ...(await checkPerson(scope, input)),
+      classId,
+      role: input.role,
+      inviteCode: newInviteCode(),
+    },
+    select: { id: true, inviteCode: true },
+  });
+}
+
+async function requireSeat(scope: Scope, id: string) {
+  await requireEditable(scope);
+  const seat = await scope.db.classMember.findFirst({ where: { id, classId: scope.classId } });
+  if (!seat) throw new Problem("not-found");
+  return seat;
+}
+
+export async function updateMember(scope: Scope, input: PersonInput & { memberId: string }) {
+  const { id } = await requireSeat(scope, input.memberId);
+  await scope.db.classMember.update({ where: { id }, data: await checkPerson(scope, input, id) });
+}
+
+export async function removeMember(scope: Scope, input: { memberId: string }): Promise<void> {
+  await deleteSeat(scope, await requireSeat(scope, input.memberId));
+}
+
+export async function leaveClass(scope: Scope): Promise<void> {
+  await deleteSeat(scope, await requireMember(scope));
+}
+
+function deleteSeat({ db, classId }: Scope, { id, role }: { id: string; role: string }) {
+  return db.$transaction(async (tx) => {
+    await tx.classMember.deleteMany({ where: { id } });
+    const where = { classId, role: "instructor", userId: { not: null } };
+    if (role === "instructor" && (await tx.classMember.count({ where })) === 0)
+      throw new Problem("last-instructor");
+  });
+}

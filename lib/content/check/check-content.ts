@@ -1,0 +1,80 @@
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { builtFile } from "../store/built-files";
+import type { ContentFiles } from "../files/files";
+import { glossaryFile, glossaryFor } from "../read/glossary";
+import { checkCode } from "./code-files";
+import type { TextImage } from "../mdx/image";
+import { errorAt, type ContentIssue } from "./issue";
+import { readLabTexts } from "../read/lab-texts";
+import { assembleLesson } from "../read/lesson";
+import { manifestFile } from "../read/manifest";
+import { projectCourse, readProject } from "../read/project";
+import type { CompiledMdx } from "../types";
+
+/** Renders a text once, as a page would; throws if that fails. */
+export type RenderText = (text: CompiledMdx, locale: Locale) => void;
+
+export interface WholeContent {
+  readonly issues: readonly ContentIssue[];
+  /** The files that were read, from the project's root. */
+  readonly files: readonly string[];
+  /** What pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
+  readonly built: ReadonlyMap<string, unknown>;
+  /** The images that texts show. */
+  readonly images: readonly TextImage[];
+}
+
+/**
+ * Reads, checks and compiles everything: the build's content step and the check are this.
+ * @param only ids of lessons or labs, to check no more than their part of the course
+ */
+export async function checkContent(
+  files: ContentFiles,
+  render: RenderText = () => {},
+  only: readonly string[] = [],
+): Promise<WholeContent> {
+  const project = await readProject(files, only);
+  const labs = new Set([...project.known.labs].filter((lab) => project.part(`labs/${lab}/`)));
+  const issues = new Set(project.issues);
+  const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
+  const built = new Map<string, unknown>();
+  const images: TextImage[] = [];
+  const rendered = (file: string, locale: Locale, ...texts: readonly CompiledMdx[]) => {
+    try {
+      texts.forEach((text) => render(text, locale));
+    } catch (error) {
+      issues.add(errorAt("text-unrendered", file, 1, `cannot be shown: ${String(error)}`));
+    }
+  };
+
+  for (const locale of locales) {
+    built.set(builtFile.course(locale), await projectCourse(files, project, locale));
+    built.set(builtFile.glossary(locale), glossaryFor(project.glossary, locale));
+    for (const [id, folder] of project.lessons) {
+      const lesson = await assembleLesson(id, folder, locale);
+      lesson.issues.forEach((issue) => issues.add(issue));
+      images.push(...Object.values(folder.images[locale] ?? {}));
+      if (!lesson.ok) continue;
+      built.set(builtFile.lesson(id, locale), lesson.value);
+      rendered(folder.documents[locale]?.file ?? id, locale, lesson.value);
+    }
+    for (const lab of labs) {
+      for (const kind of ["instructions", "hints"]) read.add(`labs/${lab}/${kind}/${locale}.mdx`);
+      const texts = await readLabTexts(files, lab, locale, project.known);
+      texts?.issues.forEach((issue) => issues.add(issue));
+      if (!texts?.ok) continue;
+      images.push(...texts.images);
+      built.set(builtFile.labTexts(lab, locale), texts.value);
+      const { instructions, hints } = texts.value;
+      rendered(
+        `labs/${lab}/instructions/${locale}.mdx`,
+        locale,
+        ...(instructions ? [instructions] : []),
+      );
+      rendered(`labs/${lab}/hints/${locale}.mdx`, locale, ...hints);
+    }
+  }
+  for (const issue of await checkCode(files, labs)) issues.add(issue);
+  const sorted = [...issues].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
+  return { issues: sorted, files: [...read].filter(project.part), built, images };
+}

@@ -1,0 +1,115 @@
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { compileMdx } from "../mdx/compile";
+import type { ContentFiles } from "../files/files";
+import { footnoteLabels } from "../mdx/footnotes";
+import { splitFrontMatter } from "../files/front-matter";
+import { readImages } from "../mdx/image";
+import { cannotBeShown, type ContentIssue } from "./issue";
+import { readLabTexts } from "../read/lab-texts";
+import { parseMdxText } from "../read/lesson-document";
+import type { Project } from "../read/project";
+import { publishImages } from "../mdx/publish-images";
+import type { CompiledMdx } from "../types";
+
+/** A stretch of text with the findings on it. One that cannot be rendered comes as its source. */
+export interface Passage {
+  readonly line: number;
+  readonly text: CompiledMdx | string;
+  readonly issues: readonly ContentIssue[];
+}
+
+/** A lesson and its labs' texts, laid out for proofreading. */
+export interface Proof {
+  /** Findings that belong to no paragraph, such as those on the quiz. */
+  readonly issues: readonly ContentIssue[];
+  readonly labs: readonly string[];
+  readonly texts: readonly {
+    readonly folder: string;
+    /** Cut at the ## headings, so that the languages line up. */
+    readonly sections: Readonly<Record<Locale, readonly (readonly Passage[])[]>>;
+  }[];
+}
+
+export async function proofread(
+  files: ContentFiles,
+  project: Project,
+  lesson: string,
+): Promise<Proof | null> {
+  const entry = project.manifest.modules
+    .flatMap((module) => module.lessons)
+    .find(({ id }) => id === lesson);
+  if (!entry || entry.planned) return null;
+  const { labs } = entry;
+  const issues = [...project.issues];
+  for (const lab of labs)
+    for (const locale of locales)
+      issues.push(...((await readLabTexts(files, lab, locale, project.known))?.issues ?? []));
+  const folders = [
+    `content/${entry.path}`,
+    ...labs.flatMap((lab) => [`labs/${lab}/instructions`, `labs/${lab}/hints`]),
+  ];
+  const texts = folders.map(async (folder) => {
+    const read = (locale: Locale) => sectionsOf(files, `${folder}/${locale}.mdx`, locale, issues);
+    return { folder, sections: { en: await read("en"), zh: await read("zh") } };
+  });
+  return {
+    labs,
+    issues: issues.filter(({ file }) => !file.endsWith(".mdx")),
+    texts: await Promise.all(texts),
+  };
+}
+
+async function sectionsOf(
+  files: ContentFiles,
+  file: string,
+  locale: Locale,
+  all: readonly ContentIssue[],
+): Promise<Passage[][]> {
+  const source = (await files.read(file)) ?? "";
+  const within = (from: number, to: number) =>
+    all.filter((issue) => issue.file === file && issue.line >= from && issue.line < to);
+  const { document } = parseMdxText(file, splitFrontMatter(source).body);
+  if (!document) return [[{ line: 1, text: source, issues: within(1, Infinity) }]];
+  const { images } = await readImages(files, file, document.tree);
+  await publishImages(files, Object.values(images));
+
+  const lines = (text: string, from: number, to: number) =>
+    text
+      .split("\n")
+      .slice(from - 1, to - 1)
+      .join("\n");
+  const blocks = document.tree.children.map((node, index, nodes) => ({
+    from: node.position?.start.line ?? 1,
+    to: nodes[index + 1]?.position?.start.line ?? Infinity,
+    heading: node.type === "heading" && node.depth === 2,
+    definition: node.type === "definition" || node.type === "footnoteDefinition",
+  }));
+  // Any passage may refer to a footnote or a link that is defined elsewhere.
+  const definitions = blocks
+    .filter(({ definition, from, to }) => definition && !within(from, to).some(cannotBeShown))
+    .map(({ from, to }) => lines(document.body, from, to));
+  const flagged = blocks.map(({ from, to }) => within(from, to).length > 0);
+  const starts = blocks.filter(
+    ({ heading }, index) => index === 0 || heading || flagged[index] || flagged[index - 1],
+  );
+
+  const bodyLine = blocks[0]?.from ?? Infinity;
+  const frontMatter = {
+    line: 0,
+    text: lines(source, 1, bodyLine).trim(),
+    issues: within(1, bodyLine),
+  };
+  const sections: Passage[][] = [[frontMatter]];
+  for (const [index, { from, heading }] of starts.entries()) {
+    const to = starts[index + 1]?.from ?? Infinity;
+    const issues = within(from, to);
+    const raw = lines(source, from, to).trimEnd();
+    const body = [lines(document.body, from, to), ...definitions].join("\n\n");
+    const text = issues.some(cannotBeShown)
+      ? raw
+      : await compileMdx(body, footnoteLabels[locale], images).catch(() => raw);
+    if (heading || index === 0) sections.push([]);
+    sections.at(-1)?.push({ line: from, text, issues });
+  }
+  return sections;
+}

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { decodeText, plainSpaces } from "./decode";
+import { memoryFiles } from "./files";
+import { stampedProject } from "../testing/stamped";
+import { checkContent } from "../check/check-content";
+
+const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
+
+/** The same text as people's editors save it. */
+const saved: readonly [string, (text: string) => Uint8Array][] = [
+  ["with a byte-order mark", (text) => Buffer.from(`\ufeff${text}`)],
+  ["in UTF-16", utf16],
+  ["in UTF-16, big end first", (text) => utf16(text).swap16()],
+  ["with Windows' line ends", (text) => Buffer.from(text.replaceAll("\n", "\r\n"))],
+  ["with old Macs' line ends", (text) => Buffer.from(text.replaceAll("\n", "\r"))],
+  [
+    "with no-break spaces in its markup",
+    (text) => Buffer.from(text.replace(/(?<=^#+) |(?<=: )(?=\w)|^ {2}/gm, "\u00a0")),
+  ],
+];
+
+test.each(saved)("a course saved %s is the same course", async (_how, save) => {
+  const files = stampedProject();
+  const others = Object.fromEntries(
+    Object.entries(files).map(([file, text]) => [file, file.endsWith(".ts") ? text : save(text)]),
+  );
+  const { issues, built } = await checkContent(memoryFiles(others));
+  expect(issues).toEqual([]);
+  expect(built).toEqual((await checkContent(memoryFiles(files))).built);
+});
+
+test("what is no UTF-8 is marked, not guessed", () => {
+  expect(decodeText(Buffer.from("caf\xe9", "latin1"))).toBe("caf\ufffd");
+});
+
+test("no-break spaces between words stay, those of markup and code go", () => {
+  expect(plainSpaces("#\u00a0A\u00a0b\n-\u00a0c\u00a0d\n```ts\na\u00a0b\n```\ne\u00a0f")).toBe(
+    "# A\u00a0b\n- c\u00a0d\n```ts\na b\n```\ne\u00a0f",
+  );
+});

@@ -1,0 +1,95 @@
+import type { RehypeShikiCoreOptions } from "@shikijs/rehype/core";
+import type { Element, ElementContent } from "hast";
+import { hastToHtml } from "shiki/core";
+import { parseCodeMeta } from "../schema/code";
+
+/**
+ * How code blocks are written out: no inline styles (the page's policy allows none), one class a token kind, one element a
+ * line, and on <pre> what the page's component needs to frame it: data-language, data-title, data-numbered.
+ */
+export const codeBlocks: RehypeShikiCoreOptions = {
+  theme: "reconcile",
+  addLanguageClass: false,
+  // Without it, a line that takes half a second on a busy machine stays without its colours.
+  tokenizeTimeLimit: 0,
+  transformers: [
+    {
+      name: "reconcile",
+      span(node) {
+        const kind = /var\(--code-(?:token-)?([a-z-]+)\)/.exec(
+          String(node.properties.style ?? ""),
+        )?.[1];
+        delete node.properties.style;
+        if (kind && kind !== "foreground") node.properties.class = `tok-${kind}`;
+      },
+      line(node, line) {
+        if (meta(this.options.meta).marks.has(line)) node.properties["data-marked"] = "";
+      },
+      pre(node) {
+        const { title, firstLine } = meta(this.options.meta);
+        node.properties = {
+          "data-language": this.options.lang,
+          ...(title === null ? {} : { "data-title": title }),
+          ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
+        };
+        if (firstLine !== null) number(node, firstLine);
+        node.children = node.children.map((code) =>
+          code.type === "element" ? asHtml(code) : code,
+        );
+      },
+    },
+  ],
+};
+
+function meta(given: { __raw?: string } | undefined) {
+  return (
+    parseCodeMeta(given?.__raw ?? "") ?? { title: null, marks: new Set<number>(), firstLine: null }
+  );
+}
+
+/** `<code dangerouslySetInnerHTML={{ __html }} />`. Tokens are half of the course's elements, and a string is far cheaper to compile and to render. */
+function asHtml(code: Element): ElementContent {
+  const html = { type: "Literal", value: hastToHtml(code.children) } as const;
+  const key = { type: "Identifier", name: "__html" } as const;
+  const plain = { kind: "init", method: false, shorthand: false, computed: false } as const;
+  return {
+    type: "mdxJsxTextElement",
+    name: "code",
+    children: [],
+    attributes: [
+      {
+        type: "mdxJsxAttribute",
+        name: "dangerouslySetInnerHTML",
+        value: {
+          type: "mdxJsxAttributeValueExpression",
+          value: "",
+          data: {
+            estree: {
+              type: "Program",
+              sourceType: "module",
+              body: [
+                {
+                  type: "ExpressionStatement",
+                  expression: {
+                    type: "ObjectExpression",
+                    properties: [{ type: "Property", key, value: html, ...plain }],
+                  },
+                },
+              ],
+            },
+          },
+        },
+      },
+    ],
+  };
+}
+
+/** Numbers are attributes, drawn by the style sheet: they are neither selected nor copied. */
+function number(pre: Element, first: number): void {
+  const lines = pre.children
+    .flatMap((code) => (code.type === "element" ? code.children : []))
+    .filter((child) => child.type === "element");
+  lines.forEach((line, index) => {
+    line.properties["data-line"] = String(first + index);
+  });
+}

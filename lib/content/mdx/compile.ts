@@ -1,0 +1,127 @@
+import path from "node:path";
+import { createHash } from "node:crypto";
+import { compile, type CompileOptions } from "@mdx-js/mdx";
+import rehypeShiki from "@shikijs/rehype/core";
+import type { Root } from "mdast";
+import { bundleMDX } from "mdx-bundler";
+import pLimit from "p-limit";
+import remarkGfm from "remark-gfm";
+import { closingPunctuation } from "./closing-punctuation";
+import { codeBlocks } from "./code-blocks";
+import { setQuotes } from "./curly-quotes";
+import { headingIds } from "./heading-ids";
+import { highlighterFor } from "./highlighter";
+import { placeImages, type TextImages } from "./image";
+import { joinChinese } from "./join-chinese";
+import { gfmOptions } from "./tree";
+import { projectRoot } from "../files/root";
+import { expandShorthand } from "./shorthand";
+import { codeLanguageOf } from "../schema/code";
+import type { CompiledMdx } from "../types";
+import { untranslatedKeys } from "../check/untranslated-keys";
+
+/** mdx-bundler starts an esbuild run for each text; a whole course at once would exhaust a small machine. */
+const atMostTwo = pLimit(2);
+/** Below this many characters, such a run costs more than the rest and minifies little. The labs have over a thousand hints. */
+const shortText = 4_000;
+const cache = new Map<string, Promise<CompiledMdx>>();
+const cacheLimit = 400;
+
+type Plugins = Pick<CompileOptions, "remarkPlugins" | "rehypePlugins" | "remarkRehypeOptions">;
+type TextsByKey = Record<string, CompiledMdx>;
+let run: { readonly earlier: Readonly<TextsByKey>; readonly used: TextsByKey } | undefined;
+
+/** Reuses the texts that an earlier process compiled. The result fills up with the texts that this process needs. */
+export function compiledTexts(earlier: Readonly<TextsByKey>): Readonly<TextsByKey> {
+  run = { earlier, used: {} };
+  return run.used;
+}
+
+export interface FootnoteWords {
+  readonly heading: string;
+  readonly back: string;
+}
+
+/**
+ * Compiles a checked text. The same text is compiled once per process.
+ * @param body front matter blanked, heading ids marked (see mdx-tree.ts)
+ * @param tree the body as the check parsed it, which saves parsing it again
+ * @throws the compiler's VFileMessage, with line and column
+ */
+export function compileMdx(
+  body: string,
+  footnotes: FootnoteWords,
+  images: TextImages = {},
+  tree?: Root,
+): Promise<CompiledMdx> {
+  const key = createHash("sha256")
+    .update(JSON.stringify([body, footnotes, images]))
+    .digest("hex");
+  const known = cache.get(key);
+  if (known) return known;
+  const compiled = atMostTwo(async () => {
+    const make = body.trim().length < shortText ? unbundled : bundled;
+    const text =
+      run?.earlier[key] ?? (await make(body, await pluginsFor(body, footnotes, images, tree)));
+    if (run) run.used[key] = text;
+    return text;
+  });
+  if (cache.size >= cacheLimit) cache.delete(cache.keys().next().value ?? "");
+  cache.set(key, compiled);
+  compiled.catch(() => cache.delete(key));
+  return compiled;
+}
+
+async function pluginsFor(
+  body: string,
+  footnotes: FootnoteWords,
+  images: TextImages,
+  tree: Root | undefined,
+): Promise<Plugins> {
+  const fences = body.matchAll(/^[\s>*+\d.)-]*(?:`{3,}|~{3,})[ \t]*([^\s`]+)/gm);
+  const shiki = await highlighterFor([...fences].map(([, name = ""]) => codeLanguageOf(name)));
+  return {
+    remarkPlugins: [
+      [remarkGfm, gfmOptions],
+      tree ? parsedAs(tree) : expandShorthand,
+      [placeImages, images],
+      headingIds,
+      joinChinese,
+      setQuotes,
+      closingPunctuation,
+      untranslatedKeys,
+    ],
+    rehypePlugins: [[rehypeShiki, shiki, codeBlocks]],
+    remarkRehypeOptions: {
+      clobberPrefix: "",
+      footnoteLabel: footnotes.heading,
+      footnoteBackLabel: footnotes.back,
+    },
+  };
+}
+
+async function bundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
+  const { code } = await bundleMDX({
+    source: body,
+    cwd: path.join(projectRoot(), "content"),
+    mdxOptions: (options) => ({ ...options, ...plugins }),
+    esbuildOptions: (options) => ({
+      ...options,
+      define: { "process.env.NODE_ENV": '"production"' },
+      charset: "utf8",
+      logLevel: "silent",
+    }),
+  });
+  return { code };
+}
+
+async function unbundled(body: string, plugins: Plugins): Promise<CompiledMdx> {
+  return { code: String(await compile(body, { ...plugins, outputFormat: "function-body" })) };
+}
+
+/** Remark plugin: stands in for the parser. The other plugins change the tree, so they get a copy. */
+function parsedAs(tree: Root) {
+  return function (this: { parser?: unknown }): void {
+    this.parser = () => structuredClone(tree);
+  };
+}

@@ -1,0 +1,52 @@
+import {
+  createCssVariablesTheme,
+  createHighlighterCore,
+  type HighlighterCore,
+  type LanguageInput,
+} from "shiki/core";
+import { createOnigurumaEngine } from "shiki/engine/oniguruma";
+import { promql } from "./promql";
+import { isCodeLanguage, type CodeLanguage } from "../schema/code";
+
+/** Tokens become names of variables here and classes in code-blocks.ts; the colours are in lib/ui/mdx. */
+const theme = createCssVariablesTheme({
+  name: "reconcile",
+  variablePrefix: "--code-",
+  fontStyle: false,
+});
+
+const grammars: Readonly<Record<Exclude<CodeLanguage, "text">, () => LanguageInput>> = {
+  go: () => import("shiki/langs/go.mjs"),
+  ts: () => import("shiki/langs/typescript.mjs"),
+  js: () => import("shiki/langs/javascript.mjs"),
+  python: () => import("shiki/langs/python.mjs"),
+  rust: () => import("shiki/langs/rust.mjs"),
+  bash: () => import("shiki/langs/bash.mjs"),
+  yaml: () => import("shiki/langs/yaml.mjs"),
+  json: () => import("shiki/langs/json.mjs"),
+  toml: () => import("shiki/langs/toml.mjs"),
+  proto: () => import("shiki/langs/proto.mjs"),
+  dockerfile: () => import("shiki/langs/dockerfile.mjs"),
+  promql: () => promql,
+  sql: () => import("shiki/langs/sql.mjs"),
+  http: () => import("shiki/langs/http.mjs"),
+  diff: () => import("shiki/langs/diff.mjs"),
+};
+
+let made: Promise<HighlighterCore> | undefined;
+const loaded = new Map<string, Promise<void>>();
+
+/** One per process; each language is loaded when a text first has it, since all of them take long to load. */
+export async function highlighterFor(languages: Iterable<string>): Promise<HighlighterCore> {
+  const highlighter = await (made ??= createHighlighterCore({
+    themes: [theme],
+    langs: [],
+    engine: createOnigurumaEngine(import("shiki/wasm")),
+  }));
+  for (const language of languages) {
+    if (!isCodeLanguage(language) || language === "text") continue;
+    if (!loaded.has(language)) loaded.set(language, highlighter.loadLanguage(grammars[language]()));
+    await loaded.get(language);
+  }
+  return highlighter;
+}

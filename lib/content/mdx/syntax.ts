@@ -1,0 +1,156 @@
+import type { Root } from "mdast";
+import { errorAt, type ContentIssue } from "../check/issue";
+import { componentDocs } from "../schema/components";
+
+/** What the parser throws: a VFileMessage. */
+interface ParserMessage {
+  readonly reason?: string;
+  readonly message?: string;
+  readonly source?: string;
+  readonly ruleId?: string;
+  readonly line?: number;
+  readonly place?: { readonly offset?: number; readonly start?: { readonly offset?: number } };
+}
+
+interface Fault {
+  readonly issue: ContentIssue;
+  /** Where a backslash lets the rest of the text be read; absent when nothing does. */
+  readonly at?: number;
+}
+
+/**
+ * Parses a text although parts of it cannot be: each `{` or `<` that the parser stumbles over is named, taken for text, and the
+ * text is read again, so that an author learns of all faults at once. Without a tree the rest could not be read.
+ */
+export function parseForgivingly(
+  file: string,
+  body: string,
+  parse: (body: string) => Root,
+): { body: string; tree?: Root; issues: readonly ContentIssue[] } {
+  const issues: ContentIssue[] = [];
+  const taken = new Set<string>();
+  let text = body;
+  for (let attempts = 0; attempts < 100; attempts++) {
+    try {
+      return { body: text, tree: parse(text), issues };
+    } catch (error) {
+      const { issue, at } = explain(file, text, error as ParserMessage);
+      const sign = at === undefined ? undefined : /^(?:\{+|<\/?(\w*)|)/.exec(text.slice(at));
+      // Whose opening tag is not read has a closing tag too many.
+      const follows = text[(at ?? 0) + 1] === "/" && taken.has(sign?.[1] ?? "");
+      if (!follows) issues.push(issue);
+      if (at === undefined || !sign || text[at - 1] === "\\") break;
+      taken.add(sign[1] ?? "");
+      const escaped = sign[0].startsWith("{") ? sign[0].replaceAll("{", "\\{") : `\\${sign[0]}`;
+      text = text.slice(0, at) + escaped + text.slice(at + sign[0].length);
+    }
+  }
+  return { body: text, issues };
+}
+
+/** A compiler's complaint as an issue, at its line. */
+export function syntaxIssue(file: string, body: string, error: unknown): ContentIssue {
+  return explain(file, body, error as ParserMessage).issue;
+}
+
+/** What is said of a brace that is no text. `line`: where it stands. */
+export function braceMessage(code: string, line: string): string {
+  if (/\$[^$]*\{[^$]*\$/.test(line)) return formulaMessage;
+  return `"${short(code)}" is read as code, for its brace: write \\{ for a brace in the text, or put the whole between backticks`;
+}
+
+function explain(file: string, text: string, thrown: ParserMessage): Fault {
+  const reason = thrown.reason ?? thrown.message ?? String(thrown);
+  const offset = thrown.place?.offset ?? thrown.place?.start?.offset;
+  const fault = (
+    at: number,
+    message: string,
+    code: "mdx-syntax" | "mdx-import" = "mdx-syntax",
+  ) => ({
+    issue: errorAt(code, file, text.slice(0, at).split("\n").length, message),
+    at,
+  });
+  if (thrown.source === "micromark-extension-mdxjs-esm" && offset !== undefined)
+    return fault(text.lastIndexOf("\n", offset - 1) + 1, importMessage, "mdx-import");
+  if (thrown.source === "micromark-extension-mdx-expression" && offset !== undefined) {
+    const at = openBrace(text, offset);
+    if (at !== undefined)
+      return fault(at, braceMessage(upToClosing(text.slice(at)), lineAround(text, at)));
+  }
+  const opened = /`<([^`>]*)>` \((\d+):(\d+)/.exec(reason);
+  if (opened) {
+    const [, name = "", line, column] = opened;
+    return fault(offsetOf(text, Number(line), Number(column)), unclosed(name));
+  }
+  if (thrown.source?.endsWith("mdx-jsx") && offset !== undefined) {
+    const at = text.lastIndexOf("<", offset);
+    if (at >= 0) return fault(at, badTag(text.slice(at), reason));
+  }
+  return { issue: errorAt("mdx-syntax", file, thrown.line ?? 1, `cannot be read: ${reason}`) };
+}
+
+/** What is said of TeX. */
+export const formulaMessage =
+  "formulas between $ are not set here: write it in words or as code (`n/2 + 1`), with <sup> and <sub> for what stands high and low";
+
+export const importMessage =
+  "a line that begins with import or export is read as code, and lessons have none (components are there already): begin the line with another word, or put it in a code block";
+
+function unclosed(name: string): string {
+  if (/^(br|hr|wbr)$/.test(name)) return `write <${name}/> instead of <${name}>`;
+  if (/^(kbd|sup|sub|abbr|ruby|rt)$/.test(name))
+    return `<${name}> is not closed: write </${name}> behind its words`;
+  if (name === "img") return "write an image as ![what it shows](its-file.png)";
+  return Object.hasOwn(componentDocs, name)
+    ? `<${name}> is not closed: </${name}> stands on a line of its own, and so does <${name} …> where it holds paragraphs`
+    : `"<${name}>" is read as a tag: write \\< for the sign, or put the whole between backticks`;
+}
+
+function badTag(written: string, reason: string): string {
+  if (written.startsWith("<!--")) return "write a comment as {/* … */} instead of <!-- … -->";
+  if (/^<(?:[a-z][a-z+.-]*:|[^\s<>]+@)/i.test(written))
+    return "write the address without < and >, or as a link: [words](address)";
+  if (
+    /^Unexpected .* (?:before|in|after) (?:local )?attribute/.test(reason) &&
+    /^<[A-Za-z]/.test(written)
+  )
+    return `write a component's properties as name="text", with straight quotes: "${short(written)}"`;
+  return written.startsWith("</")
+    ? `"${short(written)}" closes nothing that is open here`
+    : `"${short(written)}" is read as a tag, for its <: write \\< for the sign, or put the whole between backticks`;
+}
+
+/** The outermost brace that is open at an offset: within its paragraph, else anywhere above. */
+function openBrace(text: string, offset: number): number | undefined {
+  const blanked = text.replace(/^( *)(`{3,}|~{3,})[^]*?^ *\2|(`+)[^`]+\3/gm, (code) =>
+    code.replace(/[^\n]/g, " "),
+  );
+  for (const from of [blanked.lastIndexOf("\n\n", offset - 1) + 1, 0]) {
+    const open: number[] = [];
+    for (let at = from; at < offset; at++) {
+      if (blanked[at] === "\\") at++;
+      else if (blanked[at] === "{") open.push(at);
+      else if (blanked[at] === "}") open.pop();
+    }
+    if (open[0] !== undefined) return open[0];
+  }
+  return undefined;
+}
+
+function upToClosing(text: string): string {
+  return /^[^}]*\}+/.exec(text)?.[0] ?? text;
+}
+
+function lineAround(text: string, at: number): string {
+  return text.slice(text.lastIndexOf("\n", at) + 1).split("\n")[0] ?? "";
+}
+
+function offsetOf(text: string, line: number, column: number): number {
+  const above = text.split("\n").slice(0, line - 1);
+  return above.reduce((sum, { length }) => sum + length + 1, 0) + column - 1;
+}
+
+function short(text: string): string {
+  const line = text.split("\n")[0] ?? "";
+  return line.length > 40 ? `${line.slice(0, 39)}…` : line;
+}

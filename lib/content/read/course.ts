@@ -1,0 +1,78 @@
+import { curlyQuotes } from "../mdx/curly-quotes";
+import type { LabManifest } from "@/lib/contract/lab";
+import { milestoneMinutes, stageName } from "@/lib/contract/stages";
+import type { Locale } from "@/lib/i18n/locales";
+import type { Course, CourseLab, CourseLesson, CourseManifest } from "../types";
+
+/** What the course map needs of a lesson's front matter. */
+export interface LessonCard {
+  readonly title: string;
+  readonly summary: string;
+  readonly minutes: number;
+}
+
+/** The course in one language. A lesson without a card (planned, or not readable yet) is shown as planned. */
+export function courseFor(
+  locale: Locale,
+  manifest: CourseManifest,
+  cardOf: (lesson: string) => LessonCard | null,
+  labOf: (lab: string) => LabManifest | null,
+): Course {
+  const { home } = manifest;
+  return {
+    ...(home && { home: { title: home.title[locale], lead: home.lead[locale] } }),
+    modules: manifest.modules.map((module, index) => ({
+      id: module.id,
+      number: index + 1,
+      title: module.title[locale],
+      summary: module.summary[locale],
+      lessons: module.lessons.map((entry): CourseLesson => {
+        const card = entry.planned ? null : cardOf(entry.id);
+        const labs = entry.labs.flatMap((id) => labCard(locale, labOf(id)));
+        const short = entry.short && { short: entry.short[locale] };
+        if (!card)
+          return {
+            id: entry.id,
+            title: entry.planned?.[locale] ?? entry.id,
+            ...short,
+            status: "planned",
+            summary: "",
+            minutes: 0,
+            labs,
+          };
+        return {
+          id: entry.id,
+          title: card.title,
+          ...short,
+          status: "ready",
+          summary: card.summary,
+          minutes: card.minutes,
+          labs,
+        };
+      }),
+    })),
+  };
+}
+
+function labCard(locale: Locale, lab: LabManifest | null): CourseLab[] {
+  if (!lab) return [];
+  const split = milestoneMinutes(lab);
+  return [
+    {
+      id: lab.id,
+      title: curlyQuotes(lab.title[locale]),
+      summary: curlyQuotes(lab.summary[locale]),
+      minutes: lab.minutes,
+      ...(split && { split }),
+      points: lab.points,
+      stages: lab.groups.map(({ id, title }) => ({ id, name: stageName(title[locale]) })),
+    },
+  ];
+}
+
+/** The lessons that can be opened, in the order of study. */
+export function readyLessons(course: Course): CourseLesson[] {
+  return course.modules
+    .flatMap((module) => module.lessons)
+    .filter((lesson) => lesson.status === "ready");
+}

@@ -1,0 +1,97 @@
+import type { Locale } from "@/lib/i18n/locales";
+import { checkText } from "../check/text";
+import { compileMdx } from "../mdx/compile";
+import { plainSpaces } from "../files/decode";
+import type { ContentFiles } from "../files/files";
+import { footnoteLabels } from "../mdx/footnotes";
+import { errorAt, hasErrors, type ContentIssue, type IssueCode } from "../check/issue";
+import type { KnownIds } from "../check/known-names";
+import { readImages, type TextImage } from "../mdx/image";
+import { parseMdxText } from "./lesson-document";
+import { syntaxIssue } from "../mdx/syntax";
+import type { CompiledMdx, LabTexts, Loaded } from "../types";
+
+/** Nothing links into a lab's texts, and a small table beside the editor speaks for itself. */
+const lenient = new Set<IssueCode>(["heading-id", "heading-level", "table-caption"]);
+
+/** Reads and compiles what stands beside a lab's editor: `instructions/<locale>.mdx`, and `hints/<locale>.mdx`, one ## heading a hint. */
+export async function readLabTexts(
+  files: ContentFiles,
+  lab: string,
+  locale: Locale,
+  known: KnownIds,
+): Promise<(Loaded<LabTexts> & { readonly images: readonly TextImage[] }) | null> {
+  if (!known.labs.has(lab)) return null;
+  const issues: ContentIssue[] = [];
+  const shown: TextImage[] = [];
+  const load = async (file: string, body: string): Promise<CompiledMdx | null> => {
+    const parsed = parseMdxText(file, body);
+    issues.push(...parsed.issues.filter(({ code }) => !lenient.has(code)));
+    if (!parsed.document) return null;
+    const { images, issues: unseen } = await readImages(files, file, parsed.document.tree);
+    const found = [...unseen, ...checkText(parsed.document, known, locale)];
+    shown.push(...Object.values(images));
+    issues.push(...found.filter(({ code }) => !lenient.has(code)));
+    if (hasErrors(issues)) return null;
+    try {
+      return await compileMdx(
+        parsed.document.body,
+        footnoteLabels[locale],
+        images,
+        parsed.document.tree,
+      );
+    } catch (error) {
+      issues.push(syntaxIssue(file, parsed.document.body, error));
+      return null;
+    }
+  };
+  const read = async (kind: "instructions" | "hints") => {
+    const file = `labs/${lab}/${kind}/${locale}.mdx`;
+    const text = await files.read(file);
+    if (text === null)
+      issues.push(errorAt("file-missing", `labs/${lab}/lab.ts`, 1, `the lab needs ${file}`));
+    else if (text.trim() === "") issues.push(errorAt("file-missing", file, 1, "the file is empty"));
+    return { file, text: plainSpaces(text ?? "") };
+  };
+
+  const instructions = await read("instructions");
+  const compiled = await load(instructions.file, instructions.text);
+  const hints = await read("hints");
+  if (/^\s*(?!## )\S/.test(hints.text))
+    issues.push(
+      errorAt(
+        "heading-level",
+        hints.file,
+        1,
+        "a hint begins with a ## heading: what is above it is not shown",
+      ),
+    );
+  const steps: LabTexts["hints"][number][] = [];
+  for (const { title, body } of splitHints(hints.text)) {
+    const step = await load(hints.file, body);
+    if (step) steps.push({ ...step, title });
+  }
+  return hasErrors(issues)
+    ? { ok: false, issues, images: shown }
+    : { ok: true, value: { instructions: compiled, hints: steps }, issues, images: shown };
+}
+
+/** Cuts a text at its ## headings outside code blocks; each part keeps the line numbers of the file. */
+export function splitHints(text: string): { title: string; body: string }[] {
+  const lines = text.split("\n");
+  let fenced = false;
+  const starts = lines.flatMap((line, index) => {
+    if (/^\s*(```|~~~)/.test(line)) fenced = !fenced;
+    return !fenced && line.startsWith("## ") ? [index] : [];
+  });
+  return starts.map((start, index) => ({
+    title: (lines[start] ?? "")
+      .slice(3)
+      .replace(/\s*\{#[^}]*\}\s*$/, "")
+      .trim(),
+    body: lines
+      .map((line, at) => (at > start && at < (starts[index + 1] ?? lines.length) ? line : ""))
+      .join("\n")
+      .trimEnd(),
+  }));
+}

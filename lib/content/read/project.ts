@@ -1,0 +1,170 @@
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { checkAnchors } from "../check/anchors";
+import { courseFor } from "./course";
+import { figureNames } from "./figures";
+import type { ContentFiles } from "../files/files";
+import { glossaryFile, parseGlossary, type Glossary } from "./glossary";
+import { errorAt, type ContentIssue } from "../check/issue";
+import type { KnownIds } from "../check/known-names";
+import { labIds, readLab } from "./labs";
+import { imageFile } from "../mdx/image";
+import { readLessonFolder, type LessonFolder } from "./lesson-folder";
+import { manifestFile, parseManifest } from "./manifest";
+import { partOf, type Part } from "../check/filter-issues";
+import type { Course, CourseManifest, ManifestLesson } from "../types";
+
+/** All content, read and checked, not compiled. */
+export interface Project {
+  readonly manifest: CourseManifest;
+  readonly lessons: ReadonlyMap<string, LessonFolder>;
+  readonly glossary: Glossary;
+  readonly known: KnownIds;
+  readonly issues: readonly ContentIssue[];
+  /** What `lessons` and `issues` cover. */
+  readonly part: Part;
+}
+
+/**
+ * Reads the whole course. Never throws for bad content: what cannot be used is left out and named in `issues`.
+ * @param only ids of lessons or labs, to read no more than their part of it
+ */
+export async function readProject(
+  files: ContentFiles,
+  only: readonly string[] = [],
+): Promise<Project> {
+  const issues: ContentIssue[] = [];
+  const manifestText = await files.read(manifestFile);
+  const parsed = manifestText === null ? null : parseManifest(manifestText);
+  issues.push(
+    ...(parsed?.issues ?? [errorAt("file-missing", manifestFile, 1, "the course has no manifest")]),
+  );
+  const manifest = parsed?.value ?? { modules: [] };
+
+  const glossaryText = await files.read(glossaryFile);
+  const glossary = glossaryText === null ? null : parseGlossary(glossaryText);
+  issues.push(
+    ...(glossary?.issues ?? [
+      errorAt("file-missing", glossaryFile, 1, "the course has no glossary"),
+    ]),
+  );
+
+  const entries = manifest.modules.flatMap((module) => module.lessons);
+  const known: KnownIds = {
+    lessons: new Set(entries.map(({ id }) => id)),
+    labs: await labIds(files),
+    terms: new Set(glossary?.value?.terms.map(({ id }) => id)),
+    figures: await figureNames(files),
+  };
+  const lineOf = parsed?.lineOf ?? (() => 1);
+  const part = partOf(entries, only);
+  const lessons = new Map<string, LessonFolder>();
+  for (const entry of entries) {
+    issues.push(...unknownLabs(entry, known, lineOf(entry.id)));
+    if (entry.planned || !part(`content/${entry.path}/`)) continue;
+    const folder = await readLessonFolder(files, entry, known, lineOf(entry.id));
+    lessons.set(entry.id, folder);
+    issues.push(...folder.issues);
+  }
+  // A link to a heading may lead out of the part.
+  const texts = [...lessons.values()].flatMap(({ documents }) => Object.values(documents));
+  const targets = new Map(lessons);
+  for (const entry of entries)
+    if (
+      !entry.planned &&
+      !lessons.has(entry.id) &&
+      texts.some(({ body }) => body.includes(`lesson:${entry.id}#`))
+    )
+      targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
+  issues.push(...checkAnchors(targets));
+  if (parsed?.value)
+    issues.push(...unnamedLabs(entries, known), ...(await strayFiles(files, entries, lessons)));
+  return {
+    manifest,
+    lessons,
+    glossary: glossary?.value ?? { terms: [] },
+    known,
+    issues: issues.filter(({ file }) => part(file)),
+    part,
+  };
+}
+
+/** The course map in one language, with what the lab build says of labs. */
+export async function projectCourse(
+  files: ContentFiles,
+  project: Project,
+  locale: Locale,
+): Promise<Course> {
+  const ids = project.manifest.modules.flatMap((module) =>
+    module.lessons.flatMap((lesson) => lesson.labs),
+  );
+  const labs = new Map(
+    await Promise.all([...new Set(ids)].map(async (id) => [id, await readLab(files, id)] as const)),
+  );
+  return courseFor(
+    locale,
+    project.manifest,
+    (id) => project.lessons.get(id)?.documents[locale]?.frontMatter ?? null,
+    (id) => labs.get(id) ?? null,
+  );
+}
+
+/** What file managers leave in every folder that somebody has looked at. */
+const systemFile = /\/(?:\.DS_Store|Thumbs\.db|desktop\.ini)$/i;
+
+function unknownLabs(entry: ManifestLesson, known: KnownIds, line: number): ContentIssue[] {
+  return entry.labs
+    .filter((lab) => !known.labs.has(lab))
+    .map((lab) =>
+      errorAt(
+        "reference-unknown",
+        manifestFile,
+        line,
+        `lesson "${entry.id}" names the lab "${lab}", and there is no labs/${lab}/lab.ts`,
+      ),
+    );
+}
+
+/** The map, the list of labs and the lessons' pages lead to labs by the lessons that name them. */
+function unnamedLabs(entries: readonly ManifestLesson[], known: KnownIds): ContentIssue[] {
+  const named = new Set(entries.flatMap(({ labs }) => labs));
+  return [...known.labs]
+    .filter((lab) => !named.has(lab))
+    .map((lab) =>
+      errorAt(
+        "lab-unnamed",
+        `labs/${lab}/lab.ts`,
+        1,
+        `no lesson names this lab: write labs: [${lab}] under its lesson in ${manifestFile}`,
+      ),
+    );
+}
+
+/** A text that no lesson shows is a mistake in course.yaml or a left-over, and so is an image that no text shows. */
+async function strayFiles(
+  files: ContentFiles,
+  entries: readonly ManifestLesson[],
+  lessons: ReadonlyMap<string, LessonFolder>,
+): Promise<ContentIssue[]> {
+  const expected = new Set([manifestFile, glossaryFile]);
+  for (const entry of entries) {
+    if (entry.planned) continue;
+    for (const locale of locales) expected.add(`content/${entry.path}/${locale}.mdx`);
+    expected.add(`content/${entry.path}/quiz.yaml`);
+  }
+  for (const { images } of lessons.values())
+    for (const shown of Object.values(images))
+      for (const { file } of Object.values(shown)) expected.add(file);
+  const found = await files.list("content");
+  return found
+    .filter((file) => !expected.has(file) && !systemFile.test(file))
+    .map((file) =>
+      errorAt(
+        "file-unexpected",
+        file,
+        1,
+        imageFile.test(file)
+          ? "no text shows this image: write ![what it shows](its-name), or remove it"
+          : "course.yaml names no lesson with this file",
+      ),
+    );
+}

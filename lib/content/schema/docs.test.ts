@@ -1,0 +1,41 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { memoryFiles } from "../files/files";
+import { docsFiles, fillDocs } from "./docs";
+import { projectPath } from "../files/root";
+import { componentDocs } from "./components";
+import { stampedProject } from "../testing/stamped";
+import { checkContent } from "../check/check-content";
+
+test.each(docsFiles)("%s is what the schemas say (else: npm run generate)", (file) => {
+  const written = readFileSync(projectPath(file), "utf8");
+  expect(written).toContain("<!-- generated: ");
+  expect(written).toBe(fillDocs(written));
+});
+
+test("a changed schema makes the documentation stale", () => {
+  expect(fillDocs("<!-- generated: languages -->\nold\n<!-- end -->")).not.toContain("old");
+});
+
+test("an unknown part is named", () => {
+  expect(() => fillDocs("<!-- generated: nothing -->\n<!-- end -->")).toThrow(/"nothing"/);
+});
+
+test.each(Object.entries(componentDocs))(
+  "the documented example of <%s> passes the check",
+  async (name, { example }) => {
+    const zh = "content/basics/loop/zh.mdx";
+    const part = /^(Process|Store|Queue|Message|Words)$/.test(name)
+      ? `<Diagram width="9" height="9" alt="a">\n${example}\n</Diagram>`
+      : example;
+    const files = stampedProject();
+    files[zh] = (files[zh] ?? "").replace("完。", () => part);
+    files["content/glossary.yaml"] = (files["content/glossary.yaml"] ?? "").replace(
+      "terms:\n",
+      "terms:\n  - id: level-triggered\n    term: { en: a, zh: b }\n    definition: { en: a, zh: b }\n",
+    );
+    files["labs/views.ts"] =
+      '  workqueue: { figure: () => import("./workqueue/view/figure.client") },\n';
+    expect((await checkContent(memoryFiles(files))).issues).toEqual([]);
+  },
+);

@@ -1,0 +1,59 @@
+import { createHash } from "node:crypto";
+import { figuresFile } from "../read/figures";
+import { diskFiles, type ContentFiles } from "../files/files";
+import { glossaryFor } from "../read/glossary";
+import { readLabTexts } from "../read/lab-texts";
+import { assembleLesson } from "../read/lesson";
+import { projectCourse, readProject, type Project } from "../read/project";
+import { proofread } from "../check/proofread";
+import { publishImages } from "../mdx/publish-images";
+import { projectRoot } from "../files/root";
+import type { ContentStore } from "./content-store";
+
+/** Content as it lies on disk at this moment, checked and compiled when asked for. For development; see built.ts. */
+export function openLive(files: ContentFiles = diskFiles(projectRoot())): ContentStore {
+  const project = whileUnchanged(files);
+  return {
+    course: async (locale) => projectCourse(files, await project(), locale),
+    async lesson(id, locale) {
+      const current = await project();
+      const folder = current.lessons.get(id);
+      if (!folder) return null;
+      await publishImages(files, Object.values(folder.images[locale] ?? {}));
+      const loaded = await assembleLesson(id, folder, locale);
+      const general = current.issues.filter(
+        (issue) => !issue.file.endsWith(".mdx") && !folder.issues.includes(issue),
+      );
+      return { ...loaded, issues: [...loaded.issues, ...general] };
+    },
+    proof: async (lesson) => proofread(files, await project(), lesson),
+    glossary: async (locale) => glossaryFor((await project()).glossary, locale),
+    async labTexts(lab, locale) {
+      const texts = await readLabTexts(files, lab, locale, (await project()).known);
+      await publishImages(files, texts?.images ?? []);
+      return texts;
+    },
+  };
+}
+
+/** Reads and checks the course anew when a file has changed: one page asks for it several times. */
+function whileUnchanged(files: ContentFiles): () => Promise<Project> {
+  let last: { digest: string; project: Promise<Project> } | undefined;
+  return async () => {
+    const digest = await digestOf(files);
+    if (last?.digest !== digest) last = { digest, project: readProject(files) };
+    return last.project;
+  };
+}
+
+/** Of the texts themselves: a time of change says nothing after a checkout. */
+async function digestOf(files: ContentFiles): Promise<string> {
+  const labs = (await files.list("labs")).filter((file) => file.endsWith("/lab.ts"));
+  const names = [...(await files.list("content")), ...labs, figuresFile];
+  const contents = await Promise.all(names.map((name) => files.readBytes(name)));
+  const hash = createHash("sha256");
+  contents.forEach((bytes, index) => {
+    hash.update(`${names[index]} ${bytes?.length ?? "none"}\n`).update(bytes ?? "");
+  });
+  return hash.digest("hex");
+}

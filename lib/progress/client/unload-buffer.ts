@@ -1,0 +1,107 @@
+import { randomId } from "@/lib/browser/random-id";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { KeptWhy } from "@/lib/contract/work";
+
+export interface Words {
+  readonly files: SourceFiles;
+  /** When they were written. */
+  readonly at: number;
+  /** Texts that a reset or the like took away, and that the history did not have yet. */
+  readonly replaced?: readonly (Words & { readonly why: KeptWhy })[];
+}
+
+/**
+ * The text of pages that went before their database had it. localStorage is the one place that has taken a text when a
+ * page's last event is over; the next page that opens the lab finds it here.
+ */
+export interface LastWords {
+  keep(words: Words): void;
+  /** Words of any page, oldest first; those that cannot be read are nobody's. */
+  find(): readonly Words[];
+  /** Removes this page's words, and those it has found. */
+  forget(): void;
+}
+
+const prefix = "reconcile-last-words:";
+
+/** The labs of which an owner's pages have left words. */
+export function labsWithBufferedEdits(owner: string | null): readonly string[] {
+  const start = `${prefix}${owner ?? ""}:`;
+  try {
+    const keys = Array.from(
+      { length: localStorage.length },
+      (_, index) => localStorage.key(index) ?? "",
+    );
+    return [
+      ...new Set(
+        keys.flatMap((key) =>
+          key.startsWith(start) ? [key.slice(start.length, key.lastIndexOf(":"))] : [],
+        ),
+      ),
+    ];
+  } catch {
+    return [];
+  }
+}
+
+export function unloadBuffer(
+  owner: string | null,
+  lab: string,
+  store: () => Storage = () => localStorage,
+): LastWords {
+  const start = `${prefix}${owner ?? ""}:${lab}:`;
+  // Two tabs that go together leave words each.
+  const own = `${start}${randomId()}`;
+  let known = new Set<string>();
+
+  function carefully<T>(work: (at: Storage) => T, otherwise: T): T {
+    try {
+      return work(store());
+    } catch {
+      return otherwise; // Refused or full: then there is no such place.
+    }
+  }
+  function drop(at: Storage): void {
+    for (const key of known) at.removeItem(key);
+    known = new Set();
+  }
+  return {
+    keep: (words) =>
+      carefully((at) => {
+        try {
+          at.setItem(own, JSON.stringify(words));
+        } catch {
+          // Where all of it finds no room, the newest text may.
+          at.setItem(own, JSON.stringify({ ...words, replaced: undefined }));
+        }
+        known.delete(own);
+        drop(at);
+        known.add(own);
+      }, undefined),
+    find: () =>
+      carefully((at) => {
+        const keys = Array.from({ length: at.length }, (_, index) => at.key(index) ?? "").filter(
+          (key) => key.startsWith(start),
+        );
+        known = new Set([...known, ...keys]);
+        return keys.flatMap((key) => read(at.getItem(key))).sort((a, b) => a.at - b.at);
+      }, []),
+    forget: () => {
+      if (known.size > 0) carefully(drop, undefined);
+    },
+  };
+}
+
+function read(text: string | null): readonly Words[] {
+  try {
+    const { files, at, replaced = [] } = JSON.parse(text ?? "") as Partial<Words>;
+    const whole =
+      typeof files === "object" &&
+      files !== null &&
+      Object.values(files).every((source) => typeof source === "string") &&
+      typeof at === "number";
+    return whole ? [{ files, at, replaced }] : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,60 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Exchange, Incoming } from "./exchange";
+
+/** Answers a request of Node's server with a route's function. */
+export async function handleFetchRoute(
+  answer: Exchange,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+): Promise<void> {
+  const { status, headers, body } = await answer(new NodeRequest(incoming, outgoing));
+  // The rest of a body that was too large would block the connection.
+  incoming.resume();
+  outgoing.statusCode = status;
+  for (const [name, value] of headers) outgoing.appendHeader(name, value);
+  if (body === null || typeof body === "string") outgoing.end(body);
+  else await stream(body, outgoing);
+}
+
+/** Sends events as they come. There are few of them, so nothing waits for a slow reader. */
+async function stream(body: ReadableStream<Uint8Array>, outgoing: ServerResponse): Promise<void> {
+  const reader = body.getReader();
+  whenGone(outgoing, () => void reader.cancel().catch(() => undefined));
+  for (let next = await reader.read(); !next.done; next = await reader.read())
+    outgoing.write(next.value);
+  outgoing.end();
+}
+
+function whenGone(outgoing: ServerResponse, act: () => void): void {
+  if (outgoing.destroyed) act();
+  else outgoing.once("close", () => outgoing.writableFinished || act());
+}
+
+class NodeRequest implements Incoming {
+  readonly method: string;
+  readonly url: string;
+  readonly headers = new Headers();
+  readonly body: AsyncIterable<Uint8Array>;
+  readonly #outgoing: ServerResponse;
+  #gone: AbortController | undefined;
+
+  constructor(incoming: IncomingMessage, outgoing: ServerResponse) {
+    this.method = incoming.method ?? "GET";
+    this.url = `http://localhost${incoming.url}`;
+    this.body = incoming.iterator({ destroyOnReturn: false });
+    this.#outgoing = outgoing;
+    // As the framework fills them in for what comes without a proxy.
+    const direct = { "x-forwarded-proto": "http", "x-forwarded-host": incoming.headers.host ?? "" };
+    for (const [name, value] of Object.entries({ ...direct, ...incoming.headers }))
+      this.headers.set(name, String(value));
+  }
+
+  /** Made on demand: few routes want it. */
+  get signal(): AbortSignal {
+    if (!this.#gone) {
+      const gone = (this.#gone = new AbortController());
+      whenGone(this.#outgoing, () => gone.abort());
+    }
+    return this.#gone.signal;
+  }
+}

@@ -1,2 +1,0 @@
-/** Marks the server's own requests for pages that everybody gets, and holds their nonce. What comes from outside is not believed. */
-export const forEverybody = "x-reconcile-for-everybody";

@@ -1,0 +1,105 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { promisify } from "node:util";
+import { gunzip } from "node:zlib";
+import { isHttps, nameSite } from "@/lib/config/site-address";
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { chooseEncoding } from "./encoding";
+import { sharedRenderHeader } from "./shared-render-header";
+import type { RequestHandler } from "../http";
+import { type CachedResponse, nowhere, readFile, renderPage } from "./cached-response";
+import { pageCookies } from "./page-cookies";
+import { ResponseCache } from "./response-cache";
+import { renderer } from "../render";
+
+/** The pages of the course: the same for every reader. What belongs to the reader comes in afterwards, in the browser. */
+const pages = new RegExp(
+  `^/(${locales.join("|")})(?:/(?:about|labs(?:/[a-z0-9-]+)?|learn/[a-z0-9-]+))?$`,
+);
+/** What they load, where compressing pays. The names change with the content. */
+const files = /^\/_(?:next\/static|reconcile)(?:\/[\w~-][\w.~-]*)+\.(?:css|js|json|svg|txt|wasm)$/;
+
+/** Enough for some four hundred lessons and labs in both languages, and their scripts. */
+const maxBytes = 64_000_000;
+
+/**
+ * Answers for the pages of the course, and the scripts and styles of all pages, from memory: `site` makes each once. Everything else is
+ * `site`'s own. `configured`: the site's public address, where it is set.
+ */
+export function withPageCache(
+  site: RequestHandler,
+  configured: string | undefined,
+): RequestHandler {
+  const memory = new ResponseCache<CachedResponse>(maxBytes);
+  const render = renderer(site);
+  return async (request, response) => {
+    delete request.headers[sharedRenderHeader];
+    const asked = shared(request);
+    if (!asked) return site(request, response);
+    const { path, locale, payload } = asked;
+    let kept;
+    try {
+      kept = await memory.get(payload ? `${path} payload` : path, () =>
+        locale ? renderPage(render, path, payload) : readFile(render, path),
+      );
+    } catch (error) {
+      console.error(`${path} could not be rendered for everybody:`, error);
+    }
+    // A failure is said in the site's own way to those who asked, and kept for nobody.
+    if (kept?.status !== 200 && kept?.status !== 404) return site(request, response);
+    if (locale) {
+      const { origin, https } = addressAsked(request, configured);
+      if (kept.links)
+        response.setHeader(
+          "link",
+          kept.links.replaceAll(nowhere, () => origin),
+        );
+      const cookies = pageCookies(request, locale, https);
+      if (cookies.length > 0) response.setHeader("set-cookie", cookies);
+    }
+    await send(request, response, kept);
+  };
+}
+
+/** What is asked for, if everybody gets the same. `payload`: a page in the framework's own form, for a browser that has another page of the site open. */
+function shared({ method, url = "", headers }: IncomingMessage) {
+  if (method !== "GET" && method !== "HEAD") return null;
+  const path = url.split("?", 1)[0] ?? "";
+  const locale = pages.exec(path)?.[1] as Locale | undefined;
+  if (!locale) return files.test(path) && !headers.range ? { path, locale, payload: false } : null;
+  return headers["next-router-prefetch"] || headers["next-router-segment-prefetch"]
+    ? null
+    : { path, locale, payload: headers.rsc === "1" };
+}
+
+async function send(
+  { method, headers: asked }: IncomingMessage,
+  response: ServerResponse,
+  { status, headers, etag, bodies }: CachedResponse,
+): Promise<void> {
+  for (const [name, value] of headers) response.setHeader(name, value);
+  if (status === 200) response.setHeader("etag", etag);
+  if (status === 200 && asked["if-none-match"]?.includes(etag)) {
+    response.statusCode = 304;
+    response.end();
+    return;
+  }
+  response.statusCode = status;
+  const encoding = chooseEncoding(asked["accept-encoding"] as string | undefined);
+  const body = encoding === "identity" ? await promisify(gunzip)(bodies.gzip) : bodies[encoding];
+  if (encoding !== "identity") response.setHeader("content-encoding", encoding);
+  response.setHeader("content-length", body.length);
+  response.end(method === "HEAD" ? undefined : body);
+}
+
+function addressAsked({ headers }: IncomingMessage, configured: string | undefined) {
+  const asked = new Headers();
+  for (const name of ["host", "x-forwarded-host", "x-forwarded-proto"])
+    if (headers[name]) asked.set(name, String(headers[name]));
+  if (!asked.has("x-forwarded-proto")) asked.set("x-forwarded-proto", "http");
+  nameSite(asked, configured);
+  const address = `${asked.get("x-forwarded-proto")}://${asked.get("x-forwarded-host") ?? asked.get("host")}`;
+  return {
+    origin: URL.canParse(address) ? new URL(address).origin : "",
+    https: isHttps(asked, configured),
+  };
+}

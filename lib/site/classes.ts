@@ -1,0 +1,55 @@
+import { allLabs } from "./labs";
+import type { Viewer } from "@/lib/auth";
+import type { Scope, Site } from "@/lib/classes/access";
+import { keepClassesCurrent } from "@/lib/classes/background";
+import { createCatalog } from "@/lib/classes/assignments/catalog";
+import { environment, secrets } from "@/lib/config";
+import { isHttps } from "@/lib/config/site-address";
+import { getCourse, readyLessons } from "@/lib/content";
+import { database } from "@/lib/db";
+import { isLocale, type Locale } from "@/lib/i18n/locales";
+import { serverStopping } from "./grading/events";
+
+/** What lib/classes needs of this server. */
+export async function classSite(): Promise<Site> {
+  const [en, zh, manifests] = await Promise.all([getCourse("en"), getCourse("zh"), allLabs()]);
+  const chinese = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
+  const lessons = readyLessons(en).map(({ id, title, labs }) => ({
+    id,
+    title: { en: title, zh: chinese.get(id) ?? title },
+    labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
+  }));
+  return { db: database(), gradeKey: secrets().grade, catalog: createCatalog(lessons) };
+}
+
+export async function classScope(viewer: Viewer, classId: string): Promise<Scope> {
+  return { ...(await classSite()), viewer, classId };
+}
+
+export function startClassUpkeep(): void {
+  void keepClassesCurrent(classSite, serverStopping());
+}
+
+/** The site's public address, for links that leave it. */
+export function siteOrigin(headers: Headers): string {
+  const configured = environment().NEXTAUTH_URL;
+  const host = headers.get("x-forwarded-host") ?? headers.get("host");
+  return new URL(configured ?? `${isHttps(headers, configured) ? "https" : "http"}://${host}`)
+    .origin;
+}
+
+export function askedLocale(request: Pick<Request, "headers" | "url">, viewer: Viewer): Locale {
+  const asked = new URL(request.url).searchParams.get("locale") ?? "";
+  return isLocale(asked) ? asked : viewer.locale;
+}
+
+export function download(text: string, type: string, name: string): Response {
+  const safeName = encodeURIComponent(name.replace(/[^\p{L}\p{N} ._-]/gu, "_"));
+  return new Response(text, {
+    headers: {
+      "content-type": `${type}; charset=utf-8`,
+      "content-disposition": `attachment; filename*=UTF-8''${safeName}`,
+      "cache-control": "no-store",
+    },
+  });
+}

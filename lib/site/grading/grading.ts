@@ -1,0 +1,98 @@
+import { allLabs } from "../labs";
+import type { ProcessMetrics } from "@/lib/admin/metrics";
+import { environment, secrets } from "@/lib/config";
+import { processCounts } from "@/lib/config/machine";
+import type { Report } from "@/lib/contract/report";
+import type { Database } from "@/lib/db";
+import { createGraderPool } from "@/lib/grader/server/pool";
+import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/progress";
+import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
+import { GraderHealth } from "./grader-health";
+import { announceChange } from "./events";
+import { findMission, missionOf } from "../missions";
+
+export interface Grading {
+  readonly queue: GradingQueue;
+  /** Absent in a process that only serves pages. */
+  readonly watch: GraderHealth | undefined;
+  /** Stops grading; what is running goes back to the queue. */
+  close(): Promise<void>;
+}
+
+/** How often a process without pages looks for work: no request wakes it. */
+const remotePollMs = 100;
+
+/** Connects this process to the queue, with `size` graders. With none, it only hands submissions on. */
+export async function startGrading(
+  db: Database,
+  size: number,
+  metrics: ProcessMetrics | undefined,
+): Promise<Grading> {
+  const env = environment();
+  const labs = await allLabs();
+  const pool = createGraderPool({ size });
+  const watch = new GraderHealth(async () => {
+    const [lab] = labs;
+    if (!lab) return "No lab has been built.";
+    const only = lab.tests.slice(0, 1).map((test) => test.id);
+    return ownFailure(await pool.grade({ lab: lab.id, files: lab.starter, seed: 1, only }));
+  });
+  const queue = await startGradingQueue({
+    db,
+    gradeKey: secrets().grade,
+    concurrency: size,
+    dispatcher:
+      env.queue === "pg-boss" ? await pgBossDispatcher(db, env.database.url) : embeddedDispatcher,
+    ...(size > 0 && processCounts(env).web !== 1 && { pollMs: remotePollMs }),
+    onChange: announceChange,
+    isCostly: ({ lab, stop, fuel }) =>
+      missionOf(lab) !== undefined ||
+      stop?.code === "out-of-memory" ||
+      stop?.code === "too-much-output" ||
+      stop?.code === "too-slow" ||
+      fuel > (labs.find(({ id }) => id === lab)?.fuel.limit ?? Infinity) / 2,
+    grade: async ({ lab, files, seed, slowLane }, signal) => {
+      const manifest = await findMission(lab);
+      const report = await pool.grade({ lab, manifest, files, seed, slowLane, signal });
+      watch.note(ownFailure(report));
+      metrics?.grades.observe({ verdict: report.verdict }, report.realMs / 1000);
+      return report;
+    },
+  });
+  if (size > 0) {
+    // A child's first grade would otherwise wait for the compiler to load.
+    pool.warm();
+    void watch.try();
+    void regradeOldTimeouts(db, queue);
+  }
+  return {
+    queue,
+    watch: size > 0 ? watch : undefined,
+    async close() {
+      await queue.close();
+      await pool.close();
+    },
+  };
+}
+
+/** Reads every failed report of an earlier version, once, in the background. */
+async function regradeOldTimeouts(db: Database, queue: GradingQueue): Promise<void> {
+  try {
+    const count = await regradeTimeouts(db);
+    if (count === 0) return;
+    console.log(`Regrading ${count} submissions that timed out in an earlier version.`);
+    queue.wake();
+  } catch (error) {
+    console.error(
+      "Could not queue the submissions that timed out in an earlier version. The next start will try again.",
+      error,
+    );
+  }
+}
+
+/** What went wrong with a grade that says nothing about the student's files. */
+function ownFailure({ verdict, stop }: Report): string | undefined {
+  return verdict === "error" && stop?.code !== "cancelled"
+    ? (stop?.message ?? stop?.code ?? "unknown")
+    : undefined;
+}

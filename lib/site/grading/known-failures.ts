@@ -1,0 +1,46 @@
+import pLimit from "p-limit";
+import { readWrongSolutions } from "../labs";
+import type { CatalogLab } from "@/lib/classes/assignments/catalog";
+import { loadKnownFailures, saveMutantRun } from "@/lib/classes/insights/mutant-runs";
+import type { Outcome } from "@/lib/classes/attempts/outcome";
+import type { SourceFiles } from "@/lib/contract/report";
+import { database } from "@/lib/db";
+import { createGraderPool } from "@/lib/grader/server/pool";
+import { recordSeed } from "@/lib/progress/submissions";
+import { serverStopping } from "./events";
+
+const oneAtATime = pLimit(1);
+const queuedLabs = new Set<string>();
+
+/** How the mutants that could explain these attempts fail. `pending` of them are being graded in the background. */
+export async function knownFailures(lab: CatalogLab, attempts: readonly Outcome[]) {
+  const { known, missing } = await loadKnownFailures(
+    database(),
+    lab,
+    await readWrongSolutions(lab),
+    attempts,
+  );
+  if (missing.length > 0 && !queuedLabs.has(lab.id)) {
+    queuedLabs.add(lab.id);
+    oneAtATime(() => gradeMutants(lab.id, missing))
+      .catch((error: unknown) => console.error(`Could not grade the mutants of ${lab.id}:`, error))
+      .finally(() => queuedLabs.delete(lab.id));
+  }
+  return { known, pending: missing.length };
+}
+
+/** In a grader of their own, so that no student's submission waits behind them. */
+async function gradeMutants(lab: string, mutants: readonly SourceFiles[]): Promise<void> {
+  const pool = createGraderPool({ size: 1 });
+  const signal = serverStopping();
+  try {
+    for (const files of mutants) {
+      const report = await pool.grade({ lab, files, seed: recordSeed, signal });
+      if (signal.aborted) return;
+      if (report.verdict === "error") throw new Error(report.stop?.message);
+      await saveMutantRun(database(), files, report);
+    }
+  } finally {
+    await pool.close();
+  }
+}

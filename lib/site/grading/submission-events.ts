@@ -1,0 +1,102 @@
+import { database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import type { SubmissionResult } from "@/lib/progress";
+import { readQueueOrder } from "@/lib/progress/queue-order";
+import { onChangeOf, serverStopping } from "./events";
+import { QueueWatch } from "./queue-watch";
+
+const line = new QueueWatch(() => readQueueOrder(database()));
+/** Proxies close what is silent. */
+const HEARTBEAT_MS = 15_000;
+/** Streams of one person at a time; a tab has one. */
+const MOST_STREAMS = 20;
+
+const streams = new Map<string, number>();
+
+function count(person: string, change: 1 | -1): void {
+  const now = (streams.get(person) ?? 0) + change;
+  if (now > 0) streams.set(person, now);
+  else streams.delete(person);
+}
+
+/**
+ * The life of a submission as server-sent events: its state at once, each change, and the end after the verdict. A client
+ * that reconnects gets the state as it is then, so nothing depends on having heard everything. `person` is whose stream it is;
+ * throws `too-many-requests` when they have many.
+ */
+export function submissionEvents(
+  person: string,
+  id: string,
+  load: () => Promise<SubmissionResult>,
+  signal: AbortSignal,
+  watch: Pick<QueueWatch, "follow"> = line,
+): Response {
+  if ((streams.get(person) ?? 0) >= MOST_STREAMS)
+    throw new Problem("too-many-requests", { retryAfter: 10 });
+  // Not `AbortSignal.any`: the server's signal would keep a reference to each stream's for good.
+  const ends = [signal, serverStopping()];
+  const encoder = new TextEncoder();
+  let cancelled = false;
+  let stop = () => undefined as void;
+  const stream = new ReadableStream<Uint8Array>({
+    async start(controller) {
+      let last = "";
+      let told: SubmissionResult & { place?: number };
+      let open = true;
+      count(person, 1);
+      const send = (text: string) => {
+        if (open) controller.enqueue(encoder.encode(text));
+      };
+      const tell = (news: typeof told) => {
+        told = news;
+        send(`event: submission\ndata: ${JSON.stringify(news)}\n\n`);
+      };
+      const look = async () => {
+        try {
+          const submission = await load();
+          const now = submission.delayed ? "delayed" : submission.state;
+          if (!open || now === last) return;
+          last = now;
+          tell(submission);
+          if (submission.state === "graded") stop();
+        } catch (error) {
+          console.error(`events of submission ${id}:`, error);
+          stop();
+        }
+      };
+      const unfollow = watch.follow(id, (standing) => {
+        if (typeof standing === "number" && last === "queued") {
+          if (standing !== told.place) tell({ ...told, place: standing });
+        } else if (open && standing !== last) void look();
+      });
+      const heartbeat = setInterval(() => send(": still here\n\n"), HEARTBEAT_MS);
+      const off = onChangeOf(id, () => void look());
+      stop = () => {
+        if (!open) return;
+        open = false;
+        count(person, -1);
+        unfollow();
+        clearInterval(heartbeat);
+        off();
+        for (const end of ends) end.removeEventListener("abort", stop);
+        // Closing a stream that its reader has cancelled throws.
+        if (!cancelled) controller.close();
+      };
+      for (const end of ends) end.addEventListener("abort", stop);
+      send("retry: 2000\n\n");
+      await look();
+      if (ends.some((end) => end.aborted)) stop();
+    },
+    cancel() {
+      cancelled = true;
+      stop();
+    },
+  });
+  return new Response(stream, {
+    headers: {
+      "content-type": "text/event-stream; charset=utf-8",
+      "cache-control": "no-store, no-transform",
+      "x-accel-buffering": "no",
+    },
+  });
+}

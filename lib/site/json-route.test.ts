@@ -1,0 +1,129 @@
+import { afterAll, describe, expect, it, vi } from "vitest";
+import { Problem } from "@/lib/i18n/problem";
+import { checkSameSite, problemResponse, readJson } from "./json-route";
+
+const said = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+afterAll(() => said.mockRestore());
+
+const request = (headers: Record<string, string>) =>
+  new Request("http://site.test/api/x", {
+    method: "POST",
+    headers: { host: "site.test", "content-type": "application/json", ...headers },
+  });
+const code = (headers: Record<string, string>, configured?: string) => {
+  try {
+    checkSameSite(request(headers), configured);
+    return "accepted";
+  } catch (error) {
+    return error instanceof Problem ? error.code : error;
+  }
+};
+
+describe("a request that changes something", () => {
+  it.each([
+    [
+      "this site's page",
+      { "sec-fetch-site": "same-origin", origin: "http://site.test" },
+      "accepted",
+    ],
+    [
+      "this site by plain http, where browsers say less",
+      { origin: "http://site.test" },
+      "accepted",
+    ],
+    [
+      "this site behind a proxy that says so",
+      { origin: "http://learn.test", host: "10.0.0.1", "x-forwarded-host": "learn.test" },
+      "accepted",
+    ],
+    [
+      "this site behind two proxies",
+      {
+        origin: "http://learn.test",
+        host: "10.0.0.1",
+        "x-forwarded-host": "learn.test, inner.test",
+      },
+      "accepted",
+    ],
+    [
+      "this site behind a proxy that names the usual port",
+      { origin: "https://learn.test", host: "learn.test:443" },
+      "accepted",
+    ],
+    ["a program", {}, "accepted"],
+    ["another site", { "sec-fetch-site": "cross-site", origin: "https://evil.test" }, "cross-site"],
+    ["a neighbouring subdomain", { "sec-fetch-site": "same-site" }, "cross-site"],
+    ["another site in an old browser", { origin: "https://evil.test" }, "cross-site"],
+    ["a sandboxed frame", { origin: "null" }, "cross-site"],
+    ["another port of this host", { origin: "http://site.test:8080" }, "cross-site"],
+    ["a form", { "content-type": "text/plain" }, "bad-request"],
+  ])("of %s: %s → %s", (_who, headers, outcome) => {
+    expect(code(headers)).toBe(outcome);
+  });
+});
+
+describe("a page by plain http behind a proxy that hides its address", () => {
+  const headers = { origin: "http://learn.test", host: "127.0.0.1:3000" };
+
+  it("is this site's when the address is configured, and another's is not", () => {
+    expect(code(headers, "http://learn.test/")).toBe("accepted");
+    expect(code({ ...headers, origin: "http://evil.test" }, "http://learn.test")).toBe(
+      "cross-site",
+    );
+    expect(
+      code(
+        { ...headers, origin: "https://learn.test", "sec-fetch-site": "cross-site" },
+        "https://learn.test",
+      ),
+    ).toBe("cross-site");
+  });
+
+  it("is refused otherwise, and the log says once what came and what to set", () => {
+    said.mockClear();
+    expect([code(headers), code(headers)]).toEqual(["cross-site", "cross-site"]);
+    expect(said.mock.calls.map(String)).toEqual([
+      expect.stringMatching(
+        /http:\/\/learn\.test.*Host: 127\.0\.0\.1:3000, X-Forwarded-Host: \(none\).*set NEXTAUTH_URL/,
+      ),
+    ]);
+  });
+});
+
+describe("what a request says", () => {
+  const read = (body: string, maxBytes = 1_000) =>
+    readJson(new Request("http://site.test/api/x", { method: "POST", body }), maxBytes);
+
+  it("is JSON of a bounded size, in which a source may speak of NUL and nothing may be one", async () => {
+    expect(await read('{"a":"\\\\u0000 \\u0001"}')).toEqual({ a: "\\u0000 \u0001" });
+    for (const body of [
+      '{"a":"\\u0000"}',
+      '{"a":"\\\\\\u0000"}',
+      '{"a\\u0000":1}',
+      "{",
+      "[".repeat(900),
+    ])
+      await expect(read(body)).rejects.toMatchObject({ code: "bad-request" });
+    await expect(read(JSON.stringify("x".repeat(1_000)))).rejects.toMatchObject({
+      code: "too-large",
+      text: {
+        en: expect.stringContaining("the limit is 1 kB"),
+        zh: expect.stringContaining("1 kB"),
+      },
+    });
+  });
+});
+
+describe("an error's answer", () => {
+  it("has a status, a code and words in both languages", async () => {
+    const answer = problemResponse(new Problem("too-many-requests", { retryAfter: 12 }));
+    const response = new Response(answer.body, answer);
+    expect([response.status, response.headers.get("retry-after")]).toEqual([429, "12"]);
+    expect(await response.json()).toMatchObject({
+      code: "too-many-requests",
+      message: {
+        en: expect.stringContaining("Too many") as string,
+        zh: expect.stringContaining("次数") as string,
+      },
+    });
+  });
+});

@@ -1,0 +1,83 @@
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { projectRoot } from "@/lib/config/root";
+import { diskFiles } from "@/lib/content/files/files";
+import { labIds, readLab } from "@/lib/content/read/labs";
+import { type Mutant, MutantError, parseMutant } from "@/lib/grader/mutant";
+import type { Locale } from "@/lib/i18n/locales";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+
+const files = () => diskFiles(projectRoot());
+
+// Megabytes of starters: pages, routes and instrumentation are bundled apart, and each would keep its own copy.
+const shared = globalThis as typeof globalThis & {
+  reconcileLabs?: Promise<ReadonlyMap<string, LabManifest>> | undefined;
+};
+
+/** All labs that have been built, by id. They change only under `npm run dev`; a site that runs reads them once, since each save asks for one. */
+function labs(): Promise<ReadonlyMap<string, LabManifest>> {
+  if (process.env.NODE_ENV !== "production") return readLabs();
+  return (shared.reconcileLabs ??= readLabs().catch((error: unknown) => {
+    shared.reconcileLabs = undefined;
+    throw error;
+  }));
+}
+
+async function readLabs(): Promise<ReadonlyMap<string, LabManifest>> {
+  const ids = [...(await labIds(files()))];
+  const manifests = await Promise.all(ids.map((id) => readLab(files(), id)));
+  return new Map(manifests.flatMap((manifest) => (manifest ? [[manifest.id, manifest]] : [])));
+}
+
+/** A lab as it was built; null where there is no such lab. */
+export async function findLab(id: string): Promise<LabManifest | null> {
+  return (await labs()).get(id) ?? null;
+}
+
+export async function allLabs(): Promise<readonly LabManifest[]> {
+  return [...(await labs()).values()];
+}
+
+/** The reference's text of the files that a student may change. It leaves the server only when somebody asks for it. */
+export async function readSolution(lab: Pick<LabManifest, "id" | "files">): Promise<SourceFiles> {
+  const paths = lab.files.filter((file) => !file.readonly).map((file) => file.path);
+  const texts = await Promise.all(
+    paths.map(
+      async (file) => [file, await files().read(`labs/${lab.id}/solution/${file}`)] as const,
+    ),
+  );
+  return Object.fromEntries(texts.filter((entry): entry is [string, string] => entry[1] !== null));
+}
+
+/** The lab's mutants, each with all of the lab's files. */
+export async function readWrongSolutions(
+  lab: Pick<LabManifest, "id" | "files" | "starter">,
+): Promise<Mutant[]> {
+  const solution = await readSolution(lab);
+  const mutants: Mutant[] = [];
+  for (const file of await files().list(`labs/${lab.id}/mutants`)) {
+    try {
+      const mutant = parseMutant(
+        lab.id,
+        path.basename(file, ".patch"),
+        (await files().read(file)) ?? "",
+        solution,
+      );
+      mutants.push({ ...mutant, files: { ...lab.starter, ...solution, ...mutant.files } });
+    } catch (error) {
+      // `npm run check` tells the author about a patch that does not apply.
+      if (!(error instanceof MutantError)) throw error;
+    }
+  }
+  return mutants;
+}
+
+/** The address of the declarations of `@reconcile/api`. It names a version and may be kept for ever. */
+export async function apiTypesUrl(locale: Locale): Promise<string> {
+  const index = await readFile(
+    path.join(/* turbopackIgnore: true */ projectRoot(), "build", "api", "index.json"),
+    "utf8",
+  );
+  return `/_reconcile/api/${(JSON.parse(index) as Record<Locale, string>)[locale]}.txt`;
+}

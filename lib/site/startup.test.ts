@@ -1,0 +1,51 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import type { Migrated } from "@/lib/db";
+import { startServer } from "./startup";
+
+const { migrateDatabase, tellHost } = vi.hoisted(() => ({
+  migrateDatabase: vi.fn<() => Promise<Migrated>>(),
+  tellHost: vi.fn<(message: string) => void>(),
+}));
+
+vi.mock("@/lib/admin/backup-schedule", () => ({}));
+vi.mock("@/lib/admin/metrics", () => ({}));
+vi.mock("@/lib/admin/processes", () => ({}));
+vi.mock("@/lib/auth/admin-token", () => ({}));
+vi.mock("@/lib/config", () => ({ environment: () => ({}) }));
+vi.mock("@/lib/db", () => ({
+  migrateDatabase,
+  database: () => {
+    throw new Error("far enough");
+  },
+}));
+vi.mock("@/lib/server/process", () => ({ tellHost }));
+vi.mock("./grading/grading", () => ({}));
+vi.mock("./heartbeat", () => ({}));
+
+beforeEach(() => {
+  tellHost.mockClear();
+  // A process starts only once.
+  vi.stubGlobal("reconcileServer", undefined);
+});
+
+async function adviceAfter(migrated: Migrated): Promise<string> {
+  migrateDatabase.mockResolvedValue(migrated);
+  await expect(startServer()).rejects.toThrow("far enough");
+  return tellHost.mock.calls.join(" ").replace(/\s+/g, " ");
+}
+
+it("says how to go back after a migration, and to stop the server first", async () => {
+  expect(await adviceAfter({ applied: ["1_a", "2_b"], backup: "/data/before.db" })).toBe(
+    "The database has been migrated (1_a, 2_b). To go back: stop the server, copy /data/before.db over the database, and start the earlier version.",
+  );
+});
+
+it("says where the log of a replaced database is kept", async () => {
+  expect(await adviceAfter({ applied: [], logAside: "/data/old-log" })).toMatch(
+    /was replaced by another file.* kept in \/data\/old-log;/,
+  );
+});
+
+it("gives no advice when there is no copy to go back to", async () => {
+  expect(await adviceAfter({ applied: ["1_a"] })).toBe("");
+});

@@ -1,0 +1,116 @@
+import { hostname } from "node:os";
+import { scheduleBackups } from "@/lib/admin/backup-schedule";
+import { ProcessMetrics } from "@/lib/admin/metrics";
+import { joinSite } from "@/lib/admin/processes";
+import { ensureAdminToken } from "@/lib/auth/admin-token";
+import { environment, secrets } from "@/lib/config";
+import { processCounts } from "@/lib/config/machine";
+import { closeDatabase, database, migrateDatabase } from "@/lib/db";
+import { logMissingWarning } from "@/lib/db/wal";
+import type { CountRequest } from "@/lib/server/observe";
+import { cannotStart, isWorker, tellHost } from "@/lib/server/process";
+import { type Grading, startGrading } from "./grading/grading";
+import { announceStop, serverStopping } from "./grading/events";
+import { startHeartbeat } from "./heartbeat";
+
+interface Server {
+  readonly grading: Grading;
+  readonly close: () => Promise<void>;
+}
+
+// One a process: routes, pages and instrumentation are bundled apart and must meet here.
+const shared = globalThis as typeof globalThis & {
+  reconcileServer?: Promise<Server>;
+  reconcileStop?: typeof stopServer;
+  reconcileCount?: CountRequest;
+};
+
+/** Starts what the site needs, once: keys, database, the queue with its graders. Rejects with what a person must put right. */
+export function startServer(): Promise<Server> {
+  return (shared.reconcileServer ??= start());
+}
+
+/**
+ * Ends what {@link startServer} began, once `requests` have ended too; afterwards the process may exit. lib/server/stop.ts calls
+ * it. A migration that is under way is finished first: half of one would need a backup.
+ */
+export async function stopServer(requests: Promise<unknown>): Promise<void> {
+  announceStop();
+  const server = await shared.reconcileServer?.catch(() => undefined);
+  await server?.close();
+  await requests;
+  await closeDatabase();
+}
+
+/** As {@link startServer}; what cannot start ends the process with the reason, since a half-started site serves nobody. */
+export async function startOrExit(): Promise<void> {
+  try {
+    await startServer();
+  } catch (error) {
+    // Asked to end while it waited: whoever asked sees to the rest.
+    if (serverStopping().aborted) return;
+    cannotStart(error);
+  }
+}
+
+async function start(): Promise<Server> {
+  shared.reconcileStop = stopServer;
+  const env = environment();
+  await prepareDatabase();
+  const db = database();
+  const role = isWorker() ? "web" : env.ROLE;
+  const graders = isWorker() ? 0 : processCounts(env).graders;
+  // The secrets come after the database: an interrupted restore brings both.
+  const membership = await joinSite(db, secrets(), { role, graders });
+  const inCharge = !isWorker() && role !== "grader";
+  const token = inCharge && (await ensureAdminToken(db));
+  if (token)
+    tellHost(
+      `No admin yet. Whoever signs up with this one-time token becomes it:\n\n      ${token}`,
+    );
+  const metrics = env.METRICS_TOKEN
+    ? new ProcessMetrics(`${hostname()}/${process.pid}`)
+    : undefined;
+  shared.reconcileCount = (labels, seconds) => metrics?.requests.observe(labels, seconds);
+  const grading = await startGrading(db, graders, metrics);
+  const stopBackups = inCharge ? scheduleBackups(db, env) : undefined;
+  const signOff = startHeartbeat(db, membership, async () => ({
+    problem: grading.watch?.problem() ?? null,
+    metrics: (await metrics?.snapshot()) ?? "[]",
+  }));
+  const close = async () => {
+    stopBackups?.();
+    await grading.close();
+    await signOff();
+  };
+  // `next dev` ends by itself, without lib/server.
+  if (process.env.NODE_ENV !== "production")
+    for (const signal of ["SIGTERM", "SIGINT"])
+      process.once(signal, () => void stopServer(Promise.resolve()));
+  return { grading, close };
+}
+
+async function prepareDatabase(): Promise<void> {
+  const { applied, backup, logAside, logMissing } = await migrateDatabase({
+    signal: serverStopping(),
+  });
+  if (logMissing) tellHost(logMissingWarning);
+  if (logAside)
+    tellHost(
+      `The database was replaced by another file, such as a backup, and is used as it is now. What had not yet been written back to the\n  former file is kept in ${logAside}; you can delete it when nothing is missing.`,
+    );
+  if (backup)
+    tellHost(
+      `The database has been migrated (${applied.join(", ")}).\n  To go back: stop the server, copy ${backup}\n  over the database, and start the earlier version.`,
+    );
+}
+
+/** Resolves when requests can be answered. In `next dev` the first request may come before instrumentation has run. */
+export async function serverReady(): Promise<void> {
+  await startServer();
+}
+
+/** Tells the graders that a submission waits. */
+export async function wakeQueue(submissionId?: string): Promise<void> {
+  (await startServer()).grading.queue.wake(submissionId);
+}
