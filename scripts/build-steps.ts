@@ -1,6 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import { writeEditorWords } from "./editor-words";
+import { writeEditorMessages } from "./editor-words";
 import { runNode } from "./run-node";
 import type { Step } from "./steps";
 import { root } from "./root.mjs";
@@ -168,5 +168,5 @@ function copyMonaco(): void {
     mkdirSync(target, { recursive: true });
     cpSync(packageFile("monaco-editor/min/vs"), target, { recursive: true });
   }
-  writeEditorWords(target);
+  writeEditorMessages(target);
 }

@@ -10,7 +10,7 @@ import { isLocale } from "@/lib/i18n/locales";
 import { builtKit } from "./cluster/built";
 import { PartsFolder } from "./cluster/parts-folder";
 import { serve } from "./cluster/serve";
-import { clusterWords } from "./cluster/words";
+import { clusterMessages } from "./cluster/words";
 import { terminalLocale } from "./grade/words";
 import { buildCluster, BuildFailed, canBuild } from "./labs";
 
@@ -26,7 +26,7 @@ try {
 }
 
 function usage(): string {
-  return clusterWords[locale].usage.replace(
+  return clusterMessages[locale].usage.replace(
     "npm run cluster --",
     canBuild ? "$&" : "npx --no-install reconcile cluster",
   );
@@ -46,7 +46,7 @@ async function main(): Promise<void> {
     },
   });
   if (values.lang && isLocale(values.lang)) locale = values.lang;
-  const words = clusterWords[locale];
+  const words = clusterMessages[locale];
   if (values.help) return console.log(usage());
   const number = (flag: "port" | "nodes" | "seed", usual: number, least: number, most: number) => {
     const value = Number(values[flag] ?? usual);

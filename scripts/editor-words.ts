@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 
 /** A script for Monaco's TypeScript worker (its `customWorkerPath`) that gives it TypeScript's own Chinese messages. */
-export function writeEditorWords(folder: string): void {
+export function writeEditorMessages(folder: string): void {
   const messages = readFileSync(
     createRequire(import.meta.url).resolve(
       "typescript/lib/zh-cn/diagnosticMessages.generated.json",

@@ -7,7 +7,7 @@ import { chromium, type Page } from "@playwright/test";
 import { projectPath } from "@/lib/content/files/root";
 import { readText } from "../lib/grader/publish/files";
 import { locales, type Locale } from "../lib/i18n/locales";
-import { traceWords } from "../lib/i18n/messages/trace";
+import { traceMessages } from "../lib/i18n/messages/trace";
 import { roomSteps } from "../lib/ui/mdx/room-steps";
 import { chromiumFlags } from "../tests/e2e/chromium-flags";
 import { findChromium } from "./chromium";
@@ -53,7 +53,7 @@ async function measure(locale: Locale, lesson: string): Promise<void> {
     const name = (await figure.getAttribute("data-figure")) ?? "";
     await figure.scrollIntoViewIfNeeded();
     await figure.locator("> [data-state=running]").waitFor();
-    await figure.getByText(traceWords[locale].scenario.waiting).waitFor({ state: "detached" });
+    await figure.getByText(traceMessages[locale].scenario.waiting).waitFor({ state: "detached" });
     const heights: number[] = [];
     for (const width of [narrowest, ...roomSteps.slice(1), widest])
       heights.push(await heightAt(page, name, width * 16));

@@ -7,7 +7,7 @@ import { Session, type SessionOptions } from "@/labs/capstone/live/session";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import { openGateway } from "./gateway";
 import type { PartsFolder } from "./parts-folder";
-import { clusterWords } from "./words";
+import { clusterMessages } from "./words";
 
 /** In real ms. Files are polled because editors save in ways that file watchers miss. */
 const tickPeriod = 10;
@@ -19,7 +19,7 @@ export async function serve(
   port: number,
   folder: PartsFolder | undefined,
 ): Promise<never> {
-  const words = clusterWords[options.locale ?? "en"];
+  const words = clusterMessages[options.locale ?? "en"];
   // kubectl compares some timestamps with the wall clock.
   const session = new Session({
     ...options,

@@ -53,4 +53,4 @@ const zh: typeof en = {
   crashed: (process, error) => `${process} 崩溃：${error}`,
 };
 
-export const clusterWords = { en, zh };
+export const clusterMessages = { en, zh };

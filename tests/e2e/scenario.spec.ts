@@ -1,8 +1,8 @@
 import { expect, test, type Page } from "@playwright/test";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { expectAccessible } from "./axe";
 
-const words = traceWords.en;
+const words = traceMessages.en;
 
 /** The Raft lesson's cluster, running in the page. */
 async function cluster(page: Page) {

@@ -4,7 +4,7 @@ import lab from "@/labs/workqueue/lab";
 import { mutated } from "@/scripts/check/mutants";
 import { labSources } from "@/scripts/check/sources";
 import { messages } from "@/lib/i18n/messages";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { expectAccessible, expectAccessibleIn, themeOf } from "./axe";
 import { hydrated } from "./hydrated";
 import { preferPlainEditor } from "./plain-editor";
@@ -21,7 +21,7 @@ const wrong = mutated(
   mutants.find(({ name }) => name === "queue-while-processing")!,
 );
 const broken = "queue.one-worker";
-const words = traceWords.en;
+const words = traceMessages.en;
 
 /** Opens the lab with the plain text area and writes a solution with a known mistake, a file after the other. */
 async function write(page: Page, locale: "en" | "zh" = "en"): Promise<void> {
@@ -44,7 +44,7 @@ async function fail(page: Page, locale: "en" | "zh" = "en"): Promise<void> {
 }
 
 const lanes = (within: Pick<Page, "getByRole">, locale: "en" | "zh" = "en") =>
-  within.getByRole("slider", { name: traceWords[locale].lanesLabel });
+  within.getByRole("slider", { name: traceMessages[locale].lanesLabel });
 
 async function enlarge(page: Page) {
   await page
@@ -231,7 +231,7 @@ test("a stored submission shows the run of what failed, once it is asked for", a
 });
 
 for (const locale of ["en", "zh"] as const) {
-  const said = traceWords[locale];
+  const said = traceMessages[locale];
 
   test(`the viewer fits into 320 pixels, and axe finds nothing in it, narrow or wide (${locale}, ${themeOf[locale]})`, async ({
     page,

@@ -51,7 +51,7 @@ export async function findSimilar(scope: Scope, assignmentId: string, reference:
   return { compared: entries.length, pairs: similarPairs(originals), likeReference };
 }
 
-/** Most alike first. What a large part of the class wrote is the obvious way to do it, and is ignored. */
+/** Most similar first. What a large part of the class wrote is the obvious way to do it, and is ignored. */
 export function similarPairs<T extends { prints: readonly number[] }>(solutions: readonly T[]) {
   const owners = new Map<number, number[]>();
   for (const [index, { prints }] of solutions.entries())

@@ -37,7 +37,7 @@ export function compiledTexts(earlier: Readonly<TextsByKey>): Readonly<TextsByKe
   return run.used;
 }
 
-export interface FootnoteWords {
+export interface FootnoteMessages {
   readonly heading: string;
   readonly back: string;
 }
@@ -50,7 +50,7 @@ export interface FootnoteWords {
  */
 export function compileMdx(
   body: string,
-  footnotes: FootnoteWords,
+  footnotes: FootnoteMessages,
   images: TextImages = {},
   tree?: Root,
 ): Promise<CompiledMdx> {
@@ -74,7 +74,7 @@ export function compileMdx(
 
 async function pluginsFor(
   body: string,
-  footnotes: FootnoteWords,
+  footnotes: FootnoteMessages,
   images: TextImages,
   tree: Root | undefined,
 ): Promise<Plugins> {

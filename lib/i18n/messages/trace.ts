@@ -471,4 +471,4 @@ export const zh: typeof en = {
   },
 };
 
-export const traceWords = { en, zh };
+export const traceMessages = { en, zh };

@@ -14,7 +14,7 @@ export interface Words {
  * The text of pages that went before their database had it. localStorage is the one place that has taken a text when a
  * page's last event is over; the next page that opens the lab finds it here.
  */
-export interface LastWords {
+export interface UnloadBuffer {
   keep(words: Words): void;
   /** Words of any page, oldest first; those that cannot be read are nobody's. */
   find(): readonly Words[];
@@ -48,7 +48,7 @@ export function unloadBuffer(
   owner: string | null,
   lab: string,
   store: () => Storage = () => localStorage,
-): LastWords {
+): UnloadBuffer {
   const start = `${prefix}${owner ?? ""}:${lab}:`;
   // Two tabs that go together leave words each.
   const own = `${start}${randomId()}`;

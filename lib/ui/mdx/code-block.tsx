@@ -3,14 +3,14 @@ import { classNames } from "../primitives/class-names";
 import styles from "./code-block.module.css";
 import { CopyButton } from "./copy-button";
 import { scrollable } from "./scrollable";
-import type { MdxWords } from "./messages";
+import type { MdxMessages } from "./messages";
 
 /** What lib/content writes on a highlighted <pre>. */
 export interface CodeBlockProps extends ComponentProps<"pre"> {
   readonly "data-language"?: string;
   readonly "data-title"?: string;
   readonly "data-numbered"?: string;
-  readonly strings: MdxWords;
+  readonly strings: MdxMessages;
   /** Name of a language for readers: `go` → `Go`. */
   readonly languageName: (language: string) => string;
 }

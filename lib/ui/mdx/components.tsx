@@ -5,7 +5,7 @@ import { CodeBlock, type CodeBlockProps } from "./code-block";
 import { Diagram, type DiagramProps } from "./diagram/diagram";
 import { Message, Process, Queue, Store, Words } from "./diagram/parts";
 import styles from "./prose.module.css";
-import type { MdxWords } from "./messages";
+import type { MdxMessages } from "./messages";
 import { Table } from "./table";
 import { Term } from "./term";
 import { Code } from "../primitives/code";
@@ -14,7 +14,7 @@ import { Link } from "../primitives/link";
 
 /** What a page knows and a text's components need. */
 export interface MdxContext {
-  readonly strings: MdxWords;
+  readonly strings: MdxMessages;
   readonly languageName: (language: string) => string;
   readonly term: (id: string) => { readonly term: string; readonly definition: string } | null;
   /** Address of a link that names an id (`lesson:…`, `lab:…`), null when it leads nowhere yet; anything else is returned as it is. */

@@ -1,5 +1,5 @@
 /** The words that texts' components need, in the reader's language; handed in, so that nothing here knows a translation library. */
-export interface MdxWords {
+export interface MdxMessages {
   readonly copy: string;
   readonly copied: string;
   readonly copyFailed: string;

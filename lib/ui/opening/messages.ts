@@ -3,7 +3,7 @@ import type { messages } from "@/lib/i18n/messages";
 type Messages = (typeof messages)["en"];
 
 /** The opening's words. They are handed over ready, because lesson pages do not load the message formatter. */
-export type OpeningWords = Messages["lesson"]["opening"] &
+export type OpeningMessages = Messages["lesson"]["opening"] &
   Pick<Messages["grading"], "status" | "stop" | "failure" | "expected" | "actual"> & {
     readonly run: string;
     readonly cancel: string;

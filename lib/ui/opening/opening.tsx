@@ -18,13 +18,13 @@ import { useRun } from "../workspace/use-run";
 import styles from "./opening.module.css";
 import { SmallEditor } from "./small-editor";
 import { AtLine, type ShownTest, Stopped, Tests } from "./tests";
-import type { OpeningWords } from "./messages";
+import type { OpeningMessages } from "./messages";
 
 export interface OpeningProps {
   readonly lab: WorkspaceLab;
   readonly services: WorkspaceServices;
   readonly locale: Locale;
-  readonly words: OpeningWords;
+  readonly words: OpeningMessages;
   readonly labHref: string;
   readonly steps: readonly {
     readonly test: string;

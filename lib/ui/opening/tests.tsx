@@ -6,7 +6,7 @@ import { stopMessage } from "@/lib/i18n/stop-message";
 import { Icon } from "../primitives/icon";
 import { VisuallyHidden } from "../primitives/visually-hidden";
 import styles from "./opening.module.css";
-import type { OpeningWords } from "./messages";
+import type { OpeningMessages } from "./messages";
 
 export interface ShownTest {
   readonly id: string;
@@ -17,7 +17,7 @@ export interface ShownTest {
 
 interface Language {
   readonly locale: Locale;
-  readonly words: OpeningWords;
+  readonly words: OpeningMessages;
 }
 
 const icons = { passed: CircleCheck, failed: CircleX, "not-run": CircleDashed };
@@ -101,6 +101,6 @@ export function Stopped({ stop, locale, words }: Language & { readonly stop: Sto
   );
 }
 
-function place({ file, line }: Position, words: OpeningWords): string {
+function place({ file, line }: Position, words: OpeningMessages): string {
   return words.place.replace("{file}", file).replace("{line}", String(line));
 }

@@ -1,7 +1,7 @@
 "use client";
 import { useRef } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { punctuation } from "@/lib/i18n/punctuation";
 import type { Json } from "@/lib/sim";
 import { useMeasure } from "./canvas/use-canvas";
@@ -53,7 +53,7 @@ export function ClusterPicture({
   before,
   locale,
 }: ClusterPictureProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const box = useRef<HTMLDivElement>(null);
   const width = Math.min(widest, Math.max(260, useMeasure(box)?.width ?? widest));
   const looks = processes.map((name) => ({

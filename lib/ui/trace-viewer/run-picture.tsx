@@ -26,7 +26,7 @@ async function load(loadLens: LoadLens | undefined): Promise<Loaded> {
 
 export type LoadLens = () => Promise<TraceLens | undefined>;
 
-export interface RunPictureWords {
+export interface RunPictureMessages {
   readonly title: string;
   readonly loading: string;
   readonly failed: string;
@@ -39,7 +39,7 @@ interface RunPictureProps {
   readonly result: Pick<TestReport, "trace" | "traceFocus" | "schedule">;
   readonly locale: Locale;
   /** What is said before the viewer and its own words are there. */
-  readonly words: RunPictureWords;
+  readonly words: RunPictureMessages;
 }
 
 /** The run of a failed test as a picture, small beside its words and large on demand; it opens on the event that broke the rule. */

@@ -1,7 +1,7 @@
 "use client";
 import { Flag, Maximize } from "lucide";
 import { useMemo, useRef } from "react";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -36,7 +36,7 @@ export function RunSummary({
   schedule,
   onEnlarge,
 }: RunSummaryProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const model = useMemo(() => modelOf(trace), [trace]);
   const { focus, focusIsEnd } = useMemo(
     () => focusOf(trace, reported, lens),

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Trace } from "@/lib/sim";
 import type { ScenarioAction } from "@/lib/sim/scenario";
 import type { TraceLens } from "./lens";
@@ -55,7 +55,7 @@ export interface ScenarioFigureProps {
 /** A simulation in a lesson, running live: played, stepped, scrubbed, and disturbed at any moment by the reader. */
 export function ScenarioFigure(props: ScenarioFigureProps) {
   const { stories, locale, run, speed = 100, limit = 10_000 } = props;
-  const words = traceWords[locale].scenario;
+  const words = traceMessages[locale].scenario;
   const [storyId, choose] = useState(stories[0].id);
   const story = stories.find(({ id }) => id === storyId) ?? stories[0];
   const [plan, setPlan] = useState<Plan>(() => planOf(stories[0]));

@@ -2,7 +2,7 @@
 import { Filter as FilterIcon, Pin, PinOff } from "lucide";
 import { useId, useMemo, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Schedule, Trace } from "@/lib/sim";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
@@ -54,7 +54,7 @@ export function TraceViewer({
   schedule,
   openAt,
 }: TraceViewerProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const model = useMemo(() => modelOf(trace), [trace]);
   const { focus, focusIsEnd } = useMemo(
     () => focusOf(trace, reported, lens),

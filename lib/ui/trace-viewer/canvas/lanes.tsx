@@ -1,7 +1,7 @@
 "use client";
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { punctuation } from "@/lib/i18n/punctuation";
 import type { TraceLens } from "../lens";
 import { spansOf } from "../model/spans";
@@ -55,7 +55,7 @@ export function Lanes({
   onKey,
   describedBy,
 }: LanesProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const box = useRef<HTMLDivElement>(null);
   const ground = useRef<HTMLCanvasElement>(null);
   const overlay = useRef<HTMLCanvasElement>(null);

@@ -10,7 +10,7 @@ import {
   type IconNode,
 } from "lucide";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import type { Pace, Player } from "../use-player";
@@ -30,7 +30,7 @@ interface ControlsProps {
 
 /** Buttons that move through a run. One that cannot do anything now stays where it is and says so. */
 export function Controls({ run, player, locale, size, focus, focusIsEnd }: ControlsProps) {
-  const words = traceWords[locale].play;
+  const words = traceMessages[locale].play;
   const { list } = run.selection;
   const [first, last] = [list[0] ?? 0, list.at(-1) ?? 0];
   const button = (label: string, icon: IconNode, possible: boolean, act: () => void) => (
@@ -77,7 +77,7 @@ export function Controls({ run, player, locale, size, focus, focusIsEnd }: Contr
           onClick={() => run.moveTo(focus)}
         >
           <Icon of={Flag} size={16} />{" "}
-          <span className={styles.failureWords}>{focusIsEnd ? words.end : words.failure}</span>
+          <span className={styles.failureMessages}>{focusIsEnd ? words.end : words.failure}</span>
         </Button>
       )}
     </div>
@@ -96,7 +96,7 @@ export function PaceChoice({
   readonly paces: readonly Pace[];
   readonly locale: Locale;
 }) {
-  const words = traceWords[locale].play;
+  const words = traceMessages[locale].play;
   const options = (by: Pace["by"]) =>
     paces
       .filter((pace) => pace.by === by)

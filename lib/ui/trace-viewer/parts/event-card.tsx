@@ -1,7 +1,7 @@
 "use client";
 import { memo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import type { TraceLens } from "../lens";
 import { causesOf, effectsOf } from "../model/causes";
@@ -43,12 +43,12 @@ export const EventCard = memo(function EventCard({
   until = Infinity,
   onGo,
 }: EventCardProps) {
-  const words = traceWords[locale].event;
+  const words = traceMessages[locale].event;
   const event = model.trace.events[at];
   if (event === undefined)
     return (
       <section className={styles.card} aria-label={words.label}>
-        <p className={styles.quiet}>{traceWords[locale].none}</p>
+        <p className={styles.quiet}>{traceMessages[locale].none}</p>
       </section>
     );
   const causes = plain ? [] : causesOf(model, at, shownCauses);

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { bisectLeft } from "d3-array";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
@@ -39,7 +39,7 @@ export function EventTable({
   focusIsEnd,
   until = Infinity,
 }: EventTableProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const { at } = run;
   const length = lastAtMost(run.selection.list, lastAtMost(model.time, until)) + 1;
   const home = Math.floor(

@@ -1,6 +1,6 @@
 "use client";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { SearchInput } from "@/lib/ui/primitives/search-input";
 import type { TraceLens } from "../lens";
@@ -27,7 +27,7 @@ export function FilterPanel({
   readonly lens: TraceLens | undefined;
   readonly id: string;
 }) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const { filter, setFilter, selection } = run;
   const found = selection.list.length;
   return (

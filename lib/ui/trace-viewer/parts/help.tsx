@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Trace } from "@/lib/sim";
 import { toneColours } from "../canvas/palette";
 import type { TraceLens } from "../lens";
@@ -19,7 +19,7 @@ export function Marks({
   readonly locale: Locale;
   readonly lens?: TraceLens | undefined;
 }) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const present = useMemo(() => new Set(trace.events.map(({ kind }) => kind)), [trace]);
   const tone = useMemo(() => spansOf(trace, lens, locale)[0]?.tone, [trace, lens, locale]);
   return (
@@ -51,7 +51,7 @@ export function Marks({
 
 /** What the marks and lines of the picture mean, and what the keys do. */
 export function Help({ locale }: { readonly locale: Locale }) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   return (
     <div className={styles.help}>
       <details>

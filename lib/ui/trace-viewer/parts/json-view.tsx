@@ -1,5 +1,5 @@
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
 import { brief, number } from "../words/format";
 import styles from "./parts.module.css";
@@ -41,7 +41,9 @@ export function JsonView({ value, locale, changed, changedWord }: JsonViewProps)
       ))}
       {fields.length > mostFields && (
         <div>
-          <dt>{traceWords[locale].states.clipped(number(fields.length - mostFields, locale))}</dt>
+          <dt>
+            {traceMessages[locale].states.clipped(number(fields.length - mostFields, locale))}
+          </dt>
         </div>
       )}
     </dl>
@@ -62,7 +64,7 @@ function Value({ value, locale }: { readonly value: Json; readonly locale: Local
     <>
       {left > 0 && (
         <span className={styles.quiet}>
-          {traceWords[locale].states.clipped(number(left, locale))}
+          {traceMessages[locale].states.clipped(number(left, locale))}
         </span>
       )}
       <ul className={styles.lines}>

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, it } from "vitest";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { TraceLens } from "../lens";
 import { momentAt } from "../model/moment";
 import { traceOf } from "../model/testing";
@@ -58,7 +58,7 @@ describe("the schedule of a failure", () => {
       text(
         renderToStaticMarkup(<ScheduleNote schedule={{ ...schedule, faults: [] }} locale="en" />),
       ),
-    ).toContain(traceWords.en.schedule.none);
+    ).toContain(traceMessages.en.schedule.none);
   });
 });
 

@@ -1,5 +1,5 @@
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { punctuation } from "@/lib/i18n/punctuation";
 import type { Schedule } from "@/lib/sim";
 import { ms } from "../words/format";
@@ -14,7 +14,7 @@ export function ScheduleNote({
   readonly schedule: Schedule;
   readonly locale: Locale;
 }) {
-  const words = traceWords[locale].schedule;
+  const words = traceMessages[locale].schedule;
   return (
     <div className={styles.schedule}>
       <p className={styles.scheduleTitle}>

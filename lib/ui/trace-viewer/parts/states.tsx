@@ -1,7 +1,7 @@
 "use client";
 import { memo } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
 import type { Moment, TraceLens } from "../lens";
 import { diffJson } from "../model/diff";
@@ -34,7 +34,7 @@ export const States = memo(function States({
   locale,
   lens,
 }: StatesProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   // Those that never show a state have nothing to say here, unless they are down or paused.
   const silent = (name: string, lane: number) =>
     model.states[lane]!.length === 0 && !moment.down.has(name) && !moment.paused.has(name);
@@ -97,7 +97,7 @@ function Running({
   readonly name: string;
   readonly locale: Locale;
 }) {
-  const words = traceWords[locale].states;
+  const words = traceMessages[locale].states;
   if (name === "") return null;
   if (moment.down.has(name))
     return (
@@ -124,7 +124,7 @@ function Changes({
   readonly state: Json;
   readonly locale: Locale;
 }) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   if (changes.length === 0)
     return (
       <p className={styles.same}>

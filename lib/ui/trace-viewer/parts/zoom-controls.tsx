@@ -1,7 +1,7 @@
 "use client";
 import { Maximize2, ZoomIn, ZoomOut } from "lucide";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import type { ScaleKind } from "../model/scale";
@@ -11,7 +11,7 @@ import { Segments } from "./segments";
 import styles from "./parts.module.css";
 
 export function ZoomButtons({ zoom, locale }: { readonly zoom: Zoom; readonly locale: Locale }) {
-  const words = traceWords[locale].zoom;
+  const words = traceMessages[locale].zoom;
   return (
     <div role="group" aria-label={words.label} className={styles.controls}>
       <Button
@@ -58,7 +58,7 @@ export function ZoomControls({
   readonly zoom: Zoom;
   readonly locale: Locale;
 }) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   return (
     <>
       <ZoomButtons zoom={zoom} locale={locale} />

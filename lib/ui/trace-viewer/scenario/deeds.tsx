@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { punctuation } from "@/lib/i18n/punctuation";
 import { Button } from "@/lib/ui/primitives/button";
 import type { Moment } from "../lens";
@@ -22,7 +22,7 @@ interface DeedsProps {
 
 /** What the reader can do to the simulation now. What makes no sense at this moment says so, and keeps its place. */
 export function Deeds({ processes, faults, buttons, moment, locale, over, onDo }: DeedsProps) {
-  const words = traceWords[locale].scenario;
+  const words = traceMessages[locale].scenario;
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
   const group = processes.filter((name) => chosen.has(name));
   const cuts = faults.includes("cut") && processes.length > 1;

@@ -1,7 +1,7 @@
 "use client";
 import { RotateCcw, Pause, Play, StepBack, StepForward } from "lucide";
 import { useMemo, useState } from "react";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Lanes } from "../canvas/lanes";
@@ -57,7 +57,7 @@ export function Running({
   onDo,
   onReset,
 }: RunningProps) {
-  const words = traceWords[locale];
+  const words = traceMessages[locale];
   const run = useRunView(
     model,
     {

@@ -1,5 +1,5 @@
 import { languageTag, type Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
 
 const numbers: Record<Locale, Intl.NumberFormat> = {
@@ -13,7 +13,7 @@ export function number(value: number, locale: Locale): string {
 
 /** A virtual time or duration: `1,250 ms`. */
 export function ms(value: number, locale: Locale): string {
-  return traceWords[locale].ms(number(value, locale));
+  return traceMessages[locale].ms(number(value, locale));
 }
 
 /** JSON as one would write it down: no quotes where none are needed, and no longer than `room` characters. */

@@ -1,5 +1,5 @@
 import type { Locale } from "@/lib/i18n/locales";
-import { traceWords } from "@/lib/i18n/messages/trace";
+import { traceMessages } from "@/lib/i18n/messages/trace";
 import type { Json } from "@/lib/sim";
 import type { TraceLens } from "../lens";
 
@@ -21,7 +21,7 @@ export function nameOf(name: string, locale: Locale, lens: TraceLens | undefined
 
 /** The same for a lane. The one without a name is the simulation's own. */
 export function nameProcess(process: string, locale: Locale, lens: TraceLens | undefined): string {
-  return process === "" ? traceWords[locale].whole : nameOf(process, locale, lens);
+  return process === "" ? traceMessages[locale].whole : nameOf(process, locale, lens);
 }
 
 function renamed(value: unknown, names: ReadonlyMap<string, string>): unknown {

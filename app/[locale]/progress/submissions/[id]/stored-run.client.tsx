@@ -6,7 +6,7 @@ import type { Report, TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import { getJson } from "@/lib/progress/client/http";
 import { Button } from "@/lib/ui/primitives/button";
-import { RunPicture, type RunPictureWords } from "@/lib/ui/trace-viewer/run-picture";
+import { RunPicture, type RunPictureMessages } from "@/lib/ui/trace-viewer/run-picture";
 
 interface StoredRunProps {
   /** The route that answers with the submission. */
@@ -14,7 +14,7 @@ interface StoredRunProps {
   readonly lab: string;
   readonly test: string;
   readonly locale: Locale;
-  readonly words: RunPictureWords & { readonly show: string };
+  readonly words: RunPictureMessages & { readonly show: string };
 }
 
 /** Shows the run of a stored submission's failed test. Traces are large: they come when one is asked for, and not with the page. */

@@ -20,7 +20,7 @@ export const generateMetadata = titled((_t, locale) => insights[locale].similari
 const pairsShown = 100;
 const percent = (share: number) => `${Math.floor(share * 100)}%`;
 
-export default async function AlikePage(props: PageProps<"id" | "assignment">) {
+export default async function SimilarityPage(props: PageProps<"id" | "assignment">) {
   const { assignment: id } = await props.params;
   const page = await openClass(props, `/assignments/${id}/similarity`);
   const { t, locale, scope, base } = page;
