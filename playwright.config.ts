@@ -2,7 +2,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { defineConfig } from "@playwright/test";
-import { findChromium } from "./scripts/chromium";
+import { findChromium } from "./scripts/dev-tools/chromium";
 import { chromiumFlags } from "./tests/e2e/chromium-flags";
 import { freePort } from "./tests/helpers/free-port";
 import { optimizeLate } from "./tests/helpers/short-lived";

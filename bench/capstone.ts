@@ -8,8 +8,8 @@ import { onCall } from "@/labs/capstone/missions/on-call";
 import { longestReplay, missionLab, submissionOf } from "@/labs/capstone/missions/verification";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/cluster/built";
-import { buildCluster, buildLabs, root } from "@/scripts/labs";
+import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
+import { buildCluster, buildLabs, root } from "@/scripts/commands/built-labs";
 import { printTable, type Row } from "./table";
 
 // Switches on each famous mistake in a running cluster, and plays and verifies each mission. SEEDS: how many seeds of the last mission.

@@ -8,7 +8,7 @@ import path from "node:path";
 import { chromium } from "@playwright/test";
 import { type DatabaseTarget, openDatabase } from "../lib/db/client";
 import { gradeKey } from "../lib/progress/testing";
-import { findChromium } from "../scripts/chromium";
+import { findChromium } from "@/scripts/dev-tools/chromium";
 import { chromiumFlags } from "../tests/e2e/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { postgresBinaries, postgresMissing, startPostgres } from "../tests/helpers/postgres";

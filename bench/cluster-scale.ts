@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { chromium } from "@playwright/test";
 import { consoleWords } from "@/labs/capstone/view/console/words";
-import { findChromium } from "@/scripts/chromium";
+import { findChromium } from "@/scripts/dev-tools/chromium";
 import { chromiumFlags } from "@/tests/e2e/chromium-flags";
 import { OwnServer } from "@/tests/e2e/own-server";
 import { printTable, type Row } from "./table";

@@ -5,13 +5,12 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { root } from "@/scripts/root.mjs";
 import { printTable, quantile, type Row } from "./table";
 
-// The server's grader: real child processes, the workqueue lab's reference and starter. Needs `npx tsx scripts/build-labs.ts`.
+// The server's grader: real child processes, the workqueue lab's reference and starter. Needs `npm run assets`.
 const lab = "workqueue";
 const rounds = 40;
 
 const file = path.join(root, "build", "labs", lab, "manifest.json");
-if (!existsSync(file))
-  throw new Error(`${file} is missing: run \`npx tsx scripts/build-labs.ts\` first.`);
+if (!existsSync(file)) throw new Error(`${file} is missing: run \`npm run assets\` first.`);
 const manifest = JSON.parse(readFileSync(file, "utf8")) as LabManifest;
 const editable = manifest.files.filter((f) => !f.readonly).map((f) => f.path);
 const solution = Object.fromEntries(

@@ -9,7 +9,7 @@ import path from "node:path";
 import { chromium, type Browser } from "@playwright/test";
 import lab from "../labs/workqueue/lab";
 import { messages } from "../lib/i18n/messages";
-import { findChromium } from "../scripts/chromium";
+import { findChromium } from "@/scripts/dev-tools/chromium";
 import { chromiumFlags } from "../tests/e2e/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { printTable, quantile, type Row } from "./table";

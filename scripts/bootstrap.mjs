@@ -117,7 +117,14 @@ export async function handOverToCourse(script, args = []) {
   checkNode();
   await ensureInstalled();
   const child = startNode(
-    ["--import", "tsx", path.join(root, "scripts", "course.ts"), course, script, ...args],
+    [
+      "--import",
+      "tsx",
+      path.join(root, "scripts", "commands", "course.ts"),
+      course,
+      script,
+      ...args,
+    ],
     { cwd: root, stdio: "inherit" },
   );
   process.exit((await new Promise((resolve) => child.once("exit", resolve))) ?? 1);
@@ -134,16 +141,21 @@ export async function runBuilt(file) {
   await import(pathToFileURL(path.join(folder, file)).href);
 }
 
-/** Runs one of the commands `scripts/<name>.ts`: from its source in a checkout, else as it was built. */
+/** A command's source file, relative to scripts/. */
+export const scriptOf = (name) =>
+  ({ build: "build.ts", validate: "dev-tools/validate.ts" })[name] ?? `commands/${name}.ts`;
+
+/** Runs a command from its source in a checkout, and otherwise from its bundle. */
 export async function runCommand(name, args) {
   checkNode();
   // A doubt about sign-up must not cost a night's backup, but these two must not open the wrong database.
   if (name === "admin" || name === "data")
     checkSettings((setting) => /^(DATA_DIR|DATABASE_URL|(NEXTAUTH|GRADE)_SECRET)$/.test(setting));
-  else loadSettings();
+  // Tests must not see the settings of a site that runs from this checkout.
+  else if (name !== "validate") loadSettings();
   if (isCheckout) {
     await ensureInstalled();
-    process.exit(await runScript(`scripts/${name}.ts`, args));
+    process.exit(await runScript(`scripts/${scriptOf(name)}`, args));
   }
   process.argv.splice(2, Infinity, ...args);
   await runBuilt(`${name}.mjs`);

@@ -3,12 +3,12 @@
  *
  *   tsx scripts/build.ts            everything
  *   tsx scripts/build.ts --assets   all but Next's own build: what tests, tools and `next dev` need
- *   tsx scripts/build.ts labs       single steps (scripts/build-steps.ts), and what they need
+ *   tsx scripts/build.ts labs       single steps (scripts/build-tools/steps.ts), and what they need
  */
 import { availableParallelism } from "node:os";
-import { steps, stepsFor } from "./build-steps";
-import { CommandFailed } from "./run-node";
-import { outdatedSteps, runSteps } from "./steps";
+import { steps, stepsFor } from "./build-tools/steps";
+import { CommandFailed } from "./build-tools/run-node";
+import { outdatedSteps, runSteps } from "./build-tools/run-steps";
 import { root } from "./root.mjs";
 
 const named = process.argv.slice(2).filter((argument) => !argument.startsWith("--"));

@@ -18,7 +18,7 @@ await ensureInstalled();
 if ((await runScript("scripts/build.ts", ["--assets"])) !== 0)
   fail("The labs or lessons could not be built (see above).");
 
-startNode(["--import", "tsx", path.join(root, "scripts", "watch-labs.ts")], {
+startNode(["--import", "tsx", path.join(root, "scripts", "build-tools", "watch-labs.ts")], {
   cwd: root,
   stdio: "inherit",
 });

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-/** `reconcile [command]`: what `npm start`, `npm run grade` and so on do in a checkout, for users of the installed package. */
+/** The launcher of every command: `reconcile <command>` in the package, and `npm run <command>` in a checkout or a course. */
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { isCheckout, root, runCommand } from "./bootstrap.mjs";
+import { handOverToCourse, isCheckout, root, runCommand, scriptOf } from "./bootstrap.mjs";
 
 const usage = `Usage: npx --no-install reconcile [command]
 
@@ -24,12 +24,18 @@ Keep --no-install: the package "reconcile" on the npm registry is somebody else'
 `;
 
 /** These need the build tools, which only a checkout has. */
-const authoring =
-  "build new generate stamp-translation check-content mutant mutate gallery figure-room".split(" ");
+const authoring = [
+  ...["build", "new", "generate", "stamp-translation", "check-content"],
+  ...["mutant", "mutate", "gallery", "figure-heights"],
+];
+/** Names from earlier releases. */
+const aliases = new Map([["figure-room", "figure-heights"]]);
 
-const [command = "start", ...args] = process.argv.slice(2);
-// Paths and data are meant from where the command was typed; a checkout has its data beside its sources.
-process.env.INIT_CWD = process.cwd();
+const [typed = "start", ...args] = process.argv.slice(2);
+const command = aliases.get(typed) ?? typed;
+// Relative paths start from where the command was typed. `npm run` has left that folder for the checkout's root.
+const fromNpmScript = process.cwd() === root && process.env.npm_command?.startsWith("run");
+if (!fromNpmScript) process.env.INIT_CWD = process.cwd();
 const inCourse = existsSync("content/course.yaml") && !existsSync("scripts/reconcile.mjs");
 if (inCourse) process.env.COURSE_DIR ??= process.cwd();
 if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
@@ -37,10 +43,12 @@ if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
 if (["doctor", "cluster", "admin"].includes(command)) await runCommand(command, args);
 else if (["login", "logout", "get", "test", "submit", "status"].includes(command))
   await runCommand("student", [command, ...args]);
-else if (args.includes("--help") && command !== "grade") help();
+else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
 else if (command === "start") await import("./start.mjs");
-else if (command === "grade" || command === "check") await import("./command.mjs");
-else if (isCheckout && authoring.includes(command)) await import("./command.mjs");
+else if (["grade", "check", ...(isCheckout ? authoring : [])].includes(command)) {
+  if (command !== "new" || args[0] !== "course") await handOverToCourse(scriptOf(command), args);
+  await runCommand(command, args);
+} else if (isCheckout && command === "validate") await runCommand(command, args);
 else if (isCheckout && ["dev", "update"].includes(command)) await import(`./${command}.mjs`);
 else if (command === "backup" || command === "restore")
   await runCommand("data", [command, ...args]);

@@ -1,8 +1,8 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: What lab code may use. Written by scripts/build-api-types.ts from labs/api; do not edit.
-  zh: 实验代码可以使用的全部内容。由 scripts/build-api-types.ts 根据 labs/api 生成，请勿手动修改。
+- en: What lab code may use. Generated from labs/api; do not edit.
+  zh: 实验代码可以使用的全部内容。根据 labs/api 生成，请勿手动修改。
 - en: The only doors through which a component touches its world. Everything a student's code may do to the outside is listed here; there is no host clock, no host randomness and no host I/O behind it.
   zh: 组件与外界交互的唯一途径。你的代码对外能做的事全部列在这里，背后没有宿主机的时钟、随机数和 I/O。
 - en: Any value that survives a round trip through JSON. Messages and trace fields are made of it.

@@ -11,7 +11,7 @@ export type * from "./types";
 let opened: Promise<ContentStore> | undefined;
 
 /**
- * In production what scripts/build-content.ts wrote, in development the files themselves. The branch is decided while
+ * In production what scripts/build-tools/content.ts wrote, in development the files themselves. The branch is decided while
  * bundling, so that the production server carries no compiler.
  */
 function store(): Promise<ContentStore> {

@@ -6,7 +6,7 @@ import { submissionOf } from "@/labs/capstone/missions/verification";
 import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit, builtLabs } from "@/scripts/cluster/built";
+import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
 import { findMission, withPartsSent } from "./missions";
 
 const stage = { kit: builtKit(), drain, mission: "deploy" };

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
-import { findChromium } from "@/scripts/chromium";
+import { findChromium } from "@/scripts/dev-tools/chromium";
 import { tabOf } from "../browsers/chromium";
 import { Firefox } from "../browsers/firefox";
 import { studentsStory } from "../browsers/story";

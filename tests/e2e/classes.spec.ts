@@ -11,7 +11,7 @@ import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as t, zh } from "@/lib/i18n/messages/classes";
 import { en as lti } from "@/lib/i18n/messages/lti";
 import { en as roster } from "@/lib/i18n/messages/roster";
-import { labSources } from "@/scripts/check/sources";
+import { labSources } from "@/scripts/commands/check/sources";
 import { gbk } from "../helpers/gbk";
 import { courseRole, LtiPlatform } from "../helpers/lti-platform";
 import { expectAccessibleInBothThemes } from "./axe";

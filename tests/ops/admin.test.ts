@@ -25,7 +25,7 @@ import { claimSubmission } from "@/lib/progress/claim";
 import { recordGrade } from "@/lib/progress/record";
 import { submit } from "@/lib/progress/submissions";
 import { gradeKey, lab, person, reportOf } from "@/lib/progress/testing";
-import { parseCommand } from "@/scripts/admin/commands";
+import { parseCommand } from "@/scripts/commands/admin/commands";
 import { onEachDatabase } from "../helpers/databases";
 
 const secrets = { session: "s".repeat(32), grade: gradeKey };

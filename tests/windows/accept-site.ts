@@ -1,7 +1,7 @@
 /** Records the step "site" as done, after run.ts has copied its result from Linux. It runs on Windows, since the record includes Node's version. */
-import { stepsFor } from "@/scripts/build-steps";
+import { stepsFor } from "@/scripts/build-tools/steps";
 import { root } from "@/scripts/root.mjs";
-import { outdatedSteps, runSteps } from "@/scripts/steps";
+import { outdatedSteps, runSteps } from "@/scripts/build-tools/run-steps";
 
 const site = outdatedSteps(root, stepsFor(["site"]))
   .filter(({ step }) => step.name === "site")

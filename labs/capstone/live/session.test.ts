@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/cluster/built";
+import { builtKit } from "@/scripts/commands/cluster/built";
 import { missionsFor } from "../missions/missions";
 import { onCall } from "../missions/on-call";
 import { mistakes } from "./mistakes";

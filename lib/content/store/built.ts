@@ -4,7 +4,7 @@ import { projectPath } from "../files/root";
 import type { ContentStore } from "./content-store";
 import type { Course, GlossaryEntry, LabTexts, Lesson } from "../types";
 
-/** Content as scripts/build-content.ts left it: checked, compiled, read once and kept. */
+/** Content as scripts/build-tools/content.ts left it: checked, compiled, read once and kept. */
 export function openBuilt(): ContentStore {
   const kept = new Map<string, Promise<unknown>>();
   const read = <T>(file: string): Promise<T | null> => {
@@ -20,9 +20,7 @@ export function openBuilt(): ContentStore {
   const needed = async <T>(file: string): Promise<T> => {
     const value = await read<T>(file);
     if (value === null)
-      throw new Error(
-        `${file} is missing: run the build (npm start, or npx tsx scripts/build-content.ts)`,
-      );
+      throw new Error(`${file} is missing: run the build (npm start, or npm run assets)`);
     return value;
   };
   return {

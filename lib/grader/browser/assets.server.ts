@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { projectRoot } from "@/lib/config/root";
 
-/** What `scripts/build-sandbox.ts` leaves for the server, in build/sandbox/index.json. */
+/** What `scripts/build-tools/sandbox.ts` leaves for the server, in build/sandbox/index.json. */
 export interface SandboxIndex {
   /** Digest of the page and of the workers' scripts. */
   readonly version: string;
@@ -45,7 +45,7 @@ export function labBundleUrl(lab: string, version: string): string {
   return `/_reconcile/labs/${lab}/${version}.js`;
 }
 
-/** The address of the folder that `scripts/build-cluster.ts` publishes. */
+/** The address of the folder that `scripts/build-tools/cluster.ts` publishes. */
 export async function clusterAssetsUrl(): Promise<string> {
   const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster/version");
   return `/_reconcile/cluster/${await readFile(file, "utf8")}`;

@@ -3,7 +3,7 @@ import type { Server } from "node:http";
 import path from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { buildSandbox } from "@/scripts/labs";
+import { buildSandbox } from "@/scripts/commands/built-labs";
 import type { Attack } from "@/tests/attacks/attack";
 import { corpus } from "@/tests/attacks/corpus";
 import { escapeMark, submission } from "@/tests/attacks/submission";

@@ -12,7 +12,7 @@ import { orderFor } from "./messages";
 export interface GraderPoolOptions {
   /** Grades at the same time; one a core is best. */
   readonly size: number;
-  /** The folder `build` that scripts/build-labs.ts fills; by default the project's. */
+  /** The folder `build` that scripts/build-tools/labs.ts fills; by default the project's. */
   readonly buildDir?: string;
   /** The folder with the built labs; by default `labs` in `buildDir`. */
   readonly labsDir?: string;

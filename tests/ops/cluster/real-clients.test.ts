@@ -19,9 +19,9 @@ import { Session } from "@/labs/capstone/live/session";
 import { manifests } from "@/labs/capstone/shell/manifests";
 import { parsePipeline, piped } from "@/labs/capstone/shell/pipeline";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/cluster/built";
-import { openGateway } from "@/scripts/cluster/gateway";
-import { PartsFolder } from "@/scripts/cluster/parts-folder";
+import { builtKit } from "@/scripts/commands/cluster/built";
+import { openGateway } from "@/scripts/commands/cluster/gateway";
+import { PartsFolder } from "@/scripts/commands/cluster/parts-folder";
 
 const kit = builtKit();
 const recording = path.join(import.meta.dirname, "session.txt");

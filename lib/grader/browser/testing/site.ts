@@ -5,7 +5,7 @@ import path from "node:path";
 import { build } from "esbuild";
 import { chromium, type Browser } from "@playwright/test";
 import { contentSecurityPolicy } from "@/lib/config/security-headers";
-import { findChromium } from "@/scripts/chromium";
+import { findChromium } from "@/scripts/dev-tools/chromium";
 import { root } from "@/scripts/root.mjs";
 import { chromiumFlags } from "@/tests/e2e/chromium-flags";
 import { readSandboxIndex } from "../assets.server";

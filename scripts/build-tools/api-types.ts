@@ -1,0 +1,44 @@
+/**
+ * Writes build/api/reconcile-api.d.ts: all that a student's code may name besides the language itself, as one text that an
+ * editor or a compiler takes without any other file. It declares the module `@reconcile/api` and the global `console`. Editors fetch
+ * the same text, with its comments in their reader's language, under a digest of it (public/_reconcile/api), which build/api/index.json
+ * names.
+ */
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { inChinese } from "@/lib/grader/publish/comments";
+import { digest, writeWhole } from "@/lib/grader/publish/files";
+import { allTranslations } from "@/lib/grader/publish/translations";
+import { flattenDeclarations } from "./api-types/flatten";
+import { root } from "../root.mjs";
+
+/** The text of reconcile-api.d.ts. */
+export function apiTypes(): string {
+  return [
+    "// What lab code may use. Generated from labs/api; do not edit.",
+    `declare module "@reconcile/api" {\n${flattenDeclarations({ root, entry: join(root, "labs/api/index.ts") })}}`,
+    'declare const console: import("@reconcile/api").Console;',
+    "",
+  ].join("\n\n");
+}
+
+/** @param keepOld whether to leave earlier versions where they are, for pages that are open */
+export function buildApiTypes({ keepOld = false } = {}): string {
+  const text = apiTypes();
+  const texts = { en: text, zh: inChinese(text, allTranslations(root)) };
+  const path = join(root, "build/api/reconcile-api.d.ts");
+  const published = join(root, "public/_reconcile/api");
+  const versions = { en: digest(texts.en), zh: digest(texts.zh) };
+  writeWhole(path, text);
+  for (const language of ["en", "zh"] as const)
+    writeWhole(join(published, `${versions[language]}.txt`), texts[language]);
+  writeWhole(join(root, "build/api/index.json"), JSON.stringify(versions));
+  for (const name of existsSync(published) && !keepOld ? readdirSync(published) : []) {
+    if (!Object.values(versions).some((version) => name === `${version}.txt`))
+      rmSync(join(published, name));
+  }
+  return path;
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) console.log(`wrote ${buildApiTypes()}`);

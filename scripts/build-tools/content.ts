@@ -1,0 +1,34 @@
+/** Checks and compiles all content into build/content, so that the server needs no compiler. Exits 1, with a line an issue, when content is bad. */
+import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { builtFolder } from "@/lib/content/store/built-files";
+import { diskFiles } from "@/lib/content/files/files";
+import { publishImages } from "@/lib/content/mdx/publish-images";
+import { imagesFolder } from "@/lib/content/mdx/image";
+import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { wholeContent } from "./check-all-content";
+
+const files = diskFiles(projectRoot());
+const { issues, built, images, files: checked } = await wholeContent();
+for (const issue of issues) console.error(formatIssue(issue));
+if (hasErrors(issues)) process.exit(1);
+
+// Written aside and renamed, so that a build cut short leaves the last whole one.
+const target = projectPath(builtFolder);
+const next = `${target}.next-${process.pid}`;
+for (const [file, value] of built) {
+  const place = path.join(next, path.relative(builtFolder, file));
+  mkdirSync(path.dirname(place), { recursive: true });
+  writeFileSync(place, JSON.stringify(value));
+}
+rmSync(target, { recursive: true, force: true });
+renameSync(next, target);
+rmSync(projectPath("public", imagesFolder), { recursive: true, force: true });
+await publishImages(files, images);
+// For check-content.ts, which would find the same.
+writeFileSync(
+  projectPath("build", "content-check.json"),
+  JSON.stringify({ issues, files: checked }),
+);
+console.log(`${built.size} files in ${builtFolder}`);

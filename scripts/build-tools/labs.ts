@@ -1,0 +1,41 @@
+/**
+ * Builds what grades labs: build/grader (the server's child process) and build/labs/<id> (each lab's bundles and manifest). Only
+ * what has changed. Solutions and hidden tests stay in build/, which no web server serves.
+ */
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import path from "node:path";
+import pLimit from "p-limit";
+import type { Engine } from "@/lib/grader/engine/engine";
+import { loadQuickJs } from "@/lib/grader/engine/quickjs";
+import { bundleChild } from "@/lib/grader/publish/bundle-child";
+import { engineCode } from "@/lib/grader/publish/engine-code";
+import { publishLab } from "@/lib/grader/publish/publish-lab";
+import { root } from "../root.mjs";
+
+const buildDir = path.join(root, "build");
+
+/**
+ * @param only the labs to build; all of them if empty
+ * @throws LabError for a lab that cannot be published
+ */
+export async function buildLabs(only: readonly string[] = []): Promise<string[]> {
+  const said: string[] = [];
+  if (await bundleChild(root, buildDir)) said.push("grader/child.mjs");
+  const labs = readdirSync(path.join(root, "labs"))
+    .filter((id) => existsSync(path.join(root, "labs", id, "lab.ts")))
+    .sort();
+  let engines: Promise<(bundle: string) => Promise<Engine>> | undefined;
+  const engineFor = async (bundle: string) =>
+    (await (engines ??= engineCode(root).then(loadQuickJs)))(bundle);
+  // esbuild bundles the next labs on other cores while this process reads the last one.
+  const published = await pLimit(availableParallelism()).map(only.length > 0 ? only : labs, (id) =>
+    publishLab({ root, folder: path.join(root, "labs", id), buildDir, engineFor }),
+  );
+  for (const { id, fresh } of published) if (fresh) said.push(`labs/${id}`);
+  const built = path.join(buildDir, "labs");
+  for (const id of existsSync(built) ? readdirSync(built) : []) {
+    if (!labs.includes(id)) rmSync(path.join(built, id), { recursive: true, force: true });
+  }
+  return said;
+}

@@ -1,0 +1,66 @@
+import { createRequire } from "node:module";
+import { build } from "esbuild";
+import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
+import type { RenderText } from "@/lib/content/check/check-content";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import type { renderMdx } from "@/lib/content/mdx/render";
+import type { mdxComponents } from "@/lib/ui/mdx/components";
+
+interface Bundle {
+  readonly mdxComponents: typeof mdxComponents;
+  readonly renderMdx: typeof renderMdx;
+  readonly renderToStaticMarkup: (node: ReturnType<typeof renderMdx>) => string;
+}
+
+const source = `
+export { mdxComponents } from "./lib/ui/mdx/components";
+export { renderMdx } from "./lib/content/render";
+export { renderToStaticMarkup } from "react-dom/server";
+`;
+
+/** Renders texts with the components that pages use, so that the check finds what only a reader would. */
+export async function textRenderer(): Promise<RenderText> {
+  const { mdxComponents, renderMdx, renderToStaticMarkup } = await load();
+  const components = mdxComponents({
+    strings: {
+      copy: "copy",
+      copied: "copied",
+      copyFailed: "copyFailed",
+      code: (title) => title,
+      note: "note",
+      tip: "tip",
+      warning: "warning",
+      changed: (since) => since,
+      diagram: "diagram",
+    },
+    languageName: (language) => (isCodeLanguage(language) ? codeLanguages[language] : language),
+    term: (id) => ({ term: id, definition: id }),
+    href: (written) => written,
+    figure: (_name, _caption, alternative) => alternative,
+    belowHeading: () => null,
+  });
+  return (text) => void renderToStaticMarkup(renderMdx(text, components));
+}
+
+/** Bundled first: the components import style sheets, which Node does not read, and React's production build renders much faster. */
+async function load(): Promise<Bundle> {
+  const { outputFiles } = await build({
+    stdin: { contents: source, resolveDir: projectRoot(), loader: "ts" },
+    outdir: projectPath("build", "check"),
+    write: false,
+    bundle: true,
+    platform: "node",
+    format: "cjs",
+    jsx: "automatic",
+    define: { "process.env.NODE_ENV": '"production"' },
+    logLevel: "error",
+  });
+  const code = outputFiles.find(({ path }) => path.endsWith(".js"))?.text ?? "";
+  const module = { exports: {} as Bundle };
+  new Function("require", "module", "exports", code)(
+    createRequire(projectPath("package.json")),
+    module,
+    module.exports,
+  );
+  return module.exports;
+}

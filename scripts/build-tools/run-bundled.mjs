@@ -1,0 +1,37 @@
+/**
+ * `node scripts/build-tools/run-bundled.mjs <script> [arguments]` runs a TypeScript script as one bundle, without tsx. tsx takes part in every
+ * import, also in those of packages, and compiling the lessons makes thousands. The script cannot import TypeScript by a computed
+ * name, and `import.meta` is the bundle's, which lies directly in build/.
+ */
+import { rmSync } from "node:fs";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { build } from "esbuild";
+import { root } from "../root.mjs";
+
+/** They need no compiler, and find files beside themselves. */
+const plainScriptsStay = {
+  name: "plain-scripts-stay",
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^\..*\.mjs$/ }, ({ path: file, resolveDir }) => ({
+      path: pathToFileURL(path.join(resolveDir, file)).href,
+      external: true,
+    })),
+};
+
+const script = process.argv[2];
+const bundle = path.join(root, "build", `${path.parse(script).name}-${process.pid}.mjs`);
+process.once("exit", () => rmSync(bundle, { force: true }));
+await build({
+  entryPoints: [script],
+  outfile: bundle,
+  bundle: true,
+  packages: "external",
+  platform: "node",
+  format: "esm",
+  target: "node20",
+  logLevel: "error",
+  plugins: [plainScriptsStay],
+});
+process.argv.splice(1, 2, bundle);
+await import(pathToFileURL(bundle).href);

@@ -1,0 +1,35 @@
+import { text } from "node:stream/consumers";
+import { finished, startNode } from "../children.mjs";
+
+/** A command that ended badly; `output` is what it said. */
+export class CommandFailed extends Error {
+  readonly output: string;
+
+  constructor(command: string, output: string) {
+    super(`${command} failed`);
+    this.output = output;
+  }
+}
+
+/**
+ * Runs this Node quietly, in a process that ends with this one.
+ *
+ * @throws CommandFailed
+ */
+export async function runNode(
+  args: readonly string[],
+  cwd: string,
+  env: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  const child = startNode(args, {
+    cwd,
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1", ...env },
+  });
+  const [code, said, complained] = await Promise.all([
+    finished(child),
+    text(child.stdout),
+    text(child.stderr),
+  ]);
+  if (code !== 0) throw new CommandFailed(args.join(" "), `${said}${complained}`.trim());
+}

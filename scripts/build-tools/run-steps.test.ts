@@ -1,0 +1,76 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { stepsFor, steps as wholeBuild } from "./steps";
+import { forgetSteps, outdatedSteps, runSteps, type Step } from "./run-steps";
+
+let root: string;
+let log: string[];
+beforeEach(() => {
+  root = mkdtempSync(path.join(tmpdir(), "steps "));
+  log = [];
+  for (const name of ["a", "b", "c"]) write(`src/${name}.ts`, name);
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+function write(file: string, text: string): void {
+  mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
+  writeFileSync(path.join(root, file), text);
+}
+
+/** Makes out/<name> of src/<name>.ts. */
+const step = (name: string, after: readonly string[] = [], more: Partial<Step> = {}): Step => ({
+  name,
+  title: name,
+  after,
+  reads: [`src/${name}.ts`],
+  makes: [`out/${name}`],
+  run: async () => {
+    log.push(`+${name}`);
+    await Promise.resolve();
+    write(`out/${name}`, "made");
+    log.push(`-${name}`);
+  },
+  ...more,
+});
+const build = async (steps: readonly Step[], atOnce = 1): Promise<string[]> => {
+  log = [];
+  await runSteps(root, outdatedSteps(root, steps), { atOnce, ended: () => undefined });
+  return log.filter((line) => line.startsWith("+")).map((line) => line.slice(1));
+};
+
+test("only what has changed is built again, with all that is made of it", async () => {
+  const steps = [step("a"), step("b", ["a"]), step("c")];
+  expect(await build(steps)).toEqual(["a", "b", "c"]);
+  expect(await build(steps)).toEqual([]);
+  write("src/a.ts", "changed");
+  expect(await build(steps)).toEqual(["a", "b"]);
+  write("src/b.ts", "changed");
+  expect(await build(steps)).toEqual(["b"]);
+  rmSync(path.join(root, "out/c"));
+  expect(await build(steps)).toEqual(["c"]);
+  forgetSteps(root);
+  expect(await build(steps)).toEqual(["a", "b", "c"]);
+});
+
+test("steps run side by side, but none before those that it comes after", async () => {
+  await build([step("a"), step("b", ["a"]), step("c")], 2);
+  expect(log.slice(0, 2)).toEqual(["+a", "+c"]);
+  expect(log.indexOf("+b")).toBeGreaterThan(log.indexOf("-a"));
+});
+
+test("a step that fails is tried again, and its error is thrown", async () => {
+  const broken = step("a", [], { run: () => Promise.reject(new Error("no space")) });
+  await expect(build([broken])).rejects.toThrow("no space");
+  expect(existsSync(path.join(root, "out/a"))).toBe(false);
+  expect(await build([step("a")])).toEqual(["a"]);
+});
+
+test("each step of the build comes after those that it names, and a part of it has all that it needs", () => {
+  const names = wholeBuild.map(({ name }) => name);
+  for (const { name, after } of wholeBuild)
+    for (const other of after) expect(names.slice(0, names.indexOf(name))).toContain(other);
+  expect(stepsFor(["sandbox"]).map(({ name }) => name)).toEqual(["labs", "sandbox"]);
+  expect(stepsFor(["server"]).map(({ name }) => name)).toEqual(names);
+});

@@ -1,0 +1,75 @@
+/**
+ * Makes of Next's standalone folder what containers and the package run: puts there what it serves as files, our server around it,
+ * and the commands.
+ */
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+} from "node:fs";
+import path from "node:path";
+import { build } from "esbuild";
+import { root } from "../root.mjs";
+
+const standalone = path.join(root, ".next", "standalone");
+
+for (const [from, to] of [
+  ["public", "public"],
+  [".next/static", ".next/static"],
+] as const) {
+  rmSync(path.join(standalone, to), { recursive: true, force: true });
+  cpSync(path.join(root, from), path.join(standalone, to), { recursive: true });
+}
+// Next copies .env, and any file whose name the code mentions. A site's secrets must not end up in a package or an image.
+for (const own of [".env", "data", ".releases"])
+  rmSync(path.join(standalone, own), { recursive: true, force: true });
+// For shrinking images, which next.config.mjs turns off; as large as all else.
+for (const unused of ["sharp", "@img"])
+  rmSync(path.join(standalone, "node_modules", unused), { recursive: true, force: true });
+
+// Next's bundles find some packages by links, which npm leaves out of packages: what was linked moves there.
+const links = path.join(standalone, ".next", "node_modules");
+for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })) {
+  if (!entry.isSymbolicLink()) continue;
+  const link = path.join(entry.parentPath, entry.name);
+  const target = realpathSync(link);
+  rmSync(link);
+  renameSync(target, link);
+  // Read by its name, not imported (lib/db/schema-engine.ts).
+  const engine = "schema_engine_bg.wasm";
+  if (!existsSync(path.join(link, engine))) continue;
+  mkdirSync(target);
+  renameSync(path.join(link, engine), path.join(target, engine));
+}
+
+/** The commands that work without a checkout. */
+const shipped = ["admin", "check", "cluster", "data", "doctor", "grade", "student", "supervisor"];
+
+await build({
+  entryPoints: {
+    serve: path.join(root, "lib", "server", "serve.ts"),
+    ...Object.fromEntries(
+      shipped.map((name) => [name, path.join(root, "scripts", "commands", `${name}.ts`)]),
+    ),
+  },
+  outdir: standalone,
+  outExtension: { ".js": ".mjs" },
+  bundle: true,
+  minify: true,
+  platform: "node",
+  format: "esm",
+  target: "node20",
+  logLevel: "error",
+  // There already; libsql is native.
+  external: ["next", "libsql", "pg-native"],
+  // Prisma's adapter imports this client, which lib/db replaces. Its Node version would load libsql even on PostgreSQL.
+  alias: { "@libsql/client": "@libsql/client/web" },
+  // What bundled CommonJS asks Node for.
+  banner: {
+    js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url), __filename = import.meta.filename, __dirname = import.meta.dirname;',
+  },
+});

@@ -1,0 +1,178 @@
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import path from "node:path";
+import { writeEditorMessages } from "./editor-messages";
+import { runNode } from "./run-node";
+import type { Step } from "./run-steps";
+import { root } from "../root.mjs";
+
+/** What every step depends on: versions of the libraries, and how imports are resolved. */
+const project = ["package.json", "package-lock.json", "tsconfig.json"];
+/** What a lab is made of besides its own folder; scripts/dev-tools/lint/parts.mjs sees to it that labs import nothing else. */
+const grading = ["lib/sim", "lib/contract", "lib/grader", "lib/config"];
+const notInBundles = /\.(mdx|patch)$|\/survivors\.txt$/;
+
+/** The build. Of those that could begin, the first in the list does: the longest way to the end comes first. */
+export const steps: readonly Step[] = [
+  {
+    name: "database",
+    title: "database client",
+    after: [],
+    reads: [...project, "prisma", "lib/db/schema-source.ts", "scripts/build-tools/prisma.ts"],
+    makes: ["lib/db/generated/sqlite", "lib/db/generated/postgresql"],
+    run: bundled("prisma.ts"),
+  },
+  labsStep(),
+  {
+    name: "site",
+    title: "site",
+    after: ["database"],
+    reads: [
+      ...project,
+      "app",
+      "labs",
+      "lib",
+      "next.config.mjs",
+      "proxy.ts",
+      "instrumentation.ts",
+      "scripts/build-tools/site.ts",
+    ],
+    without: notInBundles,
+    makes: [".next/BUILD_ID", ".next/standalone/server.js"],
+    run: bundled("site.ts"),
+  },
+  {
+    name: "types",
+    title: "types for the editor",
+    after: [],
+    reads: [
+      ...project,
+      "labs/api",
+      "lib/sim",
+      "scripts/build-tools/api-types",
+      "scripts/build-tools/api-types.ts",
+      "lib/grader/publish/files.ts",
+    ],
+    makes: ["build/api/index.json", "public/_reconcile/api"],
+    run: bundled("api-types.ts"),
+  },
+  {
+    name: "sandbox",
+    title: "browser sandbox",
+    after: ["labs"],
+    reads: ["scripts/build-tools/sandbox.ts"],
+    makes: ["build/sandbox/index.json", "public/_reconcile/labs", "public/_reconcile/sandbox"],
+    run: bundled("sandbox.ts"),
+  },
+  {
+    name: "lessons",
+    title: "lessons",
+    after: ["labs"],
+    reads: [
+      ...project,
+      "content",
+      "labs",
+      "lib",
+      "scripts/build-tools/content.ts",
+      "scripts/build-tools/render-text.ts",
+      "scripts/build-tools/check-all-content.ts",
+    ],
+    without: /\.patch$/,
+    makes: ["build/content", "build/content-check.json"],
+    run: bundled("content.ts"),
+  },
+  {
+    name: "cluster",
+    title: "the capstone's cluster",
+    after: [],
+    reads: [
+      ...project,
+      ...grading,
+      "labs",
+      "scripts/commands/cluster",
+      "scripts/build-tools/cluster.ts",
+    ],
+    without: /\.mdx$/,
+    makes: ["build/cluster/version", "build/grader/replay.js", "public/_reconcile/cluster"],
+    run: script("cluster.ts"),
+  },
+  {
+    name: "editor",
+    title: "editor",
+    after: [],
+    reads: [...project, "scripts/build-tools/editor-messages.ts"],
+    makes: ["public/_reconcile/monaco"],
+    run: async () => copyMonaco(),
+  },
+  {
+    name: "server",
+    title: "server folder",
+    after: ["site", "types", "sandbox", "lessons", "cluster", "editor"],
+    reads: [...project, "public", "lib", "labs", "prisma", "scripts"],
+    without: /^public\/_reconcile\//,
+    makes: [".next/standalone/serve.mjs", ".next/standalone/public"],
+    run: bundled("server.ts"),
+  },
+];
+
+/** @param only the labs to build; all of them if empty */
+export function labsStep(only: readonly string[] = []): Step {
+  // Naming them changes the step's digest, so a build of some never counts as a build of all.
+  const named = only.map((id) => `labs/${id}/lab.ts`);
+  return {
+    name: "labs",
+    title: "labs and the server's grader",
+    after: [],
+    reads: [...project, ...grading, "labs", "scripts/build-tools/labs.ts", ...named],
+    without: notInBundles,
+    makes: ["build/labs", "build/grader/child.mjs"],
+    run: script("labs-step.ts", ...only),
+  };
+}
+
+/** Some of the steps, with all that they come after. */
+export function stepsFor(names: readonly string[]): Step[] {
+  const wanted = new Set(names);
+  for (const { name, after } of [...steps].reverse()) {
+    if (wanted.has(name)) after.forEach((other) => wanted.add(other));
+  }
+  return steps.filter(({ name }) => wanted.has(name));
+}
+
+function packageFile(file: string): string {
+  return path.join(root, "node_modules", file);
+}
+
+function script(file: string, ...args: string[]): () => Promise<unknown> {
+  return () => runCompiler(["--import", "tsx", scriptFile(file), ...args]);
+}
+
+/** Faster than {@link script}, for scripts that load no lab.ts. */
+function bundled(file: string): () => Promise<unknown> {
+  return () => runCompiler([scriptFile("run-bundled.mjs"), scriptFile(file)]);
+}
+
+/** Compilers make much garbage. With more room, Node and esbuild (which is written in Go) collect it less often. */
+function runCompiler(args: readonly string[]): Promise<void> {
+  return runNode(["--min-semi-space-size=32", ...args], root, {
+    GOGC: "off",
+    GOMEMLIMIT: "500MiB",
+  });
+}
+
+function scriptFile(file: string): string {
+  return path.join(root, "scripts", "build-tools", file);
+}
+
+/** The editor is served by this site, under its version, so that browsers may keep it for ever. */
+function copyMonaco(): void {
+  const { version } = JSON.parse(
+    readFileSync(packageFile("monaco-editor/package.json"), "utf8"),
+  ) as { version: string };
+  const target = path.join(root, "public", "_reconcile", "monaco", version, "vs");
+  if (!existsSync(path.join(target, "loader.js"))) {
+    rmSync(path.join(root, "public", "_reconcile", "monaco"), { recursive: true, force: true });
+    mkdirSync(target, { recursive: true });
+    cpSync(packageFile("monaco-editor/min/vs"), target, { recursive: true });
+  }
+  writeEditorMessages(target);
+}

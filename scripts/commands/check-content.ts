@@ -1,0 +1,39 @@
+/**
+ * `npm run check-content [-- <lesson or lab>…]`: checks all content, or those lessons with their labs, without building it. One line an
+ * issue, then `N passed, N failed`, counted by files. Warnings fail nothing.
+ */
+import { readFileSync } from "node:fs";
+import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { projectPath, projectRoot } from "@/lib/content/files/root";
+import type { WholeContent } from "@/lib/content/check/check-content";
+import { stepsFor } from "../build-tools/steps";
+import { outdatedSteps } from "../build-tools/run-steps";
+
+const named = process.argv.slice(2);
+const { issues, files } = await (named.length > 0 ? checkNamed() : checkAll());
+for (const issue of issues) console.log(formatIssue(issue));
+const failed = new Set(
+  issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
+);
+console.log(`${files.filter((file) => !failed.has(file)).length} passed, ${failed.size} failed`);
+process.exitCode = failed.size > 0 ? 1 : 0;
+
+async function checkNamed(): Promise<WholeContent> {
+  const { partOfContent } = await import("../build-tools/check-all-content");
+  const content = await partOfContent(named);
+  const unknown = named.find((id) => !content.files.some((file) => file.includes(`/${id}/`)));
+  // A course.yaml that cannot be read has no lessons, and that is what to report.
+  if (unknown !== undefined && !hasErrors(content.issues)) {
+    console.error(`There is no written lesson or lab "${unknown}" in content/course.yaml.`);
+    process.exit(2);
+  }
+  return content;
+}
+
+/** The build makes the same check. What it found holds until a source changes. */
+async function checkAll(): Promise<Pick<WholeContent, "issues" | "files">> {
+  if (outdatedSteps(projectRoot(), stepsFor(["lessons"])).length === 0)
+    return JSON.parse(readFileSync(projectPath("build", "content-check.json"), "utf8"));
+  const { wholeContent } = await import("../build-tools/check-all-content");
+  return wholeContent();
+}

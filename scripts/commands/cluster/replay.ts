@@ -1,0 +1,25 @@
+import { rmSync } from "node:fs";
+import path from "node:path";
+import type { Kit } from "@/labs/capstone/linker/kit";
+import { bundleLab } from "@/lib/grader/publish/bundle-lab";
+import { writeWhole } from "@/lib/grader/publish/files";
+
+/** The bundle with which the server's sandbox replays missions. The kit's modules are functions in it, because the sandbox has no `eval`. */
+export async function bundleReplay(root: string, { table, mistakes, schemas }: Kit) {
+  const withCode = ({ code, ...rest }: Kit["table"][string]) =>
+    `{...${JSON.stringify(rest)},code:${String(code)}}`;
+  const object = <T>(values: Readonly<Record<string, T>>, print: (value: T) => string) =>
+    `{${Object.entries(values).map(([key, value]) => `${JSON.stringify(key)}:${print(value)}`)}}`;
+  const tests = path.join(root, "build/cluster/replay-entry.js");
+  writeWhole(
+    tests,
+    `import { replaySuite } from "@/labs/capstone/missions/replay-suite.ts";
+    export default replaySuite({
+      table: ${object(table, withCode)},
+      mistakes: ${object(mistakes, (modules) => `[${modules.map(withCode)}]`)},
+      schemas: ${JSON.stringify(schemas)},
+    });`,
+  );
+  const { code } = await bundleLab({ root, tests, api: true }).finally(() => rmSync(tests));
+  return code;
+}

@@ -1,0 +1,86 @@
+/**
+ * `npm run figure-heights -- http://localhost:3000 [lesson …]`: measures how high each figure of the running site is, in both
+ * languages and at each width of `roomSteps`, and writes it to labs/figure-room.json. Lessons keep that room free until the figure is there.
+ */
+import { writeFileSync } from "node:fs";
+import { chromium, type Page } from "@playwright/test";
+import { projectPath } from "@/lib/content/files/root";
+import { readText } from "@/lib/grader/publish/files";
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { traceMessages } from "@/lib/i18n/messages/trace";
+import { roomSteps } from "@/lib/ui/mdx/room-steps";
+import { chromiumFlags } from "@/tests/e2e/chromium-flags";
+import { findChromium } from "../dev-tools/chromium";
+
+/** Widths of a frame in rem: in a window of 320 pixels, and in a lesson's full column. */
+const [narrowest, widest] = [17.875, 38.125];
+
+const file = projectPath("labs", "figure-room.json");
+const [site, ...named] = process.argv.slice(2);
+if (!site) {
+  console.error("Name the running site: npm run figure-heights -- http://localhost:3000");
+  process.exit(2);
+}
+const rooms = JSON.parse(readText(file) ?? "{}") as Record<string, Record<string, number[]>>;
+const browser = await chromium.launch({ executablePath: findChromium(), args: [...chromiumFlags] });
+const page = await browser.newPage();
+try {
+  for (const locale of locales) {
+    for (const lesson of named.length > 0 ? named : await lessons(locale))
+      await measure(locale, lesson);
+  }
+} finally {
+  await browser.close();
+}
+const sorted = Object.entries(rooms).sort(([a], [b]) => a.localeCompare(b));
+writeFileSync(
+  file,
+  `{\n${sorted.map(([name, heights]) => `  ${JSON.stringify(name)}: ${JSON.stringify(heights)}`).join(",\n")}\n}\n`,
+);
+
+async function lessons(locale: string): Promise<string[]> {
+  await page.goto(`${site}/${locale}`);
+  const links = await page
+    .locator(`a[href^="/${locale}/learn/"]`)
+    .evaluateAll((all) => all.map((link) => link.getAttribute("href")?.split("/").at(-1) ?? ""));
+  return [...new Set(links)];
+}
+
+async function measure(locale: Locale, lesson: string): Promise<void> {
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await page.goto(`${site}/${locale}/learn/${lesson}`);
+  for (const figure of await page.locator("article figure[data-figure]").all()) {
+    const name = (await figure.getAttribute("data-figure")) ?? "";
+    await figure.scrollIntoViewIfNeeded();
+    await figure.locator("> [data-state=running]").waitFor();
+    await figure.getByText(traceMessages[locale].scenario.waiting).waitFor({ state: "detached" });
+    const heights: number[] = [];
+    for (const width of [narrowest, ...roomSteps.slice(1), widest])
+      heights.push(await heightAt(page, name, width * 16));
+    // Most figures grow lower as they grow wider, some higher: from one step to the next the higher end counts.
+    (rooms[name] ??= {})[locale] = roomSteps.map((_, step) =>
+      Math.max(...heights.slice(step, step + 2)),
+    );
+    console.log(lesson, locale, name, ...(rooms[name]?.[locale] ?? []));
+  }
+}
+
+/** Makes the window just as wide as gives the frame this width, and waits until the figure has drawn itself anew. */
+async function heightAt(page: Page, name: string, width: number): Promise<number> {
+  const frame = page.locator(`article figure[data-figure="${name}"]`);
+  for (let window = width, missing = 1; missing > 0; window += missing) {
+    await page.setViewportSize({ width: window, height: 900 });
+    missing = width - (await frame.evaluate((it) => it.clientWidth));
+  }
+  return frame.locator("> [data-state]").evaluate(async (body: HTMLElement) => {
+    body.style.minBlockSize = "0";
+    let [before, same] = [0, 0];
+    while (same < 10) {
+      await new Promise(requestAnimationFrame);
+      same = body.offsetHeight === before ? same + 1 : 0;
+      before = body.offsetHeight;
+    }
+    body.style.minBlockSize = "";
+    return before;
+  });
+}

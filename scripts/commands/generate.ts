@@ -1,0 +1,53 @@
+/**
+ * `npm run generate [-- <lab>…]`: writes anew what follows from other sources. `npm test` fails while any of it is stale.
+ * Labs that are named are also formatted and measured, and their starters are begun from their solutions.
+ */
+import path from "node:path";
+import { LabError } from "@/lib/grader/publish/lab-error";
+import { labIds, readDefinition, readLab } from "./check/sources";
+import "./generate/content-docs";
+import { writeTree } from "./course/mirror";
+import { editorFiles, schemaFiles } from "./generate/schemas";
+import { writeCommentTexts } from "./generate/comments";
+import { writeDerived } from "./generate/lab";
+import { formatLab, measureLabs } from "./generate/named-labs";
+import { beginStarters } from "./generate/starter";
+import { BuildFailed, builtApiTypes, root } from "./built-labs";
+
+const named = process.argv.slice(2);
+const unknown = named.find((id) => !labIds(root).includes(id));
+if (unknown !== undefined) {
+  console.error(`There is no lab "${unknown}". Labs: ${labIds(root).join(", ")}.`);
+  process.exit(2);
+}
+for (const id of named) {
+  const folder = path.join("labs", id);
+  const { written, left } = beginStarters(path.join(root, folder), await readDefinition(root, id));
+  for (const file of written) console.log(`${path.join(folder, file)} written from the solution`);
+  for (const file of left)
+    console.error(
+      `Write ${path.join(folder, file)} yourself, then run this again. A starter can only be begun from a solution that has no syntax error and exports nothing but functions and types.`,
+    );
+  if (left.length > 0) process.exit(1);
+  await formatLab(id);
+}
+
+writeTree(root, new Map([...schemaFiles(), ...editorFiles("./schemas")]));
+const definitions = [];
+for (const id of labIds(root)) {
+  const { folder, definition } = await readLab(root, id);
+  definitions.push(definition);
+  for (const file of writeDerived(folder, definition))
+    console.log(`${path.join("labs", id, file)} written`);
+}
+try {
+  for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
+    console.log(`${path.join("labs", file)} written`);
+  if (named.length > 0 && !(await measureLabs(named))) process.exitCode = 1;
+} catch (error) {
+  if (error instanceof LabError) console.error(error.message);
+  else if (error instanceof BuildFailed)
+    console.error(`The lab could not be built:\n${error.output}`);
+  else throw error;
+  process.exitCode = 1;
+}

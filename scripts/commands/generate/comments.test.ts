@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { labIds, readLab } from "../check/sources";
+import { builtApiTypes, root } from "../built-labs";
+import { untranslated } from "./comments";
+
+it("a Chinese reader gets every comment and exception in Chinese", async () => {
+  const labs = await Promise.all(labIds(root).map((id) => readLab(root, id)));
+  expect(
+    untranslated(
+      root,
+      labs.map(({ definition }) => definition),
+      await builtApiTypes(),
+    ),
+    "Run `npm run generate`, then write the missing `zh` in labs/<folder>/comments.zh.yaml.",
+  ).toEqual([]);
+});

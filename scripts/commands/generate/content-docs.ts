@@ -1,0 +1,17 @@
+/** Writes the generated parts of the documentation anew; unit tests fail while they are stale. Part of `npm run generate`. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { docsFiles, fillDocs } from "@/lib/content/schema/docs";
+import { projectPath } from "@/lib/content/files/root";
+import { fillLabDocs, labDocsFile } from "./lab-docs";
+
+for (const [name, fill] of [
+  ...docsFiles.map((name) => [name, fillDocs] as const),
+  [labDocsFile, fillLabDocs] as const,
+]) {
+  const file = projectPath(name);
+  const before = readFileSync(file, "utf8");
+  const after = fill(before);
+  if (after === before) continue;
+  writeFileSync(file, after);
+  console.log(`${name} written`);
+}

@@ -1,0 +1,22 @@
+import path from "node:path";
+import { fillDocs } from "@/lib/content/schema/docs";
+import { root } from "../built-labs";
+import { interfaceTable } from "./interface-table";
+
+export const labDocsFile = "docs/authoring-labs.md";
+
+const contract = path.join(root, "lib/contract/lab.ts");
+const testApi = path.join(root, "lib/grader/harness/api.ts");
+
+/** The page about labs with its tables made anew from the types that labs are written against. */
+export const fillLabDocs = (markdown: string): string =>
+  fillDocs(markdown, {
+    lab: () => interfaceTable(contract, "LabDefinition"),
+    file: () => interfaceTable(contract, "LabFile"),
+    milestone: () => interfaceTable(contract, "Milestone"),
+    opening: () => interfaceTable(contract, "Opening"),
+    context: () => interfaceTable(testApi, "TestContext"),
+    calls: () => interfaceTable(testApi, "Calls"),
+    failures: () => interfaceTable(testApi, "FailurePlan"),
+    expectation: () => interfaceTable(testApi, "Expectation"),
+  });

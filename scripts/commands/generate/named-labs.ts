@@ -1,0 +1,61 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import * as prettier from "prettier";
+import { loadQuickJs } from "@/lib/grader/engine/quickjs";
+import { engineCode } from "@/lib/grader/publish/engine-code";
+import { labSources } from "../check/sources";
+import { buildLabs, readManifest, root } from "../built-labs";
+import { measuredLab } from "./measured";
+
+/** Formats a lab's code as `npm run format` does. Mutants are made of formatted code, or they stop fitting later. */
+export async function formatLab(id: string): Promise<void> {
+  const folder = path.join(root, "labs", id);
+  const options = await prettier.resolveConfig(path.join(root, "package.json"));
+  for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    if (!/\.tsx?$/.test(name)) continue;
+    const filepath = path.join(folder, name);
+    const text = readFileSync(filepath, "utf8");
+    // The build reports a syntax error, and says where it is.
+    const formatted = await prettier.format(text, { ...options, filepath }).catch(() => text);
+    if (formatted !== text) write(filepath, formatted, "formatted");
+  }
+}
+
+/**
+ * Builds the labs and writes what their tests say into each lab.ts.
+ * @returns whether all could be measured
+ * @throws BuildFailed
+ */
+export async function measureLabs(ids: readonly string[]): Promise<boolean> {
+  await buildLabs(ids);
+  const engineFor = await loadQuickJs(await engineCode(root));
+  let all = true;
+  for (const id of ids) {
+    const folder = path.join(root, "labs", id);
+    const manifest = readManifest(id)!;
+    const bundle = readFileSync(
+      path.join(root, "build", "labs", id, manifest.bundles.full),
+      "utf8",
+    );
+    const before = readFileSync(path.join(folder, "lab.ts"), "utf8");
+    const { solution } = labSources(folder, manifest);
+    const { source, problem } = await measuredLab(
+      before,
+      manifest,
+      solution,
+      await engineFor(bundle),
+    );
+    if (source !== before) write(path.join(folder, "lab.ts"), source, "updated");
+    if (problem === undefined) continue;
+    console.error(
+      `labs/${id}: ${problem}, so its cost was not measured. To see why: npm run grade -- ${id} labs/${id}/solution`,
+    );
+    all = false;
+  }
+  return all;
+}
+
+function write(file: string, text: string, what: string): void {
+  writeFileSync(file, text);
+  console.log(`${path.relative(root, file)} ${what}`);
+}

@@ -1,0 +1,73 @@
+/** `npm run new -- lesson <id> [--module <id>]` and `npm run new -- lab <id> [--lesson <id>] [--module <id>]`: everything that a new lesson or lab begins with. */
+import path from "node:path";
+import { parseArgs } from "node:util";
+import { projectRoot } from "@/lib/content/files/root";
+import { beginLab, beginLesson, checkNewLab } from "./new/begin";
+import { beginCourse } from "./new/course";
+import { CourseRefused } from "./new/course-entry";
+import { stampTranslation } from "./stamp-translation/stamp";
+import { root as platform } from "../root.mjs";
+
+const usage =
+  "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)";
+const guide = "Step by step: docs/authoring-quick-start.md";
+const lastSteps = (lesson: string) => [
+  `  npm run stamp-translation -- ${lesson}`,
+  `  npm run check-content -- ${lesson}`,
+];
+
+try {
+  const {
+    positionals: [kind, id, ...more],
+    values,
+  } = parseArgs({
+    allowPositionals: true,
+    options: { module: { type: "string" }, lesson: { type: "string" } },
+  });
+  if (id === undefined || more.length > 0 || !["course", "lesson", "lab"].includes(kind ?? ""))
+    throw new CourseRefused(usage);
+  if (kind === "course") {
+    const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
+    beginCourse(platform, folder);
+    console.log(
+      `${folder} has a small course for you to change. Run npm run dev there to see it.\nWhat comes next: docs/own-course.md`,
+    );
+  } else if (kind === "lesson") {
+    await lesson(id, values.module);
+    console.log(`When you have written it:\n${lastSteps(id).join("\n")}\n${guide}`);
+  } else {
+    if (values.module !== undefined) {
+      checkNewLab(projectRoot(), id);
+      await lesson(values.lesson ?? id, values.module);
+    }
+    const folder = beginLab(projectRoot(), id, values.lesson);
+    const steps = [
+      `  npm run generate -- ${id}`,
+      ...(values.module === undefined
+        ? [`  npm run check-content -- ${id}`]
+        : lastSteps(values.lesson ?? id)),
+      `  npm run check -- ${id}`,
+    ];
+    console.log(
+      `${folder} is a small lab that works. Replace its code and its words, then run:\n${steps.join("\n")}\n${guide}`,
+    );
+  }
+} catch (error) {
+  const wrong =
+    error instanceof CourseRefused ||
+    (error as { code?: string }).code?.startsWith("ERR_PARSE_ARGS");
+  if (!wrong) throw error;
+  console.error(
+    error instanceof CourseRefused ? error.message : `${(error as Error).message}\n${usage}`,
+  );
+  process.exitCode = 2;
+}
+
+async function lesson(id: string, module: string | undefined): Promise<void> {
+  const today = new Date().toISOString().slice(0, 10);
+  const folder = beginLesson(projectRoot(), id, { module, today });
+  await stampTranslation(id);
+  console.log(
+    `${folder} is there, and in the course. Look at it with npm run dev: http://localhost:3000/en/learn/${id}`,
+  );
+}

@@ -1,0 +1,201 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import * as prettier from "prettier";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { readLab } from "../check/sources";
+import { costProblem } from "../check/grades";
+import { mutated } from "../check/mutants";
+import { textFindings } from "../check/texts";
+import { typeErrors } from "../check/types";
+import { loadQuickJs } from "@/lib/grader/engine/quickjs";
+import type { LabManifest } from "@/lib/contract/lab";
+import { engineCode } from "@/lib/grader/publish/engine-code";
+import { gradeHere, publishLab } from "@/lib/grader/publish/publish-lab";
+import { diskFiles } from "@/lib/content/files/files";
+import { checkContent } from "@/lib/content/check/check-content";
+import { apiTypes } from "@/scripts/build-tools/api-types";
+import { measuredLab } from "../generate/measured";
+import { beginLab, beginLesson } from "./begin";
+import { CourseRefused } from "./course-entry";
+
+const checkout = path.join(import.meta.dirname, "..", "..", "..");
+const courseYaml = `# The course.
+modules:
+  - id: state
+    title: { en: State, zh: 状态 }
+    summary: { en: Where it is kept., zh: 存在哪里。 }
+    lessons:
+      - id: old   # stays as it is
+        planned: { en: "Old: a story", zh: 老故事 }
+
+      - id: etcd
+        planned: { en: etcd, zh: etcd }
+  # The last one.
+  - id: node
+    title: { en: Node, zh: 节点 }
+    summary: { en: What runs., zh: 谁在运行。 }
+    lessons: 
+      - id: kubelet
+        planned: { en: kubelet, zh: kubelet }
+`;
+const sorts = `killed-by: basics.order
+mistake: Sorts the keys.
+
+--- a/solution/store.ts
++++ b/solution/store.ts
+@@ -3,1 +3,1 @@
+-  return [...new Set(keys)];
++  return [...new Set(keys)].sort();
+`;
+let root: string;
+const course = () => readFileSync(path.join(root, "content/course.yaml"), "utf8");
+const today = "2026-01-02";
+
+beforeEach(() => {
+  // Within the checkout: labs import the harness by its path.
+  mkdirSync(path.join(checkout, "build"), { recursive: true });
+  root = mkdtempSync(path.join(checkout, "build", "new-test-"));
+  mkdirSync(path.join(root, "content"));
+  writeFileSync(path.join(root, "content/course.yaml"), courseYaml);
+  writeFileSync(
+    path.join(root, "content/glossary.yaml"),
+    "terms:\n  - id: pod\n    term: { en: Pod, zh: Pod }\n    definition: { en: The smallest thing that runs., zh: 运行的最小单位。 }\n",
+  );
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+it("begins a lesson that was planned, and one that was not, with all else of the course as it was typed", async () => {
+  expect(beginLesson(root, "etcd", { today })).toBe(path.join("content", "state", "etcd"));
+  expect(beginLesson(root, "runc", { module: "node", today })).toBe(
+    path.join("content", "node", "runc"),
+  );
+  expect(course()).toBe(
+    courseYaml
+      .replace("      - id: etcd\n        planned: { en: etcd, zh: etcd }\n", "      - id: etcd\n")
+      .replace(
+        "        planned: { en: kubelet, zh: kubelet }\n",
+        "        planned: { en: kubelet, zh: kubelet }\n      - id: runc\n",
+      ),
+  );
+  const { issues } = await checkContent(diskFiles(root));
+  expect(issues.filter(({ level }) => level === "error")).toEqual([]);
+});
+
+it("begins a lab, type-checked, whose reference passes, whose starter fails and whose mistake is caught", async () => {
+  beginLesson(root, "etcd", { today });
+  beginLab(root, "store", "etcd");
+  beginLab(root, "second", "etcd");
+  expect(course()).toContain("      - id: etcd\n        labs: [store, second]\n  # The last one.");
+  // A new lab has no mistake yet. This is the one that the docs make in it.
+  mkdirSync(path.join(root, "labs/store/mutants"));
+  writeFileSync(path.join(root, "labs/store/mutants/sorts.patch"), sorts);
+  const lab = await readLab(root, "store");
+  const [mutant] = lab.mutants;
+  if (mutant === undefined || lab.spoiled.length > 0)
+    throw new Error("its mistake is no patch of its solution");
+  const mistaken = mutated(lab.solution, mutant);
+  expect([
+    ...(
+      await typeErrors(
+        [
+          { name: "starter", files: lab.starter },
+          { name: "solution", files: lab.solution },
+          { name: "mutant", files: mistaken },
+        ],
+        apiTypes(),
+      )
+    ).values(),
+  ]).toEqual([[], [], []]);
+
+  const options = await prettier.resolveConfig(path.join(checkout, "package.json"));
+  for (const file of readdirSync(lab.folder, { recursive: true, encoding: "utf8" }))
+    if (file.endsWith(".ts"))
+      expect(
+        await prettier.check(readFileSync(path.join(lab.folder, file), "utf8"), {
+          ...options,
+          filepath: file,
+        }),
+        `${file} is formatted`,
+      ).toBe(true);
+
+  const engineFor = await loadQuickJs(await engineCode(checkout));
+  await publishLab({ root: checkout, folder: lab.folder, buildDir: root, engineFor });
+  const built = (file: string) => readFileSync(path.join(root, "labs", "store", file), "utf8");
+  const manifest = JSON.parse(built("manifest.json")) as LabManifest;
+  const graded = async (files: Record<string, string>) =>
+    gradeHere(await engineFor(built("full.js")), manifest, files, 1);
+  const firstFailure = async (files: Record<string, string>) =>
+    (await graded(files)).tests.find(({ status }) => status === "failed")?.id;
+  const { verdict, fuel } = await graded({ ...lab.solution });
+  expect(verdict).toBe("passed");
+  expect(JSON.stringify(await graded(mistaken))).toContain(JSON.stringify('unique(["b","a","b"])'));
+  // One hint will do for its five minutes, and for no longer lab.
+  const hintProblem = (minutes: number) =>
+    textFindings(lab, { ...manifest, minutes }).find(({ what }) => what.startsWith("hints"))
+      ?.problem;
+  expect([manifest.minutes, 6, 11, 90].map(hintProblem)).toEqual([
+    undefined,
+    expect.stringContaining("at least 2,"),
+    expect.stringContaining("at least 3,"),
+    expect.stringContaining("at least 3,"),
+  ]);
+  expect(costProblem(lab.definition.referenceFuel, fuel)).toBeUndefined();
+  expect([await firstFailure({ ...lab.starter }), await firstFailure(mistaken)]).toEqual([
+    lab.definition.startsAt,
+    mutant.killedBy,
+  ]);
+
+  // npm run generate corrects what is out of date in lab.ts, and nothing else.
+  const source = readFileSync(path.join(lab.folder, "lab.ts"), "utf8");
+  const engine = await engineFor(built("full.js"));
+  const measure = (text: string, stated: object, files = lab.solution) =>
+    measuredLab(text, { ...manifest, ...stated }, files, engine);
+  expect(await measure(source, {})).toEqual({ source });
+  const outdated = source.replace('"basics.repeats"', '"gone"').replace("Fuel: 0", "Fuel: 9_000");
+  const written = await measure(outdated, { startsAt: "gone", referenceFuel: 9_000 });
+  expect(written.source.replace(/Fuel: \d{1,3},/, "Fuel: 0,")).toBe(source);
+  const without = source.replace("  referenceFuel: 0,\n", "");
+  expect(await measure(without, { referenceFuel: undefined })).toEqual(written);
+  expect(await measure(outdated, { referenceFuel: 9_000 }, mistaken)).toEqual({
+    source: outdated,
+    problem: expect.stringContaining("basics.order"),
+  });
+});
+
+it.each([
+  [
+    "an id that is none",
+    () => beginLesson(root, "Two Words", { module: "node", today }),
+    "cannot be an id",
+  ],
+  ["a lesson without a module", () => beginLesson(root, "runc", { today }), "Modules: state, node"],
+  [
+    "a module that is not there",
+    () => beginLesson(root, "runc", { module: "nodes", today }),
+    'There is no module "nodes".',
+  ],
+  [
+    "a lesson that is there",
+    () => {
+      beginLesson(root, "etcd", { today });
+      beginLesson(root, "etcd", { today });
+    },
+    "already",
+  ],
+  ["a lab without its lesson", () => beginLab(root, "store"), 'There is no lesson "store"'],
+])("refuses %s, and touches nothing", (_, begin, why) => {
+  expect(begin).toThrow(CourseRefused);
+  expect(begin).toThrow(why);
+  expect([
+    existsSync(path.join(root, "labs")),
+    existsSync(path.join(root, "content/node")),
+  ]).toEqual([false, false]);
+});

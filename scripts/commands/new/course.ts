@@ -1,0 +1,51 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { readTree, writeTree } from "../course/mirror";
+import { courseParts } from "../course/workspace";
+import { editorFiles, jsonFile } from "../generate/schemas";
+import { CourseRefused } from "./course-entry";
+
+const commands = [
+  "start",
+  "update",
+  "dev",
+  "build",
+  "new",
+  "generate",
+  "stamp-translation",
+  "check-content",
+  "check",
+  "mutant",
+  "mutate",
+  "gallery",
+  "figure-heights",
+  "grade",
+  "admin",
+  "backup",
+  "restore",
+];
+
+/** Starts a course in `folder`, as a copy of the example. Touches nothing if it refuses. */
+export function beginCourse(platform: string, folder: string): void {
+  const program = path
+    .relative(folder, path.join(platform, "scripts", "reconcile.mjs"))
+    .replaceAll(path.sep, "/");
+  const scripts = Object.fromEntries(commands.map((name) => [name, `node "${program}" ${name}`]));
+  const files = new Map([
+    ...readTree(path.join(platform, "examples", "bank"), courseParts),
+    ...editorFiles("./.reconcile/schemas"),
+    ["package.json", jsonFile({ private: true, type: "module", scripts })],
+    [
+      "tsconfig.json",
+      jsonFile({
+        extends: "./.reconcile/tsconfig.json",
+        compilerOptions: { types: [] },
+        include: ["labs"],
+      }),
+    ],
+    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\n")],
+  ]);
+  const present = [...files.keys()].find((file) => existsSync(path.join(folder, file)));
+  if (present) throw new CourseRefused(`${folder} already has ${present}. Choose a new folder.`);
+  writeTree(folder, files);
+}

@@ -1,0 +1,43 @@
+/** The students' commands: `reconcile login | logout | get | test | submit | status`. Exit code: 0 done or passed, 1 failed, 2 anything else. */
+import path from "node:path";
+import { parseArgs } from "node:util";
+import { readLang, readSeed, usualSeed } from "./grade/arguments";
+import { terminalLocale } from "./grade/messages";
+import { get, login, status, submit, test } from "./student/commands";
+import { forgetLogin } from "./student/site";
+import { Terminal } from "./student/terminal";
+import { message, Refusal } from "./student/messages";
+
+const options = {
+  help: { type: "boolean", short: "h" },
+  json: { type: "boolean" },
+  lang: { type: "string" },
+  seed: { type: "string" },
+  watch: { type: "boolean", short: "w" },
+} as const;
+
+const { values, positionals } = parseArgs({ options, allowPositionals: true, strict: false });
+const [command, first, second] = positionals;
+const folder = (name = ".") => path.resolve(process.env.INIT_CWD ?? ".", name);
+let terminal = new Terminal(terminalLocale(process.env), false);
+
+try {
+  terminal = new Terminal(readLang(values.lang) ?? terminal.lang, values.json === true);
+  if (Object.keys(values).some((name) => !(name in options))) throw new Refusal(message("usage"));
+  if (values.help) terminal.say(message("usage"));
+  else if (command === "login" && first) await login(terminal, first);
+  else if (command === "get" && first) await get(terminal, first, folder(second ?? first));
+  else if (command === "test")
+    await test(terminal, folder(first), {
+      seed: readSeed(values.seed) ?? usualSeed,
+      watch: values.watch === true,
+    });
+  else if (command === "submit") await submit(terminal, folder(first));
+  else if (command === "status") await status(terminal);
+  else if (command === "logout") {
+    forgetLogin();
+    terminal.say(message("signedOut"));
+  } else throw new Refusal(message("usage"));
+} catch (error) {
+  terminal.problem(error);
+}

@@ -1,0 +1,148 @@
+import { watch } from "node:fs";
+import path from "node:path";
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import { diskFiles } from "@/lib/content/files/files";
+import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import { limits } from "@/lib/grader/compile/limits";
+import { createGraderPool } from "@/lib/grader/server/pool";
+import type { SubmissionDetail } from "@/lib/progress";
+import { labsInOrder } from "../check/order";
+import { readSubmission } from "../grade/files";
+import { buildLabs, builtApiTypes, readManifest, root } from "../built-labs";
+import { labIn, testsOf, writeLab } from "./lab-folder";
+import { ask, savedLogin, saveLogin, siteOf } from "./site";
+import type { Terminal } from "./terminal";
+import { message, Refusal } from "./messages";
+
+interface Progress {
+  readonly viewer: { readonly name: string };
+  readonly passes: readonly { readonly lab: string }[];
+}
+
+export async function login(terminal: Terminal, address: string): Promise<void> {
+  const site = siteOf(address);
+  const page = `${site}/${terminal.lang}/settings#terminal`;
+  process.stderr.write(message("askToken", { page })[terminal.lang]);
+  const lines = createInterface({ input: process.stdin });
+  const token = String((await lines[Symbol.asyncIterator]().next()).value ?? "").trim();
+  lines.close();
+  if (!/^[\w.-]+$/.test(token)) throw new Refusal(message("badToken", { page }));
+  const { viewer } = await ask<Progress>({ site, token }, "/api/progress");
+  saveLogin({ site, token });
+  terminal.say(message("signedIn", { site, name: viewer.name }));
+}
+
+/** Takes the lab from the student's site, or from this installation if they have not signed in. */
+export async function get(terminal: Terminal, lab: string, folder: string): Promise<void> {
+  const account = savedLogin();
+  const { lang } = terminal;
+  const id = encodeURIComponent(lab);
+  const kit = account
+    ? await ask<LabKit>(account, `/api/labs/${id}?lang=${lang}`)
+    : await labKit(diskFiles(root), await localLab(lab), lang);
+  const saved =
+    account && (await ask<{ draft: { files: SourceFiles } | null }>(account, `/api/drafts/${id}`));
+  const kept = writeLab(folder, kit, lang, saved?.draft?.files);
+  terminal.say(message("got", { folder }));
+  if (kept.length > 0) terminal.say(message("kept", { files: kept.join(", ") }));
+  else if (saved?.draft) terminal.say(message("fromDraft"));
+}
+
+export async function test(
+  terminal: Terminal,
+  folder: string,
+  options: { readonly seed: number; readonly watch: boolean },
+): Promise<void> {
+  const lab = requireLab(folder);
+  await buildLabs();
+  const pool = createGraderPool({
+    size: 1,
+    buildDir: path.join(root, "build"),
+    labsDir: testsOf(folder),
+  });
+  const run = async (signal?: AbortSignal) => {
+    const files = codeIn(folder, lab);
+    const report = await pool.grade({ lab: lab.id, files, seed: options.seed });
+    if (signal?.aborted) return;
+    if (options.watch) console.clear();
+    terminal.report(report, lab, files);
+    if (report.verdict === "passed") terminal.say(message("readyToSubmit"));
+    if (options.watch) terminal.say(message("watching"));
+  };
+  if (!options.watch) return run().finally(() => pool.close());
+
+  let latest = new AbortController();
+  const changed = () => {
+    latest.abort();
+    const { signal } = (latest = new AbortController());
+    // Editors save in several steps, and the file may be missing in between.
+    sleep(100, signal, { signal })
+      .then(run)
+      .catch((error: unknown) => signal.aborted || terminal.problem(error));
+  };
+  for (const each of new Set(lab.files.map((file) => path.dirname(path.join(folder, file.path)))))
+    watch(each, (_event, file) => file?.endsWith(".ts") && changed());
+  changed();
+}
+
+export async function submit(terminal: Terminal, folder: string): Promise<void> {
+  const lab = requireLab(folder);
+  const account = savedLogin();
+  if (!account) throw new Refusal(message("notSignedIn"));
+  type Answer = { submission: SubmissionDetail };
+  const sent = { lab: lab.id, files: codeIn(folder, lab) };
+  const { id, labVersion } = (await ask<Answer>(account, "/api/submissions", sent)).submission;
+  terminal.say(
+    message("submitted", { page: `${account.site}/${terminal.lang}/progress/submissions/${id}` }),
+  );
+  if (labVersion !== lab.version) terminal.say(message("outdated", { lab: lab.id }));
+  // The server also runs hidden tests, whose titles the folder does not have.
+  const { manifest, hiddenTests } = await ask<LabKit>(account, `/api/labs/${lab.id}`);
+  for (let pause = 250; ; pause = Math.min(2 * pause, 4_000)) {
+    const { submission } = await ask<Answer>(account, `/api/submissions/${id}`);
+    const { report } = submission;
+    if (submission.passedEarlierVersion) terminal.say(message("newTests"));
+    if (report)
+      return terminal.report(report, { ...manifest, tests: [...manifest.tests, ...hiddenTests] });
+    await sleep(pause);
+  }
+}
+
+export async function status(terminal: Terminal): Promise<void> {
+  const account = savedLogin();
+  if (!account) {
+    console.log(labsInOrder(root).join("\n"));
+    return terminal.say(message("notSignedIn"));
+  }
+  const { viewer, passes } = await ask<Progress>(account, "/api/progress");
+  const { labs } = await ask<{ labs: { id: string; title: string }[] }>(
+    account,
+    `/api/labs?lang=${terminal.lang}`,
+  );
+  const passed = labs.filter(({ id }) => passes.some(({ lab }) => lab === id));
+  const width = Math.max(...labs.map(({ id }) => id.length));
+  terminal.say(message("signedIn", { site: account.site, name: viewer.name }));
+  for (const lab of labs)
+    console.log(`  ${passed.includes(lab) ? "✓" : "·"} ${lab.id.padEnd(width)}  ${lab.title}`);
+  terminal.say(message("passedLabs", { passed: passed.length, total: labs.length }));
+}
+
+async function localLab(lab: string): Promise<LabManifest> {
+  await Promise.all([buildLabs(), builtApiTypes()]);
+  const manifest = readManifest(lab);
+  if (!manifest) throw new Refusal(message("unknownLab", { lab }));
+  return manifest;
+}
+
+function requireLab(folder: string): LabManifest {
+  const lab = labIn(folder);
+  if (!lab) throw new Refusal(message("noLabHere", { folder }));
+  return lab;
+}
+
+function codeIn(folder: string, lab: LabManifest): SourceFiles {
+  return readSubmission(lab, [folder], limits.fileBytes, folder);
+}

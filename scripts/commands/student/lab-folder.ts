@@ -1,0 +1,66 @@
+import { existsSync, readdirSync } from "node:fs";
+import path from "node:path";
+import type { LabKit } from "@/lib/content/read/lab-kit";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { SourceFiles } from "@/lib/contract/report";
+import { tsconfigOptions } from "@/lib/grader/compile/options";
+import { readText, writeWhole } from "@/lib/grader/publish/files";
+import type { Locale } from "@/lib/i18n/locales";
+import { message, Refusal } from "./messages";
+
+/** Where a student's folder keeps its lab's tests, laid out as the grader expects. */
+export const testsOf = (folder: string): string => path.join(folder, ".reconcile", "labs");
+
+export function labIn(folder: string): LabManifest | undefined {
+  const ids = existsSync(testsOf(folder)) ? readdirSync(testsOf(folder)) : [];
+  const id = ids.find((name) => !name.startsWith("."));
+  const text = id && readText(path.join(testsOf(folder), id, "manifest.json"));
+  return text ? (JSON.parse(text) as LabManifest) : undefined;
+}
+
+/**
+ * Puts a lab into a folder, or brings the one there up to date.
+ * @param draft the student's code from the site, used in place of the starter
+ * @returns the student's files that were there already, which are never touched
+ */
+export function writeLab(
+  folder: string,
+  kit: LabKit,
+  locale: Locale,
+  draft: SourceFiles = {},
+): string[] {
+  const { manifest: lab } = kit;
+  const present = labIn(folder);
+  if (present && present.id !== lab.id)
+    throw new Refusal(message("otherLab", { folder, lab: present.id }));
+  // The names come from a server, which must not choose where on this computer files go.
+  const unsafe = [lab.id, lab.bundles.full, ...lab.files.map((file) => file.path)].find(
+    (name) => !/^[\w-]+(\/[\w-]+)*(\.[jt]s)?$/.test(name),
+  );
+  if (unsafe !== undefined)
+    throw new Error(`The lab has a file with an invalid name: ${JSON.stringify(unsafe)}`);
+
+  const kept: string[] = [];
+  const write = (file: string, text: string, owner: "lab" | "student") => {
+    const target = path.join(folder, file);
+    if (existsSync(target) && (owner === "student" || !present)) kept.push(file);
+    else writeWhole(target, text);
+  };
+  const starter = locale === "zh" ? lab.translated.zh : lab.starter;
+  for (const { path: file, readonly } of lab.files) {
+    if (readonly) write(file, starter[file] ?? "", "lab");
+    else write(file, draft[file] ?? starter[file] ?? "", "student");
+  }
+  write("INSTRUCTIONS.md", `# ${lab.title[locale]}\n\n${kit.instructions}`, "lab");
+  write("HINTS.md", kit.hints, "lab");
+  const include = ["**/*.ts", ".reconcile/api.d.ts"];
+  write(
+    "tsconfig.json",
+    JSON.stringify({ compilerOptions: tsconfigOptions, include }, null, 2),
+    "student",
+  );
+  writeWhole(path.join(folder, ".reconcile", "api.d.ts"), kit.types);
+  writeWhole(path.join(testsOf(folder), lab.id, lab.bundles.full), kit.bundle);
+  writeWhole(path.join(testsOf(folder), lab.id, "manifest.json"), JSON.stringify(lab));
+  return kept;
+}

@@ -1,0 +1,90 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test } from "vitest";
+import { writeWhole } from "@/lib/grader/publish/files";
+import { root } from "../../root.mjs";
+
+const withPrivate = "export class A { private a = 1; }";
+const inComponent = (body: string) =>
+  `import { useRef } from "react"; export function A({ a }: { a: boolean }) { ${body} }`;
+
+/** A file, its text, and the rules that it breaks. */
+const cases: [file: string, text: string, ...broken: string[]][] = [
+  ["lib/sim/alias.ts", 'import "@/lib/db/client";', "imports"],
+  ["lib/sim/relative.ts", 'export * from "../contract/lab";', "imports"],
+  ["lib/sim/api.ts", 'export type { Pod } from "@reconcile/api";', "imports"],
+  ["lib/sim/exempt.test.ts", 'import "@/lib/db/client";'],
+  ["lib/ui/later.ts", "void import(`@/labs/views`);", "imports"],
+  ["lib/ui/script.ts", 'import "@/scripts/commands/built-labs";', "imports"],
+  ["lib/ui/allowed.ts", 'import "@/lib/grader/lab"; import "./later"; import "react";'],
+  ["lib/unheard-of/a.ts", 'import "@/lib/sim";', "imports"],
+  ["lib/grader/harness/up.ts", 'import "../compile";', "imports"],
+  ["app/[locale]/lab.ts", 'import "@/labs/a/solution";', "imports"],
+  ["proxy.ts", 'import "./labs/a/solution";', "imports"],
+  ["labs/a/ui.ts", 'import "@/lib/ui/button";', "imports"],
+  ["labs/a/view/ui.ts", 'import "@/lib/ui/button"; import "../solution";'],
+  ["labs/a/borrow.ts", 'import "@/labs/b/behaviours/c";', "no-restricted-imports"],
+  ["labs/a/behaviours/borrow.ts", 'import "../../b/behaviours/c";', "no-restricted-imports"],
+  ["labs/a/cluster.ts", 'import "@/labs/cluster/live/worker";', "no-restricted-imports"],
+  ["labs/world/lab.ts", 'import "@/labs/a/solution/b";', "no-restricted-imports"],
+  ["labs/world/own.ts", 'import "@/labs/world/http/client"; import "@/labs/world/pods";'],
+  ["lib/ui/copy.ts", "void window.navigator.clipboard;", "works-over-http"],
+  ["lib/ui/locks.ts", "export const { locks } = navigator;", "works-over-http"],
+  ["lib/ui/id.ts", "crypto.randomUUID();", "works-over-http"],
+  ["lib/ui/subtle.ts", "export const { subtle } = crypto;", "works-over-http"],
+  ["lib/ui/caches.ts", "void caches;", "no-restricted-globals"],
+  ["lib/ui/private.ts", withPrivate, "private-members"],
+  ["lib/sim/core/private.ts", withPrivate],
+  ["labs/a/capstone.ts", 'import "@/labs/capstone/live/worker";', "no-restricted-imports"],
+  ["labs/capstone/cluster.ts", 'import "@/labs/cluster/parts";'],
+  ["labs/cluster/controller.ts", "export const a = 1;", "only-wiring"],
+  ["labs/cluster/processes/a-process.ts", "export const a = 1;"],
+  ["labs/a/solution/unused.ts", "export function f(a: number) {}", "no-unused-vars"],
+  ["labs/a/starter/unused.ts", "export function f(a: number) {}"],
+  ["lib/ui/hook.ts", inComponent("if (a) useRef(0);"), "rules-of-hooks"],
+  ["lib/ui/ref.tsx", inComponent("const r = useRef(a); return <p>{r.current}</p>;"), "refs"],
+  ["lib/ui/image.tsx", 'export const a = <img src="a" />;', "alt-text"],
+  ["scripts/path.ts", 'await import(path.join(root, "lab.ts"));', "import-url"],
+  ["scripts/variable.mjs", "await import(file);", "import-url"],
+  ["scripts/template.ts", "await import(`${root}/lab.ts`);", "import-url"],
+  ["scripts/url.ts", "await import(pathToFileURL(file).href); await import(`./${name}.mjs`);"],
+  ["scripts/pathname.ts", 'read(new URL(".", import.meta.url).pathname);', "file-url"],
+  ["scripts/scheme.ts", "load(`file://${file}`);", "file-url"],
+  ["scripts/request.ts", "route(new URL(request.url).pathname);"],
+  ["scripts/npm.ts", 'spawnSync("npm", ["ci"]);', "npm-needs-shell"],
+  ["scripts/bin.ts", 'spawn("node_modules/.bin/tsx");', "npm-needs-shell"],
+  ["scripts/shell.ts", 'spawnSync("npm", ["ci"], { shell: windows });'],
+  ["lib/server/term.ts", 'child.kill("SIGTERM");', "no-stop-signal"],
+  ["lib/server/kill.ts", 'child.kill("SIGKILL"); process.kill(pid, 0);'],
+  ["scripts/advice.ts", 'say("Run: PORT=3001 npm start");', "no-posix-advice"],
+  ["scripts/advice.mjs", "say(`${why} Run: CI=true npm test`);", "no-posix-advice"],
+  ["lib/db/read.ts", 'const fd = openSync(file, "r"); fsyncSync(fd);', "fsync-needs-write"],
+  ["lib/db/write.ts", 'const fd = openSync(file, "r+"); fsyncSync(fd);'],
+  ["lib/db/folder.ts", 'if (process.platform !== "win32") fsyncSync(openSync(folder, "r"));'],
+];
+
+test("each rule applies where it should, and only there", () => {
+  const project = realpathSync(mkdtempSync(path.join(tmpdir(), "reconcile-lint-")));
+  try {
+    for (const own of [".oxlintrc.json", "scripts/dev-tools/lint"])
+      cpSync(path.join(root, own), path.join(project, own), { recursive: true });
+    for (const [file, text] of cases) writeWhole(path.join(project, file), text);
+    const { stdout } = spawnSync(
+      process.execPath,
+      [path.join(root, "node_modules/oxlint/bin/oxlint"), "--format=json"],
+      { cwd: project, encoding: "utf8" },
+    );
+    const { diagnostics } = JSON.parse(stdout) as {
+      diagnostics: { filename: string; code: string }[];
+    };
+    const found = diagnostics.map(({ filename, code }) => `${filename} ${code.split(/[()]/)[1]}`);
+    const expected = cases.flatMap(([file, , ...broken]) =>
+      broken.map((rule) => `${file} ${rule}`),
+    );
+    expect(found.sort()).toEqual(expected.sort());
+  } finally {
+    rmSync(project, { recursive: true });
+  }
+});
