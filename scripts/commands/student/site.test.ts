@@ -134,7 +134,7 @@ it.skipIf(opensslMissing)(
     expect(await outcome(site)).toContain("NODE_EXTRA_CA_CERTS");
 
     // Node reads that variable only when it starts.
-    const program = `const { ask } = await import("./scripts/student/site.ts");
+    const program = `const { ask } = await import("./scripts/commands/student/site.ts");
     for (const site of process.argv.slice(1))
       console.log(await ask({ site, token: "t" }, "/").then(({ as }) => as, (error) => error.message));`;
     const { stdout } = await promisify(execFile)(
