@@ -58,7 +58,7 @@ export default defineConfig({
           name: "whole",
           include: [
             "{app,lib,labs,scripts,content,bench}/**/*.test.{ts,tsx}",
-            "tests/{attacks,conformance,ops}/**/*.test.ts",
+            "tests/{attacks,conformance,kubernetes,ops}/**/*.test.ts",
           ],
           exclude: [...configDefaults.exclude, ...pure],
         },

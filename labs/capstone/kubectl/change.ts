@@ -217,9 +217,11 @@ export const changeCommands: Commands = {
         ...(grace >= 0 && { gracePeriodSeconds: isForced ? grace : Math.max(1, grace) }),
       };
       const found = await targets(call);
-      for (const { path, resource, name } of found) {
+      for (const { path, resource, name, namespace } of found) {
         await call.api.send("DELETE", path, { body });
-        call.print(`${qualifiedKind(resource)} "${name}" ${isForced ? "force " : ""}deleted`);
+        call.print(
+          `${qualifiedKind(resource)} "${name}" ${isForced ? "force " : ""}deleted${namespace && ` from ${namespace} namespace`}`,
+        );
       }
       if (call.flag("wait") !== "false") for (const target of found) await untilGone(call, target);
     },

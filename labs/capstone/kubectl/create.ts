@@ -10,6 +10,7 @@ import {
   type Commands,
   type Invocation,
 } from "./command";
+import { whenDoing } from "./errors";
 import { printObject } from "./output";
 import { manifests, manifestTarget, targetOf, targets, type Target } from "./targets";
 
@@ -135,7 +136,8 @@ export const createCommands: Commands = {
           en: 'use -f FILE, or one of the subcommands in "kubectl create --help"',
           zh: "请用 -f 指定文件，或使用 kubectl create --help 列出的子命令",
         });
-      for (const target of await manifests(call)) await create(call, target);
+      for (const target of await manifests(call))
+        await create(call, target).catch(whenDoing("creating", call.flag("filename")));
     },
   },
   "create deployment": generator(

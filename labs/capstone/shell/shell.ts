@@ -1,11 +1,10 @@
-import { StatusError, type BodyStream } from "@reconcile/api";
-import { ConnectionError } from "@/labs/world/http/client";
+import type { BodyStream } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import { ExplainedError } from "../kubectl/command";
+import { errorText } from "../kubectl/errors";
 import { Kubectl } from "../kubectl/kubectl";
 import { aligned } from "../kubectl/output";
 import type { LiveCluster } from "../live/live-cluster";
-import { messageOf } from "@/labs/world/printers/format";
 import { manifests } from "./manifests";
 import { parsePipeline, piped, type Sink } from "./pipeline";
 import { tools, type ToolContext } from "./tools";
@@ -59,11 +58,7 @@ export class Shell {
       sink.end();
       return undefined;
     } catch (error) {
-      if (error instanceof StatusError)
-        return `Error from server${error.status.reason ? ` (${error.status.reason})` : ""}: ${error.message}`;
-      if (error instanceof ConnectionError)
-        return `Unable to connect to the server: ${error.message}`;
-      return `error: ${error instanceof ExplainedError ? error.text[this.#locale] : messageOf(error)}`;
+      return errorText(error, this.#locale);
     } finally {
       job.isOver = true;
       for (const stream of job.streams) stream.close();

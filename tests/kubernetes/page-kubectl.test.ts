@@ -1,0 +1,19 @@
+/** Our cluster and the page's kubectl give the answers that were recorded from Kubernetes. */
+import { beforeAll, describe, it } from "vitest";
+import { check } from "./check";
+import type { Player } from "./player";
+import { withPageKubectl } from "./simulated-cluster";
+import { readAreas } from "./suite";
+
+let player: Player;
+beforeAll(async () => {
+  player = await withPageKubectl();
+});
+
+for (const { name, cases } of readAreas())
+  describe(name, () => {
+    for (const one of cases.filter(({ notInPage }) => !notInPage)) {
+      const steps = one.steps.filter((step) => !("notInPage" in step));
+      it(one.name, () => check(player, { ...one, steps }));
+    }
+  });

@@ -1,0 +1,22 @@
+/** Our cluster gives real kubectl the answers that were recorded from Kubernetes. */
+import { afterAll, beforeAll, describe, it } from "vitest";
+import { check } from "./check";
+import { withRealKubectl } from "./simulated-cluster";
+import { readAreas } from "./suite";
+import { kubectlUnfit } from "./version";
+
+describe.skipIf(kubectlUnfit)(
+  `real kubectl${kubectlUnfit ? `: skipped, ${kubectlUnfit}` : ""}`,
+  () => {
+    let player: Awaited<ReturnType<typeof withRealKubectl>>;
+    beforeAll(async () => {
+      player = await withRealKubectl();
+    });
+    afterAll(() => player?.stop());
+
+    for (const { name, cases } of readAreas())
+      describe(name, () => {
+        for (const one of cases) it(one.name, () => check(player, one));
+      });
+  },
+);

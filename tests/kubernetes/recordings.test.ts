@@ -1,0 +1,17 @@
+/** The recorded answers are still those of a real control plane. */
+import { afterAll, beforeAll, describe, it } from "vitest";
+import { check } from "./check";
+import { startRealCluster } from "./real-cluster";
+import { readAreas } from "./suite";
+import { controlPlaneUnfit as unfit } from "./version";
+
+describe.skipIf(unfit)(`a real control plane${unfit ? `: skipped, ${unfit}` : ""}`, () => {
+  let player: Awaited<ReturnType<typeof startRealCluster>>;
+  beforeAll(async () => {
+    player = await startRealCluster();
+  });
+  afterAll(() => player?.stop());
+
+  for (const { name, cases } of readAreas())
+    for (const one of cases) it.concurrent(`${name}: ${one.name}`, () => check(player, one));
+});

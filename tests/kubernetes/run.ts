@@ -1,0 +1,7 @@
+/** `npm run check-kubernetes [AREA...]`: builds the cluster, and plays cases against it with both kubectls. */
+import { startVitest } from "vitest/node";
+import { buildCluster } from "@/scripts/labs";
+
+await buildCluster();
+process.env.AREAS = process.argv.slice(2).join(",");
+await startVitest("test", ["kubernetes/page-kubectl", "kubernetes/real-kubectl"], { run: true });
