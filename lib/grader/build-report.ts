@@ -62,7 +62,7 @@ export class ReportBuilder {
   /** @param stop why the sandbox ended the run, if it did. */
   finish(end: { stop?: Stop; fuel: number; realMs: number }): Report {
     const { manifest, seed, engine } = this.#options;
-    const stop = this.#withTest(end.stop ?? this.#stop);
+    const stop = this.#withTest(end.stop ? this.#placed(end.stop) : this.#stop);
     const complete =
       stop ??
       (this.#done && this.#tests.length === this.#expected.length
@@ -112,6 +112,13 @@ export class ReportBuilder {
     const { test } = this.#started;
     const hidden = this.#expected.some(({ id, hidden: isHidden }) => id === test && isHidden);
     return hidden ? { code: stop.code, test } : { ...stop, test };
+  }
+
+  /** The engine reports where memory ran out. Student code can influence that, so it is checked. */
+  #placed(stop: Stop): Stop {
+    if (stop.code !== "out-of-memory") return stop;
+    const { at, ...rest } = stop;
+    return { ...rest, ...place(this.#sources, at) };
   }
 
   #tampered(): void {

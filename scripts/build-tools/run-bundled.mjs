@@ -29,7 +29,8 @@ await build({
   packages: "external",
   platform: "node",
   format: "esm",
-  target: "node20",
+  // For an older target, esbuild drops the attribute that Node needs to import JSON.
+  target: "node20.19",
   logLevel: "error",
   plugins: [plainScriptsStay],
 });

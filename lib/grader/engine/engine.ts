@@ -1,6 +1,6 @@
 import type { CompiledModule } from "../compile";
 import type { StartOptions } from "../harness/protocol";
-import type { Stop } from "../../contract/report";
+import type { Position, Stop } from "../../contract/report";
 
 export interface EngineLimits {
   /** Interrupt polls the run may take; deterministic, so that the verdict does not depend on how busy the machine is. */
@@ -34,8 +34,12 @@ export interface Instance {
 /** The run is over, whatever the guest would say about it. */
 export class EngineStop extends Error {
   readonly stop: Stop;
-  constructor(code: Stop["code"], message?: string) {
+  constructor(code: Stop["code"], message?: string, at?: Position) {
     super(message ?? code);
-    this.stop = { code, ...(message === undefined ? {} : { message: message.slice(0, 500) }) };
+    this.stop = {
+      code,
+      ...(message === undefined ? {} : { message: message.slice(0, 500) }),
+      ...(at && { at }),
+    };
   }
 }

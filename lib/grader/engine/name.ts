@@ -1,2 +1,7 @@
-/** The engine and how it is configured: a change of either makes earlier fuel figures worthless. */
-export const engineName = "quickjs-wasi/3.6.2/5";
+import quickJs from "quickjs-wasi/package.json" with { type: "json" };
+
+/** Raise this number when a change to the way we count steps changes the fuel that code uses. */
+const countingRevision = 6;
+
+/** Identifies the engine in reports. It is part of each lab's version, because fuel depends on it. */
+export const engineName = `quickjs-wasi/${quickJs.version}/${countingRevision}`;

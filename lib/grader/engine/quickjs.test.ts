@@ -15,6 +15,18 @@ const limits = { fuel: 1_000, memoryBytes: 16 * 2 ** 20 };
 const describing = (body: string) => engineFor(`let calls = 0; ({ describe() { ${body} } })`);
 
 describe("a memory image", () => {
+  // The public snapshot() and restore() cannot reuse an instance or reach the step budget.
+  test("finds the members of quickjs-wasi that the package marks as internal", async () => {
+    const vm = await QuickJS.create({ wasm });
+    expect(vm._getMemory()).toBeInstanceOf(WebAssembly.Memory);
+    expect(vm._getExports()).toMatchObject({
+      __stack_pointer: expect.any(WebAssembly.Global),
+      wasm_malloc: expect.any(Function),
+      wasm_free: expect.any(Function),
+      qjs_set_memory_limit: expect.any(Function),
+    });
+  });
+
   test("overwrites every byte that an earlier run has left", async () => {
     const vm = await QuickJS.create({ wasm });
     const image = new Image(vm);
@@ -50,8 +62,8 @@ describe("a memory image", () => {
   });
 });
 
-describe("the engine's remembered shapes", () => {
-  test("leave objects as V8 makes them, whatever is done to others of the same shape", async () => {
+describe("the engine after our optimizer passes", () => {
+  test("builds the same objects as V8 under random property operations", async () => {
     const body = `
       let state = 1;
       const draw = (n) => (state = (state * 48271) % 2147483647) % n;
@@ -92,7 +104,7 @@ describe("the engine's remembered shapes", () => {
     );
   });
 
-  test("do not keep a prototype alive beyond a collection", async () => {
+  test("frees prototypes that are no longer used", async () => {
     const engine = await describing(`
       for (let i = 0; i < 60; i++) Object.create({ large: new Uint8Array(2 ** 20) }).own = i;
       return "done";`);

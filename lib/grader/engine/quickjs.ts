@@ -1,4 +1,5 @@
 import { JSException, QuickJS, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
+import { studentFrames, type Source } from "../harness/stack";
 import { Rejections } from "../rejections";
 import { EngineStop, type Engine, type EngineLimits, type Instance } from "./engine";
 import { Image } from "./image";
@@ -109,6 +110,8 @@ class Run {
   readonly #rejections = new Rejections<number, RejectedPromise>();
   /** The harness waits to be told of them. */
   #asked = false;
+  /** The student's files, by their names in stack traces. */
+  readonly #sources = new Map<string, Source>();
 
   constructor(limits: EngineLimits) {
     this.#limits = limits;
@@ -147,7 +150,9 @@ class Run {
     return {
       define: (module) =>
         this.#guard(vm, () => {
-          const factory = vm.evalCode(module.code, `student/${module.path}`);
+          const name = `student/${module.path}`;
+          this.#sources.set(name, { file: module.path });
+          const factory = vm.evalCode(module.code, name);
           call(
             "define",
             vm.newString(module.id),
@@ -192,8 +197,9 @@ class Run {
       if (error instanceof EngineStop) throw error;
       const message = error instanceof Error ? `${error.name}: ${error.message}` : "unknown";
       const memory = vm._getMemory().buffer.byteLength;
-      if (/out of memory/i.test(message) || memory >= this.#limits.memoryBytes)
-        throw new EngineStop("out-of-memory");
+      // The guest cannot catch these two errors, so the harness does not get to report them.
+      if (/out of memory|string too long/i.test(message) || memory >= this.#limits.memoryBytes)
+        throw new EngineStop("out-of-memory", undefined, studentFrames(error, this.#sources)[0]);
       if (/stack (overflow|size exceeded)/i.test(message))
         throw new EngineStop("tampered", "stack overflow");
       throw new EngineStop(error instanceof JSException ? "load-error" : "tampered", message);

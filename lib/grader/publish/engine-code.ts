@@ -3,28 +3,28 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { buffer, text } from "node:stream/consumers";
 import { build } from "esbuild";
-import { engineName } from "../engine/name";
 import { digest, readBytes, writeWhole } from "./files";
 
 /**
- * The engine's code, for loadQuickJs: QuickJS as its package has it, made faster and with its own loops counted
- * (engine/make.ts). It takes some seconds and is kept in build/engine.
+ * Returns the WebAssembly code for loadQuickJs: the package's QuickJS with step counting added
+ * (engine/make.ts). That takes several seconds, so the result is cached in build/engine.
  */
 export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>> {
   const original = readFileSync(path.join(root, "node_modules/quickjs-wasi/quickjs.wasm"));
   const { version } = JSON.parse(
     readFileSync(path.join(root, "node_modules/binaryen/package.json"), "utf8"),
   ) as { version: string };
-  const kept = path.join(root, "build", "engine", `${digest(original, version, engineName)}.wasm`);
-  const known = readBytes(kept);
+  const script = await transformScript();
+  const cached = path.join(root, "build", "engine", `${digest(original, version, script)}.wasm`);
+  const known = readBytes(cached);
   if (known !== undefined) return known;
-  const code = await make(root, original);
-  writeWhole(kept, code);
+  const code = await transform(root, script, original);
+  writeWhole(cached, code);
   return code;
 }
 
-/** A plain Node does it: tsx would spend longer on reading binaryen's 15 MB of script than binaryen on its work. */
-async function make(root: string, original: Uint8Array): Promise<Uint8Array<ArrayBuffer>> {
+/** Bundles engine/make.ts with everything that it imports, so that the cache key covers it all. */
+async function transformScript(): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [path.join(import.meta.dirname, "engine", "make.ts")],
     bundle: true,
@@ -32,12 +32,23 @@ async function make(root: string, original: Uint8Array): Promise<Uint8Array<Arra
     platform: "node",
     format: "esm",
     packages: "external",
+    // Drops comments, including the bundler's own, which hold paths.
+    minifyWhitespace: true,
     logLevel: "silent",
   });
+  return outputFiles[0]?.text ?? "";
+}
+
+/** Runs the script in plain Node: tsx would spend most of the time on reading binaryen's 15 MB. */
+async function transform(
+  root: string,
+  script: string,
+  original: Uint8Array,
+): Promise<Uint8Array<ArrayBuffer>> {
   const maker = spawn(
     process.execPath,
     // Optimizing binaryen would take longer than its work.
-    ["--liftoff-only", "--input-type=module", "--eval", outputFiles[0]?.text ?? ""],
+    ["--liftoff-only", "--input-type=module", "--eval", script],
     { cwd: root, stdio: "pipe" },
   );
   maker.stdin.end(original);
@@ -45,7 +56,11 @@ async function make(root: string, original: Uint8Array): Promise<Uint8Array<Arra
     maker.once("error", reject);
     maker.once("close", resolve);
   });
-  const [code, said, status] = await Promise.all([buffer(maker.stdout), text(maker.stderr), ended]);
-  if (status !== 0) throw new Error(`The engine's code could not be made:\n${said}`);
+  const [code, errors, status] = await Promise.all([
+    buffer(maker.stdout),
+    text(maker.stderr),
+    ended,
+  ]);
+  if (status !== 0) throw new Error(`The engine's code could not be made:\n${errors}`);
   return new Uint8Array(code);
 }

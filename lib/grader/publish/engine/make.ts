@@ -1,23 +1,23 @@
 /**
- * Makes the engine's code from the package's: faster, and with its own loops counted. engine-code.ts runs this in a process of its own,
- * from standard input to standard output. After a change in this folder, change engine/name.ts.
+ * Adds step counting to the package's WebAssembly module and runs general optimizer passes on it.
+ * engine-code.ts runs this script in its own process, from standard input to standard output.
+ * Nothing in this folder may depend on a function index, an address or a struct offset.
  */
 import { buffer } from "node:stream/consumers";
 import binaryen from "binaryen";
 import { countSteps } from "./count-steps";
 import { inline, markInlined } from "./inline";
-import { speedUp } from "./speed-up";
+import { checkStateIsInMemory, dispatchLoops } from "./structure";
 import { parse, print, unexpected } from "./tree";
 
-const code = await buffer(process.stdin);
-const original = binaryen.readBinary(code);
+const original = binaryen.readBinary(await buffer(process.stdin));
 const tree = parse(original.emitText());
 
-const { dispatchLoops, hot } = speedUp(tree, code);
-markInlined(tree, [...hot, ...countSteps(tree, dispatchLoops)]);
+checkStateIsInMemory(tree);
+markInlined(tree, countSteps(tree, dispatchLoops(tree)));
 
 const module = binaryen.parseText(print(tree));
 module.setFeatures(original.getFeatures());
 inline(module);
-if (!module.validate()) unexpected("our changes make it invalid");
+if (!module.validate()) unexpected("it is not valid after step counting was added");
 process.stdout.write(module.emitBinary());
