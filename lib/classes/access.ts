@@ -22,14 +22,29 @@ export type Member = Omit<
 >;
 export type Membership = Member & { readonly class: ClassRow };
 
-/** Outsiders, admins included, get `not-found`: they cannot even tell that the class exists. */
+export const roles = ["student", "assistant", "instructor"] as const;
+export type Role = (typeof roles)[number];
+
+export const roleIn = (seat: { role: string }): Role =>
+  roles.find((role) => role === seat.role) ?? "student";
+
+/** Instructors and teaching assistants: they see every student's work and can comment on it. */
+export const isStaff = (seat: { role: string }): boolean => roleIn(seat) !== "student";
+
+/** Outsiders, admins and students who have left get `not-found`: they cannot even tell that the class exists. */
 export async function requireMember({ db, viewer, classId }: Scope): Promise<Membership> {
   const member = await db.classMember.findUnique({
     where: { classId_userId: { classId, userId: viewer.id } },
     include: { class: true },
   });
-  if (!member) throw new Problem("not-found");
+  if (!member || member.leftAt) throw new Problem("not-found");
   return member;
+}
+
+export async function requireStaff(scope: Scope): Promise<ClassRow> {
+  const member = await requireMember(scope);
+  if (!isStaff(member)) throw new Problem("forbidden");
+  return member.class;
 }
 
 export async function requireInstructor(scope: Scope): Promise<ClassRow> {
@@ -38,14 +53,14 @@ export async function requireInstructor(scope: Scope): Promise<ClassRow> {
   return member.class;
 }
 
-/** For changes: the viewer teaches the class, and it is not archived. */
+/** For changes: the viewer is an instructor of the class, and it is not archived. */
 export async function requireEditable(scope: Scope): Promise<ClassRow> {
   const found = await requireInstructor(scope);
   if (found.archivedAt) throw new Problem("class-archived");
   return found;
 }
 
-/** A student whom the viewer may look at: any for an instructor, otherwise only themselves. */
+/** A student whom the viewer may look at: any for the staff, otherwise only themselves. */
 export async function requireStudent(
   scope: Scope,
   which: { id: string } | { userId: string },
@@ -54,7 +69,6 @@ export async function requireStudent(
   const student = await scope.db.classMember.findFirst({
     where: { ...which, classId: scope.classId, role: "student" },
   });
-  if (!student || (me.role !== "instructor" && me.id !== student.id))
-    throw new Problem("not-found");
+  if (!student || (!isStaff(me) && me.id !== student.id)) throw new Problem("not-found");
   return { me, student };
 }

@@ -10,6 +10,7 @@ import {
   setArchived,
   updateClass,
 } from "./classes";
+import { adjust, excuseSchema, overrideSchema, undoAdjustment } from "./gradebook/adjustments";
 import { disconnectCourse } from "./lti/courses";
 import { sendGradesNow } from "./lti/grades";
 import { importMembers } from "./lti/members";
@@ -50,6 +51,9 @@ export const actions = {
   "update-assignment": action(termsSchema.extend({ assignmentId: text }), updateAssignment),
   unassign: action(z.object({ assignmentId: text }), unassign),
   extend: action(z.object({ assignmentId: text, memberId: text, due: text }), extend),
+  override: action(overrideSchema, adjust),
+  excuse: action(excuseSchema, adjust),
+  "undo-adjustment": action(z.object({ adjustmentId: text }), undoAdjustment),
   regrade: action(z.object({ assignmentId: text }), regrade),
   comment: action(commentSchema, addComment),
   "delete-comment": action(z.object({ commentId: text }), deleteComment),

@@ -56,7 +56,7 @@ export function insertClass(
 /** The viewer's seats, newest class first. */
 export function listMemberships(db: Database, viewer: Viewer) {
   return db.classMember.findMany({
-    where: { userId: viewer.id },
+    where: { userId: viewer.id, leftAt: null },
     include: { class: true },
     orderBy: { class: { createdAt: "desc" } },
   });
@@ -102,6 +102,6 @@ export async function adoptClass({ db, viewer, classId }: Scope): Promise<void> 
   await db.classMember.upsert({
     where: { classId_userId: { classId, userId: viewer.id } },
     create: { classId, ...instructorSeat(viewer) },
-    update: { role: "instructor" },
+    update: { role: "instructor", leftAt: null },
   });
 }

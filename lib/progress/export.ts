@@ -19,10 +19,17 @@ export async function* exportAccount(db: Database, viewer: Viewer): AsyncGenerat
       answers: true,
       stages: true,
       passes: true,
+      referenceViews: true,
       memberships: {
-        include: { class: { select: { name: true } }, extensions: true, comments: true },
+        include: {
+          class: { select: { name: true } },
+          extensions: true,
+          adjustments: true,
+          comments: true,
+        },
       },
       comments: true,
+      adjustmentsMade: true,
     },
   });
   const head = JSON.stringify({

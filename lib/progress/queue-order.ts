@@ -31,7 +31,8 @@ export async function nextTurn(
   }>(sql`
     WITH mine AS (SELECT COALESCE((
       SELECT m."classId" FROM "ClassMember" m JOIN "Class" c ON c."id" = m."classId"
-      WHERE m."userId" = ${userId} AND c."archivedAt" IS NULL ORDER BY c."createdAt" DESC LIMIT 1
+      WHERE m."userId" = ${userId} AND m."leftAt" IS NULL AND c."archivedAt" IS NULL
+      ORDER BY c."createdAt" DESC LIMIT 1
     ), '') AS "share")
     SELECT "share",
       COALESCE(

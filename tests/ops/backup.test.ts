@@ -67,7 +67,10 @@ async function everything(target: DatabaseTarget) {
         stages: true,
         submissions: { include: { grade: true } },
         passes: true,
-        memberships: { include: { class: { include: { assignments: true } }, comments: true } },
+        referenceViews: true,
+        memberships: {
+          include: { class: { include: { assignments: true } }, comments: true, adjustments: true },
+        },
       },
     });
   } finally {
@@ -104,7 +107,8 @@ async function filled(target: DatabaseTarget) {
   const job = await claimSubmission(db, "elsewhere/1/a/0", 60_000);
   if (!job) throw new Error("nothing to grade");
   await recordGrade(db, gradeKey, job, reportOf(job));
-  await db.classMember.create({
+  await db.referenceView.create({ data: { userId: viewer.id, lab: "queue" } });
+  const member = await db.classMember.create({
     data: {
       name: "张伟",
       user: { connect: { id: viewer.id } },
@@ -113,12 +117,29 @@ async function filled(target: DatabaseTarget) {
           name: "云原生",
           timeZone: "Asia/Shanghai",
           code: "ABCD2345",
-          assignments: { create: { item: "lab:queue", points: 10, dueAt: new Date(5000) } },
+          assignments: {
+            create: {
+              id: "homework",
+              item: "lab:queue",
+              points: 10,
+              dueAt: new Date(5000),
+              partialCredit: true,
+            },
+          },
         },
       },
       comments: {
         create: { submissionId: id, authorId: viewer.id, file: "queue.ts", line: 1, text: "好" },
       },
+    },
+  });
+  await db.adjustment.create({
+    data: {
+      assignmentId: "homework",
+      memberId: member.id,
+      hundredths: 750,
+      reason: "病假",
+      authorId: viewer.id,
     },
   });
   await db.$disconnect();

@@ -108,6 +108,9 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   assign: instructor,
   "update-assignment": instructor,
   extend: instructor,
+  override: instructor,
+  excuse: instructor,
+  "undo-adjustment": instructor,
   regrade: instructor,
   comment: instructor,
   "read-comments": members,
@@ -135,6 +138,11 @@ async function school(db: Database) {
   const comment = { attemptId, file: "queue.ts", line: 1, text: secret };
   const { id: commentId } = await actions.comment(teacher, comment);
   const { memberId, classId } = student;
+  const { id: adjustmentId } = await actions.excuse(teacher, {
+    assignmentId,
+    memberId,
+    reason: secret,
+  });
   const viewers = {
     guest: null,
     otherStudent: (await enroll(other)).viewer,
@@ -158,6 +166,9 @@ async function school(db: Database) {
     assignmentId,
     memberId,
     commentId,
+    adjustmentId,
+    score: 1,
+    reason: "Reason",
     classId,
     id: "guess",
     code: "guess",
@@ -269,6 +280,9 @@ it("finds nothing by ids from another class, or from a lab that was not assigned
       "update-assignment",
       "unassign",
       "extend",
+      "override",
+      "excuse",
+      "undo-adjustment",
       "regrade",
       "comment",
       "delete-comment",

@@ -2,13 +2,7 @@ import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import {
-  requireEditable,
-  requireInstructor,
-  requireStudent,
-  type Scope,
-  type Site,
-} from "../access";
+import { requireEditable, requireStaff, requireStudent, type Scope, type Site } from "../access";
 import { type Target, targetOf } from "./catalog";
 import { parseLocalTime } from "./time";
 
@@ -17,8 +11,11 @@ export interface Assignment extends Target {
   readonly item: string;
   readonly title: Text;
   readonly section: string;
+  readonly opensAt: number | null;
   readonly dueAt: number | null;
   readonly points: number;
+  readonly partialCredit: boolean;
+  readonly withholdReference: boolean;
   readonly latePenalty: number;
   readonly ltiLineItem: string | null;
   /** Ids of its lab's stages, in order. */
@@ -53,6 +50,7 @@ export async function loadAssignments(
       ...target,
       // Results outlive a lab that is removed from the course.
       title: catalog.items.get(row.item)?.title ?? { en: row.item, zh: row.item },
+      opensAt: row.opensAt?.getTime() ?? null,
       dueAt: row.dueAt?.getTime() ?? null,
       stages: catalog.labs.get(target.lab ?? "")?.groups.map(({ id }) => id) ?? [],
     };
@@ -60,7 +58,7 @@ export async function loadAssignments(
 }
 
 export async function listAssignments(scope: Scope): Promise<Assignment[]> {
-  return loadAssignments(scope, (await requireInstructor(scope)).id);
+  return loadAssignments(scope, (await requireStaff(scope)).id);
 }
 
 export async function getAssignment(scope: Scope, id: string): Promise<Assignment> {

@@ -8,7 +8,7 @@ import { requireEditable, type Scope } from "../access";
 import type { CatalogLab } from "./catalog";
 import { getLabWork, type LabWork } from "../attempts/lab-work";
 import { fulfills } from "../gradebook/result";
-import { daysLate } from "./time";
+import { isPastDue } from "./time";
 
 /** Per student: the first pass or else the latest attempt, and the last one before the due date. */
 function outdatedAttempts({ lab, assignment, students }: LabWork) {
@@ -16,7 +16,7 @@ function outdatedAttempts({ lab, assignment, students }: LabWork) {
     const old = attempts.filter(({ version, regraded }) => version !== lab.version && !regraded);
     const best = (list: typeof old) =>
       list.find((each) => fulfills(each, assignment.stage)) ?? list.at(-1);
-    const chosen = [best(old), best(old.filter(({ at }) => daysLate(at, result.dueAt) === 0))];
+    const chosen = [best(old), best(old.filter(({ at }) => !isPastDue(at, result.dueAt)))];
     return old
       .filter((each) => chosen.includes(each))
       .map((before) => ({ student, attempts, before }));

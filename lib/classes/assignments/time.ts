@@ -1,25 +1,49 @@
+import { LRUCache } from "lru-cache";
 import { DateTime } from "luxon";
 import { Problem } from "@/lib/i18n/problem";
 
 export const dayMs = 24 * 60 * 60_000;
 const wallClock = "yyyy-MM-dd'T'HH:mm";
 
-/**
- * Reads `2027-03-01T23:59` in a time zone. A time that daylight saving skips is refused; one that
- * happens twice means the later one.
- */
+/** A wall-clock time that happens twice means the later one. */
+const latest = (time: DateTime): number =>
+  Math.max(...time.getPossibleOffsets().map((each) => each.toMillis()));
+
+/** Reads `2027-03-01T23:59` in a time zone. A time that daylight saving skips is refused. */
 export function parseLocalTime(text: string, zone: string): Date {
   const time = DateTime.fromFormat(text, wallClock, { zone, locale: "en" });
   if (!time.isValid || time.year < 2000 || time.toFormat(wallClock) !== text)
     throw new Problem("due-invalid");
-  return new Date(Math.max(...time.getPossibleOffsets().map((each) => each.toMillis())));
+  return new Date(latest(time));
 }
 
 export function toLocalTime(at: number, zone: string): string {
   return DateTime.fromMillis(at, { zone, locale: "en" }).toFormat(wallClock);
 }
 
-/** Days late, rounded up. Work that is due at 23:59 is on time until that minute is over. */
-export function daysLate(at: number, dueAt: number | null): number {
-  return dueAt === null ? 0 : Math.max(0, Math.floor((at - dueAt - 60_000) / dayMs) + 1);
+/** Time zone arithmetic is slow, and a gradebook asks about the same few days for every student. */
+const shifted = new LRUCache<string, number>({ max: 20_000 });
+
+/** The same wall-clock time, some days later. A time that daylight saving skips moves forward. */
+export function addDays(at: number, days: number, zone: string): number {
+  const key = `${zone} ${at} ${days}`;
+  let result = shifted.get(key);
+  if (result === undefined) {
+    result = latest(DateTime.fromMillis(at, { zone }).plus({ days }));
+    shifted.set(key, result);
+  }
+  return result;
+}
+
+/** Work that is due at 23:59 is on time until that minute is over. */
+export function isPastDue(at: number, dueAt: number | null): boolean {
+  return dueAt !== null && at >= dueAt + 60_000;
+}
+
+/** Days late, rounded up. A late day ends at the due time on the zone's clock, so it can have 23 or 25 hours. */
+export function daysLate(at: number, dueAt: number | null, zone: string): number {
+  if (dueAt === null || !isPastDue(at, dueAt)) return 0;
+  let days = Math.max(1, Math.floor((at - dueAt) / dayMs));
+  while (isPastDue(at, addDays(dueAt, days, zone))) days++;
+  return days;
 }

@@ -1,16 +1,16 @@
 import { setImmediate as yieldToRequests } from "node:timers/promises";
-import { type ClassRow, type Member, requireInstructor, type Scope, type Site } from "../access";
+import { rollup } from "d3-array";
+import { type ClassRow, type Member, requireStaff, type Scope, type Site } from "../access";
 import { appliesTo, type Assignment, loadAssignments } from "../assignments/assignments";
 import { batches } from "../batches";
-import { type Result, resultOf } from "./result";
+import { type Result, resultOf, type Totals, totalsOf } from "./result";
 import { type Attempt, type LabSummaries, summarize } from "./summary";
 import { readTranscripts } from "../attempts/transcripts";
 
-export interface GradebookRow {
+export interface GradebookRow extends Totals {
   readonly student: Member;
   /** In the order of the assignments; null where one is for another section. */
   readonly results: readonly (Result | null)[];
-  readonly total: number;
   /** When they last saved code, submitted, or finished a lesson. */
   readonly lastSeen: number | null;
 }
@@ -24,7 +24,7 @@ export interface Gradebook {
 }
 
 export async function getGradebook(scope: Scope): Promise<Gradebook> {
-  return loadGradebook(scope, await requireInstructor(scope));
+  return loadGradebook(scope, await requireStaff(scope));
 }
 
 /** For one student, or for all of them. The caller has checked access. */
@@ -38,30 +38,68 @@ export async function loadGradebook(site: Site, of: ClassRow, only?: Member): Pr
         omit: { ltiScores: true },
         orderBy: { id: "asc" },
       });
+  const exceptions = await loadExceptions(site, of.id, only);
   const rows: GradebookRow[] = [];
   for (const batch of batches(students, 250)) {
-    rows.push(...(await loadRows(site, book, batch)));
+    rows.push(...(await loadRows(site, book, exceptions, batch)));
     await yieldToRequests();
   }
   return { ...book, rows };
 }
 
+/** Extensions, overrides and excuses that apply now, by member id and then by assignment id. */
+async function loadExceptions({ db }: Site, classId: string, only?: Member) {
+  const where = only ? { memberId: only.id } : { assignment: { classId } };
+  const [extensions, adjustments] = await Promise.all([
+    db.extension.findMany({ where }),
+    db.adjustment.findMany({
+      where: { ...where, undoneAt: null },
+      select: { memberId: true, assignmentId: true, hundredths: true },
+      orderBy: [{ createdAt: "desc" }, { id: "desc" }],
+    }),
+  ]);
+  return {
+    extensions: firstPerCell(extensions, ({ dueAt }) => dueAt.getTime()),
+    adjustments: firstPerCell(adjustments, ({ hundredths }): number | "excused" =>
+      hundredths === null ? "excused" : hundredths / 100,
+    ),
+  };
+}
+
+function firstPerCell<Row extends { memberId: string; assignmentId: string }, Value>(
+  rows: readonly Row[],
+  valueOf: (row: Row) => Value,
+): Map<string, Map<string, Value | undefined>> {
+  return rollup(
+    rows,
+    ([first]) => first && valueOf(first),
+    ({ memberId }) => memberId,
+    ({ assignmentId }) => assignmentId,
+  );
+}
+
 const userIdsOf = (students: readonly Member[]) => students.flatMap(({ userId }) => userId ?? []);
 
-/** Attempts by user id, oldest first. An archived class does not see later ones. */
+/** A class sees nothing that a student did after they left it, or after it was archived. */
+const visibleUntil = (of: ClassRow, student: Member): number =>
+  Math.min(of.archivedAt?.getTime() ?? Infinity, student.leftAt?.getTime() ?? Infinity);
+
+/** The attempts that the class may see, by user id, oldest first. */
 export async function loadAttempts(
   site: Site,
   of: ClassRow,
   students: readonly Member[],
   lab?: string,
 ): Promise<Map<string, Attempt[]>> {
-  const until = of.archivedAt?.getTime() ?? Infinity;
+  const until = new Map(students.map((student) => [student.userId, visibleUntil(of, student)]));
   const found = new Map<string, Attempt[]>();
   for (const batch of batches(userIdsOf(students), 250))
     for (const [userId, attempts] of await readTranscripts(site, batch, "attempts"))
       found.set(
         userId,
-        attempts.filter((each) => each.at <= until && (!lab || each.lab === lab)),
+        attempts.filter(
+          (each) => each.at <= (until.get(userId) ?? 0) && (!lab || each.lab === lab),
+        ),
       );
   return found;
 }
@@ -71,56 +109,60 @@ async function loadSummaries(
   of: ClassRow,
   students: readonly Member[],
 ): Promise<Map<string, LabSummaries>> {
-  if (!of.archivedAt) return readTranscripts(site, userIdsOf(students), "labs");
-  const attempts = await loadAttempts(site, of, students);
-  return new Map([...attempts].map(([userId, list]) => [userId, summarize(list)]));
+  const current = students.filter((student) => visibleUntil(of, student) === Infinity);
+  const frozen = students.filter((student) => visibleUntil(of, student) < Infinity);
+  const summaries = await readTranscripts(site, userIdsOf(current), "labs");
+  for (const [userId, attempts] of await loadAttempts(site, of, frozen))
+    summaries.set(userId, summarize(attempts));
+  return summaries;
 }
 
 async function loadRows(
   site: Site,
   book: Omit<Gradebook, "rows">,
+  exceptions: Awaited<ReturnType<typeof loadExceptions>>,
   students: readonly Member[],
 ): Promise<GradebookRow[]> {
   const { db } = site;
   const userId = { in: userIdsOf(students) };
   const lesson = { in: book.assignments.flatMap((each) => each.lesson ?? []) };
-  const until = book.class.archivedAt ? { lte: book.class.archivedAt } : undefined;
-  const [summaries, extensions, lessons, drafts] = await Promise.all([
+  const updatedAt = book.class.archivedAt ? { lte: book.class.archivedAt } : undefined;
+  const [summaries, lessons, drafts] = await Promise.all([
     loadSummaries(site, book.class, students),
-    db.extension.findMany({ where: { memberId: { in: students.map(({ id }) => id) } } }),
-    db.lessonProgress.findMany({ where: { userId, lesson, readAt: until } }),
-    db.draft.groupBy({
-      by: ["userId"],
-      where: { userId, updatedAt: until },
-      _max: { updatedAt: true },
-    }),
+    lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
+    db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
   ]);
-  const extended = new Map(
-    extensions.map((each) => [`${each.memberId} ${each.assignmentId}`, each.dueAt.getTime()]),
-  );
   const read = new Map(
     lessons.map((each) => [`${each.userId} ${each.lesson}`, each.readAt.getTime()]),
   );
   const saved = new Map(drafts.map((each) => [each.userId, each._max.updatedAt?.getTime()]));
+  const clock = { now: book.now, timeZone: book.class.timeZone };
   return students.map((student) => {
+    const until = visibleUntil(book.class, student);
+    const ifVisible = (at: number | undefined) =>
+      at !== undefined && at <= until ? at : undefined;
     const labs = summaries.get(student.userId ?? "") ?? {};
+    const extensions = exceptions.extensions.get(student.id);
+    const adjustments = exceptions.adjustments.get(student.id);
     const results = book.assignments.map((assignment) => {
       if (!appliesTo(assignment, student)) return null;
       const work = {
         lab: assignment.lab ? labs[assignment.lab] : undefined,
-        readAt: assignment.lesson ? read.get(`${student.userId} ${assignment.lesson}`) : undefined,
-        extension: extended.get(`${student.id} ${assignment.id}`),
+        readAt: assignment.lesson
+          ? ifVisible(read.get(`${student.userId} ${assignment.lesson}`))
+          : undefined,
+        extension: extensions?.get(assignment.id),
+        adjustment: adjustments?.get(assignment.id),
       };
-      return resultOf(assignment, work, book.now);
+      return resultOf(assignment, work, clock);
     });
     const lastSeen = Math.max(
       student.joinedAt?.getTime() ?? 0,
-      saved.get(student.userId ?? "") ?? 0,
+      ifVisible(saved.get(student.userId ?? "")) ?? 0,
       ...Object.values(labs).map((lab) => lab.lastAt),
       ...results.map((result) => result?.doneAt ?? 0),
     );
-    const total = results.reduce((sum, result) => sum + (result?.score ?? 0), 0);
-    return { student, results, total: Math.round(total * 100) / 100, lastSeen: lastSeen || null };
+    return { student, results, ...totalsOf(results), lastSeen: lastSeen || null };
   });
 }
 

@@ -1,15 +1,33 @@
 import type { Assignment } from "../assignments/assignments";
-import type { Blocker, LabSummary } from "./summary";
-import { dayMs, daysLate } from "../assignments/time";
+import type { Blocker, LabSummary, Milestone } from "./summary";
+import { dayMs, daysLate, isPastDue } from "../assignments/time";
 
 /** `read` is the student's own word. `done` and `late` come only from grades that the server signed. */
-export const statuses = ["done", "late", "read", "started", "overdue", "open"] as const;
+export const statuses = ["done", "late", "read", "excused", "started", "overdue", "open"] as const;
 export type Status = (typeof statuses)[number];
 
-/** One student's standing on one assignment: the same for the table, the CSV, the LMS and the student. */
+/**
+ * Where a score comes from:
+ * - `work`: the student's submissions
+ * - `overdue`: unfinished after the due date, so zero or partial credit
+ * - `override`: an instructor
+ * - `pending`: unfinished and not yet due, or not yet open; left out of the total
+ * - `excused`: left out of the total
+ */
+export type Basis = "work" | "overdue" | "override" | "pending" | "excused";
+
+/** One student's standing on one assignment: the same for the table, the CSVs, the LMS and the student. */
 export interface Result {
   readonly status: Status;
+  readonly basis: Basis;
+  /** Whether `score` and `maximum` are part of the student's total now. */
+  readonly counts: boolean;
   readonly score: number;
+  readonly maximum: number;
+  /** The score without an override or an excuse. */
+  readonly earned: number;
+  /** The student has nothing left to do: it is done, overridden or excused. */
+  readonly settled: boolean;
   readonly dueAt: number | null;
   readonly extended: boolean;
   readonly attempts: number;
@@ -27,40 +45,110 @@ export interface Work {
   readonly lab?: LabSummary;
   readonly readAt?: number;
   readonly extension?: number;
+  /** An instructor's decision: a score, or an excuse. */
+  readonly adjustment?: number | "excused";
+}
+
+export interface ClassClock {
+  readonly now: number;
+  readonly timeZone: string;
 }
 
 /** Whether an attempt fulfills an assignment of its lab. */
 export const fulfills = (attempt: { passed: boolean; stages: readonly string[] }, stage?: string) =>
   attempt.passed || (stage !== undefined && attempt.stages.includes(stage));
 
+export const isOpen = ({ opensAt }: Pick<Assignment, "opensAt">, now: number): boolean =>
+  opensAt === null || opensAt <= now;
+
+const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
+
+/** The points for submitted work. With partial credit, each stage has its own late penalty. */
+function earnedPoints(
+  { points, latePenalty, partialCredit, stages }: Assignment,
+  milestones: readonly Milestone[],
+  pass: Milestone | undefined,
+  dueAt: number | null,
+  timeZone: string,
+): number {
+  const percentFor = (milestone: Milestone | undefined): number =>
+    milestone ? Math.max(0, 100 - daysLate(milestone.at, dueAt, timeZone) * latePenalty) : 0;
+  if (!partialCredit || stages.length === 0) return (points * percentFor(pass)) / 100;
+  const sum = stages.reduce(
+    (total, stage) => total + percentFor(milestones.find((each) => fulfills(each, stage))),
+    0,
+  );
+  return Math.round((points * sum) / stages.length) / 100;
+}
+
 export function resultOf(
   assignment: Assignment,
-  { lab, readAt, extension = 0 }: Work,
-  now: number,
+  { lab, readAt, extension = 0, adjustment }: Work,
+  { now, timeZone }: ClassClock,
 ): Result {
   // If the whole class later gets more time than an extension gave, the later date counts.
   const dueAt = assignment.dueAt === null ? null : Math.max(assignment.dueAt, extension);
   const milestones = lab?.milestones ?? [];
   const pass = milestones.find((each) => fulfills(each, assignment.stage));
-  const late = daysLate(pass?.at ?? now, dueAt);
-  const blocker = pass ? undefined : lab?.blocker;
+  const doneAt = pass?.at ?? readAt;
+  const late = isPastDue(pass?.at ?? now, dueAt);
+  const earned = earnedPoints(assignment, milestones, pass, dueAt, timeZone);
+
   let status: Status = lab ? "started" : "open";
-  if (pass) status = late > 0 ? "late" : "done";
+  if (adjustment === "excused") status = "excused";
+  else if (pass) status = late ? "late" : "done";
   else if (readAt !== undefined) status = "read";
-  else if (late > 0) status = "overdue";
+  else if (late) status = "overdue";
+
+  let basis: Basis = "pending";
+  if (adjustment !== undefined) basis = adjustment === "excused" ? "excused" : "override";
+  else if (status === "overdue") basis = "overdue";
+  // Without a due date, there is no later moment at which partial credit would start to count.
+  else if (isOpen(assignment, now) && (doneAt !== undefined || (dueAt === null && earned > 0)))
+    basis = "work";
+
+  const settled = doneAt !== undefined || adjustment !== undefined;
+  const blocker = settled ? undefined : lab?.blocker;
   return {
     status,
-    score: pass ? (assignment.points * Math.max(0, 100 - late * assignment.latePenalty)) / 100 : 0,
+    basis,
+    counts: basis !== "pending" && basis !== "excused",
+    // The assignment's points may have been lowered since the override.
+    score: adjustment === "excused" ? 0 : Math.min(adjustment ?? earned, assignment.points),
+    maximum: assignment.points,
+    earned,
+    settled,
     dueAt,
     extended: dueAt !== assignment.dueAt,
     attempts: lab?.attempts ?? 0,
     stagesPassed: assignment.stages.filter((stage) =>
       milestones.some((each) => fulfills(each, stage)),
     ).length,
-    doneAt: pass?.at ?? readAt,
+    doneAt,
     attemptId: pass?.id ?? lab?.latest,
     regraded: pass?.regraded,
     blocker,
     stuck: blocker !== undefined && (blocker.attempts >= 3 || now - blocker.since >= dayMs),
+  };
+}
+
+export interface Totals {
+  readonly total: number;
+  readonly maximum: number;
+  /** Null while nothing counts. */
+  readonly percent: number | null;
+}
+
+export function totalsOf(results: readonly (Result | null)[]): Totals {
+  let [total, maximum] = [0, 0];
+  for (const result of results)
+    if (result?.counts) {
+      total += result.score;
+      maximum += result.maximum;
+    }
+  return {
+    total: roundToHundredths(total),
+    maximum,
+    percent: maximum > 0 ? roundToHundredths((100 * total) / maximum) : null,
   };
 }

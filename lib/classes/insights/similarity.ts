@@ -2,7 +2,7 @@ import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
-import { requireInstructor, type Scope } from "../access";
+import { requireStaff, type Scope } from "../access";
 import { getAttempt } from "../attempts/attempts";
 import { batches } from "../batches";
 import type { CatalogLab } from "../assignments/catalog";
@@ -80,7 +80,7 @@ export function similarPairs<T extends { prints: readonly number[] }>(solutions:
 
 /** Two attempts, with the lines that they share beyond the starter. */
 export async function compareAttempts(scope: Scope, firstId: string, secondId: string) {
-  await requireInstructor(scope);
+  await requireStaff(scope);
   const [first, second] = [await getAttempt(scope, firstId), await getAttempt(scope, secondId)];
   const lab = scope.catalog.labs.get(first.attempt.lab);
   if (!lab || second.attempt.lab !== lab.id) throw new Problem("not-found");

@@ -16,6 +16,8 @@ export const en = {
   "due-invalid":
     "This date and time does not exist in the class’s time zone. Check the year, or pick another time.",
   "extension-early": "An extension has to be later than the assignment’s due date.",
+  "score-invalid": "Enter a score between 0 and the assignment’s points.",
+  "reason-invalid": "Give a reason of up to 500 characters.",
   "already-assigned": "Some of these students already have this assignment. Edit that one instead.",
   "comment-invalid": "Pick a line of this file, and write a comment of up to 4,000 characters.",
   "lti-platform-invalid":
@@ -51,6 +53,8 @@ export const zh: typeof en = {
   "roster-too-large": "名单最多 10,000 行、2 MB，请拆成几个文件导入。",
   "due-invalid": "班级所在时区没有这个时间。请检查年份，或换一个时间。",
   "extension-early": "延期后的时间必须晚于作业的截止时间。",
+  "score-invalid": "分数须在 0 到这项作业的满分之间。",
+  "reason-invalid": "请填写原因（不超过 500 字）。",
   "already-assigned": "其中部分学生已经有这项作业了，请直接编辑已有的作业。",
   "comment-invalid": "请选择文件中存在的行，并填写批注（不超过 4,000 字）。",
   "lti-platform-invalid": "请填写所有字段，三个地址须以 https:// 或 http:// 开头。",
@@ -78,6 +82,8 @@ export const status = {
   "roster-too-large": 413,
   "due-invalid": 422,
   "extension-early": 422,
+  "score-invalid": 422,
+  "reason-invalid": 422,
   "already-assigned": 409,
   "comment-invalid": 422,
   "lti-platform-invalid": 422,

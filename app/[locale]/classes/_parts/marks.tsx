@@ -7,6 +7,7 @@ export const markOf: Record<Status, Mark> = {
   done: "verified",
   late: "warning",
   read: "local",
+  excused: "planned",
   started: "open",
   overdue: "failed",
   open: "planned",

@@ -1,0 +1,52 @@
+/** Overrides and excuses. Entries are never edited: the newest one that is not undone applies. */
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, requireStudent, type Scope } from "../access";
+import { appliesTo, getAssignment } from "../assignments/assignments";
+
+export const excuseSchema = z.object({
+  assignmentId: z.string().max(200),
+  memberId: z.string().max(200),
+  reason: z.string().trim(),
+});
+export const overrideSchema = excuseSchema.extend({ score: z.union([z.number(), z.string()]) });
+
+/** Overrides a score. Without one, it excuses the student. */
+export async function adjust(
+  scope: Scope,
+  input: z.infer<typeof excuseSchema> & { score?: number | string },
+): Promise<{ id: string }> {
+  await requireEditable(scope);
+  const assignment = await getAssignment(scope, input.assignmentId);
+  const { student } = await requireStudent(scope, { id: input.memberId });
+  if (!appliesTo(assignment, student)) throw new Problem("not-found");
+  const { reason, score } = input;
+  if (reason === "" || reason.length > 500) throw new Problem("reason-invalid");
+  return scope.db.adjustment.create({
+    data: {
+      assignmentId: assignment.id,
+      memberId: student.id,
+      hundredths: score === undefined ? null : toHundredths(score, assignment.points),
+      reason,
+      authorId: scope.viewer.id,
+    },
+    select: { id: true },
+  });
+}
+
+function toHundredths(score: number | string, maximum: number): number {
+  const value = String(score).trim() === "" ? Number.NaN : Number(score);
+  if (!(value >= 0 && value <= maximum)) throw new Problem("score-invalid");
+  return Math.round(value * 100);
+}
+
+/** The entry stays in the history, and the one before it applies again. */
+export async function undoAdjustment(scope: Scope, input: { adjustmentId: string }): Promise<void> {
+  const { id: classId } = await requireEditable(scope);
+  const where = { id: input.adjustmentId, member: { classId } };
+  if (!(await scope.db.adjustment.count({ where }))) throw new Problem("not-found");
+  await scope.db.adjustment.updateMany({
+    where: { ...where, undoneAt: null },
+    data: { undoneAt: new Date(), undoneById: scope.viewer.id },
+  });
+}
