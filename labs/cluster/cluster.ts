@@ -153,7 +153,7 @@ export class Cluster {
         `controller-manager${number}`,
         (cap) =>
           new this.#programs.ControllerManagerProcess(cap, this.parts, this.#candidacy(cap), {
-            collectsGarbage: this.#interactive !== undefined,
+            isInteractive: this.#interactive !== undefined,
             scalesPods,
           }),
         (manager) => manager.show(),

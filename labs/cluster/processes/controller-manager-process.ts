@@ -14,7 +14,24 @@ import { NodeLifecycleController } from "@/labs/world/controllers/node-lifecycle
 import { PersistentVolumeController } from "@/labs/csi/in-cluster/persistent-volume-controller";
 import { PodGarbageCollector } from "@/labs/world/controllers/pod-gc-controller";
 import { ReplicaSetController } from "@/labs/world/controllers/replica-set-controller";
+import { CronJobController } from "@/labs/world/controllers/cron-job-controller";
+import { DaemonSetController } from "@/labs/world/controllers/daemon-set-controller";
+import { JobController } from "@/labs/world/controllers/job-controller";
+import { ReplicationManager } from "@/labs/world/controllers/replication-controller";
+import { StatefulSetController } from "@/labs/world/controllers/stateful-set-controller";
+import { TTLAfterFinishedController } from "@/labs/world/controllers/ttl-after-finished-controller";
 import { TaintEvictionController } from "@/labs/world/controllers/taint-eviction-controller";
+
+/** The controllers that only a cluster for people runs. Figures and scenarios do without their watches. */
+const interactiveControllers = [
+  ReplicationManager,
+  StatefulSetController,
+  DaemonSetController,
+  JobController,
+  CronJobController,
+  TTLAfterFinishedController,
+  GarbageCollectorController,
+];
 
 /** kube-controller-manager as a process: controllers that share their informers. */
 export class ControllerManagerProcess extends ElectedProcess {
@@ -24,7 +41,7 @@ export class ControllerManagerProcess extends ElectedProcess {
     capabilities: Capabilities,
     parts: ClientParts & ControllerParts & AutoscalingParts,
     candidacy?: Candidacy,
-    { collectsGarbage = false, scalesPods = false } = {},
+    { isInteractive = false, scalesPods = false } = {},
   ) {
     super("system:kube-controller-manager", capabilities, parts, candidacy);
     const { clock, log } = capabilities;
@@ -41,7 +58,7 @@ export class ControllerManagerProcess extends ElectedProcess {
       new PodGarbageCollector(context, this.client),
       new TaintEvictionController(context, this.client),
       ...(scalesPods ? [new HorizontalController(context, this.client, parts)] : []),
-      ...(collectsGarbage ? [new GarbageCollectorController(context, this.client)] : []),
+      ...(isInteractive ? interactiveControllers.map((One) => new One(context, this.client)) : []),
     ];
   }
 

@@ -4,7 +4,6 @@ import {
   isControlledBy,
   isNotFound,
   labelSelectorAsSelector,
-  newControllerRef,
   type DeletedFinalStateUnknown,
   type Deployment,
   type KubernetesObject,
@@ -18,6 +17,8 @@ import { equalTemplates } from "../solution/templates";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import type { RecordEvent } from "@/labs/world/client/event-recorder";
 import { Controller, type ControllerContext } from "@/labs/world/controllers/controller";
+import { claim } from "@/labs/world/controllers/controller-ref-manager";
+import { namespaceOf, watched } from "@/labs/world/controllers/objects";
 import { hasEnded } from "@/labs/world/controllers/pod-state";
 
 /** Connects `syncDeployment` of the rolling-update lab to the informers and the API server (pkg/controller/deployment). */
@@ -53,8 +54,14 @@ export class DeploymentController extends Controller {
   protected async reconcile(key: string): Promise<void> {
     const deployment = this.#deployments.getIndexer().getByKey(key);
     if (deployment === undefined || deployment.metadata?.deletionTimestamp !== undefined) return;
-    if (await this.#adopt(deployment)) return;
-    const replicaSets = ownedBy(this.#sets, deployment);
+    const selector = labelSelectorAsSelector(deployment.spec?.selector);
+    const { informers } = this.context;
+    const source = watched<Deployment>(informers, this.#client, "apps", "deployments");
+    const replicaSets = await claim(
+      { object: deployment, kind: deploymentKind, source },
+      watched<ReplicaSet>(informers, this.#client, "apps", "replicasets"),
+      ({ metadata }) => selector.matches(metadata?.labels),
+    );
     const writes = this.#sync({
       deployment,
       replicaSets,
@@ -75,32 +82,6 @@ export class DeploymentController extends Controller {
     if (writes.deployment)
       await this.#client.deployments(namespaceOf(deployment)).updateStatus(writes.deployment);
     if (writes.requeueAfter !== undefined) this.queue.addAfter(key, writes.requeueAfter);
-  }
-
-  /** Returns whether it adopted a ReplicaSet; the event for that triggers the next sync. */
-  async #adopt(deployment: Deployment): Promise<boolean> {
-    const orphans = this.#sets
-      .getIndexer()
-      .list()
-      .filter((set) => mayAdopt(deployment, set));
-    if (orphans.length === 0) return false;
-    const namespace = namespaceOf(deployment);
-    // A stale cache must not undo `kubectl delete --cascade=orphan`.
-    const { metadata } = await this.#client
-      .deployments(namespace)
-      .get(deployment.metadata?.name ?? "");
-    if (metadata?.uid !== deployment.metadata?.uid || metadata?.deletionTimestamp)
-      throw new Error("the Deployment has been deleted");
-    for (const set of orphans) {
-      const ownerReferences = [
-        ...(set.metadata?.ownerReferences ?? []),
-        newControllerRef(deployment, deploymentKind),
-      ];
-      await this.#client
-        .replicaSets(namespace)
-        .update({ ...set, metadata: { ...set.metadata, ownerReferences } });
-    }
-    return true;
   }
 
   /** Returns false if the name is taken: either the cache is behind, or two hashes collide. */
@@ -143,8 +124,6 @@ export class DeploymentController extends Controller {
       if (isControlledBy(set, deployment) || mayAdopt(deployment, set)) this.enqueue(deployment);
   }
 }
-
-const namespaceOf = ({ metadata }: KubernetesObject) => metadata?.namespace ?? "";
 
 function ownedBy<T extends KubernetesObject>(
   informer: SharedIndexInformer<T>,

@@ -67,9 +67,11 @@ export class InformerFactory {
   }
 }
 
-/** Objects by the uid of what controls them. */
-function byOwner(object: KubernetesObject): string[] {
-  return (object.metadata?.ownerReferences ?? []).flatMap(({ controller, uid }) =>
-    controller ? [uid] : [],
-  );
+/** The value under which the index `byOwner` lists a namespace's objects that have no controller. */
+export const orphansIn = (namespace = ""): string => `orphans/${namespace}`;
+
+/** Objects by the uid of their controller. */
+function byOwner({ metadata }: KubernetesObject): string[] {
+  const owner = metadata?.ownerReferences?.find(({ controller }) => controller);
+  return [owner?.uid ?? orphansIn(metadata?.namespace)];
 }

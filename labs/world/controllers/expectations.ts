@@ -18,13 +18,17 @@ export class Expectations {
     this.#clock = clock;
   }
 
-  expectCreations(key: string, count: number): void {
-    this.#byKey.set(key, { creations: count, deletions: new Set(), since: this.#clock.now() });
+  /** @param uids of the objects to be deleted */
+  expect(key: string, creations: number, uids: readonly string[]): void {
+    this.#byKey.set(key, { creations, deletions: new Set(uids), since: this.#clock.now() });
   }
 
-  /** @param uids of the objects to be deleted */
+  expectCreations(key: string, count: number): void {
+    this.expect(key, count, []);
+  }
+
   expectDeletions(key: string, uids: readonly string[]): void {
-    this.#byKey.set(key, { creations: 0, deletions: new Set(uids), since: this.#clock.now() });
+    this.expect(key, 0, uids);
   }
 
   /** An event came, or the request failed and none will. */

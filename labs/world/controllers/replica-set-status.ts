@@ -1,6 +1,7 @@
 import type { Pod, ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from "@reconcile/api";
-import { timeOf, timestamp } from "../apiserver/timestamp";
-import { hasEnded, isActive, isReady, readySince } from "./pod-state";
+import { timestamp } from "../apiserver/timestamp";
+import { withoutEmpty } from "./objects";
+import { availableIn, hasEnded, isActive, isReady, nextAvailableIn } from "./pod-state";
 
 /**
  * A ReplicaSet's status, and the ms until its next pod becomes available, which causes no event (Infinity if none is waiting).
@@ -15,23 +16,21 @@ export function replicaSetStatus(
 ): { status: ReplicaSetStatus; recheckAfter: number } {
   const active = pods.filter(isActive);
   const ready = active.filter(isReady);
-  const minReady = (set.spec?.minReadySeconds ?? 0) * 1000;
-  const waits = (minReady === 0 ? [] : ready)
-    .map(readySince)
-    .map((since) => (since === undefined ? Infinity : timeOf(since) + minReady - now))
-    .filter((wait) => wait > 0);
+  const { minReadySeconds } = set.spec ?? {};
+  const available = minReadySeconds
+    ? ready.filter((pod) => availableIn(pod, minReadySeconds, now) === 0)
+    : ready;
   return {
     status: {
       replicas: active.length,
-      readyReplicas: ready.length,
-      availableReplicas: ready.length - waits.length,
+      ...withoutEmpty({ readyReplicas: ready.length, availableReplicas: available.length }),
       terminatingReplicas: pods.filter((pod) => !hasEnded(pod)).length - active.length,
       observedGeneration: set.metadata?.generation ?? 0,
       ...(failure === undefined
         ? {}
         : { conditions: [replicaFailure(set, active.length, now, failure)] }),
     },
-    recheckAfter: Math.min(...waits),
+    recheckAfter: nextAvailableIn(ready, minReadySeconds, now),
   };
 }
 

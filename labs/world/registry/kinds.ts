@@ -1,8 +1,13 @@
 import { mutatingWebhookConfigurations } from "./admissionregistration/mutating-webhook-configuration";
 import { validatingWebhookConfigurations } from "./admissionregistration/validating-webhook-configuration";
+import { controllerRevisions } from "./apps/controller-revision";
+import { daemonSets } from "./apps/daemon-set";
 import { deployments } from "./apps/deployment";
 import { replicaSets } from "./apps/replica-set";
+import { statefulSets } from "./apps/stateful-set";
 import { horizontalPodAutoscalers } from "./autoscaling/horizontal-pod-autoscaler";
+import { cronJobs } from "./batch/cron-job";
+import { jobs } from "./batch/job";
 import { leases } from "./coordination/lease";
 import { configMaps } from "./core/config-map";
 import { events } from "./core/event";
@@ -11,6 +16,7 @@ import { nodes } from "./core/node";
 import { persistentVolumes } from "./core/persistent-volume";
 import { persistentVolumeClaims } from "./core/persistent-volume-claim";
 import { pods } from "./core/pod";
+import { replicationControllers } from "./core/replication-controller";
 import { secrets } from "./core/secret";
 import { services } from "./core/service";
 import { serviceAccounts } from "./core/service-account";
@@ -42,17 +48,23 @@ export const servedKinds: readonly ServedKind[] = [
   persistentVolumeClaims,
   persistentVolumes,
   pods,
+  replicationControllers,
   secrets,
   serviceAccounts,
   services,
   // apiregistration
   // apps
+  controllerRevisions,
+  daemonSets,
   deployments,
   replicaSets,
+  statefulSets,
   // events
   // autoscaling
   horizontalPodAutoscalers,
   // batch
+  cronJobs,
+  jobs,
   // certificates
   // networking
   ipAddresses,
