@@ -8,6 +8,7 @@ import {
 } from "@/labs/cluster-autoscaler/in-cluster/node-groups";
 import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
+import type { EtcdClient } from "@/labs/world/etcd/etcd-client";
 import { EtcdProcess } from "@/labs/world/etcd/etcd-process";
 import { withAddresses } from "@/labs/world/node/addresses";
 import type { Machine } from "./processes/machine";
@@ -28,6 +29,14 @@ export const admin = { commonName: "kubernetes-admin", organizations: ["system:m
 const everyAddon = ["kube-proxy", "cloud", "standby"] as const;
 type Addon = (typeof everyAddon)[number];
 
+/** An etcd of several members. It is handed in, so that a cluster with one member doesn't load Raft. */
+export interface ReplicatedEtcd {
+  /** The names of the members' processes. */
+  readonly members: readonly string[];
+  newMember(capabilities: Capabilities, parts: ClusterParts): Component;
+  connect(capabilities: Capabilities): EtcdClient;
+}
+
 export interface ClusterOptions {
   /** Parts to put in the place of the references. */
   readonly parts?: Partial<ClusterParts>;
@@ -42,6 +51,8 @@ export interface ClusterOptions {
   readonly autoscaling?: { readonly nodeGroups?: readonly NodeGroupSpec[] };
   /** kube-proxy runs on the first so many nodes. On all, unless given. */
   readonly proxies?: number;
+  /** One process, `etcd`, unless given. */
+  readonly etcd?: ReplicatedEtcd | undefined;
   /** The references unless given. */
   readonly programs?: Programs;
   /** For a cluster that people use: it validates what they send, records events and collects garbage, and an uncaught error only crashes its process. */
@@ -60,6 +71,7 @@ export class Cluster {
   parts: ClusterParts;
   /** The names of the components. */
   readonly processes: string[] = [];
+  readonly etcdMembers: readonly string[];
   readonly cloud: Cloud;
   readonly machines = new Map<string, Machine>();
   readonly hollowNodes: ReadonlySet<string | undefined>;
@@ -81,6 +93,7 @@ export class Cluster {
       addons = everyAddon,
       autoscaling,
       proxies = Infinity,
+      etcd,
       programs = references,
       interactive,
     }: ClusterOptions,
@@ -99,7 +112,8 @@ export class Cluster {
     this.#registry = new AnyImageRegistry(program);
     const fixedNodes = nodes.length + hollowNodes.length;
     this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
-    this.#startControlPlane(Boolean(autoscaling ?? interactive));
+    this.etcdMembers = etcd?.members ?? ["etcd"];
+    this.#startControlPlane(etcd, Boolean(autoscaling ?? interactive));
     if (addons.includes("cloud")) this.#startCloud(autoscaling?.nodeGroups !== undefined);
     for (const [i, node] of nodes.entries()) this.#startNode(node, i + 1, i < proxies);
     if (hollowNodes.length > 0) this.#startHollowNodes(hollowNodes, nodes.length + 1);
@@ -136,16 +150,25 @@ export class Cluster {
     return this.sim.process(name);
   }
 
-  #startControlPlane(scalesPods: boolean): void {
-    this.#spawn(
-      "etcd",
-      (cap) => new EtcdProcess(cap, this.parts.etcd),
-      (etcd) => etcd.show(),
-    );
+  #startControlPlane(replicated: ReplicatedEtcd | undefined, scalesPods: boolean): void {
+    if (replicated)
+      for (const name of replicated.members)
+        this.#spawn(name, (cap) => replicated.newMember(cap, this.parts));
+    else
+      this.#spawn(
+        "etcd",
+        (cap) => new EtcdProcess(cap, this.parts.etcd),
+        (etcd) => etcd.show(),
+      );
     this.#spawn(
       "apiserver",
       (cap) =>
-        new this.#programs.ApiServerProcess(cap, this.parts, "etcd", this.#interactive?.schemas),
+        new this.#programs.ApiServerProcess(
+          cap,
+          this.parts,
+          replicated?.connect(cap) ?? "etcd",
+          this.#interactive?.schemas,
+        ),
       (server) => ({ ...server.served }),
     );
     for (const number of this.#addons.includes("standby") ? ["", "-2"] : [""]) {

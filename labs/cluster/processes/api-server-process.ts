@@ -6,8 +6,7 @@ import { discovery } from "@/labs/world/apiserver/discovery";
 import type { ResourceDefinition } from "@/labs/world/apiserver/resources/definitions";
 import { customResourceDefinitionKind } from "@/labs/crd/in-cluster/definition-kind";
 import { servedResources } from "@/labs/world/apiserver/served-resources";
-import { RemoteEtcd } from "@/labs/world/etcd/etcd-connection";
-import { HttpClient } from "@/labs/world/http/client";
+import { connectToEtcd, type EtcdClient } from "@/labs/world/etcd/etcd-client";
 import { HttpServer } from "@/labs/world/http/server";
 import { RuleResolver } from "@/labs/rbac/solution/resolver";
 import type {
@@ -48,9 +47,6 @@ import { withWarnings } from "@/labs/world/kube-apiserver/warnings";
 import { withWatchTimeout } from "@/labs/world/kube-apiserver/watch-timeout";
 import { WebhookClients } from "@/labs/admission-chain/in-cluster/webhook-clients";
 
-/** How long the server waits for etcd, and how soon it notices that a watch of it is dead, in ms. */
-const etcdTimeouts = { timeout: 2_000, readIdleTimeout: 2_000, pingTimeout: 1_000 };
-
 const kinds = [...servedKinds, customResourceDefinitionKind];
 const kindOf = indexKinds(kinds);
 
@@ -59,7 +55,7 @@ const kindOf = indexKinds(kinds);
  * a crash loses its caches and its connections.
  */
 export class ApiServerProcess implements AsyncComponent {
-  readonly #etcd: HttpClient;
+  readonly #etcd: EtcdClient;
   readonly #webhooks: WebhookClients;
   readonly #podLogs: PodLogs;
   readonly #http: HttpServer;
@@ -77,13 +73,13 @@ export class ApiServerProcess implements AsyncComponent {
   constructor(
     capabilities: Capabilities,
     parts: ApiServerParts & ClientParts,
-    etcd = "etcd",
+    etcd: string | EtcdClient = "etcd",
     schemas: Schemas = {},
   ) {
     const { clock, log, random } = capabilities;
     this.#clock = clock;
     this.#log = log;
-    this.#etcd = new HttpClient(capabilities, etcd, etcdTimeouts);
+    this.#etcd = typeof etcd === "string" ? connectToEtcd(capabilities, etcd) : etcd;
     this.#webhooks = new WebhookClients(capabilities);
     this.#client = new LoopbackClient(() => resources, clock);
     this.#podLogs = new PodLogs(capabilities, this.#client);
@@ -101,7 +97,6 @@ export class ApiServerProcess implements AsyncComponent {
       () => this.#informers.hasSynced(),
       clock,
     );
-    const etcdConnection = new RemoteEtcd(this.#etcd.roundTrip);
     const decorate = parts.storage({ clock, log });
     const serve = (
       definitions: readonly ResourceDefinition[],
@@ -111,7 +106,7 @@ export class ApiServerProcess implements AsyncComponent {
         resources: definitions,
         storageFor: (resource) =>
           decorated(
-            new Etcd3Storage(etcdConnection, resource.groupResource, resource.fieldsOf),
+            new Etcd3Storage(this.#etcd, resource.groupResource, resource.fieldsOf),
             resource,
           ),
         admission: withKindWarnings(admission, kindOf),
@@ -209,7 +204,7 @@ export class ApiServerProcess implements AsyncComponent {
       informers,
       keepSystemNamespaces(this.#admissionConfig.namespaces, this.#client, own),
       this.#clusterIPs.repair(own),
-      runCompactor(new RemoteEtcd(this.#etcd.roundTrip), own),
+      runCompactor(this.#etcd, own),
       this.#definitionConditions.run(),
     ]);
   }

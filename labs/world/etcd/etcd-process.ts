@@ -17,7 +17,7 @@ import { paths, type RefusedBody } from "./protocol";
 /** The default of `--max-request-bytes`: 1.5 MiB. The simulation counts each character of the JSON request as a byte. */
 export const maxRequestBytes = 1.5 * 1024 * 1024;
 
-const tooLarge: RefusedBody = {
+export const tooLarge: RefusedBody = {
   name: "ErrRequestTooLarge",
   message: "etcdserver: request is too large",
 };
@@ -119,12 +119,12 @@ export class EtcdProcess implements AsyncComponent {
 
 const entryKey = (index: number) => `wal/${index}`;
 
-function answer(status: number, body: unknown): HttpResponse {
+export function answer(status: number, body: unknown): HttpResponse {
   return { status, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
 }
 
 /** A watch as a body: one response a line. */
-function streamOf(watch: WatchChan): BodyStream {
+export function streamOf(watch: Pick<WatchChan, "next" | "cancel">): BodyStream {
   return {
     async read() {
       const response = await watch.next();
