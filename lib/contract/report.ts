@@ -17,6 +17,7 @@ export interface Stop {
     | "tampered" // the harness did not finish in the one way it can
     | "cancelled"
     | "busy" // the computer gave the run next to no processor time: says nothing about the code
+    | "outdated" // a mission's recording is from another version of the cluster, and went differently on this one
     | "infrastructure"; // our fault
   /** What the engine or compiler said, clipped; never computed by a hidden test. */
   readonly message?: string;

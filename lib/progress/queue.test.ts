@@ -213,6 +213,24 @@ function queueTests(databases: TestDatabases, start: typeof startGradingQueue): 
     expect(await getSubmission(db, viewer, gradeKey, id)).toMatchObject({ verdict: "error" });
   });
 
+  it("doesn't try an outdated recording again", async () => {
+    const db = await databases.fresh();
+    const viewer = await person(db);
+    const { id } = await submit(db, viewer, lab, input);
+    const queue = await start({
+      db,
+      gradeKey,
+      concurrency: 1,
+      retryMs: 3_600_000,
+      grade: async (job) => reportOf(job, { verdict: "error", stop: { code: "outdated" } }),
+    });
+    await queue.whenIdle();
+    expect(await getSubmission(db, viewer, gradeKey, id)).toMatchObject({
+      verdict: "error",
+      report: { stop: { code: "outdated" } },
+    });
+  });
+
   it("gives back what it was doing when it is closed, uncounted", async () => {
     const db = await databases.fresh();
     const viewer = await person(db);

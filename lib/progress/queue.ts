@@ -135,7 +135,8 @@ export async function startGradingQueue(options: GradingQueueOptions): Promise<G
         await releaseClaim(db, job);
         return await dispatcher.offer(job.submissionId);
       }
-      if (report.verdict === "error" && job.attempts < maxAttempts) {
+      const mayGoBetter = report.verdict === "error" && report.stop?.code !== "outdated";
+      if (mayGoBetter && job.attempts < maxAttempts) {
         log(
           `grading queue: submission ${job.submissionId}, attempt ${job.attempts} of ${maxAttempts}: ${report.stop?.message ?? "error"}`,
         );

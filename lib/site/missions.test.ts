@@ -7,7 +7,7 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
-import { findMission, withPartsSent } from "./missions";
+import { excuseIfOutdated, findMission, withPartsSent } from "./missions";
 
 const stage = { kit: builtKit(), drain, mission: "deploy" };
 const pool = createGraderPool({ size: 1 });
@@ -76,6 +76,23 @@ it("verifies a completed mission in the sandbox", async () => {
 it("judges a recording by the mission that it was sent for", async () => {
   const { tests } = await grade("cluster-flood", { end: 0 });
   expect(tests[0]?.failure?.message?.en).toContain("didn't reach a goal: A FlowSchema");
+});
+
+it("doesn't hold a failed replay against the student if the cluster has changed since", async () => {
+  const failed = await grade("cluster-deploy", { end: 0 });
+  const sent = (kitVersion?: string) => ({
+    "recording.json": JSON.stringify({ ...recording, kitVersion }),
+  });
+  expect(await excuseIfOutdated(failed, sent(recording.kitVersion))).toMatchObject({
+    verdict: "failed",
+  });
+  for (const version of ["earlier", undefined])
+    expect(await excuseIfOutdated(failed, sent(version))).toMatchObject({
+      verdict: "error",
+      stop: { code: "outdated" },
+    });
+  const passed = { ...failed, verdict: "passed" } as const;
+  expect(await excuseIfOutdated(passed, sent("earlier"))).toEqual(passed);
 });
 
 it("runs the student's parts, where they can't reach the host", async () => {

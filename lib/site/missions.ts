@@ -3,7 +3,7 @@ import path from "node:path";
 import { missionLab, missionsFor, recordingFile } from "@/labs/capstone/view/missions";
 import { projectRoot } from "@/lib/config/root";
 import type { LabManifest } from "@/lib/contract/lab";
-import type { SourceFiles } from "@/lib/contract/report";
+import type { Report, SourceFiles } from "@/lib/contract/report";
 import type { SubmittableLab } from "@/lib/progress/submissions";
 
 /** Twenty virtual minutes of the references cost 15,000 if the cluster is mostly at rest. */
@@ -48,6 +48,22 @@ export async function findMission(lab: string): Promise<LabManifest | undefined>
     translated: { zh: {} },
     api: [],
   };
+}
+
+function isFromAnotherKit(recording: string, version: string): boolean {
+  try {
+    return (JSON.parse(recording) as { kitVersion?: unknown }).kitVersion !== version;
+  } catch {
+    // No version of the page has sent this.
+    return false;
+  }
+}
+
+/** A replay that fails on another version of the cluster than it was recorded on says nothing about the student. */
+export async function excuseIfOutdated(report: Report, files: SourceFiles): Promise<Report> {
+  if (report.verdict !== "failed") return report;
+  if (!isFromAnotherKit(files[recordingFile] ?? "", await built("kit-version"))) return report;
+  return { ...report, verdict: "error", stop: { code: "outdated" }, tests: [] };
 }
 
 /** A mission needs its recording, and the files of only those parts that were sent. */

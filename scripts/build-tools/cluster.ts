@@ -34,19 +34,21 @@ const { outputFiles } = await build({
   charset: "utf8",
   logLevel: "error",
 });
-const kit = await buildKit(root, labs);
+const worker = outputFiles[0]?.text ?? "";
+const contents = await buildKit(root, labs);
+const kit = { ...contents, version: digest(JSON.stringify(contents), worker) };
 const data = {
   "kit.json": JSON.stringify(kit),
   "labs.json": JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
 };
-const served = { ...data, "worker.js": outputFiles[0]?.text ?? "" };
+const served = { ...data, "worker.js": worker };
 const version = digest(...Object.values(served));
 
 const published = path.join(root, "public/_reconcile/cluster");
 rmSync(published, { recursive: true, force: true });
 for (const [name, text] of Object.entries(served))
   writeWhole(path.join(published, version, name), text);
-for (const [name, text] of Object.entries({ ...data, version }))
+for (const [name, text] of Object.entries({ ...data, version, "kit-version": kit.version }))
   writeWhole(path.join(root, "build/cluster", name), text);
 
 // Beside the grader's process, which can't read build/cluster.

@@ -92,7 +92,12 @@ export const steps: readonly Step[] = [
       "scripts/build-tools/cluster.ts",
     ],
     without: /\.mdx$/,
-    makes: ["build/cluster/version", "build/grader/replay.js", "public/_reconcile/cluster"],
+    makes: [
+      "build/cluster/version",
+      "build/cluster/kit-version",
+      "build/grader/replay.js",
+      "public/_reconcile/cluster",
+    ],
     run: script("cluster.ts"),
   },
   {

@@ -3,6 +3,8 @@ import type { ModuleTable, Replacements } from "./link";
 
 /** What the build prepares for a cluster whose parts can be switched. */
 export interface Kit {
+  /** A digest of all code that decides how a run goes. */
+  readonly version: string;
   readonly table: ModuleTable;
   readonly schemas: Schemas;
   /** The files that each lab's famous mistake changes. */

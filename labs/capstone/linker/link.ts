@@ -3,6 +3,7 @@ import * as sim from "@/lib/sim";
 import type { Factory } from "@/lib/grader/harness/loader";
 import { pow } from "@/lib/grader/harness/math";
 import type { Programs } from "@/labs/cluster/cluster";
+import type { RaftPrograms } from "@/labs/raft-log/in-cluster/raft-node";
 
 /** A compiled module. `imports` maps each specifier to a module's id. */
 export interface Module {
@@ -26,6 +27,11 @@ export const sharedModules: Readonly<Record<string, object>> = {
 
 export const moduleId = (lab: string, file: string) => `labs/${lab}/solution/${file}`;
 
+export const raftIds = {
+  election: moduleId("raft-election", "raft"),
+  log: moduleId("raft-log", "server"),
+};
+
 const factories = new WeakMap<Module, Factory>();
 
 function factoryOf(module: Module): Factory {
@@ -39,6 +45,20 @@ function factoryOf(module: Module): Factory {
  * informer ends up in every component. This runs the code: call it in a sandbox, or on the machine of the person who wrote it.
  */
 export function link(table: ModuleTable, replacements: Replacements): Programs {
+  return evaluate(table, replacements, entryId) as Programs;
+}
+
+/** Each Raft lab is linked by itself. The log lab was tested on the reference's election, and uses members of it that a student's may not have. */
+export function linkRaft(table: ModuleTable, replacements: Replacements): RaftPrograms {
+  const alone = (lab: string, id: string) =>
+    evaluate(table, { [lab]: replacements[lab] ?? [] }, id) as RaftPrograms;
+  return {
+    Raft: alone("raft-election", raftIds.election).Raft,
+    Server: alone("raft-log", raftIds.log).Server,
+  };
+}
+
+function evaluate(table: ModuleTable, replacements: Replacements, entry: string): object {
   const replaced = new Map<string, Module>();
   for (const [lab, modules] of Object.entries(replacements))
     for (const { id, code, imports } of modules) {
@@ -59,5 +79,5 @@ export function link(table: ModuleTable, replacements: Replacements): Programs {
     factoryOf(module)(exports, (specifier) => load(module.imports[specifier] ?? specifier), pow);
     return exports;
   }
-  return load(entryId) as Programs;
+  return load(entry);
 }

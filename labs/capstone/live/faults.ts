@@ -31,6 +31,20 @@ export class Faults {
     return [...this.#active.keys()];
   }
 
+  /** What a fault can happen to: each process, and `etcd`, which stands for all its members. */
+  get targets(): string[] {
+    return [...new Set(["etcd", ...this.#cluster.processes])];
+  }
+
+  processesOf(target: string): readonly string[] {
+    return target === "etcd" ? this.#cluster.etcdMembers : [target];
+  }
+
+  /** The supervisor restarts it, unless it is being kept down. */
+  kill(target: string): void {
+    for (const name of this.processesOf(target)) this.#cluster.process(name).crash();
+  }
+
   has(kind: ActiveFault["kind"], target: string): boolean {
     return this.active.some((one) => one.kind === kind && one.target === target);
   }
@@ -53,9 +67,10 @@ export class Faults {
   #apply({ kind, target }: ActiveFault, amount: number): () => void {
     const cluster = this.#cluster;
     const { sim } = cluster;
+    const processes = this.processesOf(target);
     switch (kind) {
       case "stop":
-        cluster.process(target).crash();
+        this.kill(target);
         return () => {};
       case "power-off":
         for (const name of cluster.processesOn(target)) cluster.process(name).crash();
@@ -63,28 +78,30 @@ export class Faults {
         return () => {};
       case "cut":
         return sim.partition(
-          [target],
-          [...cluster.processes, "kubectl", "user"].filter((name) => name !== target),
+          processes,
+          [...cluster.processes, "kubectl", "user"].filter((name) => !processes.includes(name)),
         );
       case "skew": {
         const end = sim.now + day;
         const shift = (seconds: number) =>
-          sim.inject([
-            {
+          sim.inject(
+            processes.map((process) => ({
               kind: "clock",
-              process: target,
+              process,
               at: sim.now,
               for: Math.max(0, end - sim.now),
               skew: seconds * 1000,
-            },
-          ]);
+            })),
+          );
         shift(amount);
         return () => shift(-amount);
       }
       case "slow-disk": {
-        // While etcd waits for an fsync, it answers nothing.
+        // While etcd waits for an fsync, it answers nothing. The gap between two stalls fits one round of replication.
         const stall = () => {
-          sim.inject([{ kind: "pause", process: target, at: sim.now, for: 798 }]);
+          sim.inject(
+            processes.map((process) => ({ kind: "pause", process, at: sim.now, for: 793 })),
+          );
           timer = sim.clock.setTimer(800, stall);
         };
         let timer = sim.clock.setTimer(0, stall);
@@ -97,7 +114,11 @@ export class Faults {
 
   #restartCrashed(): void {
     const keptDown = this.active.flatMap(({ kind, target }) =>
-      kind === "stop" ? [target] : kind === "power-off" ? this.#cluster.processesOn(target) : [],
+      kind === "stop"
+        ? this.processesOf(target)
+        : kind === "power-off"
+          ? this.#cluster.processesOn(target)
+          : [],
     );
     for (const name of this.#cluster.processes)
       if (!keptDown.includes(name)) this.#cluster.process(name).restart();

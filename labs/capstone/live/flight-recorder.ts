@@ -1,4 +1,7 @@
+import type { KeyValueCommand, RaftMessage } from "@reconcile/api";
 import type { Json, RelayedEvent, Trace, TraceEvent } from "@/lib/sim";
+import type { ReadIndexMessage } from "@/labs/raft-log/in-cluster/read-index";
+import { statusPath } from "@/labs/world/etcd/member-protocol";
 import type { Frame } from "@/labs/world/http/frames";
 
 const keptEvents = 3_000;
@@ -66,7 +69,7 @@ export class FlightRecorder {
     if (kind === "timer" || kind === "sync" || kind === "duplicate") return undefined;
     if (peer && this.#only && peer !== this.#only && process !== this.#only) return undefined;
     if (kind === "send")
-      return this.#isNoise(payload as unknown as Frame)
+      return isRoutineRaft(payload as RaftMessage) || this.#isNoise(payload as unknown as Frame)
         ? undefined
         : { to: peer, message: clipped(payload) };
     if (kind === "deliver" || kind === "drop") {
@@ -102,11 +105,23 @@ export class FlightRecorder {
     const { url, body = "" } = frame.request;
     const isRoutine =
       /\/leases\b|\/nodes\/.*resourceVersion=0|^\/api(\/v1|s(\/[^/]+\/[^/]+)?)?$/.test(url) ||
+      url === statusPath ||
       body.includes("/leases/");
     if (this.#muted.size > keptEvents) this.#muted.clear();
     if (isRoutine) this.#muted.add(frame.id);
     return isRoutine;
   }
+}
+
+/** Heartbeats, acknowledgements, the confirmation of reads, and entries that only renew leases. */
+function isRoutineRaft(message: RaftMessage | ReadIndexMessage): boolean {
+  if (message.type === "AppendEntriesResponse") return message.success;
+  if (message.type !== "AppendEntries")
+    return message.type === "ReadIndex" || message.type === "ReadIndexResponse";
+  return message.entries.every(({ command }) => {
+    const operation = (command as KeyValueCommand | null)?.operation;
+    return operation?.op === "put" && operation.value.includes("/leases/");
+  });
 }
 
 function clipped(value: Json): Json {

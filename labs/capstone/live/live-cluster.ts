@@ -3,11 +3,12 @@ import { Simulation, type SimulationOptions } from "@/lib/sim";
 import type { NodeGroupSpec } from "@/labs/cluster-autoscaler/in-cluster/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/labs/cluster/cluster";
 import type { Kit } from "../linker/kit";
-import { link, type Replacements } from "../linker/link";
+import { link, linkRaft, type Replacements } from "../linker/link";
 import { persist } from "@/labs/cluster/scenarios/scenario";
 import { Faults } from "./faults";
 import { FlightRecorder } from "./flight-recorder";
 import { httpUser } from "./http-user";
+import { replicatedEtcd } from "./live-etcd";
 import { homeOf, swappableParts } from "./swappable-parts";
 import { Stored } from "./stored";
 
@@ -26,7 +27,7 @@ export interface LiveOptions {
 /** A small cluster gets a small API server, so that a flood can fill it without a large simulation. */
 const seatsFor = (nodes: number) => Math.min(600, 40 + 3 * nodes);
 
-/** Above this size, only warnings become Events, only kubectl's messages are traced, and the remaining nodes get no kube-proxy. */
+/** Above this size, etcd has one member, only warnings become Events, only kubectl's messages are traced, and the remaining nodes get no kube-proxy. */
 const smallCluster = 10;
 
 /** Above this size, all nodes but the first {@link smallCluster} are hollow. */
@@ -88,6 +89,9 @@ export class LiveCluster {
         .slice(machines)
         .map((name) => newNode(name, { labels: { type: "hollow" } })),
       proxies: smallCluster,
+      ...(nodes <= smallCluster && {
+        etcd: replicatedEtcd(() => linkRaft(kit.table, this.#replacements), this.stored),
+      }),
       ...(nodes <= smallCluster && { autoscaling: { nodeGroups: [burstPool] } }),
       interactive: { schemas: kit.schemas },
     });
@@ -111,6 +115,8 @@ export class LiveCluster {
       ({ lab }) => !isSameCode(replacements[lab], this.#replacements[lab]),
     );
     if (changed.length === 0) return [];
+    // The members link their Raft when they restart, which is too late to refuse it.
+    linkRaft(this.#kit.table, replacements);
     cluster.use(this.#link(replacements));
     this.#replacements = replacements;
     const homes = new Set(changed.flatMap(({ runsIn }) => runsIn));
@@ -137,7 +143,9 @@ export class LiveCluster {
             if (type === "Warning" || this.#nodes <= smallCluster) record(object, type, ...rest);
           };
         },
-        etcd: (config) => this.stored.follow(parts.etcd(config)),
+        ...(this.#nodes > smallCluster && {
+          etcd: (config) => this.stored.follow(parts.etcd(config)),
+        }),
         flowController: (config) =>
           parts.flowController({ ...config, serverConcurrencyLimit: seatsFor(this.#nodes) }),
       },

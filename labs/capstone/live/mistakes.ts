@@ -35,6 +35,30 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
     ],
     symptom: /InternalError/,
   },
+  "raft-election": {
+    mutant: "heartbeat-ignored",
+    text: {
+      en: "A heartbeat doesn't reset the election timer. Followers keep challenging a healthy leader, so the term climbs although nothing has failed.",
+      zh: "收到心跳时没有重置选举计时器。Leader 明明一切正常，Follower 却不断发起选举，任期一路上涨。",
+    },
+    demo: ["etcdctl endpoint status", "sleep 30", "etcdctl endpoint status"],
+    symptom: /(true|false) +\d\d+ /,
+  },
+  "raft-log": {
+    mutant: "acknowledges-before-sync",
+    text: {
+      en: "A follower acknowledges entries before they are on its disk. When the leader fails and the followers restart, a ConfigMap that was reported as created is gone.",
+      zh: "Follower 还没把条目写到磁盘就回复了确认。Leader 宕机、Follower 重启之后，已经提示创建成功的 ConfigMap 不见了。",
+    },
+    demo: [
+      "kubectl create configmap receipt",
+      "fault stop etcd-leader",
+      "fault kill etcd",
+      "sleep 10",
+      "kubectl get configmap receipt",
+    ],
+    symptom: /NotFound/,
+  },
   "handler-chain": {
     mutant: "no-opinion-allows",
     text: {

@@ -26,6 +26,8 @@ export interface Opening {
 
 /** With the student's files, this is all it takes to run a mission again. Times are virtual ms. */
 export interface Recording extends Opening {
+  /** The version of the kit that it was recorded on. Early recordings have none. */
+  readonly kitVersion?: string;
   readonly inputs: readonly (Input & { readonly at: number })[];
   readonly end: number;
 }
@@ -58,7 +60,12 @@ export class RecordedSession {
   }
 
   get recording(): Recording {
-    return { ...this.#opening, inputs: [...this.#inputs], end: this.session.live.sim.now };
+    return {
+      ...this.#opening,
+      kitVersion: this.#stage.kit.version,
+      inputs: [...this.#inputs],
+      end: this.session.live.sim.now,
+    };
   }
 
   async apply(input: Input): Promise<void> {
@@ -99,6 +106,9 @@ export class RecordedSession {
   }
 }
 
+/** A recording ends the moment its mission is passed. Another version of the cluster may get there later, and has so many virtual seconds more. */
+const graceSeconds = 60;
+
 export async function replay(
   stage: Stage,
   recording: Recording,
@@ -112,5 +122,12 @@ export async function replay(
     again.session.takeOutput();
   }
   await sim.run({ until: recording.end });
+  if (recording.kitVersion !== stage.kit.version)
+    for (
+      let left = graceSeconds;
+      left > 0 && again.session.attempt?.grade.verdict === "open";
+      left--
+    )
+      await sim.run({ until: sim.now + 1_000 });
   return again.session;
 }

@@ -1,9 +1,10 @@
-import type { Lease, Node, Pod } from "@reconcile/api";
+import type { Lease, Node, Pod, RaftRole } from "@reconcile/api";
 import { isReady } from "@/labs/world/controllers/pod-state";
 import { nodeStatusText, podStatusText } from "@/labs/world/printers/status";
 import type { ActiveFault } from "./faults";
 import type { FlightRecorder } from "./flight-recorder";
 import type { LiveCluster } from "./live-cluster";
+import { etcdLeader, memberStatus } from "./live-etcd";
 
 export interface ShownPod {
   readonly name: string;
@@ -17,6 +18,16 @@ export interface PodGroup {
   readonly count: number;
 }
 
+export interface ShownMember {
+  readonly name: string;
+  /** Absent while the member is down. A `deposed` member believes that it leads, but a later term has a leader. */
+  readonly raft?: {
+    readonly role: RaftRole | "deposed";
+    readonly term: number;
+    readonly commitIndex: number;
+  };
+}
+
 /** What the drawing shows. Its size doesn't grow with the cluster. */
 export interface Snapshot {
   readonly now: number;
@@ -25,6 +36,8 @@ export interface Snapshot {
     readonly running: boolean;
     readonly leads: boolean;
   }[];
+  /** Empty if etcd has only one member. */
+  readonly etcdMembers: readonly ShownMember[];
   readonly nodes: readonly (PodGroup & { readonly name: string; readonly status: string })[];
   readonly unscheduled: PodGroup;
   readonly totals: { readonly nodes: number; readonly pods: number; readonly ready: number };
@@ -48,6 +61,14 @@ function shown(pod: Pod): ShownPod {
   return { name: pod.metadata?.name ?? "", status, state };
 }
 
+function shownMember(cluster: LiveCluster["cluster"], name: string): ShownMember {
+  const status = memberStatus(cluster, name);
+  if (!status) return { name };
+  const { role, currentTerm: term, commitIndex } = status;
+  const isDeposed = role === "leader" && name !== etcdLeader(cluster);
+  return { name, raft: { role: isDeposed ? "deposed" : role, term, commitIndex } };
+}
+
 export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveCluster): Snapshot {
   const pods = stored.list<Pod>("pods");
   const nodes = new Map(
@@ -67,8 +88,13 @@ export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveClust
       .map((name) => ({
         name,
         running: cluster.process(name).running,
-        leads: leaders.includes(name),
+        // A lease outlives its holder.
+        leads: cluster.process(name).running && leaders.includes(name),
       })),
+    etcdMembers:
+      cluster.etcdMembers.length > 1
+        ? cluster.etcdMembers.map((name) => shownMember(cluster, name))
+        : [],
     nodes: [...cluster.machines.keys()]
       .slice(0, shownNodes)
       .map((name) => ({ name, status: nodes.get(name) ?? "Unknown", ...groupOn(name) })),

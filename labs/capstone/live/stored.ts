@@ -8,7 +8,7 @@ export class Stored {
     Map<string, { readonly value: string; readonly object: KubernetesObject }>
   >();
 
-  /** Called with the store of each life of etcd. */
+  /** From now on, this store is the truth. */
   follow(store: Etcd): Etcd {
     return (this.#store = store);
   }

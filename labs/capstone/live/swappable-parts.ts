@@ -44,6 +44,8 @@ const part = (
 /** To add a part, list its lab here and give it an entry in mistakes.ts. */
 export const swappableParts: readonly SwappablePart[] = [
   part("mvcc-store", "etcd", "MVCC store", "MVCC 存储"),
+  part("raft-election", "etcd", "Raft election", "Raft 选主"),
+  part("raft-log", "etcd", "Raft log", "Raft 日志"),
   part("handler-chain", "apiserver", "Handler chain", "处理链"),
   part("rbac", "apiserver", "RBAC", "RBAC"),
   part("fair-queuing", "apiserver", "Fair queuing", "公平排队"),

@@ -22,7 +22,11 @@ import type { Evidence, Mission } from "./mission";
 import { onCall } from "./on-call";
 
 const node = ({ live }: Evidence, name: string) => live.stored.get<Node>("nodes", name) ?? {};
-const isEtcdCut = ({ live }: Evidence) => live.faults.has("cut", "etcd");
+/** As a whole, or so many of its members that no majority is left. */
+const isEtcdCut = ({ live: { faults, cluster } }: Evidence) =>
+  faults.has("cut", "etcd") ||
+  2 * cluster.etcdMembers.filter((name) => faults.has("cut", name)).length >
+    cluster.etcdMembers.length;
 
 const deploy: Mission = {
   id: "deploy",
@@ -137,12 +141,16 @@ const partition: Mission = {
   id: "etcd-partition",
   title: { en: "Partition etcd", zh: "隔离 etcd" },
   story: {
-    en: "It's a drill: what still works without etcd? Cut it off, try the API and the app, and then show that the control plane recovers.",
-    zh: "来一次故障演练：没有 etcd，还有什么能用？切断它的网络，分别试试 API 和应用，最后验证控制平面能够恢复。",
+    en: "It's a drill: how much of etcd can you lose? Cut off its leader, and watch the other two members elect a new one. Then cut that one off too, and try the API and the app. Finally heal the network, and watch the members catch up.",
+    zh: "来一次故障演练：etcd 最多能失去几个成员？先隔离 Leader，看另外两个成员选出新的 Leader；再把新 Leader 也隔离，分别试试 API 和应用；最后恢复网络，看落后的成员追上进度。",
   },
   setup: deployed,
   goals: [
-    check("Cut etcd off the network", "切断 etcd 的网络", isEtcdCut),
+    check(
+      "Cut a majority of etcd's members off the network",
+      "切断 etcd 多数成员的网络",
+      isEtcdCut,
+    ),
     check(
       "See `kubectl` fail while `curl guestbook` still works",
       "确认 `kubectl` 报错，而 `curl guestbook` 依然正常",
@@ -159,17 +167,23 @@ const partition: Mission = {
   ],
   rules: [staysUp, losesNothing],
   hint: {
-    en: "Use `fault cut etcd` and `fault heal`. The leaders lose their leases during the outage, so give them half a minute afterward.",
-    zh: "使用 `fault cut etcd` 和 `fault heal`。故障期间 Leader 会丢掉租约，恢复后要等半分钟左右。",
+    en: "Use `fault cut etcd-leader`, `etcdctl endpoint status` and `fault heal`. The scheduler and the controller manager lose their leases during the outage, so give them half a minute afterward.",
+    zh: "使用 `fault cut etcd-leader`、`etcdctl endpoint status` 和 `fault heal`。故障期间调度器和控制器管理器会丢掉租约，恢复后要等半分钟左右。",
   },
   solution: [
-    "fault cut etcd",
+    "fault cut etcd-leader",
+    "sleep 5",
+    "kubectl get deployments",
+    "etcdctl endpoint status",
+    "fault cut etcd-leader",
     "sleep 2",
     scaleTo(5),
     "curl guestbook 3",
     "sleep 15",
+    "etcdctl endpoint status",
     "fault heal",
     "sleep 30",
+    "etcdctl endpoint status",
     scaleTo(5),
     rolledOut,
     "sleep 2",

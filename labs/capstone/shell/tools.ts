@@ -6,7 +6,9 @@ import { readFile } from "../kubectl/targets";
 import { faultKinds } from "../live/faults";
 import { floodWorkers } from "../live/flood";
 import type { LiveCluster } from "../live/live-cluster";
+import { etcdLeader } from "../live/live-etcd";
 import { request } from "../live/traffic";
+import { etcdctl } from "./etcdctl";
 
 export interface ToolContext extends Environment {
   readonly live: LiveCluster;
@@ -35,13 +37,26 @@ function oneOf<T extends string>(word: string | undefined, choices: readonly T[]
 const nodesOf = ({ cluster }: LiveCluster) => [...cluster.machines.keys()];
 const actions = ["kill", ...faultKinds, "heal"] as const;
 
+/** `etcd-leader` is the member that leads when the command runs. */
+function faultTarget(word: string | undefined, { faults, cluster }: LiveCluster): string {
+  if (word !== "etcd-leader") return oneOf(word, faults.targets);
+  const leader = cluster.etcdMembers.length === 1 ? "etcd" : etcdLeader(cluster);
+  if (leader) return leader;
+  throw new ExplainedError({
+    en: 'etcd has no leader right now. Run "etcdctl endpoint status" to see its members.',
+    zh: "etcd 现在没有 Leader。运行 etcdctl endpoint status 可以查看各个成员。",
+  });
+}
+
 function fault([word, target, amount]: readonly string[], { live }: ToolContext): void {
-  const { faults, cluster } = live;
+  const { faults } = live;
   const kind = oneOf(word, actions);
   if (kind === "heal") {
-    if (target) oneOf(target, cluster.processes);
-    faults.heal((one) => (!target || one.target === target) && (!amount || one.kind === amount));
-  } else if (kind === "kill") cluster.process(oneOf(target, cluster.processes)).crash();
+    const healed = target && [target, ...faults.processesOf(faultTarget(target, live))];
+    faults.heal(
+      (one) => (!healed || healed.includes(one.target)) && (!amount || one.kind === amount),
+    );
+  } else if (kind === "kill") faults.kill(faultTarget(target, live));
   else if (kind === "slow-disk") faults.begin({ kind, target: "etcd" }, 0);
   else if (kind === "flood")
     faults.begin(
@@ -50,7 +65,10 @@ function fault([word, target, amount]: readonly string[], { live }: ToolContext)
     );
   else
     faults.begin(
-      { kind, target: oneOf(target, kind === "power-off" ? nodesOf(live) : cluster.processes) },
+      {
+        kind,
+        target: kind === "power-off" ? oneOf(target, nodesOf(live)) : faultTarget(target, live),
+      },
       integer(amount ?? "60"),
     );
 }
@@ -90,6 +108,10 @@ export const tools: Readonly<Record<string, Tool>> = {
       },
       "stop PROCESS": { en: "Stop a process and keep it down", zh: "停止进程，且不再自动重启" },
       "cut PROCESS": { en: "Cut a process off the network", zh: "切断进程的网络" },
+      "cut etcd-leader": {
+        en: 'Cut off etcd\'s current leader; "etcd" means all members',
+        zh: "切断 etcd 当前 Leader 的网络；写 etcd 则表示全部成员",
+      },
       "power-off NODE": {
         en: "Turn off a node and its containers",
         zh: "给节点断电，容器随之消失",
@@ -103,7 +125,11 @@ export const tools: Readonly<Record<string, Tool>> = {
       "heal [PROCESS [FAULT]]": { en: "End all faults, or only some", zh: "解除全部或部分故障" },
     },
     complete: ([kind], live) =>
-      !kind ? actions : kind === "power-off" ? nodesOf(live) : live.cluster.processes,
+      !kind
+        ? actions
+        : kind === "power-off"
+          ? nodesOf(live)
+          : [...live.faults.targets, "etcd-leader"],
     run: fault,
   },
   journal: {
@@ -113,11 +139,16 @@ export const tools: Readonly<Record<string, Tool>> = {
         zh: "查看组件的日志和 console.log 输出",
       },
     },
-    complete: (_before, { cluster }) => cluster.processes,
-    run([name], { live, print }) {
-      for (const { time, text } of live.recorder.journals.get(
-        oneOf(name, live.cluster.processes),
-      ) ?? [])
+    complete: (_before, { faults }) => faults.targets,
+    run([name], { live: { faults, recorder }, print }) {
+      const processes = faults.processesOf(oneOf(name, faults.targets));
+      const lines = processes.flatMap((process) =>
+        (recorder.journals.get(process) ?? []).map(({ time, text }) => ({
+          time,
+          text: processes.length > 1 ? `${process}: ${text}` : text,
+        })),
+      );
+      for (const { time, text } of lines.sort((a, b) => a.time - b.time))
         print(`[${(time / 1000).toFixed(3).padStart(9)}] ${text}`);
     },
   },
@@ -137,6 +168,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       print(aligned(rows));
     },
   },
+  etcdctl,
   ls: {
     help: { "": { en: "List the manifests", zh: "列出清单文件" } },
     run: (_args, { files, print }) => print([...files.keys()].sort().join("\n")),

@@ -53,6 +53,10 @@ export const en = {
       title: "Cancelled",
       help: "The run was stopped before it ended. Run again when you are ready.",
     },
+    outdated: {
+      title: "The cluster has changed since this run was recorded",
+      help: "Pod names and timing differ between versions, so the server couldn’t repeat your run. That doesn’t count against you. Reload the cluster’s page and play the mission again.",
+    },
     infrastructure: {
       title: "Our fault: the tests could not be run",
       help: "Your work is safe. Try again; if it happens again, reload the page or tell the people who run this site.",
@@ -157,6 +161,10 @@ export const zh: typeof en = {
     cancelled: {
       title: "已取消",
       help: "运行还没结束就停止了，准备好之后可以再次运行。",
+    },
+    outdated: {
+      title: "记录这次操作之后，集群更新过",
+      help: "不同版本的 Pod 名称和时序不一样，服务器无法重现你的操作。这不算作失败，请刷新集群页面，再做一次这个任务。",
     },
     infrastructure: {
       title: "我们的问题：测试无法运行",

@@ -9,7 +9,7 @@ import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/pro
 import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
 import { GraderHealth } from "./grader-health";
 import { announceChange } from "./events";
-import { findMission, missionOf } from "../missions";
+import { excuseIfOutdated, findMission, missionOf } from "../missions";
 
 export interface Grading {
   readonly queue: GradingQueue;
@@ -56,7 +56,7 @@ export async function startGrading(
       const report = await pool.grade({ lab, manifest, files, seed, slowLane, signal });
       watch.note(ownFailure(report));
       metrics?.grades.observe({ verdict: report.verdict }, report.realMs / 1000);
-      return report;
+      return manifest ? excuseIfOutdated(report, files) : report;
     },
   });
   if (size > 0) {

@@ -38,7 +38,7 @@ export function ReportList({ locale, report, lab, picture }: ReportListProps) {
           title={text.stop[report.stop.code].title}
         >
           <p>
-            {report.verdict === "error"
+            {report.verdict === "error" && report.stop.code !== "outdated"
               ? text.verdict.error
               : stopMessage(report.stop, locale) || text.stop[report.stop.code].help}
           </p>

@@ -13,6 +13,7 @@ const kinds: Record<Stop["code"], StopKind> = {
   tampered: "run",
   cancelled: "stopped",
   busy: "busy",
+  outdated: "ours",
   infrastructure: "ours",
 };
 

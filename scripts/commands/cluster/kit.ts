@@ -6,6 +6,7 @@ import type { Kit } from "@/labs/capstone/linker/kit";
 import {
   entryId,
   moduleId,
+  raftIds,
   sharedModules,
   type Module,
   type ModuleTable,
@@ -27,6 +28,7 @@ async function compileTrusted(source: string): Promise<string> {
 async function moduleTable(root: string, labs: readonly LabSources[]): Promise<ModuleTable> {
   const entries = [
     entryId,
+    ...Object.values(raftIds),
     ...labs.flatMap(({ definition: { id, files } }) =>
       files.map((file) => moduleId(id, idOf(file.path))),
     ),
@@ -82,7 +84,10 @@ function compileMutant({ definition, mutants, solution }: LabSources, name: stri
   );
 }
 
-export async function buildKit(root: string, labs: readonly LabSources[]): Promise<Kit> {
+export async function buildKit(
+  root: string,
+  labs: readonly LabSources[],
+): Promise<Omit<Kit, "version">> {
   const wrong = labs.map(
     async (lab) =>
       [lab.definition.id, await compileMutant(lab, mistakes[lab.definition.id]?.mutant)] as const,

@@ -5,7 +5,7 @@ import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { writeWhole } from "@/lib/grader/publish/files";
 
 /** The bundle with which the server's sandbox replays missions. The kit's modules are functions in it, because the sandbox has no `eval`. */
-export async function bundleReplay(root: string, { table, mistakes, schemas }: Kit) {
+export async function bundleReplay(root: string, { version, table, mistakes, schemas }: Kit) {
   const withCode = ({ code, ...rest }: Kit["table"][string]) =>
     `{...${JSON.stringify(rest)},code:${String(code)}}`;
   const object = <T>(values: Readonly<Record<string, T>>, print: (value: T) => string) =>
@@ -15,6 +15,7 @@ export async function bundleReplay(root: string, { table, mistakes, schemas }: K
     tests,
     `import { replaySuite } from "@/labs/capstone/missions/replay-suite.ts";
     export default replaySuite({
+      version: ${JSON.stringify(version)},
       table: ${object(table, withCode)},
       mistakes: ${object(mistakes, (modules) => `[${modules.map(withCode)}]`)},
       schemas: ${JSON.stringify(schemas)},

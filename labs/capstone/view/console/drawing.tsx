@@ -6,6 +6,7 @@ import { Icon } from "@/lib/ui/primitives/icon";
 import type { PodGroup } from "../../live/snapshot";
 import { homeOf, swappableParts, type SwappablePart } from "../../live/swappable-parts";
 import styles from "./drawing.module.css";
+import { EtcdMembers } from "./etcd-members";
 import type { PanelProps, Source } from "./store";
 import { consoleWords } from "./words";
 
@@ -23,6 +24,7 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
   const { drawing: words, sources: names, faults: faultWords } = consoleWords[locale];
   const {
     processes = [],
+    etcdMembers = [],
     nodes = [],
     faults = [],
     unscheduled,
@@ -31,13 +33,14 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
   } = status?.snapshot ?? {};
   const troubleOf = (name: string) =>
     faults
-      .filter(({ target }) => target === name)
+      .filter(({ target }) => target === name || (target === "etcd" && homeOf(name) === "etcd"))
       .map(({ kind }) => faultWords.states[kind])
       .join(" · ") ||
     (processes.some((one) => one.name === name && !one.running) ? words.down : "");
 
   function box(id: SwappablePart["box"], title: string = id, children?: ReactNode) {
     const here = processes.filter(({ name }) => homeOf(name) === id);
+    const inTitle = here.filter(({ name }) => !etcdMembers.some((one) => one.name === name));
     return (
       <div
         className={styles.box}
@@ -46,7 +49,7 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
       >
         <div className={styles.title}>
           <h3>{title}</h3>
-          {here.map(({ name, leads }, i) => (
+          {inTitle.map(({ name, leads }, i) => (
             <span
               key={name}
               title={name}
@@ -84,14 +87,16 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
     );
   }
 
+  const cut = faults.filter(({ kind }) => kind === "cut").map(({ target }) => target);
+  // The API server can do without a minority of etcd's members.
+  const isCut = (id: string) =>
+    id === "etcd"
+      ? cut.includes(id) ||
+        2 * etcdMembers.filter(({ name }) => cut.includes(name)).length > etcdMembers.length
+      : cut.some((target) => homeOf(target) === id);
+
   const wire = (id: string) => (
-    <div
-      className={styles.wire}
-      data-wire={id}
-      data-cut={faults.some(
-        ({ kind, target }) => kind === "cut" && [id, "apiserver"].includes(homeOf(target)),
-      )}
-    />
+    <div className={styles.wire} data-wire={id} data-cut={isCut("apiserver") || isCut(id)} />
   );
 
   return (
@@ -116,7 +121,13 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
         {wire("scheduler")}
         {box("apiserver")}
         {wire("etcd")}
-        {box("etcd")}
+        {box(
+          "etcd",
+          "etcd",
+          etcdMembers.length > 0 && (
+            <EtcdMembers members={etcdMembers} troubleOf={troubleOf} locale={locale} />
+          ),
+        )}
         {wire("kubelet")}
         {box(
           "node",

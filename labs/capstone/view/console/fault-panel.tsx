@@ -7,10 +7,11 @@ import { consoleWords } from "./words";
 /** Each button runs a `fault` command, so the terminal keeps a record. */
 export function FaultPanel({ store, state, locale }: PanelProps) {
   const words = consoleWords[locale].faults;
-  const { processes = [], faults = [] } = state.status?.snapshot ?? {};
+  const { processes = [], etcdMembers = [], faults = [] } = state.status?.snapshot ?? {};
   const [chosen, choose] = useState("apiserver");
   const heading = useRef<HTMLHeadingElement>(null);
-  const process = processes.some(({ name }) => name === chosen) ? chosen : "apiserver";
+  const targets = [...new Set(["etcd", ...processes.map(({ name }) => name)])];
+  const process = targets.includes(chosen) ? chosen : "apiserver";
   const node = /n\d+$/.exec(process)?.[0] ?? "n2";
   const fault = (args: string) => store.send({ type: "aside", line: `fault ${args}` });
   return (
@@ -25,7 +26,7 @@ export function FaultPanel({ store, state, locale }: PanelProps) {
           value={process}
           onChange={({ target }) => choose(target.value)}
         >
-          {processes.map(({ name }) => (
+          {targets.map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
@@ -39,6 +40,11 @@ export function FaultPanel({ store, state, locale }: PanelProps) {
         <Button size="small" onClick={() => fault(`power-off ${node}`)}>
           {words.actions["power-off"]} {node}
         </Button>
+        {etcdMembers.length > 0 && (
+          <Button size="small" onClick={() => fault("cut etcd-leader")}>
+            {words.cutLeader}
+          </Button>
+        )}
         {(["slow-disk", "flood"] as const).map((kind) => (
           <Button key={kind} size="small" onClick={() => fault(kind)}>
             {words.actions[kind]}

@@ -40,7 +40,8 @@ export function VerificationNote({ store, state: { verification }, locale }: Pan
     }
     if (verification.state !== "graded")
       return <StatusMark status="running">{words.waiting}</StatusMark>;
-    const { verdict } = verification.report;
+    const { verdict, stop } = verification.report;
+    if (stop?.code === "outdated") return <StatusMark status="error">{words.outdated}</StatusMark>;
     if (verdict === "passed") return <StatusMark status="verified">{words.passed}</StatusMark>;
     return (
       <>

@@ -39,6 +39,16 @@ const en = {
     standby: "standby",
     up: "running",
     down: "down",
+    etcd: {
+      members: "etcd's members",
+      roles: {
+        leader: "leader",
+        follower: "follower",
+        candidate: "candidate",
+        deposed: "old leader",
+      },
+      progress: (term: number, commitIndex: number) => `term ${term} · commit ${commitIndex}`,
+    },
     unscheduled: "Waiting for a node",
     empty: "no pods",
     hollow: (count: number) =>
@@ -60,6 +70,7 @@ const en = {
     title: "Break things",
     process: "Process",
     heal: "Heal",
+    cutLeader: "Cut off etcd's leader",
     actions: {
       kill: "Kill",
       stop: "Stop",
@@ -114,6 +125,8 @@ const en = {
     passed: "Verified by the server",
     failed: "The server's replay didn't complete the mission",
     error: "The server couldn't replay the mission. That's not your fault.",
+    outdated:
+      "The cluster has been updated since this page was loaded, so the server couldn't repeat your run. That doesn't count against you. Reload the page and play the mission again.",
     report: "See the report",
     again: "Verify now",
     guest:
@@ -185,6 +198,16 @@ const zh: typeof en = {
     standby: "备用",
     up: "运行中",
     down: "已停机",
+    etcd: {
+      members: "etcd 的成员",
+      roles: {
+        leader: "Leader",
+        follower: "Follower",
+        candidate: "Candidate",
+        deposed: "旧 Leader",
+      },
+      progress: (term, commitIndex) => `任期 ${term} · 已提交 ${commitIndex}`,
+    },
     unscheduled: "等待调度",
     empty: "没有 Pod",
     hollow: (count) =>
@@ -204,6 +227,7 @@ const zh: typeof en = {
     title: "制造故障",
     process: "进程",
     heal: "解除",
+    cutLeader: "隔离 etcd 的 Leader",
     actions: {
       kill: "杀掉",
       stop: "停止",
@@ -258,6 +282,8 @@ const zh: typeof en = {
     passed: "已通过服务器验证",
     failed: "服务器重放后，任务没有完成",
     error: "服务器没能完成重放，这不是你的问题。",
+    outdated:
+      "打开本页之后集群更新过，服务器无法重现你的操作。这不算作失败，请刷新页面，再做一次这个任务。",
     report: "查看报告",
     again: "立即验证",
     guest: "结果已保存在当前浏览器中。想让服务器验证，请先登录，再回到本页。",

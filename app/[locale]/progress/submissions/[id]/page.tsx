@@ -76,7 +76,7 @@ export default async function SubmissionPage({ params }: Props) {
         {report && !mission && <span>{text.seed.replace("{seed}", String(report.seed))}</span>}
       </p>
       <div className={styles.actions}>
-        {submission.verdict === "error" && (
+        {submission.verdict === "error" && report?.stop?.code !== "outdated" && (
           <GradeAgain
             locale={locale}
             lab={submission.lab}

@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit } from "@/scripts/commands/cluster/built";
+import { replay, type Recording } from "../live/recording";
+import recordings from "./recordings/second-release.json";
+
+const kit = builtKit();
+
+// Each mission's solution, typed line by line into the second release, up to the moment it passed. Never record these again.
+it.each(Object.entries(recordings))(
+  "verifies %s as the second release recorded it",
+  async (mission, recording) => {
+    const { attempt } = await replay({ kit, drain, mission }, recording as Recording, {});
+    expect(attempt?.grade).toMatchObject({ verdict: "passed" });
+  },
+);
