@@ -3,7 +3,8 @@ export async function register(): Promise<void> {
   if (process.env.NEXT_RUNTIME === "nodejs") {
     const { startOrExit } = await import("./lib/site/startup");
     const { findDirectRoute } = await import("./app/api/direct-routes");
-    (globalThis as { reconcileDirect?: typeof findDirectRoute }).reconcileDirect = findDirectRoute;
+    const { processState } = await import("./lib/config/process-state");
+    processState.findDirectRoute = findDirectRoute;
     await startOrExit();
     (await import("./lib/site/classes")).startClassUpkeep();
   }

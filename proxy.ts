@@ -1,40 +1,31 @@
 import createIntlMiddleware from "next-intl/middleware";
 import { NextResponse, type NextRequest } from "next/server";
 import { headScript, nameScript } from "@/app/[locale]/first-paint";
-import { visitCookies } from "@/lib/site/visit-cookies";
-import { contentSecurityPolicy, securityHeaders } from "@/lib/config/security-headers";
-import { isHttps, nameSite } from "@/lib/config/site-address";
+import { contentSecurityPolicy } from "@/lib/config/security-headers";
 import { routing } from "@/lib/i18n/routing";
 import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
+import { applyRequestPolicy } from "@/lib/site/request-policy";
 
 const routeByLanguage = createIntlMiddleware(routing);
 const development = process.env.NODE_ENV === "development";
 
-/** Routes that sign in and out: a cookie that is renewed on the way would undo that. */
-const makesSessions = /^\/api\/(auth|account|lti)(\/|$)/;
-
-/** Sends a visitor to a language, gives every page its policy, and renews sessions. API answers get the plain security headers only. */
+/** Applies the request policy. For pages it also picks a language and sets the content security policy. */
 export async function proxy(request: NextRequest): Promise<NextResponse> {
-  const configured = process.env.NEXTAUTH_URL || undefined;
-  nameSite(request.headers, configured);
   const { pathname } = request.nextUrl;
+  const { headers } = await applyRequestPolicy(request, pathname);
   const isApi = pathname.startsWith("/api/") || pathname === "/metrics";
-  const sharedNonce = request.headers.get(sharedRenderHeader);
-  const nonce = sharedNonce ?? btoa(crypto.randomUUID());
-  const policy = contentSecurityPolicy(nonce, development, [headScript, nameScript]);
-  // The framework reads the nonce from the request's policy and puts it on its own scripts.
-  request.headers.set("content-security-policy", policy);
+  const response = isApi ? NextResponse.next({ request }) : routePage(request);
+  for (const [name, value] of headers) response.headers.append(name, value);
+  return response;
+}
 
-  const response = isApi ? NextResponse.next({ request }) : routeByLanguage(request);
-  for (const [name, value] of Object.entries(securityHeaders)) response.headers.set(name, value);
-  if (!isApi) response.headers.set("content-security-policy", policy);
-  // What everybody gets has no cookies.
-  if (sharedNonce !== null || makesSessions.test(pathname)) return response;
-  const cookies = await visitCookies(
-    (name) => request.cookies.get(name)?.value,
-    isHttps(request.headers, configured),
-  );
-  for (const each of cookies) response.cookies.set(each);
+function routePage(request: NextRequest): NextResponse {
+  const nonce = request.headers.get(sharedRenderHeader) ?? btoa(crypto.randomUUID());
+  const policy = contentSecurityPolicy(nonce, development, [headScript, nameScript]);
+  // Next reads the nonce from the request's policy and puts it on its own scripts.
+  request.headers.set("content-security-policy", policy);
+  const response = routeByLanguage(request);
+  response.headers.set("content-security-policy", policy);
   return response;
 }
 

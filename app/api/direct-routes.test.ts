@@ -14,12 +14,12 @@ vi.mock("@/app/api/viewer/route", () => ({
 // It loads only through the framework, and is for pages alone.
 vi.mock("next-intl/middleware", () => ({ default: () => undefined }));
 
-it("each route stands where the framework finds it, too", () => {
+it("each direct route is also a Next route", () => {
   for (const route of directPaths)
     expect(existsSync(path.join(import.meta.dirname, "..", route, "route.ts")), route).toBe(true);
 });
 
-it("what is not asked for all the time, or in another way, is left to the framework", () => {
+it("other paths and methods are left to Next", () => {
   expect(findDirectRoute("PUT", "/api/drafts/raft-log")).toBeDefined();
   expect(findDirectRoute("GET", "/api/submissions/abc/events")).toBeDefined();
   for (const [method, pathname] of [
@@ -33,7 +33,7 @@ it("what is not asked for all the time, or in another way, is left to the framew
     expect(findDirectRoute(method, pathname), `${method} ${pathname}`).toBeUndefined();
 });
 
-it("an answer carries what every answer carries", async () => {
+it("a response has the security headers", async () => {
   const answer = await findDirectRoute(
     "GET",
     "/api/progress",
@@ -42,7 +42,7 @@ it("an answer carries what every answer carries", async () => {
   expect(answer?.headers).toContainEqual(["x-content-type-options", "nosniff"]);
 });
 
-it("a session of the day before yesterday is renewed, here as by the framework", async () => {
+it("both paths renew a session that is two days old", async () => {
   vi.stubEnv("NEXTAUTH_SECRET", "a secret that is only for tests, 1");
   vi.stubEnv("GRADE_SECRET", "a secret that is only for tests, 2");
   vi.useFakeTimers({ now: Date.now() - 2 * 24 * 60 * 60_000, toFake: ["Date"] });
@@ -55,4 +55,18 @@ it("a session of the day before yesterday is renewed, here as by the framework",
   const answer = await findDirectRoute("GET", "/api/viewer")?.(request());
   expect(answer?.headers).toContainEqual(["set-cookie", renewed]);
   expect((await proxy(request())).headers.getSetCookie()).toContainEqual(renewed);
+});
+
+it.each(directPaths)("%s gets the same headers directly as through the proxy", async (route) => {
+  const pathname = route.replace(/\[\w+\]/, "abc");
+  // A reader cookie without a session, which the policy deletes.
+  const request = () =>
+    new NextRequest(`http://localhost${pathname}`, { headers: { cookie: "reader=stale" } });
+  const ofTheRoute = /^(x-middleware-|content-type$|cache-control$)/;
+  const policyHeaders = (headers: Iterable<readonly [string, string]>) =>
+    [...new Headers([...headers] as [string, string][])].filter(([name]) => !ofTheRoute.test(name));
+
+  const direct = policyHeaders((await findDirectRoute("GET", pathname)!(request())).headers);
+  expect(direct).toContainEqual(["set-cookie", expect.stringMatching(/^reader=; Max-Age=0/)]);
+  expect(direct).toEqual(policyHeaders((await proxy(request())).headers));
 });

@@ -4,18 +4,14 @@ import * as submission from "@/app/api/submissions/[id]/route";
 import * as events from "@/app/api/submissions/[id]/events/route";
 import * as submissions from "@/app/api/submissions/route";
 import * as viewer from "@/app/api/viewer/route";
-import { cookieOf } from "@/lib/auth/session-cookie";
-import { environment } from "@/lib/config";
-import { securityHeaders } from "@/lib/config/security-headers";
-import { isHttps, nameSite } from "@/lib/config/site-address";
 import type { Exchange, Incoming, Outgoing } from "@/lib/server/exchange";
-import { NextResponse } from "next/server";
 import type { Handler } from "@/lib/site/json-route";
-import { visitCookies } from "@/lib/site/visit-cookies";
+import { applyRequestPolicy } from "@/lib/site/request-policy";
 
 /**
- * What open pages ask for all the time. Our server answers it with the routes' own functions: the framework's way to them costs
- * several times as much as the answer. `next dev` finds the same routes by their place in app/api.
+ * The routes that open pages call all the time. The built server calls their handlers directly,
+ * because Next's routing costs several times as much as the work itself. `next dev` reaches the same
+ * handlers through proxy.ts. Both paths apply lib/site/request-policy.ts.
  */
 const routes: readonly (readonly [path: string, handlers: Readonly<Record<string, Handler>>])[] = [
   ["/api/drafts/[lab]", { ...draft }],
@@ -28,18 +24,18 @@ const routes: readonly (readonly [path: string, handlers: Readonly<Record<string
 
 export const directPaths = routes.map(([path]) => path);
 
-/** Answers a request, or leaves it to the framework. */
+/** The handler for a request, or undefined if Next should route it. */
 export function findDirectRoute(method: string, pathname: string): Exchange | undefined {
   if (!pathname.startsWith("/api/")) return undefined;
   for (const [path, handlers] of routes) {
     const params = match(path, pathname);
     const handler = Object.hasOwn(handlers, method) ? handlers[method] : undefined;
-    if (params && handler) return (request) => answer(request, handler, params);
+    if (params && handler) return (request) => respond(request, pathname, handler, params);
   }
   return undefined;
 }
 
-/** The parts of an address that a pattern names, or undefined where it is another's. */
+/** The path parameters, or undefined if the path does not match the pattern. */
 function match(pattern: string, pathname: string): Record<string, string> | undefined {
   const [names, values] = [pattern.split("/"), pathname.split("/")];
   if (names.length !== values.length) return undefined;
@@ -54,26 +50,13 @@ function match(pattern: string, pathname: string): Record<string, string> | unde
   return params;
 }
 
-/** What proxy.ts does for the framework's routes. */
-async function answer(
+async function respond(
   request: Incoming,
+  pathname: string,
   handler: Handler,
   params: Record<string, string>,
 ): Promise<Outgoing> {
-  const { NEXTAUTH_URL: configured } = environment();
-  nameSite(request.headers, configured);
+  const policy = await applyRequestPolicy(request, pathname);
   const { status, headers, body } = await handler.direct(request, params);
-  const cookies = await visitCookies(cookieOf(request), isHttps(request.headers, configured));
-  return {
-    status,
-    headers: [...headers, ...Object.entries(securityHeaders), ...cookieHeaders(cookies)],
-    body,
-  };
-}
-
-function cookieHeaders(cookies: Awaited<ReturnType<typeof visitCookies>>) {
-  if (cookies.length === 0) return [];
-  const written = new NextResponse();
-  for (const each of cookies) written.cookies.set(each);
-  return written.headers.getSetCookie().map((cookie) => ["set-cookie", cookie] as const);
+  return { status, headers: [...headers, ...policy.headers], body };
 }

@@ -1,3 +1,5 @@
+import { parse } from "cookie";
+import { LRUCache } from "lru-cache";
 import { decode, encode, type JWT } from "next-auth/jwt";
 import { secrets } from "@/lib/config";
 import { sessionCookieName } from "@/lib/config/site-address";
@@ -12,8 +14,8 @@ export type CookieOf = (name: string) => string | undefined;
 
 /** The cookies that a request came with. */
 export function cookieOf(request: Pick<Request, "headers">): CookieOf {
-  const pairs = (request.headers.get("cookie") ?? "").split(/;\s*/);
-  return (name) => pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1);
+  const cookies = parse(request.headers.get("cookie") ?? "");
+  return (name) => cookies[name];
 }
 
 /** What the session's cookie says, as next-auth reads it; null without one, or when it has run out. */
@@ -56,8 +58,7 @@ export async function renewedSession(
 }
 
 /** Tokens that were read before: a page sends its own with each request, and to decipher it takes longer than most answers. */
-const known = new Map<string, JWT>();
-const mostKnown = 10_000;
+const known = new LRUCache<string, JWT>({ max: 10_000 });
 
 async function read(cookie: CookieOf, https: boolean): Promise<JWT | null> {
   const token = cookie(sessionCookieName(https));
@@ -65,7 +66,6 @@ async function read(cookie: CookieOf, https: boolean): Promise<JWT | null> {
   const before = known.get(token);
   if (before && Number(before["exp"]) > Date.now() / 1000) return before;
   const read = await decode({ token, secret: secrets().session }).catch(() => null);
-  if (known.size >= mostKnown) known.clear();
   if (read) known.set(token, read);
   return read;
 }

@@ -1,3 +1,4 @@
+import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { sql } from "@/lib/db/sql";
 import { Problem } from "@/lib/i18n/problem";
@@ -22,9 +23,16 @@ export interface SessionClaim {
 
 export type UserRow = NonNullable<Awaited<ReturnType<Database["user"]["findUnique"]>>>;
 
-type ViewerRow = Pick<UserRow, "id" | "email" | "name" | "role" | "locale" | "passwordHash">;
+const viewerRow = z.object({
+  id: z.string(),
+  email: z.string(),
+  name: z.string(),
+  role: z.string(),
+  locale: z.string(),
+  passwordHash: z.string().nullable(),
+});
 
-export function viewerOf(user: ViewerRow): Viewer {
+export function viewerOf(user: z.infer<typeof viewerRow>): Viewer {
   return {
     id: user.id,
     email: user.email,
@@ -37,9 +45,12 @@ export function viewerOf(user: ViewerRow): Viewer {
 
 /** The viewer of a session, or null when the account is gone or its sessions were ended since. */
 export async function viewerOfSession(db: Database, claim: SessionClaim): Promise<Viewer | null> {
-  const [user] = await db.$sql.rows<ViewerRow>(sql`
+  const [user] = await db.$sql.rows(
+    viewerRow,
+    sql`
     SELECT "id", "email", "name", "role", "locale", "passwordHash" FROM "User"
-    WHERE "id" = ${claim.userId} AND "sessionVersion" = ${claim.sessionVersion} AND "disabledAt" IS NULL`);
+    WHERE "id" = ${claim.userId} AND "sessionVersion" = ${claim.sessionVersion} AND "disabledAt" IS NULL`,
+  );
   return user ? viewerOf(user) : null;
 }
 

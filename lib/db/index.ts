@@ -1,4 +1,5 @@
 import path from "node:path";
+import { processState } from "@/lib/config/process-state";
 import { environment, projectRoot } from "@/lib/config";
 import { sqliteFile } from "./adapter";
 import { checkDatabase, fileIdentity } from "./check";
@@ -12,16 +13,9 @@ import { closeLog } from "./wal";
 export { type Database, isUniqueViolation, openDatabase, type Queryable } from "./client";
 export { migrate, MigrationError, type Migrated } from "./migrate";
 
-// In `next dev` modules are evaluated again at each edit; the connection must not be.
-const shared = globalThis as typeof globalThis & {
-  reconcileDatabase?: Database;
-  reconcileDatabaseHold?: () => Promise<void>;
-  reconcileDatabaseFile?: string | undefined;
-};
-
 /** This server's database. Migrate it first ({@link migrateDatabase}): the first query fails otherwise. */
 export function database(): Database {
-  return (shared.reconcileDatabase ??= openDatabase(environment().database));
+  return (processState.database ??= openDatabase(environment().database));
 }
 
 /** Brings this server's database to the form of this version, and shows others that it is in use from now on. */
@@ -38,8 +32,8 @@ export async function migrateDatabase(waiting?: Waiting): Promise<Migrated> {
     ...waiting,
     first: () => finishRestore(target, dataDir),
   }).catch(explainOutage);
-  shared.reconcileDatabaseHold ??= await holdDatabase(target);
-  shared.reconcileDatabaseFile = fileIdentity(target);
+  processState.releaseDatabase ??= await holdDatabase(target);
+  processState.databaseFile = fileIdentity(target);
   return migrated;
 }
 
@@ -61,15 +55,15 @@ export function checkThisDatabase(): Promise<void> {
     projectRoot(),
     environment().database,
     database(),
-    shared.reconcileDatabaseFile,
+    processState.databaseFile,
   );
 }
 
 /** Ends the connection. An SQLite database is then whole in its one file. */
 export async function closeDatabase(): Promise<void> {
   const target = environment().database;
-  await shared.reconcileDatabase?.$disconnect();
-  if (!shared.reconcileDatabaseHold) return;
+  await processState.database?.$disconnect();
+  if (!processState.releaseDatabase) return;
   if (target.provider === "sqlite") closeLog(sqliteFile(target));
-  await shared.reconcileDatabaseHold();
+  await processState.releaseDatabase();
 }

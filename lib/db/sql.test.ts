@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import * as z from "zod";
 import { onEachDatabase } from "@/tests/helpers/databases";
 import { freePort } from "@/tests/helpers/free-port";
 import { openDatabase } from "./client";
@@ -24,15 +25,25 @@ onEachDatabase("a statement in SQL", (databases, provider) => {
     );
     expect(
       await db.$sql.rows(
+        z.unknown(),
         sql`SELECT * FROM "QuizAnswer" WHERE "answeredAt" = ${answeredAt} ORDER BY "question"`,
       ),
     ).toEqual(both);
     const { createdAt } = await db.user.findFirstOrThrow();
     expect(
       await db.$sql.rows(
+        z.unknown(),
         sql`SELECT "createdAt", "disabledAt", (SELECT COUNT(*) FROM "QuizAnswer") AS "count" FROM "User"`,
       ),
     ).toEqual([{ createdAt, disabledAt: null, count: 2 }]);
+  });
+
+  it("rejects a row of another shape, and names the column", async () => {
+    const db = await databases.fresh();
+    const rows = db.$sql.rows(z.object({ n: z.string() }), sql`SELECT COUNT(*) AS "n" FROM "User"`);
+    await expect(rows).rejects.toThrow(
+      /^Unexpected row \(n: .*expected string.*\) from: SELECT COUNT/,
+    );
   });
 
   it("is undone with its transaction, which frees the connection either way", async () => {
@@ -47,31 +58,35 @@ onEachDatabase("a statement in SQL", (databases, provider) => {
       expect(await db.$sql.transaction((tx) => tx.run(addUser(`ada-${n}`)))).toBe(1);
     }
     await db.$disconnect();
-    expect(await db.$sql.rows(sql`SELECT COUNT(*) AS "n" FROM "User"`)).toEqual([{ n: 11 }]);
+    expect(await db.$sql.rows(z.unknown(), sql`SELECT COUNT(*) AS "n" FROM "User"`)).toEqual([
+      { n: 11 },
+    ]);
   });
 
-  it.runIf(provider === "postgresql")("is prepared once, and Prisma's are not kept", async () => {
-    const db = await databases.fresh();
-    for (const id of ["ada", "bob"]) await db.$sql.run(addUser(id));
-    await db.user.count();
-    expect(
-      await db.$queryRaw`SELECT (generic_plans + custom_plans)::int AS runs FROM pg_prepared_statements`,
-    ).toEqual([{ runs: 2 }]);
-  });
+  if (provider === "postgresql")
+    it("is prepared once, and Prisma's are not kept", async () => {
+      const db = await databases.fresh();
+      for (const id of ["ada", "bob"]) await db.$sql.run(addUser(id));
+      await db.user.count();
+      expect(
+        await db.$queryRaw`SELECT (generic_plans + custom_plans)::int AS runs FROM pg_prepared_statements`,
+      ).toEqual([{ runs: 2 }]);
+    });
 
-  it.runIf(provider === "postgresql")("fails as an outage when the server is gone", async () => {
-    const db = await databases.fresh();
-    const url = `postgresql://127.0.0.1:${await freePort()}/none`;
-    const gone = openDatabase({ provider, url });
-    for (const failure of [
-      await db.$sql
-        .transaction((tx) => tx.run(sql`SELECT pg_terminate_backend(pg_backend_pid())`))
-        .catch(outageOf),
-      await gone.$sql.run(sql`SELECT 1`).catch(outageOf),
-    ])
-      expect(failure).toBe("database-broken");
-    await gone.$disconnect();
-  });
+  if (provider === "postgresql")
+    it("fails as an outage when the server is gone", async () => {
+      const db = await databases.fresh();
+      const url = `postgresql://127.0.0.1:${await freePort()}/none`;
+      const gone = openDatabase({ provider, url });
+      for (const failure of [
+        await db.$sql
+          .transaction((tx) => tx.run(sql`SELECT pg_terminate_backend(pg_backend_pid())`))
+          .catch(outageOf),
+        await gone.$sql.run(sql`SELECT 1`).catch(outageOf),
+      ])
+        expect(failure).toBe("database-broken");
+      await gone.$disconnect();
+    });
 });
 
 it("new ids sort in the order in which they were made", () => {

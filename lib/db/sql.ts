@@ -7,6 +7,7 @@ import {
   type SqlQuery,
   type SqlQueryable,
 } from "@prisma/driver-adapter-utils";
+import type * as z from "zod";
 import { readTime } from "./time";
 
 /** Stands for a part of a statement that is left out. */
@@ -23,7 +24,8 @@ export const sql: (
  * much as a simple statement. For what every student does all the time; docs/data.md has the rules.
  */
 export interface Statements {
-  rows<Row>(statement: Sql): Promise<Row[]>;
+  /** Rejects if a row does not match `schema`. Define the schema once, outside the function. */
+  rows<Row>(schema: z.ZodType<Row>, statement: Sql): Promise<Row[]>;
   /** Resolves to the number of rows that it changed. */
   run(statement: Sql): Promise<number>;
 }
@@ -58,13 +60,13 @@ export function sqlClient(connect: () => SqlDriverAdapter | Promise<SqlDriverAda
 
 function statementsOn(connect: () => SqlQueryable | Promise<SqlQueryable>): Statements {
   return {
-    async rows<Row>(statement: Sql) {
+    async rows(schema, statement) {
       const on = await connect();
       const { columnNames, columnTypes, rows } = await on.queryRaw(queryOf(statement, on));
       return rows.map((values) => {
         const row: Record<string, unknown> = {};
         columnNames.forEach((name, at) => (row[name] = readValue(values[at], columnTypes[at])));
-        return row as Row;
+        return checked(schema, row, statement);
       });
     },
     async run(statement) {
@@ -72,6 +74,16 @@ function statementsOn(connect: () => SqlQueryable | Promise<SqlQueryable>): Stat
       return on.executeRaw(queryOf(statement, on));
     },
   };
+}
+
+/** Does not throw a ZodError, which routes would report as the client's mistake. */
+function checked<Row>(schema: z.ZodType<Row>, row: unknown, statement: Sql): Row {
+  const { success, data, error } = schema.safeParse(row);
+  if (success) return data;
+  const problems = error.issues.map(({ path, message }) => `${path.join(".")}: ${message}`);
+  throw new Error(`Unexpected row (${problems.join("; ")}) from: ${statement.sql.trim()}`, {
+    cause: error,
+  });
 }
 
 /** A query that PostgreSQL prepares once for each connection, under this name. */

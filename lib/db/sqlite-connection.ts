@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type Libsql from "libsql";
+import { LRUCache } from "lru-cache";
 
 let Database: typeof Libsql;
 
@@ -57,8 +58,7 @@ const reusable = /^\s*(SELECT|INSERT|UPDATE|DELETE|WITH|BEGIN|COMMIT|ROLLBACK)\b
  */
 export class SqliteConnection {
   readonly #db: Libsql.Database;
-  /** Least recently used first. */
-  readonly #prepared = new Map<string, Prepared>();
+  readonly #prepared = new LRUCache<string, Prepared>({ max: mostPrepared });
 
   /** @param busyMs how long a statement waits for another process's lock */
   constructor(file: string, busyMs = 5_000) {
@@ -74,7 +74,7 @@ export class SqliteConnection {
     return explained(() => {
       const prepared = this.#prepared.get(sql) ?? this.#prepare(sql);
       const result = this.#run(prepared, args.map(bindable));
-      if (reusable.test(sql)) this.#keep(sql, prepared);
+      if (reusable.test(sql)) this.#prepared.set(sql, prepared);
       else if (!/^PRAGMA\b/i.test(sql)) this.#prepared.clear();
       return result;
     });
@@ -128,13 +128,6 @@ export class SqliteConnection {
     } finally {
       this.#db.exec("PRAGMA query_only = OFF");
     }
-  }
-
-  #keep(sql: string, prepared: Prepared): void {
-    this.#prepared.delete(sql);
-    this.#prepared.set(sql, prepared);
-    const [oldest = ""] = this.#prepared.keys();
-    if (this.#prepared.size > mostPrepared) this.#prepared.delete(oldest);
   }
 }
 

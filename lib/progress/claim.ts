@@ -1,3 +1,4 @@
+import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { nothing, sql } from "@/lib/db/sql";
 import { unpackFiles } from "./files";
@@ -30,20 +31,35 @@ export async function claimSubmission(
   for (;;) {
     const id = await nextInLine(db, now, mostPerPerson, choice);
     if (id === null) return null;
-    const [row] = await db.$sql.rows<ClaimedRow>(sql`
+    const [row] = await db.$sql.rows(
+      claimedRow,
+      sql`
       UPDATE "Submission" SET "status" = 'running', "attempts" = "attempts" + 1,
         "leaseOwner" = ${leaseOwner}, "leaseUntil" = ${new Date(now.getTime() + leaseMs)}
       WHERE "id" = ${id} AND "status" <> 'done' AND ${unleased(now)}
       RETURNING "userId", "lab", "labVersion", "files", "filesHash", "seed", "attempts", "browserTraceHash",
-        ${inSlowLane(now)} AS "slowLane"`);
+        ${inSlowLane(now)} AS "slowLane"`,
+    );
     // Another process was quicker.
     if (!row) continue;
     const files = unpackFiles(row.files);
-    return { ...row, submissionId: id, files, leaseOwner, slowLane: Boolean(row.slowLane) };
+    return { ...row, submissionId: id, files, leaseOwner };
   }
 }
 
-type ClaimedRow = Omit<GradingJob, "submissionId" | "files" | "leaseOwner"> & { files: string };
+const claimedRow = z.object({
+  userId: z.string(),
+  lab: z.string(),
+  labVersion: z.string(),
+  files: z.string(),
+  filesHash: z.string(),
+  seed: z.number(),
+  attempts: z.number(),
+  browserTraceHash: z.string().nullable(),
+  // SQLite returns 0 or 1 for an expression.
+  slowLane: z.coerce.boolean(),
+});
+const nextRow = z.object({ id: z.string().nullable() });
 
 const unleased = (now: Date) => sql`("leaseUntil" IS NULL OR "leaseUntil" <= ${now})`;
 const inSlowLane = (now: Date) =>
@@ -59,13 +75,16 @@ async function nextInLine(
   const free = sql`${unleased(now)} ${id ? sql`AND "id" = ${id}` : nothing}`;
   const notBusy = sql`AND "userId" NOT IN (
     SELECT "userId" FROM "Submission" WHERE "status" = 'running' GROUP BY "userId" HAVING COUNT(*) >= ${mostPerPerson})`;
-  const [next] = await db.$sql.rows<{ id: string | null }>(sql`SELECT COALESCE(
+  const [next] = await db.$sql.rows(
+    nextRow,
+    sql`SELECT COALESCE(
     (SELECT "id" FROM "Submission" WHERE "status" = 'running' AND ${free} LIMIT 1),
     (SELECT "id" FROM "Submission" WHERE "status" = 'queued' AND ${free}
       ${mostPerPerson < Infinity ? notBusy : nothing}
       ${fastOnly ? sql`AND NOT ${inSlowLane(now)}` : nothing}
       ${inTurn} LIMIT 1)
-  ) AS "id"`);
+  ) AS "id"`,
+  );
   return next?.id ?? null;
 }
 

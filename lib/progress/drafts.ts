@@ -1,3 +1,4 @@
+import * as z from "zod";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { newId, nothing, sql, type Statements } from "@/lib/db/sql";
@@ -67,10 +68,20 @@ export interface StoredText {
   readonly savedAt: Date;
 }
 
-interface DraftRow extends StoredText {
-  readonly revision: number;
-  readonly copiedAt: Date | null;
-}
+const draftRow = z.object({
+  userId: z.string(),
+  lab: z.string(),
+  revision: z.number(),
+  files: z.string(),
+  filesHash: z.string(),
+  device: z.string(),
+  browser: z.string(),
+  savedAt: z.date(),
+  copiedAt: z.date().nullable(),
+});
+type DraftRow = z.infer<typeof draftRow>;
+const copyRow = z.object({ id: z.string(), why: z.string(), savedAt: z.date() });
+const sizeRow = z.object({ bytes: z.number().nullable() });
 
 export function storedText(
   viewer: Viewer,
@@ -87,9 +98,12 @@ export async function readDraft(
   userId: string,
   lab: string,
 ): Promise<DraftRow | undefined> {
-  const [row] = await db.rows<DraftRow>(sql`
+  const [row] = await db.rows(
+    draftRow,
+    sql`
     SELECT "userId", "lab", "revision", "files", "filesHash", "device", "browser", "updatedAt" AS "savedAt", "copiedAt"
-    FROM "Draft" WHERE "userId" = ${userId} AND "lab" = ${lab}`);
+    FROM "Draft" WHERE "userId" = ${userId} AND "lab" = ${lab}`,
+  );
   return row;
 }
 
@@ -209,7 +223,8 @@ export async function storeCopy(
         WHERE ${ofLab} AND "filesHash" = ${filesHash} AND "savedAt" < ${savedAt}`);
     return;
   }
-  const copies = await tx.rows<{ id: string; why: string; savedAt: Date }>(
+  const copies = await tx.rows(
+    copyRow,
     sql`SELECT "id", "why", "savedAt" FROM "DraftRevision" WHERE ${ofLab}`,
   );
   const surplus = surplusCopies(
@@ -224,7 +239,8 @@ export async function storeCopy(
 export async function dropOldestCopies(tx: Statements, userId: string): Promise<void> {
   for (;;) {
     // Bytes, which a database knows of a text without reading it: to count the characters of all copies takes a hundred times as long.
-    const [all] = await tx.rows<{ bytes: number | null }>(
+    const [all] = await tx.rows(
+      sizeRow,
       sql`SELECT SUM(OCTET_LENGTH("files")) AS "bytes" FROM "DraftRevision" WHERE "userId" = ${userId}`,
     );
     if ((all?.bytes ?? 0) <= copyRoom.bytes) return;

@@ -22,11 +22,26 @@ export interface StageState {
   readonly doneAt: number;
 }
 
-type AnswerRow = Omit<AnswerState, "options" | "answeredAt"> & {
-  options: string;
-  answeredAt: Date;
-};
-const optionIds = z.array(z.string());
+const time = z.date().transform((date) => date.getTime());
+const optionIds = z
+  .string()
+  .transform((json): unknown => JSON.parse(json))
+  .pipe(z.array(z.string()));
+const lessonRow = z.object({ lesson: z.string(), readAt: time });
+const answerRow = z.object({
+  lesson: z.string(),
+  question: z.string(),
+  options: optionIds,
+  correct: z.boolean(),
+  answeredAt: time,
+});
+const stageRow = z.object({ lab: z.string(), stage: z.string(), doneAt: time });
+const passRow = z.object({
+  lab: z.string(),
+  labVersion: z.string(),
+  submissionId: z.string(),
+  passedAt: time,
+});
 
 /** The lessons that the viewer has read, their answers, and the stages they have finished. Times in ms since the epoch. */
 export async function getProgress(
@@ -37,26 +52,25 @@ export async function getProgress(
   quizAnswers: readonly AnswerState[];
   stages: readonly StageState[];
 }> {
-  const [lessons, answers, stages] = await Promise.all([
-    db.$sql.rows<{ lesson: string; readAt: Date }>(sql`
-      SELECT "lesson", "readAt" FROM "LessonProgress" WHERE "userId" = ${viewer.id} ORDER BY "readAt"`),
-    db.$sql.rows<AnswerRow>(sql`
+  const [lessons, quizAnswers, stages] = await Promise.all([
+    db.$sql.rows(
+      lessonRow,
+      sql`
+      SELECT "lesson", "readAt" FROM "LessonProgress" WHERE "userId" = ${viewer.id} ORDER BY "readAt"`,
+    ),
+    db.$sql.rows(
+      answerRow,
+      sql`
       SELECT "lesson", "question", "options", "correct", "answeredAt" FROM "QuizAnswer"
-      WHERE "userId" = ${viewer.id} ORDER BY "answeredAt"`),
-    db.$sql.rows<{ lab: string; stage: string; doneAt: Date }>(sql`
-      SELECT "lab", "stage", "doneAt" FROM "StageProgress" WHERE "userId" = ${viewer.id} ORDER BY "doneAt"`),
+      WHERE "userId" = ${viewer.id} ORDER BY "answeredAt"`,
+    ),
+    db.$sql.rows(
+      stageRow,
+      sql`
+      SELECT "lab", "stage", "doneAt" FROM "StageProgress" WHERE "userId" = ${viewer.id} ORDER BY "doneAt"`,
+    ),
   ]);
-  return {
-    lessons: lessons.map(({ lesson, readAt }) => ({ lesson, readAt: readAt.getTime() })),
-    quizAnswers: answers.map(({ lesson, question, options, correct, answeredAt }) => ({
-      lesson,
-      question,
-      options: optionIds.parse(JSON.parse(options)),
-      correct,
-      answeredAt: answeredAt.getTime(),
-    })),
-    stages: stages.map(({ lab, stage, doneAt }) => ({ lab, stage, doneAt: doneAt.getTime() })),
-  };
+  return { lessons, quizAnswers, stages };
 }
 
 export interface PassState {
@@ -68,13 +82,10 @@ export interface PassState {
 
 /** The labs that the viewer has passed for the record. */
 export async function getPasses(db: Database, viewer: Viewer): Promise<readonly PassState[]> {
-  const rows = await db.$sql.rows<Omit<PassState, "passedAt"> & { passedAt: Date }>(sql`
+  return db.$sql.rows(
+    passRow,
+    sql`
     SELECT "lab", "labVersion", "submissionId", "passedAt" FROM "LabPass"
-    WHERE "userId" = ${viewer.id} ORDER BY "passedAt"`);
-  return rows.map(({ lab, labVersion, submissionId, passedAt }) => ({
-    lab,
-    labVersion,
-    submissionId,
-    passedAt: passedAt.getTime(),
-  }));
+    WHERE "userId" = ${viewer.id} ORDER BY "passedAt"`,
+  );
 }

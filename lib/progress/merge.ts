@@ -73,13 +73,22 @@ export interface MergeOutcome {
 
 /** What an account holds at most: ten times a whole course. The ids come from the browser, which may make up any number of them. */
 const room = { drafts: 200, lessons: 2_000, quizAnswers: 10_000, stages: 5_000 } as const;
+const countsRow = z.object({
+  drafts: z.number(),
+  lessons: z.number(),
+  quizAnswers: z.number(),
+  stages: z.number(),
+});
 
 async function checkRoom(tx: Statements, userId: string, input: MergeInput): Promise<void> {
-  const [held] = await tx.rows<Record<keyof typeof room, number>>(sql`SELECT
+  const [held] = await tx.rows(
+    countsRow,
+    sql`SELECT
     (SELECT COUNT(*) FROM "Draft" WHERE "userId" = ${userId}) AS "drafts",
     (SELECT COUNT(*) FROM "LessonProgress" WHERE "userId" = ${userId}) AS "lessons",
     (SELECT COUNT(*) FROM "QuizAnswer" WHERE "userId" = ${userId}) AS "quizAnswers",
-    (SELECT COUNT(*) FROM "StageProgress" WHERE "userId" = ${userId}) AS "stages"`);
+    (SELECT COUNT(*) FROM "StageProgress" WHERE "userId" = ${userId}) AS "stages"`,
+  );
   for (const kind of ["drafts", "lessons", "quizAnswers", "stages"] as const) {
     if ((held?.[kind] ?? 0) + input[kind].length > room[kind]) throw new TooLarge(kind, room[kind]);
   }

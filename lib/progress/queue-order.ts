@@ -1,3 +1,4 @@
+import * as z from "zod";
 import type { Database } from "@/lib/db";
 import { sql, type Statements } from "@/lib/db/sql";
 
@@ -8,6 +9,18 @@ import { sql, type Statements } from "@/lib/db/sql";
 const firstTurn = -2_000_000_000;
 /** Turns left free for other people between two submissions of one person. */
 const spacing = 10;
+
+const turnsRow = z.object({
+  share: z.string(),
+  current: z.number().nullable(),
+  own: z.number().nullable(),
+  classmates: z.number(),
+});
+const waitingRow = z.object({
+  id: z.string(),
+  status: z.string(),
+  leaseUntil: z.date().nullable(),
+});
 
 const pending = { in: ["queued", "running"] };
 export const inTurn = sql`ORDER BY "turn", "createdAt"`;
@@ -23,12 +36,9 @@ export async function nextTurn(
 ): Promise<{ turn: number; share: string }> {
   // Locks the row: submissions sent at the same moment would otherwise all get the same turn.
   await tx.run(sql`UPDATE "User" SET "slowLaneUntil" = "slowLaneUntil" WHERE "id" = ${userId}`);
-  const [line] = await tx.rows<{
-    share: string;
-    current: number | null;
-    own: number | null;
-    classmates: number;
-  }>(sql`
+  const [line] = await tx.rows(
+    turnsRow,
+    sql`
     WITH mine AS (SELECT COALESCE((
       SELECT m."classId" FROM "ClassMember" m JOIN "Class" c ON c."id" = m."classId"
       WHERE m."userId" = ${userId} AND m."leftAt" IS NULL AND c."archivedAt" IS NULL
@@ -43,7 +53,8 @@ export async function nextTurn(
         AND s."share" = mine."share" AND "userId" = ${userId}) AS "own",
       (SELECT COUNT(DISTINCT "userId") FROM "Submission" s WHERE "status" = 'queued'
         AND s."share" = mine."share" AND "turn" <> 0) AS "classmates"
-    FROM mine`);
+    FROM mine`,
+  );
   const start = Math.max((line?.current ?? firstTurn) + 1, (line?.own ?? -Infinity) + spacing);
   return { turn: Math.min(-1, start + (line?.classmates ?? 0)), share: line?.share ?? "" };
 }
@@ -53,9 +64,12 @@ export type QueuePosition = number | "running" | "delayed";
 
 /** The standing of every submission that a person is waiting for, by id. */
 export async function readQueueOrder(db: Database): Promise<ReadonlyMap<string, QueuePosition>> {
-  const rows = await db.$sql.rows<{ id: string; status: string; leaseUntil: Date | null }>(sql`
+  const rows = await db.$sql.rows(
+    waitingRow,
+    sql`
     SELECT "id", "status", "leaseUntil" FROM "Submission"
-    WHERE "status" IN ('queued', 'running') AND "turn" < 0 ${inTurn}`);
+    WHERE "status" IN ('queued', 'running') AND "turn" < 0 ${inTurn}`,
+  );
   let place = 0;
   return new Map(
     rows.map(({ id, status, leaseUntil }) => [

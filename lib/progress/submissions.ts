@@ -1,3 +1,4 @@
+import * as z from "zod";
 import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
@@ -15,6 +16,8 @@ export interface SubmittableLab {
   readonly files: readonly { readonly path: string; readonly readonly?: boolean }[];
   readonly starter: SourceFiles;
   readonly fileLimits?: FileLimits;
+  /** Applies on top of the usual rate limits, if grading this is expensive. */
+  readonly rateLimit?: (typeof limits)[keyof typeof limits];
 }
 
 export interface SubmissionInput {
@@ -69,14 +72,18 @@ export async function submit(
   const files = packFiles(filesOfLab(lab, input.files));
   const filesHash = hashPacked(files);
   const find = async (on: Statements) => {
-    const [row] = await on.rows<Row>(sql`
+    const [row] = await on.rows(
+      submissionRow,
+      sql`
       SELECT ${rowColumns} FROM ${withGrades}
-      WHERE "userId" = ${viewer.id} AND "lab" = ${lab.id} AND "labVersion" = ${lab.version} AND "filesHash" = ${filesHash}`);
+      WHERE "userId" = ${viewer.id} AND "lab" = ${lab.id} AND "labVersion" = ${lab.version} AND "filesHash" = ${filesHash}`,
+    );
     return row;
   };
   const earlier = await find(db.$sql);
   if (earlier && earlier.verdict !== "error")
     return viewOf(earlier.verdict ? earlier : await hurry(db, earlier));
+  if (lab.rateLimit) await countAttempt(db, lab.rateLimit, viewer.id);
   await countAttempt(db, limits.submission, viewer.id);
   await countAttempt(db, limits.submissionDay, viewer.id);
   const run = input.browserRun;
@@ -137,11 +144,28 @@ const withGrades = sql`"Submission" s LEFT JOIN "Grade" g ON g."submissionId" = 
 /** Without files and report, which are large. */
 const rowColumns = sql`"id", "lab", "labVersion", "status", "leaseUntil", s."createdAt", "verdict", g."createdAt" AS "gradedAt", "diverged"`;
 
-type Row = Pick<SubmissionView, "id" | "lab" | "labVersion"> & {
-  status: string;
-  leaseUntil: Date | null;
-  createdAt: Date;
-} & ({ verdict: null } | { verdict: Verdict; gradedAt: Date; diverged: boolean });
+const ungradedRow = z.object({
+  id: z.string(),
+  lab: z.string(),
+  labVersion: z.string(),
+  status: z.string(),
+  leaseUntil: z.date().nullable(),
+  createdAt: z.date(),
+  verdict: z.null(),
+});
+const gradedRow = ungradedRow.extend({
+  verdict: z.enum(["passed", "failed", "error"]),
+  gradedAt: z.date(),
+  diverged: z.boolean(),
+});
+const submissionRow = z.discriminatedUnion("verdict", [ungradedRow, gradedRow]);
+const resultRow = z.discriminatedUnion("verdict", [
+  ungradedRow,
+  gradedRow.extend({ filesHash: z.string(), report: z.string(), signature: z.string() }),
+]);
+const versionRow = z.object({ labVersion: z.string() });
+const filesRow = z.object({ files: z.string() });
+type Row = z.infer<typeof submissionRow>;
 
 function viewOf(row: Row): SubmissionView {
   const state = row.verdict ? "graded" : row.status === "running" ? "running" : "queued";
@@ -166,10 +190,13 @@ export async function listSubmissions(
   viewer: Viewer,
   lab?: string,
 ): Promise<readonly SubmissionView[]> {
-  const rows = await db.$sql.rows<Row>(sql`
+  const rows = await db.$sql.rows(
+    submissionRow,
+    sql`
     SELECT ${rowColumns} FROM ${withGrades}
     WHERE "userId" = ${viewer.id} ${lab ? sql`AND "lab" = ${lab}` : nothing}
-    ORDER BY s."createdAt" DESC, "id" DESC LIMIT 200`);
+    ORDER BY s."createdAt" DESC, "id" DESC LIMIT 200`,
+  );
   return rows.map(viewOf);
 }
 
@@ -180,11 +207,12 @@ export async function getResult(
   gradeKey: string,
   id: string,
 ): Promise<SubmissionResult> {
-  const [row] = await db.$sql.rows<
-    Row & { filesHash: string; report: string; signature: string }
-  >(sql`
+  const [row] = await db.$sql.rows(
+    resultRow,
+    sql`
     SELECT ${rowColumns}, "filesHash", "report", "signature" FROM ${withGrades}
-    WHERE "id" = ${id} AND "userId" = ${viewer.id}`);
+    WHERE "id" = ${id} AND "userId" = ${viewer.id}`,
+  );
   if (!row) throw new Problem("not-found");
   if (row.verdict === null) return viewOf(row);
   const signed = { ...row, submissionId: id, userId: viewer.id };
@@ -202,9 +230,12 @@ async function passedOnlyEarlierVersion(
   viewer: Viewer,
   failed: Row,
 ): Promise<boolean> {
-  const passes = await db.$sql.rows<{ labVersion: string }>(sql`
+  const passes = await db.$sql.rows(
+    versionRow,
+    sql`
     SELECT DISTINCT "labVersion" FROM ${withGrades}
-    WHERE "userId" = ${viewer.id} AND "lab" = ${failed.lab} AND "verdict" = 'passed' AND s."createdAt" <= ${failed.createdAt}`);
+    WHERE "userId" = ${viewer.id} AND "lab" = ${failed.lab} AND "verdict" = 'passed' AND s."createdAt" <= ${failed.createdAt}`,
+  );
   return passes.length > 0 && passes.every(({ labVersion }) => labVersion !== failed.labVersion);
 }
 
@@ -215,7 +246,8 @@ export async function getSubmission(
   gradeKey: string,
   id: string,
 ): Promise<SubmissionDetail> {
-  const [row] = await db.$sql.rows<{ files: string }>(
+  const [row] = await db.$sql.rows(
+    filesRow,
     sql`SELECT "files" FROM "Submission" WHERE "id" = ${id} AND "userId" = ${viewer.id}`,
   );
   if (!row) throw new Problem("not-found");

@@ -7,24 +7,17 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { setFlagsFromString } from "node:v8";
 import type next from "next";
+import { processState } from "@/lib/config/process-state";
 import { type Environment, readEnvironment } from "@/lib/config/environment";
 import { processCounts } from "@/lib/config/machine";
-import type { Exchange } from "./exchange";
 import { listen, listenWhenFree, siteServer, type RequestHandler } from "./http";
 import { withPageCache } from "./page-cache/page-cache";
 import { structuredConsole } from "./log";
-import { type CountRequest, observeRequests } from "./observe";
+import { observeRequests } from "./observe";
 import { announceReady, cannotStart, isSuccessor, isWorker } from "./process";
 import { renderer } from "./render";
 import { stopOnSignals } from "./stop";
 import { handleFetchRoute } from "./fetch-adapter";
-
-/** What the site leaves here when it starts (lib/site/startup.ts): Next's bundles share no module with this one. */
-const site = globalThis as typeof globalThis & {
-  reconcileStop?: (requests: Promise<void>) => Promise<void>;
-  reconcileCount?: CountRequest;
-  reconcileDirect?: (method: string, pathname: string) => Exchange | undefined;
-};
 
 // On a machine with plenty of memory, V8 lets garbage grow to three times the live heap.
 setFlagsFromString("--heap-growing-percent=30");
@@ -53,16 +46,16 @@ async function servePages(env: Environment): Promise<void> {
     async (request, response) => {
       const next = await handler;
       const pathname = request.url?.split("?", 1)[0] ?? "/";
-      const direct = site.reconcileDirect?.(request.method ?? "GET", pathname);
+      const direct = processState.findDirectRoute?.(request.method ?? "GET", pathname);
       await (direct ? handleFetchRoute(direct, request, response) : next(request, response));
     },
     { trustProxy: TRUST_PROXY === "1" },
   );
-  stopOnSignals(server, (requests) => site.reconcileStop?.(requests) ?? requests);
+  stopOnSignals(server, (requests) => processState.stopServer?.(requests) ?? requests);
   observeRequests(server, {
     log: env.LOG_LEVEL === "debug",
     count: env.METRICS_TOKEN
-      ? (labels, seconds) => site.reconcileCount?.(labels, seconds)
+      ? (labels, seconds) => processState.countRequest?.(labels, seconds)
       : undefined,
   });
   // Requests wait during the start, unless another process can answer them in the meantime.

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { processState } from "@/lib/config/process-state";
 import { projectRoot } from "@/lib/config/root";
 import { diskFiles } from "@/lib/content/files/files";
 import { labIds, readLab } from "@/lib/content/read/labs";
@@ -10,16 +11,11 @@ import type { SourceFiles } from "@/lib/contract/report";
 
 const files = () => diskFiles(projectRoot());
 
-// Megabytes of starters: pages, routes and instrumentation are bundled apart, and each would keep its own copy.
-const shared = globalThis as typeof globalThis & {
-  reconcileLabs?: Promise<ReadonlyMap<string, LabManifest>> | undefined;
-};
-
 /** All labs that have been built, by id. They change only under `npm run dev`; a site that runs reads them once, since each save asks for one. */
 function labs(): Promise<ReadonlyMap<string, LabManifest>> {
   if (process.env.NODE_ENV !== "production") return readLabs();
-  return (shared.reconcileLabs ??= readLabs().catch((error: unknown) => {
-    shared.reconcileLabs = undefined;
+  return (processState.labs ??= readLabs().catch((error: unknown) => {
+    processState.labs = undefined;
     throw error;
   }));
 }

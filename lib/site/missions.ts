@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { limits } from "@/lib/auth/rate-limit";
 import { missionLab, missionsFor, recordingFile } from "@/labs/capstone/view/missions";
 import { projectRoot } from "@/lib/config/root";
 import type { LabManifest } from "@/lib/contract/lab";
@@ -71,5 +72,5 @@ export function withPartsSent(mission: LabManifest, sent: SourceFiles): Submitta
   const folderOf = (file: string) => file.split("/")[0];
   const wanted = new Set([recordingFile, ...Object.keys(sent)].map(folderOf));
   const files = mission.files.filter((file) => wanted.has(folderOf(file.path)));
-  return { ...mission, files, fileLimits };
+  return { ...mission, files, fileLimits, rateLimit: limits.missionDay };
 }

@@ -1,4 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
+import { processState } from "@/lib/config/process-state";
 import type { Migrated } from "@/lib/db";
 import { startServer } from "./startup";
 
@@ -25,7 +26,7 @@ vi.mock("./heartbeat", () => ({}));
 beforeEach(() => {
   tellHost.mockClear();
   // A process starts only once.
-  vi.stubGlobal("reconcileServer", undefined);
+  processState.server = undefined;
 });
 
 async function adviceAfter(migrated: Migrated): Promise<string> {

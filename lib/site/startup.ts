@@ -1,4 +1,5 @@
 import { hostname } from "node:os";
+import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
 import { ProcessMetrics } from "@/lib/admin/metrics";
 import { joinSite } from "@/lib/admin/processes";
@@ -7,27 +8,19 @@ import { environment, secrets } from "@/lib/config";
 import { processCounts } from "@/lib/config/machine";
 import { closeDatabase, database, migrateDatabase } from "@/lib/db";
 import { logMissingWarning } from "@/lib/db/wal";
-import type { CountRequest } from "@/lib/server/observe";
 import { cannotStart, isWorker, tellHost } from "@/lib/server/process";
 import { type Grading, startGrading } from "./grading/grading";
 import { announceStop, serverStopping } from "./grading/events";
 import { startHeartbeat } from "./heartbeat";
 
-interface Server {
+export interface RunningServer {
   readonly grading: Grading;
   readonly close: () => Promise<void>;
 }
 
-// One a process: routes, pages and instrumentation are bundled apart and must meet here.
-const shared = globalThis as typeof globalThis & {
-  reconcileServer?: Promise<Server>;
-  reconcileStop?: typeof stopServer;
-  reconcileCount?: CountRequest;
-};
-
 /** Starts what the site needs, once: keys, database, the queue with its graders. Rejects with what a person must put right. */
-export function startServer(): Promise<Server> {
-  return (shared.reconcileServer ??= start());
+export function startServer(): Promise<RunningServer> {
+  return (processState.server ??= start());
 }
 
 /**
@@ -36,7 +29,7 @@ export function startServer(): Promise<Server> {
  */
 export async function stopServer(requests: Promise<unknown>): Promise<void> {
   announceStop();
-  const server = await shared.reconcileServer?.catch(() => undefined);
+  const server = await processState.server?.catch(() => undefined);
   await server?.close();
   await requests;
   await closeDatabase();
@@ -53,8 +46,8 @@ export async function startOrExit(): Promise<void> {
   }
 }
 
-async function start(): Promise<Server> {
-  shared.reconcileStop = stopServer;
+async function start(): Promise<RunningServer> {
+  processState.stopServer = stopServer;
   const env = environment();
   await prepareDatabase();
   const db = database();
@@ -71,7 +64,7 @@ async function start(): Promise<Server> {
   const metrics = env.METRICS_TOKEN
     ? new ProcessMetrics(`${hostname()}/${process.pid}`)
     : undefined;
-  shared.reconcileCount = (labels, seconds) => metrics?.requests.observe(labels, seconds);
+  processState.countRequest = (labels, seconds) => metrics?.requests.observe(labels, seconds);
   const grading = await startGrading(db, graders, metrics);
   const stopBackups = inCharge ? scheduleBackups(db, env) : undefined;
   const signOff = startHeartbeat(db, membership, async () => ({

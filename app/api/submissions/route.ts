@@ -1,10 +1,8 @@
 import * as z from "zod";
-import { countAttempt, limits } from "@/lib/auth/rate-limit";
 import { database } from "@/lib/db";
 import { filesSchema, listSubmissions, submit } from "@/lib/progress";
-import { requireLab } from "@/lib/site/require-lab";
+import { requireSubmittable } from "@/lib/site/require-lab";
 import { mutation, json, query } from "@/lib/site/json-route";
-import { findMission, withPartsSent } from "@/lib/site/missions";
 import { wakeQueue } from "@/lib/site/startup";
 
 export const GET = query(async ({ viewer, request }) => {
@@ -26,9 +24,7 @@ const submission = z.object({
 
 /** Stores files for grading and answers at once; the verdict comes by `/api/submissions/<id>/events`, or by asking again. */
 export const POST = mutation(submission, async ({ viewer, body }) => {
-  const mission = await findMission(body.lab);
-  if (mission) await countAttempt(database(), limits.missionDay, viewer.id);
-  const lab = mission ? withPartsSent(mission, body.files) : await requireLab(body.lab);
+  const lab = await requireSubmittable(body.lab, body.files);
   const stored = await submit(database(), viewer, lab, {
     files: body.files,
     browserRun: body.browserRun,

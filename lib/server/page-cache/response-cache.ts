@@ -1,49 +1,31 @@
-/**
- * Pages by their address, made at the first request and kept while there is room: those that nobody has asked for longest go first.
- */
+import { LRUCache } from "lru-cache";
+
+/** An LRU cache of responses, limited by their total size. Concurrent misses share one render. */
 export class ResponseCache<Page extends { readonly bytes: number; readonly keep: boolean }> {
-  readonly #maxBytes: number;
-  /** Oldest use first. */
-  readonly #pages = new Map<string, Page>();
-  readonly #making = new Map<string, Promise<Page>>();
-  #bytes = 0;
+  readonly #pages: LRUCache<string, Page>;
+  readonly #rendering = new Map<string, Promise<Page>>();
 
   constructor(maxBytes: number) {
-    this.#maxBytes = maxBytes;
+    this.#pages = new LRUCache({ maxSize: maxBytes, sizeCalculation: ({ bytes }) => bytes });
   }
 
   get bytes(): number {
-    return this.#bytes;
+    return this.#pages.calculatedSize;
   }
 
-  /** The page that is kept; with a promise where it has to be made. Whoever asks for one that is being made waits for that one. */
-  get(key: string, make: () => Promise<Page>): Page | Promise<Page> {
-    const page = this.#pages.get(key);
-    if (page) {
-      this.#pages.delete(key);
-      this.#pages.set(key, page);
-      return page;
-    }
-    let making = this.#making.get(key);
-    if (!making) {
-      making = make()
-        .then((made) => {
-          if (made.keep) this.#keep(key, made);
-          return made;
-        })
-        .finally(() => this.#making.delete(key));
-      this.#making.set(key, making);
-    }
-    return making;
+  /** Returns a cached page at once, and a promise on a miss. */
+  get(key: string, render: () => Promise<Page>): Page | Promise<Page> {
+    return this.#pages.get(key) ?? this.#rendering.get(key) ?? this.#fill(key, render);
   }
 
-  #keep(key: string, page: Page): void {
-    this.#pages.set(key, page);
-    this.#bytes += page.bytes;
-    for (const [oldest, { bytes }] of this.#pages) {
-      if (this.#bytes <= this.#maxBytes) return;
-      this.#pages.delete(oldest);
-      this.#bytes -= bytes;
-    }
+  #fill(key: string, render: () => Promise<Page>): Promise<Page> {
+    const rendering = render()
+      .then((page) => {
+        if (page.keep) this.#pages.set(key, page);
+        return page;
+      })
+      .finally(() => this.#rendering.delete(key));
+    this.#rendering.set(key, rendering);
+    return rendering;
   }
 }

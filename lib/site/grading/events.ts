@@ -1,12 +1,8 @@
 import { EventEmitter, setMaxListeners } from "node:events";
-
-const shared = globalThis as typeof globalThis & {
-  reconcileGradingNews?: EventEmitter;
-  reconcileStopping?: AbortController;
-};
+import { processState } from "@/lib/config/process-state";
 
 function news(): EventEmitter {
-  return (shared.reconcileGradingNews ??= new EventEmitter().setMaxListeners(0));
+  return (processState.gradingEvents ??= new EventEmitter().setMaxListeners(0));
 }
 
 /** Says that a submission was taken up or graded in this process. */
@@ -21,11 +17,11 @@ export function onChangeOf(submissionId: string, listener: () => void): () => vo
 }
 
 function stopping(): AbortController {
-  if (!shared.reconcileStopping) {
-    shared.reconcileStopping = new AbortController();
-    setMaxListeners(0, shared.reconcileStopping.signal);
+  if (!processState.shutdown) {
+    processState.shutdown = new AbortController();
+    setMaxListeners(0, processState.shutdown.signal);
   }
-  return shared.reconcileStopping;
+  return processState.shutdown;
 }
 
 /** Aborts when the server is asked to end: what stays open on purpose must close, or it would hold the server up. */

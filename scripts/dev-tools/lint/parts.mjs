@@ -14,10 +14,15 @@ export const parts = {
   },
   labs: { files: "labs", mayImport: ["sim", "labs-api", "contract", "grader-harness"] },
   browser: { files: "lib/browser", mayImport: [] },
+  // It imports only the types of its fields.
+  "process-state": {
+    files: "lib/config/process-state",
+    mayImport: ["contract", "db", "server", "site"],
+  },
   config: { files: "lib/config", mayImport: [] },
   i18n: { files: "lib/i18n", mayImport: [] },
-  server: { files: "lib/server", mayImport: ["config", "i18n"] },
-  db: { files: "lib/db", mayImport: ["config"] },
+  server: { files: "lib/server", mayImport: ["config", "process-state", "i18n"] },
+  db: { files: "lib/db", mayImport: ["config", "process-state"] },
   content: { files: "lib/content", mayImport: ["db", "config", "i18n", "contract"] },
   auth: { files: "lib/auth", mayImport: ["db", "config", "i18n"] },
   progress: {
@@ -31,7 +36,7 @@ export const parts = {
     files: "lib/site",
     mayImport: [
       ...["contract", "config", "i18n", "db", "grader", "content", "classes", "auth", "progress"],
-      ...["server", "admin", "labs-view"],
+      ...["server", "admin", "labs-view", "process-state"],
     ],
   },
   app: {
@@ -51,6 +56,7 @@ export const parts = {
       "progress",
       "server",
       "site",
+      "process-state",
       "admin",
       "ui",
       "labs-view",

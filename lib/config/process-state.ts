@@ -1,0 +1,30 @@
+import type { EventEmitter } from "node:events";
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Database } from "@/lib/db/client";
+import type { Exchange } from "@/lib/server/exchange";
+import type { CountRequest } from "@/lib/server/observe";
+import type { RunningServer } from "@/lib/site/startup";
+
+interface ProcessState {
+  database?: Database;
+  /** Releases the lock that tells other processes that the database is in use. */
+  releaseDatabase?: () => Promise<void>;
+  /** Identifies the SQLite file that was opened, to notice when it is replaced. */
+  databaseFile?: string | undefined;
+  labs?: Promise<ReadonlyMap<string, LabManifest>> | undefined;
+  gradingEvents?: EventEmitter;
+  shutdown?: AbortController;
+  server?: Promise<RunningServer> | undefined;
+  // The HTTP server (lib/server/serve.ts) calls these three, and cannot import them.
+  stopServer?: (requests: Promise<unknown>) => Promise<void>;
+  countRequest?: CountRequest;
+  findDirectRoute?: (method: string, pathname: string) => Exchange | undefined;
+}
+
+/**
+ * State that must exist once per process. A module-level variable is not enough: Next bundles
+ * routes, pages and instrumentation separately, and `next dev` reloads modules after every edit.
+ */
+export const processState: ProcessState = ((
+  globalThis as { reconcile?: ProcessState }
+).reconcile ??= {});

@@ -1,0 +1,47 @@
+import { serialize } from "cookie";
+import { cookieOf, renewedSession } from "@/lib/auth/session-cookie";
+import { securityHeaders } from "@/lib/config/security-headers";
+import { isHttps, nameSite } from "@/lib/config/site-address";
+import { readerCookie } from "@/lib/server/reader-cookie";
+
+type Header = readonly [name: string, value: string];
+
+export interface PolicyDecision {
+  /** To be appended to the response. */
+  readonly headers: readonly Header[];
+}
+
+/** These routes sign users in and out. Renewing the session cookie on the way would undo that. */
+const managesSessions = /^\/api\/(auth|account|lti)(\/|$)/;
+
+/**
+ * The rules for every request, applied before its route runs. Put a new site-wide guard here, not
+ * in proxy.ts: the built server skips the proxy for the routes in app/api/direct-routes.ts.
+ */
+export async function applyRequestPolicy(
+  request: Pick<Request, "headers">,
+  pathname: string,
+): Promise<PolicyDecision> {
+  const configured = process.env.NEXTAUTH_URL || undefined;
+  nameSite(request.headers, configured);
+  const cookies = managesSessions.test(pathname)
+    ? []
+    : await sessionCookies(request, isHttps(request.headers, configured));
+  return { headers: [...Object.entries(securityHeaders), ...cookies] };
+}
+
+/** Renews the session, and updates the cookie that tells the page's scripts about it. Usually empty. */
+async function sessionCookies(
+  request: Pick<Request, "headers">,
+  https: boolean,
+): Promise<Header[]> {
+  const cookie = cookieOf(request);
+  const session = await renewedSession(cookie, https);
+  const reader = readerCookie(
+    (name) => (name === session?.name ? session.value : cookie(name)),
+    https,
+  );
+  return [session, reader]
+    .filter((each) => each !== null)
+    .map(({ name, value, ...options }) => ["set-cookie", serialize(name, value, options)]);
+}
