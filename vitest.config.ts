@@ -7,7 +7,8 @@ import { optimizeLate, shortLivedFlags } from "./tests/helpers/short-lived.ts";
 
 optimizeLate();
 
-const patience = 15 * 60_000;
+/** Multiplies every timeout. Raise it on a slow or busy machine. */
+const patience = Number(process.env.TEST_PATIENCE ?? (process.env.CI ? 5 : 1));
 
 /**
  * Tests that leave nothing behind share their processes. Loading and warming up what they import (TypeScript, Prisma, the MDX
@@ -46,10 +47,10 @@ export default defineConfig({
     // Vitest's own number leaves a core free: of two, half.
     maxWorkers: availableParallelism(),
     execArgv: [...shortLivedFlags, "--min-semi-space-size=16"],
-    // Only what hangs comes near them: no test may fail because a machine is slow or busy.
-    testTimeout: patience,
-    hookTimeout: patience,
-    expect: { poll: { timeout: patience } },
+    // A failed assertion ends a test at once, and a failed poll in seconds. Only a hang takes longer.
+    testTimeout: patience * 180_000,
+    hookTimeout: patience * 180_000,
+    expect: { poll: { timeout: patience * 20_000 } },
     projects: [
       { extends: true, test: { name: "pure", include: pure, isolate: false } },
       {

@@ -25,10 +25,11 @@ export function acceptUpdates(root, switchTo) {
     // A read-only checkout can serve, but cannot be updated.
     return;
   }
-  setInterval(async () => {
+  const poll = async () => {
     const release = take(note(root, "request"));
     if (release) put(note(root, "answer"), String(await switchTo(release)));
-  }, pollMs).unref();
+  };
+  setInterval(() => void poll(), pollMs).unref();
 }
 
 /** Asks the running site to switch, and resolves to whether it did. */

@@ -85,7 +85,7 @@ function checkDataDir() {
 function checkPort(wanted) {
   return new Promise((resolve) => {
     const probe = createServer();
-    probe.once("error", async (error) => {
+    const explain = async (error) => {
       if (error.code === "EADDRINUSE")
         fail(
           `Port ${wanted} is already in use${(await isReconcile(wanted)) ? `: Reconcile runs there, open ${localAddress(wanted)}` : ""}.\nStop what uses it, or choose another: ${howToSet(`PORT=${wanted + 1}`)}`,
@@ -100,7 +100,8 @@ function checkPort(wanted) {
           `HOST is "${host}", which is not an address of this machine (${error.code}).\nUse 127.0.0.1 for this machine only, or remove HOST to serve on all of its addresses.`,
         );
       fail(`Port ${wanted} cannot be opened: ${error.message}`);
-    });
+    };
+    probe.once("error", (error) => void explain(error));
     probe.listen(wanted, host, () => probe.close(resolve));
   });
 }

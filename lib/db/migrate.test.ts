@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { onEachDatabase, root } from "@/tests/helpers/databases";
-import { postgresBinaries, postgresMissing, startPostgres } from "@/tests/helpers/postgres";
+import { postgresBinaries, postgresSkipped, startPostgres } from "@/tests/helpers/postgres";
 import { type DatabaseTarget, openDatabase } from "./client";
 import { migrate, MigrationError } from "./migrate";
 import { schemaDiff } from "./schema-diff";
@@ -169,41 +169,38 @@ onEachDatabase("a migrated database", (databases) => {
   });
 });
 
-describe.skipIf(!postgresBinaries())(
-  `migrations for PostgreSQL${postgresBinaries() ? "" : `: skipped, ${postgresMissing}`}`,
-  () => {
-    it("lead to what the schema says, and one of two that start at once applies them", async () => {
-      const server = await startPostgres();
-      try {
-        const migrated: DatabaseTarget = {
-          provider: "postgresql",
-          url: server.createDatabase("migrated"),
-        };
-        const counts = (await Promise.all([migrate(root, migrated), migrate(root, migrated)])).map(
-          (result) => result.applied.length > 0,
-        );
-        expect(counts.sort()).toEqual([false, true]);
-        const direct: DatabaseTarget = {
-          provider: "postgresql",
-          url: server.createDatabase("direct"),
-        };
-        expect(await schemaDiff(root, direct, "migrated")).toBe("");
-        const db = openDatabase(direct);
-        for (const statement of (await schemaDiff(root, direct, "empty")).split(/;\s*\n/))
-          if (statement.trim()) await db.$executeRawUnsafe(statement);
-        await db.$disconnect();
-        // In any order of columns: those that were added later stand last.
-        const lines = (name: string) =>
-          server
-            .structure(name)
-            .split("\n")
-            .filter((line) => !/^(--|\\|$)/.test(line))
-            .map((line) => line.replace(/,$/, ""))
-            .sort();
-        expect(lines("migrated")).toEqual(lines("direct"));
-      } finally {
-        await server.stop();
-      }
-    });
-  },
-);
+describe.skipIf(!postgresBinaries())(`migrations for PostgreSQL${postgresSkipped}`, () => {
+  it("lead to what the schema says, and one of two that start at once applies them", async () => {
+    const server = await startPostgres();
+    try {
+      const migrated: DatabaseTarget = {
+        provider: "postgresql",
+        url: server.createDatabase("migrated"),
+      };
+      const counts = (await Promise.all([migrate(root, migrated), migrate(root, migrated)])).map(
+        (result) => result.applied.length > 0,
+      );
+      expect(counts.sort()).toEqual([false, true]);
+      const direct: DatabaseTarget = {
+        provider: "postgresql",
+        url: server.createDatabase("direct"),
+      };
+      expect(await schemaDiff(root, direct, "migrated")).toBe("");
+      const db = openDatabase(direct);
+      for (const statement of (await schemaDiff(root, direct, "empty")).split(/;\s*\n/))
+        if (statement.trim()) await db.$executeRawUnsafe(statement);
+      await db.$disconnect();
+      // In any order of columns: those that were added later stand last.
+      const lines = (name: string) =>
+        server
+          .structure(name)
+          .split("\n")
+          .filter((line) => !/^(--|\\|$)/.test(line))
+          .map((line) => line.replace(/,$/, ""))
+          .sort();
+      expect(lines("migrated")).toEqual(lines("direct"));
+    } finally {
+      await server.stop();
+    }
+  });
+});

@@ -82,6 +82,7 @@ export async function connectPostgresql(
       ...connectionOptions(url),
       application_name: name,
       max: 10,
+      // oxlint-disable-next-line typescript/no-misused-promises -- the pool awaits it, although its types do not say so
       async onConnect(client) {
         // A pooler makes up the process ID that it sends when a client connects.
         const { rows } = await client.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");

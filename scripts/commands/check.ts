@@ -142,8 +142,8 @@ async function check(
         .finally(() => quick.close());
     }),
   ]);
-  const typed = variants(lab).map(({ name }) =>
-    finding(`${name.slice(id.length + 1)} type-checks`, errors.get(name)?.slice(0, 3).join("; ")),
+  const mistyped = variants(lab).flatMap(({ name }) =>
+    (errors.get(name) ?? []).slice(0, 3).map((error) => `${name.slice(id.length + 1)}: ${error}`),
   );
   return [
     finding(
@@ -151,7 +151,7 @@ async function check(
       staleFiles(lab.folder, lab.definition).size > 0 ? "write it with: npm run generate" : "",
     ),
     ...spoiled,
-    ...typed,
+    finding("the starter, solutions and mutants type-check", mistyped.join("\n    ")),
     ...textFindings(lab, manifest, english),
     ...stageFindings(manifest),
     ...orderFindings(root, lab),

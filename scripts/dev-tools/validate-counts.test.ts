@@ -26,10 +26,18 @@ test("a test file that cannot be loaded is a failure", () => {
     numFailedTests: 0,
     testResults: [
       { status: "failed", assertionResults: [] },
-      { status: "passed", assertionResults: [1, 2] },
+      {
+        status: "passed",
+        name: "a.test.ts",
+        assertionResults: [{ status: "passed" }, { status: "skipped", fullName: "needs nginx" }],
+      },
     ],
   });
-  expect(vitestCounts(json)).toEqual({ passed: 2, failed: 1 });
+  expect(vitestCounts(json)).toEqual({
+    passed: 2,
+    failed: 1,
+    skips: [{ file: "a.test.ts", text: "needs nginx" }],
+  });
 });
 
 test("flaky browser tests and errors outside of tests are failures", () => {
@@ -37,5 +45,17 @@ test("flaky browser tests and errors outside of tests are failures", () => {
     playwrightCounts(
       JSON.stringify({ stats: { expected: 5, unexpected: 1, flaky: 1 }, errors: [{}] }),
     ),
-  ).toEqual({ passed: 5, failed: 3 });
+  ).toEqual({ passed: 5, failed: 3, skips: [] });
+});
+
+test("skipped browser tests keep their reason, and so does a skipped part", () => {
+  const tests = [{ status: "skipped", annotations: [{ description: "no Firefox" }] }];
+  const suites = [{ suites: [{ specs: [{ title: "story", file: "a.spec.ts", tests }] }] }];
+  const stats = { expected: 0, unexpected: 0, flaky: 0 };
+  expect(playwrightCounts(JSON.stringify({ stats, suites })).skips).toEqual([
+    { file: "a.spec.ts", text: "no Firefox" },
+  ]);
+  expect(parseCountLine("Skipped: no cases\n0 passed, 0 failed")?.skips).toEqual([
+    { file: "", text: "no cases" },
+  ]);
 });

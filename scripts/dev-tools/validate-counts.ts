@@ -1,7 +1,15 @@
-/** How the runners' results become two numbers. */
+/** Reads the results of the different test runners into one form. */
+
+export interface Skip {
+  readonly file: string;
+  /** The test's full name, or the reason that its runner recorded. */
+  readonly text: string;
+}
+
 export interface Counts {
   readonly passed: number;
   readonly failed: number;
+  readonly skips?: readonly Skip[];
   /** Not run, because nothing has changed since they passed on this machine. */
   readonly unchanged?: number;
 }
@@ -12,7 +20,12 @@ export function parseCountLine(output: string): Counts | undefined {
   const numbers = line?.match(/^(\d+) passed, (\d+) failed(?:, (\d+) unchanged)?/);
   if (!numbers) return undefined;
   const [, passed, failed, unchanged] = numbers;
+  const skips = [...output.matchAll(/^Skipped: (.*)$/gm)].map(([, text = ""]) => ({
+    file: "",
+    text,
+  }));
   return {
+    ...(skips.length > 0 && { skips }),
     passed: Number(passed),
     failed: Number(failed),
     ...(unchanged === undefined ? {} : { unchanged: Number(unchanged) }),
@@ -24,19 +37,48 @@ export function vitestCounts(json: string): Counts {
   const report = JSON.parse(json) as {
     numPassedTests: number;
     numFailedTests: number;
-    testResults: { status: string; assertionResults: unknown[] }[];
+    testResults: {
+      name: string;
+      status: string;
+      assertionResults: { status: string; fullName: string }[];
+    }[];
   };
   const unloaded = report.testResults.filter(
     (file) => file.status === "failed" && file.assertionResults.length === 0,
   ).length;
-  return { passed: report.numPassedTests, failed: report.numFailedTests + unloaded };
+  const skips = report.testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status !== "passed" && status !== "failed")
+      .map(({ fullName }) => ({ file: name, text: fullName })),
+  );
+  return { passed: report.numPassedTests, failed: report.numFailedTests + unloaded, skips };
+}
+
+interface PlaywrightSuite {
+  suites?: PlaywrightSuite[];
+  specs?: {
+    title: string;
+    file: string;
+    tests: { status: string; annotations: { description?: string }[] }[];
+  }[];
+}
+
+function playwrightSkips({ suites = [], specs = [] }: PlaywrightSuite): Skip[] {
+  const own = specs.flatMap(({ title, file, tests }) =>
+    tests
+      .filter(({ status }) => status === "skipped")
+      .map(({ annotations }) => ({ file, text: annotations[0]?.description ?? title })),
+  );
+  return [...own, ...suites.flatMap(playwrightSkips)];
 }
 
 /** Counts of a Playwright JSON report; what passed only on a retry has not passed. */
 export function playwrightCounts(json: string): Counts {
-  const { stats, errors = [] } = JSON.parse(json) as {
+  const report = JSON.parse(json) as PlaywrightSuite & {
     stats: { expected: number; unexpected: number; flaky: number };
     errors?: unknown[];
   };
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky + errors.length };
+  const { stats, errors = [] } = report;
+  const failed = stats.unexpected + stats.flaky + errors.length;
+  return { passed: stats.expected, failed, skips: playwrightSkips(report) };
 }

@@ -9,6 +9,7 @@ import path from "node:path";
 import { shortLivedFlags } from "@/tests/helpers/short-lived";
 import { findChromium } from "./chromium";
 import { parseCountLine, playwrightCounts, vitestCounts, type Counts } from "./validate-counts";
+import { summarize, type Result } from "./validate-summary";
 import { root } from "../root.mjs";
 
 const results = path.join(root, "test-results", "validate");
@@ -24,6 +25,7 @@ interface Part {
   readonly env?: Record<string, string>;
   /** The next parts don't wait for it, and it yields to them: it fills the time in which they leave a core idle. */
   readonly aside?: true;
+  readonly optional?: true;
 }
 
 /** One check, which holds or does not. */
@@ -104,7 +106,13 @@ const parts: Part[] = [
     count: byLastLine,
     aside: true,
   },
-  { name: "conformance", command: tsx("tests/conformance/run.ts"), count: byLastLine, aside: true },
+  {
+    name: "conformance",
+    command: tsx("tests/conformance/run.ts"),
+    count: byLastLine,
+    aside: true,
+    optional: true,
+  },
   { name: "labs", command: tsx("scripts/commands/check.ts"), count: byLastLine, aside: true },
   unit("unit", node),
   ...(process.env.OTHER_NODE ? [unit("unit-other-node", process.env.OTHER_NODE)] : []),
@@ -150,31 +158,16 @@ const rows = await Promise.all(running);
 process.stdout.write(unshown.join(""));
 
 console.log(`\n── summary ${"─".repeat(63)}`);
-for (const { name, counts, seconds, aside } of rows) {
-  const where = counts.failed === 0 ? "" : `  see ${path.relative(root, logOf(name))}`;
-  const unchanged = counts.unchanged ? `  (${counts.unchanged} unchanged since they passed)` : "";
-  console.log(
-    `${counts.failed === 0 ? "✓" : "✗"} ${name.padEnd(18)} ${String(counts.passed).padStart(5)} passed ${String(counts.failed).padStart(4)} failed ${seconds.toFixed(1).padStart(7)} s${aside ? ", alongside the others" : ""}${unchanged}${where}`,
-  );
-}
-const sum = rows.reduce(
-  (all, { counts }) => ({ passed: all.passed + counts.passed, failed: all.failed + counts.failed }),
-  { passed: 0, failed: 0 },
-);
-const unchanged = rows.reduce((all, { counts }) => all + (counts.unchanged ?? 0), 0);
-if (unchanged > 0)
-  console.log(
-    `Not run, because nothing has changed since they passed on this machine: ${unchanged} checks. With the environment variable CI set to true, they run too.`,
-  );
-console.log(`${sum.passed} passed, ${sum.failed} failed`);
-process.exitCode = sum.failed === 0 ? 0 : 1;
+const { lines, failed } = summarize(rows, Boolean(process.env.FAIL_ON_SKIP));
+console.log(lines.join("\n"));
+process.exitCode = failed === 0 ? 0 : 1;
 
 /** Where a part's output is found afterwards. */
 function logOf(name: string): string {
   return path.join(results, `${name}.log`);
 }
 
-async function measure(part: Part): Promise<Part & { counts: Counts; seconds: number }> {
+async function measure(part: Part): Promise<Result> {
   const heading = `\n── ${part.name} ${"─".repeat(Math.max(2, 70 - part.name.length))}\n`;
   const started = performance.now();
   if (!part.aside) process.stdout.write(heading);
@@ -182,6 +175,7 @@ async function measure(part: Part): Promise<Part & { counts: Counts; seconds: nu
   if (part.aside) unshown.push(`${heading}${output}`);
   return {
     ...part,
+    log: path.relative(root, logOf(part.name)),
     counts: part.count(exitCode, output),
     seconds: (performance.now() - started) / 1000,
   };

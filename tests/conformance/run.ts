@@ -26,7 +26,7 @@ if (existsSync(folder)) {
   process.exitCode = 1;
 } else {
   console.log(
-    `Skipped: upstream's cases are not on this machine (${folder}). VECTORS_DIR may name another folder.`,
+    `Skipped: the conformance suite. Its cases come from upstream projects and are not in this repository; VECTORS_DIR names their folder.`,
   );
   console.log("0 passed, 0 failed");
 }

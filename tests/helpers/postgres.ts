@@ -39,6 +39,8 @@ export function postgresBinaries(): string | undefined {
 }
 
 export const postgresMissing = "PostgreSQL is not installed here (apt-get install postgresql)";
+/** For the end of a test's name. The summary of `npm test` repeats it. */
+export const postgresSkipped = postgresBinaries() ? "" : `: skipped, ${postgresMissing}`;
 
 /**
  * Starts a PostgreSQL of the test's own: a cluster in a temporary folder, on a free port, without durability.

@@ -24,7 +24,12 @@ import type { Provider } from "@/lib/db/schema-source";
 import { openSession } from "@/lib/db/session";
 import { exportAccount, getPasses, getSubmission } from "@/lib/progress";
 import { root } from "../helpers/databases";
-import { postgresBinaries, type PostgresServer, startPostgres } from "../helpers/postgres";
+import {
+  postgresBinaries,
+  postgresSkipped,
+  type PostgresServer,
+  startPostgres,
+} from "../helpers/postgres";
 
 interface Expected {
   readonly secrets: Secrets;
@@ -107,7 +112,7 @@ describe("on SQLite", () => {
     expectRestored({ provider: "sqlite", url: `file:${path.join(newFolder(), "site.db")}` }));
 });
 
-describe.skipIf(!postgresBinaries())("on PostgreSQL", () => {
+describe.skipIf(!postgresBinaries())(`on PostgreSQL${postgresSkipped}`, () => {
   let server: PostgresServer;
   beforeAll(async () => {
     server = await startPostgres();

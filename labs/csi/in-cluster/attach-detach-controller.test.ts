@@ -18,8 +18,8 @@ it("looks at a volume whose claim is seen as bound only after the pod was schedu
   };
   new AttachDetachController(context as unknown as ControllerContext, {} as ClusterClient);
   const volumes = [{ persistentVolumeClaim: { claimName: "data" } }];
-  handlers.get("pods")?.onUpdate({}, { spec: { nodeName: "n1", volumes } });
+  void handlers.get("pods")?.onUpdate({}, { spec: { nodeName: "n1", volumes } });
   expect(queued).toEqual([]);
-  handlers.get("persistentvolumeclaims")?.onUpdate({}, { spec: { volumeName: "pv" } });
+  void handlers.get("persistentvolumeclaims")?.onUpdate({}, { spec: { volumeName: "pv" } });
   expect(queued).toEqual(["pv"]);
 });

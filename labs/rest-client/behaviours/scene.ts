@@ -1,6 +1,6 @@
 import { HttpClient } from "@/labs/world/http/client";
 import { HttpServer } from "@/labs/world/http/server";
-import type { ProcessHandle, Simulation, SimulationOptions } from "@/lib/sim";
+import type { Simulation, SimulationOptions } from "@/lib/sim";
 import type { BodyStream, HttpRequest, HttpResponse, Json } from "@reconcile/api";
 import type { Config } from "../solution/rest_client";
 import type { Context } from "./student";
@@ -31,7 +31,6 @@ export class Scene {
   readonly requests: HttpRequest[] = [];
   /** When each of them arrived, in ms. */
   readonly times: number[] = [];
-  readonly #server: ProcessHandle<unknown>;
 
   constructor(
     t: Context,
@@ -41,7 +40,7 @@ export class Scene {
   ) {
     this.sim = t.sim({ network });
     const served: string[] = [];
-    this.#server = this.sim.spawn(
+    this.sim.spawn(
       "apiserver",
       (cap) => {
         const http = new HttpServer(cap, async (request) => {

@@ -145,7 +145,7 @@ if (mode === "warm-up")
   });
 process.on("message", (order: GradeOrder) => {
   watch(true);
-  grade(order, engineFor)
+  void grade(order, engineFor)
     .catch((error: unknown): ChildMessage => ({
       type: "end",
       id: order.id,

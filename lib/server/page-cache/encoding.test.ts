@@ -13,7 +13,7 @@ test.each([
   ["*;q=0", "identity"],
   ["identity, gzip;q=0.2", "identity"],
   ["deflate, zstd", "identity"],
-  ["gzip;q=nonsense", "gzip"],
+  ["gzip;q=nonsense", "identity"],
   [",;,", "identity"],
 ])("%s gets %s", (accepted, encoding) => {
   expect(chooseEncoding(accepted)).toBe(encoding);

@@ -102,7 +102,7 @@ test("what a reader asked for stays theirs: the site's address and cookies", asy
   const { get } = await start();
   const first = await get("/zh/about", { host: "learn.test", cookie: "locale=en" });
   expect(first.headers.link).toBe('<http://learn.test/zh/about>; rel="alternate"');
-  expect(first.headers["set-cookie"]).toEqual([expect.stringMatching(/^locale=zh; Path=\/; /)]);
+  expect(first.headers["set-cookie"]).toEqual([expect.stringMatching(/^locale=zh; .*Path=\/; /)]);
   const second = await get("/zh/about", {
     "x-forwarded-host": "other.test",
     "x-forwarded-proto": "https",
@@ -110,7 +110,7 @@ test("what a reader asked for stays theirs: the site's address and cookies", asy
   });
   expect(second.headers.link).toBe('<https://other.test/zh/about>; rel="alternate"');
   expect(second.headers["set-cookie"]).toEqual([
-    expect.stringMatching(/^reader=[\w-]{16}; .*Secure$/),
+    expect.stringMatching(/^reader=[\w-]{16}; .*; Secure\b/),
   ]);
   const configured = await start(undefined, "https://learn.example.org");
   expect((await configured.get("/en")).headers.link).toContain("<https://learn.example.org/en>");

@@ -44,7 +44,7 @@ export function ReadMark({
       if (!atEnd || document.hidden) return;
       timer = setTimeout(
         () =>
-          store.markRead().then(
+          void store.markRead().then(
             () => settle("read"),
             () => settle("failed"),
           ),

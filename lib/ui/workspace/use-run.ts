@@ -95,7 +95,7 @@ export function useRun(
           doneSoon.current = Promise.resolve(all);
           setDone(all);
           setFresh(offersNext);
-          runs.keep(run, now);
+          void runs.keep(run, now);
           onReport?.(report, text);
         });
     },

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { writeWhole } from "@/lib/grader/publish/files";
 import { root } from "../../root.mjs";
 
-const withPrivate = "export class A { private a = 1; }";
+const withPrivate = "export class A { private a = 1; b() { return this.a; } }";
 const inComponent = (body: string) =>
   `import { useRef } from "react"; export function A({ a }: { a: boolean }) { ${body} }`;
 

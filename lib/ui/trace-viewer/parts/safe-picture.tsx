@@ -17,6 +17,7 @@ export class SafePicture extends Component<Props, { readonly failed: boolean }> 
 
   /** Another moment may be readable again. */
   override componentDidUpdate(before: Props) {
+    // oxlint-disable-next-line react/no-did-update-set-state -- guarded, so it cannot loop
     if (this.state.failed && before.moment !== this.props.moment) this.setState({ failed: false });
   }
 

@@ -1,0 +1,63 @@
+import path from "node:path";
+import type { Counts, Skip } from "./validate-counts";
+
+export interface Result {
+  readonly name: string;
+  readonly counts: Counts;
+  readonly seconds: number;
+  /** Where its output is. */
+  readonly log: string;
+  /** Its data is not in this repository, so a skip is expected everywhere. */
+  readonly optional?: true;
+}
+
+/**
+ * The end of `npm test`: a row for each part, what to install for the skipped tests, and the totals.
+ *
+ * @param failOnSkip everything is installed, so a skipped test counts as failed
+ */
+export function summarize(
+  results: readonly Result[],
+  failOnSkip: boolean,
+): { lines: string[]; failed: number } {
+  const sum = (of: (result: Result) => number) => results.reduce((n, each) => n + of(each), 0);
+  const unexpected = ({ counts, optional }: Result) =>
+    failOnSkip && !optional ? (counts.skips?.length ?? 0) : 0;
+  const failures = (result: Result) => result.counts.failed + unexpected(result);
+  const lines = results.map((result) => row(result, failures(result) > 0));
+  const skips = results.flatMap(({ counts }) => counts.skips ?? []);
+  if (skips.length > 0) lines.push("", "Skipped:", ...reasons(skips));
+  if (sum(unexpected) > 0)
+    lines.push(`FAIL_ON_SKIP is set, so ${sum(unexpected)} skipped tests count as failed.`);
+  const unchanged = sum(({ counts }) => counts.unchanged ?? 0);
+  if (unchanged > 0)
+    lines.push(
+      `${unchanged} checks did not run, because nothing has changed since they passed on this machine. Set the environment variable CI to true to run them.`,
+    );
+  const failed = sum(failures);
+  return {
+    lines: [...lines, `${sum(({ counts }) => counts.passed)} passed, ${failed} failed`],
+    failed,
+  };
+}
+
+function row(
+  { name, counts: { passed, failed, skips = [] }, seconds, log }: Result,
+  bad: boolean,
+): string {
+  const mark = bad ? "✗" : passed === 0 && skips.length > 0 ? "-" : "✓";
+  const pad = (n: number) => String(n).padStart(5);
+  const numbers = `${pad(passed)} passed ${pad(failed)} failed ${pad(skips.length)} skipped ${pad(Math.round(seconds))} s`;
+  return `${mark} ${name.padEnd(16)}${numbers}${failed > 0 ? `  see ${log}` : ""}`;
+}
+
+/** A test that needs a program ends its name with ": skipped, X is not installed here (how to get it)". */
+function reasons(skips: readonly Skip[]): string[] {
+  const counts = new Map<string, number>();
+  for (const { file, text } of skips) {
+    const missing = /(?:^|skipped, )([^:]* not installed here \([^)]*\))/.exec(text)?.[1];
+    const reason = missing ?? (file ? `in ${path.basename(file)}` : text);
+    counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  }
+  return [...counts].map(([reason, count]) => `${String(count).padStart(6)}  ${reason}`);
+}
