@@ -148,8 +148,11 @@ async function mergeDraft(
   // Another tab may be merging the same work at this moment.
   if (!row) return (await createDraft(tx, text)) ? "new" : mergeDraft(tx, text, now);
   if (row.filesHash === filesHash) return "known";
-  const [known] = await tx.rows(sql`
-    SELECT "id" FROM "DraftRevision" WHERE "userId" = ${userId} AND "lab" = ${lab} AND "filesHash" = ${filesHash}`);
+  const [known] = await tx.rows(
+    z.unknown(),
+    sql`
+    SELECT "id" FROM "DraftRevision" WHERE "userId" = ${userId} AND "lab" = ${lab} AND "filesHash" = ${filesHash}`,
+  );
   if (known) return "known";
   // Both texts are copied: if the answer is lost and the merge comes again, it finds its text here, though the draft has moved on.
   await storeCopy(tx, text, "merge", now);
