@@ -30,7 +30,7 @@ ARG NODE_IMAGE
 LABEL org.opencontainers.image.base.name=${NODE_IMAGE}
 ENV NODE_ENV=production PORT=3000 DATA_DIR=/data
 WORKDIR /app
-COPY --from=build /app/package.json /app/LICENSE ./
+COPY --from=build /app/package.json /app/LICENSE /app/NOTICE ./
 COPY --from=build /app/scripts/*.mjs ./scripts/
 COPY --from=build /app/.next/standalone ./.next/standalone
 COPY --from=build /app/build ./build

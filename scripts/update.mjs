@@ -22,7 +22,7 @@ setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 const release = mkdtempSync(path.join(releasesOf(root), "release-"));
 say("Building the new version. The site keeps running …");
 const topFiles = readdirSync(root).filter((name) =>
-  /\.(json|m?js|ts)$|^(LICENSE|\.npmrc)$/.test(name),
+  /\.(json|m?js|ts)$|^(LICENSE|NOTICE|\.npmrc)$/.test(name),
 );
 // With the last build's results, so that only what has changed is built.
 copy(root, release, [...topFiles, ...sources, "build"]);

@@ -14,6 +14,7 @@ import {
 import path from "node:path";
 import { build } from "esbuild";
 import { root } from "../root.mjs";
+import { writeThirdPartyFiles } from "./third-party";
 
 const standalone = path.join(root, ".next", "standalone");
 
@@ -45,6 +46,8 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
   mkdirSync(target);
   renameSync(path.join(link, engine), path.join(target, engine));
 }
+
+writeThirdPartyFiles(root, standalone);
 
 /** The commands that work without a checkout. */
 const shipped = ["admin", "check", "cluster", "data", "doctor", "grade", "student", "supervisor"];

@@ -1,11 +1,13 @@
 /**
  * npm run release -- [archive] [image] [--engine docker|podman] [--arch amd64,arm64] [--base name@sha256:…] [--build-flag=…]
  *
- * Writes this version's package, an image for each architecture, and their checksums to dist/.
+ * Writes this version's package, its bill of materials and licenses, an image for each architecture,
+ * and their checksums to dist/.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
+  copyFileSync,
   createReadStream,
   mkdirSync,
   readdirSync,
@@ -81,6 +83,8 @@ try {
   if (parts.includes("archive")) {
     run("npm", "run", "build");
     run("npm", "pack", "--ignore-scripts", "--loglevel=error", "--pack-destination=dist");
+    for (const name of ["sbom.cdx.json", "THIRD-PARTY-LICENSES.txt"])
+      copyFileSync(path.join(".next", "standalone", name), `dist/reconcile-${version}-${name}`);
   }
   if (parts.includes("image"))
     for (const arch of values.arch.split(","))

@@ -13,7 +13,7 @@ const platformParts = [
   ...["app", "bench", "content", "docs", "labs", "lib", "prisma", "schemas", "scripts", "tests"],
   ...["instrumentation.ts", "next.config.mjs", "proxy.ts", "tsconfig.json"],
   ...[".npmrc", ".prettierrc.json", "package-lock.json", "package.json"],
-  ...[".dockerignore", "compose.yaml", "Dockerfile", "LICENSE"],
+  ...[".dockerignore", "compose.yaml", "Dockerfile", "LICENSE", "NOTICE"],
 ];
 export const courseParts = ["content", "labs"];
 

@@ -1,0 +1,101 @@
+/**
+ * Lists the packages that a release contains. They are development dependencies, because the
+ * package and the image ship them bundled, so `npm audit --omit=dev` does not see them.
+ */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+
+interface LockEntry {
+  readonly name?: string;
+  readonly version: string;
+  readonly license?: string;
+  readonly dependencies?: Record<string, string>;
+  readonly devDependencies?: Record<string, string>;
+  readonly optionalDependencies?: Record<string, string>;
+}
+
+export interface ShippedPackage {
+  readonly name: string;
+  readonly version: string;
+  readonly license: string | undefined;
+  /** Relative to the project's root. */
+  readonly folder: string;
+}
+
+const sourceFolders = ["app", "labs", "lib", "scripts/commands"];
+const notShipped =
+  /\.(type-)?test\.|\/(testing|generated|__fixtures__)[/.]|^lib\/grader\/publish\//;
+/** The build copies files from these, and no source imports them. */
+const copied = ["monaco-editor", "@kubernetes/client-node"];
+const importPattern =
+  /(?:^(?:import|export) (?!type )[^;"]*|import\(|resolve\(\s*)"((?:@[\w.-]+\/)?\w[\w.-]*)[/"]/gm;
+
+/** Every installed package that shipped code imports, with all of its dependencies. */
+export function shippedPackages(root: string): ShippedPackage[] {
+  const lock = readFileSync(path.join(root, "package-lock.json"), "utf8");
+  const { packages } = JSON.parse(lock) as { packages: Record<string, LockEntry> };
+  const found = new Map<string, ShippedPackage>();
+  const visit = (name: string, from: string): void => {
+    const folder = path.posix.join(from, "node_modules", name);
+    const entry = packages[folder];
+    // As Node does, look in the enclosing package next.
+    if (!entry)
+      return from ? visit(name, from.replace(/\/?node_modules\/(@[^/]+\/)?[^/]+$/, "")) : undefined;
+    const id = `${entry.name ?? name}@${entry.version}`;
+    if (found.has(id) || !existsSync(path.join(root, folder))) return;
+    found.set(id, {
+      name: entry.name ?? name,
+      version: entry.version,
+      license: entry.license,
+      folder,
+    });
+    for (const next of Object.keys({ ...entry.dependencies, ...entry.optionalDependencies }))
+      visit(next, folder);
+  };
+  for (const name of [
+    ...Object.keys(packages[""]?.dependencies ?? {}),
+    ...copied,
+    ...importedPackages(root),
+  ])
+    visit(name, "");
+  return [...found.keys()].sort().map((id) => found.get(id)!);
+}
+
+function importedPackages(root: string): string[] {
+  return sourceFolders
+    .flatMap((folder) =>
+      readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" }).map(
+        (name) => `${folder}/${name.replaceAll(path.sep, "/")}`,
+      ),
+    )
+    .filter((file) => /\.tsx?$/.test(file) && !notShipped.test(file))
+    .flatMap((file) => [...readFileSync(path.join(root, file), "utf8").matchAll(importPattern)])
+    .map(([, name = ""]) => name);
+}
+
+/** Writes a CycloneDX bill of materials for vulnerability scanners, and the packages' license texts. */
+export function writeThirdPartyFiles(root: string, target: string): void {
+  const packages = shippedPackages(root);
+  const components = packages.map(({ name, version, license }) => ({
+    type: "library",
+    name,
+    version,
+    purl: `pkg:npm/${name.replace("@", "%40")}@${version}`,
+    ...(license && { licenses: [{ expression: license }] }),
+  }));
+  const bom = { bomFormat: "CycloneDX", specVersion: "1.5", version: 1, components };
+  writeFileSync(path.join(target, "sbom.cdx.json"), `${JSON.stringify(bom, null, 2)}\n`);
+  writeFileSync(
+    path.join(target, "THIRD-PARTY-LICENSES.txt"),
+    packages.map((each) => licenseSection(root, each)).join(`\n${"=".repeat(80)}\n\n`),
+  );
+}
+
+function licenseSection(root: string, { name, version, license, folder }: ShippedPackage): string {
+  const texts = readdirSync(path.join(root, folder), { withFileTypes: true })
+    .filter(
+      (file) => file.isFile() && /^(licen[cs]e|copying|notice|thirdpartynotices)/i.test(file.name),
+    )
+    .map((file) => readFileSync(path.join(root, folder, file.name), "utf8").trim());
+  return `${[`${name} ${version} (${license ?? "no license declared"})`, ...texts].join("\n\n")}\n`;
+}
