@@ -5,8 +5,8 @@ import type { RoundTripper } from "@reconcile/api";
 import { Session } from "@/labs/capstone/live/session";
 import { Shell } from "@/labs/capstone/shell/shell";
 import { drain } from "@/lib/sim/testing/drain";
-import { builtKit } from "@/scripts/cluster/built";
-import { openGateway } from "@/scripts/cluster/gateway";
+import { builtKit } from "@/scripts/commands/cluster/built";
+import { openGateway } from "@/scripts/commands/cluster/gateway";
 import type { Player } from "./player";
 import { realClients } from "./real-clients";
 
