@@ -10,7 +10,7 @@ import type {
 } from "@reconcile/api";
 import { LineReader } from "@/labs/world/http/lines";
 import { groupPath } from "@/labs/world/openapi/documents";
-import type { Environment } from "./command";
+import type { Environment, Flags } from "./command";
 
 export interface Resource extends APIResource {
   readonly group: string;
@@ -57,19 +57,19 @@ const maxRetries = 3;
 export class Api {
   readonly #environment: Environment;
   readonly #cache: DiscoveryCache;
-  readonly #as: string | undefined;
+  readonly #headers: Readonly<Record<string, string>>;
   readonly #isVerbose: boolean;
+  readonly #warnings = new Set<string>();
 
-  constructor(
-    environment: Environment,
-    cache: DiscoveryCache,
-    as: string | undefined,
-    isVerbose: boolean,
-  ) {
+  constructor(environment: Environment, cache: DiscoveryCache, { flag, flags, has }: Flags) {
     this.#environment = environment;
     this.#cache = cache;
-    this.#as = as;
-    this.#isVerbose = isVerbose;
+    this.#headers = {
+      "user-agent": "kubectl",
+      ...(has("as") && { "impersonate-user": flag("as") }),
+      ...(has("as-group") && { "impersonate-group": flags("as-group").join(", ") }),
+    };
+    this.#isVerbose = Number(flag("v")) >= 6;
   }
 
   async send(
@@ -77,7 +77,7 @@ export class Api {
     path: string,
     options: RequestOptions = {},
   ): Promise<HttpResponse["body"]> {
-    const { roundTrip, write, now, sleep } = this.#environment;
+    const { roundTrip, write, warn, now, sleep } = this.#environment;
     const {
       query = {},
       body,
@@ -91,7 +91,7 @@ export class Api {
     const headers = {
       accept,
       "content-type": contentType,
-      ...(this.#as && { "impersonate-user": this.#as }),
+      ...this.#headers,
     };
     for (let retries = 0; ; retries++) {
       const start = now();
@@ -105,7 +105,10 @@ export class Api {
       if (this.#isVerbose)
         write(`${method} ${url} ${response.status} in ${Math.round(now() - start)} milliseconds\n`);
       for (const [, text = ""] of warning.matchAll(/299 - ("(?:\\.|[^"\\])*")/g))
-        write(`Warning: ${JSON.parse(text)}\n`);
+        if (!this.#warnings.has(text)) {
+          this.#warnings.add(text);
+          warn(`Warning: ${JSON.parse(text)}`);
+        }
       if (response.status < 300) return response.body;
       if (!retryAfter || retries === maxRetries) throw errorOf(response);
       await sleep(Number(retryAfter) * 1000);

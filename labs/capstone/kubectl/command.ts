@@ -2,39 +2,81 @@ import type { RoundTripper } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
 import type { Api } from "./api";
 
+/** A text that `kubectl edit` shows in the page's editor. */
+export interface Draft {
+  readonly name: string;
+  readonly text: string;
+  /** Why the last attempt to save it failed. */
+  readonly problem: string | undefined;
+}
+
 /** What a command can reach. After Ctrl+C, `roundTrip` and `sleep` reject, and open streams end. */
 export interface Environment {
   readonly roundTrip: RoundTripper;
   readonly files: ReadonlyMap<string, string>;
   readonly locale: keyof Text;
+  /** The part of a kubeconfig that `kubectl config` can change. */
+  readonly kubeconfig: { namespace: string };
+  /** The output of the previous command in a pipeline. */
+  readonly stdin: string | undefined;
+  /** Resolves to the saved text, or to undefined if the person cancels. Only the page has an editor. */
+  readonly openEditor: ((draft: Draft) => Promise<string | undefined>) | undefined;
   write(text: string): void;
+  /** Prints a line to standard error, which pipes and `>` leave on the screen. */
+  warn(line: string): void;
   sleep(ms: number): Promise<void>;
   now(): number;
 }
 
-export interface Invocation extends Environment {
+export interface Flags {
+  flag(name: string): string | undefined;
+  /** Every value of a flag that may be repeated. */
+  flags(name: string): readonly string[];
+  /** Like `flags`, but commas also separate values. */
+  list(name: string): string[];
+  has(name: string): boolean;
+}
+
+export interface Invocation extends Environment, Flags {
   readonly api: Api;
   readonly args: readonly string[];
   /** What follows `--`. */
   readonly rest: readonly string[];
   /** "" with --all-namespaces. */
   readonly namespace: string;
-  flag(name: string): string | undefined;
-  /** Every value of a flag that may be repeated. */
-  flags(name: string): readonly string[];
-  has(name: string): boolean;
   print(line: string): void;
 }
+
+export function flagsFrom(flags: Flags["flags"]): Flags {
+  const flag = (name: string) => flags(name).at(-1);
+  return {
+    flag,
+    flags,
+    list: (name) => flags(name).flatMap((one) => one.split(",")),
+    has: (name) => (flag(name) ?? "false") !== "false",
+  };
+}
+
+/** The same invocation with some flags set or removed. */
+export const withFlags = (
+  call: Invocation,
+  changes: Readonly<Record<string, string | undefined>>,
+): Invocation => ({
+  ...call,
+  ...flagsFrom((name) => (name in changes ? [changes[name] ?? []].flat() : call.flags(name))),
+});
 
 export interface Command {
   readonly summary: Text;
   readonly usage: string;
   /** Separated by spaces. `output|o=` is `--output` or `-o` with a value. */
   readonly flags: string;
-  run(call: Invocation): Promise<void>;
+  /** The values of flags that are left out. The field manager is `kubectl-COMMAND` unless it is listed here. */
+  readonly defaults?: Readonly<Record<string, string | undefined>>;
+  run(call: Invocation): void | Promise<void>;
 }
 
-/** By name, which may be two words: `rollout undo`. */
+/** By name, which may be several words: `rollout undo`. */
 export type Commands = Readonly<Record<string, Command>>;
 
 /** A message of our own. What real kubectl prints stays in English, so that people can search for it. */
@@ -51,6 +93,18 @@ export function required({ flag }: Invocation, name: string): string {
   const value = flag(name);
   if (value === undefined) throw new Error(`required flag(s) "${name}" not set`);
   return value;
+}
+
+/** The meaning of a flag's value. The first choice is the default. */
+export function choice(
+  { flag }: Invocation,
+  name: string,
+  choices: ReadonlyMap<string, string>,
+): string {
+  const names = [...choices.keys()];
+  const found = choices.get(flag(name) ?? names[0] ?? "");
+  if (!found) throw new Error(`--${name} must be one of [${names.join(" ")}], not "${flag(name)}"`);
+  return found;
 }
 
 export function integer(text: string): number {

@@ -1,12 +1,22 @@
-import { StatusError, type KubernetesObject, type List, type Status } from "@reconcile/api";
+import {
+  isNotFound,
+  parseQuantity,
+  StatusError,
+  type KubernetesObject,
+  type List,
+  type Status,
+} from "@reconcile/api";
 import type { Table } from "@/labs/world/kube-apiserver/tables";
 import { joined, pairsOf } from "@/labs/world/printers/format";
-import { printValue, select } from "@/labs/world/printers/jsonpath";
+import { isMap } from "@/labs/world/patch/strategic";
+import { select } from "@/labs/world/printers/jsonpath";
 import { pathOf, qualifiedKind, type Resource } from "./api";
-import type { Commands, Invocation } from "./command";
-import { aligned, printObject } from "./output";
+import { withFlags, type Commands, type Invocation } from "./command";
+import { forEach } from "./errors";
+import { aligned, printing, printObject, warnNothingFound } from "./output";
 import {
   fetchAll,
+  pathFor,
   references,
   selectorsOf,
   targetOf,
@@ -24,8 +34,41 @@ function sorted<T extends { readonly object: unknown }>(
 ): readonly T[] {
   const path = flag("sort-by")?.replace(/[{}]/g, "");
   if (!path) return items;
-  const key = ({ object }: T) => (select(object, path)[0] ?? "") as string | number;
+  const key = ({ object }: T) => sortKeyOf(select(object, path)[0] ?? "");
   return [...items].sort((a, b) => Number(key(a) > key(b)) - Number(key(a) < key(b)));
+}
+
+function sortKeyOf(value: unknown): string | number {
+  const text = String(value);
+  return /^\d+(\.\d+)?(m|k|[KMGT]i|[MGT])?$/.test(text) ? parseQuantity(text).milliValue() : text;
+}
+
+/** A value as Go's `%v` prints it. */
+function goText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(goText).join(" ")}]`;
+  if (!isMap(value)) return String(value);
+  return `map[${Object.keys(value)
+    .sort()
+    .map((key) => `${key}:${goText(value[key])}`)
+    .join(" ")}]`;
+}
+
+/** Reads each reference, and prints what was found even if some are missing. */
+async function readEach(
+  call: Invocation,
+  wanted: readonly Reference[],
+  read: (reference: Reference) => Promise<unknown>,
+  print: (isComplete: boolean) => void,
+): Promise<void> {
+  let missing = wanted.length;
+  await forEach(wanted, (one) =>
+    read(one).then(
+      () => missing--,
+      (error: unknown) => {
+        if (!call.has("ignore-not-found") || !isNotFound(error)) throw error;
+      },
+    ),
+  ).finally(() => print(missing === 0));
 }
 
 /** Returns a function that prints the server's tables of one resource, with the header only once. */
@@ -35,20 +78,23 @@ function tablePrinter(
   withKind: boolean,
 ): (table: Table) => void {
   const widths: number[] = [];
+  const keys = call.list("label-columns");
   return ({ columnDefinitions: columns, rows }) => {
     if (rows.length === 0) return;
-    const line = (namespace: string, cells: readonly string[], labels: string) => [
+    const line = (namespace: string, cells: readonly string[], labels: readonly string[]) => [
       ...(resource.namespaced && call.namespace === "" ? [namespace] : []),
       ...cells.filter((_, i) => columns[i]?.priority === 0 || call.has("output")),
-      ...(call.has("show-labels") ? [labels] : []),
+      ...(call.has("show-labels") ? labels : labels.slice(0, -1)),
     ];
     const lines = sorted(call, rows).map(({ cells, object: { metadata } }) =>
       line(
         metadata?.namespace ?? "",
         cells.map((cell, i) =>
-          withKind && columns[i]?.format === "name" ? `${qualifiedKind(resource)}/${cell}` : cell,
+          withKind && columns[i]?.format === "name"
+            ? `${qualifiedKind(resource)}/${cell}`
+            : goText(cell ?? ""),
         ),
-        joined(pairsOf(metadata?.labels)),
+        [...keys.map((key) => metadata?.labels?.[key] ?? ""), joined(pairsOf(metadata?.labels))],
       ),
     );
     if (widths.length === 0 && !call.has("no-headers"))
@@ -56,46 +102,48 @@ function tablePrinter(
         line(
           "NAMESPACE",
           columns.map(({ name }) => name.toUpperCase()),
-          "LABELS",
+          [...keys.map((key) => key.replace(/^.*\//, "").toUpperCase()), "LABELS"],
         ),
       );
     call.print(aligned(lines, 3, widths));
   };
 }
 
-async function printTables(call: Invocation, wanted: readonly Reference[]): Promise<void> {
-  const tables = new Map<string, { resource: Resource; table: Table }>();
-  for (const { resource, namespace, name } of wanted) {
+function printTables(call: Invocation, wanted: readonly Reference[]): Promise<void> {
+  const tables = new Map<Resource, Table>();
+  const withKind =
+    call.has("show-kind") ||
+    new Set(wanted.map(({ resource }) => qualifiedKind(resource))).size > 1;
+  async function read(reference: Reference): Promise<void> {
     const query = { ...selectorsOf(call), includeObject: includeObject(call) };
-    const table = await call.api.json<Table>("GET", pathOf(resource, namespace, name), {
+    const table = await call.api.json<Table>("GET", pathFor(call, reference), {
       accept: asTable,
       query,
     });
-    const rows = [...(tables.get(qualifiedKind(resource))?.table.rows ?? []), ...table.rows];
-    tables.set(qualifiedKind(resource), { resource, table: { ...table, rows } });
+    const rows = [...(tables.get(reference.resource)?.rows ?? []), ...(table.rows ?? [])];
+    if (rows.length > 0) tables.set(reference.resource, { ...table, rows });
   }
-  const filled = [...tables.values()].filter(({ table }) => table.rows.length > 0);
-  for (const [i, { resource, table }] of filled.entries()) {
-    if (i > 0) call.print("");
-    tablePrinter(call, resource, tables.size > 1)(table);
-  }
-  const where =
-    call.namespace && wanted[0]?.resource.namespaced ? ` in ${call.namespace} namespace.` : "";
-  if (filled.length === 0) call.print(`No resources found${where}`);
+  return readEach(call, wanted, read, (isComplete) => {
+    for (const [i, [resource, table]] of [...tables].entries()) {
+      if (i > 0 && !call.has("no-headers")) call.print("");
+      tablePrinter(call, resource, withKind)(table);
+    }
+    if (tables.size === 0 && isComplete && !call.has("ignore-not-found"))
+      warnNothingFound(call, wanted[0]?.resource.namespaced);
+  });
 }
 
 function printObjects(call: Invocation, found: readonly Target[], isSingle: boolean): void {
   const format = call.flag("output") ?? "";
   const items = found.map(({ object }) => object);
   if (format === "name") return found.forEach(({ label }) => call.print(label));
-  if (!format.startsWith("custom-columns="))
-    return printObject(call, isSingle ? items[0] : { apiVersion: "v1", kind: "List", items });
+  if (!format.startsWith("custom-columns=")) return printObject(call, isSingle ? items[0]! : items);
   const columns = format
     .slice("custom-columns=".length)
     .split(",")
     .map((one) => one.split(/:(.*)/));
   const rows = items.map((item) =>
-    columns.map(([, path = ""]) => joined(select(item, path).map(printValue))),
+    columns.map(([, path = ""]) => joined(select(item, path.replace(/[{}]/g, "")).map(goText))),
   );
   call.print(
     aligned(call.has("no-headers") ? rows : [columns.map(([name = ""]) => name), ...rows]),
@@ -139,15 +187,23 @@ async function get(call: Invocation): Promise<void> {
     return watch(call, only);
   }
   if (wantsTable(call)) return printTables(call, wanted);
-  printObjects(call, sorted(call, await fetchAll(call, wanted)), only?.name !== undefined);
+  const found: Target[][] = [];
+  await readEach(
+    call,
+    wanted,
+    async (one) => found.push(await fetchAll(call, [one])),
+    () => {
+      if (found.length > 0)
+        printObjects(call, sorted(call, found.flat()), only?.name !== undefined);
+    },
+  );
 }
 
 export const getCommands: Commands = {
   get: {
     summary: { en: "List objects, or watch them change", zh: "列出对象，或持续观察它们的变化" },
     usage: "TYPE [NAME] [-o wide|json|yaml|name|jsonpath=…|custom-columns=…]",
-    flags:
-      "output|o= watch|w selector|l= field-selector= all-namespaces|A filename|f= show-labels no-headers sort-by= raw=",
+    flags: `${printing} watch|w selector|l= field-selector= all-namespaces|A filename|f= show-labels label-columns|L= show-kind no-headers sort-by= ignore-not-found subresource= raw=`,
     run: get,
   },
   events: {
@@ -162,16 +218,11 @@ export const getCommands: Commands = {
         about?.name && `involvedObject.name=${about.name}`,
         types.length === 1 && `type=${types[0]}`,
       ];
-      const implied: Record<string, string> = {
+      const implied = {
         "sort-by": ".lastTimestamp",
         "field-selector": fields.filter(Boolean).join(","),
       };
-      await get({
-        ...call,
-        args: ["events"],
-        flag: (name) => implied[name] ?? call.flag(name),
-        has: (name) => name in implied || call.has(name),
-      });
+      await get({ ...withFlags(call, implied), args: ["events"] });
     },
   },
 };

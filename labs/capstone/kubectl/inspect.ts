@@ -1,5 +1,3 @@
-import { labelSelectorAsSelector, type Deployment, type Pod, type UserInfo } from "@reconcile/api";
-import { isReady } from "@/labs/world/controllers/pod-state";
 import { groupPath } from "@/labs/world/openapi/documents";
 import {
   propertyOf,
@@ -10,51 +8,11 @@ import {
   type Schemas,
 } from "@/labs/world/openapi/schema";
 import { render, select } from "@/labs/world/printers/jsonpath";
-import { apiVersionOf, isNamed } from "./api";
+import { apiVersionOf, pathOf, qualifiedKind } from "./api";
 import { required, type Commands, type Invocation } from "./command";
 import { aligned } from "./output";
-import { selecting, targets, type Target } from "./targets";
+import { namedReferences, selecting } from "./targets";
 import { current, poll } from "./waiting";
-
-async function podPathOf(
-  { api, print }: Invocation,
-  { resource, object, namespace, path, label }: Target<Deployment>,
-): Promise<string> {
-  if (resource.kind === "Pod") return path;
-  if (!object.spec?.template) throw new Error(`cannot get the logs from ${label}`);
-  const all = `/api/v1/namespaces/${namespace}/pods`;
-  const pods = await api.list<Pod>(all, {
-    labelSelector: labelSelectorAsSelector(object.spec.selector).toString(),
-  });
-  const name = (pods.find(isReady) ?? pods[0])?.metadata?.name;
-  if (!name) throw new Error(`${label} has no pods`);
-  if (pods.length > 1) print(`Found ${pods.length} pods, using pod/${name}`);
-  return `${all}/${name}`;
-}
-
-async function logs(call: Invocation): Promise<void> {
-  const {
-    flag,
-    args: [name, container = flag("container")],
-  } = call;
-  const query = {
-    container,
-    follow: flag("follow"),
-    previous: flag("previous"),
-    timestamps: flag("timestamps"),
-    tailLines: flag("tail")?.replace("-1", ""),
-  };
-  const found = await targets<Deployment>(
-    call,
-    name ? [name.includes("/") ? name : `pods/${name}`] : ["pods"],
-  );
-  await Promise.all(
-    found.map(async (target) => {
-      for await (const line of call.api.lines(`${await podPathOf(call, target)}/log`, { query }))
-        call.print(call.has("prefix") ? `[${target.label}] ${line}` : line);
-    }),
-  );
-}
 
 function typeOf(schema: Schema): string {
   if (schema.items) return `[]${typeOf(schema.items)}`;
@@ -98,43 +56,13 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
     );
 }
 
-async function canI({
-  api,
-  args: [verb, what],
-  namespace,
-  flag,
-  print,
-}: Invocation): Promise<void> {
-  if (!verb || !what)
-    throw new Error("you must specify two arguments: verb resource or verb resource/resourceName");
-  const [type = "", name] = what.split("/");
-  const [resource] = await api.resources((one) => isNamed(one, type));
-  if (!resource && type && type !== "*")
-    print(`Warning: the server doesn't have a resource type '${type}'`);
-  const spec = type
-    ? {
-        resourceAttributes: {
-          verb,
-          namespace,
-          name,
-          group: resource?.group,
-          resource: resource?.name ?? type,
-          subresource: flag("subresource"),
-        },
-      }
-    : { nonResourceAttributes: { verb, path: what } };
-  const { status } = await api.json<{ status: { allowed: boolean } }>(
-    "POST",
-    "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
-    { body: { spec } },
-  );
-  print(status.allowed ? "yes" : "no");
-}
-
 function conditionOf(text: string): (object: object | undefined) => boolean {
   if (text === "delete") return (object) => object === undefined;
-  const [, template, value] = /^jsonpath=(\{.*\})=(.*)$/.exec(text) ?? [];
-  if (template) return (object) => render(object, template) === value;
+  if (text === "create") return (object) => object !== undefined;
+  const [, template, value] = /^jsonpath=(\{.*\})(?:=(.*))?$/.exec(text) ?? [];
+  if (template)
+    return (object) =>
+      value === undefined ? render(object, template) !== "" : render(object, template) === value;
   const [, type, wanted = "true"] = /^condition=([^=]+)(?:=(.*))?$/.exec(text.toLowerCase()) ?? [];
   if (!type) throw new Error(`unrecognized condition: "${text}"`);
   return (object) =>
@@ -144,12 +72,6 @@ function conditionOf(text: string): (object: object | undefined) => boolean {
 }
 
 export const inspectCommands: Commands = {
-  logs: {
-    summary: { en: "Print a container's log", zh: "输出容器的日志" },
-    usage: "POD|deployment/NAME",
-    flags: "container|c= follow|f previous|p tail= timestamps prefix selector|l=",
-    run: logs,
-  },
   explain: {
     summary: { en: "Show the documentation of a field", zh: "查看字段的文档" },
     usage: "TYPE[.FIELD…]",
@@ -158,64 +80,62 @@ export const inspectCommands: Commands = {
   },
   wait: {
     summary: { en: "Wait for a condition", zh: "等待某个条件成立" },
-    usage: "TYPE NAME --for=condition=Ready|delete|jsonpath={…}=VALUE",
-    flags: `for= timeout= ${selecting}`,
+    usage: "TYPE NAME --for=condition=Ready|create|delete|jsonpath={…}=VALUE",
+    flags: `for= timeout= all-namespaces|A ${selecting}`,
     async run(call) {
       const holds = conditionOf(required(call, "for"));
-      for (const target of await targets(call)) {
-        await poll(call, async () => holds(await current(call, target)), { timeout: "30s" });
-        call.print(`${target.label} condition met`);
+      for (const { resource, namespace, name } of await namedReferences(call)) {
+        const path = pathOf(resource, namespace, name);
+        if (!["create", "delete"].includes(required(call, "for"))) await call.api.send("GET", path);
+        const options = { timeout: "30s", subject: `${resource.name}/${name}` };
+        await poll(call, async () => holds(await current(call, { path })), options);
+        call.print(`${qualifiedKind(resource)}/${name} condition met`);
       }
-    },
-  },
-  "auth can-i": {
-    summary: { en: "Check whether an action is allowed", zh: "检查某个操作是否被允许" },
-    usage: "VERB TYPE[/NAME] [--as=USER]",
-    flags: "subresource= all-namespaces|A",
-    run: canI,
-  },
-  "auth whoami": {
-    summary: { en: "Show who the server thinks you are", zh: "查看服务端认定的身份" },
-    usage: "",
-    flags: "",
-    async run({ api, print }) {
-      const { status } = await api.json<{ status: { userInfo: UserInfo } }>(
-        "POST",
-        "/apis/authentication.k8s.io/v1/selfsubjectreviews",
-        { body: {} },
-      );
-      const { username = "", groups = [] } = status.userInfo;
-      print(
-        aligned([
-          ["ATTRIBUTE", "VALUE"],
-          ["Username", username],
-          ["Groups", `[${groups.join(" ")}]`],
-        ]),
-      );
     },
   },
   "api-resources": {
     summary: { en: "List the types that the server has", zh: "列出服务端提供的资源类型" },
     usage: "",
-    flags: "api-group= namespaced",
-    async run({ api, print, flag }) {
+    flags: "api-group= namespaced verbs= no-headers output|o=",
+    async run({ api, print, flag, list, has }) {
       const matches = (name: string, value: unknown) =>
         [undefined, String(value)].includes(flag(name));
       const key = ({ group, name }: { group: string; name: string }) => `${group} ${name}`;
-      const rows = (await api.discover())
-        .filter(
-          ({ group, namespaced }) =>
-            matches("api-group", group) && matches("namespaced", namespaced),
-        )
-        .sort((a, b) => (key(a) < key(b) ? -1 : 1))
-        .map((one) => [
-          one.name,
-          one.shortNames?.join(",") ?? "",
-          apiVersionOf(one),
-          String(one.namespaced),
-          one.kind,
+      const found = (await api.discover())
+        .filter((one) => matches("api-group", one.group) && matches("namespaced", one.namespaced))
+        .filter(({ verbs }) => list("verbs").every((verb) => verbs.includes(verb)))
+        .filter((one, i, all) => all.findIndex((other) => key(other) === key(one)) === i)
+        .sort((a, b) => (key(a) < key(b) ? -1 : 1));
+      if (flag("output") === "name")
+        return found.forEach(({ name, group }) => print(`${name}${group && `.${group}`}`));
+      const rows = found.map((one) => [
+        one.name,
+        one.shortNames?.join(",") ?? "",
+        apiVersionOf(one),
+        String(one.namespaced),
+        one.kind,
+        one.verbs.join(","),
+        one.categories?.join(",") ?? "",
+      ]);
+      if (!has("no-headers"))
+        rows.unshift([
+          "NAME",
+          "SHORTNAMES",
+          "APIVERSION",
+          "NAMESPACED",
+          "KIND",
+          "VERBS",
+          "CATEGORIES",
         ]);
-      print(aligned([["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"], ...rows]));
+      print(aligned(has("output") ? rows : rows.map((row) => row.slice(0, 5))));
+    },
+  },
+  "api-versions": {
+    summary: { en: "List the API groups and their versions", zh: "列出 API 组及其版本" },
+    usage: "",
+    flags: "",
+    async run({ api, print }) {
+      print([...new Set((await api.discover()).map(apiVersionOf))].sort().join("\n"));
     },
   },
   version: {

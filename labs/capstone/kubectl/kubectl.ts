@@ -1,34 +1,59 @@
 import type { Text } from "@/lib/contract/text";
 import { Api, isNamed, type DiscoveryCache, type Resource } from "./api";
+import { applyCommands } from "./apply";
+import { authCommands } from "./auth";
 import { changeCommands } from "./change";
-import { ExplainedError, type Commands, type Environment } from "./command";
+import { ExplainedError, flagsFrom, type Commands, type Environment } from "./command";
+import { configCommands } from "./config";
 import { createCommands } from "./create";
+import { deleteCommands } from "./delete";
 import { describeCommands } from "./describe";
+import { editCommands } from "./edit";
 import { flagsIn, globalFlags, parseFlags } from "./flags";
 import { getCommands } from "./get";
 import { inspectCommands } from "./inspect";
+import { logsCommands } from "./logs";
 import { nodeCommands } from "./nodes";
 import { aligned } from "./output";
 import { rolloutCommands } from "./rollout";
+import { setCommands } from "./set";
+import { topCommands } from "./top";
 
 const commands: Commands = {
   ...getCommands,
   ...describeCommands,
+  ...logsCommands,
+  ...topCommands,
+  ...applyCommands,
+  ...editCommands,
   ...changeCommands,
+  ...setCommands,
+  ...deleteCommands,
   ...createCommands,
   ...rolloutCommands,
   ...nodeCommands,
+  ...authCommands,
   ...inspectCommands,
+  ...configCommands,
 };
 const names = Object.keys(commands);
+/** Other spellings of a command's second word. */
 const aliases = new Map(
   Object.entries({
-    deploy: "deployment",
-    ns: "namespace",
+    cj: "cronjob",
     cm: "configmap",
-    sa: "serviceaccount",
-    pdb: "poddisruptionbudget",
+    deploy: "deployment",
+    ing: "ingress",
+    no: "node",
+    nodes: "node",
+    ns: "namespace",
     pc: "priorityclass",
+    pdb: "poddisruptionbudget",
+    po: "pod",
+    pods: "pod",
+    resourcequota: "quota",
+    sa: "serviceaccount",
+    svc: "service",
   }),
 );
 
@@ -38,26 +63,37 @@ function whyMissing(name: string): Text {
       en: `"kubectl ${name}" isn't available, because the containers are simulated. Try "kubectl logs" or "curl SERVICE".`,
       zh: `容器是模拟的，所以没有 kubectl ${name}。可以改用 kubectl logs 或 curl SERVICE。`,
     };
-  if (name === "edit")
-    return {
-      en: '"kubectl edit" isn\'t available. Use "kubectl patch", or change a manifest under Files and apply it.',
-      zh: "这里没有 kubectl edit。请用 kubectl patch，或者在“文件”中修改清单后再 apply。",
-    };
   return {
     en: `this kubectl has no command "${name}". Run "kubectl help" for the list.`,
     zh: `这里的 kubectl 没有“${name}”命令。运行 kubectl help 查看命令列表。`,
   };
 }
 
-/** The command that some words begin with, and the commands that have the same first word. */
-function lookUp([first = "", second = ""]: readonly string[]) {
+function whyUnknown(command: string, flag: string): Text {
+  if (command === "run" && /^(-[it]|--(rm|stdin|tty|attach))$/.test(flag))
+    return {
+      en: `"kubectl run ${flag}" isn't available, because this terminal can't attach to a container. Start the pod without it, then use "kubectl exec NAME -- COMMAND".`,
+      zh: `这个终端无法连接到容器的输入输出，所以不支持 kubectl run ${flag}。请去掉它来启动 Pod，再运行 kubectl exec 名称 -- 命令。`,
+    };
+  return {
+    en: `unknown flag: ${flag}. "kubectl ${command} --help" lists what this kubectl supports.`,
+    zh: `不支持参数 ${flag}。运行 kubectl ${command} --help 查看这里支持的用法。`,
+  };
+}
+
+/** The longest run of first words that names a command or a group of commands, and the commands in that group. */
+function lookUp([first = "", second = "", third = ""]: readonly string[]) {
+  const words = [first, aliases.get(second) ?? second, third];
+  const familyOf = (name: string) => names.filter((one) => one.startsWith(`${name} `));
   const name =
-    [`${first} ${aliases.get(second) ?? second}`, first].find((one) => names.includes(one)) ?? "";
+    [3, 2, 1]
+      .map((count) => words.slice(0, count).join(" "))
+      .find((one) => names.includes(one) || familyOf(one).length > 0) ?? "";
   return {
     name,
     command: commands[name],
-    length: name.split(" ").length,
-    family: names.filter((one) => one.startsWith(`${first} `)),
+    length: name ? name.split(" ").length : 0,
+    family: familyOf(name),
   };
 }
 
@@ -75,8 +111,8 @@ export class Kubectl {
     if (words.length === 0) return list(names);
     const { name, command, length, family } = lookUp(words);
     if (!command) {
-      if (family.length > 0 && words.length === 1) return list(family);
-      throw new ExplainedError(whyMissing(words.slice(0, family.length > 0 ? 2 : 1).join(" ")));
+      if (words.length === length) return list(family);
+      throw new ExplainedError(whyMissing(words.slice(0, length + 1).join(" ")));
     }
     const spec = `${command.flags} ${globalFlags}`;
     if (global.values.has("help") || global.args[0] === "help") {
@@ -85,27 +121,25 @@ export class Kubectl {
         print(
           `  ${flag.short ? `-${flag.short},` : "   "} --${flag.name}${flag.takesValue ? "=…" : ""}`,
         );
-      return length === 1 ? list(family) : undefined;
+      return family.length > 0 ? list(family) : undefined;
     }
     const { args, values, rest, unknown } = parseFlags(argv, spec);
-    if (unknown[0])
-      throw new ExplainedError({
-        en: `unknown flag: ${unknown[0]}. "kubectl ${name} --help" lists what this kubectl supports.`,
-        zh: `不支持参数 ${unknown[0]}。运行 kubectl ${name} --help 查看这里支持的用法。`,
-      });
-    const flags = (one: string) => values.get(one) ?? [];
-    const flag = (one: string) => flags(one).at(-1);
-    const has = (one: string) => (flag(one) ?? "false") !== "false";
+    if (unknown[0]) throw new ExplainedError(whyUnknown(name, unknown[0]));
+    const defaults: Record<string, string | undefined> = {
+      "field-manager": command.flags.includes("field-manager") ? `kubectl-${words[0]}` : undefined,
+      ...command.defaults,
+    };
+    const flags = flagsFrom((one) => values.get(one) ?? [defaults[one] ?? []].flat());
     await command.run({
       ...environment,
+      ...flags,
       print,
       rest,
-      flag,
-      flags,
-      has,
       args: args.slice(length),
-      namespace: has("all-namespaces") ? "" : flag("namespace") || "default",
-      api: new Api(environment, this.#cache, flag("as"), Number(flag("v")) >= 6),
+      namespace: flags.has("all-namespaces")
+        ? ""
+        : flags.flag("namespace") || environment.kubeconfig.namespace,
+      api: new Api(environment, this.#cache, flags),
     });
   }
 
@@ -113,10 +147,10 @@ export class Kubectl {
   complete(
     before: readonly string[],
     word: string,
-    namesOf: (resource: Resource, namespace: string) => string[],
+    namesOf: (resource: Resource, namespace: string | undefined) => string[],
   ): string[] {
     const { resources } = this.#cache;
-    const objects = (type: string, namespace = "default") =>
+    const objects = (type: string, namespace?: string) =>
       resources.filter((one) => isNamed(one, type)).flatMap((one) => namesOf(one, namespace));
     if (before.at(-1) === "-n") return objects("namespaces");
     if (before.at(-1) === "-o") return ["wide", "yaml", "json", "name"];
@@ -127,7 +161,8 @@ export class Kubectl {
     if (word.startsWith("-")) return flagsIn(spec).map((flag) => `--${flag.name}`);
     if (args.at(-1) !== "") return [];
     if (args.length === 1) return names.map((one) => one.split(" ")[0]!);
-    if (args.length === 2 && family.length > 0) return family.map((one) => one.split(" ")[1]!);
+    if (args.length === length + 1 && family.length > 0)
+      return family.map((one) => one.split(" ")[length]!);
     const namespace = values.get("namespace")?.at(-1);
     const [prefix = "", partial] = word.split("/");
     if (partial !== undefined) return objects(prefix, namespace).map((one) => `${prefix}/${one}`);

@@ -10,8 +10,9 @@ import { hasEnded } from "@/labs/world/controllers/pod-state";
 import { messageOf } from "@/labs/world/printers/format";
 import { splitChanges } from "./change";
 import type { Commands, Invocation } from "./command";
-import { patch, targetOf, targets, type Target } from "./targets";
+import { targetOf, targets, type Target } from "./targets";
 import { poll, untilGone } from "./waiting";
+import { patch } from "./writes";
 
 async function cordon(call: Invocation, unschedulable: boolean): Promise<Target<Node>[]> {
   const nodes = await targets<Node>(call, [
@@ -25,6 +26,9 @@ async function cordon(call: Invocation, unschedulable: boolean): Promise<Target<
   }
   return nodes;
 }
+
+const namesOf = (pods: readonly Target[]) =>
+  pods.map(({ namespace, name }) => `${namespace}/${name}`).join(", ");
 
 async function evict(call: Invocation, pod: Target<Pod>): Promise<void> {
   const { name, namespace, path } = pod;
@@ -86,22 +90,28 @@ export const nodeCommands: Commands = {
     async run(call) {
       const resource = await call.api.resource("pods");
       for (const node of await cordon(call, true)) {
-        const pods = (
+        const all = (
           await call.api.list<Pod>("/api/v1/pods", { fieldSelector: `spec.nodeName=${node.name}` })
         ).map((pod) => targetOf(resource, pod));
+        const daemons = all.filter(
+          ({ object }) => !hasEnded(object) && getControllerOf(object)?.kind === "DaemonSet",
+        );
+        const pods = all.filter((pod) => !daemons.includes(pod));
+        if (daemons.length > 0 && !call.has("ignore-daemonsets"))
+          throw new Error(
+            `cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): ${namesOf(daemons)}`,
+          );
         const protect = (flag: string, which: string, applies: (pod: Pod) => unknown) => {
-          const names = pods
-            .filter(({ object }) => !hasEnded(object) && applies(object))
-            .map(({ namespace, name }) => `${namespace}/${name}`);
-          if (names.length > 0 && !call.has(flag))
-            throw new Error(
-              `cannot delete Pods ${which} (use --${flag} to override): ${names.join(", ")}`,
-            );
+          const names = namesOf(pods.filter(({ object }) => !hasEnded(object) && applies(object)));
+          if (names && !call.has(flag))
+            throw new Error(`cannot delete Pods ${which} (use --${flag} to override): ${names}`);
         };
         protect("force", "that declare no controller", (pod) => !getControllerOf(pod));
         protect("delete-emptydir-data", "with local storage", ({ spec }) =>
           spec?.volumes?.some(({ emptyDir }) => emptyDir),
         );
+        if (daemons.length > 0)
+          call.warn(`Warning: ignoring DaemonSet-managed Pods: ${namesOf(daemons)}`);
         await Promise.all(pods.map((pod) => evict(call, pod)));
         call.print(`${node.label} drained`);
       }
@@ -112,7 +122,8 @@ export const nodeCommands: Commands = {
     usage: "node NAME KEY[=VALUE]:EFFECT[-]",
     flags: "selector|l= all overwrite",
     async run(call) {
-      const [names, changes] = splitChanges(call);
+      const [names, changes] = splitChanges(call, /[=:]|-$/);
+      if (changes.length === 0) throw new Error("at least one taint update is required");
       for (const node of await targets<Node>(call, names)) {
         if (node.resource.kind !== "Node")
           throw new Error(

@@ -1,7 +1,11 @@
-import { stringify } from "yaml";
+import type { KubernetesObject } from "@reconcile/api";
+import { Document, visit } from "yaml";
 import { isMap } from "@/labs/world/patch/strategic";
-import { render } from "@/labs/world/printers/jsonpath";
+import { escapeHtml, render } from "@/labs/world/printers/jsonpath";
+import { plainValue } from "@/labs/world/serializer/yaml";
 import type { Invocation } from "./command";
+
+export const printing = "output|o= show-managed-fields";
 
 /** Lines up cells. Pass the same `widths` again, and later rows line up with earlier ones. */
 export function aligned(
@@ -21,27 +25,62 @@ export function aligned(
     .join("\n");
 }
 
-export const toYaml = (value: unknown) =>
-  stringify(value, {
-    sortMapEntries: true,
-    indentSeq: false,
-    lineWidth: 0,
-    aliasDuplicateObjects: false,
-    version: "1.1",
-  });
-
 const sortKeys = (_key: string, value: unknown) =>
   isMap(value)
     ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
     : value;
 
-export function printObject({ flag, write }: Invocation, object: unknown): void {
-  const format = flag("output") ?? "";
-  if (format === "json") write(`${JSON.stringify(object, sortKeys, 4)}\n`);
-  else if (format === "yaml") write(toYaml(object));
-  else if (format.startsWith("jsonpath=")) write(render(object, format.slice("jsonpath=".length)));
+/** JSON as Go writes a map: sorted, and safe to put into HTML. */
+export const toJson = (value: unknown, indent?: number) =>
+  escapeHtml(JSON.stringify(value, sortKeys, indent));
+
+/** Other YAML readers take these for dates or for numbers in base 60. */
+const looksLikeTime = /^(\d{4}-\d\d?-\d\d?([Tt ]\d\d?:\d\d?:\d\d?\S*)?|[-+]?\d+(:[0-5]?\d)+)$/;
+
+export function toYaml(value: unknown): string {
+  const document = new Document(value, { sortMapEntries: true, aliasDuplicateObjects: false });
+  visit(document, {
+    Scalar(_key, node) {
+      const text = node.value;
+      if (
+        typeof text === "string" &&
+        (plainValue(text) !== text || looksLikeTime.test(text) || text === "<<")
+      )
+        node.type = "QUOTE_DOUBLE";
+    },
+  });
+  return document.toString({ indentSeq: false, lineWidth: 0, singleQuote: true });
+}
+
+/** The object without its managedFields, which are long and seldom of interest. */
+export function visiblePart({ has }: Invocation, object: KubernetesObject): KubernetesObject {
+  if (has("show-managed-fields") || !object.metadata?.managedFields) return object;
+  const { managedFields: _, ...metadata } = object.metadata;
+  return { ...object, metadata };
+}
+
+/** Prints one object, or several as a List. */
+export function printObject(call: Invocation, found: KubernetesObject | KubernetesObject[]): void {
+  const format = call.flag("output") ?? "";
+  const whole = (show: (object: KubernetesObject) => KubernetesObject) =>
+    Array.isArray(found)
+      ? {
+          apiVersion: "v1",
+          kind: "List",
+          metadata: { resourceVersion: "" },
+          items: found.map(show),
+        }
+      : show(found);
+  const visible = whole((object) => visiblePart(call, object));
+  if (format === "json") call.print(toJson(visible, 4));
+  else if (format === "yaml") call.write(toYaml(visible));
+  else if (format.startsWith("jsonpath="))
+    call.write(render(JSON.parse(toJson(whole((all) => all))), format.slice("jsonpath=".length)));
   else
     throw new Error(
       `unable to match a printer suitable for the output format "${format}", allowed formats are: custom-columns,json,jsonpath,name,wide,yaml`,
     );
 }
+
+export const warnNothingFound = ({ warn, namespace }: Invocation, isNamespaced = true) =>
+  warn(`No resources found${namespace && isNamespaced ? ` in ${namespace} namespace.` : ""}`);

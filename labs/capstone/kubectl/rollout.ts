@@ -1,79 +1,78 @@
-import { isControlledBy, type Deployment, type ReplicaSet } from "@reconcile/api";
-import { progressOf, revisionOf, sizeOf } from "@/labs/rolling-update/solution/objects";
+import { isControlledBy } from "@reconcile/api";
+import type { ControllerRevision, Deployment, PodTemplateSpec, ReplicaSet } from "@reconcile/api";
+import { revisionOf } from "@/labs/rolling-update/solution/objects";
 import { equalTemplates } from "@/labs/rolling-update/solution/templates";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { none } from "@/labs/world/printers/format";
+import { select } from "@/labs/world/printers/jsonpath";
 import { integer, type Command, type Commands, type Invocation } from "./command";
-import { formatFields, templateFields } from "./describe";
+import { formatFields } from "./describe/fields";
+import { templateFields } from "./describe/pods";
+import { forEach } from "./errors";
 import { aligned } from "./output";
-import { patch, targets, type Target } from "./targets";
+import { rolloutProgress } from "./rollout-status";
+import { targets, type Target } from "./targets";
 import { poll } from "./waiting";
+import { jsonPatch, patch, report } from "./writes";
 
-type Action = (call: Invocation, target: Target<Deployment>) => Promise<void>;
+/** StatefulSets and DaemonSets also have the fields of a Deployment that are used here, apart from `paused`. */
+type Workload = Target<Deployment>;
+type Action = (call: Invocation, target: Workload) => Promise<void>;
 
-/** What a rollout is still waiting for, if anything (polymorphichelpers/rollout_status.go). */
-function pendingOf(deployment: Deployment): string | undefined {
-  const {
-    observedGeneration = 0,
-    replicas = 0,
-    updatedReplicas: updated = 0,
-    availableReplicas = 0,
-  } = deployment.status ?? {};
-  const waiting = `Waiting for deployment "${deployment.metadata?.name}" rollout to finish:`;
-  if (observedGeneration < (deployment.metadata?.generation ?? 0))
-    return "Waiting for deployment spec update to be observed...";
-  if (updated < sizeOf(deployment))
-    return `${waiting} ${updated} out of ${sizeOf(deployment)} new replicas have been updated...`;
-  if (replicas > updated)
-    return `${waiting} ${replicas - updated} old replicas are pending termination...`;
-  if (availableReplicas < updated)
-    return `${waiting} ${availableReplicas} of ${updated} updated replicas are available...`;
-  return undefined;
+interface Revision {
+  readonly number: number;
+  readonly template: PodTemplateSpec;
+  readonly cause: string | undefined;
 }
 
-const status: Action = (call, { path, name }) => {
+const changeCause = "kubernetes.io/change-cause";
+const isDeployment = ({ resource }: Workload) => resource.kind === "Deployment";
+
+const status: Action = (call, { path }) => {
   let last = "";
   return poll(call, async () => {
-    const deployment = await call.api.json<Deployment>("GET", path);
-    const isObserved = deployment.status?.observedGeneration === deployment.metadata?.generation;
-    if (isObserved && progressOf(deployment.status)?.reason === "ProgressDeadlineExceeded")
-      throw new Error(`deployment "${name}" exceeded its progress deadline`);
-    const pending = pendingOf(deployment);
-    if (pending !== last)
-      call.print((last = pending ?? `deployment "${name}" successfully rolled out`));
-    return pending === undefined || call.flag("watch") === "false";
+    const { message, isDone } = rolloutProgress(await call.api.json("GET", path));
+    if (message !== last) call.print((last = message));
+    return isDone || call.flag("watch") === "false";
   });
 };
 
-async function revisions(
-  { api }: Invocation,
-  { namespace, object }: Target,
-): Promise<ReplicaSet[]> {
-  const sets = await api.list<ReplicaSet>(`/apis/apps/v1/namespaces/${namespace}/replicasets`);
-  return sets
-    .filter((set) => isControlledBy(set, object))
-    .sort((a, b) => revisionOf(a) - revisionOf(b));
+/** Oldest first. A Deployment keeps them in ReplicaSets, and the other kinds in ControllerRevisions. */
+async function revisions({ api }: Invocation, target: Workload): Promise<Revision[]> {
+  const type = isDeployment(target) ? "replicasets" : "controllerrevisions";
+  const all = await api.list<ReplicaSet & Partial<ControllerRevision>>(
+    `/apis/apps/v1/namespaces/${target.namespace}/${type}`,
+  );
+  return all
+    .filter((one) => isControlledBy(one, target.object))
+    .map((one) => {
+      const [stored] = select(one.data ?? one, ".spec.template") as (PodTemplateSpec & {
+        $patch?: string;
+      })[];
+      const { $patch: _, ...template } = stored ?? {};
+      return {
+        number: one.revision ?? revisionOf(one),
+        template,
+        cause: one.metadata?.annotations?.[changeCause],
+      };
+    })
+    .sort((a, b) => a.number - b.number);
 }
 
-function revision(sets: readonly ReplicaSet[], number: number): ReplicaSet {
-  const found = sets.find((set) => revisionOf(set) === number);
+function revision(all: readonly Revision[], number: number): Revision {
+  const found = all.find((one) => one.number === number);
   if (!found) throw new Error(`unable to find specified revision ${number} in history`);
   return found;
 }
 
-const changeCause = "kubernetes.io/change-cause";
-
 const history: Action = async (call, target) => {
-  const sets = await revisions(call, target);
+  const all = await revisions(call, target);
   const number = integer(call.flag("revision") ?? "0");
   if (number > 0)
     return call.print(
-      `${target.label} with revision #${number}\n${formatFields(templateFields(revision(sets, number).spec?.template))}`,
+      `${target.label} with revision #${number}\n${formatFields(templateFields(revision(all, number).template))}`,
     );
-  const rows = sets.map((set) => [
-    String(revisionOf(set)),
-    set.metadata?.annotations?.[changeCause] ?? none,
-  ]);
+  const rows = all.map((one) => [String(one.number), one.cause ?? none]);
   call.print(`${target.label}\n${aligned([["REVISION", "CHANGE-CAUSE"], ...rows], 2)}`);
 };
 
@@ -83,55 +82,77 @@ const undo: Action = async (call, target) => {
     throw new Error(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     );
-  const sets = await revisions(call, target);
+  const all = await revisions(call, target);
   const number = integer(call.flag("to-revision") ?? "0");
-  const set = number > 0 ? revision(sets, number) : sets.at(-2);
-  const template = set?.spec?.template;
-  if (!set || !template)
-    throw new Error(`no rollout history found for deployment "${target.name}"`);
+  const wanted = number > 0 ? revision(all, number) : all.at(-2);
+  if (!wanted)
+    throw new Error(
+      isDeployment(target)
+        ? `no rollout history found for deployment "${target.name}"`
+        : "no last revision to roll back to",
+    );
+  const { template, cause } = wanted;
   if (equalTemplates(template, spec?.template))
-    return call.print(
-      `${target.label} skipped rollback (current template already matches revision ${revisionOf(set)})`,
+    return report(
+      call,
+      target,
+      `skipped rollback (current template already matches revision ${wanted.number})`,
     );
   delete template.metadata?.labels?.["pod-template-hash"];
+  const annotations = { ...metadata?.annotations, [changeCause]: cause };
   const operations = [
     { op: "replace", path: "/spec/template", value: template },
-    {
-      op: "add",
-      path: "/metadata/annotations",
-      value: { ...metadata?.annotations, [changeCause]: set.metadata?.annotations?.[changeCause] },
-    },
+    ...(isDeployment(target)
+      ? [{ op: "add", path: "/metadata/annotations", value: annotations }]
+      : []),
   ];
-  await patch(call, target, operations, "application/json-patch+json");
-  call.print(`${target.label} rolled back`);
+  report(call, await patch(call, target, operations, jsonPatch), "rolled back");
 };
+
+const refusal = ({ resource, name }: Workload, problem: string) =>
+  new Error(`${resource.name}.apps "${name}" ${problem}`);
 
 const setPaused =
   (paused: boolean): Action =>
   async (call, target) => {
+    if (!isDeployment(target))
+      throw refusal(target, `${paused ? "pausing" : "resuming"} is not supported`);
     if ((target.object.spec?.paused ?? false) === paused)
-      throw new Error(`deployments.apps "${target.name}" is ${paused ? "already" : "not"} paused`);
-    await patch(call, target, { spec: { paused: paused || null } });
-    call.print(`${target.label} ${paused ? "paused" : "resumed"}`);
+      throw refusal(target, `is ${paused ? "already" : "not"} paused`);
+    report(
+      call,
+      await patch(call, target, { spec: { paused: paused || null } }),
+      paused ? "paused" : "resumed",
+    );
   };
 
 const restart: Action = async (call, target) => {
+  if (target.object.spec?.paused)
+    throw refusal(target, "can't restart paused deployment (run rollout resume first)");
   const annotations = { "kubectl.kubernetes.io/restartedAt": timestamp(call.now()) };
-  await patch(call, target, { spec: { template: { metadata: { annotations } } } });
-  call.print(`${target.label} restarted`);
+  report(
+    call,
+    await patch(call, target, { spec: { template: { metadata: { annotations } } } }),
+    "restarted",
+  );
 };
 
-const command = (action: Action, summary: Command["summary"], flags = ""): Command => ({
+const command = (
+  action: Action,
+  summary: Command["summary"],
+  flags = "field-manager=",
+): Command => ({
   summary,
-  usage: "deployment/NAME",
+  usage: "deployment|statefulset|daemonset NAME",
   flags: `selector|l= filename|f= ${flags}`,
-  async run(call) {
-    for (const target of await targets<Deployment>(call)) {
-      if (target.resource.kind !== "Deployment")
+  // A type without a name means all of its objects.
+  defaults: { all: "true" },
+  run: async (call) =>
+    forEach(await targets<Deployment>(call), async (target) => {
+      if (!["Deployment", "StatefulSet", "DaemonSet"].includes(target.resource.kind))
         throw new Error(`${target.resource.name} have no rollouts`);
       await action(call, target);
-    }
-  },
+    }),
 });
 
 export const rolloutCommands: Commands = {
@@ -142,15 +163,18 @@ export const rolloutCommands: Commands = {
   ),
   "rollout history": command(
     history,
-    { en: "List a Deployment's revisions", zh: "列出 Deployment 的历史版本" },
+    { en: "List a workload's revisions", zh: "列出工作负载的历史版本" },
     "revision=",
   ),
   "rollout undo": command(
     undo,
     { en: "Go back to an earlier revision", zh: "回滚到之前的版本" },
-    "to-revision=",
+    "to-revision= dry-run",
   ),
-  "rollout pause": command(setPaused(true), { en: "Pause a rollout", zh: "暂停发布" }),
+  "rollout pause": command(setPaused(true), {
+    en: "Pause a Deployment's rollout",
+    zh: "暂停 Deployment 的发布",
+  }),
   "rollout resume": command(setPaused(false), {
     en: "Resume a paused rollout",
     zh: "继续已暂停的发布",

@@ -1,13 +1,16 @@
 import type { KubernetesObject } from "@reconcile/api";
-import { parseAllDocuments } from "yaml";
 import { apiVersionOf, pathOf, qualifiedKind, type Resource } from "./api";
-import { ExplainedError, type Invocation } from "./command";
+import type { Invocation } from "./command";
+import { forEach } from "./errors";
+import { readManifests } from "./manifests";
 
 /** What a command line refers to: one object, or all of a type. */
 export interface Reference {
   readonly resource: Resource;
   readonly namespace: string;
   readonly name?: string;
+  /** The file that it comes from. */
+  readonly source?: string;
 }
 
 export interface Target<T = KubernetesObject> extends Reference {
@@ -19,8 +22,6 @@ export interface Target<T = KubernetesObject> extends Reference {
 }
 
 export const selecting = "selector|l= filename|f= all";
-export const strategicPatch = "application/strategic-merge-patch+json";
-export const mergePatch = "application/merge-patch+json";
 
 export function targetOf<T extends KubernetesObject>(
   resource: Resource,
@@ -38,54 +39,55 @@ export function targetOf<T extends KubernetesObject>(
   };
 }
 
-export function readFile({ files }: Pick<Invocation, "files">, name: string): string {
-  const text = files.get(name.replace(/^\.\//, ""));
-  if (text === undefined)
-    throw new ExplainedError({
-      en: `the path "${name}" does not exist. Run "ls" to list the files.`,
-      zh: `文件“${name}”不存在。运行 ls 可以列出所有文件。`,
-    });
-  return text;
-}
-
+/** An object that is not on the server yet, in the namespace that it is meant for. */
 export async function manifestTarget(
-  { api, namespace }: Invocation,
+  call: Invocation,
   object: KubernetesObject,
+  source?: string,
 ): Promise<Target> {
-  const [resource] = await api.resources(
-    (one) => one.kind === object.kind && apiVersionOf(one) === object.apiVersion,
+  const { kind, apiVersion } = object;
+  const { name = "", namespace = "" } = object.metadata ?? {};
+  const [resource] = await call.api.resources(
+    (one) => one.kind === kind && apiVersionOf(one) === apiVersion,
   );
   if (!resource)
-    throw new Error(`no matches for kind "${object.kind}" in version "${object.apiVersion}"`);
-  return targetOf(resource, object, namespace);
+    throw new Error(
+      `resource mapping not found for name: "${name}" namespace: "${namespace}" from "${source ?? ""}": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
+    );
+  if (resource.namespaced && namespace && call.has("namespace") && namespace !== call.namespace)
+    throw new Error(
+      `the namespace from the provided object "${namespace}" does not match the namespace "${call.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`,
+    );
+  // Generated manifests get a namespace only on request, so that they can be applied anywhere.
+  const isPlaced = resource.namespaced && (source !== undefined || call.has("namespace"));
+  const { namespace: _, ...metadata } = object.metadata ?? {};
+  const placed = {
+    ...object,
+    metadata: { ...metadata, ...(isPlaced && { namespace: namespace || call.namespace }) },
+  };
+  return { ...targetOf(resource, placed, resource.namespaced ? call.namespace : ""), source };
 }
 
-/** The objects in the files of `-f`. All are parsed before any is sent. */
-export async function manifests(call: Invocation): Promise<Target[]> {
-  const objects = call.flags("filename").flatMap((name) =>
-    parseAllDocuments(readFile(call, name)).flatMap((document) => {
-      if (document.errors[0])
-        throw new Error(`error parsing ${name}: ${document.errors[0].message}`);
-      const object = document.toJS() as (KubernetesObject & { items?: KubernetesObject[] }) | null;
-      if (object === null) return [];
-      if (!object.kind || !object.apiVersion)
-        throw new Error(`error validating "${name}": apiVersion or kind not set`);
-      return object.kind === "List" ? (object.items ?? []) : [object];
-    }),
+/** Acts on each object in the files of `-f`, even if some fail. */
+export const forEachManifest = (call: Invocation, action: (target: Target) => Promise<void>) =>
+  forEach(readManifests(call), async ({ object, source }) =>
+    action(await manifestTarget(call, object, source)),
   );
-  if (objects.length === 0) throw new Error("no objects passed: use -f with a file that has some");
-  return Promise.all(objects.map((object) => manifestTarget(call, object)));
-}
 
 /** Reads `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b` or `-f file`. */
 export async function references(call: Invocation, args = call.args): Promise<Reference[]> {
   const { api, namespace } = call;
-  if (call.has("filename")) return manifests(call);
+  if (call.has("filename"))
+    return Promise.all(
+      readManifests(call).map(({ object, source }) => manifestTarget(call, object, source)),
+    );
   const [types, ...names] = args;
   if (!types)
     throw new Error(
       'You must specify the type of resource. Use "kubectl api-resources" for a complete list.',
     );
+  if (!namespace && (names.length > 0 || types.includes("/")))
+    throw new Error("a resource cannot be retrieved by name across all namespaces");
   const found: Reference[] = [];
   if (types.includes("/")) {
     for (const [type = "", name] of args.map((one) => one.split("/"))) {
@@ -112,42 +114,50 @@ export const selectorsOf = ({ flag }: Invocation) => ({
   fieldSelector: flag("field-selector"),
 });
 
+/** The path of an object or a list, or of the subresource that `--subresource` names. */
+export const pathFor = ({ flag }: Invocation, { resource, namespace, name }: Reference) =>
+  pathOf(resource, namespace, name) +
+  (name && flag("subresource") ? `/${flag("subresource")}` : "");
+
 export async function fetchAll<T extends KubernetesObject>(
   call: Invocation,
   wanted: readonly Reference[],
 ): Promise<Target<T>[]> {
   const found = await Promise.all(
-    wanted.map(async ({ resource, namespace, name }) => {
-      const path = pathOf(resource, namespace, name);
-      const objects = name
-        ? [await call.api.json<T>("GET", path)]
-        : await call.api.list<T>(path, selectorsOf(call));
-      return objects.map((object) => targetOf(resource, object));
+    wanted.map(async (reference) => {
+      const { resource, name, source } = reference;
+      const path = pathFor(call, reference);
+      if (name)
+        return [{ ...targetOf(resource, await call.api.json<T>("GET", path)), path, source }];
+      // The items of a list may leave out their type.
+      const type = { apiVersion: apiVersionOf(resource), kind: resource.kind };
+      const items = await call.api.list<T>(path, selectorsOf(call));
+      return items.map((object) => targetOf(resource, { ...type, ...object }));
     }),
   );
   return found.flat();
 }
 
-/** The objects that a command changes. Changing all of a type takes `--all` or a selector. */
-export async function targets<T extends KubernetesObject>(
+/** Changing all objects of a type takes `--all` or a selector. */
+async function select<T>(
   call: Invocation,
-  args = call.args,
-): Promise<Target<T>[]> {
+  args: readonly string[],
+  load: (wanted: Reference[]) => Promise<T[]>,
+): Promise<T[]> {
   const wanted = await references(call, args);
   if (wanted.some(({ name }) => !name) && !["all", "selector", "field-selector"].some(call.has))
     throw new Error("resource(s) were provided, but no name was specified");
-  const found = await fetchAll<T>(call, wanted);
+  const found = await load(wanted);
   if (found.length === 0) call.print("No resources found");
   return found;
 }
 
-/** Resolves to whether the object changed. */
-export async function patch(
-  { api }: Invocation,
-  { path, object }: Target,
-  body: unknown,
-  contentType = mergePatch,
-): Promise<boolean> {
-  const { metadata } = await api.json("PATCH", path, { body, contentType });
-  return metadata?.resourceVersion !== object.metadata?.resourceVersion;
-}
+/** The objects that a command changes. */
+export const targets = <T extends KubernetesObject>(call: Invocation, args = call.args) =>
+  select(call, args, (wanted) => fetchAll<T>(call, wanted));
+
+/** Like `targets`, but doesn't read the objects whose names are known. */
+export const namedReferences = (call: Invocation) =>
+  select<Reference>(call, call.args, async (wanted) =>
+    wanted.every(({ name }) => name) ? wanted : fetchAll(call, wanted),
+  );

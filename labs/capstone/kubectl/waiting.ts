@@ -6,11 +6,12 @@ import type { Target } from "./targets";
 export async function poll(
   call: Invocation,
   isDone: () => Promise<boolean>,
-  { period = 500, timeout = "0" } = {},
+  { period = 500, timeout = "0", subject = "" } = {},
 ): Promise<void> {
   const deadline = call.now() + (duration(call.flag("timeout") ?? timeout) || Infinity);
   while (!(await isDone())) {
-    if (call.now() >= deadline) throw new Error("timed out waiting for the condition");
+    if (call.now() >= deadline)
+      throw new Error(`timed out waiting for the condition${subject && ` on ${subject}`}`);
     await call.sleep(period);
   }
 }
@@ -18,7 +19,7 @@ export async function poll(
 /** The object as it is now, if it exists. */
 export async function current(
   { api }: Invocation,
-  { path }: Target,
+  { path }: Pick<Target, "path">,
 ): Promise<KubernetesObject | undefined> {
   try {
     return await api.json("GET", path);

@@ -1,5 +1,6 @@
 import type { Text } from "@/lib/contract/text";
 import type { Trace } from "@/lib/sim";
+import type { Draft } from "../kubectl/command";
 import type { Replacements } from "../linker/link";
 import type { Grade } from "../missions/mission";
 import type { Input, Lineup, Recording } from "./recording";
@@ -33,6 +34,7 @@ export interface Status {
   readonly isBooting: boolean;
   readonly isBusy: boolean;
   readonly isUrgent: boolean;
+  readonly draft: Draft | undefined;
 }
 
 export interface Answer {

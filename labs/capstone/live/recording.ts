@@ -16,6 +16,8 @@ export type Input =
   | { readonly type: "aside"; readonly line: string }
   | { readonly type: "interrupt" }
   | { readonly type: "save"; readonly files: Readonly<Record<string, string>> }
+  /** Closes the editor of `kubectl edit`, which without a text cancels it. */
+  | { readonly type: "edit"; readonly text?: string }
   | { readonly type: "switch"; readonly lineup: Lineup };
 
 export interface Opening {
@@ -54,6 +56,7 @@ export class RecordedSession {
       ...stage,
       seed,
       locale,
+      hasEditor: true,
       mission: missionsFor(seed).find(({ id }) => id === stage.mission),
       replacements: this.#replacementsOf(lineup),
     });
@@ -84,6 +87,8 @@ export class RecordedSession {
       case "save":
         for (const [name, text] of Object.entries(input.files)) session.shell.files.set(name, text);
         return;
+      case "edit":
+        return session.shell.closeEditor(input.text);
       case "switch":
         return session.switchParts(this.#replacementsOf(input.lineup));
     }

@@ -13,6 +13,8 @@ export interface Output {
 export interface SessionOptions extends LiveOptions {
   readonly locale?: keyof Text;
   readonly mission?: Mission | undefined;
+  /** Whether `kubectl edit` can open an editor. */
+  readonly hasEditor?: boolean;
 }
 
 /** Long enough for the lease of a restarted leader to expire, in ms. */
@@ -29,9 +31,9 @@ export class Session {
   #state: "booting" | "idle" | "running" | "running-fast" = "booting";
   #skipTo = 0;
 
-  constructor({ locale = "en", mission, ...options }: SessionOptions) {
+  constructor({ locale = "en", mission, hasEditor, ...options }: SessionOptions) {
     this.live = new LiveCluster(options);
-    this.shell = new Shell(this.live, locale);
+    this.shell = new Shell(this.live, locale, { hasEditor });
     this.#locale = locale;
     void this.#boot(mission);
   }
@@ -65,8 +67,9 @@ export class Session {
   }
 
   /** Runs a command next to the current one: a button can break something while `kubectl get -w` shows the effect. */
-  runAside(line: string): void {
-    void this.#execute(new Shell(this.live, this.#locale, this.shell.files), line);
+  runAside(line: string, kubeconfig = this.shell.kubeconfig): void {
+    const { files } = this.shell;
+    void this.#execute(new Shell(this.live, this.#locale, { files, kubeconfig }), line);
   }
 
   interrupt(): void {
@@ -118,7 +121,10 @@ export class Session {
       const error = await setup.run(line, () => {});
       if (error) this.#output.push({ kind: "error", text: `${line}: ${error}\n` });
     }
-    if (mission) this.attempt = new Attempt(mission, this.live, (line) => this.runAside(line));
+    if (mission)
+      this.attempt = new Attempt(mission, this.live, (line) =>
+        this.runAside(line, setup.kubeconfig),
+      );
     await this.#work();
   }
 
@@ -139,9 +145,13 @@ export class Session {
       if (kind !== "command") this.attempt?.noteOutput(text);
     };
     emit("command", `${line}\n`);
-    const error = await shell.run(line, (text) => emit("text", text));
-    if (!last.endsWith("\n")) emit("text", "\n");
-    if (error) emit("error", `${error}\n`);
+    const endLine = () => last.endsWith("\n") || emit("text", "\n");
+    const emitError = (text: string) => {
+      endLine();
+      emit("error", text);
+    };
+    const error = await shell.run(line, (text) => emit("text", text), emitError);
+    emitError(error ? `${error}\n` : "");
     this.attempt?.check();
   }
 }

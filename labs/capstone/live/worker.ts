@@ -68,7 +68,14 @@ async function tick(ms: number): Promise<Answer> {
   const written = [...shell.files].filter(([name, text]) => knownFiles.get(name) !== text);
   knownFiles = new Map(shell.files);
   return {
-    status: { snapshot: currentSnapshot(), grade: attempt?.grade, isBooting, isBusy, isUrgent },
+    status: {
+      snapshot: currentSnapshot(),
+      grade: attempt?.grade,
+      isBooting,
+      isBusy,
+      isUrgent,
+      draft: shell.draft,
+    },
     output: session.takeOutput(),
     ...(recording && { recording }),
     ...(written.length > 0 && { written: Object.fromEntries(written) }),

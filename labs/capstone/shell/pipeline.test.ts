@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { ExplainedError } from "../kubectl/command";
-import { parsePipeline } from "./pipeline";
+import { parseLine } from "./pipeline";
 
 function refusalOf(line: string) {
   try {
-    parsePipeline(line);
+    parseLine(line);
     return undefined;
   } catch (error) {
     return (error as ExplainedError).text;
@@ -29,9 +29,11 @@ describe("a sign from an input method or a word processor", () => {
   });
 
   it("is text in straight quotes, after a backslash and in a comment, as Chinese words are anywhere", () => {
-    expect(parsePipeline(`echo 你好 "“一”，二" '｜' \\， | grep 世界 # 注释：“好”`)).toEqual({
-      argv: ["echo", "你好", "“一”，二", "｜", "，"],
-      filters: [["grep", "世界"]],
-    });
+    expect(parseLine(`echo 你好 "“一”，二" '｜' \\， | grep 世界 # 注释：“好”`)).toEqual([
+      {
+        argv: ["echo", "你好", "“一”，二", "｜", "，"],
+        filters: [["grep", "世界"]],
+      },
+    ]);
   });
 });

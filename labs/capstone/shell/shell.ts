@@ -1,12 +1,12 @@
 import type { BodyStream } from "@reconcile/api";
 import type { Text } from "@/lib/contract/text";
-import { ExplainedError } from "../kubectl/command";
-import { errorText } from "../kubectl/errors";
+import { ExplainedError, type Draft, type Environment } from "../kubectl/command";
+import { errorText, ExitError } from "../kubectl/errors";
 import { Kubectl } from "../kubectl/kubectl";
 import { aligned } from "../kubectl/output";
 import type { LiveCluster } from "../live/live-cluster";
 import { manifests } from "./manifests";
-import { parsePipeline, piped, type Sink } from "./pipeline";
+import { parseLine, piped, type Pipeline, type Sink } from "./pipeline";
 import { tools, type ToolContext } from "./tools";
 
 /** A command while it runs. */
@@ -16,18 +16,34 @@ interface Job {
   urgent: number;
   readonly streams: BodyStream[];
   interrupt?: () => void;
+  editor?: { readonly draft: Draft; close(saved: string | undefined): void } | undefined;
 }
+
+export interface ShellOptions {
+  readonly files?: Map<string, string>;
+  readonly kubeconfig?: Environment["kubeconfig"];
+  /** Whether somebody shows {@link Shell.draft} and calls {@link Shell.closeEditor}. */
+  readonly hasEditor?: boolean;
+}
+
+type Write = (text: string) => void;
+
+const isKubectl = (name: string | undefined) => name === "kubectl" || name === "k";
 
 /** Runs command lines against a cluster, one at a time, in virtual time. */
 export class Shell {
   readonly files: Map<string, string>;
+  readonly kubeconfig: Environment["kubeconfig"];
+  readonly #hasEditor: boolean;
   readonly #kubectl = new Kubectl();
   readonly #live: LiveCluster;
   readonly #locale: keyof Text;
   #job: Job | undefined;
 
-  constructor(live: LiveCluster, locale: keyof Text, files = new Map(Object.entries(manifests))) {
-    this.files = files;
+  constructor(live: LiveCluster, locale: keyof Text, options: ShellOptions = {}) {
+    this.files = options.files ?? new Map(Object.entries(manifests));
+    this.kubeconfig = options.kubeconfig ?? { namespace: "default" };
+    this.#hasEditor = options.hasEditor ?? false;
     this.#live = live;
     this.#locale = locale;
   }
@@ -41,34 +57,84 @@ export class Shell {
     this.#job?.interrupt?.();
   }
 
-  /** Resolves to the error message if the command fails. */
-  async run(line: string, write: (text: string) => void): Promise<string | undefined> {
-    const job: Job = (this.#job = { isOver: false, urgent: 0, streams: [] });
+  /** The text that `kubectl edit` is waiting on. */
+  get draft(): Draft | undefined {
+    return this.#job?.editor?.draft;
+  }
+
+  /** @param saved undefined cancels the edit */
+  closeEditor(saved: string | undefined): void {
+    this.#job?.editor?.close(saved);
+  }
+
+  /**
+   * Resolves to the error message, which may be empty, if the line fails.
+   *
+   * @param writeError gets the error of a command after which the line continues
+   */
+  async run(line: string, write: Write, writeError = write): Promise<string | undefined> {
+    let pipelines: Pipeline[];
     try {
-      const { argv, filters, file } = parsePipeline(line);
-      let saved = "";
-      const last: Sink = file
-        ? { write: (text) => (saved += text), end: () => this.files.set(file, saved) }
-        : { write, end() {} };
-      const sink = filters.reduceRight(piped, last);
-      await Promise.race([
-        this.#execute(argv, this.#contextOf(job, sink)),
-        new Promise<void>((resolve) => (job.interrupt = resolve)),
-      ]);
-      sink.end();
-      return undefined;
+      pipelines = parseLine(line);
     } catch (error) {
       return errorText(error, this.#locale);
-    } finally {
-      job.isOver = true;
-      for (const stream of job.streams) stream.close();
-      this.#job = undefined;
     }
+    let failure: string | undefined;
+    for (const pipeline of pipelines) {
+      if (pipeline.after === (failure === undefined ? "||" : "&&")) continue;
+      if (failure) writeError(`${failure}\n`);
+      const job: Job = (this.#job = { isOver: false, urgent: 0, streams: [] });
+      try {
+        failure = undefined;
+        if ((await this.#runPipeline(pipeline, job, write)) === "interrupted") break;
+      } catch (error) {
+        failure = errorText(error, this.#locale);
+      } finally {
+        job.isOver = true;
+        for (const stream of job.streams) stream.close();
+        this.#job = undefined;
+      }
+    }
+    return failure;
+  }
+
+  /** kubectl reads all of its input at once, so a pipeline runs up to the next kubectl first. */
+  async #runPipeline(
+    { argv, filters, file }: Pipeline,
+    job: Job,
+    write: Write,
+    stdin?: string,
+  ): Promise<"interrupted" | void> {
+    const at = filters.findIndex(([name]) => isKubectl(name));
+    let captured = "";
+    const last: Sink = {
+      write: at >= 0 || file ? (text) => void (captured += text) : write,
+      end() {},
+    };
+    const sink = (at < 0 ? filters : filters.slice(0, at)).reduceRight(piped, last);
+    const outcome = await Promise.race([
+      this.#execute(argv, this.#contextOf(job, sink, write, stdin)),
+      new Promise<"interrupted">((resolve) => (job.interrupt = () => resolve("interrupted"))),
+    ]).catch((error: unknown) => {
+      sink.end();
+      // A command that fails without output doesn't empty the file.
+      if (file && at < 0 && captured) this.files.set(file, captured);
+      throw error;
+    });
+    const hasSucceeded = sink.end() ?? true;
+    if (file && at < 0) this.files.set(file, captured);
+    if (outcome) return outcome;
+    const [next, ...rest] = at < 0 ? [] : filters.slice(at);
+    if (next) return this.#runPipeline({ argv: next, filters: rest, file }, job, write, captured);
+    if (!hasSucceeded) throw new ExitError("");
   }
 
   /** The words that the last word of a line could become. */
   complete(line: string): string[] {
-    const before = line.trimStart().split(/\s+/);
+    const before = line
+      .replace(/^.*[|&;]/, "")
+      .trimStart()
+      .split(/\s+/);
     const word = before.pop() ?? "";
     return [...new Set(this.#candidates(before, word))]
       .filter((one) => one.startsWith(word))
@@ -79,9 +145,8 @@ export class Shell {
     if (name === undefined) return ["kubectl", "help", ...Object.keys(tools)];
     if (name === "cat" || (before.at(-1) === "-f" && !before.includes("logs")))
       return [...this.files.keys()];
-    if (name !== "kubectl" && name !== "k")
-      return tools[name]?.complete?.(before, this.#live) ?? [];
-    return this.#kubectl.complete(before, word, (resource, namespace) =>
+    if (!isKubectl(name)) return tools[name]?.complete?.(before, this.#live) ?? [];
+    return this.#kubectl.complete(before, word, (resource, namespace = this.kubeconfig.namespace) =>
       this.#live.stored
         .list(
           [resource.group, resource.name, resource.namespaced && namespace]
@@ -94,7 +159,7 @@ export class Shell {
 
   async #execute([name, ...args]: readonly string[], context: ToolContext): Promise<void> {
     if (name === undefined) return;
-    if (name === "kubectl" || name === "k") return this.#kubectl.run(args, context);
+    if (isKubectl(name)) return this.#kubectl.run(args, context);
     if (Object.hasOwn(tools, name)) return tools[name]?.run(args, context);
     if (name !== "help")
       throw new ExplainedError({
@@ -111,7 +176,7 @@ export class Shell {
     context.print(aligned([["kubectl help", kubectl[this.#locale]], ...rows]));
   }
 
-  #contextOf(job: Job, sink: Sink): ToolContext {
+  #contextOf(job: Job, sink: Sink, toScreen: Write, stdin: string | undefined): ToolContext {
     const live = this.#live;
     const write = (text: string) => void (job.isOver || sink.write(text));
     const wait = async <T>(start: () => Promise<T>, urgency: number): Promise<T> => {
@@ -119,9 +184,21 @@ export class Shell {
       job.urgent += urgency;
       return start().finally(() => (job.urgent -= urgency));
     };
+    const openEditor = (draft: Draft) =>
+      new Promise<string | undefined>((resolve) => {
+        const close = (saved: string | undefined) => {
+          job.editor = undefined;
+          resolve(saved);
+        };
+        job.editor = { draft, close };
+      });
     return {
       live,
       write,
+      stdin,
+      warn: (line) => void (job.isOver || toScreen(`${line}\n`)),
+      openEditor: this.#hasEditor ? openEditor : undefined,
+      kubeconfig: this.kubeconfig,
       files: this.files,
       locale: this.#locale,
       print: (line) => write(`${line}\n`),

@@ -2,7 +2,7 @@ import { podNameLabel } from "@/labs/kubelet/solution/pod_config";
 import type { Text } from "@/lib/contract/text";
 import { duration, ExplainedError, integer, type Environment } from "../kubectl/command";
 import { aligned } from "../kubectl/output";
-import { readFile } from "../kubectl/targets";
+import { readFile } from "../kubectl/manifests";
 import { faultKinds } from "../live/faults";
 import { floodWorkers } from "../live/flood";
 import type { LiveCluster } from "../live/live-cluster";
@@ -176,6 +176,11 @@ export const tools: Readonly<Record<string, Tool>> = {
   cat: {
     help: { FILE: { en: "Print a manifest", zh: "输出清单文件的内容" } },
     run: ([name = ""], context) => context.write(readFile(context, name)),
+  },
+  echo: {
+    help: { "[-n] TEXT": { en: "Print a text", zh: "输出一段文本" } },
+    run: (args, { write }) =>
+      write(args[0] === "-n" ? args.slice(1).join(" ") : `${args.join(" ")}\n`),
   },
   clear: {
     help: { "": { en: "Clear the screen", zh: "清屏" } },

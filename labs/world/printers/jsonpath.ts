@@ -57,8 +57,12 @@ export function select(root: unknown, path: string): unknown[] {
   return values;
 }
 
+/** Go's JSON encoder escapes these characters. */
+export const escapeHtml = (json: string) =>
+  json.replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+
 export const printValue = (value: unknown) =>
-  typeof value === "string" ? value : JSON.stringify(value);
+  typeof value === "string" ? value : escapeHtml(JSON.stringify(value));
 
 /** Fills in a template such as `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
 export function render(root: unknown, template: string): string {

@@ -17,7 +17,7 @@ import pLimit from "p-limit";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Session } from "@/labs/capstone/live/session";
 import { manifests } from "@/labs/capstone/shell/manifests";
-import { parsePipeline, piped } from "@/labs/capstone/shell/pipeline";
+import { parseLine, piped } from "@/labs/capstone/shell/pipeline";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/commands/cluster/built";
 import { openGateway } from "@/scripts/commands/cluster/gateway";
@@ -105,7 +105,7 @@ for (const binary of binaries)
         const {
           argv: [program, ...args],
           filters,
-        } = parsePipeline(line);
+        } = parseLine(line)[0]!;
         if (program !== "kubectl") return ours(line);
         let output = "";
         const sink = filters.reduceRight(piped, {

@@ -14,6 +14,7 @@ import { Drawing } from "./drawing";
 import { FaultPanel } from "./fault-panel";
 import { FilesPanel } from "./files-panel";
 import { MissionPanel, type MissionPanelProps } from "./mission-panel";
+import { ObjectEditor } from "./object-editor";
 import { PartPanel } from "./part-panel";
 import { ConsoleStore, type ClusterServices, type PanelProps } from "./store";
 import { Terminal } from "./terminal";
@@ -98,6 +99,14 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
             locale={locale}
             isBusy={Boolean(state.status?.isBusy && !state.status.isBooting)}
           />
+          {state.status?.draft && (
+            <ObjectEditor
+              key={state.status.draft.name}
+              store={store}
+              locale={locale}
+              draft={state.status.draft}
+            />
+          )}
           <UnsavedNotice {...panel} />
           <Tabs
             className={styles.tabs}

@@ -1,9 +1,9 @@
-import { useRef, useState } from "react";
+import { useState } from "react";
 import { quote } from "shell-quote";
 import { Button } from "@/lib/ui/primitives/button";
-import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
 import { manifests } from "../../shell/manifests";
 import styles from "./console.module.css";
+import { FileText } from "./file-text";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
 
@@ -53,34 +53,5 @@ export function FilesPanel({ store, state: { files, hasReadFiles, unsaved }, loc
         {words.add}
       </p>
     </div>
-  );
-}
-
-/** Keyed by the file's name, so that undo never brings back another file's text. */
-function FileText({
-  name,
-  text,
-  save,
-}: {
-  readonly name: string;
-  readonly text: string;
-  readonly save: (text: string) => void;
-}) {
-  const area = useRef<HTMLTextAreaElement>(null);
-  const undo = useUndo(area, text, save);
-  return (
-    <textarea
-      ref={area}
-      className={styles.editor}
-      aria-label={name}
-      translate="no"
-      rows={12}
-      wrap="off"
-      spellCheck={false}
-      autoCapitalize="off"
-      value={text}
-      onChange={undo.onChange}
-      onKeyDown={undo.onKeyDown}
-    />
   );
 }

@@ -97,6 +97,12 @@ const en = {
     keys: "Tab completes a word. Up and Down recall commands. Press Escape, then Tab, to leave.",
     welcome: 'A new cluster. Try "kubectl get nodes", or "help" for all commands.',
   },
+  editor: {
+    title: (name: string) => `Editing ${name}`,
+    save: "Save and apply",
+    cancel: "Cancel",
+    refused: "The change was not applied",
+  },
   tabs: "Missions and files",
   missions: {
     title: "Missions",
@@ -253,6 +259,12 @@ const zh: typeof en = {
     stop: "中断（Ctrl+C）",
     keys: "Tab 补全，上下方向键翻阅历史命令。先按 Esc 再按 Tab 可以离开输入框。",
     welcome: "这是一个全新的集群。试试 kubectl get nodes，或用 help 查看全部命令。",
+  },
+  editor: {
+    title: (name) => `正在编辑 ${name}`,
+    save: "保存并应用",
+    cancel: "取消",
+    refused: "修改没有生效",
   },
   tabs: "任务与文件",
   missions: {

@@ -1,0 +1,118 @@
+import type { PolicyRule, UserInfo } from "@reconcile/api";
+import { isNamed } from "./api";
+import type { Commands, Invocation } from "./command";
+import { ExitError } from "./errors";
+import { aligned } from "./output";
+
+async function review<T>(
+  { api }: Invocation,
+  group: string,
+  kind: string,
+  spec?: object,
+): Promise<T> {
+  const apiVersion = `${group}.k8s.io/v1`;
+  const path = `/apis/${apiVersion}/${kind.toLowerCase()}s`;
+  return (await api.json<{ status: T }>("POST", path, { body: { apiVersion, kind, spec } })).status;
+}
+
+const bracketed = (items: readonly string[] = []) => `[${items.join(" ")}]`;
+
+async function listRules(call: Invocation): Promise<void> {
+  const { resourceRules, nonResourceRules } = await review<Record<string, PolicyRule[] | null>>(
+    call,
+    "authorization",
+    "SelfSubjectRulesReview",
+    { namespace: call.namespace },
+  );
+  const rules = [...(resourceRules ?? []), ...(nonResourceRules ?? [])];
+  call.print(aligned([ruleHeader, ...ruleRows(rules)]));
+}
+
+export const ruleHeader = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"];
+
+/** A row for each resource and each URL. */
+export function ruleRows(rules: readonly PolicyRule[]): string[][] {
+  return rules.flatMap(
+    ({ apiGroups = [], resources = [], nonResourceURLs = [], resourceNames, verbs }) => [
+      ...apiGroups.flatMap((group) =>
+        resources.map((name) => [
+          name.replace(/^[^/]*/, `$&${group && `.${group}`}`),
+          "[]",
+          bracketed(resourceNames),
+          bracketed(verbs),
+        ]),
+      ),
+      ...nonResourceURLs.map((url) => ["", bracketed([url]), "[]", bracketed(verbs)]),
+    ],
+  );
+}
+
+async function canI(call: Invocation): Promise<void> {
+  if (call.has("list")) return listRules(call);
+  const {
+    api,
+    args: [verb, what],
+    namespace,
+    flag,
+    print,
+    warn,
+  } = call;
+  if (!verb || !what)
+    throw new Error("you must specify two arguments: verb resource or verb resource/resourceName");
+  const [type = "", name] = what.split("/");
+  const [resource] = await api.resources((one) => isNamed(one, type));
+  if (!resource && type && type !== "*")
+    warn(`Warning: the server doesn't have a resource type '${type}'\n`);
+  if (resource?.namespaced === false && namespace)
+    warn(
+      `Warning: resource '${resource.name}' is not namespace scoped${resource.group && ` in group '${resource.group}'`}\n`,
+    );
+  const spec = type
+    ? {
+        resourceAttributes: {
+          verb,
+          namespace,
+          name,
+          group: resource?.group,
+          resource: resource?.name ?? type,
+          subresource: flag("subresource"),
+        },
+      }
+    : { nonResourceAttributes: { verb, path: what } };
+  const { allowed } = await review<{ allowed: boolean }>(
+    call,
+    "authorization",
+    "SelfSubjectAccessReview",
+    spec,
+  );
+  if (!call.has("quiet")) print(allowed ? "yes" : "no");
+  if (!allowed) throw new ExitError("");
+}
+
+export const authCommands: Commands = {
+  "auth can-i": {
+    summary: { en: "Check whether an action is allowed", zh: "检查某个操作是否被允许" },
+    usage: "VERB TYPE[/NAME]|--list [--as=USER]",
+    flags: "subresource= all-namespaces|A list quiet|q",
+    run: canI,
+  },
+  "auth whoami": {
+    summary: { en: "Show who the server thinks you are", zh: "查看服务端认定的身份" },
+    usage: "",
+    flags: "",
+    async run(call) {
+      const { userInfo } = await review<{ userInfo: UserInfo }>(
+        call,
+        "authentication",
+        "SelfSubjectReview",
+      );
+      call.print(
+        aligned([
+          ["ATTRIBUTE", "VALUE"],
+          ["Username", userInfo.username ?? ""],
+          ["Groups", bracketed(userInfo.groups)],
+        ]),
+      );
+    },
+  },
+};
