@@ -19,7 +19,7 @@ export const drivers = {
 export async function connect(target: DatabaseTarget): Promise<SqlDriverAdapter> {
   if (target.provider === "postgresql") return connectPostgresql(target.url);
   await loadSqlite();
-  // Imported only now, because it needs SQLite's native module too.
+  // Imported lazily, because it loads SQLite's native module.
   const { SqliteAdapter } = await import("./sqlite-adapter");
   return new SqliteAdapter(target.url).connect();
 }

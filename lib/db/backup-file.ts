@@ -5,7 +5,7 @@ import * as z from "zod";
 import type { Value } from "./session";
 
 /**
- * A backup is a gzip file of JSON lines, in no database's own form, so that it also leads from one to the other:
+ * A backup is a gzip file of JSON lines. It can be restored into either database:
  *
  *     {"format":"reconcile-backup","version":1,"product":…,"made":…,"migrations":[…],"secrets":{…}}
  *     {"table":"User","columns":{"id":"text","createdAt":"time",…}}
@@ -20,7 +20,7 @@ const header = z.object({
   version: z.number(),
   product: z.string(),
   made: z.string(),
-  /** Those that had been applied: the form of the data. */
+  /** The migrations that had been applied. They identify the data's schema. */
   migrations: z.array(z.string()),
   secrets,
 });
@@ -35,7 +35,7 @@ const endLine = z.object({ end: z.literal(true), rows: z.number(), sha256: z.str
 /** A file that cannot be restored; the message says why and what to do. */
 export class BackupError extends Error {}
 
-/** The lines of a backup, as text. */
+/** Yields the lines of a backup file. */
 export async function* encode(
   first: Omit<Header, "format" | "version">,
   tables: AsyncIterable<TableLine | readonly Value[]>,
@@ -55,7 +55,10 @@ export async function* encode(
   yield `${JSON.stringify({ end: true, rows, sha256: hash.digest("hex") })}\n`;
 }
 
-/** Reads a backup. The contents are sure only once they have been read to the end without an error: the digest is there. */
+/**
+ * Reads a backup. The digest is on the last line, so the contents can be trusted only after they
+ * have been read to the end without an error.
+ */
 export async function decode(
   input: AsyncIterable<Buffer>,
 ): Promise<{ header: Header; contents: AsyncGenerator<TableLine | Value[]> }> {
@@ -93,7 +96,10 @@ export function newer({ product, made }: Header): BackupError {
   );
 }
 
-/** A byte order mark, or gzip's first byte without its second, which no text encoding leaves as it is. */
+/**
+ * Signs that the file was re-encoded as text: a byte order mark, or gzip's first byte without its
+ * second.
+ */
 const reEncoded = /^(\xff\xfe|\xfe\xff|(\xef\xbb\xbf)?\x1f)/;
 /** The banner that `npm run backup -- -` prints on standard output before the backup. */
 const npmBanner = /^\r?\n> .*\r?\n> .*\r?\n\r?\n/;
@@ -142,7 +148,9 @@ function parse(line: Buffer): unknown {
   }
 }
 
-/** Whatever was packed, however often: browsers and copying programs unpack files on the way, or pack them once more. */
+/**
+ * Removes any number of gzip layers. Browsers and copy tools may unpack a file or pack it again.
+ */
 async function unpacked(input: AsyncIterable<Buffer>): Promise<AsyncIterable<Buffer>> {
   const chunks = input[Symbol.asyncIterator]();
   let begun = Buffer.alloc(0);
@@ -174,7 +182,7 @@ async function* named(packed: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   }
 }
 
-/** Each with its newline; the last one may lack it. */
+/** Yields lines with their newline. The last line may have none. */
 async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let parts: Buffer[] = [];
   for await (const chunk of input) {

@@ -9,7 +9,10 @@ import { tableNames } from "./migrations";
 import { openSession, type Session, type Value } from "./session";
 import { closeLog, openLog } from "./wal";
 
-/** Writes everything that a site has to `output`, as it is at one moment; the site may go on meanwhile. Memory does not grow with the data. */
+/**
+ * Streams a consistent snapshot of the site's data to `output`, in constant memory. The site may
+ * keep running.
+ */
 export async function backup(
   root: string,
   target: DatabaseTarget,
@@ -20,7 +23,7 @@ export async function backup(
     const file = sqliteFile(target);
     if (!existsSync(file))
       throw new BackupError(`There is nothing to back up yet: no database at ${file}.`);
-    // What a killed site left in its log.
+    // Recovers the writes that a killed server left in the write-ahead log.
     await whileUnused(target, async () => {
       openLog(file);
       closeLog(file);

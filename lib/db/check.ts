@@ -4,7 +4,7 @@ import type { Database } from "./client";
 import { tableNames } from "./migrations";
 import { openSession } from "./session";
 
-/** What tells a file from another that has taken its name. */
+/** Identifies the SQLite file itself, to detect that another file has replaced it. */
 export function fileIdentity(target: DatabaseTarget): string | undefined {
   if (target.provider !== "sqlite") return undefined;
   const stat = statSync(sqliteFile(target), { throwIfNoEntry: false });
@@ -12,8 +12,9 @@ export function fileIdentity(target: DatabaseTarget): string | undefined {
 }
 
 /**
- * Rejects with the reason when the database cannot be read or written: looks at the newest row of each table through a connection
- * of its own, which has nothing in memory yet, and writes one row. Cheap, and no proof that every row is whole.
+ * Rejects if the database cannot be read or written. It reads the newest row of each table on a new
+ * connection, which has no cache, and writes one row. This is cheap, and does not prove that every
+ * row is intact.
  */
 export async function checkDatabase(
   root: string,

@@ -1,7 +1,10 @@
 import { createHash } from "node:crypto";
 import type { Value } from "./session";
 
-/** Counts and hashes a table's rows. The order of rows and columns does not matter, since it differs between databases. */
+/**
+ * Counts and hashes a table's rows. The order of rows and columns does not matter, since it differs
+ * between databases.
+ */
 export class TableChecksum {
   rows = 0;
   #sum = 0n;

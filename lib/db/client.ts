@@ -6,9 +6,9 @@ import { type SqlClient, sqlClient } from "./sql";
 
 export type { DatabaseTarget } from "./adapter";
 
-/** The client of either database: both come from one schema, so one type serves. */
+/** The client for either database. Both are generated from one schema, so they share a type. */
 export type Database = SqliteClient & { readonly $sql: SqlClient };
-/** What a query may run on: the client, or the transaction it is part of. */
+/** The client, or a transaction on it. */
 export type Queryable = Omit<
   Database,
   "$connect" | "$disconnect" | "$on" | "$transaction" | "$extends" | "$use" | "$sql"
@@ -29,7 +29,8 @@ export function openDatabase(target: DatabaseTarget): Database {
   };
   const options = {
     adapter: { ...drivers[target.provider], connect: open },
-    // `maxWait`: a transaction waits for those before it (SQLite runs one at a time); `timeout` ends one that hangs.
+    // `maxWait` is the wait for earlier transactions (SQLite runs one at a time). `timeout` aborts
+    // a transaction that hangs.
     transactionOptions: { maxWait: 60_000, timeout: 60_000 },
   };
   const client =
@@ -42,7 +43,7 @@ export function openDatabase(target: DatabaseTarget): Database {
   return Object.assign(client, { $sql: sqlClient(connected) });
 }
 
-/** True for the error of a row that is there already: two writers, one of whom was first. */
+/** Whether the error is a unique constraint violation, as when two writers insert the same row. */
 export function isUniqueViolation(error: unknown): boolean {
   return error instanceof Error && (error as { code?: unknown }).code === "P2002";
 }

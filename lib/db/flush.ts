@@ -1,6 +1,6 @@
 /**
- * Waits for the disk, one wait for all who ask meanwhile: what was written while one flush ran is covered by the next. A disk takes
- * milliseconds for a flush, whatever there is to write.
+ * Batches disk flushes (group commit). Writes that arrive during one flush share the next, because
+ * a flush takes milliseconds however little there is to write.
  */
 export class SharedFlush {
   readonly #flush: () => Promise<void>;
@@ -11,7 +11,7 @@ export class SharedFlush {
     this.#flush = flush;
   }
 
-  /** Resolves when all that was written before this call is on the disk. */
+  /** Resolves when every write before this call is on disk. */
   flushed(): Promise<void> {
     if (this.#next) return this.#next;
     const next = this.#running

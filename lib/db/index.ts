@@ -13,12 +13,12 @@ import { closeLog } from "./wal";
 export { type Database, isUniqueViolation, openDatabase, type Queryable } from "./client";
 export { migrate, MigrationError, type Migrated } from "./migrate";
 
-/** This server's database. Migrate it first ({@link migrateDatabase}): the first query fails otherwise. */
+/** This server's database. Call {@link migrateDatabase} before the first query. */
 export function database(): Database {
   return (processState.database ??= openDatabase(environment().database));
 }
 
-/** Brings this server's database to the form of this version, and shows others that it is in use from now on. */
+/** Migrates this server's database, and marks it as in use for other processes. */
 export async function migrateDatabase(waiting?: Waiting): Promise<Migrated> {
   const { database: target, dataDir } = environment();
   if (target.provider === "sqlite") {
@@ -59,7 +59,7 @@ export function checkThisDatabase(): Promise<void> {
   );
 }
 
-/** Ends the connection. An SQLite database is then whole in its one file. */
+/** Closes the connection. For SQLite, this also checkpoints the log into the main file. */
 export async function closeDatabase(): Promise<void> {
   const target = environment().database;
   await processState.database?.$disconnect();

@@ -6,24 +6,24 @@ import { type DatabaseTarget, sqliteFile } from "./adapter";
 import { ask, beginLongTransaction, connectPostgresql, endTransaction } from "./postgresql";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
 
-/** Any constant will do, as long as it is ours. */
+/** An arbitrary number that identifies our advisory lock. */
 const ADVISORY_KEY = 727_274_801;
 
-/** A process whose heartbeat has been silent this long is gone. */
+/** A process counts as dead after this long without a heartbeat. */
 export const silenceMs = 30_000;
 
 export interface Waiting {
-  /** Told for whom this waits, at once and then now and again. */
+  /** Reports who holds the lock: once when the wait starts, then periodically. */
   readonly say?: (message: string) => void;
-  /** Ends the wait; the promise is then rejected with the signal's reason. */
+  /** Cancels the wait. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Runs `work` while no other process migrates the same database; waits for one that does, for as long as it takes. `alone` tells
- * whether nobody else has the database open (SQLite only: see {@link holdDatabase}).
- * The lock ends with the process that holds it, however that ends: an advisory lock of a PostgreSQL transaction, and beside an
- * SQLite database a file that SQLite itself locks.
+ * Runs `work` while holding the migration lock, and waits for the lock without a timeout. `alone`
+ * says whether no other process has the database open (SQLite only, see {@link holdDatabase}). The
+ * lock is released even if the process is killed: it is an advisory lock on PostgreSQL, and a
+ * locked file next to an SQLite database.
  */
 export async function withMigrationLock<T>(
   target: DatabaseTarget,
@@ -46,13 +46,13 @@ export async function withMigrationLock<T>(
   }
 }
 
-/** For as long as this process lives, others can tell that it uses the database. Returns the way out. */
+/** Marks the database as in use until this process exits. Returns a function that releases it. */
 export async function holdDatabase(target: DatabaseTarget): Promise<() => Promise<void>> {
-  // PostgreSQL knows who is connected.
+  // PostgreSQL tracks its connections itself.
   if (target.provider === "postgresql") return () => Promise.resolve();
   const file = await lockFile(target);
   file.executeScript("BEGIN");
-  // Refused for the moment in which somebody else has the file to himself.
+  // This fails briefly while another process has an exclusive lock.
   while (!succeeds(() => file.execute("SELECT * FROM sqlite_master")))
     await new Promise((resolve) => setTimeout(resolve, 50));
   return async () => {
@@ -61,7 +61,10 @@ export async function holdDatabase(target: DatabaseTarget): Promise<() => Promis
   };
 }
 
-/** Runs `work` while nobody else may open the database; resolves to undefined, without having run it, if a server uses it now. */
+/**
+ * Runs `work` with exclusive access. Resolves to undefined, without running it, if a server is
+ * using the database.
+ */
 export async function whileUnused<T>(
   target: DatabaseTarget,
   work: () => Promise<T>,
@@ -83,13 +86,14 @@ async function isInUse(url: string): Promise<boolean> {
     Boolean(await ask(connection, `SELECT EXISTS (${query})`));
   try {
     if (!connection.pooled) {
-      // The server's connections carry the same name as this process's.
+      // A running server's connections have the same application name as ours.
       const others = `SELECT FROM pg_stat_activity WHERE datname = current_database()
         AND application_name = current_setting('application_name') AND pid <> pg_backend_pid()`;
       if (!(await exists(others))) return false;
       if (await exists(`${others} AND usename = session_user`)) return true;
     }
-    // Another user's connections may be another site's, and a pooler keeps its own after the site has stopped. Only heartbeats tell.
+    // Connections are not proof: another user's may belong to another site, and a pooler keeps its
+    // own open after the site has stopped. So check the heartbeats.
     const since = new Date(Date.now() - silenceMs).toISOString();
     return (
       (await exists(
@@ -103,9 +107,9 @@ async function isInUse(url: string): Promise<boolean> {
 
 interface Lock {
   take(): Promise<boolean>;
-  /** Whether it was taken with nobody else there. */
+  /** Whether no other process had the database open when the lock was taken. */
   alone(): boolean;
-  /** Who has it. */
+  /** Describes the process that holds the lock. */
   holder(): Promise<string>;
   release(): Promise<void>;
 }
@@ -113,7 +117,8 @@ interface Lock {
 async function lockFile(target: DatabaseTarget): Promise<SqliteConnection> {
   await loadSqlite();
   mkdirSync(path.dirname(sqliteFile(target)), { recursive: true });
-  // Waiting inside SQLite would block this process, and with it the holder if that is in this process too: ask, do not wait.
+  // No busy timeout: waiting inside SQLite blocks the event loop, and the holder may be in this
+  // process.
   return new SqliteConnection(`${sqliteFile(target)}.lock`, 0);
 }
 
@@ -150,7 +155,10 @@ async function sqliteLock(target: DatabaseTarget): Promise<Lock> {
   };
 }
 
-/** The lock belongs to a transaction that stays open. Behind a pooler, a session's lock would outlive the process that took it. */
+/**
+ * The lock belongs to a transaction that stays open. Behind a pooler, a session lock would outlive
+ * the process that took it.
+ */
 async function postgresqlLock(url: string): Promise<Lock> {
   const connection = await connectPostgresql(
     url,

@@ -12,26 +12,28 @@ import { closeLog, lacksLog, openLog } from "./wal";
 
 const filters = { externalTables: [], externalEnums: [] };
 
-/** The database cannot be brought to this version's form; the message says why and what to do. */
+/** The database cannot be migrated. The message says why and what to do. */
 export class MigrationError extends Error {}
 
 export interface Migrated {
   /** Names of the migrations that were applied just now. */
   readonly applied: readonly string[];
-  /** Where an SQLite database was copied to before it was changed. */
+  /** The path of the SQLite copy that was made before migrating. */
   readonly backup?: string;
-  /** Where the log of another SQLite database was put that lay beside this one. */
+  /** The new path of a write-ahead log that belonged to another SQLite file. */
   readonly logAside?: string;
-  /** Whether the SQLite file was taken from a running or crashed site without its log, and may lack the last writes. */
+  /**
+   * Whether the SQLite file was copied without its write-ahead log, and may lack the last writes.
+   */
   readonly logMissing?: boolean;
 }
 
 /**
- * Brings the database to the form of the checked-in migrations, with Prisma's own engine and its own table
- * (`_prisma_migrations`), so that `prisma migrate` can take over at any time. Waits for another process that does the same.
- * `first` is run before, while nobody else changes the database either.
- * Throws a {@link MigrationError} when an earlier migration was interrupted, when one fails, when an applied one was edited since,
- * or when the database belongs to a newer version of Reconcile.
+ * Applies the checked-in migrations with Prisma's engine and its `_prisma_migrations` table, so
+ * `prisma migrate` can take over at any time. Waits if another process is migrating. `first` runs
+ * beforehand, under the same lock. Throws a {@link MigrationError} if a migration fails, was
+ * interrupted or was edited after it was applied, or if the database comes from a newer version of
+ * Reconcile.
  */
 export function migrate(
   root: string,
@@ -80,10 +82,10 @@ async function migrateLocked(root: string, target: DatabaseTarget): Promise<Migr
       return await inOneTransaction(connection, async (inside) =>
         applyOn(inside, await prepareIfNew(inside, target.url)),
       );
-    // Asked first, since the engine takes the missing table for an error with libsql.
+    // With libsql, the engine reports a missing table as an error, so check first.
     if (!(await ask(connection, "SELECT 1 FROM sqlite_master WHERE name = '_prisma_migrations'")))
       return await inOneTransaction(connection, (inside) => applyOn(inside, true));
-    // SQLite cannot rebuild a table that others refer to inside a transaction. The database is copied first instead.
+    // SQLite cannot rebuild a referenced table inside a transaction, so we rely on a copy instead.
     atomic = false;
     return await applyOn(connection, false);
   } catch (error) {
@@ -99,7 +101,7 @@ async function migrateLocked(root: string, target: DatabaseTarget): Promise<Migr
   }
 }
 
-/** Whether PostgreSQL holds no site yet. In that case, checks that one can be created there. */
+/** Whether the PostgreSQL database has no site yet. If so, checks that one can be created. */
 async function prepareIfNew(on: SqlDriverAdapter, url: string): Promise<boolean> {
   if (await ask(on, `SELECT to_regclass('"LabPass"') IS NOT NULL`)) return false;
   await checkCanCreateTables(
@@ -115,7 +117,7 @@ async function prepareIfNew(on: SqlDriverAdapter, url: string): Promise<boolean>
     throw new MigrationError(
       `The schema ${await ask(on, "SELECT current_schema()::text")} already has tables (${others}), but no complete Reconcile site. Nothing was changed.\nUse an empty database or a schema of the site's own. If the tables are left from a first start that was interrupted, drop them.`,
     );
-  // Earlier versions recorded a first migration that had failed.
+  // Earlier versions left a record of a failed first migration.
   if (await ask(on, "SELECT to_regclass('_prisma_migrations') IS NOT NULL"))
     await on.executeScript("DELETE FROM _prisma_migrations WHERE finished_at IS NULL");
   return true;
@@ -172,13 +174,16 @@ function recovery(target: DatabaseTarget): string {
     : "Restore the newest backup (npm run restore) with the version that made it, or repair the database by hand and mark the migration with `prisma migrate resolve`.";
 }
 
-/** What the engine said, without the stack of its own sources. */
+/** The engine's error message, without its stack trace. */
 function reason(error: unknown): string {
   const { message } = error as { message?: unknown };
   return explainRefusal(error) ?? (typeof message === "string" ? message : String(error));
 }
 
-/** Copies the database as it is before the migration `next`; never over an earlier copy. Returns the copy's path. */
+/**
+ * Copies the database before the migration `next`, without overwriting an earlier copy. Returns the
+ * copy's path.
+ */
 async function copySqlite(target: DatabaseTarget, next: string): Promise<string> {
   const base = `${sqliteFile(target)}.before-${next}`;
   let copy = base;

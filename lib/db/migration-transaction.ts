@@ -2,8 +2,8 @@ import type { SqlDriverAdapter, SqlQuery } from "@prisma/driver-adapter-utils";
 import { beginLongTransaction, endTransaction, withoutCreateSchema } from "./postgresql";
 
 /**
- * Runs `work` with a connection whose statements all belong to one transaction. The schema engine opens none itself, so a failure
- * would leave the database halfway between two versions.
+ * Runs `work` in one transaction. The schema engine opens none itself, so a failure would leave the
+ * database half migrated.
  */
 export function inOneTransaction<T>(
   connection: SqlDriverAdapter,
@@ -33,7 +33,8 @@ async function onPostgresql<T>(
   work: (inside: SqlDriverAdapter) => Promise<T>,
 ): Promise<T> {
   const transaction = await beginLongTransaction(connection);
-  // After one error PostgreSQL refuses every statement, and the engine would report that instead of the cause.
+  // After an error PostgreSQL rejects every statement, and the engine would report that instead of
+  // the cause.
   let firstError: unknown;
   const remember = (error: unknown): never => {
     firstError ??= error;
@@ -61,7 +62,10 @@ async function onPostgresql<T>(
   return result;
 }
 
-/** The engine takes a session lock and never releases it. Behind a pooler, that session outlives this process. */
+/**
+ * The engine takes a session lock and never releases it. Behind a pooler, that session outlives
+ * this process.
+ */
 function adapted(query: SqlQuery): SqlQuery {
   const sql = query.sql.replace(/^SELECT pg_advisory_lock\(/, "SELECT pg_advisory_xact_lock(");
   return { ...query, sql: withoutCreateSchema(sql) };

@@ -8,7 +8,7 @@ export function migrationsFolder(root: string, provider: Provider): string {
   return path.join(root, "prisma", "migrations", provider);
 }
 
-/** The checked-in migrations of a provider, oldest first, as the schema engine wants them. */
+/** A provider's checked-in migrations, oldest first, in the schema engine's format. */
 export function readMigrations(root: string, provider: Provider): MigrationList {
   const baseDir = migrationsFolder(root, provider);
   const names = existsSync(baseDir)
@@ -38,7 +38,7 @@ export function readMigrations(root: string, provider: Provider): MigrationList 
   };
 }
 
-/** The names of all tables that any migration made. Others in the same database are not ours. */
+/** The tables that any migration has created. Other tables in the database are not ours. */
 export function tableNames(root: string): ReadonlySet<string> {
   const scripts = providers.flatMap((provider) => scriptsOf(root, provider).map(({ sql }) => sql));
   return new Set(

@@ -5,22 +5,22 @@ const diskFull = /\b(ENOSPC|EDQUOT|SQLITE_FULL|53100)\b|disk is full|No space le
 const unreachable =
   /\b(ECONNREFUSED|ECONNRESET|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|P100[0-38]|P1017|57P0[1-3]|SQLITE_(IOERR|READONLY|CANTOPEN)\w*|DatabaseNotReachable|ConnectionClosed|SocketTimeout)\b|Connection terminated|when trying to connect|the database system is/;
 
-/** Whether an error from the database means trouble that a host has to fix, rather than a bug. */
+/** Classifies a database error that the host has to fix. Undefined for others, which are bugs. */
 export function outageOf(error: unknown): "disk-full" | "database-broken" | undefined {
   if (!(error instanceof Error)) return undefined;
-  // Prisma's driver has PostgreSQL's code here.
+  // Prisma's driver puts PostgreSQL's error code here.
   const { originalCode } = (error.cause ?? {}) as { originalCode?: string };
   const text = `${(error as NodeJS.ErrnoException).code} ${originalCode} ${error.message}`;
   if (diskFull.test(text)) return "disk-full";
   return unreachable.test(text) ? "database-broken" : outageOf(error.cause);
 }
 
-/** The fields of an error from Prisma's driver. As its message it often gives only the `kind`. */
+/** An error from Prisma's driver. Its message is often just the `kind`. */
 interface DriverError {
   readonly kind?: string;
   readonly originalCode?: string;
   readonly originalMessage?: string;
-  /** Of a TLS error. */
+  /** Set for TLS errors. */
   readonly reason?: string;
 }
 
@@ -65,7 +65,7 @@ const refusals: readonly (readonly [RegExp, string])[] = [
   [/^TooManyConnections/, "Raise the server's max_connections, or run fewer processes."],
 ];
 
-/** By SQLSTATE, for statements that fail on a working connection. */
+/** Advice by SQLSTATE, for statements that fail on a working connection. */
 const denials: Readonly<Record<string, string>> = {
   "42501":
     "The user in DATABASE_URL needs CONNECT on the database and CREATE on the schema, and must own the site's tables.",
@@ -83,7 +83,10 @@ export function explainRefusal(error: unknown): string | undefined {
   return advice && `Cannot connect to PostgreSQL: ${said}.\n${advice}`;
 }
 
-/** Throws, with the command that fixes it, if this user cannot write to the folder or to those of its files that exist. */
+/**
+ * Throws if this user cannot write to the folder or its existing files. The message has the command
+ * that fixes it.
+ */
 export function checkOwner(folder: string, files: readonly string[]): void {
   const paths = [
     folder,

@@ -16,15 +16,16 @@ export function connectionOptions(url: string) {
 }
 
 /**
- * Spells out the URL's TLS parameters for the driver. The driver checks the certificate in every mode but warns that its next
- * version will not, and it looks for files in the working directory, which for a built site is not where `.env` is.
+ * Makes the URL's TLS parameters explicit. The driver verifies the certificate in every mode, but
+ * warns that its next version will not. It also resolves file paths against the working directory,
+ * which for a built site is not the folder of `.env`.
  */
 function withTlsSettled(url: string): string {
   const at = url.indexOf("?");
   if (at < 0) return url;
   const query = new URLSearchParams(url.slice(at));
   const given = query.toString();
-  // In libpq this names the usual public authorities, which are the default here.
+  // In libpq this means the system's certificate authorities, which are our default.
   if (query.get("sslrootcert") === "system") {
     query.delete("sslrootcert");
     query.set("sslmode", "verify-full");
@@ -54,19 +55,26 @@ function readablePath(parameter: string, file: string): string {
   }
 }
 
-/** The schema that holds this user's site. For a new site it is the first one in the search path; NULL if none of those exists. */
+/**
+ * The site's schema. For a new site it is the first one in the search path, or NULL if none of
+ * those exists.
+ */
 const siteSchema = `coalesce((SELECT nspname FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
   WHERE pg_class.oid = to_regclass('"LabPass"')
     AND (pg_has_role(relowner, 'USAGE') OR has_table_privilege(pg_class.oid, 'INSERT'))), current_schema())`;
 
-/** PostgreSQL compresses each draft that is saved, by default with a slow method. Does nothing where it has no lz4, or the host has chosen. */
+/**
+ * PostgreSQL compresses every saved draft, and its default method is slow. This has no effect if
+ * lz4 is unavailable or the host has set a method.
+ */
 const preferLz4 = `SELECT set_config(name, 'lz4', false) FROM pg_settings
   WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)`;
 
 export interface PostgresqlConnection extends SqlDriverAdapter {
   /**
-   * Whether a pooler such as PgBouncer is in between. It may give each transaction a different server connection, so nothing may
-   * be left in the session: no prepared statement, setting or lock.
+   * Whether we connect through a pooler such as PgBouncer. Each transaction may then get a
+   * different server connection, so we cannot keep prepared statements, settings or locks in the
+   * session.
    */
   readonly pooled: boolean;
 }
@@ -84,13 +92,13 @@ export async function connectPostgresql(
       max: 10,
       // oxlint-disable-next-line typescript/no-misused-promises -- the pool awaits it, although its types do not say so
       async onConnect(client) {
-        // A pooler makes up the process ID that it sends when a client connects.
+        // A pooler sends a fake process ID when a client connects.
         const { rows } = await client.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
         pooled ||= rows[0]?.pid !== (client as { processID?: number }).processID;
         if (!pooled) await client.query(preferLz4);
       },
     },
-    // Prisma's own queries have no name: their texts vary without bound.
+    // Prisma's own queries are not prepared, because they have unlimited variants.
     { statementNameGenerator: (query: NamedQuery) => (pooled ? "" : (query.name ?? "")) },
   ).connect();
   try {
@@ -129,7 +137,10 @@ export async function beginLongTransaction(
   }
 }
 
-/** Commits if `keep`. Rolling back never fails: if the connection is lost, the server has done it. */
+/**
+ * Commits if `keep`, and otherwise rolls back. A rollback never throws: if the connection is lost,
+ * the server has already rolled back.
+ */
 export async function endTransaction(transaction: Transaction, keep: boolean): Promise<void> {
   try {
     await ask(transaction, keep ? "COMMIT" : "ROLLBACK");
@@ -142,8 +153,9 @@ export async function endTransaction(transaction: Transaction, keep: boolean): P
 }
 
 /**
- * A migration's script without Prisma's `CREATE SCHEMA IF NOT EXISTS "public"`, which needs the right to create schemas even if
- * that one exists. The file itself must stay as it is, because existing sites have recorded its checksum.
+ * Removes Prisma's `CREATE SCHEMA IF NOT EXISTS "public"` from a migration. That statement needs
+ * the right to create schemas even if the schema exists. The file itself cannot change, because
+ * existing sites have recorded its checksum.
  */
 export function withoutCreateSchema(script: string): string {
   return script.replace(/^CREATE SCHEMA IF NOT EXISTS "public";?/m, "");

@@ -28,16 +28,17 @@ type Checksums = ReadonlyMap<string, TableChecksum>;
 
 export interface Restored {
   readonly header: Header;
-  /** By table. The backup and the restored database were found to agree on each. */
+  /** The checksum of each table. The restored database was verified against them. */
   readonly tables: Checksums;
-  /** Where the database is now that was there before. */
+  /** Where the replaced database was saved. */
   readonly before?: string;
 }
 
 /**
- * Replaces all data of the site by those of a backup. The database's change is one step, after everything was read and checked;
- * the secrets follow it, at the next start ({@link finishRestore}) if this process is killed in between. Throws a
- * {@link BackupError}, and has changed nothing, when the site is running or the backup cannot be used.
+ * Replaces all of the site's data with a backup. The database is swapped atomically, after the
+ * whole backup has been verified. The secrets are replaced next, or at the next start if this
+ * process is killed in between ({@link finishRestore}). Throws a {@link BackupError}, and changes
+ * nothing, if the site is running or the backup is unusable.
  */
 export async function restore(
   root: string,
@@ -83,12 +84,15 @@ const pendingFile = (dataDir: string) =>
 const stageFile = (target: DatabaseTarget) => `${sqliteFile(target)}.restoring`;
 const keptAs = (id: string) => `before_restore_${id}`;
 
-/** Written just before the database changes; whether it did change then decides about the secrets. */
+/** Records the restore just before the swap, so that the next start can finish or undo it. */
 function announce(dataDir: string, pending: Pending): void {
   writeDurably(pendingFile(dataDir), JSON.stringify(pending));
 }
 
-/** Brings a restoration to its end that was killed between its two steps, or takes back one that had not come so far. */
+/**
+ * Completes a restore that was killed after the database swap, or cleans up one that was killed
+ * before it.
+ */
 export async function finishRestore(target: DatabaseTarget, dataDir: string): Promise<void> {
   const file = pendingFile(dataDir);
   if (existsSync(file)) {
@@ -114,7 +118,7 @@ async function restoreSqlite(
   const stage = stageFile(target);
   const session = await openSession({ provider: "sqlite", url: `file:${stage}` }, "write");
   try {
-    // Nobody needs this file until it is whole.
+    // No journal: the file is discarded unless it is completed.
     await session.script("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF");
     await load(session);
   } catch (error) {
@@ -134,7 +138,7 @@ async function restoreSqlite(
   return before;
 }
 
-/** Gives the database a second name, with all that is in its log. */
+/** Saves the current database, including its write-ahead log, under another name. */
 function keepSqlite(file: string): string {
   let before = `${file}.before-restore`;
   for (let n = 2; existsSync(before); n += 1) before = `${file}.before-restore-${n}`;
@@ -142,13 +146,13 @@ function keepSqlite(file: string): string {
     openLog(file);
     closeLog(file);
   } catch {
-    // Damaged, which may be why it is replaced: kept as it is.
+    // The database is damaged, which may be why it is being restored. Save the files unchanged.
     if (existsSync(`${file}-wal`)) copyFileSync(`${file}-wal`, `${before}-wal`);
   }
   try {
     linkSync(file, before);
   } catch {
-    // Not every file system has links.
+    // Some file systems have no hard links.
     copyFileSync(file, before);
   }
   return before;
@@ -175,7 +179,7 @@ async function restorePostgresql(
   }
 }
 
-/** Moves the site's tables out of the way, if it has any. Resolves to where they are now. */
+/** Moves the site's tables, if any, to another schema. Resolves to their new location. */
 async function keepPostgresql(
   root: string,
   session: Session,
@@ -203,7 +207,10 @@ async function keepPostgresql(
   return `the tables ${name}_*`;
 }
 
-/** Makes the tables in the form that the backup's data have, with the history that later migrations go on from, and fills them. */
+/**
+ * Creates the tables at the backup's schema version, with the matching migration history, and fills
+ * them.
+ */
 async function fill(
   root: string,
   session: Session,
@@ -212,13 +219,13 @@ async function fill(
   contents: AsyncIterable<TableLine | Value[]>,
 ): Promise<Checksums> {
   const newest = header.migrations.at(-1) ?? "";
-  // A change may have needed a migration on one of the two databases only.
+  // Some migrations exist for only one of the two databases.
   const migrations = scriptsOf(root, session.provider).filter(({ name }) => name <= newest);
   for (const { sql } of migrations) await session.script(sql);
   await session.script(historyTable[session.provider]);
   const now = new Date().toISOString();
   const history = migrations.map(({ name, sql }, index) => [
-    // Shows later that this restore was committed.
+    // This id later proves that the restore was committed.
     index === 0 ? keptAs(id) : randomUUID(),
     createHash("sha256").update(sql).digest("hex"),
     now,
@@ -268,7 +275,7 @@ async function fill(
   return new Map([...expected].map(([{ table }, checksum]) => [table, checksum]));
 }
 
-/** Reads a table back, since a database may silently round or convert what it is given. */
+/** Reads a table back to verify it, since a database may silently round or convert values. */
 async function compare(
   session: Session,
   { table, columns }: TableLine,
@@ -282,7 +289,7 @@ async function compare(
     );
 }
 
-/** As Prisma's own engine makes it. */
+/** The same table that Prisma's engine creates. */
 const historyTable = {
   sqlite: `CREATE TABLE "_prisma_migrations" ("id" TEXT PRIMARY KEY NOT NULL, "checksum" TEXT NOT NULL, "finished_at" DATETIME, "migration_name" TEXT NOT NULL, "logs" TEXT, "rolled_back_at" DATETIME, "started_at" DATETIME NOT NULL DEFAULT current_timestamp, "applied_steps_count" INTEGER UNSIGNED NOT NULL DEFAULT 0)`,
   postgresql: `CREATE TABLE "_prisma_migrations" ("id" VARCHAR(36) PRIMARY KEY NOT NULL, "checksum" VARCHAR(64) NOT NULL, "finished_at" TIMESTAMPTZ, "migration_name" VARCHAR(255) NOT NULL, "logs" TEXT, "rolled_back_at" TIMESTAMPTZ, "started_at" TIMESTAMPTZ NOT NULL DEFAULT now(), "applied_steps_count" INTEGER NOT NULL DEFAULT 0)`,
@@ -293,7 +300,7 @@ async function wasCommitted(target: DatabaseTarget, id: string): Promise<boolean
   const exists = async (query: string) => (await session.query(query)).length > 0;
   try {
     return (
-      // Earlier versions left only this trace.
+      // Earlier versions left only this schema as evidence.
       (await exists(`SELECT 1 FROM pg_namespace WHERE nspname = '${keptAs(id)}'`)) ||
       ((await exists("SELECT 1 WHERE to_regclass('_prisma_migrations') IS NOT NULL")) &&
         (await exists(`SELECT 1 FROM _prisma_migrations WHERE id = '${keptAs(id)}'`)))
@@ -303,7 +310,7 @@ async function wasCommitted(target: DatabaseTarget, id: string): Promise<boolean
   }
 }
 
-/** The file has the new content or the old one, whatever happens. */
+/** Replaces the file atomically: after a crash it has either the old content or the new. */
 function writeDurably(file: string, text: string): void {
   writeFileSync(`${file}.new`, text, { mode: 0o600, flush: true });
   renameSync(`${file}.new`, file);

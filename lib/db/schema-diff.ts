@@ -2,12 +2,16 @@ import { connect, type DatabaseTarget } from "./adapter";
 import { withSchemaEngine } from "./schema-engine";
 import { migratedSchemaSource, schemaSource } from "./schema-source";
 
-/** Where a difference begins: nothing, the model as the newest migration left it, or what the database really holds (SQLite only: the engine cannot read PostgreSQL's catalogue through its adapter). */
+/**
+ * The base of a schema diff: an empty schema, the schema of the newest migration, or the actual
+ * database. The last works only for SQLite, because the engine cannot read PostgreSQL's catalog
+ * through its adapter.
+ */
 export type DiffStart = "empty" | "migrated" | "database";
 
 /**
- * The SQL that leads from `start` to prisma/schema.prisma; empty when they say the same. Changes nothing; `target` must be
- * reachable all the same, since the engine asks a server for its version.
+ * The SQL that migrates `start` to prisma/schema.prisma, or nothing if they match. It changes
+ * nothing, but `target` must be reachable, because the engine asks the server for its version.
  */
 export async function schemaDiff(
   root: string,

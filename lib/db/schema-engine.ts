@@ -10,9 +10,8 @@ import { drivers } from "./adapter";
 import { type Provider, schemaSource } from "./schema-source";
 
 /**
- * Runs `work` with Prisma's schema engine as WebAssembly: the official one, with no binary to download. `root` is the
- * project's folder; the engine's file is looked for there and, for the built server, in the folder it runs in.
- * Throws when the engine's file is missing.
+ * Runs `work` with the WebAssembly build of Prisma's schema engine, which needs no download. It is
+ * looked up in the project's `root` and in the built server's folder. Throws if it is missing.
  */
 export async function withSchemaEngine<T>(
   root: string,
@@ -28,7 +27,7 @@ export async function withSchemaEngine<T>(
     () => undefined,
     bindMigrationAwareSqlAdapterFactory({
       ...drivers[provider],
-      // The engine must not close what belongs to the caller.
+      // The caller owns the connection, so the engine must not close it.
       connect: async () => Object.create(connection, { dispose: { value: async () => undefined } }),
       connectToShadowDb: () => Promise.reject(new Error("No shadow database is used.")),
     }),

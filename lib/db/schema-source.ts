@@ -9,7 +9,10 @@ export function schemaSource(root: string, provider: Provider): string {
   return forProvider(readFileSync(path.join(root, "prisma", "schema.prisma"), "utf8"), provider);
 }
 
-/** The model as it was when the newest migration was written, or nothing before the first. New migrations start from it. */
+/**
+ * The schema as of the newest migration, which is the base for a new one. Empty if there is none
+ * yet.
+ */
 export function migratedSchemaSource(root: string, provider: Provider): string | undefined {
   const file = migratedSchemaFile(root);
   return existsSync(file) ? forProvider(readFileSync(file, "utf8"), provider) : undefined;

@@ -4,18 +4,18 @@ import type { Provider } from "./schema-source";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
 import { readTime } from "./time";
 
-/** What a column holds, whatever the database calls it. */
+/** A column's type, independent of the database. */
 export type Kind = "text" | "integer" | "number" | "boolean" | "time";
-/** As JSON knows it; a time is its ISO form. */
+/** A JSON value. Times are ISO strings. */
 export type Value = string | number | boolean | null;
 
-/** One connection that speaks of tables and rows in the same way on both databases; data moves between them through it. */
+/** A connection with the same table and row interface on both databases, for backup and restore. */
 export interface Session {
   readonly provider: Provider;
-  /** The columns of each table that is there, of those named, in a stable order. */
+  /** The columns of each named table that exists, in a stable order. */
   tables(names: ReadonlySet<string>): Promise<ReadonlyMap<string, Readonly<Record<string, Kind>>>>;
   query(sql: string): Promise<Value[][]>;
-  /** All rows of a table, a few at a time. */
+  /** Yields all rows of a table, in batches. */
   rows(
     table: string,
     columns: Readonly<Record<string, Kind>>,
@@ -25,11 +25,11 @@ export interface Session {
     columns: Readonly<Record<string, Kind>>,
     rows: readonly (readonly Value[])[],
   ): Promise<void>;
-  /** Several statements, without an answer. */
+  /** Runs several statements and returns no rows. */
   script(sql: string): Promise<void>;
-  /** Runs `work` with references unchecked, so that tables may come in any order; then checks them all. */
+  /** Runs `work` with foreign key checks deferred, so that tables can be filled in any order. */
   inAnyOrder(work: () => Promise<void>): Promise<void>;
-  /** Ends it. What a PostgreSQL session has written counts only if `keep`. */
+  /** Closes the session. On PostgreSQL, its writes are committed only if `keep`. */
   end(keep: boolean): Promise<void>;
 }
 
@@ -60,7 +60,7 @@ const quoted = (name: string) => `"${name.replaceAll('"', '""')}"`;
 const listed = (columns: Readonly<Record<string, Kind>>) =>
   Object.keys(columns).map(quoted).join(", ");
 
-/** Opens a session. One that reads sees one state of the database, however long it takes and whatever others write. */
+/** Opens a session. A read session sees one snapshot of the database, even while others write. */
 export function openSession(target: DatabaseTarget, purpose: "read" | "write"): Promise<Session> {
   return target.provider === "sqlite"
     ? sqliteSession(sqliteFile(target), purpose === "read")

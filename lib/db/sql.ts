@@ -10,7 +10,7 @@ import {
 import type * as z from "zod";
 import { readTime } from "./time";
 
-/** Stands for a part of a statement that is left out. */
+/** An empty SQL fragment, for optional parts of a statement. */
 export const nothing = empty;
 
 /** A statement, or a part of one, in SQL that both databases accept. Values become parameters. */
@@ -20,8 +20,8 @@ export const sql: (
 ) => Sql = sqltag;
 
 /**
- * Runs statements on Prisma's connection, but not through its client, which costs several times as
- * much as a simple statement. For what every student does all the time; docs/data.md has the rules.
+ * Runs raw SQL on Prisma's connection. Prisma's client costs several times as much as a simple
+ * statement, so the most frequent queries use this instead. See docs/data.md for the rules.
  */
 export interface Statements {
   /** Rejects if a row does not match `schema`. Define the schema once, outside the function. */
@@ -40,14 +40,14 @@ export function sqlClient(connect: () => SqlDriverAdapter | Promise<SqlDriverAda
     async transaction(work) {
       const transaction = await (await connect()).startTransaction();
       const tx = statementsOn(() => transaction);
-      // PostgreSQL's adapter only frees the connection, and leaves the last statement to its caller.
+      // PostgreSQL's adapter only releases the connection. The caller must send COMMIT or ROLLBACK.
       const endsItself = transaction.options.usePhantomQuery;
       let result;
       try {
         result = await work(tx);
         if (!endsItself) await tx.run(sql`COMMIT`);
       } catch (error) {
-        // If the connection is lost, the first error says more.
+        // If the connection is lost, the original error is more useful.
         if (!endsItself) await tx.run(sql`ROLLBACK`).catch(() => undefined);
         await transaction.rollback();
         throw error;
@@ -103,7 +103,10 @@ function queryOf(statement: Sql, { provider }: SqlQueryable): NamedQuery {
 
 const names = new Map<string, string>();
 
-/** A digest, since each of Next's bundles has its own copy of this module, and they share the connections. */
+/**
+ * The name is a digest, because Next's bundles each have a copy of this module but share the
+ * connections.
+ */
 function nameOf(text: string): string {
   let name = names.get(text);
   if (!name) names.set(text, (name = createHash("sha256").update(text).digest("base64url")));
@@ -119,7 +122,7 @@ function readValue(value: unknown, type: ColumnType | undefined): unknown {
 
 let ids = 0;
 
-/** An id for a new row, where Prisma's client would make a cuid. Like those, later ones sort last. */
+/** An id for a row inserted by raw SQL. Like Prisma's cuids, these sort by creation time. */
 export function newId(): string {
   const count = (ids++ % 36 ** 4).toString(36).padStart(4, "0");
   return `c${Date.now().toString(36)}${count}${randomBytes(6).toString("hex")}`;

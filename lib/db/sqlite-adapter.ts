@@ -16,7 +16,7 @@ const MEMORY = "file::memory:";
 /**
  * libsql's adapter, changed for a busy server that must not lose what it has acknowledged:
  *
- * - A write is answered once the log (WAL) is on the disk, and nobody else waits for that ({@link flushWrites}).
+ * - A write returns once the write-ahead log is on disk, without blocking other requests ({@link flushWrites}).
  * - Transactions take the write lock when they begin. One that reads first would fail if another process wrote in between.
  * - Everything runs on one connection, which keeps its prepared statements. The adapter holds a lock while a
  *   transaction is open, so no other statement gets into it.
@@ -41,14 +41,15 @@ export class SqliteAdapter extends PrismaLibSql {
     const file = url.replace(/^file:/, "");
     const connection = new SqliteConnection(file);
     connection.execute("PRAGMA journal_mode = WAL");
-    // SQLite itself flushes only when it writes the log back.
+    // With this setting, SQLite flushes only at checkpoints.
     connection.execute("PRAGMA synchronous = NORMAL");
-    // sqlite-log.ts writes the log back, since each new one needs its mark. It is cut to what it holds when it begins anew.
+    // wal.ts runs the checkpoints, because each new log needs its marker. A restarted log is
+    // truncated.
     connection.execute("PRAGMA wal_autocheckpoint = 0");
     connection.execute("PRAGMA journal_size_limit = 0");
     const log = file === ":memory:" ? undefined : new LogKeeper(file, connection);
     const executeMultiple = async (script: string) => connection.executeScript(script);
-    // Only what Prisma's adapter calls. It lets no other statement in before one of these has ended.
+    // Only the methods that Prisma's adapter calls. The adapter runs them one at a time.
     return {
       executeMultiple,
       close() {
@@ -83,8 +84,9 @@ export class SqliteAdapter extends PrismaLibSql {
 const onlyReads = (sql: string) => /^\s*SELECT\b/i.test(sql);
 
 /**
- * Lets each write wait until the log is on the disk. SQLite would do so itself (`synchronous = FULL`), but in this thread, where all
- * requests wait with it, and once for each write. No lock hangs on the log's file, so it may be opened beside SQLite.
+ * Makes each write wait until the write-ahead log is on disk. `synchronous = FULL` would do that
+ * too, but it blocks the event loop once for every write. SQLite holds no lock on the log file, so
+ * opening it here is safe.
  */
 function flushWrites(connection: Connection, log: string): void {
   let file: FileHandle | undefined;

@@ -6,10 +6,14 @@ import { LRUCache } from "lru-cache";
 
 let Database: typeof Libsql;
 
-/** Loads SQLite's native module. Call it before opening a connection. A site on PostgreSQL never does, and runs without one. */
+/**
+ * Loads SQLite's native module. Call it before opening a connection. A site on PostgreSQL never
+ * loads it.
+ */
 export async function loadSqlite(): Promise<void> {
   try {
-    // Left to Node: the bundler would rename the package, and the native module must be loaded only once.
+    // Not bundled: the bundler would rename the package, and the native module must be loaded only
+    // once.
     Database ??= (await import(/* turbopackIgnore: true */ "libsql")).default;
   } catch (error) {
     const { platform, arch } = process;
@@ -25,8 +29,9 @@ export async function loadSqlite(): Promise<void> {
 }
 
 /**
- * Resolves when connections that were closed have let go of their files. libsql keeps a file open until all statements on it
- * have been garbage-collected, and Windows does not rename, replace or delete a file that SQLite has open.
+ * Resolves when closed connections have released their files. libsql keeps a file open until all
+ * its statements are garbage-collected, and Windows cannot rename, replace or delete an open SQLite
+ * file.
  */
 export async function releaseClosedFiles(): Promise<void> {
   setFlagsFromString("--expose-gc");
@@ -124,14 +129,14 @@ export class SqliteConnection {
     try {
       statement.get(values);
     } catch {
-      // As intended.
+      // Expected, since writing is off.
     } finally {
       this.#db.exec("PRAGMA query_only = OFF");
     }
   }
 }
 
-/** The native module ends the process when it is given a value it does not know. */
+/** The native module crashes the process on a value of an unknown type. */
 function bindable(value: unknown): unknown {
   if (typeof value === "boolean") return value ? 1 : 0;
   if (value instanceof Uint8Array) return Buffer.from(value);
@@ -146,7 +151,7 @@ function readable(value: unknown): unknown {
   return Number(value);
 }
 
-/** Prisma passes on only an error's message, so its code goes there too. */
+/** Prisma passes on only an error's message, so add the code to it. */
 function explained<T>(call: () => T): T {
   try {
     return call();

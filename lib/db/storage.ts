@@ -6,7 +6,7 @@ import type { Database } from "./client";
 /** With less free space than this, the site reports that it is not ready. */
 export const minFreeBytes = 50e6;
 
-/** Free space on the database's disk. Null for PostgreSQL, which does not tell. */
+/** Free space on the database's disk. Null for PostgreSQL, which does not report it. */
 export function freeBytes(target: DatabaseTarget): number | null {
   if (target.provider !== "sqlite") return null;
   const { bavail, bsize } = statfsSync(path.dirname(sqliteFile(target)));

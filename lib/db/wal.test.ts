@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { SqliteAdapter } from "./sqlite-adapter";
 import { loadSqlite, SqliteConnection } from "./sqlite-connection";
-import { closeLog, lacksLog, openLog, renewLog, writeBackMs } from "./wal";
+import { closeLog, lacksLog, openLog, renewLog, checkpointMs } from "./wal";
 
 await loadSqlite();
 
@@ -164,16 +164,16 @@ it("a copy of a running site's file has what was written a few seconds ago, and 
   openLog(inFolder("a.db"));
   await adapter.executeRaw(statement("CREATE TABLE n (n INTEGER PRIMARY KEY)"));
   await adapter.executeRaw(statement("INSERT INTO n VALUES (1)"));
-  vi.advanceTimersByTime(writeBackMs);
+  vi.advanceTimersByTime(checkpointMs);
   expect(copy("first.db")).toEqual([1]);
 
   // A transaction that is open at that moment is left alone.
   await adapter.executeRaw(statement("INSERT INTO n VALUES (2)"));
   const transaction = await adapter.startTransaction();
   await transaction.executeRaw(statement("INSERT INTO n VALUES (3)"));
-  vi.advanceTimersByTime(writeBackMs);
+  vi.advanceTimersByTime(checkpointMs);
   await transaction.rollback();
-  vi.advanceTimersByTime(writeBackMs);
+  vi.advanceTimersByTime(checkpointMs);
   expect(copy("second.db")).toEqual([1, 2]);
   expect(lacksLog(inFolder("a.db"))).toBe(false);
   await adapter.dispose();

@@ -12,25 +12,29 @@ import {
 import { SqliteConnection } from "./sqlite-connection";
 
 /**
- * SQLite keeps what was written last in a log beside the database (`-wal`), and does not notice when the database under it is
- * replaced: the log of the old file then corrupts the new one, or covers it. So each log begins with a mark that names the
- * file it continues. Both are in SQLite's own `user_version`: the file has an even number, the log's first entry the next one.
- * A copy that was made meanwhile, by whatever means, holds the log's number and not the file's.
+ * SQLite keeps recent writes in a write-ahead log (`-wal`), and does not notice if the database
+ * file is replaced. The old log then corrupts or overwrites the new file. So each log starts with a
+ * marker that names its file. We use SQLite's `user_version` for this: the file has an even number,
+ * and the log's first entry has the next one. A copy of a live database, however it was made, has
+ * the log's number and not the file's.
  */
 
-/** After so many bytes a log is written back: every read looks through it. */
+/** A log of this size is checkpointed, because every read has to search it. */
 const longLog = 4 << 20;
-/** A write reaches the database file itself after this time, even on a quiet site. People copy that file alone. */
-export const writeBackMs = 5_000;
+/**
+ * A write is checkpointed after this time, even on a quiet site, because people copy only the main
+ * file.
+ */
+export const checkpointMs = 5_000;
 const frameHeader = 24;
 const userVersion = 60;
 
-/** Writes the log back into the file and begins a new, marked one. Must not be called in a transaction. */
+/** Checkpoints the log and starts a new one with a marker. Must not be called in a transaction. */
 export function renewLog(connection: SqliteConnection, mode: "PASSIVE" | "TRUNCATE"): void {
   connection.execute(`PRAGMA user_version = ${randomInt(2 ** 30) * 2}`);
   connection.execute(`PRAGMA wal_checkpoint(${mode})`);
-  // In one transaction, since another process may be doing the same. While somebody reads an earlier state, the log is not begun
-  // anew but goes on, and keeps the mark that it has.
+  // One transaction, since another process may be doing the same. While a reader holds an older
+  // snapshot, the log cannot restart and keeps its marker.
   connection.execute("BEGIN IMMEDIATE");
   try {
     const number = Number(connection.execute("PRAGMA user_version").rows[0]?.[0]);
@@ -41,8 +45,8 @@ export function renewLog(connection: SqliteConnection, mode: "PASSIVE" | "TRUNCA
 }
 
 /**
- * To be called before anything else opens the database, while no other process has it open: puts a log that belongs to another
- * file aside, and returns its new name; then begins a marked one.
+ * Moves aside a log that belongs to another file, and returns its new path. Then starts a log with
+ * a marker. Call it before any process opens the database.
  */
 export function openLog(file: string): string | undefined {
   const aside = setForeignLogAside(file);
@@ -53,7 +57,10 @@ export function openLog(file: string): string | undefined {
 export const logMissingWarning =
   "The database file was copied from a running or crashed site without its log (the file ending in -wal), so the last changes may be missing.\n  If the original still exists, stop that site and copy it again, or make a backup there and restore it here.";
 
-/** Whether the file's number says that a log continues it, and there is none. The same conditions apply as for {@link openLog}. */
+/**
+ * Whether the file's marker says that it has a log, but the log is missing. Call it before any
+ * process opens the database.
+ */
 export function lacksLog(file: string): boolean {
   if (!existsSync(file) || statSync(`${file}-wal`, { throwIfNoEntry: false })?.size) return false;
   const bytes = readAt(file, userVersion, 4);
@@ -61,7 +68,7 @@ export function lacksLog(file: string): boolean {
   return number > 0 && number % 2 === 0;
 }
 
-/** Leaves everything in the one file. */
+/** Checkpoints everything into the main file. */
 export function closeLog(file: string): void {
   onConnection(file, (connection) => connection.executeScript("PRAGMA wal_checkpoint(TRUNCATE)"));
 }
@@ -76,7 +83,7 @@ function onConnection<T>(file: string, work: (connection: SqliteConnection) => T
   }
 }
 
-/** Writes the log back whenever it has grown long, and a few seconds after a write. */
+/** Checkpoints the log when it grows large, and a few seconds after a write. */
 export class LogKeeper {
   readonly #file: string;
   readonly #connection: SqliteConnection;
@@ -89,7 +96,7 @@ export class LogKeeper {
   }
 
   afterWrite(): void {
-    if (this.#size() >= this.#limit) this.#writeBack();
+    if (this.#size() >= this.#limit) this.#checkpoint();
     else this.#schedule();
   }
 
@@ -99,11 +106,11 @@ export class LogKeeper {
   }
 
   #schedule(): void {
-    this.#timer ??= setTimeout(() => this.#writeBack(), writeBackMs).unref();
+    this.#timer ??= setTimeout(() => this.#checkpoint(), checkpointMs).unref();
   }
 
   /** Committed data is safe whether or not this succeeds. */
-  #writeBack(): void {
+  #checkpoint(): void {
     this.stop();
     if (this.#connection.inTransaction) return this.#schedule();
     try {
@@ -113,7 +120,7 @@ export class LogKeeper {
         `The database's log could not be written back (${String(error)}); this is tried again.`,
       );
     }
-    // It keeps its length while somebody reads an earlier state.
+    // The log does not shrink while a reader holds an older snapshot.
     this.#limit = this.#size() + longLog;
   }
 
@@ -122,7 +129,10 @@ export class LogKeeper {
   }
 }
 
-/** Reading the files here would end the locks that SQLite has on them in this process, if it had any. */
+/**
+ * No connection may be open: closing a file releases all of this process's locks on it, including
+ * SQLite's.
+ */
 function setForeignLogAside(file: string, now = new Date()): string | undefined {
   const log = `${file}-wal`;
   if (
@@ -132,14 +142,14 @@ function setForeignLogAside(file: string, now = new Date()): string | undefined 
     return undefined;
   const aside = `${file}.log-of-another-file-${now.toISOString().replace(/\D/g, "").slice(0, 14)}`;
   renameSync(log, aside);
-  // An index of the log, made anew when needed.
+  // The log's index. SQLite rebuilds it when needed.
   rmSync(`${file}-shm`, { force: true });
   return aside;
 }
 
 /**
- * Whether a log without a mark, as earlier versions and other programs leave it, makes a damaged database of a sound file. Tried
- * with copies of both. One that passes is trusted.
+ * Whether an unmarked log, from an earlier version or another program, would corrupt an intact
+ * file. We test this on copies of both, and trust a log that passes.
  */
 function corrupts(file: string, log: string): boolean {
   if (statSync(log).size <= 32 || !existsSync(file)) return false;
@@ -149,7 +159,8 @@ function corrupts(file: string, log: string): boolean {
     copyFileSync(file, copy);
     if (withLog) copyFileSync(log, `${copy}-wal`);
     try {
-      // As a script that fails, not as a query: a prepared statement would keep the copy open, and Windows could not delete it.
+      // A script that fails on corruption, not a query: a prepared statement would keep the copy
+      // open, and Windows could not delete it.
       onConnection(copy, (connection) =>
         connection.executeScript(`CREATE TEMP TABLE result (said TEXT CHECK (said = 'ok'));
           INSERT INTO result SELECT * FROM main.pragma_quick_check(1)`),
@@ -173,14 +184,17 @@ function isForeign(file: string, log: string): boolean {
   if (!mark) return false;
   const first = existsSync(file) ? readAt(file, 0, mark.length) : Buffer.alloc(0);
   if (first.length < mark.length) return true;
-  // After it was written back, wholly or in part, the file has one of the log's own pages.
+  // After a full or partial checkpoint, the file's first page is one of the log's.
   return (
     first.readUInt32BE(userVersion) !== mark.readUInt32BE(userVersion) - 1 &&
     !pages.some((page) => page.equals(first))
   );
 }
 
-/** Each state of the database's first page in a marked log, oldest first; none if it has no mark. */
+/**
+ * Every version of the database's first page in a marked log, oldest first. Empty for an unmarked
+ * log.
+ */
 function firstPagesIn(log: string): Buffer[] {
   const header = readAt(log, 0, 32);
   if (header.length < 32) return [];

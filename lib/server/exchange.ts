@@ -1,6 +1,6 @@
 /**
- * What routes need of the web's `Request` and `Response`. Those have these shapes, but Node builds
- * a web stream for each, which costs more than saving a draft.
+ * The parts of `Request` and `Response` that routes use. The real classes create a web stream for
+ * each instance, which costs more than saving a draft.
  */
 
 export interface Incoming extends Pick<Request, "method" | "url" | "headers" | "signal"> {

@@ -1,14 +1,14 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Exchange, Incoming } from "./exchange";
 
-/** Answers a request of Node's server with a route's function. */
+/** Serves a request of Node's HTTP server with a Fetch-style handler. */
 export async function handleFetchRoute(
   answer: Exchange,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
 ): Promise<void> {
   const { status, headers, body } = await answer(new NodeRequest(incoming, outgoing));
-  // The rest of a body that was too large would block the connection.
+  // Discard the rest of an oversized body, which would block the connection.
   incoming.resume();
   outgoing.statusCode = status;
   for (const [name, value] of headers) outgoing.appendHeader(name, value);
@@ -16,7 +16,7 @@ export async function handleFetchRoute(
   else await stream(body, outgoing);
 }
 
-/** Sends events as they come. There are few of them, so nothing waits for a slow reader. */
+/** Streams server-sent events. They are few and small, so backpressure is ignored. */
 async function stream(body: ReadableStream<Uint8Array>, outgoing: ServerResponse): Promise<void> {
   const reader = body.getReader();
   whenGone(outgoing, () => void reader.cancel().catch(() => undefined));
@@ -43,13 +43,13 @@ class NodeRequest implements Incoming {
     this.url = `http://localhost${incoming.url}`;
     this.body = incoming.iterator({ destroyOnReturn: false });
     this.#outgoing = outgoing;
-    // As the framework fills them in for what comes without a proxy.
+    // The defaults that Next sets for a request that came through no proxy.
     const direct = { "x-forwarded-proto": "http", "x-forwarded-host": incoming.headers.host ?? "" };
     for (const [name, value] of Object.entries({ ...direct, ...incoming.headers }))
       this.headers.set(name, String(value));
   }
 
-  /** Made on demand: few routes want it. */
+  /** Created on demand, because few routes use it. */
   get signal(): AbortSignal {
     if (!this.#gone) {
       const gone = (this.#gone = new AbortController());

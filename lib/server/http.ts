@@ -10,12 +10,15 @@ export type RequestHandler = (request: IncomingMessage, response: ServerResponse
  * server closes a student's connection just as the next save arrives on it.
  */
 const keepAliveTimeout = 75_000;
-/** Connections that may wait to be accepted. A whole school can arrive at once, and one that is dropped retries only after seconds. */
+/**
+ * The queue of connections waiting to be accepted. A whole school can connect at once, and a
+ * dropped connection is retried only after seconds.
+ */
 const backlog = 4096;
 
 /**
- * The site's HTTP server around `answer`. Unless a trusted proxy says where its clients come from, what a client says of that
- * itself is dropped: the framework then notes the address of the connection, and limits of attempts count by it.
+ * Creates the HTTP server. Without a trusted proxy, it drops the client's X-Forwarded-For header.
+ * Next then fills in the connection's IP address, which the rate limits use.
  */
 export function siteServer(
   answer: RequestHandler,
@@ -33,7 +36,7 @@ export function siteServer(
   });
 }
 
-/** Starts to listen. Rejects with what a person must put right. */
+/** Starts listening. Rejects with a message that tells the host what to fix. */
 export async function listen(server: Server, port: number, host: string): Promise<void> {
   try {
     await once(server.listen({ port, host, backlog }), "listening");
@@ -42,7 +45,7 @@ export async function listen(server: Server, port: number, host: string): Promis
   }
 }
 
-/** Takes over the port as soon as the previous version lets go of it. */
+/** Takes over the port as soon as the previous version releases it. */
 export async function listenWhenFree(server: Server, port: number, host: string): Promise<void> {
   const deadline = performance.now() + 120_000;
   // In a worker, Node adds a listener for each attempt.

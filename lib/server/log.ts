@@ -4,7 +4,7 @@ import { type DestinationStream, pino, stdTimeFunctions } from "pino";
 type Level = "debug" | "info" | "warn" | "error";
 type Printer = Pick<Console, Level | "log">;
 
-/** What Node and Next report when a visitor leaves in the middle of a request. */
+/** Errors that Node and Next report when a client disconnects during a request. */
 const disconnect = /^(aborted|Premature close|The destination stream closed early\.?)$/;
 
 function isDisconnect(error: unknown): boolean {
@@ -15,8 +15,8 @@ function isDisconnect(error: unknown): boolean {
 
 /**
  * A `console` that writes JSON lines. The server installs it globally, so that Next and other
- * libraries log the same way. Strings become the message and errors `error`. Of other objects only
- * known fields are kept, since they may hold anything about a person.
+ * libraries log the same way. Strings become the message, and an error becomes the `error` field.
+ * Other objects keep only known fields, since they may hold personal data.
  */
 export function structuredConsole(level: Level, output?: DestinationStream): Printer {
   const logger = pino(

@@ -12,7 +12,7 @@ const kinds = [
   ["file", /^\/_/],
 ] as const;
 
-/** Times every request, for the metrics or the debug log. A site that has neither does not pay for this. */
+/** Times every request, for the metrics or the debug log. Does nothing if both are off. */
 export function observeRequests(
   server: Server,
   { log, count }: { log: boolean; count: CountRequest | undefined },

@@ -1,11 +1,17 @@
-/** What a server process knows about the process that started it, and how it talks to the person who did. */
+/** How a server process communicates with its parent process and with the host's terminal. */
 
-/** One of several web processes, whose supervisor does the grading and the upkeep. */
+/**
+ * Whether this is one of several web processes. Their supervisor runs the graders and background
+ * jobs.
+ */
 export function isWorker(): boolean {
   return process.env.RECONCILE_WORKER === "1";
 }
 
-/** Started during an update: it gets ready first, then takes the port over from the old version. */
+/**
+ * Whether an update started this process. It starts up first, then takes over the old version's
+ * port.
+ */
 export function isSuccessor(): boolean {
   return process.env.RECONCILE_SUCCESSOR === "1";
 }
@@ -14,7 +20,7 @@ export function announceReady(): void {
   process.send?.("ready");
 }
 
-/** A message that a person has to read. It bypasses the structured log. */
+/** Prints a message that the host must read. It bypasses the structured log. */
 export function tellHost(message: string): void {
   process.stdout.write(`\n  ${message}\n\n`);
 }

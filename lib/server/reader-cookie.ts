@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { sessionCookieName } from "@/lib/config/site-address";
 
-/** Scripts of a page read it (lib/progress/client/reader.ts). */
+/** Page scripts read this cookie (lib/progress/client/reader.ts). */
 const name = "reader";
 const maxAge = 30 * 24 * 60 * 60;
 
 /**
- * Tells the scripts of a page whether there is a session, and whether it is still the one they know: a digest of the session's cookie,
- * which they cannot read. Null where the browser has it already.
+ * A digest of the HttpOnly session cookie. It tells page scripts whether there is a session, and
+ * whether it has changed. Null if the browser already has the current value.
  */
 export function readerCookie(cookie: (name: string) => string | undefined, https: boolean) {
   const session = cookie(sessionCookieName(https));

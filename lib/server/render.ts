@@ -9,12 +9,12 @@ export interface Rendered {
   readonly body: Buffer;
 }
 
-/** A rendering that takes longer will not end; those who wait for it are answered in another way. */
+/** A render that takes longer is abandoned, and the waiting requests bypass the cache. */
 const patienceMs = 60_000;
 
 export type Render = (path: string, headers: Readonly<Record<string, string>>) => Promise<Rendered>;
 
-/** Asks the site as a browser does, but without a network: each request has a connection of its own in this process. */
+/** Sends HTTP requests to the site over an in-memory connection. */
 export function renderer(site: RequestHandler): Render {
   const server = createServer((request, response) => {
     site(request, response).catch((error: unknown) => response.destroy(error as Error));
@@ -22,7 +22,7 @@ export function renderer(site: RequestHandler): Render {
   return (path, headers) =>
     new Promise((resolve, reject) => {
       const [ours, theirs] = duplexPair();
-      // Unlike a network, the pair does not tell one end that the other broke off.
+      // Unlike a socket, the pair does not tell one end that the other was destroyed.
       theirs.on("close", () => {
         if (!theirs.writableFinished) ours.destroy(new Error("The site broke off."));
       });

@@ -1,6 +1,7 @@
 /**
- * Serves the built site. The build bundles this beside Next's standalone server and in place of it: that one ends at once after the
- * last request, in the middle of what the site still has to write. scripts/serve.mjs prepares the environment and comes here.
+ * Serves the built site. It replaces Next's standalone server, which exits right after the last
+ * request, before pending writes are done. scripts/serve.mjs prepares the environment and loads
+ * this file.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -25,7 +26,8 @@ setFlagsFromString("--heap-growing-percent=30");
 setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
 
 const dir = import.meta.dirname;
-// The standalone folder has no next.config.mjs; Next's own server.js hands over the built configuration in this way, too.
+// The standalone folder has no next.config.mjs. Next's own server.js passes the configuration in
+// the same way.
 const built = readFileSync(path.join(dir, ".next", "required-server-files.json"), "utf8");
 process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(
   (JSON.parse(built) as { config: unknown }).config,
@@ -58,7 +60,7 @@ async function servePages(env: Environment): Promise<void> {
       ? (labels, seconds) => processState.countRequest?.(labels, seconds)
       : undefined,
   });
-  // Requests wait during the start, unless another process can answer them in the meantime.
+  // Requests queue up during startup, unless another process can serve them in the meantime.
   const listenFirst = !isSuccessor() && !isWorker();
   const handler = (listenFirst ? listen(server, port, hostname) : Promise.resolve()).then(
     async () =>
@@ -75,7 +77,7 @@ async function servePages(env: Environment): Promise<void> {
   if (isSuccessor()) await listenWhenFree(server, port, hostname);
 }
 
-/** Resolves when the site answers, however long its migration takes. */
+/** Resolves when the site responds, however long its migration takes. */
 async function started(answer: RequestHandler): Promise<void> {
   try {
     await renderer(answer)("/api/healthz", { host: "localhost" });

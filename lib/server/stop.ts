@@ -1,13 +1,12 @@
 import type { Server } from "node:http";
 
-/** How long requests that are under way may take once the server was asked to end. */
+/** The grace period for in-flight requests at shutdown. */
 const requestsMs = 5_000;
 
 /**
- * SIGTERM, SIGINT and the parent's message "stop" (Windows has no signal to send) end this process in good order:
- * no new connections; requests that are under way finish; then the site itself
- * closes. `closeSite` hears at once that the end has begun, and gets a promise of the last answer. An end that was asked for
- * is a success.
+ * Shuts down gracefully on SIGTERM, SIGINT or the parent's "stop" message (Windows has no signals).
+ * The server stops accepting connections, finishes in-flight requests and exits with 0. `closeSite`
+ * is called at once, with a promise that resolves after the last response.
  */
 export function stopOnSignals(
   server: Server,
@@ -29,13 +28,13 @@ export function stopOnSignals(
   const ofWindows = process.platform === "win32" ? ["SIGBREAK", "SIGHUP"] : [];
   for (const signal of ["SIGTERM", "SIGINT", ...ofWindows]) process.on(signal, () => void stop());
   process.on("message", (message) => message === "stop" && void stop());
-  // Whoever read our output may have ended before us.
+  // The reader of our output may have exited first.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
 }
 
 function closed(server: Server): Promise<void> {
   return new Promise((resolve) => {
-    // A connection that was busy when the server closed would be kept open for a next request.
+    // A connection that was busy at close would otherwise be kept alive for another request.
     const idle = setInterval(() => server.closeIdleConnections(), 50);
     const impatient = setTimeout(() => server.closeAllConnections(), requestsMs);
     server.close(() => {

@@ -9,7 +9,10 @@ export interface Workers {
   stop(): Promise<void>;
 }
 
-/** Runs this program in `count` processes that share its port, and replaces any that dies. They exit when this process does. */
+/**
+ * Runs this program in `count` processes that share its port, and replaces any that dies. They exit
+ * when this process does.
+ */
 export function startWorkers(count: number): Workers {
   const exits = new Map<Worker, Promise<void>>();
   let stopping = false;

@@ -10,7 +10,7 @@ import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { serverStopping } from "./grading/events";
 
-/** What lib/classes needs of this server. */
+/** The dependencies of lib/classes. */
 export async function classSite(): Promise<Site> {
   const [en, zh, manifests] = await Promise.all([getCourse("en"), getCourse("zh"), allLabs()]);
   const chinese = new Map(readyLessons(zh).map(({ id, title }) => [id, title]));
@@ -30,7 +30,7 @@ export function startClassUpkeep(): void {
   void keepClassesCurrent(classSite, serverStopping());
 }
 
-/** The site's public address, for links that leave it. */
+/** The site's public origin, for links that are used elsewhere. */
 export function siteOrigin(headers: Headers): string {
   const configured = environment().NEXTAUTH_URL;
   const host = headers.get("x-forwarded-host") ?? headers.get("host");

@@ -8,7 +8,7 @@ import { freeBytes, minFreeBytes } from "@/lib/db/storage";
 import { Problem } from "@/lib/i18n/problem";
 import { startServer } from "./startup";
 
-/** Anyone may ask, as often as they like, so the checks run at most this often. */
+/** The endpoint is public, so its result is cached for this long. */
 const rememberedMs = 2_000;
 let last: { readonly at: number; readonly problem: Promise<Problem | undefined> } | undefined;
 
@@ -36,7 +36,7 @@ function answer(problem: Problem | undefined): Response {
   );
 }
 
-/** The reasons may name hosts and paths, so only the log gets them. */
+/** The details may name hosts and paths, so they go only to the log. */
 async function findProblem(): Promise<Problem | undefined> {
   try {
     await startServer();

@@ -3,7 +3,10 @@ import { heartbeatMs, type Membership } from "@/lib/admin/processes";
 import type { Database } from "@/lib/db";
 import { outageOf } from "@/lib/db/outage";
 
-/** Tells the other processes that this one is alive, and logs when an outage starts and ends. Returns a function that signs off. */
+/**
+ * Tells the other processes that this one is alive, and logs when an outage starts and ends.
+ * Returns a function that stops the heartbeat.
+ */
 export function startHeartbeat(
   db: Database,
   membership: Membership,

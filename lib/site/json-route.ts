@@ -9,12 +9,15 @@ import type { Incoming, Outgoing } from "@/lib/server/exchange";
 import { requestId } from "@/lib/server/request-id";
 import { serverReady } from "./startup";
 
-/** Of JSON, where a character of source may take six. */
+/** The default body limit. In JSON, one character of source code can take six bytes. */
 const usualMaxBytes = 1_300_000;
 
 type Params = Readonly<Record<string, string | string[] | undefined>>;
 
-/** A route as the framework calls it. Our own server calls `direct` (direct.ts), which does the same work. */
+/**
+ * A Next route handler. For the routes in app/api/direct-routes.ts, our server calls `direct`
+ * instead.
+ */
 export interface Handler {
   (request: Request, context: { readonly params: Promise<Params> }): Promise<Response>;
   readonly direct: (request: Incoming, params: Params) => Promise<Outgoing>;
@@ -24,11 +27,11 @@ interface Asked<Body, Who> {
   readonly request: Incoming;
   readonly viewer: Who;
   readonly body: Body;
-  /** A part of the path, such as the `[lab]` of `drafts/[lab]`. */
+  /** A path parameter, such as the `[lab]` of `drafts/[lab]`. */
   readonly param: (name: string) => string;
 }
 
-/** A route that only reads, for somebody signed in. */
+/** A read-only route for signed-in users. */
 export function query(answer: (asked: Asked<undefined, Viewer>) => Promise<unknown>): Handler {
   return guarded(async (request, param) =>
     answer({
@@ -40,7 +43,7 @@ export function query(answer: (asked: Asked<undefined, Viewer>) => Promise<unkno
   );
 }
 
-/** A route that changes something, for somebody signed in. Refuses what another site's page may have sent. */
+/** A route that changes data, for signed-in users. It refuses cross-site requests. */
 export function mutation<Schema extends z.ZodType>(
   schema: Schema,
   answer: (asked: Asked<z.infer<Schema>, Viewer>) => Promise<unknown>,
@@ -58,7 +61,7 @@ export function mutation<Schema extends z.ZodType>(
   });
 }
 
-/** As {@link mutation}, for guests too. */
+/** Like {@link mutation}, but guests may call it too. */
 export function publicMutation<Schema extends z.ZodType>(
   schema: Schema,
   answer: (asked: Asked<z.infer<Schema>, Viewer | null>) => Promise<unknown>,
@@ -74,7 +77,10 @@ export function publicMutation<Schema extends z.ZodType>(
   });
 }
 
-/** Answers with JSON (or the Response that was made); a Problem becomes its status, code and words in both languages. */
+/**
+ * Sends the handler's result as JSON, unless it is a Response. A thrown Problem becomes its status,
+ * code and message in both languages.
+ */
 export function guarded(
   answer: (request: Incoming, param: (name: string) => string) => Promise<unknown>,
 ): Handler {
@@ -137,7 +143,7 @@ export function problemResponse(error: unknown, request?: Incoming): JsonRespons
   );
 }
 
-/** Logs the error. The answer carries the request's id, so a host can find the log line. */
+/** Logs the error. The response carries the request's id, so a host can find the log line. */
 function ourFailure(error: unknown, request: Incoming | undefined): Problem {
   const id = requestId(request?.headers.get("x-request-id"));
   const path = request && new URL(request.url).pathname;
@@ -158,9 +164,9 @@ function paramOf(params: Params, name: string): string {
 }
 
 /**
- * Cross-site requests are refused by what browsers say of themselves: Sec-Fetch-Site, or by plain http, where they leave it
- * out, Origin; a JSON content type besides, which a form cannot send. A program that sends neither header has no cookies of
- * anybody else to abuse.
+ * CSRF protection. It checks Sec-Fetch-Site, or Origin on plain HTTP, where browsers omit that
+ * header. It also requires a JSON content type, which a form cannot send. A client that sends
+ * neither header is not a browser, so it has nobody else's cookies.
  */
 export function checkSameSite(request: Incoming, configured = environment().NEXTAUTH_URL): void {
   const { headers } = request;
@@ -177,13 +183,16 @@ export function checkSameSite(request: Incoming, configured = environment().NEXT
 
 const told = new Set<string>();
 
-/** Whoever runs the site behind a proxy learns from the log why forms are refused: once for a page's address, and not without end. */
+/**
+ * Logs why forms are refused, which usually means a misconfigured proxy. Once for each origin, up
+ * to a limit.
+ */
 function tellHost(origin: string, headers: Headers, configured: string | undefined): void {
   if (told.has(origin) || told.size === 20) return;
   told.add(origin);
   const host = headers.get("host");
   const forwarded = headers.get("x-forwarded-host");
-  // The framework fills in the second from the first.
+  // Next copies Host into X-Forwarded-Host if that is missing.
   const came = `Host: ${host ?? "(none)"}, X-Forwarded-Host: ${forwarded === host ? "(none)" : (forwarded ?? "(none)")}`;
   console.warn(
     `Refused a request from a page at ${origin.slice(0, 200)}. It came with ${came}. NEXTAUTH_URL is ${configured ?? "not set"}. If people open this site at that address, set NEXTAUTH_URL to it.`,
@@ -193,7 +202,7 @@ function tellHost(origin: string, headers: Headers, configured: string | undefin
 /** An escaped NUL somewhere in JSON. PostgreSQL cannot store it as text, and nobody types one. */
 const escapedNul = /(?<!\\)(?:\\\\)*\\u0000/;
 
-/** Reads at most so many bytes, whatever the length that was announced. */
+/** Reads the body up to a limit, whatever its Content-Length says. */
 export async function readBytes(request: Incoming, maxBytes: number): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -213,7 +222,7 @@ export async function readJson(request: Incoming, maxBytes: number): Promise<unk
     const text = utf8.decode(bytes);
     if (!text.includes("\\u0000") || !escapedNul.test(text)) return JSON.parse(text);
   } catch {
-    // Said below.
+    // Reported below.
   }
   throw new Problem("bad-request", { expected: "JSON in UTF-8" });
 }

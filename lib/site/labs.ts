@@ -11,7 +11,10 @@ import type { SourceFiles } from "@/lib/contract/report";
 
 const files = () => diskFiles(projectRoot());
 
-/** All labs that have been built, by id. They change only under `npm run dev`; a site that runs reads them once, since each save asks for one. */
+/**
+ * All built labs, by id. Every save needs one, so production reads them once. They change only
+ * under `npm run dev`.
+ */
 function labs(): Promise<ReadonlyMap<string, LabManifest>> {
   if (process.env.NODE_ENV !== "production") return readLabs();
   return (processState.labs ??= readLabs().catch((error: unknown) => {
@@ -26,7 +29,7 @@ async function readLabs(): Promise<ReadonlyMap<string, LabManifest>> {
   return new Map(manifests.flatMap((manifest) => (manifest ? [[manifest.id, manifest]] : [])));
 }
 
-/** A lab as it was built; null where there is no such lab. */
+/** A built lab's manifest, or null if there is no such lab. */
 export async function findLab(id: string): Promise<LabManifest | null> {
   return (await labs()).get(id) ?? null;
 }
@@ -35,7 +38,7 @@ export async function allLabs(): Promise<readonly LabManifest[]> {
   return [...(await labs()).values()];
 }
 
-/** The reference's text of the files that a student may change. It leaves the server only when somebody asks for it. */
+/** The reference solution of the files that a student can edit. */
 export async function readSolution(lab: Pick<LabManifest, "id" | "files">): Promise<SourceFiles> {
   const paths = lab.files.filter((file) => !file.readonly).map((file) => file.path);
   const texts = await Promise.all(
@@ -69,7 +72,10 @@ export async function readWrongSolutions(
   return mutants;
 }
 
-/** The address of the declarations of `@reconcile/api`. It names a version and may be kept for ever. */
+/**
+ * The URL of the type declarations of `@reconcile/api`. It includes a version, so it can be cached
+ * forever.
+ */
 export async function apiTypesUrl(locale: Locale): Promise<string> {
   const index = await readFile(
     path.join(/* turbopackIgnore: true */ projectRoot(), "build", "api", "index.json"),

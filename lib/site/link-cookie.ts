@@ -1,2 +1,5 @@
-/** Set when somebody who is signed in asks to connect another provider; only then may that sign-in join their account. */
+/**
+ * Set when a signed-in user asks to connect another provider. Only then is that sign-in linked to
+ * their account.
+ */
 export const linkCookie = "reconcile-link";

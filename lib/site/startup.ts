@@ -18,14 +18,17 @@ export interface RunningServer {
   readonly close: () => Promise<void>;
 }
 
-/** Starts what the site needs, once: keys, database, the queue with its graders. Rejects with what a person must put right. */
+/**
+ * Starts the site once: secrets, database, queue and graders. Rejects with a message that tells the
+ * host what to fix.
+ */
 export function startServer(): Promise<RunningServer> {
   return (processState.server ??= start());
 }
 
 /**
- * Ends what {@link startServer} began, once `requests` have ended too; afterwards the process may exit. lib/server/stop.ts calls
- * it. A migration that is under way is finished first: half of one would need a backup.
+ * Shuts down what {@link startServer} started, after `requests` have finished. A running migration
+ * completes first, because an interrupted one would need a restore.
  */
 export async function stopServer(requests: Promise<unknown>): Promise<void> {
   announceStop();
@@ -35,12 +38,12 @@ export async function stopServer(requests: Promise<unknown>): Promise<void> {
   await closeDatabase();
 }
 
-/** As {@link startServer}; what cannot start ends the process with the reason, since a half-started site serves nobody. */
+/** Like {@link startServer}, but prints the reason and exits if the start fails. */
 export async function startOrExit(): Promise<void> {
   try {
     await startServer();
   } catch (error) {
-    // Asked to end while it waited: whoever asked sees to the rest.
+    // A shutdown interrupted the start, and will end the process.
     if (serverStopping().aborted) return;
     cannotStart(error);
   }
@@ -53,7 +56,7 @@ async function start(): Promise<RunningServer> {
   const db = database();
   const role = isWorker() ? "web" : env.ROLE;
   const graders = isWorker() ? 0 : processCounts(env).graders;
-  // The secrets come after the database: an interrupted restore brings both.
+  // Read the secrets after preparing the database: finishing an interrupted restore replaces both.
   const membership = await joinSite(db, secrets(), { role, graders });
   const inCharge = !isWorker() && role !== "grader";
   const token = inCharge && (await ensureAdminToken(db));
@@ -76,7 +79,7 @@ async function start(): Promise<RunningServer> {
     await grading.close();
     await signOff();
   };
-  // `next dev` ends by itself, without lib/server.
+  // `next dev` does not use lib/server, so it needs its own shutdown hook.
   if (process.env.NODE_ENV !== "production")
     for (const signal of ["SIGTERM", "SIGINT"])
       process.once(signal, () => void stopServer(Promise.resolve()));

@@ -6,36 +6,36 @@ import type { Encoding } from "./encoding";
 import { sharedRenderHeader } from "./shared-render-header";
 import type { Render, Rendered } from "../render";
 
-/** Stands in rendered headers for the address that a reader has asked for. */
-export const nowhere = "http://everybody.invalid";
-const host = new URL(nowhere).host;
+/** A placeholder in cached headers, replaced with each request's origin. */
+export const placeholderOrigin = "http://everybody.invalid";
+const host = new URL(placeholderOrigin).host;
 
-/** What everybody gets, but for cookies and what `links` says. */
+/** A response that is the same for every visitor, apart from cookies and `links`. */
 export interface CachedResponse {
   readonly status: number;
   readonly headers: readonly (readonly [string, string])[];
-  /** The `Link` header; its addresses begin with {@link nowhere}. */
+  /** The `Link` header. Its URLs start with {@link placeholderOrigin}. */
   readonly links: string | undefined;
   readonly etag: string;
   readonly bodies: Readonly<Record<Exclude<Encoding, "identity">, Buffer>>;
   readonly bytes: number;
-  /** Whether the next one who asks may have it, too. */
+  /** Whether it may be cached. */
   readonly keep: boolean;
 }
 
-/** Reads a file that the site serves as it is, and that never changes under its name. */
+/** Reads a static file whose name changes with its content. */
 export async function readFile(render: Render, path: string): Promise<CachedResponse> {
   return compressed(await render(path, { host }));
 }
 
-/** Has a page rendered. `payload`: in the framework's own form, for a browser that has another page of the site open. */
+/** Renders a page as HTML, or with `payload` as the RSC payload for client-side navigation. */
 export async function renderPage(
   render: Render,
   path: string,
   payload: boolean,
 ): Promise<CachedResponse> {
   const nonce = randomBytes(16).toString("hex");
-  // Without word of what the browser has already, the payload is whole, and the same for everybody.
+  // Without a router state header, Next returns the full payload, which is the same for everyone.
   const { status, headers, body } = await render(payload ? `${path}?_rsc` : path, {
     host,
     [sharedRenderHeader]: nonce,
@@ -61,14 +61,14 @@ export async function renderPage(
 }
 
 /**
- * A part of a payload that says what failed while the page was being rendered, or that it is not there: the status is 200 all the same. In a
- * page the payload is in strings.
+ * Matches an error or not-found row in an RSC payload, for which Next still responds with 200. In
+ * HTML, the payload is inside string literals.
  */
 const failure = /(?:^|\n|\\n|")[0-9a-f]+:E\{\\?"digest/;
 
 /**
- * The texts of inline scripts that carry the nonce: those that the framework wrote. A script that got into a text has none. The page is as
- * the framework writes it, so that no attribute holds a ">".
+ * The source of the inline scripts that have the nonce, which means that Next wrote them. An
+ * injected script has none. Next escapes ">" in attributes, so a regular expression is enough.
  */
 function scriptsWith(nonce: string, html: string): string[] {
   return [...html.matchAll(/(<script(?![^>]*\ssrc=)[^>]*>)([^]*?)<\/script>/g)].flatMap(
@@ -76,8 +76,8 @@ function scriptsWith(nonce: string, html: string): string[] {
   );
 }
 
-/** Headers that belong to one answer, or that are written for each. */
-const ofOneAnswer = new Set([
+/** Headers that are specific to one response, and are not cached. */
+const perResponseHeaders = new Set([
   "accept-ranges",
   "connection",
   "content-length",
@@ -96,9 +96,9 @@ async function compressed({ status, headers, body }: Rendered): Promise<CachedRe
     promisify(gzip)(body, { level: 9 }),
   ]);
   const lasting = Object.entries(headers)
-    .filter(([name]) => !ofOneAnswer.has(name))
+    .filter(([name]) => !perResponseHeaders.has(name))
     .map(([name, value]) => [name, String(value)] as const);
-  // A browser that keeps the text keeps its headers: the policy must fit it.
+  // A browser reuses the headers of a cached body, so the ETag must cover the security policy too.
   const digest = createHash("sha256").update(JSON.stringify(lasting)).update(body);
   return {
     status,

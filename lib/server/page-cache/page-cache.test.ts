@@ -190,6 +190,9 @@ test("a page whose rendering breaks off is left to the site, and the log says so
     if (sharedRenderHeader in request.headers) response.destroy();
   });
   expect((await get("/en")).body.toString()).toContain("<p>/en</p>");
-  expect(log).toHaveBeenCalledWith("/en could not be rendered for everybody:", expect.any(Error));
+  expect(log).toHaveBeenCalledWith(
+    "/en could not be rendered for the page cache:",
+    expect.any(Error),
+  );
   log.mockRestore();
 });

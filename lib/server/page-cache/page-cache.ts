@@ -6,24 +6,26 @@ import { locales, type Locale } from "@/lib/i18n/locales";
 import { chooseEncoding } from "./encoding";
 import { sharedRenderHeader } from "./shared-render-header";
 import type { RequestHandler } from "../http";
-import { type CachedResponse, nowhere, readFile, renderPage } from "./cached-response";
+import { type CachedResponse, placeholderOrigin, readFile, renderPage } from "./cached-response";
 import { pageCookies } from "./page-cookies";
 import { ResponseCache } from "./response-cache";
 import { renderer } from "../render";
 
-/** The pages of the course: the same for every reader. What belongs to the reader comes in afterwards, in the browser. */
+/**
+ * Course pages, which are the same for every visitor. The browser loads personal data afterwards.
+ */
 const pages = new RegExp(
   `^/(${locales.join("|")})(?:/(?:about|labs(?:/[a-z0-9-]+)?|learn/[a-z0-9-]+))?$`,
 );
-/** What they load, where compressing pays. The names change with the content. */
+/** Static files that are worth compressing. Their names change with their content. */
 const files = /^\/_(?:next\/static|reconcile)(?:\/[\w~-][\w.~-]*)+\.(?:css|js|json|svg|txt|wasm)$/;
 
 /** Enough for some four hundred lessons and labs in both languages, and their scripts. */
 const maxBytes = 64_000_000;
 
 /**
- * Answers for the pages of the course, and the scripts and styles of all pages, from memory: `site` makes each once. Everything else is
- * `site`'s own. `configured`: the site's public address, where it is set.
+ * Wraps `site` with an in-memory cache of course pages, scripts and styles. Other requests pass
+ * through. `configured` is the site's public URL, if it is set.
  */
 export function withPageCache(
   site: RequestHandler,
@@ -42,16 +44,16 @@ export function withPageCache(
         locale ? renderPage(render, path, payload) : readFile(render, path),
       );
     } catch (error) {
-      console.error(`${path} could not be rendered for everybody:`, error);
+      console.error(`${path} could not be rendered for the page cache:`, error);
     }
-    // A failure is said in the site's own way to those who asked, and kept for nobody.
+    // Errors are not cached. Let the site render its own error page for this request.
     if (kept?.status !== 200 && kept?.status !== 404) return site(request, response);
     if (locale) {
       const { origin, https } = addressAsked(request, configured);
       if (kept.links)
         response.setHeader(
           "link",
-          kept.links.replaceAll(nowhere, () => origin),
+          kept.links.replaceAll(placeholderOrigin, () => origin),
         );
       const cookies = pageCookies(request, locale, https);
       if (cookies.length > 0) response.setHeader("set-cookie", cookies);
@@ -60,7 +62,10 @@ export function withPageCache(
   };
 }
 
-/** What is asked for, if everybody gets the same. `payload`: a page in the framework's own form, for a browser that has another page of the site open. */
+/**
+ * Describes the request if it is cacheable. `payload` means an RSC request for client-side
+ * navigation.
+ */
 function shared({ method, url = "", headers }: IncomingMessage) {
   if (method !== "GET" && method !== "HEAD") return null;
   const path = url.split("?", 1)[0] ?? "";

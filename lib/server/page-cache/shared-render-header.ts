@@ -1,2 +1,5 @@
-/** Marks the server's own requests for pages that everybody gets, and holds their nonce. What comes from outside is not believed. */
+/**
+ * Marks the page cache's own render requests, and carries their nonce. It is removed from outside
+ * requests.
+ */
 export const sharedRenderHeader = "x-reconcile-for-everybody";

@@ -5,12 +5,14 @@ function news(): EventEmitter {
   return (processState.gradingEvents ??= new EventEmitter().setMaxListeners(0));
 }
 
-/** Says that a submission was taken up or graded in this process. */
+/** Announces that this process has started or finished grading a submission. */
 export function announceChange(submissionId: string): void {
   news().emit(submissionId);
 }
 
-/** Calls back at each change of a submission that this process knows of. Returns the way out. */
+/**
+ * Calls `listener` when this process changes the submission. Returns a function that unsubscribes.
+ */
 export function onChangeOf(submissionId: string, listener: () => void): () => void {
   news().on(submissionId, listener);
   return () => news().off(submissionId, listener);
@@ -24,7 +26,7 @@ function stopping(): AbortController {
   return processState.shutdown;
 }
 
-/** Aborts when the server is asked to end: what stays open on purpose must close, or it would hold the server up. */
+/** Aborts at shutdown. Long-lived streams must then close, or they would delay the exit. */
 export function serverStopping(): AbortSignal {
   return stopping().signal;
 }

@@ -1,9 +1,10 @@
-/** So long a grade that went well vouches for the next one, in ms. */
+/** How long a successful grade counts as evidence that grading works. */
 const trustedMs = 5 * 60_000;
 
 /**
- * Knows whether grades can be made, without making one for everybody who asks: from those that were made, and from a trial when
- * the last one is long ago or failed by our own fault. Until the first trial has ended, nothing is known against it.
+ * Tracks whether grading works, without running a grade for every health check. It watches real
+ * grades, and runs a trial when the last success is old or a grade failed through our fault.
+ * Grading counts as healthy until the first trial ends.
  */
 export class GraderHealth {
   readonly #trial: () => Promise<string | undefined>;
@@ -12,7 +13,7 @@ export class GraderHealth {
   #reason: string | undefined;
   #trying: Promise<void> | undefined;
 
-  /** `trial` makes a grade and resolves to what went wrong, if our own fault did. */
+  /** `trial` runs a grade, and resolves to an error message if it failed through our fault. */
   constructor(
     trial: () => Promise<string | undefined>,
     now: () => number = () => performance.now(),
@@ -21,13 +22,13 @@ export class GraderHealth {
     this.#now = now;
   }
 
-  /** To be told of each grade. One that fails may do so by itself: a trial decides. */
+  /** Call after each grade. A failure may be specific to that submission, so a trial decides. */
   note(failure: string | undefined): void {
     if (failure === undefined) this.#set(undefined);
     else void this.try();
   }
 
-  /** Why no grade can be made, if so. Does not wait. */
+  /** Why grading is broken, if it is. Does not wait. */
   problem(): string | undefined {
     if (this.#reason !== undefined || this.#now() - this.#wentWell > trustedMs) void this.try();
     return this.#reason;
@@ -39,7 +40,7 @@ export class GraderHealth {
     return this.problem();
   }
 
-  /** Makes a trial; one at a time. */
+  /** Runs a trial, unless one is already running. */
   try(): Promise<void> {
     return (this.#trying ??= this.#trial()
       .then(

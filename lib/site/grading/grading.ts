@@ -15,14 +15,14 @@ export interface Grading {
   readonly queue: GradingQueue;
   /** Absent in a process that only serves pages. */
   readonly watch: GraderHealth | undefined;
-  /** Stops grading; what is running goes back to the queue. */
+  /** Stops grading. Running submissions go back to the queue. */
   close(): Promise<void>;
 }
 
-/** How often a process without pages looks for work: no request wakes it. */
+/** How often a process that serves no pages polls the queue, since no request wakes it. */
 const remotePollMs = 100;
 
-/** Connects this process to the queue, with `size` graders. With none, it only hands submissions on. */
+/** Connects this process to the queue, with `size` graders. With none, it only enqueues. */
 export async function startGrading(
   db: Database,
   size: number,
@@ -75,7 +75,9 @@ export async function startGrading(
   };
 }
 
-/** Reads every failed report of an earlier version, once, in the background. */
+/**
+ * Queues the submissions that an earlier version failed by a timeout. Runs once, in the background.
+ */
 async function regradeOldTimeouts(db: Database, queue: GradingQueue): Promise<void> {
   try {
     const count = await regradeTimeouts(db);
@@ -90,7 +92,7 @@ async function regradeOldTimeouts(db: Database, queue: GradingQueue): Promise<vo
   }
 }
 
-/** What went wrong with a grade that says nothing about the student's files. */
+/** The error message, if the grade failed through our fault and not the student's. */
 function ownFailure({ verdict, stop }: Report): string | undefined {
   return verdict === "error" && stop?.code !== "cancelled"
     ? (stop?.message ?? stop?.code ?? "unknown")

@@ -29,7 +29,7 @@ export async function knownFailures(lab: CatalogLab, attempts: readonly Outcome[
   return { known, pending: missing.length };
 }
 
-/** In a grader of their own, so that no student's submission waits behind them. */
+/** Uses a separate grader, so that no student's submission waits behind the mutants. */
 async function gradeMutants(lab: string, mutants: readonly SourceFiles[]): Promise<void> {
   const pool = createGraderPool({ size: 1 });
   const signal = serverStopping();

@@ -12,7 +12,10 @@ export class QueueWatch {
     this.#read = read;
   }
 
-  /** Reports the submission's standing again and again; undefined once it has left the line. Returns a function that stops it. */
+  /**
+   * Keeps reporting the submission's position, or undefined once it has left the queue. Returns a
+   * function that stops it.
+   */
   follow(id: string, listener: (standing: QueuePosition | undefined) => void): () => void {
     const hear = (line: Line) => listener(line.get(id));
     this.#listeners.add(hear);
@@ -24,7 +27,7 @@ export class QueueWatch {
     this.#polling = true;
     let line: Line = new Map();
     for (;;) {
-      // A long line costs more to read, and a second more or less hardly matters to those in it.
+      // Poll a long queue less often: it costs more to read, and a second hardly matters there.
       await new Promise((resolve) => setTimeout(resolve, Math.min(5_000, 150 + 2 * line.size)));
       const asking = [...this.#listeners];
       if (asking.length === 0) break;

@@ -6,9 +6,9 @@ import { onChangeOf, serverStopping } from "./events";
 import { QueueWatch } from "./queue-watch";
 
 const line = new QueueWatch(() => readQueueOrder(database()));
-/** Proxies close what is silent. */
+/** Proxies close idle connections. */
 const HEARTBEAT_MS = 15_000;
-/** Streams of one person at a time; a tab has one. */
+/** The limit of open streams for one user. Each tab has one. */
 const MOST_STREAMS = 20;
 
 const streams = new Map<string, number>();
@@ -20,9 +20,9 @@ function count(person: string, change: 1 | -1): void {
 }
 
 /**
- * The life of a submission as server-sent events: its state at once, each change, and the end after the verdict. A client
- * that reconnects gets the state as it is then, so nothing depends on having heard everything. `person` is whose stream it is;
- * throws `too-many-requests` when they have many.
+ * Streams a submission's state as server-sent events: the current state, then each change, until
+ * the verdict. A client that reconnects gets the current state, so missed events do not matter.
+ * Throws `too-many-requests` if `person` has too many open streams.
  */
 export function submissionEvents(
   person: string,
@@ -33,7 +33,7 @@ export function submissionEvents(
 ): Response {
   if ((streams.get(person) ?? 0) >= MOST_STREAMS)
     throw new Problem("too-many-requests", { retryAfter: 10 });
-  // Not `AbortSignal.any`: the server's signal would keep a reference to each stream's for good.
+  // Not `AbortSignal.any`: the server's signal would keep a reference to every stream's signal.
   const ends = [signal, serverStopping()];
   const encoder = new TextEncoder();
   let cancelled = false;
