@@ -68,9 +68,19 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
     ),
   ).toEqual([false, true]);
   await input.press("Enter");
+  await input.fill("kubectl edit deploy guestbook");
+  await input.press("Enter");
+  const editor = page.getByRole("textbox", { name: "deployment.apps/guestbook" });
+  await expect(editor).toBeFocused();
+  const text = await editor.inputValue();
+  await editor.fill(text.replace("replicas: 3", "replicas: -1"));
+  await button(page, words.editor.save).click();
+  await expect(page.getByRole("alert").filter({ hasText: "spec.replicas" })).toBeVisible();
+  await editor.fill(text.replace("replicas: 3", "replicas: 5"));
+  await editor.press("ControlOrMeta+s");
+  await expect(input).toBeFocused();
   for (const line of [
     "kubectl expose deploy guestbook --port=80 --target-port=8080",
-    "kubectl scale deploy guestbook --replicas=5",
     "sleep 30",
     "journal controller-manager | grep own | tail -1",
     "journal controller-manager-2 | grep own | tail -1",

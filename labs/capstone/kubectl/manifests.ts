@@ -2,6 +2,7 @@ import type { KubernetesObject } from "@reconcile/api";
 import { isMap } from "@/labs/world/patch/strategic";
 import { messageOf } from "@/labs/world/printers/format";
 import { parseYamlDocuments } from "@/labs/world/serializer/yaml";
+import type { Text } from "@/lib/contract/text";
 import { ExplainedError, type Environment, type Invocation } from "./command";
 
 export interface Manifest {
@@ -70,13 +71,46 @@ function objectsIn(document: unknown, source: string): KubernetesObject[] {
   return [document];
 }
 
+/** What copying from a web page or typing with an input method leaves in a manifest. */
+const slips: readonly (readonly [RegExp, Text])[] = [
+  [
+    /^```/,
+    { en: "is a Markdown code fence. Remove it.", zh: "是 Markdown 的代码块标记，请删除。" },
+  ],
+  [
+    /(^[ -]*|:)[\u00a0\u3000]/,
+    {
+      en: "has a no-break or full-width space. Type an ordinary space instead.",
+      zh: "含有不换行空格或全角空格，请改用普通空格。",
+    },
+  ],
+  [
+    /^[ -]*[\w./-]+：/,
+    {
+      en: 'has a full-width colon. Type ": " instead.',
+      zh: "含有全角冒号，请改用半角冒号加空格。",
+    },
+  ],
+];
+
+function parseError(message: string, text: string): Error {
+  for (const [i, line] of text.split("\n").entries())
+    for (const [pattern, { en, zh }] of slips)
+      if (pattern.test(line))
+        return new ExplainedError({
+          en: `${message}\nLine ${i + 1} ${en}`,
+          zh: `${message}\n第 ${i + 1} 行${zh}`,
+        });
+  return new Error(message);
+}
+
 export function parseManifests(text: string, source: string): KubernetesObject[] {
   let documents: unknown[];
   try {
     documents = parseYamlDocuments(text);
   } catch (cause) {
     const problem = `error converting YAML to JSON: ${messageOf(cause)}`;
-    throw new Error(`error parsing ${source}: ${problem}`, { cause });
+    throw parseError(`error parsing ${source}: ${problem}`, text);
   }
   return documents.flatMap((document) => objectsIn(document, source));
 }

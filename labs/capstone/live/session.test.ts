@@ -120,7 +120,7 @@ describe("the shell", () => {
     ["kubectl get pods --nope", "unknown flag: --nope"],
     ["kubectl delete nodes", "no name was specified"],
     ["kubectl get 'pods", "quote is not closed"],
-    ["ls && ls", 'doesn\'t support "&&"'],
+    ["ls & ls", 'doesn\'t support "&"'],
     ["fault cut nobody", "is not one of: etcd"],
     [
       `kubectl patch node n1 --type=json -p '[{"op":"add","path":"/spec/taints","value":7}]'`,

@@ -116,7 +116,7 @@ function toJson(document: Document, lines: LineCounter, { onDuplicate }: YamlOpt
 /** The documents of a text. An empty one is `null`. */
 export function parseYamlDocuments(text: string, options: YamlOptions = {}): unknown[] {
   const lineCounter = new LineCounter();
-  return parseAllDocuments(text, {
+  return parseAllDocuments(text.replace(/\r\n?/g, "\n"), {
     schema: "failsafe",
     resolveKnownTags: false,
     uniqueKeys: false,
