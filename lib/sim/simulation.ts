@@ -124,7 +124,7 @@ export class Simulation {
     const handle = new ProcessHandle<Awaited<C>>(this.#kernel, process);
     this.#handles.set(name, handle);
     this.#kernel.start(process, Code.start);
-    if (options.observe !== undefined && this.#kernel.recorder.limit > 0) {
+    if (options.observe !== undefined && this.keepsTrace) {
       process.observe = observer(handle, options.observe);
       this.#kernel.watched = true;
       process.observe();
@@ -273,6 +273,11 @@ export class Simulation {
   /** Number of events that have happened so far, kept or not; the id of the next. */
   get events(): number {
     return this.#kernel.recorder.count;
+  }
+
+  /** Whether events are kept. If not, a test need not compute what it would show in the trace. */
+  get keepsTrace(): boolean {
+    return this.#kernel.recorder.limit > 0;
   }
 
   /** One event of the trace, if it was kept. */

@@ -5,7 +5,7 @@ const maxDepth = 100;
 
 // Looked up once: in an interpreter a global is dear.
 const { isArray } = Array;
-const { getPrototypeOf, prototype: plain } = Object;
+const { getPrototypeOf, keys, prototype: plain } = Object;
 
 /**
  * A deep copy of JSON data. Throws a SimulationError that names the place of the first value JSON cannot hold: a function,
@@ -30,7 +30,9 @@ function copyDeep(value: object, depth: number): Json {
   const prototype: unknown = getPrototypeOf(value);
   if (prototype !== plain && prototype !== null) refuseBuiltIn(value);
   const copy: Record<string, unknown> = { ...value };
-  for (const key in copy) {
+  const names = keys(copy);
+  for (let i = 0; i < names.length; i++) {
+    const key = names[i] as string;
     const item = copy[key];
     // Any number but NaN, the infinities and zero, which may be a negative one: most values of a message cost one test.
     if (typeof item === "number" && item - item === 0 && item !== 0) continue;

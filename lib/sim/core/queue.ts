@@ -177,6 +177,11 @@ export class EventQueue {
     const line = this.line;
     const time = slot.time;
     const size = this.size++;
+    // Most entries are messages, which are due before every pending timer.
+    if (size === 0 || time < (this.slots[line[size - 1] as number] as Slot).time) {
+      line[size] = slot.number;
+      return;
+    }
     let low = 0;
     let high = size;
     while (low < high) {
