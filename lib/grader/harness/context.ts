@@ -70,6 +70,11 @@ export class Running {
     return this.sims.last?.now ?? 0;
   }
 
+  /** Whether the test has created a simulation. */
+  get simulated(): boolean {
+    return this.sims.last !== undefined;
+  }
+
   /** Virtual time of all simulations together. */
   get virtualMs(): number {
     return this.sims.virtualMs;

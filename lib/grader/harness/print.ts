@@ -1,6 +1,6 @@
 /** How a value is put into text. */
 interface Style {
-  /** Class names in front of objects; left out where only structure counts. */
+  /** Whether a person reads the text: objects get class names, and plain keys lose their quotes. */
   readonly names: boolean;
   /** Several lines, one entry a line; else all on one. */
   readonly lines: boolean;
@@ -206,6 +206,8 @@ class Printer {
   private contents(value: object): string {
     if (Array.isArray(value))
       return this.bracket(this.name(value, "Array"), "[", this.items(value), "]");
+    if (Reflect.getPrototypeOf(value) === Object.prototype)
+      return this.bracket("", "{", this.properties(value), "}");
     const entries = mapEntries(value);
     if (entries)
       return this.bracket(
@@ -266,7 +268,7 @@ class Printer {
       const label =
         typeof key === "symbol"
           ? `[${this.style.identity(key)}]`
-          : /^[A-Za-z_$][\w$]*$/.test(key)
+          : this.style.names && /^[A-Za-z_$][\w$]*$/.test(key)
             ? key
             : JSON.stringify(this.clip(key));
       out.push(this.spend(`${label}: `) + this.text(read(value, key)));

@@ -35,6 +35,8 @@ export class Runner {
   private traces = 0;
   private room = roomForTraces;
   private finished = false;
+  /** Whether a test has run a simulation yet. */
+  private simulated = false;
   private exhausted: Stop | undefined;
   /** The host is to tell of rejected promises before anything goes on. */
   private asking = false;
@@ -138,7 +140,7 @@ export class Runner {
         this.events.push({ type: "started", test: test.id });
         // The host learns which test is running before it runs: it may never hear of this realm again.
         await this.drain();
-        const failed = await this.one(test, seed, !failFast && test.group !== tests[i - 1]?.group);
+        const failed = await this.one(test, seed, !failFast && !this.simulated);
         // Every further test would do the same, at the same cost.
         if (this.exhausted) break;
         if (failed && failFast) break;
@@ -173,13 +175,15 @@ export class Runner {
   }
 
   /**
-   * Traces are a third of what a test costs, and nobody sees that of a test that passes. So a test runs without, and once more with one if
-   * it fails or reads its trace. The first of each stage always has one, for the digest that compares engines.
+   * A trace is a third of a test's cost, and nobody looks at the trace of a test that passes. So a
+   * test runs without one, and again with one if it fails or reads its trace.
+   * @param forDigest record the trace at once, for the digest that compares engines
    * @returns whether the test failed
    */
-  private async one(test: TestDefinition, seed: number, firstOfStage: boolean): Promise<boolean> {
-    let played = await this.play(test, seed, !firstOfStage);
+  private async one(test: TestDefinition, seed: number, forDigest: boolean): Promise<boolean> {
+    let played = await this.play(test, seed, !forDigest);
     const { running, failure, missedModule } = played;
+    this.simulated ||= running.simulated;
     const shown = failure !== undefined && this.traces < tracesKept && running.lacksTrace;
     if ((shown || running.missedTrace) && !missedModule && !this.exhausted) {
       const again = await this.play(test, seed, false);

@@ -1,17 +1,24 @@
 type Compare = (a: unknown, b: unknown) => number;
 
+const { sort: nativeSort } = Array.prototype;
+
 /**
- * A stable merge sort with one sequence of comparisons in every engine, so that a comparator that is inconsistent or has
- * side effects does the same everywhere. `undefined` goes to the end without being compared, as the language has it.
+ * A stable merge sort with one sequence of comparisons in every engine, so that a comparator that
+ * is inconsistent or has side effects does the same everywhere. As the language specifies,
+ * `undefined` goes to the end without being compared.
  */
 export function sorted(items: readonly unknown[], compare: Compare | undefined): unknown[] {
-  if (items.length < 2) return items.slice();
-  const less: Compare = compare ?? byText;
-  const defined = items.filter((item) => item !== undefined);
-  const result = mergeSort(defined, less);
+  const copy = items.slice();
+  if (copy.length < 2) return copy;
+  // Without a comparator, sorting strings runs no student code, so all engines agree.
+  if (compare === undefined && copy.every(isString)) return nativeSort.call(copy) as unknown[];
+  const defined = copy.includes(undefined) ? copy.filter((item) => item !== undefined) : copy;
+  const result = mergeSort(defined, compare ?? byText);
   for (let i = defined.length; i < items.length; i++) result.push(undefined);
   return result;
 }
+
+const isString = (item: unknown): boolean => typeof item === "string";
 
 function byText(a: unknown, b: unknown): number {
   const left = String(a);
