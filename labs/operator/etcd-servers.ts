@@ -2,13 +2,14 @@ import {
   RpcError,
   StatusError,
   type Clock,
+  type KubernetesObject,
   type PersistentVolumeClaim,
   type Pod,
 } from "@reconcile/api";
 import type { ApiClient } from "@/labs/world/apiserver/client";
 import type { ObjectStore } from "@/labs/world/apiserver/object-store";
+import { StoredObjects } from "@/labs/world/apiserver/stored-objects";
 import type { EtcdClient, Member } from "./starter/cluster";
-import { StoredObjects } from "./stored-objects";
 
 /** How long things take, in ms. */
 const pace = { starts: 200, copies: 400, crashLoop: 1_000 };
@@ -90,15 +91,14 @@ export class EtcdServers implements EtcdClient {
   tell(): void {
     const pods = this.#objects.of<Pod>("pods");
     for (const uid of this.#servers.keys()) {
-      const pod = pods.find(({ metadata }) => metadata?.uid === uid);
+      const pod = withUid(pods, uid);
       if (pod === undefined || pod.metadata?.deletionTimestamp !== undefined)
         this.#servers.delete(uid);
     }
     // A disk goes with its claim, once no pod uses it.
     const claims = this.#objects.of<PersistentVolumeClaim>("persistentvolumeclaims");
-    const used = new Set([...this.#servers.values()].map(({ disk }) => disk));
-    for (const [uid, disk] of this.#disks)
-      if (!claims.some(({ metadata }) => metadata?.uid === uid) && !used.has(disk))
+    for (const uid of this.#disks.keys())
+      if (withUid(claims, uid) === undefined && !this.#isUsed(this.#disks.get(uid)))
         this.#disks.delete(uid);
     for (const pod of pods) this.#plan(pod);
     this.#elect();
@@ -220,6 +220,10 @@ export class EtcdServers implements EtcdClient {
     return (this.#databases[0]?.members ?? []).map(({ name }) => name);
   }
 
+  #isUsed(disk: Disk | undefined): boolean {
+    return [...this.#servers.values()].some((server) => server.disk === disk);
+  }
+
   #isUp(member: MemberRecord): boolean {
     return this.#serverOf(member) !== undefined;
   }
@@ -230,7 +234,9 @@ export class EtcdServers implements EtcdClient {
   }
 
   #serverOf(member: MemberRecord): Server | undefined {
-    return [...this.#servers.values()].find(({ disk }) => disk.owner?.member === member);
+    for (const server of this.#servers.values())
+      if (server.disk.owner?.member === member) return server;
+    return undefined;
   }
 
   #hasQuorum(): boolean {
@@ -305,7 +311,6 @@ export class EtcdServers implements EtcdClient {
 
   #nextOf(pod: Pod) {
     const { name = "", namespace, uid = "", deletionTimestamp } = pod.metadata ?? {};
-    const pods = this.#client.pods(namespace);
     if (deletionTimestamp !== undefined || !pod.spec?.nodeName || this.#servers.has(uid))
       return undefined;
     if (this.#isStuck(pod) || this.#claimOf(pod) === undefined) return undefined;
@@ -319,7 +324,9 @@ export class EtcdServers implements EtcdClient {
         this.#elect();
         const ready = { type: "Ready", status: refusal === undefined ? "True" : "False" };
         const status = { phase: "Running", message: refusal ?? null, conditions: [ready] };
-        await pods.patch(name, "application/merge-patch+json", { status }, {}, "status");
+        await this.#client
+          .pods(namespace)
+          .patch(name, "application/merge-patch+json", { status }, {}, "status");
         // A status that is the same is no change: nobody tells of it.
         if (refusal !== undefined) this.#plan(this.#podOf(uid) ?? pod);
       },
@@ -327,7 +334,7 @@ export class EtcdServers implements EtcdClient {
   }
 
   #podOf(uid: string): Pod | undefined {
-    return this.#objects.of<Pod>("pods").find(({ metadata }) => metadata?.uid === uid);
+    return withUid(this.#objects.of<Pod>("pods"), uid);
   }
 
   #isStuck({ metadata, spec }: Pod): boolean {
@@ -382,6 +389,11 @@ export class EtcdServers implements EtcdClient {
     this.#servers.set(uid, { name, disk, readyAt: this.#clock.now() + copies });
     return undefined;
   }
+}
+
+function withUid<T extends KubernetesObject>(objects: readonly T[], uid: string): T | undefined {
+  for (let i = 0; i < objects.length; i++) if (objects[i]?.metadata?.uid === uid) return objects[i];
+  return undefined;
 }
 
 const votersOf = (members: readonly MemberRecord[]) =>

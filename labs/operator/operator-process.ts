@@ -41,7 +41,7 @@ interface Timer {
 /** A failed pass is tried again after so many ms; a work queue would wait longer each time. */
 const retryDelay = 500;
 
-const looks = /^(get|list|watch|memberList)$/;
+const looks = new Set(["get", "list", "watch", "memberList"]);
 
 /**
  * What controller-runtime does around a Reconcile: it watches the clusters and what they own, and calls `reconcile` with the name of the
@@ -169,7 +169,7 @@ export class OperatorProcess implements AsyncComponent {
               ? new RpcError("UNAVAILABLE", "etcdserver: request timed out")
               : newServiceUnavailable("the API server is overloaded");
           const result = (await found.apply(target, args)) as unknown;
-          if (looks.test(String(method))) return result;
+          if (looks.has(String(method))) return result;
           const [first] = args;
           const name = typeof first === "string" ? first : nameIn(first);
           await this.#hooks.onWrite(

@@ -11,13 +11,13 @@ import {
 } from "@reconcile/api";
 import type { ProcessHandle, Simulation } from "@/lib/sim";
 import { customResource, standardResources } from "@/labs/world/apiserver/resources/definitions";
+import { StoredObjects } from "@/labs/world/apiserver/stored-objects";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { RpcServer } from "@/labs/world/rpc/rpc";
 import { World } from "@/labs/world/world";
 import { EtcdServers } from "./etcd-servers";
 import { etcdService, OperatorProcess, type OperatorModules } from "./operator-process";
 import { etcdClusterKind, type EtcdCluster } from "./starter/cluster";
-import { StoredObjects } from "./stored-objects";
 import { memberName, newClaim, newPod, newService } from "./starter/manifests";
 
 export const nodes = ["n1", "n2", "n3"];

@@ -3,7 +3,7 @@ import type { ApiClient, ResourceClient } from "./apiserver/client";
 import { foregroundFinalizer, orphanFinalizer } from "./apiserver/deletion";
 import type { ObjectStore } from "./apiserver/object-store";
 import type { ResourceDefinition } from "./apiserver/resources/definitions";
-import { prefixOf } from "./apiserver/strategy";
+import { StoredObjects } from "./apiserver/stored-objects";
 
 export interface Item {
   readonly object: KubernetesObject;
@@ -19,11 +19,13 @@ const merge = "application/merge-patch+json";
 export class GarbageCollector {
   readonly #client: ApiClient;
   readonly #store: ObjectStore;
+  readonly #objects: StoredObjects;
   readonly #resources: readonly ResourceDefinition[];
 
   constructor(client: ApiClient, store: ObjectStore, resources: readonly ResourceDefinition[]) {
     this.#client = client;
     this.#store = store;
+    this.#objects = new StoredObjects(store);
     this.#resources = resources;
   }
 
@@ -38,8 +40,7 @@ export class GarbageCollector {
 
   #items(): Item[] {
     return this.#resources.flatMap(({ strategy: { resource, version, namespaced } }) =>
-      this.#store.range(prefixOf(resource)).map(({ value }) => {
-        const object = JSON.parse(value) as KubernetesObject;
+      this.#objects.of(resource.resource, resource.group).map((object) => {
         const namespace = namespaced ? object.metadata?.namespace : undefined;
         return { object, client: this.#client.resource({ ...resource, version }, namespace) };
       }),

@@ -80,7 +80,8 @@ export class World {
 
   /** Shows in the trace what the test's own {@link client} has changed; a change by a process shows itself. */
   show(): void {
-    this.#sim.state("apiserver", this.#stateOf(this.server));
+    const { server } = this;
+    this.#sim.state("apiserver", this.#sim.keepsTrace ? this.#stateOf(server) : null);
   }
 
   #stateOf(view: ServerView): Json {
@@ -124,8 +125,8 @@ export class World {
 
 /** `update deployments/status default/web` */
 export function lineOf({ verb, resource, namespace, name }: ApiRequest): string {
-  const where = [namespace, name].filter((part) => part !== "").join("/");
-  return [verb, resource, ...(where === "" ? [] : [where])].join(" ");
+  const where = namespace && name ? `${namespace}/${name}` : namespace || name;
+  return where === "" ? `${verb} ${resource}` : `${verb} ${resource} ${where}`;
 }
 
 class ApiServerLife {

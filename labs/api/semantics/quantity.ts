@@ -135,6 +135,26 @@ export class Quantity {
  * has a binary suffix is at most 2^63 - 1. Throws an Error for anything else than a number with one of the suffixes.
  */
 export function parseQuantity(text: string): Quantity {
+  let parts = parsed.get(text);
+  if (parts === undefined) {
+    parts = quantityParts(text);
+    if (parsed.size >= mostParsed) parsed.clear();
+    if (typeof text === "string") parsed.set(text, parts);
+  }
+  return new Quantity(parts.unscaled, parts.scale, parts.format);
+}
+
+interface QuantityParts {
+  readonly unscaled: bigint;
+  readonly scale: number;
+  readonly format: QuantityFormat;
+}
+
+/** Recently parsed texts. A cluster repeats the same few, such as `"100m"`, thousands of times. */
+const parsed = new Map<string, QuantityParts>();
+const mostParsed = 500;
+
+function quantityParts(text: string): QuantityParts {
   const { negative, digits, fraction, base, exponent, format } = parseNumber(text);
   let unscaled = BigInt(digits + fraction);
   let scale = -fraction.length;
@@ -150,7 +170,7 @@ export function parseQuantity(text: string): Quantity {
     if (amount < one) written = "DecimalSI";
     if (amount > maxBinary * one) [unscaled, scale] = [maxBinary, 0];
   }
-  return new Quantity(negative ? -unscaled : unscaled, scale, written);
+  return { unscaled: negative ? -unscaled : unscaled, scale, format: written };
 }
 
 /** So many whole units. */

@@ -29,6 +29,8 @@ export class Scene {
   readonly #t: Context;
   readonly #process: ProcessHandle<ControllerProcess>;
   readonly #gotReady: string[] = [];
+  readonly #writes: string[] = [];
+  #requestsSeen = 0;
 
   constructor(
     t: Context,
@@ -73,7 +75,11 @@ export class Scene {
 
   /** What the controller has written so far: `create pods default`. */
   get writes(): readonly string[] {
-    return this.world.requests.filter(({ verb }) => writing.includes(verb)).map(lineOf);
+    const { requests } = this.world;
+    for (const request of requests.slice(this.#requestsSeen))
+      if (writing.includes(request.verb)) this.#writes.push(lineOf(request));
+    this.#requestsSeen = requests.length;
+    return this.#writes.slice();
   }
 
   /** The pods of the ReplicaSet that are not about to end. */

@@ -5,7 +5,6 @@ import {
   type HttpRequest,
   type HttpResponse,
   type KubernetesObject,
-  type RequestHandler,
   type RESTStorage,
   type ServedResource,
   type UserInfo,
@@ -26,7 +25,7 @@ import {
 } from "./request";
 import { standardResources, type ResourceDefinition } from "./resources/definitions";
 import { errorResponse, objectResponse, watchResponse } from "./responses";
-import { servedResources } from "./served-resources";
+import { servedResources, type ResourcesConfig } from "./served-resources";
 import type { ServerView } from "./server-view";
 import { prefixOf } from "./strategy";
 
@@ -46,10 +45,11 @@ const admin: UserInfo = { username: "kubernetes-admin", groups: ["system:masters
 export class ApiServer {
   readonly view: ServerView;
   readonly #identity: IdentitySource;
-  readonly #resources: readonly ServedResource[];
+  readonly #config: ResourcesConfig;
+  /** Set up on first use: tests start many servers, and each serves only a few of its resources. */
+  readonly #served = new Map<ResourceDefinition, readonly ServedResource[]>();
   readonly #faults: FaultPlan;
   readonly #onRequest: (request: ApiRequest) => void;
-  readonly #otherwise: RequestHandler;
 
   constructor(
     identity: IdentitySource,
@@ -65,20 +65,22 @@ export class ApiServer {
     this.#identity = identity;
     this.#faults = faults;
     this.#onRequest = onRequest;
-    this.#resources = servedResources({
+    this.#config = {
       resources,
       storageFor: (resource) => new MemoryStorage(view, resource),
       admission: admissionOf(admission),
       identity,
-    });
-    this.#otherwise = discovery(this.#resources, () => true);
+    };
   }
 
   /** Answers a request. Rejects where a connection would break. */
   readonly handle = async (http: HttpRequest): Promise<HttpResponse> => {
     try {
       const request = readRequest(http);
-      if (request === undefined) return await this.#otherwise(http, { audit: {} });
+      if (request === undefined) {
+        const all = this.#config.resources.flatMap((definition) => this.#serve(definition));
+        return await discovery(all, () => true)(http, { audit: {} });
+      }
       this.#onRequest(request);
       const fault = this.#faults.take(request);
       if (fault instanceof StatusError) throw fault;
@@ -95,16 +97,14 @@ export class ApiServer {
   };
 
   async #carryOut(request: ApiRequest, http: HttpRequest): Promise<HttpResponse> {
-    const { verb, group, version, resource, namespace, name, options } = request;
-    const served = this.#resources.find(
-      (one) => one.group === group && one.version === version && one.resource === resource,
-    );
+    const { verb, group, resource, namespace, name, options } = request;
+    const served = this.#find(request);
     const acrossAll = verb === "list" || verb === "watch";
     if (served === undefined || (served.namespaced ? !namespace && !acrossAll : namespace))
       throw newGenericServerResponse({ code: 404, verb, resource: { group, resource }, name });
-    const storage = withAll(served.storage, (missing) => {
-      throw newMethodNotSupported({ group, resource }, missing);
-    });
+    if (served.storage[methods[verb]] === undefined)
+      throw newMethodNotSupported({ group, resource }, verb);
+    const storage = served.storage as Required<RESTStorage>;
     const { peer } = http;
     const user =
       peer === undefined
@@ -145,6 +145,28 @@ export class ApiServer {
     }
   }
 
+  #find({ group, version, resource }: ApiRequest): ServedResource | undefined {
+    const slash = resource.indexOf("/");
+    const plural = slash < 0 ? resource : resource.slice(0, slash);
+    const definition = this.#config.resources.find(
+      ({ strategy }) =>
+        strategy.resource.resource === plural &&
+        strategy.kind.group === group &&
+        strategy.version === version,
+    );
+    return definition && this.#serve(definition).find((one) => one.resource === resource);
+  }
+
+  /** A resource and its subresources. */
+  #serve(definition: ResourceDefinition): readonly ServedResource[] {
+    let served = this.#served.get(definition);
+    if (served === undefined) {
+      served = servedResources({ ...this.#config, resources: [definition] });
+      this.#served.set(definition, served);
+    }
+    return served;
+  }
+
   /** A watch that ends after so many seconds. */
   #limited(watch: Watch<KubernetesObject>, seconds = 0): Watch<KubernetesObject> {
     if (seconds <= 0) return watch;
@@ -182,13 +204,3 @@ const methods: Readonly<Record<Verb, keyof RESTStorage>> = {
   delete: "delete",
   deletecollection: "deleteCollection",
 };
-
-/** The storage with all methods; one that it does not have calls `missing`. */
-function withAll(storage: RESTStorage, missing: (verb: string) => never): Required<RESTStorage> {
-  return Object.fromEntries(
-    Object.entries(methods).map(([verb, method]) => [
-      method,
-      storage[method]?.bind(storage) ?? (() => missing(verb)),
-    ]),
-  ) as unknown as Required<RESTStorage>;
-}

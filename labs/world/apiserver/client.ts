@@ -96,11 +96,8 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
     namespace: string | undefined,
   ) {
     this.#roundTrip = roundTrip;
-    this.#path = [
-      group === "" ? `/api/${version}` : `/apis/${group}/${version}`,
-      ...(namespace ? [`namespaces/${namespace}`] : []),
-      resource,
-    ].join("/");
+    const api = group === "" ? `/api/${version}` : `/apis/${group}/${version}`;
+    this.#path = namespace ? `${api}/namespaces/${namespace}/${resource}` : `${api}/${resource}`;
   }
 
   create(object: T, options: CreateOptions = {}): Promise<T> {
@@ -172,19 +169,12 @@ export class ResourceClient<T extends KubernetesObject> implements ResourceInter
   }
 
   async #send({ method, path, options, body, type = "application/json" }: Question) {
-    const query = Object.entries(options)
-      .filter(([, value]) => value !== undefined && value !== "")
-      .flatMap(([name, value]) => [value as unknown].flat().map((one) => [name, String(one)]))
-      .map(([name = "", value = ""]) => `${name}=${encodeURIComponent(value)}`);
-    const request: HttpRequest = {
-      method,
-      url: [
-        `${this.#path}${path && `/${path}`}`,
-        ...(query.length > 0 ? [query.join("&")] : []),
-      ].join("?"),
-      headers: { "content-type": type },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    };
+    const url = this.#path + (path && `/${path}`) + queryString(options);
+    const headers = { "content-type": type };
+    const request: HttpRequest =
+      body === undefined
+        ? { method, url, headers }
+        : { method, url, headers, body: JSON.stringify(body) };
     const response = await this.#roundTrip(request);
     if (response.status >= 400)
       throw new StatusError(JSON.parse(response.body as string) as Status);
@@ -199,6 +189,17 @@ interface Question {
   readonly options: object;
   readonly body?: unknown;
   readonly type?: string | undefined;
+}
+
+/** `?limit=5&watch=true`, or `""` if no option is set. A list becomes a repeated parameter. */
+function queryString(options: object): string {
+  let query = "";
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined || value === "") continue;
+    for (const one of [value as unknown].flat())
+      query += `${query === "" ? "?" : "&"}${name}=${encodeURIComponent(String(one))}`;
+  }
+  return query;
 }
 
 function nameOf({ metadata }: KubernetesObject): string {

@@ -5,24 +5,22 @@ const letters = "bcdfghjklmnpqrstvwxz2456789";
 
 /** Five characters to append to a `generateName`. */
 export function randomSuffix(random: Random): string {
-  return Array.from({ length: 5 }, () => letters.charAt(random.int(0, letters.length - 1))).join(
-    "",
-  );
+  return randomText(random, letters, 5);
 }
 
 /** A version 4 UUID. */
 export function newUid(random: Random): string {
-  const digits = Array.from({ length: 32 }, () => random.int(0, 15).toString(16));
-  digits[12] = "4";
-  digits[16] = random.int(8, 11).toString(16);
-  const text = digits.join("");
-  return [
-    text.slice(0, 8),
-    text.slice(8, 12),
-    text.slice(12, 16),
-    text.slice(16, 20),
-    text.slice(20),
-  ].join("-");
+  const hex = randomText(random, "0123456789abcdef", 32);
+  const variant = random.int(8, 11).toString(16);
+  const groups = [hex.slice(0, 8), hex.slice(8, 12), `4${hex.slice(13, 16)}`];
+  return [...groups, variant + hex.slice(17, 20), hex.slice(20)].join("-");
+}
+
+function randomText(random: Random, alphabet: string, length: number): string {
+  const last = alphabet.length - 1;
+  let text = "";
+  for (let i = 0; i < length; i++) text += alphabet[random.int(0, last)] as string;
+  return text;
 }
 
 /** What a registry needs to give new objects an identity. */

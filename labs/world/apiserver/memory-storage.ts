@@ -98,15 +98,16 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
   ): Promise<T> {
     const { store } = this.#view;
     for (;;) {
-      const stored = this.#read(key);
-      this.#mustHold(key, stored, preconditions);
-      const changed = await update(this.#read(key));
-      const { resourceVersion } = stored.metadata ?? {};
+      const text = store.get(key);
+      const current = this.#read(key);
+      this.#mustHold(key, current, preconditions);
+      const resourceVersion = current.metadata?.resourceVersion;
+      const changed = await update(current);
       // Somebody else was faster, while `update` waited for something.
-      if (this.#read(key).metadata?.resourceVersion !== resourceVersion) continue;
+      if (store.get(key) !== text) continue;
       // What changes nothing is not written, and makes no new version.
       const next = { ...changed, metadata: { ...changed.metadata, resourceVersion } };
-      if (!deepEqual(next, stored)) store.put(key, next);
+      if (!deepEqual(next, this.#read(key))) store.put(key, next);
       return this.#read(key);
     }
   }
@@ -173,7 +174,7 @@ const nameIn = (key: string): string => key.slice(key.lastIndexOf("/") + 1);
 
 /** The number behind a `resourceVersion`; 0 for `""` and `"0"`. */
 function versionOf(resourceVersion: string): number {
-  if (/^\d*$/.test(resourceVersion)) return Number(resourceVersion);
+  if (resourceVersion === "" || /^\d+$/.test(resourceVersion)) return Number(resourceVersion);
   throw newBadRequest(`Invalid value: "${resourceVersion}": a resourceVersion is a number`);
 }
 

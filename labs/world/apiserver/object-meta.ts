@@ -19,6 +19,8 @@ const given = [
   "selfLink",
 ] as const;
 
+const immutable = ["name", "namespace", ...given] as const;
+
 /** Metadata as a client may send it for a new object. */
 export function withoutGiven(metadata: ObjectMeta): ObjectMeta {
   const rest = { ...metadata };
@@ -29,8 +31,8 @@ export function withoutGiven(metadata: ObjectMeta): ObjectMeta {
 /** Metadata that a client has changed, with what it cannot change as it was. */
 export function withGivenOf(metadata: ObjectMeta, current: ObjectMeta): ObjectMeta {
   const result = withoutGiven(metadata);
-  for (const name of ["name", "namespace", ...given] as const)
-    if (current[name] !== undefined) Object.assign(result, { [name]: current[name] });
+  for (const name of immutable)
+    if (current[name] !== undefined) (result as Record<string, unknown>)[name] = current[name];
   return result;
 }
 

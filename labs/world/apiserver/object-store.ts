@@ -32,6 +32,8 @@ export class ObjectStore {
   #compacted = 0;
   #changes: Change[] = [];
   readonly #values = new Map<string, string>();
+  /** The same entries as {@link #values}, sorted by key. */
+  readonly #sorted: Stored[] = [];
   readonly #followers = new Map<string, Follower>();
 
   /** @param revision where it begins to count: the first write gets the next one */
@@ -65,6 +67,9 @@ export class ObjectStore {
           });
     if (value === undefined) this.#values.delete(key);
     else this.#values.set(key, value);
+    const replaced = before === undefined ? 0 : 1;
+    if (value === undefined) this.#sorted.splice(this.#indexOf(key), replaced);
+    else this.#sorted.splice(this.#indexOf(key), replaced, { key, value });
     this.#changes.push({ revision, key, value, before });
     for (const follower of this.#followers.values()) follower.tell();
     return revision;
@@ -72,8 +77,14 @@ export class ObjectStore {
 
   /** What there was below a prefix as of a revision, sorted by key. */
   range(prefix: string, revision = this.#revision): Stored[] {
-    const found = new Map<string, string>();
-    for (const [key, value] of this.#values) if (key.startsWith(prefix)) found.set(key, value);
+    const sorted = this.#sorted;
+    const first = this.#indexOf(prefix);
+    let end = first;
+    while (sorted[end]?.key.startsWith(prefix)) end++;
+    const newest = sorted.slice(first, end);
+    if (revision >= this.#revision) return newest;
+
+    const found = new Map(newest.map(({ key, value }) => [key, value]));
     for (let i = this.#changes.length - 1; i >= 0; i--) {
       const { revision: when, key, before } = this.#changes[i] as Change;
       if (when <= revision) break;
@@ -89,11 +100,15 @@ export class ObjectStore {
   /** What happened below a prefix after one revision, up to another. */
   changes(prefix: string, after: number, upTo = this.#revision): Change[] {
     // From the end: a watcher asks for the last few of many.
-    let first = this.#changes.length;
-    while (first > 0 && (this.#changes[first - 1] as Change).revision > after) first--;
-    return this.#changes
-      .slice(first)
-      .filter(({ revision, key }) => revision <= upTo && key.startsWith(prefix));
+    const all = this.#changes;
+    let at = all.length;
+    while (at > 0 && (all[at - 1] as Change).revision > after) at--;
+    const found: Change[] = [];
+    for (; at < all.length; at++) {
+      const change = all[at] as Change;
+      if (change.revision <= upTo && change.key.startsWith(prefix)) found.push(change);
+    }
+    return found;
   }
 
   /** Forgets the history before a revision: who reads or watches from there gets 410 Expired. */
@@ -108,5 +123,18 @@ export class ObjectStore {
   /** A follower of the same name takes the place of the one before: the next life of a process. */
   follow(name: string, follower: Follower): void {
     this.#followers.set(name, follower);
+  }
+
+  /** The position of a key in {@link #sorted}, or where it would be inserted. */
+  #indexOf(key: string): number {
+    const sorted = this.#sorted;
+    let low = 0;
+    let high = sorted.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((sorted[middle] as Stored).key < key) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 }

@@ -28,19 +28,26 @@ export interface ApiRequest {
 
 /** Undefined: it is about no resource. */
 export function readRequest({ method, url }: HttpRequest): ApiRequest | undefined {
-  const { path, all } = queryOf(url);
-  const parts = path.split("/").filter((part) => part !== "");
+  const query = url.includes("?") ? queryOf(url) : undefined;
+  const parts = (query?.path ?? url).split("/").filter(Boolean);
   const core = parts[0] === "api";
   if (!core && parts[0] !== "apis") return undefined;
-  const [group = "", version = ""] = core ? ["", parts[1]] : parts.slice(1, 3);
-  let rest = parts.slice(core ? 2 : 3);
+  let at = core ? 2 : 3;
+  const group = core ? "" : (parts[1] ?? "");
+  const version = parts[at - 1] ?? "";
   let namespace = "";
   // `namespaces/shop/pods` is about pods, `namespaces/shop/status` about a namespace.
-  if (rest[0] === "namespaces" && rest[2] && !["status", "finalize"].includes(rest[2]))
-    [, namespace = "", ...rest] = rest;
-  const [resource, name = "", subresource] = rest.map(decodeURIComponent);
+  const third = parts[at + 2];
+  if (parts[at] === "namespaces" && third && third !== "status" && third !== "finalize") {
+    namespace = parts[at + 1] ?? "";
+    at += 2;
+  }
+  const rest = url.includes("%") ? parts.slice(at).map(decodeURIComponent) : parts.slice(at);
+  const resource = rest[0];
   if (resource === undefined) return undefined;
-  const options = optionsIn(all);
+  const name = rest[1] ?? "";
+  const subresource = rest[2];
+  const options = query ? optionsIn(query.all) : {};
   return {
     verb: verbOf(method, name !== "", options.watch ?? false),
     group,

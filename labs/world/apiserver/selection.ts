@@ -9,6 +9,9 @@ export function metadataFields({ metadata }: KubernetesObject): Record<string, s
   return { "metadata.name": metadata?.name ?? "", "metadata.namespace": metadata?.namespace ?? "" };
 }
 
+/** The selection of a request without selectors. */
+export const selectAll = (): boolean => true;
+
 /**
  * Which objects the options of a list or a watch select: a SelectionPredicate of k8s.io/apiserver/pkg/storage. Throws what the selectors' parsers
  * throw.
@@ -17,7 +20,7 @@ export function selectionOf<T extends KubernetesObject>(
   { labelSelector = "", fieldSelector = "" }: ListOptions,
   fieldsOf: FieldsOf<T>,
 ): (object: T) => boolean {
-  if (labelSelector === "" && fieldSelector === "") return () => true;
+  if (labelSelector === "" && fieldSelector === "") return selectAll;
   const labels = parseLabelSelector(labelSelector);
   const fields = parseFieldSelector(fieldSelector);
   return (object) =>

@@ -1,5 +1,6 @@
 import type { KubernetesObject, Status, Watch, WatchEvent } from "@reconcile/api";
 import type { Change, ObjectStore } from "./object-store";
+import { selectAll } from "./selection";
 
 export interface WatchRequest<T> {
   /** The revision from which on changes are told. */
@@ -93,13 +94,14 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
 
   #eventOf({ revision, value, before }: Change): WatchEvent<T> | undefined {
     const { selected } = this.#request;
-    const old = before === undefined ? undefined : (JSON.parse(before) as T);
     const now = value === undefined ? undefined : (JSON.parse(value) as T);
-    const was = old !== undefined && selected(old);
+    const was =
+      before !== undefined && (selected === selectAll || selected(JSON.parse(before) as T));
     if (now !== undefined && selected(now))
       return { type: was ? "MODIFIED" : "ADDED", object: now };
     if (!was) return undefined;
     // The last that was known of it, with the version at which it went.
+    const old = JSON.parse(before) as T;
     const metadata = { ...old.metadata, resourceVersion: String(revision) };
     return { type: "DELETED", object: { ...old, metadata } };
   }

@@ -1,27 +1,39 @@
 import type { KubernetesObject } from "@reconcile/api";
-import type { ObjectStore } from "@/labs/world/apiserver/object-store";
-import { prefixOf } from "@/labs/world/apiserver/strategy";
+import type { ObjectStore, Stored } from "./object-store";
+import { prefixOf } from "./strategy";
 
-/** What is stored, read only once as long as it does not change. */
+/** A read-only view of a store that parses each version of an object only once. */
 export class StoredObjects {
   readonly #store: ObjectStore;
+  readonly #parsed = new WeakMap<Stored, KubernetesObject>();
+  /** The lists that were asked for at {@link #revision}, by prefix. */
+  readonly #lists = new Map<string, readonly KubernetesObject[]>();
   #revision = 0;
-  readonly #read = new Map<string, readonly KubernetesObject[]>();
 
   constructor(store: ObjectStore) {
     this.#store = store;
   }
 
-  /** In the order of names. Not to be changed. */
+  /** A resource's objects, sorted by namespace and name. They are shared: do not change them. */
   of<T extends KubernetesObject>(resource: string, group = ""): readonly T[] {
-    if (this.#revision !== this.#store.revision) this.#read.clear();
-    this.#revision = this.#store.revision;
-    let objects = this.#read.get(resource);
+    const { revision } = this.#store;
+    if (this.#revision !== revision) this.#lists.clear();
+    this.#revision = revision;
+    const prefix = prefixOf({ group, resource });
+    let objects = this.#lists.get(prefix);
     if (objects === undefined) {
-      const stored = this.#store.range(prefixOf({ group, resource }));
-      objects = stored.map(({ value }) => JSON.parse(value) as KubernetesObject);
-      this.#read.set(resource, objects);
+      objects = this.#store.range(prefix).map(this.#parse);
+      this.#lists.set(prefix, objects);
     }
     return objects as readonly T[];
   }
+
+  readonly #parse = (stored: Stored): KubernetesObject => {
+    let object = this.#parsed.get(stored);
+    if (object === undefined) {
+      object = JSON.parse(stored.value) as KubernetesObject;
+      this.#parsed.set(stored, object);
+    }
+    return object;
+  };
 }
