@@ -19,8 +19,6 @@ import type {
   WebhookClientConfig,
 } from "@reconcile/api";
 import type { InformerFactory } from "@/labs/world/client/informer-factory";
-import { patchedTypes } from "@/labs/world/openapi/decoding";
-import type { Schemas } from "@/labs/world/openapi/schema";
 import type { Admission } from "@/labs/world/apiserver/admission";
 import { newUid } from "@/labs/world/apiserver/identity";
 import type { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
@@ -41,7 +39,6 @@ export interface AdmissionSources {
   readonly capabilities: Pick<Capabilities, "clock" | "log" | "random">;
   readonly informers: InformerFactory;
   readonly client: LoopbackClient;
-  readonly schemas: Schemas;
   readonly resources: () => readonly ServedResource[];
   readonly connect: (client: WebhookClientConfig) => RoundTripper;
 }
@@ -66,7 +63,6 @@ export function newAdmissionConfig({
   capabilities: { clock, log, random },
   informers,
   client,
-  schemas,
   resources,
   connect,
 }: AdmissionSources): AdmissionConfig {
@@ -87,7 +83,7 @@ export function newAdmissionConfig({
   };
   return {
     namespaces,
-    builtIn: [patchedTypes(schemas), priorityAdmission(client)],
+    builtIn: [priorityAdmission(client)],
     mutatingWebhooks: webhooks("mutatingwebhookconfigurations"),
     validatingWebhooks: webhooks("validatingwebhookconfigurations"),
   };

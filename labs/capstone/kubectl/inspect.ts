@@ -3,7 +3,7 @@ import {
   propertyOf,
   referenceIn,
   resolve,
-  schemaName,
+  nameOfKind,
   type Schema,
   type Schemas,
 } from "@/labs/world/openapi/schema";
@@ -17,7 +17,7 @@ import { current, poll } from "./waiting";
 function typeOf(schema: Schema): string {
   if (schema.items) return `[]${typeOf(schema.items)}`;
   if (schema.additionalProperties) return `map[string]${typeOf(schema.additionalProperties)}`;
-  if (schema.format === "int-or-string") return "IntOrString";
+  if (referenceIn(schema)?.match(/\.(Micro)?Time$/)) return "string";
   return (
     referenceIn(schema)?.split(".").at(-1) ?? schema.type?.replace("object", "Object") ?? "Object"
   );
@@ -43,7 +43,7 @@ async function explain({ api, args, print }: Invocation): Promise<void> {
       if (!next) throw new Error(`field "${name}" does not exist`);
       return next;
     },
-    schemas[schemaName(version, kind)] ?? {},
+    schemas[nameOfKind(schemas, { group, version, kind }) ?? ""] ?? {},
   );
   print(`${group && `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n`);
   if (path.length > 0) print(`FIELD: ${path.at(-1)} <${typeOf(field)}>\n`);

@@ -1,7 +1,7 @@
 import { DroppedRequests } from "@/labs/fair-queuing/solution/dropped_requests";
 import type { FlowController } from "@/labs/fair-queuing/solution/flow_controller";
 import { withPriorityAndFairness } from "@/labs/fair-queuing/solution/priority_and_fairness";
-import { Etcd3Storage } from "@/labs/watch-cache/solution/etcd3_storage";
+import { StreamingStorage } from "@/labs/watch-cache/in-cluster/streaming-storage";
 import { discovery } from "@/labs/world/apiserver/discovery";
 import type { ResourceDefinition } from "@/labs/world/apiserver/resources/definitions";
 import { customResourceDefinitionKind } from "@/labs/crd/in-cluster/definition-kind";
@@ -20,7 +20,8 @@ import type {
 } from "@reconcile/api";
 
 import { InformerFactory } from "@/labs/world/client/informer-factory";
-import { withDecoding } from "@/labs/world/openapi/decoding";
+import { withValidOptions } from "@/labs/world/handlers/options";
+import { withWrites } from "@/labs/world/handlers/writes";
 import { withOpenAPI } from "@/labs/world/openapi/documents";
 import type { Schemas } from "@/labs/world/openapi/schema";
 import type { ApiServerParts, ClientParts, StorageDecorator } from "../parts";
@@ -88,7 +89,6 @@ export class ApiServerProcess implements AsyncComponent {
       capabilities,
       informers: this.#informers,
       client: this.#client,
-      schemas,
       resources: () => resources,
       connect: this.#webhooks.connect,
     });
@@ -104,11 +104,7 @@ export class ApiServerProcess implements AsyncComponent {
     ) =>
       servedResources({
         resources: definitions,
-        storageFor: (resource) =>
-          decorated(
-            new Etcd3Storage(this.#etcd, resource.groupResource, resource.fieldsOf),
-            resource,
-          ),
+        storageFor: (resource) => decorated(new StreamingStorage(this.#etcd, resource), resource),
         admission: withKindWarnings(admission, kindOf),
         identity: { clock, random },
       });
@@ -169,7 +165,14 @@ export class ApiServerProcess implements AsyncComponent {
     const filters = [
       fair,
       withOpenAPI({ schemas, resources: () => resources, definitionOf }),
-      withDecoding(schemas, () => resources),
+      withValidOptions,
+      withWrites({
+        clock,
+        authorizer,
+        schemas,
+        resources: () => resources,
+        customSchemaOf: (one) => custom.schemaOf(one),
+      }),
       withTables(clock, kindOf, definitionOf),
       this.#podLogs.filter,
       withWatchTimeout(capabilities),

@@ -1,6 +1,9 @@
 import { customResources, type CustomResourceParts } from "../registry/custom-resources";
 import type { ResourceDefinition } from "@/labs/world/apiserver/resources/definitions";
+import type { CustomSchema } from "@/labs/world/handlers/codec";
+import type { Schema } from "@/labs/world/openapi/schema";
 import type {
+  CustomResource,
   CustomResourceDefinition,
   RoundTripper,
   ServedResource,
@@ -8,6 +11,7 @@ import type {
   WebhookClientConfig,
 } from "@reconcile/api";
 import { conversionWebhook } from "./conversion-webhook";
+import { completedStrategy } from "./custom-strategy";
 import { isServed } from "./definition-conditions";
 
 export interface CustomResourcesConfig {
@@ -37,8 +41,32 @@ export class LiveCustomResources {
     return [...this.#served.values()].flatMap(({ resources }) => resources);
   }
 
+  /** Undefined for a built-in resource. */
+  schemaOf({ group, version, resource }: ServedResource): CustomSchema | undefined {
+    const { definitions, parts, connect } = this.#config;
+    const crd = definitions.getIndexer().getByKey(`${resource}.${group}`);
+    const found = crd?.spec.versions.find(({ name }) => name === version);
+    if (!crd || !found) return undefined;
+    const codec = parts.codec(crd, conversionWebhook(crd, connect));
+    return {
+      schema: (found.schema?.openAPIV3Schema ?? {}) as Schema,
+      scale: found.subresources?.scale,
+      prune: (object) => codec.decode(object as CustomResource) as string[],
+    };
+  }
+
+  #resourcesOf(crd: CustomResourceDefinition): readonly ServedResource[] {
+    const { parts, connect, serve } = this.#config;
+    return serve(
+      customResources(crd, parts, conversionWebhook(crd, connect)).map((resource) => {
+        const version = crd.spec.versions.find(({ name }) => name === resource.strategy.version)!;
+        return { ...resource, strategy: completedStrategy(resource.strategy, version) };
+      }),
+    );
+  }
+
   #update(): boolean {
-    const { definitions, parts, connect, serve } = this.#config;
+    const { definitions } = this.#config;
     const found = definitions.getIndexer().list().filter(isServed);
     const names = new Set(found.map(nameOf));
     const gone = [...this.#served.keys()].filter((name) => !names.has(name));
@@ -49,7 +77,7 @@ export class LiveCustomResources {
     for (const crd of changed)
       this.#served.set(nameOf(crd), {
         spec: JSON.stringify(crd.spec),
-        resources: serve(customResources(crd, parts, conversionWebhook(crd, connect))),
+        resources: this.#resourcesOf(crd),
       });
     return gone.length + changed.length > 0;
   }

@@ -43,6 +43,14 @@ const maxNameGenerations = 8;
 /** A patch that says nothing of a version is applied again to the newer object so often (handlers/patch.go). */
 const maxPatchRetries = 5;
 
+/** What the handler of a request may add to a create, an update or a patch. */
+export interface WriteContext extends StorageContext {
+  /** Checks and normalizes the result of an update or a patch, before defaults. */
+  readonly decode?: <T extends KubernetesObject>(object: T, current: T) => T;
+  /** Records who has set which fields, after defaults and before admission. */
+  readonly manageFields?: <T extends KubernetesObject>(object: T, current: T | undefined) => T;
+}
+
 /**
  * What every resource does alike: names and identity, defaults, admission, validation, optimistic concurrency, graceful deletion and finalizers.
  * After k8s.io/apiserver/pkg/registry/generic/registry/store.go.
@@ -89,11 +97,12 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
   }
 
   /** Mutating plugins see what the client has sent, with defaults; name, uid and time are given behind them, and validating plugins see those as well. */
-  async create(context: StorageContext, sent: T, options: CreateOptions): Promise<T> {
+  async create(context: WriteContext, sent: T, options: CreateOptions): Promise<T> {
+    const decoded = this.#decoded(context, deepCopy(sent));
     const attributes = this.#attributes(
       "CREATE",
       context,
-      this.#decoded(context, deepCopy(sent)),
+      context.manageFields?.(decoded, undefined) ?? decoded,
       undefined,
       options,
     );
@@ -202,7 +211,7 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
 
   /** Changes a stored object, by an update or a patch; removes it if that was the last thing that held it. */
   async #change(
-    context: StorageContext,
+    context: WriteContext,
     name: string,
     changed: (current: T) => T,
     options: UpdateOptions,
@@ -210,9 +219,11 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
     const key = this.#key(context, name);
     let dry: T | undefined;
     const updated = await this.#storage.guaranteedUpdate(key, async (current) => {
-      const object = changed(current);
+      let object = changed(current);
+      object = context.decode?.(object, current) ?? object;
       this.#mustBeMeant(object, current);
       this.#prepareForUpdate(object, current);
+      object = context.manageFields?.(object, current) ?? object;
       const attributes = this.#attributes("UPDATE", context, object, current, options);
       await this.#admit(attributes);
       const admitted = attributes.object as T;

@@ -11,18 +11,33 @@ import type {
 } from "@reconcile/api";
 import { applyPatch } from "./apply-patch";
 import type { RegistryStore } from "./registry-store";
-import { keepAll, type ResourceStrategy, type WithSpec } from "./strategy";
+import { keepAll, type ResourceStrategy, type ScalePaths, type WithSpec } from "./strategy";
 
-interface Scalable extends WithSpec {
-  spec?: { replicas?: number; selector?: LabelSelector };
-  status?: { replicas?: number };
-}
+export const builtInScale: ScalePaths = {
+  specReplicasPath: ".spec.replicas",
+  statusReplicasPath: ".status.replicas",
+  labelSelectorPath: ".spec.selector",
+};
+
+const namesIn = (path: string) => path.slice(1).split(".");
+
+export const valueAt = (object: object, path: string): unknown =>
+  namesIn(path).reduce<unknown>(
+    (inner, name) => (inner as Record<string, unknown> | undefined)?.[name],
+    object,
+  );
+
+/** An object that has only this value. */
+export const nestedAt = (path: string, value: unknown) =>
+  namesIn(path).reduceRight((inner, name) => ({ [name]: inner }), value) as object;
 
 /** The same resource, of which only the number of replicas can be changed. */
 export function scalableOf(strategy: ResourceStrategy<WithSpec>): ResourceStrategy<WithSpec> {
+  // A custom resource counts its own generations. The storage below patches nothing else.
+  if (strategy.scale) return strategy;
   return {
     ...strategy,
-    prepareForUpdate(object: Scalable, old) {
+    prepareForUpdate(object: WithSpec & { spec?: { replicas?: number } }, old) {
       const replicas = object.spec?.replicas;
       keepAll(object, old);
       object.spec = { ...old.spec, ...(replicas === undefined ? {} : { replicas }) };
@@ -34,15 +49,17 @@ export function scalableOf(strategy: ResourceStrategy<WithSpec>): ResourceStrate
 export class ScaleStorage implements RESTStorage<Scale> {
   readonly #objects: RegistryStore<WithSpec>;
   readonly #strategy: ResourceStrategy<WithSpec>;
+  readonly #paths: ScalePaths;
 
   /** @param objects a view of the resource as {@link scalableOf} makes it; plugins of admission see the whole object */
   constructor(objects: RegistryStore<WithSpec>, strategy: ResourceStrategy<WithSpec>) {
     this.#objects = objects;
     this.#strategy = strategy;
+    this.#paths = strategy.scale ?? builtInScale;
   }
 
   async get(context: StorageContext, name: string, options: GetOptions): Promise<Scale> {
-    return scaleOf(await this.#objects.get(context, name, options));
+    return scaleOf(await this.#objects.get(context, name, options), this.#paths);
   }
 
   async patch(
@@ -69,7 +86,7 @@ export class ScaleStorage implements RESTStorage<Scale> {
       throw newConflict(this.#strategy.resource, name, optimisticLockErrorMsg);
     const patch = {
       ...(resourceVersion && { metadata: { resourceVersion } }),
-      spec: { replicas: spec?.replicas ?? 0 },
+      ...nestedAt(this.#paths.specReplicasPath, spec?.replicas ?? 0),
     };
     const object = await this.#objects.patch(
       context,
@@ -78,13 +95,23 @@ export class ScaleStorage implements RESTStorage<Scale> {
       patch,
       options,
     );
-    return { object: scaleOf(object), created: false };
+    return { object: scaleOf(object, this.#paths), created: false };
   }
 }
 
-function scaleOf({ metadata, spec, status }: Scalable): Scale {
-  const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata ?? {};
-  const selector = labelSelectorAsSelector(spec?.selector ?? {}).toString();
+function selectorOf(object: WithSpec, path: string | undefined): string {
+  const selector = path === undefined ? "" : (valueAt(object, path) ?? "");
+  if (typeof selector === "string") return selector;
+  const isPlain = object.kind === "ReplicationController";
+  return labelSelectorAsSelector(
+    (isPlain ? { matchLabels: selector } : selector) as LabelSelector,
+  ).toString();
+}
+
+function scaleOf(object: WithSpec, paths: ScalePaths): Scale {
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata ?? {};
+  const selector = selectorOf(object, paths.labelSelectorPath);
+  const replicasAt = (path: string) => (valueAt(object, path) ?? 0) as number;
   return {
     kind: "Scale",
     apiVersion: "autoscaling/v1",
@@ -93,7 +120,7 @@ function scaleOf({ metadata, spec, status }: Scalable): Scale {
         ([, value]) => value !== undefined,
       ),
     ),
-    spec: { replicas: spec?.replicas ?? 0 },
-    status: { replicas: status?.replicas ?? 0, ...(selector && { selector }) },
+    spec: { replicas: replicasAt(paths.specReplicasPath) },
+    status: { replicas: replicasAt(paths.statusReplicasPath), ...(selector && { selector }) },
   };
 }

@@ -7,6 +7,13 @@ export interface WithSpec extends KubernetesObject {
   status?: object;
 }
 
+/** The fields that the subresource `scale` shows, each like `.spec.replicas`. */
+export interface ScalePaths {
+  readonly specReplicasPath: string;
+  readonly statusReplicasPath: string;
+  readonly labelSelectorPath?: string;
+}
+
 /** What is special about one resource: registry/rest/{create,update,delete}.go's strategies. All functions may change the object that they get. */
 export interface ResourceStrategy<T extends KubernetesObject> {
   readonly resource: GroupResource;
@@ -39,6 +46,8 @@ export interface ResourceStrategy<T extends KubernetesObject> {
   desiredState?(object: T): unknown;
   /** What field selectors may ask for, beside name and namespace. */
   fieldsOf?(object: T): Readonly<Record<string, string>>;
+  /** Those of a Deployment if absent. */
+  readonly scale?: ScalePaths;
   /** What is different in the subresource `status`. */
   readonly forStatus?: Partial<ResourceStrategy<T>>;
 }

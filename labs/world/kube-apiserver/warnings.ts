@@ -1,4 +1,10 @@
-import type { RequestHandler, RESTStorage, ServedResource, StorageContext } from "@reconcile/api";
+import type {
+  RequestContext,
+  RequestHandler,
+  RESTStorage,
+  ServedResource,
+  StorageContext,
+} from "@reconcile/api";
 
 /** So many characters of warnings go with a response; if there are more, each is cut to so many (endpoints/filters/warning.go). */
 const truncateAtTotal = 4 * 1024;
@@ -13,6 +19,11 @@ const writes: Readonly<Record<string, keyof RESTStorage>> = {
   deletecollection: "deleteCollection",
 };
 
+/** A filter may put something in front of the storage, for one write. */
+export interface AdaptingContext extends RequestContext {
+  readonly adapt?: (storage: RESTStorage) => RESTStorage;
+}
+
 /**
  * A router that tells a request's user what admission has to say besides yes and no: in headers `Warning: 299 - "…"`, whatever the answer is
  * (WithWarningRecorder). Several are one header here, with commas between them, which means the same.
@@ -24,8 +35,8 @@ export function withWarnings(
   otherwise: RequestHandler,
 ): RequestHandler {
   const plain = route(resources, otherwise);
-  return async (request, context) => {
-    const { info } = context;
+  return async (request, context: AdaptingContext) => {
+    const { info, adapt } = context;
     if (info === undefined || !(info.verb in writes)) return plain(request, context);
     const warnings: string[] = [];
     const concerned = resources.filter(
@@ -34,7 +45,7 @@ export function withWarnings(
     const response = await route(
       concerned.map((resource) => ({
         ...resource,
-        storage: recording(resource.storage, warnings),
+        storage: recording(adapt?.(resource.storage) ?? resource.storage, warnings),
       })),
       otherwise,
     )(request, context);

@@ -1,7 +1,14 @@
 import type { CustomResourceDefinition, Filter, ServedResource } from "@reconcile/api";
 import { queryOf } from "../apiserver/query";
 import { objectResponse } from "../apiserver/responses";
-import { closureOf, schemaName, type Schema, type Schemas } from "./schema";
+import {
+  closureOf,
+  nameOfKind,
+  schemaName,
+  withObjectFields,
+  type Schema,
+  type Schemas,
+} from "./schema";
 
 interface Sources {
   readonly schemas: Schemas;
@@ -40,9 +47,11 @@ function documentAt(
   const kinds: Record<string, Schema> = {};
   const paths: Record<string, object> = {};
   for (const { group, version, kind, resource } of served) {
-    const name = schemaName(version, kind);
     const custom = definitionOf(group, resource)?.spec.versions.find((one) => one.name === version);
-    const schema = custom ? (custom.schema?.openAPIV3Schema as Schema) : schemas[name];
+    const name = nameOfKind(schemas, { group, version, kind }) ?? schemaName(version, kind);
+    const schema = custom
+      ? withObjectFields(custom.schema?.openAPIV3Schema as Schema)
+      : schemas[name];
     kinds[name] = { ...schema, "x-kubernetes-group-version-kind": [{ group, version, kind }] };
     paths[`/${groupPath({ group, version })}/${resource}/{name}`] = {
       patch: {

@@ -1,7 +1,12 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { newRequestEntityTooLargeError, newServiceUnavailable, StatusError } from "@reconcile/api";
+import {
+  newBadRequest,
+  newRequestEntityTooLargeError,
+  newServiceUnavailable,
+  StatusError,
+} from "@reconcile/api";
 import type { HttpRequest, HttpResponse, RoundTripper } from "@reconcile/api";
 import { stringify } from "yaml";
 import type { Schemas } from "@/labs/world/openapi/schema";
@@ -15,7 +20,7 @@ const maxBodyBytes = 3 * 2 ** 20;
 const refusal = (code: number, message: string) =>
   new StatusError({ status: "Failure", code, message });
 
-async function requestOf(incoming: IncomingMessage): Promise<HttpRequest> {
+async function requestOf(incoming: IncomingMessage, schemas: Schemas): Promise<HttpRequest> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of incoming as AsyncIterable<Buffer>)
@@ -24,26 +29,21 @@ async function requestOf(incoming: IncomingMessage): Promise<HttpRequest> {
   const { method = "GET", url = "/" } = incoming;
   const headers = Object.fromEntries(
     Object.entries(incoming.headers)
-      .filter(([name]) => /^(accept|content-type|impersonate-.*)$/.test(name))
+      .filter(([name]) => /^(accept|content-type|user-agent|impersonate-.*)$/.test(name))
       .map(([name, value]) => [name, String(value)]),
   );
   const body = Buffer.concat(chunks);
-  if (headers["content-type"]?.includes("apply-patch"))
-    throw refusal(415, "this cluster has no server-side apply; leave out --server-side");
-  if (!headers["content-type"]?.includes("protobuf"))
+  if (!headers["content-type"]?.includes("protobuf") || body.length === 0)
     return { method, url, headers, body: body.toString() };
   try {
     return {
       method,
       url,
       headers: { ...headers, "content-type": "application/json" },
-      body: protobufToJson(body),
+      body: protobufToJson(body, schemas),
     };
-  } catch {
-    throw refusal(
-      415,
-      "this cluster can't read that object as protobuf; send JSON, or add --dry-run=client -o yaml | kubectl apply -f -",
-    );
+  } catch (error) {
+    throw newBadRequest(`the protobuf body cannot be decoded: ${messageOf(error)}`);
   }
 }
 
@@ -75,7 +75,7 @@ export async function openGateway(roundTrip: RoundTripper, schemas: Schemas, por
     const { origin, host = "" } = incoming.headers;
     if (origin !== undefined || !/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host))
       throw refusal(403, "only programs on this machine may use the cluster");
-    return roundTrip(await requestOf(incoming));
+    return roundTrip(await requestOf(incoming, schemas));
   }
   const server = createServer((incoming, outgoing) => {
     if (incoming.url?.split("?")[0] === "/openapi/v2")

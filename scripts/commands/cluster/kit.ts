@@ -13,6 +13,7 @@ import {
 } from "@/labs/capstone/linker/link";
 import { mistakes } from "@/labs/capstone/live/mistakes";
 import type { LabSources } from "../check/sources";
+import { compileLibrary, libraries } from "./libraries";
 import { readSchemas } from "./schemas";
 
 const idOf = (file: string) => file.replace(/\.ts$/, "");
@@ -39,6 +40,7 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
     bundle: true,
     write: false,
     metafile: true,
+    external: libraries,
     logLevel: "error",
   });
   const imports = new Map<string, Module["imports"]>();
@@ -48,7 +50,9 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
       .filter(({ external }) => !external)
       .map(({ original = "", path: file }) => [original, idOf(file)] as const);
     if (!found)
-      throw new Error(`The cluster can only link the project's own TypeScript files, not ${id}.`);
+      throw new Error(
+        `The cluster can only link the project's own TypeScript files and the packages in libraries.ts, not ${id}.`,
+      );
     imports.set(id, Object.fromEntries(found));
     for (const [, next] of found) visit(next);
   };
@@ -60,7 +64,10 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
         { imports, code: await compileTrusted(readFileSync(path.join(root, `${id}.ts`), "utf8")) },
       ] as const,
   );
-  return Object.fromEntries(await Promise.all(modules));
+  const packages = libraries.map(
+    async (name) => [name, { imports: {}, code: await compileLibrary(root, name) }] as const,
+  );
+  return Object.fromEntries(await Promise.all([...modules, ...packages]));
 }
 
 /** The files that a wrong solution changes. */

@@ -1,14 +1,5 @@
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import {
-  referenceIn,
-  resolve,
-  schemaName,
-  type Schema,
-  type Schemas,
-} from "@/labs/world/openapi/schema";
-import { standardResources } from "@/labs/world/apiserver/resources/definitions";
-import { apiVersionOf } from "@/labs/world/apiserver/strategy";
-import { patchSchemaOf, type PatchSchema } from "@/labs/world/patch/schema";
+import { referenceIn, type Schema, type Schemas } from "@/labs/world/openapi/schema";
 
 type Field = readonly [number: number, value: string | Uint8Array | undefined];
 
@@ -19,30 +10,8 @@ function message(...fields: readonly Field[]): Uint8Array {
   return writer.finish();
 }
 
-/** kubectl works out the patch for `apply` from these. */
-function extensionsOf(schemas: Schemas): Map<Schema, object> {
-  const extensions = new Map<Schema, object>();
-  const visit = (schema: Schema, { fields = {} }: PatchSchema): void => {
-    for (const [name, patch] of Object.entries(fields)) {
-      const field = resolve(schema.items ?? schema, schemas).properties?.[name];
-      if (!field) continue;
-      const strategy = [patch.strategy, patch.retainKeys && "retainKeys"].filter(Boolean).join(",");
-      extensions.set(field, { "patch-strategy": strategy, "patch-merge-key": patch.mergeKey });
-      visit(field, patch);
-    }
-  };
-  for (const { strategy } of standardResources) {
-    const { version, kind } = strategy;
-    const schema = schemas[schemaName(version, kind.kind)] ?? {};
-    extensions.set(schema, { "group-version-kind": [{ ...kind, version }] });
-    visit(schema, patchSchemaOf(apiVersionOf(strategy), kind.kind) ?? {});
-  }
-  return extensions;
-}
-
 /** /openapi/v2, which older versions of kubectl need and only read as protobuf. The field numbers are those of gnostic's OpenAPIv2.proto. */
 export function openApiV2(schemas: Schemas): Uint8Array {
-  const extensions = extensionsOf(schemas);
   const named = (all: Schemas) =>
     message(
       ...Object.entries(all).map(([name, schema]): Field => [
@@ -61,10 +30,13 @@ export function openApiV2(schemas: Schemas): Uint8Array {
       [22, type && message([1, type])],
       [23, items && message([1, encode(items)])],
       [25, properties && named(properties)],
-      ...Object.entries(extensions.get(schema) ?? {}).map(([name, value]): Field => [
-        31,
-        value && message([1, `x-kubernetes-${name}`], [2, message([2, JSON.stringify(value)])]),
-      ]),
+      // kubectl works out the patch for `apply` from these.
+      ...Object.entries(schema)
+        .filter(([name]) => name.startsWith("x-kubernetes-"))
+        .map(([name, value]): Field => [
+          31,
+          message([1, name], [2, message([2, JSON.stringify(value)])]),
+        ]),
     );
   }
   return message([1, "2.0"], [9, named(schemas)]);

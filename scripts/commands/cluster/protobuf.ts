@@ -1,148 +1,165 @@
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
+import {
+  nameOfKind,
+  referenceIn,
+  referenceTo,
+  resolve,
+  typeNameOf,
+  type Schema,
+  type Schemas,
+} from "@/labs/world/openapi/schema";
 
-type Type = "string" | "int" | "bool" | "bytes" | "int-or-string" | Message;
-/** Fields by number. A name that ends in `[]` is a list, and one that ends in `{}` a map. */
-interface Message {
-  readonly [number: number]: readonly [name: string, type: Type];
+/** A field on the wire: a varint, a double, or the bytes of a string or a message. */
+type Value = bigint | number | Uint8Array;
+type Fields = ReadonlyMap<number, readonly Value[]>;
+
+const magic = Buffer.from("k8s\0");
+const deleteOptions = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
+
+function bytesOf(value: Value = new Uint8Array()): Buffer {
+  if (typeof value !== "object") throw new Error("wrong wire type: expected bytes, got a number");
+  return Buffer.from(value.buffer, value.byteOffset, value.length);
 }
 
-/** String fields, numbered from 1. */
-const strings = (...names: string[]): Message =>
-  Object.fromEntries(names.map((name, i) => [i + 1, [name, "string"] as const]));
-
-const metadata: Message = {
-  ...strings("name", "generateName", "namespace", "selfLink", "uid", "resourceVersion"),
-  11: ["labels{}", "string"],
-  12: ["annotations{}", "string"],
-};
-const object = (fields: Message = {}): Message => ({ 1: ["metadata", metadata], ...fields });
-const withSpec = (spec: Message) => object({ 2: ["spec", spec] });
-const selector: Message = {
-  1: ["matchLabels{}", "string"],
-  2: ["matchExpressions[]", strings("key", "operator", "values[]")],
-};
-const container: Message = {
-  ...strings("name", "image", "command[]", "args[]"),
-  6: ["ports[]", { 1: ["name", "string"], 3: ["containerPort", "int"], 4: ["protocol", "string"] }],
-};
-const role = object({
-  2: [
-    "rules[]",
-    strings("verbs[]", "apiGroups[]", "resources[]", "resourceNames[]", "nonResourceURLs[]"),
-  ],
-});
-const binding = object({
-  2: ["subjects[]", strings("kind", "apiGroup", "name", "namespace")],
-  3: ["roleRef", strings("apiGroup", "kind", "name")],
-});
-const deleteOptions: Message = {
-  1: ["gracePeriodSeconds", "int"],
-  2: ["preconditions", strings("uid", "resourceVersion")],
-  4: ["propagationPolicy", "string"],
-  5: ["dryRun[]", "string"],
-};
-
-/** The fields that `kubectl create`, `auth` and `drain` set, with their numbers in k8s.io/api. */
-const kinds: Readonly<Record<string, Message>> = {
-  Namespace: object(),
-  ServiceAccount: object(),
-  SelfSubjectReview: object(),
-  ConfigMap: object({ 2: ["data{}", "string"], 3: ["binaryData{}", "bytes"] }),
-  Secret: object({ 2: ["data{}", "bytes"], 3: ["type", "string"] }),
-  Deployment: withSpec({
-    1: ["replicas", "int"],
-    2: ["selector", selector],
-    3: ["template", withSpec({ 2: ["containers[]", container] })],
-  }),
-  Service: withSpec({
-    1: [
-      "ports[]",
-      { ...strings("name", "protocol"), 3: ["port", "int"], 4: ["targetPort", "int-or-string"] },
-    ],
-    2: ["selector{}", "string"],
-    3: ["clusterIP", "string"],
-    4: ["type", "string"],
-    10: ["externalName", "string"],
-  }),
-  PodDisruptionBudget: withSpec({
-    1: ["minAvailable", "int-or-string"],
-    2: ["selector", selector],
-    3: ["maxUnavailable", "int-or-string"],
-  }),
-  PriorityClass: object({
-    2: ["value", "int"],
-    3: ["globalDefault", "bool"],
-    4: ["description", "string"],
-    5: ["preemptionPolicy", "string"],
-  }),
-  Role: role,
-  ClusterRole: role,
-  RoleBinding: binding,
-  ClusterRoleBinding: binding,
-  SelfSubjectAccessReview: withSpec({
-    1: [
-      "resourceAttributes",
-      strings("namespace", "verb", "group", "version", "resource", "subresource", "name"),
-    ],
-    2: ["nonResourceAttributes", strings("path", "verb")],
-  }),
-  Eviction: object({ 2: ["deleteOptions", deleteOptions] }),
-  DeleteOptions: deleteOptions,
-};
-
-function read(reader: BinaryReader, type: Type): unknown {
-  if (type === "string") return reader.string();
-  if (type === "int") return Number(reader.int64());
-  if (type === "bool") return reader.bool();
-  if (type === "bytes") return Buffer.from(reader.bytes()).toString("base64");
-  if (type !== "int-or-string") return decode(reader.bytes(), type);
-  const { isText, number, text } = decode(reader.bytes(), {
-    1: ["isText", "bool"],
-    2: ["number", "int"],
-    3: ["text", "string"],
-  });
-  return isText ? text : number;
+function numberOf(value: Value = 0): number {
+  if (typeof value === "object") throw new Error("wrong wire type: expected a number, got bytes");
+  return Number(value);
 }
 
-function decode(bytes: Uint8Array, message: Message): Record<string, unknown> {
-  const reader = new BinaryReader(bytes);
-  const result: Record<string, unknown> = {};
+function fieldsOf(message: Value | undefined): Fields {
+  const reader = new BinaryReader(bytesOf(message));
+  const fields = new Map<number, Value[]>();
   while (reader.pos < reader.len) {
     const [number, wireType] = reader.tag();
-    const [name, type] = message[number] ?? [];
-    if (!name || !type) {
-      // Go also writes the fields that are empty. Anything else must not be dropped silently.
-      if (wireType === WireType.LengthDelimited) decode(reader.bytes(), {});
-      else if (reader.skip(wireType).some(Boolean)) throw new Error(`unsupported field ${number}`);
-      continue;
-    }
-    const field = name.replace(/\W+$/, "");
-    if (name.endsWith("{}")) {
-      const { key, value = "" } = decode(reader.bytes(), {
-        1: ["key", "string"],
-        2: ["value", type],
-      });
-      result[field] = { ...(result[field] as object), [String(key)]: value };
-      continue;
-    }
-    const value = read(reader, type);
-    if (name.endsWith("[]")) ((result[field] ??= []) as unknown[]).push(value);
-    else if (value !== "") result[field] = value;
+    const values = fields.get(number) ?? [];
+    fields.set(number, values);
+    if (wireType === WireType.Varint) values.push(BigInt(reader.int64()));
+    else if (wireType === WireType.Bit64) values.push(reader.double());
+    else if (wireType === WireType.LengthDelimited) values.push(reader.bytes());
+    else throw new Error(`field ${number} has the unsupported wire type ${wireType}`);
   }
-  return result;
+  return fields;
 }
 
-/** Recent versions of kubectl send some objects as protobuf and don't fall back to JSON. Throws for kinds and fields that aren't listed above. */
-export function protobufToJson(body: Buffer): string {
-  const envelope = decode(body.subarray("k8s\0".length), {
-    1: ["type", strings("apiVersion", "kind")],
-    2: ["raw", "bytes"],
-  });
-  const type = envelope.type as { kind: string };
-  const message = kinds[type.kind];
-  if (!message) throw new Error(`unsupported kind ${type.kind}`);
-  return JSON.stringify({
-    ...type,
-    ...decode(Buffer.from(String(envelope.raw ?? ""), "base64"), message),
-  });
+const last = (fields: Fields, number: number) => fields.get(number)?.at(-1);
+const textAt = (fields: Fields, number: number) => bytesOf(last(fields, number)).toString();
+
+function timeOf(fields: Fields, fraction: string): string | undefined {
+  if (fields.size === 0) return undefined;
+  return new Date(numberOf(last(fields, 1)) * 1000).toISOString().replace(".000", fraction);
+}
+
+function rawJson(fields: Fields): unknown {
+  const text = textAt(fields, 1);
+  return text === "" ? undefined : JSON.parse(text);
+}
+
+/** Go also writes the fields that are empty. */
+function isEmpty(value: Value): boolean {
+  if (typeof value !== "object") return Number(value) === 0;
+  try {
+    return [...fieldsOf(value).values()].flat().every(isEmpty);
+  } catch {
+    // Not a message, so a text.
+    return false;
+  }
+}
+
+class Decoder {
+  readonly #schemas: Schemas;
+
+  constructor(schemas: Schemas) {
+    this.#schemas = schemas;
+  }
+
+  value(value: Value | undefined, declared: Schema): unknown {
+    if (referenceIn(declared)) return this.#message(fieldsOf(value), declared);
+    if (declared.type === "string")
+      return bytesOf(value).toString(declared.format === "byte" ? "base64" : "utf8");
+    // A list in a map is wrapped in a message.
+    if (declared.items) return this.#field(fieldsOf(value).get(1) ?? [], declared);
+    return declared.type === "boolean" ? numberOf(value) !== 0 : numberOf(value);
+  }
+
+  #message(fields: Fields, declared: Schema): unknown {
+    const nested = (number: number) =>
+      this.value(last(fields, number), referenceTo(referenceIn(declared)!.replace(/Or\w+$/, "")));
+    switch (typeNameOf(declared)) {
+      case "Time":
+        return timeOf(fields, "");
+      case "MicroTime":
+        return timeOf(
+          fields,
+          `.${String(Math.floor(numberOf(last(fields, 2)) / 1000)).padStart(6, "0")}`,
+        );
+      case "Quantity":
+        return textAt(fields, 1);
+      case "IntOrString":
+        return numberOf(last(fields, 1)) ? textAt(fields, 3) : numberOf(last(fields, 2));
+      case "FieldsV1":
+      case "JSON":
+      case "RawExtension":
+        return rawJson(fields);
+      case "JSONSchemaPropsOrArray":
+      case "JSONSchemaPropsOrStringArray":
+        if (fields.has(2))
+          throw new Error("a schema's `items` or `dependencies` must not be a list");
+        return nested(1);
+      case "JSONSchemaPropsOrBool":
+        return fields.has(2) ? nested(2) : numberOf(last(fields, 1)) !== 0;
+      default:
+        return this.#struct(fields, declared);
+    }
+  }
+
+  #struct(fields: Fields, declared: Schema): object {
+    const properties = Object.entries(resolve(declared, this.#schemas).properties ?? {});
+    const result: Record<string, unknown> = {};
+    const read = (from: Fields, inlinedAt: readonly number[]): void => {
+      for (const [number, values] of from) {
+        const path = [...inlinedAt, number];
+        const [name, field] =
+          properties.find(([, one]) => path.every((n, i) => one["x-protobuf"]?.[i] === n)) ?? [];
+        if (!name || !field) {
+          if (!values.every(isEmpty))
+            throw new Error(
+              `${typeNameOf(declared)} has no field number ${path.join(".")} in this cluster`,
+            );
+        } else if (field["x-protobuf"]!.length > path.length) read(fieldsOf(values.at(-1)), path);
+        else {
+          const value = this.#field(values, field);
+          if (value || field["x-go-pointer"] || field.default === value) result[name] = value;
+        }
+      }
+    };
+    read(fields, []);
+    return result;
+  }
+
+  #field(values: readonly Value[], field: Schema): unknown {
+    const { items, additionalProperties } = field;
+    if (items) return values.map((value) => this.value(value, items));
+    if (!additionalProperties) return this.value(values.at(-1), field);
+    return Object.fromEntries(
+      values
+        .map(fieldsOf)
+        .map((entry) => [textAt(entry, 1), this.value(last(entry, 2), additionalProperties)]),
+    );
+  }
+}
+
+/** Go clients send built-in kinds as protobuf, and don't fall back to JSON. Throws if the body can't be decoded whole. */
+export function protobufToJson(body: Buffer, schemas: Schemas): string {
+  if (!body.subarray(0, magic.length).equals(magic))
+    throw new Error('the body does not start with "k8s\\0"');
+  const envelope = fieldsOf(body.subarray(magic.length));
+  const type = fieldsOf(last(envelope, 1));
+  const [apiVersion, kind] = [textAt(type, 1), textAt(type, 2)];
+  const [version = "", group = ""] = apiVersion.split("/").reverse();
+  const name =
+    kind === "DeleteOptions" ? deleteOptions : nameOfKind(schemas, { group, version, kind });
+  if (!name)
+    throw new Error(`"${kind}" in "${apiVersion}" is not a built-in kind; send it as JSON`);
+  const object = new Decoder(schemas).value(last(envelope, 2), referenceTo(name)) as object;
+  return JSON.stringify({ apiVersion, kind, ...object });
 }

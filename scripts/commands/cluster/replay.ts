@@ -4,6 +4,10 @@ import type { Kit } from "@/labs/capstone/linker/kit";
 import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { writeWhole } from "@/lib/grader/publish/files";
 
+/** Only people read them. */
+const withoutDescriptions = (key: string, value: unknown) =>
+  key === "description" && typeof value === "string" ? undefined : value;
+
 /** The bundle with which the server's sandbox replays missions. The kit's modules are functions in it, because the sandbox has no `eval`. */
 export async function bundleReplay(root: string, { version, table, mistakes, schemas }: Kit) {
   const withCode = ({ code, ...rest }: Kit["table"][string]) =>
@@ -18,7 +22,7 @@ export async function bundleReplay(root: string, { version, table, mistakes, sch
       version: ${JSON.stringify(version)},
       table: ${object(table, withCode)},
       mistakes: ${object(mistakes, (modules) => `[${modules.map(withCode)}]`)},
-      schemas: ${JSON.stringify(schemas)},
+      schemas: ${JSON.stringify(schemas, withoutDescriptions)},
     });`,
   );
   const { code } = await bundleLab({ root, tests, api: true }).finally(() => rmSync(tests));

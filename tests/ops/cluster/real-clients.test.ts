@@ -208,6 +208,10 @@ it("the gateway turns away web pages, oversized bodies and protobuf that it can'
   expect(await statusWith({})).toBe(200);
   expect(await statusWith({ origin: "https://site.example" })).toBe(403);
   expect(await statusWith({ host: "site.example" })).toBe(403);
-  expect(await statusWith({ "content-type": "application/vnd.kubernetes.protobuf" })).toBe(415);
+  const headers = { "content-type": "application/vnd.kubernetes.protobuf" };
+  expect(await (await fetch(url, { method: "POST", headers, body: "{}" })).json()).toMatchObject({
+    code: 400,
+    message: 'the protobuf body cannot be decoded: the body does not start with "k8s\\0"',
+  });
   expect((await fetch(url, { method: "POST", body: "x".repeat(4 * 2 ** 20) })).status).toBe(413);
 });

@@ -1,0 +1,86 @@
+// Sets of fields, as sigs.k8s.io/structured-merge-diff/fieldpath has them.
+
+/**
+ * A field's path: its elements in the notation of `fieldsV1`, each after a separator. An element is `f:name` for a field,
+ * `k:{"name":"app"}` for an item of a map list, or `v:"value"` for an item of a set. Only error messages have `i:0`, for an item of an atomic list.
+ */
+export type Path = string;
+export type FieldSet = ReadonlySet<Path>;
+
+type FieldsV1 = { [element: string]: FieldsV1 };
+
+const separator = "\0";
+
+export const childOf = (path: Path, element: string): Path => path + separator + element;
+
+const elementsOf = (path: Path) => path.split(separator).slice(1);
+
+/** The path through these fields. */
+export const pathTo = (...names: string[]): Path =>
+  names.map((name) => `f:${name}`).reduce(childOf, "");
+
+export const isWithin = (path: Path, ancestor: Path) =>
+  path === ancestor || path.startsWith(ancestor + separator);
+
+export const filtered = (set: Iterable<Path>, keep: (path: Path) => boolean): FieldSet =>
+  new Set([...set].filter(keep));
+
+/** Adds the named fields on the way to each member. Items of lists are members only if they were before. */
+export function withParents(set: Iterable<Path>): FieldSet {
+  const result = new Set(set);
+  for (const path of [...result]) {
+    let parent = "";
+    for (const element of elementsOf(path)) {
+      parent = childOf(parent, element);
+      if (element.startsWith("f:")) result.add(parent);
+    }
+  }
+  return result;
+}
+
+export function fromFieldsV1(fields: object): FieldSet {
+  const set = new Set<Path>();
+  const visit = (node: object, path: Path): void => {
+    const children = Object.entries(node as FieldsV1);
+    if (path !== "" && children.length === 0) set.add(path);
+    for (const [element, child] of children)
+      if (element === ".") set.add(path);
+      else if (/^[fkv]:/.test(element)) visit(child ?? {}, childOf(path, element));
+  };
+  visit(fields, "");
+  return set;
+}
+
+export function toFieldsV1(set: FieldSet): FieldsV1 {
+  const root: FieldsV1 = {};
+  for (const path of [...set].sort()) {
+    let [node, parent] = [root, ""];
+    for (const element of elementsOf(path)) {
+      if (set.has(parent)) node["."] = {};
+      [node, parent] = [(node[element] ??= {}), childOf(parent, element)];
+    }
+  }
+  return root;
+}
+
+/** `.spec.containers[name="app"].image` */
+export function pathText(path: Path): string {
+  const textOf = (element: string) => {
+    const content = element.slice(2);
+    if (element.startsWith("f:")) return `.${content}`;
+    if (element.startsWith("v:")) return `[=${content}]`;
+    if (element.startsWith("i:")) return `[${content}]`;
+    const keys = Object.entries(JSON.parse(content) as object);
+    return `[${keys.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join(",")}]`;
+  };
+  return elementsOf(path).map(textOf).join("");
+}
+
+/** Upstream's order: a field's own members come before those of its children. */
+export function inSetOrder(set: Iterable<Path>): Path[] {
+  const keyOf = (path: Path) =>
+    elementsOf(path)
+      .map((element, i, all) => (i === all.length - 1 ? "0" : "1") + element)
+      .join(separator);
+  return [...set].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+}
