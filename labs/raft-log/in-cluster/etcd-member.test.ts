@@ -110,7 +110,7 @@ it("resumes a watch on the next leader, with every event once", async () => {
   members[0]!.crash();
   await sim.advance(2_500);
   await sim.drive(() => connect("other").txn(put("/x", "2")));
-  await sim.advance(5_000);
+  await sim.drive(() => etcd.range({ key: "/x" }));
   await sim.drive(() => etcd.txn(put("/x", "3")));
   await sim.advance(100);
   expect(seen).toEqual(["1", "2", "3"]);

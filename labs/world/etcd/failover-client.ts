@@ -18,21 +18,24 @@ import { paths } from "./protocol";
 const searchTime = 50;
 /** A request that is this old is not sent again, in ms. It outlasts a timeout and an election. */
 const retryTime = 4_000;
+/** Watches are rarely pinged, because a failed request or a new term reveals sooner that they may be dead. */
+const timeouts = { ...etcdTimeouts, readIdleTimeout: 10_000 };
 
 /** Sends each request to the leader of a replicated etcd, and looks for the new leader when a request fails. */
 class LeaderConnection {
   readonly members: ReadonlyMap<string, HttpClient>;
   readonly #clock: Capabilities["clock"];
-  readonly #onNewLeader: () => void;
+  readonly #onDisruption: () => void;
   #leader: HttpClient;
   #term = 0;
   #search: Promise<boolean> | undefined;
 
-  constructor(capabilities: Capabilities, members: readonly string[], onNewLeader: () => void) {
+  /** @param onDisruption called when a request got no response, and when a new term has a leader */
+  constructor(capabilities: Capabilities, members: readonly string[], onDisruption: () => void) {
     this.#clock = capabilities.clock;
-    this.#onNewLeader = onNewLeader;
+    this.#onDisruption = onDisruption;
     this.members = new Map(
-      members.map((name) => [name, new HttpClient(capabilities, name, etcdTimeouts)]),
+      members.map((name) => [name, new HttpClient(capabilities, name, timeouts)]),
     );
     this.#leader = this.members.get(members[0]!)!;
     void this.findLeader();
@@ -48,6 +51,7 @@ class LeaderConnection {
         const response = await this.#leader.roundTrip(request);
         if (response.status !== 503 || !(await mayRetry())) return response;
       } catch (error) {
+        if (request.url !== paths.watch) this.#onDisruption();
         if (!(await mayRetry()) || request.url !== paths.range) throw error;
       }
     }
@@ -74,11 +78,11 @@ class LeaderConnection {
 
   /** A leader that has been replaced without knowing it has an older term. */
   #consider(member: HttpClient, { role, currentTerm }: RaftStatus): void {
-    if (role !== "leader" || currentTerm < this.#term) return;
+    if (role !== "leader" || currentTerm <= this.#term) return;
+    const isFirst = this.#term === 0 && member === this.#leader;
     this.#term = currentTerm;
-    if (member === this.#leader) return;
     this.#leader = member;
-    this.#onNewLeader();
+    if (!isFirst) this.#onDisruption();
   }
 }
 
@@ -89,7 +93,7 @@ export class FailoverClient extends RemoteEtcd implements EtcdClient {
 
   constructor(capabilities: Capabilities, members: readonly string[]) {
     const streams = new Set<WatchChan>();
-    // The old leader may still answer pings, though it gets no more entries.
+    // A stream may have lost events, or lead to an old leader that gets no more. Each watch resumes by itself.
     const connection = new LeaderConnection(capabilities, members, () => {
       for (const stream of streams) stream.cancel();
     });
