@@ -33,10 +33,17 @@ export function memberStatus(cluster: Cluster, process: string): NodeStatus | un
   return component instanceof EtcdMember ? component.status : undefined;
 }
 
-/** The running member that leads the latest term, if there is one. A leader that is cut off keeps its role until it hears of that term. */
+/** The running member that leads, if there is one. A leader that is cut off keeps its role, but doesn't count once it has been replaced. */
 export function etcdLeader(cluster: Cluster): string | undefined {
   const statuses = cluster.etcdMembers.map((name) => memberStatus(cluster, name));
-  const terms = statuses.map((status) => (status?.role === "leader" ? status.currentTerm : 0));
-  const latest = Math.max(...terms);
-  return latest > 0 ? cluster.etcdMembers[terms.indexOf(latest)] : undefined;
+  const isReplaced = (leader: NodeStatus) =>
+    statuses.some(
+      (other) =>
+        other !== undefined &&
+        other.currentTerm > leader.currentTerm &&
+        (other.role === "leader" || other.commitIndex > leader.commitIndex),
+    );
+  return cluster.etcdMembers[
+    statuses.findIndex((one) => one?.role === "leader" && !isReplaced(one))
+  ];
 }

@@ -20,7 +20,7 @@ export interface PodGroup {
 
 export interface ShownMember {
   readonly name: string;
-  /** Absent while the member is down. A `deposed` member believes that it leads, but a later term has a leader. */
+  /** Absent while the member is down. A `deposed` member believes that it leads, but has been replaced. */
   readonly raft?: {
     readonly role: RaftRole | "deposed";
     readonly term: number;

@@ -17,20 +17,19 @@ export function EtcdMembers({ members, troubleOf, locale }: Props) {
     <ul className={styles.members} aria-label={words.members}>
       {members.map(({ name, raft }) => (
         <li key={name} data-role={raft?.role} data-trouble={troubleOf(name) !== ""}>
-          <div className={styles.title}>
-            <strong>{name}</strong>
-            {raft && <span className={styles.role}>{words.roles[raft.role]}</span>}
-          </div>
-          <div className={styles.title}>
-            {raft && (
-              <span className={styles.health}>{words.progress(raft.term, raft.commitIndex)}</span>
-            )}
-            {troubleOf(name) && (
-              <span className={styles.health} data-trouble>
-                {troubleOf(name)}
-              </span>
-            )}
-          </div>
+          <strong>{name}</strong>
+          {raft && (
+            <>
+              <span className={styles.role}>{words.roles[raft.role]}</span>
+              <span className={styles.health}>{words.term(raft.term)}</span>
+              <span className={styles.health}>{words.commit(raft.commitIndex)}</span>
+            </>
+          )}
+          {troubleOf(name) && (
+            <span className={styles.health} data-trouble>
+              {troubleOf(name)}
+            </span>
+          )}
         </li>
       ))}
     </ul>
