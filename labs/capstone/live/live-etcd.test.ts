@@ -44,7 +44,7 @@ describe("etcd's members, on a student's election", () => {
     await session.play(["fault cut etcd-leader", "sleep 1"]);
     const commits = () => members().map((raft) => raft?.commitIndex);
     const before = commits();
-    expect(await session.play(["kubectl create configmap lost"])).toContain("Error from server");
+    expect(await session.play(["kubectl create configmap lost"])).toContain("request timed out");
     expect(commits()).toEqual(before);
     expect(roles()).toContain("candidate");
   });

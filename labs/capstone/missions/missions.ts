@@ -156,7 +156,7 @@ const partition: Mission = {
       "确认 `kubectl` 报错，而 `curl guestbook` 依然正常",
       (now) =>
         isEtcdCut(now) &&
-        /Error from server|Unable to connect/.test(now.output) &&
+        /Error from server|Internal error occurred|Unable to connect/.test(now.output) &&
         now.output.includes("Hello from"),
     ),
     check(
