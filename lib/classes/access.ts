@@ -53,11 +53,14 @@ export async function requireInstructor(scope: Scope): Promise<ClassRow> {
   return member.class;
 }
 
+export function requireActive(of: ClassRow): ClassRow {
+  if (of.archivedAt) throw new Problem("class-archived");
+  return of;
+}
+
 /** For changes: the viewer is an instructor of the class, and it is not archived. */
 export async function requireEditable(scope: Scope): Promise<ClassRow> {
-  const found = await requireInstructor(scope);
-  if (found.archivedAt) throw new Problem("class-archived");
-  return found;
+  return requireActive(await requireInstructor(scope));
 }
 
 /** A student whom the viewer may look at: any for the staff, otherwise only themselves. */

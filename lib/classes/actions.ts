@@ -1,7 +1,22 @@
 import * as z from "zod";
-import type { Scope } from "./access";
-import { assign, extend, termsSchema, unassign, updateAssignment } from "./assignments/assignments";
-import { addComment, commentSchema, deleteComment, markCommentsRead } from "./attempts/attempts";
+import { roles, type Scope } from "./access";
+import {
+  assign,
+  assignMany,
+  assignSchema,
+  termsSchema,
+  unassign,
+  updateAssignment,
+} from "./assignments/assignments";
+import { extend, extendMany, extendManySchema } from "./assignments/extensions";
+import {
+  addComment,
+  commentSchema,
+  deleteComment,
+  markCommentsRead,
+  reply,
+  replySchema,
+} from "./attempts/comments";
 import {
   adoptClass,
   classSchema,
@@ -10,6 +25,7 @@ import {
   setArchived,
   updateClass,
 } from "./classes";
+import { copyClass, copySchema } from "./copy";
 import { adjust, excuseSchema, overrideSchema, undoAdjustment } from "./gradebook/adjustments";
 import { disconnectCourse } from "./lti/courses";
 import { sendGradesNow } from "./lti/grades";
@@ -18,6 +34,7 @@ import {
   inviteMember,
   leaveClass,
   personSchema,
+  reinstate,
   removeMember,
   updateMember,
 } from "./members/members";
@@ -40,22 +57,27 @@ export const actions = {
   "replace-code": action(nothing, replaceCode),
   archive: action(z.object({ archived: z.boolean() }), setArchived),
   delete: action(nothing, deleteClass),
+  copy: action(copySchema, copyClass),
   adopt: action(nothing, adoptClass),
   leave: action(nothing, leaveClass),
-  invite: action(personSchema.extend({ role: z.enum(["student", "instructor"]) }), inviteMember),
+  invite: action(personSchema.extend({ role: z.enum(roles) }), inviteMember),
   "update-member": action(personSchema.extend({ memberId: text }), updateMember),
   "remove-member": action(z.object({ memberId: text }), removeMember),
+  reinstate: action(z.object({ memberId: text }), reinstate),
   "preview-roster": action(rosterSchema, previewRoster),
   "import-roster": action(rosterSchema, importRoster),
-  assign: action(termsSchema.extend({ item: text, section: text.default("") }), assign),
+  assign: action(assignSchema, assign),
+  "assign-many": action(z.object({ assignments: z.array(assignSchema).max(1000) }), assignMany),
   "update-assignment": action(termsSchema.extend({ assignmentId: text }), updateAssignment),
   unassign: action(z.object({ assignmentId: text }), unassign),
   extend: action(z.object({ assignmentId: text, memberId: text, due: text }), extend),
+  "extend-many": action(extendManySchema, extendMany),
   override: action(overrideSchema, adjust),
   excuse: action(excuseSchema, adjust),
   "undo-adjustment": action(z.object({ adjustmentId: text }), undoAdjustment),
   regrade: action(z.object({ assignmentId: text }), regrade),
   comment: action(commentSchema, addComment),
+  reply: action(replySchema, reply),
   "delete-comment": action(z.object({ commentId: text }), deleteComment),
   "read-comments": action(z.object({ attemptId: text }), markCommentsRead),
   "lms-roster": action(nothing, importMembers),

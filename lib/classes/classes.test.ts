@@ -14,7 +14,7 @@ import { getGradebook } from "./gradebook/gradebook";
 import { joinClass } from "./members/join";
 import { listMembers } from "./members/members";
 import { getRegrades } from "./assignments/regrade";
-import { getAgenda } from "./gradebook/student-record";
+import { getAgenda } from "./gradebook/agenda";
 import { attempt, catalogOf, enroll, gradeWaiting, lab, newClass } from "./testing";
 import { parseLocalTime } from "./assignments/time";
 

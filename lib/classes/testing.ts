@@ -10,6 +10,7 @@ import { requireMember, type Scope } from "./access";
 import { type CatalogLab, createCatalog } from "./assignments/catalog";
 import { createClass } from "./classes";
 import { joinClass } from "./members/join";
+import { inviteMember } from "./members/members";
 
 const text = (en: string) => ({ en, zh: en });
 
@@ -64,6 +65,15 @@ export async function enroll(teacher: Scope & { code: string }, account?: Viewer
   const scope = { ...teacher, viewer: account ?? (await person(teacher.db)) };
   await joinClass(scope.db, scope.viewer, { code: teacher.code });
   return { ...scope, memberId: (await requireMember(scope)).id };
+}
+
+/** The same class, as a teaching assistant who has just accepted an invitation. */
+export async function hireAssistant(teacher: Scope): Promise<Scope> {
+  const viewer = await person(teacher.db);
+  const details = { name: "Tia", email: "", studentNumber: "", section: "" };
+  const { inviteCode } = await inviteMember(teacher, { ...details, role: "assistant" });
+  await joinClass(teacher.db, viewer, { code: inviteCode ?? "" });
+  return { ...teacher, viewer };
 }
 
 let submissions = 0;

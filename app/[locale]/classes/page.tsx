@@ -1,5 +1,7 @@
+import { roleIn } from "@/lib/classes/access";
 import { listMemberships, listOrphans } from "@/lib/classes/classes";
 import { database } from "@/lib/db";
+import * as grades from "@/lib/i18n/messages/class-grades";
 import * as lti from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import { Link } from "@/lib/ui/primitives/link";
@@ -27,9 +29,19 @@ export default async function ClassesPage(props: PageProps) {
             <li key={seat.id}>
               <Link href={`${base}/${seat.classId}`}>{seat.class.name}</Link>
               <small>
-                {seat.role === "instructor" ? t.role.instructor : t.role.student}
+                {t.role[roleIn(seat)]}
                 {seat.class.archivedAt && ` · ${t.archived}`}
               </small>
+              {seat.role === "assistant" && (
+                <ActionDialog
+                  locale={locale}
+                  url={`/api/classes/${seat.classId}/leave`}
+                  label={t.student.leave}
+                  subject={seat.class.name}
+                  description={grades[locale].left.staffText}
+                  kind="danger"
+                />
+              )}
             </li>
           ))}
         </ul>

@@ -8,7 +8,7 @@ import type { Handler } from "@/lib/site/json-route";
 import type { Viewer } from "@/lib/auth";
 import type { Site } from "@/lib/classes/access";
 import { type ActionName, actions } from "@/lib/classes/actions";
-import { attempt, enroll, newClass } from "@/lib/classes/testing";
+import { attempt, enroll, hireAssistant, newClass } from "@/lib/classes/testing";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
 import { onSqlite, root } from "@/tests/helpers/databases";
@@ -33,6 +33,7 @@ vi.mock("@/lib/site/classes", async (original) => ({
   classScope: async (viewer: Viewer, classId: string) => ({ ...current.site, viewer, classId }),
 }));
 vi.mock("@/lib/site/startup", () => ({ serverReady: vi.fn(), wakeQueue: vi.fn() }));
+vi.mock("@/lib/content", () => ({ getCourse: async () => ({ modules: [] }) }));
 vi.mock("@/lib/site/labs", () => ({ findLab: async () => null }));
 vi.mock("@/app/[locale]/progress/submissions/[id]/stored-run.client", () => ({}));
 vi.mock("next-intl/server", () => ({ setRequestLocale: vi.fn() }));
@@ -48,14 +49,17 @@ const everyone = [
   "otherStudent",
   "otherInstructor",
   "admin",
+  "left",
   "classmate",
   "student",
+  "assistant",
   "instructor",
 ] as const;
 type Visitor = (typeof everyone)[number];
 const signedIn = everyone.slice(1);
-const members = ["classmate", "student", "instructor"] as const;
-const concerned = ["student", "instructor"] as const;
+const members = ["classmate", "student", "assistant", "instructor"] as const;
+const concerned = ["student", "assistant", "instructor"] as const;
+const staff = ["assistant", "instructor"] as const;
 const instructor = ["instructor"] as const;
 
 const pages: Record<string, readonly Visitor[]> = {
@@ -64,12 +68,14 @@ const pages: Record<string, readonly Visitor[]> = {
   "/connect": signedIn,
   "/platforms": ["admin"],
   "/[id]": members,
-  "/[id]/assignments": instructor,
-  "/[id]/assignments/[assignment]/similarity": instructor,
-  "/[id]/assignments/[assignment]/regrade": instructor,
+  "/[id]/assignments": staff,
+  "/[id]/assignments/[assignment]/similarity": staff,
+  "/[id]/assignments/[assignment]/regrade": staff,
   "/[id]/attempts/[attempt]": concerned,
-  "/[id]/compare": instructor,
-  "/[id]/help": instructor,
+  "/[id]/compare": staff,
+  "/[id]/help": staff,
+  "/[id]/extend": instructor,
+  "/[id]/plan": instructor,
   "/[id]/people": instructor,
   "/[id]/settings": instructor,
   "/[id]/students/[member]": concerned,
@@ -80,10 +86,11 @@ const routes: Record<string, readonly Visitor[]> = {
   "POST classes": ["otherInstructor", "admin", "instructor"],
   "GET classes/agenda": signedIn,
   "GET classes/calendar": signedIn,
+  "GET classes/labs/[lab]": signedIn,
   "POST classes/join": [],
   "POST classes/[id]/[action]": [],
   "GET classes/[id]/attempts/[attempt]": concerned,
-  "GET classes/[id]/csv": instructor,
+  "GET classes/[id]/csv": staff,
   "POST lti/connect": [],
   "POST lti/deep-link": [],
   "GET lti/enter": [],
@@ -101,18 +108,23 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   adopt: [],
   update: instructor,
   "replace-code": instructor,
+  copy: instructor,
   invite: instructor,
+  reinstate: instructor,
   "update-member": instructor,
   "preview-roster": instructor,
   "import-roster": instructor,
   assign: instructor,
+  "assign-many": instructor,
   "update-assignment": instructor,
   extend: instructor,
+  "extend-many": instructor,
   override: instructor,
   excuse: instructor,
   "undo-adjustment": instructor,
   regrade: instructor,
-  comment: instructor,
+  comment: staff,
+  reply: concerned,
   "read-comments": members,
   "delete-comment": instructor,
   "lms-roster": instructor,
@@ -121,7 +133,7 @@ const changes: Record<ActionName, readonly Visitor[]> = {
   unassign: instructor,
   "remove-member": instructor,
   // The student has just been removed.
-  leave: ["classmate", "instructor"],
+  leave: ["classmate", "assistant", "instructor"],
   archive: instructor,
   delete: instructor,
 };
@@ -143,13 +155,17 @@ async function school(db: Database) {
     memberId,
     reason: secret,
   });
+  const left = await enroll(teacher);
+  await actions.leave(left, {});
   const viewers = {
     guest: null,
     otherStudent: (await enroll(other)).viewer,
     otherInstructor: other.viewer,
     admin: await person(db, "admin"),
+    left: left.viewer,
     classmate: (await enroll(teacher)).viewer,
     student: student.viewer,
+    assistant: (await hireAssistant(teacher)).viewer,
     instructor: teacher.viewer,
   };
   const ids = {
@@ -158,6 +174,7 @@ async function school(db: Database) {
     member: memberId,
     attempt: attemptId,
     assignment: assignmentId,
+    lab: "queue",
     action: "constructor",
   };
   /** Valid for every route, so that only access decides. */
@@ -167,6 +184,10 @@ async function school(db: Database) {
     memberId,
     commentId,
     adjustmentId,
+    assignments: [{ item: "lab:other" }],
+    assignmentIds: [assignmentId],
+    memberIds: [memberId],
+    mode: "remove",
     score: 1,
     reason: "Reason",
     classId,
@@ -224,7 +245,7 @@ async function school(db: Database) {
       const text = await answer.text();
       expect([400, 500], text).not.toContain(answer.status);
       if (![401, 403, 404].includes(answer.status)) found.push(visitor);
-      if (visitor !== "student" && visitor !== "instructor") expect(text).not.toContain(secret);
+      if (!concerned.some((each) => each === visitor)) expect(text).not.toContain(secret);
     }
     return found;
   }
@@ -280,6 +301,9 @@ it("finds nothing by ids from another class, or from a lab that was not assigned
       "update-assignment",
       "unassign",
       "extend",
+      "extend-many",
+      "reinstate",
+      "reply",
       "override",
       "excuse",
       "undo-adjustment",
@@ -288,6 +312,8 @@ it("finds nothing by ids from another class, or from a lab that was not assigned
       "delete-comment",
     ].map((action) => () => act(action, viaOther)),
     () => act("extend", viaOther, { assignmentId: otherAssignment }),
+    () => act("extend-many", viaOther, { assignmentIds: [otherAssignment] }),
+    () => act("override", viaOther, { assignmentId: otherAssignment }),
     () => route("GET classes/[id]/attempts/[attempt]", viaOther),
     () => route("GET classes/[id]/attempts/[attempt]", unassigned),
   ];

@@ -2,7 +2,7 @@ import * as z from "zod";
 import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireStaff, requireStudent, type Scope, type Site } from "../access";
+import { requireEditable, requireStaff, type Scope, type Site } from "../access";
 import { type Target, targetOf } from "./catalog";
 import { parseLocalTime } from "./time";
 
@@ -22,14 +22,28 @@ export interface Assignment extends Target {
   readonly stages: readonly string[];
 }
 
+/** A form sends "true" or "false". */
+const flag = z.union([z.boolean(), z.stringbool()]).optional();
+
+/** An update that leaves out `opens` or a flag keeps its value. */
 export const termsSchema = z.object({
+  /** Wall-clock time in the class's zone; empty to open it at once. */
+  opens: z.string().max(40).optional(),
   /** Wall-clock time in the class's zone; empty for no due date. */
   due: z.string().max(40).default(""),
   /** Empty for what the course suggests. */
   points: z.union([z.literal(""), z.coerce.number().int().min(0).max(1000)]).default(""),
   latePenalty: z.coerce.number().int().min(0).max(100).default(0),
+  partialCredit: flag,
+  withholdReference: flag,
 });
 type Terms = z.infer<typeof termsSchema>;
+
+export const assignSchema = termsSchema.extend({
+  item: z.string().max(200),
+  section: z.string().max(200).default(""),
+});
+type NewAssignment = z.infer<typeof assignSchema>;
 
 export const appliesTo = (assignment: { section: string }, student: { section: string }) =>
   assignment.section === "" || assignment.section === student.section;
@@ -67,29 +81,64 @@ export async function getAssignment(scope: Scope, id: string): Promise<Assignmen
   return found;
 }
 
-function termsOf(terms: Terms, item: string, suggestedPoints: number, timeZone: string) {
-  const points = terms.points === "" ? suggestedPoints : terms.points;
+/** @param current what applies where the terms are silent */
+function termsOf(
+  terms: Terms,
+  current: { item: string; points: number; opensAt?: number | null },
+  timeZone: string,
+) {
+  const { lesson, stage } = targetOf(current.item);
+  const timeOf = (text: string) => (text ? parseLocalTime(text, timeZone) : null);
+  const opensAt = terms.opens === undefined ? undefined : timeOf(terms.opens);
+  const dueAt = timeOf(terms.due);
+  const opening = opensAt === undefined ? current.opensAt : opensAt?.getTime();
+  if (opening && dueAt && opening >= dueAt.getTime()) throw new Problem("opens-late");
+  const points = terms.points === "" ? current.points : terms.points;
   return {
-    dueAt: terms.due ? parseLocalTime(terms.due, timeZone) : null,
+    opensAt,
+    dueAt,
     // The server cannot verify reading, so it earns nothing.
-    points: targetOf(item).lesson ? 0 : points,
+    points: lesson ? 0 : points,
     latePenalty: terms.latePenalty,
+    partialCredit: lesson || stage ? false : terms.partialCredit,
+    withholdReference: lesson ? false : terms.withholdReference,
   };
 }
 
-export async function assign(scope: Scope, input: Terms & { item: string; section: string }) {
+export async function assign(scope: Scope, input: NewAssignment): Promise<{ id: string }> {
+  const [id = ""] = (await assignMany(scope, { assignments: [input] })).ids;
+  return { id };
+}
+
+/** Creates all of them or none. */
+export async function assignMany(
+  scope: Scope,
+  { assignments }: { assignments: readonly NewAssignment[] },
+): Promise<{ ids: string[] }> {
   const { id: classId, timeZone } = await requireEditable(scope);
-  const { item, section } = input;
-  const found = scope.catalog.items.get(item);
-  if (!found) throw new Problem("not-found");
-  const overlapping = { classId, item, ...(section && { section: { in: ["", section] } }) };
-  if (await scope.db.assignment.count({ where: overlapping }))
-    throw new Problem("already-assigned");
+  if (assignments.length === 0) throw new Problem("nothing-chosen");
+  const taken = await scope.db.assignment.findMany({
+    where: { classId },
+    select: { item: true, section: true },
+  });
+  const now = Date.now();
+  const rows = assignments.map(({ item, section, ...terms }, index) => {
+    const found = scope.catalog.items.get(item);
+    if (!found) throw new Problem("not-found");
+    if (taken.some((each) => each.item === item && (!section || appliesTo(each, { section }))))
+      throw new Problem("already-assigned");
+    taken.push({ item, section });
+    // Assignments with the same due date are listed in the order of their creation.
+    const createdAt = new Date(now - assignments.length + 1 + index);
+    const data = termsOf(terms, { item, points: found.points }, timeZone);
+    return { classId, item, section, createdAt, ...data };
+  });
   try {
-    return await scope.db.assignment.create({
-      data: { classId, item, section, ...termsOf(input, item, found.points, timeZone) },
+    const created = await scope.db.assignment.createManyAndReturn({
+      data: rows,
       select: { id: true },
     });
+    return { ids: created.map(({ id }) => id) };
   } catch (error) {
     throw isUniqueViolation(error) ? new Problem("already-assigned") : error;
   }
@@ -97,31 +146,15 @@ export async function assign(scope: Scope, input: Terms & { item: string; sectio
 
 export async function updateAssignment(scope: Scope, input: Terms & { assignmentId: string }) {
   const { timeZone } = await requireEditable(scope);
-  const { id, item, points } = await getAssignment(scope, input.assignmentId);
-  await scope.db.assignment.update({ where: { id }, data: termsOf(input, item, points, timeZone) });
+  const current = await getAssignment(scope, input.assignmentId);
+  await scope.db.assignment.update({
+    where: { id: current.id },
+    data: termsOf(input, current, timeZone),
+  });
 }
 
 export async function unassign(scope: Scope, input: { assignmentId: string }): Promise<void> {
   await requireEditable(scope);
   const { id } = await getAssignment(scope, input.assignmentId);
   await scope.db.assignment.deleteMany({ where: { id } });
-}
-
-/** Gives one student a later due date; an empty `due` takes it back. */
-export async function extend(
-  scope: Scope,
-  input: { assignmentId: string; memberId: string; due: string },
-): Promise<void> {
-  const { timeZone } = await requireEditable(scope);
-  const assignment = await getAssignment(scope, input.assignmentId);
-  const { student } = await requireStudent(scope, { id: input.memberId });
-  const key = { assignmentId: assignment.id, memberId: student.id };
-  if (!input.due) return void (await scope.db.extension.deleteMany({ where: key }));
-  const dueAt = parseLocalTime(input.due, timeZone);
-  if (dueAt.getTime() <= (assignment.dueAt ?? Infinity)) throw new Problem("extension-early");
-  await scope.db.extension.upsert({
-    where: { assignmentId_memberId: key },
-    create: { ...key, dueAt },
-    update: { dueAt },
-  });
 }

@@ -1,7 +1,7 @@
 import ical from "ical-generator";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
-import type { Agenda } from "../gradebook/student-record";
+import type { Agenda } from "../gradebook/agenda";
 
 /** A student's due dates, extensions included. Importing a newer file updates the same events. */
 export function calendarOf({ work }: Agenda, origin: string, locale: Locale): string {

@@ -21,6 +21,20 @@ export function toLocalTime(at: number, zone: string): string {
   return DateTime.fromMillis(at, { zone, locale: "en" }).toFormat(wallClock);
 }
 
+/** The Monday of a moment's week, such as `2027-03-01`. */
+export function weekOf(at: number, zone: string): string {
+  const { year, month, day, weekday } = DateTime.fromMillis(at, { zone });
+  return new Date(Date.UTC(year, month - 1, day - weekday + 1)).toISOString().slice(0, 10);
+}
+
+/** Calendar days from a moment's date in a zone to a date such as `2027-03-01`. */
+export function daysUntil(at: number, date: string, zone: string): number {
+  const [from, to] = [toLocalTime(at, zone).slice(0, 10), date].map((each) =>
+    parseLocalTime(`${each}T00:00`, "UTC"),
+  );
+  return (Number(to) - Number(from)) / dayMs;
+}
+
 /** Time zone arithmetic is slow, and a gradebook asks about the same few days for every student. */
 const shifted = new LRUCache<string, number>({ max: 20_000 });
 

@@ -1,8 +1,7 @@
-import * as z from "zod";
 import type { Report } from "@/lib/contract/report";
 import { Problem } from "@/lib/i18n/problem";
 import { unpackFiles } from "@/lib/progress/files";
-import { requireEditable, requireMember, requireStudent, type Scope } from "../access";
+import { requireMember, requireStudent, type Scope } from "../access";
 import { getStudentRecord } from "../gradebook/student-record";
 
 /** A verified attempt at a lab that this class has assigned to its author. */
@@ -22,6 +21,7 @@ export async function getAttempt(scope: Scope, id: string) {
     student,
     attempt,
     history,
+    work: record.work.filter(({ assignment }) => assignment.lab === row.lab),
     files: unpackFiles(row.files),
     report: JSON.parse(row.grade.report) as Report,
     previousFiles: previous ? unpackFiles(previous.files) : undefined,
@@ -29,48 +29,4 @@ export async function getAttempt(scope: Scope, id: string) {
   };
 }
 
-export const commentSchema = z.object({
-  attemptId: z.string(),
-  file: z.string(),
-  line: z.coerce.number(),
-  text: z.string().trim(),
-});
-
-export async function addComment(
-  scope: Scope,
-  { attemptId, file, line, text }: z.infer<typeof commentSchema>,
-) {
-  await requireEditable(scope);
-  const { student, files } = await getAttempt(scope, attemptId);
-  const lines = Object.hasOwn(files, file) ? files[file]?.split("\n") : undefined;
-  if (lines?.[line - 1] === undefined || text === "" || text.length > 4000)
-    throw new Problem("comment-invalid");
-  return scope.db.lineComment.create({
-    data: {
-      memberId: student.id,
-      submissionId: attemptId,
-      authorId: scope.viewer.id,
-      file,
-      line,
-      text,
-    },
-    select: { id: true },
-  });
-}
-
-export async function deleteComment(scope: Scope, input: { commentId: string }): Promise<void> {
-  const { id: classId } = await requireEditable(scope);
-  const { count } = await scope.db.lineComment.deleteMany({
-    where: { id: input.commentId, member: { classId } },
-  });
-  if (count === 0) throw new Problem("not-found");
-}
-
-/** Only touches comments that are addressed to the viewer. */
-export async function markCommentsRead(scope: Scope, input: { attemptId: string }): Promise<void> {
-  const { id: memberId } = await requireMember(scope);
-  await scope.db.lineComment.updateMany({
-    where: { memberId, submissionId: input.attemptId, readAt: null },
-    data: { readAt: new Date() },
-  });
-}
+export type AttemptDetail = Awaited<ReturnType<typeof getAttempt>>;

@@ -1,7 +1,10 @@
+import { groups } from "d3-array";
 import Papa from "papaparse";
 import type { Locale } from "@/lib/i18n/locales";
+import * as grades from "@/lib/i18n/messages/class-grades";
 import * as messages from "@/lib/i18n/messages/classes";
 import type { Gradebook, GradebookRow } from "./gradebook";
+import type { Result } from "./result";
 import { toLocalTime } from "../assignments/time";
 
 /** An apostrophe keeps a spreadsheet from running text as a formula. */
@@ -13,6 +16,13 @@ function inert(text: string): string {
 /** Excel drops leading zeros and rounds long numbers, unless a tab makes them text. */
 const identifier = (text: string) => (/^(0\d+|\d{12,})$/.test(text) ? `${text}\t` : inert(text));
 
+type Cell = string | number | null | undefined;
+
+/** Without a byte order mark, Excel reads UTF-8 as the system's own encoding. */
+const csvOf = (header: readonly string[], lines: readonly Cell[][]): string =>
+  `\ufeff${Papa.unparse([header.map(inert), ...lines])}\r\n`;
+
+/** Four columns for each lab. Programs read this file, so its layout does not change. */
 export function gradebookCsv(
   book: Gradebook,
   rows: readonly GradebookRow[],
@@ -42,11 +52,117 @@ export function gradebookCsv(
     lastSeen && toLocalTime(lastSeen, timeZone).replace("T", " "),
     ...results.flatMap((result, index) => {
       const status = result && t.status[result.status];
+      const score = result && scoreOr(result, { pending: 0, excused: "" });
       return book.assignments[index]?.lab
-        ? [result?.score, status, result?.attempts, result?.stagesPassed]
+        ? [score, status, result?.attempts, result?.stagesPassed]
         : [status];
     }),
   ]);
-  // Without a byte order mark, Excel reads UTF-8 as the system's own encoding.
-  return `\ufeff${Papa.unparse([header.map(inert), ...lines])}\r\n`;
+  return csvOf(header, lines);
 }
+
+/** A score that counts, or else what the format writes in its place. */
+function scoreOr(result: Result | null | undefined, marks: { pending: Cell; excused: Cell }): Cell {
+  if (result?.counts) return result.score;
+  return result?.basis === "excused" ? marks.excused : marks.pending;
+}
+
+/** One column for each assignment, for people to read. */
+function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
+  const t = messages[locale];
+  const { totals, left } = grades[locale];
+  const header = [
+    t.person.name,
+    t.person.studentNumber,
+    t.person.email,
+    t.person.section,
+    t.table.total,
+    totals.maximum,
+    totals.percent,
+    ...book.assignments.map(
+      ({ title, section, lab, points }) =>
+        `${title[locale]}${section && ` [${section}]`}${lab ? ` (${points})` : ""}`,
+    ),
+    left.column,
+  ];
+  const lines = rows.map(({ student, results, total, maximum, percent }) => [
+    inert(student.name),
+    identifier(student.studentNumber),
+    inert(student.email),
+    inert(student.section),
+    total,
+    maximum,
+    percent,
+    ...results.map((result, index) =>
+      book.assignments[index]?.lab
+        ? scoreOr(result, { pending: "", excused: t.status.excused })
+        : result && t.status[result.status],
+    ),
+    student.leftAt && toLocalTime(student.leftAt.getTime(), book.class.timeZone).slice(0, 10),
+  ]);
+  return csvOf(header, lines);
+}
+
+/** An LMS has one column for a lab, also when each section has its own due date for it. */
+function lmsColumns({ assignments }: Gradebook, locale: Locale) {
+  const graded = assignments.flatMap((each, index) => (each.points > 0 ? { ...each, index } : []));
+  return groups(graded, ({ item, points }) => `${item} ${points}`).flatMap(([, same]) => {
+    const [first] = same;
+    if (!first) return [];
+    const split = graded.some(({ item, points }) => item === first.item && points !== first.points);
+    const sections = split ? ` [${same.map(({ section }) => section).join(", ")}]` : "";
+    return {
+      title: first.title[locale] + sections,
+      points: first.points,
+      resultIn: ({ results }: GradebookRow) =>
+        same.map(({ index }) => results[index]).find(Boolean),
+    };
+  });
+}
+
+/** Canvas matches students by SIS ID, then by login, then by name. It needs these English headings. */
+function canvasCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
+  const columns = lmsColumns(book, locale);
+  const header = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
+  const lines = rows.map((row) => [
+    inert(row.student.name),
+    "",
+    inert(row.student.studentNumber),
+    inert(row.student.email),
+    inert(row.student.section),
+    ...columns.map(({ resultIn }) => scoreOr(resultIn(row), { pending: "", excused: "EX" })),
+  ]);
+  return csvOf(
+    [...header, ...columns.map(({ title }) => title)],
+    [["Points Possible", "", "", "", "", ...columns.map(({ points }) => points)], ...lines],
+  );
+}
+
+/** Moodle reads "-" as no grade, which its totals leave out by default. */
+function moodleCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
+  const columns = lmsColumns(book, locale);
+  const lines = rows.map((row) => {
+    const { name, email, studentNumber } = row.student;
+    // Moodle gives a row with an empty identifier to the student above it. This one it refuses.
+    const unknown = `unknown: ${name}`;
+    return [
+      inert(email || unknown),
+      inert(studentNumber || unknown),
+      inert(name),
+      ...columns.map(({ resultIn }) => scoreOr(resultIn(row), { pending: "-", excused: "-" })),
+    ];
+  });
+  return csvOf(
+    ["Email address", "ID number", "Full name", ...columns.map(({ title }) => title)],
+    lines,
+  );
+}
+
+export const csvFormats = ["short", "full", "canvas", "moodle"] as const;
+
+export const csvWriters: Record<(typeof csvFormats)[number], typeof gradebookCsv> = {
+  short: shortCsv,
+  full: gradebookCsv,
+  canvas: canvasCsv,
+  moodle: moodleCsv,
+};

@@ -2,13 +2,13 @@ import type { Gradebook, GradebookRow } from "./gradebook";
 import { statuses } from "./result";
 import type { Person } from "../roster/person";
 
-export const filters = ["overdue", "late", "stuck", "complete", "invited"] as const;
+export const filters = ["overdue", "late", "stuck", "complete", "invited", "left"] as const;
 
 export interface TableQuery {
   readonly q?: string;
   readonly section?: string;
   readonly show?: string;
-  /** `name`, `total`, `seen` or an assignment's id; a leading minus reverses it. */
+  /** `name`, `total`, `percent`, `seen` or an assignment's id; a leading minus reverses it. */
   readonly sort?: string;
 }
 
@@ -21,8 +21,9 @@ export const sectionsOf = (people: readonly Person[]) =>
 
 function isShown({ student, results }: GradebookRow, show: string | undefined): boolean {
   if (show === "invited") return student.userId === null;
+  if (show === "left") return student.leftAt !== null;
   if (show === "stuck") return results.some((result) => result?.stuck);
-  if (show === "complete") return results.every((result) => !result || result.doneAt !== undefined);
+  if (show === "complete") return results.every((result) => !result || result.settled);
   return !show || results.some((result) => result?.status === show);
 }
 
@@ -34,6 +35,7 @@ export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
   const column = book.assignments.findIndex(({ id }) => id === key);
   const rank = (row: GradebookRow): number => {
     if (key === "total") return row.total;
+    if (key === "percent") return row.percent ?? -1;
     if (key === "seen") return row.lastSeen ?? 0;
     const result = row.results[column];
     return result
@@ -44,4 +46,16 @@ export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
     .filter((row) => matchesSearch(row.student, query.q) && isShown(row, query.show))
     .filter(({ student }) => !query.section || student.section === query.section)
     .sort((a, b) => direction * (rank(a) - rank(b) || compare(a.student.name, b.student.name)));
+}
+
+/** The attempts at a lab of the students before and after one student, in the order of names. */
+export function neighborsOf(book: Gradebook, memberId: string, lab: string) {
+  const attempts = selectRows(book, {}).flatMap(({ student, results }) => {
+    const attemptId = results.find(
+      (result, index) => result && book.assignments[index]?.lab === lab,
+    )?.attemptId;
+    return attemptId ? { student, attemptId } : [];
+  });
+  const index = attempts.findIndex(({ student }) => student.id === memberId);
+  return { previous: attempts[index - 1], next: attempts[index + 1] };
 }

@@ -1,9 +1,8 @@
-import type { Viewer } from "@/lib/auth/viewer";
-import { requireStudent, type Scope, type Site } from "../access";
-import { listMemberships } from "../classes";
+import { requireStudent, type Scope } from "../access";
 import { loadAttempts, loadGradebook, workOf } from "./gradebook";
+import { totalsOf } from "./result";
 
-/** Everything that a class knows about a student. The student and their instructors get the same. */
+/** Everything that a class knows about a student. The student and the staff get the same. */
 export async function getStudentRecord(scope: Scope, memberId: string) {
   const { me, student } = await requireStudent(scope, { id: memberId });
   const book = await loadGradebook(scope, me.class, student);
@@ -14,13 +13,19 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   return {
     student,
     work,
-    total: row?.total ?? 0,
+    now: book.now,
+    ...totalsOf(row?.results ?? []),
     lastSeen: row?.lastSeen ?? null,
     attempts: attempts.filter(({ lab }) => assigned.includes(lab)),
     comments: await scope.db.lineComment.findMany({
       where: { memberId, submission: { lab: { in: assigned } } },
       include: { author: { select: { name: true } } },
       orderBy: { createdAt: "asc" },
+    }),
+    adjustments: await scope.db.adjustment.findMany({
+      where: { memberId },
+      include: { author: { select: { name: true } }, undoneBy: { select: { name: true } } },
+      orderBy: [{ createdAt: "desc" }, { id: "desc" }],
     }),
     instructors: await scope.db.classMember.findMany({
       where: { classId: scope.classId, role: "instructor", userId: { not: null } },
@@ -29,25 +34,4 @@ export async function getStudentRecord(scope: Scope, memberId: string) {
   };
 }
 
-/** The viewer's assignments and unread comments in all their active classes. */
-export async function getAgenda(site: Site, viewer: Viewer) {
-  const seats = (await listMemberships(site.db, viewer)).filter((seat) => !seat.class.archivedAt);
-  const work = [];
-  const unread = [];
-  for (const seat of seats.filter(({ role }) => role === "student")) {
-    const book = await loadGradebook(site, seat.class, seat);
-    const own = workOf(book, book.rows[0]);
-    work.push(...own.map((each) => ({ ...each, class: seat.class })));
-    const lab = { in: own.flatMap(({ assignment }) => assignment.lab ?? []) };
-    const comments = await site.db.lineComment.findMany({
-      where: { memberId: seat.id, readAt: null, submission: { lab } },
-      include: { author: { select: { name: true } } },
-    });
-    unread.push(...comments.map((comment) => ({ ...comment, classId: seat.classId })));
-  }
-  const never = Number.MAX_SAFE_INTEGER;
-  work.sort((a, b) => (a.result.dueAt ?? never) - (b.result.dueAt ?? never));
-  return { classes: seats.map((seat) => seat.class), work, unread };
-}
-
-export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
+export type StudentRecord = Awaited<ReturnType<typeof getStudentRecord>>;

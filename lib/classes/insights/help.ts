@@ -1,5 +1,5 @@
 import { group, median } from "d3-array";
-import { columnOf, type Gradebook } from "../gradebook/gradebook";
+import { columnOf, type Gradebook, workOf } from "../gradebook/gradebook";
 import type { LabWork } from "../attempts/lab-work";
 import { fulfills } from "../gradebook/result";
 import type { Attempt } from "../gradebook/summary";
@@ -8,11 +8,30 @@ import type { Attempt } from "../gradebook/summary";
 export function stuckStudents(book: Gradebook) {
   const all = book.assignments.flatMap((assignment) =>
     columnOf(book, assignment.id).flatMap(({ result: { stuck, blocker, attemptId }, ...rest }) =>
-      stuck && blocker ? { ...rest, assignment, blocker, attemptId } : [],
+      stuck && blocker && !rest.student.leftAt ? { ...rest, assignment, blocker, attemptId } : [],
     ),
   );
   const once = new Map(all.map((each) => [each.attemptId, each]));
   return [...once.values()].sort((a, b) => (b.lastSeen ?? 0) - (a.lastSeen ?? 0));
+}
+
+/** Students with overdue labs. Those with the most labs that they never submitted come first. */
+export function overdueStudents(book: Gradebook) {
+  return book.rows
+    .flatMap((row) => {
+      const overdue = workOf(book, row).filter(
+        ({ assignment, result }) => assignment.lab && result.basis === "overdue",
+      );
+      if (overdue.length === 0 || row.student.leftAt) return [];
+      const missing = overdue.filter(({ result }) => result.attempts === 0);
+      return {
+        student: row.student,
+        lastSeen: row.lastSeen,
+        missing: missing.map(({ assignment }) => assignment),
+        unfinished: overdue.length - missing.length,
+      };
+    })
+    .sort((a, b) => b.missing.length - a.missing.length || b.unfinished - a.unfinished);
 }
 
 /** The attempts before the assignment was done. Experiments after a pass are not trouble. */

@@ -2,13 +2,15 @@ import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import type { Member } from "../access";
+import { isStaff, type Member, roleIn, roles } from "../access";
 import { checkName } from "../classes";
 import { normalizeCode } from "./codes";
 import { nameKey } from "../roster/person";
 
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 const seatGuesses = { ...codeGuesses, name: "class-seat" };
+
+const rankOf = (seat: Member): number => roles.indexOf(roleIn(seat));
 
 /** What a class code or a personal invitation leads to. */
 export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
@@ -22,11 +24,13 @@ export async function findInvitation(db: Database, viewer: Viewer, typed: string
   if (!found) throw new Problem("code-unknown");
   await forgetOneAttempt(db, codeGuesses, viewer.id);
   const own = await db.classMember.findFirst({ where: { classId: found.id, userId: viewer.id } });
-  // An instructor who tries out a link must not use it up.
-  const joined = own !== null && (!seat || own.role === "instructor");
+  // Staff who try out a link must not use it up, unless it promotes them.
+  const joined =
+    own !== null && !own.leftAt && (!seat || (isStaff(own) && rankOf(seat) <= rankOf(own)));
   if (!joined && (found.archivedAt || (!seat && found.admission === "closed")))
     throw new Problem("class-closed");
-  return { class: found, seat, joined };
+  // A student who has left returns to their own row.
+  return { class: found, seat: seat ?? (own?.leftAt ? own : null), joined };
 }
 
 export async function joinClass(
@@ -92,9 +96,11 @@ export function claimSeat(db: Database, viewer: Viewer, seat: Member): Promise<v
       where: { classId: seat.classId, userId: viewer.id },
       include: { extensions: true },
     });
-    if (own?.id === seat.id) return;
+    if (own?.id === seat.id)
+      return void (await tx.classMember.update({ where: { id: own.id }, data: { leftAt: null } }));
     if (own) {
       await tx.lineComment.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
+      await tx.adjustment.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
       const assignmentId = { in: own.extensions.map((each) => each.assignmentId) };
       await tx.extension.deleteMany({ where: { memberId: seat.id, assignmentId } });
       await tx.extension.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
@@ -104,7 +110,7 @@ export function claimSeat(db: Database, viewer: Viewer, seat: Member): Promise<v
       where: { id: seat.id, userId: null },
       data: {
         userId: viewer.id,
-        role: own?.role === "instructor" ? own.role : seat.role,
+        role: own && rankOf(own) > rankOf(seat) ? own.role : seat.role,
         email: seat.email || viewer.email,
         studentNumber: seat.studentNumber || own?.studentNumber,
         section: seat.section || own?.section,

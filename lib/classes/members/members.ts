@@ -1,6 +1,13 @@
 import * as z from "zod";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireInstructor, requireMember, type Scope } from "../access";
+import {
+  isStaff,
+  requireEditable,
+  requireInstructor,
+  requireMember,
+  type Role,
+  type Scope,
+} from "../access";
 import { checkName } from "../classes";
 import { newInviteCode } from "./codes";
 import { isEmail } from "../roster/person";
@@ -35,10 +42,7 @@ async function checkPerson({ db, classId }: Scope, person: PersonInput, ownId = 
   return { name: checkName(person.name), email, studentNumber, section };
 }
 
-export async function inviteMember(
-  scope: Scope,
-  input: PersonInput & { role: "student" | "instructor" },
-) {
+export async function inviteMember(scope: Scope, input: PersonInput & { role: Role }) {
   const { id: classId } = await requireEditable(scope);
   return scope.db.classMember.create({
     data: {
@@ -67,8 +71,16 @@ export async function removeMember(scope: Scope, input: { memberId: string }): P
   await deleteSeat(scope, await requireSeat(scope, input.memberId));
 }
 
+/** A student's row holds their grades, so it stays until an instructor removes it. */
 export async function leaveClass(scope: Scope): Promise<void> {
-  await deleteSeat(scope, await requireMember(scope));
+  const me = await requireMember(scope);
+  if (isStaff(me)) await deleteSeat(scope, me);
+  else await scope.db.classMember.update({ where: { id: me.id }, data: { leftAt: new Date() } });
+}
+
+export async function reinstate(scope: Scope, input: { memberId: string }): Promise<void> {
+  const { id } = await requireSeat(scope, input.memberId);
+  await scope.db.classMember.update({ where: { id }, data: { leftAt: null } });
 }
 
 function deleteSeat({ db, classId }: Scope, { id, role }: { id: string; role: string }) {

@@ -75,7 +75,7 @@ function plan(rows: readonly RosterRow[], members: readonly Member[]): PlannedRo
     if (row.problem) return skip(row.problem);
     const keys = keysOf(row);
     const [member, another] = new Set(keys.flatMap((key) => known.get(key) ?? []));
-    if (another || member?.role === "instructor") return skip("conflict");
+    if (another || (member && member.role !== "student")) return skip("conflict");
     if (member) keys.push(member.id);
     if (keys.some((key) => seen.has(key))) return skip("duplicate");
     for (const key of keys) seen.add(key);

@@ -16,6 +16,9 @@ export const en = {
   "due-invalid":
     "This date and time does not exist in the class’s time zone. Check the year, or pick another time.",
   "extension-early": "An extension has to be later than the assignment’s due date.",
+  "opens-late": "An assignment has to open before it is due. Change one of the two dates.",
+  "nothing-chosen":
+    "Your selection changes nothing. Choose at least one assignment, and for an extension a student who has it.",
   "score-invalid": "Enter a score between 0 and the assignment’s points.",
   "reason-invalid": "Give a reason of up to 500 characters.",
   "already-assigned": "Some of these students already have this assignment. Edit that one instead.",
@@ -53,6 +56,8 @@ export const zh: typeof en = {
   "roster-too-large": "名单最多 10,000 行、2 MB，请拆成几个文件导入。",
   "due-invalid": "班级所在时区没有这个时间。请检查年份，或换一个时间。",
   "extension-early": "延期后的时间必须晚于作业的截止时间。",
+  "opens-late": "开放时间必须早于截止时间，请修改其中一个。",
+  "nothing-chosen": "没有可修改的内容。请至少选择一项作业；如果是延期，还要选择有这项作业的学生。",
   "score-invalid": "分数须在 0 到这项作业的满分之间。",
   "reason-invalid": "请填写原因（不超过 500 字）。",
   "already-assigned": "其中部分学生已经有这项作业了，请直接编辑已有的作业。",
@@ -82,6 +87,8 @@ export const status = {
   "roster-too-large": 413,
   "due-invalid": 422,
   "extension-early": 422,
+  "opens-late": 422,
+  "nothing-chosen": 422,
   "score-invalid": 422,
   "reason-invalid": 422,
   "already-assigned": 409,

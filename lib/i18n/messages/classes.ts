@@ -12,6 +12,7 @@ export const en = {
   zone: (zone: string) => `Times are in ${zone}.`,
   role: {
     student: "Student",
+    assistant: "Teaching assistant",
     instructor: "Instructor",
   },
   nav: {
@@ -41,7 +42,7 @@ export const en = {
     nameHint: "As it appears on your instructor’s roster.",
     numberHint: "Enter it if you have one, so we can find you on the roster.",
     privacy:
-      "Instructors see your name, e-mail address, when you were last active, which assigned lessons you have read, and your submissions for assigned labs, which they can check for similarity. They cannot read your drafts. Classmates see nothing about you.",
+      "Instructors and teaching assistants see your name, e-mail address, when you were last active, which assigned lessons you have read, and your submissions for assigned labs, which they can check for similarity. They cannot read your drafts. Classmates see nothing about you.",
   },
   person: {
     name: "Name",
@@ -60,6 +61,7 @@ export const en = {
   },
   work: {
     assignment: "Assignment",
+    opens: "Opens",
     due: "Due",
     status: "Status",
     score: "Score",
@@ -68,6 +70,7 @@ export const en = {
     stuck: "Stuck",
     extended: "Extended",
     regraded: "Re-graded",
+    overridden: "Overridden",
     tries: (n: number) => `${n} ${n === 1 ? "attempt" : "attempts"}`,
     stageCount: (n: number, all: number) => `${n}/${all} stages`,
     lateRule: "Late work",
@@ -90,11 +93,10 @@ export const en = {
       stuck: "Stuck",
       complete: "Finished everything",
       invited: "Not joined yet",
+      left: "Left the class",
     },
-    csv: "Download CSV",
     legend:
       "“Done” and “Late” are passes that the server verified. “Read” is reported by the student’s browser and earns no points.",
-    doneCount: (n: number, all: number) => `${n} of ${all} done`,
     noMatch: "No students match.",
     empty: "Set up your class",
     emptyText: "Invite students and assign some work. Their results will appear here.",
@@ -112,16 +114,20 @@ export const en = {
     copyPersonal: "Copy invitation",
     copied: "Copied",
     students: "Students",
+    assistants: "Teaching assistants",
+    assistantsText:
+      "They see every student’s work and can comment on it. They cannot change grades, assignments, people or settings.",
     instructors: "Instructors",
     add: {
       student: "Add a student",
+      assistant: "Add a teaching assistant",
       instructor: "Add a co-instructor",
     },
     addText: "You will get a personal invitation link to send them. It works once.",
     joined: "Joined",
     account: (email: string) => `Account: ${email}`,
     removeText:
-      "Their extensions and the comments on their work in this class are deleted. Their account and submissions stay.",
+      "Their row in the gradebook is deleted, with its overrides, excuses, extensions and comments. Their account and submissions stay.",
   },
   assignments: {
     add: "Assign work",
@@ -134,10 +140,13 @@ export const en = {
     },
     points: "Points",
     pointsHint: "Leave empty for the default. Lessons earn no points.",
+    opensHint: "Until then it is not on students’ home pages. The lab itself is always open.",
+    credit: "Credit for a whole lab",
+    credits: { false: "All or nothing", true: "Partial credit by stages" },
     penalty: "Late penalty (% per day)",
     penaltyHint: "0 only marks work as late. 100 gives late work no credit.",
     removeText:
-      "Its column and its extensions are deleted. Submissions stay, and count again if you assign it again.",
+      "Its column is deleted, with its overrides, excuses and extensions. Submissions stay, and count again if you assign it again.",
   },
   student: {
     same: "Your instructors see this same page about you.",
@@ -150,14 +159,17 @@ export const en = {
     lab: "Lab",
     leave: "Leave class",
     leaveText:
-      "You will no longer appear in this class, and your extensions and the comments on your work are deleted. Your submissions and passes stay.",
+      "You lose access to this class, and it no longer sees your new work. Your grades so far stay in its gradebook until an instructor removes them.",
   },
   attempt: {
     tests: (n: number, all: number) => `${n} of ${all} tests passed`,
     position: (n: number, all: number) => `Attempt ${n} of ${all}`,
     earlier: "Earlier attempt",
     later: "Later attempt",
-    report: "Report",
+    previousStudent: "Previous student",
+    nextStudent: "Next student",
+    firstFailure: "First failure",
+    report: "Full report",
     files: "Files",
     changes: "Changes since the previous attempt",
     fromStarter: "Changes from the starter",
@@ -166,7 +178,9 @@ export const en = {
     comments: "Comments",
     unread: "Unread",
     deleteComment: "Delete",
-    deleteText: "The student will no longer see this comment.",
+    deleteText: "No one will see this comment anymore.",
+    reply: "Reply",
+    sendReply: "Send reply",
     form: {
       add: "Add a comment",
       hint: "Or click a line number. The student is notified on their home page.",
@@ -187,6 +201,14 @@ export const en = {
     },
     newCode: "Replace code",
     newCodeText: "The current code and link stop working. Students who have joined stay.",
+    copy: "Copy to a new term",
+    copyText:
+      "Creates a class with the same settings and assignments. People, grades and the LMS connection are not copied.",
+    copyName: "Name of the new class",
+    firstDue: "First due date",
+    firstDueHint: (date: string) =>
+      `In this class it is ${date}. All dates move by the same number of days and keep their time of day.`,
+    copySubmit: "Copy class",
     archive: "Archive",
     archiveText:
       "Archiving freezes the results and takes the class off students’ home pages. You can restore it later.",
@@ -200,6 +222,7 @@ export const en = {
     progress: (n: number, all: number) => `${n} of ${all} done`,
     calendar: "Download calendar",
     comment: (name: string) => `${name} commented on your code`,
+    reply: (name: string) => `${name} replied to a comment`,
   },
 };
 
@@ -216,6 +239,7 @@ export const zh: typeof en = {
   zone: (zone) => `时间均按 ${zone} 时区显示。`,
   role: {
     student: "学生",
+    assistant: "助教",
     instructor: "教师",
   },
   nav: {
@@ -245,7 +269,7 @@ export const zh: typeof en = {
     nameHint: "请与老师名单上的姓名保持一致。",
     numberHint: "有学号请务必填写，以便和名单对应。",
     privacy:
-      "教师可以看到你的姓名、邮箱、最近活跃时间、指定课文是否已读，以及作业涉及的实验提交，并可对提交查重。教师看不到你的草稿，同学看不到你的任何信息。",
+      "教师和助教可以看到你的姓名、邮箱、最近活跃时间、指定课文是否已读，以及作业涉及的实验提交，并可对提交查重。他们看不到你的草稿，同学看不到你的任何信息。",
   },
   person: {
     name: "姓名",
@@ -264,6 +288,7 @@ export const zh: typeof en = {
   },
   work: {
     assignment: "作业",
+    opens: "开放时间",
     due: "截止时间",
     status: "状态",
     score: "得分",
@@ -272,6 +297,7 @@ export const zh: typeof en = {
     stuck: "卡住了",
     extended: "已延期",
     regraded: "已重评",
+    overridden: "已改分",
     tries: (n) => `提交 ${n} 次`,
     stageCount: (n, all) => `${n}/${all} 阶段`,
     lateRule: "迟交规则",
@@ -294,10 +320,9 @@ export const zh: typeof en = {
       stuck: "卡住了",
       complete: "已全部完成",
       invited: "尚未加入",
+      left: "已退出班级",
     },
-    csv: "导出 CSV",
     legend: "“已完成”和“迟交”都经过服务器验证。“已读”由学生的浏览器上报，不计分。",
-    doneCount: (n, all) => `${n}/${all} 人完成`,
     noMatch: "没有符合条件的学生。",
     empty: "完成开班准备",
     emptyText: "邀请学生并布置作业后，成绩会显示在这里。",
@@ -314,15 +339,19 @@ export const zh: typeof en = {
     copyPersonal: "复制专属邀请",
     copied: "已复制",
     students: "学生",
+    assistants: "助教",
+    assistantsText: "助教可以查看所有学生的作业并写批注，但不能修改成绩、作业、成员和班级设置。",
     instructors: "教师",
     add: {
       student: "添加学生",
+      assistant: "添加助教",
       instructor: "添加协同教师",
     },
     addText: "添加后会生成专属邀请链接，请发给对方。链接只能使用一次。",
     joined: "已加入",
     account: (email) => `账号：${email}`,
-    removeText: "该成员在本班的延期记录和收到的批注会被删除，账号和提交不受影响。",
+    removeText:
+      "该成员会从成绩表中删除，改分、免做、延期记录和批注也一并删除，账号和提交不受影响。",
   },
   assignments: {
     add: "布置作业",
@@ -335,9 +364,12 @@ export const zh: typeof en = {
     },
     points: "分值",
     pointsHint: "留空则使用默认分值。课文不计分。",
+    opensHint: "开放前不会出现在学生首页。实验本身随时都能打开。",
+    credit: "整个实验的计分方式",
+    credits: { false: "全部通过才得分", true: "按阶段给分" },
     penalty: "迟交扣分（每天百分比）",
     penaltyHint: "填 0 只标记迟交；填 100 则迟交不计分。",
-    removeText: "这项作业和相关的延期记录会被删除。提交仍会保留，重新布置后照常计入。",
+    removeText: "这项作业及其改分、免做和延期记录会被删除。提交仍会保留，重新布置后照常计入。",
   },
   student: {
     same: "教师看到的你的信息，与本页完全相同。",
@@ -349,14 +381,17 @@ export const zh: typeof en = {
     lab: "实验",
     leave: "退出班级",
     leaveText:
-      "退出后你将不再出现在本班，延期记录和收到的批注会被删除。你的提交和通过记录不受影响。",
+      "退出后你将无法访问本班，本班也看不到你之后的提交。已有的成绩会留在成绩表里，由教师决定是否删除。",
   },
   attempt: {
     tests: (n, all) => `通过 ${n}/${all} 项测试`,
     position: (n, all) => `第 ${n} 次提交，共 ${all} 次`,
     earlier: "上一次提交",
     later: "下一次提交",
-    report: "测试报告",
+    previousStudent: "上一位学生",
+    nextStudent: "下一位学生",
+    firstFailure: "第一个失败的测试",
+    report: "完整测试报告",
     files: "文件",
     changes: "与上一次提交的差异",
     fromStarter: "与初始代码的差异",
@@ -365,7 +400,9 @@ export const zh: typeof en = {
     comments: "批注",
     unread: "未读",
     deleteComment: "删除",
-    deleteText: "删除后，学生将看不到这条批注。",
+    deleteText: "删除后，所有人都看不到这条批注。",
+    reply: "回复",
+    sendReply: "发送回复",
     form: {
       add: "添加批注",
       hint: "也可以直接点击行号。学生会在首页收到提醒。",
@@ -386,6 +423,12 @@ export const zh: typeof en = {
     },
     newCode: "更换班级码",
     newCodeText: "现有的班级码和链接会失效，已加入的学生不受影响。",
+    copy: "复制到新学期",
+    copyText: "新建一个设置和作业都相同的班级，不复制成员、成绩和教学平台连接。",
+    copyName: "新班级的名称",
+    firstDue: "第一次截止日期",
+    firstDueHint: (date) => `本班是${date}。其余日期顺延相同的天数，几点截止保持不变。`,
+    copySubmit: "复制班级",
     archive: "归档",
     archiveText: "归档后成绩不再变化，班级也不再显示在学生首页。之后可以随时恢复。",
     restore: "恢复班级",
@@ -397,5 +440,6 @@ export const zh: typeof en = {
     progress: (n, all) => `已完成 ${n}/${all}`,
     calendar: "下载日历文件",
     comment: (name) => `${name}给你的代码写了批注`,
+    reply: (name) => `${name}回复了批注`,
   },
 };

@@ -27,6 +27,7 @@ export const en = {
     code: "Code: the files to write; they are saved as you type.",
     results: "Results: press Run ({keys}) to see what works already.",
     submit: "Submit: optional; it records your pass.",
+    submitRequired: "Submit: required; your class counts only submitted work.",
     close: "Close",
   },
   results: {
@@ -134,6 +135,7 @@ export const zh: typeof en = {
     code: "代码：在编辑器里写，边写边自动保存。",
     results: "结果：点击“运行”（{keys}），查看测试结果。",
     submit: "提交：可选，全部做完后由服务器记录成绩。",
+    submitRequired: "提交：必须提交，班级作业才会计分。",
     close: "关闭",
   },
   results: {

@@ -5,7 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import type { MonacoState } from "./editor/use-monaco";
 import type { EditorHandle, Mark, Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
-import type { EditorSetup, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
+import type { EditorSetup, LabAssignments, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
 import type { DraftControl } from "./use-drafts";
 import type { Run } from "./use-run";
 import type { SubmissionControl } from "./use-submission";
@@ -24,6 +24,8 @@ export interface WorkspaceValue {
   readonly progressHref: string;
   readonly next?: { readonly title: string; readonly href: string } | undefined;
   readonly unreadLesson?: string | undefined;
+  readonly assignments?: LabAssignments | undefined;
+  readonly reloadAssignments?: () => void;
   readonly setup: EditorSetup;
   /** A text of the lab in the reader's language. */
   readonly say: (text: Text) => string;

@@ -2,6 +2,7 @@ import type { LabFile, LabMessage, Milestone, TestTitle } from "@/lib/contract/l
 import type { Report, SourceFiles, Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
+import type { Status } from "@/lib/ui/primitives/status-mark";
 import type { LoadLens } from "@/lib/ui/trace-viewer/run-picture";
 
 /** What the workspace has to know of a lab; a part of the manifest that may be sent to a browser. */
@@ -58,6 +59,25 @@ export interface EditorSetup {
   readonly compilerOptions: Readonly<Record<string, string | number | boolean | string[]>>;
   /** Addresses of declarations on this server by file name, such as `file:///reconcile-api.d.ts`. */
   readonly libraries: Readonly<Record<string, string>>;
+}
+
+/** What a student's classes assign of this lab, in the reader's language. */
+export interface LabAssignments {
+  readonly label: string;
+  /** Names the assignments after the first. */
+  readonly more: string;
+  /** Single stages earn points, so it is worth submitting part of the lab. */
+  readonly countsStages: boolean;
+  readonly comments?: { readonly text: string; readonly href: string } | undefined;
+  readonly items: readonly {
+    readonly id: string;
+    readonly className: string;
+    readonly href: string;
+    readonly mark: Status;
+    readonly status: string;
+    readonly facts: string;
+    readonly reminder?: string | undefined;
+  }[];
 }
 
 export interface Viewer {

@@ -13,7 +13,7 @@ import { failureMarks } from "./results/marks";
 import { stagesLeft, viewReport } from "./results/view";
 import { lastRun } from "./run-state";
 import { createStored, useStored } from "./stored";
-import type { EditorSetup, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
+import type { EditorSetup, LabAssignments, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
 import { asProblems, useCompileProblems } from "./use-compile-problems";
 import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
@@ -32,6 +32,8 @@ export interface WorkspaceInput {
   readonly next?: { readonly title: string; readonly href: string } | undefined;
   /** Address of the lab's lesson, if the course begins with the lab and the student has not read the lesson yet. */
   readonly unreadLesson?: string | undefined;
+  readonly assignments?: LabAssignments | undefined;
+  readonly reloadAssignments?: () => void;
 }
 
 /** Makes all that the parts of the workspace share. `announce` says something to screen readers. */
@@ -139,12 +141,14 @@ export function useWorkspaceValue(
     submission.send(files.get(), comparable ? last?.report.traceHash : undefined);
   }, [viewer.signedIn, run.state, files, submission, announce, t]);
 
+  const countsStages = input.assignments?.countsStages;
   const submit = useCallback(() => {
     if (!drafts.loaded) return void (wish.current = "submit");
     const last = lastRun(run.state);
-    if (last && stagesLeft(viewReport(lab, last)).length > 0) showDialog("unfinished");
+    if (!countsStages && last && stagesLeft(viewReport(lab, last)).length > 0)
+      showDialog("unfinished");
     else submitAnyway();
-  }, [drafts.loaded, lab, run.state, submitAnyway]);
+  }, [drafts.loaded, countsStages, lab, run.state, submitAnyway]);
 
   useEffect(() => {
     if (!drafts.loaded || !wish.current) return;

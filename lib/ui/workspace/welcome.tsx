@@ -35,7 +35,7 @@ export function Welcome() {
   const t = useTranslations("workspace.welcome");
   const keys = useKeys();
   // Not `hasResults`: results may have come along from the lesson.
-  const { run, submission } = useWorkspace();
+  const { run, submission, assignments } = useWorkspace();
   const isAtWork =
     run.state.phase === "running" || run.isFresh || submission.state.phase === "sending";
   useEffect(() => {
@@ -56,7 +56,7 @@ export function Welcome() {
         <li>{t("task")}</li>
         <li>{t("code")}</li>
         <li>{t("results", { keys: keys("Mod", "Enter") })}</li>
-        <li>{t("submit")}</li>
+        <li>{t(assignments ? "submitRequired" : "submit")}</li>
       </ul>
       <Button size="small" kind="quiet" iconOnly aria-label={t("close")} onClick={close}>
         <Icon of={X} />

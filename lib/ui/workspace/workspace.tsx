@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import type { ReactNode } from "react";
 import { useAnnouncer } from "./announcer";
+import { AssignmentBar } from "./assignment-bar";
 import { paneNames, WorkspaceContext } from "./context";
 import { ConflictDialog } from "./dialogs/conflict-dialog";
 import { GuestDialog } from "./dialogs/guest-dialog";
@@ -42,6 +43,7 @@ export function Workspace({
           ))}
         </nav>
         <Header />
+        <AssignmentBar />
         <SubmitReminder />
         <Panes
           instructions={<Guide {...guide} />}

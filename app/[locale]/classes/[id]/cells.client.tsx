@@ -3,23 +3,26 @@
 import type { Status } from "@/lib/classes/gradebook/result";
 import { Link } from "@/lib/ui/primitives/link";
 
-export type Cell = readonly [status: Status, label: string, detail: string, attemptId: string];
+/** `label` is the whole result in words. Without an attempt, a cell leads to the student's page. */
+export type Cell = readonly [status: Status, text: string, label: string, attemptId: string];
+
+interface CellsProps {
+  base: string;
+  memberId: string;
+  cells: readonly (Cell | null)[];
+}
 
 /** A client component only so that thousands of cells travel as short tuples, not as element trees. */
-export function Cells({ base, cells }: { base: string; cells: readonly (Cell | null)[] }) {
+export function Cells({ base, memberId, cells }: CellsProps) {
   return cells.map((cell, index) => {
-    if (!cell) return <td key={index}>–</td>;
-    const [status, label, detail, attemptId] = cell;
+    if (!cell) return <td key={index} />;
+    const [status, text, label, attemptId] = cell;
+    const path = attemptId ? `attempts/${attemptId}` : `students/${memberId}`;
     return (
       <td key={index} data-status={status}>
-        {attemptId ? (
-          <Link href={`${base}/attempts/${attemptId}`}>
-            {label}
-            <small>{detail}</small>
-          </Link>
-        ) : (
-          label
-        )}
+        <Link href={`${base}/${path}`} title={label} aria-label={label}>
+          {text}
+        </Link>
       </td>
     );
   });

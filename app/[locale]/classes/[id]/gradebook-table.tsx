@@ -1,79 +1,145 @@
 import type { Assignment } from "@/lib/classes/assignments/assignments";
-import { columnOf, type Gradebook, type GradebookRow } from "@/lib/classes/gradebook/gradebook";
-import type { Result } from "@/lib/classes/gradebook/result";
+import type { Gradebook, GradebookRow } from "@/lib/classes/gradebook/gradebook";
+import type { Result, Status } from "@/lib/classes/gradebook/result";
+import { groupByWeek } from "@/lib/classes/gradebook/weeks";
+import * as grades from "@/lib/i18n/messages/class-grades";
 import { Link } from "@/lib/ui/primitives/link";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { flagsOf } from "../_parts/marks";
+import { percentText } from "../_parts/messages";
 import { type ClassPage, withQuery } from "../_parts/open-page";
 import { type Cell, Cells } from "./cells.client";
 import styles from "./gradebook.module.css";
 
-/** @param rows the part of the book that this page shows */
-export function GradebookTable({
-  page,
-  book,
-  rows,
-}: {
+interface Props {
   page: ClassPage;
   book: Gradebook;
-  rows: readonly GradebookRow[];
-}) {
+}
+
+/** @param rows the part of the book that this page shows */
+export function GradebookTable({ page, book, rows }: Props & { rows: readonly GradebookRow[] }) {
   const { t, locale, base, time } = page;
+  const words = grades[locale];
+  const weeks = groupByWeek(book.assignments, book.class.timeZone);
+  const day = new Intl.DateTimeFormat(locale, {
+    month: "numeric",
+    day: "numeric",
+    timeZone: "UTC",
+  });
   return (
     <Scrollable label={t.nav.gradebook} className={styles.scroll}>
       <table className={styles.table}>
+        <colgroup span={3} />
+        {weeks.map(({ monday, assignments }) => (
+          <colgroup key={monday} span={assignments.length} />
+        ))}
+        <colgroup />
         <thead>
+          <tr>
+            <th scope="row">{words.table.week}</th>
+            <td colSpan={2} />
+            {weeks.map(({ monday, assignments }) => (
+              <th key={monday} scope="colgroup" colSpan={assignments.length}>
+                {monday ? (
+                  day.format(new Date(monday))
+                ) : (
+                  <span title={words.table.noDueDate}>
+                    –<VisuallyHidden>{words.table.noDueDate}</VisuallyHidden>
+                  </span>
+                )}
+              </th>
+            ))}
+            <td />
+          </tr>
           <tr>
             <Heading page={page} sort="name" title={t.person.name} />
             <Heading page={page} sort="total" title={t.table.total} />
+            <Heading page={page} sort="percent" title={words.totals.percent} />
+            {book.assignments.map(({ id, title, dueAt, section }) => (
+              <Heading
+                key={id}
+                page={page}
+                sort={id}
+                title={`${section && `[${section}] `}${title[locale]}`}
+                note={dueAt === null ? words.table.noDueDate : `${t.work.due} ${time(dueAt)}`}
+              />
+            ))}
             <Heading page={page} sort="seen" title={t.table.lastSeen} />
-            {book.assignments.map(({ id, title, dueAt, section }) => {
-              const column = columnOf(book, id);
-              const done = column.filter(({ result }) => result.doneAt !== undefined).length;
-              const notes = [
-                section,
-                dueAt === null ? "" : time(dueAt),
-                t.table.doneCount(done, column.length),
-              ];
-              return <Heading key={id} page={page} sort={id} title={title[locale]} notes={notes} />;
-            })}
           </tr>
+          <ColumnFacts
+            label={t.assignments.points}
+            facts={book.assignments.map(({ lab, points }) => (lab ? points : "–"))}
+          />
         </thead>
         <tbody>
-          {rows.map(({ student, results, total, lastSeen }) => (
-            <tr key={student.id}>
-              <th scope="row">
-                <Link href={`${base}/students/${student.id}`}>{student.name}</Link>
-                <small>
-                  {[student.studentNumber, student.section].filter(Boolean).join(" · ")}
-                </small>
-              </th>
-              <td>{total}</td>
-              <td>{student.userId ? time(lastSeen) : t.table.filters.invited}</td>
-              <Cells
-                base={base}
-                cells={book.assignments.map((assignment, index) =>
-                  cellOf(page, assignment, results[index]),
-                )}
-              />
-            </tr>
-          ))}
+          {rows.map(({ student, results, total, maximum, percent, lastSeen }) => {
+            const note = [
+              student.leftAt && words.left.mark,
+              !student.userId && t.table.filters.invited,
+              student.studentNumber,
+              student.section,
+            ]
+              .filter(Boolean)
+              .join(" · ");
+            return (
+              <tr key={student.id}>
+                <th scope="row" title={`${student.name} ${note}`}>
+                  <Link href={`${base}/students/${student.id}`}>{student.name}</Link>{" "}
+                  <small>{note}</small>
+                </th>
+                <td>{`${total}/${maximum}`}</td>
+                <td>{percentText(percent)}</td>
+                <Cells
+                  base={base}
+                  memberId={student.id}
+                  cells={book.assignments.map((assignment, index) =>
+                    cellOf(page, assignment, results[index]),
+                  )}
+                />
+                <td>{time(lastSeen)}</td>
+              </tr>
+            );
+          })}
         </tbody>
+        <tfoot>
+          <ColumnFacts
+            label={`${words.table.done} (${book.rows.length})`}
+            facts={book.assignments.map(
+              (_, index) =>
+                book.rows.filter(({ results }) => results[index]?.doneAt !== undefined).length,
+            )}
+          />
+        </tfoot>
       </table>
     </Scrollable>
   );
 }
 
+function ColumnFacts({ label, facts }: { label: string; facts: readonly (string | number)[] }) {
+  return (
+    <tr>
+      <th scope="row">{label}</th>
+      <td colSpan={2} />
+      {facts.map((fact, index) => (
+        <td key={index}>{fact}</td>
+      ))}
+      <td />
+    </tr>
+  );
+}
+
+/** @param note makes it the heading of an assignment, which is turned on its side */
 function Heading({
   page,
   sort,
   title,
-  notes,
+  note,
 }: {
   page: ClassPage;
   sort: string;
   title: string;
-  notes?: string[];
+  note?: string;
 }) {
   const current = page.query["sort"] || "name";
   const order = current === sort ? "ascending" : current === `-${sort}` ? "descending" : undefined;
@@ -83,9 +149,10 @@ function Heading({
     sort: current === sort ? `-${sort}` : sort,
   });
   return (
-    <th scope="col" aria-sort={order} className={notes && styles.assignment}>
-      <Link href={href}>{title}</Link>
-      {notes?.map((note) => note && <small key={note}>{note}</small>)}
+    <th scope="col" aria-sort={order} className={note && styles.assignment}>
+      <Link href={href} title={note && `${title} · ${note}`}>
+        {title}
+      </Link>
     </th>
   );
 }
@@ -97,11 +164,48 @@ function cellOf(
 ): Cell | null {
   if (!result) return null;
   const { t } = page;
-  const { status, attemptId = "" } = result;
-  const progress =
-    result.doneAt === undefined
-      ? t.work.stageCount(result.stagesPassed, assignment.stages.length)
-      : `${result.score}/${assignment.points}`;
-  const label = [t.status[status], ...flagsOf(page, result)].join(" · ");
-  return [status, label, attemptId && `${progress} · ${t.work.tries(result.attempts)}`, attemptId];
+  const { status, attempts, attemptId = "" } = result;
+  const scored = assignment.lab !== undefined && result.counts;
+  const label = [
+    t.status[status],
+    scored && `${result.score}/${result.maximum}`,
+    ...flagsOf(page, result),
+    attempts > 0 &&
+      result.doneAt === undefined &&
+      t.work.stageCount(result.stagesPassed, assignment.stages.length),
+    attempts > 0 && t.work.tries(attempts),
+  ];
+  const unscored: Partial<Record<Status, string>> = {
+    excused: grades[page.locale].table.excusedMark,
+    started: `${result.stagesPassed}/${assignment.stages.length}`,
+    open: "·",
+    overdue: "✕",
+  };
+  const text = scored ? String(Math.round(result.score * 10) / 10) : (unscored[status] ?? "✓");
+  const marks = `${result.basis === "override" ? "*" : ""}${result.stuck ? "!" : ""}`;
+  return [status, text + marks, label.filter(Boolean).join(" · "), attemptId];
+}
+
+export function Legend({ page: { t, locale } }: { page: ClassPage }) {
+  const { table } = grades[locale];
+  const samples: [Status, string, string][] = [
+    ["done", "10", t.status.done],
+    ["late", "8", t.status.late],
+    ["overdue", "0", t.status.overdue],
+    ["started", "2/5", table.started],
+    ["read", "✓", t.status.read],
+    ["excused", table.excusedMark, t.status.excused],
+    ["open", "·", t.status.open],
+    ["open", "*", t.work.overridden],
+    ["open", "!", t.work.stuck],
+  ];
+  return (
+    <ul aria-label={table.legend} className={styles.legend}>
+      {samples.map(([status, sample, meaning]) => (
+        <li key={meaning}>
+          <span data-status={status}>{sample}</span> {meaning}
+        </li>
+      ))}
+    </ul>
+  );
 }

@@ -1,8 +1,10 @@
+import { csvFormats } from "@/lib/classes/gradebook/csv";
 import { filters, sectionsOf, selectRows } from "@/lib/classes/gradebook/filter";
 import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 import { getStudentRecord } from "@/lib/classes/gradebook/student-record";
+import * as grades from "@/lib/i18n/messages/class-grades";
+import * as plan from "@/lib/i18n/messages/class-plan";
 import { Button } from "@/lib/ui/primitives/button";
-import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../_parts/classes.module.css";
@@ -11,14 +13,15 @@ import { ClassFrame } from "../_parts/frame";
 import { openClass, type PageProps, titled, withQuery } from "../_parts/open-page";
 import { paginate } from "../_parts/pager";
 import { StudentRecord } from "../_parts/student-record";
-import { GradebookTable } from "./gradebook-table";
+import { ExportDialog } from "./export-dialog.client";
+import { GradebookTable, Legend } from "./gradebook-table";
 
 export const generateMetadata = titled((t) => t.nav.gradebook);
 
 export default async function GradebookPage(props: PageProps<"id">) {
   const page = await openClass(props);
   const { t, locale, query, base, scope } = page;
-  if (!page.teaches)
+  if (!page.staff)
     return <StudentRecord page={page} record={await getStudentRecord(scope, page.me.id)} />;
   const book = await getGradebook(scope);
   if (book.rows.length === 0 || book.assignments.length === 0)
@@ -27,16 +30,19 @@ export default async function GradebookPage(props: PageProps<"id">) {
         <EmptyState
           title={t.table.empty}
           actions={
-            <>
-              <LinkButton href={`${base}/people`}>{t.people.invite}</LinkButton>
-              <LinkButton href={`${base}/assignments`}>{t.assignments.add}</LinkButton>
-            </>
+            page.editable && (
+              <>
+                <LinkButton href={`${base}/people`}>{t.people.invite}</LinkButton>
+                <LinkButton href={`${base}/plan`}>{plan[locale].title}</LinkButton>
+              </>
+            )
           }
         >
           {t.table.emptyText}
         </EmptyState>
       </ClassFrame>
     );
+  const words = grades[locale];
   const selected = selectRows(book, query);
   const { rows, pager } = paginate(page, base, selected);
   const sections = sectionsOf(book.rows.map(({ student }) => student)).map((value) => ({
@@ -70,13 +76,15 @@ export default async function GradebookPage(props: PageProps<"id">) {
         />
         <input type="hidden" name="sort" value={query["sort"] ?? ""} />
         <Button type="submit">{t.table.apply}</Button>
-        <a
-          className={buttonClass()}
-          href={withQuery(`/api/classes/${scope.classId}/csv`, { ...query, locale })}
-          download
-        >
-          {t.table.csv}
-        </a>
+        <ExportDialog
+          locale={locale}
+          title={words.export.title}
+          description={words.export.text}
+          files={csvFormats.map((format) => ({
+            ...words.export.formats[format],
+            href: withQuery(`/api/classes/${scope.classId}/csv`, { ...query, locale, format }),
+          }))}
+        />
       </form>
       {rows.length > 0 ? (
         <GradebookTable page={page} book={{ ...book, rows: selected }} rows={rows} />
@@ -84,8 +92,9 @@ export default async function GradebookPage(props: PageProps<"id">) {
         <p>{t.table.noMatch}</p>
       )}
       {pager}
+      <Legend page={page} />
       <p className={styles.note}>
-        {t.table.legend} {t.zone(book.class.timeZone)}
+        {words.totals.note} {t.table.legend} {t.zone(book.class.timeZone)}
       </p>
     </ClassFrame>
   );

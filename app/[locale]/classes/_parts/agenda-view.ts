@@ -1,13 +1,15 @@
-import type { Agenda } from "@/lib/classes/gradebook/student-record";
+import type { Agenda } from "@/lib/classes/gradebook/agenda";
+import { isOpen } from "@/lib/classes/gradebook/result";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
 import { markOf } from "./marks";
 import { clockOf } from "./messages";
 
 /** An agenda in words, so that the home page needs no messages in its script. */
-export function agendaView({ classes, work, unread }: Agenda, locale: Locale) {
+export function agendaView({ classes, work: all, unread }: Agenda, locale: Locale) {
   const t = messages[locale];
-  const unfinished = work.filter(({ result }) => result.doneAt === undefined);
+  const work = all.filter(({ assignment }) => isOpen(assignment, Date.now()));
+  const unfinished = work.filter(({ result }) => !result.settled);
   // Old overdue work must not push the next due date off the list.
   const shown = [
     ...unfinished.filter(({ result }) => result.status === "overdue").slice(-3),
@@ -23,11 +25,11 @@ export function agendaView({ classes, work, unread }: Agenda, locale: Locale) {
     title: work.length > 0 ? t.agenda.title : t.list.yours,
     progress:
       work.length > 0 ? t.agenda.progress(work.length - unfinished.length, work.length) : "",
-    calendar: work.some(({ result }) => result.dueAt !== null) ? t.agenda.calendar : "",
+    calendar: all.some(({ result }) => result.dueAt !== null) ? t.agenda.calendar : "",
     classes: classes.map(({ id, name }) => ({ name, href: `/${locale}/classes/${id}` })),
-    comments: [...perAttempt].map(([href, { id, author }]) => ({
+    comments: [...perAttempt].map(([href, { id, author, isReply }]) => ({
       href: `${href}#${id}`,
-      text: t.agenda.comment(author.name),
+      text: t.agenda[isReply ? "reply" : "comment"](author.name),
     })),
     work: shown.map(({ assignment, result, class: of }) => ({
       id: assignment.id,

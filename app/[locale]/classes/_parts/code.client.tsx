@@ -7,7 +7,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import progress from "@/lib/ui/progress/progress.module.css";
 import styles from "./code.module.css";
-import { Input } from "./fields.client";
+import { CommentInput, Input } from "./fields.client";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
 import { ActionForm, type ActionFormProps } from "./forms.client";
 
@@ -66,13 +66,7 @@ export function CodeFile({ path, text, open, marked, notes, commenting }: CodeFi
                 defaultValue={chosen}
                 required
               />
-              <Input
-                name="text"
-                label={commenting.words.text}
-                render={<textarea rows={4} />}
-                maxLength={4000}
-                required
-              />
+              <CommentInput label={commenting.words.text} />
             </ActionForm>
           </Dialog>
           {commenting.words.hint}

@@ -1,9 +1,11 @@
 "use client";
 
-import { type ComponentProps, useId } from "react";
+import { type ComponentProps, type ReactNode, useId } from "react";
 import { Field, TextInput } from "@/lib/ui/primitives/field";
 import field from "@/lib/ui/primitives/field.module.css";
 import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
+import styles from "./classes.module.css";
+import type { Option } from "./options";
 
 type InputProps = ComponentProps<typeof TextInput> & {
   name: string;
@@ -20,9 +22,36 @@ export function Input({ name, label, hint, note, ...control }: InputProps) {
   );
 }
 
+export function CommentInput({ label }: { label: string }) {
+  return (
+    <Input name="text" label={label} render={<textarea rows={4} />} maxLength={4000} required />
+  );
+}
+
+interface CheckboxProps {
+  checked: boolean;
+  onChange: (checked: boolean) => void;
+  children: ReactNode;
+}
+
+export function Checkbox({ checked, onChange, children }: CheckboxProps) {
+  const hydrated = useHydrated();
+  return (
+    <label className={styles.check}>
+      <input
+        type="checkbox"
+        checked={checked}
+        disabled={!hydrated}
+        onChange={(event) => onChange(event.target.checked)}
+      />
+      <span>{children}</span>
+    </label>
+  );
+}
+
 interface ChoiceProps extends ComponentProps<"select"> {
   label: string;
-  options: readonly { value: string; label: string }[];
+  options: readonly Option[];
 }
 
 /** A native select: it copes with hundreds of options, and works before the script has loaded. */

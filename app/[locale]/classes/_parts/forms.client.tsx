@@ -43,6 +43,18 @@ export interface ActionFormProps {
   children?: ReactNode;
 }
 
+/** Fields whose name ends in `[]` are collected into a list. */
+function fieldsOf(form: HTMLFormElement): object {
+  const data = new FormData(form);
+  return Object.fromEntries(
+    [...new Set(data.keys())].map((name) =>
+      name.endsWith("[]")
+        ? [name.slice(0, -2), data.getAll(name)]
+        : [name, data.getAll(name).at(-1)],
+    ),
+  );
+}
+
 /** Sends its fields as JSON. After an error they keep what was entered. */
 export function ActionForm(props: ActionFormProps) {
   const router = useRouter();
@@ -52,7 +64,7 @@ export function ActionForm(props: ActionFormProps) {
   async function onSubmit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     if (state.busy) return;
-    const body = { ...Object.fromEntries(new FormData(event.currentTarget)), ...props.values };
+    const body = { ...fieldsOf(event.currentTarget), ...props.values };
     setState({ busy: true });
     const { value, error } = await send<{ id?: string }>(
       props.locale,

@@ -6,6 +6,8 @@ import styles from "./classes.module.css";
 import type { ClassPage } from "./open-page";
 
 const tabs = ["gradebook", "assignments", "people", "help", "settings"] as const;
+/** People and Settings show invitations, which an assistant must not have. */
+const assistantTabs = ["gradebook", "assignments", "help"] as const;
 
 export function ClassFrame({
   page,
@@ -23,9 +25,9 @@ export function ClassFrame({
         {t.title}
       </Link>
       <h1>{me.class.name}</h1>
-      {page.teaches && (
+      {page.staff && (
         <nav aria-label={t.nav.label} className={styles.tabs}>
-          {tabs.map((each) => (
+          {(me.role === "instructor" ? tabs : assistantTabs).map((each) => (
             <Link
               key={each}
               href={each === "gradebook" ? base : `${base}/${each}`}

@@ -31,6 +31,9 @@ export function duration(locale: Locale, ms: number): string {
   });
 }
 
+export const percentText = (percent: number | null): string =>
+  percent === null ? "–" : `${Math.round(percent * 10) / 10}%`;
+
 export function lateRule(locale: Locale, percent: number): string {
   const { noPenalty, noCredit, penalty } = classes[locale].work;
   return percent === 0 ? noPenalty : percent === 100 ? noCredit : penalty(percent);

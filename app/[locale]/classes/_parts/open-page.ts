@@ -3,7 +3,7 @@ import { notFound, redirect } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { classScope } from "@/lib/site/classes";
 import { getViewer } from "@/lib/auth";
-import { requireMember } from "@/lib/classes/access";
+import { isStaff, requireMember } from "@/lib/classes/access";
 import type { ActionName } from "@/lib/classes/actions";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/classes";
@@ -53,13 +53,12 @@ export async function openClass(props: PageProps<"id">, path = "") {
   const page = await openSignedIn(props, `/${id}${path}`);
   const scope = await classScope(page.viewer, id);
   const me = await allowed(requireMember(scope));
-  const teaches = me.role === "instructor";
   return {
     ...page,
     scope,
     me,
-    teaches,
-    editable: teaches && !me.class.archivedAt,
+    staff: isStaff(me),
+    editable: me.role === "instructor" && !me.class.archivedAt,
     base: `/${page.locale}/classes/${id}`,
     time: clockOf(page.locale, me.class.timeZone),
     /** The props that point a form at one of the class's actions. */
@@ -77,7 +76,7 @@ export type ClassPage = Awaited<ReturnType<typeof openClass>>;
 export async function allowed<T>(answer: Promise<T>): Promise<T> {
   const result = await orProblem(answer);
   if (!(result instanceof Problem)) return result;
-  if (result.code === "not-found" || result.code === "forbidden") notFound();
+  if (["not-found", "forbidden", "class-archived"].includes(result.code)) notFound();
   throw result;
 }
 

@@ -4,15 +4,23 @@ import { type ClassPage, withQuery } from "./open-page";
 
 const pageSize = 30;
 
-/** The rows that the query asks for, and the links to the others. */
-export function paginate<Row>({ t, query }: ClassPage, path: string, all: readonly Row[]) {
+/**
+ * The rows that the query asks for, and the links to the others.
+ * @param list names a page's second list, which has its own query parameter
+ */
+export function paginate<Row>(
+  { t, query }: ClassPage,
+  path: string,
+  all: readonly Row[],
+  list = { param: "page", label: t.table.pages },
+) {
   const last = Math.ceil(all.length / pageSize);
-  const number = Math.max(1, Math.min(last, Number.parseInt(query["page"] ?? "") || 1));
+  const number = Math.max(1, Math.min(last, Number.parseInt(query[list.param] ?? "") || 1));
   const start = (number - 1) * pageSize;
   const rows = all.slice(start, start + pageSize);
-  const href = (page: number) => withQuery(path, { ...query, page: String(page) });
+  const href = (page: number) => withQuery(path, { ...query, [list.param]: String(page) });
   const pager = last > 1 && (
-    <nav aria-label={t.table.pages} className={styles.pager}>
+    <nav aria-label={list.label} className={styles.pager}>
       {t.table.range(start + 1, start + rows.length, all.length)}
       {number > 1 && (
         <LinkButton size="small" href={href(number - 1)}>

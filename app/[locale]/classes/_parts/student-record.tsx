@@ -1,10 +1,13 @@
-import type { getStudentRecord } from "@/lib/classes/gradebook/student-record";
+import { isOpen } from "@/lib/classes/gradebook/result";
+import type { StudentRecord as RecordData } from "@/lib/classes/gradebook/student-record";
 import { toLocalTime } from "@/lib/classes/assignments/time";
+import * as grades from "@/lib/i18n/messages/class-grades";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import progress from "@/lib/ui/progress/progress.module.css";
+import { AdjustButtons, AdjustmentHistory } from "./adjustments";
 import styles from "./classes.module.css";
 import { DataTable } from "./data-table";
 import { Input } from "./fields.client";
@@ -12,23 +15,25 @@ import { ActionDialog } from "./forms.client";
 import { ClassFrame } from "./frame";
 import { AttemptMark, flagsOf, markOf } from "./marks";
 import type { ClassPage } from "./open-page";
-import { blockerTitle, lateRule } from "./messages";
+import { blockerTitle, lateRule, percentText } from "./messages";
 
 interface Props {
   page: ClassPage;
-  record: Awaited<ReturnType<typeof getStudentRecord>>;
+  record: RecordData;
 }
 
 /** One page for the student and their instructors, so that students see what is seen of them. */
 export function StudentRecord({ page, record }: Props) {
-  const { t, locale, teaches, time } = page;
+  const { t, locale, staff, time } = page;
   const { student, comments } = record;
+  const words = grades[locale];
   const facts = [
     [t.person.studentNumber, student.studentNumber],
     [t.person.email, student.email],
     [t.person.section, student.section],
     [t.table.lastSeen, time(record.lastSeen)],
-    [t.table.total, String(record.total)],
+    [t.table.total, `${record.total}/${record.maximum}`],
+    [words.totals.percent, percentText(record.percent)],
     [
       t.people.instructors,
       new Intl.ListFormat(locale).format(record.instructors.map(({ name }) => name)),
@@ -38,7 +43,7 @@ export function StudentRecord({ page, record }: Props) {
     <ClassFrame page={page} tab="gradebook">
       <div className={styles.bar}>
         <h2>{student.name}</h2>
-        {!teaches && (
+        {!staff && (
           <a
             className={buttonClass({ size: "small" })}
             href={`/api/classes/calendar?locale=${locale}`}
@@ -58,10 +63,16 @@ export function StudentRecord({ page, record }: Props) {
             ),
         )}
       </p>
+      {student.leftAt && (
+        <Notice tone="warn" className={styles.block}>
+          {words.left.notice(time(student.leftAt))}
+        </Notice>
+      )}
       {record.work.length > 0 ? <Work page={page} record={record} /> : <p>{t.assignments.none}</p>}
       <p className={styles.note}>
-        {t.zone(page.me.class.timeZone)} {!teaches && t.student.submitNote}
+        {words.totals.note} {t.zone(page.me.class.timeZone)} {!staff && t.student.submitNote}
       </p>
+      <AdjustmentHistory page={page} record={record} />
       {comments.length > 0 && (
         <>
           <h2>{t.attempt.comments}</h2>
@@ -84,7 +95,7 @@ export function StudentRecord({ page, record }: Props) {
         </>
       )}
       {record.attempts.length > 0 && <Attempts page={page} record={record} />}
-      {!teaches && (
+      {!staff && (
         <>
           <Notice tone="info" title={t.student.same} className={styles.block}>
             {t.join.privacy}
@@ -120,9 +131,14 @@ function Work({ page, record }: Props) {
       ]}
     >
       {record.work.map(({ assignment, result }) => (
-        <tr key={assignment.id}>
+        <tr key={assignment.id} id={assignment.id}>
           <th scope="row">
             <Link href={`/${locale}${assignment.path}`}>{assignment.title[locale]}</Link>
+            {!isOpen(assignment, record.now) && (
+              <small>
+                {work.opens} {page.time(assignment.opensAt)}
+              </small>
+            )}
           </th>
           <td>
             {page.time(result.dueAt)}
@@ -138,7 +154,9 @@ function Work({ page, record }: Props) {
           </td>
           <td>{assignment.lab ? `${result.stagesPassed}/${assignment.stages.length}` : "–"}</td>
           <td>{assignment.lab ? result.attempts : "–"}</td>
-          <td>{assignment.lab ? `${result.score}/${assignment.points}` : "–"}</td>
+          <td>
+            {assignment.lab ? <Score page={page} assignment={assignment} result={result} /> : "–"}
+          </td>
           {editable && (
             <td className={styles.tight}>
               {result.dueAt !== null && (
@@ -161,11 +179,29 @@ function Work({ page, record }: Props) {
                   />
                 </ActionDialog>
               )}
+              <AdjustButtons
+                page={page}
+                memberId={record.student.id}
+                assignment={assignment}
+                result={result}
+              />
             </td>
           )}
         </tr>
       ))}
     </DataTable>
+  );
+}
+
+function Score({ page, assignment, result }: { page: ClassPage } & RecordData["work"][number]) {
+  const { score, maximum, counts, basis } = result;
+  if (basis === "excused") return "–";
+  return (
+    <>
+      {counts || score > 0 ? score : "–"}/{maximum}
+      {!counts && score > 0 && <small>{grades[page.locale].totals.pending}</small>}
+      {assignment.partialCredit && <small>{grades[page.locale].lab.partial}</small>}
+    </>
   );
 }
 

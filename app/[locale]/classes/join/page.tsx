@@ -1,4 +1,5 @@
 import { redirect } from "next/navigation";
+import { roleIn } from "@/lib/classes/access";
 import { findInvitation } from "@/lib/classes/members/join";
 import { database } from "@/lib/db";
 import * as progress from "@/lib/i18n/messages/progress";
@@ -49,7 +50,7 @@ export default async function JoinPage(props: PageProps) {
   const next = `/${locale}/classes/${invitation.class.id}`;
   if (invitation.joined) redirect(next);
   const { seat } = invitation;
-  const role = seat?.role === "instructor" ? "instructor" : "student";
+  const role = seat ? roleIn(seat) : "student";
   return (
     <Page className={account.entry}>
       <h1>{t.join.named(invitation.class.name)}</h1>

@@ -8,6 +8,7 @@ import type { EditorSetup, WorkspaceLab } from "@/lib/ui/workspace/types";
 import type { WorkspaceInput } from "@/lib/ui/workspace/use-workspace-value";
 import { Workspace } from "@/lib/ui/workspace/workspace";
 import { createServices } from "./services.client";
+import { useAssignments } from "./use-assignments.client";
 
 interface Props extends GuideContents {
   readonly lab: WorkspaceLab;
@@ -33,6 +34,7 @@ export function LabWorkspace({
 }: Props) {
   const [services] = useState(() => createServices({ lab, grader, locale }));
   const viewer = useViewer();
+  const { assignments, reload } = useAssignments(lab.id, locale, viewer?.id);
   const { lessons } = useReader();
   const isRead = !firstRead || lessons.includes(firstRead);
   useEffect(() => services.start(), [services]);
@@ -50,6 +52,8 @@ export function LabWorkspace({
       progressHref={`/${locale}/progress`}
       next={isRead ? next : lesson}
       unreadLesson={isRead ? undefined : lesson?.href}
+      assignments={assignments}
+      reloadAssignments={reload}
       guide={{ instructions, hints, lesson }}
     />
   );

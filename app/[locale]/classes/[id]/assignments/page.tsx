@@ -1,17 +1,19 @@
 import { type Assignment, listAssignments } from "@/lib/classes/assignments/assignments";
 import { sectionsOf } from "@/lib/classes/gradebook/filter";
 import { listMembers } from "@/lib/classes/members/members";
-import { toLocalTime } from "@/lib/classes/assignments/time";
+import * as grades from "@/lib/i18n/messages/class-grades";
+import * as plan from "@/lib/i18n/messages/class-plan";
 import * as insights from "@/lib/i18n/messages/class-insights";
 import { Link } from "@/lib/ui/primitives/link";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "../../_parts/classes.module.css";
 import { DataTable } from "../../_parts/data-table";
-import { Choice, Input } from "../../_parts/fields.client";
+import { Choice } from "../../_parts/fields.client";
 import { ActionDialog } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { itemOptions, lateRule } from "../../_parts/messages";
+import { TermsFields } from "../../_parts/terms-fields";
 
 export const generateMetadata = titled((t) => t.nav.assignments);
 
@@ -19,19 +21,22 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/assignments");
   const { t, locale, scope } = page;
   const assignments = await allowed(listAssignments(scope));
-  const sections = sectionsOf(await listMembers(scope)).map((value) => ({ value, label: value }));
+  const members = page.editable ? await listMembers(scope) : [];
+  const sections = sectionsOf(members).map((value) => ({ value, label: value }));
   return (
     <ClassFrame page={page} tab="assignments">
       <div className={styles.bar}>
         <p className={styles.note}>
           {assignments.length > 0 ? t.zone(page.me.class.timeZone) : t.assignments.none}
         </p>
+        {page.editable && assignments.length > 0 && (
+          <LinkButton href={`${page.base}/extend`}>{grades[locale].extend.title}</LinkButton>
+        )}
         {page.editable && (
           <ActionDialog
             {...page.action("assign")}
             label={t.assignments.add}
             submit={t.assignments.submit}
-            look={{ kind: "primary" }}
           >
             <Choice
               name="item"
@@ -45,8 +50,13 @@ export default async function AssignmentsPage(props: PageProps<"id">) {
                 options={[{ value: "", label: t.table.allSections }, ...sections]}
               />
             )}
-            <Terms page={page} />
+            <TermsFields page={page} />
           </ActionDialog>
+        )}
+        {page.editable && (
+          <LinkButton kind="primary" href={`${page.base}/plan`}>
+            {plan[locale].title}
+          </LinkButton>
         )}
       </div>
       {assignments.length > 0 && (
@@ -73,8 +83,18 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
         <Link href={`/${locale}${assignment.path}`}>{title}</Link>
         <small>{assignment.section}</small>
       </th>
-      <td>{page.time(dueAt)}</td>
-      <td>{lab ? assignment.points : "–"}</td>
+      <td>
+        {page.time(dueAt)}
+        {assignment.opensAt !== null && (
+          <small>
+            {t.work.opens} {page.time(assignment.opensAt)}
+          </small>
+        )}
+      </td>
+      <td>
+        {lab ? assignment.points : "–"}
+        {assignment.partialCredit && <small>{t.assignments.credits.true}</small>}
+      </td>
       <td>{lab && dueAt !== null ? lateRule(locale, assignment.latePenalty) : "–"}</td>
       <td className={styles.tight}>
         {assignment.stages.length > 0 &&
@@ -96,7 +116,7 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
               subject={title}
               submit={t.save}
             >
-              <Terms page={page} assignment={assignment} />
+              <TermsFields page={page} assignment={assignment} />
             </ActionDialog>
             <ActionDialog
               {...page.action("unassign", { assignmentId })}
@@ -109,43 +129,5 @@ function Row({ page, assignment }: { page: ClassPage; assignment: Assignment }) 
         )}
       </td>
     </tr>
-  );
-}
-
-function Terms({ page: { t, me }, assignment }: { page: ClassPage; assignment?: Assignment }) {
-  const { timeZone } = me.class;
-  return (
-    <>
-      <Input
-        name="due"
-        type="datetime-local"
-        label={t.work.due}
-        note={t.optional}
-        hint={t.zone(timeZone)}
-        defaultValue={assignment?.dueAt ? toLocalTime(assignment.dueAt, timeZone) : ""}
-      />
-      {!assignment?.lesson && (
-        <>
-          <Input
-            name="points"
-            type="number"
-            min={0}
-            max={1000}
-            label={t.assignments.points}
-            hint={assignment ? undefined : t.assignments.pointsHint}
-            defaultValue={assignment?.points}
-          />
-          <Input
-            name="latePenalty"
-            type="number"
-            min={0}
-            max={100}
-            label={t.assignments.penalty}
-            hint={t.assignments.penaltyHint}
-            defaultValue={assignment?.latePenalty ?? 0}
-          />
-        </>
-      )}
-    </>
   );
 }

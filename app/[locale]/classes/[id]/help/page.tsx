@@ -1,6 +1,6 @@
 import { knownFailures } from "@/lib/site/grading/known-failures";
-import { getGradebook } from "@/lib/classes/gradebook/gradebook";
-import { blockingTests, stuckStudents } from "@/lib/classes/insights/help";
+import { type Gradebook, getGradebook } from "@/lib/classes/gradebook/gradebook";
+import { blockingTests, overdueStudents, stuckStudents } from "@/lib/classes/insights/help";
 import { getLabWork } from "@/lib/classes/attempts/lab-work";
 import { commonMistakes } from "@/lib/classes/insights/mistakes";
 import * as insights from "@/lib/i18n/messages/class-insights";
@@ -55,6 +55,7 @@ export default async function HelpPage(props: PageProps<"id">) {
         </DataTable>
       )}
       {pager}
+      <Overdue page={page} book={book} />
       {chosen && (
         <>
           <h2 id="tests">{help.tests}</h2>
@@ -74,6 +75,51 @@ export default async function HelpPage(props: PageProps<"id">) {
         </>
       )}
     </ClassFrame>
+  );
+}
+
+const titlesShown = 3;
+
+function Overdue({ page, book }: { page: ClassPage; book: Gradebook }) {
+  const { t, locale, base } = page;
+  const { help } = insights[locale];
+  const { rows, pager } = paginate(page, `${base}/help`, overdueStudents(book), {
+    param: "overdue",
+    label: `${t.table.pages} · ${help.overdue}`,
+  });
+  return (
+    <>
+      <h2>{help.overdue}</h2>
+      <p className={styles.note}>{help.overdueText}</p>
+      {rows.length === 0 ? (
+        <p>{help.noneOverdue}</p>
+      ) : (
+        <DataTable
+          label={help.overdue}
+          head={[t.person.name, help.missing, help.unfinished, t.table.lastSeen]}
+        >
+          {rows.map(({ student, missing, unfinished, lastSeen }) => (
+            <tr key={student.id}>
+              <th scope="row">
+                <Link href={`${base}/students/${student.id}`}>{student.name}</Link>
+              </th>
+              <td>
+                {missing
+                  .slice(0, titlesShown)
+                  .map(({ title }) => title[locale])
+                  .join(" · ") || "–"}
+                {missing.length > titlesShown && (
+                  <small>{help.more(missing.length - titlesShown)}</small>
+                )}
+              </td>
+              <td>{unfinished}</td>
+              <td>{student.userId ? page.time(lastSeen) : t.table.filters.invited}</td>
+            </tr>
+          ))}
+        </DataTable>
+      )}
+      {pager}
+    </>
   );
 }
 

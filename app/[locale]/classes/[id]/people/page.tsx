@@ -1,8 +1,10 @@
 import { headers } from "next/headers";
 import { siteOrigin } from "@/lib/site/classes";
+import type { Role } from "@/lib/classes/access";
 import { formatCode } from "@/lib/classes/members/codes";
 import { matchesSearch } from "@/lib/classes/gradebook/filter";
 import { listMembers } from "@/lib/classes/members/members";
+import * as grades from "@/lib/i18n/messages/class-grades";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -19,13 +21,13 @@ import { RosterImport } from "./roster-import.client";
 export const generateMetadata = titled((t) => t.nav.people);
 
 type Member = Awaited<ReturnType<typeof listMembers>>[number];
-type Role = "student" | "instructor";
 
 export default async function PeoplePage(props: PageProps<"id">) {
   const page = await openClass(props, "/people");
   const { t, locale, query, scope } = page;
   const members = await allowed(listMembers(scope));
   const students = members.filter(({ role }) => role === "student");
+  const assistants = members.filter(({ role }) => role === "assistant");
   const { rows, pager } = paginate(
     page,
     `${page.base}/people`,
@@ -72,6 +74,11 @@ export default async function PeoplePage(props: PageProps<"id">) {
       )}
       {rows.length > 0 && <Members page={page} of="student" members={rows} joinUrl={joinUrl} />}
       {pager}
+      <Heading page={page} of="assistant" title={t.people.assistants} />
+      <p className={styles.note}>{t.people.assistantsText}</p>
+      {assistants.length > 0 && (
+        <Members page={page} of="assistant" members={assistants} joinUrl={joinUrl} />
+      )}
       <Heading page={page} of="instructor" title={t.people.instructors} />
       <Members
         page={page}
@@ -114,6 +121,7 @@ function Members({
   joinUrl: string;
 }) {
   const { t, editable } = page;
+  const { left } = grades[page.locale];
   const students = of === "student";
   return (
     <DataTable
@@ -145,12 +153,26 @@ function Members({
           {students && <td>{member.studentNumber}</td>}
           {students && <td>{member.section}</td>}
           <td>
-            <StatusMark status={member.user ? "passed" : "planned"}>
-              {member.user ? t.people.joined : t.table.filters.invited}
-            </StatusMark>
+            {member.leftAt ? (
+              <StatusMark status="warning">
+                {left.mark} · {page.time(member.leftAt)}
+              </StatusMark>
+            ) : (
+              <StatusMark status={member.user ? "passed" : "planned"}>
+                {member.user ? t.people.joined : t.table.filters.invited}
+              </StatusMark>
+            )}
           </td>
           {editable && (
             <td className={styles.tight}>
+              {member.leftAt && (
+                <ActionDialog
+                  {...page.action("reinstate", { memberId: member.id })}
+                  label={left.reinstate}
+                  subject={member.name}
+                  description={left.reinstateText}
+                />
+              )}
               {member.inviteCode && (
                 <CopyLink
                   url={joinUrl + member.inviteCode}

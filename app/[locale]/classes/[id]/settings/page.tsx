@@ -1,3 +1,4 @@
+import { listAssignments } from "@/lib/classes/assignments/assignments";
 import { formatCode } from "@/lib/classes/members/codes";
 import { getConnection } from "@/lib/classes/lti/courses";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
@@ -8,6 +9,7 @@ import { Choice, Input, TimeZoneChoice } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
+import { optionsOf } from "../../_parts/options";
 
 export const generateMetadata = titled((t) => t.nav.settings);
 
@@ -16,6 +18,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
   const { t, locale, action, editable } = page;
   const { settings } = t;
   const connection = await allowed(getConnection(page.scope));
+  const firstDue = (await listAssignments(page.scope))[0]?.dueAt ?? null;
   const { name, timeZone, admission, code } = page.me.class;
   return (
     <ClassFrame page={page} tab="settings">
@@ -35,10 +38,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
                 name="admission"
                 label={settings.admission}
                 defaultValue={admission}
-                options={Object.entries(settings.admissions).map(([value, label]) => ({
-                  value,
-                  label,
-                }))}
+                options={optionsOf(settings.admissions)}
               />
             </ActionForm>
           </SettingsSection>
@@ -54,6 +54,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
           </SettingsSection>
         </>
       )}
+      {page.viewer.role !== "student" && <Copy page={page} firstDue={firstDue} />}
       <SettingsSection id="lms" title={ltiMessages[locale].title}>
         <Connection page={page} connection={connection} />
       </SettingsSection>
@@ -77,6 +78,35 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
         )}
       </SettingsSection>
     </ClassFrame>
+  );
+}
+
+function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) {
+  const { locale } = page;
+  const { settings } = page.t;
+  const { name, timeZone } = page.me.class;
+  const date = new Intl.DateTimeFormat(locale, { dateStyle: "full", timeZone });
+  return (
+    <SettingsSection id="copy" title={settings.copy}>
+      <p>{settings.copyText}</p>
+      <ActionForm
+        {...page.action("copy")}
+        submit={settings.copySubmit}
+        kind="secondary"
+        next={`/${locale}/classes/{id}/assignments`}
+      >
+        <Input name="name" label={settings.copyName} defaultValue={name} maxLength={80} required />
+        {firstDue !== null && (
+          <Input
+            name="firstDue"
+            type="date"
+            label={settings.firstDue}
+            hint={settings.firstDueHint(date.format(firstDue))}
+            required
+          />
+        )}
+      </ActionForm>
+    </SettingsSection>
   );
 }
 

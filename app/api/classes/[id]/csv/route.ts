@@ -1,6 +1,7 @@
+import * as z from "zod";
 import { askedLocale, classScope, download } from "@/lib/site/classes";
 import { query } from "@/lib/site/json-route";
-import { gradebookCsv } from "@/lib/classes/gradebook/csv";
+import { csvFormats, csvWriters } from "@/lib/classes/gradebook/csv";
 import { selectRows } from "@/lib/classes/gradebook/filter";
 import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 
@@ -8,6 +9,8 @@ import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 export const GET = query(async ({ viewer, request, param }) => {
   const book = await getGradebook(await classScope(viewer, param("id")));
   const locale = askedLocale(request, viewer);
-  const rows = selectRows(book, Object.fromEntries(new URL(request.url).searchParams));
-  return download(gradebookCsv(book, rows, locale), "text/csv", `${book.class.name}.csv`);
+  const asked = Object.fromEntries(new URL(request.url).searchParams);
+  const format = z.enum(csvFormats).default("full").parse(asked["format"]);
+  const name = `${book.class.name}${format === "full" ? "" : `-${format}`}.csv`;
+  return download(csvWriters[format](book, selectRows(book, asked), locale), "text/csv", name);
 });

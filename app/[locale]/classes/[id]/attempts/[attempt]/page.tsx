@@ -1,7 +1,9 @@
 import { StoredRun } from "@/app/[locale]/progress/submissions/[id]/stored-run.client";
 import { knownFailures } from "@/lib/site/grading/known-failures";
-import { getAttempt } from "@/lib/classes/attempts/attempts";
+import { type AttemptDetail, getAttempt } from "@/lib/classes/attempts/attempts";
 import type { CatalogLab } from "@/lib/classes/assignments/catalog";
+import { neighborsOf } from "@/lib/classes/gradebook/filter";
+import { getGradebook } from "@/lib/classes/gradebook/gradebook";
 import { likelyMistakes } from "@/lib/classes/insights/mistakes";
 import type { Attempt } from "@/lib/classes/gradebook/summary";
 import { messages } from "@/lib/i18n/messages";
@@ -11,13 +13,11 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { Notice } from "@/lib/ui/primitives/notice";
 import progress from "@/lib/ui/progress/progress.module.css";
 import { ReportList } from "@/lib/ui/progress/report-list";
+import { AdjustButtons } from "../../../_parts/adjustments";
 import styles from "../../../_parts/classes.module.css";
-import { CodeFile } from "../../../_parts/code.client";
-import code from "../../../_parts/code.module.css";
-import { ActionDialog } from "../../../_parts/forms.client";
 import { ClassFrame } from "../../../_parts/frame";
 import { MarkRead, Pending } from "../../../_parts/live.client";
-import { AttemptMark } from "../../../_parts/marks";
+import { AttemptMark, flagsOf } from "../../../_parts/marks";
 import { Mistakes } from "../../../_parts/mistakes";
 import {
   allowed,
@@ -27,10 +27,9 @@ import {
   titled,
 } from "../../../_parts/open-page";
 import { Changes } from "./changes";
+import { Files } from "./files";
 
 export const generateMetadata = titled((t) => t.student.attempts);
-
-type Detail = Awaited<ReturnType<typeof getAttempt>>;
 
 export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const { attempt: id } = await props.params;
@@ -40,7 +39,18 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
   const { student, attempt, history, previousFiles } = detail;
   const lab = scope.catalog.labs.get(attempt.lab);
   const index = history.indexOf(attempt);
-  const [earlier, later] = [history[index - 1], history[index + 1]];
+  const neighbors = page.staff
+    ? neighborsOf(await getGradebook(scope), student.id, attempt.lab)
+    : undefined;
+  const links = [
+    [t.attempt.earlier, history[index - 1]?.id],
+    [t.attempt.later, history[index + 1]?.id],
+    [t.attempt.previousStudent, neighbors?.previous?.attemptId],
+    [t.attempt.nextStudent, neighbors?.next?.attemptId],
+  ];
+  const hasUnread = detail.comments.some(
+    ({ readAt, authorId }) => !readAt && (authorId === student.userId) === page.staff,
+  );
   return (
     <ClassFrame page={page} tab="gradebook">
       <div className={styles.bar}>
@@ -48,24 +58,40 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           <Link href={`${base}/students/${student.id}`}>{student.name}</Link> ·{" "}
           {lab?.title[locale] ?? attempt.lab}
         </h2>
-        {earlier && (
-          <LinkButton size="small" href={`${base}/attempts/${earlier.id}`}>
-            {t.attempt.earlier}
-          </LinkButton>
-        )}
-        {later && (
-          <LinkButton size="small" href={`${base}/attempts/${later.id}`}>
-            {t.attempt.later}
-          </LinkButton>
+        {links.map(
+          ([label, attemptId]) =>
+            attemptId && (
+              <LinkButton key={label} size="small" href={`${base}/attempts/${attemptId}`}>
+                {label}
+              </LinkButton>
+            ),
         )}
       </div>
-      <p className={progress.facts}>
+      <div className={progress.facts}>
         <AttemptMark page={page} attempt={attempt} />
         <span>{t.attempt.position(index + 1, history.length)}</span>
         <span>{page.time(attempt.at)}</span>
-      </p>
+        {detail.work.map(({ assignment, result }) => (
+          <span key={assignment.id}>
+            {assignment.stage ? assignment.title[locale] : t.work.score}{" "}
+            <strong>
+              {result.basis === "excused" ? t.status.excused : `${result.score}/${result.maximum}`}
+            </strong>{" "}
+            {flagsOf(page, result).join(" · ")}{" "}
+            {page.editable && (
+              <AdjustButtons
+                page={page}
+                memberId={student.id}
+                assignment={assignment}
+                result={result}
+              />
+            )}
+          </span>
+        ))}
+      </div>
       {lab && !attempt.passed && <Diagnosis page={page} lab={lab} attempt={attempt} />}
       <div className={styles.sides}>
+        <Results page={page} lab={lab} detail={detail} />
         <section>
           <h2>{previousFiles ? t.attempt.changes : t.attempt.fromStarter}</h2>
           <Changes
@@ -77,28 +103,52 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           <h2>{t.attempt.files}</h2>
           <Files page={page} lab={lab} detail={detail} />
         </section>
-        <section>
-          <h2>{t.attempt.report}</h2>
-          <ReportList
-            locale={locale}
-            report={detail.report}
-            lab={lab ?? null}
-            picture={(test) => (
-              <StoredRun
-                url={`/api/classes/${scope.classId}/attempts/${id}`}
-                lab={attempt.lab}
-                test={test.id}
-                locale={locale}
-                words={messages[locale].workspace.trace}
-              />
-            )}
-          />
-        </section>
       </div>
-      {!page.teaches && detail.comments.some(({ readAt }) => !readAt) && (
-        <MarkRead {...page.action("read-comments")} attemptId={id} />
-      )}
+      {hasUnread && <MarkRead {...page.action("read-comments")} attemptId={id} />}
     </ClassFrame>
+  );
+}
+
+/** The first failure, if there is one, and the full report folded below it. */
+function Results({
+  page,
+  lab,
+  detail,
+}: {
+  page: ClassPage;
+  lab?: CatalogLab;
+  detail: AttemptDetail;
+}) {
+  const { t, locale, scope } = page;
+  const { attempt, report } = detail;
+  const first = report.tests.find(({ id }) => id === attempt.blocker);
+  const list = (tests: typeof report.tests) => (
+    <ReportList
+      locale={locale}
+      report={{ ...report, tests }}
+      lab={lab ?? null}
+      picture={(test) => (
+        <StoredRun
+          url={`/api/classes/${scope.classId}/attempts/${attempt.id}`}
+          lab={attempt.lab}
+          test={test.id}
+          locale={locale}
+          words={messages[locale].workspace.trace}
+        />
+      )}
+    />
+  );
+  return (
+    <section>
+      <h2>{first ? t.attempt.firstFailure : t.attempt.report}</h2>
+      {list(first ? [first] : report.tests)}
+      {first && (
+        <details className={styles.fullReport}>
+          <summary>{t.attempt.report}</summary>
+          {list(report.tests)}
+        </details>
+      )}
+    </section>
   );
 }
 
@@ -121,56 +171,5 @@ async function Diagnosis({
         <Mistakes locale={locale} mistakes={mistakes} />
       </Notice>
     )
-  );
-}
-
-function Files({ page, lab, detail }: { page: ClassPage; lab?: CatalogLab; detail: Detail }) {
-  const { files, attempt, report } = detail;
-  const paths = [
-    ...new Set([...(lab?.files.map(({ path }) => path) ?? []), ...Object.keys(files)]),
-  ].filter((path) => path in files && !lab?.files.find((file) => file.path === path)?.readonly);
-  const stage = report.tests.find(({ id }) => id === attempt.blocker)?.group;
-  const relevant = lab?.files.find((file) => stage && file.stage === stage)?.path ?? paths[0];
-  return paths.map((path) => {
-    const notes = detail.comments
-      .filter(({ file }) => file === path)
-      .map((comment) => ({
-        line: comment.line,
-        content: <Comment key={comment.id} page={page} comment={comment} />,
-      }));
-    const form = {
-      ...page.action("comment", { attemptId: attempt.id, file: path }),
-      words: page.t.attempt.form,
-    };
-    return (
-      <CodeFile
-        key={path}
-        path={path}
-        text={files[path] ?? ""}
-        open={path === relevant || notes.length > 0}
-        notes={notes}
-        commenting={page.editable ? form : undefined}
-      />
-    );
-  });
-}
-
-function Comment({ page, comment }: { page: ClassPage; comment: Detail["comments"][number] }) {
-  const { attempt: t } = page.t;
-  return (
-    <div id={comment.id} role="note" className={code.comment}>
-      <strong>{comment.author.name}</strong> · {page.time(comment.createdAt)}
-      {page.teaches && !comment.readAt && ` · ${t.unread}`}{" "}
-      {page.editable && (
-        <ActionDialog
-          {...page.action("delete-comment", { commentId: comment.id })}
-          label={t.deleteComment}
-          subject={`${comment.file}:${comment.line}`}
-          description={t.deleteText}
-          kind="danger"
-        />
-      )}
-      <p>{comment.text}</p>
-    </div>
   );
 }

@@ -1,0 +1,61 @@
+import { requireEditable } from "@/lib/classes/access";
+import { listAssignments } from "@/lib/classes/assignments/assignments";
+import { listMembers } from "@/lib/classes/members/members";
+import * as grades from "@/lib/i18n/messages/class-grades";
+import styles from "../../_parts/classes.module.css";
+import { ActionForm } from "../../_parts/forms.client";
+import { ClassFrame } from "../../_parts/frame";
+import { allowed, openClass, type PageProps, titled } from "../../_parts/open-page";
+import { Checklist, ExtensionFields } from "./fields.client";
+
+export const generateMetadata = titled((_t, locale) => grades[locale].extend.title);
+
+const joined = (...parts: string[]): string => parts.filter(Boolean).join(" · ");
+
+export default async function ExtendPage(props: PageProps<"id">) {
+  const page = await openClass(props, "/extend");
+  const { t, locale, scope } = page;
+  const { extend } = grades[locale];
+  const { timeZone } = await allowed(requireEditable(scope));
+  const assignments = (await listAssignments(scope))
+    .filter(({ dueAt }) => dueAt !== null)
+    .map(({ id, title, dueAt, section }) => ({
+      id,
+      label: title[locale],
+      note: joined(page.time(dueAt), section),
+    }));
+  const students = (await listMembers(scope))
+    .filter(({ role, leftAt }) => role === "student" && !leftAt)
+    .map(({ id, name, studentNumber, section }) => ({
+      id,
+      label: name,
+      note: joined(studentNumber, section),
+    }));
+  return (
+    <ClassFrame page={page} tab="assignments">
+      <h2>{extend.title}</h2>
+      {assignments.length === 0 || students.length === 0 ? (
+        <p>{extend.none}</p>
+      ) : (
+        <ActionForm {...page.action("extend-many")} submit={extend.submit} doneText={t.saved}>
+          <p className={styles.lead}>{extend.text}</p>
+          <div className={styles.sides}>
+            <Checklist
+              locale={locale}
+              name="memberIds"
+              label={t.people.students}
+              items={students}
+            />
+            <Checklist
+              locale={locale}
+              name="assignmentIds"
+              label={t.nav.assignments}
+              items={assignments}
+            />
+          </div>
+          <ExtensionFields words={extend} dueLabel={`${t.work.due} (${timeZone})`} />
+        </ActionForm>
+      )}
+    </ClassFrame>
+  );
+}

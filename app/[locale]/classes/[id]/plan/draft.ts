@@ -1,0 +1,111 @@
+/** The planner's table: computed from its settings, with the instructor's edits on top. */
+import { type Period, periodsOf, spread } from "@/lib/classes/assignments/schedule";
+
+export interface PlanItem {
+  readonly item: string;
+  readonly title: string;
+  readonly minutes: number;
+  /** Missing for reading. */
+  readonly points?: number;
+}
+
+export interface PlanModule {
+  readonly id: string;
+  readonly title: string;
+  /** Each lesson followed by its labs. They start out in the same week. */
+  readonly lessons: readonly (readonly PlanItem[])[];
+}
+
+/** As the form's fields have them. */
+export interface Settings {
+  readonly start: string;
+  readonly weeks: string;
+  readonly every: string;
+  readonly weekday: string;
+  readonly time: string;
+  readonly opensWeekly: string;
+  readonly partialCredit: string;
+  readonly latePenalty: string;
+  readonly section: string;
+}
+
+export interface RowEdit {
+  readonly period?: number;
+  readonly points?: string;
+  readonly skipped?: boolean;
+}
+
+export interface PlanRow extends Omit<PlanItem, "points">, RowEdit {
+  readonly period: number;
+}
+
+export interface PlanPeriod extends Period {
+  /** The due date that the rhythm gives, before any edit. */
+  readonly usualDue: string;
+  readonly rows: readonly PlanRow[];
+}
+
+export const maxWeeks = 52;
+
+/** @param dueDates the instructor's own, by the date that they replace */
+export function draftOf(
+  lessons: readonly (readonly PlanItem[])[],
+  settings: Settings,
+  edits: Readonly<Record<string, RowEdit>>,
+  dueDates: Readonly<Record<string, string>>,
+): PlanPeriod[] {
+  const periods = periodsOf({
+    start: settings.start,
+    weeks: Math.min(maxWeeks, Math.max(1, Math.floor(Number(settings.weeks)))),
+    every: Number(settings.every),
+    weekday: Number(settings.weekday),
+  });
+  const split = spread(
+    lessons.map((items) => totalsOf(items).minutes),
+    periods.length,
+  );
+  const rows = lessons.flatMap((items, index) =>
+    items.map((each): PlanRow => {
+      const edit = edits[each.item];
+      const period = Math.min(edit?.period ?? split[index] ?? 0, periods.length - 1);
+      return { ...each, points: each.points?.toString(), ...edit, period };
+    }),
+  );
+  return periods.map((period, index) => ({
+    ...period,
+    usualDue: period.due,
+    due: dueDates[period.due] ?? period.due,
+    rows: rows.filter((row) => row.period === index),
+  }));
+}
+
+export function totalsOf(
+  rows: readonly { minutes: number; points?: string | number; skipped?: boolean }[],
+): { minutes: number; points: number } {
+  const kept = rows.filter(({ skipped }) => !skipped);
+  return {
+    minutes: kept.reduce((sum, { minutes }) => sum + minutes, 0),
+    points: kept.reduce((sum, { points }) => sum + Number(points ?? 0), 0),
+  };
+}
+
+export const toHours = (minutes: number): number => Math.round(minutes / 6) / 10;
+
+/** The input of the action `assign-many`. */
+export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings): object[] {
+  const { time, opensWeekly, partialCredit, latePenalty, section } = settings;
+  return periods.flatMap(({ start, due, rows }) =>
+    rows
+      .filter(({ skipped }) => !skipped)
+      .map(({ item, points }) => ({
+        item,
+        section,
+        points,
+        partialCredit,
+        latePenalty,
+        due: `${due}T${time}`,
+        // Not midnight, which some time zones skip when their clocks change.
+        opens: opensWeekly === "true" ? `${start}T06:00` : "",
+      })),
+  );
+}

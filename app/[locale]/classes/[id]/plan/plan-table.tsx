@@ -1,0 +1,104 @@
+import { useRef } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import * as messages from "@/lib/i18n/messages/class-plan";
+import { Table } from "@/lib/ui/primitives/table";
+import { Checkbox } from "../../_parts/fields.client";
+import { type PlanPeriod, type RowEdit, totalsOf } from "./draft";
+import styles from "./plan.module.css";
+
+interface PlanTableProps {
+  locale: Locale;
+  periods: readonly PlanPeriod[];
+  onEdit: (item: string, edit: RowEdit) => void;
+  onDue: (usualDue: string, due: string) => void;
+}
+
+export function PlanTable({ locale, periods, onEdit, onDue }: PlanTableProps) {
+  const t = messages[locale];
+  const names = periods.map(({ firstWeek, lastWeek }) => t.period(firstWeek, lastWeek));
+  // A row that moves to another week is created again there, and has to take the focus along.
+  const moved = useRef<string>(undefined);
+  const keepFocus = (item: string) => (select: HTMLSelectElement | null) => {
+    if (!select || moved.current !== item) return;
+    moved.current = undefined;
+    select.focus();
+  };
+  return (
+    <Table label={t.table} className={styles.table}>
+      <thead>
+        <tr>
+          {[t.item, t.due, t.minutes, t.points].map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {periods.map(({ firstWeek, usualDue, due, rows }, index) => (
+        <tbody key={firstWeek}>
+          <tr className={styles.period}>
+            <th scope="rowgroup">{names[index]}</th>
+            <td>
+              <input
+                type="date"
+                aria-label={`${t.due} · ${names[index]}`}
+                value={due}
+                onChange={(event) => onDue(usualDue, event.target.value)}
+                required
+              />
+            </td>
+            <td>{totalsOf(rows).minutes}</td>
+            <td>{totalsOf(rows).points}</td>
+          </tr>
+          {rows.map(({ item, title, minutes, points, period, skipped }) => {
+            const name = points === undefined ? `${t.reading} · ${title}` : title;
+            return (
+              <tr key={item} data-skipped={skipped || undefined}>
+                <th scope="row">
+                  <Checkbox checked={!skipped} onChange={(on) => onEdit(item, { skipped: !on })}>
+                    {name}
+                  </Checkbox>
+                </th>
+                <td>
+                  <select
+                    ref={keepFocus(item)}
+                    aria-label={`${t.week} · ${name}`}
+                    value={period}
+                    disabled={skipped}
+                    onChange={(event) => {
+                      moved.current = item;
+                      onEdit(item, { period: Number(event.target.value) });
+                    }}
+                  >
+                    {names.map((each, value) => (
+                      <option key={each} value={value}>
+                        {each}
+                      </option>
+                    ))}
+                  </select>
+                </td>
+                <td>{minutes}</td>
+                <td>
+                  {points === undefined ? (
+                    "–"
+                  ) : (
+                    <input
+                      type="number"
+                      min={0}
+                      max={1000}
+                      aria-label={`${t.points} · ${name}`}
+                      value={points}
+                      disabled={skipped}
+                      onChange={(event) => onEdit(item, { points: event.target.value })}
+                      required
+                    />
+                  )}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      ))}
+    </Table>
+  );
+}

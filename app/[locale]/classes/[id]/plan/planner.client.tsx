@@ -1,0 +1,172 @@
+"use client";
+
+import { useState } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import * as messages from "@/lib/i18n/messages/class-plan";
+import type { en as classes } from "@/lib/i18n/messages/classes";
+import { useHydrated } from "@/lib/ui/primitives/use-hydrated";
+import shared from "../../_parts/classes.module.css";
+import { Checkbox, Choice, Input } from "../../_parts/fields.client";
+import { ActionForm } from "../../_parts/forms.client";
+import { type Option, optionsOf, withAll } from "../../_parts/options";
+import {
+  assignmentsOf,
+  draftOf,
+  maxWeeks,
+  type PlanModule,
+  type RowEdit,
+  type Settings,
+  toHours,
+  totalsOf,
+} from "./draft";
+import { PlanTable } from "./plan-table";
+import styles from "./plan.module.css";
+
+interface PlannerProps {
+  locale: Locale;
+  url: string;
+  next: string;
+  modules: readonly PlanModule[];
+  assigned: readonly { item: string; section: string }[];
+  sections: readonly string[];
+  start: string;
+  words: Pick<typeof classes.assignments, "credit" | "credits" | "penalty"> &
+    Record<"section" | "allSections" | "zone", string>;
+}
+
+export function Planner(props: PlannerProps) {
+  const { locale, modules, assigned } = props;
+  const t = messages[locale];
+  const hydrated = useHydrated();
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const [reading, setReading] = useState(false);
+  const [edits, setEdits] = useState<Readonly<Record<string, RowEdit>>>({});
+  const [dueDates, setDueDates] = useState<Readonly<Record<string, string>>>({});
+  const [settings, setSettings] = useState<Settings>({
+    start: props.start,
+    weeks: "12",
+    every: "1",
+    weekday: "0",
+    time: "23:59",
+    opensWeekly: "false",
+    partialCredit: "true",
+    latePenalty: "0",
+    section: "",
+  });
+
+  const { section } = settings;
+  const isFree = (item: string) =>
+    !assigned.some(
+      (each) => each.item === item && (!section || !each.section || each.section === section),
+    );
+  const lessons = modules
+    .flatMap((each) => (chosen.has(each.id) ? each.lessons : []))
+    .map((items) =>
+      items.filter(({ item, points }) => isFree(item) && (reading || points !== undefined)),
+    )
+    .filter((items) => items.length > 0);
+  const periods = draftOf(lessons, settings, edits, dueDates);
+  const assignments = assignmentsOf(periods, settings);
+  const { minutes, points } = totalsOf(periods.flatMap(({ rows }) => rows));
+  const moduleIds = modules.map(({ id }) => id);
+
+  return (
+    <ActionForm
+      locale={locale}
+      url={props.url}
+      next={props.next}
+      values={{ assignments }}
+      submit={t.submit(assignments.length)}
+    >
+      <div className={shared.sides}>
+        <fieldset className={shared.group} disabled={!hydrated}>
+          <legend>{t.content}</legend>
+          <Checkbox
+            checked={chosen.size === modules.length}
+            onChange={(on) => setChosen(withAll(chosen, moduleIds, on))}
+          >
+            <strong>{t.wholeCourse}</strong>
+          </Checkbox>
+          <div className={styles.modules}>
+            {modules.map(({ id, title, lessons }) => (
+              <Checkbox
+                key={id}
+                checked={chosen.has(id)}
+                onChange={(on) => setChosen(withAll(chosen, [id], on))}
+              >
+                {title} <small>{t.hours(toHours(totalsOf(lessons.flat()).minutes))}</small>
+              </Checkbox>
+            ))}
+          </div>
+          <Checkbox checked={reading} onChange={setReading}>
+            {t.lessons}
+          </Checkbox>
+        </fieldset>
+        <fieldset className={shared.group} disabled={!hydrated}>
+          <legend>
+            {t.schedule} <small>{props.words.zone}</small>
+          </legend>
+          <ScheduleFields {...props} settings={settings} onChange={setSettings} />
+        </fieldset>
+      </div>
+      <p role="status" className={shared.lead}>
+        {lessons.length === 0
+          ? t.empty
+          : t.summary(toHours(minutes / (periods.at(-1)?.lastWeek ?? 1)), points)}
+      </p>
+      {lessons.length > 0 && (
+        <PlanTable
+          locale={locale}
+          periods={periods}
+          onEdit={(item, edit) => setEdits({ ...edits, [item]: { ...edits[item], ...edit } })}
+          onDue={(usual, due) => setDueDates({ ...dueDates, [usual]: due })}
+        />
+      )}
+    </ActionForm>
+  );
+}
+
+/** From Monday to Sunday; the values are those of `Date.getDay`. */
+function weekdays(locale: Locale): Option[] {
+  const names = new Intl.DateTimeFormat(locale, { weekday: "long", timeZone: "UTC" });
+  // 1 January 2024 was a Monday.
+  return [1, 2, 3, 4, 5, 6, 7].map((day) => ({
+    value: String(day % 7),
+    label: names.format(Date.UTC(2024, 0, day)),
+  }));
+}
+
+function ScheduleFields({
+  locale,
+  words,
+  sections,
+  settings,
+  onChange,
+}: PlannerProps & { settings: Settings; onChange: (settings: Settings) => void }) {
+  const t = messages[locale];
+  const field = (name: keyof Settings) => ({
+    name,
+    value: settings[name],
+    onChange: (event: { target: { value: string } }) =>
+      onChange({ ...settings, [name]: event.target.value }),
+  });
+  return (
+    <div className={styles.settings}>
+      <Input {...field("start")} type="date" label={t.start} required />
+      <Input {...field("weeks")} type="number" min={1} max={maxWeeks} label={t.weeks} required />
+      <Choice {...field("every")} label={t.every} options={optionsOf(t.rhythms)} />
+      <Choice {...field("weekday")} label={t.weekday} options={weekdays(locale)} />
+      <Input {...field("time")} type="time" label={t.time} required />
+      <Choice {...field("opensWeekly")} label={t.opens} options={optionsOf(t.openings)} />
+      <Choice {...field("partialCredit")} label={words.credit} options={optionsOf(words.credits)} />
+      <Input {...field("latePenalty")} type="number" min={0} max={100} label={words.penalty} />
+      {sections.length > 0 && (
+        <Choice
+          {...field("section")}
+          label={words.section}
+          options={["", ...sections].map((value) => ({ value, label: value || words.allSections }))}
+        />
+      )}
+    </div>
+  );
+}

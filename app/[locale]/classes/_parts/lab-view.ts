@@ -1,0 +1,55 @@
+import type { Catalog } from "@/lib/classes/assignments/catalog";
+import type { LabAgenda } from "@/lib/classes/gradebook/agenda";
+import type { Locale } from "@/lib/i18n/locales";
+import * as grades from "@/lib/i18n/messages/class-grades";
+import * as messages from "@/lib/i18n/messages/classes";
+import type { LabAssignments } from "@/lib/ui/workspace/types";
+import { markOf } from "./marks";
+import { clockOf, lateRule } from "./messages";
+
+/** A lab's assignments in words, so that the lab page needs no class messages in its script. */
+export function labAssignmentsView(
+  { work, comments }: LabAgenda,
+  catalog: Catalog,
+  locale: Locale,
+): LabAssignments | undefined {
+  if (work.length === 0) return undefined;
+  const t = messages[locale];
+  const { lab: words } = grades[locale];
+  const unread = comments.filter(({ readAt }) => !readAt);
+  const newest = unread[0] ?? comments[0];
+  const unfinishedFirst = work.toSorted((a, b) => +a.result.settled - +b.result.settled);
+  return {
+    label: words.label,
+    more: words.more(work.length - 1),
+    countsStages: work.some(({ assignment }) => assignment.stage || assignment.partialCredit),
+    comments: newest && {
+      text: words.comments(comments.length, unread.length),
+      href: `/${locale}/classes/${newest.member.classId}/attempts/${newest.submissionId}#${newest.id}`,
+    },
+    items: unfinishedFirst.map(({ assignment, result, class: of }) => {
+      const { stage, partialCredit, latePenalty } = assignment;
+      const group = catalog.labs.get(assignment.lab ?? "")?.groups.find(({ id }) => id === stage);
+      const wholeLab = partialCredit ? words.partial : words.all;
+      const facts = [
+        result.dueAt !== null &&
+          `${t.work.due} ${clockOf(locale, of.timeZone, true)(result.dueAt)}`,
+        result.extended && t.work.extended,
+        result.dueAt !== null &&
+          latePenalty > 0 &&
+          `${t.work.lateRule} ${lateRule(locale, latePenalty)}`,
+        stage ? words.stage(group?.title[locale] ?? stage) : wholeLab,
+        result.basis !== "excused" && words.points(result.score, result.maximum),
+      ];
+      return {
+        id: assignment.id,
+        className: of.name,
+        href: `/${locale}/classes/${of.id}#${assignment.id}`,
+        mark: markOf[result.status],
+        status: t.status[result.status],
+        facts: facts.filter(Boolean).join(" · "),
+        reminder: result.settled ? undefined : words.submit,
+      };
+    }),
+  };
+}

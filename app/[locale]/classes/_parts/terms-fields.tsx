@@ -1,0 +1,67 @@
+import type { Assignment } from "@/lib/classes/assignments/assignments";
+import { toLocalTime } from "@/lib/classes/assignments/time";
+import { Choice, Input } from "./fields.client";
+import { optionsOf } from "./options";
+import type { ClassPage } from "./open-page";
+
+/** The dates and the scoring of a new or an existing assignment. */
+export function TermsFields({
+  page: { t, me },
+  assignment,
+}: {
+  page: ClassPage;
+  assignment?: Assignment;
+}) {
+  const { timeZone } = me.class;
+  const local = (at?: number | null) => (at ? toLocalTime(at, timeZone) : "");
+  return (
+    <>
+      <Input
+        name="due"
+        type="datetime-local"
+        label={t.work.due}
+        note={t.optional}
+        hint={t.zone(timeZone)}
+        defaultValue={local(assignment?.dueAt)}
+      />
+      <Input
+        name="opens"
+        type="datetime-local"
+        label={t.work.opens}
+        note={t.optional}
+        hint={t.assignments.opensHint}
+        defaultValue={local(assignment?.opensAt)}
+      />
+      {!assignment?.lesson && (
+        <>
+          <Input
+            name="points"
+            type="number"
+            min={0}
+            max={1000}
+            label={t.assignments.points}
+            hint={assignment ? undefined : t.assignments.pointsHint}
+            defaultValue={assignment?.points}
+          />
+          {!assignment?.stage && (
+            <Choice
+              name="partialCredit"
+              label={t.assignments.credit}
+              options={optionsOf(t.assignments.credits)}
+              defaultValue={String(assignment?.partialCredit ?? false)}
+            />
+          )}
+          <Input
+            name="latePenalty"
+            type="number"
+            min={0}
+            max={100}
+            label={t.assignments.penalty}
+            hint={t.assignments.penaltyHint}
+            defaultValue={assignment?.latePenalty ?? 0}
+          />
+        </>
+      )}
+    </>
+  );
+}

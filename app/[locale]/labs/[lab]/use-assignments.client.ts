@@ -1,0 +1,18 @@
+"use client";
+import { useCallback, useEffect, useState } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import { getJson } from "@/lib/progress/client/http";
+import type { LabAssignments } from "@/lib/ui/workspace/types";
+
+/** What the viewer's classes assign of a lab. Guests ask for nothing. */
+export function useAssignments(lab: string, locale: Locale, viewerId: string | undefined) {
+  const [loaded, setLoaded] = useState<{ viewerId: string; assignments?: LabAssignments }>();
+  const reload = useCallback(() => {
+    if (!viewerId) return;
+    void getJson<{ assignments?: LabAssignments }>(
+      `/api/classes/labs/${lab}?locale=${locale}`,
+    ).then((answer) => answer && setLoaded({ viewerId, ...answer }));
+  }, [lab, locale, viewerId]);
+  useEffect(reload, [reload]);
+  return { assignments: loaded?.viewerId === viewerId ? loaded?.assignments : undefined, reload };
+}

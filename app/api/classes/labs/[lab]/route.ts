@@ -1,0 +1,11 @@
+import { labAssignmentsView } from "@/app/[locale]/classes/_parts/lab-view";
+import { getLabAgenda } from "@/lib/classes/gradebook/agenda";
+import { askedLocale, classSite } from "@/lib/site/classes";
+import { query } from "@/lib/site/json-route";
+
+/** The lab page is the same for everyone, so it asks here for the viewer's assignments. */
+export const GET = query(async ({ viewer, request, param }) => {
+  const site = await classSite();
+  const agenda = await getLabAgenda(site, viewer, param("lab"));
+  return { assignments: labAssignmentsView(agenda, site.catalog, askedLocale(request, viewer)) };
+});

@@ -1,0 +1,19 @@
+import { expect, it } from "vitest";
+import { periodsOf, spread } from "./schedule";
+
+it("spreads work evenly and in order, without empty weeks", () => {
+  expect(spread([60, 60, 120, 30, 30, 60], 3)).toEqual([0, 0, 1, 2, 2, 2]);
+  expect(spread([600, 10, 10], 3)).toEqual([0, 1, 2]);
+  expect(spread([10, 10], 12)).toEqual([0, 1]);
+  expect(spread([], 12)).toEqual([]);
+});
+
+it("puts each due date into the last week of its period", () => {
+  const monday = { start: "2027-02-22", weeks: 3, every: 2 };
+  expect(periodsOf({ ...monday, weekday: 0 })).toEqual([
+    { firstWeek: 1, lastWeek: 2, start: "2027-02-22", due: "2027-03-07" },
+    { firstWeek: 3, lastWeek: 3, start: "2027-03-08", due: "2027-03-14" },
+  ]);
+  expect(periodsOf({ ...monday, every: 1, weekday: 1 })[0]?.due).toBe("2027-03-01");
+  expect(periodsOf({ ...monday, start: "", weekday: 1 })[0]?.due).toBe("");
+});

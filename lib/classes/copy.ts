@@ -1,0 +1,47 @@
+import * as z from "zod";
+import { requireRole } from "@/lib/auth/viewer";
+import { requireInstructor, type Scope } from "./access";
+import { loadAssignments } from "./assignments/assignments";
+import { addDays, daysUntil } from "./assignments/time";
+import { classSchema, insertClass } from "./classes";
+
+export const copySchema = z.object({
+  name: z.string(),
+  /** The date that the earliest due date moves to. Every other date moves by as many days. */
+  firstDue: z.string().max(40).default(""),
+});
+
+/** A new class with the same settings and assignments, and without people or an LMS. */
+export async function copyClass(
+  scope: Scope,
+  { name, firstDue }: z.infer<typeof copySchema>,
+): Promise<{ id: string }> {
+  const original = await requireInstructor(scope);
+  requireRole(scope.viewer, "instructor", "admin");
+  const { timeZone } = original;
+  const assignments = await loadAssignments(scope, original.id);
+  const earliest = assignments[0]?.dueAt ?? null;
+  const days = earliest === null ? 0 : daysUntil(earliest, firstDue, timeZone);
+  const shift = (at: number | null) => (at === null ? null : new Date(addDays(at, days, timeZone)));
+  const now = Date.now();
+  return scope.db.$transaction(async (tx) => {
+    const copy = await insertClass(tx, scope.viewer, classSchema.parse({ ...original, name }));
+    await tx.assignment.createMany({
+      data: assignments
+        .filter(({ item }) => scope.catalog.items.has(item))
+        .map((each, index) => ({
+          classId: copy.id,
+          item: each.item,
+          section: each.section,
+          opensAt: shift(each.opensAt),
+          dueAt: shift(each.dueAt),
+          points: each.points,
+          latePenalty: each.latePenalty,
+          partialCredit: each.partialCredit,
+          withholdReference: each.withholdReference,
+          createdAt: new Date(now + index),
+        })),
+    });
+    return copy;
+  });
+}
