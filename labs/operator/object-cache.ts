@@ -11,6 +11,16 @@ import {
 /** After a watch has ended, the next one begins so many ms later. */
 const pause = 500;
 
+interface Entry {
+  readonly text: string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+const entryOf = (object: KubernetesObject): Entry => ({
+  text: JSON.stringify(object),
+  labels: object.metadata?.labels ?? {},
+});
+
 /**
  * A copy of a resource's objects that a watch keeps up to date, in the place of an informer: lists cost the server nothing, and may be a moment old.
  */
@@ -21,9 +31,9 @@ export class ObjectCache<T extends KubernetesObject> {
   readonly #clock: Clock;
   readonly #onChange: (object: T) => void;
   /** As text, by name: each list gets objects of its own. */
-  #objects = new Map<string, string>();
-  /** The same texts in the order of names, until something changes. */
-  #sorted: string[] | undefined;
+  #objects = new Map<string, Entry>();
+  /** The texts that {@link #selector} selects, in the order of names, until something changes. */
+  #selected: string[] | undefined;
   #selector = { text: "", selector: everything() };
   #isSynced = () => {};
 
@@ -37,14 +47,16 @@ export class ObjectCache<T extends KubernetesObject> {
   }
 
   list({ labelSelector = "" }: ListOptions): Promise<List<T>> {
-    if (this.#selector.text !== labelSelector)
+    if (this.#selector.text !== labelSelector) {
       this.#selector = { text: labelSelector, selector: parseLabelSelector(labelSelector) };
-    this.#sorted ??= [...this.#objects]
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([, text]) => text);
-    const items = this.#sorted
-      .map((text) => JSON.parse(text) as T)
-      .filter(({ metadata }) => this.#selector.selector.matches(metadata?.labels ?? {}));
+      this.#selected = undefined;
+    }
+    this.#selected ??= [...this.#objects.keys()]
+      .sort()
+      .map((name) => this.#objects.get(name) as Entry)
+      .filter(({ labels }) => this.#selector.selector.matches(labels))
+      .map(({ text }) => text);
+    const items = this.#selected.map((text) => JSON.parse(text) as T);
     return Promise.resolve({ metadata: {}, items });
   }
 
@@ -62,12 +74,10 @@ export class ObjectCache<T extends KubernetesObject> {
   async #follow(): Promise<void> {
     const { items, metadata } = await this.#client.list({ resourceVersion: "0" });
     const before = this.#objects;
-    this.#objects = new Map(
-      items.map((object) => [object.metadata?.name ?? "", JSON.stringify(object)]),
-    );
-    this.#sorted = undefined;
+    this.#objects = new Map(items.map((object) => [object.metadata?.name ?? "", entryOf(object)]));
+    this.#selected = undefined;
     // What has gone in the meantime is a change, too.
-    for (const text of before.values()) this.#onChange(JSON.parse(text) as T);
+    for (const { text } of before.values()) this.#onChange(JSON.parse(text) as T);
     for (const object of items) this.#onChange(object);
     this.#isSynced();
     const { resourceVersion = "" } = metadata ?? {};
@@ -77,8 +87,8 @@ export class ObjectCache<T extends KubernetesObject> {
       const { object } = event;
       const name = object.metadata?.name ?? "";
       if (event.type === "DELETED") this.#objects.delete(name);
-      else this.#objects.set(name, JSON.stringify(object));
-      this.#sorted = undefined;
+      else this.#objects.set(name, entryOf(object));
+      this.#selected = undefined;
       this.#onChange(object);
     }
   }

@@ -1,4 +1,5 @@
 // Addresses and subnets as text, in their usual form, so that two of them are the same address if they are the same text (Go: net/netip).
+import { memoize } from "./memoize";
 
 /** An address as a number, with how many bits its family has. */
 interface Bits {
@@ -45,6 +46,10 @@ export function compareIPs(a: string, b: string): number {
 
 /** Reads a subnet, or an address with its subnet, such as `10.1.2.3/24`. Throws if the text is neither. */
 export function parseCIDR(text: string): Subnet {
+  return { ...subnetOf(text) };
+}
+
+const subnetOf = memoize((text): Subnet => {
   const [ip = "", length = "", ...rest] = text.split("/");
   const { size, value } = parse(ip);
   const prefixLength = Number(length);
@@ -57,11 +62,11 @@ export function parseCIDR(text: string): Subnet {
     first: format({ size, value: value - (value & hosts) }),
     last: format({ size, value: value | hosts }),
   };
-}
+});
 
 /** Whether a subnet such as `10.1.2.0/24` has this address. */
 export function subnetContains(subnet: string, ip: string): boolean {
-  const { first, last } = parseCIDR(subnet);
+  const { first, last } = subnetOf(subnet);
   return isIPv6(first) === isIPv6(ip) && compareIPs(first, ip) <= 0 && compareIPs(ip, last) <= 0;
 }
 
@@ -70,18 +75,19 @@ function neighbour(ip: string, by: bigint): string {
   return format({ size, value: BigInt.asUintN(size, value + by) });
 }
 
-function parse(text: string): Bits {
+const parse = memoize((text): Bits => {
   const bits = text.includes(":") ? parse6(text) : parse4(text);
   if (bits === undefined) throw new Error(`invalid IP address: ${text}`);
   return bits;
-}
+});
+
+// A leading zero could mean an octal number, so Go takes none.
+const fourParts = /^(?:(?:0|[1-9]\d{0,2})\.){3}(?:0|[1-9]\d{0,2})$/;
 
 function parse4(text: string): Bits | undefined {
-  const parts = text.split(".");
-  // A leading zero could mean an octal number, so Go takes none.
-  const valid = parts.every((part) => /^(0|[1-9]\d{0,2})$/.test(part) && Number(part) < 256);
-  if (parts.length !== 4 || !valid) return undefined;
-  return { size: 32, value: joined(parts.map(Number), 8n) };
+  if (!fourParts.test(text)) return undefined;
+  const parts = text.split(".").map(Number);
+  return Math.max(...parts) < 256 ? { size: 32, value: joined(parts, 8n) } : undefined;
 }
 
 function parse6(text: string): Bits | undefined {
@@ -117,7 +123,10 @@ function joined(parts: readonly number[], width: bigint): bigint {
 }
 
 function format({ size, value }: Bits): string {
-  if (size === 32) return split(value, 4, 8n).join(".");
+  if (size === 32) {
+    const bits = Number(value);
+    return `${bits >>> 24}.${(bits >>> 16) & 255}.${(bits >>> 8) & 255}.${bits & 255}`;
+  }
   const groups = split(value, 8, 16n).map((group) => group.toString(16));
   const { start, length } = longestZeros(groups);
   if (length < 2) return groups.join(":");

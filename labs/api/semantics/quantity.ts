@@ -1,4 +1,5 @@
 import { abs, alignScales, divideAwayFromZero, pow10, withoutFactors } from "./decimal";
+import { memoize } from "./memoize";
 import { parseNumber, suffixOf } from "./quantity-text";
 
 /** How a quantity is written: `12e6`, `12Mi` (12 · 2^20), `12M` (12 · 10^6). */
@@ -135,12 +136,7 @@ export class Quantity {
  * has a binary suffix is at most 2^63 - 1. Throws an Error for anything else than a number with one of the suffixes.
  */
 export function parseQuantity(text: string): Quantity {
-  let parts = parsed.get(text);
-  if (parts === undefined) {
-    parts = quantityParts(text);
-    if (parsed.size >= mostParsed) parsed.clear();
-    if (typeof text === "string") parsed.set(text, parts);
-  }
+  const parts = cachedParts(text);
   return new Quantity(parts.unscaled, parts.scale, parts.format);
 }
 
@@ -150,9 +146,7 @@ interface QuantityParts {
   readonly format: QuantityFormat;
 }
 
-/** Recently parsed texts. A cluster repeats the same few, such as `"100m"`, thousands of times. */
-const parsed = new Map<string, QuantityParts>();
-const mostParsed = 500;
+const cachedParts = memoize(quantityParts);
 
 function quantityParts(text: string): QuantityParts {
   const { negative, digits, fraction, base, exponent, format } = parseNumber(text);

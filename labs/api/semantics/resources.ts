@@ -7,9 +7,9 @@ export type Quantities = { [name: string]: Quantity };
 
 /** Reads a list of resources. Throws an Error if an amount is no quantity. */
 export function parseResourceList(list: ResourceList | undefined): Quantities {
-  return Object.fromEntries(
-    Object.entries(list ?? {}).map(([name, amount]) => [name, parseQuantity(amount)]),
-  );
+  const quantities: Record<string, unknown> = { ...list };
+  for (const name in quantities) quantities[name] = parseQuantity(quantities[name] as string);
+  return quantities as Quantities;
 }
 
 /** Writes a list of resources. */
@@ -22,14 +22,18 @@ export function formatResourceList(quantities: Quantities): ResourceList {
 /** The sum for each resource that either list has. */
 export function addQuantities(a: Quantities, b: Quantities): Quantities {
   const sum = { ...a };
-  for (const [name, amount] of Object.entries(b)) sum[name] = sum[name]?.add(amount) ?? amount;
+  for (const name of Object.keys(b)) {
+    const amount = b[name] as Quantity;
+    sum[name] = sum[name]?.add(amount) ?? amount;
+  }
   return sum;
 }
 
 /** The larger amount for each resource that either list has. */
 export function maxQuantities(a: Quantities, b: Quantities): Quantities {
   const most = { ...a };
-  for (const [name, amount] of Object.entries(b)) {
+  for (const name of Object.keys(b)) {
+    const amount = b[name] as Quantity;
     const other = most[name];
     if (other === undefined || amount.cmp(other) > 0) most[name] = amount;
   }
