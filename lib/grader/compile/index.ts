@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import type { Program } from "acorn";
 import type { SourceFile } from "typescript";
 import type { LabManifest } from "../../contract/lab";
@@ -8,7 +9,6 @@ import { checkEarlyErrors, eraseTypes } from "./erase";
 import { CompileError } from "./error";
 import { link, shapeOf, type LinkedFile, type ModuleShape } from "./imports";
 import { parse } from "./parse";
-import { RecentlyUsed } from "./recently-used";
 import { collect } from "./sources";
 import { checkSyntax, type Rewriting } from "./syntax";
 
@@ -114,7 +114,7 @@ interface Prepared extends LinkedFile {
 }
 
 /** By path and text: the lab's files are always the same, and of a student's all but one or two are as they were the last time. */
-const known = new RecentlyUsed<Remembered>(24 * 2 ** 20);
+const known = new LRUCache<string, Remembered>({ maxSize: 24 * 2 ** 20, sizeCalculation: bytesOf });
 
 function prepare(path: string, text: string): Prepared {
   const key = `${path}\n${text}`;
@@ -123,13 +123,13 @@ function prepare(path: string, text: string): Prepared {
   let remembered = known.get(key);
   if (remembered === undefined) {
     remembered = { shape: shapeOf(trees().source, trees().rewriting.requires) };
-    known.set(key, remembered, bytesOf(key, remembered));
+    known.set(key, remembered);
   }
   return { key, shape: remembered.shape, trees, remembered };
 }
 
 /** A generous guess: the text and the code made of it, and the nodes and names that the shape holds. */
-function bytesOf(key: string, { shape, emitted }: Remembered): number {
+function bytesOf({ shape, emitted }: Remembered, key: string): number {
   const { imports, exports, types, reexports } = shape;
   const taken = imports.reduce((sum, { names }) => sum + 1 + names.length, 0);
   return (
@@ -162,7 +162,9 @@ function emitted(
       rounds,
     );
     remembered.rounds = rounds;
-    known.set(key, remembered, bytesOf(key, remembered));
+    // The entry has grown, and the cache measures only entries that are new to it.
+    known.delete(key);
+    known.set(key, remembered);
   }
   return remembered.emitted;
 }

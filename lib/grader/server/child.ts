@@ -3,6 +3,7 @@ import { getPriority, setPriority } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
+import { LRUCache } from "lru-cache";
 import { compile } from "../compile";
 import { compileParts } from "../compile/parts";
 import { drive } from "../engine/drive";
@@ -18,8 +19,11 @@ import { type ChildMessage, type GradeOrder, orderFor } from "./messages";
 const here = path.dirname(fileURLToPath(import.meta.url));
 const [labs = "", mode] = process.argv.slice(2);
 
-/** Memory images of labs are a few megabytes each. */
-const enginesKept = 20;
+/**
+ * Memory images take about 2 MB each, and making one costs as much as a grade. There is room for
+ * every lab of the built-in course, since a class may work on all of them at once.
+ */
+const enginesKept = 48;
 
 function say(message: ChildMessage): void {
   process.send?.(message);
@@ -56,16 +60,13 @@ function watched(): (grading: boolean) => void {
 function engines(
   load: (bundle: string) => Promise<Engine>,
 ): (order: GradeOrder) => Promise<Engine> {
-  const known = new Map<string, Promise<Engine>>();
+  const known = new LRUCache<string, Promise<Engine>>({ max: enginesKept });
   return (order) => {
     const file = path.join(order.parts ? here : path.join(labs, order.lab), order.bundle);
     const key = `${file}@${order.version}`;
     const engine = known.get(key) ?? readFile(file, "utf8").then(load);
-    known.delete(key);
     known.set(key, engine);
     engine.catch(() => known.delete(key));
-    const [oldest] = known.keys();
-    if (known.size > enginesKept && oldest !== undefined) known.delete(oldest);
     return engine;
   };
 }
