@@ -1,11 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { type APIRequestContext, expect, type Page, request, test } from "@playwright/test";
-import Papa from "papaparse";
+import { expect, request, test } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
 import { dayMs, toLocalTime } from "@/lib/classes/assignments/time";
-import type { SourceFiles } from "@/lib/contract/report";
 import { messages } from "@/lib/i18n/messages";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as t, zh } from "@/lib/i18n/messages/classes";
@@ -15,6 +13,7 @@ import { labSources } from "@/scripts/commands/check/sources";
 import { gbk } from "../helpers/gbk";
 import { courseRole, LtiPlatform } from "../helpers/lti-platform";
 import { expectAccessibleInBothThemes } from "./axe";
+import { confirmDialog, exportRows, follow, openDialog, post, press, submit } from "./class-steps";
 import { OwnServer } from "./own-server";
 
 const lab = labSources(path.join(import.meta.dirname, "..", "..", "labs", "workqueue"), definition);
@@ -44,37 +43,6 @@ const messyCsv = gbk(
     "31;二班;赵敏;2.02701E+07",
   ].join("\r\n"),
 );
-
-const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-const follow = (page: Page, name: string) => page.getByRole("link", { name, exact: true }).click();
-
-/** A dialog takes the focus a moment after it opens, which would interrupt typing. */
-async function openDialog(page: Page, name: string): Promise<void> {
-  await press(page, name);
-  await expect(page.locator('[role="dialog"]:focus-within')).toBeVisible();
-}
-
-async function confirmDialog(page: Page, name: string): Promise<void> {
-  await page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
-  await expect(page.getByRole("dialog")).toHaveCount(0);
-}
-
-async function post(client: APIRequestContext, url: string, data: object): Promise<unknown> {
-  const response = await client.post(url, { data, headers: { connection: "close" }, timeout: 0 });
-  await expect(response).toBeOK();
-  return response.json();
-}
-
-async function submit(client: APIRequestContext, files: SourceFiles): Promise<void> {
-  const { submission } = (await post(client, "/api/submissions", { lab: "workqueue", files })) as {
-    submission: { id: string };
-  };
-  const state = async () =>
-    (
-      await client.get(`/api/submissions/${submission.id}`, { headers: { connection: "close" } })
-    ).json();
-  await expect.poll(state, { intervals: [200] }).toMatchObject({ submission: { state: "graded" } });
-}
 
 test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser }) => {
   const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile classes "));
@@ -148,7 +116,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
 
     await test.step("an extension puts a late student on time", async () => {
       await page.goto(home);
-      await expect(rowOf(extended)).toContainText(t.status.late);
+      await expect(rowOf(extended).getByRole("link", { name: t.status.late })).toHaveText("40");
       await expectAccessibleInBothThemes(page);
       await follow(page, student(extended).name);
       await openDialog(page, `${t.student.extend} · ${definition.title.en}`);
@@ -215,22 +183,17 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
       );
       expect(lms.columns.map((column) => column.scores)).toEqual([scores]);
       await page.goto(home);
-      await expect(rowOf(alsoStuck)).toContainText(t.work.stuck);
-      await expect(page.getByRole("cell", { name: t.table.filters.invited })).toHaveCount(0);
+      await expect(rowOf(alsoStuck).getByRole("link", { name: t.work.stuck })).toBeVisible();
+      await expect(page.getByRole("rowheader", { name: t.table.filters.invited })).toHaveCount(0);
       const shown = await page
         .locator("tbody tr")
         .evaluateAll((rows) =>
-          rows.map((row) => ["th a", "td"].map((cell) => row.querySelector(cell)?.textContent)),
+          rows.map((row) =>
+            ["th a", "td"].map((cell) => row.querySelector(cell)?.textContent?.split("/")[0]),
+          ),
         );
       expect(Object.fromEntries(shown)).toEqual(totals);
-      const [download] = await Promise.all([
-        page.waitForEvent("download"),
-        follow(page, t.table.csv),
-      ]);
-      const { data } = Papa.parse<Record<string, string>>(
-        readFileSync(await download.path(), "utf8"),
-        { header: true, skipEmptyLines: true },
-      );
+      const data = await exportRows(page, "full");
       expect(
         Object.fromEntries(data.map((row) => [row[t.person.name], row[t.table.total]])),
       ).toEqual(totals);
