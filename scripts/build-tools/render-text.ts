@@ -14,7 +14,7 @@ interface Bundle {
 
 const source = `
 export { mdxComponents } from "./lib/ui/mdx/components";
-export { renderMdx } from "./lib/content/render";
+export { renderMdx } from "./lib/content/mdx/render";
 export { renderToStaticMarkup } from "react-dom/server";
 `;
 
