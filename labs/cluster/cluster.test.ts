@@ -105,18 +105,18 @@ describe("the cluster of the labs' references", () => {
     const sim = new Simulation({ seed: 2, drain, trace: { limit: 0 } });
     const cluster = new Cluster(sim, { nodes: [newNode("n1", { cpu: "1" })] });
     const pods = cluster.client.pods("default");
-    const pod = (name: string, priority: number) => ({
+    const pod = (name: string, priorityClassName?: string) => ({
       metadata: { name },
       spec: {
-        priority,
+        priorityClassName,
         containers: [{ name, image: "x:1", resources: { requests: { cpu: "600m" } } }],
       },
     });
     await sim.advance(1_000);
-    await sim.drive(() => pods.create(pod("low", 0)));
+    await sim.drive(() => pods.create(pod("low")));
     await sim.advance(2_000);
-    await sim.drive(() => pods.create(pod("waits", 0)));
-    await sim.drive(() => pods.create(pod("high", 1_000)));
+    await sim.drive(() => pods.create(pod("waits")));
+    await sim.drive(() => pods.create(pod("high", "system-cluster-critical")));
     await sim.advance(30_000);
     const { items } = await sim.drive(() => pods.list({}));
     expect(

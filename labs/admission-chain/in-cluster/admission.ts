@@ -83,7 +83,7 @@ export function newAdmissionConfig({
   };
   return {
     namespaces,
-    builtIn: [priorityAdmission(client)],
+    builtIn: [priorityAdmission(client, informer("priorityclasses"))],
     mutatingWebhooks: webhooks("mutatingwebhookconfigurations"),
     validatingWebhooks: webhooks("validatingwebhookconfigurations"),
   };

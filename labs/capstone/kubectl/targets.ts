@@ -102,7 +102,10 @@ export async function references(call: Invocation, args = call.args): Promise<Re
       type === "all"
         ? await api.resources((one) => one.categories?.includes(type) ?? false)
         : [await api.resource(type)];
-    for (const resource of resources)
+    // A kind that is served in several versions is listed once, in the preferred one.
+    const isFirst = (one: (typeof resources)[number]) =>
+      resources.find(({ group, name }) => group === one.group && name === one.name) === one;
+    for (const resource of resources.filter(isFirst))
       for (const name of names.length > 0 ? names : [undefined])
         found.push({ resource, namespace, name });
   }

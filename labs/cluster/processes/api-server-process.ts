@@ -43,6 +43,9 @@ import { keepSystemNamespaces } from "@/labs/admission-chain/in-cluster/namespac
 import { PodLogs } from "@/labs/world/kube-apiserver/pod-logs";
 import { servedKinds } from "@/labs/world/registry/kinds";
 import { discoverable, indexKinds, withKindWarnings } from "@/labs/world/registry/serving";
+import { withFieldSelectors } from "@/labs/world/kube-apiserver/field-selectors";
+import { withJSONPatchQuirks } from "@/labs/world/kube-apiserver/json-patch";
+import { createSystemPriorityClasses } from "@/labs/world/kube-apiserver/priority";
 import { withTables } from "@/labs/world/kube-apiserver/tables";
 import { withWarnings } from "@/labs/world/kube-apiserver/warnings";
 import { withWatchTimeout } from "@/labs/world/kube-apiserver/watch-timeout";
@@ -166,6 +169,8 @@ export class ApiServerProcess implements AsyncComponent {
       fair,
       withOpenAPI({ schemas, resources: () => resources, definitionOf }),
       withValidOptions,
+      withFieldSelectors(kindOf, definitionOf),
+      withJSONPatchQuirks,
       withWrites({
         clock,
         authorizer,
@@ -208,6 +213,7 @@ export class ApiServerProcess implements AsyncComponent {
       keepSystemNamespaces(this.#admissionConfig.namespaces, this.#client, own),
       this.#clusterIPs.repair(own),
       runCompactor(this.#etcd, own),
+      createSystemPriorityClasses(this.#client, this.#clock),
       this.#definitionConditions.run(),
     ]);
   }

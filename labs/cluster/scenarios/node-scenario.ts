@@ -124,7 +124,14 @@ async function createAll(
   const { name: storageClassName = "" } = storageClass.metadata!;
   for (const name of claims)
     await persist(sim, () =>
-      client.claims("default").create({ metadata: { name }, spec: { storageClassName } }),
+      client.claims("default").create({
+        metadata: { name },
+        spec: {
+          storageClassName,
+          accessModes: ["ReadWriteOnce"],
+          resources: { requests: { storage: "1Gi" } },
+        },
+      }),
     );
   for (const service of services)
     await persist(sim, () => client.services("default").create(service));

@@ -1,6 +1,6 @@
 import { deepEqual, type CustomResourceDefinition, type FieldError } from "@reconcile/api";
 import type { WithSpec } from "@/labs/world/apiserver/strategy";
-import { at, name } from "@/labs/world/printers/columns";
+import { createdAt, name } from "@/labs/world/printers/columns";
 import type { ServedKind } from "@/labs/world/registry/kind";
 import { customResourceDefinitions } from "../definition/resource";
 import { definitionErrors } from "../definition/validate";
@@ -64,6 +64,6 @@ export const customResourceDefinitionKind: ServedKind = {
   warnings: (object) => reportsOf(object).flatMap((one) => one.warnings),
   shortNames: ["crd", "crds"],
   categories: ["api-extensions"],
-  columns: [name, at("Created At", ".metadata.creationTimestamp")],
+  columns: [name, createdAt],
   watchCache: true,
 };

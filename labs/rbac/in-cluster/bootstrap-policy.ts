@@ -61,7 +61,7 @@ const components: readonly {
       rule([rbac], ["clusterroles"], "update", "escalate"),
       rule(["autoscaling"], ["horizontalpodautoscalers"], ...read),
       rule(["autoscaling"], ["horizontalpodautoscalers/status"], "patch"),
-      rule(["policy"], ["poddisruptionbudgets"], ...read, "update"),
+      rule(["policy"], ["poddisruptionbudgets", "poddisruptionbudgets/status"], ...read, "update"),
       rule([""], ["events"], "create", "patch", "update"),
       rule([""], ["services", "nodes"], ...read),
       rule([""], ["nodes", "nodes/status"], "update"),

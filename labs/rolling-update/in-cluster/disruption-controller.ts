@@ -79,7 +79,7 @@ export class DisruptionController extends Controller {
       ...(evicted.size > 0 && { disruptedPods: Object.fromEntries(evicted) }),
     };
     if (!deepEqual(status, budget.status))
-      await this.#budgetsIn(namespace).update({ ...budget, status });
+      await this.#budgetsIn(namespace).updateStatus({ ...budget, status });
   }
 
   #budgetsIn(namespace: string) {

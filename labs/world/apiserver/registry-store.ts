@@ -40,6 +40,8 @@ import { timestamp } from "./timestamp";
 
 /** A generated name that is taken is generated anew so often (registry/generic/registry/store.go). */
 const maxNameGenerations = 8;
+/** A generated name has at most 63 characters, with its suffix. */
+const maxNamePrefix = 58;
 /** A patch that says nothing of a version is applied again to the newer object so often (handlers/patch.go). */
 const maxPatchRetries = 5;
 
@@ -134,11 +136,20 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
     sent: T,
     options: UpdateOptions,
   ): Promise<{ object: T; created: boolean }> {
-    if (sent.metadata?.name !== undefined && sent.metadata.name !== name) {
-      throw newBadRequest(
-        `the name of the object (${sent.metadata.name}) does not match the name on the URL (${name})`,
-      );
-    }
+    if (sent.metadata?.name !== undefined) mustBeNamed(sent, name);
+    if (
+      this.#strategy.allowCreateOnUpdate &&
+      !sent.metadata?.resourceVersion &&
+      (await this.get(context, name).then(() => false, isNotFound))
+    )
+      return {
+        object: await this.create(
+          context,
+          { ...sent, metadata: { ...sent.metadata, name } },
+          options,
+        ),
+        created: true,
+      };
     if (this.#strategy.allowUnconditionalUpdate === false && !sent.metadata?.resourceVersion)
       this.#mustBeValid({ ...sent, metadata: { ...sent.metadata, name } }, [
         fieldInvalid("metadata.resourceVersion", 0, "must be specified for an update"),
@@ -164,7 +175,7 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
         return await this.#change(
           context,
           name,
-          (current) => applyPatch(current, type, patch, this.#strategy.resource),
+          (current) => mustBeNamed(applyPatch(current, type, patch, this.#strategy.resource), name),
           options,
         );
       } catch (error) {
@@ -260,8 +271,11 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
   #newObject(object: T): T {
     const { name, generateName } = object.metadata ?? {};
     const named =
-      name || (generateName ? `${generateName}${randomSuffix(this.#identity.random)}` : "");
-    if (named === "")
+      name ||
+      (generateName
+        ? `${generateName.slice(0, maxNamePrefix)}${randomSuffix(this.#identity.random)}`
+        : "");
+    if (named === "" && !this.#strategy.validateMetadata)
       this.#mustBeValid(object, [
         fieldRequired("metadata.name", "name or generateName is required"),
       ]);
@@ -361,4 +375,14 @@ export class RegistryStore<T extends WithSpec> implements RESTStorage<T> {
 
 function isDryRun(options: { readonly dryRun?: readonly string[] }): boolean {
   return options.dryRun?.includes("All") ?? false;
+}
+
+function mustBeNamed<T extends KubernetesObject>(object: T, name: string): T {
+  const given = object.metadata?.name;
+  if (given === name) return object;
+  throw newBadRequest(
+    given
+      ? `the name of the object (${given}) does not match the name on the URL (${name})`
+      : `the name of the object (${name} based on URL) was undeterminable: name must be provided`,
+  );
 }

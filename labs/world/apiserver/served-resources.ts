@@ -26,29 +26,36 @@ type Method = keyof RESTStorage;
 
 /** Resources with their storage and their sub-resources, as an API server serves them. */
 export function servedResources({ resources, ...config }: ResourcesConfig): ServedResource[] {
-  return resources.flatMap(({ strategy, subresources, decorateStorage = (objects) => objects }) => {
-    const objects = decorateStorage(config.storageFor(storedResource(strategy)));
-    const registry = (view = strategy, subresource = ""): RegistryStore<WithSpec> =>
-      new RegistryStore(objects, view, config.admission, config.identity, subresource);
-    const { kind, version, namespaced, resource } = strategy;
-    const served = {
-      group: kind.group,
-      version,
-      kind: kind.kind,
-      namespaced,
-      resource: resource.resource,
-      storage: kind.kind === "Namespace" ? onlyOneByOne(registry()) : registry(),
-    };
-    return [
-      served,
-      ...subresources.map((name) => ({
-        ...served,
-        ...(name === "binding" && { kind: "Binding" }),
-        resource: `${resource.resource}/${name}`,
-        storage: subresource(name, strategy, objects, registry, config),
-      })),
-    ] as ServedResource[];
-  });
+  return resources.flatMap(
+    ({ strategy, subresources, views = {}, decorateStorage = (objects) => objects }) => {
+      const objects = decorateStorage(config.storageFor(storedResource(strategy)));
+      const registry = (view = strategy, subresource = ""): RegistryStore<WithSpec> =>
+        new RegistryStore(objects, view, config.admission, config.identity, subresource);
+      const { kind, version, namespaced, resource } = strategy;
+      const served = {
+        group: kind.group,
+        version,
+        kind: kind.kind,
+        namespaced,
+        resource: resource.resource,
+        storage: kind.kind === "Namespace" ? onlyOneByOne(registry()) : registry(),
+      };
+      return [
+        served,
+        ...subresources.map((name) => ({
+          ...served,
+          ...(name === "binding" && { kind: "Binding" }),
+          resource: `${resource.resource}/${name}`,
+          storage: subresource(name, strategy, objects, registry, config),
+        })),
+        ...Object.entries(views).map(([name, view]) => ({
+          ...served,
+          resource: `${resource.resource}/${name}`,
+          storage: only(registry({ ...strategy, ...view }, name), ["get", "update", "patch"]),
+        })),
+      ] as ServedResource[];
+    },
+  );
 }
 
 /** The same objects, of which not everything can be changed; they do not come and go here. */

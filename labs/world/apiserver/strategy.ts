@@ -22,6 +22,8 @@ export interface ResourceStrategy<T extends KubernetesObject> {
   readonly namespaced: boolean;
   /** False: an update has to say which version it replaces. */
   readonly allowUnconditionalUpdate?: boolean;
+  /** True: an update of an object that does not exist creates it. */
+  readonly allowCreateOnUpdate?: boolean;
   /** Fills in what a client may leave out. Called for every object that comes in. */
   applyDefaults?(object: T): void;
   /** Takes away what a client may not set. */

@@ -2,11 +2,18 @@ import { isNotFound, type KubernetesObject, type SharedIndexInformer } from "@re
 import { sweep, type Item } from "../garbage-collector";
 import type { ClusterClient, DiscoveredResource } from "../client/cluster-client";
 import { isBuiltIn } from "../openapi/schema";
+import { servedKinds } from "../registry/kinds";
 import { Controller, type ControllerContext } from "./controller";
 
 /** How often discovery is checked for new kinds, and how long changes are batched, in ms. */
 const discoveryPeriod = 30_000;
 const batchPeriod = 200;
+
+const onlyStored = new Set(
+  servedKinds.flatMap(({ isOnlyStored, strategy }) =>
+    isOnlyStored ? [strategy.resource.resource] : [],
+  ),
+);
 
 interface Monitor extends DiscoveredResource {
   readonly informer: SharedIndexInformer<KubernetesObject>;
@@ -26,7 +33,10 @@ export class GarbageCollectorController extends Controller {
   protected async reconcile(key: string): Promise<void> {
     if (key === "sweep") return this.#sweep();
     const resources = await this.#client.deletableResources();
-    for (const found of resources) this.#monitor(found);
+    // Kinds that nothing acts on are watched from the second discovery on, so that booting does not pay for them.
+    const isBooting = this.#monitors.size === 0;
+    for (const found of resources)
+      if (!(isBooting && onlyStored.has(found.resource))) this.#monitor(found);
     for (const [id, { group, kind, informer }] of this.#monitors) {
       if (isBuiltIn(group) || resources.some((one) => one.group === group && one.kind === kind))
         continue;

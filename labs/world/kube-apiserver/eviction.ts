@@ -20,6 +20,7 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
     registries.find(({ resource }) => resource === name)?.storage as Required<RESTStorage<T>>;
   const pods = storageOf<Pod>("pods");
   const budgets = storageOf<PodDisruptionBudget>("poddisruptionbudgets");
+  const budgetStatuses = storageOf<PodDisruptionBudget>("poddisruptionbudgets/status");
 
   async function charge(
     context: StorageContext,
@@ -50,7 +51,12 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
       );
     const disruptedPods = { ...status.disruptedPods, [name]: timestamp(clock.now()) };
     const charged = { ...status, disruptedPods, disruptionsAllowed: status.disruptionsAllowed - 1 };
-    await budgets.update(context, metadata.name ?? "", { ...budget, status: charged }, { dryRun });
+    await budgetStatuses.update(
+      context,
+      metadata.name ?? "",
+      { ...budget, status: charged },
+      { dryRun },
+    );
   }
 
   const storage: RESTStorage = {

@@ -40,7 +40,7 @@ export function withTables(
     const definition = definitionOf(info.apiGroup, info.resource);
     const columns = definition
       ? customColumns(info.apiVersion, definition)
-      : (kindOf(info.apiGroup, info.resource)?.columns ?? [name, age]);
+      : (kindOf(info.apiGroup, info.resource, info.apiVersion)?.columns ?? [name, age]);
     const isWhole = queryOf(request.url).query.get("includeObject") === "Object";
     const tableOf = (found: KubernetesObject): Table => ({
       kind: "Table",

@@ -38,7 +38,8 @@ export async function keepAlive(client: ClusterClient, node: string, clock: Cloc
   let lease: Lease | undefined;
   let reportedAt = clock.now();
   for (;;) {
-    const renewTime = timestamp(clock.now());
+    // A MicroTime: Go's clients cannot read it without six decimals.
+    const renewTime = timestamp(clock.now()).replace("Z", ".000000Z");
     const spec = { holderIdentity: node, leaseDurationSeconds, renewTime };
     try {
       lease ??= await leases.get(node).catch((error: unknown) => {

@@ -1,10 +1,5 @@
 import { labelSelectorAsSelector } from "@reconcile/api";
-import type {
-  CustomResourceDefinition,
-  Deployment,
-  KubernetesObject,
-  RoleBinding,
-} from "@reconcile/api";
+import type { CustomResourceDefinition, Deployment, KubernetesObject } from "@reconcile/api";
 import { ageOf, none } from "./format";
 import { printValue, select } from "./jsonpath";
 
@@ -27,16 +22,19 @@ export const wide = (...columns: Column[]) => columns.map((column) => ({ ...colu
 
 export const name = at("Name", ".metadata.name");
 export const age = since("Age", ".metadata.creationTimestamp");
-export const data = computed("Data", (object) =>
-  String(select(object, "['data','binaryData'].*").length),
-);
-export const role = computed<RoleBinding>(
-  "Role",
-  ({ roleRef }) => `${roleRef.kind}/${roleRef.name}`,
-);
-export const accessModes = computed("Access Modes", (object) =>
-  select(object, ".spec.accessModes[*]").join(",").replace(/Many/g, "X").replace(/[a-z]/g, ""),
-);
+export const createdAt = at("Created At", ".metadata.creationTimestamp");
+export const count = (name: string, path: string) =>
+  computed(name, (object) => String(select(object, path).length));
+export const data = count("Data", "['data','binaryData'].*");
+export const accessModesText = (modes: readonly string[] = []): string =>
+  Object.entries({
+    ReadWriteOnce: "RWO",
+    ReadOnlyMany: "ROX",
+    ReadWriteMany: "RWX",
+    ReadWriteOncePod: "RWOP",
+  })
+    .flatMap(([mode, short]) => (modes.includes(mode) ? [short] : []))
+    .join(",");
 export const templateColumns = wide(
   at("Containers", ".spec.template.spec.containers[*].name"),
   at("Images", ".spec.template.spec.containers[*].image"),

@@ -39,6 +39,8 @@ export interface KindOptions<T extends KubernetesObject> extends Hooks<T> {
   /** A DNS subdomain if absent. */
   readonly validateName?: NameRule;
   validateStatusUpdate?(object: T, old: T): readonly FieldError[];
+  /** More subresources that change a part of the object, each with the hooks in which it differs. */
+  readonly views?: Readonly<Record<string, Hooks<T>>>;
   /** Warning headers for a valid create (`old` is undefined) or update. */
   warnings?(object: T, old: T | undefined): readonly string[];
   /** False for a kind that is rarely used: its lists and watches go to etcd, and it costs nothing at boot. */
@@ -52,7 +54,12 @@ export interface ServedKind
     Pick<KindOptions<WithSpec>, "shortNames" | "categories" | "warnings"> {
   readonly columns: readonly Column[];
   readonly watchCache: boolean;
+  /** Nothing in the cluster acts on it. */
+  readonly isOnlyStored?: boolean;
 }
+
+/** The `desiredState` of a kind that has a spec but no `metadata.generation`. */
+export const noGeneration = (): undefined => undefined;
 
 export function defineKind<T extends KubernetesObject>(options: KindOptions<T>): ServedKind {
   const {
@@ -69,6 +76,7 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
     selectableFields,
     validateName,
     validateStatusUpdate,
+    views,
     warnings,
     watchCache = true,
     ...hooks
@@ -81,6 +89,7 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
     version,
     namespaced,
     prepareForCreate(object) {
+      if (!namespaced) delete object.metadata?.namespace;
       if (hasStatus && !keepsStatusOnCreate) object.status = {};
       hooks.prepareForCreate?.(object);
     },
@@ -94,12 +103,14 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
     // Status updates are most of all writes, and cannot change what the other hooks look at.
     forStatus: {
       applyDefaults: undefined,
+      desiredState: noGeneration,
+      allowCreateOnUpdate: false,
       validateMetadata: () => [],
       validate: undefined,
       validateUpdate: validateStatusUpdate,
     },
   };
-  return { strategy, subresources, shortNames, categories, columns, warnings, watchCache };
+  return { strategy, subresources, views, shortNames, categories, columns, warnings, watchCache };
 }
 
 /** Remembers its answers, because every watcher asks about every change. */

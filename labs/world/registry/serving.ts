@@ -4,17 +4,19 @@ import type { Discoverable } from "../apiserver/discovery";
 import type { WithSpec } from "../apiserver/strategy";
 import type { ServedKind } from "./kind";
 
-/** Finds a built-in kind by its group and plural. */
-export type KindOf = (group: string, resource: string) => ServedKind | undefined;
+/** Finds a built-in kind by its group and plural, in its preferred version unless one is given. */
+export type KindOf = (group: string, resource: string, version?: string) => ServedKind | undefined;
 
 export function indexKinds(kinds: readonly ServedKind[]): KindOf {
-  const index = new Map(
-    kinds.map((kind) => [
-      `${kind.strategy.resource.group}/${kind.strategy.resource.resource}`,
-      kind,
-    ]),
-  );
-  return (group, resource) => index.get(`${group}/${resource}`);
+  const index = new Map<string, ServedKind[]>();
+  for (const kind of kinds) {
+    const { group, resource } = kind.strategy.resource;
+    index.set(`${group}/${resource}`, [...(index.get(`${group}/${resource}`) ?? []), kind]);
+  }
+  return (group, resource, version) =>
+    index
+      .get(`${group}/${resource}`)
+      ?.find(({ strategy }) => !version || strategy.version === version);
 }
 
 /** Adds each kind's own warnings to a write that has passed validation. */
@@ -24,8 +26,8 @@ export function withKindWarnings(admission: Admission, kindOf: KindOf): Admissio
     admit: (attributes) => admission.admit(attributes),
     validate(attributes) {
       const { resource, subresource, object, oldObject } = attributes;
-      if (object && !subresource) {
-        const kind = kindOf(resource.group, resource.resource);
+      if (object && subresource !== "status" && subresource !== "binding") {
+        const kind = kindOf(resource.group, resource.resource, resource.version);
         attributes.warnings.push(
           ...(kind?.warnings?.(object as WithSpec, oldObject as WithSpec | undefined) ?? []),
         );

@@ -10,6 +10,8 @@ export type Subresource = "status" | "scale" | "binding" | "finalize";
 export interface ResourceDefinition {
   readonly strategy: ResourceStrategy<WithSpec>;
   readonly subresources: readonly Subresource[];
+  /** Further subresources that update a part of the object, by name. */
+  readonly views?: Readonly<Record<string, Partial<ResourceStrategy<WithSpec>>>>;
   /** Puts something between the registry and what keeps the objects, such as a conversion to the version in which they are kept. */
   readonly decorateStorage?: (objects: Storage<WithSpec>) => Storage<WithSpec>;
 }

@@ -1,11 +1,9 @@
-import type { MutatingWebhookConfiguration } from "@reconcile/api";
-import { mutatingWebhookConfigurations as base } from "../../apiserver/resources/webhooks";
+import { mutatingWebhookConfigurations as labStrategy } from "../../apiserver/resources/webhooks";
 import { defineKind } from "../kind";
+import { webhookOptions } from "./webhooks";
 
-export const mutatingWebhookConfigurations = defineKind<MutatingWebhookConfiguration>({
-  ...base,
-  group: "admissionregistration.k8s.io",
+export const mutatingWebhookConfigurations = defineKind({
+  ...webhookOptions(labStrategy),
   kind: "MutatingWebhookConfiguration",
   resource: "mutatingwebhookconfigurations",
-  namespaced: false,
 });

@@ -1,11 +1,9 @@
-import type { ValidatingWebhookConfiguration } from "@reconcile/api";
-import { validatingWebhookConfigurations as base } from "../../apiserver/resources/webhooks";
+import { validatingWebhookConfigurations as labStrategy } from "../../apiserver/resources/webhooks";
 import { defineKind } from "../kind";
+import { webhookOptions } from "./webhooks";
 
-export const validatingWebhookConfigurations = defineKind<ValidatingWebhookConfiguration>({
-  ...base,
-  group: "admissionregistration.k8s.io",
+export const validatingWebhookConfigurations = defineKind({
+  ...webhookOptions(labStrategy),
   kind: "ValidatingWebhookConfiguration",
   resource: "validatingwebhookconfigurations",
-  namespaced: false,
 });

@@ -2,6 +2,7 @@ import {
   fieldInvalid,
   fieldRequired,
   isDNS1123Label,
+  isValidLabelValue,
   labelSelectorAsSelector,
 } from "@reconcile/api";
 import type {
@@ -53,6 +54,13 @@ export const finishedCondition = (job: Job): JobCondition | undefined =>
 
 const uidLabel = "batch.kubernetes.io/controller-uid";
 
+const generatedLabels = (name: string, uid: string) => ({
+  "controller-uid": uid,
+  "job-name": name,
+  [uidLabel]: uid,
+  "batch.kubernetes.io/job-name": name,
+});
+
 export const jobs = defineKind<Job>({
   group: "batch",
   kind: "Job",
@@ -62,8 +70,7 @@ export const jobs = defineKind<Job>({
   watchCache: false,
   selectableFields: { "status.successful": ({ status }) => status?.succeeded ?? 0 },
   applyDefaults(job) {
-    const { spec } = job;
-    if (spec === undefined) return;
+    const spec = (job.spec ??= { template: {} });
     if (spec.parallelism === undefined) spec.completions ??= 1;
     spec.parallelism ??= 1;
     spec.backoffLimit ??= 6;
@@ -78,21 +85,16 @@ export const jobs = defineKind<Job>({
     const { metadata: { name = "", uid = "" } = {}, spec } = job;
     if (spec?.template === undefined || spec.manualSelector) return;
     const metadata = (spec.template.metadata ??= {});
-    metadata.labels = {
-      [uidLabel]: uid,
-      "batch.kubernetes.io/job-name": name,
-      "controller-uid": uid,
-      "job-name": name,
-      ...metadata.labels,
-    };
+    metadata.labels = { ...generatedLabels(name, uid), ...metadata.labels };
     spec.selector = {
       ...spec.selector,
       matchLabels: { [uidLabel]: uid, ...spec.selector?.matchLabels },
     };
-    inheritLabels(job);
+    // Upstream copies them after validation, so it reports a bad name in the template only.
+    if (isValidLabelValue(name).length === 0) inheritLabels(job);
   },
   validate: ({ metadata, spec = { template: {} } }) => [
-    ...validateSelector(spec, metadata?.uid),
+    ...validateSelector(spec, metadata),
     ...validateJobSpec(spec, "spec"),
     ...validateHostnames(metadata?.name ?? "", spec),
   ],
@@ -195,22 +197,23 @@ export const jobWarnings = (spec: JobSpec | undefined, path: string): string[] =
     .filter((field) => spec?.[field] !== undefined)
     .map((field) => `${path}.${field} is not simulated: the Job runs as if it were not set`);
 
-function validateSelector({ selector, manualSelector, template }: JobSpec, uid = ""): FieldError[] {
+function validateSelector(
+  { selector, manualSelector, template }: JobSpec,
+  { uid = "", name = "" }: Job["metadata"] = {},
+): FieldError[] {
   const labels = template?.metadata?.labels;
   if (selector === undefined) return [fieldRequired("spec.selector"), labelMismatch(labels)];
   const errors = validateLabelSelector(selector, "spec.selector");
   if (errors.length > 0) return errors;
   const parsed = labelSelectorAsSelector(selector);
   if (!manualSelector) {
-    for (const key of ["controller-uid", uidLabel])
-      if (labels?.[key] !== uid)
-        errors.push(
-          fieldInvalid(`spec.template.metadata.labels[${key}]`, labels, `must be '${uid}'`),
-        );
-    const generated = Object.entries(labels ?? {}).filter(([key]) =>
-      /(^|\/)(controller-uid|job-name)$/.test(key),
-    );
-    if (!parsed.matches(Object.fromEntries(generated)))
+    const generated = generatedLabels(name, uid);
+    for (const [key, value] of Object.entries(generated)) {
+      const path = `spec.template.metadata.labels[${key}]`;
+      if (labels?.[key] === undefined) errors.push(fieldRequired(path, `must be '${value}'`));
+      else if (labels[key] !== value) errors.push(fieldInvalid(path, labels, `must be '${value}'`));
+    }
+    if (!parsed.matches(generated))
       errors.push(fieldInvalid("spec.selector", selector, "`selector` not auto-generated"));
   }
   return parsed.matches(labels) ? errors : [...errors, labelMismatch(labels)];

@@ -1,30 +1,75 @@
-import type { Event } from "@reconcile/api";
-import { at, computed, name, since, wide } from "../../printers/columns";
-import { defineKind } from "../kind";
+import type { CoreV1Event } from "@kubernetes/client-node";
+import { at, computed, name, wide } from "../../printers/columns";
+import { ageOf } from "../../printers/format";
+import { defineKind, type KindOptions } from "../kind";
+import { validator, type Model } from "../validation/field";
+import { isPathSegmentName, isQualifiedName } from "../validation/formats";
 
-export const events = defineKind<Event>({
+export type Event = Model<CoreV1Event>;
+
+const firstSeen = (event: Event) => event.firstTimestamp ?? event.eventTime;
+const lastSeen = (event: Event) =>
+  event.series?.lastObservedTime ?? event.lastTimestamp ?? firstSeen(event);
+const componentOf = (event: Event) => event.source?.component || event.reportingComponent;
+
+function objectOf({ involvedObject: { kind = "", name } = {} }: Event): string {
+  return `${kind.toLowerCase()}${name ? `/${name}` : ""}`;
+}
+
+export const eventOptions: KindOptions<Event> = {
   kind: "Event",
   resource: "events",
   shortNames: ["ev"],
+  allowCreateOnUpdate: true,
+  watchCache: false,
+  validateName: isPathSegmentName,
+  applyDefaults(event) {
+    event.involvedObject ??= {};
+    event.source ??= {};
+  },
+  validate: validator<Event>((event) => {
+    const { eventTime, involvedObject, metadata } = event.value!;
+    const allowed = involvedObject?.namespace
+      ? [involvedObject.namespace]
+      : ["default", ...(eventTime ? ["kube-system"] : [])];
+    if (!allowed.includes(metadata?.namespace ?? "") && !(eventTime && involvedObject?.namespace))
+      event.at("involvedObject").at("namespace").invalid("does not match event.namespace");
+    if (!eventTime) return;
+    event.at("reportingComponent").require();
+    event.at("reportingComponent").check(isQualifiedName);
+    for (const key of ["reportingInstance", "action", "reason"] as const) event.at(key).require();
+  }),
   selectableFields: {
-    "involvedObject.kind": (event) => event.involvedObject?.kind,
-    "involvedObject.namespace": (event) => event.involvedObject?.namespace,
-    "involvedObject.name": (event) => event.involvedObject?.name,
-    "involvedObject.uid": (event) => event.involvedObject?.uid,
-    "involvedObject.apiVersion": (event) => event.involvedObject?.apiVersion,
-    reason: (event) => event.reason,
-    type: (event) => event.type,
+    ...Object.fromEntries(
+      (
+        ["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"] as const
+      ).map((key) => [`involvedObject.${key}`, (event: Event) => event.involvedObject?.[key]]),
+    ),
+    reason: ({ reason }) => reason,
+    reportingComponent: ({ reportingComponent }) => reportingComponent,
+    source: componentOf,
+    type: ({ type }) => type,
   },
   columns: [
-    since("Last Seen", ".lastTimestamp"),
-    at("Type", ".type"),
-    at("Reason", ".reason"),
-    computed<Event>(
-      "Object",
-      ({ involvedObject }) => `${involvedObject.kind?.toLowerCase()}/${involvedObject.name}`,
+    computed<Event>("Last Seen", (event, now) => ageOf(lastSeen(event), now)),
+    at("Type", ".type", ""),
+    at("Reason", ".reason", ""),
+    computed("Object", objectOf),
+    ...wide(
+      at("Subobject", ".involvedObject.fieldPath", ""),
+      computed<Event>("Source", (event) =>
+        [componentOf(event), event.source?.host || event.reportingInstance]
+          .filter(Boolean)
+          .join(", "),
+      ),
     ),
-    ...wide(at("Source", ".source.component")),
-    at("Message", ".message"),
-    ...wide(since("First Seen", ".firstTimestamp"), at("Count", ".count"), name),
+    computed<Event>("Message", ({ message = "" }) => message.trim()),
+    ...wide(
+      computed<Event>("First Seen", (event, now) => ageOf(firstSeen(event), now)),
+      computed<Event>("Count", ({ series, count }) => String(series?.count ?? (count || 1))),
+      name,
+    ),
   ],
-});
+};
+
+export const events = defineKind(eventOptions);

@@ -1,14 +1,52 @@
-import type { PodDisruptionBudget } from "@reconcile/api";
+import type { V1PodDisruptionBudget } from "@kubernetes/client-node";
 import { age, at, name } from "../../printers/columns";
 import { defineKind } from "../kind";
-import { validateLabelSelector } from "../validation/common";
+import { checkLabelSelector } from "../validation/common";
+import { validator, type Model } from "../validation/field";
+import { checkAtMost100Percent, checkIntOrPercent, isPathSegmentName } from "../validation/formats";
 
-export const podDisruptionBudgets = defineKind<PodDisruptionBudget>({
+type Budget = Model<V1PodDisruptionBudget>;
+
+export const podDisruptionBudgets = defineKind<Budget>({
   group: "policy",
   kind: "PodDisruptionBudget",
   resource: "poddisruptionbudgets",
+  subresources: ["status"],
   shortNames: ["pdb"],
-  validate: ({ spec }) => validateLabelSelector(spec?.selector, "spec.selector"),
+  validateName: isPathSegmentName,
+  applyDefaults(budget) {
+    budget.spec ??= {};
+  },
+  prepareForCreate(budget) {
+    budget.status = {
+      currentHealthy: 0,
+      desiredHealthy: 0,
+      disruptionsAllowed: 0,
+      expectedPods: 0,
+    };
+  },
+  validate: validator<Budget>((budget) => {
+    const spec = budget.at("spec");
+    const {
+      minAvailable,
+      maxUnavailable,
+      selector = null,
+      unhealthyPodEvictionPolicy = null,
+    } = spec.value!;
+    if (minAvailable !== undefined && maxUnavailable !== undefined)
+      spec.invalid("minAvailable and maxUnavailable cannot be both set", {
+        MinAvailable: minAvailable,
+        Selector: selector,
+        MaxUnavailable: maxUnavailable,
+        UnhealthyPodEvictionPolicy: unhealthyPodEvictionPolicy,
+      });
+    for (const bound of [spec.at("minAvailable"), spec.at("maxUnavailable")]) {
+      checkIntOrPercent(bound);
+      checkAtMost100Percent(bound);
+    }
+    checkLabelSelector(spec.at("selector"));
+    spec.at("unhealthyPodEvictionPolicy").oneOfIfSet(["AlwaysAllow", "IfHealthyBudget"]);
+  }),
   columns: [
     name,
     at("Min Available", ".spec.minAvailable", "N/A"),

@@ -1,12 +1,8 @@
-import type { ClusterRoleBinding } from "@reconcile/api";
-import { age, name, role } from "../../printers/columns";
 import { defineKind } from "../kind";
+import { bindingOptions } from "./validation";
 
-export const clusterRoleBindings = defineKind<ClusterRoleBinding>({
-  group: "rbac.authorization.k8s.io",
+export const clusterRoleBindings = defineKind({
+  ...bindingOptions(false),
   kind: "ClusterRoleBinding",
   resource: "clusterrolebindings",
-  namespaced: false,
-
-  columns: [name, role, age],
 });

@@ -1,11 +1,8 @@
-import type { RoleBinding } from "@reconcile/api";
-import { age, name, role } from "../../printers/columns";
 import { defineKind } from "../kind";
+import { bindingOptions } from "./validation";
 
-export const roleBindings = defineKind<RoleBinding>({
-  group: "rbac.authorization.k8s.io",
+export const roleBindings = defineKind({
+  ...bindingOptions(true),
   kind: "RoleBinding",
   resource: "rolebindings",
-
-  columns: [name, role, age],
 });

@@ -1,8 +1,12 @@
-import type { Role } from "@reconcile/api";
+import { createdAt, name } from "../../printers/columns";
 import { defineKind } from "../kind";
+import { validator } from "../validation/field";
+import { checkRules, rbacOptions, type Role } from "./validation";
 
 export const roles = defineKind<Role>({
-  group: "rbac.authorization.k8s.io",
+  ...rbacOptions,
   kind: "Role",
   resource: "roles",
+  validate: validator<Role>((role) => checkRules(role, true)),
+  columns: [name, createdAt],
 });
