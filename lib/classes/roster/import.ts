@@ -2,8 +2,10 @@ import * as z from "zod";
 import { type Member, requireEditable, type Scope } from "../access";
 import { newInviteCode } from "../members/codes";
 import { columnKinds } from "./columns";
-import { maxColumns, parseRoster, type Roster, type RosterRow, type RowProblem } from "./parse";
+import { parseRoster, type Roster, type RosterRow, type RowProblem } from "./parse";
 import { nameKey, type Person } from "./person";
+import { maxColumns } from "./table";
+import { sectionKey, sectionSpelling } from "../members/sections";
 
 export const rosterSchema = z.object({
   /** The file's bytes, because only the server works out their encoding. */
@@ -24,7 +26,7 @@ export interface RosterPreview extends Roster {
 /** What importing the file would do. Writes nothing. */
 export async function previewRoster(scope: Scope, input: RosterInput): Promise<RosterPreview> {
   const { id: classId } = await requireEditable(scope);
-  const roster = parseRoster(Buffer.from(input.file, "base64"), input.columns);
+  const roster = await parseRoster(Buffer.from(input.file, "base64"), input.columns);
   const members = await scope.db.classMember.findMany({ where: { classId } });
   return { ...roster, rows: plan(roster.rows, members) };
 }
@@ -32,7 +34,7 @@ export async function previewRoster(scope: Scope, input: RosterInput): Promise<R
 /** Adds and updates students. It never removes one, and importing a file again changes nothing. */
 export async function importRoster(scope: Scope, input: RosterInput): Promise<void> {
   const { id: classId } = await requireEditable(scope);
-  const { rows } = parseRoster(Buffer.from(input.file, "base64"), input.columns);
+  const { rows } = await parseRoster(Buffer.from(input.file, "base64"), input.columns);
   await scope.db.$transaction(async (tx) => {
     // Locks the class, so that two imports at once do not both add the same students.
     await tx.class.update({ where: { id: classId }, data: { id: classId } });
@@ -54,7 +56,7 @@ const personOf = ({ name, email, studentNumber, section }: Person) => ({
   section,
 });
 
-const byName = ({ name, section }: Person) => `name ${nameKey(name)} ${section}`;
+const byName = ({ name, section }: Person) => `name ${nameKey(name)} ${sectionKey(section)}`;
 
 function keysOf(person: Person): string[] {
   const { email, studentNumber } = person;
@@ -70,7 +72,9 @@ function plan(rows: readonly RosterRow[], members: readonly Member[]): PlannedRo
     members.flatMap((member) => [...keysOf(member), byName(member)].map((key) => [key, member])),
   );
   const seen = new Set<string>();
-  return rows.map((row): PlannedRow => {
+  const spell = sectionSpelling(members);
+  return rows.map((read): PlannedRow => {
+    const row = read.problem ? read : { ...read, section: spell(read.section) };
     const skip = (problem: RowProblem): PlannedRow => ({ ...row, change: "skip", problem });
     if (row.problem) return skip(row.problem);
     const keys = keysOf(row);

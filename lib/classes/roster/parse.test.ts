@@ -1,10 +1,48 @@
+import { strToU8, zipSync } from "fflate";
 import { expect, it } from "vitest";
 import { gbk } from "@/tests/helpers/gbk";
 import { parseRoster } from "./parse";
 import { nameKey } from "./person";
 
-const read = (file: string | Buffer) =>
-  parseRoster(Buffer.from(file)).rows.map((row) =>
+const xml = (body: string) => strToU8(`<?xml version="1.0"?>${body}`);
+/** A workbook with one sheet for each XML fragment of rows. */
+function workbook(...sheets: string[]): Buffer {
+  const each = (text: (n: number) => string) => sheets.map((_, at) => text(at + 1)).join("");
+  const type = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+  return Buffer.from(
+    zipSync({
+      "xl/workbook.xml": xml(
+        `<workbook xmlns:r="${type}"><sheets>${each((n) => `<sheet name="S${n}" sheetId="${n}" r:id="r${n}"/>`)}</sheets></workbook>`,
+      ),
+      "xl/_rels/workbook.xml.rels": xml(
+        `<Relationships>${each((n) => `<Relationship Id="r${n}" Type="${type}/worksheet" Target="worksheets/sheet${n}.xml"/>`)}</Relationships>`,
+      ),
+      ...Object.fromEntries(
+        sheets.map((rows, at) => [
+          `xl/worksheets/sheet${at + 1}.xml`,
+          xml(`<worksheet><sheetData>${rows}</sheetData></worksheet>`),
+        ]),
+      ),
+    }),
+  );
+}
+const cell = (at: string, value: string) =>
+  /^\d+$/.test(value)
+    ? `<c r="${at}"><v>${value}</v></c>`
+    : `<c r="${at}" t="inlineStr"><is><t>${value}</t></is></c>`;
+const sheet = (...rows: string[]) =>
+  rows
+    .map(
+      (row, y) =>
+        `<row r="${y + 1}">${row
+          .split(",")
+          .map((value, x) => cell(`${"ABC"[x]}${y + 1}`, value))
+          .join("")}</row>`,
+    )
+    .join("");
+
+const read = async (file: string | Buffer) =>
+  (await parseRoster(Buffer.from(file))).rows.map((row) =>
     row.problem
       ? `${row.line}: ${row.problem}`
       : [row.name, row.email, row.studentNumber, row.section].join("|"),
@@ -55,16 +93,103 @@ it.each<[string, string | Buffer, string[]]>([
     'name,id,email\nA,2.02301E+11,\nB,1,b@\nC,c,2,c@example.org\n"D,3,\nE,4,',
     ["2: rounded-number", "3: bad-email", "4: malformed", "5: malformed"],
   ],
-])("reads a roster: %s", (_source, file, rows) => expect(read(file)).toEqual(rows));
+  [
+    "two lists side by side",
+    "序号,学号,姓名,序号,学号,姓名,班级\n1,20270001,赵敏,3,20270003,周杰,一班\n2,20270002,钱进,4,,,一班",
+    ["赵敏||20270001|一班", "周杰||20270003|一班", "钱进||20270002|一班"],
+  ],
+  [
+    "two lists side by side, without a header",
+    "20270001,赵敏,20270003,周杰\n20270002,钱进,20270004,孙俪",
+    ["赵敏||20270001|", "周杰||20270003|", "钱进||20270002|", "孙俪||20270004|"],
+  ],
+  [
+    "two lists with different headers",
+    "name,email\nAda,a@example.org\n\nemail,name\nb@example.org,Bo",
+    ["Ada|a@example.org||", "Bo|b@example.org||"],
+  ],
+  [
+    "headings in two languages",
+    "课程 ID,Name/姓名,学号 No.,班级 Class\n9,赵敏,20270001,软工1",
+    ["赵敏||20270001|软工1"],
+  ],
+  ["Blackboard in Chinese", "姓氏,名字,用户名,学生 ID\n赵,敏,zm,20270001", ["赵敏||20270001|"]],
+  [
+    "Blackboard without IDs",
+    "Last Name,First Name,Username,Student ID\nHopper,Grace,ghopper,",
+    ["Grace Hopper||ghopper|"],
+  ],
+  [
+    "Canvas analytics",
+    "Student Name,Student ID,Student SIS ID\nGrace Hopper,7,1906",
+    ["Grace Hopper||1906|"],
+  ],
+  [
+    "Canvas without SIS IDs",
+    'Student,ID,SIS User ID,SIS Login ID\n  Points Possible,,,\n"Hopper, Grace",7,,g@example.org',
+    ["2: unidentified", "Grace Hopper|g@example.org||"],
+  ],
+  [
+    "a long list of sections",
+    `name,id,section\nGrace,1906,${"x".repeat(90)}`,
+    [`Grace||1906|${"x".repeat(79)}…`],
+  ],
+  [
+    "Brightspace",
+    "OrgDefinedId,Last Name,First Name,End-of-Line Indicator\n#1906,Hopper,Grace,#",
+    ["Grace Hopper||1906|"],
+  ],
+  [
+    "two name columns without a header",
+    "Hopper,Grace,g@example.org\nKay,Alan,k@example.org",
+    ["Grace Hopper|g@example.org||", "Alan Kay|k@example.org||"],
+  ],
+  ["unknown headings", "姓名,手机,考生号\n赵敏,13800000001,20270001", ["赵敏||20270001|"]],
+  ["Big5", Buffer.from("a96da6570aa4fda470a9fa0aa7f5a46aa4e5", "hex"), ["王小明|||", "李大文|||"]],
+  [
+    "an HTML table saved as .xls",
+    "<html><table><tr><td colspan=2>名单<tr><th>学号<th>姓名<tr><td>007<td><b>O&#39;Neil</b></table>",
+    ["O'Neil||007|"],
+  ],
+  [
+    "a student above the header",
+    "Ada,a@example.org\nname,email\nBo,b@example.org",
+    ["1: above-header", "Bo|b@example.org||"],
+  ],
+  ["invisible characters", "name,id\n\u202eAda\u200b,1\n\u3164,2", ["Ada||1|", "2||2|"]],
+  [
+    "a workbook with a sheet for each section",
+    workbook(
+      sheet("学号,姓名", "202700010000000001,赵敏"),
+      "",
+      sheet("姓名,学号", "钱进,20270002"),
+    ),
+    ["赵敏||202700010000000001|", "钱进||20270002|"],
+  ],
+])("reads a roster: %s", async (_source, file, rows) => expect(await read(file)).toEqual(rows));
 
-it("lets the instructor say what the columns are", () => {
-  const { rows } = parseRoster(Buffer.from("Lovelace,Ada"), ["familyName", "givenName"]);
+it("reports ignored columns that look like more students", async () => {
+  const { columns } = await parseRoster(
+    Buffer.from("学号,姓名,学院,旁听\n20270001,赵敏,理学院,周杰\n20270002,钱进,理学院,"),
+  );
+  expect(columns.map(({ lookalikes }) => lookalikes)).toEqual([0, 0, 0, 1]);
+});
+
+it.each([
+  ["unpacks to too much", " ".repeat(31_000_000)],
+  ["has a cell far away", `<row r="1048576">${cell("XFD1048576", "1")}</row>`],
+])("refuses a workbook that %s", (_why, rows) =>
+  expect(read(workbook(rows))).rejects.toThrow("10,000 rows"),
+);
+
+it("lets the instructor say what the columns are", async () => {
+  const { rows } = await parseRoster(Buffer.from("Lovelace,Ada"), ["familyName", "givenName"]);
   expect(rows).toMatchObject([{ name: "Ada Lovelace" }]);
 });
 
-it("says what to do about a workbook or an empty sheet", () => {
-  expect(() => read("PK\x03\x04\x14\0")).toThrow("Save As");
-  expect(() => read("name,email\n,\n")).toThrow("no students");
+it("says what to do about a damaged workbook or an empty sheet", async () => {
+  await expect(read("PK\x03\x04\x14\0")).rejects.toThrow("Save As");
+  await expect(read("name,email\n,\n")).rejects.toThrow("no students");
 });
 
 it("recognizes a name in another order or without accents", () => {

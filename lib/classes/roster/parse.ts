@@ -1,119 +1,174 @@
-import Papa from "papaparse";
+import { maxNameLength } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
-import { type ColumnKind, columnsByContent, columnsByHeading } from "./columns";
-import { decodeRoster } from "./decode";
+import {
+  type ColumnKind,
+  columnsByHeading,
+  countLookalikes,
+  guessLayout,
+  knownCount,
+  listCount,
+  looksLikeNumber,
+} from "./columns";
 import { isEmail, joinName, type Person, tidyName } from "./person";
+import { maxRows, readTables, type Sheet } from "./table";
 
 export type RowProblem =
-  "bad-email" | "rounded-number" | "unidentified" | "malformed" | "duplicate" | "conflict";
+  | "bad-email"
+  | "rounded-number"
+  | "unidentified"
+  | "malformed"
+  | "above-header"
+  | "duplicate"
+  | "conflict";
 
 export interface RosterRow extends Person {
   /** As a spreadsheet numbers it. */
   readonly line: number;
+  /** Set if the workbook has several sheets. */
+  readonly sheet?: string;
   readonly problem?: RowProblem;
+}
+
+export interface RosterColumn {
+  readonly label: string;
+  readonly kind: ColumnKind;
+  /** For an ignored column: how many of its cells look like students. */
+  readonly lookalikes: number;
 }
 
 export interface Roster {
   readonly encoding: string;
-  readonly columns: readonly { readonly label: string; readonly kind: ColumnKind }[];
+  /** Of the first list. Later lists with other headings are read by their own. */
+  readonly columns: readonly RosterColumn[];
+  /** The number of lists side by side. */
+  readonly lists: number;
   readonly rows: readonly RosterRow[];
 }
 
-const maxRows = 10_000;
-export const maxColumns = 60;
-/** Titles and notes above the header can take this many rows. */
-const sampleRows = 40;
+type Cells = readonly string[];
+
+/** The rows under one header. */
+interface Block {
+  readonly header: Cells | undefined;
+  readonly columns: readonly ColumnKind[];
+  readonly rows: readonly { cells: Cells; line: number; sheet?: string; aboveHeader: boolean }[];
+}
 
 /** @param chosen what the instructor says the columns mean, in place of our guess */
-export function parseRoster(bytes: Uint8Array, chosen?: readonly ColumnKind[]): Roster {
-  const decoded = decodeRoster(bytes);
-  const text = decoded.text.normalize("NFKC").replace(/\r+\n?/g, "\n");
-  const layout = [",", ";", "\t", "|"]
-    .map((delimiter) => guessLayout(text, delimiter))
-    .reduce((best, next) => (next.score > best.score ? next : best));
-  const table = split(text, layout.delimiter);
-  const header = table[layout.header];
-  const body = table
-    .map((cells, index) => ({ cells, line: index + 1 }))
-    .slice(layout.header + 1)
-    // Printed lists repeat their header on every page.
-    .filter(({ cells }) => cells.some(Boolean) && cells.join() !== header?.join());
-  if (body.length === 0) throw new Problem("roster-empty");
-  if (body.length > maxRows) throw new Problem("roster-too-large");
-  const columns = chosen ?? layout.columns;
+export async function parseRoster(
+  bytes: Uint8Array,
+  chosen?: readonly ColumnKind[],
+): Promise<Roster> {
+  const { encoding, sheets } = await readTables(bytes);
+  const blocks = sheets.flatMap(blocksOf).filter(({ rows }) => rows.length > 0);
+  const [first] = blocks;
+  if (!first) throw new Problem("roster-empty");
+  const columns = chosen ?? first.columns;
+  const likeFirst = ({ header }: Block) => header?.join() === first.header?.join();
+  const rows = blocks.flatMap((block) =>
+    block.rows.flatMap(({ cells, aboveHeader, ...place }) =>
+      readStudents(cells, likeFirst(block) ? columns : block.columns).map((student): RosterRow => ({
+        ...place,
+        ...student,
+        ...(aboveHeader && { problem: "above-header" }),
+      })),
+    ),
+  );
+  if (rows.length > maxRows) throw new Problem("roster-too-large");
+  const body = blocks.filter(likeFirst).flatMap((block) => block.rows.map(({ cells }) => cells));
   return {
-    encoding: decoded.encoding,
+    encoding,
     columns: columns.map((kind, index) => ({
       kind,
-      label: (header ?? body[0]?.cells)?.[index]?.slice(0, 40) ?? "",
+      label: (first.header ?? body[0])?.[index]?.slice(0, 40) ?? "",
+      lookalikes: kind === "ignore" ? countLookalikes(body, index) : 0,
     })),
-    rows: body.map(({ cells, line }) => ({ line, ...readRow(cells, columns) })),
+    lists: listCount(columns),
+    rows,
   };
 }
 
-function split(text: string, delimiter: string, preview = 0): string[][] {
-  // People who type a list put a space after the comma, also before a quote.
-  const tight = text.replaceAll(`${delimiter} "`, `${delimiter}"`);
-  const { data } = Papa.parse<string[]>(tight, { delimiter, newline: "\n", preview });
-  return data.map((row) => row.slice(0, maxColumns).map(cleanCell));
+/** Splits a sheet at each header. Printed lists repeat theirs on every page, and a second list may have another. */
+function blocksOf({ name, rows }: Sheet): Block[] {
+  const lines = rows
+    .map((cells, index) => ({ cells, line: index + 1, ...(name && { sheet: name }) }))
+    .filter(({ cells }) => cells.some(Boolean));
+  const { header: firstHeader } = guessLayout(lines.map(({ cells }) => cells));
+  const heading = lines[firstHeader]?.cells.join();
+  const starts = lines.flatMap(({ cells }, at) =>
+    at === 0 ||
+    (at > firstHeader && cells.join() !== heading && knownCount(columnsByHeading(cells)) > 1)
+      ? [at]
+      : [],
+  );
+  return starts.map((start, index) => {
+    const part = lines.slice(start, starts[index + 1]);
+    const layout = guessLayout(part.map(({ cells }) => cells));
+    const header = part[layout.header]?.cells;
+    const body = part
+      .map((line, at) => ({ ...line, aboveHeader: at < layout.header }))
+      .filter(({ cells }) => cells.join() !== header?.join())
+      // Titles are left out. A row that looks like a student is reported.
+      .filter(
+        ({ cells, aboveHeader }) =>
+          !aboveHeader ||
+          cells.some((cell) => isEmail(cell) || (looksLikeNumber(cell) && cell.length > 5)),
+      );
+    return { header, columns: layout.columns, rows: body };
+  });
 }
 
-/** Removes invisible characters, and the tricks that keep Excel from dropping leading zeros. */
-function cleanCell(cell: string): string {
-  const text = cell
-    .replace(/[\u200b\u200e\u200f\ufeff\x1a]/g, "")
-    .replace(/[^\S\n]+/g, " ")
-    .trim();
-  return text
-    .replace(/^="(.*)"$/, "$1")
-    .replace(/^'(?=[\d=+@-])/, "")
-    .replace(/^(#?N\/A|NULL|-)$/, "");
+/** One student for each of the lists side by side. They share a section column. */
+function readStudents(cells: Cells, columns: readonly ColumnKind[]): Omit<RosterRow, "line">[] {
+  const lists = listCount(columns);
+  const students = Array.from({ length: lists }, (_, list) =>
+    readStudent(columns, (kind) => {
+      const ofKind = columns.flatMap((each, at) => (each === kind ? [cells[at] ?? ""] : []));
+      return ofKind[list] ?? ofKind[0] ?? "";
+    }),
+  );
+  // The last list is often shorter.
+  const filled = students.filter(({ name }) => name !== "");
+  // An unquoted comma shifts the cells.
+  const shifted = cells.slice(columns.length).some(Boolean);
+  return (filled.length > 0 ? filled : students.slice(0, 1)).map((student) =>
+    shifted ? { ...student, problem: "malformed" } : student,
+  );
 }
 
-/** Undoes a spreadsheet's number format: 20,270,101.00 is the ID 20270101. */
-function plainNumber(cell: string): string {
+/** Undoes a spreadsheet's number format and Brightspace's prefix: #20,270,101.00 is the ID 20270101. */
+function plainNumber(marked: string): string {
+  const cell = marked.replace(/^#/, "");
   return /^(\d+|\d{1,3}(?:[., ']\d{3})+)(?:[.,]00?)?$/.exec(cell)?.[1]?.replace(/\D/g, "") ?? cell;
 }
 
-function guessLayout(text: string, delimiter: string) {
-  const sample = split(text, delimiter, sampleRows);
-  const known = (columns: ColumnKind[]) => columns.filter((kind) => kind !== "ignore").length;
-  const byContent = columnsByContent(sample.filter((row) => row.some(Boolean)));
-  let best = { delimiter, header: -1, columns: byContent, score: known(byContent) };
-  for (const [header, row] of sample.entries()) {
-    // A row with an address is a person, even if another cell says "Student".
-    if (row.some(isEmail)) continue;
-    const columns = columnsByHeading(row);
-    const score = known(columns) * 10;
-    if (score > best.score) best = { delimiter, header, columns, score };
-  }
-  return best;
-}
+const summaryLabel = /^(points possible|total|sum|合计|总计|小计)(\P{L}|$)/iu;
 
-function readRow(
-  cells: readonly string[],
+function readStudent(
   columns: readonly ColumnKind[],
+  cell: (kind: ColumnKind) => string,
 ): Omit<RosterRow, "line"> {
-  const cell = (kind: ColumnKind) => cells[columns.indexOf(kind)] ?? "";
   const email = cell("email")
     .toLowerCase()
     .replace(/^mailto:|^.*<|>$/g, "");
   const studentNumber = plainNumber(cell("studentNumber"));
   const name = tidyName(cell("name")) || joinName(cell("givenName"), cell("familyName"));
+  // Canvas lists all of a student's sections in one cell.
+  const section = cell("section");
   const person = {
     name: name || email.split("@")[0] || studentNumber,
     email,
     studentNumber,
-    section: cell("section"),
+    section: section.length > maxNameLength ? `${section.slice(0, maxNameLength - 1)}…` : section,
   };
-  // An unclosed quote swallows the following lines, and an unquoted comma shifts the cells.
-  const runsOn = Object.values(person).some((value) => value.length > 80 || value.includes("\n"));
-  if (runsOn || cells.slice(columns.length).some(Boolean))
+  // An unclosed quote swallows the following lines.
+  if (Object.values(person).some((value) => value.length > maxNameLength || value.includes("\n")))
     return { ...person, problem: "malformed" };
   if (email && !isEmail(email)) return { ...person, problem: "bad-email" };
   if (/^\d([.,]\d+)?e\+\d+$/i.test(studentNumber)) return { ...person, problem: "rounded-number" };
   // Totals and signatures under the list end up here.
   const hasKeys = columns.includes("email") || columns.includes("studentNumber");
   const hasNumber = /^[\w./-]+$/.test(studentNumber) && (name !== "" || /\d/.test(studentNumber));
-  return (hasKeys ? email || hasNumber : name) ? person : { ...person, problem: "unidentified" };
+  const identified = hasKeys ? email || hasNumber : name && !summaryLabel.test(name);
+  return identified ? person : { ...person, problem: "unidentified" };
 }

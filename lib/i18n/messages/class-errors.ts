@@ -10,7 +10,8 @@ export const en = {
   "member-exists": "Someone in this class already has this e-mail address or student ID.",
   "last-instructor":
     "A class needs an instructor. Add a co-instructor first, or archive the class.",
-  "roster-unreadable": "This is not a CSV file. In Excel or WPS, choose Save As, then CSV.",
+  "roster-unreadable":
+    "This file cannot be read. In Excel or WPS, choose Save As, then .xlsx or CSV, without a password.",
   "roster-empty": "This file lists no students. Check that you exported the right sheet.",
   "roster-too-large": "A roster can have up to 10,000 rows and 2 MB. Split it into several files.",
   "due-invalid":
@@ -51,7 +52,8 @@ export const zh: typeof en = {
   "not-on-roster": "名单上没有与此姓名和学号对应的空位。请核对后重试，或向老师索取专属邀请。",
   "member-exists": "本班已有成员使用这个邮箱或学号。",
   "last-instructor": "班级至少要有一名教师。请先添加协同教师，或将班级归档。",
-  "roster-unreadable": "这不是 CSV 文件。请在 Excel 或 WPS 中选择“另存为”，格式选 CSV。",
+  "roster-unreadable":
+    "无法读取这个文件。请在 Excel 或 WPS 中选择“另存为”，格式选 .xlsx 或 CSV，并且不要设置密码。",
   "roster-empty": "文件里没有学生，请确认导出的是正确的工作表。",
   "roster-too-large": "名单最多 10,000 行、2 MB，请拆成几个文件导入。",
   "due-invalid": "班级所在时区没有这个时间。请检查年份，或换一个时间。",

@@ -1,10 +1,12 @@
 export const en = {
   title: "Import a roster",
-  text: "A CSV file from Excel, WPS or your LMS. You can check it before anything is saved.",
+  text: "An .xlsx or CSV file from Excel, WPS or your LMS. You can check it before anything is saved.",
   file: "Roster file",
   check: "Check the roster",
   encoding: (name: string) => `Read as ${name}. If a column was misread, change it here.`,
   column: (n: number) => `Column ${n}`,
+  lookalikes: (column: string, n: number) =>
+    `The column “${column}” is ignored, but ${n} of its cells ${n === 1 ? "looks" : "look"} like a name, ID or e-mail address. If they are other students, move them into the main list.`,
   line: "Row",
   result: "Result",
   kinds: {
@@ -27,6 +29,7 @@ export const en = {
     "rounded-number": "Excel rounded this ID. Format the column as text and export it again.",
     unidentified: "No e-mail address or valid student ID.",
     malformed: "The cells do not fit the columns. Look for a stray quote or separator.",
+    "above-header": "This row is above the header. If it is a student, move it below.",
     duplicate: "Same student as an earlier row.",
     conflict: "The address or ID belongs to someone else in this class.",
   },
@@ -36,11 +39,13 @@ export const en = {
 
 export const zh: typeof en = {
   title: "导入名单",
-  text: "支持 Excel、WPS 或教学平台导出的 CSV 文件。确认无误后才会保存。",
+  text: "支持 Excel、WPS 或教学平台导出的 .xlsx 和 CSV 文件。确认无误后才会保存。",
   file: "名单文件",
   check: "核对名单",
-  encoding: (name) => `按 ${name} 编码读取。如果某一列识别有误，可以在这里调整。`,
+  encoding: (name) => `按 ${name} 读取。如果某一列识别有误，可以在这里调整。`,
   column: (n) => `第 ${n} 列`,
+  lookalikes: (column, n) =>
+    `“${column}”这一列被忽略了，但其中有 ${n} 个单元格像是姓名、学号或邮箱。如果他们是其他学生，请移到主名单中。`,
   line: "行",
   result: "处理方式",
   kinds: {
@@ -63,6 +68,7 @@ export const zh: typeof en = {
     "rounded-number": "学号被 Excel 转成了科学计数法。请把该列设为文本后重新导出。",
     unidentified: "缺少邮箱或有效的学号。",
     malformed: "单元格与列对不上，请检查是否有多余的引号或分隔符。",
+    "above-header": "这一行在表头上方。如果是学生，请移到表头下方。",
     duplicate: "与前面的某一行重复。",
     conflict: "邮箱或学号已被本班其他成员使用。",
   },

@@ -76,7 +76,7 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
       <p className={styles.note}>{t.text}</p>
       <input
         type="file"
-        accept=".csv,.tsv,.txt"
+        accept=".xlsx,.xls,.csv,.tsv,.txt"
         aria-label={t.file}
         className={styles.upload}
         disabled={!hydrated}
@@ -116,14 +116,19 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
                 value={kind}
                 options={Object.entries(t.kinds).map(([value, name]) => ({ value, label: name }))}
                 onChange={({ target: { value } }) =>
-                  void check(
-                    preview.file,
-                    kinds.map((each) => (each === value ? "ignore" : each)).with(index, value),
-                  )
+                  void check(preview.file, withChoice(preview, index, value))
                 }
               />
             ))}
           </div>
+          {preview.columns.map(
+            ({ label, lookalikes }, index) =>
+              lookalikes > 0 && (
+                <Notice key={index} tone="info" className={styles.block}>
+                  {t.lookalikes(label || t.column(index + 1), lookalikes)}
+                </Notice>
+              ),
+          )}
           <p role="status" className={styles.block}>
             {Object.entries(t.changes)
               .map(([change, name]) => `${name} ${count(change)}`)
@@ -136,6 +141,13 @@ export function RosterImport({ locale, classId }: { locale: Locale; classId: str
   );
 }
 
+/** A meaning moves to the chosen column, unless the file has lists side by side. */
+function withChoice({ columns, lists }: RosterPreview, index: number, value: string): string[] {
+  return columns.map(({ kind }, at) =>
+    at === index ? value : kind === value && lists === 1 ? "ignore" : kind,
+  );
+}
+
 /** Skipped rows come first, where they cannot be missed. */
 function Rows({ locale, rows }: { locale: Locale; rows: RosterPreview["rows"] }) {
   const t = messages[locale];
@@ -143,9 +155,11 @@ function Rows({ locale, rows }: { locale: Locale; rows: RosterPreview["rows"] })
     <DataTable label={t.check} head={[t.line, ...fields.map((field) => t.kinds[field]), t.result]}>
       {rows
         .toSorted((a, b) => Number(!a.problem) - Number(!b.problem))
-        .map((row) => (
-          <tr key={row.line}>
-            <th scope="row">{row.line}</th>
+        .map((row, index) => (
+          <tr key={index}>
+            <th scope="row">
+              {row.sheet} {row.line}
+            </th>
             {fields.map((field) => (
               <td key={field}>{row[field].slice(0, 80)}</td>
             ))}

@@ -1,0 +1,26 @@
+import { Problem } from "./problem";
+
+export const maxNameLength = 80;
+
+/** Joiners and variation selectors are invisible too, but Persian, Indic scripts and emoji need them. */
+const invisible =
+  /(?![\u200c\u200d]|\p{Variation_Selector})[\p{Cc}\p{Default_Ignorable_Code_Point}\u2800\ufff9-\ufffb]/gu;
+
+/**
+ * Removes the characters that hide a name or change the direction of the text around it.
+ * Returns an empty string if nothing visible is left.
+ */
+export function visibleText(text: string): string {
+  const cleaned = text
+    .replace(/[\t-\r\u0085\u2028\u2029]+/g, " ")
+    .replace(invisible, "")
+    .trim();
+  return /[\p{L}\p{N}\p{P}\p{S}]/u.test(cleaned) ? cleaned : "";
+}
+
+/** The name of a person or a class, as it is stored. Throws `name-invalid`. */
+export function checkName(name: string): string {
+  const cleaned = visibleText(name);
+  if (cleaned === "" || cleaned.length > maxNameLength) throw new Problem("name-invalid");
+  return cleaned;
+}
