@@ -1,4 +1,5 @@
-import { normalEmail, normalName } from "@/lib/auth/accounts";
+import { checkName } from "@/lib/i18n/names";
+import { normalEmail } from "@/lib/auth/accounts";
 import { audit } from "@/lib/auth/audit";
 import { createResetLink, mailResetLink } from "@/lib/auth/password-reset";
 import { requireRole, type Role, type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
@@ -62,7 +63,7 @@ export async function createUser(
   input: { email: string; name: string },
 ): Promise<ManagedUser> {
   requireRole(actor, "admin");
-  const data = { email: normalEmail(input.email), name: normalName(input.name) };
+  const data = { email: normalEmail(input.email), name: checkName(input.name) };
   try {
     return await db.$transaction(async (tx) => {
       const user = await tx.user.create({ data });

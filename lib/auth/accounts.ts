@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { checkName } from "@/lib/i18n/names";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { isLocale } from "@/lib/i18n/locales";
 import { Problem } from "@/lib/i18n/problem";
@@ -40,16 +41,10 @@ export function normalEmail(email: string): string {
   return parsed.data;
 }
 
-export function normalName(name: string): string {
-  const trimmed = name.trim();
-  if (trimmed.length < 1 || trimmed.length > 80) throw new Problem("name-invalid");
-  return trimmed;
-}
-
 /** Makes an account. `address` is where the request came from. Throws Problems that name the field's fault. */
 export async function signUp(db: Database, input: SignUp, address: string): Promise<Viewer> {
   const email = normalEmail(input.email);
-  const name = normalName(input.name);
+  const name = checkName(input.name);
   // The first admin gets in regardless. A wrong token creates no account.
   if (!input.adminToken) checkRegistration(email);
   checkNewPassword(input.password, email);
@@ -125,7 +120,7 @@ export async function updateProfile(
     await db.user.update({
       where: { id: viewer.id },
       data: {
-        ...(change.name !== undefined && { name: normalName(change.name) }),
+        ...(change.name !== undefined && { name: checkName(change.name) }),
         ...(change.locale !== undefined && isLocale(change.locale) && { locale: change.locale }),
       },
     }),

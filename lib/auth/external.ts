@@ -1,3 +1,4 @@
+import { maxNameLength, visibleText } from "@/lib/i18n/names";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { checkRegistration } from "./registration";
@@ -57,7 +58,10 @@ export async function signInExternally(
       data: {
         email,
         emailVerified: new Date(),
-        name: (identity.name ?? email.split("@")[0] ?? email).slice(0, 80),
+        name: (visibleText(identity.name ?? "") || email.split("@")[0] || email).slice(
+          0,
+          maxNameLength,
+        ),
         accounts: { create: { provider, providerAccountId } },
       },
     });

@@ -1,5 +1,6 @@
 import Papa from "papaparse";
 import { expect, it } from "vitest";
+import { appliesTo } from "./assignments/assignments";
 import { exportAccount } from "@/lib/progress/export";
 import { person } from "@/lib/progress/testing";
 import { onEachDatabase } from "@/tests/helpers/databases";
@@ -35,6 +36,16 @@ it("handles due dates on the days that clocks change", () => {
 });
 
 onEachDatabase("a class", (databases) => {
+  it("treats sections that differ only in case as one", async () => {
+    const teacher = await newClass(await databases.fresh());
+    const file = btoa("name,id,section\nAda,1,Lab A\nBo,2,LAB a");
+    await actions["import-roster"](teacher, { file });
+    await actions.invite(teacher, { name: "Cy", section: "lab a", role: "student" });
+    const students = (await listMembers(teacher)).filter(({ role }) => role === "student");
+    expect(students.map(({ section }) => section)).toEqual(["Lab A", "Lab A", "Lab A"]);
+    expect(appliesTo({ section: "LAB A" }, students[0]!)).toBe(true);
+  });
+
   it("previews a roster, imports it once, and gives each seat to one person", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);

@@ -1,5 +1,6 @@
 import { IANAZone } from "luxon";
 import * as z from "zod";
+import { checkName } from "@/lib/i18n/names";
 import { requireRole, type Viewer } from "@/lib/auth/viewer";
 import type { Database, Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -15,12 +16,6 @@ export const classSchema = z.object({
   admission: z.enum(["anyone", "roster", "closed"]).optional(),
 });
 export type ClassInput = z.infer<typeof classSchema>;
-
-export function checkName(name: string): string {
-  const trimmed = name.trim();
-  if (trimmed.length < 1 || trimmed.length > 80) throw new Problem("name-invalid");
-  return trimmed;
-}
 
 const instructorSeat = ({ id, name, email }: Viewer) => ({
   userId: id,

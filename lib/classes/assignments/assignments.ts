@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { sectionKey } from "../members/sections";
 import type { Text } from "@/lib/contract/text";
 import { isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -46,7 +47,7 @@ export const assignSchema = termsSchema.extend({
 type NewAssignment = z.infer<typeof assignSchema>;
 
 export const appliesTo = (assignment: { section: string }, student: { section: string }) =>
-  assignment.section === "" || assignment.section === student.section;
+  assignment.section === "" || sectionKey(assignment.section) === sectionKey(student.section);
 
 /** By due date. The caller has checked access. */
 export async function loadAssignments(

@@ -1,3 +1,4 @@
+import { sectionKey, sectionSpelling } from "../members/sections";
 import type { Gradebook, GradebookRow } from "./gradebook";
 import { statuses } from "./result";
 import type { Person } from "../roster/person";
@@ -17,7 +18,9 @@ export function matchesSearch({ name, email, studentNumber }: Person, search = "
 }
 
 export const sectionsOf = (people: readonly Person[]) =>
-  [...new Set(people.map(({ section }) => section))].filter(Boolean).sort();
+  [...new Set(people.map(({ section }) => section).map(sectionSpelling([])))]
+    .filter(Boolean)
+    .sort();
 
 function isShown({ student, results }: GradebookRow, show: string | undefined): boolean {
   if (show === "invited") return student.userId === null;
@@ -44,7 +47,9 @@ export function selectRows(book: Gradebook, query: TableQuery): GradebookRow[] {
   };
   return book.rows
     .filter((row) => matchesSearch(row.student, query.q) && isShown(row, query.show))
-    .filter(({ student }) => !query.section || student.section === query.section)
+    .filter(
+      ({ student }) => !query.section || sectionKey(student.section) === sectionKey(query.section),
+    )
     .sort((a, b) => direction * (rank(a) - rank(b) || compare(a.student.name, b.student.name)));
 }
 

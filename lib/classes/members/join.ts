@@ -1,9 +1,9 @@
+import { checkName } from "@/lib/i18n/names";
 import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff, type Member, roleIn, roles } from "../access";
-import { checkName } from "../classes";
 import { normalizeCode } from "./codes";
 import { nameKey } from "../roster/person";
 

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { checkName, visibleText } from "@/lib/i18n/names";
 import { Problem } from "@/lib/i18n/problem";
 import {
   isStaff,
@@ -8,15 +9,15 @@ import {
   type Role,
   type Scope,
 } from "../access";
-import { checkName } from "../classes";
 import { newInviteCode } from "./codes";
+import { sectionSpelling } from "./sections";
 import { isEmail } from "../roster/person";
 
 export const personSchema = z.object({
   name: z.string(),
   email: z.string().trim().toLowerCase().default(""),
-  studentNumber: z.string().trim().max(80).default(""),
-  section: z.string().trim().max(80).default(""),
+  studentNumber: z.string().max(80).overwrite(visibleText).default(""),
+  section: z.string().max(80).overwrite(visibleText).default(""),
 });
 type PersonInput = z.infer<typeof personSchema>;
 
@@ -39,7 +40,17 @@ async function checkPerson({ db, classId }: Scope, person: PersonInput, ownId = 
     (await db.classMember.count({ where: { classId, id: { not: ownId }, OR: keys } }))
   )
     throw new Problem("member-exists");
-  return { name: checkName(person.name), email, studentNumber, section };
+  const others = await db.classMember.findMany({
+    where: { classId, id: { not: ownId } },
+    select: { section: true },
+    distinct: ["section"],
+  });
+  return {
+    name: checkName(person.name),
+    email,
+    studentNumber,
+    section: sectionSpelling(others)(section),
+  };
 }
 
 export async function inviteMember(scope: Scope, input: PersonInput & { role: Role }) {

@@ -36,7 +36,7 @@ export const en = {
   "mail-failed": "The e-mail could not be sent. The server’s log says why.",
   "email-invalid": "This is no e-mail address.",
   "email-taken": "There is an account with this e-mail address already. Sign in instead.",
-  "name-invalid": "Enter a name of 1 to 80 characters.",
+  "name-invalid": "Enter a name of 1 to 80 visible characters.",
   "password-short": "Choose a password of at least 10 characters.",
   "password-long": "Choose a password of at most 128 characters.",
   "password-common":
@@ -89,7 +89,7 @@ export const zh: Messages = {
   "mail-failed": "邮件发送失败，具体原因见服务器日志。",
   "email-invalid": "这不是有效的邮箱地址。",
   "email-taken": "这个邮箱已经注册过，请直接登录。",
-  "name-invalid": "请输入 1 到 80 个字符的名字。",
+  "name-invalid": "请输入由 1 到 80 个可见字符组成的名字。",
   "password-short": "密码至少要 10 个字符。",
   "password-long": "密码最多 128 个字符。",
   "password-common": "这个密码曾在数据泄露中出现，或者太容易猜到。请换一个，比如四个互不相干的词。",
