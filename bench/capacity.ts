@@ -1,45 +1,34 @@
 /**
  * Students at work on one machine (the mix of load/day.ts), the throughput of 1, 2 and 4 grader
- * processes, and what those figures mean for 100,000 students.
+ * processes on submissions to all labs, and what those figures mean for 100,000 students.
  *
  *     npx tsx bench/capacity.ts [students=1000] [seconds=180] [submissions=400] [sqlite|postgresql]
  */
 import { availableParallelism } from "node:os";
-import { client, drained, edited, onEachSite, root, type Site, sizes } from "./hosting/site";
-import { solutionOf, work } from "./load/day";
+import { defaultGraders, drained, onEachSite, type Site, sizes } from "./hosting/site";
+import { work } from "./load/day";
+import { bodies, closeConnections, send } from "./load/http";
+import { allLabs, inTurn } from "./load/labs";
 import { usage } from "./load/usage";
-import { printTable, quantile, type Row } from "./table";
+import { printTable, type Row } from "./table";
 
 const [students = 1000, seconds = 180, submissions = 400] = sizes;
-const solution = solutionOf(root);
+const labs = await allLabs();
+let edits = 0;
 /** What the autoscalers in deploy/kubernetes aim for. */
 const utilization = 0.7;
 
 await onEachSite(Math.max(students, submissions), async (site) => {
-  const server = await site.start({ WEB_PROCESSES: "1" });
+  const server = await site.start({ ...defaultGraders, WEB_PROCESSES: "1" });
   await fetch(`${server.url}/api/readyz`);
   const before = usage(server.pid).processorMs;
-  const { times, errors, lost } = await work(
-    root,
-    server.url,
-    site.people.slice(0, students),
-    seconds,
-  );
+  const results = await work(server.url, site.people.slice(0, students), labs, seconds);
   const webCores = (usage(server.pid).processorMs - before) / 1000 / seconds;
   await server.stop();
-  const rows: Row[] = Object.entries(times).map(([kind, all]) => ({
-    what: `${kind} (${all.length}): p50 · p95`,
-    figure: [0.5, 0.95].map((q) => `${quantile(all, q).toFixed(0)} ms`).join(" · "),
-  }));
-  rows.push(
-    {
-      what: "errors",
-      figure: [...errors].map(([what, count]) => `${count} × ${what}`).join(", ") || "0",
-      goal: "0",
-    },
-    { what: "answered saves that are missing", figure: String(lost), goal: "0" },
+  const rows: Row[] = [
+    ...results.rows(),
     { what: "cores used by the web process", figure: webCores.toFixed(2) },
-  );
+  ];
   const web = await site.start({ ROLE: "web", WEB_PROCESSES: "1" });
   let single = 0;
   for (const count of [1, 2, 4]) {
@@ -61,6 +50,7 @@ await onEachSite(Math.max(students, submissions), async (site) => {
         .map(Math.ceil)
         .join(" · "),
     });
+  closeConnections();
   printTable(rows);
 });
 
@@ -73,7 +63,13 @@ async function gradesPerSecond(
     Array.from({ length: count }, () => start({ ROLE: "grader", GRADER_SIZE: "1" })),
   );
   const batch = async (size: number) => {
-    for (const person of people.slice(0, size)) await client(url, person).submit(edited(solution));
+    for (let number = 0; number < size; number++) {
+      const { id, solution, editable } = inTurn(labs, number);
+      const body = bodies({ lab: id }, solution, editable.slice(0, 1))(`edit ${++edits}`);
+      const { cookie } = inTurn(people, number);
+      const reply = await send(new URL(url), "/api/submissions", "POST", { cookie }, body);
+      if (reply.status !== 202) throw new Error(`${reply.status} ${reply.text}`);
+    }
     await drained(db);
   };
   await Promise.all(graders.map((grader) => fetch(`${grader.url}/api/readyz`)));

@@ -7,12 +7,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SourceFiles } from "@/lib/contract/report";
 import { unpackFiles } from "@/lib/progress/files";
-import { client, drained, edited, lab, onEachSite, root, sizes } from "./hosting/site";
-import { solutionOf } from "./load/day";
+import { client, drained, edited, lab, onEachSite, sizes } from "./hosting/site";
+import { labCode } from "./load/labs";
 import { printTable } from "./table";
 
 const [kills = 200, students = 16, minutes = Infinity] = sizes;
-const solution = solutionOf(root);
+const { solution } = await labCode(lab);
 const wrong = "export class Queue {}";
 const verdictFor = (files: SourceFiles) =>
   files["queue.ts"]?.startsWith(wrong) ? "failed" : "passed";

@@ -9,12 +9,12 @@ import { createGraderPool } from "@/lib/grader/server/pool";
 import { loops } from "@/tests/attacks/corpus/loops";
 import { memory } from "@/tests/attacks/corpus/memory";
 import { submission } from "@/tests/attacks/submission";
-import { client, edited, lab, onEachSite, root, sizes } from "./hosting/site";
-import { solutionOf } from "./load/day";
+import { client, edited, lab, onEachSite, sizes } from "./hosting/site";
+import { labCode } from "./load/labs";
 import { printTable, quantile } from "./table";
 
 const [submissions = 40, attacks = 8, candidates = Infinity] = sizes;
-const solution = solutionOf(root);
+const { solution } = await labCode(lab);
 const worst = await costliest();
 console.log(worst.map(({ id, ms }) => `${id} (${ms.toFixed(0)} ms)`).join(", "));
 

@@ -1,5 +1,5 @@
 /**
- * Students at work on the built site: everybody reads, saves and submits. Prints how long they wait, what it costs the
+ * Students at work on the built site: everybody reads, saves and submits, spread over all labs. Prints how long they wait, what it costs the
  * server, and whether everything that was acknowledged is there afterwards.
  *
  *     npm run bench -- load [students=1000] [seconds=60] [crowded] [sqlite|postgresql]
@@ -9,15 +9,15 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { onEachSite, root, type Site, sizes } from "./hosting/site";
-import { type Kind, pagesAlone, savesAlone, work } from "./load/day";
+import { defaultGraders, lab, onEachSite, root, type Site, sizes } from "./hosting/site";
+import { pagesAlone, savesAlone, work } from "./load/day";
+import { allLabs, labCode } from "./load/labs";
 import { multiplyCourse } from "./load/large-course";
 import type { Person } from "./load/people";
 import { usage } from "./load/usage";
-import { printTable, quantile, type Row } from "./table";
+import { printTable, quantile } from "./table";
 
 const [students = 1000, seconds = 60] = sizes;
-const goals: Readonly<Partial<Record<Kind, string>>> = { save: "p95 ≤ 300 ms" };
 
 if (process.argv.includes("crowded")) {
   const folder = mkdtempSync(path.join(tmpdir(), "reconcile-course-"));
@@ -34,24 +34,23 @@ if (process.argv.includes("crowded")) {
 
 async function measure({ people, start }: Site, env: Record<string, string> = {}): Promise<void> {
   const [first, ...others] = people;
-  const { url, pid } = await start(env);
+  const { url, pid } = await start({ ...defaultGraders, ...env });
   await fetch(`${url}/api/readyz`);
-  const alone = { page: await pagesAlone(url), save: await savesAlone(root, url, first as Person) };
+  const alone = {
+    page: await pagesAlone(url),
+    save: await savesAlone(url, first as Person, await labCode(lab)),
+  };
+  const labs = await allLabs();
   const memory: number[] = [];
   const watch = setInterval(() => memory.push(usage(pid).megabytes), seconds * 200);
   const before = { server: usage(pid).processorMs, own: process.cpuUsage(), at: performance.now() };
-  const { times, errors, lost } = await work(root, url, others, seconds);
+  const results = await work(url, others, labs, seconds);
   clearInterval(watch);
   const share = (ms: number) => `${((100 * ms) / (performance.now() - before.at)).toFixed(0)} %`;
   const own = process.cpuUsage(before.own);
-  const rows: Row[] = Object.entries(times).map(([kind, all]) => ({
-    what: `${kind} (${all.length}): p50 · p95 · longest`,
-    figure: [0.5, 0.95, 1].map((q) => `${quantile(all, q).toFixed(0)} ms`).join(" · "),
-    goal: goals[kind as Kind],
-  }));
-  console.log(`${students} students, ${seconds} s`);
+  console.log(`${students} students on ${labs.length} labs, ${seconds} s`);
   printTable([
-    ...rows,
+    ...results.rows(),
     {
       what: "one page, alone",
       figure: `${quantile(alone.page, 0.5).toFixed(1)} ms`,
@@ -70,12 +69,6 @@ async function measure({ people, start }: Site, env: Record<string, string> = {}
     {
       what: "of one core: web process · this program",
       figure: `${share(usage(pid).processorMs - before.server)} · ${share((own.user + own.system) / 1000)}`,
-    },
-    { what: "acknowledged saves that are missing", figure: String(lost), goal: "0" },
-    {
-      what: "errors",
-      figure: [...errors].map(([what, count]) => `${count} × ${what}`).join(", ") || "0",
-      goal: "0",
     },
   ]);
 }

@@ -10,6 +10,8 @@ import { type Crowd, type Person, settle } from "../load/people";
 
 export const root = path.join(import.meta.dirname, "..", "..");
 export const lab = "workqueue";
+/** Lets a site choose its number of graders as it does for a host, unless GRADER_SIZE is set. */
+export const defaultGraders = { GRADER_SIZE: process.env.GRADER_SIZE ?? "" };
 /** The numbers on the command line. */
 export const sizes = process.argv.slice(2).map(Number).filter(Number.isFinite);
 
