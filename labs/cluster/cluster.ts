@@ -10,6 +10,7 @@ import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import type { EtcdClient } from "@/labs/world/etcd/etcd-client";
 import { EtcdProcess } from "@/labs/world/etcd/etcd-process";
+import { unplugged, type PodConnector } from "@/labs/world/network/client";
 import { withAddresses } from "@/labs/world/node/addresses";
 import type { Machine } from "./processes/machine";
 import { AnyImageRegistry } from "@/labs/world/node/registry";
@@ -53,6 +54,8 @@ export interface ClusterOptions {
   readonly proxies?: number;
   /** One process, `etcd`, unless given. */
   readonly etcd?: ReplicatedEtcd | undefined;
+  /** Carries the requests of commands in containers. Without it, they time out. */
+  readonly connector?: PodConnector;
   /** The references unless given. */
   readonly programs?: Programs;
   /** For a cluster that people use: it validates what they send, records events and collects garbage, and an uncaught error only crashes its process. */
@@ -81,6 +84,7 @@ export class Cluster {
   readonly #registry: AnyImageRegistry;
   readonly #interactive: ClusterOptions["interactive"];
   readonly #nodeGroups: NodeGroups;
+  readonly #connector: PodConnector;
   #programs: Programs;
 
   constructor(
@@ -94,6 +98,7 @@ export class Cluster {
       autoscaling,
       proxies = Infinity,
       etcd,
+      connector = unplugged,
       programs = references,
       interactive,
     }: ClusterOptions,
@@ -109,6 +114,7 @@ export class Cluster {
     this.cloud = new Cloud(sim.clock);
     this.hollowNodes = new Set(hollowNodes.map(({ metadata }) => metadata?.name));
     this.#addons = addons;
+    this.#connector = connector;
     this.#registry = new AnyImageRegistry(program);
     const fixedNodes = nodes.length + hollowNodes.length;
     this.#nodeGroups = this.#newNodeGroups(autoscaling?.nodeGroups ?? [], fixedNodes, proxies);
@@ -128,6 +134,7 @@ export class Cluster {
     }
     this.cloud.disks.removeNode(node);
     this.#nodeGroups.forget(node);
+    this.machines.get(node)?.shells.shutDown();
     this.machines.delete(node);
   }
 
@@ -220,7 +227,10 @@ export class Cluster {
     );
     this.#spawn(
       "cloud-controller-manager",
-      (cap) => new this.#programs.CloudControllerManagerProcess(cap, this.parts, router),
+      (cap) =>
+        new this.#programs.CloudControllerManagerProcess(cap, this.parts, router, {
+          isInteractive: this.#interactive !== undefined,
+        }),
     );
   }
 
@@ -238,11 +248,12 @@ export class Cluster {
   }
 
   #bootMachine(name: string, number: number): void {
-    const storage = this.machines.get(name)?.storage;
+    const { storage, shells } = this.machines.get(name) ?? {};
+    shells?.shutDown();
     const { clock, random } = this.sim;
     const surroundings = { clock, random, registry: this.#registry, cloud: this.cloud };
     const machine = new this.#programs.Machine(
-      { name, number, storage, ...surroundings },
+      { name, number, storage, connector: this.#connector, ...surroundings },
       this.parts,
     );
     this.machines.set(name, machine);

@@ -64,13 +64,17 @@ describe("a Service", () => {
     await sim.drive(() => services.create(web()));
     await sim.advance(10_000);
     const slices = async () => {
-      const { items } = await sim.drive(() => cluster.client.endpointSlices("default").list({}));
+      const { items } = await sim.drive(() =>
+        cluster.client
+          .endpointSlices("default")
+          .list({ labelSelector: "kubernetes.io/service-name=web" }),
+      );
       return items.map(({ endpoints }) => endpoints.length).sort((a, b) => a - b);
     };
     expect(await slices()).toEqual([5, 100]);
     await sim.drive(() => scale(0));
     await sim.advance(10_000);
-    expect(await slices()).toEqual([]);
+    expect(await slices()).toEqual([0]);
   });
 
   it("gets an address that no other Service has, and keeps it until it is deleted", async () => {
@@ -81,7 +85,7 @@ describe("a Service", () => {
       sim.settle(services.create({ ...web({ clusterIP }), metadata: { name } }));
     for (const [ip, why] of [
       ["10.96.0.10", "provided IP is already allocated"],
-      ["10.1.0.1", "the provided IP (10.1.0.1) is not in the valid range: 10.96.0.0/16"],
+      ["10.1.0.1", "the provided network does not match the current range"],
     ] as const)
       expect(await create("other", ip)).toMatchObject({
         kind: "rejected",
@@ -101,7 +105,10 @@ describe("a Service", () => {
     expect((await sim.drive(() => services.get("web"))).spec?.clusterIP).toBe("10.96.0.10");
     await sim.drive(() => services.delete("web"));
     const addresses = cluster.client.resource("networking.k8s.io", "v1", "ipaddresses", undefined);
-    expect((await sim.drive(() => addresses.list({}))).items).toEqual([]);
+    // Only the address of the Service `kubernetes` is left.
+    expect((await sim.drive(() => addresses.list({}))).items).toMatchObject([
+      { metadata: { name: "10.96.0.1" } },
+    ]);
     expect(await create("other", "10.96.0.10")).toMatchObject({ kind: "resolved" });
   });
 
@@ -110,13 +117,15 @@ describe("a Service", () => {
     await sim.drive(() => services.create(web()));
     await sim.advance(3_000);
     const { netfilter } = cluster.machines.get("n1")!;
-    expect(netfilter.chains.size).toBe(1);
+    const ports = () => [...netfilter.chains.values()].map(({ port }) => port.name).sort();
+    const both = ["default/kubernetes:https", "default/web:"];
+    expect(ports()).toEqual(both);
     const proxy = cluster.process("kube-proxy-n1");
     proxy.crash();
     await sim.drive(() => services.delete("web"));
-    expect(netfilter.chains.size).toBe(1);
+    expect(ports()).toEqual(both);
     proxy.restart();
     await sim.advance(1_000);
-    expect(netfilter.chains.size).toBe(0);
+    expect(ports()).toEqual(["default/kubernetes:https"]);
   });
 });

@@ -23,6 +23,7 @@ import type { Admission } from "@/labs/world/apiserver/admission";
 import { newUid } from "@/labs/world/apiserver/identity";
 import type { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
 import { NamespaceSource } from "./namespaces";
+import { defaultIngressClass } from "@/labs/world/kube-apiserver/default-ingress-class";
 import { priorityAdmission } from "@/labs/world/kube-apiserver/priority";
 
 /** What the plugins of an API server are made with. */
@@ -83,7 +84,7 @@ export function newAdmissionConfig({
   };
   return {
     namespaces,
-    builtIn: [priorityAdmission(client, informer("priorityclasses"))],
+    builtIn: [priorityAdmission(client, informer("priorityclasses")), defaultIngressClass(client)],
     mutatingWebhooks: webhooks("mutatingwebhookconfigurations"),
     validatingWebhooks: webhooks("validatingwebhookconfigurations"),
   };

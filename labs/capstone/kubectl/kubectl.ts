@@ -9,6 +9,7 @@ import { createCommands } from "./create";
 import { deleteCommands } from "./delete";
 import { describeCommands } from "./describe";
 import { editCommands } from "./edit";
+import { execCommands } from "./exec";
 import { flagsIn, globalFlags, parseFlags } from "./flags";
 import { getCommands } from "./get";
 import { inspectCommands } from "./inspect";
@@ -23,6 +24,7 @@ const commands: Commands = {
   ...getCommands,
   ...describeCommands,
   ...logsCommands,
+  ...execCommands,
   ...topCommands,
   ...applyCommands,
   ...editCommands,
@@ -58,10 +60,10 @@ const aliases = new Map(
 );
 
 function whyMissing(name: string): Text {
-  if (["exec", "attach", "cp", "debug", "port-forward", "proxy"].includes(name))
+  if (["attach", "cp", "debug", "port-forward", "proxy"].includes(name))
     return {
-      en: `"kubectl ${name}" isn't available, because the containers are simulated. Try "kubectl logs" or "curl SERVICE".`,
-      zh: `容器是模拟的，所以没有 kubectl ${name}。可以改用 kubectl logs 或 curl SERVICE。`,
+      en: `"kubectl ${name}" isn't available, because the containers are simulated. Try "kubectl exec", "kubectl logs" or "curl SERVICE".`,
+      zh: `容器是模拟的，所以没有 kubectl ${name}。可以改用 kubectl exec、kubectl logs 或 curl SERVICE。`,
     };
   return {
     en: `this kubectl has no command "${name}". Run "kubectl help" for the list.`,

@@ -2,6 +2,7 @@ import type { RoundTripper, StorageClass } from "@reconcile/api";
 import { Simulation, type SimulationOptions } from "@/lib/sim";
 import type { NodeGroupSpec } from "@/labs/cluster-autoscaler/in-cluster/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/labs/cluster/cluster";
+import { ClusterNetwork } from "@/labs/cluster/network/cluster-network";
 import type { Kit } from "../linker/kit";
 import { link, linkRaft, type Replacements } from "../linker/link";
 import { persist } from "@/labs/cluster/scenarios/scenario";
@@ -54,6 +55,11 @@ export class LiveCluster {
   readonly sim: Simulation;
   readonly cluster: Cluster;
   readonly faults: Faults;
+  readonly network: ClusterNetwork = new ClusterNetwork({
+    cluster: () => this.cluster,
+    isPoweredOn: (node) => !this.faults.has("power-off", node),
+    list: (path) => this.stored.list(path),
+  });
   /** Sends a request as the cluster's admin. It is answered as virtual time passes. */
   readonly roundTrip: RoundTripper;
   readonly #kit: Kit;
@@ -89,6 +95,7 @@ export class LiveCluster {
         .slice(machines)
         .map((name) => newNode(name, { labels: { type: "hollow" } })),
       proxies: smallCluster,
+      connector: this.network,
       ...(nodes <= smallCluster && {
         etcd: replicatedEtcd(() => linkRaft(kit.table, this.#replacements), this.stored),
       }),

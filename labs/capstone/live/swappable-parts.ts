@@ -57,6 +57,7 @@ export const swappableParts: readonly SwappablePart[] = [
   part("workqueue", "controller-manager", "Work queue", "工作队列", [
     "controller-manager",
     "csi-controller",
+    "cloud-controller-manager",
     "apiserver",
     "hollow-nodes",
   ]),

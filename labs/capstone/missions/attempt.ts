@@ -1,7 +1,9 @@
+import { parseUrl } from "@/labs/world/network/client";
 import type { LiveCluster } from "../live/live-cluster";
-import { request } from "../live/traffic";
 import { messageOf } from "@/labs/world/printers/format";
 import type { Grade, Mission } from "./mission";
+
+const guestbook = parseUrl("guestbook")!;
 
 const keptOutput = 50_000;
 
@@ -54,8 +56,8 @@ export class Attempt {
 
   async #visit(): Promise<void> {
     const seen = this.#seen;
-    const { ok } = await request(this.#live, "guestbook");
-    [seen.served, seen.failed] = ok ? [seen.served + 1, 0] : [0, seen.failed + 1];
+    const { failure } = await this.#live.network.request(guestbook);
+    [seen.served, seen.failed] = failure ? [0, seen.failed + 1] : [seen.served + 1, 0];
     this.check();
   }
 

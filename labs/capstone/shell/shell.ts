@@ -211,7 +211,10 @@ export class Shell {
         if (typeof body === "string") return response;
         job.streams.push(body);
         if (job.isOver) body.close();
-        const urgency = /[?&](watch|follow)=/.test(request.url) ? 0 : 1;
+        // A command in a container may run forever, so only its first second is skipped.
+        const isExec = request.url.includes("/exec?");
+        if (isExec && !job.isOver) void wait(() => live.sim.clock.sleep(1_000), 1);
+        const urgency = isExec || /[?&](watch|follow)=/.test(request.url) ? 0 : 1;
         return {
           ...response,
           body: { read: () => wait(() => body.read(), urgency), close: () => body.close() },

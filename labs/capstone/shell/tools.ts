@@ -7,7 +7,7 @@ import { faultKinds } from "../live/faults";
 import { floodWorkers } from "../live/flood";
 import type { LiveCluster } from "../live/live-cluster";
 import { etcdLeader } from "../live/live-etcd";
-import { request } from "../live/traffic";
+import { curl } from "./curl";
 import { etcdctl } from "./etcdctl";
 
 export interface ToolContext extends Environment {
@@ -75,25 +75,7 @@ function fault([word, target, amount]: readonly string[], { live }: ToolContext)
 
 /** The terminal's commands other than kubectl. */
 export const tools: Readonly<Record<string, Tool>> = {
-  curl: {
-    help: {
-      "SERVICE[:PORT] [TIMES]": { en: "Send requests to a Service", zh: "向 Service 发送请求" },
-    },
-    complete: (_before, { stored }) =>
-      stored.list("services/default").map(({ metadata }) => metadata?.name ?? ""),
-    async run(args, { live, print, skip }) {
-      const [url, times = "1"] = args.filter((arg) => arg !== "-s");
-      if (!url || url.startsWith("-"))
-        throw new ExplainedError({
-          en: "usage: curl SERVICE[:PORT] [TIMES]",
-          zh: "用法：curl SERVICE[:PORT] [次数]",
-        });
-      for (let left = integer(times); left > 0; left--) {
-        print((await request(live, url)).text);
-        await skip(10);
-      }
-    },
-  },
+  curl,
   sleep: {
     help: {
       DURATION: { en: "Skip ahead in virtual time: 30s, 5m", zh: "快进虚拟时间，如 30s、5m" },

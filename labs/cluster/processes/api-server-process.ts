@@ -31,7 +31,9 @@ import {
   ReadyAdmission,
   type AdmissionConfig,
 } from "@/labs/admission-chain/in-cluster/admission";
-import { ClusterIPs } from "@/labs/world/kube-apiserver/cluster-ips";
+import { metricsAPI } from "@/labs/hpa/in-cluster/metrics-api";
+import { keepKubernetesService } from "@/labs/world/kube-apiserver/kubernetes-service";
+import { ServiceAllocator } from "@/labs/world/kube-apiserver/service-allocator";
 import { runCompactor } from "@/labs/world/kube-apiserver/compactor";
 import { LiveCustomResources } from "@/labs/crd/in-cluster/custom-resources";
 import { DefinitionConditions } from "@/labs/crd/in-cluster/definition-conditions";
@@ -40,9 +42,14 @@ import { followConfiguration } from "@/labs/fair-queuing/in-cluster/flow-control
 import { LiveRBAC } from "@/labs/rbac/in-cluster/live-rbac";
 import { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
 import { keepSystemNamespaces } from "@/labs/admission-chain/in-cluster/namespaces";
-import { PodLogs } from "@/labs/world/kube-apiserver/pod-logs";
+import { KubeletProxy } from "@/labs/world/kube-apiserver/kubelet-proxy";
 import { servedKinds } from "@/labs/world/registry/kinds";
-import { discoverable, indexKinds, withKindWarnings } from "@/labs/world/registry/serving";
+import {
+  discoverable,
+  indexKinds,
+  withDeprecations,
+  withKindWarnings,
+} from "@/labs/world/registry/serving";
 import { withFieldSelectors } from "@/labs/world/kube-apiserver/field-selectors";
 import { withJSONPatchQuirks } from "@/labs/world/kube-apiserver/json-patch";
 import { createSystemPriorityClasses } from "@/labs/world/kube-apiserver/priority";
@@ -61,14 +68,14 @@ const kindOf = indexKinds(kinds);
 export class ApiServerProcess implements AsyncComponent {
   readonly #etcd: EtcdClient;
   readonly #webhooks: WebhookClients;
-  readonly #podLogs: PodLogs;
+  readonly #kubeletProxy: KubeletProxy;
   readonly #http: HttpServer;
   readonly #log: Log;
   readonly #clock: Capabilities["clock"];
   readonly #client: LoopbackClient;
   readonly #informers: InformerFactory;
   readonly #admissionConfig: AdmissionConfig;
-  readonly #clusterIPs: ClusterIPs;
+  readonly #services: ServiceAllocator;
   readonly #flowControl: FlowController;
   readonly #definitionConditions: DefinitionConditions;
   /** Requests by status code, for whoever looks on. */
@@ -86,7 +93,7 @@ export class ApiServerProcess implements AsyncComponent {
     this.#etcd = typeof etcd === "string" ? connectToEtcd(capabilities, etcd) : etcd;
     this.#webhooks = new WebhookClients(capabilities);
     this.#client = new LoopbackClient(() => resources, clock);
-    this.#podLogs = new PodLogs(capabilities, this.#client);
+    this.#kubeletProxy = new KubeletProxy(capabilities, this.#client);
     this.#informers = new InformerFactory(capabilities, parts);
     this.#admissionConfig = newAdmissionConfig({
       capabilities,
@@ -100,6 +107,7 @@ export class ApiServerProcess implements AsyncComponent {
       () => this.#informers.hasSynced(),
       clock,
     );
+    this.#services = new ServiceAllocator(random);
     const decorate = parts.storage({ clock, log });
     const serve = (
       definitions: readonly ResourceDefinition[],
@@ -108,18 +116,18 @@ export class ApiServerProcess implements AsyncComponent {
       servedResources({
         resources: definitions,
         storageFor: (resource) => decorated(new StreamingStorage(this.#etcd, resource), resource),
-        admission: withKindWarnings(admission, kindOf),
+        admission: withKindWarnings(this.#services.around(admission), kindOf),
         identity: { clock, random },
       });
     const registries = kinds.flatMap((kind) =>
       serve([kind], kind.watchCache ? decorate : undefined),
     );
-    this.#clusterIPs = new ClusterIPs(registries, random);
     const rbac = new LiveRBAC(this.#informers, this.#client);
     const authorizer = parts.authorizer(new RuleResolver(rbac));
     const builtIn = [
-      ...this.#clusterIPs.serve(registries),
+      ...this.#services.serve(registries),
       evictions(registries, clock),
+      ...metricsAPI(this.#client, clock),
       ...accessReviews(authorizer),
     ];
     let resources: readonly ServedResource[] = builtIn;
@@ -168,6 +176,7 @@ export class ApiServerProcess implements AsyncComponent {
     const filters = [
       fair,
       withOpenAPI({ schemas, resources: () => resources, definitionOf }),
+      withDeprecations(kindOf),
       withValidOptions,
       withFieldSelectors(kindOf, definitionOf),
       withJSONPatchQuirks,
@@ -179,7 +188,7 @@ export class ApiServerProcess implements AsyncComponent {
         customSchemaOf: (one) => custom.schemaOf(one),
       }),
       withTables(clock, kindOf, definitionOf),
-      this.#podLogs.filter,
+      this.#kubeletProxy.filter,
       withWatchTimeout(capabilities),
     ];
     const handle = parts.buildHandlerChain(
@@ -211,7 +220,8 @@ export class ApiServerProcess implements AsyncComponent {
     await Promise.all([
       informers,
       keepSystemNamespaces(this.#admissionConfig.namespaces, this.#client, own),
-      this.#clusterIPs.repair(own),
+      this.#services.repair(own),
+      keepKubernetesService(this.#client, own),
       runCompactor(this.#etcd, own),
       createSystemPriorityClasses(this.#client, this.#clock),
       this.#definitionConditions.run(),
@@ -222,7 +232,7 @@ export class ApiServerProcess implements AsyncComponent {
     if (
       !this.#etcd.onMessage(from, message) &&
       !this.#webhooks.onMessage(from, message) &&
-      !this.#podLogs.onMessage(from, message)
+      !this.#kubeletProxy.onMessage(from, message)
     )
       this.#http.onMessage(from, message);
   }

@@ -13,13 +13,15 @@ import { RESTClusterClient } from "@/labs/rest-client/in-cluster/client";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import { InformerFactory } from "@/labs/world/client/informer-factory";
 import { isNodeReady } from "@/labs/world/client/node-status";
+import { IngressController } from "@/labs/world/controllers/ingress-controller";
+import { ServiceLBController } from "@/labs/world/controllers/service-lb-controller";
 import type { ClientParts, NodeParts } from "../parts";
 import { cloudProcess, cloudService, clusterCIDR } from "@/labs/world/node/cloud";
 
 /** How often nodes that are not ready are looked up in the cloud, in ms (`--node-monitor-period`). */
 const monitorPeriod = 5_000;
 
-/** cloud-controller-manager as a process: it leads packets to the pods of each node, and deletes nodes whose machine the cloud does not have any more. */
+/** cloud-controller-manager as a process: it leads packets to the pods of each node, sets up load balancers, and deletes nodes whose machine the cloud does not have any more. */
 export class CloudControllerManagerProcess implements AsyncComponent {
   readonly #capabilities: Capabilities;
   readonly #client: ClusterClient;
@@ -27,10 +29,16 @@ export class CloudControllerManagerProcess implements AsyncComponent {
   readonly #informers: InformerFactory;
   readonly #nodes: SharedIndexInformer<Node>;
   readonly #syncRoutes: () => void;
+  readonly #controllers: readonly { run(): Promise<void> }[];
   #isDue = false;
 
   /** @param router the cloud's own, through which all machines reach each other's pods */
-  constructor(capabilities: Capabilities, parts: ClientParts & NodeParts, router: NodeNetwork) {
+  constructor(
+    capabilities: Capabilities,
+    parts: ClientParts & NodeParts,
+    router: NodeNetwork,
+    { isInteractive = false } = {},
+  ) {
     this.#capabilities = capabilities;
     this.#client = new RESTClusterClient(capabilities, {
       commonName: "system:cloud-controller-manager",
@@ -43,10 +51,23 @@ export class CloudControllerManagerProcess implements AsyncComponent {
       parts.syncRoutes(router, [clusterCIDR], "", this.#nodes.getIndexer().list());
     const changed = () => this.#routeSoon();
     this.#nodes.addEventHandler({ onAdd: changed, onUpdate: () => {}, onDelete: changed });
+    const context = {
+      clock: capabilities.clock,
+      log: capabilities.log,
+      parts,
+      informers: this.#informers,
+    };
+    this.#controllers = isInteractive
+      ? [ServiceLBController, IngressController].map((One) => new One(context, this.#client))
+      : [];
   }
 
   async start(): Promise<void> {
-    await Promise.all([this.#informers.run(), this.#monitor()]);
+    await Promise.all([
+      this.#informers.run(),
+      this.#monitor(),
+      ...this.#controllers.map((one) => one.run()),
+    ]);
   }
 
   onMessage(from: string, message: Json): void {

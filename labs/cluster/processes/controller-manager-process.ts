@@ -8,6 +8,8 @@ import { AttachDetachController } from "@/labs/csi/in-cluster/attach-detach-cont
 import { DeploymentController } from "@/labs/rolling-update/in-cluster/deployment-controller";
 import { DisruptionController } from "@/labs/rolling-update/in-cluster/disruption-controller";
 import { EndpointSliceController } from "@/labs/world/controllers/endpoint-slice-controller";
+import { EndpointSliceMirroringController } from "@/labs/world/controllers/endpoint-slice-mirroring-controller";
+import { EndpointsController } from "@/labs/world/controllers/endpoints-controller";
 import { GarbageCollectorController } from "@/labs/world/controllers/garbage-collector-controller";
 import { NamespaceController } from "@/labs/world/controllers/namespace-controller";
 import { NodeLifecycleController } from "@/labs/world/controllers/node-lifecycle-controller";
@@ -30,6 +32,8 @@ const interactiveControllers = [
   JobController,
   CronJobController,
   TTLAfterFinishedController,
+  EndpointsController,
+  EndpointSliceMirroringController,
   GarbageCollectorController,
 ];
 

@@ -1,5 +1,8 @@
 import {
+  newNotFound,
   type AsyncComponent,
+  type HttpRequest,
+  type HttpResponse,
   type Capabilities,
   type Json,
   type Node,
@@ -12,7 +15,11 @@ import { type ClusterClient, selecting } from "@/labs/world/client/cluster-clien
 import type { ClientParts, NodeParts } from "../parts";
 import { withAddresses } from "@/labs/world/node/addresses";
 import { recordContainerEvents } from "@/labs/world/node/container-events";
-import { containerLogs, isListening } from "@/labs/kubelet/in-cluster/containers";
+import { errorResponse } from "@/labs/world/apiserver/responses";
+import { ContainerManager } from "@/labs/kubelet/in-cluster/container-manager";
+import { containerLogs } from "@/labs/kubelet/in-cluster/containers";
+import { ExecServer } from "@/labs/kubelet/in-cluster/exec";
+import { probeFailure } from "@/labs/kubelet/in-cluster/prober";
 import { keepAlive, register } from "@/labs/world/node/heartbeat";
 import type { Machine } from "./machine";
 import { atSocket } from "@/labs/world/node/socket";
@@ -27,6 +34,9 @@ export class KubeletProcess implements AsyncComponent {
   readonly #node: Node;
   readonly #pods: SharedIndexInformer<Pod>;
   readonly #volumes: VolumeManager;
+  readonly #machine: Machine;
+  readonly #containers: ContainerManager;
+  readonly #exec: ExecServer;
   readonly #running: ReturnType<NodeParts["newKubelet"]>;
   #isTelling = false;
 
@@ -41,6 +51,7 @@ export class KubeletProcess implements AsyncComponent {
     const { name } = machine;
     this.#clock = clock;
     this.#nodeName = name;
+    this.#machine = machine;
     this.#node = withAddresses(node, machine.number);
     this.#client = new RESTClusterClient(capabilities, {
       commonName: `system:node:${name}`,
@@ -56,14 +67,21 @@ export class KubeletProcess implements AsyncComponent {
           .list()
           .find(({ metadata }) => metadata?.uid === uid),
     });
-    this.#server = new HttpServer(capabilities, ({ url }) =>
-      containerLogs(url, machine.runtime, clock, (key) => this.#pods.getIndexer().getByKey(key)),
+    this.#server = new HttpServer(capabilities, (request) =>
+      this.#serve(request).catch(errorResponse),
     );
     const record = parts.eventRecorder(this.#client, clock, "kubelet");
+    this.#containers = new ContainerManager({
+      ...{ clock, machine, record, client: this.#client, node: this.#node },
+      podAt: (key) => this.#pods.getIndexer().getByKey(key),
+      pods: () => this.#pods.getIndexer().list(),
+      hasSynced: () => this.#pods.hasSynced(),
+    });
+    this.#exec = new ExecServer(machine, this.#containers.volumes, clock);
     this.#running = parts.newKubelet({
       clock,
       nodeName: name,
-      runtime: this.#volumes.runtime,
+      runtime: this.#containers.around(this.#volumes.runtime),
       images: atSocket(machine.images, clock),
       pods: (namespace) => this.#client.pods(namespace),
       record: (pod, reason, message) => {
@@ -71,16 +89,11 @@ export class KubeletProcess implements AsyncComponent {
         record(pod, /Failed|Err/.test(reason) ? "Warning" : "Normal", reason, message);
       },
       probe: async (type, pod, container) => {
-        const { httpGet, tcpSocket } = container[`${type}Probe`] ?? {};
-        const port = (httpGet ?? tcpSocket)?.port;
-        if (await isListening(machine.runtime, clock.now(), pod, container, port)) return "success";
+        const probe = container[`${type}Probe`] ?? {};
+        const failure = await probeFailure(machine, clock, pod, container, probe);
+        if (failure === undefined) return "success";
         const kind = type.replace(/^./, (first) => first.toUpperCase());
-        record(
-          pod,
-          "Warning",
-          "Unhealthy",
-          `${kind} probe failed: ${port ? `dial tcp :${port}: ` : ""}connection refused`,
-        );
+        record(pod, "Warning", "Unhealthy", `${kind} probe failed: ${failure}`);
         return "failure";
       },
     });
@@ -106,6 +119,7 @@ export class KubeletProcess implements AsyncComponent {
       this.#tellFirst(),
       this.#running.run(),
       this.#volumes.run(),
+      this.#containers.run(),
     ]);
   }
 
@@ -117,6 +131,16 @@ export class KubeletProcess implements AsyncComponent {
     const pods = this.#pods.getIndexer().list();
     const phases = pods.map((pod) => this.#running.statuses.statusOf(pod).phase);
     return { running: phases.filter((phase) => phase === "Running").length };
+  }
+
+  /** /containerLogs and /exec, each followed by /{namespace}/{pod}/{container}. */
+  async #serve(request: HttpRequest): Promise<HttpResponse> {
+    const [, endpoint, namespace, name = "", container = ""] = request.url.split(/[/?]/);
+    const pod = this.#pods.getIndexer().getByKey(`${namespace}/${name}`);
+    if (!pod) throw newNotFound({ group: "", resource: "pods" }, name);
+    return endpoint === "exec"
+      ? this.#exec.serve(request, pod, container)
+      : containerLogs(request.url, this.#machine, this.#clock, pod, container);
   }
 
   /** Also that there are no pods is news: without it, the kubelet ends nothing that it finds on the machine. */

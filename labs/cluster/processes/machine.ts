@@ -2,7 +2,9 @@ import type { Clock, ImageService, Random, Registry, RuntimeService } from "@rec
 import { Netfilter } from "@/labs/kube-proxy/solution/netfilter";
 import { SimulatedNode } from "@/labs/world/network/node";
 import { idMaker } from "@/labs/world/runtime/node-parts";
-import { LowLevelRuntime } from "@/labs/world/runtime/oci-runtime";
+import type { VolumeFiles } from "@/labs/kubelet/in-cluster/pod-volumes";
+import type { PodConnector } from "@/labs/world/network/client";
+import { ShellRuntime } from "@/labs/world/node/shell-runtime";
 import { routerAddress, type Cloud } from "@/labs/world/node/cloud";
 import type { NodeParts, StorageParts } from "../parts";
 import { withStagingFolder } from "@/labs/world/storage/staging-folder";
@@ -18,6 +20,7 @@ export interface MachineOptions {
   readonly random: Random;
   readonly registry: Registry;
   readonly cloud: Cloud;
+  readonly connector: PodConnector;
   /** The disks and mounts from before a reboot. */
   readonly storage?: StorageNode;
 }
@@ -38,11 +41,17 @@ export class Machine {
   readonly storage: StorageNode;
   readonly images: ImageService;
   readonly runtime: RuntimeService;
+  /** The low-level runtime. */
+  readonly shells: ShellRuntime;
+  readonly volumeFiles: VolumeFiles;
+  readonly connector: PodConnector;
+  readonly clock: Clock;
+  readonly random: Random;
   /** The driver for volumes, as far as it runs on each node. */
   readonly csi: ReturnType<StorageParts["csiNode"]>;
 
   constructor(
-    { name, number, clock, random, registry, cloud, storage }: MachineOptions,
+    { name, number, clock, random, registry, cloud, connector, storage }: MachineOptions,
     parts: NodeParts & StorageParts,
   ) {
     const { address, podCIDR } = addressesOf(number);
@@ -55,6 +64,11 @@ export class Machine {
     this.netfilter = new Netfilter(parts.balancer(clock, random));
     this.storage = storage ?? new StorageNode(cloud.disks, name);
     this.csi = withStagingFolder(parts.csiNode(this.storage, name), this.storage);
+    this.clock = clock;
+    this.random = random;
+    this.connector = connector;
+    this.shells = new ShellRuntime(clock);
+    this.volumeFiles = { pods: new Map(), host: new Map(), persistent: cloud.volumeFiles };
     const images = parts.images(registry);
     this.images = images;
     this.runtime = parts.containerRuntime({
@@ -62,7 +76,7 @@ export class Machine {
       newId: idMaker(number),
       images,
       network: new CNIPodNetwork(this.network, this.podCIDR, parts),
-      handlers: { "": new LowLevelRuntime(clock) },
+      handlers: { "": this.shells },
     });
   }
 }

@@ -39,15 +39,16 @@ export async function leftoversIn(cluster: Cluster): Promise<string[]> {
     if (number > 0) problems.push(`${number} ${what}`);
   };
   count("pods", (await listPods(cluster)).length);
-  count("endpoint slices", (await list("discovery.k8s.io", "endpointslices")).items.length);
-  count("addresses of Services", (await list("networking.k8s.io", "ipaddresses")).items.length);
+  // The Service `kubernetes` always has one slice, one address and one chain of rules.
+  count("endpoint slices", (await list("discovery.k8s.io", "endpointslices")).items.length - 1);
+  count("addresses of Services", (await list("networking.k8s.io", "ipaddresses")).items.length - 1);
   count("volumes", (await list("", "persistentvolumes")).items.length);
   count("attachments", (await list("storage.k8s.io", "volumeattachments")).items.length);
   count("disks", (await cloud.disks.listDisks()).length);
   for (const { name, runtime, network, netfilter, storage } of cluster.machines.values()) {
     count(`sandboxes on ${name}`, (await runtime.listPodSandbox()).length);
     count(`network namespaces on ${name}`, network.containers.size);
-    count(`rules on ${name}`, netfilter.chains.size);
+    count(`rules on ${name}`, netfilter.chains.size - 1);
     count(`mounts on ${name}`, (await storage.list()).length);
     count(`folders on ${name}`, storage.emptyFolders.length);
   }

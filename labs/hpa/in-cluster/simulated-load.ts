@@ -2,6 +2,7 @@ import { parseQuantity, type KubernetesObject, type MetricSpec, type Pod } from 
 import { syncPeriod } from "../solution/config";
 import type { Reading } from "../solution/proposals";
 import { isReady } from "@/labs/world/controllers/pod-state";
+import { quantityOf } from "@/labs/world/registry/validation/quantities";
 
 export const loadAnnotation = (metric: string) => `load.reconcile/${metric}`;
 
@@ -25,7 +26,22 @@ export function readLoad(
     );
   const total = parseQuantity(declared).milliValue();
   if (shared) return total;
-  const serving = pods.filter((pod) => isReady(pod) && !pod.metadata?.deletionTimestamp);
-  const sample = { value: Math.floor(total / serving.length), timestamp: now, window: syncPeriod };
-  return new Map(serving.map(({ metadata }) => [metadata?.name ?? "", sample]));
+  return new Map(
+    shareOfLoad(name, workload, () => pods).map(([{ metadata }, value]) => [
+      metadata?.name ?? "",
+      { value, timestamp: now, window: syncPeriod },
+    ]),
+  );
+}
+
+/** Each ready pod's share of a workload's load, in thousandths. Empty if the workload declares no valid amount. */
+export function shareOfLoad(
+  metric: string,
+  workload: KubernetesObject,
+  podsOf: () => readonly Pod[],
+): [Pod, number][] {
+  const total = quantityOf(workload.metadata?.annotations?.[loadAnnotation(metric)])?.milliValue();
+  if (total === undefined) return [];
+  const serving = podsOf().filter((pod) => isReady(pod) && !pod.metadata?.deletionTimestamp);
+  return serving.map((pod) => [pod, Math.floor(total / serving.length)]);
 }

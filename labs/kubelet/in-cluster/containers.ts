@@ -1,4 +1,4 @@
-import { newBadRequest, newNotFound } from "@reconcile/api";
+import { newBadRequest } from "@reconcile/api";
 import type {
   Clock,
   Container,
@@ -9,9 +9,21 @@ import type {
 } from "@reconcile/api";
 import { containerNameLabel, podUidLabel } from "../solution/pod_config";
 import { queryOf } from "@/labs/world/apiserver/query";
-import { errorResponse } from "@/labs/world/apiserver/responses";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { applicationOf } from "@/labs/world/node/applications";
+import type { LogLine, ShellRuntime } from "@/labs/world/node/shell-runtime";
+
+/** A node's container runtime, and the low-level runtime under it. */
+export interface NodeContainers {
+  readonly runtime: RuntimeService;
+  readonly shells: ShellRuntime;
+}
+
+export function containerOf({ spec }: Pod, name: string): Container | undefined {
+  return [spec?.containers, spec?.initContainers, spec?.ephemeralContainers]
+    .flatMap((list) => list ?? [])
+    .find((one) => one.name === name);
+}
 
 /** The runs of a pod's container that the runtime still has, newest first. */
 async function runsOf(
@@ -27,9 +39,19 @@ async function runsOf(
     .sort((a, b) => b.createdAt - a.createdAt);
 }
 
-/** Whether a container would answer right now. @param port a number or one of the container's port names; any, if absent */
+/** The container's id, if it is running. */
+export async function runningContainer(
+  { runtime }: NodeContainers,
+  pod: Pod,
+  name: string,
+): Promise<string | undefined> {
+  const [run] = await runsOf(runtime, pod, name);
+  return run?.state === "CONTAINER_RUNNING" ? run.id : undefined;
+}
+
+/** Whether a container would answer right now. One that runs a script never does. @param port a number or one of the container's port names; any, if absent */
 export async function isListening(
-  runtime: RuntimeService,
+  { runtime, shells }: NodeContainers,
   now: number,
   pod: Pod,
   container: Container,
@@ -39,17 +61,18 @@ export async function isListening(
   const number = container.ports?.find(({ name }) => name && name === port)?.containerPort ?? port;
   if (!application || (number && application.port && number !== application.port)) return false;
   const [run] = await runsOf(runtime, pod, container.name);
-  return run?.state === "CONTAINER_RUNNING" && now - run.startedAt >= application.listensAfter;
+  return (
+    run?.state === "CONTAINER_RUNNING" &&
+    !shells.logOf(run.id) &&
+    now - run.startedAt >= application.listensAfter
+  );
 }
 
-function linesOf(
-  image: string,
-  run: CRIContainerStatus,
-  now: number,
-): [time: number, text: string][] {
+/** The log of a container that runs its image's own program. */
+function serverLog(image: string, run: CRIContainerStatus, now: number): LogLine[] {
   const { listensAfter = 0, port, lastWords } = applicationOf(image) ?? {};
   const hasExited = run.state === "CONTAINER_EXITED";
-  const lines: [number, string][] = [[run.startedAt, `starting ${image}`]];
+  const lines: LogLine[] = [[run.startedAt, `starting ${image}`]];
   if (run.startedAt + listensAfter <= (hasExited ? run.finishedAt : now))
     lines.push([run.startedAt + listensAfter, port ? `listening on :${port}` : "ready"]);
   // SIGKILL leaves a program no time to log.
@@ -60,42 +83,46 @@ function linesOf(
 /** The kubelet's /containerLogs/{namespace}/{pod}/{container}. */
 export async function containerLogs(
   url: string,
-  runtime: RuntimeService,
+  { runtime, shells }: NodeContainers,
   clock: Clock,
-  podAt: (key: string) => Pod | undefined,
+  pod: Pod,
+  container: string,
 ): Promise<HttpResponse> {
-  const { path, query } = queryOf(url);
-  const [, , namespace, name = "", container = ""] = path.split("/");
-  const pod = podAt(`${namespace}/${name}`);
-  if (!pod?.spec) return errorResponse(newNotFound({ group: "", resource: "pods" }, name));
+  const { query } = queryOf(url);
   const isSet = (flag: string) => query.get(flag) === "true";
   const runs = await runsOf(runtime, pod, container);
   let run = isSet("previous") ? runs.find(({ state }) => state === "CONTAINER_EXITED") : runs[0];
   if (run === undefined) {
     const { reason = "ContainerCreating" } =
-      pod.status?.containerStatuses?.find((one) => one.name === container)?.state?.waiting ?? {};
-    const which = `container "${container}" in pod "${name}"`;
-    return errorResponse(
-      newBadRequest(
-        isSet("previous")
-          ? `previous terminated ${which} not found`
-          : `${which} is waiting to start: ${reason}`,
-      ),
+      [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])].find(
+        (one) => one.name === container,
+      )?.state?.waiting ?? {};
+    const which = `container "${container}" in pod "${pod.metadata?.name}"`;
+    throw newBadRequest(
+      isSet("previous")
+        ? `previous terminated ${which} not found`
+        : `${which} is waiting to start: ${reason}`,
     );
   }
-  const { image = "" } =
-    [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find(
-      (one) => one.name === container,
-    ) ?? {};
-  let sent = Math.max(
-    0,
-    linesOf(image, run, clock.now()).length - Number(query.get("tailLines") ?? Infinity),
-  );
+  const { image = "" } = containerOf(pod, container) ?? {};
+  const logOf = (run: CRIContainerStatus): { lines: readonly LogLine[]; dropped: number } => {
+    const notice = shells.setupOf(run.id)?.notice;
+    const first: LogLine[] = notice ? [[run.startedAt, notice]] : [];
+    return (
+      shells.logOf(run.id) ?? {
+        lines: [...first, ...serverLog(image, run, clock.now())],
+        dropped: 0,
+      }
+    );
+  };
+  const start = logOf(run);
+  let sent = start.dropped + start.lines.length - Number(query.get("tailLines") ?? Infinity);
   let isOver = false;
   const read = async () => {
     while (run && !isOver) {
-      const lines = linesOf(image, run, clock.now()).slice(sent);
-      sent += lines.length;
+      const log = logOf(run);
+      const lines = log.lines.slice(Math.max(0, sent - log.dropped));
+      sent = log.dropped + log.lines.length;
       isOver = !isSet("follow") || run.state === "CONTAINER_EXITED";
       if (lines.length > 0)
         return lines

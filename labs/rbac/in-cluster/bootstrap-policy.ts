@@ -69,6 +69,7 @@ const components: readonly {
       rule(["coordination.k8s.io"], ["leases"], ...read),
       rule([""], ["persistentvolumes", "persistentvolumeclaims"], ...read, "update"),
       rule(["storage.k8s.io"], ["volumeattachments"], ...read, "create"),
+      rule([""], ["endpoints"], "create", "update"),
       rule(["discovery.k8s.io"], ["endpointslices"], ...read, "create", "update", "delete"),
       rule(["coordination.k8s.io"], ["leases"], "get", "create", "update"),
       // Of the namespace controller, which has to empty namespaces of whatever there is.
@@ -88,6 +89,8 @@ const components: readonly {
       rule([""], ["pods"], ...read, "delete"),
       rule([""], ["pods/status"], "update", "patch"),
       rule([""], ["persistentvolumes", "persistentvolumeclaims"], "get"),
+      rule([""], ["configmaps", "secrets"], "get"),
+      rule([""], ["serviceaccounts/token"], "create"),
       rule(["storage.k8s.io"], ["csinodes"], "create"),
       rule([""], ["events"], "create", "patch", "update"),
       rule(["coordination.k8s.io"], ["leases"], "get", "create", "update", "patch"),
@@ -104,7 +107,14 @@ const components: readonly {
   {
     name: "system:cloud-controller-manager",
     subject: { kind: "User", name: "system:cloud-controller-manager" },
-    rules: [rule([""], ["nodes"], ...read, "delete")],
+    rules: [
+      rule([""], ["nodes"], ...read, "delete"),
+      rule([""], ["services"], ...read),
+      rule([""], ["services/status"], "update"),
+      rule([""], ["events"], "create", "patch", "update"),
+      rule(["networking.k8s.io"], ["ingresses", "ingressclasses"], ...read),
+      rule(["networking.k8s.io"], ["ingresses/status"], "update"),
+    ],
   },
   {
     name: "cluster-autoscaler",

@@ -7,6 +7,7 @@ import { RESTClient, type Config } from "../solution/rest_client";
 import type {
   Capabilities,
   Deployment,
+  Endpoints,
   EndpointSlice,
   Event,
   GroupVersionResource,
@@ -76,6 +77,10 @@ export class RESTClusterClient implements ClusterClient {
 
   services(namespace: string): ResourceClient<Service> {
     return this.resource("", "v1", "services", namespace);
+  }
+
+  endpoints(namespace: string): ResourceClient<Endpoints> {
+    return this.resource("", "v1", "endpoints", namespace);
   }
 
   endpointSlices(namespace: string): ResourceClient<EndpointSlice> {
@@ -149,6 +154,24 @@ export class RESTClusterClient implements ClusterClient {
       .subResource("eviction")
       .body({ apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } })
       .do();
+  }
+
+  async createToken(pod: Pod, spec: object): Promise<string> {
+    const { name, namespace = "", uid } = pod.metadata ?? {};
+    const boundObjectRef = { apiVersion: "v1", kind: "Pod", name, uid };
+    const { status } = await new RESTClient(this.#config, "", "v1")
+      .post()
+      .namespace(namespace)
+      .resource("serviceaccounts")
+      .name(pod.spec?.serviceAccountName ?? "default")
+      .subResource("token")
+      .body({
+        apiVersion: "authentication.k8s.io/v1",
+        kind: "TokenRequest",
+        spec: { ...spec, boundObjectRef },
+      })
+      .do<{ status: { token: string } }>();
+    return status.token;
   }
 
   async bind(pod: Pod, node: string): Promise<void> {

@@ -1,5 +1,6 @@
 import type {
   Deployment,
+  Endpoints,
   EndpointSlice,
   Event,
   GroupVersionResource,
@@ -36,6 +37,7 @@ export interface ClusterClient {
   horizontalPodAutoscalers(namespace: string): ResourceInterface<HorizontalPodAutoscaler>;
   events(namespace: string): ResourceInterface<Event>;
   services(namespace: string): ResourceInterface<Service>;
+  endpoints(namespace: string): ResourceInterface<Endpoints>;
   endpointSlices(namespace: string): ResourceInterface<EndpointSlice>;
   claims(namespace: string): ResourceInterface<PersistentVolumeClaim>;
   volumes(): ResourceInterface<PersistentVolume>;
@@ -55,6 +57,8 @@ export interface ClusterClient {
   finalize(namespace: Namespace): Promise<void>;
   /** Deletes a pod if its disruption budget allows it. */
   evict(pod: Pod): Promise<void>;
+  /** A token of the pod's service account that is bound to the pod. */
+  createToken(pod: Pod, spec: { audiences: string[]; expirationSeconds?: number }): Promise<string>;
   /** Puts a pod on a node. */
   bind(pod: Pod, node: string): Promise<void>;
 }

@@ -1,7 +1,6 @@
 import {
   deepEqual,
   isNotFound,
-  metaNamespaceKeyFunc,
   splitMetaNamespaceKey,
   type Endpoint,
   type EndpointSlice,
@@ -11,17 +10,23 @@ import {
   type SharedIndexInformer,
 } from "@reconcile/api";
 import type { ClusterClient } from "../client/cluster-client";
+import { onChange } from "../client/on-change";
 import { Controller, type ControllerContext } from "./controller";
 import { Expectations } from "./expectations";
+import {
+  endpointsByPorts,
+  followServices,
+  hasSelector,
+  inheritedLabels,
+  serviceNameLabel,
+  sliceManagerLabel,
+} from "./service-pods";
 
-const serviceNameLabel = "kubernetes.io/service-name";
-const managedBy = { "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io" };
+const manager = "endpointslice-controller.k8s.io";
 /** More than so many endpoints are split up, so that a change of one does not send all of them to every node. */
 const maxEndpointsPerSlice = 100;
-/** Changes of pods are collected for so many ms (`--endpointslice-updates-batch-period`): many pods start at once. */
-const batchPeriod = 500;
 
-/** Writes down which pods are behind each Service: pkg/controller/endpointslice, for IPv4 and without hints. */
+/** Writes down which pods are behind each Service: pkg/controller/endpointslice, for IPv4. */
 export class EndpointSliceController extends Controller {
   readonly #client: ClusterClient;
   readonly #services: SharedIndexInformer<Service>;
@@ -36,35 +41,13 @@ export class EndpointSliceController extends Controller {
     this.#services = context.informers.for("services", () => client.services(""));
     this.#slices = context.informers.for("endpointslices", () => client.endpointSlices(""));
     this.#pods = context.informers.for("pods", () => client.pods(""));
-    const changed = (service: Service) => this.enqueue(service);
-    this.#services.addEventHandler({
-      onAdd: changed,
-      onUpdate: (_old, service) => changed(service),
-      onDelete: (gone) => this.queue.add("key" in gone ? gone.key : metaNamespaceKeyFunc(gone)),
-    });
-    this.#slices.addEventHandler({
-      onAdd: (slice) => {
-        this.#expectations.creationObserved(ownerOf(slice));
-        this.queue.add(ownerOf(slice));
-      },
-      onUpdate: () => {},
-      onDelete: (gone) => {
-        const slice = "key" in gone ? gone.obj : gone;
-        if (slice === undefined) return;
-        this.#expectations.deletionObserved(ownerOf(slice), slice.metadata?.uid ?? "");
-        this.queue.add(ownerOf(slice));
-      },
-    });
-    this.#pods.addEventHandler({
-      onAdd: (pod) => this.#podChanged(pod),
-      onUpdate: (old, pod) => {
-        if (!deepEqual(endpointOf(old), endpointOf(pod))) this.#podChanged(pod);
-        if (!deepEqual(old.metadata?.labels, pod.metadata?.labels)) this.#podChanged(old);
-      },
-      onDelete: (gone) => {
-        const pod = "key" in gone ? gone.obj : gone;
-        if (pod !== undefined) this.#podChanged(pod);
-      },
+    followServices(this.#services, this.#pods, this.queue);
+    onChange(this.#slices, (slice, old, isDeleted) => {
+      const key = ownerOf(slice);
+      if (key === undefined || (old && !isDeleted)) return;
+      if (isDeleted) this.#expectations.deletionObserved(key, slice.metadata?.uid ?? "");
+      else this.#expectations.creationObserved(key);
+      this.queue.add(key);
     });
   }
 
@@ -78,10 +61,13 @@ export class EndpointSliceController extends Controller {
       .getIndexer()
       .list()
       .filter((slice) => ownerOf(slice) === key);
-    const { updated, created, obsolete } = planOf(
-      existing,
-      service?.spec?.selector === undefined ? new Map() : this.#endpointsOf(service),
-    );
+    const isManaged = service !== undefined && hasSelector(service);
+    const wanted = isManaged
+      ? endpointsByPorts(service, this.#pods.getIndexer().list())
+      : new Map();
+    // A Service without pods has one empty slice.
+    if (isManaged && wanted.size === 0) wanted.set("[]", []);
+    const { updated, created, obsolete } = planOf(existing, wanted, service && labelsFor(service));
     for (const slice of updated) await client.update(slice);
     if (created.length > 0 && service !== undefined) {
       this.#expectations.expectCreations(key, created.length);
@@ -108,27 +94,6 @@ export class EndpointSliceController extends Controller {
         if (!isNotFound(error)) throw error;
       }
   }
-
-  /** The Service's endpoints by the ports that they have in common: a port may have a name that means another number in each pod. */
-  #endpointsOf({ metadata, spec }: Service): Map<string, Endpoint[]> {
-    const found = new Map<string, Endpoint[]>();
-    for (const pod of this.#pods.getIndexer().list()) {
-      if (pod.metadata?.namespace !== metadata?.namespace || !selects(spec, pod)) continue;
-      const endpoint = endpointOf(pod, spec?.publishNotReadyAddresses);
-      if (endpoint === undefined) continue;
-      const ports = JSON.stringify(portsOf(spec, pod));
-      const others = found.get(ports);
-      if (others === undefined) found.set(ports, [endpoint]);
-      else others.push(endpoint);
-    }
-    return found;
-  }
-
-  #podChanged(pod: Pod): void {
-    for (const service of this.#services.getIndexer().list())
-      if (service.metadata?.namespace === pod.metadata?.namespace && selects(service.spec, pod))
-        this.queue.addAfter(metaNamespaceKeyFunc(service), batchPeriod);
-  }
 }
 
 interface Plan {
@@ -141,6 +106,7 @@ interface Plan {
 function planOf(
   existing: readonly EndpointSlice[],
   wanted: ReadonlyMap<string, readonly Endpoint[]>,
+  labels: Record<string, string> | undefined,
 ): Plan {
   const plan = { updated: [], created: [], obsolete: [] } as Record<keyof Plan, EndpointSlice[]>;
   const slicesOf = new Map<string, EndpointSlice[]>();
@@ -162,74 +128,48 @@ function planOf(
     const rest = [...left.values()];
     for (const { slice, here } of kept) {
       here.push(...rest.splice(0, maxEndpointsPerSlice - here.length));
-      if (here.length === 0) plan.obsolete.push(slice);
-      else if (!deepEqual(here, slice.endpoints)) plan.updated.push({ ...slice, endpoints: here });
+      const isPlaceholder = endpoints.length === 0 && slice === kept[0]?.slice;
+      if (here.length === 0 && !isPlaceholder) plan.obsolete.push(slice);
+      else if (!deepEqual([here, labels], [slice.endpoints, slice.metadata?.labels]))
+        plan.updated.push({ ...slice, metadata: { ...slice.metadata, labels }, endpoints: here });
     }
-    while (rest.length > 0)
+    for (let count = kept.length; rest.length > 0 || count === 0; count++)
       plan.created.push({
         addressType: "IPv4",
         endpoints: rest.splice(0, maxEndpointsPerSlice),
         ports: JSON.parse(ports) as EndpointSlicePort[],
       });
   }
+  // As upstream does, it reuses a slice rather than create one and delete another.
+  while (plan.created.length > 0 && plan.obsolete.length > 0)
+    plan.updated.push({
+      ...plan.created.pop()!,
+      metadata: { ...plan.obsolete.pop()!.metadata, labels },
+    });
   return plan;
 }
 
-function withOwner(slice: EndpointSlice, { metadata }: Service): EndpointSlice {
-  const { name = "", namespace = "", uid = "" } = metadata ?? {};
+function labelsFor(service: Service): Record<string, string> {
+  const name = service.metadata?.name ?? "";
+  return { ...inheritedLabels(service), [sliceManagerLabel]: manager, [serviceNameLabel]: name };
+}
+
+function withOwner(slice: EndpointSlice, service: Service): EndpointSlice {
+  const { name = "", namespace = "", uid = "" } = service.metadata ?? {};
   const owner = { apiVersion: "v1", kind: "Service", name, uid };
   return {
     ...slice,
     metadata: {
       generateName: `${name}-`,
       namespace,
-      labels: { ...managedBy, [serviceNameLabel]: name },
+      labels: labelsFor(service),
       ownerReferences: [{ ...owner, controller: true, blockOwnerDeletion: true }],
     },
   };
 }
 
-/** The key of a slice's Service. */
-function ownerOf({ metadata }: EndpointSlice): string {
+/** The key of a slice's Service. Undefined for a slice that somebody else manages. */
+function ownerOf({ metadata }: EndpointSlice): string | undefined {
+  if (metadata?.labels?.[sliceManagerLabel] !== manager) return undefined;
   return `${metadata?.namespace ?? ""}/${metadata?.labels?.[serviceNameLabel] ?? ""}`;
-}
-
-function selects(spec: Service["spec"], { metadata }: Pod): boolean {
-  const selector = Object.entries(spec?.selector ?? {});
-  return selector.length > 0 && selector.every(([key, value]) => metadata?.labels?.[key] === value);
-}
-
-/** Undefined for a pod that has no address, or has ended. */
-function endpointOf(
-  { metadata, spec, status }: Pod,
-  publishNotReadyAddresses = false,
-): Endpoint | undefined {
-  if (!status?.podIP || status.phase === "Succeeded" || status.phase === "Failed") return undefined;
-  const serving =
-    status.conditions?.some(({ type, status }) => type === "Ready" && status === "True") ?? false;
-  const terminating = metadata?.deletionTimestamp !== undefined;
-  const { name = "", namespace = "", uid = "" } = metadata ?? {};
-  return {
-    addresses: [status.podIP],
-    conditions: {
-      ready: publishNotReadyAddresses || (serving && !terminating),
-      serving,
-      terminating,
-    },
-    ...(spec?.nodeName && { nodeName: spec.nodeName }),
-    targetRef: { kind: "Pod", namespace, name, uid },
-  };
-}
-
-/** The Service's ports as numbers of this pod. */
-function portsOf(spec: Service["spec"], pod: Pod): EndpointSlicePort[] {
-  const named = (pod.spec?.containers ?? []).flatMap(({ ports = [] }) => ports);
-  return (spec?.ports ?? []).flatMap(({ name = "", protocol = "TCP", port, targetPort = port }) => {
-    const number =
-      typeof targetPort === "number"
-        ? targetPort
-        : named.find((one) => one.name === targetPort && (one.protocol ?? "TCP") === protocol)
-            ?.containerPort;
-    return number === undefined ? [] : [{ name, port: number, protocol }];
-  });
 }

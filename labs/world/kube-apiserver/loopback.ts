@@ -45,7 +45,8 @@ export class LoopbackClient {
   }
 
   create<T extends KubernetesObject>(resource: string, object: T): Promise<T> {
-    return this.#call<T, "create">(resource, "create")(everywhere, object, {});
+    const namespace = object.metadata?.namespace ?? "";
+    return this.#call<T, "create">(resource, "create")({ namespace, user }, object, {});
   }
 
   /** The object names the version that it replaces. */

@@ -48,9 +48,10 @@ const catalog = new Map<string, ReadonlyMap<string, Application>>([
 
 /** Undefined for a tag that the catalog's repository doesn't have. Every image outside the catalog is a plain server. */
 export function applicationOf(image: string): Application | undefined {
-  const [repository = "", tag = "latest"] = image.slice(image.lastIndexOf("/") + 1).split(":");
+  const [repository = "", tag = "latest"] = image.split("@")[0]!.split("/").at(-1)!.split(":");
   const tags = catalog.get(repository);
-  return tags ? tags.get(tag) : server;
+  if (!tags) return server;
+  return tags.get(tag) ?? (image.includes("@") ? server : undefined);
 }
 
 /** Commands that every image has in /bin. They ignore their arguments. */

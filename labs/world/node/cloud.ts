@@ -1,5 +1,6 @@
 import type { Clock } from "@reconcile/api";
 import { SimulatedNode } from "../network/node";
+import type { Files } from "../shell/file-system";
 import { DiskCloud } from "../storage/disk-cloud";
 
 /** Where a machine's addresses are from: its own, and those of its pods. */
@@ -14,6 +15,8 @@ export const cloudService = "cloud.v1.Disks";
 /** Where the cluster's machines are: it has disks for them, and the router between them. */
 export class Cloud {
   readonly disks: DiskCloud;
+  /** What containers have written to persistent volumes, by volume name. */
+  readonly volumeFiles = new Map<string, Files>();
   readonly router = new SimulatedNode("router", 0, [`${routerAddress}/16`]);
 
   constructor(clock: Clock) {

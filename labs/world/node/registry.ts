@@ -16,11 +16,14 @@ export class AnyImageRegistry extends ImageRegistry {
     try {
       return await super.manifest(repository, tagOrDigest);
     } catch (error) {
-      if (rpcCodeOf(error) !== "NOT_FOUND" || tagOrDigest.includes(":")) throw error;
-      const application = applicationOf(`${repository}:${tagOrDigest}`);
+      if (rpcCodeOf(error) !== "NOT_FOUND") throw error;
+      const isDigest = tagOrDigest.includes(":");
+      const ref = `${repository}${isDigest ? "@" : ":"}${tagOrDigest}`;
+      const application = applicationOf(ref);
       if (application === undefined) throw error;
       return this.push({
-        refs: [`${repository}:${tagOrDigest}`],
+        refs: [ref],
+        ...(isDigest && { digest: tagOrDigest }),
         layers: [
           Object.entries(tools).map(([name, content]) => ({
             path: `bin/${name}`,

@@ -43,6 +43,8 @@ export interface KindOptions<T extends KubernetesObject> extends Hooks<T> {
   readonly views?: Readonly<Record<string, Hooks<T>>>;
   /** Warning headers for a valid create (`old` is undefined) or update. */
   warnings?(object: T, old: T | undefined): readonly string[];
+  /** A warning header for every request. */
+  readonly deprecation?: string;
   /** False for a kind that is rarely used: its lists and watches go to etcd, and it costs nothing at boot. */
   readonly watchCache?: boolean;
 }
@@ -51,7 +53,7 @@ export interface KindOptions<T extends KubernetesObject> extends Hooks<T> {
 export interface ServedKind
   extends
     ResourceDefinition,
-    Pick<KindOptions<WithSpec>, "shortNames" | "categories" | "warnings"> {
+    Pick<KindOptions<WithSpec>, "shortNames" | "categories" | "warnings" | "deprecation"> {
   readonly columns: readonly Column[];
   readonly watchCache: boolean;
   /** Nothing in the cluster acts on it. */
@@ -78,6 +80,7 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
     validateStatusUpdate,
     views,
     warnings,
+    deprecation,
     watchCache = true,
     ...hooks
   } = options as unknown as KindOptions<WithSpec>;
@@ -110,7 +113,17 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
       validateUpdate: validateStatusUpdate,
     },
   };
-  return { strategy, subresources, views, shortNames, categories, columns, warnings, watchCache };
+  return {
+    strategy,
+    subresources,
+    views,
+    shortNames,
+    categories,
+    columns,
+    warnings,
+    deprecation,
+    watchCache,
+  };
 }
 
 /** Remembers its answers, because every watcher asks about every change. */

@@ -15,6 +15,7 @@ import { jobs } from "./batch/job";
 import { certificateSigningRequests } from "./certificates/certificate-signing-request";
 import { leases } from "./coordination/lease";
 import { configMaps } from "./core/config-map";
+import { endpoints } from "./core/endpoints";
 import { events } from "./core/event";
 import { namespaces } from "./core/namespace";
 import { nodes } from "./core/node";
@@ -31,7 +32,10 @@ import { eventsV1 } from "./events/event";
 import { flowSchemas } from "./flowcontrol/flow-schema";
 import { priorityLevelConfigurations } from "./flowcontrol/priority-level-configuration";
 import type { ServedKind } from "./kind";
+import { ingresses } from "./networking/ingress";
+import { ingressClasses } from "./networking/ingress-class";
 import { ipAddresses } from "./networking/ip-address";
+import { networkPolicies } from "./networking/network-policy";
 import { serviceCIDRs } from "./networking/service-cidr";
 import { runtimeClasses } from "./node/runtime-class";
 import { podDisruptionBudgets } from "./policy/pod-disruption-budget";
@@ -58,6 +62,7 @@ import { volumeAttributesClasses } from "./storage/volume-attributes-class";
 export const servedKinds: readonly ServedKind[] = [
   // core
   configMaps,
+  endpoints,
   events,
   namespaces,
   nodes,
@@ -88,7 +93,10 @@ export const servedKinds: readonly ServedKind[] = [
   // certificates
   certificateSigningRequests,
   // networking
+  ingressClasses,
+  ingresses,
   ipAddresses,
+  networkPolicies,
   serviceCIDRs,
   // policy
   podDisruptionBudgets,

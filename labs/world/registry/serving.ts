@@ -1,7 +1,8 @@
-import type { CustomResourceDefinition, ServedResource } from "@reconcile/api";
+import type { CustomResourceDefinition, Filter, ServedResource } from "@reconcile/api";
 import type { Admission } from "../apiserver/admission";
 import type { Discoverable } from "../apiserver/discovery";
 import type { WithSpec } from "../apiserver/strategy";
+import { warningHeader } from "../kube-apiserver/warnings";
 import type { ServedKind } from "./kind";
 
 /** Finds a built-in kind by its group and plural, in its preferred version unless one is given. */
@@ -34,6 +35,19 @@ export function withKindWarnings(admission: Admission, kindOf: KindOf): Admissio
       }
       return admission.validate(attributes);
     },
+  };
+}
+
+/** Adds a deprecated kind's warning to every response. */
+export function withDeprecations(kindOf: KindOf): Filter {
+  return (next) => (request, context) => {
+    const { info } = context;
+    const text = info && kindOf(info.apiGroup, info.resource)?.deprecation;
+    if (!text) return next(request, context);
+    return next(request, context).then((response) => {
+      const warning = [warningHeader([text]), response.headers.warning].filter(Boolean).join(", ");
+      return { ...response, headers: { ...response.headers, warning } };
+    });
   };
 }
 

@@ -12,6 +12,7 @@ import { stringify } from "yaml";
 import type { Schemas } from "@/labs/world/openapi/schema";
 import { messageOf } from "@/labs/world/printers/format";
 import { errorResponse } from "@/labs/world/apiserver/responses";
+import { serveUpgrade } from "./exec-socket";
 import { openApiV2 } from "./openapi-v2";
 import { protobufToJson } from "./protobuf";
 
@@ -70,26 +71,41 @@ async function send(
 /** Serves a simulated API server on a loopback port. Every client is the admin, as with `kubectl proxy`. */
 export async function openGateway(roundTrip: RoundTripper, schemas: Schemas, port: number) {
   let document: Uint8Array | undefined;
-  async function answer(incoming: IncomingMessage): Promise<HttpResponse> {
+  async function accept(incoming: IncomingMessage): Promise<HttpRequest> {
     // Web pages can send requests to loopback too.
     const { origin, host = "" } = incoming.headers;
     if (origin !== undefined || !/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host))
       throw refusal(403, "only programs on this machine may use the cluster");
-    return roundTrip(await requestOf(incoming, schemas));
+    return requestOf(incoming, schemas);
   }
+  const answer = (request: Promise<HttpRequest>): Promise<HttpResponse> =>
+    request
+      .then(roundTrip)
+      .catch((error: unknown) =>
+        errorResponse(
+          error instanceof StatusError ? error : newServiceUnavailable(messageOf(error)),
+        ),
+      );
   const server = createServer((incoming, outgoing) => {
     if (incoming.url?.split("?")[0] === "/openapi/v2")
       return void outgoing
         .writeHead(200, { "content-type": "application/octet-stream" })
         .end((document ??= openApiV2(schemas)));
-    answer(incoming)
-      .catch((error: unknown) =>
-        errorResponse(
-          error instanceof StatusError ? error : newServiceUnavailable(messageOf(error)),
-        ),
-      )
+    answer(accept(incoming))
       .then((response) => send(outgoing, response))
       .catch(() => outgoing.destroy());
+  });
+  server.on("upgrade", (incoming, socket, head) => {
+    const request = accept(incoming);
+    serveUpgrade(incoming, socket, head, (changes) =>
+      answer(
+        request.then((sent) => ({
+          ...sent,
+          ...changes,
+          headers: { ...sent.headers, ...changes.headers },
+        })),
+      ),
+    ).catch(() => socket.destroy());
   });
   await once(server.listen(port, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -2,6 +2,7 @@ import { newBadRequest, StatusError, newInternalError } from "@reconcile/api";
 import type {
   Capabilities,
   Filter,
+  HttpRequest,
   HttpResponse,
   Json,
   Node,
@@ -14,8 +15,10 @@ import { HttpClient } from "../http/client";
 import { messageOf } from "../printers/format";
 import type { LoopbackClient } from "./loopback";
 
-/** pods/log. Logs are not in etcd: the API server asks the pod's kubelet, so a dead node has none. */
-export class PodLogs {
+const notSimulated = ["attach", "portforward", "proxy"];
+
+/** pods/log and pods/exec. The API server passes them on to the pod's kubelet, so they fail when the node is down. */
+export class KubeletProxy {
   readonly #capabilities: Capabilities;
   readonly #client: LoopbackClient;
   readonly #kubelets = new Map<string, HttpClient>();
@@ -27,17 +30,20 @@ export class PodLogs {
 
   readonly filter: Filter = (next) => (request, context) => {
     const { info } = context;
-    if (info?.resource !== "pods") return next(request, context);
-    if (["exec", "attach", "portforward", "proxy"].includes(info.subresource))
+    if (info?.resource !== "pods" || info.apiGroup !== "") return next(request, context);
+    const { subresource, verb } = info;
+    if (notSimulated.includes(subresource))
       return Promise.resolve(
         errorResponse(
           newBadRequest(
-            `${info.subresource} is not available: this cluster's containers are simulated`,
+            `${subresource} is not available: this cluster's containers are simulated. Use kubectl exec or kubectl logs.`,
           ),
         ),
       );
-    if (info.subresource !== "log" || info.verb !== "get") return next(request, context);
-    return this.#read(info, request.url).catch((error: unknown) =>
+    const isForKubelet =
+      (subresource === "log" && verb === "get") || (subresource === "exec" && verb === "create");
+    if (!isForKubelet) return next(request, context);
+    return this.#forward(info, request).catch((error: unknown) =>
       errorResponse(error instanceof StatusError ? error : newInternalError(messageOf(error))),
     );
   };
@@ -46,29 +52,37 @@ export class PodLogs {
     return this.#kubelets.get(from)?.onMessage(from, message) ?? false;
   }
 
-  async #read({ namespace, name }: RequestInfo, url: string): Promise<HttpResponse> {
+  async #forward(
+    { namespace, name, subresource }: RequestInfo,
+    { method, url, headers: { accept = "" }, body }: HttpRequest,
+  ): Promise<HttpResponse> {
+    const isExec = subresource === "exec";
     const { spec } = await this.#client.getIn<Pod>("pods", namespace, name);
-    const names = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].map(
-      (one) => one.name,
+    const names = [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap(
+      (list = []) => list.map((one) => one.name),
     );
     const { path, query } = queryOf(url);
     const container = query.get("container") ?? names[0] ?? "";
     if (!names.includes(container))
       throw newBadRequest(`container ${container} is not valid for pod ${name}`);
-    if (!spec?.nodeName) return { status: 204, headers: {}, body: "" };
+    if (!spec?.nodeName) {
+      if (isExec) throw newBadRequest(`pod ${name} does not have a host assigned`);
+      return { status: 204, headers: {}, body: "" };
+    }
     const node = await this.#client.getIn<Node>("nodes", "", spec.nodeName).catch(() => undefined);
     if (node?.metadata?.labels?.type === "hollow")
       throw newBadRequest(
-        `pod ${name} has no logs: ${spec.nodeName} is a hollow node, which runs no containers`,
+        `pod ${name} has no ${isExec ? "shell" : "logs"}: ${spec.nodeName} is a hollow node, which runs no containers`,
       );
     const kubelet =
       this.#kubelets.get(spec.nodeName) ??
       new HttpClient(this.#capabilities, spec.nodeName, { timeout: 3_000 });
     this.#kubelets.set(spec.nodeName, kubelet);
     return kubelet.roundTrip({
-      method: "GET",
-      url: `/containerLogs/${namespace}/${name}/${container}${url.slice(path.length)}`,
-      headers: {},
+      method,
+      url: `/${isExec ? "exec" : "containerLogs"}/${namespace}/${name}/${container}${url.slice(path.length)}`,
+      headers: { accept },
+      ...(body && { body }),
     });
   }
 }

@@ -1,0 +1,264 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit } from "@/scripts/commands/cluster/built";
+import { Session } from "./session";
+
+const session = new Session({ kit: builtKit(), drain, nodes: 2 });
+
+/** What the commands print, without the commands themselves. */
+const run = async (...lines: string[]) =>
+  (await session.play(lines)).replace(/^\$ .*\n/gm, "").trim();
+const sh = (pod: string, script: string) => run(`kubectl exec ${pod} -- sh -c '${script}'`);
+const read = (object: string, path: string) => run(`kubectl get ${object} -o 'jsonpath={${path}}'`);
+
+async function apply(...items: object[]): Promise<void> {
+  session.shell.files.set("test.json", JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+  expect(await run("kubectl apply -f test.json")).not.toMatch(/error|invalid/i);
+}
+
+const object = (kind: string, name: string, rest: object) => ({
+  apiVersion: /^(Ingress|NetworkPolicy)/.test(kind) ? "networking.k8s.io/v1" : "v1",
+  ...{ kind, metadata: { name, labels: { app: name } }, ...rest },
+});
+const pod = (name: string, container: object = {}, spec: object = {}) =>
+  object("Pod", name, {
+    spec: { containers: [{ name: "app", image: "busybox", ...container }], ...spec },
+  });
+const script = (text: string) => ({ command: ["sh", "-c", text] });
+const service = (name: string, spec: object = {}) =>
+  object("Service", name, {
+    spec: { selector: { app: "web" }, ports: [{ port: 80, targetPort: 8080 }], ...spec },
+  });
+const path = (path: string, pathType: string, name: string) => ({
+  ...{ path, pathType },
+  backend: { service: { name, port: { number: 80 } } },
+});
+const hello = "Hello from web on n2 (nginx)";
+
+beforeAll(async () => {
+  await apply(
+    object("ConfigMap", "settings", { data: { color: "red" } }),
+    object("Secret", "login", { data: { password: "c2VzYW1l" } }),
+    pod(
+      "web",
+      { image: "nginx", ports: [{ name: "http", containerPort: 8080 }] },
+      { nodeName: "n2", hostname: "web-0", subdomain: "peers" },
+    ),
+    service("web"),
+    service("peers", { clusterIP: "None" }),
+    service("empty", { selector: { app: "nobody" } }),
+    service("alias", { type: "ExternalName", externalName: "web.default.svc.cluster.local" }),
+    service("public", {
+      ...{ type: "LoadBalancer", externalTrafficPolicy: "Local" },
+      ports: [{ port: 80, targetPort: 8080, nodePort: 30080 }],
+    }),
+    object("Ingress", "shop", {
+      spec: {
+        rules: [
+          {
+            host: "shop.test",
+            http: { paths: [path("/", "Exact", "empty"), path("/api", "Prefix", "web")] },
+          },
+        ],
+      },
+    }),
+    object("Ingress", "lost", {
+      spec: { ingressClassName: "none", defaultBackend: path("/", "Prefix", "web").backend },
+    }),
+    pod(
+      "client",
+      {
+        command: ["sleep", "infinity"],
+        envFrom: [{ configMapRef: { name: "settings" } }],
+        env: [
+          { name: "NODE", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } },
+          { name: "BOTH", value: "$(color)@$(NODE)" },
+        ],
+        volumeMounts: [
+          { name: "settings", mountPath: "/config" },
+          { name: "settings", mountPath: "/etc/color", subPath: "color" },
+          { name: "more", mountPath: "/more" },
+        ],
+      },
+      {
+        nodeName: "n1",
+        volumes: [
+          { name: "settings", configMap: { name: "settings" } },
+          {
+            name: "more",
+            projected: {
+              sources: [
+                { secret: { name: "login" } },
+                {
+                  downwardAPI: {
+                    items: [{ path: "labels", fieldRef: { fieldPath: "metadata.labels" } }],
+                  },
+                },
+              ],
+            },
+          },
+        ],
+      },
+    ),
+    pod(
+      "batch",
+      { ...script("cat /work/note; exit 3"), volumeMounts: [{ name: "work", mountPath: "/work" }] },
+      {
+        restartPolicy: "Never",
+        volumes: [{ name: "work", emptyDir: {} }],
+        initContainers: [
+          {
+            ...{
+              name: "wait",
+              image: "busybox",
+              volumeMounts: [{ name: "work", mountPath: "/work" }],
+            },
+            ...script("until wget -qO /work/note web; do sleep 1; done"),
+          },
+        ],
+      },
+    ),
+    pod("server", { image: `redis@sha256:${"ab".repeat(32)}`, command: ["redis-server"] }),
+    pod("no-env", { envFrom: [{ secretRef: { name: "late" } }] }),
+    pod("no-volume", {}, { volumes: [{ name: "v", secret: { secretName: "late" } }] }),
+    pod("probed", {
+      ...script("touch /tmp/ready; sleep 1h"),
+      readinessProbe: { exec: { command: ["cat", "/tmp/ready"] }, periodSeconds: 1 },
+    }),
+  );
+  await run("sleep 20");
+});
+
+describe("a container", () => {
+  it("runs its shell command, logs the output and exits with its code", async () => {
+    expect(await run("kubectl logs batch -c app")).toBe(hello);
+    expect(await read("pod batch", ".status.containerStatuses[0].state.terminated.exitCode")).toBe(
+      "3",
+    );
+  });
+
+  it("runs a server in place of a command that isn't simulated, also from an image pinned by digest", async () => {
+    expect(await run("kubectl logs server")).toMatch(
+      /"redis-server" is not a simulated command\n.*\nready/,
+    );
+  });
+
+  it("waits for a missing Secret, and starts once it exists", async () => {
+    expect(await run("kubectl get pod no-env")).toContain("CreateContainerConfigError");
+    expect(await run("kubectl describe pod no-volume")).toMatch(
+      /FailedMount.*secret "late" not found/,
+    );
+    await run("kubectl create secret generic late", "sleep 15");
+    expect(await read("pods no-env no-volume", ".items[*].status.phase")).toBe("Running Running");
+  });
+
+  it("is ready for as long as its exec probe succeeds", async () => {
+    const isReady = () => read("pod probed", ".status.containerStatuses[0].ready");
+    expect(await isReady()).toBe("true");
+    await run("kubectl exec probed -- rm /tmp/ready", "sleep 5");
+    expect(await isReady()).toBe("false");
+  });
+
+  it("sees a changed ConfigMap in its volume, but not in a subPath or its environment", async () => {
+    const show = () => sh("client", "echo $BOTH $(cat /config/color) $(cat /etc/color)");
+    expect(await show()).toBe("red@n1 red red");
+    await run(`kubectl patch configmap settings -p '{"data":{"color":"blue"}}'`);
+    expect(await show()).toBe("red@n1 blue red");
+    expect(await sh("client", "cat /more/*")).toBe('app="client"sesame');
+  });
+});
+
+describe("kubectl exec", () => {
+  it("passes on input and the exit code", async () => {
+    session.shell.files.set("input", "hostname; exit 7");
+    expect(await run("cat input | kubectl exec -i web -- sh")).toBe(
+      "web-0\ncommand terminated with exit code 7",
+    );
+  });
+
+  it("needs the permission for pods/exec", async () => {
+    await run(
+      "kubectl create role reader --verb get --resource pods",
+      "kubectl create rolebinding reader --role reader --user ann",
+    );
+    expect(await run("kubectl exec web --as ann -- env")).toContain(
+      'cannot create resource "pods/exec"',
+    );
+  });
+});
+
+describe("the network", () => {
+  it("resolves Services, the pods of a headless Service, and aliases", async () => {
+    const clusterIP = await read("service web", ".spec.clusterIP");
+    const podIP = await read("pod web", ".status.podIP");
+    const lookUp = (name: string) => sh("client", `nslookup ${name} | tail -1`);
+    expect(await lookUp("web.default")).toBe(`Address: ${clusterIP}`);
+    expect(await lookUp("alias")).toBe(`Address: ${clusterIP}`);
+    expect(await lookUp("peers")).toBe(`Address: ${podIP}`);
+    expect(await lookUp("web-0.peers")).toBe(`Address: ${podIP}`);
+    expect(await lookUp("web.kube-system")).toContain("NXDOMAIN");
+    expect(await run("kubectl get endpoints web")).toContain(`${podIP}:8080`);
+  });
+
+  it("carries requests to a load balancer, and to a Local node port only where a pod is", async () => {
+    expect(
+      await run(`curl ${await read("service public", ".status.loadBalancer.ingress[0].ip")}`),
+    ).toBe(hello);
+    expect(await run("curl n2:30080")).toBe(hello);
+    expect(await run("curl n1:30080")).toContain("timed out");
+    expect(await run("curl n1:30081")).toContain("refused");
+  });
+
+  it("routes by an Ingress's host and path, unless its class is missing", async () => {
+    const address = await read("ingress shop", ".status.loadBalancer.ingress[0].ip");
+    expect(await run(`curl -H 'Host: shop.test' ${address}/api/cart`)).toBe(hello);
+    expect(await run("curl shop.test/", "curl shop.test/apis", `curl ${address}/api`)).toBe(
+      "503 Service Unavailable\n404 Not Found\n404 Not Found",
+    );
+    await apply(object("IngressClass", "none", { spec: { controller: "example.com/edge" } }));
+    expect(await run("sleep 16", `curl ${address}`)).toBe(hello);
+  });
+
+  const client = { podSelector: { matchLabels: { app: "client" } } };
+  const dns = {
+    to: [{ namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "kube-system" } } }],
+    ports: [{ protocol: "UDP", port: 53 }],
+  };
+  const out = (...egress: object[]) => ({ ...client, policyTypes: ["Egress"], egress });
+  it.each<[string, object, exitCode: number]>([
+    ["no ingress rule", {}, 28],
+    [
+      "the client's labels and a named port",
+      { ingress: [{ from: [client], ports: [{ port: "http" }] }] },
+      0,
+    ],
+    ["the Service's port in place of the pod's", { ingress: [{ ports: [{ port: 80 }] }] }, 28],
+    ["another namespace", { ingress: [{ from: dns.to }] }, 28],
+    ["a block with the client", { ingress: [{ from: [{ ipBlock: { cidr: "10.0.0.0/8" } }] }] }, 0],
+    [
+      "a block except the client",
+      { ingress: [{ from: [{ ipBlock: { cidr: "10.0.0.0/8", except: ["10.128.1.0/24"] } }] }] },
+      28,
+    ],
+    ["egress to pods but not to DNS", out({ to: [{ podSelector: {} }] }), 6],
+    ["egress to DNS only", out(dns), 28],
+    ["egress to DNS and a range of ports", out(dns, { ports: [{ port: 8000, endPort: 9000 }] }), 0],
+  ])("enforces a NetworkPolicy with %s", async (_name, spec, exitCode) => {
+    await apply(object("NetworkPolicy", "rule", { spec: { podSelector: {}, ...spec } }));
+    const result = await sh("client", "curl -s -m 0.1 -o /dev/null web; echo $?");
+    await run("kubectl delete networkpolicy rule");
+    expect(result).toBe(String(exitCode));
+  });
+});
+
+describe("kubectl top", () => {
+  it("shows each pod's share of the load that its Deployment declares", async () => {
+    await run(
+      "kubectl create deployment busy --image nginx --replicas 2",
+      "kubectl annotate deployment busy load.reconcile/cpu=500m load.reconcile/memory=64Mi",
+      "sleep 3",
+    );
+    expect((await run("kubectl top pods -l app=busy")).match(/250m +32Mi/g)).toHaveLength(2);
+    expect(await run("kubectl top nodes")).toMatch(/^n\d +(250|500)m/m);
+  });
+});

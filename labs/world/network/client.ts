@@ -1,0 +1,58 @@
+import type { Pod, Service } from "@reconcile/api";
+import { resolverOf, type DNSAnswer, type Resolver } from "./dns";
+
+/** Where an HTTP request goes. */
+export interface Target {
+  readonly host: string;
+  readonly port: number;
+  readonly path: string;
+  /** The Host header. */
+  readonly virtualHost: string;
+}
+
+export type LookupFailure = "unknown-host" | "dns-timeout";
+/** `api-server`: the connection reached the API server, which containers can't talk to. */
+export type Failure = LookupFailure | "refused" | "timeout" | "api-server";
+
+export type Reply =
+  | { readonly failure: Failure }
+  | { readonly failure?: undefined; readonly status: number; readonly body: string };
+
+/** The network as one pod sees it. Answers come at once; the caller waits out a timeout. */
+export interface NetworkClient {
+  readonly address: string;
+  readonly resolver: Resolver;
+  resolve(name: string): DNSAnswer | LookupFailure;
+  request(target: Target): Promise<Reply>;
+}
+
+/** What a node needs to connect its containers to the rest of the cluster. */
+export interface PodConnector {
+  connect(pod: Pod, address: string): NetworkClient;
+  services(): readonly Service[];
+}
+
+/** For a cluster whose containers don't use the network. */
+export const unplugged: PodConnector = {
+  connect: (pod, address) => ({
+    address,
+    resolver: resolverOf(pod),
+    resolve: () => "dns-timeout",
+    request: async () => ({ failure: "timeout" }),
+  }),
+  services: () => [],
+};
+
+/** Accepts `web`, `web:8080/path` and `https://web`. */
+export function parseUrl(url: string, hostHeader?: string): Target | undefined {
+  const [, scheme, name, port, path = "/"] =
+    /^(?:(https?):\/\/)?([\w.-]+)(?::(\d{1,5}))?(\/[^?#]*)?(?:[?#].*)?$/.exec(url) ?? [];
+  if (name === undefined) return undefined;
+  const host = name.toLowerCase();
+  return {
+    host,
+    port: Number(port ?? (scheme === "https" ? 443 : 80)),
+    path,
+    virtualHost: hostHeader?.toLowerCase() ?? host,
+  };
+}
