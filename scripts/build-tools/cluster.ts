@@ -8,7 +8,7 @@ import type { CompiledFor } from "@/lib/grader/compile";
 import { engineName } from "@/lib/grader/engine/name";
 import { compilerDigest, digest, writeWhole } from "@/lib/grader/publish/files";
 import { labIds, readLab, type LabSources } from "../commands/check/sources";
-import { buildKit } from "../commands/cluster/kit";
+import { buildKit, withoutOwnPrograms } from "../commands/cluster/kit";
 import { bundleReplay } from "../commands/cluster/replay";
 import { root } from "../root.mjs";
 
@@ -33,6 +33,7 @@ const { outputFiles } = await build({
   target: "es2022",
   charset: "utf8",
   logLevel: "error",
+  plugins: [withoutOwnPrograms],
 });
 const worker = outputFiles[0]?.text ?? "";
 const contents = await buildKit(root, labs);

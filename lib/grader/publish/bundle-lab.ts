@@ -1,4 +1,4 @@
-import { build } from "esbuild";
+import { build, type Plugin } from "esbuild";
 
 /**
  * Bundles harness, kernel and a lab's tests into one plain script. Evaluated in a fresh realm it takes the realm over; its
@@ -11,8 +11,9 @@ export async function bundleLab(options: {
   tests: string;
   hidden?: string;
   api: boolean;
+  plugins?: Plugin[];
 }): Promise<{ code: string; inputs: string[] }> {
-  const { root, tests, hidden, api } = options;
+  const { root, tests, hidden, api, plugins = [] } = options;
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
@@ -34,6 +35,7 @@ export async function bundleLab(options: {
     // No minifySyntax: it writes `a && b()` for `if (a) b()`, which takes the server's engine more instructions.
     legalComments: "none",
     logLevel: "silent",
+    plugins,
   });
   const code = result.outputFiles[0]?.text ?? "";
   return {

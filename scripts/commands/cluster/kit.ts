@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { build, transform } from "esbuild";
+import { build, transform, type Plugin } from "esbuild";
 import { transform as toCommonJs } from "sucrase";
 import type { Kit } from "@/labs/capstone/linker/kit";
 import {
@@ -17,6 +17,18 @@ import { compileLibrary, libraries } from "./libraries";
 import { readSchemas } from "./schemas";
 
 const idOf = (file: string) => file.replace(/\.ts$/, "");
+
+/**
+ * For a bundle that runs the kit's programs. It leaves out the copy that `Cluster` imports as its default, which would
+ * never run, but would load its libraries at boot.
+ */
+export const withoutOwnPrograms: Plugin = {
+  name: "without-own-programs",
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /labs[\\/]cluster[\\/]programs\.ts$/ }, () => ({
+      contents: "export {};",
+    })),
+};
 
 /** The same form as the grader's compiler gives a student's file, without its checks. */
 async function compileTrusted(source: string): Promise<string> {

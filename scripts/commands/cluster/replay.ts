@@ -3,6 +3,7 @@ import path from "node:path";
 import type { Kit } from "@/labs/capstone/linker/kit";
 import { bundleLab } from "@/lib/grader/publish/bundle-lab";
 import { writeWhole } from "@/lib/grader/publish/files";
+import { withoutOwnPrograms } from "./kit";
 
 /** Only people read them. */
 const withoutDescriptions = (key: string, value: unknown) =>
@@ -25,6 +26,11 @@ export async function bundleReplay(root: string, { version, table, mistakes, sch
       schemas: ${JSON.stringify(schemas, withoutDescriptions)},
     });`,
   );
-  const { code } = await bundleLab({ root, tests, api: true }).finally(() => rmSync(tests));
+  const { code } = await bundleLab({
+    root,
+    tests,
+    api: true,
+    plugins: [withoutOwnPrograms],
+  }).finally(() => rmSync(tests));
   return code;
 }
