@@ -2,15 +2,18 @@
  * `npm run check-content [-- <lesson or lab>…]`: checks all content, or those lessons with their labs, without building it. One line an
  * issue, then `N passed, N failed`, counted by files. Warnings fail nothing.
  */
-import { readFileSync } from "node:fs";
-import { formatIssue, hasErrors } from "@/lib/content/check/issue";
+import { existsSync, readFileSync } from "node:fs";
+import { compareDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
+import { type ContentIssue, formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
 import type { WholeContent } from "@/lib/content/check/check-content";
 import { stepsFor } from "../build-tools/steps";
 import { outdatedSteps } from "../build-tools/run-steps";
 
 const named = process.argv.slice(2);
-const { issues, files } = await (named.length > 0 ? checkNamed() : checkAll());
+const content = await (named.length > 0 ? checkNamed() : checkAll());
+const { files } = content;
+const issues = [...content.issues, ...(named.length > 0 ? [] : checkDocs())];
 for (const issue of issues) console.log(formatIssue(issue));
 const failed = new Set(
   issues.filter((issue) => issue.level === "error").map((issue) => issue.file),
@@ -28,6 +31,19 @@ async function checkNamed(): Promise<WholeContent> {
     process.exit(2);
   }
   return content;
+}
+
+/** Only in a checkout of the platform: a course's workspace has no README. */
+function checkDocs(): ContentIssue[] {
+  const read = (file: string) => readFileSync(projectPath(file), "utf8");
+  if (!existsSync(projectPath("README.md"))) return [];
+  return Object.entries(translatedDocs).flatMap(([file, translation]) =>
+    compareDocTranslation(
+      file,
+      read(file),
+      existsSync(projectPath(translation)) ? read(translation) : "",
+    ),
+  );
 }
 
 /** The build makes the same check. What it found holds until a source changes. */

@@ -2,13 +2,24 @@
  * Marks a lesson's translation as up to date: writes the hash of each section of its source into the front matter.
  *
  *   npm run stamp-translation -- <lesson> [section …]   all sections, or only those named
+ *   npm run stamp-translation -- docs/teaching.md        the same for a page of the manual
  */
+import { readFileSync, writeFileSync } from "node:fs";
+import { stampDocTranslation, translatedDocs } from "@/lib/content/check/doc-translations";
+import { projectPath } from "@/lib/content/files/root";
 import { stampTranslation } from "./stamp-translation/stamp";
 
 const [lesson, ...only] = process.argv.slice(2);
 if (!lesson) {
   console.error("usage: npm run stamp-translation -- <lesson> [section …]");
   process.exit(2);
+}
+if (Object.hasOwn(translatedDocs, lesson)) {
+  const target = translatedDocs[lesson]!;
+  const read = (file: string) => readFileSync(projectPath(file), "utf8");
+  writeFileSync(projectPath(target), stampDocTranslation(read(lesson), read(target), only));
+  console.log(`${target}: stamped`);
+  process.exit(0);
 }
 const stamped = await stampTranslation(lesson, only);
 if (stamped === undefined) {

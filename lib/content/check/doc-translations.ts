@@ -1,0 +1,84 @@
+import { hashText, type Section } from "../read/outline";
+import { errorAt, warningAt, type ContentIssue } from "./issue";
+
+/** The pages of the manual that also exist in Chinese. */
+export const translatedDocs: Readonly<Record<string, string>> = {
+  "README.md": "README.zh.md",
+  "docs/teaching.md": "docs/teaching.zh.md",
+  "docs/self-hosting.md": "docs/self-hosting.zh.md",
+};
+
+/** GitHub shows front matter as a table, so a page keeps its stamps in a comment at its end. */
+const stampComment = /\n*<!-- translated: (.*) -->\n*$/;
+
+function sectionsOf(markdown: string): Section[] {
+  const lines = markdown.replace(stampComment, "").split(/\r?\n/);
+  let inCode = false;
+  const starts = lines.flatMap((line, index) => {
+    if (line.startsWith("```")) inCode = !inCode;
+    return !inCode && /^#+ /.test(line) ? [index] : [];
+  });
+  return starts.map((start, index) => ({
+    id: lines[start]!.toLowerCase()
+      .replace(/^#+ |[^\w -]/g, "")
+      .trim()
+      .replace(/ +/g, "-"),
+    line: start + 1,
+    hash: hashText(lines.slice(start, starts[index + 1]).join("\n")),
+  }));
+}
+
+const stampOf = ({ id, hash }: Section) => `${id}=${hash}`;
+const stampsIn = (translation: string) => stampComment.exec(translation)?.[1]?.split(" ");
+
+/** Like a lesson's translation, a page's remembers the hash of each section that it was made from. */
+export function compareDocTranslation(
+  file: string,
+  source: string,
+  translation: string,
+): ContentIssue[] {
+  const target = translatedDocs[file] ?? file;
+  const advice = `compare it with ${file}, then run npm run stamp-translation -- ${file}`;
+  const stamps = stampsIn(translation);
+  if (!stamps)
+    return [
+      errorAt("translation-unstamped", target, 1, `this translation has no stamps; ${advice}`),
+    ];
+  const [original, translated] = [sectionsOf(source), sectionsOf(translation)];
+  if (original.length !== translated.length)
+    return [
+      warningAt(
+        "translation-missing",
+        target,
+        1,
+        `it has ${translated.length} headings instead of ${original.length}; ${advice}`,
+      ),
+    ];
+  return original.flatMap((section, index) =>
+    stamps.includes(stampOf(section))
+      ? []
+      : [
+          warningAt(
+            "translation-stale",
+            target,
+            translated[index]!.line,
+            `section "${section.id}" was translated from an older text; ${advice}`,
+          ),
+        ],
+  );
+}
+
+/** The translation, marked as up to date: all of it, or only the named sections. */
+export function stampDocTranslation(
+  source: string,
+  translation: string,
+  only: readonly string[] = [],
+): string {
+  const before = stampsIn(translation) ?? [];
+  const stamps = sectionsOf(source).flatMap((section) =>
+    only.length === 0 || only.includes(section.id)
+      ? [stampOf(section)]
+      : before.filter((stamp) => stamp.startsWith(`${section.id}=`)),
+  );
+  return `${translation.replace(stampComment, "").trimEnd()}\n\n<!-- translated: ${stamps.join(" ")} -->\n`;
+}
