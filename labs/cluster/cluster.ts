@@ -175,6 +175,7 @@ export class Cluster {
           this.parts,
           replicated?.connect(cap) ?? "etcd",
           this.#interactive?.schemas,
+          this.#interactive !== undefined,
         ),
       (server) => ({ ...server.served }),
     );

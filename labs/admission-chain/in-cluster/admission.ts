@@ -22,6 +22,11 @@ import type { InformerFactory } from "@/labs/world/client/informer-factory";
 import type { Admission } from "@/labs/world/apiserver/admission";
 import { newUid } from "@/labs/world/apiserver/identity";
 import type { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
+import { limitRanger } from "@/labs/world/admission/limit-ranger";
+import { podSecurity } from "@/labs/world/admission/pod-security/admission";
+import { resourceQuotaAdmission } from "@/labs/world/admission/resource-quota";
+import { serviceAccountAdmission } from "@/labs/world/admission/service-account";
+import { defaultStorageClass, storageObjectInUseProtection } from "@/labs/world/admission/storage";
 import { NamespaceSource } from "./namespaces";
 import { defaultIngressClass } from "@/labs/world/kube-apiserver/default-ingress-class";
 import { priorityAdmission } from "@/labs/world/kube-apiserver/priority";
@@ -31,6 +36,8 @@ export interface AdmissionConfig {
   readonly namespaces: NamespaceSource;
   /** Plugins that belong to no lab. */
   readonly builtIn: readonly AdmissionPlugin[];
+  /** Those of them that judge the object as the webhooks have left it. */
+  readonly afterWebhooks: readonly AdmissionPlugin[];
   readonly mutatingWebhooks: WebhookPluginConfig<MutatingWebhookConfiguration>;
   readonly validatingWebhooks: WebhookPluginConfig<ValidatingWebhookConfiguration>;
 }
@@ -40,6 +47,8 @@ export interface AdmissionSources {
   readonly capabilities: Pick<Capabilities, "clock" | "log" | "random">;
   readonly informers: InformerFactory;
   readonly client: LoopbackClient;
+  /** RBAC's check of roles and bindings. */
+  readonly escalation: AdmissionPlugin;
   readonly resources: () => readonly ServedResource[];
   readonly connect: (client: WebhookClientConfig) => RoundTripper;
 }
@@ -48,6 +57,7 @@ export interface AdmissionSources {
 export function newAdmissionChain({
   namespaces,
   builtIn,
+  afterWebhooks,
   mutatingWebhooks,
   validatingWebhooks,
 }: AdmissionConfig): AdmissionChain {
@@ -57,6 +67,7 @@ export function newAdmissionChain({
     new DefaultTolerationSeconds(),
     new MutatingAdmissionWebhook(mutatingWebhooks),
     new ValidatingAdmissionWebhook(validatingWebhooks),
+    ...afterWebhooks,
   ]);
 }
 
@@ -64,6 +75,7 @@ export function newAdmissionConfig({
   capabilities: { clock, log, random },
   informers,
   client,
+  escalation,
   resources,
   connect,
 }: AdmissionSources): AdmissionConfig {
@@ -84,7 +96,17 @@ export function newAdmissionConfig({
   };
   return {
     namespaces,
-    builtIn: [priorityAdmission(client, informer("priorityclasses")), defaultIngressClass(client)],
+    builtIn: [
+      limitRanger(informer),
+      serviceAccountAdmission(informer, client, random),
+      podSecurity(namespaces, client),
+      priorityAdmission(client, informer("priorityclasses")),
+      defaultStorageClass(informer),
+      storageObjectInUseProtection,
+      defaultIngressClass(client),
+      escalation,
+    ],
+    afterWebhooks: [resourceQuotaAdmission(informer, client)],
     mutatingWebhooks: webhooks("mutatingwebhookconfigurations"),
     validatingWebhooks: webhooks("validatingwebhookconfigurations"),
   };

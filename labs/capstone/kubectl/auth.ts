@@ -30,21 +30,31 @@ async function listRules(call: Invocation): Promise<void> {
 
 export const ruleHeader = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"];
 
-/** A row for each resource and each URL. */
+/** A row for each resource and each URL, sorted as kubectl does: by verbs, then group, then name. */
 export function ruleRows(rules: readonly PolicyRule[]): string[][] {
-  return rules.flatMap(
-    ({ apiGroups = [], resources = [], nonResourceURLs = [], resourceNames, verbs }) => [
-      ...apiGroups.flatMap((group) =>
-        resources.map((name) => [
-          name.replace(/^[^/]*/, `$&${group && `.${group}`}`),
-          "[]",
-          bracketed(resourceNames),
-          bracketed(verbs),
-        ]),
-      ),
-      ...nonResourceURLs.map((url) => ["", bracketed([url]), "[]", bracketed(verbs)]),
-    ],
+  const rows = rules.flatMap(
+    ({ apiGroups = [], resources = [], nonResourceURLs = [], resourceNames, verbs }) => {
+      const row = (group: string, name: string, cells: string[]) => ({
+        key: [verbs, [group], [name]].map((list) => bracketed(list)).join(),
+        cells: [...cells, bracketed(verbs)],
+      });
+      return [
+        ...apiGroups.flatMap((group) =>
+          resources.map((name) =>
+            row(group, name, [
+              name.replace(/^[^/]*/, `$&${group && `.${group}`}`),
+              "[]",
+              bracketed(resourceNames),
+            ]),
+          ),
+        ),
+        ...nonResourceURLs.map((url) => row("", url, ["", bracketed([url]), "[]"])),
+      ];
+    },
   );
+  return rows
+    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))
+    .map(({ cells }) => cells);
 }
 
 async function canI(call: Invocation): Promise<void> {

@@ -39,6 +39,9 @@ import { LiveCustomResources } from "@/labs/crd/in-cluster/custom-resources";
 import { DefinitionConditions } from "@/labs/crd/in-cluster/definition-conditions";
 import { evictions } from "@/labs/world/kube-apiserver/eviction";
 import { followConfiguration } from "@/labs/fair-queuing/in-cluster/flow-control";
+import { escalationAdmission } from "@/labs/rbac/in-cluster/escalation-admission";
+import { withServiceAccountTokens } from "@/labs/rbac/in-cluster/token-authenticator";
+import { ServiceAccountTokens } from "@/labs/world/service-account/tokens";
 import { LiveRBAC } from "@/labs/rbac/in-cluster/live-rbac";
 import { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
 import { keepSystemNamespaces } from "@/labs/admission-chain/in-cluster/namespaces";
@@ -76,6 +79,7 @@ export class ApiServerProcess implements AsyncComponent {
   readonly #informers: InformerFactory;
   readonly #admissionConfig: AdmissionConfig;
   readonly #services: ServiceAllocator;
+  readonly #policyToStore: LiveRBAC | undefined;
   readonly #flowControl: FlowController;
   readonly #definitionConditions: DefinitionConditions;
   /** Requests by status code, for whoever looks on. */
@@ -86,6 +90,8 @@ export class ApiServerProcess implements AsyncComponent {
     parts: ApiServerParts & ClientParts,
     etcd: string | EtcdClient = "etcd",
     schemas: Schemas = {},
+    /** Without this the built-in roles apply, but can't be listed: a figure's trace has no use for those writes. */
+    storesPolicy = false,
   ) {
     const { clock, log, random } = capabilities;
     this.#clock = clock;
@@ -95,7 +101,12 @@ export class ApiServerProcess implements AsyncComponent {
     this.#client = new LoopbackClient(() => resources, clock);
     this.#kubeletProxy = new KubeletProxy(capabilities, this.#client);
     this.#informers = new InformerFactory(capabilities, parts);
+    const rbac = new LiveRBAC(this.#informers, this.#client);
+    this.#policyToStore = storesPolicy ? rbac : undefined;
+    const resolver = new RuleResolver(rbac);
+    const authorizer = parts.authorizer(resolver);
     this.#admissionConfig = newAdmissionConfig({
+      escalation: escalationAdmission(resolver, authorizer),
       capabilities,
       informers: this.#informers,
       client: this.#client,
@@ -122,13 +133,13 @@ export class ApiServerProcess implements AsyncComponent {
     const registries = kinds.flatMap((kind) =>
       serve([kind], kind.watchCache ? decorate : undefined),
     );
-    const rbac = new LiveRBAC(this.#informers, this.#client);
-    const authorizer = parts.authorizer(new RuleResolver(rbac));
+    const tokens = new ServiceAccountTokens(this.#client, { clock, random });
     const builtIn = [
       ...this.#services.serve(registries),
       evictions(registries, clock),
       ...metricsAPI(this.#client, clock),
-      ...accessReviews(authorizer),
+      ...accessReviews(authorizer, resolver),
+      ...tokens.resources,
     ];
     let resources: readonly ServedResource[] = builtIn;
     const definitions = this.#informers.for<CustomResourceDefinition>(
@@ -195,7 +206,7 @@ export class ApiServerProcess implements AsyncComponent {
       {
         clock,
         log,
-        authenticator: parts.authenticator,
+        authenticator: withServiceAccountTokens(parts.authenticator, tokens),
         authorizer,
         audit: () => {},
         limits: { readOnly: Infinity, mutating: Infinity },
@@ -222,6 +233,7 @@ export class ApiServerProcess implements AsyncComponent {
       keepSystemNamespaces(this.#admissionConfig.namespaces, this.#client, own),
       this.#services.repair(own),
       keepKubernetesService(this.#client, own),
+      this.#policyToStore?.bootstrap(own),
       runCompactor(this.#etcd, own),
       createSystemPriorityClasses(this.#client, this.#clock),
       this.#definitionConditions.run(),

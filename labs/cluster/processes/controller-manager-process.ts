@@ -22,6 +22,11 @@ import { JobController } from "@/labs/world/controllers/job-controller";
 import { ReplicationManager } from "@/labs/world/controllers/replication-controller";
 import { StatefulSetController } from "@/labs/world/controllers/stateful-set-controller";
 import { TTLAfterFinishedController } from "@/labs/world/controllers/ttl-after-finished-controller";
+import { ResourceQuotaController } from "@/labs/world/controllers/resource-quota-controller";
+import { ServiceAccountsController } from "@/labs/world/controllers/service-accounts-controller";
+import { TokensController } from "@/labs/world/controllers/tokens-controller";
+import { ClusterRoleAggregationController } from "@/labs/rbac/in-cluster/aggregation-controller";
+import { ProtectionController } from "@/labs/csi/in-cluster/protection-controller";
 import { TaintEvictionController } from "@/labs/world/controllers/taint-eviction-controller";
 
 /** The controllers that only a cluster for people runs. Figures and scenarios do without their watches. */
@@ -34,6 +39,10 @@ const interactiveControllers = [
   TTLAfterFinishedController,
   EndpointsController,
   EndpointSliceMirroringController,
+  ResourceQuotaController,
+  ServiceAccountsController,
+  TokensController,
+  ClusterRoleAggregationController,
   GarbageCollectorController,
 ];
 
@@ -57,6 +66,7 @@ export class ControllerManagerProcess extends ElectedProcess {
       new NamespaceController(context, this.client),
       new EndpointSliceController(context, this.client),
       new PersistentVolumeController(context, this.client),
+      new ProtectionController(context, this.client),
       new AttachDetachController(context, this.client),
       new NodeLifecycleController(context, this.client),
       new PodGarbageCollector(context, this.client),

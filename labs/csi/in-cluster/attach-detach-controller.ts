@@ -11,7 +11,14 @@ import {
 } from "@reconcile/api";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import { changeNodeStatus } from "@/labs/world/client/node-status";
-import { attachedName, attachmentName, claimOf, isTerminated, volumeInformers } from "./volumes";
+import {
+  attachedName,
+  attachmentName,
+  claimOf,
+  claimsOf,
+  isTerminated,
+  volumeInformers,
+} from "./volumes";
 import { Controller, type ControllerContext } from "@/labs/world/controllers/controller";
 
 /** A volume is torn off a node that does not answer, mounted or not, after so many ms (`maxWaitForUnmountDuration`). */
@@ -74,10 +81,7 @@ export class AttachDetachController extends Controller {
       onDelete: () => {},
     });
     const ofPod = (pod: Pod) => {
-      for (const { persistentVolumeClaim: source } of pod.spec?.volumes ?? []) {
-        const key = `${pod.metadata?.namespace}/${source?.claimName}`;
-        ofClaim(this.#objects.claims.getIndexer().getByKey(key));
-      }
+      for (const key of claimsOf(pod)) ofClaim(this.#objects.claims.getIndexer().getByKey(key));
     };
     this.#pods.addEventHandler({
       onAdd: ofPod,
@@ -97,7 +101,7 @@ export class AttachDetachController extends Controller {
       .getIndexer()
       .list()
       .filter(({ spec }) => spec.source.persistentVolumeName === name);
-    const wanted = volume === undefined ? [] : this.#nodesOf(volume);
+    const wanted = volume?.spec?.csi === undefined ? [] : this.#nodesOf(volume);
     for (const attachment of attachments) {
       if (attachment.metadata?.deletionTimestamp !== undefined) continue;
       if (wanted.includes(attachment.spec.nodeName)) await this.#keep(attachment, volume!);

@@ -10,9 +10,9 @@ import {
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import type { ControllerContext } from "@/labs/world/controllers/controller";
 import { Sidecar, type Driver } from "./sidecar";
-import { volumeCalls } from "./volumes";
+import { provisionerAnnotation, volumeCalls } from "./volumes";
 
-/** Makes a volume for each claim of its driver's classes, and deletes it when it is released: what external-provisioner does. Snapshots, topology and delayed binding are left out. */
+/** Makes a volume for each claim of its driver's classes, and deletes it when it is released: what external-provisioner does. Snapshots and topology are left out. */
 export class Provisioner extends Sidecar {
   readonly #classes;
 
@@ -55,11 +55,11 @@ export class Provisioner extends Sidecar {
     const storageClass = this.#classes.getIndexer().getByKey(spec?.storageClassName ?? "");
     if (
       storageClass?.provisioner !== this.driver.name ||
-      storageClass.volumeBindingMode === "WaitForFirstConsumer" ||
-      metadata?.deletionTimestamp !== undefined
+      metadata?.annotations?.[provisionerAnnotation] !== this.driver.name ||
+      metadata.deletionTimestamp !== undefined
     )
       return;
-    const { name = "", namespace = "", uid = "" } = metadata ?? {};
+    const { name = "", namespace = "", uid = "" } = metadata;
     const { storage = "1Gi" } = spec?.resources?.requests ?? {};
     const calls = volumeCalls({ controller: this.driver.service }, uid);
     const volumeHandle = await calls.create(parseQuantity(storage).value());
@@ -73,7 +73,6 @@ export class Provisioner extends Sidecar {
         storageClassName: metaNamespaceKeyFunc(storageClass),
         csi: { driver: this.driver.name, volumeHandle },
       },
-      status: { phase: "Available" },
     };
     try {
       await this.client.volumes().create(volume);

@@ -110,10 +110,12 @@ export class VolumeManager {
   }
 
   async #mount(pod: string, volume: PersistentVolume): Promise<void> {
+    // A path on the host or an NFS share needs no driver.
+    if (volume.spec?.csi === undefined) return;
     const record: MountRecord = {
       pod,
-      claim: volume.spec?.claimRef?.uid ?? "",
-      handle: volume.spec?.csi?.volumeHandle ?? "",
+      claim: volume.spec.claimRef?.uid ?? "",
+      handle: volume.spec.csi.volumeHandle,
       name: attachedName(volume),
     };
     // One operation per volume, as upstream: a slow unmount would otherwise delete the new mount's record.

@@ -19,6 +19,16 @@ export function claimOf({ spec }: PersistentVolume): string {
   return name === undefined ? "" : `${namespace}/${name}`;
 }
 
+/** The claims that a pod uses, each as `namespace/name`. */
+export function claimsOf({ metadata, spec }: Pod): string[] {
+  return (spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: source }) =>
+    source ? `${metadata?.namespace}/${source.claimName}` : [],
+  );
+}
+
+/** The annotation with which a claim that found no volume asks a driver for one. */
+export const provisionerAnnotation = "volume.kubernetes.io/storage-provisioner";
+
 /** Whether both say that they belong together. */
 export function isBound(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   return (

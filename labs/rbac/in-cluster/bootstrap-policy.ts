@@ -1,13 +1,8 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Subject } from "@reconcile/api";
 import type { RBACObjects } from "../solution/resolver";
+import { authenticationReader, defaultClusterRoles, rbac, read, rule } from "./default-roles";
 
-const rbac = "rbac.authorization.k8s.io";
-const rule = (apiGroups: string[], resources: string[], ...verbs: string[]): PolicyRule => ({
-  apiGroups,
-  resources,
-  verbs,
-});
-const read = ["get", "list", "watch"] as const;
+const health = ["/healthz", "/livez", "/readyz", "/version", "/version/"];
 
 /** What each component may do: plugin/pkg/auth/authorizer/rbac/bootstrappolicy, as far as the cluster's components go. */
 const components: readonly {
@@ -142,7 +137,11 @@ const components: readonly {
     name: "system:basic-user",
     subject: { kind: "Group", name: "system:authenticated" },
     rules: [
-      rule(["authorization.k8s.io"], ["selfsubjectaccessreviews"], "create"),
+      rule(
+        ["authorization.k8s.io"],
+        ["selfsubjectaccessreviews", "selfsubjectrulesreviews"],
+        "create",
+      ),
       rule(["authentication.k8s.io"], ["selfsubjectreviews"], "create"),
     ],
   },
@@ -157,25 +156,36 @@ const components: readonly {
           "/api/*",
           "/apis",
           "/apis/*",
-          "/healthz",
-          "/livez",
+          "/openapi",
           "/openapi/*",
-          "/readyz",
-          "/version",
+          ...health,
         ],
       },
     ],
+  },
+  {
+    name: "system:public-info-viewer",
+    subject: { kind: "Group", name: "system:authenticated" },
+    rules: [{ verbs: ["get"], nonResourceURLs: health }],
+  },
+  {
+    name: "cluster-admin",
+    subject: { kind: "Group", name: "system:masters" },
+    rules: [rule(["*"], ["*"], "*"), { verbs: ["*"], nonResourceURLs: ["*"] }],
   },
 ];
 
 /** The roles and bindings that are there from the beginning. */
 export const bootstrapPolicy: RBACObjects = {
-  roles: [],
+  roles: [authenticationReader],
   roleBindings: [],
-  clusterRoles: components.map(({ name, rules }): ClusterRole => ({
-    metadata: { name },
-    rules: [...rules],
-  })),
+  clusterRoles: [
+    ...components.map(({ name, rules }): ClusterRole => ({
+      metadata: { name },
+      rules: [...rules],
+    })),
+    ...defaultClusterRoles,
+  ],
   clusterRoleBindings: components.map(({ name, subject }): ClusterRoleBinding => ({
     metadata: { name },
     roleRef: { apiGroup: rbac, kind: "ClusterRole", name },

@@ -44,15 +44,18 @@ export class LoopbackClient {
     return this.#call<T, "get">(resource, "get")({ namespace, user }, name, {});
   }
 
+  async listIn<T extends KubernetesObject>(resource: string, namespace: string): Promise<T[]> {
+    return (await this.#call<T, "list">(resource, "list")({ namespace, user }, {})).items;
+  }
+
   create<T extends KubernetesObject>(resource: string, object: T): Promise<T> {
-    const namespace = object.metadata?.namespace ?? "";
-    return this.#call<T, "create">(resource, "create")({ namespace, user }, object, {});
+    return this.#call<T, "create">(resource, "create")(contextOf(object), object, {});
   }
 
   /** The object names the version that it replaces. */
   async updateStatus<T extends KubernetesObject>(resource: string, object: T): Promise<void> {
     const update = this.#call<T, "update">(`${resource}/status`, "update");
-    await update(everywhere, object.metadata?.name ?? "", object, {});
+    await update(contextOf(object), object.metadata?.name ?? "", object, {});
   }
 
   listerWatcher<T extends KubernetesObject>(resource: string): ListerWatcher<T> {
@@ -89,3 +92,7 @@ export class LoopbackClient {
 }
 
 const everywhere: StorageContext = { namespace: "", user };
+const contextOf = ({ metadata }: KubernetesObject): StorageContext => ({
+  namespace: metadata?.namespace ?? "",
+  user,
+});

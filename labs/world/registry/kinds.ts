@@ -17,6 +17,7 @@ import { leases } from "./coordination/lease";
 import { configMaps } from "./core/config-map";
 import { endpoints } from "./core/endpoints";
 import { events } from "./core/event";
+import { limitRanges } from "./core/limit-range";
 import { namespaces } from "./core/namespace";
 import { nodes } from "./core/node";
 import { persistentVolumes } from "./core/persistent-volume";
@@ -24,6 +25,7 @@ import { persistentVolumeClaims } from "./core/persistent-volume-claim";
 import { pods } from "./core/pod";
 import { podTemplates } from "./core/pod-template";
 import { replicationControllers } from "./core/replication-controller";
+import { resourceQuotas } from "./core/resource-quota";
 import { secrets } from "./core/secret";
 import { services } from "./core/service";
 import { serviceAccounts } from "./core/service-account";
@@ -64,6 +66,7 @@ export const servedKinds: readonly ServedKind[] = [
   configMaps,
   endpoints,
   events,
+  limitRanges,
   namespaces,
   nodes,
   persistentVolumeClaims,
@@ -71,6 +74,7 @@ export const servedKinds: readonly ServedKind[] = [
   pods,
   podTemplates,
   replicationControllers,
+  resourceQuotas,
   secrets,
   serviceAccounts,
   services,

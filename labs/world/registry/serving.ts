@@ -59,6 +59,8 @@ export function discoverable(
   const { resource } = served;
   if (resource.endsWith("/scale"))
     return { ...served, discovery: { group: "autoscaling", version: "v1", kind: "Scale" } };
+  if (resource === "serviceaccounts/token")
+    return { ...served, discovery: { group: "authentication.k8s.io", version: "v1" } };
   if (resource === "pods/eviction")
     return { ...served, discovery: { group: "policy", version: "v1" } };
   return {

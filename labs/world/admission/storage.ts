@@ -1,0 +1,43 @@
+import type { AdmissionPlugin, PersistentVolumeClaim, StorageClass } from "@reconcile/api";
+import { isFor, type InformerOf } from "./plugin";
+
+export const claimProtection = "kubernetes.io/pvc-protection";
+export const volumeProtection = "kubernetes.io/pv-protection";
+
+/** Adds the finalizers that keep a claim while a pod uses it, and a volume while it is bound (plugin/pkg/admission/storage). */
+export const storageObjectInUseProtection: AdmissionPlugin = {
+  name: "StorageObjectInUseProtection",
+  handles: (operation) => operation === "CREATE",
+  async admit(attributes) {
+    const isClaim = isFor(attributes, "persistentvolumeclaims");
+    const metadata = attributes.object?.metadata;
+    if (!metadata || !(isClaim || isFor(attributes, "persistentvolumes"))) return;
+    const finalizer = isClaim ? claimProtection : volumeProtection;
+    metadata.finalizers = [...new Set([...(metadata.finalizers ?? []), finalizer])];
+  },
+};
+
+/** The name of the newest class that is marked as the default. */
+export function defaultClassOf(classes: readonly StorageClass[]): string | undefined {
+  const createdAt = ({ metadata }: StorageClass) => Date.parse(metadata?.creationTimestamp ?? "");
+  return classes
+    .filter(
+      ({ metadata }) =>
+        metadata?.annotations?.["storageclass.kubernetes.io/is-default-class"] === "true",
+    )
+    .sort((a, b) => createdAt(b) - createdAt(a))[0]?.metadata?.name;
+}
+
+export function defaultStorageClass(informerOf: InformerOf): AdmissionPlugin {
+  const classes = informerOf<StorageClass>("storageclasses").getIndexer();
+  return {
+    name: "DefaultStorageClass",
+    handles: (operation) => operation === "CREATE",
+    async admit(attributes) {
+      if (!isFor(attributes, "persistentvolumeclaims")) return;
+      const { spec } = attributes.object as PersistentVolumeClaim;
+      const name = defaultClassOf(classes.list());
+      if (spec && name) spec.storageClassName ??= name;
+    },
+  };
+}
