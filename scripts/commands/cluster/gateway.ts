@@ -30,7 +30,9 @@ async function requestOf(incoming: IncomingMessage, schemas: Schemas): Promise<H
   const { method = "GET", url = "/" } = incoming;
   const headers = Object.fromEntries(
     Object.entries(incoming.headers)
-      .filter(([name]) => /^(accept|content-type|user-agent|impersonate-.*)$/.test(name))
+      .filter(([name]) =>
+        /^(accept|authorization|content-type|user-agent|impersonate-.*)$/.test(name),
+      )
       .map(([name, value]) => [name, String(value)]),
   );
   const body = Buffer.concat(chunks);

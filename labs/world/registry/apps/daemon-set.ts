@@ -1,18 +1,14 @@
-import { deepEqual, fieldInvalid, fieldNotSupported, fieldRequired } from "@reconcile/api";
-import type {
-  DaemonSet as Base,
-  DaemonSetSpec,
-  FieldError,
-  IntOrString,
-  RollingUpdateDeployment,
-} from "@reconcile/api";
+import { deepEqual } from "@reconcile/api";
+import type { DaemonSet as Base, DaemonSetSpec, RollingUpdateDeployment } from "@reconcile/api";
 import { age, at, computed, name, templateColumns } from "../../printers/columns";
 import { joined, pairsOf } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
-import { validatePodTemplate } from "../pod-spec/validation";
+import { podSpecWarnings } from "../pod-spec/warnings";
 import { validateImmutable, validateNonNegative } from "../validation/common";
-import { validateLongRunning, validateWorkloadSelector } from "../validation/workload";
+import { errorsOf, type Field } from "../validation/field";
+import { checkAtMost100Percent, checkIntOrPercent } from "../validation/formats";
+import { checkSelectedTemplate } from "../validation/workload";
 
 interface UpdateStrategy {
   type?: "RollingUpdate" | "OnDelete";
@@ -59,18 +55,15 @@ export const daemonSets = defineKind<DaemonSet>({
     );
   },
   validate: ({ spec }) => [
-    // Upstream reports a missing selector only as a mismatch.
-    ...validateWorkloadSelector(spec, "daemonset").filter(
-      ({ type }) => spec?.selector || type !== "FieldValueRequired",
-    ),
-    ...validatePodTemplate(spec?.template, "spec.template"),
-    ...validateLongRunning(spec?.template, "DaemonSet"),
+    ...errorsOf(spec, "spec", (field) => checkSelectedTemplate(field, "DaemonSet")),
     ...validateNonNegative(spec?.minReadySeconds, "spec.minReadySeconds"),
-    ...validateStrategy(spec?.updateStrategy),
+    ...errorsOf(spec?.updateStrategy, "spec.updateStrategy", checkStrategy),
     ...validateNonNegative(spec?.revisionHistoryLimit, "spec.revisionHistoryLimit"),
   ],
   validateUpdate: (set, old) =>
     validateImmutable(set.spec?.selector, old.spec?.selector, "spec.selector"),
+  warnings: ({ spec }, old) =>
+    old ? [] : podSpecWarnings(spec?.template.spec, "spec.template.spec"),
   columns: [
     name,
     at("Desired", ".status.desiredNumberScheduled", "0"),
@@ -90,41 +83,19 @@ function setTemplateGeneration({ metadata = {} }: DaemonSet, generation: number)
   metadata.annotations = { ...metadata.annotations, [templateGeneration]: String(generation) };
 }
 
-function validateStrategy({ type, rollingUpdate = {} }: UpdateStrategy = {}): FieldError[] {
-  const path = "spec.updateStrategy";
-  if (type === undefined || type === "OnDelete") return [];
+function checkStrategy(strategy: Field<UpdateStrategy>): void {
+  const { type = "OnDelete" } = strategy.value ?? {};
+  if (type === "OnDelete") return;
   if (type !== "RollingUpdate")
-    return [
-      fieldNotSupported(path, { Type: type, RollingUpdate: null }, ["RollingUpdate", "OnDelete"]),
-    ];
-  const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate;
-  const [unavailablePath, surgePath] = [
-    `${path}.rollingUpdate.maxUnavailable`,
-    `${path}.rollingUpdate.maxSurge`,
-  ];
-  const errors = [
-    ...validateShare(maxUnavailable, unavailablePath),
-    ...validateShare(maxSurge, surgePath),
-  ];
-  const isSet = (share: IntOrString) => Boolean(parseInt(String(share)));
-  if (isSet(maxUnavailable) && isSet(maxSurge))
-    errors.push(
-      fieldInvalid(surgePath, maxSurge, "may not be set when maxUnavailable is non-zero"),
-    );
-  if (!isSet(maxUnavailable) && !isSet(maxSurge))
-    errors.push(fieldRequired(unavailablePath, "cannot be 0 when maxSurge is 0"));
-  return errors;
-}
-
-function validateShare(share: IntOrString, path: string): FieldError[] {
-  if (typeof share === "number") return validateNonNegative(share, path);
-  if (!/^\d+%$/.test(share))
-    return [
-      fieldInvalid(
-        path,
-        share,
-        "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')",
-      ),
-    ];
-  return parseInt(share) > 100 ? [fieldInvalid(path, share, "must not be greater than 100%")] : [];
+    return strategy.notSupported(["RollingUpdate", "OnDelete"], {
+      Type: type,
+      RollingUpdate: null,
+    });
+  const rolling = strategy.at("rollingUpdate");
+  const bounds = [rolling.at("maxUnavailable"), rolling.at("maxSurge")] as const;
+  bounds.forEach(checkIntOrPercent);
+  bounds.forEach(checkAtMost100Percent);
+  const nonZero = bounds.filter(({ value }) => parseInt(String(value), 10));
+  if (nonZero.length === 2) bounds[1].invalid("may not be set when maxUnavailable is non-zero");
+  if (nonZero.length === 0) bounds[0].required("cannot be 0 when maxSurge is 0");
 }

@@ -5,7 +5,7 @@ import { defaultPodTemplate } from "../pod-spec/defaults";
 import { nameWarnings, podSpecWarnings } from "../pod-spec/warnings";
 import { isSame, validator, type Field, type Model, type Sent } from "../validation/field";
 import { checkAtMost100Percent, checkIntOrPercent } from "../validation/formats";
-import { checkSelectedTemplate } from "./replica-set";
+import { checkSelectedTemplate } from "../validation/workload";
 
 type Deployment = Model<V1Deployment>;
 

@@ -1,35 +1,12 @@
-import type { V1ReplicaSet, V1ReplicaSetSpec } from "@kubernetes/client-node";
+import type { V1ReplicaSet } from "@kubernetes/client-node";
 import { age, at, name, templateColumns } from "../../printers/columns";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
-import { checkPodTemplate } from "../pod-spec/validation";
 import { podSpecWarnings } from "../pod-spec/warnings";
-import { checkLabelSelector, selects } from "../validation/common";
-import { sortedMap, validator, type Field, type Model, type Sent } from "../validation/field";
+import { validator, type Model } from "../validation/field";
+import { checkSelectedTemplate } from "../validation/workload";
 
 type ReplicaSet = Model<V1ReplicaSet>;
-
-/** The selector and the template of a ReplicaSet or a Deployment. */
-export function checkSelectedTemplate(spec: Field<Sent<V1ReplicaSetSpec>>): void {
-  const selector = spec.at("selector");
-  const template = spec.at("template");
-  const isEmpty = selector.at("matchLabels").isEmpty && selector.at("matchExpressions").isEmpty;
-  if (!selector.isSet) selector.required();
-  checkLabelSelector(selector);
-  if (selector.isSet && isEmpty) selector.invalid("empty selector is invalid for deployment");
-  const labels = template.at("metadata").at("labels");
-  const matches = selects(selector.value, labels.value);
-  if (matches === undefined) return selector.invalid("invalid label selector");
-  if (!matches)
-    labels.invalid("`selector` does not match template `labels`", sortedMap(labels.value));
-  checkPodTemplate(template);
-  const pod = template.at("spec");
-  pod.at("restartPolicy").oneOf(["Always"]);
-  if (pod.at("activeDeadlineSeconds").isSet)
-    pod
-      .at("activeDeadlineSeconds")
-      .forbidden("activeDeadlineSeconds in ReplicaSet is not Supported");
-}
 
 export const replicaSets = defineKind<ReplicaSet>({
   group: "apps",

@@ -1,14 +1,13 @@
 import { deepEqual, fieldForbidden, fieldInvalid, isDNS1123Label } from "@reconcile/api";
 import type { FieldError, StatefulSet as Base, StatefulSetSpec as BaseSpec } from "@reconcile/api";
 import { age, computed, name, templateColumns } from "../../printers/columns";
+import { checkClaimSpec, defaultClaimSpec } from "../core/claim-spec";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
+import { podSpecWarnings } from "../pod-spec/warnings";
 import { validateNonNegative } from "../validation/common";
-import {
-  validateLongRunning,
-  validateOneOf,
-  validateWorkloadSelector,
-} from "../validation/workload";
+import { errorsOf } from "../validation/field";
+import { checkSelectedTemplate, validateOneOf } from "../validation/workload";
 
 type Retention = "Retain" | "Delete";
 
@@ -55,7 +54,7 @@ export const statefulSets = defineKind<StatefulSet>({
     defaultPodTemplate(spec.template);
     for (const claim of spec.volumeClaimTemplates ?? []) {
       Object.assign(claim, { apiVersion: "v1", kind: "PersistentVolumeClaim" });
-      (claim.spec ??= {}).volumeMode ??= "Filesystem";
+      defaultClaimSpec((claim.spec ??= {}));
       (claim.status ??= {}).phase ??= "Pending";
     }
   },
@@ -70,9 +69,12 @@ export const statefulSets = defineKind<StatefulSet>({
     ...(spec?.serviceName ? isDNS1123Label(spec.serviceName) : []).map((problem) =>
       fieldInvalid("spec.serviceName", spec?.serviceName, problem),
     ),
-    // As upstream, it leaves the rest of the pod spec unchecked: a mistake there shows up as a FailedCreate event.
-    ...validateWorkloadSelector(spec, "statefulset"),
-    ...validateLongRunning(spec?.template, "StatefulSet"),
+    ...(spec?.volumeClaimTemplates ?? []).flatMap((claim, i) =>
+      errorsOf(claim.spec, `spec.volumeClaimTemplates[${i}].spec`, checkClaimSpec),
+    ),
+    ...errorsOf(spec && withClaimVolumes(spec), "spec", (field) =>
+      checkSelectedTemplate(field, "StatefulSet"),
+    ),
   ],
   validateUpdate(set, old) {
     const fixed = ({ spec }: StatefulSet) =>
@@ -89,12 +91,14 @@ export const statefulSets = defineKind<StatefulSet>({
       ),
     ];
   },
-  warnings: ({ spec }) =>
-    spec?.updateStrategy?.rollingUpdate?.maxUnavailable === undefined
+  warnings: ({ spec }, old) => [
+    ...(old ? [] : podSpecWarnings(spec?.template.spec, "spec.template.spec")),
+    ...(spec?.updateStrategy?.rollingUpdate?.maxUnavailable === undefined
       ? []
       : [
           "spec.updateStrategy.rollingUpdate.maxUnavailable is not simulated: pods are updated one at a time",
-        ],
+        ]),
+  ],
   columns: [
     name,
     computed<StatefulSet>(
@@ -105,6 +109,18 @@ export const statefulSets = defineKind<StatefulSet>({
     ...templateColumns.slice(0, 2),
   ],
 });
+
+/** Containers may mount the claims, which only become volumes in the pods. */
+function withClaimVolumes(spec: StatefulSetSpec): StatefulSetSpec {
+  const { template, volumeClaimTemplates = [] } = spec;
+  if (template?.spec === undefined) return spec;
+  const names = volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? "");
+  const volumes = [
+    ...names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...(template.spec.volumes ?? []).filter(({ name }) => !names.includes(name)),
+  ];
+  return { ...spec, template: { ...template, spec: { ...template.spec, volumes } } };
+}
 
 function validatePolicies(spec: StatefulSetSpec): FieldError[] {
   const errors: FieldError[] = [];

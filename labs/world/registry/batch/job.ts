@@ -24,7 +24,8 @@ import {
   validateLabelSelector,
   validateNonNegative,
 } from "../validation/common";
-import { labelMismatch, validateOneOf } from "../validation/workload";
+import { errorsOf } from "../validation/field";
+import { checkTemplateLabels, validateOneOf } from "../validation/workload";
 
 export interface JobSpec extends BaseSpec {
   podReplacementPolicy?: "TerminatingOrFailed" | "Failed";
@@ -129,7 +130,10 @@ export const jobs = defineKind<Job>({
       errors.push(...validateImmutable(spec[field], before[field], `spec.${field}`));
     return errors;
   },
-  warnings: ({ spec }) => jobWarnings(spec, "spec"),
+  warnings: ({ spec }, old) => [
+    ...(old ? [] : podSpecWarnings(spec?.template.spec, "spec.template.spec")),
+    ...jobWarnings(spec, "spec"),
+  ],
   columns: [
     name,
     computed<Job>("Status", (job) => {
@@ -202,7 +206,10 @@ function validateSelector(
   { uid = "", name = "" }: Job["metadata"] = {},
 ): FieldError[] {
   const labels = template?.metadata?.labels;
-  if (selector === undefined) return [fieldRequired("spec.selector"), labelMismatch(labels)];
+  const mismatch = errorsOf(template, "spec.template", (field) =>
+    checkTemplateLabels(field, selector),
+  );
+  if (selector === undefined) return [fieldRequired("spec.selector"), ...mismatch];
   const errors = validateLabelSelector(selector, "spec.selector");
   if (errors.length > 0) return errors;
   const parsed = labelSelectorAsSelector(selector);
@@ -216,7 +223,7 @@ function validateSelector(
     if (!parsed.matches(generated))
       errors.push(fieldInvalid("spec.selector", selector, "`selector` not auto-generated"));
   }
-  return parsed.matches(labels) ? errors : [...errors, labelMismatch(labels)];
+  return [...errors, ...mismatch];
 }
 
 function validateHostnames(

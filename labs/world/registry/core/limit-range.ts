@@ -1,7 +1,7 @@
 import { fieldDuplicate, fieldForbidden, fieldInvalid, fieldRequired } from "@reconcile/api";
 import type { FieldError, LimitRange, LimitRangeItem } from "@reconcile/api";
 import { at, name } from "../../printers/columns";
-import { defineKind } from "../kind";
+import { defineKind, noGeneration } from "../kind";
 import {
   canonicalize,
   isContainerResourceName,
@@ -27,6 +27,7 @@ export const limitRanges = defineKind<LimitRange>({
   resource: "limitranges",
   shortNames: ["limits"],
   watchCache: false,
+  desiredState: noGeneration,
   applyDefaults({ spec }) {
     for (const item of spec?.limits ?? []) {
       if (item.type === "Container") {

@@ -41,6 +41,7 @@ function checkUpdate(claim: Field<Claim>, { spec: old = {}, status }: Claim): vo
 export const persistentVolumeClaims = defineKind<Claim>({
   kind: "PersistentVolumeClaim",
   resource: "persistentvolumeclaims",
+  subresources: ["status"],
   shortNames: ["pvc"],
   desiredState: noGeneration,
   applyDefaults: (claim) => defaultClaimSpec((claim.spec ??= {})),

@@ -80,6 +80,7 @@ export const persistentVolumes = defineKind<Volume>({
   kind: "PersistentVolume",
   resource: "persistentvolumes",
   namespaced: false,
+  subresources: ["status"],
   shortNames: ["pv"],
   desiredState: noGeneration,
   applyDefaults(volume) {

@@ -1,17 +1,12 @@
-import { fieldRequired, selectorFromSet } from "@reconcile/api";
-import type {
-  FieldError,
-  KubernetesObject,
-  PodTemplateSpec,
-  ReplicaSetStatus,
-} from "@reconcile/api";
+import { fieldRequired } from "@reconcile/api";
+import type { KubernetesObject, PodTemplateSpec, ReplicaSetStatus } from "@reconcile/api";
 import { age, at, computed, name, templateColumns, wide } from "../../printers/columns";
 import { joined, pairsOf } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
-import { validatePodTemplate } from "../pod-spec/validation";
 import { validateNonNegative } from "../validation/common";
-import { labelMismatch, validateLongRunning } from "../validation/workload";
+import { errorsOf } from "../validation/field";
+import { checkLongRunningTemplate } from "../validation/workload";
 
 export interface ReplicationController extends KubernetesObject {
   spec?: {
@@ -49,7 +44,15 @@ export const replicationControllers = defineKind<ReplicationController>({
     ...validateNonNegative(spec.minReadySeconds, "spec.minReadySeconds"),
     ...(isEmpty(spec.selector) ? [fieldRequired("spec.selector")] : []),
     ...validateNonNegative(spec.replicas, "spec.replicas"),
-    ...validateTemplate(spec.template, spec.selector),
+    ...errorsOf(spec.template, "spec.template", (template) =>
+      template.isSet
+        ? checkLongRunningTemplate(
+            template,
+            { matchLabels: spec.selector },
+            "ReplicationController",
+          )
+        : template.required(),
+    ),
   ],
   columns: [
     name,
@@ -63,16 +66,3 @@ export const replicationControllers = defineKind<ReplicationController>({
     ),
   ],
 });
-
-function validateTemplate(
-  template: PodTemplateSpec | undefined,
-  selector: Record<string, string> | undefined,
-): FieldError[] {
-  if (template === undefined) return [fieldRequired("spec.template")];
-  const labels = template.metadata?.labels;
-  return [
-    ...(selectorFromSet(selector).matches(labels) ? [] : [labelMismatch(labels)]),
-    ...validatePodTemplate(template, "spec.template"),
-    ...validateLongRunning(template, "ReplicationController"),
-  ];
-}

@@ -1,7 +1,7 @@
 import { fieldInvalid, fieldRequired, isQualifiedName } from "@reconcile/api";
 import type { FieldError, ResourceQuota as Base, ResourceQuotaSpec } from "@reconcile/api";
 import { age, computed, name } from "../../printers/columns";
-import { defineKind } from "../kind";
+import { defineKind, noGeneration } from "../kind";
 import { errorsOf } from "../validation/field";
 import { canonicalize, checkResourceAmount } from "../validation/quantities";
 
@@ -36,6 +36,7 @@ export const resourceQuotas = defineKind<ResourceQuota>({
   subresources: ["status"],
   shortNames: ["quota"],
   watchCache: false,
+  desiredState: noGeneration,
   applyDefaults: ({ spec }) => canonicalize(spec?.hard),
   validate: ({ spec: { hard = {}, scopes = [], scopeSelector } = {} }) => [
     ...Object.entries(hard).flatMap(([entry, amount]) => [

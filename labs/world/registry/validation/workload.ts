@@ -1,64 +1,55 @@
-import {
-  fieldForbidden,
-  fieldInvalid,
-  fieldNotSupported,
-  fieldRequired,
-  labelSelectorAsSelector,
-} from "@reconcile/api";
-import type { FieldError, LabelSelector, PodTemplateSpec } from "@reconcile/api";
-import { validateLabelSelector } from "./common";
+import type { V1ReplicaSetSpec } from "@kubernetes/client-node";
+import type { FieldError } from "@reconcile/api";
+import type { PodTemplateSpec } from "../pod-spec/types";
+import { checkPodTemplate } from "../pod-spec/validation";
+import { checkLabelSelector, selects, type Selector } from "./common";
+import { errorsOf, sortedMap, type Field, type Sent } from "./field";
 
-/** The selector of a workload has to be valid, and to select the template's pods. @param kind as the message names it */
-export function validateWorkloadSelector(
-  spec: { selector?: LabelSelector; template?: PodTemplateSpec } | undefined,
-  kind: string,
-): FieldError[] {
-  const { selector, template } = spec ?? {};
-  const errors = selector
-    ? validateLabelSelector(selector, "spec.selector")
-    : [fieldRequired("spec.selector")];
-  if (selector && errors.length > 0) return errors;
-  const labels = template?.metadata?.labels;
-  if (
-    selector &&
-    !selector.matchExpressions?.length &&
-    !Object.keys(selector.matchLabels ?? {}).length
-  )
-    return [fieldInvalid("spec.selector", selector, `empty selector is invalid for ${kind}`)];
-  return labelSelectorAsSelector(selector).matches(labels)
-    ? errors
-    : [...errors, labelMismatch(labels)];
+type Kind = "ReplicaSet" | "StatefulSet" | "DaemonSet" | "ReplicationController";
+
+/** The selector and the template of a workload whose pods keep running. A Deployment's are checked as a ReplicaSet's. */
+export function checkSelectedTemplate(
+  spec: Field<Pick<Sent<V1ReplicaSetSpec>, "selector" | "template">>,
+  kind: Kind = "ReplicaSet",
+): void {
+  const selector = spec.at("selector");
+  const isEmpty = selector.at("matchLabels").isEmpty && selector.at("matchExpressions").isEmpty;
+  // Upstream reports a DaemonSet without a selector only as a mismatch.
+  if (!selector.isSet && kind !== "DaemonSet") selector.required();
+  checkLabelSelector(selector);
+  if (selector.isSet && isEmpty)
+    selector.invalid(
+      `empty selector is invalid for ${kind === "ReplicaSet" ? "deployment" : kind.toLowerCase()}`,
+    );
+  if (selects(selector.value) === undefined) return selector.invalid("invalid label selector");
+  checkLongRunningTemplate(spec.at("template"), selector.value, kind);
 }
 
-export const labelMismatch = (labels: object | undefined): FieldError =>
-  fieldInvalid(
-    "spec.template.metadata.labels",
-    labels ?? null,
-    "`selector` does not match template `labels`",
-  );
+export function checkLongRunningTemplate(
+  template: Field<PodTemplateSpec>,
+  selector: Selector | undefined,
+  kind: Kind,
+): void {
+  checkTemplateLabels(template, selector);
+  checkPodTemplate(template);
+  const pod = template.at("spec");
+  pod.at("restartPolicy").oneOf(["Always"]);
+  pod
+    .at("activeDeadlineSeconds")
+    .ifSet((field) => field.forbidden(`activeDeadlineSeconds in ${kind} is not Supported`));
+}
 
-/** The pods of every workload but a Job have to keep running. */
-export function validateLongRunning(
-  template: PodTemplateSpec | undefined,
-  kind: string,
-): FieldError[] {
-  const { restartPolicy = "Always", activeDeadlineSeconds } = template?.spec ?? {};
-  const errors = validateOneOf(restartPolicy, ["Always"], "spec.template.spec.restartPolicy");
-  if (activeDeadlineSeconds !== undefined)
-    errors.push(
-      fieldForbidden(
-        "spec.template.spec.activeDeadlineSeconds",
-        `activeDeadlineSeconds in ${kind} is not Supported`,
-      ),
-    );
-  return errors;
+export function checkTemplateLabels(
+  template: Field<PodTemplateSpec>,
+  selector: Selector | undefined,
+): void {
+  const labels = template.at("metadata").at("labels");
+  if (selects(selector, labels.value) === false)
+    labels.invalid("`selector` does not match template `labels`", sortedMap(labels.value));
 }
 
 export const validateOneOf = (
   value: string | undefined,
   supported: readonly string[],
   path: string,
-): FieldError[] =>
-  value === undefined || supported.includes(value)
-    ? []
-    : [fieldNotSupported(path, value, supported)];
+): FieldError[] => errorsOf(value, path, (field) => field.oneOfIfSet(supported));
