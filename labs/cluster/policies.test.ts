@@ -129,6 +129,8 @@ it("binds a waiting claim to the local volume on its pod's node, and protects bo
     },
   });
   expect(await phases()).toEqual(["Available", "Bound"]);
+  // The kubelet's first attempt may have come before the binding.
+  await sim.advance(15_000);
   expect((await api<Pod>("pods").get("db")).status?.phase).toBe("Running");
   await claims.delete("data");
   await volumes.delete("on-n2");

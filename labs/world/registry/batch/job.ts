@@ -19,6 +19,7 @@ import { ageOf } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
 import { validatePodTemplate } from "../pod-spec/validation";
+import { podSpecWarnings } from "../pod-spec/warnings";
 import {
   validateImmutable,
   validateLabelSelector,

@@ -81,8 +81,8 @@ function validateItem(item: LimitRangeItem, path: string): FieldError[] {
 function validateAmounts(item: LimitRangeItem, name: string, path: string): FieldError[] {
   const errors: FieldError[] = [];
   const amount = (list: List) => quantityOf(item[list]?.[name]);
-  const invalid = (list: List, why: string) =>
-    errors.push(fieldInvalid(`${path}.${list}[${name}]`, item[list]?.[name], why));
+  const invalid = (list: List, why: string, shown = list) =>
+    errors.push(fieldInvalid(`${path}.${list}[${name}]`, item[shown]?.[name], why));
   for (const [low, high, list] of orderings) {
     const [a, b] = [amount(low), amount(high)];
     if (!a || !b || a.cmp(b) <= 0) continue;
@@ -92,7 +92,9 @@ function validateAmounts(item: LimitRangeItem, name: string, path: string): Fiel
         : one === "default" && low === "defaultRequest"
           ? "default limit"
           : one;
-    invalid(list, `${word(low)} value ${a} is greater than ${word(high)} value ${b}`);
+    // For a default that is out of bounds, upstream shows the bound.
+    const shown = list !== "default" ? list : low === "min" ? low : high;
+    invalid(list, `${word(low)} value ${a} is greater than ${word(high)} value ${b}`, shown);
   }
   const [ratio, min, max] = [amount("maxLimitRequestRatio"), amount("min"), amount("max")];
   if (ratio && ratio.milliValue() < 1000)
