@@ -1,4 +1,10 @@
-import { addQuantities, deepEqual, formatResourceList, metaNamespaceKeyFunc } from "@reconcile/api";
+import {
+  addQuantities,
+  deepEqual,
+  formatResourceList,
+  metaNamespaceKeyFunc,
+  parseResourceList,
+} from "@reconcile/api";
 import type { KubernetesObject, Quantities, SharedIndexInformer } from "@reconcile/api";
 import type { ClusterClient } from "../client/cluster-client";
 import { onChange } from "../client/on-change";
@@ -20,8 +26,8 @@ export class ResourceQuotaController extends Controller {
   readonly #quotas: Watched<ResourceQuota>;
   /** The resources that quotas have named so far. */
   readonly #monitors = new Map<string, SharedIndexInformer<KubernetesObject>>();
-  /** When each quota's usage last changed. */
-  readonly #changedAt = new Map<string, number>();
+  /** When each quota's usage last grew. */
+  readonly #grewAt = new Map<string, number>();
 
   constructor(context: ControllerContext, client: ClusterClient) {
     super(context);
@@ -29,9 +35,8 @@ export class ResourceQuotaController extends Controller {
     this.#quotas = watched(context.informers, client, "", "resourcequotas");
     onChange(this.#quotas.informer, (quota, old, isDeleted) => {
       const key = metaNamespaceKeyFunc(quota);
-      if (isDeleted) this.#changedAt.delete(key);
-      else if (old?.status?.used && !deepEqual(old.status.used, quota.status?.used))
-        this.#changedAt.set(key, context.clock.now());
+      if (isDeleted) this.#grewAt.delete(key);
+      else if (old && hasGrown(old, quota)) this.#grewAt.set(key, context.clock.now());
       this.queue.add(key);
     });
   }
@@ -40,7 +45,7 @@ export class ResourceQuotaController extends Controller {
     const quota = this.#quotas.informer.getIndexer().getByKey(key);
     if (quota === undefined) return;
     const { hard = {} } = quota.spec ?? {};
-    const wait = (this.#changedAt.get(key) ?? -Infinity) + settlingTime - this.context.clock.now();
+    const wait = (this.#grewAt.get(key) ?? -Infinity) + settlingTime - this.context.clock.now();
     if (wait > 0 && deepEqual(hard, quota.status?.hard)) return this.queue.addAfter(key, wait);
     const used: Record<string, string> = {};
     for (const resource of new Set(Object.keys(hard).flatMap((entry) => chargedTo(entry) ?? []))) {
@@ -83,4 +88,11 @@ export class ResourceQuotaController extends Controller {
     this.#monitors.set(name, informer);
     return informer;
   }
+}
+
+function hasGrown(old: ResourceQuota, quota: ResourceQuota): boolean {
+  const before = parseResourceList(old.status?.used);
+  return Object.entries(parseResourceList(quota.status?.used)).some(
+    ([entry, amount]) => before[entry]?.cmp(amount) === -1,
+  );
 }
