@@ -82,6 +82,21 @@ describe("a StatefulSet", () => {
     await sim.advance(5_000);
     expect([await podsOf("db"), await claims()]).toEqual([[], ["data-db-0"]]);
   });
+
+  it("starts all pods at once if Parallel, and updates only the deleted ones if OnDelete", async () => {
+    const { api, history, podsOf, sim } = scene;
+    const sets = api("apps/statefulsets");
+    const policies = { podManagementPolicy: "Parallel", updateStrategy: { type: "OnDelete" } };
+    const create = () =>
+      sets.create("cache", { spec: { ...workload("cache", "cache:1"), replicas: 2, ...policies } });
+    expect((await history("cache", 3_000, ordinalAndTag, create)).map(String)).toContain(
+      "0=1?,1=1?",
+    );
+    await sets.patch("cache", { spec: setImage("cache:2") });
+    await api("pods").delete("cache-0");
+    await sim.advance(5_000);
+    expect((await podsOf("cache")).map(ordinalAndTag)).toEqual(["0=2", "1=1"]);
+  });
 });
 
 describe("a DaemonSet", () => {

@@ -47,7 +47,7 @@ export const swappableParts: readonly SwappablePart[] = [
   part("raft-election", "etcd", "Raft election", "Raft 选主"),
   part("raft-log", "etcd", "Raft log", "Raft 日志"),
   part("handler-chain", "apiserver", "Handler chain", "处理链"),
-  part("rbac", "apiserver", "RBAC", "RBAC", ["apiserver", "controller-manager"]),
+  part("rbac", "apiserver", "RBAC", "RBAC"),
   part("fair-queuing", "apiserver", "Fair queuing", "公平排队"),
   part("admission-chain", "apiserver", "Admission", "准入控制"),
   part("crd", "apiserver", "CRDs", "CRD"),

@@ -39,6 +39,7 @@ import { LiveCustomResources } from "@/labs/crd/in-cluster/custom-resources";
 import { DefinitionConditions } from "@/labs/crd/in-cluster/definition-conditions";
 import { evictions } from "@/labs/world/kube-apiserver/eviction";
 import { followConfiguration } from "@/labs/fair-queuing/in-cluster/flow-control";
+import { ClusterRoleAggregationController } from "@/labs/rbac/in-cluster/aggregation-controller";
 import { escalationAdmission } from "@/labs/rbac/in-cluster/escalation-admission";
 import { withServiceAccountTokens } from "@/labs/rbac/in-cluster/token-authenticator";
 import { ServiceAccountTokens } from "@/labs/world/service-account/tokens";
@@ -79,6 +80,7 @@ export class ApiServerProcess implements AsyncComponent {
   readonly #informers: InformerFactory;
   readonly #admissionConfig: AdmissionConfig;
   readonly #services: ServiceAllocator;
+  readonly #roleAggregation: ClusterRoleAggregationController;
   readonly #policyToStore: LiveRBAC | undefined;
   readonly #flowControl: FlowController;
   readonly #definitionConditions: DefinitionConditions;
@@ -103,6 +105,10 @@ export class ApiServerProcess implements AsyncComponent {
     this.#informers = new InformerFactory(capabilities, parts);
     const rbac = new LiveRBAC(this.#informers, this.#client);
     this.#policyToStore = storesPolicy ? rbac : undefined;
+    this.#roleAggregation = new ClusterRoleAggregationController(
+      { clock, log, parts, informers: this.#informers },
+      this.#client,
+    );
     const resolver = new RuleResolver(rbac);
     const authorizer = parts.authorizer(resolver);
     this.#admissionConfig = newAdmissionConfig({
@@ -233,6 +239,7 @@ export class ApiServerProcess implements AsyncComponent {
       keepSystemNamespaces(this.#admissionConfig.namespaces, this.#client, own),
       this.#services.repair(own),
       keepKubernetesService(this.#client, own),
+      this.#roleAggregation.run(1),
       this.#policyToStore?.bootstrap(own),
       runCompactor(this.#etcd, own),
       createSystemPriorityClasses(this.#client, this.#clock),

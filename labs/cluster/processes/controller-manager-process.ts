@@ -25,7 +25,6 @@ import { TTLAfterFinishedController } from "@/labs/world/controllers/ttl-after-f
 import { ResourceQuotaController } from "@/labs/world/controllers/resource-quota-controller";
 import { ServiceAccountsController } from "@/labs/world/controllers/service-accounts-controller";
 import { TokensController } from "@/labs/world/controllers/tokens-controller";
-import { ClusterRoleAggregationController } from "@/labs/rbac/in-cluster/aggregation-controller";
 import { ProtectionController } from "@/labs/csi/in-cluster/protection-controller";
 import { TaintEvictionController } from "@/labs/world/controllers/taint-eviction-controller";
 
@@ -42,7 +41,6 @@ const interactiveControllers = [
   ResourceQuotaController,
   ServiceAccountsController,
   TokensController,
-  ClusterRoleAggregationController,
   GarbageCollectorController,
 ];
 

@@ -1,30 +1,33 @@
-import { deepEqual, type ClusterRole } from "@reconcile/api";
+import { deepEqual, type ClusterRole, type SharedIndexInformer } from "@reconcile/api";
 import { aggregatedRules } from "../solution/aggregation";
-import { rbac } from "./default-roles";
-import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import { onChange } from "@/labs/world/client/on-change";
 import { Controller, type ControllerContext } from "@/labs/world/controllers/controller";
-import { watched, type Watched } from "@/labs/world/controllers/objects";
+import type { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
 
-/** Keeps the rules of the ClusterRoles that have an aggregation rule up to date (pkg/controller/clusterroleaggregation). */
+/**
+ * Keeps the rules of aggregated ClusterRoles up to date (pkg/controller/clusterroleaggregation).
+ * It runs in the API server, so that switching the RBAC part restarts only that process.
+ */
 export class ClusterRoleAggregationController extends Controller {
-  readonly #roles: Watched<ClusterRole>;
+  readonly #roles: SharedIndexInformer<ClusterRole>;
+  readonly #client: LoopbackClient;
 
-  constructor(context: ControllerContext, client: ClusterClient) {
+  constructor(context: ControllerContext, client: LoopbackClient) {
     super(context);
-    this.#roles = watched(context.informers, client, rbac, "clusterroles");
-    onChange(this.#roles.informer, () => this.queue.add("all"));
+    this.#client = client;
+    this.#roles = context.informers.for("clusterroles", () => client.listerWatcher("clusterroles"));
+    onChange(this.#roles, () => this.queue.add("all"));
   }
 
   /** Any role may be a part of any other, so there is only one key. */
   protected async reconcile(): Promise<void> {
-    const all = this.#roles.informer.getIndexer().list();
+    const all = this.#roles.getIndexer().list();
     // Backwards, so that `view` is done before `edit` and `admin`, which build on it.
     for (const [i, role] of [...all.entries()].reverse()) {
       if (role.aggregationRule === undefined) continue;
       const rules = [...aggregatedRules(role, all)];
       if (!deepEqual(rules, role.rules ?? []))
-        all[i] = await this.#roles.clientFor(role).update({ ...role, rules });
+        all[i] = await this.#client.update("clusterroles", { ...role, rules });
     }
   }
 }

@@ -53,7 +53,6 @@ const components: readonly {
       rule([""], ["persistentvolumes/status", "persistentvolumeclaims/status"], "update"),
       rule([""], ["persistentvolumeclaims", "serviceaccounts"], "create"),
       rule([""], ["configmaps", "secrets"], "create", "update"),
-      rule([rbac], ["clusterroles"], "update", "escalate"),
       rule(["autoscaling"], ["horizontalpodautoscalers"], ...read),
       rule(["autoscaling"], ["horizontalpodautoscalers/status"], "patch"),
       rule(["policy"], ["poddisruptionbudgets", "poddisruptionbudgets/status"], ...read, "update"),

@@ -53,9 +53,13 @@ export class LoopbackClient {
   }
 
   /** The object names the version that it replaces. */
+  async update<T extends KubernetesObject>(resource: string, object: T): Promise<T> {
+    const update = this.#call<T, "update">(resource, "update");
+    return (await update(contextOf(object), object.metadata?.name ?? "", object, {})).object;
+  }
+
   async updateStatus<T extends KubernetesObject>(resource: string, object: T): Promise<void> {
-    const update = this.#call<T, "update">(`${resource}/status`, "update");
-    await update(contextOf(object), object.metadata?.name ?? "", object, {});
+    await this.update(`${resource}/status`, object);
   }
 
   listerWatcher<T extends KubernetesObject>(resource: string): ListerWatcher<T> {
