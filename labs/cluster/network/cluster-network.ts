@@ -41,7 +41,7 @@ interface Sender extends Peer {
 }
 
 /** The terminal's address, when it calls a node port, a load balancer or an Ingress. */
-export const outsideAddress = "198.51.100.7";
+const outsideAddress = "198.51.100.7";
 
 /** Cluster DNS has no pods. To NetworkPolicies it looks like CoreDNS. */
 const dnsServer: Peer = {
@@ -170,6 +170,8 @@ export class ClusterNetwork implements PodConnector {
     if (flow.verdict === "reject") return refused;
     if (flow.verdict === "drop") return timedOut;
     const endpoint = flow.endpoint ?? { ip, port };
+    // A hand-made slice may hold a DNS name.
+    if (!isAddress(endpoint.ip)) return timedOut;
     const pods = this.#pods().filter(
       ({ status }) => status?.podIP === endpoint.ip && status.phase === "Running",
     );

@@ -1,4 +1,5 @@
 import type { Clock, OCIState } from "@reconcile/api";
+import { messageOf } from "../printers/format";
 import { LowLevelRuntime } from "../runtime/oci-runtime";
 import { Signals, type Host, type Streams } from "../shell/process";
 import { runProgram } from "../shell/shell";
@@ -112,7 +113,13 @@ export class ShellRuntime extends LowLevelRuntime {
     if (!container.host) void this.wait(id).then(() => killAll(container));
     container.host ??= container.setup.newHost();
     container.processes.add(signals);
-    const exitCode = await runProgram(argv, container.host, streams, signals);
+    // A request runs the student's kube-proxy and CNI code, which may throw.
+    const exitCode = await runProgram(argv, container.host, streams, signals).catch(
+      (error: unknown) => {
+        streams.stderr(`${argv[0]}: the node failed to run the command: ${messageOf(error)}\n`);
+        return 1;
+      },
+    );
     container.processes.delete(signals);
     return signals.isKilled ? killed : exitCode;
   }
