@@ -105,6 +105,7 @@ describe("a Service", () => {
     expect((await sim.drive(() => services.get("web"))).spec?.clusterIP).toBe("10.96.0.10");
     await sim.drive(() => services.delete("web"));
     const addresses = cluster.client.resource("networking.k8s.io", "v1", "ipaddresses", undefined);
+    await sim.advance(1_000);
     // Only the address of the Service `kubernetes` is left.
     expect((await sim.drive(() => addresses.list({}))).items).toMatchObject([
       { metadata: { name: "10.96.0.1" } },

@@ -166,6 +166,15 @@ describe("a container", () => {
     expect(await show()).toBe("red@n1 blue red");
     expect(await sh("client", "cat /more/*")).toBe('app="client"sesame');
   });
+
+  it("has the token of its service account", async () => {
+    expect(
+      await sh(
+        "client",
+        "cd /var/run/secrets/kubernetes.io/serviceaccount; test -s token && cat namespace",
+      ),
+    ).toBe("default");
+  });
 });
 
 describe("kubectl exec", () => {

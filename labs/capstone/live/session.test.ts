@@ -116,7 +116,8 @@ describe("the shell", () => {
   });
 
   it.each([
-    ["kubectl exec -it web -- sh", "containers are simulated"],
+    ["kubectl exec -it web -- sh", "can't open an interactive shell"],
+    ["kubectl port-forward web 80", "containers are simulated"],
     ["kubectl get pods --nope", "unknown flag: --nope"],
     ["kubectl delete nodes", "no name was specified"],
     ["kubectl get 'pods", "quote is not closed"],

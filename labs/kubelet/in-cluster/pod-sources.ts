@@ -19,21 +19,12 @@ export async function readSource(
     const encoded = Object.entries((kind === "secret" ? data : binaryData) ?? {});
     return new Map([
       ...Object.entries((kind === "configmap" && data) || {}),
-      ...encoded.map(([key, value]) => [key, decoded(value)] as const),
+      ...encoded.map(([key, value]) => [key, decodeBase64(value) ?? ""] as const),
     ]);
   } catch (error) {
     if (!isNotFound(error)) throw error;
     if (optional) return undefined;
     throw new Error(`${kind} "${name}" not found`, { cause: error });
-  }
-}
-
-function decoded(base64: string): string {
-  try {
-    return decodeBase64(base64);
-  } catch {
-    // Simulated files hold text only.
-    return "\uFFFD";
   }
 }
 

@@ -6,6 +6,7 @@ import type { LoopbackClient } from "./loopback";
 /** Gives a new Ingress without a class the newest default IngressClass (plugin/pkg/admission/network/defaultingressclass). */
 export function defaultIngressClass(client: LoopbackClient): AdmissionPlugin {
   return {
+    name: "DefaultIngressClass",
     handles: (operation) => operation === "CREATE",
     async admit({ resource, object }) {
       if (resource.group !== "networking.k8s.io" || resource.resource !== "ingresses") return;
