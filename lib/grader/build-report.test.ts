@@ -32,7 +32,7 @@ const passed = (id: string, more: object = {}): GuestEvent => ({
   type: "finished",
   report: { id, group: "g", status: "passed", hidden: false, virtualMs: 1, logs: [], ...more },
 });
-/** Failed under a schedule of these faults. */
+/** A test that failed under a schedule with these faults. */
 const failedUnder = (faults: readonly unknown[], hidden = false): GuestEvent =>
   passed(hidden ? "three" : "one", {
     status: "failed",

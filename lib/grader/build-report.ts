@@ -4,28 +4,34 @@ import type { Report, SourceFiles, Stop, TestReport, Verdict } from "../contract
 import { place, placeFailure, type Sources } from "./place";
 import { readEvents } from "./read-events";
 
-/** Characters that a run may say before its traces are left out of the report: what a trace holds is the student's, and is stored. */
+/**
+ * After a run has sent this many characters, its traces are left out of the report. Student code
+ * controls their size, and reports are stored.
+ */
 const roomForTraces = 2_000_000;
 
-/** What of a manifest a report is made with; a page has no more than this. */
+/** The part of a manifest that a report needs. Pages get only this part. */
 export type ReportedLab = Pick<LabManifest, "id" | "version" | "files" | "starter" | "tests">;
 
 export interface ReportOptions {
   readonly manifest: ReportedLab;
   readonly seed: number;
-  /** What was graded: places in the report are checked against it. */
+  /** The graded files. Positions in the report are checked against them. */
   readonly files: SourceFiles;
-  /** Whether the bundle that ran holds the hidden tests. */
+  /** Whether the bundle that ran includes the hidden tests. */
   readonly hidden: boolean;
-  /** Ids of the tests that were to run; all if absent. Part of a lab never passes. */
+  /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
   readonly only?: readonly string[];
   readonly engine: string;
 }
 
 /**
- * Makes a report of what a sandbox said. The one place that knows what a pass is: every test that the lab's manifest lists has
- * reported exactly once, in order, and passed; the harness came to its end exactly once; nothing stopped the run.
- * What comes from the sandbox is taken for hostile: unknown tests, repetitions and malformed events make the run "tampered".
+ * Builds a report from a sandbox's events. This is the only place that decides a pass: every test
+ * in the manifest passed, exactly once and in order, the harness finished exactly once, and nothing
+ * stopped the run.
+ *
+ * The events are untrusted. Unknown tests, repeated events and malformed events end the run as
+ * "tampered".
  */
 export class ReportBuilder {
   readonly #options: ReportOptions;
@@ -46,12 +52,15 @@ export class ReportBuilder {
     );
   }
 
-  /** The test that is running, for a run that never says another word. */
+  /** The test that is running, in case the run sends no further events. */
   get running(): string | undefined {
     return this.#started?.test;
   }
 
-  /** @param json what a pump returned. @param at wall time in ms since the run began. */
+  /**
+   * @param json the result of a pump
+   * @param at wall time since the run began, in ms
+   */
   add(json: string, at: number): void {
     this.#said += json.length;
     const events = readEvents(json);
@@ -106,7 +115,10 @@ export class ReportBuilder {
     return whole && this.#tests.every((test) => test.status === "passed") ? "passed" : "failed";
   }
 
-  /** A stop happened in the test that had begun; nothing is said about where in a hidden one. Code that does not compile did not even before. */
+  /**
+   * Adds the running test to a stop, and drops the details if that test is hidden. Compile errors
+   * belong to no test.
+   */
   #withTest(stop: Stop | undefined): Stop | undefined {
     if (!stop || !this.#started || stop.code === "compile-error") return stop;
     const { test } = this.#started;
@@ -144,7 +156,7 @@ export class ReportBuilder {
     }
   }
 
-  /** The report of a test, with everything that the manifest knows better taken from there. */
+  /** A test's report, with the fields that the manifest knows taken from the manifest. */
   #trusted(
     { trace, traceFocus, ...said }: Omit<TestReport, "realMs">,
     { id, group, hidden }: LabManifest["tests"][number],
@@ -173,7 +185,7 @@ export class ReportBuilder {
   }
 }
 
-/** A report of a run that never began. */
+/** The report of a run that never started. */
 export function stoppedReport(
   options: Omit<ReportOptions, "hidden">,
   stop: Stop,

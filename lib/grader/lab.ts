@@ -1,2 +1,2 @@
-/** Where labs of your own, written before lib/contract was there, import it from. */
+/** Kept for labs of other courses that were written before lib/contract existed. */
 export { defineLab } from "../contract/lab";

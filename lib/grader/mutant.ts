@@ -1,25 +1,25 @@
 import { applyPatch, parsePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import type { SourceFiles } from "@/lib/contract/report";
 
-/** A wrong solution: the reference with one mistake, which `mutants/<name>.patch` makes in it. */
+/** A wrong solution: the reference with the one mistake that `mutants/<name>.patch` introduces. */
 export interface Mutant {
   /** File name without ".patch". */
   readonly name: string;
   /** Id of the visible test that must catch it. */
   readonly killedBy: string;
-  /** What is wrong with it, in a sentence. */
+  /** The mistake, in one sentence. */
   readonly mistake: string;
-  /** The files that the mistake is in, whole. */
+  /** The full text of the changed files. */
   readonly files: SourceFiles;
 }
 
-/** A patch from which no mutant can be made. The message names hunk and file, and says what to do. */
+/** An invalid patch. The message names the hunk and the file, and says what to do. */
 export class MutantError extends Error {}
 
 /**
- * @param text two lines of words and the difference that the mistake makes in the reference, as `git diff` writes it. The difference must
- *   fit exactly; only at which line does not matter.
- * @param written those files of the reference that a student writes
+ * @param text a header of two lines, followed by a `git diff` against the reference. The hunks must
+ *   match exactly, but their line numbers are ignored.
+ * @param written the reference's editable files
  * @throws MutantError
  */
 export function parseMutant(lab: string, name: string, text: string, written: SourceFiles): Mutant {
@@ -44,15 +44,15 @@ export function parseMutant(lab: string, name: string, text: string, written: So
   return { name, killedBy, mistake, files };
 }
 
-/** The reference with a mutant's files in the place of its own. */
+/** Returns the reference with the mutant's files swapped in. */
 export function mutated(solution: SourceFiles, mutant: Mutant): SourceFiles {
   return { ...solution, ...mutant.files };
 }
 
-/** Where the difference begins, and the words end. */
+/** Matches the start of the diff, after the header. */
 const difference = /^(?:diff |--- |@@ )/m;
 
-/** The words above a mutant's difference. */
+/** Returns the header above a mutant's diff. */
 export function headOf(text: string): string {
   return text.slice(0, difference.exec(text)?.index);
 }

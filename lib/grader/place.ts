@@ -1,15 +1,17 @@
 import type { LabManifest } from "../contract/lab";
 import type { Failure, Position, SourceFiles } from "../contract/report";
 
-/** What places are checked against: the student's files, and the lab's own text for those that are read-only. */
+/**
+ * The texts that positions are checked against: the student's files and the lab's read-only files.
+ */
 export interface Sources {
   readonly lab: Pick<LabManifest, "files" | "starter">;
   readonly files: SourceFiles;
 }
 
 /**
- * A place in the sources, if there is such a line. The column becomes that of the line's first character: engines agree on
- * lines, not on columns.
+ * Returns the position if its line exists. The column becomes that of the line's first character,
+ * because engines agree on lines but not on columns.
  */
 export function place({ lab, files }: Sources, at: Position | undefined): { at?: Position } {
   if (!at) return {};
@@ -23,8 +25,8 @@ export function place({ lab, files }: Sources, at: Position | undefined): { at?:
 }
 
 /**
- * A failure whose places all exist. If a given file threw (`etcdError`, a backend that was asked for what it has not), its first place is
- * the line of the student's own that called it; if there is none, the given file's.
+ * Removes positions that do not exist from a failure. If a read-only file threw, the failure points
+ * to the student's line that called it, if there is one.
  */
 export function placeFailure(sources: Sources, { at, frames, ...rest }: Failure): Failure {
   const placed = frames?.flatMap((frame) => place(sources, frame).at ?? []) ?? [];

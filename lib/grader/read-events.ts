@@ -2,7 +2,7 @@ import * as z from "zod";
 import type { Json } from "@/lib/sim";
 import type { GuestEvent } from "./harness/protocol";
 
-/** What a sandbox may say, and how much of it. Anything else is no event. */
+/** The schemas and size limits of a sandbox's events. Anything else is rejected. */
 const text = (max: number) => z.string().max(max);
 const bilingual = z.strictObject({ en: text(4_000), zh: text(4_000) });
 const position = z.strictObject({ file: text(200), line: z.int().min(1), column: z.int().min(1) });
@@ -29,7 +29,7 @@ const trace = z.strictObject({
         process: text(1_000),
         kind: text(40),
         cause: z.int(),
-        // It came out of JSON.parse: it is JSON.
+        // The value comes from JSON.parse, so it is JSON.
         detail: z.custom<Json>(() => true),
       }),
     )
@@ -130,7 +130,7 @@ const event = z.discriminatedUnion("type", [
 
 const events = z.array(event).max(2_000);
 
-/** Reads what a pump returned; undefined if it is not what the harness writes. */
+/** Parses the result of a pump. Returns undefined if it does not match the schema. */
 export function readEvents(json: string): GuestEvent[] | undefined {
   try {
     const parsed = events.safeParse(JSON.parse(json));

@@ -1,13 +1,12 @@
-/** More at once tell nothing new. */
+/** The number of rejections reported at once. More would add nothing. */
 const told = 10;
 
-/** Enough to find those, and few enough to keep, whatever a program does. */
+/** The number of rejections kept, which limits the memory that a program can occupy. */
 const kept = 1_000;
 
 /**
- * Rejected promises that nobody handles so far. Every host collects them here and tells of them when the harness asks, because engines
- * learn of them at different moments.
- * @typeParam P what stands for a promise
+ * Collects unhandled rejections. Engines notice them at different moments, so every host collects
+ * them here and reports them only when the harness asks. @typeParam P the identity of a promise
  */
 export class Rejections<P, R> {
   readonly #reasons = new Map<P, R>();
@@ -20,7 +19,7 @@ export class Rejections<P, R> {
     this.#reasons.delete(promise);
   }
 
-  /** The reasons of the first ones. All are forgotten. */
+  /** Returns the first reasons, and forgets all rejections. */
   take(): R[] {
     const reasons = [...this.#reasons.values()].slice(0, told);
     this.#reasons.clear();

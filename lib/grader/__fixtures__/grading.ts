@@ -23,14 +23,17 @@ export interface Built {
   readonly engine: Engine;
   /** Grades in the server's engine, in this process. */
   grade(files: SourceFiles, seed?: number): Promise<Report>;
-  /** Grades the visible tests in a realm of this process's own engine, as a browser does. Trusted files only. */
+  /**
+   * Runs the visible tests in a V8 context of this process, as a browser does. Trusted files only.
+   */
   gradeInV8(files: SourceFiles, seed?: number): Promise<Report>;
   remove(): void;
 }
 
 /**
- * Publishes one of the fixtures' labs into a folder of its own. @param child with the server's child process beside it.
- * @param fuel polls that a grade may take.
+ * Publishes a fixture lab into a temporary folder.
+ * @param child whether to build the server's child process too
+ * @param fuel the fuel limit of a grade
  */
 export async function buildFixture(
   id: "tiny" | "probe" | "schedules",
@@ -55,7 +58,8 @@ export async function buildFixture(
         readFileSync(path.join(folder, "solution", file.path), "utf8"),
       ]),
     ),
-    // Endless loops burn all the fuel there is: a twentieth of the usual makes the same verdicts sooner.
+    // Endless loops use all their fuel, so a twentieth of the usual limit gives the same verdicts
+    // sooner.
     grade: (files, seed = 1) =>
       gradeHere(engine, { ...manifest, fuel: { reference: 1, limit: fuel } }, files, seed),
     gradeInV8: (files, seed = 1) =>
@@ -76,7 +80,7 @@ async function gradeInV8(
   const compiled = compile(files, manifest);
   const broken = compiled.ok ? {} : { stop: compiled.stop };
   if (compiled.modules.length === 0) return builder.finish({ ...broken, fuel: 0, realMs: 0 });
-  // An ordinary global object, as in a worker: that of other contexts cannot be frozen.
+  // An ordinary global object, as in a worker. A contextified one cannot be frozen.
   const realm = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   const api = vm.runInContext(bundle, realm) as GuestApi;
   for (const module of compiled.modules)

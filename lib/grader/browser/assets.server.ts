@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { projectRoot } from "@/lib/config/root";
 
-/** What `scripts/build-tools/sandbox.ts` leaves for the server, in build/sandbox/index.json. */
+/** The content of build/sandbox/index.json, which `scripts/build-tools/sandbox.ts` writes. */
 export interface SandboxIndex {
   /** Digest of the page and of the workers' scripts. */
   readonly version: string;
@@ -10,7 +10,10 @@ export interface SandboxIndex {
   readonly policy: string;
 }
 
-/** Addresses that a page hands to `createBrowserGrader`. All of them name a version and may be kept for ever. */
+/**
+ * The URLs that a page passes to `createBrowserGrader`. Each has a version and can be cached
+ * forever.
+ */
 export interface SandboxUrls {
   readonly frame: string;
   readonly compiler: string;
@@ -19,7 +22,8 @@ export interface SandboxUrls {
 
 /** @throws Error when the sandbox has not been built */
 export async function readSandboxIndex(): Promise<SandboxIndex> {
-  // Not bundled with the site: it is there only once the labs are built, and changes without the site when one is edited.
+  // Not bundled with the site: the file exists only after the labs are built, and it changes
+  // whenever a lab is edited.
   const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/sandbox/index.json");
   return JSON.parse(await readFile(file, "utf8")) as SandboxIndex;
 }
@@ -40,12 +44,12 @@ export function sandboxUrls({ version }: Pick<SandboxIndex, "version">): Sandbox
   };
 }
 
-/** The address of a lab's visible bundle. */
+/** The URL of a lab's visible bundle. */
 export function labBundleUrl(lab: string, version: string): string {
   return `/_reconcile/labs/${lab}/${version}.js`;
 }
 
-/** The address of the folder that `scripts/build-tools/cluster.ts` publishes. */
+/** The URL of the folder that `scripts/build-tools/cluster.ts` publishes. */
 export async function clusterAssetsUrl(): Promise<string> {
   const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster/version");
   return `/_reconcile/cluster/${await readFile(file, "utf8")}`;

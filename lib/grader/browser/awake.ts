@@ -1,6 +1,7 @@
 /**
- * Calls back once this page has been awake for `ms`. A laptop that slept, or a tab that the browser held back, counts for
- * the moment that it takes to wake up, so nobody runs out of time who had none. Returns the way out.
+ * Calls back after this page has been awake for `ms`. Time in which the laptop slept or the browser
+ * suspended the tab hardly counts, so it cannot cause a timeout.
+ * @returns a function that cancels the timer
  */
 export function afterAwake(ms: number, callback: () => void): () => void {
   const step = Math.min(ms, 1_000);

@@ -17,7 +17,7 @@ import { startBrowser, startSite } from "./testing/site";
 interface TestWindow {
   readonly grader: { createBrowserGrader(options: BrowserGraderOptions): BrowserGrader };
   lab?: BrowserGrader;
-  /** What it was made with. */
+  /** The options that the grader was created with. */
   made?: string;
 }
 
@@ -55,7 +55,7 @@ afterAll(async () => {
   server.close();
 });
 
-/** Runs files in the page, with the limits that everybody has. */
+/** Runs files in the page, with the default limits. */
 function run(
   files: SourceFiles,
   changes: Partial<BrowserGraderOptions> = {},
@@ -76,7 +76,10 @@ function run(
   );
 }
 
-/** What the browser's and the server's report must have in common: all but times, fuel, engine, hidden tests, and how an engine words its own errors. */
+/**
+ * The part of a report that must be equal in the browser and on the server. It leaves out times,
+ * fuel, the engine's name, hidden tests and the engine's own error messages.
+ */
 function comparable({
   tests,
   realMs: _realMs,
@@ -117,7 +120,8 @@ describe("the browser's grader", () => {
     }
   });
 
-  // Browsers keep quiet about what a script of another origin throws, and the lab's bundle must not count as one.
+  // Browsers hide errors thrown by a script of another origin. The lab's bundle must not count as
+  // one.
   it.each([
     ["Promise.reject(new Error('nobody cares'))", "nobody cares"],
     ["(async () => this.clock.sleep(NaN))()", "clock.sleep needs"],
@@ -174,7 +178,7 @@ describe("the browser's grader", () => {
   });
 
   it("calls a busy computer busy, not the code wrong", async () => {
-    // Endless, and with no limit but the longest wait: as if the computer had no time to get anywhere.
+    // An endless run that only the overall timeout ends, as on a computer that is too busy.
     const { report } = await run(
       submission({
         id: "x",
@@ -287,7 +291,7 @@ describe("the browser's grader", () => {
       .flat()
       .filter((attack) => attack.browser);
     const byClock = (attack: Attack): boolean => attack.browser?.includes("timeout") === true;
-    // The patient ones first: a grader is kept while its limits stay the same.
+    // Group the attacks by their limits, because a grader is reused while its limits stay the same.
     for (const attack of [...attacks.filter((one) => !byClock(one)), ...attacks.filter(byClock)]) {
       const { report } = await run(submission(attack), byClock(attack) ? { pieces: 20 } : {});
       const end =

@@ -7,44 +7,51 @@ import { FrameHost, type CallOptions, type CallOutcome, type FrameOptions } from
 import type { RunCall, RunEnd } from "./frame/runner.worker";
 
 export interface BrowserGraderOptions {
-  /** What of the lab's manifest a run here needs. */
+  /** The part of the lab's manifest that a run in the browser needs. */
   readonly lab: ReportedLab &
     Omit<CompiledFor, "rounds"> & { readonly fuel: Pick<LabManifest["fuel"], "limit"> };
-  /** Address of the lab's visible bundle. */
+  /** The URL of the lab's visible bundle. */
   readonly bundleUrl: string;
-  /** Addresses of the sandbox's page and of its workers' scripts: see `sandboxUrls`. */
+  /** The URLs of the sandbox page and of its workers' scripts. See `sandboxUrls`. */
   readonly sandbox: { readonly frame: string; readonly compiler: string; readonly runner: string };
-  /** What the tests may take of the processor, in pieces of known work (frame/pace.ts); 80 unless told otherwise. */
+  /** The tests' processor budget, in pieces of known work (frame/pace.ts). Default: 80. */
   readonly pieces?: number;
-  /** How long the sandbox's page may take to answer once it has loaded, in ms; 15,000 unless told otherwise. */
+  /** How long the sandbox page may take to respond after it has loaded, in ms. Default: 15,000. */
   readonly patienceMs?: number;
-  /** How long a run may take in all while the page is awake, however busy the computer is, in ms; three minutes unless told otherwise. */
+  /**
+   * The overall timeout of a run, in ms, counted while the page is awake. Default: three minutes.
+   */
   readonly longestMs?: number;
 }
 
 export interface BrowserGrader {
   /**
-   * Grades the files by the visible tests. Never rejects and always ends: what was aborted, or superseded by a later run, has
-   * the stop code "cancelled"; what could not be run here, "infrastructure", or "busy" where the computer had no time for it.
+   * Grades the files with the visible tests. Always resolves. The stop code is "cancelled" if the
+   * run was aborted or replaced by a later one, "infrastructure" if the sandbox failed, and "busy"
+   * if the computer was too busy to finish it.
    */
   run(
     files: SourceFiles,
     options?: { readonly seed?: number; readonly signal?: AbortSignal },
   ): Promise<Report>;
-  /** What keeps files from being compiled, by file; none where nothing is wrong, or nothing could be found out. Never rejects. */
+  /**
+   * Returns the compile errors, at most one for each file. The list is also empty if the compiler
+   * failed. Never rejects.
+   */
   check(files: SourceFiles): Promise<readonly Stop[]>;
-  /** Starts what a run needs, so that the first is as quick as the later ones. */
+  /** Starts the sandboxes ahead of time, so that the first run is as fast as later ones. */
   warm(): void;
-  /** Ends everything. Runs under way are cancelled. */
+  /** Removes the sandboxes and cancels any run in progress. */
   dispose(): void;
 }
 
-/** The seed of a run that names none; the server's is the same. */
+/** The default seed. The server uses the same one. */
 export const usualSeed = 1;
 
 /**
- * Pieces of known work, and characters of output (the server's too). A reference takes some 10 pieces; what has taken 80 without a loop
- * of its own is a built-in or a chain of promises without end. The compiler always ends within seconds, so its limit only ends what hangs.
+ * Limits on work (in pieces of known work) and on output (in characters, as on the server). A
+ * reference solution takes about 10 pieces. A run that takes 80 without an endless loop is stuck in
+ * a built-in or a promise chain. The compiler's limit only catches a hang.
  */
 const limits = {
   testPieces: 80,
@@ -54,15 +61,18 @@ const limits = {
   output: 8_000_000,
 };
 
-/** How often a frame that fails is replaced before the fault is told. */
+/** How many frames are tried before a failure is reported. */
 const tries = 3;
 
-/** Rounds of a loop, or calls, that one unit of the server's fuel stands for. */
+/** The number of loop iterations or calls that equal one unit of fuel on the server. */
 const roundsOfFuel = 10_000;
 
 const engine = "browser";
 
-/** A grader for one lab in this page. Student code runs in a worker of an opaque-origin iframe without a network. */
+/**
+ * Creates a grader for one lab in this page. Student code runs in a worker, inside an iframe with
+ * an opaque origin and no network access.
+ */
 export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrader {
   const { lab, sandbox } = options;
   const {
@@ -73,7 +83,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   const disposal = new AbortController();
   const texts = new Map<string, Promise<string>>();
   let running: AbortController | undefined;
-  /** What `check` compiled last. A run of these very files goes straight to the runner. */
+  /** The files that `check` compiled last. A run of the same files skips the compiler. */
   let checked: { readonly files: SourceFiles; readonly compiled: CallOutcome } | undefined;
 
   const text = (url: string): Promise<string> => {
@@ -81,7 +91,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     if (!found) {
       found = fetchText(url, disposal.signal);
       texts.set(url, found);
-      // What could not be fetched may be there next time.
+      // Do not cache a failed fetch.
       found.catch(() => texts.delete(url));
     }
     return found;
@@ -92,7 +102,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     source: await text(sandbox.compiler),
     fresh: false,
     patienceMs,
-    // Whoever makes more rounds than this runs out of fuel on the server, too.
+    // Code that loops more often than this would also run out of fuel on the server.
     setup: {
       files: lab.files,
       starter: lab.starter,
@@ -148,7 +158,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     return builder.finish({ fuel: 0, realMs: passed(), ...(stop && { stop }) });
   }
 
-  /** A loop that was stopped is shown at its line, as every place in a report: by the line's first character. */
+  /** Reports a stopped loop at the first character of its line, like every position in a report. */
   function endOf({ stop }: RunEnd, files: SourceFiles): Stop | undefined {
     if (!stop) return undefined;
     const { at, ...rest } = stop;
@@ -194,11 +204,13 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   };
 }
 
-/** One kind of frame: made when needed, made anew when it is gone. */
+/**
+ * Holds one sandbox frame. It creates the frame on demand, and again after the frame is removed.
+ */
 export class Sandbox {
   readonly #options: () => Promise<FrameOptions>;
   #frame: Promise<FrameHost> | undefined;
-  /** What `#frame` has resolved to. */
+  /** The resolved value of `#frame`. */
   #host: FrameHost | undefined;
   #closed = false;
 
@@ -208,12 +220,12 @@ export class Sandbox {
 
   /** @throws Error when the frame's scripts cannot be fetched */
   async call(data: unknown, options: CallOptions): Promise<CallOutcome> {
-    // At once if the frame is there: after an `await`, the page would first render that a run has begun.
+    // Call synchronously if the frame is ready. After an `await`, the page would render first.
     return (this.#host ?? (await this.#open())).call(data, options);
   }
 
   warm(): void {
-    // A failure is told to the run that needs the frame.
+    // The run that needs the frame reports the failure.
     this.#open().catch(() => undefined);
   }
 
@@ -246,7 +258,10 @@ export class Sandbox {
   }
 }
 
-/** Once more in a new frame when one fails: it may have been the network's fault, or the computer's. Ends with what the last one did. */
+/**
+ * Retries a call in a new frame if the frame fails, which the network or the computer may have
+ * caused. Returns the last outcome.
+ */
 async function persistently(call: () => Promise<CallOutcome>): Promise<CallOutcome> {
   for (let left = tries - 1; ; left--) {
     const outcome = await call().catch((error: unknown): CallOutcome => ({
@@ -254,14 +269,14 @@ async function persistently(call: () => Promise<CallOutcome>): Promise<CallOutco
       message: String(error),
       begun: false,
     }));
-    // What fells its process does it again.
+    // Code that crashes its process would crash it again.
     if (outcome.type !== "broken" || left === 0) return outcome;
   }
 }
 
 type NoResult = Exclude<CallOutcome, { type: "result" }>;
 
-/** A compiler that hangs or dies is our fault, whatever it was given. */
+/** A compiler that hangs or crashes is our fault, whatever its input was. */
 function compilerStop(outcome: NoResult): Stop {
   if (outcome.type === "busy" || outcome.type === "cancelled") return { code: outcome.type };
   const message = outcome.type === "late" ? "The compiler did not finish." : outcome.message;

@@ -4,35 +4,38 @@ import type { FromFrame, ToFrame } from "./protocol";
 export interface FrameOptions {
   /** The sandbox page. */
   readonly url: string;
-  /** Script of the workers, and what each is told when it starts. */
+  /** The workers' script, and the setup message that each worker gets when it starts. */
   readonly source: string;
   readonly setup: unknown;
-  /** A new worker for each call, started beforehand. */
+  /** Whether each call gets a new worker, which is started in advance. */
   readonly fresh: boolean;
-  /** How long the page in the frame may take to answer once it has loaded; above it, the frame is taken for broken. */
+  /** How long the frame may take to respond after it has loaded, before it counts as broken. */
   readonly patienceMs: number;
-  /** The frame is gone, whoever removed it. */
+  /** Called when the frame is removed, for any reason. */
   readonly onClose?: () => void;
 }
 
-/** How a call ended. But for a `result`, and a call that was `cancelled` before it began, the frame is gone. */
+/**
+ * How a call ended. The frame is removed in all cases except a `result` and a call that was
+ * `cancelled` before it began.
+ */
 export type CallOutcome =
   | { readonly type: "result"; readonly result: unknown }
-  /** The worker has had as much of the processor as it may take. */
+  /** The worker has used up its processor budget. */
   | { readonly type: "late" }
-  /** There was so little of the processor to be had that nothing can be said. */
+  /** The computer was too busy for the call to finish. */
   | { readonly type: "busy" }
   | { readonly type: "cancelled" }
-  /** The frame or its worker failed; `begun` if a worker was at the call. */
+  /** The frame or its worker failed. `begun` is true if a worker had started on the call. */
   | { readonly type: "broken"; readonly message: string; readonly begun: boolean };
 
 export interface CallOptions {
-  /** What a worker may do for the call, in pieces of known work (frame/pace.ts). */
+  /** The call's processor budget, in pieces of known work (frame/pace.ts). */
   readonly pieces: number;
-  /** How long all of it may take, waiting included, while the page is awake, in ms. */
+  /** The overall timeout in ms, including waiting, counted while the page is awake. */
   readonly longestMs: number;
   readonly signal: AbortSignal;
-  /** What the worker tells on its way, and when it did by the frame's clock, in ms. */
+  /** Receives the worker's progress messages, with their time in ms on the frame's clock. */
   readonly onProgress?: (progress: unknown, at: number) => void;
 }
 
@@ -43,14 +46,17 @@ interface Call extends CallOptions {
   done: number;
 }
 
-/** Most calls are over before measuring is worth its cost, in ms. */
+/** Measuring starts after this many ms. Most calls finish earlier. */
 const unmeasuredMs = 300;
-/** A frame that is measured says something many times a second. One that is silent for so long has crashed, in ms. */
+/**
+ * A frame sends many messages a second while it is measured. After this many ms of silence, it
+ * counts as crashed.
+ */
 const silenceMs = 20_000;
 
 /**
- * One sandboxed iframe and what goes on in it. Everything that can happen settles a call: its answer, its limit, a fault of
- * the worker or the frame, a frame that never opens, `close`.
+ * One sandboxed iframe and its calls. Every call settles: by a result, a limit, a failure of the
+ * worker or the frame, a frame that never opens, or `close`.
  */
 export class FrameHost {
   readonly #frame: HTMLIFrameElement;
@@ -59,7 +65,7 @@ export class FrameHost {
   readonly #options: FrameOptions;
   #next = 0;
   #closed = false;
-  /** Ends the watch for a frame that says nothing. */
+  /** Cancels the timer that detects a silent frame. */
   #heard: (() => void) | undefined;
 
   constructor(options: FrameOptions) {
@@ -72,7 +78,8 @@ export class FrameHost {
     this.#frame.title = "sandbox";
     this.#frame.hidden = true;
     this.#frame.src = options.url;
-    // An opaque origin has no name to aim at; the window is that of the frame made here. What is sent before waits in the port.
+    // An opaque origin cannot be named as the target, but the window is the one created here.
+    // Earlier messages wait in the port.
     this.#frame.addEventListener(
       "load",
       () => {
@@ -97,7 +104,7 @@ export class FrameHost {
     return this.#closed;
   }
 
-  /** Hands `data` to a worker. Never rejects. */
+  /** Passes `data` to a worker. Never rejects. */
   call(data: unknown, options: CallOptions): Promise<CallOutcome> {
     const { signal } = options;
     if (this.#closed)
@@ -124,12 +131,12 @@ export class FrameHost {
     });
   }
 
-  /** Removes the frame, and with it every worker, whatever it is stuck in. */
+  /** Removes the frame and all its workers, even those that are stuck. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
     this.#heard?.();
-    // Removing the element ends the frame's process; terminating a worker would leave a loop in a built-in running.
+    // Removing the element ends the frame's process. `terminate()` would not stop a built-in.
     this.#frame.remove();
     this.#channel.port1.close();
     this.#options.onClose?.();
@@ -158,7 +165,7 @@ export class FrameHost {
       if (call.done > 0) this.#watch();
     } else if (message.type === "result") {
       call.settle({ type: "result", result: message.result });
-      // Starting a worker takes a core, so the page paints the result first.
+      // Starting a worker occupies a core, so let the page paint the result first.
       if (this.#options.fresh)
         requestAnimationFrame(() => setTimeout(() => this.#send({ type: "prepare" })));
     } else call.settle({ type: "broken", message: message.message, begun: true });
@@ -174,7 +181,7 @@ export class FrameHost {
     if (!this.#closed) this.#listen(silenceMs, "The sandbox has crashed.");
   }
 
-  /** Takes the frame for broken if it says nothing for so long. */
+  /** Treats the frame as broken if it sends nothing for `ms`. */
   #listen(ms: number, message: string): void {
     this.#heard?.();
     this.#heard = afterAwake(ms, () => this.#break(message));

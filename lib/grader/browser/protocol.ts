@@ -1,6 +1,8 @@
-/** What the page says to a sandbox frame, over the port that it hands it. */
+/** Messages from the page to a sandbox frame, sent over their port. */
 export type ToFrame =
-  /** Once, first. `source` is the script of the workers; `fresh`: a new worker for each call. */
+  /**
+   * The first message. `source` is the workers' script. With `fresh`, each call gets a new worker.
+   */
   | {
       readonly type: "open";
       readonly source: string;
@@ -10,27 +12,30 @@ export type ToFrame =
   | { readonly type: "call"; readonly id: number; readonly data: unknown }
   /** Start the worker for the next call, if there is none. */
   | { readonly type: "prepare" }
-  /** Measure from now on how much the worker can have done for the call that it is at. */
+  /** Start measuring the processor time of the call in progress. */
   | { readonly type: "pace"; readonly id: number };
 
 export type FromFrame =
-  /** The frame is there; its workers are starting. */
+  /** The frame has loaded, and its workers are starting. */
   | { readonly type: "opened"; readonly id: -1 }
-  /** The worker has begun with the call. */
+  /** The worker has started on the call. */
   | { readonly type: "begun"; readonly id: number }
-  /** While the worker was at the call, another one did one more piece of known work. */
+  /** The measuring worker finished another piece of known work during the call. */
   | { readonly type: "pace"; readonly id: number }
-  /** Where the call has got to, and when by the frame's clock, in ms. The last one is what is known of a call that had to be killed. */
+  /**
+   * The call's progress, with times in ms on the frame's clock. If the call is killed, this is all
+   * that is known about it.
+   */
   | {
       readonly type: "progress";
       readonly id: number;
       readonly progress: readonly (readonly [progress: unknown, at: number])[];
     }
   | { readonly type: "result"; readonly id: number; readonly result: unknown }
-  /** The worker failed. `id` is that of the call, or -1 where there was none. */
+  /** The worker failed. `id` is the call's id, or -1 if there was no call. */
   | { readonly type: "fault"; readonly id: number; readonly message: string };
 
-/** What a frame says to a worker. */
+/** Messages from a frame to a worker. */
 export type ToWorker =
   | { readonly type: "setup"; readonly setup: unknown }
   | { readonly type: "call"; readonly data: unknown };

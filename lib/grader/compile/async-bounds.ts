@@ -1,7 +1,10 @@
 import type { Node, Program } from "acorn";
 import type { AsyncBounds } from "../harness/stack";
 
-/** Where a program's async functions begin and end. @param program parsed with locations */
+/**
+ * Finds where a program's async functions begin and end.
+ * @param program parsed with locations
+ */
 export function asyncBoundsOf(program: Program): AsyncBounds {
   const bounds: [number, number][] = [];
   const open: { readonly node: Node; readonly isAsync: boolean }[] = [

@@ -16,7 +16,7 @@ export function boundNames(name: ts.BindingName): string[] {
   );
 }
 
-/** The names that a statement declares, apart from imports: those of values, and those of types. */
+/** The value names and type names that a statement declares, except imports. */
 export function declaredNames(statement: ts.Statement): {
   readonly values: readonly string[];
   readonly types: readonly string[];
@@ -44,7 +44,7 @@ function namesOf(statement: ts.Statement): string[] {
   return hasName && statement.name && ts.isIdentifier(statement.name) ? [statement.name.text] : [];
 }
 
-/** Whether a namespace holds more than types; those that do not are erased whole. */
+/** Whether a namespace contains values. A namespace with only types is erased. */
 export function isValueNamespace(node: ts.Node): node is ts.ModuleDeclaration {
   if (
     !ts.isModuleDeclaration(node) ||

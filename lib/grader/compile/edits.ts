@@ -1,11 +1,14 @@
-/** A change of a text: what stands in [at, end) becomes `text`. */
+/** A text edit: the range [at, end) is replaced by `text`. */
 export interface Edit {
   readonly at: number;
   readonly end: number;
   readonly text: string;
-  /** Opens or closes a node of the syntax tree, so that insertions at one place nest as the nodes do. */
+  /**
+   * The syntax node that this edit opens or closes, so that insertions at one offset nest
+   * correctly.
+   */
   readonly nests?: { readonly side: "open" | "close"; readonly depth: number };
-  /** Goes before blanks and semicolons: an erased `as T` leaves them at the end of an expression. */
+  /** Insert before trailing blanks and semicolons, which an erased `as T` leaves behind. */
   readonly hugs?: true;
 }
 
@@ -21,18 +24,21 @@ export function around(
   ];
 }
 
-/** After whatever ends there, before whatever begins. */
+/** An insertion after the nodes that end at this offset and before those that begin there. */
 export function inserted(at: number, text: string): Edit {
   return { at, end: at, text, nests: { side: "close", depth: 0 } };
 }
 
 export interface Edited {
   readonly text: string;
-  /** Where an offset of the new text was in the old one. */
+  /** Maps an offset in the new text to the old text. */
   sourceOffset(offset: number): number;
 }
 
-/** What closes comes first, the innermost before the others; then what opens, the outermost first; then what is replaced. */
+/**
+ * Orders edits at one offset: closing ones (innermost first), opening ones (outermost first), then
+ * replacements.
+ */
 function rank({ nests }: Edit): number {
   if (!nests) return Number.POSITIVE_INFINITY;
   return nests.side === "close" ? -1 - nests.depth : nests.depth;
@@ -49,7 +55,7 @@ export function applyEdits(text: string, edits: readonly Edit[]): Edited {
   const sorted = edits
     .map((edit) => hugging(text, edit))
     .sort((a, b) => a.at - b.at || (rank(a) === rank(b) ? 0 : rank(a) - rank(b)));
-  // Pairs: from this offset of the new text on, the old one is this far behind.
+  // Each mark maps an offset in the new text to an offset in the old text.
   const marks: { from: number; to: number; fixed: boolean }[] = [{ from: 0, to: 0, fixed: false }];
   let result = "";
   let copied = 0;
@@ -69,7 +75,7 @@ export function applyEdits(text: string, edits: readonly Edit[]): Edited {
   };
 }
 
-/** As many line breaks as a text has: what replaces it keeps the lines after it where they are. */
+/** Returns as many line breaks as `text` has, so that a replacement keeps later line numbers. */
 export function lineBreaks(text: string): string {
   return text.replace(/[^\n\r\u2028\u2029]+/g, "");
 }

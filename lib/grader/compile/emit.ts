@@ -12,10 +12,12 @@ const head = '(function(exports,require,__pow,__last){"use strict";return(functi
 const tail = "\n}).call(void 0)})";
 
 /**
- * JavaScript with imports → one expression, a function (exports, require, pow) that evaluates the module. Lines stay
- * where they are. Throws an Error if the source tries to end the function early and run outside of it.
- * @param rounds the most that all loops of the module may make together; then the expression is a function (loop) that returns the
- *   module's, and `loop(line)` is called when they have made more
+ * Turns a JavaScript module into one expression: a function (exports, require, pow) that evaluates
+ * the module. Line numbers are kept. Throws an Error if the source tries to close the function
+ * early and run outside it.
+ * @param rounds the limit on all loop iterations in the module. With it, the expression is a
+ *   function (loop) that returns the module's function, and `loop(line)` is called when the limit
+ *   is exceeded.
  */
 export function emit(javaScript: string, path: string, rounds?: number): Emitted {
   const { code } = transform(javaScript, {
@@ -24,9 +26,9 @@ export function emit(javaScript: string, path: string, rounds?: number): Emitted
     preserveDynamicImport: true,
   });
   const wrapped = head + code.replace(/^"use strict";/, "") + tail;
-  // Only browsers, which count rounds, ask where async functions are.
+  // Only browsers, which count iterations, need the positions of async functions.
   const locations = rounds !== undefined && code.includes("async");
-  // Parsed as the engines will parse it: a script, in which `<!--` begins a comment.
+  // Parse it as a script, as the engines will. In a script, `<!--` starts a comment.
   const program = parseJavaScript(wrapped, {
     ecmaVersion: "latest",
     sourceType: "script",

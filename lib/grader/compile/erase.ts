@@ -18,7 +18,10 @@ const said = {
   },
 } satisfies Record<string, Text>;
 
-/** Erases the types of a parsed file: the result has the same length, each remaining character in its old place. What `rewriting` is about is still to be edited in. */
+/**
+ * Replaces the types of a parsed file with blanks, so that all other characters keep their offsets.
+ * The caller still has to apply the edits of the `Rewriting`.
+ */
 export function eraseTypes(source: ts.SourceFile, { masks }: Rewriting): string {
   let refused: ts.Node | undefined;
   const javaScript = blankSourceFile(
@@ -35,7 +38,7 @@ export function eraseTypes(source: ts.SourceFile, { masks }: Rewriting): string 
   return javaScript;
 }
 
-/** What lower.ts rewrites; ts-blank-space leaves it as it stands. */
+/** Whether lower.ts rewrites this node. ts-blank-space leaves such nodes unchanged. */
 function isLowered(node: ts.Node): boolean {
   return ts.isEnumDeclaration(node) || ts.isTypeAssertionExpression(node) || ts.isModifier(node);
 }
@@ -49,8 +52,9 @@ function masked(source: ts.SourceFile, masks: Rewriting["masks"]): ts.SourceFile
 }
 
 /**
- * Parses the JavaScript of a file as an engine does. Finds what TypeScript's parser lets pass and an engine does not: names declared
- * twice, a `break` outside a loop, … Found here, because each engine puts it in other words and some do not say where.
+ * Finds the early errors that TypeScript's parser accepts, such as a name declared twice or a
+ * `break` outside a loop. Engines would find them too, but their messages differ and some give no
+ * position.
  */
 export function checkEarlyErrors(
   source: ts.SourceFile,

@@ -1,11 +1,11 @@
 import type { Position, Stop } from "../../contract/report";
 import type { Text } from "../../contract/text";
 
-/** Ends a compilation. Carries what the report's `stop` will say. */
+/** Ends a compilation. Holds the report's `stop`. */
 export class CompileError extends Error {
   readonly stop: Stop;
 
-  /** `said` is a parser's own words, or ours in both languages. */
+  /** `said` is a parser's message, or our own in both languages. */
   constructor(said: string | Text, at?: Position) {
     super(typeof said === "string" ? said : said.en);
     this.stop = {

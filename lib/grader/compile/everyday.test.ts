@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { compile } from ".";
 import { compiled, lab, outcome, run } from "./testing/compiled";
 
-/** What TypeScript itself makes of a file, evaluated. */
+/** Compiles a file with TypeScript itself, and evaluates it. */
 function asTypeScript(source: string): Record<string, unknown> {
   const { outputText } = ts.transpileModule(source, {
     compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.CommonJS },

@@ -7,17 +7,17 @@ import { apiModule } from "./options";
 import { parse, positionOf } from "./parse";
 import { namesInUse } from "./uses";
 
-/** What one import statement takes: the name that the other file exports ("*" for the whole module), and its name here. */
+/** One imported binding: its exported name ("*" for the whole module) and its local name. */
 interface Taken {
   readonly name: string;
-  /** Absent where it is only passed on. */
+  /** Absent if the binding is only re-exported. */
   readonly local?: string;
   readonly node: ts.Node;
 }
 
-/** What a file takes from and gives to others. */
+/** A file's imports and exports. */
 export interface ModuleShape {
-  /** Every `from "…"` that is left at run time, with what is asked of it. */
+  /** Every `from "…"` that remains at run time, with the names that it imports. */
   readonly imports: readonly {
     readonly from: string;
     readonly names: readonly Taken[];
@@ -30,14 +30,17 @@ export interface ModuleShape {
   readonly reexports: readonly string[];
 }
 
-/** A file as the check of its imports needs it. */
+/** The information about a file that the import check needs. */
 export interface LinkedFile {
   readonly shape: ModuleShape;
-  /** Its syntax trees. Rarely needed, and they may have to be made again. */
+  /** Returns the file's syntax trees. They are rarely needed, and may have to be parsed again. */
   readonly trees: () => { readonly source: ts.SourceFile; readonly program: Program };
 }
 
-/** Whether a file takes values, not only types, from `@reconcile/api`. Throws a CompileError for a syntax error. */
+/**
+ * Whether a file imports values, not only types, from `@reconcile/api`. Throws a CompileError for a
+ * syntax error.
+ */
 export function takesFromApi(path: string, text: string): boolean {
   const { imports, reexports } = shapeOf(parse(path, text));
   return (
@@ -46,7 +49,7 @@ export function takesFromApi(path: string, text: string): boolean {
   );
 }
 
-/** Reads the import and export statements of a file. `requires`: what it asks for by `require`. */
+/** Reads a file's import and export statements. `requires` lists its `require` calls. */
 export function shapeOf(
   source: ts.SourceFile,
   requires: readonly ts.StringLiteral[] = [],
@@ -130,7 +133,9 @@ function exportedNames(
   }));
 }
 
-/** "./queue" as written in `a/b.ts` → the module id "a/queue"; undefined for what is no relative path. */
+/**
+ * Resolves "./queue" in `a/b.ts` to the module id "a/queue". Undefined if the path is not relative.
+ */
 function resolve(from: string, specifier: string): string | undefined {
   if (!/^\.\.?\//.test(specifier)) return undefined;
   const parts = from.split("/").slice(0, -1);
@@ -142,20 +147,24 @@ function resolve(from: string, specifier: string): string | undefined {
   return parts.join("/").replace(/\.[jt]s$/, "");
 }
 
-/** Whatever a lab's files can import. */
+/** Everything that a lab's files can import. */
 export interface Importable {
-  /** The lab's files by module id; undefined for one that does not compile: what it exports is not known. */
+  /**
+   * The lab's files by module id. A file that does not compile is undefined: its exports are
+   * unknown.
+   */
   readonly files: ReadonlyMap<
     string,
     { readonly path: string; readonly file: LinkedFile | undefined }
   >;
-  /** The values that the lab's `@reconcile/api` has. */
+  /** The values that `@reconcile/api` exports in this lab. */
   readonly api: readonly string[];
 }
 
 /**
- * Checks that every import of a file names another one and something that it exports, or a value of the API. A type may be imported
- * like a value, as long as it is not used as one. Returns which module each specifier means ("" for the API).
+ * Checks that each import of a file names an export of another file or a value of the API. A type
+ * may be imported like a value, as long as it is not used as one.
+ * @returns the module id of each specifier, or "" for the API
  * @throws CompileError
  */
 export function link(
@@ -184,7 +193,7 @@ export function link(
     }
     const id = resolve(path, from);
     const target = id === undefined ? undefined : all.files.get(id);
-    // A call may never be made; if it is, it says why it fails.
+    // A `require` call may never run. If it does, it reports its own error.
     if (!target && byRequire) continue;
     if (!target || id === undefined)
       return refuse(
@@ -203,14 +212,16 @@ export function link(
         refuse(notExported(target.path, taken, target.file?.shape), taken.node);
       if (used) refuse(onlyType(target.path, taken.name), taken.node);
     }
-    // A file of which only types are taken is not loaded for them: two files may need each other's types and only one the other's code.
+    // Do not load a file only for its types, or two files that share types would form a cycle.
     const isNeeded = names.length === 0 || missing.length < names.length;
     if (isNeeded || targets[from] === undefined) targets[from] = isNeeded ? id : "";
   }
   return targets;
 }
 
-/** "maybe types": what types the API has is not known here, so whatever a file passes on of it may be one. */
+/**
+ * The API's types are unknown here, so any name that a file re-exports from it is "maybe types".
+ */
 function exportsName(
   all: Importable,
   id: string,

@@ -12,17 +12,20 @@ import { parse } from "./parse";
 import { collect } from "./sources";
 import { checkSyntax, type Rewriting } from "./syntax";
 
-/** One module of the student's, ready for the harness. */
+/** A student's module, compiled for the harness. */
 export interface CompiledModule extends Emitted {
   /** Its path without ".ts". */
   readonly id: string;
   readonly path: string;
   /**
-   * A JavaScript expression: a function (exports, require, pow) that evaluates the module. "null" for a file that does not compile: the
-   * tests that need it are not run.
+   * A JavaScript expression: a function (exports, require, pow) that evaluates the module. It is
+   * "null" if the file does not compile, and the tests that need it are not run.
    */
   readonly code: string;
-  /** Which module each import means: specifier → id; "" for "@reconcile/api", which the harness has. */
+  /**
+   * The module id of each import specifier. It is "" for "@reconcile/api", which the harness
+   * provides.
+   */
   readonly imports: Readonly<Record<string, string>>;
 }
 
@@ -32,25 +35,26 @@ export type CompileResult =
       readonly ok: false;
       /** The first of `problems`. */
       readonly stop: Stop;
-      /** The first thing that is wrong with each file, in the lab's order. */
+      /** The first error of each file, in the lab's order. */
       readonly problems: readonly Stop[];
-      /** All modules, if the others can be run without those that are broken; none if not. */
+      /** All modules if the others can run without the broken ones. Otherwise empty. */
       readonly modules: readonly CompiledModule[];
     };
 
-/** What the compiler must know of a lab. */
+/** The part of a lab's manifest that the compiler needs. */
 export type CompiledFor = Pick<LabManifest, "files" | "starter" | "api"> & {
   /**
-   * Most rounds that the loops of one file may make in a run, for an engine that cannot count its work by itself. With it a module's
-   * code is a function (loop) that returns what it is without; `loop(line)` is called when there have been more.
+   * The limit on one file's loop iterations in a run, for engines that cannot count their work.
+   * With it, a module's code is a function (loop) that returns the usual function, and `loop(line)`
+   * is called when the limit is exceeded.
    */
   readonly rounds?: number;
 };
 
 /**
- * Compiles a student's files to CommonJS factories. Pure (it remembers what it compiled last), the same in the browser's worker
- * and in the server's child. Read-only files are taken from the lab, whatever `files` says of them. Never throws: what is
- * wrong with the sources is the result's `stop`, always "compile-error", with a position where there is one.
+ * Compiles a student's files to CommonJS factories, with the same result in the browser and on the
+ * server. Read-only files come from the lab, whatever `files` contains. Never throws: errors in the
+ * sources are returned as a "compile-error" stop, with a position if there is one.
  */
 export function compile(files: SourceFiles, lab: CompiledFor): CompileResult {
   let texts: [path: string, text: string][];
@@ -94,15 +98,17 @@ export function compile(files: SourceFiles, lab: CompiledFor): CompileResult {
 interface Analysis {
   readonly source: SourceFile;
   readonly rewriting: Rewriting;
-  /** Without types, and without what is to be rewritten. */
+  /** The source without its types and without the parts that will be rewritten. */
   readonly erased: string;
   readonly program: Program;
 }
 
-/** What is remembered of a file. Its syntax trees are not: they take fifty times the room. */
+/**
+ * The cached data of a file. Syntax trees are not cached, because they are fifty times as large.
+ */
 interface Remembered {
   readonly shape: ModuleShape;
-  /** Made when the files are known to fit together. */
+  /** Set after the imports of all files have been checked. */
   emitted?: Emitted;
   rounds?: number | undefined;
 }
@@ -113,7 +119,10 @@ interface Prepared extends LinkedFile {
   readonly trees: () => Analysis;
 }
 
-/** By path and text: the lab's files are always the same, and of a student's all but one or two are as they were the last time. */
+/**
+ * Keyed by path and text. The lab's own files never change, and a student usually changes only one
+ * or two between runs.
+ */
 const known = new LRUCache<string, Remembered>({ maxSize: 24 * 2 ** 20, sizeCalculation: bytesOf });
 
 function prepare(path: string, text: string): Prepared {
@@ -128,7 +137,7 @@ function prepare(path: string, text: string): Prepared {
   return { key, shape: remembered.shape, trees, remembered };
 }
 
-/** A generous guess: the text and the code made of it, and the nodes and names that the shape holds. */
+/** A generous estimate of an entry's size: the text, the emitted code and the shape. */
 function bytesOf({ shape, emitted }: Remembered, key: string): number {
   const { imports, exports, types, reexports } = shape;
   const taken = imports.reduce((sum, { names }) => sum + 1 + names.length, 0);
@@ -169,7 +178,10 @@ function emitted(
   return remembered.emitted;
 }
 
-/** Whatever else a compiler's stage throws says that the source is beyond it: too deep, or no complete module. */
+/**
+ * Any other error from a compiler stage means that the source is nested too deeply or is
+ * incomplete.
+ */
 function stopFor(error: unknown, file: string): Stop {
   if (error instanceof CompileError) return error.stop;
   const at = { file, line: 1, column: 1 };

@@ -4,12 +4,12 @@ import { around, inserted, lineBreaks, type Edit } from "./edits";
 import type { Refuse } from "./syntax";
 
 /**
- * TypeScript that is more than types (parameter properties, enums, namespaces, `<T>value`), rewritten where it stands, so that every line
- * keeps its number. The result does what TypeScript's own does.
+ * Edits for TypeScript syntax that is more than types: parameter properties, enums, namespaces and
+ * `<T>value`. They keep all line numbers, and the result behaves like TypeScript's own output.
  */
 export interface Lowering {
   readonly edits: Edit[];
-  /** Ranges to be taken for blanks before types are erased: without them, the rest is plain syntax. */
+  /** Ranges to blank out before types are erased, so that only erasable syntax remains. */
   readonly masks: (readonly [at: number, end: number])[];
 }
 
@@ -40,7 +40,10 @@ const said = {
   },
 };
 
-/** `constructor(private x: number)` → a field `x`, set when the constructor begins or `super()` is done. */
+/**
+ * Turns `constructor(private x: number)` into a field `x`, assigned at the start of the constructor
+ * or after `super()`.
+ */
 export function lowerParameterProperties(
   source: ts.SourceFile,
   node: ts.ClassLikeDeclaration,
@@ -86,7 +89,7 @@ export function lowerAssertion(
   );
 }
 
-/** `export { Type }` of a type that the file declares: a type without `type` before it. */
+/** Removes local types from `export { … }` where they are listed without the `type` keyword. */
 export function dropExportedTypes(
   source: ts.SourceFile,
   node: ts.ExportDeclaration,
@@ -119,7 +122,7 @@ export function dropExportedTypes(
   });
 }
 
-/** The enums and namespaces among the statements of a file, a block or a namespace. */
+/** Rewrites the enums and namespaces among the statements of a file, a block or a namespace. */
 export function lowerDeclarations(
   source: ts.SourceFile,
   statements: readonly ts.Statement[],
@@ -135,7 +138,7 @@ export function lowerDeclarations(
     const lowered = isEnum(statement) || isValueNamespace(statement) ? statement : undefined;
     if (!lowered) continue;
     const name = lowered.name.text;
-    // Of a name that is there already, the declaration adds to what it stands for.
+    // A declaration of an existing name merges into the existing object.
     const exported =
       within === "file" && hasModifier(statement, ts.SyntaxKind.ExportKeyword) ? "export " : "";
     const frame = values.has(name)
@@ -164,7 +167,10 @@ interface Frame {
   readonly tail: string;
 }
 
-/** Numbers a member from the one before, and finds its name by its value, as TypeScript has it; texts have no way back. */
+/**
+ * As in TypeScript, a member counts on from the previous one, and numeric members get a reverse
+ * mapping.
+ */
 const member = (name: string): string =>
   `let __value=-1;const __member=(key,value=__value+1)=>{__value=value;${name}[key]=value;if(typeof value!=="string")${name}[value]=key;return value};`;
 
@@ -187,7 +193,7 @@ function lowerEnum(
   node.members.forEach(({ name, initializer }, index) => {
     const key =
       ts.isIdentifier(name) || ts.isStringLiteral(name) ? name.text : name.getText(source);
-    // Later members may name it.
+    // Later members may refer to this one.
     const call = `${named.has(key) ? `const ${key}=` : ""}__member(${JSON.stringify(key)}`;
     const start = name.getStart(source);
     if (initializer) {
@@ -230,7 +236,7 @@ function lowerNamespace(
     given.push(...declaredNames(statement).values);
   }
   masks.push([node.getStart(source), open]);
-  // What is exported changes with the variable, and the variable with it.
+  // Keep the export and the variable in sync in both directions.
   const members = given
     .map((key) => `${key}:{enumerable:true,get:()=>${key},set:(value)=>{${key}=value}}`)
     .join(",");

@@ -1,7 +1,7 @@
 /**
- * How a student's TypeScript is checked: by the editor while typing and by `npm run check` for what we hand out. Plain
- * JSON, in the form of the TypeScript API (numbers are its enums), so that Monaco's worker takes it as it is.
- * The only declarations besides the language's are build/api/reconcile-api.d.ts.
+ * The options for type-checking a student's code, in the editor and in `npm run check`. They are
+ * plain JSON in the form of the TypeScript API (numbers are its enums), so that Monaco's worker
+ * accepts them. The only declarations besides the language's are in build/api/reconcile-api.d.ts.
  */
 export const typeCheckOptions = {
   target: 9, // ScriptTarget.ES2022
@@ -20,7 +20,7 @@ export const typeCheckOptions = {
   noEmit: true,
 };
 
-/** The same options, as a tsconfig.json spells them. */
+/** The same options in the form of a tsconfig.json. */
 export const tsconfigOptions = {
   ...typeCheckOptions,
   target: "ES2022",
@@ -30,5 +30,5 @@ export const tsconfigOptions = {
   lib: ["es2023"],
 };
 
-/** The module that student code imports besides its own files: types, and in labs that use them values. */
+/** The only module that student code can import besides its own files. */
 export const apiModule = "@reconcile/api";

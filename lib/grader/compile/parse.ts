@@ -3,7 +3,7 @@ import type { Position } from "../../contract/report";
 import { CompileError } from "./error";
 import { explain, findFence } from "./pasted";
 
-/** The place of an offset, counted from 1, as editors do. */
+/** Converts an offset to a line and a column, both counted from 1. */
 export function positionOf(source: ts.SourceFile, offset: number): Position {
   const { line, character } = source.getLineAndCharacterOfPosition(offset);
   return { file: source.fileName, line: line + 1, column: character + 1 };
@@ -23,7 +23,7 @@ export function parseTree(path: string, text: string, kind = ts.ScriptKind.TS): 
   );
 }
 
-/** Parses one file; throws a CompileError that names what is wrong where it begins. */
+/** Parses one file. Throws a CompileError at the start of the first error. */
 export function parse(path: string, text: string): ts.SourceFile {
   const source = parseTree(path, text);
   const errors = syntaxErrors(source);
@@ -40,16 +40,19 @@ export function parse(path: string, text: string): ts.SourceFile {
       positionOf(source, first.start),
     );
   }
-  // Three backticks around a whole file without any other are an empty template, one with all the code in it, and another.
+  // A Markdown fence around a whole file parses without errors, as three template literals.
   const fence = findFence(source, true);
   if (fence) throw new CompileError(fence.text, positionOf(source, fence.at));
   return oddSpaces.test(text) ? parseTree(path, withPlainSpaces(source)) : source;
 }
 
-/** What TypeScript takes for a space, and no engine does: it comes along when one copies from a chat or a web page. */
+/**
+ * Characters that TypeScript treats as spaces but engines reject. They come with text copied from
+ * chats and web pages.
+ */
 const oddSpaces = /[\u200b\u0085]/;
 
-/** The text with plain spaces for odd ones wherever they stand between words. What is in a string stays. */
+/** Replaces those characters with plain spaces between tokens. Strings stay unchanged. */
 function withPlainSpaces(source: ts.SourceFile): string {
   let text = "";
   let copied = 0;
@@ -69,7 +72,7 @@ function withPlainSpaces(source: ts.SourceFile): string {
   return text + source.text.slice(copied);
 }
 
-/** TypeScript keeps what its parser found on the file, under a name that its types do not mention. */
+/** TypeScript stores its parser's diagnostics on the file, in a property that its types omit. */
 function syntaxErrors(source: ts.SourceFile): readonly ts.DiagnosticWithLocation[] {
   return (source as ts.SourceFile & { parseDiagnostics: ts.DiagnosticWithLocation[] })
     .parseDiagnostics;

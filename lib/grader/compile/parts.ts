@@ -2,7 +2,10 @@ import type { LabManifest } from "../../contract/lab";
 import type { SourceFiles } from "../../contract/report";
 import { compile, type CompiledModule, type CompileResult } from ".";
 
-/** A module with these exports. It stays on its first line, so that errors in `fields` keep theirs. */
+/**
+ * A module with these exports. The wrapper stays on line 1, so that `fields` keeps its line
+ * numbers.
+ */
 const exporting = (id: string, path: string, fields: string): CompiledModule => ({
   id,
   path,
@@ -12,8 +15,9 @@ const exporting = (id: string, path: string, fields: string): CompiledModule => 
 });
 
 /**
- * Compiles files of several labs, named `<lab>/<file>`, for tests that link them themselves. Each module exports its `code` and `imports` instead of
- * running. A file outside these folders is data, and exports its `text`.
+ * Compiles files of several labs, named `<lab>/<file>`, for tests that link them themselves. Each
+ * module exports its `code` and `imports` instead of running. Any other file is data, and exports
+ * its `text`.
  */
 export function compileParts(
   files: SourceFiles,

@@ -2,17 +2,17 @@ import ts from "typescript";
 import { nameOfSign, plainFormOf } from "../../contract/signs";
 import type { Text } from "../../contract/text";
 
-/** What is wrong, and the offset where it stands. */
+/** An explanation of a syntax error, and its offset. */
 export interface Cause {
   readonly text: Text;
   readonly at: number;
 }
 
 /**
- * Why a file does not parse, where the parser's own words would mislead: what came along with pasted text, or was typed with
- * a Chinese input method on. Undefined where the parser says it best.
- * @param errors what the parser found, in its order; not empty
- * @param isJsx whether the file parses once JSX is allowed
+ * Explains syntax errors for which the parser's message would mislead: leftovers of pasted text,
+ * and characters typed with a Chinese input method. Returns undefined for other errors.
+ * @param errors the parser's errors, in order; not empty
+ * @param isJsx whether the file parses when JSX is allowed
  */
 export function explain(
   source: ts.SourceFile,
@@ -54,8 +54,9 @@ const said = {
 } satisfies Record<string, Text>;
 
 /**
- * A line of three backticks that is not in a comment or a longer text.
- * @param parsed the file has no syntax errors: then only a fence that has become a piece of code counts
+ * Finds a line of three backticks that is outside comments and strings.
+ * @param parsed whether the file has no syntax errors. If so, only a fence that was parsed as code
+ *   counts.
  */
 export function findFence(source: ts.SourceFile, parsed: boolean): Cause | undefined {
   const { text } = source;
@@ -95,7 +96,7 @@ const invalidCharacter = 1127;
 const unterminatedString = 1002;
 const mergeConflict = 1185;
 
-/** Signs that stand for something in TypeScript only. */
+/** Symbols that are often typed by mistake, and their TypeScript forms. */
 const operators: Readonly<Record<string, string>> = {
   "×": "*",
   "÷": "/",
@@ -107,14 +108,14 @@ const operators: Readonly<Record<string, string>> = {
   "⇒": "=>",
 };
 
-/** A character that no code has: named with what belongs there, and with how many there are. */
+/** Reports a character that is not valid in code, with its replacement and how often it occurs. */
 function strangeCharacter(
   source: ts.SourceFile,
   errors: readonly ts.DiagnosticWithLocation[],
 ): Cause | undefined {
   const [first] = errors;
   const strange = errors.filter((error) => error.code === invalidCharacter);
-  // One on another line than the first error is not its cause.
+  // A character on another line than the first error did not cause that error.
   const cause = strange.find(
     (error) => first && lineOf(source, error.start) === lineOf(source, first.start),
   );
@@ -162,7 +163,7 @@ function nameless(character: string): Text {
       };
 }
 
-/** A text that begins with a plain quotation mark and ends with a typographic one, for the parser: never. */
+/** Finds a string that opens with a plain quotation mark and closes with a typographic one. */
 function mixedQuotes(
   source: ts.SourceFile,
   { code, start }: ts.DiagnosticWithLocation,
@@ -176,7 +177,7 @@ function mixedQuotes(
     : undefined;
 }
 
-/** What stands before each line where code was copied with line numbers, out of a mail or out of a diff. */
+/** Finds a prefix on each line: line numbers, e-mail quoting or diff markers. */
 function linePrefix(
   source: ts.SourceFile,
   { code, start }: ts.DiagnosticWithLocation,

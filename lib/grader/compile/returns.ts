@@ -1,11 +1,12 @@
 import ts from "typescript";
 
-/** What a function returns, by offsets into the source, where that ends in a call. */
+/** The offsets of a returned expression that ends in a call. */
 export type Returned = readonly [start: number, end: number];
 
 /**
- * The value that a `return` or an arrow function without braces gives back, if the last thing it does is to call another function. WebKit forgets
- * the caller then: the failure would lose its place, and a function that calls itself without end would never overflow the stack.
+ * Finds the returned expression of a `return` or a concise arrow function, if it is a tail call.
+ * WebKit drops the caller's frame in a tail call. A failure would lose its position, and endless
+ * recursion would never overflow the stack.
  */
 export function returnedCall(node: ts.Node, source: ts.SourceFile): Returned | undefined {
   const value = ts.isReturnStatement(node)
@@ -16,7 +17,7 @@ export function returnedCall(node: ts.Node, source: ts.SourceFile): Returned | u
   return value && endsInCall(value) ? [value.getStart(source), value.end] : undefined;
 }
 
-/** Follows what comes last, however long a chain of operators is. */
+/** Follows the last operand in a loop, because a chain of operators can be very long. */
 function endsInCall(value: ts.Expression): boolean {
   const open = [value];
   for (let last = open.pop(); last; last = open.pop()) {
@@ -31,7 +32,7 @@ function endsInCall(value: ts.Expression): boolean {
     else if (ts.isConditionalExpression(last)) open.push(last.whenTrue, last.whenFalse);
     else if (ts.isBinaryExpression(last)) {
       const operator = last.operatorToken.kind;
-      // The compiler makes a call of it.
+      // The compiler turns `**` into a call.
       if (operator === ts.SyntaxKind.AsteriskAsteriskToken) return true;
       if (passesOn.has(operator)) open.push(last.right);
     }
@@ -39,7 +40,7 @@ function endsInCall(value: ts.Expression): boolean {
   return false;
 }
 
-/** Operators whose result may be their right side as it is. */
+/** Operators that may return their right operand unchanged. */
 const passesOn = new Set([
   ts.SyntaxKind.CommaToken,
   ts.SyntaxKind.AmpersandAmpersandToken,

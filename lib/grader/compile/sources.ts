@@ -3,7 +3,7 @@ import type { CompiledFor } from ".";
 import { CompileError } from "./error";
 import { limits } from "./limits";
 
-/** The files to compile, in the lab's order: the student's, but the lab's own text for what is read-only. */
+/** Returns the files to compile, in the lab's order. Read-only files come from the lab. */
 export function collect(files: SourceFiles, lab: CompiledFor): [path: string, text: string][] {
   const known = lab.files.map((file) => file.path);
   const foreign = Object.keys(files).find((path) => !known.includes(path));
@@ -40,7 +40,7 @@ function tooLarge(path: string | undefined, bytes: number, limit: number): Compi
   );
 }
 
-/** Bytes of a text in UTF-8; counted by hand, because the module uses nothing of a host. */
+/** The UTF-8 length of a text. This module uses no host API, so it counts by itself. */
 function utf8Length(text: string): number {
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {

@@ -58,30 +58,33 @@ const said = {
   },
 } satisfies Record<string, Text>;
 
-/** Ends the compilation with what is wrong at a node. */
+/** Ends the compilation with an error at a node. */
 export type Refuse = (text: Text, at: ts.Node) => never;
 
-/** What makes JavaScript of a file once its types are gone. */
+/** The edits that turn a file into JavaScript after its types are erased. */
 export interface Rewriting extends Lowering {
-  /** Counts the rounds of each loop, where the engine cannot: `__loop(line)` is called when too many have been made. */
+  /**
+   * Edits that count loop iterations, for engines that cannot. They call `__loop(line)` at the
+   * limit.
+   */
   readonly counts: readonly Edit[];
-  /** What is asked for by `require("…")`. */
+  /** The specifiers of `require("…")` calls. */
   readonly requires: readonly ts.StringLiteral[];
 }
 
 interface Visit {
   readonly node: ts.Node;
   readonly depth: number;
-  /** Arrow functions in whose parameters the node is. */
+  /** The number of arrow functions whose parameters contain the node. */
   readonly arrows: number;
   readonly inFunction: boolean;
-  /** Nothing of it is left at run time. */
+  /** Whether the node is erased with the types. */
   readonly erased: boolean;
 }
 
 /**
- * Walks the whole tree once, without recursion. Throws a CompileError for what a lab does not have and for what would
- * take the compiler's later stages too long; returns what is to be written in another way.
+ * Walks the whole tree once, without recursion, and returns the edits that it needs. Throws a
+ * CompileError for unsupported syntax, and for code that would make later stages too slow.
  */
 export function checkSyntax(source: ts.SourceFile): Rewriting {
   const to = {
@@ -139,7 +142,7 @@ function requiredBy(node: ts.Node): ts.StringLiteral[] {
   return specifier && ts.isStringLiteral(specifier) ? [specifier] : [];
 }
 
-/** What neither the browsers nor the server's engine have, or a lab does not. */
+/** Rejects syntax that browsers, the server's engine or labs do not support. */
 function refuseMissing(node: ts.Node, inFunction: boolean, refuse: Refuse): void {
   if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
     refuse(said.dynamicImport, node);
@@ -171,7 +174,7 @@ function rewrite(
   to: Lowering & { counts: Edit[] },
   refuse: Refuse,
 ): void {
-  // `return f(x)` → `return __last=(f(x))`: the function stays on the stack while `f` runs, in every engine.
+  // `return f(x)` → `return __last=(f(x))`, so that every engine keeps the caller on the stack.
   const value = returnedCall(node, source);
   // The space is for `return[…]` and `return(…)`.
   if (value) to.edits.push(...around(value, depth, " __last=("));
@@ -187,7 +190,9 @@ function rewrite(
     lowerDeclarations(source, node.statements, to, refuse, "namespace");
 }
 
-/** `a ** b` → `__pow(a , b)`: engines round powers differently, so the harness brings its own. */
+/**
+ * `a ** b` → `__pow(a , b)`. Engines round powers differently, so the harness has its own `pow`.
+ */
 function rewritePower(
   source: ts.SourceFile,
   { left, operatorToken, end }: ts.BinaryExpression,

@@ -1,6 +1,6 @@
 import type { AnyNode, Program } from "acorn";
 
-/** Names that a program reads or writes, whoever declared them. What it only imports or passes on does not count, nor do keys. */
+/** The names that a program reads or writes. Imports, re-exports and property keys do not count. */
 export function namesInUse(program: Program): ReadonlySet<string> {
   const names = new Set<string>();
   const stack: AnyNode[] = [program];

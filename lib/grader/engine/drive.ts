@@ -4,17 +4,17 @@ import type { Stop } from "../../contract/report";
 import { EngineStop, type EngineLimits, type Engine } from "./engine";
 
 export interface Driven {
-  /** Why the run ended early; absent if the harness came to its end. */
+  /** Why the run ended early. Absent if the harness finished. */
   readonly stop?: Stop;
   readonly fuel: number;
 }
 
-/** Most characters that one run may report. */
+/** The limit on a run's output, in characters. */
 const outputLimit = 8_000_000;
 
 /**
- * Runs a student's modules against a lab, from its memory image. `onEvents` gets what the harness reports, unread, as it happens;
- * whether it makes a pass is for others to say.
+ * Runs a student's modules in a fresh instance of a lab's engine. `onEvents` receives the harness's
+ * events as they happen, unparsed. The caller decides whether they make a pass.
  */
 export async function drive(
   engine: Engine,

@@ -3,35 +3,45 @@ import type { StartOptions } from "../harness/protocol";
 import type { Position, Stop } from "../../contract/report";
 
 export interface EngineLimits {
-  /** Interrupt polls the run may take; deterministic, so that the verdict does not depend on how busy the machine is. */
+  /**
+   * The limit on fuel (the unit of counted work). It does not depend on how busy the machine is.
+   */
   readonly fuel: number;
   /** Bytes the guest may allocate. */
   readonly memoryBytes: number;
 }
 
-/** A lab's bundle, evaluated once and frozen as a memory image. */
+/** A lab's bundle, evaluated once and saved as a memory image. */
 export interface Engine {
-  /** Name and version: part of what a grade is valid for. */
+  /** The engine's name and version, which are recorded with each grade. */
   readonly name: string;
-  /** An instance in the state right after the bundle was evaluated, to the last byte. Runs share nothing. */
+  /**
+   * Returns an instance in exactly the state after the bundle was evaluated. Runs share nothing.
+   */
   restore(limits: EngineLimits): Promise<Instance>;
 }
 
-/** One sandbox. Used for one run and dropped; every method throws an {@link EngineStop} once a bound is broken. */
+/** The sandbox of one run. Every method throws an {@link EngineStop} once a limit is exceeded. */
 export interface Instance {
   define(module: CompiledModule): void;
   start(options: StartOptions): void;
-  /** Lets every promise settle that can, then asks the harness what happened: JSON of GuestEvent[], or "". */
+  /**
+   * Runs all pending promise jobs, then returns the harness's new events: JSON of GuestEvent[], or
+   * "".
+   */
   pump(): string;
   /** JSON of the lab's GuestDescription. */
   describe(): string;
-  /** The run has come to its end with nothing amiss, so another may overwrite its memory. No method may be called after this. */
+  /**
+   * Lets another run reuse the instance. Call it only after a clean finish, and call nothing
+   * afterward.
+   */
   release(): void;
-  /** Interrupt polls so far. */
+  /** The fuel used so far. */
   readonly fuel: number;
 }
 
-/** The run is over, whatever the guest would say about it. */
+/** The host has ended the run, whatever the guest reports. */
 export class EngineStop extends Error {
   readonly stop: Stop;
   constructor(code: Stop["code"], message?: string, at?: Position) {

@@ -2,13 +2,19 @@ import type { QuickJS } from "quickjs-wasi";
 
 const pageBytes = 2 ** 16;
 
-/** Free memory in an image. A run that needs no more leaves its instance as large as it found it, and so fit for the next. */
+/**
+ * Free memory in an image. A run that needs no more does not grow its instance, which can then be
+ * reused.
+ */
 const roomBytes = 3 * 2 ** 20;
 
-/** The state of an engine between two calls. Its table of functions never changes, and the host sets its budget of steps for each run. */
+/**
+ * An engine's state between two calls. It leaves out the function table, which never changes, and
+ * the step budget, which the host sets for each run.
+ */
 export class Image {
   readonly #bytes: number;
-  /** Pages of zeros are left out: they are most of the stack and of the free memory. */
+  /** Pages of zeros are not stored. They make up most of the stack and the free memory. */
   readonly #pages: (Uint8Array | undefined)[] = [];
   readonly #stackPointer: number;
 
@@ -25,12 +31,15 @@ export class Image {
     this.#stackPointer = exports.__stack_pointer.value as number;
   }
 
-  /** Memory cannot shrink, and a run could tell if there were more of it. */
+  /** Whether `vm` can be reused. Memory cannot shrink, and a run could detect extra memory. */
   fits(vm: QuickJS): boolean {
     return vm._getMemory().buffer.byteLength <= this.#bytes;
   }
 
-  /** Overwrites every byte of an engine that it {@link fits}. All handles into that engine are void afterwards. */
+  /**
+   * Overwrites every byte of an engine that the image {@link fits}. This invalidates all its
+   * handles.
+   */
   writeTo(vm: QuickJS): void {
     const memory = vm._getMemory();
     const missing = this.#bytes - memory.buffer.byteLength;

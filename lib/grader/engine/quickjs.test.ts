@@ -11,7 +11,7 @@ const wasm = await WebAssembly.compile(code);
 const engineFor = await loadQuickJs(code);
 const limits = { fuel: 1_000, memoryBytes: 16 * 2 ** 20 };
 
-/** An engine whose `describe` answers with what the function returns. */
+/** An engine whose `describe` runs the given function body. */
 const describing = (body: string) => engineFor(`let calls = 0; ({ describe() { ${body} } })`);
 
 describe("a memory image", () => {

@@ -6,7 +6,9 @@ import { Image } from "./image";
 import { engineName } from "./name";
 import { stepsExport, stepsPerUnit } from "./steps";
 
-/** Nothing of the machine: no time, no chance, no output. */
+/**
+ * WASI imports that reveal nothing of the machine: a fixed clock, fixed random bytes, no output.
+ */
 const closedWorld: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
   clock_time_get: (_clock: number, _precision: bigint, result: number) => {
     new DataView(memory.buffer).setBigUint64(result, 0n, true);
@@ -26,26 +28,28 @@ const closedWorld: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
 });
 
 /**
- * Bytes of stack that the guest may use. The engine's own frames lie on V8's stack, which the child process has made large enough
- * (--stack-size) for the deepest of them, JSON.parse: a deep recursion is an error in the guest and never a fault of the host.
+ * The guest's stack limit. The engine's own frames are on V8's stack, which the child process makes
+ * large enough (--stack-size) for the deepest case, JSON.parse. So deep recursion is an error in
+ * the guest and never crashes the host.
  */
 const guestStackBytes = 256 * 1024;
 
 /**
- * Bytes in use at which the engine first looks for cycles. A walk over the memory image, which no run can free anything of, is all
- * that it would cost most runs; what has no cycles is freed at once anyway.
+ * The heap size at which the engine first collects cycles. In most runs a collection would only
+ * walk the memory image and free nothing. Reference counting frees other garbage at once.
  */
 const gcThresholdBytes = 8 * 2 ** 20;
 
 const methods = ["define", "start", "pump", "rejected", "describe"] as const;
 type Tokens = Record<(typeof methods)[number], number>;
 
-/** Compiles the engine once per process; engines for several labs share it. */
+/** Compiles the WebAssembly module once. The engines of all labs share it. */
 export async function loadQuickJs(
   wasm: Uint8Array<ArrayBuffer>,
 ): Promise<(bundle: string) => Promise<Engine>> {
   const module = await WebAssembly.compile(wasm);
-  // A new instance costs a tenth of a small grade, most of it in page faults and in V8's collector.
+  // Reuse one instance. A new one costs a tenth of a small grade, mostly in page faults and V8's
+  // GC.
   let spare: Machine | undefined;
   return async (bundle) => {
     const { vm } = await newMachine(module);
@@ -74,7 +78,7 @@ export async function loadQuickJs(
   };
 }
 
-/** An instance of the engine, and the run that it is at. */
+/** An instance of the engine, and its current run. */
 interface Machine {
   readonly vm: QuickJS;
   run: Run | undefined;
@@ -97,7 +101,7 @@ async function newMachine(wasm: WebAssembly.Module): Promise<Machine> {
   return machine;
 }
 
-/** The promise is held because another one could get its identity once it is gone. */
+/** Holds the promise, because a new promise could otherwise reuse its identity. */
 interface RejectedPromise {
   readonly promise: JSValueHandle;
   readonly reason: JSValueHandle;
@@ -105,10 +109,13 @@ interface RejectedPromise {
 
 class Run {
   readonly #limits: EngineLimits;
-  /** The one budget of a run: the engine's own loops take single steps from it, and each poll takes a unit's worth. */
+  /**
+   * The run's budget. The engine's own loops take single steps, and each poll takes one unit of
+   * fuel.
+   */
   #steps = { value: 0n };
   readonly #rejections = new Rejections<number, RejectedPromise>();
-  /** The harness waits to be told of them. */
+  /** Whether the harness is waiting for the unhandled rejections. */
   #asked = false;
   /** The student's files, by their names in stack traces. */
   readonly #sources = new Map<string, Source>();
@@ -119,7 +126,7 @@ class Run {
 
   readonly poll = (): boolean => (this.#steps.value -= BigInt(stepsPerUnit)) < 0n;
 
-  /** Whole units used so far; more than the limit once the budget is overdrawn. */
+  /** The whole units of fuel used so far. It exceeds the limit once the budget is overdrawn. */
   get #spent(): number {
     return this.#limits.fuel - Math.floor(Number(this.#steps.value) / stepsPerUnit);
   }
@@ -136,9 +143,9 @@ class Run {
     const functions = Object.fromEntries(
       methods.map((name) => [name, vm.importHandle(tokens[name])]),
     ) as Record<keyof Tokens, JSValueHandle>;
-    // Most pumps answer with the engine's one empty string, which need not be decoded.
+    // Most pumps return the engine's shared empty string, which need not be decoded.
     const empty = vm.newString("").identity;
-    // Not `vm.undefined`: the package would keep that handle from an earlier run.
+    // Not `vm.undefined`: the package caches that handle, and it would be from an earlier run.
     const nothing = vm.getUndefined();
     const call = (name: keyof Tokens, ...args: JSValueHandle[]): string =>
       vm
@@ -182,7 +189,10 @@ class Run {
     };
   }
 
-  /** An interrupted job may leave the guest running on: once the fuel is gone nothing that the guest says counts. */
+  /**
+   * The guest may keep running after an interrupted job, so ignore all it reports once the fuel is
+   * gone.
+   */
   #check(): void {
     if (this.#spent > this.#limits.fuel) throw new EngineStop("too-slow");
   }

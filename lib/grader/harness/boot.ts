@@ -14,9 +14,10 @@ import { Untraced } from "./simulations";
 import { declare } from "./suite";
 
 /**
- * Turns the realm it is called in into a sandbox and returns the only handle to it. Called once, by a lab's bundle, after all
- * trusted code has been evaluated and before any student code is. There is no way back: globals of the host are gone.
- * @param values what `@reconcile/api` exports, if the lab has that
+ * Turns the current realm into a sandbox and returns the only handle to it. A lab's bundle calls
+ * this once, after all trusted code and before any student code is evaluated. It cannot be undone:
+ * the host's globals are removed.
+ * @param values the exports of `@reconcile/api`, if the lab uses them
  */
 export function boot<M>(
   visible: Suite<M>,
@@ -32,7 +33,7 @@ export function boot<M>(
   installConsole(globalThis, (level, values) => {
     runner.log(level, values);
   });
-  // `pow` and `api` are handed to every module: what hangs on them would last from one test to the next.
+  // Every module gets `pow` and `api`. Unless frozen, they could carry state between tests.
   freezeRealm(globalThis, [...Object.values(sim), AssertionFailed, Untraced, pow, api]);
   return Object.freeze({
     define: (id: string, factory: unknown, imports: string, origin?: string) => {

@@ -24,8 +24,8 @@ const transcendental = [
 ];
 
 /**
- * Replaces what differs between engines, from run to run or from place to place, by what does not; and closes the ways from a
- * value to code made of text. Trusted code only has run so far.
+ * Replaces the built-ins whose results depend on the engine, the run or the locale, and disables
+ * all ways to create code from strings. Call it before any student code runs.
  */
 export function replaceBuiltins(realm: typeof globalThis): void {
   for (const name of ["exp", "log", "log2", "log10"] as const)
@@ -110,7 +110,10 @@ function withoutLocales(): void {
   }
 }
 
-/** `Function("…")` and its kin become functions that refuse; `f instanceof Function` stays true. */
+/**
+ * Makes `Function("…")` and its async and generator variants throw. `f instanceof Function` still
+ * works.
+ */
 function withoutCodeFromText(): void {
   for (const sample of [
     function () {},
@@ -138,7 +141,7 @@ function withoutCodeFromText(): void {
   );
 }
 
-/** Ways to look at the frames of others, and state that is hidden in constructors. */
+/** Removes the hooks that expose other code's stack frames, and the static state of RegExp. */
 function withoutStackHooks(): void {
   for (const name of ["captureStackTrace", "prepareStackTrace", "isError"])
     Reflect.deleteProperty(Error, name);
@@ -148,7 +151,7 @@ function withoutStackHooks(): void {
     configurable: false,
   });
   Object.defineProperty(Error, "stackTraceLimit", {
-    // A host that reads no stacks has turned them off.
+    // Keep stack traces off if the host has turned them off.
     value: Error.stackTraceLimit === 0 ? 0 : 30,
     writable: false,
     configurable: false,

@@ -2,10 +2,10 @@ import type { LogLine } from "../../contract/report";
 import { printInline } from "./print";
 import { redefine } from "./date";
 
-/** Most lines and characters that one test may log; the rest is counted. */
+/** Limits on one test's log. Further lines are only counted. */
 const limits = { lines: 200, characters: 16_000, line: 2_000 };
 
-/** What a test's student code printed. */
+/** The console output of student code in one test. */
 export class Lines {
   readonly kept: LogLine[] = [];
   private characters = 0;
@@ -29,7 +29,7 @@ export class Lines {
     this.kept.push({ level, text, virtualMs });
   }
 
-  /** Remembers how much there is; the function it returns forgets what came after. */
+  /** Returns a function that drops all lines logged after this call. */
   mark(): () => void {
     const {
       kept: { length },
@@ -56,7 +56,7 @@ export class Lines {
   }
 }
 
-/** The realm's `console`: lines go to the test that is running, if one is. */
+/** Installs the realm's `console`, which logs to the running test. */
 export function installConsole(
   realm: typeof globalThis,
   write: (level: LogLine["level"], values: readonly unknown[]) => void,

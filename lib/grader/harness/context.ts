@@ -11,32 +11,32 @@ import { shownTrace } from "./shown-trace";
 import { Simulations, Untraced } from "./simulations";
 import { studentFrames, type Sources } from "./stack";
 
-/** A scene that a test plays by itself, one of many that differ in their seed. */
+/** One of several runs within a test, such as one for each seed. */
 type Scene = () => void | Promise<void>;
 
-/** What one run of one test does and finds out. */
+/** The state and the results of one run of one test. */
 export class Running {
   readonly lines = new Lines();
-  /** The first assertion that did not hold: it stays, even if student code swallows what was thrown. */
+  /** The first failed assertion. It is kept even if student code catches the exception. */
   failure: Failure | undefined;
-  /** Which item of a list the failure was about. */
+  /** The list item that caused the failure. */
   private difference: Difference | undefined;
   /** The first rejected promise that nobody handled. */
   rejection: Pick<Failure, "thrown" | "at"> | undefined;
   /** The seed of the innermost scene, or the run's. */
   seed: number;
-  /** The schedule of the scene that was run last, if it had one. */
+  /** The schedule of the last scene, if it had one. */
   schedule: Schedule | undefined;
   /** The call that is made to fail in the current scene, if any. */
   private injected: InjectedFailure | undefined;
-  /** Ends a scene that waits for what will never happen, and lets the test go on; absent if none is being played. */
+  /** Ends the current scene when it is stuck, so that the test continues. Absent outside scenes. */
   giveUpScene: (() => void) | undefined;
   private readonly sims = new Simulations();
-  /** Whether simulations that are made now keep a trace. */
+  /** Whether new simulations should record a trace. */
   private tracing: boolean;
-  /** Whether they do without all the same, in the hope that the test passes. */
+  /** Whether to skip those traces for now. The test runs again if one is needed. */
   private hopeful: boolean;
-  /** The test has looked for a trace that was not kept, so this run of it says nothing. */
+  /** Whether the test read a trace that was not recorded, which makes this run invalid. */
   missedTrace = false;
   private readonly sources: Sources;
   private readonly drain: () => Promise<void>;
@@ -44,8 +44,8 @@ export class Running {
   private readonly drainRejections: () => Promise<void>;
 
   /**
-   * @param options `traced`: whether anybody would look at a trace of this test. `hopeful`: keep none for now; the test is run again if one
-   *   is needed
+   * @param options `traced`: whether this test's trace could be shown. `hopeful`: record none
+   *   for now, because the test runs again if one is needed.
    */
   constructor(options: {
     seed: number;
@@ -80,12 +80,15 @@ export class Running {
     return this.sims.virtualMs;
   }
 
-  /** Whether the simulation that a failure would show has kept no trace, and a second run would. */
+  /**
+   * Whether the simulation that a failure would show has no trace, but would have one in a second
+   * run.
+   */
   get lacksTrace(): boolean {
     return this.sims.ofCase(this.difference) instanceof Untraced;
   }
 
-  /** What tells this test's simulations apart from those of another engine. */
+  /** A summary of this test's simulations, for comparing engines. */
   digests(): string {
     return this.sims.digests();
   }
@@ -95,7 +98,7 @@ export class Running {
     return failure && this.injected ? explain(failure, this.injected) : failure;
   }
 
-  /** @param evaluate the student's modules, evaluated afresh each time */
+  /** @param evaluate evaluates the student's modules again on each call */
   context(evaluate: () => Record<string, object>): TestContext<Record<string, object>> {
     const seed = this.seed;
     let student = evaluate();
@@ -158,9 +161,10 @@ export class Running {
   }
 
   /**
-   * The last simulation's trace, of a long one its end, and the event to look at: the one that failed, or the last before the test did. Where
-   * a list was compared whose items are what as many simulations came to, it is the trace of the first that came to something else.
-   * @param room characters that it may take in the report
+   * Returns the last simulation's trace (only its end, if it is long) and the event to focus on:
+   * the one that failed, or else the last one. If the test compared a list with one item for each
+   * simulation, this is the trace of the first item that differed.
+   * @param room the limit on its size in the report, in characters
    */
   trace(room: number): { trace?: Trace; traceFocus?: number } {
     if (this.lacksTrace) return {};
@@ -173,8 +177,8 @@ export class Running {
   }
 
   /**
-   * Traces are half of what a scenario costs, and of one that passes nobody sees any: it runs without, and once more with one if it
-   * fails, which it does again for the same reason, unless it was because of what an earlier run left in the student's modules.
+   * Runs a scene without a trace, which halves its cost, and again with one if it fails. The second
+   * run fails in the same way, unless the cause was state left in the student's modules.
    */
   private async tracedIfItFails(scene: Scene): Promise<void> {
     const forgetLines = this.lines.mark();
@@ -188,7 +192,10 @@ export class Running {
     throw thrown.value;
   }
 
-  /** Looks, without traces, for a schedule that fails, and plays the simplest once more with one. Throws how that fails. */
+  /**
+   * Searches for a failing schedule without traces, replays the simplest one with a trace, and
+   * throws its failure.
+   */
   private async schedules(
     plan: SchedulePlan,
     seeds: readonly number[],
@@ -201,12 +208,12 @@ export class Running {
     const scene = async (schedule: Schedule): Promise<void> => {
       [this.seed, this.schedule] = [schedule.seed, schedule];
       await play(schedule);
-      // What the student's code has left to be done at this moment belongs to this run.
+      // Pending work of the student's code belongs to this run.
       await this.drain();
     };
     const run = async (schedule: Schedule): Promise<void> => {
       if (fatal) throw first?.value;
-      // Of the runs that shrinking takes none counts: the last of them is made again.
+      // Shrinking runs do not count in the report. The last one is repeated.
       if (first) this.sims.forget();
       else this.sims.begin();
       const thrown = await this.untraced(() => scene(schedule));
@@ -223,7 +230,7 @@ export class Running {
       run,
       events,
     })
-      // The same schedule failed and then did not: what was seen first counts.
+      // The same schedule failed and then passed. The first result counts.
       .catch((error: unknown) => {
         if (!first) throw error;
       });
@@ -243,7 +250,7 @@ export class Running {
     throw value;
   }
 
-  /** Plays a scene without traces; returns, and takes back, what went wrong. */
+  /** Runs a scene without traces. Returns its failure instead of recording it. */
   private async untraced(scene: Scene): Promise<{ readonly value: unknown } | undefined> {
     const { tracing } = this;
     let thrown: { readonly value: unknown } | undefined;
@@ -259,7 +266,7 @@ export class Running {
     return failure ? { value: new AssertionFailed(failure) } : thrown;
   }
 
-  /** Plays a scene to its end; throws if it can never end. */
+  /** Runs a scene to its end. Throws if it is stuck. */
   private async played(scene: Scene): Promise<void> {
     const givenUp = new Promise<never>((_, reject) => {
       this.giveUpScene = () => {
@@ -285,7 +292,7 @@ export class Running {
 
   private fail(said: Failure, difference?: Difference): never {
     if (!this.failure) this.difference = difference;
-    // Authors put what the student's code answered into their words, and that may be of any length.
+    // Messages can include values from student code, which may be of any length.
     const failure = said.message
       ? { ...said, message: { en: clipped(said.message.en), zh: clipped(said.message.zh) } }
       : said;
@@ -298,7 +305,9 @@ export class Running {
 
 const clipped = (text: string): string => (text.length > 2_000 ? `${text.slice(0, 2_000)}…` : text);
 
-/** The i-th seed made of a run's seed: a 32-bit mix, so that neighbouring runs share none. */
+/**
+ * Derives the i-th seed from a run's seed. The 32-bit mix keeps adjacent seeds from sharing any.
+ */
 function derive(seed: number, i: number): number {
   let h =
     (Math.imul(seed | 0, 0x9e3779b1) ^

@@ -2,8 +2,8 @@ const ISO =
   /^([+-]\d{6}|\d{4})(-\d\d(-\d\d)?)?(T\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:\d\d)?)?$/;
 
 /**
- * The Date of a lab: the language's, in UTC, without the present. Times are read in ISO form only, because for anything else
- * every engine has rules of its own.
+ * Installs the `Date` of a lab: always in UTC, and without the current time. It parses only ISO
+ * dates, because engines parse other formats differently.
  */
 export function installDate(realm: typeof globalThis): void {
   const Native = realm.Date;
@@ -11,7 +11,7 @@ export function installDate(realm: typeof globalThis): void {
   const parse = (text: string): number => {
     const iso = String(text);
     if (!ISO.test(iso)) return NaN;
-    // Without a zone, a time of day would be the host's local time.
+    // Without a time zone, the time would be read as the host's local time.
     return Native.parse(/T.*(Z|[+-]\d\d:\d\d)$/.test(iso) || !iso.includes("T") ? iso : `${iso}Z`);
   };
   const now = (): never => {
@@ -85,7 +85,7 @@ export function installDate(realm: typeof globalThis): void {
   redefine(realm, "Date", LabDate);
 }
 
-/** Gives a built-in a new value, as non-enumerable as built-ins are. */
+/** Replaces a built-in and keeps it non-enumerable. */
 export function redefine(target: object, key: PropertyKey, value: unknown): void {
   Object.defineProperty(target, key, {
     value,

@@ -1,11 +1,11 @@
 const { imul } = Math;
 
-/** No code unit is like it. */
+/** Larger than any UTF-16 code unit. */
 const separator = 0x10000;
 
 /**
- * A running digest of what a run did: two lanes of FNV-1a's form over UTF-16 code units. It tells runs of two engines apart; it is no
- * protection, and need not be: a server believes only the digest it made itself.
+ * A running digest of a run: two FNV-1a-style lanes over UTF-16 code units. It detects differences
+ * between engines. It need not be secure, because the server trusts only its own digest.
  */
 export class RunDigest {
   private low = 0x811c9dc5;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { meaningOf } from "./engine-words";
 
-/** Code, and what V8, QuickJS, SpiderMonkey and JavaScriptCore say of it. */
+/** For each piece of code, the error messages of V8, QuickJS, SpiderMonkey and JavaScriptCore. */
 const said: Record<string, readonly string[]> = {
   "a.b.listKeys()": [
     "Cannot read properties of undefined (reading 'listKeys')",

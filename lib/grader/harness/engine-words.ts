@@ -1,6 +1,9 @@
 import type { Text } from "../../contract/text";
 
-/** What engines say, each in its own words, and what it means. `(…)` is a name that all of them know. */
+/**
+ * The engines' error messages, and their explanations. `(…)` captures a name that all engines
+ * include.
+ */
 const meanings: readonly {
   readonly says: readonly RegExp[];
   readonly means: (name: string) => Text;
@@ -50,7 +53,7 @@ const meanings: readonly {
   },
 ];
 
-/** Errors of engines: one that a person made has better words. */
+/** The error types that engines throw. Errors that code throws itself need no explanation. */
 const kinds: ReadonlySet<string> = new Set([
   "TypeError",
   "ReferenceError",
@@ -58,7 +61,10 @@ const kinds: ReadonlySet<string> = new Set([
   "InternalError",
 ]);
 
-/** What an engine's own error means, the same whatever engine it was; undefined for those that speak for themselves. */
+/**
+ * Explains an engine's error in the same words for every engine. Undefined if it needs no
+ * explanation.
+ */
 export function meaningOf(thrown: unknown): Text | undefined {
   if (!(thrown instanceof Error) || !kinds.has(thrown.name)) return undefined;
   const said = String(thrown.message).slice(0, 500);

@@ -3,13 +3,13 @@ import type { Text } from "../../contract/text";
 import type { Expectation } from "./api";
 import { equal, print } from "./print";
 
-/** The place of the first item in which two lists of equal length differ. */
+/** The index of the first item in which two lists of equal length differ. */
 export interface Difference {
   readonly index: number;
   readonly of: number;
 }
 
-/** The assertions about one value. `report` receives the first that does not hold, and throws. */
+/** Creates the assertions for one value. `report` receives a failed assertion and throws. */
 export function expectation<T>(
   actual: T,
   what: Text,
@@ -58,7 +58,7 @@ function contains(actual: unknown, item: unknown): boolean {
   return false;
 }
 
-/** Items looked at, at most: cases that somebody wrote down one by one. */
+/** Longer lists are not searched for a difference. They are unlikely to be lists of test cases. */
 const mostCases = 50;
 
 function differenceOf(actual: unknown, expected: unknown): Difference | undefined {
@@ -74,7 +74,7 @@ function differenceOf(actual: unknown, expected: unknown): Difference | undefine
     for (let index = 0; index < of; index++)
       if (equal(actual[index], expected[index]) === false) return { index, of };
   } catch {
-    // A proxy may throw at any touch.
+    // Any operation on a proxy may throw.
   }
   return undefined;
 }

@@ -5,7 +5,7 @@ import { MissingExport } from "./loader";
 import { describe } from "./print";
 import { studentFrames, type Sources } from "./stack";
 
-/** What `expect` and `fail` throw. Student code may catch it; the test has failed nevertheless. */
+/** Thrown by `expect` and `fail`. The test fails even if student code catches it. */
 export class AssertionFailed extends Error {
   readonly failure: Failure;
   constructor(failure: Failure) {
@@ -15,7 +15,7 @@ export class AssertionFailed extends Error {
   }
 }
 
-/** Ends a test in which nothing can happen any more. */
+/** The failure of a test that waits for something that can never happen. */
 export const stuck: Failure = {
   code: "stuck",
   message: {
@@ -25,24 +25,27 @@ export const stuck: Failure = {
 };
 
 /**
- * What a test says of a TypeError of its own, thrown far from any line of the student's: it went on with what a method had returned.
+ * The message for a TypeError in the test's own code, caused by a value that student code returned.
  */
 const unusable = {
   en: "The test cannot go on with what your code gave it. Most likely a method returned undefined where its type promises a value (is a `return` missing?), or a Promise where it promises the value itself (is it `async` by mistake?).",
   zh: "测试用不了你的代码给出的结果。最可能的原因：某个方法按类型应当返回一个值，却返回了 undefined（是不是漏写了 `return`？）；或者应当直接返回值，却返回了 Promise（是不是多写了 `async`？）。",
 };
 
-/** What a test's failure is, from what its body threw. Never throws. */
+/** Converts the exception of a test's body to a failure. Never throws. */
 export function failureOf(thrown: unknown, sources: Sources): Failure {
   try {
     return classify(thrown, sources);
   } catch {
-    // A proxy may throw at the touch of instanceof.
+    // `instanceof` may throw for a proxy.
     return { code: "threw", thrown: describe(thrown) };
   }
 }
 
-/** The stop that a refused allocation is; undefined for anything else. Only the server's engine says so in this way. */
+/**
+ * Returns the stop for a failed allocation, or undefined for any other error. Only QuickJS throws
+ * this.
+ */
 export function outOfMemory(thrown: unknown, sources: Sources): Stop | undefined {
   if (describe(thrown) !== "InternalError: out of memory") return undefined;
   const at = studentFrames(thrown, sources)[0];

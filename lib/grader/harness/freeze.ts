@@ -1,4 +1,4 @@
-/** Built-ins that no global name leads to. */
+/** Built-ins that are not reachable from any global. */
 function hidden(): object[] {
   const prototypeOf = (value: object) => Object.getPrototypeOf(value) as object;
   const iterators = [
@@ -12,7 +12,7 @@ function hidden(): object[] {
   return [...iterators, ...functions, ...iteratorHelpers()].map(prototypeOf);
 }
 
-/** What `Iterator`'s methods return, where the engine has them. */
+/** The iterators that `Iterator`'s helper methods return, if the engine has them. */
 function iteratorHelpers(): object[] {
   const values: Iterator<number> & { map?: (each: (value: number) => number) => object } = [
     1,
@@ -23,8 +23,9 @@ function iteratorHelpers(): object[] {
 }
 
 /**
- * On a frozen prototype even assigning to an *own* property of that name fails (`this.name = "MyError"`). There the value becomes
- * an accessor whose setter defines the property on the object assigned to.
+ * If a prototype is frozen, assigning one of its names on an instance fails (`this.name =
+ * "MyError"`). This turns each value into an accessor whose setter defines the property on the
+ * instance.
  */
 function allowOverriding(prototype: object): void {
   for (const key of Reflect.ownKeys(prototype)) {
@@ -56,7 +57,9 @@ function allowOverriding(prototype: object): void {
   }
 }
 
-/** Freezes an object; some hosts' global objects and buffers can only be locked property by property. */
+/**
+ * Freezes an object. Some hosts' global objects and buffers must be locked property by property.
+ */
 function lock(value: object): void {
   try {
     Object.freeze(value);
@@ -74,8 +77,8 @@ function lock(value: object): void {
 }
 
 /**
- * Freezes everything that can be reached from the global object and from `more`: own properties, accessors and prototypes.
- * What a student's code evaluates afterwards cannot change what anybody else's code means.
+ * Freezes everything that is reachable from the global object and from `more`, through properties,
+ * accessors and prototypes. Student code then cannot change how other code behaves.
  */
 export function freezeRealm(realm: typeof globalThis, more: readonly object[]): void {
   for (const constructor of [

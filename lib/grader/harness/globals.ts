@@ -1,4 +1,4 @@
-/** Globals that a lab has. Everything else goes, so that the realm is the language and nothing of its host. */
+/** The globals of a lab. All others are removed, so that nothing of the host remains. */
 const kept = new Set([
   "globalThis",
   "undefined",
@@ -55,7 +55,7 @@ const kept = new Set([
   "URIError",
 ]);
 
-/** Functions of other hosts that people reach for, and what to use instead. */
+/** Host functions that students often try, and their replacements in a lab. */
 const instead: Record<string, string> = {
   setTimeout:
     "Time is virtual: use the clock that your code is handed (clock.setTimer, clock.sleep).",
@@ -70,7 +70,9 @@ const instead: Record<string, string> = {
   require: "Import at the top of the file instead.",
 };
 
-/** Deletes what is not the language, along the global object's own chain, and puts explanations where people will look. */
+/**
+ * Deletes the host's globals, including inherited ones, and replaces common ones with explanations.
+ */
 export function reduceGlobals(realm: typeof globalThis): void {
   for (
     let holder: object | null = realm;
@@ -92,7 +94,7 @@ export function reduceGlobals(realm: typeof globalThis): void {
   }
 }
 
-/** A function that explains why it does nothing. */
+/** Returns a function that throws an error to explain why it is not available. */
 export function unavailable(name: string, what: string): () => never {
   return function missing(): never {
     throw new Error(`${name} ${what}`);

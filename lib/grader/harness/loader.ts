@@ -2,7 +2,7 @@ import { pow } from "./math";
 import type { Origin } from "./protocol";
 import type { Source } from "./stack";
 
-/** What the compiler makes of a module; see compile/emit.ts. */
+/** The compiler's output for a module. See compile/emit.ts. */
 export type Factory = (
   exports: object,
   require: (specifier: string) => object,
@@ -14,20 +14,20 @@ interface Definition {
   readonly imports: Readonly<Record<string, string>>;
 }
 
-/** A module was asked for whose file does not compile. */
+/** Thrown when a module whose file does not compile is requested. */
 class NotCompiled extends Error {}
 
-/** The student's modules as they were defined; evaluated anew for each test. */
+/** Holds the student's modules, and evaluates them again for each test. */
 export class Loader {
   private readonly definitions = new Map<string, Definition>();
-  /** The student's files as stack traces name them. */
+  /** The student's files, by their names in stack traces. */
   readonly sources = new Map<string, Source>();
   private readonly api: object;
   /** Modules whose files do not compile. */
   private readonly broken = new Set<string>();
   private missed = false;
 
-  /** @param api what `@reconcile/api` is */
+  /** @param api the exports of `@reconcile/api` */
   constructor(api: object) {
     this.api = api;
   }
@@ -47,7 +47,7 @@ export class Loader {
     if (origin) this.sources.set(origin.address, { file, asyncBounds: origin.asyncBounds });
   }
 
-  /** Evaluates all modules that do not need one that is broken. Throws whatever they throw. */
+  /** Evaluates all modules that do not depend on a broken one. Their exceptions propagate. */
   evaluateAll(): void {
     const student = this.evaluate();
     for (const id of this.definitions.keys()) {
@@ -59,14 +59,16 @@ export class Loader {
     }
   }
 
-  /** Whether a module that is broken has been asked for since the last time, whoever caught what was thrown then. */
+  /**
+   * Whether a broken module was requested since the last call, even if the exception was caught.
+   */
   missedOne(): boolean {
     const { missed } = this;
     this.missed = false;
     return missed;
   }
 
-  /** The modules, each evaluated when it is first asked for, with those it imports: most tests need few of them. */
+  /** Returns the modules. Each is evaluated on first use, because most tests need only a few. */
   evaluate(): Record<string, object> {
     const evaluated = new Map<string, object>();
     const load = (id: string): object => {
@@ -78,7 +80,7 @@ export class Loader {
       }
       const definition = this.definitions.get(id);
       const exports = {};
-      // Before it is evaluated: modules that import each other see what is there so far.
+      // Register it first, so that modules in an import cycle see its partial exports.
       evaluated.set(id, exports);
       if (definition) {
         const { factory, imports } = definition;
@@ -107,10 +109,13 @@ export class Loader {
   }
 }
 
-/** What a module does not export. */
+/** Thrown when a test uses a name that a module does not export. */
 export class MissingExport extends Error {}
 
-/** The module as tests see it: asking for something that is not exported says so, instead of "undefined is not a constructor". */
+/**
+ * Wraps a module for tests, so that a missing export is reported by name instead of as "undefined
+ * is not a constructor".
+ */
 function guarded(id: string, exports: object): object {
   return new Proxy(exports, {
     get(target, key) {

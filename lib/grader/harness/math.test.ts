@@ -3,7 +3,9 @@ import { describe, expect, test } from "vitest";
 import { exp, log, log10, log2, pow } from "./math";
 import { sorted, sorting } from "./sort";
 
-/** Within a few units in the last place of what this engine says, which is itself within one of the truth. */
+/**
+ * Whether our result is within a few ULPs of the engine's, which is within one of the exact value.
+ */
 function close(ours: number, theirs: number): boolean {
   if (Object.is(ours, theirs) || ours === theirs) return true;
   return Math.abs(ours - theirs) <= 4e-14 * Math.abs(theirs) + 5e-324;

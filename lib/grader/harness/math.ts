@@ -1,7 +1,8 @@
 /**
- * Powers and logarithms that round alike in every engine. Engines agree on + − × ÷ and √ to the last bit; on everything
- * transcendental they do not, not even two versions of one engine. `exp` and `log` follow fdlibm (e_exp.c, e_log.c;
- * Copyright (C) 1993 Sun Microsystems, freely usable), the rest is built on them.
+ * Powers and logarithms that round identically in every engine. Engines agree on + − × ÷ and √ to
+ * the last bit, but not on transcendental functions, even between versions of one engine. `exp` and
+ * `log` follow fdlibm (e_exp.c, e_log.c; Copyright (C) 1993 Sun Microsystems, freely usable), and
+ * the rest is built on them.
  */
 const LN2_HI = 6.9314718036912381649e-1;
 const LN2_LO = 1.90821492927058770002e-10;
@@ -93,9 +94,11 @@ export function log10(x: number): number {
   return whole >= 0 && whole <= 22 && power(10, whole) === x ? whole : estimate;
 }
 
-/** By repeated squaring: exact wherever the result has an exact form, and rounded alike everywhere else. */
+/**
+ * Uses repeated squaring. The result is exact if it is representable, and the same in all engines.
+ */
 function power(base: number, exponent: number): number {
-  // Most powers are of two, in backoffs; those of a normal result are a matter of the exponent's bits.
+  // Most powers are powers of two, in backoffs. For those, setting the exponent's bits is enough.
   if (base === 2 && exponent < 1024) return withHighWord(1, (1023 + exponent) << 20);
   let result = 1;
   for (let n = exponent, square = base; n > 0; n = Math.floor(n / 2), square *= square) {
@@ -111,7 +114,7 @@ function powNumber(base: number, exponent: number): number {
   if (Number.isInteger(exponent) && Math.abs(exponent) <= 2 ** 31) {
     if (exponent > 0) return power(base, exponent);
     const inverse = power(base, -exponent);
-    // 2^1030 overflows where 2^-1030 is still a number.
+    // 2^1030 overflows, although 2^-1030 is representable.
     return Math.abs(inverse) === Infinity ? power(1 / base, -exponent) : 1 / inverse;
   }
   if (exponent === 0.5 && base >= 0) return Math.sqrt(base);
@@ -128,9 +131,9 @@ function powNumber(base: number, exponent: number): number {
 
 const powersOfTwo = Float64Array.from({ length: 1024 }, (_, n) => power(2, n));
 
-/** What `**` and Math.pow do in a lab. */
+/** The implementation of `**` and Math.pow in a lab. */
 export function pow(base: unknown, exponent: unknown): number | bigint {
-  // Back-offs double.
+  // A fast path for backoffs, which double.
   if (base === 2 && typeof exponent === "number" && (exponent & 0x7ff) === exponent)
     return powersOfTwo[exponent] ?? Infinity;
   if (typeof base === "bigint" && typeof exponent === "bigint") return base ** exponent;

@@ -1,6 +1,7 @@
 /**
- * What a module exports, as a value to hand to modules of the compiler's making: like a module's own namespace it has no prototype, but its
- * properties are plain values, so that freezing it makes them constant. `__esModule` keeps the compiler's import helpers from copying it.
+ * Builds a namespace object for compiled modules to import. Like a real one, it has no prototype.
+ * Its properties are plain values, so freezing it makes them constant. `__esModule` keeps the
+ * compiler's import helpers from copying it.
  */
 export function namespaceOf(exports: Readonly<Record<string, unknown>>): object {
   const namespace = Object.create(null) as object;

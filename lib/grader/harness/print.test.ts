@@ -91,7 +91,7 @@ group("equal", () => {
     [[1, ["a", [null]]], [1, ["a", [0]]], false],
     [[[0]], [[-0]], false],
     [[1, [, 3]], [1, [undefined, 3]], false],
-    // Nobody can say what is in them.
+    // Values whose contents cannot be read.
     [
       hostile,
       new Proxy(

@@ -1,12 +1,12 @@
-/** How a value is put into text. */
+/** Options for printing a value. */
 interface Style {
   /** Whether a person reads the text: objects get class names, and plain keys lose their quotes. */
   readonly names: boolean;
-  /** Several lines, one entry a line; else all on one. */
+  /** Whether to print one entry on each line, instead of everything on one line. */
   readonly lines: boolean;
   readonly depth: number;
   readonly characters: number;
-  /** How a function or symbol reads; for comparisons it has to say which one it is. */
+  /** Prints a function or a symbol. For comparisons, the text must identify it. */
   readonly identity: (value: object | symbol) => string;
 }
 
@@ -16,10 +16,13 @@ const named = (value: object | symbol): string => {
   return typeof name === "string" && name !== "" ? `[function ${name}]` : "[function]";
 };
 
-/** Most characters of a printed value: its style bounds what is said, not the lines and the spaces before them. */
+/**
+ * The limit on a printed value's length. The style's limit does not count line breaks and
+ * indentation.
+ */
 const printed = 20_000;
 
-/** For people: several lines, clipped. Never throws, whatever the value is. */
+/** Prints a value for people, on several lines and clipped. Never throws. */
 export function print(value: unknown): string {
   const text = new Printer({
     names: true,
@@ -31,7 +34,7 @@ export function print(value: unknown): string {
   return text.length > printed ? `${text.slice(0, printed)}\n…` : text;
 }
 
-/** For a log: one line, clipped; strings as they are. */
+/** Prints a value for a log, on one line and clipped. Strings get no quotes. */
 export function printInline(value: unknown): string {
   if (typeof value === "string") return value.slice(0, 2_000);
   return new Printer({
@@ -44,13 +47,15 @@ export function printInline(value: unknown): string {
 }
 
 /**
- * Whether two values have the same structure: own enumerable keys in any order, Map and Set entries in any order, lists in
- * order, numbers as Object.is has it; functions and symbols are equal to themselves only. Each value is read once.
- * @returns undefined if a value is too large to say.
+ * Whether two values have the same structure. Own enumerable keys and the entries of Maps and Sets
+ * may be in any order. Arrays are compared in order, numbers with Object.is, and functions and
+ * symbols by identity. Each value is read once.
+ * @returns undefined if a value is too large to compare
  */
 export function equal(a: unknown, b: unknown): boolean | undefined {
   if (Object.is(a, b) || isScalar(a) || isScalar(b)) return Object.is(a, b);
-  // Read here once and for all: a proxy that is read again knows how far its first answer was right.
+  // Read each list only once. A proxy that is read again could learn how much of its first answer
+  // matched.
   a = listed(a);
   b = listed(b);
   if (sameLists(a, b)) return true;
@@ -62,16 +67,19 @@ export function equal(a: unknown, b: unknown): boolean | undefined {
   const style: Style = { names: false, lines: false, depth: 200, characters: 400_000, identity };
   const [left, right] = [new Printer(style), new Printer(style)];
   const same = left.text(a) === right.text(b);
-  // Two texts that could not be made are alike: whoever uses up all memory while the first is made must not make them equal.
+  // Two unreadable values print the same text. Exhausting memory must not make them equal.
   if (left.unreadable || right.unreadable) return false;
   return left.clipped || right.clipped ? undefined : same;
 }
 
-/** Lists compared at a glance, at most: beyond it the printers decide, which are bounded as a whole. */
+/** The limit on items in the fast comparison of lists. Beyond it, the printers decide. */
 const glance = 20_000;
 const listDepth = 20;
 
-/** A copy of a list and of the lists in it, down to the depth and size that are compared at a glance; anything else as it is. */
+/**
+ * Copies a list and its nested lists, up to the limits of the fast comparison. Other values are not
+ * copied.
+ */
 function listed(value: unknown): unknown {
   let left = glance;
   const copy = (one: unknown, depth: number): unknown => {
@@ -95,8 +103,8 @@ function listed(value: unknown): unknown {
 }
 
 /**
- * Whether two values are equal lists of plain values, or of such lists: most of what tests compare, and a quarter of a grade's time
- * when it was printed. False says nothing.
+ * The fast comparison: whether two values are equal lists of primitives or of such lists. Most
+ * assertions compare these, and printing them is slow. A result of false is inconclusive.
  */
 function sameLists(a: unknown, b: unknown): boolean {
   let left = glance;
@@ -106,10 +114,10 @@ function sameLists(a: unknown, b: unknown): boolean {
     if (other.length !== length || (left -= length + 1) < 0) return false;
     for (let i = 0; i < length; i++) {
       const item: unknown = one[i];
-      // A hole reads as undefined, and is not equal to it.
+      // A hole reads as undefined, but is not equal to it.
       if (item === undefined) return false;
       const counterpart: unknown = other[i];
-      // Only 0 and -0 are `===` and not the same.
+      // Only 0 and -0 are `===` but different.
       if (item === counterpart && item !== 0) continue;
       if (!Object.is(item, counterpart) && !same(item, counterpart, depth + 1)) return false;
     }
@@ -118,7 +126,7 @@ function sameLists(a: unknown, b: unknown): boolean {
   try {
     return same(a, b, 0);
   } catch {
-    // A proxy may throw at any touch.
+    // Any operation on a proxy may throw.
     return false;
   }
 }
@@ -126,7 +134,7 @@ function sameLists(a: unknown, b: unknown): boolean {
 const isScalar = (value: unknown): boolean =>
   (typeof value !== "object" && typeof value !== "function") || value === null;
 
-/** An own property's value; undefined if it is none or reading it throws. */
+/** An own property's value, or undefined if there is none or reading it throws. */
 function own(value: object, key: PropertyKey): unknown {
   try {
     return Reflect.getOwnPropertyDescriptor(value, key)?.value;
@@ -137,7 +145,7 @@ function own(value: object, key: PropertyKey): unknown {
 
 class Printer {
   clipped = false;
-  /** Some of the value could not be read, or there was no memory for its text. */
+  /** Whether part of the value could not be read, or memory ran out while printing it. */
   unreadable = false;
   private spent = 0;
   private readonly path: object[] = [];
@@ -151,7 +159,7 @@ class Printer {
     try {
       return this.value(value);
     } catch {
-      // A proxy may throw at any touch. What it throws is of no interest.
+      // Any operation on a proxy may throw. The error does not matter.
       this.unreadable = true;
       return "[unreadable]";
     }
@@ -238,7 +246,7 @@ class Printer {
     return this.bracket(this.name(value, "Object"), "{", this.properties(value), "}");
   }
 
-  /** The class's name with a space, unless it is the plain one. */
+  /** The class name followed by a space, or "" for a plain object or array. */
   private name(value: object, plain: string): string {
     if (!this.style.names) return "";
     const prototype = Reflect.getPrototypeOf(value);
@@ -276,7 +284,7 @@ class Printer {
     return out;
   }
 
-  /** Entries sorted by their text, so that the order of insertion does not show. */
+  /** Sorts entries by their text, so that the insertion order does not matter. */
   private unordered(entries: (() => string)[]): string[] {
     const out: string[] = [];
     for (let i = 0; i < entries.length && !this.full(out, entries.length - i); i++)
@@ -310,7 +318,7 @@ function read(value: object, key: PropertyKey): unknown {
   }
 }
 
-// `instanceof` first: what these methods throw for anything else is dear, and most values are something else.
+// Check `instanceof` first. For other values these methods throw, which is slow.
 function mapEntries(value: object): [unknown, unknown][] | undefined {
   if (!(value instanceof Map)) return undefined;
   try {
@@ -324,7 +332,9 @@ function mapEntries(value: object): [unknown, unknown][] | undefined {
   }
 }
 
-/** What a built-in's method throws for an object that only inherits from it; anything else, such as a lack of memory, goes on. */
+/**
+ * Ignores the TypeError for an object that only inherits from a built-in. Rethrows other errors.
+ */
 function noneOfItsKind(error: unknown): undefined {
   if (error instanceof TypeError) return undefined;
   throw error;
@@ -343,7 +353,7 @@ function setMembers(value: object): unknown[] | undefined {
   }
 }
 
-/** Dates and regular expressions, which have no properties of their own to show. */
+/** Prints dates, regular expressions and promises, which have no own properties to show. */
 function boxed(value: object): string | undefined {
   if (value instanceof Date) {
     const time = Date.prototype.getTime.call(value);
@@ -354,7 +364,7 @@ function boxed(value: object): string | undefined {
   return undefined;
 }
 
-/** A thrown value in one line. Never throws. */
+/** Describes a thrown value in one line. Never throws. */
 export function describe(thrown: unknown): string {
   try {
     if (!(thrown instanceof Error)) return printInline(thrown);

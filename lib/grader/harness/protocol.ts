@@ -1,47 +1,55 @@
 import type { Stop, TestReport } from "../../contract/report";
 import type { AsyncBounds } from "./stack";
 
-/** What the harness tells its host, in order. The only way out of the realm. */
+/** The events that the harness sends to its host, in order. Nothing else leaves the realm. */
 export type GuestEvent =
   | { readonly type: "started"; readonly test: string }
   | { readonly type: "finished"; readonly report: Omit<TestReport, "realMs"> }
-  /** The run is over before its tests were: a module cannot be evaluated. */
+  /** The run ended early, for example because a module could not be evaluated. */
   | { readonly type: "stopped"; readonly stop: Stop }
   | { readonly type: "done"; readonly traceHash: string; readonly virtualMs: number };
 
 /**
- * What a lab's bundle evaluates to: all that a host can do to the realm. Never put it where student code could find it.
+ * The value of a lab's bundle, through which the host controls the realm. Student code must never
+ * be able to reach it.
  *
- * Protocol: `define` every compiled module, `start` once, then pump: let the microtask queue run empty, call `pump`, take the
- * events it returns (JSON, or "" for none), until a `done` event.
+ * Call `define` for every compiled module and `start` once. Then repeat until a `done` event: let
+ * the microtask queue drain, call `pump`, and handle the events that it returns.
  */
 export interface GuestApi {
   /**
-   * @param factory what the module's code evaluates to; null for a file that does not compile. @param imports JSON of the module's import table.
-   * @param origin JSON of {@link Origin}, if the code was loaded from somewhere
+   * @param factory the value of the module's code, or null if the file does not compile
+   * @param imports JSON of the module's import table
+   * @param origin JSON of {@link Origin}, if the code was loaded from a URL
    */
   define(id: string, factory: unknown, imports: string, origin?: string): void;
   /** @param options JSON of {@link StartOptions}. */
   start(options: string): void;
   /**
-   * To be called whenever no promise can settle any more. Returns JSON of GuestEvent[], or "". "[]" asks the host to tell of rejected
-   * promises before it pumps on: a test is about to end.
+   * Call this whenever the microtask queue is empty. Returns JSON of GuestEvent[], or "" for none.
+   * "[]" asks the host to report unhandled rejections before the next pump.
    */
   pump(): string;
-  /** Tells of a rejected promise that nobody has handled so far. To be called when `pump` has asked, before the next. */
+  /**
+   * Reports an unhandled rejection. Call this after `pump` has asked for them, before the next
+   * pump.
+   */
   rejected(reason: unknown): void;
-  /** JSON of what the suites declare, for the build: {@link GuestDescription}. */
+  /** JSON of the {@link GuestDescription}, for the build. */
   describe(): string;
-  /** Forgets the modules and the run, so that another program can follow. For trusted code only: a student's gets a fresh realm. */
+  /**
+   * Forgets the modules and the run, so that another program can run. Use it only for trusted code:
+   * student code needs a fresh realm.
+   */
   reset(): void;
 }
 
-/** Whether what a pump returned ends with the `done` event. */
+/** Whether a pump's result ends with the `done` event. */
 export function endsRun(json: string): boolean {
   return json.endsWith("}]") && /\{"type":"done"[^{}]*\}\]$/.test(json);
 }
 
-/** What has to be known of a module's code to read the stack traces of an engine that does not heed its `sourceURL`: WebKit's. */
+/** The information needed to read stack traces in WebKit, which ignores `sourceURL`. */
 export interface Origin {
   readonly address: string;
   readonly asyncBounds: AsyncBounds;
@@ -51,7 +59,10 @@ export interface StartOptions {
   readonly seed: number;
   /** Ids of the tests to run; all if absent. */
   readonly only?: readonly string[];
-  /** Run the tests in the order of `only`, stop at the first failure, and report no trace. Such a run is not a grade. */
+  /**
+   * Run the tests in the order of `only`, stop at the first failure, and report no trace. Such a
+   * run is not a grade.
+   */
   readonly failFast?: boolean;
 }
 

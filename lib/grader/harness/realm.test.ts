@@ -11,7 +11,9 @@ afterAll(() => {
   lab.remove();
 });
 
-/** What `run` returns in the server's engine and in this process's, as the report prints it; and it has to be the same. */
+/**
+ * Calls `run` in QuickJS and in V8, checks that the printed results are equal, and returns them.
+ */
 async function both(source: string): Promise<string | undefined> {
   const files = { "probe.ts": source };
   const [server, browser] = [await lab.grade(files), await lab.gradeInV8(files)];

@@ -32,7 +32,7 @@ async function run(...bodies: Body[]) {
 
 const passes: Body = () => undefined;
 
-/** A test with one observed process, and for each of its runs whether that was traced. */
+/** A test with one observed process. It records for each run whether it was traced. */
 function observed(then: (run: number, ...given: Parameters<Body>) => void) {
   const traced: boolean[] = [];
   const body: Body = (t) => {

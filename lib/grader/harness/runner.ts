@@ -8,22 +8,22 @@ import type { GuestEvent, StartOptions } from "./protocol";
 import { studentFrames } from "./stack";
 import type { TestDefinition } from "./suite";
 
-/** Failed tests whose trace is sent along, and characters that they may take together: the reader looks at one at a time, and they are large. */
+/** Limits on the number of traces in a report, and on their total size in characters. */
 const tracesKept = 4;
 const roomForTraces = 1_900_000;
 
-/** How one run of a test went. */
+/** The result of one run of a test. */
 interface Played {
   readonly running: Running;
   readonly failure: Failure | undefined;
-  /** It asked for a module that does not compile. */
+  /** Whether it requested a module that does not compile. */
   readonly missedModule: boolean;
 }
 
-/** Runs a lab's tests, one after another, and tells what happens in events. */
+/** Runs a lab's tests one after another, and reports the results as events. */
 export class Runner {
   private events: GuestEvent[] = [];
-  /** Who waits for the next pump: a simulation, if it was the first to ask, and promises. */
+  /** The callbacks that wait for the next pump: a simulation, if it asked first, and promises. */
   private first: (() => void) | undefined;
   private waiting: (() => void)[] = [];
   private readonly digest = new RunDigest();
@@ -38,9 +38,9 @@ export class Runner {
   /** Whether a test has run a simulation yet. */
   private simulated = false;
   private exhausted: Stop | undefined;
-  /** The host is to tell of rejected promises before anything goes on. */
+  /** Whether the host must report unhandled rejections before the run continues. */
   private asking = false;
-  /** It was asked to, because nothing goes on, and still nothing does. */
+  /** Whether the host was asked for them because the run is stuck, and it is still stuck. */
   private asked = false;
 
   constructor(tests: readonly TestDefinition[], loader: Loader) {
@@ -49,21 +49,21 @@ export class Runner {
   }
 
   start(options: StartOptions): void {
-    // The harness itself fails only for want of memory or stack that the student's code has used up.
+    // The harness itself fails only if student code has used up the memory or the stack.
     this.all(options).catch((thrown: unknown) => {
       this.end(outOfMemory(thrown, new Map()) ?? { code: "tampered", message: describe(thrown) });
     });
   }
 
-  /** A line of the student's console. */
+  /** Records a line of the student's console output. */
   log(level: LogLine["level"], values: readonly unknown[]): void {
     const { running } = this;
     running?.lines.add(level, values, running.now);
   }
 
   /**
-   * A rejection that nobody handled. It fails no test by itself, but is shown with the one that was running, and is the likeliest
-   * reason if that one then waits for ever.
+   * Records an unhandled rejection. It does not fail a test, but it is shown with the running test,
+   * and it is the likely cause if that test gets stuck.
    */
   rejected(reason: unknown): void {
     const { running } = this;
@@ -75,13 +75,16 @@ export class Runner {
   }
 
   /**
-   * The host says that no promise can settle any more: lets what waits for that go on, or gives the running test up.
-   * @returns what happened; an empty list if the host is to tell of rejected promises first; undefined if it may go on at once
+   * Called when the microtask queue is empty. Resumes the waiting callbacks, or fails the running
+   * test as stuck if there are none.
+   * @returns the new events, an empty list to ask for unhandled rejections, or undefined if there
+   *   is nothing to report
    */
   pump(): GuestEvent[] | undefined {
     const first = this.first;
     const waiting = this.waiting;
-    // Nearly always a simulation waits alone. Events go first: the host must hear of them before any more student code runs.
+    // The usual case: only a simulation waits. The host must get all events before more student
+    // code runs.
     if (first && waiting.length + this.events.length === 0 && !this.asking) {
       this.asked = false;
       this.first = undefined;
@@ -121,7 +124,7 @@ export class Runner {
     else void this.drain().then(proceed);
   };
 
-  /** Like {@link drain}, and the host has told of all promises that were rejected up to now. */
+  /** Like {@link drain}, but also waits until the host has reported all unhandled rejections. */
   private readonly drainRejections = (): Promise<void> => {
     this.asking = true;
     return this.drain();
@@ -138,10 +141,10 @@ export class Runner {
         const test = tests[i] as TestDefinition;
         if (only && !only.includes(test.id)) continue;
         this.events.push({ type: "started", test: test.id });
-        // The host learns which test is running before it runs: it may never hear of this realm again.
+        // Tell the host which test is starting, because the test may never return.
         await this.drain();
         const failed = await this.one(test, seed, !failFast && !this.simulated);
-        // Every further test would do the same, at the same cost.
+        // Memory has run out, and every further test would fail in the same way.
         if (this.exhausted) break;
         if (failed && failFast) break;
       }
@@ -156,7 +159,7 @@ export class Runner {
     this.events.push({ type: "done", traceHash: this.digest.hex(), virtualMs: this.virtualMs });
   }
 
-  /** Evaluates the modules once before any test: what they throw is said once, not by each test. */
+  /** Evaluates the modules before the tests, so that a load error is reported only once. */
   private async loads(): Promise<boolean> {
     try {
       this.loader.evaluateAll();
@@ -187,7 +190,7 @@ export class Runner {
     const shown = failure !== undefined && this.traces < tracesKept && running.lacksTrace;
     if ((shown || running.missedTrace) && !missedModule && !this.exhausted) {
       const again = await this.play(test, seed, false);
-      // A second run is for the picture: it is no second chance.
+      // The second run only provides the trace. It cannot turn a failure into a pass.
       if (again.failure || running.missedTrace) played = again;
     }
     if (!this.exhausted) this.report(test, played);
@@ -225,7 +228,7 @@ export class Runner {
     const thrown = await ended;
     this.giveUp = undefined;
     const failure = running.explained(running.failure ?? thrown);
-    // What the student's code left running in the background, or rejected, belongs to this test, not to the next.
+    // Background work and rejections of the student's code belong to this test, not to the next.
     await this.drainRejections();
     this.running = undefined;
     return { running, failure, missedModule: this.loader.missedOne() };
@@ -260,7 +263,7 @@ export class Runner {
     }
     const { virtualMs } = running;
     this.virtualMs += virtualMs;
-    // What engines say differs, and so may what we make of it.
+    // Engines word their errors differently, so those messages stay out of the digest.
     const said = failure?.code === "threw" ? undefined : failure?.message?.en;
     this.digest.add(
       id,

@@ -20,7 +20,9 @@ function changed(from: string, to: string): Record<string, string> {
   return { "counter.ts": text };
 }
 
-/** What the server's and the browser's report have in common, hidden tests apart. */
+/**
+ * The part of a report that must be equal on the server and in the browser, without hidden tests.
+ */
 const comparable = ({ tests, traceHash, virtualMs, verdict }: Report) => ({
   traceHash,
   virtualMs,

@@ -2,24 +2,27 @@ import { failureKey, findFailure, type Finding, type RunSchedule, type Schedule 
 import type { SchedulePlan } from "./api";
 import { AssertionFailed } from "./failures";
 
-/** What shrinking may cost, in runs like the one that failed: this many, or twice as many as the plan has schedules. */
+/**
+ * The budget for shrinking, in runs like the failed one: this many, or twice the plan's schedules.
+ */
 const leastEffort = 20;
 
-/** What making a world costs, in events. */
+/** The cost of setting up a simulation, in events. */
 const setUp = 10;
 
 export interface ScheduleSearch {
   readonly plan: SchedulePlan;
   readonly seeds: readonly number[];
-  /** Runs a schedule and throws what was wrong. */
+  /** Runs a schedule and throws its failure. */
   readonly run: RunSchedule;
-  /** Events that the last run took. */
+  /** The number of events in the last run. */
   readonly events: () => number;
 }
 
 /**
- * The first schedule that fails, shrunk. Shrinking costs fuel that the reference never spends: it is bounded by the events of its runs, in
- * proportion to what the plan costs if nothing fails, so that a failed test is a failed test and not a run that was "too slow".
+ * Finds the first failing schedule and shrinks it. Shrinking uses fuel that the reference never
+ * needs, so its events are limited in proportion to the cost of a passing run. Otherwise a failed
+ * test could be reported as "too slow".
  */
 export function searchSchedules({
   plan,
@@ -50,7 +53,7 @@ export function searchSchedules({
   });
 }
 
-/** An assertion is known by its words; numbers in them change as a run gets shorter. */
+/** Identifies a failure by its message without numbers, which change as a run gets shorter. */
 function keyOf(error: unknown): string {
   if (!(error instanceof AssertionFailed)) return failureKey(error);
   const { code, message } = error.failure;

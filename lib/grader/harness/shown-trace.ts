@@ -1,14 +1,15 @@
 import type { Trace } from "@/lib/sim";
 
-/** Most events that a failed test's trace shows. */
+/** The limit on events in a failed test's trace. */
 const shownEvents = 4_000;
-/** What a report may say of processes (read-events.ts): student code sends to whatever names it likes. */
+/** The limits on process names in a report (read-events.ts). Student code can send to any name. */
 const [mostProcesses, longestName] = [10_000, 1_000];
 
 /**
- * As much of the end of a trace as there is room for: events say what the student's code makes them say, and a report that is too long says nothing at all.
- * @param room characters of JSON
- * @returns undefined if not even the names of its processes can be told
+ * Returns as much of the end of a trace as fits. Student code controls the size of events, and a
+ * report that is too long is rejected.
+ * @param room the limit on the JSON's length
+ * @returns undefined if not even the process names fit
  */
 export function shownTrace(trace: Trace, room: number): Trace | undefined {
   const { processes, events } = trace;

@@ -1,6 +1,9 @@
 import { Simulation, type SimulationOptions, type Trace, type TraceEvent } from "@/lib/sim";
 
-/** A simulation that keeps no trace although its test may expect one. It tells when somebody looks for it. */
+/**
+ * A simulation that records no trace, although its test may expect one. It reports attempts to read
+ * it.
+ */
 export class Untraced extends Simulation {
   readonly #missed: () => void;
 
@@ -25,11 +28,14 @@ export class Untraced extends Simulation {
   }
 }
 
-/** The simulations of one test. Those of scenes that are over are not kept: a test may make thousands. */
+/**
+ * The simulations of one test. Those of finished scenes are dropped, because a test may create
+ * thousands.
+ */
 export class Simulations {
-  /** Those of the scene that goes on, or of the last one. */
+  /** The simulations of the current or last scene. */
   private open: Simulation[] = [];
-  /** How many events each of the others took, and when it ended. */
+  /** The event count and end time of each earlier simulation. */
   private past: string[] = [];
   private pastMs = 0;
 
@@ -37,17 +43,17 @@ export class Simulations {
     return this.open.at(-1);
   }
 
-  /** Virtual time of all together, in ms. */
+  /** The total virtual time of all simulations, in ms. */
   get virtualMs(): number {
     return this.open.reduce((sum, sim) => sum + sim.now, this.pastMs);
   }
 
-  /** Events of the scene that goes on, or of the last one. */
+  /** The number of events in the current or last scene. */
   get events(): number {
     return this.open.reduce((sum, sim) => sum + sim.events, 0);
   }
 
-  /** The simulation of the case that failed, where the scene had one for each of so many cases; else the last. */
+  /** The failed case's simulation, if the scene had one for each case. Otherwise the last one. */
   ofCase(
     failed: { readonly index: number; readonly of: number } | undefined,
   ): Simulation | undefined {
@@ -60,21 +66,21 @@ export class Simulations {
     this.open.push(sim);
   }
 
-  /** A scene begins: what came before is over. */
+  /** Starts a new scene, and keeps only a summary of the previous one. */
   begin(): void {
     this.pastMs = this.virtualMs;
     for (const sim of this.open) this.past.push(summary(sim));
     this.open = [];
   }
 
-  /** The scene that goes on counts for nothing: another one is made in its place. */
+  /** Discards the current scene, which will be run again. */
   forget(): void {
     this.open = [];
   }
 
   /**
-   * What tells them apart from those of another engine. How many events each took and when it ended, and all of the last one's trace,
-   * if it has one.
+   * A summary for comparing engines: each simulation's event count and end time, and the digest of
+   * the last one's trace if it has one.
    */
   digests(): string {
     const last = this.last instanceof Untraced ? undefined : this.last;

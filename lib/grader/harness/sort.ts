@@ -48,7 +48,7 @@ function mergeSort(items: unknown[], compare: Compare): unknown[] {
   return from;
 }
 
-/** Array.prototype.sort and toSorted in these terms. */
+/** Replacements for Array.prototype.sort and toSorted. */
 export const sorting = {
   sort(this: unknown[], compare?: Compare): unknown[] {
     if (compare !== undefined && typeof compare !== "function")

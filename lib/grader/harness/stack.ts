@@ -1,32 +1,38 @@
 import type { Position } from "../../contract/report";
 
-/** Places, by line and column from 1, at which code begins or ceases to be an async function's own. Their order does not matter. */
+/**
+ * The positions (line and column, from 1) at which async functions' own code begins or ends, in any
+ * order.
+ */
 export type AsyncBounds = readonly (readonly [line: number, column: number])[];
 
 export interface Source {
   readonly file: string;
-  /** Of code whose address and not its name is in stack traces. */
+  /** Set for code that stack traces name by its URL. */
   readonly asyncBounds?: AsyncBounds;
 }
 
-/** The student's files by what stack traces call them. */
+/** The student's files, by their names in stack traces. */
 export type Sources = ReadonlyMap<string, Source>;
 
-/** The end of a frame as engines write it: `at get (student/queue.ts:12:3)` or `get@student/queue.ts:12:3`, with or without a function's name. */
+/**
+ * Matches the end of a stack frame, such as `at get (student/queue.ts:12:3)` or
+ * `get@student/queue.ts:12:3`. The function name is optional.
+ */
 const place = /(?:^|[\s(@])([^\s(@]{1,300}):(\d{1,6}):(\d{1,6})\)?$/;
 
-/** The frames of a stack trace that lie in the student's own files, innermost first; everything else is left out. Never throws. */
+/** Returns the stack frames that are in the student's files, innermost first. Never throws. */
 export function studentFrames(thrown: unknown, sources: Sources): Position[] {
   const frames: Position[] = [];
   let listedTwice = false;
   for (const text of stackOf(thrown).split("\n", 60)) {
-    // V8 lists the callers of a suspended function too; other engines have no such lines.
+    // Only V8 lists the callers of a suspended function.
     if (text.includes("at async ")) continue;
     const [, name = "", line, column] = place.exec(text.trim()) ?? [];
     const source = sources.get(name);
     const at = { line: Number(line), column: Number(column) };
     if (source && !listedTwice) frames.push({ file: source.file, ...at });
-    // WebKit lists a running async function twice: what it is at, then where it begins.
+    // WebKit lists a running async function twice: its current position, then its start.
     listedTwice =
       !listedTwice && source?.asyncBounds !== undefined && isAsync(source.asyncBounds, at);
   }

@@ -20,7 +20,10 @@ export interface Declared {
   readonly tests: readonly TestDefinition[];
 }
 
-/** Everything that the suites of a lab declare, the visible first. Throws for ids that occur twice and tests outside a group. */
+/**
+ * Collects a lab's groups and tests, the visible ones first. Throws for duplicate ids and for tests
+ * outside a group.
+ */
 export function declare<M>(visible: Suite<M>, hidden?: Suite<M>): Declared {
   const groups = new Map<string, GroupDefinition>();
   const tests = new Map<string, TestDefinition>();

@@ -6,9 +6,9 @@ import { digest, writeWhole } from "./files";
 import { Inputs } from "./inputs";
 
 /**
- * Bundles the process in which the server grades to build/grader/child.mjs, with its engine beside it, so that it needs no other
- * file; and the thread for trusted code to trusted.mjs. Does nothing if its sources are those of the last time.
- * @returns whether it was built anew
+ * Bundles the server's grader process to build/grader/child.mjs, with the engine beside it, and the
+ * thread for trusted code to trusted.mjs. Does nothing if the sources are unchanged.
+ * @returns whether it was rebuilt
  */
 export async function bundleChild(root: string, buildDir: string): Promise<boolean> {
   const target = path.join(buildDir, "grader");
@@ -33,7 +33,7 @@ export async function bundleChild(root: string, buildDir: string): Promise<boole
     minify: true,
     legalComments: "none",
     logLevel: "silent",
-    // TypeScript's library is CommonJS and asks Node for its modules.
+    // TypeScript is a CommonJS library and needs `require`.
     banner: {
       js: 'import { createRequire as nodeRequire } from "node:module"; const require = nodeRequire(import.meta.url); const __filename = "child.mjs", __dirname = ".";',
     },

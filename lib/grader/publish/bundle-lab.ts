@@ -1,10 +1,10 @@
 import { build, type Plugin } from "esbuild";
 
 /**
- * Bundles harness, kernel and a lab's tests into one plain script. Evaluated in a fresh realm it takes the realm over; its
- * completion value is the GuestApi (harness/protocol.ts).
- * @param hidden without it the result may be sent to a browser.
- * @param api with what `@reconcile/api` exports, for student code
+ * Bundles the harness, the kernel and a lab's tests into one script. Evaluating it turns a fresh
+ * realm into a sandbox, and its value is the GuestApi (harness/protocol.ts).
+ * @param hidden the hidden tests. Only a bundle without them may be sent to a browser.
+ * @param api whether to include the exports of `@reconcile/api` for student code
  */
 export async function bundleLab(options: {
   root: string;
@@ -32,7 +32,7 @@ export async function bundleLab(options: {
     target: "es2022",
     charset: "utf8",
     minifyWhitespace: true,
-    // No minifySyntax: it writes `a && b()` for `if (a) b()`, which takes the server's engine more instructions.
+    // No minifySyntax: it turns `if (a) b()` into `a && b()`, which is slower in QuickJS.
     legalComments: "none",
     logLevel: "silent",
     plugins,

@@ -2,14 +2,14 @@ import ts from "typescript";
 import { fitLines } from "./fit-lines";
 
 /**
- * Comments in another language. A student reads a lab's files in the language of the page, but there is one source: what its comments
- * say otherwise stands beside it (`comments.zh.yaml`), text by text. A translation takes as many lines as the original, so that a place
- * in the code is the same in both.
+ * Translates the comments of a lab's files. There is one source file, and `comments.zh.yaml` has
+ * the translation of each text. A translation takes as many lines as the original, so that line
+ * numbers are the same in both languages.
  */
 
-/** What one line of a comment consists of. */
+/** The parts of one line of a comment. */
 interface Line {
-  /** Everything before the words: space, slashes, a star. */
+  /** Everything before the text: indentation, slashes or a star. */
   readonly before: string;
   readonly words: string;
   readonly after: string;
@@ -21,10 +21,10 @@ interface Comment {
   readonly lines: readonly Line[];
 }
 
-/** Thrown by what a student has not written yet. The rest of the message is the name of it. */
+/** The start of the message that unwritten starter code throws. The function's name follows. */
 const unwritten = { en: "not written yet: ", zh: "尚未实现：" };
 
-/** The texts in a source's comments, each once, as they are to be translated: paragraphs and items of lists, without their line breaks. */
+/** Returns the distinct paragraphs and list items in a source's comments, without line breaks. */
 export function commentTexts(source: string): string[] {
   const texts = commentsOf(source).flatMap(({ lines }) =>
     paragraphsOf(lines).map(textOf).filter(isProse),
@@ -32,7 +32,7 @@ export function commentTexts(source: string): string[] {
   return [...new Set(texts)];
 }
 
-/** The source with its comments in Chinese, as far as they are translated. */
+/** Returns the source with its comments in Chinese, where a translation exists. */
 export function inChinese(source: string, translations: ReadonlyMap<string, string>): string {
   let result = source;
   for (const { from, to, lines } of commentsOf(source).reverse()) {
@@ -56,10 +56,10 @@ const textOf = (lines: readonly Line[]) =>
     .join(" ")
     .trim();
 
-/** Code and rulers are the same in every language. */
+/** Code and separator lines are not translated. */
 const isProse = (text: string) => /[a-z]{2}/i.test(text) && !text.startsWith("```");
 
-/** Lines that belong together: up to an empty one, an item of a list, or a tag. */
+/** Splits lines into paragraphs at empty lines, list items and tags. */
 function paragraphsOf(lines: readonly Line[]): Line[][] {
   const paragraphs: Line[][] = [];
   let open = false;
@@ -72,7 +72,7 @@ function paragraphsOf(lines: readonly Line[]): Line[][] {
   return paragraphs;
 }
 
-/** Comments from first to last; line comments under each other are one. */
+/** Returns the comments in order. Consecutive line comments count as one. */
 function commentsOf(source: string): Comment[] {
   const ranges = new Map<number, ts.CommentRange>();
   const file = ts.createSourceFile("file.ts", source, ts.ScriptTarget.Latest, true);

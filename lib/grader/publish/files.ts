@@ -9,7 +9,7 @@ export function digest(...parts: readonly (string | Uint8Array)[]): string {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** Whole or not at all: a server may be reading. */
+/** Writes a file atomically, because a server may be reading it. */
 export function writeWhole(file: string, content: string | Uint8Array): void {
   mkdirSync(path.dirname(file), { recursive: true });
   const aside = `${file}.new-${process.pid}`;
@@ -27,13 +27,13 @@ export function readBytes(file: string): Uint8Array<ArrayBuffer> | undefined {
   }
 }
 
-/** Text as students get it: without a byte-order mark, and with \n at the end of each line. */
+/** Reads text as students get it: without a byte-order mark, and with \n line endings. */
 export function readText(file: string): string | undefined {
   const bytes = readBytes(file);
   return bytes && new TextDecoder().decode(bytes).replace(/\r\n?/g, "\n");
 }
 
-/** Digest of what the compiler is: its sources, and the versions of the libraries it stands on. */
+/** A digest of the compiler's sources and of the versions of its libraries. */
 export function compilerDigest(root: string): string {
   const folder = path.join(root, "lib", "grader", "compile");
   const sources = readdirSync(folder)

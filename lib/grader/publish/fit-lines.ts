@@ -1,9 +1,9 @@
-/** What may not begin a line in Chinese. */
+/** Characters that must not begin a line in Chinese. */
 const clings = /^[，。、；：？！）》」』”’…—%]/u;
-/** What may not end one. */
+/** Characters that must not end a line. */
 const opens = /[（《「『“‘]$/u;
 
-/** Columns that a text takes: a Chinese character is as wide as two letters. */
+/** The width of a text in columns. A Chinese character takes two. */
 function columns(text: string): number {
   let sum = 0;
   for (const sign of text)
@@ -19,7 +19,7 @@ function columns(text: string): number {
 const words = new Intl.Segmenter("zh", { granularity: "word" });
 const isChinese = /[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]$/u;
 
-/** Pieces between which a line may end: Chinese words, and whatever else has no space in it. */
+/** Splits a text at the possible line breaks: between Chinese words and at spaces. */
 function piecesOf(text: string): string[] {
   const pieces: string[] = [];
   const segments = (text.match(/`[^`]*`|[^`]+/gu) ?? []).flatMap((part) =>
@@ -38,7 +38,10 @@ function piecesOf(text: string): string[] {
   return pieces;
 }
 
-/** Breaks a Chinese text into exactly so many lines of about the same width; some stay empty where it is too short for them. */
+/**
+ * Breaks a Chinese text into exactly `count` lines of similar width. A short text leaves some
+ * empty.
+ */
 export function fitLines(text: string, count: number): string[] {
   const pieces = piecesOf(text);
   const lines: string[] = [];
@@ -47,7 +50,7 @@ export function fitLines(text: string, count: number): string[] {
     let line = "";
     while (pieces.length > 0) {
       const piece = pieces[0] ?? "";
-      // A piece that stands over by more than half begins the next line, unless there is none.
+      // A piece that overflows by more than half moves to the next line, if there is one.
       if (left > 1 && line !== "" && columns(line) + columns(piece) / 2 > width) break;
       line += piece;
       pieces.shift();

@@ -1,4 +1,7 @@
-/** The fuel that a student's code may use, by what the reference does: enough for a detour, not for an endless loop. */
+/**
+ * The fuel limit for a given cost of the reference. It allows slow solutions but stops endless
+ * loops.
+ */
 export function fuelLimit(reference: number): number {
   return Math.max(2_000, 10 * reference);
 }

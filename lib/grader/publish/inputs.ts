@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { digest, readText, writeWhole } from "./files";
 
-/** Remembers in a file of what something was made, so that it need not be made again while all of that is as it was. */
+/** Records the inputs of a build product in a file, so that it is rebuilt only when they change. */
 export class Inputs {
   readonly #root: string;
   readonly #record: string;
   readonly #others: readonly string[];
 
-  /** @param others what it is made of besides files below `root` */
+  /** @param others the inputs that are not files below `root` */
   constructor(root: string, record: string, others: readonly string[]) {
     this.#root = root;
     this.#record = record;
@@ -23,7 +23,9 @@ export class Inputs {
     return last.files !== undefined && this.#digestOf(last.files) === last.digest;
   }
 
-  /** @param files relative to the root. Names in angle brackets, which bundlers give to what is no file, are left out. */
+  /**
+   * @param files relative to the root. The bundler's virtual files, in angle brackets, are skipped.
+   */
   remember(files: readonly string[]): void {
     const real = files.filter((file) => !file.startsWith("<"));
     writeWhole(this.#record, JSON.stringify({ digest: this.#digestOf(real), files: real }));
@@ -37,7 +39,7 @@ export class Inputs {
   }
 }
 
-/** Digest of what publishes: these sources, and the bundler's version. */
+/** A digest of this folder's sources and of the bundler's version. */
 export function publisherDigest(root: string): string {
   const sources = readdirSync(import.meta.dirname)
     .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))

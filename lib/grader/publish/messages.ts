@@ -1,8 +1,8 @@
 import ts from "typescript";
 
 /**
- * The messages of the exceptions that a source makes, each once, with `$1`, `$2`, … where values go. A message is found in the
- * exception itself, in a constant that it names, and in the calls of a helper that passes it on.
+ * Returns the distinct messages of the exceptions that a source creates, with `$1`, `$2`, … for
+ * interpolated values. It follows constants and the arguments of helper functions.
  */
 export function messageTexts(source: string): string[] {
   if (!/throw|Error/.test(source)) return [];
@@ -30,7 +30,10 @@ export function messageTexts(source: string): string[] {
   return [...texts].filter(isMessage);
 }
 
-/** Codes such as `NOT_FOUND` and endings such as ` for $1` are not messages, and `inChinese` translates the mark of unwritten code. */
+/**
+ * Skips codes such as `NOT_FOUND`, fragments such as ` for $1`, and the marker of unwritten code,
+ * which `inChinese` translates.
+ */
 const isMessage = (text: string) =>
   /[a-z]{2}/.test(text) && text.indexOf(" ") > 0 && !text.startsWith("not written yet: ");
 
@@ -42,7 +45,7 @@ function makesException(node: ts.Node): node is ts.NewExpression | ts.CallExpres
   return ts.findAncestor(node, ts.isClassLike)?.heritageClauses?.some(isError) ?? false;
 }
 
-/** The expressions whose text can end up in this one's. */
+/** The expressions whose text can become part of this expression's text. */
 function partsOf(node: ts.Node): readonly ts.Node[] {
   if (ts.isTemplateExpression(node)) return node.templateSpans.map((span) => span.expression);
   if (ts.isConditionalExpression(node)) return [node.whenTrue, node.whenFalse];
@@ -54,7 +57,9 @@ function partsOf(node: ts.Node): readonly ts.Node[] {
   return [];
 }
 
-/** What a name stands for in its file: a variable's first value, or all that is passed for a parameter. */
+/**
+ * The possible values of a name in its file: a variable's initializer, or a parameter's arguments.
+ */
 function valuesOf(name: ts.Identifier, nodes: readonly ts.Node[]): (ts.Node | undefined)[] {
   const scopeOf = (node: ts.Node) =>
     ts.isParameter(node) ? node.parent : node.parent.parent.parent;

@@ -1,13 +1,14 @@
 import path from "node:path";
 import { starterPath, type LabDefinition } from "../../contract/lab";
 
-/** Files of any lab that its students are not handed; by their path below labs/. */
+/** Whether students must not see this file. The path is relative to labs/. */
 const isSecret = (file: string): boolean => /^[^\\/.]+[\\/](solution[\\/]|hidden\.ts$)/.test(file);
 
 /**
- * What is wrong with what a lab lets its students see, if anything: they see the files that it gives, and the inputs of its visible tests. Among them may be
- * references of labs that it builds on, which come before it in the course, but of itself only what it gives.
- * @param inputs paths below labs/
+ * Checks that a lab does not reveal its own solution or hidden tests. Students see the given files
+ * and the inputs of the visible tests. These may include the references of earlier labs.
+ * @param inputs paths relative to labs/
+ * @returns the problem, if there is one
  */
 export function openProblem(
   lab: Pick<LabDefinition, "id" | "files" | "buildsOn">,
@@ -22,7 +23,8 @@ export function openProblem(
   const foreign = given.find((file) => isSecret(file) && !own(file) && !earlier(file));
   if (foreign !== undefined)
     return `it gives ${path.relative(lab.id, foreign)}, the reference of a lab that it does not build on.`;
-  // A given file whose text stands elsewhere is handed on by a line in solution/, which the reference imports.
+  // If a given file is stored elsewhere, solution/ has a re-export of it for the reference to
+  // import.
   const open = lab.files
     .filter((file) => file.readonly)
     .map((file) => path.join(lab.id, "solution", file.path));

@@ -28,7 +28,7 @@ import { allEntries, allTranslations } from "./translations";
 
 export { LabError };
 
-/** More than any reference may take. */
+/** More fuel than any reference needs. */
 const plenty = 1_000_000;
 
 export interface PublishOptions {
@@ -40,9 +40,10 @@ export interface PublishOptions {
 }
 
 /**
- * Writes build/labs/<id>/: the lab's bundles and its manifest. The fuel limit comes from what the definition says that the reference costs; if it
- * says nothing, the reference is graded, and has to pass. Does nothing if all that it depends on is as it was.
- * @returns whether it was built anew
+ * Writes a lab's bundles and manifest to build/labs/<id>/, unless its inputs are unchanged. The
+ * fuel limit follows from `referenceFuel`. If lab.ts leaves that out, the reference is graded to
+ * measure it, and must pass.
+ * @returns whether the lab was rebuilt
  */
 export async function publishLab({
   root,
@@ -92,7 +93,7 @@ export async function publishLab({
     Object.entries(files).some(([file, text]) => takesFromApi(file, text)),
   );
   let [visible, full] = await bundles(asked);
-  // What tests take from the API they may hand over: it has to be frozen, and so the lab has the API as well.
+  // Tests may pass values of the API to student code. Those must be frozen, so include the API.
   if (
     !asked &&
     [visible, full].some((bundle) => bundle?.inputs.some((file) => file.startsWith("labs/api/")))
@@ -141,7 +142,7 @@ export async function publishLab({
   return { id: lab.id, fresh: true };
 }
 
-/** A bundle holds no student's code, so V8 may run it. The sandbox's engine takes many times as long to read it. */
+/** A bundle has no student code, so V8 may evaluate it. QuickJS would take many times as long. */
 function describe(bundle: string): GuestDescription {
   const guest = runInNewContext(bundle, constants.DONT_CONTEXTIFY, {
     filename: "harness.js",
@@ -168,7 +169,7 @@ function readAll(
   );
 }
 
-/** What the reference costs at most, over a few seeds. Throws a LabError if it does not pass. */
+/** The reference's highest fuel use over a few seeds. Throws a LabError if it does not pass. */
 async function measuredFuel(
   engine: Engine,
   manifest: LabManifest,

@@ -20,7 +20,7 @@ let folder: string;
 let buildDir: string;
 
 beforeEach(() => {
-  // Within the checkout: the lab imports the harness by its path.
+  // The folder must be inside the checkout, because the lab imports the harness by its path.
   const fixtures = path.join(import.meta.dirname, "..", "__fixtures__");
   mkdirSync(path.join(root, "build"), { recursive: true });
   const parent = mkdtempSync(path.join(root, "build", "publish-test-"));

@@ -4,21 +4,24 @@ import { isSeq, parseDocument } from "yaml";
 import { readText } from "./files";
 import { LabError } from "./lab-error";
 
-/** In a lab's folder, and in labs/api: what the comments and exceptions there say in Chinese. */
+/** The file, in a lab's folder or in labs/api, with the Chinese comments and exception messages. */
 export const translationsFile = "comments.zh.yaml";
 
 export interface Translation {
   readonly en: string;
-  /** Empty while nobody has written it. */
+  /** Empty until it is translated. */
   readonly zh: string;
-  /** Of an exception whose English a student has to recognize, such as upstream's own: both are shown. */
+  /**
+   * Shows the English message too, because students must recognize it (upstream's errors, for
+   * example).
+   */
   readonly keep?: true;
 }
 
-/** By a file's text. Every lab's build asks for all files, and parsing YAML is slow. */
+/** A cache by file content. Every lab's build reads all files, and parsing YAML is slow. */
 const parsed = new Map<string, readonly Translation[]>();
 
-/** @throws LabError for a file that would be misread */
+/** @throws LabError if the file is malformed */
 export function readTranslations(folder: string): readonly Translation[] {
   const file = path.join(folder, translationsFile);
   const text = existsSync(file) ? readText(file) : undefined;
@@ -55,7 +58,7 @@ function parseTranslations(file: string, text: string): Translation[] {
   });
 }
 
-/** Everything that is translated. Labs share files, and so texts. */
+/** The translations of all labs, which share files and therefore texts. */
 export function allEntries(root: string): Translation[] {
   const labs = path.join(root, "labs");
   return readdirSync(labs)
@@ -64,7 +67,7 @@ export function allEntries(root: string): Translation[] {
     .filter(({ zh }) => zh);
 }
 
-/** The Chinese of everything that is translated, by the English. */
+/** Maps each translated English text to its Chinese. */
 export function allTranslations(root: string): ReadonlyMap<string, string> {
   return new Map(allEntries(root).map(({ en, zh }) => [en, zh]));
 }

@@ -3,15 +3,15 @@ import { setPriority } from "node:os";
 import path from "node:path";
 import { childMessage, type ChildMessage, type GradeEnd, type GradeOrder } from "./messages";
 
-/** How an order ended. A child that `ended` may take another; after anything else it is gone. */
+/** How an order ended. Only after `ended` can the child take another order. */
 export type OrderOutcome =
   | { readonly kind: "ended"; readonly end: GradeEnd }
   | { readonly kind: "cancelled" }
   | { readonly kind: "tampered" }
-  /** The process did not start, hung or died. Student code cannot bring that about, as far as we know: it says nothing about it. */
+  /** The process did not start, hung or died. As far as we know, student code cannot cause this. */
   | { readonly kind: "lost"; readonly message: string };
 
-/** All that a child may read. */
+/** The only folders that a child may read. */
 export interface GraderFolders {
   readonly buildDir: string;
   readonly labsDir: string;
@@ -23,10 +23,12 @@ interface Current {
   readonly settle: (outcome: OrderOutcome) => void;
 }
 
-/** Grades after which a child is replaced, so that nothing slow can pile up in it. Starting one costs as much as 50 grades. */
+/**
+ * A child is replaced after this many grades, in case it leaks. Starting one costs about 50 grades.
+ */
 const gradesPerChild = 2_000;
 
-/** One killable process. Every way in which it can end settles what it was doing. */
+/** One grader process, which can be killed. However it ends, its pending order settles. */
 export class GraderChild {
   readonly #process: ChildProcess;
   readonly #ready: Promise<void>;
@@ -35,7 +37,9 @@ export class GraderChild {
   #words = "";
   gone = false;
 
-  /** @param warmUp whether to start with a grade of its own, which only helps if no order is waiting */
+  /**
+   * @param warmUp whether to start with a practice grade, which helps only if no order is waiting
+   */
   constructor({ buildDir, labsDir }: GraderFolders, warmUp: boolean) {
     this.#process = fork(
       /* turbopackIgnore: true */ path.join(
@@ -82,7 +86,7 @@ export class GraderChild {
     });
   }
 
-  /** Nothing that runs here may hold up the end of the process that asked. */
+  /** Keeps this child from delaying the parent's exit. */
   unref(): void {
     this.#process.unref();
     this.#process.channel?.unref();
@@ -93,7 +97,7 @@ export class GraderChild {
     this.#process.channel?.ref();
   }
 
-  /** Lets other work go first, for the rest of this process's life. Any lower, and a busy machine would starve it. */
+  /** Lowers the process's priority permanently. At a lower one, a busy machine would starve it. */
   lowerPriority(): void {
     try {
       if (this.pid) setPriority(this.pid, 10);
@@ -106,7 +110,10 @@ export class GraderChild {
     return this.#process.pid;
   }
 
-  /** Carries out one order as soon as the process is ready. Never rejects. @param silenceMs after so long without a word it is taken for hung */
+  /**
+   * Runs one order as soon as the process is ready. Never rejects.
+   * @param silenceMs the process counts as hung after this long without a message
+   */
   async grade(
     order: GradeOrder,
     silenceMs: number,
@@ -197,13 +204,15 @@ function withoutUndefined(
   return JSON.parse(JSON.stringify(stop)) as NonNullable<GradeEnd["stop"]>;
 }
 
-/** Bounds of the process: memory of the engine and of V8, no files outside the build, no processes of its own. */
+/**
+ * Node's flags for the child: memory limits, read access to the build only, and no subprocesses.
+ */
 function childArguments(readable: readonly string[]): string[] {
   const bounds = [
     "--stack-size=3900",
     "--wasm-max-mem-pages=2048",
     "--max-old-space-size=192",
-    // V8 counts the memory of each instance against the heap, and would collect all of it after every second grade.
+    // V8 counts each instance's memory toward the heap, and would run a full GC every second grade.
     "--initial-old-space-size=96",
   ];
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);

@@ -13,8 +13,9 @@ import type { LabManifest } from "../../contract/lab";
 import { type ChildMessage, type GradeOrder, orderFor } from "./messages";
 
 /**
- * The process in which hostile code is compiled and run; forked by child-process.ts, killed by it at will. It has no
- * environment, reads nothing outside the build's folder, and knows nothing worth knowing. Bundled to build/grader/child.mjs.
+ * The process that compiles and runs hostile code. child-process.ts forks it and can kill it at any
+ * time. It has no environment variables or secrets, and can read only the build folder. It is
+ * bundled to build/grader/child.mjs.
  */
 const here = path.dirname(fileURLToPath(import.meta.url));
 const [labs = "", mode] = process.argv.slice(2);
@@ -30,14 +31,15 @@ function say(message: ChildMessage): void {
 }
 
 /**
- * Processor time that one grade may take, in ms: many times what all the fuel of any lab is worth. Nothing but a compiler gone astray comes near,
- * since everything else is counted.
+ * The limit on one grade's processor time, in ms. It is far above any lab's fuel limit, so only a
+ * runaway compiler can reach it.
  */
 const processorMs = 300_000;
 
 /**
- * This thread may be stuck in a grade: another one ends the process if the parent is gone, or if the grade has used up its processor time.
- * @returns to be called when a grade begins and ends
+ * Starts a watchdog thread, because the main thread may be stuck in a grade. It ends the process if
+ * the parent is gone or a grade has used up its processor time.
+ * @returns a function to call when a grade begins and ends
  */
 function watched(): (grading: boolean) => void {
   const parent = process.ppid;
@@ -50,7 +52,7 @@ function watched(): (grading: boolean) => void {
   const worker = new Worker(watch, { eval: true, resourceLimits: { maxOldGenerationSizeMb: 8 } });
   worker.unref();
   process.on("disconnect", () => process.exit(0));
-  // Ctrl+C and a service manager's SIGTERM reach the whole process group; when to end is the parent's to say.
+  // Ctrl+C and a service manager's SIGTERM reach the whole process group. Let the parent decide.
   for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => undefined);
   return (grading) => {
     worker.postMessage(grading);
@@ -71,7 +73,7 @@ function engines(
   };
 }
 
-/** Each message wakes the web process, so after the first, events are collected for this long, in ms. Most grades are over by then. */
+/** Each message wakes the web process, so events after the first are batched for this many ms. */
 const collectMs = 250;
 
 function collected(id: number): { add: (json: string) => void; flush: () => void } {
@@ -126,7 +128,10 @@ async function grade(
   } as ChildMessage;
 }
 
-/** The first grade of a process loads the compiler and has the engine translated, which takes seconds. It is one that nobody waits for. */
+/**
+ * Grades a starter that nobody waits for. A process's first grade takes seconds, because it loads
+ * the compiler and compiles the engine.
+ */
 async function warmUp(engineFor: (order: GradeOrder) => Promise<Engine>): Promise<void> {
   const [lab] = (await readdir(labs)).sort();
   if (lab === undefined) return;
@@ -136,7 +141,7 @@ async function warmUp(engineFor: (order: GradeOrder) => Promise<Engine>): Promis
   await grade(orderFor(manifest, { id: 0, files: manifest.starter, seed: 1 }), engineFor);
 }
 
-// Pages and saves come first: a verdict can wait a little, and no clock decides it.
+// Pages and saves have priority. A verdict can wait, and it does not depend on time.
 setPriority(Math.max(getPriority(), 5));
 const watch = watched();
 const engineFor = engines(await loadQuickJs(await readFile(path.join(here, "quickjs.wasm"))));

@@ -2,10 +2,10 @@ import * as z from "zod";
 import type { LabManifest } from "../../contract/lab";
 import type { SourceFiles, Stop } from "../../contract/report";
 
-/** What the parent asks of a child, one at a time. */
+/** A request from the parent to a child. A child handles one at a time. */
 export interface GradeOrder {
   readonly id: number;
-  /** Folder of the lab's bundle within the build, and the bundle's file name and digest. */
+  /** The bundle's folder in the build, its file name and its digest. */
   readonly lab: string;
   readonly bundle: string;
   readonly version: string;
@@ -24,7 +24,7 @@ export interface GradeOrder {
 
 const memoryMb = 64;
 
-/** An order to grade files for a lab as its manifest wants it. */
+/** Creates the order to grade files, with the limits from the lab's manifest. */
 export function orderFor(
   manifest: LabManifest,
   {
@@ -57,13 +57,16 @@ const position = z.strictObject({
   column: z.int().min(1),
 });
 
-/** What a child may say. The process runs hostile code: whatever is not of this form is taken as a sign that it has taken over. */
+/**
+ * The messages that a child may send. It runs hostile code, so any other message is treated as a
+ * sign that the process is compromised.
+ */
 export const childMessage = z.discriminatedUnion("type", [
   z.strictObject({ type: z.literal("ready") }),
   z.strictObject({
     type: z.literal("events"),
     id: z.int(),
-    /** What the harness said, and how many ms into the grade. */
+    /** The harness's events, each with its time since the grade began, in ms. */
     pumps: z.array(z.tuple([z.string().max(8_000_000), z.number().min(0)])),
   }),
   z.strictObject({

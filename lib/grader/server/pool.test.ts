@@ -12,7 +12,7 @@ const ok = { "probe.ts": "export function run() { return 'ok'; }" };
 
 beforeAll(async () => {
   lab = await buildFixture("probe", { child: true });
-  // Loops burn all the fuel there is: less of it makes the same verdicts sooner.
+  // Endless loops use all their fuel, so a lower limit gives the same verdicts sooner.
   const file = path.join(lab.buildDir, "labs", "probe", "manifest.json");
   writeFileSync(file, readFileSync(file, "utf8").replace(/"limit":2000/, '"limit":100'));
   pool = createGraderPool({ size: 2, buildDir: lab.buildDir });

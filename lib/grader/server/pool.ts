@@ -10,13 +10,16 @@ import { GraderChild, type GraderFolders, type OrderOutcome } from "./child-proc
 import { orderFor } from "./messages";
 
 export interface GraderPoolOptions {
-  /** Grades at the same time; one a core is best. */
+  /** The number of concurrent grades. One for each core is best. */
   readonly size: number;
-  /** The folder `build` that scripts/build-tools/labs.ts fills; by default the project's. */
+  /** The `build` folder that scripts/build-tools/labs.ts writes. Default: the project's. */
   readonly buildDir?: string;
   /** The folder with the built labs; by default `labs` in `buildDir`. */
   readonly labsDir?: string;
-  /** After so many ms without a word a process is taken for hung, which is nobody's fault but ours. However busy the machine is, none should be silent for so long. */
+  /**
+   * A process counts as hung after this many ms without a message, which is never the student's
+   * fault. Even on a busy machine, no process should be silent for so long.
+   */
   readonly wallMs?: number;
 }
 
@@ -26,25 +29,30 @@ export interface GradeRequest {
   readonly manifest?: LabManifest | undefined;
   readonly files: SourceFiles;
   readonly seed: number;
-  /** Ids of the tests to run; all if absent. A part of a lab never passes. */
+  /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
   readonly only?: readonly string[];
-  /** Likely to be costly. Such grades keep to the same few children, at a low priority, so the others stay warm. */
+  /**
+   * Marks a grade that is likely to be expensive. Such grades share a few low-priority children, so
+   * that the others stay warm.
+   */
   readonly slowLane?: boolean | undefined;
   readonly signal?: AbortSignal;
 }
 
 export interface GraderPool {
-  /** Never rejects: what goes wrong is the report's `stop`. Waits its turn when all children are busy. */
+  /**
+   * Grades the files when a child is free. Never rejects: a failure becomes the report's `stop`.
+   */
   grade(request: GradeRequest): Promise<Report>;
   /** Starts the children, so that the first grade does not wait for them. */
   warm(): void;
-  /** Kills all children; what was under way ends as "cancelled". */
+  /** Kills all children. Grades in progress end as "cancelled". */
   close(): Promise<void>;
 }
 
 const hungMs = 15 * 60_000;
 
-/** Child processes in which student code is graded; they are started when they are first needed. */
+/** Creates a pool of child processes that grade student code. They start on first use. */
 export function createGraderPool(options: GraderPoolOptions): GraderPool {
   const buildDir =
     options.buildDir ?? path.join(/* turbopackIgnore: true */ projectRoot(), "build");
@@ -66,7 +74,7 @@ class Pool implements GraderPool {
     { readonly stamp: string; readonly manifest: LabManifest }
   >();
   #orders = 0;
-  /** Whether children are to be ready before they are needed. */
+  /** Whether to start children before they are needed. */
   #ahead = false;
 
   constructor(size: number, folders: GraderFolders, wallMs: number) {
@@ -91,7 +99,8 @@ class Pool implements GraderPool {
         stop,
         performance.now() - begun,
       );
-    // Not `AbortSignal.any`: on Node 20, these long-lived signals would remember every grade.
+    // Not `AbortSignal.any`: on Node 20, these long-lived signals would keep a reference to every
+    // grade.
     const cancel = new AbortController();
     const abort = () => cancel.abort();
     const ends = [this.#closing.signal, request.signal];
@@ -140,7 +149,7 @@ class Pool implements GraderPool {
     });
     const begun = performance.now();
     const passed = () => performance.now() - begun;
-    // A priority cannot be raised again, so the first half of the children never give theirs up.
+    // A priority cannot be raised again, so the first half of the children keep theirs.
     if (slowLane && slot >= this.#slots.length / 2) this.#slow.add(slot);
     else this.#slow.delete(slot);
     const child = this.#child(slot);
@@ -159,7 +168,7 @@ class Pool implements GraderPool {
     return builder.finish({ fuel, realMs: passed(), ...(stop ? { stop } : {}) });
   }
 
-  /** Has a child started for a slot that nobody uses; it warms up by itself. */
+  /** Starts a child for an idle slot. The child warms up by itself. */
   #prepare(slot: number): void {
     if (this.#ahead && !this.#closing.signal.aborted) this.#child(slot).unref();
   }
@@ -173,7 +182,7 @@ class Pool implements GraderPool {
     return child;
   }
 
-  /** A free slot, now or later; undefined if the wait was cancelled. */
+  /** Waits for a free slot. Returns undefined if the wait was cancelled. */
   #take(signal: AbortSignal, fromEnd = false): Promise<number | undefined> {
     if (signal.aborted) return Promise.resolve(undefined);
     const isFree = (_: unknown, slot: number) => !this.#busy.has(slot);
@@ -205,7 +214,7 @@ class Pool implements GraderPool {
     }
   }
 
-  /** Read again only when the lab has been built anew, as it is under `npm run dev`. */
+  /** Cached until the lab is rebuilt, which happens under `npm run dev`. */
   #manifest(lab: string): LabManifest {
     if (!/^[a-z0-9][a-z0-9-]*$/.test(lab)) throw new Error("no such lab");
     const file = path.join(/* turbopackIgnore: true */ this.#folders.labsDir, lab, "manifest.json");

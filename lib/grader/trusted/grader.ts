@@ -11,14 +11,16 @@ import type { TrustedRun } from "./worker";
 
 export interface Outcome {
   readonly passed: boolean;
-  /** The test that failed. Undefined if all passed, or if the program failed while it was loaded. */
+  /**
+   * The test that failed. Undefined if all passed, or if the program failed while it was loaded.
+   */
   readonly test?: string | undefined;
 }
 
 /**
- * Grades an author's own programs on V8, in a thread that stays warm, which is many times faster than the sandbox.
- * Its failures name no line of the program.
- * It is NOT a sandbox and counts no fuel: never give it a student's code.
+ * Grades an author's own programs on V8, in a thread that stays warm, which is many times faster
+ * than the sandbox. Its failures name no line of the program. It is NOT a sandbox and counts no
+ * fuel: never give it a student's code.
  */
 export class TrustedGrader {
   readonly #manifest: LabManifest;
@@ -31,7 +33,10 @@ export class TrustedGrader {
     this.#buildDir = buildDir;
   }
 
-  /** Undefined if the program does not compile, or does not finish in time. Only the sandbox can judge such a program. */
+  /**
+   * Undefined if the program does not compile, or does not finish in time. Only the sandbox can
+   * judge such a program.
+   */
   grade(files: SourceFiles, start: StartOptions, patienceMs = 30_000): Promise<Report | undefined> {
     return this.#inTurn(async () => {
       const manifest = this.#manifest;
@@ -45,8 +50,8 @@ export class TrustedGrader {
   }
 
   /**
-   * Runs the tests in the given order until one fails. A program whose loops make more than `rounds` iterations in one file fails.
-   * Undefined in the same cases as {@link grade}.
+   * Runs the tests in the given order until one fails. A program whose loops make more than
+   * `rounds` iterations in one file fails. Undefined in the same cases as {@link grade}.
    */
   firstFailure(
     files: SourceFiles,

@@ -1,4 +1,7 @@
-/** Runs one lab's bundle on V8, for one program after another. Bundled to build/grader/trusted.mjs; see grader.ts. */
+/**
+ * Runs one lab's bundle on V8, for one program after another. Bundled to build/grader/trusted.mjs;
+ * see grader.ts.
+ */
 import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { runInThisContext } from "node:vm";
@@ -27,7 +30,7 @@ parentPort?.on("message", (order: TrustedRun) => {
     () => process.exit(1),
   );
 });
-// Only verdicts are asked for here, and stacks can be a quarter of a run that is full of errors.
+// Only verdicts matter here, and stack traces can cost a quarter of a run with many errors.
 Error.stackTraceLimit = 0;
 const api = runInThisContext(workerData as string, { filename: "harness.js" }) as GuestApi;
 

@@ -1,6 +1,6 @@
 import { defineLab } from "../../../contract/lab";
 
-/** A lab for the grader's own tests: runs whatever the "student" wrote and shows what came of it. */
+/** A lab for the grader's tests. It runs the submitted code and shows the result. */
 export default defineLab({
   id: "probe",
   title: { en: "Probe", zh: "探针" },

@@ -1,6 +1,6 @@
 import { defineLab } from "../../../contract/lab";
 
-/** A lab for the grader's own tests: a process that counts and must not forget, under generated faults. */
+/** A lab for the grader's tests: a counter that must keep its value under generated faults. */
 export default defineLab({
   id: "schedules",
   title: { en: "A counter that lasts", zh: "持久的计数器" },

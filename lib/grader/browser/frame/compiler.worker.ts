@@ -1,9 +1,12 @@
-/** The sandbox's compiler: kept from call to call. Its limit is kept by the page, which replaces the frame. */
+/**
+ * The compiler's worker, which is reused between calls. The page enforces its limit by replacing
+ * the frame.
+ */
 import { compile, type CompiledFor } from "../../compile";
 import type { SourceFiles } from "../../../contract/report";
 import type { FromWorker, ToWorker } from "../protocol";
 
-/** Without one, each call brings its own lab. */
+/** If this is undefined, each call includes its lab. */
 let lab: CompiledFor | undefined;
 
 function tell(message: FromWorker): void {
@@ -13,7 +16,7 @@ function tell(message: FromWorker): void {
 onmessage = ({ data }: MessageEvent<ToWorker>) => {
   if (data.type === "setup") {
     lab = data.setup as CompiledFor | undefined;
-    // The first compilation costs many times what the later ones do.
+    // Warm up: the first compilation is many times slower than later ones.
     if (lab) compile(lab.starter, lab);
     tell({ type: "ready" });
   } else {

@@ -1,7 +1,7 @@
 /**
- * The only script of the sandbox page. The page has an opaque origin and a policy that reaches no network, so all that it
- * needs is handed to it. It starts workers, passes calls on, and forgets; limits are the business of the page around it,
- * which can remove the frame whole.
+ * The sandbox page's only script. It starts workers and forwards calls to them. The page has an
+ * opaque origin and no network access, so everything arrives in messages. The parent page enforces
+ * the limits, because it can remove the whole frame.
  */
 import type { FromFrame, FromWorker, ToFrame, ToWorker } from "../protocol";
 import { startPace } from "./pace";
@@ -11,16 +11,18 @@ let opened: Extract<ToFrame, { type: "open" }>;
 let workerUrl = "";
 let worker: Worker | undefined;
 let ready = false;
-/** Calls that wait for a worker, then the one that it is at. */
+/** The calls that wait for a worker, and the call in progress. */
 const waiting: { readonly id: number; readonly data: unknown }[] = [];
 let current = -1;
 let stopPace: (() => void) | undefined;
-/** Each message wakes the page, so progress is collected for this long, in ms. Most runs are over by then. */
+/**
+ * Each message wakes the page, so progress is batched for this many ms. Most runs finish earlier.
+ */
 const collectMs = 100;
 let untold: [progress: unknown, at: number][] = [];
 let untoldTimer: ReturnType<typeof setTimeout> | undefined;
 
-// Only the page around us, and only its first word, which brings the port for all others.
+// Accept only the parent page's first message, which has the port for all later ones.
 window.addEventListener(
   "message",
   (event) => {
@@ -63,7 +65,7 @@ function spawn(): void {
   worker = mine;
   ready = false;
   mine.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-    // A worker that has answered is done with, whatever it still has to say.
+    // Ignore further messages from a worker that has returned its result.
     if (mine === worker) hear(data);
   };
   mine.onerror = (event) => {
@@ -88,7 +90,8 @@ function hear(message: FromWorker): void {
     tell({ ...message, id });
     if (message.type === "fault" || opened.fresh) {
       worker?.terminate();
-      // A worker that cannot even start would be started for ever. After a result, the page says when to start the next.
+      // Do not restart a worker that failed to start, or this would loop. After a result, the page
+      // decides when to start the next worker.
       if (message.type === "result") worker = undefined;
       else if (id >= 0) spawn();
     }

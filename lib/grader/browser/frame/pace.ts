@@ -1,4 +1,7 @@
-/** Does a known piece of work whenever it is asked to: some 25 ms on a computer of today. Its text becomes a worker, so it refers to nothing outside. */
+/**
+ * Does a fixed piece of work for each message, about 25 ms on a current computer. The function's
+ * source text becomes a worker, so it must not refer to anything outside.
+ */
 function work(): void {
   onmessage = () => {
     const seen = new Map<number, { readonly random: number }>();
@@ -12,8 +15,9 @@ function work(): void {
 }
 
 /**
- * A clock that goes by the processor: another worker beside the one that is measured does the same work again and again. A slow
- * computer, a busy one, one that slept or a tab in the background holds both back alike. Returns the way to stop it.
+ * Starts a clock that measures processor time: a second worker repeats a fixed piece of work. A
+ * slow or busy computer, sleep and background tabs delay both workers equally.
+ * @returns a function that stops the clock
  */
 export function startPace(tick: () => void): () => void {
   const url = URL.createObjectURL(new Blob([`(${String(work)})()`], { type: "text/javascript" }));

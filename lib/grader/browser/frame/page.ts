@@ -1,21 +1,24 @@
 import { createHash } from "node:crypto";
 
-/** The sandbox page around its script, and the policy that it must be served with. Both are constant for a build. */
+/**
+ * Returns the sandbox page for a script, and the content security policy to serve it with. Both are
+ * constant for a build.
+ */
 export function sandboxPage(script: string): { readonly html: string; readonly policy: string } {
-  // Nothing in a script element may look like its end.
+  // The text of a script element must not contain its end tag.
   const inline = script.replaceAll("</script", "<\\/script");
   const digest = createHash("sha256").update(inline).digest("base64");
   return {
     html: `<!doctype html><html lang="en"><meta charset="utf-8"><title>Sandbox</title><script>${inline}</script></html>\n`,
     policy: [
       "default-src 'none'",
-      // The page's own script by its digest; the workers are blobs and evaluate what they are given.
+      // Allow the page's script by its digest. The workers are blobs, and they evaluate code.
       `script-src 'sha256-${digest}' 'unsafe-eval' blob:`,
       "worker-src blob:",
       "base-uri 'none'",
       "form-action 'none'",
       "frame-ancestors 'self'",
-      // Opaque origin also for whoever opens the page by itself.
+      // Keeps the origin opaque even if somebody opens the page directly.
       "sandbox allow-scripts",
     ].join("; "),
   };

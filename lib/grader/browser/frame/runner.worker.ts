@@ -1,23 +1,23 @@
-/** Runs a lab's tests against a student's modules, once; the frame takes a new worker for each run. */
+/** Runs a lab's tests on a student's modules, once. The frame starts a new worker for each run. */
 import type { CompiledModule } from "../../compile";
 import { endsRun, type GuestApi, type Origin, type StartOptions } from "../../harness/protocol";
 import type { Stop } from "../../../contract/report";
 import { Rejections } from "../../rejections";
 import type { FromWorker, ToWorker } from "../protocol";
 
-/** What a run is given. */
+/** The input of a run. */
 export interface RunCall {
   readonly modules: readonly CompiledModule[];
   readonly start: StartOptions;
 }
 
-/** What it answers. All that the tests did was told on the way. */
+/** The result of a run. The tests' events were sent earlier, as progress. */
 export interface RunEnd {
-  /** Why the run ended early, where it is not the harness that says so. */
+  /** Why the run ended early, unless the harness reported that itself. */
   readonly stop?: Stop;
 }
 
-// The lab's bundle takes all of these away from the realm, before any student code is in it.
+// Capture these now: the lab's bundle removes them from the realm before student code runs.
 const post = self.postMessage.bind(self) as (message: FromWorker) => void;
 const evaluate = self.eval;
 const load = (self as unknown as { importScripts(url: string): void }).importScripts.bind(self);
@@ -34,32 +34,36 @@ const nextTask = port1.postMessage.bind(port1, null);
 const stopListeners = Event.prototype.stopImmediatePropagation;
 
 const probe = String(evaluate("new Error().stack\n//# sourceURL=student/probe.ts"));
-/** Whether stack traces call evaluated code by its `sourceURL`. WebKit's give it no name, and what is thrown there no place. */
+/**
+ * Whether stack traces name evaluated code by its `sourceURL`. WebKit's do not, so errors thrown
+ * there have no position.
+ */
 const namesEvaluated = /[ (@]student\/probe\.ts:1:\d/.test(probe);
 const isV8 = /^\s+at /m.test(probe);
 
 let api: GuestApi;
 let over = true;
-/** How many tasks, from the rest of this one on, are left to what the browser has to say. */
+/** How many tasks to skip, including this one, so that the browser can report rejections. */
 let resting = 0;
 const rejections = new Rejections<Promise<unknown>, unknown>();
-/** The harness waits to be told of them. */
+/** Whether the harness is waiting for the unhandled rejections. */
 let asked = false;
 
-// Promises that can settle have settled when a callback of the host begins: between tasks, and between two listeners of one
-// event. A task costs about 40 µs and a run has thousands of pumps, so each task calls many listeners.
+// The microtask queue is empty whenever the browser starts a callback: between tasks, and between
+// two listeners of one event. A task costs about 40 µs and a run has thousands of pumps, so each
+// task calls many listeners.
 const listeners = 128;
 for (let i = 0; i <= listeners; i++)
   port2.addEventListener("message", (event) => {
     if (i < listeners && !over && resting === 0) return pump();
-    // Even a listener that does nothing costs its call.
+    // Even a listener that does nothing costs a call.
     stopListeners.call(event);
     if (resting > 0) resting--;
     if (!over) nextTask();
   });
 port2.start();
 
-// Told in tasks of their own, which browsers queue by the end of the task in which it happened.
+// Browsers report rejections in separate tasks, queued at the end of the current task.
 self.addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
   rejections.add(event.promise, event.reason);
@@ -79,14 +83,20 @@ self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
   }
 });
 
-/** With this comment V8 compiles all functions while the worker waits, and not one by one during the run. Its `eval` ignores it. */
+/**
+ * The magic comment makes V8 compile all functions while the worker is idle, instead of lazily
+ * during the run. `eval` ignores that comment.
+ */
 function evaluateBundle(bundle: string): GuestApi {
   if (!isV8) return evaluate(bundle) as GuestApi;
   loadScript(bundle, "//# allFunctionsCalledOnLoad\n");
   return loaded as GuestApi;
 }
 
-/** Evaluates an expression as a script of its own, into `loaded`. @returns the script's address */
+/**
+ * Evaluates an expression as a separate script and stores its value in `loaded`.
+ * @returns the script's URL
+ */
 function loadScript(expression: string, head = ""): string {
   const address = createObjectURL(
     new Script([head, "__loaded=", expression], { type: "text/javascript" }),
@@ -100,7 +110,7 @@ function run({ modules, start }: RunCall): void {
   for (const { id, path, code, imports, asyncBounds } of modules) {
     let address: string | undefined;
     try {
-      // Loading a script from an address takes a trip to the browser's main process.
+      // Loading a script from a URL costs a round trip to the browser's main process.
       if (namesEvaluated) loaded = evaluate(code);
       else address = loadScript(code);
     } catch (error) {
@@ -121,16 +131,18 @@ function run({ modules, start }: RunCall): void {
       address && JSON.stringify({ address, asyncBounds } satisfies Origin),
     );
   }
-  // Modules are evaluated now, and may loop.
+  // This evaluates the modules, which may loop.
   over = false;
   api.start(JSON.stringify(start));
   nextTask();
 }
 
-/** What the compiler makes of a module when it counts the rounds of loops. */
+/** The compiler's output for a module when it counts loop iterations. */
 type CountedModule = (loop: (line: number) => void) => unknown;
 
-/** The loops have made more rounds than the server would let them: nothing that follows counts. */
+/**
+ * Ends the run because its loops exceeded what the server would allow. Later events are ignored.
+ */
 function endLoop(file: string, line: number): never {
   if (!over) end({ code: "too-slow", at: { file, line, column: 1 } });
   throw new Error("The loop was stopped.");
@@ -146,7 +158,7 @@ function pump(): void {
   const events = api.pump();
   asked = events === "[]";
   if (events === "") return;
-  // What the browser says of this task may be queued behind the next one.
+  // The browser may queue this task's rejections behind the next task.
   resting = asked ? 2 : 1;
   if (asked) return;
   post({ type: "progress", progress: events });

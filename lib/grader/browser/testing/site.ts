@@ -10,7 +10,7 @@ import { root } from "@/scripts/root.mjs";
 import { chromiumFlags } from "@/tests/e2e/chromium-flags";
 import { readSandboxIndex } from "../assets.server";
 
-/** A site of one page with the real site's policy, on which `createBrowserGrader` is a global. */
+/** Serves one page with the real site's security policy and a global `createBrowserGrader`. */
 export async function startSite(): Promise<{ readonly url: string; readonly server: Server }> {
   const client = await build({
     entryPoints: [path.join(root, "lib/grader/browser/client.ts")],
@@ -66,7 +66,7 @@ async function answer(url: string, page: string): Promise<Answer> {
         body: readFileSync(path.join(root, "public", url), "utf8"),
       };
   } catch {
-    // Not there: 404.
+    // Respond with 404.
   }
   return { status: 404, headers: { "content-type": "text/plain" }, body: "not found" };
 }

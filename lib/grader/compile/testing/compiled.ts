@@ -1,6 +1,6 @@
 import { compile, type CompileResult } from "..";
 
-/** A lab of two files to write and a given one, for the compiler's tests. */
+/** A lab with two editable files and one read-only file, for the compiler's tests. */
 export const lab = {
   files: [{ path: "queue.ts" }, { path: "heap.ts" }, { path: "types.ts", readonly: true }],
   starter: { "types.ts": "export interface Item { id: string }\nexport const one = 1;" },
@@ -11,7 +11,7 @@ export function compiled(queue: string, heap = "export {}"): CompileResult {
   return compile({ "queue.ts": queue, "heap.ts": heap }, lab);
 }
 
-/** The first problem's place and message, or "ok". */
+/** The position and message of the first error, or "ok". */
 export function outcome(queue: string, heap?: string): string {
   const result = compiled(queue, heap);
   if (result.ok) return "ok";

@@ -1,15 +1,16 @@
 import { stepsExport } from "../../engine/steps";
 import { is, parse, rewrite, type List } from "./tree";
 
-/** Bytes copied or filled at once that count as one step, as a power of two. */
+/** Copying or filling 2 to the power of this many bytes counts as one step. */
 const bytesPerStep = 6;
 
 /**
- * QuickJS polls its host while it runs a script, but not while a built-in works: joining a list of four billion holes would go on uncounted.
- * So each repeat of a loop in the engine's code takes a step from a budget that the host sets, and so does copying. The engine traps when the
- * budget is spent. A call to the host in that place would make every loop save its registers.
- * @returns the names of the functions that it adds
- * @param uncounted the loops in which the interpreter takes one instruction after the other: it polls by itself at each branch and call
+ * Adds a step budget to the engine. QuickJS polls its host while it runs a script, but not inside a
+ * built-in, so joining a list of four billion holes would go uncounted. Now each loop iteration in
+ * the engine's code takes a step, and so does copying memory. The engine traps when the budget is
+ * spent. Calling the host instead would make every loop save its registers.
+ * @param uncounted the interpreter's dispatch loops, which already poll at each branch and call
+ * @returns the names of the added functions
  */
 export function countSteps(module: List, uncounted: readonly List[]): string[] {
   rewrite(module, (list) => {
@@ -26,7 +27,9 @@ export function countSteps(module: List, uncounted: readonly List[]): string[] {
   return ["$counted.memory.copy", "$counted.memory.fill"];
 }
 
-/** A branch to the loop's label now leaves a block, takes a step and begins again. Most loops, such as a look-up in a hash table, never do. */
+/**
+ * Makes each branch back to the loop's label take a step. A loop that never repeats costs nothing.
+ */
 function countRepeats(loop: List): List {
   const [, label, ...rest] = loop;
   if (typeof label !== "string") return loop;

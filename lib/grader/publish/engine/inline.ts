@@ -2,12 +2,15 @@ import binaryen from "binaryen";
 import { is, rewrite, type List, type Node } from "./tree";
 
 /**
- * Functions of up to this many instructions go into all their callers. With 30 the interpreter gets so large that Node 20 gives it
- * a simpler register allocator, and the gain is lost.
+ * Functions of up to this many instructions are inlined. With 30, the interpreter gets so large
+ * that Node 20 uses a simpler register allocator for it, and the gain is lost.
  */
 const small = 20;
 
-/** Renames every function that is to stay one to `$apart.…`: binaryen takes such wishes by name only. */
+/**
+ * Renames the functions that must not be inlined to `$apart.…`, because binaryen selects them by
+ * name.
+ */
 export function markInlined(module: List, hot: readonly string[]): void {
   const names = new Map<Node | undefined, string>();
   for (const item of module) {
@@ -23,11 +26,13 @@ export function markInlined(module: List, hot: readonly string[]): void {
   });
 }
 
-/** An interpreter calls the same few functions at every step, and V8 does not inline them for this kind of module. */
+/**
+ * Inlines small functions. The interpreter calls them at every step, and V8 does not inline them.
+ */
 export function inline(module: binaryen.Module): void {
   binaryen.setAlwaysInlineMaxSize(100_000);
   binaryen.setPassArgument("no-inline", "apart.*");
-  // V8 optimizes by itself. These passes only drop dead branches and keep the frames small.
+  // V8 does the other optimizations. These passes only drop dead branches and keep frames small.
   module.runPasses(["no-inline", "precompute", "vacuum", "inlining", "coalesce-locals", "vacuum"]);
 }
 

@@ -19,12 +19,12 @@ export function print(node: Node): string {
   return typeof node === "string" ? node : `(${node.map(print).join(" ")})`;
 }
 
-/** Whether `node` is a list that begins with these words. */
+/** Whether `node` is a list that begins with these tokens. */
 export function is(node: Node | undefined, ...words: string[]): node is [string, ...List] {
   return Array.isArray(node) && words.every((word, i) => node[i] === word);
 }
 
-/** Visits every list below `list`, inner ones first, and replaces those for which `change` returns something. */
+/** Visits every nested list, innermost first, and replaces it if `change` returns a node. */
 export function rewrite(list: List, change: (list: List) => Node | undefined): void {
   for (let i = 0; i < list.length; i++) {
     const node = list[i];
@@ -34,7 +34,7 @@ export function rewrite(list: List, change: (list: List) => Node | undefined): v
   }
 }
 
-/** The lists from `list` down to the first one that matches; empty if none does. */
+/** Returns the lists from `list` down to the first match, or none if nothing matches. */
 export function pathTo(list: List, matches: (list: List) => boolean): List[] {
   if (matches(list)) return [list];
   for (const node of list) {
