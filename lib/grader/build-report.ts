@@ -8,7 +8,7 @@ import { readEvents } from "./read-events";
  * After a run has sent this many characters, its traces are left out of the report. Student code
  * controls their size, and reports are stored.
  */
-const roomForTraces = 2_000_000;
+const maxTraceCharacters = 2_000_000;
 
 /** The part of a manifest that a report needs. Pages get only this part. */
 export type ReportedLab = Pick<LabManifest, "id" | "version" | "files" | "starter" | "tests">;
@@ -163,7 +163,7 @@ export class ReportBuilder {
     realMs: number,
   ): TestReport {
     const report =
-      trace && this.#said <= roomForTraces
+      trace && this.#said <= maxTraceCharacters
         ? { ...said, trace, ...(traceFocus === undefined ? {} : { traceFocus }) }
         : said;
     const { status } = report;

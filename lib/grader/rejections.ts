@@ -1,8 +1,8 @@
 /** The number of rejections reported at once. More would add nothing. */
-const told = 10;
+const maxReported = 10;
 
 /** The number of rejections kept, which limits the memory that a program can occupy. */
-const kept = 1_000;
+const maxKept = 1_000;
 
 /**
  * Collects unhandled rejections. Engines notice them at different moments, so every host collects
@@ -12,7 +12,7 @@ export class Rejections<P, R> {
   readonly #reasons = new Map<P, R>();
 
   add(promise: P, reason: R): void {
-    if (this.#reasons.size < kept) this.#reasons.set(promise, reason);
+    if (this.#reasons.size < maxKept) this.#reasons.set(promise, reason);
   }
 
   handled(promise: P): void {
@@ -21,7 +21,7 @@ export class Rejections<P, R> {
 
   /** Returns the first reasons, and forgets all rejections. */
   take(): R[] {
-    const reasons = [...this.#reasons.values()].slice(0, told);
+    const reasons = [...this.#reasons.values()].slice(0, maxReported);
     this.#reasons.clear();
     return reasons;
   }

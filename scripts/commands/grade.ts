@@ -8,7 +8,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { limits } from "@/lib/grader/compile/limits";
 import type { Report } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
-import { readArguments, usualSeed, type GradeArguments } from "./grade/arguments";
+import { readArguments, defaultSeed, type GradeArguments } from "./grade/arguments";
 import { labIds } from "./check/sources";
 import { readSubmission } from "./grade/files";
 import { BuildFailed, buildLabs, canBuild, readManifest, root } from "./built-labs";
@@ -48,7 +48,7 @@ async function grade(given: GradeArguments): Promise<number> {
   const files = readSubmission(manifest, given.paths, limits.fileBytes, cwd);
   const pool = createGraderPool({ size: 1, buildDir: `${root}/build` });
   try {
-    const report = await pool.grade({ lab: given.lab, files, seed: given.seed ?? usualSeed });
+    const report = await pool.grade({ lab: given.lab, files, seed: given.seed ?? defaultSeed });
     const color = process.stdout.isTTY === true && !process.env.NO_COLOR;
     process.stdout.write(
       `${json ? JSON.stringify(report) : printReport(report, manifest, { words: wordsOf(lang), lang, color })}\n`,

@@ -1,7 +1,7 @@
 /** The students' commands: `reconcile login | logout | get | test | submit | status`. Exit code: 0 done or passed, 1 failed, 2 anything else. */
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { readLang, readSeed, usualSeed } from "./grade/arguments";
+import { readLang, readSeed, defaultSeed } from "./grade/arguments";
 import { terminalLocale } from "./grade/messages";
 import { get, login, status, submit, test } from "./student/commands";
 import { forgetLogin } from "./student/site";
@@ -29,7 +29,7 @@ try {
   else if (command === "get" && first) await get(terminal, first, folder(second ?? first));
   else if (command === "test")
     await test(terminal, folder(first), {
-      seed: readSeed(values.seed) ?? usualSeed,
+      seed: readSeed(values.seed) ?? defaultSeed,
       watch: values.watch === true,
     });
   else if (command === "submit") await submit(terminal, folder(first));

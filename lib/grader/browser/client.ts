@@ -46,7 +46,7 @@ export interface BrowserGrader {
 }
 
 /** The default seed. The server uses the same one. */
-export const usualSeed = 1;
+export const defaultSeed = 1;
 
 /**
  * Limits on work (in pieces of known work) and on output (in characters, as on the server). A
@@ -65,7 +65,7 @@ const limits = {
 const tries = 3;
 
 /** The number of loop iterations or calls that equal one unit of fuel on the server. */
-const roundsOfFuel = 10_000;
+const iterationsPerFuel = 10_000;
 
 const engine = "browser";
 
@@ -107,7 +107,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       files: lab.files,
       starter: lab.starter,
       api: lab.api,
-      rounds: lab.fuel.limit * roundsOfFuel,
+      rounds: lab.fuel.limit * iterationsPerFuel,
     } satisfies CompiledFor,
   }));
   const runner = new Sandbox(async () => {
@@ -123,7 +123,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     const compiled =
       checked?.files === files
         ? checked.compiled
-        : await persistently(() =>
+        : await withRetries(() =>
             compiler.call(files, { pieces: limits.compilePieces, longestMs, signal }),
           );
     if (compiled.type !== "result") return stoppedReport(about, compilerStop(compiled), passed());
@@ -133,7 +133,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
 
     let builder = new ReportBuilder({ ...about, hidden: false });
     let flooded = false;
-    const ran = await persistently(() => {
+    const ran = await withRetries(() => {
       builder = new ReportBuilder({ ...about, hidden: false });
       let output = 0;
       const onProgress = (json: unknown, at: number): void => {
@@ -166,7 +166,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   }
 
   return {
-    async run(files, { seed = usualSeed, signal } = {}) {
+    async run(files, { seed = defaultSeed, signal } = {}) {
       running?.abort();
       const mine = new AbortController();
       running = mine;
@@ -262,7 +262,7 @@ export class Sandbox {
  * Retries a call in a new frame if the frame fails, which the network or the computer may have
  * caused. Returns the last outcome.
  */
-async function persistently(call: () => Promise<CallOutcome>): Promise<CallOutcome> {
+async function withRetries(call: () => Promise<CallOutcome>): Promise<CallOutcome> {
   for (let left = tries - 1; ; left--) {
     const outcome = await call().catch((error: unknown): CallOutcome => ({
       type: "broken",

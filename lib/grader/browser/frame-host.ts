@@ -66,7 +66,7 @@ export class FrameHost {
   #next = 0;
   #closed = false;
   /** Cancels the timer that detects a silent frame. */
-  #heard: (() => void) | undefined;
+  #cancelSilenceTimer: (() => void) | undefined;
 
   constructor(options: FrameOptions) {
     this.#options = options;
@@ -135,7 +135,7 @@ export class FrameHost {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#heard?.();
+    this.#cancelSilenceTimer?.();
     // Removing the element ends the frame's process. `terminate()` would not stop a built-in.
     this.#frame.remove();
     this.#channel.port1.close();
@@ -148,7 +148,7 @@ export class FrameHost {
   }
 
   #hear(message: FromFrame): void {
-    this.#heard?.();
+    this.#cancelSilenceTimer?.();
     if (message.type === "opened") return;
     const call = this.#calls.get(message.id);
     if (message.type === "fault" && !call) return this.#break(message.message);
@@ -183,8 +183,8 @@ export class FrameHost {
 
   /** Treats the frame as broken if it sends nothing for `ms`. */
   #listen(ms: number, message: string): void {
-    this.#heard?.();
-    this.#heard = afterAwake(ms, () => this.#break(message));
+    this.#cancelSilenceTimer?.();
+    this.#cancelSilenceTimer = afterAwake(ms, () => this.#break(message));
   }
 
   #end(call: Call, outcome: CallOutcome): void {

@@ -5,13 +5,13 @@ import type { Text } from "../../contract/text";
 export class CompileError extends Error {
   readonly stop: Stop;
 
-  /** `said` is a parser's message, or our own in both languages. */
-  constructor(said: string | Text, at?: Position) {
-    super(typeof said === "string" ? said : said.en);
+  /** `problem` is a parser's message, or our own in both languages. */
+  constructor(problem: string | Text, at?: Position) {
+    super(typeof problem === "string" ? problem : problem.en);
     this.stop = {
       code: "compile-error",
       message: this.message.slice(0, 500),
-      ...(typeof said === "string" ? {} : { explanation: said }),
+      ...(typeof problem === "string" ? {} : { explanation: problem }),
       ...(at ? { at } : {}),
     };
   }

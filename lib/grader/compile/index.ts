@@ -106,7 +106,7 @@ interface Analysis {
 /**
  * The cached data of a file. Syntax trees are not cached, because they are fifty times as large.
  */
-interface Remembered {
+interface CachedFile {
   readonly shape: ModuleShape;
   /** Set after the imports of all files have been checked. */
   emitted?: Emitted;
@@ -115,7 +115,7 @@ interface Remembered {
 
 interface Prepared extends LinkedFile {
   readonly key: string;
-  readonly remembered: Remembered;
+  readonly cached: CachedFile;
   readonly trees: () => Analysis;
 }
 
@@ -123,22 +123,22 @@ interface Prepared extends LinkedFile {
  * Keyed by path and text. The lab's own files never change, and a student usually changes only one
  * or two between runs.
  */
-const known = new LRUCache<string, Remembered>({ maxSize: 24 * 2 ** 20, sizeCalculation: bytesOf });
+const known = new LRUCache<string, CachedFile>({ maxSize: 24 * 2 ** 20, sizeCalculation: bytesOf });
 
 function prepare(path: string, text: string): Prepared {
   const key = `${path}\n${text}`;
   let analysis: Analysis | undefined;
   const trees = () => (analysis ??= analyse(path, text));
-  let remembered = known.get(key);
-  if (remembered === undefined) {
-    remembered = { shape: shapeOf(trees().source, trees().rewriting.requires) };
-    known.set(key, remembered);
+  let cached = known.get(key);
+  if (cached === undefined) {
+    cached = { shape: shapeOf(trees().source, trees().rewriting.requires) };
+    known.set(key, cached);
   }
-  return { key, shape: remembered.shape, trees, remembered };
+  return { key, shape: cached.shape, trees, cached };
 }
 
 /** A generous estimate of an entry's size: the text, the emitted code and the shape. */
-function bytesOf({ shape, emitted }: Remembered, key: string): number {
+function bytesOf({ shape, emitted }: CachedFile, key: string): number {
   const { imports, exports, types, reexports } = shape;
   const taken = imports.reduce((sum, { names }) => sum + 1 + names.length, 0);
   return (
@@ -156,26 +156,26 @@ function analyse(path: string, text: string): Analysis {
 }
 
 function emitted(
-  { key, remembered, trees }: Prepared,
+  { key, cached, trees }: Prepared,
   path: string,
   rounds: number | undefined,
 ): Emitted {
-  if (remembered.emitted === undefined || remembered.rounds !== rounds) {
+  if (cached.emitted === undefined || cached.rounds !== rounds) {
     const {
       erased,
       rewriting: { edits, counts },
     } = trees();
-    remembered.emitted = emit(
+    cached.emitted = emit(
       applyEdits(erased, rounds === undefined ? edits : [...edits, ...counts]).text,
       path,
       rounds,
     );
-    remembered.rounds = rounds;
+    cached.rounds = rounds;
     // The entry has grown, and the cache measures only entries that are new to it.
     known.delete(key);
-    known.set(key, remembered);
+    known.set(key, cached);
   }
-  return remembered.emitted;
+  return cached.emitted;
 }
 
 /**

@@ -3,7 +3,7 @@ import { endsRun, type StartOptions } from "../harness/protocol";
 import type { Stop } from "../../contract/report";
 import { EngineStop, type EngineLimits, type Engine } from "./engine";
 
-export interface Driven {
+export interface DriveResult {
   /** Why the run ended early. Absent if the harness finished. */
   readonly stop?: Stop;
   readonly fuel: number;
@@ -22,7 +22,7 @@ export async function drive(
   limits: EngineLimits,
   start: StartOptions,
   onEvents: (json: string) => void,
-): Promise<Driven> {
+): Promise<DriveResult> {
   const instance = await engine.restore(limits);
   let output = 0;
   try {

@@ -6,7 +6,7 @@ const pageBytes = 2 ** 16;
  * Free memory in an image. A run that needs no more does not grow its instance, which can then be
  * reused.
  */
-const roomBytes = 3 * 2 ** 20;
+const freeBytes = 3 * 2 ** 20;
 
 /**
  * An engine's state between two calls. It leaves out the function table, which never changes, and
@@ -20,7 +20,7 @@ export class Image {
 
   constructor(vm: QuickJS) {
     const exports = vm._getExports();
-    exports.wasm_free(exports.wasm_malloc(roomBytes));
+    exports.wasm_free(exports.wasm_malloc(freeBytes));
     const { buffer } = vm._getMemory();
     const zeros = Buffer.alloc(pageBytes);
     for (let at = 0; at < buffer.byteLength; at += pageBytes) {

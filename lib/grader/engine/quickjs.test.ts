@@ -49,16 +49,16 @@ describe("a memory image", () => {
   test("gives each run the same start, after a run of any lab and beside another run", async () => {
     const counting = await describing("for (let i = 0; i < 50000; i++); return `${++calls}`;");
     const other = await describing("calls = 7; return `other`;");
-    const said = [];
+    const results = [];
     for (const engine of [counting, counting, other, counting]) {
       const instance = await engine.restore(limits);
       const beside = await counting.restore(limits);
       beside.describe();
-      said.push([instance.describe(), instance.fuel]);
+      results.push([instance.describe(), instance.fuel]);
       instance.release();
     }
-    const first = ["1", said[0]?.[1]];
-    expect(said).toEqual([first, first, ["other", 0], first]);
+    const first = ["1", results[0]?.[1]];
+    expect(results).toEqual([first, first, ["other", 0], first]);
   });
 });
 

@@ -9,7 +9,7 @@ import { stepsExport, stepsPerUnit } from "./steps";
 /**
  * WASI imports that reveal nothing of the machine: a fixed clock, fixed random bytes, no output.
  */
-const closedWorld: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
+const isolatedWasi: NonNullable<QuickJSOptions["wasi"]> = (memory) => ({
   clock_time_get: (_clock: number, _precision: bigint, result: number) => {
     new DataView(memory.buffer).setBigUint64(result, 0n, true);
     return 0;
@@ -89,7 +89,7 @@ async function newMachine(wasm: WebAssembly.Module): Promise<Machine> {
     run: undefined,
     vm: await QuickJS.create({
       wasm,
-      wasi: closedWorld,
+      wasi: isolatedWasi,
       timezoneOffset: 0,
       maxStackSize: guestStackBytes,
       interruptHandler: () => machine.run?.poll() ?? false,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { Running } from "./context";
+import { TestRun } from "./context";
 
 const running = ({ traced = true } = {}) =>
-  new Running({
+  new TestRun({
     seed: 7,
     sources: new Map(),
     drain: () => Promise.resolve(),

@@ -15,7 +15,7 @@ import { studentFrames, type Sources } from "./stack";
 type Scene = () => void | Promise<void>;
 
 /** The state and the results of one run of one test. */
-export class Running {
+export class TestRun {
   readonly lines = new Lines();
   /** The first failed assertion. It is kept even if student code catches the exception. */
   failure: Failure | undefined;
@@ -35,7 +35,7 @@ export class Running {
   /** Whether new simulations should record a trace. */
   private tracing: boolean;
   /** Whether to skip those traces for now. The test runs again if one is needed. */
-  private hopeful: boolean;
+  private deferTrace: boolean;
   /** Whether the test read a trace that was not recorded, which makes this run invalid. */
   missedTrace = false;
   private readonly sources: Sources;
@@ -44,7 +44,7 @@ export class Running {
   private readonly drainRejections: () => Promise<void>;
 
   /**
-   * @param options `traced`: whether this test's trace could be shown. `hopeful`: record none
+   * @param options `traced`: whether this test's trace could be shown. `deferTrace`: record none
    *   for now, because the test runs again if one is needed.
    */
   constructor(options: {
@@ -54,10 +54,10 @@ export class Running {
     whenDrained: (proceed: () => void) => void;
     drainRejections: () => Promise<void>;
     traced: boolean;
-    hopeful?: boolean;
+    deferTrace?: boolean;
   }) {
     this.tracing = options.traced;
-    this.hopeful = options.hopeful ?? false;
+    this.deferTrace = options.deferTrace ?? false;
     this.seed = options.seed;
     this.sources = options.sources;
     this.drain = options.drain;
@@ -123,7 +123,7 @@ export class Running {
           this.seed = derive(seed, i);
           this.sims.begin();
           const scene = () => body(this.seed);
-          await (this.tracing && i < count - 1 ? this.tracedIfItFails(scene) : scene());
+          await (this.tracing && i < count - 1 ? this.traceOnFailure(scene) : scene());
           if (this.failure) throw new AssertionFailed(this.failure);
         }
         this.seed = seed;
@@ -150,7 +150,7 @@ export class Running {
           };
           this.injected = injected;
           this.sims.begin();
-          await (this.tracing ? this.tracedIfItFails(scene) : scene());
+          await (this.tracing ? this.traceOnFailure(scene) : scene());
           if (this.failure) throw new AssertionFailed(this.failure);
           return names;
         };
@@ -180,14 +180,14 @@ export class Running {
    * Runs a scene without a trace, which halves its cost, and again with one if it fails. The second
    * run fails in the same way, unless the cause was state left in the student's modules.
    */
-  private async tracedIfItFails(scene: Scene): Promise<void> {
+  private async traceOnFailure(scene: Scene): Promise<void> {
     const forgetLines = this.lines.mark();
     const thrown = await this.untraced(scene);
     if (!thrown) return;
     await this.drainRejections();
     forgetLines();
     this.sims.forget();
-    this.hopeful = false;
+    this.deferTrace = false;
     await scene();
     throw thrown.value;
   }
@@ -242,7 +242,7 @@ export class Running {
       this.sims.forget();
       forgetLines();
       this.rejection = rejection;
-      this.hopeful = false;
+      this.deferTrace = false;
       await this.played(() => scene(found?.schedule ?? schedule));
       if (this.failure) throw new AssertionFailed(this.failure);
       [this.seed, this.schedule] = [schedule.seed, undefined];
@@ -283,19 +283,23 @@ export class Running {
   private sim(options: Partial<SimulationOptions> = {}): Simulation {
     const all = { seed: this.seed, whenDrained: this.whenDrained, ...options };
     let sim: Simulation;
-    if (options.trace !== undefined || (this.tracing && !this.hopeful)) sim = new Simulation(all);
+    if (options.trace !== undefined || (this.tracing && !this.deferTrace))
+      sim = new Simulation(all);
     else if (this.tracing) sim = new Untraced(all, () => (this.missedTrace = true));
     else sim = new Simulation({ ...all, trace: { limit: 0 } });
     this.sims.add(sim);
     return sim;
   }
 
-  private fail(said: Failure, difference?: Difference): never {
+  private fail(reported: Failure, difference?: Difference): never {
     if (!this.failure) this.difference = difference;
     // Messages can include values from student code, which may be of any length.
-    const failure = said.message
-      ? { ...said, message: { en: clipped(said.message.en), zh: clipped(said.message.zh) } }
-      : said;
+    const failure = reported.message
+      ? {
+          ...reported,
+          message: { en: clipped(reported.message.en), zh: clipped(reported.message.zh) },
+        }
+      : reported;
     const error = new AssertionFailed(failure);
     const frames = studentFrames(error, this.sources);
     this.failure ??= frames[0] ? { ...failure, at: frames[0], frames } : failure;

@@ -59,7 +59,7 @@ function contains(actual: unknown, item: unknown): boolean {
 }
 
 /** Longer lists are not searched for a difference. They are unlikely to be lists of test cases. */
-const mostCases = 50;
+const maxCases = 50;
 
 function differenceOf(actual: unknown, expected: unknown): Difference | undefined {
   try {
@@ -67,7 +67,7 @@ function differenceOf(actual: unknown, expected: unknown): Difference | undefine
       !Array.isArray(actual) ||
       !Array.isArray(expected) ||
       actual.length !== expected.length ||
-      expected.length > mostCases
+      expected.length > maxCases
     )
       return undefined;
     const of = expected.length;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import type { Calls, FailurePlan } from "./api";
-import { Running } from "./context";
+import { TestRun } from "./context";
 
 function started() {
-  const run = new Running({
+  const run = new TestRun({
     seed: 1,
     sources: new Map(),
     drain: () => Promise.resolve(),

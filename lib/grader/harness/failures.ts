@@ -1,6 +1,6 @@
 import { InvariantViolation, SimulationError } from "@/lib/sim";
 import type { Failure, Stop } from "../../contract/report";
-import { meaningOf } from "./engine-words";
+import { explainEngineError } from "./engine-messages";
 import { MissingExport } from "./loader";
 import { describe } from "./print";
 import { studentFrames, type Sources } from "./stack";
@@ -81,7 +81,7 @@ function classify(thrown: unknown, sources: Sources): Failure {
     };
   }
   const message = frames[0]
-    ? meaningOf(thrown)
+    ? explainEngineError(thrown)
     : thrown instanceof TypeError
       ? unusable
       : undefined;

@@ -73,7 +73,7 @@ export function equal(a: unknown, b: unknown): boolean | undefined {
 }
 
 /** The limit on items in the fast comparison of lists. Beyond it, the printers decide. */
-const glance = 20_000;
+const fastCompareItems = 20_000;
 const listDepth = 20;
 
 /**
@@ -81,7 +81,7 @@ const listDepth = 20;
  * copied.
  */
 function listed(value: unknown): unknown {
-  let left = glance;
+  let left = fastCompareItems;
   const copy = (one: unknown, depth: number): unknown => {
     if (!Array.isArray(one) || depth > listDepth) return one;
     const { length } = one;
@@ -107,7 +107,7 @@ function listed(value: unknown): unknown {
  * assertions compare these, and printing them is slow. A result of false is inconclusive.
  */
 function sameLists(a: unknown, b: unknown): boolean {
-  let left = glance;
+  let left = fastCompareItems;
   const same = (one: unknown, other: unknown, depth: number): boolean => {
     if (!Array.isArray(one) || !Array.isArray(other) || depth > listDepth) return false;
     const { length } = one;
@@ -328,14 +328,14 @@ function mapEntries(value: object): [unknown, unknown][] | undefined {
     });
     return out;
   } catch (error) {
-    return noneOfItsKind(error);
+    return ignoreTypeError(error);
   }
 }
 
 /**
  * Ignores the TypeError for an object that only inherits from a built-in. Rethrows other errors.
  */
-function noneOfItsKind(error: unknown): undefined {
+function ignoreTypeError(error: unknown): undefined {
   if (error instanceof TypeError) return undefined;
   throw error;
 }
@@ -349,7 +349,7 @@ function setMembers(value: object): unknown[] | undefined {
     });
     return out;
   } catch (error) {
-    return noneOfItsKind(error);
+    return ignoreTypeError(error);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Failure, LogLine, Stop, TestReport } from "../../contract/report";
-import { Running } from "./context";
+import { TestRun } from "./context";
 import { RunDigest } from "./digest";
 import { failureOf, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
@@ -10,11 +10,11 @@ import type { TestDefinition } from "./suite";
 
 /** Limits on the number of traces in a report, and on their total size in characters. */
 const tracesKept = 4;
-const roomForTraces = 1_900_000;
+const maxTraceCharacters = 1_900_000;
 
 /** The result of one run of a test. */
-interface Played {
-  readonly running: Running;
+interface TestRunResult {
+  readonly running: TestRun;
   readonly failure: Failure | undefined;
   /** Whether it requested a module that does not compile. */
   readonly missedModule: boolean;
@@ -29,11 +29,11 @@ export class Runner {
   private readonly digest = new RunDigest();
   private readonly tests: readonly TestDefinition[];
   private readonly loader: Loader;
-  private running: Running | undefined;
+  private running: TestRun | undefined;
   private giveUp: (() => void) | undefined;
   private virtualMs = 0;
   private traces = 0;
-  private room = roomForTraces;
+  private room = maxTraceCharacters;
   private finished = false;
   /** Whether a test has run a simulation yet. */
   private simulated = false;
@@ -197,17 +197,21 @@ export class Runner {
     return played.failure !== undefined;
   }
 
-  private async play(test: TestDefinition, seed: number, hopeful: boolean): Promise<Played> {
+  private async play(
+    test: TestDefinition,
+    seed: number,
+    deferTrace: boolean,
+  ): Promise<TestRunResult> {
     const { sources } = this.loader;
     this.loader.missedOne();
-    const running = new Running({
+    const running = new TestRun({
       seed,
       sources,
       drain: this.drain,
       whenDrained: this.whenDrained,
       drainRejections: this.drainRejections,
       traced: !test.hidden,
-      hopeful,
+      deferTrace,
     });
     this.running = running;
     const ended = new Promise<Failure | undefined>((resolve) => {
@@ -234,11 +238,11 @@ export class Runner {
     return { running, failure, missedModule: this.loader.missedOne() };
   }
 
-  private async body(test: TestDefinition, running: Running): Promise<void> {
+  private async body(test: TestDefinition, running: TestRun): Promise<void> {
     await test.body(running.context(() => this.loader.evaluate()));
   }
 
-  private report(test: TestDefinition, { running, failure, missedModule }: Played): void {
+  private report(test: TestDefinition, { running, failure, missedModule }: TestRunResult): void {
     const status = failure ? "failed" : "passed";
     const { id, group, hidden } = test;
     if (missedModule) {
@@ -264,12 +268,12 @@ export class Runner {
     const { virtualMs } = running;
     this.virtualMs += virtualMs;
     // Engines word their errors differently, so those messages stay out of the digest.
-    const said = failure?.code === "threw" ? undefined : failure?.message?.en;
+    const message = failure?.code === "threw" ? undefined : failure?.message?.en;
     this.digest.add(
       id,
       status,
       failure?.code,
-      said,
+      message,
       failure?.expected,
       failure?.actual,
       running.seed,

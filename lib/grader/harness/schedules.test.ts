@@ -3,7 +3,7 @@ import type { Schedule, TraceEvent } from "@/lib/sim";
 import { buildFixture, type Built } from "../__fixtures__/grading";
 import type { Report, TestReport } from "../../contract/report";
 import type { SchedulePlan } from "./api";
-import { Running } from "./context";
+import { TestRun } from "./context";
 
 let lab: Built;
 beforeAll(async () => {
@@ -147,7 +147,7 @@ describe("the search", () => {
       setImmediate(resolve);
     });
   const running = ({ traced = true } = {}) =>
-    new Running({
+    new TestRun({
       seed: 7,
       sources: new Map(),
       drain,

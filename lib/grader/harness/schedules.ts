@@ -5,7 +5,7 @@ import { AssertionFailed } from "./failures";
 /**
  * The budget for shrinking, in runs like the failed one: this many, or twice the plan's schedules.
  */
-const leastEffort = 20;
+const minShrinkRuns = 20;
 
 /** The cost of setting up a simulation, in events. */
 const setUp = 10;
@@ -38,7 +38,7 @@ export function searchSchedules({
       await run(schedule);
       if (left !== undefined) left -= cost();
     } catch (error) {
-      if (left === undefined) left = Math.max(leastEffort, 2 * count) * cost();
+      if (left === undefined) left = Math.max(minShrinkRuns, 2 * count) * cost();
       else left -= cost();
       throw error;
     }

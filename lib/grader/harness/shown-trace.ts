@@ -3,7 +3,7 @@ import type { Trace } from "@/lib/sim";
 /** The limit on events in a failed test's trace. */
 const shownEvents = 4_000;
 /** The limits on process names in a report (read-events.ts). Student code can send to any name. */
-const [mostProcesses, longestName] = [10_000, 1_000];
+const [maxProcesses, maxNameLength] = [10_000, 1_000];
 
 /**
  * Returns as much of the end of a trace as fits. Student code controls the size of events, and a
@@ -13,7 +13,7 @@ const [mostProcesses, longestName] = [10_000, 1_000];
  */
 export function shownTrace(trace: Trace, room: number): Trace | undefined {
   const { processes, events } = trace;
-  if (processes.length > mostProcesses || processes.some((name) => name.length > longestName))
+  if (processes.length > maxProcesses || processes.some((name) => name.length > maxNameLength))
     return undefined;
   let left = room - JSON.stringify({ ...trace, events: [] }).length;
   if (left < 0) return undefined;

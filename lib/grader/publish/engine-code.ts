@@ -7,7 +7,7 @@ import { digest, readBytes, writeWhole } from "./files";
 
 /**
  * Returns the WebAssembly code for loadQuickJs: the package's QuickJS with step counting added
- * (engine/make.ts). That takes several seconds, so the result is cached in build/engine.
+ * (engine/transform.ts). That takes several seconds, so the result is cached in build/engine.
  */
 export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>> {
   const original = readFileSync(path.join(root, "node_modules/quickjs-wasi/quickjs.wasm"));
@@ -23,10 +23,10 @@ export async function engineCode(root: string): Promise<Uint8Array<ArrayBuffer>>
   return code;
 }
 
-/** Bundles engine/make.ts with everything that it imports, so that the cache key covers it all. */
+/** Bundles engine/transform.ts with everything that it imports, so that the cache key covers it all. */
 async function transformScript(): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [path.join(import.meta.dirname, "engine", "make.ts")],
+    entryPoints: [path.join(import.meta.dirname, "engine", "transform.ts")],
     bundle: true,
     write: false,
     platform: "node",

@@ -1,7 +1,7 @@
 /** Characters that must not begin a line in Chinese. */
-const clings = /^[，。、；：？！）》」』”’…—%]/u;
+const noLineStart = /^[，。、；：？！）》」』”’…—%]/u;
 /** Characters that must not end a line. */
-const opens = /[（《「『“‘]$/u;
+const noLineEnd = /[（《「『“‘]$/u;
 
 /** The width of a text in columns. A Chinese character takes two. */
 function columns(text: string): number {
@@ -29,9 +29,14 @@ function piecesOf(text: string): string[] {
     const last = pieces.at(-1) ?? " ";
     const goesOn =
       segment.trim() === "" ||
-      clings.test(segment) ||
-      opens.test(last) ||
-      !(/\s$/.test(last) || isChinese.test(last) || isChinese.test(segment) || clings.test(last));
+      noLineStart.test(segment) ||
+      noLineEnd.test(last) ||
+      !(
+        /\s$/.test(last) ||
+        isChinese.test(last) ||
+        isChinese.test(segment) ||
+        noLineStart.test(last)
+      );
     if (goesOn && pieces.length > 0) pieces[pieces.length - 1] = last + segment;
     else pieces.push(segment);
   }

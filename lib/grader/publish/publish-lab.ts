@@ -23,13 +23,13 @@ import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
 import { LabError } from "./lab-error";
 import { messageTexts } from "./messages";
-import { openProblem } from "./open";
+import { exposureProblem } from "./exposure";
 import { allEntries, allTranslations } from "./translations";
 
 export { LabError };
 
 /** More fuel than any reference needs. */
-const plenty = 1_000_000;
+const measuringFuel = 1_000_000;
 
 export interface PublishOptions {
   readonly root: string;
@@ -99,7 +99,7 @@ export async function publishLab({
     [visible, full].some((bundle) => bundle?.inputs.some((file) => file.startsWith("labs/api/")))
   )
     [visible, full] = await bundles(true);
-  const problem = openProblem(
+  const problem = exposureProblem(
     lab,
     visible.inputs.map((file) => path.relative(path.dirname(folder), path.resolve(root, file))),
   );
@@ -128,7 +128,7 @@ export async function publishLab({
     translated: { zh: inZh },
     messages,
     api,
-    fuel: { reference: 0, limit: plenty },
+    fuel: { reference: 0, limit: measuringFuel },
     bundles: { visible: "visible.js", full: "full.js" },
   };
   const reference =
@@ -179,7 +179,9 @@ async function measuredFuel(
   for (const seed of [1, 2, 3]) {
     const report = await gradeHere(engine, manifest, solution, seed);
     if (report.verdict !== "passed")
-      throw new LabError(`labs/${manifest.id}: the solution does not pass. ${whyNot(report)}`);
+      throw new LabError(
+        `labs/${manifest.id}: the solution does not pass. ${describeFailure(report)}`,
+      );
     most = Math.max(most, report.fuel);
   }
   return most;
@@ -208,7 +210,7 @@ export async function gradeHere(
   return builder.finish({ ...driven, ...broken, realMs: performance.now() - begun });
 }
 
-function whyNot({ stop, tests }: Report): string {
+function describeFailure({ stop, tests }: Report): string {
   if (stop) return `Stopped: ${JSON.stringify(stop)}`;
   const failed = tests.find((test) => test.status !== "passed");
   const { trace: _trace, logs: _logs, ...rest } = failed ?? {};

@@ -26,7 +26,7 @@ const [labs = "", mode] = process.argv.slice(2);
  */
 const enginesKept = 48;
 
-function say(message: ChildMessage): void {
+function send(message: ChildMessage): void {
   process.send?.(message);
 }
 
@@ -41,7 +41,7 @@ const processorMs = 300_000;
  * the parent is gone or a grade has used up its processor time.
  * @returns a function to call when a grade begins and ends
  */
-function watched(): (grading: boolean) => void {
+function startWatchdog(): (grading: boolean) => void {
   const parent = process.ppid;
   const outOfTime = process.platform === "win32" ? "SIGKILL" : "SIGVTALRM";
   const watch = `
@@ -76,13 +76,13 @@ function engines(
 /** Each message wakes the web process, so events after the first are batched for this many ms. */
 const collectMs = 250;
 
-function collected(id: number): { add: (json: string) => void; flush: () => void } {
+function eventBatcher(id: number): { add: (json: string) => void; flush: () => void } {
   const begun = performance.now();
   let flushed = -Infinity;
   let pumps: [string, number][] = [];
   const flush = (): void => {
     // Nobody waits for the warm-up, whose id is 0.
-    if (id > 0 && pumps.length > 0) say({ type: "events", id, pumps });
+    if (id > 0 && pumps.length > 0) send({ type: "events", id, pumps });
     pumps = [];
   };
   const add = (json: string): void => {
@@ -112,7 +112,7 @@ async function grade(
   if (!compiled.ok && compiled.modules.length === 0)
     return { type: "end", id, stop: compiled.stop, fuel: 0 } as ChildMessage;
   const engine = await engineFor(order);
-  const events = collected(id);
+  const events = eventBatcher(id);
   const driven = await drive(
     engine,
     compiled.modules,
@@ -143,7 +143,7 @@ async function warmUp(engineFor: (order: GradeOrder) => Promise<Engine>): Promis
 
 // Pages and saves have priority. A verdict can wait, and it does not depend on time.
 setPriority(Math.max(getPriority(), 5));
-const watch = watched();
+const watch = startWatchdog();
 const engineFor = engines(await loadQuickJs(await readFile(path.join(here, "quickjs.wasm"))));
 if (mode === "warm-up")
   await warmUp(engineFor).catch((error: unknown) => {
@@ -160,7 +160,7 @@ process.on("message", (order: GradeOrder) => {
     }))
     .then((end) => {
       watch(false);
-      say(end);
+      send(end);
     });
 });
-say({ type: "ready" });
+send({ type: "ready" });

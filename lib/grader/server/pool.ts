@@ -75,7 +75,7 @@ class Pool implements GraderPool {
   >();
   #orders = 0;
   /** Whether to start children before they are needed. */
-  #ahead = false;
+  #startsAhead = false;
 
   constructor(size: number, folders: GraderFolders, wallMs: number) {
     this.#slots = Array.from({ length: size }, () => undefined);
@@ -121,7 +121,7 @@ class Pool implements GraderPool {
   }
 
   warm(): void {
-    this.#ahead = true;
+    this.#startsAhead = true;
     this.#slots.forEach((_, slot) => {
       if (!this.#busy.has(slot)) this.#prepare(slot);
     });
@@ -170,12 +170,12 @@ class Pool implements GraderPool {
 
   /** Starts a child for an idle slot. The child warms up by itself. */
   #prepare(slot: number): void {
-    if (this.#ahead && !this.#closing.signal.aborted) this.#child(slot).unref();
+    if (this.#startsAhead && !this.#closing.signal.aborted) this.#child(slot).unref();
   }
 
   #child(slot: number): GraderChild {
     const known = this.#slots[slot];
-    const child = known && !known.gone ? known : new GraderChild(this.#folders, this.#ahead);
+    const child = known && !known.gone ? known : new GraderChild(this.#folders, this.#startsAhead);
     this.#slots[slot] = child;
     child.ref();
     if (this.#slow.has(slot)) child.lowerPriority();

@@ -1,7 +1,7 @@
 import type { Json } from "../capabilities";
 import type { TraceEvent } from "../trace";
 import { Code, kinds } from "./codes";
-import { Vocabulary } from "./words";
+import { Vocabulary } from "./payload-encoding";
 
 /** Rows of the first chunk, and of any: small runs are cheap to begin, in long ones a chunk is rarely made. */
 const fewestRows = 64;

@@ -14,7 +14,7 @@ export interface GradeArguments {
 }
 
 /** The same seed as a run in the browser that names none. */
-export const usualSeed = 1;
+export const defaultSeed = 1;
 
 const options = {
   json: { type: "boolean" },

@@ -3,7 +3,7 @@ import {
   type BrowserGrader,
   type BrowserGraderOptions,
   createBrowserGrader,
-  usualSeed,
+  defaultSeed,
 } from "@/lib/grader/browser/client";
 import { lensOf } from "@/labs/views";
 import type { Drafts, Runs } from "@/lib/contract/work";
@@ -101,7 +101,7 @@ function runsOf(lab: WorkspaceLab): Runs {
 }
 
 function submissionsOf(lab: WorkspaceLab): WorkspaceSubmissions {
-  const submissions = labSubmissions({ lab: lab.id, labVersion: lab.version, seed: usualSeed });
+  const submissions = labSubmissions({ lab: lab.id, labVersion: lab.version, seed: defaultSeed });
   return {
     submit: submissions.submit,
     watch: (id, listener) =>

@@ -4,7 +4,7 @@ import type { Text } from "../../contract/text";
  * The engines' error messages, and their explanations. `(…)` captures a name that all engines
  * include.
  */
-const meanings: readonly {
+const explanations: readonly {
   readonly says: readonly RegExp[];
   readonly means: (name: string) => Text;
 }[] = [
@@ -65,10 +65,10 @@ const kinds: ReadonlySet<string> = new Set([
  * Explains an engine's error in the same words for every engine. Undefined if it needs no
  * explanation.
  */
-export function meaningOf(thrown: unknown): Text | undefined {
+export function explainEngineError(thrown: unknown): Text | undefined {
   if (!(thrown instanceof Error) || !kinds.has(thrown.name)) return undefined;
   const said = String(thrown.message).slice(0, 500);
-  for (const { says, means } of meanings) {
+  for (const { says, means } of explanations) {
     for (const pattern of says) {
       const found = pattern.exec(said);
       if (found) return means(found[1] ?? "");

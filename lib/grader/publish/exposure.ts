@@ -10,7 +10,7 @@ const isSecret = (file: string): boolean => /^[^\\/.]+[\\/](solution[\\/]|hidden
  * @param inputs paths relative to labs/
  * @returns the problem, if there is one
  */
-export function openProblem(
+export function exposureProblem(
   lab: Pick<LabDefinition, "id" | "files" | "buildsOn">,
   inputs: readonly string[],
 ): string | undefined {

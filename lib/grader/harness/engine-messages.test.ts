@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { meaningOf } from "./engine-words";
+import { explainEngineError } from "./engine-messages";
 
 /** For each piece of code, the error messages of V8, QuickJS, SpiderMonkey and JavaScriptCore. */
-const said: Record<string, readonly string[]> = {
+const cases: Record<string, readonly string[]> = {
   "a.b.listKeys()": [
     "Cannot read properties of undefined (reading 'listKeys')",
     "cannot read property 'listKeys' of undefined",
@@ -47,15 +47,17 @@ const said: Record<string, readonly string[]> = {
   ],
 };
 
-test.each(Object.entries(said))("%s means the same in every engine", (_, messages) => {
-  const meanings = messages.map((message) => meaningOf(new TypeError(message)));
-  expect(meanings[0]?.en).toMatch(/^Your code /);
-  expect(new Set(meanings.map((meaning) => JSON.stringify(meaning))).size).toBe(1);
+test.each(Object.entries(cases))("%s means the same in every engine", (_, messages) => {
+  const explanations = messages.map((message) => explainEngineError(new TypeError(message)));
+  expect(explanations[0]?.en).toMatch(/^Your code /);
+  expect(new Set(explanations.map((meaning) => JSON.stringify(meaning))).size).toBe(1);
 });
 
 test("a name is told", () => {
   expect(
-    meaningOf(new TypeError("undefined is not an object (evaluating 'this.known.listKeys')"))?.en,
+    explainEngineError(
+      new TypeError("undefined is not an object (evaluating 'this.known.listKeys')"),
+    )?.en,
   ).toContain("“listKeys”");
 });
 
@@ -68,6 +70,6 @@ test("what engines do not tell apart has no words of ours", () => {
     "undefined is not an object (evaluating 'x of this.a')",
     "undefined is not an object (evaluating '[b]')",
   ]) {
-    expect(meaningOf(new TypeError(message)), message).toBeUndefined();
+    expect(explainEngineError(new TypeError(message)), message).toBeUndefined();
   }
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Json } from "../capabilities";
-import { Vocabulary } from "./words";
+import { Vocabulary } from "./payload-encoding";
 
 /** Writes values one after the other, into an array that is always as large as needed. */
 function written(
