@@ -1,7 +1,7 @@
 /**
  * `npm run generate [-- <lab>…]`: writes anew what follows from other sources. `npm test` fails while any of it is stale.
  * Labs that are named are also formatted and measured, and their starters are begun from their solutions.
- * `--fuel` measures every lab, for example after an upgrade of the engine.
+ * `--fuel` measures every lab, for example after an upgrade of the engine, and lowers no limit.
  */
 import path from "node:path";
 import { LabError } from "@/lib/grader/publish/lab-error";
@@ -17,7 +17,8 @@ import { BuildFailed, builtApiTypes, root } from "./built-labs";
 
 const args = process.argv.slice(2);
 const named = args.filter((arg) => arg !== "--fuel");
-const measured = args.includes("--fuel") ? labIds(root) : named;
+const allFuel = args.includes("--fuel");
+const measured = allFuel ? labIds(root) : named;
 const unknown = named.find((id) => !labIds(root).includes(id));
 if (unknown !== undefined) {
   console.error(`There is no lab "${unknown}". Labs: ${labIds(root).join(", ")}.`);
@@ -46,7 +47,7 @@ for (const id of labIds(root)) {
 try {
   for (const file of writeCommentTexts(root, definitions, await builtApiTypes()))
     console.log(`${path.join("labs", file)} written`);
-  if (measured.length > 0 && !(await measureLabs(measured))) process.exitCode = 1;
+  if (measured.length > 0 && !(await measureLabs(measured, allFuel))) process.exitCode = 1;
 } catch (error) {
   if (error instanceof LabError) console.error(error.message);
   else if (error instanceof BuildFailed)

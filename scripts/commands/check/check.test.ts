@@ -3,7 +3,7 @@ import type { Report } from "@/lib/contract/report";
 import { apiTypes } from "../../build-tools/api-types";
 import { buildLabs, readManifest, root } from "../built-labs";
 import { findingLines } from "./finding";
-import { costProblem, solutionFindings, startProblem } from "./grades";
+import { checkedExcess, costProblem, solutionFindings, startProblem } from "./grades";
 import { orderFindings } from "./order";
 import { secretFindings } from "./secrets";
 import { readLab } from "./sources";
@@ -128,6 +128,8 @@ describe("the check of labs", () => {
     expect(costProblem(0, 150)).toBeUndefined();
     expect(costProblem(400, 600)).toContain("Write referenceFuel: 600 into lab.ts");
     expect(costProblem(900, 400)).toContain("referenceFuel: 400");
+    expect(costProblem(900, 300, checkedExcess)).toBeUndefined();
+    expect(costProblem(9_000, 300, checkedExcess)).toContain("referenceFuel: 300");
     expect(costProblem(undefined, 150)).toContain("referenceFuel: 150");
   });
 });

@@ -52,7 +52,11 @@ export async function gradeFindings(
     ...solutionFindings(id, reports),
     finding(
       "lab.ts says what the solution costs",
-      costProblem(lab.definition.referenceFuel, Math.max(...reports.map(({ fuel }) => fuel))),
+      costProblem(
+        lab.definition.referenceFuel,
+        Math.max(...reports.map(({ fuel }) => fuel)),
+        checkedExcess,
+      ),
     ),
   ]);
   const mutants = lab.mutants.map(async (mutant) => {
@@ -94,10 +98,23 @@ export function solutionFindings(
   }));
 }
 
-/** A limit of eight to twenty times the cost is as good as one of ten: so the figure need not follow every change of the kernel. */
-export function costProblem(stated: number | undefined, measured: number): string | undefined {
+/**
+ * How many times too high a stated cost may be for `npm run check`. A release that makes grading
+ * cheaper must not fail the labs of other courses, and a high limit fails no student.
+ */
+export const checkedExcess = 10;
+
+/**
+ * Compares the stated cost with the measured one. It need not be exact: the limit that follows from
+ * it may be 20% too low, or `excess` times too high.
+ */
+export function costProblem(
+  stated: number | undefined,
+  measured: number,
+  excess = 2,
+): string | undefined {
   const ratio = fuelLimit(stated ?? 0) / fuelLimit(measured);
-  return stated !== undefined && ratio >= 0.8 && ratio <= 2
+  return stated !== undefined && ratio >= 0.8 && ratio <= excess
     ? undefined
     : `it costs ${measured}. Write referenceFuel: ${measured} into lab.ts, or let npm run generate -- <lab> write it.`;
 }

@@ -9,7 +9,7 @@ const plenty = { reference: 0, limit: 1_000_000 };
 
 /**
  * Brings the fields of a lab.ts up to date that follow from its tests: `startsAt` and `referenceFuel`. A value that
- * `npm run check` accepts stays as it is.
+ * is close enough stays as it is.
  *
  * @param manifest built from `source`
  * @returns the new text, and why the cost could not be measured, if it could not

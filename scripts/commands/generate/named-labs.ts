@@ -3,8 +3,10 @@ import path from "node:path";
 import * as prettier from "prettier";
 import { loadQuickJs } from "@/lib/grader/engine/quickjs";
 import { engineCode } from "@/lib/grader/publish/engine-code";
+import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import { labSources } from "../check/sources";
 import { buildLabs, readManifest, root } from "../built-labs";
+import { withFuelLimit } from "./fuel-limit";
 import { measuredLab } from "./measured";
 
 /** Formats a lab's code as `npm run format` does. Mutants are made of formatted code, or they stop fitting later. */
@@ -23,10 +25,12 @@ export async function formatLab(id: string): Promise<void> {
 
 /**
  * Builds the labs and writes what their tests say into each lab.ts.
+ * @param keepLimits whether a lab that has become cheaper keeps its fuel limit, so that solutions
+ *   that passed before still do
  * @returns whether all could be measured
  * @throws BuildFailed
  */
-export async function measureLabs(ids: readonly string[]): Promise<boolean> {
+export async function measureLabs(ids: readonly string[], keepLimits = false): Promise<boolean> {
   await buildLabs(ids);
   const engineFor = await loadQuickJs(await engineCode(root));
   let all = true;
@@ -45,7 +49,13 @@ export async function measureLabs(ids: readonly string[]): Promise<boolean> {
       solution,
       await engineFor(bundle),
     );
-    if (source !== before) write(path.join(folder, "lab.ts"), source, "updated");
+    if (source !== before) {
+      const cost = Number(/\breferenceFuel: *([\d_]+)/.exec(source)?.[1]?.replaceAll("_", ""));
+      const { limit } = manifest.fuel;
+      const lowersLimit = keepLimits && fuelLimit(cost) < limit && manifest.limits?.fuel !== limit;
+      const text = lowersLimit ? withFuelLimit(source, limit) : source;
+      write(path.join(folder, "lab.ts"), text, "updated");
+    }
     if (problem === undefined) continue;
     console.error(
       `labs/${id}: ${problem}, so its cost was not measured. To see why: npm run grade -- ${id} labs/${id}/solution`,
