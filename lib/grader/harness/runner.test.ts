@@ -30,7 +30,8 @@ async function run(...bodies: Body[]) {
   }
 }
 
-const passes: Body = () => undefined;
+/** Takes the place of the first simulation, which is always traced. */
+const passes: Body = (t) => void t.sim();
 
 /** A test with one observed process. It records for each run whether it was traced. */
 function observed(then: (run: number, ...given: Parameters<Body>) => void) {
@@ -44,13 +45,13 @@ function observed(then: (run: number, ...given: Parameters<Body>) => void) {
 }
 
 describe("the trace of a test", () => {
-  test("is not recorded while the test passes, except in the first test of a stage", async () => {
+  test("is not recorded while the test passes, except in the first test that simulates", async () => {
     const [first, second] = [observed(() => undefined), observed(() => undefined)];
-    await run(first.body, second.body);
+    await run(() => undefined, first.body, second.body);
     expect([first.traced, second.traced]).toEqual([[true], [false]]);
   });
 
-  test("of a stage's first test is in the digest", async () => {
+  test("of the first test is in the digest", async () => {
     const noting = (text: string) => run((t) => void t.sim().note(text));
     expect((await noting("a")).digest).not.toBe((await noting("b")).digest);
   });
