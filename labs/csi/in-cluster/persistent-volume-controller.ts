@@ -9,6 +9,7 @@ import type {
   StorageClass,
 } from "@reconcile/api";
 import { defaultClassOf } from "@/labs/world/admission/storage";
+import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
 import type { RecordEvent } from "@/labs/world/client/event-recorder";
 import { onChange } from "@/labs/world/client/on-change";
@@ -255,8 +256,11 @@ export class PersistentVolumeController extends Controller {
   }
 
   async #setPhase(volume: PersistentVolume, status: PersistentVolumeStatus): Promise<void> {
-    if (volume.status?.phase !== status.phase)
-      await this.#volumes.clientFor(volume).updateStatus({ ...volume, status });
+    if (volume.status?.phase === status.phase) return;
+    const lastPhaseTransitionTime = timestamp(this.context.clock.now());
+    await this.#volumes
+      .clientFor(volume)
+      .updateStatus({ ...volume, status: { ...status, lastPhaseTransitionTime } });
   }
 }
 

@@ -85,7 +85,7 @@ function validateScopes(
   shown: unknown,
 ): FieldError[] {
   const entries = Object.keys(hard).filter((entry) => standardEntry.test(entry));
-  const problems = names.flatMap((scope) => {
+  const problems: string[] = names.flatMap((scope) => {
     const allowed = scopes.get(scope);
     if (!allowed) return "unsupported scope";
     return entries.every((entry) => allowed.test(entry))
