@@ -73,6 +73,43 @@ it("verifies a completed mission in the sandbox", async () => {
   expect(await grade("cluster-deploy", {})).toMatchObject({ verdict: "passed" });
 });
 
+it("evaluates CEL rules in the sandbox", async () => {
+  const spec = { type: "string", "x-kubernetes-validations": [{ rule: "size(bytes(self)) == 3" }] };
+  const schema = { openAPIV3Schema: { type: "object", properties: { spec } } };
+  const note = (spec: string) =>
+    JSON.stringify({ apiVersion: "example.com/v1", kind: "Note", metadata: { name: "a" }, spec });
+  const files = {
+    "five.yaml": played.session.shell.files.get("five.yaml")!,
+    "good.json": note("好"),
+    "bad.json": note("no"),
+    "crd.json": JSON.stringify({
+      apiVersion: "apiextensions.k8s.io/v1",
+      kind: "CustomResourceDefinition",
+      metadata: { name: "notes.example.com" },
+      spec: {
+        group: "example.com",
+        scope: "Cluster",
+        names: { kind: "Note", plural: "notes" },
+        versions: [{ name: "v1", served: true, storage: true, schema }],
+      },
+    }),
+  };
+  // The mission is completed only if the rule accepts one note and refuses the other.
+  const lines = [
+    "kubectl apply -f crd.json && sleep 2s",
+    "kubectl apply --server-side -f good.json && kubectl apply -f five.yaml",
+    "kubectl apply --server-side -f bad.json || kubectl expose deployment guestbook --port=80 --target-port=8080",
+  ];
+  const { at } = recording.inputs[0]!;
+  const inputs = [
+    { type: "save", files, at },
+    { type: "run", lines, isFast: false, at },
+  ] as const;
+  expect(await grade("cluster-deploy", { inputs, end: recording.end + 10_000 })).toMatchObject({
+    verdict: "passed",
+  });
+});
+
 it("judges a recording by the mission that it was sent for", async () => {
   const { tests } = await grade("cluster-flood", { end: 0 });
   expect(tests[0]?.failure?.message?.en).toContain("didn't reach a goal: A FlowSchema");

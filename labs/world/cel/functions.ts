@@ -54,9 +54,8 @@ const posixClasses: Readonly<Record<string, string>> = {
 
 /** Translates the parts of RE2's syntax that rules commonly use and JavaScript lacks. */
 function regExpOf(pattern: string, moreFlags = ""): RegExp {
-  const [prefix = "", flags = ""] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
-  const source = pattern
-    .slice(prefix.length)
+  const [prefix = "", start = "", flags = ""] = /^(\^?)\(\?([ims]+)\)/.exec(pattern) ?? [];
+  const source = (start + pattern.slice(prefix.length))
     .replace(/\[:(\w+):\]/g, (all, name: string) => posixClasses[name] ?? all)
     .replace(/\\./g, (escape) => ({ "\\A": "^", "\\z": "$" })[escape] ?? escape)
     .replaceAll("(?P<", "(?<");

@@ -73,8 +73,9 @@ export class ObjectType {
   merge<T extends object>(live: T, config: T): T {
     const visit = (old: Node | undefined, now: Node): unknown => {
       const [had, has] = [old && this.#childrenOf(old), this.#childrenOf(now)];
-      if (had && now.value === null) return old.value;
-      if (!had || !has || Array.isArray(old.value) !== Array.isArray(now.value)) return now.value;
+      if (old && had && now.value === null) return old.value;
+      if (!old || !had || !has || Array.isArray(old.value) !== Array.isArray(now.value))
+        return now.value;
       const [olds, news] = [byElement(had), byElement(has)];
       const merged = (child: Child) => ({ ...child, value: visit(olds.get(child.element), child) });
       if (Array.isArray(now.value))

@@ -1,5 +1,5 @@
 import { newBadRequest, newGenericServerResponse } from "@reconcile/api";
-import type { HttpRequest, KubernetesObject } from "@reconcile/api";
+import type { HttpRequest, KubernetesObject, StatusError } from "@reconcile/api";
 import { isMap } from "../patch/strategic";
 import { messageOf } from "../printers/format";
 import { parseYaml } from "../serializer/yaml";
@@ -11,16 +11,18 @@ export interface Body {
   readonly duplicates: readonly string[];
 }
 
+export const newUnsupportedMediaType = (accepted: readonly string[]): StatusError =>
+  newGenericServerResponse({
+    code: 415,
+    verb: "",
+    serverMessage: `the body of the request was in an unknown format - accepted media types include: ${accepted.join(", ")}`,
+  });
+
 /** The object in a create, an update or an apply. Throws BadRequest and UnsupportedMediaType. */
 export function readBody(request: HttpRequest, kind: string): Body {
   const [type, text = ""] = [mediaTypeOf(request), request.body];
   if (!["application/json", "application/yaml", applyPatchType].includes(type))
-    throw newGenericServerResponse({
-      code: 415,
-      verb: request.method,
-      serverMessage:
-        "the body of the request was in an unknown format - accepted media types include: application/json, application/yaml, application/vnd.kubernetes.protobuf",
-    });
+    throw newUnsupportedMediaType(["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"]);
   try {
     const { object, duplicates } = parse(text, type !== "application/json");
     if (!isMap(object)) throw new Error("the body is not an object");

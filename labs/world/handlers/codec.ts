@@ -49,6 +49,10 @@ export class Codec {
     this.type = new ObjectType(this.#schema, schemas);
   }
 
+  get isCustom(): boolean {
+    return this.#custom !== undefined;
+  }
+
   /** Go's zero value of the kind. */
   empty(): KubernetesObject {
     return this.#custom ? {} : this.decode({}).value;

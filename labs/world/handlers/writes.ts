@@ -24,7 +24,7 @@ import { withManagers } from "../fieldmanager/managers";
 import type { AdaptingContext } from "../kube-apiserver/warnings";
 import { objectMeta, type Schemas } from "../openapi/schema";
 import { applyTo, checkConfig } from "./apply";
-import { readBody } from "./body";
+import { newUnsupportedMediaType, readBody } from "./body";
 import {
   checkStrictly,
   Codec,
@@ -185,6 +185,8 @@ class Write {
   #patch(validation: FieldValidation): Promise<HttpResponse> {
     const { codec } = this.#target;
     const isStrategic = mediaTypeOf(this.#request) === "application/strategic-merge-patch+json";
+    if (isStrategic && codec.isCustom)
+      throw newUnsupportedMediaType(["application/json-patch+json", "application/merge-patch+json", applyPatchType]);
     return this.#route(this.#request, {
       decode: (changed, current) => {
         const patch: unknown = isStrategic && JSON.parse(this.#request.body ?? "");
