@@ -328,7 +328,15 @@ export function newNode(
 ): Node {
   const amounts = { cpu, memory, pods };
   return {
-    metadata: { name, labels: { "kubernetes.io/hostname": name, ...labels } },
+    metadata: {
+      name,
+      labels: {
+        "kubernetes.io/hostname": name,
+        "kubernetes.io/os": "linux",
+        "kubernetes.io/arch": "amd64",
+        ...labels,
+      },
+    },
     spec: {},
     status: {
       capacity: amounts,

@@ -37,6 +37,7 @@ import { ServiceAllocator } from "@/labs/world/kube-apiserver/service-allocator"
 import { runCompactor } from "@/labs/world/kube-apiserver/compactor";
 import { LiveCustomResources } from "@/labs/crd/in-cluster/custom-resources";
 import { DefinitionConditions } from "@/labs/crd/in-cluster/definition-conditions";
+import { withDefinitionState } from "@/labs/crd/in-cluster/definition-state";
 import { evictions } from "@/labs/world/kube-apiserver/eviction";
 import { followConfiguration } from "@/labs/fair-queuing/in-cluster/flow-control";
 import { ClusterRoleAggregationController } from "@/labs/rbac/in-cluster/aggregation-controller";
@@ -185,6 +186,7 @@ export class ApiServerProcess implements AsyncComponent {
     this.#definitionConditions = new DefinitionConditions(
       { clock, log, parts, informers: this.#informers },
       this.#client,
+      () => resources,
     );
     this.#flowControl = parts.flowController({ clock });
     followConfiguration(this.#flowControl, this.#informers, this.#client);
@@ -204,6 +206,7 @@ export class ApiServerProcess implements AsyncComponent {
         resources: () => resources,
         customSchemaOf: (one) => custom.schemaOf(one),
       }),
+      withDefinitionState(definitionOf),
       withTables(clock, kindOf, definitionOf),
       this.#kubeletProxy.filter,
       withWatchTimeout(capabilities),

@@ -10,6 +10,7 @@ import type {
   SharedIndexInformer,
   WebhookClientConfig,
 } from "@reconcile/api";
+import { compareKubeAwareVersionStrings } from "@reconcile/api";
 import { conversionWebhook } from "./conversion-webhook";
 import { completedStrategy } from "./custom-strategy";
 import { isServed } from "./definition-conditions";
@@ -37,8 +38,11 @@ export class LiveCustomResources {
     config.definitions.addEventHandler({ onAdd: update, onUpdate: update, onDelete: update });
   }
 
+  /** In the order of discovery, where the first version is the preferred one. */
   get resources(): readonly ServedResource[] {
-    return [...this.#served.values()].flatMap(({ resources }) => resources);
+    return [...this.#served.values()]
+      .flatMap(({ resources }) => resources)
+      .sort((a, b) => compareKubeAwareVersionStrings(b.version, a.version));
   }
 
   /** Undefined for a built-in resource. */

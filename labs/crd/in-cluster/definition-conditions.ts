@@ -7,13 +7,17 @@ import {
   type CustomResourceDefinition,
   type CustomResourceDefinitionCondition,
   type CustomResourceDefinitionNames,
+  type ServedResource,
   type SharedIndexInformer,
 } from "@reconcile/api";
 import { timestamp } from "@/labs/world/apiserver/timestamp";
 import { Controller, type ControllerContext } from "@/labs/world/controllers/controller";
 import type { LoopbackClient } from "@/labs/world/kube-apiserver/loopback";
+import { cleanupFinalizer, finalize } from "./definition-finalizer";
 
 const resource = "customresourcedefinitions";
+/** How often a deleted definition is checked for objects that are left, in ms. */
+const cleanupPeriod = 5_000;
 
 type Condition = Omit<CustomResourceDefinitionCondition, "lastTransitionTime">;
 type Names = Partial<CustomResourceDefinitionNames>;
@@ -39,10 +43,16 @@ const notAccepted: Condition = {
 export class DefinitionConditions extends Controller {
   readonly #definitions: SharedIndexInformer<CustomResourceDefinition>;
   readonly #client: LoopbackClient;
+  readonly #resources: () => readonly ServedResource[];
 
-  constructor(context: ControllerContext, client: LoopbackClient) {
+  constructor(
+    context: ControllerContext,
+    client: LoopbackClient,
+    resources: () => readonly ServedResource[],
+  ) {
     super(context);
     this.#client = client;
+    this.#resources = resources;
     this.#definitions = context.informers.for(resource, () => client.listerWatcher(resource));
     const changed = (crd: CustomResourceDefinition) => this.enqueue(crd);
     this.#definitions.addEventHandler({
@@ -66,6 +76,10 @@ export class DefinitionConditions extends Controller {
   protected async reconcile(key: string): Promise<void> {
     const crd = this.#definitions.getIndexer().getByKey(key);
     if (crd === undefined) return;
+    if (crd.metadata?.deletionTimestamp && crd.metadata.finalizers?.includes(cleanupFinalizer)) {
+      if (!(await finalize(crd, this.#resources()))) this.queue.addAfter(key, cleanupPeriod);
+      return;
+    }
     if (!deepEqual(crd.spec.names, crd.status?.acceptedNames)) return this.#acceptNames(crd);
     // The server serves the resource from the moment at which this informer has brought the names, so that it is there once this is said.
     if (isTrue(crd, "NamesAccepted") && !isTrue(crd, "Established"))

@@ -4,6 +4,7 @@ import { createdAt, name } from "@/labs/world/printers/columns";
 import type { ServedKind } from "@/labs/world/registry/kind";
 import { customResourceDefinitions } from "../definition/resource";
 import { definitionErrors } from "../definition/validate";
+import { cleanupFinalizer } from "./definition-finalizer";
 import { compileRules, type RuleReport } from "./rule-compilation";
 
 const reportsOf = (object: WithSpec): RuleReport[] =>
@@ -60,6 +61,9 @@ export const customResourceDefinitionKind: ServedKind = {
     ...customResourceDefinitions.strategy,
     validateCreate: errorsOf,
     validateUpdate: errorsOf,
+    prepareForDelete({ metadata = {} }) {
+      metadata.finalizers = [...new Set(metadata.finalizers).add(cleanupFinalizer)];
+    },
   },
   warnings: (object) => reportsOf(object).flatMap((one) => one.warnings),
   shortNames: ["crd", "crds"],

@@ -1,8 +1,7 @@
 import { deepCopy, fieldInvalid, newBadRequest, newInvalid } from "@reconcile/api";
-import type { GroupVersionKind, HttpResponse, KubernetesObject, StatusError } from "@reconcile/api";
+import type { GroupVersionKind, KubernetesObject, StatusError } from "@reconcile/api";
 import type { ScalePaths } from "../apiserver/strategy";
 import { ObjectType } from "../fieldmanager/object-type";
-import { warningHeader } from "../kube-apiserver/warnings";
 import { decode, DecodingError, keepingStored, type Decoded } from "../openapi/decoder";
 import {
   nameOfKind,
@@ -161,14 +160,6 @@ export function checkStrictly(
   if (problems.length > 0 && directive === "Strict")
     throw refuse(`strict decoding error: ${problems.join(", ")}`);
   if (directive !== "Ignore") warnings.push(...problems);
-}
-
-export function withValidationWarnings(
-  response: HttpResponse,
-  { warnings }: FieldValidation,
-): HttpResponse {
-  const warning = [warningHeader(warnings), response.headers.warning].filter(Boolean).join(", ");
-  return warning ? { ...response, headers: { ...response.headers, warning } } : response;
 }
 
 /** Go's `%v`. */

@@ -21,17 +21,11 @@ import { builtInScale, nestedAt } from "../apiserver/scale";
 import { timestamp } from "../apiserver/timestamp";
 import { FieldManager, unlessUnchanged } from "../fieldmanager/field-manager";
 import { withManagers } from "../fieldmanager/managers";
-import type { AdaptingContext } from "../kube-apiserver/warnings";
+import { warned, type AdaptingContext } from "../kube-apiserver/warnings";
 import { objectMeta, type Schemas } from "../openapi/schema";
 import { applyTo, checkConfig } from "./apply";
 import { newUnsupportedMediaType, readBody } from "./body";
-import {
-  checkStrictly,
-  Codec,
-  withValidationWarnings,
-  type CustomSchema,
-  type FieldValidation,
-} from "./codec";
+import { checkStrictly, Codec, type CustomSchema, type FieldValidation } from "./codec";
 import { applyPatchType, isTrue, mediaTypeOf } from "./options";
 
 export interface WritesConfig {
@@ -169,7 +163,7 @@ class Write {
       if (!(error instanceof StatusError)) throw error;
       response = errorResponse(error);
     }
-    return withValidationWarnings(response, validation);
+    return warned(response, validation.warnings);
   }
 
   #createOrUpdate(validation: FieldValidation): Promise<HttpResponse> {
@@ -186,7 +180,11 @@ class Write {
     const { codec } = this.#target;
     const isStrategic = mediaTypeOf(this.#request) === "application/strategic-merge-patch+json";
     if (isStrategic && codec.isCustom)
-      throw newUnsupportedMediaType(["application/json-patch+json", "application/merge-patch+json", applyPatchType]);
+      throw newUnsupportedMediaType([
+        "application/json-patch+json",
+        "application/merge-patch+json",
+        applyPatchType,
+      ]);
     return this.#route(this.#request, {
       decode: (changed, current) => {
         const patch: unknown = isStrategic && JSON.parse(this.#request.body ?? "");

@@ -1,4 +1,5 @@
 import type {
+  HttpResponse,
   RequestContext,
   RequestHandler,
   RESTStorage,
@@ -82,4 +83,10 @@ export function warningHeader(texts: readonly string[]): string | undefined {
     kept.push(`299 - "${shown.replace(/["\\]/g, "\\$&")}"`);
   }
   return kept.length === 0 ? undefined : kept.join(", ");
+}
+
+/** The response with these warnings before its own. */
+export function warned(response: HttpResponse, texts: readonly string[]): HttpResponse {
+  const warning = [warningHeader(texts), response.headers.warning].filter(Boolean).join(", ");
+  return warning ? { ...response, headers: { ...response.headers, warning } } : response;
 }

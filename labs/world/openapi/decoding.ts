@@ -8,7 +8,8 @@ import {
 import { queryOf } from "../apiserver/query";
 import { errorResponse } from "../apiserver/responses";
 import { readBody } from "../handlers/body";
-import { Codec, withValidationWarnings } from "../handlers/codec";
+import { Codec } from "../handlers/codec";
+import { warned } from "../kube-apiserver/warnings";
 import type { Schemas } from "./schema";
 
 /** Checks the bodies of creates and updates against the schemas, and honors `fieldValidation`. */
@@ -29,9 +30,9 @@ export function withDecoding(schemas: Schemas, resources: () => readonly ServedR
         readBody(request, served.kind),
         validation,
       );
-      return withValidationWarnings(
+      return warned(
         await next({ ...request, body: JSON.stringify(object) }, context),
-        validation,
+        validation.warnings,
       );
     } catch (error) {
       if (error instanceof StatusError) return errorResponse(error);

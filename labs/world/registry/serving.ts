@@ -2,7 +2,7 @@ import type { CustomResourceDefinition, Filter, ServedResource } from "@reconcil
 import type { Admission } from "../apiserver/admission";
 import type { Discoverable } from "../apiserver/discovery";
 import type { WithSpec } from "../apiserver/strategy";
-import { warningHeader } from "../kube-apiserver/warnings";
+import { warned } from "../kube-apiserver/warnings";
 import type { ServedKind } from "./kind";
 
 /** Finds a built-in kind by its group and plural, in its preferred version unless one is given. */
@@ -44,10 +44,7 @@ export function withDeprecations(kindOf: KindOf): Filter {
     const { info } = context;
     const text = info && kindOf(info.apiGroup, info.resource)?.deprecation;
     if (!text) return next(request, context);
-    return next(request, context).then((response) => {
-      const warning = [warningHeader([text]), response.headers.warning].filter(Boolean).join(", ");
-      return { ...response, headers: { ...response.headers, warning } };
-    });
+    return next(request, context).then((response) => warned(response, [text]));
   };
 }
 
