@@ -216,7 +216,7 @@
       keep: "^message: .*(\\n  .*)*|^Warning.*"
       status: 422
       output: |
-        message: 'Oven.$NS.example.com "big" is invalid: [spec: Invalid value: "object": failed rule: self.name.matches(''(?i)^[[:alpha:]]+$''), spec: Invalid value: "object": failed rule: quantity(self.power).isLessThan(quantity(''2k'')), spec: Invalid value: "object": failed rule: isURL(self.manual) && url(self.manual).getScheme() == ''https'', spec: Invalid value: "object": failed rule: cidr(''192.168.0.0/16'').containsIP(self.address), spec: Invalid value: "object": failed rule: self.warm__dash__up < duration(''10m''), spec: Invalid value: "object": failed rule: self.__namespace__.find(''[0-9]+'') == '''', spec: Invalid value: "object": failed rule: self.steps.isSorted() && self.steps.sum() < 10, spec: Invalid value: "object": failed rule: sets.contains(self.trays.map(t, t.name), [''top'']), spec: Invalid value: "object": failed rule: has(self.trays[0].size), spec: Invalid value: "object": failed rule: self.trays.all(a, self.trays.exists_one(b, a.?size.orValue(0) == b.?size.orValue(0)))]'
+        message: 'Oven.$NS.example.com "big" is invalid: [spec: Invalid value: "object": failed rule: self.name.matches(''^(?i)[[:alpha:]]+$''), spec: Invalid value: "object": failed rule: quantity(self.power).isLessThan(quantity(''2k'')), spec: Invalid value: "object": failed rule: isURL(self.manual) && url(self.manual).getScheme() == ''https'', spec: Invalid value: "object": failed rule: cidr(''192.168.0.0/16'').containsIP(self.address), spec: Invalid value: "object": failed rule: self.warm__dash__up < duration(''10m''), spec: Invalid value: "object": failed rule: self.__namespace__.find(''[0-9]+'') == '''', spec: Invalid value: "object": failed rule: self.steps.isSorted() && self.steps.sum() < 10, spec: Invalid value: "object": failed rule: sets.contains(self.trays.map(t, t.name), [''top'']), spec: Invalid value: "object": failed rule: has(self.trays[0].size), spec: Invalid value: "object": failed rule: self.trays.all(a, self.trays.exists_one(b, a.?size.orValue(0) == b.?size.orValue(0)))]'
     - request: POST /apis/$NS.example.com/v1/namespaces/$NS/ovens
       body: {apiVersion: $NS.example.com/v1, kind: Oven, metadata: {name: big}, spec: {name: Big, power: "1500", manual: "https://a/b", address: "192.168.0.1", warm-up: "90s", namespace: a, steps: [1, 2], trays: [{name: top, size: 1}, {name: b}]}}
       jsonpath: "{.metadata.name}"
@@ -267,6 +267,81 @@
       status: 422
       output: |
         message: 'Oven.$NS.example.com "big" is invalid: .spec.racks: Invalid value: -1: should be a non-negative integer'
+
+- name: A deprecated version gives a warning, and the highest version is preferred
+  steps:
+    - request: POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions
+      body: {metadata: {name: ovens.$NS.example.com}, spec: {group: $NS.example.com, scope: Namespaced, names: {plural: ovens, kind: Oven}, versions: [{name: v1beta1, served: true, storage: false, deprecated: true, schema: {openAPIV3Schema: {type: object}}}, {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}
+      jsonpath: "{.metadata.name}"
+      status: 201
+      output: |
+        ovens.$NS.example.com
+    - request: GET /apis/$NS.example.com/v1beta1/namespaces/$NS/ovens
+      jsonpath: "{.kind}"
+      until: "OvenList"
+      status: 200
+      output: |
+        Warning: $NS.example.com/v1beta1 Oven is deprecated; use $NS.example.com/v1 Oven
+        OvenList
+    - request: GET /apis
+      jsonpath: "{.groups[?(@.name==\"$NS.example.com\")].preferredVersion.version}"
+      until: "v1"
+      status: 200
+      output: |
+        v1
+
+- name: Deleting a definition deletes its objects first
+  steps:
+    - request: POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions
+      body: {metadata: {name: ovens.$NS.example.com}, spec: {group: $NS.example.com, scope: Namespaced, names: {plural: ovens, kind: Oven}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object}, status: {type: object, properties: {racks: {type: integer}, selector: {type: string}}}}}}}]}}
+      jsonpath: "{.metadata.name}"
+      status: 201
+      output: |
+        ovens.$NS.example.com
+    - request: GET /apis/$NS.example.com/v1/namespaces/$NS/ovens
+      jsonpath: "{.kind}"
+      until: "OvenList"
+      status: 200
+      output: |
+        OvenList
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/ovens
+      body: {apiVersion: $NS.example.com/v1, kind: Oven, metadata: {name: big, finalizers: [shop.example/cool-down]}, spec: {}}
+      jsonpath: "{.metadata.name}"
+      status: 201
+      output: |
+        big
+    - request: DELETE /apis/apiextensions.k8s.io/v1/customresourcedefinitions/ovens.$NS.example.com
+      jsonpath: "{.metadata.finalizers}"
+      status: 200
+      output: |
+        ["customresourcecleanup.apiextensions.k8s.io"]
+    - request: GET /apis/$NS.example.com/v1/namespaces/$NS/ovens/big
+      jsonpath: "{.metadata.deletionTimestamp}"
+      until: "time"
+      status: 200
+      output: |
+        <time>
+    - request: POST /apis/$NS.example.com/v1/namespaces/$NS/ovens
+      body: {apiVersion: $NS.example.com/v1, kind: Oven, metadata: {name: small}, spec: {}}
+      jsonpath: "{.metadata.name}"
+      keep: "^message: .*(\\n  .*)*"
+      status: 403
+      output: |
+        message: 'ovens.$NS.example.com "small" is forbidden: create not allowed while custom resource definition is terminating'
+    - request: PATCH /apis/$NS.example.com/v1/namespaces/$NS/ovens/big
+      headers: {content-type: application/merge-patch+json}
+      body: {metadata: {finalizers: null}}
+      jsonpath: "{.metadata.name}"
+      status: 200
+      output: |
+        big
+    - request: GET /apis/apiextensions.k8s.io/v1/customresourcedefinitions/ovens.$NS.example.com
+      jsonpath: "{.metadata.name}"
+      until: "not found"
+      keep: "^message: .*(\\n  .*)*"
+      status: 404
+      output: |
+        message: customresourcedefinitions.apiextensions.k8s.io "ovens.$NS.example.com" not found
 
 - name: Custom resources are decoded, applied, selected and streamed
   steps:

@@ -111,16 +111,20 @@ withProgram(
     const pods = () => podsOf(cluster, "pod-template-hash,app.kubernetes.io/instance=shop");
     const ingress = () =>
       cluster.get<KubernetesObject>("/apis/networking.k8s.io/v1/namespaces/default/ingresses/shop");
+    // The default period of ten seconds would pass in real time, for each new pod.
+    const values = "ingress.enabled=true,readinessProbe.periodSeconds=1";
     await helm("create shop");
 
-    await helm("install shop ./shop --set ingress.enabled=true,image.tag=1.27 --wait");
+    await helm(`install shop ./shop --set ${values},image.tag=1.27 --wait`);
     expect(await pods()).toEqual(["nginx:1.27 Running"]);
     expect((await ingress()).metadata?.managedFields).toContainEqual(
       expect.objectContaining({ manager: "helm", operation: "Apply" }),
     );
+    // In virtual time: kube-proxy syncs once a second, and a simulated test pod starts faster than that.
+    await cluster.type(["sleep 2s", "curl shop"], /Hello from shop/);
     expect(await helm("test shop")).toMatch(/Phase: +Succeeded/);
 
-    await helm("upgrade shop ./shop --set ingress.enabled=true,image.tag=1.28,replicaCount=2");
+    await helm(`upgrade shop ./shop --set ${values},image.tag=1.28,replicaCount=2`);
     await expect.poll(pods, patient).toEqual(["nginx:1.28 Running", "nginx:1.28 Running"]);
 
     await helm("rollback shop 1");
@@ -171,14 +175,12 @@ withProgram(
     );
     await expect.poll(status, patient).toMatchObject({ availableReplicas: 2 });
     await cluster.type(["kubectl set image deployment/rolled web=web:2"], /image updated/);
-    await expect
-      .poll(status, patient)
-      .toMatchObject({
-        observedGeneration: 2,
-        replicas: 2,
-        updatedReplicas: 2,
-        availableReplicas: 2,
-      });
+    await expect.poll(status, patient).toMatchObject({
+      observedGeneration: 2,
+      replicas: 2,
+      updatedReplicas: 2,
+      availableReplicas: 2,
+    });
     expect(await podsOf(cluster, "app=rolled")).toEqual(["web:2 Running", "web:2 Running"]);
   },
 );
