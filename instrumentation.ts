@@ -5,6 +5,7 @@ export async function register(): Promise<void> {
     const { findDirectRoute } = await import("./app/api/direct-routes");
     const { processState } = await import("./lib/config/process-state");
     processState.findDirectRoute = findDirectRoute;
+    processState.refuseGuest = (await import("./lib/site/sign-in-gate")).refuseGuest;
     await startOrExit();
     (await import("./lib/site/classes")).startClassUpkeep();
   }

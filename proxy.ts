@@ -12,11 +12,21 @@ const development = process.env.NODE_ENV === "development";
 /** Applies the request policy. For pages it also picks a language and sets the content security policy. */
 export async function proxy(request: NextRequest): Promise<NextResponse> {
   const { pathname } = request.nextUrl;
-  const { headers } = await applyRequestPolicy(request, pathname);
+  // Only the built server has a page cache, and removes this header from outside requests.
+  const forPageCache = !development && request.headers.has(sharedRenderHeader);
+  const { headers, refusal } = await applyRequestPolicy(request, pathname, { forPageCache });
   const isApi = pathname.startsWith("/api/") || pathname === "/metrics";
-  const response = isApi ? NextResponse.next({ request }) : routePage(request);
+  const route = () => (isApi ? NextResponse.next({ request }) : routePage(request));
+  const response = refusal ? asProxyResponse(refusal, request) : route();
   for (const [name, value] of headers) response.headers.append(name, value);
   return response;
+}
+
+/** Next accepts only absolute redirects from a proxy. */
+function asProxyResponse(refusal: Response, request: NextRequest): NextResponse {
+  const location = refusal.headers.get("location");
+  if (location) refusal.headers.set("location", new URL(location, request.url).href);
+  return new NextResponse(refusal.body, refusal);
 }
 
 function routePage(request: NextRequest): NextResponse {

@@ -7,6 +7,8 @@
 const security = [
   "REGISTRATION",
   "REGISTRATION_DOMAINS",
+  "REQUIRE_SIGN_IN",
+  "REFERENCES",
   "HOST",
   "TRUST_PROXY",
   "DATA_DIR",

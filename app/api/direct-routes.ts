@@ -57,6 +57,6 @@ async function respond(
   params: Record<string, string>,
 ): Promise<Outgoing> {
   const policy = await applyRequestPolicy(request, pathname);
-  const { status, headers, body } = await handler.direct(request, params);
+  const { status, headers, body } = policy.refusal ?? (await handler.direct(request, params));
   return { status, headers: [...headers, ...policy.headers], body };
 }

@@ -1,3 +1,4 @@
+import type { SourceFiles } from "@/lib/contract/report";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
@@ -7,6 +8,8 @@ export interface Site {
   readonly db: Database;
   readonly gradeKey: string;
   readonly catalog: Catalog;
+  /** Compares files with a lab's reference: the share of them that matches, from 0 to 1. */
+  readonly referenceShare?: (lab: string, files: SourceFiles) => Promise<number>;
 }
 
 /** Who is asking about which class. Nothing has been checked yet. */

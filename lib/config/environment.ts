@@ -1,6 +1,7 @@
 import path from "node:path";
 import { Cron } from "croner";
 import * as z from "zod";
+import { referencePolicies } from "./references";
 import { settingsFolder } from "./root";
 import {
   cutsCredentialsShort,
@@ -143,6 +144,18 @@ export const environmentSchema = z
       .optional()
       .describe(
         "Only addresses at these domains or their subdomains can sign up: `example.edu, example.org`.",
+      ),
+    REQUIRE_SIGN_IN: z
+      .enum(["0", "1"])
+      .default("0")
+      .describe(
+        "`1`: guests get only the sign-in page. See [Who can read the course](#who-can-read-the-course).",
+      ),
+    REFERENCES: z
+      .enum(referencePolicies)
+      .optional()
+      .describe(
+        "When students can open a lab's reference solution: `always`, `after-pass` or `never`. The default is the course's choice, or `always`.",
       ),
     SMTP_URL: z
       .url({ protocol: /^smtps?$/, error: "must look like smtps://user:password@mail.example.org" })

@@ -1,7 +1,7 @@
 import type { EventEmitter } from "node:events";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Database } from "@/lib/db/client";
-import type { Exchange } from "@/lib/server/exchange";
+import type { Exchange, Incoming, Outgoing } from "@/lib/server/exchange";
 import type { CountRequest } from "@/lib/server/observe";
 import type { RunningServer } from "@/lib/site/startup";
 
@@ -15,8 +15,9 @@ interface ProcessState {
   gradingEvents?: EventEmitter;
   shutdown?: AbortController;
   server?: Promise<RunningServer> | undefined;
-  // The HTTP server (lib/server/serve.ts) calls these three, and cannot import them.
+  // The HTTP server (lib/server/serve.ts) calls these, and cannot import them.
   stopServer?: (requests: Promise<unknown>) => Promise<void>;
+  refuseGuest?: (request: Incoming) => Promise<Outgoing | undefined>;
   countRequest?: CountRequest;
   findDirectRoute?: (method: string, pathname: string) => Exchange | undefined;
 }

@@ -1,3 +1,4 @@
+import type { ReferencePolicy } from "@/lib/config/references";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import type { ContentIssue } from "./check/issue";
@@ -6,6 +7,7 @@ import type { ContentIssue } from "./check/issue";
 export interface Course {
   /** The opening words of a course on another subject. */
   readonly home?: { readonly title: string; readonly lead: string };
+  readonly references?: ReferencePolicy;
   readonly modules: readonly CourseModule[];
 }
 
@@ -121,6 +123,7 @@ export interface LabTexts {
 /** What the course's manifest says, in both languages. */
 export interface CourseManifest {
   readonly home?: { readonly title: Text; readonly lead: Text };
+  readonly references?: ReferencePolicy;
   readonly modules: readonly {
     readonly id: string;
     readonly title: Text;

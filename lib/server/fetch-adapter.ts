@@ -30,23 +30,27 @@ function whenGone(outgoing: ServerResponse, act: () => void): void {
   else outgoing.once("close", () => outgoing.writableFinished || act());
 }
 
-class NodeRequest implements Incoming {
+export class NodeRequest implements Incoming {
   readonly method: string;
   readonly url: string;
   readonly headers = new Headers();
-  readonly body: AsyncIterable<Uint8Array>;
+  readonly #incoming: IncomingMessage;
   readonly #outgoing: ServerResponse;
   #gone: AbortController | undefined;
 
   constructor(incoming: IncomingMessage, outgoing: ServerResponse) {
     this.method = incoming.method ?? "GET";
     this.url = `http://localhost${incoming.url}`;
-    this.body = incoming.iterator({ destroyOnReturn: false });
+    this.#incoming = incoming;
     this.#outgoing = outgoing;
     // The defaults that Next sets for a request that came through no proxy.
     const direct = { "x-forwarded-proto": "http", "x-forwarded-host": incoming.headers.host ?? "" };
     for (const [name, value] of Object.entries({ ...direct, ...incoming.headers }))
       this.headers.set(name, String(value));
+  }
+
+  get body(): AsyncIterable<Uint8Array> {
+    return this.#incoming.iterator({ destroyOnReturn: false });
   }
 
   /** Created on demand, because few routes use it. */

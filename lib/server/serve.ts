@@ -18,7 +18,7 @@ import { observeRequests } from "./observe";
 import { announceReady, cannotStart, isSuccessor, isWorker } from "./process";
 import { renderer } from "./render";
 import { stopOnSignals } from "./stop";
-import { handleFetchRoute } from "./fetch-adapter";
+import { handleFetchRoute, NodeRequest } from "./fetch-adapter";
 
 // On a machine with plenty of memory, V8 lets garbage grow to three times the live heap.
 setFlagsFromString("--heap-growing-percent=30");
@@ -63,11 +63,13 @@ async function servePages(env: Environment): Promise<void> {
   // Requests queue up during startup, unless another process can serve them in the meantime.
   const listenFirst = !isSuccessor() && !isWorker();
   const handler = (listenFirst ? listen(server, port, hostname) : Promise.resolve()).then(
-    async () =>
-      withPageCache(
+    async () => {
+      const site = withPageCache(
         await load({ dev: false, dir, hostname, port, httpServer: server }),
         NEXTAUTH_URL,
-      ),
+      );
+      return env.REQUIRE_SIGN_IN === "1" ? signedInOnly(site) : site;
+    },
   );
   await handler;
   if (listenFirst) return;
@@ -75,6 +77,20 @@ async function servePages(env: Environment): Promise<void> {
   if (!isSuccessor()) await listen(server, port, hostname);
   announceReady();
   if (isSuccessor()) await listenWhenFree(server, port, hostname);
+}
+
+/** Cached pages and static files never reach the request policy, so guests are refused here first. */
+async function signedInOnly(site: RequestHandler): Promise<RequestHandler> {
+  await started(site);
+  const { refuseGuest } = processState;
+  if (!refuseGuest)
+    throw new Error("REQUIRE_SIGN_IN is set, but the site did not install its check.");
+  return async (request, response) => {
+    const refusal = await refuseGuest(new NodeRequest(request, response));
+    await (refusal
+      ? handleFetchRoute(async () => refusal, request, response)
+      : site(request, response));
+  };
 }
 
 /** Resolves when the site responds, however long its migration takes. */

@@ -8,6 +8,7 @@ import { isHttps } from "@/lib/config/site-address";
 import { getCourse, readyLessons } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
+import { referenceShare } from "./references";
 import { serverStopping } from "./grading/events";
 
 /** The dependencies of lib/classes. */
@@ -19,7 +20,12 @@ export async function classSite(): Promise<Site> {
     title: { en: title, zh: chinese.get(id) ?? title },
     labs: labs.flatMap((lab) => manifests.find((manifest) => manifest.id === lab.id) ?? []),
   }));
-  return { db: database(), gradeKey: secrets().grade, catalog: createCatalog(lessons) };
+  return {
+    db: database(),
+    gradeKey: secrets().grade,
+    catalog: createCatalog(lessons),
+    referenceShare,
+  };
 }
 
 export async function classScope(viewer: Viewer, classId: string): Promise<Scope> {

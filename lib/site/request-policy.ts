@@ -3,12 +3,15 @@ import { cookieOf, renewedSession } from "@/lib/auth/session-cookie";
 import { securityHeaders } from "@/lib/config/security-headers";
 import { isHttps, nameSite } from "@/lib/config/site-address";
 import { readerCookie } from "@/lib/server/reader-cookie";
+import { refuseGuest } from "./sign-in-gate";
 
 type Header = readonly [name: string, value: string];
 
 export interface PolicyDecision {
   /** To be appended to the response. */
   readonly headers: readonly Header[];
+  /** If set, the route must not run. */
+  readonly refusal?: Response | undefined;
 }
 
 /** These routes sign users in and out. Renewing the session cookie on the way would undo that. */
@@ -19,15 +22,18 @@ const managesSessions = /^\/api\/(auth|account|lti)(\/|$)/;
  * in proxy.ts: the built server skips the proxy for the routes in app/api/direct-routes.ts.
  */
 export async function applyRequestPolicy(
-  request: Pick<Request, "headers">,
+  request: Pick<Request, "method" | "url" | "headers">,
   pathname: string,
+  { forPageCache = false } = {},
 ): Promise<PolicyDecision> {
   const configured = process.env.NEXTAUTH_URL || undefined;
   nameSite(request.headers, configured);
   const cookies = managesSessions.test(pathname)
     ? []
     : await sessionCookies(request, isHttps(request.headers, configured));
-  return { headers: [...Object.entries(securityHeaders), ...cookies] };
+  // The page cache renders without a session, and checks each visitor itself (lib/server/serve.ts).
+  const refusal = forPageCache ? undefined : await refuseGuest(request);
+  return { headers: [...Object.entries(securityHeaders), ...cookies], refusal };
 }
 
 /** Renews the session, and updates the cookie that tells the page's scripts about it. Usually empty. */

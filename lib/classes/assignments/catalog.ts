@@ -57,3 +57,8 @@ export function targetOf(item: string): Target {
     ? { lesson: id, path: `/learn/${id}` }
     : { lab: id, stage, path: `/labs/${id}` };
 }
+
+/** A query filter for the assignments of a lab and of its stages. */
+export const assignmentsOfLab = (lab: string) => ({
+  OR: [{ item: `lab:${lab}` }, { item: { startsWith: `stage:${lab}:` } }],
+});

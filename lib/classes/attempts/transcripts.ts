@@ -5,13 +5,14 @@
 import { createHmac } from "node:crypto";
 import { setImmediate as yieldToRequests } from "node:timers/promises";
 import type { Report } from "@/lib/contract/report";
+import { unpackFiles } from "@/lib/progress/files";
 import { gradeIsGenuine } from "@/lib/progress/signature";
 import type { Site } from "../access";
 import { batches } from "../batches";
 import { outcomeOf } from "./outcome";
 import { type Attempt, type LabSummaries, summarize } from "../gradebook/summary";
 
-type Store = Pick<Site, "db" | "gradeKey">;
+type Store = Pick<Site, "db" | "gradeKey" | "referenceShare">;
 interface Transcript {
   readonly labs: LabSummaries;
   readonly attempts: readonly Attempt[];
@@ -111,7 +112,8 @@ async function refresh(store: Store, userId: string): Promise<Transcript> {
         ...(copied && { regraded: true }),
       });
   }
-  const attempts = ids.flatMap((id) => known.get(id) ?? []).sort((a, b) => a.at - b.at);
+  const inOrder = ids.flatMap((id) => known.get(id) ?? []).sort((a, b) => a.at - b.at);
+  const attempts = await withReferenceShares(store, inOrder);
   const transcript = { attempts, labs: summarize(attempts) };
   await db.transcript.updateMany({
     where: { userId, revision: row.revision },
@@ -122,6 +124,23 @@ async function refresh(store: Store, userId: string): Promise<Transcript> {
     },
   });
   return transcript;
+}
+
+/** Only the attempts that earn points are compared with the reference, and each only once. */
+async function withReferenceShares(
+  { db, referenceShare }: Store,
+  attempts: Attempt[],
+): Promise<Attempt[]> {
+  if (!referenceShare) return attempts;
+  const shares = new Map<string, number>();
+  for (const [lab, { milestones }] of Object.entries(summarize(attempts)))
+    for (const { id } of milestones.filter((each) => each.referenceShare === undefined)) {
+      const row = await db.submission.findUnique({ where: { id }, select: { files: true } });
+      if (row) shares.set(id, await referenceShare(lab, unpackFiles(row.files)));
+    }
+  return attempts.map((each) =>
+    shares.has(each.id) ? { ...each, referenceShare: shares.get(each.id) } : each,
+  );
 }
 
 async function verify({ db, gradeKey }: Store, ids: string[]): Promise<Attempt[]> {

@@ -2,6 +2,7 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import { isStaff, type Membership, type Site } from "../access";
 import { loadAssignments } from "../assignments/assignments";
+import { assignmentsOfLab } from "../assignments/catalog";
 import { unreadBy } from "../attempts/unread";
 import { listMemberships } from "../classes";
 import { loadGradebook, workOf } from "./gradebook";
@@ -42,13 +43,12 @@ export type Agenda = Awaited<ReturnType<typeof getAgenda>>;
 /** The viewer's open assignments of one lab, and the comments on their attempts at it. */
 export async function getLabAgenda(site: Site, viewer: Viewer, lab: string) {
   // Every signed-in visit to a lab asks, so a lab that is not assigned costs only this query.
-  const ofLab = { OR: [{ item: `lab:${lab}` }, { item: { startsWith: `stage:${lab}:` } }] };
   const seats = await site.db.classMember.findMany({
     where: {
       userId: viewer.id,
       role: "student",
       leftAt: null,
-      class: { archivedAt: null, assignments: { some: ofLab } },
+      class: { archivedAt: null, assignments: { some: assignmentsOfLab(lab) } },
     },
     include: { class: true },
   });

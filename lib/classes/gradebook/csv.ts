@@ -67,6 +67,8 @@ function scoreOr(result: Result | null | undefined, marks: { pending: Cell; excu
   return result?.basis === "excused" ? marks.excused : marks.pending;
 }
 
+const referenceFlags = ["mostlyReference", "openedReference"] as const;
+
 /** One column for each assignment, for people to read. */
 function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale): string {
   const t = messages[locale];
@@ -84,6 +86,7 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
         `${title[locale]}${section && ` [${section}]`}${lab ? ` (${points})` : ""}`,
     ),
     left.column,
+    ...referenceFlags.map((flag) => t.work[flag]),
   ];
   const lines = rows.map(({ student, results, total, maximum, percent }) => [
     inert(student.name),
@@ -99,6 +102,13 @@ function shortCsv(book: Gradebook, rows: readonly GradebookRow[], locale: Locale
         : result && t.status[result.status],
     ),
     student.leftAt && toLocalTime(student.leftAt.getTime(), book.class.timeZone).slice(0, 10),
+    ...referenceFlags.map((flag) =>
+      inert(
+        book.assignments
+          .flatMap(({ title }, index) => (results[index]?.[flag] ? title[locale] : []))
+          .join(", "),
+      ),
+    ),
   ]);
   return csvOf(header, lines);
 }

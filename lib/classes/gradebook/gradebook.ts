@@ -127,11 +127,15 @@ async function loadRows(
   const userId = { in: userIdsOf(students) };
   const lesson = { in: book.assignments.flatMap((each) => each.lesson ?? []) };
   const updatedAt = book.class.archivedAt ? { lte: book.class.archivedAt } : undefined;
-  const [summaries, lessons, drafts] = await Promise.all([
+  const [summaries, lessons, drafts, views] = await Promise.all([
     loadSummaries(site, book.class, students),
     lesson.in.length > 0 ? db.lessonProgress.findMany({ where: { userId, lesson } }) : [],
     db.draft.groupBy({ by: ["userId"], where: { userId, updatedAt }, _max: { updatedAt: true } }),
+    db.referenceView.findMany({ where: { userId } }),
   ]);
+  const opened = new Map(
+    views.map((each) => [`${each.userId} ${each.lab}`, each.openedAt.getTime()]),
+  );
   const read = new Map(
     lessons.map((each) => [`${each.userId} ${each.lesson}`, each.readAt.getTime()]),
   );
@@ -151,6 +155,10 @@ async function loadRows(
         readAt: assignment.lesson
           ? ifVisible(read.get(`${student.userId} ${assignment.lesson}`))
           : undefined,
+        openedReferenceAt:
+          opened.size > 0
+            ? ifVisible(opened.get(`${student.userId} ${assignment.lab}`))
+            : undefined,
         extension: extensions?.get(assignment.id),
         adjustment: adjustments?.get(assignment.id),
       };

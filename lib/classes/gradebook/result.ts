@@ -1,3 +1,4 @@
+import { mostlyReference } from "../references/share";
 import type { Assignment } from "../assignments/assignments";
 import type { Blocker, LabSummary, Milestone } from "./summary";
 import { dayMs, daysLate, isPastDue } from "../assignments/time";
@@ -39,11 +40,16 @@ export interface Result {
   readonly regraded?: boolean;
   readonly blocker?: Blocker;
   readonly stuck: boolean;
+  /** A submission that earned points is mostly the reference solution. */
+  readonly mostlyReference: boolean;
+  /** The student opened the reference solution before they had finished. */
+  readonly openedReference: boolean;
 }
 
 export interface Work {
   readonly lab?: LabSummary;
   readonly readAt?: number;
+  readonly openedReferenceAt?: number;
   readonly extension?: number;
   /** An instructor's decision: a score, or an excuse. */
   readonly adjustment?: number | "excused";
@@ -83,7 +89,7 @@ function earnedPoints(
 
 export function resultOf(
   assignment: Assignment,
-  { lab, readAt, extension = 0, adjustment }: Work,
+  { lab, readAt, openedReferenceAt = Infinity, extension = 0, adjustment }: Work,
   { now, timeZone }: ClassClock,
 ): Result {
   // If the whole class later gets more time than an extension gave, the later date counts.
@@ -129,6 +135,12 @@ export function resultOf(
     regraded: pass?.regraded,
     blocker,
     stuck: blocker !== undefined && (blocker.attempts >= 3 || now - blocker.since >= dayMs),
+    mostlyReference: milestones.some(
+      (each) =>
+        (assignment.partialCredit || each === pass) &&
+        (each.referenceShare ?? 0) >= mostlyReference,
+    ),
+    openedReference: openedReferenceAt <= (pass?.at ?? now),
   };
 }
 

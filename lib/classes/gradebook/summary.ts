@@ -8,10 +8,15 @@ export interface Attempt extends Outcome {
   readonly at: number;
   /** An instructor had this code graded again; it is not one of the student's own attempts. */
   readonly regraded?: boolean;
+  /** The share of its code that matches the reference, from 0 to 1. Measured for milestones only. */
+  readonly referenceShare?: number;
 }
 
 /** An attempt that passed a stage, or the lab, for the first time. */
-export type Milestone = Pick<Attempt, "id" | "at" | "stages" | "passed" | "regraded">;
+export type Milestone = Pick<
+  Attempt,
+  "id" | "at" | "stages" | "passed" | "regraded" | "referenceShare"
+>;
 
 export interface Blocker {
   readonly test: string;
@@ -33,7 +38,7 @@ export type LabSummaries = Readonly<Record<string, LabSummary>>;
 /** @param attempts oldest first */
 export function summarize(attempts: readonly Attempt[]): LabSummaries {
   const labs = new Map<string, LabSummary>();
-  for (const { id, lab, at, passed, stages, blocker, regraded } of attempts) {
+  for (const { id, lab, at, passed, stages, blocker, regraded, referenceShare } of attempts) {
     const summary = labs.get(lab) ?? { attempts: 0, latest: id, lastAt: at, milestones: [] };
     labs.set(lab, summary);
     const { milestones } = summary;
@@ -41,7 +46,7 @@ export function summarize(attempts: readonly Attempt[]): LabSummaries {
       (stage) => !milestones.some((each) => each.stages.includes(stage)),
     );
     if (gained.length > 0 || (passed && !milestones.some((each) => each.passed)))
-      milestones.push({ id, at, stages: gained, passed, regraded });
+      milestones.push({ id, at, stages: gained, passed, regraded, referenceShare });
     const own = regraded ? 0 : 1;
     const streak = summary.blocker?.test === blocker ? summary.blocker : undefined;
     summary.attempts += own;

@@ -5,26 +5,23 @@ import { unpackFiles } from "@/lib/progress/files";
 import { requireStaff, type Scope } from "../access";
 import { getAttempt } from "../attempts/attempts";
 import { batches } from "../batches";
-import type { CatalogLab } from "../assignments/catalog";
 import { getLabWork } from "../attempts/lab-work";
-import { gramsOf, winnow } from "./winnow";
+import {
+  allHashes,
+  minPrints,
+  mostlyReference,
+  referenceMatcher,
+  writtenFiles,
+} from "../references/share";
+import { gramsOf } from "./winnow";
 
-/** A pair is listed from this share of the shorter solution, and this many fingerprints. */
+/** A pair is listed from this share of the shorter solution. */
 const minShare = 0.6;
-const minShared = 12;
-/** Any student can open the reference, so close copies of it are listed alone, not as pairs. */
-const referenceShare = 0.85;
-
-const writtenFiles = (lab: CatalogLab, files: SourceFiles) =>
-  lab.files.filter((file) => !file.readonly).map(({ path }) => ({ path, text: files[path] ?? "" }));
-
-const allHashes = (lab: CatalogLab, files: SourceFiles) =>
-  new Set(writtenFiles(lab, files).flatMap(({ text }) => gramsOf(text).map(({ hash }) => hash)));
 
 /** Compares the attempts that count for an assignment. A hint for where to look, never a verdict. */
 export async function findSimilar(scope: Scope, assignmentId: string, reference: SourceFiles) {
   const { lab, students } = await getLabWork(scope, assignmentId);
-  const [starter, inReference] = [allHashes(lab, lab.starter), allHashes(lab, reference)];
+  const match = referenceMatcher(lab, reference);
   const entries = students.flatMap(({ student, result: { attemptId } }) =>
     attemptId ? { student, attemptId } : [],
   );
@@ -37,14 +34,11 @@ export async function findSimilar(scope: Scope, assignmentId: string, reference:
     });
     for (const entry of batch) {
       const row = rows.find(({ id }) => id === entry.attemptId);
-      const picked = writtenFiles(lab, row ? unpackFiles(row.files) : {}).flatMap(({ text }) => [
-        ...winnow(gramsOf(text)),
-      ]);
-      const prints = [...new Set(picked)].filter((hash) => !starter.has(hash));
-      if (prints.length < minShared) continue;
-      const share = prints.filter((hash) => inReference.has(hash)).length / prints.length;
-      if (share >= referenceShare) likeReference.push({ ...entry, share });
-      else originals.push({ ...entry, prints });
+      const found = row && match(unpackFiles(row.files));
+      if (!found) continue;
+      // Copies of the reference are listed alone, not as pairs.
+      if (found.share >= mostlyReference) likeReference.push({ ...entry, share: found.share });
+      else originals.push({ ...entry, prints: found.prints });
     }
     await yieldToRequests();
   }
@@ -72,7 +66,7 @@ export function similarPairs<T extends { prints: readonly number[] }>(solutions:
     return [...counts].flatMap(([other, shared]) => {
       const b = solutions[other];
       const share = shared / Math.min(own.length, rare[other]?.length ?? 0);
-      return b && shared >= minShared && share >= minShare ? { a, b, share } : [];
+      return b && shared >= minPrints && share >= minShare ? { a, b, share } : [];
     });
   });
   return pairs.sort((x, y) => y.share - x.share);

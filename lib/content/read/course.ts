@@ -18,9 +18,10 @@ export function courseFor(
   cardOf: (lesson: string) => LessonCard | null,
   labOf: (lab: string) => LabManifest | null,
 ): Course {
-  const { home } = manifest;
+  const { home, references } = manifest;
   return {
     ...(home && { home: { title: home.title[locale], lead: home.lead[locale] } }),
+    ...(references && { references }),
     modules: manifest.modules.map((module, index) => ({
       id: module.id,
       number: index + 1,

@@ -46,6 +46,7 @@ export function parseManifest(source: string): {
 function toManifest(course: z.output<typeof courseSchema>): CourseManifest {
   return {
     ...(course.home && { home: course.home }),
+    ...(course.references && { references: course.references }),
     modules: course.modules.map((module) => ({
       ...module,
       lessons: module.lessons.map((lesson) => ({

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { referencePolicies } from "@/lib/config/references";
 import { id, text, words } from "./text";
 
 export const lessonEntry = z.strictObject({
@@ -46,6 +47,12 @@ export const courseSchema = z.strictObject({
     .optional()
     .describe(
       "For a course of your own: keeps the built-in modules `before` or `after` yours. Without it, yours replace them.",
+    ),
+  references: z
+    .enum(referencePolicies)
+    .optional()
+    .describe(
+      "When students can open a lab's reference solution; `always` by default. The host's `REFERENCES` setting overrides it.",
     ),
   modules: z.array(moduleEntry).min(1).describe("Modules in the order of study."),
 });

@@ -42,7 +42,7 @@ export const en = {
     nameHint: "As it appears on your instructor’s roster.",
     numberHint: "Enter it if you have one, so we can find you on the roster.",
     privacy:
-      "Instructors and teaching assistants see your name, e-mail address, when you were last active, which assigned lessons you have read, and your submissions for assigned labs, which they can check for similarity. They cannot read your drafts. Classmates see nothing about you.",
+      "Instructors and teaching assistants see your name, e-mail address, when you were last active, which assigned lessons you have read, and your submissions for assigned labs, which they can check for similarity. They also see when a submission is mostly the reference solution, and whether you opened the reference before finishing. They cannot read your drafts. Classmates see nothing about you.",
   },
   person: {
     name: "Name",
@@ -69,6 +69,8 @@ export const en = {
     stages: "Stages passed",
     stuck: "Stuck",
     extended: "Extended",
+    mostlyReference: "Mostly the reference solution",
+    openedReference: "Opened the reference before finishing",
     regraded: "Re-graded",
     overridden: "Overridden",
     tries: (n: number) => `${n} ${n === 1 ? "attempt" : "attempts"}`,
@@ -269,7 +271,7 @@ export const zh: typeof en = {
     nameHint: "请与老师名单上的姓名保持一致。",
     numberHint: "有学号请务必填写，以便和名单对应。",
     privacy:
-      "教师和助教可以看到你的姓名、邮箱、最近活跃时间、指定课文是否已读，以及作业涉及的实验提交，并可对提交查重。他们看不到你的草稿，同学看不到你的任何信息。",
+      "教师和助教可以看到你的姓名、邮箱、最近活跃时间、指定课文是否已读，以及作业涉及的实验提交，并可对提交查重。他们还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们看不到你的草稿，同学看不到你的任何信息。",
   },
   person: {
     name: "姓名",
@@ -296,6 +298,8 @@ export const zh: typeof en = {
     stages: "已过阶段",
     stuck: "卡住了",
     extended: "已延期",
+    mostlyReference: "与参考实现高度相似",
+    openedReference: "完成前看过参考实现",
     regraded: "已重评",
     overridden: "已改分",
     tries: (n) => `提交 ${n} 次`,

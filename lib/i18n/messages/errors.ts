@@ -8,6 +8,12 @@ export const en = {
     "The server does not know the address in your browser’s address bar as its own, so it refused this. The person who runs the site has to set NEXTAUTH_URL to that address; the server’s log says more.",
   "not-found": "There is no such thing here, or it is not yours.",
   "sign-in-required": "Sign in first. Your work is safe in this browser.",
+  "reference-sign-in": "Sign in to see this reference solution. A class is working on this lab.",
+  "reference-after-pass":
+    "On this site, the reference solution opens after you sign in and submit a passing solution.",
+  "reference-withheld":
+    "Your class withholds this reference solution until the due date. The hints are still available.",
+  "reference-never": "This site does not show reference solutions. The hints are still available.",
   forbidden: "Your account may not do this.",
   "too-large": "This is too large for the site to accept. Shorten it and try again.",
   "too-many-requests": "Too many attempts. Wait a little, then try again.",
@@ -65,6 +71,10 @@ export const zh: Messages = {
     "服务器不认识浏览器地址栏里的这个网址，所以拒绝了这次操作。请网站的维护者把 NEXTAUTH_URL 设为这个网址，详情见服务器日志。",
   "not-found": "没有这项内容，或者它不属于你。",
   "sign-in-required": "请先登录。你的代码还在这个浏览器里，不会丢失。",
+  "reference-sign-in": "有班级正在做这个实验，请登录后再查看参考实现。",
+  "reference-after-pass": "在本站，登录并提交通过后才能查看参考实现。",
+  "reference-withheld": "你的班级在截止日期前不公开这份参考实现。你仍然可以查看提示。",
+  "reference-never": "本站不提供参考实现。你仍然可以查看提示。",
   forbidden: "你的账号没有这个权限。",
   "too-large": "内容太大，网站无法接收。请缩短后重试。",
   "too-many-requests": "尝试次数过多，请稍后再试。",

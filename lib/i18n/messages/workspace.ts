@@ -86,6 +86,8 @@ export const en = {
     title: "Your code and the reference",
     warnTitle: "See the reference before you have passed?",
     warn: "You learn most by getting there yourself. The hints go step by step; the reference gives everything away at once. Your code stays as it is.",
+    recorded:
+      "If you are signed in and a class assigns you this lab, its instructors will see that you opened the reference, and whether your submission matches it.",
     show: "Show it anyway",
     hints: "Open the hints",
     cancel: "Not yet",
@@ -249,6 +251,8 @@ export const zh: typeof en = {
     title: "你的代码与参考实现",
     warnTitle: "还没通过，现在就看参考实现吗？",
     warn: "自己做出来，收获最大。提示是一步一步给的，参考实现则一下子全部揭晓。你的代码不会改动。",
+    recorded:
+      "如果你已登录，且班级布置了这个实验，教师会看到你打开过参考实现，以及你的提交是否与它高度相似。",
     show: "还是要看",
     hints: "先看提示",
     cancel: "先不看",

@@ -48,7 +48,8 @@ export interface WorkspaceSubmissions extends Submissions {
 
 /** The reference, which is not in the page: it comes from the server when it is asked for. */
 export interface Solutions {
-  fetch(): Promise<SourceFiles | undefined>;
+  /** Undefined if the server could not be reached. */
+  fetch(): Promise<{ files: SourceFiles } | { refusal: string } | undefined>;
 }
 
 /** What the editor has to know to check types as the graders do. */

@@ -29,7 +29,10 @@ export const parts = {
     files: "lib/progress",
     mayImport: ["browser", "db", "auth", "config", "i18n", "contract"],
   },
-  classes: { files: "lib/classes", mayImport: ["db", "auth", "progress", "i18n", "contract"] },
+  classes: {
+    files: "lib/classes",
+    mayImport: ["db", "auth", "progress", "config", "i18n", "contract"],
+  },
   admin: { files: "lib/admin", mayImport: ["db", "auth", "progress", "config", "i18n"] },
   ui: { files: "lib/ui", mayImport: ["browser", "sim", "i18n", "contract", "labs-api"] },
   site: {

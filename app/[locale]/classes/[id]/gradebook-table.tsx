@@ -182,7 +182,7 @@ function cellOf(
     overdue: "✕",
   };
   const text = scored ? String(Math.round(result.score * 10) / 10) : (unscored[status] ?? "✓");
-  const marks = `${result.basis === "override" ? "*" : ""}${result.stuck ? "!" : ""}`;
+  const marks = `${result.basis === "override" ? "*" : ""}${result.stuck ? "!" : ""}${result.mostlyReference ? "≈" : ""}${result.openedReference ? "°" : ""}`;
   return [status, text + marks, label.filter(Boolean).join(" · "), attemptId];
 }
 
@@ -198,6 +198,8 @@ export function Legend({ page: { t, locale } }: { page: ClassPage }) {
     ["open", "·", t.status.open],
     ["open", "*", t.work.overridden],
     ["open", "!", t.work.stuck],
+    ["open", "≈", t.work.mostlyReference],
+    ["open", "°", t.work.openedReference],
   ];
   return (
     <ul aria-label={table.legend} className={styles.legend}>

@@ -15,7 +15,7 @@ export const markOf: Record<Status, Mark> = {
 
 /** What is special about a result, in words. */
 export function flagsOf({ t }: ClassPage, result: Result): string[] {
-  const flags = (["stuck", "extended", "regraded"] as const)
+  const flags = (["stuck", "extended", "regraded", "mostlyReference", "openedReference"] as const)
     .filter((flag) => result[flag])
     .map((flag) => t.work[flag]);
   return result.basis === "override" ? [t.work.overridden, ...flags] : flags;

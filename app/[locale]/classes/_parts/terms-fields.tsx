@@ -3,15 +3,11 @@ import { toLocalTime } from "@/lib/classes/assignments/time";
 import { Choice, Input } from "./fields.client";
 import { optionsOf } from "./options";
 import type { ClassPage } from "./open-page";
+import { WithholdField } from "./withhold-field";
 
 /** The dates and the scoring of a new or an existing assignment. */
-export function TermsFields({
-  page: { t, me },
-  assignment,
-}: {
-  page: ClassPage;
-  assignment?: Assignment;
-}) {
+export function TermsFields({ page, assignment }: { page: ClassPage; assignment?: Assignment }) {
+  const { t, me } = page;
   const { timeZone } = me.class;
   const local = (at?: number | null) => (at ? toLocalTime(at, timeZone) : "");
   return (
@@ -60,6 +56,7 @@ export function TermsFields({
             hint={t.assignments.penaltyHint}
             defaultValue={assignment?.latePenalty ?? 0}
           />
+          <WithholdField page={page} assignment={assignment} />
         </>
       )}
     </>

@@ -6,6 +6,8 @@ import {
   defaultSeed,
 } from "@/lib/grader/browser/client";
 import { lensOf } from "@/labs/views";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";
@@ -18,7 +20,7 @@ import type {
   WorkspaceSubmissions,
 } from "@/lib/ui/workspace/types";
 import { readersDrafts } from "./readers-drafts.client";
-import { getJson } from "@/lib/progress/client/http";
+import { call } from "@/lib/progress/client/http";
 import { latestSubmission } from "./latest-submission";
 
 interface Options {
@@ -48,7 +50,7 @@ export function createServices({
     drafts: throughout(drafts.get),
     runs: runsOf(lab),
     submissions: submissionsOf(lab),
-    solutions: solutionsOf(`/${locale}/labs/${lab.id}/solution`),
+    solutions: solutionsOf(`/${locale}/labs/${lab.id}/solution`, locale),
     onReport: (report) => void openRecords().then((progress) => progress.recordReport(report)),
     start() {
       // The page comes first; a run that comes before this warms itself.
@@ -114,6 +116,14 @@ function submissionsOf(lab: WorkspaceLab): WorkspaceSubmissions {
   };
 }
 
-function solutionsOf(url: string): Solutions {
-  return { fetch: async () => (await getJson<{ files: Record<string, string> }>(url))?.files };
+function solutionsOf(url: string, locale: Locale): Solutions {
+  return {
+    async fetch() {
+      const response = await call<{ files: SourceFiles }>((...args) => fetch(...args), "GET", url);
+      if (response.kind === "ok") return response.value;
+      const refused = response.kind === "problem" && [401, 403].includes(response.status);
+      const message = refused ? (response.body["message"] as Text | undefined) : undefined;
+      return message && { refusal: message[locale] };
+    },
+  };
 }

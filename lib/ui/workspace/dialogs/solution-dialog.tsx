@@ -1,23 +1,24 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
-import type { SourceFiles } from "@/lib/contract/report";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { useFiles, useWorkspace } from "../context";
 import { lastRun } from "../run-state";
+import type { Solutions } from "../types";
 import { Comparison } from "./comparison";
 import styles from "./dialogs.module.css";
 
 /** The student's code beside the reference. Before a pass it asks first; nothing is fetched until the answer. */
 export function SolutionDialog() {
   const t = useTranslations("workspace");
-  const { dialog, showDialog, showGuide, showPane, run, submission } = useWorkspace();
+  const { dialog, showDialog, showGuide, showPane, run, submission, assignments } = useWorkspace();
   const [asked, setAsked] = useState(false);
   const stored = submission.state.phase === "stored" ? submission.state.submission : undefined;
+  // A class sees who opened the reference before a submission had passed, so its students are asked until then.
   const passed =
-    lastRun(run.state)?.report.verdict === "passed" ||
+    (!assignments && lastRun(run.state)?.report.verdict === "passed") ||
     (stored?.state === "graded" && stored.report.verdict === "passed");
   const shown = passed || asked;
   const close = () => showDialog(undefined);
@@ -51,7 +52,7 @@ export function SolutionDialog() {
         )
       }
     >
-      {shown && <Reference />}
+      {shown ? <Reference /> : <p className={styles.note}>{t("solution.recorded")}</p>}
     </Dialog>
   );
 }
@@ -61,7 +62,7 @@ function Reference() {
   const { services, files } = useWorkspace();
   const mine = useFiles(files);
   const [attempt, setAttempt] = useState(0);
-  const [fetched, setFetched] = useState<SourceFiles | "failed">();
+  const [fetched, setFetched] = useState<Awaited<ReturnType<Solutions["fetch"]>> | "failed">();
   useEffect(() => {
     let gone = false;
     void services.solutions.fetch().then((solution) => gone || setFetched(solution ?? "failed"));
@@ -92,11 +93,17 @@ function Reference() {
       </Notice>
     );
   }
+  if ("refusal" in fetched)
+    return (
+      <Notice tone="info" role="status">
+        {fetched.refusal}
+      </Notice>
+    );
   return (
     <Comparison
       same={t("same")}
       left={mine}
-      right={fetched}
+      right={fetched.files}
       leftName={t("yours")}
       rightName={t("reference")}
     />

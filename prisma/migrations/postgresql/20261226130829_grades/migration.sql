@@ -1,7 +1,4 @@
 -- AlterTable
-ALTER TABLE "Submission" ADD COLUMN     "referenceShare" INTEGER;
-
--- AlterTable
 ALTER TABLE "ClassMember" ADD COLUMN     "leftAt" TIMESTAMP(3);
 
 -- AlterTable

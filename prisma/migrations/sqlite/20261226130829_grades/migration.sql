@@ -1,7 +1,4 @@
 -- AlterTable
-ALTER TABLE "Submission" ADD COLUMN "referenceShare" INTEGER;
-
--- AlterTable
 ALTER TABLE "ClassMember" ADD COLUMN "leftAt" DATETIME;
 
 -- AlterTable

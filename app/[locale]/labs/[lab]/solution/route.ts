@@ -1,14 +1,12 @@
-import { findLab, readSolution } from "@/lib/site/labs";
+import { viewerOfRequest } from "@/lib/auth";
+import { guarded, json } from "@/lib/site/json-route";
+import { findLab } from "@/lib/site/labs";
+import { referenceFor } from "@/lib/site/references";
 
-/** The reference, as JSON. It is never part of the page; the workspace asks for it after a pass or a warning. */
-export async function GET(
-  _request: Request,
-  { params }: { params: Promise<{ lab: string }> },
-): Promise<Response> {
-  const lab = await findLab((await params).lab);
-  if (!lab) return Response.json({ error: "no-such-lab" }, { status: 404 });
-  return Response.json(
-    { files: await readSolution(lab) },
-    { headers: { "cache-control": "no-store", "x-robots-tag": "noindex" } },
-  );
-}
+/** The reference solution, as JSON. It is never part of the page. */
+export const GET = guarded(async (request, param) => {
+  const lab = await findLab(param("lab"));
+  if (!lab) return json({ error: "no-such-lab" }, 404);
+  const files = await referenceFor(await viewerOfRequest(request), lab);
+  return json({ files }, 200, { "x-robots-tag": "noindex" });
+});

@@ -1,3 +1,5 @@
+import { mostlyReference } from "@/lib/classes/references/share";
+import * as references from "@/lib/i18n/messages/class-references";
 import { StoredRun } from "@/app/[locale]/progress/submissions/[id]/stored-run.client";
 import { knownFailures } from "@/lib/site/grading/known-failures";
 import { type AttemptDetail, getAttempt } from "@/lib/classes/attempts/attempts";
@@ -48,6 +50,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
     [t.attempt.previousStudent, neighbors?.previous?.attemptId],
     [t.attempt.nextStudent, neighbors?.next?.attemptId],
   ];
+  const share = (await scope.referenceShare?.(attempt.lab, detail.files)) ?? 0;
   const hasUnread = detail.comments.some(
     ({ readAt, authorId }) => !readAt && (authorId === student.userId) === page.staff,
   );
@@ -89,6 +92,11 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
           </span>
         ))}
       </div>
+      {share >= mostlyReference && (
+        <Notice tone="warn" className={styles.block}>
+          {references[locale].matches(Math.round(share * 100))}
+        </Notice>
+      )}
       {lab && !attempt.passed && <Diagnosis page={page} lab={lab} attempt={attempt} />}
       <div className={styles.sides}>
         <Results page={page} lab={lab} detail={detail} />

@@ -1,0 +1,43 @@
+import type { ReactNode } from "react";
+import { swappableParts } from "@/labs/capstone/view/missions";
+import type { Assignment } from "@/lib/classes/assignments/assignments";
+import * as messages from "@/lib/i18n/messages/class-references";
+import { allLabs } from "@/lib/site/labs";
+import styles from "./classes.module.css";
+import { Choice } from "./fields.client";
+import type { ClassPage } from "./open-page";
+import { optionsOf } from "./options";
+
+/** The switch that withholds a reference, with the ways in which students can still reach it. */
+export async function WithholdField({
+  page: { locale },
+  assignment,
+}: {
+  page: ClassPage;
+  assignment?: Assignment;
+}): Promise<ReactNode> {
+  const t = messages[locale];
+  const lab = assignment?.lab;
+  const later = (await allLabs()).filter(({ buildsOn }) => lab && buildsOn.includes(lab));
+  const leaks = lab
+    ? [
+        later.length > 0 &&
+          t.laterLabs(new Intl.ListFormat(locale).format(later.map(({ title }) => title[locale]))),
+        swappableParts.some((part) => part.lab === lab) && t.cluster,
+        t.figures,
+      ]
+    : [t.general];
+  return (
+    <>
+      <Choice
+        name="withholdReference"
+        label={t.label}
+        options={optionsOf(t.choices)}
+        defaultValue={String(assignment?.withholdReference ?? false)}
+      />
+      <p className={styles.note}>
+        {[t.limits, ...leaks].filter(Boolean).join(locale === "zh" ? "" : " ")}
+      </p>
+    </>
+  );
+}

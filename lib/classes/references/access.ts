@@ -1,0 +1,70 @@
+import type { Viewer } from "@/lib/auth/viewer";
+import type { ReferencePolicy } from "@/lib/config/references";
+import type { Database } from "@/lib/db";
+import { Problem } from "@/lib/i18n/problem";
+import { isStaff } from "../access";
+import { assignmentsOfLab } from "../assignments/catalog";
+
+/** Throws unless the viewer may open the lab's reference now. Records a student's first view. */
+export async function openReference(
+  db: Database,
+  viewer: Viewer | null,
+  lab: string,
+  policy: ReferencePolicy,
+  now = new Date(),
+): Promise<void> {
+  if (viewer && viewer.role !== "student") return;
+  const withholding = {
+    ...assignmentsOfLab(lab),
+    withholdReference: true,
+    class: { archivedAt: null },
+  };
+  const notYetDue = (memberId?: { in: string[] }) => ({
+    OR: [
+      { dueAt: null },
+      { dueAt: { gt: now } },
+      { extensions: { some: { memberId, dueAt: { gt: now } } } },
+    ],
+  });
+
+  if (!viewer) {
+    if (policy === "never") throw new Problem("reference-never");
+    if (policy === "after-pass") throw new Problem("reference-after-pass");
+    // Otherwise a student would only have to sign out.
+    if (await db.assignment.count({ where: { AND: [withholding, notYetDue()] } }))
+      throw new Problem("reference-sign-in");
+    return;
+  }
+
+  // Includes the classes that they have left, since they could join again.
+  const seats = await db.classMember.findMany({
+    where: { userId: viewer.id, class: { archivedAt: null } },
+    select: { id: true, classId: true, role: true },
+  });
+  const asStudent = seats.filter((seat) => !isStaff(seat));
+  const inClasses = (list: typeof seats) => ({
+    classId: { in: list.map(({ classId }) => classId) },
+  });
+  const ownSeats = { in: asStudent.map(({ id }) => id) };
+  if (
+    await db.assignment.count({
+      where: { AND: [withholding, inClasses(asStudent), notYetDue(ownSeats)] },
+    })
+  )
+    throw new Problem("reference-withheld");
+  if (policy !== "always") {
+    const assists = await db.assignment.count({
+      where: { ...assignmentsOfLab(lab), ...inClasses(seats.filter(isStaff)) },
+    });
+    if (assists) return;
+    if (policy === "never") throw new Problem("reference-never");
+    if (!(await db.labPass.count({ where: { userId: viewer.id, lab } })))
+      throw new Problem("reference-after-pass");
+  }
+  const key = { userId: viewer.id, lab };
+  await db.referenceView.upsert({
+    where: { userId_lab: key },
+    create: { ...key, openedAt: now },
+    update: key,
+  });
+}

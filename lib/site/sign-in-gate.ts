@@ -1,0 +1,33 @@
+import { viewerOfRequest } from "@/lib/auth/current-viewer";
+import { environment } from "@/lib/config";
+import { locales } from "@/lib/i18n/locales";
+import { Problem } from "@/lib/i18n/problem";
+import type { Incoming } from "@/lib/server/exchange";
+
+const locale = `(${locales.join("|")})`;
+/** What a guest needs in order to sign in, and the routes that authenticate their callers in another way. */
+const open = [
+  new RegExp(`^/${locale}/(sign-in|sign-up|forgot-password|reset-password)$`),
+  /^\/api\/(auth|account|lti)(\/|$)/,
+  /^\/(api\/(viewer|healthz|readyz)|metrics|icon\.svg)$/,
+  /^\/_next\/static\//,
+];
+
+/** With REQUIRE_SIGN_IN, the response that sends a guest to the sign-in page. Undefined if the request may pass. */
+export async function refuseGuest(
+  request: Pick<Incoming, "method" | "url" | "headers">,
+): Promise<Response | undefined> {
+  if (environment().REQUIRE_SIGN_IN !== "1") return undefined;
+  const { pathname, search } = new URL(request.url);
+  const isOpen = open.some((pattern) => pattern.test(pathname)) && !/%2f|%5c/i.test(pathname);
+  if (isOpen || (await viewerOfRequest(request))) return undefined;
+  const headers = { "cache-control": "no-store" };
+  if (/^\/(api\/|_|sandbox)/.test(pathname)) {
+    const { code, text, status } = new Problem("sign-in-required");
+    return Response.json({ code, message: text }, { status, headers });
+  }
+  const fallback = /^zh/i.test(request.headers.get("accept-language") ?? "") ? "zh" : "en";
+  const language = new RegExp(`^/${locale}(/|$)`).exec(pathname)?.[1] ?? fallback;
+  const location = `/${language}/sign-in?next=${encodeURIComponent(pathname + search)}`;
+  return new Response(null, { status: 307, headers: { ...headers, location } });
+}
