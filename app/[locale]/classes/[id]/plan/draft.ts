@@ -26,6 +26,7 @@ export interface Settings {
   readonly opensWeekly: string;
   readonly partialCredit: string;
   readonly latePenalty: string;
+  readonly withholdReference: string;
   readonly section: string;
 }
 
@@ -93,7 +94,7 @@ export const toHours = (minutes: number): number => Math.round(minutes / 6) / 10
 
 /** The input of the action `assign-many`. */
 export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings): object[] {
-  const { time, opensWeekly, partialCredit, latePenalty, section } = settings;
+  const { time, opensWeekly, partialCredit, latePenalty, withholdReference, section } = settings;
   return periods.flatMap(({ start, due, rows }) =>
     rows
       .filter(({ skipped }) => !skipped)
@@ -103,6 +104,7 @@ export function assignmentsOf(periods: readonly PlanPeriod[], settings: Settings
         points,
         partialCredit,
         latePenalty,
+        withholdReference,
         due: `${due}T${time}`,
         // Not midnight, which some time zones skip when their clocks change.
         opens: opensWeekly === "true" ? `${start}T06:00` : "",

@@ -1,6 +1,7 @@
 "use client";
 
 import { useState } from "react";
+import * as references from "@/lib/i18n/messages/class-references";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/class-plan";
 import type { en as classes } from "@/lib/i18n/messages/classes";
@@ -51,6 +52,7 @@ export function Planner(props: PlannerProps) {
     opensWeekly: "false",
     partialCredit: "true",
     latePenalty: "0",
+    withholdReference: "false",
     section: "",
   });
 
@@ -144,6 +146,7 @@ function ScheduleFields({
   onChange,
 }: PlannerProps & { settings: Settings; onChange: (settings: Settings) => void }) {
   const t = messages[locale];
+  const reference = references[locale];
   const field = (name: keyof Settings) => ({
     name,
     value: settings[name],
@@ -160,12 +163,22 @@ function ScheduleFields({
       <Choice {...field("opensWeekly")} label={t.opens} options={optionsOf(t.openings)} />
       <Choice {...field("partialCredit")} label={words.credit} options={optionsOf(words.credits)} />
       <Input {...field("latePenalty")} type="number" min={0} max={100} label={words.penalty} />
+      <Choice
+        {...field("withholdReference")}
+        label={reference.label}
+        options={optionsOf(reference.choices)}
+      />
       {sections.length > 0 && (
         <Choice
           {...field("section")}
           label={words.section}
           options={["", ...sections].map((value) => ({ value, label: value || words.allSections }))}
         />
+      )}
+      {settings.withholdReference === "true" && (
+        <p role="status" className={styles.caveat}>
+          {reference.limits} {reference.general}
+        </p>
       )}
     </div>
   );
