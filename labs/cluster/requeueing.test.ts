@@ -111,7 +111,14 @@ describe("a pod that the scheduler has refused", () => {
       "default",
     );
     const volumes = cluster.client.resource("", "v1", "persistentvolumes", undefined);
-    await after(() => volumes.create({ metadata: { name: "v" } }));
+    const size = { storage: "1Gi" };
+    const accessModes = ["ReadWriteOnce" as const];
+    const spec = { accessModes, resources: { requests: size } };
+    const volume = {
+      metadata: { name: "v" },
+      spec: { accessModes, capacity: size, storageClassName: "manual", hostPath: { path: "/v" } },
+    };
+    await after(() => volumes.create(volume));
     await after(() =>
       pods.create(
         pod("db", "1", {
@@ -119,9 +126,14 @@ describe("a pod that the scheduler has refused", () => {
         }),
       ),
     );
-    await after(() => claims.create({ metadata: { name: "logs" } }));
+    await after(() => claims.create({ metadata: { name: "logs" }, spec }));
     expect(attempts("db")).toBe(1);
-    await after(() => claims.create({ metadata: { name: "data" }, spec: { volumeName: "v" } }));
+    await after(() =>
+      claims.create({
+        metadata: { name: "data" },
+        spec: { ...spec, storageClassName: "manual", volumeName: "v" },
+      }),
+    );
     expect(await nodeOf("db")).toBe("n1");
   });
 });

@@ -105,9 +105,9 @@ describe("the shell", () => {
   const guestbook = session.shell.files.get("guestbook.yaml")!;
 
   it.each([
-    ["replicas: 3", "replicas: three", "spec.replicas: Invalid value"],
+    ["replicas: 3", "replicas: three", "spec.replicas of type int32"],
     ["replicas: 3", "replica: 3", 'unknown field "spec.replica"'],
-    ["cpu: 250m", "cpu: lots", "requests[cpu]: Invalid value"],
+    ["cpu: 250m", "cpu: lots", "quantities must match"],
     ["kind: Deployment", "kind: [", "error parsing bad.yaml"],
     ["kind: Deployment", "kind: Deploy", 'no matches for kind "Deploy"'],
   ])("rejects a manifest with %s changed to %s", async (right, wrong, message) => {
@@ -125,7 +125,7 @@ describe("the shell", () => {
     ["fault cut nobody", "is not one of: etcd"],
     [
       `kubectl patch node n1 --type=json -p '[{"op":"add","path":"/spec/taints","value":7}]'`,
-      "must be of type array",
+      "cannot unmarshal number",
     ],
   ])("explains why it can't run %s", async (line, message) => {
     expect(await session.play([line])).toContain(message);

@@ -55,7 +55,8 @@ import {
   withDeprecations,
   withKindWarnings,
 } from "@/labs/world/registry/serving";
-import { withFieldSelectors } from "@/labs/world/kube-apiserver/field-selectors";
+import { withRESTConventions } from "@/labs/world/kube-apiserver/rest-conventions";
+import { withValidSelectors } from "@/labs/world/kube-apiserver/selectors";
 import { withJSONPatchQuirks } from "@/labs/world/kube-apiserver/json-patch";
 import { createSystemPriorityClasses } from "@/labs/world/kube-apiserver/priority";
 import { withTables } from "@/labs/world/kube-apiserver/tables";
@@ -197,7 +198,8 @@ export class ApiServerProcess implements AsyncComponent {
       withOpenAPI({ schemas, resources: () => resources, definitionOf }),
       withDeprecations(kindOf),
       withValidOptions,
-      withFieldSelectors(kindOf, definitionOf),
+      withRESTConventions,
+      withValidSelectors(kindOf, definitionOf),
       withJSONPatchQuirks,
       withWrites({
         clock,

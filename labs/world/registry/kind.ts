@@ -97,6 +97,9 @@ export function defineKind<T extends KubernetesObject>(options: KindOptions<T>):
       hooks.prepareForCreate?.(object);
     },
     prepareForUpdate(object, old) {
+      // The cluster's own controllers are not decoded, and leave these behind empty.
+      for (const list of ["finalizers", "ownerReferences"] as const)
+        if (object.metadata?.[list]?.length === 0) delete object.metadata[list];
       hooks.applyDefaults?.(object);
       if (hasStatus) keepStatus(object, old);
       hooks.prepareForUpdate?.(object, old);

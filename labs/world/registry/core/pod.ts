@@ -28,7 +28,7 @@ const validate = validator<Pod>((pod) => {
   const spec = pod.at("spec");
   checkPodSpec(spec, true);
   for (const volume of spec.at("volumes").items()) {
-    if (!volume.value?.ephemeral) continue;
+    if (!volume.value?.ephemeral || !pod.value!.metadata?.name) continue;
     const claim = `${pod.value!.metadata?.name}-${volume.value.name ?? ""}`;
     volume
       .at("name")

@@ -1,25 +1,15 @@
-import { newBadRequest, parseFieldSelector } from "@reconcile/api";
+import { newBadRequest, parseFieldSelector, parseLabelSelector } from "@reconcile/api";
 import type { CustomResourceDefinition, Filter, RequestInfo } from "@reconcile/api";
 import { queryOf } from "../apiserver/query";
 import { errorResponse } from "../apiserver/responses";
 import { metadataFields } from "../apiserver/selection";
+import { messageOf } from "../printers/format";
 import type { KindOf } from "../registry/serving";
-
-function fieldsIn(url: string): string[] {
-  try {
-    return parseFieldSelector(queryOf(url).query.get("fieldSelector") ?? "").requirements.map(
-      ({ field }) => field,
-    );
-  } catch {
-    // The router reports a selector that cannot be parsed.
-    return [];
-  }
-}
 
 type DefinitionOf = (group: string, resource: string) => CustomResourceDefinition | undefined;
 
-/** Refuses a field selector that asks for a field which the kind does not offer. It would silently match nothing. */
-export function withFieldSelectors(kindOf: KindOf, definitionOf: DefinitionOf): Filter {
+/** Refuses a selector that cannot be parsed, or that asks for a field which the kind does not offer and would silently match nothing. */
+export function withValidSelectors(kindOf: KindOf, definitionOf: DefinitionOf): Filter {
   function refusalOf(
     { apiGroup, resource, apiVersion }: RequestInfo,
     field: string,
@@ -38,15 +28,23 @@ export function withFieldSelectors(kindOf: KindOf, definitionOf: DefinitionOf): 
       : `field label not supported: ${field}`;
   }
 
+  function problemOf(info: RequestInfo, url: string): string | undefined {
+    const { query } = queryOf(url);
+    try {
+      parseLabelSelector(query.get("labelSelector") ?? "");
+      const { requirements } = parseFieldSelector(query.get("fieldSelector") ?? "");
+      return requirements.map(({ field }) => refusalOf(info, field)).find(Boolean);
+    } catch (error) {
+      return messageOf(error);
+    }
+  }
+
   return (next) => (request, context) => {
     const { info } = context;
-    if (!info?.isResourceRequest || !request.url.includes("fieldSelector="))
-      return next(request, context);
-    const refusal = fieldsIn(request.url)
-      .map((field) => refusalOf(info, field))
-      .find(Boolean);
-    return refusal
-      ? Promise.resolve(errorResponse(newBadRequest(refusal)))
+    const problem =
+      info?.isResourceRequest && request.url.includes("Selector=") && problemOf(info, request.url);
+    return problem
+      ? Promise.resolve(errorResponse(newBadRequest(problem)))
       : next(request, context);
   };
 }
