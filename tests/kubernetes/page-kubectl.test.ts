@@ -1,6 +1,7 @@
 /** Our cluster and the page's kubectl give the answers that were recorded from Kubernetes. */
-import { beforeAll, describe, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { check } from "./check";
+import { includesGenerated, recordedVerdicts, verdictsOf } from "./generated/verdicts";
 import type { Player } from "./player";
 import { withPageKubectl } from "./simulated-cluster";
 import { readAreas } from "./suite";
@@ -17,3 +18,10 @@ for (const { name, cases } of readAreas())
       it(one.name, () => check(player, { ...one, steps }));
     }
   });
+
+it.runIf(includesGenerated(readAreas()))(
+  "accepts and refuses generated manifests as Kubernetes does",
+  async () => {
+    expect(await verdictsOf(player)).toEqual(recordedVerdicts());
+  },
+);

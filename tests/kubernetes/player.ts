@@ -74,7 +74,10 @@ export async function answerTo(
 }
 
 /** Creates a case's namespace. Pods are refused there until it has its default ServiceAccount. */
-export async function prepare(player: Player, { namespace: name }: Case): Promise<void> {
+export async function prepare(
+  player: Player,
+  { namespace: name }: Pick<Case, "namespace">,
+): Promise<void> {
   const created = await send(player, {
     request: "POST /api/v1/namespaces",
     body: { apiVersion: "v1", kind: "Namespace", metadata: { name } },

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import pLimit from "p-limit";
 import { parseDocument, type Document } from "yaml";
+import { includesGenerated, recordVerdicts } from "./generated/verdicts";
 import { answerTo, commandOf, prepare, type Answer, type Player } from "./player";
 import { startRealCluster } from "./real-cluster";
 import { readAreas, type Area, type Case } from "./suite";
@@ -46,6 +47,7 @@ const areas = readAreas(process.argv.slice(2).join(","));
 const cluster = await startRealCluster();
 try {
   for (const area of areas) await record(cluster, area);
+  if (includesGenerated(areas)) await recordVerdicts(cluster);
 } finally {
   await cluster.stop();
 }

@@ -1,6 +1,7 @@
 /** The recorded answers are still those of a real control plane. */
-import { afterAll, beforeAll, describe, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { check } from "./check";
+import { includesGenerated, recordedVerdicts, verdictsOf } from "./generated/verdicts";
 import { startRealCluster } from "./real-cluster";
 import { readAreas } from "./suite";
 import { controlPlaneUnfit as unfit } from "./version";
@@ -14,4 +15,8 @@ describe.skipIf(unfit)(`a real control plane${unfit ? `: skipped, ${unfit}` : ""
 
   for (const { name, cases } of readAreas())
     for (const one of cases) it.concurrent(`${name}: ${one.name}`, () => check(player, one));
+
+  it.runIf(includesGenerated(readAreas()))("generated manifests", async () => {
+    expect(await verdictsOf(player)).toEqual(recordedVerdicts());
+  });
 });
