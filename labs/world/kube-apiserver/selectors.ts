@@ -6,6 +6,16 @@ import { metadataFields } from "../apiserver/selection";
 import { messageOf } from "../printers/format";
 import type { KindOf } from "../registry/serving";
 
+function checkLabelSelector(text: string): void {
+  try {
+    parseLabelSelector(text);
+  } catch (error) {
+    const isBetweenRequirements = /end of string|after ','/.test(messageOf(error));
+    if (isBetweenRequirements) throw error;
+    throw new Error(`unable to parse requirement: ${messageOf(error)}`, { cause: error });
+  }
+}
+
 type DefinitionOf = (group: string, resource: string) => CustomResourceDefinition | undefined;
 
 /** Refuses a selector that cannot be parsed, or that asks for a field which the kind does not offer and would silently match nothing. */
@@ -31,7 +41,7 @@ export function withValidSelectors(kindOf: KindOf, definitionOf: DefinitionOf): 
   function problemOf(info: RequestInfo, url: string): string | undefined {
     const { query } = queryOf(url);
     try {
-      parseLabelSelector(query.get("labelSelector") ?? "");
+      checkLabelSelector(query.get("labelSelector") ?? "");
       const { requirements } = parseFieldSelector(query.get("fieldSelector") ?? "");
       return requirements.map(({ field }) => refusalOf(info, field)).find(Boolean);
     } catch (error) {
