@@ -19,7 +19,11 @@ describe("switching a part", () => {
     const session = start({ nodes: 1 });
     const { demo, symptom } = mistakes.rbac!;
     expect(await session.play(demo)).toMatch(/^no$/m);
-    expect(session.live.switchParts({ rbac: kit.mistakes.rbac! })).toEqual(["apiserver"]);
+    expect(session.live.switchParts({ rbac: kit.mistakes.rbac! })).toEqual([
+      "apiserver",
+      "controller-manager",
+      "controller-manager-2",
+    ]);
     expect(await session.play(demo.slice(-2))).toMatch(symptom);
 
     const broken = {

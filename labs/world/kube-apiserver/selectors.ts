@@ -10,8 +10,8 @@ function checkLabelSelector(text: string): void {
   try {
     parseLabelSelector(text);
   } catch (error) {
-    const isBetweenRequirements = /end of string|after ','/.test(messageOf(error));
-    if (isBetweenRequirements) throw error;
+    const isComplete = /^unable|end of string|after ','/.test(messageOf(error));
+    if (isComplete) throw error;
     throw new Error(`unable to parse requirement: ${messageOf(error)}`, { cause: error });
   }
 }
