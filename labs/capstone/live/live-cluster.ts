@@ -2,7 +2,7 @@ import type { RoundTripper, StorageClass } from "@reconcile/api";
 import { Simulation, type SimulationOptions } from "@/lib/sim";
 import type { NodeGroupSpec } from "@/labs/cluster-autoscaler/in-cluster/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/labs/cluster/cluster";
-import { ClusterNetwork } from "@/labs/cluster/network/cluster-network";
+import { ClusterNetwork } from "@/labs/kube-proxy/in-cluster/cluster-network";
 import type { Kit } from "../linker/kit";
 import { link, linkRaft, type Replacements } from "../linker/link";
 import { persist } from "@/labs/cluster/scenarios/scenario";

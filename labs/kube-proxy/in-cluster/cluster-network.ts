@@ -1,5 +1,12 @@
-import type { EndpointSlice, KubernetesObject, Namespace, Pod, Service } from "@reconcile/api";
-import { isListening } from "@/labs/kubelet/in-cluster/containers";
+import type {
+  Clock,
+  EndpointSlice,
+  KubernetesObject,
+  Namespace,
+  Pod,
+  Service,
+} from "@reconcile/api";
+import { isListening, type NodeContainers } from "@/labs/kubelet/in-cluster/containers";
 import { serviceNameLabel } from "@/labs/world/controllers/service-pods";
 import { apiServerEndpoint } from "@/labs/world/kube-apiserver/kubernetes-service";
 import type {
@@ -19,17 +26,30 @@ import {
   type Resolver,
 } from "@/labs/world/network/dns";
 import { ingressAddress, matchesHost, routeFor } from "@/labs/world/network/ingress-routing";
+import type { SimulatedNode } from "@/labs/world/network/node";
+import type { Cloud } from "@/labs/world/node/cloud";
 import { ping } from "@/labs/world/network/packet";
 import { isAllowed, type Connection, type Peer } from "@/labs/world/network/policy";
 import { addressesOf } from "@/labs/world/registry/core/service";
 import { isAddress } from "@/labs/world/registry/validation/network";
 import type { Ingress } from "@/labs/world/registry/networking/ingress";
 import type { NetworkPolicy } from "@/labs/world/registry/networking/network-policy";
-import type { Cluster } from "../cluster";
-import type { Machine } from "../processes/machine";
+import type { Netfilter } from "../solution/netfilter";
+
+interface Machine extends NodeContainers {
+  readonly name: string;
+  readonly address: string;
+  readonly clock: Clock;
+  readonly network: SimulatedNode;
+  readonly netfilter: Netfilter;
+}
 
 export interface NetworkSources {
-  readonly cluster: () => Cluster;
+  readonly cluster: () => {
+    readonly machines: ReadonlyMap<string, Machine>;
+    readonly hollowNodes: ReadonlySet<string | undefined>;
+    readonly cloud: Cloud;
+  };
   readonly isPoweredOn: (node: string) => boolean;
   /** The stored objects below /registry/PATH. */
   readonly list: <T extends KubernetesObject>(path: string) => T[];
