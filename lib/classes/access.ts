@@ -31,6 +31,8 @@ export type Role = (typeof roles)[number];
 export const roleIn = (seat: { role: string }): Role =>
   roles.find((role) => role === seat.role) ?? "student";
 
+export const rankOf = (seat: { role: string }): number => roles.indexOf(roleIn(seat));
+
 /** Instructors and teaching assistants: they see every student's work and can comment on it. */
 export const isStaff = (seat: { role: string }): boolean => roleIn(seat) !== "student";
 

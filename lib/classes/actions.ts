@@ -27,9 +27,9 @@ import {
 } from "./classes";
 import { copyClass, copySchema } from "./copy";
 import { adjust, excuseSchema, overrideSchema, undoAdjustment } from "./gradebook/adjustments";
-import { disconnectCourse } from "./lti/courses";
+import { courseChoice, disconnectCourse } from "./lti/connections";
 import { sendGradesNow } from "./lti/grades";
-import { importMembers } from "./lti/members";
+import { importMembers } from "./lti/roster";
 import {
   inviteMember,
   leaveClass,
@@ -80,9 +80,9 @@ export const actions = {
   reply: action(replySchema, reply),
   "delete-comment": action(z.object({ commentId: text }), deleteComment),
   "read-comments": action(z.object({ attemptId: text }), markCommentsRead),
-  "lms-roster": action(nothing, importMembers),
-  "lms-grades": action(nothing, sendGradesNow),
-  "lms-disconnect": action(nothing, disconnectCourse),
+  "lms-roster": action(courseChoice, importMembers),
+  "lms-grades": action(courseChoice, sendGradesNow),
+  "lms-disconnect": action(courseChoice, disconnectCourse),
 };
 
 export type ActionName = keyof typeof actions;

@@ -11,7 +11,7 @@ import { en as lti } from "@/lib/i18n/messages/lti";
 import { en as roster } from "@/lib/i18n/messages/roster";
 import { labSources } from "@/scripts/commands/check/sources";
 import { gbk } from "../helpers/gbk";
-import { courseRole, LtiPlatform } from "../helpers/lti-platform";
+import { LtiPlatform } from "../helpers/lti-platform";
 import { expectAccessibleInBothThemes } from "./axe";
 import { confirmDialog, exportRows, follow, openDialog, post, press, submit } from "./class-steps";
 import { OwnServer } from "./own-server";
@@ -48,7 +48,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
   const dataDir = mkdtempSync(path.join(tmpdir(), "reconcile classes "));
   const server = await OwnServer.start(dataDir);
   const baseURL = server.url;
-  const lms = await new LtiPlatform(baseURL, async () =>
+  const lms = await new LtiPlatform("moodle", baseURL, async () =>
     (await fetch(`${baseURL}/api/lti/jwks`)).json(),
   ).start();
   const page = await (await browser.newContext({ baseURL, timezoneId, locale: "en-US" })).newPage();
@@ -155,15 +155,30 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
     });
 
     await test.step("the class is connected to an LMS", async () => {
-      lms.members.push(
-        { ...teacher, user_id: "teacher", roles: courseRole("Instructor") },
-        ...students.map(({ studentNumber: id }) => ({
-          user_id: id,
-          lis_person_sourcedid: id,
-          roles: courseRole("Learner"),
+      lms.sharesNames = true;
+      lms.course.members.push(
+        { ...teacher, id: "teacher", role: "teacher" },
+        ...students.map(({ studentNumber }) => ({
+          id: studentNumber,
+          studentNumber,
+          role: "student" as const,
         })),
       );
-      await post(page.request, "/api/lti/platforms", lms.registration);
+      await page.goto("/en/classes/platforms");
+      await press(page, lti.admin.createLink);
+      const link = await page.getByLabel(lti.admin.registrationLink).inputValue();
+      await page.goto(lms.openRegistration(link).href);
+      await press(page, lti.register.submit);
+      await expect(page.getByText(lti.register.doneText)).toBeVisible();
+
+      // From a frame, the launch is linked to the account that is signed in.
+      await page.goto(`${lms.url}/frame?${lms.login("teacher")}`);
+      const [tab] = await Promise.all([
+        page.context().waitForEvent("page"),
+        page.frameLocator("iframe").getByRole("button", { name: lti.open }).press("Enter"),
+      ]);
+      await expect(tab).toHaveURL(/classes\/connect/);
+      await tab.close();
       await page.goto(`${lms.url}/open?${lms.login("teacher")}`, { waitUntil: "commit" });
       await press(page, lti.connectSubmit);
       await press(page, lti.roster);
@@ -181,7 +196,8 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
       const totals = Object.fromEntries(
         students.map(({ name, studentNumber }) => [name, String(scores[studentNumber] ?? 0)]),
       );
-      expect(lms.columns.map((column) => column.scores)).toEqual([scores]);
+      const zeros = Object.fromEntries(students.map(({ studentNumber }) => [studentNumber, 0]));
+      expect(lms.course.columns.map((column) => column.scores)).toEqual([{ ...zeros, ...scores }]);
       await page.goto(home);
       await expect(rowOf(alsoStuck).getByRole("link", { name: t.work.stuck })).toBeVisible();
       await expect(page.getByRole("rowheader", { name: t.table.filters.invited })).toHaveCount(0);
@@ -202,10 +218,13 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
     await test.step("deep links and launches work in the LMS's frame", async () => {
       await page.goto(`${lms.url}/frame?${lms.login("teacher", "deep-link")}`);
       const frame = page.frameLocator("iframe");
-      await frame.getByLabel(t.assignments.item).selectOption("lesson:workqueue");
-      await frame.getByRole("button", { name: lti.pick }).press("Enter");
-      await expect(frame.getByText("Link added")).toBeVisible();
-      lms.members.push({ user_id: "new", name: "Alan Kay", roles: courseRole("Learner") });
+      await frame.getByRole("searchbox").fill("workqueue");
+      await frame.locator('[value="lesson:workqueue"]').press("Space");
+      await frame.locator('[value="lab:workqueue"]').press("Space");
+      await expect(frame.getByText(`${lti.picker.selected} 2`)).toBeVisible();
+      await frame.getByRole("button", { name: lti.picker.submit }).press("Enter");
+      await expect(frame.getByText("Links added: 2")).toBeVisible();
+      lms.course.members.push({ id: "new", name: "Alan Kay", role: "student" });
       await learner.goto(`${lms.url}/frame?${lms.login("new", "0")}`);
       const [tab] = await Promise.all([
         learner.context().waitForEvent("page"),

@@ -7,65 +7,60 @@ import {
   exportJWK,
   generateKeyPair,
   type JSONWebKeySet,
+  type JWTPayload,
   jwtVerify,
   SignJWT,
 } from "jose";
+import { type ContentItem, LmsCourse, type Product, Refusal, rolesOf, spec } from "./lms/course";
 
-const spec = "https://purl.imsglobal.org/spec";
 const clientId = "reconcile";
 const keys = await generateKeyPair("RS256");
-
-export interface LmsUser {
-  user_id: string;
-  roles: string[];
-  name?: string;
-  email?: string;
-  status?: string;
-  lis_person_sourcedid?: string;
-}
-
-interface LineItem {
-  resourceId: string;
-  label: string;
-  scoreMaximum: number;
-}
-interface ContentItem {
-  title: string;
-  custom: { item: string };
-  lineItem?: LineItem;
-}
-
-export const courseRole = (role: string) => [
-  `http://purl.imsglobal.org/vocab/lis/v2/membership#${role}`,
-];
+const gradeScope = (name: string) => `${spec}/lti-ags/scope/${name}`;
 
 /**
- * An LMS with one course. It checks the tool's signatures, scopes and media types, pages its lists
- * as Canvas does, and has a query in its line item URLs as Moodle does.
+ * An LMS that behaves as Moodle or as Canvas does. It checks the tool's signatures, times, scopes
+ * and media types, sends no more than the product does, and words its refusals in the same way.
  */
 export class LtiPlatform {
-  readonly members: LmsUser[] = [];
-  readonly links: ContentItem[] = [];
-  readonly columns: (LineItem & { id: string; scores: Record<string, number> })[] = [];
-  scoreRequests = 0;
+  readonly product: Product;
+  readonly course = new LmsCourse(this, "c1");
+  readonly secondCourse = new LmsCourse(this, "c2");
+  /** Off by default in both products. */
+  sharesNames = false;
+  /** False for Moodle's "grade sync only". */
+  managesColumns = true;
+  /** In seconds. */
+  clockAhead = 0;
+  /** The audience that token requests need, if it is not the token URL. */
+  audience?: string;
+  /** The issuer that its OpenID configuration names, if not its own. */
+  claimedIssuer?: string;
+  /** The bodies of dynamic registrations. */
+  readonly registrations: object[] = [];
   /** While true, services answer 503. */
   down = false;
   readonly #tool: string;
   readonly #toolKeys: () => Promise<JSONWebKeySet>;
-  readonly #scopes = new Map<string, string>();
-  readonly #server = createServer(async (request, response) => {
-    const url = new URL(request.url ?? "", this.url);
-    const answer = await this.#answer(
-      url,
-      new Headers(request.headers as Record<string, string>),
-      await text(request),
-    ).catch((error: unknown) => Response.json({ error: String(error) }, { status: 400 }));
+  readonly #tokens = new Map<string, string[]>();
+  readonly #server = createServer(async (incoming, response) => {
+    const request = new Request(new URL(incoming.url ?? "", this.url), {
+      method: incoming.method,
+      headers: incoming.headers as Record<string, string>,
+      body: (await text(incoming)) || undefined,
+    });
+    const answer = await this.#answer(request).catch((error: unknown) => this.#refuse(error));
+    const date = new Date(this.#now() * 1000).toUTCString();
     response
-      .writeHead(answer.status, { ...Object.fromEntries(answer.headers), connection: "close" })
+      .writeHead(answer.status, answer.statusText || undefined, {
+        ...Object.fromEntries(answer.headers),
+        date,
+        connection: "close",
+      })
       .end(await answer.text());
   });
 
-  constructor(tool: string, toolKeys: () => Promise<JSONWebKeySet>) {
+  constructor(product: Product, tool: string, toolKeys: () => Promise<JSONWebKeySet>) {
+    this.product = product;
     this.#tool = tool;
     this.#toolKeys = toolKeys;
   }
@@ -97,12 +92,20 @@ export class LtiPlatform {
     };
   }
 
+  /** The URL that the LMS opens when its admin has pasted a registration link. */
+  openRegistration(link: string): URL {
+    const url = new URL(link);
+    url.searchParams.set("openid_configuration", `${this.url}/configuration`);
+    url.searchParams.set("registration_token", "registration");
+    return url;
+  }
+
   /** @param message `course`, `deep-link`, or the index of a link */
-  login(userId: string, message = "course"): URLSearchParams {
+  login(userId: string, message = "course", course = this.course): URLSearchParams {
     return new URLSearchParams({
       iss: this.url,
       login_hint: userId,
-      lti_message_hint: message,
+      lti_message_hint: `${course.id}/${message}`,
       target_link_uri: `${this.#tool}/api/lti/launch`,
     });
   }
@@ -123,78 +126,97 @@ export class LtiPlatform {
     };
     for (const [name, value] of Object.entries(required))
       if (asked.get(name) !== value) throw new Error(`wrong ${name}`);
-    const user = this.members.find((each) => each.user_id === asked.get("login_hint"));
-    const message = asked.get("lti_message_hint");
-    const link = this.links[Number(message)];
-    const now = Math.floor(Date.now() / 1000);
+    const state = asked.get("state") ?? "";
+    const [courseId, message] = asked.get("lti_message_hint")?.split("/") ?? [];
+    const course = this.#course(courseId);
+    const user = course.members.find(({ id }) => id === asked.get("login_hint"));
+    if (!user)
+      return new URLSearchParams({
+        error: "login_required",
+        error_description: "Must have an active user session",
+        state,
+      });
     const token = new SignJWT({
       iss: this.url,
-      aud: [clientId],
-      azp: clientId,
-      iat: now,
-      exp: now + 3600,
+      ...(this.product === "moodle" ? { aud: clientId } : { aud: [clientId], azp: clientId }),
+      iat: this.#now(),
+      exp: this.#now() + (this.product === "moodle" ? 60 : 3600),
       nonce: asked.get("nonce"),
-      sub: user?.user_id,
-      name: user?.name,
-      email: user?.email,
+      sub: user.id,
+      ...course.profileOf(user),
       [`${spec}/lti/claim/version`]: "1.3.0",
       [`${spec}/lti/claim/deployment_id`]: "d1",
-      [`${spec}/lti/claim/roles`]: user?.roles,
-      [`${spec}/lti/claim/context`]: { id: "c1", title: "CS 425" },
+      [`${spec}/lti/claim/tool_platform`]: { product_family_code: this.product },
+      [`${spec}/lti/claim/roles`]: rolesOf(this.product, user, "launch"),
+      [`${spec}/lti/claim/lis`]: { person_sourcedid: course.numberOf(user) ?? null },
+      [`${spec}/lti/claim/context`]: { id: course.id, title: `CS 425 ${course.id}` },
       [`${spec}/lti-nrps/claim/namesroleservice`]: {
-        context_memberships_url: `${this.url}/members`,
+        context_memberships_url: course.url("members"),
       },
       [`${spec}/lti-ags/claim/endpoint`]: {
-        lineitems: `${this.url}/lineitems?type_id=1`,
-        lineitem:
-          link?.lineItem && this.columns.find((each) => each.resourceId === link.custom.item)?.id,
+        scope: this.#gradeScopes(),
+        lineitems: course.url("lineitems"),
+        lineitem: course.columns.find(({ resourceLinkId }) => resourceLinkId === message)?.id,
       },
       ...(message === "deep-link"
         ? {
             [`${spec}/lti/claim/message_type`]: "LtiDeepLinkingRequest",
             [`${spec}/lti-dl/claim/deep_linking_settings`]: {
-              deep_link_return_url: `${this.url}/deep-link`,
+              deep_link_return_url: `${this.url}/deep-link?course=${course.id}`,
               accept_types: ["ltiResourceLink"],
+              // As in Canvas's dialog for one assignment.
+              accept_multiple: this.product === "moodle",
               data: "opaque",
             },
           }
         : {
             [`${spec}/lti/claim/message_type`]: "LtiResourceLinkRequest",
             [`${spec}/lti/claim/resource_link`]: { id: message },
-            [`${spec}/lti/claim/custom`]: link?.custom,
+            [`${spec}/lti/claim/custom`]: course.links[Number(message)]?.custom,
           }),
       ...overrides,
     }).setProtectedHeader({ alg: "RS256", kid: "lms" });
-    return new URLSearchParams({
-      id_token: await token.sign(key),
-      state: asked.get("state") ?? "",
+    return new URLSearchParams({ id_token: await token.sign(key), state });
+  }
+
+  #now(): number {
+    return Math.floor(Date.now() / 1000) + this.clockAhead;
+  }
+
+  #course(id: string | null | undefined): LmsCourse {
+    return id === this.secondCourse.id ? this.secondCourse : this.course;
+  }
+
+  #gradeScopes(): string[] {
+    const names = ["lineitem.readonly", "result.readonly", "score"];
+    return (this.managesColumns ? [...names, "lineitem"] : names).map(gradeScope);
+  }
+
+  /** With no tolerance: neither product accepts a message from its future, and Canvas none older than five minutes. */
+  async #verify(jwt: string | null, audience: string): Promise<JWTPayload> {
+    const { payload } = await jwtVerify(jwt ?? "", createLocalJWKSet(await this.#toolKeys()), {
+      issuer: clientId,
+      audience,
+      requiredClaims: ["exp", "iat"],
+      maxTokenAge: "5m",
+      currentDate: new Date(this.#now() * 1000),
     });
+    return payload;
   }
 
-  async #verify(jwt: string | null, audience: string) {
-    const toolKeys = createLocalJWKSet(await this.#toolKeys());
-    return (
-      await jwtVerify(jwt ?? "", toolKeys, {
-        issuer: clientId,
-        audience,
-        requiredClaims: ["exp", "iat"],
-        clockTolerance: 3600,
-      })
-    ).payload;
+  /** Moodle explains a refused score only in the status line, and Canvas only in the body. */
+  #refuse(error: unknown): Response {
+    const status = error instanceof Refusal ? error.status : 400;
+    const message = error instanceof Error ? error.message : String(error);
+    return this.product === "moodle"
+      ? new Response("[]", { status, statusText: message })
+      : Response.json({ errors: { type: "refused", message } }, { status });
   }
 
-  #addColumn(item: LineItem) {
-    const column = {
-      ...item,
-      id: `${this.url}/lineitems/${this.columns.length}?type_id=1`,
-      scores: {},
-    };
-    this.columns.push(column);
-    return column;
-  }
-
-  async #answer(url: URL, headers: Headers, body: string): Promise<Response> {
-    const form = new URLSearchParams(body);
+  async #answer(request: Request): Promise<Response> {
+    const url = new URL(request.url);
+    const bearer = request.headers.get("authorization")?.replace("Bearer ", "") ?? "";
+    const form = async () => new URLSearchParams(await request.text());
     switch (url.pathname) {
       case "/jwks":
         return Response.json({ keys: [{ ...(await exportJWK(keys.publicKey)), kid: "lms" }] });
@@ -207,57 +229,63 @@ export class LtiPlatform {
       case "/auth":
         return autoPost(`${this.#tool}/api/lti/launch`, await this.authorize(url));
       case "/deep-link": {
-        const claims = await this.#verify(form.get("JWT"), this.url);
+        const claims = await this.#verify((await form()).get("JWT"), this.url);
         if (claims[`${spec}/lti-dl/claim/data`] !== "opaque") throw new Error("wrong data");
-        for (const link of claims[`${spec}/lti-dl/claim/content_items`] as ContentItem[]) {
-          this.links.push(link);
-          if (link.lineItem) this.#addColumn(link.lineItem);
-        }
-        return html("Link added");
+        const links = claims[`${spec}/lti-dl/claim/content_items`] as ContentItem[];
+        for (const link of links) this.#course(url.searchParams.get("course")).addLink(link);
+        return html(`Links added: ${links.length}`);
       }
-      case "/token": {
-        const { jti = "" } = await this.#verify(form.get("client_assertion"), url.href);
-        if (this.#scopes.has(`Bearer ${jti}`)) throw new Error("assertion used twice");
-        this.#scopes.set(`Bearer ${jti}`, form.get("scope") ?? "");
-        return Response.json({ access_token: jti, token_type: "Bearer", expires_in: 3600 });
-      }
+      case "/token":
+        return this.#token(await form());
+      case "/configuration":
+        return Response.json({
+          issuer: this.claimedIssuer ?? this.url,
+          authorization_endpoint: `${this.url}/auth`,
+          token_endpoint: `${this.url}/token`,
+          jwks_uri: `${this.url}/jwks`,
+          registration_endpoint: `${this.url}/register`,
+          ...(this.product === "canvas" && { authorization_server: url.host }),
+          [`${spec}/lti-platform-configuration`]: { product_family_code: this.product },
+        });
+      case "/register":
+        if (bearer !== "registration") throw new Refusal(401, "missing_registration_token");
+        this.registrations.push((await request.json()) as object);
+        return Response.json({
+          client_id: clientId,
+          [`${spec}/lti-tool-configuration`]:
+            this.product === "moodle" ? { deployment_id: "d1" } : {},
+        });
       default:
-        return this.down
-          ? new Response("Maintenance", { status: 503 })
-          : this.#service(url, headers, body);
+        if (this.down) return html("<title>Down for maintenance</title>", 503);
+        return this.#course(url.pathname.split("/")[2]).serve(
+          request,
+          this.#tokens.get(bearer) ?? [],
+        );
     }
   }
 
-  #service(url: URL, headers: Headers, body: string): Response {
-    const demand = (scope: string, type: string) => {
-      if (this.#scopes.get(headers.get("authorization") ?? "") !== `${spec}/${scope}`)
-        throw new Error("wrong scope");
-      if (headers.get(body ? "content-type" : "accept") !== `application/vnd.ims.${type}+json`)
-        throw new Error("wrong media type");
-    };
-    if (url.pathname === "/members") {
-      demand("lti-nrps/scope/contextmembership.readonly", "lti-nrps.v2.membershipcontainer");
-      const end = Number(url.searchParams.get("from")) + 2;
-      const link = `<${this.url}/members?from=${end}>; rel="${end < this.members.length ? "next" : "last"}"`;
-      return Response.json({ members: this.members.slice(end - 2, end) }, { headers: { link } });
-    }
-    if (url.pathname === "/lineitems") {
-      demand("lti-ags/scope/lineitem", body ? "lis.v2.lineitem" : "lis.v2.lineitemcontainer");
-      return Response.json(body ? this.#addColumn(JSON.parse(body) as LineItem) : this.columns);
-    }
-    demand("lti-ags/scope/score", "lis.v1.score");
-    const column = this.columns.find(({ id }) => id.replace("?", "/scores?") === url.href);
-    const score = JSON.parse(body) as { userId: string; scoreGiven: number; scoreMaximum: number };
-    this.scoreRequests += 1;
-    if (!column) return new Response(null, { status: 404 });
-    if (!this.members.some((each) => each.user_id === score.userId))
-      return new Response(null, { status: 422 });
-    column.scores[score.userId] = (score.scoreGiven * column.scoreMaximum) / score.scoreMaximum;
-    return new Response(null, { status: 204 });
+  async #token(form: URLSearchParams): Promise<Response> {
+    // Moodle's token endpoint sets no content type, so PHP calls its JSON HTML.
+    const reply = (body: object, status: number) =>
+      this.product === "moodle"
+        ? html(JSON.stringify(body), status)
+        : Response.json(body, { status });
+    const audience = this.audience ?? `${this.url}/token`;
+    const claims = await this.#verify(form.get("client_assertion"), audience).catch(String);
+    if (typeof claims === "string")
+      return reply({ error: "invalid_grant", error_description: claims }, 400);
+    if (!claims.jti || this.#tokens.has(claims.jti)) return reply({ error: "invalid_grant" }, 400);
+    const allowed = [...this.#gradeScopes(), `${spec}/lti-nrps/scope/contextmembership.readonly`];
+    const scopes = form.get("scope")?.split(" ") ?? [];
+    if (!scopes.every((scope) => allowed.includes(scope)))
+      return reply({ error: "invalid_scope" }, 400);
+    this.#tokens.set(claims.jti, scopes);
+    return reply({ access_token: claims.jti, token_type: "Bearer", expires_in: 3600 }, 200);
   }
 }
 
-const html = (body: string) => new Response(body, { headers: { "content-type": "text/html" } });
+const html = (body: string, status = 200) =>
+  new Response(body, { status, headers: { "content-type": "text/html" } });
 
 function autoPost(action: string, fields: URLSearchParams): Response {
   const inputs = [...fields].map(

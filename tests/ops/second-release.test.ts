@@ -82,7 +82,16 @@ async function expectWhole(target: DatabaseTarget, expected: Expected): Promise<
   const catalog = createCatalog(expected.lessons);
   const scope = { db, gradeKey, catalog, viewer, classId: expected.gradebook.class.id };
   const book = await getGradebook(scope);
-  expect(asJson(book)).toMatchObject({ ...expected.gradebook, now: expect.any(Number) });
+  // An assignment's column in the LMS has moved to a table of its own.
+  const assignments = expected.gradebook.assignments.map((each) => ({
+    ...each,
+    ltiLineItem: undefined,
+  }));
+  expect(asJson(book)).toMatchObject({
+    ...expected.gradebook,
+    assignments: asJson(assignments),
+    now: expect.any(Number),
+  });
   // Two days late; on time thanks to an extension; never joined.
   expect(book.rows.map(({ total }) => total)).toEqual([16, 25, 0]);
   expect(asJson(await listMembers(scope))).toMatchObject(expected.members);
@@ -91,6 +100,39 @@ async function expectWhole(target: DatabaseTarget, expected: Expected): Promise<
   ]);
   expect(await listPlatforms(db, viewer)).toMatchObject([{ issuer: "https://lms.example.org" }]);
   expect([(await toolKey(scope)).publicJwk]).toEqual(expected.jwks.keys);
+}
+
+const column = "https://lms.example.org/lineitems/7?type_id=1";
+
+/** Connects the class to an LMS course, as the second release stored that. Then opens the site. */
+async function expectWholeWithLms(target: DatabaseTarget): Promise<void> {
+  const expected = expectedOf(target.provider);
+  const classId = expected.gradebook.class.id;
+  const [lab] = expected.gradebook.assignments.filter(({ points }) => points > 0);
+  const session = await openSession(target, "write");
+  await session.script(`
+    INSERT INTO "LtiCourse" ("classId", "platformId", "contextId", "title")
+      SELECT '${classId}', "id", '2', 'CS 425' FROM "LtiPlatform";
+    UPDATE "Assignment" SET "ltiLineItem" = '${column}' WHERE "id" = '${lab?.id}';
+    INSERT INTO "Class" ("id", "name", "timeZone", "code") VALUES ('other', 'Other', 'UTC', 'other');
+    INSERT INTO "LtiCourse" ("classId", "platformId", "contextId", "title")
+      SELECT 'other', "id", '3', 'CS 426' FROM "LtiPlatform";
+    INSERT INTO "ClassMember" ("id", "classId", "name", "ltiUserId") VALUES ('seat', 'other', 'Ada', '17');`);
+  await session.end(true);
+  await expectWhole(target, expected);
+  const db = openDatabase(target);
+  onTestFinished(() => db.$disconnect());
+  const include = { columns: true, enrollments: true };
+  expect(await db.ltiCourse.findMany({ include, orderBy: { title: "asc" } })).toMatchObject([
+    {
+      classId,
+      columns: [
+        { url: column, resourceId: lab?.item, points: lab?.points, createdAt: expect.any(Date) },
+      ],
+      enrollments: [],
+    },
+    { classId: "other", columns: [], enrollments: [{ memberId: "seat" }] },
+  ]);
 }
 
 async function expectRestored(target: DatabaseTarget): Promise<void> {
@@ -105,7 +147,7 @@ describe("on SQLite", () => {
   it("opens the second release's site with its class", async () => {
     const file = path.join(newFolder(), "reconcile.db");
     writeFileSync(file, fixture("reconcile.db"));
-    await expectWhole({ provider: "sqlite", url: `file:${file}` }, expectedOf("sqlite"));
+    await expectWholeWithLms({ provider: "sqlite", url: `file:${file}` });
   });
 
   it("restores its backup", () =>
@@ -124,7 +166,7 @@ describe.skipIf(!postgresBinaries())(`on PostgreSQL${postgresSkipped}`, () => {
     const session = await openSession(target, "write");
     await session.script(fixture("postgresql.sql").toString());
     await session.end(true);
-    await expectWhole(target, expectedOf("postgresql"));
+    await expectWholeWithLms(target);
   });
 
   it("restores its backup", () =>

@@ -99,6 +99,9 @@ const routes: Record<string, readonly Visitor[]> = {
   "POST lti/launch": [],
   "GET lti/login": [],
   "POST lti/login": [],
+  "GET lti/register": [],
+  "POST lti/register": [],
+  "POST lti/registration-link": ["admin"],
   "POST lti/platforms": ["admin"],
   "DELETE lti/platforms": ["admin"],
 };

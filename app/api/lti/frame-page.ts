@@ -8,9 +8,8 @@ import { languageTag, type Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/lti";
 import { Problem } from "@/lib/i18n/problem";
 import type { Incoming } from "@/lib/server/exchange";
-
-/** Ties a launch to the browser that started it. */
-export const browserCookie = "reconcile-lti";
+import { siteOrigin } from "@/lib/site/classes";
+import { frameStyle } from "./frame-style";
 
 export const escapeHtml = (text: string) =>
   text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -18,22 +17,23 @@ export const escapeHtml = (text: string) =>
 export const hiddenField = (name: string, value: string) =>
   `<input type="hidden" name="${name}" value="${escapeHtml(value)}">`;
 
-const style = `:root{color-scheme:light dark;font:1rem/1.6 system-ui,sans-serif}
-main{max-width:36rem;margin:2rem auto;padding:0 1rem;overflow-wrap:anywhere}h1{font-size:1.375rem}
-button,select{font:inherit;padding:.5rem 1rem}select{width:100%;margin:.25rem 0 1rem}`;
+export const newTabButton = (href: string, text: string) =>
+  `<a class="button" href="${escapeHtml(href)}" target="_blank">${escapeHtml(text)}</a>`;
+
+export const browserLocale = (request: Incoming): Locale =>
+  request.headers.get("accept-language")?.startsWith("zh") ? "zh" : "en";
 
 export function framePage(
   locale: Locale,
   title: string,
   html: string,
-  { status = 200, autoSubmit = false } = {},
+  { status = 200, script = "", style = "" } = {},
 ): Response {
   const nonce = randomSecret();
-  const script = autoSubmit ? `<script nonce="${nonce}">document.forms[0].submit()</script>` : "";
   return new Response(
     `<!doctype html><html lang="${languageTag[locale]}"><meta charset="utf-8">
-<meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title><style>${style}</style>
-<main><h1>${escapeHtml(title)}</h1>${html}</main>${script}</html>`,
+<meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title><style>${frameStyle}${style}</style>
+<main><h1>${escapeHtml(title)}</h1>${html}</main>${script && `<script nonce="${nonce}">${script}</script>`}</html>`,
     {
       status,
       headers: {
@@ -43,6 +43,11 @@ export function framePage(
       },
     },
   );
+}
+
+/** For a form that only a page of ours may send. */
+export function requireOwnForm({ headers }: Incoming): void {
+  if (headers.get("origin") !== siteOrigin(headers)) throw new Problem("cross-site");
 }
 
 export function seeOther(location: string): Response {
@@ -63,10 +68,7 @@ export function launchStep(
       return await answer(new URLSearchParams(text), request);
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
-      return refusalPage(
-        error,
-        request.headers.get("accept-language")?.startsWith("zh") ? "zh" : "en",
-      );
+      return refusalPage(error, browserLocale(request));
     }
   });
 }
@@ -79,7 +81,7 @@ function refusalPage(
   const parts = [
     escapeHtml(text[locale]),
     typeof reason === "string" && `<code>${escapeHtml(reason)}</code>`,
-    code === "lti-sign-in" && `<a href="/${locale}/sign-in" target="_blank">${t.signIn}</a>`,
+    code === "lti-sign-in" && newTabButton(`/${locale}/sign-in`, t.signIn),
   ];
   return framePage(
     locale,

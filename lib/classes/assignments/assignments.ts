@@ -18,7 +18,6 @@ export interface Assignment extends Target {
   readonly partialCredit: boolean;
   readonly withholdReference: boolean;
   readonly latePenalty: number;
-  readonly ltiLineItem: string | null;
   /** Ids of its lab's stages, in order. */
   readonly stages: readonly string[];
 }

@@ -20,7 +20,6 @@ const homework: Assignment = {
   latePenalty: 10,
   partialCredit: false,
   withholdReference: false,
-  ltiLineItem: null,
   stages: ["a", "b", "c"],
 };
 

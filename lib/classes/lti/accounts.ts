@@ -1,8 +1,23 @@
 import { createHash } from "node:crypto";
-import { type Viewer, viewerOf } from "@/lib/auth/viewer";
+import { type UserRow, type Viewer, viewerOf } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import type { Launch } from "./claims";
+import { cleanText, type Launch, type LmsPerson } from "./claims";
+import { type Platform, platformOf } from "./platforms";
+
+type Issuer = Pick<Platform, "issuer" | "clientId">;
+
+/** Not by the platform's row: people keep their accounts if an admin registers it again. */
+const keyOf = ({ issuer, clientId }: Issuer, { ltiUserId }: LmsPerson) => ({
+  provider: `lti:${issuer} ${clientId}`,
+  providerAccountId: ltiUserId,
+});
+
+const placeholderDomain = "@lti.invalid";
+export const isRealEmail = (email: string): boolean =>
+  email !== "" && !email.endsWith(placeholderDomain);
+export const isRealName = (name: string, { ltiUserId }: LmsPerson): boolean =>
+  name !== cleanText(ltiUserId);
 
 /**
  * The account of the person who launched, created if they are new. Many platforms let people edit
@@ -14,25 +29,17 @@ export async function accountFor(
   signedIn: Viewer | null,
 ): Promise<Viewer> {
   const { person, locale } = launch;
-  const platform = await db.ltiPlatform.findUnique({ where: { id: launch.platformId } });
-  if (!platform) throw new Problem("lti-unregistered");
-  // Not the row's id: people keep their accounts if an admin registers the platform again.
-  const key = {
-    provider: `lti:${platform.issuer} ${platform.clientId}`,
-    providerAccountId: person.ltiUserId,
-  };
-  const linked = await db.account.findUnique({
-    where: { provider_providerAccountId: key },
-    include: { user: true },
-  });
-  if (linked?.user.disabledAt) throw new Problem("forbidden");
-  if (linked) return viewerOf(linked.user);
+  const platform = await platformOf(db, launch);
+  const linked = await repairAccount(db, platform, person);
+  if (linked?.disabledAt) throw new Problem("forbidden");
+  if (linked) return viewerOf(linked);
+  const key = keyOf(platform, person);
   if (signedIn && (await isSamePerson(db, launch, signedIn))) {
     await db.account.create({ data: { ...key, userId: signedIn.id } });
     return signedIn;
   }
   const alias = createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 20);
-  const email = person.email || `${alias}@lti.invalid`;
+  const email = person.email || alias + placeholderDomain;
   try {
     return viewerOf(
       await db.user.create({
@@ -44,12 +51,34 @@ export async function accountFor(
   }
 }
 
+/** Returns the person's account, if any, after filling in a name or address that the LMS used to hide. */
+export async function repairAccount(
+  db: Database,
+  platform: Issuer,
+  person: LmsPerson,
+): Promise<UserRow | null> {
+  const linked = await db.account.findUnique({
+    where: { provider_providerAccountId: keyOf(platform, person) },
+    include: { user: true },
+  });
+  if (!linked) return null;
+  const { user } = linked;
+  const name = isRealName(user.name, person) ? user.name : person.name;
+  const takesEmail =
+    !isRealEmail(user.email) &&
+    person.email !== "" &&
+    (await db.user.count({ where: { email: person.email } })) === 0;
+  if (name === user.name && !takesEmail) return user;
+  const email = takesEmail ? person.email : user.email;
+  return db.user.update({ where: { id: user.id }, data: { name, email } });
+}
+
 /** On a shared computer, the account that is signed in may be a classmate's. */
 async function isSamePerson(db: Database, { person, platformId }: Launch, viewer: Viewer) {
   const matchedSeat = {
     userId: viewer.id,
     ltiUserId: person.ltiUserId,
-    class: { ltiCourse: { platformId } },
+    class: { ltiCourses: { some: { platformId } } },
   };
   return viewer.email === person.email || (await db.classMember.count({ where: matchedSeat })) > 0;
 }

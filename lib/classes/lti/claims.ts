@@ -1,8 +1,17 @@
 import * as z from "zod";
+import { maxNameLength, visibleText } from "@/lib/i18n/names";
+import type { Role } from "../access";
 import { isEmail, joinName } from "../roster/person";
 import { webUrl } from "./platforms";
 
 export const spec = "https://purl.imsglobal.org/spec";
+
+export const scopes = {
+  score: `${spec}/lti-ags/scope/score`,
+  columns: `${spec}/lti-ags/scope/lineitem`,
+  readColumns: `${spec}/lti-ags/scope/lineitem.readonly`,
+  roster: `${spec}/lti-nrps/scope/contextmembership.readonly`,
+} as const;
 
 /** Platforms leave out, or send as null, whatever their privacy settings hide. */
 const optional = z.string().nullish();
@@ -14,26 +23,64 @@ export const profileSchema = z.object({
   email: optional,
 });
 
-export function profileOf(id: string, profile: z.infer<typeof profileSchema>) {
-  const email = profile.email?.trim().toLowerCase() ?? "";
-  const name =
-    profile.name?.trim() || joinName(profile.given_name ?? "", profile.family_name ?? "");
-  return { name: (name || id).slice(0, 80), email: isEmail(email) ? email : "" };
+/** Text from an LMS, as it is stored and shown. */
+export const cleanText = (text: string | null | undefined): string =>
+  visibleText(text ?? "").slice(0, maxNameLength);
+
+export interface LmsPerson {
+  readonly ltiUserId: string;
+  /** Their id, if the LMS hides the name. */
+  readonly name: string;
+  readonly email: string;
+  readonly studentNumber: string;
 }
 
-/** Only roles in the course count: a professor at the institution may be a student here. */
-export function roleOf(roles: readonly string[]): "instructor" | "student" | null {
-  const inCourse = roles.map(
-    (role) =>
-      role
-        .replace(/^http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/membership[#/]/, "")
-        .split("#")[0],
+export function personOf(
+  ltiUserId: string,
+  profile: z.infer<typeof profileSchema>,
+  studentNumber?: string | null,
+): LmsPerson {
+  const email = profile.email?.trim().toLowerCase() ?? "";
+  const fromParts = joinName(cleanText(profile.given_name), cleanText(profile.family_name));
+  return {
+    ltiUserId,
+    name: cleanText(profile.name) || cleanText(fromParts) || cleanText(ltiUserId),
+    email: isEmail(email) ? email : "",
+    studentNumber: cleanText(studentNumber),
+  };
+}
+
+const vocabulary = "http://purl.imsglobal.org/vocab";
+const isTestUser = (roles: readonly string[]): boolean =>
+  roles.includes(`${vocabulary}/lti/system/person#TestUser`);
+
+/** Such as `Learner` or `Instructor#TeachingAssistant`. Moodle's roster has only these short forms. */
+const shortRoles = (roles: readonly string[]): string[] =>
+  roles.map((role) =>
+    role.replace(/^http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/membership[#/]/, ""),
   );
-  if (inCourse.includes("Instructor")) return "instructor";
-  return inCourse.includes("Learner") ? "student" : null;
+
+/** Only roles in the course earn a seat: a professor at the institution may be a student here. */
+export function roleOf(roles: readonly string[]): Role | null {
+  if (isTestUser(roles)) return null;
+  const short = shortRoles(roles);
+  // Canvas gives its assistants the plain Instructor role as well.
+  if (short.some((role) => /^(Instructor#)?TeachingAssistant/.test(role))) return "assistant";
+  const main = short.map((role) => role.split("#")[0]);
+  if (main.includes("Instructor")) return "instructor";
+  return main.includes("Learner") ? "student" : null;
+}
+
+/** People without a seat who can still look at links. Designers and admins can also add them. */
+function visitorOf(roles: readonly string[]): "test-student" | "designer" | null {
+  if (isTestUser(roles)) return "test-student";
+  if (roleOf(roles)) return null;
+  const designs = /^(ContentDeveloper|Administrator)\b|\/person#Administrator$/;
+  return shortRoles(roles).some((role) => designs.test(role)) ? "designer" : null;
 }
 
 const common = profileSchema.extend({
+  iat: z.number(),
   sub: z.string().min(1).max(255),
   "lti/claim/version": z.literal("1.3.0"),
   "lti/claim/deployment_id": z.string(),
@@ -41,9 +88,16 @@ const common = profileSchema.extend({
   "lti/claim/context": z.object({ id: z.string().min(1), title: optional, label: optional }),
   "lti/claim/custom": z.object({ item: optional }).nullish().catch(null),
   "lti/claim/lis": z.object({ person_sourcedid: optional }).nullish(),
-  "lti/claim/launch_presentation": z.object({ locale: optional }).nullish(),
+  "lti/claim/launch_presentation": z
+    .object({ locale: optional, document_target: optional })
+    .nullish(),
+  "lti/claim/tool_platform": z.object({ product_family_code: optional }).nullish().catch(null),
   "lti-ags/claim/endpoint": z
-    .object({ lineitems: webUrl.nullish(), lineitem: webUrl.nullish() })
+    .object({
+      lineitems: webUrl.nullish(),
+      lineitem: webUrl.nullish(),
+      scope: z.array(z.string()).nullish(),
+    })
     .nullish(),
   "lti-nrps/claim/namesroleservice": z.object({ context_memberships_url: webUrl }).nullish(),
 });
@@ -58,6 +112,7 @@ const messageSchema = z.discriminatedUnion("lti/claim/message_type", [
     "lti-dl/claim/deep_linking_settings": z.object({
       deep_link_return_url: webUrl,
       accept_types: z.array(z.string()).refine((types) => types.includes("ltiResourceLink")),
+      accept_multiple: z.union([z.boolean(), z.stringbool()]).catch(false),
       data: optional,
     }),
   }),
@@ -71,25 +126,28 @@ export function readLaunch(platformId: string, token: object) {
     ),
   );
   const context = claims["lti/claim/context"];
-  const chinese = claims["lti/claim/launch_presentation"]?.locale?.startsWith("zh");
+  const presentation = claims["lti/claim/launch_presentation"];
+  const grades = claims["lti-ags/claim/endpoint"];
   return {
     platformId,
     deploymentId: claims["lti/claim/deployment_id"],
-    locale: chinese ? ("zh" as const) : ("en" as const),
-    person: {
-      ...profileOf(claims.sub, claims),
-      ltiUserId: claims.sub,
-      studentNumber: claims["lti/claim/lis"]?.person_sourcedid?.slice(0, 80) ?? "",
-    },
+    product: claims["lti/claim/tool_platform"]?.product_family_code,
+    /** How many seconds the LMS's clock is ahead of ours. */
+    clockAhead: claims.iat - Math.floor(Date.now() / 1000),
+    locale: presentation?.locale?.startsWith("zh") ? ("zh" as const) : ("en" as const),
+    framed: presentation?.document_target?.endsWith("frame") ?? false,
+    person: personOf(claims.sub, claims, claims["lti/claim/lis"]?.person_sourcedid),
     role: roleOf(claims["lti/claim/roles"]),
+    visitor: visitorOf(claims["lti/claim/roles"]),
     course: {
       contextId: context.id,
-      title: (context.title || context.label || context.id).slice(0, 80),
+      title: cleanText(context.title) || cleanText(context.label) || cleanText(context.id),
       membersUrl: claims["lti-nrps/claim/namesroleservice"]?.context_memberships_url,
-      lineItemsUrl: claims["lti-ags/claim/endpoint"]?.lineitems ?? undefined,
+      lineItemsUrl: grades?.lineitems ?? undefined,
+      scopes: grades?.scope?.join(" "),
     },
     item: claims["lti/claim/custom"]?.item,
-    lineItem: claims["lti-ags/claim/endpoint"]?.lineitem,
+    lineItem: grades?.lineitem,
     deepLink:
       "lti-dl/claim/deep_linking_settings" in claims
         ? claims["lti-dl/claim/deep_linking_settings"]

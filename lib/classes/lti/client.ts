@@ -1,6 +1,7 @@
 /** LTI 1.3 is OpenID Connect for launches and OAuth 2 for services. `openid-client` does both. */
 import * as oidc from "openid-client";
 import type { Site } from "../access";
+import { fetchFromLms, ServiceError } from "./errors";
 import { toolKey } from "./keys";
 import type { Platform } from "./platforms";
 
@@ -13,30 +14,16 @@ export function clientFor(platform: Platform, auth?: oidc.ClientAuth): oidc.Conf
       jwks_uri: platform.jwksUrl,
     },
     platform.clientId,
-    { id_token_signed_response_alg: "RS256" },
+    // Moodle's launches expire after a minute. A state works once, so tolerance allows no replay.
+    { id_token_signed_response_alg: "RS256", [oidc.clockTolerance]: 5 * 60 },
     auth,
   );
   config.timeout = 30;
+  config[oidc.customFetch] = (url, options) => fetchFromLms(url, options as RequestInit);
   oidc.useIdTokenResponseType(config);
   // Only for an LMS that the admin registered with plain http, as in a classroom network.
   if (platform.tokenUrl.startsWith("http:")) oidc.allowInsecureRequests(config);
   return config;
-}
-
-export class ServiceError extends Error {
-  readonly status: number;
-
-  constructor(url: string, status: number) {
-    super(`HTTP ${status} from ${url}`);
-    this.status = status;
-  }
-}
-
-export function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const cause = error.cause instanceof Error ? `: ${error.cause.message}` : "";
-  const code = error instanceof oidc.ResponseBodyError ? `: ${error.error}` : "";
-  return `${error.message}${cause}${code}`.slice(0, 300);
 }
 
 const maxPages = 500;
@@ -45,32 +32,28 @@ const maxPages = 500;
 export function openService(site: Site, platform: Platform, scope: string) {
   let session: ReturnType<typeof authorize> | undefined;
 
-  async function request(url: string, headers: Record<string, string>, body?: string) {
+  async function request(method: string, url: string, headers: HeadersInit, body?: string) {
     const { config, token } = await (session ??= authorize(site, platform, scope));
-    const response = await oidc.fetchProtectedResource(
-      config,
-      token,
-      new URL(url),
-      body ? "POST" : "GET",
-      body,
-      new Headers(headers),
-    );
-    const text = await response.text();
-    if (!response.ok) throw new ServiceError(url, response.status);
+    const response = await oidc
+      .fetchProtectedResource(config, token, new URL(url), method, body, new Headers(headers))
+      .catch(rethrowRefusal);
     return {
-      text,
+      text: await response.text(),
       next: /<([^<>]+)>\s*;\s*rel="?next\b/.exec(response.headers.get("link") ?? "")?.[1],
     };
   }
 
   return {
-    async post(url: string, type: string, body: object): Promise<string> {
-      return (await request(url, { "content-type": type }, JSON.stringify(body))).text;
+    async send(method: "POST" | "PUT", url: string, type: string, body: object): Promise<string> {
+      return (await request(method, url, { "content-type": type }, JSON.stringify(body))).text;
+    },
+    async delete(url: string): Promise<void> {
+      await request("DELETE", url, {});
     },
     async pages(first: string, accept: string): Promise<unknown[]> {
       const pages: unknown[] = [];
       for (let url = first; pages.length < maxPages;) {
-        const { text, next } = await request(url, { accept });
+        const { text, next } = await request("GET", url, { accept });
         pages.push(JSON.parse(text));
         if (!next) return pages;
         url = new URL(next, url).href;
@@ -84,17 +67,43 @@ export function openService(site: Site, platform: Platform, scope: string) {
 
 export type Service = ReturnType<typeof openService>;
 
+/** `openid-client` wraps whatever its fetch throws. */
+function rethrowRefusal(error: unknown): never {
+  throw error instanceof Error && error.cause instanceof ServiceError ? error.cause : error;
+}
+
+const backdateSeconds = 60;
+
+/** The times of a message that we sign. Platforms refuse one that was issued in their future. */
+export function validity(clockAhead: number): { iat: number; nbf: number; exp: number } {
+  const now = Math.floor(Date.now() / 1000) + clockAhead;
+  return { iat: now - backdateSeconds, nbf: now - backdateSeconds, exp: now + 5 * 60 };
+}
+
 async function authorize(site: Site, platform: Platform, scope: string) {
   const { key, kid } = await toolKey(site);
-  const auth = oidc.PrivateKeyJwt(
-    { key, kid },
-    {
-      // Platforms expect their token URL here, not their issuer.
-      [oidc.modifyAssertion]: (_header, payload) => {
-        payload.aud = platform.tokenUrl;
+  async function requestToken(clockAhead: number) {
+    const auth = oidc.PrivateKeyJwt(
+      { key, kid },
+      {
+        // Most platforms expect their token URL as the audience, not their issuer.
+        [oidc.modifyAssertion]: (_header, payload) => {
+          Object.assign(payload, validity(clockAhead), {
+            aud: platform.audience ?? platform.tokenUrl,
+          });
+        },
       },
-    },
-  );
-  const config = clientFor(platform, auth);
-  return { config, token: (await oidc.clientCredentialsGrant(config, { scope })).access_token };
+    );
+    const config = clientFor(platform, auth);
+    const grant = await oidc.clientCredentialsGrant(config, { scope }).catch(rethrowRefusal);
+    return { config, token: grant.access_token };
+  }
+  try {
+    return await requestToken(0);
+  } catch (error) {
+    // A refusal carries the LMS's time. If its clock is far from ours, ask again by that clock.
+    if (error instanceof ServiceError && Math.abs(error.clockAhead) >= backdateSeconds / 2)
+      return requestToken(error.clockAhead);
+    throw error;
+  }
 }

@@ -1,12 +1,15 @@
+/** What a launch does to a class. */
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { requireEditable, requireInstructor, type Scope, type Site } from "../access";
-import { targetOf } from "../assignments/catalog";
+import { type Member, requireEditable, type Role, type Site } from "../access";
+import { type Item, targetOf } from "../assignments/catalog";
 import { type ClassInput, insertClass } from "../classes";
 import { claimSeat } from "../members/join";
 import type { Launch } from "./claims";
-import { seatFor } from "./members";
+import { recordLinkedColumn } from "./columns";
+import { confirmRole } from "./roles";
+import { enrollPerson } from "./seats";
 import { issueTicket, readTicket, redeemTicket } from "./tickets";
 
 export function findCourse(db: Database, { platformId, course: { contextId } }: Launch) {
@@ -21,30 +24,49 @@ export async function enterCourse(site: Site, viewer: Viewer, launch: Launch): P
   const { db } = site;
   const course = await findCourse(db, launch);
   if (!course) {
-    if (launch.role !== "instructor") throw new Problem("lti-not-connected");
+    if ((await confirmRole(site, launch, null)) !== "instructor")
+      throw new Problem("lti-not-connected");
     return `/classes/connect?ticket=${await issueTicket(db, "connect", { launch, userId: viewer.id })}`;
   }
   const { classId } = course;
   if (course.class.archivedAt) return "/classes";
-  await db.ltiCourse.update({ where: { classId }, data: launch.course });
-  const role = launch.role ?? "student";
-  const seat = await seatFor(db, classId, launch.person, role, viewer.id);
+  await db.ltiCourse.update({ where: { id: course.id }, data: launch.course });
+  const imported = { classId, userId: null, ltiUserId: launch.person.ltiUserId };
+  const current =
+    (await db.classMember.findFirst({ where: { classId, userId: viewer.id } })) ??
+    (await db.classMember.findFirst({ where: imported }));
+  const role = await confirmRole(site, launch, current ?? { role: "student" });
+  const seat = await enrollPerson(db, course, launch.person, role, viewer.id);
   await claimSeat(db, viewer, seat);
-  // The LMS decides who teaches, also when that changes.
-  await db.classMember.update({ where: { id: seat.id }, data: { role } });
+  await changeRole(db, seat, role);
 
   const item = site.catalog.items.get(launch.item ?? "");
   if (!item) return `/classes/${classId}`;
+  await ensureAssigned(db, classId, item);
+  if (launch.lineItem) await recordLinkedColumn(db, course.id, launch.lineItem, item.id);
+  return launch.role === "student" ? targetOf(item.id).path : `/classes/${classId}`;
+}
+
+/** The LMS decides who teaches, but it cannot leave a class without an instructor. */
+async function changeRole(db: Database, { id, classId }: Member, role: Role): Promise<void> {
+  const others = { classId, role: "instructor", userId: { not: null }, id: { not: id } };
+  const keepsInstructor =
+    role !== "instructor" && (await db.classMember.count({ where: others })) === 0;
+  await db.classMember.updateMany({
+    where: { id, ...(keepsInstructor && { role: { not: "instructor" } }) },
+    data: { role },
+  });
+}
+
+/** Assigns an item to the whole class, unless the class or one of its sections has it. */
+export async function ensureAssigned(db: Database, classId: string, item: Item): Promise<void> {
   const where = { classId, item: item.id };
-  if ((await db.assignment.count({ where })) === 0)
-    await db.assignment.upsert({
-      where: { classId_item_section: { ...where, section: "" } },
-      create: { ...where, points: item.points },
-      update: { section: "" },
-    });
-  if (launch.lineItem)
-    await db.assignment.updateMany({ where, data: { ltiLineItem: launch.lineItem } });
-  return role === "student" ? targetOf(item.id).path : `/classes/${classId}`;
+  if ((await db.assignment.count({ where })) > 0) return;
+  await db.assignment.upsert({
+    where: { classId_item_section: { ...where, section: "" } },
+    create: { ...where, points: item.points },
+    update: { section: "" },
+  });
 }
 
 /** The launch that is waiting for this instructor to choose a class. */
@@ -61,20 +83,21 @@ export async function connectCourse(
   input: { ticket: string } & ({ classId: string } | ClassInput),
 ): Promise<{ id: string }> {
   const launch = await pendingLaunch(site.db, viewer, input.ticket);
+  const { platformId } = launch;
   if ("classId" in input) await requireEditable({ ...site, viewer, classId: input.classId });
   const id = await site.db
     .$transaction(async (tx) => {
       const classId =
         "classId" in input ? input.classId : (await insertClass(tx, viewer, input)).id;
-      await tx.ltiCourse.create({
-        data: { classId, platformId: launch.platformId, ...launch.course },
-      });
-      // What an earlier connection left behind means nothing to this course.
-      await tx.classMember.updateMany({
-        where: { classId },
-        data: { ltiUserId: null, ltiScores: "{}" },
-      });
-      await tx.assignment.updateMany({ where: { classId }, data: { ltiLineItem: null } });
+      // A seat has one LMS user id, which means nothing on another platform.
+      const sibling = await tx.ltiCourse.findFirst({ where: { classId } });
+      if (sibling && sibling.platformId !== platformId) throw new Problem("lti-other-platform");
+      if (!sibling)
+        await tx.classMember.updateMany({
+          where: { classId },
+          data: { ltiUserId: null, ltiScores: "{}" },
+        });
+      await tx.ltiCourse.create({ data: { classId, platformId, ...launch.course } });
       return classId;
     })
     .catch((error: unknown) => {
@@ -83,21 +106,4 @@ export async function connectCourse(
   await redeemTicket(site.db, "connect", input.ticket);
   await enterCourse(site, viewer, launch);
   return { id };
-}
-
-export async function getConnection(scope: Scope) {
-  const { id: classId } = await requireInstructor(scope);
-  const course = await scope.db.ltiCourse.findUnique({
-    where: { classId },
-    include: { platform: true },
-  });
-  const unmatched = await scope.db.classMember.count({
-    where: { classId, role: "student", ltiUserId: null },
-  });
-  return course && { ...course, unmatched };
-}
-
-export async function disconnectCourse(scope: Scope): Promise<void> {
-  const { id: classId } = await requireInstructor(scope);
-  await scope.db.ltiCourse.deleteMany({ where: { classId } });
 }

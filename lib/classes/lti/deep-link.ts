@@ -2,49 +2,85 @@
 import { SignJWT } from "jose";
 import { Problem } from "@/lib/i18n/problem";
 import type { Site } from "../access";
-import { spec } from "./claims";
-import { findCourse } from "./courses";
+import type { Item } from "../assignments/catalog";
+import { type Launch, spec } from "./claims";
+import { validity } from "./client";
+import { ensureAssigned, findCourse } from "./courses";
 import { toolKey } from "./keys";
 import { launchUrl } from "./launch";
-import { randomSecret, redeemTicket } from "./tickets";
+import { platformOf } from "./platforms";
+import { randomSecret, readTicket, redeemTicket } from "./tickets";
 
-/** The signed message that the browser takes back to the LMS, with the item that the instructor chose. */
-export async function deepLinkResponse(site: Site, ticket: string, itemId: string, origin: string) {
-  const { db } = site;
-  const item = site.catalog.items.get(itemId);
-  if (!item) throw new Problem("not-found");
-  const { launch } = await redeemTicket(db, "pick", ticket);
-  const platform = await db.ltiPlatform.findUnique({ where: { id: launch.platformId } });
-  if (!platform || !launch.deepLink) throw new Problem("lti-unregistered");
+export interface Offer extends Item {
+  /** The course's class has it as an assignment, and `points` are that assignment's. */
+  readonly assigned: boolean;
+  /** The course already has a graded link to it. */
+  readonly linked: boolean;
+}
+
+/** What the picker offers, in course order. */
+export async function offersFor({ db, catalog }: Site, launch: Launch): Promise<Offer[]> {
   const course = await findCourse(db, launch);
-  const assigned =
-    course &&
-    (await db.assignment.findFirst({ where: { classId: course.classId, item: item.id } }));
-  const title = item.title[launch.locale];
-  const scoreMaximum = assigned?.points ?? item.points;
-  const link = {
+  const [assignments, links] = course
+    ? await Promise.all([
+        db.assignment.findMany({ where: { classId: course.classId }, orderBy: { id: "asc" } }),
+        db.ltiColumn.findMany({ where: { courseId: course.id, linked: true } }),
+      ])
+    : [[], []];
+  return [...catalog.items.values()].map((item) => {
+    const assignment = assignments.find((each) => each.item === item.id);
+    return {
+      ...item,
+      points: assignment?.points ?? item.points,
+      assigned: assignment !== undefined,
+      linked: links.some(({ resourceId }) => resourceId === item.id),
+    };
+  });
+}
+
+/** The signed message that the browser takes back to the LMS, with the chosen items. */
+export async function deepLinkResponse(
+  site: Site,
+  ticket: string,
+  itemIds: readonly string[],
+  origin: string,
+) {
+  const { db } = site;
+  const { launch } = await readTicket(db, "pick", ticket);
+  const { deepLink, locale } = launch;
+  const chosen = (await offersFor(site, launch)).filter(({ id }) => itemIds.includes(id));
+  if (chosen.length < new Set(itemIds).size) throw new Problem("not-found");
+  if (chosen.length === 0) throw new Problem("lti-nothing-picked");
+  if (!deepLink || (chosen.length > 1 && !deepLink.accept_multiple))
+    throw new Problem("bad-request");
+  await redeemTicket(db, "pick", ticket);
+  const platform = await platformOf(db, launch);
+  const course = await findCourse(db, launch);
+  if (course && !course.class.archivedAt && launch.role === "instructor")
+    for (const item of chosen) await ensureAssigned(db, course.classId, item);
+
+  const links = chosen.map(({ id, title, points, linked }) => ({
     type: "ltiResourceLink",
-    title,
+    title: title[locale],
     url: launchUrl(origin),
-    custom: { item: item.id },
+    custom: { item: id },
     window: { targetName: "_blank" },
-    ...(scoreMaximum > 0 &&
-      !assigned?.ltiLineItem && { lineItem: { label: title, scoreMaximum, resourceId: item.id } }),
-  };
+    ...(points > 0 &&
+      !linked && { lineItem: { label: title[locale], scoreMaximum: points, resourceId: id } }),
+  }));
   const { key, kid } = await toolKey(site);
   const jwt = await new SignJWT({
+    ...validity(launch.clockAhead),
     nonce: randomSecret(),
     [`${spec}/lti/claim/message_type`]: "LtiDeepLinkingResponse",
     [`${spec}/lti/claim/version`]: "1.3.0",
     [`${spec}/lti/claim/deployment_id`]: launch.deploymentId,
-    [`${spec}/lti-dl/claim/content_items`]: [link],
-    [`${spec}/lti-dl/claim/data`]: launch.deepLink.data ?? undefined,
+    [`${spec}/lti-dl/claim/content_items`]: links,
+    [`${spec}/lti-dl/claim/data`]: deepLink.data ?? undefined,
   })
     .setProtectedHeader({ alg: "RS256", typ: "JWT", kid })
     .setIssuer(platform.clientId)
     .setAudience(platform.issuer)
-    .setIssuedAt()
-    .setExpirationTime("10m")
     .sign(key);
-  return { returnUrl: launch.deepLink.deep_link_return_url, jwt, locale: launch.locale };
+  return { returnUrl: deepLink.deep_link_return_url, jwt, locale };
 }

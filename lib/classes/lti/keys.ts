@@ -14,11 +14,13 @@ export async function toolKey({ db, gradeKey: passphrase }: Site) {
       update: { id },
     }));
   const key = createPrivateKey({ key: row.privateKey, passphrase });
+  const publicKey = createPublicKey(key);
   return {
     kid: id,
     key: await importPKCS8(key.export({ type: "pkcs8", format: "pem" }).toString(), "RS256"),
+    publicPem: publicKey.export({ type: "spki", format: "pem" }).toString(),
     publicJwk: {
-      ...createPublicKey(key).export({ format: "jwk" }),
+      ...publicKey.export({ format: "jwk" }),
       kid: id,
       alg: "RS256",
       use: "sig",

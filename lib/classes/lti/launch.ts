@@ -2,7 +2,9 @@ import * as oidc from "openid-client";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { type Launch, readLaunch } from "./claims";
-import { clientFor, reasonOf } from "./client";
+import { clientFor } from "./client";
+import { reasonOf } from "./errors";
+import { platformOf } from "./platforms";
 import { issueTicket, randomSecret, redeemTicket } from "./tickets";
 
 export const launchUrl = (origin: string) => `${origin}/api/lti/launch`;
@@ -17,7 +19,10 @@ export async function beginLogin(
   const [platform, another] = await db.ltiPlatform.findMany({
     where: { issuer: params.get("iss") ?? "", clientId: params.get("client_id") ?? undefined },
   });
-  if (!platform || another) throw new Problem("lti-unregistered");
+  if (!platform || another)
+    throw new Problem("lti-unregistered", {
+      reason: `iss ${params.get("iss") ?? "(none)"}, client_id ${params.get("client_id") ?? "(none)"}`,
+    });
   const nonce = randomSecret();
   const messageHint = params.get("lti_message_hint");
   return oidc.buildAuthorizationUrl(clientFor(platform), {
@@ -40,8 +45,7 @@ export async function verifyLaunch(
 ): Promise<{ launch: Launch; browser: string }> {
   const state = form.get("state") ?? "";
   const { platformId, nonce, browser } = await redeemTicket(db, "login", state);
-  const platform = await db.ltiPlatform.findUnique({ where: { id: platformId } });
-  if (!platform) throw new Problem("lti-unregistered");
+  const platform = await platformOf(db, { platformId });
   let launch: Launch;
   try {
     const response = new URL(`#${form}`, launchUrl(origin));
@@ -52,9 +56,10 @@ export async function verifyLaunch(
   } catch (error) {
     throw new Problem("lti-refused", { reason: reasonOf(error) });
   }
-  if (!platform.deployments.split(" ").includes(launch.deploymentId))
+  if (!platform.deployments.split(" ").some((id) => id === "*" || id === launch.deploymentId))
     throw new Problem("lti-unregistered", { reason: `deployment_id ${launch.deploymentId}` });
-  if (!launch.role || (launch.deepLink && launch.role !== "instructor"))
+  const kind = launch.role ?? launch.visitor;
+  if (!kind || (launch.deepLink && (kind === "student" || kind === "test-student")))
     throw new Problem("lti-role");
   return { launch, browser };
 }

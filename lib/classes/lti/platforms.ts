@@ -8,15 +8,34 @@ export type Platform = Awaited<ReturnType<Database["ltiPlatform"]["findFirstOrTh
 export const webUrl = z.url({ protocol: /^https?$/ }).max(2000);
 const text = z.string().trim().min(1).max(500);
 
-const platformSchema = z.object({
+export const platformSchema = z.object({
   name: text,
   issuer: text,
   clientId: text,
-  deployments: text.transform((ids) => ids.split(/[\s,]+/).join(" ")),
+  // Canvas has a deployment for each course that installs the tool.
+  deployments: z
+    .string()
+    .trim()
+    .min(1)
+    .max(100_000)
+    .transform((ids) => ids.split(/[\s,]+/).join(" ")),
   authUrl: webUrl,
   tokenUrl: webUrl,
   jwksUrl: webUrl,
+  audience: z
+    .string()
+    .trim()
+    .max(500)
+    .transform((audience) => audience || null)
+    .nullish(),
 });
+
+/** The platform of a launch. An admin may have removed it since the launch began. */
+export async function platformOf(db: Database, launch: { platformId: string }): Promise<Platform> {
+  const platform = await db.ltiPlatform.findUnique({ where: { id: launch.platformId } });
+  if (!platform) throw new Problem("lti-unregistered");
+  return platform;
+}
 
 export async function listPlatforms(db: Database, viewer: Viewer): Promise<Platform[]> {
   requireRole(viewer, "admin");

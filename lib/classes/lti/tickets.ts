@@ -4,15 +4,20 @@ import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import type { Launch } from "./claims";
 
-/** The steps of a launch. `browser` is the cookie of the browser that started it. */
+/** The steps of a launch or a registration. `browser` is the cookie of the browser that started it. */
 interface Tickets {
   login: { platformId: string; nonce: string; browser: string };
   enter: { launch: Launch; browser: string };
+  /** Like `enter`, but shown only to the browser that started the launch. */
+  "enter-own": { launch: Launch };
   pick: { launch: Launch };
   connect: { launch: Launch; userId: string };
+  register: { adminId: string };
 }
 
-const lifetimeMs = 15 * 60_000;
+/** Choosing a term's content and setting up an LMS take longer than a launch. */
+const lifetimeMs = (step: keyof Tickets): number =>
+  (step === "pick" || step === "register" ? 60 : 15) * 60_000;
 
 export const randomSecret = () => randomBytes(32).toString("base64url");
 const idOf = (step: string, secret: string) =>
@@ -29,7 +34,7 @@ export async function issueTicket<Step extends keyof Tickets>(
     data: {
       id: idOf(step, secret),
       data: JSON.stringify(data),
-      expiresAt: new Date(Date.now() + lifetimeMs),
+      expiresAt: new Date(Date.now() + lifetimeMs(step)),
     },
   });
   return secret;

@@ -1,16 +1,14 @@
 import { checkName } from "@/lib/i18n/names";
 import { countAttempt, forgetOneAttempt } from "@/lib/auth/rate-limit";
 import type { Viewer } from "@/lib/auth/viewer";
-import { type Database, isUniqueViolation } from "@/lib/db";
+import { type Database, isUniqueViolation, type Queryable } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { isStaff, type Member, roleIn, roles } from "../access";
+import { isStaff, type Member, rankOf } from "../access";
 import { normalizeCode } from "./codes";
 import { nameKey } from "../roster/person";
 
 const codeGuesses = { name: "class-code", attempts: 20, windowMs: 15 * 60_000 };
 const seatGuesses = { ...codeGuesses, name: "class-seat" };
-
-const rankOf = (seat: Member): number => roles.indexOf(roleIn(seat));
 
 /** What a class code or a personal invitation leads to. */
 export async function findInvitation(db: Database, viewer: Viewer, typed: string) {
@@ -90,22 +88,18 @@ async function findSeat(
 }
 
 /** Gives a free seat to the viewer. If they already have one, the two are merged. */
-export function claimSeat(db: Database, viewer: Viewer, seat: Member): Promise<void> {
+export function claimSeat(
+  db: Database,
+  viewer: Pick<Viewer, "id" | "email">,
+  seat: Member,
+): Promise<void> {
   return db.$transaction(async (tx) => {
     const own = await tx.classMember.findFirst({
       where: { classId: seat.classId, userId: viewer.id },
-      include: { extensions: true },
     });
     if (own?.id === seat.id)
       return void (await tx.classMember.update({ where: { id: own.id }, data: { leftAt: null } }));
-    if (own) {
-      await tx.lineComment.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
-      await tx.adjustment.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
-      const assignmentId = { in: own.extensions.map((each) => each.assignmentId) };
-      await tx.extension.deleteMany({ where: { memberId: seat.id, assignmentId } });
-      await tx.extension.updateMany({ where: { memberId: own.id }, data: { memberId: seat.id } });
-      await tx.classMember.delete({ where: { id: own.id } });
-    }
+    if (own) await mergeSeats(tx, own.id, seat.id);
     const { count } = await tx.classMember.updateMany({
       where: { id: seat.id, userId: null },
       data: {
@@ -114,11 +108,26 @@ export function claimSeat(db: Database, viewer: Viewer, seat: Member): Promise<v
         email: seat.email || viewer.email,
         studentNumber: seat.studentNumber || own?.studentNumber,
         section: seat.section || own?.section,
-        ltiUserId: seat.ltiUserId ?? own?.ltiUserId,
         inviteCode: null,
         joinedAt: own?.joinedAt ?? new Date(),
       },
     });
     if (count === 0) throw new Problem("code-unknown");
   });
+}
+
+/** Moves a seat's comments, adjustments, extensions and LMS identity to another seat, and deletes it. */
+export async function mergeSeats(tx: Queryable, fromId: string, intoId: string): Promise<void> {
+  const move = { where: { memberId: fromId }, data: { memberId: intoId } };
+  await tx.lineComment.updateMany(move);
+  await tx.adjustment.updateMany(move);
+  const extensions = await tx.extension.findMany({ where: move.where });
+  const assignmentId = { in: extensions.map((each) => each.assignmentId) };
+  await tx.extension.deleteMany({ where: { memberId: intoId, assignmentId } });
+  await tx.extension.updateMany(move);
+  const inheritsLms = (await tx.classMember.count({ where: { id: intoId, ltiUserId: null } })) > 0;
+  if (inheritsLms) await tx.ltiEnrollment.updateMany(move);
+  const { ltiUserId, ltiScores } = await tx.classMember.delete({ where: { id: fromId } });
+  if (inheritsLms)
+    await tx.classMember.update({ where: { id: intoId }, data: { ltiUserId, ltiScores } });
 }

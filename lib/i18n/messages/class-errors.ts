@@ -25,7 +25,7 @@ export const en = {
   "already-assigned": "Some of these students already have this assignment. Edit that one instead.",
   "comment-invalid": "Pick a line of this file, and write a comment of up to 4,000 characters.",
   "lti-platform-invalid":
-    "Fill in every field. The three URLs must start with https:// or http://.",
+    "Fill in every field except the audience. The three URLs must start with https:// or http://.",
   "lti-unregistered":
     "This LMS is not registered here. Ask this site’s admin to check its issuer, client ID and deployment ID.",
   "lti-expired": "This link has expired or was already used. Open it again from your course.",
@@ -34,11 +34,20 @@ export const en = {
   "lti-role":
     "Your role in this course does not allow this. Ask the instructor to check your enrollment.",
   "lti-sign-in":
-    "You already have an account with this e-mail address. Sign in to it, then open the link from your course in a new window.",
+    "You already have an account with this e-mail address. Sign in to it, then open the link from your course again. If you see this page again, ask your instructor to make the link open in a new window.",
   "lti-not-connected":
     "This course is not set up yet. Ask your instructor to open this link first.",
   "lti-connected":
-    "This class or course is already connected. Disconnect it in the class’s settings first.",
+    "This course is already connected to a class. Disconnect it in that class’s settings first.",
+  "lti-other-platform":
+    "This class is connected to a course in another LMS registration. Choose another class, or disconnect that course first.",
+  "lti-nothing-picked": "Nothing is selected. Go back and select a lesson, a lab or a stage.",
+  "lti-registration-expired":
+    "This registration link has expired or was already used. Create a new one under Classes → Register an LMS.",
+  "lti-registration-misused":
+    "This link only works when an LMS opens it. Paste it into the LMS’s form for dynamic registration.",
+  "lti-registration-failed":
+    "The registration failed. Check that this site’s server can reach the LMS, then try again with a new registration link.",
   "lti-no-service":
     "The LMS does not offer this service to the class. Turn it on in the LMS, then open Reconcile from the course again.",
   "lti-unreachable": "The LMS did not answer, or refused the request. Try again later.",
@@ -64,14 +73,20 @@ export const zh: typeof en = {
   "reason-invalid": "请填写原因（不超过 500 字）。",
   "already-assigned": "其中部分学生已经有这项作业了，请直接编辑已有的作业。",
   "comment-invalid": "请选择文件中存在的行，并填写批注（不超过 4,000 字）。",
-  "lti-platform-invalid": "请填写所有字段，三个地址须以 https:// 或 http:// 开头。",
+  "lti-platform-invalid": "除令牌受众外，其余字段都要填写；三个地址须以 https:// 或 http:// 开头。",
   "lti-unregistered": "本站尚未登记这个教学平台。请管理员核对 Issuer、客户端 ID 和部署 ID。",
   "lti-expired": "链接已过期或已被使用，请回到课程重新打开。",
   "lti-refused": "无法验证教学平台发来的消息。请回到课程重新打开；仍然失败的话，请联系本站管理员。",
   "lti-role": "你在这门课程中的角色无权执行此操作，请老师检查选课信息。",
-  "lti-sign-in": "这个邮箱已在本站注册。请先登录，再回到课程，在新窗口中打开链接。",
+  "lti-sign-in":
+    "这个邮箱已在本站注册。请先登录，再回到课程重新打开链接。如果仍然看到本页，请老师把链接设为在新窗口中打开。",
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
-  "lti-connected": "这个班级或课程已有连接，请先在班级设置里断开。",
+  "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
+  "lti-other-platform": "这个班级已连接另一个教学平台的课程。请换一个班级，或先断开那门课程。",
+  "lti-nothing-picked": "还没有选择内容。请返回，选择课文、实验或阶段。",
+  "lti-registration-expired": "登记链接已过期或已被使用。请到“班级 → 登记教学平台”重新生成。",
+  "lti-registration-misused": "这个链接须由教学平台打开。请把它粘贴到平台的动态注册表单里。",
+  "lti-registration-failed": "登记失败。请确认本站服务器能访问教学平台，再用新的登记链接重试。",
   "lti-no-service": "教学平台没有向本班开放这项服务。请在平台中启用，再从课程里重新打开本站。",
   "lti-unreachable": "教学平台没有响应或拒绝了请求，请稍后重试。",
 };
@@ -103,6 +118,11 @@ export const status = {
   "lti-sign-in": 409,
   "lti-not-connected": 409,
   "lti-connected": 409,
+  "lti-other-platform": 409,
+  "lti-nothing-picked": 422,
+  "lti-registration-expired": 401,
+  "lti-registration-misused": 422,
+  "lti-registration-failed": 502,
   "lti-no-service": 409,
   "lti-unreachable": 502,
 };

@@ -1,14 +1,18 @@
 import { headers } from "next/headers";
-import { siteOrigin } from "@/lib/site/classes";
+import { classSite, siteOrigin } from "@/lib/site/classes";
 import { listPlatforms, type Platform } from "@/lib/classes/lti/platforms";
+import { toolKey } from "@/lib/classes/lti/keys";
+import { canvasConfiguration, toolUrls } from "@/lib/classes/lti/tool";
 import { database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/lti";
+import account from "@/lib/ui/account/account.module.css";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import { Page } from "@/lib/ui/shell/page";
 import styles from "../_parts/classes.module.css";
 import { Input } from "../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../_parts/forms.client";
 import { allowed, openSignedIn, type PageProps, titled } from "../_parts/open-page";
+import { CopyField, RegistrationLink } from "./registration-link.client";
 
 export const generateMetadata = titled((_t, locale) => messages[locale].admin.link);
 
@@ -20,6 +24,7 @@ const names = [
   "authUrl",
   "tokenUrl",
   "jwksUrl",
+  "audience",
 ] as const;
 
 export default async function PlatformsPage(props: PageProps) {
@@ -27,6 +32,8 @@ export default async function PlatformsPage(props: PageProps) {
   const platforms = await allowed(listPlatforms(database(), viewer));
   const { admin } = messages[locale];
   const origin = siteOrigin(await headers());
+  const { publicPem } = await toolKey(await classSite());
+  const hints: Partial<Record<string, string>> = admin.hints;
   const form = { locale, url: "/api/lti/platforms" };
   const fields = (platform?: Platform) =>
     names.map((name) => (
@@ -35,30 +42,15 @@ export default async function PlatformsPage(props: PageProps) {
         name={name}
         label={admin.fields[name]}
         type={name.endsWith("Url") ? "url" : "text"}
-        defaultValue={platform?.[name]}
+        defaultValue={platform?.[name] ?? ""}
+        hint={hints[name]}
         readOnly={platform && (name === "issuer" || name === "clientId")}
-        required
+        required={name !== "audience"}
       />
     ));
   return (
     <Page>
       <h1>{admin.link}</h1>
-      <SettingsSection id="tool" title={admin.tool}>
-        <p>{admin.toolText}</p>
-        <dl>
-          {(["launch", "login", "jwks"] as const).map((route) => (
-            <div key={route}>
-              <dt>{admin[route]}</dt>
-              <dd className={styles.url}>{`${origin}/api/lti/${route}`}</dd>
-            </div>
-          ))}
-        </dl>
-      </SettingsSection>
-      <SettingsSection id="platform" title={admin.platform}>
-        <ActionForm {...form} submit={t.save} doneText={t.saved}>
-          {fields()}
-        </ActionForm>
-      </SettingsSection>
       {platforms.length > 0 && (
         <SettingsSection id="registered" title={admin.registered}>
           <ul className={styles.list}>
@@ -82,6 +74,36 @@ export default async function PlatformsPage(props: PageProps) {
           </ul>
         </SettingsSection>
       )}
+      <SettingsSection id="automatic" title={admin.automatic}>
+        <p>{admin.automaticText}</p>
+        <RegistrationLink
+          locale={locale}
+          submit={admin.createLink}
+          label={admin.registrationLink}
+          hint={admin.registrationHint}
+        />
+      </SettingsSection>
+      <SettingsSection id="tool" title={admin.tool}>
+        <p>{admin.toolText}</p>
+        <p>{admin.privacy}</p>
+        <div className={account.form}>
+          {(["launch", "login", "jwks"] as const).map((route) => (
+            <CopyField key={route} label={admin[route]} value={toolUrls(origin)[route]} />
+          ))}
+          <CopyField label={admin.pem} hint={admin.pemHint} value={publicPem} rows={4} />
+          <CopyField
+            label={admin.canvas}
+            hint={admin.canvasHint}
+            value={JSON.stringify(canvasConfiguration(origin), null, 2)}
+            rows={4}
+          />
+        </div>
+      </SettingsSection>
+      <SettingsSection id="platform" title={admin.platform}>
+        <ActionForm {...form} submit={t.save} doneText={t.saved}>
+          {fields()}
+        </ActionForm>
+      </SettingsSection>
     </Page>
   );
 }

@@ -7,7 +7,7 @@ export const POST = launchStep(async (form, request) => {
   const { returnUrl, jwt, locale } = await deepLinkResponse(
     await classSite(),
     form.get("ticket") ?? "",
-    form.get("item") ?? "",
+    form.getAll("item"),
     siteOrigin(request.headers),
   );
   const { back } = messages[locale];
@@ -15,6 +15,6 @@ export const POST = launchStep(async (form, request) => {
     locale,
     back,
     `<form method="post" action="${escapeHtml(returnUrl)}">${hiddenField("JWT", jwt)}<button>${back}</button></form>`,
-    { autoSubmit: true },
+    { script: "document.forms[0].submit()" },
   );
 });

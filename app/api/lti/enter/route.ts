@@ -1,44 +1,56 @@
-import { classSite, siteOrigin } from "@/lib/site/classes";
+import { classSite } from "@/lib/site/classes";
 import { signInHere, type Viewer, viewerOfRequest } from "@/lib/auth";
-import { cookieOf } from "@/lib/auth/session-cookie";
 import { accountFor } from "@/lib/classes/lti/accounts";
+import type { Launch } from "@/lib/classes/lti/claims";
 import { enterCourse } from "@/lib/classes/lti/courses";
-import { readTicket, redeemTicket } from "@/lib/classes/lti/tickets";
+import { issueTicket, readTicket, redeemTicket } from "@/lib/classes/lti/tickets";
 import { database } from "@/lib/db";
 import * as messages from "@/lib/i18n/messages/lti";
-import { Problem } from "@/lib/i18n/problem";
-import { browserCookie, framePage, hiddenField, launchStep, seeOther } from "../frame-page";
+import { browserOf } from "../browser-cookie";
+import { framePage, hiddenField, launchStep, requireOwnForm, seeOther } from "../frame-page";
 
-/** Signs in the browser that started the launch. In a frame, or in another browser, it asks first. */
+/**
+ * Signs in the browser that started the launch. In a frame, or in another browser, it asks first.
+ * Only the browser that started a launch may link it to the account that is signed in.
+ */
 export const GET = launchStep(async (query, request) => {
+  const db = database();
   const ticket = query.get("ticket") ?? "";
-  const { launch, browser } = await readTicket(database(), "enter", ticket);
-  const framed = request.headers.get("sec-fetch-dest") === "iframe";
-  if (!framed && cookieOf(request)(browserCookie) === browser)
-    return enter(request, ticket, await viewerOfRequest(request));
-  const t = messages[launch.locale];
-  return framePage(
-    launch.locale,
-    t.continueAs(launch.person.name),
-    `<p>${t.continueText}</p>
-    <form method="post" action="/api/lti/enter" target="_blank">${hiddenField("ticket", ticket)}<button>${t.open}</button></form>`,
-  );
+  const { launch, browser } = await readTicket(db, "enter", ticket);
+  if (browserOf(request) !== browser) return askFirst(launch, hiddenField("ticket", ticket));
+  await redeemTicket(db, "enter", ticket);
+  // Browsers leave this header out on plain http.
+  const destination = request.headers.get("sec-fetch-dest");
+  if (destination === null ? launch.framed : destination !== "document")
+    return askFirst(launch, hiddenField("own", await issueTicket(db, "enter-own", { launch })));
+  return enter(request, launch, await viewerOfRequest(request));
 });
 
-/** Someone else may have started this launch, so it is never linked to the account that is signed in. */
 export const POST = launchStep(async (form, request) => {
-  if (request.headers.get("origin") !== siteOrigin(request.headers))
-    throw new Problem("cross-site");
-  return enter(request, form.get("ticket") ?? "", null);
+  requireOwnForm(request);
+  const own = form.get("own");
+  const { launch } = await (own
+    ? redeemTicket(database(), "enter-own", own)
+    : redeemTicket(database(), "enter", form.get("ticket") ?? ""));
+  return enter(request, launch, own ? await viewerOfRequest(request) : null);
 });
+
+function askFirst({ locale, person }: Launch, field: string): Response {
+  const t = messages[locale];
+  return framePage(
+    locale,
+    t.continueAs(person.name),
+    `<p>${t.continueText}</p>
+    <form method="post" action="/api/lti/enter" target="_blank">${field}<button>${t.open}</button></form>`,
+  );
+}
 
 async function enter(
   request: Pick<Request, "headers">,
-  ticket: string,
+  launch: Launch,
   signedIn: Viewer | null,
 ): Promise<Response> {
   const site = await classSite();
-  const { launch } = await redeemTicket(site.db, "enter", ticket);
   const viewer = await accountFor(site.db, launch, signedIn);
   const path = await enterCourse(site, viewer, launch);
   await signInHere(site.db, viewer, request.headers);

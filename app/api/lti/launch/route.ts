@@ -1,29 +1,32 @@
-import { itemOptions } from "@/app/[locale]/classes/_parts/messages";
 import { classSite, siteOrigin } from "@/lib/site/classes";
+import { targetOf } from "@/lib/classes/assignments/catalog";
+import { offersFor } from "@/lib/classes/lti/deep-link";
 import { verifyLaunch } from "@/lib/classes/lti/launch";
 import { issueTicket } from "@/lib/classes/lti/tickets";
-import * as classes from "@/lib/i18n/messages/classes";
+import { getCourse } from "@/lib/content";
 import * as messages from "@/lib/i18n/messages/lti";
-import { escapeHtml, framePage, hiddenField, launchStep, seeOther } from "../frame-page";
+import { framePage, launchStep, newTabButton, seeOther } from "../frame-page";
+import { pickerPage } from "../picker";
 
 export const POST = launchStep(async (form, request) => {
-  const { db, catalog } = await classSite();
-  const { launch, browser } = await verifyLaunch(db, form, siteOrigin(request.headers));
-  // A POST from another site brings no cookies. The GET that follows does.
-  if (!launch.deepLink)
-    return seeOther(`/api/lti/enter?ticket=${await issueTicket(db, "enter", { launch, browser })}`);
+  const site = await classSite();
+  const { launch, browser } = await verifyLaunch(site.db, form, siteOrigin(request.headers));
   const { locale } = launch;
-  const options = itemOptions(catalog, locale).map(
-    ({ value, label }) => `<option value="${escapeHtml(value)}">${escapeHtml(label)}</option>`,
-  );
-  return framePage(
-    locale,
-    messages[locale].pick,
-    `<form method="post" action="/api/lti/deep-link">
-      ${hiddenField("ticket", await issueTicket(db, "pick", { launch }))}
-      <label for="item">${classes[locale].assignments.item}</label>
-      <select id="item" name="item">${options.join("")}</select>
-      <button>${messages[locale].pick}</button>
-    </form>`,
-  );
+  if (launch.deepLink)
+    return pickerPage({
+      locale,
+      ticket: await issueTicket(site.db, "pick", { launch }),
+      multiple: launch.deepLink.accept_multiple,
+      offers: await offersFor(site, launch),
+      modules: (await getCourse(locale)).modules,
+    });
+  if (launch.visitor) {
+    const t = messages[locale];
+    const item = site.catalog.items.get(launch.item ?? "");
+    const page = `/${locale}${item ? targetOf(item.id).path : ""}`;
+    return framePage(locale, t.preview, `<p>${t.previewText}</p>${newTabButton(page, t.open)}`);
+  }
+  // A POST from another site brings no cookies. The GET that follows does.
+  const ticket = await issueTicket(site.db, "enter", { launch, browser });
+  return seeOther(`/api/lti/enter?ticket=${ticket}`);
 });

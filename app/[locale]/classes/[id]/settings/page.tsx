@@ -1,15 +1,15 @@
 import { listAssignments } from "@/lib/classes/assignments/assignments";
 import { formatCode } from "@/lib/classes/members/codes";
-import { getConnection } from "@/lib/classes/lti/courses";
+import { getConnections } from "@/lib/classes/lti/connections";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
-import { Notice } from "@/lib/ui/primitives/notice";
 import styles from "../../_parts/classes.module.css";
 import { Choice, Input, TimeZoneChoice } from "../../_parts/fields.client";
 import { ActionDialog, ActionForm } from "../../_parts/forms.client";
 import { ClassFrame } from "../../_parts/frame";
 import { allowed, type ClassPage, openClass, type PageProps, titled } from "../../_parts/open-page";
 import { optionsOf } from "../../_parts/options";
+import { Connections } from "./connections";
 
 export const generateMetadata = titled((t) => t.nav.settings);
 
@@ -17,7 +17,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
   const page = await openClass(props, "/settings");
   const { t, locale, action, editable } = page;
   const { settings } = t;
-  const connection = await allowed(getConnection(page.scope));
+  const connections = await allowed(getConnections(page.scope));
   const firstDue = (await listAssignments(page.scope))[0]?.dueAt ?? null;
   const { name, timeZone, admission, code } = page.me.class;
   return (
@@ -56,7 +56,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
       )}
       {page.viewer.role !== "student" && <Copy page={page} firstDue={firstDue} />}
       <SettingsSection id="lms" title={ltiMessages[locale].title}>
-        <Connection page={page} connection={connection} />
+        <Connections page={page} {...connections} />
       </SettingsSection>
       <SettingsSection id="archive" title={settings.archive}>
         <p>{settings.archiveText}</p>
@@ -107,53 +107,5 @@ function Copy({ page, firstDue }: { page: ClassPage; firstDue: number | null }) 
         )}
       </ActionForm>
     </SettingsSection>
-  );
-}
-
-function Connection({
-  page,
-  connection,
-}: {
-  page: ClassPage;
-  connection: Awaited<ReturnType<typeof getConnection>>;
-}) {
-  const { action, time } = page;
-  const t = ltiMessages[page.locale];
-  if (!connection) return <p>{t.notConnected}</p>;
-  const { title, platform, syncedAt, syncAt, error, unmatched } = connection;
-  return (
-    <>
-      <p>
-        {t.connected(title, platform.name)} {syncedAt && t.synced(time(syncedAt))}
-      </p>
-      {error && (
-        <Notice tone="warn" title={t.failed(time(syncAt))} className={styles.block}>
-          <p className={styles.url}>{error}</p>
-        </Notice>
-      )}
-      {unmatched > 0 && <p>{t.unmatched(unmatched)}</p>}
-      {page.editable && (
-        <ActionForm
-          {...action("lms-roster")}
-          submit={t.roster}
-          doneText={t.rosterDone}
-          kind="secondary"
-        />
-      )}
-      <ActionForm
-        {...action("lms-grades")}
-        submit={t.grades}
-        doneText={t.gradesDone}
-        kind="secondary"
-      />
-      <div className={styles.block}>
-        <ActionDialog
-          {...action("lms-disconnect")}
-          label={t.disconnect}
-          description={t.disconnectText}
-          kind="danger"
-        />
-      </div>
-    </>
   );
 }

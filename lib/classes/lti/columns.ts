@@ -1,0 +1,186 @@
+/** Keeps one column (line item) in an LMS course for each graded assignment. */
+import { group, least } from "d3-array";
+import * as z from "zod";
+import type { Text } from "@/lib/contract/text";
+import type { Database } from "@/lib/db";
+import type { Locale } from "@/lib/i18n/locales";
+import type { Site } from "../access";
+import { appliesTo, type Assignment } from "../assignments/assignments";
+import { scopes } from "./claims";
+import { openService, type Service } from "./client";
+import { type Platform, webUrl } from "./platforms";
+
+type CourseRow = Awaited<ReturnType<Database["ltiCourse"]["findFirstOrThrow"]>>;
+export type Course = CourseRow & { readonly platform: Platform };
+export type Column = Awaited<ReturnType<Database["ltiColumn"]["findFirstOrThrow"]>>;
+
+/** If no launch has named the scopes, they are worth asking for. */
+export const isGranted = (course: CourseRow, scope: string): boolean =>
+  course.scopes?.split(" ").includes(scope) ?? true;
+
+export interface WantedColumn {
+  readonly resourceId: string;
+  readonly label: Text;
+  readonly points: number;
+  readonly assignmentIds: readonly string[];
+}
+
+/**
+ * Sections share an item's column if it has the same points for them. Otherwise they need columns
+ * of their own, because an LMS weighs a score by its column's maximum.
+ */
+export function wantedColumns(
+  assignments: readonly Assignment[],
+  students: readonly { section: string }[],
+): WantedColumn[] {
+  const graded = assignments.filter(
+    (each) =>
+      each.points > 0 &&
+      (each.section === "" || students.some((student) => appliesTo(each, student))),
+  );
+  const oldest = (some: readonly Assignment[]) => least(some, ({ id }) => id);
+  return [...group(graded, ({ item }) => item).values()].flatMap((ofItem) =>
+    [...group(ofItem, ({ points }) => points).values()].flatMap((same) => {
+      const first = oldest(same);
+      if (!first) return [];
+      const suffix = first === oldest(ofItem) ? "" : ` [${first.section}]`;
+      return {
+        resourceId: first.item + suffix,
+        label: { en: first.title.en + suffix, zh: first.title.zh + suffix },
+        points: first.points,
+        assignmentIds: same.map(({ id }) => id),
+      };
+    }),
+  );
+}
+
+/** Canvas answers under several host names, so only the rest of the URL identifies a column. */
+export function isSameColumn(a: string, b: string): boolean {
+  const [first, second] = [new URL(a), new URL(b)];
+  return first.pathname === second.pathname && first.search === second.search;
+}
+
+/** The column that gets the scores: a link's rather than one of ours, and then the first that we saw. */
+export function columnFor(columns: readonly Column[], resourceId: string): Column | undefined {
+  const candidates = columns.filter((column) => column.resourceId === resourceId);
+  return candidates.find(({ linked }) => linked) ?? candidates[0];
+}
+
+export function loadColumns(db: Database, courseId: string): Promise<Column[]> {
+  return db.ltiColumn.findMany({
+    where: { courseId },
+    orderBy: [{ createdAt: "asc" }, { url: "asc" }],
+  });
+}
+
+/** A launch names its link's column. That is the only way to recognize one without a resource id. */
+export async function recordLinkedColumn(
+  db: Database,
+  courseId: string,
+  url: string,
+  resourceId: string,
+): Promise<void> {
+  const known = (await loadColumns(db, courseId)).find((each) => isSameColumn(each.url, url));
+  if (known?.linked && known.resourceId === resourceId) return;
+  await saveColumn(db, { courseId, url: known?.url ?? url, resourceId, linked: true });
+}
+
+function saveColumn(
+  db: Database,
+  column: Pick<Column, "courseId" | "url" | "resourceId"> & Partial<Column>,
+): Promise<Column> {
+  const courseId_url = { courseId: column.courseId, url: column.url };
+  return db.ltiColumn.upsert({ where: { courseId_url }, create: column, update: column });
+}
+
+export async function forgetColumn(db: Database, { courseId, url }: Column): Promise<void> {
+  await db.ltiColumn.deleteMany({ where: { courseId, url } });
+}
+
+const lineItemType = "application/vnd.ims.lis.v2.lineitem+json";
+
+/** Loose, because an update must send back the fields that it does not change. */
+const lineItemSchema = z.looseObject({
+  id: webUrl,
+  scoreMaximum: z.coerce.number().catch(0),
+  resourceId: z.string().nullish(),
+  resourceLinkId: z.coerce.string().nullish(),
+});
+type LineItem = z.infer<typeof lineItemSchema>;
+
+/** Makes the stored columns match the LMS's list, and returns that list. */
+async function refreshColumns(
+  db: Database,
+  service: Service,
+  courseId: string,
+  listUrl: string,
+): Promise<LineItem[]> {
+  // Read first: a launch may record a column that is newer than the list.
+  const stored = await loadColumns(db, courseId);
+  const pages = await service.pages(listUrl, "application/vnd.ims.lis.v2.lineitemcontainer+json");
+  const listed = z.array(lineItemSchema).parse(pages.flat());
+  for (const column of stored)
+    if (!listed.some(({ id }) => isSameColumn(id, column.url))) await forgetColumn(db, column);
+  for (const item of listed) {
+    const known = stored.find(({ url }) => isSameColumn(url, item.id));
+    const linked = Boolean(item.resourceLinkId);
+    if (known && linked && !known.linked) await saveColumn(db, { ...known, linked });
+    if (!known && item.resourceId)
+      await saveColumn(db, { courseId, url: item.id, resourceId: item.resourceId, linked });
+  }
+  return listed;
+}
+
+/**
+ * Creates missing columns, updates maximums, and deletes a column of ours once a link has brought
+ * its own, as far as the LMS allows.
+ * @param attempt runs one change, and decides whether its failure stops the others
+ */
+export async function reconcileColumns(
+  site: Site,
+  course: Course,
+  wanted: readonly WantedColumn[],
+  attempt: (subject: string, change: () => Promise<void>) => Promise<unknown>,
+): Promise<void> {
+  const { db } = site;
+  const { id: courseId, lineItemsUrl } = course;
+  const scope = [scopes.columns, scopes.readColumns].find((each) => isGranted(course, each));
+  if (!lineItemsUrl || !scope) return;
+  const service = openService(site, course.platform, scope);
+  const listed = await refreshColumns(db, service, courseId, lineItemsUrl);
+  if (scope !== scopes.columns) return;
+  const columns = await loadColumns(db, courseId);
+  const itemOf = ({ url }: Column) => listed.find(({ id }) => isSameColumn(id, url));
+  const locale = await instructorLocale(db, course.classId);
+
+  for (const { resourceId, label, points } of wanted)
+    await attempt(label[locale], async () => {
+      const column = columnFor(columns, resourceId);
+      if (!column) {
+        const body = { resourceId, label: label[locale], scoreMaximum: points };
+        const created = await service.send("POST", lineItemsUrl, lineItemType, body);
+        const url = lineItemSchema.parse(JSON.parse(created)).id;
+        return void (await saveColumn(db, { courseId, url, resourceId, points }));
+      }
+      for (const other of columns)
+        if (column.linked && !other.linked && itemOf(other)?.resourceId === resourceId) {
+          await service.delete(other.url);
+          await forgetColumn(db, other);
+        }
+      // Only when the points change here, so that an instructor can reweigh a column in the LMS.
+      const item = itemOf(column);
+      if (!item || column.points === points) return;
+      if (item.scoreMaximum !== points)
+        await service.send("PUT", column.url, lineItemType, { ...item, scoreMaximum: points });
+      await saveColumn(db, { courseId, url: column.url, resourceId, points });
+    });
+}
+
+async function instructorLocale(db: Database, classId: string): Promise<Locale> {
+  const instructor = await db.classMember.findFirst({
+    where: { classId, role: "instructor", userId: { not: null } },
+    orderBy: { joinedAt: "asc" },
+    select: { user: { select: { locale: true } } },
+  });
+  return instructor?.user?.locale === "zh" ? "zh" : "en";
+}

@@ -1,0 +1,66 @@
+/** Keeps the LMS's own explanation of a failure, wherever in the response it is. */
+import * as oidc from "openid-client";
+import { visibleText } from "@/lib/i18n/names";
+
+export class ServiceError extends Error {
+  readonly status: number;
+  readonly url: string;
+  /** How many seconds the LMS's clock is ahead of ours, by the response's Date header. */
+  readonly clockAhead: number;
+
+  constructor(url: string, { status, statusText, headers }: Response, body: string) {
+    super(`HTTP ${status} ${explanationIn(body) || statusText} (${url})`);
+    this.status = status;
+    this.url = url;
+    this.clockAhead = Math.round((Date.parse(headers.get("date") ?? "") - Date.now()) / 1000) || 0;
+  }
+}
+
+/** OAuth uses the first two. Moodle uses `reason` or only the status line, and Canvas the others. */
+const explainingFields = [
+  "error",
+  "error_description",
+  "reason",
+  "message",
+  "errorMessage",
+  "errors",
+];
+
+function textsIn(value: unknown): string[] {
+  if (typeof value === "string") return [value];
+  if (Array.isArray(value)) return value.flatMap(textsIn);
+  if (typeof value !== "object" || value === null) return [];
+  return explainingFields.flatMap((name) => textsIn((value as Record<string, unknown>)[name]));
+}
+
+function explanationIn(body: string): string {
+  try {
+    return textsIn(JSON.parse(body)).join(": ").slice(0, 200);
+  } catch {
+    const text = body.trimStart().startsWith("<") ? /<title>([^<]*)/i.exec(body)?.[1] : body;
+    return (text ?? "").slice(0, 200).replace(/\s+/g, " ").trim();
+  }
+}
+
+/** Follows no redirect, and throws a {@link ServiceError} for anything but a success. */
+export async function fetchFromLms(url: string, options: RequestInit): Promise<Response> {
+  const response = await fetch(url, {
+    signal: AbortSignal.timeout(30_000),
+    ...options,
+    redirect: "manual",
+  });
+  if (!response.ok) throw new ServiceError(url, response, await response.text());
+  return response;
+}
+
+export function reasonOf(error: unknown): string {
+  return visibleText(describe(error)).slice(0, 400);
+}
+
+function describe(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  if (error instanceof oidc.AuthorizationResponseError)
+    return [error.error, error.error_description].filter(Boolean).join(": ");
+  if (error.cause instanceof ServiceError) return error.cause.message;
+  return error.cause instanceof Error ? `${error.message}: ${error.cause.message}` : error.message;
+}

@@ -1,0 +1,65 @@
+/** Names and Role Provisioning Services 2.0. */
+import * as z from "zod";
+import { Problem } from "@/lib/i18n/problem";
+import { requireEditable, type Role, type Scope, type Site } from "../access";
+import { repairAccount } from "./accounts";
+import { type LmsPerson, personOf, profileSchema, roleOf, scopes } from "./claims";
+import { openService } from "./client";
+import { type CourseChoice, chosenCourses } from "./connections";
+import { reasonOf } from "./errors";
+import type { Platform } from "./platforms";
+import { enrollPerson } from "./seats";
+
+const pageSchema = z.object({
+  members: z.array(
+    profileSchema.extend({
+      user_id: z.coerce.string(),
+      roles: z.array(z.string()),
+      status: z.string().nullish(),
+      lis_person_sourcedid: z.string().nullish(),
+    }),
+  ),
+});
+
+/** The course's active students and staff. */
+export async function fetchRoster(
+  site: Site,
+  platform: Platform,
+  url: string,
+): Promise<{ person: LmsPerson; role: Role }[]> {
+  const pages = await openService(site, platform, scopes.roster).pages(
+    url,
+    "application/vnd.ims.lti-nrps.v2.membershipcontainer+json",
+  );
+  return pages
+    .flatMap((page) => pageSchema.parse(page).members)
+    .flatMap((member) => {
+      const role = roleOf(member.roles);
+      if (!role || (member.status ?? "Active") !== "Active") return [];
+      return { person: personOf(member.user_id, member, member.lis_person_sourcedid), role };
+    });
+}
+
+/** Adds each course's members to the class, and matches those who are already in it. */
+export async function importMembers(scope: Scope, choice: CourseChoice): Promise<void> {
+  const { db } = scope;
+  await requireEditable(scope);
+  for (const course of await chosenCourses(scope, choice)) {
+    if (!course.membersUrl) throw new Problem("lti-no-service");
+    const roster = await fetchRoster(scope, course.platform, course.membersUrl).catch(
+      (error: unknown) => {
+        throw new Problem("lti-unreachable", { reason: reasonOf(error) });
+      },
+    );
+    const courseId = course.id;
+    const enrolled = await db.ltiEnrollment.findMany({ where: { courseId } });
+    const gone = new Set(enrolled.map(({ memberId }) => memberId));
+    for (const { person, role } of roster) {
+      await repairAccount(db, course.platform, person);
+      gone.delete((await enrollPerson(db, course, person, role)).id);
+    }
+    // Those who dropped the course keep their seats, but the LMS would refuse their scores.
+    for (const memberId of gone)
+      await db.ltiEnrollment.deleteMany({ where: { courseId, memberId } });
+  }
+}

@@ -1,0 +1,103 @@
+/** Matches the people whom an LMS names with the seats of a class. */
+import type { Database } from "@/lib/db";
+import type { Member, Role } from "../access";
+import { newInviteCode } from "../members/codes";
+import { claimSeat, mergeSeats } from "../members/join";
+import { isRealEmail, isRealName } from "./accounts";
+import type { LmsPerson } from "./claims";
+
+/**
+ * Finds or makes the person's seat, and records that they are in the course.
+ * @param userId their account, if they have launched. The seat is then free or their own.
+ */
+export async function enrollPerson(
+  db: Database,
+  { id: courseId, classId }: { id: string; classId: string },
+  person: LmsPerson,
+  role: Role,
+  userId?: string,
+): Promise<Member> {
+  const seat = await seatFor(db, classId, person, role, userId);
+  const key = { courseId, memberId: seat.id };
+  await db.ltiEnrollment.upsert({
+    where: { courseId_memberId: key },
+    create: key,
+    update: { courseId },
+  });
+  // The LMS only fills gaps: an instructor may have corrected the rest.
+  const details = {
+    name: isRealName(seat.name, person) ? seat.name : person.name,
+    email: isRealEmail(seat.email) ? seat.email : person.email || seat.email,
+    studentNumber: seat.studentNumber || person.studentNumber,
+  };
+  return db.classMember.update({ where: { id: seat.id }, data: details });
+}
+
+async function seatFor(
+  db: Database,
+  classId: string,
+  person: LmsPerson,
+  role: Role,
+  userId?: string,
+): Promise<Member> {
+  const { ltiUserId, email, studentNumber } = person;
+  const where = { classId_ltiUserId: { classId, ltiUserId } };
+  const known = await db.classMember.findUnique({ where });
+  if (known && isAvailable(known, userId)) return mergeWithRosterEntry(db, known, person, userId);
+  // A launch proves who someone is; a matching address or number only suggested it.
+  if (known)
+    await db.classMember.update({
+      where: { id: known.id },
+      data: { ltiUserId: null, ltiScores: "{}", enrollments: { deleteMany: {} } },
+    });
+  const seat = await findUnmatched(db, classId, userId, [
+    userId && { userId },
+    email && { email, role },
+    studentNumber && { studentNumber, role },
+  ]);
+  if (seat) return db.classMember.update({ where: { id: seat.id }, data: { ltiUserId } });
+  return db.classMember.upsert({
+    where,
+    create: { classId, ...person, role, inviteCode: newInviteCode() },
+    update: { ltiUserId },
+  });
+}
+
+const isAvailable = (seat: Member, userId: string | undefined): boolean =>
+  !userId || seat.userId === null || seat.userId === userId;
+
+/** The first seat without an LMS identity that one of the keys finds. */
+async function findUnmatched(
+  db: Database,
+  classId: string,
+  userId: string | undefined,
+  keys: readonly (Partial<Member> | "" | false | undefined)[],
+): Promise<Member | undefined> {
+  for (const key of keys) {
+    const seat =
+      key && (await db.classMember.findFirst({ where: { classId, ltiUserId: null, ...key } }));
+    if (seat && isAvailable(seat, userId)) return seat;
+  }
+  return undefined;
+}
+
+/** While the LMS hid a student's address and number, they may have got a second seat. */
+async function mergeWithRosterEntry(
+  db: Database,
+  known: Member,
+  { email, studentNumber }: LmsPerson,
+  userId: string | undefined,
+): Promise<Member> {
+  if (known.role !== "student" || isRealEmail(known.email)) return known;
+  const entry = await findUnmatched(db, known.classId, known.userId ?? userId, [
+    email && { email, role: "student" },
+    !known.studentNumber && studentNumber && { studentNumber, role: "student" },
+  ]);
+  if (!entry) return known;
+  if (known.userId) await claimSeat(db, { id: known.userId, email: known.email }, entry);
+  else await db.$transaction((tx) => mergeSeats(tx, known.id, entry.id));
+  return db.classMember.update({
+    where: { id: entry.id },
+    data: { leftAt: known.leftAt ?? undefined },
+  });
+}

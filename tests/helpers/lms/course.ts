@@ -1,0 +1,235 @@
+/** A course of the simulated LMS, with its roster and gradebook services. */
+export const spec = "https://purl.imsglobal.org/spec";
+const vocabulary = "http://purl.imsglobal.org/vocab";
+const inCourse = (role: string) => `${vocabulary}/lis/v2/membership#${role}`;
+
+export type Product = "moodle" | "canvas";
+export type LmsRole =
+  "teacher" | "assistant" | "student" | "designer" | "admin" | "test-student" | "observer";
+
+export interface LmsUser {
+  id: string;
+  role: LmsRole;
+  name?: string;
+  email?: string;
+  studentNumber?: string;
+  /** Moodle's "Switch role to Student". */
+  switched?: boolean;
+}
+
+const canvasRoles: Record<LmsRole, string[]> = {
+  teacher: [inCourse("Instructor")],
+  assistant: [
+    `${vocabulary}/lis/v2/membership/Instructor#TeachingAssistant`,
+    inCourse("Instructor"),
+  ],
+  student: [inCourse("Learner")],
+  designer: [inCourse("ContentDeveloper")],
+  admin: [`${vocabulary}/lis/v2/institution/person#Administrator`],
+  "test-student": [inCourse("Learner"), `${vocabulary}/lti/system/person#TestUser`],
+  observer: [inCourse("Mentor")],
+};
+
+/** Moodle knows only instructors and learners, and decides by a different capability in launches and rosters. */
+export function rolesOf(product: Product, user: LmsUser, where: "launch" | "roster"): string[] {
+  if (product === "canvas") return canvasRoles[user.role];
+  if (where === "roster") return [user.role === "teacher" ? "Instructor" : "Learner"];
+  return [inCourse(user.role === "student" || user.switched ? "Learner" : "Instructor")];
+}
+
+export interface LineItem {
+  label: string;
+  scoreMaximum: number;
+  resourceId?: string;
+  resourceLinkId?: string;
+}
+
+export interface ContentItem {
+  title: string;
+  custom: { item: string };
+  lineItem?: LineItem;
+}
+
+export interface LmsColumn extends LineItem {
+  id: string;
+  scores: Record<string, number>;
+  /** Those for whom Canvas shows a submission. */
+  submitted: Set<string>;
+  updatedAt: Record<string, number>;
+}
+
+interface Score {
+  userId: string;
+  timestamp: string;
+  activityProgress: string;
+  gradingProgress: string;
+  scoreGiven?: number;
+  scoreMaximum?: number;
+}
+
+export class Refusal extends Error {
+  readonly status: number;
+
+  constructor(status: number, reason: string) {
+    super(reason);
+    this.status = status;
+  }
+}
+
+interface Host {
+  readonly url: string;
+  readonly product: Product;
+  readonly sharesNames: boolean;
+}
+
+export class LmsCourse {
+  readonly members: LmsUser[] = [];
+  readonly links: ContentItem[] = [];
+  columns: LmsColumn[] = [];
+  scoreRequests = 0;
+  readonly id: string;
+  readonly #host: Host;
+  #columnsMade = 0;
+
+  constructor(host: Host, id: string) {
+    this.#host = host;
+    this.id = id;
+  }
+
+  /** Moodle's URLs have a query. */
+  url(path: string): string {
+    const { url, product } = this.#host;
+    return `${url}/courses/${this.id}/${path}${product === "moodle" ? "?type_id=1" : ""}`;
+  }
+
+  /** Canvas gives every assignment a column, whether or not the tool asked for one. */
+  addLink(link: ContentItem): void {
+    const resourceLinkId = String(this.links.push(link) - 1);
+    if (link.lineItem || this.#host.product === "canvas")
+      this.#addColumn({ label: link.title, scoreMaximum: 0, ...link.lineItem, resourceLinkId });
+  }
+
+  #addColumn(item: LineItem): LmsColumn {
+    const id = this.url(`lineitems/${this.#columnsMade++}`);
+    const column = { ...item, id, scores: {}, submitted: new Set<string>(), updatedAt: {} };
+    this.columns.push(column);
+    return column;
+  }
+
+  /** A student's course total. Like both products by default, it leaves out empty cells. */
+  totalOf(userId: string): { total: number; maximum: number } {
+    const graded = this.columns.filter(({ scores }) => userId in scores);
+    return {
+      total: graded.reduce((sum, { scores }) => sum + (scores[userId] ?? 0), 0),
+      maximum: graded.reduce((sum, { scoreMaximum }) => sum + scoreMaximum, 0),
+    };
+  }
+
+  profileOf({ name, email }: LmsUser): object {
+    return this.#host.sharesNames ? { name, email } : {};
+  }
+
+  /** Canvas's private keys hide the student number too. Moodle always sends it. */
+  numberOf({ studentNumber }: LmsUser): string | undefined {
+    return this.#host.sharesNames || this.#host.product === "moodle" ? studentNumber : undefined;
+  }
+
+  /** @param granted the scopes of the request's token */
+  async serve(request: Request, granted: readonly string[]): Promise<Response> {
+    const { method, headers } = request;
+    const url = new URL(request.url);
+    const [resource, columnId, scores] = url.pathname.split("/").slice(3);
+    function demand(scopes: string[], type?: string): void {
+      if (!scopes.some((scope) => granted.includes(`${spec}/${scope}`)))
+        throw new Refusal(401, "The token lacks the scope");
+      const sent = headers.get(method === "GET" ? "accept" : "content-type");
+      if (type && sent !== `application/vnd.ims.${type}+json`)
+        throw new Refusal(400, "Wrong media type");
+    }
+    const write = "lti-ags/scope/lineitem";
+
+    if (resource === "members") {
+      demand(["lti-nrps/scope/contextmembership.readonly"], "lti-nrps.v2.membershipcontainer");
+      const members = this.members
+        .filter(({ role }) => role !== "admin")
+        .map((user) => ({
+          ...this.profileOf(user),
+          user_id: user.id,
+          status: "Active",
+          roles: rolesOf(this.#host.product, user, "roster"),
+          lis_person_sourcedid: this.numberOf(user),
+        }));
+      return pageOf(url, members, (page) => ({ members: page }));
+    }
+    if (!columnId && method === "GET") {
+      demand([write, `${write}.readonly`], "lis.v2.lineitemcontainer");
+      return pageOf(url, this.columns.map(describe), (page) => page);
+    }
+    if (!columnId) {
+      demand([write], "lis.v2.lineitem");
+      return Response.json(describe(this.#addColumn(await readLineItem(request))), { status: 201 });
+    }
+    const column = this.columns.find(({ id }) => id === url.href.replace("/scores", ""));
+    if (!column) throw new Refusal(404, "Line item does not exist");
+    if (scores) {
+      demand(["lti-ags/scope/score"], "lis.v1.score");
+      this.#grade(column, (await request.json()) as Score);
+    } else if (method === "PUT") {
+      demand([write], "lis.v2.lineitem");
+      // Moodle erases the resource id of an update that leaves it out.
+      const { label, scoreMaximum, resourceId } = await readLineItem(request);
+      return Response.json(describe(Object.assign(column, { label, scoreMaximum, resourceId })));
+    } else {
+      demand([write]);
+      if (column.resourceLinkId) throw new Refusal(401, "The line item belongs to a link");
+      this.columns = this.columns.filter((each) => each !== column);
+    }
+    return new Response(null, { status: 204 });
+  }
+
+  #grade(column: LmsColumn, score: Score): void {
+    const { userId, scoreGiven, scoreMaximum } = score;
+    const moodle = this.#host.product === "moodle";
+    this.scoreRequests += 1;
+    const at = Date.parse(score.timestamp);
+    if (
+      !at ||
+      !score.activityProgress ||
+      !score.gradingProgress ||
+      (scoreGiven !== undefined && !scoreMaximum)
+    )
+      throw new Refusal(400, "Incorrect score received");
+    if (!this.members.some(({ id, role }) => id === userId && role === "student"))
+      throw moodle
+        ? new Refusal(400, "Incorrect score received")
+        : new Refusal(422, "User not found in course or is not a student");
+    // Moodle compares whole seconds, and refuses a second score within the same one.
+    const before = column.updatedAt[userId] ?? 0;
+    if (moodle ? Math.floor(at / 1000) <= Math.floor(before / 1000) : at < before)
+      throw new Refusal(moodle ? 409 : 400, "Refusing score with an earlier timestamp");
+    column.updatedAt[userId] = at;
+    if (score.activityProgress !== "Initialized") column.submitted.add(userId);
+    if (scoreGiven === undefined || !scoreMaximum || score.gradingProgress !== "FullyGraded")
+      delete column.scores[userId];
+    else column.scores[userId] = (scoreGiven * column.scoreMaximum) / scoreMaximum;
+  }
+}
+
+function describe({ id, label, scoreMaximum, resourceId, resourceLinkId }: LmsColumn): object {
+  return { id, label, scoreMaximum, resourceId, resourceLinkId };
+}
+
+async function readLineItem(request: Request): Promise<LineItem> {
+  const item = (await request.json()) as LineItem;
+  if (!item.label || typeof item.scoreMaximum !== "number") throw new Refusal(400, "Bad Request");
+  return item;
+}
+
+/** Pages of two, linked as in Canvas. */
+function pageOf<T>(url: URL, all: readonly T[], wrap: (page: T[]) => object): Response {
+  const end = Number(url.searchParams.get("from")) + 2;
+  const next = new URL(url);
+  next.searchParams.set("from", String(end));
+  const link = `<${next.href}>; rel="${end < all.length ? "next" : "last"}"`;
+  return Response.json(wrap(all.slice(end - 2, end)), { headers: { link } });
+}
