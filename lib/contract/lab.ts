@@ -2,31 +2,31 @@ import type { Text } from "./text";
 
 /** A file the student sees. */
 export interface LabFile {
-  /** Its name, such as `queue.ts`. The order of the files is that of the tabs. */
+  /** The file's name, such as `queue.ts`. The editor's tabs follow the order of the files. */
   readonly path: string;
-  /** Given: it stays as it is, whatever a student sends. */
+  /** Marks a given file. The student cannot change it. */
   readonly readonly?: boolean;
-  /** Of a file that is written: the stage with which the student opens it, by its group's id. */
+  /** For a file that the student writes: the id of the stage in which it is first needed. */
   readonly stage?: string;
   /**
-   * Of a given file, where its text is: a folder below labs/, such as "informer/solution" when the lab builds on what another one asks
-   * for. Absent, and for all other files: the lab's own starter/.
+   * For a given file: the folder below `labs/` that holds it, such as `informer/solution`. The
+   * default is the lab's own `starter/`.
    */
   readonly from?: string;
 }
 
-/** Where the text that a student starts with stands, relative to the lab's folder. */
+/** The path of a file's starter text, relative to the lab's folder. */
 export function starterPath(file: LabFile): string {
   return `${file.from === undefined ? "starter" : `../${file.from}`}/${file.path}`;
 }
 
 /** The stage after which the student has something complete, well before the lab's end. */
 export interface Milestone {
-  /** The last stage that belongs to it, by its group's id. */
+  /** The id of the milestone's last stage. */
   readonly stage: string;
-  /** What the student has then, in a few words. */
+  /** What the student has built by then, in a few words. */
   readonly title: Text;
-  /** Shown when it is reached: what works now, and what the other stages add. */
+  /** Shown at the milestone. Say what works now, and what the remaining stages add. */
   readonly built: Text;
 }
 
@@ -36,26 +36,28 @@ export interface Opening {
   readonly figure: { readonly name: string; readonly caption: Text; readonly text: Text };
   /** What to do next. The reader sees the first step whose test does not pass yet. Backticks mark code. */
   readonly steps: readonly { readonly test: string; readonly task: Text; readonly hint: Text }[];
-  /** Takes the place of the task when the stage is done. */
+  /** Replaces the task when the stage is finished. */
   readonly done: Text;
 }
 
 /** What labs/<lab>/lab.ts says of a lab. The folder's name is its id and never changes. */
 export interface LabDefinition {
-  /** The name of the lab's folder. Never changes: progress and links hang on it. */
+  /** The name of the lab's folder. Saved progress and links depend on it, so it never changes. */
   readonly id: string;
   /** What the student does, in a few words. */
   readonly title: Text;
-  /** What is built, and what it is good for: a sentence or two, for lists of labs. */
+  /** What the student builds and why, in a sentence or two. Shown in lists of labs. */
   readonly summary: Text;
-  /** Shown after a pass: what the student has now, and where it is at work in the world. A sentence or two. */
+  /** Shown after a pass. Say what the student has built and where real systems use it. */
   readonly built?: Text;
   /**
-   * Honest minutes of each stage, by the id of its group in tests.ts: what a good engineer needs who has read the lesson. At most 25; a stage that
-   * takes longer is two.
+   * The minutes that each stage takes a good engineer who has read the lesson, by the id of its
+   * group in `tests.ts`. Split a stage that takes more than 25.
    */
   readonly stages: Readonly<Record<string, number>>;
-  /** An early, complete success. Pages give its minutes apart from the rest, and results count towards it first. */
+  /**
+   * An early stopping point with a complete result. Pages show its minutes and progress separately.
+   */
   readonly milestone?: Milestone;
   /** Puts the first stage, with the first file, at the top of the lab's lesson. */
   readonly opening?: Opening;
@@ -63,19 +65,26 @@ export interface LabDefinition {
   readonly points: number;
   /** The files that the student sees, written or given. */
   readonly files: readonly LabFile[];
-  /** Ids of labs before it in the course whose references its student may read: its given files and its visible tests may hold them. */
+  /**
+   * Ids of earlier labs whose reference solutions this lab's given files and visible tests may use.
+   */
   readonly buildsOn: readonly string[];
   /** Id of the first test that the untouched starter must fail. */
   readonly startsAt: string;
   /**
-   * What the reference costs on the server, in fuel; a student's code may take ten times as much. `npm run generate -- <lab>` writes it. Left out, each
-   * build measures it, which takes some seconds.
+   * The fuel (counted work) that the reference solution uses on the server. A student's code may
+   * use ten times as much. `npm run generate -- <lab>` writes it. Without it, every build spends a
+   * few seconds measuring it.
    */
   readonly referenceFuel?: number;
-  /** `memoryMb`: what the student's code may take, 64 unless given. `fuel`: the least that it may take, so that solutions keep passing when the tests get cheaper. `wallMs` has no effect: no clock decides a verdict. */
+  /**
+   * `memoryMb` limits the student's memory, and is 64 by default. `fuel` is a minimum for the fuel
+   * limit, so that solutions keep passing when the tests become cheaper.
+   */
   readonly limits?: {
     readonly memoryMb?: number;
     readonly fuel?: number;
+    /** @deprecated Ignored. It is accepted so that older labs still compile. */
     readonly wallMs?: number;
   };
 }

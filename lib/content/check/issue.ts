@@ -3,44 +3,42 @@
  * docs/authoring-lessons.md is generated from this list.
  */
 export const issueCodes = {
-  "file-missing": "A file that course.yaml promises does not exist.",
-  "file-unexpected": "A file or folder lies under content/ that course.yaml does not name.",
-  "file-encoding": "A file is not saved as UTF-8, or was damaged when it was.",
-  "yaml-syntax": "YAML that cannot be read, or would lose a part of a value.",
-  "field-invalid": "A field is missing, unknown or not of its form.",
-  "id-duplicate": "Two things carry the same id.",
+  "file-missing": "A file that course.yaml requires does not exist.",
+  "file-unexpected": "A file or folder in content/ is not listed in course.yaml.",
+  "file-encoding": "A file is not UTF-8, or was damaged by a conversion to UTF-8.",
+  "yaml-syntax": "The YAML is invalid, or part of a value would be lost.",
+  "field-invalid": "A field is missing, unknown or invalid.",
+  "id-duplicate": "An id is used twice.",
   "reference-unknown":
-    "An id names nothing: a lesson, lab, heading, glossary entry or figure that does not exist.",
-  "front-matter-missing": "The file does not begin with a front matter between two lines of ---.",
-  "mdx-syntax": "MDX that cannot be compiled, most often for a `{` or `<` in running text.",
-  "mdx-expression": "Words between braces in running text: MDX would run them as code.",
-  "mdx-import": "Lessons import and export nothing; components are there already.",
-  "heading-level":
-    "Headings are ## and ###; the title is in the front matter, and ### stands below a ##.",
-  "heading-id":
-    "A heading lacks its id, written {#like-this} at its end, or the id is not of that form.",
+    "An id refers to a lesson, lab, heading, glossary entry or figure that does not exist.",
+  "front-matter-missing": "The file does not begin with front matter between two lines of ---.",
+  "mdx-syntax": "The MDX does not compile, usually because of a `{` or `<` in a paragraph.",
+  "mdx-expression": "A paragraph has text in braces, which MDX would run as code.",
+  "mdx-import": "A text uses `import` or `export`. Components need no import.",
+  "heading-level": "A heading is neither ## nor ###, or a ### has no ## above it.",
+  "heading-id": "A heading does not end with a valid id, such as {#my-id}.",
   "component-unknown": "No component has this name.",
-  "component-props": "A component's property is missing, unknown or not of its form.",
+  "component-props": "A component's property is missing, unknown or invalid.",
   "code-language": "A code block names no language, or one that is not highlighted here.",
-  "code-meta": "What stands after a code block's language cannot be read.",
-  "table-caption": 'A table stands outside <Table caption="…">.',
+  "code-meta": "The options after a code block's language are invalid.",
+  "table-caption": 'A table is not inside `<Table caption="…">`.',
   "emphasis-literal":
-    "Asterisks or underscores would be shown as they are, because they stand where they cannot mark anything.",
+    "Asterisks or underscores would be shown literally instead of marking emphasis.",
   "markup-literal":
-    "A footnote, link, heading, list, callout or formula would be shown as it is written: for a Chinese sign, a missing space, or because it is another system's markup.",
-  "code-indented": "Lines indented by four spaces: a code block stands between fences here.",
+    "A footnote, link, heading, list, callout or formula would be shown literally. The cause is Chinese punctuation, a missing space or unsupported markup.",
+  "code-indented": "A code block is indented by four spaces. Use a fenced block.",
   "image-alt": "An image has no text alternative, or one in the other language.",
-  "image-file":
-    "An image that is not there, that browsers do not show, or that lies on another server.",
+  "image-file": "An image is missing, has an unsupported format, or is on another server.",
   "quiz-answer":
     "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",
-  "lab-unnamed": "A lab that no lesson names, so that students do not find it.",
-  "translation-order": "A translation's headings are not those of its source, in the same order.",
+  "lab-unnamed": "No lesson lists this lab, so students cannot find it.",
+  "translation-order":
+    "A translation's headings differ from those of its source, or are in another order.",
   "translation-missing": "A section of the source is not translated yet.",
   "translation-stale": "The source of a translated section has changed since it was translated.",
-  "translation-unstamped": "A translation that was never stamped as one.",
-  "text-unwritten": "A new lesson still has words that `npm run new` put there.",
-  "text-unrendered": "A text that passes all other checks, and yet cannot be shown.",
+  "translation-unstamped": "`npm run stamp-translation` has never been run for this translation.",
+  "text-unwritten": "A new lesson still has placeholder text from `npm run new`.",
+  "text-unrendered": "A text passes all other checks, but fails to render.",
 } as const;
 
 export type IssueCode = keyof typeof issueCodes;

@@ -14,62 +14,58 @@ export interface ComponentDoc {
 /** Everything an MDX text may name with a capital letter. lib/ui/mdx renders them. */
 export const componentDocs = {
   Callout: {
-    use: "A remark beside the main line: a note, a tip, or a warning.",
+    use: "A note, tip or warning, set apart from the main text.",
     props: z.strictObject({
       kind: z
         .enum(["note", "tip", "warning"])
-        .describe("What kind of remark: sets colour, icon and the spoken label."),
-      title: words.optional().describe("Instead of the kind's own name."),
+        .describe("Sets the color, the icon and the label for screen readers."),
+      title: words.optional().describe("Replaces the default title."),
     }),
     example:
-      '<Callout kind="warning" title="Forget what you forgave">\n\nText with a blank line around it.\n\n</Callout>',
+      '<Callout kind="warning" title="Call Forget after a success">\n\nText with a blank line around it.\n\n</Callout>',
   },
   Changed: {
-    use: "What is different since a version. It is folded: the reader sees version and title, and opens the rest.",
+    use: "A collapsed note about a change in some version. The reader sees the version and the title, and can expand the rest.",
     props: z.strictObject({
-      since: words.describe(
-        "Version or date from which it holds, as it is to be read: `client-go 0.30`.",
-      ),
-      title: words.optional().describe("What it is about, in a few words."),
+      since: words.describe("The version or date of the change, such as `client-go 0.30`."),
+      title: words.optional().describe("The subject of the change, in a few words."),
     }),
     example:
       '<Changed since="client-go 0.30" title="typed queues">\n\nText with a blank line around it.\n\n</Changed>',
   },
   Table: {
-    use: "Wraps a Markdown table: caption, and a frame that scrolls sideways on narrow screens. Every table needs one.",
+    use: "Gives a Markdown table a caption, and lets it scroll sideways on narrow screens. Every table needs one.",
     props: z.strictObject({ caption: words.describe("What the table shows.") }),
     example:
       '<Table caption="Default limits">\n\n| Limiter | Constant |\n| --- | --- |\n| per item | 5 ms |\n\n</Table>',
   },
   Term: {
-    use: "A word of the glossary (`content/glossary.yaml`): its definition opens on a click, tap, Enter, or hover, without JavaScript.",
+    use: "A term from `content/glossary.yaml`. Its definition opens on click, tap, Enter or hover, without JavaScript.",
     props: z.strictObject({ id: id.describe("Id of the glossary entry.") }),
     example: '<Term id="level-triggered">level-triggered</Term>',
   },
   Figure: {
-    use: "An interactive figure of a lab. What stands inside is its text alternative: shown until the figure runs, without JavaScript, and below it afterwards as a description that can be opened.",
+    use: "An interactive figure from a lab. The enclosed text is its text alternative, which is shown until the figure loads or if JavaScript is off. After that, the reader can expand the text below the figure.",
     props: z.strictObject({
       name: id.describe("The figure's name in `labs/views.ts`."),
       caption: words.describe("What it shows, in one line."),
     }),
     example:
-      '<Figure name="workqueue" caption="A queue, step by step">\n\nWhat a reader would see and learn, in words.\n\n</Figure>',
+      '<Figure name="workqueue" caption="A queue, step by step">\n\nA description of what the figure teaches.\n\n</Figure>',
   },
   Diagram: {
-    use: "A drawing in the course's own grammar; its parts are the components below, placed in user units (one unit is one pixel at full width). Text in a drawing is in the lesson's language.",
+    use: "A drawing made of the components below. One unit is one pixel at full width. Write its labels in the lesson's language.",
     props: z.strictObject({
       width: size.describe("Width in units; 640 fills the reading column."),
       height: size.describe("Height in units."),
-      alt: words.describe(
-        "The text alternative: what a sighted reader takes from it, not what it looks like.",
-      ),
-      caption: words.optional().describe("A line below it."),
+      alt: words.describe("The text alternative. Say what the diagram means, not how it looks."),
+      caption: words.optional().describe("A caption below the diagram."),
     }),
     example:
       '<Diagram width="640" height="120" alt="Handlers add keys to the queue; a worker takes them out." caption="…">\n  <Process x="0" y="30" w="120" h="60" label="Handlers" />\n  <Message x1="120" y1="60" x2="220" y2="60" label="Add" />\n  <Queue x="220" y="40" w="200" h="40" items="a,b,c" label="queue" />\n</Diagram>',
   },
   Process: {
-    use: "In a diagram: something that runs. A rounded box.",
+    use: "A process in a diagram, drawn as a rounded box.",
     props: z.strictObject({
       x: point.describe("Left edge."),
       y: point.describe("Top edge."),
@@ -81,7 +77,7 @@ export const componentDocs = {
     example: '<Process x="0" y="0" w="120" h="60" label="worker" note="one of N" />',
   },
   Store: {
-    use: "In a diagram: something that keeps. A cylinder.",
+    use: "A data store in a diagram, drawn as a cylinder.",
     props: z.strictObject({
       x: point.describe("Left edge."),
       y: point.describe("Top edge."),
@@ -93,7 +89,7 @@ export const componentDocs = {
     example: '<Store x="0" y="0" w="120" h="70" label="Indexer" />',
   },
   Queue: {
-    use: "In a diagram: things in order, or a set of them. A slotted bar.",
+    use: "A queue or set in a diagram, drawn as a bar with slots.",
     props: z.strictObject({
       x: point.describe("Left edge."),
       y: point.describe("Top edge."),
@@ -102,35 +98,33 @@ export const componentDocs = {
       items: z
         .string()
         .optional()
-        .describe(
-          "What the slots hold, separated by commas; an empty slot is an empty word (`a,b,,`).",
-        ),
+        .describe("The items, separated by commas. `a,b,,` has two items and two empty slots."),
       label: words.describe("Its name, above the bar."),
     }),
     example: '<Queue x="0" y="20" w="200" h="40" items="a,b,," label="queue" />',
   },
   Message: {
-    use: "In a diagram: something that goes from one to another. An arrow.",
+    use: "A message or call in a diagram, drawn as an arrow.",
     props: z.strictObject({
-      x1: point.describe("Start."),
-      y1: point.describe("Start."),
-      x2: point.describe("Tip."),
-      y2: point.describe("Tip."),
-      label: words.optional().describe("What goes there."),
+      x1: point.describe("The x coordinate of the start."),
+      y1: point.describe("The y coordinate of the start."),
+      x2: point.describe("The x coordinate of the arrowhead."),
+      y2: point.describe("The y coordinate of the arrowhead."),
+      label: words.optional().describe("The text on the arrow."),
       dashed: z
         .boolean()
         .optional()
-        .describe("Write `dashed` for what happens later or only sometimes."),
+        .describe("Write `dashed` for a message that is delayed or optional."),
     }),
     example: '<Message x1="0" y1="20" x2="90" y2="20" label="Done" dashed />',
   },
   Words: {
-    use: "In a diagram: a line of text.",
+    use: "A line of text in a diagram.",
     props: z.strictObject({
       x: point.describe("Left edge, or the middle with `center`."),
       y: point.describe("Baseline."),
       text: words.describe("The text."),
-      center: z.boolean().optional().describe("Write `center` to centre it on x."),
+      center: z.boolean().optional().describe("Write `center` to center the text on `x`."),
     }),
     example: '<Words x="320" y="110" text="time →" center />',
   },

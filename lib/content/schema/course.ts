@@ -4,12 +4,12 @@ import { id, text, words } from "./text";
 
 export const lessonEntry = z.strictObject({
   id: id.describe(
-    "Stable id: the lesson's address (`/en/learn/<id>`), and the name under which progress is kept. Never changes.",
+    "The permanent id. The lesson's URL (`/en/learn/<id>`) and saved progress depend on it.",
   ),
   path: words
     .optional()
     .describe(
-      "Folder below `content/`; `<module>/<id>` unless given. Rename folders by this field, not by the id.",
+      "The folder below `content/`, by default `<module>/<id>`. To rename the folder, set this field and keep the id.",
     ),
   short: text
     .optional()
@@ -23,14 +23,14 @@ export const lessonEntry = z.strictObject({
   planned: text
     .optional()
     .describe(
-      "Title of a lesson that is yet to be written: it is on the course map and nothing more. Remove when the files exist.",
+      "The title of a lesson that is not written yet, and appears only on the course map. Remove it when the files exist.",
     ),
 });
 
 export const moduleEntry = z.strictObject({
   id: id.describe("Stable id of the module."),
   title: text.describe("Title, in both languages."),
-  summary: text.describe("What one understands after it: one sentence."),
+  summary: text.describe("What the module teaches, in one sentence."),
   lessons: z.array(lessonEntry).min(1).describe("Lessons in the order of study."),
 });
 

@@ -11,7 +11,7 @@ import { quizOption, quizQuestion, quizSchema } from "./quiz";
 /** The pages with parts generated from the schemas. */
 export const docsFiles = ["docs/authoring-lessons.md", "docs/self-hosting.md"] as const;
 
-/** Makes what stands between `<!-- generated: name -->` and `<!-- end -->`, by name. */
+/** Generates the text between `<!-- generated: name -->` and `<!-- end -->`, by name. */
 export type Makers = Readonly<Record<string, () => string>>;
 
 const schemaMakers: Makers = {
@@ -37,7 +37,7 @@ const schemaMakers: Makers = {
       .join("\n\n"),
   codes: () =>
     table(
-      ["Code", "Means"],
+      ["Code", "Meaning"],
       Object.entries(issueCodes).map(([code, means]) => [`\`${code}\``, means]),
     ),
   settings: () =>
@@ -51,7 +51,7 @@ const schemaMakers: Makers = {
     ),
 };
 
-/** A page with its generated parts made anew; from the schemas unless told otherwise. */
+/** Regenerates a page's generated parts, by default from the schemas. */
 export function fillDocs(markdown: string, makers = schemaMakers): string {
   return markdown.replace(
     /(<!-- generated: ([a-z-]+) -->\n)[\s\S]*?(<!-- end -->)/g,
@@ -77,23 +77,21 @@ function fieldTable(schema: z.ZodObject): string {
       type.description ?? "",
     ];
   });
-  return table(["Field", "Form", "Meaning"], rows);
+  return table(["Field", "Type", "Meaning"], rows);
 }
 
 /** A schema in a few words. */
 function form(type: z.ZodType): string {
   if (type instanceof z.ZodOptional) return form(type.unwrap() as z.ZodType);
   if (type instanceof z.ZodEnum) return type.options.map((option) => `\`${option}\``).join(" or ");
-  if (type instanceof z.ZodArray) return `list of ${form(type.element as z.ZodType)}`;
+  if (type instanceof z.ZodArray) return `list (${form(type.element as z.ZodType)})`;
   if (type instanceof z.ZodRecord) return "map";
   if (type instanceof z.ZodObject)
-    return Object.keys(type.shape).join() === "en,zh"
-      ? "text in `en` and `zh`"
-      : "entry, see below";
+    return Object.keys(type.shape).join() === "en,zh" ? "text in `en` and `zh`" : "object";
   if (type instanceof z.ZodNumber) return "number";
-  if (type instanceof z.ZodBoolean) return "yes or no";
-  if (type instanceof z.ZodURL) return "web address";
-  if (type instanceof z.ZodUnion) return "day";
+  if (type instanceof z.ZodBoolean) return "boolean";
+  if (type instanceof z.ZodURL) return "URL";
+  if (type instanceof z.ZodUnion) return "date";
   if (type instanceof z.ZodPipe) return form(type.in as z.ZodType);
   return "text";
 }

@@ -21,25 +21,32 @@ export const frontMatterSchema = z.strictObject({
   summary: prose.describe(
     "One or two sentences: shown below the title, on the course map and in search results.",
   ),
-  minutes: z.int().min(1).max(120).describe("Honest reading minutes, without the lab."),
+  minutes: z
+    .int()
+    .min(1)
+    .max(120)
+    .describe("A realistic reading time in minutes, without the lab."),
   updated: day.describe("The day on which the facts were last checked, as `2026-11-20`."),
   objectives: z
     .array(prose)
     .min(1)
     .max(8)
     .describe("What the reader can do afterwards; each begins with a verb."),
-  sources: z.array(sourceEntry).optional().describe("What the lesson draws on; listed at its end."),
+  sources: z
+    .array(sourceEntry)
+    .optional()
+    .describe("The lesson's references, which are listed at its end."),
   source: z
     .enum(locales)
     .optional()
     .describe(
-      "The language that was written first; `en` unless given. Must be the same in every translation.",
+      "The language that was written first; `en` by default. Must be the same in every translation.",
     ),
   translated: z
     .record(id, z.string().regex(/^[0-9a-f]{10}$/))
     .optional()
     .describe(
-      "Translations only; written by `npm run stamp-translation -- <lesson>`, not by hand. Section id → hash of the source section that was translated.",
+      "Only in translations. Maps each section's id to a hash of the original. `npm run stamp-translation` writes it.",
     ),
 });
 

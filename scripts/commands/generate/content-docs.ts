@@ -1,4 +1,4 @@
-/** Writes the generated parts of the documentation anew; unit tests fail while they are stale. Part of `npm run generate`. */
+/** Regenerates the tables in the documentation; unit tests fail while they are stale. Part of `npm run generate`. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { docsFiles, fillDocs } from "@/lib/content/schema/docs";
 import { projectPath } from "@/lib/content/files/root";

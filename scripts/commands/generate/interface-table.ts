@@ -16,15 +16,20 @@ export function interfaceTable(file: string, name: string): string {
   if (found === undefined) throw new Error(`${file} has no interface "${name}"`);
   const rows = found.members.map((member) => [
     `\`${signature(member, source)}\``,
-    ts.isPropertySignature(member)
-      ? `\`${oneLine(member.type?.getText(source)).replace(/^readonly |(?<=[{;] )readonly /g, "")}\``
-      : "",
+    ts.isPropertySignature(member) ? `\`${typeOf(member, source)}\`` : "",
     meaning(member, `${name}.${member.name?.getText(source)} in ${file}`),
   ]);
   const columns = rows.some(([, type]) => type !== "") ? [0, 1, 2] : [0, 2];
   return [["", "Type", "Meaning"], ["---", "---", "---"], ...rows]
     .map((row) => `| ${columns.map((at) => row[at]?.replaceAll("|", "\\|")).join(" | ")} |`)
     .join("\n");
+}
+
+/** A field's type, without `readonly` and without deprecated members. */
+function typeOf(member: ts.PropertySignature, source: ts.SourceFile): string {
+  return oneLine(member.type?.getText(source))
+    .replace(/\/\*\* @deprecated .*?\*\/[^;]*; /g, "")
+    .replace(/^readonly |(?<=[{;] )readonly /g, "");
 }
 
 /** A field's name, or a method's with those of its parameters. */

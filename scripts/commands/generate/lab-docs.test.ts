@@ -10,6 +10,7 @@ test("the page about labs is what the types say (else: npm run generate)", () =>
   const written = readFileSync(path.join(root, labDocsFile), "utf8");
   expect(written).toBe(fillLabDocs(written));
   expect(written).toContain("| `startsAt` |");
+  expect(written).not.toContain("wallMs");
 });
 
 test("an interface becomes a table, and a member without a comment is named", () => {

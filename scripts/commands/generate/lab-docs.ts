@@ -8,7 +8,7 @@ export const labDocsFile = "docs/authoring-labs.md";
 const contract = path.join(root, "lib/contract/lab.ts");
 const testApi = path.join(root, "lib/grader/harness/api.ts");
 
-/** The page about labs with its tables made anew from the types that labs are written against. */
+/** Regenerates the tables of the lab guide from the types that labs use. */
 export const fillLabDocs = (markdown: string): string =>
   fillDocs(markdown, {
     lab: () => interfaceTable(contract, "LabDefinition"),
