@@ -33,5 +33,6 @@ export default defineLab({
   ],
   buildsOn: [],
   startsAt: "owned.service",
-  referenceFuel: 2273,
+  referenceFuel: 1032,
+  limits: { fuel: 22730 },
 });
