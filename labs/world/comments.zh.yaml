@@ -15,6 +15,8 @@
   zh: 字段选择器可以使用的对象字段，按路径查找。
 - en: What every resource can be selected by.
   zh: 所有资源都支持的字段。
+- en: The selection of a request without selectors.
+  zh: 请求没有选择器时使用，选中所有对象。
 - en: "Which objects the options of a list or a watch select: a SelectionPredicate of k8s.io/apiserver/pkg/storage. Throws what the selectors' parsers throw."
   zh: list 或 watch 的选项选中哪些对象，对应 k8s.io/apiserver/pkg/storage 的 SelectionPredicate。选择器无法解析时，抛出解析器的错误。
 - en: The API writes times as text, to the second; a component's clock counts milliseconds from the beginning of the simulation.
