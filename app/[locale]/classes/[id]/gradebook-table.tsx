@@ -198,7 +198,7 @@ export function Legend({ page: { t, locale } }: { page: ClassPage }) {
     ["open", "·", t.status.open],
     ["open", "*", t.work.overridden],
     ["open", "!", t.work.stuck],
-    ["open", "≈", t.work.mostlyReference],
+    ["reference", "≈", t.work.mostlyReference],
     ["open", "°", t.work.openedReference],
   ];
   return (

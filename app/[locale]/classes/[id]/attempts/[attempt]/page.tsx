@@ -80,7 +80,7 @@ export default async function AttemptPage(props: PageProps<"id" | "attempt">) {
             <strong>
               {result.basis === "excused" ? t.status.excused : `${result.score}/${result.maximum}`}
             </strong>{" "}
-            {flagsOf(page, result).join(" · ")}{" "}
+            {flagsOf(page, result).map((flag) => `· ${flag} `)}
             {page.editable && (
               <AdjustButtons
                 page={page}
