@@ -35,22 +35,22 @@ function isSchedule(pattern: string): boolean {
 /** How the site is reached. */
 const listening = {
   PORT: z.coerce.number().int().min(1).max(65535).default(3000).describe("Port to serve on."),
-  HOST: z.string().trim().min(1).default("0.0.0.0").describe("Address to listen on."),
+  HOST: z.string().trim().min(1).default("0.0.0.0").describe("IP address to listen on."),
   TRUST_PROXY: z
     .enum(["0", "1"])
     .default("0")
     .describe(
-      "`1`: believe `X-Forwarded-For` from the proxy in front of this server. Leave it out where there is none: then the header is dropped, or visitors could choose their own address.",
+      "`1`: trust the `X-Forwarded-For` header. Set it only behind a proxy, or visitors can fake their IP address.",
     ),
   NEXTAUTH_URL: z
     .string()
     .regex(
       /^https?:\/\/[^/?#\s]+(\/|\/api\/auth\/?)?$/,
-      "must be the address of the site's first page, such as https://learn.example.org. A sub-path is not supported: give the site a host name or port of its own",
+      "must be the URL of the site's home page, such as https://learn.example.org. A sub-path is not supported: give the site a host name or port of its own",
     )
     .optional()
     .describe(
-      "The site's public address, such as `https://learn.example.org`. Needed behind a proxy and for sign-in with other providers.",
+      "The site's public URL, such as `https://learn.example.org`. Needed behind a proxy and for sign-in with other providers.",
     ),
 };
 
@@ -73,26 +73,28 @@ export const environmentSchema = z
       .refine((url) => url.startsWith("file:") || !cutsCredentialsShort(url), encodeCredentials)
       .optional()
       .describe(
-        "`postgresql://…` for PostgreSQL, `file:…` for another SQLite file; `reconcile.db` in `DATA_DIR` if absent.",
+        "`postgresql://…` for PostgreSQL, or `file:…` for SQLite. The default is `reconcile.db` in `DATA_DIR`.",
       ),
     NEXTAUTH_URL: listening.NEXTAUTH_URL,
     NEXTAUTH_SECRET: secret
       .optional()
       .describe(
-        "Key of the sessions, 32 characters or more; generated into `DATA_DIR/secrets.json` if absent.",
+        "Key that protects sessions, at least 32 characters. By default it is generated and saved in `DATA_DIR/secrets.json`.",
       ),
-    GRADE_SECRET: secret.optional().describe("Key of the grades' signatures; likewise."),
+    GRADE_SECRET: secret
+      .optional()
+      .describe("Key that signs grades, with the same minimum length and default."),
     GITHUB_ID: optional.describe(
-      "Client id of a GitHub OAuth app, for sign-in with GitHub. Its callback address is `/api/auth/callback/github`.",
+      "Client ID of a GitHub OAuth app, for sign-in with GitHub. The callback path is `/api/auth/callback/github`.",
     ),
     GITHUB_SECRET: optional.describe("That app's client secret."),
     OIDC_ISSUER: z
       .url()
       .optional()
       .describe(
-        "Issuer of an OpenID Connect provider, which must vouch for people's e-mail addresses (`email_verified`, or see `OIDC_TRUST_EMAIL`). Its callback address is `/api/auth/callback/oidc`.",
+        "Issuer URL of an OpenID Connect provider. It must send `email_verified`, unless you set `OIDC_TRUST_EMAIL`. The callback path is `/api/auth/callback/oidc`.",
       ),
-    OIDC_CLIENT_ID: optional.describe("Client id at that provider."),
+    OIDC_CLIENT_ID: optional.describe("Client ID at that provider."),
     OIDC_CLIENT_SECRET: optional.describe("Client secret at that provider."),
     OIDC_TRUST_EMAIL: z
       .enum(["0", "1"])
@@ -106,7 +108,7 @@ export const environmentSchema = z
       .min(1)
       .max(40)
       .default("Single sign-on")
-      .describe("What that provider's button says."),
+      .describe("The label of that provider's sign-in button."),
     GRADER_SIZE: z.coerce
       .number()
       .int()
@@ -123,7 +125,7 @@ export const environmentSchema = z
       .max(64)
       .optional()
       .describe(
-        "Processes that serve pages. By default one per four cores, or one per core with `ROLE=web`; at most 4.",
+        "How many processes serve pages. By default one per four cores, or one per core with `ROLE=web`; at most 4.",
       ),
     ROLE: z
       .enum(["all", "web", "grader"])
@@ -133,7 +135,7 @@ export const environmentSchema = z
       .enum(["embedded", "pg-boss"])
       .optional()
       .describe(
-        "`embedded` or `pg-boss`. The default is `pg-boss` on PostgreSQL with `ROLE=web` or `grader`.",
+        "The grading queue: `embedded` or `pg-boss`. The default is `pg-boss` on PostgreSQL with `ROLE=web` or `ROLE=grader`, and `embedded` otherwise.",
       ),
     TRUST_PROXY: listening.TRUST_PROXY,
     REGISTRATION: z
@@ -143,7 +145,7 @@ export const environmentSchema = z
     REGISTRATION_DOMAINS: domains
       .optional()
       .describe(
-        "Only addresses at these domains or their subdomains can sign up: `example.edu, example.org`.",
+        "Only e-mail addresses at these domains or their subdomains can sign up: `example.edu, example.org`.",
       ),
     REQUIRE_SIGN_IN: z
       .enum(["0", "1"])
@@ -164,13 +166,13 @@ export const environmentSchema = z
       .describe(
         "Mail server for password resets: `smtps://user:password@mail.example.org`, or `smtp://…:587` for STARTTLS.",
       ),
-    MAIL_FROM: optional.describe("Sender of those mails: `Reconcile <learn@example.org>`."),
+    MAIL_FROM: optional.describe("Sender of those e-mails: `Reconcile <learn@example.org>`."),
     BACKUP_SCHEDULE: z
       .string()
       .refine(isSchedule, 'must be a cron schedule, such as "0 3 * * *"')
       .optional()
       .describe(
-        "When to make backups, in cron format and the server's time zone: `0 3 * * *` is every night at three.",
+        "When to make backups, in cron format and the server's time zone: `0 3 * * *` is every night at 03:00.",
       ),
     BACKUP_KEEP: z.coerce
       .number()
