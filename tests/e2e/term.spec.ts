@@ -48,6 +48,8 @@ test("a term: planned, graded, exported and copied", async ({ browser }) => {
       await page.getByLabel(`${plan.points} · ${title}`).fill("50");
       await page.getByLabel(`${plan.week} · ${title}`).selectOption(plan.period(1, 1));
       await expect(page.getByLabel(`${plan.week} · ${title}`)).toBeFocused();
+      // Otherwise axe measures the checkboxes that have scrolled under the site's header.
+      await page.evaluate(() => scrollTo(0, 0));
       await expectAccessible(page);
       await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
       await expect(page.getByRole("row").filter({ hasText: title })).toContainText("Jan 11, 2099");
@@ -71,7 +73,7 @@ test("a term: planned, graded, exported and copied", async ({ browser }) => {
       await page.goto(home);
       await follow(page, "Ada");
       await openDialog(page, `${adjust.override} · ${title}`);
-      await page.getByLabel(t.work.score).fill("45");
+      await page.getByRole("spinbutton", { name: t.work.score }).fill("45");
       await page.getByLabel(adjust.reason).fill("Power cut");
       await confirmDialog(page, t.save);
       await expect(total).toContainText("45/50");

@@ -69,6 +69,11 @@ export const isOpen = ({ opensAt }: Pick<Assignment, "opensAt">, now: number): b
 
 const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
 
+function countPassed(stages: readonly string[], milestones: readonly Milestone[]): number {
+  if (milestones.some((each) => each.passed)) return stages.length;
+  return stages.filter((stage) => milestones.some((each) => fulfills(each, stage))).length;
+}
+
 /** The points for submitted work. With partial credit, each stage has its own late penalty. */
 function earnedPoints(
   { points, latePenalty, partialCredit, stages }: Assignment,
@@ -127,9 +132,7 @@ export function resultOf(
     dueAt,
     extended: dueAt !== assignment.dueAt,
     attempts: lab?.attempts ?? 0,
-    stagesPassed: assignment.stages.filter((stage) =>
-      milestones.some((each) => fulfills(each, stage)),
-    ).length,
+    stagesPassed: countPassed(assignment.stages, milestones),
     doneAt,
     attemptId: pass?.id ?? lab?.latest,
     regraded: pass?.regraded,

@@ -3,8 +3,10 @@
 import type { Status } from "@/lib/classes/gradebook/result";
 import { Link } from "@/lib/ui/primitives/link";
 
+export type Look = Status | "override";
+
 /** `label` is the whole result in words. Without an attempt, a cell leads to the student's page. */
-export type Cell = readonly [status: Status, text: string, label: string, attemptId: string];
+export type Cell = readonly [look: Look, text: string, label: string, attemptId: string];
 
 interface CellsProps {
   base: string;
@@ -16,10 +18,10 @@ interface CellsProps {
 export function Cells({ base, memberId, cells }: CellsProps) {
   return cells.map((cell, index) => {
     if (!cell) return <td key={index} />;
-    const [status, text, label, attemptId] = cell;
+    const [look, text, label, attemptId] = cell;
     const path = attemptId ? `attempts/${attemptId}` : `students/${memberId}`;
     return (
-      <td key={index} data-status={status}>
+      <td key={index} data-status={look}>
         <Link href={`${base}/${path}`} title={label} aria-label={label}>
           {text}
         </Link>

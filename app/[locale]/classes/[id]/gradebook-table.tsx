@@ -9,7 +9,7 @@ import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { flagsOf } from "../_parts/marks";
 import { percentText } from "../_parts/messages";
 import { type ClassPage, withQuery } from "../_parts/open-page";
-import { type Cell, Cells } from "./cells.client";
+import { type Cell, Cells, type Look } from "./cells.client";
 import styles from "./gradebook.module.css";
 
 interface Props {
@@ -28,7 +28,11 @@ export function GradebookTable({ page, book, rows }: Props & { rows: readonly Gr
     timeZone: "UTC",
   });
   return (
-    <Scrollable label={t.nav.gradebook} className={styles.scroll}>
+    <Scrollable
+      label={t.nav.gradebook}
+      className={styles.scroll}
+      data-wide={book.assignments.length > 30 || undefined}
+    >
       <table className={styles.table}>
         <colgroup span={3} />
         {weeks.map(({ monday, assignments }) => (
@@ -182,13 +186,24 @@ function cellOf(
     overdue: "✕",
   };
   const text = scored ? String(Math.round(result.score * 10) / 10) : (unscored[status] ?? "✓");
-  const marks = `${result.basis === "override" ? "*" : ""}${result.stuck ? "!" : ""}${result.mostlyReference ? "≈" : ""}${result.openedReference ? "°" : ""}`;
-  return [status, text + marks, label.filter(Boolean).join(" · "), attemptId];
+  const overridden = result.basis === "override";
+  const marks = [
+    overridden && "*",
+    result.stuck && "!",
+    result.mostlyReference && "≈",
+    result.openedReference && "°",
+  ];
+  return [
+    overridden ? "override" : status,
+    text + marks.filter(Boolean).join(""),
+    label.filter(Boolean).join(" · "),
+    attemptId,
+  ];
 }
 
 export function Legend({ page: { t, locale } }: { page: ClassPage }) {
   const { table } = grades[locale];
-  const samples: [Status, string, string][] = [
+  const samples: [Look, string, string][] = [
     ["done", "10", t.status.done],
     ["late", "8", t.status.late],
     ["overdue", "0", t.status.overdue],
@@ -196,7 +211,7 @@ export function Legend({ page: { t, locale } }: { page: ClassPage }) {
     ["read", "✓", t.status.read],
     ["excused", table.excusedMark, t.status.excused],
     ["open", "·", t.status.open],
-    ["open", "*", t.work.overridden],
+    ["override", "9*", t.work.overridden],
     ["open", "!", t.work.stuck],
     ["reference", "≈", t.work.mostlyReference],
     ["open", "°", t.work.openedReference],

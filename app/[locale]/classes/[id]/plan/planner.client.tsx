@@ -14,6 +14,7 @@ import {
   assignmentsOf,
   draftOf,
   maxWeeks,
+  type PlanItem,
   type PlanModule,
   type RowEdit,
   type Settings,
@@ -61,11 +62,11 @@ export function Planner(props: PlannerProps) {
     !assigned.some(
       (each) => each.item === item && (!section || !each.section || each.section === section),
     );
+  const isWanted = ({ item, points }: PlanItem) =>
+    isFree(item) && (reading || points !== undefined);
   const lessons = modules
     .flatMap((each) => (chosen.has(each.id) ? each.lessons : []))
-    .map((items) =>
-      items.filter(({ item, points }) => isFree(item) && (reading || points !== undefined)),
-    )
+    .map((items) => items.filter(isWanted))
     .filter((items) => items.length > 0);
   const periods = draftOf(lessons, settings, edits, dueDates);
   const assignments = assignmentsOf(periods, settings);
@@ -96,7 +97,8 @@ export function Planner(props: PlannerProps) {
                 checked={chosen.has(id)}
                 onChange={(on) => setChosen(withAll(chosen, [id], on))}
               >
-                {title} <small>{t.hours(toHours(totalsOf(lessons.flat()).minutes))}</small>
+                {title}{" "}
+                <small>{t.hours(toHours(totalsOf(lessons.flat().filter(isWanted)).minutes))}</small>
               </Checkbox>
             ))}
           </div>
