@@ -95,7 +95,7 @@ test("a term: planned, graded, exported and copied", async ({ browser }) => {
     await test.step("every assignment is extended at once", async () => {
       await follow(page, t.nav.assignments);
       await follow(page, grades.extend.title);
-      await page.getByLabel("Ada").check();
+      await page.getByRole("checkbox", { name: "Ada", exact: true }).check();
       await page.getByLabel("Select all").last().check();
       await page.getByLabel(grades.extend.days).fill("3");
       await press(page, grades.extend.submit);
