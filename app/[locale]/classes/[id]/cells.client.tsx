@@ -3,7 +3,7 @@
 import type { Status } from "@/lib/classes/gradebook/result";
 import { Link } from "@/lib/ui/primitives/link";
 
-export type Look = Status | "override";
+export type Look = Status | "override" | "reference";
 
 /** `label` is the whole result in words. Without an attempt, a cell leads to the student's page. */
 export type Cell = readonly [look: Look, text: string, label: string, attemptId: string];
