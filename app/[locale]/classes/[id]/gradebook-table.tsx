@@ -194,7 +194,7 @@ function cellOf(
     result.openedReference && "°",
   ];
   return [
-    overridden ? "override" : status,
+    overridden ? "override" : result.mostlyReference ? "reference" : status,
     text + marks.filter(Boolean).join(""),
     label.filter(Boolean).join(" · "),
     attemptId,
