@@ -38,8 +38,9 @@ export async function loadWithMutant<M>(entry: string, mutant: string): Promise<
     bundle: true,
     write: false,
     format: "esm",
-    platform: "node",
-    target: "node20",
+    // As the page bundles it. A package's build for Node may call `require`, which a module doesn't have.
+    platform: "browser",
+    target: "es2022",
     plugins: [await mutantPlugin(lab, name)],
     logLevel: "silent",
     tsconfig: path.join(root, "tsconfig.json"),

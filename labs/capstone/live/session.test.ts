@@ -19,11 +19,7 @@ describe("switching a part", () => {
     const session = start({ nodes: 1 });
     const { demo, symptom } = mistakes.rbac!;
     expect(await session.play(demo)).toMatch(/^no$/m);
-    expect(session.live.switchParts({ rbac: kit.mistakes.rbac! })).toEqual([
-      "apiserver",
-      "controller-manager",
-      "controller-manager-2",
-    ]);
+    expect(session.live.switchParts({ rbac: kit.mistakes.rbac! })).toEqual(["apiserver"]);
     expect(await session.play(demo.slice(-2))).toMatch(symptom);
 
     const broken = {
@@ -77,7 +73,7 @@ describe("the controllers", () => {
         `kubectl delete deployment ${policy} --cascade=${policy} --timeout=5s`,
       ]);
     expect(await session.play(["sleep 1", "kubectl get all -o name"])).toMatch(
-      /name\npod\/orphan\S+\nreplicaset.apps\/orphan\S+\n$/,
+      /name\npod\/orphan\S+\nservice\/kubernetes\nreplicaset.apps\/orphan\S+\n$/,
     );
   });
 });
