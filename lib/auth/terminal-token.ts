@@ -8,7 +8,8 @@ const lifetimeSeconds = 180 * 24 * 60 * 60;
 /** Gives these tokens a key of their own, so that one cannot be used as a session cookie. */
 const salt = "terminal";
 /** A token sits in a file on a student's computer, so it opens only what the command line needs. */
-const allowed = /^(GET \/api\/(progress|(drafts|submissions)\/[\w-]+)|POST \/api\/submissions)$/;
+const allowed =
+  /^(GET \/api\/(progress|labs|(drafts|labs|submissions)\/[\w-]+)|POST \/api\/submissions)$/;
 
 /** A token for `reconcile login`. It ends with the account's sessions. */
 export async function terminalToken(db: Database, viewer: Viewer): Promise<string> {
