@@ -3,6 +3,8 @@ import { DateTime } from "luxon";
 import { Problem } from "@/lib/i18n/problem";
 
 export const dayMs = 24 * 60 * 60_000;
+/** Work that is due at 23:59 is on time until that minute is over. */
+export const dueMinuteMs = 60_000;
 const wallClock = "yyyy-MM-dd'T'HH:mm";
 
 /** A wall-clock time that happens twice means the later one. */
@@ -49,9 +51,8 @@ export function addDays(at: number, days: number, zone: string): number {
   return result;
 }
 
-/** Work that is due at 23:59 is on time until that minute is over. */
 export function isPastDue(at: number, dueAt: number | null): boolean {
-  return dueAt !== null && at >= dueAt + 60_000;
+  return dueAt !== null && at >= dueAt + dueMinuteMs;
 }
 
 /** Days late, rounded up. A late day ends at the due time on the zone's clock, so it can have 23 or 25 hours. */

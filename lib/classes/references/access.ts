@@ -4,6 +4,7 @@ import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { isStaff } from "../access";
 import { assignmentsOfLab } from "../assignments/catalog";
+import { dueMinuteMs } from "../assignments/time";
 
 /** Throws unless the viewer may open the lab's reference now. Records a student's first view. */
 export async function openReference(
@@ -13,7 +14,7 @@ export async function openReference(
   policy: ReferencePolicy,
   now = new Date(),
 ): Promise<void> {
-  if (viewer && viewer.role !== "student") return;
+  const cutoff = new Date(now.getTime() - dueMinuteMs);
   const withholding = {
     ...assignmentsOfLab(lab),
     withholdReference: true,
@@ -22,8 +23,8 @@ export async function openReference(
   const notYetDue = (memberId?: { in: string[] }) => ({
     OR: [
       { dueAt: null },
-      { dueAt: { gt: now } },
-      { extensions: { some: { memberId, dueAt: { gt: now } } } },
+      { dueAt: { gt: cutoff } },
+      { extensions: { some: { memberId, dueAt: { gt: cutoff } } } },
     ],
   });
 
@@ -42,6 +43,9 @@ export async function openReference(
     select: { id: true, classId: true, role: true },
   });
   const asStudent = seats.filter((seat) => !isStaff(seat));
+  const teaches = viewer.role !== "student";
+  // An instructor's account can also be a student in somebody else's class.
+  if (teaches && asStudent.length === 0) return;
   const inClasses = (list: typeof seats) => ({
     classId: { in: list.map(({ classId }) => classId) },
   });
@@ -52,7 +56,7 @@ export async function openReference(
     })
   )
     throw new Problem("reference-withheld");
-  if (policy !== "always") {
+  if (policy !== "always" && !teaches) {
     const assists = await db.assignment.count({
       where: { ...assignmentsOfLab(lab), ...inClasses(seats.filter(isStaff)) },
     });

@@ -80,6 +80,21 @@ onEachDatabase("a reference solution", (databases) => {
     expect(await on("2030-01-25")).toEqual(["shown", "shown", "shown", "shown"]);
   });
 
+  it("stays withheld during the due minute, and from a student who teaches another class", async () => {
+    const { db, teacher, ada, open } = await setUp();
+    const tutor = await enroll(teacher, await person(db, "instructor"));
+    await actions.assign(teacher, { item, due: "2030-01-10T23:59", withholdReference: true });
+    const viewers = [ada.viewer, tutor.viewer, teacher.viewer];
+    const at = (time: string) => Promise.all(viewers.map((who) => open(who, "always", time)));
+    expect(await at("2030-01-10T23:59:59+08:00")).toEqual([
+      "reference-withheld",
+      "reference-withheld",
+      "shown",
+    ]);
+    expect(await at("2030-01-11T00:00+08:00")).toEqual(["shown", "shown", "shown"]);
+    expect(await db.referenceView.count()).toBe(2);
+  });
+
   it("is flagged in the gradebook and the CSV when it was pasted, or opened before a pass", async () => {
     const { teacher, ada, open } = await setUp();
     const bo = await enroll(teacher);
