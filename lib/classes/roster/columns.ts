@@ -17,6 +17,7 @@ type Row = readonly string[];
 export const sampleRows = 40;
 
 const username = /^(user(name)?|(sis)?login(id)?|netid|用户名|[账帐]号)$/;
+const role = /^(student|学生)$/;
 
 /** Best first: an LMS exports its own "ID" next to the school's. */
 const headings: readonly (readonly [ColumnKind, RegExp])[] = [
@@ -65,12 +66,20 @@ export function columnsByHeading(row: Row): ColumnKind[] {
     );
     if (index >= 0 && !columns.includes(kind)) columns[index] = kind;
   }
+  // So is a row with an ID, if its only heading is a word such as "Student".
+  if (
+    knownCount(columns) === 1 &&
+    row.some(looksLikeStudentNumber) &&
+    words.flat().some((word) => role.test(word))
+  )
+    return columns.fill("ignore");
   // Next to one half of a name, "Name" and "名字" mean the other half.
   const missing = (["givenName", "familyName"] as const).filter((half) => !columns.includes(half));
   const half = missing.length === 1 ? missing[0] : undefined;
   const first = columns.map((kind) => (kind === "name" && half ? half : kind));
   // Printed lists put several lists side by side, each under the same headings.
-  const repeated = row.map((cell) => first[row.indexOf(cell)] ?? "ignore");
+  const whole = words.map(([word]) => word);
+  const repeated = whole.map((word) => first[whole.indexOf(word)] ?? "ignore");
   return listCount(repeated) > 1 ? repeated : first;
 }
 
@@ -87,6 +96,9 @@ export const knownCount = (columns: readonly ColumnKind[]): number =>
   new Set(columns.filter((kind) => kind !== "ignore")).size;
 
 export const looksLikeNumber = (cell: string): boolean => /^#?[a-z]{0,4}\d{4,}[a-z]?$/i.test(cell);
+/** Stricter: a year is not one. */
+export const looksLikeStudentNumber = (cell: string): boolean =>
+  looksLikeNumber(cell) && cell.length > 5;
 const looksLikeName = (cell: string) => /^\p{L}[\p{L}\p{M}\s.,'’·-]+$/u.test(cell);
 /** Stricter, for a column that might as well hold remarks. */
 const looksLikeFullName = (cell: string) =>

@@ -81,6 +81,26 @@ it.each<[string, string | Buffer, string[]]>([
     "a@example.org,Ada,Student\nb@example.org,Bo,Student",
     ["Ada|a@example.org||", "Bo|b@example.org||"],
   ],
+  [
+    "no header, and a role that reads like a heading",
+    "20270001,赵敏,学生\n20270002,钱进,学生",
+    ["赵敏||20270001|", "钱进||20270002|"],
+  ],
+  [
+    "an HTML table with merged cells",
+    "<table><tr><th>班级<th>姓名<th>备注<tr><td rowspan=2>一班<td>赵敏<td><tr><td>钱进<td>重修</table>",
+    ["赵敏|||一班", "钱进|||一班"],
+  ],
+  [
+    "Excel's XML format, which leaves out empty cells",
+    '<Table><Row><Cell>班级</Cell><Cell>姓名</Cell><Cell>备注</Cell></Row><Row><Cell ss:Index="2">钱进</Cell><Cell>重修</Cell></Row></Table>',
+    ["钱进|||"],
+  ],
+  [
+    "two lists side by side, with headings that are spelled differently",
+    "学号,姓名,学 号,姓 名\n20270001,赵敏,20270003,周杰",
+    ["赵敏||20270001|", "周杰||20270003|"],
+  ],
   ["formatted numbers", "name;id\nAda;20,270,101.00", ["Ada||20270101|"]],
   ["a typed list", "张伟，20230001\n李娜，20230002", ["张伟||20230001|", "李娜||20230002|"]],
   [

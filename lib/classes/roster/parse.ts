@@ -7,7 +7,7 @@ import {
   guessLayout,
   knownCount,
   listCount,
-  looksLikeNumber,
+  looksLikeStudentNumber,
 } from "./columns";
 import { isEmail, joinName, type Person, tidyName } from "./person";
 import { maxRows, readTables, type Sheet } from "./table";
@@ -111,8 +111,7 @@ function blocksOf({ name, rows }: Sheet): Block[] {
       // Titles are left out. A row that looks like a student is reported.
       .filter(
         ({ cells, aboveHeader }) =>
-          !aboveHeader ||
-          cells.some((cell) => isEmail(cell) || (looksLikeNumber(cell) && cell.length > 5)),
+          !aboveHeader || cells.some((cell) => isEmail(cell) || looksLikeStudentNumber(cell)),
       );
     return { header, columns: layout.columns, rows: body };
   });

@@ -52,21 +52,41 @@ function delimitedRows(original: string): string[][] {
 /** Many school systems export an HTML table and call it .xls. Excel's XML format has rows and cells too. */
 function htmlRows(html: string): string[][] {
   const rows: string[][] = [];
-  let cell: string | undefined;
-  let span = 1;
+  /** By column: a merged cell's text, and the number of the last row that it covers. */
+  const merged: ({ text: string; lastRow: number } | undefined)[] = [];
+  let cell: { text: string; attributes: Record<string, string> } | undefined;
   const isCell = (tag: string) => ["td", "th", "cell"].includes(tag);
+  /** Continues the cells from above, and pads the row to at least `length`. */
+  function fill(row: string[], length = 0): void {
+    while (row.length < maxColumns) {
+      const above = merged[row.length];
+      if (above && above.lastRow >= rows.length) row.push(above.text);
+      else if (row.length < length) row.push("");
+      else break;
+    }
+  }
   new Parser({
-    onopentag(tag, { colspan }) {
+    onopentag(tag, attributes) {
       if (tag === "tr" || tag === "row") rows.push([]);
-      else if (isCell(tag)) [cell, span] = ["", Math.min(Number(colspan) || 1, maxColumns)];
-      else if (tag === "br" && cell) cell += " ";
+      else if (isCell(tag)) cell = { text: "", attributes };
+      else if (tag === "br" && cell) cell.text += " ";
     },
     ontext(text) {
-      if (cell !== undefined) cell += text.replace(/\s+/g, " ");
+      if (cell) cell.text += text.replace(/\s+/g, " ");
     },
     onclosetag(tag) {
-      if (!isCell(tag) || cell === undefined) return;
-      rows.at(-1)?.push(cell, ...Array.from({ length: span - 1 }, () => ""));
+      const row = rows.at(-1);
+      if (row && (tag === "tr" || tag === "row")) fill(row);
+      if (!isCell(tag) || !cell || !row) return;
+      const count = (name: string) => Number(cell?.attributes[name]) || 0;
+      const width = Math.min(count("colspan") || count("ss:mergeacross") + 1, maxColumns);
+      const lastRow = rows.length + (count("rowspan") || count("ss:mergedown") + 1) - 1;
+      fill(row, count("ss:index") - 1);
+      for (let at = 0; at < width && row.length < maxColumns; at++) {
+        const text = at === 0 ? cell.text : "";
+        merged[row.length] = { text, lastRow };
+        row.push(text);
+      }
       cell = undefined;
     },
   }).end(html);
