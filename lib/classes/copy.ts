@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { requireRole } from "@/lib/auth/viewer";
+import { Problem } from "@/lib/i18n/problem";
 import { requireInstructor, type Scope } from "./access";
 import { loadAssignments } from "./assignments/assignments";
 import { addDays, daysUntil } from "./assignments/time";
@@ -11,13 +11,18 @@ export const copySchema = z.object({
   firstDue: z.string().max(40).default(""),
 });
 
+/** A copy is a new class. Instructors who came from an LMS have ordinary accounts, but may create classes too. */
+export async function mayCopy({ db, viewer, classId }: Scope): Promise<boolean> {
+  return viewer.role !== "student" || (await db.ltiCourse.count({ where: { classId } })) > 0;
+}
+
 /** A new class with the same settings and assignments, and without people or an LMS. */
 export async function copyClass(
   scope: Scope,
   { name, firstDue }: z.infer<typeof copySchema>,
 ): Promise<{ id: string }> {
   const original = await requireInstructor(scope);
-  requireRole(scope.viewer, "instructor", "admin");
+  if (!(await mayCopy(scope))) throw new Problem("forbidden");
   const { timeZone } = original;
   const assignments = await loadAssignments(scope, original.id);
   const earliest = assignments[0]?.dueAt ?? null;

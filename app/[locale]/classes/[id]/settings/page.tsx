@@ -1,6 +1,7 @@
 import { listAssignments } from "@/lib/classes/assignments/assignments";
 import { formatCode } from "@/lib/classes/members/codes";
 import { getConnections } from "@/lib/classes/lti/connections";
+import { mayCopy } from "@/lib/classes/copy";
 import * as ltiMessages from "@/lib/i18n/messages/lti";
 import { SettingsSection } from "@/lib/ui/account/settings-section";
 import styles from "../../_parts/classes.module.css";
@@ -54,7 +55,7 @@ export default async function ClassSettingsPage(props: PageProps<"id">) {
           </SettingsSection>
         </>
       )}
-      {page.viewer.role !== "student" && <Copy page={page} firstDue={firstDue} />}
+      {(await mayCopy(page.scope)) && <Copy page={page} firstDue={firstDue} />}
       <SettingsSection id="lms" title={ltiMessages[locale].title}>
         <Connections page={page} {...connections} />
       </SettingsSection>
