@@ -76,6 +76,22 @@ onEachDatabase("a term", (databases) => {
     expect(await listMembers(copy)).toMatchObject([{ userId: teacher.viewer.id }]);
   });
 
+  it("can be copied by an instructor with an ordinary account only if it belongs to an LMS", async () => {
+    const owner = await newClass(db);
+    const teacher = { ...owner, viewer: { ...owner.viewer, role: "student" as const } };
+    await refused(actions.copy(teacher, { name: "Spring" }), "forbidden");
+    const url = "https://lms.example";
+    const urls = { issuer: url, authUrl: url, tokenUrl: url, jwksUrl: url };
+    const { id: platformId } = await db.ltiPlatform.create({
+      data: { name: "LMS", clientId: "1", deployments: "*", ...urls },
+    });
+    await db.ltiCourse.create({
+      data: { classId: owner.classId, platformId, contextId: "1", title: "Fall" },
+    });
+    const { id } = await actions.copy(teacher, { name: "Spring" });
+    expect(await requireMember({ ...teacher, classId: id })).toMatchObject({ role: "instructor" });
+  });
+
   it("keeps a history of overrides and excuses that outlives their author, and undoes them in turn", async () => {
     const teacher = await newClass(db);
     const student = await enroll(teacher);
@@ -156,6 +172,20 @@ onEachDatabase("a term", (databases) => {
     expect((await requireMember(student)).leftAt).toBeNull();
   });
 
+  it("counts a lab once in an older class that assigned it to two spellings of a section", async () => {
+    const teacher = await newClass(db);
+    const ada = await enroll(teacher);
+    await db.classMember.update({ where: { id: ada.memberId }, data: { section: "l01" } });
+    await db.assignment.createMany({
+      data: [
+        { item: "lab:queue", section: "L01", points: 10 },
+        { item: "lab:queue", section: "l01", points: 7 },
+      ].map((each) => ({ ...each, classId: teacher.classId })),
+    });
+    await attempt(ada, "2020-01-01");
+    expect(await recordOf(teacher, ada)).toMatchObject({ total: 7, maximum: 7 });
+  });
+
   it("lets an assistant comment and a student reply, and tells the other side", async () => {
     const teacher = await newClass(db);
     const [student, assistant] = [await enroll(teacher), await hireAssistant(teacher)];
@@ -217,10 +247,10 @@ onEachDatabase("a term", (databases) => {
       csvWriters[format](book, selectRows(book, {}), "en").slice(1, -2).split("\r\n"),
     );
     expect(short).toEqual([
-      "Name,Student ID,E-mail,Section,Total,Maximum,Percent,Queue [A] (10),Queue [B] (10),Queue · two (5),Left on",
-      "'=Ada,,a@x.org,A,5,10,50,5,,,",
-      "Bob,007\t,,B,0,0,,,Excused,,",
-      "Eve,,e@x.org,B,0,10,0,,0,,",
+      "Name,Student ID,E-mail,Section,Total,Maximum,Percent,Queue [A] (10),Queue [B] (10),Queue · two (5),Left on,Mostly the reference solution,Opened the reference before finishing",
+      "'=Ada,,a@x.org,A,5,10,50,5,,,,,",
+      "Bob,007\t,,B,0,0,,,Excused,,,,",
+      "Eve,,e@x.org,B,0,10,0,,0,,,,",
     ]);
     expect(full?.[2]).toMatch(/^Bob,007\t,,B,0,[^,]+,,,,,,Excused,1,1,0,Started,1,1$/);
     expect(canvas).toEqual([

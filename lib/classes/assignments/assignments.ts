@@ -12,6 +12,11 @@ export interface Assignment extends Target {
   readonly item: string;
   readonly title: Text;
   readonly section: string;
+  /**
+   * The item is also assigned to this section in another case, which release 0.1.0 allowed. Then
+   * the spelling decides, so that no student has it twice.
+   */
+  readonly matchCase?: boolean;
   readonly opensAt: number | null;
   readonly dueAt: number | null;
   readonly points: number;
@@ -45,8 +50,13 @@ export const assignSchema = termsSchema.extend({
 });
 type NewAssignment = z.infer<typeof assignSchema>;
 
-export const appliesTo = (assignment: { section: string }, student: { section: string }) =>
-  assignment.section === "" || sectionKey(assignment.section) === sectionKey(student.section);
+export function appliesTo(
+  { section, matchCase }: Pick<Assignment, "section" | "matchCase">,
+  student: { section: string },
+): boolean {
+  if (section === "" || section === student.section) return true;
+  return !matchCase && sectionKey(section) === sectionKey(student.section);
+}
 
 /** By due date. The caller has checked access. */
 export async function loadAssignments(
@@ -62,6 +72,12 @@ export async function loadAssignments(
     return {
       ...row,
       ...target,
+      matchCase: rows.some(
+        (other) =>
+          other !== row &&
+          other.item === row.item &&
+          sectionKey(other.section) === sectionKey(row.section),
+      ),
       // Results outlive a lab that is removed from the course.
       title: catalog.items.get(row.item)?.title ?? { en: row.item, zh: row.item },
       opensAt: row.opensAt?.getTime() ?? null,

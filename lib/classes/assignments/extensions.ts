@@ -53,8 +53,9 @@ export async function extendMany(
     }),
     input.memberIds,
   );
-  const changes = assignments.map(({ id: assignmentId, dueAt, section }) => {
-    const memberIds = students.filter((each) => appliesTo({ section }, each)).map(({ id }) => id);
+  const changes = assignments.map((assignment) => {
+    const { id: assignmentId, dueAt } = assignment;
+    const memberIds = students.filter((each) => appliesTo(assignment, each)).map(({ id }) => id);
     if (input.mode === "remove") return { assignmentId, memberIds, until: null };
     if (dueAt === null) throw new Problem("extension-early");
     const until =
