@@ -1,4 +1,4 @@
-/** The words for reports: verdicts, why a run stopped, how a test failed. Keys are the codes of lib/grader/report.ts. */
+/** The words for reports: verdicts, why a run stopped, how a test failed. Keys are the codes of lib/contract/report.ts. */
 export const en = {
   verdict: {
     passed: "All tests passed.",
