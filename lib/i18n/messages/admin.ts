@@ -192,7 +192,7 @@ export const zh: typeof en = {
     none: "还没有备份。",
   },
   settings: {
-    lead: "以下是当前生效的配置。如需修改，请编辑 .env 或环境变量，然后重启站点。各项含义见 docs/self-hosting.md。",
+    lead: "以下是当前生效的配置。如需修改，请编辑 .env 或环境变量，然后重启站点。各项含义见 docs/self-hosting.zh.md。",
     name: "配置项",
     value: "当前值",
     source: "来源",
