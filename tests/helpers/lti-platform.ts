@@ -37,6 +37,8 @@ export class LtiPlatform {
   claimedIssuer?: string;
   /** The bodies of dynamic registrations. */
   readonly registrations: object[] = [];
+  /** While true, the tool is at an address from which Moodle refuses to fetch keys. */
+  blocksKeyset = false;
   /** While true, services answer 503. */
   down = false;
   readonly #tool: string;
@@ -270,6 +272,11 @@ export class LtiPlatform {
       this.product === "moodle"
         ? html(JSON.stringify(body), status)
         : Response.json(body, { status });
+    if (this.blocksKeyset)
+      return html(
+        '<title>Error | campus</title><p class="errormessage">Exception - fix_jwks_alg(): Argument #1 ($jwks) must be of type array, null given</p>',
+        404,
+      );
     const audience = this.audience ?? `${this.url}/token`;
     const claims = await this.#verify(form.get("client_assertion"), audience).catch(String);
     if (typeof claims === "string")

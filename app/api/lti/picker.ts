@@ -119,7 +119,7 @@ summary:focus-visible { outline-offset: -2px; }
 label { display: flex; gap: .75rem; align-items: center; padding: .5rem .75rem; cursor: pointer; }
 label:has(:checked) { background: var(--accent-soft); }
 label input { flex: none; width: 1rem; height: 1rem; margin: 0; accent-color: var(--accent); }
-.kind { flex: none; min-width: 2.75rem; color: var(--ink-2); font-size: .8125rem; }
+.kind { flex: none; min-width: 3rem; color: var(--ink-2); font-size: .8125rem; }
 .title { flex: 1; }
 small { display: flex; flex-wrap: wrap; gap: 0 .75rem; justify-content: end; max-width: 35%; color: var(--ink-2); font-size: .8125rem; text-align: end; }
 small b { color: var(--accent); font-weight: 600; }

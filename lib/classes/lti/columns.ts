@@ -135,12 +135,14 @@ async function refreshColumns(
  * Creates missing columns, updates maximums, and deletes a column of ours once a link has brought
  * its own, as far as the LMS allows.
  * @param attempt runs one change, and decides whether its failure stops the others
+ * @param onNewMaximum called with the URL of a column whose maximum has just changed
  */
 export async function reconcileColumns(
   site: Site,
   course: Course,
   wanted: readonly WantedColumn[],
   attempt: (subject: string, change: () => Promise<void>) => Promise<unknown>,
+  onNewMaximum: (url: string) => Promise<void>,
 ): Promise<void> {
   const { db } = site;
   const { id: courseId, lineItemsUrl } = course;
@@ -170,8 +172,10 @@ export async function reconcileColumns(
       // Only when the points change here, so that an instructor can reweigh a column in the LMS.
       const item = itemOf(column);
       if (!item || column.points === points) return;
-      if (item.scoreMaximum !== points)
+      if (item.scoreMaximum !== points) {
         await service.send("PUT", column.url, lineItemType, { ...item, scoreMaximum: points });
+        await onNewMaximum(column.url);
+      }
       await saveColumn(db, { courseId, url: column.url, resourceId, points });
     });
 }

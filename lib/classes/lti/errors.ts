@@ -37,7 +37,10 @@ function explanationIn(body: string): string {
   try {
     return textsIn(JSON.parse(body)).join(": ").slice(0, 200);
   } catch {
-    const text = body.trimStart().startsWith("<") ? /<title>([^<]*)/i.exec(body)?.[1] : body;
+    // Moodle's error page, or a proxy's.
+    const text = body.trimStart().startsWith("<")
+      ? (/class="errormessage">([^<]*)/.exec(body) ?? /<title>([^<]*)/i.exec(body))?.[1]
+      : body;
     return (text ?? "").slice(0, 200).replace(/\s+/g, " ").trim();
   }
 }

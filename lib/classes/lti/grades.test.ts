@@ -69,7 +69,7 @@ onEachDatabase("LTI grades", (databases) => {
       expect(course.columns[0]?.submitted).toEqual(new Set(["early", "late"]));
 
       await actions["update-assignment"](teacher, { assignmentId, ...terms, points: 30 });
-      await expectSent({ early: "40/40", late: "7.5/30" });
+      await expectSent({ early: "40/40", late: "7.5/30", absent: "0/0" });
       await actions.unassign(teacher, { assignmentId });
       await expectSent({ early: "10/10", late: "0/0" });
       course.columns = [];
@@ -210,10 +210,13 @@ onEachDatabase("LTI grades", (databases) => {
     await refused(elsewhere.connect(), "lti-other-platform");
   });
 
-  it("uses the registered token audience, and copes with an LMS whose clock differs", async () => {
+  it("explains a refused token, uses the registered audience, and copes with a clock that differs", async () => {
     const db = await databases.fresh();
     const { teacher, admin, lms, connect, pick } = await campus(db, "moodle");
     await connect();
+    lms.blocksKeyset = true;
+    await refused(actions["lms-roster"](teacher, {}), "lti-unreachable", /404 Exception.*jwks/);
+    lms.blocksKeyset = false;
     lms.audience = "https://lms.example/auth/token";
     await refused(actions["lms-roster"](teacher, {}), "lti-unreachable", /invalid_grant.*"aud"/);
     await savePlatform(db, admin, { ...lms.registration, audience: lms.audience });

@@ -1,4 +1,5 @@
 /** Compares the gradebook with the scores that an LMS course last accepted, and sends the difference. */
+import type { Database } from "@/lib/db";
 import type { Site } from "../access";
 import { loadGradebook, workOf } from "../gradebook/gradebook";
 import type { Result } from "../gradebook/result";
@@ -27,16 +28,16 @@ export async function sendScores(
   const { db } = site;
   const { id: courseId, platform } = course;
   // The time of the snapshot, so the LMS can discard a slow request that a newer one has overtaken.
-  const timestamp = new Date().toISOString();
+  let timestamp = new Date().toISOString();
   const book = await loadGradebook(
     site,
     await db.class.findUniqueOrThrow({ where: { id: course.classId } }),
   );
   const enrolled = await db.classMember.findMany({
-    where: { classId: course.classId, enrollments: { some: { courseId } } },
+    where: { classId: course.classId, role: "student", enrollments: { some: { courseId } } },
     select: { id: true, ltiScores: true },
   });
-  const accepted = new Map(enrolled.map(({ id, ltiScores }) => [id, ltiScores]));
+  const accepted = new Map(enrolled.map(({ id, ltiScores }) => [id, parseScores(ltiScores)]));
   const rows = book.rows.filter(({ student }) => accepted.has(student.id));
   const wanted = wantedColumns(
     book.assignments,
@@ -57,8 +58,15 @@ export async function sendScores(
     }
   }
 
+  /** Moodle rewrites every cell of such a column, and turns the empty ones into zeros. */
+  async function onNewMaximum(url: string): Promise<void> {
+    for (const [id, sent] of accepted) await saveScores(db, id, sent.set(url, "unknown"));
+    // It then refuses any score that is not from a later second.
+    timestamp = new Date(Date.now() + 1000).toISOString();
+  }
+
   // Without access to the list of columns, those that we know can still get their scores.
-  await reconcileColumns(site, course, wanted, attempt).catch((error: unknown) => {
+  await reconcileColumns(site, course, wanted, attempt, onNewMaximum).catch((error: unknown) => {
     if (!isRefusal(error)) throw error;
     refusals.push(reasonOf(error));
   });
@@ -73,7 +81,7 @@ export async function sendScores(
 
   for (const row of rows) {
     const { id, name, ltiUserId } = row.student;
-    const sent = parseScores(accepted.get(id) ?? "[]");
+    const sent = accepted.get(id) ?? new Map<string, string>();
     const counting = new Map<string, Result>();
     for (const { assignment, result } of workOf(book, row)) {
       const url = urls.get(assignment.id);
@@ -96,10 +104,7 @@ export async function sendScores(
       if (refused) continue;
       if (score) sent.set(column.url, score);
       else sent.delete(column.url);
-      await db.classMember.updateMany({
-        where: { id },
-        data: { ltiScores: JSON.stringify([...sent].map(([url, value]) => `${value} ${url}`)) },
-      });
+      await saveScores(db, id, sent);
     }
   }
   return refusals[0] ?? null;
@@ -116,6 +121,15 @@ function parseScores(json: string): Map<string, string> {
       return [entry.slice(space + 1), entry.slice(0, space)];
     }),
   );
+}
+
+async function saveScores(
+  db: Database,
+  id: string,
+  scores: ReadonlyMap<string, string>,
+): Promise<void> {
+  const ltiScores = JSON.stringify([...scores].map(([url, score]) => `${score} ${url}`));
+  await db.classMember.updateMany({ where: { id }, data: { ltiScores } });
 }
 
 /** A message without a score empties the cell. Canvas counts any progress but "Initialized" as a submission. */

@@ -178,6 +178,7 @@ export class LmsCourse {
       demand([write], "lis.v2.lineitem");
       // Moodle erases the resource id of an update that leaves it out.
       const { label, scoreMaximum, resourceId } = await readLineItem(request);
+      if (this.#host.product === "moodle") this.#rescale(column, scoreMaximum);
       return Response.json(describe(Object.assign(column, { label, scoreMaximum, resourceId })));
     } else {
       demand([write]);
@@ -185,6 +186,15 @@ export class LmsCourse {
       this.columns = this.columns.filter((each) => each !== column);
     }
     return new Response(null, { status: 204 });
+  }
+
+  /** A new maximum makes Moodle rewrite every cell, and an empty one becomes zero. */
+  #rescale(column: LmsColumn, maximum: number): void {
+    if (maximum === column.scoreMaximum) return;
+    for (const { id } of this.members.filter(({ role }) => role === "student")) {
+      column.scores[id] = ((column.scores[id] ?? 0) * maximum) / column.scoreMaximum;
+      column.updatedAt[id] = Date.now();
+    }
   }
 
   #grade(column: LmsColumn, score: Score): void {
