@@ -32,7 +32,7 @@ function Course({ page, course }: { page: ClassPage; course: Connection }) {
   const action = (name: "lms-roster" | "lms-grades" | "lms-disconnect") =>
     page.action(name, { courseId: id });
   return (
-    <div role="group" aria-label={title}>
+    <div role="group" aria-label={title} className={`${styles.card} ${styles.block}`}>
       <p>
         {t.connected(title, platform)} {syncedAt && t.synced(time(syncedAt))}
       </p>
