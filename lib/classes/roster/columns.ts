@@ -78,8 +78,8 @@ export function columnsByHeading(row: Row): ColumnKind[] {
   const half = missing.length === 1 ? missing[0] : undefined;
   const first = columns.map((kind) => (kind === "name" && half ? half : kind));
   // Printed lists put several lists side by side, each under the same headings.
-  const whole = words.map(([word]) => word);
-  const repeated = whole.map((word) => first[whole.indexOf(word)] ?? "ignore");
+  const labels = row.map((cell) => cell.toLowerCase().replace(/\s/g, ""));
+  const repeated = labels.map((label) => first[labels.indexOf(label)] ?? "ignore");
   return listCount(repeated) > 1 ? repeated : first;
 }
 
