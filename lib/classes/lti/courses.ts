@@ -2,7 +2,7 @@
 import type { Viewer } from "@/lib/auth/viewer";
 import { type Database, isUniqueViolation } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
-import { type Member, requireEditable, type Role, type Site } from "../access";
+import { type Member, rankOf, requireEditable, type Role, type Site } from "../access";
 import { type Item, targetOf } from "../assignments/catalog";
 import { type ClassInput, insertClass } from "../classes";
 import { claimSeat } from "../members/join";
@@ -38,7 +38,13 @@ export async function enterCourse(site: Site, viewer: Viewer, launch: Launch): P
   const role = await confirmRole(site, launch, current ?? { role: "student" });
   const seat = await enrollPerson(db, course, launch.person, role, viewer.id);
   await claimSeat(db, viewer, seat);
-  await changeRole(db, seat, role);
+  // One course cannot lower a role that another course of the class may have given.
+  const elsewhere = { memberId: seat.id, courseId: { not: course.id } };
+  if (
+    rankOf({ role }) >= rankOf(seat) ||
+    (await db.ltiEnrollment.count({ where: elsewhere })) === 0
+  )
+    await changeRole(db, seat, role);
 
   const item = site.catalog.items.get(launch.item ?? "");
   if (!item) return `/classes/${classId}`;

@@ -167,6 +167,12 @@ onEachDatabase("LTI grades", (databases) => {
       expect(await scoresAfterAMinute()).toBeUndefined();
       expect(await scoresAfterAMinute()).toEqual({ ada: 0, bo: 0 });
       expect((await connectionOf(teacher))?.error).toContain(`dropout: ${reason}`);
+      await actions.archive(teacher, { archived: true });
+      await scoresAfterAMinute();
+      const requests = lms.course.scoreRequests;
+      await scoresAfterAMinute();
+      expect(lms.course.scoreRequests, "an archived class retries too").toBe(requests + 1);
+      await actions.archive(teacher, { archived: false });
       await actions["lms-roster"](teacher, {});
       await scoresAfterAMinute();
       expect(await getConnections(teacher)).toMatchObject({
@@ -194,6 +200,11 @@ onEachDatabase("LTI grades", (databases) => {
     await expectTotals(teacher, course, { ada: "10/10", both: "0/10" });
     await expectTotals(teacher, secondCourse, { bo: "0/30", both: "0/10" });
     expect([course.columns.length, secondCourse.columns.length]).toEqual([1, 2]);
+
+    course.members.push({ id: "tutor", role: "assistant" });
+    addStudents(secondCourse, "tutor");
+    await open("tutor");
+    expect((await open("tutor", "course", secondCourse)).seat.role).toBe("assistant");
 
     await actions["lms-disconnect"](teacher, { courseId: (await connectionOf(teacher))?.id });
     expect((await getConnections(teacher)).courses).toMatchObject([{ title: "CS 425 c2" }]);

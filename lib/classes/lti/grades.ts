@@ -4,6 +4,7 @@
  */
 import { Problem } from "@/lib/i18n/problem";
 import { requireInstructor, type Scope, type Site } from "../access";
+import { dayMs } from "../assignments/time";
 import type { Course } from "./columns";
 import { chosenCourses, type CourseChoice } from "./connections";
 import { reasonOf } from "./errors";
@@ -23,8 +24,10 @@ export async function sendDueGrades(site: Site, now: number, signal?: AbortSigna
   for (const course of due) {
     const { id, syncAt, syncedAt } = course;
     const { archivedAt } = course.class;
-    // An archived class is done once its final grades have arrived.
-    if (signal?.aborted || (archivedAt && syncedAt && syncedAt > archivedAt)) continue;
+    // An archived class is done once its final grades have arrived, or have been refused for a day.
+    const sentFinal = archivedAt && syncedAt && syncedAt > archivedAt;
+    const done = sentFinal && (!course.error || now - archivedAt.getTime() > dayMs);
+    if (signal?.aborted || done) continue;
     const claimed = await site.db.ltiCourse.updateMany({
       where: { id, syncAt },
       data: { syncAt: new Date(now + leaseMs) },
