@@ -61,6 +61,14 @@ function shown(pod: Pod): ShownPod {
   return { name: pod.metadata?.name ?? "", status, state };
 }
 
+const podSummary = (pod: Pod) => ({
+  node: pod.spec?.nodeName ?? "",
+  isReady: isReady(pod),
+  shown: shown(pod),
+});
+
+const nodeSummary = (node: Node) => [node.metadata?.name, nodeStatusText(node)] as const;
+
 function shownMember(cluster: LiveCluster["cluster"], name: string): ShownMember {
   const status = memberStatus(cluster, name);
   if (!status) return { name };
@@ -70,16 +78,14 @@ function shownMember(cluster: LiveCluster["cluster"], name: string): ShownMember
 }
 
 export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveCluster): Snapshot {
-  const pods = stored.list<Pod>("pods");
-  const nodes = new Map(
-    stored.list<Node>("nodes").map((node) => [node.metadata?.name, nodeStatusText(node)]),
-  );
+  const pods = stored.map("pods", podSummary);
+  const nodes = new Map(stored.map("nodes", nodeSummary));
   const leaders = stored
     .list<Lease>("coordination.k8s.io/leases/kube-system")
     .map(({ spec }) => spec?.holderIdentity?.split("_")[0]);
   const groupOn = (node: string): PodGroup => {
-    const here = pods.filter(({ spec }) => (spec?.nodeName ?? "") === node);
-    return { pods: here.slice(0, shownPods).map(shown), count: here.length };
+    const here = pods.filter((pod) => pod.node === node);
+    return { pods: here.slice(0, shownPods).map((pod) => pod.shown), count: here.length };
   };
   return {
     now: sim.now,
@@ -99,7 +105,11 @@ export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveClust
       .slice(0, shownNodes)
       .map((name) => ({ name, status: nodes.get(name) ?? "Unknown", ...groupOn(name) })),
     unscheduled: groupOn(""),
-    totals: { nodes: nodes.size, pods: pods.length, ready: pods.filter(isReady).length },
+    totals: {
+      nodes: nodes.size,
+      pods: pods.length,
+      ready: pods.filter((pod) => pod.isReady).length,
+    },
     hollowNodes: cluster.hollowNodes.size,
     faults: faults.active,
     lastError: recorder.lastError,

@@ -1,12 +1,15 @@
 import type { Etcd, KubernetesObject } from "@reconcile/api";
 
+/** By key: the stored text, and what was made of it. */
+type Results = Map<string, { readonly value: string; readonly result: unknown }>;
+
+const whole = (object: KubernetesObject): KubernetesObject => object;
+
 /** Reads etcd's store directly. The drawing and the missions need the truth even when the API server is down or wrong. */
 export class Stored {
   #store: Etcd | undefined;
-  readonly #parsed = new Map<
-    string,
-    Map<string, { readonly value: string; readonly object: KubernetesObject }>
-  >();
+  /** By function and path. */
+  readonly #results = new WeakMap<object, Map<string, Results>>();
 
   /** From now on, this store is the truth. */
   follow(store: Etcd): Etcd {
@@ -15,20 +18,29 @@ export class Stored {
 
   /** @param path below /registry, such as `pods` or `apps/deployments/default` */
   list<T extends KubernetesObject>(path: string): T[] {
+    return this.map(path, whole) as T[];
+  }
+
+  /**
+   * What `summarize` makes of each object. Only the results are kept, which matters with ten thousand pods.
+   * @param summarize the same function at each call, because its results are cached
+   */
+  map<T extends KubernetesObject, R>(path: string, summarize: (object: T) => R): R[] {
     const { kvs = [] } =
       this.#store?.range({ key: `/registry/${path}/`, rangeEnd: `/registry/${path}0` }) ?? {};
-    const before = this.#parsed.get(path);
-    const now = new Map(
+    const byPath = this.#results.get(summarize) ?? new Map<string, Results>();
+    const before = byPath.get(path);
+    const now: Results = new Map(
       kvs.map(({ key, value }) => {
         const known = before?.get(key);
         return [
           key,
-          known?.value === value ? known : { value, object: JSON.parse(value) as KubernetesObject },
+          known?.value === value ? known : { value, result: summarize(JSON.parse(value) as T) },
         ];
       }),
     );
-    this.#parsed.set(path, now);
-    return [...now.values()].map(({ object }) => object as T);
+    this.#results.set(summarize, byPath.set(path, now));
+    return [...now.values()].map(({ result }) => result as R);
   }
 
   get<T extends KubernetesObject>(path: string, name: string): T | undefined {
