@@ -50,6 +50,8 @@ export class RaftNode {
   /** The election's view of the log. It only needs the last entry. */
   readonly #lastEntry: Entry[] = [];
   readonly #proposals = new Map<number, (result: string) => void>();
+  /** For each follower, how far the last AppendEntries went. */
+  readonly #lastSent = new Map<string, string>();
   #status: RaftStatus;
   #sequence = 0;
   #isHeartbeatDue = false;
@@ -127,6 +129,8 @@ export class RaftNode {
         });
         break;
       default:
+        if (message.type === "AppendEntriesResponse" && !message.success)
+          this.#lastSent.delete(from);
         if (term > this.term)
           this.#tellElection(from, { type: "AppendEntriesResponse", term, success: false });
     }
@@ -158,7 +162,10 @@ export class RaftNode {
       this.#server.becomeFollower(currentTerm, leaderId);
       if (role === "leader") this.#server.becomeLeader();
     } else if (role === "leader" && this.#isHeartbeatDue) {
+      // A heartbeat is always sent, and so is what its response calls for: the last message may have been lost.
+      this.#lastSent.clear();
       this.#server.onTimer("heartbeat");
+      this.#lastSent.clear();
       this.#options.onHeartbeat();
     }
   }
@@ -168,11 +175,27 @@ export class RaftNode {
     this.#lastEntry[0] = { index: lastIndex, term: lastTerm, command: null };
   }
 
+  /**
+   * Notes a message, and returns whether it is an empty AppendEntries that adds nothing to the last one. A leader answers each response without news
+   * with one of those while an entry is in flight, which would double the messages of a busy cluster.
+   */
+  #isRepeat(to: string, message: RaftMessage): boolean {
+    if (message.type !== "AppendEntries") return false;
+    const { term, prevLogIndex, entries, leaderCommit } = message;
+    const position = `${term}/${prevLogIndex + entries.length}/${leaderCommit}`;
+    const isRepeat = entries.length === 0 && this.#lastSent.get(to) === position;
+    this.#lastSent.set(to, position);
+    return isRepeat;
+  }
+
   /** The server gets no timers, so it never campaigns by itself. */
   #serverCapabilities(): Capabilities {
     const { net } = this.#capabilities;
     const send = (to: string, message: Json) => {
-      if (to !== proposer) return net.send(to, message);
+      if (to !== proposer) {
+        if (!this.#isRepeat(to, message as RaftMessage)) net.send(to, message);
+        return;
+      }
       const response = message as ClientResponse;
       if (response.ok) this.#proposals.get(response.sequence)?.(response.value);
       this.#proposals.delete(response.sequence);
