@@ -36,13 +36,16 @@ export function withWarnings(
   otherwise: RequestHandler,
 ): RequestHandler {
   const plain = route(resources, otherwise);
+  const withSubresources = new Map<string, ServedResource[]>();
+  for (const one of resources) {
+    const key = `${one.group}/${one.resource.split("/")[0]}`;
+    withSubresources.set(key, [...(withSubresources.get(key) ?? []), one]);
+  }
   return async (request, context: AdaptingContext) => {
     const { info, adapt } = context;
     if (info === undefined || !(info.verb in writes)) return plain(request, context);
     const warnings: string[] = [];
-    const concerned = resources.filter(
-      ({ group, resource }) => group === info.apiGroup && resource.split("/")[0] === info.resource,
-    );
+    const concerned = withSubresources.get(`${info.apiGroup}/${info.resource}`) ?? [];
     const response = await route(
       concerned.map((resource) => ({
         ...resource,
