@@ -11,9 +11,17 @@ type FieldsV1 = { [element: string]: FieldsV1 };
 
 const separator = "\0";
 
-export const childOf = (path: Path, element: string): Path => path + separator + element;
+/** A map's key may contain the separator. Unescaped, it could add an element such as `__proto__` to the path. */
+const escaped = (element: string) =>
+  element.replaceAll("\x01", "\x01e").replaceAll(separator, "\x01s");
+const unescaped = (text: string) => text.replaceAll("\x01s", separator).replaceAll("\x01e", "\x01");
 
-const elementsOf = (path: Path) => path.split(separator).slice(1);
+export const childOf = (path: Path, element: string): Path => path + separator + escaped(element);
+
+function elementsOf(path: Path): string[] {
+  const elements = path.split(separator).slice(1);
+  return path.includes("\x01") ? elements.map(unescaped) : elements;
+}
 
 /** The path through these fields. */
 export const pathTo = (...names: string[]): Path =>

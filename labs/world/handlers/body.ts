@@ -22,7 +22,11 @@ export const newUnsupportedMediaType = (accepted: readonly string[]): StatusErro
 export function readBody(request: HttpRequest, kind: string): Body {
   const [type, text = ""] = [mediaTypeOf(request), request.body];
   if (!["application/json", "application/yaml", applyPatchType].includes(type))
-    throw newUnsupportedMediaType(["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"]);
+    throw newUnsupportedMediaType([
+      "application/json",
+      "application/yaml",
+      "application/vnd.kubernetes.protobuf",
+    ]);
   try {
     const { object, duplicates } = parse(text, type !== "application/json");
     if (!isMap(object)) throw new Error("the body is not an object");
