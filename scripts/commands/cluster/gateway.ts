@@ -21,6 +21,12 @@ const maxBodyBytes = 3 * 2 ** 20;
 const refusal = (code: number, message: string) =>
   new StatusError({ status: "Failure", code, message });
 
+/** Web pages can send requests to loopback too. Those for an image or a script have no Origin, but have Sec-Fetch-Site. */
+function isFromLocalProgram({ headers }: IncomingMessage): boolean {
+  const { origin, host = "", "sec-fetch-site": site = "none" } = headers;
+  return origin === undefined && site === "none" && /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host);
+}
+
 async function requestOf(incoming: IncomingMessage, schemas: Schemas): Promise<HttpRequest> {
   const chunks: Buffer[] = [];
   let size = 0;
@@ -74,9 +80,7 @@ async function send(
 export async function openGateway(roundTrip: RoundTripper, schemas: Schemas, port: number) {
   let document: Uint8Array | undefined;
   async function accept(incoming: IncomingMessage): Promise<HttpRequest> {
-    // Web pages can send requests to loopback too.
-    const { origin, host = "" } = incoming.headers;
-    if (origin !== undefined || !/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host))
+    if (!isFromLocalProgram(incoming))
       throw refusal(403, "only programs on this machine may use the cluster");
     return requestOf(incoming, schemas);
   }
@@ -89,7 +93,7 @@ export async function openGateway(roundTrip: RoundTripper, schemas: Schemas, por
         ),
       );
   const server = createServer((incoming, outgoing) => {
-    if (incoming.url?.split("?")[0] === "/openapi/v2")
+    if (incoming.url?.split("?")[0] === "/openapi/v2" && isFromLocalProgram(incoming))
       return void outgoing
         .writeHead(200, { "content-type": "application/octet-stream" })
         .end((document ??= openApiV2(schemas)));

@@ -207,6 +207,7 @@ it("the gateway turns away web pages, oversized bodies and protobuf that it can'
     ((await once(get(url, { headers }), "response")) as [IncomingMessage])[0].resume().statusCode;
   expect(await statusWith({})).toBe(200);
   expect(await statusWith({ origin: "https://site.example" })).toBe(403);
+  expect(await statusWith({ "sec-fetch-site": "cross-site" })).toBe(403);
   expect(await statusWith({ host: "site.example" })).toBe(403);
   const headers = { "content-type": "application/vnd.kubernetes.protobuf" };
   expect(await (await fetch(url, { method: "POST", headers, body: "{}" })).json()).toMatchObject({
