@@ -82,7 +82,10 @@ export class StoreMachine implements StateMachine {
         if (response === undefined) this.#watches.delete(watch);
         return response;
       },
-      cancel: () => watch.cancel(),
+      cancel: () => {
+        this.#watches.delete(watch);
+        watch.cancel();
+      },
     };
   }
 
