@@ -209,7 +209,7 @@ export class ApiServerProcess implements AsyncComponent {
         customSchemaOf: (one) => custom.schemaOf(one),
       }),
       withDefinitionState(definitionOf),
-      withTables(clock, kindOf, definitionOf),
+      withTables(clock, definitionOf, kindOf),
       this.#kubeletProxy.filter,
       withWatchTimeout(capabilities),
     ];

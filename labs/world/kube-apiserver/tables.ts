@@ -7,7 +7,7 @@ import type {
 } from "@reconcile/api";
 import { queryOf } from "../apiserver/query";
 import { LineReader } from "../http/lines";
-import { age, customColumns, name } from "../printers/columns";
+import { age, columnsOf, name } from "../printers/columns";
 import type { KindOf } from "../registry/serving";
 
 /** meta.k8s.io/v1 */
@@ -28,8 +28,8 @@ const apiVersion = "meta.k8s.io/v1";
 /** Answers reads with a Table when the client asks for one. That is how kubectl prints kinds it has never heard of. */
 export function withTables(
   clock: Clock,
-  kindOf: KindOf,
   definitionOf: (group: string, resource: string) => CustomResourceDefinition | undefined,
+  kindOf?: KindOf,
 ): Filter {
   return (next) => async (request, context) => {
     const response = await next(request, context);
@@ -38,9 +38,10 @@ export function withTables(
     if (!isWanted || !info?.isResourceRequest || info.subresource || response.status !== 200)
       return response;
     const definition = definitionOf(info.apiGroup, info.resource);
-    const columns = definition
-      ? customColumns(info.apiVersion, definition)
-      : (kindOf(info.apiGroup, info.resource, info.apiVersion)?.columns ?? [name, age]);
+    const columns =
+      kindOf && !definition
+        ? (kindOf(info.apiGroup, info.resource, info.apiVersion)?.columns ?? [name, age])
+        : columnsOf(info.resource, info.apiVersion, definition);
     const isWhole = queryOf(request.url).query.get("includeObject") === "Object";
     const tableOf = (found: KubernetesObject): Table => ({
       kind: "Table",

@@ -1,4 +1,4 @@
-import type { CustomResourceDefinition, Filter, ServedResource } from "@reconcile/api";
+import type { Filter, ServedResource } from "@reconcile/api";
 import type { Admission } from "../apiserver/admission";
 import type { Discoverable } from "../apiserver/discovery";
 import type { WithSpec } from "../apiserver/strategy";
@@ -51,7 +51,7 @@ export function withDeprecations(kindOf: KindOf): Filter {
 /** Adds what kubectl looks up in discovery: short names, categories, and the kinds of subresources. */
 export function discoverable(
   served: ServedResource,
-  names: ServedKind | CustomResourceDefinition["spec"]["names"] | undefined,
+  names: Pick<ServedKind, "shortNames" | "categories"> | undefined,
 ): Discoverable {
   const { resource } = served;
   if (resource.endsWith("/scale"))

@@ -1,0 +1,2 @@
+// Outside courses import this name.
+export { KubeletProxy as PodLogs } from "./kubelet-proxy";
