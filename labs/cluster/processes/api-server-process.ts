@@ -198,7 +198,7 @@ export class ApiServerProcess implements AsyncComponent {
       withOpenAPI({ schemas, resources: () => resources, definitionOf }),
       withDeprecations(kindOf),
       withValidOptions,
-      withRESTConventions,
+      withRESTConventions(kindOf),
       withValidSelectors(kindOf, definitionOf),
       withJSONPatchQuirks,
       withWrites({

@@ -40,7 +40,12 @@ function withInternalPaths(
       );
   const renamed = errors.map((error) => ({
     ...error,
-    field: internal(error.field),
+    // That a version has no schema is found before the conversion.
+    field:
+      /^spec\.versions\[\d+\]\.schema\.openAPIV3Schema$/.test(error.field) &&
+      error.type === "FieldValueRequired"
+        ? error.field
+        : internal(error.field),
     detail: internal(error.detail ?? ""),
   }));
   return [...new Map(renamed.map((error) => [JSON.stringify(error), error])).values()];

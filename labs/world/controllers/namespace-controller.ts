@@ -1,18 +1,29 @@
 import {
+  deepEqual,
   isConflict,
   isMethodNotSupported,
   isNotFound,
+  type KubernetesObject,
   type Namespace,
   type SharedIndexInformer,
 } from "@reconcile/api";
+import { timestamp } from "../apiserver/timestamp";
 import type { ClusterClient } from "../client/cluster-client";
 import { Controller, type ControllerContext } from "./controller";
+import {
+  remainingConditions,
+  type Leftover,
+  type NamespaceCondition,
+} from "./namespace-conditions";
 
 /** So long after its deletion a namespace is left alone, in ms: every API server has to hear of it first, so that nothing new comes in behind. */
 const deletionGracePeriod = 5_000;
 /** What has a finalizer is expected to be gone after so many seconds. */
 const finalizerEstimate = 15;
 const finalizer = "kubernetes";
+
+const secondsLeft = ({ metadata }: KubernetesObject): number =>
+  metadata?.finalizers?.length ? finalizerEstimate : (metadata?.deletionGracePeriodSeconds ?? 0);
 
 /** Something is in the namespace yet: to be looked at again, and no failure. */
 class ResourcesRemainingError extends Error {
@@ -27,7 +38,7 @@ class ResourcesRemainingError extends Error {
   }
 }
 
-/** Empties the namespaces that are to be deleted, and takes its finalizer off them: pkg/controller/namespace, without the conditions that it writes. */
+/** Empties the namespaces that are to be deleted, and takes its finalizer off them (pkg/controller/namespace). */
 export class NamespaceController extends Controller {
   readonly #client: ClusterClient;
   readonly #namespaces: SharedIndexInformer<Namespace>;
@@ -65,14 +76,32 @@ export class NamespaceController extends Controller {
       !namespace.spec?.finalizers?.includes(finalizer)
     )
       return;
-    const estimate = await this.#deleteAllContent(name);
-    if (estimate > 0) throw new ResourcesRemainingError(estimate);
-    await this.#finalize(namespace);
+    const leftovers = await this.#deleteAllContent(name);
+    if (leftovers.length === 0) return this.#finalize(namespace);
+    await this.#report(namespace, remainingConditions(leftovers));
+    throw new ResourcesRemainingError(
+      leftovers.reduce((most, { object }) => Math.max(most, secondsLeft(object)), 1),
+    );
   }
 
-  /** @returns seconds after which what remains may be gone; 0 if nothing remains */
-  async #deleteAllContent(namespace: string): Promise<number> {
-    let estimate = 0;
+  async #report(namespace: Namespace, wanted: readonly NamespaceCondition[]): Promise<void> {
+    const { conditions: before = [] } = (namespace.status ?? {}) as {
+      conditions?: (NamespaceCondition & { lastTransitionTime?: string })[];
+    };
+    const now = timestamp(this.context.clock.now());
+    const conditions = wanted.map((condition) => {
+      const old = before.find(
+        (one) => one.type === condition.type && one.status === condition.status,
+      );
+      return { ...condition, lastTransitionTime: old?.lastTransitionTime ?? now };
+    });
+    if (deepEqual(conditions, before)) return;
+    const status = { ...namespace.status, conditions };
+    await this.#client.namespaces().updateStatus({ ...namespace, status });
+  }
+
+  async #deleteAllContent(namespace: string): Promise<Leftover[]> {
+    const leftovers: Leftover[] = [];
     for (const { group, version, resource } of await this.#client.deletableNamespacedResources()) {
       const objects = this.#client.resource(group, version, resource, namespace);
       try {
@@ -81,16 +110,10 @@ export class NamespaceController extends Controller {
         if (isMethodNotSupported(error) || isNotFound(error)) continue;
         throw error;
       }
-      for (const { metadata } of (await objects.list({})).items) {
-        const seconds =
-          (metadata?.finalizers?.length ?? 0) > 0
-            ? finalizerEstimate
-            : (metadata?.deletionGracePeriodSeconds ?? 0);
-        // It is there, so it takes some time.
-        estimate = Math.max(estimate, seconds, 1);
-      }
+      for (const object of (await objects.list({})).items)
+        leftovers.push({ resource: `${resource}.${group}`, object });
     }
-    return estimate;
+    return leftovers;
   }
 
   /** Takes the finalizer off. The API server removes the namespace with its last one. */

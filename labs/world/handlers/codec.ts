@@ -163,7 +163,7 @@ export function checkStrictly(
 }
 
 /** Go's `%v`. */
-function goText(value: unknown): string {
+export function goText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(goText).join(" ")}]`;
   if (!isMap(value)) return value === null ? "<nil>" : String(value as string);
   return `map[${Object.keys(value)

@@ -3,6 +3,7 @@ import {
   fieldInvalid,
   fieldNotSupported,
   fieldRequired,
+  newBadRequest,
   newInvalid,
 } from "@reconcile/api";
 import type { FieldError, Filter, HttpRequest } from "@reconcile/api";
@@ -66,10 +67,25 @@ const checks: Readonly<Record<string, readonly [kind: string, errorsOf: typeof s
     watch: ["ListOptions", streamingErrors],
   };
 
+function malformedNumber({ url }: HttpRequest): string | undefined {
+  const { query } = queryOf(url);
+  const syntax = (parser: string, text: string) =>
+    `strconv.${parser}: parsing "${text}": invalid syntax`;
+  for (const name of ["limit", "timeoutSeconds"]) {
+    const text = query.get(name);
+    if (text && !/^[-+]?\d+$/.test(text)) return syntax("ParseInt", text);
+  }
+  const version = query.get("resourceVersion");
+  if (!version || /^\d+$/.test(version)) return undefined;
+  return `invalid resource version: resourceVersion: Invalid value: "${version}": ${syntax("ParseUint", version)}`;
+}
+
 /** Refuses query parameters that are invalid or contradict each other (apimachinery pkg/apis/meta/v1/validation). */
 export const withValidOptions: Filter = (next) => (request, context) => {
   const { verb = "", isResourceRequest } = context.info ?? {};
   const [kind = "", errorsOf] = (isResourceRequest && checks[verb]) || [];
+  const malformed = kind === "ListOptions" && malformedNumber(request);
+  if (malformed) return Promise.resolve(errorResponse(newBadRequest(malformed)));
   const mayBeInvalid = request.url.includes("?") || mediaTypeOf(request) === applyPatchType;
   const errors = (mayBeInvalid && errorsOf?.(request, verb)) || [];
   if (errors.length === 0) return next(request, context);

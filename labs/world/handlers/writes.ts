@@ -1,4 +1,4 @@
-import { newBadRequest, newForbidden, StatusError } from "@reconcile/api";
+import { fieldInvalid, newBadRequest, newForbidden, newInvalid, StatusError } from "@reconcile/api";
 import type {
   Authorizer,
   Clock,
@@ -27,6 +27,7 @@ import { applyTo, checkConfig } from "./apply";
 import { newUnsupportedMediaType, readBody } from "./body";
 import { checkStrictly, Codec, type CustomSchema, type FieldValidation } from "./codec";
 import { applyPatchType, isTrue, mediaTypeOf } from "./options";
+import { checkPatchShape, withMergeKeyError } from "./patch-errors";
 
 export interface WritesConfig {
   readonly clock: Clock;
@@ -176,7 +177,7 @@ class Write {
     });
   }
 
-  #patch(validation: FieldValidation): Promise<HttpResponse> {
+  async #patch(validation: FieldValidation): Promise<HttpResponse> {
     const { codec } = this.#target;
     const isStrategic = mediaTypeOf(this.#request) === "application/strategic-merge-patch+json";
     if (isStrategic && codec.isCustom)
@@ -185,13 +186,20 @@ class Write {
         "application/merge-patch+json",
         applyPatchType,
       ]);
-    return this.#route(this.#request, {
+    checkPatchShape(this.#request);
+    const response = await this.#route(this.#request, {
       decode: (changed, current) => {
+        const { uid, name = "" } = changed.metadata ?? {};
+        if (uid && uid !== current.metadata?.uid)
+          throw newInvalid(codec.gvk, name, [
+            fieldInvalid("metadata.uid", uid, "field is immutable"),
+          ]);
         const patch: unknown = isStrategic && JSON.parse(this.#request.body ?? "");
         return codec.keepingStored(codec.decodePatched(changed, patch, validation), current);
       },
       manageFields: (changed, current) => this.#tracked(changed, current),
     });
+    return withMergeKeyError(response);
   }
 
   async #apply(validation: FieldValidation): Promise<HttpResponse> {

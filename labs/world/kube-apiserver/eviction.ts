@@ -72,7 +72,7 @@ export function evictions(registries: readonly ServedResource[], clock: Clock): 
         }
       }
       await pods.delete(context, name, { ...deleteOptions, dryRun });
-      return { kind: "Status", apiVersion: "v1", status: "Success", code: 201 };
+      return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", code: 201 };
     },
   };
   return {

@@ -12,7 +12,8 @@ function checkLabelSelector(text: string): void {
   } catch (error) {
     const isComplete = /^unable|end of string|after ','/.test(messageOf(error));
     if (isComplete) throw error;
-    throw new Error(`unable to parse requirement: ${messageOf(error)}`, { cause: error });
+    const message = messageOf(error).replace(", expected: '('", " expected: '('");
+    throw new Error(`unable to parse requirement: ${message}`, { cause: error });
   }
 }
 

@@ -7,7 +7,7 @@ import type {
 } from "@reconcile/api";
 import { queryOf } from "../apiserver/query";
 import { LineReader } from "../http/lines";
-import { age, columnsOf, name } from "../printers/columns";
+import { age, at, columnsOf, name } from "../printers/columns";
 import type { KindOf } from "../registry/serving";
 
 /** meta.k8s.io/v1 */
@@ -25,6 +25,13 @@ export interface Table extends KubernetesObject {
 
 const apiVersion = "meta.k8s.io/v1";
 
+const scaleColumns = [
+  name,
+  at("Desired", ".spec.replicas", "0"),
+  at("Available", ".status.replicas", "0"),
+  age,
+];
+
 /** Answers reads with a Table when the client asks for one. That is how kubectl prints kinds it has never heard of. */
 export function withTables(
   clock: Clock,
@@ -35,13 +42,14 @@ export function withTables(
     const response = await next(request, context);
     const { info } = context;
     const isWanted = request.method === "GET" && request.headers.accept?.includes("as=Table");
-    if (!isWanted || !info?.isResourceRequest || info.subresource || response.status !== 200)
-      return response;
+    if (!isWanted || !info?.isResourceRequest || response.status !== 200) return response;
+    if (!["", "status", "scale"].includes(info.subresource)) return response;
     const definition = definitionOf(info.apiGroup, info.resource);
-    const columns =
+    const ownColumns =
       kindOf && !definition
         ? (kindOf(info.apiGroup, info.resource, info.apiVersion)?.columns ?? [name, age])
         : columnsOf(info.resource, info.apiVersion, definition);
+    const columns = info.subresource === "scale" ? scaleColumns : ownColumns;
     const isWhole = queryOf(request.url).query.get("includeObject") === "Object";
     const tableOf = (found: KubernetesObject): Table => ({
       kind: "Table",
