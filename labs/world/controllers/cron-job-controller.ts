@@ -60,7 +60,9 @@ export class CronJobController extends Controller {
     } else if (due !== undefined) {
       if (concurrencyPolicy === "Replace")
         for (const job of active.splice(0)) await this.#delete(cronJob, job);
-      active = [...active, await this.#create(cronJob, due)];
+      const job = await this.#create(cronJob, due);
+      // With `@every`, several runs can fall into one minute, and so share a Job.
+      active = [...active.filter((one) => uidOf(one) !== uidOf(job)), job];
       lastScheduleTime = timestamp(due);
     }
     const successes = [

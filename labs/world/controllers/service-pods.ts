@@ -95,7 +95,9 @@ function endpointOf(service: Service, pod: Pod): Endpoint {
 
 /** The Service's ports as numbers of this pod. */
 function portsOf({ spec }: Service, pod: Pod): EndpointSlicePort[] {
-  const named = (pod.spec?.containers ?? []).flatMap(({ ports = [] }) => ports);
+  const { containers = [], initContainers = [] } = pod.spec ?? {};
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === "Always");
+  const named = [...containers, ...sidecars].flatMap(({ ports = [] }) => ports);
   return (spec?.ports ?? []).flatMap(({ name = "", protocol = "TCP", port, targetPort = port }) => {
     const number =
       typeof targetPort === "number"
