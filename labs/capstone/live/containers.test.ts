@@ -260,6 +260,51 @@ describe("the network", () => {
   });
 });
 
+describe("what isn't simulated", () => {
+  const notices = (name: string) =>
+    run(`kubectl get events --field-selector reason=NotSimulated,involvedObject.name=${name}`);
+  const create = (manifest: object) => {
+    session.shell.files.set("one.json", JSON.stringify(manifest));
+    return run("kubectl create -f one.json", "sleep 5");
+  };
+
+  it("warns of a pod's hooks at once, and of its other ignored fields when it starts", async () => {
+    const output = await create(
+      pod("strict", {
+        lifecycle: {
+          postStart: { exec: { command: ["true"] } },
+          preStop: { sleep: { seconds: 1 } },
+        },
+        ports: [{ containerPort: 80, hostPort: 8080 }],
+        securityContext: { readOnlyRootFilesystem: true },
+      }),
+    );
+    expect(output.match(/\w+ is not simulated/g)).toEqual(["postStart is not simulated"]);
+    expect(await notices("strict")).toMatch(/Warning .*hostPort/);
+    expect(await notices("web")).toContain("No resources found");
+    expect(await sh("strict", "touch /tmp/a")).toContain("Read-only file system");
+  });
+
+  it("warns of an Ingress's controller annotations, resource backends and TLS", async () => {
+    const annotations = { "nginx.ingress.kubernetes.io/rewrite-target": "/", owner: "shop" };
+    const output = await create(
+      object("Ingress", "secure", {
+        metadata: { name: "secure", annotations },
+        spec: { tls: [{}], defaultBackend: { resource: { kind: "Bucket", name: "files" } } },
+      }),
+    );
+    expect(output.match(/(?<=Warning: )\S+ \S+/g)).toEqual([
+      'annotation "nginx.ingress.kubernetes.io/rewrite-target"',
+      "resource backends",
+    ]);
+    expect(await notices("secure")).toContain("spec.tls is ignored");
+  });
+
+  it("refuses the tar command that kubectl cp sends", async () => {
+    expect(await run("kubectl exec web -- tar cf - /etc")).toContain("kubectl cp is not available");
+  });
+});
+
 describe("kubectl top", () => {
   it("shows each pod's share of the load that its Deployment declares", async () => {
     await run(

@@ -5,7 +5,6 @@ import type {
   ContainerConfig,
   Node,
   Pod,
-  PodSandboxConfig,
   Random,
   RuntimeService,
 } from "@reconcile/api";
@@ -13,6 +12,7 @@ import { podNameLabel, podNamespaceLabel, podUidLabel } from "../solution/pod_co
 import { StartError } from "../solution/start_error";
 import { containerOf, type NodeContainers } from "./containers";
 import { declaredEnvironment, expandReferences, serviceEnvironment } from "./environment";
+import { ignoredFields } from "./ignored-fields";
 import { PodVolumes, projectionsOf, type VolumeFiles } from "./pod-volumes";
 import { timeOf } from "@/labs/world/apiserver/timestamp";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
@@ -20,6 +20,7 @@ import type { RecordEvent } from "@/labs/world/client/event-recorder";
 import type { PodConnector } from "@/labs/world/network/client";
 import { clusterDomain, resolvConf, resolverOf } from "@/labs/world/network/dns";
 import { messageOf } from "@/labs/world/printers/format";
+import type { PodSpec } from "@/labs/world/registry/pod-spec/types";
 import { absolutePath, FileSystem, type Mount } from "@/labs/world/shell/file-system";
 import type { Host } from "@/labs/world/shell/process";
 import { commandNames, whyUnsupported } from "@/labs/world/shell/shell";
@@ -62,7 +63,8 @@ export class ContainerManager {
   around(runtime: RuntimeService): RuntimeService {
     const own: Partial<RuntimeService> = {
       runPodSandbox: async (config, handler) => {
-        await this.#mount(config);
+        const pod = this.#podOf(config);
+        if (pod) await this.#prepare(pod);
         return runtime.runPodSandbox(config, handler);
       },
       createContainer: (...args) => this.#create(runtime, ...args),
@@ -91,15 +93,17 @@ export class ContainerManager {
     return pod?.metadata?.uid === labels[podUidLabel] ? pod : undefined;
   }
 
-  async #mount(config: PodSandboxConfig): Promise<void> {
-    const pod = this.#podOf(config);
+  async #prepare(pod: Pod): Promise<void> {
+    const { record } = this.#options;
     try {
-      if (pod) await this.volumes.mount(pod);
+      await this.volumes.mount(pod);
     } catch (error) {
-      this.#options.record(pod!, "Warning", "FailedMount", messageOf(error));
+      record(pod, "Warning", "FailedMount", messageOf(error));
       // The kubelet tries the pod again.
       throw new RpcError("UNAVAILABLE", messageOf(error));
     }
+    for (const text of ignoredFields(pod.spec as PodSpec))
+      record(pod, "Warning", "NotSimulated", text);
   }
 
   async #create(
@@ -120,7 +124,7 @@ export class ContainerManager {
     const { command = [], args = [], workingDir = "/", stdin = false } = container;
     const argv = [...command, ...args].map((word) => expandReferences(word, env));
     const readFile = (name: string) =>
-      this.#filesOf(pod, mounts).read(absolutePath(workingDir, name));
+      this.#filesOf(pod, container, mounts).read(absolutePath(workingDir, name));
     const obstacle = argv.length > 0 ? whyUnsupported(argv, readFile) : undefined;
     const isScript = argv.length > 0 && !obstacle;
     if (isScript) await this.volumes.refresh(pod);
@@ -135,7 +139,7 @@ export class ContainerManager {
       hasStdin: stdin,
       notice:
         obstacle && `the container's command is ignored, and a stand-in server runs: ${obstacle}`,
-      newHost: () => ({ ...this.#hostOf(pod, env, mounts, createdAt), workingDir }),
+      newHost: () => ({ ...this.#hostOf(pod, container, env, mounts, createdAt), workingDir }),
     });
     return id;
   }
@@ -156,7 +160,8 @@ export class ContainerManager {
     });
   }
 
-  #filesOf(pod: Pod, mounts: readonly (() => Mount)[]): FileSystem {
+  #filesOf(pod: Pod, container: Container, mounts: readonly (() => Mount)[]): FileSystem {
+    const isReadOnly = container.securityContext?.readOnlyRootFilesystem ?? false;
     const files = new Map([
       ...commandNames.map((name) => [`/bin/${name}`, ""] as const),
       ["/etc/hostname", `${hostnameOf(pod)}\n`],
@@ -164,11 +169,12 @@ export class ContainerManager {
       ["/etc/resolv.conf", resolvConf(resolverOf(pod))],
       ["/tmp/", ""],
     ]);
-    return new FileSystem([...mounts.map((one) => one()), { path: "", files, isReadOnly: false }]);
+    return new FileSystem([...mounts.map((one) => one()), { path: "", files, isReadOnly }]);
   }
 
   #hostOf(
     pod: Pod,
+    container: Container,
     declared: Host["env"],
     mounts: readonly (() => Mount)[],
     createdAt: number,
@@ -180,7 +186,7 @@ export class ContainerManager {
       .filter(({ metadata }) => timeOf(metadata?.creationTimestamp ?? "") <= createdAt);
     return {
       ...{ hostname, clock, random },
-      files: this.#filesOf(pod, mounts),
+      files: this.#filesOf(pod, container, mounts),
       network: connector.connect(pod, pod.status?.podIP ?? ""),
       env: new Map([
         ["PATH", "/usr/local/bin:/usr/bin:/bin"],

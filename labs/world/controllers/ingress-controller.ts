@@ -25,9 +25,11 @@ export class IngressController extends Controller {
     this.#client = client;
     this.#record = context.parts.eventRecorder(client, context.clock, "ingress-controller");
     this.#ingresses = context.informers.for("ingresses", () => this.#ingressesIn(""));
-    onChange(this.#ingresses, (ingress) =>
-      this.queue.addAfter(metaNamespaceKeyFunc(ingress), provisioningTime),
-    );
+    onChange(this.#ingresses, (ingress, old, isDeleted) => {
+      if (!isDeleted && ingress.spec?.tls?.length && !old?.spec?.tls?.length)
+        this.#record(ingress, "Warning", "NotSimulated", "spec.tls is ignored. Use plain HTTP.");
+      this.queue.addAfter(metaNamespaceKeyFunc(ingress), provisioningTime);
+    });
   }
 
   protected async reconcile(key: string): Promise<void> {

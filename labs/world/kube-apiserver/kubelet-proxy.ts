@@ -61,7 +61,11 @@ export class KubeletProxy {
     const names = [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap(
       (list = []) => list.map((one) => one.name),
     );
-    const { path, query } = queryOf(url);
+    const { path, query, all } = queryOf(url);
+    if (isExec && all.find(([key]) => key === "command")?.[1] === "tar")
+      throw newBadRequest(
+        "kubectl cp is not available: simulated containers have no tar. Read a file with kubectl exec POD -- cat FILE, or mount one from a ConfigMap.",
+      );
     const container = query.get("container") ?? names[0] ?? "";
     if (!names.includes(container))
       throw newBadRequest(`container ${container} is not valid for pod ${name}`);

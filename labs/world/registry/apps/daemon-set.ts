@@ -4,7 +4,7 @@ import { age, at, computed, name, templateColumns } from "../../printers/columns
 import { joined, pairsOf } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
-import { podSpecWarnings } from "../pod-spec/warnings";
+import { templateWarnings } from "../pod-spec/warnings";
 import { validateImmutable, validateNonNegative } from "../validation/common";
 import { errorsOf, type Field } from "../validation/field";
 import { checkAtMost100Percent, checkIntOrPercent } from "../validation/formats";
@@ -62,8 +62,7 @@ export const daemonSets = defineKind<DaemonSet>({
   ],
   validateUpdate: (set, old) =>
     validateImmutable(set.spec?.selector, old.spec?.selector, "spec.selector"),
-  warnings: ({ spec }, old) =>
-    old ? [] : podSpecWarnings(spec?.template.spec, "spec.template.spec"),
+  warnings: ({ spec }, old) => templateWarnings(spec?.template, old?.spec?.template),
   columns: [
     name,
     at("Desired", ".status.desiredNumberScheduled", "0"),

@@ -2,7 +2,7 @@ import type { V1ReplicaSet } from "@kubernetes/client-node";
 import { age, at, name, templateColumns } from "../../printers/columns";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
-import { podSpecWarnings } from "../pod-spec/warnings";
+import { templateWarnings } from "../pod-spec/warnings";
 import { validator, type Model } from "../validation/field";
 import { checkSelectedTemplate } from "../validation/workload";
 
@@ -32,8 +32,7 @@ export const replicaSets = defineKind<ReplicaSet>({
   validateUpdate: validator<ReplicaSet>((set, old) =>
     set.at("spec").at("selector").immutable(old.spec?.selector),
   ),
-  warnings: ({ spec }, old) =>
-    old ? [] : podSpecWarnings(spec?.template?.spec, "spec.template.spec"),
+  warnings: ({ spec }, old) => templateWarnings(spec?.template, old?.spec?.template),
   columns: [
     name,
     at("Desired", ".spec.replicas"),

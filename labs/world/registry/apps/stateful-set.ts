@@ -4,7 +4,7 @@ import { age, computed, name, templateColumns } from "../../printers/columns";
 import { checkClaimSpec, defaultClaimSpec } from "../core/claim-spec";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
-import { podSpecWarnings } from "../pod-spec/warnings";
+import { templateWarnings } from "../pod-spec/warnings";
 import { validateNonNegative } from "../validation/common";
 import { errorsOf } from "../validation/field";
 import { checkSelectedTemplate, validateOneOf } from "../validation/workload";
@@ -92,7 +92,7 @@ export const statefulSets = defineKind<StatefulSet>({
     ];
   },
   warnings: ({ spec }, old) => [
-    ...(old ? [] : podSpecWarnings(spec?.template.spec, "spec.template.spec")),
+    ...templateWarnings(spec?.template, old?.spec?.template),
     ...(spec?.updateStrategy?.rollingUpdate?.maxUnavailable === undefined
       ? []
       : [

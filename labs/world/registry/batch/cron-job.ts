@@ -4,6 +4,7 @@ import { age, at, computed, name, wide } from "../../printers/columns";
 import { ageOf, messageOf, none } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
+import { templateWarnings } from "../pod-spec/warnings";
 import { validateNonNegative } from "../validation/common";
 import { validateOneOf } from "../validation/workload";
 import { parseSchedule } from "./cron-schedule";
@@ -66,7 +67,12 @@ export const cronJobs = defineKind<CronJob>({
     name.length > maxNameLength
       ? [fieldInvalid("metadata.name", name, `must be no more than ${maxNameLength} characters`)]
       : [],
-  warnings: ({ spec: { timeZone = "UTC", jobTemplate } = {} }) => [
+  warnings: ({ spec: { timeZone = "UTC", jobTemplate } = {} }, old) => [
+    ...templateWarnings(
+      jobTemplate?.spec?.template,
+      old?.spec?.jobTemplate?.spec?.template,
+      `${jobPath}.template`,
+    ),
     ...(utc.test(timeZone) ? [] : ["spec.timeZone is not simulated: the schedule is read as UTC"]),
     ...jobWarnings(jobTemplate?.spec, jobPath),
   ],

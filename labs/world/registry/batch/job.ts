@@ -19,7 +19,7 @@ import { ageOf } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
 import { validatePodTemplate } from "../pod-spec/validation";
-import { podSpecWarnings } from "../pod-spec/warnings";
+import { templateWarnings } from "../pod-spec/warnings";
 import {
   validateImmutable,
   validateLabelSelector,
@@ -132,7 +132,7 @@ export const jobs = defineKind<Job>({
     return errors;
   },
   warnings: ({ spec }, old) => [
-    ...(old ? [] : podSpecWarnings(spec?.template.spec, "spec.template.spec")),
+    ...templateWarnings(spec?.template, old?.spec?.template),
     ...jobWarnings(spec, "spec"),
   ],
   columns: [

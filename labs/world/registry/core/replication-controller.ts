@@ -4,6 +4,7 @@ import { age, at, computed, name, templateColumns, wide } from "../../printers/c
 import { joined, pairsOf } from "../../printers/format";
 import { defineKind } from "../kind";
 import { defaultPodTemplate } from "../pod-spec/defaults";
+import { templateWarnings } from "../pod-spec/warnings";
 import { validateNonNegative } from "../validation/common";
 import { errorsOf } from "../validation/field";
 import { checkLongRunningTemplate } from "../validation/workload";
@@ -54,6 +55,7 @@ export const replicationControllers = defineKind<ReplicationController>({
         : template.required(),
     ),
   ],
+  warnings: ({ spec }, old) => templateWarnings(spec?.template, old?.spec?.template),
   columns: [
     name,
     at("Desired", ".spec.replicas"),

@@ -82,6 +82,8 @@ export const services = defineKind<Service>({
       !isExternalName &&
         spec.externalName &&
         'spec.externalName is ignored when spec.type is not "ExternalName"',
+      ["PreferClose", "PreferSameZone"].includes(spec.trafficDistribution ?? "") &&
+        "spec.trafficDistribution is not simulated for zones: traffic goes to all endpoints",
     ].filter((text) => typeof text === "string");
   },
 

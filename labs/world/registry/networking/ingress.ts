@@ -38,6 +38,10 @@ export interface Ingress extends KubernetesObject {
 
 export const classAnnotation = "kubernetes.io/ingress.class";
 
+/** The annotations that configure well-known ingress controllers and cert-manager. */
+const controllerAnnotation =
+  /(^|\.)(ingress\.kubernetes\.io|nginx\.org|haproxy\.org|konghq\.com|cert-manager\.io)\//;
+
 export const ingresses = defineKind<Ingress>({
   group: "networking.k8s.io",
   kind: "Ingress",
@@ -71,12 +75,7 @@ export const ingresses = defineKind<Ingress>({
   validateStatusUpdate: validator<Ingress>((ingress) =>
     checkLoadBalancerStatus(ingress.at("status").at("loadBalancer")),
   ),
-  warnings: ({ metadata, spec }, old) =>
-    !old && metadata?.annotations?.[classAnnotation] !== undefined && !spec?.ingressClassName
-      ? [
-          `annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`,
-        ]
-      : [],
+  warnings,
 
   columns: [
     name,
@@ -90,6 +89,22 @@ export const ingresses = defineKind<Ingress>({
     age,
   ],
 });
+
+function warnings({ metadata, spec = {} }: Ingress, old: Ingress | undefined): string[] {
+  const { annotations = {} } = metadata ?? {};
+  const found: string[] = [];
+  if (!old && annotations[classAnnotation] !== undefined && !spec.ingressClassName)
+    found.push(
+      `annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`,
+    );
+  for (const key of Object.keys(annotations))
+    if (controllerAnnotation.test(key) && old?.metadata?.annotations?.[key] !== annotations[key])
+      found.push(`annotation "${key}" is not simulated: the ingress controller ignores it`);
+  const paths = (spec.rules ?? []).flatMap(({ http }) => http?.paths ?? []);
+  if (spec.defaultBackend?.resource || paths.some(({ backend }) => backend?.resource))
+    found.push("resource backends are not simulated: their requests are answered with 503");
+  return found;
+}
 
 function isHost(host: string): string[] {
   if (!host.includes("*")) return isDNS1123Subdomain(host);

@@ -1,7 +1,8 @@
 // After pkg/api/pod/warnings.go.
 import { isDNS1123Label } from "@reconcile/api";
+import { isSame } from "../validation/field";
 import { preferred, required } from "./scheduling";
-import { containerLists, type Container, type PodSpec } from "./types";
+import { containerLists, type Container, type PodSpec, type PodTemplateSpec } from "./types";
 
 const deprecatedNodeLabels = new Map([
   ["beta.kubernetes.io/arch", 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
@@ -29,7 +30,7 @@ export const fractionalBytesWarnings = (text: string | undefined, path: string):
     ? [`${path}: fractional byte value "${text}" is invalid, must be an integer`]
     : [];
 
-function containerWarnings({ resources, env = [] }: Container, path: string): string[] {
+function containerWarnings({ resources, env = [], lifecycle }: Container, path: string): string[] {
   const warnings: string[] = [];
   for (const name of ["memory", "ephemeral-storage"])
     for (const list of ["limits", "requests"] as const)
@@ -41,6 +42,10 @@ function containerWarnings({ resources, env = [] }: Container, path: string): st
       warnings.push(
         `${path}.env[${i}]: hides previous definition of "${name}", which may be dropped when using apply`,
       );
+  if (lifecycle?.postStart)
+    warnings.push(`${path}.lifecycle.postStart is not simulated: the hook doesn't run`);
+  if (lifecycle?.preStop && !lifecycle.preStop.sleep)
+    warnings.push(`${path}.lifecycle.preStop is not simulated: only a sleep hook runs`);
   return warnings;
 }
 
@@ -70,6 +75,13 @@ export function podSpecWarnings(spec: PodSpec | undefined, path: string): string
     );
   return warnings;
 }
+
+/** The same for a workload's template, when it is new or has changed. */
+export const templateWarnings = (
+  template: PodTemplateSpec | undefined,
+  old: PodTemplateSpec | undefined,
+  path = "spec.template",
+): string[] => (isSame(template, old) ? [] : podSpecWarnings(template?.spec, `${path}.spec`));
 
 /** @param use what the name is used in, such as `the Pod's hostname` */
 export function nameWarnings(name: string | undefined, use: string): string[] {
