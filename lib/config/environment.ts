@@ -83,7 +83,9 @@ export const environmentSchema = z
       ),
     GRADE_SECRET: secret
       .optional()
-      .describe("Key that signs grades, with the same minimum length and default."),
+      .describe(
+        "Key that signs grades, 32 characters or more. Generated into `DATA_DIR/secrets.json` if not set.",
+      ),
     GITHUB_ID: optional.describe(
       "Client ID of a GitHub OAuth app, for sign-in with GitHub. The callback path is `/api/auth/callback/github`.",
     ),

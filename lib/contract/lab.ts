@@ -51,7 +51,7 @@ export interface LabDefinition {
   /** Shown after a pass. Say what the student has built and where real systems use it. */
   readonly built?: Text;
   /**
-   * The minutes that each stage takes a good engineer who has read the lesson, by the id of its
+   * How many minutes a good engineer who has read the lesson needs for each stage, by the id of its
    * group in `tests.ts`. Split a stage that takes more than 25.
    */
   readonly stages: Readonly<Record<string, number>>;
@@ -59,11 +59,11 @@ export interface LabDefinition {
    * An early stopping point with a complete result. Pages show its minutes and progress separately.
    */
   readonly milestone?: Milestone;
-  /** Puts the first stage, with the first file, at the top of the lab's lesson. */
+  /** Shows the first stage at the top of the lesson, with an editor for the lab's first file. */
   readonly opening?: Opening;
   /** What a pass is worth. No page shows it. */
   readonly points: number;
-  /** The files that the student sees, written or given. */
+  /** The files that the student sees, both editable and read-only. */
   readonly files: readonly LabFile[];
   /**
    * Ids of earlier labs whose reference solutions this lab's given files and visible tests may use.

@@ -67,7 +67,7 @@ export interface Calls {
    */
   wrap<T extends object>(name: string, service: T, error?: () => unknown): T;
   /**
-   * Counts a call that `wrap` does not fit, such as a synchronous one or an HTTP request, and
+   * Counts a call that `wrap` cannot handle, such as a synchronous one or an HTTP request, and
    * returns how the test must make it fail.
    */
   next(name: string): "refused" | "lost-response" | undefined;
@@ -83,7 +83,7 @@ export interface TestContext<M> {
   /** The student's modules, evaluated again for this test. */
   readonly student: M;
   /**
-   * Evaluates the student's modules again, for one life of a process. Module variables are a
+   * Evaluates the student's modules again, for a process that starts or restarts. Module variables are a
    * process's memory: no other process shares them, and a crash loses them. Use it in the factories
    * of processes that crash, or that may communicate only through messages.
    */
@@ -118,7 +118,7 @@ export interface TestContext<M> {
     run: (schedule: Schedule, sim: Simulation) => void | Promise<void>,
   ): Promise<void>;
   /**
-   * Runs `scenario` once without failures, and then once for each call that it counted through
+   * Runs `scenario` once without failures, and then once for each call that it registered with
    * `calls`, with that call failing. A failure message starts with the call that failed.
    * {@link student} is evaluated again for each run.
    */

@@ -1,0 +1,2 @@
+/** The launcher of earlier releases. It is now scripts/reconcile.mjs. */
+import "./reconcile.mjs";
