@@ -23,6 +23,21 @@ const pure = [
   ].flatMap(tidyTests),
 ];
 
+/**
+ * CI does not repeat these on its second Node. They test the simulation, which uses no Node API, a
+ * browser, or Kubernetes' own programs.
+ */
+const notRepeated = process.env.SECOND_NODE_RUN
+  ? [
+      "labs/**",
+      "**/*.browser.test.ts",
+      "tests/kubernetes/**",
+      "tests/ops/kubernetes-apply.test.ts",
+      "tests/ops/cluster/real-programs.test.ts",
+    ]
+  : [];
+const exclude = [...configDefaults.exclude, ...notRepeated];
+
 /** The tests below a folder, but for those that use mocks, fake timers or globals, or stand in for a browser. */
 function tidyTests(folder: string): string[] {
   return readdirSync(path.join(import.meta.dirname, folder), { recursive: true, encoding: "utf8" })
@@ -52,7 +67,7 @@ export default defineConfig({
     hookTimeout: patience * 180_000,
     expect: { poll: { timeout: patience * 20_000 } },
     projects: [
-      { extends: true, test: { name: "pure", include: pure, isolate: false } },
+      { extends: true, test: { name: "pure", include: pure, exclude, isolate: false } },
       {
         extends: true,
         test: {
@@ -61,7 +76,7 @@ export default defineConfig({
             "{app,lib,labs,scripts,content,bench}/**/*.test.{ts,tsx}",
             "tests/{attacks,conformance,kubernetes,ops}/**/*.test.ts",
           ],
-          exclude: [...configDefaults.exclude, ...pure],
+          exclude: [...exclude, ...pure],
         },
       },
     ],

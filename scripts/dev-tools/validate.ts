@@ -115,7 +115,9 @@ const parts: Part[] = [
   },
   { name: "labs", command: tsx("scripts/commands/check.ts"), count: byLastLine, aside: true },
   unit("unit", node),
-  ...(process.env.OTHER_NODE ? [unit("unit-other-node", process.env.OTHER_NODE)] : []),
+  ...(process.env.OTHER_NODE
+    ? [{ ...unit("unit-other-node", process.env.OTHER_NODE), env: { SECOND_NODE_RUN: "1" } }]
+    : []),
   { name: "build", command: tsx("scripts/build.ts", "--if-changed"), count: asOne },
   {
     name: "e2e",

@@ -68,7 +68,7 @@ export interface Calls {
   wrap<T extends object>(name: string, service: T, error?: () => unknown): T;
   /**
    * Counts a call that `wrap` cannot handle, such as a synchronous one or an HTTP request, and
-   * returns how the test must make it fail.
+   * returns the failure, if any, that the test must inject for it.
    */
   next(name: string): "refused" | "lost-response" | undefined;
   /** The name of the call that has failed in this run, or `undefined` if none has yet. */
