@@ -116,7 +116,8 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
 
     await test.step("an extension puts a late student on time", async () => {
       await page.goto(home);
-      await expect(rowOf(extended).getByRole("link", { name: t.status.late })).toHaveText("40");
+      // The sign marks the submission as a copy of the reference, which it is.
+      await expect(rowOf(extended).getByRole("link", { name: t.status.late })).toHaveText("40≈");
       await expectAccessibleInBothThemes(page);
       await follow(page, student(extended).name);
       await openDialog(page, `${t.student.extend} · ${definition.title.en}`);
