@@ -85,7 +85,7 @@ test("a term: planned, graded, exported and copied", async ({ browser }) => {
       await confirmDialog(page, adjust.undo);
       await expect(total).toContainText("45/50");
       await follow(page, t.nav.gradebook);
-      await expect(page.getByRole("link", { name: t.work.overridden })).toHaveText("45*");
+      await expect(page.getByRole("link", { name: t.work.overridden })).toHaveText("45*≈");
       await expectAccessibleInBothThemes(page);
       expect(await exportRows(page, "short")).toMatchObject([
         { Name: "Ada", Total: "45", Maximum: "50", Percent: "90", [`${title} (50)`]: "45" },
