@@ -197,7 +197,10 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
       const totals = Object.fromEntries(
         students.map(({ name, studentNumber }) => [name, String(scores[studentNumber] ?? 0)]),
       );
-      const zeros = Object.fromEntries(students.map(({ studentNumber }) => [studentNumber, 0]));
+      // Only section 2 is overdue.
+      const zeros = Object.fromEntries(
+        students.slice(15).map(({ studentNumber }) => [studentNumber, 0]),
+      );
       expect(lms.course.columns.map((column) => column.scores)).toEqual([{ ...zeros, ...scores }]);
       await page.goto(home);
       await expect(rowOf(alsoStuck).getByRole("link", { name: t.work.stuck })).toBeVisible();
