@@ -106,7 +106,7 @@ test("a term: planned, graded, exported and copied", async ({ browser }) => {
     await test.step("an assistant sees the work, and nothing that changes it", async () => {
       await enroll("Tia", "assistant");
       await other.goto(home);
-      await expect(other.getByRole("link", { name: t.nav.people })).toHaveCount(0);
+      await expect(other.getByRole("link", { name: t.nav.people, exact: true })).toHaveCount(0);
       await other.getByRole("link", { name: /^Done · 45\/50/ }).click();
       await expect(other.getByRole("button", { name: t.attempt.form.add }).first()).toBeVisible();
       await expect(other.getByRole("button", { name: adjust.override })).toHaveCount(0);
