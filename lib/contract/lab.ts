@@ -24,7 +24,7 @@ export function starterPath(file: LabFile): string {
 export interface Milestone {
   /** The id of the milestone's last stage. */
   readonly stage: string;
-  /** What the student has built by then, in a few words. */
+  /** A short name for the result that the student has at this point. */
   readonly title: Text;
   /** Shown at the milestone. Say what works now, and what the remaining stages add. */
   readonly built: Text;

@@ -5,7 +5,7 @@ import { Problem } from "@/lib/i18n/problem";
 import type { Incoming } from "@/lib/server/exchange";
 
 const locale = `(${locales.join("|")})`;
-/** What a guest needs in order to sign in, and the routes that authenticate their callers in another way. */
+/** Paths open to guests: the sign-in pages, and routes that do their own authentication. */
 const open = [
   new RegExp(`^/${locale}/(sign-in|sign-up|forgot-password|reset-password)$`),
   /^\/api\/(auth|account|lti)(\/|$)/,

@@ -5,7 +5,7 @@ import { Session } from "./session";
 
 const session = new Session({ kit: builtKit(), drain, nodes: 2 });
 
-/** What the commands print, without the commands themselves. */
+/** The commands' output, without the commands themselves. */
 const run = async (...lines: string[]) =>
   (await session.play(lines)).replace(/^\$ .*\n/gm, "").trim();
 const sh = (pod: string, script: string) => run(`kubectl exec ${pod} -- sh -c '${script}'`);
@@ -102,7 +102,10 @@ beforeAll(async () => {
     ),
     pod(
       "batch",
-      { ...script("cat /work/note; exit 3"), volumeMounts: [{ name: "work", mountPath: "/work" }] },
+      {
+        ...script("cat /scratch/note; exit 3"),
+        volumeMounts: [{ name: "work", mountPath: "/scratch" }],
+      },
       {
         restartPolicy: "Never",
         volumes: [{ name: "work", emptyDir: {} }],
@@ -111,9 +114,9 @@ beforeAll(async () => {
             ...{
               name: "wait",
               image: "busybox",
-              volumeMounts: [{ name: "work", mountPath: "/work" }],
+              volumeMounts: [{ name: "work", mountPath: "/scratch" }],
             },
-            ...script("until wget -qO /work/note web; do sleep 1; done"),
+            ...script("until wget -qO /scratch/note web; do sleep 1; done"),
           },
         ],
       },

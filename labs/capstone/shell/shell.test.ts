@@ -1,4 +1,4 @@
-/** What tests/kubernetes can't compare with real kubectl: the shell, the editor, and commands that need nodes. */
+/** Tests the shell, the editor and commands that need nodes, which tests/kubernetes cannot cover. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/commands/cluster/built";

@@ -50,7 +50,7 @@ export interface ResourceStrategy<T extends KubernetesObject> {
   fieldsOf?(object: T): Readonly<Record<string, string>>;
   /** Those of a Deployment if absent. */
   readonly scale?: ScalePaths;
-  /** What is different in the subresource `status`. */
+  /** Overrides for the `status` subresource. */
   readonly forStatus?: Partial<ResourceStrategy<T>>;
 }
 

@@ -24,7 +24,7 @@ export interface Expression extends Findings {
   evaluate(self: unknown, oldSelf: unknown, budget: Budget): unknown;
 }
 
-/** What the library hands to a macro. */
+/** The argument that the library passes to a macro. */
 interface Evaluator {
   check(node: ASTNode, context: unknown): unknown;
   getType(name: string): unknown;

@@ -13,7 +13,7 @@ const escaped = (name: string) => name.replace(/__|[-./]/g, (text) => escapes[te
 
 const text: JSONSchemaProps = { type: "string" };
 
-/** What a rule may select in an object, by the name in the object. */
+/** The fields that a rule may select, keyed by their name in the object. */
 function propertiesOf(schema: JSONSchemaProps): [name: string, schema: JSONSchemaProps][] {
   const metadata = { type: "object", properties: { name: text, generateName: text } };
   const given = schema["x-kubernetes-embedded-resource"] && {

@@ -7,7 +7,7 @@ import type { Changes, ObjectType } from "./object-type";
 /** One write. */
 export interface FieldManagerConfig {
   readonly type: ObjectType;
-  /** What a new object is compared with. */
+  /** The baseline for comparing a new object. */
   readonly empty: () => KubernetesObject;
   readonly manager: string;
   readonly apiVersion: string;

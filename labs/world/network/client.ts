@@ -26,7 +26,7 @@ export interface NetworkClient {
   request(target: Target): Promise<Reply>;
 }
 
-/** What a node needs to connect its containers to the rest of the cluster. */
+/** The dependencies that connect a node's containers to the rest of the cluster. */
 export interface PodConnector {
   connect(pod: Pod, address: string): NetworkClient;
   services(): readonly Service[];

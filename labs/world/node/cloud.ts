@@ -15,7 +15,7 @@ export const cloudService = "cloud.v1.Disks";
 /** Where the cluster's machines are: it has disks for them, and the router between them. */
 export class Cloud {
   readonly disks: DiskCloud;
-  /** What containers have written to persistent volumes, by volume name. */
+  /** Files that containers have written to persistent volumes, by volume name. */
   readonly volumeFiles = new Map<string, Files>();
   readonly router = new SimulatedNode("router", 0, [`${routerAddress}/16`]);
 

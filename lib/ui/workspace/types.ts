@@ -62,7 +62,7 @@ export interface EditorSetup {
   readonly libraries: Readonly<Record<string, string>>;
 }
 
-/** What a student's classes assign of this lab, in the reader's language. */
+/** A student's assignments for this lab, in the reader's language. */
 export interface LabAssignments {
   readonly label: string;
   /** Names the assignments after the first. */

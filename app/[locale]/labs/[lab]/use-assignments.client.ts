@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/i18n/locales";
 import { getJson } from "@/lib/progress/client/http";
 import type { LabAssignments } from "@/lib/ui/workspace/types";
 
-/** What the viewer's classes assign of a lab. Guests ask for nothing. */
+/** The viewer's assignments for a lab. No request is sent for guests. */
 export function useAssignments(lab: string, locale: Locale, viewerId: string | undefined) {
   const [loaded, setLoaded] = useState<{ viewerId: string; assignments?: LabAssignments }>();
   const reload = useCallback(() => {

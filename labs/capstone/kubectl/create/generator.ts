@@ -11,7 +11,7 @@ export interface Generator {
   /** What follows NAME. */
   readonly usage?: string;
   readonly flags?: string;
-  /** What real kubectl prints before the server's error. */
+  /** The prefix that real kubectl puts before the server's error. */
   readonly failure?: string;
   /** The object, apart from its type and name. */
   fields?(call: Invocation, name: string): object | Promise<object>;
