@@ -1,5 +1,6 @@
 import { applyPatch, parsePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import type { SourceFiles } from "@/lib/contract/report";
+import type { Text } from "@/lib/contract/text";
 
 /** A wrong solution: the reference with the one mistake that `mutants/<name>.patch` introduces. */
 export interface Mutant {
@@ -9,6 +10,8 @@ export interface Mutant {
   readonly killedBy: string;
   /** The mistake, in one sentence. */
   readonly mistake: string;
+  /** The same in Chinese, from the optional header line `mistake-zh`. */
+  readonly mistakeZh?: string;
   /** The full text of the changed files. */
   readonly files: SourceFiles;
 }
@@ -17,7 +20,7 @@ export interface Mutant {
 export class MutantError extends Error {}
 
 /**
- * @param text a header of two lines, followed by a `git diff` against the reference. The hunks must
+ * @param text the header lines, followed by a `git diff` against the reference. The hunks must
  *   match exactly, but their line numbers are ignored.
  * @param written the reference's editable files
  * @throws MutantError
@@ -25,6 +28,7 @@ export class MutantError extends Error {}
 export function parseMutant(lab: string, name: string, text: string, written: SourceFiles): Mutant {
   const killedBy = headLine(text, "killed-by", "the id of the test that catches it");
   const mistake = headLine(text, "mistake", "a sentence that says what is wrong");
+  const mistakeZh = optionalHeadLine(text, "mistake-zh");
   const files: Record<string, string> = {};
   for (const patch of parse(text)) {
     const file = fileOf(patch);
@@ -41,7 +45,12 @@ export function parseMutant(lab: string, name: string, text: string, written: So
   }
   if (Object.keys(files).length === 0)
     throw new MutantError("it changes nothing: there is no difference below its head.");
-  return { name, killedBy, mistake, files };
+  return { name, killedBy, mistake, ...(mistakeZh && { mistakeZh }), files };
+}
+
+/** The mistake in both languages. English is the fallback. */
+export function mistakeText({ mistake, mistakeZh }: Pick<Mutant, "mistake" | "mistakeZh">): Text {
+  return { en: mistake, zh: mistakeZh ?? mistake };
 }
 
 /** Returns the reference with the mutant's files swapped in. */
@@ -57,8 +66,12 @@ export function headOf(text: string): string {
   return text.slice(0, difference.exec(text)?.index);
 }
 
+function optionalHeadLine(text: string, key: string): string | undefined {
+  return new RegExp(`^${key}:(.*)$`, "m").exec(headOf(text))?.[1]?.trim();
+}
+
 function headLine(text: string, key: string, what: string): string {
-  const value = new RegExp(`^${key}:(.*)$`, "m").exec(headOf(text))?.[1]?.trim();
+  const value = optionalHeadLine(text, key);
   if (!value) throw new MutantError(`it lacks the line "${key}: …" above the difference: ${what}.`);
   return value;
 }

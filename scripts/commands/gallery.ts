@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { chromium } from "@playwright/test";
 import { pageOf } from "@/bench/viewer/bundle";
-import { mutated } from "./check/mutants";
+import { mistakeText, mutated } from "./check/mutants";
 import { readLab, labIds } from "./check/sources";
 import { buildLabs, readManifest, root } from "./built-labs";
 import { createGraderPool } from "@/lib/grader/server/pool";
@@ -66,7 +66,13 @@ try {
       }
       const title =
         manifest.tests.find((test) => test.id === report.id)?.title[locale] ?? report.id;
-      const shown: Exhibit = { lab: id, mistake: mutant.mistake, title, report, locale };
+      const shown: Exhibit = {
+        lab: id,
+        mistake: mistakeText(mutant)[locale],
+        title,
+        report,
+        locale,
+      };
       await page.evaluate(
         (json) => (window as typeof window & { show(json: string): Promise<void> }).show(json),
         JSON.stringify(shown),

@@ -1,5 +1,5 @@
 /**
- * `npm run mutant -- <lab> <name> ["<killed-by>" "<mistake>"]`: makes a mutant of the mistake that stands in the lab's solution, and puts the
+ * `npm run mutant -- <lab> <name> ["<killed-by>" "<mistake>" ["<mistake-zh>"]]`: makes a mutant of the mistake that stands in the lab's solution, and puts the
  * solution back. Without the words: writes one anew that is there, under its old ones. docs/authoring-labs.md, "Mutants".
  */
 import path from "node:path";
@@ -7,7 +7,7 @@ import { labIds } from "./check/sources";
 import { root } from "./built-labs";
 import { MutantRefused, writeMutant } from "./mutant/write-mutant";
 
-const [lab = "", name = "", killedBy, mistake, ...more] = process.argv.slice(2);
+const [lab = "", name = "", killedBy, mistake, mistakeZh, ...more] = process.argv.slice(2);
 if (
   !labIds(root).includes(lab) ||
   name === "" ||
@@ -15,7 +15,7 @@ if (
   more.length > 0
 ) {
   console.error(
-    `Usage: npm run mutant -- <lab> <name> ["<id of the test that catches it>" "<what is wrong, in a sentence>"]\nLabs: ${labIds(root).join(", ")}`,
+    `Usage: npm run mutant -- <lab> <name> ["<id of the test that catches it>" "<what is wrong, in a sentence>" ["<the same in Chinese>"]]\nLabs: ${labIds(root).join(", ")}`,
   );
   process.exit(2);
 }
@@ -23,7 +23,7 @@ try {
   const patch = await writeMutant(
     path.join(root, "labs", lab),
     name,
-    killedBy !== undefined && mistake !== undefined ? { killedBy, mistake } : undefined,
+    killedBy !== undefined && mistake !== undefined ? { killedBy, mistake, mistakeZh } : undefined,
   );
   const file = `labs/${lab}/mutants/${name}.patch`;
   console.log(

@@ -5,7 +5,9 @@ import { loadKnownFailures, saveMutantRun } from "@/lib/classes/insights/mutant-
 import type { Outcome } from "@/lib/classes/attempts/outcome";
 import type { SourceFiles } from "@/lib/contract/report";
 import { database } from "@/lib/db";
+import { mistakeText } from "@/lib/grader/mutant";
 import { createGraderPool } from "@/lib/grader/server/pool";
+import type { Locale } from "@/lib/i18n/locales";
 import { recordSeed } from "@/lib/progress/submissions";
 import { serverStopping } from "./events";
 
@@ -13,11 +15,12 @@ const oneAtATime = pLimit(1);
 const queuedLabs = new Set<string>();
 
 /** How the mutants that could explain these attempts fail. `pending` of them are being graded in the background. */
-export async function knownFailures(lab: CatalogLab, attempts: readonly Outcome[]) {
+export async function knownFailures(lab: CatalogLab, attempts: readonly Outcome[], locale: Locale) {
+  const mutants = await readWrongSolutions(lab);
   const { known, missing } = await loadKnownFailures(
     database(),
     lab,
-    await readWrongSolutions(lab),
+    mutants.map((mutant) => ({ ...mutant, mistake: mistakeText(mutant)[locale] })),
     attempts,
   );
   if (missing.length > 0 && !queuedLabs.has(lab.id)) {

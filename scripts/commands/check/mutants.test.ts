@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createPatch } from "diff";
 import { describe, expect, it } from "vitest";
-import { mutated, parseMutant, readMutants } from "./mutants";
+import { mistakeText, mutated, parseMutant, readMutants } from "./mutants";
 
 const written = {
   "queue.ts": "one\ntwo\nthree\nfour\nfive\nsix\nseven\neight\nnine\nten\n",
@@ -70,6 +70,14 @@ describe("a mutant's patch", () => {
     expect(() => parse(change.replace("-push", "-push\n killed-by: x"))).toThrow(
       'lacks the line "killed-by: …"',
     );
+  });
+
+  it("may describe its mistake in Chinese, and falls back to English", () => {
+    const described = (line: string) =>
+      mistakeText(parse(`killed-by: a\nmistake: Wrong.\n${line}\n${diff("heap.ts", "pop\n")}`));
+    expect(described("mistake-zh: 顺序错了。\n")).toEqual({ en: "Wrong.", zh: "顺序错了。" });
+    expect(described("mistake-zh:\n")).toEqual({ en: "Wrong.", zh: "Wrong." });
+    expect(described("")).toEqual({ en: "Wrong.", zh: "Wrong." });
   });
 
   it("has to change something", () => {

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { MutantRefused, writeMutant } from "./write-mutant";
 
 const reference = "one\ntwo\nthree\nfour\nfive\n";
-const words = { killedBy: "queue.fifo", mistake: "Two is missing." };
+const words = { killedBy: "queue.fifo", mistake: "Two is missing.", mistakeZh: "少了 two。" };
 let top = "";
 let folder = "";
 const git = (...args: string[]) => execFileSync("git", args, { cwd: folder, encoding: "utf8" });
@@ -58,7 +58,7 @@ describe("npm run mutant", () => {
     write("solution/heap.ts", "pop\n");
     const patch = await writeMutant(folder, "no-two", words);
     expect(patch).toMatch(
-      /^killed-by: queue\.fifo\nmistake: Two is missing\.\n\ndiff --git a\/solution\/heap\.ts/,
+      /^killed-by: queue\.fifo\nmistake: Two is missing\.\nmistake-zh: 少了 two。\n\ndiff --git a\/solution\/heap\.ts/,
     );
     expect(read("mutants/no-two.patch")).toBe(patch);
     expect(status()).toBe("?? mutants/no-two.patch\n");
@@ -78,7 +78,7 @@ describe("npm run mutant", () => {
     commit();
     write("solution/queue.ts", reference.replace("two\nthree", "3"));
     const patch = await writeMutant(folder, "no-two");
-    expect(patch).toContain("mistake: Two is missing.\n\ndiff --git");
+    expect(patch).toContain("mistake: Two is missing.\nmistake-zh: 少了 two。\n\ndiff --git");
     expect(patch).toContain("\n-two\n 3\n");
     expect(read("solution/queue.ts")).toBe(reference.replace("three", "3"));
   });

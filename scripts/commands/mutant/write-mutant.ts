@@ -20,7 +20,7 @@ export class MutantRefused extends Error {}
 export async function writeMutant(
   folder: string,
   name: string,
-  words?: { readonly killedBy: string; readonly mistake: string },
+  words?: { readonly killedBy: string; readonly mistake: string; readonly mistakeZh?: string },
 ): Promise<string> {
   const git = (...args: string[]): string =>
     execFileSync("git", args, { cwd: folder, encoding: "utf8", maxBuffer: 16 << 20 });
@@ -80,8 +80,9 @@ export async function writeMutant(
     "--",
     "solution",
   );
+  const chinese = words?.mistakeZh?.trim() ? `mistake-zh: ${words.mistakeZh.trim()}\n` : "";
   const head = words
-    ? `killed-by: ${words.killedBy.trim()}\nmistake: ${words.mistake.trim()}\n\n`
+    ? `killed-by: ${words.killedBy.trim()}\nmistake: ${words.mistake.trim()}\n${chinese}\n`
     : headOf(readFileSync(path.join(folder, file), "utf8"));
   const patch = head + diff;
   const files = Object.entries(mutantFiles(folder, name, patch, written));

@@ -132,6 +132,7 @@ async function Failures({ page, assignmentId }: { page: ClassPage; assignmentId:
   const { known, pending } = await knownFailures(
     work.lab,
     work.students.flatMap(({ attempts }) => attempts),
+    locale,
   );
   const common = commonMistakes(work, known);
   return (

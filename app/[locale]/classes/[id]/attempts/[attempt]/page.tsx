@@ -170,7 +170,7 @@ async function Diagnosis({
   attempt: Attempt;
 }) {
   const { help } = insights[locale];
-  const { known, pending } = await knownFailures(lab, [attempt]);
+  const { known, pending } = await knownFailures(lab, [attempt], locale);
   if (pending > 0) return <Pending>{help.pending(pending)}</Pending>;
   const mistakes = likelyMistakes(lab, attempt, known);
   return (
