@@ -1,10 +1,10 @@
 "use client";
 
-import { usePathname } from "next/navigation";
 import * as messages from "@/lib/i18n/messages/error-page";
 import { PlainMessage } from "@/lib/ui/message/plain-message";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { usePagePath } from "@/lib/ui/shell/use-page-path";
 
 /** What a reader sees when a page failed on our side. Details stay in the server's log, under the reference shown here. */
 export default function ErrorPage({
@@ -14,7 +14,7 @@ export default function ErrorPage({
   error: Error & { digest?: string };
   retry: () => void;
 }) {
-  const locale = usePathname().startsWith("/zh") ? "zh" : "en";
+  const locale = usePagePath().startsWith("/zh") ? "zh" : "en";
   const text = messages[locale];
   // Set by getViewer().
   const outage = error.digest === "database-broken" || error.digest === "disk-full";

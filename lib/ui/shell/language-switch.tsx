@@ -1,9 +1,10 @@
 "use client";
 
-import { usePathname } from "next/navigation";
 import type { MouseEvent } from "react";
+import { siteUrl } from "@/lib/browser/site-url";
 import { languageTag, type Locale } from "@/lib/i18n/locales";
 import { headingInView } from "./heading-in-view";
+import { usePagePath } from "./use-page-path";
 
 /** A link to this page in the other language; on a click it also takes along the heading one is reading. */
 export function LanguageSwitch({
@@ -15,8 +16,8 @@ export function LanguageSwitch({
   label: string;
   className?: string;
 }) {
-  const pathname = usePathname();
-  const href = `/${to}${pathname.replace(/^\/[^/]*/, "")}`;
+  const pathname = usePagePath();
+  const href = siteUrl(`/${to}${pathname.replace(/^\/[^/]*/, "")}`);
   const keepPlace = (event: MouseEvent<HTMLAnchorElement>) => {
     const heading = headingInView(document);
     event.currentTarget.href = `${href}${location.search}${heading ? `#${encodeURIComponent(heading)}` : ""}`;

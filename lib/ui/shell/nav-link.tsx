@@ -1,8 +1,8 @@
 "use client";
 
-import { usePathname } from "next/navigation";
 import type { ReactNode } from "react";
 import { Link } from "../primitives/link";
+import { usePagePath } from "./use-page-path";
 
 /** A link of the main navigation; it says when its page, or one below it, is the one being read. */
 export function NavLink({
@@ -16,7 +16,7 @@ export function NavLink({
   className?: string;
   children: ReactNode;
 }) {
-  const pathname = usePathname();
+  const pathname = usePagePath();
   const below = [href, ...also].some(
     (path) => path !== "/" && pathname.startsWith(`${path}/`) && path.split("/").length > 2,
   );

@@ -6,11 +6,14 @@ export const parts = {
   sim: { files: "lib/sim", mayImport: [] },
   contract: { files: "lib/contract|lib/grader/lab", mayImport: ["sim"] },
   "grader-harness": { files: "lib/grader/harness", mayImport: ["sim", "contract"] },
-  grader: { files: "lib/grader", mayImport: ["sim", "contract", "grader-harness", "config"] },
+  grader: {
+    files: "lib/grader",
+    mayImport: ["sim", "contract", "grader-harness", "config", "browser"],
+  },
   "labs-api": { files: "labs/api", mayImport: ["sim"] },
   "labs-view": {
     files: "labs/[^/]+/view|labs/views",
-    mayImport: ["sim", "labs", "labs-api", "contract", "i18n", "ui"],
+    mayImport: ["sim", "labs", "labs-api", "contract", "i18n", "ui", "browser"],
   },
   labs: { files: "labs", mayImport: ["sim", "labs-api", "contract", "grader-harness"] },
   browser: { files: "lib/browser", mayImport: [] },
@@ -39,7 +42,7 @@ export const parts = {
     files: "lib/site",
     mayImport: [
       ...["contract", "config", "i18n", "db", "grader", "content", "classes", "auth", "progress"],
-      ...["server", "admin", "labs-view", "process-state"],
+      ...["server", "admin", "labs-view", "process-state", "browser"],
     ],
   },
   app: {

@@ -1,0 +1,17 @@
+import { fromRoot } from "@/lib/browser/site-url";
+import { environment } from "@/lib/config";
+
+/**
+ * The absolute URL of a path, for canonical links, preview images and the sitemap. It is undefined
+ * unless the host has given the site's URL, in `NEXTAUTH_URL` or with `reconcile export --url`.
+ */
+export function publicUrl(path: string): string | undefined {
+  const exported = globalThis.reconcileStaticSite;
+  if (!exported) {
+    const site = environment().NEXTAUTH_URL;
+    return site && new URL(path, site).href;
+  }
+  if (!exported.publicUrl) return undefined;
+  exported.onPath?.(path);
+  return exported.publicUrl + fromRoot(path);
+}
