@@ -40,7 +40,7 @@ try {
     rows.push({ what: `${name}: opened and painted`, figure: `${opened.toFixed(0)} ms` });
     report(`${name}: scrubbing along the overview`, await drive("overview"));
     report(`${name}: stepping by key, near`, await drive("keys"));
-    await page.getByRole("button", { name: "All of it" }).click();
+    await page.getByRole("button", { name: "Fit all" }).click();
     report(`${name}: stepping by key, all in view`, await drive("keys"));
     report(`${name}: zooming between all and near`, await drive("zoom"));
     rows.push({

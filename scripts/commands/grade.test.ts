@@ -116,8 +116,8 @@ describe("npm run grade", () => {
   });
 
   it.each([
-    ["no lab", [], /Name the lab/],
-    ["no files", ["workqueue"], /Name the directory/],
+    ["no lab", [], /Specify a lab/],
+    ["no files", ["workqueue"], /Specify the directory/],
     [
       "a missing file",
       ["workqueue", "nowhere/queue.ts"],
@@ -126,7 +126,7 @@ describe("npm run grade", () => {
     [
       "a directory without the lab's files",
       ["workqueue", "empty"],
-      /empty holds none of the lab’s files/,
+      /empty contains none of the lab’s files/,
     ],
     [
       "a file of 200 kB",

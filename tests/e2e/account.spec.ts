@@ -16,7 +16,9 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await page.getByLabel("Password").fill("password12");
   await page.getByRole("button", { name: "Create account" }).click();
   await expect(page.getByLabel("Password")).toBeFocused();
-  await expect(page.getByLabel("Password")).toHaveAccessibleDescription(/known from data breaches/);
+  await expect(page.getByLabel("Password")).toHaveAccessibleDescription(
+    /appeared in data breaches/,
+  );
   await expect(page.getByLabel("Name")).toHaveValue("Ada");
 
   await page.getByLabel("Password").fill(password);
@@ -59,7 +61,7 @@ test("an account, from its first to its last minute", async ({ page }) => {
   await page.getByLabel("Password").fill(next);
   await page.getByRole("button", { name: "Sign in" }).click();
   await expect(
-    page.getByRole("alert").filter({ hasText: "did not keep the cookie" }),
+    page.getByRole("alert").filter({ hasText: "rejected the session cookie" }),
   ).toBeVisible();
   await page.unroute("**/api/auth/csrf");
   await page.getByRole("button", { name: "Sign in" }).click();

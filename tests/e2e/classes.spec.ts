@@ -133,7 +133,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({ browser
       await expect(
         page.getByRole("row").filter({ hasText: String(mutant?.mistake) }),
       ).toContainText(insights.help.students(2));
-      await expect(page.getByText(/Running wrong solutions/)).toHaveCount(0);
+      await expect(page.getByText(/Running the known wrong solutions/)).toHaveCount(0);
       await page
         .getByRole("group", { name: insights.help.stuck })
         .getByRole("link", { name: student(stuck).name })

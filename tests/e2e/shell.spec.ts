@@ -84,7 +84,7 @@ test("every page has a policy that admits its own inline scripts alone, and brea
 test("the keyboard reaches the content in one step", async ({ page }) => {
   await page.goto("/en");
   await page.keyboard.press("Tab");
-  await expect(page.getByRole("link", { name: "Skip to the content" })).toBeFocused();
+  await expect(page.getByRole("link", { name: "Skip to content" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(page.locator("main")).toBeFocused();
 });

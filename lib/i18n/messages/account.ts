@@ -2,13 +2,13 @@ export const en = {
   email: "E-mail",
   password: "Password",
   name: "Name",
-  nameHint: "Shown to you, and to the instructor of a class you join.",
+  nameHint: "Visible only to you and to the instructors of classes you join.",
   passwordHint:
-    "At least 10 characters. Four words that do not belong together are easy to remember.",
+    "At least 10 characters. Four unrelated words make a strong password that is easy to remember.",
   offline: "The server could not be reached. Check the connection and try again.",
   signIn: {
     title: "Sign in",
-    lead: "Your work in this browser joins your account; nothing is lost on either side.",
+    lead: "Any work saved in this browser will be added to your account. Nothing is overwritten.",
     submit: "Sign in",
     with: "Continue with {provider}",
     or: "or",
@@ -17,14 +17,14 @@ export const en = {
   },
   signUp: {
     title: "Create an account",
-    lead: "Everything but the record works without one. With one, the server verifies your passes, and your work follows you to other devices.",
+    lead: "You can take the whole course without an account. With one, the server verifies and records the labs you pass, and your work syncs across devices.",
     submit: "Create account",
-    haveAccount: "You have an account?",
+    haveAccount: "Already have an account?",
     toSignIn: "Sign in",
     adminSummary: "I run this server",
     adminToken: "One-time token",
     adminHint:
-      "The server prints it when it first starts. It makes this account the administrator's.",
+      "The server prints this token when it first starts. Enter it to become the administrator.",
   },
   domains: "Use an e-mail address at {domains}.",
   reset: {
@@ -45,7 +45,7 @@ export const en = {
     title: "Settings",
     openAdmin: "Manage this site",
     signedInAs: "Signed in as {email}.",
-    guest: "You are working as a guest. What is set here is kept in this browser.",
+    guest: "You are not signed in, so these settings are saved only in this browser.",
     save: "Save",
     saved: "Saved.",
     profile: "Profile",
@@ -53,7 +53,7 @@ export const en = {
     languages: { en: "English", zh: "中文" },
     editor: "Editor",
     editorHint:
-      "Kept in this browser. The plain text area works with every screen reader and on small screens.",
+      "Saved in this browser. The plain text area works with every screen reader and on small screens.",
     editors: { monaco: "Code editor with completion", plain: "Plain text area" },
     passwordTitle: "Password",
     currentPassword: "Current password",
@@ -65,20 +65,20 @@ export const en = {
     connected: "{provider} is connected",
     admin: "Administrator",
     adminLead:
-      "If you run this server, the one-time token that it printed makes this account the administrator's.",
+      "If you run this server, enter the one-time token that it printed to become the administrator.",
     adminClaim: "Use token",
-    adminDone: "This account is now the administrator's.",
+    adminDone: "You are now the administrator.",
     data: "Your data",
     exportLead:
-      "Everything that is stored about you: account, drafts, submissions with reports, progress. One JSON file.",
+      "Download your account details, drafts, submissions, reports and progress as one JSON file.",
     export: "Export my data",
     deleteLead:
-      "Deletes the account and all that belongs to it, here and on the server, at once and for good. Export first what you want to keep.",
-    delete: "Delete account …",
+      "Permanently deletes your account and all its data, on the server and in this browser. Export your data first if you want to keep it.",
+    delete: "Delete account…",
     deleteTitle: "Delete the account?",
     deleteExplain:
       "Submissions, verified passes and drafts are deleted with it, on the server and in this browser. This cannot be undone.",
-    deleteConfirm: "Delete for good",
+    deleteConfirm: "Delete permanently",
     cancel: "Cancel",
   },
 };

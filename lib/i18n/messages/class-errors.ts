@@ -6,7 +6,7 @@ export const en = {
   "code-unknown":
     "This code is wrong or no longer valid. Check it, or ask your instructor for a new one.",
   "not-on-roster":
-    "No open place on the roster matches this name and student ID. Check both, or ask your instructor for a personal invitation.",
+    "No unclaimed roster entry matches this name and student ID. Check both, or ask your instructor for a personal invitation.",
   "member-exists": "Someone in this class already has this e-mail address or student ID.",
   "last-instructor":
     "A class needs an instructor. Add a co-instructor first, or archive the class.",
@@ -83,7 +83,7 @@ export const zh: typeof en = {
   "lti-not-connected": "这门课程还没有完成设置，请老师先打开一次这个链接。",
   "lti-connected": "这门课程已连接到某个班级，请先在该班级的设置里断开。",
   "lti-other-platform": "这个班级已连接另一个教学平台的课程。请换一个班级，或先断开那门课程。",
-  "lti-nothing-picked": "还没有选择内容。请返回，选择课文、实验或阶段。",
+  "lti-nothing-picked": "还没有选择内容。请返回，选择课程、实验或阶段。",
   "lti-registration-expired": "登记链接已过期或已被使用。请到“班级 → 登记教学平台”重新生成。",
   "lti-registration-misused": "这个链接须由教学平台打开。请把它粘贴到平台的动态注册表单里。",
   "lti-registration-failed": "登记失败。请确认本站服务器能访问教学平台，再用新的登记链接重试。",

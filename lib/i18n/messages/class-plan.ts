@@ -33,7 +33,7 @@ export const zh: typeof en = {
   title: "安排整个学期",
   content: "教学内容",
   wholeCourse: "整门课程",
-  lessons: "同时布置课文阅读",
+  lessons: "同时布置阅读任务",
   schedule: "时间安排",
   start: "开学日期",
   weeks: "周数",

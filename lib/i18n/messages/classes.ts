@@ -217,7 +217,7 @@ export const en = {
     restore: "Restore",
     delete: "Delete class",
     deleteText:
-      "The roster, assignments and comments are deleted for good. Students keep their accounts and submissions.",
+      "The roster, assignments and comments are deleted permanently. Students keep their accounts and submissions.",
   },
   agenda: {
     title: "Your assignments",
@@ -271,7 +271,7 @@ export const zh: typeof en = {
     nameHint: "请与老师名单上的姓名保持一致。",
     numberHint: "有学号请务必填写，以便和名单对应。",
     privacy:
-      "教师和助教可以看到你的姓名、邮箱、最近活跃时间、指定课文是否已读，以及作业涉及的实验提交，并可对提交查重。他们还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们看不到你的草稿，同学看不到你的任何信息。",
+      "教师和助教可以看到你的姓名、邮箱、最近活跃时间、布置的课程是否已读，以及作业涉及的实验提交，并可对提交查重。他们还能看到你的提交是否与参考实现高度相似，以及你是否在完成前看过参考实现。他们看不到你的草稿，同学看不到你的任何信息。",
   },
   person: {
     name: "姓名",
@@ -328,7 +328,7 @@ export const zh: typeof en = {
     },
     legend: "“已完成”和“迟交”都经过服务器验证。“已读”由学生的浏览器上报，不计分。",
     noMatch: "没有符合条件的学生。",
-    empty: "完成开班准备",
+    empty: "开始设置班级",
     emptyText: "邀请学生并布置作业后，成绩会显示在这里。",
     pages: "分页",
     range: (from, to, all) => `第 ${from}–${to} 条，共 ${all} 条`,
@@ -361,13 +361,13 @@ export const zh: typeof en = {
     add: "布置作业",
     submit: "布置",
     none: "还没有布置作业。",
-    item: "课文、实验或阶段",
+    item: "课程、实验或阶段",
     kinds: {
-      lesson: "课文：",
+      lesson: "课程：",
       lab: "实验：",
     },
     points: "分值",
-    pointsHint: "留空则使用默认分值。课文不计分。",
+    pointsHint: "留空则使用默认分值。课程不计分。",
     opensHint: "开放前不会出现在学生首页。实验本身随时都能打开。",
     credit: "整个实验的计分方式",
     credits: { false: "全部通过才得分", true: "按阶段给分" },
@@ -376,7 +376,7 @@ export const zh: typeof en = {
     removeText: "这项作业及其改分、免做和延期记录会被删除。提交仍会保留，重新布置后照常计入。",
   },
   student: {
-    same: "教师看到的你的信息，与本页完全相同。",
+    same: "教师看到的内容与本页完全相同。",
     submitNote: "只有点了“提交”才计入成绩，单个阶段也一样。卡住时也请提交，方便老师了解情况。",
     extend: "延期",
     extendText: "为这名学生单独推迟截止时间。留空则取消延期。",

@@ -1,15 +1,15 @@
 /** Apart from the rest: every page carries its error page, and these words with it. */
 export const en = {
-  title: "This page could not be shown",
+  title: "This page could not be loaded",
   explanation:
     "Something went wrong on our side. Work that was saved in this browser or on the server is still there.",
   retry: "Try again",
-  home: "To the course map",
+  home: "Go to the course map",
   reference: "If it keeps happening, report it with this reference:",
   outage: {
     title: "The site can’t reach its database",
     explanation:
-      "This page needs it. Your saved work is safe, and lessons and labs still open. Try again in a few minutes. If you run this site, check that the database is up; the server’s log has the details.",
+      "This page is unavailable for now. Your saved work is safe, and lessons and labs still open. Try again in a few minutes. If you run this site, check that the database is up; the server’s log has the details.",
   },
 };
 
@@ -22,6 +22,6 @@ export const zh: typeof en = {
   outage: {
     title: "网站暂时连不上数据库",
     explanation:
-      "这个页面要用到数据库。已保存的内容不会丢，课文和实验也照常能打开，请过几分钟再试。如果你是网站管理员，请检查数据库是否在运行，详情见服务器日志。",
+      "这个页面要用到数据库。已保存的内容不会丢，课程和实验也照常能打开，请过几分钟再试。如果你是网站管理员，请检查数据库是否在运行，详情见服务器日志。",
   },
 };

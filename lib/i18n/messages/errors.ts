@@ -3,10 +3,10 @@ import * as classes from "./class-errors";
 /** What a server's answer with an error code means, to a reader. The codes are part of the API. */
 export const en = {
   ...classes.en,
-  "bad-request": "The request was not understood. Reload the page and try again.",
+  "bad-request": "The server could not understand the request. Reload the page and try again.",
   "cross-site":
-    "The server does not know the address in your browser’s address bar as its own, so it refused this. The person who runs the site has to set NEXTAUTH_URL to that address; the server’s log says more.",
-  "not-found": "There is no such thing here, or it is not yours.",
+    "The server rejected the request because it does not recognize the URL in your address bar. The site’s administrator needs to set NEXTAUTH_URL to that URL. The server’s log has the details.",
+  "not-found": "This item does not exist, or you do not have access to it.",
   "sign-in-required": "Sign in first. Your work is safe in this browser.",
   "reference-sign-in": "Sign in to see this reference solution. A class is working on this lab.",
   "reference-after-pass":
@@ -14,17 +14,17 @@ export const en = {
   "reference-withheld":
     "Your class withholds this reference solution until the due date. The hints are still available.",
   "reference-never": "This site does not show reference solutions. The hints are still available.",
-  forbidden: "Your account may not do this.",
+  forbidden: "You do not have permission to do this.",
   "too-large": "This is too large for the site to accept. Shorten it and try again.",
-  "too-many-requests": "Too many attempts. Wait a little, then try again.",
+  "too-many-requests": "Too many attempts. Wait a moment, then try again.",
   "unknown-lab": "There is no such lab.",
-  "wrong-files": "These are not the files of this lab. Reload the page and try again.",
+  "wrong-files": "These files do not match this lab. Reload the page and try again.",
   "draft-conflict": "This lab was also edited elsewhere. Both versions are kept; choose one.",
   "not-ready": "The server is starting. Try again in a moment.",
-  busy: "Many people are signing in at this moment. Try again in a few seconds.",
+  busy: "Many people are signing in right now. Try again in a few seconds.",
   "database-broken": "The site’s database cannot be read or written. The server’s log says why.",
   "grading-broken":
-    "The site cannot grade solutions at the moment. What is submitted is kept and graded later. The server’s log says why.",
+    "The site cannot grade solutions at the moment. Submissions are saved and will be graded later. The server’s log says why.",
   "disk-full":
     "The server’s disk is full, so nothing can be stored right now. Your work is safe in this browser. Tell the site’s administrator.",
   "backups-would-vanish":
@@ -40,26 +40,28 @@ export const en = {
     "This link has expired, has been used, or is incomplete. Ask for a new one.",
   "mail-off": "This site does not send e-mail. Ask its administrator for a password reset link.",
   "mail-failed": "The e-mail could not be sent. The server’s log says why.",
-  "email-invalid": "This is no e-mail address.",
-  "email-taken": "There is an account with this e-mail address already. Sign in instead.",
+  "email-invalid": "Enter a valid e-mail address.",
+  "email-taken": "An account with this e-mail address already exists. Sign in instead.",
   "name-invalid": "Enter a name of 1 to 80 visible characters.",
   "password-short": "Choose a password of at least 10 characters.",
   "password-long": "Choose a password of at most 128 characters.",
   "password-common":
-    "This password is known from data breaches, or is easily guessed. Choose another, such as four words that do not belong together.",
-  "password-wrong": "The password is not right.",
-  "credentials-wrong": "E-mail address or password is not right.",
+    "This password has appeared in data breaches or is easy to guess. Choose another, such as four unrelated words.",
+  "password-wrong": "Incorrect password.",
+  "credentials-wrong": "Incorrect e-mail address or password.",
   "cookie-refused":
-    "Your browser did not keep the cookie that signs you in, so you are still a guest. Allow cookies for this site, then try again. If the address begins with http://, try it with https://.",
+    "Your browser rejected the session cookie, so you are not signed in. Allow cookies for this site, then try again. If the URL begins with http://, try it with https://.",
   "admin-token-wrong":
-    "This one-time token is not right, or has been used. The server prints it when it first starts.",
-  "provider-failed": "Signing in there did not work. Try again, or use another way.",
+    "This one-time token is incorrect or has already been used. The server prints it when it first starts.",
+  "provider-failed":
+    "Signing in with that provider failed. Try again, or use another sign-in method.",
   "email-unverified":
-    "The provider does not vouch for your e-mail address. Verify it there, then sign in again.",
+    "The provider has not verified your e-mail address. Verify it there, then sign in again.",
   "link-required":
     "There is an account with this e-mail address. Sign in with its password first, then connect this provider in the settings.",
-  "account-elsewhere": "This sign-in belongs to another account here.",
-  internal: "Something went wrong on our side. Your work is kept; try again.",
+  "account-elsewhere":
+    "That provider account is already connected to another account on this site.",
+  internal: "Something went wrong on our side. Your work is safe. Please try again.",
 } as const;
 
 type Messages = { readonly [Code in keyof typeof en]: string };

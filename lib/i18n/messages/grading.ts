@@ -3,7 +3,7 @@ export const en = {
   verdict: {
     passed: "All tests passed.",
     failed: "Not there yet.",
-    error: "This run says nothing about your code: something went wrong on our side.",
+    error: "Something went wrong on our side, so your code was not graded.",
   },
   status: { passed: "passed", failed: "failed", "not-run": "not run", "not-begun": "not begun" },
   count: "{passed} of {total} tests passed",
@@ -12,30 +12,29 @@ export const en = {
   expected: "expected",
   actual: "actual",
   console: "Console",
-  faults:
-    "The smallest set of faults with which it fails ({processes}; seed {seed}; until {until} ms)",
-  noFaults: "It fails without any fault ({processes}; seed {seed}; until {until} ms)",
+  faults: "Minimal faults that reproduce the failure ({processes}; seed {seed}; until {until} ms)",
+  noFaults: "The test fails even without faults ({processes}; seed {seed}; until {until} ms)",
   hiddenTest: "runs on the server only",
   stop: {
     "compile-error": {
       title: "The code could not be compiled",
-      help: "Fix that line. Tests that do not need this file have run; their results are below.",
+      help: "Fix that line. The tests that do not need this file still ran, and their results are below.",
     },
     "load-error": {
       title: "Your code failed while it was loading",
       help: "Code outside any function threw an error, so no test could run. If a name is missing, import it from one of the lab’s files or from “@reconcile/api”.",
     },
     "too-slow": {
-      title: "Stopped: the code does far more work than it should",
-      help: "Usually a loop that never ends, or a promise or timer chain that keeps feeding itself. A loop that waits by asking again and again never ends: virtual time stands still in it, so await a timer or a wake-up. The limit is many times what the reference needs, and counts steps, not seconds.",
+      title: "Stopped: your code does far more work than it should",
+      help: "The usual cause is an infinite loop, or an endless chain of promises or timers. Virtual time does not advance during a busy-wait loop, so await a timer or a promise instead of polling. The limit counts steps, not seconds, and is many times what the reference solution needs.",
     },
     timeout: {
       title: "Stopped: the time limit was reached",
-      help: "The code had many times what the tests need and was still running. Look for promises that wait for each other without end, an endless loop (one that waits by asking again and again never ends: virtual time stands still in it), or a built-in (sort, fill, a regular expression) working on something enormous. The limit follows the speed of the computer.",
+      help: "Your code ran many times longer than these tests should take. Look for an infinite loop, an endless chain of promises, or a built-in such as sort or a regular expression running on a huge input. A busy-wait loop never ends, because virtual time does not advance while it runs. The limit adjusts to the speed of your computer.",
     },
     busy: {
       title: "This computer is too busy to run the tests",
-      help: "They got next to no processor time, so this says nothing about your code. Close what keeps the computer busy and run them again, or submit and let the server grade.",
+      help: "The tests got almost no CPU time. This is not a problem with your code. Close other busy programs or tabs, and run the tests again.",
     },
     "out-of-memory": {
       title: "Stopped: out of memory",
@@ -43,23 +42,23 @@ export const en = {
     },
     "too-much-output": {
       title: "Stopped: too much console output",
-      help: "Log less: a line in an inner loop is usually the cause.",
+      help: "Remove some logging. The usual cause is a log statement in an inner loop.",
     },
     tampered: {
-      title: "The run did not end properly",
-      help: "Code took the tests’ own machinery apart, so there is no result to trust. Leave built-ins and test globals as they are.",
+      title: "The run did not finish properly",
+      help: "Your code interfered with the test runner, so the result cannot be trusted. Do not modify built-in objects or test globals.",
     },
     cancelled: {
-      title: "Cancelled",
-      help: "The run was stopped before it ended. Run again when you are ready.",
+      title: "Canceled",
+      help: "The run was stopped before it finished. Run again when you are ready.",
     },
     outdated: {
       title: "The cluster has changed since this run was recorded",
       help: "Pod names and timing differ between versions, so the server couldn’t repeat your run. That doesn’t count against you. Reload the cluster’s page and play the mission again.",
     },
     infrastructure: {
-      title: "Our fault: the tests could not be run",
-      help: "Your work is safe. Try again; if it happens again, reload the page or tell the people who run this site.",
+      title: "The tests could not run because of a problem on our side",
+      help: "Your work is safe. Try again. If the problem continues, reload the page or contact the site’s administrator.",
     },
   },
   failure: {
@@ -70,41 +69,41 @@ export const en = {
     },
     stuck: {
       title: "The test can never finish",
-      help: "Something waits for a promise that nobody will settle: no timer, message or task is left that could do it.",
+      help: "The code is waiting for a promise that will never settle, because no timers, messages or tasks are pending.",
     },
     violation: {
-      title: "A rule that must always hold was broken",
-      help: "The trace shows the event that broke it.",
+      title: "An invariant was violated",
+      help: "An invariant is a rule that must always hold. The trace shows the event that violated it.",
     },
     limit: {
       title: "The test reached a limit",
-      help: "It did not settle within the events or virtual time it was given. Look for work that keeps scheduling itself.",
+      help: "The simulation exceeded its limit on events or virtual time. Look for work that keeps rescheduling itself.",
     },
     hidden: {
-      title: "A test that only the server runs failed",
-      help: "It checks the behaviour in its title with other cases and seeds. Think of cases the visible tests do not try.",
+      title: "A server-only test failed",
+      help: "It checks the behavior named in its title, using more cases and random seeds. Think about cases that the visible tests do not cover.",
     },
   },
   cli: {
     usage: "Usage: npm run grade -- <lab> <directory or files…> [--json] [--seed N] [--lang en|zh]",
-    noLab: "Name the lab to grade for.",
+    noLab: "Specify a lab.",
     unknownLab: "There is no lab called “{lab}”. Labs: {labs}.",
-    noFiles: "Name the directory or the files to grade.",
+    noFiles: "Specify the directory or the files to grade.",
     unknownOption: "Unknown option {option}.",
     badValue: "{option} needs {wanted}, not “{value}”.",
     wantedSeed: "a whole number from 0 to 4294967295",
     wantedLang: "en or zh",
     missing: "There is no file or directory {path}.",
     unreadable: "{path} cannot be read ({reason}).",
-    emptyDirectory: "{path} holds none of the lab’s files ({files}).",
+    emptyDirectory: "{path} contains none of the lab’s files ({files}).",
     notPartOfLab: "{path} is not a file of this lab. Its files: {files}.",
     twice: "{file} is given twice: {first} and {second}.",
-    lacking: "The lab’s file {file} is missing. Its starting text is labs/{lab}/starter/{file}.",
-    tooLarge: "{path} is {size} kB; the limit is {limit} kB a file.",
+    lacking: "The lab’s file {file} is missing. The starter file is labs/{lab}/starter/{file}.",
+    tooLarge: "{path} is {size} kB; the limit is {limit} kB per file.",
     notUtf8: "{path} is not UTF-8 text (byte {offset} is wrong). Save it as UTF-8 and try again.",
     building: "Building the labs …",
     buildFailed: "The labs could not be built:",
-    crashed: "The grader failed. This says nothing about your files.",
+    crashed: "The grader crashed. This is not a problem with your files.",
   },
 };
 
@@ -112,7 +111,7 @@ export const zh: typeof en = {
   verdict: {
     passed: "全部测试通过。",
     failed: "还没有通过。",
-    error: "这次运行不能说明你的代码是对是错：是我们这边出了问题。",
+    error: "我们这边出了问题，这次没能评测你的代码。",
   },
   status: { passed: "通过", failed: "未通过", "not-run": "未运行", "not-begun": "还没开始" },
   count: "{total} 个测试，通过 {passed} 个",
@@ -122,7 +121,7 @@ export const zh: typeof en = {
   expected: "应为",
   actual: "实为",
   console: "控制台",
-  faults: "能让它失败的最少故障（{processes}；随机种子 {seed}；运行到 {until} ms）",
+  faults: "复现失败所需的最少故障（{processes}；随机种子 {seed}；运行到 {until} ms）",
   noFaults: "没有任何故障也会失败（{processes}；随机种子 {seed}；运行到 {until} ms）",
   hiddenTest: "只在服务器上运行",
   stop: {
@@ -136,15 +135,15 @@ export const zh: typeof en = {
     },
     "too-slow": {
       title: "已停止：计算量远超所需",
-      help: "多半是死循环，或者 Promise、定时器一环接一环，没有尽头。靠反复查询来等待的循环也不会结束：循环期间虚拟时间是静止的，应当 await 定时器或唤醒。上限是参考实现所需的许多倍，按执行步数而不是按秒计算，与机器快慢无关。",
+      help: "多半是死循环，或者 Promise、定时器一环接一环，没有尽头。忙等期间虚拟时间不会前进，所以不要轮询，应当 await 定时器或 Promise。上限是参考实现所需的许多倍，按执行步数而不是按秒计算，与机器快慢无关。",
     },
     timeout: {
       title: "已停止：超出时间限制",
-      help: "代码已经用掉了测试所需的许多倍计算量，仍在运行。请检查是否有没完没了的 Promise 链、死循环（靠反复查询来等待的循环也不会结束：循环期间虚拟时间是静止的），或者内置函数（sort、fill、正则表达式）在处理超大的数据。这个上限会随电脑的快慢调整。",
+      help: "代码的运行时间已经是正常情况的许多倍。请检查有没有死循环、无穷的 Promise 链，或者让 sort、正则表达式等处理了超大的数据。忙等循环永远不会结束，因为循环期间虚拟时间不会前进。这个上限会随电脑的快慢调整。",
     },
     busy: {
       title: "这台电脑太忙，测试跑不起来",
-      help: "测试几乎分不到处理器时间，所以这次结果不能说明代码是对是错。请关掉占用处理器的程序后再运行，或者直接提交，由服务器评测。",
+      help: "测试几乎分不到处理器时间，这不是你代码的问题。请关掉占用处理器的程序或标签页，再运行一次。",
     },
     "out-of-memory": {
       title: "已停止：内存不足",
@@ -167,7 +166,7 @@ export const zh: typeof en = {
       help: "不同版本的 Pod 名称和时序不一样，服务器无法重现你的操作。这不算作失败，请刷新集群页面，再做一次这个任务。",
     },
     infrastructure: {
-      title: "我们的问题：测试无法运行",
+      title: "网站出了问题，测试无法运行",
       help: "你的代码还在。请重试；如果还是不行，请刷新页面，或告知本站的管理员。",
     },
   },
@@ -207,6 +206,6 @@ export const zh: typeof en = {
     notUtf8: "{path} 不是 UTF-8 文本（第 {offset} 字节有误）。请另存为 UTF-8 后重试。",
     building: "正在构建实验……",
     buildFailed: "实验构建失败：",
-    crashed: "评测程序自身出错，这不能说明你的文件是对是错。",
+    crashed: "评测程序自身出错，这不是你代码的问题。",
   },
 };

@@ -1,9 +1,9 @@
 export const en = {
   title: "Learn how Kubernetes works by building it",
-  lead: "Each lesson explains one part of the machine. In its lab you write that part in TypeScript and run it in a simulated cluster, in your own browser, where time, failures and the network are under control.",
+  lead: "Each lesson explains one component of Kubernetes. In its lab, you write that component in TypeScript and run it in a simulated cluster, right in your browser.",
   audience:
-    "You should be able to write TypeScript and have used kubectl. You need no cluster, no cloud and no account. A lesson takes up to half an hour to read. Labs come in stages of 5 to 25 minutes, and you can stop after any of them.",
-  promise: "Two minutes to your first green test, under fifteen to a working control loop.",
+    "The labs assume that you know TypeScript and have used kubectl. You don’t need a cluster or an account. Each lesson or lab stage takes half an hour at most.",
+  promise: "Pass your first test in two minutes, and have a working control loop in fifteen.",
   go: {
     start: "Start here",
     lesson: "Continue: {lesson}",
@@ -12,7 +12,7 @@ export const en = {
   toMap: "See the map",
   loop: {
     description:
-      "The control loop: three pods are desired, two are there; a controller observes the difference and creates the third.",
+      "The control loop: three pods are desired but only two exist. A controller observes the difference and creates the third.",
     desired: "desired",
     actual: "actual",
     observe: "observe",
@@ -24,28 +24,28 @@ export const en = {
     items: [
       {
         name: "Read",
-        text: "A lesson on one component: why it exists, how upstream builds it, what goes wrong.",
+        text: "Each lesson covers one component: why it exists, how it works, and how it can fail.",
       },
       {
         name: "Build",
-        text: "Write it in the editor, stage by stage, with upstream’s interfaces in TypeScript.",
+        text: "Write the component stage by stage, using TypeScript versions of Kubernetes’ own interfaces.",
       },
       {
-        name: "See it graded",
-        text: "Every behaviour is tested in your browser in a blink; a failure shows what happened, and when.",
+        name: "Test",
+        text: "The tests run in your browser within seconds. When one fails, you see what happened and when.",
       },
       {
-        name: "Have it verified",
-        text: "With an account, the server grades the same files again in its own sandbox, and keeps the pass on record.",
+        name: "Submit",
+        text: "If you have an account, the server grades your code again and records the result.",
       },
     ],
   },
   failure: {
-    title: "A failed test is a picture",
-    lead: "The run that failed, event by event, and what each part knew at the time. In a lab you step through it, follow a cause back, and compare two moments. It runs the same way every time.",
+    title: "See why a test failed",
+    lead: "A failed test shows a timeline of every event, with the state of each process. You can step through it, trace an event back to its cause, and compare two moments. The run is identical every time.",
     figure: {
       description:
-        "Lanes of five servers. n1 asks the others for their votes. n2’s vote reaches it twice, and with the second copy n1, a candidate, believes that it is the leader. At that point the rule is broken.",
+        "A timeline of five servers. The candidate n1 asks the others for their votes. The vote from n2 arrives twice, and after the second copy, n1 wrongly becomes the leader.",
       test: "A vote that arrives twice counts once",
       message:
         "The network delivered n2’s vote twice. n1 has only two votes out of five, its own and n2’s, and yet it became the leader.",
@@ -61,11 +61,11 @@ export const en = {
     },
   },
   map: {
-    title: "The map of the machine",
-    lead: "Each region is a module, and each part is a lesson with its lab. Requests come in from the left, and changes flow on to the components that act on them.",
-    open: "open now",
+    title: "Course map",
+    lead: "Each region is a module, and each component is a lesson with its lab. Requests come in from the left, and changes flow to the components that act on them.",
+    open: "available",
     planned: "planned",
-    counts: "{open} of {all} lessons are open.",
+    counts: "{open} of {all} lessons are available.",
     apply: "apply",
     watch: "watch",
     store: "read, write",
@@ -85,9 +85,9 @@ export const en = {
 
 export const zh: typeof en = {
   title: "亲手造一遍，弄懂 Kubernetes",
-  lead: "每一课讲透一个组件。接着在配套实验里，用 TypeScript 把它写出来，放进浏览器里的模拟集群运行：时间、故障和网络，都由你掌控。",
+  lead: "每一课讲透一个组件。接着在配套实验里，用 TypeScript 把它写出来，放进浏览器里的模拟集群运行。",
   audience:
-    "会写 TypeScript、用过 kubectl 就能开始，不需要集群，不需要云，也不需要账号。每课阅读不超过半小时；实验分成若干阶段，每个阶段 5 到 25 分钟，做完一个就可以歇一歇。",
+    "会写 TypeScript、用过 kubectl 就能做实验，不需要集群，也不需要账号。每一课、每个实验阶段都不超过半小时。",
   promise: "两分钟通过第一个测试，十五分钟内写出一个能跑起来的控制循环。",
   go: {
     start: "从这里开始",
@@ -106,8 +106,11 @@ export const zh: typeof en = {
   steps: {
     title: "怎么学",
     items: [
-      { name: "读", text: "一课讲一个组件：为什么需要它，上游怎么实现它，哪里容易出错。" },
-      { name: "写", text: "在编辑器里分阶段实现它，接口与上游一致，只是换成了 TypeScript。" },
+      { name: "读", text: "一课讲一个组件：为什么需要它，它怎样工作，哪里容易出错。" },
+      {
+        name: "写",
+        text: "在编辑器里分阶段实现它，接口与 Kubernetes 源码一致，只是换成了 TypeScript。",
+      },
       {
         name: "当场评测",
         text: "每个行为都在浏览器里测试，转眼就出结果；没有通过的，可以看到每一刻发生了什么。",
@@ -119,7 +122,7 @@ export const zh: typeof en = {
     ],
   },
   failure: {
-    title: "测试没通过，给你一张图",
+    title: "测试为什么失败，一眼看清",
     lead: "失败的那次运行，逐个事件摆在眼前，每个进程当时是什么状态也一清二楚。在实验里，你可以逐步查看，可以顺着起因往回追，还可以比较两个时刻。重跑多少遍，结果都一样。",
     figure: {
       description:

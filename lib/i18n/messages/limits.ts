@@ -1,7 +1,7 @@
 /** The message of a `too-large` response, by the limit that was exceeded. */
 export const en = {
   request: "This request is too large: the limit is {size}. Send less at a time.",
-  source: "The files are too large to be stored: the limit is {size} in all.",
+  source: "The files are too large to save: the limit is {size} in total.",
   files: "There are too many files: the limit is {limit}.",
   drafts: "An account can hold drafts of at most {limit} labs.",
   lessons: "An account can hold progress in at most {limit} lessons.",

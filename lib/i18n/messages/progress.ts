@@ -1,16 +1,16 @@
 export const en = {
   title: "Progress",
   guest: {
-    title: "Kept in this browser only",
-    text: "What you see here is on this device. With an account, the server verifies your passes and keeps your work on every device.",
+    title: "Saved in this browser only",
+    text: "With an account, the server verifies the labs you pass and syncs your work across devices.",
     signUp: "Create an account",
     signIn: "Sign in",
   },
   memoryOnly:
-    "This browser does not let the site store anything, so this is lost when the page is closed.",
+    "This browser does not let the site store data, so your progress will be lost when you close the page.",
   summary: {
     lessons: "Lessons read",
-    quizzes: "Quiz questions right",
+    quizzes: "Correct quiz answers",
     labs: "Labs passed",
     of: "{done} of {all}",
   },
@@ -21,21 +21,21 @@ export const en = {
   read: "read",
   unread: "not yet",
   quizUntried: "not taken",
-  quizScore: "{right} of {all} right",
+  quizScore: "{right} of {all} correct",
   noQuiz: "–",
   verified: "verified",
-  local: "in this browser",
+  local: "passed in this browser",
   stages: "{done} of {all} stages",
-  localHint: "Passed in this browser; not verified by the server yet.",
+  localHint: "Passed in this browser, but not verified by a server.",
   submissions: "Submissions",
   noSubmissions: "No submissions yet",
   noSubmissionsText:
-    "When all tests of a lab pass in your browser, submit it there. The server grades it again, and the pass is recorded.",
-  verdict: "Verdict",
+    "When all of a lab’s tests pass in your browser, choose Submit on the lab’s page. The server grades your code again and records the result.",
+  verdict: "Result",
   verdicts: {
     passed: "verified pass",
     failed: "not passed",
-    error: "not gradable",
+    error: "could not be graded",
     queued: "waiting",
     running: "being graded",
   },
@@ -43,26 +43,26 @@ export const en = {
   submission: {
     title: "Submission for “{lab}”",
     back: "All submissions",
-    handedIn: "Handed in {date}",
-    pending: "The server is grading it. The verdict appears here by itself.",
+    handedIn: "Submitted {date}",
+    pending: "The server is grading this submission. The result will appear here automatically.",
     delayed:
-      "The server could not grade this yet. That is our fault and says nothing about your code. It tries again by itself, and the verdict appears here.",
+      "The server could not grade this submission yet. This is not a problem with your code. It will retry automatically, and the result will appear here.",
     again: "Grade it again",
     report: "Report",
     files: "Files",
-    restore: "Take these files as draft",
-    restoreTitle: "Take these files as draft?",
+    restore: "Restore as draft",
+    restoreTitle: "Restore these files as your draft?",
     restoreText:
-      "They replace the lab's current draft. A copy of that draft is kept, and can be brought back in the lab.",
-    restoreConfirm: "Take as draft",
-    restored: "These files are the lab's draft now.",
+      "They will replace your current draft. That draft is backed up, and you can restore it from the lab’s page.",
+    restoreConfirm: "Restore",
+    restored: "These files are now your draft.",
     toLab: "Open the lab",
     cancel: "Cancel",
     seed: "seed {seed}",
     otherVersion:
-      "The lab has changed since. This verdict holds for the version it was handed in for.",
+      "The lab has been updated since this submission. The result applies to the earlier version.",
     divergence:
-      "Your browser's run and the server's differed. The server's counts; we have recorded it to find out why.",
+      "Your browser and the server got different results. The server’s result counts, and the difference has been logged for the site’s administrator.",
   },
 };
 
@@ -121,6 +121,6 @@ export const zh: typeof en = {
     cancel: "取消",
     seed: "随机种子 {seed}",
     otherVersion: "提交之后，实验更新过。这个评测结果只对提交时的版本有效。",
-    divergence: "浏览器和服务器的结果不一致，以服务器为准。我们已经记录下来，会查明原因。",
+    divergence: "浏览器和服务器的结果不一致，以服务器为准。这一差异已记录下来，供网站管理员排查。",
   },
 };

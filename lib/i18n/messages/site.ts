@@ -3,7 +3,7 @@ export const en = {
   tagline: "Learn how Kubernetes works inside, by building it.",
   description:
     "A free course on how Kubernetes works inside. Read a lesson, write the component in TypeScript, and see it graded in a simulated cluster in your own browser.",
-  skip: "Skip to the content",
+  skip: "Skip to content",
   home: "Reconcile, home",
   mainNavigation: "Main",
   course: "Course",
@@ -11,24 +11,24 @@ export const en = {
   otherLanguage: "中文",
   signIn: "Sign in",
   signOut: "Sign out",
-  signingOut: "Signing out …",
+  signingOut: "Signing out…",
   classes: "Classes",
   settings: "Settings",
   account: "Account",
   theme: "Theme",
-  themes: { system: "As the system", light: "Light", dark: "Dark" },
+  themes: { system: "System", light: "Light", dark: "Dark" },
   close: "Close",
   footer: {
-    note: "Open source under the MIT licence. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
+    note: "Open source under the MIT license. Kubernetes is a trademark of The Linux Foundation; this course is not affiliated with it.",
     label: "About this site",
-    about: "About, licence",
+    about: "About and license",
     source: "Source",
   },
   notFound: {
-    title: "There is no such page",
+    title: "Page not found",
     explanation:
-      "The address may be mistyped, or the lesson is still being written. The course map shows what is open.",
-    action: "To the course map",
+      "The URL may be mistyped, or the lesson may not be published yet. The course map lists all available lessons.",
+    action: "Go to the course map",
   },
 };
 

@@ -51,16 +51,16 @@ describe("a failure under faults", () => {
       faults: [{ kind: "crash", at: 120, for: 330, process: "n2" }],
     } as const;
     expect(printed(schedule, "en")).toContain(
-      "  The smallest set of faults with which it fails (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
+      "  Minimal faults that reproduce the failure (n1 n2; seed 99; until 470 ms)\n    120–450 ms: crash n2\n",
     );
     expect(printed(schedule, "zh")).toContain(
-      "  能让它失败的最少故障（n1 n2；随机种子 99；运行到 470 ms）\n    120–450 ms: crash n2\n",
+      "  复现失败所需的最少故障（n1 n2；随机种子 99；运行到 470 ms）\n    120–450 ms: crash n2\n",
     );
   });
 
   it("says that none is needed, and prints no control sequence that a process is named by", () => {
     expect(
       printed({ seed: 99, processes: ["n\u001b[31m1"], until: 1, faults: [] }, "en"),
-    ).toContain("  It fails without any fault (n1; seed 99; until 1 ms)\n");
+    ).toContain("  The test fails even without faults (n1; seed 99; until 1 ms)\n");
   });
 });

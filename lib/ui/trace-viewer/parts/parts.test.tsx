@@ -82,15 +82,15 @@ describe("the chosen event", () => {
 
   it("says what led to it and what came of it, and whether it broke the rule", () => {
     expect(card(6)).toMatch(
-      /Here the rule was broken 12 ms n2 gets Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
+      /The invariant was violated here 12 ms n2 gets Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
     );
     expect(card(3)).toMatch(/Led to.*n1 sends Vote.*n1 is now/);
   });
 
   it("knows nothing of what has not happened yet", () => {
     expect(card(4)).toContain("it arrives 3 ms later");
-    expect(card(4, 10)).toContain("it is under way");
-    expect(card(4, 10)).not.toContain("n2 gets Vote");
+    expect(card(4, 10)).toContain("it is in flight");
+    expect(card(4, 10)).not.toContain("n2 receives Vote");
   });
 });
 
@@ -136,7 +136,7 @@ describe("a run in a narrow column", () => {
 
   it("is one sentence, the lab's picture of that moment, and one button", () => {
     expect(summary(6)).toMatch(
-      /^Here the rule was broken n2 gets Vote from n1, sent 3 ms earlier At that moment \[12\] Step through the run$/,
+      /^The invariant was violated here n2 receives Vote from n1, sent 3 ms earlier At that moment \[12\] Step through the run$/,
     );
   });
 

@@ -28,8 +28,8 @@ describe("an event as a sentence", () => {
   it("tells a message with its fate, its delivery with its age, its loss with its reason", () => {
     expect(say(1)).toBe("n1 sends Vote to n2; it arrives 2.5 ms later");
     expect(say(2)).toBe("n1 sends x to n2; it is lost");
-    expect(say(3)).toBe("x from n1 to n2 is lost on the way");
-    expect(say(4)).toBe("n2 gets Vote from n1, sent 2.5 ms earlier");
+    expect(say(3)).toBe("x from n1 to n2 is lost in transit");
+    expect(say(4)).toBe("n2 receives Vote from n1, sent 2.5 ms earlier");
     expect(say(4, "zh")).toBe("n2 收到 n1 发来的 Vote，耗时 2.5 ms");
   });
 
@@ -99,7 +99,7 @@ describe("a state as a sentence", () => {
       "n1 has no state yet",
       "n1 is now { role: follower }",
       'n1 is now { … term: 4, log: [… "DELETE a"] }',
-      "n1 is as before",
+      "n1 is unchanged",
       'n1 is now { … role: "a follower again", term: – }',
     ]);
   });
@@ -130,17 +130,17 @@ describe("a fault as a sentence", () => {
     ],
     [
       { kind: "partition", at: 0, for: 50, from: ["n1"], to: ["n2", "n3"] },
-      "From 0 ms to 50 ms, n1 and n2, n3 are cut off from each other.",
+      "From 0 ms to 50 ms, n1 and n2, n3 cannot reach each other.",
       "0 ms 至 50 ms：n1 与 n2、n3 之间网络不通。",
     ],
     [
       { kind: "partition", at: 0, for: 50, from: ["n1"], to: ["n2"], oneWay: true },
-      "From 0 ms to 50 ms, nothing gets from n1 to n2.",
+      "From 0 ms to 50 ms, messages from n1 to n2 are blocked.",
       "0 ms 至 50 ms：n1 发往 n2 的消息不通。",
     ],
     [
       { kind: "network", at: 0, for: 9, loss: 0.25, delay: { kind: "tail", min: 1, max: 200 } },
-      "From 0 ms to 9 ms, the network is bad: 25 % lost, delays of 1–200 ms.",
+      "From 0 ms to 9 ms, the network is degraded: 25 % lost, delays of 1–200 ms.",
       "0 ms 至 9 ms：全部网络变差：25% 丢失、延迟 1–200 ms。",
     ],
     [
@@ -157,7 +157,7 @@ describe("a fault as a sentence", () => {
   it("has a label that names who is cut from whom", () => {
     expect(
       faultLabel({ kind: "partition", at: 0, for: 1, from: ["n1"], to: ["n2", "n3"] }, "en"),
-    ).toBe("cut: n1 | n2 n3");
+    ).toBe("partition: n1 | n2 n3");
     expect(faultLabel({ kind: "crash", at: 0, for: 1, process: "n1" }, "zh")).toBe("停机：n1");
   });
 });
@@ -189,7 +189,9 @@ it("tells a response as an answer, between processes that the lens names", () =>
     ),
   );
   const lens = { message: () => "200", translations: { zh: { client: "客户端" } } };
-  expect(tell(run, 0, "en", lens)).toBe("server answers client with 200; it arrives 1 ms later");
+  expect(tell(run, 0, "en", lens)).toBe(
+    "server responds to client with 200; it arrives 1 ms later",
+  );
   expect(tell(run, 0, "zh", lens)).toBe("server 向客户端返回 200，1 ms 后送达");
   expect(tell(run, 1, "zh", lens)).toBe("客户端收到 server 返回的 200，耗时 1 ms");
 });
