@@ -82,7 +82,7 @@ describe("the chosen event", () => {
 
   it("says what led to it and what came of it, and whether it broke the rule", () => {
     expect(card(6)).toMatch(
-      /The invariant was violated here 12 ms n2 gets Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
+      /The invariant was violated here 12 ms n2 receives Vote from n1.*Caused by.*n1 sends Vote to n2.*timer “election” fires/,
     );
     expect(card(3)).toMatch(/Led to.*n1 sends Vote.*n1 is now/);
   });
