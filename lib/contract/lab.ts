@@ -89,8 +89,16 @@ export interface LabDefinition {
   };
 }
 
-export function defineLab(definition: LabDefinition): LabDefinition {
-  return definition;
+/** The first release's form of lab.ts, which is still accepted. */
+export interface LegacyLabDefinition extends Omit<LabDefinition, "stages"> {
+  /** The minutes of the whole lab. They are divided evenly among its stages. */
+  readonly minutes: number;
+  /** Ids of its lessons. They count only if no lesson in course.yaml lists the lab. */
+  readonly lessons?: readonly string[];
+}
+
+export function defineLab(definition: LabDefinition | LegacyLabDefinition): LabDefinition {
+  return { stages: {}, ...definition };
 }
 
 export interface TestTitle {
@@ -113,6 +121,9 @@ export interface LabManifest extends LabDefinition {
   readonly version: string;
   /** Of all stages together. */
   readonly minutes: number;
+  /** Set if lab.ts has `minutes` instead of `stages`. */
+  readonly legacy?: true;
+  readonly lessons?: LegacyLabDefinition["lessons"];
   /** The stages, in their order. */
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];

@@ -1,2 +1,2 @@
-/** Kept for labs of other courses that were written before lib/contract existed. */
-export { defineLab } from "../contract/lab";
+/** The first release's import path, which labs of other courses may use. */
+export * from "../contract/lab";

@@ -11,7 +11,7 @@ import pLimit from "p-limit";
 import { TrustedGrader } from "@/lib/grader/trusted/grader";
 import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
 import type { Finding } from "./check/finding";
-import { finding, findingLines } from "./check/finding";
+import { finding, findingLines, forLegacyLab, newRule } from "./check/finding";
 import { gradeFindings } from "./check/grades";
 import { mutated } from "./check/mutants";
 import { orderFindings } from "./check/order";
@@ -145,8 +145,8 @@ async function check(
   const mistyped = variants(lab).flatMap(({ name }) =>
     (errors.get(name) ?? []).slice(0, 3).map((error) => `${name.slice(id.length + 1)}: ${error}`),
   );
-  return [
-    finding(
+  const findings = [
+    newRule(
       "what follows from lab.ts is written",
       staleFiles(lab.folder, lab.definition).size > 0 ? "write it with: npm run generate" : "",
     ),
@@ -158,6 +158,7 @@ async function check(
     ...secretFindings(root, lab, manifest),
     ...grades,
   ];
+  return manifest.legacy ? forLegacyLab(findings) : findings;
 }
 
 /** All that a lab hands out or compares with, by names that no other lab has. */

@@ -1,5 +1,6 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { ContentFiles } from "../files/files";
+import type { CourseManifest } from "../types";
 
 /** What the lab build wrote of a lab, null when it was not built (or has no such id). */
 export async function readLab(files: ContentFiles, id: string): Promise<LabManifest | null> {
@@ -11,4 +12,28 @@ export async function readLab(files: ContentFiles, id: string): Promise<LabManif
 export async function labIds(files: ContentFiles): Promise<ReadonlySet<string>> {
   const all = await files.list("labs");
   return new Set(all.flatMap((file) => /^labs\/([^/]+)\/lab\.ts$/.exec(file)?.[1] ?? []));
+}
+
+/** Adds each lab that no lesson lists to the lessons that its lab.ts names, as the first release allowed. */
+export async function withLegacyLabs(
+  files: ContentFiles,
+  manifest: CourseManifest,
+  all: ReadonlySet<string>,
+): Promise<CourseManifest> {
+  const listed = manifest.modules.flatMap(({ lessons }) => lessons.flatMap(({ labs }) => labs));
+  const others = await Promise.all(
+    [...all].filter((id) => !listed.includes(id)).map((id) => readLab(files, id)),
+  );
+  const labsOf = (lesson: string) =>
+    others.flatMap((lab) => (lab?.lessons?.includes(lesson) ? [lab.id] : []));
+  return {
+    ...manifest,
+    modules: manifest.modules.map((module) => ({
+      ...module,
+      lessons: module.lessons.map((each) => ({
+        ...each,
+        labs: [...each.labs, ...labsOf(each.id)],
+      })),
+    })),
+  };
 }

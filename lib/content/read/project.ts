@@ -6,7 +6,7 @@ import type { ContentFiles } from "../files/files";
 import { glossaryFile, parseGlossary, type Glossary } from "./glossary";
 import { errorAt, type ContentIssue } from "../check/issue";
 import type { KnownIds } from "../check/known-names";
-import { labIds, readLab } from "./labs";
+import { labIds, readLab, withLegacyLabs } from "./labs";
 import { imageFile } from "../mdx/image";
 import { readLessonFolder, type LessonFolder } from "./lesson-folder";
 import { manifestFile, parseManifest } from "./manifest";
@@ -38,7 +38,8 @@ export async function readProject(
   issues.push(
     ...(parsed?.issues ?? [errorAt("file-missing", manifestFile, 1, "the course has no manifest")]),
   );
-  const manifest = parsed?.value ?? { modules: [] };
+  const labs = await labIds(files);
+  const manifest = await withLegacyLabs(files, parsed?.value ?? { modules: [] }, labs);
 
   const glossaryText = await files.read(glossaryFile);
   const glossary = glossaryText === null ? null : parseGlossary(glossaryText);
@@ -51,7 +52,7 @@ export async function readProject(
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const known: KnownIds = {
     lessons: new Set(entries.map(({ id }) => id)),
-    labs: await labIds(files),
+    labs,
     terms: new Set(glossary?.value?.terms.map(({ id }) => id)),
     figures: await figureNames(files),
   };

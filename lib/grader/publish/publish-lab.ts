@@ -14,6 +14,7 @@ import {
   type LabDefinition,
   type LabFile,
   type LabManifest,
+  type LegacyLabDefinition,
 } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { bundleLab } from "./bundle-lab";
@@ -56,11 +57,6 @@ export async function publishLab({
   ).default;
   if (lab.id !== path.basename(folder))
     throw new LabError(`${folder}/lab.ts: the id "${lab.id}" is not the folder's name.`);
-  // A lab.ts of an earlier version has `minutes` instead.
-  if ((lab as Partial<LabDefinition>).stages === undefined)
-    throw new LabError(
-      `${folder}/lab.ts: it gives no minutes to its stages. Write them by the id of each group in tests.ts: stages: { queue: 20 }`,
-    );
   const starter = readAll(folder, lab.files, starterPath);
   const solution = readAll(
     folder,
@@ -121,7 +117,7 @@ export async function publishLab({
   const draft: LabManifest = {
     ...lab,
     version,
-    minutes: Object.values(lab.stages).reduce((sum, minutes) => sum + minutes, 0),
+    ...timesOf(lab, groups, folder),
     groups,
     tests: titles,
     starter,
@@ -140,6 +136,21 @@ export async function publishLab({
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
   inputs.remember([...new Set([visible, full].flatMap((bundle) => bundle?.inputs ?? []))]);
   return { id: lab.id, fresh: true };
+}
+
+function timesOf(
+  { stages = {}, minutes }: Partial<LabDefinition & LegacyLabDefinition>,
+  groups: LabManifest["groups"],
+  folder: string,
+): Pick<LabManifest, "stages" | "minutes" | "legacy"> {
+  const times = Object.values(stages);
+  if (times.length > 0) return { stages, minutes: times.reduce((sum, each) => sum + each) };
+  if (minutes === undefined)
+    throw new LabError(
+      `${folder}/lab.ts: it gives no minutes to its stages. Write them by the id of each group in tests.ts: stages: { queue: 20 }`,
+    );
+  const each = Math.max(1, Math.round(minutes / groups.length));
+  return { stages: Object.fromEntries(groups.map(({ id }) => [id, each])), minutes, legacy: true };
 }
 
 /** A bundle has no student code, so V8 may evaluate it. QuickJS would take many times as long. */

@@ -3,6 +3,10 @@ export interface Finding {
   readonly what: string;
   /** Why it does not hold; nothing where it does. */
   readonly problem?: string;
+  /** Advice that does not fail the check. */
+  readonly suggestion?: string;
+  /** Set for a rule that the first release did not have. */
+  readonly isNewRule?: true;
   /** Findings that hold and have the same summary are shown as this one line. */
   readonly summary?: string;
 }
@@ -11,9 +15,28 @@ export function finding(what: string, problem: string | undefined): Finding {
   return problem === undefined || problem === "" ? { what } : { what, problem };
 }
 
+/** A finding for a rule that labs in the first release's form need not follow. */
+export function newRule(what: string, problem: string | undefined): Finding {
+  return { ...finding(what, problem), isNewRule: true };
+}
+
+/** The findings of a lab in the first release's form, with later rules as suggestions. */
+export function forLegacyLab(findings: readonly Finding[]): Finding[] {
+  return [
+    {
+      what: "lab.ts has the current form",
+      suggestion: "replace `minutes` with the minutes of each stage, as in stages: { queue: 20 }",
+    },
+    ...findings.map((each) =>
+      each.isNewRule && each.problem ? { what: each.what, suggestion: each.problem } : each,
+    ),
+  ];
+}
+
 export function findingLines(findings: readonly Finding[]): string[] {
-  const lines = findings.map(({ what, problem, summary }) =>
-    problem === undefined ? `✓ ${summary ?? what}` : `✗ ${what}: ${problem}`,
-  );
+  const lines = findings.map(({ what, problem, suggestion, summary }) => {
+    if (problem !== undefined) return `✗ ${what}: ${problem}`;
+    return suggestion ? `! ${what} (optional): ${suggestion}` : `✓ ${summary ?? what}`;
+  });
   return [...new Set(lines)];
 }

@@ -3,7 +3,7 @@ import type { Report, SourceFiles } from "@/lib/contract/report";
 import { fuelLimit } from "@/lib/grader/publish/fuel-limit";
 import type { GraderPool } from "@/lib/grader/server/pool";
 import type { TrustedGrader } from "@/lib/grader/trusted/grader";
-import { finding, type Finding } from "./finding";
+import { finding, newRule, type Finding } from "./finding";
 import { mutated } from "./mutants";
 import type { LabSources } from "./sources";
 
@@ -50,7 +50,7 @@ export async function gradeFindings(
     : [];
   const solution = Promise.all(references).then((reports) => [
     ...solutionFindings(id, reports),
-    finding(
+    newRule(
       "lab.ts says what the solution costs",
       costProblem(
         lab.definition.referenceFuel,

@@ -1,5 +1,5 @@
 import type { LabManifest } from "@/lib/contract/lab";
-import { finding, type Finding } from "./finding";
+import { finding, newRule, type Finding } from "./finding";
 
 /** A stage is an evening's beginning: what takes longer has a good place to stop inside. */
 const mostMinutes = 25;
@@ -30,7 +30,7 @@ export function stageFindings({
         ),
       ].join("; "),
     ),
-    finding(
+    newRule(
       `no stage takes more than ${mostMinutes} minutes`,
       long
         .map(
@@ -39,7 +39,7 @@ export function stageFindings({
         )
         .join("; "),
     ),
-    finding(
+    newRule(
       "students see tests of each stage",
       unseen
         .map((group) => `"${group}" has hidden tests only: put them into a group of tests.ts`)

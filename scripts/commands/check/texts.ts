@@ -5,7 +5,7 @@ import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import { decodeText } from "@/lib/content/files/decode";
 import { unwrittenLines } from "@/lib/content/check/placeholders";
-import { finding, type Finding } from "./finding";
+import { finding, newRule, type Finding } from "./finding";
 import type { LabSources } from "./sources";
 
 /** Three hints lead from a nudge to nearly the answer. A very short lab has fewer steps to take: one hint for every five minutes. */
@@ -43,7 +43,7 @@ export function textFindings(
       "instructions exist in both languages",
       (["en", "zh"] as const).filter((lang) => !read(lab.folder, "instructions", lang)).join(", "),
     ),
-    finding(
+    newRule(
       "instructions have a part for each stage",
       (["en", "zh"] as const)
         .flatMap((lang) =>
@@ -51,7 +51,7 @@ export function textFindings(
         )
         .join("; "),
     ),
-    finding("comments exist in both languages", commentProblem(manifest.id, untranslated)),
+    newRule("comments exist in both languages", commentProblem(manifest.id, untranslated)),
     finding("everything is written", unwritten(lab.folder).join(", ")),
     finding(
       "ids are unique",

@@ -16,6 +16,9 @@ type Lab = Pick<LabDefinition, "id" | "files">;
 const head = ` What the comments that students read say in Chinese. \`npm run generate\` adds what is new, with an empty \`zh\`, and removes what is
  gone. A text may be of any length: it is broken into the lines that the English has.`;
 
+/** A comment that already has Chinese in it needs no translation. */
+const hasChinese = (text: string) => /\p{Script=Han}/u.test(text);
+
 export function commentsFile(list: readonly Translation[]): string {
   const document = new Document(list);
   document.commentBefore = head;
@@ -53,7 +56,9 @@ export function writeCommentTexts(root: string, labs: readonly Lab[], apiTypes: 
     const known = new Map(
       readTranslations(path.dirname(file)).map((entry) => [entry.en, entry] as const),
     );
-    const list: Translation[] = texts.map((en) => known.get(en) ?? { en, zh: "" });
+    const list: Translation[] = texts.flatMap(
+      (en) => known.get(en) ?? (hasChinese(en) ? [] : { en, zh: "" }),
+    );
     const text = commentsFile(list);
     if (list.length === 0 || readText(file) === text) continue;
     writeFileSync(file, text);
@@ -68,6 +73,8 @@ export function untranslated(root: string, labs: readonly Lab[], apiTypes: strin
     const known = new Map(
       readTranslations(path.join(root, "labs", folder)).map(({ en, zh }) => [en, zh] as const),
     );
-    return texts.filter((text) => !known.get(text)).map((text) => `${folder}: ${text}`);
+    return texts
+      .filter((text) => !known.get(text) && !hasChinese(text))
+      .map((text) => `${folder}: ${text}`);
   });
 }

@@ -45,8 +45,11 @@ export function staleFiles(
   lab: Pick<LabDefinition, "id" | "files">,
 ): Map<string, string | undefined> {
   const derived = derivedFiles(lab);
-  if (existsSync(path.join(folder, "behaviours"))) derived["behaviours/student.ts"] = studentTypes;
   const textOf = (file: string) => readText(path.join(folder, file));
+  if (existsSync(path.join(folder, "behaviours"))) derived["behaviours/student.ts"] = studentTypes;
+  // In the first release, authors wrote these files themselves.
+  for (const file of ["behaviours/student.ts", "solution/index.ts"])
+    if (textOf(file)?.startsWith("// Written ") === false) delete derived[file];
   const stale = new Map<string, string | undefined>(
     Object.entries(derived).filter(([file, text]) => textOf(file) !== text),
   );

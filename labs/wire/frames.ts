@@ -1,0 +1,2 @@
+/** The first release's import path, which labs of other courses may use. */
+export * from "../world/http/frames";

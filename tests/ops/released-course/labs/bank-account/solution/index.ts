@@ -1,0 +1,2 @@
+// Written from lab.ts by `npm run generate`.
+export * as account from "./account";

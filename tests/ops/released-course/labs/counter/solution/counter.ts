@@ -1,0 +1,4 @@
+/** The count after one more request. 再来一个请求之后的计数。 */
+export function next(count: number): number {
+  return count + 1;
+}
