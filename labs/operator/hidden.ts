@@ -4,11 +4,18 @@ import type { Modules } from "./behaviours/student";
 
 /** Run on the server only. */
 export default suite<Modules>((lab) => {
-  lab.group("faults", { en: "Stage 9: whatever fails", zh: "阶段 9：各种故障" }, () => {
-    lab.test(
-      "hidden.more-faults",
-      { en: "More crashes, cuts and slow networks", zh: "更多的崩溃、断网和网络缓慢" },
-      (t) => randomFaults(t, 4),
-    );
-  });
+  lab.group(
+    "faults",
+    { en: "Stage 9: failures and stale caches", zh: "阶段 9：故障与缓存过期" },
+    () => {
+      lab.test(
+        "hidden.more-faults",
+        {
+          en: "No data is lost under more crashes, partitions and slow networks",
+          zh: "更多的崩溃、网络分区和高延迟下，数据仍不丢失",
+        },
+        (t) => randomFaults(t, 4),
+      );
+    },
+  );
 });

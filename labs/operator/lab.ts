@@ -4,12 +4,12 @@ export default defineLab({
   id: "operator",
   title: { en: "Build an operator", zh: "实现一个 Operator" },
   summary: {
-    en: "An operator that runs etcd: it starts and ends members in the right order, replaces lost disks, upgrades without an outage, and saves the data before the cluster is deleted. It may be killed at any moment.",
+    en: "Write an operator for etcd. It adds and removes members safely, recovers from lost disks, upgrades without an outage, and takes a backup before the cluster is deleted. It must keep working even if it is killed at any moment.",
     zh: "一个管理 etcd 的 Operator：按正确的顺序增减成员，更换丢失的磁盘，不停服升级，删除集群之前先备份数据。它自己随时可能被杀掉。",
   },
   built: {
-    en: "You have built an operator that can be killed between any two steps and loses no data. etcd-operator, and the operators of other databases, rest on the same ideas: look, take one step, look again.",
-    zh: "你实现了一个在任意两步之间被杀掉都不会丢数据的 Operator。etcd-operator 和其他数据库的 Operator 都建立在同样的思路上：观察，走一步，再观察。",
+    en: "You have built an operator that loses no data, even if it is killed between any two steps. etcd-operator and other database operators use the same loop: observe the state, take one step, and observe again.",
+    zh: "你实现的 Operator 在任意两步之间被杀掉都不会丢数据。etcd-operator 和其他数据库的 Operator 用的也是这个思路：观察状态，执行一步，再观察。",
   },
   stages: {
     owned: 8,

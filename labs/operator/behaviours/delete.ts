@@ -11,8 +11,8 @@ export async function expectSavedAndGone(scene: Scene, when: Text): Promise<void
     .expect(
       { backups: scene.play.etcd.backups.length, isGone: isGone(scene) },
       {
-        en: `Backups, and whether the deleted cluster is gone, ${when.en}`,
-        zh: `${when.zh}，此时的备份数，以及被删除的集群是否已消失`,
+        en: `The cluster should be backed up exactly once and then deleted ${when.en}`,
+        zh: `${when.zh}，集群应恰好备份一次，然后被删除`,
       },
     )
     .toEqual({ backups: 1, isGone: true });
@@ -22,15 +22,15 @@ export async function expectSavedAndGone(scene: Scene, when: Text): Promise<void
 export function deleteTests(lab: Builder): void {
   lab.test(
     "delete.saves",
-    { en: "The data are saved before they are deleted", zh: "数据先备份，再删除" },
+    { en: "The data is backed up before the cluster is deleted", zh: "删除集群之前先备份数据" },
     async (t) => {
       const scene = await Scene.of(t, 1);
       await scene.play.delete();
       await scene.until(() => isGone(scene), 30_000);
       scene
         .expect(scene.play.etcd.backups.length, {
-          en: "Files in the backup store after kubectl delete etcdcluster db",
-          zh: "执行 kubectl delete etcdcluster db 之后，备份存储里的文件数",
+          en: "kubectl delete etcdcluster db should produce one backup. Number of backup files",
+          zh: "执行 kubectl delete etcdcluster db 应产生一份备份。备份文件数",
         })
         .toBe(1);
     },
@@ -38,7 +38,10 @@ export function deleteTests(lab: Builder): void {
 
   lab.test(
     "delete.ends",
-    { en: "Then the cluster goes, with all that it has", zh: "然后集群连同它的一切都消失" },
+    {
+      en: "After the backup, the cluster and its objects are deleted",
+      zh: "备份完成后，集群及其对象都被删除",
+    },
     async (t) => {
       const scene = await Scene.of(t, 2);
       await scene.play.delete();
@@ -50,8 +53,8 @@ export function deleteTests(lab: Builder): void {
             objects: scene.play.objects,
           },
           {
-            en: "What is left half a minute after kubectl delete etcdcluster db",
-            zh: "执行 kubectl delete etcdcluster db 半分钟之后，剩下的东西",
+            en: "No finalizers or objects should remain 30 s after kubectl delete etcdcluster db",
+            zh: "执行 kubectl delete etcdcluster db 30 秒后，不应再有 finalizer 和对象",
           },
         )
         .toEqual({ finalizers: [], objects: [] });
@@ -61,8 +64,8 @@ export function deleteTests(lab: Builder): void {
   lab.test(
     "delete.first",
     {
-      en: "The finalizer is there before anything else",
-      zh: "先有 finalizer，再有其他对象",
+      en: "The finalizer is added before any object is created",
+      zh: "先添加 finalizer，再创建对象",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -71,8 +74,8 @@ export function deleteTests(lab: Builder): void {
       while (scene.play.crashIsPending && scene.sim.now < 5_000) await scene.rest(10);
       const { finalizers = [] } = scene.cluster?.metadata ?? {};
       t.expect(finalizers.length === 0 ? "missing" : "there", {
-        en: "The finalizer at the moment when the operator creates the first object. A cluster that is deleted before it has one goes without a backup",
-        zh: "Operator 创建第一个对象时的 finalizer。如果在加上它之前集群就被删除，数据就没有备份",
+        en: "The finalizer should already be set when the operator creates its first object. Otherwise the cluster could be deleted without a backup",
+        zh: "Operator 创建第一个对象时，finalizer 应该已经加上，否则集群可能没有备份就被删除",
       }).toBe("there");
     },
   );
@@ -80,8 +83,8 @@ export function deleteTests(lab: Builder): void {
   lab.test(
     "delete.half-done",
     {
-      en: "Killed after the backup: there is still only one",
-      zh: "备份完被杀掉：最终仍只有一份备份",
+      en: "A crash after the backup does not create a second backup",
+      zh: "备份后崩溃，不会产生第二份备份",
     },
     async (t) => {
       const scene = await Scene.of(t, 1);
@@ -90,19 +93,22 @@ export function deleteTests(lab: Builder): void {
       await scene.until(() => isGone(scene), 30_000);
       scene
         .expect(scene.play.etcd.backups.length, {
-          en: "Files in the backup store, when the operator was killed right after snapshotSave, and did it again",
-          zh: "Operator 在 snapshotSave 之后立即被杀掉，重启后又做了一次，此时备份存储里的文件数",
+          en: "The operator was killed right after snapshotSave. Repeating the backup should overwrite the same file. Number of backup files",
+          zh: "Operator 在 snapshotSave 之后立即被杀掉。重做备份时应覆盖同一个文件。备份文件数",
         })
         .toBe(1);
       scene
-        .expect(isGone(scene), { en: "Whether the cluster is gone", zh: "集群是否已消失" })
+        .expect(isGone(scene), {
+          en: "The restarted operator should finish deleting the cluster",
+          zh: "Operator 重启后应完成集群的删除",
+        })
         .toBe(true);
     },
   );
 
   lab.test(
     "delete.others",
-    { en: "Finalizers of others stay", zh: "别人的 finalizer 要保留" },
+    { en: "Other controllers' finalizers are not removed", zh: "不移除其他控制器的 finalizer" },
     async (t) => {
       const scene = await Scene.of(t, 1);
       const [own = "example.com/backup"] = scene.cluster?.metadata?.finalizers ?? [];
@@ -112,13 +118,13 @@ export function deleteTests(lab: Builder): void {
       await scene.rest(5_000);
       scene
         .expect(scene.cluster?.metadata?.finalizers ?? [], {
-          en: "Finalizers of the deleted cluster, once the operator has taken its own off",
-          zh: "Operator 移除自己的 finalizer 之后，被删除的集群上剩下的 finalizer",
+          en: "The operator should remove only its own finalizer from the deleted cluster. Remaining finalizers",
+          zh: "删除集群时，Operator 只应移除自己的 finalizer。剩余的 finalizer",
         })
         .toEqual(others);
       t.expect(scene.play.error, {
-        en: "The error of the last pass, while only the finalizers of others hold up the deletion",
-        zh: "只剩别人的 finalizer 拦着删除时，最近一轮的错误",
+        en: "While only other controllers' finalizers block the deletion, reconcile should not throw",
+        zh: "只剩其他控制器的 finalizer 阻止删除时，reconcile 不应抛出错误",
       }).toBe(undefined);
     },
   );
@@ -138,8 +144,8 @@ export function deleteTests(lab: Builder): void {
       await scene.until(() => isGone(scene), 30_000);
       scene
         .expect(scene.cluster === undefined ? "gone" : "Terminating", {
-          en: "The cluster half a minute after its deletion. Its image does not exist, so there are no data to be saved, and no etcd that answers",
-          zh: "删除半分钟之后的集群。它的镜像不存在，所以没有数据要备份，也没有 etcd 响应",
+          en: "The cluster's image does not exist, so etcd never started and there is nothing to back up. The cluster should be gone 30 s after it is deleted",
+          zh: "镜像不存在，etcd 从未启动，没有数据需要备份。删除 30 秒后，集群应已消失",
         })
         .toBe("gone");
     },
@@ -148,7 +154,7 @@ export function deleteTests(lab: Builder): void {
   lab.test(
     "delete.down",
     {
-      en: "Data of a member that is down are saved, too",
+      en: "The data is backed up even if the member is down",
       zh: "成员不在线时，数据也要备份",
     },
     async (t) => {
@@ -160,8 +166,8 @@ export function deleteTests(lab: Builder): void {
         .expect(
           { backups: scene.play.etcd.backups.length, isGone: isGone(scene) },
           {
-            en: "Backups, and whether the cluster is gone, when its only pod was lost just before it was deleted. The disk is still there",
-            zh: "删除集群之前唯一的 Pod 刚好丢失（磁盘还在），此时的备份数，以及集群是否已消失",
+            en: "The only pod was lost just before the cluster was deleted, but its disk survived. The operator should restart the pod, take one backup and finish the deletion",
+            zh: "删除集群之前，唯一的 Pod 刚好丢失，但磁盘还在。Operator 应重建 Pod，备份一次，再完成删除",
           },
         )
         .toEqual({ backups: 1, isGone: true });
@@ -180,8 +186,8 @@ export function deleteTests(lab: Builder): void {
       await scene.play.delete();
       await scene.rest(2_000);
       t.expect(scene.play.objects, {
-        en: "Objects of a deleted cluster while snapshotSave keeps failing. Await the backup and let its error through: once the finalizer is removed, the disks are deleted with the only copy of the data",
-        zh: "集群已被删除，而 snapshotSave 一直失败，此时集群的对象。要 await 备份，并让它的错误抛出去：finalizer 一旦移除，磁盘就会连同唯一的一份数据一起被删除",
+        en: "snapshotSave keeps failing, so the deleted cluster should keep all its objects. Await the backup and let its error propagate. Removing the finalizer deletes the only copy of the data",
+        zh: "snapshotSave 一直失败，此时集群的对象都应保留。请 await 备份，并让错误向上抛出：一旦移除 finalizer，唯一的一份数据就会被删除",
       }).toEqual(objectsOf(["db-0"]));
       scene.play.refuses = () => false;
       await expectSavedAndGone(scene, {
@@ -194,7 +200,7 @@ export function deleteTests(lab: Builder): void {
   lab.test(
     "delete.same-file",
     {
-      en: "A backup that is repeated much later has the same file name",
+      en: "A backup that is retried later uses the same file name",
       zh: "隔了很久再重做备份，文件名也不变",
     },
     async (t) => {
@@ -206,15 +212,18 @@ export function deleteTests(lab: Builder): void {
       await scene.rest(1_000);
       scene.play.refuses = () => false;
       await expectSavedAndGone(scene, {
-        en: "when removing the finalizer failed for 2 s, and the cluster was edited meanwhile. The file name must not depend on the time, resourceVersion or generation",
-        zh: "移除 finalizer 连续失败了 2 秒，其间集群还被修改过（文件名不能取决于时间、resourceVersion 或 generation）",
+        en: "even if removing the finalizer fails for 2 s and the cluster is edited in the meantime. The file name must not depend on the time, resourceVersion or generation",
+        zh: "即使移除 finalizer 连续失败 2 秒、其间集群又被修改（文件名不能依赖时间、resourceVersion 或 generation）",
       });
     },
   );
 
   lab.test(
     "delete.adds",
-    { en: "Adding the finalizer keeps the ones that are there", zh: "添加 finalizer 时保留已有的" },
+    {
+      en: "Adding the finalizer preserves existing finalizers",
+      zh: "添加 finalizer 时保留已有的 finalizer",
+    },
     async (t) => {
       const scene = new Scene(t);
       const others = ["example.com/audit", "operator.etcd.io/backup-audit-log"];
@@ -226,8 +235,8 @@ export function deleteTests(lab: Builder): void {
         .expect(
           { others: kept, added: finalizers.length - kept.length },
           {
-            en: "The finalizers of a cluster that was created with two finalizers of other controllers",
-            zh: "集群创建时已带有其他控制器的两个 finalizer，之后它的 finalizer",
+            en: "The cluster was created with two other controllers' finalizers. The operator should keep both and add one of its own",
+            zh: "集群创建时已带有其他控制器的两个 finalizer。Operator 应保留它们，再添加一个自己的",
           },
         )
         .toEqual({ others, added: 1 });
@@ -237,7 +246,7 @@ export function deleteTests(lab: Builder): void {
   lab.test(
     "delete.unavailable",
     {
-      en: "A cluster that has been unavailable for a while is saved too",
+      en: "A cluster that has been unavailable for a while is still backed up",
       zh: "已经不可用一段时间的集群，同样要备份",
     },
     async (t) => {
@@ -249,8 +258,8 @@ export function deleteTests(lab: Builder): void {
       await scene.rest(600);
       scene.play.refuses = () => false;
       await expectSavedAndGone(scene, {
-        en: "when Available was False at its deletion, and its pod could only be created later. The disk still has the data",
-        zh: "删除时 Available 为 False，Pod 过了一会儿才能创建（数据还在磁盘上）",
+        en: "even if Available is False at deletion and the pod can only be created later. The data is still on the disk",
+        zh: "即使删除时 Available 为 False、Pod 过一会儿才能创建（数据还在磁盘上）",
       });
     },
   );

@@ -12,8 +12,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.conflict",
     {
-      en: "After a write conflict, read again",
-      zh: "别人抢先写入：重新观察",
+      en: "A write conflict is retried",
+      zh: "写入冲突后会重试",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -30,8 +30,8 @@ export function faultsTests(lab: Builder): void {
       await scene.rest(10_000);
       scene
         .expect(scene.condition("Available"), {
-          en: "Available, when updates of the status were refused with a conflict (409) for some seconds. A pass that hides the error is not repeated",
-          zh: "有几秒钟，更新 status 一直因冲突（409）被拒绝，之后的 Available。如果把错误吞掉，这一轮就不会重试",
+          en: "Status updates failed with 409 Conflict for a few seconds. Available should still become True. If you swallow the error, the pass is not retried",
+          zh: "更新 status 连续几秒返回 409 冲突，之后 Available 仍应变为 True。如果吞掉错误，这一轮就不会重试",
         })
         .toBe("True");
     },
@@ -40,8 +40,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.killed",
     {
-      en: "Killed after each of its steps, it still gets there",
-      zh: "每走一步就被杀掉一次，最终仍能完成",
+      en: "The operator converges even if it is killed after every step",
+      zh: "Operator 每执行一步就被杀掉，仍能收敛",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -54,20 +54,20 @@ export function faultsTests(lab: Builder): void {
       await scene.reach(membersUpTo(3), { en: "a disk was lost", zh: "丢失一块磁盘" });
       await scene.play.change({ size: 1 });
       await scene.until(() => scene.play.etcd.members.length === 1);
-      scene.expectSafe({ en: "after size 3 became 1", zh: "size 从 3 改为 1 之后" });
+      scene.expectSafe({ en: "after scaling from 3 to 1", zh: "size 从 3 改为 1 之后" });
       await scene.until(() => scene.play.objects.length === 3, 20_000);
       scene
         .expect(scene.play.objects, {
-          en: "Objects of the cluster after size 3 became 1, when the operator was killed after each step",
-          zh: "size 从 3 改为 1，Operator 每走一步就被杀掉一次，之后集群的对象",
+          en: "The cluster was scaled from 3 to 1, and the operator was killed after every step. Only the Service and db-0's claim and pod should remain",
+          zh: "size 从 3 改为 1，Operator 每执行一步就被杀掉一次。最终应只剩 Service 以及 db-0 的 PVC 和 Pod",
         })
         .toEqual(["Service db", "PersistentVolumeClaim db-0", "Pod db-0"]);
       await scene.play.delete();
       await scene.until(() => scene.cluster === undefined);
       scene
         .expect(scene.play.etcd.backups.length, {
-          en: "Backups after the cluster was deleted",
-          zh: "集群删除之后的备份数",
+          en: "Deleting the cluster should produce exactly one backup",
+          zh: "删除集群应恰好产生一份备份",
         })
         .toBe(1);
     },
@@ -76,8 +76,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.old-list",
     {
-      en: "A claim that is missing in an old list is not lost",
-      zh: "旧列表里没有的 PVC，不等于丢失",
+      en: "A claim missing from a stale list is not treated as lost",
+      zh: "PVC 不在过期的列表里，不代表已丢失",
     },
     async (t) => {
       const scene = await Scene.of(t, 2);
@@ -93,23 +93,23 @@ export function faultsTests(lab: Builder): void {
       await scene.rest(5_000);
       const removed = () => writes.slice(known).filter((write) => write.startsWith("memberRemove"));
       t.expect(removed(), {
-        en: "Members that were removed because their claim was missing in a list from before it was created. Ask with get, which is never old, before you do anything irreversible",
-        zh: "因为旧列表（早于 PVC 的创建）里没有 PVC 就被移除的成员。做无法撤销的事之前，先用 get 确认，它的结果总是最新的",
+        en: "The cached list was stale and did not show a claim yet. No member should be removed. Confirm with get, which bypasses the cache, before you do anything irreversible. Removed members",
+        zh: "缓存的列表已过期，还看不到某个 PVC，此时不应移除成员。执行不可逆的操作之前，先用 get 绕过缓存确认。被移除的成员",
       }).toEqual([]);
       scene.play.refuses = (request) => request === "get persistentvolumeclaims";
       scene.play.operator.crash();
       scene.play.operator.restart();
       await scene.rest(1_000);
       t.expect(removed(), {
-        en: "Members that were removed when their claim was missing in an old list and api.claims.get failed with a 503. Only a NotFound error says that the claim is gone",
-        zh: "旧列表里没有 PVC，api.claims.get 又以 503 失败，此时被移除的成员。只有 NotFound 才说明 PVC 真的不在了",
+        en: "A claim was missing from a stale list, and api.claims.get failed with a 503. No member should be removed, because only NotFound proves that the claim is gone. Removed members",
+        zh: "过期的列表里缺少某个 PVC，api.claims.get 又返回 503。只有 NotFound 才说明 PVC 已不存在，所以不应移除成员。被移除的成员",
       }).toEqual([]);
       scene.play.refuses = () => false;
       await scene.play.losePod("db-2");
       await scene.rest(1_000);
       t.expect(removed(), {
-        en: "Members that were removed when their claim was missing in an old list and their pod was really lost. The claim still exists",
-        zh: "旧列表里没有 PVC，Pod 又确实丢失了，此时被移除的成员。PVC 其实还在",
+        en: "A member lost its pod, and its claim was missing from a stale list. The claim still exists, so the member should stay. Removed members",
+        zh: "某个成员的 Pod 丢失了，过期的列表里也没有它的 PVC。但 PVC 其实还在，不应移除该成员。被移除的成员",
       }).toEqual([]);
     },
   );
@@ -117,8 +117,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.old-pod",
     {
-      en: "A pod in an old list may have a successor of the same name",
-      zh: "旧列表里的 Pod，可能已有同名的继任者",
+      en: "A stale list does not cause an upgraded pod to be deleted",
+      zh: "不会因列表过期而误删已升级的 Pod",
     },
     async (t) => {
       const scene = await Scene.of(t, 3);
@@ -134,8 +134,8 @@ export function faultsTests(lab: Builder): void {
       world.server.holdAt(undefined);
       await scene.rest(5_000);
       t.expect(etcd.starts.slice(6), {
-        en: "Pods of the new version that were replaced again, because an old list shows their predecessors. delete takes preconditions: { uid }",
-        zh: "因为旧列表里还是它们的前任，已经是新版本却又被替换的 Pod。delete 可以带上 preconditions: { uid }",
+        en: "A stale list still showed pods with the old version. Their replacements should not be deleted. Pass preconditions: { uid } to delete. Pods replaced twice",
+        zh: "过期的列表里仍是旧版本的 Pod，不应因此删除同名的新 Pod。请给 delete 传入 preconditions: { uid }。被重复替换的 Pod",
       }).toEqual([]);
     },
   );
@@ -143,8 +143,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.old-stuck-pod",
     {
-      en: "A stuck pod in an old list may have been replaced already",
-      zh: "旧列表里卡住的 Pod，可能早已被替换",
+      en: "A stale list does not cause a stuck pod's replacement to be deleted",
+      zh: "卡住的 Pod 被替换后，不会因列表过期而误删新 Pod",
     },
     async (t) => {
       const scene = await stuckOnBadVersion(t);
@@ -159,8 +159,8 @@ export function faultsTests(lab: Builder): void {
       operator.restart();
       await scene.rest(1_000);
       t.expect(scene.writes("delete pods").slice(known), {
-        en: "Healthy pods that were deleted because an old list shows their stuck predecessors. Every delete of a pod needs preconditions: { uid }",
-        zh: "因为旧列表里还是卡住的前任，而被删除的健康 Pod。每次删除 Pod 都要带上 preconditions: { uid }",
+        en: "A stale list still showed a stuck pod. Its healthy replacement should not be deleted. Pass preconditions: { uid } whenever you delete a pod",
+        zh: "过期的列表里仍是那个卡住的 Pod，不应因此删除同名的健康 Pod。每次删除 Pod 都要传入 preconditions: { uid }",
       }).toEqual([]);
     },
   );
@@ -168,7 +168,7 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.create",
     {
-      en: "Whichever request fails, a new cluster comes up",
+      en: "A new cluster starts even if any one request fails",
       zh: "无论哪个请求失败，新集群都能启动",
     },
     (t) =>
@@ -186,8 +186,8 @@ export function faultsTests(lab: Builder): void {
                 Available: scene.condition("Available"),
               },
               {
-                en: "A new cluster of size 1. A pass that hides an error is not repeated",
-                zh: "size 为 1 的新集群。如果把错误吞掉，这一轮就不会重试",
+                en: "A new cluster of size 1 should be fully set up even though one request failed. If you swallow an error, the pass is not retried",
+                zh: "即使有一个请求失败，size 为 1 的新集群也应完整建立。如果吞掉错误，这一轮就不会重试",
               },
             )
             .toEqual({ objects: objectsOf(["db-0"]), finalizers: 1, Available: "True" });
@@ -199,8 +199,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.resize",
     {
-      en: "Whichever request fails, a member joins and leaves without an outage",
-      zh: "无论哪个请求失败，成员的加入和离开都不中断服务",
+      en: "Scaling causes no outage even if any one request fails",
+      zh: "无论哪个请求失败，扩缩容都不中断服务",
     },
     (t) =>
       t.failEachCall(
@@ -220,8 +220,8 @@ export function faultsTests(lab: Builder): void {
                 failedStarts: scene.play.etcd.refusals,
               },
               {
-                en: "The cluster after size went from 1 to 2 and back. A step may begin only when the one before it has succeeded",
-                zh: "size 从 1 改为 2 又改回 1 之后的集群。上一步成功之后，才能开始下一步",
+                en: "The cluster was scaled from 1 to 2 and back, and one request failed. Only db-0 should remain, with no outage. Start a step only after the previous one has succeeded",
+                zh: "size 从 1 改为 2 再改回 1，其间有一个请求失败。最终应只剩 db-0，且服务不中断。上一步成功之后才能开始下一步",
               },
             )
             .toEqual({
@@ -238,7 +238,7 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.delete",
     {
-      en: "Whichever request fails, a deleted cluster is saved first",
+      en: "A deleted cluster is backed up even if any one request fails",
       zh: "无论哪个请求失败，集群删除前都会备份",
     },
     (t) =>
@@ -248,8 +248,8 @@ export function faultsTests(lab: Builder): void {
           scene.failThrough(calls, /^(get |memberList)/);
           await scene.play.delete();
           await expectSavedAndGone(scene, {
-            en: "after a read failed once",
-            zh: "一次读取失败之后",
+            en: "even if a read fails once",
+            zh: "即使有一次读取失败",
           });
         },
         { perName: 1 },
@@ -259,8 +259,8 @@ export function faultsTests(lab: Builder): void {
   lab.test(
     "faults.any",
     {
-      en: "Crashes, cuts and slow networks: no data are lost",
-      zh: "崩溃、断网、网络缓慢：数据都不会丢失",
+      en: "No data is lost under crashes, partitions and slow networks",
+      zh: "崩溃、网络分区和高延迟都不会导致数据丢失",
     },
     (t) => randomFaults(t, 2),
   );

@@ -5,20 +5,20 @@ import type { Builder } from "./student";
 export function firstTests(lab: Builder): void {
   lab.test(
     "first.runs",
-    { en: "The first member begins the database", zh: "第一个成员建立数据库" },
+    { en: "The first member bootstraps the database", zh: "第一个成员初始化数据库" },
     async (t) => {
       const scene = new Scene(t);
       await scene.play.create(1);
       await scene.until(() => scene.play.etcd.read() === "the data", 20_000);
       scene
         .expect(scene.play.objects, {
-          en: "Objects of the cluster db, size 1",
-          zh: "集群 db（size 为 1）的对象",
+          en: "A cluster of size 1 should have a Service, a claim and a pod",
+          zh: "size 为 1 的集群应有一个 Service、一个 PVC 和一个 Pod",
         })
         .toEqual(["Service db", "PersistentVolumeClaim db-0", "Pod db-0"]);
       t.expect(scene.play.etcd.refusals, {
-        en: "Why etcd did not start",
-        zh: "etcd 没有启动的原因",
+        en: "etcd should start without errors",
+        zh: "etcd 应正常启动，没有报错",
       }).toEqual([]);
       scene.expectSafe({ en: "after the first member has started", zh: "第一个成员启动之后" });
     },
@@ -27,8 +27,8 @@ export function firstTests(lab: Builder): void {
   lab.test(
     "first.half-done",
     {
-      en: "Killed between claim and pod: the other half follows",
-      zh: "在 PVC 和 Pod 之间被杀掉：剩下的一半会补上",
+      en: "After a crash between creating the claim and the pod, the pod is still created",
+      zh: "创建 PVC 后崩溃，重启后会补建 Pod",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -37,8 +37,8 @@ export function firstTests(lab: Builder): void {
       await scene.until(() => scene.play.etcd.read() === "the data", 20_000);
       scene
         .expect(scene.play.objects, {
-          en: "Objects of the cluster, when the operator was killed right after it had created the claim db-0, and was started again",
-          zh: "Operator 刚创建完 PVC db-0 就被杀掉，重新启动之后，集群的对象",
+          en: "The operator was killed right after it created the claim db-0. After restarting, it should create the missing pod",
+          zh: "Operator 刚创建完 PVC db-0 就被杀掉。重启后，它应补建缺少的 Pod",
         })
         .toEqual(["Service db", "PersistentVolumeClaim db-0", "Pod db-0"]);
     },
@@ -47,7 +47,7 @@ export function firstTests(lab: Builder): void {
   lab.test(
     "first.pod-lost",
     {
-      en: "A lost pod is replaced, and finds its data",
+      en: "A lost pod is replaced without losing data",
       zh: "Pod 丢失后会补上新的，数据还在",
     },
     async (t) => {

@@ -7,7 +7,7 @@ export function lostTests(lab: Builder): void {
   lab.test(
     "lost.disk",
     {
-      en: "A member without its disk is replaced by a new one",
+      en: "A member that loses its disk is replaced",
       zh: "成员丢了磁盘，就换成新成员",
     },
     async (t) => {
@@ -15,8 +15,8 @@ export function lostTests(lab: Builder): void {
       await scene.play.loseDisk("db-2");
       await scene.rest(2_000);
       await scene.reach(membersUpTo(3), {
-        en: "the pod db-2 and its disk were lost. An empty disk cannot replace that of a member that has voted: remove the member, then add it again",
-        zh: "Pod db-2 连同磁盘一起丢失（空磁盘不能冒充投过票的成员：先移除，再重新加入）",
+        en: "the pod db-2 and its disk were lost. A member that has voted cannot restart on an empty disk, so remove it and add it again",
+        zh: "Pod db-2 连同磁盘一起丢失（投过票的成员不能用空磁盘重启，要先移除再重新加入）",
       });
     },
   );
@@ -24,8 +24,8 @@ export function lostTests(lab: Builder): void {
   lab.test(
     "lost.first",
     {
-      en: "The first member is nothing special later on",
-      zh: "第一个成员后来并不特殊",
+      en: "db-0 is replaced like any other member",
+      zh: "db-0 的替换方式与其他成员相同",
     },
     async (t) => {
       const scene = await Scene.of(t, 3);
@@ -40,7 +40,7 @@ export function lostTests(lab: Builder): void {
   lab.test(
     "lost.all",
     {
-      en: "When all data are lost, no empty database takes their place",
+      en: "If all data is lost, the operator does not start an empty database",
       zh: "数据全部丢失时，不会用空数据库顶替",
     },
     async (t) => {
@@ -48,19 +48,19 @@ export function lostTests(lab: Builder): void {
       await scene.play.loseDisk("db-0");
       await scene.rest(10_000);
       t.expect(scene.play.etcd.read(), {
-        en: "What a client reads after the only disk was lost. An application that finds an empty database takes it for the truth; only people can decide here",
-        zh: "唯一的磁盘丢失之后，客户端读到的内容。应用会把空数据库当真，所以这里只能由人来决定",
+        en: "The only disk was lost, so clients should get no response. Applications would mistake an empty database for the real one, so recovery must be left to a human",
+        zh: "唯一的磁盘丢失后，客户端应得不到响应。应用会把空数据库当成真实数据，所以只能由人工恢复",
       }).toBe("no answer");
       scene
         .expect(scene.condition("Available"), {
-          en: "Available, after the only disk was lost",
-          zh: "唯一的磁盘丢失之后的 Available",
+          en: "Available should be False after the only disk is lost",
+          zh: "唯一的磁盘丢失后，Available 应为 False",
         })
         .toBe("False");
       scene
         .expect(scene.condition("BootstrapComplete"), {
-          en: "BootstrapComplete, after the only disk was lost. Once it is True, it never changes",
-          zh: "唯一的磁盘丢失之后的 BootstrapComplete。它一旦为 True，就不再改变",
+          en: "BootstrapComplete should stay True, even after the only disk is lost",
+          zh: "即使唯一的磁盘丢失，BootstrapComplete 也应保持为 True",
         })
         .toBe("True");
     },
@@ -69,14 +69,14 @@ export function lostTests(lab: Builder): void {
   lab.test(
     "lost.bootstrap",
     {
-      en: "BootstrapComplete waits until etcd is available",
+      en: "BootstrapComplete is not set until etcd is available",
       zh: "etcd 可用之后才设置 BootstrapComplete",
     },
     async (t) => {
       for (const members of [undefined, ["down"]] as const)
         t.expect(conditionOf(await reported(t, members), "BootstrapComplete")?.status === "True", {
-          en: `Whether a new cluster gets BootstrapComplete=True while ${members ? "its only member isn't healthy" : "no member answers"}`,
-          zh: `${members ? "唯一的成员还不健康" : "没有成员响应"}时，新集群是否得到了 BootstrapComplete=True`,
+          en: `A new cluster should not get BootstrapComplete=True while ${members ? "its only member isn't healthy" : "no member responds"}`,
+          zh: `${members ? "唯一的成员还不健康" : "没有成员响应"}时，不应给新集群设置 BootstrapComplete=True`,
         }).toBe(false);
     },
   );
@@ -84,7 +84,7 @@ export function lostTests(lab: Builder): void {
   lab.test(
     "lost.all-down",
     {
-      en: "When no member answers, the members that still have a disk are started",
+      en: "When no member responds, members that still have a disk are restarted",
       zh: "没有成员响应时，启动磁盘还在的那些成员",
     },
     async (t) => {
@@ -100,8 +100,8 @@ export function lostTests(lab: Builder): void {
       await scene.reach(membersUpTo(3), after);
       scene.expectSafe({ en: `after ${after.en}`, zh: `${after.zh}之后` });
       t.expect(scene.writes("memberRemove"), {
-        en: "Members that were removed. Only db-0 (m1) lost its disk; the others only need a new pod",
-        zh: "被移除的成员。只有 db-0（m1）丢了磁盘，其他成员只需要新的 Pod",
+        en: "Only db-0 (member ID m1) lost its disk, so only it should be removed. The others just need new pods",
+        zh: "只有 db-0（成员 ID 为 m1）丢了磁盘，所以只应移除它。其他成员只需重建 Pod",
       }).toEqual(["memberRemove m1"]);
     },
   );
@@ -109,7 +109,7 @@ export function lostTests(lab: Builder): void {
   lab.test(
     "lost.learner",
     {
-      en: "A learner that has run and lost its disk is replaced too",
+      en: "A learner that started and then lost its disk is also replaced",
       zh: "运行过的 learner 丢了磁盘，同样要更换",
     },
     async (t) => {
@@ -119,7 +119,7 @@ export function lostTests(lab: Builder): void {
         await scene.rest(100);
       await scene.play.loseDisk("db-1");
       await scene.reach(membersUpTo(2), {
-        en: "db-1 lost its disk while it was a learner. started, not isLearner, says whether a member has ever run",
+        en: "db-1 lost its disk while it was a learner. Use started, not isLearner, to tell whether a member has ever run",
         zh: "db-1 还是 learner 时丢了磁盘（成员是否运行过，要看 started，而不是 isLearner）",
       });
     },

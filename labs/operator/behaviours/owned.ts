@@ -5,15 +5,15 @@ import type { Builder } from "./student";
 export function ownedTests(lab: Builder): void {
   lab.test(
     "owned.service",
-    { en: "A new cluster gets its Service", zh: "新建的集群会得到自己的 Service" },
+    { en: "A new cluster gets a Service", zh: "为新集群创建 Service" },
     async (t) => {
       const scene = new Scene(t);
       await scene.play.create(1);
       await scene.rest();
       scene
         .expect(services(scene), {
-          en: "Services after kubectl apply of the EtcdCluster db",
-          zh: "对 EtcdCluster db 执行 kubectl apply 之后的 Service",
+          en: "Applying the EtcdCluster db should create its Service",
+          zh: "创建 EtcdCluster db 之后，应有对应的 Service",
         })
         .toEqual(["Service db"]);
     },
@@ -21,7 +21,7 @@ export function ownedTests(lab: Builder): void {
 
   lab.test(
     "owned.goes",
-    { en: "It goes when the cluster goes", zh: "集群删除后，Service 也随之删除" },
+    { en: "Deleting the cluster deletes its Service", zh: "集群删除后，Service 也随之删除" },
     async (t) => {
       const scene = new Scene(t);
       await scene.play.create(1);
@@ -30,8 +30,8 @@ export function ownedTests(lab: Builder): void {
       await scene.until(() => scene.play.objects.length === 0, 30_000);
       scene
         .expect(services(scene), {
-          en: "Services after kubectl delete etcdcluster db. The garbage collector deletes what the cluster owns, and finds it by the uid in metadata.ownerReferences",
-          zh: "执行 kubectl delete etcdcluster db 之后的 Service。垃圾回收器会删除集群拥有的对象，依据是 metadata.ownerReferences 里的 uid",
+          en: "kubectl delete etcdcluster db should also delete the Service. The garbage collector finds dependents by the uid in metadata.ownerReferences. Remaining Services",
+          zh: "执行 kubectl delete etcdcluster db 后，Service 也应被删除。垃圾回收器根据 metadata.ownerReferences 里的 uid 查找从属对象。剩余的 Service",
         })
         .toEqual([]);
     },
@@ -39,7 +39,7 @@ export function ownedTests(lab: Builder): void {
 
   lab.test(
     "owned.again",
-    { en: "What is there is not created again", zh: "已经存在的，不再新建" },
+    { en: "An existing Service is not created again", zh: "不重复创建已有的 Service" },
     async (t) => {
       const scene = new Scene(t);
       await scene.play.create(1);
@@ -47,8 +47,8 @@ export function ownedTests(lab: Builder): void {
       t.expect(
         scene.play.errors.filter((error) => error.startsWith("services")),
         {
-          en: "Errors about Services in the passes after the first one",
-          zh: "第一轮之后的各轮中，与 Service 有关的错误",
+          en: "The Service already exists, so later passes should not try to create it. Errors",
+          zh: "Service 已经存在，后续各轮不应再创建。出现的错误",
         },
       ).toEqual([]);
     },
@@ -56,7 +56,7 @@ export function ownedTests(lab: Builder): void {
 
   lab.test(
     "owned.gone",
-    { en: "A cluster that is gone needs nothing", zh: "集群已经不在，就什么都不用做" },
+    { en: "Reconciling a deleted cluster does nothing", zh: "集群已删除时，reconcile 什么都不做" },
     async (t) => {
       const scene = new Scene(t);
       await scene.play.create(1);
@@ -66,8 +66,8 @@ export function ownedTests(lab: Builder): void {
       scene.play.errors.splice(0);
       await scene.rest();
       t.expect(scene.play.errors, {
-        en: "Errors after the cluster was deleted. reconcile is still called for it, since its Service goes, too",
-        zh: "集群删除之后的错误。它的 Service 也会消失，所以 reconcile 仍会为它调用",
+        en: "reconcile is still called after the cluster is deleted, and it should not throw. Errors",
+        zh: "集群删除后，reconcile 仍会被调用，此时不应抛出错误。出现的错误",
       }).toEqual([]);
     },
   );
@@ -82,8 +82,8 @@ export function ownedTests(lab: Builder): void {
       await scene.rest();
       scene
         .expect(services(scene), {
-          en: "Services after api.clusters.get failed with a 503 at first. Only a NotFound error means that there is nothing to do; throw any other, so that the pass is repeated",
-          zh: "api.clusters.get 起初以 503 失败，之后的 Service。只有 NotFound 才表示无事可做；其他错误要抛出去，这一轮才会重试",
+          en: "api.clusters.get failed with a 503 at first, but the Service should still be created. Ignore only NotFound, and rethrow other errors so that the pass is retried",
+          zh: "api.clusters.get 起初返回 503，但 Service 最终仍应创建。只能忽略 NotFound，其他错误要抛出，这一轮才会重试",
         })
         .toEqual(["Service db"]);
     },
@@ -91,7 +91,7 @@ export function ownedTests(lab: Builder): void {
 
   lab.test(
     "owned.service-lost",
-    { en: "A deleted Service is created again", zh: "Service 被删除后会重新创建" },
+    { en: "A deleted Service is recreated", zh: "Service 被删除后会重新创建" },
     async (t) => {
       const scene = await Scene.of(t, 1);
       const end = scene.sim.now + 400;
@@ -100,8 +100,8 @@ export function ownedTests(lab: Builder): void {
       await scene.rest();
       scene
         .expect(services(scene), {
-          en: "Services after someone deleted the Service of a running cluster, and the first attempt to create it again failed with a 503",
-          zh: "运行中的集群的 Service 被人删除，第一次重新创建又以 503 失败，之后的 Service",
+          en: "Someone deleted the Service, and the first attempt to recreate it failed with a 503. The operator should try again",
+          zh: "Service 被人删除，第一次重建又返回 503。Operator 应继续重试",
         })
         .toEqual(["Service db"]);
     },

@@ -39,14 +39,14 @@ async function randomLife(t: Context, schedule: Schedule, sim: Simulation): Prom
   scene.expectSafe({ en: "long after the last fault", zh: "最后一次故障过去很久之后" });
   scene
     .expect(voters().length, {
-      en: `Members that are up and vote, long after the last fault, with size ${size}`,
-      zh: `最后一次故障过去很久之后，size 为 ${size} 时，在线且有投票权的成员个数`,
+      en: `Long after the last fault, the cluster should have ${size} healthy voting members`,
+      zh: `最后一次故障过去很久之后，集群应有 ${size} 个在线且有投票权的成员`,
     })
     .toBe(size);
   scene
     .expect(outdated(), {
-      en: "Pods that still run the old version, long after the last fault",
-      zh: "最后一次故障过去很久之后，仍在运行旧版本的 Pod",
+      en: "Long after the last fault, no pod should still run the old version",
+      zh: "最后一次故障过去很久之后，不应再有 Pod 运行旧版本",
     })
     .toEqual([]);
 }

@@ -23,8 +23,8 @@ export class Scene {
       () => {
         if (this.play.passes < mostPasses) return;
         t.fail({
-          en: "The operator never comes to rest: each pass changes something, which leads to the next pass. Once everything is as wanted, a pass must change nothing.",
-          zh: "Operator 停不下来：每一轮都会改动些什么，于是又引发下一轮。一切符合期望之后，一轮循环不应再做任何改动。",
+          en: "The operator never settles: every pass changes something, which triggers another pass. Once the cluster matches its spec, a pass must not write anything.",
+          zh: "Operator 一直无法收敛：每一轮都有写入，于是又触发下一轮。集群符合 spec 之后，就不应再有任何写入。",
         });
       },
     );
@@ -74,8 +74,8 @@ export class Scene {
   async reach(members: readonly string[], after?: Text): Promise<void> {
     await this.until(() => this.play.etcd.members.join() === members.join());
     this.expect(this.play.etcd.members, {
-      en: `etcd's members${after ? ` after ${after.en}` : ""}`,
-      zh: `${after ? `${after.zh}之后，` : ""}etcd 的成员`,
+      en: `etcd does not have the expected members${after ? ` after ${after.en}` : ""}`,
+      zh: `${after ? `${after.zh}之后，` : ""}etcd 的成员与预期不符`,
     }).toEqual(members);
   }
 
@@ -87,8 +87,8 @@ export class Scene {
       error === undefined
         ? what
         : {
-            en: `${what.en} (the last pass ended with the error "${error}")`,
-            zh: `${what.zh}（最近一轮以错误结束："${error}"）`,
+            en: `${what.en} (the last pass failed with "${error}")`,
+            zh: `${what.zh}（最近一轮报错：“${error}”）`,
           },
     );
   }
@@ -96,12 +96,12 @@ export class Scene {
   /** Nothing may have happened that costs data. */
   expectSafe(after: Text): void {
     this.expect(this.play.etcd.accidents, {
-      en: `Databases that were begun beside the first one, ${after.en}`,
-      zh: `${after.zh}，在第一个数据库之外又新建的数据库`,
+      en: `No second database should have been bootstrapped ${after.en}`,
+      zh: `${after.zh}，不应出现第二个新建的数据库`,
     }).toEqual([]);
     this.expect(this.play.etcd.read(), {
-      en: `What a client reads, ${after.en}`,
-      zh: `${after.zh}，客户端读到的内容`,
+      en: `Clients should be able to read the data ${after.en}`,
+      zh: `${after.zh}，客户端应能读到原有数据`,
     }).toBe("the data");
   }
 }

@@ -5,7 +5,7 @@ import type { Builder } from "./student";
 export function shrinkTests(lab: Builder): void {
   lab.test(
     "shrink.leaves",
-    { en: "From three members to two", zh: "从三个成员减到两个" },
+    { en: "The cluster scales down from three members to two", zh: "从三个成员缩容到两个" },
     async (t) => {
       const scene = await Scene.of(t, 3);
       await scene.play.change({ size: 2 });
@@ -13,8 +13,8 @@ export function shrinkTests(lab: Builder): void {
       await scene.until(() => podsOf(scene).length === 2, 20_000);
       scene
         .expect(podsOf(scene), {
-          en: "Pods after size 3 became 2",
-          zh: "size 从 3 改为 2 之后的 Pod",
+          en: "After scaling from 3 to 2, the pods db-0 and db-1 should remain",
+          zh: "size 从 3 改为 2 之后，应剩下 db-0 和 db-1 两个 Pod",
         })
         .toEqual(["Pod db-0", "Pod db-1"]);
     },
@@ -22,19 +22,22 @@ export function shrinkTests(lab: Builder): void {
 
   lab.test(
     "shrink.order",
-    { en: "From two to one without an outage", zh: "从两个减到一个，不中断服务" },
+    {
+      en: "Scaling from two members to one causes no outage",
+      zh: "从两个成员缩容到一个，不中断服务",
+    },
     async (t) => {
       const scene = await Scene.of(t, 2);
       await scene.play.change({ size: 1 });
       await scene.until(() => scene.play.etcd.members.length === 1, 20_000);
       t.expect(outagesOf(scene), {
-        en: "Outages. Of two members both have to be up, so etcd must know that it has only one before a pod ends",
-        zh: "中断服务的时段。两个成员必须都在线，所以先要让 etcd 知道只剩一个成员，才能结束 Pod",
+        en: "etcd lost quorum. With two members, both must be up, so call memberRemove before you delete the pod. Outages",
+        zh: "etcd 失去了多数派。只有两个成员时，两个都必须在线，所以要先调用 memberRemove，再删除 Pod。服务中断的时段",
       }).toEqual([]);
       scene
         .expect(scene.play.etcd.members.length, {
-          en: "Members after size 2 became 1",
-          zh: "size 从 2 改为 1 之后的成员个数",
+          en: "After scaling from 2 to 1, etcd should have one member",
+          zh: "size 从 2 改为 1 之后，etcd 应只有一个成员",
         })
         .toBe(1);
     },
@@ -42,7 +45,10 @@ export function shrinkTests(lab: Builder): void {
 
   lab.test(
     "shrink.back",
-    { en: "Down to one, and up to three again", zh: "减到一个，再增加到三个" },
+    {
+      en: "The cluster scales down to one member and back up to three",
+      zh: "缩容到一个成员，再扩容到三个",
+    },
     async (t) => {
       const scene = await Scene.of(t, 3);
       await scene.play.change({ size: 1 });
@@ -50,8 +56,8 @@ export function shrinkTests(lab: Builder): void {
       await scene.play.change({ size: 3 });
       await scene.until(() => scene.play.etcd.members.join() === membersUpTo(3).join());
       t.expect(scene.play.etcd.refusals, {
-        en: "Why etcd did not start in the new pods. A disk of a member that was removed is of no use to a new one",
-        zh: "etcd 没有在新 Pod 里启动的原因。已移除成员的磁盘，新成员不能用",
+        en: "etcd should start without errors in the new pods. A new member cannot reuse a removed member's disk",
+        zh: "新 Pod 里的 etcd 应正常启动。新成员不能沿用已移除成员的磁盘",
       }).toEqual([]);
       await scene.reach(membersUpTo(3));
     },
@@ -59,14 +65,14 @@ export function shrinkTests(lab: Builder): void {
 
   lab.test(
     "shrink.broken-first",
-    { en: "A member that is down goes first", zh: "先移除不在线的成员" },
+    { en: "Scaling down removes an unhealthy member first", zh: "缩容时先移除不在线的成员" },
     async (t) => {
       const scene = await Scene.of(t, 3);
       scene.play.etcd.stuck.add("db-1");
       await scene.play.losePod("db-1");
       await scene.play.change({ size: 2 });
       await scene.reach(["db-0", "db-2"], {
-        en: "size 3 became 2 while db-1 was down. Without db-2, one of two members would be up, so etcd refuses to let it go",
+        en: "scaling from 3 to 2 while db-1 was down. etcd refuses to remove db-2, because only one of the two remaining members would be up",
         zh: "db-1 不在线时 size 从 3 改为 2（如果移除 db-2，两个成员中只有一个在线，所以 etcd 会拒绝）",
       });
     },
@@ -75,8 +81,8 @@ export function shrinkTests(lab: Builder): void {
   lab.test(
     "shrink.half-done",
     {
-      en: "Killed after a member left etcd: its pod and its claim go, too",
-      zh: "成员离开 etcd 之后被杀掉：它的 Pod 和 PVC 也会清理掉",
+      en: "After a crash right after memberRemove, the pod and claim are still deleted",
+      zh: "memberRemove 之后崩溃，重启后仍会清理 Pod 和 PVC",
     },
     async (t) => {
       const scene = await Scene.of(t, 2);
@@ -85,8 +91,8 @@ export function shrinkTests(lab: Builder): void {
       await scene.until(() => scene.play.objects.length === 3, 20_000);
       scene
         .expect(scene.play.objects.length, {
-          en: "Objects of the cluster (Service, claim, pod), when the operator was killed right after memberRemove",
-          zh: "Operator 在 memberRemove 之后立即被杀掉，集群最终的对象个数（Service、PVC、Pod）",
+          en: "The operator was killed right after memberRemove. Only the Service, one claim and one pod should remain. Number of objects",
+          zh: "Operator 在 memberRemove 之后立即被杀掉。最终应只剩 Service、一个 PVC 和一个 Pod。对象个数",
         })
         .toBe(3);
     },
@@ -102,7 +108,7 @@ export function shrinkTests(lab: Builder): void {
       await scene.rest();
       await scene.play.change({ size: 1 });
       await scene.reach(["db-0"], {
-        en: "size went from 1 to 2 and back, while the pod db-1 could not start. A learner counts as a member",
+        en: "scaling from 1 to 2 and back while the pod db-1 could not start. A learner counts as a member",
         zh: "size 从 1 改为 2 又改回 1，其间 Pod db-1 始终无法启动（learner 也算成员）",
       });
     },
@@ -123,8 +129,8 @@ export function shrinkTests(lab: Builder): void {
         await scene.until(() => scene.play.objects.length === 5, 10_000);
         scene
           .expect(scene.play.objects, {
-            en: `Objects of a cluster with the members db-0, db-1 and db-10, after size became 2 while ${down} was down`,
-            zh: `集群的成员是 db-0、db-1 和 db-10。${down} 不在线时 size 改为 2，之后集群的对象`,
+            en: `A cluster with the members db-0, db-1 and db-10 was scaled to 2 while ${down} was down. Only that member's pod and claim should be deleted. Remaining objects`,
+            zh: `集群有 db-0、db-1、db-10 三个成员，在 ${down} 不在线时缩容到 2。只应删除该成员的 Pod 和 PVC。剩余的对象`,
           })
           .toEqual(objectsOf(["db-0", staying]));
       }

@@ -14,7 +14,10 @@ function available(status: "True" | "False", at: string, reason = "ClusterAvaila
 export function statusTests(lab: Builder): void {
   lab.test(
     "status.sets",
-    { en: "There is one condition of each type", zh: "每种类型只有一个 condition" },
+    {
+      en: "setStatusCondition keeps one condition per type",
+      zh: "setStatusCondition 对每种类型只保留一个 condition",
+    },
     (t) => {
       const other = { ...available("True", early), type: "Progressing" };
       const conditions: Condition[] = [];
@@ -22,8 +25,8 @@ export function statusTests(lab: Builder): void {
       for (const condition of [available("False", early), other, available("True", late)])
         setStatusCondition(conditions, condition);
       t.expect(conditions.map(({ type, status }) => `${type}=${status}`).sort(), {
-        en: "The list after setStatusCondition with Available=False, Progressing=True and Available=True",
-        zh: "依次用 Available=False、Progressing=True、Available=True 调用 setStatusCondition 之后的列表",
+        en: "setStatusCondition was called with Available=False, Progressing=True and then Available=True. The last call should replace the first condition",
+        zh: "依次用 Available=False、Progressing=True、Available=True 调用 setStatusCondition。最后一次调用应替换第一个 condition",
       }).toEqual(["Available=True", "Progressing=True"]);
     },
   );
@@ -31,8 +34,8 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.since",
     {
-      en: "lastTransitionTime says since when it has been so",
-      zh: "lastTransitionTime 说明从何时起是这样",
+      en: "lastTransitionTime changes only when the condition's status changes",
+      zh: "只有 condition 的 status 变化时才更新 lastTransitionTime",
     },
     (t) => {
       const conditions = [available("True", early)];
@@ -40,14 +43,14 @@ export function statusTests(lab: Builder): void {
       t.expect(
         conditions.map(({ reason, lastTransitionTime }) => `${reason} since ${lastTransitionTime}`),
         {
-          en: "The condition after 5 minutes: status is still True, only the reason is new",
-          zh: "5 分钟之后的 condition：status 仍是 True，只有 reason 是新的",
+          en: "The condition was set again 5 minutes later with the same status and a new reason. It should get the new reason and keep its lastTransitionTime",
+          zh: "5 分钟后再次设置 condition，status 相同而 reason 不同。应更新 reason，保留原来的 lastTransitionTime",
         },
       ).toEqual([`OneMemberDown since ${early}`]);
       t.student.status.setStatusCondition(conditions, available("False", late));
       t.expect(conditions[0]?.lastTransitionTime, {
-        en: "lastTransitionTime after status became False",
-        zh: "status 变为 False 之后的 lastTransitionTime",
+        en: "lastTransitionTime should be updated when the status changes to False",
+        zh: "status 变为 False 时，应更新 lastTransitionTime",
       }).toBe(late);
       const other = { ...available("False", late), type: "AvailableSoon" };
       const shorter = { ...available("False", late), type: "Avail" };
@@ -55,8 +58,8 @@ export function statusTests(lab: Builder): void {
       const next = { ...available("True", late), message: "new", observedGeneration: 2 };
       t.student.status.setStatusCondition(several, { ...next });
       t.expect(Object.fromEntries(several.map((one) => [one.type, one])), {
-        en: "The conditions after Available=True, the last of three, was set again with a new message and observedGeneration",
-        zh: "三个 condition 中最后一个是 Available=True，用新的 message 和 observedGeneration 再次设置之后的结果",
+        en: "Available=True, the last of three conditions, was set again with a new message and observedGeneration. Only that condition should change",
+        zh: "列表里有三个 condition，用新的 message 和 observedGeneration 再次设置最后一个 Available=True。只有它应发生变化",
       }).toEqual({
         AvailableSoon: other,
         Avail: shorter,
@@ -68,15 +71,15 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.available",
     {
-      en: "kubectl wait --for=condition=Available ends when etcd answers",
-      zh: "etcd 能响应时，kubectl wait --for=condition=Available 就会结束",
+      en: "Available is True once etcd is serving requests",
+      zh: "etcd 能处理请求时，Available 为 True",
     },
     async (t) => {
       const scene = await Scene.of(t, 3);
       scene
         .expect(scene.condition("Available"), {
-          en: "Available, with all three members up",
-          zh: "三个成员都在线时的 Available",
+          en: "Available should be True when all three members are up",
+          zh: "三个成员都在线时，Available 应为 True",
         })
         .toBe("True");
     },
@@ -84,21 +87,21 @@ export function statusTests(lab: Builder): void {
 
   lab.test(
     "status.unavailable",
-    { en: "Without a majority it is not available", zh: "没有多数派，就不可用" },
+    { en: "Available is False without a quorum", zh: "没有多数派时，Available 为 False" },
     async (t) => {
       const scene = await Scene.of(t, 3);
       await goDown(scene, "db-1");
       scene
         .expect(scene.condition("Available"), {
-          en: "Available, with two of three members up",
-          zh: "三个成员中有两个在线时的 Available",
+          en: "Available should be True when two of three members are up",
+          zh: "三个成员中有两个在线时，Available 应为 True",
         })
         .toBe("True");
       await goDown(scene, "db-2");
       scene
         .expect(scene.condition("Available"), {
-          en: "Available, with one of three members up",
-          zh: "三个成员中只有一个在线时的 Available",
+          en: "Available should be False when only one of three members is up",
+          zh: "三个成员中只有一个在线时，Available 应为 False",
         })
         .toBe("False");
     },
@@ -107,7 +110,7 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.generation",
     {
-      en: "observedGeneration says which spec the status belongs to",
+      en: "observedGeneration tracks metadata.generation",
       zh: "observedGeneration 说明 status 对应哪一版 spec",
     },
     async (t) => {
@@ -117,8 +120,8 @@ export function statusTests(lab: Builder): void {
       const { metadata, status } = scene.cluster ?? {};
       scene
         .expect(status?.observedGeneration, {
-          en: `status.observedGeneration after size was changed, and metadata.generation became ${metadata?.generation}`,
-          zh: `size 修改后 metadata.generation 变为 ${metadata?.generation}，此时的 status.observedGeneration`,
+          en: `Changing size raised metadata.generation to ${metadata?.generation}. status.observedGeneration should match it`,
+          zh: `修改 size 后，metadata.generation 变为 ${metadata?.generation}，status.observedGeneration 应与它一致`,
         })
         .toBe(metadata?.generation);
       t.expect(
@@ -126,8 +129,8 @@ export function statusTests(lab: Builder): void {
           .filter(({ type }) => type === "Available")
           .map((one) => one.observedGeneration),
         {
-          en: "observedGeneration of the condition Available",
-          zh: "Available 这个 condition 的 observedGeneration",
+          en: "The Available condition's observedGeneration should match metadata.generation",
+          zh: "Available condition 的 observedGeneration 应与 metadata.generation 一致",
         },
       ).toEqual([metadata?.generation]);
     },
@@ -135,15 +138,15 @@ export function statusTests(lab: Builder): void {
 
   lab.test(
     "status.quiet",
-    { en: "A status that is the same is not written", zh: "status 没有变化，就不写入" },
+    { en: "An unchanged status is not written", zh: "status 没有变化，就不写入" },
     async (t) => {
       const scene = await Scene.of(t, 1);
       const before = scene.play.writes.length;
       await scene.play.label("db-0");
       await scene.rest(3_000);
       t.expect(scene.play.writes.slice(before), {
-        en: "What the operator writes after kubectl label pod db-0 seen=yes",
-        zh: "执行 kubectl label pod db-0 seen=yes 之后，Operator 写入的内容",
+        en: "kubectl label pod db-0 seen=yes does not affect the status, so the operator should not write anything",
+        zh: "kubectl label pod db-0 seen=yes 不影响 status，所以 Operator 不应有任何写入",
       }).toEqual([]);
     },
   );
@@ -179,8 +182,8 @@ export function statusTests(lab: Builder): void {
         }).toBe(expected);
         if (members !== undefined)
           t.expect(status?.memberCount, {
-            en: `memberCount, when etcd's members are: ${given}. Every member counts`,
-            zh: `etcd 的成员依次是 ${given} 时的 memberCount。每个成员都要计入`,
+            en: `memberCount should count every member. etcd's members are: ${given}`,
+            zh: `etcd 的成员依次是 ${given}，memberCount 应计入每一个成员`,
           }).toBe(members.length);
       }
     },
@@ -209,8 +212,8 @@ export function statusTests(lab: Builder): void {
             lastTransitionTime,
           },
           {
-            en: `The fields of the new condition ${type}, for generation 1 at ${early}`,
-            zh: `generation 为 1、时间为 ${early} 时，新的 condition ${type} 的各个字段`,
+            en: `For generation 1 at ${early}, the new condition ${type} should have all its fields set`,
+            zh: `generation 为 1、时间为 ${early} 时，新增的 condition ${type} 应填好所有字段`,
           },
         ).toEqual({
           reason: "string",
@@ -236,8 +239,8 @@ export function statusTests(lab: Builder): void {
             Audited: conditionOf(next, "Audited")?.status,
           },
           {
-            en: `At ${early}, generation 1 had one healthy member, and someone else set the condition Audited. At ${late}, generation ${generation} has: ${members.join(", ")}. The status after reportStatus`,
-            zh: `${early} 时 generation 为 1，有一个健康的成员，别人还设置了 condition Audited。${late} 时 generation 为 ${generation}，成员依次是 ${members.join(", ")}。reportStatus 之后的 status`,
+            en: `At ${early}, generation 1 had one healthy member, and another controller set the condition Audited. At ${late}, generation ${generation} has these members: ${members.join(", ")}. reportStatus should write the changes and keep Audited`,
+            zh: `${early} 时 generation 为 1，有一个健康的成员，另一个控制器设置了 condition Audited。${late} 时 generation 为 ${generation}，成员依次是 ${members.join(", ")}。reportStatus 应写入变化，并保留 Audited`,
           },
         ).toEqual({
           observedGeneration: generation,
@@ -262,8 +265,8 @@ export function statusTests(lab: Builder): void {
       await scene.rest(1_000);
       scene
         .expect(scene.condition("Available"), {
-          en: "Available, when the only pod is lost and creating a new one keeps failing. Call reportStatus before reconcileMembers",
-          zh: "唯一的 Pod 丢失，重新创建又一直失败，此时的 Available。reportStatus 要在 reconcileMembers 之前调用",
+          en: "The only pod was lost, and recreating it keeps failing. Available should still become False, so call reportStatus before reconcileMembers",
+          zh: "唯一的 Pod 丢失，重建又一直失败。Available 仍应变为 False，所以要先调用 reportStatus，再调用 reconcileMembers",
         })
         .toBe("False");
     },

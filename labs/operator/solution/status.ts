@@ -13,7 +13,7 @@ export function setStatusCondition(conditions: Condition[], condition: Condition
         : condition;
 }
 
-/** Writes into the cluster's status what has been seen, if that differs from what is there. */
+/** Updates the cluster's status from the observed state. Skips the write if nothing has changed. */
 export async function reportStatus(api: Api, cluster: EtcdCluster, seen: Seen): Promise<void> {
   const status = statusOf(cluster, seen, api.now());
   if (!deepEqual(status, cluster.status)) await api.clusters.updateStatus({ ...cluster, status });

@@ -9,89 +9,98 @@ import {
   type Service,
 } from "@reconcile/api";
 
-/** The custom resource: what `kubectl get etcdcluster db -o yaml` shows. */
+/** The custom resource, as shown by `kubectl get etcdcluster db -o yaml`. */
 export interface EtcdCluster extends KubernetesObject {
   spec: {
-    /** How many members are wanted. */
+    /** The desired number of members. */
     size: number;
-    /** The version of etcd: `"3.6.1"`. */
+    /** The desired etcd version, such as `"3.6.1"`. */
     version: string;
   };
   status?: EtcdClusterStatus;
 }
 
 export interface EtcdClusterStatus {
-  /** The `metadata.generation` that the operator saw last. */
+  /** The most recent `metadata.generation` that the operator has observed. */
   observedGeneration?: number;
-  /** How many members etcd has. */
+  /** The current number of etcd members. */
   memberCount?: number;
   conditions?: Condition[];
 }
 
-/** The kind, as an owner reference names it. */
+/** The group, version and kind to use in owner references. */
 export const etcdClusterKind = {
   group: "operator.etcd.io",
   version: "v1alpha1",
   kind: "EtcdCluster",
 };
 
-/** Everything that the operator can ask for: Kubernetes' objects, and the etcd that runs in the pods. */
+/** The operator's clients for the Kubernetes API and for the etcd cluster it manages. */
 export interface Api {
   readonly clusters: ResourceInterface<EtcdCluster>;
   readonly services: ResourceInterface<Service>;
   readonly claims: ResourceInterface<PersistentVolumeClaim>;
   readonly pods: ResourceInterface<Pod>;
   readonly etcd: EtcdClient;
-  /** The time, as Kubernetes writes it: `"2026-01-31T12:00:00Z"`. */
+  /** Returns the current time as a Kubernetes timestamp, such as `"2026-01-31T12:00:00Z"`. */
   now(): string;
 }
 
-/** etcd's own calls about its members (clientv3.Cluster). They reject with an `RpcError`. */
+/** etcd's membership API (clientv3.Cluster). A failed call rejects with an `RpcError`. */
 export interface EtcdClient {
-  /** All members, those that are down too. Any member that is up can answer. */
+  /** Lists all members, including those that are down. Any running member can serve this call. */
   memberList(): Promise<Member[]>;
-  /** Tells etcd that a member will come. It begins as a learner. Its pod may start only after this. */
+  /** Registers a new member as a learner. Call this before you start the member's pod. */
   memberAddAsLearner(name: string): Promise<Member>;
-  /** Gives a learner its vote. Refused until it has copied the data. */
+  /** Promotes a learner to a voting member. Fails until the learner has caught up. */
   memberPromote(id: string): Promise<void>;
-  /** Takes a member out, for ever: a server with this member's disk can never join again. */
+  /** Removes a member permanently. A server that uses this member's disk can never rejoin. */
   memberRemove(id: string): Promise<void>;
-  /** Copies all data to a file in the backup store, outside of the Kubernetes cluster. An older file of this name is replaced. */
+  /**
+   * Saves a snapshot to a file in the backup store, which is outside the Kubernetes cluster.
+   * Overwrites any file with the same name.
+   */
   snapshotSave(file: string): Promise<void>;
 }
 
-/** A member of etcd. Its pod and its claim have the same name. */
+/** An etcd member. Its pod and its claim are named after it. */
 export interface Member {
   readonly id: string;
   readonly name: string;
-  /** It copies the data, and has no vote yet. */
+  /** Whether the member is a learner, which replicates data but cannot vote. */
   readonly isLearner: boolean;
-  /** It has run before, so its data are on its disk. False from `memberAddAsLearner` until its pod has started. */
+  /**
+   * Whether the member has ever run, and so has written data to its disk. False between
+   * `memberAddAsLearner` and the first start of its pod.
+   */
   readonly started: boolean;
-  /** It is up, and has all data. */
+  /** Whether the member is running and has caught up. */
   readonly healthy: boolean;
   readonly isLeader: boolean;
 }
 
-/** What a pass returns: `{}`, or after how many ms it wants to be called again even if nothing changes in Kubernetes. */
+/**
+ * The result of a pass. Set `requeueAfter` to run again after that many milliseconds, even if
+ * nothing changes in Kubernetes. Otherwise return `{}`.
+ */
 export interface Result {
   readonly requeueAfter?: number;
 }
 
-/** What is there of a cluster. Objects that belong to somebody else are left out. */
+/** The cluster's observed state. Includes only objects that the cluster owns. */
 export interface Seen {
   readonly service: Service | undefined;
-  /** By the member's name, in the order of names. */
+  /** Keyed by member name, and sorted by name. */
   readonly claims: ReadonlyMap<string, PersistentVolumeClaim>;
-  /** By the member's name, in the order of names. */
+  /** Keyed by member name, and sorted by name. */
   readonly pods: ReadonlyMap<string, Pod>;
-  /** Undefined if no member answers. */
+  /** Undefined if no member responds. */
   readonly members: readonly Member[] | undefined;
 }
 
 /**
- * Looks at what is there. The lists come from a cache, as in every real operator, so they can be a moment old. What `get` returns
- * is always up to date, and so is the list of members.
+ * Reads the cluster's observed state. As in a real operator, Kubernetes objects are listed from a
+ * cache, so they can be slightly stale. `get` calls and etcd's member list are always current.
  */
 export async function look(api: Api, cluster: EtcdCluster): Promise<Seen> {
   const labelSelector = `etcd=${nameOf(cluster)}`;

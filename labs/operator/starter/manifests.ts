@@ -1,12 +1,12 @@
 import type { PersistentVolumeClaim, Pod, Service } from "@reconcile/api";
 import { nameOf, type EtcdCluster } from "./cluster";
 
-/** The name of a member, of its pod and of its claim: `db-0`, `db-1` … */
+/** Returns the name shared by a member, its pod and its claim: `db-0`, `db-1`, and so on. */
 export function memberName(cluster: EtcdCluster, ordinal: number): string {
   return `${nameOf(cluster)}-${ordinal}`;
 }
 
-/** The address under which clients find the members. */
+/** Builds the Service that clients use to reach the members. */
 export function newService(cluster: EtcdCluster): Service {
   return {
     metadata: { name: nameOf(cluster), labels: labelsOf(cluster) },
@@ -14,7 +14,7 @@ export function newService(cluster: EtcdCluster): Service {
   };
 }
 
-/** The claim for a member's disk. */
+/** Builds the PersistentVolumeClaim for a member's disk. */
 export function newClaim(cluster: EtcdCluster, name: string): PersistentVolumeClaim {
   return {
     metadata: { name, labels: labelsOf(cluster) },
@@ -23,10 +23,11 @@ export function newClaim(cluster: EtcdCluster, name: string): PersistentVolumeCl
 }
 
 /**
- * A member's pod, with the disk of the claim of the same name.
+ * Builds a member's pod, which mounts the claim with the same name.
  *
- * `state` only matters if the disk is empty. With `"new"`, etcd begins a database of its own, without any data. With `"existing"`, it joins
- * the members that are there, which must have been told to expect it.
+ * `state` only matters if the disk is empty. With `"new"`, etcd bootstraps a new, empty database.
+ * With `"existing"`, it joins the existing cluster, where it must already be registered as a
+ * member.
  */
 export function newPod(cluster: EtcdCluster, name: string, state: "new" | "existing"): Pod {
   return {
@@ -45,12 +46,12 @@ export function newPod(cluster: EtcdCluster, name: string, state: "new" | "exist
   };
 }
 
-/** Whether the pod runs the version that is wanted. */
+/** Whether the pod runs the version in the cluster's spec. */
 export function isUpToDate(cluster: EtcdCluster, pod: Pod): boolean {
   return pod.spec?.containers[0]?.image === imageOf(cluster);
 }
 
-/** Whether etcd is up in the pod. */
+/** Whether etcd is running in the pod. */
 export function isReady(pod: Pod): boolean {
   const conditions = pod.status?.conditions ?? [];
   return conditions.some(({ type, status }) => type === "Ready" && status === "True");

@@ -1,6 +1,8 @@
 import type { Api, EtcdCluster, Result, Seen } from "./cluster";
 
-/** Takes the next step towards the members that are wanted. The pass after it takes the one after that. */
+/**
+ * Moves the membership one step closer to the desired state. Later passes take the remaining steps.
+ */
 export async function reconcileMembers(
   api: Api,
   cluster: EtcdCluster,

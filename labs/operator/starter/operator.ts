@@ -1,7 +1,10 @@
 import { look, type Api, type Result } from "./cluster";
 import { reconcileMembers } from "./members";
 
-/** One pass over the EtcdCluster of this name. Called whenever something of it has changed, and again if it fails. */
+/**
+ * Runs one pass for the named EtcdCluster. Called whenever the cluster or an object it owns
+ * changes, and retried if it throws.
+ */
 export async function reconcile(api: Api, name: string): Promise<Result> {
   const cluster = await api.clusters.get(name);
   const seen = await look(api, cluster);

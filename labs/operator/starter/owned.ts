@@ -1,7 +1,10 @@
 import type { KubernetesObject } from "@reconcile/api";
 import type { EtcdCluster } from "./cluster";
 
-/** The object, as one that belongs to the cluster: it is deleted when the cluster is. */
+/**
+ * Returns the object with the cluster as its owner, so that deleting the cluster also deletes the
+ * object.
+ */
 export function ownedBy<T extends KubernetesObject>(cluster: EtcdCluster, object: T): T {
   throw new Error("not written yet: ownedBy");
 }
