@@ -82,12 +82,12 @@ async function seen(
 
 /** Run on the server only: random requests, compared with the reference, which is asked first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
-  lab.group("info", { en: "Stage 1: what the request wants", zh: "阶段 1：请求要做什么" }, () => {
+  lab.group("info", { en: "Stage 1: parsing the request", zh: "阶段 1：解析请求" }, () => {
     lab.test(
       "hidden.any-request",
       {
-        en: "Random methods and paths mean the same as in the reference solution",
-        zh: "任意方法和路径的含义都与参考实现一致",
+        en: "Random requests are parsed the same way as in the reference solution",
+        zh: "随机请求的解析结果与参考实现一致",
       },
       (t) =>
         t.seeds(6, () => {
@@ -96,20 +96,20 @@ export default suite<Modules>((lab) => {
             const sent = randomRequest(random);
             const [expected, words] = [meaning(requestInfoOf(sent)), `${sent.method} ${sent.url}`];
             t.expect(meaning(t.student.request_info.requestInfoOf(sent)), {
-              en: `RequestInfo for ${words}`,
-              zh: `${words} 的 RequestInfo`,
+              en: `requestInfoOf returned the wrong fields for ${words}`,
+              zh: `requestInfoOf 对 ${words} 的解析结果不对`,
             }).toEqual(expected);
           }
         }),
     );
   });
 
-  lab.group("order", { en: "Stage 5: the order", zh: "阶段 5：顺序" }, () => {
+  lab.group("order", { en: "Stage 5: filter order", zh: "阶段 5：过滤器的顺序" }, () => {
     lab.test(
       "hidden.any-road",
       {
-        en: "Random requests take the same path as in the reference solution, with the same answers and audit events",
-        zh: "任意请求的处理过程都与参考实现一致：询问了谁、响应是什么、审计日志写了什么",
+        en: "Random requests produce the same steps, responses and audit events as in the reference solution",
+        zh: "随机请求的处理步骤、响应和审计事件都与参考实现一致",
       },
       (t) =>
         t.seeds(4, async () => {
@@ -130,8 +130,8 @@ export default suite<Modules>((lab) => {
             });
             const expected = await seen(t, buildHandlerChain, sent, authorize);
             t.expect(await seen(t, t.student.chain.buildHandlerChain, sent, authorize), {
-              en: `The path of ${method} ${url} with the headers ${JSON.stringify(sent.headers)}`,
-              zh: `${method} ${url} 经过的步骤，请求头 ${JSON.stringify(sent.headers)}`,
+              en: `${method} ${url} with the headers ${JSON.stringify(sent.headers)} was not handled as in the reference solution`,
+              zh: `${method} ${url}（请求头 ${JSON.stringify(sent.headers)}）的处理过程与参考实现不一致`,
             }).toEqual(expected);
           }
         }),

@@ -4,12 +4,12 @@ export default defineLab({
   id: "handler-chain",
   title: { en: "Build the request handler chain", zh: "实现 API Server 的请求处理链" },
   summary: {
-    en: "The filters that every request to an API server passes through, in the right order. They find out what the request wants, who sent it, whether there is room for it and whether it is allowed.",
-    zh: "每个发往 API Server 的请求都要依次经过的过滤器：弄清请求要做什么、由谁发出、服务器是否过载、有没有权限。",
+    en: "Write the filters that every API server request passes through, and put them in order. They parse the request, identify the user, enforce limits and check permissions.",
+    zh: "实现每个 API Server 请求都要经过的过滤器，并排好顺序。它们负责解析请求、识别用户、限制并发和检查权限。",
   },
   built: {
-    en: "You have built the path of every request to an API server. When kubectl prints 401, 403 or 429, you now know which filter said so.",
-    zh: "你实现了每个请求进入 API Server 的必经之路。以后 kubectl 打印出 401、403 或 429，你就知道是哪个过滤器说的。",
+    en: "You have built the chain that handles every API server request. When kubectl reports a 401, 403 or 429, you now know which filter sent it.",
+    zh: "你实现了每个请求进入 API Server 的必经之路。以后 kubectl 报出 401、403 或 429，你就知道它来自哪个过滤器。",
   },
   stages: {
     info: 25,

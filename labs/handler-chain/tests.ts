@@ -10,33 +10,31 @@ import { whoTests } from "./behaviours/who";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
-  lab.group("info", { en: "Stage 1: what the request wants", zh: "阶段 1：请求要做什么" }, () =>
+  lab.group("info", { en: "Stage 1: parsing the request", zh: "阶段 1：解析请求" }, () =>
     infoTests(lab),
   );
   lab.group(
     "filters",
-    { en: "Stage 2: who is asking, and may they?", zh: "阶段 2：请求来自谁，有没有权限" },
+    { en: "Stage 2: authentication and authorization", zh: "阶段 2：认证与授权" },
     () => {
       whoTests(lab);
     },
   );
-  lab.group(
-    "impersonation",
-    { en: "Stage 3: acting as another user", zh: "阶段 3：以其他用户的身份操作" },
-    () => {
-      impersonationTests(lab);
-    },
-  );
+  lab.group("impersonation", { en: "Stage 3: impersonation", zh: "阶段 3：用户伪装" }, () => {
+    impersonationTests(lab);
+  });
   lab.group(
     "limits",
-    { en: "Stage 4: limits, timeouts and records", zh: "阶段 4：限流、超时与审计" },
+    { en: "Stage 4: limits, timeouts and auditing", zh: "阶段 4：限流、超时与审计" },
     () => {
       limitTests(lab);
       accountingTests(lab);
     },
   );
-  lab.group("order", { en: "Stage 5: the order", zh: "阶段 5：顺序" }, () => orderTests(lab));
-  lab.group("routes", { en: "Stage 6: the resource", zh: "阶段 6：资源" }, () => {
+  lab.group("order", { en: "Stage 5: filter order", zh: "阶段 5：过滤器的顺序" }, () =>
+    orderTests(lab),
+  );
+  lab.group("routes", { en: "Stage 6: routing", zh: "阶段 6：路由" }, () => {
     routeTests(lab);
     dispatchTests(lab);
   });

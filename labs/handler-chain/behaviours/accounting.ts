@@ -51,7 +51,7 @@ export function accountingTests(lab: Builder): void {
   lab.test(
     "limit.verbs",
     {
-      en: "Only get and list use the slots for reads; long-running requests and system:masters need none",
+      en: "Only get and list use read slots; long-running requests and system:masters need no slot",
       zh: "只有 get 和 list 占用读请求的名额；长时间运行的请求和 system:masters 不需要名额",
     },
     async (t) => {
@@ -73,8 +73,8 @@ export function accountingTests(lab: Builder): void {
       for (const [line, expected, user = alice] of cases) {
         const groups = JSON.stringify(user.groups ?? []);
         t.expect(await attempt(line, user), {
-          en: `The only slot for writes is taken, and the one for reads is free. ${line} by a user in the groups ${groups}`,
-          zh: `唯一的写名额已被占用，读名额空闲。所属组为 ${groups} 的用户发送 ${line}`,
+          en: `The only write slot is taken, and the read slot is free. A user in the groups ${groups} sends ${line} and gets the wrong result`,
+          zh: `唯一的写名额已被占用，读名额空闲。属于 ${groups} 组的用户发送 ${line}，结果与预期不符`,
         }).toBe(expected);
       }
     },
@@ -82,7 +82,7 @@ export function accountingTests(lab: Builder): void {
 
   lab.test(
     "limit.balance",
-    { en: "A request frees exactly the slot that it took", zh: "请求只释放它自己占用的那个名额" },
+    { en: "A request releases only the slot it took", zh: "请求只释放它自己占用的那个名额" },
     async (t) => {
       for (const [own, other] of [
         [read, write],
@@ -93,22 +93,29 @@ export function accountingTests(lab: Builder): void {
         for (const fails of [false, true]) {
           const first = await begin(own);
           t.expect(first.state, {
-            en: `The limit is one read and one write, and a ${other} is running. A ${own}, after all earlier ones have ended or were refused`,
-            zh: `限额为一个读、一个写，有一个 ${other} 正在执行。此前的 ${own} 都已结束或被拒绝，现在再发一个`,
+            en: `The limit is one read and one write, and a ${other} is in flight. No earlier ${own} is still running, so a new one should be admitted`,
+            zh: `上限为一个读、一个写，有一个 ${other} 正在执行。此前的 ${own} 都已结束或被拒绝，所以新的 ${own} 应被放行`,
           }).toBe("admitted");
           await attempt(own);
           await attempt(own, root);
           await attempt(`GET ${pods}?watch=true`);
           t.expect(await attempt(own), {
-            en: `The only slot is taken by a ${own}. Meanwhile another was refused, and one from system:masters and a watch came and went. One more ${own}`,
-            zh: `唯一的名额被一个 ${own} 占用。其间另一个被拒绝，system:masters 的请求和一个 watch 开始后又结束。再发一个 ${own}`,
+            en: `A ${own} holds the only slot. Since it started, one request was rejected, and a watch and a system:masters request finished. None of them held a slot, so a new ${own} should still be rejected`,
+            zh: `一个 ${own} 占着唯一的名额。其间有一个请求被拒绝，一个 watch 和一个 system:masters 的请求已结束。它们都不占名额，所以新的 ${own} 仍应被拒绝`,
           }).toBe("429");
           await first.end(fails);
         }
-        t.expect([await attempt(other), (await begin(own)).state, await attempt(own)], {
-          en: `The limit is one read and one write. A ${other} is still running, and the handler of a ${own} has thrown. Now a ${other}, and two of ${own} at once`,
-          zh: `限额为一个读、一个写。一个 ${other} 仍在执行，一个 ${own} 的 handler 刚抛出异常。现在发送一个 ${other}，再同时发送两个 ${own}`,
-        }).toEqual(["429", "admitted", "429"]);
+        t.expect(
+          {
+            otherKind: await attempt(other),
+            first: (await begin(own)).state,
+            second: await attempt(own),
+          },
+          {
+            en: `The limit is one read and one write. A ${other} is in flight, and a ${own}'s handler has just thrown. Another ${other} should be rejected. Of two new ${own} requests, only the first should be admitted`,
+            zh: `上限为一个读、一个写。一个 ${other} 仍在执行，一个 ${own} 的处理器刚抛出异常。新的 ${other} 应被拒绝；再发两个 ${own}，只有第一个应被放行`,
+          },
+        ).toEqual({ otherKind: "429", first: "admitted", second: "429" });
       }
     },
   );
@@ -116,8 +123,8 @@ export function accountingTests(lab: Builder): void {
   lab.test(
     "timeout.each-request",
     {
-      en: "Each request has its own timer, which also stops if the handler throws",
-      zh: "每个请求有自己的定时器，handler 抛出异常时定时器也要停止",
+      en: "Each request has its own timer, which is stopped even if the handler throws",
+      zh: "每个请求有自己的定时器，处理器抛出异常时也要停止",
     },
     async (t) => {
       const sim = t.sim();
@@ -141,8 +148,8 @@ export function accountingTests(lab: Builder): void {
       send("DELETE", pods);
       await sim.advance(1);
       t.expect(timers.running, {
-        en: "Timers still running after the handler has thrown",
-        zh: "handler 抛出异常之后仍在运行的定时器",
+        en: "The timer should be stopped when the handler throws. Timers still running",
+        zh: "处理器抛出异常后应停止定时器。仍在运行的定时器个数",
       }).toBe(0);
       for (const [method, url] of [
         ["POST", pods],
@@ -154,8 +161,8 @@ export function accountingTests(lab: Builder): void {
       }
       await sim.advance(200);
       t.expect(ended, {
-        en: "The timeout is 100 ms. A POST comes at 1 ms, a PUT at 31 ms, and then a GET of a log, which is long-running. No handler answers. The responses",
-        zh: "超时为 100 ms。POST 在 1 ms 到达，PUT 在 31 ms 到达，随后是长时间运行的日志 GET。handler 都不响应。得到的响应",
+        en: "The timeout is 100 ms, and no handler responds. A POST that arrives at 1 ms and a PUT that arrives at 31 ms should each time out 100 ms later. A GET for a pod's log is long-running and should not time out",
+        zh: "超时时间为 100 ms，处理器都不响应。1 ms 到达的 POST 和 31 ms 到达的 PUT 应各自在 100 ms 后超时。读取 Pod 日志的 GET 是长时间运行的请求，不应超时",
       }).toEqual(["101 ms: POST 504", "131 ms: PUT 504"]);
     },
   );
@@ -163,7 +170,7 @@ export function accountingTests(lab: Builder): void {
   lab.test(
     "audit.events",
     {
-      en: "Each audit event has its own time, and names an impersonated user only if there is one",
+      en: "Each audit event has its own timestamp, and sets impersonatedUser only after impersonation",
       zh: "每条审计事件记录各自的时间，只在确有伪装时才写被伪装的用户",
     },
     async (t) => {
@@ -194,8 +201,8 @@ export function accountingTests(lab: Builder): void {
         );
         const common = { verb: "get", requestURI: url, user: "alice" };
         t.expect(events, {
-          en: `Audit events of alice's GET ${url}, which arrives at ${began} ms and ${last.stage === "Panic" ? "throws" : `gets a ${status}`} 10 ms later${last.impersonatedUser ? ". An inner filter has made her act as bob" : ""}`,
-          zh: `alice 的 GET ${url} 在 ${began} ms 到达，10 ms 后${last.stage === "Panic" ? "抛出异常" : `得到 ${status}`}${last.impersonatedUser ? "，内层过滤器让她伪装成了 bob" : ""}。它的审计事件`,
+          en: `alice's GET ${url} arrives at ${began} ms and ${last.stage === "Panic" ? "throws" : `gets a ${status}`} 10 ms later${last.impersonatedUser ? ", after an inner filter lets her impersonate bob" : ""}. The audit events are wrong`,
+          zh: `alice 的 GET ${url} 在 ${began} ms 到达，10 ms 后${last.stage === "Panic" ? "抛出异常" : `得到 ${status}`}${last.impersonatedUser ? "，其间内层过滤器让她伪装成了 bob" : ""}。审计事件与预期不符`,
         }).toEqual([
           { ...common, stage: "RequestReceived", time: began },
           { ...common, ...last, code: status, time: began + 10 },
@@ -207,7 +214,7 @@ export function accountingTests(lab: Builder): void {
   lab.test(
     "panic.anything",
     {
-      en: "Whatever is thrown becomes a 500, and a response is never a panic",
+      en: "Any thrown value becomes a 500, and returned responses pass through unchanged",
       zh: "无论抛出什么都变成 500，正常返回的响应不算 panic",
     },
     async (t) => {
@@ -239,10 +246,13 @@ export function accountingTests(lab: Builder): void {
           warn: () => void warnings++,
         });
         const response = await filter(next)(request("GET", pods), { audit: {} });
-        t.expect([response.status, warnings], {
-          en: `The next handler ${en}. The status code, and the number of warnings in the log`,
-          zh: `下一个 handler ${zh}。状态码，以及日志里警告的条数`,
-        }).toEqual([status, expected]);
+        t.expect(
+          { status: response.status, warnings },
+          {
+            en: `The next handler ${en}. Only a thrown value should become a 500 and log a warning`,
+            zh: `下一个处理器${zh}。只有抛出异常时，才应转换成 500 并记录警告`,
+          },
+        ).toEqual({ status, warnings: expected });
       }
     },
   );

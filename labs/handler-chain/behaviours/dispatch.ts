@@ -86,7 +86,7 @@ export function dispatchTests(lab: Builder): void {
   lab.test(
     "route.arguments",
     {
-      en: "Each verb passes the user, the body and the options to the storage, and answers with its result",
+      en: "Each verb passes the user, body and options to the storage and returns its result",
       zh: "每个动词都把用户、请求体和选项传给存储，并以存储的结果作为响应",
     },
     async (t) => {
@@ -94,20 +94,20 @@ export function dispatchTests(lab: Builder): void {
         const storage = recording();
         const { object } = await route(t, storage, sent);
         t.expect(storage.calls, {
-          en: `The method and arguments of the calls to the storage for ${line(sent)}`,
-          zh: `${line(sent)} 调用存储时的方法和参数`,
+          en: `${line(sent)} should make one storage call, with the right method and arguments`,
+          zh: `${line(sent)} 应调用一次存储，且方法和参数正确`,
         }).toEqual([[method, ...args]]);
         if (method !== "watch")
           t.expect(object, {
-            en: `The answer to ${line(sent)}. It must be the object that the storage returned`,
-            zh: `${line(sent)} 的响应，应当是存储返回的对象`,
+            en: `The response to ${line(sent)} should contain the object that the storage returned`,
+            zh: `${line(sent)} 的响应应是存储返回的对象`,
           }).toEqual(stored);
       }
       const storage = recording();
       await route(t, storage, request("POST", `${pods}/db/binding`, { body }));
       t.expect(storage.calls[0]?.[2], {
-        en: "The object that is created by a POST of pods/db/binding whose body has the name web",
-        zh: "POST pods/db/binding，请求体里的名字是 web。实际创建的对象",
+        en: "A POST to pods/db/binding has the name web in its body. The created object should take the name db from the path",
+        zh: "POST pods/db/binding 的请求体里名称是 web。创建的对象应使用路径中的名称 db",
       }).toEqual({ metadata: { ...body.metadata, name: "db" } });
     },
   );
@@ -124,8 +124,8 @@ export function dispatchTests(lab: Builder): void {
         ["options", request("OPTIONS", `${pods}/web`)] as const,
       ])
         t.expect(told(await route(t, recording({ without: method }), sent)), {
-          en: `The answer to ${line(sent)}, if the storage has all methods but ${method}`,
-          zh: `存储有除 ${method} 之外的所有方法，${line(sent)} 的响应`,
+          en: `The storage has no ${method} method, so ${line(sent)} should get a 405`,
+          zh: `存储没有 ${method} 方法，${line(sent)} 应得到 405`,
         }).toBe("405 MethodNotAllowed");
     },
   );
@@ -133,8 +133,8 @@ export function dispatchTests(lab: Builder): void {
   lab.test(
     "route.scope",
     {
-      en: "Group and scope must fit; only list and watch reach across all namespaces",
-      zh: "组和作用域必须相符；只有 list 和 watch 可以跨越所有命名空间",
+      en: "The API group and scope must match, and only list and watch can span all namespaces",
+      zh: "API 组和作用域必须匹配，只有 list 和 watch 可以跨命名空间",
     },
     async (t) => {
       const missing = "404 NotFound";
@@ -162,8 +162,8 @@ export function dispatchTests(lab: Builder): void {
             ? told(answer)
             : `${String(called)} in "${(first as typeof where).namespace}"`,
           {
-            en: `${method} ${url}: the storage's method and the namespace that it got, or else the answer. The core group has pods, nodes and namespaces/finalize; otherwise answers 204`,
-            zh: `${method} ${url}：被调用的存储方法及其收到的命名空间；没有调用时则是响应。核心组有 pods、nodes 和 namespaces/finalize，otherwise 返回 204`,
+            en: `${method} ${url} was routed incorrectly. The core group serves pods, nodes and namespaces/finalize, and the fallback handler returns 204. Shown is the storage method and namespace, or the response if the storage was not called`,
+            zh: `${method} ${url} 的路由结果不对。核心组提供 pods、nodes 和 namespaces/finalize，兜底处理器 otherwise 返回 204。下面是调用的存储方法和命名空间，未调用存储时则是响应`,
           },
         ).toBe(expected);
       }
@@ -175,7 +175,7 @@ export function dispatchErrorTests(lab: Builder): void {
   lab.test(
     "route.formats",
     {
-      en: "Every verb with a body checks it, and each of the four patch types is accepted",
+      en: "Every request body is validated, and all four patch types are accepted",
       zh: "每个带请求体的动词都要检查请求体，四种 patch 类型都要接受",
     },
     async (t) => {
@@ -199,10 +199,19 @@ export function dispatchErrorTests(lab: Builder): void {
           body: text,
           ...(type && { "content-type": type }),
         });
-        t.expect([told(await route(t, storage, sent)), storage.calls.map((call) => call[3])], {
-          en: `A ${method} with the content type "${type}" and the body ${text}. The answer, and the patch type in each call to the storage`,
-          zh: `${method} 请求，内容类型为 "${type}"，请求体为 ${text}。响应，以及每次调用存储时的 patch 类型`,
-        }).toEqual([expected, expected === "200" ? [type.split(";")[0]] : []]);
+        t.expect(
+          {
+            response: told(await route(t, storage, sent)),
+            patchTypes: storage.calls.map((call) => call[3]),
+          },
+          {
+            en: `A ${method} with the content type "${type}" and the body ${text} was handled incorrectly`,
+            zh: `${method} 请求的内容类型为 "${type}"，请求体为 ${text}，处理结果与预期不符`,
+          },
+        ).toEqual({
+          response: expected,
+          patchTypes: expected === "200" ? [type.split(";")[0]] : [],
+        });
       }
     },
   );
@@ -210,7 +219,7 @@ export function dispatchErrorTests(lab: Builder): void {
   lab.test(
     "route.any-error",
     {
-      en: "Errors of the storage are handled in the same way for every verb",
+      en: "Storage errors are handled the same way for every verb",
       zh: "无论哪个动词，存储的错误都以同样的方式处理",
     },
     async (t) => {
@@ -223,8 +232,8 @@ export function dispatchErrorTests(lab: Builder): void {
             thrown === error ? "rethrown" : String(thrown),
           );
           t.expect(ended, {
-            en: `The storage's ${method} throws ${String(error)}`,
-            zh: `存储的 ${method} 抛出 ${String(error)}`,
+            en: `The storage's ${method} throws ${String(error)}. A StatusError should become the response, and any other error should be rethrown`,
+            zh: `存储的 ${method} 抛出 ${String(error)}。StatusError 应转换成响应，其他异常应继续抛出`,
           }).toBe(expected);
         }
       }

@@ -24,8 +24,8 @@ export function impersonationTests(lab: Builder): void {
   lab.test(
     "impersonation.acts",
     {
-      en: "A user who may impersonate another one acts as that user",
-      zh: "有权伪装成某个用户，就以那个用户的身份行事",
+      en: "A user with permission can impersonate another user",
+      zh: "有权限的用户可以伪装成其他用户",
     },
     async (t) => {
       const server = scene(t);
@@ -37,27 +37,30 @@ export function impersonationTests(lab: Builder): void {
         }),
       );
       t.expect(
-        [userIn(object), server.road.filter((step) => step.startsWith("authorizer")).sort()],
         {
-          en: "root impersonates bob, with the groups devs and ops: the user that the next handler sees, and the permissions that were checked",
-          zh: "root 伪装成属于 devs 和 ops 组的 bob：后面的处理器看到的用户，以及为此向授权器询问了什么",
+          user: userIn(object),
+          checks: server.road.filter((step) => step.startsWith("authorizer")).sort(),
         },
-      ).toEqual([
-        { username: "bob", groups: ["devs", "ops", "system:authenticated"] },
-        [
+        {
+          en: "root impersonates bob with the groups devs and ops. The filter should check permission for the user and each group, and the next handler should see bob",
+          zh: "root 伪装成属于 devs 和 ops 组的 bob。应分别检查伪装该用户和每个组的权限，下一个处理器应看到 bob",
+        },
+      ).toEqual({
+        user: { username: "bob", groups: ["devs", "ops", "system:authenticated"] },
+        checks: [
           "authorizer: root impersonate groups/devs",
           "authorizer: root impersonate groups/ops",
           "authorizer: root impersonate users/bob",
         ],
-      ]);
+      });
     },
   );
 
   lab.test(
     "impersonation.accounts",
     {
-      en: "A service account gets its usual groups, and the anonymous user does not count as authenticated",
-      zh: "伪装成 ServiceAccount，按 serviceaccounts 询问，并属于它们共有的组；匿名用户不算已认证",
+      en: "Impersonated service accounts get their default groups, and the anonymous user is unauthenticated",
+      zh: "被伪装的 ServiceAccount 获得默认的组，匿名用户不算已认证",
     },
     async (t) => {
       const asked: string[] = [];
@@ -69,29 +72,32 @@ export function impersonationTests(lab: Builder): void {
       const account = await server.send(
         request("GET", pods, { as: "root", "impersonate-user": web }),
       );
-      t.expect([asked, userIn(account.object)], {
-        en: "root impersonates the service account web in the namespace shop, and names no groups: the permissions that were checked (resource/namespace/name), and the user",
-        zh: "伪装成 shop 命名空间里的 ServiceAccount web，不指明组：为此向授权器询问了什么（资源/命名空间/名称），以及得到的用户",
-      }).toEqual([
-        [`serviceaccounts/shop/web`],
+      t.expect(
+        { checks: asked, user: userIn(account.object) },
         {
+          en: "root impersonates the service account web in the namespace shop, with no groups. The filter should check that service account (shown as resource/namespace/name) and give it the default groups",
+          zh: "root 伪装成 shop 命名空间的 ServiceAccount web，未指定组。应针对该 ServiceAccount 检查权限（显示为 资源/命名空间/名称），并给它加上默认的组",
+        },
+      ).toEqual({
+        checks: [`serviceaccounts/shop/web`],
+        user: {
           username: web,
           groups: ["system:authenticated", "system:serviceaccounts", "system:serviceaccounts:shop"],
         },
-      ]);
+      });
       const named = await server.send(
         request("GET", pods, { as: "root", "impersonate-user": web, "impersonate-group": "devs" }),
       );
       t.expect(userIn(named.object), {
-        en: "The same service account with the group devs, which replaces the usual groups of service accounts",
-        zh: "同一个 ServiceAccount，并指定 devs 组：指定的组取代它原有的组",
+        en: "When root impersonates the service account with the group devs, that group should replace the default service account groups",
+        zh: "伪装成该 ServiceAccount 并指定 devs 组时，devs 应取代默认的 ServiceAccount 组",
       }).toEqual({ username: web, groups: ["devs", "system:authenticated"] });
       const anonymous = await server.send(
         request("GET", pods, { as: "root", "impersonate-user": "system:anonymous" }),
       );
       t.expect(userIn(anonymous.object), {
-        en: "root impersonates the anonymous user",
-        zh: "伪装成匿名用户",
+        en: "When root impersonates the anonymous user, the group should be system:unauthenticated",
+        zh: "root 伪装成匿名用户时，所属的组应是 system:unauthenticated",
       }).toEqual({
         username: "system:anonymous",
         groups: ["system:unauthenticated"],
@@ -102,16 +108,16 @@ export function impersonationTests(lab: Builder): void {
   lab.test(
     "impersonation.forbidden",
     {
-      en: "The user and each of the groups need permission; without it the answer is a 403",
-      zh: "用户和每个组都要有权伪装，缺一就拒绝",
+      en: "Impersonation gets a 403 unless the user and every group are allowed",
+      zh: "用户和每个组都要获准伪装，否则返回 403",
     },
     async (t) => {
       const server = scene(t, (what) => what === "users/bob");
       t.expect(
         told(await server.send(request("GET", pods, { as: "alice", "impersonate-user": "carol" }))),
         {
-          en: "alice may only impersonate bob, and tries carol",
-          zh: "alice 只能伪装成 bob，却要伪装成 carol",
+          en: "alice is only allowed to impersonate bob, so impersonating carol should be forbidden",
+          zh: "alice 只能伪装成 bob，伪装成 carol 应被拒绝",
         },
       ).toBe("403 Forbidden");
       t.expect(
@@ -125,13 +131,16 @@ export function impersonationTests(lab: Builder): void {
           ),
         ),
         {
-          en: "alice may impersonate bob, but not the group system:masters",
-          zh: "alice 能伪装成 bob，但不能伪装成 system:masters 组的成员",
+          en: "alice is allowed to impersonate bob, but adding the group system:masters should be forbidden",
+          zh: "alice 可以伪装成 bob，但同时指定 system:masters 组应被拒绝",
         },
       ).toBe("403 Forbidden");
       t.expect(
         told(await server.send(request("GET", pods, { as: "alice", "impersonate-group": "devs" }))),
-        { en: "A request with a group to impersonate, but no user", zh: "只给了组，没给用户" },
+        {
+          en: "A request that impersonates a group but no user should get a 500",
+          zh: "只指定了要伪装的组而没有用户，应返回 500",
+        },
       ).toBe("500 InternalError");
     },
   );
@@ -139,7 +148,7 @@ export function impersonationTests(lab: Builder): void {
   lab.test(
     "impersonation.headers",
     {
-      en: "The impersonation headers are removed, and without them nothing happens",
+      en: "Impersonation headers are removed, and requests without them are unchanged",
       zh: "用完就移除伪装请求头；没有这些请求头就什么都不做",
     },
     async (t) => {
@@ -155,17 +164,23 @@ export function impersonationTests(lab: Builder): void {
         (acting.object as { headers?: object } | undefined)?.headers ?? {},
       ).filter((name) => name.startsWith("impersonate"));
       const plain = await server.send(request("GET", pods, { as: "alice" }));
-      t.expect([left, userIn(plain.object)], {
-        en: "Impersonation headers that the next handler still sees, and the user of a request without any",
-        zh: "后面的处理器还能看到的伪装请求头，以及没有这些头的请求的用户",
-      }).toEqual([[], { username: "alice", groups: ["system:authenticated"] }]);
+      t.expect(
+        { remainingHeaders: left, userWithoutImpersonation: userIn(plain.object) },
+        {
+          en: "The next handler should see no impersonation headers, and a request without them should keep its user",
+          zh: "下一个处理器不应再看到伪装请求头；不带这些请求头的请求，用户应保持不变",
+        },
+      ).toEqual({
+        remainingHeaders: [],
+        userWithoutImpersonation: { username: "alice", groups: ["system:authenticated"] },
+      });
     },
   );
 
   lab.test(
     "impersonation.context",
     {
-      en: "The context names the sender as impersonator, and the new user inherits nothing from them",
+      en: "The sender becomes context.impersonator, and the impersonated user inherits nothing from the sender",
       zh: "context 把发送者记为 impersonator，新用户不继承发送者的任何信息",
     },
     async (t) => {
@@ -184,10 +199,17 @@ export function impersonationTests(lab: Builder): void {
         const sent = request("POST", pods, { ...rest, ...headers });
         const context = contextOf(t, sent);
         const { passed } = await through(filter, sent, context);
-        t.expect([userIn(context), context.impersonator, passed], {
-          en: `alice sends a request with the headers ${JSON.stringify(headers)}. The context's user and impersonator, and the requests that reach the next handler`,
-          zh: `alice 发送的请求带有请求头 ${JSON.stringify(headers)}。context 里的 user 和 impersonator，以及到达下一个 handler 的请求`,
-        }).toEqual([user ?? alice, user && alice, [request("POST", pods, rest)]]);
+        t.expect(
+          { user: userIn(context), impersonator: context.impersonator, forwarded: passed },
+          {
+            en: `alice sends a request with the headers ${JSON.stringify(headers)}. The context or the forwarded request is wrong`,
+            zh: `alice 发送的请求带有请求头 ${JSON.stringify(headers)}。context 或转发的请求与预期不符`,
+          },
+        ).toEqual({
+          user: user ?? alice,
+          impersonator: user && alice,
+          forwarded: [request("POST", pods, rest)],
+        });
       }
     },
   );
@@ -195,7 +217,7 @@ export function impersonationTests(lab: Builder): void {
   lab.test(
     "impersonation.each-check",
     {
-      en: "Every check is about the sender and the core group, and any one that fails stops the request",
+      en: "Impersonation checks use the sender and the core API group, and any failed check stops the request",
       zh: "每次检查都针对发送者和核心组，任何一次不通过都会终止请求",
     },
     async (t) => {
@@ -227,8 +249,8 @@ export function impersonationTests(lab: Builder): void {
         t.expect(
           asked.find((one) => one.name === name),
           {
-            en: `alice scales a Deployment in bank as the service account shop/robot, with the groups ops and qa. The attributes of the check for ${name}`,
-            zh: `alice 以 ServiceAccount shop/robot 的身份（组为 ops 和 qa）扩缩 bank 中的 Deployment。针对 ${name} 的那次检查的属性`,
+            en: `alice scales a Deployment in the namespace bank while impersonating the service account shop/robot with the groups ops and qa. The authorizer got the wrong attributes in the check for ${name}`,
+            zh: `alice 伪装成 ServiceAccount shop/robot（组为 ops 和 qa），扩缩 bank 命名空间的 Deployment。检查 ${name} 时，授权器收到的属性不对`,
           },
         ).toEqual({
           user: alice,
@@ -249,10 +271,17 @@ export function impersonationTests(lab: Builder): void {
             },
           });
           const result = await through(filter, sent, context).catch(() => undefined);
-          t.expect([result?.passed.length ?? 0, context.user?.username, context.impersonator], {
-            en: `The check for ${name} ends with ${failure}, and the others are allowed. How often the next handler was called, and the context's user and impersonator`,
-            zh: `针对 ${name} 的检查${failure === "Deny" ? "返回 Deny" : "出错"}，其余都被允许。下一个 handler 被调用的次数，以及 context 里的 user 和 impersonator`,
-          }).toEqual([0, "alice", undefined]);
+          t.expect(
+            {
+              nextCalls: result?.passed.length ?? 0,
+              user: context.user?.username,
+              impersonator: context.impersonator,
+            },
+            {
+              en: `The check for ${name} ends with ${failure}, and the others succeed. The next handler should not be called, and the context should not change`,
+              zh: `对 ${name} 的检查${failure === "Deny" ? "返回 Deny" : "出错"}，其余都通过。不应调用下一个处理器，也不应修改 context`,
+            },
+          ).toEqual({ nextCalls: 0, user: "alice", impersonator: undefined });
         }
       }
     },

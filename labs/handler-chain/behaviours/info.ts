@@ -25,8 +25,8 @@ function expectInfo(
     Object.keys(expected).map((field) => [field, info[field as Shown]]),
   );
   t.expect(seen, {
-    en: `RequestInfo for ${method} ${url}`,
-    zh: `${method} ${url} 的 RequestInfo`,
+    en: `requestInfoOf returned the wrong fields for ${method} ${url}`,
+    zh: `requestInfoOf 对 ${method} ${url} 的解析结果不对`,
   }).toEqual(expected);
 }
 
@@ -70,8 +70,8 @@ export function infoTests(lab: Builder): void {
   lab.test(
     "info.not-a-resource",
     {
-      en: "All other paths are not about a resource, and their verb is the method in lower case",
-      zh: "其余路径不是资源：动词就是小写的方法名",
+      en: "Other paths are non-resource requests, whose verb is the lowercase method",
+      zh: "其他路径是非资源请求，动词是小写的方法名",
     },
     (t) => {
       expectInfo(t, "GET", "/healthz", { isResourceRequest: false, verb: "get", resource: "" });
@@ -92,18 +92,22 @@ export function infoTests(lab: Builder): void {
     },
   );
 
-  lab.test("info.verbs", { en: "The method gives the verb", zh: "由方法得出动词" }, (t) => {
-    for (const [method, verb] of [
-      ["GET", "get"],
-      ["HEAD", "get"],
-      ["PUT", "update"],
-      ["PATCH", "patch"],
-      ["DELETE", "delete"],
-    ] as const) {
-      expectInfo(t, method, "/api/v1/namespaces/default/pods/web", { verb, name: "web" });
-    }
-    expectInfo(t, "POST", "/api/v1/namespaces/default/pods", { verb: "create", name: "" });
-  });
+  lab.test(
+    "info.verbs",
+    { en: "The HTTP method determines the verb", zh: "由方法得出动词" },
+    (t) => {
+      for (const [method, verb] of [
+        ["GET", "get"],
+        ["HEAD", "get"],
+        ["PUT", "update"],
+        ["PATCH", "patch"],
+        ["DELETE", "delete"],
+      ] as const) {
+        expectInfo(t, method, "/api/v1/namespaces/default/pods/web", { verb, name: "web" });
+      }
+      expectInfo(t, "POST", "/api/v1/namespaces/default/pods", { verb: "create", name: "" });
+    },
+  );
 
   lab.test(
     "info.collection",
@@ -139,7 +143,7 @@ export function infoTests(lab: Builder): void {
 
   lab.test(
     "info.subresource",
-    { en: "The part after the name is the subresource", zh: "名称后面的一段是子资源" },
+    { en: "The segment after the name is the subresource", zh: "名称后面的一段是子资源" },
     (t) => {
       expectInfo(t, "PUT", "/api/v1/namespaces/default/pods/web/status", {
         resource: "pods",
@@ -170,7 +174,7 @@ export function infoTests(lab: Builder): void {
   lab.test(
     "info.namespaces",
     {
-      en: "A namespace is also an object, with subresources of its own",
+      en: "A namespace is itself an object, with its own subresources",
       zh: "命名空间本身也是对象，有自己的子资源",
     },
     (t) => {
@@ -213,8 +217,8 @@ export function infoTests(lab: Builder): void {
   lab.test(
     "info.selectors",
     {
-      en: "If a list or watch selects a single name, the request has that name",
-      zh: "用字段选择器只选一个名称的 list 或 watch，也带上这个名称",
+      en: "A list or watch that selects on metadata.name gets that name",
+      zh: "按 metadata.name 筛选的 list 或 watch 会带上该名称",
     },
     (t) => {
       expectInfo(
@@ -265,7 +269,7 @@ export function infoTests(lab: Builder): void {
 
   lab.test(
     "info.watch-in-path",
-    { en: "In old paths, watch comes before the resource", zh: "老客户端把 watch 写在路径里" },
+    { en: "Legacy paths put watch before the resource", zh: "旧式路径把 watch 写在资源前面" },
     (t) => {
       expectInfo(t, "GET", "/api/v1/watch/pods", { verb: "watch", resource: "pods", name: "" });
       expectInfo(t, "GET", "/api/v1/watch/namespaces/default/pods", {

@@ -11,7 +11,7 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "limit.too-many",
     {
-      en: "Requests above the limit get a 429 with Retry-After; reads and writes are counted separately",
+      en: "Requests over the limit get a 429 with Retry-After, and reads and writes are counted separately",
       zh: "超过上限就以 429 和 Retry-After 拒绝，读和写分开计数",
     },
     async (t) => {
@@ -22,38 +22,38 @@ export function limitTests(lab: Builder): void {
       await scene.sim.advance(1);
       const writes = [1, 2].map(() => scene.begin(request("POST", pods, { ...hold, body: {} })));
       await scene.sim.advance(1);
-      t.expect([codes(reads), codes(writes)], {
-        en: "The limit is two reads and one write. The state of three reads and then two writes, while none of them has finished",
-        zh: "同时最多两个读、一个写。先来三个读，再来两个写，前面的还没结束时各自得到的响应",
-      }).toEqual([
-        ["under way", "under way", "429"],
-        ["under way", "429"],
-      ]);
+      t.expect(
+        { reads: codes(reads), writes: codes(writes) },
+        {
+          en: "The limit is two reads and one write. Three reads and two writes arrive before any of them finishes. The last of each kind should get a 429",
+          zh: "上限为两个读、一个写。三个读和两个写先后到达，都还没结束。最后一个读和最后一个写应得到 429",
+        },
+      ).toEqual({ reads: ["under way", "under way", "429"], writes: ["under way", "429"] });
       t.expect(answerOf(reads[2]?.now() ?? "no request").headers["retry-after"], {
-        en: "Retry-After of the refused read",
-        zh: "被拒绝的读请求的 Retry-After",
+        en: "The rejected read should have the header Retry-After: 1",
+        zh: "被拒绝的读请求应带有 Retry-After: 1",
       }).toBe("1");
       release();
       await scene.sim.advance(1);
       const later = await scene.send(request("GET", pods));
       t.expect(told(later), {
-        en: "A read after the others have finished",
-        zh: "其他请求结束之后再来一个读",
+        en: "Once the other requests have finished, a new read should succeed",
+        zh: "其他请求结束之后，新的读请求应成功",
       }).toBe("200");
     },
   );
 
   lab.test(
     "limit.failures",
-    { en: "A request that fails frees its slot", zh: "失败的请求也要归还名额" },
+    { en: "A failed request releases its slot", zh: "失败的请求也要归还名额" },
     async (t) => {
       const { scene } = holding(t, () =>
         t.student.max_in_flight.withMaxInFlight({ readOnly: 1, mutating: 1 }),
       );
       for (let i = 0; i < 3; i++) await scene.send(request("GET", pods, { "x-fail": "1" }));
       t.expect(told(await scene.send(request("GET", pods))), {
-        en: "The limit is one read. Three reads have failed because their handler threw; this is the answer to a fourth",
-        zh: "同时最多一个读。三个请求的处理器抛出异常之后，第四个请求得到的响应",
+        en: "The limit is one read, and three earlier reads failed because their handler threw. A fourth read should succeed",
+        zh: "上限为一个读，此前三个读请求的处理器都抛出了异常。第四个读请求应成功",
       }).toBe("200");
     },
   );
@@ -61,8 +61,8 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "limit.exempt",
     {
-      en: "Watches do not count towards the limit, and system:masters is never refused",
-      zh: "watch 不计入，system:masters 从不拒绝",
+      en: "Watches do not count toward the limit, and system:masters is never rejected",
+      zh: "watch 不计入并发上限，system:masters 的请求不会被拒绝",
     },
     async (t) => {
       const { scene } = holding(t, () =>
@@ -77,8 +77,8 @@ export function limitTests(lab: Builder): void {
       begun.push(scene.begin(request("GET", pods, { ...hold, as: "root" })));
       await scene.sim.advance(1);
       t.expect(codes(begun), {
-        en: "The limit is one read. alice has a watch, a log and a read under way; then comes a read from system:masters. The state of all four",
-        zh: "同时最多一个读；先来一个 watch、一个 log、一个 alice 的读，名额已满时又来一个 system:masters 的读。四者的状态",
+        en: "The limit is one read. alice starts a watch, a log request and a read, and then a system:masters user starts a read. All four should be in flight",
+        zh: "上限为一个读。alice 依次发起 watch、日志请求和读请求，随后 system:masters 的用户也发起读请求。四个请求都应在处理中",
       }).toEqual(["under way", "under way", "under way", "under way"]);
     },
   );
@@ -99,39 +99,45 @@ export function limitTests(lab: Builder): void {
       ];
       await scene.sim.advance(59_999);
       t.expect(codes(begun), {
-        en: "A read and a watch that have been waiting for 59.999 s",
-        zh: "等了 59.999 秒的一个读和一个 watch",
+        en: "After 59.999 s, the read and the watch should both still be in flight",
+        zh: "59.999 秒时，读请求和 watch 都应仍在处理中",
       }).toEqual(["under way", "under way"]);
       await scene.sim.advance(2);
       t.expect(codes(begun), {
-        en: "A read and a watch that have been waiting for more than 60 s",
-        zh: "等了 60 秒以上的一个读和一个 watch",
+        en: "After 60 s, the read should time out and the watch should stay open",
+        zh: "超过 60 秒后，读请求应超时，watch 应继续保持",
       }).toEqual(["504 Timeout", "under way"]);
       release();
       await scene.sim.advance(1);
       t.expect(told(await scene.send(request("GET", pods))), {
-        en: "The next request",
-        zh: "下一个请求",
+        en: "The next request should succeed",
+        zh: "下一个请求应成功",
       }).toBe("200");
     },
   );
 
   lab.test(
     "timeout.faults",
-    { en: "An error thrown by a handler is passed on at once", zh: "处理器抛出的异常立即传出去" },
+    {
+      en: "withTimeout rethrows a handler's error immediately",
+      zh: "withTimeout 立即抛出处理器的异常",
+    },
     async (t) => {
       const { scene } = holding(t, ({ clock }) => t.student.timeout.withTimeout(clock, 60_000));
       const answer = told(await scene.send(request("GET", pods, { "x-fail": "1" })));
-      t.expect([answer, scene.sim.now < 60_000 ? "at once" : "after the timeout"], {
-        en: "A request whose handler throws",
-        zh: "处理器抛出异常的请求",
-      }).toEqual(["no answer: Error: the handler fails", "at once"]);
+      t.expect(
+        { result: answer, when: scene.sim.now < 60_000 ? "at once" : "after the timeout" },
+        {
+          en: "The handler throws. The error should be rethrown immediately, without waiting for the timeout",
+          zh: "处理器抛出了异常。应立即向外抛出，而不是等到超时",
+        },
+      ).toEqual({ result: "no answer: Error: the handler fails", when: "at once" });
     },
   );
 
   lab.test(
     "timeout.timer",
-    { en: "After an answer, no timer is left running", zh: "请求得到响应后，不留下定时器" },
+    { en: "The timer is stopped once the response is ready", zh: "请求得到响应后，不留下定时器" },
     async (t) => {
       const timers = { running: 0 };
       const { scene } = holding(t, ({ clock }) =>
@@ -139,8 +145,8 @@ export function limitTests(lab: Builder): void {
       );
       for (let i = 0; i < 3; i++) await scene.send(request("GET", pods));
       t.expect(timers.running, {
-        en: "Timers still running after three requests have been answered. Each keeps its request in memory for a minute, so stop it",
-        zh: "三个请求都得到响应之后，仍在计时的超时定时器个数。每个都会让它的请求在内存里多留一分钟：要停掉它",
+        en: "Three requests have finished, so their timers should be stopped. A running timer keeps its request in memory for a minute. Timers still running",
+        zh: "三个请求都已结束，应停止它们的定时器，否则每个请求都会在内存里多留一分钟。仍在运行的定时器个数",
       }).toBe(0);
     },
   );
@@ -148,7 +154,7 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "audit.stages",
     {
-      en: "The audit log says who asked for what, and how it ended",
+      en: "The audit log records the user, the request and the outcome",
       zh: "审计日志写明谁请求了什么、结果如何",
     },
     async (t) => {
@@ -161,8 +167,8 @@ export function limitTests(lab: Builder): void {
           `${stage} ${user} ${verb} ${requestURI} ${code ?? ""}`.trim(),
         ),
         {
-          en: "Audit events of a deletion, of a watch that is still open, and of a read whose handler throws",
-          zh: "一次删除、一个 watch（还远没有结束）和一个处理器抛出异常的读，各自的审计事件",
+          en: "The test sent a delete, a watch that stays open, and a read whose handler throws. Each should produce two audit events",
+          zh: "测试发送了一个删除请求、一个保持打开的 watch 和一个处理器会抛出异常的读请求。每个请求应产生两条审计事件",
         },
       ).toEqual([
         `RequestReceived alice delete ${pods}/web`,
@@ -173,23 +179,26 @@ export function limitTests(lab: Builder): void {
         `Panic alice get ${pods}/web 500`,
       ]);
       t.expect(told(failed), {
-        en: "The result of the read whose handler throws. The error must be rethrown, so that an outer filter can answer",
-        zh: "处理器抛出异常的那个读的结果：异常继续向外抛，由外层来响应",
+        en: "withAudit should rethrow the handler's error, so that an outer filter can respond",
+        zh: "withAudit 应把处理器的异常继续抛出，由外层过滤器响应",
       }).toBe("no answer: Error: the handler fails");
     },
   );
 
   lab.test(
     "audit.refused",
-    { en: "A watch that is refused is complete, not started", zh: "被拒绝的 watch 记为已完成" },
+    {
+      en: "A rejected watch is audited as ResponseComplete, not ResponseStarted",
+      zh: "被拒绝的 watch 记为 ResponseComplete，而不是 ResponseStarted",
+    },
     async (t) => {
       const { scene } = holding(t, ({ audit, clock }) => t.student.audit.withAudit(audit, clock));
       await scene.send(request("GET", `${pods}?watch=true`, { "x-refuse": "1" }));
       t.expect(
         scene.events.map(({ stage, code }) => `${stage} ${code ?? ""}`.trim()),
         {
-          en: "Audit events of a watch that gets a 403",
-          zh: "一个以 403 响应的 watch 的审计事件",
+          en: "A watch that gets a 403 should be audited as ResponseComplete",
+          zh: "得到 403 的 watch 应记为 ResponseComplete",
         },
       ).toEqual(["RequestReceived", "ResponseComplete 403"]);
     },
@@ -198,19 +207,22 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "panic.recovers",
     {
-      en: "If a handler throws, the answer is a 500 and the server carries on",
-      zh: "处理器抛出异常，只以 500 结束这一个请求，服务器继续运行",
+      en: "If a handler throws, the response is a 500 and the server keeps running",
+      zh: "处理器抛出异常时返回 500，服务器继续运行",
     },
     async (t) => {
       const { scene } = holding(t, ({ log }) => t.student.panic_recovery.withPanicRecovery(log));
       t.expect(told(await scene.send(request("GET", pods, { "x-fail": "1" }))), {
-        en: "A request whose handler throws an Error",
-        zh: "处理器抛出 Error 的请求",
+        en: "A request whose handler throws should get a 500",
+        zh: "处理器抛出异常时，请求应得到 500",
       }).toBe("500 InternalError");
-      t.expect(scene.warnings.length, { en: "Warnings in the log", zh: "日志中的警告数" }).toBe(1);
+      t.expect(scene.warnings.length, {
+        en: "The error should be logged as exactly one warning",
+        zh: "日志中应恰好记录一条警告",
+      }).toBe(1);
       t.expect(told(await scene.send(request("GET", pods))), {
-        en: "The next request",
-        zh: "下一个请求",
+        en: "The next request should succeed",
+        zh: "下一个请求应成功",
       }).toBe("200");
     },
   );

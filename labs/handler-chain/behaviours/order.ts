@@ -28,15 +28,15 @@ export function orderTests(lab: Builder): void {
   lab.test(
     "order.road",
     {
-      en: "Every request goes through authentication, then authorization, then reaches its handler",
+      en: "A request is authenticated, then authorized, then handled",
       zh: "每个请求先认证，再授权，然后才到处理器",
     },
     async (t) => {
       const scene = whole(t);
       await scene.send(request("GET", `${pods}/web`));
       t.expect(scene.road, {
-        en: "The path of a request that every filter lets through",
-        zh: "一个各环节都放行的请求经过的步骤",
+        en: "Every filter allows this request. It should go through these steps in order",
+        zh: "所有过滤器都放行了这个请求，它应依次经过这些步骤",
       }).toEqual([
         `→ GET ${pods}/web`,
         "authenticator",
@@ -50,36 +50,42 @@ export function orderTests(lab: Builder): void {
   lab.test(
     "order.stranger",
     {
-      en: "A request with a bad token gets no further than authentication, and is not in the audit log",
-      zh: "身份不明的请求最先被拒绝，也不进审计日志",
+      en: "A request with a bad token stops at authentication and is not audited",
+      zh: "令牌无效的请求止于认证，不进入审计日志",
     },
     async (t) => {
       const scene = whole(t, { limits: { readOnly: 0, mutating: 0 } });
       const answer = await scene.send(request("GET", pods, { as: "bad" }));
-      t.expect([told(answer), scene.road.length, scene.events.length], {
-        en: "A request with a bad token, to a server without a free slot: the answer, the number of steps (arrival, authenticator, answer), and the number of audit events",
-        zh: "令牌无效的请求，发往一个没有任何名额的服务器：响应、经过的步数（到达、认证、响应）、审计事件数",
-      }).toEqual(["401 Unauthorized", 3, 0]);
+      t.expect(
+        { response: told(answer), steps: scene.road.length, auditEvents: scene.events.length },
+        {
+          en: "A request with a bad token reaches a server with no free slots. It should get a 401 in three steps (arrival, authenticator, response), with no audit events",
+          zh: "服务器没有空闲名额，请求的令牌又无效。它应只经过三步（到达、认证、响应）就得到 401，且不产生审计事件",
+        },
+      ).toEqual({ response: "401 Unauthorized", steps: 3, auditEvents: 0 });
     },
   );
 
   lab.test(
     "order.audit-sees-refusals",
-    { en: "Refused requests are in the audit log too", zh: "审计日志记录被拒绝的请求" },
+    { en: "Rejected requests are audited too", zh: "审计日志记录被拒绝的请求" },
     async (t) => {
       const scene = whole(t, { authorize: () => ({ decision: "NoOpinion" }) });
       await scene.send(request("GET", pods));
       t.expect(
         scene.events.map(({ stage, code }) => `${stage} ${code ?? ""}`.trim()),
-        { en: "Audit events of a request that is forbidden", zh: "一个被禁止的请求的审计事件" },
+        {
+          en: "A forbidden request should be audited with the code 403",
+          zh: "没有权限的请求应记入审计日志，状态码为 403",
+        },
       ).toEqual(["RequestReceived", "ResponseComplete 403"]);
       const full = whole(t, { limits: { readOnly: 0, mutating: 0 } });
       await full.send(request("GET", pods));
       t.expect(
         full.events.map(({ stage, code }) => `${stage} ${code ?? ""}`.trim()),
         {
-          en: "Audit events of a request for which the server has no free slot",
-          zh: "一个因名额已满而被拒绝的请求的审计事件",
+          en: "A request that finds no free slot should be audited with the code 429",
+          zh: "因名额已满而被拒绝的请求应记入审计日志，状态码为 429",
         },
       ).toEqual(["RequestReceived", "ResponseComplete 429"]);
     },
@@ -101,42 +107,57 @@ export function orderTests(lab: Builder): void {
         request("GET", pods, { as: "root", "impersonate-user": "bob" }),
       );
       const last = scene.events.at(-1);
-      t.expect([told(answer), scene.road.slice(2, -1), last?.user, last?.impersonatedUser], {
-        en: "bob may list pods; root may only impersonate. root sends a request as bob: the answer, the path, and the users in the audit log",
-        zh: "bob 能 list Pod，root 只有伪装的权限：root 以 bob 身份得到的响应、经过的步骤，以及审计日志中的双方",
-      }).toEqual([
-        "200",
-        ["authorizer: root impersonate users/bob", "authorizer: bob list pods", "handler: bob"],
-        "root",
-        "bob",
-      ]);
+      t.expect(
+        {
+          response: told(answer),
+          steps: scene.road.slice(2, -1),
+          auditUser: last?.user,
+          auditImpersonatedUser: last?.impersonatedUser,
+        },
+        {
+          en: "bob is allowed to list pods, and root is only allowed to impersonate. When root lists pods as bob, the request should succeed, and the audit log should name both users",
+          zh: "bob 有权 list Pod，root 只有伪装的权限。root 伪装成 bob 发起的请求应成功，审计日志应记录这两个用户",
+        },
+      ).toEqual({
+        response: "200",
+        steps: [
+          "authorizer: root impersonate users/bob",
+          "authorizer: bob list pods",
+          "handler: bob",
+        ],
+        auditUser: "root",
+        auditImpersonatedUser: "bob",
+      });
     },
   );
 
   lab.test(
     "order.limit-before-authorization",
     {
-      en: "A server without a free slot refuses a request before it asks the authorizer",
+      en: "A server with no free slots rejects a request before calling the authorizer",
       zh: "没有名额时，在询问授权器之前就拒绝",
     },
     async (t) => {
       const scene = whole(t, { limits: { readOnly: 0, mutating: 0 } });
       const answer = await scene.send(request("GET", pods));
       t.expect(
-        [toldByLimit(answer), scene.road.filter((step) => step.startsWith("authorizer")).length],
         {
-          en: "The server has no free slot: the answer, and how often the authorizer was asked",
-          zh: "一个名额也没有：响应，以及询问授权器的次数",
+          response: toldByLimit(answer),
+          authorizerCalls: scene.road.filter((step) => step.startsWith("authorizer")).length,
         },
-      ).toEqual(["429", 0]);
+        {
+          en: "The server has no free slots. It should respond with 429 without calling the authorizer",
+          zh: "服务器没有空闲名额，应直接返回 429，不询问授权器",
+        },
+      ).toEqual({ response: "429", authorizerCalls: 0 });
     },
   );
 
   lab.test(
     "order.limit-after-impersonation",
     {
-      en: "For the limit, the impersonated user counts",
-      zh: "有没有名额，看的是被伪装的用户",
+      en: "The in-flight limit applies to the impersonated user",
+      zh: "并发上限按被伪装的用户判断",
     },
     async (t) => {
       const scene = whole(t, { limits: { readOnly: 0, mutating: 0 } });
@@ -144,17 +165,20 @@ export function orderTests(lab: Builder): void {
       const acting = await scene.send(
         request("GET", pods, { as: "root", "impersonate-user": "bob" }),
       );
-      t.expect([told(own), toldByLimit(acting)], {
-        en: "The server has no free slot: the answer to root, who is in system:masters and is never refused, and the answer to root as bob, who is not",
-        zh: "一个名额也没有：root 属于 system:masters，从不拒绝；root 以不在其中的 bob 的身份请求。两者得到的响应",
-      }).toEqual(["200", "429"]);
+      t.expect(
+        { asRoot: told(own), asBob: toldByLimit(acting) },
+        {
+          en: "The server has no free slots. root is in system:masters and should be admitted, but should be rejected when impersonating bob",
+          zh: "服务器没有空闲名额。root 属于 system:masters，应被放行；但伪装成 bob 时应被拒绝",
+        },
+      ).toEqual({ asRoot: "200", asBob: "429" });
     },
   );
 
   lab.test(
     "order.timeout",
     {
-      en: "The timeout also covers the time spent in filters, but does not end a watch",
+      en: "The timeout includes time spent in filters, but does not apply to watches",
       zh: "各过滤器花费的时间也计入时限，watch 则不限时",
     },
     async (t) => {
@@ -163,17 +187,20 @@ export function orderTests(lab: Builder): void {
       for (const url of [pods, `${pods}?watch=true`])
         answers.push(told(await scene.send(request("GET", url))));
       t.expect(answers, {
-        en: "The authenticator takes 5 s, but the timeout is 1 s: the answers to a list and to a watch",
-        zh: "认证器要 5 秒，请求限时 1 秒：一个 list 和一个 watch 得到的响应",
+        en: "The authenticator takes 5 s, and the timeout is 1 s. The first request (a list) should time out, and the second (a watch) should succeed",
+        zh: "认证器需要 5 秒，超时时间为 1 秒。第一个请求（list）应超时，第二个（watch）应成功",
       }).toEqual(["504 Timeout", "200"]);
       const slow = new Scene(t, {
         authenticates: 70_000,
         serve: (doubles) => t.student.chain.buildHandlerChain(doubles, echo({ road: [] })),
       });
-      t.expect([told(await slow.send(request("GET", pods))), `${slow.sim.now} ms`], {
-        en: "The authenticator takes 70 s, and the configuration has no requestTimeout: the answer, and when it came",
-        zh: "认证器需要 70 s，配置里没有 requestTimeout：响应，以及响应的时间",
-      }).toEqual(["504 Timeout", "60000 ms"]);
+      t.expect(
+        { response: told(await slow.send(request("GET", pods))), after: `${slow.sim.now} ms` },
+        {
+          en: "The authenticator takes 70 s, and requestTimeout is not set. The request should time out after the default of 60 s",
+          zh: "认证器需要 70 秒，且没有配置 requestTimeout。请求应在默认的 60 秒后超时",
+        },
+      ).toEqual({ response: "504 Timeout", after: "60000 ms" });
     },
   );
 
@@ -187,12 +214,12 @@ export function orderTests(lab: Builder): void {
         },
       });
       t.expect(told(await scene.send(request("GET", pods))), {
-        en: "A request whose authorizer throws",
-        zh: "授权器抛出异常的请求",
+        en: "If the authorizer throws, the request should get a 500",
+        zh: "授权器抛出异常时，请求应得到 500",
       }).toBe("500 InternalError");
       t.expect(scene.events.at(-1)?.stage, {
-        en: "Its last audit event",
-        zh: "它的最后一个审计事件",
+        en: "The request's last audit event should have the stage Panic",
+        zh: "该请求的最后一条审计事件应是 Panic",
       }).toBe("Panic");
     },
   );

@@ -41,7 +41,7 @@ export function routeTests(lab: Builder): void {
   lab.test(
     "route.reads",
     {
-      en: "get and list reach the resource, with their options",
+      en: "get and list call the storage with their options",
       zh: "get 和 list 的选项都传给存储",
     },
     async (t) => {
@@ -57,12 +57,15 @@ export function routeTests(lab: Builder): void {
         `${pods}?fieldSelector=metadata.name%3Dweb`,
       ])
         codes.push(toldWithCause(await scene.send(request("GET", url))));
-      t.expect([codes, scene.calls], {
-        en: "Status codes, and the calls to the storage",
-        zh: "状态码，以及存储收到的调用",
-      }).toEqual([
-        ["200", "200", "200", "200", "200", "200", "200"],
-        [
+      t.expect(
+        { statusCodes: codes, storageCalls: scene.calls },
+        {
+          en: "Each read should return 200 and pass its options to the storage",
+          zh: "每个读请求都应返回 200，并把选项传给存储",
+        },
+      ).toEqual({
+        statusCodes: ["200", "200", "200", "200", "200", "200", "200"],
+        storageCalls: [
           "get default web",
           'list default {"labelSelector":"app=web","limit":2,"allowWatchBookmarks":true}',
           "list cluster {}",
@@ -71,14 +74,14 @@ export function routeTests(lab: Builder): void {
           "get cluster shop",
           'list default {"fieldSelector":"metadata.name=web"}',
         ],
-      ]);
+      });
     },
   );
 
   lab.test(
     "route.writes",
     {
-      en: "create answers 201, update and patch answer 200, and delete reads its options from the body",
+      en: "create returns 201, update and patch return 200, and delete reads its options from the body",
       zh: "create 返回 201，update 和 patch 返回 200；删除选项取自请求体",
     },
     async (t) => {
@@ -100,12 +103,15 @@ export function routeTests(lab: Builder): void {
         codes.push(toldWithCause(answer));
         answered.push(answer.object);
       }
-      t.expect([codes, scene.calls], {
-        en: "POST, PUT, a PUT that creates, PUT of the status, PATCH, DELETE, DELETE of all: status codes and calls to the storage",
-        zh: "依次为 POST、PUT、创建了对象的 PUT、对 status 的 PUT、PATCH、DELETE、删除整个集合：状态码与调用",
-      }).toEqual([
-        ["201", "200", "201", "200", "200", "200", "200"],
-        [
+      t.expect(
+        { statusCodes: codes, storageCalls: scene.calls },
+        {
+          en: "The test sent these requests in order: POST, PUT, a PUT that creates the object, a PUT to status, PATCH, DELETE, and DELETE on the collection. A status code or storage call is wrong",
+          zh: "测试依次发送了 POST、PUT、会创建对象的 PUT、对 status 的 PUT、PATCH、DELETE 和删除集合的 DELETE。状态码或对存储的调用与预期不符",
+        },
+      ).toEqual({
+        statusCodes: ["201", "200", "201", "200", "200", "200", "200"],
+        storageCalls: [
           "create default web by alice",
           "update default web",
           "update default new",
@@ -114,10 +120,10 @@ export function routeTests(lab: Builder): void {
           'delete default web {"gracePeriodSeconds":0}',
           "deletecollection default",
         ],
-      ]);
+      });
       t.expect(answered.slice(0, 2), {
-        en: "The objects in the answers to POST and PUT. They must be what the storage returned",
-        zh: "POST 和 PUT 的响应里的对象：应当是存储返回的对象",
+        en: "The responses to POST and PUT should contain the objects that the storage returned",
+        zh: "POST 和 PUT 的响应应是存储返回的对象",
       }).toEqual([body, body]);
     },
   );
@@ -125,8 +131,8 @@ export function routeTests(lab: Builder): void {
   lab.test(
     "route.watch",
     {
-      en: "The answer to a watch is a stream, with one event per line",
-      zh: "watch 是一个持续的响应体：每行一个事件",
+      en: "A watch response is a stream with one event per line",
+      zh: "watch 的响应是流，每行一个事件",
     },
     async (t) => {
       const scene = routed(t);
@@ -135,8 +141,8 @@ export function routeTests(lab: Builder): void {
       const response = begun.now();
       if (typeof response === "string" || typeof response.body === "string") {
         t.expect(told(answerOf(response)), {
-          en: "The answer to a watch has a body that is not a stream. Use watchResponse",
-          zh: "watch 得到的响应体不是流；用 watchResponse 生成",
+          en: "The body of a watch response should be a stream. Build it with watchResponse",
+          zh: "watch 的响应体应是流，请用 watchResponse 生成",
         }).toBe("200 with a stream");
         return;
       }
@@ -153,28 +159,33 @@ export function routeTests(lab: Builder): void {
         })(),
       );
       t.expect(
-        [
-          response.status,
-          read.kind === "resolved"
-            ? read.value
-            : read.kind === "rejected"
-              ? `the body breaks: ${String(read.error)}`
-              : "the body never ends",
-          scene.calls,
-        ],
         {
-          en: "The status code, the events in the body, and the calls to the storage",
-          zh: "状态码、响应体中的事件，以及存储收到的调用",
+          status: response.status,
+          events:
+            read.kind === "resolved"
+              ? read.value
+              : read.kind === "rejected"
+                ? `the body breaks: ${String(read.error)}`
+                : "the body never ends",
+          storageCalls: scene.calls,
         },
-      ).toEqual([200, ["ADDED", "DELETED"], ['watch default {"resourceVersion":"7"}']]);
+        {
+          en: "A watch should call the storage's watch method and stream its events with the status 200",
+          zh: "watch 请求应调用存储的 watch 方法，返回 200 并以流的形式发送事件",
+        },
+      ).toEqual({
+        status: 200,
+        events: ["ADDED", "DELETED"],
+        storageCalls: ['watch default {"resourceVersion":"7"}'],
+      });
     },
   );
 
   lab.test(
     "route.unknown",
     {
-      en: "An unknown resource gets a 404, an unsupported verb a 405",
-      zh: "没有提供的资源是 404；资源不支持的操作是 405",
+      en: "An unknown resource gets a 404, and an unsupported verb gets a 405",
+      zh: "未知资源返回 404，不支持的动词返回 405",
     },
     async (t) => {
       const scene = routed(t);
@@ -188,31 +199,37 @@ export function routeTests(lab: Builder): void {
         ["DELETE", `${pods}/web/status`, "405 MethodNotAllowed"],
       ] as const)
         t.expect(toldWithCause(await scene.send(request(method, url))), {
-          en: `The answer to ${method} ${url}`,
-          zh: `${method} ${url} 得到的响应`,
+          en: `${method} ${url} got the wrong response`,
+          zh: `${method} ${url} 的响应不对`,
         }).toBe(expected);
-      t.expect([told(await scene.send(request("GET", "/healthz"))), scene.calls], {
-        en: "The answer to /healthz, which must go to otherwise, and all calls to the storage so far: there must be none",
-        zh: "请求 /healthz 得到的响应（应当来自 otherwise），以及到此为止对存储的调用（应当一次也没有）",
-      }).toEqual(["200", []]);
+      t.expect(
+        { response: told(await scene.send(request("GET", "/healthz"))), storageCalls: scene.calls },
+        {
+          en: "/healthz should go to the fallback handler, and no request so far should have called the storage",
+          zh: "/healthz 应交给 otherwise 处理，且到目前为止都不应调用存储",
+        },
+      ).toEqual({ response: "200", storageCalls: [] });
     },
   );
 
   lab.test(
     "route.named",
     {
-      en: "An object created at a path with a name gets that name",
-      zh: "在带名称的路径上创建的对象就用这个名称",
+      en: "A created object takes its name from the path, if the path has one",
+      zh: "路径中带有名称时，创建的对象使用该名称",
     },
     async (t) => {
       const scene = routed(t);
       const answer = await scene.send(
         request("POST", `${pods}/web/binding`, { body: { target: { name: "n1" } } }),
       );
-      t.expect([toldWithCause(answer), scene.calls], {
-        en: "A POST of pods/web/binding whose body contains no name: the answer, and the call to the storage of pods/binding",
-        zh: "对 pods/web/binding 的 POST，请求体里没有 Pod 的名称：得到的响应，以及 pods/binding 的存储收到的调用",
-      }).toEqual(["201", ["bind default web"]]);
+      t.expect(
+        { response: toldWithCause(answer), storageCalls: scene.calls },
+        {
+          en: "A POST to pods/web/binding has no name in its body. The storage should get the name web from the path",
+          zh: "POST pods/web/binding 的请求体里没有名称。存储应收到路径中的名称 web",
+        },
+      ).toEqual({ response: "201", storageCalls: ["bind default web"] });
     },
   );
 }
@@ -221,8 +238,8 @@ export function bodyTests(lab: Builder): void {
   lab.test(
     "route.bodies",
     {
-      en: "A body that is not an object gets a 400, an unknown format a 415",
-      zh: "请求体不是对象为 400，格式未知为 415",
+      en: "A body that is not an object gets a 400, and an unknown content type gets a 415",
+      zh: "请求体不是对象时返回 400，内容类型未知时返回 415",
     },
     async (t) => {
       const scene = routed(t);
@@ -273,8 +290,8 @@ export function bodyTests(lab: Builder): void {
         ],
       ] as const)
         t.expect(toldWithCause(await scene.send(sent)), {
-          en: `The answer to a body that is ${what}`,
-          zh: `请求体：${zh}。得到的响应`,
+          en: `A body that is ${what} got the wrong response`,
+          zh: `响应与预期不符。请求体：${zh}`,
         }).toBe(expected);
     },
   );
@@ -282,8 +299,8 @@ export function bodyTests(lab: Builder): void {
   lab.test(
     "route.errors",
     {
-      en: "A StatusError from the storage is the answer; any other error is rethrown",
-      zh: "存储的拒绝变成带状态码的 Status；存储的异常则是 panic",
+      en: "A StatusError from the storage becomes the response, and other errors are rethrown",
+      zh: "存储抛出的 StatusError 转换成响应，其他异常继续抛出",
     },
     async (t) => {
       const cases: [() => Error, string][] = [
@@ -301,14 +318,17 @@ export function bodyTests(lab: Builder): void {
       for (const [refuse, expected] of cases) {
         const scene = routed(t, refuse);
         const answer = await scene.send(request("GET", `${pods}/web`));
-        t.expect([told(answer), scene.warnings.length], {
-          en: `The storage throws ${String(refuse())}: the answer, and the warnings about a panic`,
-          zh: `存储抛出 ${String(refuse())}：响应，以及 panic 警告数`,
-        }).toEqual([expected, expected === "500 InternalError" ? 1 : 0]);
+        t.expect(
+          { response: told(answer), warnings: scene.warnings.length },
+          {
+            en: `The storage throws ${String(refuse())}. A StatusError should become the response, and only other errors should reach panic recovery`,
+            zh: `存储抛出 ${String(refuse())}。StatusError 应转换成响应，只有其他异常才应交给异常恢复过滤器`,
+          },
+        ).toEqual({ response: expected, warnings: expected === "500 InternalError" ? 1 : 0 });
         if (expected.startsWith("429"))
           t.expect(answer.headers["retry-after"], {
-            en: "Retry-After in that answer",
-            zh: "它的 Retry-After",
+            en: "The response should keep the error's Retry-After value",
+            zh: "响应应保留错误中的 Retry-After",
           }).toBe("3");
       }
     },

@@ -8,7 +8,7 @@ export function whoTests(lab: Builder): void {
   lab.test(
     "authn.user",
     {
-      en: "Authentication identifies the user, and removes the credentials",
+      en: "Authentication identifies the user and removes the credentials",
       zh: "认证确定用户，并移除凭据",
     },
     async (t) => {
@@ -18,29 +18,36 @@ export function whoTests(lab: Builder): void {
         user?: { username?: string };
         headers?: Record<string, string>;
       };
-      t.expect([told(answer), user?.username, "authorization" in (headers ?? {})], {
-        en: "A request with alice's token: the answer, the user that the next handler sees, and whether it sees the token",
-        zh: "带 alice 令牌的请求：得到的响应、后面的处理器看到的用户，以及它是否看到令牌",
-      }).toEqual(["200", "alice", false]);
+      t.expect(
+        {
+          response: told(answer),
+          user: user?.username,
+          tokenForwarded: "authorization" in (headers ?? {}),
+        },
+        {
+          en: "A request has alice's token. The next handler should see the user alice, but not the token",
+          zh: "请求带有 alice 的令牌。下一个处理器应看到用户 alice，但看不到令牌",
+        },
+      ).toEqual({ response: "200", user: "alice", tokenForwarded: false });
     },
   );
 
   lab.test(
     "authn.unauthorized",
-    { en: "Missing or invalid credentials get a 401", zh: "没有凭据，或凭据无效：401" },
+    { en: "Missing or invalid credentials get a 401", zh: "凭据缺失或无效时返回 401" },
     async (t) => {
       const scene = behind(t, () => (next) => next);
       t.expect(told(await scene.send(request("GET", pods, { as: "" }))), {
-        en: "A request without a token",
-        zh: "不带令牌的请求",
+        en: "A request without a token should get a 401",
+        zh: "不带令牌的请求应得到 401",
       }).toBe("401 Unauthorized");
       t.expect(told(await scene.send(request("GET", pods, { as: "bad" }))), {
-        en: "A request whose token the authenticator rejects",
-        zh: "令牌被认证器拒绝的请求",
+        en: "A request whose token the authenticator rejects should get a 401",
+        zh: "令牌被认证器拒绝时，请求应得到 401",
       }).toBe("401 Unauthorized");
       t.expect((await scene.send(request("GET", pods, { as: "bad" }))).message, {
-        en: "The message of the 401. It must not tell a stranger why the token was rejected",
-        zh: "401 的消息。它不应告诉陌生人令牌被拒绝的原因",
+        en: "The 401's message should not reveal why the token was rejected",
+        zh: "401 的消息不应透露令牌被拒绝的原因",
       }).toBe("Unauthorized");
     },
   );
@@ -54,8 +61,8 @@ export function whoTests(lab: Builder): void {
     async (t) => {
       const { scene } = holding(t, () => (next) => next);
       t.expect(told(await scene.send(request("GET", pods, { "x-fail": "1" }))), {
-        en: "alice's token is valid, but the handler after authentication throws. withAuthentication must only catch errors of the authenticator, and let this one pass",
-        zh: "alice 的令牌有效，而认证后面的处理器抛出异常。withAuthentication 只处理认证器的拒绝，这个异常要照样往外抛",
+        en: "alice's token is valid, but the next handler throws. withAuthentication should catch only the authenticator's errors, and let this one propagate",
+        zh: "alice 的令牌有效，但下一个处理器抛出了异常。withAuthentication 只应捕获认证器的错误，这个异常要继续抛出",
       }).toBe("no answer: Error: the handler fails");
     },
   );
@@ -63,7 +70,7 @@ export function whoTests(lab: Builder): void {
   lab.test(
     "authn.passes-on",
     {
-      en: "Only an authenticated request is passed on, with everything but its credentials",
+      en: "Only authenticated requests are forwarded, with just their credentials removed",
       zh: "只有通过认证的请求才会继续传递，除凭据之外的内容都保留",
     },
     async (t) => {
@@ -84,8 +91,8 @@ export function whoTests(lab: Builder): void {
           context,
         );
         t.expect([passed, context.user], {
-          en: `The authenticator returns ${known ? "alice" : "undefined"}. The requests that reach the next handler, and the user in the context that the filter was given`,
-          zh: `认证器返回 ${known ? "alice" : "undefined"}。到达下一个 handler 的请求，以及传给过滤器的那个 context 里的用户`,
+          en: `The authenticator returns ${known ? "alice" : "undefined"}. Only an authenticated request should be forwarded, with its user stored in the original context object`,
+          zh: `认证器返回 ${known ? "alice" : "undefined"}。只有通过认证的请求才应继续传递，并且用户要存入原来的 context 对象`,
         }).toEqual(known ? [[request("POST", pods, rest)], alice] : [[], undefined]);
       }
     },
@@ -94,8 +101,8 @@ export function whoTests(lab: Builder): void {
   lab.test(
     "authz.asks",
     {
-      en: "Authorization passes everything it knows to the authorizer",
-      zh: "询问授权器时，附上全部已知信息",
+      en: "The authorizer receives all of the request's attributes",
+      zh: "授权器会收到请求的全部属性",
     },
     async (t) => {
       const asked: unknown[] = [];
@@ -132,12 +139,15 @@ export function whoTests(lab: Builder): void {
       const answer = await scene.send(
         request("PUT", "/apis/apps/v1/namespaces/shop/deployments/web/scale", { body: {} }),
       );
-      t.expect([told(answer), asked], {
-        en: "A PUT of the scale of a Deployment: the answer, and the attributes that the authorizer received",
-        zh: "对某个 Deployment 的 scale 发起 PUT：得到的响应，以及授权器收到的询问",
-      }).toEqual([
-        "200",
-        [
+      t.expect(
+        { response: told(answer), attributes: asked },
+        {
+          en: "For a PUT to a Deployment's scale subresource, the authorizer should receive all of the request's attributes",
+          zh: "对 Deployment 的 scale 子资源发起 PUT，授权器应收到请求的全部属性",
+        },
+      ).toEqual({
+        response: "200",
+        attributes: [
           {
             username: "alice",
             verb: "update",
@@ -150,7 +160,7 @@ export function whoTests(lab: Builder): void {
             path: "/apis/apps/v1/namespaces/shop/deployments/web/scale",
           },
         ],
-      ]);
+      });
       for (const [url, expected] of [
         [
           "/apis/batch/v2/jobs?watch=1",
@@ -174,8 +184,8 @@ export function whoTests(lab: Builder): void {
         t.expect(
           { user, resourceRequest, verb, apiVersion, path },
           {
-            en: `Attributes that the authorizer received for GET ${url}`,
-            zh: `GET ${url} 时鉴权器收到的属性`,
+            en: `The authorizer received the wrong attributes for GET ${url}`,
+            zh: `GET ${url} 时，授权器收到的属性不对`,
           },
         ).toEqual({ user: alice, ...expected });
       }
@@ -185,8 +195,8 @@ export function whoTests(lab: Builder): void {
   lab.test(
     "authz.forbidden",
     {
-      en: "Only Allow lets a request through; otherwise the answer is a 403 with Kubernetes' message",
-      zh: "不允许就是 403，措辞与上游一致；没有意见等于不允许",
+      en: "Any decision other than Allow gets a 403 with Kubernetes' standard message",
+      zh: "只有 Allow 才放行，否则返回 403，消息与 Kubernetes 一致",
     },
     async (t) => {
       const scene = behind(
@@ -222,10 +232,13 @@ export function whoTests(lab: Builder): void {
       ] as const;
       for (const [method, url, message] of cases) {
         const answer = await scene.send(request(method, url));
-        t.expect([told(answer), answer.message], {
-          en: `The answer to ${method} ${url} by alice, who has no permission`,
-          zh: `alice 无权执行 ${method} ${url}，得到的响应`,
-        }).toEqual(["403 Forbidden", message]);
+        t.expect(
+          { response: told(answer), message: answer.message },
+          {
+            en: `alice has no permission for ${method} ${url}, so she should get a 403 with the standard message`,
+            zh: `alice 无权执行 ${method} ${url}，应得到 403 和标准格式的消息`,
+          },
+        ).toEqual({ response: "403 Forbidden", message });
       }
       const start = 'forbidden: User "alice" cannot post path "/metrics"';
       for (const [result, message] of [
@@ -238,10 +251,13 @@ export function whoTests(lab: Builder): void {
           sent,
           contextOf(t, sent),
         );
-        t.expect([answer.message, passed.length], {
-          en: `The authorizer answers ${JSON.stringify(result)} to POST /metrics?x=1. The message of the 403, and how often the next handler was called`,
-          zh: `鉴权器对 POST /metrics?x=1 返回 ${JSON.stringify(result)}。403 的消息，以及下一个 handler 被调用的次数`,
-        }).toEqual([message, 0]);
+        t.expect(
+          { message: answer.message, nextCalls: passed.length },
+          {
+            en: `The authorizer returns ${JSON.stringify(result)} for POST /metrics?x=1. The filter should respond with the standard 403 message, without calling the next handler`,
+            zh: `授权器对 POST /metrics?x=1 返回 ${JSON.stringify(result)}。应返回标准格式的 403 消息，且不调用下一个处理器`,
+          },
+        ).toEqual({ message, nextCalls: 0 });
       }
     },
   );

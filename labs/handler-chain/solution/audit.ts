@@ -1,7 +1,10 @@
 import type { Clock, Filter } from "@reconcile/api";
 import { isLongRunning } from "./long_running";
 
-/** One line of the audit log (audit.k8s.io/v1 Event, shortened). Times are virtual milliseconds. */
+/**
+ * An audit log entry (a simplified audit.k8s.io/v1 Event). Times are in milliseconds of simulated
+ * time.
+ */
 export interface AuditEvent {
   readonly stage: "RequestReceived" | "ResponseStarted" | "ResponseComplete" | "Panic";
   readonly verb: string;
@@ -13,7 +16,7 @@ export interface AuditEvent {
   readonly time: number;
 }
 
-/** Where audit events go. */
+/** Receives audit events. */
 export type AuditSink = (event: AuditEvent) => void;
 
 /**

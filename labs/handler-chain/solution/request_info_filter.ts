@@ -1,7 +1,9 @@
 import type { Filter } from "@reconcile/api";
 import { requestInfoOf } from "./request_info";
 
-/** Reads method and path once, for everybody behind it. */
+/**
+ * Parses the method and path once, and stores the result in `context.info` for the inner handlers.
+ */
 export function withRequestInfo(): Filter {
   return (next) => (request, context) => {
     context.info = requestInfoOf(request);

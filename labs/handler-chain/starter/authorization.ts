@@ -8,14 +8,14 @@ import type {
 } from "@reconcile/api";
 import { errorResponse } from "./responses";
 
-/** Stage 2. Asks the authorizer whether the user may do this. */
+/** Stage 2. Asks the authorizer whether the user is allowed to make the request. */
 export function withAuthorization(authorizer: Authorizer): Filter {
   return (next) => async (request, context) => {
     return next(request, context);
   };
 }
 
-/** The 403 with Kubernetes' message. Impersonation needs it too. */
+/** Builds a 403 error with Kubernetes' standard message. The impersonation filter uses it too. */
 export function forbidden(attributes: AuthorizerAttributes, reason = ""): StatusError {
   throw new Error("not written yet: forbidden");
 }

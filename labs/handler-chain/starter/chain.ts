@@ -16,7 +16,7 @@ import { withPanicRecovery } from "./panic_recovery";
 import { withRequestInfo } from "./request_info_filter";
 import { withTimeout } from "./timeout";
 
-/** The parts that a server's chain needs. */
+/** The dependencies and settings of a handler chain. */
 export interface ChainConfig {
   readonly clock: Clock;
   readonly log: Log;
@@ -28,7 +28,7 @@ export interface ChainConfig {
   readonly requestTimeout?: number;
 }
 
-/** Stage 5. The order of the filters, from the outermost to the innermost. */
+/** Stage 5. Lists the filters in order, from outermost to innermost. */
 export function buildHandlerChain(config: ChainConfig, handler: RequestHandler): RoundTripper {
   const { clock, log, authenticator, authorizer, audit, limits, requestTimeout = 60_000 } = config;
   const filters: Filter[] = [withRequestInfo()];

@@ -9,14 +9,17 @@ import type {
 import { forbidden } from "./authorization";
 import { errorResponse } from "./responses";
 
-/** Stage 3. Lets one user act as another, if the authorizer allows it. */
+/** Stage 3. Lets one user impersonate another, if the authorizer allows it. */
 export function withImpersonation(authorizer: Authorizer): Filter {
   return (next) => async (request, context) => {
     return next(request, context);
   };
 }
 
-/** Namespace and name of a service account; undefined if the user is not one. */
+/**
+ * Returns a service account's namespace and name, or undefined if the user is not a service
+ * account.
+ */
 function serviceAccount(
   username: string,
 ): { readonly namespace: string; readonly name: string } | undefined {

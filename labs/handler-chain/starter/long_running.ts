@@ -2,7 +2,10 @@ import type { RequestInfo } from "@reconcile/api";
 
 const longRunningSubresources = ["attach", "exec", "log", "portforward", "proxy"];
 
-/** Requests that stay open as long as the client listens. They do not count towards the limits and have no timeout (BasicLongRunningRequestCheck). */
+/**
+ * Whether a request stays open for as long as the client listens. Such requests are exempt from the
+ * in-flight limits and the timeout (BasicLongRunningRequestCheck).
+ */
 export function isLongRunning({ verb, subresource, isResourceRequest }: RequestInfo): boolean {
   return (
     verb === "watch" ||

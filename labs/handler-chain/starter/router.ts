@@ -20,11 +20,10 @@ import { queryOf } from "./query";
 import { errorResponse, objectResponse, watchResponse } from "./responses";
 
 /**
- * Stage 6. The innermost handler: finds the resource for a request, and calls
- * the method for its verb.
+ * Stage 6. The innermost handler. Finds the requested resource and calls the storage method for the
+ * verb.
  *
- * @param otherwise answers requests that are not about a resource, such as
- * /healthz and discovery
+ * @param otherwise handles non-resource requests, such as /healthz and discovery
  */
 export function routeTo(
   resources: readonly ServedResource[],
@@ -35,12 +34,15 @@ export function routeTo(
   };
 }
 
-/** A subresource such as pods/web/binding is created for the object in its path. */
+/**
+ * Sets the object's name from the path. For example, a POST to pods/web/binding creates a binding
+ * named web.
+ */
 function named(object: KubernetesObject, name: string): KubernetesObject {
   return name === "" ? object : { ...object, metadata: { ...object.metadata, name } };
 }
 
-/** The options in the query. */
+/** Parses the options from the query string. */
 function optionsOf(url: string): ListOptions & { dryRun?: string[] } {
   const { query, all } = queryOf(url);
   const text = (name: string) => (query.has(name) ? { [name]: query.get(name) } : {});
@@ -82,7 +84,7 @@ function mediaType({ headers }: HttpRequest): string {
   return (headers["content-type"] ?? "application/json").split(";")[0]?.trim() ?? "";
 }
 
-/** The body, parsed as an object. */
+/** Parses the request body as an object. */
 function bodyOf<T>(request: HttpRequest, accepted: readonly string[] = ["application/json"]): T {
   return JSON.parse(request.body ?? "") as T;
 }
