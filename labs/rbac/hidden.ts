@@ -98,12 +98,12 @@ function randomObjects(random: Random): RBACObjects {
 
 /** Run on the server only: random rules, bindings and questions, compared with the reference, which is asked first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
-  lab.group("rules", { en: "Stage 1: a rule", zh: "阶段 1：一条规则" }, () => {
+  lab.group("rules", { en: "Stage 1: matching a rule", zh: "阶段 1：匹配规则" }, () => {
     lab.test(
       "hidden.any-rule",
       {
-        en: "Random rules give the same answers as in the reference solution",
-        zh: "任意规则允许的内容都与参考实现一致",
+        en: "Random rules give the same results as in the reference solution",
+        zh: "随机规则的匹配结果与参考实现一致",
       },
       (t) =>
         t.seeds(4, () => {
@@ -112,8 +112,8 @@ export default suite<Modules>((lab) => {
             const [rule, question] = [randomRule(random), randomQuestion(random)];
             const [expected, words] = [ruleAllows(rule, question), asked(question)];
             t.expect(t.student.rules.ruleAllows(rule, question), {
-              en: `A random rule and a request: ${words}`,
-              zh: `随机规则，询问：${words}`,
+              en: `For a random rule, ruleAllows disagrees with the reference solution on this request: ${words}`,
+              zh: `对一条随机规则，ruleAllows 的结果与参考实现不一致。请求是 ${words}`,
             }).toBe(expected);
           }
         }),
@@ -125,7 +125,7 @@ export default suite<Modules>((lab) => {
       "hidden.any-bindings",
       {
         en: "Random bindings give the same decisions and reasons as in the reference solution",
-        zh: "任意对象、任意问题：决定和原因都与参考实现一致",
+        zh: "随机绑定的授权结果和原因与参考实现一致",
       },
       (t) =>
         t.seeds(6, async () => {
@@ -147,8 +147,8 @@ export default suite<Modules>((lab) => {
               own.authorize(questions[i]!),
             );
             t.expect([decision, reason], {
-              en: `Random bindings and a request: ${words}`,
-              zh: `随机的绑定，询问：${words}`,
+              en: `With random bindings, the decision or reason differs from the reference solution's for this request: ${words}`,
+              zh: `使用随机绑定时，授权结果或原因与参考实现不一致。请求是 ${words}`,
             }).toEqual(answer);
           }
         }),
@@ -160,7 +160,7 @@ export default suite<Modules>((lab) => {
       "hidden.any-cover",
       {
         en: "covers() gives the same results for random rules as the reference solution",
-        zh: "任意规则的覆盖结果和缺少的单元都与参考实现一致",
+        zh: "随机规则的 covers 结果与参考实现一致",
       },
       (t) =>
         t.seeds(4, () => {
@@ -188,8 +188,8 @@ export default suite<Modules>((lab) => {
               return [covered, lines(uncovered)];
             });
             t.expect(answer, {
-              en: "Random rules for owner and servant",
-              zh: "随机的已有规则和待授予规则",
+              en: "For two random sets of rules, covers disagrees with the reference solution",
+              zh: "对两组随机规则，covers 的结果与参考实现不一致",
             }).toEqual(expected);
           }
         }),
@@ -199,7 +199,7 @@ export default suite<Modules>((lab) => {
       "hidden.any-aggregation",
       {
         en: "Random roles are aggregated as in the reference solution",
-        zh: "任意角色的聚合结果都与参考实现一致",
+        zh: "随机角色的聚合结果与参考实现一致",
       },
       (t) =>
         t.seeds(4, () => {
@@ -232,8 +232,8 @@ export default suite<Modules>((lab) => {
           };
           const expected = aggregatedRules(target, all).map(ruleText);
           t.expect(t.student.aggregation.aggregatedRules(target, all).map(ruleText), {
-            en: "The rules of a role that selects random other roles",
-            zh: "选中随机角色的聚合角色的规则",
+            en: "For a random set of roles, aggregatedRules disagrees with the reference solution",
+            zh: "对一组随机角色，aggregatedRules 的结果与参考实现不一致",
           }).toEqual(expected);
         }),
     );

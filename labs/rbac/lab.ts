@@ -4,12 +4,12 @@ export default defineLab({
   id: "rbac",
   title: { en: "Build access control with RBAC", zh: "实现 RBAC：谁能做什么" },
   summary: {
-    en: "Rules, bindings and the authorizer that reads them; the authenticators that identify the user; and the checks that stop users from granting permissions they do not have.",
-    zh: "规则、绑定和依据它们作判断的授权器，识别用户的认证器，以及防止用户授予自己没有的权限的检查。",
+    en: "Write the RBAC authorizer, the authenticators that identify users, and the checks that stop users from granting permissions they do not have.",
+    zh: "实现 RBAC 授权器、识别用户的认证器，以及防止用户越权授予权限的检查。",
   },
   built: {
-    en: "You have built the authorizer that answers kubectl auth can-i, and the check that keeps people from giving themselves more rights than they have.",
-    zh: "你实现了回答 kubectl auth can-i 的授权器，以及防止用户给自己提权的检查。",
+    en: "You have built the authorizer behind kubectl auth can-i, and the checks that prevent privilege escalation.",
+    zh: "你实现了 kubectl auth can-i 背后的授权器，以及防止提权的检查。",
   },
   stages: { rules: 12, bindings: 25, authn: 15, giving: 18, granting: 25 },
   points: 30,

@@ -10,13 +10,15 @@ import type { Modules } from "./behaviours/student";
 import { unionTests } from "./behaviours/union";
 
 export default suite<Modules>((lab) => {
-  lab.group("rules", { en: "Stage 1: a rule", zh: "阶段 1：一条规则" }, () => ruleTests(lab));
+  lab.group("rules", { en: "Stage 1: matching a rule", zh: "阶段 1：匹配规则" }, () =>
+    ruleTests(lab),
+  );
   lab.group("bindings", { en: "Stage 2: bindings", zh: "阶段 2：绑定" }, () => {
     bindingTests(lab);
     resolvingTests(lab);
     unionTests(lab);
   });
-  lab.group("authn", { en: "Stage 3: who is asking", zh: "阶段 3：请求来自谁" }, () =>
+  lab.group("authn", { en: "Stage 3: authentication", zh: "阶段 3：认证" }, () =>
     authenticationTests(lab),
   );
   lab.group("giving", { en: "Stage 4: comparing rules", zh: "阶段 4：比较规则" }, () => {

@@ -236,7 +236,7 @@ export function accountingTests(lab: Builder): void {
           500,
           1,
         ],
-        ["answers 503", "返回 503", async () => ({ ...ok, status: 503 }), 503, 0],
+        ["responds with 503", "返回 503", async () => ({ ...ok, status: 503 }), 503, 0],
       ];
       for (const [en, zh, next, status, expected] of cases) {
         let warnings = 0;

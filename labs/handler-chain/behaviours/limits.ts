@@ -28,7 +28,7 @@ export function limitTests(lab: Builder): void {
           en: "The limit is two reads and one write. Three reads and two writes arrive before any of them finishes. The last of each kind should get a 429",
           zh: "上限为两个读、一个写。三个读和两个写先后到达，都还没结束。最后一个读和最后一个写应得到 429",
         },
-      ).toEqual({ reads: ["under way", "under way", "429"], writes: ["under way", "429"] });
+      ).toEqual({ reads: ["in flight", "in flight", "429"], writes: ["in flight", "429"] });
       t.expect(answerOf(reads[2]?.now() ?? "no request").headers["retry-after"], {
         en: "The rejected read should have the header Retry-After: 1",
         zh: "被拒绝的读请求应带有 Retry-After: 1",
@@ -79,7 +79,7 @@ export function limitTests(lab: Builder): void {
       t.expect(codes(begun), {
         en: "The limit is one read. alice starts a watch, a log request and a read, and then a system:masters user starts a read. All four should be in flight",
         zh: "上限为一个读。alice 依次发起 watch、日志请求和读请求，随后 system:masters 的用户也发起读请求。四个请求都应在处理中",
-      }).toEqual(["under way", "under way", "under way", "under way"]);
+      }).toEqual(["in flight", "in flight", "in flight", "in flight"]);
     },
   );
 
@@ -101,12 +101,12 @@ export function limitTests(lab: Builder): void {
       t.expect(codes(begun), {
         en: "After 59.999 s, the read and the watch should both still be in flight",
         zh: "59.999 秒时，读请求和 watch 都应仍在处理中",
-      }).toEqual(["under way", "under way"]);
+      }).toEqual(["in flight", "in flight"]);
       await scene.sim.advance(2);
       t.expect(codes(begun), {
         en: "After 60 s, the read should time out and the watch should stay open",
         zh: "超过 60 秒后，读请求应超时，watch 应继续保持",
-      }).toEqual(["504 Timeout", "under way"]);
+      }).toEqual(["504 Timeout", "in flight"]);
       release();
       await scene.sim.advance(1);
       t.expect(told(await scene.send(request("GET", pods))), {

@@ -137,7 +137,7 @@ export function routeTests(lab: Builder): void {
     async (t) => {
       const scene = routed(t);
       const begun = scene.begin(request("GET", `${pods}?watch=true&resourceVersion=7`));
-      await scene.sim.run({ until: () => begun.now() !== "under way" });
+      await scene.sim.run({ until: () => begun.now() !== "in flight" });
       const response = begun.now();
       if (typeof response === "string" || typeof response.body === "string") {
         t.expect(told(answerOf(response)), {

@@ -144,7 +144,7 @@ export class Scene {
 
   /** Begins a request and does not wait for its end. */
   begin(request: HttpRequest): { now(): HttpResponse | string } {
-    let state: HttpResponse | string = "under way";
+    let state: HttpResponse | string = "in flight";
     this.#thrown = undefined;
     this.#roundTrip(request).then(
       (response) => {
@@ -161,7 +161,7 @@ export class Scene {
   /** Sends a request and waits until it is over: status and body, or what became of it. */
   async send(request: HttpRequest): Promise<Answer> {
     const begun = this.begin(request);
-    await this.sim.run({ until: () => begun.now() !== "under way", maxEvents: 2_000 });
+    await this.sim.run({ until: () => begun.now() !== "in flight", maxEvents: 2_000 });
     return {
       ...answerOf(begun.now()),
       ...(this.#thrown === undefined ? {} : { thrown: this.#thrown }),

@@ -1,7 +1,7 @@
 import type { Filter, HttpResponse } from "@reconcile/api";
 import { isLongRunning } from "./long_running";
 
-/** How many requests may be under way at once. The defaults are kube-apiserver's. */
+/** How many requests may be in flight at once. The defaults are kube-apiserver's. */
 export interface InFlightLimits {
   readonly readOnly: number;
   readonly mutating: number;

@@ -5,7 +5,7 @@ import { frameLabel } from "@/labs/world/view/words";
 import styles from "./lens.module.css";
 
 const words: Readonly<Record<Locale, { readonly title: string; readonly none: string }>> = {
-  en: { title: "The path of the requests so far", none: "no request yet" },
+  en: { title: "Request steps so far", none: "no request yet" },
   zh: { title: "请求经过的步骤（可以看到的部分）", none: "还没有请求" },
 };
 

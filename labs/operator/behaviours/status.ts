@@ -174,11 +174,11 @@ export function statusTests(lab: Builder): void {
         const given = members?.join(", ");
         t.expect(conditionOf(status, "Available")?.status, {
           en: given
-            ? `Available, when etcd's members are: ${given}. A learner has no vote`
-            : "Available, when no member answers",
+            ? `etcd's members are: ${given}. Available should be ${expected}, counting only voting members`
+            : "Available should be False when no member responds",
           zh: given
-            ? `etcd 的成员依次是 ${given} 时的 Available。learner 没有投票权`
-            : "没有成员响应时的 Available",
+            ? `etcd 的成员依次是 ${given}。只统计有投票权的成员，Available 应为 ${expected}`
+            : "没有成员响应时，Available 应为 False",
         }).toBe(expected);
         if (members !== undefined)
           t.expect(status?.memberCount, {

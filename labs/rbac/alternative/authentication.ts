@@ -8,7 +8,7 @@ import {
 import { UnionAuthenticator } from "./union_authenticator";
 
 export interface AuthenticationConfig {
-  /** Users by token. */
+  /** Maps each token to its user. */
   readonly tokens: ReadonlyMap<string, UserInfo>;
   /** Whether a request without credentials is accepted as `system:anonymous`. */
   readonly anonymous: boolean;

@@ -11,12 +11,12 @@ import type {
 import { covers } from "./covers";
 import type { RuleResolver } from "./resolver";
 
-/** The request to write a role or a binding. */
+/** A request to create or update a role or binding. */
 export interface GrantRequest {
   readonly user: UserInfo;
   /** `""` for ClusterRoles and ClusterRoleBindings. */
   readonly namespace: string;
-  /** The name in the path of the request; `""` for a create. */
+  /** The name in the request path, or `""` for a create. */
   readonly name: string;
 }
 

@@ -9,7 +9,7 @@ import type {
 } from "@reconcile/api";
 import { appliesTo } from "./subjects";
 
-/** The RBAC objects that an API server knows. */
+/** The cluster's RBAC objects. */
 export interface RBACObjects {
   readonly roles: readonly Role[];
   readonly clusterRoles: readonly ClusterRole[];
@@ -17,7 +17,10 @@ export interface RBACObjects {
   readonly clusterRoleBindings: readonly ClusterRoleBinding[];
 }
 
-/** A rule that a user has, and the reason: `RoleBinding "x/shop" of Role "y" to User "z"`. */
+/**
+ * A rule granted to a user, and the reason it was granted, such as `RoleBinding "x/shop" of Role
+ * "y" to User "z"`.
+ */
 export interface Granted {
   readonly rule: PolicyRule;
   readonly reason: string;

@@ -66,8 +66,8 @@ export function authenticationTests(lab: Builder): void {
           }),
         ],
         {
-          en: "A certificate of system:node:n1 with two organizations; no certificate; a certificate without a common name",
-          zh: "system:node:n1 的证书，带两个 O；没有证书；证书没有 CN",
+          en: "A certificate should identify its user and groups. With no certificate or no common name, the result should be undefined (shown as nobody)",
+          zh: "应从证书得到用户和组。没有证书或证书没有 CN 时，应返回 undefined（显示为 nobody）",
         },
       ).toEqual([
         "certificate of system:node:n1: system:node:n1 [east, system:nodes]",
@@ -81,7 +81,7 @@ export function authenticationTests(lab: Builder): void {
     "authn.token",
     {
       en: "A valid bearer token identifies its user, an unknown one is rejected, and other credentials are ignored",
-      zh: "Bearer 令牌代表它的所有者；未知的令牌要拒绝，其他类型的凭据则忽略",
+      zh: "有效的 Bearer 令牌对应其用户，未知的令牌被拒绝，其他凭据被忽略",
     },
     async (t) => {
       const ask = asker(t);
@@ -104,8 +104,8 @@ export function authenticationTests(lab: Builder): void {
             ? "no header authorization"
             : `authorization: ${authorization}`;
         t.expect(await ask(words, make, authorization === undefined ? {} : { authorization }), {
-          en: `The user for ${words}`,
-          zh: `请求${authorization === undefined ? "没有 authorization 头" : `带有 ${words}`}，来自谁？`,
+          en: `BearerTokenAuthenticator returned the wrong result for ${words}`,
+          zh: `请求${authorization === undefined ? "没有 authorization 头" : `带有 ${words}`}，BearerTokenAuthenticator 的结果不对`,
         }).toBe(`${words}: ${expected}`);
       }
     },
@@ -115,7 +115,7 @@ export function authenticationTests(lab: Builder): void {
     "authn.union",
     {
       en: "If one authenticator rejects a token, the next one may still accept it",
-      zh: "逐个询问认证器：一个拒绝了，后面的仍可能认出用户",
+      zh: "令牌被一个认证器拒绝后，下一个仍可能接受",
     },
     async (t) => {
       const ask = asker(t);
@@ -139,8 +139,8 @@ export function authenticationTests(lab: Builder): void {
           await ask("nobody, and nobody", of(silent, silent), {}),
         ],
         {
-          en: "The result of a union of authenticators, which answer in turn: undefined, alice, bob; an error, alice; an error, undefined, an error; undefined, undefined",
-          zh: "UnionAuthenticator 的结果，其中各认证器依次回答：不认识、alice、bob；拒绝、alice；拒绝、不认识、拒绝；不认识、不认识",
+          en: "UnionAuthenticator should return the first user found. Failing that, it should reject with all the errors, or return undefined if there were none",
+          zh: "UnionAuthenticator 应返回第一个识别出的用户。识别不出时，有错误就合并抛出，没有错误就返回 undefined",
         },
       ).toEqual([
         "nobody, then alice, then bob: alice []",
@@ -158,8 +158,8 @@ export function authenticationTests(lab: Builder): void {
           await ask("second", () => union, {}),
         ],
         {
-          en: "Two requests to the same union. Its only authenticator rejects the first, and finds no credentials in the second",
-          zh: "同一个 union 处理两个请求。它唯一的认证器拒绝了第一个，在第二个里没有找到凭据",
+          en: "A union's only authenticator rejects the first request and finds no credentials in the second. The first error should not affect the second request",
+          zh: "UnionAuthenticator 里唯一的认证器拒绝了第一个请求，在第二个请求里没有找到凭据。第一个错误不应影响第二个请求",
         },
       ).toEqual(["first: error: expired", "second: nobody"]);
     },
@@ -168,8 +168,8 @@ export function authenticationTests(lab: Builder): void {
   lab.test(
     "authn.fail-on-error",
     {
-      en: "With failOnError, the first rejection is the result",
-      zh: "设置了 failOnError，第一次拒绝就结束",
+      en: "With failOnError, the union stops at the first rejection",
+      zh: "设置 failOnError 后，遇到第一个错误就停止",
     },
     async (t) => {
       const ask = asker(t);
@@ -187,8 +187,8 @@ export function authenticationTests(lab: Builder): void {
           await ask("failOnError: nobody, then alice", of(silent, constant("alice")), {}),
         ],
         {
-          en: "The result of a union with failOnError, whose authenticators answer: an error, alice; undefined, alice",
-          zh: "设置了 failOnError 的 UnionAuthenticator 的结果，其中各认证器依次回答：拒绝、alice；不认识、alice",
+          en: "With failOnError, UnionAuthenticator should stop at a rejection, but continue past undefined",
+          zh: "设置 failOnError 后，UnionAuthenticator 遇到错误应停止，遇到 undefined 则应继续",
         },
       ).toEqual([
         "failOnError: a rejection, then alice: error: expired",
@@ -200,7 +200,7 @@ export function authenticationTests(lab: Builder): void {
   lab.test(
     "authn.group",
     {
-      en: "Every user but the anonymous one is in system:authenticated, and only once",
+      en: "system:authenticated is added once to every user except the anonymous one",
       zh: "已认证的用户都属于 system:authenticated 组，不重复添加；匿名用户不属于它",
     },
     async (t) => {
@@ -220,8 +220,8 @@ export function authenticationTests(lab: Builder): void {
           await ask("an anonymous user", adder(anonymous), {}),
         ],
         {
-          en: "AuthenticatedGroupAdder around an authenticator that returns: alice, in devs; bob, who is already in the group; undefined; the anonymous user",
-          zh: "AuthenticatedGroupAdder 的结果，里面的认证器分别返回：属于 devs 的 alice；已有该组的 bob；undefined；匿名用户",
+          en: "AuthenticatedGroupAdder should add system:authenticated only to an authenticated user who does not have it yet",
+          zh: "AuthenticatedGroupAdder 只应给已认证、且还不在该组的用户加上 system:authenticated",
         },
       ).toEqual([
         "alice of devs: alice [devs, system:authenticated]",
@@ -242,8 +242,8 @@ export function authenticationTests(lab: Builder): void {
         ["a rejection", rejects("expired"), "error: expired"],
       ] as const)
         t.expect(await ask(words, adder(inner), {}), {
-          en: "The result of AuthenticatedGroupAdder",
-          zh: "AuthenticatedGroupAdder 的结果",
+          en: "AuthenticatedGroupAdder returned the wrong result",
+          zh: "AuthenticatedGroupAdder 的结果不对",
         }).toBe(`${words}: ${expected}`);
     },
   );
@@ -252,7 +252,7 @@ export function authenticationTests(lab: Builder): void {
     "authn.shared-user",
     {
       en: "The group is added to a copy of the user, not to the original object",
-      zh: "返回的用户带上这个组，但不能改动别处保存的用户对象",
+      zh: "组加在用户对象的副本上，不修改原对象",
     },
     async (t) => {
       const users = tokens();
@@ -268,13 +268,16 @@ export function authenticationTests(lab: Builder): void {
           user: { username: "alice", uid: "u-1", extra: { scopes: ["read"] } },
         }),
       }).authenticateRequest(sends({}));
-      t.expect([other?.user.uid, other?.user.extra], {
-        en: "uid and extra of a user after the group was added. They must be kept",
-        zh: "加了组的用户的 uid 和 extra：关于用户的其他信息要保留",
-      }).toEqual(["u-1", { scopes: ["read"] }]);
+      t.expect(
+        { uid: other?.user.uid, extra: other?.user.extra },
+        {
+          en: "Adding the group should preserve the user's uid and extra",
+          zh: "添加组之后，应保留用户的 uid 和 extra",
+        },
+      ).toEqual({ uid: "u-1", extra: { scopes: ["read"] } });
       t.expect(users.get("t-alice")?.groups, {
-        en: "alice's groups in the table of tokens, after she was authenticated once. The table must not change",
-        zh: "alice 认证过一次之后，令牌表里她的组（不应改变）",
+        en: "Authenticating alice should not modify her groups in the token map",
+        zh: "认证 alice 之后，令牌表里她的组不应改变",
       }).toEqual(["devs"]);
     },
   );
@@ -282,8 +285,8 @@ export function authenticationTests(lab: Builder): void {
   lab.test(
     "authn.whole",
     {
-      en: "Certificates come first, then tokens, then the anonymous user; an invalid token is never anonymous",
-      zh: "合在一起：先证书，再令牌，最后匿名；令牌无效绝不当作匿名",
+      en: "newAuthenticator tries certificates, then tokens, then anonymous, and rejects invalid tokens",
+      zh: "newAuthenticator 依次尝试证书、令牌和匿名，令牌无效则拒绝",
     },
     async (t) => {
       const ask = asker(t);
@@ -302,8 +305,8 @@ export function authenticationTests(lab: Builder): void {
           await ask("nothing, anonymous: false", make(false), {}),
         ],
         {
-          en: "A certificate and a token; only a token; no credentials; an unknown token; no credentials, with anonymous: false",
-          zh: "请求来自谁：证书和令牌都有；只有令牌；没有凭据；令牌未知；没有凭据，而且 anonymous 为 false",
+          en: "newAuthenticator should prefer a certificate to a token. It should use the anonymous user only if that is enabled and there are no credentials",
+          zh: "newAuthenticator 应优先使用证书，其次是令牌。只有没有凭据且允许匿名时，才当作匿名用户",
         },
       ).toEqual([
         "a certificate and a token: root [system:authenticated, system:masters]",
@@ -335,8 +338,8 @@ export function authenticationTests(lab: Builder): void {
       ];
       for (const [words, anonymous, shown, expected] of cases)
         t.expect(await ask(words, make(anonymous), shown), {
-          en: `The result of newAuthenticator with anonymous: ${anonymous}`,
-          zh: `anonymous 为 ${anonymous} 时 newAuthenticator 的结果`,
+          en: `With anonymous: ${anonymous}, newAuthenticator returned the wrong result`,
+          zh: `anonymous 为 ${anonymous} 时，newAuthenticator 的结果不对`,
         }).toBe(`${words}: ${expected}`);
     },
   );

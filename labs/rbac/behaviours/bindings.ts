@@ -31,8 +31,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "subjects.kinds",
     {
-      en: "A subject is a user by name, a group, or a service account",
-      zh: "主体可以是按名字指定的用户、组，或 ServiceAccount",
+      en: "A subject can be a user, a group or a service account",
+      zh: "主体可以是用户、组或 ServiceAccount",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -67,7 +67,10 @@ export function bindingTests(lab: Builder): void {
         const applies = await scene.ask(`appliesTo: ${words}`, () =>
           appliesTo(subject, who, namespace),
         );
-        t.expect(applies, { en: `appliesTo: ${words}`, zh: `appliesTo：${words}` }).toBe(expected);
+        t.expect(applies, {
+          en: `appliesTo returned the wrong result for this case: ${words}`,
+          zh: `appliesTo 在这种情况下的结果不对：${words}`,
+        }).toBe(expected);
       }
     },
   );
@@ -75,8 +78,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "subjects.default-namespace",
     {
-      en: "A service account without a namespace is in the binding's namespace; in a ClusterRoleBinding it matches no user",
-      zh: "没写命名空间的 ServiceAccount 属于绑定所在的命名空间；在 ClusterRoleBinding 里则不匹配任何用户",
+      en: "A service account subject defaults to the binding's namespace",
+      zh: "ServiceAccount 主体的命名空间默认与绑定相同",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -99,12 +102,12 @@ export function bindingTests(lab: Builder): void {
           ),
       );
       t.expect(found, {
-        en: "appliesTo(ServiceAccount robot) for the user system:serviceaccount:shop:robot, with different namespaces of the binding",
-        zh: "appliesTo(ServiceAccount robot)，用户是 system:serviceaccount:shop:robot，绑定在不同命名空间时的结果",
+        en: "The subject ServiceAccount robot has no namespace. It should match the user system:serviceaccount:shop:robot only if the binding is in shop. Results for each binding namespace",
+        zh: "主体 ServiceAccount robot 没写命名空间。只有绑定位于 shop 时，它才应匹配用户 system:serviceaccount:shop:robot。绑定位于各命名空间时的结果",
       }).toEqual(['"shop": true', '"bank": false', '"": false']);
       t.expect(nobody, {
-        en: "The same subject without any namespace, for a user with the name system:serviceaccount::robot",
-        zh: "同样的主体，不在任何命名空间，用户自称 system:serviceaccount::robot",
+        en: "If neither the subject nor the binding has a namespace, the subject should not match a user named system:serviceaccount::robot",
+        zh: "主体和绑定都没有命名空间时，不应匹配名为 system:serviceaccount::robot 的用户",
       }).toBe(false);
     },
   );
@@ -112,8 +115,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.cluster-wide",
     {
-      en: "A ClusterRoleBinding applies everywhere: in every namespace, outside them, and for paths",
-      zh: "ClusterRoleBinding 的规则在整个集群有效：每个命名空间、集群范围的资源，以及路径",
+      en: "A ClusterRoleBinding applies to every namespace, cluster-scoped resources and non-resource paths",
+      zh: "ClusterRoleBinding 对所有命名空间、集群范围的资源和非资源路径都有效",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -142,8 +145,8 @@ export function bindingTests(lab: Builder): void {
           wants("get", "nodes n1"),
         ]),
         {
-          en: "The group devs may read pods, nodes and /metrics in the whole cluster. The first five requests are from alice as a member of devs, the last is from alice without a group",
-          zh: "devs 组可以在整个集群里读 Pod、Node 和 /metrics。属于 devs 的 alice 能做什么；最后一问，alice 不属于任何组",
+          en: "A ClusterRoleBinding lets the group devs read pods, nodes and /metrics. alice is in devs for the first five requests, and in no group for the last. A decision is wrong",
+          zh: "ClusterRoleBinding 允许 devs 组读取 Pod、Node 和 /metrics。前五个请求中 alice 属于 devs，最后一个请求中她不属于任何组。授权结果与预期不符",
         },
       ).toEqual([
         "Allow alice: get pods web in shop",
@@ -159,8 +162,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.namespaced",
     {
-      en: "A RoleBinding applies only in its own namespace, whatever kind its role is",
-      zh: "RoleBinding 的规则只在它的命名空间里有效，无论引用的是哪一种角色",
+      en: "A RoleBinding applies only in its own namespace, even if it refers to a ClusterRole",
+      zh: "RoleBinding 只在自己的命名空间里有效，即使引用的是 ClusterRole",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -179,8 +182,8 @@ export function bindingTests(lab: Builder): void {
           wants("get", "pods web", { in: "bank" }),
         ]),
         {
-          en: "A RoleBinding in the namespace shop gives alice the ClusterRole reader",
-          zh: "ClusterRole reader，由命名空间 shop 里的 RoleBinding 绑定给 alice。alice 能做什么",
+          en: "A RoleBinding in the namespace shop gives alice the ClusterRole reader. It should grant access only in shop",
+          zh: "命名空间 shop 里的 RoleBinding 把 ClusterRole reader 授予了 alice。这些权限只应在 shop 里有效",
         },
       ).toEqual(["Allow alice: get pods web in shop", "NoOpinion alice: get pods web in bank"]);
     },
@@ -189,7 +192,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.own-role",
     {
-      en: "A RoleBinding finds its Role in its own namespace",
+      en: "A RoleBinding refers to a Role in its own namespace",
       zh: "Role 要在绑定所在的命名空间里找",
     },
     async (t) => {
@@ -214,8 +217,8 @@ export function bindingTests(lab: Builder): void {
           wants("delete", "secrets key", { in: "shop" }),
         ]),
         {
-          en: "alice has the Role editor in shop, which may update pods. There are other roles with the same name in bank, and as a ClusterRole",
-          zh: "alice 拥有 shop 里的 Role editor（update pods）。bank 里和 ClusterRole 中也有同名的角色",
+          en: "alice is bound to the Role editor in shop, which allows updating pods. A Role in bank and a ClusterRole have the same name, and should grant her nothing",
+          zh: "alice 绑定了 shop 里的 Role editor，可以更新 Pod。bank 里的同名 Role 和同名的 ClusterRole 不应给她任何权限",
         },
       ).toEqual([
         "Allow alice: update pods web in shop",
@@ -228,7 +231,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.no-namespace",
     {
-      en: "A RoleBinding grants nothing outside a namespace: no nodes, no lists of all namespaces, no paths",
+      en: "A RoleBinding does not grant access to nodes, cluster-wide lists or non-resource paths",
       zh: "RoleBinding 不能授予命名空间以外的权限：Node、跨命名空间的 list、路径",
     },
     async (t) => {
@@ -255,8 +258,8 @@ export function bindingTests(lab: Builder): void {
           wants("get", "/metrics"),
         ]),
         {
-          en: "A ClusterRole that includes nodes and /metrics, bound by a RoleBinding in shop",
-          zh: "一个含有 Node 和 /metrics 的角色，由 shop 里的 RoleBinding 绑定",
+          en: "A RoleBinding in shop refers to a ClusterRole that includes nodes and /metrics. It should allow only requests within shop",
+          zh: "shop 里的 RoleBinding 引用了包含 Node 和 /metrics 权限的 ClusterRole。它只应允许 shop 里的请求",
         },
       ).toEqual([
         "Allow alice: list pods in shop",
@@ -271,7 +274,7 @@ export function bindingTests(lab: Builder): void {
     "bindings.account",
     {
       en: "In a ClusterRoleBinding, a service account without a namespace matches no user",
-      zh: "ClusterRoleBinding 没有命名空间，不能用来补全 ServiceAccount",
+      zh: "ClusterRoleBinding 中没写命名空间的 ServiceAccount 不匹配任何用户",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -289,7 +292,7 @@ export function bindingTests(lab: Builder): void {
           wants("get", "pods web", { in: "shop", as: "system:serviceaccount:shop:robot" }),
         ]),
         {
-          en: "A ClusterRoleBinding with the subject ServiceAccount robot, which has no namespace. It must not take the namespace of the request instead",
+          en: "A ClusterRoleBinding's subject, ServiceAccount robot, has no namespace. It should not default to the request's namespace",
           zh: "ClusterRoleBinding 的主体是没写命名空间的 ServiceAccount robot，不能用请求的命名空间来补全",
         },
       ).toEqual(["NoOpinion system:serviceaccount:shop:robot: get pods web in shop"]);
@@ -299,8 +302,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.add-up",
     {
-      en: "The rules of all bindings add up, and one that allows the request is enough",
-      zh: "所有绑定、所有规则相加：有一条允许就够了",
+      en: "Permissions from all bindings are combined, and one matching rule is enough",
+      zh: "所有绑定的权限叠加，有一条规则允许即可",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -340,8 +343,8 @@ export function bindingTests(lab: Builder): void {
           wants("create", "pods", { in: "shop" }),
         ]),
         {
-          en: "alice is the second subject of one binding and the only one of another. One of her roles has no rules, one binding has no subjects, and a RoleBinding in another namespace comes before the one in shop",
-          zh: "alice 是一个绑定的第二个主体，也是另一个绑定的唯一主体；她的角色中有一个没有任何规则，有一个绑定没有主体，shop 的 RoleBinding 前面还有一个别的命名空间的",
+          en: "alice is a subject of two bindings, and should get the permissions of both. She is the second subject in one of them. An empty role, a binding with no subjects and a binding in another namespace should not end the search",
+          zh: "alice 是两个绑定的主体（在其中一个里排第二），应同时拥有两者的权限。遇到空角色、没有主体的绑定或其他命名空间的绑定时，不应停止查找",
         },
       ).toEqual([
         "Allow alice: list pods in shop",
@@ -354,8 +357,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.reason",
     {
-      en: "The reason names binding, role and subject, and bindings for the whole cluster are checked first",
-      zh: "回答写明是哪个绑定、哪个角色、绑定给谁；先看对整个集群有效的",
+      en: "The reason names the binding, role and subject, and ClusterRoleBindings are checked first",
+      zh: "原因里写明绑定、角色和主体，且先检查 ClusterRoleBinding",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -393,8 +396,8 @@ export function bindingTests(lab: Builder): void {
       ])
         reasons.push((await decide(question)).reason ?? "");
       t.expect(reasons, {
-        en: "Reasons when: alice, a member of devs, gets a pod, which two bindings allow; alice updates a Deployment; the service account robot does the same; alice deletes a pod, which nothing allows",
-        zh: "原因：属于 devs 的 alice get 一个 Pod（两个绑定都允许），alice 更新 Deployment，ServiceAccount robot 更新 Deployment；最后 alice 删除 Pod，没有任何规则允许",
+        en: "Each reason should name the first binding that allows the request. In order: alice gets a pod (two bindings allow this), alice updates a Deployment, the service account robot does the same, and alice deletes a pod (not allowed)",
+        zh: "原因应写明第一个允许该请求的绑定。四个请求依次是：alice 读取 Pod（两个绑定都允许）、alice 更新 Deployment、ServiceAccount robot 更新 Deployment、alice 删除 Pod（不允许）",
       }).toEqual([
         'RBAC: allowed by ClusterRoleBinding "readers" of ClusterRole "reader" to Group "devs"',
         'RBAC: allowed by RoleBinding "deployers/shop" of Role "deployer" to User "alice"',
@@ -407,8 +410,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bindings.missing-role",
     {
-      en: "A binding to a missing role grants nothing, and is mentioned only if nothing else allows the request",
-      zh: "绑定引用的角色不存在：不授予权限，也不影响其他绑定；没有别的规则允许时，在原因里说明",
+      en: "A binding to a missing role grants nothing, and is reported only if the request is not allowed",
+      zh: "引用不存在角色的绑定不授予权限，只在请求未获允许时报告",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -434,16 +437,16 @@ export function bindingTests(lab: Builder): void {
         ],
       });
       t.expect((await decide(wants("get", "pods web", { in: "shop" }))).decision, {
-        en: "The decision when another binding allows the request",
-        zh: "另一个绑定所允许的操作，得到的决定",
+        en: "One binding refers to a missing role, but another allows the request, so it should be allowed",
+        zh: "一个绑定引用的角色不存在，但另一个绑定允许该请求，所以应放行",
       }).toBe("Allow");
       const told = [
         await decide(wants("get", "secrets key")),
         await decide(wants("get", "secrets key", { in: "shop" })),
       ].map(({ decision, reason }) => `${decision}: ${reason ?? ""}`);
       t.expect(told, {
-        en: "Requests that nothing allows: at the cluster scope, where one role is missing, and in shop, where two are missing",
-        zh: "没有规则允许的操作：集群范围内缺一个角色；shop 里缺两个",
+        en: "No rule allows these two requests, so the reason should list the missing roles: one at the cluster scope, and two in shop",
+        zh: "没有规则允许这两个请求，原因里应列出不存在的角色：集群范围内有一个，shop 里有两个",
       }).toEqual([
         'NoOpinion: RBAC: clusterrole.rbac.authorization.k8s.io "ghost" not found',
         'NoOpinion: RBAC: [clusterrole.rbac.authorization.k8s.io "ghost" not found, role.rbac.authorization.k8s.io "gone" not found]',

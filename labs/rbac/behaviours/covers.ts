@@ -20,10 +20,13 @@ function compareEach(
   for (const [owner, servant, missing] of cases) {
     const [has, wants] = [owner.map(ruleText).join("; "), ruleText(servant)];
     const { covered, uncovered } = t.student.covers.covers(owner, [servant]);
-    t.expect([covered, uncovered.map(ruleText).sort()], {
-      en: `Owner: "${has}". Does that cover "${wants}", and which pieces are missing?`,
-      zh: `所有者的规则是“${has}”。它是否覆盖“${wants}”？缺少哪些部分？`,
-    }).toEqual([missing.length === 0, missing]);
+    t.expect(
+      { covered, uncovered: uncovered.map(ruleText).sort() },
+      {
+        en: `covers returned the wrong result when checking whether "${has}" covers "${wants}"`,
+        zh: `判断“${has}”是否覆盖“${wants}”时，covers 的结果不对`,
+      },
+    ).toEqual({ covered: missing.length === 0, uncovered: missing });
   }
 }
 
@@ -31,8 +34,8 @@ export function coversTests(lab: Builder): void {
   lab.test(
     "covers.together",
     {
-      en: "What counts is which permissions the rules include, not how they are written",
-      zh: "几条规则合起来允许的，就算覆盖，写法不必相同",
+      en: "Several rules together can cover one rule",
+      zh: "多条规则可以合起来覆盖一条规则",
     },
     async (t) => {
       t.expect(
@@ -42,8 +45,8 @@ export function coversTests(lab: Builder): void {
           [can("get,list", "pods,services")],
         ),
         {
-          en: 'Owner: "get pods", "list pods", "get,list,watch services". Does that cover "get,list pods,services"?',
-          zh: "已有：“get pods”、“list pods”、“get,list,watch services”。是否覆盖“get,list pods,services”？",
+          en: 'Together, "get pods", "list pods" and "get,list,watch services" should cover "get,list pods,services"',
+          zh: "“get pods”、“list pods”和“get,list,watch services”合起来，应能覆盖“get,list pods,services”",
         },
       ).toEqual(["covered"]);
     },
@@ -52,8 +55,8 @@ export function coversTests(lab: Builder): void {
   lab.test(
     "covers.missing",
     {
-      en: "Missing permissions are returned in their smallest pieces",
-      zh: "没有覆盖的部分，拆成最小的单元列出",
+      en: "Missing permissions are listed individually",
+      zh: "逐项列出缺少的权限",
     },
     async (t) => {
       t.expect(
@@ -63,8 +66,8 @@ export function coversTests(lab: Builder): void {
           [can("get,delete", "pods,secrets"), can("get", "/healthz,/metrics")],
         ),
         {
-          en: 'Owner: "get pods", "get /healthz". What is missing for "get,delete pods,secrets" and "get /healthz,/metrics"',
-          zh: "已有：“get pods”、“get /healthz”。“get,delete pods,secrets”和“get /healthz,/metrics”中缺什么",
+          en: 'The owner has "get pods" and "get /healthz". covers should list each permission that is missing for "get,delete pods,secrets" and "get /healthz,/metrics"',
+          zh: "已有“get pods”和“get /healthz”，要授予“get,delete pods,secrets”和“get /healthz,/metrics”。covers 应逐项列出缺少的权限",
         },
       ).toEqual(["not covered", "delete pods", "delete secrets", "get /metrics", "get secrets"]);
       const mixed = { ...can("get", "pods"), nonResourceURLs: ["/metrics"] };
@@ -95,24 +98,24 @@ export function coversTests(lab: Builder): void {
   lab.test(
     "covers.names",
     {
-      en: "A permission for some names never covers all names, but a permission for all names covers any name",
-      zh: "对几个名称的权限不等于对全部的权限；对全部的权限覆盖任何名称",
+      en: "A rule without resourceNames covers one with them, but not the reverse",
+      zh: "不限名称的规则能覆盖限定名称的规则，反之不行",
     },
     async (t) => {
       t.expect(await compare(t, [can("get", "secrets", "a", "b")], [can("get", "secrets")]), {
-        en: 'Owner: "get secrets (a, b)". Does that cover "get secrets"?',
-        zh: "已有：“get secrets (a, b)”。是否覆盖“get secrets”？",
+        en: '"get secrets" limited to the names a and b should not cover an unrestricted "get secrets"',
+        zh: "限定名称 a、b 的“get secrets”不应覆盖不限名称的“get secrets”",
       }).toEqual(["not covered", "get secrets"]);
       t.expect(
         await compare(t, [can("get", "secrets", "a", "b")], [can("get", "secrets", "b", "c")]),
         {
-          en: 'The same owner. Does it cover "get secrets (b, c)"?',
-          zh: "同样的已有权限，是否覆盖“get secrets (b, c)”？",
+          en: '"get secrets" for the names a and b should cover the name b, but not c',
+          zh: "限定名称 a、b 的“get secrets”应覆盖名称 b，但不覆盖 c",
         },
       ).toEqual(["not covered", "get secrets (c)"]);
       t.expect(await compare(t, [can("get", "secrets")], [can("get", "secrets", "b", "c")]), {
-        en: 'Owner: "get secrets". Does that cover "get secrets (b, c)"?',
-        zh: "已有：“get secrets”。是否覆盖“get secrets (b, c)”？",
+        en: 'An unrestricted "get secrets" should cover "get secrets" for the names b and c',
+        zh: "不限名称的“get secrets”应覆盖限定名称 b、c 的“get secrets”",
       }).toEqual(["covered"]);
       compareEach(t, [
         [
@@ -139,8 +142,8 @@ export function coversTests(lab: Builder): void {
   lab.test(
     "covers.stars",
     {
-      en: "A star is covered only by a star, and covers everything else",
-      zh: "星号只能由星号覆盖，星号覆盖其余一切",
+      en: "A wildcard covers any value, and is covered only by another wildcard",
+      zh: "通配符能覆盖任何值，但只能被通配符覆盖",
     },
     async (t) => {
       t.expect(
@@ -150,8 +153,8 @@ export function coversTests(lab: Builder): void {
           [{ verbs: ["delete"], apiGroups: [""], resources: ["*"] }],
         ),
         {
-          en: 'Owner: "* pods", "get pods,pods/log,secrets". Does that cover "delete *"?',
-          zh: "已有：“* pods”、“get pods,pods/log,secrets”。是否覆盖“delete *”？",
+          en: '"* pods" and "get pods,pods/log,secrets" should not cover "delete *"',
+          zh: "“* pods”和“get pods,pods/log,secrets”不应覆盖“delete *”",
         },
       ).toEqual(["not covered", "delete *"]);
       t.expect(
@@ -168,8 +171,8 @@ export function coversTests(lab: Builder): void {
           ],
         ),
         {
-          en: 'Owner: "* pods" and "* */scale" in all groups, and "get /healthz/*". Does that cover the scale of Deployments, "* pods", /healthz/etcd and /healthz/*?',
-          zh: "已有：所有组的“* pods”和“* */scale”，以及“get /healthz/*”。应当覆盖：Deployment 的 scale、“* pods”、/healthz/etcd、/healthz/*",
+          en: 'The owner has "* pods" and "* */scale" in all API groups, and "get /healthz/*". That should cover deployments/scale, "* pods", /healthz/etcd and /healthz/*',
+          zh: "已有所有 API 组的“* pods”和“* */scale”，以及“get /healthz/*”。它们应能覆盖 deployments/scale、“* pods”、/healthz/etcd 和 /healthz/*",
         },
       ).toEqual(["covered"]);
       t.expect(
@@ -179,13 +182,13 @@ export function coversTests(lab: Builder): void {
           [can("get", "/metrics")],
         ),
         {
-          en: 'Owner: "* *.*", which means all resources. Does that cover the path "get /metrics"?',
-          zh: "已有：“* *.*”，即所有资源。是否覆盖路径“get /metrics”？",
+          en: 'A rule for all verbs on all resources should not cover "get /metrics", which is a non-resource path',
+          zh: "对所有资源的全部权限不应覆盖非资源路径“get /metrics”",
         },
       ).toEqual(["not covered", "get /metrics"]);
       t.expect(await compare(t, [can("get", "pods")], [can("get", "pods/log")]), {
-        en: 'Owner: "get pods". Does that cover "get pods/log"?',
-        zh: "已有：“get pods”。是否覆盖“get pods/log”？",
+        en: '"get pods" should not cover "get pods/log"',
+        zh: "“get pods”不应覆盖“get pods/log”",
       }).toEqual(["not covered", "get pods/log"]);
       compareEach(t, [
         [[can("get,list", "pods")], can("*", "pods"), ["* pods"]],

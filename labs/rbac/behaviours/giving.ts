@@ -90,7 +90,7 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "escalate.own-rules",
     {
-      en: "To write a role, you need every permission in it, in the same namespace",
+      en: "Writing a role requires holding all of its permissions in that namespace",
       zh: "写入角色时，必须在那个命名空间里拥有其中的全部权限",
     },
     async (t) => {
@@ -104,8 +104,8 @@ export function grantTests(lab: Builder): void {
           await by.role("", [can("update", "deployments.apps")]),
         ],
         {
-          en: "alice may get pods everywhere, and do anything with Deployments in shop. She creates Roles in shop, with permissions she has and with secrets; a Role in bank with Deployments; and ClusterRoles with pods, and with Deployments",
-          zh: "alice 处处可以 get Pod，在 shop 里对 Deployment 什么都能做。她依次写入：shop 里的 Role，权限她都有；shop 里的 Role，含 secrets；bank 里的 Role，含 Deployment；ClusterRole，含 Pod；ClusterRole，含 Deployment",
+          en: "alice can get pods in every namespace, and has full access to Deployments in shop. She should be able to create only roles whose permissions she already holds in that scope",
+          zh: "alice 可以在所有命名空间 get Pod，并拥有 shop 里 Deployment 的全部权限。她创建的角色只能包含她在相应范围内已有的权限",
         },
       ).toEqual([
         "create Role in shop with get pods; update deployments.apps: done",
@@ -120,7 +120,7 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "escalate.verb",
     {
-      en: "With escalate on the role, or as a member of system:masters, you may write anything into it",
+      en: "A user with escalate on the role, or in system:masters, can write any rules",
       zh: "有权 escalate 该角色，或属于 system:masters，就可以写入任何规则",
     },
     async (t) => {
@@ -137,8 +137,8 @@ export function grantTests(lab: Builder): void {
           await alice(t).role("shop", secrets, { groups: ["system:masters"] }),
         ],
         {
-          en: 'alice may not get secrets, and tries to write this permission into roles. When she updates the role "new", its name counts; a create has no name',
-          zh: "alice 自己不能 get secrets，却要把它写进角色。update 针对名为 new 的角色询问 escalate；create 还没有名称可问",
+          en: "alice cannot get secrets, but tries to put that permission in a role. This should work only with escalate or system:masters. The escalate check uses the name in the request path, which is empty for a create",
+          zh: "alice 自己不能 get secrets，却要把这项权限写进角色。只有拥有 escalate 权限或属于 system:masters 才应成功。检查 escalate 时使用请求路径中的名称，create 请求的名称为空",
         },
       ).toEqual([
         `${escalate("roles")}: create Role in shop with get secrets: done`,
@@ -154,7 +154,7 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "bind.own-rules",
     {
-      en: "To write a binding, you need every permission in its role; if there is no such role, the answer is NotFound",
+      en: "Writing a binding requires holding all of its role's permissions, and a missing role is NotFound",
       zh: "写入绑定时，必须拥有对应角色的全部权限；角色不存在则是 NotFound",
     },
     async (t) => {
@@ -169,8 +169,8 @@ export function grantTests(lab: Builder): void {
           await by.bind("shop", clusterRole("admin"), ["system:masters"]),
         ],
         {
-          en: "alice may get pods everywhere, and do anything with Deployments in shop. The role admin contains every permission, and the role ghost does not exist",
-          zh: "alice 处处可以 get Pod，在 shop 里对 Deployment 什么都能做。角色 admin 拥有一切权限，角色 ghost 不存在",
+          en: "alice can get pods in every namespace, and has full access to Deployments in shop. She should be able to bind only roles whose permissions she holds. The role admin has every permission, and the role ghost does not exist",
+          zh: "alice 可以在所有命名空间 get Pod，并拥有 shop 里 Deployment 的全部权限。她只能绑定不超出自己权限的角色。角色 admin 拥有一切权限，角色 ghost 不存在",
         },
       ).toEqual([
         "create RoleBinding in shop to Role deployer: done",
@@ -186,8 +186,8 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "bind.verb",
     {
-      en: "With bind on a role, you may give it to others without having its permissions",
-      zh: "有权 bind 某个角色（按种类和名称），自己没有其中的权限也能授予别人",
+      en: "A user with bind on a role can grant it without holding its permissions",
+      zh: "对角色有 bind 权限，即使没有其中的权限也能授予别人",
     },
     async (t) => {
       t.expect(
@@ -200,8 +200,8 @@ export function grantTests(lab: Builder): void {
           await alice(t, [of("escalate", "clusterroles")]).bind("shop", clusterRole("admin")),
         ],
         {
-          en: "alice has few of the permissions in the ClusterRole admin, and binds it to bob",
-          zh: "ClusterRole admin 的权限 alice 大多没有，她却要把它绑定给 bob",
+          en: "alice lacks most permissions of the ClusterRole admin. She should be able to bind it to bob only with bind on that role, or as a member of system:masters",
+          zh: "alice 没有 ClusterRole admin 的大部分权限。只有对该角色有 bind 权限或属于 system:masters，她才能把它绑定给 bob",
         },
       ).toEqual(
         (
@@ -225,7 +225,7 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "escalate.aggregation-rule",
     {
-      en: "To write an aggregationRule, you need all permissions, because it may collect any rule later",
+      en: "Writing an aggregationRule requires every permission, because it can pull in any rule later",
       zh: "聚合角色将来可能包含任意规则：写入 aggregationRule 需要全部权限",
     },
     async (t) => {
@@ -236,8 +236,8 @@ export function grantTests(lab: Builder): void {
           await alice(t).role("", []),
         ],
         {
-          en: "A ClusterRole with an aggregationRule and no rules: written by alice, who has few permissions, and by alice with escalate on clusterroles. Then a ClusterRole without an aggregationRule",
-          zh: "依次写入：带 aggregationRule、自己没有规则的 ClusterRole，写入者是权限很少的 alice；同一个 ClusterRole，写入者是对 clusterroles 有 escalate 的 alice；不带 aggregationRule 的 ClusterRole",
+          en: "alice has few permissions. She should be able to write a ClusterRole with an aggregationRule only with escalate on clusterroles. An empty ClusterRole without one should be allowed",
+          zh: "alice 的权限很少。只有对 clusterroles 有 escalate 权限，她才能写入带 aggregationRule 的 ClusterRole；不带 aggregationRule 的空角色则应允许写入",
         },
       ).toEqual([
         "create ClusterRole with an aggregationRule: Forbidden",
@@ -276,7 +276,7 @@ export function aggregationTests(lab: Builder): void {
     "aggregation.gathers",
     {
       en: "An aggregated role has the rules of all roles that its selectors match, and no others",
-      zh: "聚合角色只包含选择器选中的所有角色的规则",
+      zh: "聚合角色只包含被选中角色的规则",
     },
     async (t) => {
       const all = [
@@ -286,13 +286,13 @@ export function aggregationTests(lab: Builder): void {
         part("other", {}, can("delete", "pods")),
       ];
       t.expect(await ask(t, view, all), {
-        en: "The rules of view, which selects the roles crontabs and pods, and had an old rule of its own",
-        zh: "view 的规则：它选中了角色 crontabs 和 pods，自己原有一条过时的规则",
+        en: "The role view selects the roles crontabs and pods. It should get their rules and lose its own old rule",
+        zh: "角色 view 选中了 crontabs 和 pods 两个角色。它应得到这两个角色的规则，并丢弃自己原有的规则",
       }).toEqual(["get crontabs", "get pods"]);
       const plain = part("plain", {}, can("get", "nodes"));
       t.expect(await ask(t, plain, [...all, plain]), {
-        en: "The rules of a role without an aggregationRule",
-        zh: "没有 aggregationRule 的角色的规则",
+        en: "A role without an aggregationRule should keep its own rules",
+        zh: "没有 aggregationRule 的角色应保留自己的规则",
       }).toEqual(["get nodes"]);
     },
   );
@@ -300,8 +300,8 @@ export function aggregationTests(lab: Builder): void {
   lab.test(
     "aggregation.settled",
     {
-      en: "Roles are sorted by name and each rule appears once, so that the result is always the same",
-      zh: "按角色名排序，相同的规则只留一条，每次的结果才一致",
+      en: "Aggregated rules have a stable order and no duplicates",
+      zh: "聚合后的规则顺序固定，且没有重复",
     },
     async (t) => {
       const all = [
@@ -311,8 +311,8 @@ export function aggregationTests(lab: Builder): void {
         part("a", toView, can("get", "shared"), can("get", "a")),
       ];
       t.expect(await ask(t, view, all), {
-        en: "The rules of view. Its first selector matches a and b, its second aa and b; a and b have one rule in common. Selector by selector, sorted by name within each",
-        zh: "view 的规则：第一个选择器选中 a 和 b，第二个选中 aa 和 b；a 和 b 有一条相同的规则。先按选择器的顺序，再在每个选择器内按名称排",
+        en: "The first selector matches the roles a and b, and the second matches aa and b. Rules should be ordered by selector, then by role name. The rule that a and b share should appear once",
+        zh: "第一个选择器选中角色 a 和 b，第二个选中 aa 和 b。规则应先按选择器、再按角色名排序；a 和 b 共有的规则只应出现一次",
       }).toEqual(["get shared", "get a", "get b", "get c"]);
     },
   );
@@ -320,7 +320,7 @@ export function aggregationTests(lab: Builder): void {
   lab.test(
     "aggregation.duplicates",
     {
-      en: "Only rules that are equal in every field are duplicates, and the inputs stay as they are",
+      en: "Rules are duplicates only if every field is equal, and the inputs are not modified",
       zh: "所有字段都相同的规则才算重复，输入保持不变",
     },
     (t) => {
@@ -342,8 +342,8 @@ export function aggregationTests(lab: Builder): void {
       ];
       const [target, all] = [deepCopy(view), roles()];
       t.expect(t.student.aggregation.aggregatedRules(target, all).map(ruleText), {
-        en: "The rules of view. a and b have get pods three times, once with its fields in another order. nested is aggregated itself, empty has no rules, one role has no labels, and the list has a copy of view",
-        zh: "view 的规则。a 和 b 里共有三条 get pods，其中一条的字段顺序不同。nested 本身也是聚合角色，empty 没有规则，有一个角色没有标签，列表里还有 view 的一个副本",
+        en: 'Only identical rules should be merged. The roles a and b contain "get pods" three times, once with its fields reordered. The list also has another aggregated role, a role with no rules, a role with no labels, and a copy of the target role',
+        zh: "只有完全相同的规则才应合并。角色 a 和 b 里共有三条“get pods”，其中一条的字段顺序不同。列表里还有另一个聚合角色、一个没有规则的角色、一个没有标签的角色，以及目标角色自己的副本",
       }).toEqual([
         "get pods",
         "get pods (web)",
@@ -352,13 +352,16 @@ export function aggregationTests(lab: Builder): void {
         "get /metrics",
         "get nested",
       ]);
-      t.expect([target, all], {
-        en: "The role and the list after aggregatedRules. They come from a cache, and must not change",
-        zh: "调用 aggregatedRules 之后的角色和列表。它们来自缓存，不应改变",
-      }).toEqual([view, roles()]);
+      t.expect(
+        { role: target, list: all },
+        {
+          en: "aggregatedRules should not modify the role or the list, because they come from a cache",
+          zh: "aggregatedRules 不应修改传入的角色和列表，因为它们来自缓存",
+        },
+      ).toEqual({ role: view, list: roles() });
       t.expect(t.student.aggregation.aggregatedRules({ ...view, aggregationRule: {} }, all), {
-        en: "The rules of a role whose aggregationRule has no selectors, and which had a rule before",
-        zh: "角色原先有一条规则，它的 aggregationRule 没有任何选择器。聚合后的规则",
+        en: "An aggregationRule with no selectors should produce no rules, even if the role had one before",
+        zh: "aggregationRule 没有选择器时，结果应为空，即使角色原来有规则",
       }).toEqual([]);
     },
   );

@@ -50,7 +50,7 @@ export function grantingTests(lab: Builder): void {
   lab.test(
     "escalate.everything",
     {
-      en: "An aggregationRule needs all verbs on all resources and on all URLs",
+      en: "An aggregationRule requires all verbs on all resources and all URLs",
       zh: "写入 aggregationRule 需要对所有资源和所有 URL 拥有全部动词",
     },
     async (t) => {
@@ -79,8 +79,8 @@ export function grantingTests(lab: Builder): void {
             ),
           ),
           {
-            en: `alice has "${has}" through her group. She may not escalate, and writes a ClusterRole with an aggregationRule`,
-            zh: `alice 通过所在的组拥有“${has}”。她没有 escalate 权限，要写入带 aggregationRule 的 ClusterRole`,
+            en: `alice has "${has}" through her group, but not escalate. She writes a ClusterRole with an aggregationRule, which requires access to all resources and all URLs`,
+            zh: `alice 通过所在的组拥有“${has}”，但没有 escalate 权限。她要写入带 aggregationRule 的 ClusterRole，这需要对所有资源和所有 URL 的权限`,
           },
         ).toBe(expected);
       }
@@ -116,8 +116,8 @@ export function grantingTests(lab: Builder): void {
             ),
           ),
           {
-            en: `The group devs may get secrets in shop. So may the ClusterRole secrets and the Role secrets in bank; empty has no rules. ${JSON.stringify(user)} binds the ${roleRef.kind} ${roleRef.name} in "${namespace}"`,
-            zh: `devs 组可以在 shop 中 get secrets。ClusterRole secrets 和 bank 中的 Role secrets 包含这项权限；empty 没有规则。${JSON.stringify(user)} 在 "${namespace}" 中绑定 ${roleRef.kind} ${roleRef.name}`,
+            en: `${JSON.stringify(user)} binds the ${roleRef.kind} ${roleRef.name} in the namespace "${namespace}", and the outcome is wrong. The group devs can get secrets in shop. The roles named secrets (a ClusterRole, and a Role in bank) grant get on secrets, and the role named empty has no rules`,
+            zh: `${JSON.stringify(user)} 在命名空间 "${namespace}" 中绑定 ${roleRef.kind} ${roleRef.name}，结果与预期不符。devs 组可以在 shop 中 get secrets。名为 secrets 的 ClusterRole 和 bank 中的同名 Role 都包含这项权限；角色 empty 没有规则`,
           },
         ).toBe(expected);
       }
@@ -127,8 +127,8 @@ export function grantingTests(lab: Builder): void {
   lab.test(
     "bind.question",
     {
-      en: "The authorizer is asked about the right role and namespace, and only Allow counts",
-      zh: "向鉴权器询问正确的角色和命名空间，只有 Allow 才算允许",
+      en: "The escalate and bind checks use the right role and namespace, and require Allow",
+      zh: "检查 escalate 和 bind 时使用正确的角色和命名空间，且只认 Allow",
     },
     async (t) => {
       const { mayWriteBinding, mayWriteRole } = t.student.escalation;
@@ -173,12 +173,17 @@ export function grantingTests(lab: Builder): void {
           name,
         };
         t.expect(
-          [allowed, Object.fromEntries(Object.entries(asked).filter(([key]) => key in expected))],
           {
-            en: `alice needs to ${what} in "${namespace}", and the authorizer allows it. The outcome, and the attributes that it received`,
-            zh: `alice 需要在 "${namespace}" 中 ${what}，鉴权器允许了。结果，以及鉴权器收到的属性`,
+            outcome: allowed,
+            attributes: Object.fromEntries(
+              Object.entries(asked).filter(([key]) => key in expected),
+            ),
           },
-        ).toEqual(["done", expected]);
+          {
+            en: `alice needs permission to ${what} in "${namespace}". The authorizer should be asked with these attributes, and its Allow should let her proceed`,
+            zh: `alice 需要在 "${namespace}" 中 ${what} 的权限。授权器应收到正确的属性；它返回 Allow 后，写入应成功`,
+          },
+        ).toEqual({ outcome: "done", attributes: expected });
         const failing: Authorizer = {
           authorize: () => Promise.reject(new Error("the authorizer fails")),
         };
@@ -187,8 +192,8 @@ export function grantingTests(lab: Builder): void {
             (one) => one === "done",
           ),
           {
-            en: `alice needs to ${what} in "${namespace}". Does she succeed if the authorizer answers Deny, and if it throws?`,
-            zh: `alice 需要在 "${namespace}" 中 ${what}。鉴权器返回 Deny 时，以及抛出异常时，她是否成功？`,
+            en: `alice needs permission to ${what} in "${namespace}". She should fail if the authorizer returns Deny or throws`,
+            zh: `alice 需要在 "${namespace}" 中 ${what} 的权限。授权器返回 Deny 或抛出异常时，写入都应失败`,
           },
         ).toEqual([false, false]);
       }

@@ -15,7 +15,7 @@ export function resolvingTests(lab: Builder): void {
   lab.test(
     "subjects.exact",
     {
-      en: "Names of subjects are compared exactly, and a star is no wildcard",
+      en: "Subject names must match exactly, and * is not a wildcard",
       zh: "主体的名字必须完全一致，星号不是通配符",
     },
     (t) => {
@@ -46,7 +46,7 @@ export function resolvingTests(lab: Builder): void {
   lab.test(
     "bindings.rules-for",
     {
-      en: "rulesFor returns every rule of every binding, each with the first subject that matches",
+      en: "rulesFor returns every rule from every binding, with the first matching subject",
       zh: "rulesFor 返回每个绑定的每条规则，并附上第一个匹配的主体",
     },
     (t) => {
@@ -77,16 +77,16 @@ export function resolvingTests(lab: Builder): void {
         (what) => `get ${what}: ClusterRoleBinding "all" of ClusterRole "view" to Group "bots"`,
       );
       t.expect(granted("bank"), {
-        en: "The rules and reasons in bank for the service account shop/robot. One binding is in bank-2, and one refers to a Role view-all, which exists only as a ClusterRole",
-        zh: "ServiceAccount shop/robot 在 bank 中的规则和原因。有一个绑定位于 bank-2；还有一个引用 Role view-all，但这个名字只有 ClusterRole",
+        en: "rulesFor returned the wrong rules or reasons for the service account shop/robot in the namespace bank. It should skip a binding in bank-2, and one that refers to the Role view-all (only a ClusterRole has that name)",
+        zh: "查询 ServiceAccount shop/robot 在 bank 中的规则时，rulesFor 返回的规则或原因不对。应跳过位于 bank-2 的绑定，以及引用 Role view-all 的绑定（只有 ClusterRole 叫这个名字）",
       }).toEqual([
         ...everywhere,
         'get services: RoleBinding "own/bank" of Role "view" to ServiceAccount "robot/shop"',
         `get secrets: RoleBinding "shared/bank" of ClusterRole "view-all" to User "${robot}"`,
       ]);
       t.expect(granted(""), {
-        en: 'The same resolver and user, asked again with the namespace ""',
-        zh: '同一个 resolver 和用户，改用命名空间 "" 再查一次',
+        en: 'Called again with the namespace "", rulesFor should return only the cluster-wide rules',
+        zh: '改用命名空间 "" 再查一次，rulesFor 只应返回集群范围的规则',
       }).toEqual(everywhere);
     },
   );
@@ -94,7 +94,7 @@ export function resolvingTests(lab: Builder): void {
   lab.test(
     "bindings.no-error",
     {
-      en: "Neither a role without rules nor somebody else's binding is an error",
+      en: "Empty roles and other users' bindings do not produce errors",
       zh: "没有规则的角色和别人的绑定都不算错误",
     },
     async (t) => {
@@ -114,12 +114,12 @@ export function resolvingTests(lab: Builder): void {
           )
         ).reason ?? "";
       t.expect(await reason("shop"), {
-        en: "alice has a ClusterRole without rules. A binding for bob, and one for alice in bank, refer to the missing ClusterRole ghost. The reason for her request in shop",
-        zh: "alice 有一个没有规则的 ClusterRole。bob 的一个绑定和 alice 在 bank 的一个绑定都引用不存在的 ClusterRole ghost。她在 shop 的请求得到的原因",
+        en: "alice's request in shop should report no error. Her ClusterRole is empty but exists. The bindings to the missing ClusterRole ghost are for bob or in the namespace bank",
+        zh: "alice 在 shop 的请求不应报告错误。她的 ClusterRole 虽然没有规则，但确实存在；引用不存在的 ClusterRole ghost 的绑定，要么属于 bob，要么位于 bank",
       }).toBe("");
       t.expect(await reason("bank"), {
-        en: "The reason for her request in bank, where a RoleBinding refers to that ClusterRole",
-        zh: "她在 bank 的请求得到的原因，那里有一个 RoleBinding 引用该 ClusterRole",
+        en: "alice's RoleBinding in bank refers to the missing ClusterRole ghost, so her request there should report it",
+        zh: "alice 在 bank 的 RoleBinding 引用了不存在的 ClusterRole ghost，她在那里的请求应报告这个错误",
       }).toBe('RBAC: clusterrole.rbac.authorization.k8s.io "ghost" not found');
     },
   );

@@ -12,8 +12,8 @@ async function judge(t: Context, rule: PolicyRule, cases: readonly Case[]): Prom
     const told = asked(question);
     const allowed = await scene.ask(told, () => t.student.rules.ruleAllows(rule, question));
     t.expect(allowed, {
-      en: `Does the rule "${ruleText(rule)}" allow ${told}?`,
-      zh: `规则“${ruleText(rule)}”是否允许 ${told}？`,
+      en: `ruleAllows returned the wrong result for the rule "${ruleText(rule)}" and the request ${told}`,
+      zh: `规则为“${ruleText(rule)}”、请求为 ${told} 时，ruleAllows 的结果不对`,
     }).toBe(expected);
   }
 }
@@ -22,8 +22,8 @@ async function judge(t: Context, rule: PolicyRule, cases: readonly Case[]): Prom
 function judgeEach(t: Context, cases: readonly (readonly [PolicyRule, ...Case])[]): void {
   for (const [rule, question, expected] of cases)
     t.expect(t.student.rules.ruleAllows(rule, question), {
-      en: `Does the rule ${JSON.stringify(rule)} allow ${asked(question)}?`,
-      zh: `规则 ${JSON.stringify(rule)} 是否允许 ${asked(question)}？`,
+      en: `ruleAllows returned the wrong result for the rule ${JSON.stringify(rule)} and the request ${asked(question)}`,
+      zh: `规则为 ${JSON.stringify(rule)}、请求为 ${asked(question)} 时，ruleAllows 的结果不对`,
     }).toBe(expected);
 }
 
@@ -31,8 +31,8 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.verb-group-resource",
     {
-      en: "A rule allows a request only if verb, API group and resource all match",
-      zh: "规则只允许它写明的：动词、API 组和资源，三者都要符合",
+      en: "A rule allows a request only if the verb, API group and resource all match",
+      zh: "动词、API 组和资源都匹配，规则才允许请求",
     },
     async (t) => {
       await judge(t, can("get,list", "deployments.apps"), [
@@ -64,7 +64,7 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.wildcards",
     {
-      en: "A star matches every verb, every group, or every resource with its subresources",
+      en: "The wildcard * matches any verb, API group or resource, including subresources",
       zh: "星号代表所有动词、所有 API 组，或所有资源（连同子资源）",
     },
     async (t) => {
@@ -119,8 +119,8 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.any-resource",
     {
-      en: "*/scale matches that subresource of any resource, but pods/* is not a pattern",
-      zh: "*/scale 是任意资源的 scale 子资源；pods/* 没有这种含义",
+      en: "*/scale matches the scale subresource of any resource, but pods/* is not a wildcard",
+      zh: "*/scale 匹配任意资源的 scale 子资源，pods/* 则不是通配写法",
     },
     async (t) => {
       await judge(t, { verbs: ["update"], apiGroups: ["*"], resources: ["*/scale"] }, [
@@ -145,8 +145,8 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.names",
     {
-      en: "With resourceNames, a rule allows only requests for these names, and never one without a name",
-      zh: "带 resourceNames 的规则只对这些对象有效：不适用于“全部”，也不适用于还没有名称的对象",
+      en: "A rule with resourceNames allows only requests for one of those names",
+      zh: "带 resourceNames 的规则只允许针对这些名称的请求",
     },
     async (t) => {
       await judge(t, can("get,list,create,update", "configmaps", "settings", "leader"), [
@@ -171,8 +171,8 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.urls",
     {
-      en: "Only nonResourceURLs allow a request for a path",
-      zh: "非资源路径只看 nonResourceURLs，别的都不算",
+      en: "Non-resource requests are matched only by nonResourceURLs",
+      zh: "非资源请求只按 nonResourceURLs 匹配",
     },
     async (t) => {
       await judge(t, can("get", "/healthz,/metrics"), [
@@ -202,7 +202,7 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.url-prefix",
     {
-      en: "A star at the end of a URL matches any ending; elsewhere it is an ordinary character",
+      en: "A trailing * in a URL matches any suffix, but elsewhere it is an ordinary character",
       zh: "URL 末尾的星号匹配任意结尾；在别处它只是普通字符",
     },
     async (t) => {

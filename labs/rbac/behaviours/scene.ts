@@ -100,8 +100,8 @@ export class Scene {
     const outcome = this.#outcome as { value: T } | { error: unknown } | undefined;
     if (outcome === undefined)
       this.#t.fail({
-        en: `There was never an answer to: ${question}. A promise in your code never settles.`,
-        zh: `这个问题始终没有得到回答：${question}。有一个 Promise 一直没有完成。`,
+        en: `Your code never returned a result for: ${question}. One of its promises never settles.`,
+        zh: `你的代码一直没有返回这次查询的结果：${question}。有一个 Promise 始终没有完成。`,
       });
     if ("error" in outcome) throw outcome.error;
     return outcome.value;

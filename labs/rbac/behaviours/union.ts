@@ -6,8 +6,8 @@ export function unionTests(lab: Builder): void {
   lab.test(
     "union.authorizers",
     {
-      en: "The first authorizer with an opinion decides, and later ones are not asked",
-      zh: "多个授权器中，第一个有意见的说了算，后面的不再询问",
+      en: "The first Allow or Deny is final, and later authorizers are not called",
+      zh: "以第一个 Allow 或 Deny 为准，不再询问后面的授权器",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -36,8 +36,8 @@ export function unionTests(lab: Builder): void {
           one("last", { decision: "Deny" }),
         ),
         {
-          en: "NoOpinion, then Allow, then Deny: the decision, the reason, and which authorizers were asked",
-          zh: "没有意见、允许、拒绝：决定、原因、询问过哪些授权器",
+          en: "The authorizers return NoOpinion, Allow and Deny. The union should stop at Allow. Decision, reason and authorizers called",
+          zh: "三个授权器依次返回 NoOpinion、Allow、Deny，应在 Allow 处停止。下面依次是决定、原因和询问过的授权器",
         },
       ).toEqual(["Allow", "on call", "node, webhook"]);
       t.expect(
@@ -46,23 +46,23 @@ export function unionTests(lab: Builder): void {
           one("last", { decision: "Allow" }),
         ),
         {
-          en: "Deny, then Allow: the decision, the reason, and which authorizers were asked",
-          zh: "拒绝、允许：决定、原因、询问过哪些授权器",
+          en: "The authorizers return Deny and Allow. The union should stop at Deny. Decision, reason and authorizers called",
+          zh: "两个授权器依次返回 Deny、Allow，应在 Deny 处停止。下面依次是决定、原因和询问过的授权器",
         },
       ).toEqual(["Deny", "frozen", "webhook"]);
       t.expect(await ask(node, silent, rbac), {
-        en: "Only NoOpinion: the decision, the reasons (one per line), and which authorizers were asked",
-        zh: "都没有意见：决定、原因（每行一个）、询问过哪些授权器",
+        en: "Every authorizer returns NoOpinion. The union should join their reasons, one per line. Decision, reason and authorizers called",
+        zh: "所有授权器都返回 NoOpinion，应合并各自的原因，每行一个。下面依次是决定、原因和询问过的授权器",
       }).toEqual(["NoOpinion", "no relationship found\nRBAC: nothing", "node, silent, rbac"]);
       const union = new t.student.union_authorizer.UnionAuthorizer(node);
       await union.authorize(question);
       t.expect((await union.authorize(question)).reason, {
-        en: "The reason for a second request to the same union. It must not remember the reasons for the first",
-        zh: "同一个 union 处理第二个请求时的原因。它不应记住第一个请求的原因",
+        en: "The reason for a second request should not include reasons from the first",
+        zh: "第二个请求的原因里不应带有第一个请求的原因",
       }).toBe("no relationship found");
       t.expect(await ask(silent), {
-        en: "Only NoOpinion without a reason: the decision, the reason, and which authorizers were asked",
-        zh: "只有不带原因的 NoOpinion：决定、原因，以及询问了哪些鉴权器",
+        en: "The only authorizer returns NoOpinion with no reason, so the union should have no reason either. Decision, reason and authorizers called",
+        zh: "唯一的授权器返回 NoOpinion 且没有原因，合并后也不应有原因。下面依次是决定、原因和询问过的授权器",
       }).toEqual(["NoOpinion", "", "silent"]);
     },
   );

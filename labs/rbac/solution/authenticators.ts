@@ -12,7 +12,7 @@ export class CertificateAuthenticator implements Authenticator {
 export class BearerTokenAuthenticator implements Authenticator {
   readonly #users: ReadonlyMap<string, UserInfo>;
 
-  /** @param users by token */
+  /** @param users maps each token to its user */
   constructor(users: ReadonlyMap<string, UserInfo>) {
     this.#users = users;
   }

@@ -2,9 +2,9 @@ import { deepEqual, labelSelectorAsSelector } from "@reconcile/api";
 import type { ClusterRole, PolicyRule } from "@reconcile/api";
 
 /**
- * Stage 5. The rules of an aggregated role: those of every ClusterRole that
- * one of its selectors matches, sorted by name and without duplicates. A role
- * without an aggregation rule keeps its own rules.
+ * Stage 5. Returns an aggregated role's rules: those of every ClusterRole that its selectors match,
+ * ordered by selector and then by role name, without duplicates. A role with no aggregation rule
+ * keeps its own rules.
  */
 export function aggregatedRules(
   role: ClusterRole,

@@ -7,11 +7,14 @@ export class CertificateAuthenticator implements Authenticator {
   }
 }
 
-/** Stage 3. Identifies the user by a bearer token. An unknown token is an error. Ignore other kinds of credentials. */
+/**
+ * Stage 3. Identifies the user by a bearer token. An unknown token is an error. Other kinds of
+ * credentials are ignored.
+ */
 export class BearerTokenAuthenticator implements Authenticator {
   readonly #users: ReadonlyMap<string, UserInfo>;
 
-  /** @param users by token */
+  /** @param users maps each token to its user */
   constructor(users: ReadonlyMap<string, UserInfo>) {
     this.#users = users;
   }
@@ -28,7 +31,7 @@ export class AnonymousAuthenticator implements Authenticator {
   }
 }
 
-/** Stage 3. Adds the group of all authenticated users. */
+/** Stage 3. Adds the group `system:authenticated` to authenticated users. */
 export class AuthenticatedGroupAdder implements Authenticator {
   readonly #authenticator: Authenticator;
 

@@ -2,7 +2,9 @@ import type { Authorizer, AuthorizerAttributes, AuthorizerResult } from "@reconc
 import type { RuleResolver } from "./resolver";
 import { ruleAllows } from "./rules";
 
-/** Stage 2. Allows what one of the user's rules allows, and has no opinion about anything else. */
+/**
+ * Stage 2. Returns Allow if one of the user's rules allows the request, and NoOpinion otherwise.
+ */
 export class RBACAuthorizer implements Authorizer {
   readonly #resolver: RuleResolver;
 

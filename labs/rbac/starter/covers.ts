@@ -1,7 +1,10 @@
 import type { PolicyRule } from "@reconcile/api";
 import { urlCovers } from "./rules";
 
-/** Stage 4. Do the owner's rules together allow everything that the servant's rules allow? If not, which of the smallest pieces are missing? */
+/**
+ * Stage 4. Checks whether `ownerRules`, taken together, allow everything that `servantRules` allow.
+ * Lists each missing permission in `uncovered`.
+ */
 export function covers(
   ownerRules: readonly PolicyRule[],
   servantRules: readonly PolicyRule[],

@@ -9,7 +9,7 @@ import type {
 } from "@reconcile/api";
 import { appliesTo } from "./subjects";
 
-/** The RBAC objects that an API server knows. */
+/** The cluster's RBAC objects. */
 export interface RBACObjects {
   readonly roles: readonly Role[];
   readonly clusterRoles: readonly ClusterRole[];
@@ -17,13 +17,16 @@ export interface RBACObjects {
   readonly clusterRoleBindings: readonly ClusterRoleBinding[];
 }
 
-/** A rule that a user has, and the reason: `RoleBinding "x/shop" of Role "y" to User "z"`. */
+/**
+ * A rule granted to a user, and the reason it was granted, such as `RoleBinding "x/shop" of Role
+ * "y" to User "z"`.
+ */
 export interface Granted {
   readonly rule: PolicyRule;
   readonly reason: string;
 }
 
-/** Stage 2. Finds the rules that a user has. */
+/** Stage 2. Finds the rules that apply to a user. */
 export class RuleResolver {
   readonly #objects: RBACObjects;
 
@@ -32,16 +35,20 @@ export class RuleResolver {
   }
 
   /**
-   * The user's rules in a namespace, starting with those for the whole
-   * cluster; with `""`, only those. A binding to a missing role adds no rules,
-   * but an error to `errors`. You can return an array. A generator saves work,
-   * because nothing after the first matching rule is needed.
+   * Returns the user's rules in a namespace, cluster-wide rules first. For the namespace `""`,
+   * returns only cluster-wide rules. A binding to a missing role grants nothing and adds a message
+   * to `errors`. You can return an array, but a generator lets the caller stop at the first
+   * matching rule.
    */
   rulesFor(user: UserInfo, namespace: string, errors: string[] = []): Iterable<Granted> {
     throw new Error("not written yet: RuleResolver.rulesFor");
   }
 
-  /** The rules of the role that a binding refers to; undefined if the role does not exist. A Role is looked up in the binding's namespace; a ClusterRole has none. */
+  /**
+   * Returns the rules of the role that a binding refers to, or undefined if the role does not
+   * exist. A Role is looked up in the binding's namespace. A ClusterRole is looked up by name
+   * alone.
+   */
   rulesOf(roleRef: RoleRef, namespace: string): readonly PolicyRule[] | undefined {
     throw new Error("not written yet: RuleResolver.rulesOf");
   }

@@ -1,10 +1,10 @@
 import type { Subject, UserInfo } from "@reconcile/api";
 
 /**
- * Stage 2. Does the subject match the user?
+ * Stage 2. Whether the subject matches the user.
  *
- * @param namespace of the binding, which is used for a service account without
- * one; `""` for a ClusterRoleBinding
+ * @param namespace the binding's namespace, or `""` for a ClusterRoleBinding; the default for a
+ * service account subject with no namespace
  */
 export function appliesTo(subject: Subject, user: UserInfo, namespace: string): boolean {
   throw new Error("not written yet: appliesTo");

@@ -1,10 +1,9 @@
 import type { AuthenticationResult, Authenticator, HttpRequest } from "@reconcile/api";
 
 /**
- * Stage 3. Asks several authenticators in order. If one rejects the
- * credentials, a later one may still accept them; if none does, the result is
- * an error with all the messages. With `failOnError`, the first rejection is
- * the result.
+ * Stage 3. Tries several authenticators in order. If one rejects the credentials, a later one may
+ * still accept them. If none does, rejects with all the error messages. With `failOnError`, stops
+ * at the first rejection.
  */
 export class UnionAuthenticator implements Authenticator {
   readonly #authenticators: readonly Authenticator[];

@@ -1,6 +1,9 @@
 import type { Authorizer, AuthorizerAttributes, AuthorizerResult } from "@reconcile/api";
 
-/** Stage 2. Asks several authorizers in order; the first one with an opinion decides. If none has, the result contains all their reasons, one per line. */
+/**
+ * Stage 2. Calls several authorizers in order, and returns the first Allow or Deny. If all return
+ * NoOpinion, the result contains all their reasons, one per line.
+ */
 export class UnionAuthorizer implements Authorizer {
   readonly #authorizers: readonly Authorizer[];
 
