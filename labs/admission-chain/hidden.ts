@@ -26,7 +26,7 @@ export default suite<Modules>((lab) => {
         "hidden.any-rule",
         {
           en: "Random rules match the same requests as in Kubernetes",
-          zh: "任意规则的匹配结果都与上游一致",
+          zh: "随机规则的匹配结果与 Kubernetes 一致",
         },
         (t) =>
           t.seeds(3, () => {
@@ -66,8 +66,8 @@ export default suite<Modules>((lab) => {
               });
               const expected = matchesRule(rule, attributes);
               t.expect(t.student.rules.matchesRule(rule, attributes), {
-                en: "A random rule and request",
-                zh: "随机的规则与请求",
+                en: "matchesRule returned the wrong result for a random rule and request",
+                zh: "对随机的规则和请求，matchesRule 的结果不对",
               }).toBe(expected);
             }
           }),
@@ -79,7 +79,7 @@ export default suite<Modules>((lab) => {
       "hidden.any-webhooks",
       {
         en: "Random webhooks and plugins are called in the same order as in Kubernetes",
-        zh: "任意一组 webhook 与插件，调用的顺序和次数都与上游一致",
+        zh: "随机的 webhook 和插件，调用顺序与 Kubernetes 一致",
       },
       (t) =>
         t.seeds(3, async () => {
@@ -136,8 +136,8 @@ export default suite<Modules>((lab) => {
             runs.push([cut(outcome(ended)), scene.steps, labelsOf(attributes.object)]);
           }
           t.expect(runs[1], {
-            en: "A random set of webhooks and plugins",
-            zh: "随机的一组 webhook",
+            en: "A random set of webhooks and plugins did not run as in the reference solution",
+            zh: "对随机的一组 webhook 和插件，执行过程与参考实现不一致",
           }).toEqual(runs[0]);
         }),
     );

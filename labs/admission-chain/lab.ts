@@ -4,11 +4,11 @@ export default defineLab({
   id: "admission-chain",
   title: { en: "Build the admission chain", zh: "实现准入链" },
   summary: {
-    en: "The last step before an object is stored: plugins and webhooks that change it, and others that may only refuse it.",
+    en: "Write the last step before an object is stored. Mutating plugins and webhooks change the object, and validating ones accept or reject it.",
     zh: "存储对象之前的最后一步：先由插件和 webhook 修改，再由只能拒绝、不能修改的插件和 webhook 检查。",
   },
   built: {
-    en: "You have built the last gate before etcd. Sidecar injectors and policy engines such as Istio's and Kyverno are webhooks at exactly this point.",
+    en: "You have built the last check before etcd. Istio's sidecar injector and policy engines such as Kyverno plug in here as webhooks.",
     zh: "你实现了写入 etcd 之前的最后一道关口。Istio 的 sidecar 注入和 Kyverno 之类的策略引擎，都是挂在这里的 webhook。",
   },
   stages: {

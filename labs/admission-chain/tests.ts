@@ -13,10 +13,14 @@ import { tolerationTests } from "./behaviours/tolerations";
 import { validatingTests } from "./behaviours/validating";
 
 export default suite<Modules>((lab) => {
-  lab.group("chain", { en: "Stage 1: the chain and a plugin", zh: "阶段 1：链与一个插件" }, () => {
-    chainTests(lab);
-    tolerationTests(lab);
-  });
+  lab.group(
+    "chain",
+    { en: "Stage 1: the chain and a first plugin", zh: "阶段 1：准入链与第一个插件" },
+    () => {
+      chainTests(lab);
+      tolerationTests(lab);
+    },
+  );
   lab.group("matching", { en: "Stage 2: rules", zh: "阶段 2：规则" }, () => {
     ruleTests(lab);
   });
@@ -28,7 +32,7 @@ export default suite<Modules>((lab) => {
       selectingTests(lab);
     },
   );
-  lab.group("calling", { en: "Stage 4: a call", zh: "阶段 4：一次调用" }, () => {
+  lab.group("calling", { en: "Stage 4: calling a webhook", zh: "阶段 4：调用 webhook" }, () => {
     callTests(lab);
     reviewTests(lab);
   });

@@ -48,7 +48,7 @@ export function callTests(lab: Builder): void {
   lab.test(
     "call.review",
     {
-      en: "A webhook receives an AdmissionReview with all the fields it needs",
+      en: "A webhook receives a complete AdmissionReview",
       zh: "发给 webhook 的 AdmissionReview 内容完整",
     },
     async (t) => {
@@ -61,21 +61,35 @@ export function callTests(lab: Builder): void {
       const { scene, outcome: ended } = ask(t, allow, { attributes });
       const came = await ended();
       const [{ http, request: sent } = { http: undefined, request: undefined }] = scene.requests;
-      t.expect([came, `${http?.method} ${http?.url}`, http?.headers["content-type"]], {
-        en: "The result of a call to the webhook https://hook/admit; the method and path that its server received, and the content type",
-        zh: "调用 https://hook/admit 的结果；服务器收到的方法与路径、content type",
-      }).toEqual(["allowed", "POST /admit?timeout=10s", "application/json"]);
+      t.expect(
+        {
+          result: came,
+          request: `${http?.method} ${http?.url}`,
+          contentType: http?.headers["content-type"],
+        },
+        {
+          en: "Calling the webhook https://hook/admit should send a JSON POST to its path, with the timeout in the query",
+          zh: "调用 https://hook/admit 时，应向该路径 POST 一份 JSON，并在查询参数里带上超时时间",
+        },
+      ).toEqual({
+        result: "allowed",
+        request: "POST /admit?timeout=10s",
+        contentType: "application/json",
+      });
       const { apiVersion, kind } = JSON.parse(http?.body ?? "{}") as {
         apiVersion?: string;
         kind?: string;
       };
-      t.expect([apiVersion, kind, sent?.uid], {
-        en: "apiVersion and kind of the body, and the request's uid (from newUID)",
-        zh: "请求体的 apiVersion、kind，以及 request 的 uid（来自 newUID）",
-      }).toEqual(["admission.k8s.io/v1", "AdmissionReview", "uid-1"]);
+      t.expect(
+        { apiVersion, kind, uid: sent?.uid },
+        {
+          en: "The body should be a v1 AdmissionReview whose request.uid comes from newUID",
+          zh: "请求体应是 v1 的 AdmissionReview，request.uid 应来自 newUID",
+        },
+      ).toEqual({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", uid: "uid-1" });
       t.expect({ ...sent, uid: "" } as unknown, {
-        en: "The rest of the request: an UPDATE of pods/status as a dry run",
-        zh: "request 的其余内容：一次对 pods/status 的 UPDATE，dry run",
+        en: "The review should describe the request, which is a dry-run UPDATE of pods/status",
+        zh: "review 应完整描述这个请求：对 pods/status 的 UPDATE，且是 dry run",
       }).toEqual({
         uid: "",
         kind: attributes.kind,
@@ -128,34 +142,34 @@ export function callTests(lab: Builder): void {
       const sent = scene.requests[0]?.request;
       const versionOf = (one: unknown) => (one as { apiVersion?: string } | undefined)?.apiVersion;
       t.expect(
-        [
-          sent?.kind.group,
-          sent?.resource.version,
-          sent?.requestKind?.group,
-          sent?.requestResource?.version,
-          versionOf(sent?.object),
-          versionOf(sent?.oldObject),
-        ],
         {
-          en: "A Deployment in apps/v1, for a webhook that wants extensions/v1beta1: the group in kind, the version in resource, the group in requestKind, the version in requestResource, and the apiVersion of the new and the old object",
-          zh: "apps/v1 的 Deployment 发给要求 extensions/v1beta1 的 webhook：kind 的组、resource 的版本、requestKind 的组、requestResource 的版本、新旧对象的 apiVersion",
+          "kind.group": sent?.kind.group,
+          "resource.version": sent?.resource.version,
+          "requestKind.group": sent?.requestKind?.group,
+          "requestResource.version": sent?.requestResource?.version,
+          "object.apiVersion": versionOf(sent?.object),
+          "oldObject.apiVersion": versionOf(sent?.oldObject),
         },
-      ).toEqual([
-        "extensions",
-        "v1beta1",
-        "apps",
-        "v1",
-        "extensions/v1beta1",
-        "extensions/v1beta1",
-      ]);
+        {
+          en: "The request is for an apps/v1 Deployment, and the webhook wants extensions/v1beta1. Only requestKind and requestResource should keep the original version",
+          zh: "请求针对 apps/v1 的 Deployment，而 webhook 要求 extensions/v1beta1。只有 requestKind 和 requestResource 应保留原来的版本",
+        },
+      ).toEqual({
+        "kind.group": "extensions",
+        "resource.version": "v1beta1",
+        "requestKind.group": "apps",
+        "requestResource.version": "v1",
+        "object.apiVersion": "extensions/v1beta1",
+        "oldObject.apiVersion": "extensions/v1beta1",
+      });
     },
   );
 
   lab.test(
     "call.denied",
     {
-      en: "A denial is a StatusError with the webhook's code, and with its message after the standard text",
-      zh: "拒绝转换成 StatusError：沿用 webhook 的状态码，消息前面加上固定的开头",
+      en: "A denial becomes a StatusError with the webhook's code and message",
+      zh: "拒绝会转换成 StatusError，带上 webhook 的状态码和消息",
     },
     async (t) => {
       const denied = (status?: Status) =>
@@ -188,8 +202,8 @@ export function callTests(lab: Builder): void {
       ];
       for (const [status, expected] of cases) {
         t.expect(await denied(status), {
-          en: `allowed: false with the status ${JSON.stringify(status ?? "none")}: code and message of the StatusError`,
-          zh: `allowed: false，status 为 ${JSON.stringify(status ?? "无")}：StatusError 的状态码和消息`,
+          en: `The webhook returned allowed: false with the status ${JSON.stringify(status ?? "none")}. The StatusError has the wrong code or message`,
+          zh: `webhook 返回 allowed: false，status 为 ${JSON.stringify(status ?? "无")}。StatusError 的状态码或消息不对`,
         }).toBe(expected);
       }
       const details = { causes: [{ field: "spec.containers[0].image", message: "no latest tag" }] };
@@ -198,18 +212,21 @@ export function callTests(lab: Builder): void {
         status: { message: "no latest tag", reason: "Invalid", code: 422, details },
       })).call();
       const { status } = ("error" in ending ? ending.error : {}) as { status?: Status };
-      t.expect([status?.code, status?.reason, status?.details], {
-        en: "code, reason and details of the StatusError. The client gets the webhook's whole status; only the message is reworded",
-        zh: "StatusError 的 code、reason 和 details：webhook 的 status 全部交给客户端，只在 message 前面加上固定的开头",
-      }).toEqual([422, "Invalid", details]);
+      t.expect(
+        { code: status?.code, reason: status?.reason, details: status?.details },
+        {
+          en: "The StatusError should keep the webhook's code, reason and details. Only the message changes",
+          zh: "StatusError 应保留 webhook 给出的 code、reason 和 details，只改写 message",
+        },
+      ).toEqual({ code: 422, reason: "Invalid", details });
     },
   );
 
   lab.test(
     "call.timeout",
     {
-      en: "After timeoutSeconds, by default 10, a call has failed",
-      zh: "超过 timeoutSeconds（默认 10）还没响应，就不再等",
+      en: "A call fails after timeoutSeconds, which defaults to 10",
+      zh: "超过 timeoutSeconds（默认 10）没有响应，调用即失败",
     },
     async (t) => {
       const timed = async (hook: Partial<MutatingWebhook>) => {
@@ -218,28 +235,31 @@ export function callTests(lab: Builder): void {
         return [`${scene.sim.now} ms`, cut(message), message.endsWith("context deadline exceeded")];
       };
       t.expect(await timed({}), {
-        en: "A server that does not answer: when the call ended, with which error, and whether the error ends in context deadline exceeded",
-        zh: "服务器没有响应：调用何时以什么错误结束；是否以 context deadline exceeded 结尾",
+        en: 'The webhook never responds. The call should fail after 10 s, with an error that ends in "context deadline exceeded"',
+        zh: "webhook 一直不响应。调用应在 10 秒后失败，错误以 context deadline exceeded 结尾",
       }).toEqual([
         "10000 ms",
         `failed calling webhook "hook.example.com": failed to call webhook: …`,
         true,
       ]);
       t.expect((await timed({ timeoutSeconds: 3 }))[0], {
-        en: "The same with timeoutSeconds: 3. When the call ended",
-        zh: "timeoutSeconds 为 3：何时结束",
+        en: "With timeoutSeconds: 3, a call to a webhook that never responds should fail after 3 s",
+        zh: "timeoutSeconds 为 3 且 webhook 不响应时，调用应在 3 秒后失败",
       }).toBe("3000 ms");
       const slow = ask(t, { answer: allow, delay: 2_000 }, { hook: { timeoutSeconds: 3 } });
-      t.expect([await slow.outcome(), slow.scene.requests[0]?.http.url], {
-        en: "A server that takes 2 s, with timeoutSeconds: 3. The result, and the path, which tells the server its time limit",
-        zh: "服务器 2 秒后响应，timeoutSeconds 为 3：调用的结果，以及请求的路径（其中注明时限）",
-      }).toEqual(["allowed", "/admit?timeout=3s"]);
+      t.expect(
+        { result: await slow.outcome(), path: slow.scene.requests[0]?.http.url },
+        {
+          en: "With timeoutSeconds: 3, a webhook that takes 2 s should succeed, and the query should include the timeout",
+          zh: "timeoutSeconds 为 3 时，耗时 2 秒的调用应成功，且查询参数里应带有超时时间",
+        },
+      ).toEqual({ result: "allowed", path: "/admit?timeout=3s" });
     },
   );
 
   lab.test(
     "call.timer",
-    { en: "After an answer, no timer is left running", zh: "调用得到响应后，不留下定时器" },
+    { en: "The timer is stopped once the webhook responds", zh: "调用得到响应后，不留下定时器" },
     async (t) => {
       const scene = new Scene(t, { hook: allow });
       const timers = { running: 0 };
@@ -258,8 +278,8 @@ export function callTests(lab: Builder): void {
         ),
       );
       t.expect(timers.running, {
-        en: "Timers still running after a webhook has answered. Each keeps its request in memory until it fires, so stop it",
-        zh: "webhook 响应之后仍在计时的定时器个数。每个都会让它的请求在内存里一直留到定时器到期：要停掉它",
+        en: "The webhook has responded, so the timer should be stopped. Otherwise it keeps the request in memory until it fires. Timers still running",
+        zh: "webhook 已经响应，应停止定时器，否则请求会在内存里一直留到定时器到期。仍在运行的定时器个数",
       }).toBe(0);
     },
   );
@@ -267,7 +287,7 @@ export function callTests(lab: Builder): void {
   lab.test(
     "call.unreachable",
     {
-      en: "Unless the answer has a 2xx code and a JSON object, the call has failed",
+      en: "A call fails unless the response is a 2xx with a JSON object",
       zh: "状态码不是 2xx 或响应体不是 JSON，都算调用失败",
     },
     async (t) => {
@@ -291,13 +311,13 @@ export function callTests(lab: Builder): void {
         ],
       ];
       t.expect(await ask(t, ({ uid }) => reviewed({ uid, allowed: true }, 201)).outcome(), {
-        en: "The result of callWebhook after an answer with code 201, which is also a 2xx",
-        zh: "响应的状态码为 201（也是 2xx）时，callWebhook 的结果",
+        en: "A response with the status 201 should be accepted, like any other 2xx",
+        zh: "状态码 201 也属于 2xx，应被接受",
       }).toBe("allowed");
       for (const [en, zh, ended] of cases)
         t.expect(await ended(), {
-          en: `The error of callWebhook for ${en}`,
-          zh: `callWebhook 的错误：${zh}`,
+          en: `callWebhook should report a failed call for ${en}`,
+          zh: `callWebhook 应报告调用失败：${zh}`,
         }).toBe(failed);
     },
   );
@@ -305,7 +325,7 @@ export function callTests(lab: Builder): void {
   lab.test(
     "call.invalid",
     {
-      en: "A response must have the request's uid and version v1; from a validating webhook it must not contain a patch",
+      en: "A response must be v1 with the request's uid, and only mutating webhooks may return a patch",
       zh: "响应必须带回同一个 uid，且为 v1；验证型 webhook 不得带 patch",
     },
     async (t) => {
@@ -357,8 +377,8 @@ export function callTests(lab: Builder): void {
       ];
       for (const [en, zh, mutating, answer, expected] of cases) {
         t.expect(await ask(t, ({ uid }) => answer(uid), { mutating }).outcome(), {
-          en: `The error of callWebhook after a response with ${en}`,
-          zh: `响应${zh}时 callWebhook 的错误`,
+          en: `callWebhook should reject a response with ${en}`,
+          zh: `响应${zh}时，callWebhook 应报告响应无效`,
         }).toBe(invalid + expected);
       }
     },
@@ -368,7 +388,7 @@ export function callTests(lab: Builder): void {
     "call.warnings",
     {
       en: "Warnings are collected, even if the request is denied",
-      zh: "警告都要收集，拒绝时的也一样",
+      zh: "即使请求被拒绝，也要收集警告",
     },
     async (t) => {
       const warned = async (response: Omit<AdmissionResponse, "uid">) => {
@@ -377,25 +397,25 @@ export function callTests(lab: Builder): void {
         return attributes.warnings;
       };
       t.expect(
-        [
-          await warned({ allowed: true, warnings: ["deprecated", "soon gone"] }),
-          await warned({ allowed: false, warnings: ["told you"] }),
-        ],
         {
-          en: "The warnings of a request that already had one, after a webhook that allows it and one that denies it",
-          zh: "请求原有一条警告。经过一个允许它的 webhook 之后、经过一个拒绝它的 webhook 之后，各有哪些警告",
+          allowed: await warned({ allowed: true, warnings: ["deprecated", "soon gone"] }),
+          denied: await warned({ allowed: false, warnings: ["told you"] }),
         },
-      ).toEqual([
-        ["an old one", "deprecated", "soon gone"],
-        ["an old one", "told you"],
-      ]);
+        {
+          en: "The request already had one warning. The webhook's warnings should be appended, whether it allows or denies the request",
+          zh: "请求原有一条警告。无论 webhook 允许还是拒绝，它的警告都应追加在后面",
+        },
+      ).toEqual({
+        allowed: ["an old one", "deprecated", "soon gone"],
+        denied: ["an old one", "told you"],
+      });
     },
   );
 
   lab.test(
     "call.dry-run",
     {
-      en: "A dry run is refused without a call if the webhook may have side effects",
+      en: "A dry run is rejected without calling a webhook that may have side effects",
       zh: "遇到 dry run，如果 webhook 可能有副作用，就不调用它，直接拒绝",
     },
     async (t) => {
@@ -408,8 +428,8 @@ export function callTests(lab: Builder): void {
         table.push(`${sideEffects}: ${await ended()}, asked ${scene.requests.length}`);
       }
       t.expect(table, {
-        en: "A dry run, for each value of sideEffects: the result of callWebhook, and how often the server was called",
-        zh: "dry run，webhook 的 sideEffects 各不相同：callWebhook 的结果，以及调用服务器的次数",
+        en: "For a dry run, the webhook should be called only if sideEffects is None or NoneOnDryRun. Result and number of calls for each value",
+        zh: "dry run 时，只有 sideEffects 为 None 或 NoneOnDryRun 才应调用 webhook。各取值下的结果和调用次数",
       }).toEqual([
         "None: allowed, asked 1",
         "NoneOnDryRun: allowed, asked 1",
@@ -417,8 +437,8 @@ export function callTests(lab: Builder): void {
         `Unknown: 400: admission webhook "hook.example.com" does not support dry run, asked 0`,
       ]);
       t.expect(await ask(t, allow, { hook: { sideEffects: "Some" } }).outcome(), {
-        en: "The result for a webhook with side effects if the request is not a dry run",
-        zh: "不是 dry run 的请求，webhook 有副作用：调用的结果",
+        en: "If the request is not a dry run, a webhook with side effects should be called normally",
+        zh: "请求不是 dry run 时，有副作用的 webhook 应正常调用",
       }).toBe("allowed");
     },
   );

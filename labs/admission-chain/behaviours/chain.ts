@@ -54,7 +54,7 @@ export function chainTests(lab: Builder): void {
   lab.test(
     "chain.mutate",
     {
-      en: "Plugins change the object one after another, and each sees the changes before it",
+      en: "Plugins mutate the object in order, and each sees the earlier changes",
       zh: "插件依次修改对象：后面的能看到前面的修改",
     },
     async (t) => {
@@ -66,18 +66,25 @@ export function chainTests(lab: Builder): void {
         mutator(scene, "c"),
       ]);
       const ending = await scene.call("admit", attributes, () => chain.admit(attributes));
-      t.expect([outcome(ending), scene.steps, labelsOf(attributes.object)], {
-        en: "The plugins a, b and c each add a label after 10 ms. The result of admit, the labels that each plugin saw, and the labels at the end",
-        zh: "admit：插件 a、b、c 各在 10 ms 后加上自己的标签。结果、各插件看到的标签，以及最终的标签",
-      }).toEqual(["allowed", ["a sees none", "b sees a", "c sees a b"], "a b c"]);
+      t.expect(
+        { result: outcome(ending), steps: scene.steps, labels: labelsOf(attributes.object) },
+        {
+          en: "The plugins a, b and c each take 10 ms to add a label. Each should see the labels added by the plugins before it",
+          zh: "插件 a、b、c 各用 10 ms 加上自己的标签。每个插件都应看到前面的插件加的标签",
+        },
+      ).toEqual({
+        result: "allowed",
+        steps: ["a sees none", "b sees a", "c sees a b"],
+        labels: "a b c",
+      });
     },
   );
 
   lab.test(
     "chain.refuse",
     {
-      en: "The first plugin that refuses the request ends the chain",
-      zh: "遇到第一个拒绝的插件就到此为止",
+      en: "The chain stops at the first plugin that rejects the request",
+      zh: "有插件拒绝请求，链就停止",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -93,18 +100,24 @@ export function chainTests(lab: Builder): void {
         mutator(scene, "c"),
         validator(scene, "v"),
       ]);
-      t.expect([ended, scene.steps], {
-        en: "a, b and c are mutating plugins, and b refuses. The result of admit, and which plugins were called",
-        zh: "a、b、c 依次变更，b 拒绝：admit 的结果，以及调用过哪些插件",
-      }).toEqual([`403: pods "web" is forbidden: not on a Friday`, ["a sees none", "b refuses"]]);
+      t.expect(
+        { result: ended, steps: scene.steps },
+        {
+          en: "Of the mutating plugins a, b and c, b rejects the request. admit should fail with b's error, without calling c",
+          zh: "变更插件 a、b、c 中，b 拒绝了请求。admit 应抛出 b 的错误，不再调用 c",
+        },
+      ).toEqual({
+        result: `403: pods "web" is forbidden: not on a Friday`,
+        steps: ["a sees none", "b refuses"],
+      });
     },
   );
 
   lab.test(
     "chain.validate",
     {
-      en: "Validation comes after all mutation, and sees the object that will be stored",
-      zh: "全部变更结束后才验证，判断的是即将存储的对象",
+      en: "Validation runs after all mutation, and sees the final object",
+      zh: "全部变更结束后才验证，验证的是最终的对象",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -115,13 +128,16 @@ export function chainTests(lab: Builder): void {
         validator(scene, "x"),
         mutator(scene, "b"),
       ]);
-      t.expect([ended, scene.steps], {
-        en: "The chain v, a, w, x, b, where a and b mutate, the others validate, and w refuses. The result of admit and validate, and which plugins were called",
-        zh: "链为 v、a、w、x、b，其中 a、b 变更，w 拒绝：admit 和 validate 的结果，以及调用过哪些插件",
-      }).toEqual([
-        `403: pods "web" is forbidden: w`,
-        ["a sees none", "b sees a", "v judges a b", "w judges a b"],
-      ]);
+      t.expect(
+        { result: ended, steps: scene.steps },
+        {
+          en: "The chain is v, a, w, x, b. The mutating plugins a and b should run first, then the validating plugins, stopping when w rejects the request",
+          zh: "链为 v、a、w、x、b。应先执行变更插件 a 和 b，再执行验证插件，并在 w 拒绝请求时停止",
+        },
+      ).toEqual({
+        result: `403: pods "web" is forbidden: w`,
+        steps: ["a sees none", "b sees a", "v judges a b", "w judges a b"],
+      });
     },
   );
 
@@ -140,10 +156,17 @@ export function chainTests(lab: Builder): void {
       ];
       await through(t, scene, plugins, request({ operation: "UPDATE" }));
       const chain = new t.student.admission_chain.AdmissionChain(plugins);
-      t.expect([scene.steps, chain.handles("UPDATE"), chain.handles("DELETE")], {
-        en: "An UPDATE. a only handles CREATE, b handles everything but DELETE, v handles nothing. Which plugins were called, and what handles() of the chain returns for UPDATE and DELETE",
-        zh: "UPDATE 请求；a 只处理 CREATE，b 处理除 DELETE 以外的操作，v 什么都不处理：调用了哪些插件，以及链的 handles() 对 UPDATE 和 DELETE 的返回值",
-      }).toEqual([["b sees none"], true, false]);
+      t.expect(
+        {
+          steps: scene.steps,
+          handlesUpdate: chain.handles("UPDATE"),
+          handlesDelete: chain.handles("DELETE"),
+        },
+        {
+          en: "a handles only CREATE, b handles everything but DELETE, and v handles nothing. An UPDATE should call only b, and the chain should not handle DELETE",
+          zh: "a 只处理 CREATE，b 处理 DELETE 以外的操作，v 什么都不处理。UPDATE 请求只应调用 b，整条链不应处理 DELETE",
+        },
+      ).toEqual({ steps: ["b sees none"], handlesUpdate: true, handlesDelete: false });
       const both = new Scene(t);
       await through(
         t,
@@ -159,8 +182,8 @@ export function chainTests(lab: Builder): void {
         request({ operation: "UPDATE" }),
       );
       t.expect(both.steps, {
-        en: "An UPDATE. v handles nothing. b comes after it, handles only UPDATE, and has both admit and validate. Which plugins were called",
-        zh: "一个 UPDATE 请求。v 不处理任何操作；排在它后面的 b 只处理 UPDATE，同时有 admit 和 validate。哪些插件被调用了",
+        en: "v handles nothing. The next plugin, b, handles UPDATE and has both admit and validate. An UPDATE should call both of b's methods",
+        zh: "v 不处理任何操作；排在它后面的 b 处理 UPDATE，且同时有 admit 和 validate。UPDATE 请求应调用 b 的这两个方法",
       }).toEqual(["b sees none", "b judges b"]);
     },
   );
@@ -168,8 +191,8 @@ export function chainTests(lab: Builder): void {
   lab.test(
     "chain.second-round",
     {
-      en: "If a plugin asks for it, there is a second round, but never a third",
-      zh: "只要有插件提出要求，所有插件就再变更一轮，但没有第三轮",
+      en: "A plugin can request a second round, but there is never a third",
+      zh: "插件可以要求第二轮，但不会有第三轮",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -190,17 +213,23 @@ export function chainTests(lab: Builder): void {
       await through(t, scene, [mutator(scene, "a"), asking]);
       const first = scene.steps.splice(0);
       await through(t, scene, [mutator(scene, "a")]);
-      t.expect([first, scene.steps], {
-        en: "The plugin a, and after it a plugin that always sets shouldReinvoke: which plugins were called. Then the same without the second plugin",
-        zh: "a 后面有一个总是设置 shouldReinvoke 的插件：调用了哪些插件。去掉它，再来一次",
-      }).toEqual([["a sees none", "round 1", "a sees a", "round 2"], ["a sees none"]]);
+      t.expect(
+        { withReinvoke: first, withoutReinvoke: scene.steps },
+        {
+          en: "If a plugin after a always sets shouldReinvoke, there should be exactly two rounds. Without that plugin there should be one",
+          zh: "a 后面有一个总是设置 shouldReinvoke 的插件时，应恰好执行两轮；去掉它，则只执行一轮",
+        },
+      ).toEqual({
+        withReinvoke: ["a sees none", "round 1", "a sees a", "round 2"],
+        withoutReinvoke: ["a sees none"],
+      });
     },
   );
 
   lab.test(
     "chain.context",
     {
-      en: "Each admit starts with a new ReinvocationContext, which lasts for both rounds",
+      en: "Each call to admit creates a ReinvocationContext that both rounds share",
       zh: "每次 admit 都使用新的 ReinvocationContext，两轮共用这一个",
     },
     async (t) => {
@@ -227,8 +256,8 @@ export function chainTests(lab: Builder): void {
       await chain.admit(attributes);
       const rounds = ["round 1: 0 values, shouldReinvoke false", "round 2: 1 values"];
       t.expect(seen, {
-        en: "A plugin stores one value in the context and asks for a second round. admit is called twice with the same attributes. The context that the plugin saw",
-        zh: "插件在上下文里存入一个值，并要求第二轮。用同一份 attributes 调用两次 admit，插件看到的上下文",
+        en: "A plugin stores a value in the context and requests a second round. admit is called twice with the same attributes, and should start with a fresh context each time. Contexts the plugin saw",
+        zh: "插件在上下文里存入一个值，并要求第二轮。用同一份 attributes 调用两次 admit，每次都应使用新的上下文。插件看到的上下文",
       }).toEqual([...rounds, ...rounds]);
     },
   );
@@ -236,8 +265,8 @@ export function chainTests(lab: Builder): void {
   lab.test(
     "chain.refuse-later",
     {
-      en: "In the second round, plugins are chosen as in the first, and may still refuse",
-      zh: "第二轮选择插件的方式与第一轮相同，插件仍然可以拒绝请求",
+      en: "The second round still checks handles(), and a plugin can still reject the request",
+      zh: "第二轮仍要检查 handles()，插件也仍可拒绝请求",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -252,10 +281,13 @@ export function chainTests(lab: Builder): void {
         }),
         mutator(scene, "c"),
       ]);
-      t.expect([ended, scene.steps], {
-        en: "a handles nothing. b asks for a second round, and refuses the request in it. The result of admit, and the calls to a and c",
-        zh: "a 不处理任何操作。b 要求第二轮，并在第二轮拒绝请求。admit 的结果，以及对 a 和 c 的调用",
-      }).toEqual([`403: pods "web" is forbidden: second round`, ["c sees none"]]);
+      t.expect(
+        { result: ended, steps: scene.steps },
+        {
+          en: "a handles nothing, so it should never be called. b requests a second round and then rejects the request, so c should run only in the first round",
+          zh: "a 不处理任何操作，不应被调用。b 要求第二轮，并在第二轮拒绝请求，所以 c 只应在第一轮执行",
+        },
+      ).toEqual({ result: `403: pods "web" is forbidden: second round`, steps: ["c sees none"] });
     },
   );
 }

@@ -65,8 +65,8 @@ export function matchTests(lab: Builder): void {
   lab.test(
     "match.object-selector",
     {
-      en: "objectSelector checks the new and the old object, so removing the label does not help",
-      zh: "objectSelector 检查新旧两个对象：去掉标签也绕不过",
+      en: "objectSelector matches either the new or the old object",
+      zh: "objectSelector 匹配新旧对象中的任意一个即可",
     },
     (t) => {
       const hook = webhook("h", {
@@ -75,18 +75,32 @@ export function matchTests(lab: Builder): void {
       });
       const labelled = pod({ sidecar: "yes" });
       t.expect(
-        [
-          called(t, webhook("h", { rules: all }), request()),
-          called(t, hook, request({ object: labelled })),
-          called(t, hook, request()),
-          called(t, hook, request({ operation: "UPDATE", oldObject: labelled })),
-          called(t, hook, request({ operation: "DELETE", oldObject: labelled })),
-        ],
         {
-          en: "A webhook without an objectSelector. Then one with sidecar=yes, for: a pod with the label; a pod without it; an UPDATE that removes it; a DELETE of a pod with it",
-          zh: "没有 objectSelector 的 webhook；objectSelector 为 sidecar=yes 的 webhook，依次是带标签的 Pod、不带标签的 Pod、去掉标签的 UPDATE、删除带标签的 Pod。是否调用",
+          "no selector": called(t, webhook("h", { rules: all }), request()),
+          "pod with the label": called(t, hook, request({ object: labelled })),
+          "pod without the label": called(t, hook, request()),
+          "UPDATE that removes the label": called(
+            t,
+            hook,
+            request({ operation: "UPDATE", oldObject: labelled }),
+          ),
+          "DELETE of a pod with the label": called(
+            t,
+            hook,
+            request({ operation: "DELETE", oldObject: labelled }),
+          ),
         },
-      ).toEqual(["called", "called", "not called", "called", "called"]);
+        {
+          en: "A webhook with the objectSelector sidecar=yes should be called if the new or old object has that label. One with no selector should always be called",
+          zh: "objectSelector 为 sidecar=yes 的 webhook，只要新对象或旧对象带有该标签就应调用；没有选择器的 webhook 总是应调用",
+        },
+      ).toEqual({
+        "no selector": "called",
+        "pod with the label": "called",
+        "pod without the label": "not called",
+        "UPDATE that removes the label": "called",
+        "DELETE of a pod with the label": "called",
+      });
     },
   );
 
@@ -94,61 +108,80 @@ export function matchTests(lab: Builder): void {
     "match.namespace-selector",
     {
       en: "namespaceSelector checks the namespace's labels, and cluster-scoped objects always pass",
-      zh: "namespaceSelector 看命名空间的标签；不属于任何命名空间的对象无法豁免",
+      zh: "namespaceSelector 检查命名空间的标签，对集群范围的对象总是匹配",
     },
     (t) => {
       const select = (team: string): LabelSelector => ({ matchLabels: { team } });
       const hook = (team: string, rules = all) =>
         webhook("h", { rules, namespaceSelector: select(team) });
       t.expect(
-        [
-          called(t, hook("shop"), request()),
-          called(t, hook("kitchen"), request()),
-          called(t, hook("kitchen"), node),
-        ],
         {
-          en: "A pod in shop, with a webhook for team=shop; with one for team=kitchen; a node, with the one for team=kitchen",
-          zh: "shop 里的 Pod，webhook 针对 team=shop；同一个 Pod，webhook 针对 team=kitchen；一个 Node，webhook 针对 team=kitchen。是否调用",
+          "pod with selector team=shop": called(t, hook("shop"), request()),
+          "pod with selector team=kitchen": called(t, hook("kitchen"), request()),
+          "node with selector team=kitchen": called(t, hook("kitchen"), node),
         },
-      ).toEqual(["called", "not called", "called"]);
+        {
+          en: "The pod's namespace has the label team=shop. namespaceSelector should check that label, and should always match a node",
+          zh: "Pod 所在的命名空间带有标签 team=shop。namespaceSelector 应按这个标签判断；对 Node 则总是匹配",
+        },
+      ).toEqual({
+        "pod with selector team=shop": "called",
+        "pod with selector team=kitchen": "not called",
+        "node with selector team=kitchen": "called",
+      });
       const renamed = {
         ...namespace,
         operation: "UPDATE" as const,
         object: { ...namespaces.shop, metadata: { name: "shop", labels: { team: "kitchen" } } },
       };
-      t.expect([called(t, hook("kitchen"), renamed), called(t, hook("shop"), renamed)], {
-        en: "An UPDATE of the namespace shop from team=shop to team=kitchen, with a webhook for team=kitchen; with one for team=shop",
-        zh: "Namespace shop 的标签正从 team=shop 改为 team=kitchen，webhook 分别针对 kitchen 和 shop。是否调用",
-      }).toEqual(["called", "not called"]);
       t.expect(
-        [
-          called(t, hook("shop"), request({ namespace: "gone" })),
-          called(
+        {
+          "selector team=kitchen": called(t, hook("kitchen"), renamed),
+          "selector team=shop": called(t, hook("shop"), renamed),
+        },
+        {
+          en: "An UPDATE changes a Namespace's label from team=shop to team=kitchen. namespaceSelector should use the new label",
+          zh: "UPDATE 把 Namespace 的标签从 team=shop 改为 team=kitchen。namespaceSelector 应按新标签判断",
+        },
+      ).toEqual({ "selector team=kitchen": "called", "selector team=shop": "not called" });
+      t.expect(
+        {
+          "webhook for pods": called(t, hook("shop"), request({ namespace: "gone" })),
+          "webhook for secrets": called(
             t,
             hook("shop", [rule({ resources: ["secrets"] })]),
             request({ namespace: "gone" }),
           ),
-        ],
-        {
-          en: "A pod in a namespace that does not exist, with a webhook for pods; with one for secrets",
-          zh: "所在命名空间不存在的 Pod，webhook 分别针对 pods 和 secrets。结果",
         },
-      ).toEqual([`404: namespaces "gone" not found`, "not called"]);
+        {
+          en: "The pod's namespace does not exist. That should be a NotFound error only if the webhook's rules match the pod",
+          zh: "Pod 所在的命名空间不存在。只有 webhook 的规则匹配这个 Pod 时，才应报 NotFound",
+        },
+      ).toEqual({
+        "webhook for pods": `404: namespaces "gone" not found`,
+        "webhook for secrets": "not called",
+      });
       const deleted = {
         ...namespace,
         operation: "DELETE" as const,
         object: undefined,
         oldObject: namespaces.shop,
       };
-      t.expect([called(t, hook("shop"), deleted), called(t, hook("kitchen"), deleted)], {
-        en: "The deletion of the namespace shop (team=shop), which has no new object, with a webhook for team=shop; with one for team=kitchen",
-        zh: "删除 Namespace shop（team=shop），没有新对象，webhook 分别针对 shop 和 kitchen。是否调用",
-      }).toEqual(["called", "not called"]);
+      t.expect(
+        {
+          "selector team=shop": called(t, hook("shop"), deleted),
+          "selector team=kitchen": called(t, hook("kitchen"), deleted),
+        },
+        {
+          en: "A DELETE of a Namespace has no new object, so namespaceSelector should use its stored label, team=shop",
+          zh: "删除 Namespace 时没有新对象，namespaceSelector 应按已存储的标签 team=shop 判断",
+        },
+      ).toEqual({ "selector team=shop": "called", "selector team=kitchen": "not called" });
       const gone = request({ namespace: "gone" });
       t.expect(
-        [
-          called(t, webhook("h", { rules: all }), gone),
-          called(
+        {
+          "no namespaceSelector": called(t, webhook("h", { rules: all }), gone),
+          "objectSelector does not match": called(
             t,
             webhook("h", {
               rules: all,
@@ -157,19 +190,22 @@ export function matchTests(lab: Builder): void {
             }),
             gone,
           ),
-        ],
-        {
-          en: "A pod in a namespace that does not exist, with a webhook without a namespaceSelector, and with one whose objectSelector does not match the pod. In neither case do you have to look up the namespace",
-          zh: "所在命名空间不存在的 Pod：webhook 没有 namespaceSelector；webhook 的 objectSelector 选不中这个 Pod。这两种情况都不需要查询命名空间",
         },
-      ).toEqual(["called", "not called"]);
+        {
+          en: "The pod's namespace does not exist. It should not be looked up if the webhook has no namespaceSelector, or if its objectSelector does not match",
+          zh: "Pod 所在的命名空间不存在。webhook 没有 namespaceSelector，或者 objectSelector 不匹配时，都不应查询命名空间",
+        },
+      ).toEqual({
+        "no namespaceSelector": "called",
+        "objectSelector does not match": "not called",
+      });
     },
   );
 
   lab.test(
     "match.policy",
     {
-      en: "Equivalent, the default, also matches the same resource in another version; Exact does not",
+      en: "matchPolicy Equivalent (the default) also matches other versions of a resource, but Exact does not",
       zh: "Equivalent（默认）也匹配同一资源的其他版本；Exact 不匹配",
     },
     (t) => {
@@ -177,20 +213,25 @@ export function matchTests(lab: Builder): void {
         rule({ apiGroups: ["extensions"], apiVersions: ["v1beta1"], resources: ["deployments"] }),
       ];
       t.expect(
-        [
-          called(t, webhook("h", { rules: old }), deployment),
-          called(t, webhook("h", { rules: old, matchPolicy: "Exact" }), deployment),
-          called(t, webhook("h", { rules: [...old, rule({ apiGroups: ["apps"] })] }), deployment),
-        ],
         {
-          en: "A Deployment in apps/v1, with a webhook for extensions/v1beta1; the same with Exact; a webhook for both versions",
-          zh: "apps/v1 的 Deployment，webhook 针对 extensions/v1beta1；同样，但 matchPolicy 为 Exact；webhook 针对两个版本。结果",
+          "default matchPolicy": called(t, webhook("h", { rules: old }), deployment),
+          Exact: called(t, webhook("h", { rules: old, matchPolicy: "Exact" }), deployment),
+          "rules for both versions": called(
+            t,
+            webhook("h", { rules: [...old, rule({ apiGroups: ["apps"] })] }),
+            deployment,
+          ),
         },
-      ).toEqual([
-        "called with extensions/v1beta1 Deployment, extensions/v1beta1 deployments",
-        "not called",
-        "called",
-      ]);
+        {
+          en: "The request is for an apps/v1 Deployment. A rule for extensions/v1beta1 should match unless matchPolicy is Exact. If rules match both versions, the request's own should win",
+          zh: "请求针对 apps/v1 的 Deployment。除非 matchPolicy 为 Exact，否则针对 extensions/v1beta1 的规则也应匹配；两个版本都匹配时，应使用请求本身的版本",
+        },
+      ).toEqual({
+        "default matchPolicy":
+          "called with extensions/v1beta1 Deployment, extensions/v1beta1 deployments",
+        Exact: "not called",
+        "rules for both versions": "called",
+      });
     },
   );
 
@@ -214,8 +255,8 @@ export function matchTests(lab: Builder): void {
         name: "strict",
       });
       t.expect(called(t, webhook("h", { rules: all }), attributes), {
-        en: "The deletion of a ValidatingWebhookConfiguration, with a webhook for everything. If it were called, it could prevent its own removal",
-        zh: "删除一个 ValidatingWebhookConfiguration，webhook 针对一切：它会阻止自己被删除",
+        en: "A webhook that matches everything should not be called when a ValidatingWebhookConfiguration is deleted. Otherwise it could block its own removal",
+        zh: "删除 ValidatingWebhookConfiguration 时，即使 webhook 匹配一切也不应调用，否则它可以阻止自己被删除",
       }).toBe("not called");
       for (const [group, name, expected] of [
         [kind.group, "MutatingWebhookConfiguration", "not called"],
@@ -227,8 +268,8 @@ export function matchTests(lab: Builder): void {
           resource: { group, version: "v1", resource: `${name.toLowerCase()}s` },
         };
         t.expect(called(t, webhook("h", { rules: all }), other), {
-          en: `The deletion of a ${name} of the group ${group}, with a webhook for everything`,
-          zh: `删除 ${group} 组的 ${name}，webhook 匹配一切请求`,
+          en: `A ${name} in the group ${group} is deleted, and the webhook matches everything. Only admission's own configuration objects should be exempt`,
+          zh: `删除 ${group} 组的 ${name}，webhook 匹配一切请求。只有准入配置本身才应豁免`,
         }).toBe(expected);
       }
     },
@@ -237,7 +278,7 @@ export function matchTests(lab: Builder): void {
   lab.test(
     "match.order",
     {
-      en: "Configurations are sorted by name, and their webhooks stay in the order written",
+      en: "Configurations are sorted by name, and the webhooks within each keep their order",
       zh: "配置按名称排序，其中的 webhook 按书写顺序",
     },
     (t) => {
@@ -249,8 +290,8 @@ export function matchTests(lab: Builder): void {
       t.expect(
         found.map(({ uid }) => uid),
         {
-          en: "The uids of all webhooks in the configurations 20-mesh, 10-base and 15-empty",
-          zh: "配置 20-mesh、10-base、15-empty 中所有 webhook 的 uid",
+          en: "hooksOf should sort the configurations 20-mesh, 10-base and 15-empty by name, and keep each one's webhooks in order. Returned uids",
+          zh: "hooksOf 应把配置 20-mesh、10-base、15-empty 按名称排序，各配置内的 webhook 保持原有顺序。返回的 uid",
         },
       ).toEqual([
         "10-base/x.example.com/0",
@@ -264,15 +305,15 @@ export function matchTests(lab: Builder): void {
       t.expect(
         t.student.webhook_source.hooksOf(given).map(({ uid }) => uid),
         {
-          en: `The uids for the configurations ${names.join(", ")}, which each have a webhook x. Compare their names with <, and count within each configuration`,
-          zh: `配置 ${names.join("、")} 各有一个 webhook x，它们的 uid。请用 < 比较配置名，并在每个配置内部单独编号`,
+          en: `The configurations ${names.join(", ")} each have a webhook named x. Compare configuration names with <, and restart the numbering in each configuration. Returned uids`,
+          zh: `配置 ${names.join("、")} 各有一个名为 x 的 webhook。请用 < 比较配置名，并在每个配置内单独编号。返回的 uid`,
         },
       ).toEqual(["10", "9", "Zone", "mesh", "mesh-v2"].map((name) => `${name}/x.example.com/0`));
       t.expect(
         given.map(({ metadata }) => metadata.name),
         {
-          en: "The list that was passed to hooksOf. It is read-only, so sort a copy",
-          zh: "传给 hooksOf 的列表。它是只读的，请先复制再排序",
+          en: "hooksOf should not reorder the list it is given. Sort a copy",
+          zh: "hooksOf 不应改变传入的列表，请先复制再排序",
         },
       ).toEqual(names);
       const thrice = [
@@ -281,8 +322,8 @@ export function matchTests(lab: Builder): void {
       t.expect(
         t.student.webhook_source.hooksOf(thrice).map(({ uid }) => uid),
         {
-          en: "The uids of three webhooks with the same name",
-          zh: "三个同名 webhook 的 uid",
+          en: "Three webhooks with the same name should get uids numbered 0, 1 and 2",
+          zh: "三个同名 webhook 的 uid 应依次编号为 0、1、2",
         },
       ).toEqual([0, 1, 2].map((n) => `c/x.example.com/${n}`));
     },

@@ -71,8 +71,8 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.patch",
     {
-      en: "A webhook's patch (a JSON Patch in base64) changes the object",
-      zh: "webhook 返回的 patch（base64 编码的 JSON Patch）修改了对象",
+      en: "A webhook's base64-encoded JSON Patch is applied to the object",
+      zh: "webhook 返回的 patch（base64 编码的 JSON Patch）会应用到对象上",
     },
     async (t) => {
       const sidecar = patch(
@@ -83,25 +83,28 @@ export function mutatingTests(lab: Builder): void {
       const attributes = request();
       const ended = await admit(attributes);
       t.expect(
-        [ended, (attributes.object as { spec?: { containers?: unknown } }).spec?.containers],
         {
-          en: "The containers of a pod after a webhook has added a sidecar and replaced the image",
-          zh: "webhook 添加 sidecar 并替换镜像之后，Pod 的容器",
+          result: ended,
+          containers: (attributes.object as { spec?: { containers?: unknown } }).spec?.containers,
         },
-      ).toEqual([
-        "allowed",
-        [
+        {
+          en: "A webhook's patch adds a sidecar and replaces the image. The pod should have both changes",
+          zh: "webhook 的 patch 添加了 sidecar 并替换了镜像，这两处修改都应生效",
+        },
+      ).toEqual({
+        result: "allowed",
+        containers: [
           { name: "app", image: "应用:2" },
           { name: "proxy", image: "mesh:1" },
         ],
-      ]);
+      });
     },
   );
 
   lab.test(
     "mutating.order",
     {
-      en: "Webhooks are called one after another, sorted by configuration name, and each sees the changes before it",
+      en: "Mutating webhooks run in order of configuration name, and each sees the earlier changes",
       zh: "按配置名称的顺序逐个调用，后面的能看到前面的修改",
     },
     async (t) => {
@@ -119,18 +122,31 @@ export function mutatingTests(lab: Builder): void {
         ["c", "a", "b"].map((name) => webhook(name)),
       );
       const attributes = request();
-      t.expect([await admit(attributes), seen, labelsOf(attributes.object), scene.sim.now], {
-        en: "The webhooks c, a and b each add a label after 10 ms. The result of admit, the labels that each webhook saw, the labels at the end, and the time",
-        zh: "webhook c、a、b 各在 10 ms 后加上自己的标签：admit 的结果、各自看到的标签、最终的标签和时刻",
-      }).toEqual(["allowed", ["a sees none", "b sees a", "c sees a b"], "a b c", 30]);
+      t.expect(
+        {
+          result: await admit(attributes),
+          steps: seen,
+          labels: labelsOf(attributes.object),
+          time: scene.sim.now,
+        },
+        {
+          en: "The webhooks c, a and b each take 10 ms to add a label. They should run one at a time in name order, each seeing the earlier labels",
+          zh: "webhook c、a、b 各用 10 ms 加上自己的标签。应按名称顺序逐个调用，后面的能看到前面加的标签",
+        },
+      ).toEqual({
+        result: "allowed",
+        steps: ["a sees none", "b sees a", "c sees a b"],
+        labels: "a b c",
+        time: 30,
+      });
     },
   );
 
   lab.test(
     "mutating.late-match",
     {
-      en: "Whether a webhook matches is decided when its turn comes",
-      zh: "webhook 是否匹配，看的是轮到它时的对象",
+      en: "A webhook is matched against the object as earlier webhooks left it",
+      zh: "按前面的 webhook 修改后的对象判断是否匹配",
     },
     async (t) => {
       const { scene, admit } = mutating(t, { a: labels("mesh"), b: labels("b") }, [
@@ -140,8 +156,8 @@ export function mutatingTests(lab: Builder): void {
       const attributes = request();
       await admit(attributes);
       t.expect(asked(scene), {
-        en: "a adds the label mesh=yes, which b's objectSelector requires. Which webhooks were called",
-        zh: "a 加上标签 mesh=yes，b 的 objectSelector 要求这个标签：调用了哪些",
+        en: "a adds the label mesh=yes, which b's objectSelector requires, so both should be called",
+        zh: "a 加上了 b 的 objectSelector 要求的标签 mesh=yes，所以两者都应被调用",
       }).toEqual(["a", "b"]);
     },
   );
@@ -149,8 +165,8 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.failure",
     {
-      en: "A failed call ends the request; with Ignore, it continues with the next webhook",
-      zh: "调用失败就结束请求；policy 为 Ignore 时当作没有这个 webhook，继续调用下一个",
+      en: "A failed call rejects the request, unless failurePolicy is Ignore",
+      zh: "调用失败会拒绝请求，除非 failurePolicy 为 Ignore",
     },
     async (t) => {
       const broken: Answer = () => ({ status: 503, headers: {}, body: "" });
@@ -164,12 +180,12 @@ export function mutatingTests(lab: Builder): void {
         return [await admit(attributes), asked(scene).join(" "), labelsOf(attributes.object)];
       };
       t.expect(await run("Ignore"), {
-        en: "a, b and c, where b answers 503 and has the policy Ignore. The result of admit, which webhooks were called, and the labels at the end",
-        zh: "a、b、c，其中 b 返回 503，policy 为 Ignore：admit 的结果、调用了哪些、最终的标签",
+        en: "b returns a 503 and has failurePolicy Ignore, so the changes from a and c should still apply. Result, webhooks called and final labels",
+        zh: "b 返回 503，failurePolicy 为 Ignore，所以 a 和 c 的修改仍应生效。下面依次是结果、调用过的 webhook 和最终的标签",
       }).toEqual(["allowed", "a b c", "a c"]);
       t.expect((await run("Fail")).slice(0, 2), {
-        en: "The same with Fail. The result of admit, and which webhooks were called",
-        zh: "policy 为 Fail：admit 的结果、调用了哪些",
+        en: "b returns a 503 and has failurePolicy Fail, so admit should fail without calling c. Result and webhooks called",
+        zh: "b 返回 503，failurePolicy 为 Fail，所以 admit 应失败，不再调用 c。下面依次是结果和调用过的 webhook",
       }).toEqual([
         `500: Internal error occurred: failed calling webhook "b.example.com": failed to call webhook: …`,
         "a b",
@@ -180,8 +196,8 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.bad-patch",
     {
-      en: "An unreadable patch counts as a failed call; a patch that cannot be applied is an error under any policy",
-      zh: "无法解码的 patch 算调用失败；无法应用的 patch 则一律拒绝，与 policy 无关",
+      en: "An undecodable patch is a failed call, but a patch that cannot be applied is always an error",
+      zh: "无法解码的 patch 算调用失败，无法应用的 patch 则一律报错",
     },
     async (t) => {
       const run = (answer: Answer, attributes = request()) =>
@@ -192,30 +208,30 @@ export function mutatingTests(lab: Builder): void {
         patch: "bm9uc2Vuc2U=",
       });
       t.expect(await run(unreadable), {
-        en: "A patch in base64 that is not JSON, from a webhook with Ignore",
-        zh: "base64 解出来不是 JSON 的 patch，policy 为 Ignore",
+        en: "The decoded patch is not JSON. That is a failed call, so with Ignore the request should be allowed",
+        zh: "patch 解码后不是 JSON，这算调用失败。策略为 Ignore，所以请求应被允许",
       }).toBe("allowed");
       const nowhere = await run(() => patch({ op: "remove", path: "/spec/nodeName" }));
       t.expect(nowhere.slice(0, 28), {
-        en: "A patch that removes a missing field, from a webhook with Ignore: the beginning of the result",
-        zh: "删除不存在的字段的 patch，policy 为 Ignore：响应的开头",
+        en: "The patch removes a field that does not exist. That should be an internal error, even with Ignore",
+        zh: "patch 要删除的字段不存在。即使策略为 Ignore，也应报内部错误",
       }).toBe("500: Internal error occurred");
       t.expect(await run(labels("a"), request({ operation: "DELETE" })), {
-        en: "A patch for a DELETE, which has no object",
-        zh: "针对 DELETE 的 patch，而 DELETE 没有对象",
+        en: "A DELETE has no object to patch, so a patch should be an internal error",
+        zh: "DELETE 请求没有对象可修改，返回 patch 应报内部错误",
       }).toBe(
         `500: Internal error occurred: admission webhook "a.example.com" attempted to modify the object, which is not supported for this operation`,
       );
       const garbled = mutating(t, { a: () => ({ ...patch(), patch: "%%%" }) }, [webhook("a")]);
       t.expect(await garbled.admit(request()), {
-        en: "A patch that is not base64, from a webhook with Fail",
-        zh: "策略为 Fail 的 webhook 返回了不是 base64 的 patch",
+        en: "The patch is not valid base64. With Fail, the request should be rejected as a failed call",
+        zh: "patch 不是合法的 base64。策略为 Fail，请求应因调用失败而被拒绝",
       }).toBe(
         `500: Internal error occurred: failed calling webhook "a.example.com": received undecodable patch in webhook response: …`,
       );
       t.expect(await run(() => ({ allowed: true }), request({ operation: "DELETE" })), {
-        en: "A DELETE that the webhook allows without a patch",
-        zh: "webhook 允许了一个 DELETE，没有返回 patch",
+        en: "A DELETE that the webhook allows without a patch should succeed",
+        zh: "webhook 允许了 DELETE 且没有返回 patch，请求应成功",
       }).toBe("allowed");
     },
   );
@@ -250,20 +266,24 @@ export function mutatingTests(lab: Builder): void {
         object: { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web" } },
       });
       t.expect(
-        [await admit(attributes), attributes.object?.apiVersion, labelsOf(attributes.object)],
         {
-          en: "A Deployment in apps/v1, and a webhook for extensions/v1beta1 whose patch tests that the object has that version. The result of admit, and the apiVersion and labels at the end",
-          zh: "apps/v1 的 Deployment；webhook 针对 extensions/v1beta1，patch 里检查对象是这个版本：admit 的结果，以及最终的 apiVersion 和标签",
+          result: await admit(attributes),
+          apiVersion: attributes.object?.apiVersion,
+          labels: labelsOf(attributes.object),
         },
-      ).toEqual(["allowed", "apps/v1", "old"]);
+        {
+          en: "The webhook's patch expects extensions/v1beta1, but the Deployment is apps/v1. It should be converted, patched and converted back",
+          zh: "webhook 的 patch 要求对象是 extensions/v1beta1，而 Deployment 是 apps/v1。应先转换，应用 patch，再转换回来",
+        },
+      ).toEqual({ result: "allowed", apiVersion: "apps/v1", labels: "old" });
     },
   );
 
   lab.test(
     "mutating.reinvoke",
     {
-      en: "With IfNeeded, a webhook is called again if something has changed the object since",
-      zh: "IfNeeded：后面的 webhook 改了对象，就再调用它一次",
+      en: "An IfNeeded webhook is called again if the object changes after its call",
+      zh: "对象在调用之后又被修改，IfNeeded 的 webhook 会再次调用",
     },
     async (t) => {
       const run = async (b: Answer, ...hooks: MutatingWebhook[]) => {
@@ -273,8 +293,8 @@ export function mutatingTests(lab: Builder): void {
       };
       const again = { reinvocationPolicy: "IfNeeded" as const };
       t.expect(await run(labels("b"), webhook("a", again), webhook("b")), {
-        en: "a with IfNeeded, then b, which changes the object. Which webhooks were called",
-        zh: "a 为 IfNeeded，之后的 b 修改对象：调用了哪些",
+        en: "a (IfNeeded) runs, and then b changes the object, so a should be called again. Calls",
+        zh: "a（IfNeeded）执行之后，b 修改了对象，所以应再次调用 a。调用顺序",
       }).toBe("a b a");
       t.expect(
         await run(
@@ -284,21 +304,21 @@ export function mutatingTests(lab: Builder): void {
           webhook("c"),
         ),
         {
-          en: "a and b with IfNeeded, where b changes nothing, then c, which changes the object. Which webhooks were called",
-          zh: "a 和 b 都为 IfNeeded，其中 b 什么都不改；之后的 c 修改对象：调用了哪些",
+          en: "a and b (both IfNeeded) run, and then c changes the object. Both should be called again, even though b changed nothing. Calls",
+          zh: "a 和 b（都是 IfNeeded）执行之后，c 修改了对象。即使 b 没做修改，两者也都应再次调用。调用顺序",
         },
       ).toBe("a b c a b");
       t.expect(await run(labels("b"), webhook("a"), webhook("b", again)), {
-        en: "a without a policy, then b with IfNeeded. Nothing comes after b, and its own change does not count. Which webhooks were called",
-        zh: "a 没有设置，b 为 IfNeeded：b 后面没有别人，它自己的修改不算。调用了哪些",
+        en: "Only the last webhook, b, has IfNeeded. Its own change should not cause a second call. Calls",
+        zh: "只有最后的 b 是 IfNeeded。它自己的修改不应导致再次调用。调用顺序",
       }).toBe("a b");
       t.expect(await run(() => ({ allowed: true }), webhook("a", again), webhook("b")), {
-        en: "a with IfNeeded, then b, which changes nothing. Which webhooks were called",
-        zh: "a 为 IfNeeded，之后的 b 什么都不改：调用了哪些",
+        en: "a (IfNeeded) runs, and then b changes nothing, so a should not be called again. Calls",
+        zh: "a（IfNeeded）执行之后，b 没做修改，所以不应再次调用 a。调用顺序",
       }).toBe("a b");
       t.expect(await run(labels("a"), webhook("a", again), webhook("b")), {
-        en: "a with IfNeeded, then b, whose patch leaves the object as it was. Which webhooks were called",
-        zh: "a 为 IfNeeded，b 的 patch 应用后对象没有变化：调用了哪些",
+        en: "a (IfNeeded) runs, and then b returns a patch that has no effect, so a should not be called again. Calls",
+        zh: "a（IfNeeded）执行之后，b 返回的 patch 没有实际改变对象，所以不应再次调用 a。调用顺序",
       }).toBe("a b");
     },
   );
@@ -306,8 +326,8 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.reinvoke-once",
     {
-      en: "There is at most one more call, even if two webhooks keep undoing each other's changes",
-      zh: "最多再调用一次，即使两个 webhook 不断改掉对方的修改",
+      en: "A webhook is called at most twice, even if the object keeps changing",
+      zh: "即使对象不断被修改，每个 webhook 也最多调用两次",
     },
     async (t) => {
       let count = 0;
@@ -319,8 +339,8 @@ export function mutatingTests(lab: Builder): void {
       );
       await admit(request());
       t.expect(asked(scene), {
-        en: "a and b, both with IfNeeded, change the object whenever they are called. Which webhooks were called",
-        zh: "a 和 b 都是 IfNeeded，每次调用都会修改对象：调用了哪些",
+        en: "a and b (both IfNeeded) change the object on every call. Each should be called exactly twice",
+        zh: "a 和 b（都是 IfNeeded）每次都会修改对象，各自应恰好调用两次",
       }).toEqual(["a", "b", "a", "b"]);
     },
   );
@@ -328,8 +348,8 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.each-request",
     {
-      en: "Each request starts anew, with nothing remembered from the last one",
-      zh: "每个请求重新开始：为一个请求保存的信息，不影响下一个",
+      en: "Reinvocation state does not carry over to the next request",
+      zh: "再次调用的标记不会带到下一个请求",
     },
     async (t) => {
       const b: Answer = ({ name }) => (name === "first" ? addLabel("b") : { allowed: true });
@@ -341,18 +361,21 @@ export function mutatingTests(lab: Builder): void {
       const first = asked(scene).join(" ");
       scene.steps.length = 0;
       await admit(request({ name: "second" }));
-      t.expect([first, asked(scene).join(" ")], {
-        en: "Two requests, one after the other, through the same plugin. b changes only the first. Which webhooks were called for each",
-        zh: "两个请求先后经过同一个插件，b 只修改第一个：每个请求各调用了哪些",
-      }).toEqual(["a b a", "a b"]);
+      t.expect(
+        { first, second: asked(scene).join(" ") },
+        {
+          en: "Two requests go through the same plugin, and b changes only the first. a should be called again only for the first",
+          zh: "两个请求先后经过同一个插件，b 只修改第一个。只有第一个请求应再次调用 a",
+        },
+      ).toEqual({ first: "a b a", second: "a b" });
     },
   );
 
   lab.test(
     "mutating.plugins-again",
     {
-      en: "If a webhook changes the object, plugins run again; if they change it too, webhooks are called again",
-      zh: "webhook 改了对象，就再执行一遍插件；插件又改了，就再调用 webhook",
+      en: "A webhook's change reruns the plugins, and their changes rerun IfNeeded webhooks",
+      zh: "webhook 修改对象后插件会再执行，插件又修改后 webhook 会再调用",
     },
     async (t) => {
       const waits = (attributes: AdmissionAttributes) =>
@@ -365,8 +388,8 @@ export function mutatingTests(lab: Builder): void {
       );
       await admit(request());
       t.expect(asked(scene), {
-        en: "The webhook a (IfNeeded) adds the label a. The plugin p, which runs before it, adds its own label only if the label a exists. What was called",
-        zh: "插件 p 要等标签 a 出现才加自己的标签；它后面的 webhook a（IfNeeded）会加上标签 a：调用了哪些",
+        en: "The plugin p runs first, and adds its label only once the webhook a (IfNeeded) has added one. p changes the object in the second round, so a should run again. Calls",
+        zh: "插件 p 排在前面，要等 webhook a（IfNeeded）加了标签才加自己的标签。p 在第二轮修改了对象，所以应再次调用 a。调用顺序",
       }).toEqual(["p", "a", "p", "a"]);
       const idle = mutating(
         t,
@@ -376,14 +399,14 @@ export function mutatingTests(lab: Builder): void {
       );
       await idle.admit(request());
       t.expect(asked(idle.scene), {
-        en: "The same, but p always adds its label. In the second round it changes nothing. What was called",
-        zh: "如果 p 一开始就加好了标签：第二轮什么都没改。调用了哪些",
+        en: "The plugin p adds its label in the first round and changes nothing in the second, so the webhook a should not run again. Calls",
+        zh: "插件 p 在第一轮就加好了标签，第二轮没做修改，所以不应再次调用 webhook a。调用顺序",
       }).toEqual(["p", "a", "p"]);
       const plain = mutating(t, { a: labels("a") }, [webhook("a")], { before: [plugin("p")] });
       await plain.admit(request());
       t.expect(asked(plain.scene), {
-        en: "The same, but a has no reinvocationPolicy. The plugin must still run again after a's change. What was called",
-        zh: "如果 a 没有设置 reinvocationPolicy：它改了对象，照样要再执行一遍插件。调用了哪些",
+        en: "The webhook a has no reinvocationPolicy. Its change should still rerun the plugin p. Calls",
+        zh: "webhook a 没有设置 reinvocationPolicy，但它的修改仍应让插件 p 再执行一遍。调用顺序",
       }).toEqual(["p", "a", "p"]);
     },
   );

@@ -7,8 +7,8 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policy.failure",
     {
-      en: "If a call fails, the request is refused unless failurePolicy is Ignore; a denial always refuses it",
-      zh: "调用失败就拒绝请求，除非 failurePolicy 为 Ignore；webhook 的拒绝则始终有效",
+      en: "failurePolicy Ignore applies to failed calls, but not to denials",
+      zh: "failurePolicy 的 Ignore 只忽略调用失败，不忽略拒绝",
     },
     async (t) => {
       const under = async (error: () => Error, failurePolicy?: "Fail" | "Ignore") => {
@@ -27,18 +27,21 @@ export function policyTests(lab: Builder): void {
           "failed to call webhook: no route to host",
         );
       const refused = `500: Internal error occurred: failed calling webhook "hook.example.com": failed to call webhook: no route to host`;
-      t.expect([await under(failed), await under(failed, "Fail"), await under(failed, "Ignore")], {
-        en: "A CallingWebhookError without a failurePolicy, with Fail, and with Ignore: the result, and the number of warnings in the log",
-        zh: "CallingWebhookError；没有 failurePolicy、为 Fail、为 Ignore：结果，以及日志里的警告条数",
-      }).toEqual([
-        [refused, 1],
-        [refused, 1],
-        ["allowed", 1],
-      ]);
+      t.expect(
+        {
+          unset: await under(failed),
+          Fail: await under(failed, "Fail"),
+          Ignore: await under(failed, "Ignore"),
+        },
+        {
+          en: "A CallingWebhookError should log one warning, and reject the request unless the policy is Ignore. Result and number of warnings for each policy",
+          zh: "遇到 CallingWebhookError 应记录一条警告；除非策略为 Ignore，否则拒绝请求。各策略下的结果和警告条数",
+        },
+      ).toEqual({ unset: [refused, 1], Fail: [refused, 1], Ignore: ["allowed", 1] });
       const denied = () => newForbidden({ group: "", resource: "pods" }, "web", "no");
       t.expect((await under(denied, "Ignore"))[0], {
-        en: "A StatusError, which means a denial, with Ignore",
-        zh: "StatusError（也就是拒绝），policy 为 Ignore：结果",
+        en: "A denial (a StatusError) should reject the request, even with Ignore",
+        zh: "即使策略为 Ignore，webhook 的拒绝（StatusError）也应生效",
       }).toBe(`403: pods "web" is forbidden: no`);
       const log = new Scene(t);
       const { underFailurePolicy } = t.student.failure_policy;
@@ -46,22 +49,26 @@ export function policyTests(lab: Builder): void {
         const hook = webhook("hook", { failurePolicy });
         let calls = 0;
         t.expect(
-          [
-            await underFailurePolicy(hook, log.log, async () => `result of call ${++calls}`),
-            log.warnings.length,
-          ],
           {
-            en: `A call that succeeds, with ${failurePolicy}: the result, and the number of warnings in the log`,
-            zh: `调用成功，策略为 ${failurePolicy}：返回值，以及日志里警告的条数`,
+            result: await underFailurePolicy(
+              hook,
+              log.log,
+              async () => `result of call ${++calls}`,
+            ),
+            warnings: log.warnings.length,
           },
-        ).toEqual(["result of call 1", 0]);
+          {
+            en: `With ${failurePolicy}, a successful call should return its result and log no warning`,
+            zh: `策略为 ${failurePolicy} 时，成功的调用应返回其结果，且不记录警告`,
+          },
+        ).toEqual({ result: "result of call 1", warnings: 0 });
         for (const error of [denied(), new Error("a bug in the API server")]) {
           const thrown = await underFailurePolicy(hook, log.log, () => Promise.reject(error)).catch(
             (caught: unknown) => caught,
           );
           t.expect(thrown === error, {
-            en: `The call throws "${error.message}", which is no CallingWebhookError. With ${failurePolicy}, is that same error rethrown?`,
-            zh: `调用抛出“${error.message}”，它不是 CallingWebhookError。策略为 ${failurePolicy} 时，是否原样重新抛出？`,
+            en: `The call throws "${error.message}", which is not a CallingWebhookError. With ${failurePolicy}, the same error should be rethrown`,
+            zh: `调用抛出“${error.message}”，它不是 CallingWebhookError。策略为 ${failurePolicy} 时，应原样重新抛出`,
           }).toBe(true);
         }
         log.warnings.length = 0;
@@ -71,8 +78,8 @@ export function policyTests(lab: Builder): void {
           Promise.reject(failed()),
         ),
         {
-          en: "The return value for a failed call with Ignore",
-          zh: "调用失败且策略为 Ignore 时的返回值",
+          en: "With Ignore, a failed call should return undefined",
+          zh: "策略为 Ignore 时，失败的调用应返回 undefined",
         },
       ).toBe(undefined);
     },

@@ -8,7 +8,7 @@ export function reviewTests(lab: Builder): void {
   lab.test(
     "call.review-optional",
     {
-      en: "A review leaves out absent objects and subresources, but never name, namespace or dryRun",
+      en: "A review omits missing objects and subresources, but always has name, namespace and dryRun",
       zh: "review 省略不存在的对象和子资源，但始终带有 name、namespace 和 dryRun",
     },
     (t) => {
@@ -32,8 +32,8 @@ export function reviewTests(lab: Builder): void {
             oldObject: sent?.oldObject ?? undefined,
           },
           {
-            en: `Fields of the review for a ${operation} without a name, a namespace or a subresource`,
-            zh: `${operation} 请求没有名字、命名空间和子资源，它的 review 里的字段`,
+            en: `The ${operation} has no name, namespace or subresource. Its review should still include name, namespace and dryRun`,
+            zh: `${operation} 请求没有名称、命名空间和子资源。review 里仍应带有 name、namespace 和 dryRun`,
           },
         ).toEqual({
           uid: "uid-7",
@@ -52,7 +52,7 @@ export function reviewTests(lab: Builder): void {
   lab.test(
     "call.review-converted",
     {
-      en: "Each object is converted if the group or the version differs, and the request stays as it is",
+      en: "Objects are converted if the group or version differs, without modifying the request",
       zh: "组或版本只要有一个不同就转换每个对象，请求本身保持不变",
     },
     (t) => {
@@ -77,12 +77,12 @@ export function reviewTests(lab: Builder): void {
           ).request;
           const { object, oldObject } = made();
           t.expect([sent?.object ?? undefined, sent?.oldObject ?? undefined], {
-            en: `object and oldObject in the review of a ${operation} in v1, for a webhook that wants the group "${group}" and the version ${version}`,
-            zh: `v1 的 ${operation} 请求，webhook 需要的组是 "${group}"、版本是 ${version}。review 里的 object 和 oldObject`,
+            en: `The ${operation} is in v1, and the webhook wants the group "${group}" and version ${version}. The review's object and oldObject should be converted if present`,
+            zh: `${operation} 请求的版本是 v1，而 webhook 要求组 "${group}"、版本 ${version}。review 里的 object 和 oldObject 只要存在就应转换`,
           }).toEqual([object, oldObject].map((one) => one && versions.convert(one, kind)));
           t.expect(attributes, {
-            en: "The attributes after createAdmissionReview. They must not change",
-            zh: "调用 createAdmissionReview 之后的 attributes。它们不应改变",
+            en: "createAdmissionReview should not modify the attributes",
+            zh: "createAdmissionReview 不应修改 attributes",
           }).toEqual(made());
         }
       }
@@ -92,8 +92,8 @@ export function reviewTests(lab: Builder): void {
   lab.test(
     "call.verify-order",
     {
-      en: "verifyAdmissionResponse reports the first problem in the list",
-      zh: "verifyAdmissionResponse 报告列表中最靠前的问题",
+      en: "verifyAdmissionResponse reports problems in the specified order",
+      zh: "verifyAdmissionResponse 按规定的顺序报告问题",
     },
     (t) => {
       const { patch, patchType } = addLabel("x");
@@ -127,8 +127,8 @@ export function reviewTests(lab: Builder): void {
           message = outcome({ error });
         }
         t.expect(start.endsWith(" ") ? message.slice(0, start.length) : message, {
-          en: `The error for the answer ${JSON.stringify(review)} from a validating webhook, when the uid u is expected`,
-          zh: `期望的 uid 是 u，验证型 webhook 返回 ${JSON.stringify(review)}，此时的错误`,
+          en: `A validating webhook returned ${JSON.stringify(review)} for the uid u. The error should be the first one that applies`,
+          zh: `请求的 uid 是 u，验证型 webhook 返回了 ${JSON.stringify(review)}。应报告第一个适用的错误`,
         }).toBe(start);
       }
     },
@@ -137,7 +137,7 @@ export function reviewTests(lab: Builder): void {
   lab.test(
     "call.answers",
     {
-      en: "The HTTP code and the field allowed decide the result, and every answer stops the timer",
+      en: "The HTTP status and the allowed field decide the result, and any response stops the timer",
       zh: "结果由 HTTP 状态码和 allowed 字段决定，任何响应都会让定时器停止",
     },
     async (t) => {
@@ -176,10 +176,13 @@ export function reviewTests(lab: Builder): void {
             config,
           ),
         );
-        t.expect([cut(outcome(ending)), timers.running], {
-          en: `A webhook answers with the code ${answer.status} and the body '${String(answer.body)}'. The result of callWebhook, and the number of timers still running`,
-          zh: `webhook 的响应状态码为 ${answer.status}，响应体为 '${String(answer.body)}'。callWebhook 的结果，以及仍在运行的定时器数量`,
-        }).toEqual([expected, 0]);
+        t.expect(
+          { result: cut(outcome(ending)), timersRunning: timers.running },
+          {
+            en: `The webhook responded with the status ${answer.status} and the body '${String(answer.body)}'. callWebhook should return the matching result and stop its timer`,
+            zh: `webhook 的响应状态码为 ${answer.status}，响应体为 '${String(answer.body)}'。callWebhook 应给出相应的结果，并停止定时器`,
+          },
+        ).toEqual({ result: expected, timersRunning: 0 });
       }
     },
   );
@@ -201,10 +204,13 @@ export function reviewTests(lab: Builder): void {
           t.student.webhook_client.callWebhook(hook, true, attributes, attributes, scene.config()),
         );
         const sent: HttpRequest | undefined = scene.requests.at(-1)?.http;
-        t.expect([sent?.url, "value" in ending ? ending.value : outcome(ending)], {
-          en: `A call to a mutating webhook behind a Service, with the path /inject. newUID returns ${uid}. The path that the server received, and the result of callWebhook`,
-          zh: `调用 Service 背后的变更型 webhook，路径为 /inject，newUID 返回 ${uid}。服务器收到的路径，以及 callWebhook 的返回值`,
-        }).toEqual(["/inject?timeout=10s", { uid, ...addLabel("x") }]);
+        t.expect(
+          { path: sent?.url, result: "value" in ending ? ending.value : outcome(ending) },
+          {
+            en: `A mutating webhook is behind a Service at the path /inject, and newUID returns ${uid}. callWebhook should POST to that path and return the response`,
+            zh: `变更型 webhook 通过 Service 提供，路径为 /inject，newUID 返回 ${uid}。callWebhook 应请求该路径，并返回响应`,
+          },
+        ).toEqual({ path: "/inject?timeout=10s", result: { uid, ...addLabel("x") } });
       }
     },
   );

@@ -35,7 +35,7 @@ export function roundTests(lab: Builder): void {
   lab.test(
     "mutating.denied",
     {
-      en: "A denial ends the request at once, even with Ignore",
+      en: "A denial ends the request immediately, even with Ignore",
       zh: "即使策略是 Ignore，拒绝也会立即终止请求",
     },
     async (t) => {
@@ -44,13 +44,16 @@ export function roundTests(lab: Builder): void {
         { a: () => ({ ...addLabel("a"), allowed: false }), b: allow },
         [webhook("a", { failurePolicy: "Ignore" }), webhook("b")],
       );
-      t.expect([await admit(request()), asked(scene)], {
-        en: "a has the policy Ignore and denies the request. The result of admit, and which of a and b were called",
-        zh: "a 的策略是 Ignore，它拒绝了请求。admit 的结果，以及 a 和 b 中哪些被调用了",
-      }).toEqual([
-        `400: admission webhook "a.example.com" denied the request without explanation`,
-        ["a"],
-      ]);
+      t.expect(
+        { result: await admit(request()), called: asked(scene) },
+        {
+          en: "a denies the request. Even though its policy is Ignore, admit should fail without calling b",
+          zh: "a 拒绝了请求。虽然它的策略是 Ignore，admit 仍应失败，不再调用 b",
+        },
+      ).toEqual({
+        result: `400: admission webhook "a.example.com" denied the request without explanation`,
+        called: ["a"],
+      });
     },
   );
 
@@ -104,8 +107,8 @@ export function roundTests(lab: Builder): void {
       ];
       for (const [en, zh, before, expected] of cases)
         t.expect(await calls(t, [...before, webhook("b")]), {
-          en: `First ${en}. Then b, without a reinvocationPolicy, adds the label b. Which webhooks were called`,
-          zh: `${zh}。随后，没有 reinvocationPolicy 的 b 添加标签 b。哪些 webhook 被调用了`,
+          en: `First, ${en}. Then b, which has no reinvocationPolicy, adds a label. The wrong webhooks were called`,
+          zh: `${zh}。随后，没有 reinvocationPolicy 的 b 添加了标签。调用的 webhook 与预期不符`,
         }).toBe(expected);
     },
   );
@@ -113,7 +116,7 @@ export function roundTests(lab: Builder): void {
   lab.test(
     "mutating.plugin-changes",
     {
-      en: "Only a real change causes more calls, and a plugin's change in place is one",
+      en: "Only actual changes trigger more calls, including a plugin's in-place changes",
       zh: "只有真正的变更才会引发更多调用，插件的原地修改也算变更",
     },
     async (t) => {
@@ -125,17 +128,17 @@ export function roundTests(lab: Builder): void {
         },
       });
       t.expect(await calls(t, [webhook("a", again)], { before: [inPlace] }), {
-        en: "a (IfNeeded) adds a label. In the second round, a plugin before it changes the labels in place. Which webhooks were called",
-        zh: "a（IfNeeded）添加了一个标签。第二轮中，排在它前面的插件原地修改了标签。哪些 webhook 被调用了",
+        en: "a (IfNeeded) adds a label. In the second round, an earlier plugin modifies the labels in place, so a should be called again. Calls",
+        zh: "a（IfNeeded）添加了一个标签。第二轮中，排在它前面的插件原地修改了标签，所以应再次调用 a。调用顺序",
       }).toBe("a a");
       t.expect(await calls(t, [webhook("a", again)], { after: [plugin("p")] }), {
-        en: "a (IfNeeded) adds a label, and the plugin p after it adds another. What was called",
-        zh: "a（IfNeeded）添加了一个标签，排在它后面的插件 p 又添加了一个。发生了哪些调用",
+        en: "a (IfNeeded) adds a label, and then the plugin p adds another, so both should run again. Calls",
+        zh: "a（IfNeeded）添加了一个标签，随后插件 p 又添加了一个，所以两者都应再执行一次。调用顺序",
       }).toBe("a p a p");
       const before = { before: [plugin("a")] };
       t.expect(await calls(t, [webhook("a", again)], before), {
-        en: "The plugin a adds a label, and the webhook a (IfNeeded) sets it to the same value. There must be no second round. What was called",
-        zh: "插件 a 添加了一个标签，webhook a（IfNeeded）把它设成相同的值。不应有第二轮。发生了哪些调用",
+        en: "A plugin adds a label, and a webhook (IfNeeded) sets it to the same value. Both are named a. There should be no second round. Calls",
+        zh: "插件 a 添加了一个标签，同名的 webhook a（IfNeeded）把它设成相同的值，所以不应有第二轮。调用顺序",
       }).toBe("a a");
     },
   );
@@ -143,7 +146,7 @@ export function roundTests(lab: Builder): void {
   lab.test(
     "mutating.concurrent",
     {
-      en: "Requests that overlap do not share their marks, and each reads the current configurations",
+      en: "Concurrent requests keep separate reinvocation state, and use the current configurations",
       zh: "同时处理的请求不共用标记，每个请求都读取当前的配置",
     },
     async (t) => {
@@ -176,8 +179,8 @@ export function roundTests(lab: Builder): void {
           ({ name, object }) => `${name}: ${count(name)} calls, labels ${labelsOf(object)}`,
         ),
         {
-          en: "The webhooks a (IfNeeded) and b are configured after the plugin has served a request. Then two requests overlap; a changes both, b only the first",
-          zh: "插件处理过一个请求之后，才配置了 webhook a（IfNeeded）和 b。随后两个请求同时到来：a 两个都修改，b 只修改第一个",
+          en: "The webhooks a (IfNeeded) and b are added after the plugin's first request. Then two requests run concurrently, and b changes only the first. Only that request should call a again",
+          zh: "插件处理过一个请求之后，才配置了 webhook a（IfNeeded）和 b。随后两个请求并发到达，b 只修改第一个，所以只有第一个请求应再次调用 a",
         },
       ).toEqual(["first: 3 calls, labels a b", "second: 2 calls, labels a"]);
     },

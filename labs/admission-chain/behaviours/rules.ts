@@ -7,49 +7,53 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.lists",
     {
-      en: "A rule matches by operation, group and version, and * matches all of them",
+      en: "A rule matches by operation, group and version, and * matches any value",
       zh: "规则按操作、组、版本匹配；* 代表全部",
     },
     (t) => {
       const matches = (more: Partial<RuleWithOperations>, attributes = request()) =>
         t.student.rules.matchesRule(rule(more), attributes);
       t.expect(
-        [
-          matches({}),
-          matches({ operations: ["UPDATE", "CREATE"] }),
-          matches({ operations: ["UPDATE"] }),
-        ],
         {
-          en: "Creating a pod, with a rule for all operations; for UPDATE and CREATE; for UPDATE",
-          zh: "创建 Pod，规则分别针对：所有操作；UPDATE 和 CREATE；UPDATE。是否匹配",
+          "all operations": matches({}),
+          "UPDATE and CREATE": matches({ operations: ["UPDATE", "CREATE"] }),
+          "only UPDATE": matches({ operations: ["UPDATE"] }),
         },
-      ).toEqual([true, true, false]);
+        {
+          en: "A CREATE should match only rules that list CREATE or *",
+          zh: "CREATE 请求只应匹配列出了 CREATE 或 * 的规则",
+        },
+      ).toEqual({ "all operations": true, "UPDATE and CREATE": true, "only UPDATE": false });
       t.expect(
-        [
-          matches({ apiGroups: ["", "batch"] }),
-          matches({ apiGroups: ["apps"] }),
-          matches({ apiGroups: [""] }, deployment),
-        ],
         {
-          en: 'A pod, with a rule for the groups "" and batch; with one for apps; and a Deployment, with a rule for ""',
-          zh: 'Pod，规则的组为 "" 和 batch；Pod，规则的组为 apps；Deployment，规则的组为 ""。是否匹配',
+          "pod with rule for core and batch": matches({ apiGroups: ["", "batch"] }),
+          "pod with rule for apps": matches({ apiGroups: ["apps"] }),
+          "Deployment with rule for core": matches({ apiGroups: [""] }, deployment),
         },
-      ).toEqual([true, false, false]);
+        {
+          en: "A rule should match only if it lists the request's API group",
+          zh: "规则列出了请求的 API 组，才应匹配",
+        },
+      ).toEqual({
+        "pod with rule for core and batch": true,
+        "pod with rule for apps": false,
+        "Deployment with rule for core": false,
+      });
       t.expect(
-        [
-          matches({ apiVersions: ["v1"] }),
-          matches({ apiVersions: ["v1beta1"] }),
-          matches({ apiVersions: [] }),
-        ],
         {
-          en: "A pod, with a rule for v1; for v1beta1; without any version",
-          zh: "Pod，规则的版本为 v1；为 v1beta1；一个都没有。是否匹配",
+          "rule for v1": matches({ apiVersions: ["v1"] }),
+          "rule for v1beta1": matches({ apiVersions: ["v1beta1"] }),
+          "rule with no versions": matches({ apiVersions: [] }),
         },
-      ).toEqual([true, false, false]);
+        {
+          en: "A v1 pod should match only rules that list v1",
+          zh: "v1 的 Pod 只应匹配列出了 v1 的规则",
+        },
+      ).toEqual({ "rule for v1": true, "rule for v1beta1": false, "rule with no versions": false });
       for (const field of ["operations", "apiGroups", "apiVersions", "resources"] as const) {
         t.expect(matches({ [field]: undefined }), {
-          en: `A rule without ${field}, whose other lists match everything. Does it match a pod?`,
-          zh: `规则没有 ${field}，其余列表匹配一切。它是否匹配 Pod？`,
+          en: `A rule without ${field} should match nothing, even if its other lists match everything`,
+          zh: `规则没有 ${field} 时，即使其余列表匹配一切，也不应匹配`,
         }).toBe(false);
       }
       const beta = { group: "extensions", version: "v1beta1", resource: "deployments" };
@@ -59,8 +63,8 @@ export function ruleTests(lab: Builder): void {
         [{ apiVersions: ["v1"] }, false],
       ] satisfies [Partial<RuleWithOperations>, boolean][]) {
         t.expect(t.student.rules.matchesRule(rule(more), deployment, beta), {
-          en: `A request for apps/v1, with extensions/v1beta1 as the third argument, which is the one that counts. Does ${JSON.stringify(more)} match?`,
-          zh: `请求针对 apps/v1，第三个参数是 extensions/v1beta1，应以它为准。${JSON.stringify(more)} 是否匹配？`,
+          en: `The request is for apps/v1, but the third argument is extensions/v1beta1. The rule ${JSON.stringify(more)} should be matched against that argument`,
+          zh: `请求针对 apps/v1，但第三个参数是 extensions/v1beta1。规则 ${JSON.stringify(more)} 应按第三个参数匹配`,
         }).toBe(expected);
       }
     },
@@ -70,7 +74,7 @@ export function ruleTests(lab: Builder): void {
     "rules.resources",
     {
       en: "pods/* and */* include subresources, but pods and * do not",
-      zh: "子资源是另一回事：pods/* 和 */* 包括它，pods 和 * 不包括",
+      zh: "pods/* 和 */* 包括子资源，pods 和 * 不包括",
     },
     (t) => {
       const status = request({ operation: "UPDATE", subresource: "status" });
@@ -81,12 +85,12 @@ export function ruleTests(lab: Builder): void {
           )
           .join(" ");
       t.expect(table(request()), {
-        en: "Which of these match pods: pods, *, pods/status, */status, pods/*, */*, nodes/*",
-        zh: "匹配 pods 的有哪些：pods、*、pods/status、*/status、pods/*、*/*、nodes/*",
+        en: "The patterns pods, *, pods/status, */status, pods/*, */* and nodes/* were tried on a request for pods. The wrong ones matched",
+        zh: "用 pods、*、pods/status、*/status、pods/*、*/*、nodes/* 分别匹配针对 pods 的请求，匹配上的与预期不符",
       }).toBe("pods * pods/* */*");
       t.expect(table(status), {
-        en: "Which of them match pods/status",
-        zh: "匹配 pods/status 的有哪些",
+        en: "The wrong patterns matched a request for pods/status",
+        zh: "针对 pods/status 的请求，匹配上的模式与预期不符",
       }).toBe("pods/status */status pods/* */*");
       for (const [resources, subresource, expected] of [
         [["secrets", "pods"], "", true],
@@ -103,8 +107,8 @@ export function ruleTests(lab: Builder): void {
             request({ subresource }),
           ),
           {
-            en: `Does a rule for ${resources.join(", ")} match ${what}?`,
-            zh: `针对 ${resources.join("、")} 的规则是否匹配 ${what}？`,
+            en: `matchesRule returned the wrong result for a rule for ${resources.join(", ")} and a request for ${what}`,
+            zh: `规则针对 ${resources.join("、")}、请求针对 ${what} 时，matchesRule 的结果不对`,
           },
         ).toBe(expected);
       }
@@ -114,31 +118,34 @@ export function ruleTests(lab: Builder): void {
   lab.test(
     "rules.scope",
     {
-      en: "The scope is Namespaced or Cluster, and a Namespace itself is cluster-scoped",
-      zh: "Namespaced 或 Cluster；Namespace 对象本身属于集群范围",
+      en: "A rule's scope is Namespaced or Cluster, and Namespace objects are cluster-scoped",
+      zh: "scope 分为 Namespaced 和 Cluster，Namespace 对象属于后者",
     },
     (t) => {
       const of = (attributes: AdmissionAttributes) =>
         (["Namespaced", "Cluster", "*"] as const)
           .filter((scope) => t.student.rules.matchesRule(rule({ scope }), attributes))
           .join(" ");
-      t.expect([of(request()), of(node), of(namespace)], {
-        en: "The scopes that match a pod; a node; and the namespace shop, whose request names shop as its namespace",
-        zh: "分别匹配 Pod、Node 和名为 shop 的 Namespace 的 scope；最后一个请求的 namespace 字段就是 shop",
-      }).toEqual(["Namespaced *", "Cluster *", "Cluster *"]);
+      t.expect(
+        { pod: of(request()), node: of(node), namespace: of(namespace) },
+        {
+          en: "A Namespace should be cluster-scoped like a node, even though its request has a namespace. Scopes that match each object",
+          zh: "Namespace 和 Node 一样属于集群范围，尽管它的请求带有 namespace 字段。与各对象匹配的 scope",
+        },
+      ).toEqual({ pod: "Namespaced *", node: "Cluster *", namespace: "Cluster *" });
       t.expect(t.student.rules.matchesRule(rule(), node), {
-        en: "Does a rule without a scope match a node?",
-        zh: "没有 scope 的规则是否匹配节点？",
+        en: "A rule without a scope should match a node",
+        zh: "没有 scope 的规则应匹配 Node",
       }).toBe(true);
       t.expect(of(customNamespace), {
-        en: "The scopes that match a namespaced custom resource called namespaces, in the group example.com",
-        zh: "example.com 组里有一种名为 namespaces 的自定义资源，属于命名空间级别。与它匹配的 scope",
+        en: "A namespaced custom resource in the group example.com happens to be called namespaces. It should still count as namespaced. Scopes that match",
+        zh: "example.com 组里有一种命名空间级别的自定义资源，恰好也叫 namespaces。它仍应属于 Namespaced。与它匹配的 scope",
       }).toBe("Namespaced *");
       t.expect(
         t.student.rules.matchesRule(rule({ scope: "Cluster", operations: ["DELETE"] }), node),
         {
-          en: "Creating a node, with a rule for DELETE whose scope is Cluster. Does it match?",
-          zh: "创建节点，规则的 scope 为 Cluster，操作为 DELETE。是否匹配？",
+          en: "A rule for DELETE should not match the creation of a node, even if the scope matches",
+          zh: "即使 scope 匹配，针对 DELETE 的规则也不应匹配创建 Node 的请求",
         },
       ).toBe(false);
     },

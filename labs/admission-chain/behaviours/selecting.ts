@@ -35,7 +35,7 @@ export function selectingTests(lab: Builder): void {
   lab.test(
     "match.absent-object",
     {
-      en: "An object without labels can match an objectSelector, but an absent object cannot",
+      en: "An object without labels can match an objectSelector, but a missing object cannot",
       zh: "没有标签的对象可以匹配 objectSelector，不存在的对象则不行",
     },
     (t) => {
@@ -76,12 +76,12 @@ export function selectingTests(lab: Builder): void {
       ];
       for (const [en, zh, attributes, expected] of cases)
         t.expect(called(t, hook, attributes), {
-          en: `A webhook for objects without the label skip, and ${en}`,
-          zh: `webhook 选择没有 skip 标签的对象，请求是${zh}`,
+          en: `The webhook selects objects without the label skip. shouldCallHook returned the wrong result for ${en}`,
+          zh: `webhook 选择没有 skip 标签的对象。对于${zh}，shouldCallHook 的结果不对`,
         }).toBe(expected);
       t.expect(called(t, webhook("h", { rules: [rule()] }), empty), {
-        en: "A webhook without an objectSelector, and a request that has no object at all",
-        zh: "webhook 没有 objectSelector，请求不带任何对象",
+        en: "A webhook without an objectSelector should be called even if the request has no object",
+        zh: "webhook 没有 objectSelector 时，即使请求不带对象也应调用",
       }).toBe("called");
     },
   );
@@ -89,8 +89,8 @@ export function selectingTests(lab: Builder): void {
   lab.test(
     "match.whose-labels",
     {
-      en: "namespaceSelector reads the new object's labels only when a Namespace is written",
-      zh: "只有写入 Namespace 时，namespaceSelector 才读取新对象的标签",
+      en: "namespaceSelector uses the new object's labels only when a Namespace is created or updated",
+      zh: "只有创建或更新 Namespace 时，namespaceSelector 才使用新对象的标签",
     },
     (t) => {
       const hook = webhook("h", {
@@ -132,8 +132,8 @@ export function selectingTests(lab: Builder): void {
       ];
       for (const [en, zh, attributes, expected] of cases)
         t.expect(called(t, hook, attributes), {
-          en: `A webhook for namespaces with team=kitchen, and ${en}`,
-          zh: `webhook 选择带有 team=kitchen 的命名空间，请求是${zh}`,
+          en: `The webhook selects namespaces with team=kitchen. shouldCallHook returned the wrong result for ${en}`,
+          zh: `webhook 选择带有 team=kitchen 的命名空间。对于${zh}，shouldCallHook 的结果不对`,
         }).toBe(expected);
       const unlabeled = t.student.matcher.shouldCallHook(
         webhook("h", { namespaceSelector: without("skip") }),
@@ -144,8 +144,8 @@ export function selectingTests(lab: Builder): void {
         },
       );
       t.expect(unlabeled !== undefined, {
-        en: "A webhook for namespaces without the label skip, and a pod in a namespace without any labels. Is it called?",
-        zh: "webhook 选择没有 skip 标签的命名空间，Pod 所在的命名空间没有任何标签。是否调用？",
+        en: "The webhook selects namespaces without the label skip, so it should be called for a pod in a namespace with no labels",
+        zh: "webhook 选择没有 skip 标签的命名空间。Pod 所在的命名空间没有任何标签，所以应调用它",
       }).toBe(true);
       const old = [rule({ apiGroups: ["extensions"] })];
       for (const field of ["namespaceSelector", "objectSelector"]) {
@@ -156,8 +156,8 @@ export function selectingTests(lab: Builder): void {
             deployment,
           ),
           {
-            en: `A webhook whose rule matches another version of the request, and whose ${field} does not match`,
-            zh: `webhook 的规则匹配请求的另一个版本，但它的 ${field} 不匹配`,
+            en: `The webhook's rule matches an equivalent version, but its ${field} does not match, so it should not be called`,
+            zh: `webhook 的规则匹配等价的版本，但 ${field} 不匹配，所以不应调用`,
           },
         ).toBe("not called");
       }
@@ -167,7 +167,7 @@ export function selectingTests(lab: Builder): void {
   lab.test(
     "match.which-version",
     {
-      en: "The request's own version wins; otherwise the first rule with a match decides",
+      en: "The request's own version is preferred, and otherwise the first matching rule decides",
       zh: "优先使用请求本身的版本；否则由第一条能匹配的规则决定",
     },
     (t) => {
@@ -197,8 +197,8 @@ export function selectingTests(lab: Builder): void {
         t.expect(
           found === undefined ? "not called" : `${found.resource.version} ${found.kind.kind}`,
           {
-            en: `A request for ${what} in v1, which exists in ${known}. The webhook (${policy}) has rules for the versions ${rules}. The version and kind that it gets`,
-            zh: `请求针对 v1 的 ${what}，该资源有 ${known} 这些版本。webhook（${policy}）各条规则的版本为 ${rules}。它收到的版本和 kind`,
+            en: `The request is for ${what} in v1, and the resource is served in ${known}. The webhook (${policy}) has rules for the versions ${rules}. shouldCallHook chose the wrong version or kind`,
+            zh: `请求针对 v1 的 ${what}，该资源的版本有 ${known}。webhook（${policy}）各条规则的版本为 ${rules}。shouldCallHook 选择的版本或 kind 不对`,
           },
         ).toBe(expected);
       }

@@ -29,13 +29,13 @@ export function tolerationTests(lab: Builder): void {
   lab.test(
     "tolerations.added",
     {
-      en: "A pod may stay for 300 s on a node that is not ready or unreachable",
-      zh: "Pod 在未就绪或不可达的节点上可以再留 300 秒",
+      en: "A pod gets 300 s tolerations for not-ready and unreachable nodes",
+      zh: "Pod 会得到对未就绪和不可达节点的 300 秒容忍",
     },
     async (t) => {
       t.expect(await admitted(t, tolerating({ key: "gpu", operator: "Exists" })), {
-        en: "The tolerations of a pod that already had one, for gpu",
-        zh: "一个自带 gpu 容忍的 Pod，最终的容忍",
+        en: "The pod already tolerates gpu. Both default tolerations should be appended after that one",
+        zh: "Pod 自带对 gpu 的容忍，两条默认容忍应追加在它后面",
       }).toEqual([
         "gpu Exists *",
         "not-ready Exists NoExecute 300 s",
@@ -47,8 +47,8 @@ export function tolerationTests(lab: Builder): void {
   lab.test(
     "tolerations.kept",
     {
-      en: "A pod's own tolerations for these taints are kept",
-      zh: "Pod 自己对这些污点的容忍原样保留",
+      en: "A pod's own not-ready and unreachable tolerations are kept",
+      zh: "保留 Pod 自己对 not-ready 和 unreachable 的容忍",
     },
     async (t) => {
       t.expect(
@@ -62,13 +62,13 @@ export function tolerationTests(lab: Builder): void {
           }),
         ),
         {
-          en: "A pod that stays for only 5 s on a node that is not ready",
-          zh: "在未就绪节点上只停留 5 秒的 Pod",
+          en: "The pod tolerates a not-ready node for 5 s, so only the unreachable toleration should be added",
+          zh: "Pod 自带对未就绪节点的 5 秒容忍，所以只应添加 unreachable 的容忍",
         },
       ).toEqual(["not-ready Exists NoExecute 5 s", "unreachable Exists NoExecute 300 s"]);
       t.expect(await admitted(t, tolerating({ operator: "Exists" })), {
-        en: "A pod that tolerates everything: operator Exists, without a key or an effect",
-        zh: "容忍一切的 Pod：没有 key 和 effect，operator 为 Exists",
+        en: "The pod tolerates everything (operator Exists, with no key or effect), so nothing should be added",
+        zh: "Pod 容忍一切（operator 为 Exists，没有 key 和 effect），所以不应再添加",
       }).toEqual(["* Exists *"]);
       t.expect(
         await admitted(
@@ -76,8 +76,8 @@ export function tolerationTests(lab: Builder): void {
           tolerating({ key: keys.unreachable, operator: "Exists", effect: "NoSchedule" }),
         ),
         {
-          en: "A pod that tolerates unreachable with the effect NoSchedule, which does not cover NoExecute",
-          zh: "对 unreachable 只容忍 NoSchedule 的 Pod，这与 NoExecute 无关",
+          en: "The pod tolerates unreachable only for NoSchedule, not NoExecute, so both defaults should be added",
+          zh: "Pod 对 unreachable 只容忍 NoSchedule，不包括 NoExecute，所以两条默认容忍都应添加",
         },
       ).toEqual([
         "unreachable Exists NoSchedule",
@@ -129,8 +129,8 @@ export function tolerationTests(lab: Builder): void {
         });
         await new t.student.default_toleration_seconds.DefaultTolerationSeconds().admit(attributes);
         t.expect((attributes.object as Pod).spec?.tolerations?.map(read), {
-          en: `The tolerations of an updated pod that came with ${JSON.stringify(own)}`,
-          zh: `更新 Pod 时它自带 ${JSON.stringify(own)}，准入之后的容忍`,
+          en: `A pod is updated with the tolerations ${JSON.stringify(own)}. A default should be added unless one of them matches both its key and its effect`,
+          zh: `更新的 Pod 自带容忍 ${JSON.stringify(own)}。除非其中有一条的 key 和 effect 都匹配，否则应添加默认容忍`,
         }).toEqual([...own.map(read), ...appended.map((key) => `${key} Exists NoExecute 300 s`)]);
       }
     },
@@ -139,43 +139,43 @@ export function tolerationTests(lab: Builder): void {
   lab.test(
     "tolerations.pods-only",
     {
-      en: "Only pods are changed, not their subresources, and nothing is added twice",
+      en: "Tolerations are added only to pods, and only once",
       zh: "只处理 Pod，不处理其子资源，也不重复添加",
     },
     async (t) => {
       t.expect(await admitted(t, request({ operation: "UPDATE", subresource: "status" })), {
-        en: "An UPDATE of pods/status: tolerations of the pod",
-        zh: "对 pods/status 的 UPDATE：Pod 的容忍",
+        en: "An UPDATE of pods/status should not add tolerations",
+        zh: "对 pods/status 的 UPDATE 不应添加容忍",
       }).toEqual([]);
       const deployment = request({
         resource: { group: "apps", version: "v1", resource: "deployments" },
         kind: { group: "apps", version: "v1", kind: "Deployment" },
       });
       t.expect(await admitted(t, deployment), {
-        en: "A Deployment: tolerations in its spec",
-        zh: "Deployment：spec 里的容忍",
+        en: "A Deployment should not get tolerations",
+        zh: "不应给 Deployment 添加容忍",
       }).toEqual([]);
       const metrics = request({
         resource: { group: "metrics.k8s.io", version: "v1", resource: "pods" },
         kind: { group: "metrics.k8s.io", version: "v1", kind: "PodMetrics" },
       });
       t.expect(await admitted(t, metrics), {
-        en: "An object of the resource pods in the group metrics.k8s.io, which is not a pod",
-        zh: "metrics.k8s.io 组的 pods，并不是 Pod",
+        en: "The resource pods in the group metrics.k8s.io is not a Pod, so it should not get tolerations",
+        zh: "metrics.k8s.io 组的 pods 并不是 Pod，不应添加容忍",
       }).toEqual([]);
       const twice = request();
       await admitted(t, twice);
       t.expect(await admitted(t, twice), {
-        en: "A pod that goes through admission twice",
-        zh: "同一个 Pod 经过两次准入之后的容忍",
+        en: "A pod that goes through admission twice should get each toleration only once",
+        zh: "同一个 Pod 经过两次准入，每条容忍也只应添加一次",
       }).toEqual(["not-ready Exists NoExecute 300 s", "unreachable Exists NoExecute 300 s"]);
       const service = request({
         resource: { group: "", version: "v1", resource: "services" },
         kind: { group: "", version: "v1", kind: "Service" },
       });
       t.expect(await admitted(t, service), {
-        en: "A Service, which is in the core group too: tolerations in its spec",
-        zh: "同属核心组的 Service：它的 spec 里的容忍",
+        en: "A Service should not get tolerations, even though it is in the core group",
+        zh: "Service 虽然同属核心组，也不应添加容忍",
       }).toEqual([]);
     },
   );

@@ -28,8 +28,8 @@ export function validatingTests(lab: Builder): void {
   lab.test(
     "validating.parallel",
     {
-      en: "All webhooks are called at once, so the slowest one decides how long it takes",
-      zh: "同时调用所有 webhook：耗时取决于最慢的那个",
+      en: "Validating webhooks are called in parallel",
+      zh: "并行调用验证型 webhook",
     },
     async (t) => {
       const { scene, validate } = validating(
@@ -43,21 +43,28 @@ export function validatingTests(lab: Builder): void {
       );
       const ended = await validate();
       const asked = scene.timed.filter((step) => step.endsWith("←")).sort();
-      t.expect([ended, asked, scene.timed.filter((step) => step.endsWith("→"))], {
-        en: "Webhooks that take 300, 200 and 100 ms, and one that does not match. The result of validate, and when each was called (←) and answered (→)",
-        zh: "三个 webhook 分别需要 300、200、100 ms，另有一个不匹配：validate 的结果，以及各自何时收到调用（←）、何时响应（→）",
-      }).toEqual([
-        "allowed",
-        ["0 ms: a ←", "0 ms: b ←", "0 ms: c ←"],
-        ["100 ms: c →", "200 ms: b →", "300 ms: a →"],
-      ]);
+      t.expect(
+        {
+          result: ended,
+          calls: asked,
+          responses: scene.timed.filter((step) => step.endsWith("→")),
+        },
+        {
+          en: "Three matching webhooks take 300, 200 and 100 ms, and a fourth does not match. All three should be called (←) at 0 ms, before any responds (→)",
+          zh: "三个匹配的 webhook 分别耗时 300、200、100 ms，另有一个不匹配。三者都应在 0 ms 收到调用（←），之后才陆续响应（→）",
+        },
+      ).toEqual({
+        result: "allowed",
+        calls: ["0 ms: a ←", "0 ms: b ←", "0 ms: c ←"],
+        responses: ["100 ms: c →", "200 ms: b →", "300 ms: a →"],
+      });
     },
   );
 
   lab.test(
     "validating.denied",
     {
-      en: "One denial is enough, and the first one to arrive is the answer",
+      en: "Any denial rejects the request, and the first to arrive is returned",
       zh: "有一个拒绝就拒绝，返回最先到达的那个",
     },
     async (t) => {
@@ -70,40 +77,50 @@ export function validatingTests(lab: Builder): void {
         { a: no("slow no", 300), b: no("quick no", 100), c: allow },
         [webhook("a"), webhook("b"), webhook("c")],
       );
-      t.expect([await validate(), `${scene.sim.now} ms`], {
-        en: "a denies after 300 ms, b after 100 ms, and c allows. The result of validate, and when it ended (it has to wait for all)",
-        zh: "a 在 300 ms 后拒绝，b 在 100 ms 后拒绝，c 允许：validate 的结果，以及结束的时间（要等所有 webhook）",
-      }).toEqual([`400: admission webhook "b.example.com" denied the request: quick no`, "300 ms"]);
+      t.expect(
+        { result: await validate(), finishedAt: `${scene.sim.now} ms` },
+        {
+          en: "a denies after 300 ms, b denies after 100 ms, and c allows. validate should wait for all three, then throw b's error",
+          zh: "a 在 300 ms 后拒绝，b 在 100 ms 后拒绝，c 允许。validate 应等三者都返回，再抛出 b 的错误",
+        },
+      ).toEqual({
+        result: `400: admission webhook "b.example.com" denied the request: quick no`,
+        finishedAt: "300 ms",
+      });
     },
   );
 
   lab.test(
     "validating.failure",
     {
-      en: "If a webhook cannot be reached, its failurePolicy decides",
+      en: "failurePolicy decides what happens when a webhook is unreachable",
       zh: "无法调用的 webhook，按它的 failurePolicy 处理",
     },
     async (t) => {
       const run = (failurePolicy: "Fail" | "Ignore", b: Answer = allow) =>
         validating(t, { b }, [webhook("nobody", { failurePolicy }), webhook("b")]).validate();
       t.expect(
-        [await run("Ignore"), await run("Fail"), await run("Ignore", () => ({ allowed: false }))],
         {
-          en: "A webhook that does not exist and has Ignore, with a second one that allows; the same with Fail; the same with Ignore, but the second one denies",
-          zh: "一个不存在的 webhook 和一个允许的：policy 为 Ignore；为 Fail；另一个改为拒绝，policy 为 Ignore。validate 的结果",
+          Ignore: await run("Ignore"),
+          Fail: await run("Fail"),
+          "Ignore and another webhook denies": await run("Ignore", () => ({ allowed: false })),
         },
-      ).toEqual([
-        "allowed",
-        `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
-        `400: admission webhook "b.example.com" denied the request without explanation`,
-      ]);
+        {
+          en: "One of two webhooks is unreachable. With Fail, the request should be rejected. With Ignore, the other webhook should decide",
+          zh: "两个 webhook 中有一个无法访问。它的策略为 Fail 时应拒绝请求；为 Ignore 时应由另一个 webhook 决定",
+        },
+      ).toEqual({
+        Ignore: "allowed",
+        Fail: `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
+        "Ignore and another webhook denies": `400: admission webhook "b.example.com" denied the request without explanation`,
+      });
     },
   );
 
   lab.test(
     "validating.first-error",
     {
-      en: "A failed call and a denial are both errors: the earlier one wins, and all warnings are kept",
+      en: "The earliest error wins, whether it is a failed call or a denial, and all warnings are kept",
       zh: "调用失败和拒绝都是错误：先到的为准，所有警告都保留",
     },
     async (t) => {
@@ -112,22 +129,29 @@ export function validatingTests(lab: Builder): void {
         { a: { delay: 100, answer: () => ({ allowed: false, warnings: ["from a"] }) } },
         [webhook("other", { rules: [] }), webhook("a"), webhook("nobody")],
       );
-      t.expect([await validate(), `${scene.sim.now} ms`, attributes.warnings], {
-        en: "The first webhook does not match, a denies with a warning after 100 ms, and the call to nobody fails at once. The result of validate, when it ended, and the warnings",
-        zh: "第一个 webhook 不匹配，a 在 100 ms 后拒绝并给出警告，对 nobody 的调用立即失败。validate 的结果、结束时间和警告",
-      }).toEqual([
-        `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
-        "100 ms",
-        ["from a"],
-      ]);
+      t.expect(
+        {
+          result: await validate(),
+          finishedAt: `${scene.sim.now} ms`,
+          warnings: attributes.warnings,
+        },
+        {
+          en: "The call to the webhook named nobody fails immediately, and a denies with a warning after 100 ms. validate should wait for a, keep its warning, and throw the earlier error",
+          zh: "名为 nobody 的 webhook 立即调用失败，a 在 100 ms 后拒绝并给出警告。validate 应等待 a，保留它的警告，并抛出先到的那个错误",
+        },
+      ).toEqual({
+        result: `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
+        finishedAt: "100 ms",
+        warnings: ["from a"],
+      });
     },
   );
 
   lab.test(
     "validating.matching",
     {
-      en: "Webhooks of all current configurations are called, as shouldCallHook decides",
-      zh: "当前所有配置里的 webhook 都按 shouldCallHook 的决定调用",
+      en: "Matching webhooks from all current configurations are called",
+      zh: "调用当前所有配置中匹配的 webhook",
     },
     async (t) => {
       const scene = new Scene(t, { a: allow });
@@ -150,13 +174,13 @@ export function validatingTests(lab: Builder): void {
       }));
       await scene.call("validate", deployment, () => plugin.validate(deployment));
       t.expect(scene.requests.map((one) => one.request.kind.group).sort(), {
-        en: "After a first request, two configurations are added. Each has a webhook a: one for apps, one for extensions. The groups in the reviews for a Deployment",
-        zh: "处理完第一个请求后新增了两个配置，各有一个 webhook a，分别针对 apps 和 extensions。一个 Deployment 请求发出的各个 review 里的组",
+        en: "Two configurations are added after the first request. Their webhooks share a name, but one wants the group apps and the other extensions. A Deployment should be sent to each in its own group",
+        zh: "处理完第一个请求后新增了两个配置。它们的 webhook 同名，但分别要求 apps 组和 extensions 组。Deployment 应以各自要求的组发给两者",
       }).toEqual(["apps", "extensions"]);
       const gone = { ...deployment, namespace: "gone" };
       t.expect(outcome(await scene.call("validate", gone, () => plugin.validate(gone))), {
-        en: "The namespace does not exist, so shouldCallHook throws. That is no failed call, so Ignore does not apply. The result of validate",
-        zh: "命名空间不存在，shouldCallHook 抛出异常。这不是调用失败，Ignore 不适用。validate 的结果",
+        en: "shouldCallHook throws because the namespace does not exist. That is not a failed call, so validate should fail even with Ignore",
+        zh: "命名空间不存在，shouldCallHook 抛出异常。这不是调用失败，所以即使策略为 Ignore，validate 也应失败",
       }).toBe(`404: namespaces "gone" not found`);
     },
   );
@@ -174,16 +198,19 @@ export function validatingTests(lab: Builder): void {
         ]);
         return [await validate(), labelsOf(attributes.object)];
       };
-      t.expect([await run("Fail"), await run("Ignore")], {
-        en: "A validating webhook that sends a patch, with Fail and with Ignore. The result of validate, and the labels of the object",
-        zh: "带 patch 的验证型 webhook，policy 为 Fail；为 Ignore：validate 的结果，以及对象的标签",
-      }).toEqual([
-        [
+      t.expect(
+        { Fail: await run("Fail"), Ignore: await run("Ignore") },
+        {
+          en: "A validating webhook returns a patch. That should count as a failed call, and leave the object unchanged. Result and labels for each policy",
+          zh: "验证型 webhook 返回了 patch。这应算作调用失败，且对象保持不变。各策略下的结果和标签",
+        },
+      ).toEqual({
+        Fail: [
           `500: Internal error occurred: failed calling webhook "a.example.com": received invalid webhook response: validating webhook may not return response.patch`,
           "none",
         ],
-        ["allowed", "none"],
-      ]);
+        Ignore: ["allowed", "none"],
+      });
     },
   );
 }

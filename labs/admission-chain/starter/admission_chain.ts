@@ -6,7 +6,10 @@ import type {
   ValidationInterface,
 } from "@reconcile/api";
 
-/** Stage 1. All plugins of a server as one. The registry calls it before it stores an object. */
+/**
+ * Stage 1. Combines the server's admission plugins into one. The registry calls it before storing
+ * an object.
+ */
 export class AdmissionChain implements MutationInterface, ValidationInterface {
   readonly #plugins: readonly AdmissionPlugin[];
 
@@ -19,12 +22,12 @@ export class AdmissionChain implements MutationInterface, ValidationInterface {
     throw new Error("not written yet: AdmissionChain.handles");
   }
 
-  /** The mutating phase. If a plugin asks for it, there is a second round. */
+  /** The mutating phase. Runs a second round if a plugin requests one. */
   async admit(attributes: AdmissionAttributes): Promise<void> {
     throw new Error("not written yet: AdmissionChain.admit");
   }
 
-  /** The validating phase. By then admit has been called, and the object itself has been validated. */
+  /** The validating phase. Runs after `admit` and after the object's own validation. */
   async validate(attributes: Readonly<AdmissionAttributes>): Promise<void> {
     throw new Error("not written yet: AdmissionChain.validate");
   }

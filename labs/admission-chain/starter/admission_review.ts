@@ -2,7 +2,7 @@ import type { AdmissionAttributes, AdmissionResponse, AdmissionReview } from "@r
 import type { ResourceVersions } from "./config";
 import type { WebhookInvocation } from "./matcher";
 
-/** Stage 4. Builds the review that is sent to a webhook. */
+/** Stage 4. Builds the AdmissionReview to send to a webhook. */
 export function createAdmissionReview(
   uid: string,
   attributes: Readonly<AdmissionAttributes>,
@@ -12,7 +12,10 @@ export function createAdmissionReview(
   throw new Error("not written yet: createAdmissionReview");
 }
 
-/** Stage 4. Returns the response in a webhook's answer. Throws an Error with the reason if it is invalid. */
+/**
+ * Stage 4. Returns the response from the AdmissionReview that a webhook sent back. Throws an Error
+ * if it is invalid.
+ */
 export function verifyAdmissionResponse(
   uid: string,
   mutating: boolean,

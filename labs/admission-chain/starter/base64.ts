@@ -1,6 +1,6 @@
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-/** Encodes a text as UTF-8, in base64. */
+/** Encodes a string as UTF-8, then as base64. */
 export function encodeBase64(text: string): string {
   const bytes = [...unescapeBytes(encodeURIComponent(text))];
   let encoded = "";
@@ -16,7 +16,7 @@ export function encodeBase64(text: string): string {
   return encoded;
 }
 
-/** Decodes base64 with UTF-8 in it. Throws an Error if it is not valid base64. */
+/** Decodes base64 into a UTF-8 string. Throws an Error if the input is not valid base64. */
 export function decodeBase64(encoded: string): string {
   if (encoded.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(encoded))
     throw new Error("illegal base64 data");

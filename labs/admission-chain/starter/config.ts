@@ -13,9 +13,9 @@ export interface NamespaceLister {
   get(name: string): Namespace | undefined;
 }
 
-/** The versions of a resource that the server knows. */
+/** Looks up and converts between the versions of a resource. */
 export interface ResourceVersions {
-  /** The same resource in all versions. The given one may be among them. */
+  /** Lists the versions in which the resource is served. The list may include the one passed in. */
   equivalentResourcesFor(
     resource: GroupVersionResource,
     subresource: string,
@@ -25,9 +25,9 @@ export interface ResourceVersions {
   convert(object: KubernetesObject, kind: GroupVersionKind): KubernetesObject;
 }
 
-/** The configuration of a webhook plugin. `C` is the kind of its webhook configurations. */
+/** The settings of a webhook plugin. `C` is the type of its webhook configurations. */
 export interface WebhookPluginConfig<C> {
-  /** The current configurations, in any order. */
+  /** Returns the current webhook configurations, in no particular order. */
   configurations(): readonly C[];
   readonly namespaces: NamespaceLister;
   readonly versions: ResourceVersions;
@@ -39,7 +39,7 @@ export interface WebhookPluginConfig<C> {
   connect(client: WebhookClientConfig): RoundTripper;
 }
 
-/** A webhook's address: the complete URL, and the path that a request needs. */
+/** Returns a webhook's full URL, and the path to use in a request to it. */
 export function webhookAddress({ url, service }: WebhookClientConfig): {
   url: string;
   path: string;

@@ -9,7 +9,10 @@ import type {
 const notReady = "node.kubernetes.io/not-ready";
 const unreachable = "node.kubernetes.io/unreachable";
 
-/** Stage 1. Lets each pod stay for 300 s on a node that is not ready or unreachable, unless the pod has its own toleration. */
+/**
+ * Stage 1. Adds tolerations that let a pod stay on a not-ready or unreachable node for 300 s,
+ * unless the pod has its own.
+ */
 export class DefaultTolerationSeconds implements AdmissionPlugin {
   readonly name = "DefaultTolerationSeconds";
 

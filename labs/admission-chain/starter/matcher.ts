@@ -8,13 +8,16 @@ import type {
 import type { WebhookPluginConfig } from "./config";
 import { matchesRule } from "./rules";
 
-/** The version in which a webhook gets the request. */
+/** The resource and kind in which a webhook receives the request. */
 export interface WebhookInvocation {
   readonly resource: GroupVersionResource;
   readonly kind: GroupVersionKind;
 }
 
-/** Stage 3. How a webhook has to be called for a request; undefined if it is not called. Mutating webhooks have the same fields. */
+/**
+ * Stage 3. Returns the version in which the webhook should receive the request, or undefined if it
+ * should not be called. Also works for mutating webhooks, which have the same fields.
+ */
 export function shouldCallHook(
   webhook: ValidatingWebhook,
   attributes: Readonly<AdmissionAttributes>,

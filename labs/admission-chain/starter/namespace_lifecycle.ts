@@ -10,34 +10,38 @@ import type { NamespaceLister } from "./config";
 
 const immortal = ["default", "kube-system", "kube-public"];
 
-/** The lister may not know a new namespace yet, so wait this long for it, in ms. */
+/** How long to wait, in ms, for a newly created namespace to appear in the lister. */
 const missingNamespaceWait = 50;
-/** After a namespace was deleted, the lister may still report it as active for this long, in ms. So deletions are remembered for that time. */
+/**
+ * How long to remember that a namespace was deleted, in ms. During this time the lister may still
+ * report it as active.
+ */
 const forceLiveLookupTTL = 30_000;
 const maxLiveLookups = 100;
 
-/** Reads from the storage. The lister is fed by a watch, and may lag behind. */
+/** Reads namespaces directly from storage, bypassing the lister, which may be stale. */
 export interface LiveNamespaces {
   readonly clock: Clock;
-  /** The stored namespace; undefined if there is none. */
+  /** Returns the stored namespace, or undefined if it does not exist. */
   get(name: string): Promise<Namespace | undefined>;
 }
 
 /**
- * Refuses new objects in a namespace that does not exist or is being deleted,
- * and protects some namespaces from deletion (apiserver
- * pkg/admission/plugin/namespace/lifecycle). It changes nothing, but works in
- * the mutating phase: an object that will be refused does not have to be
- * changed first.
+ * Rejects new objects in a namespace that is missing or terminating, and protects system namespaces
+ * from deletion (apiserver pkg/admission/plugin/namespace/lifecycle). It mutates nothing, but runs
+ * in the mutating phase so that such requests are rejected early.
  */
 export class NamespaceLifecycle implements AdmissionPlugin {
   readonly name = "NamespaceLifecycle";
   readonly #namespaces: NamespaceLister;
   readonly #live: LiveNamespaces | undefined;
-  /** Namespaces that were recently deleted, with the time until which the lister is not trusted if it reports them as active. */
+  /**
+   * Maps each recently deleted namespace to a deadline. Until then, the lister is not trusted if it
+   * reports the namespace as active.
+   */
   readonly #forceLiveLookup = new Map<string, number>();
 
-  /** @param live is asked when the lister may lag behind; without it, the lister's answer counts */
+  /** @param live used when the lister may be stale; if omitted, the lister is always trusted */
   constructor(namespaces: NamespaceLister, live?: LiveNamespaces) {
     this.#namespaces = namespaces;
     this.#live = live;
@@ -62,7 +66,7 @@ export class NamespaceLifecycle implements AdmissionPlugin {
     if (found.status?.phase === "Terminating") throw terminating(attributes);
   }
 
-  /** The namespace from the lister, or from the storage if the lister cannot be trusted. */
+  /** Returns the namespace from the lister, or from storage if the lister may be stale. */
   async #find(name: string): Promise<Namespace | undefined> {
     const found = this.#namespaces.get(name);
     if (this.#live === undefined) return found;
@@ -84,9 +88,9 @@ export class NamespaceLifecycle implements AdmissionPlugin {
   }
 }
 
-/** From this cause, controllers know that another attempt is useless. */
+/** The error's cause tells controllers not to retry. */
 function terminating({ resource, namespace, name, object }: AdmissionAttributes): StatusError {
-  // If the name is not generated yet, the prefix that it will have.
+  // If the name has not been generated yet, use its prefix.
   const named = name || object?.metadata?.generateName || "Unknown";
   const { status } = newForbidden(
     resource,

@@ -1,12 +1,15 @@
 import { deepCopy, deepEqual } from "@reconcile/api";
 import type { KubernetesObject } from "@reconcile/api";
 
-/** Stage 6. What has to be remembered about mutating webhooks from the first round to the second. Each webhook is identified by its uid. */
+/**
+ * Stage 6. The state that the mutating webhook plugin carries from the first round to the second.
+ * Webhooks are identified by uid.
+ */
 export class WebhookReinvocation {
-  /** The object as the webhooks left it after their last run. */
+  /** The object as it was after the last webhook ran. */
   #lastOutput: KubernetesObject | undefined;
 
-  /** Whether anything else has changed the object since the webhooks ran. */
+  /** Whether another plugin has changed the object since the webhooks ran. */
   isOutputChanged(object: KubernetesObject | undefined): boolean {
     return !deepEqual(this.#lastOutput, object);
   }
@@ -15,12 +18,12 @@ export class WebhookReinvocation {
     this.#lastOutput = deepCopy(object);
   }
 
-  /** Records that a webhook with the policy IfNeeded was called. */
+  /** Records that a webhook with the reinvocation policy IfNeeded was called. */
   addPreviouslyInvoked(uid: string): void {
     throw new Error("not written yet: WebhookReinvocation.addPreviouslyInvoked");
   }
 
-  /** The object has changed, so all webhooks called before have to be called again in the second round. */
+  /** Marks every webhook recorded so far for a second call. Use this when the object changes. */
   requireReinvoking(): void {
     throw new Error("not written yet: WebhookReinvocation.requireReinvoking");
   }

@@ -1,6 +1,9 @@
 import type { AdmissionAttributes, GroupVersionResource, RuleWithOperations } from "@reconcile/api";
 
-/** Stage 2. Whether a rule matches the request. `resource` is the request's own resource, or the same one in another version. */
+/**
+ * Stage 2. Whether a rule matches the request. `resource` is the requested resource or an
+ * equivalent in another version.
+ */
 export function matchesRule(
   rule: RuleWithOperations,
   attributes: Readonly<AdmissionAttributes>,

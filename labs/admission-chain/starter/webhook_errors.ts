@@ -1,4 +1,7 @@
-/** There was no valid answer from a webhook. That is not a denial: the webhook's failurePolicy decides what happens to the request. */
+/**
+ * A webhook did not return a valid response. This is not a denial: the webhook's failurePolicy
+ * decides what happens to the request.
+ */
 export class CallingWebhookError extends Error {
   readonly webhookName: string;
 

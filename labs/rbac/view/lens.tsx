@@ -16,13 +16,13 @@ interface Words {
 
 const words: Readonly<Record<Locale, Words>> = {
   en: {
-    asked: "Asked",
+    asked: "Request",
     nothing: "nothing yet",
     rules: "Rules",
     bindings: "Bindings",
     looked: "checked",
-    answer: "Answer",
-    waiting: "not yet",
+    answer: "Result",
+    waiting: "pending",
   },
   zh: {
     asked: "询问",
