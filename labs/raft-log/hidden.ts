@@ -5,7 +5,7 @@ import type { Modules } from "./behaviours/student";
 
 /** Run on the server only: further fault schedules. */
 export default suite<Modules>((lab) => {
-  lab.group("leader", { en: "Stage 2: the leader", zh: "阶段 2：Leader" }, () => {
+  lab.group("leader", { en: "Stage 3: the leader", zh: "阶段 3：Leader" }, () => {
     lab.test(
       "hidden.leader-faults",
       {
@@ -25,7 +25,7 @@ export default suite<Modules>((lab) => {
       (t) => ordeals(t, hiddenOrdeals["hidden.apply-faults"]),
     );
   });
-  lab.group("snapshot", { en: "Stage 5: snapshots", zh: "阶段 5：快照" }, () => {
+  lab.group("snapshot", { en: "Stages 5 and 6: snapshots", zh: "阶段 5、6：快照" }, () => {
     lab.test(
       "hidden.snapshot-faults",
       {

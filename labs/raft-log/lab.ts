@@ -6,12 +6,12 @@ export default defineLab({
   id: "raft-log",
   title: { en: "Replicate a Raft log", zh: "实现 Raft 日志复制" },
   summary: {
-    en: "The half of Raft that makes many machines act as one: a log that repairs itself, a commit rule that holds through every crash, a key-value store on top, and snapshots.",
+    en: "Build the second half of Raft: log replication and repair, a commit rule that survives crashes, a key-value store on top of the log, and snapshots.",
     zh: "Raft 的后一半：让多台机器用起来就像一台。你要实现能自动修复的日志、不怕崩溃的提交规则、以日志为基础的键值存储，以及快照。",
   },
   built: {
-    en: "You have built what lets three or five machines act as one. Every write to a Kubernetes cluster goes through such a log before anybody sees it.",
-    zh: "你实现了让三台或五台机器像一台那样工作的东西。对 Kubernetes 集群的每一次写入，都要先经过这样一份日志，才会被别人看到。",
+    en: "Your replicated log lets three or five machines act as one. Every write to a Kubernetes cluster goes through a log like this before anyone can read it.",
+    zh: "你实现的复制日志能让三台或五台机器像一台那样工作。对 Kubernetes 集群的每一次写入，都要先经过这样一份日志，才能被读到。",
   },
   stages: { follower: 25, progress: 15, leader: 25, apply: 20, snapshot: 15, sending: 20 },
   points: 40,

@@ -22,8 +22,8 @@ export function answerTests(lab: Builder): void {
         const lone = new Lone(t, { log: [1, 2, 2], term: 2 });
         lone.lead();
         t.expect(appends(lone.reject("n2", 3, conflictIndex, conflictTerm))[0], {
-          en: `n1 leads with the terms 1, 2, 2, 3. n2 rejects entry 3 with conflictIndex ${conflictIndex} and conflictTerm ${conflictTerm}. What n1 sends next`,
-          zh: `Leader n1 日志的任期是 1、2、2、3。n2 拒绝了条目 3，conflictIndex 是 ${conflictIndex}，conflictTerm 是 ${conflictTerm}。n1 接着发送的内容`,
+          en: `Leader n1's log has terms 1, 2, 2, 3. n2 rejected prevLogIndex 3 with conflictIndex ${conflictIndex} and conflictTerm ${conflictTerm}. n1 should resend from where the logs may match. Message to n2`,
+          zh: `Leader n1 的日志任期为 1、2、2、3。n2 拒绝了 prevLogIndex 3，conflictIndex 是 ${conflictIndex}，conflictTerm 是 ${conflictTerm}。n1 应从可能一致的位置之后重发。发给 n2 的消息`,
         }).toBe(expected);
       }
     },
@@ -31,7 +31,7 @@ export function answerTests(lab: Builder): void {
 
   lab.test(
     "leader.old-rejection",
-    { en: "An old rejection does not interrupt replication", zh: "过时的拒绝不会打断复制" },
+    { en: "A stale rejection does not interrupt replication", zh: "过时的拒绝不会打断复制" },
     (t) => {
       const lone = new Lone(t, { log: [1] });
       lone.lead();
@@ -40,8 +40,8 @@ export function answerTests(lab: Builder): void {
       lone.ask(1);
       lone.ask(2);
       t.expect(appends(lone.heard("n2")), {
-        en: "n2 has confirmed entry 2. Then an old rejection of entry 1 arrives, and a client sends two operations. n2 must get the second without having answered the first. What it is sent",
-        zh: "n2 已确认条目 2，之后才到达对条目 1 的旧的拒绝。随后客户端发来两个操作，n2 不必先回复第一个就应收到第二个。它收到的内容",
+        en: "n2 acknowledged entry 2. Then a stale rejection of entry 1 arrived, and a client sent two operations. n1 should send the second without waiting for a response to the first. Messages to n2",
+        zh: "n2 确认条目 2 之后，一条针对条目 1 的过时拒绝才到达。随后客户端发来两个操作，n1 不必等第一个的响应就应发出第二个。发给 n2 的消息",
       }).toContain("after 3 of term 2: 2");
     },
   );
@@ -49,26 +49,26 @@ export function answerTests(lab: Builder): void {
   lab.test(
     "leader.late-commit",
     {
-      en: "A follower that answers after the majority is told the commit index",
-      zh: "在多数派之后才回复的 Follower，也会收到 commitIndex",
+      en: "A follower that responds after the commit is still sent the commit index",
+      zh: "条目提交之后才响应的 Follower 也会收到 commitIndex",
     },
     (t) => {
       const lone = new Lone(t, { log: [1] });
       lone.lead();
       lone.acknowledge("n2", 2);
       t.expect(commitsIn(lone.acknowledge("n3", 2)), {
-        en: "Entry 2 was committed while n3 was still being probed. Now n3 confirms it too. The leaderCommit values that n3 is sent",
-        zh: "条目 2 提交时，n3 还处于 probe 状态。现在 n3 也确认了它。n3 收到的 leaderCommit",
+        en: "Entry 2 was committed while n3 was being probed. When n3 acknowledges it, n1 should send it the commit index. leaderCommit sent to n3",
+        zh: "条目 2 提交时，n3 还处于 probe 状态。n3 确认该条目后，n1 应把 commitIndex 发给它。n3 收到的 leaderCommit",
       }).toContain(2);
       lone.ask(1);
       lone.heard("n3");
       t.expect(commitsIn(lone.acknowledge("n2", 3)), {
-        en: "n2's answer commits entry 3. The leaderCommit values that n2 is sent",
-        zh: "n2 的回复使条目 3 提交。n2 收到的 leaderCommit",
+        en: "n2's response committed entry 3, so n1 should tell n2. leaderCommit sent to n2",
+        zh: "n2 的响应使条目 3 提交，n1 应通知 n2。n2 收到的 leaderCommit",
       }).toContain(3);
       t.expect(commitsIn(lone.heard("n3")), {
-        en: "The leaderCommit values that n3 is sent at the same moment",
-        zh: "同一时刻 n3 收到的 leaderCommit",
+        en: "When entry 3 is committed, n1 should tell n3 too. leaderCommit sent to n3",
+        zh: "条目 3 提交时，n1 也应通知 n3。n3 收到的 leaderCommit",
       }).toContain(3);
     },
   );
@@ -76,8 +76,8 @@ export function answerTests(lab: Builder): void {
   lab.test(
     "leader.old-answer",
     {
-      en: "An answer below matchIndex only shows that the follower is alive",
-      zh: "低于 matchIndex 的回复只说明 Follower 还活着",
+      en: "A response below matchIndex only shows that the follower is alive",
+      zh: "低于 matchIndex 的响应只说明 Follower 仍然存活",
     },
     (t) => {
       const lone = new Lone(t, { log: [1] });
@@ -86,12 +86,12 @@ export function answerTests(lab: Builder): void {
       lone.ask(1);
       lone.reject("n2", 3, 2, 2);
       t.expect(appends(lone.acknowledge("n2", 1)), {
-        en: "n2 has matchIndex 2 and is being probed with entry 3. An old answer confirms entry 1, which ends the pause. What n2 is sent",
-        zh: "n2 的 matchIndex 是 2，Leader 正用条目 3 探测它。一个确认条目 1 的旧回复到达，暂停随之解除。n2 收到的内容",
+        en: "n2 has matchIndex 2 and is being probed with entry 3. A stale acknowledgment of entry 1 arrived. That should end the pause, so n1 probes again. Messages to n2",
+        zh: "n2 的 matchIndex 是 2，Leader 正用条目 3 探测它。这时收到对条目 1 的过时确认，n1 应解除暂停，再次探测。发给 n2 的消息",
       }).toContain("after 2 of term 2: 2");
       t.expect(lone.server.progress.get("n2")?.state, {
-        en: "The state of n2's progress after that",
-        zh: "之后 n2 的 progress 的状态",
+        en: "A stale acknowledgment should not end probing. State of n2's progress",
+        zh: "过时的确认不应结束探测。n2 的进度状态",
       }).toBe("probe");
     },
   );
@@ -99,8 +99,8 @@ export function answerTests(lab: Builder): void {
   lab.test(
     "leader.frees",
     {
-      en: "An answer makes room only for the messages that it confirms",
-      zh: "一个回复只为它确认的那些消息腾出名额",
+      en: "A response frees in-flight slots only for the messages it acknowledges",
+      zh: "响应只释放它确认的消息所占的在途名额",
     },
     (t) => {
       const lone = new Lone(t, { log: [1], maxInflight: 2, maxEntries: 1 });
@@ -110,8 +110,8 @@ export function answerTests(lab: Builder): void {
       t.expect(
         appends(lone.acknowledge("n2", 3)).filter((message) => !message.endsWith("nothing")),
         {
-          en: "maxInflight is 2, and maxEntries is 1. Entries 3 and 4 are under way to n2, and 5 and 6 wait. n2 confirms entry 3. The entries that it is sent",
-          zh: "maxInflight 是 2，maxEntries 是 1。条目 3、4 正在发往 n2，5、6 在等待。n2 确认了条目 3。它收到的条目",
+          en: "maxInflight is 2 and maxEntries is 1. Entries 3 and 4 were in flight to n2, with 5 and 6 waiting. n2 acknowledged entry 3, which frees exactly one slot. Messages to n2",
+          zh: "maxInflight 是 2，maxEntries 是 1。条目 3、4 正在发往 n2，5、6 在等待。n2 确认条目 3 后，应只空出一个名额。发给 n2 的消息",
         },
       ).toEqual(["after 4 of term 2: 2"]);
     },
@@ -132,8 +132,8 @@ export function answerTests(lab: Builder): void {
       t.expect(
         { paused: send("n3", true), nothingNew: send("n2", false), evenEmpty: send("n2", true) },
         {
-          en: "n3 is paused, and n2 has all entries. What sendAppend returns for n3, and for n2 without and with evenEmpty",
-          zh: "n3 已暂停，n2 已有全部条目。sendAppend 对 n3 的返回值，以及对 n2 不带和带 evenEmpty 时的返回值",
+          en: "n3 is paused and n2 has every entry, so sendAppend should send only to n2, and only with evenEmpty. Return values",
+          zh: "n3 已暂停，n2 已有全部条目，所以 sendAppend 只应在指定 evenEmpty 时向 n2 发送。返回值",
         },
       ).toEqual({ paused: false, nothingNew: false, evenEmpty: true });
     },

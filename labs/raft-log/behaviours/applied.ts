@@ -62,8 +62,8 @@ export class WatchedMachine implements StateMachine {
     const { applied, state } = data as { applied: number; state: Json };
     if (applied < this.applied) {
       this.#report({
-        en: `${this.#name} goes back in time: it had applied everything up to entry ${this.applied}, and now installs a snapshot of the state after entry ${applied}.`,
-        zh: `${this.#name} 倒退了：它已应用到第 ${this.applied} 条，却安装了截至第 ${applied} 条的快照。`,
+        en: `${this.#name} rolled back its state. It had applied everything up to entry ${this.applied}, then installed a snapshot that ends at entry ${applied}.`,
+        zh: `${this.#name} 的状态回退了：它已应用到第 ${this.applied} 条，却安装了截至第 ${applied} 条的快照。`,
       });
     }
     this.applied = applied;

@@ -16,23 +16,23 @@ export function applyTests(lab: Builder): void {
         apply("b", 2, { op: "get", key: "y" }),
       ];
       t.expect(answers, {
-        en: "get x; put x 1; append x 2; get x; get y. The answer to each",
-        zh: "get x；put x 1；append x 2；get x；get y。各自的结果",
+        en: "The test ran: get x, put x 1, append x 2, get x, get y. Only the second get x should return a nonempty value. Results in order",
+        zh: "测试依次执行 get x、put x 1、append x 2、get x、get y。只有第二次 get x 应返回非空值。各次的结果",
       }).toEqual(["", "", "", "12", ""]);
       t.expect(storeOf(t).empty(), {
-        en: "The answer to a leader's empty entry",
-        zh: "Leader 的空条目的结果",
+        en: "Applying an entry with a null command should return an empty string",
+        zh: "应用命令为 null 的条目，应返回空字符串",
       }).toBe("");
       t.expect(apply("a", 4, { op: "put", key: "x", value: "" }), {
-        en: "The answer to a put of an empty value into x, which holds 12",
-        zh: "x 的值是 12。向 x put 空值的返回值",
+        en: "x was 12, and the test put an empty string into it. A put should return an empty string",
+        zh: "x 原来是 12，测试向它写入了空字符串。put 应返回空字符串",
       }).toBe("");
       apply("a", 5, { op: "append", key: "y", value: "3" });
       t.expect(
         { x: apply("a", 6, { op: "get", key: "x" }), y: apply("a", 7, { op: "get", key: "y" }) },
         {
-          en: "The values after that put, and an append of 3 to the new key y",
-          zh: "这次 put 之后，又向新的 key y 追加 3。各自的值",
+          en: "The test put an empty string into x and appended 3 to the new key y. Stored values",
+          zh: "测试向 x 写入空字符串，又向新的 key y 追加 3。存储的值",
         },
       ).toEqual({ x: "", y: "3" });
     },
@@ -41,8 +41,8 @@ export function applyTests(lab: Builder): void {
   lab.test(
     "kv.once",
     {
-      en: "An operation that arrives again gets the same answer, but is not executed again",
-      zh: "同一操作第二次到来时，照样给出结果，但不再执行",
+      en: "A retried operation returns the same result without being executed again",
+      zh: "重试的操作返回相同的结果，但不再执行",
     },
     (t) => {
       const apply = storeOf(t);
@@ -51,8 +51,8 @@ export function applyTests(lab: Builder): void {
       apply("b", 1, { op: "append", key: "x", value: "B" });
       apply("a", 1, { op: "append", key: "x", value: "A" });
       t.expect(apply("a", 2, { op: "get", key: "x" }), {
-        en: "Client a sends append x A with number 1 and gets no answer. So it sends it again: once before client b appends B, and once after that. The value of x",
-        zh: "客户端 a 以序号 1 追加 A，没有收到回复，于是先后重试：这个操作在 b 追加 B 之前到达两次，之后又到达一次。此时 x 的值",
+        en: "Client a appended A to x with sequence number 1, and retried both before and after client b appended B. The retries should not be executed. Value of x",
+        zh: "客户端 a 以序号 1 向 x 追加 A，并在客户端 b 追加 B 的前后各重试一次。重试不应再次执行。x 的值",
       }).toBe("AB");
     },
   );
@@ -74,12 +74,12 @@ export function applyTests(lab: Builder): void {
       apply("a", 12, { op: "get", key: "x" });
       apply("a", 11, { op: "put", key: "x", value: "C" });
       t.expect(apply("b", 1, { op: "get", key: "x" }), {
-        en: "Client a appends A (number 9) and B (10); both arrive again. Its get (12) arrives before its put of C (11). The value of x",
-        zh: "客户端 a 追加了 A（编号 9）和 B（10），两个操作又各到达一次。它的 get（12）先于 put C（11）到达。x 的值",
+        en: "Client a appended A (sequence 9) and B (10), and both arrived twice. Then its get (12) arrived before its put of C (11). The duplicates and the late put should be ignored. Value of x",
+        zh: "客户端 a 追加了 A（序号 9）和 B（10），两个操作都到达了两次。随后它的 get（12）先于 put C（11）到达。重复的操作和迟到的 put 都不应执行。x 的值",
       }).toBe("AB");
       t.expect(apply("a", 12, { op: "get", key: "x" }), {
-        en: "The answer when the get arrives again",
-        zh: "这个 get 再次到达时的返回值",
+        en: "A retried get should return the same value",
+        zh: "重试的 get 应返回相同的值",
       }).toBe("AB");
     },
   );
@@ -108,8 +108,8 @@ export function applyTests(lab: Builder): void {
       send(5, [], 4);
       lone.expectRules();
       t.expect(applied, {
-        en: "n1 receives three entries; leaderCommit 2; a fourth entry; leaderCommit 4. lastApplied after each message",
-        zh: "n1 依次收到：三个条目；leaderCommit 2；第四条；leaderCommit 4。每次之后的 lastApplied",
+        en: "n1 received four messages: three entries, leaderCommit 2, a fourth entry, and leaderCommit 4. It should apply only committed entries. lastApplied after each message",
+        zh: "n1 依次收到四条消息：三个条目、leaderCommit 2、第四个条目、leaderCommit 4。它只应应用已提交的条目。每条消息之后的 lastApplied",
       }).toEqual([0, 2, 2, 4]);
       const value = lone.server.machine.apply({
         index: 5,
@@ -117,8 +117,8 @@ export function applyTests(lab: Builder): void {
         command: { client: "reader", sequence: 1, operation: { op: "get", key: "x" } },
       });
       t.expect(value, {
-        en: "Each of the four entries put its own number into x. The value of x",
-        zh: "四条各自把自己的序号写入 x。x 的值",
+        en: "Each of the four entries puts its own index into x, so entry 4 should win. Value of x",
+        zh: "四个条目各自把自己的索引写入 x，最后生效的应是条目 4。x 的值",
       }).toBe("4");
     },
   );
@@ -126,7 +126,7 @@ export function applyTests(lab: Builder): void {
   lab.test(
     "apply.answers",
     {
-      en: "A client gets its answer when its operation has been applied, not before",
+      en: "A client gets its response only after its operation is applied",
       zh: "操作应用之后才回复客户端，不能提前",
     },
     (t) => {
@@ -134,23 +134,29 @@ export function applyTests(lab: Builder): void {
       lone.lead();
       lone.acknowledge("n2", 1);
       t.expect(lone.server.lastApplied, {
-        en: "n1 leads three servers, and n2 also has entry 1, the empty entry at the start of n1's term. It has to be applied like any other entry. lastApplied",
-        zh: "n1 领导三台服务器；n2 也有了第 1 条，即 Leader 上任时追加的空条目。lastApplied：没有命令的条目也要应用",
+        en: "Leader n1 committed entry 1, the empty entry that starts its term. It should be applied like any other entry. lastApplied",
+        zh: "Leader n1 提交了条目 1，即它上任时追加的空条目。空条目同样需要应用。lastApplied",
       }).toBe(1);
       lone.ask(1);
       const before = lone.answers();
       lone.acknowledge("n2", 2);
-      t.expect([before, lone.answers()], {
-        en: "n1 leads three servers. A client appends to x (entry 2); then n2 has the entry too. What the client was told before and after that",
-        zh: "n1 领导三台服务器。客户端向 x 追加，即第 2 条；随后 n2 也有了它。在此之前和之后，客户端收到的回复",
-      }).toEqual([[], [{ type: "ClientResponse", sequence: 1, ok: true, value: "" }]]);
+      t.expect(
+        { beforeAck: before, afterAck: lone.answers() },
+        {
+          en: "n1 leads three servers. A client appended to x (entry 2). The client should get a response only after n2 acknowledges the entry. Client responses",
+          zh: "集群有三台服务器，n1 是 Leader。客户端向 x 追加内容（条目 2），应等 n2 确认该条目之后才收到响应。客户端收到的响应",
+        },
+      ).toEqual({
+        beforeAck: [],
+        afterAck: [{ type: "ClientResponse", sequence: 1, ok: true, value: "" }],
+      });
     },
   );
 
   lab.test(
     "apply.values",
     {
-      en: "When several entries are committed at once, each client gets the value of its own",
+      en: "When several entries commit at once, each request gets its own result",
       zh: "一次提交多个条目时，每个请求得到的是自己那个条目的结果",
     },
     (t) => {
@@ -169,8 +175,8 @@ export function applyTests(lab: Builder): void {
       t.expect(
         lone.answers().map((answer) => (answer.ok ? answer.value : "refused")),
         {
-          en: "A client sends append x A, get x and append x B. One answer of n2 commits all three. The values that the client is told",
-          zh: "客户端发来 append x A、get x、append x B，n2 的一个回复使三者同时提交。客户端得到的值",
+          en: "A client sent append x A, get x and append x B, and one response from n2 committed all three. Each request should get its own entry's result. Results in order",
+          zh: "客户端发来 append x A、get x、append x B，n2 的一个响应使三者同时提交。每个请求应得到对应条目的结果。各次的结果",
         },
       ).toEqual(["", "A", ""]);
     },

@@ -21,8 +21,8 @@ import { Watch } from "./watch";
 const mostEvents = 50_000;
 
 const restless: Text = {
-  en: `The servers never come to rest: after ${mostEvents} events they are still sending each other messages. A leader should send only what is new and what was lost. Does yours reply even to an answer that contains nothing new?`,
-  zh: `这些服务器一直停不下来：已经发生了 ${mostEvents} 个事件，它们还在互相发消息。Leader 只发新的内容，以及丢失的内容：收到一个没有带来任何进展的响应之后，它是不是又发了一条？`,
+  en: `The servers are still exchanging messages after ${mostEvents} events. A leader should send only new or lost entries. Check whether yours replies to every response, even when the follower is up to date.`,
+  zh: `已经发生了 ${mostEvents} 个事件，服务器之间还在不停地发消息。Leader 只应发送新条目或丢失的条目。请检查：Follower 已经追平时，Leader 是否仍对每个响应都再发一条消息？`,
 };
 
 /** Times in ms, a fifth of etcd's, so that an election does not take long. Snapshots are off unless a test asks for them. */

@@ -27,8 +27,8 @@ export function figureEightTests(lab: Builder): void {
         commits.push(lone.server.commitIndex);
       }
       t.expect(commits, {
-        en: "n1 leads five servers in term 4; its log has the terms 1, 2, 4. Then in turn: n2 has entry 2; n3 has entry 2, which makes three of five; n2 has entry 3; n3 has entry 3. n1's commitIndex after each",
-        zh: "n1 在任期 4 领导五台服务器，日志里各条的任期为 1、2、4。n2 有了第 2 条；n3 有了第 2 条，五台里已有三台；n2 有了第 3 条；n3 有了第 3 条。每次之后 n1 的 commitIndex",
+        en: "n1 leads five servers in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3. commitIndex after each acknowledgment",
+        zh: "n1 是任期 4 的 Leader，集群有五台服务器，日志任期为 1、2、4。n2、n3 先后确认条目 2，再先后确认条目 3。条目 2 属于旧任期，所以多数派拥有条目 3 之前不应提交。每次确认之后的 commitIndex",
       }).toEqual([0, 0, 0, 3]);
     },
   );
@@ -36,8 +36,8 @@ export function figureEightTests(lab: Builder): void {
   lab.test(
     "commit.figure-8",
     {
-      en: "Figure 8 of the paper: a committed entry is never replaced",
-      zh: "论文图 8：已提交的绝不会被替换",
+      en: "Figure 8 of the Raft paper: a committed entry is never replaced",
+      zh: "Raft 论文图 8：已提交的条目绝不会被覆盖",
     },
     (t) => {
       const sim = t.sim();
@@ -54,8 +54,8 @@ export function figureEightTests(lab: Builder): void {
       t.expect(
         cluster.running.map((server) => [server.name, server.log.term(2)]),
         {
-          en: "At the end n5 leads, with votes from n3 and n4. The term of entry 2 on the servers that are running",
-          zh: "最后 n5 得到 n3 和 n4 的选票，成为 Leader。在运行的各服务器上，第 2 条的任期",
+          en: "n5 became leader with votes from n3 and n4, so its entry 2 should replace the uncommitted one everywhere. Term of entry 2 on each running server",
+          zh: "n5 得到 n3、n4 的选票成为 Leader，它的条目 2 应覆盖各处未提交的条目 2。各台运行中的服务器上条目 2 的任期",
         },
       ).toEqual([
         ["n2", 3],

@@ -5,23 +5,23 @@ export function followerTests(lab: Builder): void {
   lab.test(
     "follower.accepts",
     {
-      en: "A follower appends the leader's entries and says how far its log matches",
-      zh: "Follower 接收 Leader 的条目，并回复日志一致到哪里",
+      en: "A follower appends the leader's entries and reports its matchIndex",
+      zh: "Follower 追加 Leader 的条目，并报告 matchIndex",
     },
     (t) => {
       const lone = new Lone(t, { log: [1, 1] });
       const answer = lone.append({ prevLogIndex: 2, prevLogTerm: 1, entries: entries([2, 2], 3) });
       t.expect(answer, {
-        en: "n1's log has the terms 1, 1. The leader of term 2 sends two entries from term 2 that come after entry 2. n1's answer",
-        zh: "n1 的日志里各条的任期为 1、1。任期 2 的 Leader 在第 2 条之后发来两条任期 2 的条目。n1 的回复",
+        en: "n1's log had terms 1, 1. The leader of term 2 sent two entries to follow entry 2, which n1 should accept. Response",
+        zh: "n1 的日志任期为 1、1。任期 2 的 Leader 发来紧接条目 2 的两个条目，n1 应当接受。响应",
       }).toEqual({ type: "AppendEntriesResponse", term: 2, success: true, matchIndex: 4 });
       t.expect(lone.terms, {
-        en: "The terms in n1's log after that",
-        zh: "此后日志里的任期",
+        en: "n1 should have appended both entries. Terms in its log",
+        zh: "n1 应已追加这两个条目。日志中的任期",
       }).toEqual([1, 1, 2, 2]);
       t.expect(new Lone(t).append({}), {
-        en: "A server with an empty log gets a heartbeat with prevLogIndex 0. Every log has this position, so the answer is success with matchIndex 0. The answer",
-        zh: "日志为空的服务器收到 prevLogIndex 为 0 的心跳：每份日志都有这个位置，所以一致到 0。它的回复",
+        en: "A server with an empty log received a heartbeat with prevLogIndex 0. Index 0 always matches, so it should accept with matchIndex 0. Response",
+        zh: "日志为空的服务器收到 prevLogIndex 为 0 的心跳。索引 0 总是匹配的，所以应当接受，matchIndex 为 0。响应",
       }).toEqual({ type: "AppendEntriesResponse", term: 2, success: true, matchIndex: 0 });
     },
   );
@@ -38,8 +38,8 @@ export function followerTests(lab: Builder): void {
       lone.append({ prevLogIndex: 2, prevLogTerm: 1, entries: entries([2, 2], 3) });
       lone.restart();
       t.expect(lone.terms, {
-        en: "n1's log had the terms 1, 1. It received two entries from term 2, acknowledged them, and crashed right after that. What is acknowledged must be on disk, so call sync() first. The terms in n1's log after the restart",
-        zh: "n1 的日志里各条的任期为 1、1，收到两条任期 2 的条目。它刚发出确认就崩溃了。重启之后日志里的任期：确认就是承诺，所以要先 sync()",
+        en: "n1 acknowledged two entries from term 2 and then crashed. They should survive, so call sync() before responding. Terms in its log after the restart",
+        zh: "n1 确认了两个任期 2 的条目，随即崩溃。这些条目不应丢失，所以响应之前要调用 sync()。重启后日志中的任期",
       }).toEqual([1, 1, 2, 2]);
     },
   );
@@ -47,7 +47,7 @@ export function followerTests(lab: Builder): void {
   lab.test(
     "follower.durable-replaced",
     {
-      en: "Entries that replace others are on disk too, even if the log gets shorter",
+      en: "Entries that replace others are synced, even if the log gets shorter",
       zh: "替换旧条目的新条目同样要落盘，即使日志变短了",
     },
     (t) => {
@@ -56,8 +56,8 @@ export function followerTests(lab: Builder): void {
       lone.append({ prevLogIndex: 1, prevLogTerm: 1, entries: entries([2], 2) });
       lone.restart();
       t.expect(lone.terms, {
-        en: "n1's log had the terms 1, 1, 1. It replaced entries 2 and 3 with one from term 2, acknowledged it, and crashed. The terms in its log after the restart",
-        zh: "n1 日志的任期原是 1、1、1。它用一个任期 2 的条目替换了条目 2、3，确认之后随即崩溃。重启后日志里的任期",
+        en: "n1's log had terms 1, 1, 1. It replaced entries 2 and 3 with one from term 2, acknowledged it, and crashed. The change should survive. Terms in its log after the restart",
+        zh: "n1 的日志任期原为 1、1、1。它用一个任期 2 的条目替换了条目 2、3，确认后随即崩溃。这次改动不应丢失。重启后日志中的任期",
       }).toEqual([1, 2]);
     },
   );
@@ -65,8 +65,8 @@ export function followerTests(lab: Builder): void {
   lab.test(
     "follower.rejects",
     {
-      en: "A rejection names the rejected entry, and a position where the logs may match",
-      zh: "拒绝时说明拒绝的是哪个位置，以及日志可能在哪里一致",
+      en: "A rejection includes the rejected index and a hint of where the logs may match",
+      zh: "拒绝时带上被拒绝的索引，并提示日志可能一致的位置",
     },
     (t) => {
       const lone = new Lone(t, { log: [1, 1, 2] });
@@ -77,8 +77,8 @@ export function followerTests(lab: Builder): void {
         entries: entries([4], 7),
       });
       t.expect(answer, {
-        en: "n1's log has the terms 1, 1, 2. The leader of term 4 sends an entry that comes after entry 6 from term 3. n1's log ends earlier, at entry 3 from term 2, so the leader should continue from there. n1's answer",
-        zh: "n1 的日志里各条的任期为 1、1、2。任期 4 的 Leader 在任期 3 的第 6 条之后发来一条。n1 的日志还不到那里，只到任期 2 的第 3 条：Leader 应当从这里接着找。n1 的回复",
+        en: "n1's log has terms 1, 1, 2. The leader of term 4 sent prevLogIndex 6 and prevLogTerm 3. n1 should reject that and point the leader to its own last entry. Response",
+        zh: "n1 的日志任期为 1、1、2。任期 4 的 Leader 发来 prevLogIndex 6、prevLogTerm 3。n1 应当拒绝，并以自己的最后一个条目作为提示。响应",
       }).toEqual({
         type: "AppendEntriesResponse",
         term: 4,
@@ -87,26 +87,34 @@ export function followerTests(lab: Builder): void {
         conflictIndex: 3,
         conflictTerm: 2,
       });
-      t.expect(lone.terms, { en: "n1's log has not changed", zh: "日志没有变化" }).toEqual([
-        1, 1, 2,
-      ]);
+      t.expect(lone.terms, {
+        en: "A rejected message should not change the log. Terms in n1's log",
+        zh: "被拒绝的消息不应改变日志。n1 日志中的任期",
+      }).toEqual([1, 1, 2]);
       const longer = new Lone(t, { log: [1, 1, 1, 1] }).append({
         term: 4,
         prevLogIndex: 2,
         prevLogTerm: 3,
       });
-      t.expect([longer.success, longer.conflictIndex, longer.conflictTerm], {
-        en: "n1's log has the terms 1, 1, 1, 1. It is asked about entry 2 from term 3. The search must start at entry 2, because the leader said nothing about later entries. success, conflictIndex and conflictTerm",
-        zh: "n1 的日志里各条的任期为 1、1、1、1，Leader 问它有没有任期 3 的第 2 条。success、conflictIndex 和 conflictTerm：从第 2 条开始找，因为消息没有涉及后面的条目",
-      }).toEqual([false, 2, 1]);
+      t.expect(
+        {
+          success: longer.success,
+          conflictIndex: longer.conflictIndex,
+          conflictTerm: longer.conflictTerm,
+        },
+        {
+          en: "n1's log has terms 1, 1, 1, 1. The leader sent prevLogIndex 2 and prevLogTerm 3. The search for a hint should start at entry 2, not at the end of the log. Response",
+          zh: "n1 的日志任期为 1、1、1、1，Leader 发来 prevLogIndex 2、prevLogTerm 3。应从条目 2 开始往前找提示位置，而不是从日志末尾开始。响应",
+        },
+      ).toEqual({ success: false, conflictIndex: 2, conflictTerm: 1 });
     },
   );
 
   lab.test(
     "follower.skips",
     {
-      en: "A follower skips entries from terms that the leader cannot have at that point",
-      zh: "Follower 往前跳过 Leader 在那里不可能有的任期",
+      en: "A follower's hint skips entries whose term is above prevLogTerm",
+      zh: "Follower 给出的提示会跳过任期大于 prevLogTerm 的条目",
     },
     (t) => {
       const lone = new Lone(t, { log: [1, 3, 3, 4, 4, 5, 5, 5, 6], term: 6 });
@@ -117,8 +125,8 @@ export function followerTests(lab: Builder): void {
         entries: entries([7], 9),
       });
       t.expect(answer, {
-        en: "n1's log has the terms 1, 3, 3, 4, 4, 5, 5, 5, 6. The leader's entry 8 is from term 3, so before it the leader has no term above 3. The last entry that may match is n1's entry 3, from term 3. n1's answer",
-        zh: "n1 的日志里各条的任期为 1、3、3、4、4、5、5、5、6。Leader 的第 8 条任期为 3，所以它前面不会有大于 3 的任期。两份日志最后可能一致的位置是 n1 任期 3 的第 3 条。n1 的回复",
+        en: "n1's log has terms 1, 3, 3, 4, 4, 5, 5, 5, 6. The leader's entry 8 is from term 3, so none of its earlier entries has a higher term. n1's hint should be entry 3, the last one that could match. Response",
+        zh: "n1 的日志任期为 1、3、3、4、4、5、5、5、6。Leader 的条目 8 任期为 3，它之前不会有更大的任期。所以 n1 应提示条目 3，这是最后一个可能一致的条目。响应",
       }).toEqual({
         type: "AppendEntriesResponse",
         term: 7,
@@ -133,8 +141,8 @@ export function followerTests(lab: Builder): void {
   lab.test(
     "follower.commits",
     {
-      en: "A follower commits what the leader has committed, but only as far as the message vouches for",
-      zh: "Follower 跟随 Leader 提交，但不超过这条消息能证明一致的部分",
+      en: "A follower advances commitIndex to leaderCommit, but not past the message's last entry",
+      zh: "Follower 跟随 leaderCommit 提交，但不超过消息中的最后一个条目",
     },
     (t) => {
       const lone = new Lone(t, { log: [1, 1] });
@@ -148,8 +156,8 @@ export function followerTests(lab: Builder): void {
       send({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 2 });
       send({ prevLogIndex: 4, prevLogTerm: 2, entries: entries([2], 5), leaderCommit: 5 });
       t.expect(commits, {
-        en: "Four messages: one entry with leaderCommit 1; the fourth entry with leaderCommit 9; an old heartbeat with leaderCommit 2, which must not lower anything; and, directly after the committed entries, the fifth entry with leaderCommit 5. n1's commitIndex after each",
-        zh: "依次收到四条消息之后 n1 的 commitIndex：一个条目加 leaderCommit 1；再来一条（第 4 条）加 leaderCommit 9；一条迟到的心跳，leaderCommit 2（它绝不后退）；紧接已提交部分的第 5 条，加 leaderCommit 5",
+        en: "n1 received entry 3 with leaderCommit 1, entry 4 with leaderCommit 9, a stale heartbeat with leaderCommit 2, and entry 5 with leaderCommit 5. commitIndex should never decrease or pass the message's last entry. commitIndex after each message",
+        zh: "n1 依次收到条目 3（leaderCommit 1）、条目 4（leaderCommit 9）、过时的心跳（leaderCommit 2）和条目 5（leaderCommit 5）。commitIndex 不应减小，也不应超过消息中的最后一个条目。每条消息之后的 commitIndex",
       }).toEqual([1, 4, 4, 5]);
     },
   );
@@ -163,14 +171,21 @@ export function followerTests(lab: Builder): void {
     (t) => {
       const lone = new Lone(t, { log: [1, 1, 1, 1] });
       const answer = lone.append({ prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 3 });
-      t.expect([answer.success, answer.matchIndex, lone.server.commitIndex], {
-        en: "n1 has four entries from term 1. The leader of term 2 sends a heartbeat with prevLogIndex 2 and leaderCommit 3. But the leader's entry 3 may be a different one. success, matchIndex, and n1's commitIndex",
-        zh: "n1 有四条任期 1 的条目。任期 2 的 Leader 发来心跳，prevLogIndex 为 2，leaderCommit 为 3：可 Leader 的第 3 条未必就是 n1 的第 3 条。success、matchIndex 和 n1 的 commitIndex",
-      }).toEqual([true, 2, 2]);
+      t.expect(
+        {
+          success: answer.success,
+          matchIndex: answer.matchIndex,
+          commitIndex: lone.server.commitIndex,
+        },
+        {
+          en: "n1 has four entries from term 1. The leader of term 2 sent a heartbeat with prevLogIndex 2 and leaderCommit 3. The leader's entry 3 may differ from n1's, so n1 should commit only up to entry 2",
+          zh: "n1 有四个任期 1 的条目。任期 2 的 Leader 发来心跳，prevLogIndex 为 2，leaderCommit 为 3。双方的条目 3 未必相同，所以 n1 只应提交到条目 2",
+        },
+      ).toEqual({ success: true, matchIndex: 2, commitIndex: 2 });
       lone.append({ prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 4 });
       t.expect(lone.server.commitIndex, {
-        en: "n1 rejects a message with leaderCommit 4, because its entry 4 is from another term. Its commitIndex",
-        zh: "n1 的条目 4 任期不同，因此拒绝了一条 leaderCommit 为 4 的消息。它的 commitIndex",
+        en: "n1 rejected a message with leaderCommit 4, because its entry 4 is from another term. A rejected message should commit nothing. commitIndex",
+        zh: "n1 的条目 4 任期不同，因此拒绝了一条 leaderCommit 为 4 的消息。被拒绝的消息不应推进提交。commitIndex",
       }).toBe(2);
     },
   );

@@ -21,24 +21,30 @@ export function leaderTests(lab: Builder): void {
     (t) => {
       const lone = new Lone(t, { log: [1, 1] });
       lone.lead();
-      t.expect([appends(lone.heard("n2")), appends(lone.heard("n3"))], {
-        en: "n1's log has the terms 1, 1. It becomes the leader of term 2 and starts its term with an empty entry. What it sends to n2 and n3",
-        zh: "n1 的日志里各条的任期为 1、1，成为任期 2 的 Leader，用一个空条目开始它的任期。发给 n2 和 n3 的内容",
-      }).toEqual([["after 2 of term 1: 2"], ["after 2 of term 1: 2"]]);
+      t.expect(
+        { n2: appends(lone.heard("n2")), n3: appends(lone.heard("n3")) },
+        {
+          en: "n1's log had terms 1, 1 when it became leader in term 2. It should send its new empty entry to both followers. Messages sent",
+          zh: "n1 的日志任期为 1、1，随后成为任期 2 的 Leader。它应把新追加的空条目发给两个 Follower。发出的消息",
+        },
+      ).toEqual({ n2: ["after 2 of term 1: 2"], n3: ["after 2 of term 1: 2"] });
       lone.acknowledge("n2", 3);
       lone.ask(1);
       lone.ask(2);
-      t.expect([appends(lone.heard("n2")), appends(lone.heard("n3"))], {
-        en: "n2 acknowledges the entry; then a client sends two operations. n2 must get each of them at once, without a wait for the previous answer, and nothing twice (progress.sent(…) moves nextIndex forward after each message). n3 has not answered yet, so it gets nothing more until the leader knows where its log matches. What n1 sends",
-        zh: "n2 确认之后，客户端又请求两个操作。n2 立刻收到每一个，不必等前一个的回复，也没有重复：每次发送之后，progress.sent(…) 会推进 nextIndex。n3 还没有回复过：在知道它的日志从哪里一致之前，一次只发一条消息。n1 发送的内容",
-      }).toEqual([["after 3 of term 2: 2", "after 4 of term 2: 2"], []]);
+      t.expect(
+        { n2: appends(lone.heard("n2")), n3: appends(lone.heard("n3")) },
+        {
+          en: "n2 acknowledged the empty entry, then a client sent two operations. n2 should get each one immediately and only once; progress.sent(…) advances nextIndex for that. n3 has not responded to its probe, so it should get nothing. Messages sent",
+          zh: "n2 确认空条目之后，客户端发来两个操作。每个操作都应立即发给 n2，且只发一次（progress.sent(…) 会推进 nextIndex）。n3 还没有响应探测，不应再收到消息。发出的消息",
+        },
+      ).toEqual({ n2: ["after 3 of term 2: 2", "after 4 of term 2: 2"], n3: [] });
     },
   );
 
   lab.test(
     "leader.commits",
     {
-      en: "A leader commits what a majority has, and tells the others",
+      en: "A leader commits an entry once a majority has it, and notifies the followers",
       zh: "多数服务器都有的条目，Leader 就提交，并通知所有 Follower",
     },
     (t) => {
@@ -51,15 +57,15 @@ export function leaderTests(lab: Builder): void {
         commits.push(lone.server.commitIndex);
       }
       t.expect(commits, {
-        en: "n1 leads five servers in term 2, and entry 2 is its own. Its commitIndex once n2 has entry 2, and once n3 has it too",
-        zh: "n1 在任期 2 领导五台服务器，第 2 条是它自己的。n2 有了第 2 条之后、n3 也有了之后，它的 commitIndex",
+        en: "n1 leads five servers in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority. commitIndex after each",
+        zh: "n1 是任期 2 的 Leader，集群有五台服务器。n2、n3 先后确认条目 2，第二次确认才构成多数派。每次确认之后的 commitIndex",
       }).toEqual([0, 2]);
       const told = lone
         .heard("n2")
         .flatMap((message) => (message.type === "AppendEntries" ? [message.leaderCommit] : []));
       t.expect(told, {
-        en: "The leaderCommit that n2 is sent at that moment, without waiting for a heartbeat",
-        zh: "随后立即（不等心跳）发给 n2 的 leaderCommit",
+        en: "n1 should announce the commit without waiting for a heartbeat. leaderCommit sent to n2",
+        zh: "n1 应立即通知提交，不必等心跳。n2 收到的 leaderCommit",
       }).toEqual([2]);
     },
   );
@@ -79,8 +85,8 @@ export function leaderTests(lab: Builder): void {
       lone.acknowledge("n2", 3);
       lone.restart();
       t.expect(lone.terms, {
-        en: "n1 and n2, two of three servers, have entry 3. So n1 commits it, tells the others, and crashes. If its own copy was not on disk, n2 has the only one. The terms in n1's log after the restart",
-        zh: "三台中的 n1 和 n2 有了第 3 条，于是 n1 提交它、通知所有 Follower，然后崩溃。重启之后日志里的任期：如果它自己那份没有落盘，那就只有 n2 有",
+        en: "n1 committed entry 3 by counting its own copy and n2's, then crashed. It should have synced its copy before counting it. Terms in its log after the restart",
+        zh: "n1 凭自己和 n2 的两份副本提交了条目 3，随后崩溃。它应先让自己的副本落盘，再计入副本数。重启后日志中的任期",
       }).toEqual([1, 2, 2]);
     },
   );
@@ -88,7 +94,7 @@ export function leaderTests(lab: Builder): void {
   lab.test(
     "leader.finds",
     {
-      en: "A leader finds where a follower's log matches with one message per term, not one per entry",
+      en: "A leader backs up a whole term per rejection, not one entry",
       zh: "Leader 按任期而不是逐条寻找一致的位置",
     },
     (t) => {
@@ -98,12 +104,12 @@ export function leaderTests(lab: Builder): void {
       const reject = (prevLogIndex: number, conflictIndex: number, conflictTerm: number) =>
         appends(lone.reject("n2", prevLogIndex, conflictIndex, conflictTerm));
       t.expect(reject(10, 10, 3), {
-        en: "n1 leads in term 8 with the terms 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8. n2's log has the terms 1, 1, 1, 2, 2, 2, 3, 3, 3, 3. n2 rejects entry 10 and says that its own entry 10 is from term 3. What n1 sends next",
-        zh: "n1 在任期 8 领导，日志里各条的任期为 1、1、1、4、4、5、5、6、6、6、8。n2 的日志里各条的任期为 1、1、1、2、2、2、3、3、3、3：它拒绝了第 10 条，并回复自己的第 10 条任期为 3。n1 接下来发送的内容",
+        en: "Leader n1's log has terms 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8. n2 rejected prevLogIndex 10 with conflictIndex 10 and conflictTerm 3. n1 should skip its entries with a term above 3 and resend from entry 4. Messages to n2",
+        zh: "Leader n1 的日志任期为 1、1、1、4、4、5、5、6、6、6、8。n2 拒绝了 prevLogIndex 10，conflictIndex 是 10，conflictTerm 是 3。n1 应跳过任期大于 3 的条目，从条目 4 开始重发。发给 n2 的消息",
       }).toEqual(["after 3 of term 1: 4, 4, 5, 5, 6, 6, 6, 8"]);
       t.expect(reject(10, 10, 3), {
-        en: "The same rejection arrives again. It is outdated now, so n1 must not send anything",
-        zh: "同样的拒绝再来一次，已经过时：什么也不发送",
+        en: "The same rejection arrived again. It is stale now, so n1 should send nothing",
+        zh: "同一条拒绝再次到达。它已经过时，n1 不应发送消息",
       }).toEqual([]);
     },
   );
@@ -120,13 +126,13 @@ export function leaderTests(lab: Builder): void {
       const sent: string[][] = [appends(lone.acknowledge("n2", 2))];
       sent.push(appends(lone.reject("n2", 3, 2, 2)));
       t.expect(sent, {
-        en: "Entry 3 was sent to n2 and got lost. In its answer to a heartbeat n2 confirms only entry 2. So the leader sends an empty message with prevLogIndex 3; n2 rejects it; the leader sends the entry again. What n1 sends",
-        zh: "第 3 条发给 n2，途中丢失。n2 回复心跳：仍是 2。Leader 用不带条目的消息询问第 3 条；n2 没有；Leader 重新发送。n1 发送的内容",
+        en: "Entry 3 was lost on its way to n2, so n2's heartbeat response acknowledged only entry 2. n1 should send an empty message with prevLogIndex 3, and resend the entry when n2 rejects that. Messages to n2 in each step",
+        zh: "发给 n2 的条目 3 丢失了，n2 的心跳响应只确认到条目 2。n1 应先发一条 prevLogIndex 为 3 的空消息，被 n2 拒绝后再重发条目。每一步发给 n2 的消息",
       }).toEqual([["after 3 of term 2: nothing"], ["after 2 of term 2: 2"]]);
       lone.acknowledge("n2", 3);
       t.expect(appends(lone.acknowledge("n2", 3)), {
-        en: "n2 now has all entries, and answers another heartbeat. What it is sent: nothing, because every message would only lead to another answer",
-        zh: "n2 已有全部条目，又回复了一次心跳。发给它的内容：它什么也不缺，再发一条只会换来又一条回复",
+        en: "n2 has every entry and responded to another heartbeat. n1 should send nothing, or the two would exchange messages forever. Messages to n2",
+        zh: "n2 已有全部条目，又响应了一次心跳。n1 不应再发消息，否则双方会无休止地互发。发给 n2 的消息",
       }).toEqual([]);
     },
   );
@@ -134,7 +140,7 @@ export function leaderTests(lab: Builder): void {
   lab.test(
     "leader.resends-full",
     {
-      en: "If all messages under way are lost, the leader tries again",
+      en: "The leader retries when all in-flight messages are lost",
       zh: "在途消息已满又全部丢失时，仍会再次尝试",
     },
     (t) => {
@@ -144,8 +150,8 @@ export function leaderTests(lab: Builder): void {
       for (let i = 1; i <= 3; i++) lone.ask(i);
       lone.heard("n2");
       t.expect(appends(lone.acknowledge("n2", 2)), {
-        en: "maxInflight is 2. Entries 3 and 4 were sent to n2 and both got lost; entry 5 has to wait. In its answer to a heartbeat n2 confirms only entry 2. That must end the wait, or neither of the two would ever send anything again: the leader sends an empty message with prevLogIndex 4. What n1 sends",
-        zh: "maxInflight 为 2：第 3、4 条已发给 n2，两条消息都丢了；第 5 条在等待。n2 回复心跳：仍是 2。暂停就此结束：Leader 用不带条目的消息询问第 4 条。否则双方会一直等下去。n1 发送的内容",
+        en: "maxInflight is 2, and the messages with entries 3 and 4 were both lost. n2's heartbeat response acknowledged only entry 2. To avoid waiting forever, n1 should unpause and send an empty message with prevLogIndex 4. Messages to n2",
+        zh: "maxInflight 是 2，带有条目 3、4 的两条消息都丢了。n2 的心跳响应只确认到条目 2。n1 应解除暂停，发送一条 prevLogIndex 为 4 的空消息，否则会一直等下去。发给 n2 的消息",
       }).toEqual(["after 4 of term 2: nothing"]);
     },
   );
@@ -162,8 +168,8 @@ export function leaderTests(lab: Builder): void {
       lone.settle();
       lone.ask(1);
       t.expect(lone.server.commitIndex, {
-        en: "n1 is the only server. It becomes the leader, starts its term with entry 2, and gets an operation from a client (entry 3). Its own copy is a majority, and no answer will ever arrive. commitIndex",
-        zh: "n1 是唯一的服务器；它成为 Leader，用第 2 条开始任期，客户端请求一个操作，即第 3 条。commitIndex：它自己那份就是多数，也不会有任何回复到来",
+        en: "n1 is the only server, and a client sent it an operation (entry 3). Its own copy is a majority, so propose should commit the entry. commitIndex",
+        zh: "n1 是唯一的服务器，客户端发来一个操作（条目 3）。它自己的副本就是多数派，所以 propose 应直接提交。commitIndex",
       }).toBe(3);
     },
   );
@@ -178,8 +184,8 @@ export function leaderTests(lab: Builder): void {
       const lone = rejectedAt3(t);
       lone.ask(2);
       t.expect(appends(lone.heard("n2")), {
-        en: "Entry 3 to n2 was lost. n2 rejects what comes after it, and entry 3 is sent again. Before n2 answers, a client sends another operation. n2 must get nothing yet: the leader is probing again (becomeProbe), and one message is under way. What n2 is sent",
-        zh: "第 3 条在发往 n2 的途中丢失，n2 拒绝了它之后的内容，Leader 重新发送第 3 条。n2 回复之前，客户端又请求一个操作。发给 n2 的内容：没有，因为 Leader 又回到探测状态（becomeProbe），已有一条消息在途",
+        en: "n2 rejected a message because entry 3 was lost, and n1 resent the entry. Then a client sent another operation. n1 should be probing again (becomeProbe), so it should wait for n2's response before sending more. Messages to n2",
+        zh: "条目 3 丢失，n2 因此拒绝了后续消息，n1 重发了该条目。随后客户端又发来一个操作。n1 应已回到 probe 状态（becomeProbe），收到 n2 的响应之前不应再发送。发给 n2 的消息",
       }).toEqual([]);
     },
   );
@@ -187,16 +193,16 @@ export function leaderTests(lab: Builder): void {
   lab.test(
     "leader.streams-again",
     {
-      en: "An answer at matchIndex ends the probing",
-      zh: "探测时收到恰好在 matchIndex 处的确认，探测就结束",
+      en: "An acknowledgment exactly at matchIndex ends probing",
+      zh: "确认的索引恰好等于 matchIndex 时，探测结束",
     },
     (t) => {
       const lone = rejectedAt3(t);
       lone.acknowledge("n2", 2);
       lone.ask(2);
       t.expect(appends(lone.heard("n2")), {
-        en: "n2, with matchIndex 2, has rejected what comes after entry 3 and is being probed. Now it confirms entries up to 2. matchIndex stays the same, but the leader knows where the logs match. A client sends another operation (entry 4), and n2 must get it at once, before it has answered about entry 3. What n2 is sent",
-        zh: "n2 的 matchIndex 为 2，它拒绝了第 3 条之后的内容，正在被探测。它回复一致到 2：虽然没有新进展，但已经能确定两份日志一致到哪里。客户端又请求一个操作，即第 4 条：不必等 n2 就第 3 条的回复，应当立刻发给它。发给 n2 的内容",
+        en: "n2 had matchIndex 2 and was being probed when it acknowledged entry 2. That shows where the logs match, so probing should end and the next operation (entry 4) should go out immediately. Messages to n2",
+        zh: "n2 的 matchIndex 是 2，在探测期间又确认了条目 2。这已经说明日志在哪里一致，所以探测应当结束，下一个操作（条目 4）应立即发出。发给 n2 的消息",
       }).toEqual(["after 3 of term 2: 2"]);
     },
   );
@@ -204,7 +210,7 @@ export function leaderTests(lab: Builder): void {
   lab.test(
     "leader.window",
     {
-      en: "At most maxInflight messages are under way to a follower, each with at most maxEntries entries",
+      en: "A follower has at most maxInflight messages in flight, each with at most maxEntries entries",
       zh: "发往一个 Follower 的在途消息不超过 maxInflight 条，每条不超过 maxEntries 个条目",
     },
     (t) => {
@@ -214,13 +220,16 @@ export function leaderTests(lab: Builder): void {
       for (let i = 1; i <= 9; i++) lone.ask(i);
       const first = appends(lone.heard("n2"));
       const then = appends(lone.acknowledge("n2", 5));
-      t.expect([first, then], {
-        en: "maxInflight is 3, maxEntries is 2. A client sends nine operations, entries 3 to 11. What n2 is sent before it answers, and after it has acknowledged entries 3 to 5. Both times, use the whole limit",
-        zh: "maxInflight 为 3、maxEntries 为 2：客户端请求九个操作，即第 3 到 11 条。n2 回复之前收到的内容，以及它确认第 3 到 5 条之后收到的内容：允许在途多少，就一次发多少",
-      }).toEqual([
-        ["after 2 of term 2: 2", "after 3 of term 2: 2", "after 4 of term 2: 2"],
-        ["after 5 of term 2: 2, 2", "after 7 of term 2: 2, 2", "after 9 of term 2: 2, 2"],
-      ]);
+      t.expect(
+        { beforeAck: first, afterAck: then },
+        {
+          en: "maxInflight is 3 and maxEntries is 2. A client sent nine operations (entries 3 to 11), then n2 acknowledged entries 3 to 5. n1 should fill all three in-flight slots both before and after that. Messages to n2",
+          zh: "maxInflight 是 3，maxEntries 是 2。客户端发来九个操作（条目 3～11），随后 n2 确认了条目 3～5。确认前后，n1 都应用满三个在途名额。发给 n2 的消息",
+        },
+      ).toEqual({
+        beforeAck: ["after 2 of term 2: 2", "after 3 of term 2: 2", "after 4 of term 2: 2"],
+        afterAck: ["after 5 of term 2: 2, 2", "after 7 of term 2: 2, 2", "after 9 of term 2: 2, 2"],
+      });
     },
   );
 }

@@ -35,21 +35,21 @@ export function logTests(lab: Builder): void {
       const last = log.maybeAppend({ index: 2, term: 1 }, entries([1, 2], 3));
       show();
       t.expect(terms(), {
-        en: "A log with the terms 1, 1. Entries from terms 1 and 2 arrive for the position after entry 2. The terms in the log",
-        zh: "日志里各条的任期为 1、1；在第 2 条之后到来任期为 1、2 的条目。此时日志里的任期",
+        en: "The log had terms 1, 1. Two entries with terms 1, 2 should be appended after entry 2. Terms in the log",
+        zh: "日志任期原为 1、1。任期为 1、2 的两个条目应追加到条目 2 之后。日志中的任期",
       }).toEqual([1, 1, 1, 2]);
       t.expect(last, {
-        en: "maybeAppend() returns the index of the last entry in the message",
-        zh: "maybeAppend() 返回消息中最后一条的索引",
+        en: "maybeAppend() should return the index of the last entry in the message",
+        zh: "maybeAppend() 应返回消息中最后一个条目的索引",
       }).toBe(4);
       t.expect(log.maybeAppend({ index: 4, term: 2 }, []), {
-        en: "Without entries it returns the index of prev",
-        zh: "消息不带条目时，返回被询问的那个位置",
+        en: "With no entries, maybeAppend() should return prev.index",
+        zh: "消息不带条目时，maybeAppend() 应返回 prev.index",
       }).toBe(4);
       const { log: empty } = logOf(t, []);
       t.expect(empty.maybeAppend({ index: 0, term: 0 }, entries([1])), {
-        en: "An empty log has the position before the first entry: index 0, term 0",
-        zh: "空日志也有第一条之前的那个位置：索引 0，任期 0",
+        en: "An empty log should accept an entry after index 0, term 0. Return value",
+        zh: "prev 为索引 0、任期 0 时，空日志应接受条目。返回值",
       }).toBe(1);
     },
   );
@@ -57,7 +57,7 @@ export function logTests(lab: Builder): void {
   lab.test(
     "log.gap",
     {
-      en: "Entries are refused if the entry before them is missing",
+      en: "Entries are rejected if the entry before them is missing",
       zh: "缺少前一个条目时，拒绝后面的所有条目",
     },
     (t) => {
@@ -68,10 +68,13 @@ export function logTests(lab: Builder): void {
       ];
       show();
       t.expect(returned, {
-        en: "A log with the terms 1, 1. maybeAppend() after entry 3, which does not exist, and after entry 2 from term 2, although entry 2 is from term 1",
-        zh: "日志里各条的任期为 1、1。先在第 3 条之后（没有这一条）、再在任期 2 的第 2 条之后（它的任期是 1）调用 maybeAppend() 的返回值",
+        en: "The log has terms 1, 1. maybeAppend() should return undefined when prev is not in the log. Results by prev",
+        zh: "日志任期为 1、1。日志里没有 prev 时，maybeAppend() 应返回 undefined。各个 prev 的结果",
       }).toEqual([undefined, undefined]);
-      t.expect(terms(), { en: "The log has not changed", zh: "日志没有变化" }).toEqual([1, 1]);
+      t.expect(terms(), {
+        en: "Rejected entries should not change the log. Terms in the log",
+        zh: "被拒绝的条目不应改变日志。日志中的任期",
+      }).toEqual([1, 1]);
     },
   );
 
@@ -86,23 +89,29 @@ export function logTests(lab: Builder): void {
       const last = log.maybeAppend({ index: 2, term: 1 }, entries([3, 3], 3));
       show();
       t.expect(terms(), {
-        en: "A log with the terms 1, 1, 2, 2, 2. Entries from term 3 arrive for the position after entry 2. The terms in the log",
-        zh: "日志里各条的任期为 1、1、2、2、2；在第 2 条之后到来任期 3 的条目。此时日志里的任期",
+        en: "The log had terms 1, 1, 2, 2, 2. New entries 3 and 4 from term 3 should replace everything after entry 2. Terms in the log",
+        zh: "日志任期原为 1、1、2、2、2。任期 3 的新条目 3、4 应替换条目 2 之后的全部内容。日志中的任期",
       }).toEqual([1, 1, 3, 3]);
-      t.expect(last, { en: "What maybeAppend() returned", zh: "maybeAppend() 的返回值" }).toBe(4);
+      t.expect(last, {
+        en: "After a conflict, maybeAppend() should still return the index of the message's last entry",
+        zh: "发生冲突时，maybeAppend() 同样应返回消息中最后一个条目的索引",
+      }).toBe(4);
     },
   );
 
   lab.test(
     "log.old-message",
-    { en: "A short message that arrives late removes nothing", zh: "迟到的短消息什么都不会删掉" },
+    {
+      en: "A delayed message with fewer entries does not truncate the log",
+      zh: "迟到的旧消息即使条目较少，也不会截断日志",
+    },
     (t) => {
       const { log, terms, show } = logOf(t, [1, 1, 2, 2, 2]);
       const last = log.maybeAppend({ index: 1, term: 1 }, entries([1, 2], 2));
       show();
       t.expect(terms(), {
-        en: "A log with the terms 1, 1, 2, 2, 2. An earlier message arrives late, with entries 2 and 3, which are already there. Entries 4 and 5 may have been acknowledged, so they must stay. The terms in the log",
-        zh: "日志里各条的任期为 1、1、2、2、2。一条早先发出的消息迟到了，带着第 2、3 条，这两条早已存在。第 4、5 条可能已经确认过，必须保留。此时日志里的任期",
+        en: "The log had terms 1, 1, 2, 2, 2. A delayed message repeated entries 2 and 3. Entries 4 and 5 may have been acknowledged, so they must stay. Terms in the log",
+        zh: "日志任期原为 1、1、2、2、2。一条迟到的消息再次带来条目 2、3。条目 4、5 可能已经确认过，必须保留。日志中的任期",
       }).toEqual([1, 1, 2, 2, 2]);
       t.expect(last, {
         en: "maybeAppend() must return the last entry in the message, since the message says nothing about later ones",
@@ -111,8 +120,8 @@ export function logTests(lab: Builder): void {
       log.maybeAppend({ index: 2, term: 1 }, []);
       log.maybeAppend({ index: 3, term: 1 }, entries([1], 4));
       t.expect(terms(), {
-        en: "The terms after a message without entries, and one that is refused",
-        zh: "再收到一条不带条目的消息和一条被拒绝的消息之后，日志里的任期",
+        en: "Neither an empty message nor a rejected one should change the log. Terms in the log",
+        zh: "空消息和被拒绝的消息都不应改变日志。日志中的任期",
       }).toEqual([1, 1, 2, 2, 2]);
     },
   );
@@ -128,10 +137,13 @@ export function logTests(lab: Builder): void {
       const last = log.maybeAppend({ index: 1, term: 1 }, entries([1, 2, 2, 3], 2));
       show();
       t.expect(terms(), {
-        en: "A log with the terms 1, 1, 2. A message contains, for the position after entry 1, the terms 1, 2, 2, 3. Entries 2 and 3 are already there, 4 and 5 are not. The terms in the log",
-        zh: "日志里各条的任期为 1、1、2。一条消息在第 1 条之后带着 1、2、2、3：第 2、3 条已经有了，第 4、5 条还没有。此时日志里的任期",
+        en: "The log had terms 1, 1, 2. A message carried entries 2 to 5, with terms 1, 2, 2, 3. Only entries 4 and 5 should be appended. Terms in the log",
+        zh: "日志任期原为 1、1、2。消息带来条目 2～5，任期为 1、2、2、3，只应追加条目 4、5。日志中的任期",
       }).toEqual([1, 1, 2, 2, 3]);
-      t.expect(last, { en: "What maybeAppend() returned", zh: "maybeAppend() 的返回值" }).toBe(5);
+      t.expect(last, {
+        en: "After a conflict, maybeAppend() should still return the index of the message's last entry",
+        zh: "发生冲突时，maybeAppend() 同样应返回消息中最后一个条目的索引",
+      }).toBe(5);
     },
   );
 
@@ -146,8 +158,8 @@ export function logTests(lab: Builder): void {
       log.maybeAppend({ index: 1, term: 1 }, entries([1, 2], 2));
       show();
       t.expect(terms(), {
-        en: "A log with the terms 1, 1, 3, 3, 3. A message contains, for the position after entry 1, the terms 1, 2. The terms in the log",
-        zh: "日志的任期是 1、1、3、3、3。一条消息要在条目 1 之后写入任期 1、2 的条目。之后日志里的任期",
+        en: "The log had terms 1, 1, 3, 3, 3. A message carried entries 2 and 3, with terms 1, 2. Entry 3 conflicts, so the log should be replaced from there. Terms in the log",
+        zh: "日志任期原为 1、1、3、3、3。消息带来条目 2、3，任期为 1、2。条目 3 冲突，应从这里开始替换。日志中的任期",
       }).toEqual([1, 1, 2]);
     },
   );
@@ -162,16 +174,16 @@ export function logTests(lab: Builder): void {
       const { log, terms, show } = logOf(t, [1, 1, 2, 2, 2]);
       log.compact(2);
       t.expect(log.maybeAppend({ index: 0, term: 0 }, []), {
-        en: "Entries 1 and 2 have been deleted. maybeAppend() after index 0, term 0",
-        zh: "条目 1、2 已删除。在索引 0、任期 0 之后 maybeAppend()",
+        en: "Entries 1 and 2 have been compacted, so maybeAppend() should reject index 0, term 0 as prev",
+        zh: "条目 1、2 已被压缩，prev 为索引 0、任期 0 时，maybeAppend() 应当拒绝",
       }).toBe(undefined);
       const last = log.maybeAppend({ index: 2, term: 1 }, entries([2, 3], 3));
       show();
       t.expect(
         { last, terms: terms() },
         {
-          en: "Entries 3 to 5 are from term 2. Entries from terms 2 and 3 arrive for the position after entry 2. What maybeAppend() returns, and the terms in the log",
-          zh: "条目 3～5 的任期是 2。在条目 2 之后写入任期 2、3 的条目。maybeAppend() 的返回值，以及日志里的任期",
+          en: "Entries 1 and 2 have been compacted, and entries 3 to 5 are from term 2. maybeAppend() should accept entries with terms 2, 3 after entry 2, whose term is still known",
+          zh: "条目 1、2 已被压缩，条目 3～5 的任期是 2。条目 2 的任期仍然已知，所以 maybeAppend() 应接受紧随其后、任期为 2、3 的条目",
         },
       ).toEqual({ last: 4, terms: [2, 3] });
     },
@@ -180,33 +192,45 @@ export function logTests(lab: Builder): void {
   lab.test(
     "log.hint",
     {
-      en: "findConflictByTerm() skips everything that cannot match",
+      en: "findConflictByTerm() skips entries that cannot match",
       zh: "findConflictByTerm() 跳过不可能一致的部分",
     },
     (t) => {
       const { log } = logOf(t, [1, 3, 3, 4, 4, 5, 5, 5, 6]);
       const find = (index: number, term: number) => log.findConflictByTerm({ index, term });
-      t.expect([find(8, 3), find(9, 9), find(5, 4), find(9, 2), find(9, 0)], {
-        en: "A log with the terms 1, 3, 3, 4, 4, 5, 5, 5, 6. findConflictByTerm() for index 8 and term 3; 9 and 9; 5 and 4; 9 and 2; 9 and 0",
-        zh: "日志里各条的任期为 1、3、3、4、4、5、5、5、6。另一份日志依次有：第 8 条任期 3、第 9 条任期 9、第 5 条任期 4、第 9 条任期 2、第 9 条任期 0。findConflictByTerm() 找到的、两者可能一致的最后位置",
-      }).toEqual([
-        { index: 3, term: 3 },
-        { index: 9, term: 6 },
-        { index: 5, term: 4 },
-        { index: 1, term: 1 },
-        { index: 0, term: 0 },
-      ]);
+      t.expect(
+        {
+          "index 8, term 3": find(8, 3),
+          "index 9, term 9": find(9, 9),
+          "index 5, term 4": find(5, 4),
+          "index 9, term 2": find(9, 2),
+          "index 9, term 0": find(9, 0),
+        },
+        {
+          en: "The log has terms 1, 3, 3, 4, 4, 5, 5, 5, 6. findConflictByTerm() should return the last entry that exceeds neither the given index nor the given term. Results by input",
+          zh: "日志任期为 1、3、3、4、4、5、5、5、6。findConflictByTerm() 应返回索引和任期都不超过参数的最后一个条目。各输入的结果",
+        },
+      ).toEqual({
+        "index 8, term 3": { index: 3, term: 3 },
+        "index 9, term 9": { index: 9, term: 6 },
+        "index 5, term 4": { index: 5, term: 4 },
+        "index 9, term 2": { index: 1, term: 1 },
+        "index 9, term 0": { index: 0, term: 0 },
+      });
       log.compact(4);
-      t.expect([find(8, 4), find(8, 3)], {
-        en: "Entries 1 to 4 have been compacted; the term of entry 4 is still known. findConflictByTerm() for index 8 and term 4, and for 8 and 3. If the term is no longer known, the result has term 0",
-        zh: "第 1 到 4 条被压缩之后（第 4 条的任期仍然知道）：再问第 8 条任期 4 和第 8 条任期 3。任期已经无从得知时，返回任期 0。findConflictByTerm() 的返回值",
-      }).toEqual([
-        { index: 5, term: 4 },
-        { index: 3, term: 0 },
-      ]);
+      t.expect(
+        { "index 8, term 4": find(8, 4), "index 8, term 3": find(8, 3) },
+        {
+          en: "Entries 1 to 4 have been compacted, and only entry 4's term is still known. findConflictByTerm() should return term 0 when it reaches an unknown term. Results by input",
+          zh: "条目 1～4 已被压缩，只有条目 4 的任期仍然已知。遇到未知的任期时，findConflictByTerm() 应返回任期 0。各输入的结果",
+        },
+      ).toEqual({
+        "index 8, term 4": { index: 5, term: 4 },
+        "index 8, term 3": { index: 3, term: 0 },
+      });
       t.expect(find(10, 9), {
-        en: "findConflictByTerm() for index 10, which is not there yet",
-        zh: "对还不存在的索引 10 调用 findConflictByTerm()",
+        en: "Index 10 is past the end of the log, so findConflictByTerm() should return it with term 0",
+        zh: "索引 10 超出了日志末尾，findConflictByTerm() 应返回该索引和任期 0",
       }).toEqual({ index: 10, term: 0 });
     },
   );

@@ -137,7 +137,7 @@ export class Lone {
     if (this.#last.times < 30) return;
     this.#t.fail(
       {
-        en: `n1 sends ${to} the same AppendEntries over and over. A loop that sends as long as there are entries to send ends only if sendAppend calls progress.sent(…) after each message, which moves nextIndex forward, and returns false when there is nothing to send.`,
+        en: `n1 keeps sending ${to} the same AppendEntries. For the send loop to end, sendAppend must call progress.sent(…) after each message, which advances nextIndex. It must also return false when there is nothing to send.`,
         zh: `n1 不停地向 ${to} 发送同一条 AppendEntries。“还有内容就继续发送”的循环要能结束，sendAppend 就得在每次发送之后调用 progress.sent(…)（它会推进 nextIndex），并在没有内容可发时返回 false。`,
       },
       { actual: message },
@@ -201,7 +201,7 @@ export class Lone {
     });
     if (answer?.type !== "AppendEntriesResponse") {
       return this.#t.fail(
-        { en: "n1 did not answer an AppendEntries.", zh: "n1 没有回复 AppendEntries。" },
+        { en: "n1 did not respond to an AppendEntries.", zh: "n1 没有回复 AppendEntries。" },
         { actual: answer },
       );
     }

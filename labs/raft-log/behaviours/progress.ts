@@ -5,8 +5,8 @@ export function progressTests(lab: Builder): void {
   lab.test(
     "progress.matches",
     {
-      en: "matchIndex only goes up: an old answer changes nothing",
-      zh: "matchIndex 只升不降：旧的回复什么也不改变",
+      en: "matchIndex never decreases, and a stale response changes nothing",
+      zh: "matchIndex 只增不减，过时的响应不起作用",
     },
     (t) => {
       const progress = new t.student.progress.Progress(5, 10);
@@ -16,8 +16,8 @@ export function progressTests(lab: Builder): void {
         progress.nextIndex,
       ]);
       t.expect(steps, {
-        en: "A follower with nextIndex 5 confirms, in turn, entries up to 4, 7, 6 (an old answer), and 7 again. What maybeUpdate() returns, matchIndex, and nextIndex",
-        zh: "某个 Follower 的 nextIndex 为 5，它依次回复一致到 4、7、6（旧的回复）、再一次 7。maybeUpdate() 的返回值、matchIndex 和 nextIndex",
+        en: "nextIndex was 5, and the follower acknowledged indexes 4, 7, 6 and 7 in turn. The last two are stale and should change nothing. [maybeUpdate() result, matchIndex, nextIndex] after each",
+        zh: "nextIndex 原为 5，Follower 依次确认了索引 4、7、6、7。后两次已经过时，不应起作用。每次之后的 [maybeUpdate() 返回值, matchIndex, nextIndex]",
       }).toEqual([
         [true, 4, 5],
         [true, 7, 8],
@@ -27,8 +27,8 @@ export function progressTests(lab: Builder): void {
       const ahead = new t.student.progress.Progress(10, 10);
       ahead.maybeUpdate(4);
       t.expect(ahead.nextIndex, {
-        en: "nextIndex is 10, because entries up to 9 are already under way. The follower confirms entries up to 4. The others must not be sent a second time. nextIndex",
-        zh: "nextIndex 为 10，因为到第 9 条都已在途；Follower 回复一致到 4。nextIndex：在途的条目不重发",
+        en: "Entries up to 9 were in flight when the follower acknowledged entry 4. They should not be resent, so nextIndex should stay at 10",
+        zh: "条目 9 及之前的条目都已发出，Follower 确认到条目 4。在途的条目不应重发，所以 nextIndex 应保持为 10",
       }).toBe(10);
     },
   );
@@ -36,8 +36,8 @@ export function progressTests(lab: Builder): void {
   lab.test(
     "progress.backs-up",
     {
-      en: "nextIndex goes back to the hint, but never behind what is known to match",
-      zh: "nextIndex 按提示回退，但绝不退到已经一致的部分",
+      en: "A rejection lowers nextIndex, but never below matchIndex + 1",
+      zh: "被拒绝后 nextIndex 回退，但不会小于 matchIndex + 1",
     },
     (t) => {
       const probe = (match: number, next: number, rejected: number, hint: number) => {
@@ -46,15 +46,23 @@ export function progressTests(lab: Builder): void {
         progress.nextIndex = next;
         return [progress.maybeDecrTo(rejected, hint), progress.nextIndex];
       };
-      t.expect([probe(0, 10, 9, 5), probe(0, 10, 9, 9), probe(3, 10, 9, 1), probe(0, 10, 7, 5)], {
-        en: "In the state probe, with nextIndex 10: a rejection of entry 9 with hint 5; of 9 with hint 9; of 9 with hint 1, although entries up to 3 are known to match; and an old rejection of 7. What maybeDecrTo() returns, and nextIndex",
-        zh: "探测状态，nextIndex 为 10：在 9 处被拒绝，提示 5；在 9 处被拒绝，提示 9；在 9 处被拒绝，提示 1，但已知前 3 条一致；在 7 处的一个旧的拒绝。maybeDecrTo() 的返回值和 nextIndex",
-      }).toEqual([
-        [true, 6],
-        [true, 9],
-        [true, 4],
-        [false, 10],
-      ]);
+      t.expect(
+        {
+          "rejected 9, hint 5": probe(0, 10, 9, 5),
+          "rejected 9, hint 9": probe(0, 10, 9, 9),
+          "rejected 9, hint 1, matchIndex 3": probe(3, 10, 9, 1),
+          "rejected 7": probe(0, 10, 7, 5),
+        },
+        {
+          en: "The state is probe and nextIndex is 10, so only a rejection of index 9 should lower nextIndex. [maybeDecrTo() result, nextIndex] by input",
+          zh: "状态为 probe，nextIndex 是 10，所以只有对索引 9 的拒绝才应使 nextIndex 回退。各输入对应的 [maybeDecrTo() 返回值, nextIndex]",
+        },
+      ).toEqual({
+        "rejected 9, hint 5": [true, 6],
+        "rejected 9, hint 9": [true, 9],
+        "rejected 9, hint 1, matchIndex 3": [true, 4],
+        "rejected 7": [false, 10],
+      });
       const replicate = (rejected: number) => {
         const progress = new t.student.progress.Progress(4, 10);
         progress.maybeUpdate(5);
@@ -62,22 +70,21 @@ export function progressTests(lab: Builder): void {
         progress.nextIndex = 9;
         return [progress.maybeDecrTo(rejected, rejected), progress.nextIndex];
       };
-      t.expect([replicate(4), replicate(5), replicate(8)], {
-        en: "In the state replicate, with matchIndex 5 and nextIndex 9: old rejections of entries 4 and 5, which match by now, and a rejection of 8. What maybeDecrTo() returns, and nextIndex",
-        zh: "复制状态，matchIndex 为 5、nextIndex 为 9：在 4 处和 5 处（如今已经一致）的旧的拒绝，以及在 8 处的拒绝。maybeDecrTo() 的返回值和 nextIndex",
-      }).toEqual([
-        [false, 9],
-        [false, 9],
-        [true, 6],
-      ]);
+      t.expect(
+        { "rejected 4": replicate(4), "rejected 5": replicate(5), "rejected 8": replicate(8) },
+        {
+          en: "The state is replicate, matchIndex is 5 and nextIndex is 9. A rejection at or below matchIndex is stale and should be ignored. [maybeDecrTo() result, nextIndex] by input",
+          zh: "状态为 replicate，matchIndex 是 5，nextIndex 是 9。被拒绝的索引不大于 matchIndex 时，应视为过时而忽略。各输入对应的 [maybeDecrTo() 返回值, nextIndex]",
+        },
+      ).toEqual({ "rejected 4": [false, 9], "rejected 5": [false, 9], "rejected 8": [true, 6] });
     },
   );
 
   lab.test(
     "progress.pause",
     {
-      en: "A new answer ends a pause, and an old one does not",
-      zh: "新的回复解除暂停，旧的回复不会",
+      en: "A fresh response ends a pause, and a stale one does not",
+      zh: "新的响应会解除暂停，过时的响应不会",
     },
     (t) => {
       type Progress = InstanceType<typeof t.student.progress.Progress>;
@@ -95,8 +102,8 @@ export function progressTests(lab: Builder): void {
         });
         answer(progress);
         t.expect(progress.paused, {
-          en: `In the state probe, paused, with matchIndex 3 and nextIndex 10. paused after ${call}`,
-          zh: `状态为 probe 且已暂停，matchIndex 是 3，nextIndex 是 10。${call} 之后的 paused`,
+          en: `The progress was paused in the probe state, with matchIndex 3 and nextIndex 10. Only a fresh response should unpause it. paused after ${call}`,
+          zh: `状态为 probe 且已暂停，matchIndex 是 3，nextIndex 是 10。只有新的响应才应解除暂停。${call} 之后的 paused`,
         }).toBe(paused);
       }
     },
@@ -105,7 +112,7 @@ export function progressTests(lab: Builder): void {
   lab.test(
     "progress.snapshot",
     {
-      en: "In the state snapshot, a rejection is handled as in probe",
+      en: "The snapshot state handles rejections as the probe state does",
       zh: "在 snapshot 状态下，对拒绝的处理与 probe 相同",
     },
     (t) => {
@@ -114,15 +121,15 @@ export function progressTests(lab: Builder): void {
       t.expect(
         { returned: progress.maybeDecrTo(2, 1), nextIndex: progress.nextIndex },
         {
-          en: "A snapshot up to entry 9 was sent, so nextIndex is 10. An old rejection of entry 2 arrives. What maybeDecrTo() returns, and nextIndex",
-          zh: "已发送到条目 9 为止的快照，nextIndex 是 10。这时收到对条目 2 的旧的拒绝。maybeDecrTo() 的返回值，以及 nextIndex",
+          en: "A snapshot through entry 9 was sent, so nextIndex is 10. maybeDecrTo() should ignore a stale rejection of index 2",
+          zh: "已发送截至条目 9 的快照，nextIndex 是 10。对索引 2 的拒绝已经过时，maybeDecrTo() 应当忽略",
         },
       ).toEqual({ returned: false, nextIndex: 10 });
       t.expect(
         { returned: progress.maybeDecrTo(9, 1), nextIndex: progress.nextIndex },
         {
-          en: "The same for a rejection of entry 9 with hint 1",
-          zh: "同上，这次是对条目 9 的拒绝，hint 为 1",
+          en: "In the snapshot state with nextIndex 10, a rejection of index 9 with hint 1 should lower nextIndex",
+          zh: "状态为 snapshot，nextIndex 是 10。索引 9 被拒绝且 hint 为 1 时，nextIndex 应当回退",
         },
       ).toEqual({ returned: true, nextIndex: 2 });
     },
@@ -131,8 +138,8 @@ export function progressTests(lab: Builder): void {
   lab.test(
     "progress.forgets-commit",
     {
-      en: "If a message is rejected, its commit index has to be sent again",
-      zh: "随被拒绝的消息发出的提交索引，要再发一次",
+      en: "The commit index in a rejected message is sent again",
+      zh: "被拒绝的消息所带的 commitIndex 需要重发",
     },
     (t) => {
       const progress = new t.student.progress.Progress(10, 10);
@@ -143,16 +150,16 @@ export function progressTests(lab: Builder): void {
       progress.maybeUpdate(7);
       steps.push(canBump());
       t.expect(steps, {
-        en: "In the state probe, with nextIndex 10: commitIndex 8 was sent together with entry 10. The follower rejects the message with hint 5, so it has not used that commit index. Later it confirms entries up to 7, and could use it. canBumpCommit(8) before the rejection, and at the end. If only the second is wrong, forgetSentCommit() was not called",
-        zh: "探测状态，nextIndex 为 10：随第 10 条发出了 commitIndex 8。这条被拒绝，提示 5，所以 Follower 没有采用其中的提交索引。后来一致到 7，就需要再发一次。被拒绝之前以及最后的 canBumpCommit(8)。如果只有后一个不对，说明没有调用 forgetSentCommit()",
+        en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again. Check that you call forgetSentCommit(). canBumpCommit(8) before the rejection and at the end",
+        zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex。请检查是否调用了 forgetSentCommit()。拒绝之前和最后的 canBumpCommit(8)",
       }).toEqual([false, true]);
       progress.becomeReplicate();
       progress.sent(2, 8);
       progress.maybeDecrTo(9, 7);
       progress.maybeUpdate(8);
       t.expect(canBump(), {
-        en: "In the state replicate, commitIndex 8 is sent with entries 8 and 9, which are lost. After a rejection, the follower confirms entry 8. canBumpCommit(8)",
-        zh: "在 replicate 状态下，commitIndex 8 随条目 8、9 发出，但消息丢失了。拒绝之后，Follower 确认了条目 8。canBumpCommit(8)",
+        en: "In the replicate state, the message with commitIndex 8 and entries 8 and 9 was lost. After a rejection, the follower acknowledged entry 8, so canBumpCommit(8) should be true",
+        zh: "在 replicate 状态下，带有 commitIndex 8 和条目 8、9 的消息丢失了。Follower 先拒绝，后来确认了条目 8，此时 canBumpCommit(8) 应为 true",
       }).toBe(true);
     },
   );
@@ -169,8 +176,8 @@ export function progressTests(lab: Builder): void {
       t.expect(
         cases.map((matches) => committedIndex(matches)),
         {
-          en: `The largest index that a majority has reached, for ${cases.map((matches) => `[${matches.join(", ")}]`).join(", ")}`,
-          zh: `下列各组里多数派到达的位置：${cases.map((matches) => `[${matches.join(", ")}]`).join("、")}`,
+          en: "committedIndex() should return the largest index that a majority has reached. Results by input",
+          zh: "committedIndex() 应返回多数派都已达到的最大索引。各输入的结果",
         },
       ).toEqual([5, 5, 8, 0, 5, 9]);
     },
@@ -201,8 +208,8 @@ export function progressTests(lab: Builder): void {
         t.expect(
           { returned: t.student.commit.maybeCommit(server), commitIndex: server.commitIndex },
           {
-            en: `The term is 2, the log has the terms 1, 1, 2, 2, 2, and commitIndex is ${before}. The servers have reached ${matches.join(", ")}. What maybeCommit() returns, and commitIndex`,
-            zh: `当前任期是 2，日志的任期是 1、1、2、2、2，commitIndex 是 ${before}。各服务器的进度是 ${matches.join("、")}。maybeCommit() 的返回值，以及 commitIndex`,
+            en: `The current term is 2, the log has terms 1, 1, 2, 2, 2, and commitIndex was ${before}. The servers' matchIndex values are ${matches.join(", ")}. maybeCommit() should advance only to a current-term entry that a majority has`,
+            zh: `当前任期是 2，日志任期为 1、1、2、2、2，commitIndex 原为 ${before}。各服务器的 matchIndex 是 ${matches.join("、")}。maybeCommit() 只应推进到多数派已有的当前任期条目`,
           },
         ).toEqual({ returned, commitIndex });
       }

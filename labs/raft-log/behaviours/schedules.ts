@@ -92,7 +92,7 @@ function behind(cluster: Cluster): Wrong | undefined {
   if (cluster.settled) return undefined;
   return {
     what: {
-      en: "Long after all faults are over, a server has not applied everything that is committed, or a client is still waiting. Lost messages have to be sent again, followers have to learn the leader's commitIndex, and a client that asks again has to get an answer.",
+      en: "Long after the last fault, a server still has unapplied committed entries, or a client is still waiting. Check that lost messages are resent, that followers learn the leader's commitIndex, and that a retried request gets a response.",
       zh: "所有故障早已恢复，仍有服务器没有应用全部已提交的内容，或者有客户端还在等待。途中丢失的条目必须重新发送，Follower 必须得知 Leader 的 commitIndex，重试的客户端必须收到回复。",
     },
     expected: `all servers at entry ${cluster.watch.lastCommitted}, no client waiting`,
@@ -110,8 +110,8 @@ function contradiction(cluster: Cluster): Wrong | undefined {
   if (found === undefined) return undefined;
   return {
     what: {
-      en: "The answers that the clients got are not possible with a single store that executes one operation after the other.",
-      zh: "客户端得到的这些回复，不可能出自一个逐个执行操作的存储。",
+      en: "The results are not linearizable: a single store executing one operation at a time could not have returned them.",
+      zh: "客户端得到的结果不满足线性一致：逐个执行操作的单机存储不可能返回这样的结果。",
     },
     actual: found,
   };

@@ -31,33 +31,36 @@ export function sentSnapshotTests(lab: Builder): void {
         conflictTerm: 1,
       });
       t.expect(sent, {
-        en: "n1 leads in term 2, with a snapshot after entry 5 and entries 4 to 7 in its log. n2 rejects entry 6, because its log ends at entry 1. What n2 is sent",
-        zh: "n1 在任期 2 领导，有截至第 5 条的快照和第 4 到 7 条。n2 拒绝第 6 条：它的日志只到第 1 条。发给 n2 的内容",
+        en: "Leader n1 has a snapshot through entry 5, and entries 4 to 7 in its log. n2's log ends at entry 1, so n1 should send the snapshot. Messages to n2",
+        zh: "Leader n1 有截至条目 5 的快照，日志里是条目 4～7。n2 的日志只到条目 1，所以 n1 应发送快照。发给 n2 的消息",
       }).toEqual([{ type: "InstallSnapshot", term: 2, leaderId: "n1", ...snapshot }]);
       lone.ask(1);
       const meanwhile = lone.heard("n2");
       const then = appends(
         lone.tell("n2", { type: "InstallSnapshotResponse", term: 2, matchIndex: 5 }),
       );
-      t.expect([meanwhile, then], {
-        en: "A client sends an operation. n2 must get nothing before it has the snapshot. Then n2 confirms everything up to entry 5. What it is sent",
-        zh: "客户端请求一个操作：n2 有快照之前，什么也不发给它。随后 n2 回复已有前 5 条。发给它的内容",
-      }).toEqual([[], ["after 5 of term 1: 1, 2, 2"]]);
+      t.expect(
+        { beforeAck: meanwhile, afterAck: then },
+        {
+          en: "A client sent an operation while the snapshot was in flight. n1 should send n2 the remaining entries only after it acknowledges the snapshot. Messages to n2",
+          zh: "快照还在途中，客户端发来一个操作。n1 应等 n2 确认快照之后再发送其余条目。发给 n2 的消息",
+        },
+      ).toEqual({ beforeAck: [], afterAck: ["after 5 of term 1: 1, 2, 2"] });
     },
   );
 
   lab.test(
     "snapshot.not-needed",
     {
-      en: "A follower that needs only entries that are still there gets no snapshot",
+      en: "No snapshot is sent if the log still has the entries that the follower needs",
       zh: "Follower 需要的条目都还在时，不发送快照",
     },
     (t) => {
       const lone = new Lone(t, { log: [1, 1, 1], compacted: 3, snapshot: snapshotOf(t, 5) });
       lone.lead();
       t.expect(appends(lone.reject("n2", 6, 3, 1)), {
-        en: "n1 has a snapshot after entry 5, and entries 4 to 7 in its log. n2's log ends at entry 3. The AppendEntries that it is sent",
-        zh: "n1 有到条目 5 为止的快照，日志里是条目 4～7。n2 的日志止于条目 3。它收到的 AppendEntries",
+        en: "n1 has a snapshot through entry 5, and entries 4 to 7 in its log. n2's log ends at entry 3, so n1 should send entries. Messages to n2",
+        zh: "n1 有截至条目 5 的快照，日志里是条目 4～7。n2 的日志到条目 3，所以 n1 应直接发送条目。发给 n2 的消息",
       }).toContain("after 3 of term 1: 1, 1, 1, 2");
     },
   );
@@ -65,8 +68,8 @@ export function sentSnapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.probed",
     {
-      en: "An answer at matchIndex ends the probing, even if the follower needs a snapshot",
-      zh: "恰好在 matchIndex 处的回复会结束探测，即使 Follower 需要的是快照",
+      en: "An acknowledgment at matchIndex ends probing, even if the follower needs a snapshot",
+      zh: "确认的索引等于 matchIndex 时探测结束，即使 Follower 需要快照",
     },
     (t) => {
       const lone = new Lone(t, { log: [1], compacted: 3, snapshot: snapshotOf(t, 3) });
@@ -74,8 +77,8 @@ export function sentSnapshotTests(lab: Builder): void {
       t.expect(
         lone.acknowledge("n2", 0).map(({ type }) => type),
         {
-          en: "n1's log begins with entry 4. Its first message to n2 is lost, and n2 answers a heartbeat with matchIndex 0. What n2 is sent",
-          zh: "n1 的日志从条目 4 开始。它发给 n2 的第一条消息丢失了，n2 对心跳的回复里 matchIndex 是 0。n2 收到的消息",
+          en: "n1's log starts at entry 4. Its first message to n2 was lost, and n2 responded to a heartbeat with matchIndex 0. n1 should send the snapshot. Messages to n2",
+          zh: "n1 的日志从条目 4 开始。它发给 n2 的第一条消息丢失了，n2 的心跳响应中 matchIndex 是 0。n1 应发送快照。发给 n2 的消息",
         },
       ).toContain("InstallSnapshot");
     },
@@ -84,8 +87,8 @@ export function sentSnapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.returns",
     {
-      en: "sendSnapshot returns whether it has sent one, and records which",
-      zh: "sendSnapshot 返回是否发送了快照，并记下发送的是哪一个",
+      en: "sendSnapshot returns whether it sent a snapshot, and records its index",
+      zh: "sendSnapshot 返回是否发送了快照，并记下快照的索引",
     },
     (t) => {
       const { server } = sendingSnapshot(t);
@@ -96,13 +99,13 @@ export function sentSnapshotTests(lab: Builder): void {
       const { snapshot } = server;
       server.snapshot = null;
       t.expect(send(), {
-        en: "sendSnapshot to n3 on a server without a snapshot",
-        zh: "服务器没有快照时，向 n3 sendSnapshot",
+        en: "The server has no snapshot, so sendSnapshot should return false and change nothing",
+        zh: "服务器没有快照，sendSnapshot 应返回 false，不做任何改动",
       }).toEqual({ returned: false, pendingSnapshot: 0 });
       server.snapshot = snapshot;
       t.expect(send(), {
-        en: "sendSnapshot to n3 with a snapshot after entry 5",
-        zh: "有到条目 5 为止的快照时，向 n3 sendSnapshot",
+        en: "The server has a snapshot through entry 5, so sendSnapshot should return true and record it as pending",
+        zh: "服务器有截至条目 5 的快照，sendSnapshot 应返回 true，并记入 pendingSnapshot",
       }).toEqual({ returned: true, pendingSnapshot: 5 });
     },
   );
@@ -117,8 +120,8 @@ export function sentSnapshotTests(lab: Builder): void {
       t.expect(
         lone.acknowledge("n2", 0).map(({ type }) => type),
         {
-          en: "n2 was sent a snapshot, but answers a heartbeat with nothing new. The leader must not assume that the snapshot has arrived (pendingSnapshot). What n2 is sent",
-          zh: "已向 n2 发送快照，但它对心跳的回复没有任何进展。Leader 不能假定快照已经送达（pendingSnapshot）。n2 收到的消息",
+          en: "n2 was sent a snapshot, but its heartbeat response showed no progress. n1 should clear pendingSnapshot and send the snapshot again. Messages to n2",
+          zh: "已向 n2 发送快照，但它的心跳响应没有任何进展。n1 应清除 pendingSnapshot 并重发快照。发给 n2 的消息",
         },
       ).toContain("InstallSnapshot");
     },
@@ -127,7 +130,7 @@ export function sentSnapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.caught-up",
     {
-      en: "The state snapshot ends once the follower can continue with the leader's log",
+      en: "The snapshot state ends once the follower can catch up from the leader's log",
       zh: "Follower 能接上 Leader 的日志时，snapshot 状态才结束",
     },
     (t) => {
@@ -143,8 +146,8 @@ export function sentSnapshotTests(lab: Builder): void {
             sentAgain: sent.some(({ type }) => type === "InstallSnapshot"),
           },
           {
-            en: `n1's log begins with entry 4, and it has sent n2 a snapshot after entry 5. n2 confirms entries up to ${matchIndex}. The state of its progress, and whether the snapshot is sent again`,
-            zh: `n1 的日志从条目 4 开始，它已向 n2 发送到条目 5 为止的快照。n2 确认到条目 ${matchIndex}。它的 progress 的状态，以及快照是否重发`,
+            en: `n1's log starts at entry 4, and it sent n2 a snapshot through entry 5. n2 acknowledged entry ${matchIndex}. The state should become replicate only if n1 still has n2's next entry, and the snapshot should not be resent`,
+            zh: `n1 的日志从条目 4 开始，已向 n2 发送截至条目 5 的快照。n2 确认到条目 ${matchIndex}。只有 n2 需要的下一个条目还在日志里，才应转为 replicate；快照不应重发`,
           },
         ).toEqual({ state: expected, sentAgain: false });
       }
@@ -154,38 +157,48 @@ export function sentSnapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.installs",
     {
-      en: "A follower has the snapshot on disk before it confirms it",
+      en: "A follower syncs a snapshot to disk before acknowledging it",
       zh: "Follower 先安装快照并落盘，再回复",
     },
     (t) => {
       const snapshot = snapshotOf(t, 5);
       const up = new Lone(t, { log: [1] });
       up.install(snapshot);
-      t.expect([up.server.lastApplied, up.server.commitIndex], {
-        en: "n1 has one entry and receives a snapshot after entry 5. Its state machine is now at entry 5. lastApplied and commitIndex",
-        zh: "n1 只有一个条目，收到截至第 5 条的快照。它的 lastApplied 和 commitIndex：状态机现在已经有了全部内容",
-      }).toEqual([5, 5]);
+      t.expect(
+        { lastApplied: up.server.lastApplied, commitIndex: up.server.commitIndex },
+        {
+          en: "n1 had one entry and received a snapshot through entry 5. Both indexes should move to 5",
+          zh: "n1 只有一个条目，收到了截至条目 5 的快照。两个索引都应推进到 5",
+        },
+      ).toEqual({ lastApplied: 5, commitIndex: 5 });
       const lone = new Lone(t, { log: [1] });
       lone.crashAfter = (message) => message.type === "InstallSnapshotResponse";
       const answer = lone.install(snapshot);
       t.expect(answer, {
-        en: "n1 has one entry and receives a snapshot after entry 5. n1's answer",
-        zh: "n1 只有一个条目，收到截至第 5 条的快照。n1 的回复",
+        en: "n1 had one entry and received a snapshot through entry 5. It should acknowledge entry 5. Response",
+        zh: "n1 只有一个条目，收到了截至条目 5 的快照，应确认到条目 5。响应",
       }).toEqual({ type: "InstallSnapshotResponse", term: 2, matchIndex: 5 });
       lone.restart();
       t.expect(lone.server.snapshot?.lastIncludedTerm, {
-        en: "The leader is in term 2, and the snapshot's last entry is from term 1. lastIncludedTerm of the snapshot that n1 has saved",
-        zh: "Leader 在任期 2，快照的最后一个条目来自任期 1。n1 保存的快照的 lastIncludedTerm",
+        en: "The saved snapshot should have the term of its last entry (1), not the leader's term (2). lastIncludedTerm",
+        zh: "保存的快照应记录其最后一个条目的任期（1），而不是 Leader 的任期（2）。lastIncludedTerm",
       }).toBe(1);
-      t.expect([lone.server.lastApplied, lone.server.log.firstIndex, lone.server.log.lastTerm], {
-        en: "n1 crashes right after the answer. After the restart: lastApplied, the first index in its log, and the term of the entry before it",
-        zh: "它刚发出回复就崩溃了。重启之后：lastApplied、日志的第一个索引，以及其前一条的任期",
-      }).toEqual([5, 6, 1]);
+      t.expect(
+        {
+          lastApplied: lone.server.lastApplied,
+          firstIndex: lone.server.log.firstIndex,
+          "log.term(5)": lone.server.log.lastTerm,
+        },
+        {
+          en: "n1 crashed right after acknowledging the snapshot. It should restart from that snapshot",
+          zh: "n1 确认快照后随即崩溃，重启后应从这份快照恢复",
+        },
+      ).toEqual({ lastApplied: 5, firstIndex: 6, "log.term(5)": 1 });
       lone.append({ prevLogIndex: 5, prevLogTerm: 1, entries: entries([2], 6), leaderCommit: 6 });
       lone.expectRules();
       t.expect(valueOfX(lone), {
-        en: "Entry 6 arrives, is committed, and puts 6 into x. The value of x",
-        zh: "第 6 条随后到来并提交，把 6 写入 x。x 的值",
+        en: "Entry 6, which puts 6 into x, was committed after the snapshot and should be applied. Value of x",
+        zh: "快照之后提交的条目 6 会把 6 写入 x，它应被应用。x 的值",
       }).toBe("6");
     },
   );
@@ -201,17 +214,24 @@ export function sentSnapshotTests(lab: Builder): void {
       lone.append({ entries: entries([2, 2, 2, 2]), leaderCommit: 4 });
       const answer = lone.install(snapshotOf(t, 2, 2));
       lone.expectRules();
-      t.expect([answer, lone.server.lastApplied, lone.terms], {
-        en: "n1 has applied four entries. A snapshot after entry 2 arrives late. The answer must say how far n1 has committed; lastApplied and the log must stay as they are",
-        zh: "n1 已应用四条，这时一份截至第 2 条的快照迟到了。回复应当说明 n1 提交到了哪里；lastApplied 和日志不变",
-      }).toEqual([{ type: "InstallSnapshotResponse", term: 2, matchIndex: 4 }, 4, [2, 2, 2, 2]]);
+      t.expect(
+        { response: answer, lastApplied: lone.server.lastApplied, terms: lone.terms },
+        {
+          en: "n1 had applied four entries when a stale snapshot through entry 2 arrived. It should report its commitIndex and change nothing",
+          zh: "n1 已应用四个条目，这时收到截至条目 2 的旧快照。它应报告自己的 commitIndex，不做任何改动",
+        },
+      ).toEqual({
+        response: { type: "InstallSnapshotResponse", term: 2, matchIndex: 4 },
+        lastApplied: 4,
+        terms: [2, 2, 2, 2],
+      });
       const compacted = new Lone(t, { log: [1], compacted: 5, snapshot: snapshotOf(t, 5) });
       compacted.install(snapshotOf(t, 2));
       t.expect(
         { lastApplied: compacted.server.lastApplied, lastIndex: compacted.server.log.lastIndex },
         {
-          en: "n1 has a snapshot after entry 5, and only entry 6 in its log. Its state after an old snapshot after entry 2 has arrived",
-          zh: "n1 有到条目 5 为止的快照，日志里只有条目 6。收到到条目 2 为止的旧快照之后，它的状态",
+          en: "n1 has a snapshot through entry 5, and only entry 6 in its log. A stale snapshot through entry 2 should change nothing",
+          zh: "n1 有截至条目 5 的快照，日志里只有条目 6。截至条目 2 的旧快照不应改变它的状态",
         },
       ).toEqual({ lastApplied: 5, lastIndex: 6 });
     },
@@ -227,10 +247,21 @@ export function sentSnapshotTests(lab: Builder): void {
       const lone = new Lone(t);
       lone.append({ entries: entries([2, 2, 2, 2]), leaderCommit: 1 });
       const answer = lone.install(snapshotOf(t, 3, 2));
-      t.expect([answer, lone.server.commitIndex, lone.server.log.lastIndex], {
-        en: "n1 has four entries from term 2, of which one is committed, and receives a snapshot after entry 3 from term 2. Its log contains that entry, so it only has to commit up to there, and keeps entry 4, which it has acknowledged. The answer, commitIndex, and the last index in the log",
-        zh: "n1 有四条任期 2 的条目，提交了一条，收到截至任期 2 第 3 条的快照：它的日志里就有这一条，只需提交到这里；第 4 条 n1 已经确认过，必须保留。回复、commitIndex 和日志的最后索引",
-      }).toEqual([{ type: "InstallSnapshotResponse", term: 2, matchIndex: 3 }, 3, 4]);
+      t.expect(
+        {
+          response: answer,
+          commitIndex: lone.server.commitIndex,
+          lastIndex: lone.server.log.lastIndex,
+        },
+        {
+          en: "n1 has four entries from term 2, one of them committed. It received a snapshot through entry 3, which is already in its log. It should commit up to entry 3 and keep entry 4",
+          zh: "n1 有四个任期 2 的条目，已提交一个。它收到截至条目 3 的快照，而该条目已在日志里。n1 应提交到条目 3，并保留条目 4",
+        },
+      ).toEqual({
+        response: { type: "InstallSnapshotResponse", term: 2, matchIndex: 3 },
+        commitIndex: 3,
+        lastIndex: 4,
+      });
       lone.expectRules();
       t.expect(valueOfX(lone), {
         en: "The entries up to 3 must still be applied from the log. The value of x",
@@ -259,8 +290,8 @@ export function sentSnapshotTests(lab: Builder): void {
           x: valueOfX(lone),
         },
         {
-          en: "n1 has four uncommitted entries from term 1. It receives a snapshot after entry 3 from term 2, in which x is 3. Its log, its snapshot, and x",
-          zh: "n1 有四个未提交的任期 1 的条目。它收到到条目 3（任期 2）为止的快照，其中 x 是 3。它的日志、快照和 x",
+          en: "n1 had four uncommitted entries from term 1. It received a snapshot through entry 3 from term 2, in which x is 3. It should discard its log and install the snapshot",
+          zh: "n1 有四个未提交的任期 1 的条目。它收到截至条目 3（任期 2）的快照，其中 x 是 3。n1 应丢弃日志，安装快照",
         },
       ).toEqual({ firstIndex: 4, lastIndex: 3, lastTerm: 2, snapshot: 3, x: "3" });
     },
@@ -279,10 +310,13 @@ export function sentSnapshotTests(lab: Builder): void {
         prevLogTerm: 1,
         entries: entries([1, 1, 1], 4),
       });
-      t.expect([answer.success, answer.matchIndex], {
-        en: "n1 has a snapshot after entry 5, and entry 6 in its log. A leader that does not know this yet sends entries 4 to 6, with prevLogIndex 3. n1 must accept, and confirm at least what it has committed. success and matchIndex",
-        zh: "n1 有截至第 5 条的快照，日志里是第 6 条。还不了解它的 Leader 发来第 3 条之后的第 4 到 6 条。n1 应当接受，并至少确认到自己已提交的位置。success 和 matchIndex",
-      }).toEqual([true, 5]);
+      t.expect(
+        { success: answer.success, matchIndex: answer.matchIndex },
+        {
+          en: "n1 has a snapshot through entry 5, and entry 6 in its log. The leader sent entries 4 to 6 with prevLogIndex 3. n1 should accept and acknowledge its commitIndex",
+          zh: "n1 有截至条目 5 的快照，日志里是条目 6。Leader 发来条目 4～6，prevLogIndex 为 3。n1 应当接受，并确认到自己的 commitIndex",
+        },
+      ).toEqual({ success: true, matchIndex: 5 });
     },
   );
 }

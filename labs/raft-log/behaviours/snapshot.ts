@@ -7,7 +7,7 @@ export function snapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.takes",
     {
-      en: "After snapshotCount entries a snapshot is taken, and the log before it is deleted except for catchUpEntries",
+      en: "Every snapshotCount entries, a snapshot is taken and the log is compacted, keeping catchUpEntries",
       zh: "每应用 snapshotCount 条就做一次快照，并删去它之前的日志，留下 catchUpEntries 条",
     },
     (t) => {
@@ -25,8 +25,8 @@ export function snapshotTests(lab: Builder): void {
       for (let index = 1; index <= 5; index++) commit(index);
       lone.expectRules();
       t.expect(seen, {
-        en: "snapshotCount 5, catchUpEntries 2. Five entries are committed one by one. After each: the last entry in the snapshot, and the first in the log",
-        zh: "snapshotCount 为 5，catchUpEntries 为 2：五个条目逐个提交。每条之后，快照所含的最后一条，以及日志里的第一条",
+        en: "snapshotCount is 5 and catchUpEntries is 2. Five entries were committed one by one, and only the fifth should trigger a snapshot. [lastIncludedIndex, firstIndex] after each",
+        zh: "snapshotCount 是 5，catchUpEntries 是 2。五个条目逐个提交，只有第五个应触发快照。每次之后的 [lastIncludedIndex, firstIndex]",
       }).toEqual([
         [null, 1],
         [null, 1],
@@ -35,13 +35,13 @@ export function snapshotTests(lab: Builder): void {
         [5, 4],
       ]);
       t.expect(lone.server.snapshot?.lastIncludedTerm, {
-        en: "The term of the last entry in the snapshot",
-        zh: "快照所含最后一条的任期",
+        en: "The snapshot should record the term of its last entry. lastIncludedTerm",
+        zh: "快照应记录其最后一个条目的任期。lastIncludedTerm",
       }).toBe(2);
       commit(6);
       t.expect(seen.at(-1), {
-        en: "A sixth entry is committed. It is too early for another snapshot. The last entry in the snapshot, and the first in the log",
-        zh: "第六条提交，还不到再做一次快照的时候。快照所含的最后一条，以及日志里的第一条",
+        en: "A sixth entry was committed, which is too early for another snapshot. [lastIncludedIndex, firstIndex]",
+        zh: "第六个条目提交后，还不应生成新的快照。[lastIncludedIndex, firstIndex]",
       }).toEqual([5, 4]);
     },
   );
@@ -55,15 +55,18 @@ export function snapshotTests(lab: Builder): void {
     (t) => {
       const lone = new Lone(t, { log: [1, 1, 1], compacted: 3, snapshot: snapshotOf(t, 5) });
       lone.settle();
-      t.expect([lone.server.lastApplied, lone.server.commitIndex], {
-        en: "n1 starts with a snapshot after entry 5 and with entries 4 to 6 in its log. Everything in a snapshot was committed. lastApplied and commitIndex",
-        zh: "n1 启动时有截至第 5 条的快照，日志里是第 4 到 6 条。它的 lastApplied 和 commitIndex：快照里的都是已提交的",
-      }).toEqual([5, 5]);
+      t.expect(
+        { lastApplied: lone.server.lastApplied, commitIndex: lone.server.commitIndex },
+        {
+          en: "n1 started with a snapshot through entry 5, and entries 4 to 6 in its log. Everything in a snapshot is committed and applied, so both indexes should be 5",
+          zh: "n1 启动时有截至条目 5 的快照，日志里是条目 4～6。快照里的条目都已提交并应用，所以两个索引都应是 5",
+        },
+      ).toEqual({ lastApplied: 5, commitIndex: 5 });
       lone.append({ prevLogIndex: 6, prevLogTerm: 1, leaderCommit: 6 });
       lone.expectRules();
       t.expect(valueOfX(lone), {
-        en: "Then entry 6 is committed, which puts 6 into x. The value of x",
-        zh: "随后第 6 条提交，它把 6 写入 x。x 的值",
+        en: "Entry 6, which puts 6 into x, was committed after the restart and should be applied. Value of x",
+        zh: "重启之后提交的条目 6 会把 6 写入 x，它应被应用。x 的值",
       }).toBe("6");
     },
   );
@@ -71,8 +74,8 @@ export function snapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.at-applied",
     {
-      en: "A snapshot ends at lastApplied, counts from the previous one, and is on disk at once",
-      zh: "快照止于 lastApplied，从上一个快照起计数，并且立即落盘",
+      en: "A snapshot is due snapshotCount entries after the previous one, ends at lastApplied, and is synced",
+      zh: "距上次快照满 snapshotCount 条时生成快照，内容截至 lastApplied，并立即落盘",
     },
     (t) => {
       const lone = new Lone(t, {
@@ -93,16 +96,16 @@ export function snapshotTests(lab: Builder): void {
         };
       };
       const what = (index: number) => ({
-        en: `snapshotCount is 3, catchUpEntries is 1, and the log has the terms 1, 1, 1, 1, 2, 2, 2. Entries up to ${index} are committed, and n1 crashes. Its snapshot and its log after the restart`,
-        zh: `snapshotCount 是 3，catchUpEntries 是 1，日志的任期是 1、1、1、1、2、2、2。提交到条目 ${index} 之后 n1 崩溃。重启后它的快照和日志`,
+        en: `snapshotCount is 3, catchUpEntries is 1, and the log has terms 1, 1, 1, 1, 2, 2, 2. n1 committed up to entry ${index} and crashed. Its latest snapshot and compacted log should survive the restart`,
+        zh: `snapshotCount 是 3，catchUpEntries 是 1，日志任期为 1、1、1、1、2、2、2。n1 提交到条目 ${index} 后崩溃。重启后，最新的快照和压缩后的日志都应还在`,
       });
       t.expect(commit(4), what(4)).toEqual({ index: 4, term: 1, firstInLog: 4 });
       t.expect(commit(6), what(6)).toEqual({ index: 4, term: 1, firstInLog: 4 });
       t.expect(commit(7), what(7)).toEqual({ index: 7, term: 2, firstInLog: 7 });
       lone.expectRules();
       t.expect(valueOfX(lone), {
-        en: "Each entry put its own number into x. The value of x, restored from the last snapshot",
-        zh: "每个条目都把自己的编号写入 x。从最后一个快照恢复出来的 x 的值",
+        en: "Each entry put its own index into x. The last snapshot should restore the latest value. Value of x",
+        zh: "每个条目都把自己的索引写入 x，从最后一份快照应能恢复出最新的值。x 的值",
       }).toBe("7");
     },
   );
@@ -130,8 +133,8 @@ export function snapshotTests(lab: Builder): void {
           command: { client: "b", sequence: 1, operation: { op: "get", key: "x" } },
         }),
         {
-          en: "Client a appends A to x with number 1. A second store is restored from the snapshot, and there the same operation arrives again. The value of x",
-          zh: "客户端 a 以序号 1 向 x 追加 A。另一个存储由快照恢复而来，在那里同一操作第二次到来。此时的 x",
+          en: "Client a appended A to x, then retried on a second store restored from a snapshot. The retry should not be executed. Value of x",
+          zh: "客户端 a 向 x 追加 A，又在从快照恢复的第二个存储上重试。重试不应再次执行。x 的值",
         },
       ).toBe("A");
       before.apply({
@@ -146,8 +149,8 @@ export function snapshotTests(lab: Builder): void {
           command: { client: "b", sequence: 2, operation: { op: "get", key: "x" } },
         }),
         {
-          en: "Meanwhile the first store continues and puts B into x. A snapshot is a copy, so the second store must not change. The value of x there",
-          zh: "与此同时第一个存储继续运行，把 B 写入 x。第二个存储里的 x：快照是一份副本",
+          en: "The first store then put B into x. A snapshot is a copy, so the second store should not change. Value of x in the second store",
+          zh: "随后第一个存储把 B 写入 x。快照是副本，所以第二个存储不应受影响。第二个存储中 x 的值",
         },
       ).toBe("A");
     },
@@ -186,8 +189,8 @@ export function snapshotTests(lab: Builder): void {
             y: apply("c", 2, { op: "get", key: "y" }),
           },
           {
-            en: `A snapshot is taken when x is A. After more operations on x and y, the store restores ${which.en}. A get from before the snapshot arrives again; then b and c are appended to x and y, with the numbers of the undone operations. The results`,
-            zh: `x 的值是 A 时生成快照。又对 x、y 做了一些操作之后，恢复${which.zh}。快照之前的一个 get 再次到达；随后用被撤销的那些操作的编号，向 x、y 分别追加 b、c。结果`,
+            en: `The test took a snapshot while x was A, ran more operations, and restored ${which.en}. A retried get from before the snapshot should return A. The later sequence numbers should be usable again, here to append b to x and c to y`,
+            zh: `测试在 x 为 A 时生成快照，又执行了一些操作，然后恢复${which.zh}。重试快照之前的 get 应返回 A；快照之后用过的序号应能再次使用，这里用来向 x、y 分别追加 b、c`,
           },
         ).toEqual({ repeatedGet: "A", x: "Ab", y: "c" });
       }

@@ -102,7 +102,7 @@ export class Watch {
       if (hardState.currentTerm <= inTerm || index < log.firstIndex || log.term(index) === term)
         continue;
       this.#report({
-        en: `${name} leads in term ${hardState.currentTerm} without entry ${index} from term ${term}, which ${by} had committed. The entry is lost.`,
+        en: `${name} is leader in term ${hardState.currentTerm} but lacks entry ${index} from term ${term}, which ${by} had committed. A committed entry was lost.`,
         zh: `${name} 成为任期 ${hardState.currentTerm} 的 Leader，却没有第 ${index} 条（任期 ${term}），而 ${by} 早已提交它：已提交的条目丢了。`,
       });
       return;

@@ -23,23 +23,22 @@ import { Raft } from "./raft";
 import { handleInstallSnapshot, recover } from "./snapshot";
 
 /**
- * Given. A Raft server with a log: elections come from `Raft` (the election
- * lab), what it does with its log is yours. This file calls your functions at
- * the right moments; nothing in it decides anything about the log.
+ * Given. A Raft server with a log. It inherits elections from `Raft` (the election lab). This file
+ * only calls your functions at the right time; they make all the decisions about the log.
  */
 export class Server extends Raft {
   override readonly log: RaftLog;
   readonly replication: ReplicationConfig;
   readonly machine: StateMachine;
-  /** The last entry known to be committed. `applyCommitted` is called whenever a message has been dealt with. */
+  /** The index of the last entry known to be committed. */
   commitIndex = 0;
-  /** The last entry that the state machine has applied. */
+  /** The index of the last entry that the state machine has applied. */
   lastApplied = 0;
-  /** While it leads: how far each server of the cluster is, itself included. */
+  /** On a leader, the replication progress of every server, including itself. */
   progress = new Map<string, Progress>();
   /** The newest snapshot, or null. */
   snapshot: Snapshot | null;
-  /** Clients that wait for an entry to be applied, by its index. */
+  /** The clients waiting for an entry to be applied, keyed by the entry's index. */
   readonly #waiting = new Map<
     number,
     { readonly client: string; readonly sequence: number; readonly term: Term }
@@ -93,7 +92,7 @@ export class Server extends Raft {
       case "AppendEntriesResponse":
         return this.#onAnswer(from, message);
       case "InstallSnapshotResponse":
-        // For the leader it is what any other answer is: so far this follower has what I have.
+        // The leader treats this like a successful AppendEntries response.
         return this.#onAnswer(from, {
           type: "AppendEntriesResponse",
           term: message.term,
@@ -129,7 +128,7 @@ export class Server extends Raft {
         leaderId: this.leaderId,
       });
     const command: KeyValueCommand = { client, sequence, operation };
-    // Noted before `propose` is called: a cluster of one server commits in it.
+    // Record the client first: in a single-server cluster, `propose` commits immediately.
     this.#waiting.set(this.log.lastIndex + 1, {
       client,
       sequence,
@@ -138,11 +137,14 @@ export class Server extends Raft {
     propose(this, command);
   }
 
-  /** Tells the client that waits for this entry, if one does here, what came of it. Call it once the entry has been applied. */
+  /**
+   * Sends the result to the client waiting for this entry, if any. Call it after applying the
+   * entry.
+   */
   answer(entry: Entry, value: Json): void {
     const waiting = this.#waiting.get(entry.index);
     this.#waiting.delete(entry.index);
-    // Another leader's entry stands where this server had put the client's: the client has to ask again.
+    // Another leader has overwritten the client's entry, so the client must retry.
     if (waiting === undefined || waiting.term !== entry.term) return;
     this.#respond(waiting.client, {
       type: "ClientResponse",
@@ -152,13 +154,16 @@ export class Server extends Raft {
     });
   }
 
-  /** Writes a snapshot to the disk in place of the last one; durable from the next `sync` on. */
+  /** Replaces the snapshot on disk. The write is durable after the next `sync`. */
   saveSnapshot(snapshot: Snapshot): void {
     this.snapshot = snapshot;
     this.capabilities.disk.write("snapshot", snapshot);
   }
 
-  /** A new leader knows nothing of the others' logs but where its own ends, and begins with an empty entry of its term. */
+  /**
+   * A new leader probes each follower from the end of its own log, and appends an empty entry in
+   * its term.
+   */
   override becomeLeader(): void {
     this.role = "leader";
     this.leaderId = this.name;
@@ -176,16 +181,15 @@ export class Server extends Raft {
     return this.replication.servers.filter((name) => name !== this.name);
   }
 
-  /** Sends each follower what it lacks, and the commit index. */
+  /** Sends each follower its missing entries and the commit index. */
   broadcastAppend(): void {
     for (const name of this.others) sendAppend(this, name, { evenEmpty: true });
   }
 
   /**
-   * A heartbeat is an empty AppendEntries at a place where the follower is
-   * known to agree: it is always accepted, and its `leaderCommit` is always
-   * safe. etcd has a message of its own for it, MsgHeartbeat, with the smaller
-   * of matchIndex and commitIndex.
+   * A heartbeat is an empty AppendEntries at the follower's `matchIndex`, so it is always accepted
+   * and its `leaderCommit` is safe to use. etcd uses a separate message, MsgHeartbeat, which
+   * carries the smaller of matchIndex and commitIndex.
    */
   protected override sendHeartbeats(): void {
     this.capabilities.timers.set("heartbeat", this.replication.heartbeatInterval);

@@ -1,11 +1,16 @@
 import type { Server } from "./server";
 
-/** Stage 2. The largest index that a majority has reached, given the index that each server has reached. */
+/**
+ * Stage 2. Returns the largest index that a majority has reached, given each server's `matchIndex`.
+ */
 export function committedIndex(matchIndexes: readonly number[]): number {
   throw new Error("not written yet: committedIndex");
 }
 
-/** Moves the leader's `commitIndex` forward if it may, and returns whether it moved. `server.progress` contains the position of each server. */
+/**
+ * Advances the leader's `commitIndex` if that is safe, and returns whether it advanced.
+ * `server.progress` has each server's `matchIndex`.
+ */
 export function maybeCommit(server: Server): boolean {
   throw new Error("not written yet: maybeCommit");
 }

@@ -1,8 +1,8 @@
 import type { Disk, Entry, Term } from "@reconcile/api";
 
 /**
- * Given. The entries of the log, in memory and on disk. A change is safe on
- * disk only after the next `sync`; a crash before that undoes it.
+ * Given. Stores the log entries in memory and on disk. A change is durable only after the next
+ * `sync`; a crash before then loses it.
  *
  * The beginning of a log may have been deleted (`compact`). The term of the
  * last deleted entry is still known. If nothing has been deleted, that
@@ -25,7 +25,10 @@ export class Entries {
       .map((key) => disk.read(key) as Entry);
   }
 
-  /** The index of the first entry that is left, or of the next one if there is none. */
+  /**
+   * The index of the first remaining entry. If the log is empty, the index that the next entry will
+   * get.
+   */
   get firstIndex(): number {
     return this.#base.index + 1;
   }
@@ -45,7 +48,7 @@ export class Entries {
       : this.#entries[index - this.firstIndex]?.term;
   }
 
-  /** The entries from `from` to `to`, including both, as far as they exist. */
+  /** Returns the entries from `from` to `to`, inclusive. Indexes outside the log are skipped. */
   slice(from: number, to = this.lastIndex): Entry[] {
     return this.#entries.slice(
       Math.max(0, from - this.firstIndex),
@@ -81,13 +84,13 @@ export class Entries {
     this.#startAfter(index, term);
   }
 
-  /** Deletes all entries. The log now begins after this position. */
+  /** Deletes all entries. The next entry will follow the given index and term. */
   restore(index: number, term: Term): void {
     this.truncate(this.firstIndex);
     this.#startAfter(index, term);
   }
 
-  /** Makes everything that was written so far safe on disk. */
+  /** Flushes all earlier writes to disk. */
   sync(): void {
     this.#disk.sync();
   }
@@ -98,7 +101,7 @@ export class Entries {
   }
 }
 
-/** Keys are sorted as text. With leading zeros, that is also the order of the indices. */
+/** Keys sort as strings, so pad with zeros to keep them in index order. */
 function keyOf(index: number): string {
   return `log/${String(index).padStart(9, "0")}`;
 }

@@ -1,12 +1,12 @@
 /**
- * Given. How a leader sends to one follower, as in etcd's tracker/progress.go.
+ * Given. Flow control for the messages to one follower, as in etcd's tracker/progress.go.
  *
- * - `probe`: it is not known yet how far the follower's log matches. One
- *   message with entries at a time, until one is accepted.
- * - `replicate`: it is known. Messages are sent one after another without
- *   waiting for answers, and `nextIndex` runs ahead.
- * - `snapshot`: the follower needs deleted entries, and has been sent a
- *   snapshot. No entries until it has it.
+ * - `probe`: the leader does not know how much of the follower's log matches. It sends one batch of
+ * entries at a time until one is accepted.
+ * - `replicate`: the leader knows where the logs match. It sends without waiting for responses, and
+ * advances `nextIndex` as it sends.
+ * - `snapshot`: the follower needs deleted entries, so it was sent a snapshot. The leader sends no
+ * entries until the follower responds.
  */
 export class Flow {
   /** Up to this index, the follower's log is known to match the leader's. */
@@ -14,12 +14,12 @@ export class Flow {
   /** The next entry to send. Always greater than `matchIndex`. */
   nextIndex: number;
   state: "probe" | "replicate" | "snapshot" = "probe";
-  /** No more messages may be sent until an answer arrives. */
+  /** If true, no more messages may be sent until a response arrives. */
   paused = false;
   /** The index of the snapshot that was sent. */
   pendingSnapshot = 0;
   readonly #maxInflight: number;
-  /** The last index of each message with entries that has not been answered. */
+  /** The index of the last entry in each in-flight (sent but unacknowledged) message. */
   #inflight: number[] = [];
   /** The highest commit index that has been sent. */
   #sentCommit = 0;
@@ -29,22 +29,25 @@ export class Flow {
     this.#maxInflight = maxInflight;
   }
 
-  /** Whether nothing may be sent at the moment. */
+  /** Whether sending is paused. */
   get isPaused(): boolean {
     return this.state === "snapshot" || this.paused;
   }
 
-  /** Whether the maximum number of messages with entries is under way. */
+  /** Whether the limit on in-flight messages has been reached. */
   get isFull(): boolean {
     return this.state === "replicate" && this.#inflight.length >= this.#maxInflight;
   }
 
-  /** How many messages with entries are under way. */
+  /** The number of in-flight messages that carry entries. */
   get inflightCount(): number {
     return this.#inflight.length;
   }
 
-  /** Call this after you have sent a message with this many entries, starting at `nextIndex`, together with the commit index. */
+  /**
+   * Records a sent message: the number of entries in it, starting at `nextIndex`, and its commit
+   * index. Call it after every send.
+   */
   sent(entries: number, commitIndex: number): void {
     if (this.state === "probe" && entries > 0) this.paused = true;
     if (this.state === "replicate") {
@@ -57,17 +60,20 @@ export class Flow {
     this.#sentCommit = commitIndex;
   }
 
-  /** Messages whose entries do not go beyond `index` have arrived. */
+  /** Frees the in-flight slots of the messages acknowledged up to `index`. */
   freeTo(index: number): void {
     this.#inflight = this.#inflight.filter((last) => last > index);
   }
 
-  /** Whether it would help the follower to be sent this commit index. */
+  /** Whether sending this commit index could advance the follower's own. */
   canBumpCommit(commitIndex: number): boolean {
     return commitIndex > this.#sentCommit && this.#sentCommit < this.nextIndex - 1;
   }
 
-  /** Starts again after the last entry that is known to match, or after the snapshot that was sent. */
+  /**
+   * Switches to `probe`, starting after `matchIndex`, or after the pending snapshot if there is
+   * one.
+   */
   becomeProbe(): void {
     this.nextIndex = Math.max(this.matchIndex, this.pendingSnapshot) + 1;
     this.#reset("probe");
@@ -86,7 +92,10 @@ export class Flow {
     this.#sentCommit = index;
   }
 
-  /** After `nextIndex` was lowered: everything sent beyond it has not arrived. */
+  /**
+   * Call this after lowering `nextIndex`, so that the commit index in the rejected messages is sent
+   * again.
+   */
   forgetSentCommit(): void {
     this.#sentCommit = Math.min(this.#sentCommit, this.nextIndex - 1);
   }

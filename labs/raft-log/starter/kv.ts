@@ -1,9 +1,8 @@
 import type { Entry, Json, StateMachine } from "@reconcile/api";
 
 /**
- * Stage 4. The state machine: a key-value store that executes each client's
- * operation once, however often it arrives. The command of an entry is a
- * `KeyValueCommand`, or null, which changes nothing.
+ * Stage 4. The state machine: a key-value store that executes each client operation once, even if
+ * it is retried. An entry's command is a `KeyValueCommand`, or null for a no-op.
  */
 export class KeyValue implements StateMachine {
   /** Returns the value of the key for a `get`, and otherwise an empty string. */
@@ -11,7 +10,7 @@ export class KeyValue implements StateMachine {
     throw new Error("not written yet: KeyValue.apply");
   }
 
-  /** Stage 5. The complete state, as data. */
+  /** Stage 5. Returns a copy of the complete state as JSON. */
   snapshot(): Json {
     throw new Error("not written yet: KeyValue.snapshot");
   }

@@ -12,10 +12,9 @@ export function propose(server: Server, command: Json): void {
 }
 
 /**
- * Sends a follower the next entries, as far as its `Progress` allows. With
- * `evenEmpty`, it also sends a message without entries, to pass on the commit
- * index or to find out how far the follower is. Returns whether a message was
- * sent.
+ * Sends a follower the next entries, within the limits of its `Progress`. With `evenEmpty`, it
+ * sends a message even if there are no entries, to deliver the commit index or to probe the
+ * follower's log. Returns whether a message was sent.
  */
 export function sendAppend(
   server: Server,
@@ -25,7 +24,7 @@ export function sendAppend(
   throw new Error("not written yet: sendAppend");
 }
 
-/** Handles the answer of a follower in the current term. */
+/** Handles a follower's response from the current term. */
 export function handleAppendEntriesResponse(
   server: Server,
   from: string,

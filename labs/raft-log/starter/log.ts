@@ -23,11 +23,10 @@ export class RaftLog extends Entries {
   }
 
   /**
-   * Finds the last position where this log may match another one, of which
-   * only `place` is known: the last entry at or before that index whose term
-   * is not greater. If the term of a position is not known (any more), the
-   * result has term 0. If there is no such position, the result is index 0
-   * with term 0.
+   * Finds the last position where this log could match another log that contains `place`. That is
+   * the last entry at or before `place.index` whose term is at most `place.term`. If the search
+   * reaches an index whose term is unknown, it returns that index with term 0. If no entry
+   * qualifies, it returns index 0 and term 0.
    */
   findConflictByTerm(place: Place): Place {
     throw new Error("not written yet: RaftLog.findConflictByTerm");

@@ -1,22 +1,22 @@
 import { Flow } from "./flow";
 
 /**
- * Stage 2. What a leader knows about one follower's log. `Flow` (flow.ts,
- * given) has the fields, and decides how much may be sent.
+ * Stage 2. The leader's view of one follower's log. The base class `Flow` (flow.ts, given) has the
+ * fields and the flow control.
  */
 export class Progress extends Flow {
   /**
-   * The follower confirms that its log matches up to `index`. Returns whether
-   * that is new. An old answer changes nothing; a new one also ends a pause.
+   * Records that the follower's log matches up to `index`. If that is progress, it ends any pause
+   * and returns true. A stale response changes nothing.
    */
   maybeUpdate(index: number): boolean {
     throw new Error("not written yet: Progress.maybeUpdate");
   }
 
   /**
-   * The follower has rejected a message whose prevLogIndex was `rejected`;
-   * `hint` is where the logs may match. Lowers `nextIndex` and returns true.
-   * An old answer changes nothing and returns false.
+   * Handles the rejection of a message whose prevLogIndex was `rejected`. `hint` is the last index
+   * where the logs may match. Lowers `nextIndex` and returns true. A stale rejection changes
+   * nothing and returns false.
    */
   maybeDecrTo(rejected: number, hint: number): boolean {
     throw new Error("not written yet: Progress.maybeDecrTo");

@@ -13,17 +13,17 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 1990,
     title: { en: "Replicate", zh: "复制" },
     text: {
-      en: "n2 leads in term 1. At 2000 ms a client writes to it. The entry is sent out, a majority answers, and its frame becomes solid, first on n2, then on the others. Two more writes follow at 2200 and 2230 ms, without waiting for each other.",
-      zh: "n2 是任期 1 的 Leader。2000 ms 时客户端写入：条目发出去，多数派回复，它的边框变成实线，先是在 n2 上，然后是其他服务器。2200 ms 和 2230 ms 又来两个条目，后一个不必等前一个。",
+      en: "n2 is the leader in term 1. At 2000 ms a client writes to it. n2 replicates the entry, and a majority acknowledges it. Its border turns solid (committed), first on n2 and then on the others. Two more writes follow at 2200 and 2230 ms, and the second does not wait for the first.",
+      zh: "n2 是任期 1 的 Leader。2000 ms 时客户端写入，n2 复制条目并得到多数派确认，条目的边框随之变成实线（已提交）：先是 n2，然后是其他服务器。2200 ms 和 2230 ms 又有两次写入，后一次不必等前一次。",
     },
   },
   {
     id: "repair",
     actions: figureActions.repair,
     startAt: 2490,
-    title: { en: "Cut, diverge, repair", zh: "隔离、分叉、修复" },
+    title: { en: "Partition and repair", zh: "网络分区与修复" },
     text: {
-      en: "At 2500 ms n1 and the leader n2 are cut off. n2 accepts three more writes, but they stay dashed, because two out of five are not a majority. The others elect n5 in term 3. At 6000 ms the network is back: watch what happens to the dashed entries.",
+      en: "At 2500 ms, n1 and the leader n2 are partitioned from the rest. n2 accepts three more writes, but they stay dashed (uncommitted), because two out of five is not a majority. The others elect n5 in term 3. At 6000 ms the partition heals: watch what happens to the dashed entries.",
       zh: "2500 ms 时，Leader n2 和 n1 被隔离。n2 又接受了三次写入，它们始终是虚线：五台中的两台不是多数派。另一边在任期 3 选出 n5，继续前进。6000 ms 网络恢复：看虚线的条目怎样消失。",
     },
   },
@@ -43,7 +43,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 1890,
     title: { en: "Catch up by snapshot", zh: "用快照追赶" },
     text: {
-      en: "Here servers take a snapshot every 6 entries, and keep two entries before it. n5 crashes at 1900 ms and comes back nine writes later. The entries it needs are gone from every log, so it gets the snapshot first, and then the rest.",
+      en: "Here each server takes a snapshot every 6 entries and keeps the last two in its log. n5 crashes at 1900 ms and comes back nine writes later. The entries it needs are gone from every log, so it gets the snapshot first, then the remaining entries.",
       zh: "这里每 6 条做一次快照，只留它前面的两条。n5 在 1900 ms 崩溃，九次写入之后才回来：它缺少的条目，所有日志里都已经没有了，于是先收到快照，再收到其余的条目。",
     },
   },
