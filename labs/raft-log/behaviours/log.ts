@@ -62,15 +62,15 @@ export function logTests(lab: Builder): void {
     },
     (t) => {
       const { log, terms, show } = logOf(t, [1, 1]);
-      const returned = [
-        log.maybeAppend({ index: 3, term: 1 }, entries([1], 4)),
-        log.maybeAppend({ index: 2, term: 2 }, entries([2], 3)),
-      ];
+      const returned = {
+        "index 3, term 1": log.maybeAppend({ index: 3, term: 1 }, entries([1], 4)),
+        "index 2, term 2": log.maybeAppend({ index: 2, term: 2 }, entries([2], 3)),
+      };
       show();
       t.expect(returned, {
         en: "The log has terms 1, 1. maybeAppend() should return undefined when prev is not in the log. Results by prev",
         zh: "日志任期为 1、1。日志里没有 prev 时，maybeAppend() 应返回 undefined。各个 prev 的结果",
-      }).toEqual([undefined, undefined]);
+      }).toEqual({ "index 3, term 1": undefined, "index 2, term 2": undefined });
       t.expect(terms(), {
         en: "Rejected entries should not change the log. Terms in the log",
         zh: "被拒绝的条目不应改变日志。日志中的任期",

@@ -172,14 +172,21 @@ export function progressTests(lab: Builder): void {
     },
     (t) => {
       const { committedIndex } = t.student.commit;
-      const cases = [[5], [5, 7], [9, 7, 8], [0, 0, 12], [4, 100, 5, 3, 10], [20, 3, 10, 9]];
-      t.expect(
-        cases.map((matches) => committedIndex(matches)),
-        {
-          en: "committedIndex() should return the largest index that a majority has reached. Results by input",
-          zh: "committedIndex() 应返回多数派都已达到的最大索引。各输入的结果",
-        },
-      ).toEqual([5, 5, 8, 0, 5, 9]);
+      const cases: [number[], number][] = [
+        [[5], 5],
+        [[5, 7], 5],
+        [[9, 7, 8], 8],
+        [[0, 0, 12], 0],
+        [[4, 100, 5, 3, 10], 5],
+        [[20, 3, 10, 9], 9],
+      ];
+      for (const [matches, expected] of cases) {
+        const call = `committedIndex([${matches.join(", ")}])`;
+        t.expect(committedIndex(matches), {
+          en: `${call} should return the largest index that a majority has reached`,
+          zh: `${call} 应返回多数派都已达到的最大索引`,
+        }).toBe(expected);
+      }
     },
   );
 
