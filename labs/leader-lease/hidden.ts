@@ -6,12 +6,12 @@ import type { Modules } from "./behaviours/student";
 export default suite<Modules>((lab) => {
   lab.group(
     "cluster",
-    { en: "Stage 6: a component that runs several times", zh: "阶段 6：运行多个副本的组件" },
+    { en: "Stage 6: run a replicated component", zh: "阶段 6：运行多个副本的组件" },
     () => {
       lab.test(
         "hidden.restless",
         {
-          en: "Candidates that fail, are cut off and are stopped: never two leaders, and one in the end",
+          en: "Under crashes, partitions and shutdowns there is at most one leader, and eventually exactly one",
           zh: "候选者崩溃、断网、被叫停：绝不会有两个 Leader，最后总有一个",
         },
         (t) => schedules(t, 8, true),

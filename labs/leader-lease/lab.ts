@@ -2,13 +2,13 @@ import { defineLab } from "@/lib/contract/lab";
 
 export default defineLab({
   id: "leader-lease",
-  title: { en: "Elect one controller manager of three", zh: "三个控制器管理器，只有一个在工作" },
+  title: { en: "Elect one of three controller managers", zh: "三个控制器管理器，只有一个在工作" },
   summary: {
-    en: "client-go's leader election over a Lease object: several copies of a component run, one works, and another takes over when it fails. You also write the rules that tell how many etcd members may fail.",
+    en: "Build client-go's leader election on a Lease object: a component runs several replicas, one is active, and another takes over when it fails. You also write the rules for how many etcd members can fail.",
     zh: "client-go 基于 Lease 对象的选主：一个组件运行多个副本，只有一个工作，它出了故障，由另一个接替。你还会写出 etcd 最多能坏几个成员的规则。",
   },
   built: {
-    en: "You have built the election that kube-controller-manager, kube-scheduler and most operators take part in, and you know how long a cluster has no leader when one fails.",
+    en: "You have built the leader election that kube-controller-manager, kube-scheduler and most operators use, and you know how long a failover takes.",
     zh: "你实现了 kube-controller-manager、kube-scheduler 和大多数 Operator 使用的选主，也知道了 Leader 出故障之后，集群会有多久没有 Leader。",
   },
   stages: { quorum: 10, lock: 10, acquire: 25, lead: 25, release: 12, cluster: 12, versions: 20 },

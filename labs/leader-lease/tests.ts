@@ -11,32 +11,30 @@ import { tryTests } from "./behaviours/tries";
 import { versionTests } from "./behaviours/versions";
 
 export default suite<Modules>((lab) => {
-  lab.group(
-    "quorum",
-    { en: "Stage 1: why three and not four", zh: "阶段 1：为什么是三个，不是四个" },
-    () => quorumTests(lab),
+  lab.group("quorum", { en: "Stage 1: etcd quorum", zh: "阶段 1：etcd 的多数派" }, () =>
+    quorumTests(lab),
   );
-  lab.group("lock", { en: "Stage 2: a lock made of an object", zh: "阶段 2：用对象做锁" }, () =>
+  lab.group("lock", { en: "Stage 2: a Lease as a lock", zh: "阶段 2：用 Lease 做锁" }, () =>
     lockTests(lab),
   );
-  lab.group("acquire", { en: "Stage 3: one try", zh: "阶段 3：一次尝试" }, () => {
-    acquireTests(lab);
-    tryTests(lab);
-  });
   lab.group(
-    "lead",
-    { en: "Stage 4: leading, and losing it", zh: "阶段 4：获得与失去领导权" },
+    "acquire",
+    { en: "Stage 3: acquire or renew the lease", zh: "阶段 3：获取或续约" },
     () => {
-      leadTests(lab);
-      runTests(lab);
+      acquireTests(lab);
+      tryTests(lab);
     },
   );
-  lab.group("release", { en: "Stage 5: giving it back", zh: "阶段 5：主动交还" }, () =>
+  lab.group("lead", { en: "Stage 4: the election loop", zh: "阶段 4：选主循环" }, () => {
+    leadTests(lab);
+    runTests(lab);
+  });
+  lab.group("release", { en: "Stage 5: release the lease", zh: "阶段 5：主动释放 Lease" }, () =>
     releaseTests(lab),
   );
   lab.group(
     "cluster",
-    { en: "Stage 6: a component that runs several times", zh: "阶段 6：运行多个副本的组件" },
+    { en: "Stage 6: run a replicated component", zh: "阶段 6：运行多个副本的组件" },
     () => clusterTests(lab),
   );
   lab.group(

@@ -8,7 +8,7 @@ export function acquireTests(lab: Builder): void {
   lab.test(
     "acquire.first",
     {
-      en: "If there is no lease, the candidate creates one for itself",
+      en: "A candidate creates the lease if there is none",
       zh: "没有 Lease，候选者就为自己创建一个",
     },
     async (t) => {
@@ -16,30 +16,37 @@ export function acquireTests(lab: Builder): void {
       const cm1 = scene.candidate("cm-1");
       const outcome = await cm1.tries();
       const { acquireTime, renewTime, ...rest } = scene.lease;
-      t.expect([outcome, rest, acquireTime !== undefined && acquireTime === renewTime], {
-        en: "cm-1's try, the lease after it, and whether it has an acquireTime and the same renewTime",
-        zh: "cm-1 尝试的结果、之后的 Lease，以及它是否有 acquireTime 和与之相同的 renewTime",
-      }).toEqual([
-        "has it",
-        { holderIdentity: "cm-1", leaseDurationSeconds: 15, leaseTransitions: 0 },
-        true,
-      ]);
+      t.expect(
+        {
+          result: outcome,
+          lease: rest,
+          times: acquireTime !== undefined && acquireTime === renewTime,
+        },
+        {
+          en: "There was no lease, so cm-1 should create one, with equal acquireTime and renewTime",
+          zh: "Lease 不存在，cm-1 应当创建它，且 acquireTime 与 renewTime 相同",
+        },
+      ).toEqual({
+        result: "has it",
+        lease: { holderIdentity: "cm-1", leaseDurationSeconds: 15, leaseTransitions: 0 },
+        times: true,
+      });
     },
   );
 
   lab.test(
     "acquire.held",
     {
-      en: "A lease that another candidate has just renewed is left alone",
-      zh: "别人刚续约过的 Lease，不去动它",
+      en: "A candidate does not take a lease that another has just renewed",
+      zh: "不抢占别人刚续约的 Lease",
     },
     async (t) => {
       const scene = new Scene(t);
       await scene.writes({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
       const cm1 = scene.candidate("cm-1");
       t.expect([await cm1.tries(), cm1.elector.getLeader(), ...scene.requests()], {
-        en: "cm-2 holds the lease. cm-1's try, the leader that it knows of after that, and its requests",
-        zh: "Lease 属于 cm-2。cm-1 尝试的结果、此后它所知道的 Leader，以及它发出的请求",
+        en: "cm-2 holds the lease, so cm-1 should only read it and note the leader. Result, getLeader(), and requests",
+        zh: "Lease 属于 cm-2，cm-1 只应读取它并记下 Leader。尝试结果、getLeader() 和发出的请求",
       }).toEqual(["does not have it", "cm-2", "get"]);
     },
   );
@@ -47,8 +54,8 @@ export function acquireTests(lab: Builder): void {
   lab.test(
     "acquire.free",
     {
-      en: "A lease without a holder is taken at once",
-      zh: "没有持有者的 Lease，立刻拿下",
+      en: "A lease with no holder is acquired immediately",
+      zh: "没有持有者的 Lease 可以立即获取",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -56,17 +63,20 @@ export function acquireTests(lab: Builder): void {
       const cm1 = scene.candidate("cm-1");
       const outcome = await cm1.tries();
       const { holderIdentity, leaseTransitions } = scene.lease;
-      t.expect([outcome, { holderIdentity, leaseTransitions }], {
-        en: "The last leader has given the lease back. cm-1's try, and the lease after it: leaseTransitions counts how often the leader has changed",
-        zh: "上一个 Leader 已经交还 Lease。cm-1 尝试的结果和之后的 Lease：leaseTransitions 记录 Leader 换过几次",
-      }).toEqual(["has it", { holderIdentity: "cm-1", leaseTransitions: 5 }]);
+      t.expect(
+        { result: outcome, lease: { holderIdentity, leaseTransitions } },
+        {
+          en: "The previous leader released the lease. cm-1 should acquire it and increment leaseTransitions",
+          zh: "上一个 Leader 已释放 Lease。cm-1 应获取它，并把 leaseTransitions 加一",
+        },
+      ).toEqual({ result: "has it", lease: { holderIdentity: "cm-1", leaseTransitions: 5 } });
     },
   );
 
   lab.test(
     "acquire.expired",
     {
-      en: "A lease that nobody renews is taken over when its time is up",
+      en: "An expired lease is taken over",
       zh: "没人续约的 Lease，到期后被接管",
     },
     async (t) => {
@@ -80,8 +90,8 @@ export function acquireTests(lab: Builder): void {
       outcomes.push(`after 15.5 s: ${await cm1.tries()}`);
       const { holderIdentity, leaseTransitions } = scene.lease;
       t.expect([...outcomes, `${holderIdentity}, ${leaseTransitions} transitions`], {
-        en: "cm-2 held the lease for 15 s and has crashed. cm-1 tries three times",
-        zh: "cm-2 持有 Lease，期限 15 s，然后崩溃了。cm-1 尝试三次",
+        en: "cm-2 crashed while holding a 15 s lease. cm-1 should acquire it only after seeing no change for 15 s. Three attempts, then the lease",
+        zh: "cm-2 持有期限为 15 s 的 Lease 时崩溃了。cm-1 应在 15 s 没看到变化之后才获取它。三次尝试的结果和最终的 Lease",
       }).toEqual([
         "at first: does not have it",
         "after 14.5 s: does not have it",
@@ -107,8 +117,8 @@ export function acquireTests(lab: Builder): void {
         await scene.advance(10_000);
       }
       t.expect(outcomes, {
-        en: "cm-2 renews its lease every 10 s, and cm-1 tries after each renewal. Remember when you last saw the lease change",
-        zh: "cm-2 每 10 s 续约一次，cm-1 在每次续约之后尝试。要记住上次看到 Lease 变化是什么时候",
+        en: "cm-2 renewed its lease every 10 s, so cm-1 should never acquire it. Update observedTime whenever the lease changes. cm-1's attempts",
+        zh: "cm-2 每 10 s 续约一次，cm-1 不应获取到 Lease。每次看到 Lease 变化，都要更新 observedTime。cm-1 各次尝试的结果",
       }).toEqual(Array.from({ length: 5 }, () => "does not have it"));
     },
   );
@@ -116,8 +126,8 @@ export function acquireTests(lab: Builder): void {
   lab.test(
     "acquire.clocks",
     {
-      en: "The clocks of two machines may differ by an hour",
-      zh: "两台机器的时钟可以相差一小时",
+      en: "Election works when clocks differ by an hour",
+      zh: "时钟相差一小时也不影响选主",
     },
     async (t) => {
       for (const [ahead, words] of [
@@ -129,10 +139,13 @@ export function acquireTests(lab: Builder): void {
         const cm1 = scene.candidate("cm-1", { clock: { ahead } });
         const first = await cm1.tries();
         await scene.advance(16_000);
-        t.expect([first, await cm1.tries()], {
-          en: `cm-1's clock is ${words.en}. cm-2 has just renewed the lease: cm-1's first try, and one 16 s later. renewTime was written by another clock, so do not compare it with yours`,
-          zh: `cm-1 的时钟${words.zh}。cm-2 刚刚续约：cm-1 的第一次尝试，以及 16 s 之后的尝试。renewTime 是别人的时钟写下的，不要拿来和自己的时钟比较`,
-        }).toEqual(["does not have it", "has it"]);
+        t.expect(
+          { "at first": first, "after 16 s": await cm1.tries() },
+          {
+            en: `cm-1's clock is ${words.en}, and cm-2 has just renewed the lease. cm-1 should acquire it only after waiting by its own clock. Do not compare renewTime with the local time`,
+            zh: `cm-1 的时钟${words.zh}，cm-2 刚刚续约。cm-1 应按自己的时钟等满期限再获取，不要拿 renewTime 与本地时间比较`,
+          },
+        ).toEqual({ "at first": "does not have it", "after 16 s": "has it" });
       }
     },
   );
@@ -140,7 +153,7 @@ export function acquireTests(lab: Builder): void {
   lab.test(
     "acquire.duration",
     {
-      en: "The lease itself says how long it is valid",
+      en: "Expiry uses the duration in the lease, not the candidate's own setting",
       zh: "Lease 的有效期以 Lease 里写的为准",
     },
     async (t) => {
@@ -151,10 +164,13 @@ export function acquireTests(lab: Builder): void {
       await scene.advance(30_000);
       const after30 = await cm1.tries();
       await scene.advance(31_000);
-      t.expect([after30, await cm1.tries()], {
-        en: "cm-2 is set to 60 s, cm-1 to 15 s. cm-2 has stopped renewing: cm-1's tries after 30 s and after 61 s",
-        zh: "cm-2 设置的是 60 s，cm-1 是 15 s。cm-2 不再续约：cm-1 在 30 s 和 61 s 之后的尝试",
-      }).toEqual(["does not have it", "has it"]);
+      t.expect(
+        { "after 30 s": after30, "after 61 s": await cm1.tries() },
+        {
+          en: "cm-2 stopped renewing its 60 s lease. cm-1 should wait the full 60 s, even though its own leaseDuration is 15 s",
+          zh: "cm-2 不再为期限 60 s 的 Lease 续约。尽管 cm-1 自己的 leaseDuration 是 15 s，它也应等满 60 s",
+        },
+      ).toEqual({ "after 30 s": "does not have it", "after 61 s": "has it" });
     },
   );
 
@@ -173,22 +189,25 @@ export function acquireTests(lab: Builder): void {
       const outcome = await cm1.tries();
       const after = scene.lease;
       t.expect(
-        [
-          outcome,
-          { ...after, renewTime: after.renewTime === before.renewTime ? "the same" : "newer" },
-        ],
         {
-          en: "cm-1 has the lease and tries again after 2 s. The result, and the lease: acquireTime and leaseTransitions stay the same",
-          zh: "cm-1 已经持有 Lease，2 s 后再次尝试。结果和 Lease 的内容：从何时起领导、换过几次，都保持不变",
+          result: outcome,
+          lease: {
+            ...after,
+            renewTime: after.renewTime === before.renewTime ? "the same" : "newer",
+          },
         },
-      ).toEqual(["has it", { ...before, renewTime: "newer" }]);
+        {
+          en: "cm-1 renewed its lease after 2 s. Only renewTime should change",
+          zh: "cm-1 在 2 s 后续约，只有 renewTime 应当改变",
+        },
+      ).toEqual({ result: "has it", lease: { ...before, renewTime: "newer" } });
     },
   );
 
   lab.test(
     "acquire.race",
     {
-      en: "If two want an expired lease at the same moment, one gets it",
+      en: "When two candidates race for an expired lease, only one wins",
       zh: "两个候选者同时争抢到期的 Lease，只有一个得手",
     },
     async (t) => {
@@ -203,8 +222,8 @@ export function acquireTests(lab: Builder): void {
       await scene.advance(16_000);
       const outcomes = await bothTry();
       t.expect(outcomes.filter((has) => has).length, {
-        en: "cm-0's lease has run out. cm-1 and cm-2 both read that, and both write. How many of them believe that they have the lease",
-        zh: "cm-0 的 Lease 到期了。cm-1 和 cm-2 都读到了，也都去写。认为自己拿到 Lease 的个数",
+        en: "cm-1 and cm-2 both read an expired lease and tried to update it. Exactly one should succeed. Number of successes",
+        zh: "cm-1 和 cm-2 都读到 Lease 已到期，并都尝试更新。应当恰好有一个成功。成功的个数",
       }).toBe(1);
     },
   );
@@ -212,8 +231,8 @@ export function acquireTests(lab: Builder): void {
   lab.test(
     "acquire.errors",
     {
-      en: "An error of the API server means no, and the candidate tries again later",
-      zh: "API Server 报错，就算没拿到，以后再试",
+      en: "An API server error makes the attempt return false",
+      zh: "API Server 报错时，这次尝试返回 false",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -224,8 +243,8 @@ export function acquireTests(lab: Builder): void {
       faults.next({ verb: "create" }, newServiceUnavailable("etcd has no leader"));
       outcomes.push(await cm1.tries(), await cm1.tries());
       t.expect(outcomes, {
-        en: "The server refuses the first get and the first create with 503. Three tries: an error must not leave tryAcquireOrRenew, and only a lease that was written is cm-1's",
-        zh: "服务端对第一次 get 和第一次 create 返回 503。三次尝试的结果：错误不能从 tryAcquireOrRenew 里抛出来，写成功了才算拿到",
+        en: "The first get and the first create failed with 503. tryAcquireOrRenew should not throw, and should succeed only when its write does. Three attempts",
+        zh: "第一次 get 和第一次 create 都返回了 503。tryAcquireOrRenew 不应抛出错误，写入成功才算获取成功。三次尝试的结果",
       }).toEqual(["does not have it", "does not have it", "has it"]);
     },
   );
@@ -245,8 +264,8 @@ export function acquireTests(lab: Builder): void {
         await cm1.tries();
       }
       t.expect(scene.requests(), {
-        en: "cm-1's requests for its first try and two renewals. It knows the lease, since it has written it last, so it need not read it again",
-        zh: "cm-1 第一次尝试和两次续约发出的请求。Lease 是它自己最后写的，内容它都知道，不必再读",
+        en: "cm-1 acquired the lease and renewed it twice. A renewal should need only an update, with no get. Requests",
+        zh: "cm-1 获取 Lease 后续约了两次。续约应只发一个 update，不需要 get。发出的请求",
       }).toEqual(["get", "create", "update", "update"]);
     },
   );
@@ -254,7 +273,7 @@ export function acquireTests(lab: Builder): void {
   lab.test(
     "acquire.outrun",
     {
-      en: "If that fails, the holder reads the lease, and may find that it has lost it",
+      en: "If a direct update fails, the holder rereads the lease to see whether it still holds it",
       zh: "续约失败就重新读取：Lease 可能还是自己的，也可能已经丢了",
     },
     async (t) => {
@@ -267,8 +286,8 @@ export function acquireTests(lab: Builder): void {
       await scene.writes({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
       outcomes.push(await cm1.tries(), `leader: ${cm1.elector.getLeader()}`);
       t.expect(outcomes, {
-        en: "First, a user only adds a label to the Lease: cm-1's renewal gets a conflict, and the lease is still its own. Then cm-2 has taken the lease. cm-1's tries, with the requests of the first",
-        zh: "第一次只是有人给 Lease 对象加了标签：cm-1 的续约遇到冲突，但 Lease 还是它的。第二次 Lease 已被 cm-2 拿走。cm-1 两次尝试的结果，以及第一次发出的请求",
+        en: "A user labeled the Lease, so cm-1's renewal hit a conflict; it should reread and renew. Then cm-2 took the lease, so the next attempt should fail. First result, its requests, and second result",
+        zh: "有人给 Lease 加了标签，cm-1 续约时遇到冲突，应重新读取后再续约。随后 cm-2 拿走了 Lease，下一次尝试应当失败。第一次的结果、它发出的请求和第二次的结果",
       }).toEqual(["has it", "update", "get", "update", "does not have it", "leader: cm-2"]);
     },
   );

@@ -15,8 +15,8 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.times",
     {
-      en: "Settings that cannot work are refused",
-      zh: "行不通的设置会被拒绝",
+      en: "Invalid settings are rejected",
+      zh: "不合法的设置会被拒绝",
     },
     (t) => {
       const made = (change: object) => {
@@ -37,8 +37,8 @@ export function clusterTests(lab: Builder): void {
           "no identity": made({ lock: { ...configOf(t).lock, identity: "" } }),
         },
         {
-          en: "What new LeaderElector() does with these settings. A leader must have stopped before its lease runs out, must have time for a second try, and needs a name of its own",
-          zh: "new LeaderElector() 对这些设置的反应。Leader 必须在 Lease 到期之前停下，必须有时间再试一次，还要有自己的名字",
+          en: "new LeaderElector() should reject invalid settings. A leader must stop before its lease expires, have time to retry, and have an identity. Results by setting",
+          zh: "new LeaderElector() 应拒绝不合法的设置：Leader 必须在 Lease 到期前停下，必须有时间重试，还必须有名字。各种设置的结果",
         },
       ).toEqual({
         "15 s, 10 s, 2 s": "accepted",
@@ -63,8 +63,8 @@ export function clusterTests(lab: Builder): void {
         }
         const times = JSON.stringify({ ...defaultTimes, ...change });
         t.expect(outcome, {
-          en: `What validateTimes does with ${times}`,
-          zh: `validateTimes 对 ${times} 的反应`,
+          en: `validateTimes gave the wrong result for ${times}`,
+          zh: `validateTimes 对 ${times} 的判断有误`,
         }).toBe(expected);
       }
     },
@@ -73,8 +73,8 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.health",
     {
-      en: "A leader that hangs reports that it is not healthy",
-      zh: "卡住的 Leader 报告自己不健康",
+      en: "A stuck leader fails its health check",
+      zh: "卡住的 Leader 通不过健康检查",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -95,8 +95,8 @@ export function clusterTests(lab: Builder): void {
       t.expect(
         { "cm-1 after 34 s": after34, "cm-1 after 36 s": health(cm1), "cm-2": health(cm2) },
         {
-          en: "cm-1 has the lease and then hangs, cm-2 waits. check(20_000) allows 20 s beyond the 15 s of the lease. On this answer the kubelet restarts the process",
-          zh: "cm-1 拿到 Lease 之后卡住了，cm-2 在等待。check(20_000) 在 Lease 的 15 s 之外再宽限 20 s。kubelet 会根据这个结果重启进程",
+          en: "cm-1 acquired a 15 s lease and then hung, while cm-2 waited. check(20_000) should fail only for cm-1, and only after 35 s",
+          zh: "cm-1 获取期限为 15 s 的 Lease 后卡住了，cm-2 在等待。check(20_000) 只应对 cm-1 报错，而且要在 35 s 之后",
         },
       ).toEqual({
         "cm-1 after 34 s": "healthy",
@@ -116,8 +116,8 @@ export function clusterTests(lab: Builder): void {
           outcome = "not healthy";
         }
         t.expect(outcome, {
-          en: `leaseDuration is 12 s, and the last renewal was at 5000 ms. check(500) at ${ms} ms`,
-          zh: `leaseDuration 是 12 s，最后一次续约在 5000 ms。${ms} ms 时 check(500) 的结果`,
+          en: `leaseDuration is 12 s, and the last renewal was at 5000 ms, so check(500) should throw only after 17,500 ms. Result at ${ms} ms`,
+          zh: `leaseDuration 是 12 s，最后一次续约在 5000 ms，所以 check(500) 应在 17,500 ms 之后才抛出错误。${ms} ms 时的结果`,
         }).toBe(ms === 17_500 ? "healthy" : "not healthy");
       }
     },
@@ -126,8 +126,8 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.gap",
     {
-      en: "Without a leader nothing is done, and the next one catches up",
-      zh: "没有 Leader 时什么也不会发生，下一个 Leader 会补上",
+      en: "Work pauses while there is no leader, and the next leader catches up",
+      zh: "没有 Leader 时工作暂停，由下一个 Leader 补上",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -150,8 +150,8 @@ export function clusterTests(lab: Builder): void {
       await scene.advance(5_000);
       counts.push(`${scene.election.leaders().join(" and ")} leads: ${pods()} pods`);
       t.expect(counts, {
-        en: "The leader's work is to keep a ReplicaSet's pods. It is scaled from 2 to 5 while nobody leads: the API server takes the change, but no pod is created until there is a new leader",
-        zh: "Leader 的工作是维持一个 ReplicaSet 的 Pod 数。没有 Leader 时，它从 2 扩到 5：API Server 接受了修改，但要等新 Leader 上任才会创建 Pod",
+        en: "The leader manages a ReplicaSet, which was scaled from 2 to 5 while there was no leader. The new pods should appear only once a new leader is elected",
+        zh: "Leader 负责维持一个 ReplicaSet。没有 Leader 时，它从 2 扩容到 5。新的 Pod 应等新 Leader 上任后才创建",
       }).toEqual(["cm-1 leads: 2 pods", "nobody leads: 2 pods", "cm-2 leads: 5 pods"]);
     },
   );
@@ -159,8 +159,8 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.work-ends",
     {
-      en: "When the leader is stopped, its work ends first, then the lease is given back",
-      zh: "Leader 被叫停时，先结束工作，再交还 Lease",
+      en: "A stopped leader finishes its work before releasing the lease",
+      zh: "Leader 停止时，先结束工作，再释放 Lease",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -181,8 +181,8 @@ export function clusterTests(lab: Builder): void {
         seen.push(`the work ${work}, holder "${scene.lease.holderIdentity}"`);
       }
       t.expect(seen, {
-        en: "The work takes 3 s to wind down. The state 2.5 s and 3.5 s after elector.stop()",
-        zh: "收到停止信号之后，工作还需要 3 s 才结束。elector.stop() 之后 2.5 s 和 3.5 s 的情况",
+        en: "The work takes 3 s to shut down, and cm-1 should hold the lease until then. State 2.5 s and 3.5 s after elector.stop()",
+        zh: "工作需要 3 s 才能结束，在此之前 cm-1 应一直持有 Lease。elector.stop() 之后 2.5 s 和 3.5 s 的状态",
       }).toEqual(['the work is running, holder "cm-1"', 'the work has ended, holder ""']);
     },
   );
@@ -218,8 +218,8 @@ export function clusterTests(lab: Builder): void {
         t.expect(
           { work, hasEnded: solo.events.length > 0 },
           {
-            en: `${en}. What happened to the work of electorFor, and whether run() resolved`,
-            zh: `${zh}。electorFor 的工作经历了什么，以及 run() 是否结束`,
+            en: `${en}. The work should run only while the candidate leads, and run() should resolve`,
+            zh: `${zh}。工作只应在担任 Leader 期间运行，并且 run() 应当结束`,
           },
         ).toEqual({ work: [...expected], hasEnded: true });
       }
@@ -229,7 +229,7 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.schedules",
     {
-      en: "Whatever fails, two never lead at once, and in the end one leads",
+      en: "Under random faults there is at most one leader, and eventually exactly one",
       zh: "无论出什么故障，绝不会同时有两个 Leader，最后总有一个",
     },
     (t) => schedules(t, 5),
@@ -276,15 +276,15 @@ async function play(
     if (two === undefined) throw error;
     return t.fail(
       {
-        en: "Two candidates do the work of a leader at the same time. Between its last renewal and its end, a leader has at most retryPeriod and renewDeadline; the others wait for leaseDuration",
-        zh: "两个候选者同时在做 Leader 的工作。从最后一次续约到停下，Leader 最多只有 retryPeriod 加 renewDeadline；其他候选者要等满 leaseDuration",
+        en: "Two candidates are acting as leader at the same time. A leader must stop within retryPeriod + renewDeadline of its last renewal, and the others must wait the full leaseDuration",
+        zh: "两个候选者同时在做 Leader 的工作。Leader 必须在最后一次续约后的 retryPeriod + renewDeadline 之内停下，其他候选者必须等满 leaseDuration",
       },
       { actual: two },
     );
   });
   t.expect(outcome.kind === "limit" ? "no rest" : `${election.leaders().length} leads`, {
-    en: "Who leads 40 s after the last fault",
-    zh: "最后一个故障过去 40 s 之后的 Leader 数",
+    en: "There should be exactly one leader 40 s after the last fault",
+    zh: "最后一个故障过去 40 s 之后，应当恰好有一个 Leader",
   }).toBe("1 leads");
 }
 

@@ -8,7 +8,7 @@ export function leadTests(lab: Builder): void {
   lab.test(
     "lead.starts",
     {
-      en: "Once it has the lease, the candidate starts its work",
+      en: "A candidate starts its work once it acquires the lease",
       zh: "拿到 Lease，候选者就开始工作",
     },
     async (t) => {
@@ -18,8 +18,8 @@ export function leadTests(lab: Builder): void {
       t.expect(
         scene.election.deeds.map(({ name, what }) => `${name} ${what}`),
         {
-          en: "Work that cm-1 started in its first second. run() tries at once, and then calls onStartedLeading",
-          zh: "cm-1 在第一秒里开始的工作。run() 应当立刻尝试，成功后调用 onStartedLeading",
+          en: "run() should try to acquire the lease immediately, then call onStartedLeading. Events in the first second",
+          zh: "run() 应立即尝试获取 Lease，成功后调用 onStartedLeading。第一秒内的事件",
         },
       ).toEqual(["cm-1 starts"]);
     },
@@ -39,20 +39,23 @@ export function leadTests(lab: Builder): void {
       await scene.advance(60_500);
       const renewals = scene.requests(from).length;
       t.expect(
-        [scene.election.leaders(), renewals >= 28 && renewals <= 31 ? "about 30" : renewals],
         {
-          en: "Who leads after a minute, and how many requests cm-1 has sent in it. Wait for retryPeriod after each renewal",
-          zh: "一分钟之后的 Leader，以及这一分钟里 cm-1 发出的请求数。每次续约之后，等待 retryPeriod",
+          leaders: scene.election.leaders(),
+          requests: renewals >= 28 && renewals <= 31 ? "about 30" : renewals,
         },
-      ).toEqual([["cm-1"], "about 30"]);
+        {
+          en: "cm-1 ran for a minute. It should still be the leader, having renewed once every retryPeriod (2 s)",
+          zh: "cm-1 运行了一分钟。它应当仍是 Leader，并且每隔 retryPeriod（2 s）续约一次",
+        },
+      ).toEqual({ leaders: ["cm-1"], requests: "about 30" });
     },
   );
 
   lab.test(
     "lead.waits",
     {
-      en: "A waiting candidate asks at random intervals of 2 to 4.4 s",
-      zh: "等待中的候选者每隔 2 到 4.4 s 问一次，间隔是随机的",
+      en: "A waiting candidate retries at random intervals of 2 to 4.4 s",
+      zh: "等待中的候选者随机间隔 2～4.4 s 重试一次",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -65,10 +68,13 @@ export function leadTests(lab: Builder): void {
         gaps.push(seconds(await scene.until(() => scene.requests().length > from, 10_000)));
       }
       const odd = gaps.filter((gap) => gap < 1.9 || gap > 4.5);
-      t.expect([odd, new Set(gaps).size > 3 ? "random" : "always the same"], {
-        en: "cm-0 leads, cm-1 waits. Pauses between its requests that are shorter than 2 s or longer than 4.4 s, and whether they differ: retryPeriod, and up to jitterFactor times as much on top",
-        zh: "cm-0 是 Leader，cm-1 在等待。它的请求间隔中短于 2 s 或长于 4.4 s 的，以及间隔是否各不相同：retryPeriod，再随机加上最多 jitterFactor 倍",
-      }).toEqual([[], "random"]);
+      t.expect(
+        { outOfRange: odd, intervals: new Set(gaps).size > 3 ? "random" : "always the same" },
+        {
+          en: "While cm-0 leads, cm-1 should wait a random 2 to 4.4 s between attempts: retryPeriod plus jitter",
+          zh: "cm-0 担任 Leader 期间，cm-1 每两次尝试之间应随机等待 2～4.4 s，即 retryPeriod 加上抖动",
+        },
+      ).toEqual({ outOfRange: [], intervals: "random" });
     },
   );
 
@@ -89,22 +95,22 @@ export function leadTests(lab: Builder): void {
         cm1.crash();
         const gap = await scene.until(() => scene.election.leaders().length > 0);
         t.expect(
-          [
-            scene.election.leaders(),
-            gap < 14_900 ? "too early" : gap > 24_000 ? "too late" : "in time",
-          ],
           {
-            en: `cm-1 has renewed its lease and crashed. Who leads ${seconds(gap)} s later, and whether that is in time: not before the 15 s of the lease are over, and at most two pauses of 4.4 s after that`,
-            zh: `cm-1 续约之后崩溃了。${seconds(gap)} s 后的 Leader，以及这是否及时：不早于 Lease 的 15 s，此后最多再等两个 4.4 s 的间隔`,
+            leaders: scene.election.leaders(),
+            timing: gap < 14_900 ? "too early" : gap > 24_000 ? "too late" : "in time",
           },
-        ).toEqual([["cm-2"], "in time"]);
+          {
+            en: `cm-1 renewed its lease and crashed. cm-2 should take over after the 15 s lease expires, and within two more retry intervals of 4.4 s. State after ${seconds(gap)} s`,
+            zh: `cm-1 续约后崩溃。cm-2 应在 15 s 的期限过后接管，且最多再等两个 4.4 s 的重试间隔。${seconds(gap)} s 后的状态`,
+          },
+        ).toEqual({ leaders: ["cm-2"], timing: "in time" });
       }),
   );
 
   lab.test(
     "lead.hiccup",
     {
-      en: "A leader survives renewals that fail",
+      en: "A leader survives a few failed renewals",
       zh: "几次续约失败，Leader 不变",
     },
     async (t) => {
@@ -119,8 +125,8 @@ export function leadTests(lab: Builder): void {
       t.expect(
         scene.election.deeds.map(({ name, what }) => `${name} ${what}`),
         {
-          en: "The API server refused the next four updates with 503. All that the candidates have started and stopped until 30 s later. A failed renewal is no reason to stop: try again every retryPeriod, until renewDeadline",
-          zh: "API Server 对接下来的四次更新返回 503。到 30 s 之后，候选者开始和停止过的工作。一次续约失败不必停下：每隔 retryPeriod 再试，直到 renewDeadline",
+          en: "Four updates in a row failed with 503. cm-1 should stay the leader, retrying every retryPeriod until renewDeadline. Events over the next 30 s",
+          zh: "连续四次更新都返回 503。cm-1 应继续担任 Leader，在 renewDeadline 之内每隔 retryPeriod 重试。此后 30 s 内的事件",
         },
       ).toEqual(["cm-1 starts"]);
     },
@@ -129,7 +135,7 @@ export function leadTests(lab: Builder): void {
   lab.test(
     "lead.gives-up",
     {
-      en: "A leader that cannot renew its lease stops before others may take it",
+      en: "A leader that cannot renew steps down before others can take over",
       zh: "续不了约的 Leader，要赶在别人接管之前停下",
     },
     async (t) => {
@@ -149,8 +155,8 @@ export function leadTests(lab: Builder): void {
       const when =
         after < 9_500 ? "too early" : after <= 12_500 ? "in time" : `after ${seconds(after)} s`;
       t.expect(when, {
-        en: "cm-1 has renewed its lease. Then two requests are refused, and after that cm-1 is cut off. When it stops its work: 15 s after the renewal others may lead. It has renewDeadline, 10 s, from its next try on. A request may hang for 5 s, so do not wait for its answer beyond the deadline",
-        zh: "cm-1 续约之后，先是两个请求被拒绝，接着断网。它停止工作的时间：续约 15 s 后，别人就可能成为 Leader。从下一次尝试算起，它有 renewDeadline 即 10 s。一个请求可能卡住 5 s，所以过了期限就不要再等响应",
+        en: "After a renewal, two of cm-1's requests failed and then it lost its network. It should stop within renewDeadline (10 s) of its first failed attempt, before the 15 s lease expires. Do not wait past the deadline for a hanging request",
+        zh: "cm-1 续约之后，先有两个请求失败，接着断网。它应在第一次失败后的 renewDeadline（10 s）之内停止工作，赶在 15 s 的期限之前。即使请求卡住，也不要等过这个时限",
       }).toBe("in time");
     },
   );
@@ -158,8 +164,8 @@ export function leadTests(lab: Builder): void {
   lab.test(
     "lead.ends",
     {
-      en: "run ends when the lease is lost, or when it is stopped",
-      zh: "丢了 Lease，或者被叫停，run 就结束",
+      en: "run resolves when the lease is lost or stop is called",
+      zh: "失去 Lease 或调用 stop 后，run 结束",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -172,17 +178,20 @@ export function leadTests(lab: Builder): void {
       const stopped = [...scene.election.ended];
       scene.sim.partition(["cm-1"], ["apiserver"]);
       await scene.advance(20_000);
-      t.expect([stopped, [...scene.election.ended]], {
-        en: "cm-1 leads, and cm-2 was stopped while it waited: whose run() has resolved 1 s later. Then cm-1 is cut off: whose has after 20 s. A process whose run() has ended exits, and is started again",
-        zh: "cm-1 是 Leader，cm-2 在等待时被叫停：1 s 后，谁的 run() 已经返回。然后 cm-1 断网：20 s 后，谁的 run() 已经返回。run() 结束，进程就退出，再重新启动",
-      }).toEqual([["cm-2"], ["cm-2", "cm-1"]]);
+      t.expect(
+        { "1 s after stop": stopped, "20 s after partition": [...scene.election.ended] },
+        {
+          en: "cm-2 was stopped while waiting, and then the leader cm-1 lost its network. run() should resolve for each. Candidates whose run() has resolved",
+          zh: "cm-2 在等待时被停止，随后 Leader cm-1 断网。两者的 run() 都应结束。run() 已结束的候选者",
+        },
+      ).toEqual({ "1 s after stop": ["cm-2"], "20 s after partition": ["cm-2", "cm-1"] });
     },
   );
 
   lab.test(
     "lead.told",
     {
-      en: "Every candidate is told who leads",
+      en: "onNewLeader tells every candidate who the leader is",
       zh: "每个候选者都会得知谁是 Leader",
     },
     async (t) => {
@@ -196,8 +205,8 @@ export function leadTests(lab: Builder): void {
       await scene.until(() => scene.election.leaders().length > 0);
       await scene.advance(5_000);
       t.expect(heard, {
-        en: "cm-1 leads, and crashes after 10 s. What cm-2 was told by onNewLeader: each leader once",
-        zh: "cm-1 是 Leader，10 s 后崩溃。onNewLeader 告诉 cm-2 的内容：每个 Leader 只说一次",
+        en: "cm-1 led for 10 s and crashed. cm-2's onNewLeader should be called once per leader. Calls",
+        zh: "cm-1 担任 Leader 10 s 后崩溃。每出现一个新 Leader，cm-2 的 onNewLeader 应被调用一次。实际的调用",
       }).toEqual(["cm-1", "cm-2"]);
     },
   );

@@ -7,7 +7,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.get",
     {
-      en: "get returns what the lease says, and rejects if there is none",
+      en: "get returns the lease's spec, and rejects if there is no lease",
       zh: "get 返回 Lease 的内容；没有 Lease 时报错",
     },
     async (t) => {
@@ -15,17 +15,23 @@ export function lockTests(lab: Builder): void {
       const lock = scene.lock("cm-1");
       const missing = await scene.outcome(() => lock.get());
       await scene.put({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
-      t.expect([missing, await scene.outcome(() => lock.get())], {
-        en: "get() before anybody has created the lease, and after cm-2 has",
-        zh: "还没有人创建 Lease 时的 get()，以及 cm-2 创建之后的 get()",
-      }).toEqual(["NotFound", { holderIdentity: "cm-2", leaseDurationSeconds: 15 }]);
+      t.expect(
+        { before: missing, after: await scene.outcome(() => lock.get()) },
+        {
+          en: "get() should reject with NotFound until cm-2 creates the lease, and then return its spec",
+          zh: "cm-2 创建 Lease 之前，get() 应抛出 NotFound；创建之后应返回它的 spec",
+        },
+      ).toEqual({
+        before: "NotFound",
+        after: { holderIdentity: "cm-2", leaseDurationSeconds: 15 },
+      });
     },
   );
 
   lab.test(
     "lock.create",
     {
-      en: "create makes the Lease object, and only the first of two succeeds",
+      en: "When two candidates call create, only the first succeeds",
       zh: "create 创建 Lease 对象；两个候选者同时创建，只有先到的成功",
     },
     async (t) => {
@@ -37,8 +43,8 @@ export function lockTests(lab: Builder): void {
       ];
       const { metadata, spec } = scene.lease ?? {};
       t.expect([...outcomes, { name: metadata?.name, spec }], {
-        en: "cm-1 and cm-2 both found no lease and call create. The two outcomes, and the stored Lease",
-        zh: "cm-1 和 cm-2 都发现没有 Lease，于是都调用 create。两次调用的结果，以及存下来的 Lease",
+        en: "cm-1 and cm-2 both called create, and the second call should fail. Both results, then the stored Lease",
+        zh: "cm-1 和 cm-2 都调用了 create，第二次应当失败。两次调用的结果和存储的 Lease",
       }).toEqual(["done", "AlreadyExists", { name: leaseName, spec: record("cm-1") }]);
     },
   );
@@ -46,7 +52,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.conflict",
     {
-      en: "Two who have read the same lease cannot both write it",
+      en: "When two candidates read the same lease, only one can update it",
       zh: "两个候选者读到同一个 Lease，只有一个能写成功",
     },
     async (t) => {
@@ -60,23 +66,23 @@ export function lockTests(lab: Builder): void {
         await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
       ];
       t.expect([...outcomes, `held by ${scene.lease?.spec?.holderIdentity}`], {
-        en: "Both have read that the lease is cm-0's. Now both write their own name into it. If both succeeded, both would lead. So send the Lease with the resourceVersion that was read",
-        zh: "两个都读到 Lease 属于 cm-0，现在都要把自己的名字写进去。如果都成功，就会有两个 Leader。所以要带上读到的 resourceVersion",
+        en: "cm-1 and cm-2 read the same lease, and each tried to become its holder. The second update should fail with a conflict, so send the resourceVersion that you read. Both results, then the holder",
+        zh: "cm-1 和 cm-2 读到同一个 Lease，都想把自己写成持有者。第二次更新应因冲突失败，所以要带上读到的 resourceVersion。两次更新的结果和最终的持有者",
       }).toEqual(["done", "Conflict", "held by cm-1"]);
       t.expect(await scene.outcome(() => second.update({ holderIdentity: "cm-2" })), {
-        en: "cm-2 repeats its update without reading first",
-        zh: "cm-2 没有重新读取，就再次更新",
+        en: "cm-2 repeated its update without rereading, so it should get another conflict",
+        zh: "cm-2 没有重新读取就再次更新，应当再次冲突",
       }).toBe("Conflict");
       t.expect(
-        [
-          await scene.outcome(() => second.get()),
-          await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
-        ],
         {
-          en: "cm-2 reads the lease again, and then updates it. Each get must ask the server, and keep the new version",
-          zh: "cm-2 重新读取 Lease，然后更新。每次 get 都要请求服务端，并保存新的版本",
+          get: await scene.outcome(() => second.get()),
+          update: await scene.outcome(() => second.update({ holderIdentity: "cm-2" })),
         },
-      ).toEqual([{ holderIdentity: "cm-1" }, "done"]);
+        {
+          en: "cm-2 reread the lease, so its update should succeed. Every get must fetch from the server and remember the new version",
+          zh: "cm-2 重新读取了 Lease，这次更新应当成功。每次 get 都要请求服务端，并保存新的版本",
+        },
+      ).toEqual({ get: { holderIdentity: "cm-1" }, update: "done" });
     },
   );
 
@@ -97,8 +103,8 @@ export function lockTests(lab: Builder): void {
         )),
       ];
       t.expect(outcomes, {
-        en: "create, update and update by the same candidate. Each answer of the server carries the new resourceVersion: the next update needs it",
-        zh: "同一个候选者依次 create、update、update。服务端每次响应都带着新的 resourceVersion，下一次 update 要用它",
+        en: "One candidate called create, update and update. All three should succeed, so remember the resourceVersion from each response",
+        zh: "同一个候选者依次调用 create、update、update，三次都应成功。每次响应中的 resourceVersion 都要保存下来",
       }).toEqual(["done", "done", "done"]);
     },
   );
@@ -106,8 +112,8 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.metadata",
     {
-      en: "An update leaves labels and annotations alone",
-      zh: "更新时不动标签和注解",
+      en: "An update preserves labels and annotations",
+      zh: "更新时保留标签和注解",
     },
     async (t) => {
       const scene = new LockScene(t);
@@ -118,15 +124,15 @@ export function lockTests(lab: Builder): void {
       t.expect(
         { labels: scene.lease?.metadata?.labels, holder: scene.lease?.spec?.holderIdentity },
         {
-          en: "A user has added a label to the Lease. What it looks like after cm-1 has taken it. An update replaces the whole object, so send back what you have read, with a new spec",
-          zh: "有人给 Lease 对象打了标签。cm-1 拿到它之后的样子。更新会替换整个对象，所以把读到的对象换上新的 spec 再发回去",
+          en: "A user labeled the Lease, then cm-1 acquired it. The label should survive. An update replaces the whole object, so send back the object you read with a new spec",
+          zh: "有人给 Lease 打了标签，随后 cm-1 获取了它，标签应当保留。更新会替换整个对象，所以要把读到的对象换上新的 spec 再发回去",
         },
       ).toEqual({ labels: { team: "platform" }, holder: "cm-1" });
       t.expect(
         { annotations: scene.lease?.metadata?.annotations, spec: scene.lease?.spec },
         {
-          en: 'The annotations and the spec after update({ holderIdentity: "cm-1" }). The record replaces the whole spec',
-          zh: 'update({ holderIdentity: "cm-1" }) 之后的注解和 spec。传入的记录会替换整个 spec',
+          en: 'update({ holderIdentity: "cm-1" }) should keep the annotations and replace the whole spec',
+          zh: 'update({ holderIdentity: "cm-1" }) 应保留注解，并替换整个 spec',
         },
       ).toEqual({ annotations: { team: "platform" }, spec: { holderIdentity: "cm-1" } });
     },

@@ -15,8 +15,8 @@ export function quorumTests(lab: Builder): void {
       t.expect(
         sizes.map((size) => t.student.etcd_members.quorum(size)),
         {
-          en: "quorum(1) to quorum(7). Two halves of a cluster that is cut in two must never both have a quorum",
-          zh: "quorum(1) 到 quorum(7)。集群被隔成两半时，绝不能两边都凑得够",
+          en: "A quorum should be more than half of the members, so that two sides of a partition cannot both have one. quorum(1) to quorum(7)",
+          zh: "多数派应超过半数，这样网络分区的两侧就不可能同时构成多数派。quorum(1) 到 quorum(7) 的结果",
         },
       ).toEqual([1, 2, 2, 3, 3, 4, 4]);
     },
@@ -32,8 +32,8 @@ export function quorumTests(lab: Builder): void {
       t.expect(
         sizes.map((size) => t.student.etcd_members.failureTolerance(size)),
         {
-          en: "failureTolerance(1) to failureTolerance(7): what may fail so that a quorum is left",
-          zh: "failureTolerance(1) 到 failureTolerance(7)：坏掉这么多个，剩下的仍够多数",
+          en: "failureTolerance should count the members that can fail without losing quorum. Results for 1 to 7 members",
+          zh: "failureTolerance 应返回在不失去多数派的前提下最多能坏几个成员。1 到 7 个成员时的结果",
         },
       ).toEqual([0, 0, 1, 1, 2, 2, 3]);
     },
@@ -42,8 +42,8 @@ export function quorumTests(lab: Builder): void {
   lab.test(
     "quorum.remove",
     {
-      en: "A member may go if those that are left still have a quorum",
-      zh: "移除一个成员之后，剩下的成员仍要够多数",
+      en: "A member can be removed if the rest still have a quorum",
+      zh: "剩余成员仍构成多数派时，才能移除成员",
     },
     (t) => {
       const { mayRemoveMember } = t.student.etcd_members;
@@ -59,8 +59,8 @@ export function quorumTests(lab: Builder): void {
           "a, the only one": mayRemoveMember([up("a")], "a"),
         },
         {
-          en: "Which member is to be removed, and whether it may be. After the removal the cluster is smaller, so its quorum may be smaller, too",
-          zh: "要移除的成员，以及是否允许。移除之后集群变小了，多数也可能随之变小",
+          en: "mayRemoveMember should check the remaining members against the smaller cluster's quorum. Results by member and cluster",
+          zh: "mayRemoveMember 应按缩小后的集群判断剩余成员是否构成多数派。各种情况的结果",
         },
       ).toEqual({
         "a of a, b, c": true,
@@ -71,22 +71,22 @@ export function quorumTests(lab: Builder): void {
       });
       const members = [up("etcd-10"), down("etcd-1"), up("etcd-11")];
       t.expect(mayRemoveMember(members, "etcd-1"), {
-        en: "Whether etcd-1, which is down, may be removed while etcd-10 and etcd-11 are up",
-        zh: "etcd-10 和 etcd-11 正常，能否移除连不上的 etcd-1",
+        en: "etcd-1 is down, and etcd-10 and etcd-11 are up. Removing etcd-1 should be allowed",
+        zh: "etcd-1 连不上，etcd-10 和 etcd-11 正常，应允许移除 etcd-1",
       }).toBe(true);
       t.expect(
         members.map(({ name }) => name),
         {
-          en: "The caller's list after mayRemoveMember, which must not change it",
-          zh: "mayRemoveMember 之后调用方的列表。这个列表不能被修改",
+          en: "mayRemoveMember should not modify the caller's list",
+          zh: "mayRemoveMember 不应修改调用方的列表",
         },
       ).toEqual(["etcd-10", "etcd-1", "etcd-11"]);
       const five = [down("a"), down("b"), up("c"), up("d"), up("e")];
       t.expect(
         { b: mayRemoveMember(five, "b"), e: mayRemoveMember(five, "e") },
         {
-          en: "Of the members a to e, a and b are down. Whether b may be removed, and whether e may be",
-          zh: "成员 a 到 e 中，a 和 b 连不上。能否移除 b，能否移除 e",
+          en: "Of the members a to e, a and b are down. Removing b should be allowed, but removing e would lose quorum",
+          zh: "成员 a 到 e 中，a 和 b 连不上。应允许移除 b，但移除 e 会失去多数派",
         },
       ).toEqual({ b: true, e: false });
     },
@@ -109,8 +109,8 @@ export function quorumTests(lab: Builder): void {
           "b of a, b, while b is down": mayRemoveMember([up("a"), down("b")], "b"),
         },
         {
-          en: "Which member is to be removed, and whether it may be. The list of members is written like everything else: a quorum of the present members has to agree",
-          zh: "要移除的成员，以及是否允许。成员列表也要像其他数据一样写入：现有成员的多数必须同意",
+          en: "A membership change is a write, so mayRemoveMember should require a quorum of the current members. Results by member and cluster",
+          zh: "成员变更也是写入，所以 mayRemoveMember 应要求现有成员构成多数派。各种情况的结果",
         },
       ).toEqual({
         "c of a, b, c, while b and c are down": false,
@@ -122,7 +122,7 @@ export function quorumTests(lab: Builder): void {
   lab.test(
     "quorum.add",
     {
-      en: "No member is added while another is down: remove that one first",
+      en: "A member cannot be added while another is down",
       zh: "有成员连不上时不能添加新成员：先移除坏的",
     },
     (t) => {
@@ -134,8 +134,8 @@ export function quorumTests(lab: Builder): void {
           "the two that are left": mayAddMember([up("a"), up("b")]),
         },
         {
-          en: "Whether a member may be added to this cluster. With a fourth member the quorum grows to 3, and at first the new one has no data",
-          zh: "能否向这个集群添加成员。加到四个，多数就要 3 个，而新成员一开始没有数据",
+          en: "mayAddMember should require every member to be connected, because adding one can raise the quorum. Results by cluster",
+          zh: "添加成员可能提高多数派的门槛，所以 mayAddMember 应要求所有成员都连得上。各集群的结果",
         },
       ).toEqual({
         "three members": true,
@@ -143,12 +143,12 @@ export function quorumTests(lab: Builder): void {
         "the two that are left": true,
       });
       t.expect(mayAddMember([down("a"), up("b"), up("c"), up("d"), up("e")]), {
-        en: "Whether a member may be added to five, of which the first is down. Four of six would be a quorum, but all must be connected",
-        zh: "五个成员中第一个连不上，能否添加成员。六个里有四个也够多数，但规则要求所有成员都连得上",
+        en: "One of five members is down. Adding a member should be refused, even though four of six would be a quorum",
+        zh: "五个成员中有一个连不上。即使六个里的四个也够多数，仍不应允许添加成员",
       }).toBe(false);
       t.expect(mayAddMember([up("a")]), {
-        en: "Whether a member may be added to a cluster of one",
-        zh: "能否向只有一个成员的集群添加成员",
+        en: "Adding a member to a healthy single-member cluster should be allowed",
+        zh: "应允许向正常的单成员集群添加成员",
       }).toBe(true);
     },
   );

@@ -6,7 +6,7 @@ export function releaseTests(lab: Builder): void {
   lab.test(
     "release.gives-back",
     {
-      en: "release empties the lease",
+      en: "release clears the lease's holder",
       zh: "release 清空 Lease 的持有者",
     },
     async (t) => {
@@ -17,28 +17,28 @@ export function releaseTests(lab: Builder): void {
       const released = await cm1.releases();
       const { holderIdentity, leaseDurationSeconds, leaseTransitions } = scene.lease;
       t.expect(
-        [
-          released,
-          { holderIdentity, leaseDurationSeconds, leaseTransitions },
-          cm1.elector.isLeader(),
-        ],
         {
-          en: "cm-1 had the lease. The result of release(), the lease after it, and whether cm-1 still believes that it leads",
-          zh: "cm-1 原本持有 Lease。release() 的结果、之后的 Lease，以及 cm-1 是否还认为自己是 Leader",
+          result: released,
+          lease: { holderIdentity, leaseDurationSeconds, leaseTransitions },
+          isLeader: cm1.elector.isLeader(),
         },
-      ).toEqual([
-        true,
-        { holderIdentity: "", leaseDurationSeconds: 1, leaseTransitions: 4 },
-        false,
-      ]);
+        {
+          en: "cm-1 held the lease and called release(). That should clear the holder, and cm-1 should no longer consider itself the leader",
+          zh: "持有 Lease 的 cm-1 调用了 release()。持有者应被清空，cm-1 也不应再认为自己是 Leader",
+        },
+      ).toEqual({
+        result: true,
+        lease: { holderIdentity: "", leaseDurationSeconds: 1, leaseTransitions: 4 },
+        isLeader: false,
+      });
       const solo = new Solo(t);
       await solo.tries();
       await solo.until(1_500);
       solo.lease = heldBy("cm-1");
       await solo.sim.drive(() => solo.elector.release());
       t.expect(solo.lease, {
-        en: "The lease after release() at 1500 ms. When cm-1 read it, it had 3 transitions",
-        zh: "1500 ms 时 release() 之后的 Lease。cm-1 读到它时，leaseTransitions 是 3",
+        en: "release() at 1500 ms should set both times to now, and keep leaseTransitions at 3. Stored lease",
+        zh: "在 1500 ms 调用 release()，两个时间都应设为当前时间，leaseTransitions 应保持为 3。存储的 Lease",
       }).toEqual({
         holderIdentity: "",
         leaseDurationSeconds: 1,
@@ -52,7 +52,7 @@ export function releaseTests(lab: Builder): void {
   lab.test(
     "release.conflict",
     {
-      en: "A conflict does not stop the release",
+      en: "release retries after a conflict",
       zh: "遇到冲突，就重试释放",
     },
     async (t) => {
@@ -60,17 +60,20 @@ export function releaseTests(lab: Builder): void {
       const cm1 = scene.candidate("cm-1");
       await cm1.tries();
       scene.election.world.faults.next({ verb: "update" }, "outrun", "outrun");
-      t.expect([await cm1.releases(), scene.lease.holderIdentity], {
-        en: "Another client changes the Lease just before the write, twice. A renewal still in flight has the same effect. The result, and the holder",
-        zh: "有两次，别人刚好抢先改了 Lease 对象；还在途中的续约也会造成同样的情况。release() 的结果和 Lease 的持有者",
-      }).toEqual([true, ""]);
+      t.expect(
+        { result: await cm1.releases(), holder: scene.lease.holderIdentity },
+        {
+          en: "Twice, another client changed the Lease just before cm-1's write. release() should retry until it succeeds",
+          zh: "别的客户端两次抢在 cm-1 写入之前修改了 Lease。release() 应重试到成功为止",
+        },
+      ).toEqual({ result: true, holder: "" });
     },
   );
 
   lab.test(
     "release.not-anothers",
     {
-      en: "A lease that another candidate has by now is left alone",
+      en: "release does not clear a lease that another candidate has taken over",
       zh: "已经属于别人的 Lease，不去释放",
     },
     async (t) => {
@@ -78,24 +81,33 @@ export function releaseTests(lab: Builder): void {
       const cm1 = scene.candidate("cm-1");
       await cm1.tries();
       await scene.writes({ holderIdentity: "cm-2", leaseDurationSeconds: 15 });
-      t.expect([await cm1.releases(), scene.lease.holderIdentity], {
-        en: "cm-1 had the lease, and has not noticed that cm-2 took it. The result of cm-1's release(), and the holder. Look at what the lease says now",
-        zh: "cm-1 曾持有 Lease，还没发现它已被 cm-2 拿走。cm-1 的 release() 的结果和 Lease 的持有者。要看 Lease 现在的内容",
-      }).toEqual([true, "cm-2"]);
+      t.expect(
+        { result: await cm1.releases(), holder: scene.lease.holderIdentity },
+        {
+          en: "cm-2 took the lease without cm-1 noticing. cm-1's release() should read the lease, leave it alone, and return true",
+          zh: "cm-2 已拿走 Lease，而 cm-1 还不知道。cm-1 的 release() 应先读取，不做改动，返回 true",
+        },
+      ).toEqual({ result: true, holder: "cm-2" });
       const solo = new Solo(t);
       await solo.tries();
       solo.failNext("update", () => (solo.lease = heldBy("cm-2")));
-      t.expect([await solo.sim.drive(() => solo.elector.release()), solo.lease?.holderIdentity], {
-        en: "cm-2 takes the lease between cm-1's read and its write. The result of release(), and the holder. After a conflict, check the holder again",
-        zh: "在 cm-1 读取之后、写入之前，cm-2 拿走了 Lease。release() 的结果和 Lease 的持有者。冲突之后要重新检查持有者",
-      }).toEqual([true, "cm-2"]);
+      t.expect(
+        {
+          result: await solo.sim.drive(() => solo.elector.release()),
+          holder: solo.lease?.holderIdentity,
+        },
+        {
+          en: "cm-2 took the lease between cm-1's read and its write. After the conflict, release() should check the holder again",
+          zh: "在 cm-1 读取之后、写入之前，cm-2 拿走了 Lease。冲突之后，release() 应重新检查持有者",
+        },
+      ).toEqual({ result: true, holder: "cm-2" });
     },
   );
 
   lab.test(
     "release.fails",
     {
-      en: "release returns false after another error, or after renewDeadline",
+      en: "release returns false on any other error, or after renewDeadline",
       zh: "遇到其他错误，或者过了 renewDeadline，release 返回 false",
     },
     async (t) => {
@@ -131,8 +143,8 @@ export function releaseTests(lab: Builder): void {
         t.expect(
           { outcome, laterRequests: solo.verbs(from) },
           {
-            en: `cm-1 calls release(), and every ${verb} ${en}. The outcome, and the requests after renewDeadline (10 s)`,
-            zh: `cm-1 调用 release()，每次 ${verb} 都${zh}。结果，以及 renewDeadline（10 s）之后的请求`,
+            en: `cm-1 called release(), and every ${verb} ${en}. It should return false, and send no requests after renewDeadline (10 s)`,
+            zh: `cm-1 调用 release()，每次 ${verb} 都${zh}。它应返回 false，且 renewDeadline（10 s）之后不再发请求`,
           },
         ).toEqual({ outcome: `false after ${ms / 1_000} s`, laterRequests: [] });
       }
@@ -154,8 +166,8 @@ export function releaseTests(lab: Builder): void {
       cm1.component?.elector.stop();
       await scene.advance(5_000);
       t.expect(scene.election.leaders(), {
-        en: "cm-1 leads with releaseOnCancel, and is stopped. Who leads 5 s later, instead of 15 to 24 s",
-        zh: "cm-1 设置了 releaseOnCancel，被叫停。5 s 后的 Leader：不必再等 15 到 24 s",
+        en: "cm-1 was stopped with releaseOnCancel set, so cm-2 should take over within 5 s. Leaders after 5 s",
+        zh: "设置了 releaseOnCancel 的 cm-1 被停止，cm-2 应在 5 s 内接管。5 s 后的 Leader",
       }).toEqual(["cm-2"]);
     },
   );
@@ -163,8 +175,8 @@ export function releaseTests(lab: Builder): void {
   lab.test(
     "release.after-work",
     {
-      en: "The lease is given back only when the work has ended",
-      zh: "工作结束之后，才能交还 Lease",
+      en: "The lease is released only after the work has stopped",
+      zh: "工作结束之后，才能释放 Lease",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -175,17 +187,20 @@ export function releaseTests(lab: Builder): void {
       await scene.advance(2_500);
       const before = scene.lease.holderIdentity;
       await scene.advance(1_000);
-      t.expect([before, scene.lease.holderIdentity], {
-        en: "cm-1 needs 3 s to end its work: onStoppedLeading returns a promise. Who holds the lease 2.5 s after stop(), and 3.5 s after it. Given back too early, two would work at once",
-        zh: "cm-1 需要 3 s 才能结束工作：onStoppedLeading 返回一个 promise。stop() 之后 2.5 s 和 3.5 s，Lease 的持有者。交还得太早，就会有两个同时工作",
-      }).toEqual(["cm-1", ""]);
+      t.expect(
+        { "after 2.5 s": before, "after 3.5 s": scene.lease.holderIdentity },
+        {
+          en: "cm-1's onStoppedLeading takes 3 s. run() should await it before releasing, or two leaders could work at once. Holder after stop()",
+          zh: "cm-1 的 onStoppedLeading 需要 3 s。run() 应等它完成再释放，否则两个 Leader 可能同时工作。stop() 之后的持有者",
+        },
+      ).toEqual({ "after 2.5 s": "cm-1", "after 3.5 s": "" });
     },
   );
 
   lab.test(
     "release.only-if-asked",
     {
-      en: "Without releaseOnCancel the lease stays as it is",
+      en: "Without releaseOnCancel, the lease is not released",
       zh: "没有设置 releaseOnCancel，就不动 Lease",
     },
     async (t) => {
@@ -195,8 +210,8 @@ export function releaseTests(lab: Builder): void {
       cm1.component?.elector.stop();
       await scene.advance(3_000);
       t.expect(scene.lease.holderIdentity, {
-        en: "cm-1 was stopped, and its work may still be going on somewhere. The holder of the lease 3 s later",
-        zh: "cm-1 被叫停，但它的工作也许还没有全部结束。3 s 之后 Lease 的持有者",
+        en: "cm-1 was stopped without releaseOnCancel, so it should not release the lease. Holder 3 s later",
+        zh: "cm-1 没有设置 releaseOnCancel，停止时不应释放 Lease。3 s 后的持有者",
       }).toBe("cm-1");
     },
   );
@@ -213,8 +228,8 @@ export function releaseTests(lab: Builder): void {
       waiting.elector.stop();
       await waiting.until(2_000);
       t.expect(waiting.verbs(1), {
-        en: "cm-1 has never led, and is stopped. Its requests after that",
-        zh: "cm-1 从未当过 Leader，被叫停。此后它发出的请求",
+        en: "cm-1 was stopped before it ever led, so it should send no more requests",
+        zh: "cm-1 从未当选就被停止，之后不应再发请求",
       }).toEqual([]);
 
       const leading = new Solo(t, undefined, { releaseOnCancel: true });
@@ -232,8 +247,8 @@ export function releaseTests(lab: Builder): void {
       failing.intercept = () => (failing.events.length === 1 ? unavailable() : undefined);
       await failing.until(15_000);
       t.expect(failing.lease?.holderIdentity, {
-        en: "cm-1's renewals fail until it gives up, and then the server recovers. It has been the leader, so it releases the lease. The holder",
-        zh: "cm-1 续约一直失败，直到放弃，随后服务端恢复。它当过 Leader，所以要释放 Lease。Lease 的持有者",
+        en: "cm-1 gave up after its renewals failed, and then the server recovered. It had been the leader, so it should release the lease. Holder",
+        zh: "cm-1 因续约失败而放弃，随后服务端恢复。它当过 Leader，所以应释放 Lease。持有者",
       }).toBe("");
     },
   );

@@ -25,8 +25,8 @@ export function runTests(lab: Builder): void {
       t.expect(
         pauses.sort((a, b) => a - b),
         {
-          en: "The pause after a failed try, in ms, with the lowest and the highest random number. retryPeriod is 2000, and jitterFactor 1.2",
-          zh: "随机数分别取最小值和最大值时，尝试失败之后的等待时间（ms）。retryPeriod 是 2000，jitterFactor 是 1.2",
+          en: "retryPeriod is 2000 and jitterFactor is 1.2. The wait after a failed attempt should range from 2000 to 4400 ms. Waits for the lowest and highest random number",
+          zh: "retryPeriod 是 2000，jitterFactor 是 1.2，尝试失败后应等待 2000～4400 ms。随机数取最小值和最大值时的等待时间",
         },
       ).toEqual([2_000, 4_400]);
       const solo = new Solo(t, undefined, { random: highest });
@@ -36,8 +36,8 @@ export function runTests(lab: Builder): void {
         solo.sim.now > 3_000 && solo.sim.now < 7_000 ? unavailable() : undefined;
       await solo.until(11_000);
       t.expect([...new Set(solo.requests.slice(from).map(({ at }) => at))], {
-        en: "cm-1 leads from 0 ms on, and its requests fail between 3000 and 7000 ms. When it tried to renew, in ms",
-        zh: "cm-1 从 0 ms 起担任 Leader，3000 到 7000 ms 之间的请求都失败。它尝试续约的时刻（ms）",
+        en: "cm-1 became leader at 0 ms, and its requests failed from 3000 to 7000 ms. It should try to renew every 2000 ms, without jitter. Attempt times",
+        zh: "cm-1 在 0 ms 当选，3000～7000 ms 之间的请求都失败。它应每隔 2000 ms 尝试续约，不加抖动。各次尝试的时刻",
       }).toEqual([2_000, 4_000, 6_000, 8_000, 10_000]);
     },
   );
@@ -45,7 +45,7 @@ export function runTests(lab: Builder): void {
   lab.test(
     "lead.deadline",
     {
-      en: "renewDeadline starts over after each success, and ends even a request that hangs",
+      en: "renewDeadline restarts after each success, and applies even if a request hangs",
       zh: "每次续约成功后 renewDeadline 重新计时，请求卡住也照样到期",
     },
     async (t) => {
@@ -65,22 +65,22 @@ export function runTests(lab: Builder): void {
           zh: `cm-1 只在 8 s 和 16 s 时续约成功，此后的请求${zh}。`,
         };
         t.expect(solo.events, {
-          en: `${story.en} The callbacks until just before 26 s`,
-          zh: `${story.zh}到 26 s 之前的回调`,
+          en: `${story.en} cm-1 should still be leading just before 26 s. Callbacks`,
+          zh: `${story.zh}在 26 s 之前，cm-1 应当仍是 Leader。已发生的回调`,
         }).toEqual(["0 ms: onStartedLeading"]);
         await solo.until(28_001);
         t.expect(
           solo.events.slice(1).map((event) => event.split(": ")[1]),
           {
-            en: `${story.en} What has happened by 28 s, which is renewDeadline after the first failed try`,
-            zh: `${story.zh}到 28 s 时，距第一次失败的尝试已满 renewDeadline，这时发生的事`,
+            en: `${story.en} By 28 s, renewDeadline has passed since the first failed attempt, so cm-1 should have stepped down. Events`,
+            zh: `${story.zh}到 28 s 时，距第一次失败已满 renewDeadline，cm-1 应已退位。发生的事件`,
           },
         ).toEqual(["onStoppedLeading", "run() resolved"]);
         const from = solo.requests.length;
         await solo.until(40_000);
         t.expect(solo.verbs(from), {
-          en: "Requests after run() has resolved",
-          zh: "run() 结束之后的请求",
+          en: "No requests should be sent after run() resolves",
+          zh: "run() 结束之后不应再发请求",
         }).toEqual([]);
       }
     },
@@ -113,8 +113,8 @@ export function runTests(lab: Builder): void {
         t.expect(
           { events: solo.events, requests: solo.verbs(from) },
           {
-            en: `stop() is called at 3000 ms, while cm-1 ${en}. The callbacks, and the requests after stop()`,
-            zh: `3000 ms 时调用 stop()，这时 cm-1 ${zh}。各次回调，以及 stop() 之后的请求`,
+            en: `stop() was called at 3000 ms, while cm-1 ${en}. run() should call onStoppedLeading once and resolve immediately, with no more requests`,
+            zh: `3000 ms 时调用了 stop()，这时 cm-1 ${zh}。run() 应调用一次 onStoppedLeading 并立即结束，不再发请求`,
           },
         ).toEqual({
           events: [
@@ -139,15 +139,15 @@ export function runTests(lab: Builder): void {
       solo.failNext("get", unavailable);
       await solo.runUntil(1_000);
       t.expect(solo.leaders, {
-        en: "Calls of onNewLeader after a first try that could not read the lease",
-        zh: "第一次尝试没能读到 Lease，此后 onNewLeader 的调用",
+        en: "The first attempt could not read the lease, so onNewLeader should not be called",
+        zh: "第一次尝试没能读到 Lease，不应调用 onNewLeader",
       }).toEqual([]);
       for (const holder of ["cm-2", "cm-3", "cm-2", "cm-1", "cm-3"]) {
         solo.lease = heldBy(holder);
         await solo.until(solo.sim.now + 2_000);
         t.expect(solo.leaders.splice(0), {
-          en: `The holder changes between cm-1's tries: cm-2, cm-3, cm-2, cm-1, cm-3. Calls of onNewLeader after the try at ${solo.sim.now - 1_000} ms, which found ${holder}`,
-          zh: `cm-1 的每两次尝试之间，持有者依次变为 cm-2、cm-3、cm-2、cm-1、cm-3。${solo.sim.now - 1_000} ms 的尝试读到 ${holder}，此后 onNewLeader 的调用`,
+          en: `The holder changed before each of cm-1's attempts. The attempt at ${solo.sim.now - 1_000} ms found ${holder}, so onNewLeader should report it once. Calls`,
+          zh: `cm-1 每次尝试之前，持有者都变了。${solo.sim.now - 1_000} ms 的尝试读到 ${holder}，onNewLeader 应报告一次。实际的调用`,
         }).toEqual([holder]);
       }
     },

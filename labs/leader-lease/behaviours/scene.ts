@@ -12,8 +12,8 @@ import { timestamp } from "@/labs/world/apiserver/timestamp";
 import type { Context } from "./student";
 
 export const neverAtRest: Text = {
-  en: "The candidates never come to rest: they ask the API server again and again without a pause. Between two tries a candidate waits for retryPeriod.",
-  zh: "候选者停不下来：不停地请求 API Server。两次尝试之间，要等 retryPeriod。",
+  en: "The candidates are sending requests in a tight loop. A candidate should wait retryPeriod between attempts.",
+  zh: "候选者在不停地请求 API Server。两次尝试之间应等待 retryPeriod。",
 };
 
 /** Candidates of the student's making, an API server, and the lease that they compete for. A message takes 1 ms. */

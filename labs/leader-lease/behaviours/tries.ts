@@ -21,8 +21,8 @@ export function tryTests(lab: Builder): void {
         const now = t.student.micro_time.microTime(1_500);
         const found = JSON.stringify(lease) ?? "NotFound";
         t.expect(solo.lease, {
-          en: `cm-1 has a leaseDuration of 30 s. It tries at 1500 ms, and reads ${found}. The lease afterward`,
-          zh: `cm-1 的 leaseDuration 是 30 s。它在 1500 ms 时尝试，读到 ${found}。之后的 Lease`,
+          en: `cm-1, whose leaseDuration is 30 s, read ${found} at 1500 ms. It should write its own times and duration. Stored lease`,
+          zh: `cm-1 的 leaseDuration 是 30 s，它在 1500 ms 时读到 ${found}，应写入自己的时间和有效期。存储的 Lease`,
         }).toEqual({
           holderIdentity: "cm-1",
           leaseDurationSeconds: 30,
@@ -34,8 +34,8 @@ export function tryTests(lab: Builder): void {
         t.expect(
           { observedRecord, observedTime },
           {
-            en: "What cm-1 remembers after it has written the lease at 1500 ms",
-            zh: "cm-1 在 1500 ms 时写入 Lease 之后记住的内容",
+            en: "After writing the lease at 1500 ms, cm-1 should record it as observed",
+            zh: "cm-1 在 1500 ms 写入 Lease 后，应更新自己的观察记录",
           },
         ).toEqual({ observedRecord: solo.lease!, observedTime: 1_500 });
       }
@@ -45,7 +45,7 @@ export function tryTests(lab: Builder): void {
   lab.test(
     "acquire.boundary",
     {
-      en: "A lease expires exactly its duration after the last change was seen",
+      en: "A lease expires exactly leaseDurationSeconds after the last observed change",
       zh: "从最后一次看到变化算起，恰好满有效期时 Lease 到期",
     },
     async (t) => {
@@ -57,13 +57,13 @@ export function tryTests(lab: Builder): void {
       for (const ms of [24_999, 25_000]) {
         await solo.until(ms);
         t.expect(await solo.tries(), {
-          en: `At 10,000 ms cm-1 saw the holder change from cm-2 to cm-10, and nothing else. Any change restarts the 15 s. Its try at ${ms} ms`,
-          zh: `10,000 ms 时 cm-1 看到持有者从 cm-2 变成 cm-10，其他字段没变。任何变化都让 15 s 重新计时。它在 ${ms} ms 时尝试的结果`,
+          en: `At 10,000 ms cm-1 saw only the holder change, from cm-2 to cm-10. Any change restarts the 15 s, so the lease should expire at exactly 25,000 ms. Result at ${ms} ms`,
+          zh: `10,000 ms 时 cm-1 看到持有者从 cm-2 变成 cm-10，其他字段没变。任何变化都会重新计时 15 s，所以 Lease 应恰好在 25,000 ms 到期。${ms} ms 时尝试的结果`,
         }).toBe(ms === 25_000);
       }
       t.expect(solo.lease?.acquireTime, {
-        en: "acquireTime after cm-1 took over at 25,000 ms",
-        zh: "cm-1 在 25,000 ms 接管之后的 acquireTime",
+        en: "cm-1 took over at 25,000 ms, so acquireTime should be that time",
+        zh: "cm-1 在 25,000 ms 接管，acquireTime 应是这个时刻",
       }).toBe(t.student.micro_time.microTime(25_000));
     },
   );
@@ -112,8 +112,8 @@ export function tryTests(lab: Builder): void {
         t.expect(
           { result: await solo.tries(), requests: solo.verbs(from), lease: solo.lease },
           {
-            en: `${story.en}. Its try at ${ms} ms, in which only renewTime may change`,
-            zh: `${story.zh}。它在 ${ms} ms 时的尝试，只有 renewTime 可以改变`,
+            en: `${story.en}. Its attempt at ${ms} ms should succeed and change only renewTime`,
+            zh: `${story.zh}。它在 ${ms} ms 的尝试应当成功，且只改变 renewTime`,
           },
         ).toEqual({
           result: true,
@@ -127,7 +127,7 @@ export function tryTests(lab: Builder): void {
   lab.test(
     "acquire.failed-requests",
     {
-      en: "A request that fails changes nothing that the candidate knows",
+      en: "A failed request does not change the observed state",
       zh: "失败的请求不会改变候选者已知的信息",
     },
     async (t) => {
@@ -142,8 +142,8 @@ export function tryTests(lab: Builder): void {
         t.expect(
           { result: await solo.tries(), isLeader: solo.elector.isLeader(), lease: solo.lease },
           {
-            en: `${lease ? "The lease is free" : "There is no lease"}, and ${verb} fails with a 503, which is not NotFound. cm-1's try`,
-            zh: `${lease ? "Lease 没有持有者" : "还没有 Lease"}，${verb} 返回 503（这不是 NotFound）。cm-1 尝试的结果`,
+            en: `${lease ? "The lease had no holder" : "There was no lease"}, and ${verb} failed with 503. cm-1's attempt should return false and change nothing`,
+            zh: `${lease ? "Lease 没有持有者" : "还没有 Lease"}，${verb} 返回了 503。cm-1 的尝试应返回 false，不做任何改动`,
           },
         ).toEqual({ result: false, isLeader: false, lease });
       }
@@ -151,8 +151,8 @@ export function tryTests(lab: Builder): void {
       await solo.tries();
       solo.failNext("update", unavailable);
       t.expect(await solo.tries(), {
-        en: "cm-1 holds the lease, and its update without a read fails with a 503. Its try, which must fall back to reading",
-        zh: "cm-1 持有 Lease，不读取直接更新时得到 503。它应当改为先读取，这次尝试的结果",
+        en: "cm-1 holds the lease, and its direct update failed with 503. It should fall back to reading the lease, and then succeed",
+        zh: "cm-1 持有 Lease，直接更新时得到 503。它应改为先读取再更新，最终成功",
       }).toBe(true);
       const known = { ...solo.elector.observedRecord };
       await solo.until(2_000);
@@ -164,8 +164,8 @@ export function tryTests(lab: Builder): void {
           time: solo.elector.observedTime,
         },
         {
-          en: "cm-1 renewed its lease at 0 ms. At 2000 ms every request fails. Its try, and observedRecord and observedTime afterward",
-          zh: "cm-1 在 0 ms 时续约。2000 ms 时所有请求都失败。它尝试的结果，以及之后的 observedRecord 和 observedTime",
+          en: "cm-1 renewed at 0 ms, and every request failed at 2000 ms. The attempt should return false and leave observedRecord and observedTime unchanged",
+          zh: "cm-1 在 0 ms 续约，2000 ms 时所有请求都失败。这次尝试应返回 false，observedRecord 和 observedTime 保持不变",
         },
       ).toEqual({ result: false, record: known, time: 0 });
     },

@@ -17,7 +17,7 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.oldest",
     {
-      en: "While versions are mixed, the oldest leads",
+      en: "The candidate with the oldest version is picked as leader",
       zh: "版本混杂时，最旧的当 Leader",
     },
     (t) => {
@@ -37,8 +37,8 @@ export function versionTests(lab: Builder): void {
           ),
         },
         {
-          en: "Who is to lead. First the version that a candidate behaves like counts, then the one that it is, then its age",
-          zh: "该由谁当 Leader。先比模拟的版本，再比程序本身的版本，最后比谁先来",
+          en: "pickBestLeader should prefer the oldest emulationVersion, then the oldest binaryVersion, then the earliest created. Results by candidates",
+          zh: "pickBestLeader 应优先选 emulationVersion 最旧的，其次是 binaryVersion 最旧的，最后是创建最早的。各种情况的结果",
         },
       ).toEqual({
         "a 1.37, b 1.36": "b",
@@ -55,18 +55,24 @@ export function versionTests(lab: Builder): void {
       for (const [i, better] of ranked.entries())
         for (const worse of ranked.slice(i + 1)) {
           const { compareCandidates } = t.student.lease_candidates;
-          t.expect([compareCandidates(better, worse), compareCandidates(worse, better)], {
-            en: `compareCandidates of ${JSON.stringify(better)} and ${JSON.stringify(worse)}, and with the arguments swapped`,
-            zh: `${JSON.stringify(better)} 与 ${JSON.stringify(worse)} 的 compareCandidates，以及交换参数之后的结果`,
-          }).toEqual([-1, 1]);
+          t.expect(
+            {
+              "better first": compareCandidates(better, worse),
+              "worse first": compareCandidates(worse, better),
+            },
+            {
+              en: `compareCandidates should prefer ${JSON.stringify(better)} to ${JSON.stringify(worse)}, in either argument order`,
+              zh: `无论参数顺序如何，compareCandidates 都应认为 ${JSON.stringify(better)} 优于 ${JSON.stringify(worse)}`,
+            },
+          ).toEqual({ "better first": -1, "worse first": 1 });
         }
       for (const order of ["abcd", "dabc", "cbad"]) {
         const given = [...order].map((name) => ranked.find((each) => each.name === name)!);
         t.expect(
           { picked: pickBestLeader(given)?.name, order: given.map(({ name }) => name).join("") },
           {
-            en: `a has the oldest emulationVersion, and the candidates are listed as ${order}. Who is picked, and the caller's list afterward`,
-            zh: `a 的 emulationVersion 最旧，候选者按 ${order} 的顺序给出。选中的候选者，以及之后调用方的列表`,
+            en: `The candidates are listed as ${order}, and a has the oldest emulationVersion. pickBestLeader should pick a without reordering the list`,
+            zh: `候选者的顺序是 ${order}，其中 a 的 emulationVersion 最旧。pickBestLeader 应选出 a，且不改变列表的顺序`,
           },
         ).toEqual({ picked: "a", order });
       }
@@ -76,21 +82,28 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.unreadable",
     {
-      en: "A candidate without readable versions is never picked",
-      zh: "版本读不懂的候选者，不会被选中",
+      en: "A candidate with an invalid version is never picked",
+      zh: "版本号无法解析的候选者不会被选中",
     },
     (t) => {
       const { pickBestLeader } = t.student.lease_candidates;
       t.expect(
-        [
-          pickBestLeader([candidate("a", "latest", "1.36.0"), candidate("b", "1.37.0")])?.name,
-          pickBestLeader([candidate("a", "1.36.0", "")])?.name ?? "nobody",
-        ],
         {
-          en: "Who is picked of a (behaves like “latest”) and b (1.37.0), and who if the only candidate does not say what version it is",
-          zh: "a（模拟的版本写着 latest）和 b（1.37.0）之中选谁；唯一的候选者没有写明程序版本时，选谁",
+          "a emulates latest, b is valid": pickBestLeader([
+            candidate("a", "latest", "1.36.0"),
+            candidate("b", "1.37.0"),
+          ])?.name,
+          "only candidate has no binaryVersion":
+            pickBestLeader([candidate("a", "1.36.0", "")])?.name ?? "nobody",
         },
-      ).toEqual(["b", "nobody"]);
+        {
+          en: "pickBestLeader should skip a candidate with an invalid or missing version",
+          zh: "pickBestLeader 应跳过版本号无效或缺失的候选者",
+        },
+      ).toEqual({
+        "a emulates latest, b is valid": "b",
+        "only candidate has no binaryVersion": "nobody",
+      });
       for (const [versions, expected] of [
         [{ emulationVersion: "1.36.0", binaryVersion: "v1.37" }, true],
         [{ emulationVersion: "1.36.0", binaryVersion: "latest" }, false],
@@ -100,8 +113,8 @@ export function versionTests(lab: Builder): void {
         t.expect(
           t.student.lease_candidates.isValidCandidate({ name: "a", created: 0, ...versions }),
           {
-            en: `isValidCandidate for ${JSON.stringify(versions)}`,
-            zh: `${JSON.stringify(versions)} 的 isValidCandidate`,
+            en: `isValidCandidate should be true only if both versions can be parsed. Result for ${JSON.stringify(versions)}`,
+            zh: `两个版本号都能解析时，isValidCandidate 才应返回 true。${JSON.stringify(versions)} 的结果`,
           },
         ).toBe(expected);
     },
@@ -124,8 +137,8 @@ export function versionTests(lab: Builder): void {
           "no candidates": shouldReelect([], leader),
         },
         {
-          en: "a 1.36 leads. Whether there is to be a new election",
-          zh: "a（1.36）是 Leader。是否需要重新选",
+          en: "The leader is a, at version 1.36. shouldReelect should be true only if a better candidate exists",
+          zh: "Leader 是 a（1.36）。只有存在更合适的候选者时，shouldReelect 才应返回 true",
         },
       ).toEqual({
         "b 1.35 has come": true,
@@ -141,13 +154,13 @@ export function versionTests(lab: Builder): void {
       ] as const) {
         const present = { ...leader, created: 1_000 };
         t.expect(shouldReelect([other], present), {
-          en: `a 1.36 leads, and was created at 1000. shouldReelect if the only candidate in the list is ${JSON.stringify(other)}`,
-          zh: `a（1.36，创建于 1000）是 Leader。列表里唯一的候选者是 ${JSON.stringify(other)} 时，shouldReelect 的结果`,
+          en: `The leader is a, at version 1.36 and created at 1000. shouldReelect gave the wrong result for the single candidate ${JSON.stringify(other)}`,
+          zh: `Leader 是 a（1.36，创建于 1000）。唯一的候选者是 ${JSON.stringify(other)} 时，shouldReelect 的结果有误`,
         }).toBe(expected);
       }
       t.expect(shouldReelect([{ ...leader }], leader), {
-        en: "shouldReelect if the only candidate is a copy of the leader",
-        zh: "唯一的候选者是 Leader 自己的副本时，shouldReelect 的结果",
+        en: "The only candidate is a copy of the leader, so shouldReelect should be false",
+        zh: "唯一的候选者就是 Leader 自己，shouldReelect 应返回 false",
       }).toBe(false);
     },
   );
@@ -155,8 +168,8 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.strategy",
     {
-      en: "The newest candidates say by which rule a leader is chosen",
-      zh: "选择规则由最新版本的候选者决定",
+      en: "The newest candidates decide the election strategy",
+      zh: "选主策略由版本最新的候选者决定",
     },
     (t) => {
       const { pickBestStrategy } = t.student.lease_candidates;
@@ -182,8 +195,8 @@ export function versionTests(lab: Builder): void {
           "no candidates": outcome(),
         },
         {
-          en: "The strategy that is picked. b wants OldestEmulationVersion",
-          zh: "选出的策略。b 想要的是 OldestEmulationVersion",
+          en: "b requests OldestEmulationVersion. pickBestStrategy should return the newest candidates' strategy, or throw if they disagree",
+          zh: "b 要求的策略是 OldestEmulationVersion。pickBestStrategy 应返回最新候选者的策略，它们不一致时应抛出错误",
         },
       ).toEqual({
         "a 1.36 wants another rule than b 1.37": oldest,
@@ -205,8 +218,8 @@ export function versionTests(lab: Builder): void {
         ["1.10 wants A, 1.10 wants A, 1.10 wants B", "an error"],
       ] as const)
         t.expect(outcome(...wanting(text)), {
-          en: `The strategy that is picked, by binaryVersion: ${text}`,
-          zh: `各候选者的 binaryVersion 和想要的策略是 ${text.replaceAll(" wants ", " → ")}，选出的策略`,
+          en: `pickBestStrategy gave the wrong result for these binary versions and strategies: ${text}`,
+          zh: `各候选者的 binaryVersion 和策略为 ${text.replaceAll(" wants ", " → ")} 时，pickBestStrategy 的结果有误`,
         }).toBe(expected);
     },
   );
@@ -214,7 +227,7 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.waits",
     {
-      en: "A coordinated candidate never takes a lease, it only renews its own",
+      en: "A coordinated candidate renews its own lease but never acquires one",
       zh: "协调选主时，候选者从不自己去拿 Lease，只为自己的续约",
     },
     async (t) => {
@@ -229,8 +242,8 @@ export function versionTests(lab: Builder): void {
       outcomes.push(`its own lease: ${await cm1.coordinatedTry()}`);
       const { holderIdentity, renewTime: renewed } = scene.lease;
       t.expect([...outcomes, renewed !== renewTime && `renewed by ${holderIdentity}`], {
-        en: "cm-1's tries. In a coordinated election the API server writes the leader's name into the lease",
-        zh: "cm-1 的几次尝试。协调选主时，由 API Server 把 Leader 的名字写进 Lease",
+        en: "In a coordinated election, cm-1 should succeed only after the API server has made it the holder. cm-1's attempts",
+        zh: "协调选主时，只有 API Server 把 cm-1 写成持有者之后，它的尝试才应成功。各次尝试的结果",
       }).toEqual([
         "no lease: does not have it",
         "a free lease: does not have it",
@@ -262,8 +275,8 @@ export function versionTests(lab: Builder): void {
         t.expect(
           { result, lease: stored() },
           {
-            en: `${en}. tryCoordinatedRenew at ${ms} ms, and the lease afterward`,
-            zh: `${zh}。${ms} ms 时 tryCoordinatedRenew 的结果，以及之后的 Lease`,
+            en: `${en}. tryCoordinatedRenew should renew only a valid lease that it holds. Result at ${ms} ms`,
+            zh: `${zh}。tryCoordinatedRenew 只应为自己持有且未到期的 Lease 续约。${ms} ms 时的结果`,
           },
         ).toEqual({
           result: renews,
@@ -296,8 +309,8 @@ export function versionTests(lab: Builder): void {
       solo.lease = heldBy("cm-2");
       await expectTry(18_000, false, "The lease is cm-2's", "Lease 属于 cm-2");
       t.expect(solo.elector.getLeader(), {
-        en: "getLeader() after reading cm-2's lease",
-        zh: "读到 cm-2 的 Lease 之后的 getLeader()",
+        en: "After reading cm-2's lease, getLeader() should return cm-2",
+        zh: "读到 cm-2 的 Lease 之后，getLeader() 应返回 cm-2",
       }).toBe("cm-2");
       await expectTry(40_000, false, "cm-2's lease has expired", "cm-2 的 Lease 已经到期");
     },
@@ -306,8 +319,8 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.end-of-term",
     {
-      en: "If the API server prefers another leader, the present one stops renewing",
-      zh: "API Server 看中了别的候选者，现任就不再续约",
+      en: "The leader stops renewing when the API server prefers another candidate",
+      zh: "API Server 指定了别的候选者时，现任 Leader 停止续约",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -317,17 +330,20 @@ export function versionTests(lab: Builder): void {
       await scene.advance(5_000);
       await scene.writes({ ...scene.lease, preferredHolder: "cm-2" });
       await scene.until(() => scene.election.acting.size === 0, 20_000);
-      t.expect([led, `${scene.election.acting.size} leads`], {
-        en: "The API server gave the lease to cm-1, and has now written preferredHolder: cm-2 into it. Who led before that, and how many lead within 20 s after it",
-        zh: "API Server 先把 Lease 给了 cm-1，现在又写入 preferredHolder: cm-2。此前的 Leader，以及此后 20 s 内 Leader 的个数",
-      }).toEqual(["cm-1", "0 leads"]);
+      t.expect(
+        { leaderBefore: led, after: `${scene.election.acting.size} leads` },
+        {
+          en: "The API server gave cm-1 the lease, then set preferredHolder to cm-2. cm-1 should step down within 20 s",
+          zh: "API Server 把 Lease 给了 cm-1，随后把 preferredHolder 设为 cm-2。cm-1 应在 20 s 内退位",
+        },
+      ).toEqual({ leaderBefore: "cm-1", after: "0 leads" });
       const solo = new Solo(t, heldBy(""), { coordinated: true });
       await solo.runUntil(3_000);
       t.expect(
         { holder: solo.lease?.holderIdentity, callbacks: solo.events },
         {
-          en: "run() with coordinated set finds a free lease, and must wait for the server to give it one. The state after 3 s",
-          zh: "设置了 coordinated 的 run() 读到没有持有者的 Lease，它要等服务端来分配。3 s 之后的情况",
+          en: "With coordinated set, run() found a lease with no holder. It should wait for the API server to assign it. State after 3 s",
+          zh: "设置了 coordinated 的 run() 读到没有持有者的 Lease，应等待 API Server 分配。3 s 后的状态",
         },
       ).toEqual({ holder: "", callbacks: [] });
     },

@@ -2,7 +2,10 @@ import type { LeaderElectionConfig } from "./config";
 import { LeaderElector } from "./leader_elector";
 import { Stop } from "./stop";
 
-/** Work that only one process may do. Once `stop` is stopped it finishes what it is doing, and resolves. */
+/**
+ * Work that only the leader may do. When `stop` is stopped, it finishes its current task and
+ * resolves.
+ */
 export type Work = (stop: Stop) => Promise<void>;
 
 /**

@@ -1,16 +1,16 @@
 /** A voting member of an etcd cluster. */
 export interface EtcdMember {
   readonly name: string;
-  /** Whether the others reach it. */
+  /** Whether the other members can reach it. */
   readonly connected: boolean;
 }
 
-/** How many members have to agree before anything is written. */
+/** The number of members that must agree on a write. */
 export function quorum(members: number): number {
   return Math.floor(members / 2) + 1;
 }
 
-/** How many members may fail while the rest can still write. */
+/** The number of members that can fail without losing quorum. */
 export function failureTolerance(members: number): number {
   return members - quorum(members);
 }

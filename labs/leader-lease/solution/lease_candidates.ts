@@ -1,14 +1,17 @@
 import { compareVersions, parseVersion } from "./versions";
 
-/** What a candidate says of itself: the parts of a LeaseCandidate object that decide who leads. */
+/** The fields of a LeaseCandidate object that determine who leads. */
 export interface LeaseCandidate {
   readonly name: string;
-  /** The version that it behaves like. During an upgrade it may be older than `binaryVersion`. */
+  /**
+   * The Kubernetes version that it emulates. During an upgrade this may be older than
+   * `binaryVersion`.
+   */
   readonly emulationVersion?: string;
   readonly binaryVersion?: string;
   /** When the object was created, in ms. */
   readonly created: number;
-  /** By which rule it wants the leader to be chosen. */
+  /** The election strategy that this candidate requests. */
   readonly strategy?: string;
 }
 
@@ -20,12 +23,12 @@ export function compareCandidates(a: LeaseCandidate, b: LeaseCandidate): -1 | 1 
   return order || (a.created > b.created ? 1 : -1);
 }
 
-/** Whether both of its versions can be read. */
+/** Whether both of the candidate's versions can be parsed. */
 export function isValidCandidate({ emulationVersion, binaryVersion }: LeaseCandidate): boolean {
   return parseVersion(emulationVersion) !== undefined && parseVersion(binaryVersion) !== undefined;
 }
 
-/** The candidate that is to lead; undefined if there is none. */
+/** Returns the best valid candidate, or undefined if there is none. */
 export function pickBestLeader(candidates: readonly LeaseCandidate[]): LeaseCandidate | undefined {
   let best: LeaseCandidate | undefined;
   for (const candidate of candidates.filter(isValidCandidate))
@@ -33,7 +36,7 @@ export function pickBestLeader(candidates: readonly LeaseCandidate[]): LeaseCand
   return best;
 }
 
-/** Whether one of the candidates would be a better leader than the present one. */
+/** Whether any candidate would be a better leader than the current one. */
 export function shouldReelect(
   candidates: readonly LeaseCandidate[],
   leader: LeaseCandidate,

@@ -2,7 +2,7 @@ import type { Lease, LeaseSpec, ResourceInterface } from "@reconcile/api";
 import type { ResourceLock } from "./config";
 
 export interface LeaseLockConfig {
-  /** Leases of one namespace. */
+  /** A client for the Leases in one namespace. */
   readonly client: Pick<ResourceInterface<Lease>, "get" | "create" | "update">;
   /** The name of the Lease object, such as `kube-scheduler`. */
   readonly name: string;

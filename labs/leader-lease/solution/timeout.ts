@@ -2,9 +2,8 @@ import type { Clock } from "@reconcile/api";
 import { Stop } from "./stop";
 
 /**
- * Like `context.WithTimeout` in Go: a `Stop` that is stopped after `ms`
- * milliseconds, or as soon as `parent` is. When you no longer need it, stop it
- * yourself.
+ * Like `context.WithTimeout` in Go: returns a `Stop` that stops after `ms` milliseconds, or as soon
+ * as `parent` stops. Stop it yourself when you no longer need it.
  */
 export function withTimeout(parent: Stop, clock: Clock, ms: number): Stop {
   const child = new Stop();

@@ -1,16 +1,18 @@
 import type { Clock, LeaseSpec, Log, Random } from "@reconcile/api";
 
-/** The three times of an election, in ms. */
+/** The timing settings of leader election, in ms. */
 export interface ElectionTimes {
-  /** How long others leave a lease alone that they do not see change. */
+  /**
+   * How long other candidates wait, after the last change they saw, before taking over the lease.
+   */
   readonly leaseDuration: number;
-  /** How long a leader goes on trying to renew its lease. Then it stops. */
+  /** How long the leader keeps retrying a failed renewal before it steps down. */
   readonly renewDeadline: number;
-  /** How long to wait between two tries. */
+  /** How long to wait between attempts. */
   readonly retryPeriod: number;
 }
 
-/** What Kubernetes' own components use. */
+/** The defaults of Kubernetes' own components. */
 export const defaultTimes: ElectionTimes = {
   leaseDuration: 15_000,
   renewDeadline: 10_000,
@@ -18,28 +20,33 @@ export const defaultTimes: ElectionTimes = {
 };
 
 /**
- * How much a follower's waits differ, so that not all of them ask at the same
- * moment: each is up to `jitterFactor` times `retryPeriod` longer.
+ * Keeps waiting candidates from polling at the same moment. Each wait gets a random extra of up to
+ * `jitterFactor` times `retryPeriod`.
  */
 export const jitterFactor = 1.2;
 
-/** What all candidates compete for. `LeaseLock` is one. */
+/** The lock that candidates compete for. `LeaseLock` implements it. */
 export interface ResourceLock {
-  /** The name under which this candidate takes part. Each candidate has its own. */
+  /** This candidate's unique name. */
   readonly identity: string;
   /** Rejects with a `NotFound` error if there is no lease yet. */
   get(): Promise<LeaseSpec>;
   create(record: LeaseSpec): Promise<void>;
-  /** Rejects with a `Conflict` error if the lease has changed since it was last read or written here. */
+  /**
+   * Rejects with a `Conflict` error if the lease has changed since this lock last read or wrote it.
+   */
   update(record: LeaseSpec): Promise<void>;
 }
 
 export interface LeaderCallbacks {
-  /** Begins the work that only one may do. It is not awaited. */
+  /** Starts the leader's work. The elector does not await it. */
   onStartedLeading(): void | Promise<void>;
-  /** Ends that work, and resolves when it has ended. Also called if this candidate never led. */
+  /**
+   * Stops the leader's work, and resolves once it has stopped. Called even if this candidate never
+   * led.
+   */
   onStoppedLeading(): void | Promise<void>;
-  /** Told who leads, each time that this changes. */
+  /** Called with the new leader's identity whenever the leader changes. */
   onNewLeader?(identity: string): void;
 }
 
@@ -48,7 +55,7 @@ export interface LeaderElectionConfig extends ElectionTimes {
   readonly clock: Clock;
   readonly random: Random;
   readonly callbacks: LeaderCallbacks;
-  /** Whether to give the lease back at the end, so that the next leader need not wait. */
+  /** Whether to release the lease on shutdown, so that the next leader does not have to wait. */
   readonly releaseOnCancel?: boolean;
   /** Whether the API server chooses the leader (stage 7). */
   readonly coordinated?: boolean;

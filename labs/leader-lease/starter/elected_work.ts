@@ -3,12 +3,12 @@ import type { LeaderElector } from "./leader_elector";
 import type { Stop } from "./stop";
 
 /**
- * Work that only one process may do. Once `stop` is stopped it finishes what it
- * is doing, and resolves.
+ * Work that only the leader may do. When `stop` is stopped, it finishes its current task and
+ * resolves.
  */
 export type Work = (stop: Stop) => Promise<void>;
 
-/** Stage 6. An elector that has the work done while it leads. */
+/** Stage 6. Returns an elector that runs `work` while it is the leader. */
 export function electorFor(
   config: Omit<LeaderElectionConfig, "callbacks">,
   work: Work,

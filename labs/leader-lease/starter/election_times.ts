@@ -1,6 +1,6 @@
 import type { ElectionTimes } from "./config";
 
-/** Stage 6. Throws if an election with these times could not work. */
+/** Stage 6. Throws if the timing settings are invalid. */
 export function validateTimes(times: ElectionTimes): void {
   throw new Error("not written yet: validateTimes");
 }

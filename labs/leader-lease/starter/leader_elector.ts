@@ -2,17 +2,17 @@ import type { LeaseSpec } from "@reconcile/api";
 import type { LeaderElectionConfig } from "./config";
 import { Stop } from "./stop";
 
-/** Takes part in the election of a leader. */
+/** One candidate in a leader election. */
 export class LeaderElector {
-  /** What the lease said when it was last seen to change. */
+  /** The most recently observed lease spec. */
   observedRecord: LeaseSpec = {};
-  /** When that was, by this process's own clock. */
+  /** When `observedRecord` last changed, by this process's clock. */
   observedTime = 0;
   readonly #config: LeaderElectionConfig;
   readonly #stopping = new Stop();
 
   constructor(config: LeaderElectionConfig) {
-    // Stage 6: some settings are refused here.
+    // Stage 6: reject invalid settings here.
     this.#config = config;
   }
 
@@ -26,16 +26,16 @@ export class LeaderElector {
   }
 
   /**
-   * Stage 3. One try to get the lease, or to keep it. Resolves to whether this
-   * candidate has it now. Never rejects.
+   * Stage 3. Makes one attempt to acquire or renew the lease. Resolves to whether this candidate
+   * now holds it. Never rejects.
    */
   async tryAcquireOrRenew(): Promise<boolean> {
     throw new Error("not written yet: LeaderElector.tryAcquireOrRenew");
   }
 
   /**
-   * Stage 4. Waits for the lease, leads, and resolves when that is over: the
-   * lease was lost, or `stop` was called.
+   * Stage 4. Acquires the lease and keeps renewing it. Resolves when the lease is lost or `stop` is
+   * called.
    */
   async run(): Promise<void> {
     throw new Error("not written yet: LeaderElector.run");
@@ -46,17 +46,14 @@ export class LeaderElector {
     this.#stopping.stop();
   }
 
-  /**
-   * Stage 5. Gives the lease back, if it is still this candidate's. Resolves to
-   * false if that failed.
-   */
+  /** Stage 5. Releases the lease if this candidate still holds it. Resolves to false on failure. */
   async release(): Promise<boolean> {
     throw new Error("not written yet: LeaderElector.release");
   }
 
   /**
-   * Stage 6. Throws if this candidate believes that it leads, although its
-   * lease ran out more than `maxTolerableExpiredLease` ms ago.
+   * Stage 6. Throws if this candidate still considers itself the leader more than
+   * `maxTolerableExpiredLease` ms after its lease expired.
    */
   check(maxTolerableExpiredLease: number): void {
     throw new Error("not written yet: LeaderElector.check");

@@ -1,37 +1,34 @@
-/**
- * What a candidate says of itself: the parts of a LeaseCandidate object that
- * decide who leads.
- */
+/** The fields of a LeaseCandidate object that determine who leads. */
 export interface LeaseCandidate {
   readonly name: string;
   /**
-   * The version that it behaves like. During an upgrade it may be older than
+   * The Kubernetes version that it emulates. During an upgrade this may be older than
    * `binaryVersion`.
    */
   readonly emulationVersion?: string;
   readonly binaryVersion?: string;
   /** When the object was created, in ms. */
   readonly created: number;
-  /** By which rule it wants the leader to be chosen. */
+  /** The election strategy that this candidate requests. */
   readonly strategy?: string;
 }
 
-/** -1: `a` is the better leader. 1: `b` is. */
+/** Returns -1 if `a` is the better leader, and 1 otherwise. */
 export function compareCandidates(a: LeaseCandidate, b: LeaseCandidate): -1 | 1 {
   throw new Error("not written yet: compareCandidates");
 }
 
-/** Whether both of its versions can be read. */
+/** Whether both of the candidate's versions can be parsed. */
 export function isValidCandidate(candidate: LeaseCandidate): boolean {
   throw new Error("not written yet: isValidCandidate");
 }
 
-/** The candidate that is to lead; undefined if there is none. */
+/** Returns the best valid candidate, or undefined if there is none. */
 export function pickBestLeader(candidates: readonly LeaseCandidate[]): LeaseCandidate | undefined {
   throw new Error("not written yet: pickBestLeader");
 }
 
-/** Whether one of the candidates would be a better leader than the present one. */
+/** Whether any candidate would be a better leader than the current one. */
 export function shouldReelect(
   candidates: readonly LeaseCandidate[],
   leader: LeaseCandidate,
@@ -40,10 +37,9 @@ export function shouldReelect(
 }
 
 /**
- * The strategy that the newest candidates want. Throws if they do not agree, or
- * if there are none. Kubernetes reads the list only once, so it also throws if
- * two older candidates disagree before it has seen a newer one. You may do the
- * same.
+ * Returns the strategy of the newest candidates. Throws if they disagree, or if the list is empty.
+ * Kubernetes makes a single pass, so it also throws if two older candidates disagree before it
+ * reaches a newer one. You may do the same.
  */
 export function pickBestStrategy(candidates: readonly LeaseCandidate[]): string {
   throw new Error("not written yet: pickBestStrategy");

@@ -2,14 +2,14 @@ import type { Lease, LeaseSpec, ResourceInterface } from "@reconcile/api";
 import type { ResourceLock } from "./config";
 
 export interface LeaseLockConfig {
-  /** Leases of one namespace. */
+  /** A client for the Leases in one namespace. */
   readonly client: Pick<ResourceInterface<Lease>, "get" | "create" | "update">;
   /** The name of the Lease object, such as `kube-scheduler`. */
   readonly name: string;
   readonly identity: string;
 }
 
-/** Stage 2. A Lease object as the thing that candidates compete for. */
+/** Stage 2. A lock backed by a Lease object. */
 export class LeaseLock implements ResourceLock {
   readonly identity: string;
   readonly #config: LeaseLockConfig;
@@ -19,7 +19,7 @@ export class LeaseLock implements ResourceLock {
     this.#config = config;
   }
 
-  /** What the lease says: its `spec`. */
+  /** Fetches the Lease and returns its `spec`. */
   async get(): Promise<LeaseSpec> {
     throw new Error("not written yet: LeaseLock.get");
   }

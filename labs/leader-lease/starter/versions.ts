@@ -1,4 +1,4 @@
-/** Major, minor and patch, and what stands behind a hyphen: `1.36.0-beta.1`. */
+/** A semantic version: major, minor, patch and an optional prerelease, as in `1.36.0-beta.1`. */
 export interface Version {
   readonly numbers: readonly [number, number, number];
   readonly prerelease: readonly string[];
@@ -6,7 +6,7 @@ export interface Version {
 
 const zero: Version = { numbers: [0, 0, 0], prerelease: [] };
 
-/** Reads `"1.36.2"`, and also `"v1.36"`. Undefined if the text is no version. */
+/** Parses `"1.36.2"` or `"v1.36"`. Returns undefined if the text is not a version. */
 export function parseVersion(text = ""): Version | undefined {
   const form = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?$/;
   const match = form.exec(text.trim());
@@ -19,8 +19,8 @@ export function parseVersion(text = ""): Version | undefined {
 }
 
 /**
- * -1: `a` is older. 1: `b` is. 0: they are the same. A text that is no version
- * counts as 0.0.0.
+ * Returns -1 if `a` is older, 1 if `b` is older, and 0 if they are equal. An invalid version counts
+ * as 0.0.0.
  */
 export function compareVersions(a: string | undefined, b: string | undefined): -1 | 0 | 1 {
   const [left, right] = [parseVersion(a) ?? zero, parseVersion(b) ?? zero];
@@ -31,7 +31,7 @@ export function compareVersions(a: string | undefined, b: string | undefined): -
   return comparePrereleases(left.prerelease, right.prerelease);
 }
 
-/** A pre-release is older than its release, and numbers are older than words. */
+/** A prerelease sorts before its release, and numeric identifiers sort before alphabetic ones. */
 function comparePrereleases(a: readonly string[], b: readonly string[]): -1 | 0 | 1 {
   if (a.length === 0 || b.length === 0) return a.length === b.length ? 0 : a.length > 0 ? -1 : 1;
   for (let i = 0; i < Math.max(a.length, b.length); i++) {

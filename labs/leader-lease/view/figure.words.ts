@@ -3,7 +3,7 @@ import { figureActions, figureProcesses } from "../figure";
 
 /** What a reader can do besides crashing, freezing and cutting off. */
 export const buttons: readonly ScenarioButton[] = [
-  { id: "stop", label: { en: "Shut down properly", zh: "正常关闭" }, for: figureProcesses },
+  { id: "stop", label: { en: "Shut down gracefully", zh: "正常关闭" }, for: figureProcesses },
   { id: "fast", label: { en: "Speed up the clock", zh: "让时钟变快" }, for: figureProcesses },
 ];
 
@@ -15,7 +15,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 9_000,
     title: { en: "The leader crashes", zh: "Leader 崩溃" },
     text: {
-      en: "cm-1 leads, and crashes at 10 s. The other two wait until they have not seen a renewal for 15 s. Their clocks are an hour ahead and half an hour behind, and that does not matter. At 26 s cm-3 takes over.",
+      en: "cm-1 is the leader, and crashes at 10 s. The other two wait until they have seen no renewal for 15 s. One's clock is an hour ahead and the other's is half an hour behind, which makes no difference. At 26 s cm-3 takes over.",
       zh: "cm-1 是 Leader，10 s 时崩溃。另外两个要等到 15 s 没看到续约。它们的时钟一个快一小时，一个慢半小时，但没有影响。26 s 时，cm-3 接管。",
     },
   },
@@ -25,8 +25,8 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 9_000,
     title: { en: "The leader is cut off", zh: "Leader 断网" },
     text: {
-      en: "At 10 s cm-1 loses its network. It keeps working, and tries to renew its lease for 10 s. Then it stops: its bar ends before those of the others do.",
-      zh: "10 s 时，cm-1 断网。它继续工作，并在 10 s 内不断尝试续约，然后停下：它的时间条比另外两个先结束。",
+      en: "At 10 s cm-1 loses its network. It keeps working while it tries to renew for 10 s. Then it steps down, before the others have finished waiting.",
+      zh: "10 s 时，cm-1 断网。它继续工作，并在 10 s 内不断尝试续约，然后退位。这时另外两个还在等待。",
     },
   },
   {
@@ -35,17 +35,17 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 12_000,
     title: { en: "Clocks that run too fast", zh: "时钟太快" },
     text: {
-      en: "The clocks of cm-2 and cm-3 run 1.5 times as fast, so their 15 s are over after 10. At 12.5 s cm-1 is cut off. cm-3 takes over at 23.3 s, a second before cm-1 has stopped.",
-      zh: "cm-2 和 cm-3 的时钟快慢为 1.5 倍，所以它们的 15 s 其实只有 10 s。12.5 s 时 cm-1 断网。cm-3 在 23.3 s 接管，而 cm-1 还要 1 s 才停下。",
+      en: "The clocks of cm-2 and cm-3 run 1.5 times as fast, so their 15 s wait takes only 10 s. At 12.5 s cm-1 is cut off. cm-3 takes over at 23.3 s, a second before cm-1 stops.",
+      zh: "cm-2 和 cm-3 的时钟以 1.5 倍速运行，所以它们的 15 s 其实只有 10 s。12.5 s 时 cm-1 断网。cm-3 在 23.3 s 接管，而 cm-1 还要 1 s 才停下。",
     },
   },
   {
     id: "frozen",
     actions: figureActions.frozen,
     startAt: 25_000,
-    title: { en: "The leader wakes up", zh: "冻结的 Leader 醒来" },
+    title: { en: "A frozen leader resumes", zh: "冻结的 Leader 醒来" },
     text: {
-      en: "cm-1 has been frozen since 10 s. cm-3 takes over at 26 s. At 32 s cm-1 wakes up and goes on working. It finds that the lease is gone, but tries to get it back for 10 s before it stops. Both lead.",
+      en: "cm-1 freezes at 10 s, and cm-3 takes over at 26 s. At 32 s cm-1 resumes its work. It finds that it has lost the lease, but retries for 10 s before it stops. During that time there are two leaders.",
       zh: "cm-1 从 10 s 起冻结，cm-3 在 26 s 接管。32 s 时 cm-1 醒来，接着工作。它发现 Lease 已经丢了，却还要尝试 10 s 才停下。这期间有两个 Leader。",
     },
   },
@@ -53,10 +53,10 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "release",
     actions: figureActions.release,
     startAt: 9_000,
-    title: { en: "A proper shutdown", zh: "正常关闭" },
+    title: { en: "A graceful shutdown", zh: "正常关闭" },
     text: {
-      en: "At 10 s cm-1 is shut down. It ends its work and gives the lease back. Two seconds later cm-3 leads.",
-      zh: "10 s 时，cm-1 正常关闭：先结束工作，再交还 Lease。2 s 之后，cm-3 成为 Leader。",
+      en: "At 10 s cm-1 is shut down. It stops its work and releases the lease. Two seconds later cm-3 is the leader.",
+      zh: "10 s 时，cm-1 正常关闭：先结束工作，再释放 Lease。2 s 之后，cm-3 成为 Leader。",
     },
   },
 ];
