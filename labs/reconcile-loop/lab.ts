@@ -5,7 +5,7 @@ export default defineLab({
   id: "reconcile-loop",
   title: { en: "Write a control loop", zh: "写一个控制循环" },
   summary: {
-    en: "A controller that keeps as many pods running as you asked for. After two short stages it works. Five more teach it to survive lost events, conflicts and deletions.",
+    en: "Build a controller that keeps the desired number of pods running. It works after two short stages. Five more teach it to survive lost events, conflicts and deletions.",
     zh: "一个让 Pod 数量始终符合要求的控制器。做完前两个阶段，它就能工作；后五个阶段再让它经得起事件丢失、写入冲突和对象删除。",
   },
   built: {

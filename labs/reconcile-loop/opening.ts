@@ -29,7 +29,7 @@ export const opening: Opening = {
         zh: "缺的 Pod 不一定只有一个。请根据 `desired` 和 `actual` 算出个数。",
       },
       hint: {
-        en: "`desired - actual.length` is right however many are missing.",
+        en: "`desired - actual.length` works for any number of missing pods.",
         zh: "不管缺几个，`desired - actual.length` 都是对的。",
       },
     },
@@ -51,13 +51,13 @@ export const opening: Opening = {
         zh: "还剩一种情况：Pod 不多不少时，既不新建，也不删除。",
       },
       hint: {
-        en: "For three of three pods, return exactly `{ create: 0, delete: [] }`.",
+        en: "When three pods are wanted and three exist, return exactly `{ create: 0, delete: [] }`.",
         zh: "想要三个、现有三个时，应当正好返回 `{ create: 0, delete: [] }`。",
       },
     },
   ],
   done: {
-    en: "Your function knows what to do. Next you carry it out on a simulated cluster, and you have a working control loop. Your code comes along.",
+    en: "Your function now produces a plan. Next, you carry out that plan on a simulated cluster, which gives you a working control loop. Your code carries over.",
     zh: "你的函数已经能算出该做什么。下一步在模拟集群上执行它，控制循环就能跑起来了。写好的代码会自动带过去。",
   },
 };

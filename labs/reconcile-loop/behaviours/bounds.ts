@@ -11,8 +11,8 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.reports",
     {
-      en: "kubectl get replicaset shows how many pods there are",
-      zh: "kubectl get replicaset 显示现有的 Pod 个数",
+      en: "status.replicas reports the number of pods",
+      zh: "status.replicas 反映现有的 Pod 个数",
     },
     async (t) => {
       const scene = await Scene.of(t, { pods: 1 });
@@ -29,7 +29,7 @@ export function statusTests(lab: Builder): void {
 
   lab.test(
     "status.quiet",
-    { en: "When nothing differs, nothing is written", zh: "没有差异时，什么也不写入" },
+    { en: "An unchanged status is not written again", zh: "status 没有变化时不写入" },
     async (t) => {
       const scene = await Scene.of(t);
       await scene.labelPod("web-a");
@@ -38,7 +38,7 @@ export function statusTests(lab: Builder): void {
       await scene.labelPod("web-b");
       await scene.restWhile("no needless writes", () => scene.writes[before]);
       t.expect(scene.writes.slice(before), {
-        en: "3 pods are wanted, 3 are there, and the status already says so. Your controller should have written nothing, but it sent a write to the API server.",
+        en: "3 pods are wanted, 3 exist, and the status already says so. Your controller should have written nothing, but it sent a write to the API server.",
         zh: "想要 3 个 Pod，现有 3 个，status 也已经是 3。控制器不该再写入，它却向 API Server 发出了写请求。",
       }).toEqual([]);
       const ending = await Scene.of(t, { replicas: 1, pods: 2, watches: false, runsPods });
@@ -71,7 +71,7 @@ export function statusTests(lab: Builder): void {
       }).toBe(4);
       const updates = scene.writes.filter((line) => line.startsWith("update"));
       t.expect(updates.length, {
-        en: `Your controller tried to write the status ${updates.length} times, and should need 10 at most. An object that was refused once is refused every time, so read the ReplicaSet again first.`,
+        en: `Your controller tried to write the status ${updates.length} times, but should need at most 10. A stale object is rejected every time, so read the ReplicaSet again before you retry.`,
         zh: `你的控制器尝试写入 status 共 ${updates.length} 次，不应超过 10 次。被拒绝过的对象再发多少次都会被拒绝，请先重新读取 ReplicaSet。`,
       }).toBeLessThanOrEqual(10);
       await expectRetries(t);
@@ -102,8 +102,8 @@ async function expectCounts(t: Context): Promise<void> {
   await scene.scale(0);
   await scene.pass();
   await expectStatus(0, {
-    en: "Someone scaled to 0, and your sync found no pod that is not shutting down.",
-    zh: "有人缩容到 0 个，除了正在终止的，sync 没有看到任何 Pod。",
+    en: "Someone scaled to 0, and every pod that your sync found is shutting down.",
+    zh: "有人缩容到 0 个，sync 看到的 Pod 都在终止。",
   });
 }
 
@@ -189,7 +189,7 @@ export function boundedTests(lab: Builder): void {
       t.expect(
         first.filter((line) => line.endsWith("/web-b")),
         {
-          en: "Of 15 pods, only web-b was ready. Pods that are not ready go first, even when it takes several passes, but your first pass deleted web-b.",
+          en: "Of 15 pods, only web-b was ready. Pods that are not ready should be deleted first, even across several passes, but your first pass deleted web-b.",
           zh: "15 个 Pod 中只有 web-b 已就绪。即使要分几轮删除，也应当先删未就绪的，你的控制器却在第一轮就删除了 web-b。",
         },
       ).toEqual([]);

@@ -5,19 +5,23 @@ import type { Builder } from "./student";
 
 /** Stage 4: people want more, fewer, or none at all. */
 export function scalingTests(lab: Builder): void {
-  lab.test("scaling.up", { en: "From 3 pods to 5", zh: "从 3 个 Pod 扩容到 5 个" }, async (t) => {
-    const scene = await Scene.of(t);
-    await scene.scale(5);
-    await scene.rest();
-    expectPods(t, scene, 5, {
-      en: "Someone ran kubectl scale --replicas=5.",
-      zh: "有人执行了 kubectl scale --replicas=5。",
-    });
-  });
+  lab.test(
+    "scaling.up",
+    { en: "Scaling up from 3 pods to 5", zh: "从 3 个 Pod 扩容到 5 个" },
+    async (t) => {
+      const scene = await Scene.of(t);
+      await scene.scale(5);
+      await scene.rest();
+      expectPods(t, scene, 5, {
+        en: "Someone ran kubectl scale --replicas=5.",
+        zh: "有人执行了 kubectl scale --replicas=5。",
+      });
+    },
+  );
 
   lab.test(
     "scaling.zero",
-    { en: "From 3 pods to none", zh: "从 3 个 Pod 缩容到 0 个" },
+    { en: "Scaling down from 3 pods to 0", zh: "从 3 个 Pod 缩容到 0 个" },
     async (t) => {
       const scene = await Scene.of(t);
       await scene.scale(0);
@@ -31,7 +35,7 @@ export function scalingTests(lab: Builder): void {
 
   lab.test(
     "scaling.broken-first",
-    { en: "Pods that are not ready go first", zh: "先删除未就绪的 Pod" },
+    { en: "Pods that are not ready are deleted first", zh: "先删除未就绪的 Pod" },
     async (t) => {
       const scene = await Scene.of(t, { pods: 4, replicas: 4, showsReadiness: true });
       const ready = ["web-a", "web-c", "web-d"];
@@ -72,8 +76,8 @@ export function deletionTests(lab: Builder): void {
   lab.test(
     "deletion.replica-set",
     {
-      en: "When the ReplicaSet is deleted, there is nothing left to do",
-      zh: "ReplicaSet 被删除后，无事可做",
+      en: "The controller does nothing after the ReplicaSet is deleted",
+      zh: "ReplicaSet 被删除后，控制器不再做任何操作",
     },
     async (t) => {
       const scene = await Scene.of(t, { collectsGarbage: true });

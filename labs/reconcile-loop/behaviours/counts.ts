@@ -21,7 +21,10 @@ export function expectCreate(t: Context, create: unknown, wanted: number, story:
   const found =
     typeof create === "number"
       ? { en: `It returned create: ${create}.`, zh: `它返回的却是 create: ${create}。` }
-      : { en: "What it returned as create is not a number.", zh: "它返回的 create 却不是数字。" };
+      : {
+          en: "The value that it returned for create is not a number.",
+          zh: "它返回的 create 却不是数字。",
+        };
   t.expect(create, {
     en: `${story.en}, so your function should create ${wanted || "none"}. ${found.en}`,
     zh: `${story.zh}，你的函数${wanted === 0 ? "不该再新建" : `应当新建 ${wanted} 个`}，${found.zh}`,

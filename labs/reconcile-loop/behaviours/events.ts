@@ -77,7 +77,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.random",
     {
-      en: "Whatever happens to the events, the number is right in the end",
+      en: "The pod count converges despite lost and repeated events",
       zh: "无论事件丢失还是重复，最后的个数都正确",
     },
     (t) => t.seeds(3, (seed) => randomEvents(t, seed)),

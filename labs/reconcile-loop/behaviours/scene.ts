@@ -51,7 +51,7 @@ export class Scene {
           onDelete: (name) => failAtIndex(t, name),
           onEndless: () =>
             t.fail({
-              en: "The controller never comes to rest: each pass changes something, which causes events, and these lead to the next pass. Once there are as many pods as are wanted, a pass must change nothing.",
+              en: "The controller never settles: each pass changes something, and the resulting events trigger another pass. Once the number of pods is right, a pass must change nothing.",
               zh: "控制器停不下来：它在一轮中的操作引发事件，这些事件又让它继续操作。Pod 个数符合要求时，一轮循环不应做任何改动。",
             }),
         }),

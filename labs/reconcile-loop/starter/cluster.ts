@@ -6,7 +6,7 @@ import {
   type WatchEvent,
 } from "@reconcile/api";
 
-/** What the controller can ask the API server for, as you do with kubectl. */
+/** The API server clients that the controller can use. kubectl makes the same requests. */
 export interface Api {
   readonly pods: ResourceInterface<Pod>;
   readonly replicaSets: ResourceInterface<ReplicaSet>;
@@ -23,7 +23,7 @@ export function isReady(pod: Pod): boolean {
   return conditions.some(({ type, status }) => type === "Ready" && status === "True");
 }
 
-/** A pod made from the ReplicaSet's template. The API server completes its name. */
+/** Builds a pod from the ReplicaSet's template. The API server generates the rest of its name. */
 export function newPod(set: ReplicaSet): Pod {
   const { metadata, spec } = set.spec?.template ?? {};
   const owner = newControllerRef(set, { group: "apps", version: "v1", kind: "ReplicaSet" });

@@ -1,7 +1,7 @@
 import { nameOf, newPod, type Api, type Event } from "./cluster";
 import { reconcile } from "./reconcile";
 
-/** One pass of the loop: look, compare, act. */
+/** One pass of the loop: observe, compare, act. */
 export async function sync({ pods, replicaSets }: Api) {
   const web = await replicaSets.get("web");
   const { items } = await pods.list({ labelSelector: "app=web" });
