@@ -27,7 +27,7 @@ export function acquireTests(lab: Builder): void {
           zh: "Lease 不存在，cm-1 应当创建它，且 acquireTime 与 renewTime 相同",
         },
       ).toEqual({
-        result: "has it",
+        result: "acquired",
         lease: { holderIdentity: "cm-1", leaseDurationSeconds: 15, leaseTransitions: 0 },
         times: true,
       });
@@ -47,7 +47,7 @@ export function acquireTests(lab: Builder): void {
       t.expect([await cm1.tries(), cm1.elector.getLeader(), ...scene.requests()], {
         en: "cm-2 holds the lease, so cm-1 should only read it and note the leader. Result, getLeader(), and requests",
         zh: "Lease 属于 cm-2，cm-1 只应读取它并记下 Leader。尝试结果、getLeader() 和发出的请求",
-      }).toEqual(["does not have it", "cm-2", "get"]);
+      }).toEqual(["not acquired", "cm-2", "get"]);
     },
   );
 
@@ -69,7 +69,7 @@ export function acquireTests(lab: Builder): void {
           en: "The previous leader released the lease. cm-1 should acquire it and increment leaseTransitions",
           zh: "上一个 Leader 已释放 Lease。cm-1 应获取它，并把 leaseTransitions 加一",
         },
-      ).toEqual({ result: "has it", lease: { holderIdentity: "cm-1", leaseTransitions: 5 } });
+      ).toEqual({ result: "acquired", lease: { holderIdentity: "cm-1", leaseTransitions: 5 } });
     },
   );
 
@@ -93,9 +93,9 @@ export function acquireTests(lab: Builder): void {
         en: "cm-2 crashed while holding a 15 s lease. cm-1 should acquire it only after seeing no change for 15 s. Three attempts, then the lease",
         zh: "cm-2 持有期限为 15 s 的 Lease 时崩溃了。cm-1 应在 15 s 没看到变化之后才获取它。三次尝试的结果和最终的 Lease",
       }).toEqual([
-        "at first: does not have it",
-        "after 14.5 s: does not have it",
-        "after 15.5 s: has it",
+        "at first: not acquired",
+        "after 14.5 s: not acquired",
+        "after 15.5 s: acquired",
         "cm-1, 2 transitions",
       ]);
     },
@@ -119,7 +119,7 @@ export function acquireTests(lab: Builder): void {
       t.expect(outcomes, {
         en: "cm-2 renewed its lease every 10 s, so cm-1 should never acquire it. Update observedTime whenever the lease changes. cm-1's attempts",
         zh: "cm-2 每 10 s 续约一次，cm-1 不应获取到 Lease。每次看到 Lease 变化，都要更新 observedTime。cm-1 各次尝试的结果",
-      }).toEqual(Array.from({ length: 5 }, () => "does not have it"));
+      }).toEqual(Array.from({ length: 5 }, () => "not acquired"));
     },
   );
 
@@ -145,7 +145,7 @@ export function acquireTests(lab: Builder): void {
             en: `cm-1's clock is ${words.en}, and cm-2 has just renewed the lease. cm-1 should acquire it only after waiting by its own clock. Do not compare renewTime with the local time`,
             zh: `cm-1 的时钟${words.zh}，cm-2 刚刚续约。cm-1 应按自己的时钟等满期限再获取，不要拿 renewTime 与本地时间比较`,
           },
-        ).toEqual({ "at first": "does not have it", "after 16 s": "has it" });
+        ).toEqual({ "at first": "not acquired", "after 16 s": "acquired" });
       }
     },
   );
@@ -170,7 +170,7 @@ export function acquireTests(lab: Builder): void {
           en: "cm-2 stopped renewing its 60 s lease. cm-1 should wait the full 60 s, even though its own leaseDuration is 15 s",
           zh: "cm-2 不再为期限 60 s 的 Lease 续约。尽管 cm-1 自己的 leaseDuration 是 15 s，它也应等满 60 s",
         },
-      ).toEqual({ "after 30 s": "does not have it", "after 61 s": "has it" });
+      ).toEqual({ "after 30 s": "not acquired", "after 61 s": "acquired" });
     },
   );
 
@@ -200,7 +200,7 @@ export function acquireTests(lab: Builder): void {
           en: "cm-1 renewed its lease after 2 s. Only renewTime should change",
           zh: "cm-1 在 2 s 后续约，只有 renewTime 应当改变",
         },
-      ).toEqual({ result: "has it", lease: { ...before, renewTime: "newer" } });
+      ).toEqual({ result: "acquired", lease: { ...before, renewTime: "newer" } });
     },
   );
 
@@ -245,7 +245,7 @@ export function acquireTests(lab: Builder): void {
       t.expect(outcomes, {
         en: "The first get and the first create failed with 503. tryAcquireOrRenew should not throw, and should succeed only when its write does. Three attempts",
         zh: "第一次 get 和第一次 create 都返回了 503。tryAcquireOrRenew 不应抛出错误，写入成功才算获取成功。三次尝试的结果",
-      }).toEqual(["does not have it", "does not have it", "has it"]);
+      }).toEqual(["not acquired", "not acquired", "acquired"]);
     },
   );
 
@@ -288,7 +288,7 @@ export function acquireTests(lab: Builder): void {
       t.expect(outcomes, {
         en: "A user labeled the Lease, so cm-1's renewal hit a conflict; it should reread and renew. Then cm-2 took the lease, so the next attempt should fail. First result, its requests, and second result",
         zh: "有人给 Lease 加了标签，cm-1 续约时遇到冲突，应重新读取后再续约。随后 cm-2 拿走了 Lease，下一次尝试应当失败。第一次的结果、它发出的请求和第二次的结果",
-      }).toEqual(["has it", "update", "get", "update", "does not have it", "leader: cm-2"]);
+      }).toEqual(["acquired", "update", "get", "update", "not acquired", "leader: cm-2"]);
     },
   );
 }

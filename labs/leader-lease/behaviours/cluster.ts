@@ -282,10 +282,10 @@ async function play(
       { actual: two },
     );
   });
-  t.expect(outcome.kind === "limit" ? "no rest" : `${election.leaders().length} leads`, {
+  t.expect(outcome.kind === "limit" ? "never settled" : `${election.leaders().length} leading`, {
     en: "There should be exactly one leader 40 s after the last fault",
     zh: "最后一个故障过去 40 s 之后，应当恰好有一个 Leader",
-  }).toBe("1 leads");
+  }).toBe("1 leading");
 }
 
 /** Creates the pods that the ReplicaSet web lacks, and looks again every second. */

@@ -105,7 +105,7 @@ export class Candidate {
     return component.elector;
   }
 
-  /** One try; `"has it"` or `"does not have it"`. */
+  /** One try; `"acquired"` or `"not acquired"`. */
   async tries(): Promise<string> {
     return says(await this.#scene.sim.drive(() => this.elector.tryAcquireOrRenew()));
   }
@@ -120,4 +120,4 @@ export class Candidate {
 }
 
 const says = (has: unknown): string =>
-  has === true ? "has it" : has === false ? "does not have it" : String(has);
+  has === true ? "acquired" : has === false ? "not acquired" : String(has);

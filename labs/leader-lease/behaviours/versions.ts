@@ -245,9 +245,9 @@ export function versionTests(lab: Builder): void {
         en: "In a coordinated election, cm-1 should succeed only after the API server has made it the holder. cm-1's attempts",
         zh: "协调选主时，只有 API Server 把 cm-1 写成持有者之后，它的尝试才应成功。各次尝试的结果",
       }).toEqual([
-        "no lease: does not have it",
-        "a free lease: does not have it",
-        "its own lease: has it",
+        "no lease: not acquired",
+        "a free lease: not acquired",
+        "its own lease: acquired",
         "renewed by cm-1",
       ]);
     },
@@ -331,12 +331,12 @@ export function versionTests(lab: Builder): void {
       await scene.writes({ ...scene.lease, preferredHolder: "cm-2" });
       await scene.until(() => scene.election.acting.size === 0, 20_000);
       t.expect(
-        { leaderBefore: led, after: `${scene.election.acting.size} leads` },
+        { leaderBefore: led, after: `${scene.election.acting.size} leading` },
         {
           en: "The API server gave cm-1 the lease, then set preferredHolder to cm-2. cm-1 should step down within 20 s",
           zh: "API Server 把 Lease 给了 cm-1，随后把 preferredHolder 设为 cm-2。cm-1 应在 20 s 内退位",
         },
-      ).toEqual({ leaderBefore: "cm-1", after: "0 leads" });
+      ).toEqual({ leaderBefore: "cm-1", after: "0 leading" });
       const solo = new Solo(t, heldBy(""), { coordinated: true });
       await solo.runUntil(3_000);
       t.expect(

@@ -34,12 +34,12 @@ export const leaseWords: Readonly<Record<Locale, LeaseWords>> = {
     held: (holder) => `The lease is held by ${holder}`,
     free: "The lease is free",
     none: "There is no lease yet",
-    two: (names) => `Two lead at once: ${names.join(" and ")}`,
+    two: (names) => `Two leaders at once: ${names.join(" and ")}`,
     stopsIn: (seconds) => `stops within ${seconds} s unless it renews`,
     takesIn: (seconds) => `takes over after ${seconds} s without a renewal`,
     mayTake: "may take the lease",
     unseen: "has not seen the lease",
-    lost: "has lost the lease, and still works",
+    lost: "has lost the lease but is still working",
     clock: (off, rate) =>
       [
         ...(off === 0 ? [] : [`clock ${minutes(off)} min`]),
