@@ -11,7 +11,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.index-random",
       {
-        en: "Random histories of a key: the index answers like the reference solution",
+        en: "The index matches the reference solution on random key histories",
         zh: "任意的 key 历史都与参考实现一致",
       },
       (t) => t.seeds(2, (seed) => randomHistory(t, seed)),
@@ -31,7 +31,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.random",
       {
-        en: "Random calls: the store answers like the reference solution",
+        en: "The store matches the reference solution on random calls",
         zh: "任意顺序的调用都与参考实现一致",
       },
       (t) => t.seeds(3, (seed) => randomCalls(t, seed)),
@@ -68,8 +68,8 @@ function randomHistory(t: Context, seed: number): void {
     });
   });
   t.expect(said, {
-    en: "What the index of a key returns at each point of its history",
-    zh: "key 的索引在每次改动之后的返回",
+    en: "After each change in a random history, the index should return the same results as the reference solution",
+    zh: "随机历史中的每次改动之后，索引的返回值都应与参考实现一致",
   }).toEqual(expected);
 }
 
@@ -88,7 +88,7 @@ function randomCalls(t: Context, seed: number): void {
   }
   // Compared as JSON: an optional field may be left out or be undefined.
   t.expect(JSON.parse(JSON.stringify(said)) as unknown, {
-    en: "What each call returns",
-    zh: "每次调用的返回",
+    en: "Each call in a random sequence should return the same result as in the reference solution",
+    zh: "随机序列中每次调用的返回值都应与参考实现一致",
   }).toEqual(JSON.parse(JSON.stringify(expected)));
 }

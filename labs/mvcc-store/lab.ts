@@ -4,7 +4,7 @@ export default defineLab({
   id: "mvcc-store",
   title: { en: "Build etcd's store", zh: "实现 etcd 的存储" },
   summary: {
-    en: "Keys with all their revisions: an index in memory over a log of changes; then transactions, watches, leases and compaction on top of it.",
+    en: "Build a key-value store that keeps every revision, using an in-memory index over a log of changes. Then add transactions, watches, leases and compaction.",
     zh: "保留所有 revision 的键值存储：内存里的索引加上一份改动记录，再在上面实现事务、watch、租约与压缩。",
   },
   built: {

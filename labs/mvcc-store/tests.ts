@@ -24,7 +24,7 @@ export default suite<Modules>((lab) => {
     txnTests(lab);
     compareTests(lab);
   });
-  lab.group("limits", { en: "Stage 5: what is refused", zh: "阶段 5：拒绝哪些事务" }, () => {
+  lab.group("limits", { en: "Stage 5: invalid transactions", zh: "阶段 5：不合法的事务" }, () => {
     refusedTxnTests(lab);
   });
   lab.group("watch", { en: "Stage 6: watches", zh: "阶段 6：watch" }, () => {

@@ -5,7 +5,7 @@ export function compactionTests(lab: Builder): void {
   lab.test(
     "store.compact",
     {
-      en: "After a compaction you can read at its revision, but not before",
+      en: "After a compaction, its revision can be read but earlier ones cannot",
       zh: "压缩之后，该 revision 仍可读，更早的不行",
     },
     (t) => {
@@ -13,31 +13,40 @@ export function compactionTests(lab: Builder): void {
       scene.puts("a=1 a=2 b=3 a=4");
       scene.compact(4);
       const done = {
-        en: "put(a=1) at 2, put(a=2) at 3, put(b=3) at 4, put(a=4) at 5; compact(4)",
-        zh: "2：put(a=1)，3：put(a=2)，4：put(b=3)，5：put(a=4)；compact(4)",
+        en: "The test ran put(a=1), put(a=2), put(b=3) and put(a=4) at revisions 2 to 5, then compact(4)",
+        zh: "测试在 revision 2～5 依次执行 put(a=1)、put(a=2)、put(b=3)、put(a=4)，然后 compact(4)",
       };
       scene.expectRefused("ErrCompacted", (store) => store.range({ ...all, revision: 3 }), {
-        en: "a range at 3 after compact(4)",
-        zh: "compact(4) 之后在 3 上查询",
+        en: "A read at revision 3 after compact(4)",
+        zh: "compact(4) 之后读取 revision 3",
       });
       scene.expectKvs(
         { ...all, revision: 4 },
         ["a=2 · created 2 · modified 3 · version 2", "b=3 · created 4 · modified 4 · version 1"],
-        { en: `${done.en}. Everything at 4`, zh: `${done.zh}。revision 4 时的全部内容` },
+        {
+          en: `${done.en}. Revision 4 should still be readable. Keys at revision 4`,
+          zh: `${done.zh}。revision 4 应当仍然可读。当时的内容`,
+        },
       );
       scene.expectKvs(
         all,
         ["a=4 · created 2 · modified 5 · version 3", "b=3 · created 4 · modified 4 · version 1"],
-        { en: `${done.en}. Everything now`, zh: `${done.zh}。现在的全部内容` },
+        {
+          en: `${done.en}. The current state should be unaffected. Current keys`,
+          zh: `${done.zh}。当前状态不应受影响。当前的内容`,
+        },
       );
-      scene.expectRevision(5, { en: "a compaction is not a change", zh: "压缩不算改动" });
+      scene.expectRevision(5, {
+        en: "after a compaction, which should not change it",
+        zh: "压缩之后（压缩不应改变 revision）",
+      });
       scene.expectValues({ ...all, revision: -1 }, ["a=4", "b=3"], {
-        en: `${done.en}. Everything at revision -1, which means now`,
-        zh: `${done.zh}。revision 为 -1（即当前）时的全部内容`,
+        en: `${done.en}. A read at revision -1 should return the current keys`,
+        zh: `${done.zh}。读取 revision -1 应返回当前的内容`,
       });
       scene.expectRefused("ErrCompacted", (store) => store.range({ ...all, revision: 1 }), {
-        en: "A range at 1 after compact(4)",
-        zh: "compact(4) 之后在 1 上查询",
+        en: "A read at revision 1 after compact(4)",
+        zh: "compact(4) 之后读取 revision 1",
       });
     },
   );
@@ -65,13 +74,13 @@ export function compactionTests(lab: Builder): void {
         zh: "store 在 4 时 compact(5)",
       });
       scene.expectRefused("ErrCompacted", (store) => store.range({ key: "a", revision: 2 }), {
-        en: "A range at 2 after compact(3) and the refused compactions",
-        zh: "compact(3) 和几次被拒绝的压缩之后，在 2 上查询",
+        en: "A read at revision 2, after compact(3) and the rejected compactions,",
+        zh: "在 compact(3) 和几次被拒绝的压缩之后读取 revision 2",
       });
       scene.compact(4);
       scene.expectValues(all, ["a=3"], {
-        en: "The store is at 4. Everything in it after compact(3) and compact(4)",
-        zh: "store 在 4，先后 compact(3)、compact(4)，之后的全部内容",
+        en: "The store is at revision 4. compact(3) and compact(4) should leave the current keys intact",
+        zh: "store 的 revision 是 4。先后 compact(3)、compact(4)，当前的内容不应改变",
       });
     },
   );
@@ -79,7 +88,7 @@ export function compactionTests(lab: Builder): void {
   lab.test(
     "store.compact-deleted",
     {
-      en: "A key that was deleted before a compaction can come back",
+      en: "A key that was deleted before a compaction can be created again",
       zh: "压缩之前删掉的 key 可以重新写入",
     },
     (t) => {
@@ -88,24 +97,24 @@ export function compactionTests(lab: Builder): void {
       scene.del("a");
       scene.compact(3);
       scene.expectValues({ ...all, revision: 3 }, ["a=1", "b=2"], {
-        en: "a was deleted at 4; compact(3). Everything at 3, when a still existed",
-        zh: "a 在 4 处删除；compact(3)。revision 3 时（它还在）的全部内容",
+        en: "a was deleted at revision 4. After compact(3), a read at revision 3 should still find it",
+        zh: "a 在 revision 4 被删除。compact(3) 之后，读取 revision 3 仍应读到它",
       });
       scene.compact(4);
       scene.expectValues({ ...all, revision: 4 }, ["b=2"], {
-        en: "a was deleted at 4; compact(4). Everything at 4",
-        zh: "a 在 4 处删除；compact(4)。revision 4 时的全部内容",
+        en: "a was deleted at revision 4. After compact(4), a read at revision 4 should not find it",
+        zh: "a 在 revision 4 被删除。compact(4) 之后，读取 revision 4 不应读到它",
       });
       scene.put("b", "3");
       scene.compact(5);
       scene.put("a", "4");
       scene.expectKvs({ key: "a" }, ["a=4 · created 6 · modified 6 · version 1"], {
-        en: "a was deleted at 4, compact(5), put(a=4) at 6. The key a",
-        zh: "a 在 4 处删除，compact(5)，6：put(a=4)。key a",
+        en: "a was deleted at revision 4, and put again at 6 after compact(5). It should be a new key at version 1",
+        zh: "a 在 revision 4 被删除，compact(5) 之后又在 6 写入。它应是一个新 key，version 为 1",
       });
       scene.expectValues({ ...all, revision: 5 }, ["b=3"], {
-        en: "The same. Everything at 5",
-        zh: "同上。revision 5 时的全部内容",
+        en: "a was deleted at revision 4 and put again at 6. A read at revision 5 should not find it",
+        zh: "a 在 revision 4 被删除，在 6 再次写入。读取 revision 5 不应读到它",
       });
     },
   );
@@ -123,21 +132,21 @@ export function compactionTests(lab: Builder): void {
       scene.put("c", "4");
       scene.compact(6);
       const done = {
-        en: "put(a=1) at 2, put(a=2) at 3, put(b=3) at 4, delete(b) at 5, put(c=4) at 6; compact(6)",
-        zh: "2：put(a=1)，3：put(a=2)，4：put(b=3)，5：delete(b)，6：put(c=4)；compact(6)",
+        en: "The test ran put(a=1), put(a=2), put(b=3), delete(b) and put(c=4) at revisions 2 to 6, then compact(6)",
+        zh: "测试在 revision 2～6 依次执行 put(a=1)、put(a=2)、put(b=3)、delete(b)、put(c=4)，然后 compact(6)",
       };
       const { backend, index } = scene.store;
       t.expect(
         backend.since(0).map(({ revision, kv }) => `${revision.main}: ${kv.key}`),
         {
-          en: `${done.en}. The records that the backend still has`,
-          zh: `${done.zh}。backend 里剩下的记录`,
+          en: `${done.en}. The backend should keep only the latest records of a and c`,
+          zh: `${done.zh}。backend 只应保留 a 和 c 的最新记录`,
         },
       ).toEqual(["3: a", "6: c"]);
       t.expect(
         [...index.ascend()].map(([key]) => key),
         {
-          en: `${done.en}. The keys that are still in the index: b must be gone`,
+          en: `${done.en}. b should be gone from the index. Keys in the index`,
           zh: `${done.zh}。索引里剩下的 key，其中不应再有 b`,
         },
       ).toEqual(["a", "c"]);
@@ -147,7 +156,7 @@ export function compactionTests(lab: Builder): void {
   lab.test(
     "store.compact-many",
     {
-      en: "A compaction handles every key, also when several share a revision",
+      en: "Compaction handles every key, even when several share a revision",
       zh: "压缩要处理每个 key，同一个 revision 里的多个 key 也不例外",
     },
     (t) => {
@@ -165,8 +174,8 @@ export function compactionTests(lab: Builder): void {
           index: [...index.ascend()].map(([key]) => key),
         },
         {
-          en: "a, b, c and d were put at 2, a and b deleted at 3, d put at 4. What is left after compact(4)",
-          zh: "2：写入 a、b、c、d，3：删除 a 和 b，4：写入 d。compact(4) 之后剩下的内容",
+          en: "a, b, c and d were put at revision 2, a and b were deleted at 3, and d was put at 4. compact(4) should leave only c and the latest d",
+          zh: "a、b、c、d 在 revision 2 写入，a、b 在 3 被删除，d 在 4 再次写入。compact(4) 之后只应剩下 c 和最新的 d",
         },
       ).toEqual({ backend: ["2: c", "4: d"], index: ["c", "d"] });
     },

@@ -13,8 +13,8 @@ function expectCompare(
   const given = JSON.stringify(compare);
   scene.t
     .expect(scene.store.txn({ compare: [compare] }).succeeded, {
-      en: `${state.en}. Whether the comparison ${given} is true`,
-      zh: `${state.zh}。比较 ${given} 是否成立`,
+      en: `${state.en}. The comparison ${given} gave the wrong result`,
+      zh: `${state.zh}。比较 ${given} 的结果有误`,
     })
     .toBe(expected);
 }
@@ -45,7 +45,7 @@ export function compareTests(lab: Builder): void {
   lab.test(
     "txn.compare-nothing",
     {
-      en: "Every number of a missing key or an empty range is compared as 0",
+      en: "Numeric fields of a missing key or an empty range compare as 0",
       zh: "key 不存在或范围为空时，每个数字都按 0 比较",
     },
     (t) => {
@@ -74,13 +74,13 @@ export function compareTests(lab: Builder): void {
   lab.test(
     "txn.compare-each",
     {
-      en: "One key is enough to make the comparison of a range false",
+      en: "A range comparison is false if any one key fails it",
       zh: "范围里只要有一个 key 不满足，比较就不成立",
     },
     (t) => {
       const scene = txnScene(t);
       scene.puts("a=x b=y c=x");
-      const state = { en: "a=x, b=y, c=x", zh: "a=x，b=y，c=x" };
+      const state = { en: "The store has a=x, b=y and c=x", zh: "store 里有 a=x、b=y、c=x" };
       for (const result of ["=", "!="] as const)
         expectCompare(
           scene,

@@ -129,8 +129,8 @@ export async function crowd(t: Context, seed: number): Promise<void> {
       .filter(({ revision, key }) => revision >= from && within(range, key))
       .map(({ text }) => text);
     t.expect(events, {
-      en: `What ${name} received while it watched ${rangeText(range)} from revision ${from}. Expected: every change by the writers, once, in order`,
-      zh: `${name} 从 revision ${from} 起收到的 ${rangeText(range)} 的事件。期望：按顺序收到每一次改动，不重不漏`,
+      en: `${name} watched ${rangeText(range)} from revision ${from}. It should receive every change exactly once, in order. Events`,
+      zh: `${name} 从 revision ${from} 开始 watch ${rangeText(range)}，应按顺序收到每一次改动，不重不漏。收到的事件`,
     }).toEqual(expected);
   }
 }

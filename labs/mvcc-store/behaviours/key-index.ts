@@ -33,8 +33,8 @@ function expectStates(
 ): void {
   for (const [atRev, state] of Object.entries(expected)) {
     t.expect(stateText(index, Number(atRev)), {
-      en: `${history.en}. get(${atRev})`,
-      zh: `${history.zh}。get(${atRev})`,
+      en: `${history.en}. get(${atRev}) returned the wrong state`,
+      zh: `${history.zh}。get(${atRev}) 返回的状态有误`,
     }).toBe(state);
   }
 }
@@ -51,8 +51,8 @@ export function indexTests(lab: Builder): void {
       const contained = (range: { key: string; rangeEnd?: string }) =>
         keys.filter((key) => t.student.key_range.contains(range, key));
       const among = (range: string) => ({
-        en: `Which of the keys ${keys.join(" ")} are in ${range}`,
-        zh: `key 有 ${keys.join(" ")}，其中属于 ${range} 的`,
+        en: `contains should match only the keys in ${range}. Matches among ${keys.join(" ")}`,
+        zh: `contains 只应匹配 ${range} 内的 key。${keys.join(" ")} 之中匹配到的 key`,
       });
       t.expect(contained({ key: "a" }), among('{ key: "a" }')).toEqual(["a"]);
       t.expect(contained({ key: "a", rangeEnd: "" }), among('{ key: "a", rangeEnd: "" }')).toEqual([
@@ -87,7 +87,7 @@ export function indexTests(lab: Builder): void {
       expectStates(
         t,
         indexOf(t, "2 4 7"),
-        { en: "The key was put at 2, 4 and 7", zh: "在 2、4、7 处写入过" },
+        { en: "The key was put at revisions 2, 4 and 7", zh: "key 在 revision 2、4、7 写入" },
         {
           7: "modified 7.0 · created 2.0 · version 3",
           9: "modified 7.0 · created 2.0 · version 3",
@@ -102,14 +102,17 @@ export function indexTests(lab: Builder): void {
   lab.test(
     "index.sub",
     {
-      en: "The index remembers a put's place within its transaction",
-      zh: "索引记录每次写入在事务中的次序",
+      en: "The index keeps each put's sub revision",
+      zh: "索引保留每次写入的 sub 编号",
     },
     (t) => {
       expectStates(
         t,
         indexOf(t, "3.2 5.1"),
-        { en: "The key was put at 3.2 and 5.1", zh: "在 3.2 和 5.1 处写入过" },
+        {
+          en: "The key was put at revisions 3.2 and 5.1 (main.sub)",
+          zh: "key 在 revision 3.2 和 5.1（main.sub）写入",
+        },
         {
           5: "modified 5.1 · created 3.2 · version 2",
           4: "modified 3.2 · created 3.2 · version 1",
@@ -127,12 +130,12 @@ export function indexTests(lab: Builder): void {
     (t) => {
       const index = indexOf(t, "2 4");
       t.expect(index.tombstone(at(6)), {
-        en: "The key was put at 2 and 4. tombstone(6.0) must return true, because the key existed",
-        zh: "在 2、4 处写入过。key 当时存在，所以 tombstone(6.0) 应当返回 true",
+        en: "The key was put at revisions 2 and 4. It exists, so tombstone(6.0) should return true",
+        zh: "key 在 revision 2、4 写入。它仍然存在，所以 tombstone(6.0) 应返回 true",
       }).toBe(true);
       const deleted = {
-        en: "The key was put at 2 and 4, and deleted at 6",
-        zh: "在 2、4 处写入，在 6 处删除",
+        en: "The key was put at revisions 2 and 4, and deleted at 6",
+        zh: "key 在 revision 2、4 写入，在 6 删除",
       };
       expectStates(t, index, deleted, {
         5: "modified 4.0 · created 2.0 · version 2",
@@ -140,14 +143,14 @@ export function indexTests(lab: Builder): void {
         9: "does not exist",
       });
       t.expect(index.tombstone(at(7)), {
-        en: `${deleted.en}. tombstone(7.0) of the key that does not exist`,
-        zh: `${deleted.zh}。对已不存在的 key 调用 tombstone(7.0) 的返回值`,
+        en: `${deleted.en}. It no longer exists, so tombstone(7.0) should return false`,
+        zh: `${deleted.zh}。它已不存在，所以 tombstone(7.0) 应返回 false`,
       }).toBe(false);
       index.put(at(8));
       expectStates(
         t,
         index,
-        { en: `${deleted.en}; then put at 8`, zh: `${deleted.zh}，随后在 8 处写入` },
+        { en: `${deleted.en}. It was put again at 8`, zh: `${deleted.zh}，随后在 8 再次写入` },
         {
           8: "modified 8.0 · created 8.0 · version 1",
           7: "does not exist",
@@ -168,13 +171,13 @@ export function indexTests(lab: Builder): void {
       t.expect(
         { returned: fresh.tombstone(at(2)), isEmpty: fresh.isEmpty },
         {
-          en: "The key was never put. What tombstone(2.0) returns, and isEmpty afterwards",
-          zh: "key 从未写入。tombstone(2.0) 的返回值，以及之后的 isEmpty",
+          en: "The key was never put, so tombstone(2.0) should return false and leave the index empty",
+          zh: "key 从未写入，tombstone(2.0) 应返回 false，索引应保持为空",
         },
       ).toEqual({ returned: false, isEmpty: true });
       t.expect(indexOf(t, "2 -3 -4").since(0).map(text), {
-        en: "The key was put at 2 and deleted at 3. Its revisions after another tombstone at 4",
-        zh: "key 在 2 处写入、3 处删除。在 4 处再次 tombstone 之后，它的全部 revision",
+        en: "The key was put at revision 2 and deleted at 3. Another tombstone at 4 should add nothing. Revisions",
+        zh: "key 在 revision 2 写入、在 3 删除。在 4 再次调用 tombstone 不应增加记录。现有的 revision",
       }).toEqual(["2.0", "3.0"]);
     },
   );
@@ -182,7 +185,7 @@ export function indexTests(lab: Builder): void {
   lab.test(
     "index.compact",
     {
-      en: "Compaction keeps the newest revision up to its own, and drops older ones",
+      en: "compact(atRev) keeps the newest revision at or before atRev, and drops older ones",
       zh: "压缩时，保留不晚于压缩位置的最后一个 revision，更早的删除",
     },
     (t) => {
@@ -190,12 +193,12 @@ export function indexTests(lab: Builder): void {
       const available = new Set<Revision>();
       index.compact(8, available);
       const what = {
-        en: "The key was put at 2, 4, 7 and 9; then compact(8)",
-        zh: "在 2、4、7、9 处写入，然后 compact(8)",
+        en: "The key was put at revisions 2, 4, 7 and 9, then compacted at 8",
+        zh: "key 在 revision 2、4、7、9 写入，然后 compact(8)",
       };
       t.expect([...available].map(text), {
-        en: `${what.en}. Revisions up to 8 that are still needed`,
-        zh: `${what.zh}。8 及之前仍然需要的 revision`,
+        en: `${what.en}. available should hold only the newest revision at or before 8`,
+        zh: `${what.zh}。available 里只应有不晚于 8 的最后一个 revision`,
       }).toEqual(["7.0"]);
       expectStates(t, index, what, {
         8: "modified 7.0 · created 2.0 · version 3",
@@ -203,8 +206,8 @@ export function indexTests(lab: Builder): void {
         6: "does not exist",
       });
       t.expect(index.since(0).map(text), {
-        en: `${what.en}. All revisions that are left`,
-        zh: `${what.zh}。索引里剩下的所有 revision`,
+        en: `${what.en}. Older revisions should be gone. Remaining revisions`,
+        zh: `${what.zh}。更早的 revision 应已删除。剩下的 revision`,
       }).toEqual(["7.0", "9.0"]);
     },
   );
@@ -219,27 +222,27 @@ export function indexTests(lab: Builder): void {
       const index = indexOf(t, "2 4 -6");
       const available = new Set<Revision>();
       const what = {
-        en: "The key was put at 2 and 4, and deleted at 6",
-        zh: "在 2、4 处写入，在 6 处删除",
+        en: "The key was put at revisions 2 and 4, and deleted at 6",
+        zh: "key 在 revision 2、4 写入，在 6 删除",
       };
       index.compact(6, available);
       t.expect([...available].map(text), {
-        en: `${what.en}. What compact(6) must keep: a watch from 6 still has to see the deletion`,
-        zh: `${what.zh}。compact(6) 必须保留的 revision：从 6 开始的 watch 仍要看到这次删除`,
+        en: `${what.en}. compact(6) should add the tombstone to available, because a watch from 6 must see the deletion`,
+        zh: `${what.zh}。compact(6) 应把墓碑加入 available，因为从 6 开始的 watch 仍要看到这次删除`,
       }).toEqual(["6.0"]);
       t.expect(index.isEmpty, {
-        en: `${what.en}; compact(6). isEmpty, while the tombstone is kept`,
-        zh: `${what.zh}；compact(6)。墓碑还在时的 isEmpty`,
+        en: `${what.en}. compact(6) keeps the tombstone, so isEmpty should be false`,
+        zh: `${what.zh}。compact(6) 会保留墓碑，所以 isEmpty 应为 false`,
       }).toBe(false);
       available.clear();
       index.compact(7, available);
       t.expect([...available].map(text), {
-        en: `${what.en}. What compact(7) must keep`,
-        zh: `${what.zh}。compact(7) 必须保留的 revision`,
+        en: `${what.en}. compact(7) should add nothing to available`,
+        zh: `${what.zh}。compact(7) 不应向 available 添加任何内容`,
       }).toEqual([]);
       t.expect(index.isEmpty, {
-        en: `${what.en}; compact(7). isEmpty must be true, since nothing is left`,
-        zh: `${what.zh}；compact(7)。已经一个 revision 都不剩，isEmpty 应当为 true`,
+        en: `${what.en}. compact(7) leaves no revisions, so isEmpty should be true`,
+        zh: `${what.zh}。compact(7) 之后不剩任何 revision，isEmpty 应为 true`,
       }).toBe(true);
     },
   );
@@ -255,16 +258,16 @@ export function indexTests(lab: Builder): void {
       const available = new Set<Revision>();
       index.compact(8, available);
       const what = {
-        en: "The key was put at 2, deleted at 3, put at 4, deleted at 5, put at 7 and 8, deleted at 10, put at 12; then compact(8)",
-        zh: "2 写入、3 删除、4 写入、5 删除、7 和 8 写入、10 删除、12 写入；然后 compact(8)",
+        en: "The key was put at revisions 2, 4, 7, 8 and 12, and deleted at 3, 5 and 10. Then it was compacted at 8",
+        zh: "key 在 revision 2、4、7、8、12 写入，在 3、5、10 删除，然后 compact(8)",
       };
       t.expect([...available].map(text), {
-        en: `${what.en}. Revisions up to 8 that are still needed`,
-        zh: `${what.zh}。8 及之前仍然需要的 revision`,
+        en: `${what.en}. available should hold only the newest revision at or before 8`,
+        zh: `${what.zh}。available 里只应有不晚于 8 的最后一个 revision`,
       }).toEqual(["8.0"]);
       t.expect(index.since(0).map(text), {
-        en: `${what.en}. All revisions that are left`,
-        zh: `${what.zh}。索引里剩下的所有 revision`,
+        en: `${what.en}. Older revisions should be gone. Remaining revisions`,
+        zh: `${what.zh}。更早的 revision 应已删除。剩下的 revision`,
       }).toEqual(["8.0", "10.0", "12.0"]);
       expectStates(t, index, what, {
         9: "modified 8.0 · created 7.0 · version 2",
@@ -300,7 +303,10 @@ export function indexTests(lab: Builder): void {
             left: index.since(0).map(text),
             isEmpty: index.isEmpty,
           },
-          { en: `${what.en}. The result of compact(4)`, zh: `${what.zh}。compact(4) 的结果` },
+          {
+            en: `${what.en}. compact(4) should keep revisions 6 and 7, and add nothing to available`,
+            zh: `${what.zh}。compact(4) 应保留 revision 6、7，且不向 available 添加内容`,
+          },
         ).toEqual({ available: [], left: ["6.0", "7.0"], isEmpty: false });
       }
     },
@@ -320,7 +326,7 @@ export function indexTests(lab: Builder): void {
         t,
         index,
         {
-          en: "The key was put at 2, 3 and 4; then compact(4), and a put at 10",
+          en: "The key was put at revisions 2, 3 and 4, compacted at 4, and put again at 10",
           zh: "key 在 2、3、4 处写入；compact(4) 之后又在 10 处写入",
         },
         {

@@ -20,18 +20,21 @@ export function leaseTests(lab: Builder): void {
       scene.put("a", "2", id);
       scene.put("c", "3");
       scene.expectKvs({ key: "a" }, [`a=2 · created 3 · modified 3 · version 1 · lease ${id}`], {
-        en: "A key that was put with a lease",
-        zh: "带租约写入的 key",
+        en: "A key that was put with a lease should record that lease",
+        zh: "带租约写入的 key 应记下该租约",
       });
       await scene.sim.advance(4_999);
       scene.expectValues(all, ["a=2", "b=1", "c=3"], {
-        en: "a and b belong to a lease of 5 s, c to none. Everything in the store after 4.999 s",
-        zh: "a、b 绑定 5 s 的租约，c 没有租约。4.999 s 之后的全部内容",
+        en: "a and b have a 5 s lease, and c has none. All three should still exist after 4.999 s",
+        zh: "a、b 绑定 5 s 的租约，c 没有租约。4.999 s 时三者都应还在",
       });
       await scene.sim.advance(1_001);
-      scene.expectValues(all, ["c=3"], { en: "The same after 6 s", zh: "6 s 之后的全部内容" });
+      scene.expectValues(all, ["c=3"], {
+        en: "After 6 s, the 5 s lease should have expired and its keys should be gone",
+        zh: "6 s 之后，5 s 的租约应已到期，它的 key 应被删除",
+      });
       scene.expectRevision(5, {
-        en: "after three puts and the end of the lease",
+        en: "after three puts and the lease's expiration",
         zh: "三次写入、租约到期之后",
       });
       // The order of the deletions within their revision is left open.
@@ -39,8 +42,8 @@ export function leaseTests(lab: Builder): void {
         events.map(eventText).sort().join(", "),
       );
       t.expect(responses, {
-        en: "Responses to a watch of everything: one for each of the three puts, and one for the end of the lease",
-        zh: "watch 全部 key 时收到的各个响应：三次写入各一个，租约到期一个",
+        en: "A watch on all keys should get one response for each of the three puts, and one for the lease's expiration",
+        zh: "watch 全部 key 时，三次写入应各有一个响应，租约到期再有一个",
       }).toEqual(["2: PUT b=1", "3: PUT a=2", "4: PUT c=3", "5: DELETE a, 5: DELETE b"]);
     },
   );
@@ -61,13 +64,13 @@ export function leaseTests(lab: Builder): void {
       }
       await scene.sim.advance(4_500);
       scene.expectValues(all, ["a=1"], {
-        en: "A lease of 5 s, kept alive at 4, 8 and 12 s. Everything in the store after 16.5 s",
-        zh: "5 s 的租约，在 4、8、12 s 续约。16.5 s 时的全部内容",
+        en: "A 5 s lease was renewed at 4, 8 and 12 s. Its key should still exist at 16.5 s",
+        zh: "5 s 的租约在 4、8、12 s 续约。16.5 s 时它的 key 应当还在",
       });
       await scene.sim.advance(1_500);
       scene.expectValues(all, [], {
-        en: "The same after 18 s: the lease expired at 17 s",
-        zh: "同上，18 s 时：租约已在 17 s 到期",
+        en: "A 5 s lease was last renewed at 12 s. Its key should be gone by 18 s",
+        zh: "5 s 的租约最后一次续约在 12 s。18 s 时它的 key 应已删除",
       });
     },
   );
@@ -83,22 +86,23 @@ export function leaseTests(lab: Builder): void {
       scene.put("b", "2", id);
       scene.act("revoke", (store) => store.revoke(id));
       scene.expectValues(all, [], {
-        en: "a and b belonged to the lease that was revoked. Everything in the store",
-        zh: "a、b 绑定的租约已撤销。全部内容",
+        en: "Revoking the lease should delete its keys, a and b. Remaining keys",
+        zh: "撤销租约应删除它绑定的 a 和 b。剩下的 key",
       });
       scene.act("revoke the empty lease", (store) => store.revoke(empty));
       scene.expectRevision(4, {
-        en: "after two puts and two revoked leases, one with two keys, one without any",
-        zh: "两次写入，撤销一个有两个 key 的租约、一个没有 key 的租约",
+        en: "after two puts and two revocations, of which only one deleted keys",
+        zh: "两次写入、两次撤销之后（只有一次撤销删除了 key）",
       });
-      t.expect(scene.store.leases(), { en: "leases() afterwards", zh: "之后的 leases()" }).toEqual(
-        [],
-      );
+      t.expect(scene.store.leases(), {
+        en: "Revoked leases should not appear in leases()",
+        zh: "已撤销的租约不应出现在 leases() 里",
+      }).toEqual([]);
       scene.put("a", "3");
       await scene.sim.advance(120_000);
       scene.expectValues(all, ["a=3"], {
-        en: "a was put again without a lease. Everything in the store after the revoked lease would have expired",
-        zh: "重新写入 a，不指定租约。到了已撤销租约原定的到期时间之后，全部内容",
+        en: "a was put again without a lease, so it should outlive the revoked lease's original deadline",
+        zh: "a 重新写入时没有指定租约，所以过了旧租约原定的到期时间也应还在",
       });
     },
   );
@@ -121,12 +125,12 @@ export function leaseTests(lab: Builder): void {
       scene.act("keepAliveOnce of the long lease", (store) => store.keepAliveOnce(long));
       await scene.sim.advance(701);
       scene.expectValues(all, ["a/1=2"], {
-        en: "A transaction put a with a lease of 1.2 s. a/1 has a lease of 9 s, which was kept alive at 1 s. Everything in the store just after 1.7 s",
-        zh: "事务用 1.2 s 的租约写入 a；a/1 绑定 9 s 的租约，并在 1 s 时续约。刚过 1.7 s 时的全部内容",
+        en: "A transaction put a with a 1.2 s lease. a/1 has a 9 s lease. Just after 1.7 s, only a should have been deleted. Remaining keys",
+        zh: "事务用 1.2 s 的租约写入 a，a/1 绑定 9 s 的租约。刚过 1.7 s 时，应当只有 a 被删除。剩下的 key",
       });
       t.expect(scene.store.leases(), {
-        en: "leases() after the short lease has expired",
-        zh: "短租约到期之后的 leases()",
+        en: "After the short lease expires, leases() should list only the long one",
+        zh: "短租约到期后，leases() 只应列出长租约",
       }).toEqual([long]);
     },
   );
@@ -134,7 +138,7 @@ export function leaseTests(lab: Builder): void {
   lab.test(
     "lease.id-reused",
     {
-      en: "A new lease with the id of a revoked one starts from scratch",
+      en: "A new lease that reuses a revoked lease's id is independent of it",
       zh: "新租约沿用已撤销租约的 id 时，与旧租约无关",
     },
     async (t) => {
@@ -146,12 +150,12 @@ export function leaseTests(lab: Builder): void {
       scene.put("new", "2", 7);
       await scene.sim.advance(2_000);
       scene.expectValues(all, ["new=2"], {
-        en: "Lease 7 was granted for 1 s, revoked, and granted again for 60 s. The old lease's timer must not end the new one. Everything in the store after 2 s",
+        en: "Lease 7 was granted for 1 s, revoked, and granted again for 60 s. The old timer should not end the new lease. Keys after 2 s",
         zh: "租约 7 先授予 1 s，撤销后又授予 60 s。旧租约的定时器不应结束新租约。2 s 之后的全部内容",
       });
       t.expect(scene.store.timeToLive(7).keys, {
-        en: "The keys of the new lease 7",
-        zh: "新的租约 7 绑定的 key",
+        en: "The new lease 7 should not inherit the old lease's keys",
+        zh: "新的租约 7 不应继承旧租约的 key",
       }).toEqual(["new"]);
     },
   );
@@ -159,7 +163,7 @@ export function leaseTests(lab: Builder): void {
   lab.test(
     "lease.unknown",
     {
-      en: "Naming a lease that does not exist is an error, and nothing is put",
+      en: "Using an unknown lease throws and writes nothing",
       zh: "租约不存在就报错，写入也不会发生",
     },
     async (t) => {
@@ -193,13 +197,13 @@ export function leaseTests(lab: Builder): void {
           ),
         ),
         {
-          en: "A transaction: put(a), then put(b) with the unknown lease 77",
-          zh: "事务：put(a)，然后用不存在的租约 77 写入 b",
+          en: "A transaction ran put(a), then put(b) with the unknown lease 77. It should throw",
+          zh: "事务先 put(a)，再用不存在的租约 77 写入 b，应当抛出错误",
         },
       ).toBe("ErrLeaseNotFound");
       scene.expectValues(all, [], {
-        en: "Everything in the store after these refused requests",
-        zh: "这些请求都被拒绝之后的全部内容",
+        en: "Requests with an unknown lease should leave the store unchanged",
+        zh: "使用不存在的租约的请求不应改变 store",
       });
       const id = scene.act("grant(1 s)", (store) => store.grant(1_000));
       await scene.sim.advance(3_000);
@@ -232,13 +236,13 @@ export function leaseTests(lab: Builder): void {
       scene.put("stays", "2", first);
       await scene.sim.advance(10_000);
       scene.expectValues(all, ["freed=2", "moved=2", "reborn=2"], {
-        en: "The leases with which four keys were put. moved: one of 5 s, then one of 20 s; freed: one of 5 s, then none; reborn: one of 5 s, then deleted and put with none; stays: the one of 5 s, twice. Everything in the store after 10 s",
-        zh: "moved 先绑定 5 s 的租约，后改为 20 s 的；freed 先绑定 5 s 的，后来不绑定；reborn 绑定 5 s 的，删除后重新写入，不绑定；stays 两次写入都绑定 5 s 的。10 s 时的全部内容",
+        en: 'Four keys were put with a 5 s lease, then put again: "moved" with a 20 s lease, "freed" with none, "reborn" with none after a deletion, and "stays" with the same lease. After 10 s, only "stays" should be gone',
+        zh: "四个 key 都绑定了 5 s 的租约，随后再次写入：moved 改用 20 s 的租约，freed 不带租约，reborn 先删除再不带租约写入，stays 仍用原租约。10 s 时应当只有 stays 被删除",
       });
       await scene.sim.advance(20_000);
       scene.expectValues(all, ["freed=2", "reborn=2"], {
-        en: "The same after 30 s",
-        zh: "同上，30 s 时",
+        en: 'After 30 s, "moved" should be gone too, because its 20 s lease has expired',
+        zh: "30 s 时，moved 的 20 s 租约已到期，它也应被删除",
       });
     },
   );
@@ -258,13 +262,13 @@ export function leaseTests(lab: Builder): void {
       scene.del("c");
       await scene.sim.advance(4_000);
       t.expect(scene.store.timeToLive(id), {
-        en: "4 s after a lease of 10 s was granted. b and a belong to it; c did, but was deleted",
-        zh: "10 s 的租约，过了 4 s；绑定了 b、a，c 已删除",
+        en: "A 10 s lease was granted 4 s ago, and has the keys b and a (c was deleted). timeToLive should report the remaining time and the sorted keys",
+        zh: "10 s 的租约已过去 4 s，绑定了 b 和 a（c 已删除）。timeToLive 应返回剩余时间和排好序的 key",
       }).toEqual({ id, ttl: 6_000, grantedTTL: 10_000, keys: ["a", "b"] });
       scene.act("keepAliveOnce", (store) => store.keepAliveOnce(id));
       t.expect(scene.store.timeToLive(id).ttl, {
-        en: "ttl right after a keep-alive",
-        zh: "刚续约之后的 ttl",
+        en: "A keep-alive should reset ttl to the full duration",
+        zh: "续约之后，ttl 应恢复为完整的时长",
       }).toBe(10_000);
     },
   );
@@ -294,8 +298,8 @@ export function leaseTests(lab: Builder): void {
       });
       await scene.sim.advance(2_000);
       t.expect(scene.store.timeToLive(7), {
-        en: "Lease 7 was granted for 10 s and has the key a. Its status 2 s after three refused requests",
-        zh: "租约 7 的时长是 10 s，绑定了 a。三个请求被拒绝之后再过 2 s，它的状态",
+        en: "Lease 7 was granted for 10 s and has the key a. Three rejected requests should not affect it. Status after 2 s",
+        zh: "租约 7 的时长是 10 s，绑定了 a。三个被拒绝的请求不应影响它。2 s 后的状态",
       }).toEqual({ id: 7, ttl: 8_000, grantedTTL: 10_000, keys: ["a"] });
     },
   );
@@ -309,34 +313,34 @@ export function leaseTests(lab: Builder): void {
     (t) => {
       const scene = plain(t);
       t.expect(scene.store.grant(60_000, 7), {
-        en: "grant(60 s, id 7)",
-        zh: "grant(60 s, id 7)",
+        en: "grant should return the requested id, 7",
+        zh: "grant 应返回指定的 id 7",
       }).toBe(7);
       scene.expectRefused("ErrLeaseExist", (store) => store.grant(60_000, 7), {
-        en: "grant(60 s, id 7) once more",
+        en: "A second grant(60 s, id 7)",
         zh: "再次 grant(60 s, id 7)",
       });
       scene.expectRefused("ErrLeaseTTLTooLarge", (store) => store.grant(9_000_000_000_001), {
-        en: "grant of more than 9,000,000,000 s",
-        zh: "grant 超过 9 000 000 000 s",
+        en: "A grant of more than 9,000,000,000 s",
+        zh: "授予超过 9 000 000 000 s 的租约",
       });
       const ids = Array.from({ length: 10 }, () => scene.store.grant(60_000));
       t.expect(
         { different: new Set([...ids, 7]).size, zero: ids.includes(0) },
         {
-          en: "Ten more grants without an id: the number of different ids, including 7, and whether any is 0",
-          zh: "再 grant 十次、不指定 id：连同 7 在内有几个不同的 id，其中有没有 0",
+          en: "Ten more grants without an id should each get an id that is unique and not 0",
+          zh: "再 grant 十次且不指定 id，每次都应得到不重复且不为 0 的 id",
         },
       ).toEqual({ different: 11, zero: false });
       t.expect(scene.store.leases(), {
-        en: "leases(), sorted by id",
-        zh: "leases()，按 id 排序",
+        en: "leases() should return all ids in ascending order",
+        zh: "leases() 应按从小到大的顺序返回所有 id",
       }).toEqual([...ids, 7].sort((a, b) => a - b));
       t.expect(
         refused(() => scene.store.grant(9_000_000_000_000)),
         {
-          en: "grant of exactly 9,000,000,000 s, the longest that is allowed",
-          zh: "grant 恰好 9 000 000 000 s，即允许的最大时长",
+          en: "A grant of exactly 9,000,000,000 s, the maximum, should succeed",
+          zh: "恰好 9 000 000 000 s（上限）的 grant 应当成功",
         },
       ).toBe("no error");
     },
@@ -352,19 +356,19 @@ export function leaseTests(lab: Builder): void {
       const { store } = plain(t);
       for (const id of [10, 2, 1, 3]) store.grant(60_000, id);
       t.expect(store.leases(), {
-        en: "leases() after grants with the ids 10, 2, 1 and 3",
-        zh: "依次以 id 10、2、1、3 授予租约之后的 leases()",
+        en: "Leases 10, 2, 1 and 3 were granted. leases() should sort them numerically",
+        zh: "依次授予了租约 10、2、1、3，leases() 应按数值排序",
       }).toEqual([1, 2, 3, 10]);
       t.expect(
         refused(() => store.grant(60_000)),
         {
-          en: "A grant without an id while 1, 2, 3 and 10 are taken",
-          zh: "1、2、3、10 已被占用时，不指定 id 的 grant",
+          en: "Ids 1, 2, 3 and 10 are taken. A grant without an id should find a free one",
+          zh: "id 1、2、3、10 已被占用，不指定 id 的 grant 应找到空闲的 id",
         },
       ).toBe("no error");
       t.expect(store.leases().length, {
-        en: "The number of leases after that",
-        zh: "之后的租约数",
+        en: "There should now be five leases",
+        zh: "此时应有五个租约",
       }).toBe(5);
     },
   );

@@ -74,11 +74,11 @@ export async function race(t: Context, seed: number): Promise<void> {
   await sim.run({ until: 5_000 });
 
   t.expect(Object.fromEntries(done), {
-    en: "How many times each client managed to add 1 within 5 s",
-    zh: "5 s 内，每个客户端得知加 1 成功了几次",
+    en: "Each client should complete all of its increments within 5 s. Successful increments by client",
+    zh: "每个客户端都应在 5 s 内完成全部加一操作。各客户端成功的次数",
   }).toEqual(Object.fromEntries(clients.map((name) => [name, turns])));
   t.expect(store.range({ key: "counter" }).kvs[0]?.value, {
-    en: "Three clients each added 1 five times. The counter",
-    zh: "三个客户端各加了五次 1。计数器的值",
+    en: "Three clients each incremented the counter five times. No update should be lost. Counter",
+    zh: "三个客户端各把计数器加了五次，不应丢失任何更新。计数器的值",
   }).toBe(String(clients.length * turns));
 }

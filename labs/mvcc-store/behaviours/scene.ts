@@ -93,8 +93,8 @@ export class Scene<S extends AnyStore> {
   expectRevision(expected: number, what: Text): void {
     this.t
       .expect(this.revision(), {
-        en: `The store's revision: ${what.en}`,
-        zh: `store 的 revision：${what.zh}`,
+        en: `The store has the wrong revision ${what.en}`,
+        zh: `${what.zh}，store 的 revision 有误`,
       })
       .toBe(expected);
   }
@@ -111,7 +111,7 @@ export class Scene<S extends AnyStore> {
     this.t
       .expect(
         refused(() => this.act(what.en, call)),
-        { en: `${what.en} must throw`, zh: `${what.zh} 应当抛出` },
+        { en: `${what.en} should throw`, zh: `${what.zh} 应当抛出错误` },
       )
       .toBe(name);
   }

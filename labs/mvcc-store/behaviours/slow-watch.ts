@@ -10,8 +10,8 @@ export function slowWatchTests(lab: Builder): void {
   lab.test(
     "watch.compacted",
     {
-      en: "A watch from a compacted revision is canceled, and says where to start again",
-      zh: "从已压缩的 revision 开始的 watch 会被取消，并说明可以从哪里继续",
+      en: "A watch from a compacted revision is canceled, and reports the compaction revision",
+      zh: "从已压缩的 revision 开始的 watch 会被取消，并得知压缩位置",
     },
     async (t) => {
       const scene = watchScene(t);
@@ -25,20 +25,23 @@ export function slowWatchTests(lab: Builder): void {
       scene.put("c", "4");
       await old.settle();
       const done = {
-        en: "put(a=1) at 2, put(a=2) at 3, put(b=3) at 4, delete(b) at 5; compact(5); put(a=5) at 6",
-        zh: "2：put(a=1)，3：put(a=2)，4：put(b=3)，5：delete(b)；compact(5)；6：put(a=5)",
+        en: "The test ran put(a=1), put(a=2), put(b=3) and delete(b) at revisions 2 to 5, then compact(5), then put(a=5)",
+        zh: "测试在 revision 2～5 依次执行 put(a=1)、put(a=2)、put(b=3)、delete(b)，然后 compact(5)、put(a=5)",
       };
       t.expect(
         { responses: old.texts, ended: old.ended },
-        { en: `${done.en}. A watch from 4`, zh: `${done.zh}。从 4 开始的 watch` },
+        {
+          en: `${done.en}. A watch from revision 4 should be canceled and closed`,
+          zh: `${done.zh}。从 revision 4 开始的 watch 应被取消并关闭`,
+        },
       ).toEqual({ responses: ["canceled, compacted at 5"], ended: true });
       t.expect(old.tooLate, {
-        en: `${done.en}. What was still sent on the channel of the watch from 4 after its last response`,
-        zh: `${done.zh}。从 4 开始的 watch 收到最后一个响应之后，还往它的通道里发的内容`,
+        en: `${done.en}. The canceled watch should be sent nothing after its final response`,
+        zh: `${done.zh}。被取消的 watch 收到最后一个响应之后，不应再向它发送`,
       }).toEqual([]);
       t.expect(edge.eventsWithBefore, {
-        en: `${done.en}. A watch from 5 with prevKv (the state at 4 has been compacted, the one at 5 has not), then put(c=4)`,
-        zh: `${done.zh}。从 5 开始、带 prevKv 的 watch（4 处的内容已压缩，5 处的没有），然后 put(c=4)`,
+        en: `${done.en}. It then watched from 5 with prevKv, and ran put(c=4). Events should include prevKv unless that state was compacted`,
+        zh: `${done.zh}。随后从 5 开始带 prevKv 的 watch，再 put(c=4)。只要之前的状态未被压缩，事件就应带有 prevKv`,
       }).toEqual(["5: DELETE b", "6: PUT a=5 (was 2)", "7: PUT c=4"]);
     },
   );
@@ -62,17 +65,17 @@ export function slowWatchTests(lab: Builder): void {
       t.expect(
         { events: reader.events, ended: reader.ended },
         {
-          en: "put(a=1), cancel(), put(a=2). Events of the watch",
-          zh: "put(a=1)、cancel()、put(a=2)",
+          en: "The test ran put(a=1), cancel() and put(a=2). The watch should get only the first put, and then end",
+          zh: "测试依次执行 put(a=1)、cancel()、put(a=2)。watch 只应收到第一次写入，然后结束",
         },
       ).toEqual({ events: ["2: PUT a=1"], ended: true });
       t.expect(reader.tooLate, {
-        en: "put(a=1), cancel(), put(a=2). What was still sent on the channel of the canceled watch",
-        zh: "put(a=1)、cancel()、put(a=2)。还往已取消的 watch 的通道里发的内容",
+        en: "The store should send nothing to a watch after cancel(). Responses sent anyway",
+        zh: "cancel() 之后，store 不应再向这个 watch 发送。仍被发送的响应",
       }).toEqual([]);
       t.expect(other.events, {
-        en: "Another watch of the same key, which was not canceled",
-        zh: "同一个 key 上另一个没有取消的 watch",
+        en: "Canceling one watch should not affect another on the same key. The other's events",
+        zh: "取消一个 watch 不应影响同一个 key 上的另一个。后者收到的事件",
       }).toEqual(["2: PUT a=1", "3: PUT a=2"]);
     },
   );
@@ -91,8 +94,8 @@ export function slowWatchTests(lab: Builder): void {
       await reader.settle();
       scene.put("a", "2");
       t.expect(reader.tooLate, {
-        en: "A watch from a past revision is canceled at once, and a second later a is put. What was still sent on its channel",
-        zh: "从过去开始的 watch 刚打开就被取消，一秒后又写入 a。仍然发往它的通道的内容",
+        en: "A watch from a past revision was canceled before it caught up. The store should send it nothing. Responses sent anyway",
+        zh: "从过去开始的 watch 还没追上就被取消，store 不应再向它发送。仍被发送的响应",
       }).toEqual([]);
     },
   );
@@ -112,8 +115,8 @@ export function slowWatchTests(lab: Builder): void {
       scene.put("a", "1");
       await reader.settle();
       t.expect(reader.texts, {
-        en: "A watch of a, three puts of b, compact(4), then put(a=1). Its responses",
-        zh: "watch a，写入 b 三次，compact(4)，再 put(a=1)。它收到的响应",
+        en: "While a watch on a was open, the test put b three times, ran compact(4), and put a. The watch should survive and get that put",
+        zh: "watch a 期间，测试写入 b 三次，compact(4)，再写入 a。watch 不应中断，并应收到这次写入",
       }).toEqual(["5: PUT a=1"]);
     },
   );
@@ -121,8 +124,8 @@ export function slowWatchTests(lab: Builder): void {
   lab.test(
     "watch.compacted-later",
     {
-      en: "A compaction that comes before a watch has caught up leaves no silent gap",
-      zh: "watch 还没追上就发生压缩，也不能悄悄漏掉事件",
+      en: "A watch is canceled if a compaction removes events that it still needs",
+      zh: "watch 尚未收到的事件被压缩时，它会被取消",
     },
     async (t) => {
       const scene = watchScene(t);
@@ -133,8 +136,8 @@ export function slowWatchTests(lab: Builder): void {
       // A store that catches up inside watch() has already sent both events.
       if (reader.events[0] === "2: PUT a=1") return;
       t.expect(reader.texts, {
-        en: "put(a=1) at 2, put(a=2) at 3, a watch from 2, and compact(3) right after it. The watch did not get revision 2, so it must be canceled",
-        zh: "2：put(a=1)，3：put(a=2)，从 2 开始 watch，紧接着 compact(3)。它没有收到 revision 2，所以应当被取消",
+        en: "A watch from revision 2 had not caught up when compact(3) ran. It can no longer get revision 2, so it should be canceled",
+        zh: "从 revision 2 开始的 watch 还没追上，就发生了 compact(3)。它再也收不到 revision 2，所以应被取消",
       }).toEqual(["canceled, compacted at 3"]);
     },
   );
@@ -154,8 +157,8 @@ export function slowWatchTests(lab: Builder): void {
       for (const revision of revisions) scene.store.put({ key: "a", value: String(revision) });
       await fast.settle();
       t.expect(fast.events.length, {
-        en: "160 puts while one reader is not reading. How many events another reader got meanwhile",
-        zh: "一个客户端不读，期间写入 160 次。另一个客户端收到的事件数",
+        en: "The test made 160 puts while one client was not reading. Another client should still get all of them. Its event count",
+        zh: "一个客户端不读取，期间写入了 160 次。另一个客户端仍应全部收到。它收到的事件数",
       }).toBe(160);
       slow.resume();
       await slow.settle();
@@ -168,15 +171,15 @@ export function slowWatchTests(lab: Builder): void {
       t.expect(
         { missing, events: slow.events.length, last: slow.events.at(-1) },
         {
-          en: "The slow reader reads again, then there is one more put. Revisions it never got, its number of events, and the last event",
-          zh: "慢的客户端恢复读取，之后又写入一次。它始终没收到的 revision、事件数、最后一个事件",
+          en: "The slow client resumed reading, and one more put followed. It should get all 161 events",
+          zh: "慢的客户端恢复读取，之后又写入一次。它应收到全部 161 个事件",
         },
       ).toEqual({ missing: [], events: 161, last: "162: PUT a=last" });
       t.expect(
         slow.events.every((event, i) => event.startsWith(`${i + 2}: `)),
         {
-          en: "Whether the slow reader's events arrived in the order of their revisions",
-          zh: "慢的客户端收到的事件，是否按 revision 的顺序到达",
+          en: "The slow client's events should arrive in revision order",
+          zh: "慢的客户端应按 revision 的顺序收到事件",
         },
       ).toBe(true);
     },
@@ -211,8 +214,8 @@ export function slowWatchTests(lab: Builder): void {
           split: responses.some((response) => response.events[0]?.kv.key === "c"),
         },
         {
-          en: "999 puts, a transaction that puts b and c, and a put of d. The events that a watch from 2 has got after a second, and whether b and c were split between responses",
-          zh: "写入 999 次，再用一个事务写入 b 和 c，最后写入 d。从 2 开始的 watch 在一秒之后收到的事件，以及 b、c 是否被拆到了两个响应里",
+          en: "The test made 999 puts, put b and c in one transaction, then put d. Within a second, a watch from revision 2 should get every event, with b and c in the same response",
+          zh: "测试写入 999 次，用一个事务写入 b 和 c，再写入 d。从 revision 2 开始的 watch 应在一秒内收到全部事件，且 b、c 在同一个响应里",
         },
       ).toEqual({
         count: 1_002,
@@ -236,8 +239,8 @@ export function slowWatchTests(lab: Builder): void {
           .then(() => served++);
       await scene.sim.advance(1_000);
       t.expect(served, {
-        en: "a was put at 2, then 520 watches from 2 were opened. How many have got a response after a second",
-        zh: "在 2 处写入 a，然后打开 520 个从 2 开始的 watch。一秒之后收到响应的有多少个",
+        en: "The test opened 520 watches from a past revision. All should get a response within a second. Watches served",
+        zh: "测试打开了 520 个从过去开始的 watch，它们都应在一秒内收到响应。收到响应的个数",
       }).toBe(520);
     },
   );
@@ -245,7 +248,7 @@ export function slowWatchTests(lab: Builder): void {
   lab.test(
     "watch.slow-compacted",
     {
-      en: "A slow reader that can no longer catch up is told so, and does not silently miss events",
+      en: "A slow reader is canceled if the events it missed were compacted",
       zh: "慢的客户端落下的事件如果已被压缩，会收到通知，而不是悄悄漏掉",
     },
     async (t) => {
@@ -262,21 +265,21 @@ export function slowWatchTests(lab: Builder): void {
       t.expect(
         slow.events.every((event, i) => event.startsWith(`${i + 2}: `)),
         {
-          en: "200 puts while a reader is not reading, compact(201), then it reads. Whether its events follow each other without a gap",
-          zh: "写入 200 次，期间客户端不读；compact(201) 之后才开始读。收到的事件是否连续，没有遗漏",
+          en: "The test made 200 puts and ran compact(201) before the client started reading. Its events should have no gaps",
+          zh: "客户端开始读取之前，测试写入了 200 次并 compact(201)。它收到的事件应当连续，没有遗漏",
         },
       ).toBe(true);
       if (length === 200) return;
       t.expect(
         { last: slow.texts.at(-1), ended: slow.ended },
         {
-          en: `The reader got ${length} of 200 events. If the rest has been compacted, its last response must say so`,
-          zh: `它收到了 200 个事件中的 ${length} 个。其余的如果已被压缩，最后一个响应必须说明`,
+          en: `The client got ${length} of 200 events. The rest were compacted, so its last response should cancel the watch`,
+          zh: `客户端收到了 200 个事件中的 ${length} 个。其余的已被压缩，所以最后一个响应应取消 watch`,
         },
       ).toEqual({ last: "canceled, compacted at 201", ended: true });
       t.expect(slow.tooLate, {
-        en: "What was still sent on its channel after the last response",
-        zh: "最后一个响应之后，仍然发往它的通道的内容",
+        en: "The store should send nothing after a watch's final response",
+        zh: "发出最后一个响应之后，store 不应再向这个 watch 发送",
       }).toEqual([]);
     },
   );

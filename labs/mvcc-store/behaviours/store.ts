@@ -13,21 +13,21 @@ export function storeTests(lab: Builder): void {
     (t) => {
       const scene = storeScene(t);
       t.expect(scene.put("a", "1").header.revision, {
-        en: "A new store is at revision 1. The revision in the response to put(a=1)",
-        zh: "新 store 的 revision 是 1。put(a=1) 返回的 revision",
+        en: "A new store is at revision 1, so the first put should return revision 2",
+        zh: "新 store 的 revision 是 1，第一次 put 应返回 revision 2",
       }).toBe(2);
       scene.puts("b=2 a=3");
       scene.expectKvs({ key: "a" }, ["a=3 · created 2 · modified 4 · version 2"], {
-        en: "put(a=1), put(b=2), put(a=3). The key a",
-        zh: "put(a=1)、put(b=2)、put(a=3)。key a",
+        en: "After put(a=1), put(b=2) and put(a=3), a should be at version 2",
+        zh: "依次 put(a=1)、put(b=2)、put(a=3) 之后，a 的 version 应是 2",
       });
       scene.expectKvs({ key: "b" }, ["b=2 · created 3 · modified 3 · version 1"], {
-        en: "put(a=1), put(b=2), put(a=3). The key b",
-        zh: "put(a=1)、put(b=2)、put(a=3)。key b",
+        en: "After put(a=1), put(b=2) and put(a=3), b should be at version 1",
+        zh: "依次 put(a=1)、put(b=2)、put(a=3) 之后，b 的 version 应是 1",
       });
       scene.expectKvs({ key: "c" }, [], {
-        en: "The key c, which was never put",
-        zh: "从未写入的 key c",
+        en: "c was never put, so a read should find nothing",
+        zh: "c 从未写入，不应读到任何内容",
       });
       scene.expectRevision(4, { en: "after three puts", zh: "三次写入之后" });
     },
@@ -43,20 +43,20 @@ export function storeTests(lab: Builder): void {
       const scene = storeScene(t);
       scene.puts("b=1 a/2=2 a=3 c=4 a/1=5");
       scene.expectValues({ key: "a", rangeEnd: "c" }, ["a=3", "a/1=5", "a/2=2", "b=1"], {
-        en: "From a to c",
-        zh: "从 a 到 c",
+        en: "A range from a to c should return its keys in order, without c",
+        zh: "从 a 到 c 的范围应按顺序返回，不含 c",
       });
       scene.expectValues({ key: "a/", rangeEnd: "a0" }, ["a/1=5", "a/2=2"], {
-        en: "Everything that begins with a/: from a/ to a0",
-        zh: "以 a/ 开头的所有 key：从 a/ 到 a0",
+        en: "A range from a/ to a0 should return the keys with the prefix a/",
+        zh: "从 a/ 到 a0 的范围应返回以 a/ 开头的 key",
       });
       scene.expectValues({ key: "b", rangeEnd: "\0" }, ["b=1", "c=4"], {
-        en: "From b on: rangeEnd is \\0",
-        zh: "从 b 起：右端是 \\0",
+        en: "A range from b with rangeEnd \\0 should return every key from b on",
+        zh: "起点为 b、rangeEnd 为 \\0 的范围应返回从 b 起的所有 key",
       });
       scene.expectValues({ key: "c", rangeEnd: "a" }, [], {
-        en: "From c to a, which is empty",
-        zh: "从 c 到 a，是空范围",
+        en: "A range from c to a should be empty",
+        zh: "从 c 到 a 的范围应为空",
       });
     },
   );
@@ -72,28 +72,28 @@ export function storeTests(lab: Builder): void {
         return { keys: kvs.map(({ key }) => key), more, count };
       };
       t.expect(asked({ limit: 2 }), {
-        en: "Three keys, limit 2",
-        zh: "三个 key，limit 为 2",
+        en: "With three keys and limit 2, range should return two, set more, and count all three",
+        zh: "共三个 key，limit 为 2：应返回两个，more 为 true，count 为 3",
       }).toEqual({ keys: ["a", "b"], more: true, count: 3 });
       t.expect(asked({ limit: 3 }), {
-        en: "Three keys, limit 3",
-        zh: "三个 key，limit 为 3",
+        en: "With three keys and limit 3, range should return all three, and more should be false",
+        zh: "共三个 key，limit 为 3：应全部返回，more 为 false",
       }).toEqual({ keys: ["a", "b", "c"], more: false, count: 3 });
       t.expect(asked({ limit: 0 }), {
-        en: "Three keys, limit 0: no limit",
-        zh: "三个 key，limit 为 0：不限",
+        en: "Limit 0 means no limit, so range should return all three keys",
+        zh: "limit 为 0 表示不限，应返回全部三个 key",
       }).toEqual({ keys: ["a", "b", "c"], more: false, count: 3 });
       t.expect(asked({ countOnly: true }), {
-        en: "Three keys, countOnly",
-        zh: "三个 key，countOnly",
+        en: "With countOnly, range should count the three keys but return none",
+        zh: "指定 countOnly 时，应只返回数量 3，不返回 key",
       }).toEqual({ keys: [], more: false, count: 3 });
       t.expect(asked({ limit: -1 }), {
-        en: "Three keys, limit -1: no limit",
-        zh: "三个 key，limit 为 -1：不限",
+        en: "Limit -1 means no limit, so range should return all three keys",
+        zh: "limit 为 -1 表示不限，应返回全部三个 key",
       }).toEqual({ keys: ["a", "b", "c"], more: false, count: 3 });
       t.expect(asked({ limit: 1 }), {
-        en: "Three keys, limit 1",
-        zh: "三个 key，limit 为 1",
+        en: "With three keys and limit 1, range should return one, set more, and count all three",
+        zh: "共三个 key，limit 为 1：应返回一个，more 为 true，count 为 3",
       }).toEqual({ keys: ["a"], more: true, count: 3 });
     },
   );
@@ -101,8 +101,8 @@ export function storeTests(lab: Builder): void {
   lab.test(
     "store.delete",
     {
-      en: "A deletion gets a revision too, and a key that comes back starts anew",
-      zh: "删除也占一个 revision；再次写入的 key 从头开始",
+      en: "A deletion gets a revision, and a recreated key starts at version 1",
+      zh: "删除也占一个 revision；重建的 key 从 version 1 开始",
     },
     (t) => {
       const scene = storeScene(t);
@@ -110,16 +110,19 @@ export function storeTests(lab: Builder): void {
       const { deleted, header } = scene.del("a");
       t.expect(
         { deleted, revision: header.revision },
-        { en: "a was put at 2 and 3. deleteRange(a)", zh: "a 在 2、3 处写入。deleteRange(a)" },
+        {
+          en: "a was put at revisions 2 and 3. deleteRange(a) should delete one key at revision 4",
+          zh: "a 在 revision 2、3 写入。deleteRange(a) 应在 revision 4 删除一个 key",
+        },
       ).toEqual({ deleted: 1, revision: 4 });
       scene.expectKvs(all, [], {
-        en: "Everything in the store after the deletion",
-        zh: "删除之后 store 中的全部内容",
+        en: "a should be gone after the deletion. Remaining keys",
+        zh: "删除之后不应再有 a。剩下的 key",
       });
       scene.put("a", "3");
       scene.expectKvs({ key: "a" }, ["a=3 · created 5 · modified 5 · version 1"], {
-        en: "a was deleted at 4 and put again at 5",
-        zh: "a 在 4 处删除，在 5 处再次写入",
+        en: "a was deleted at revision 4 and put again at 5. It should be a new key at version 1",
+        zh: "a 在 revision 4 删除，在 5 再次写入。它应是一个新 key，version 为 1",
       });
     },
   );
@@ -137,15 +140,15 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { deleted, revision: header.revision },
         {
-          en: "a was put at 2. deleteRange from x to y",
-          zh: "a 在 2 处写入。deleteRange 从 x 到 y",
+          en: "A deleteRange that matches no keys should leave the revision at 2",
+          zh: "deleteRange 没有匹配任何 key，revision 应保持为 2",
         },
       ).toEqual({ deleted: 0, revision: 2 });
       scene.del("a");
       scene.del("a");
       scene.expectRevision(3, {
-        en: "a was deleted at 3, then once more, when it did not exist",
-        zh: "a 在 3 处删除；之后它已不存在，又删了一次",
+        en: "after a was deleted twice (the second deletion should change nothing)",
+        zh: "两次删除 a 之后（第二次不应有任何改动）",
       });
     },
   );
@@ -163,14 +166,17 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { deleted, revision: header.revision },
         {
-          en: "The store was at 4. deleteRange(a/*) with two keys",
-          zh: "store 在 4。deleteRange(a/*)，其中有两个 key",
+          en: "The store was at revision 4. Deleting the two keys under a/ should use one revision",
+          zh: "store 的 revision 原为 4。删除 a/ 下的两个 key 只应占用一个 revision",
         },
       ).toEqual({ deleted: 2, revision: 5 });
-      scene.expectRevision(5, { en: "after that deletion", zh: "这次删除之后" });
+      scene.expectRevision(5, {
+        en: "after one request deleted two keys",
+        zh: "一个请求删除两个 key 之后",
+      });
       scene.expectValues(all, ["b=3"], {
-        en: "What is left in the store",
-        zh: "store 中剩下的内容",
+        en: "Only the keys under a/ should have been deleted. Remaining keys",
+        zh: "只应删除 a/ 下的 key。剩下的 key",
       });
     },
   );
@@ -183,8 +189,8 @@ export function storeTests(lab: Builder): void {
       scene.put("a", "1", 7);
       scene.put("a", "1");
       scene.expectKvs({ key: "a" }, ["a=1 · created 2 · modified 3 · version 2"], {
-        en: "put(a=1) with lease 7, then put(a=1) without a lease. The key a",
-        zh: "先用租约 7 put(a=1)，再不带租约 put(a=1)。key a",
+        en: "a was put with lease 7, then without a lease. It should now have no lease",
+        zh: "a 先带租约 7 写入，再不带租约写入，此时不应再有租约",
       });
     },
   );
@@ -203,25 +209,28 @@ export function storeTests(lab: Builder): void {
       const second = scene.act("put(a=2, prevKv)", (store) =>
         store.put({ key: "a", value: "2", prevKv: true }),
       );
-      t.expect([kvText(first.prevKv), kvText(second.prevKv)], {
-        en: "prevKv of put(a=1), then of put(a=2)",
-        zh: "先后 put(a=1)、put(a=2)，各自的 prevKv",
-      }).toEqual(["nothing", "a=1 · created 2 · modified 2 · version 1"]);
+      t.expect(
+        { "put(a=1)": kvText(first.prevKv), "put(a=2)": kvText(second.prevKv) },
+        {
+          en: "With prevKv requested, a put should return the key's previous state, if there is one",
+          zh: "请求了 prevKv 时，put 应返回 key 之前的状态（如果有）",
+        },
+      ).toEqual({ "put(a=1)": "nothing", "put(a=2)": "a=1 · created 2 · modified 2 · version 1" });
       t.expect(kvText(scene.put("a", "2").prevKv), {
-        en: "prevKv of put(a=2), which did not ask for it",
-        zh: "没有请求 prevKv 的 put(a=2)，它的 prevKv",
+        en: "A put that did not request prevKv should not return it",
+        zh: "没有请求 prevKv 的 put 不应返回它",
       }).toBe("nothing");
       t.expect(scene.del("a").prevKvs.map(kvText), {
-        en: "prevKvs of deleteRange(a), which did not ask for them",
-        zh: "没有请求 prevKv 的 deleteRange(a)，它的 prevKvs",
+        en: "A deleteRange that did not request prevKv should return an empty prevKvs",
+        zh: "没有请求 prevKv 的 deleteRange，prevKvs 应为空",
       }).toEqual([]);
       scene.puts("a=3 b=1");
       const { prevKvs } = scene.act("deleteRange(everything, prevKv)", (store) =>
         store.deleteRange({ ...all, prevKv: true }),
       );
       t.expect(prevKvs.map(kvText), {
-        en: "prevKvs of deleting everything",
-        zh: "删除全部时的 prevKvs",
+        en: "With prevKv requested, deleteRange should return every key that it deleted",
+        zh: "请求了 prevKv 时，deleteRange 应返回被删除的每个 key",
       }).toEqual([
         "a=3 · created 6 · modified 6 · version 1",
         "b=1 · created 7 · modified 7 · version 1",
@@ -250,8 +259,8 @@ export function storeTests(lab: Builder): void {
       scene.del("x");
       scene.del("a", "c");
       t.expect(calls, {
-        en: "put(a=1), put(a=2), put(b=3), deleteRange(x), which does not exist, deleteRange from a to c. For each call of committed: the store's revision at that moment, and the events with their prevKv (was …)",
-        zh: "put(a=1)、put(a=2)、put(b=3)，deleteRange(x)（x 不存在），deleteRange 从 a 到 c。对 committed 的每次调用：当时 store 的 revision，以及各个事件和它的 prevKv（was …）",
+        en: 'The test ran put(a=1), put(a=2) and put(b=3), deleted the missing key x, then deleted a and b. committed should be called once per actual change to the store, after currentRevision is updated, with prevKv (shown as "was") on each event. Calls',
+        zh: "测试依次 put(a=1)、put(a=2)、put(b=3)，删除不存在的 x，再删除 a 和 b。每个有改动的事务都应在更新 currentRevision 之后调用一次 committed，事件要带上 prevKv（显示为 was）。实际的调用",
       }).toEqual([
         "store at 2: 2: PUT a=1",
         "store at 3: 3: PUT a=2 (was 1)",
@@ -264,7 +273,7 @@ export function storeTests(lab: Builder): void {
   lab.test(
     "store.deleted-keys",
     {
-      en: "Deleted keys count neither toward a limit nor toward a later deletion",
+      en: "Deleted keys do not count toward a limit and are not deleted again",
       zh: "已删除的 key 不占 limit 的名额，也不会再被删一次",
     },
     (t) => {
@@ -276,17 +285,17 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { keys: kvs.map(({ key }) => key), more, count },
         {
-          en: "a, b and c were put, then a and c were deleted. A range of everything with limit 1",
-          zh: "写入 a、b、c 之后删除了 a 和 c。以 limit 1 查询全部",
+          en: "a, b and c were put, then a and c were deleted. A range over all keys with limit 1 should find only b",
+          zh: "写入 a、b、c 之后删除了 a 和 c。以 limit 1 查询全部 key，应只找到 b",
         },
       ).toEqual({ keys: ["b"], more: false, count: 1 });
       t.expect(scene.del("a", "d").deleted, {
-        en: "Only b is left. The number of keys that deleteRange from a to d deletes",
-        zh: "只剩下 b。deleteRange 从 a 到 d 删除的 key 数",
+        en: "Only b is left, so deleteRange from a to d should delete one key",
+        zh: "只剩下 b，从 a 到 d 的 deleteRange 应删除一个 key",
       }).toBe(1);
       t.expect(kvText(scene.store.put({ key: "b", value: "4", prevKv: true }).prevKv), {
-        en: "b was deleted. prevKv of put(b=4)",
-        zh: "b 已删除。put(b=4) 的 prevKv",
+        en: "b was deleted, so put(b=4) should return no prevKv",
+        zh: "b 已删除，put(b=4) 不应返回 prevKv",
       }).toBe("nothing");
     },
   );
@@ -310,8 +319,8 @@ export function storeTests(lab: Builder): void {
               `${revision.main}.${revision.sub}: ${tombstone ? "tombstone " : ""}${kvText(kv)}`,
           ),
         {
-          en: "put(a=1) with lease 7, put(b) with an empty value, deleteRange from a to c. The records in the backend",
-          zh: "用租约 7 put(a=1)，put(b) 的值为空，再 deleteRange 从 a 到 c。backend 里的记录",
+          en: "The test put a with lease 7, put b with an empty value, then deleted both. Each change should be one record. Backend records",
+          zh: "测试带租约 7 写入 a，向 b 写入空值，再删除两者。每次改动应对应一条记录。backend 里的记录",
         },
       ).toEqual([
         "2.0: a=1 · created 2 · modified 2 · version 1 · lease 7",
@@ -335,8 +344,8 @@ export function storeTests(lab: Builder): void {
       scene.put("c", "4");
       const shows = (revision: number, expected: string[]) =>
         scene.expectKvs({ ...all, revision }, expected, {
-          en: `put(a=1) at 2, put(b=2) at 3, put(a=3) at 4, delete(b) at 5, put(c=4) at 6. Everything at revision ${revision}`,
-          zh: `2：put(a=1)，3：put(b=2)，4：put(a=3)，5：delete(b)，6：put(c=4)。revision ${revision} 时的全部内容`,
+          en: `The test ran put(a=1), put(b=2), put(a=3), delete(b) and put(c=4) at revisions 2 to 6. A read at revision ${revision} should return the keys as they were then`,
+          zh: `测试在 revision 2～6 依次执行 put(a=1)、put(b=2)、put(a=3)、delete(b)、put(c=4)。读取 revision ${revision} 应返回当时的内容`,
         });
       shows(1, []);
       shows(2, ["a=1 · created 2 · modified 2 · version 1"]);
@@ -357,8 +366,8 @@ export function storeTests(lab: Builder): void {
       t.expect(
         { revision: header.revision, count },
         {
-          en: "A range at revision 4: the header must contain the current revision, the count must be that of revision 4",
-          zh: "在 revision 4 上查询：header 里是当前的 revision，count 是 revision 4 时的数量",
+          en: "A read at revision 4 should count the keys as of revision 4, but have the current revision in its header",
+          zh: "读取 revision 4 时，count 应是当时的数量，header 里应是当前的 revision",
         },
       ).toEqual({ revision: 6, count: 2 });
     },
@@ -374,24 +383,24 @@ export function storeTests(lab: Builder): void {
       const scene = storeScene(t);
       scene.put("a", "1");
       scene.expectRefused("ErrFutureRev", (store) => store.range({ key: "a", revision: 3 }), {
-        en: "range(a) at 3, while the store is at 2",
-        zh: "store 在 2 时，range(a) 指定 revision 3",
+        en: "A read at revision 3, while the store is at 2,",
+        zh: "store 的 revision 是 2 时读取 revision 3",
       });
       scene.expectRefused("ErrEmptyKey", (store) => store.range({ key: "", rangeEnd: "\0" }), {
-        en: "range of the empty key",
+        en: "A range with an empty key",
         zh: "对空 key 的 range",
       });
       scene.expectRefused("ErrEmptyKey", (store) => store.put({ key: "", value: "1" }), {
-        en: "put of the empty key",
+        en: "A put with an empty key",
         zh: "对空 key 的 put",
       });
       scene.expectRefused(
         "ErrEmptyKey",
         (store) => store.deleteRange({ key: "", rangeEnd: "\0" }),
-        { en: "deleteRange of the empty key", zh: "对空 key 的 deleteRange" },
+        { en: "A deleteRange with an empty key", zh: "对空 key 的 deleteRange" },
       );
       scene.expectRevision(2, {
-        en: "after requests that were refused",
+        en: "after requests that were rejected",
         zh: "几次请求都被拒绝之后",
       });
     },

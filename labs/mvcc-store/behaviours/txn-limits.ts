@@ -16,12 +16,14 @@ export function refusedTxnTests(lab: Builder): void {
       const scene = txnScene(t);
       const many = (count: number) => Array.from({ length: count }, (_, i) => put(`k${i}`, "1"));
       const attempt = (request: TxnRequest) => refused(() => scene.store.txn(request));
-      t.expect(attempt({ success: many(128) }), { en: "128 puts", zh: "128 次写入" }).toBe(
-        "no error",
-      );
-      t.expect(attempt({ success: many(129) }), { en: "129 puts", zh: "129 次写入" }).toBe(
-        "ErrTooManyOps",
-      );
+      t.expect(attempt({ success: many(128) }), {
+        en: "A transaction with 128 puts should be accepted",
+        zh: "含 128 次写入的事务应被接受",
+      }).toBe("no error");
+      t.expect(attempt({ success: many(129) }), {
+        en: "A transaction with 129 puts should be rejected",
+        zh: "含 129 次写入的事务应被拒绝",
+      }).toBe("ErrTooManyOps");
       t.expect(
         attempt({
           compare: Array.from(
@@ -29,32 +31,35 @@ export function refusedTxnTests(lab: Builder): void {
             () => ({ key: "a", target: "version", result: "=", version: 0 }) as const,
           ),
         }),
-        { en: "129 comparisons", zh: "129 次比较" },
+        {
+          en: "A transaction with 129 comparisons should be rejected",
+          zh: "含 129 个比较的事务应被拒绝",
+        },
       ).toBe("ErrTooManyOps");
       t.expect(attempt({ compare: [{ key: "", target: "version", result: "=", version: 0 }] }), {
-        en: "A comparison with an empty key",
-        zh: "对空 key 的比较",
+        en: "A comparison with an empty key should be rejected",
+        zh: "key 为空的比较应被拒绝",
       }).toBe("ErrEmptyKey");
       t.expect(attempt({ success: [put("a", "1"), put("b", "1"), put("a", "2")] }), {
-        en: "put(a=1), put(b=1), put(a=2)",
-        zh: "put(a=1)、put(b=1)、put(a=2)",
+        en: "A branch that puts a twice should be rejected",
+        zh: "两次写入 a 的分支应被拒绝",
       }).toBe("ErrDuplicateKey");
       t.expect(
         attempt({
           success: [put("a/1", "1"), { requestDeleteRange: { key: "a/", rangeEnd: "a0" } }],
         }),
         {
-          en: "put(a/1), and delete(a/*), which contains it",
-          zh: "put(a/1)，以及包含它的 delete(a/*)",
+          en: "A branch that puts a/1 and deletes everything under a/ should be rejected",
+          zh: "既写入 a/1 又删除 a/ 下所有 key 的分支应被拒绝",
         },
       ).toBe("ErrDuplicateKey");
       t.expect(attempt({ failure: [put("a", "1"), put("a", "2")] }), {
-        en: "A duplicate in the branch that does not run",
-        zh: "没有执行的分支里有重复的 key",
+        en: "A duplicate key should be rejected even in the branch that does not run",
+        zh: "即使在不执行的分支里，重复的 key 也应被拒绝",
       }).toBe("ErrDuplicateKey");
       t.expect(attempt({ success: [put("a", "1")], failure: [put("a", "2")] }), {
-        en: "The same key in both branches, of which only one runs",
-        zh: "两个分支里有同一个 key；只会执行其中之一",
+        en: "Putting the same key once in each branch should be accepted",
+        zh: "两个分支各写入一次同一个 key，应被接受",
       }).toBe("no error");
     },
   );
@@ -74,15 +79,15 @@ export function refusedTxnTests(lab: Builder): void {
       t.expect(
         refused(() => store.txn({ compare, success: reads(1), failure: reads(128) })),
         {
-          en: "128 comparisons, one operation in success and 128 in failure",
-          zh: "128 个比较，success 里 1 个操作，failure 里 128 个",
+          en: "A transaction with 128 comparisons, 1 success operation and 128 failure operations should be accepted",
+          zh: "含 128 个比较、1 个 success 操作和 128 个 failure 操作的事务应被接受",
         },
       ).toBe("no error");
       t.expect(
         refused(() => store.txn({ failure: reads(129) })),
         {
-          en: "129 operations in the branch that does not run",
-          zh: "没有执行的分支里有 129 个操作",
+          en: "129 operations should be rejected even in the branch that does not run",
+          zh: "即使在不执行的分支里，129 个操作也应被拒绝",
         },
       ).toBe("ErrTooManyOps");
     },
@@ -116,8 +121,8 @@ export function refusedTxnTests(lab: Builder): void {
       t.expect(
         refused(() => store.txn({ compare: [never, { ...never, key: "" }] })),
         {
-          en: "A comparison that is false, then one with an empty key",
-          zh: "第一个比较不成立，第二个比较的 key 为空",
+          en: "A comparison with an empty key should be rejected even after a false comparison",
+          zh: "即使前一个比较不成立，key 为空的比较也应被拒绝",
         },
       ).toBe("ErrEmptyKey");
     },
@@ -145,13 +150,16 @@ export function refusedTxnTests(lab: Builder): void {
       for (const [ops, success, expected] of cases)
         t.expect(
           refused(() => store.txn({ success })),
-          { en: `What the transaction [${ops}] throws`, zh: `事务 [${ops}] 抛出的错误` },
+          {
+            en: `A branch should be rejected only if it puts a key that it also puts or deletes elsewhere. Result for [${ops}]`,
+            zh: `分支里写入的 key 又被写入或删除时，才应被拒绝。[${ops}] 的结果`,
+          },
         ).toBe(expected);
       t.expect(
         refused(() => store.txn({ success: [put("a", "1")], failure: [del("a")] })),
         {
-          en: "put(a) in one branch, and delete(a) in the other",
-          zh: "一个分支里 put(a)，另一个分支里 delete(a)",
+          en: "put(a) in one branch and delete(a) in the other should be accepted",
+          zh: "一个分支 put(a)、另一个分支 delete(a)，应被接受",
         },
       ).toBe("no error");
     },

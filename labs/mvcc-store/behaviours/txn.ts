@@ -8,8 +8,8 @@ export function txnTests(lab: Builder): void {
   lab.test(
     "txn.swap",
     {
-      en: "Compare and swap: the then branch runs if the comparison is true, otherwise the else branch",
-      zh: "比较并交换：条件成立执行 then，否则执行 else",
+      en: "A transaction runs success if its comparison is true, and failure otherwise",
+      zh: "比较成立时执行 success 分支，否则执行 failure 分支",
     },
     (t) => {
       const scene = txnScene(t);
@@ -26,31 +26,37 @@ export function txnTests(lab: Builder): void {
       t.expect(
         { succeeded: done.succeeded, revision: done.header.revision },
         {
-          en: "a was put at 2. If mod(a) = 2, then put(a=2)",
-          zh: "a 在 2 处写入。若 mod(a) = 2，则 put(a=2)",
+          en: 'a was put at revision 2. The transaction "if mod(a) = 2 then put(a=2)" should succeed',
+          zh: "a 在 revision 2 写入。事务“若 mod(a) = 2 则 put(a=2)”应当成功",
         },
       ).toEqual({ succeeded: true, revision: 3 });
       const late = swap(2, "3");
       t.expect(
         { succeeded: late.succeeded, revision: late.header.revision },
         {
-          en: "a has meanwhile been put at 3. If mod(a) = 2, then put(a=3), else get(a)",
-          zh: "a 已在 3 处写入。若 mod(a) = 2，则 put(a=3)，否则 get(a)",
+          en: 'a was modified at revision 3. The transaction "if mod(a) = 2 then put(a=3) else get(a)" should take the failure branch',
+          zh: "a 已在 revision 3 被修改。事务“若 mod(a) = 2 则 put(a=3)，否则 get(a)”应执行 failure 分支",
         },
       ).toEqual({ succeeded: false, revision: 3 });
       const [got] = late.responses;
       t.expect(
         got !== undefined && "responseRange" in got ? got.responseRange.kvs.map(kvText) : got,
-        { en: "What get(a) in the else branch returned", zh: "else 分支里 get(a) 返回的内容" },
+        {
+          en: "get(a) in the failure branch should return the current state of a",
+          zh: "failure 分支里的 get(a) 应返回 a 的当前状态",
+        },
       ).toEqual(["a=2 · created 2 · modified 3 · version 2"]);
-      scene.expectValues({ key: "a" }, ["a=2"], { en: "The key a afterwards", zh: "之后的 key a" });
+      scene.expectValues({ key: "a" }, ["a=2"], {
+        en: "A transaction whose comparison failed should not have changed a",
+        zh: "比较不成立的事务不应改变 a",
+      });
     },
   );
 
   lab.test(
     "txn.one-revision",
     {
-      en: "All changes in a transaction share one revision; without changes there is none",
+      en: "A transaction's changes share one revision, and a transaction without changes uses none",
       zh: "一个事务的所有改动同属一个 revision；没有改动就没有新 revision",
     },
     (t) => {
@@ -67,22 +73,25 @@ export function txnTests(lab: Builder): void {
           responses: responses.flatMap((response) => Object.keys(response)),
         },
         {
-          en: "The store was at 2. A transaction puts b and a, and deletes c",
-          zh: "store 在 2。一个事务写入 b 和 a，并删除 c",
+          en: "The store was at revision 2. A transaction put b and a, and deleted c. It should use one revision and return one response per operation",
+          zh: "store 的 revision 原为 2。事务写入 b 和 a，并删除 c。它只应占用一个 revision，每个操作对应一个响应",
         },
       ).toEqual({ revision: 3, responses: ["responsePut", "responsePut", "responseDeleteRange"] });
       scene.expectKvs(
         all,
         ["a=1 · created 3 · modified 3 · version 1", "b=2 · created 3 · modified 3 · version 1"],
-        { en: "Everything afterwards", zh: "之后的全部内容" },
+        {
+          en: "The keys that one transaction wrote should have the same revision",
+          zh: "同一个事务写入的 key 应有相同的 revision",
+        },
       );
       scene.act("txn: get(a), delete(x)", (store) =>
         store.txn({ success: [range("a"), { requestDeleteRange: { key: "x" } }] }),
       );
       scene.act("txn: nothing", (store) => store.txn({}));
       scene.expectRevision(3, {
-        en: "after a transaction that only reads and deletes nothing, and an empty one",
-        zh: "再执行一个只读、什么都没删到的事务和一个空事务之后",
+        en: "after two transactions that changed nothing",
+        zh: "两个没有改动的事务之后",
       });
     },
   );
@@ -130,8 +139,8 @@ export function txnTests(lab: Builder): void {
             ? compare.value
             : Object.values(compare).find((field) => typeof field === "number");
         return {
-          en: `a=m was created at 3 and modified at 4 (version 2). ${compare.target}(a) ${compare.result} ${given}`,
-          zh: `a=m 在 3 处创建、4 处修改（version 2）。${compare.target}(a) ${compare.result} ${given}`,
+          en: `a=m was created at revision 3 and modified at 4 (version 2). The comparison ${compare.target}(a) ${compare.result} ${given} gave the wrong result`,
+          zh: `a=m 在 revision 3 创建、在 4 修改（version 2）。比较 ${compare.target}(a) ${compare.result} ${given} 的结果有误`,
         };
       };
       for (const compare of holding) t.expect(ask(compare), what(compare)).toBe(true);
@@ -142,8 +151,8 @@ export function txnTests(lab: Builder): void {
   lab.test(
     "txn.all",
     {
-      en: "The then branch runs only if every comparison is true",
-      zh: "所有比较都成立，才执行 then",
+      en: "The success branch runs only if every comparison is true",
+      zh: "所有比较都成立，才执行 success 分支",
     },
     (t) => {
       const scene = txnScene(t);
@@ -158,20 +167,23 @@ export function txnTests(lab: Builder): void {
           })),
         }).succeeded;
       const what = (given: string) => ({
-        en: `a is 1, b is 2. If ${given}`,
-        zh: `a 是 1，b 是 2。若 ${given}`,
+        en: `a is 1 and b is 2. A transaction should succeed only if all of its comparisons hold. Result for ${given}`,
+        zh: `a 是 1，b 是 2。所有比较都成立，事务才应成功。${given} 的结果`,
       });
       t.expect(ask("1", "2"), what("a = 1 and b = 2")).toBe(true);
       t.expect(ask("1", "x"), what("a = 1 and b = x")).toBe(false);
       t.expect(ask("x", "2"), what("a = x and b = 2")).toBe(false);
-      t.expect(ask(), { en: "No comparisons at all", zh: "一个比较也没有" }).toBe(true);
+      t.expect(ask(), {
+        en: "A transaction with no comparisons should succeed",
+        zh: "不含比较的事务应当成功",
+      }).toBe(true);
     },
   );
 
   lab.test(
     "txn.absent",
     {
-      en: "If a key does not exist, its numbers are 0 and every comparison of its value is false",
+      en: "For a missing key, numeric fields compare as 0 and value comparisons are false",
       zh: "不存在的 key：数字都是 0，任何 value 比较都不成立",
     },
     (t) => {
@@ -189,21 +201,24 @@ export function txnTests(lab: Builder): void {
         );
       const ask = (compare: Compare) => scene.store.txn({ compare: [compare] }).succeeded;
       t.expect(ask({ key: "a", target: "version", result: "=", version: 0 }), {
-        en: "a was deleted. version(a) = 0",
-        zh: "a 已删除。version(a) = 0",
+        en: "a was deleted, so version(a) = 0 should be true",
+        zh: "a 已删除，version(a) = 0 应当成立",
       }).toBe(true);
       t.expect(ask({ key: "a", target: "value", result: "=", value: "" }), {
-        en: 'a was deleted. value(a) = ""',
-        zh: 'a 已删除。value(a) = ""',
+        en: 'a was deleted, so value(a) = "" should be false',
+        zh: 'a 已删除，value(a) = "" 不应成立',
       }).toBe(false);
       t.expect(ask({ key: "a", target: "value", result: "!=", value: "1" }), {
-        en: 'a was deleted. value(a) != "1"',
-        zh: 'a 已删除。value(a) != "1"',
+        en: 'a was deleted, so value(a) != "1" should be false',
+        zh: 'a 已删除，value(a) != "1" 不应成立',
       }).toBe(false);
-      t.expect([create(), create()], {
-        en: "If create(a) = 0 then put(a), tried twice: only the first must create it",
-        zh: "若 create(a) = 0 则 put(a)，执行两次：只有第一次会创建",
-      }).toEqual([true, false]);
+      t.expect(
+        { first: create(), second: create() },
+        {
+          en: 'The transaction "if create(a) = 0 then put(a)" ran twice. Only the first should succeed',
+          zh: "事务“若 create(a) = 0 则 put(a)”执行了两次，只有第一次应当成功",
+        },
+      ).toEqual({ first: true, second: false });
     },
   );
 
@@ -220,8 +235,8 @@ export function txnTests(lab: Builder): void {
         scene.store.txn({ compare: [{ key, rangeEnd, target: "value", result: "=", value: "x" }] })
           .succeeded;
       const what = (given: string) => ({
-        en: `a/1=x, a/2=x, b=y. The values of ${given} are x`,
-        zh: `a/1=x，a/2=x，b=y。${given} 的值都是 x`,
+        en: `The store has a/1=x, a/2=x and b=y. The comparison value = x over ${given} gave the wrong result`,
+        zh: `store 里有 a/1=x、a/2=x、b=y。对 ${given} 比较 value = x，结果有误`,
       });
       t.expect(ask("a/", "a0"), what("a/*")).toBe(true);
       t.expect(ask("a/", "\0"), what("a/…")).toBe(false);
@@ -257,10 +272,13 @@ export function txnTests(lab: Builder): void {
           ? response.responseRange.kvs.map(({ key, value }) => `${key}=${value}`).join(" ")
           : "",
       );
-      t.expect([found[0], found[2], found[5]], {
-        en: "a is 1. What the three reads in [get(a), put(a=2), get(a), delete(b), put(c=3), get(everything)] return",
-        zh: "a 是 1。[get(a), put(a=2), get(a), delete(b), put(c=3), get(全部)] 里三次读到的内容",
-      }).toEqual(["a=1", "a=2", "a=2 c=3"]);
+      t.expect(
+        { "first get": found[0], "second get": found[2], "all keys": found[5] },
+        {
+          en: "a was 1. A transaction ran get(a), put(a=2), get(a), delete(b), put(c=3), then read all keys. Each read should see the earlier operations",
+          zh: "a 原为 1。事务依次执行 get(a)、put(a=2)、get(a)、delete(b)、put(c=3)，最后读取全部 key。每次读取都应看到之前的操作",
+        },
+      ).toEqual({ "first get": "a=1", "second get": "a=2", "all keys": "a=2 c=3" });
     },
   );
 
@@ -285,8 +303,8 @@ export function txnTests(lab: Builder): void {
               : "put",
         ),
         {
-          en: "a, b and c exist. The responses to [delete(b), get(b), delete(a to d)]",
-          zh: "已有 a、b、c。[delete(b), get(b), delete(a 到 d)] 的各个响应",
+          en: "a, b and c existed. A transaction ran delete(b), get(b) and delete(a to d). The last two should not find b. Responses",
+          zh: "原有 a、b、c。事务依次执行 delete(b)、get(b)、delete(a 到 d)，后两个操作不应再找到 b。各个响应",
         },
       ).toEqual(["deleted 1", "found 0", "deleted 2"]);
     },
@@ -309,29 +327,32 @@ export function txnTests(lab: Builder): void {
           ),
         );
       t.expect(attempt([put("b", "1"), { requestRange: { key: "a", revision: 99 } }]), {
-        en: "The store is at 4. put(b=1), then range(a) at 99",
-        zh: "store 在 4。put(b=1)，然后在 99 上 range(a)",
+        en: "The store is at revision 4. A transaction that puts b and then reads revision 99 should throw",
+        zh: "store 的 revision 是 4。先写入 b、再读取 revision 99 的事务应抛出错误",
       }).toBe("ErrFutureRev");
       t.expect(attempt([put("b", "1"), { requestRange: { key: "a", revision: 2 } }]), {
-        en: "After compact(3): put(b=1), then range(a) at 2",
-        zh: "已 compact(3)。put(b=1)，然后在 2 上 range(a)",
+        en: "After compact(3), a transaction that puts b and then reads revision 2 should throw",
+        zh: "compact(3) 之后，先写入 b、再读取 revision 2 的事务应抛出错误",
       }).toBe("ErrCompacted");
       t.expect(attempt([put("b", "1"), put("", "1")]), {
-        en: "put(b=1), then a put of the empty key",
-        zh: "put(b=1)，然后写入空 key",
+        en: "A transaction that puts b and then puts an empty key should throw",
+        zh: "先写入 b、再写入空 key 的事务应抛出错误",
       }).toBe("ErrEmptyKey");
       scene.expectValues(all, ["a=3"], {
-        en: "Everything in the store after three transactions that began with put(b=1) and failed",
-        zh: "三个以 put(b=1) 开头的事务都失败之后，全部内容",
+        en: "Three transactions began with put(b=1) and then threw. None should have written b. Keys",
+        zh: "三个以 put(b=1) 开头的事务都抛出了错误，它们都不应写入 b。现有的 key",
       });
-      scene.expectRevision(4, { en: "after these three transactions", zh: "这三个事务之后" });
+      scene.expectRevision(4, {
+        en: "after three transactions that threw",
+        zh: "三个事务都抛出错误之后",
+      });
       t.expect(attempt([put("b", "1")], [{ requestRange: { key: "a", revision: 99 } }]), {
-        en: "put(b=1); the else branch, which does not run, contains a range at 99",
-        zh: "put(b=1)；没有执行的 else 分支里在 99 上查询",
+        en: "A read at a future revision should be ignored in the branch that does not run",
+        zh: "不执行的分支里读取未来的 revision，不应报错",
       }).toBe("no error");
       scene.expectKvs({ key: "b" }, ["b=1 · created 5 · modified 5 · version 1"], {
-        en: "The key b after that. The three failed transactions must have left nothing behind",
-        zh: "之后的 key b：三个失败的事务不应留下任何痕迹",
+        en: "b should be a new key, because the three failed transactions should have left nothing behind",
+        zh: "三个失败的事务不应留下痕迹，所以 b 应是一个新 key",
       });
     },
   );
@@ -339,8 +360,8 @@ export function txnTests(lab: Builder): void {
   lab.test(
     "txn.else",
     {
-      en: "The else branch can write too, and it is also all or nothing",
-      zh: "else 分支同样可以写入，同样要么全做、要么全不做",
+      en: "The failure branch can write too, and is also atomic",
+      zh: "failure 分支同样可以写入，同样是原子的",
     },
     (t) => {
       const scene = txnScene(t);
@@ -353,20 +374,20 @@ export function txnTests(lab: Builder): void {
           }),
         );
       t.expect(otherwise(put("b", "else")).header.revision, {
-        en: "The store is at 1, and the else branch puts b. The revision in the response",
-        zh: "store 在 1，else 分支写入 b。响应里的 revision",
+        en: "The store was at revision 1, and the failure branch put b. The response should have revision 2",
+        zh: "store 的 revision 原为 1，failure 分支写入了 b，响应里的 revision 应是 2",
       }).toBe(2);
       t.expect(
         refused(() => otherwise(put("c", "else"), { requestRange: { key: "a", revision: 99 } })),
         {
-          en: "The else branch puts c, then reads at revision 99",
-          zh: "else 分支先写入 c，再在 revision 99 上查询",
+          en: "A failure branch that puts c and then reads revision 99 should throw",
+          zh: "先写入 c、再读取 revision 99 的 failure 分支应抛出错误",
         },
       ).toBe("ErrFutureRev");
       scene.put("d", "1");
       scene.expectValues(all, ["b=else", "d=1"], {
-        en: "Everything in the store after these two transactions and put(d=1)",
-        zh: "这两个事务和 put(d=1) 之后的全部内容",
+        en: "The transaction that threw should not have written c. Keys after a final put(d=1)",
+        zh: "抛出错误的事务不应写入 c。最后 put(d=1) 之后的内容",
       });
     },
   );

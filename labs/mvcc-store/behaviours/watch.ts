@@ -15,21 +15,24 @@ export function watchTests(lab: Builder): void {
       scene.del("a");
       await reader.settle();
       t.expect(reader.events, {
-        en: "put(a=1) at 2, then a watch of a, then put(a=2), put(a=3), delete(a). Events of the watch",
-        zh: "2：put(a=1)，然后 watch a，然后 put(a=2)、put(a=3)、delete(a)。watch 收到的内容",
+        en: "The test ran put(a=1), opened a watch on a, then ran put(a=2), put(a=3) and delete(a). The watch should get the last three changes",
+        zh: "测试先 put(a=1)，再 watch a，然后 put(a=2)、put(a=3)、delete(a)。watch 应收到后三次改动",
       }).toEqual(["3: PUT a=2", "4: PUT a=3", "5: DELETE a"]);
       const [first] = reader.responses;
       t.expect(first?.events[0]?.kv, {
-        en: "The key in the first event",
-        zh: "第一个事件里的 key",
+        en: "The first event should carry the key's full state after the put",
+        zh: "第一个事件应带有写入之后 key 的完整状态",
       }).toEqual({ key: "a", value: "2", createRevision: 2, modRevision: 3, version: 2, lease: 0 });
       t.expect(first?.header.revision, {
-        en: "The revision in the header of the first response",
-        zh: "第一个响应 header 里的 revision",
+        en: "The first response's header should have the store's revision at that time",
+        zh: "第一个响应的 header 里应是当时 store 的 revision",
       }).toBe(3);
       t.expect(
         { canceled: first?.canceled, compactRevision: first?.compactRevision },
-        { en: "The other fields of the first response", zh: "第一个响应的其他字段" },
+        {
+          en: "An ordinary response should have canceled: false and compactRevision: 0",
+          zh: "普通的响应应带有 canceled: false 和 compactRevision: 0",
+        },
       ).toEqual({ canceled: false, compactRevision: 0 });
     },
   );
@@ -48,8 +51,8 @@ export function watchTests(lab: Builder): void {
       scene.puts("a=1 a/x=2 b=3 c=4");
       await readers.one.settle();
       const what = (keys: string) => ({
-        en: `put(a=1) at 2, put(a/x=2) at 3, put(b=3) at 4, put(c=4) at 5. Events of a watch of ${keys}`,
-        zh: `2：put(a=1)，3：put(a/x=2)，4：put(b=3)，5：put(c=4)。对 ${keys} 的 watch 收到的内容`,
+        en: `The test put a, a/x, b and c at revisions 2 to 5. A watch on ${keys} should get only the events in its range`,
+        zh: `测试在 revision 2～5 依次写入 a、a/x、b、c。对 ${keys} 的 watch 只应收到范围内的事件`,
       });
       t.expect(readers.one.events, what("a")).toEqual(["2: PUT a=1"]);
       t.expect(readers.prefix.events, what("a/*")).toEqual(["3: PUT a/x=2"]);
@@ -58,8 +61,8 @@ export function watchTests(lab: Builder): void {
         .flatMap(({ responses }) => responses)
         .filter(({ events }) => events.length === 0);
       t.expect(empty.length, {
-        en: "How many responses without any event these watches were sent",
-        zh: "这些 watch 收到的、不含任何事件的响应数",
+        en: "A watch should get no response for changes outside its range. Number of empty responses",
+        zh: "范围之外的改动不应产生响应。空响应的个数",
       }).toBe(0);
     },
   );
@@ -81,8 +84,8 @@ export function watchTests(lab: Builder): void {
       scene.put("d", "5");
       await reader.settle();
       t.expect(reader.events, {
-        en: "put(a=1) at 2, put(b=2) at 3, put(a=3) at 4, delete(a) at 5; a watch of everything from 3; put(c=4) at once, and put(d=5) a second later. Events of the watch",
-        zh: "2：put(a=1)，3：put(b=2)，4：put(a=3)，5：delete(a)；从 3 开始 watch 全部；马上 put(c=4)，一秒后 put(d=5)。watch 收到的内容",
+        en: "The store was at revision 5 when a watch on all keys started from 3. c was put immediately, and d a second later. The watch should get revisions 3 to 7 once each, in order",
+        zh: "store 的 revision 是 5 时，从 3 开始 watch 全部 key，随即写入 c，一秒后写入 d。watch 应按顺序收到 revision 3～7，不重不漏",
       }).toEqual(["3: PUT b=2", "4: PUT a=3", "5: DELETE a", "6: PUT c=4", "7: PUT d=5"]);
     },
   );
@@ -115,8 +118,8 @@ export function watchTests(lab: Builder): void {
       );
       await live.settle();
       t.expect(live.texts, {
-        en: "A watch of a/*, then delete(a/*) with two keys, then a transaction that puts a/3, b and a/4. Responses",
-        zh: "watch a/*，然后 delete(a/*) 删掉两个 key，再用一个事务写入 a/3、b、a/4。各个响应",
+        en: "While a watch on a/* was open, one request deleted two keys, and one transaction put a/3, b and a/4. Each should produce one response",
+        zh: "watch a/* 期间，一个请求删除了两个 key，一个事务写入了 a/3、b、a/4。两者应各产生一个响应",
       }).toEqual(["4: DELETE a/1, 4: DELETE a/2", "5: PUT a/3=3, 5: PUT a/4=4"]);
       const split = late.responses.flatMap((response, i) =>
         response.events.some((event) =>
@@ -130,8 +133,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { events: late.events, split },
         {
-          en: "A watch from 4, opened afterwards: its events, and the responses that end in the middle of a revision",
-          zh: "之后才从 4 开始的 watch：它的事件，以及在某个 revision 中间断开的响应",
+          en: "A later watch from revision 4 should get the same events, with no revision split across responses",
+          zh: "之后从 revision 4 开始的 watch 应收到相同的事件，且同一个 revision 不能拆到多个响应里",
         },
       ).toEqual({
         events: ["4: DELETE a/1", "4: DELETE a/2", "5: PUT a/3=3", "5: PUT a/4=4"],
@@ -153,8 +156,8 @@ export function watchTests(lab: Builder): void {
       scene.puts("a=1 b=2 c=3 d=4");
       await reader.settle();
       t.expect(reader.events, {
-        en: "The store is at 1; a watch of everything from 4; a second later four puts, at 2 to 5. Events of the watch",
-        zh: "store 在 1；从 4 开始 watch 全部；一秒后写入四次，revision 为 2～5。watch 收到的内容",
+        en: "The store was at revision 1 when a watch started from 4. Puts followed at 2 to 5, and the watch should get only the last two",
+        zh: "store 的 revision 是 1 时，从 4 开始 watch。随后在 2～5 写入四次，watch 只应收到后两次",
       }).toEqual(["4: PUT c=3", "5: PUT d=4"]);
     },
   );
@@ -184,7 +187,7 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [i, [start, expected]] of cases.entries())
         t.expect(readers[i]!.events, {
-          en: `The store is at 3 when a watch from ${start} is opened. A second later it is up to date, so put(a=3) must be sent at once. Its events`,
+          en: `The store was at revision 3 when a watch started from ${start}. It had a second to catch up, so put(a=3) should reach it immediately. Events`,
           zh: `store 在 3 时从 ${start} 开始 watch。一秒后它已追上，所以 put(a=3) 应当立即推送。它收到的事件`,
         }).toEqual(expected);
     },
@@ -205,12 +208,12 @@ export function watchTests(lab: Builder): void {
       const later = new Reader(scene, { key: "a", startRevision: 2 }, { name: "later" });
       await later.settle();
       t.expect(quiet.texts, {
-        en: "put(a=1) at 2, a watch of b from 2, and a second later put(b=2). Its responses, of which none may be empty",
-        zh: "2：put(a=1)；从 2 开始 watch b；一秒后 put(b=2)。它收到的响应（不应有空响应）",
+        en: "Only a had been put when a watch on b started from revision 2. A second later b was put. The watch should get exactly one response",
+        zh: "只写入过 a 时，从 revision 2 开始 watch b，一秒后写入 b。watch 应恰好收到一个响应",
       }).toEqual(["3: PUT b=2"]);
       t.expect(later.events, {
-        en: "A watch of a from 2, opened after the first watch had caught up. Its events",
-        zh: "第一个 watch 追上之后，再从 2 开始 watch a。它收到的事件",
+        en: "A second watch from the past, opened after the first had caught up, should catch up too. Events",
+        zh: "第一个 watch 追上之后，再从过去开始的 watch 同样应能追上。收到的事件",
       }).toEqual(["2: PUT a=1"]);
     },
   );
@@ -237,16 +240,16 @@ export function watchTests(lab: Builder): void {
       scene.put("a", "4");
       await past.settle();
       const what = {
-        en: "put(a=1), put(a=2), put(a=3), delete(a), put(a=4). ",
-        zh: "put(a=1)、put(a=2)、put(a=3)、delete(a)、put(a=4)。",
+        en: "The test ran put(a=1), put(a=2), put(a=3), delete(a) and put(a=4). ",
+        zh: "测试依次执行 put(a=1)、put(a=2)、put(a=3)、delete(a)、put(a=4)。",
       };
       t.expect(live.eventsWithBefore, {
-        en: `${what.en}A watch with prevKv, opened after put(a=2)`,
-        zh: `${what.zh}put(a=2) 之后带 prevKv 的 watch`,
+        en: `${what.en}A watch with prevKv, opened after put(a=2), should get each previous value`,
+        zh: `${what.zh}put(a=2) 之后打开、带 prevKv 的 watch 应收到每次改动之前的值`,
       }).toEqual(["4: PUT a=3 (was 2)", "5: DELETE a (was 3)", "6: PUT a=4"]);
       t.expect(past.eventsWithBefore, {
-        en: `${what.en}A watch with prevKv from 2`,
-        zh: `${what.zh}从 2 开始、带 prevKv 的 watch`,
+        en: `${what.en}A watch with prevKv from revision 2 should get the previous values for past events too`,
+        zh: `${what.zh}从 revision 2 开始、带 prevKv 的 watch，历史事件也应带有之前的值`,
       }).toEqual([
         "2: PUT a=1",
         "3: PUT a=2 (was 1)",
@@ -255,8 +258,8 @@ export function watchTests(lab: Builder): void {
         "6: PUT a=4",
       ]);
       t.expect(without.eventsWithBefore, {
-        en: `${what.en}A watch without prevKv`,
-        zh: `${what.zh}不带 prevKv 的 watch`,
+        en: `${what.en}A watch without prevKv should get no previous values`,
+        zh: `${what.zh}不带 prevKv 的 watch 不应收到之前的值`,
       }).toEqual(["4: PUT a=3", "5: DELETE a", "6: PUT a=4"]);
     },
   );
@@ -278,8 +281,8 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [i, reader] of readers.entries())
         t.expect(reader.eventsWithBefore, {
-          en: `put(a=1), put(a=2), three watches from 3, then put(a=3). Only watch 2 asked for prevKv. The events of watch ${i + 1}`,
-          zh: `put(a=1)、put(a=2)，从 3 开始三个 watch，再 put(a=3)。只有第 2 个请求了 prevKv。第 ${i + 1} 个收到的事件`,
+          en: `Three watches on a started from revision 3. Only watch 2 requested prevKv, so only it should get previous values. Events of watch ${i + 1}`,
+          zh: `三个 watch 都从 revision 3 开始，只有第 2 个请求了 prevKv，所以只有它应收到之前的值。第 ${i + 1} 个收到的事件`,
         }).toEqual(
           i === 1 ? ["3: PUT a=2 (was 1)", "4: PUT a=3 (was 2)"] : ["3: PUT a=2", "4: PUT a=3"],
         );
@@ -289,7 +292,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.at-once",
     {
-      en: "A watcher that is up to date gets a change at once, whatever other watchers wait for",
+      en: "An up-to-date watcher gets changes immediately, regardless of other watchers",
       zh: "已追上的 watcher 立即收到变化，不受其他 watcher 影响",
     },
     async (t) => {
@@ -306,8 +309,8 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(0);
       for (const [start, reader] of readers)
         t.expect(reader.events, {
-          en: `The store is at 1. A watch from 9 and one from ${start} are opened, then a is put at 2. What the second watch has got before any time passes`,
-          zh: `store 在 1。先后打开从 9 开始和从 ${start} 开始的 watch，然后在 2 处写入 a。时间还没有前进时，后一个 watch 收到的事件`,
+          en: `The store was at revision 1 when one watch started from 9 and another from ${start}. Then a was put. The second watch should get the event immediately`,
+          zh: `store 的 revision 是 1 时，先后打开从 9 开始和从 ${start} 开始的 watch，然后写入 a。后一个 watch 应立即收到事件`,
         }).toEqual(["2: PUT a=1"]);
     },
   );

@@ -15,7 +15,7 @@ export function isAfter(a: Revision, b: Revision): boolean {
   return a.main > b.main || (a.main === b.main && a.sub > b.sub);
 }
 
-/** A record in the backend: the key as it is after a change. */
+/** A backend record: the state of a key after one change. */
 export interface StoredKeyValue {
   readonly revision: Revision;
   /** For a deletion, only `key` and `modRevision` are set. */
@@ -24,15 +24,15 @@ export interface StoredKeyValue {
 }
 
 /**
- * Everything that was ever written, by revision (etcd keeps it on disk, in
- * bbolt). Nothing is ever overwritten: each change is a new record.
+ * Stores every change by revision (etcd keeps these on disk, in bbolt). Nothing is overwritten:
+ * each change is a new record.
  */
 export class Backend {
   #records: StoredKeyValue[] = [];
   /** The revision of the last compaction. */
   #compacted = 0;
 
-  /** Writes the next change. Revisions must go up. */
+  /** Appends the next change. Revisions must increase. */
   append(record: StoredKeyValue): void {
     const last = this.#records[this.#records.length - 1];
     if (last !== undefined && !isAfter(record.revision, last.revision)) {
@@ -65,9 +65,9 @@ export class Backend {
   }
 
   /**
-   * Deletes every record at or before `main` for which `keep` returns false.
-   * `keep` gets the same `Revision` object that was appended. This matters for
-   * a `Set`, which does not find another object with the same numbers.
+   * Deletes every record at or before `main` for which `keep` returns false. `keep` receives the
+   * same `Revision` object that was appended, so you can look it up in a `Set`, which compares
+   * objects by identity.
    */
   compact(main: number, keep: (revision: Revision) => boolean): void {
     this.#compacted = main;

@@ -1,9 +1,8 @@
 import type { WatchChan, WatchResponse } from "@reconcile/api";
 
 /**
- * The connection between the store and the client of a watch: a queue of
- * responses with room for 128, like a buffered channel in Go. The store sends
- * and never waits; the client reads, and waits if there is nothing.
+ * Carries watch responses from the store to a client. It buffers up to 128, like a buffered channel
+ * in Go. Sending never blocks; reading waits until a response is available.
  */
 export class WatchChannel implements WatchChan {
   /** The responses that have not been read yet, oldest first. */
@@ -19,10 +18,7 @@ export class WatchChannel implements WatchChan {
     this.#capacity = capacity;
   }
 
-  /**
-   * Sends a response to the client. If there is no room, it does nothing and
-   * returns false; try again later.
-   */
+  /** Sends a response to the client. If the buffer is full, it sends nothing and returns false. */
   send(response: WatchResponse): boolean {
     if (this.#closed) return true;
     const reader = this.#waiting.shift();
@@ -32,7 +28,7 @@ export class WatchChannel implements WatchChan {
     return true;
   }
 
-  /** Ends the channel. The client can still read what was sent before. */
+  /** Closes the channel. The client can still read the buffered responses. */
   close(): void {
     this.#closed = true;
     for (const reader of this.#waiting.splice(0)) reader(undefined);

@@ -1,8 +1,8 @@
 import { isAfter, type Revision } from "./backend";
 
 /**
- * One life of a key, from its creation to its deletion. After the tombstone of
- * a deleted key comes an empty generation, in case the key comes back.
+ * One lifetime of a key, from creation to deletion. A deleted key ends with an empty generation,
+ * ready for the next put.
  */
 export interface Generation {
   /** The revision of the first put; undefined while the generation is empty. */
@@ -21,7 +21,7 @@ export interface Generation {
 
 /** The state of a key at some revision. */
 export interface KeyState {
-  /** The revision of the last put, which is where the value is. */
+  /** The revision of the last put. The backend stores the value under it. */
   readonly modified: Revision;
   readonly created: Revision;
   readonly version: number;
@@ -34,7 +34,7 @@ export class KeyIndex {
   /** Oldest first. There is always at least one generation. */
   generations: Generation[] = [{ created: undefined, version: 0, revisions: [] }];
 
-  /** True if nothing is left of the key, so that it can be removed from the store's index. */
+  /** True if the key has no revisions left, so it can be removed from the store's index. */
   get isEmpty(): boolean {
     throw new Error("not written yet: KeyIndex.isEmpty");
   }
@@ -49,8 +49,8 @@ export class KeyIndex {
   }
 
   /**
-   * The state of the key at revision `atRev`; undefined if it did not exist
-   * then, or if that revision has been compacted.
+   * Returns the state of the key at `atRev`, or undefined if it did not exist then or that revision
+   * was compacted.
    */
   get(atRev: number): KeyState | undefined {
     throw new Error("not written yet: KeyIndex.get");
@@ -66,8 +66,8 @@ export class KeyIndex {
   }
 
   /**
-   * Given: the revisions from `rev` on. If several have the same main
-   * revision, only the last one, because no client ever sees the others.
+   * Given. Returns the revisions from `rev` on. Of those that share a main revision, it returns
+   * only the last, because clients never see the others.
    */
   since(rev: number): Revision[] {
     const all = this.generations

@@ -2,7 +2,7 @@ import type { Etcd, EtcdEvent, LeaseStatus, PutRequest, Timer } from "@reconcile
 import { etcdError } from "./errors";
 import { WatchableStore } from "./watch";
 
-/** The longest duration that can be requested, in milliseconds. */
+/** The maximum TTL, in milliseconds. */
 const maxLeaseTTL = 9_000_000_000_000;
 
 /** A lease that has not expired. Times are in milliseconds. */

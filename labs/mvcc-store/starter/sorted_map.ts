@@ -1,7 +1,6 @@
 /**
- * A map that keeps its keys in order, so that you can go through a range of
- * them. etcd uses a B-tree (github.com/google/btree). This one is a sorted
- * array with binary search, and its methods are the same.
+ * A map with sorted keys, for iterating over ranges. etcd uses a B-tree (github.com/google/btree);
+ * this is a sorted array with binary search and the same methods.
  */
 export class SortedMap<V> {
   readonly #keys: string[] = [];
@@ -31,9 +30,8 @@ export class SortedMap<V> {
   }
 
   /**
-   * The entries in the order of their keys, starting with the first key that
-   * is not less than `from`. Leave the loop when you have enough, and do not
-   * add or delete keys inside it.
+   * Iterates over the entries in key order, starting at the first key that is not less than `from`.
+   * You may break out of the loop early, but do not add or delete keys inside it.
    */
   *ascend(from = ""): IterableIterator<[key: string, value: V]> {
     for (let i = this.#search(from); i < this.#keys.length; i++)

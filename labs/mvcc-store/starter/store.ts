@@ -17,14 +17,13 @@ import { WriteTxn } from "./write_txn";
 
 /** The options for a new store. */
 export interface StoreConfig {
-  /** Use this for everything that has to do with time. */
+  /** The store's only source of time and timers. */
   readonly clock: Clock;
 }
 
 /**
- * Stage 2, together with write_txn.ts. Keys and values with all their
- * revisions. Hover over a method (or over KV) to see what it must do and what
- * it throws.
+ * Stage 2, together with write_txn.ts. A key-value store that keeps every revision. Hover over a
+ * method (or over KV) to see what it must do and what it throws.
  */
 export class Store implements Omit<KV, "txn"> {
   // The trace shows the contents of the store if these fields keep their names.
@@ -60,9 +59,8 @@ export class Store implements Omit<KV, "txn"> {
   }
 
   /**
-   * Answers a range request that has already been checked. `now` is the
-   * current revision for the caller: within a write transaction that has
-   * changed something, it is one more than `currentRevision`.
+   * Executes a range request that has already been validated. `now` is the current revision as the
+   * caller sees it: inside a write transaction that has made a change, it is `currentRevision + 1`.
    */
   rangeAt(request: RangeRequest, now: number): RangeResponse {
     throw new Error("not written yet: Store.rangeAt");
@@ -81,13 +79,13 @@ export class Store implements Omit<KV, "txn"> {
     throw new Error("not written yet: Store.write");
   }
 
-  /** Throws if the range request cannot be answered. */
+  /** Throws if the range request is invalid. */
   protected checkRange({ key, revision = 0 }: RangeRequest): void {
     this.checkKey({ key });
     throw new Error("not written yet: Store.checkRange");
   }
 
-  /** Throws if the put cannot be carried out. Stage 8 adds another check. */
+  /** Throws if the put request is invalid. Stage 8 adds another check. */
   protected checkPut(request: PutRequest): void {
     this.checkKey(request);
   }

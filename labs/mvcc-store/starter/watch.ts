@@ -3,7 +3,7 @@ import { WatchChannel } from "./channel";
 import { contains } from "./key_range";
 import { TxnStore } from "./txn";
 
-/** A watch that is open. */
+/** An open watch. */
 export interface Watching {
   readonly range: KeyRange;
   /** Whether the client asked for the state before each change. */
@@ -13,19 +13,18 @@ export interface Watching {
   readonly channel: WatchChannel;
 }
 
-/** How long a watcher that is behind has to wait at most, in milliseconds. */
+/** The longest that a lagging watcher waits for the next catch-up attempt, in milliseconds. */
 const resyncPeriod = 100;
 
 /** Stage 6. A store that can be watched. */
 export class WatchableStore extends TxnStore implements Watcher {
-  // Two groups, as in etcd. You may change them, but the trace shows the
+  // Watchers are kept in two groups, as in etcd. You may change this, but the trace shows the
   // watchers only if the fields keep these names.
 
   /** Watchers that are up to date. */
   readonly synced = new Set<Watching>();
   /**
-   * Watchers that are behind, because they started in the past or had no room
-   * for an event.
+   * Watchers that are behind, because they started at a past revision or their channel was full.
    */
   readonly unsynced = new Set<Watching>();
 
