@@ -9,13 +9,13 @@ import * as reference from "./solution";
 export default suite<Modules>((lab) => {
   lab.group(
     "init",
-    { en: "Stage 3: init containers and sidecars", zh: "阶段 3：init 容器与 sidecar" },
+    { en: "Stage 3: init containers and sidecars", zh: "阶段 3：Init 容器与 sidecar" },
     () => {
       lab.test(
         "hidden.actions",
         {
-          en: "For pods that have come any distance, the same is decided as in the reference solution",
-          zh: "Pod 进行到任何一步，决定都与参考实现一致",
+          en: "computePodActions matches the reference solution for random pods",
+          zh: "对随机生成的 Pod，computePodActions 与参考实现一致",
         },
         (t) =>
           compare(t, 4, (modules, random) => {
@@ -30,8 +30,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.phase",
       {
-        en: "Containers in any mixture of states give the same phase as in the reference solution",
-        zh: "容器状态任意组合，得出的 phase 都与参考实现一致",
+        en: "getPhase matches the reference solution for random container states",
+        zh: "对随机的容器状态，getPhase 与参考实现一致",
       },
       (t) =>
         compare(t, 4, ({ phase }, random) => {
@@ -51,8 +51,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.rank",
       {
-        en: "Any pods are evicted in the same order as in the reference solution",
-        zh: "任意一组 Pod，驱逐的先后都与参考实现一致",
+        en: "rankPods matches the reference solution for random pods",
+        zh: "对随机生成的 Pod，rankPods 与参考实现一致",
       },
       (t) =>
         compare(t, 4, ({ eviction }, random) => {
@@ -83,7 +83,10 @@ async function compare(
       const { random } = t.sim({ seed });
       return Array.from({ length: 30 }, () => ask(modules, random));
     });
-    t.expect(actual, { en: "What your code returns", zh: "你的代码的结果" }).toEqual(expected);
+    t.expect(actual, {
+      en: "Your results differ from the reference solution's",
+      zh: "你的结果与参考实现不一致",
+    }).toEqual(expected);
   });
 }
 

@@ -8,8 +8,8 @@ export default defineLab({
     zh: "把 Pod 清单变成运行中容器的节点代理：决定下一步做什么，重启和探测容器，上报 Pod 状态，优雅终止 Pod，并在节点内存不足时驱逐 Pod。",
   },
   built: {
-    en: "You have built the agent that runs on every node. What it asks of others is next: a runtime that starts containers, a network and volumes.",
-    zh: "你实现了每个节点上都在运行的代理。它还要请别人帮忙：由运行时启动容器，再接上网络和存储卷。这些就是接下来的内容。",
+    en: "You have built the agent that runs on every node. Next come the services it relies on: the container runtime, the network and volumes.",
+    zh: "你实现了运行在每个节点上的 kubelet。接下来学习它依赖的组件：容器运行时、网络和存储卷。",
   },
   stages: {
     restarts: 15,

@@ -17,17 +17,17 @@ import { wakingTests } from "./behaviours/waking";
 export default suite<Modules>((lab) => {
   lab.group(
     "restarts",
-    { en: "Stage 1: restart or not, and when", zh: "阶段 1：是否重启，何时重启" },
+    { en: "Stage 1: restart policy and back-off", zh: "阶段 1：重启策略与退避" },
     () => restartTests(lab),
   );
   lab.group(
     "actions",
-    { en: "Stage 2: what to do with a pod", zh: "阶段 2：对一个 Pod 做什么" },
+    { en: "Stage 2: compute the pod's actions", zh: "阶段 2：计算 Pod 的动作" },
     () => actionTests(lab),
   );
   lab.group(
     "init",
-    { en: "Stage 3: init containers and sidecars", zh: "阶段 3：init 容器与 sidecar" },
+    { en: "Stage 3: init containers and sidecars", zh: "阶段 3：Init 容器与 sidecar" },
     () => {
       initTests(lab);
       initStateTests(lab);
@@ -40,13 +40,13 @@ export default suite<Modules>((lab) => {
   lab.group("conditions", { en: "Stage 6: conditions", zh: "阶段 6：condition" }, () =>
     conditionTests(lab),
   );
-  lab.group("sync", { en: "Stage 7: do it", zh: "阶段 7：付诸行动" }, () => syncTests(lab));
-  lab.group(
-    "sources",
-    { en: "Stage 8: which pods, from where", zh: "阶段 8：哪些 Pod，来自哪里" },
-    () => sourceTests(lab),
+  lab.group("sync", { en: "Stage 7: carry out the actions", zh: "阶段 7：执行动作" }, () =>
+    syncTests(lab),
   );
-  lab.group("loop", { en: "Stage 9: the loop", zh: "阶段 9：同步循环" }, () => {
+  lab.group("sources", { en: "Stage 8: pod sources", zh: "阶段 8：Pod 的来源" }, () =>
+    sourceTests(lab),
+  );
+  lab.group("loop", { en: "Stage 9: the sync loop", zh: "阶段 9：同步循环" }, () => {
     loopTests(lab);
     wakingTests(lab);
   });

@@ -7,24 +7,24 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.new",
     {
-      en: "A new pod gets a sandbox and all its containers; one that runs is left alone",
-      zh: "新 Pod 先建沙箱，再启动所有容器；已在正常运行的 Pod 不动",
+      en: "A new pod gets a sandbox and all its containers, and a running pod is left alone",
+      zh: "新 Pod 要创建沙箱并启动所有容器，正常运行的 Pod 保持不变",
     },
     (t) => {
       const pod = manifest(["app", "log"]);
       const containers = { app: "running", log: "running" };
       t.expect(
         {
-          "nothing is there": decide(t, pod, {}),
-          "all runs": decide(t, pod, { ...running, containers }),
+          "nothing exists yet": decide(t, pod, {}),
+          "both are running": decide(t, pod, { ...running, containers }),
         },
         {
-          en: "What is decided for a pod with the containers app and log",
-          zh: "对有 app 和 log 两个容器的 Pod，决定做什么",
+          en: "The pod has the containers app and log. computePodActions should start both if nothing exists yet, and do nothing if both are running",
+          zh: "Pod 有 app 和 log 两个容器。尚未创建时，computePodActions 应启动两者；都在运行时，不应有任何动作",
         },
       ).toEqual({
-        "nothing is there": ["end the whole pod", "make sandbox 0", "start app", "start log"],
-        "all runs": ["nothing"],
+        "nothing exists yet": ["stop the pod", "create sandbox 0", "start app", "start log"],
+        "both are running": ["nothing"],
       });
     },
   );
@@ -32,8 +32,8 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.restart",
     {
-      en: "Ended containers are started again as their policy says, the others run on",
-      zh: "退出的容器按策略重启，其余的继续运行",
+      en: "Exited containers are restarted according to the restart policy",
+      zh: "已退出的容器按重启策略重启",
     },
     (t) => {
       const containers = { app: "running", ok: "exited 0", bad: "exited 1" };
@@ -42,8 +42,8 @@ export function actionTests(lab: Builder): void {
       t.expect(
         { Always: decided("Always"), OnFailure: decided("OnFailure"), Never: decided("Never") },
         {
-          en: 'The container "app" runs, "ok" has exited with 0, "bad" with 1. What is decided, by restartPolicy',
-          zh: "app 在运行，ok 以 0 退出，bad 以 1 退出。各种 restartPolicy 下，决定做什么",
+          en: 'The container "app" is running, "ok" exited with 0, and "bad" exited with 1. computePodActions should restart only the containers that each restartPolicy allows',
+          zh: "容器 app 在运行，ok 的退出码为 0，bad 的退出码为 1。computePodActions 应只重启各 restartPolicy 允许重启的容器",
         },
       ).toEqual({
         Always: ["start ok", "start bad"],
@@ -73,8 +73,8 @@ export function actionTests(lab: Builder): void {
           Never: decide(t, manifest(names, { restartPolicy: "Never" }), seen),
         },
         {
-          en: 'The container "app" fails its liveness probe, "slow" its startup probe, and "old" runs an older image than the manifest names. What is decided, by restartPolicy. The policy does not matter for a new image, since someone has asked for it',
-          zh: "app 存活探针失败，slow 启动探针失败，old 的镜像比清单里的旧。各种 restartPolicy 下，决定做什么。换镜像是用户要求的，与策略无关",
+          en: 'The container "app" fails its liveness probe, "slow" fails its startup probe, and "old" runs an outdated image. All three should be stopped. With Always, all three restart. With Never, only "old" does, because the user asked for the new image',
+          zh: "容器 app 的存活探针失败，slow 的启动探针失败，old 的镜像已过时，三者都应停止。策略为 Always 时三者都重启；为 Never 时只重启 old，因为换镜像是用户主动要求的",
         },
       ).toEqual({
         Always: [
@@ -93,14 +93,14 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.unknown",
     {
-      en: "A container in an unknown state is stopped before another one takes its place",
+      en: "A container in an unknown state is stopped before it is replaced",
       zh: "状态未知的容器要先停掉，再启动新的",
     },
     (t) => {
       const containers = { app: "unknown", log: "running" };
       t.expect(decide(t, manifest(["app", "log"]), { ...running, containers }), {
-        en: "The runtime cannot say whether app still runs. Two of them at once could ruin their data. What is decided",
-        zh: "运行时说不清 app 是否还在运行，而两个 app 同时运行可能损坏数据。决定做什么",
+        en: "The runtime cannot tell whether app is still running. It should be stopped before a new one starts, because two copies could corrupt their data",
+        zh: "运行时无法确定 app 是否还在运行。应先停止它再启动新容器，因为两个实例同时运行可能损坏数据",
       }).toEqual(["stop app (unknown)", "start app"]);
     },
   );
@@ -108,24 +108,24 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.sandbox",
     {
-      en: "Without its sandbox a pod has no network: everything is stopped and starts over in a new one",
-      zh: "沙箱没了，Pod 就没有网络：全部结束，在新沙箱里重新开始",
+      en: "A pod that loses its sandbox is stopped and restarted in a new one",
+      zh: "沙箱丢失后，停止整个 Pod 并在新沙箱中重新启动",
     },
     (t) => {
       const pod = manifest(["app", "log"]);
       const containers = { app: "running", log: "exited 0" };
       t.expect(decide(t, pod, { sandboxes: ["lost 2"], containers }), {
-        en: "The pod's sandbox, number 2, is not ready any more. What is decided",
-        zh: "Pod 的 2 号沙箱不再就绪。决定做什么",
-      }).toEqual(["end the whole pod", "make sandbox 3", "start app", "start log"]);
+        en: "The pod's sandbox (attempt 2) is no longer ready. computePodActions should stop the pod, create sandbox 3 and start both containers",
+        zh: "Pod 的 2 号沙箱不再就绪。computePodActions 应停止 Pod，创建 3 号沙箱，并启动两个容器",
+      }).toEqual(["stop the pod", "create sandbox 3", "start app", "start log"]);
     },
   );
 
   lab.test(
     "actions.once",
     {
-      en: "A lost sandbox is no reason to do work twice",
-      zh: "沙箱丢失，不等于要把做完的工作再做一遍",
+      en: "Finished containers do not run again when the sandbox is lost",
+      zh: "沙箱丢失后，已完成的容器不会重新运行",
     },
     (t) => {
       const seen = (...states: string[]) => ({
@@ -136,25 +136,25 @@ export function actionTests(lab: Builder): void {
       const onFailure = manifest(["a", "b"], { restartPolicy: "OnFailure" });
       t.expect(
         {
-          "Never, both have ended": decide(t, never, seen("exited 0", "exited 1")),
-          "Never, no container was ever made": decide(t, never, { sandboxes: ["lost 0"] }),
+          "Never, both have exited": decide(t, never, seen("exited 0", "exited 1")),
+          "Never, no container was ever created": decide(t, never, { sandboxes: ["lost 0"] }),
           "OnFailure, a succeeded, b failed": decide(t, onFailure, seen("exited 0", "exited 1")),
           "OnFailure, both succeeded": decide(t, onFailure, seen("exited 0", "exited 0")),
         },
         {
-          en: "The sandbox is not ready. What is decided, by restartPolicy and what the containers have done",
-          zh: "沙箱不再就绪。按 restartPolicy 和容器的情况，决定做什么",
+          en: "The sandbox is not ready, and the pod has the containers a and b. computePodActions should create a new sandbox only if a container still needs to run",
+          zh: "沙箱不再就绪，Pod 有 a 和 b 两个容器。只有还有容器需要运行时，computePodActions 才应创建新沙箱",
         },
       ).toEqual({
-        "Never, both have ended": ["end the whole pod"],
-        "Never, no container was ever made": [
-          "end the whole pod",
-          "make sandbox 1",
+        "Never, both have exited": ["stop the pod"],
+        "Never, no container was ever created": [
+          "stop the pod",
+          "create sandbox 1",
           "start a",
           "start b",
         ],
-        "OnFailure, a succeeded, b failed": ["end the whole pod", "make sandbox 1", "start b"],
-        "OnFailure, both succeeded": ["end the whole pod"],
+        "OnFailure, a succeeded, b failed": ["stop the pod", "create sandbox 1", "start b"],
+        "OnFailure, both succeeded": ["stop the pod"],
       });
     },
   );
@@ -162,23 +162,23 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.done",
     {
-      en: "When nothing runs and nothing is to be started, the sandbox goes too",
-      zh: "没有容器在运行，也没有要启动的，沙箱也一并结束",
+      en: "The sandbox is stopped when no container is running or needs to start",
+      zh: "没有容器在运行或需要启动时，停止沙箱",
     },
     (t) => {
       const pod = manifest(["a", "b"], { restartPolicy: "OnFailure" });
       t.expect(decide(t, pod, { ...running, containers: { a: "exited 0", b: "exited 0" } }), {
-        en: "restartPolicy: OnFailure, and both containers have succeeded. What is decided",
-        zh: "restartPolicy 为 OnFailure，两个容器都已成功结束。决定做什么",
-      }).toEqual(["end the whole pod"]);
+        en: "The restartPolicy is OnFailure, and both containers have succeeded. computePodActions should set killPod and start nothing",
+        zh: "restartPolicy 为 OnFailure，两个容器都已成功结束。computePodActions 应设置 killPod，且不启动任何容器",
+      }).toEqual(["stop the pod"]);
     },
   );
 
   lab.test(
     "actions.debug",
     {
-      en: "A debugging container is started once and never again",
-      zh: "调试容器只启动一次，不再重启",
+      en: "An ephemeral container is started once and never restarted",
+      zh: "临时容器只启动一次，不会重启",
     },
     (t) => {
       const ephemeralContainers = [
@@ -187,8 +187,8 @@ export function actionTests(lab: Builder): void {
       ];
       const containers = { app: "running", first: "exited 1" };
       t.expect(decide(t, manifest(["app"], { ephemeralContainers }), { ...running, containers }), {
-        en: 'kubectl debug has added two ephemeral containers. "first" has exited, "second" was never started. What is decided',
-        zh: "kubectl debug 加入了两个临时容器：first 已经结束，second 还没有启动过。决定做什么",
+        en: 'kubectl debug added two ephemeral containers: "first" has exited, and "second" was never started. Only "second" should be started',
+        zh: "kubectl debug 添加了两个临时容器：first 已退出，second 从未启动。应只启动 second",
       }).toEqual(["start second"]);
     },
   );
@@ -196,8 +196,8 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.last-container",
     {
-      en: "A failed probe of the only container ends the pod only if the container's policy is Never",
-      zh: "唯一的容器探针失败时，只有它的策略为 Never，Pod 才结束",
+      en: "When the only container fails a probe, the pod stops only if the restart policy is Never",
+      zh: "唯一的容器探测失败时，只有重启策略为 Never 才停止 Pod",
     },
     (t) => {
       const unwell = inSandbox({ app: "running" }, { probes: { app: "liveness failure" } });
@@ -217,14 +217,14 @@ export function actionTests(lab: Builder): void {
           "存活探针失败，Pod 的策略为 Never",
           never,
           unwell,
-          ["end the whole pod"],
+          ["stop the pod"],
         ],
         [
           "The liveness probe fails. The container's own policy is Never, the pod's is Always",
           "存活探针失败。容器自己的策略为 Never，Pod 的为 Always",
           manifest([{ name: "app", restartPolicy: "Never" }]),
           unwell,
-          ["end the whole pod"],
+          ["stop the pod"],
         ],
       );
     },
@@ -233,8 +233,8 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.left-alone",
     {
-      en: "Nothing else is a reason to stop or start a container",
-      zh: "其他情况都不是停止或启动容器的理由",
+      en: "Containers are not stopped or restarted without a reason",
+      zh: "不会无故停止或重启容器",
     },
     (t) => {
       const pod = manifest(["job", "app"], { restartPolicy: "OnFailure" });
@@ -297,8 +297,8 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.unfinished",
     {
-      en: "In a new sandbox, only work that is really finished is skipped",
-      zh: "换新沙箱时，只跳过确实已经完成的工作",
+      en: "A new sandbox skips only the containers that have really finished",
+      zh: "换新沙箱时，只跳过确实已完成的容器",
     },
     (t) => {
       const lost = (containers: Record<string, string>) => ({ sandboxes: ["lost 0"], containers });
@@ -306,7 +306,7 @@ export function actionTests(lab: Builder): void {
         manifest(["a", "b"], { restartPolicy: "Never" }),
         manifest(["a", "b"], { restartPolicy: "OnFailure" }),
       ];
-      const again = ["end the whole pod", "make sandbox 1"];
+      const again = ["stop the pod", "create sandbox 1"];
       expectDecisions(
         t,
         [
@@ -317,7 +317,7 @@ export function actionTests(lab: Builder): void {
           [...again, "start a", "start b"],
         ],
         [
-          "The sandbox is lost. With OnFailure, a was never created, and b succeeded at its second try",
+          "The sandbox is lost. With OnFailure, a was never created, and b succeeded on its second try",
           "沙箱丢失。策略为 OnFailure，a 从未创建，b 第二次运行时成功",
           onFailure,
           lost({ b: "exited 0, exited 1" }),
@@ -328,14 +328,14 @@ export function actionTests(lab: Builder): void {
           "沙箱丢失。策略为 Never，a 从未创建，b 还在运行",
           never,
           lost({ b: "running" }),
-          ["end the whole pod"],
+          ["stop the pod"],
         ],
         [
           "With Never, the runtime has a container a, but no sandbox, so attempt is 0",
           "策略为 Never，运行时里有容器 a，但没有沙箱，所以 attempt 为 0",
           never,
           { containers: { a: "exited 1" } },
-          ["end the whole pod", "make sandbox 0", "start a", "start b"],
+          ["stop the pod", "create sandbox 0", "start a", "start b"],
         ],
       );
     },
@@ -344,8 +344,8 @@ export function actionTests(lab: Builder): void {
   lab.test(
     "actions.debug-once",
     {
-      en: "A debugging container needs a working sandbox, and does not keep the pod alive",
-      zh: "调试容器需要正常的沙箱，也不会让 Pod 继续存活",
+      en: "An ephemeral container needs a working sandbox, and does not keep the pod alive",
+      zh: "临时容器需要可用的沙箱，且不会阻止 Pod 结束",
     },
     (t) => {
       const ephemeralContainers = ["first", "second"].map((name) => ({ name, image: "web:1" }));
@@ -371,14 +371,14 @@ export function actionTests(lab: Builder): void {
           "新加了两个临时容器，但还没有沙箱",
           pod,
           {},
-          ["end the whole pod", "make sandbox 0", "start app"],
+          ["stop the pod", "create sandbox 0", "start app"],
         ],
         [
           "app has succeeded, and only ephemeral containers run",
           "app 已成功结束，只有临时容器还在运行",
           pod,
           inSandbox({ app: "exited 0", first: "running", second: "running" }),
-          ["end the whole pod"],
+          ["stop the pod"],
         ],
       );
     },

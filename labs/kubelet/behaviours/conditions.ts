@@ -14,7 +14,7 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.containers",
     {
-      en: "ContainersReady names the containers that are missing",
+      en: "ContainersReady lists the containers that are not ready",
       zh: "ContainersReady 会列出还没就绪的容器",
     },
     (t) => {
@@ -26,18 +26,18 @@ export function conditionTests(lab: Builder): void {
       t.expect(
         {
           "all are ready": on({ proxy: "started", app: "started", log: "started" }),
-          "proxy and log are not, nothing is known of app": on({
+          "proxy and log are not ready, app has no status": on({
             proxy: "running",
             log: "running",
           }),
         },
         {
-          en: "Status, reason and message. The pod has the containers app and log, the sidecar proxy, and the init container migrate, which does not have to be ready",
-          zh: "status、reason 和 message。Pod 有普通容器 app、log，sidecar proxy，以及不需要就绪的 init 容器 migrate",
+          en: "The pod has the containers app and log, the sidecar proxy and the init container migrate. ContainersReady should ignore migrate, and name any other container that is not ready",
+          zh: "Pod 有普通容器 app 和 log、sidecar proxy 以及 Init 容器 migrate。ContainersReady 应忽略 migrate，并列出其余未就绪的容器",
         },
       ).toEqual({
         "all are ready": "True",
-        "proxy and log are not, nothing is known of app":
+        "proxy and log are not ready, app has no status":
           "False, ContainersNotReady: containers with unknown status: [app], containers with unready status: [proxy log]",
       });
     },
@@ -60,7 +60,10 @@ export function conditionTests(lab: Builder): void {
         );
       t.expect(
         { Succeeded: on("Succeeded"), Failed: on("Failed") },
-        { en: "ContainersReady by the pod's phase", zh: "各种 phase 下的 ContainersReady" },
+        {
+          en: "In the phases Succeeded and Failed, ContainersReady should be False with a matching reason",
+          zh: "phase 为 Succeeded 或 Failed 时，ContainersReady 应为 False，并带上对应的 reason",
+        },
       ).toEqual({ Succeeded: "False, PodCompleted", Failed: "False, PodFailed" });
     },
   );
@@ -85,8 +88,8 @@ export function conditionTests(lab: Builder): void {
           "lb is True, but app is not ready": on("running", [{ type: "lb", status: "True" }]),
         },
         {
-          en: "Ready of a pod with the readiness gate lb, which a load balancer's controller sets",
-          zh: "Pod 带有就绪门控 lb，由负载均衡控制器设置。此时的 Ready",
+          en: "The pod has the readiness gate lb. Ready should be True only if app is ready and the condition lb is True",
+          zh: "Pod 带有就绪门控 lb。只有 app 已就绪且名为 lb 的 condition 为 True，Ready 才应为 True",
         },
       ).toEqual({
         "no condition lb yet":
@@ -103,8 +106,8 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.initialized",
     {
-      en: "Initialized needs init containers that have succeeded, and sidecars that have started",
-      zh: "Initialized 要求 init 容器成功结束，sidecar 启动完成",
+      en: "Initialized requires init containers to have succeeded and sidecars to have started",
+      zh: "Initialized 要求 Init 容器已成功结束、sidecar 已启动完成",
     },
     (t) => {
       const pod = manifest(["app"], { initContainers: [{ name: "migrate" }, sidecar("proxy")] });
@@ -114,7 +117,7 @@ export function conditionTests(lab: Builder): void {
         {
           "migrate runs": on({ migrate: "running" }),
           "migrate succeeded, proxy is starting": on({ migrate: "ended 0", proxy: "running" }),
-          "both have done their part": on({ migrate: "ended 0", proxy: "started" }),
+          "migrate succeeded, proxy has started": on({ migrate: "ended 0", proxy: "started" }),
           "proxy restarts while app runs": on({
             migrate: "ended 0",
             proxy: "crashing 1",
@@ -122,15 +125,15 @@ export function conditionTests(lab: Builder): void {
           }),
         },
         {
-          en: "Initialized of a pod with the init container migrate and the sidecar proxy",
-          zh: "Pod 有 init 容器 migrate 和 sidecar proxy。此时的 Initialized",
+          en: "The pod has the init container migrate and the sidecar proxy. Initialized should become True once migrate has succeeded and proxy has started, and then stay True",
+          zh: "Pod 有 Init 容器 migrate 和 sidecar proxy。migrate 成功且 proxy 启动完成后，Initialized 应变为 True 并一直保持",
         },
       ).toEqual({
         "migrate runs":
           "False, ContainersNotInitialized: containers with unknown status: [proxy], containers with incomplete status: [migrate]",
         "migrate succeeded, proxy is starting":
           "False, ContainersNotInitialized: containers with incomplete status: [proxy]",
-        "both have done their part": "True",
+        "migrate succeeded, proxy has started": "True",
         "proxy restarts while app runs": "True",
       });
     },
@@ -139,8 +142,8 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.unknown",
     {
-      en: "Nothing is ready while nothing is known about the containers",
-      zh: "还什么都不知道时，不能算就绪",
+      en: "A pod is not ready while its container statuses are unknown",
+      zh: "容器状态未知时，Pod 不算就绪",
     },
     (t) => {
       const { containersReadyCondition, initializedCondition } = t.student.conditions;
@@ -154,8 +157,8 @@ export function conditionTests(lab: Builder): void {
           ),
         },
         {
-          en: "Conditions while statuses is undefined",
-          zh: "statuses 为 undefined 时的各个 condition",
+          en: "statuses is undefined. The conditions should be False with the reason UnknownContainerStatuses, except for Initialized in a pod without init containers",
+          zh: "statuses 为 undefined 时，各 condition 应为 False，reason 为 UnknownContainerStatuses；只有不含 Init 容器的 Pod，其 Initialized 例外",
         },
       ).toEqual({
         ContainersReady: "False, UnknownContainerStatuses",
@@ -168,8 +171,8 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.types",
     {
-      en: "Each condition has its own type, whether it is true or not",
-      zh: "无论是否为 True，每个 condition 都带有自己的 type",
+      en: "Each condition has the right type, whatever its status",
+      zh: "无论 status 是什么，condition 的 type 都正确",
     },
     (t) => {
       const { containersReadyCondition, readyCondition, initializedCondition } =
@@ -189,8 +192,8 @@ export function conditionTests(lab: Builder): void {
                 initializedCondition(pod, statuses, phase).type,
               ],
               {
-                en: `The types from containersReadyCondition, readyCondition and initializedCondition, in the phase ${phase} with ${statuses?.length ?? "unknown"} container statuses`,
-                zh: `phase 为 ${phase}、容器状态有 ${statuses?.length ?? "未知"} 个时，containersReadyCondition、readyCondition 和 initializedCondition 返回的 type`,
+                en: `containersReadyCondition, readyCondition and initializedCondition should each set their own type (phase: ${phase}, number of container statuses: ${statuses?.length ?? "unknown"})`,
+                zh: `containersReadyCondition、readyCondition 和 initializedCondition 应各自返回正确的 type（phase：${phase}，容器状态个数：${statuses?.length ?? "未知"}）`,
               },
             ).toEqual(["ContainersReady", "Ready", "Initialized"]);
     },
@@ -199,8 +202,8 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.started-not-ready",
     {
-      en: "A sidecar that has started but is not ready counts for Initialized only",
-      zh: "已启动但未就绪的 sidecar，只满足 Initialized",
+      en: "A sidecar that has started but is not ready satisfies Initialized, but not ContainersReady",
+      zh: "已启动但未就绪的 sidecar 满足 Initialized，但不满足 ContainersReady",
     },
     (t) => {
       const { containersReadyCondition, initializedCondition } = t.student.conditions;
@@ -208,21 +211,21 @@ export function conditionTests(lab: Builder): void {
       const unready = (states: Record<string, string>) =>
         statusesOf(states).map((status) => ({ ...status, ready: false }));
       t.expect(inWords(initializedCondition(pod, unready({ proxy: "started" }), "Pending")), {
-        en: "Initialized, when the sidecar proxy has started but is not ready",
-        zh: "sidecar proxy 已启动完成但未就绪时的 Initialized",
+        en: "The sidecar proxy has started but is not ready. Initialized should be True",
+        zh: "sidecar proxy 已启动完成但未就绪，Initialized 应为 True",
       }).toBe("True");
       t.expect(
         inWords(
           containersReadyCondition(pod, unready({ app: "started", proxy: "started" }), "Running"),
         ),
         {
-          en: "ContainersReady, when the sidecar proxy and the container app have started but are not ready",
-          zh: "sidecar proxy 和普通容器 app 都已启动完成但未就绪时的 ContainersReady",
+          en: "The sidecar proxy and the container app have started but are not ready. ContainersReady should list both as unready",
+          zh: "sidecar proxy 和容器 app 都已启动完成但未就绪，ContainersReady 应把两者都列为 unready",
         },
       ).toBe("False, ContainersNotReady: containers with unready status: [proxy app]");
       t.expect(inWords(containersReadyCondition(pod, [], "Pending")), {
-        en: "ContainersReady, when statuses is an empty list",
-        zh: "statuses 是空列表时的 ContainersReady",
+        en: "statuses is an empty list. ContainersReady should list both containers as unknown",
+        zh: "statuses 是空列表，ContainersReady 应把两个容器都列为 unknown",
       }).toBe("False, ContainersNotReady: containers with unknown status: [proxy app]");
     },
   );
@@ -230,7 +233,7 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.all-gates",
     {
-      en: "Ready needs every readiness gate, and takes over the reasons of ContainersReady",
+      en: "Ready requires every readiness gate, and reuses the reason from ContainersReady",
       zh: "Ready 要求所有就绪门控都通过，并沿用 ContainersReady 的 reason",
     },
     (t) => {
@@ -252,8 +255,8 @@ export function conditionTests(lab: Builder): void {
         'gate "mesh" does not exist',
       ])
         t.expect(gated, {
-          en: "Ready of a pod with three readiness gates: dns is True, lb is Unknown, and mesh has no condition",
-          zh: "Pod 有三个就绪门控：dns 为 True，lb 为 Unknown，mesh 没有对应的 condition。此时的 Ready",
+          en: "The pod has three readiness gates: dns is True, lb is Unknown, and mesh has no condition. Ready should be False, and mention both lb and mesh",
+          zh: "Pod 有三个就绪门控：dns 为 True，lb 为 Unknown，mesh 没有对应的 condition。Ready 应为 False，并同时提到 lb 和 mesh",
         }).toContain(part);
       for (const [ofPod, known, phase, expected] of [
         [manifest(["app"]), statuses, "Running", "True"],
@@ -262,8 +265,8 @@ export function conditionTests(lab: Builder): void {
         [pod, statusesOf({ app: "ended 0" }), "Succeeded", "False, PodCompleted"],
       ] as const)
         t.expect(inWords(readyCondition(ofPod, known, phase, conditions)), {
-          en: `Ready in the phase ${phase}, ${ofPod === pod ? "with unmet" : "without"} readiness gates, ${known ? "with" : "without"} container statuses`,
-          zh: `phase 为 ${phase}、${ofPod === pod ? "就绪门控未通过" : "没有就绪门控"}、${known ? "有" : "没有"}容器状态时的 Ready`,
+          en: `Ready is wrong for a pod in the phase ${phase}, ${ofPod === pod ? "with unmet" : "without"} readiness gates and ${known ? "with" : "without"} container statuses`,
+          zh: `phase 为 ${phase}、${ofPod === pod ? "就绪门控未通过" : "没有就绪门控"}、${known ? "有" : "没有"}容器状态时，Ready 不正确`,
         }).toBe(expected);
     },
   );
@@ -271,7 +274,7 @@ export function conditionTests(lab: Builder): void {
   lab.test(
     "conditions.proof",
     {
-      en: "A regular container that has run proves that the pod is initialized",
+      en: "A pod is initialized once a regular container has run",
       zh: "有普通容器运行过，就说明 Pod 已初始化",
     },
     (t) => {
@@ -291,8 +294,8 @@ export function conditionTests(lab: Builder): void {
           ready: status.ready && !status.started,
         }));
         t.expect(inWords(t.student.conditions.initializedCondition(pod, statuses, phase)), {
-          en: `Initialized of a pod with the init container migrate, in the phase ${phase}, given ${JSON.stringify(states)}`,
-          zh: `Pod 有 init 容器 migrate，phase 为 ${phase}，容器状态为 ${JSON.stringify(states)} 时的 Initialized`,
+          en: `Initialized is wrong for a pod with the init container migrate. The phase is ${phase}, and the container states are ${JSON.stringify(states)}`,
+          zh: `Pod 有 Init 容器 migrate，phase 为 ${phase}，容器状态为 ${JSON.stringify(states)}。此时 Initialized 不正确`,
         }).toBe(expected);
       }
     },

@@ -27,8 +27,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.grace",
     {
-      en: "A container that does not exit by itself is killed after the grace period",
-      zh: "自己不结束的容器，宽限期一到就杀掉",
+      en: "A container that ignores SIGTERM is killed after the grace period",
+      zh: "忽略 SIGTERM 的容器在宽限期结束后被强制杀掉",
     },
     async (t) => {
       const stubborn = { name: "app", image: "stubborn:1" };
@@ -36,18 +36,18 @@ export function endingTests(lab: Builder): void {
         endsOf(new OnePod(t), manifest([stubborn], spec, metadata));
       t.expect(
         {
-          "nothing said": await by({}),
+          "no grace period set": await by({}),
           "terminationGracePeriodSeconds: 5": await by(grace(5)),
           "and kubectl delete --grace-period=3": await by(grace(5), {
             deletionGracePeriodSeconds: 3,
           }),
         },
         {
-          en: "The container app ignores SIGTERM. When it stops, counted from killPod",
-          zh: "app 不理会 SIGTERM。从调用 killPod 算起，它何时结束",
+          en: "The container app ignores SIGTERM, so it should be killed when the grace period ends. Times are measured from the call to killPod",
+          zh: "容器 app 忽略 SIGTERM，应在宽限期结束时被杀掉。时间从调用 killPod 算起",
         },
       ).toEqual({
-        "nothing said": ["30 s: app"],
+        "no grace period set": ["30 s: app"],
         "terminationGracePeriodSeconds: 5": ["5 s: app"],
         "and kubectl delete --grace-period=3": ["3 s: app"],
       });
@@ -57,8 +57,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.order",
     {
-      en: "Sidecars stop after the others, the one that started last first",
-      zh: "sidecar 最后结束，其中后启动的先结束",
+      en: "Sidecars stop after the regular containers, in reverse start order",
+      zh: "sidecar 在普通容器之后停止，顺序与启动时相反",
     },
     async (t) => {
       const slow = { image: "slow:1" };
@@ -73,8 +73,8 @@ export function endingTests(lab: Builder): void {
         },
       );
       t.expect(await endsOf(new OnePod(t), pod), {
-        en: "The sidecars log and proxy, started in this order, and the containers app and web. Each takes 4 s to exit. When each stops",
-        zh: "sidecar log 和 proxy（按此顺序启动），普通容器 app 和 web，每个都要 4 秒才能结束。各自的结束时间",
+        en: "The sidecar log started before the sidecar proxy, and every container takes 4 s to exit. The containers app and web should stop together, then proxy, then log",
+        zh: "sidecar log 先于 sidecar proxy 启动，每个容器退出都需要 4 秒。应先同时停止 app 和 web，再停止 proxy，最后停止 log",
       }).toEqual(["4 s: app", "4 s: web", "8 s: proxy", "12 s: log"]);
     },
   );
@@ -82,8 +82,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.shared",
     {
-      en: "All containers share one grace period; one that comes late still gets 2 s",
-      zh: "所有容器共用一个宽限期；轮到得晚的，至少还有 2 秒",
+      en: "All containers share one grace period, but each gets at least 2 s",
+      zh: "所有容器共用一个宽限期，但每个容器至少有 2 秒",
     },
     async (t) => {
       const pod = manifest([{ name: "app", image: "stubborn:1" }], {
@@ -91,8 +91,8 @@ export function endingTests(lab: Builder): void {
         ...grace(6),
       });
       t.expect(await endsOf(new OnePod(t), pod), {
-        en: "The container app and the sidecar proxy ignore SIGTERM, and the pod has a grace period of 6 s. When each stops",
-        zh: "普通容器 app 和 sidecar proxy 都不理会 SIGTERM，宽限期为 6 秒。各自的结束时间",
+        en: "The container app and the sidecar proxy ignore SIGTERM, and the grace period is 6 s. app should use all of it, and proxy should then get the minimum of 2 s",
+        zh: "容器 app 和 sidecar proxy 都忽略 SIGTERM，宽限期为 6 秒。app 会用完整个宽限期，proxy 随后应得到最短的 2 秒",
       }).toEqual(["6 s: app", "8 s: proxy"]);
     },
   );
@@ -109,16 +109,16 @@ export function endingTests(lab: Builder): void {
         endsOf(new OnePod(t), manifest([{ name: "app", image, lifecycle }], grace(seconds)));
       t.expect(
         {
-          "ends at once, grace period 30 s": await by("web:1", 30),
-          "takes no notice, grace period 10 s": await by("stubborn:1", 10),
+          "exits on SIGTERM, grace period 30 s": await by("web:1", 30),
+          "ignores SIGTERM, grace period 10 s": await by("stubborn:1", 10),
         },
         {
-          en: "preStop sleeps for 3 s. When app stops, by what it does on SIGTERM",
-          zh: "preStop 休眠 3 秒。按 app 对 SIGTERM 的反应，它何时结束",
+          en: "The preStop hook sleeps for 3 s. app should get SIGTERM after the hook, and the hook should not extend the grace period",
+          zh: "preStop 钩子休眠 3 秒。app 应在钩子结束后收到 SIGTERM，且钩子不应延长宽限期",
         },
       ).toEqual({
-        "ends at once, grace period 30 s": ["3 s: app"],
-        "takes no notice, grace period 10 s": ["10 s: app"],
+        "exits on SIGTERM, grace period 30 s": ["3 s: app"],
+        "ignores SIGTERM, grace period 10 s": ["10 s: app"],
       });
     },
   );
@@ -126,8 +126,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.probe",
     {
-      en: "A container that hangs can have a shorter grace period than the pod",
-      zh: "卡死的容器，宽限期可以比 Pod 的短",
+      en: "A failed probe can set a shorter grace period than the pod's",
+      zh: "探测失败时，可以使用探针自己更短的宽限期",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -138,8 +138,8 @@ export function endingTests(lab: Builder): void {
       const from = one.sim.now;
       await one.pass(pod);
       t.expect((one.sim.now - from) / 1_000, {
-        en: "The container app fails its liveness probe and ignores SIGTERM. The pod's grace period is 30 s, the probe's 4 s. How many seconds the restart takes",
-        zh: "app 存活探针失败，并且不理会 SIGTERM。Pod 的宽限期为 30 秒，探针自己的为 4 秒。重启用了几秒",
+        en: "The container app fails its liveness probe and ignores SIGTERM. The pod's grace period is 30 s and the probe's is 4 s, so the restart should take 4 s",
+        zh: "容器 app 的存活探针失败，且它忽略 SIGTERM。Pod 的宽限期为 30 秒，探针的为 4 秒，所以重启应耗时 4 秒",
       }).toEqual(4);
     },
   );
@@ -148,7 +148,7 @@ export function endingTests(lab: Builder): void {
     "ending.precedence",
     {
       en: "gracePeriodOf takes the first value that is set, even if it is 0",
-      zh: "gracePeriodOf 取第一个设置了的值，0 也算",
+      zh: "gracePeriodOf 取第一个已设置的值，即使它是 0",
     },
     (t) => {
       const app = { name: "app", livenessProbe: grace(4), startupProbe: grace(0) };
@@ -171,8 +171,8 @@ export function endingTests(lab: Builder): void {
           ...(container === app && { livenessProbe: 4, startupProbe: 0 }),
         });
         t.expect(t.student.termination.gracePeriodOf(ofPod, container, reason), {
-          en: `gracePeriodOf with the reason ${reason}, when these grace periods are set, in seconds: ${given}`,
-          zh: `各处设置的宽限期（秒）为 ${given}，reason 为 ${reason} 时，gracePeriodOf 的结果`,
+          en: `gracePeriodOf returned the wrong number of ms for the reason ${reason}. These grace periods were set, in seconds: ${given}`,
+          zh: `各处设置的宽限期（秒）为 ${given}，reason 为 ${reason}。gracePeriodOf 返回的毫秒数不正确`,
         }).toBe(seconds * 1_000);
       }
     },
@@ -181,8 +181,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.everything",
     {
-      en: "killPod stops everything that may be running, in order, and fails if a call fails",
-      zh: "killPod 按顺序停止所有可能在运行的东西，有调用失败就报错",
+      en: "killPod stops every container that may be running, in order, and fails if a call fails",
+      zh: "killPod 按顺序停止所有可能在运行的容器，任一调用失败都会报错",
     },
     async (t) => {
       await t.failEachCall(
@@ -209,15 +209,15 @@ export function endingTests(lab: Builder): void {
             t.student.termination.killPod(pod, status, node.services),
           );
           t.expect(ended, {
-            en: "killPod should wait for all its calls, and must not hide a failure",
-            zh: "killPod 应当等待所有调用完成，并且不能隐瞒失败",
+            en: "killPod should await all its runtime calls, and reject if any of them fails",
+            zh: "killPod 应等待所有运行时调用完成，任一调用失败都应抛出错误",
           }).toBe(calls.failed ? "fails" : "succeeds");
           if (calls.failed) return;
           const stops = node.begun.filter((call) => call.includes("stopContainer"));
           // The task does not say when plain init containers and ephemeral containers are stopped.
           t.expect(stops.map((call) => call.replace(/.*: (?=.*(fetch|debug))/, "")).sort(), {
-            en: "The sidecars are log, mesh (unknown) and proxy (exited). The init container fetch, the ephemeral container debug and two containers named app may be running, and job has exited. When each stop began, if each takes 1 s",
-            zh: "sidecar 依次是 log、mesh（状态未知）和 proxy（已退出）。init 容器 fetch、临时容器 debug 和两个名为 app 的容器都可能在运行，job 已退出。每次停止需要 1 秒，各自开始的时间",
+            en: "killPod should stop every container that is running or unknown, with the sidecars last and in reverse order. The sidecars are log (running), mesh (unknown) and proxy (exited). The other containers are fetch, debug, two named app, and job (exited). Each stop takes 1 s",
+            zh: "killPod 应停止所有运行中或状态未知的容器，sidecar 放在最后并按逆序停止。sidecar 依次是 log（运行中）、mesh（未知）和 proxy（已退出）；其他容器有 fetch、debug、两个 app 以及 job（已退出）。每次停止耗时 1 秒",
           }).toEqual([
             "0 s: stopContainer app",
             "0 s: stopContainer app-1",
@@ -240,7 +240,7 @@ export function endingTests(lab: Builder): void {
             pod.spec?.initContainers?.map(({ name }) => name),
             {
               en: "killPod must not reorder the init containers in the pod's spec. Reverse a copy",
-              zh: "killPod 不能打乱 Pod spec 里 init 容器的顺序，反转之前请先复制",
+              zh: "killPod 不能改变 Pod spec 中 Init 容器的顺序，请先复制再反转",
             },
           ).toEqual(["fetch", "log", "mesh", "proxy"]);
         },
@@ -252,8 +252,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "ending.deadline",
     {
-      en: "Neither a hook nor the wait for a turn goes beyond the deadline",
-      zh: "钩子和排队等待都不会超过截止时间",
+      en: "Neither the preStop hook nor the wait for other containers runs past the deadline",
+      zh: "preStop 钩子和等待其他容器都不会超过截止时间",
     },
     async (t) => {
       const hooked = (seconds: number) => ({ lifecycle: { preStop: { sleep: { seconds } } } });
@@ -280,8 +280,8 @@ export function endingTests(lab: Builder): void {
         t.expect(
           { calls: node.begun, timeout: node.timeouts.app },
           {
-            en: `stopContainer with a preStop hook of ${hook} s, a turn that comes at ${turn} s and a deadline at ${deadline} s. When the runtime was called, and with what timeout`,
-            zh: `preStop 钩子 ${hook} 秒，第 ${turn} 秒轮到它，截止时间为第 ${deadline} 秒。stopContainer 何时调用运行时，超时是多少`,
+            en: `The preStop hook takes ${hook} s, turn resolves at ${turn} s, and the deadline is at ${deadline} s. stopContainer called the runtime at the wrong time or with the wrong timeout`,
+            zh: `preStop 钩子耗时 ${hook} 秒，turn 在第 ${turn} 秒 resolve，截止时间为第 ${deadline} 秒。stopContainer 调用运行时的时间或传入的 timeout 不正确`,
           },
         ).toEqual({ calls: [`${at} s: stopContainer app`], timeout: timeout * 1_000 });
       }
@@ -305,14 +305,14 @@ export function endingTests(lab: Builder): void {
       const status = runtimeStatus(inSandbox({ proxy: "running", app: "running" }));
       await node.run(() => t.student.termination.killPod(pod, status, node.services, 8_000));
       t.expect(node.timeouts.app, {
-        en: "killPod is given 8000 ms instead of the pod's 30 s. The timeout that the runtime got for app",
-        zh: "传给 killPod 的宽限期是 8000 ms，而不是 Pod 的 30 秒。运行时停止 app 时收到的 timeout",
+        en: "killPod was called with a grace period of 8000 ms, which overrides the pod's 30 s. The runtime should get that value as the timeout for app",
+        zh: "调用 killPod 时传入了 8000 ms 的宽限期，它会覆盖 Pod 的 30 秒。运行时停止 app 时应收到这个 timeout",
       }).toBe(8_000);
       // The hook may run while app stops, or afterward.
       const { proxy } = node.timeouts;
       t.expect(proxy === 4_000 ? 5_000 : proxy, {
-        en: "Of a grace period of 8000 ms, app takes 1 s to stop, and the preStop hook of the sidecar proxy takes 3 s. The timeout that the runtime got for proxy (4000 is accepted too)",
-        zh: "宽限期为 8000 ms，app 停止需要 1 秒，sidecar proxy 的 preStop 钩子需要 3 秒。运行时停止 proxy 时收到的 timeout（4000 也可以）",
+        en: "The grace period is 8000 ms, app takes 1 s to stop, and the preStop hook of the sidecar proxy takes 3 s. The timeout for proxy should be the time that remains (5000 or 4000)",
+        zh: "宽限期为 8000 ms，停止 app 耗时 1 秒，sidecar proxy 的 preStop 钩子耗时 3 秒。proxy 的 timeout 应为剩余的时间（5000 或 4000）",
       }).toBe(5_000);
     },
   );

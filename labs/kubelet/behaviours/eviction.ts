@@ -50,8 +50,8 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.thresholds",
     {
-      en: "A threshold is met while less than its amount is left",
-      zh: "剩余量低于阈值，就算触发",
+      en: "A threshold is met when the available amount is below it",
+      zh: "可用量低于阈值时，阈值触发",
     },
     (t) => {
       const thresholds = t.student.thresholds.parseThresholds({
@@ -72,8 +72,8 @@ export function evictionTests(lab: Builder): void {
           "120Mi, with the minimum reclaim": met({ "memory.available": "120Mi of 8Gi" }, true),
         },
         {
-          en: "Thresholds: memory.available 100Mi, with a minimum reclaim of 50Mi, and nodefs.available 10%. Those that are met, by what is left. What was not measured is not met",
-          zh: "阈值：memory.available 为 100Mi（最小回收量 50Mi），nodefs.available 为 10%。按剩余量，触发了哪些。没有测量到的不算触发",
+          en: "The thresholds are 100Mi for memory.available (with a minimum reclaim of 50Mi) and 10% for nodefs.available. thresholdsMet should return only the thresholds whose signal was measured and is below the limit",
+          zh: "memory.available 的阈值为 100Mi（最小回收量 50Mi），nodefs.available 的阈值为 10%。thresholdsMet 应只返回有观测值且可用量不足的阈值",
         },
       ).toEqual({
         "exactly 100Mi": [],
@@ -86,7 +86,7 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.soft",
     {
-      en: "A soft threshold has to be met for its grace period, a hard one acts at once",
+      en: "A soft threshold takes effect after its grace period, and a hard one immediately",
       zh: "软阈值要持续触发满宽限期，硬阈值立即生效",
     },
     (t) => {
@@ -102,8 +102,8 @@ export function evictionTests(lab: Builder): void {
       t.expect(
         { "0 s": at(0), "89 s": at(89), "90 s": at(90) },
         {
-          en: "A hard threshold, and a soft one with a grace period of 1m30s, have both been met since second 0. Those that count, by time",
-          zh: "硬阈值和宽限期为 1m30s 的软阈值，都从第 0 秒起触发。各时刻生效的有哪些",
+          en: "A hard threshold and a soft one (grace period 1m30s) have both been met since 0 s. thresholdsMetGracePeriod should include the soft one only from 90 s on",
+          zh: "硬阈值和软阈值（宽限期 1m30s）都从第 0 秒起触发。thresholdsMetGracePeriod 应从第 90 秒起才包含软阈值",
         },
       ).toEqual({ "0 s": ["hard"], "89 s": ["hard"], "90 s": ["hard", "soft"] });
     },
@@ -112,8 +112,8 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.rank",
     {
-      en: "Pods that use more than they asked for go first, then those of low priority, then those that use most",
-      zh: "先驱逐用量超过请求的，再看优先级低的，最后看超出最多的",
+      en: "Pods are ranked by whether they exceed their request, then by priority, then by how much they exceed it",
+      zh: "驱逐排序先看用量是否超过 request，再看优先级，最后看超出量",
     },
     (t) => {
       t.expect(
@@ -125,8 +125,8 @@ export function evictionTests(lab: Builder): void {
           quiet: { uses: "100Mi", requests: "2Gi", priority: -10 },
         }),
         {
-          en: 'The pods in the order in which they are evicted. "modest" uses 1Gi and requests 2Gi (priority -10), "greedy" 900Mi and 100Mi, "important" 4Gi and 1Gi (priority 1000), "small" 200Mi and nothing, "quiet" 100Mi and 2Gi (priority -10)',
-          zh: "驱逐的先后。用量与请求：modest 1Gi、2Gi（优先级 -10），greedy 900Mi、100Mi，important 4Gi、1Gi（优先级 1000），small 200Mi、无请求，quiet 100Mi、2Gi（优先级 -10）",
+          en: 'rankPods returned the wrong order. "modest" uses 1Gi of a 2Gi request (priority -10). "greedy" uses 900Mi and requests 100Mi. "important" uses 4Gi and requests 1Gi (priority 1000). "small" uses 200Mi with no request. "quiet" uses 100Mi of a 2Gi request (priority -10)',
+          zh: "rankPods 返回的顺序不正确。modest 用量 1Gi，request 2Gi，优先级 -10；greedy 用量 900Mi，request 100Mi；important 用量 4Gi，request 1Gi，优先级 1000；small 用量 200Mi，没有 request；quiet 用量 100Mi，request 2Gi，优先级 -10",
         },
       ).toEqual(["greedy", "small", "important", "modest", "quiet"]);
     },
@@ -136,7 +136,7 @@ export function evictionTests(lab: Builder): void {
     "eviction.unmeasured",
     {
       en: "A pod without statistics is evicted first",
-      zh: "没有任何数据的 Pod 最先驱逐",
+      zh: "没有统计数据的 Pod 最先被驱逐",
     },
     (t) => {
       t.expect(
@@ -145,8 +145,8 @@ export function evictionTests(lab: Builder): void {
           unmeasured: { priority: 1000 },
         }),
         {
-          en: 'The pod "greedy" uses 900Mi without a request. There are no statistics for "unmeasured", which has priority 1000. The order of eviction',
-          zh: "greedy 没有请求，用了 900Mi；unmeasured 优先级为 1000，但没有统计数据。驱逐的先后",
+          en: 'The pod "greedy" uses 900Mi with no request. The pod "unmeasured" has no statistics, so it should be evicted first despite its priority of 1000',
+          zh: "Pod greedy 没有 request，用量为 900Mi。Pod unmeasured 没有统计数据，所以即使优先级为 1000，也应最先被驱逐",
         },
       ).toEqual(["unmeasured", "greedy"]);
       t.expect(rank(t, "memory.available", { a: {}, b: {} }).sort(), {
@@ -159,8 +159,8 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.reclaim",
     {
-      en: "The minimum reclaim counts only when it is asked for, and may be a percentage",
-      zh: "最小回收量只在指定时才计入，也可以是百分比",
+      en: "The minimum reclaim applies only with withMinReclaim, and may be a percentage",
+      zh: "最小回收量只在指定 withMinReclaim 时计入，且可以是百分比",
     },
     (t) => {
       const thresholds = t.student.thresholds.parseThresholds({
@@ -185,8 +185,8 @@ export function evictionTests(lab: Builder): void {
           withMinReclaim || undefined,
         );
         t.expect(met, {
-          en: `thresholdsMet ${withMinReclaim ? "with" : "without"} the minimum reclaim, when ${signal} is ${left}. The thresholds are 100Mi of memory, and 10Gi of nodefs with a minimum reclaim of 25%`,
-          zh: `${signal} 为 ${left}、${withMinReclaim ? "计入" : "不计"}最小回收量时，thresholdsMet 的结果。阈值：内存 100Mi；nodefs 10Gi，最小回收量 25%`,
+          en: `thresholdsMet returned the wrong thresholds ${withMinReclaim ? "with" : "without"} the minimum reclaim, when ${signal} is ${left}. The memory threshold is 100Mi. The nodefs threshold is 10Gi, with a minimum reclaim of 25%`,
+          zh: `${signal} 为 ${left}、${withMinReclaim ? "计入" : "不计"}最小回收量时，thresholdsMet 的结果不正确。内存阈值为 100Mi；nodefs 阈值为 10Gi，最小回收量为 25%`,
         }).toEqual(thresholds.filter((threshold) => expected && threshold.signal === signal));
       }
     },
@@ -209,8 +209,8 @@ export function evictionTests(lab: Builder): void {
       t.expect(
         t.student.eviction.thresholdsMetGracePeriod(since, 100_000).map(({ signal }) => signal),
         {
-          en: "Two thresholds have a grace period of 1 minute. Memory has been short since 40,001 ms, nodefs since 40,000 ms. thresholdsMetGracePeriod at 100,000 ms",
-          zh: "两个阈值的宽限期都是 1 分钟。内存从 40001 ms 起不足，nodefs 从 40000 ms 起不足。100000 ms 时 thresholdsMetGracePeriod 的结果",
+          en: "Both thresholds have a grace period of 1 minute. The memory threshold has been met since 40,001 ms, and the nodefs threshold since 40,000 ms. At 100,000 ms, thresholdsMetGracePeriod should return only nodefs",
+          zh: "两个阈值的宽限期都是 1 分钟。内存阈值从 40001 ms 起触发，nodefs 阈值从 40000 ms 起触发。在 100000 ms 时，thresholdsMetGracePeriod 应只返回 nodefs",
         },
       ).toEqual(["nodefs.available"]);
     },
@@ -219,8 +219,8 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.criteria",
     {
-      en: "Each criterion breaks the ties of the one before, for the signal's own resource",
-      zh: "前一个条件相同时才看下一个，比较的是信号对应的资源",
+      en: "rankPods applies its criteria in order, to the resource of the given signal",
+      zh: "rankPods 针对信号对应的资源，依次应用各排序条件",
     },
     (t) => {
       const pairs: [Form, Form][] = [
@@ -247,8 +247,8 @@ export function evictionTests(lab: Builder): void {
           { second, first },
         ])
           t.expect(rank(t, "nodefs.available", pods), {
-            en: `The order of eviction for nodefs.available, given this use of ephemeral-storage: ${JSON.stringify(pods)}`,
-            zh: `ephemeral-storage 的使用情况为 ${JSON.stringify(pods)} 时，nodefs.available 触发的驱逐顺序`,
+            en: `For the signal nodefs.available, rankPods should put the pod "first" before "second". The amounts are ephemeral-storage: ${JSON.stringify(pods)}`,
+            zh: `信号为 nodefs.available 时，rankPods 应把 first 排在 second 之前。两个 Pod 的 ephemeral-storage 数据为 ${JSON.stringify(pods)}`,
           }).toEqual(["first", "second"]);
     },
   );
@@ -256,8 +256,8 @@ export function evictionTests(lab: Builder): void {
   lab.test(
     "eviction.node",
     {
-      en: "When memory runs short, one pod is evicted and says why",
-      zh: "内存不足时，驱逐一个 Pod，并说明原因",
+      en: "Under memory pressure, one pod is evicted with the reason Evicted",
+      zh: "内存不足时驱逐一个 Pod，reason 为 Evicted",
     },
     async (t) => {
       let left = "4Gi of 8Gi";
@@ -292,8 +292,8 @@ export function evictionTests(lab: Builder): void {
       t.expect(
         { web: shown("web"), batch: shown("batch"), running: await node.running() },
         {
-          en: "web requests 2Gi and uses 1Gi, batch requests 1Gi and uses 5Gi; then only 50Mi are left. Phase and reason of both, and what runs",
-          zh: "web 请求 2Gi、用了 1Gi，batch 请求 1Gi、用了 5Gi，随后只剩 50Mi。两者的 phase 和 reason，以及还在运行的容器",
+          en: "The pod web requests 2Gi and uses 1Gi, and the pod batch requests 1Gi and uses 5Gi. When only 50Mi is available, batch should be evicted and web should keep running",
+          zh: "Pod web 的 request 为 2Gi、用量为 1Gi；Pod batch 的 request 为 1Gi、用量为 5Gi。可用内存只剩 50Mi 时，应驱逐 batch，web 继续运行",
         },
       ).toEqual({ web: "Running", batch: "Failed, Evicted", running: ["app"] });
     },

@@ -84,8 +84,8 @@ export function expectDecisions(
 ): void {
   for (const [en, zh, pod, seen, expected] of cases)
     t.expect(decide(t, pod, seen), {
-      en: `${en}. The actions that computePodActions returned`,
-      zh: `${zh}。computePodActions 返回的动作`,
+      en: `${en}. computePodActions returned the wrong actions`,
+      zh: `${zh}。computePodActions 返回的动作不正确`,
     }).toEqual(expected);
 }
 
@@ -127,9 +127,9 @@ function inWords({ spec }: Pod, actions: Actions): string[] {
   const words = [
     // The end of the pod includes every container, so it makes no difference which are named as well.
     ...(actions.killPod
-      ? ["end the whole pod"]
+      ? ["stop the pod"]
       : actions.containersToKill.map(({ id, reason }) => `stop ${id.slice(3)} (${reason})`).sort()),
-    ...(actions.createSandbox ? [`make sandbox ${actions.attempt}`] : []),
+    ...(actions.createSandbox ? [`create sandbox ${actions.attempt}`] : []),
     ...names(spec?.ephemeralContainers, actions.ephemeralContainersToStart, ""),
     ...names(spec?.initContainers, actions.initContainersToStart, "init container "),
     ...names(spec?.containers, actions.containersToStart, ""),

@@ -13,8 +13,8 @@ export function initStateTests(lab: Builder): void {
   lab.test(
     "init.stuck",
     {
-      en: "An init container that is stuck is started again, if its policy allows it",
-      zh: "卡住的 init 容器，在策略允许时重新启动",
+      en: "A stuck init container is restarted if its policy allows it",
+      zh: "卡住的 Init 容器在策略允许时重新启动",
     },
     (t) => {
       const never = podWith(plain("fetch"), "Never");
@@ -23,47 +23,47 @@ export function initStateTests(lab: Builder): void {
         ...once,
         restartPolicyRules: [{ action: "Restart", exitCodes: { operator: "In", values: [42] } }],
       };
-      const [start, end] = [["start init container fetch"], ["end the whole pod"]];
+      const [start, end] = [["start init container fetch"], ["stop the pod"]];
       expectDecisions(
         t,
         [
           "With Never, the init container fetch was created but not started",
-          "策略为 Never，init 容器 fetch 已创建但没有启动",
+          "策略为 Never，Init 容器 fetch 已创建但没有启动",
           never,
           inSandbox({ fetch: "created" }),
           start,
         ],
         [
           "With Never, the state of the init container fetch is unknown",
-          "策略为 Never，init 容器 fetch 状态未知",
+          "策略为 Never，Init 容器 fetch 状态未知",
           never,
           inSandbox({ fetch: "unknown" }),
           end,
         ],
         [
           "The state of the init container fetch is unknown, and its own policy is Never",
-          "init 容器 fetch 状态未知，它自己的策略为 Never",
+          "Init 容器 fetch 状态未知，它自己的策略为 Never",
           podWith([once]),
           inSandbox({ fetch: "unknown" }),
           end,
         ],
         [
           "The init container fetch has failed, and its own policy is Never",
-          "init 容器 fetch 失败，它自己的策略为 Never",
+          "Init 容器 fetch 失败，它自己的策略为 Never",
           podWith([picky]),
           inSandbox({ fetch: "exited 1" }),
           end,
         ],
         [
           "The init container fetch has exited with 42, for which it has a restart rule",
-          "init 容器 fetch 以 42 退出，它有针对 42 的重启规则",
+          "Init 容器 fetch 以 42 退出，它有针对 42 的重启规则",
           podWith([picky], "Never"),
           inSandbox({ fetch: "exited 42" }),
           start,
         ],
         [
-          "The init container fetch has failed, and the sidecar log before it has exited, with Never",
-          "策略为 Never，init 容器 fetch 失败，它前面的 sidecar log 也已退出",
+          "The init container fetch has failed, and the sidecar log before it has exited. The policy is Never",
+          "策略为 Never，Init 容器 fetch 失败，它前面的 sidecar log 也已退出",
           podWith([sidecar("log"), ...plain("fetch")], "Never"),
           inSandbox({ log: "exited 0", fetch: "exited 1" }),
           end,
@@ -76,7 +76,7 @@ export function initStateTests(lab: Builder): void {
     "init.done",
     {
       en: "Once a later container has started, earlier init containers no longer matter",
-      zh: "后面的容器启动过，前面的 init 容器就不用再管",
+      zh: "后面的容器启动过之后，不再处理前面的 Init 容器",
     },
     (t) => {
       const pod = podWith(plain("fetch", "migrate", "warm"), "Never");
@@ -91,14 +91,14 @@ export function initStateTests(lab: Builder): void {
         ],
         [
           "The second regular container runs, and the state of the init container warm is unknown",
-          "第二个普通容器在运行，init 容器 warm 状态未知",
+          "第二个普通容器在运行，Init 容器 warm 状态未知",
           pod,
           inSandbox({ warm: "unknown", web: "running" }),
           ["start app"],
         ],
         [
-          "The init container fetch has succeeded at its second try",
-          "init 容器 fetch 第二次运行时成功",
+          "The init container fetch has succeeded on its second try",
+          "Init 容器 fetch 第二次运行时成功",
           pod,
           inSandbox({ fetch: "exited 0, exited 1" }),
           ["start init container migrate"],
@@ -111,11 +111,11 @@ export function initStateTests(lab: Builder): void {
             sandboxes: ["lost 0"],
             containers: { fetch: "exited 0", app: "exited 0", web: "exited 0" },
           },
-          ["end the whole pod"],
+          ["stop the pod"],
         ],
         [
           "An ephemeral container is added while the init container fetch runs",
-          "init 容器 fetch 运行期间，加入了一个临时容器",
+          "Init 容器 fetch 运行期间，加入了一个临时容器",
           manifest(["app"], {
             initContainers: plain("fetch"),
             ephemeralContainers: plain("debug"),
@@ -130,8 +130,8 @@ export function initStateTests(lab: Builder): void {
   lab.test(
     "init.sidecar-states",
     {
-      en: "A sidecar that is not running holds up the containers after it",
-      zh: "不在运行的 sidecar 会挡住后面的容器",
+      en: "A sidecar that is not running blocks the containers after it",
+      zh: "未运行的 sidecar 会阻塞后面的容器",
     },
     (t) => {
       const pod = podWith([sidecar("proxy")], "Never");
@@ -142,8 +142,8 @@ export function initStateTests(lab: Builder): void {
           (action) => action !== "stop proxy (unknown)",
         ),
         {
-          en: "The state of the sidecar proxy is unknown. The actions that computePodActions returned, apart from stopping proxy",
-          zh: "sidecar proxy 的状态未知。computePodActions 返回的动作（不含停止 proxy）",
+          en: "The state of the sidecar proxy is unknown. computePodActions should start proxy and nothing else (it may also stop proxy first)",
+          zh: "sidecar proxy 的状态未知。computePodActions 应只启动 proxy（可以先停止它）",
         },
       ).toEqual([start]);
       expectDecisions(
@@ -206,21 +206,21 @@ export function initStateTests(lab: Builder): void {
         t,
         [
           "The sidecar log has started, and the init container fetch runs",
-          "sidecar log 已启动完成，init 容器 fetch 在运行",
+          "sidecar log 已启动完成，Init 容器 fetch 在运行",
           pod,
           inSandbox({ log: "running", fetch: "running" }, started),
           ["nothing"],
         ],
         [
           "The sidecar log has crashed while the init container fetch runs",
-          "init 容器 fetch 运行期间，sidecar log 崩溃了",
+          "Init 容器 fetch 运行期间，sidecar log 崩溃了",
           pod,
           inSandbox({ log: "exited 1", fetch: "running" }),
           [log],
         ],
         [
           "The sidecar log is restarting, and the init container fetch after it has succeeded",
-          "sidecar log 正在重启，它后面的 init 容器 fetch 已成功",
+          "sidecar log 正在重启，它后面的 Init 容器 fetch 已成功",
           pod,
           inSandbox({ log: "running", fetch: "exited 0" }),
           [proxy],

@@ -7,29 +7,33 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.order",
     {
-      en: "Init containers run one after another, and the others only then",
-      zh: "init 容器逐个运行，全部完成之后才启动普通容器",
+      en: "Init containers run one at a time, before the regular containers",
+      zh: "Init 容器逐个运行，全部完成后才启动普通容器",
     },
     (t) => {
       const pod = manifest(["app"], { initContainers: plain("fetch", "migrate") });
       t.expect(
         {
           "no sandbox yet": decide(t, pod, {}),
-          "a sandbox, and nothing in it": decide(t, pod, inSandbox()),
+          "an empty sandbox": decide(t, pod, inSandbox()),
           "fetch runs": decide(t, pod, inSandbox({ fetch: "running" })),
           "fetch has succeeded": decide(t, pod, inSandbox({ fetch: "exited 0" })),
-          "both have": decide(t, pod, inSandbox({ fetch: "exited 0", migrate: "exited 0" })),
+          "both have succeeded": decide(
+            t,
+            pod,
+            inSandbox({ fetch: "exited 0", migrate: "exited 0" }),
+          ),
         },
         {
-          en: "What is decided for a pod with the init containers fetch and migrate, and the container app",
-          zh: "Pod 有 init 容器 fetch、migrate 和普通容器 app。各个时刻决定做什么",
+          en: "The pod has the init containers fetch and migrate, and the container app. Each should start only after the previous one has succeeded",
+          zh: "Pod 有 Init 容器 fetch、migrate 和普通容器 app。每个容器都应等前一个成功后再启动",
         },
       ).toEqual({
-        "no sandbox yet": ["end the whole pod", "make sandbox 0", "start init container fetch"],
-        "a sandbox, and nothing in it": ["start init container fetch"],
+        "no sandbox yet": ["stop the pod", "create sandbox 0", "start init container fetch"],
+        "an empty sandbox": ["start init container fetch"],
         "fetch runs": ["nothing"],
         "fetch has succeeded": ["start init container migrate"],
-        "both have": ["start app"],
+        "both have succeeded": ["start app"],
       });
     },
   );
@@ -37,8 +41,8 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.failed",
     {
-      en: "An init container that fails is tried again, unless the pod runs only once",
-      zh: "init 容器失败就重试，除非 Pod 只运行一次",
+      en: "A failed init container is restarted, unless the policy is Never",
+      zh: "Init 容器失败后会重启，除非策略为 Never",
     },
     (t) => {
       const decided = (restartPolicy: "OnFailure" | "Never", state: string) =>
@@ -54,13 +58,13 @@ export function initTests(lab: Builder): void {
           "Never, migrate failed": decided("Never", "exited 1"),
         },
         {
-          en: "fetch has succeeded, migrate has not. What is decided, by restartPolicy",
-          zh: "fetch 已成功，migrate 没有成功。各种 restartPolicy 下，决定做什么",
+          en: "The init container fetch has succeeded, but migrate has not. With OnFailure, migrate should be restarted. With Never, the pod should be stopped",
+          zh: "Init 容器 fetch 已成功，migrate 没有成功。策略为 OnFailure 时应重启 migrate，为 Never 时应停止 Pod",
         },
       ).toEqual({
         "OnFailure, migrate failed": ["start init container migrate"],
         "OnFailure, migrate unknown": ["stop migrate (unknown)", "start init container migrate"],
-        "Never, migrate failed": ["end the whole pod"],
+        "Never, migrate failed": ["stop the pod"],
       });
     },
   );
@@ -68,29 +72,33 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.forgotten",
     {
-      en: "Init containers that the runtime has forgotten do not run again",
-      zh: "运行时已清理掉的 init 容器，不会重新运行",
+      en: "Init containers that the runtime has removed do not run again",
+      zh: "已被运行时清理的 Init 容器不会重新运行",
     },
     (t) => {
       const pod = manifest(["app"], { initContainers: plain("fetch", "migrate") });
       t.expect(
         {
-          "app runs, no trace of either": decide(t, pod, inSandbox({ app: "running" })),
-          "migrate has succeeded, no trace of fetch": decide(
+          "app runs, both init containers removed": decide(t, pod, inSandbox({ app: "running" })),
+          "migrate has succeeded, fetch removed": decide(
             t,
             pod,
             inSandbox({ migrate: "exited 0" }),
           ),
-          "app failed, no trace of either": decide(t, pod, inSandbox({ app: "exited 1" })),
+          "app failed, both init containers removed": decide(
+            t,
+            pod,
+            inSandbox({ app: "exited 1" }),
+          ),
         },
         {
-          en: "Ended containers are removed from a node after a while. What is decided when fetch, or both, are gone",
-          zh: "结束的容器过一段时间会被清理。fetch 或者两个 init 容器都已不在时，决定做什么",
+          en: "The runtime has removed one or both of the init containers fetch and migrate. A later container has already run, so neither should be started again",
+          zh: "运行时已清理 Init 容器 fetch，或把 fetch 和 migrate 都清理了。后面的容器已经运行过，所以两者都不应再启动",
         },
       ).toEqual({
-        "app runs, no trace of either": ["nothing"],
-        "migrate has succeeded, no trace of fetch": ["start app"],
-        "app failed, no trace of either": ["start app"],
+        "app runs, both init containers removed": ["nothing"],
+        "migrate has succeeded, fetch removed": ["start app"],
+        "app failed, both init containers removed": ["start app"],
       });
     },
   );
@@ -98,15 +106,15 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.sandbox",
     {
-      en: "What ran in an earlier sandbox proves nothing about this one",
-      zh: "以前的沙箱里运行过什么，对现在的沙箱不算数",
+      en: "Init containers run again in a new sandbox",
+      zh: "换了新沙箱后，Init 容器要重新运行",
     },
     (t) => {
       const pod = manifest(["app"], { initContainers: plain("fetch") });
       const containers = { fetch: "exited 0 before", app: "exited 137 before" };
       t.expect(decide(t, pod, { sandboxes: ["ready 1", "lost 0"], containers }), {
-        en: "The node was restarted: the pod has a new sandbox, and fetch and app are left from the old one. What is decided",
-        zh: "节点重启过：Pod 有了新沙箱，fetch 和 app 都是旧沙箱留下的。决定做什么",
+        en: "After a node reboot the pod has a new sandbox, and fetch and app belong to the old one. The init container fetch should run again",
+        zh: "节点重启后 Pod 有了新沙箱，fetch 和 app 都属于旧沙箱。Init 容器 fetch 应重新运行",
       }).toEqual(["start init container fetch"]);
     },
   );
@@ -114,8 +122,8 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.sidecar",
     {
-      en: "A sidecar lets the next one start as soon as it has started itself",
-      zh: "sidecar 一启动完成，就轮到下一个",
+      en: "The container after a sidecar starts as soon as the sidecar has started",
+      zh: "sidecar 启动完成后，立即启动下一个容器",
     },
     (t) => {
       const proxy = sidecar("proxy", { startupProbe: {} });
@@ -133,8 +141,8 @@ export function initTests(lab: Builder): void {
           "startup probe failed": on("failure"),
         },
         {
-          en: "The sidecar proxy has a startup probe and runs; after it comes the init container migrate. What is decided, by the probe's result",
-          zh: "sidecar proxy 带启动探针，正在运行；它后面是 init 容器 migrate。按探针的结果，决定做什么",
+          en: "The sidecar proxy is running and has a startup probe. The next init container, migrate, should start only when that probe succeeds. If it fails, proxy should be restarted",
+          zh: "sidecar proxy 正在运行，且带有启动探针。探针成功后才应启动下一个 Init 容器 migrate；探针失败则应重启 proxy",
         },
       ).toEqual({
         "not probed yet": ["nothing"],
@@ -147,8 +155,8 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.unwell",
     {
-      en: "A sidecar that has to be replaced does not hold up the next one",
-      zh: "sidecar 需要替换时，不耽误下一个启动",
+      en: "A sidecar that fails its liveness probe does not block the next container",
+      zh: "sidecar 的存活探针失败时，不会阻塞下一个容器",
     },
     (t) => {
       const pod = manifest(["app"], {
@@ -169,8 +177,8 @@ export function initTests(lab: Builder): void {
           "log is gone": decide(t, pod, inSandbox({ proxy: "running" }, unwell)),
         },
         {
-          en: "The sidecar proxy has started, and now fails its liveness probe. Before it comes the sidecar log, after it the init container fetch. What is decided",
-          zh: "sidecar proxy 启动完成后，存活探针失败了。它前面是 sidecar log，后面是 init 容器 fetch。决定做什么",
+          en: "The init containers are the sidecars log and proxy, then fetch. proxy has started, but now fails its liveness probe. It should be restarted, and fetch should start anyway",
+          zh: "Init 容器依次是 sidecar log、sidecar proxy 和 fetch。proxy 已启动完成，但存活探针失败。应重启 proxy，同时照常启动 fetch",
         },
       ).toEqual({
         "log and proxy run": [
@@ -191,8 +199,8 @@ export function initTests(lab: Builder): void {
   lab.test(
     "init.kept",
     {
-      en: "Sidecars keep running whatever the policy, but do not keep a pod alive",
-      zh: "无论什么策略，sidecar 都保持运行；但不会只为它自己而运行",
+      en: "Sidecars are restarted under any policy, but do not keep a pod alive",
+      zh: "sidecar 在任何策略下都会重启，但不会阻止 Pod 结束",
     },
     (t) => {
       const pod = manifest(["app"], {
@@ -202,7 +210,7 @@ export function initTests(lab: Builder): void {
       const unwell = { probes: { proxy: "liveness failure" } };
       t.expect(
         {
-          "log has ended": decide(
+          "log has exited": decide(
             t,
             pod,
             inSandbox({ log: "exited 0", proxy: "running", app: "running" }),
@@ -219,13 +227,13 @@ export function initTests(lab: Builder): void {
           ),
         },
         {
-          en: "A pod with restartPolicy: Never, the sidecars log and proxy, and the container app. What is decided",
-          zh: "restartPolicy 为 Never 的 Pod，有 sidecar log、proxy 和普通容器 app。决定做什么",
+          en: "The pod has restartPolicy Never, the sidecars log and proxy, and the container app. The sidecars should be restarted as needed, but only until app has finished",
+          zh: "Pod 的 restartPolicy 为 Never，有 sidecar log、proxy 和普通容器 app。app 结束之前应按需重启 sidecar，结束之后则不再重启",
         },
       ).toEqual({
-        "log has ended": ["start init container log"],
+        "log has exited": ["start init container log"],
         "proxy fails its liveness probe": ["stop proxy (liveness)", "start init container proxy"],
-        "app is done": ["end the whole pod"],
+        "app is done": ["stop the pod"],
       });
     },
   );

@@ -29,8 +29,8 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.events",
     {
-      en: "Comparing two lists shows what has happened in the runtime",
-      zh: "比较前后两份列表，得知运行时里发生了什么",
+      en: "relist detects changes by comparing consecutive listings",
+      zh: "relist 通过对比前后两次列举发现变化",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -47,8 +47,8 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { started, quiet, ended, removed: await relist() },
         {
-          en: "The events of relist() after the sandbox and the container app have started, when nothing has happened, after app has exited, and after both were removed. No list had shown the end of the sandbox, so it is reported now",
-          zh: "沙箱和容器 app 启动之后、什么都没发生时、app 结束之后、两者都被删除之后，relist() 返回的事件。沙箱的结束从未被看到，所以此时补报",
+          en: "relist() was called four times: after the sandbox and app started (started), with no change (quiet), after app exited (ended), and after both were removed (removed). The sandbox was never seen to exit, so its removal should also produce ContainerDied",
+          zh: "测试调用了四次 relist()：沙箱和 app 启动后（started）、没有变化时（quiet）、app 退出后（ended）、两者都被删除后（removed）。此前没有观察到沙箱退出，所以删除沙箱时还应产生 ContainerDied",
         },
       ).toEqual({
         started: ["ContainerStarted", "ContainerStarted"],
@@ -62,16 +62,16 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.runs",
     {
-      en: "A pod that is assigned to the node runs, and the API server hears of it",
-      zh: "分配到节点的 Pod 运行起来，并上报给 API Server",
+      en: "A pod assigned to the node runs, and its status is reported to the API server",
+      zh: "分配到节点的 Pod 会运行，其状态会上报给 API Server",
     },
     async (t) => {
       const node = nodeOf(t);
       await node.create(podOf("web", { app: "web:1" }));
       await node.sim.advance(2_000);
       t.expect(inWords(node.pod("web")), {
-        en: "The pod's phase and containers in the API, 2 s after it was created",
-        zh: "创建 2 秒之后，API 里 Pod 的 phase 和容器",
+        en: "Two seconds after the pod was created, the API should show the pod and its container as running",
+        zh: "Pod 创建 2 秒后，API 中的 Pod 和容器都应显示为运行中",
       }).toEqual("Running: app running");
     },
   );
@@ -79,7 +79,7 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.restarts",
     {
-      en: "The kubelet notices a container that exits by itself, and starts it again",
+      en: "The kubelet detects that a container has exited, and restarts it",
       zh: "容器自己退出，kubelet 能发现并重启",
     },
     async (t) => {
@@ -88,8 +88,8 @@ export function loopTests(lab: Builder): void {
       await node.sim.advance(6_000);
       const restarts = node.pod("web")?.status?.containerStatuses?.[0]?.restartCount;
       t.expect(restarts, {
-        en: "restartCount of a container that exits after 3 s, 6 s after the pod was created. Nothing told the kubelet; it has to look",
-        zh: "容器运行 3 秒后退出。创建 6 秒之后的 restartCount。没有人通知 kubelet，它得自己去看",
+        en: "The container exits after 3 s. At 6 s its restartCount should be 1. The runtime sends no notification, so the kubelet has to poll",
+        zh: "容器运行 3 秒后退出，第 6 秒时它的 restartCount 应为 1。运行时不会主动通知，kubelet 必须自己轮询",
       }).toEqual(1);
     },
   );
@@ -97,8 +97,8 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.retries",
     {
-      en: "A container that could not be started is tried again later",
-      zh: "没能启动的容器，过一会儿再试",
+      en: "A container that could not be started is retried later",
+      zh: "未能启动的容器稍后会重试",
     },
     async (t) => {
       const node = nodeOf(t);
@@ -110,8 +110,8 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { waiting, restarts },
         {
-          en: "The container exits half a second after each start. What the API shows after 4 s, and its restartCount after 16 s",
-          zh: "容器每次启动半秒后退出。4 秒后 API 里的状态，以及 16 秒后的 restartCount",
+          en: "The container exits 0.5 s after each start. It should be in CrashLoopBackOff at 4 s, and have restarted twice by 16 s",
+          zh: "容器每次启动 0.5 秒后退出。第 4 秒时它应处于 CrashLoopBackOff，到第 16 秒时应已重启两次",
         },
       ).toEqual({ waiting: "Running: app CrashLoopBackOff", restarts: 2 });
     },
@@ -120,8 +120,8 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.unwell",
     {
-      en: "A container that no longer answers is replaced",
-      zh: "容器不再响应时，换一个新的",
+      en: "A container that fails its liveness probe is restarted",
+      zh: "存活探针失败的容器会被重启",
     },
     async (t) => {
       let answers = true;
@@ -139,8 +139,8 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { restarts: status?.restartCount, runs: status?.state?.running !== undefined },
         {
-          en: "The liveness probe has failed twice in a row, which is its failureThreshold. The container's restartCount 3 s later, and whether it runs",
-          zh: "存活探针连续失败两次，达到 failureThreshold。3 秒之后容器的 restartCount，以及它是否在运行",
+          en: "The liveness probe failed twice in a row, which reaches its failureThreshold. Three seconds later, the container should have restarted once and be running",
+          zh: "存活探针连续失败两次，达到了 failureThreshold。3 秒后，容器应已重启一次并在运行",
         },
       ).toEqual({ restarts: 1, runs: true });
     },
@@ -163,8 +163,8 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { during, after: [inWords(node.pod("web")), ...(await node.running())] },
         {
-          en: "app takes 4 s to exit. What the API shows and what runs on the node, 2 s and 8 s after kubectl delete",
-          zh: "app 需要 4 秒才能结束。kubectl delete 之后 2 秒和 8 秒，API 里的状态与节点上运行的容器",
+          en: "The container app takes 4 s to exit. The pod should still be in the API and running 2 s after kubectl delete (during), and be gone after 8 s (after)",
+          zh: "容器 app 退出需要 4 秒。kubectl delete 之后 2 秒（during），Pod 应仍在 API 中且在运行；8 秒后（after）应已消失",
         },
       ).toEqual({ during: ["Running: app running", "app"], after: ["not there"] });
     },
@@ -173,7 +173,7 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.finished",
     {
-      en: "A pod that has succeeded stays so",
+      en: "A pod that has succeeded does not run again",
       zh: "已经成功结束的 Pod 不会再运行",
     },
     async (t) => {
@@ -189,8 +189,8 @@ export function loopTests(lab: Builder): void {
         await node.runtime.removePodSandbox(id);
       await node.sim.advance(3_000);
       t.expect([node.pod("web")?.status?.phase, ...(await node.running())], {
-        en: "The pod has succeeded, and was then removed from the node. Its phase, and what runs",
-        zh: "Pod 成功结束之后，节点上它的一切都被清理。它的 phase，以及正在运行的容器",
+        en: "The pod succeeded, and its sandbox was then removed from the node. Its phase should stay Succeeded, and no container should be running",
+        zh: "Pod 成功结束后，它的沙箱被从节点上清理。phase 应保持 Succeeded，且不应有容器在运行",
       }).toEqual(["Succeeded"]);
     },
   );
@@ -198,7 +198,7 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.crash",
     {
-      en: "Containers do not notice when the kubelet is restarted",
+      en: "Restarting the kubelet does not affect running containers",
       zh: "kubelet 重启，容器不受影响",
     },
     async (t) => {
@@ -214,8 +214,8 @@ export function loopTests(lab: Builder): void {
       const same = (list: typeof before) =>
         list.map(({ id, state }) => `${id === before[0]?.id ? "the first" : "another"}: ${state}`);
       t.expect(same(after), {
-        en: "The pod's containers, 5 s after the kubelet has started again. At first it has not heard from the API server. It knows of no pods yet, but that does not mean that there are none",
-        zh: "kubelet 重新启动 5 秒之后，Pod 的容器。刚启动时还没收到 API Server 的数据：不知道有哪些 Pod，不等于没有 Pod",
+        en: "The original container should still be running 5 s after the kubelet restarts. Until the API server has sent its list, the kubelet must not assume that a pod was deleted",
+        zh: "kubelet 重启 5 秒后，原来的容器应仍在运行。收到 API Server 的列表之前，kubelet 不能认为 Pod 已被删除",
       }).toEqual(["the first: CONTAINER_RUNNING"]);
     },
   );
@@ -223,8 +223,8 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.orphan",
     {
-      en: "A pod that was deleted while the kubelet was down is stopped afterwards",
-      zh: "kubelet 停机期间删掉的 Pod，恢复之后要结束掉",
+      en: "A pod that was deleted while the kubelet was down is stopped when it comes back",
+      zh: "kubelet 恢复后，会停止它停机期间被删除的 Pod",
     },
     async (t) => {
       const node = nodeOf(t);
@@ -239,8 +239,8 @@ export function loopTests(lab: Builder): void {
       t.expect(
         (await node.runtime.listPodSandbox()).map(({ metadata }) => metadata.name),
         {
-          en: "Pods web and db ran, and web was deleted by force meanwhile. The sandboxes on the node, 5 s after the kubelet has started again",
-          zh: "原有 web 和 db 两个 Pod，期间 web 被强制删除。kubelet 重新启动 5 秒之后，节点上的沙箱",
+          en: "The pods web and db were running, and web was force-deleted while the kubelet was down. Five seconds after the kubelet restarts, only the sandbox of db should remain",
+          zh: "Pod web 和 db 原本都在运行，kubelet 停机期间 web 被强制删除。kubelet 重启 5 秒后，节点上应只剩 db 的沙箱",
         },
       ).toEqual(["db"]);
     },
@@ -249,7 +249,7 @@ export function loopTests(lab: Builder): void {
   lab.test(
     "loop.static",
     {
-      en: "A static pod runs without the API server, and is shown there later",
+      en: "A static pod runs without the API server, and appears in the API later",
       zh: "静态 Pod 不依赖 API Server 就能运行，之后再显示在 API 里",
     },
     async (t) => {
@@ -263,8 +263,8 @@ export function loopTests(lab: Builder): void {
       t.expect(
         { alone, mirror: inWords(node.pod("etcd-node-1")), after: await node.running() },
         {
-          en: "The API server is down, and a manifest lies in the node's folder. What runs after 3 s; what the API shows once the server is back, and what runs then",
-          zh: "API Server 停机，节点的目录里有一份清单。3 秒后在运行的容器；API Server 恢复之后，API 里的状态，以及此时在运行的容器",
+          en: "A static pod manifest is added while the API server is down. Its container should run within 3 s (alone). Once the API server is back, it should show a mirror pod (mirror), and still only one container should be running (after)",
+          zh: "API Server 停机期间，节点上新增了一份静态 Pod 清单。容器应在 3 秒内运行（alone）。API Server 恢复后应出现镜像 Pod（mirror），且仍只有一个容器在运行（after）",
         },
       ).toEqual({ alone: ["etcd"], mirror: "Running: etcd running", after: ["etcd"] });
     },

@@ -12,7 +12,7 @@ interface Case {
   readonly source?: "file";
 }
 
-/** `running`, `started`, `waiting`, `ended 1`, `crashing 1` (waits after an end with 1), by the container's name. */
+/** `running`, `started`, `waiting`, `ended 1`, `crashing 1` (waiting to restart with 1), by the container's name. */
 export function statusesOf(states: Readonly<Record<string, string>>): ContainerStatus[] {
   return Object.entries(states).map(([name, text]) => {
     const [state = "", code = "0"] = text.split(" ");
@@ -58,8 +58,8 @@ export function phaseTests(lab: Builder): void {
     for (const [states, facts, expected] of cases) {
       const given = `${JSON.stringify(states)}, ${JSON.stringify(facts)}`;
       t.expect(phaseOf(t, ["a", "b"], states, facts), {
-        en: `The phase of a pod with the regular containers a and b, given ${given}`,
-        zh: `Pod 有普通容器 a 和 b，条件为 ${given} 时的 phase`,
+        en: `getPhase is wrong for a pod with the regular containers a and b. The container states and pod settings are ${given}`,
+        zh: `Pod 有普通容器 a 和 b，容器状态和 Pod 设置为 ${given}。getPhase 的结果不正确`,
       }).toBe(expected);
     }
   };
@@ -80,8 +80,8 @@ export function phaseTests(lab: Builder): void {
           "both run": app({ app: "running", log: "running" }),
         },
         {
-          en: "The phase of a pod with the containers app and log",
-          zh: "有 app 和 log 两个容器的 Pod 的 phase",
+          en: "The pod has the containers app and log. It should be Pending until both have started",
+          zh: "Pod 有 app 和 log 两个容器。两者都启动之前，phase 应为 Pending",
         },
       ).toEqual({
         "nothing known": "Pending",
@@ -95,28 +95,28 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.crash",
     {
-      en: "CrashLoopBackOff is not a phase: such a pod is Running",
-      zh: "CrashLoopBackOff 不是 phase：这样的 Pod 处于 Running",
+      en: "A pod in CrashLoopBackOff has the phase Running",
+      zh: "处于 CrashLoopBackOff 的 Pod，phase 为 Running",
     },
     (t) => {
       t.expect(
         {
-          "waits after an end": phaseOf(t, ["app"], { app: "crashing 1" }),
-          "has just ended": phaseOf(t, ["app"], { app: "ended 1" }),
+          "waiting to restart": phaseOf(t, ["app"], { app: "crashing 1" }),
+          "has just exited": phaseOf(t, ["app"], { app: "ended 1" }),
         },
         {
-          en: "restartPolicy: Always, and the only container will be started again. The phase",
-          zh: "restartPolicy 为 Always，唯一的容器还会重启。此时的 phase",
+          en: "The only container has exited, but the restartPolicy is Always. It will be restarted, so the phase should be Running",
+          zh: "唯一的容器已退出，但 restartPolicy 为 Always。它还会重启，所以 phase 应为 Running",
         },
-      ).toEqual({ "waits after an end": "Running", "has just ended": "Running" });
+      ).toEqual({ "waiting to restart": "Running", "has just exited": "Running" });
     },
   );
 
   lab.test(
     "phase.end",
     {
-      en: "When nothing will be started again, the exit codes decide",
-      zh: "不会再启动任何容器时，由退出码决定",
+      en: "When no container will restart, the exit codes determine the phase",
+      zh: "没有容器会重启时，由退出码决定 phase",
     },
     (t) => {
       const ended = (policy: Policy, b: string, terminal = false) =>
@@ -131,8 +131,8 @@ export function phaseTests(lab: Builder): void {
           "Always, b failed, being deleted": ended("Always", "ended 1", true),
         },
         {
-          en: 'Both containers have exited, "a" with exit code 0. The phase, by restartPolicy',
-          zh: "两个容器都已结束，a 的退出码为 0。各种 restartPolicy 下的 phase",
+          en: 'The containers "a" and "b" have both exited, "a" with code 0. The pod should be Running if one of them will restart, and Succeeded or Failed otherwise',
+          zh: "容器 a 和 b 都已退出，a 的退出码为 0。如果还有容器会重启，phase 应为 Running，否则应为 Succeeded 或 Failed",
         },
       ).toEqual({
         "Never, both succeeded": "Succeeded",
@@ -148,8 +148,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.init",
     {
-      en: "Init containers keep a pod Pending, and can fail it",
-      zh: "init 容器没完成，Pod 就是 Pending；init 容器也能让 Pod 失败",
+      en: "An unfinished init container keeps the pod Pending, and a failed one can fail it",
+      zh: "Init 容器未完成时 Pod 为 Pending，Init 容器失败可能导致 Pod 失败",
     },
     (t) => {
       const init = [{ name: "migrate" }];
@@ -161,7 +161,10 @@ export function phaseTests(lab: Builder): void {
           "migrate failed, Never": on("Never", "ended 1"),
           "migrate failed, Always": on("Always", "ended 1"),
         },
-        { en: "The phase while app has not been started", zh: "app 还没启动时的 phase" },
+        {
+          en: "The init container migrate has not succeeded. The pod should be Pending, or Failed if migrate failed and will not restart",
+          zh: "Init 容器 migrate 尚未成功。phase 应为 Pending；如果 migrate 失败且不会重启，则应为 Failed",
+        },
       ).toEqual({
         "migrate runs": "Pending",
         "migrate failed, Never": "Failed",
@@ -173,8 +176,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.sidecar",
     {
-      en: "A running sidecar counts, its exit code does not",
-      zh: "sidecar 运行时算数，怎样结束则不算数",
+      en: "A running sidecar affects the phase, but its exit code does not",
+      zh: "运行中的 sidecar 会影响 phase，它的退出码则不会",
     },
     (t) => {
       const init = [sidecar("proxy")];
@@ -187,8 +190,8 @@ export function phaseTests(lab: Builder): void {
           "proxy failed, app has succeeded": on("ended 1", "ended 0"),
         },
         {
-          en: "The phase of a pod with the sidecar proxy, the container app and restartPolicy: Never",
-          zh: "Pod 有 sidecar proxy 和普通容器 app，restartPolicy 为 Never。此时的 phase",
+          en: "getPhase is wrong for a pod with the sidecar proxy, the container app and restartPolicy Never",
+          zh: "Pod 有 sidecar proxy 和普通容器 app，restartPolicy 为 Never。getPhase 的结果不正确",
         },
       ).toEqual({
         "proxy is starting, app is left from an earlier sandbox": "Pending",
@@ -201,8 +204,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.final",
     {
-      en: "Succeeded and Failed are final, and a reason stays as long as its phase",
-      zh: "Succeeded 和 Failed 不会再变；phase 不变，reason 就保留",
+      en: "Succeeded and Failed are final, and the reason is kept until the phase changes",
+      zh: "Succeeded 和 Failed 是终态，reason 保留到 phase 改变为止",
     },
     (t) => {
       type Published = ReturnType<typeof t.student.phase.nextPhase>;
@@ -219,8 +222,8 @@ export function phaseTests(lab: Builder): void {
           "from Running back to Pending": next("Pending", { phase: "Running", reason: "X" }, {}),
         },
         {
-          en: "What nextPhase makes of the phase that follows from the containers (Running, Running, Pending)",
-          zh: "由容器算出的 phase 分别是 Running、Running、Pending 时，nextPhase 的结果",
+          en: "nextPhase should never leave a terminal phase, and should drop the reason when the phase changes",
+          zh: "nextPhase 不应离开终态，且应在 phase 改变时丢弃 reason",
         },
       ).toEqual({
         "evicted before": "Failed, Evicted, low on memory",
@@ -233,8 +236,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.every-init",
     {
-      en: "Every plain init container has to stop, and any of them can fail the pod",
-      zh: "每个普通的 init 容器都要结束，任何一个都可能让 Pod 失败",
+      en: "Every non-sidecar init container must finish, and any of them can fail the pod",
+      zh: "每个常规 Init 容器都必须结束，任何一个失败都可能导致 Pod 失败",
     },
     (t) => {
       const init = [{ name: "fetch" }, { name: "migrate" }];
@@ -259,8 +262,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.every-sidecar",
     {
-      en: "A sidecar keeps the pod Pending only until the pod is initialized, or while it waits",
-      zh: "sidecar 只在等待时，或 Pod 初始化之前，才让 Pod 处于 Pending",
+      en: "A sidecar keeps the pod Pending only while it is waiting, or is still starting during initialization",
+      zh: "sidecar 只在 waiting 或初始化期间尚未启动完成时，才让 Pod 保持 Pending",
     },
     (t) => {
       const init = [sidecar("log"), sidecar("proxy")];
@@ -299,8 +302,8 @@ export function phaseTests(lab: Builder): void {
         ],
       );
       t.expect(phaseOf(t, [{ name: "app", restartPolicy: "Never" }], { app: "ended 1" }), {
-        en: "The only container has failed. Its own policy is Never, and the pod's is Always. The phase",
-        zh: "唯一的容器失败了，它自己的策略为 Never，Pod 的为 Always。此时的 phase",
+        en: "The only container has failed. Its own policy, Never, overrides the pod's Always, so the phase should be Failed",
+        zh: "唯一的容器已失败。它自己的策略 Never 优先于 Pod 的 Always，所以 phase 应为 Failed",
       }).toBe("Failed");
     },
   );
@@ -308,8 +311,8 @@ export function phaseTests(lab: Builder): void {
   lab.test(
     "phase.next",
     {
-      en: "nextPhase keeps a final phase, and a reason only with its phase",
-      zh: "nextPhase 保留最终的 phase；reason 只随它的 phase 保留",
+      en: "nextPhase keeps a terminal phase, and drops the reason when the phase changes",
+      zh: "nextPhase 保留终态，并在 phase 改变时丢弃 reason",
     },
     (t) => {
       const why = { reason: "Evicted", message: "low on memory" };
@@ -335,7 +338,7 @@ export function phaseTests(lab: Builder): void {
         const call = `nextPhase("${computed}", ${JSON.stringify(previous)}, ${JSON.stringify(api)})`;
         t.expect<unknown>(
           { phase, ...(reason && { reason }), ...(message && { message }) },
-          { en: `The result of ${call}`, zh: `${call} 的结果` },
+          { en: `${call} returned the wrong result`, zh: `${call} 的结果不正确` },
         ).toEqual(expected);
       }
     },

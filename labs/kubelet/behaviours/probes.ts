@@ -21,8 +21,8 @@ export function probeTests(lab: Builder): void {
           readiness: await first("readiness"),
         },
         {
-          en: "The container has just started, and its probes wait 5 s (initialDelaySeconds). The result of each type",
-          zh: "容器刚启动，探针要等 5 秒（initialDelaySeconds）。各类探针的结果",
+          en: "The container has just started, and initialDelaySeconds is 5. Each type of probe should have its initial result",
+          zh: "容器刚启动，initialDelaySeconds 为 5。各类探针都应是初始结果",
         },
       ).toEqual({ startup: "unknown", liveness: "success", readiness: "failure" });
     },
@@ -31,14 +31,14 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.thresholds",
     {
-      en: "A result changes only after enough equal answers in a row",
-      zh: "连续得到足够多次相同的回答，结果才会改变",
+      en: "A result changes only after enough consecutive successes or failures",
+      zh: "连续成功或失败达到阈值后，结果才改变",
     },
     async (t) => {
       const probing = new Probing(t, "readiness", { failureThreshold: 3, successThreshold: 2 });
       t.expect(await probing.see().answers("++--+---++"), {
-        en: "failureThreshold 3, successThreshold 2. The result after each of the answers ++--+---++ (+ success, - failure)",
-        zh: "failureThreshold 为 3，successThreshold 为 2。依次回答 ++--+---++（+ 成功，- 失败）时，每次之后的结果",
+        en: "failureThreshold is 3 and successThreshold is 2. The probe outcomes are ++--+---++ (+ is a success, - a failure). The stored result should change only when a threshold is reached. Result after each probe",
+        zh: "failureThreshold 为 3，successThreshold 为 2，探测依次返回 ++--+---++（+ 成功，- 失败）。保存的结果应只在达到阈值时改变。每次探测后的结果",
       }).toEqual("failure success success success success success success failure failure success");
     },
   );
@@ -46,7 +46,7 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.startup",
     {
-      en: "Until the container has started, only its startup probe runs; then only the others",
+      en: "Only the startup probe runs until the container has started, and only the other probes after that",
       zh: "容器启动完成之前只执行启动探针，之后只执行其他探针",
     },
     async (t) => {
@@ -58,8 +58,8 @@ export function probeTests(lab: Builder): void {
           if (probing.asked > 0) asked.push(`${started ? "started" : "starting"}: ${type}`);
         }
       t.expect(asked, {
-        en: "Which probes really ask the container",
-        zh: "真正去问容器的探针",
+        en: "While the container is starting, only the startup probe should run. After that, only liveness and readiness should. Probes that ran",
+        zh: "容器启动期间应只执行启动探针，之后应只执行存活探针和就绪探针。实际执行的探针",
       }).toEqual(["starting: startup", "started: liveness", "started: readiness"]);
     },
   );
@@ -67,7 +67,7 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.hold",
     {
-      en: "After a liveness failure the container is left alone until another one has taken its place",
+      en: "After a liveness failure, probing pauses until the container is replaced",
       zh: "存活探针失败之后不再探测，直到换成新的容器",
     },
     async (t) => {
@@ -77,8 +77,8 @@ export function probeTests(lab: Builder): void {
       t.expect(
         { old, replaced },
         {
-          en: "failureThreshold 2. Results after the answers +--++ of the first container, and after +-- of the one that replaces it",
-          zh: "failureThreshold 为 2。第一个容器依次回答 +--++，替换它的容器依次回答 +--，每次之后的结果",
+          en: "failureThreshold is 2. The probe outcomes are +--++ for the old container and +-- for its replacement (+ is a success, - a failure). A failure should stand until the container is replaced. Result after each probe",
+          zh: "failureThreshold 为 2。旧容器的探测依次返回 +--++，新容器依次返回 +--（+ 成功，- 失败）。failure 应保持到容器被替换为止。每次探测后的结果",
         },
       ).toEqual({
         old: "success success failure failure failure",
@@ -90,15 +90,15 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.run",
     {
-      en: "Failures of the container before do not count against the new one",
-      zh: "旧容器的失败次数，不算在新容器头上",
+      en: "The previous container's failures do not count against the new one",
+      zh: "旧容器的失败次数不计入新容器",
     },
     async (t) => {
       const probing = new Probing(t, "liveness", { failureThreshold: 3 }).see();
       await probing.answers("---");
       t.expect(await probing.see({ id: "c2" }).answers("---"), {
-        en: "failureThreshold 3. The first container has failed three times and was replaced. The results after --- of the new one",
-        zh: "failureThreshold 为 3。第一个容器失败三次后被替换。新容器依次回答 ---，每次之后的结果",
+        en: "failureThreshold is 3. The first container failed three probes and was replaced. The new container should also get three failed probes before its result changes. Result after each probe",
+        zh: "failureThreshold 为 3。第一个容器探测失败三次后被替换。新容器同样应失败三次，结果才改变。每次探测后的结果",
       }).toEqual("success success failure");
     },
   );
@@ -115,8 +115,8 @@ export function probeTests(lab: Builder): void {
       t.expect(
         { results, asked: probing.asked },
         {
-          en: "Results after the answers +---, and how often the container was asked. The status does not say yet that it has started",
-          zh: "依次回答 +--- 时的结果，以及问了容器几次。此时状态里还没有标明启动完成",
+          en: "The startup probe succeeds, and doProbe is called three more times before the status shows started. The container should be probed only once (asked), and the result should stay success",
+          zh: "启动探针成功后，状态中的 started 尚未更新，doProbe 又被调用了三次。容器应只被探测一次（asked），结果应保持 success",
         },
       ).toEqual({ results: "success success success success", asked: 1 });
     },
@@ -125,8 +125,8 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.ends",
     {
-      en: "A container that does not run has failed, and probing stops when no other will follow",
-      zh: "不在运行就算失败；最后一个容器结束后，探测也结束",
+      en: "A container that is not running fails its probe, and probing stops if it will not restart",
+      zh: "容器未运行时探测结果为失败；不会再重启时停止探测",
     },
     async (t) => {
       const after = (restartPolicy: "Always" | "Never", seen: Seen) =>
@@ -136,18 +136,18 @@ export function probeTests(lab: Builder): void {
       t.expect(
         {
           "waiting to be started": await after("Never", { state: "waiting" }),
-          "ended, Always": await after("Always", { state: "terminated" }),
-          "ended, Never": await after("Never", { state: "terminated" }),
+          "exited, Always": await after("Always", { state: "terminated" }),
+          "exited, Never": await after("Never", { state: "terminated" }),
           "the pod has succeeded": await after("Always", { phase: "Succeeded" }),
         },
         {
-          en: "The readiness result, and whether the worker stops (doProbe returns false), by the container's state and the pod's restartPolicy",
-          zh: "按容器状态和 Pod 的 restartPolicy，就绪探针的结果，以及探测是否结束（doProbe 返回 false）",
+          en: 'A container that is not running should fail its readiness probe. doProbe should return false (shown as "and ends") only if the container will never run again',
+          zh: "容器未运行时，就绪探针的结果应为 failure。只有容器不会再运行时，doProbe 才应返回 false（显示为“and ends”）",
         },
       ).toEqual({
         "waiting to be started": "failure",
-        "ended, Always": "failure",
-        "ended, Never": "failure, and ends",
+        "exited, Always": "failure",
+        "exited, Never": "failure, and ends",
         "the pod has succeeded": "none, and ends",
       });
     },
@@ -156,7 +156,7 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.deleted",
     {
-      en: "While a pod is being deleted, liveness no longer counts, but readiness still does",
+      en: "While a pod is being deleted, liveness probes stop but readiness probes continue",
       zh: "正在删除的 Pod 不再做存活检查，但就绪检查继续",
     },
     async (t) => {
@@ -166,8 +166,8 @@ export function probeTests(lab: Builder): void {
       t.expect(
         { liveness: await liveness.answers("-"), readiness: await readiness.answers("+-") },
         {
-          en: "The pod has a deletionTimestamp. Liveness after the answer -, readiness after +-",
-          zh: "Pod 带有 deletionTimestamp。存活探针回答 - 之后、就绪探针依次回答 +- 之后的结果",
+          en: 'The pod has a deletionTimestamp. The liveness worker should store success and return false (shown as "and ends"). The readiness worker should keep probing, and record a success and then a failure',
+          zh: "Pod 带有 deletionTimestamp。存活探针应保存 success 并返回 false（显示为“and ends”）。就绪探针应继续探测，先后记录一次成功和一次失败",
         },
       ).toEqual({ liveness: "success, and ends", readiness: "success failure" });
     },
@@ -213,8 +213,8 @@ export function probeTests(lab: Builder): void {
         started: undefined,
       });
       t.expect(await probing.answers("+"), {
-        en: "The startup result of a sidecar after one successful probe. Its status is in initContainerStatuses, and has no field started yet",
-        zh: "sidecar 探测成功一次之后，启动探针的结果。它的状态在 initContainerStatuses 里，还没有 started 字段",
+        en: "The sidecar's startup probe succeeded, so the result should be success. Note that its status is in initContainerStatuses, and has no started field yet",
+        zh: "sidecar 的启动探针探测成功，结果应为 success。注意它的状态在 initContainerStatuses 中，且还没有 started 字段",
       }).toBe("success");
     },
   );
@@ -232,8 +232,8 @@ export function probeTests(lab: Builder): void {
         initialDelaySeconds: 1,
       };
       t.expect(await new Probing(t, "readiness", absent).see().answers("++----+"), {
-        en: "A readiness probe has no thresholds, and an initial delay of one period. The result after each of the answers ++----+",
-        zh: "就绪探针没有设置阈值，初始延迟为一个周期。依次回答 ++----+ 时，每次之后的结果",
+        en: "The readiness probe sets no thresholds, so the defaults of 3 failures and 1 success should apply. The outcomes are ++----+ (+ is a success, - a failure), and the first falls within the initial delay. Result after each period",
+        zh: "就绪探针没有设置阈值，应使用默认值（失败 3 次、成功 1 次）。探测依次返回 ++----+（+ 成功，- 失败），其中第一次还在初始延迟内。每个周期后的结果",
       }).toBe("failure success success success failure failure success");
     },
   );
@@ -247,15 +247,15 @@ export function probeTests(lab: Builder): void {
     async (t) => {
       const probing = new Probing(t, "startup", { failureThreshold: 2 }).see({ started: false });
       t.expect(await probing.answers("--+"), {
-        en: "A startup probe has failureThreshold 2. The result after each of the answers --+. After a failure, the worker is on hold",
-        zh: "启动探针的 failureThreshold 为 2。依次回答 --+ 时，每次之后的结果。失败之后应当进入 onHold",
+        en: "A startup probe with failureThreshold 2 fails twice, and would then succeed. After the second failure the worker should be on hold, so the result stays failure. Result after each period",
+        zh: "启动探针的 failureThreshold 为 2，前两次探测失败，第三次本可成功。第二次失败后 worker 应进入 onHold，结果保持 failure。每个周期后的结果",
       }).toBe("unknown failure failure");
       t.expect(await probing.see({ id: "c2", started: false }).answers("-+"), {
-        en: "The container that failed its startup probe was replaced. The result after each of the new one's answers -+",
-        zh: "启动探针失败的容器已被替换。新容器依次回答 -+ 时，每次之后的结果",
+        en: "The container that failed its startup probe was replaced. The new one fails one probe and passes the next, so its result should go from unknown to success",
+        zh: "启动探针失败的容器已被替换。新容器第一次探测失败、第二次成功，结果应从 unknown 变为 success",
       }).toBe("unknown success");
       t.expect(probing.resultOf("c1"), {
-        en: "The old container's result should be removed. Call stop() before you remember the new id",
+        en: "The old container's result should be removed. Call stop() before you store the new id",
         zh: "旧容器的结果应当被清除。先调用 stop()，再记下新的 id",
       }).toBe("none");
     },
@@ -264,8 +264,8 @@ export function probeTests(lab: Builder): void {
   lab.test(
     "probes.order",
     {
-      en: "The checks in doProbe come in the given order",
-      zh: "doProbe 的各项判断要按给定的顺序进行",
+      en: "doProbe applies its rules in the right order of precedence",
+      zh: "doProbe 按正确的优先级应用各条规则",
     },
     async (t) => {
       const late = { initialDelaySeconds: 60 };
@@ -322,8 +322,8 @@ export function probeTests(lab: Builder): void {
         ],
       ] as const)
         t.expect(await probing.answers("+"), {
-          en: `${en}. The result after doProbe, with "and ends" if it returned false`,
-          zh: `${zh}。doProbe 之后的结果；“and ends”表示它返回了 false`,
+          en: `${en}. doProbe stored the wrong result or returned the wrong value ("and ends" means that it returned false)`,
+          zh: `${zh}。doProbe 保存的结果或返回值不正确（“and ends”表示返回了 false）`,
         }).toBe(expected);
     },
   );

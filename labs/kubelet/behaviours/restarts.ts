@@ -9,7 +9,7 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.policy",
     {
-      en: "The restart policy decides whether a container that has exited is started again",
+      en: "The restart policy decides whether an exited container is restarted",
       zh: "容器结束之后，由重启策略决定是否重启",
     },
     (t) => {
@@ -21,8 +21,8 @@ export function restartTests(lab: Builder): void {
           .map((code) => `${restartPolicy}: exit code ${code}`),
       );
       t.expect(restarted, {
-        en: "When restartsAfter says yes, for each policy of the pod and the exit codes 0 and 1",
-        zh: "Pod 的三种策略与退出码 0、1 的组合中，restartsAfter 回答“重启”的",
+        en: "restartsAfter was called with each restart policy and the exit codes 0 and 1. It should return true for exactly these combinations",
+        zh: "三种重启策略分别搭配退出码 0 和 1 调用 restartsAfter，应当只有以下组合返回 true",
       }).toEqual(["Always: exit code 0", "Always: exit code 1", "OnFailure: exit code 1"]);
     },
   );
@@ -30,7 +30,7 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.own",
     {
-      en: "A container's own policy comes before the pod's, and its rules before both",
+      en: "A container's own policy overrides the pod's, and its restart rules override both",
       zh: "容器自己的策略优先于 Pod 的策略，容器的规则又优先于两者",
     },
     (t) => {
@@ -48,8 +48,8 @@ export function restartTests(lab: Builder): void {
           "Never, but a rule for 42, exit code 1": restartsAfter(1, picky, pod),
         },
         {
-          en: "restartsAfter for containers with a policy of their own, in a pod with restartPolicy: Always",
-          zh: "Pod 的 restartPolicy 为 Always，容器另有自己的策略时，restartsAfter 的结果",
+          en: "The pod's restartPolicy is Always, but the container's is Never. restartsAfter should return true only if a restart rule matches the exit code",
+          zh: "Pod 的 restartPolicy 为 Always，容器自己的为 Never。只有退出码匹配重启规则时，restartsAfter 才应返回 true",
         },
       ).toEqual({
         "Never, exit code 1": false,
@@ -62,8 +62,8 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.states",
     {
-      en: "A container that never ran or got stuck is started whatever the policy; a running one is left alone",
-      zh: "从未运行或卡住的容器，无论什么策略都要启动；运行中的不动",
+      en: "A container that never ran or is in an unknown state is started under any policy",
+      zh: "从未运行过或状态未知的容器，在任何策略下都要启动",
     },
     (t) => {
       const pod = manifest(["app"], { restartPolicy: "Never" });
@@ -83,8 +83,8 @@ export function restartTests(lab: Builder): void {
           "never started, but the pod is being deleted": started("", true),
         },
         {
-          en: "shouldContainerBeRestarted in a pod with restartPolicy: Never, by the state of the newest container of that name",
-          zh: "restartPolicy 为 Never 的 Pod 里，按同名容器中最新一个的状态，shouldContainerBeRestarted 的结果",
+          en: "The restartPolicy is Never. shouldContainerBeRestarted should return true only if the container never ran or its state is unknown, and the pod is not being deleted",
+          zh: "restartPolicy 为 Never。只有容器从未运行过或状态未知，且 Pod 不在删除中，shouldContainerBeRestarted 才应返回 true",
         },
       ).toEqual({
         "never started": true,
@@ -100,7 +100,7 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.backoff",
     {
-      en: "A container that keeps exiting waits 10 s, 20 s, 40 s … counted from when it exited",
+      en: "A container that keeps exiting waits 10 s, 20 s, 40 s and so on after each exit",
       zh: "反复退出的容器依次等待 10 秒、20 秒、40 秒……从退出时算起",
     },
     async (t) => {
@@ -123,8 +123,8 @@ export function restartTests(lab: Builder): void {
         }
       }
       t.expect(delays, {
-        en: "A container exits 0.5 s after each start. What delay() says, asked once a second",
-        zh: "容器每次启动 0.5 秒后退出。每秒问一次，delay() 的结果",
+        en: "A container exits 0.5 s after each start, and delay() is called once a second. The first restart should be immediate, and the delay should then double with each restart",
+        zh: "容器每次启动 0.5 秒后退出，测试每秒调用一次 delay()。第一次重启应立即进行，之后每重启一次，等待时间翻倍",
       }).toEqual([
         "0 s: start",
         "1 s: start",
@@ -142,8 +142,8 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.calm",
     {
-      en: "After 10 minutes of running the delay starts over",
-      zh: "连续运行超过 10 分钟之后，等待时间重新从头算",
+      en: "The back-off resets after a container has run for 10 minutes",
+      zh: "容器运行超过 10 分钟后，退避重置",
     },
     async (t) => {
       const sim = t.sim();
@@ -162,8 +162,8 @@ export function restartTests(lab: Builder): void {
       t.expect(
         { early, late },
         {
-          en: "Delays in seconds after two quick crashes (early), then after 10 minutes and one second of running, and one more quick crash (late)",
-          zh: "两次很快退出后的等待秒数（early）；随后运行了 10 分零 1 秒才退出，再很快退出一次（late）",
+          en: "The container crashes twice in quick succession (early). It then runs for just over 10 minutes and crashes twice more (late). The long run should reset the back-off. Delays in seconds",
+          zh: "容器先连续崩溃两次（early），随后运行 10 分零 1 秒，又连续崩溃两次（late）。长时间运行后退避应重置。各次等待的秒数",
         },
       ).toEqual({ early: [10, 20], late: [0, 10] });
     },
@@ -172,8 +172,8 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.fallback",
     {
-      en: "Without a matching rule, the container's policy decides for any exit code",
-      zh: "没有匹配的规则时，任何退出码都由容器的策略决定",
+      en: "If no restart rule matches, the container's policy applies",
+      zh: "没有匹配的重启规则时，按容器的策略处理",
     },
     (t) => {
       const app: Container = {
@@ -184,8 +184,8 @@ export function restartTests(lab: Builder): void {
       const pod = manifest([app], { restartPolicy: "Never" });
       for (const code of [0, 2, 137, -1])
         t.expect(t.student.restarts.restartsAfter(code, app, pod), {
-          en: `restartsAfter(${code}) for a container with the policy OnFailure and a rule for 42, in a pod with the policy Never`,
-          zh: `容器的策略为 OnFailure，另有一条针对 42 的规则，Pod 的策略为 Never。restartsAfter(${code}) 的结果`,
+          en: `The container has the policy OnFailure and a rule for exit code 42, and the pod's policy is Never. For exit code ${code}, restartsAfter should follow OnFailure`,
+          zh: `容器的策略为 OnFailure，另有一条针对退出码 42 的规则，Pod 的策略为 Never。退出码为 ${code} 时，restartsAfter 应按 OnFailure 处理`,
         }).toBe(code !== 0);
     },
   );
@@ -193,8 +193,8 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.newest",
     {
-      en: "Only the newest container of that name counts, and a deleted pod starts nothing",
-      zh: "只看同名容器中最新的一个；正在删除的 Pod 什么都不启动",
+      en: "Only the newest container with a name counts, and nothing starts in a pod that is being deleted",
+      zh: "只看同名容器中最新的一个；正在删除的 Pod 不启动任何容器",
     },
     (t) => {
       const app: Container = { name: "app", restartPolicy: "OnFailure" };
@@ -213,12 +213,12 @@ export function restartTests(lab: Builder): void {
           containers: { "app-proxy": "exited 1", app: history },
         });
         t.expect(t.student.restarts.shouldContainerBeRestarted(app, pod, status), {
-          en: `shouldContainerBeRestarted for a container whose own policy is OnFailure. Its containers, newest first: ${history.replace("before", "in an earlier sandbox")}`,
-          zh: `容器自己的策略为 OnFailure，同名容器从新到旧依次是：${history.replace("before", "（在以前的沙箱里）")}。shouldContainerBeRestarted 的结果`,
+          en: `shouldContainerBeRestarted should look only at the newest container. The container's policy is OnFailure, and its history, newest first, is: ${history.replace("before", "in an earlier sandbox")}`,
+          zh: `shouldContainerBeRestarted 应只看最新的容器。容器的策略为 OnFailure，同名容器从新到旧依次是 ${history.replace("before", "（在以前的沙箱里）")}`,
         }).toBe(expected);
         t.expect(t.student.restarts.shouldContainerBeRestarted(app, deleted, status), {
-          en: `shouldContainerBeRestarted in a pod that has a deletionTimestamp, for a container that is: ${history}`,
-          zh: `Pod 带有 deletionTimestamp，容器状态为 ${history} 时，shouldContainerBeRestarted 的结果`,
+          en: `The pod has a deletionTimestamp, so shouldContainerBeRestarted should return false. The container's history is: ${history}`,
+          zh: `Pod 带有 deletionTimestamp，shouldContainerBeRestarted 应返回 false。容器状态为 ${history}`,
         }).toBe(false);
       }
     },
@@ -227,8 +227,8 @@ export function restartTests(lab: Builder): void {
   lab.test(
     "restarts.cap",
     {
-      en: "The delay grows up to 5 minutes, separately for each key",
-      zh: "等待时间最长 5 分钟，每个 key 各算各的",
+      en: "The delay is capped at 5 minutes, and is tracked separately for each key",
+      zh: "等待时间最长 5 分钟，每个 key 单独计算",
     },
     (t) => {
       const clock = new ManualClock();
@@ -242,12 +242,12 @@ export function restartTests(lab: Builder): void {
         if (delay > 0) backOff.delay("web/app", finishedAt);
       }
       t.expect(delays, {
-        en: "The delays in seconds for a container that exits right after each start, the first time at 0 ms",
-        zh: "容器每次一启动就退出，第一次在 0 ms。各次等待的秒数",
+        en: "A container exits right after each start, the first time at 0 ms. The delay should double until it reaches 300 s. Delays in seconds",
+        zh: "容器每次一启动就退出，第一次发生在 0 ms。等待时间应逐次翻倍，直到 300 秒。各次等待的秒数",
       }).toEqual([0, 10, 20, 40, 80, 160, 300, 300]);
       t.expect(backOff.delay("web/log", clock.now()), {
-        en: "The delay before the first restart of another container, while web/app is in back-off",
-        zh: "web/app 处于退避期间，另一个容器第一次重启前的等待时间",
+        en: "web/app is in back-off, but web/log has its own key. Its first restart should have no delay",
+        zh: "web/app 处于退避期，但 web/log 使用另一个 key，它的第一次重启不应等待",
       }).toBe(0);
     },
   );

@@ -20,8 +20,8 @@ export function sourceTests(lab: Builder): void {
   lab.test(
     "sources.changes",
     {
-      en: "Comparing whole lists shows what is new, gone or different",
-      zh: "从完整的列表里看出哪些是新的、没了的、变了的",
+      en: "PodConfig.set detects added, removed and changed pods",
+      zh: "PodConfig.set 能识别新增、移除和变更的 Pod",
     },
     (t) => {
       const config = new t.student.pod_sources.PodConfig("node-1");
@@ -29,17 +29,17 @@ export function sourceTests(lab: Builder): void {
       t.expect(
         {
           "a and b": inWords(config.set("api", [pod("a"), pod("b")])),
-          "the same again": inWords(config.set("api", [pod("a"), pod("b")])),
-          "a with another image, and c": inWords(config.set("api", [newer, pod("c")])),
+          "the same list again": inWords(config.set("api", [pod("a"), pod("b")])),
+          "a has a new image, b is gone, c is new": inWords(config.set("api", [newer, pod("c")])),
         },
         {
-          en: 'What PodConfig.set returns when the API server has first the pods "a" and "b", then the same ones, then a changed "a" and a new "c"',
-          zh: "API Server 先有 a、b，接着不变，再变成新的 a 和 c。PodConfig.set 每次的返回值",
+          en: "The API server sends three lists in a row. PodConfig.set should return only the differences from the previous list",
+          zh: "API Server 连续发来三份列表。PodConfig.set 应只返回与上一份列表的差异",
         },
       ).toEqual({
         "a and b": ["ADD a", "ADD b"],
-        "the same again": [],
-        "a with another image, and c": ["ADD c", "REMOVE b", "UPDATE a"],
+        "the same list again": [],
+        "a has a new image, b is gone, c is new": ["ADD c", "REMOVE b", "UPDATE a"],
       });
     },
   );
@@ -47,8 +47,8 @@ export function sourceTests(lab: Builder): void {
   lab.test(
     "sources.ends",
     {
-      en: "A pod that is being deleted is not gone yet, and a new status is not a new wish",
-      zh: "区分“要删除”与“已消失”，区分状态与期望",
+      en: "A graceful deletion produces DELETE, and a status change produces RECONCILE",
+      zh: "优雅删除产生 DELETE，status 变化产生 RECONCILE",
     },
     (t) => {
       const config = new t.student.pod_sources.PodConfig("node-1");
@@ -56,8 +56,8 @@ export function sourceTests(lab: Builder): void {
       const deleted = pod("a", { metadata: { deletionTimestamp: timestamp(0) } });
       const reported = pod("b", { status: { phase: "Running" } });
       t.expect(inWords(config.set("api", [deleted, reported])), {
-        en: 'The pod "a" now has a deletionTimestamp, "b" only another status. What PodConfig.set returns',
-        zh: "a 有了 deletionTimestamp，b 只是状态变了。PodConfig.set 的返回值",
+        en: 'The pod "a" now has a deletionTimestamp, and only the status of "b" has changed. PodConfig.set returned the wrong updates',
+        zh: "Pod a 新增了 deletionTimestamp，Pod b 只有 status 变了。PodConfig.set 返回的变更不正确",
       }).toEqual(["DELETE a", "RECONCILE b"]);
     },
   );
@@ -76,8 +76,8 @@ export function sourceTests(lab: Builder): void {
       t.expect(
         { files, empty, left: config.pods().map(({ metadata }) => metadata?.name) },
         {
-          en: 'The API server has the pod "a". A manifest etcd appears in the node\'s folder (files), then the folder is empty again (empty). What PodConfig.set returns each time, and the pods that are left. The name of a static pod ends with that of the node',
-          zh: "API Server 有 a。节点的目录里放入清单 etcd（files），随后目录清空（empty）。PodConfig.set 每次的返回值，以及剩下的 Pod（left）。静态 Pod 的名称以节点名结尾",
+          en: 'The API server has the pod "a". The file source sends the manifest etcd (files), and then an empty list (empty). Only the static pod should be added and removed, so "a" should remain (left). A static pod\'s name ends with the node\'s name',
+          zh: "API Server 上有 Pod a。文件来源先发来清单 etcd（files），再发来空列表（empty）。应只增删这个静态 Pod，a 保持不变（left）。静态 Pod 的名称以节点名结尾",
         },
       ).toEqual({ files: ["ADD etcd-node-1"], empty: ["REMOVE etcd-node-1"], left: ["a"] });
     },
@@ -101,8 +101,8 @@ export function sourceTests(lab: Builder): void {
       t.expect(
         { updates: inWords(updates), "to run": config.pods().map(({ metadata }) => metadata?.uid) },
         {
-          en: "The API server now has the mirror of the static pod etcd. What PodConfig.set returns, and the uids of the pods to run",
-          zh: "API Server 上出现了静态 Pod etcd 的镜像 Pod。PodConfig.set 的返回值，以及要运行的 Pod 的 uid",
+          en: "The API server sends the mirror pod of the static pod etcd. PodConfig.set should ignore it, and only the static pod should run",
+          zh: "API Server 发来静态 Pod etcd 的镜像 Pod。PodConfig.set 应忽略它，只运行静态 Pod 本身",
         },
       ).toEqual({ updates: [], "to run": [etcd?.metadata?.uid] });
     },
@@ -111,8 +111,8 @@ export function sourceTests(lab: Builder): void {
   lab.test(
     "sources.history",
     {
-      en: "Each list is compared with the one right before it",
-      zh: "每份列表都与紧挨着的上一份比较",
+      en: "Each list is compared with the previous one",
+      zh: "每份列表都与上一份比较",
     },
     (t) => {
       const config = new t.student.pod_sources.PodConfig("node-1");
@@ -167,15 +167,15 @@ export function sourceTests(lab: Builder): void {
         const sent = JSON.stringify(list);
         const updates = config.set("api", list);
         t.expect(inWords(updates), {
-          en: `In the API server's next list, ${en}. What PodConfig.set returns`,
-          zh: `API Server 的下一份列表里，${zh}。PodConfig.set 的返回值`,
+          en: `In the API server's next list, ${en}. PodConfig.set returned the wrong updates`,
+          zh: `API Server 的下一份列表里，${zh}。PodConfig.set 返回的变更不正确`,
         }).toEqual([...expected]);
         const latest = JSON.parse(sent) as Pod[];
         for (const { op, pod: updated } of updates)
           if (op !== "REMOVE")
             t.expect(latest, {
-              en: `The pod in a ${op} update should be one from the new list`,
-              zh: `${op} 里的 Pod 应当来自新的列表`,
+              en: `Each ${op} update should carry the pod from the new list`,
+              zh: `${op} 变更中的 Pod 应来自新列表`,
             }).toContain(updated);
         t.expect(config.pods().map(fingerprint).sort(), {
           en: `In the API server's next list, ${en}. pods() should have the uids, labels and phases of that list`,
@@ -188,8 +188,8 @@ export function sourceTests(lab: Builder): void {
   lab.test(
     "sources.static",
     {
-      en: "Manifests from files and from URLs are static pods, each of its own source",
-      zh: "来自文件和 URL 的清单都是静态 Pod，各属各的来源",
+      en: "Manifests from files and URLs become static pods, tracked separately for each source",
+      zh: "来自文件和 URL 的清单会成为静态 Pod，并按来源分别记录",
     },
     (t) => {
       const config = new t.student.pod_sources.PodConfig("node-1");
@@ -200,12 +200,12 @@ export function sourceTests(lab: Builder): void {
       ] as const) {
         const expected = t.student.static_pods.asStaticPod(manifest(name), source, "node-1");
         t.expect(config.set(source, [manifest(name)]), {
-          en: `What PodConfig.set returns for a new manifest without a uid from the source ${source}`,
-          zh: `来源 ${source} 给出一份没有 uid 的新清单时，PodConfig.set 的返回值`,
+          en: `The source ${source} sends a new manifest without a uid. PodConfig.set should return an ADD with the pod from asStaticPod`,
+          zh: `来源 ${source} 发来一份没有 uid 的新清单。PodConfig.set 应返回 ADD，其中的 Pod 由 asStaticPod 生成`,
         }).toEqual([{ op: "ADD", pod: expected }]);
         t.expect(inWords(config.set(source, [manifest(name)])), {
-          en: `What PodConfig.set returns when the source ${source} sends the same manifest again`,
-          zh: `来源 ${source} 再次给出同一份清单时，PodConfig.set 的返回值`,
+          en: `The source ${source} sends the same manifest again. PodConfig.set should return no updates`,
+          zh: `来源 ${source} 再次发来同一份清单，PodConfig.set 不应返回任何变更`,
         }).toEqual([]);
         t.expect(config.get(expected.metadata?.uid ?? ""), {
           en: `PodConfig.get should find the static pod from the source ${source} by its uid`,
@@ -225,8 +225,8 @@ export function sourceTests(lab: Builder): void {
             .sort(),
         },
         {
-          en: "With two static pods on the node, the API server sends a mirror pod and the pod a, and then only a. All updates, and the pods to run",
-          zh: "节点上已有两个静态 Pod。API Server 先给出一个镜像 Pod 和 a，然后只给出 a。所有的变化，以及要运行的 Pod",
+          en: 'The node has two static pods. The API server sends a mirror pod and the pod "a", and then only "a". The mirror pod should cause no update, and both static pods should remain',
+          zh: "节点上有两个静态 Pod。API Server 先发来一个镜像 Pod 和 Pod a，再只发来 a。镜像 Pod 不应产生任何变更，两个静态 Pod 都应保留",
         },
       ).toEqual({ updates: ["ADD a"], pods: ["a", "etcd-node-1", "proxy-node-1"] });
     },

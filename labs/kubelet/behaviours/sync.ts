@@ -10,15 +10,15 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.order",
     {
-      en: "Sandbox first, then for each container: its image, create, start",
-      zh: "先建沙箱，再对每个容器依次准备镜像、创建、启动",
+      en: "syncPod creates the sandbox, then pulls, creates and starts each container",
+      zh: "syncPod 先创建沙箱，再逐个拉取镜像、创建并启动容器",
     },
     async (t) => {
       const one = new OnePod(t);
       await one.pass(manifest([image("app", "web:1"), image("log", "slow:1")]));
       t.expect(one.calls, {
-        en: "The calls to the runtime for a new pod with the containers app and log",
-        zh: "为带有 app 和 log 的新 Pod，对运行时的各次调用",
+        en: "syncPod made the wrong runtime calls for a new pod with the containers app and log",
+        zh: "对于有 app 和 log 两个容器的新 Pod，syncPod 对运行时的调用不正确",
       }).toEqual([
         "runPodSandbox",
         "pullImage web:1",
@@ -34,8 +34,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.init",
     {
-      en: "Only what was decided is started",
-      zh: "没有决定要启动的，就不启动",
+      en: "syncPod starts only the containers listed in the actions",
+      zh: "syncPod 只启动动作中列出的容器",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -47,8 +47,8 @@ export function syncTests(lab: Builder): void {
       t.expect(
         { first, later: one.calls.filter((call) => call.startsWith("start")).slice(first.length) },
         {
-          en: "What is started in the first pass, and after the init container migrate has succeeded",
-          zh: "第一轮启动了什么；init 容器 migrate 成功之后又启动了什么",
+          en: "The first sync should start only the init container migrate. After it succeeds, the next sync should start only app",
+          zh: "第一次同步应只启动 Init 容器 migrate；它成功后，下一次同步应只启动 app",
         },
       ).toEqual({ first: ["startContainer migrate"], later: ["startContainer app"] });
     },
@@ -57,8 +57,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.count",
     {
-      en: "A restart makes a new container, which counts those before it",
-      zh: "重启就是创建新容器，并记下这是第几个",
+      en: "A restart creates a new container with the next attempt number",
+      zh: "重启会创建新容器，attempt 加一",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -70,8 +70,8 @@ export function syncTests(lab: Builder): void {
       t.expect(
         containers.map(({ restartCount, state }) => `number ${restartCount}: ${state}`),
         {
-          en: "The pod's containers after app has exited and a second pass. The number is metadata.attempt in the container's config; the runtime refuses to make two with the same one",
-          zh: "app 退出并再过一轮之后，Pod 里的容器。编号即容器配置里的 metadata.attempt，编号相同的容器运行时拒绝创建",
+          en: "The container app exited, and the pod was synced again. The new container should have number 1 (metadata.attempt in its config). The runtime rejects a duplicate number",
+          zh: "容器 app 退出后再次同步 Pod，新容器的编号（配置中的 metadata.attempt）应为 1。运行时会拒绝重复的编号",
         },
       ).toEqual(["number 1: running", "number 0: exited"]);
     },
@@ -80,8 +80,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.waits",
     {
-      en: "A container that keeps exiting is not started before its delay is over",
-      zh: "反复退出的容器，没到时间就不启动",
+      en: "A crashing container is not restarted until its back-off has passed",
+      zh: "反复退出的容器要等退避结束才重启",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -92,8 +92,8 @@ export function syncTests(lab: Builder): void {
         passes.push(await one.pass(pod));
       }
       t.expect(passes, {
-        en: "What syncPod returns at 0, 1, 2 and 12 s. The container exits half a second after each start",
-        zh: "第 0、1、2、12 秒时 syncPod 的返回值。容器每次启动半秒后退出",
+        en: "The container exits 0.5 s after each start, and syncPod runs at 0, 1, 2 and 12 s. Only the sync at 2 s should return CrashLoopBackOff",
+        zh: "容器每次启动 0.5 秒后退出，syncPod 分别在第 0、1、2、12 秒执行。只有第 2 秒的那次应返回 CrashLoopBackOff",
       }).toEqual([[], [], ["app: CrashLoopBackOff"], []]);
     },
   );
@@ -101,8 +101,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.others",
     {
-      en: "One image that cannot be pulled does not keep the other containers from starting",
-      zh: "一个镜像拉不下来，不影响其他容器启动",
+      en: "A failed image pull does not stop other containers from starting",
+      zh: "一个镜像拉取失败，不影响其他容器启动",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -110,8 +110,8 @@ export function syncTests(lab: Builder): void {
       t.expect(
         { errors, started: one.calls.filter((call) => call.startsWith("start")) },
         {
-          en: "No registry has the image of app. What syncPod returns, and what is started",
-          zh: "所有仓库都没有 app 的镜像。syncPod 的返回值，以及启动了什么",
+          en: "The image of app cannot be pulled. syncPod should return ErrImagePull for app, and still start log",
+          zh: "app 的镜像无法拉取。syncPod 应为 app 返回 ErrImagePull，并照常启动 log",
         },
       ).toEqual({ errors: ["app: ErrImagePull"], started: ["startContainer log"] });
     },
@@ -120,7 +120,7 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.replace",
     {
-      en: "A container is stopped before another one takes its place",
+      en: "A container is stopped before its replacement starts",
       zh: "先停掉旧容器，再启动新容器",
     },
     async (t) => {
@@ -129,8 +129,8 @@ export function syncTests(lab: Builder): void {
       one.calls.length = 0;
       await one.pass(manifest([image("app", "web:2")]));
       t.expect(one.calls, {
-        en: "The calls to the runtime when the manifest's image changes from web:1 to web:2",
-        zh: "清单里的镜像从 web:1 改成 web:2 时，对运行时的各次调用",
+        en: "The image changed from web:1 to web:2. syncPod should stop the old container before it pulls the image and starts the new one",
+        zh: "镜像从 web:1 改为 web:2。syncPod 应先停止旧容器，再拉取镜像并启动新容器",
       }).toEqual([
         "stopContainer app",
         "pullImage web:2",
@@ -143,8 +143,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.again",
     {
-      en: "When the sandbox is lost, the pod is stopped and comes back in a new one",
-      zh: "沙箱丢失时，Pod 先结束，再在新沙箱里重新运行",
+      en: "When the sandbox is lost, syncPod restarts the pod in a new one",
+      zh: "沙箱丢失后，syncPod 在新沙箱中重新运行 Pod",
     },
     async (t) => {
       const one = new OnePod(t);
@@ -162,8 +162,8 @@ export function syncTests(lab: Builder): void {
             containers[0]?.sandboxId === sandboxes[0]?.id ? containers[0]?.state : "in no sandbox",
         },
         {
-          en: "The pod's sandboxes by their attempt, and the newest container app",
-          zh: "Pod 的各个沙箱（按 attempt），以及最新的 app 容器",
+          en: "Sandbox 0 was stopped from outside the kubelet. After the next sync, app should be running in a new sandbox with attempt 1",
+          zh: "0 号沙箱被外部停止。下一次同步后，app 应运行在 attempt 为 1 的新沙箱中",
         },
       ).toEqual({ sandboxes: ["1: ready", "0: notReady"], app: "running" });
     },
@@ -173,7 +173,7 @@ export function syncTests(lab: Builder): void {
     "sync.kinds",
     {
       en: "Ephemeral containers start first, then init containers, then regular ones",
-      zh: "先启动临时容器，再启动 init 容器，最后是普通容器",
+      zh: "先启动临时容器，再启动 Init 容器，最后是普通容器",
     },
     async (t) => {
       const node = new ScriptedNode(t);
@@ -193,8 +193,8 @@ export function syncTests(lab: Builder): void {
       t.expect(
         node.begun.filter((call) => call.includes("startContainer")),
         {
-          en: "The actions name the container app, the init container proxy and the ephemeral container debug. When each was started, if every call to the runtime takes 1 s",
-          zh: "动作里要启动普通容器 app、init 容器 proxy 和临时容器 debug。运行时的每次调用需要 1 秒，各个容器启动的时间",
+          en: "The actions start the ephemeral container debug, the init container proxy and the container app. They should start one at a time, in that order. Each runtime call takes 1 s",
+          zh: "动作要求启动临时容器 debug、Init 容器 proxy 和普通容器 app，应按此顺序逐个启动。每次运行时调用耗时 1 秒",
         },
       ).toEqual([
         "1 s: startContainer new debug",
@@ -207,8 +207,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.any-failure",
     {
-      en: "Each step waits for the one before, and a failure of the runtime is not lost",
-      zh: "每一步都等上一步完成，运行时的错误不会丢失",
+      en: "syncPod awaits each step, and does not swallow runtime errors",
+      zh: "syncPod 等待每一步完成，且不吞掉运行时错误",
     },
     async (t) => {
       const containers = runtimeStatus(inSandbox({ app: "running" }));
@@ -246,12 +246,12 @@ export function syncTests(lab: Builder): void {
             (call) => `runtime.${call.split(" ")[2]}` === calls.failed,
           );
           t.expect(node.begun, {
-            en: "The calls of syncPod to a runtime in which each takes 1 s. After a call that fails, the steps that depend on it must not follow",
-            zh: "syncPod 对运行时的各次调用，每次需要 1 秒。某次调用失败之后，依赖它的步骤不能继续",
+            en: "Each runtime call takes 1 s. syncPod should make one call at a time, and skip the steps that depend on a failed call",
+            zh: "每次运行时调用耗时 1 秒。syncPod 应逐个调用；某次调用失败后，不应继续执行依赖它的步骤",
           }).toEqual(expected.slice(0, failedAt < 0 ? undefined : failedAt + 1));
           t.expect(reported ? "fails" : ended, {
-            en: "syncPod should wait for all its calls, and must not hide a failure: the kubelet would never try again",
-            zh: "syncPod 应当等待所有调用完成，并且不能隐瞒失败，否则 kubelet 不会重试",
+            en: "syncPod should await all its calls and report any failure. Otherwise the kubelet never retries",
+            zh: "syncPod 应等待所有调用完成，并报告失败，否则 kubelet 不会重试",
           }).toBe(calls.failed ? "fails" : "succeeds");
         });
     },
@@ -261,7 +261,7 @@ export function syncTests(lab: Builder): void {
     "sync.own-back-off",
     {
       en: "Each container of each pod has its own back-off",
-      zh: "每个 Pod 的每个容器各有各的退避",
+      zh: "每个 Pod 的每个容器单独计算退避",
     },
     async (t) => {
       const node = new ScriptedNode(t);
@@ -287,12 +287,12 @@ export function syncTests(lab: Builder): void {
       const pod = manifest(["app", "log"]);
       await restart(pod, 0);
       t.expect(await restart(pod, 1), {
-        en: "app has been restarted once, and now log crashes for the first time, with the same image. The errors from syncPod",
-        zh: "app 已重启过一次，现在使用同一镜像的 log 第一次崩溃。syncPod 返回的错误",
+        en: "app has been restarted once, and now log, which has the same image, crashes for the first time. log should restart without a back-off error",
+        zh: "app 已重启过一次，现在使用同一镜像的 log 第一次崩溃。log 应立即重启，不应返回退避错误",
       }).toEqual([]);
       t.expect(await restart(manifest(["app", "log"], {}, { uid: "another" }), 0), {
-        en: "The pod was replaced by one with the same name and another uid, whose app crashes for the first time. The errors from syncPod",
-        zh: "Pod 被另一个同名但 uid 不同的 Pod 取代，新 Pod 的 app 第一次崩溃。syncPod 返回的错误",
+        en: "A new pod has the same name but a different uid, and its app crashes for the first time. It should not inherit the old pod's back-off",
+        zh: "新 Pod 与旧 Pod 同名但 uid 不同，它的 app 第一次崩溃。它不应继承旧 Pod 的退避",
       }).toEqual([]);
     },
   );
@@ -300,8 +300,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.history",
     {
-      en: "The back-off counts from the newest exit, and the attempt from the newest container",
-      zh: "退避从最近一次退出算起，attempt 从最新的容器算起",
+      en: "The back-off uses the latest exit time, and the attempt number follows the newest container",
+      zh: "退避从最近一次退出算起，attempt 在最新容器的基础上递增",
     },
     async (t) => {
       const node = new ScriptedNode(t);
@@ -334,12 +334,12 @@ export function syncTests(lab: Builder): void {
         ),
       );
       t.expect(asked, {
-        en: "In an earlier sandbox, app exited at 600 ms and at 700 ms, and was then created but never started. The finishedAt that backOff.delay got",
-        zh: "在以前的沙箱里，app 先后于 600 ms 和 700 ms 退出，之后又创建了一个但从未启动。传给 backOff.delay 的 finishedAt",
+        en: "In an earlier sandbox, app exited at 600 ms and at 700 ms. A third container was created but never started. backOff.delay should get the latest exit time as finishedAt",
+        zh: "在以前的沙箱里，app 先后于 600 ms 和 700 ms 退出，之后又创建了一个容器但从未启动。传给 backOff.delay 的 finishedAt 应是最近一次退出的时间",
       }).toEqual([700]);
       t.expect(node.begun[0], {
-        en: "The runtime has three containers named app, and the newest has restartCount 7. The first call to the runtime",
-        zh: "运行时里有三个名为 app 的容器，最新的 restartCount 为 7。对运行时的第一次调用",
+        en: "The runtime has three containers named app, and the newest has restartCount 7. The new container should be created with attempt 8",
+        zh: "运行时里有三个名为 app 的容器，最新的 restartCount 为 7。新容器的 attempt 应为 8",
       }).toBe("0 s: createContainer app, attempt 8, in sandbox-0");
     },
   );
@@ -347,8 +347,8 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.all-errors",
     {
-      en: "Every container that cannot start has its own error, and the back-off comes before the pull",
-      zh: "每个不能启动的容器各有自己的错误，先看退避再拉镜像",
+      en: "Each container gets its own start error, and the back-off is checked before the pull",
+      zh: "每个容器分别记录启动错误，且先检查退避再拉取镜像",
     },
     async (t) => {
       const node = new ScriptedNode(t);
@@ -362,11 +362,11 @@ export function syncTests(lab: Builder): void {
         t.student.sync_pod.syncPod(pod, status, actions, node.services),
       );
       t.expect(Object.fromEntries([...errors].map(([name, { reason }]) => [name, reason])), {
-        en: "The images of proxy, app and log cannot be pulled, and app is also in back-off. The errors from syncPod",
-        zh: "proxy、app 和 log 的镜像都拉不下来，app 还处于退避期间。syncPod 返回的错误",
+        en: "The images of proxy, app and log cannot be pulled, and app is also in back-off. syncPod should return an error for each, with CrashLoopBackOff for app",
+        zh: "proxy、app 和 log 的镜像都无法拉取，app 还处于退避期。syncPod 应为三者各返回一个错误，其中 app 的是 CrashLoopBackOff",
       }).toEqual({ proxy: "ErrImagePull", app: "CrashLoopBackOff", log: "ErrImagePull" });
       t.expect(errors.get("app")?.message, {
-        en: "The message for app should name the delay that backOff.delay returned",
+        en: "The error message for app should include the delay that backOff.delay returned",
         zh: "app 的错误信息里应当写明 backOff.delay 返回的等待时间",
       }).toContain("back-off 40s");
     },

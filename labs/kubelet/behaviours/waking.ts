@@ -48,8 +48,8 @@ export function wakingTests(lab: Builder): void {
   lab.test(
     "loop.transitions",
     {
-      en: "Every change of state has its event, with the pod and the id",
-      zh: "每种状态变化都有对应的事件，并带上 Pod 和 id",
+      en: "Every state change produces an event with the pod's uid and the container's id",
+      zh: "每种状态变化都会产生事件，并带上 Pod 的 uid 和容器 ID",
     },
     async (t) => {
       let listed: Record<string, CRIContainerState | undefined> | undefined = {};
@@ -92,8 +92,8 @@ export function wakingTests(lab: Builder): void {
           t.expect(
             events.filter((event) => event.id === id).map(({ type, pod }) => `${type} in ${pod}`),
             {
-              en: `The events for the container ${id} of the pod pod-${id}, which goes from ${before ?? "absent"} to ${now ?? "absent"}. One list fails in between, and one more follows`,
-              zh: `Pod pod-${id} 的容器 ${id} 从 ${before ?? "不存在"} 变为 ${now ?? "不存在"} 时的事件。中间有一次列举失败，之后又列举了一次`,
+              en: `The container ${id} in pod-${id} changes from ${before ?? "absent"} to ${now ?? "absent"}, and relist returned the wrong events. The test also makes one listing fail before the change, and lists again after it. Neither should add events`,
+              zh: `pod-${id} 的容器 ${id} 从 ${before ?? "不存在"} 变为 ${now ?? "不存在"}，relist 返回的事件不正确。测试还在变化前让列举失败一次，在变化后多列举一次，这两次都不应产生事件`,
             },
           ).toEqual(expected.map((type) => `${type} in pod-${id}`));
       }
@@ -110,8 +110,8 @@ export function wakingTests(lab: Builder): void {
       const status = { conditions: [{ type: "lb", status: "True" as const }] };
       kubelet.update("api", [podOf("plain"), gated, podOf("web"), podOf("old")]);
       t.expect(await synced(1_000), {
-        en: "The pods that were synced after an update with four new pods. run() has not been started",
-        zh: "update 给出四个新 Pod 之后，同步过的 Pod。此时没有调用 run()",
+        en: "update was called with four new pods, without run(). All four should be synced immediately",
+        zh: "未调用 run()，直接向 update 传入四个新 Pod。四个 Pod 都应立即同步",
       }).toEqual(["gated at 0 s", "old at 0 s", "plain at 0 s", "web at 0 s"]);
       kubelet.update("api", [
         { ...podOf("plain"), status },
@@ -125,12 +125,12 @@ export function wakingTests(lab: Builder): void {
           zh: "带就绪门控的 Pod gated 状态变了，web 的镜像变了。两者都应当同步",
         }).toContain(`${name} at 1 s`);
       t.expect((await one.look(podOf("old"))).sandboxes.length, {
-        en: "The sandboxes of the pod old, which was missing from the second update. It should have been removed",
-        zh: "Pod old 不在第二次 update 里，应当已被删除。它还剩下的沙箱数",
+        en: 'The pod "old" was missing from the second update, so its sandbox should have been removed. Sandboxes remaining',
+        zh: "Pod old 不在第二次 update 中，它的沙箱应已被删除。剩余的沙箱数",
       }).toBe(0);
       t.expect(probes.resultsOf(podOf("old")) === results, {
-        en: "Whether the probe manager still knows the removed pod old. #remove should call probes.remove",
-        zh: "探针管理器是否还记得已删除的 Pod old。#remove 应当调用 probes.remove",
+        en: 'The probe manager still tracks the removed pod "old". #remove should call probes.remove',
+        zh: "探针管理器仍保留着已删除的 Pod old。#remove 应调用 probes.remove",
       }).toBe(false);
     },
   );
@@ -138,8 +138,8 @@ export function wakingTests(lab: Builder): void {
   lab.test(
     "loop.period",
     {
-      en: "run wakes the pods of all events within a second",
-      zh: "run 在一秒之内唤醒所有事件涉及的 Pod",
+      en: "run wakes a pod within a second of an event",
+      zh: "事件发生后，run 在一秒内唤醒对应的 Pod",
     },
     async (t) => {
       const { kubelet, synced, run } = bareKubelet(t);
@@ -148,8 +148,8 @@ export function wakingTests(lab: Builder): void {
       kubelet.update("api", [podOf("a", "job:1"), podOf("b", "job:1"), podOf("web")]);
       await synced(2_900);
       t.expect(await synced(1_000), {
-        en: "run() began at 0 s, and the containers of the pods a and b exit at 3.5 s. The pod web keeps running. The pods that were synced between 3.4 s and 4.4 s",
-        zh: "run() 从 0 秒开始，Pod a 和 b 的容器在 3.5 秒时退出，Pod web 一直运行。3.4 秒到 4.4 秒之间同步过的 Pod",
+        en: 'run() starts at 0 s. The containers of the pods "a" and "b" exit at 3.5 s, and "web" keeps running. The relist at 4 s should sync only "a" and "b"',
+        zh: "run() 从第 0 秒开始。Pod a 和 b 的容器在 3.5 秒时退出，Pod web 一直运行。第 4 秒的 relist 应只触发 a 和 b 的同步",
       }).toEqual(["a at 4 s", "b at 4 s"]);
     },
   );
@@ -157,7 +157,7 @@ export function wakingTests(lab: Builder): void {
   lab.test(
     "loop.retry-period",
     {
-      en: "A pod is woken again every 10 s, as long as a container cannot start",
+      en: "A pod is synced every 10 s while one of its containers cannot start",
       zh: "只要还有容器不能启动，就每 10 秒再唤醒一次 Pod",
     },
     async (t) => {
@@ -165,8 +165,8 @@ export function wakingTests(lab: Builder): void {
       kubelet.update("api", [podOf("a", "missing:1"), podOf("b", "missing:1"), podOf("web")]);
       await synced(1);
       t.expect(await synced(25_000), {
-        en: "The images of the pods a and b cannot be pulled, and web runs. The pods that were synced again in the next 25 s",
-        zh: "Pod a 和 b 的镜像拉不下来，web 正常运行。之后 25 秒内再次同步过的 Pod",
+        en: 'The images of the pods "a" and "b" cannot be pulled, and "web" is running. Over the next 25 s, only "a" and "b" should be synced again, every 10 s',
+        zh: "Pod a 和 b 的镜像无法拉取，web 正常运行。之后的 25 秒内，应只有 a 和 b 每 10 秒重新同步一次",
       }).toEqual(["a at 10 s", "a at 20 s", "b at 10 s", "b at 20 s"]);
     },
   );
@@ -174,8 +174,8 @@ export function wakingTests(lab: Builder): void {
   lab.test(
     "loop.all-sources",
     {
-      en: "Unwanted pods are removed only when every source has reported",
-      zh: "所有来源都上报之后，才删除不需要的 Pod",
+      en: "Orphaned pods are removed only after every source has reported",
+      zh: "所有来源都上报过之后，才清理遗留的 Pod",
     },
     async (t) => {
       const { one, kubelet, synced, run } = bareKubelet(t, ["api", "file"]);
@@ -187,14 +187,14 @@ export function wakingTests(lab: Builder): void {
       kubelet.update("file", []);
       await synced(2_500);
       t.expect(await left(), {
-        en: "Two pods are left from before the kubelet started. Only the source file has reported, twice. The pods that still run",
-        zh: "kubelet 启动之前就有两个 Pod 在运行。只有来源 file 上报过，共两次。还在运行的 Pod 数",
+        en: "Two pods were already running when the kubelet started. Only the file source has reported (twice), so both should keep running. Pods running",
+        zh: "kubelet 启动前已有两个 Pod 在运行。目前只有 file 来源上报过（两次），所以两者都应继续运行。运行中的 Pod 数",
       }).toBe(2);
       kubelet.update("api", []);
       await synced(1_000);
       t.expect(await left(), {
-        en: "Now the source api has reported too, with an empty list. The pods that still run a second later",
-        zh: "来源 api 也上报了，列表为空。一秒之后还在运行的 Pod 数",
+        en: "The api source has now reported an empty list too, so both pods should stop within a second. Pods running",
+        zh: "api 来源也上报了空列表，所以两个 Pod 都应在一秒内停止。运行中的 Pod 数",
       }).toBe(0);
     },
   );

@@ -4,7 +4,7 @@ import type { Probes } from "./probe_results";
 import { restartPolicyOf, shouldContainerBeRestarted } from "./restarts";
 import { newestContainer, type RuntimeContainer, type RuntimeStatus } from "./runtime_status";
 
-/** Why a running container is stopped. */
+/** The reason for stopping a container. */
 export type KillReason = "changed" | "liveness" | "startup" | "unknown";
 
 export interface ContainerToKill {
@@ -12,12 +12,15 @@ export interface ContainerToKill {
   readonly reason: KillReason;
 }
 
-/** What the kubelet does next with a pod. Containers to start are given by their index in the pod's lists. */
+/**
+ * The actions that the kubelet should take for a pod. Containers to start are identified by their
+ * index in the pod's spec.
+ */
 export interface PodActions {
-  /** Stop everything, the sandbox too. */
+  /** Stop all containers and the sandbox. */
   readonly killPod: boolean;
   readonly createSandbox: boolean;
-  /** The newest sandbox there is; "" if there is none. */
+  /** The id of the newest sandbox, or "" if there is none. */
   readonly sandboxId: string;
   /** The number of the sandbox that the pod is to have: one more than the newest if that has to be replaced. */
   readonly attempt: number;
@@ -32,7 +35,7 @@ export interface SandboxChange {
   readonly changed: boolean;
   readonly attempt: number;
   readonly sandboxId: string;
-  /** In words; "" if the sandbox is fine. */
+  /** A human-readable reason, or "" if the sandbox is usable. */
   readonly reason: string;
 }
 

@@ -3,7 +3,7 @@ import { podSandboxChanged } from "./actions";
 import { isSidecar } from "./init_containers";
 import type { RuntimeStatus } from "./runtime_status";
 
-/** Statuses of init and regular containers together; undefined if nothing is known of them yet. */
+/** The statuses of both init and regular containers, or undefined if they are not known yet. */
 export type KnownStatuses = readonly ContainerStatus[] | undefined;
 
 /** Stage 6. Every container that is to run is ready (pkg/kubelet/status/generate.go, for all of this file). */
@@ -26,7 +26,9 @@ export function containersReadyCondition(
   return message === "" ? isTrue(type) : isFalse(type, "ContainersNotReady", message);
 }
 
-/** Stage 6. Services send traffic to the pod: its containers are ready, and so is everything else that was asked for. */
+/**
+ * Stage 6. Returns the `Ready` condition, which decides whether Services send traffic to the pod.
+ */
 export function readyCondition(
   pod: Pod,
   statuses: KnownStatuses,
@@ -49,7 +51,7 @@ export function readyCondition(
     : isFalse(type, "ReadinessGatesNotReady", problems.join(", "));
 }
 
-/** Stage 6. All init containers have done their part. */
+/** Stage 6. Returns the `Initialized` condition: whether initialization is complete. */
 export function initializedCondition(
   pod: Pod,
   statuses: KnownStatuses,

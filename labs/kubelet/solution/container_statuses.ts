@@ -6,11 +6,15 @@ import { newestContainer, type RuntimeContainer, type RuntimeStatus } from "./ru
 import { timestamp } from "./timestamp";
 
 /**
- * How the statuses of containers follow from what the runtime reports, in the API's words (pkg/kubelet/kubelet_pods.go,
- * convertToAPIContainerStatuses). Given: it is bookkeeping, most of it for containers that the runtime has forgotten.
+ * Converts the runtime's container states to the API's container statuses
+ * (pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses). Given. Most of this file handles
+ * containers that the runtime has already removed.
  */
 
-/** Why a container could not be started the last time, by its name: `CrashLoopBackOff`, `ErrImagePull` … */
+/**
+ * The most recent start error of each container, keyed by container name, such as
+ * `CrashLoopBackOff` or `ErrImagePull`.
+ */
 export type StartErrors = ReadonlyMap<
   string,
   { readonly reason: string; readonly message: string }
@@ -20,7 +24,7 @@ export interface ContainerStatusesInput {
   readonly pod: Pod;
   readonly list: "initContainers" | "containers" | "ephemeralContainers";
   readonly runtime: RuntimeStatus;
-  /** What was published last. */
+  /** The previously reported statuses. */
   readonly previous: readonly ContainerStatus[];
   readonly startErrors?: StartErrors;
 }
@@ -65,7 +69,10 @@ function reported(
   };
 }
 
-/** The runtime counts the containers that it remembers; the count that was published never goes back. */
+/**
+ * The runtime's count can drop when it removes old containers, but the reported count must never
+ * decrease.
+ */
 function restartCountOf(
   { state, restartCount }: RuntimeContainer,
   before: ContainerStatus | undefined,
@@ -77,7 +84,7 @@ function restartCountOf(
   return lost || replaced ? published + 1 : Math.max(published, restartCount);
 }
 
-/** Nothing is left of it in the runtime, or it was never there. */
+/** Returns the status of a container that the runtime has removed or never created. */
 function forgotten(
   container: Container,
   before: ContainerStatus | undefined,
@@ -112,7 +119,7 @@ function waiting(
   };
 }
 
-/** A container that is to be started and cannot be is waiting, and says why. */
+/** Reports a container that failed to start as waiting, with the error as the reason. */
 function withStartError(
   container: Container,
   status: ContainerStatus,
@@ -172,7 +179,10 @@ function hasRegularContainer({ spec }: Pod, runtime: RuntimeStatus): boolean {
   });
 }
 
-/** Fills in `started` and `ready` by the probes' verdicts (pkg/kubelet/prober/prober_manager.go, UpdatePodStatus). */
+/**
+ * Sets `started` and `ready` from the probe results (pkg/kubelet/prober/prober_manager.go,
+ * UpdatePodStatus).
+ */
 export function withProbeResults(
   pod: Pod,
   status: ContainerStatus,

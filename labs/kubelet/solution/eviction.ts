@@ -1,7 +1,7 @@
 import { newQuantity, podRequests, type Pod, type Quantity } from "@reconcile/api";
 import { quantityOf, signals, type Signal, type Threshold } from "./thresholds";
 
-/** How much of something the node has left. */
+/** A measurement of one resource on the node. */
 export interface Observation {
   readonly available: Quantity;
   readonly capacity: Quantity;
@@ -11,7 +11,10 @@ export interface Observation {
 
 export type Observations = Readonly<Partial<Record<Signal, Observation>>>;
 
-/** A pod with what it uses, by resource: `memory`, `ephemeral-storage`, `inodes`, `pids`. Without `usage` nothing is known of it. */
+/**
+ * A pod and its usage of each resource: `memory`, `ephemeral-storage`, `inodes` and `pids`. `usage`
+ * is absent if there are no statistics for the pod.
+ */
 export interface PodUsage {
   readonly pod: Pod;
   readonly usage?: Readonly<Record<string, Quantity>>;
@@ -34,8 +37,8 @@ export function thresholdsMet(
 }
 
 /**
- * Stage 11. Those that have been met for as long as their grace period.
- * @param observedAt since when each of them has been met, in ms
+ * Stage 11. Returns the thresholds that have been met for at least their grace period.
+ * @param observedAt the time at which each threshold was first met, in ms
  */
 export function thresholdsMetGracePeriod(
   observedAt: ReadonlyMap<Threshold, number>,
@@ -46,7 +49,7 @@ export function thresholdsMetGracePeriod(
     .map(([threshold]) => threshold);
 }
 
-/** Stage 11. The pods in the order in which they would have to go. */
+/** Stage 11. Returns the pods in eviction order. */
 export function rankPods(signal: Signal, pods: readonly PodUsage[]): PodUsage[] {
   const { resource } = signals[signal];
   return pods

@@ -9,12 +9,13 @@ import {
 } from "./eviction";
 import { signals, type PressureCondition, type Signal, type Threshold } from "./thresholds";
 
-/** How long a condition of the node stays after it was last observed, in ms. */
+/** How long a node condition stays set after it was last observed, in ms. */
 export const pressureTransitionPeriod = 300_000;
 
 /**
- * What the kubelet does every 10 seconds for a node that runs short of something (pkg/kubelet/eviction/eviction_manager.go). Given: it calls
- * your functions. What upstream tries first, removing images and dead containers, is left out.
+ * Checks the node for resource pressure every 10 seconds
+ * (pkg/kubelet/eviction/eviction_manager.go). Given. It calls your functions. The real kubelet
+ * first tries to remove unused images and dead containers, which this lab omits.
  */
 export class EvictionManager {
   /** Conditions stay for a while after they were last observed, so that they do not flap. */
@@ -31,13 +32,16 @@ export class EvictionManager {
     this.#transitionPeriod = transitionPeriod;
   }
 
-  /** The pod that has to go now, and what the node is short of; undefined if none has to. At most one at a time. */
+  /**
+   * Returns the one pod to evict now and the signal that caused it, or undefined if no eviction is
+   * needed.
+   */
   synchronize(
     observations: Observations,
     pods: readonly PodUsage[],
     now: number,
   ): { readonly pod: Pod; readonly signal: Signal } | undefined {
-    // What was met stays so until the minimum reclaim is free as well.
+    // A threshold stays met until `minReclaim` has also been freed.
     const unresolved = thresholdsMet([...this.#observedAt.keys()], observations, true);
     const met = new Set([...thresholdsMet(this.#thresholds, observations), ...unresolved]);
     this.#observedAt = firstObservedAt([...met], this.#observedAt, now);
@@ -59,7 +63,7 @@ export class EvictionManager {
   }
 }
 
-/** Since when each threshold has been met. */
+/** Returns the time at which each threshold was first met. */
 export function firstObservedAt(
   met: readonly Threshold[],
   last: ReadonlyMap<Threshold, number>,
@@ -68,7 +72,10 @@ export function firstObservedAt(
   return new Map(met.map((threshold) => [threshold, last.get(threshold) ?? now]));
 }
 
-/** An old measurement must not cost a second pod. */
+/**
+ * Whether the observation is newer than the last one. A stale observation must not evict a second
+ * pod.
+ */
 export function isNews(observed: Observation | undefined, last: Observation | undefined): boolean {
   if (observed === undefined) return false;
   return last?.time === undefined || observed.time === undefined || observed.time > last.time;
@@ -94,7 +101,10 @@ export function conditionsObservedSince(
   return [...observedAt].filter(([, at]) => now - at < period).map(([condition]) => condition);
 }
 
-/** Memory first, since without it the kernel starts to kill processes; what the kubelet cannot reclaim comes last. */
+/**
+ * Sorts memory signals first, because the kernel kills processes when memory runs out. Signals with
+ * no resource to reclaim come last.
+ */
 export function byImportance<S extends string>(met: readonly S[]): S[] {
   const placeOf = (signal: string) => {
     const resource = factsOf(signal)?.resource;
@@ -103,7 +113,7 @@ export function byImportance<S extends string>(met: readonly S[]): S[] {
   return [...met].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** The resource of the first signal that is about one. */
+/** Returns the resource of the first signal that has a reclaimable resource. */
 export function reclaimable(met: readonly string[]): string | undefined {
   return met.map((signal) => factsOf(signal)?.resource).find((resource) => resource !== undefined);
 }
@@ -112,13 +122,15 @@ function factsOf(signal: string) {
   return Object.hasOwn(signals, signal) ? signals[signal as Signal] : undefined;
 }
 
-/** What one container uses. */
+/** The resource usage of one container. */
 export interface ContainerUsage {
   readonly name: string;
   readonly usage: Quantity;
 }
 
-/** What the evicted pod's status says, and which containers used more than they had asked for. */
+/**
+ * Returns the status message for an evicted pod, and the containers that exceeded their requests.
+ */
 export function evictionMessage(
   resource: string,
   { spec }: Pod,

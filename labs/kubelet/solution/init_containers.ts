@@ -5,9 +5,9 @@ import { restartPolicyOf, shouldContainerBeRestarted } from "./restarts";
 import { currentContainer, type RuntimeContainer, type RuntimeStatus } from "./runtime_status";
 
 export interface InitActions {
-  /** The pod's containers may be started. */
+  /** True if the pod's regular containers may start. */
   readonly initialized: boolean;
-  /** An init container has failed for good, so the pod has. */
+  /** True if an init container has failed and will not be restarted, which fails the pod. */
   readonly failed: boolean;
   /** Indexes into the pod's `initContainers`, in ascending order. */
   readonly toStart: readonly number[];
@@ -24,7 +24,7 @@ interface Step {
   readonly kill?: KillReason;
 }
 
-/** An init container that runs on beside the pod's containers. */
+/** Whether an init container is a sidecar, which keeps running alongside the regular containers. */
 export function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === "Always";
 }

@@ -24,7 +24,7 @@ export interface KubeletParts {
   readonly probes: ProbeManager;
 }
 
-/** How often the runtime is looked at, in ms. */
+/** How often the kubelet lists the runtime's containers, in ms. */
 const relistPeriod = 1_000;
 
 /** When containers are tried again that could not be started, in ms. */
@@ -36,7 +36,7 @@ export class Kubelet {
   readonly #pleg: Pleg;
   readonly #workers: PodWorkers;
   readonly #heard = new Set<PodSource>();
-  /** Why containers could not be started the last time, by the pod's uid and their names. */
+  /** The most recent start errors, keyed by pod uid and then by container name. */
   readonly #startErrors = new Map<string, ReadonlyMap<string, StartError>>();
 
   constructor(parts: KubeletParts) {
@@ -63,12 +63,15 @@ export class Kubelet {
       if (op !== "RECONCILE" || pod.spec?.readinessGates?.length) this.wake(uidOf(pod));
   }
 
-  /** Something may have to be done for this pod. */
+  /** Schedules a sync of this pod. */
   wake(uid: string): void {
     this.#workers.wake(uid);
   }
 
-  /** One pass over one pod. It does not matter what woke it: it compares what is wanted with what is there. */
+  /**
+   * Syncs one pod. It always compares the desired state with the actual state, regardless of what
+   * triggered it.
+   */
   async #syncPod(uid: string): Promise<void> {
     const { config, node, statuses, probes } = this.#parts;
     const pod = config.get(uid);
@@ -108,7 +111,10 @@ export class Kubelet {
     return startErrors;
   }
 
-  /** The pod is being deleted, has run to its end, or was evicted: nothing of it is started again. */
+  /**
+   * Stops a pod that is being deleted, has finished or was evicted. None of its containers is
+   * started again.
+   */
   async #end(pod: Pod, seen: RuntimeStatus): Promise<Map<string, StartError>> {
     const { node, probes } = this.#parts;
     probes.stopLivenessAndStartup(pod);

@@ -18,35 +18,38 @@ export interface KubeletOptions {
   readonly runtime: RuntimeService;
   readonly images: ImageService;
   readonly pods: PodsClient;
-  /** Asks a container how it is. Without it every probe succeeds. */
+  /** Runs a probe against a container. If omitted, every probe succeeds. */
   readonly probe?: ProbeManagerOptions["probe"];
   readonly sources?: readonly PodSource[];
-  /** What people see in a pod's events. */
+  /** Records an event for a pod. */
   readonly record?: (pod: Pod, reason: string, message: string) => void;
-  /** What the node has left, and what its pods use; without it no pod is ever evicted. */
+  /**
+   * Measures the node's available resources and each pod's usage. If omitted, no pod is ever
+   * evicted.
+   */
   readonly measure?: () => { readonly left: Observations; readonly pods: readonly PodUsage[] };
   readonly eviction?: EvictionConfig;
 }
 
-/** A kubelet with everything that belongs to it. */
+/** A kubelet and its components. */
 export interface RunningKubelet {
   readonly kubelet: Kubelet;
   readonly statuses: StatusManager;
   readonly eviction: EvictionManager;
-  /** Runs for ever. */
+  /** Runs forever. */
   run(): Promise<void>;
 }
 
-/** How often the kubelet checks whether the node runs short of something, in ms. */
+/** How often the kubelet checks the node for resource pressure, in ms. */
 const evictionPeriod = 10_000;
 
-/** How often the kubelet checks whether the API server has what it was told, in ms. */
+/** How often the kubelet checks that the API server still has the status it reported, in ms. */
 const reconcilePeriod = 10_000;
 
-/** What an evicted pod gets instead of its own grace period, in ms. */
+/** The grace period for an evicted pod, in ms. It overrides the pod's own. */
 const evictionGracePeriod = 1_000;
 
-/** Puts a kubelet together (pkg/kubelet/kubelet.go, NewMainKubelet). Given. */
+/** Assembles a kubelet (pkg/kubelet/kubelet.go, NewMainKubelet). Given. */
 export function newKubelet(options: KubeletOptions): RunningKubelet {
   const { clock, nodeName, runtime, images, pods, record, measure } = options;
   const { probe = async () => "success", sources = ["api"] } = options;

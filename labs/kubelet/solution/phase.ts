@@ -3,7 +3,7 @@ import { isSidecar } from "./init_containers";
 import { isStaticPod } from "./static_pods";
 import { restartsAfter } from "./restarts";
 
-/** How far one container has come, as far as the phase is concerned. */
+/** The parts of a container's status that affect the pod's phase. */
 interface Progress {
   /** `stopped`: it has ended at least once, and does not run now. */
   readonly is: "unknown" | "waiting" | "running" | "stopped";
@@ -12,7 +12,10 @@ interface Progress {
 }
 
 export interface PhaseFacts {
-  /** No container of the pod will ever be started again: it is being deleted, or was evicted. */
+  /**
+   * True if the pod is being deleted or was evicted, so none of its containers will be started
+   * again.
+   */
   readonly terminal: boolean;
   /** A regular container has been started in the present sandbox. */
   readonly initialized: boolean;
@@ -59,7 +62,7 @@ function progressOf(status: ContainerStatus | undefined): Progress {
   return { is: state.waiting ? "waiting" : "unknown", exitCode: 0, started };
 }
 
-/** A pod's phase with what is said about it. */
+/** A pod's phase, with its reason and message. */
 export interface PublishedPhase {
   readonly phase?: PodPhase;
   readonly reason?: string;

@@ -1,11 +1,11 @@
 import { deepEqual, type Pod } from "@reconcile/api";
 import { asStaticPod, isMirrorPod, type PodSource } from "./static_pods";
 
-/** What has changed about one pod. */
+/** A change to one pod. */
 export interface PodUpdate {
   /**
-   * - ADD: it is new.
-   * - UPDATE: something else is wanted of it.
+   * - ADD: the pod is new.
+   * - UPDATE: its desired state has changed.
    * - DELETE: it is to end, in its own time.
    * - REMOVE: its source does not have it any more.
    * - RECONCILE: only its status is another one.

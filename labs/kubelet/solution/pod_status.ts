@@ -10,15 +10,18 @@ export interface PodStatusInput {
   readonly pod: Pod;
   readonly runtime: RuntimeStatus;
   readonly probes: Probes;
-  /** The status that was published last. */
+  /** The previously reported status. */
   readonly previous: PodStatus;
   readonly startErrors: StartErrors;
-  /** None of its containers will be started again. */
+  /** True if none of the pod's containers will be started again. */
   readonly terminal: boolean;
   readonly now: number;
 }
 
-/** Puts together what the API shows of a pod (pkg/kubelet/kubelet_pods.go, generateAPIPodStatus). Given: it calls your functions. */
+/**
+ * Builds the pod status that the API shows (pkg/kubelet/kubelet_pods.go, generateAPIPodStatus).
+ * Given. It calls your functions.
+ */
 export function generatePodStatus(input: PodStatusInput): PodStatus {
   const { pod, runtime, previous, terminal, now } = input;
   const initContainerStatuses = statusesOf("initContainers", previous.initContainerStatuses, input);
@@ -55,7 +58,7 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
   };
 }
 
-/** Conditions that are the kubelet's business. It leaves all others as they are. */
+/** The conditions that the kubelet owns. It leaves all others unchanged. */
 const own = [
   "PodReadyToStartContainers",
   "Initialized",
@@ -74,7 +77,7 @@ function statusesOf(
   );
 }
 
-/** The time changes only when the condition does. */
+/** Updates `lastTransitionTime` only if the condition's status has changed. */
 function withTransition(
   condition: PodCondition,
   previous: readonly PodCondition[] = [],

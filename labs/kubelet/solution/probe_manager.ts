@@ -5,9 +5,9 @@ import { ProbeWorker } from "./probe_worker";
 export interface ProbeManagerOptions {
   readonly clock: Clock;
   readonly podStatus: (pod: Pod) => PodStatus | undefined;
-  /** Asks a container, by HTTP, gRPC, TCP or a command. */
+  /** Probes a container over HTTP, gRPC or TCP, or by running a command. */
   readonly probe: (type: ProbeType, pod: Pod, container: Container) => Promise<ProbeResult>;
-  /** A result has changed: something may have to be done for this pod. */
+  /** Called when a probe result changes, so that the pod can be synced. */
   readonly onChange: (podUid: string) => void;
 }
 
@@ -22,7 +22,10 @@ const fields = {
   readiness: "readinessProbe",
 } as const;
 
-/** Has a worker for each probe of each container on the node (pkg/kubelet/prober/prober_manager.go). Given: it runs your ProbeWorker. */
+/**
+ * Runs one worker for each probe of each container on the node
+ * (pkg/kubelet/prober/prober_manager.go). Given. It uses your ProbeWorker.
+ */
 export class ProbeManager {
   readonly #options: ProbeManagerOptions;
   readonly #pods = new Map<string, ProbedPod>();
@@ -31,7 +34,7 @@ export class ProbeManager {
     this.#options = options;
   }
 
-  /** The results of this pod's probes. Its workers begin with the first call. */
+  /** Returns the pod's probe results. The first call starts the pod's probe workers. */
   resultsOf(pod: Pod): Probes {
     const uid = pod.metadata?.uid ?? "";
     const known = this.#pods.get(uid);
@@ -49,7 +52,10 @@ export class ProbeManager {
     return probed.results;
   }
 
-  /** A container that is being ended must not be restarted because it does not answer. */
+  /**
+   * Stops the liveness and startup probes, so that a container is not restarted while it shuts
+   * down.
+   */
   stopLivenessAndStartup({ metadata }: Pod): void {
     const probed = this.#pods.get(metadata?.uid ?? "");
     probed?.stopped.add("liveness").add("startup");

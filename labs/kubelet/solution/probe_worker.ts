@@ -8,9 +8,9 @@ export interface ProbeWorkerOptions {
   readonly pod: Pod;
   readonly container: Container;
   readonly clock: Clock;
-  /** The pod's status as the kubelet last worked it out; undefined if there is none yet. */
+  /** Returns the pod's most recently computed status, or undefined if there is none yet. */
   readonly podStatus: () => PodStatus | undefined;
-  /** Asks the container itself. */
+  /** Runs the probe against the container once. */
   readonly probe: () => Promise<ProbeResult>;
   readonly results: ProbeResults;
 }
@@ -30,9 +30,9 @@ const probeFields = {
 
 /** Stage 4. One probe of one container, through all of the container's restarts (pkg/kubelet/prober/worker.go). */
 export class ProbeWorker {
-  /** No more probes until the container has been replaced. */
+  /** While true, probing is paused until the container is replaced. */
   onHold = false;
-  /** How many times in a row the container has given the same answer. */
+  /** The number of consecutive probes with the same outcome. */
   resultRun = 0;
   #lastResult: ProbeResult | undefined;
   #containerId = "";
@@ -44,7 +44,7 @@ export class ProbeWorker {
     this.#probe = options.container[probeFields[options.type]] ?? {};
   }
 
-  /** Called once a period. Returns whether to go on. */
+  /** Called once per probe period. Returns whether to keep probing. */
   async doProbe(): Promise<boolean> {
     const { type, pod, container, results } = this.#options;
     const status = this.#options.podStatus();

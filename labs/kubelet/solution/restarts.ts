@@ -7,7 +7,7 @@ import {
 } from "@reconcile/api";
 import { newestContainer, type RuntimeStatus } from "./runtime_status";
 
-/** A container's own policy comes before the pod's. */
+/** Returns the container's restart policy. Its own policy overrides the pod's. */
 export function restartPolicyOf(container: Container, pod: Pod): "Always" | "OnFailure" | "Never" {
   return container.restartPolicy ?? pod.spec?.restartPolicy ?? "Always";
 }

@@ -8,7 +8,10 @@ import {
 import { podUidLabel } from "./pod_config";
 import type { RuntimeContainer, RuntimeSandbox, RuntimeStatus } from "./runtime_status";
 
-/** Asks the runtime about one pod (pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPodStatus). Given. */
+/**
+ * Reads one pod's sandboxes and containers from the runtime
+ * (pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPodStatus). Given.
+ */
 export async function readRuntimeStatus(
   runtime: RuntimeService,
   podUid: string,
@@ -36,7 +39,7 @@ export async function readRuntimeStatus(
   };
 }
 
-/** What was listed may have been removed since. */
+/** Returns undefined if the sandbox or container was removed after it was listed. */
 async function unlessGone<T>(call: Promise<T>): Promise<T | undefined> {
   try {
     return await call;

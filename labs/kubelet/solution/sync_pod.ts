@@ -7,7 +7,7 @@ import { newestContainer, type RuntimeStatus } from "./runtime_status";
 import { crashLoopError, isStartError, type StartError } from "./start_error";
 import { gracePeriodOf, killPod, stopContainer, type Killer } from "./termination";
 
-/** What a node has to run pods with. */
+/** The services that the kubelet needs to run pods. */
 export interface NodeServices extends Killer {
   readonly images: ImageManager;
   readonly backOff: CrashLoopBackOff;

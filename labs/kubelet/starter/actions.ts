@@ -4,7 +4,7 @@ import type { Probes } from "./probe_results";
 import { restartPolicyOf, shouldContainerBeRestarted } from "./restarts";
 import { newestContainer, type RuntimeStatus } from "./runtime_status";
 
-/** Why a running container is stopped. */
+/** The reason for stopping a container. */
 export type KillReason = "changed" | "liveness" | "startup" | "unknown";
 
 export interface ContainerToKill {
@@ -12,14 +12,20 @@ export interface ContainerToKill {
   readonly reason: KillReason;
 }
 
-/** What the kubelet does next with a pod. Containers to start are given by their index in the pod's lists. */
+/**
+ * The actions that the kubelet should take for a pod. Containers to start are identified by their
+ * index in the pod's spec.
+ */
 export interface PodActions {
-  /** Stop everything, the sandbox too. */
+  /** Stop all containers and the sandbox. */
   readonly killPod: boolean;
   readonly createSandbox: boolean;
-  /** The newest sandbox there is; "" if there is none. */
+  /** The id of the newest sandbox, or "" if there is none. */
   readonly sandboxId: string;
-  /** The number of the sandbox that the pod should have. */
+  /**
+   * The attempt number of the sandbox that the pod should use. It goes up by one with each new
+   * sandbox.
+   */
   readonly attempt: number;
   readonly initContainersToStart: readonly number[];
   readonly containersToStart: readonly number[];
@@ -32,7 +38,7 @@ export interface SandboxChange {
   readonly changed: boolean;
   readonly attempt: number;
   readonly sandboxId: string;
-  /** In words; "" if the sandbox is fine. */
+  /** A human-readable reason, or "" if the sandbox is usable. */
   readonly reason: string;
 }
 
@@ -62,7 +68,7 @@ function faultOf(pod: Pod, sandboxes: RuntimeStatus["sandboxes"]): string {
   return "";
 }
 
-/** Stage 2. Compares what is wanted with what is there. */
+/** Stage 2. Compares the pod's spec with the runtime's state, and returns the actions to take. */
 export function computePodActions(pod: Pod, status: RuntimeStatus, probes: Probes): PodActions {
   const { changed, attempt, sandboxId } = podSandboxChanged(pod, status);
   const nothing: PodActions = {

@@ -3,10 +3,13 @@ import { podSandboxChanged } from "./actions";
 import { isSidecar } from "./init_containers";
 import type { RuntimeStatus } from "./runtime_status";
 
-/** Statuses of init and regular containers together; undefined if nothing is known of them yet. */
+/** The statuses of both init and regular containers, or undefined if they are not known yet. */
 export type KnownStatuses = readonly ContainerStatus[] | undefined;
 
-/** Stage 6. Every container that is to run is ready. */
+/**
+ * Stage 6. Returns the `ContainersReady` condition: whether all regular containers and sidecars are
+ * ready.
+ */
 export function containersReadyCondition(
   pod: Pod,
   statuses: KnownStatuses,
@@ -15,7 +18,9 @@ export function containersReadyCondition(
   throw new Error("not written yet: containersReadyCondition");
 }
 
-/** Stage 6. Services send traffic to the pod: its containers are ready, and so is everything else that was asked for. */
+/**
+ * Stage 6. Returns the `Ready` condition, which decides whether Services send traffic to the pod.
+ */
 export function readyCondition(
   pod: Pod,
   statuses: KnownStatuses,
@@ -25,7 +30,7 @@ export function readyCondition(
   throw new Error("not written yet: readyCondition");
 }
 
-/** Stage 6. All init containers have done their part. */
+/** Stage 6. Returns the `Initialized` condition: whether initialization is complete. */
 export function initializedCondition(
   pod: Pod,
   statuses: KnownStatuses,
@@ -34,14 +39,20 @@ export function initializedCondition(
   throw new Error("not written yet: initializedCondition");
 }
 
-/** Given. The pod has a sandbox with a network, so that containers can be started in it. */
+/**
+ * Given. Returns the `PodReadyToStartContainers` condition: whether the pod has a sandbox with a
+ * network.
+ */
 export function readyToStartContainersCondition(pod: Pod, status: RuntimeStatus): PodCondition {
   const type = "PodReadyToStartContainers";
   const { changed, reason } = podSandboxChanged(pod, status);
   return changed ? isFalse(type, "PodSandboxNotReady", reason) : isTrue(type);
 }
 
-/** Given. Names of containers without a status, and of those whose status is not good enough. */
+/**
+ * Given. Returns the names of the containers that have no status (`unknown`), and of those that
+ * fail `isMet` (`unmet`).
+ */
 function sortOut(
   containers: readonly Container[],
   statuses: readonly ContainerStatus[],
@@ -57,7 +68,9 @@ function sortOut(
   return { unknown, unmet };
 }
 
-/** Given. `{ unready: ["app", "proxy"] }` becomes `containers with unready status: [app proxy]`. */
+/**
+ * Given. Formats `{ unready: ["app", "proxy"] }` as `containers with unready status: [app proxy]`.
+ */
 function messageOf(names: Readonly<Record<string, readonly string[]>>): string {
   return Object.entries(names)
     .filter(([, list]) => list.length > 0)

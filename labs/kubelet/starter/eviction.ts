@@ -1,7 +1,7 @@
 import { newQuantity, podRequests, type Pod, type Quantity } from "@reconcile/api";
 import { quantityOf, signals, type Signal, type Threshold } from "./thresholds";
 
-/** How much of something the node has left. */
+/** A measurement of one resource on the node. */
 export interface Observation {
   readonly available: Quantity;
   readonly capacity: Quantity;
@@ -11,13 +11,19 @@ export interface Observation {
 
 export type Observations = Readonly<Partial<Record<Signal, Observation>>>;
 
-/** A pod with what it uses, by resource: `memory`, `ephemeral-storage`, `inodes`, `pids`. Without `usage` nothing is known of it. */
+/**
+ * A pod and its usage of each resource: `memory`, `ephemeral-storage`, `inodes` and `pids`. `usage`
+ * is absent if there are no statistics for the pod.
+ */
 export interface PodUsage {
   readonly pod: Pod;
   readonly usage?: Readonly<Record<string, Quantity>>;
 }
 
-/** Stage 11. The thresholds below which the node has fallen. */
+/**
+ * Stage 11. Returns the thresholds that are met, meaning that too little of the resource is
+ * available.
+ */
 export function thresholdsMet(
   thresholds: readonly Threshold[],
   observations: Observations,
@@ -27,8 +33,8 @@ export function thresholdsMet(
 }
 
 /**
- * Stage 11. Those that have been met for as long as their grace period.
- * @param observedAt since when each of them has been met, in ms
+ * Stage 11. Returns the thresholds that have been met for at least their grace period.
+ * @param observedAt the time at which each threshold was first met, in ms
  */
 export function thresholdsMetGracePeriod(
   observedAt: ReadonlyMap<Threshold, number>,
@@ -37,12 +43,15 @@ export function thresholdsMetGracePeriod(
   throw new Error("not written yet: thresholdsMetGracePeriod");
 }
 
-/** Stage 11. The pods in the order in which they would have to go. */
+/** Stage 11. Returns the pods in eviction order. */
 export function rankPods(signal: Signal, pods: readonly PodUsage[]): PodUsage[] {
   throw new Error("not written yet: rankPods");
 }
 
-/** Given. How much more it uses than it requests. Inodes and processes cannot be requested. */
+/**
+ * Given. Returns the pod's usage minus its request. Inodes and pids cannot be requested, so their
+ * request is 0.
+ */
 function excessOf({ pod, usage }: PodUsage, resource: string): Quantity | undefined {
   if (usage === undefined) return undefined;
   const none = newQuantity(0, "BinarySI");

@@ -3,17 +3,18 @@ import { defaultPullPolicy, withDefaultTag } from "./image_name";
 import { StartError } from "./start_error";
 
 /**
- * Sees to it that an image is on the node before a container is made of it (pkg/kubelet/images/image_manager.go). Given: look at how it uses
- * `Backoff`, since containers that crash are treated much the same.
+ * Makes sure that an image is on the node before a container is created from it
+ * (pkg/kubelet/images/image_manager.go). Given. See how it uses `Backoff`: crashing containers are
+ * handled in much the same way.
  */
 export interface ImageManagerOptions {
   readonly clock: Clock;
   readonly images: ImageService;
-  /** Told of everything that people see in the pod's events. */
+  /** Records an event for the pod. */
   readonly record?: (pod: Pod, reason: string, message: string) => void;
-  /** The first delay after a failed pull, and the longest, in ms. */
+  /** The initial and maximum delay after a failed pull, in ms. */
   readonly backOff?: { readonly initial: number; readonly max: number };
-  /** At most so many pulls a second, and so many at once; as many as you like if absent. */
+  /** The rate limit for pulls: the number per second, and the burst size. Unlimited if omitted. */
   readonly limit?: { readonly perSecond: number; readonly burst: number };
 }
 
@@ -30,7 +31,10 @@ export class ImageManager {
     this.#allowed = limit?.burst ?? Infinity;
   }
 
-  /** Pulls the image if the container's pull policy asks for it. Throws a StartError if it cannot be had now. */
+  /**
+   * Pulls the image if the container's pull policy requires it. Throws a StartError if the image is
+   * not available.
+   */
   async ensureImageExists(pod: Pod, container: Container): Promise<void> {
     const { clock, images, record = () => {} } = this.#options;
     const { image: name = "", imagePullPolicy = defaultPullPolicy(name) } = container;
@@ -83,7 +87,9 @@ export class ImageManager {
   }
 }
 
-/** Two failures have names of their own, with which the runtime's message begins. */
+/**
+ * Two kinds of failure have their own reason, which is the prefix of the runtime's error message.
+ */
 function reasonOf(error: unknown): string {
   const own = ["RegistryUnavailable", "SignatureValidationFailed"];
   return own.find((reason) => text(error).startsWith(reason)) ?? "ErrImagePull";

@@ -5,21 +5,21 @@ import { restartPolicyOf, shouldContainerBeRestarted } from "./restarts";
 import { currentContainer, type RuntimeContainer, type RuntimeStatus } from "./runtime_status";
 
 export interface InitActions {
-  /** The pod's containers may be started. */
+  /** True if the pod's regular containers may start. */
   readonly initialized: boolean;
-  /** An init container has failed for good, so the pod has. */
+  /** True if an init container has failed and will not be restarted, which fails the pod. */
   readonly failed: boolean;
   /** Indexes into the pod's `initContainers`, in ascending order. */
   readonly toStart: readonly number[];
   readonly toKill: readonly ContainerToKill[];
 }
 
-/** An init container that runs on beside the pod's containers. */
+/** Whether an init container is a sidecar, which keeps running alongside the regular containers. */
 export function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === "Always";
 }
 
-/** Stage 3. How far a pod has come with its init containers, and what has to be done for them. */
+/** Stage 3. Returns whether the pod is initialized, and which init containers to start or stop. */
 export function computeInitActions(pod: Pod, status: RuntimeStatus, probes: Probes): InitActions {
   const containers = pod.spec?.initContainers ?? [];
   if (containers.length === 0) return { initialized: true, failed: false, toStart: [], toKill: [] };

@@ -17,26 +17,26 @@ import { killPod } from "./termination";
 
 export interface KubeletParts {
   readonly config: PodConfig;
-  /** No pod is stopped for being unwanted before all of them have been heard. */
+  /** The configured pod sources. No pod is removed until all of them have reported. */
   readonly sources: readonly PodSource[];
   readonly node: NodeServices;
   readonly statuses: StatusManager;
   readonly probes: ProbeManager;
 }
 
-/** How often the runtime is looked at, in ms. */
+/** How often the kubelet lists the runtime's containers, in ms. */
 const relistPeriod = 1_000;
 
-/** How long to wait before trying again to start a container that could not be started, in ms. */
+/** The delay before retrying a container that failed to start, in ms. */
 const backOffPeriod = 10_000;
 
-/** Stage 9. The kubelet itself: notices that something may have to be done for a pod, and does it. */
+/** Stage 9. The kubelet's main loop. It detects which pods may need work, and syncs them. */
 export class Kubelet {
   readonly #parts: KubeletParts;
   readonly #pleg: Pleg;
   readonly #workers: PodWorkers;
   readonly #heard = new Set<PodSource>();
-  /** Why containers could not be started the last time, by the pod's uid and their names. */
+  /** The most recent start errors, keyed by pod uid and then by container name. */
   readonly #startErrors = new Map<string, ReadonlyMap<string, StartError>>();
 
   constructor(parts: KubeletParts) {
@@ -45,22 +45,25 @@ export class Kubelet {
     this.#workers = new PodWorkers(parts.node.clock, (uid) => this.#syncPod(uid));
   }
 
-  /** Stage 9. Looks at the runtime for ever. */
+  /** Stage 9. Polls the runtime for changes forever. */
   async run(): Promise<void> {
     throw new Error("not written yet: Kubelet.run");
   }
 
-  /** Stage 9. A source sends all the pods that it has now. */
+  /** Stage 9. Called with the complete list of a source's pods. */
   update(source: PodSource, pods: readonly Pod[]): void {
     throw new Error("not written yet: Kubelet.update");
   }
 
-  /** Something may have to be done for this pod. */
+  /** Schedules a sync of this pod. */
   wake(uid: string): void {
     this.#workers.wake(uid);
   }
 
-  /** One pass over one pod. It does not matter what woke it: it compares what is wanted with what is there. */
+  /**
+   * Syncs one pod. It always compares the desired state with the actual state, regardless of what
+   * triggered it.
+   */
   async #syncPod(uid: string): Promise<void> {
     const { config, node, statuses, probes } = this.#parts;
     const pod = config.get(uid);
@@ -70,7 +73,7 @@ export class Kubelet {
     const deleted = pod.metadata?.deletionTimestamp !== undefined;
     const terminal = deleted || isTerminal(statuses.statusOf(pod).phase);
     const results = probes.resultsOf(pod);
-    // Stopping containers may take long, so what has been seen is reported first.
+    // Stopping containers can take a long time, so report the current status first.
     this.#report(pod, seen, false);
     const startErrors = await (terminal ? this.#end(pod, seen) : this.#act(pod, seen, results));
     this.#startErrors.set(uid, startErrors);
@@ -92,12 +95,18 @@ export class Kubelet {
     statuses.set(pod, status);
   }
 
-  /** Stage 9. Decides what to do, and does it. Returns why containers could not be started; they are tried again later. */
+  /**
+   * Stage 9. Computes the pod's actions and carries them out. Returns the start errors, and
+   * schedules a retry if there are any.
+   */
   async #act(pod: Pod, seen: RuntimeStatus, probes: Probes): Promise<Map<string, StartError>> {
     throw new Error("not written yet: Kubelet.#act");
   }
 
-  /** The pod is being deleted, has run to its end, or was evicted: nothing of it is started again. */
+  /**
+   * Stops a pod that is being deleted, has finished or was evicted. None of its containers is
+   * started again.
+   */
   async #end(pod: Pod, seen: RuntimeStatus): Promise<Map<string, StartError>> {
     const { node, probes } = this.#parts;
     probes.stopLivenessAndStartup(pod);
@@ -105,7 +114,10 @@ export class Kubelet {
     return new Map();
   }
 
-  /** Stage 9. No source wants the pod any more; this is certain only once all of them have been heard. */
+  /**
+   * Stage 9. Removes a pod that is not in any source. This is only safe once every source has
+   * reported.
+   */
   async #remove(uid: string): Promise<void> {
     const { sources, node, statuses, probes } = this.#parts;
     const seen = await readRuntimeStatus(node.runtime, uid);

@@ -3,22 +3,25 @@ import { isSidecar } from "./init_containers";
 import { restartsAfter } from "./restarts";
 import { isStaticPod } from "./static_pods";
 
-/** How far one container has come, as far as the phase is concerned. */
+/** The parts of a container's status that affect the pod's phase. */
 interface Progress {
-  /** `stopped`: it has exited at least once, and does not run now. */
+  /** `stopped` means that the container has exited at least once and is not running now. */
   readonly is: "unknown" | "waiting" | "running" | "stopped";
   readonly exitCode: number;
   readonly started: boolean;
 }
 
 export interface PhaseFacts {
-  /** No container of the pod will ever be started again: it is being deleted, or was evicted. */
+  /**
+   * True if the pod is being deleted or was evicted, so none of its containers will be started
+   * again.
+   */
   readonly terminal: boolean;
-  /** A regular container has been started in the current sandbox. */
+  /** True if a regular container has been started in the current sandbox. */
   readonly initialized: boolean;
 }
 
-/** Stage 5. The pod's phase, from the statuses of all its containers. */
+/** Stage 5. Computes the pod's phase from its container statuses. */
 export function getPhase(
   pod: Pod,
   statuses: readonly ContainerStatus[],
@@ -27,7 +30,7 @@ export function getPhase(
   throw new Error("not written yet: getPhase");
 }
 
-/** Given. What a container's status means here. */
+/** Given. Reduces a container's status to a `Progress`. */
 function progressOf(status: ContainerStatus | undefined): Progress {
   const { state = {}, lastState = {}, started = false } = status ?? {};
   if (state.running) return { is: "running", exitCode: 0, started };
@@ -36,7 +39,7 @@ function progressOf(status: ContainerStatus | undefined): Progress {
   return { is: state.waiting ? "waiting" : "unknown", exitCode: 0, started };
 }
 
-/** A pod's phase with what is said about it. */
+/** A pod's phase, with its reason and message. */
 export interface PublishedPhase {
   readonly phase?: PodPhase;
   readonly reason?: string;
@@ -44,8 +47,8 @@ export interface PublishedPhase {
 }
 
 /**
- * Stage 5. What is published, after the phase that follows from the containers now, the one
- * published last and the one that the API server has.
+ * Stage 5. Chooses the phase to report. `computed` comes from `getPhase`, `previous` is the
+ * kubelet's last report, and `api` is the API server's copy.
  */
 export function nextPhase(
   computed: PodPhase,
@@ -55,7 +58,7 @@ export function nextPhase(
   throw new Error("not written yet: nextPhase");
 }
 
-/** These phases are final. */
+/** Whether the phase is terminal. A pod never leaves a terminal phase. */
 export function isTerminal(phase: PodPhase | undefined): boolean {
   return phase === "Succeeded" || phase === "Failed";
 }

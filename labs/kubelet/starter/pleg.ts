@@ -1,20 +1,23 @@
 import { RpcError, type CRIContainerState, type RuntimeService } from "@reconcile/api";
 import { podUidLabel } from "./pod_config";
 
-/** Something has happened to a container, or to a sandbox, which counts as one here. */
+/** A state change of a container or a sandbox. Sandboxes use the same event types as containers. */
 export interface PodLifecycleEvent {
   readonly type: "ContainerStarted" | "ContainerDied" | "ContainerRemoved" | "ContainerChanged";
-  /** The uid of the pod to which it belongs. */
+  /** The uid of the pod that the container belongs to. */
   readonly pod: string;
   readonly id: string;
 }
 
 type State = "running" | "exited" | "unknown";
 
-/** What was in the last list, by id. */
+/** The containers and sandboxes in one listing, keyed by id. */
 type Records = ReadonlyMap<string, { readonly pod: string; readonly state: State }>;
 
-/** Stage 9. The pod lifecycle event generator: notices what happens in the runtime by comparing one list with the next. */
+/**
+ * Stage 9. The pod lifecycle event generator (PLEG). It detects changes in the runtime by comparing
+ * consecutive listings.
+ */
 export class Pleg {
   readonly #runtime: RuntimeService;
   #records: Records = new Map();
@@ -23,17 +26,20 @@ export class Pleg {
     this.#runtime = runtime;
   }
 
-  /** Called once a second. Returns what has happened since the last time. */
+  /** Called once a second. Returns the events since the previous call. */
   async relist(): Promise<PodLifecycleEvent[]> {
     throw new Error("not written yet: Pleg.relist");
   }
 
-  /** The uids of all pods of which the runtime had something the last time. */
+  /** Returns the uids of all pods that had a container or sandbox in the last listing. */
   pods(): string[] {
     return [...new Set([...this.#records.values()].map(({ pod }) => pod))];
   }
 
-  /** Given. What the runtime has now. If it does not answer, nothing is known to have changed. */
+  /**
+   * Given. Lists the runtime's containers and sandboxes. If the call fails, returns the previous
+   * listing.
+   */
   async #list(): Promise<Records> {
     try {
       const sandboxes = await this.#runtime.listPodSandbox();

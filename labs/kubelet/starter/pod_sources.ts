@@ -1,12 +1,12 @@
 import { deepEqual, type Pod } from "@reconcile/api";
 import { asStaticPod, isMirrorPod, type PodSource } from "./static_pods";
 
-/** What has changed about one pod. */
+/** A change to one pod. */
 export interface PodUpdate {
   /**
-   * - ADD: it is new.
-   * - UPDATE: something else is wanted of it.
-   * - DELETE: it is being deleted, and has to stop gracefully.
+   * - ADD: the pod is new.
+   * - UPDATE: its desired state has changed.
+   * - DELETE: it is being deleted, and must shut down gracefully.
    * - REMOVE: its source no longer has it.
    * - RECONCILE: only its status has changed.
    */
@@ -14,7 +14,7 @@ export interface PodUpdate {
   readonly pod: Pod;
 }
 
-/** Stage 8. The pods that are wanted on this node, from all sources. */
+/** Stage 8. The pods that should run on this node, merged from all sources. */
 export class PodConfig {
   readonly #nodeName: string;
 
@@ -22,7 +22,7 @@ export class PodConfig {
     this.#nodeName = nodeName;
   }
 
-  /** A source sends all the pods that it has now. Returns what has changed. */
+  /** Replaces a source's pods with its latest complete list, and returns the changes. */
   set(source: PodSource, pods: readonly Pod[]): PodUpdate[] {
     throw new Error("not written yet: PodConfig.set");
   }
@@ -31,13 +31,13 @@ export class PodConfig {
     return this.pods().find((pod) => uidOf(pod) === uid);
   }
 
-  /** The pods of all sources. */
+  /** Returns the pods from all sources. */
   pods(): Pod[] {
     throw new Error("not written yet: PodConfig.pods");
   }
 }
 
-/** Given. What people and controllers want of a pod: everything but its status. */
+/** Given. Returns the pod's desired state: its spec, labels, annotations and deletion fields. */
 function wishesOf({ spec, metadata = {} }: Pod): unknown {
   const { labels, annotations, deletionTimestamp, deletionGracePeriodSeconds } = metadata;
   return { spec, labels, annotations, deletionTimestamp, deletionGracePeriodSeconds };

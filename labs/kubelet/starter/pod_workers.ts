@@ -1,10 +1,10 @@
 import { RpcError, type Clock } from "@reconcile/api";
 
-/** A pass in which the runtime has refused something is repeated after so many ms. */
+/** The delay before retrying a sync that failed with a runtime error, in ms. */
 const retryDelay = 10_000;
 
 /**
- * Sees to it that a pod is only ever worked on by one pass at a time, while different pods do not wait for each other
+ * Runs at most one sync at a time for each pod, while different pods sync concurrently
  * (pkg/kubelet/pod_workers.go). Given.
  */
 export class PodWorkers {
@@ -18,7 +18,10 @@ export class PodWorkers {
     this.#pass = pass;
   }
 
-  /** Something may have to be done for the pod. If a pass is under way, another one follows: it may have looked too early. */
+  /**
+   * Schedules a sync of the pod. If one is already running, another follows, because the first may
+   * have missed the change.
+   */
   wake(uid: string): void {
     if (this.#busy.has(uid)) this.#again.add(uid);
     else void this.#work(uid);

@@ -1,6 +1,4 @@
-/**
- * Where the probes leave their verdicts, and where everybody else reads them (pkg/kubelet/prober/results). Given.
- */
+/** Stores probe results for the rest of the kubelet to read (pkg/kubelet/prober/results). Given. */
 
 export type ProbeType = "startup" | "liveness" | "readiness";
 export type ProbeResult = "success" | "failure" | "unknown";
@@ -10,12 +8,12 @@ export class ProbeResults {
   readonly #results = new Map<string, ProbeResult>();
   readonly #onChange: (containerId: string, result: ProbeResult) => void;
 
-  /** @param onChange told of each result that is new or another than before */
+  /** @param onChange called when a result is new or has changed */
   constructor(onChange: (containerId: string, result: ProbeResult) => void = () => {}) {
     this.#onChange = onChange;
   }
 
-  /** Undefined: there is no such probe, or it has not run yet. */
+  /** Returns undefined if the container has no such probe, or the probe has not run yet. */
   get(containerId: string): ProbeResult | undefined {
     return this.#results.get(bareId(containerId));
   }
@@ -31,7 +29,10 @@ export class ProbeResults {
   }
 }
 
-/** A pod's status names the runtime before the id, as in `containerd://e4f89b420da6`; the runtime itself does not. */
+/**
+ * Strips the runtime prefix. A pod's status has ids such as `containerd://e4f89b420da6`, but the
+ * runtime uses the bare id.
+ */
 function bareId(containerId: string): string {
   return containerId.replace(/^\w+:\/\//, "");
 }

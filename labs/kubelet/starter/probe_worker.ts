@@ -8,9 +8,9 @@ export interface ProbeWorkerOptions {
   readonly pod: Pod;
   readonly container: Container;
   readonly clock: Clock;
-  /** The pod's status as the kubelet last worked it out; undefined if there is none yet. */
+  /** Returns the pod's most recently computed status, or undefined if there is none yet. */
   readonly podStatus: () => PodStatus | undefined;
-  /** Asks the container itself. */
+  /** Runs the probe against the container once. */
   readonly probe: () => Promise<ProbeResult>;
   readonly results: ProbeResults;
 }
@@ -21,11 +21,11 @@ const probeFields = {
   readiness: "readinessProbe",
 } as const;
 
-/** Stage 4. One probe of one container, through all of the container's restarts. */
+/** Stage 4. Runs one probe of one container. The same worker is used across container restarts. */
 export class ProbeWorker {
-  /** No more probes until the container has been replaced. */
+  /** While true, probing is paused until the container is replaced. */
   onHold = false;
-  /** How many times in a row the container has given the same answer. */
+  /** The number of consecutive probes with the same outcome. */
   resultRun = 0;
   #containerId = "";
   readonly #options: ProbeWorkerOptions;
@@ -36,24 +36,24 @@ export class ProbeWorker {
     this.#probe = options.container[probeFields[options.type]] ?? {};
   }
 
-  /** Called once a period. Returns whether to go on. */
+  /** Called once per probe period. Returns whether to keep probing. */
   async doProbe(): Promise<boolean> {
     throw new Error("not written yet: ProbeWorker.doProbe");
   }
 
-  /** Withdraws the result. */
+  /** Removes the stored result for the current container. */
   stop(): void {
     if (this.#containerId !== "") this.#options.results.remove(this.#containerId);
   }
 
-  /** Whether the container has not run for `initialDelaySeconds` yet. */
+  /** Whether the container has been running for less than `initialDelaySeconds`. */
   #isTooEarly({ state }: ContainerStatus): boolean {
     const ran = this.#options.clock.now() - timeOf(state?.running?.startedAt ?? "");
     return Math.floor(ran / 1_000) < (this.#probe.initialDelaySeconds ?? 0);
   }
 }
 
-/** The status of the container of that name. */
+/** Finds a container's status by name. */
 function statusOf(
   { containerStatuses = [], initContainerStatuses = [] }: PodStatus,
   name: string,

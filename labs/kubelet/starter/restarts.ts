@@ -7,12 +7,12 @@ import {
 } from "@reconcile/api";
 import { newestContainer, type RuntimeStatus } from "./runtime_status";
 
-/** A container's own policy comes before the pod's. */
+/** Returns the container's restart policy. Its own policy overrides the pod's. */
 export function restartPolicyOf(container: Container, pod: Pod): "Always" | "OnFailure" | "Never" {
   return container.restartPolicy ?? pod.spec?.restartPolicy ?? "Always";
 }
 
-/** Whether one of the container's rules restarts it after this exit code. */
+/** Whether one of the container's `restartPolicyRules` matches this exit code. */
 export function hasRestartRule(
   exitCode: number,
   { restartPolicy, restartPolicyRules = [] }: Container,
@@ -22,12 +22,12 @@ export function hasRestartRule(
   return restartPolicy !== undefined && restartPolicyRules.some(matches);
 }
 
-/** Stage 1. Whether a container that has exited with this code is started again. */
+/** Stage 1. Whether a container that exited with this code should be restarted. */
 export function restartsAfter(exitCode: number, container: Container, pod: Pod): boolean {
   throw new Error("not written yet: restartsAfter");
 }
 
-/** Stage 1. Whether the container has to be started, for the first time or again. */
+/** Stage 1. Whether the container should be started or restarted. */
 export function shouldContainerBeRestarted(
   container: Container,
   pod: Pod,
@@ -36,7 +36,7 @@ export function shouldContainerBeRestarted(
   throw new Error("not written yet: shouldContainerBeRestarted");
 }
 
-/** Stage 1. Makes containers that keep exiting wait longer and longer. */
+/** Stage 1. Delays the restarts of a container that keeps exiting, with exponential back-off. */
 export class CrashLoopBackOff {
   readonly #backoff: Backoff;
 
@@ -45,9 +45,10 @@ export class CrashLoopBackOff {
   }
 
   /**
-   * Asked right before a container is started. 0: start it now. Otherwise it is not
-   * started, and this is the delay in force.
-   * @param finishedAt when the last container of that name exited, in ms; undefined if there was none
+   * Called right before a container is started. Returns 0 if it may start now. Otherwise returns
+   * the full length of the current back-off, in ms.
+   * @param finishedAt when the previous container with this name exited, in ms, or undefined if
+   * there was none
    */
   delay(key: string, finishedAt: number | undefined): number {
     throw new Error("not written yet: CrashLoopBackOff.delay");

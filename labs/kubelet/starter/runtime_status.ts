@@ -1,21 +1,24 @@
 /**
- * What the container runtime reports about one pod. The pod's manifest says what is wanted, this is what is there
+ * The runtime's view of one pod. The manifest is the desired state, and this is the actual state
  * (pkg/kubelet/container/runtime.go, PodStatus). Given.
  */
 
-/** A pod's sandbox: its network, and a place for its containers. */
+/** A pod's sandbox: the environment that its containers share, including the network. */
 export interface RuntimeSandbox {
   readonly id: string;
   readonly state: "ready" | "notReady";
   /** 0 for the pod's first sandbox, one more for each that replaces it. */
   readonly attempt: number;
-  /** The pod's address; "" while there is none. */
+  /** The pod's IP address, or "" if it has none yet. */
   readonly ip: string;
-  /** Whether it uses the node's own network, as pods with `hostNetwork: true` do. */
+  /** Whether the sandbox uses the node's network (`hostNetwork: true`). */
   readonly hostNetwork: boolean;
 }
 
-/** One container. A container that has ended is never started again: a restart makes a new one of the same name. */
+/**
+ * One container. An exited container never runs again: a restart creates a new container with the
+ * same name.
+ */
 export interface RuntimeContainer {
   readonly id: string;
   readonly name: string;
@@ -23,15 +26,15 @@ export interface RuntimeContainer {
   readonly sandboxId: string;
   /** `unknown`: the runtime cannot tell whether it still runs. */
   readonly state: "created" | "running" | "exited" | "unknown";
-  /** Of a container that has exited; 0 means success. */
+  /** The exit code, if the container has exited. 0 means success. */
   readonly exitCode: number;
-  /** The image in the manifest from which it was created. */
+  /** The image name that the manifest had when this container was created. */
   readonly image: string;
   /** The id of that image. */
   readonly imageRef: string;
-  /** How many containers of this name the pod had before. */
+  /** The number of earlier containers with this name in the pod. */
   readonly restartCount: number;
-  /** In ms; 0 until it has happened. */
+  /** Timestamps in ms. Each is 0 until the container starts or exits. */
   readonly startedAt: number;
   readonly finishedAt: number;
 }
@@ -43,7 +46,7 @@ export interface RuntimeStatus {
   readonly containers: readonly RuntimeContainer[];
 }
 
-/** The newest container of that name, also if its sandbox is gone. */
+/** Returns the newest container with this name, even if its sandbox is gone. */
 export function newestContainer(
   { containers }: RuntimeStatus,
   name: string,
@@ -51,7 +54,7 @@ export function newestContainer(
   return containers.find((container) => container.name === name);
 }
 
-/** The newest container of that name in the sandbox that the pod has now. */
+/** Returns the newest container with this name in the pod's current sandbox. */
 export function currentContainer(
   { sandboxes: [sandbox], containers }: RuntimeStatus,
   name: string,

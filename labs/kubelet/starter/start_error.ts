@@ -1,8 +1,11 @@
 import type { Container, Pod } from "@reconcile/api";
 
-/** Why a container could not be started. While it waits, people read `reason` and `message` in its status. Given. */
+/**
+ * The reason that a container could not be started. `reason` and `message` appear in the
+ * container's waiting status. Given.
+ */
 export class StartError extends Error {
-  /** `CrashLoopBackOff`, `ErrImagePull`, `ImagePullBackOff` … */
+  /** For example `CrashLoopBackOff`, `ErrImagePull` or `ImagePullBackOff`. */
   readonly reason: string;
 
   constructor(reason: string, message: string) {

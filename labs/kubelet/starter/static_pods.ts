@@ -1,31 +1,36 @@
 import type { Pod } from "@reconcile/api";
 
 /**
- * Pods that nobody has to ask the API server for: their manifests lie in a folder on the node, or at a URL. The control plane itself is started
- * like this (pkg/kubelet/config/common.go, pkg/kubelet/pod/mirror_client.go). Given.
+ * Static pods come from manifests in a directory on the node or at a URL, so they run without the
+ * API server. This is how the control plane itself is started (pkg/kubelet/config/common.go,
+ * pkg/kubelet/pod/mirror_client.go). Given.
  */
 
-/** Where the kubelet learns which pods to run. */
+/** A source of pods for the kubelet to run. */
 export type PodSource = "api" | "file" | "http";
 
 const sourceAnnotation = "kubernetes.io/config.source";
 const hashAnnotation = "kubernetes.io/config.hash";
 const mirrorAnnotation = "kubernetes.io/config.mirror";
 
-/** It did not come from the API server. */
+/** Whether the pod came from a file or a URL instead of the API server. */
 export function isStaticPod({ metadata }: Pod): boolean {
   const source = metadata?.annotations?.[sourceAnnotation];
   return source !== undefined && source !== "api" && !isMirrorPod({ metadata });
 }
 
-/** It is there to be looked at: an object in the API that shows a static pod. The kubelet must not run it as well. */
+/**
+ * Whether this is a mirror pod: an API object that only makes a static pod visible. The kubelet
+ * must not run it.
+ */
 export function isMirrorPod({ metadata }: Pick<Pod, "metadata">): boolean {
   return metadata?.annotations?.[mirrorAnnotation] !== undefined;
 }
 
 /**
- * The pod that a manifest from a file or URL describes. Its name ends with the node's, so that every node can have one. Its uid follows from the
- * manifest: with every change it is another pod.
+ * Turns a manifest from a file or URL into a static pod. The node's name is appended to its name,
+ * so that every node can run its own copy. Its uid is a hash of the manifest, so any change
+ * produces a new pod.
  */
 export function asStaticPod(manifest: Pod, source: PodSource, nodeName: string): Pod {
   const hash = hashOf([source, nodeName, manifest]);
@@ -43,7 +48,7 @@ export function asStaticPod(manifest: Pod, source: PodSource, nodeName: string):
   };
 }
 
-/** What the kubelet creates in the API for a static pod. */
+/** Returns the mirror pod that the kubelet creates in the API for a static pod. */
 export function mirrorOf({ metadata = {}, spec }: Pod): Pod {
   const { uid: _, annotations = {}, ...rest } = metadata;
   const hash = annotations[hashAnnotation] ?? "";
@@ -53,13 +58,13 @@ export function mirrorOf({ metadata = {}, spec }: Pod): Pod {
   };
 }
 
-/** Whether `mirror` shows this static pod as it is now. */
+/** Whether `mirror` matches the current version of this static pod. */
 export function isMirrorOf(mirror: Pod, pod: Pod): boolean {
   const [shown, current] = [mirror, pod].map(({ metadata }) => metadata?.annotations);
   return shown?.[mirrorAnnotation] === current?.[hashAnnotation];
 }
 
-/** 32 hexadecimal digits that differ for different values. */
+/** Hashes a value to 32 hex digits. */
 function hashOf(value: unknown): string {
   const text = JSON.stringify(value);
   return [1, 2, 3, 4]

@@ -9,7 +9,7 @@ import {
 import { PodWorkers } from "./pod_workers";
 import { isMirrorOf, isStaticPod, mirrorOf } from "./static_pods";
 
-/** The API server's pods in one namespace. */
+/** Returns an API client for the pods in one namespace. */
 export type PodsClient = (
   namespace: string,
 ) => Pick<ResourceInterface<Pod>, "create" | "delete" | "get" | "patch">;
@@ -17,26 +17,27 @@ export type PodsClient = (
 interface Entry {
   readonly pod: Pod;
   readonly status: PodStatus;
-  /** All is over: the object in the API may go. */
+  /** True once the pod has fully stopped, so its API object can be deleted. */
   readonly finished: boolean;
 }
 
-/** A write that failed is repeated after so many ms. */
+/** The delay before retrying a failed write, in ms. */
 const retryDelay = 5_000;
 
-/** How often it makes sure that a static pod still has its mirror, in ms. */
+/** How often to check that a static pod still has its mirror pod, in ms. */
 const mirrorPeriod = 10_000;
 
 /**
- * Tells the API server how the pods are (pkg/kubelet/status/status_manager.go). Given. The kubelet never waits for it: pods run on while the
- * API server is away, and it hears of everything later.
+ * Reports pod statuses to the API server (pkg/kubelet/status/status_manager.go). Given. The kubelet
+ * never waits for these writes: pods keep running while the API server is down, and their statuses
+ * are sent when it comes back.
  */
 export class StatusManager {
   readonly #clock: Clock;
   readonly #pods: PodsClient;
   readonly #entries = new Map<string, Entry>();
   readonly #writers: PodWorkers;
-  /** Static pods whose mirror will be checked. */
+  /** The static pods whose mirror pods are checked periodically. */
   readonly #mirrored = new Set<string>();
 
   constructor(clock: Clock, pods: PodsClient) {
@@ -45,7 +46,10 @@ export class StatusManager {
     this.#writers = new PodWorkers(clock, (uid) => this.#write(uid));
   }
 
-  /** The status as the kubelet last worked it out; after a start of the kubelet, as the API server has it. */
+  /**
+   * Returns the most recently computed status. Right after the kubelet starts, returns the API
+   * server's copy.
+   */
   statusOf({ metadata, status = {} }: Pod): PodStatus {
     return this.#entries.get(metadata?.uid ?? "")?.status ?? status;
   }
@@ -57,7 +61,10 @@ export class StatusManager {
     this.#writers.wake(uid);
   }
 
-  /** Takes a pod as the API server has it. If somebody else has written there whether it is ready, the kubelet says it again. */
+  /**
+   * Takes the API server's copy of a pod. If another client has overwritten its readiness, reports
+   * the status again.
+   */
   reconcile(pod: Pod): void {
     const uid = pod.metadata?.uid ?? "";
     const entry = this.#entries.get(uid);
@@ -65,19 +72,22 @@ export class StatusManager {
       this.#writers.wake(uid);
   }
 
-  /** Nothing of the pod runs any more. If somebody has deleted it, its object now disappears. */
+  /** Marks the pod as fully stopped. If it is being deleted, its API object is now removed. */
   finish(pod: Pod): void {
     const uid = pod.metadata?.uid ?? "";
     this.#entries.set(uid, { pod, status: this.statusOf(pod), finished: true });
     this.#writers.wake(uid);
   }
 
-  /** The pod as it was last reported, also if its source does not have it any more. */
+  /** Returns the pod as it was last reported, even if its source no longer has it. */
   podOf(uid: string): Pod | undefined {
     return this.#entries.get(uid)?.pod;
   }
 
-  /** No trace of the pod is left on the node. A static pod's mirror goes with it. */
+  /**
+   * Forgets a pod that has been removed from the node. For a static pod, also deletes the mirror
+   * pod.
+   */
   forget(uid: string): void {
     const entry = this.#entries.get(uid);
     if (entry !== undefined && !entry.finished && isStaticPod(entry.pod)) this.finish(entry.pod);
@@ -109,7 +119,7 @@ export class StatusManager {
     const { name = "", namespace = "default", uid } = pod.metadata ?? {};
     const isStatic = isStaticPod(pod);
     if (isStatic) await this.#ensureMirror(pod);
-    // Another pod of the same name is none of this one's business.
+    // Include the uid, so that a different pod with the same name is not updated.
     const change = { ...(!isStatic && { metadata: { uid } }), status };
     await this.#pods(namespace).patch(name, "application/merge-patch+json", change, {}, "status");
   }

@@ -7,15 +7,15 @@ import { newestContainer, type RuntimeStatus } from "./runtime_status";
 import { crashLoopError, isStartError, type StartError } from "./start_error";
 import { gracePeriodOf, killPod, stopContainer, type Killer } from "./termination";
 
-/** What a node has to run pods with. */
+/** The services that the kubelet needs to run pods. */
 export interface NodeServices extends Killer {
   readonly images: ImageManager;
   readonly backOff: CrashLoopBackOff;
 }
 
 /**
- * Stage 7. Does what `computePodActions` has decided. Returns why containers could not be
- * started, by their names.
+ * Stage 7. Carries out the actions from `computePodActions`. Returns the start errors, keyed by
+ * container name.
  */
 export async function syncPod(
   pod: Pod,
@@ -26,7 +26,7 @@ export async function syncPod(
   throw new Error("not written yet: syncPod");
 }
 
-/** Given. Stops the containers that the actions name. */
+/** Given. Stops the containers in `containersToKill`. */
 async function killContainers(
   pod: Pod,
   { containers }: RuntimeStatus,
@@ -44,7 +44,7 @@ async function killContainers(
   );
 }
 
-/** Stage 7. Creates and starts one container, unless it has to wait: then it throws a StartError. */
+/** Stage 7. Creates and starts one container. Throws a StartError if it cannot start yet. */
 async function startContainer(
   pod: Pod,
   container: Container,

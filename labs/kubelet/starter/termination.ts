@@ -3,7 +3,7 @@ import type { KillReason } from "./actions";
 import { isSidecar } from "./init_containers";
 import type { RuntimeContainer, RuntimeStatus } from "./runtime_status";
 
-/** Every container gets at least this long to exit by itself, in ms. */
+/** The minimum time that a container gets to exit before it is killed, in ms. */
 const minimumGracePeriod = 2_000;
 
 export interface Killer {
@@ -11,14 +11,17 @@ export interface Killer {
   readonly runtime: RuntimeService;
 }
 
-/** Stage 10. How long a container may take to exit, in ms. What is here is enough until then. */
+/**
+ * Stage 10. Returns the container's grace period, in ms. The placeholder below is enough for
+ * earlier stages.
+ */
 export function gracePeriodOf(pod: Pod, container?: Container, reason?: KillReason): number {
   return 30_000;
 }
 
 /**
- * Stage 10. Stops everything of a pod that runs, then its sandbox. What is here is enough until
- * then: it stops all containers at once.
+ * Stage 10. Stops the pod's containers, then its sandbox. The placeholder below stops all
+ * containers at once, which is enough for earlier stages.
  */
 export async function killPod(
   pod: Pod,
@@ -37,7 +40,7 @@ export async function killPod(
 
 /**
  * Stage 10. Stops one container, and resolves when it has exited.
- * @param turn resolves when the containers before it have exited
+ * @param turn resolves when the containers that must stop before this one have exited
  */
 export async function stopContainer(
   id: string,
@@ -49,7 +52,7 @@ export async function stopContainer(
   await runtime.stopContainer(id, Math.max(deadline - clock.now(), minimumGracePeriod));
 }
 
-/** The container's manifest. */
+/** Finds a container's spec by name. */
 function specOf({ spec }: Pod, name: string): Container | undefined {
   return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].find(
     (container) => container.name === name,

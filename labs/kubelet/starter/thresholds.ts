@@ -1,11 +1,11 @@
 import { newQuantity, parseQuantity, type Quantity } from "@reconcile/api";
 
 /**
- * When a node counts as short of something: the kubelet's settings `evictionHard`, `evictionSoft` and so on
+ * Parses eviction thresholds from the kubelet's settings, such as `evictionHard` and `evictionSoft`
  * (pkg/kubelet/eviction/helpers.go). Given.
  */
 
-/** What the kubelet measures. */
+/** An eviction signal: a value that the kubelet measures. */
 export type Signal =
   | "memory.available"
   | "allocatableMemory.available"
@@ -19,16 +19,21 @@ export type Signal =
 
 export type PressureCondition = "MemoryPressure" | "DiskPressure" | "PIDPressure";
 
-/** An amount, or a fraction of the capacity: 0.1 is 10%. */
+/** An absolute quantity, or a fraction of the capacity (0.1 is 10%). */
 export type Amount = { readonly quantity: Quantity } | { readonly percentage: number };
 
-/** It is met while less than `value` is left. */
+/** An eviction threshold. It is met while less than `value` is available. */
 export interface Threshold {
   readonly signal: Signal;
   readonly value: Amount;
-  /** How long it has to be met before a pod has to go, in ms; 0: at once (a hard threshold). */
+  /**
+   * How long the threshold must be met before a pod is evicted, in ms. It is 0 for a hard
+   * threshold.
+   */
   readonly gracePeriod: number;
-  /** So much more than `value` has to be free again before the kubelet stops. */
+  /**
+   * The extra amount, on top of `value`, that must be available before the kubelet stops evicting.
+   */
   readonly minReclaim?: Amount;
 }
 
@@ -41,7 +46,7 @@ const memory: SignalFacts = { resource: "memory", condition: "MemoryPressure" };
 const disk: SignalFacts = { resource: "ephemeral-storage", condition: "DiskPressure" };
 const inodes: SignalFacts = { resource: "inodes", condition: "DiskPressure" };
 
-/** What each signal is about, and which condition of the node it sets. */
+/** The resource that each signal measures, and the node condition that it sets. */
 export const signals: Readonly<Record<Signal, SignalFacts>> = {
   "memory.available": memory,
   "allocatableMemory.available": memory,
@@ -54,27 +59,33 @@ export const signals: Readonly<Record<Signal, SignalFacts>> = {
   "pid.available": { resource: "pids", condition: "PIDPressure" },
 };
 
-/** Settings by signal: `{ "memory.available": "100Mi", "nodefs.available": "10%" }`. */
+/**
+ * Settings keyed by signal, such as `{ "memory.available": "100Mi", "nodefs.available": "10%" }`.
+ */
 export type Settings = Readonly<Record<string, string>>;
 
 export interface EvictionConfig {
   readonly evictionHard?: Settings;
   readonly evictionSoft?: Settings;
-  /** Such as `1m30s`. */
+  /** Durations such as `1m30s`. */
   readonly evictionSoftGracePeriod?: Settings;
   readonly evictionMinimumReclaim?: Settings;
-  /** With `pods` in it, all pods together are held to what the node allocates to them. */
+  /**
+   * If this includes `pods`, the total usage of all pods is limited to the node's allocatable
+   * resources.
+   */
   readonly enforceNodeAllocatable?: readonly string[];
 }
 
-/** An amount in figures. */
+/** Converts an amount, which may be a percentage, to an absolute quantity. */
 export function quantityOf(amount: Amount, capacity: Quantity): Quantity {
   if ("quantity" in amount) return amount.quantity;
-  // Upstream keeps percentages in single precision, which decides when exactly that much is left.
+  // Kubernetes stores percentages in single precision. The rounding matters when usage is exactly
+  // at the threshold.
   return newQuantity(Math.trunc(capacity.value() * Math.fround(amount.percentage)), "BinarySI");
 }
 
-/** What a kubelet does without any settings. */
+/** The kubelet's default hard thresholds. */
 export const defaultEvictionHard: Settings = {
   "memory.available": "100Mi",
   "nodefs.available": "10%",
@@ -83,7 +94,7 @@ export const defaultEvictionHard: Settings = {
   "imagefs.inodesFree": "5%",
 };
 
-/** Throws an Error for settings that a kubelet would not start with. */
+/** Throws if the settings are invalid. A real kubelet would refuse to start. */
 export function parseThresholds({
   evictionHard = {},
   evictionSoft = {},
@@ -123,7 +134,7 @@ function entries<T>(settings: Settings, parse: (text: string) => T): [Signal, T]
   });
 }
 
-/** Undefined: 0% and 100% mean that there is no threshold. */
+/** Returns undefined for 0% and 100%, which disable the threshold. */
 function parseAmount(text: string): Amount | undefined {
   if (text === "0%" || text === "100%") return undefined;
   const amount = parseReclaim(text);
@@ -144,7 +155,7 @@ function parseReclaim(text: string): Amount {
   return { quantity };
 }
 
-/** `"25.5%"` is 0.255. */
+/** Parses `"25.5%"` as 0.255. */
 export function parsePercentage(text: string): number {
   const digits = text.replace(/%+$/, "");
   if (!/^[+-]?(\d+\.?\d*|\.\d+)$/.test(digits)) throw new Error(`"${text}" is not a percentage`);
@@ -153,7 +164,7 @@ export function parsePercentage(text: string): number {
 
 const units: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1_000, ms: 1 };
 
-/** Go's way to write a duration: `1m30s`. */
+/** Parses a Go duration, such as `1m30s`. */
 function parseDuration(text: string): number {
   if (text === "0") return 0;
   const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(ms|[hms])/g)];

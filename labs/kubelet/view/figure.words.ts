@@ -18,10 +18,10 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "life",
     actions: figureActions.life,
     startAt: 1_500,
-    title: { en: "A pod's life", zh: "Pod 的生命周期" },
+    title: { en: "A pod's lifecycle", zh: "Pod 的生命周期" },
     text: {
-      en: "A pod was created at 1,000 ms. It has a sandbox, and the init container setup is running. The sidecar log and the app follow. Watch how one condition after another becomes true. At 15,000 ms the pod is deleted: the app takes 4 seconds to exit, then the sidecar and the sandbox follow.",
-      zh: "1000 ms 创建了一个 Pod。它已有沙箱，init 容器 setup 正在运行，接下来是 sidecar log 和 app，各个 condition 也会逐一变为满足。15000 ms 删除 Pod：app 用 4 秒结束，接着是 sidecar，最后是沙箱。",
+      en: "A pod was created at 1,000 ms. It has a sandbox, and the init container setup is running. The sidecar log and the app start next. Watch the conditions become true one by one. At 15,000 ms the pod is deleted: the app takes 4 seconds to exit, and then the sidecar and the sandbox stop.",
+      zh: "1000 ms 时创建了一个 Pod。它已有沙箱，Init 容器 setup 正在运行，随后启动 sidecar log 和 app，各个 condition 会逐一变为 True。15000 ms 时删除 Pod：app 用 4 秒退出，接着停止 sidecar，最后停止沙箱。",
     },
   },
   {
@@ -30,7 +30,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 1_500,
     title: { en: "CrashLoopBackOff", zh: "CrashLoopBackOff" },
     text: {
-      en: "The container exits half a second after each start. The first restart comes at once, the next after 10 seconds, then after 20. In between it waits, and the phase is still Running.",
+      en: "The container exits half a second after each start. The first restart is immediate, the next comes after 10 seconds, and the next after 20. While the container waits, the phase is still Running.",
       zh: "容器每次启动半秒后就退出。第一次立即重启，之后先等 10 秒，再等 20 秒。等待期间，phase 仍然是 Running。",
     },
   },
@@ -40,7 +40,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 9_950,
     title: { en: "A hanging app", zh: "app 卡死" },
     text: {
-      en: "At 10,000 ms the app stops answering. After three failed probes the pod is no longer Ready, and the kubelet stops the container and starts a new one.",
+      en: "At 10,000 ms the app stops responding. After three failed probes the pod is no longer Ready, and the kubelet stops the container and starts a new one.",
       zh: "10000 ms 时 app 不再响应。连续三次探测失败后，Pod 不再 Ready，kubelet 结束这个容器，再启动一个新的。",
     },
   },
@@ -50,7 +50,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 9_950,
     title: { en: "Without the API server", zh: "没有 API Server" },
     text: {
-      en: "A static pod and an ordinary one run on the node. The API server crashes at 10,000 ms, and the app is killed at 12,000 ms. The kubelet restarts it all the same. kubectl shows it when the server is back.",
+      en: "A static pod and a regular pod run on the node. The API server crashes at 10,000 ms, and the app is killed at 12,000 ms. The kubelet restarts it anyway. kubectl shows the restart once the API server is back.",
       zh: "节点上有一个静态 Pod 和一个普通 Pod。10000 ms 时 API Server 崩溃，12000 ms 时 app 被杀。kubelet 照样把它重启；API Server 恢复之后，kubectl 才看得到。",
     },
   },
@@ -68,9 +68,9 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "memory",
     actions: figureActions.memory,
     startAt: 11_950,
-    title: { en: "Memory runs short", zh: "内存不足" },
+    title: { en: "Memory pressure", zh: "内存不足" },
     text: {
-      en: "web-1 begins to leak memory at 12,000 ms. The kubelet checks every 10 seconds. When less than 100Mi is left, it evicts the pod that uses most beyond its request. The pod is Failed and is not restarted; web-2 runs on.",
+      en: "web-1 starts leaking memory at 12,000 ms. The kubelet checks every 10 seconds. When less than 100Mi is available, it evicts the pod that exceeds its request the most. That pod becomes Failed and is not restarted, while web-2 keeps running.",
       zh: "12000 ms 起 web-1 泄漏内存。kubelet 每 10 秒检查一次，剩余不到 100Mi 时，驱逐超出 request 最多的 Pod。它变为 Failed，不再重启；web-2 继续运行。",
     },
   },

@@ -18,16 +18,16 @@ export interface Words {
   readonly notMet: string;
 }
 
-/** What stands in the picture of a node, in the lesson's figure and beside a failed test's lanes. */
+/** Labels for the picture of a node, in the lesson's figure and next to a failed test's timeline. */
 export const words: Readonly<Record<Locale, Words>> = {
   en: {
     title: "Pods on the node",
     empty: "There are no pods.",
-    decides: "The kubelet decides",
+    decides: "The kubelet's actions",
     stored: (phase) => `phase in the API: ${phase}`,
     notStored: "not in the API",
     ending: "being deleted",
-    down: "The kubelet is down. This is what it reported last.",
+    down: "The kubelet is down. This is its last reported status.",
     sandbox: "sandbox",
     noSandbox: "no sandbox yet",
     stopped: "stopped",
