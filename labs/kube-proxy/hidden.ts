@@ -64,21 +64,21 @@ function fates(t: Context, drawn: ReturnType<typeof draw>, make: typeof rulesByA
 export default suite<Modules>((lab) => {
   lab.group(
     "addresses",
-    { en: "Stage 4: what a packet meets", zh: "阶段 4：数据包的转发路径" },
+    { en: "Stage 4: the Service's addresses", zh: "阶段 4：Service 的各个地址" },
     () => {
       lab.test(
         "hidden.any-service",
         {
-          en: "Any Service, whatever its settings and endpoints, treats packets as kube-proxy does",
-          zh: "无论 Service 的设置和端点如何，对包的处理都与 kube-proxy 一致",
+          en: "Packets are handled as in the reference solution for random Services and endpoints",
+          zh: "对随机生成的 Service 和端点，包的处理与参考实现一致",
         },
         (t) =>
           t.seeds(12, (seed) => {
             const drawn = draw(t.sim({ seed }).random);
             const expected = fates(t, drawn, rulesByAddress);
             t.expect(fates(t, drawn, t.student.addresses.rulesByAddress), {
-              en: "What becomes of packets",
-              zh: "各种包的结果",
+              en: "Your rules handle some packets differently from the reference solution's",
+              zh: "你的规则对部分包的处理与参考实现不一致",
             }).toEqual(expected);
           }),
       );

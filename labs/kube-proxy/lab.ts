@@ -4,11 +4,11 @@ export default defineLab({
   id: "kube-proxy",
   title: { en: "Build kube-proxy", zh: "实现 kube-proxy" },
   summary: {
-    en: "The program that gives a Service its address on every node: which pods get the traffic, what happens to each packet, and how to keep up with changes cheaply.",
-    zh: "让 Service 的地址在每个节点上都能用的程序：流量交给哪些 Pod，每个包怎样处理，又怎样以很小的代价跟上变化。",
+    en: "The program that makes a Service reachable from every node. It decides which pods get the traffic, writes the kernel's packet rules, and updates them efficiently as the cluster changes.",
+    zh: "让 Service 在每个节点上都能访问的程序：决定流量交给哪些 Pod，编写内核的转发规则，并随集群的变化高效地更新规则。",
   },
   built: {
-    en: "You have built what makes a Service's address work, though no machine has it. The rules that iptables-save prints on a node are no longer a mystery.",
+    en: "You have built the mechanism that makes a Service's IP address work, even though no machine owns it. You can now read the rules that iptables-save prints on a node.",
     zh: "你实现了让 Service 地址生效的机制，尽管没有任何一台机器真的拥有这个地址。以后在节点上看到 iptables-save 的输出，你就能读懂了。",
   },
   stages: { endpoints: 12, affinity: 12, policies: 15, addresses: 15, updates: 25 },

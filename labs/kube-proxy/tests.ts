@@ -8,7 +8,7 @@ import type { Modules } from "./behaviours/student";
 import { updateTests } from "./behaviours/updates";
 
 export default suite<Modules>((lab) => {
-  lab.group("endpoints", { en: "Stage 1: which endpoints count", zh: "阶段 1：哪些端点可用" }, () =>
+  lab.group("endpoints", { en: "Stage 1: choosing endpoints", zh: "阶段 1：选择端点" }, () =>
     endpointTests(lab),
   );
   lab.group("affinity", { en: "Stage 2: session affinity", zh: "阶段 2：会话保持" }, () =>
@@ -19,10 +19,10 @@ export default suite<Modules>((lab) => {
   );
   lab.group(
     "addresses",
-    { en: "Stage 4: what a packet meets", zh: "阶段 4：数据包的转发路径" },
+    { en: "Stage 4: the Service's addresses", zh: "阶段 4：Service 的各个地址" },
     () => addressTests(lab),
   );
-  lab.group("updates", { en: "Stage 5: keeping up with changes", zh: "阶段 5：跟上变化" }, () => {
+  lab.group("updates", { en: "Stage 5: keeping up with changes", zh: "阶段 5：增量同步" }, () => {
     updateTests(lab);
     flowTests(lab);
   });

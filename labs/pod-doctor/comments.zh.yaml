@@ -1,7 +1,7 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Stage 5. The pod's root cause. `events` are the pod's own, oldest first; `logs` is keyed by container name.
+- en: Stage 5. Returns the pod's root cause. `events` are the pod's own, oldest first. `logs` is keyed by container name.
   zh: 阶段 5：给出 Pod 的根因。`events` 是这个 Pod 的事件，从旧到新；`logs` 以容器名为键。
 - en: A root cause. `none` means healthy; `unknown` means that something is wrong and no rule explains it.
   zh: 根因。`none` 表示健康；`unknown` 表示确有异常，但现有规则解释不了。
@@ -37,9 +37,9 @@
   zh: 事件的 `fieldPath` 所指的容器；事件针对整个 Pod 时返回 undefined。
 - en: "Formats a state, condition or event as `reason: message`, leaving out a missing part."
   zh: "把状态、condition 或事件写成 `reason: message`，缺少的部分省略。"
-- en: Stage 2. Why a container that was started has exited or isn't ready. Undefined if nothing points to a problem.
+- en: Stage 2. Explains why a container that was started has exited or isn't ready. Returns undefined if there is no sign of a problem.
   zh: 阶段 2：启动过的容器为什么退出，或者为什么没有就绪。没有异常迹象时返回 undefined。
-- en: Stage 6. A cluster's problems, the most widespread first. `events` covers all kinds of objects, in any order.
+- en: Stage 6. Returns the cluster's problems, the most widespread first. `events` covers all kinds of objects, in any order.
   zh: 阶段 6：列出集群中的问题，影响面最大的排在最前。`events` 包含各类对象的事件，顺序不定。
 - en: Known messages, most specific first. A capture group holds the object to fix.
   zh: 已知的消息格式，越具体的越靠前。捕获组是需要修复的对象。
@@ -49,23 +49,23 @@
   zh: 镜像拉取失败的原因。
 - en: Why a container couldn't be created or started.
   zh: 容器创建或启动失败的原因。
-- en: The last line of output when a program couldn't be executed.
-  zh: 程序无法执行时，输出的最后一行。
-- en: What a shell prints before it exits with 126 or 127.
+- en: Errors in the last line of output that mean the program couldn't be executed.
+  zh: 程序无法执行时，最后一行输出中的报错。
+- en: Errors that a shell prints before it exits with 126 or 127.
   zh: shell 以 126 或 127 退出之前打印的内容。
 - en: Why the scheduler rejected a node, in the order in which its filters run.
   zh: 调度器排除节点的原因，按过滤插件的执行顺序排列。
-- en: How far a node got before it was rejected for this cause. Higher is closer to fitting.
-  zh: 节点因这个原因被排除时，已经走到了第几步。数值越大，离调度成功越近。
+- en: Returns the position of the filter that reports this cause. A higher rank means that the node passed more filters.
+  zh: 返回报告该原因的过滤插件的序号。数值越大，说明节点通过的过滤插件越多。
 - en: Why a pod's volumes or network couldn't be set up.
   zh: Pod 的卷或网络准备失败的原因。
 - en: Why a whole pod was stopped or rejected. Matches `quote(pod.status)`.
   zh: 整个 Pod 被终止或拒绝的原因，用来匹配 `quote(pod.status)`。
 - en: Why a controller couldn't create a pod.
   zh: 控制器创建 Pod 失败的原因。
-- en: Stage 3. Why the pod has no node. Undefined unless its `PodScheduled` condition is false.
+- en: Stage 3. Explains why the pod has no node. Returns undefined unless its `PodScheduled` condition is false.
   zh: 阶段 3：Pod 为什么没有分配到节点。`PodScheduled` 不为 False 时返回 undefined。
-- en: Stage 4. What holds up a pending pod's volumes or network, given its events, oldest first. Undefined if no warning still applies.
+- en: Stage 4. Explains why a pending pod's volumes or network aren't ready. `events` are oldest first. Returns undefined if no warning still applies.
   zh: 阶段 4：根据事件（从旧到新）判断 Pending 的 Pod 在准备卷或网络时卡在了哪里。没有仍然有效的警告时返回 undefined。
-- en: Stage 1. Why the container can't start. Undefined if it isn't waiting, or if the cause lies elsewhere.
-  zh: 阶段 1：容器为什么启动不了。容器不在等待，或者原因要到别处找时，返回 undefined。
+- en: Stage 1. Explains why the container can't start. Returns undefined if it isn't waiting, or if its waiting reason is only a symptom.
+  zh: 阶段 1：判断容器为什么启动不了。容器不在等待，或者等待原因只是症状时，返回 undefined。

@@ -14,11 +14,11 @@ import {
 } from "./samples";
 
 export default suite<Modules>((lab) => {
-  lab.group("pod", { en: "Stage 5: one answer per pod", zh: "阶段 5：给 Pod 下结论" }, () => {
+  lab.group("pod", { en: "Stage 5: one diagnosis per pod", zh: "阶段 5：给 Pod 下结论" }, () => {
     lab.test(
       "hidden.causes",
       {
-        en: "The same rules find other causes, with other names",
+        en: "The rules also work for other causes and object names",
         zh: "换一批根因和名称，规则同样适用",
       },
       (t) => {

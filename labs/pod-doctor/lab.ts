@@ -4,7 +4,7 @@ export default defineLab({
   id: "pod-doctor",
   title: { en: "Find out why a pod isn't running", zh: "查出 Pod 为什么跑不起来" },
   summary: {
-    en: "Rules that find a pod's root cause in its status, events and logs and quote the evidence. Then an inspection that turns a cluster full of broken pods into a short list of things to fix.",
+    en: "Write rules that find a pod's root cause in its status, events and logs, and quote the evidence. Then reduce a cluster full of broken pods to a short list of things to fix.",
     zh: "编写诊断规则，从状态、事件和日志中找出 Pod 的根因并给出证据；再实现集群巡检，把一大批异常 Pod 归纳成几个待修复的问题。",
   },
   built: {

@@ -23,7 +23,7 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.all",
     {
-      en: "A Service answers at its cluster IP, external IPs, load balancer IPs and node ports",
+      en: "A Service is reachable at its cluster IP, external IPs, load balancer IPs and node ports",
       zh: "Service 在集群 IP、外部 IP、负载均衡器 IP 和节点端口上都能访问",
     },
     (t) => {
@@ -33,8 +33,8 @@ export function addressTests(lab: Builder): void {
         loadBalancerIPs: [loadBalancer],
       });
       t.expect([...scene.kernel.chains.keys()].sort(), {
-        en: "Port 80, node port 30080, cluster IP 10.96.0.25, external IP 192.0.2.9, load balancer 198.51.100.5. The node's own addresses are 192.168.0.1 and 127.0.0.1",
-        zh: "端口 80，节点端口 30080，集群 IP 10.96.0.25，外部 IP 192.0.2.9，负载均衡器 198.51.100.5。节点自己的地址是 192.168.0.1 和 127.0.0.1",
+        en: "The Service has port 80, node port 30080, cluster IP 10.96.0.25, external IP 192.0.2.9 and load balancer IP 198.51.100.5. The node's addresses are 192.168.0.1 and 127.0.0.1. rulesByAddress should have a key for each of these five addresses",
+        zh: "Service 的端口为 80，节点端口为 30080，集群 IP 为 10.96.0.25，外部 IP 为 192.0.2.9，负载均衡器 IP 为 198.51.100.5。节点的地址是 192.168.0.1 和 127.0.0.1。rulesByAddress 应为这五个地址各生成一个键",
       }).toEqual([
         "TCP 10.96.0.25:80",
         "TCP 127.0.0.1:30080",
@@ -44,8 +44,8 @@ export function addressTests(lab: Builder): void {
       ]);
       const plain = serving(t, {});
       t.expect([...plain.kernel.chains.keys()], {
-        en: "A Service with nothing but a cluster IP. nodePort 0 means that there is none",
-        zh: "只有集群 IP 的 Service。nodePort 为 0 表示没有节点端口",
+        en: "The Service has only a cluster IP, so rulesByAddress should return one key. A nodePort of 0 means that there is no node port",
+        zh: "Service 只有集群 IP，rulesByAddress 应只返回一个键。nodePort 为 0 表示没有节点端口",
       }).toEqual(["TCP 10.96.0.25:80"]);
     },
   );
@@ -53,8 +53,8 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.policies",
     {
-      en: "Each traffic policy applies to its own addresses",
-      zh: "两种流量策略各管各的地址",
+      en: "The internal policy applies to the cluster IP, and the external policy to all other addresses",
+      zh: "内部流量策略作用于集群 IP，外部流量策略作用于其他地址",
     },
     (t) => {
       const scene = serving(t, {
@@ -70,8 +70,8 @@ export function addressTests(lab: Builder): void {
         "load balancer IP": scene.fate("client", loadBalancer),
       };
       t.expect(fates, {
-        en: "internalPolicyLocal is true, externalPolicyLocal is false. What becomes of packets to each address",
-        zh: "internalPolicyLocal 为 true，externalPolicyLocal 为 false。发往各个地址的包，结果如何",
+        en: "internalPolicyLocal is true and externalPolicyLocal is false. Only packets to the cluster IP should be limited to the local endpoint web-1",
+        zh: "internalPolicyLocal 为 true，externalPolicyLocal 为 false。只有发往集群 IP 的包才应限于本节点的端点 web-1",
       }).toEqual({
         "cluster IP": "to web-1",
         "node port": "to web-1, web-2, masqueraded",
@@ -91,8 +91,8 @@ export function addressTests(lab: Builder): void {
         [loadBalancer, 80, "to web-1"],
       ] as const)
         t.expect(local.fate("client", ip, port), {
-          en: `externalPolicyLocal is true, internalPolicyLocal is false, and the cluster IP is 10.96.0.25. A packet from outside the cluster to ${ip}:${port}`,
-          zh: `externalPolicyLocal 为 true，internalPolicyLocal 为 false，集群 IP 是 10.96.0.25。从集群外发往 ${ip}:${port} 的包`,
+          en: `externalPolicyLocal is true, internalPolicyLocal is false, and the cluster IP is 10.96.0.25. A packet from outside the cluster to ${ip}:${port} was handled incorrectly`,
+          zh: `externalPolicyLocal 为 true，internalPolicyLocal 为 false，集群 IP 是 10.96.0.25。从集群外发往 ${ip}:${port} 的包处理有误`,
         }).toBe(expected);
     },
   );
@@ -100,33 +100,42 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.node-port-addresses",
     {
-      en: "Node ports answer only where the node's settings allow it",
-      zh: "节点端口只在设置允许的地址上提供服务",
+      en: "Node ports are served only on the addresses that the settings allow",
+      zh: "节点端口只在配置允许的地址上开放",
     },
     (t) => {
       const fields = { nodePort: 30080 };
       const wide = { ...node, addresses: ["192.168.0.1", "172.16.0.1", "127.0.0.1"] };
       const some = serving(t, fields, { ...wide, nodePortAddresses: ["172.16.0.0/12"] });
       t.expect(
-        [some.fate("client", "172.16.0.1", 30080), some.fate("client", "192.168.0.1", 30080)],
         {
-          en: "nodePortAddresses is 172.16.0.0/12. Packets to port 30080 of the node's addresses 172.16.0.1 and 192.168.0.1",
-          zh: "nodePortAddresses 为 172.16.0.0/12。发往节点地址 172.16.0.1 和 192.168.0.1 的 30080 端口的包",
+          "172.16.0.1": some.fate("client", "172.16.0.1", 30080),
+          "192.168.0.1": some.fate("client", "192.168.0.1", 30080),
         },
-      ).toEqual(["to web-1, web-2, masqueraded", "none"]);
+        {
+          en: "nodePortAddresses is 172.16.0.0/12. The node port should work on 172.16.0.1, and have no rules on 192.168.0.1",
+          zh: "nodePortAddresses 为 172.16.0.0/12。节点端口应在 172.16.0.1 上可用，在 192.168.0.1 上则不应有规则",
+        },
+      ).toEqual({ "172.16.0.1": "to web-1, web-2, masqueraded", "192.168.0.1": "none" });
       const off = serving(t, fields, { ...wide, localhostNodePorts: false });
-      t.expect([off.fate("node-1", "127.0.0.1", 30080), off.fate("client", "192.168.0.1", 30080)], {
-        en: "localhostNodePorts is false. Packets to port 30080 of 127.0.0.1 and of 192.168.0.1",
-        zh: "localhostNodePorts 为 false。发往 127.0.0.1 和 192.168.0.1 的 30080 端口的包",
-      }).toEqual(["none", "to web-1, web-2, masqueraded"]);
+      t.expect(
+        {
+          "127.0.0.1": off.fate("node-1", "127.0.0.1", 30080),
+          "192.168.0.1": off.fate("client", "192.168.0.1", 30080),
+        },
+        {
+          en: "localhostNodePorts is false. The node port should have no rules on 127.0.0.1, and still work on 192.168.0.1",
+          zh: "localhostNodePorts 为 false。节点端口在 127.0.0.1 上不应有规则，在 192.168.0.1 上应照常可用",
+        },
+      ).toEqual({ "127.0.0.1": "none", "192.168.0.1": "to web-1, web-2, masqueraded" });
     },
   );
 
   lab.test(
     "addresses.families",
     {
-      en: "The node's IPv4 addresses lead to IPv4 endpoints, its IPv6 addresses to IPv6 endpoints",
-      zh: "节点的 IPv4 地址只通向 IPv4 端点，IPv6 地址只通向 IPv6 端点",
+      en: "A node port uses only node addresses of the Service port's IP family",
+      zh: "节点端口只使用与 Service 端口同一地址族的节点地址",
     },
     (t) => {
       const dual = { ...node, addresses: ["192.168.0.1", "fd00::1"] };
@@ -134,8 +143,8 @@ export function addressTests(lab: Builder): void {
       t.expect(
         { IPv4: answersAt("10.96.0.25"), IPv6: answersAt("fd00:96::a") },
         {
-          en: "The node has the addresses 192.168.0.1 and fd00::1. A Service with both families comes as two ports, which share the node port 30080. The addresses of each",
-          zh: "节点的地址是 192.168.0.1 和 fd00::1。双栈 Service 变成两个端口，共用节点端口 30080。两者各自的地址",
+          en: "The node has the addresses 192.168.0.1 and fd00::1. A dual-stack Service has one port for each IP family, both with node port 30080. Each should get only the addresses of its own family",
+          zh: "节点的地址是 192.168.0.1 和 fd00::1。双栈 Service 的每个地址族各有一个端口，节点端口都是 30080。每个端口应只使用同族的地址",
         },
       ).toEqual({
         IPv4: ["TCP 10.96.0.25:80", "TCP 192.168.0.1:30080"],
@@ -147,23 +156,29 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.source-ranges",
     {
-      en: "Source ranges keep others out, but only at the load balancer's address",
-      zh: "来源范围之外的客户端被拦下，但只针对负载均衡器的地址",
+      en: "Source ranges restrict only the load balancer IPs",
+      zh: "源地址范围只限制负载均衡器 IP",
     },
     (t) => {
       const fields = { nodePort: 30080, loadBalancerIPs: [loadBalancer] };
       const closed = serving(t, { ...fields, loadBalancerSourceRanges: ["203.0.113.128/25"] });
-      t.expect([closed.fate("client", loadBalancer), closed.fate("client", "192.168.0.1", 30080)], {
-        en: "Only 203.0.113.128/25 may use the load balancer. The client has 203.0.113.7: its packets to the load balancer's address and to the node port",
-        zh: "只有 203.0.113.128/25 可以使用负载均衡器。客户端是 203.0.113.7：它发往负载均衡器地址和节点端口的包",
-      }).toEqual(["drop", "to web-1, web-2, masqueraded"]);
+      t.expect(
+        {
+          "load balancer IP": closed.fate("client", loadBalancer),
+          "node port": closed.fate("client", "192.168.0.1", 30080),
+        },
+        {
+          en: "Only 203.0.113.128/25 may use the load balancer, and the client is 203.0.113.7. Its packet to the load balancer IP should be dropped, but its packet to the node port should be forwarded",
+          zh: "只有 203.0.113.128/25 可以访问负载均衡器，而客户端是 203.0.113.7。它发往负载均衡器 IP 的包应被丢弃，发往节点端口的包应照常转发",
+        },
+      ).toEqual({ "load balancer IP": "drop", "node port": "to web-1, web-2, masqueraded" });
       const open = serving(t, {
         ...fields,
         loadBalancerSourceRanges: ["192.0.2.0/24", "203.0.113.0/25"],
       });
       t.expect(open.fate("client", loadBalancer), {
-        en: "192.0.2.0/24 and 203.0.113.0/25 may use it. The client 203.0.113.7 is in the second range",
-        zh: "192.0.2.0/24 和 203.0.113.0/25 可以使用。客户端 203.0.113.7 在第二个范围内",
+        en: "The source ranges are 192.0.2.0/24 and 203.0.113.0/25. The client 203.0.113.7 is in the second range, so its packet should be forwarded",
+        zh: "源地址范围是 192.0.2.0/24 和 203.0.113.0/25。客户端 203.0.113.7 在第二个网段内，它的包应被转发",
       }).toBe("to web-1, web-2, masqueraded");
     },
   );
@@ -171,8 +186,8 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.health-check",
     {
-      en: "A load balancer can ask the node whether it has endpoints",
-      zh: "负载均衡器可以询问节点上有没有端点",
+      en: "The node accepts load balancer health checks over TCP",
+      zh: "节点接受负载均衡器的 TCP 健康检查",
     },
     (t) => {
       const scene = serving(t, {
@@ -182,8 +197,8 @@ export function addressTests(lab: Builder): void {
         healthCheckNodePort: 32000,
       });
       t.expect(scene.fate("client", "192.168.0.1", 32000), {
-        en: "healthCheckNodePort is 32000. The load balancer asks over TCP, even for a UDP Service. kube-proxy itself answers, so the node has to accept the packet",
-        zh: "healthCheckNodePort 为 32000。即使 Service 用的是 UDP，负载均衡器也通过 TCP 询问。由 kube-proxy 自己回答，所以节点要接收这个包",
+        en: "healthCheckNodePort is 32000. Health checks use TCP, even for a UDP Service. kube-proxy responds to them itself, so the node should accept the packet",
+        zh: "healthCheckNodePort 为 32000。即使 Service 使用 UDP，健康检查也走 TCP。它由 kube-proxy 自己响应，所以节点应接收这个包",
       }).toBe("accept");
     },
   );
@@ -206,8 +221,8 @@ export function addressTests(lab: Builder): void {
       } as const;
       const on = { ...node, addresses: ["192.168.0.1", "fd00::1", "192.168.0.10"] };
       t.expect(addressesOf(t, fields, on), {
-        en: `The addresses of an IPv4 port with ${JSON.stringify(fields)}, on a node with ${on.addresses.join(", ")}`,
-        zh: `IPv4 端口的配置是 ${JSON.stringify(fields)}，节点的地址是 ${on.addresses.join("、")}。得到的地址`,
+        en: `rulesByAddress returned the wrong keys for an IPv4 port with ${JSON.stringify(fields)}, on a node with the addresses ${on.addresses.join(", ")}`,
+        zh: `IPv4 端口的配置是 ${JSON.stringify(fields)}，节点的地址是 ${on.addresses.join("、")}。rulesByAddress 返回的键不正确`,
       }).toEqual([
         "TCP 192.168.0.10:32000",
         "TCP 192.168.0.1:32000",
@@ -226,7 +241,7 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.node-port-rules",
     {
-      en: "A node port must pass both the range rule and the loopback rule",
+      en: "A node port address must satisfy both nodePortAddresses and the loopback rule",
       zh: "节点端口要同时满足地址范围和回环地址两条规则",
     },
     (t) => {
@@ -268,8 +283,8 @@ export function addressTests(lab: Builder): void {
             { ...node, addresses, ...settings },
           ).filter((key) => key.endsWith(":30080")),
           {
-            en: `The node has ${addresses.join(", ")} and ${JSON.stringify(settings)}. Where the node port of the cluster IP ${clusterIP} answers`,
-            zh: `节点的地址是 ${addresses.join("、")}，配置为 ${JSON.stringify(settings)}。集群 IP ${clusterIP} 的节点端口在哪些地址上提供服务`,
+            en: `The node port for the cluster IP ${clusterIP} is served on the wrong addresses. The node's addresses are ${addresses.join(", ")}, and its settings are ${JSON.stringify(settings)}`,
+            zh: `节点的地址是 ${addresses.join("、")}，配置为 ${JSON.stringify(settings)}。集群 IP ${clusterIP} 对应的节点端口开放在了错误的地址上`,
           },
         ).toEqual(expected.map((ip) => `TCP ${ip}:30080`));
     },
@@ -278,8 +293,8 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.source-senders",
     {
-      en: "Source ranges apply to every sender, at every load balancer IP",
-      zh: "来源范围对所有来源、负载均衡器的每个 IP 都生效",
+      en: "Source ranges apply to every client, at every load balancer IP",
+      zh: "源地址范围对所有客户端、每个负载均衡器 IP 都生效",
     },
     (t) => {
       const scene = serving(t, {
@@ -298,8 +313,8 @@ export function addressTests(lab: Builder): void {
         ["client", loadBalancer, loadBalancer, "drop"],
       ] as const)
         t.expect(scene.fate(from, to, 80, { source }), {
-          en: `Only 203.0.113.7/32 may use the load balancer (198.51.100.5 and 198.51.100.50), and externalPolicyLocal is true. A packet from ${source} to ${to}`,
-          zh: `只有 203.0.113.7/32 可以使用负载均衡器（198.51.100.5 和 198.51.100.50），externalPolicyLocal 为 true。从 ${source} 发往 ${to} 的包`,
+          en: `Only 203.0.113.7/32 may use the load balancer IPs 198.51.100.5 and 198.51.100.50, and externalPolicyLocal is true. A packet from ${source} to ${to} was handled incorrectly`,
+          zh: `只有 203.0.113.7/32 可以访问负载均衡器 IP 198.51.100.5 和 198.51.100.50，externalPolicyLocal 为 true。从 ${source} 发往 ${to} 的包处理有误`,
         }).toBe(expected);
     },
   );

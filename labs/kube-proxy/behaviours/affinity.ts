@@ -60,8 +60,8 @@ export function affinityTests(lab: Builder): void {
       for (const { name } of web) {
         const count = got.filter((pod) => pod === name).length;
         t.expect(count, {
-          en: `300 connections, 3 endpoints, no session affinity. Connections to ${name}, where about 100 are expected`,
-          zh: `300 个连接，3 个端点，没有会话保持。到 ${name} 的连接数，应在 100 左右`,
+          en: `Without session affinity, 300 connections were spread over 3 endpoints. ${name} should get about 100 of them`,
+          zh: `没有会话保持时，300 个连接分给 3 个端点，${name} 应分到 100 个左右`,
         }).toBeGreaterThanOrEqual(50);
       }
       const own = Array.from({ length: 600 }, () =>
@@ -70,8 +70,8 @@ export function affinityTests(lab: Builder): void {
       for (const { name, endpoint } of web) {
         const key = endpointKey(endpoint);
         const count = t.expect(own.filter((chosen) => chosen === key).length, {
-          en: `One client opens 600 connections, without session affinity. Connections to ${name}, one of 3 equally likely endpoints`,
-          zh: `没有会话保持，同一个客户端打开 600 个连接。3 个端点的概率应当相同，到 ${name} 的连接数`,
+          en: `Without session affinity, one client opened 600 connections to 3 endpoints. ${name} should get about 200 of them`,
+          zh: `没有会话保持时，同一个客户端向 3 个端点发起 600 个连接，${name} 应分到 200 个左右`,
         });
         // More than five standard deviations from 200.
         count.toBeGreaterThanOrEqual(135);
@@ -90,19 +90,19 @@ export function affinityTests(lab: Builder): void {
       const connections = new Connections(t);
       const first = connections.open(sticky);
       t.expect(moved(first, connections.open(sticky)), {
-        en: "20 clients connect once more. Those that get another pod than the first time",
-        zh: "20 个客户端再次连接。到达的 Pod 与第一次不同的客户端",
+        en: "Twenty clients connected twice. Each should reach the same pod both times. Clients that moved",
+        zh: "20 个客户端各连接两次，两次应到达同一个 Pod。换了 Pod 的客户端",
       }).toEqual([]);
       t.expect(new Set(first).size, {
-        en: "Number of pods that the 20 clients are spread over",
-        zh: "20 个客户端分布在几个 Pod 上",
+        en: "Twenty different clients should not all reach the same pod. Number of pods used",
+        zh: "20 个不同的客户端不应全都到达同一个 Pod。实际用到的 Pod 数",
       }).toBeGreaterThanOrEqual(2);
     },
   );
 
   lab.test(
     "affinity.services",
-    { en: "Each Service remembers its own clients", zh: "每个 Service 各记各的客户端" },
+    { en: "Each Service tracks affinity separately", zh: "每个 Service 单独记录会话保持" },
     (t) => {
       const db = [backend("db-7", "node-1"), backend("db-8", "node-2"), backend("db-9", "node-3")];
       const other = servicePort({ name: "default/db:sql", affinityTimeout: 3 * hour });
@@ -110,8 +110,8 @@ export function affinityTests(lab: Builder): void {
       const first = connections.open(sticky);
       connections.open(other, clients, db);
       t.expect(moved(first, connections.open(sticky)), {
-        en: "20 clients connect to web, then to db, then to web again. Those that get another of web's pods than the first time",
-        zh: "20 个客户端先连接 web，再连接 db，然后又连接 web。到达的 web 的 Pod 与第一次不同的客户端",
+        en: "Twenty clients connected to web, then to db, and then to web again. Each should reach the same web pod as before. Clients that moved",
+        zh: "20 个客户端先连接 web，再连接 db，然后又连接 web。它们应到达与之前相同的 web Pod。换了 Pod 的客户端",
       }).toEqual([]);
     },
   );
@@ -120,7 +120,7 @@ export function affinityTests(lab: Builder): void {
     "affinity.gone",
     {
       en: "A client whose endpoint is gone gets another one and keeps it",
-      zh: "原来的端点没有了，客户端换到另一个，并保持下去",
+      zh: "原端点消失后，客户端改用另一个端点并保持不变",
     },
     (t) => {
       const connections = new Connections(t);
@@ -130,14 +130,14 @@ export function affinityTests(lab: Builder): void {
       t.expect(
         left.map(({ name }) => name),
         {
-          en: `The client was at ${first}, which is no longer among the endpoints. The endpoints that are left, one of which it has to get`,
-          zh: `客户端原来在 ${first}，它已不在端点列表里。剩下的端点，客户端应到达其中之一`,
+          en: `The client's endpoint ${first} was removed. Its next connection should go to one of the remaining endpoints`,
+          zh: `客户端原来的端点 ${first} 已被移除，下一个连接应到达剩余端点之一`,
         },
       ).toContain(second[0]);
       const later = connections.open(sticky, Array<string>(10).fill(client.ip));
       t.expect([...new Set(later)], {
-        en: `The client moved to ${second[0]}. Now ${first} is back, and the client opens ten more connections. The pods that it gets`,
-        zh: `客户端换到了 ${second[0]}。现在 ${first} 恢复了，客户端又打开 10 个连接。它到达的 Pod`,
+        en: `The client moved to ${second[0]}, and then ${first} came back. The next ten connections should all stay on ${second[0]}`,
+        zh: `客户端换到 ${second[0]} 之后，${first} 恢复了。随后的 10 个连接都应留在 ${second[0]}`,
       }).toEqual(second);
     },
   );
@@ -145,7 +145,7 @@ export function affinityTests(lab: Builder): void {
   lab.test(
     "affinity.timeout",
     {
-      en: "The time runs from the client's last connection",
+      en: "The affinity timeout is measured from the client's last connection",
       zh: "超时从客户端最近一次连接算起",
     },
     (t) => {
@@ -154,21 +154,21 @@ export function affinityTests(lab: Builder): void {
       for (const hours of [2, 4, 6]) {
         connections.scene.sim.advanceSync(2 * hour);
         t.expect(moved(first, connections.open(sticky)), {
-          en: `The timeout is 3 hours, and 20 clients connect every 2 hours. Those that have another pod after ${hours} hours`,
-          zh: `超时为 3 小时，20 个客户端每 2 小时连接一次。${hours} 小时后到达的 Pod 与最初不同的客户端`,
+          en: `The timeout is 3 hours, and 20 clients connect every 2 hours. After ${hours} hours, each should still reach its original pod. Clients that moved`,
+          zh: `超时为 3 小时，20 个客户端每 2 小时连接一次。${hours} 小时后，它们仍应到达最初的 Pod。换了 Pod 的客户端`,
         }).toEqual([]);
       }
       connections.scene.sim.advanceSync(3 * hour + 1000);
       t.expect(moved(first, connections.open(sticky)).length, {
-        en: "After more than 3 hours without a connection, 20 clients come back. How many get another pod than before; by chance it should be about 13",
-        zh: "超过 3 小时没有连接之后，20 个客户端又来了。有几个到达了别的 Pod；随机选择时应在 13 个左右",
+        en: "Twenty clients reconnected after more than 3 idle hours. Their affinity should have expired, so about 13 should reach a different pod. Number of clients that moved",
+        zh: "20 个客户端空闲 3 个多小时后再次连接。会话保持应已过期，约有 13 个会到达别的 Pod。换了 Pod 的客户端数",
       }).toBeGreaterThanOrEqual(1);
     },
   );
 
   lab.test(
     "affinity.own-timeout",
-    { en: "Each client expires on its own", zh: "每个客户端各自计算超时" },
+    { en: "Affinity expires separately for each client", zh: "每个客户端各自计算超时" },
     (t) => {
       const connections = new Connections(t);
       const { sim } = connections.scene;
@@ -180,8 +180,8 @@ export function affinityTests(lab: Builder): void {
       connections.open(sticky, regular);
       connections.open(brief, regular);
       t.expect(moved(first, connections.open(sticky)), {
-        en: "20 clients return 100 ms before their timeout. Another Service, with a timeout of 1 s, has just had a connection. The clients that get another pod",
-        zh: "20 个客户端在超时前 100 毫秒再次连接，此前另一个 Service（超时为 1 秒）刚有过连接。到达了别的 Pod 的客户端",
+        en: "Twenty clients reconnected 100 ms before their timeout, so each should keep its pod. Just before that, another Service with a 1 s timeout had a connection. Clients that moved",
+        zh: "20 个客户端在超时前 100 毫秒再次连接，应保持原来的 Pod。此前另一个 Service（超时为 1 秒）刚有过连接。换了 Pod 的客户端",
       }).toEqual([]);
       for (const wait of [hour, hour, hour + 100]) {
         sim.advanceSync(wait);
@@ -189,12 +189,12 @@ export function affinityTests(lab: Builder): void {
       }
       const second = connections.open(sticky);
       t.expect(moved(first, second).length, {
-        en: "20 clients return 100 ms after their timeout, while an earlier client has kept connecting. How many get another pod than before; by chance it should be about 13",
-        zh: "20 个客户端在超时后 100 毫秒再次连接，其间一个更早的客户端一直在连接。有几个到达了别的 Pod；随机选择时应在 13 个左右",
+        en: "Twenty clients reconnected 100 ms after their timeout, while an older client stayed active. Their affinity should have expired, so about 13 should reach a different pod. Number of clients that moved",
+        zh: "20 个客户端在超时后 100 毫秒再次连接，其间一个更早的客户端始终活跃。这 20 个的会话保持应已过期，约有 13 个会到达别的 Pod。换了 Pod 的客户端数",
       }).toBeGreaterThanOrEqual(2);
       t.expect(moved(second, connections.open(sticky)), {
-        en: "After their timeout, 20 clients got a new pod. They connect once more. The clients that do not keep the new pod",
-        zh: "20 个客户端超时后重新选了 Pod，随后再次连接。没有留在新 Pod 上的客户端",
+        en: "Twenty clients were assigned new pods after their timeout. On the next connection, each should keep its new pod. Clients that moved",
+        zh: "20 个客户端超时后重新分配了 Pod，再次连接时应保持在新 Pod 上。换了 Pod 的客户端",
       }).toEqual([]);
     },
   );
@@ -219,8 +219,8 @@ export function affinityTests(lab: Builder): void {
         const first = connections.choose(sticky, from, [endpoint]);
         for (const list of [similar, [...similar].reverse(), similar])
           t.expect(connections.choose(sticky, from, list), {
-            en: `A client was at ${first}. Now the endpoints are new objects for ${list.map(endpointKey).join(", ")}. The endpoint that it gets`,
-            zh: `客户端原来在 ${first}。现在端点列表里是新的对象：${list.map(endpointKey).join("、")}。它到达的端点`,
+            en: `A client's endpoint was ${first}. The list now holds new objects for ${list.map(endpointKey).join(", ")}. The client should still get the same IP address and port`,
+            zh: `客户端原来的端点是 ${first}。现在列表里换成了新对象：${list.map(endpointKey).join("、")}。客户端仍应到达同一个 IP 地址和端口`,
           }).toBe(first);
       }
     },
@@ -229,8 +229,8 @@ export function affinityTests(lab: Builder): void {
   lab.test(
     "affinity.client-key",
     {
-      en: "Similar clients and similar Service ports are kept apart",
-      zh: "相似的客户端、相似的 Service 端口互不影响",
+      en: "Similar client addresses and port names are not confused",
+      zh: "不会混淆相近的客户端地址和端口名",
     },
     (t) => {
       const visits = [
@@ -248,8 +248,8 @@ export function affinityTests(lab: Builder): void {
         connections.choose({ ...sticky, name }, from, [pods[i]!]);
       for (const [i, [name, from]] of [...visits.entries(), ...visits.entries()])
         t.expect(connections.choose({ ...sticky, name }, from, pods), {
-          en: `The client ${from} returns to the port ${name}. Other clients and ports, whose addresses or names differ only slightly, use other endpoints. The endpoint that it gets`,
-          zh: `客户端 ${from} 再次连接端口 ${name}。另有一些地址或名称与之相近的客户端和端口，用的是别的端点。它到达的端点`,
+          en: `The client ${from} reconnected to the port ${name}, and should get its previous endpoint. Check that your keys cannot collide for similar addresses and port names`,
+          zh: `客户端 ${from} 再次连接端口 ${name}，应到达原来的端点。请检查地址或端口名相近时，你的键是否会冲突`,
         }).toBe(endpointKey(pods[i]!));
     },
   );

@@ -17,8 +17,8 @@ export function endpointTests(lab: Builder): void {
       t.expect(
         usable(t, ["web-1", "node-1"], ["web-2", "node-2", "not ready"], ["web-3", "node-3"]),
         {
-          en: "usableEndpoints of web-1 (ready), web-2 (not ready), web-3 (ready)",
-          zh: "web-1（就绪）、web-2（未就绪）、web-3（就绪）经过 usableEndpoints",
+          en: "web-1 and web-3 are ready, and web-2 is not. usableEndpoints should return only the ready ones",
+          zh: "web-1 和 web-3 已就绪，web-2 未就绪。usableEndpoints 应只返回就绪的端点",
         },
       ).toEqual(["web-1", "web-3"]);
     },
@@ -27,7 +27,7 @@ export function endpointTests(lab: Builder): void {
   lab.test(
     "endpoints.terminating",
     {
-      en: "If no endpoint is ready, those that still serve while they terminate are used",
+      en: "If no endpoint is ready, terminating endpoints that are still serving are used",
       zh: "没有就绪的端点时，使用正在终止但仍能服务的端点",
     },
     (t) => {
@@ -39,13 +39,13 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "not ready"],
         ),
         {
-          en: "usableEndpoints of web-1 (terminating, still serving), web-2 (terminating, no longer serving), web-3 (not ready). During a rolling update this can be all there is for a moment",
-          zh: "web-1（正在终止，仍能服务）、web-2（正在终止，已不能服务）、web-3（未就绪）经过 usableEndpoints。滚动更新时，可能有片刻只剩下这些",
+          en: "web-1 is terminating but still serving, web-2 is terminating and no longer serving, and web-3 is not ready. usableEndpoints should fall back to web-1. This can happen during a rolling update",
+          zh: "web-1 正在终止但仍能服务，web-2 正在终止且已不能服务，web-3 未就绪。usableEndpoints 应退而使用 web-1。滚动更新时可能出现这种情况",
         },
       ).toEqual(["web-1"]);
       t.expect(usable(t, ["web-1", "node-1", "ending"], ["web-2", "node-2"]), {
-        en: "usableEndpoints of web-1 (terminating, still serving) and web-2 (ready). A pod that is about to go should get no new connections",
-        zh: "web-1（正在终止，仍能服务）、web-2（就绪）经过 usableEndpoints。即将消失的 Pod 不应再接收新连接",
+        en: "web-1 is terminating but still serving, and web-2 is ready. usableEndpoints should return only the ready endpoint",
+        zh: "web-1 正在终止但仍能服务，web-2 已就绪。usableEndpoints 应只返回就绪的端点",
       }).toEqual(["web-2"]);
       t.expect(
         usable(
@@ -55,8 +55,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ending"],
         ),
         {
-          en: "usableEndpoints of web-1 (serving, but neither ready nor terminating), web-2 and web-3 (both terminating, still serving). The fallback needs both serving and terminating",
-          zh: "web-1（serving，但既未就绪也没有在终止）、web-2 和 web-3（正在终止，仍能服务）经过 usableEndpoints。备用的端点必须同时满足 serving 和 terminating",
+          en: "web-1 is serving, but neither ready nor terminating. web-2 and web-3 are terminating and serving. usableEndpoints should fall back only to endpoints that are both serving and terminating",
+          zh: "web-1 为 serving，但既未就绪也不在终止中；web-2 和 web-3 正在终止且仍能服务。usableEndpoints 应只退而使用同时满足 serving 和 terminating 的端点",
         },
       ).toEqual(["web-2", "web-3"]);
     },
@@ -66,16 +66,16 @@ export function endpointTests(lab: Builder): void {
     "endpoints.local",
     {
       en: "Local traffic uses the endpoints on this node",
-      zh: "只在本节点内转发的流量，使用本节点上的端点",
+      zh: "本地流量只使用本节点上的端点",
     },
     (t) => {
       t.expect(local(t, ["web-1", "node-1"], ["web-2", "node-2"], ["web-3", "node-1"]), {
-        en: "localEndpoints of web-1 and web-3 on this node, and web-2 on another one",
-        zh: "web-1、web-3 在本节点，web-2 在另一个节点，经过 localEndpoints",
+        en: "web-1 and web-3 are on this node, and web-2 is on another. localEndpoints should leave out web-2",
+        zh: "web-1 和 web-3 在本节点，web-2 在其他节点。localEndpoints 应排除 web-2",
       }).toEqual(["web-1", "web-3"]);
       t.expect(local(t, ["web-1", "node-1", "ending"], ["web-2", "node-2"]), {
-        en: "localEndpoints of web-1 on this node (terminating, still serving) and web-2 on another one (ready). A ready endpoint elsewhere is no help to local traffic",
-        zh: "web-1 在本节点（正在终止，仍能服务），web-2 在另一个节点（就绪），经过 localEndpoints。别的节点上有就绪的端点，对本地流量没有帮助",
+        en: "web-1 is on this node, terminating but still serving. web-2 is ready, but on another node. localEndpoints should return web-1, because local traffic cannot use web-2",
+        zh: "本节点的 web-1 正在终止但仍能服务；web-2 已就绪，但在其他节点。本地流量不能使用 web-2，所以 localEndpoints 应返回 web-1",
       }).toEqual(["web-1"]);
       t.expect(
         local(
@@ -85,13 +85,13 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-1", "not ready"],
         ),
         {
-          en: "localEndpoints of web-1 (terminating, still serving), web-2 (ready) and web-3 (not ready), all on this node",
-          zh: "web-1（正在终止，仍能服务）、web-2（就绪）、web-3（未就绪）都在本节点，经过 localEndpoints",
+          en: "This node has web-1 (terminating but still serving), web-2 (ready) and web-3 (not ready). localEndpoints should return only the ready one",
+          zh: "本节点上有 web-1（正在终止但仍能服务）、web-2（就绪）和 web-3（未就绪）。localEndpoints 应只返回就绪的端点",
         },
       ).toEqual(["web-2"]);
       t.expect(local(t, ["web-1", "node-1", "ended"], ["web-2", "node-2", "ending"]), {
-        en: "localEndpoints of web-1 on this node (no longer serving) and web-2 on another one (terminating, still serving)",
-        zh: "web-1 在本节点（已不能服务），web-2 在另一个节点（正在终止，仍能服务），经过 localEndpoints",
+        en: "web-1 is on this node but no longer serving, and web-2 is on another node. localEndpoints should return nothing",
+        zh: "本节点的 web-1 已不能服务，web-2 在其他节点。localEndpoints 应返回空列表",
       }).toEqual([]);
     },
   );
@@ -100,7 +100,7 @@ export function endpointTests(lab: Builder): void {
 
   lab.test(
     "endpoints.zone",
-    { en: "Traffic stays in the zone if hints say so", zh: "有拓扑提示时，流量留在本可用区" },
+    { en: "Zone hints keep traffic in the node's zone", zh: "有拓扑提示时，流量留在本可用区" },
     (t) => {
       t.expect(
         cluster(
@@ -110,8 +110,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", zone("zone-a", "zone-b")],
         ),
         {
-          en: "clusterEndpoints on a node in zone-a. Zone hints: web-1 for zone-a, web-2 for zone-b, web-3 for both",
-          zh: "节点在 zone-a 时的 clusterEndpoints。可用区提示：web-1 给 zone-a，web-2 给 zone-b，web-3 给两者",
+          en: "This node is in zone-a. web-1 has a hint for zone-a, web-2 for zone-b, and web-3 for both. clusterEndpoints should return those with a hint for zone-a",
+          zh: "本节点在 zone-a。web-1 的提示是 zone-a，web-2 是 zone-b，web-3 两者都有。clusterEndpoints 应返回提示中含 zone-a 的端点",
         },
       ).toEqual(["web-1", "web-3"]);
     },
@@ -120,13 +120,13 @@ export function endpointTests(lab: Builder): void {
   lab.test(
     "endpoints.no-hints",
     {
-      en: "Hints are ignored if they would leave traffic without an endpoint, or if one is missing",
-      zh: "照提示做会没有端点可用，或者有端点缺少提示时，忽略全部提示",
+      en: "Hints are ignored if one is missing, or if none matches this node",
+      zh: "有端点缺少提示，或没有提示指向本节点时，忽略全部提示",
     },
     (t) => {
       t.expect(cluster(t, ["web-1", "node-1", "ready", zone("zone-a")], ["web-2", "node-2"]), {
-        en: "clusterEndpoints in zone-a. web-1 has a hint for zone-a, web-2 has none. Hints that are not complete are still being written",
-        zh: "节点在 zone-a 时的 clusterEndpoints。web-1 的提示是 zone-a，web-2 没有提示。提示不完整，说明还没有写完",
+        en: "This node is in zone-a. web-1 has a hint for zone-a, but web-2 has no hints. clusterEndpoints should ignore incomplete hints",
+        zh: "本节点在 zone-a。web-1 的提示是 zone-a，但 web-2 没有提示。提示不完整时，clusterEndpoints 应忽略它们",
       }).toEqual(["web-1", "web-2"]);
       t.expect(
         cluster(
@@ -135,8 +135,8 @@ export function endpointTests(lab: Builder): void {
           ["web-2", "node-3", "ready", zone("zone-c")],
         ),
         {
-          en: "clusterEndpoints in zone-a. The hints name only zone-b and zone-c",
-          zh: "节点在 zone-a 时的 clusterEndpoints。提示里只有 zone-b 和 zone-c",
+          en: "This node is in zone-a, but the hints name only zone-b and zone-c. clusterEndpoints should ignore them",
+          zh: "本节点在 zone-a，但提示里只有 zone-b 和 zone-c。clusterEndpoints 应忽略这些提示",
         },
       ).toEqual(["web-1", "web-2"]);
       t.expect(
@@ -147,8 +147,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ending"],
         ),
         {
-          en: "clusterEndpoints in zone-a. web-1 (hint zone-a) is not ready, web-2 (hint zone-b) is ready, web-3 (no hint) is terminating. Only the hints of ready endpoints count",
-          zh: "节点在 zone-a 时的 clusterEndpoints。web-1（提示 zone-a）未就绪，web-2（提示 zone-b）就绪，web-3（没有提示）正在终止。只看就绪端点的提示",
+          en: "This node is in zone-a. web-1 (hint for zone-a) is not ready, web-2 (hint for zone-b) is ready, and web-3 (no hints) is terminating. clusterEndpoints should consider only the ready endpoint",
+          zh: "本节点在 zone-a。web-1（提示为 zone-a）未就绪，web-2（提示为 zone-b）已就绪，web-3（没有提示）正在终止。clusterEndpoints 应只考虑就绪的端点",
         },
       ).toEqual(["web-2"]);
     },
@@ -157,7 +157,7 @@ export function endpointTests(lab: Builder): void {
   lab.test(
     "endpoints.node",
     {
-      en: "A hint for this node counts more than one for its zone",
+      en: "Node hints take precedence over zone hints",
       zh: "节点提示优先于可用区提示",
     },
     (t) => {
@@ -170,8 +170,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", both("node-3", "zone-b")],
         ),
         {
-          en: "clusterEndpoints on node-1 in zone-a. web-1 is hinted to node-1 and zone-a, web-2 to node-2 and zone-a, web-3 to node-3 and zone-b",
-          zh: "zone-a 中 node-1 的 clusterEndpoints。web-1 的提示是 node-1 和 zone-a，web-2 是 node-2 和 zone-a，web-3 是 node-3 和 zone-b",
+          en: "This is node-1 in zone-a. web-1 has hints for node-1 and zone-a, web-2 for node-2 and zone-a, and web-3 for node-3 and zone-b. clusterEndpoints should follow the node hints",
+          zh: "本节点是 zone-a 中的 node-1。web-1 的提示是 node-1 和 zone-a，web-2 是 node-2 和 zone-a，web-3 是 node-3 和 zone-b。clusterEndpoints 应采用节点提示",
         },
       ).toEqual(["web-1"]);
       t.expect(
@@ -181,8 +181,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", both("node-3", "zone-b")],
         ),
         {
-          en: "The same without web-1: no endpoint is hinted to node-1, so the zone decides",
-          zh: "同上，但没有 web-1：没有端点的提示是 node-1，于是由可用区决定",
+          en: "This is node-1 in zone-a. web-2 has hints for node-2 and zone-a, and web-3 for node-3 and zone-b. No node hint matches, so clusterEndpoints should follow the zone hints",
+          zh: "本节点是 zone-a 中的 node-1。web-2 的提示是 node-2 和 zone-a，web-3 是 node-3 和 zone-b。没有节点提示指向本节点，clusterEndpoints 应改用可用区提示",
         },
       ).toEqual(["web-2"]);
     },
@@ -200,8 +200,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", { nodeHints: ["node-1"] }],
         ),
         {
-          en: "clusterEndpoints on node-1, without zone hints. web-1 is hinted to node-2, web-2 to node-3 and node-1, web-3 to node-1. The hints decide, not where a pod runs",
-          zh: "node-1 的 clusterEndpoints，没有可用区提示。web-1 的提示是 node-2，web-2 是 node-3 和 node-1，web-3 是 node-1。起作用的是提示，与 Pod 在哪个节点无关",
+          en: "This is node-1. web-1 has a hint for node-2, web-2 for node-3 and node-1, and web-3 for node-1. clusterEndpoints should follow the hints, regardless of where each pod runs",
+          zh: "本节点是 node-1。web-1 的提示是 node-2，web-2 是 node-3 和 node-1，web-3 是 node-1。clusterEndpoints 应以提示为准，与 Pod 实际所在的节点无关",
         },
       ).toEqual(["web-2", "web-3"]);
       t.expect(
@@ -212,8 +212,8 @@ export function endpointTests(lab: Builder): void {
           ["web-3", "node-3", "ready", zone("zone-b")],
         ),
         {
-          en: "clusterEndpoints on node-1 in zone-a. Only web-1 has a node hint (node-1), so the zone hints decide: web-1 for zone-a, web-2 for zone-b and zone-a, web-3 for zone-b",
-          zh: "zone-a 中 node-1 的 clusterEndpoints。只有 web-1 有节点提示（node-1），所以由可用区提示决定：web-1 给 zone-a，web-2 给 zone-b 和 zone-a，web-3 给 zone-b",
+          en: "This is node-1 in zone-a. Only web-1 has a node hint, so clusterEndpoints should follow the zone hints. web-1 has a hint for zone-a, web-2 for both zones, and web-3 for zone-b",
+          zh: "本节点是 zone-a 中的 node-1。只有 web-1 有节点提示，所以 clusterEndpoints 应改用可用区提示。web-1 的提示是 zone-a，web-2 两个可用区都有，web-3 是 zone-b",
         },
       ).toEqual(["web-1", "web-2"]);
     },
@@ -236,8 +236,8 @@ export function endpointTests(lab: Builder): void {
             ["web-3", "node-2", "ready", { [field]: [shorter] }],
           ),
           {
-            en: `clusterEndpoints for ${name}. ${field}: web-1 for ${longer}, web-2 for ${name}, web-3 for ${shorter}`,
-            zh: `${name} 的 clusterEndpoints。${field}：web-1 给 ${longer}，web-2 给 ${name}，web-3 给 ${shorter}`,
+            en: `In ${field}, web-1 has ${longer}, web-2 has ${name}, and web-3 has ${shorter}. clusterEndpoints should return only the exact match for ${name}`,
+            zh: `在 ${field} 中，web-1 是 ${longer}，web-2 是 ${name}，web-3 是 ${shorter}。clusterEndpoints 应只返回与 ${name} 完全一致的端点`,
           },
         ).toEqual(["web-2"]);
       }
@@ -247,8 +247,8 @@ export function endpointTests(lab: Builder): void {
   lab.test(
     "endpoints.hints-ready",
     {
-      en: "Hints apply only to ready endpoints in the whole cluster",
-      zh: "提示只作用于集群范围的就绪端点",
+      en: "Hints apply only to ready endpoints, and not to local traffic",
+      zh: "提示只作用于就绪的端点，且不影响本地流量",
     },
     (t) => {
       const near = { nodeHints: ["node-1"], ...zone("zone-a") };
@@ -256,8 +256,8 @@ export function endpointTests(lab: Builder): void {
       t.expect(
         cluster(t, ["web-1", "node-1", "ending", near], ["web-2", "node-2", "ending", far]),
         {
-          en: "clusterEndpoints when no endpoint is ready. web-1 (hinted to this node and zone) and web-2 (hinted elsewhere) are terminating and still serving. Hints do not narrow this fallback",
-          zh: "没有就绪端点时的 clusterEndpoints。web-1（提示为本节点和本可用区）和 web-2（提示为别处）正在终止，仍能服务。提示不会缩小备用端点的范围",
+          en: "No endpoint is ready. web-1 and web-2 are terminating but still serving, and only web-1 has hints for this node. clusterEndpoints should ignore the hints and return both",
+          zh: "没有就绪的端点。web-1 和 web-2 正在终止但仍能服务，只有 web-1 的提示指向本节点。clusterEndpoints 应忽略提示，返回两者",
         },
       ).toEqual(["web-1", "web-2"]);
       t.expect(
@@ -269,13 +269,13 @@ export function endpointTests(lab: Builder): void {
           ["web-4", "node-3", "not ready"],
         ),
         {
-          en: "clusterEndpoints of web-1 (ready, hinted here), web-2 (ready, hinted elsewhere), web-3 (terminating, hinted here) and web-4 (not ready, no hints)",
-          zh: "web-1（就绪，提示为本节点）、web-2（就绪，提示为别处）、web-3（正在终止，提示为本节点）、web-4（未就绪，没有提示）经过 clusterEndpoints",
+          en: "web-1 and web-2 are ready, web-3 is terminating, and web-4 is not ready and has no hints. web-1 and web-3 have hints for this node. clusterEndpoints should apply the hints to the ready endpoints only",
+          zh: "web-1 和 web-2 已就绪，web-3 正在终止，web-4 未就绪且没有提示。web-1 和 web-3 的提示指向本节点。clusterEndpoints 应只对就绪的端点应用提示",
         },
       ).toEqual(["web-1"]);
       t.expect(local(t, ["web-1", "node-1", "ready", near], ["web-2", "node-1", "ready", far]), {
-        en: "localEndpoints of web-1 (hinted here) and web-2 (hinted elsewhere), both on this node. Local traffic ignores hints",
-        zh: "web-1（提示为本节点）和 web-2（提示为别处）都在本节点，经过 localEndpoints。本地流量不看提示",
+        en: "web-1 and web-2 are both on this node, but the hints of web-2 name another node. localEndpoints should ignore hints",
+        zh: "web-1 和 web-2 都在本节点，但 web-2 的提示指向其他节点。localEndpoints 应忽略提示",
       }).toEqual(["web-1", "web-2"]);
     },
   );

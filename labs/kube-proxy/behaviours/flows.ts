@@ -25,7 +25,7 @@ export function flowTests(lab: Builder): void {
   lab.test(
     "updates.udp-serving",
     {
-      en: "A UDP flow is deleted when its endpoint stops serving and another one serves",
+      en: "A UDP flow is deleted when its endpoint stops serving and another endpoint is available",
       zh: "端点不再服务、且另有端点能服务时，才删除 UDP 连接",
     },
     (t) => {
@@ -37,13 +37,13 @@ export function flowTests(lab: Builder): void {
       const ended = backend("web-1", "node-1", "ended");
       proxied.hear(slice("dns-a", "dns", [ended, backend("web-2", "node-2", "not ready")])).sync();
       t.expect(flowsOf(proxied), {
-        en: "The flow's endpoint web-1 stopped serving, and no other endpoint is serving. The flow has nowhere better to go. The flows after the sync",
-        zh: "连接的端点 web-1 不再服务，其他端点也都不能服务，这个连接没有更好的去处。同步之后的连接",
+        en: "The flow's endpoint web-1 stopped serving, but no other endpoint is serving either. The sync should keep the flow",
+        zh: "连接的端点 web-1 不再服务，但其他端点也都不能服务。同步时应保留这条连接",
       }).toEqual(["UDP 10.96.0.25:53 → 10.244.1.1:5353"]);
       proxied.hear(slice("dns-a", "dns", [ended, backend("web-2", "node-2", "ending")])).sync();
       t.expect(flowsOf(proxied), {
-        en: "The flow's endpoint web-1 is still in the slice but no longer serving. web-2 is terminating and serving. The flows after the sync",
-        zh: "连接的端点 web-1 还在 EndpointSlice 里，但已不能服务；web-2 正在终止，仍能服务。同步之后的连接",
+        en: "The flow's endpoint web-1 is still in the slice but no longer serving, and web-2 is terminating but serving. The sync should delete the flow",
+        zh: "连接的端点 web-1 还在 EndpointSlice 里，但已不能服务；web-2 正在终止但仍能服务。同步时应删除这条连接",
       }).toEqual([]);
     },
   );
@@ -84,8 +84,8 @@ export function flowTests(lab: Builder): void {
         .hear(slice("dns-b", "dns", [web2]), slice("log-a", "log", [web1]))
         .sync();
       t.expect(flowsOf(proxied), {
-        en: "The Services dns and log swapped their pods. There were UDP flows to both cluster IPs, an external IP, a load balancer IP and a node port, and one TCP connection, which must stay. The flows after the sync",
-        zh: "Service dns 和 log 互换了 Pod。此前两个集群 IP、外部 IP、负载均衡器 IP 和节点端口上都有 UDP 连接，另有一个应当保留的 TCP 连接。同步之后的连接",
+        en: "The Services dns and log swapped their pods. The sync should delete the UDP flows to both cluster IPs, the external IP, the load balancer IP and the node port, and keep the TCP connection. Remaining flows",
+        zh: "Service dns 和 log 互换了 Pod。同步时应删除发往两个集群 IP、外部 IP、负载均衡器 IP 和节点端口的 UDP 连接，并保留 TCP 连接。剩余的连接",
       }).toEqual(["TCP 10.96.0.25:53 → 10.244.1.1:8080"]);
     },
   );
@@ -115,8 +115,8 @@ export function flowTests(lab: Builder): void {
         proxied.hear({ ...slice("dns-a", "dns", [to]), ports: [{ ...dns, port: toPort }] }).sync();
         const [before, after] = [`${from.endpoint.ip}:${fromPort}`, `${to.endpoint.ip}:${toPort}`];
         t.expect(flowsOf(proxied), {
-          en: `A UDP flow went to ${before}. That endpoint was replaced by ${after}, which is a different one. The flows after the sync`,
-          zh: `UDP 连接原来发往 ${before}，这个端点被换成了另一个端点 ${after}。同步之后的连接`,
+          en: `A UDP flow went to ${before}, and that endpoint was replaced by ${after}. The sync should delete the flow`,
+          zh: `UDP 连接原来发往 ${before}，该端点已被换成 ${after}。同步时应删除这条连接`,
         }).toEqual([]);
       }
     },
@@ -124,7 +124,7 @@ export function flowTests(lab: Builder): void {
 
   lab.test(
     "updates.udp-others",
-    { en: "Flows to endpoints that still serve are kept", zh: "端点仍能服务的连接要保留" },
+    { en: "Flows to endpoints that are still serving are kept", zh: "端点仍能服务的连接要保留" },
     (t) => {
       const proxied = new ProxiedNode(t);
       const ports = [dns, { name: "dns2", port: 5353, protocol: "UDP" } as const];
@@ -155,8 +155,8 @@ export function flowTests(lab: Builder): void {
         )
         .sync();
       t.expect(flowsOf(proxied), {
-        en: "The Service at 10.96.0.25 got a second pod and a Local policy. Two other Services, at similar addresses, did not change. Every flow's endpoint is still serving. The flows after the sync",
-        zh: "10.96.0.25 上的 Service 多了一个 Pod，并改用 Local 策略；地址相近的另外两个 Service 没有变化。所有连接的端点都仍能服务。同步之后的连接",
+        en: "The Service at 10.96.0.25 got a second pod and a Local policy, and two Services with similar addresses did not change. Every flow's endpoint is still serving, so the sync should keep all flows",
+        zh: "10.96.0.25 上的 Service 多了一个 Pod，并改用 Local 策略；地址相近的另外两个 Service 没有变化。所有连接的端点都仍能服务，同步时应全部保留",
       }).toEqual(before);
     },
   );
@@ -171,8 +171,8 @@ export function flowTests(lab: Builder): void {
       proxied.onFlowDeleted = ({ packet }) => void proxied.scene.kernel.receive(packet);
       proxied.hear(slice("dns-a", "dns", [web2])).sync();
       t.expect(flowsOf(proxied), {
-        en: "web-2 (10.244.2.2) replaced web-1. The client's next packet arrives right after its flow is deleted, and follows the rules of that moment. The flows after the sync",
-        zh: "web-2（10.244.2.2）取代了 web-1。连接刚被删除，客户端的下一个包就到了，它会按当时的规则转发。同步之后的连接",
+        en: "web-2 (10.244.2.2) replaced web-1, and the client's next packet arrived right after its flow was deleted. The new rules should already have been in place, so the new flow should go to web-2",
+        zh: "web-2（10.244.2.2）取代了 web-1。连接刚被删除，客户端的下一个包就到了。此时新规则应已写入，新连接应发往 web-2",
       }).toEqual(["UDP 10.96.0.25:53 → 10.244.2.2:5353"]);
     },
   );

@@ -40,8 +40,8 @@ function expectFates(
     const rules = loadBalancerIPs ? "externalRules" : "internalRules";
     const set = Object.keys(policies).join(", ");
     t.expect(serving(t, fields, backends).fate(from, loadBalancerIPs ? loadBalancer : clusterIP), {
-      en: `${situation.en}. What ${rules} does with a packet from ${from}, with ${set || "no Local policy"} set`,
-      zh: `${situation.zh}。${set ? `设置了 ${set}` : "没有设置 Local 策略"}，${rules} 对来自 ${from} 的包的处理`,
+      en: `${situation.en}. With ${set || "no Local policy"} set, ${rules} handled a packet from ${from} incorrectly`,
+      zh: `${situation.zh}。${set ? `设置了 ${set}` : "没有设置 Local 策略"} 时，${rules} 对来自 ${from} 的包处理有误`,
     }).toBe(expected);
   }
 }
@@ -56,8 +56,8 @@ export function policyTests(lab: Builder): void {
     (t) => {
       const scene = serving(t, {}, [here, there]);
       t.expect(scene.fate("shop", clusterIP), {
-        en: "A packet from the pod shop (10.244.1.99) to the cluster IP. web-1 is on this node, web-2 on another. Traffic between pods is not masqueraded: the endpoint should see which pod is calling",
-        zh: "从 Pod shop（10.244.1.99）发往集群 IP 的包。web-1 在本节点，web-2 在另一个节点。Pod 之间的流量不做地址伪装，端点应能看到是哪个 Pod 在访问",
+        en: "The pod shop (10.244.1.99) sends a packet to the cluster IP. It should be able to reach both web-1 on this node and web-2 on another, without masquerading, so that the endpoint sees which pod is calling",
+        zh: "Pod shop（10.244.1.99）向集群 IP 发包。它应能到达本节点的 web-1 和其他节点的 web-2，且不做地址伪装，这样端点才能看到是哪个 Pod 在访问",
       }).toBe("to web-1, web-2");
     },
   );
@@ -65,35 +65,35 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.masquerade",
     {
-      en: "At the cluster IP, all senders but pods are masqueraded, so that they get an answer",
-      zh: "不是 Pod 的客户端访问集群 IP 时要做地址伪装，这样才能收到响应",
+      en: "Traffic to the cluster IP is masqueraded unless it comes from a pod",
+      zh: "发往集群 IP 的流量，除来自 Pod 的以外都做地址伪装",
     },
     (t) => {
       t.expect(serving(t, {}, [there]).connect("client", clusterIP).ending, {
-        en: "A client outside the cluster connects to the cluster IP through this node. web-2 is on another node. What the client gets. If the answer does not come back through this node, it comes from an address that the client never called",
-        zh: "集群外的客户端经由本节点访问集群 IP，web-2 在另一个节点。客户端得到的结果。响应如果不经过本节点返回，来源地址就不是客户端访问的那个",
+        en: "A client outside the cluster connects to the cluster IP through this node, and web-2 is on another node. The client should get a reply. Without masquerading, the reply bypasses this node and arrives from the wrong address",
+        zh: "集群外的客户端经本节点访问集群 IP，web-2 在其他节点。客户端应能收到响应。不做地址伪装时，响应会绕过本节点，源地址就对不上了",
       }).toBe("answered");
       const unknown = { ...node, podCIDRs: [] };
       t.expect(serving(t, {}, [here, there], unknown).fate("shop", clusterIP), {
-        en: "podCIDRs is empty, so nobody knows which addresses belong to pods. A packet from a pod to the cluster IP",
-        zh: "podCIDRs 为空：不知道哪些地址属于 Pod。从 Pod 发往集群 IP 的包",
+        en: "podCIDRs is empty, so pods cannot be told apart from other clients. A packet from a pod to the cluster IP should not be masqueraded",
+        zh: "podCIDRs 为空，无法区分 Pod 和其他客户端。从 Pod 发往集群 IP 的包不应做地址伪装",
       }).toBe("to web-1, web-2");
       const all = { ...node, masqueradeAll: true };
       t.expect(serving(t, {}, [here, there], all).fate("shop", clusterIP), {
-        en: "masqueradeAll is on. A packet from a pod to the cluster IP",
-        zh: "masqueradeAll 已开启。从 Pod 发往集群 IP 的包",
+        en: "masqueradeAll is true, so even a packet from a pod to the cluster IP should be masqueraded",
+        zh: "masqueradeAll 为 true，即使是从 Pod 发往集群 IP 的包，也应做地址伪装",
       }).toBe("to web-1, web-2, masqueraded");
       t.expect(serving(t, {}, [there], unknown).fate("client", clusterIP), {
-        en: "podCIDRs is empty, so nothing is masqueraded. A packet from outside the cluster to the cluster IP",
-        zh: "podCIDRs 为空时一律不做地址伪装。从集群外发往集群 IP 的包",
+        en: "podCIDRs is empty, so even a packet from outside the cluster to the cluster IP should not be masqueraded",
+        zh: "podCIDRs 为空，即使是从集群外发往集群 IP 的包，也不应做地址伪装",
       }).toBe("to web-2");
       t.expect(serving(t, {}, [there], { ...all, podCIDRs: [] }).fate("shop", clusterIP), {
-        en: "masqueradeAll is on, and podCIDRs is empty. masqueradeAll wins. A packet from a pod to the cluster IP",
-        zh: "masqueradeAll 已开启，podCIDRs 为空，以 masqueradeAll 为准。从 Pod 发往集群 IP 的包",
+        en: "masqueradeAll is true and podCIDRs is empty. masqueradeAll takes precedence, so a packet from a pod to the cluster IP should be masqueraded",
+        zh: "masqueradeAll 为 true，podCIDRs 为空。以 masqueradeAll 为准，从 Pod 发往集群 IP 的包应做地址伪装",
       }).toBe("to web-2, masqueraded");
       t.expect(serving(t, {}, [there]).fate("node-1", clusterIP), {
-        en: "A packet from the node itself, which is not a pod, to the cluster IP",
-        zh: "节点自己（它不是 Pod）发往集群 IP 的包",
+        en: "The node itself is not a pod, so its packet to the cluster IP should be masqueraded",
+        zh: "节点本身不是 Pod，它发往集群 IP 的包应做地址伪装",
       }).toBe("to web-2, masqueraded");
     },
   );
@@ -107,12 +107,12 @@ export function policyTests(lab: Builder): void {
     (t) => {
       const scene = serving(t, { internalPolicyLocal: true }, [here, there]);
       t.expect(scene.fate("shop", clusterIP), {
-        en: "internalPolicyLocal is true. web-1 is on this node, web-2 on another",
-        zh: "internalPolicyLocal 为 true。web-1 在本节点，web-2 在另一个节点",
+        en: "internalPolicyLocal is true. A pod's packet should go only to web-1 on this node, not to web-2 on another",
+        zh: "internalPolicyLocal 为 true。Pod 的包应只发往本节点的 web-1，不能发往其他节点的 web-2",
       }).toBe("to web-1");
       t.expect(scene.fate("client", clusterIP), {
-        en: "internalPolicyLocal is true, and a client outside the cluster uses the cluster IP. The policy does not change who is masqueraded",
-        zh: "internalPolicyLocal 为 true，集群外的客户端访问集群 IP。这个策略不影响地址伪装的规则",
+        en: "internalPolicyLocal is true, and a client outside the cluster uses the cluster IP. Its packet should go to the local endpoint, and still be masqueraded",
+        zh: "internalPolicyLocal 为 true，集群外的客户端访问集群 IP。它的包应发往本节点的端点，且仍要做地址伪装",
       }).toBe("to web-1, masqueraded");
       t.expect(
         serving(t, { internalPolicyLocal: true }, [here, there], {
@@ -120,8 +120,8 @@ export function policyTests(lab: Builder): void {
           masqueradeAll: true,
         }).fate("shop", clusterIP),
         {
-          en: "internalPolicyLocal and masqueradeAll are both true. A packet from a pod to the cluster IP",
-          zh: "internalPolicyLocal 和 masqueradeAll 都为 true。从 Pod 发往集群 IP 的包",
+          en: "internalPolicyLocal and masqueradeAll are both true. A pod's packet to the cluster IP should go to the local endpoint, and be masqueraded",
+          zh: "internalPolicyLocal 和 masqueradeAll 都为 true。从 Pod 发往集群 IP 的包应到达本节点的端点，并做地址伪装",
         },
       ).toBe("to web-1, masqueraded");
     },
@@ -130,22 +130,22 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.refusal",
     {
-      en: "No endpoint anywhere: reject. An endpoint, but not for this packet: drop",
-      zh: "哪里都没有端点：reject；有，但这个包不能用：drop",
+      en: "A packet is rejected if no endpoint is usable, and dropped if a Local policy excludes them all",
+      zh: "没有可用端点时 reject；端点都被 Local 策略排除时 drop",
     },
     (t) => {
       const ended = [backend("web-1", "node-1", "not ready"), backend("web-2", "node-2", "ended")];
       t.expect(serving(t, {}, ended).fate("shop", clusterIP), {
-        en: "No endpoint is usable. The caller should be told at once",
-        zh: "没有可用的端点。应当让访问者立刻知道",
+        en: "No endpoint is usable. The packet should be rejected, so that the client fails immediately",
+        zh: "没有可用的端点。应拒绝这个包，让客户端立即得到错误",
       }).toBe("reject");
       t.expect(serving(t, { internalPolicyLocal: true }, [there]).fate("shop", clusterIP), {
-        en: "internalPolicyLocal is true, and the only endpoint is on another node. The Service works, only not from here",
-        zh: "internalPolicyLocal 为 true，唯一的端点在另一个节点。Service 是正常的，只是从这里不能用",
+        en: "internalPolicyLocal is true, and the only endpoint is on another node. The Service does have an endpoint, so the packet should be dropped, not rejected",
+        zh: "internalPolicyLocal 为 true，唯一的端点在其他节点。Service 并非没有端点，所以应丢弃这个包，而不是拒绝",
       }).toBe("drop");
       t.expect(serving(t, outside, ended).fate("client", loadBalancer), {
-        en: "No endpoint is usable, and a client uses the load balancer's address",
-        zh: "没有可用的端点，客户端访问负载均衡器的地址",
+        en: "No endpoint is usable, so a packet to the load balancer IP should be rejected",
+        zh: "没有可用的端点，发往负载均衡器 IP 的包应被拒绝",
       }).toBe("reject");
     },
   );
@@ -158,13 +158,13 @@ export function policyTests(lab: Builder): void {
     },
     (t) => {
       t.expect(serving(t, outside, [here, there]).fate("client", loadBalancer), {
-        en: "externalPolicyLocal is false. A client outside the cluster uses the load balancer's address",
-        zh: "externalPolicyLocal 为 false。集群外的客户端访问负载均衡器的地址",
+        en: "externalPolicyLocal is false. A packet from outside the cluster to the load balancer IP should be able to reach any endpoint, and be masqueraded",
+        zh: "externalPolicyLocal 为 false。从集群外发往负载均衡器 IP 的包应能到达任意端点，并做地址伪装",
       }).toBe("to web-1, web-2, masqueraded");
       for (const from of ["shop", "node-1"])
         t.expect(serving(t, outside, [there]).fate(from, loadBalancer), {
-          en: `externalPolicyLocal is false, so every sender is masqueraded. A packet from ${from} to the load balancer's address`,
-          zh: `externalPolicyLocal 为 false 时，所有来源都做地址伪装。从 ${from} 发往负载均衡器地址的包`,
+          en: `externalPolicyLocal is false, so a packet from ${from} to the load balancer IP should be masqueraded like any other`,
+          zh: `externalPolicyLocal 为 false，从 ${from} 发往负载均衡器 IP 的包同样应做地址伪装`,
         }).toBe("to web-2, masqueraded");
     },
   );
@@ -172,17 +172,17 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.external-local",
     {
-      en: "externalTrafficPolicy: Local keeps the client's address",
+      en: "externalTrafficPolicy: Local preserves the client's IP address",
       zh: "externalTrafficPolicy: Local 保留客户端地址",
     },
     (t) => {
       t.expect(serving(t, outsideLocal, [here, there]).fate("client", loadBalancer), {
-        en: "externalPolicyLocal is true. A client outside the cluster may only reach web-1 on this node. No masquerade is needed, since the answer starts on this node",
-        zh: "externalPolicyLocal 为 true。集群外的客户端只能到达本节点的 web-1。响应本来就从本节点出发，所以不需要地址伪装",
+        en: "externalPolicyLocal is true. A client outside the cluster should reach only web-1 on this node. The reply starts on this node anyway, so the packet should not be masqueraded",
+        zh: "externalPolicyLocal 为 true。集群外的客户端应只能到达本节点的 web-1。响应本来就从本节点发出，所以不应做地址伪装",
       }).toBe("to web-1");
       t.expect(serving(t, outsideLocal, [there]).fate("client", loadBalancer), {
-        en: "The same, but the only endpoint is on another node",
-        zh: "同上，但唯一的端点在另一个节点",
+        en: "externalPolicyLocal is true, and the only endpoint is on another node. A packet from outside the cluster should be dropped",
+        zh: "externalPolicyLocal 为 true，唯一的端点在其他节点。来自集群外的包应被丢弃",
       }).toBe("drop");
       for (const change of [{ podCIDRs: [] }, { masqueradeAll: true }])
         t.expect(
@@ -191,8 +191,8 @@ export function policyTests(lab: Builder): void {
             loadBalancer,
           ),
           {
-            en: `externalPolicyLocal is true, on a node with ${JSON.stringify(change)}. That makes no difference to a client outside the cluster. Its packet to the load balancer's address`,
-            zh: `externalPolicyLocal 为 true，节点配置为 ${JSON.stringify(change)}，这对集群外的客户端没有影响。它发往负载均衡器地址的包`,
+            en: `externalPolicyLocal is true, and the node has the settings ${JSON.stringify(change)}. A packet from outside the cluster should still go to the local endpoint without masquerading`,
+            zh: `externalPolicyLocal 为 true，节点配置为 ${JSON.stringify(change)}。来自集群外的包仍应发往本节点的端点，且不做地址伪装`,
           },
         ).toBe("to web-1");
     },
@@ -201,17 +201,17 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.from-inside",
     {
-      en: "With that policy, pods and the node itself can still reach all endpoints",
-      zh: "即使如此，Pod 和节点自身仍能到达所有端点",
+      en: "With externalTrafficPolicy: Local, pods and the node itself can still reach all endpoints",
+      zh: "externalTrafficPolicy 为 Local 时，Pod 和节点自身仍能到达所有端点",
     },
     (t) => {
       t.expect(serving(t, outsideLocal, [there]).fate("shop", loadBalancer), {
-        en: "externalPolicyLocal is true, and the only endpoint is on another node. A pod uses the load balancer's address, as if it went out and came back where the endpoint is",
-        zh: "externalPolicyLocal 为 true，唯一的端点在另一个节点。Pod 访问负载均衡器的地址，效果如同先出集群，再从端点所在的节点进来",
+        en: "externalPolicyLocal is true, and the only endpoint is on another node. A pod's packet to the load balancer IP should still reach it, without masquerading",
+        zh: "externalPolicyLocal 为 true，唯一的端点在其他节点。从 Pod 发往负载均衡器 IP 的包仍应到达该端点，且不做地址伪装",
       }).toBe("to web-2");
       t.expect(serving(t, outsideLocal, [there]).fate("node-1", loadBalancer), {
-        en: "The same for a program on the node itself, such as the kubelet. The node's own packets are masqueraded",
-        zh: "节点上的程序（例如 kubelet）也一样。节点自己发出的包要做地址伪装",
+        en: "externalPolicyLocal is true, and the only endpoint is on another node. The node's own packet to the load balancer IP should still reach it, and be masqueraded",
+        zh: "externalPolicyLocal 为 true，唯一的端点在其他节点。节点自己发往负载均衡器 IP 的包仍应到达该端点，并做地址伪装",
       }).toBe("to web-2, masqueraded");
     },
   );
@@ -219,8 +219,8 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.senders",
     {
-      en: "Every pod range and every address of the node counts",
-      zh: "每个 Pod 网段、节点的每个地址都要算上",
+      en: "The rules cover every pod range and every node address",
+      zh: "规则覆盖每个 Pod 网段和节点的每个地址",
     },
     (t) => {
       const on = {
@@ -238,19 +238,22 @@ export function policyTests(lab: Builder): void {
         ["client", "10.240.0.1", "to web-1"],
       ] as const)
         t.expect(external.fate(from, loadBalancer, 80, { source }), {
-          en: `externalPolicyLocal is true, and only web-1 is on this node (${setup}). A packet from ${source} to the load balancer's address`,
-          zh: `externalPolicyLocal 为 true，只有 web-1 在本节点（${setup}）。从 ${source} 发往负载均衡器地址的包`,
+          en: `externalPolicyLocal is true, and only web-1 is on this node (${setup}). A packet from ${source} to the load balancer IP was handled incorrectly`,
+          zh: `externalPolicyLocal 为 true，只有 web-1 在本节点（${setup}）。从 ${source} 发往负载均衡器 IP 的包处理有误`,
         }).toBe(expected);
       t.expect(serving(t, {}, [there], on).fate("shop", clusterIP), {
-        en: `A packet from the pod 10.244.1.99 to the cluster IP (${setup})`,
-        zh: `从 Pod 10.244.1.99 发往集群 IP 的包（${setup}）`,
+        en: `The pod 10.244.1.99 is in one of several pod ranges, so its packet to the cluster IP should not be masqueraded (${setup})`,
+        zh: `Pod 10.244.1.99 属于多个 Pod 网段之一，它发往集群 IP 的包不应做地址伪装（${setup}）`,
       }).toBe("to web-2");
     },
   );
 
   lab.test(
     "policies.hints",
-    { en: "Traffic for the whole cluster follows the hints", zh: "发往整个集群的流量遵循拓扑提示" },
+    {
+      en: "Cluster-wide traffic follows the topology hints",
+      zh: "可发往任意节点的流量遵循拓扑提示",
+    },
     (t) => {
       const hinted = [
         backend("web-1", "node-1", "ready", { zoneHints: ["zone-b"] }),
@@ -260,7 +263,7 @@ export function policyTests(lab: Builder): void {
         t,
         hinted,
         {
-          en: "This node is in zone-a. web-1 runs here but is hinted to zone-b; web-2 runs elsewhere and is hinted to zone-a",
+          en: "This node is in zone-a. web-1 runs here but has a hint for zone-b, and web-2 runs elsewhere but has a hint for zone-a",
           zh: "本节点在 zone-a。web-1 在本节点，提示是 zone-b；web-2 在别的节点，提示是 zone-a",
         },
         [
@@ -280,7 +283,7 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.terminating",
     {
-      en: "A terminating endpoint that still serves is usable under every policy",
+      en: "A terminating endpoint that is still serving is usable under every policy",
       zh: "正在终止但仍能服务的端点，在各种策略下都算可用",
     },
     (t) => {
@@ -288,7 +291,7 @@ export function policyTests(lab: Builder): void {
         t,
         [backend("web-2", "node-2", "ending")],
         {
-          en: "The only endpoint is on another node. It is terminating and still serves",
+          en: "The only endpoint is on another node. It is terminating but still serving",
           zh: "唯一的端点在另一个节点，正在终止，但仍能服务",
         },
         [
@@ -302,7 +305,7 @@ export function policyTests(lab: Builder): void {
         t,
         [backend("web-1", "node-1", "ending"), there],
         {
-          en: "web-1 on this node is terminating and still serves. web-2 on another node is ready",
+          en: "web-1 on this node is terminating but still serving. web-2 on another node is ready",
           zh: "本节点的 web-1 正在终止，但仍能服务；另一个节点的 web-2 已就绪",
         },
         [
@@ -316,8 +319,8 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policies.local-refusal",
     {
-      en: "A Local policy also rejects when no endpoint is usable anywhere",
-      zh: "哪里都没有可用端点时，Local 策略同样是 reject",
+      en: "With a Local policy, packets are still rejected if no node has a usable endpoint",
+      zh: "所有节点都没有可用端点时，Local 策略下同样是 reject",
     },
     (t) => {
       const unready = backend("web-1", "node-1", "not ready");

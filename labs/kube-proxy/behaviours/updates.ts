@@ -16,7 +16,7 @@ export function updateTests(lab: Builder): void {
   lab.test(
     "updates.rules",
     {
-      en: "After a sync the kernel has the rules of all Services",
+      en: "After a sync, the kernel has the rules for all Services",
       zh: "同步之后，内核里有全部 Service 的规则",
     },
     (t) => {
@@ -25,18 +25,18 @@ export function updateTests(lab: Builder): void {
         .hear(slice("web-a", "web", [web1]), service("web"), slice("web-b", "web", [web2]))
         .sync();
       t.expect(proxied.scene.fate("shop", clusterIP), {
-        en: "The Proxier heard of the slice web-a (web-1), the Service web and the slice web-b (web-2), in this order. A packet to the Service",
-        zh: "Proxier 依次收到 EndpointSlice web-a（web-1）、Service web、EndpointSlice web-b（web-2）。发往该 Service 的包",
+        en: "The Proxier received the slice web-a (web-1), then the Service web, then the slice web-b (web-2). After a sync, the Service should forward to both endpoints",
+        zh: "Proxier 依次收到 EndpointSlice web-a（web-1）、Service web 和 EndpointSlice web-b（web-2）。同步之后，该 Service 应能转发到两个端点",
       }).toBe("to web-1, web-2");
       proxied.loses("EndpointSlice", "web-a").sync();
       t.expect(proxied.scene.fate("shop", clusterIP), {
-        en: "The slice web-a was deleted",
-        zh: "EndpointSlice web-a 被删除",
+        en: "The slice web-a was deleted, so the Service should forward only to web-2",
+        zh: "EndpointSlice web-a 已删除，Service 应只转发到 web-2",
       }).toBe("to web-2");
       proxied.loses("Service", "web").sync();
       t.expect(proxied.scene.fate("shop", clusterIP), {
-        en: "The Service was deleted. Nothing answers at its address any more",
-        zh: "Service 被删除，它的地址不再有任何规则",
+        en: "The Service was deleted, so its address should have no rules",
+        zh: "Service 已删除，它的地址不应再有规则",
       }).toBe("none");
     },
   );
@@ -44,25 +44,25 @@ export function updateTests(lab: Builder): void {
   lab.test(
     "updates.cost",
     {
-      en: "Changing one Service costs the same with 2 Services as with 200",
-      zh: "一个 Service 变化的代价，不随 Service 总数增长",
+      en: "Changing one Service does not rewrite the rules of the others",
+      zh: "一个 Service 变化时，不重写其他 Service 的规则",
     },
     (t) => {
       const proxied = new ProxiedNode(t);
       for (let i = 1; i <= 200; i++)
         proxied.hear(service(`s${i}`, `10.96.1.${i}`), slice(`s${i}-a`, `s${i}`, [web1, web2]));
       t.expect(proxied.sync().length, {
-        en: "200 Services with a cluster IP each. Rules written by the first sync",
-        zh: "200 个 Service，各有一个集群 IP。第一次同步写入的规则数",
+        en: "There are 200 Services with one cluster IP each. The first sync should write each address once. Number of writes",
+        zh: "共有 200 个 Service，各有一个集群 IP。第一次同步应把每个地址各写一次。写入次数",
       }).toBe(200);
       proxied.hear(slice("s42-a", "s42", [web1]), slice("s42-a", "s42", [web1, web3]));
       t.expect(proxied.sync(), {
-        en: "The endpoints of s42 (10.96.1.42) changed twice. What the next sync writes. A cluster with thousands of Services changes all the time",
-        zh: "s42（10.96.1.42）的端点变化了两次。下一次同步写入的内容。有几千个 Service 的集群时刻都在变化",
+        en: "The endpoints of the Service s42 (10.96.1.42) changed twice. The next sync should write only that address, and only once",
+        zh: "Service s42（10.96.1.42）的端点变化了两次。下一次同步应只写入这个地址，且只写一次",
       }).toEqual(["set TCP 10.96.1.42:80"]);
       t.expect(proxied.sync(), {
-        en: "Nothing has happened since. What one more sync writes",
-        zh: "此后没有任何变化。再同步一次写入的内容",
+        en: "Nothing has changed since the last sync, so this one should write nothing",
+        zh: "上次同步后没有任何变化，这次不应写入任何内容",
       }).toEqual([]);
     },
   );
@@ -70,8 +70,8 @@ export function updateTests(lab: Builder): void {
   lab.test(
     "updates.same",
     {
-      en: "If a change makes no difference to packets, nothing is written",
-      zh: "对包没有影响的变化，不写入任何规则",
+      en: "A change that does not affect the rules causes no writes",
+      zh: "不影响规则的变更不会触发写入",
     },
     (t) => {
       const proxied = new ProxiedNode(t);
@@ -83,13 +83,13 @@ export function updateTests(lab: Builder): void {
       proxied.sync();
       proxied.hear(slice("web-a", "web", [web1, web2], { "example.com/note": "seen" }));
       t.expect(proxied.sync(), {
-        en: "The slice web-a got an annotation. What the sync writes",
-        zh: "EndpointSlice web-a 多了一个注解。同步写入的内容",
+        en: "Only an annotation was added to the slice web-a, so the sync should write nothing",
+        zh: "EndpointSlice web-a 只多了一个注解，同步时不应写入任何内容",
       }).toEqual([]);
       proxied.hear(slice("web-b", "web", [web2, web3]), slice("web-a", "web", [web1]));
       t.expect(proxied.sync(), {
-        en: "web-2 moved from the slice web-a to the slice web-b. What the sync writes",
-        zh: "web-2 从 EndpointSlice web-a 移到了 web-b。同步写入的内容",
+        en: "web-2 moved from the slice web-a to the slice web-b. The endpoints are the same, so the sync should write nothing",
+        zh: "web-2 从 EndpointSlice web-a 移到了 web-b。端点没有变化，同步时不应写入任何内容",
       }).toEqual([]);
     },
   );
@@ -109,8 +109,8 @@ export function updateTests(lab: Builder): void {
         .hear(service("new"));
       proxied.sync();
       t.expect(proxied.scene.fate("shop", clusterIP), {
-        en: "Before one sync, the Proxier heard: a slice of the Service new, the Service old is gone, the Service new has its cluster IP. A packet to that address",
-        zh: "两次同步之间，Proxier 依次收到：属于 Service new 的 EndpointSlice；Service old 被删除；Service new 创建，使用同一个集群 IP。发往该地址的包",
+        en: 'Between two syncs, the Service "old" was deleted and the Service "new" took over its cluster IP. That address should now forward to web-2, the endpoint of "new"',
+        zh: "两次同步之间，Service old 被删除，Service new 接手了它的集群 IP。该地址现在应转发到 new 的端点 web-2",
       }).toBe("to web-2");
     },
   );
@@ -140,18 +140,18 @@ export function updateTests(lab: Builder): void {
       scene.become("web-1", "ending");
       proxied.hear(slice("web-a", "web", [ending, web2])).sync();
       t.expect(reached("UDP"), {
-        en: "A client sends DNS queries from one port, so to the kernel it is one connection. Its endpoint web-1 is terminating, and still serves. Where the next query goes",
-        zh: "客户端从同一个端口发送 DNS 查询，在内核看来这是同一个连接。它的端点 web-1 正在终止，但仍能服务。下一个查询发往",
+        en: "A client sends all its DNS queries from one port, so the kernel treats them as one flow. Its endpoint web-1 is terminating but still serving, so the next query should still go there",
+        zh: "客户端的 DNS 查询都从同一个端口发出，内核把它们视为同一条连接。它的端点 web-1 正在终止但仍能服务，所以下一个查询仍应发往 web-1",
       }).toBe("web-1");
       scene.become("web-1", "gone");
       proxied.hear(slice("web-a", "web", [web2])).sync();
       t.expect(reached("UDP"), {
-        en: "web-1 is gone, and web-2 is there. Where the next query goes. The kernel does not look at the rules again for a connection that it knows, and UDP has no end of a connection",
-        zh: "web-1 已经消失，现在有 web-2。下一个查询发往。对已知的连接，内核不再查看规则，而 UDP 没有连接结束的标志",
+        en: "web-1 is gone, so the next DNS query should go to web-2. The kernel does not check the rules again for a tracked flow, so the stale flow has to be deleted",
+        zh: "web-1 已消失，下一个 DNS 查询应发往 web-2。内核不会为已跟踪的连接重新匹配规则，所以必须删除失效的连接",
       }).toBe("web-2");
       t.expect(reached("TCP"), {
-        en: "A TCP connection to web-1 is left alone: client and kernel learn by themselves that it has ended",
-        zh: "到 web-1 的 TCP 连接不用处理：客户端和内核自己会发现它已结束",
+        en: "The TCP flow to web-1 should not be deleted. TCP detects a broken connection on its own",
+        zh: "到 web-1 的 TCP 连接不应删除，TCP 自己能发现连接中断",
       }).toBe("web-1");
     },
   );
@@ -167,8 +167,8 @@ export function updateTests(lab: Builder): void {
       const expectFate = (en: string, zh: string, expected: string) => {
         proxied.sync();
         t.expect(proxied.scene.fate("shop", clusterIP), {
-          en: `${en}. A packet to web after the next sync`,
-          zh: `${zh}。同步之后发往 web 的包`,
+          en: `${en}. After the next sync, a packet to the Service web was handled incorrectly`,
+          zh: `${zh}。同步之后，发往 Service web 的包处理有误`,
         }).toBe(expected);
       };
       proxied.loses("EndpointSlice", "unknown").loses("Service", "unknown").hear(service("web"));
@@ -242,8 +242,8 @@ export function updateTests(lab: Builder): void {
         )
         .sync();
       t.expect(fates(), {
-        en: "The namespaces default and default-2 each have a Service web and a slice web-a, with web-1 in default and web-2 in default-2. The label names a Service in the slice's own namespace. Packets to the two Services",
-        zh: "命名空间 default 和 default-2 各有一个 Service web 和 EndpointSlice web-a，端点分别是 web-1 和 web-2。标签指的是同一命名空间里的 Service。发往这两个 Service 的包",
+        en: "The namespaces default and default-2 each have a Service web and a slice web-a. Each Service should use only the slice in its own namespace: web-1 in default, and web-2 in default-2",
+        zh: "命名空间 default 和 default-2 各有一个 Service web 和 EndpointSlice web-a。每个 Service 应只使用同一命名空间里的 EndpointSlice：default 里是 web-1，default-2 里是 web-2",
       }).toEqual({ default: "to web-1", [other]: "to web-2" });
       proxied
         .loses("EndpointSlice", "web-a")
@@ -251,8 +251,8 @@ export function updateTests(lab: Builder): void {
         .hear(inNamespace(other, slice("web-b", "web", [web3])))
         .sync();
       t.expect(fates(), {
-        en: "The Service and the slice in default were deleted, and default-2 got a second slice (web-3). Packets to the two addresses",
-        zh: "default 里的 Service 和 EndpointSlice 被删除，default-2 里多了一个 EndpointSlice（web-3）。发往这两个地址的包",
+        en: "The Service and the slice in default were deleted, and default-2 got a second slice (web-3). Only the Service in default-2 should still have rules",
+        zh: "default 里的 Service 和 EndpointSlice 已删除，default-2 里多了一个 EndpointSlice（web-3）。应只有 default-2 里的 Service 还有规则",
       }).toEqual({ default: "none", [other]: "to web-2, web-3" });
     },
   );
@@ -260,7 +260,7 @@ export function updateTests(lab: Builder): void {
   lab.test(
     "updates.owner",
     {
-      en: "Only the label's exact value says which Service a slice belongs to",
+      en: "A slice belongs to the Service that its label names exactly",
       zh: "EndpointSlice 属于哪个 Service，只看标签的完整取值",
     },
     (t) => {
@@ -284,18 +284,18 @@ export function updateTests(lab: Builder): void {
         )
         .sync();
       t.expect(fates(), {
-        en: "The slice manual (web-1) is labeled web, and web-v2-a (web-2) is labeled web-v2. web-3 is in a slice labeled my-web and in one without labels. Packets to the Services web and web-v2",
-        zh: "EndpointSlice manual（web-1）的标签是 web，web-v2-a（web-2）的标签是 web-v2。web-3 在另外两个 EndpointSlice 里，一个标签是 my-web，一个没有标签。发往 Service web 和 web-v2 的包",
+        en: 'The slice "manual" (web-1) is labeled web, and the slice web-v2-a (web-2) is labeled web-v2. web-3 is only in a slice labeled my-web and in one without labels, so neither Service should use it',
+        zh: "EndpointSlice manual（web-1）的标签是 web，web-v2-a（web-2）的标签是 web-v2。web-3 只出现在标签为 my-web 和没有标签的 EndpointSlice 里，两个 Service 都不应使用它",
       }).toEqual({ web: "to web-1", "web-v2": "to web-2" });
       proxied.hear(slice("manual", "web-v2", [web1])).sync();
       t.expect(fates(), {
-        en: "The label of the slice manual (web-1) changed from web to web-v2. That changes both Services. Packets to them",
-        zh: "EndpointSlice manual（web-1）的标签从 web 改成了 web-v2，两个 Service 都受影响。发往它们的包",
+        en: 'The label of the slice "manual" (web-1) changed from web to web-v2. The rules of both Services should be updated',
+        zh: "EndpointSlice manual（web-1）的标签从 web 改成了 web-v2，两个 Service 的规则都应更新",
       }).toEqual({ web: "reject", "web-v2": "to web-1, web-2" });
       proxied.loses("EndpointSlice", "manual").loses("Service", "web").sync();
       t.expect(fates(), {
-        en: "The slice manual (now labeled web-v2) and the Service web were deleted. Packets to the two addresses",
-        zh: "EndpointSlice manual（标签已是 web-v2）和 Service web 被删除。发往这两个地址的包",
+        en: 'The slice "manual" (now labeled web-v2) and the Service web were deleted. web should have no rules, and web-v2 should forward only to web-2',
+        zh: "EndpointSlice manual（标签已是 web-v2）和 Service web 已删除。web 不应再有规则，web-v2 应只转发到 web-2",
       }).toEqual({ web: "none", "web-v2": "to web-2" });
     },
   );
@@ -355,8 +355,8 @@ export function updateTests(lab: Builder): void {
             .sync()
             .sort(),
           {
-            en: `The spec of web (10.96.0.25) changed from ${JSON.stringify(before)} to ${JSON.stringify(spec)}. What the sync writes. A chain consists of its port and its rules`,
-            zh: `web（10.96.0.25）的 spec 从 ${JSON.stringify(before)} 改为 ${JSON.stringify(spec)}。同步写入的内容。每个地址的内容包括 port 和 rules 两部分`,
+            en: `The spec of web (10.96.0.25) changed from ${JSON.stringify(before)} to ${JSON.stringify(spec)}. The sync should write exactly the addresses that changed. A change to either port or rules counts`,
+            zh: `web（10.96.0.25）的 spec 从 ${JSON.stringify(before)} 改为 ${JSON.stringify(spec)}。同步时应恰好写入有变化的地址，port 或 rules 任一不同都算变化`,
           },
         ).toEqual(writes);
         before = spec;
@@ -367,8 +367,8 @@ export function updateTests(lab: Builder): void {
   lab.test(
     "updates.ports",
     {
-      en: "Each port of a Service leads to its own port on the pods",
-      zh: "Service 的每个端口通向 Pod 上各自的端口",
+      en: "Each Service port forwards to its own target port",
+      zh: "Service 的每个端口转发到各自的目标端口",
     },
     (t) => {
       const proxied = new ProxiedNode(t);
@@ -382,15 +382,15 @@ export function updateTests(lab: Builder): void {
         ["UDP", 5353],
       ] as const)
         t.expect(proxied.scene.connect("shop", clusterIP, 53, { protocol }).flow.endpoint?.port, {
-          en: `The Service has port 53 twice: TCP leads to 8080 on the pods, and UDP to 5353. The pod port that a ${protocol} packet reaches`,
-          zh: `Service 有两个 53 端口：TCP 通向 Pod 的 8080，UDP 通向 5353。${protocol} 包到达的 Pod 端口`,
+          en: `The Service forwards TCP port 53 to 8080 and UDP port 53 to 5353. A ${protocol} packet reached the wrong port on the pod`,
+          zh: `Service 把 TCP 53 端口转发到 8080，把 UDP 53 端口转发到 5353。${protocol} 包到达了错误的 Pod 端口`,
         }).toBe(target);
       proxied
         .hear({ ...slice("web-a", "web", [web1]), ports: [{ name: "http", port: 808 }] })
         .sync();
       t.expect(proxied.scene.connect("shop", clusterIP, 53).flow.endpoint?.port, {
-        en: "The slice's TCP port changed from 8080 to 808, and its pods stayed the same. The pod port that a new connection reaches",
-        zh: "EndpointSlice 的 TCP 端口从 8080 改为 808，Pod 不变。新连接到达的 Pod 端口",
+        en: "The slice's TCP port changed from 8080 to 808, and its pods stayed the same. A new connection should reach the new port",
+        zh: "EndpointSlice 的 TCP 端口从 8080 改为 808，Pod 不变。新连接应到达新端口",
       }).toBe(808);
     },
   );
@@ -415,14 +415,14 @@ export function updateTests(lab: Builder): void {
         .sync();
       proxied.hear(a(second), b(first)).sync();
       t.expect(fates(), {
-        en: `The Services a (web-1) and b (web-2) swapped their external IPs: b now has ${first}, and a has ${second}. Packets to both`,
-        zh: `Service a（web-1）和 b（web-2）互换了外部 IP：现在 b 是 ${first}，a 是 ${second}。发往这两个地址的包`,
+        en: `The Services "a" (web-1) and "b" (web-2) swapped their external IPs, so "b" now has ${first} and "a" has ${second}. Each address should forward to its new Service`,
+        zh: `Service a（web-1）和 b（web-2）互换了外部 IP，现在 b 是 ${first}，a 是 ${second}。两个地址都应转发到各自的新 Service`,
       }).toEqual({ [first]: "to web-2, masqueraded", [second]: "to web-1, masqueraded" });
       proxied.loses("Service", "a").hear(b(second)).sync();
       proxied.loses("EndpointSlice", "a-1").sync();
       t.expect(fates(), {
-        en: `a was deleted, and b took over its address ${second}. One sync later, a's slice was deleted too. Packets to both addresses`,
-        zh: `a 被删除，b 接手了它的地址 ${second}。同步一次之后，a 的 EndpointSlice 也被删除。发往这两个地址的包`,
+        en: `The Service "a" was deleted, and "b" moved to its address ${second}. One sync later, the slice of "a" was deleted too. Only ${second} should have rules, and they should forward to web-2`,
+        zh: `Service a 被删除，b 改用了它的地址 ${second}。同步一次之后，a 的 EndpointSlice 也被删除。应只有 ${second} 还有规则，且转发到 web-2`,
       }).toEqual({ [first]: "none", [second]: "to web-2, masqueraded" });
     },
   );

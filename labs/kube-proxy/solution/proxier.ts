@@ -47,7 +47,7 @@ export class Proxier {
     this.#changed.add(service);
   }
 
-  /** Writes what has changed since the last call, and nothing else. */
+  /** Writes only the rules that have changed since the last call. */
   syncProxyRules(): void {
     const services = [...this.#changed];
     this.#changed.clear();

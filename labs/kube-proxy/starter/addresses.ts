@@ -4,8 +4,8 @@ import { externalRules, internalRules } from "./policies";
 import type { EndpointInfo, NodeInfo, ServicePortInfo } from "./service_info";
 
 /**
- * Stage 4. All addresses at which this node answers for a Service's port, each
- * with its rules. `addressKey` makes the keys.
+ * Stage 4. Returns the rules for every address at which this node serves a Service port. Build the
+ * keys with `addressKey`.
  */
 export function rulesByAddress(
   port: ServicePortInfo,

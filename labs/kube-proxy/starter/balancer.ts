@@ -1,9 +1,7 @@
 import type { Clock, Random } from "@reconcile/api";
 import { endpointKey, type EndpointInfo, type ServicePortInfo } from "./service_info";
 
-/**
- * Stage 2. Chooses the endpoint of each new connection.
- */
+/** Stage 2. Chooses an endpoint for each new connection. */
 export class Balancer {
   readonly #clock: Clock;
   readonly #random: Random;
@@ -13,7 +11,9 @@ export class Balancer {
     this.#random = random;
   }
 
-  /** `endpoints` are the ones that this connection may use. There is at least one. */
+  /**
+   * Picks one of `endpoints`, the endpoints that this connection may use. The list is never empty.
+   */
   choose(port: ServicePortInfo, client: string, endpoints: readonly EndpointInfo[]): EndpointInfo {
     throw new Error("not written yet: Balancer.choose");
   }

@@ -2,8 +2,8 @@ import { subnetContains, type Protocol } from "@reconcile/api";
 import { endpointKey, type EndpointInfo, type ServicePortInfo } from "./service_info";
 
 /**
- * The part of a node's kernel that changes packets on their way. kube-proxy touches no packet: it writes the rules, and the kernel follows
- * them. Given.
+ * A model of netfilter, the part of the kernel that rewrites packets. kube-proxy never handles
+ * packets itself: it writes rules, and the kernel applies them. Given.
  */
 
 export interface Packet {
@@ -14,63 +14,71 @@ export interface Packet {
   readonly port: number;
 }
 
-/** What happens to the first packet of a connection. The first rule that fits the packet decides. */
+/** A rule for the first packet of a connection. The first matching rule wins. */
 export interface Rule {
-  /** The sender is in one of these ranges. Absent: any sender. */
+  /** Matches source addresses in any of these ranges. If omitted, matches any source. */
   readonly from?: readonly string[];
-  /** The sender is in none of these ranges. */
+  /** Matches source addresses in none of these ranges. */
   readonly notFrom?: readonly string[];
   /**
-   * - `forward`: to one of the endpoints in `to`
-   * - `reject`: the sender is told at once that nothing is there
-   * - `drop`: the packet disappears, and the sender waits
-   * - `accept`: it is for the node itself
+   * - `forward`: send the packet to one of the endpoints in `to`
+   * - `reject`: refuse the connection, so the client gets an error immediately
+   * - `drop`: discard the packet silently, so the client times out
+   * - `accept`: deliver the packet to the node itself
    */
   readonly verdict: "forward" | "reject" | "drop" | "accept";
   readonly to?: readonly EndpointInfo[];
-  /** The endpoint sees the node's address as the sender, and so answers through this node. */
+  /**
+   * Replaces the source address with the node's, so that the reply comes back through this node.
+   */
   readonly masquerade?: boolean;
 }
 
-/** The rules for one address, and whose address it is. */
+/** The rules for one address, and the Service port that it belongs to. */
 export interface Chain {
   readonly port: ServicePortInfo;
   readonly rules: readonly Rule[];
 }
 
-/** A connection that the kernel remembers. All its packets go where the first one went, whatever the rules say by then. */
+/**
+ * A connection that the kernel tracks. All its packets follow the first one, even if the rules
+ * change.
+ */
 export interface Flow {
   readonly packet: Packet;
-  /** Where the first packet was sent to: `UDP 10.96.0.10:53` */
+  /** The original destination, such as `UDP 10.96.0.10:53`. */
   readonly address: string;
   readonly verdict: Rule["verdict"] | "none";
-  /** Its place in the chain; -1 if no rule was found. */
+  /** The index of the matching rule in the chain, or -1 if none matched. */
   readonly rule: number;
   readonly endpoint?: EndpointInfo;
   readonly masquerade: boolean;
 }
 
-/** What kube-proxy can do with the kernel. */
+/** The interface through which kube-proxy programs the kernel. */
 export interface RuleTable {
-  /** Writes the rules for an address, in place of those that were there. */
+  /** Replaces the rules for an address. */
   set(address: string, chain: Chain): void;
   delete(address: string): void;
   flows(): readonly Flow[];
-  /** The next packet of this connection is treated as a first one. */
+  /** Deletes a flow, so that its next packet is matched against the rules again. */
   deleteFlow(flow: Flow): void;
 }
 
-/** `TCP 10.96.0.25:80` */
+/** Builds a key such as `TCP 10.96.0.25:80`. */
 export function addressKey(protocol: Protocol, ip: string, port: number): string {
   return `${protocol} ${endpointKey({ ip, port })}`;
 }
 
-/** Whether an address is in one of these ranges. A range without a length, such as `192.168.0.1`, is one address. */
+/**
+ * Whether an IP address is in any of these ranges. A range without a prefix length, such as
+ * `192.168.0.1`, is a single address.
+ */
 export function isIn(ip: string, ranges: readonly string[]): boolean {
   return ranges.some((range) => (range.includes("/") ? subnetContains(range, ip) : range === ip));
 }
 
-/** The place of the rule that decides about a packet; -1 if none fits. */
+/** Returns the index of the first rule that matches a packet, or -1 if none does. */
 export function ruleFor(rules: readonly Rule[], { source }: Pick<Packet, "source">): number {
   return rules.findIndex(
     ({ from, notFrom }) =>
@@ -80,13 +88,14 @@ export function ruleFor(rules: readonly Rule[], { source }: Pick<Packet, "source
 }
 
 /**
- * A pod may reach itself through its Service. Such a packet is always masqueraded: a pod that got one from its own address would answer itself.
+ * A pod can reach itself through its Service (hairpin traffic). Such packets are always
+ * masqueraded, or the pod would reply directly to itself.
  */
 export function isMasqueraded(rule: Rule, { source }: Packet, endpoint: EndpointInfo): boolean {
   return rule.masquerade === true || endpoint.ip === source;
 }
 
-/** What chooses one of several endpoints: your Balancer. */
+/** Picks an endpoint for a new connection. Your Balancer implements this. */
 export interface Chooser {
   choose(port: ServicePortInfo, client: string, endpoints: readonly EndpointInfo[]): EndpointInfo;
 }
@@ -116,7 +125,7 @@ export class Netfilter implements RuleTable {
     this.#flows.delete(flowKey(packet));
   }
 
-  /** Whether a packet belongs to a connection that has begun before. */
+  /** Whether a packet belongs to a connection that is already tracked. */
   knows(packet: Packet): boolean {
     return this.#flows.has(flowKey(packet));
   }

@@ -2,7 +2,7 @@ import { clusterEndpoints, localEndpoints, usableEndpoints } from "./endpoints";
 import type { Rule } from "./netfilter";
 import type { EndpointInfo, NodeInfo, ServicePortInfo } from "./service_info";
 
-/** Stage 3. The rules for packets to the cluster IP. */
+/** Stage 3. Returns the rules for packets sent to the cluster IP. */
 export function internalRules(
   port: ServicePortInfo,
   endpoints: readonly EndpointInfo[],
@@ -12,8 +12,7 @@ export function internalRules(
 }
 
 /**
- * Stage 3. The rules for packets to a node port, an external IP or a load
- * balancer's IP.
+ * Stage 3. Returns the rules for packets sent to a node port, an external IP or a load balancer IP.
  */
 export function externalRules(
   port: ServicePortInfo,

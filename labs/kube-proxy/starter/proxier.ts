@@ -3,12 +3,12 @@ import { rulesByAddress } from "./addresses";
 import type { Chain, RuleTable } from "./netfilter";
 import { endpointKey, endpointsOf, servicePortsOf, type NodeInfo } from "./service_info";
 
-/** This label of an EndpointSlice names its Service. */
+/** The label that names an EndpointSlice's Service. */
 const serviceNameLabel = "kubernetes.io/service-name";
 
 /**
- * Stage 5. Keeps the kernel's rules in step with Services and EndpointSlices.
- * Objects are known by their keys, `namespace/name`.
+ * Stage 5. Keeps the kernel's rules in sync with Services and EndpointSlices. Objects are
+ * identified by keys of the form `namespace/name`.
  */
 export class Proxier {
   readonly #node: NodeInfo;
@@ -19,17 +19,17 @@ export class Proxier {
     this.#table = table;
   }
 
-  /** A Service was created or changed. `undefined`: it was deleted. */
+  /** Called when a Service is created or changed, or with `undefined` when it is deleted. */
   onServiceUpdate(key: string, service: Service | undefined): void {
     throw new Error("not written yet: Proxier.onServiceUpdate");
   }
 
-  /** An EndpointSlice was created or changed. `undefined`: it was deleted. */
+  /** Called when an EndpointSlice is created or changed, or with `undefined` when it is deleted. */
   onEndpointSliceUpdate(key: string, slice: EndpointSlice | undefined): void {
     throw new Error("not written yet: Proxier.onEndpointSliceUpdate");
   }
 
-  /** Writes what has changed since the last call, and nothing else. */
+  /** Writes only the rules that have changed since the last call. */
   syncProxyRules(): void {
     throw new Error("not written yet: Proxier.syncProxyRules");
   }

@@ -1,57 +1,61 @@
 import { isIPv6, type EndpointSlice, type Protocol, type Service } from "@reconcile/api";
 
-/** What kube-proxy keeps of Services, EndpointSlices and its own node. Given. */
+/** kube-proxy's view of Services, EndpointSlices and its own node. Given. */
 
 /** One port of one pod behind a Service. */
 export interface EndpointInfo {
   readonly ip: string;
   readonly port: number;
-  /** Serving, and not terminating. */
+  /** True if the endpoint is serving and not terminating. */
   readonly ready: boolean;
-  /** Its readiness probe succeeds. */
+  /** True if the pod passes its readiness probe. */
   readonly serving: boolean;
   /** Its pod is being deleted. */
   readonly terminating: boolean;
-  /** Its pod runs on this node. */
+  /** True if the pod runs on this node. */
   readonly isLocal: boolean;
-  /** Nodes and zones that should use this endpoint. Empty: nothing is said. */
+  /**
+   * Topology hints: the nodes and zones that should use this endpoint. Empty if there are no hints.
+   */
   readonly nodeHints: readonly string[];
   readonly zoneHints: readonly string[];
 }
 
 /** One port of a Service. */
 export interface ServicePortInfo {
-  /** `default/web:http` */
+  /** For example `default/web:http`. */
   readonly name: string;
   readonly protocol: Protocol;
   readonly clusterIP: string;
   readonly port: number;
-  /** 0 if there is none. So is `healthCheckNodePort`. */
+  /** 0 if the port has no node port. The same goes for `healthCheckNodePort`. */
   readonly nodePort: number;
   readonly externalIPs: readonly string[];
   readonly loadBalancerIPs: readonly string[];
-  /** Who may use the load balancer's addresses. Empty: everyone. */
+  /** The client ranges that may use the load balancer IPs. If empty, any client may. */
   readonly loadBalancerSourceRanges: readonly string[];
   readonly healthCheckNodePort: number;
   readonly internalPolicyLocal: boolean;
   readonly externalPolicyLocal: boolean;
-  /** Session affinity: for how many ms a client keeps its endpoint. 0: no affinity. */
+  /** The session affinity timeout, in ms. 0 means no affinity. */
   readonly affinityTimeout: number;
 }
 
-/** The node on which kube-proxy runs, and how it was configured. */
+/** The node that kube-proxy runs on, and kube-proxy's settings. */
 export interface NodeInfo {
   readonly name: string;
   readonly zone: string;
-  /** Its own addresses, the main one first, loopback included. */
+  /** The node's IP addresses, including loopback. The primary address comes first. */
   readonly addresses: readonly string[];
-  /** The ranges of all pods' addresses. Empty: not known. */
+  /** The cluster's pod IP ranges. Empty if they are not known. */
   readonly podCIDRs: readonly string[];
-  /** Masquerade everything that goes to a cluster IP. */
+  /** Whether to masquerade all traffic to cluster IPs. */
   readonly masqueradeAll: boolean;
-  /** Ranges of own addresses that serve node ports. Empty: all of them do. */
+  /**
+   * Node ports are served only on node addresses in these ranges. If empty, they are served on all.
+   */
   readonly nodePortAddresses: readonly string[];
-  /** Whether node ports answer on 127.0.0.1. */
+  /** Whether node ports are served on 127.0.0.1. */
   readonly localhostNodePorts: boolean;
 }
 
@@ -60,7 +64,10 @@ export function endpointKey({ ip, port }: Pick<EndpointInfo, "ip" | "port">): st
   return isIPv6(ip) ? `[${ip}]:${port}` : `${ip}:${port}`;
 }
 
-/** The ports of a Service, once for each family of addresses. None if it has no cluster IP. */
+/**
+ * Returns a Service's ports, with one entry for each IP family. Returns none if the Service has no
+ * cluster IP.
+ */
 export function servicePortsOf({ metadata, spec = {}, status }: Service): ServicePortInfo[] {
   if (spec.type === "ExternalName") return [];
   const clusterIPs = spec.clusterIPs ?? [spec.clusterIP ?? "None"];
@@ -92,7 +99,7 @@ export function servicePortsOf({ metadata, spec = {}, status }: Service): Servic
     });
 }
 
-/** The endpoints of a Service's port, from all of the Service's slices, ordered by address. */
+/** Returns the endpoints of a Service port from all of the Service's slices, sorted by address. */
 export function endpointsOf(
   slices: readonly EndpointSlice[],
   { name, protocol, clusterIP }: ServicePortInfo,

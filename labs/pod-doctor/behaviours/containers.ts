@@ -31,8 +31,8 @@ export function waitingTests(lab: Builder): void {
   lab.test(
     "waiting.symptoms",
     {
-      en: "Reasons that point elsewhere get no diagnosis here",
-      zh: "只是症状的等待原因不在这里下结论",
+      en: "diagnoseWaiting returns undefined for reasons that are only symptoms",
+      zh: "等待原因只是症状时，diagnoseWaiting 返回 undefined",
     },
     (t) => {
       expectWaiting(t, running(true), undefined);
@@ -58,8 +58,8 @@ export function waitingTests(lab: Builder): void {
   lab.test(
     "waiting.back-off",
     {
-      en: "ImagePullBackOff leads to the last failed pull of that image",
-      zh: "从 ImagePullBackOff 追到该镜像最近一次拉取失败",
+      en: "ImagePullBackOff is explained by the last failed pull of that image",
+      zh: "用该镜像最近一次拉取失败来解释 ImagePullBackOff",
     },
     (t) => {
       const events = [
@@ -79,8 +79,8 @@ export function waitingTests(lab: Builder): void {
   lab.test(
     "waiting.unknown",
     {
-      en: "What no rule explains is reported as unknown",
-      zh: "规则解释不了的情况如实报告为 unknown",
+      en: "An unrecognized error is reported as unknown",
+      zh: "无法识别的错误如实报告为 unknown",
     },
     (t) => {
       expectWaiting(t, waiting("BrandNewError", "policy not found"), {
@@ -95,7 +95,7 @@ export function waitingTests(lab: Builder): void {
     "waiting.own-image",
     {
       en: "Only Failed events that name exactly this image count",
-      zh: "只有 Failed 事件、且镜像名完全一致的才作数",
+      zh: "只采信镜像名完全一致的 Failed 事件",
     },
     (t) => {
       const events = [
@@ -118,8 +118,8 @@ export function waitingTests(lab: Builder): void {
   lab.test(
     "waiting.tables",
     {
-      en: "The reason decides which table is used, and whether the image is the object",
-      zh: "由 reason 决定查哪张表，以及 object 是不是镜像",
+      en: "The waiting reason determines which patterns apply, and whether object is the image",
+      zh: "由等待原因决定查哪张匹配表，以及 object 是否填镜像",
     },
     (t) => {
       for (const [reason, cause] of [
@@ -181,7 +181,7 @@ export function exitTests(lab: Builder): void {
   lab.test(
     "exit.memory",
     {
-      en: "137 means killed; only OOMKilled means out of memory",
+      en: "Exit code 137 means killed, and only OOMKilled means out of memory",
       zh: "137 只说明被杀，OOMKilled 才说明内存耗尽",
     },
     (t) => {
@@ -246,7 +246,7 @@ export function exitTests(lab: Builder): void {
     "exit.kubelet",
     {
       en: "A failed probe or hook explains the exit, whatever its code",
-      zh: "探针或钩子失败导致的退出，与退出码无关",
+      zh: "探针或钩子失败时，无论退出码是多少，都以它为根因",
     },
     (t) => {
       const events = [event("Killing", messages.liveness)];
@@ -268,8 +268,8 @@ export function exitTests(lab: Builder): void {
   lab.test(
     "exit.unrelated",
     {
-      en: "A kill from an earlier run, or for another reason, doesn't count",
-      zh: "更早的或无关的 Killing 事件不作数",
+      en: "A Killing event from an earlier run, or for another reason, is ignored",
+      zh: "忽略更早的或无关的 Killing 事件",
     },
     (t) => {
       for (const kill of [

@@ -8,7 +8,7 @@ export function exitRuleTests(lab: Builder): void {
     "exit.job",
     {
       en: "A container that is meant to finish can still fail",
-      zh: "会正常结束的容器同样可能出错",
+      zh: "本应执行完就退出的容器，失败时同样要报告",
     },
     (t) => {
       const job = { longRunning: false };
@@ -30,8 +30,8 @@ export function exitRuleTests(lab: Builder): void {
   lab.test(
     "exit.event-time",
     {
-      en: "An event counts from the moment that the run started",
-      zh: "从这次运行开始的那一刻起，事件就作数",
+      en: "An event at the exact start time of a run counts for that run",
+      zh: "恰好发生在启动时刻的事件也算在这次运行里",
     },
     (t) => {
       for (const [reason, message, cause] of [
@@ -57,7 +57,10 @@ export function exitRuleTests(lab: Builder): void {
 
   lab.test(
     "exit.among-events",
-    { en: "The deciding event is found among newer ones", zh: "起决定作用的事件不一定是最新的" },
+    {
+      en: "The relevant event is found even if newer events follow it",
+      zh: "起决定作用的事件不一定是最新的",
+    },
     (t) => {
       const kill = "Container proxy failed startup probe, will be restarted";
       const readiness = event("Unhealthy", messages.readiness, 5);
@@ -94,8 +97,8 @@ export function exitRuleTests(lab: Builder): void {
   lab.test(
     "exit.last-line",
     {
-      en: "Only the last nonempty line counts, and the exit's message comes before the log",
-      zh: "只看最后一个非空行，退出信息优先于日志",
+      en: "Only the last nonempty line counts, and the termination message takes precedence over the log",
+      zh: "只看最后一个非空行，终止消息优先于日志",
     },
     (t) => {
       const format = "exec /web: exec format error";
@@ -130,7 +133,7 @@ export function exitRuleTests(lab: Builder): void {
   lab.test(
     "exit.shell",
     {
-      en: "A shell's message is trusted with the codes 126 and 127 only",
+      en: "A shell's error message is trusted only with exit codes 126 and 127",
       zh: "只有退出码为 126 或 127 时，才采信 shell 的报错",
     },
     (t) => {

@@ -37,12 +37,13 @@ export function inspectTests(lab: Builder): void {
         "config.secretMissing: shop/mail-1",
       );
       const [first] = inspect(t, cluster);
-      t.expect(first?.object, { en: "The first finding's object", zh: "第一个问题的 object" }).toBe(
-        "db-password",
-      );
+      t.expect(first?.object, {
+        en: "The first finding's object should be the missing Secret",
+        zh: "第一条巡检结果的 object 应是缺少的 Secret",
+      }).toBe("db-password");
       t.expect(first?.affected[0]?.diagnosis?.evidence, {
-        en: "The evidence for its first pod",
-        zh: "其中第一个 Pod 的证据",
+        en: "The evidence for the first pod in that finding should quote the error about the Secret",
+        zh: "该结果中第一个 Pod 的证据应引用缺少 Secret 的报错",
       }).toContain(messages.noSecret);
     },
   );
@@ -90,8 +91,8 @@ export function inspectTests(lab: Builder): void {
           cluster.add(`web-${i}`, podWith([crashing(exited(1))]), [], node),
         );
         t.expect(inspect(t, cluster)[0]?.node, {
-          en: `The finding's node, with pods on ${nodes.join(", ")}`,
-          zh: `Pod 位于 ${nodes.join("、")} 时，问题的 node`,
+          en: `The affected pods are on ${nodes.join(", ")}. The finding's node should be set only if two or more pods are all on the same node`,
+          zh: `受影响的 Pod 位于 ${nodes.join("、")}。只有至少两个 Pod 且都在同一节点上时，巡检结果才应填写 node`,
         }).toBe(shared);
       }
     },
@@ -135,12 +136,12 @@ export function inspectTests(lab: Builder): void {
       }));
       const findings = t.student.inspect.inspect(cluster.pods, events);
       t.expect(findings[0]?.affected.length, {
-        en: "Pods in the first finding",
-        zh: "第一个问题涉及的 Pod 数",
+        en: "All the pods have the same cause, so the first finding should include all of them. Number of pods",
+        zh: "所有 Pod 的根因相同，应全部归入第一条巡检结果。其中的 Pod 数",
       }).toBe(size);
       t.expect(reads / size, {
-        en: `Reads of each event's involvedObject, with ${size} pods`,
-        zh: `共 ${size} 个 Pod 时，每个事件的 involvedObject 被读取的次数`,
+        en: `With ${size} pods, inspect read the events too often. Index them once instead of searching them for each pod. Reads of involvedObject per event`,
+        zh: `共 ${size} 个 Pod 时，inspect 读取事件的次数过多。请先建好索引，不要为每个 Pod 都查找一遍。平均每个事件的 involvedObject 被读取的次数`,
       }).toBeLessThanOrEqual(30);
     },
   );
@@ -148,8 +149,8 @@ export function inspectTests(lab: Builder): void {
   lab.test(
     "inspect.no-node",
     {
-      en: "A pod without a node shares it with nobody",
-      zh: "没有节点的 Pod 不算与其他 Pod 同处一个节点",
+      en: "A finding has no node if one of its pods is unscheduled",
+      zh: "有 Pod 尚未调度时，巡检结果不填写 node",
     },
     (t) => {
       for (const nodes of [
@@ -165,8 +166,8 @@ export function inspectTests(lab: Builder): void {
           });
         const where = nodes.map((node) => node ?? "<none>").join(", ");
         t.expect(inspect(t, cluster)[0]?.node, {
-          en: `The finding's node, with pods on ${where}`,
-          zh: `Pod 位于 ${where} 时，问题的 node`,
+          en: `The affected pods are on ${where}. They don't all share a node, so the finding's node should be undefined`,
+          zh: `受影响的 Pod 位于 ${where}。它们并非都在同一节点上，巡检结果的 node 应为 undefined`,
         }).toBe(undefined);
       }
     },
@@ -176,7 +177,7 @@ export function inspectTests(lab: Builder): void {
     "inspect.keys",
     {
       en: "A finding has one cause and one object, and each pod keeps its own diagnosis",
-      zh: "一个问题只有一个根因和一个对象，每个 Pod 保留自己的诊断",
+      zh: "一条巡检结果对应一个根因和一个对象，每个 Pod 保留自己的诊断",
     },
     (t) => {
       const cluster = new Snapshot()
@@ -196,8 +197,8 @@ export function inspectTests(lab: Builder): void {
       t.expect(
         inspect(t, cluster)[0]?.affected.find(({ name }) => name === "shop/e")?.diagnosis.evidence,
         {
-          en: "The evidence for the pod shop/e, which exited with 42",
-          zh: "Pod shop/e 以 42 退出，它的证据",
+          en: "The pod shop/e exited with 42, so its own evidence should include that code",
+          zh: "Pod shop/e 的退出码为 42，它自己的证据里应包含这个退出码",
         },
       ).toContain("42");
     },
@@ -251,16 +252,16 @@ export function inspectTests(lab: Builder): void {
       );
       const [quota] = inspect(t, cluster);
       t.expect(quota?.object, {
-        en: "The object of the quota finding",
-        zh: "配额问题的 object",
+        en: "The quota finding's object should be the name of the quota",
+        zh: "配额问题的 object 应是配额的名称",
       }).toBe("compute");
       record("shop/Job/report", event("FailedCreate", "denied by a webhook", 9));
       t.expect(
         inspect(t, cluster).find(({ cause }) => cause === "unknown")?.affected[0]?.diagnosis
           .evidence,
         {
-          en: "The evidence for a controller whose newest failure matches no pattern",
-          zh: "控制器最近一次失败不符合任何已知模式时，它的证据",
+          en: "A controller's newest failure matches no pattern. Its evidence should still quote that failure",
+          zh: "控制器最近一次失败不符合任何已知模式，证据中仍应引用这条失败消息",
         },
       ).toContain("denied by a webhook");
     },

@@ -47,7 +47,10 @@ export function schedulingTests(lab: Builder): void {
   );
   lab.test(
     "scheduling.closest",
-    { en: "The nodes that came closest to fitting decide", zh: "以最接近调度成功的节点为准" },
+    {
+      en: "The cause comes from the nodes that passed the most filters",
+      zh: "以通过过滤插件最多的节点为准",
+    },
     (t) => {
       expectScheduling(
         t,
@@ -84,7 +87,10 @@ export function schedulingTests(lab: Builder): void {
   );
   lab.test(
     "scheduling.preemption",
-    { en: "The report on preemption is ignored", zh: "忽略消息中关于抢占的部分" },
+    {
+      en: "The preemption part of the scheduler's message is ignored",
+      zh: "忽略消息中关于抢占的部分",
+    },
     (t) => {
       expectScheduling(
         t,
@@ -146,8 +152,8 @@ export function schedulingTests(lab: Builder): void {
   lab.test(
     "scheduling.parts",
     {
-      en: "A part starts at a comma that is followed by a number",
-      zh: "逗号后面跟着数字，才是新的一条原因",
+      en: "The scheduler's message is split only at commas that are followed by a number",
+      zh: "只在后面跟着数字的逗号处切分调度消息",
     },
     (t) => {
       const old = (key: string) => `1 node(s) had taint {${key}: }, that the pod didn't tolerate`;

@@ -179,7 +179,10 @@ export function podTests(lab: Builder): void {
 
   lab.test(
     "pod.precedence",
-    { en: "When several rules apply, the first one wins", zh: "多条规则同时适用时，以第一条为准" },
+    {
+      en: "When a pod has several problems, the one with the highest precedence is reported",
+      zh: "Pod 同时有多个问题时，报告优先级最高的一个",
+    },
     (t) => {
       const conditions: PodCondition[] = [
         { type: "PodScheduled", status: "False", message: "3 Insufficient cpu" },
@@ -249,7 +252,7 @@ export function podTests(lab: Builder): void {
   lab.test(
     "pod.by-name",
     {
-      en: "A container is matched with its spec, log and events by its whole name",
+      en: "A container is matched to its spec, log and events by its exact name",
       zh: "按完整的名称对应容器的 spec、日志和事件",
     },
     (t) => {
@@ -299,8 +302,8 @@ export function podTests(lab: Builder): void {
   lab.test(
     "pod.policies",
     {
-      en: "The pod's policy applies to regular containers only, and only sidecars are skipped",
-      zh: "Pod 的重启策略只管普通容器，被跳过的只有 sidecar",
+      en: "The pod's restart policy applies only to regular containers, and a failed pod skips only sidecars",
+      zh: "Pod 的重启策略只适用于普通容器；Pod 失败时只跳过 sidecar",
     },
     (t) => {
       const withPolicy = (pod: Pod, restartPolicy: "Always" | "OnFailure" | "Never"): Pod => ({

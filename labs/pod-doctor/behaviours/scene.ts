@@ -21,8 +21,8 @@ export function expectDiagnosis(
   showState(t.sim(), "doctor", { cards: [{ ...card, clues }] });
   const given = clues.join(" | ");
   const what = (field: string) => ({
-    en: `The reported ${field}, given: ${given}`,
-    zh: `诊断结果的 ${field}，线索为：${given}`,
+    en: `The diagnosis has the wrong ${field}. The input was: ${given}`,
+    zh: `诊断结果的 ${field} 不正确。输入的线索是 ${given}`,
   });
   t.expect(actual?.cause, what("cause")).toBe(expected?.cause);
   for (const field of ["container", "object"] as const)
@@ -112,7 +112,7 @@ export function expectFindings(t: Context, cluster: Snapshot, ...expected: strin
         .join(" ")}`,
   );
   t.expect(lines, {
-    en: "The findings, each with what it affects",
-    zh: "巡检发现的问题及各自影响的对象",
+    en: "inspect returned the wrong findings. Each line shows a finding and the objects that it affects",
+    zh: "inspect 返回的巡检结果不正确。每一行是一条结果及其影响的对象",
   }).toEqual(expected);
 }

@@ -12,8 +12,8 @@ const exitCodes: Readonly<Record<number, Cause>> = {
 };
 
 /**
- * Stage 2. Why a container that was started has exited or isn't ready. Undefined if nothing
- * points to a problem.
+ * Stage 2. Explains why a container that was started has exited or isn't ready. Returns undefined
+ * if there is no sign of a problem.
  */
 export function diagnoseExit(clues: Clues): Diagnosis | undefined {
   const { state, lastState, ready } = clues.status;

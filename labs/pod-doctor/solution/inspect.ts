@@ -9,7 +9,7 @@ interface Located extends Affected {
 }
 
 /**
- * Stage 6. A cluster's problems, the most widespread first. `events` covers all kinds of
+ * Stage 6. Returns the cluster's problems, the most widespread first. `events` covers all kinds of
  * objects, in any order.
  */
 export function inspect(pods: readonly Pod[], events: readonly Event[]): Finding[] {

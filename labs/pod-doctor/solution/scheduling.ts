@@ -6,7 +6,10 @@ import { filterErrors, filterRank, recognize } from "./patterns";
 // Newer schedulers only say `taint(s)`, which includes the control plane's.
 const controlPlaneTaint = /node-role\.kubernetes\.io\/(control-plane|master)|taint\(s\)/;
 
-/** Stage 3. Why the pod has no node. Undefined unless its `PodScheduled` condition is false. */
+/**
+ * Stage 3. Explains why the pod has no node. Returns undefined unless its `PodScheduled` condition
+ * is false.
+ */
 export function diagnoseScheduling(pod: Pod): Diagnosis | undefined {
   const condition = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
   if (condition?.status !== "False") return undefined;

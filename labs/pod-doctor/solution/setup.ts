@@ -4,8 +4,8 @@ import { quote } from "./events";
 import { recognize, setupErrors } from "./patterns";
 
 /**
- * Stage 4. What holds up a pending pod's volumes or network, given its events, oldest first.
- * Undefined if no warning still applies.
+ * Stage 4. Explains why a pending pod's volumes or network aren't ready. `events` are oldest first.
+ * Returns undefined if no warning still applies.
  */
 export function diagnoseSetup(events: readonly Event[]): Diagnosis | undefined {
   let warnings: string[] = [];

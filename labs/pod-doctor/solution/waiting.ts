@@ -12,8 +12,8 @@ const pullReasons = [
 ];
 
 /**
- * Stage 1. Why the container can't start. Undefined if it isn't waiting, or if the cause lies
- * elsewhere.
+ * Stage 1. Explains why the container can't start. Returns undefined if it isn't waiting, or if its
+ * waiting reason is only a symptom.
  */
 export function diagnoseWaiting({ status, image, events }: Clues): Diagnosis | undefined {
   const waiting = status.state?.waiting;

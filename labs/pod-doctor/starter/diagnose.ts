@@ -8,8 +8,8 @@ import { diagnoseSetup } from "./setup";
 import { diagnoseWaiting } from "./waiting";
 
 /**
- * Stage 5. The pod's root cause. `events` are the pod's own, oldest first; `logs` is keyed by
- * container name.
+ * Stage 5. Returns the pod's root cause. `events` are the pod's own, oldest first. `logs` is keyed
+ * by container name.
  */
 export function diagnose(
   pod: Pod,

@@ -5,7 +5,7 @@ import { quote, timeOf } from "./events";
 import { createErrors, recognize } from "./patterns";
 
 /**
- * Stage 6. A cluster's problems, the most widespread first. `events` covers all kinds of
+ * Stage 6. Returns the cluster's problems, the most widespread first. `events` covers all kinds of
  * objects, in any order.
  */
 export function inspect(pods: readonly Pod[], events: readonly Event[]): Finding[] {

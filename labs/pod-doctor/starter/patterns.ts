@@ -61,14 +61,14 @@ export const startErrors: Patterns = [
   [/no command specified/, "command.notFound"],
 ];
 
-/** The last line of output when a program couldn't be executed. */
+/** Errors in the last line of output that mean the program couldn't be executed. */
 export const execErrors: Patterns = [
   [/exec format error/i, "image.platform"],
   [/^exec (\S+): no such file/, "command.notFound"],
   [/^exec (\S+): permission denied/, "command.notExecutable"],
 ];
 
-/** What a shell prints before it exits with 126 or 127. */
+/** Errors that a shell prints before it exits with 126 or 127. */
 export const shellErrors: Patterns = [
   [/(?:^|\s)(\S+): (?:(?:command )?not found|no such file)/i, "command.notFound"],
   [/(?:^|\s)(\S+): permission denied/i, "command.notExecutable"],
@@ -91,7 +91,10 @@ export const filterErrors: Patterns = [
   [/pods? (?:anti-)?affinity/, "schedule.podAffinity"],
 ];
 
-/** How far a node got before it was rejected for this cause. Higher is closer to fitting. */
+/**
+ * Returns the position of the filter that reports this cause. A higher rank means that the node
+ * passed more filters.
+ */
 export function filterRank(cause: Cause): number {
   return filterErrors.findIndex((pattern) => pattern[1] === cause);
 }
