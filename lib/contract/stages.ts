@@ -1,12 +1,15 @@
-import type { LabFile, LabManifest } from "./lab";
+import type { LabManifest } from "./lab";
 import type { SourceFiles, TestReport } from "./report";
+import { findStub, type StagedLab, stubBehind, stubsOf, touchedStages } from "./stage-code";
+
+export { touchedStages };
 
 /**
  * How far a student is with a stage.
  *
  * - `done`: all its tests pass.
  * - `at-work`: the first stage that is not done. Its failures are what to look at.
- * - `begun`: a later stage that the student has worked on and of which a test passes, or one that was done before and is broken now.
+ * - `begun`: a later stage that the student has worked on, or one that was done before and is broken now.
  * - `not-begun`: its failures say only that it is still to be written.
  */
 export type StageState = "done" | "at-work" | "begun" | "not-begun";
@@ -17,6 +20,56 @@ export interface StageResult {
   readonly tests: readonly TestReport["status"][];
   /** Nothing shows that the student has worked on it. Some tests pass on the starter, or as a side effect of earlier stages. */
   readonly untouched?: boolean;
+  /** The student has worked on it, even if none of its tests passes. */
+  readonly started?: boolean;
+  /** Ids of the tests that fail because of the student's code, and not because a function is still unwritten. */
+  readonly realFailures?: readonly string[];
+  /** For each test that fails only because an earlier stage is unwritten: that stage's id, by the test's id. */
+  readonly needs?: ReadonlyMap<string, string>;
+}
+
+/**
+ * Sorts the failures of a run by their cause, for `stagesOf`.
+ *
+ * @param stages the tests of each stage, in the lab's order. Undefined for a test that did not run
+ */
+export function stageResults(
+  lab: StagedLab,
+  files: SourceFiles,
+  stages: readonly { readonly id: string; readonly tests: readonly (TestReport | undefined)[] }[],
+): StageResult[] {
+  const touched = touchedStages(lab, files);
+  const plain = stages.map(({ id, tests }) => ({
+    id,
+    tests: tests.map((test) => test?.status ?? "not-run"),
+    untouched: !touched.has(id),
+  }));
+  return plain.map((stage, index) => {
+    const needs = new Map<string, string>();
+    const real: string[] = [];
+    for (const test of stages[index]?.tests ?? []) {
+      if (test?.status !== "failed") continue;
+      const name = stubBehind(test);
+      if (name === undefined) real.push(test.id);
+      const owner = stubsOf(lab).find((stub) => stub.name === name)?.stage;
+      const from = plain.findIndex(({ id }) => id === owner);
+      // If the stub's own stage passes without it, the stub belongs to a later stage in the same file.
+      const needed = from < 0 ? undefined : plain.slice(from, index).find((one) => !isDone(one));
+      if (needed) needs.set(test.id, needed.id);
+    }
+    const stubs = stubsOf(lab).filter((stub) => stub.stage === stage.id);
+    const somePass = stage.tests.includes("passed");
+    // A stage that only extends earlier code has no file to judge by, so the other stages decide.
+    const isSurrounded =
+      !lab.files.some((file) => file.stage === stage.id) &&
+      stubs.length === 0 &&
+      (plain.slice(index + 1).some(isDone) || plain.every((one) => one === stage || isDone(one)));
+    const started =
+      stubs.some((stub) => !findStub(stub, files)) ||
+      (!stage.untouched && (somePass || (stubs.length === 0 && needs.size > 0))) ||
+      (isSurrounded && somePass);
+    return started ? { ...stage, started, realFailures: real, needs } : stage;
+  });
 }
 
 export interface Stages {
@@ -27,41 +80,29 @@ export interface Stages {
 
 /**
  * What a run says of the stages, in the lab's order. A run that finishes a stage is not yet at work on the next one, whose first failures come with the
- * next run.
+ * next run. A run with a real failure announces no finished stage, because the failure comes first.
  *
  * @param before ids of the stages that were done before this run
  */
 export function stagesOf(results: readonly StageResult[], before: readonly string[]): Stages {
   const begun = (stage: StageResult) =>
-    (stage.tests.includes("passed") && !stage.untouched) || before.includes(stage.id);
+    stage.started ||
+    (stage.tests.includes("passed") && !stage.untouched) ||
+    before.includes(stage.id);
   const current = results.findIndex((stage) => !isDone(stage));
   const last = results[current - 1];
   const next = results[current];
+  const hasRealFailure = results.some(({ realFailures = [] }) => realFailures.length > 0);
   const finished =
-    last && next && !before.includes(last.id) ? { id: last.id, next: next.id } : undefined;
+    last && next && !hasRealFailure && !before.includes(last.id)
+      ? { id: last.id, next: next.id }
+      : undefined;
   const states = results.map((stage, index): [string, StageState] => {
     if (isDone(stage)) return [stage.id, "done"];
     if (index === current && !finished) return [stage.id, "at-work"];
     return [stage.id, begun(stage) ? "begun" : "not-begun"];
   });
   return { states: new Map(states), ...(finished && { finished }) };
-}
-
-/** Ids of the stages that open a file whose code is no longer the starter's. */
-export function touchedStages(
-  lab: {
-    readonly files: readonly Pick<LabFile, "path" | "stage">[];
-    readonly starter: SourceFiles;
-  },
-  files: SourceFiles,
-): ReadonlySet<string> {
-  // Comments don't count: the starter has them in either language.
-  const code = (text = "") => text.replace(/\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "");
-  return new Set(
-    lab.files.flatMap(({ path, stage }) =>
-      stage && path in files && code(files[path]) !== code(lab.starter[path]) ? [stage] : [],
-    ),
-  );
 }
 
 /** The stages up to and including the lab's milestone; none if it has no milestone. */

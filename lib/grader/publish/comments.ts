@@ -1,4 +1,5 @@
 import ts from "typescript";
+import { stubMessage } from "../../contract/stage-code";
 import { fitLines } from "./fit-lines";
 
 /**
@@ -20,9 +21,6 @@ interface Comment {
   readonly to: number;
   readonly lines: readonly Line[];
 }
-
-/** The start of the message that unwritten starter code throws. The function's name follows. */
-const unwritten = { en: "not written yet: ", zh: "尚未实现：" };
 
 /** Returns the distinct paragraphs and list items in a source's comments, without line breaks. */
 export function commentTexts(source: string): string[] {
@@ -47,7 +45,7 @@ export function inChinese(source: string, translations: ReadonlyMap<string, stri
     );
     result = result.slice(0, from) + text.join("\n") + result.slice(to);
   }
-  return result.replaceAll(`new Error("${unwritten.en}`, `new Error("${unwritten.zh}`);
+  return result.replaceAll(`new Error("${stubMessage.en}`, `new Error("${stubMessage.zh}`);
 }
 
 const textOf = (lines: readonly Line[]) =>

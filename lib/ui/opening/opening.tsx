@@ -185,6 +185,8 @@ function useWork(lab: WorkspaceLab, services: WorkspaceServices) {
     createFileStore(
       lab.starter,
       new Set(lab.files.flatMap(({ path, readonly }) => (readonly ? [path] : []))),
+      lab.given,
+      lab.starterPrints,
     ),
   );
   const drafts = useDrafts(services.drafts, files);

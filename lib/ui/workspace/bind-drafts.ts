@@ -3,7 +3,11 @@ import type { Drafts } from "@/lib/contract/work";
 import type { FileStore } from "./file-store";
 
 /** Brings the stored draft into the files, stores each change of the files, and takes what another tab or device wrote. Returns the way out. */
-export function bindDrafts(drafts: Drafts, files: FileStore, onLoaded: () => void): () => void {
+export function bindDrafts(
+  drafts: Drafts,
+  files: FileStore,
+  onLoaded: (found: boolean) => void,
+): () => void {
   let state: "loading" | "taking" | "open" | "gone" = "loading";
   let replacement = files.replaced();
 
@@ -31,7 +35,7 @@ export function bindDrafts(drafts: Drafts, files: FileStore, onLoaded: () => voi
     if (state === "gone") return;
     if (text) take(text);
     state = "open";
-    onLoaded();
+    onLoaded(text !== undefined);
   });
   return () => {
     state = "gone";

@@ -1,28 +1,45 @@
 "use client";
 import { createContext, use, useSyncExternalStore } from "react";
-import type { Position, SourceFiles } from "@/lib/contract/report";
+import type { SourceFiles } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { MonacoState } from "./editor/use-monaco";
-import type { EditorHandle, Mark, Problem } from "./editor/types";
+import type { Mark, Problem } from "./editor/types";
 import type { FileStore } from "./file-store";
-import type { EditorSetup, LabAssignments, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
+import type {
+  EditorSetup,
+  LabAssignments,
+  NextStep,
+  Viewer,
+  WorkspaceLab,
+  WorkspaceServices,
+} from "./types";
 import type { DraftControl } from "./use-drafts";
+import type { Navigation } from "./use-navigation";
 import type { Run } from "./use-run";
+import type { StageProgress } from "./use-stages";
 import type { SubmissionControl } from "./use-submission";
 
 export const paneNames = ["instructions", "editor", "results"] as const;
 export type PaneName = (typeof paneNames)[number];
 export type DialogName =
-  "solution" | "settings" | "shortcuts" | "conflict" | "guest" | "history" | "reset" | "unfinished";
+  | "files"
+  | "solution"
+  | "settings"
+  | "shortcuts"
+  | "conflict"
+  | "guest"
+  | "history"
+  | "reset"
+  | "unfinished";
 export type GuideTab = "task" | "hints" | "lesson";
 
 /** What the parts of the workspace share. Made once by `useWorkspaceValue`. */
-export interface WorkspaceValue {
+export interface WorkspaceValue extends Navigation {
   readonly lab: WorkspaceLab;
   readonly services: WorkspaceServices;
   readonly viewer: Viewer;
   readonly progressHref: string;
-  readonly next?: { readonly title: string; readonly href: string } | undefined;
+  readonly next?: NextStep | undefined;
   readonly unreadLesson?: string | undefined;
   readonly assignments?: LabAssignments | undefined;
   readonly reloadAssignments?: () => void;
@@ -31,13 +48,9 @@ export interface WorkspaceValue {
   readonly say: (text: Text) => string;
   readonly files: FileStore;
   readonly isReadonly: (path: string) => boolean;
-  readonly activePath: string;
-  readonly openFile: (path: string) => void;
-  /** Shows a place in the student's code and puts the cursor there. */
-  readonly goTo: (at: Position) => void;
-  /** Shows the instructions of a stage and opens its file. */
+  readonly stages: StageProgress;
+  /** Shows the instructions of a stage and opens its first unwritten function. */
   readonly goToStage: (stage: string) => void;
-  readonly editorRef: React.RefObject<EditorHandle | null>;
   readonly monaco: MonacoState;
   readonly problems: readonly Problem[];
   readonly problemsOpen: boolean;
@@ -64,6 +77,8 @@ export interface WorkspaceValue {
   /** The pane in front on a narrow screen. */
   readonly pane: PaneName;
   readonly showPane: (pane: PaneName) => void;
+  /** The pane in front where instructions and results share a column. */
+  readonly sidePane: Exclude<PaneName, "editor">;
   readonly guideTab: GuideTab;
   readonly showGuide: (tab: GuideTab) => void;
   readonly dialog: DialogName | undefined;

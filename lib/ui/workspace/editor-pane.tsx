@@ -1,23 +1,24 @@
 "use client";
 import { Tabs } from "@base-ui/react/tabs";
-import { Lock, Undo2, X } from "lucide";
+import { Undo2, X } from "lucide";
 import { useTranslations } from "next-intl";
 import { useSyncExternalStore } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
-import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { useWorkspace } from "./context";
 import { CodeEditor } from "./editor/code-editor";
 import styles from "./editor-pane.module.css";
 import { EditorStatus } from "./editor-status";
+import { FileBar } from "./files/file-bar";
 import { ProblemsPanel } from "./problems-panel";
 import { SaveNotice } from "./save-notice";
+import { SubmittedCode } from "./submitted-code";
 import { Icon } from "../primitives/icon";
 
 /** The files as tabs, the editor, and what is wrong with the code. */
 export function EditorPane() {
   const t = useTranslations("workspace");
-  const { lab, activePath, openFile, problems } = useWorkspace();
+  const { activePath, openFile } = useWorkspace();
   return (
     <section
       aria-label={t("pane.editor")}
@@ -31,26 +32,8 @@ export function EditorPane() {
         onValueChange={(path) => openFile(String(path))}
         className={styles.tabs}
       >
-        <Tabs.List aria-label={t("files.label")} className={styles.files}>
-          {lab.files.map((file) => {
-            const errors = problems.filter(
-              (problem) => problem.file === file.path && problem.severity === "error",
-            ).length;
-            return (
-              <Tabs.Tab key={file.path} value={file.path} className={styles.file}>
-                {file.readonly && <Icon of={Lock} size={12} />}
-                {file.path}
-                {file.readonly && <VisuallyHidden>({t("files.readonly")})</VisuallyHidden>}
-                {errors > 0 && (
-                  <span className={styles.errors}>
-                    <span aria-hidden>{errors}</span>
-                    <VisuallyHidden>{t("problems.count", { count: errors })}</VisuallyHidden>
-                  </span>
-                )}
-              </Tabs.Tab>
-            );
-          })}
-        </Tabs.List>
+        <FileBar />
+        <SubmittedCode />
         <ResetBar />
         <SaveNotice />
         <Tabs.Panel value={activePath} className={styles.panel} tabIndex={-1}>

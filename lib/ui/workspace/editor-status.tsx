@@ -4,14 +4,15 @@ import { useWorkspace } from "./context";
 import styles from "./editor-pane.module.css";
 import { editorPreferences } from "./preferences";
 import { useStored } from "./stored";
-import { useKeys, useTabKey } from "./use-keyboard";
+import { useHasKeyboard, useKeys, useTabKey } from "./use-keyboard";
 
-/** What the Tab key does, always in view: nobody is to be caught in the editor. */
+/** What the Tab key does, always in view where there is a keyboard, so that the editor never traps the focus. */
 export function EditorStatus() {
   const t = useTranslations("workspace");
   const { format, saveNote, toggleTab, isReadonly, activePath } = useWorkspace();
   const [{ editor, tabLeaves }] = useStored(editorPreferences);
   const keys = useTabKey();
+  const hasKeyboard = useHasKeyboard();
   const formatKeys = useKeys()("Shift", "Alt", "F");
   return (
     <div className={styles.status}>
@@ -23,10 +24,12 @@ export function EditorStatus() {
         </button>
       )}
       {saveNote && <span>{saveNote}</span>}
-      <button type="button" onClick={toggleTab} title={t("edit.tabToggle", { keys })}>
-        {tabLeaves[editor] ? t("edit.tabMoves") : t("edit.tabIndents")}{" "}
-        <kbd translate="no">{keys}</kbd>
-      </button>
+      {hasKeyboard && (
+        <button type="button" onClick={toggleTab} title={t("edit.tabToggle", { keys })}>
+          {tabLeaves[editor] ? t("edit.tabMoves") : t("edit.tabIndents")}{" "}
+          <kbd translate="no">{keys}</kbd>
+        </button>
+      )}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
+import { fingerprint } from "@/lib/contract/fingerprint";
 import { createFileStore } from "./file-store";
 
 const starter = { "queue.ts": "start", "types.ts": "given" };
@@ -28,6 +29,18 @@ describe("the files of a workspace", () => {
     expect([store.shown("types.ts"), store.get()["types.ts"]]).toEqual(["已给出", "given"]);
     store.edit("queue.ts", "mine");
     expect(store.shown("queue.ts")).toBe("mine");
+  });
+
+  it("update the comments of a file only if the student never edited it", () => {
+    const today = '// Adds.\nthrow new Error("not written yet: add");';
+    const chinese = '// 添加。\nthrow new Error("尚未实现：add");';
+    const reworded = today.replace("Adds.", "What is added.");
+    const otherCode = `${today}\nexport const helper = 1;`;
+    const given = [chinese, reworded, otherCode].map(fingerprint);
+    const store = createFileStore({ "queue.ts": today }, new Set(), {}, given);
+    const opened = (text: string) => store.fit({ "queue.ts": text })["queue.ts"];
+    expect([opened(chinese), opened(reworded)]).toEqual([today, today]);
+    for (const kept of [`${reworded} // my note`, otherCode]) expect(opened(kept)).toBe(kept);
   });
 
   it("can undo a reset, even after typing", () => {

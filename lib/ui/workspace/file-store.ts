@@ -1,4 +1,6 @@
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
+import { sameCode } from "@/lib/contract/stage-code";
+import { fingerprint } from "@/lib/contract/fingerprint";
 
 export type ReplaceReason = "reset" | "format" | "restore" | "elsewhere";
 
@@ -12,6 +14,8 @@ export interface FileStore {
   get(): SourceFiles;
   /** One file as it is read: the comments of a given one are in the reader's language, line for line. */
   shown(path: string): string;
+  /** Stored files as the store would hold them, so that they can be compared with {@link get}. */
+  fit(files: SourceFiles): SourceFiles;
   /** One file, as somebody types. */
   edit(path: string, text: string): void;
   /** Several files at once. What they replace can be brought back with {@link undo} until the next replacement. */
@@ -34,11 +38,14 @@ function unixLines(text: string): string {
  * files that `starter` names exist; read-only ones always hold the starter's text, whatever an older draft says.
  *
  * @param given texts to show of read-only files
+ * @param starterPrints fingerprints of the starter's files in other languages and earlier releases. A stored file that is one of them was
+ * never edited, so it gets today's comments in the reader's language
  */
 export function createFileStore(
   starter: SourceFiles,
   readonly: ReadonlySet<string>,
   given: SourceFiles = {},
+  starterPrints: readonly string[] = [],
 ): FileStore {
   const listeners = new Set<() => void>();
   let files = fit({});
@@ -46,10 +53,12 @@ export function createFileStore(
 
   function fit(from: SourceFiles): SourceFiles {
     return Object.fromEntries(
-      Object.entries(starter).map(([path, text]) => [
-        path,
-        unixLines(readonly.has(path) ? text : (from[path] ?? text)),
-      ]),
+      Object.entries(starter).map(([path, text]) => {
+        const stored = unixLines(readonly.has(path) ? text : (from[path] ?? text));
+        const isUnedited =
+          stored !== text && starterPrints.includes(fingerprint(stored)) && sameCode(stored, text);
+        return [path, isUnedited ? unixLines(text) : stored];
+      }),
     );
   }
   function set(next: SourceFiles, nextReplaced: Replaced | undefined): void {
@@ -61,6 +70,7 @@ export function createFileStore(
 
   return {
     get: () => files,
+    fit,
     shown: (path) => (readonly.has(path) ? given[path] : undefined) ?? files[path] ?? "",
     edit(path, text) {
       if (files[path] === undefined || readonly.has(path)) return;

@@ -1,37 +1,49 @@
 "use client";
 import { ExternalLink } from "lucide";
 import { useTranslations } from "next-intl";
-import { useMemo, type ReactNode } from "react";
+import { use, useLayoutEffect, useMemo, type ReactNode } from "react";
 import { PassedTests } from "@/lib/ui/figure/passed-tests";
+import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { Tabs } from "@/lib/ui/primitives/tabs";
 import { type GuideTab, useWorkspace } from "./context";
 import styles from "./guide.module.css";
 import { type Hint, Hints } from "./hints";
+import { ResultsTab } from "./panes";
 import { StageNav } from "./stage-nav";
 import { lastRun } from "./run-state";
 import { stageHeading } from "./use-go-to-stage";
-import { useStages } from "./use-stages";
 import { Icon } from "../primitives/icon";
 import { Link } from "../primitives/link";
 
 /** What stands beside the code, rendered on the server. */
 export interface GuideContents {
   readonly instructions: ReactNode;
+  /** What the task assumes that the student knows. Shown above the introduction. */
+  readonly assumes?: ReactNode;
   readonly hints: readonly Hint[];
   readonly lesson?: { readonly title: string; readonly href: string; readonly body: ReactNode };
 }
 
-/** Task, hints and lesson. */
-export function Guide({ instructions, hints, lesson }: GuideContents) {
+/** Task, hints and lesson. On a screen too narrow for three columns, the results are a fourth tab. */
+export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
   const t = useTranslations("workspace");
-  const { say, guideTab, showGuide, run } = useWorkspace();
+  const { say, guideTab, showGuide, run, stages, sidePane, showPane } = useWorkspace();
+  const results = use(ResultsTab);
+  const showsResults = results !== undefined && sidePane === "results";
+  useLayoutEffect(() => {
+    // A run that starts from the keyboard hides the tab that may hold the focus.
+    if (showsResults && document.activeElement?.closest("#workspace-instructions [inert]"))
+      requestAnimationFrame(() => document.getElementById("workspace-results")?.focus());
+  }, [showsResults]);
   const report = lastRun(run.state)?.report;
   const passed = useMemo(
     () => new Set(report?.tests.flatMap(({ id, status }) => (status === "passed" ? [id] : []))),
     [report],
   );
-  const { current } = useStages();
-  function show(tab: GuideTab): void {
+  const { current } = stages;
+  function show(tab: GuideTab | "results"): void {
+    showPane(tab === "results" ? "results" : "instructions");
+    if (tab === "results") return;
     showGuide(tab);
     // Hints are wanted for the stage at work; the other tabs stay where they were.
     if (tab !== "hints" || !current) return;
@@ -46,9 +58,14 @@ export function Guide({ instructions, hints, lesson }: GuideContents) {
       panel: (
         <>
           <StageNav />
-          <PassedTests value={passed}>
-            <div className={styles.prose}>{instructions}</div>
-          </PassedTests>
+          <Scrollable label={t("guide.task")} className={styles.scroll}>
+            <PassedTests value={passed}>
+              <div className={styles.prose}>
+                {assumes}
+                {instructions}
+              </div>
+            </PassedTests>
+          </Scrollable>
         </>
       ),
     },
@@ -72,6 +89,7 @@ export function Guide({ instructions, hints, lesson }: GuideContents) {
           },
         ]
       : []),
+    ...(results ? [{ value: "results", label: t("pane.results"), panel: results }] : []),
   ];
   return (
     <section
@@ -83,8 +101,8 @@ export function Guide({ instructions, hints, lesson }: GuideContents) {
       <Tabs
         label={t("pane.instructions")}
         items={items}
-        value={guideTab}
-        onValueChange={(tab) => show(tab as GuideTab)}
+        value={showsResults ? "results" : guideTab}
+        onValueChange={(tab) => show(tab as GuideTab | "results")}
         keepMounted
         className={styles.tabs}
         panelClassName={styles.panel}

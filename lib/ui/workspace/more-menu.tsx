@@ -5,11 +5,13 @@ import { useTranslations } from "next-intl";
 import { buttonClass } from "@/lib/ui/primitives/button-class";
 import { useWorkspace } from "./context";
 import styles from "./more-menu.module.css";
+import { useHasKeyboard } from "./use-keyboard";
 import { Icon } from "../primitives/icon";
 
 export function MoreMenu() {
   const t = useTranslations("workspace.tools");
   const { showDialog } = useWorkspace();
+  const hasKeyboard = useHasKeyboard();
   return (
     <Menu.Root>
       <Menu.Trigger
@@ -34,9 +36,11 @@ export function MoreMenu() {
             <Menu.Item className={styles.item} onClick={() => showDialog("settings")}>
               <Icon of={Settings2} size={16} /> {t("settings")}
             </Menu.Item>
-            <Menu.Item className={styles.item} onClick={() => showDialog("shortcuts")}>
-              <Icon of={Keyboard} size={16} /> {t("shortcuts")}
-            </Menu.Item>
+            {hasKeyboard && (
+              <Menu.Item className={styles.item} onClick={() => showDialog("shortcuts")}>
+                <Icon of={Keyboard} size={16} /> {t("shortcuts")}
+              </Menu.Item>
+            )}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>

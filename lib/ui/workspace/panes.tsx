@@ -1,6 +1,6 @@
 "use client";
 import { useTranslations } from "next-intl";
-import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
+import { createContext, type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import { Group, Panel, Separator, useDefaultLayout, useGroupRef } from "react-resizable-panels";
 import { Tabs } from "@/lib/ui/primitives/tabs";
@@ -9,6 +9,9 @@ import styles from "./panes.module.css";
 import { type Layout, useLayout } from "./use-layout";
 
 export type PaneContents = Readonly<Record<PaneName, ReactNode>>;
+
+/** The place of the results, when they are a tab beside the instructions' own tabs. */
+export const ResultsTab = createContext<ReactNode>(undefined);
 
 /** The three panes, arranged for the width there is. */
 export function Panes(contents: PaneContents) {
@@ -32,16 +35,16 @@ function Arranged({
   readonly contents: PaneContents;
 }) {
   const [homes] = useState(() => ({ instructions: home(), editor: home(), results: home() }));
-  const Arrangement = { tabs: Stacked, split: Split, columns: Columns }[layout];
+  const Arrangement = { tabs: Stacked, side: Side, columns: Columns }[layout];
   return (
-    <>
+    <ResultsTab value={layout === "side" ? <Slot home={homes.results} /> : undefined}>
       <Arrangement
         instructions={<Slot home={homes.instructions} />}
         editor={<Slot home={homes.editor} />}
         results={<Slot home={homes.results} />}
       />
       {paneNames.map((name) => createPortal(contents[name], homes[name], name))}
-    </>
+    </ResultsTab>
   );
 }
 
@@ -85,7 +88,6 @@ function Stacked(contents: PaneContents) {
   );
 }
 
-/** A hundred columns of code on a screen of 1366 pixels. */
 const codeFirst = { instructions: 28, editor: 72 };
 
 function Columns({ instructions, editor, results }: PaneContents) {
@@ -93,10 +95,9 @@ function Columns({ instructions, editor, results }: PaneContents) {
   const { hasResults } = useWorkspace();
   return (
     <Remembered
-      id={hasResults ? "columns" : "columns.code"}
+      id={hasResults ? "wide" : "wide.code"}
       group="columns"
-      orientation="horizontal"
-      sizes={hasResults ? { instructions: 24, editor: 50, results: 26 } : codeFirst}
+      sizes={hasResults ? { instructions: 22, editor: 54.5, results: 23.5 } : codeFirst}
     >
       <Panel id="instructions" minSize="16rem" className={styles.pane}>
         {instructions}
@@ -117,24 +118,17 @@ function Columns({ instructions, editor, results }: PaneContents) {
   );
 }
 
-function Split({ instructions, editor, results }: PaneContents) {
+/** At 1366 pixels, the code has room for a hundred columns. */
+function Side({ instructions, editor }: PaneContents) {
   const t = useTranslations("workspace.pane");
   return (
-    <Remembered id="split" orientation="horizontal">
-      <Panel id="instructions" defaultSize="36%" minSize="14rem" className={styles.pane}>
+    <Remembered id="side" sizes={{ instructions: 31, editor: 69 }}>
+      <Panel id="instructions" minSize="20rem" className={styles.pane}>
         {instructions}
       </Panel>
       <Separator aria-label={t("resizeLeft")} className={styles.upright} />
-      <Panel id="work" minSize="20rem" className={styles.pane}>
-        <Remembered id="work" orientation="vertical">
-          <Panel id="editor" defaultSize="58%" minSize="8rem" className={styles.pane}>
-            {editor}
-          </Panel>
-          <Separator aria-label={t("resizeBelow")} className={styles.level} />
-          <Panel id="results" minSize="6rem" className={styles.pane}>
-            {results}
-          </Panel>
-        </Remembered>
+      <Panel id="editor" minSize="20rem" className={styles.pane}>
+        {editor}
       </Panel>
     </Remembered>
   );
@@ -147,14 +141,12 @@ function Split({ instructions, editor, results }: PaneContents) {
 function Remembered({
   id,
   group = id,
-  orientation,
   sizes,
   children,
 }: {
   id: string;
   group?: string;
-  orientation: "horizontal" | "vertical";
-  sizes?: Readonly<Record<string, number>>;
+  sizes: Readonly<Record<string, number>>;
   children: ReactNode;
 }) {
   const [storage] = useState(quietStorage);
@@ -170,13 +162,12 @@ function Remembered({
     if (arranged.current === id) return;
     arranged.current = id;
     // The group knows its new pane with the next frame.
-    requestAnimationFrame(() => wanted && panels.current?.setLayout(wanted));
+    requestAnimationFrame(() => panels.current?.setLayout(wanted));
   }, [id, wanted, panels]);
   return (
     <Group
       id={group}
       groupRef={panels}
-      orientation={orientation}
       defaultLayout={wanted}
       onLayoutChanged={onLayoutChanged}
       className={styles.group}

@@ -9,8 +9,7 @@ const schema = z.object({
     .object({ monaco: z.boolean(), plain: z.boolean() })
     .catch({ monaco: false, plain: true }),
   fontSize: z.number().int().min(11).max(24).catch(14),
-  /** On a phone, most of each line would be out of sight. */
-  wrap: z.boolean().catch(() => typeof innerWidth === "number" && innerWidth < 640),
+  wrap: z.boolean().catch(true),
 });
 
 export type EditorPreferences = z.infer<typeof schema>;

@@ -1,5 +1,5 @@
 "use client";
-import { Check } from "lucide";
+import { Check, History } from "lucide";
 import { useTranslations } from "next-intl";
 import { useEffect, useRef } from "react";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
@@ -9,43 +9,15 @@ import styles from "./stage-nav.module.css";
 import { stageHeading } from "./use-go-to-stage";
 import { useLayout } from "./use-layout";
 import { useShownStage } from "./use-shown-stage";
-import { useStages } from "./use-stages";
 
 /** The lab's stages in a row above the instructions: which are done, which one is being read, and a way to each. */
 export function StageNav() {
   const t = useTranslations("workspace");
-  const { lab, say, run, goToStage, pane, guideTab } = useWorkspace();
-  const { done, current } = useStages();
+  const { lab, say, stages, goToStage } = useWorkspace();
+  const { done, doneElsewhere } = stages;
   const nav = useRef<HTMLElement>(null);
   const shown = useShownStage(nav);
-
-  // Whoever comes back to a lab finds the instructions where they left off.
-  const opened = useRef(false);
-  const isRead = run.done !== undefined;
-  useEffect(() => {
-    if (!isRead || opened.current) return;
-    opened.current = true;
-    if (current && current !== lab.groups[0])
-      stageHeading(say(current.title))?.scrollIntoView({ block: "start" });
-  }, [isRead, current, lab, say]);
-
-  // A pane that moves into another arrangement loses its scroll position. If it is hidden there, this waits until it is shown.
-  const layout = useLayout();
-  const placedIn = useRef(layout);
-  const hasMoved = useRef(false);
-  useEffect(() => {
-    if (placedIn.current !== undefined && placedIn.current !== layout) hasMoved.current = true;
-    placedIn.current = layout;
-    if (!hasMoved.current || guideTab !== "task") return;
-    const frame = requestAnimationFrame(() => {
-      const heading = current && stageHeading(say(current.title));
-      if (!heading) return;
-      hasMoved.current = false;
-      const wentToStage = document.activeElement?.matches("#workspace-instructions h2");
-      if (!wentToStage && current !== lab.groups[0]) heading.scrollIntoView({ block: "start" });
-    });
-    return () => cancelAnimationFrame(frame);
-  }, [layout, pane, guideTab, current, lab, say]);
+  useCurrentStageInView();
 
   return (
     <nav ref={nav} aria-label={t("stage.all")} className={styles.stages}>
@@ -54,18 +26,17 @@ export function StageNav() {
           <li key={group.id} data-milestone={group.id === lab.milestone?.stage || undefined}>
             <button
               type="button"
-              title={`${say(group.title)} · ${t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}`}
+              title={`${say(group.title)} · ${doneElsewhere.has(group.id) ? t("stage.doneElsewhere") : t("labs.minutes", { minutes: lab.stages[group.id] ?? 0 })}`}
               aria-current={group.id === shown ? "step" : undefined}
               data-done={done.has(group.id) || undefined}
               onClick={() => goToStage(group.id)}
             >
-              {done.has(group.id) ? (
-                <Icon of={Check} size={14} />
-              ) : (
-                <span aria-hidden>{index + 1}</span>
-              )}
+              <span aria-hidden>{index + 1}</span>
+              {done.has(group.id) && <Icon of={Check} size={11} />}
+              {doneElsewhere.has(group.id) && <Icon of={History} size={11} />}
               <VisuallyHidden>
                 {say(group.title)} {done.has(group.id) && `(${t("stage.isDone")})`}
+                {doneElsewhere.has(group.id) && `(${t("stage.doneElsewhere")})`}
               </VisuallyHidden>
             </button>
           </li>
@@ -73,4 +44,27 @@ export function StageNav() {
       </ol>
     </nav>
   );
+}
+
+/**
+ * Scrolls the task to the current stage when that changes, and after a change of layout, which resets the scroll position. If the task is
+ * hidden at that moment, this waits until it is shown. The first stage starts with the lab's introduction.
+ */
+function useCurrentStageInView(): void {
+  const { lab, say, stages, pane, sidePane, guideTab } = useWorkspace();
+  const layout = useLayout();
+  const { current } = stages;
+  const placed = useRef<string>(undefined);
+  useEffect(() => {
+    const wanted = `${layout} ${current?.id}`;
+    if (!current || placed.current === wanted || guideTab !== "task") return;
+    const frame = requestAnimationFrame(() => {
+      const heading = stageHeading(say(current.title));
+      if (!heading) return;
+      placed.current = wanted;
+      const choseStage = document.activeElement?.matches("#workspace-instructions h2");
+      if (!choseStage && current !== lab.groups[0]) heading.scrollIntoView({ block: "start" });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [layout, pane, sidePane, guideTab, current, lab, say]);
 }

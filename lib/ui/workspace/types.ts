@@ -21,6 +21,8 @@ export interface WorkspaceLab {
   readonly starter: SourceFiles;
   /** What to show of given files, where it differs from the starter: comments in the reader's language. */
   readonly given?: SourceFiles | undefined;
+  /** Fingerprints of the editable starter files, in every language and release. */
+  readonly starterPrints?: readonly string[] | undefined;
   /** What its files throw, for a page that is not in English. */
   readonly messages?: readonly LabMessage[] | undefined;
   /** What a run may cost on the server. */
@@ -79,6 +81,14 @@ export interface LabAssignments {
     readonly facts: string;
     readonly reminder?: string | undefined;
   }[];
+}
+
+/** The page to go to after this lab. */
+export interface NextStep {
+  readonly title: string;
+  readonly href: string;
+  /** Id of a stage. The link is offered as soon as that stage is done, and not only after a pass. */
+  readonly afterStage?: string | undefined;
 }
 
 export interface Viewer {

@@ -1,7 +1,7 @@
 "use client";
 import { useEffect } from "react";
 import { type PaneName, paneNames, type WorkspaceValue } from "./context";
-import { commandOf, isTypingTarget, useIsMac } from "./use-keyboard";
+import { type Command, commandOf, isTypingTarget, useIsMac } from "./use-keyboard";
 
 /**
  * Carries out the workspace's key presses, before the editor sees them (Ctrl+Enter would add a line there). It listens
@@ -12,8 +12,7 @@ export function useCommands(value: WorkspaceValue): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const command = commandOf(event, isTypingTarget(event.target), mac);
-      // What saves does so in a dialog too: the browser's own answer would cover it.
-      if (!command || (value.dialog && command !== "save")) return;
+      if (!command || !applies(command, value)) return;
       event.preventDefault();
       event.stopPropagation();
       if (command === "save") value.save();
@@ -21,6 +20,9 @@ export function useCommands(value: WorkspaceValue): void {
       else if (command === "stop") value.run.stop();
       else if (command === "format") value.format();
       else if (command === "toggle-tab") value.toggleTab();
+      else if (command === "open-file") openFileList(value);
+      else if (command === "back") value.back?.();
+      else if (command === "forward") value.forward?.();
       else if (command === "help") value.showDialog("shortcuts");
       else focusPane(nextPane(command === "next-pane" ? 1 : -1), value);
     }
@@ -29,10 +31,25 @@ export function useCommands(value: WorkspaceValue): void {
   }, [value, mac]);
 }
 
+function applies(command: Command, { dialog }: WorkspaceValue): boolean {
+  // These two apply in a dialog too. Otherwise the browser would offer to save or print the page.
+  if (dialog) return command === "save" || (command === "open-file" && dialog === "files");
+  // Outside the editor, these keys move through the browser's history.
+  if (command === "back" || command === "forward")
+    return Boolean(document.activeElement?.closest("#workspace-editor"));
+  return true;
+}
+
+function openFileList({ showPane, showDialog }: WorkspaceValue): void {
+  showPane("editor");
+  showDialog("files");
+}
+
 function nextPane(step: 1 | -1): PaneName {
   // Where nothing has run, a wide screen has no results.
   const panes = paneNames.filter((pane) => document.getElementById(`workspace-${pane}`));
-  const here = panes.findIndex((pane) =>
+  // The results may be a tab inside the instructions.
+  const here = panes.findLastIndex((pane) =>
     document.getElementById(`workspace-${pane}`)?.contains(document.activeElement),
   );
   const next =

@@ -10,14 +10,16 @@ const nothingYet: DraftStatus = { state: "device" };
 export interface DraftControl {
   /** False until the stored draft is in the editor: before that nothing may be typed, or it would be lost. */
   readonly loaded: boolean;
+  /** The student had no draft of this lab when the page opened. */
+  readonly isNew: boolean;
   /** Ends a conflict with the text chosen. */
   choose(files: SourceFiles): void;
 }
 
 /** The drafts of the lab that is open, bound to its files. */
 export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
-  const [loaded, setLoaded] = useState(false);
-  useEffect(() => bindDrafts(drafts, files, () => setLoaded(true)), [drafts, files]);
+  const [found, setFound] = useState<boolean>();
+  useEffect(() => bindDrafts(drafts, files, setFound), [drafts, files]);
 
   const choose = useCallback(
     (text: SourceFiles) => {
@@ -27,7 +29,7 @@ export function useDrafts(drafts: Drafts, files: FileStore): DraftControl {
     },
     [drafts, files],
   );
-  return { loaded, choose };
+  return { loaded: found !== undefined, isNew: found === false, choose };
 }
 
 /** Where the newest text is. It changes twice with every edit, so only the parts that show it should ask. */

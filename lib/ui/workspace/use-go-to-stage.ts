@@ -1,23 +1,26 @@
 "use client";
 import { useCallback } from "react";
+import { stageStart } from "@/lib/contract/stage-code";
 import { stageName } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { WorkspaceValue } from "./context";
+import type { FileStore } from "./file-store";
 import type { WorkspaceLab } from "./types";
 
 type Ways = Pick<WorkspaceValue, "openFile" | "showPane" | "showGuide">;
 
-/** The way to a stage: its part of the instructions comes into view, and the file that begins with it is opened. */
+/** Goes to a stage: scrolls the task to it, and opens its first unwritten function. */
 export function useGoToStage(
   lab: WorkspaceLab,
+  files: FileStore,
   say: (text: Text) => string,
   { openFile, showPane, showGuide }: Ways,
 ): (stage: string) => void {
   return useCallback(
     (stage) => {
       const group = lab.groups.find(({ id }) => id === stage);
-      const file = lab.files.find((one) => one.stage === stage);
-      if (file) openFile(file.path);
+      const start = stageStart(lab, files.get(), stage);
+      if (start) openFile(start.file, "line" in start ? start : undefined);
       showPane("instructions");
       showGuide("task");
       // After they are in front: what is hidden cannot be scrolled to.
@@ -27,7 +30,7 @@ export function useGoToStage(
         heading?.focus({ preventScroll: true });
       });
     },
-    [lab, say, openFile, showPane, showGuide],
+    [lab, files, say, openFile, showPane, showGuide],
   );
 }
 

@@ -1,5 +1,6 @@
 "use client";
 import { useSyncExternalStore } from "react";
+import { useMediaQuery } from "./use-media-query";
 import { isComposing } from "@/lib/ui/primitives/composing";
 
 const never = () => () => {};
@@ -11,6 +12,11 @@ export function useIsMac(): boolean {
     () => /Mac|iPhone|iPad/.test(navigator.platform),
     () => false,
   );
+}
+
+/** False on phones and tablets, where keyboard hints would only take up room. */
+export function useHasKeyboard(): boolean {
+  return !useMediaQuery("(pointer: coarse), (max-width: 479px)");
 }
 
 /** How a Mac writes its keys, in the order in which it does. */
@@ -36,8 +42,23 @@ export function useTabKey(): string {
   return mac ? keyNames(mac, "Ctrl", "Shift", "M") : keyNames(mac, "Ctrl", "M");
 }
 
+/** VS Code's keys for going back and forward. On a Mac, Alt and an arrow key move by a word. */
+export function useHistoryKeys(): { readonly back: string; readonly forward: string } {
+  return useIsMac() ? { back: "⌃-", forward: "⌃⇧-" } : { back: "Alt+←", forward: "Alt+→" };
+}
+
 export type Command =
-  "save" | "run" | "stop" | "format" | "toggle-tab" | "next-pane" | "previous-pane" | "help";
+  | "open-file"
+  | "back"
+  | "forward"
+  | "save"
+  | "run"
+  | "stop"
+  | "format"
+  | "toggle-tab"
+  | "next-pane"
+  | "previous-pane"
+  | "help";
 
 type Press = Pick<
   KeyboardEvent,
@@ -56,6 +77,11 @@ export function commandOf(event: Press, typing: boolean, mac: boolean): Command 
   // Everybody who writes presses it; the browser would answer with a dialog that saves the web page.
   if (letterOf(event) === "s" && mod && !event.shiftKey && !event.altKey) return "save";
   if (event.key === "Enter" && mod && !event.altKey) return event.shiftKey ? "stop" : "run";
+  if (letterOf(event) === "p" && mod && !event.shiftKey && !event.altKey) return "open-file";
+  if (mac && event.code === "Minus" && event.ctrlKey && !event.metaKey && !event.altKey)
+    return event.shiftKey ? "forward" : "back";
+  if (!mac && event.altKey && !mod && !event.shiftKey && /^Arrow(Left|Right)$/.test(event.key))
+    return event.key === "ArrowLeft" ? "back" : "forward";
   if (event.key === "F6" && !mod && !event.altKey)
     return event.shiftKey ? "previous-pane" : "next-pane";
   if (letterOf(event) === "f" && event.altKey && event.shiftKey && !mod) return "format";

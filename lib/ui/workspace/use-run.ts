@@ -50,14 +50,15 @@ export function useRun(
     doneSoon.current = runs.load().then((kept) => {
       if (gone) return kept.done;
       outdated.current = kept.outdated;
-      if (kept.last) dispatch({ type: "restored", run: kept.last });
+      if (kept.last)
+        dispatch({ type: "restored", run: { ...kept.last, files: files.fit(kept.last.files) } });
       setDone(kept.done);
       return kept.done;
     });
     return () => {
       gone = true;
     };
-  }, [runs]);
+  }, [runs, files]);
 
   const reportedFiles = state.phase === "reported" ? state.last.files : undefined;
   const start = useCallback(

@@ -7,14 +7,14 @@ import { useLayout } from "./use-layout";
 /** A heading this many pixels below the row of stages, or fewer, begins the text that is being read. */
 const reach = 96;
 
-/** The id of the stage whose instructions are in view below `nav`, the row that sticks to the top of their panel. */
+/** The id of the stage whose instructions are in view below `nav`, the row of stages. */
 export function useShownStage(nav: RefObject<HTMLElement | null>): string | undefined {
-  const { lab, say, pane, guideTab } = useWorkspace();
+  const { lab, say, pane, sidePane, guideTab } = useWorkspace();
   const layout = useLayout();
   const [shown, setShown] = useState(lab.groups[0]?.id);
   useEffect(() => {
     const row = nav.current;
-    const panel = row?.parentElement;
+    const panel = row?.nextElementSibling;
     if (!row || !panel) return;
     const look = () => {
       if (row.offsetParent === null) return;
@@ -39,6 +39,6 @@ export function useShownStage(nav: RefObject<HTMLElement | null>): string | unde
       cancelAnimationFrame(frame);
       listening.abort();
     };
-  }, [nav, lab, say, layout, pane, guideTab]);
+  }, [nav, lab, say, layout, pane, sidePane, guideTab]);
   return shown;
 }

@@ -1,17 +1,63 @@
+"use client";
+import { useSyncExternalStore } from "react";
+import type { SourceFiles } from "@/lib/contract/report";
+import { sameCode, unwrittenStages } from "@/lib/contract/stage-code";
+import type { FileStore } from "./file-store";
+import type { SubmissionState } from "./submission-state";
 import type { WorkspaceLab } from "./types";
-import { useWorkspace } from "./context";
+import type { Run } from "./use-run";
 
-/** The stages that are done, here or by the server's verdict, and the first that is not. */
-export function useStages(): {
+export interface StageProgress {
+  /** Finished stages whose code is in the editor. */
   readonly done: ReadonlySet<string>;
+  /** Stages that count as finished, but with other code: from another device or the command line, or from before a reset. */
+  readonly doneElsewhere: ReadonlySet<string>;
+  /** The first stage that is not in `done`. */
   readonly current: WorkspaceLab["groups"][number] | undefined;
-} {
-  const { lab, run, submission } = useWorkspace();
-  const { state } = submission;
-  const isVerified =
-    state.phase === "stored" &&
-    state.submission.state === "graded" &&
-    state.submission.report.verdict === "passed";
-  const done = new Set(isVerified ? lab.groups.map(({ id }) => id) : run.done);
-  return { done, current: lab.groups.find(({ id }) => !done.has(id)) };
+}
+
+/** The files of the latest submission, if it passed. */
+export function passedFiles(state: SubmissionState): SourceFiles | undefined {
+  if (state.phase !== "stored" || state.submission.state !== "graded") return undefined;
+  return state.submission.report.verdict === "passed" ? state.files : undefined;
+}
+
+/** @param recorded ids of the stages that the student has finished on any device */
+export function useStages(
+  lab: WorkspaceLab,
+  files: FileStore,
+  run: Pick<Run, "done">,
+  submission: SubmissionState,
+  recorded: readonly string[] = [],
+): StageProgress {
+  const ids = lab.groups.map(({ id }) => id);
+  const passed = passedFiles(submission);
+  const finished = ids.filter((id) => run.done?.includes(id) || recorded.includes(id));
+  // A string, so that typing renders the workspace again only when the answer changes.
+  const doneIds = useSyncExternalStore(
+    files.subscribe,
+    () => {
+      const text = files.get();
+      if (passed && Object.keys(text).every((path) => sameCode(text[path], passed[path])))
+        return ids.join();
+      const unwritten = finished.length > 0 ? unwrittenIn(lab, text) : [];
+      return finished.filter((id) => !unwritten.includes(id)).join();
+    },
+    () => "",
+  );
+  const done = new Set(doneIds.split(",").filter(Boolean));
+  return {
+    done,
+    doneElsewhere: new Set((passed ? ids : finished).filter((id) => !done.has(id))),
+    current: lab.groups.find(({ id }) => !done.has(id)),
+  };
+}
+
+/** React reads the snapshot several times in each render. */
+const unwrittenByText = new WeakMap<SourceFiles, readonly string[]>();
+
+function unwrittenIn(lab: WorkspaceLab, text: SourceFiles): readonly string[] {
+  const found = unwrittenByText.get(text) ?? unwrittenStages(lab, text);
+  unwrittenByText.set(text, found);
+  return found;
 }

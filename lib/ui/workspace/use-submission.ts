@@ -12,6 +12,7 @@ export interface SubmissionControl {
 export function useSubmission(
   submissions: WorkspaceSubmissions,
   signedIn: boolean,
+  fit: (files: SourceFiles) => SourceFiles,
 ): SubmissionControl {
   const [state, dispatch] = useReducer(submissionReducer, { phase: "none" });
 
@@ -19,12 +20,12 @@ export function useSubmission(
     if (!signedIn) return;
     let gone = false;
     void submissions.latest().then((found) => {
-      if (found && !gone) dispatch({ type: "found", ...found });
+      if (found && !gone) dispatch({ type: "found", ...found, files: fit(found.files) });
     });
     return () => {
       gone = true;
     };
-  }, [submissions, signedIn]);
+  }, [submissions, signedIn, fit]);
 
   const waitingFor =
     state.phase === "stored" && state.submission.state !== "graded"

@@ -1,25 +1,35 @@
 "use client";
 import { useLocale, useTranslations } from "next-intl";
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
-import type { Position, Stop } from "@/lib/contract/report";
+import type { Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { DialogName, GuideTab, PaneName, WorkspaceValue } from "./context";
 import { showProblems } from "./editor/diagnostics";
-import type { EditorHandle, Problem } from "./editor/types";
+import type { Problem } from "./editor/types";
 import { useMonaco } from "./editor/use-monaco";
 import { createFileStore } from "./file-store";
 import { editorPreferences } from "./preferences";
 import { failureMarks } from "./results/marks";
 import { stagesLeft, viewReport } from "./results/view";
 import { lastRun } from "./run-state";
-import { createStored, useStored } from "./stored";
-import type { EditorSetup, LabAssignments, Viewer, WorkspaceLab, WorkspaceServices } from "./types";
+import { useStored } from "./stored";
+import type {
+  EditorSetup,
+  LabAssignments,
+  NextStep,
+  Viewer,
+  WorkspaceLab,
+  WorkspaceServices,
+} from "./types";
 import { asProblems, useCompileProblems } from "./use-compile-problems";
 import { useDrafts } from "./use-drafts";
 import { useEditCommands } from "./use-edit-commands";
 import { useGoToStage } from "./use-go-to-stage";
+import { useNavigation } from "./use-navigation";
+import { useOpeningPlace } from "./use-opening-place";
 import { useRun } from "./use-run";
 import { useRunNews } from "./use-run-news";
+import { useStages } from "./use-stages";
 import { useSubmission } from "./use-submission";
 
 export interface WorkspaceInput {
@@ -29,9 +39,11 @@ export interface WorkspaceInput {
   readonly viewer: Viewer;
   readonly progressHref: string;
   /** The lesson's next lab, or else the next lesson; absent at the end of the course. */
-  readonly next?: { readonly title: string; readonly href: string } | undefined;
+  readonly next?: NextStep | undefined;
   /** Address of the lab's lesson, if the course begins with the lab and the student has not read the lesson yet. */
   readonly unreadLesson?: string | undefined;
+  /** Ids of the stages that the student has finished, on any device. */
+  readonly finishedStages?: readonly string[];
   readonly assignments?: LabAssignments | undefined;
   readonly reloadAssignments?: () => void;
 }
@@ -48,12 +60,15 @@ export function useWorkspaceValue(
     () => new Set(lab.files.flatMap((file) => (file.readonly ? [file.path] : []))),
     [lab],
   );
-  const [files] = useState(() => createFileStore(lab.starter, readonlyPaths, lab.given));
-  const [lastFile] = useState(() => createStored(`reconcile.file.${lab.id}`, "", String));
-  const [opened, openFile] = useStored(lastFile);
-  const activePath =
-    lab.files.find(({ path }) => path === opened)?.path ?? lab.files[0]?.path ?? "";
-  const [pane, showPane] = useState<PaneName>("instructions");
+  const [files] = useState(() =>
+    createFileStore(lab.starter, readonlyPaths, lab.given, lab.starterPrints),
+  );
+  const [pane, setPane] = useState<PaneName>("instructions");
+  const [sidePane, setSidePane] = useState<WorkspaceValue["sidePane"]>("instructions");
+  const showPane = useCallback((name: PaneName) => {
+    setPane(name);
+    if (name !== "editor") setSidePane(name);
+  }, []);
   const [guideTab, showGuide] = useState<GuideTab>("task");
   const [dialog, showDialog] = useState<DialogName>();
   const [problemsOpen, openProblems] = useState(false);
@@ -62,22 +77,13 @@ export function useWorkspaceValue(
 
   const drafts = useDrafts(services.drafts, files);
   const run = useRun(lab, services, files);
-  // Stages may have been done in the lesson or on another device: a first visit opens the file of the next one.
-  const { done } = run;
-  useEffect(() => {
-    if (!done || lastFile.get() !== "") return;
-    const next = lab.groups.findIndex(({ id }) => !done.includes(id));
-    const reached = lab.groups
-      .slice(0, next + 1)
-      .flatMap(({ id }) => lab.files.find(({ stage }) => stage === id) ?? []);
-    openFile((reached.at(-1) ?? lab.files[0])?.path ?? "");
-  }, [done, lab, lastFile, openFile]);
-  const submission = useSubmission(services.submissions, viewer.signedIn);
+  const submission = useSubmission(services.submissions, viewer.signedIn, files.fit);
+  const stages = useStages(lab, files, run, submission.state, input.finishedStages);
   const monaco = useMonaco(
     setup,
     files,
     locale,
-    { wanted: preferences.editor === "monaco", ready: drafts.loaded },
+    { wanted: preferences.editor === "monaco", ready: drafts.loaded, readonly: readonlyPaths },
     setProblems,
   );
   const marks = useMemo(() => {
@@ -97,27 +103,17 @@ export function useWorkspaceValue(
   }, [monaco, lab, found, locale]);
   useRunNews({ lab, run: run.state, submission: submission.state, announce });
 
-  const editorRef = useRef<EditorHandle>(null);
-  const [target, setTarget] = useState<Position>();
-  const goTo = useCallback(
-    (at: Position) => {
-      openFile(at.file);
-      showPane("editor");
-      setTarget({ ...at });
-    },
-    [openFile],
+  const navigation = useNavigation(lab, showPane, monaco.phase === "ready");
+  const { goTo, openFile } = navigation;
+  useOpeningPlace(
+    lab,
+    files,
+    drafts.loaded && run.done ? stages.current?.id : undefined,
+    navigation,
   );
-  const reached = useRef<Position>(undefined);
-  // After the file has been opened and its pane is in front: an editor that is hidden cannot take the focus. Once: the cursor of a file that is opened again stays.
-  useEffect(() => {
-    if (!target || target === reached.current || target.file !== activePath) return;
-    if (!editorRef.current) return;
-    editorRef.current.reveal(target.line, target.column);
-    reached.current = target;
-  }, [target, activePath, pane]);
 
   const say = useCallback((text: Text) => text[locale], [locale]);
-  const goToStage = useGoToStage(lab, say, { openFile, showPane, showGuide });
+  const goToStage = useGoToStage(lab, files, say, { openFile, showPane, showGuide });
 
   // What was pressed before the stored draft was there; it is done with that draft, not dropped.
   const wish = useRef<"run" | "submit">(undefined);
@@ -128,7 +124,7 @@ export function useWorkspaceValue(
       announce(t("run.started"));
       run.start(seed);
     },
-    [run, drafts.loaded, announce, t],
+    [run, drafts.loaded, showPane, announce, t],
   );
 
   const submitAnyway = useCallback(() => {
@@ -139,7 +135,7 @@ export function useWorkspaceValue(
     announce(t("submit.announce"));
     showPane("results");
     submission.send(files.get(), comparable ? last?.report.traceHash : undefined);
-  }, [viewer.signedIn, run.state, files, submission, announce, t]);
+  }, [viewer.signedIn, run.state, files, submission, showPane, announce, t]);
 
   const countsStages = input.assignments?.countsStages;
   const submit = useCallback(() => {
@@ -162,19 +158,18 @@ export function useWorkspaceValue(
   return {
     ...input,
     ...edit,
+    ...navigation,
     files,
     drafts,
     submission,
     monaco,
     marks,
-    activePath,
-    openFile,
-    goTo,
+    stages,
     goToStage,
-    editorRef,
     hasResults: run.state.phase !== "idle" || submission.state.phase !== "none",
     pane,
     showPane,
+    sidePane,
     guideTab,
     showGuide,
     dialog,
@@ -190,7 +185,7 @@ export function useWorkspaceValue(
         : plainProblems(found, run.state, (text) => text[locale]),
     run: { ...run, start },
     say,
-    isReadonly: (path) => readonlyPaths.has(path),
+    isReadonly: (path) => readonlyPaths.has(path) || !(path in lab.starter),
   };
 }
 

@@ -6,7 +6,7 @@ import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
 import { createStored } from "./stored";
-import { useKeys } from "./use-keyboard";
+import { useHasKeyboard, useKeys } from "./use-keyboard";
 import styles from "./workspace.module.css";
 
 /** Whether this browser has been to a lab before. */
@@ -34,6 +34,7 @@ const neverChanges = () => () => {};
 export function Welcome() {
   const t = useTranslations("workspace.welcome");
   const keys = useKeys();
+  const hasKeyboard = useHasKeyboard();
   // Not `hasResults`: results may have come along from the lesson.
   const { run, submission, assignments } = useWorkspace();
   const isAtWork =
@@ -55,7 +56,7 @@ export function Welcome() {
       <ul>
         <li>{t("task")}</li>
         <li>{t("code")}</li>
-        <li>{t("results", { keys: keys("Mod", "Enter") })}</li>
+        <li>{hasKeyboard ? t("results", { keys: keys("Mod", "Enter") }) : t("resultsTouch")}</li>
         <li>{t(assignments ? "submitRequired" : "submit")}</li>
       </ul>
       <Button size="small" kind="quiet" iconOnly aria-label={t("close")} onClick={close}>

@@ -12,7 +12,7 @@ import type { Drafts, Runs } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";
 import { noteReader } from "@/lib/progress/client/reader";
-import { openRecords } from "@/lib/progress/client/reader-records";
+import { exchangedRecords, openRecords } from "@/lib/progress/client/reader-records";
 import type {
   Solutions,
   WorkspaceLab,
@@ -55,6 +55,9 @@ export function createServices({
     start() {
       // The page comes first; a run that comes before this warms itself.
       const later = setTimeout(() => running.get().warm(), 1_000);
+      // The draft comes from the account now, so the finished stages must be as recent.
+      noteReader({ askedAt: 0 });
+      void exchangedRecords().catch(() => undefined);
       return () => {
         clearTimeout(later);
         running.end((it) => it.dispose());

@@ -29,13 +29,14 @@ export function LabWorkspace({
   next,
   firstRead,
   instructions,
+  assumes,
   hints,
   lesson,
 }: Props) {
   const [services] = useState(() => createServices({ lab, grader, locale }));
   const viewer = useViewer();
   const { assignments, reload } = useAssignments(lab.id, locale, viewer?.id);
-  const { lessons } = useReader();
+  const { lessons, stages } = useReader();
   const isRead = !firstRead || lessons.includes(firstRead);
   useEffect(() => services.start(), [services]);
   const back = `?next=${encodeURIComponent(`/${locale}/labs/${lab.id}`)}`;
@@ -52,9 +53,12 @@ export function LabWorkspace({
       progressHref={`/${locale}/progress`}
       next={isRead ? next : lesson}
       unreadLesson={isRead ? undefined : lesson?.href}
+      finishedStages={lab.groups.flatMap(({ id }) =>
+        stages.includes(`${lab.id}/${id}`) ? [id] : [],
+      )}
       assignments={assignments}
       reloadAssignments={reload}
-      guide={{ instructions, hints, lesson }}
+      guide={{ instructions, assumes, hints, lesson }}
     />
   );
 }

@@ -4,7 +4,7 @@ import { Dialog } from "@/lib/ui/primitives/dialog";
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
-import { useKeys, useTabKey } from "../use-keyboard";
+import { useHistoryKeys, useKeys, useTabKey } from "../use-keyboard";
 import styles from "./dialogs.module.css";
 
 export function ShortcutsDialog() {
@@ -12,19 +12,26 @@ export function ShortcutsDialog() {
   const { dialog, showDialog } = useWorkspace();
   const keys = useKeys();
   const tab = useTabKey();
+  const history = useHistoryKeys();
   const [{ editor }] = useStored(editorPreferences);
   const rows: [string, string][] = [
     [keys("Mod", "S"), "save"],
     [keys("Mod", "Enter"), "run"],
     [keys("Mod", "Shift", "Enter"), "stop"],
+    [keys("Mod", "P"), "openFile"],
+    [history.back, "back"],
+    [history.forward, "forward"],
     [keys("Shift", "Alt", "F"), "format"],
     [keys("Mod", "/"), "comment"],
     ["F6", "panes"],
     [tab, "tab"],
     ["← → ↑ ↓", "resize"],
-    // The plain editor has neither.
+    // The plain editor has none of these.
     ...(editor === "monaco"
       ? ([
+          ["F12", "definition"],
+          [keys("Alt", "F12"), "peek"],
+          [keys("Shift", "F12"), "references"],
           ["F8", "problem"],
           ["F1", "palette"],
         ] as [string, string][])

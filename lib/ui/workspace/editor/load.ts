@@ -66,10 +66,11 @@ function configureTypeScript(api: MonacoApi, setup: EditorSetup, libraries: Libr
   const defaults = api.typescript.typescriptDefaults;
   defaults.setCompilerOptions({ ...setup.compilerOptions });
   defaults.setEagerModelSync(true);
+  // type-check.ts asks for the diagnostics instead.
   defaults.setDiagnosticsOptions({
-    noSemanticValidation: false,
-    noSyntaxValidation: false,
-    noSuggestionDiagnostics: false,
+    noSemanticValidation: true,
+    noSyntaxValidation: true,
+    noSuggestionDiagnostics: true,
   });
   defaults.setExtraLibs(libraries);
 }

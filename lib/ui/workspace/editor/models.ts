@@ -8,12 +8,29 @@ export function uriOf(api: MonacoApi, path: string): monaco.Uri {
   return api.Uri.parse(`file:///${path}`);
 }
 
+/** The path of a lab's file or a library's declarations. Undefined for any other model, such as one side of a comparison. */
+export function pathOf(uri: monaco.Uri): string | undefined {
+  return uri.scheme === "file" ? uri.path.slice(1) : undefined;
+}
+
+/** Creates the model for a library's declarations, if `path` names some and it does not exist yet. */
+export function loadLibrary(api: MonacoApi, path: string): void {
+  const uri = uriOf(api, path);
+  const library = api.typescript.typescriptDefaults.getExtraLibs()[uri.toString()];
+  if (library && !api.editor.getModel(uri))
+    api.editor.createModel(library.content, "typescript", uri);
+}
+
 /**
  * One model a file, all alive while the editor is, so that imports between files resolve. Text goes both ways between
  * models and store; a replacement arrives in the model as small edits, so that the cursor stays at its word and the editor's
  * own undo still reaches past it. Returns the way out.
  */
-export function bindModels(api: MonacoApi, files: FileStore): () => void {
+export function bindModels(
+  api: MonacoApi,
+  files: FileStore,
+  readonly: ReadonlySet<string>,
+): () => void {
   const models = Object.keys(files.get()).map((path) => {
     const model =
       api.editor.getModel(uriOf(api, path)) ??
@@ -21,7 +38,7 @@ export function bindModels(api: MonacoApi, files: FileStore): () => void {
     model.updateOptions({ tabSize: 2, insertSpaces: true });
     return { path, model };
   });
-  // The first was checked before the others were there, and would go on missing what it imports from them.
+  // Restarts TypeScript, which may remember another lab's files of the same names.
   const { typescriptDefaults } = api.typescript;
   typescriptDefaults.setDiagnosticsOptions(typescriptDefaults.getDiagnosticsOptions());
 
@@ -49,8 +66,20 @@ export function bindModels(api: MonacoApi, files: FileStore): () => void {
   pull();
   const unsubscribe = files.subscribe(pull);
   const listeners = models.map(({ path, model }) =>
-    model.onDidChangeContent(() =>
-      files.edit(path, model.getValue(api.editor.EndOfLinePreference.LF)),
+    model.onDidChangeContent(() => {
+      // Renaming a symbol edits every file that uses it. A given file is changed back.
+      if (readonly.has(path)) queueMicrotask(pull);
+      else files.edit(path, model.getValue(api.editor.EndOfLinePreference.LF));
+    }),
+  );
+  // A peek view is an editor of its own, and shows other files than the editor that opened it.
+  listeners.push(
+    api.editor.onDidCreateEditor((editor) =>
+      editor.onDidChangeModel(({ newModelUrl }) => {
+        const path = newModelUrl ? pathOf(newModelUrl) : undefined;
+        if (path !== undefined)
+          editor.updateOptions({ readOnly: readonly.has(path) || !(path in files.get()) });
+      }),
     ),
   );
   return () => {

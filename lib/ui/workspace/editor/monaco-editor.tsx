@@ -1,14 +1,24 @@
 "use client";
 import { Editor } from "@monaco-editor/react";
 import type * as monaco from "monaco-editor";
-import { useEffect, useImperativeHandle, useMemo, useRef, useState } from "react";
+import {
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useImperativeHandle,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { useWorkspace } from "../context";
 import { editorPreferences } from "../preferences";
 import { useStored } from "../stored";
 import { showMarks } from "./diagnostics";
 import styles from "./editor.module.css";
+import { loadLibrary, pathOf } from "./models";
 import { type MonacoApi, themeName } from "./themes";
 import type { EditorProps } from "./types";
+import { useReveal } from "./use-reveal";
 
 /** The full editor, over models that `useMonaco` keeps. */
 export function MonacoEditor({
@@ -18,7 +28,7 @@ export function MonacoEditor({
   readonly,
   ref,
 }: EditorProps & { readonly api: MonacoApi }) {
-  const { marks, run } = useWorkspace();
+  const { marks, run, goTo } = useWorkspace();
   const [preferences] = useStored(editorPreferences);
   const [editor, setEditor] = useState<monaco.editor.IStandaloneCodeEditor | null>(null);
 
@@ -26,14 +36,40 @@ export function MonacoEditor({
     ref,
     () => ({
       focus: () => editor?.focus(),
-      reveal(lineNumber, column) {
+      cursor() {
+        const at = editor?.getPosition();
+        return at ? { line: at.lineNumber, column: at.column } : undefined;
+      },
+      reveal(lineNumber, column, focus = true) {
+        // Its pane may have been hidden until now.
+        editor?.layout();
         editor?.setPosition({ lineNumber, column });
-        editor?.revealLineInCenterIfOutsideViewport(lineNumber);
-        editor?.focus();
+        editor?.revealPositionInCenterIfOutsideViewport(
+          { lineNumber, column },
+          api.editor.ScrollType.Immediate,
+        );
+        if (focus) editor?.focus();
       },
     }),
-    [editor],
+    [api, editor],
   );
+  useReveal(editor !== null);
+  // Before <Editor> switches to the path, or it would create an empty model.
+  useLayoutEffect(() => loadLibrary(api, path), [api, path]);
+  // Monaco asks its host to open a definition or a reference.
+  const open = useEffectEvent(goTo);
+  useEffect(() => {
+    const opener = api.editor.registerEditorOpener({
+      openCodeEditor(_source, uri, place = { lineNumber: 1, column: 1 }) {
+        const file = pathOf(uri);
+        if (file === undefined) return false;
+        const at = "column" in place ? place : api.Range.getStartPosition(place);
+        open({ file, line: at.lineNumber, column: at.column });
+        return true;
+      },
+    });
+    return () => opener.dispose();
+  }, [api]);
   useEffect(
     () => showMarks(api, marks, { line: styles.markLine ?? "", glyph: styles.markGlyph ?? "" }),
     [api, marks],

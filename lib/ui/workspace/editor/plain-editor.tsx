@@ -6,12 +6,14 @@ import { useStored } from "../stored";
 import styles from "./editor.module.css";
 import { PlainFile } from "./plain-file";
 import type { EditorProps } from "./types";
+import { useReveal } from "./use-reveal";
 
 /** Text areas: what every screen reader, dictation tool and phone knows. Each file has its own, which keeps its cursor and its undo. */
 export function PlainEditor({ path, ref }: Pick<EditorProps, "path" | "ref">) {
   const t = useTranslations("workspace.edit");
   const { lab, files, isReadonly, dialog } = useWorkspace();
   const [{ tabLeaves, fontSize, wrap }] = useStored(editorPreferences);
+  useReveal(true);
   return lab.files.map((file) => (
     <PlainFile
       key={file.path}

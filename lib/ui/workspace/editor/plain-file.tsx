@@ -4,7 +4,7 @@ import { isComposing } from "@/lib/ui/primitives/composing";
 import { useFiles } from "../context";
 import type { FileStore } from "../file-store";
 import { useIsMac } from "../use-keyboard";
-import { type Edited, indent, offsetOf, shift, toggleComment } from "./plain-text";
+import { type Edited, indent, offsetOf, positionOf, shift, toggleComment } from "./plain-text";
 import { historyKey, stepKind, TextHistory } from "./text-history";
 import type { EditorHandle } from "./types";
 import { writeText } from "./write-text";
@@ -90,11 +90,13 @@ export function PlainFile({
     ref,
     () => ({
       focus: () => area.current?.focus(),
-      reveal(line, column) {
+      cursor: () =>
+        area.current ? positionOf(area.current.value, area.current.selectionStart) : undefined,
+      reveal(line, column, focus = true) {
         const field = area.current;
         if (!field) return;
         const at = offsetOf(field.value, line, column);
-        field.focus();
+        if (focus) field.focus();
         field.setSelectionRange(at, at);
         const lineHeight = Number.parseFloat(getComputedStyle(field).lineHeight);
         field.scrollTop = Math.max(0, (line - 1) * lineHeight - field.clientHeight / 2);

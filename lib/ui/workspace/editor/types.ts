@@ -14,8 +14,9 @@ export interface Mark extends Position {
 /** What both editors can do for the rest of the page. */
 export interface EditorHandle {
   focus(): void;
-  /** Shows a place in the file that is open and puts the cursor there. */
-  reveal(line: number, column: number): void;
+  /** Shows a place in the file that is open and puts the cursor there. Takes the focus, unless `focus` is false. */
+  reveal(line: number, column: number, focus?: boolean): void;
+  cursor(): Omit<Position, "file"> | undefined;
 }
 
 export interface EditorProps {

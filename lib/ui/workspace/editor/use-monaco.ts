@@ -6,6 +6,7 @@ import { watchProblems } from "./diagnostics";
 import { loadMonaco } from "./load";
 import { bindModels } from "./models";
 import { followTheme, type MonacoApi } from "./themes";
+import { checkTypes } from "./type-check";
 import type { Problem } from "./types";
 
 export type MonacoState =
@@ -26,7 +27,7 @@ export function useMonaco(
   setup: EditorSetup,
   files: FileStore,
   locale: string,
-  { wanted, ready }: { wanted: boolean; ready: boolean },
+  { wanted, ready, readonly }: { wanted: boolean; ready: boolean; readonly: ReadonlySet<string> },
   onProblems: (problems: readonly Problem[]) => void,
 ): MonacoState {
   const [attempt, setAttempt] = useState(0);
@@ -47,7 +48,8 @@ export function useMonaco(
         if (gone) return;
         cleanups.push(
           followTheme(api),
-          bindModels(api, files),
+          bindModels(api, files, readonly),
+          checkTypes(api, files),
           watchProblems(api, Object.keys(files.get()), onProblems),
         );
         setLoaded({ phase: "ready", api });
@@ -60,7 +62,7 @@ export function useMonaco(
       onProblems([]);
       setLoaded({ phase: "loading" });
     };
-  }, [setup, files, locale, wanted, ready, onProblems, attempt, givenUp]);
+  }, [setup, files, locale, wanted, ready, readonly, onProblems, attempt, givenUp]);
 
   if (!wanted) return { phase: "off" };
   if (givenUp) return { phase: "failed", retry: () => setGivenUp(false) };

@@ -1,7 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { useWorkspace } from "../context";
-import { useKeys } from "../use-keyboard";
+import { useHasKeyboard, useKeys } from "../use-keyboard";
 import styles from "./results.module.css";
 
 /** Before the first run: what there is to see, and how to get it. */
@@ -10,6 +10,7 @@ export function EmptyResults() {
   const minutes = useTranslations("workspace.labs");
   const { lab, say, run } = useWorkspace();
   const keys = useKeys();
+  const hasKeyboard = useHasKeyboard();
   return (
     <div className={styles.empty}>
       {run.state.phase === "cancelled" ? (
@@ -17,7 +18,7 @@ export function EmptyResults() {
       ) : (
         <p className={styles.emptyTitle}>{t("empty")}</p>
       )}
-      <p>{t("emptyHelp", { keys: keys("Mod", "Enter") })}</p>
+      <p>{hasKeyboard ? t("emptyHelp", { keys: keys("Mod", "Enter") }) : t("emptyHelpTouch")}</p>
       <ul className={styles.outline}>
         {lab.groups.map((group) => (
           <li key={group.id}>

@@ -1,6 +1,7 @@
 "use client";
 import { ChevronRight, CircleCheck } from "lucide";
-import { useTranslations } from "next-intl";
+import { useFormatter, useTranslations } from "next-intl";
+import { stageName } from "@/lib/contract/stages";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
@@ -8,7 +9,7 @@ import styles from "./results.module.css";
 import { TestItem } from "./test-item";
 import type { GroupView } from "./view";
 
-/** A stage and its tests: open while it is at work. `openId` is the test whose details are open at first. */
+/** A stage and its tests: open if it is the current one or has a failure. `openId` is the test whose details are open at first. */
 export function Group({
   group,
   openId,
@@ -24,8 +25,17 @@ export function Group({
   const { lab, say } = useWorkspace();
   const total = group.tests.length;
   const isKept = group.isKept && !onServer;
+  const format = useFormatter();
+  const needs = lab.groups.flatMap(({ id, title }) =>
+    group.needs.includes(id) ? [stageName(say(title))] : [],
+  );
+  const isOpen =
+    group.state === "at-work" ||
+    group.tests.some(
+      ({ id, status }) => id === openId || (status === "failed" && !group.isBroken && !onServer),
+    );
   return (
-    <details className={styles.group} data-state={group.state} open={group.state === "at-work"}>
+    <details className={styles.group} data-state={group.state} open={isOpen}>
       <summary className={styles.groupHead}>
         {(group.state === "done" || isKept) && (
           <Icon of={CircleCheck} size={16} className={styles.tick} />
@@ -46,6 +56,9 @@ export function Group({
               {t("results.progress", { passed: group.passed, total })}
             </VisuallyHidden>
           </span>
+        )}
+        {needs.length > 0 && (
+          <span className={styles.broken}>{t("stage.needs", { stages: format.list(needs) })}</span>
         )}
         {group.isBroken && !onServer && <span className={styles.broken}>{t("stage.broken")}</span>}
         {group.failsNewTests && <span className={styles.broken}>{t("stage.newTests")}</span>}

@@ -30,7 +30,7 @@ function titled(chunks: ReactNode): ReactNode {
 /** A run has just finished a stage: a good place to stop, and the way on. */
 export function StageFinished({ id, next }: { readonly id: string; readonly next: string }) {
   const t = useTranslations("workspace.stage");
-  const { lab, say, run, goToStage, unreadLesson } = useWorkspace();
+  const { lab, say, run, goToStage, unreadLesson, next: onward, stages } = useWorkspace();
   const title = (stage: string) => {
     const found = lab.groups.find((group) => group.id === stage);
     return found ? say(found.title) : stage;
@@ -64,6 +64,11 @@ export function StageFinished({ id, next }: { readonly id: string; readonly next
         <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />
         </Button>
+        {onward?.afterStage && stages.done.has(onward.afterStage) && (
+          <LinkButton size="small" href={onward.href}>
+            {t("nextStep", { title: onward.title })}
+          </LinkButton>
+        )}
         {reached && unreadLesson && (
           <LinkButton size="small" href={unreadLesson}>
             {t("read")}

@@ -20,6 +20,7 @@ const icons = {
 /** One test: its title and how it went; what there is to know of it opens beneath. */
 export function TestItem({ test, open }: { readonly test: TestView; readonly open: boolean }) {
   const words = useTranslations("grading");
+  const stage = useTranslations("workspace.stage");
   const { say } = useWorkspace();
   // Details are made when they are looked at: a lab may have dozens of failures, each with a trace.
   const [shown, setShown] = useState(false);
@@ -27,7 +28,10 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
     <>
       <Icon of={icons[test.status]} size={16} className={styles.testIcon} />
       <span className={styles.testTitle}>
-        {say(test.title)} <VisuallyHidden>({words(`status.${test.status}`)})</VisuallyHidden>
+        {say(test.title)}{" "}
+        <VisuallyHidden>
+          ({test.needs ? stage("blocked") : words(`status.${test.status}`)})
+        </VisuallyHidden>
       </span>
       {test.hidden && (
         <span className={styles.hidden}>

@@ -108,11 +108,6 @@ describe("a report as it is shown", () => {
       "delay not-begun",
     ]);
     expect(first.firstFailure).toBeUndefined();
-    // Nor is a later stage's failure shown, though one of its tests passes already.
-    const half = { ...lab, tests: [...lab.tests, { ...lab.tests[2]!, id: "soon" }] };
-    const ahead = viewReport(half, ran(report({ tests: [...done.tests, test("soon")] })));
-    expect(ahead.finished).toEqual({ id: "basics", next: "delay" });
-    expect(ahead.firstFailure).toBeUndefined();
     const second = viewReport(lab, ran(done, "basics"));
     expect(second.finished).toBeUndefined();
     expect(second.groups.map(({ id, state }) => `${id} ${state}`)).toEqual([
@@ -155,7 +150,7 @@ describe("a report as it is shown", () => {
     expect(states(ran(report({ tests })))).toEqual(["at-work", "not-begun"]);
   });
 
-  it("does not hold against a student what is still to come, even where some of it works", () => {
+  it("shows a failure in a later stage only if the student has worked on that stage", () => {
     const more = {
       ...lab,
       tests: [...lab.tests, { id: "soon", group: "delay", title, hidden: false }],
@@ -171,7 +166,7 @@ describe("a report as it is shown", () => {
         one.result?.status,
       ]);
     expect(statuses()).toEqual([
-      ["not-begun", "failed"],
+      ["failed", "failed"],
       ["passed", "passed"],
     ]);
     // What passes without any work on the stage is grey too, and is not counted.
@@ -181,11 +176,46 @@ describe("a report as it is shown", () => {
       state: "not-begun",
       tests: [{ status: "not-begun", result: { status: "failed" } }, { status: "not-begun" }],
     });
-    // It worked once: this is a mistake.
-    expect(statuses("delay")).toEqual([
-      ["failed", "failed"],
-      ["passed", "passed"],
-    ]);
+  });
+
+  it("shows a real failure instead of announcing the stage before it", () => {
+    const more = { ...lab, tests: [...lab.tests, { ...lab.tests[2]!, id: "soon" }] };
+    const tests = [test("dedup"), test("order"), test("later", { status: "failed" }), test("soon")];
+    // The stage may have a file of its own, or only extend earlier code.
+    for (const files of [lab.files, []]) {
+      const view = viewReport({ ...more, files }, ran(report({ tests })));
+      expect(view.finished).toBeUndefined();
+      expect(view).toMatchObject({ passed: 3, firstFailure: { id: "later", status: "failed" } });
+    }
+  });
+
+  describe("of a student who skips a stage", () => {
+    const stub = (name: string) => `throw new Error("not written yet: ${name}");`;
+    const staged = {
+      ...lab,
+      files: [{ path: "queue.ts", stage: "basics" }, ...lab.files],
+      starter: { "queue.ts": stub("add"), "delay.ts": stub("addAfter") },
+    };
+    const threw = (id: string, thrown: string) =>
+      test(id, { status: "failed", failure: { code: "threw", thrown } });
+    const unwritten = ["dedup", "order"].map((id) => threw(id, "Error: not written yet: add"));
+    const view = (thrown: string) =>
+      viewReport(staged, {
+        ...ran(report({ tests: [...unwritten, threw("later", thrown)] })),
+        files: { ...staged.starter, "delay.ts": "add();" },
+      });
+
+    it("names the stage that the later one needs", () => {
+      const { groups, firstFailure } = view("Error: 尚未实现：add");
+      expect(groups[1]).toMatchObject({ state: "begun", needs: ["basics"] });
+      expect(firstFailure?.id).toBe("dedup");
+    });
+
+    it("puts their own mistake before the functions that they have not written", () => {
+      const { groups, firstFailure } = view("TypeError: heap is undefined");
+      expect(groups[1]?.needs).toEqual([]);
+      expect(firstFailure?.id).toBe("later");
+    });
   });
 
   it("counts towards the milestone until the run that reaches it, then the stages that are begun", () => {

@@ -1,11 +1,13 @@
-import type { LabFile, TestTitle } from "@/lib/contract/lab";
-import type { Report, SourceFiles, TestReport } from "@/lib/contract/report";
+import type { TestTitle } from "@/lib/contract/lab";
+import type { Report, TestReport } from "@/lib/contract/report";
+import { type StagedLab, stubBehind } from "@/lib/contract/stage-code";
 import {
   milestoneStages,
+  type StageResult,
+  stageResults,
   type StageState,
   stagesOf,
   type Stages,
-  touchedStages,
 } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { FinishedRun, Submission } from "@/lib/contract/work";
@@ -16,6 +18,8 @@ export interface TestView {
   readonly hidden: boolean;
   /** `not-begun`: it fails because its stage is still to be written. */
   readonly status: TestReport["status"] | "not-begun";
+  /** Id of the earlier stage that must be written before this test can pass. */
+  readonly needs?: string;
   /** Absent where the run never came to this test, or where what came of it says nothing. */
   readonly result?: TestReport;
 }
@@ -30,6 +34,8 @@ export interface GroupView {
   readonly failsNewTests: boolean;
   /** It was done before this run, which ended too early to say anything against it. */
   readonly isKept: boolean;
+  /** Ids of the earlier stages that must be written before its tests can pass. */
+  readonly needs: readonly string[];
   readonly tests: readonly TestView[];
   readonly passed: number;
 }
@@ -42,17 +48,15 @@ export interface ReportView {
   readonly total: number;
   /** In a lab with a milestone, the same for its first so many stages: those up to the milestone, later those that are begun. */
   readonly soFar?: { readonly passed: number; readonly total: number; readonly stages: number };
-  /** The first failure in the lab's order: what to look at next. */
+  /** What to look at next: the first real failure, or else the first test whose code is unwritten. */
   readonly firstFailure?: TestView;
   /** Hidden tests of the lab that this report says nothing about. */
   readonly elsewhere: number;
 }
 
-interface Titles {
+interface Titles extends StagedLab {
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
-  readonly files: readonly Pick<LabFile, "path" | "stage">[];
-  readonly starter: SourceFiles;
   readonly milestone?: { readonly stage: string } | undefined;
 }
 
@@ -72,15 +76,12 @@ export function viewReport(
         .map((test) => view(test, results.get(test.id))),
     }))
     .filter((group) => group.tests.length > 0);
-  const touched = touchedStages(lab, files);
-  const { states, finished } = stagesOf(
-    stages.map(({ id, tests }) => ({
-      id,
-      tests: tests.map((test) => results.get(test.id)?.status ?? "not-run"),
-      untouched: !touched.has(id),
-    })),
-    before,
+  const judged = stageResults(
+    lab,
+    files,
+    stages.map(({ id, tests }) => ({ id, tests: tests.map((test) => test.result) })),
   );
+  const { states, finished } = stagesOf(judged, before);
   // A mistake that ends the run early, or breaks earlier stages (a missing import does), does not take back the stage that the student had reached.
   const isSetBack = report.stop !== undefined || before.some((id) => states.get(id) === "at-work");
   const reached =
@@ -93,13 +94,13 @@ export function viewReport(
     if (stage !== reached) return found;
     return hasNotRun ? "at-work" : found === "not-begun" ? "begun" : found;
   };
-  const groups = stages.map((group): GroupView => {
+  const groups = stages.map((group, index): GroupView => {
     const state = stateOf(group);
     const tests =
       state === "not-begun"
         ? notBegun(group.tests)
         : state === "begun" && !before.includes(group.id)
-          ? group.tests.map(stillToCome)
+          ? group.tests.map((test) => ahead(test, judged[index]))
           : group.tests;
     const fails = tests.some(({ status }) => status === "failed");
     const failsNewTests = fails && outdated.includes(group.id);
@@ -110,11 +111,17 @@ export function viewReport(
       !fails &&
       state !== "done" &&
       !tests.some(({ id }) => id === report.stop?.test);
-    return { ...group, state, isBroken, failsNewTests, isKept, tests, passed: countPassed(tests) };
+    const needs = stages.flatMap(({ id }) => (tests.some((test) => test.needs === id) ? [id] : []));
+    const passed = countPassed(tests);
+    return { ...group, state, isBroken, failsNewTests, isKept, needs, tests, passed };
   });
   const all = groups.flatMap((group) => group.tests);
-  // Whoever has just finished a stage is to see that, and nothing that is still to come.
-  const firstFailure = finished ? undefined : all.find((test) => test.status === "failed");
+  const real = new Set(judged.flatMap(({ realFailures = [] }) => realFailures));
+  const failures = all.filter(({ status }) => status === "failed");
+  // A failure in a stage that passed before is real too, unless its code is unwritten again.
+  const isReal = ({ id, result }: TestView) =>
+    real.has(id) || (result && before.includes(result.group) && !stubBehind(result));
+  const firstFailure = finished ? undefined : (failures.find(isReal) ?? failures[0]);
   const first = milestoneStages(lab);
   const early = groups.flatMap((group) => (first.includes(group.id) ? group.tests : []));
   const isEarly =
@@ -160,9 +167,11 @@ function notBegun(tests: readonly TestView[]): TestView[] {
   }));
 }
 
-/** Of a stage ahead of the student, some of which works already: what does not is no mistake yet, but can be looked at. */
-function stillToCome(test: TestView): TestView {
-  return test.status === "failed" ? { ...test, status: "not-begun" } : test;
+/** A test of a later stage that the student has started. It counts as failed only if their code is the cause. */
+function ahead(test: TestView, stage: StageResult | undefined): TestView {
+  if (test.status !== "failed" || stage?.realFailures?.includes(test.id)) return test;
+  const needs = stage?.needs?.get(test.id);
+  return { ...test, status: "not-begun", ...(needs && { needs }) };
 }
 
 function countPassed(tests: readonly TestView[]): number {

@@ -1,0 +1,51 @@
+import { expect, it } from "vitest";
+import { sameCode, stageStart, stubsOf, unwrittenStages } from "./stage-code";
+
+const stub = (name: string) => `throw new Error("not written yet: ${name}");`;
+const queue = `/** Stage 1. A queue. */
+class Queue {
+  /** Stage 2. Stage 3 extends it. */
+  shutDown() {
+    ${stub("Queue.shutDown")}
+  }
+  add() {
+    ${stub("Queue.add")}
+  }
+  addAll() {
+    ${stub("Queue.addAll")}
+  }
+}`;
+const lab = {
+  groups: ["queue", "shutdown", "drain", "delay"].map((id) => ({ id })),
+  files: [
+    { path: "queue.ts", stage: "queue" },
+    { path: "delay.ts", stage: "delay" },
+  ],
+  starter: { "queue.ts": queue, "delay.ts": stub("addAfter") },
+};
+const withAdd = { ...lab.starter, "queue.ts": queue.replace(stub("Queue.add"), "push();") };
+
+it("gives a stub the stage of its comment, its class or its file", () => {
+  expect(stubsOf(lab).map(({ name, stage }) => `${name} ${stage}`)).toEqual([
+    "Queue.shutDown shutdown",
+    "Queue.add queue",
+    "Queue.addAll queue",
+    "addAfter delay",
+  ]);
+});
+
+it("starts a stage at its first function that is still unwritten", () => {
+  expect(stageStart(lab, lab.starter, "queue")).toEqual({ file: "queue.ts", line: 8, column: 5 });
+  expect(stageStart(lab, withAdd, "queue")).toMatchObject({ line: 11 });
+  expect(stageStart(lab, { ...withAdd, "queue.ts": "" }, "drain")).toEqual({ file: "queue.ts" });
+});
+
+it("calls a stage unwritten only if the files cannot hold its code", () => {
+  expect(unwrittenStages(lab, lab.starter)).toEqual(["queue", "shutdown", "drain", "delay"]);
+  expect(unwrittenStages(lab, withAdd)).toEqual(["shutdown", "delay"]);
+});
+
+it("compares code without its comments, but with its strings", () => {
+  expect(sameCode(`${stub("f")} // one`, 'throw new Error("尚未实现：f"); /* 一 */')).toBe(true);
+  expect(sameCode('get("http://a");', 'get("http://b");')).toBe(false);
+});

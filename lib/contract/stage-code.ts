@@ -1,0 +1,138 @@
+import type { LabFile } from "./lab";
+import type { Position, SourceFiles, TestReport } from "./report";
+
+// What a student's files show about their work on each stage of a lab.
+
+export interface StagedLab {
+  readonly groups: readonly { readonly id: string }[];
+  readonly files: readonly Pick<LabFile, "path" | "stage" | "readonly">[];
+  readonly starter: SourceFiles;
+}
+
+/** A function that the starter leaves to the student. It throws "not written yet: <name>". */
+export interface Stub {
+  readonly name: string;
+  readonly file: string;
+  readonly stage: string;
+}
+
+/** The start of a stub's message, in each language. The function's name follows. */
+export const stubMessage = { en: "not written yet: ", zh: "尚未实现：" };
+
+const stubName = new RegExp(`(?:${stubMessage.en}|${stubMessage.zh})([\\w$#]+(?:\\.[\\w$#]+)*)`);
+const stageComment = /^\s*(?:\/\*+|\*|\/\/)\s*(?:Stage|阶段|第)\s*(\d+)/;
+
+/** Whether two versions of a file differ only in comments, white space and the language of stubs. */
+export function sameCode(one = "", other = ""): boolean {
+  const code = (text: string) =>
+    text
+      .replaceAll(stubMessage.zh, stubMessage.en)
+      .replace(
+        /("(?:\\.|[^"\\\n])*")|\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g,
+        (_all, literal?: string) => literal ?? "",
+      );
+  return one === other || code(one) === code(other);
+}
+
+/** Ids of the stages that open a file whose code is no longer the starter's. */
+export function touchedStages(
+  lab: Omit<StagedLab, "groups">,
+  files: SourceFiles,
+): ReadonlySet<string> {
+  return new Set(
+    lab.files.flatMap(({ path, stage }) =>
+      stage && path in files && !sameCode(files[path], lab.starter[path]) ? [stage] : [],
+    ),
+  );
+}
+
+const stubsByLab = new WeakMap<StagedLab, readonly Stub[]>();
+
+/**
+ * The starter's stubs, in order. A stub belongs to the stage that its comment or its class's comment
+ * begins with ("Stage 2. …"), and otherwise to the stage of its file.
+ */
+export function stubsOf(lab: StagedLab): readonly Stub[] {
+  const known = stubsByLab.get(lab);
+  if (known) return known;
+  const stubs: Stub[] = [];
+  for (const file of lab.files.filter(({ readonly }) => !readonly)) {
+    let ofDeclaration: string | undefined;
+    let ofMember: string | undefined;
+    for (const line of (lab.starter[file.path] ?? "").split("\n")) {
+      const named = lab.groups[Number(stageComment.exec(line)?.[1]) - 1]?.id;
+      if (line.startsWith("  ")) ofMember ??= named;
+      else ofDeclaration ??= named;
+      const name = stubName.exec(line)?.[1];
+      const stage = ofMember ?? ofDeclaration ?? file.stage ?? lab.groups[0]?.id;
+      if (name && stage) stubs.push({ name, file: file.path, stage });
+      if (/^ {0,2}}$/.test(line)) ofMember = undefined;
+      if (line === "}") ofDeclaration = undefined;
+    }
+  }
+  stubsByLab.set(lab, stubs);
+  return stubs;
+}
+
+/** Where a stub still is in the student's files. Undefined once they have replaced it. */
+export function findStub({ name, file }: Stub, files: SourceFiles): Position | undefined {
+  return findLine(file, files, (line) => stubName.exec(line)?.[1] === name);
+}
+
+function findLine(
+  file: string,
+  files: SourceFiles,
+  matches: (line: string) => boolean,
+): Position | undefined {
+  const lines = (files[file] ?? "").split("\n");
+  const index = lines.findIndex(matches);
+  const line = lines[index];
+  return line === undefined ? undefined : { file, line: index + 1, column: line.search(/\S/) + 1 };
+}
+
+/** The name of the stub that a failed test ran into, if any. The test may have caught its exception. */
+export function stubBehind({ failure, logs }: TestReport): string | undefined {
+  const texts = [failure?.thrown, failure?.message?.en, failure?.actual];
+  return stubName.exec([...texts, ...logs.map(({ text }) => text)].join("\n"))?.[1];
+}
+
+/** Ids of the stages for which the files certainly hold none of the student's code. */
+export function unwrittenStages(lab: StagedLab, files: SourceFiles): string[] {
+  const changed = lab.files.filter(
+    ({ path, readonly }) => !readonly && !sameCode(files[path], lab.starter[path]),
+  );
+  return lab.groups.flatMap(({ id }) => {
+    const stubs = stubsOf(lab).filter(({ stage }) => stage === id);
+    const isUnwritten =
+      !changed.some(({ stage }) => stage === id) &&
+      (lab.files.some(({ stage }) => stage === id) || stubs.length > 0 || changed.length === 0) &&
+      stubs.every((stub) => findStub(stub, files));
+    return isUnwritten ? [id] : [];
+  });
+}
+
+/**
+ * Where to start work on a stage: at its first stub. If none is left, at a comment that names the
+ * stage, or else in its file. A stage with no file of its own continues in the previous stage's.
+ */
+export function stageStart(
+  lab: StagedLab,
+  files: SourceFiles,
+  stage: string,
+): Position | Pick<Position, "file"> | undefined {
+  const firstStub = (wanted: (stub: Stub) => boolean) =>
+    stubsOf(lab).flatMap((stub) => (wanted(stub) && findStub(stub, files)) || [])[0];
+  const index = lab.groups.findIndex(({ id }) => id === stage);
+  const own = lab.files.filter(({ readonly }) => !readonly);
+  const comment = own.flatMap(
+    ({ path }) =>
+      findLine(path, files, (line) => stageComment.exec(line)?.[1] === String(index + 1)) ?? [],
+  )[0];
+  const found = firstStub((stub) => stub.stage === stage) ?? comment;
+  if (found) return found;
+  const reached = lab.groups
+    .slice(0, index + 1)
+    .flatMap(({ id }) => own.find((file) => file.stage === id) ?? []);
+  const file = (reached.at(-1) ?? own[0])?.path;
+  return file === undefined ? undefined : (firstStub((stub) => stub.file === file) ?? { file });
+}

@@ -1,0 +1,17 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import { fingerprint } from "@/lib/contract/fingerprint";
+import released from "./released-starters.json" with { type: "json" };
+
+/**
+ * Fingerprints of every text that a student may have been given as an editable file of this lab: in each language, and in each
+ * release. The workspace uses them to tell an unedited file from one with the student's own comments.
+ */
+export function starterPrints(
+  lab: Pick<LabManifest, "id" | "files" | "starter" | "translated">,
+): string[] {
+  const texts = lab.files.flatMap(({ path, readonly }) =>
+    readonly ? [] : [lab.starter[path] ?? "", lab.translated.zh[path] ?? ""],
+  );
+  const earlier = (released as Record<string, string>)[lab.id]?.split(" ") ?? [];
+  return [...new Set([...earlier, ...texts.map(fingerprint)])];
+}

@@ -1,0 +1,101 @@
+import type * as monaco from "monaco-editor";
+import type { FileStore } from "../file-store";
+import { withImporters } from "./importers";
+import { uriOf } from "./models";
+import type { MonacoApi } from "./themes";
+
+type Diagnostic = monaco.typescript.Diagnostic;
+
+/** The pause in typing after which types are checked, in ms. */
+const pauseMs = 500;
+
+/**
+ * Keeps the type errors of all files up to date. Monaco's own validation checks only the file that was edited, so an error would stay
+ * after its cause was fixed in another file. Returns a function that stops it.
+ */
+export function checkTypes(api: MonacoApi, files: FileStore): () => void {
+  let text = files.get();
+  const uris = Object.keys(text).map((path) => uriOf(api, path));
+  let pending = new Set(Object.keys(text));
+  let timer = setTimeout(start);
+
+  function start(): void {
+    // If the worker fails, the files stay pending and are checked after the next edit.
+    check(pending).catch((error: unknown) => console.error("Could not check types:", error));
+  }
+
+  /** One file at a time, so that an edit can end the pass by replacing `pending`. */
+  async function check(paths: Set<string>): Promise<void> {
+    const worker = await (await api.typescript.getTypeScriptWorker())(...uris);
+    for (const path of paths) {
+      const uri = uriOf(api, path);
+      const found = await Promise.all([
+        worker.getSyntacticDiagnostics(uri.toString()),
+        worker.getSemanticDiagnostics(uri.toString()),
+        worker.getSuggestionDiagnostics(uri.toString()),
+      ]);
+      const model = api.editor.getModel(uri);
+      if (paths !== pending || !model) return;
+      api.editor.setModelMarkers(
+        model,
+        "types",
+        found.flat().map((one) => markerOf(api, model, one)),
+      );
+      paths.delete(path);
+    }
+  }
+
+  const unsubscribe = files.subscribe(() => {
+    const before = text;
+    text = files.get();
+    const changed = Object.keys(text).filter((path) => text[path] !== before[path]);
+    pending = new Set([...withImporters(text, changed), ...pending]);
+    clearTimeout(timer);
+    timer = setTimeout(start, pauseMs);
+  });
+  return () => {
+    unsubscribe();
+    clearTimeout(timer);
+    pending = new Set();
+  };
+}
+
+function markerOf(
+  api: MonacoApi,
+  model: monaco.editor.ITextModel,
+  {
+    start = 0,
+    length = 1,
+    category,
+    code,
+    messageText,
+    reportsUnnecessary,
+    reportsDeprecated,
+  }: Diagnostic,
+): monaco.editor.IMarkerData {
+  const { Warning, Error, Hint, Info } = api.MarkerSeverity;
+  const from = model.getPositionAt(start);
+  const to = model.getPositionAt(start + length);
+  return {
+    startLineNumber: from.lineNumber,
+    startColumn: from.column,
+    endLineNumber: to.lineNumber,
+    endColumn: to.column,
+    // In the order of TypeScript's DiagnosticCategory.
+    severity: [Warning, Error, Hint][category] ?? Info,
+    // Quick fixes are looked up by this code.
+    code: String(code),
+    message: flatten(messageText),
+    tags: [
+      ...(reportsUnnecessary ? [api.MarkerTag.Unnecessary] : []),
+      ...(reportsDeprecated ? [api.MarkerTag.Deprecated] : []),
+    ],
+  };
+}
+
+/** A message followed by its explanations, each indented below what it explains. */
+function flatten(message: Diagnostic["messageText"], indent = ""): string {
+  if (typeof message === "string") return message;
+  const reasons = (message.next ?? []).map((reason) => flatten(reason, `${indent}  `));
+  return [indent + message.messageText, ...reasons].join("\n");
+}

@@ -1,0 +1,41 @@
+"use client";
+import { useEffect, useEffectEvent, useRef } from "react";
+import { stageStart } from "@/lib/contract/stage-code";
+import type { FileStore } from "./file-store";
+import type { WorkspaceLab } from "./types";
+import type { Navigation } from "./use-navigation";
+
+/**
+ * Opens the lab at the first unwritten function of the current stage. A student who comes back keeps the file that they had open.
+ * Progress from other devices arrives late, so this follows the stage until the student does something.
+ *
+ * @param stage undefined until the draft and the progress in this browser have loaded
+ */
+export function useOpeningPlace(
+  lab: WorkspaceLab,
+  files: FileStore,
+  stage: string | undefined,
+  { activePath, hasLastFile, openFile }: Navigation,
+): void {
+  const hasActed = useRef(false);
+  useEffect(() => {
+    const listening = new AbortController();
+    for (const type of ["pointerdown", "keydown", "input"])
+      addEventListener(type, () => (hasActed.current = true), {
+        capture: true,
+        signal: listening.signal,
+      });
+    return () => listening.abort();
+  }, []);
+
+  const isFirstVisit = useRef<boolean>(undefined);
+  const open = useEffectEvent((id: string) => {
+    isFirstVisit.current ??= !hasLastFile;
+    const start = stageStart(lab, files.get(), id);
+    if (start && !hasActed.current && (isFirstVisit.current || start.file === activePath))
+      openFile(start.file, "line" in start ? start : undefined);
+  });
+  useEffect(() => {
+    if (stage) open(stage);
+  }, [stage]);
+}
