@@ -14,7 +14,7 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.any-command",
         {
-          en: "Commands one after another, each with its own limit, end as they should",
+          en: "A series of commands with different timeouts all return the right result",
           zh: "依次执行多条命令，各有各的时限，结果都正确",
         },
         async (t) => {
@@ -29,9 +29,10 @@ export default suite<Modules>((lab) => {
               answered = (await scene.execSync(name, timeout)).exitCode;
             });
             const isLate = timeout > 0 && timeout < takes;
-            t.expect([ended, answered], { en: "How it ended", zh: "结果" }).toEqual(
-              isLate ? ["DEADLINE_EXCEEDED", -1] : ["no error", exitCode],
-            );
+            t.expect([ended, answered], {
+              en: "execSync should return the exit code if the command finishes in time, and fail with DEADLINE_EXCEEDED otherwise",
+              zh: "命令按时结束时，execSync 应返回退出码，否则应报 DEADLINE_EXCEEDED",
+            }).toEqual(isLate ? ["DEADLINE_EXCEEDED", -1] : ["no error", exitCode]);
           }
         },
       );

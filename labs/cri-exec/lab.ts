@@ -4,7 +4,7 @@ export default defineLab({
   id: "cri-exec",
   title: { en: "Run commands in containers", zh: "在容器里执行命令" },
   summary: {
-    en: "What is behind an exec probe: the runtime runs a command in a container and kills it when it takes too long, and the kubelet decides what the exit code means.",
+    en: "Build the two halves of an exec probe. The runtime runs a command in a container and kills it if it takes too long, and the kubelet interprets the exit code.",
     zh: "exec 探针背后的工作：运行时在容器里执行命令，超时就强制结束；kubelet 再根据退出码判断探针的结果。",
   },
   built: {

@@ -12,8 +12,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-layers",
       {
-        en: "Any layers give the file system of the reference solution",
-        zh: "任意的层合成的文件系统都与参考实现一致",
+        en: "Random layers produce the same file system as in the reference solution",
+        zh: "随机生成的镜像层，合成结果与参考实现一致",
       },
       (t) =>
         t.seeds(8, (seed) => {
@@ -21,8 +21,8 @@ export default suite<Modules>((lab) => {
           const layers = Array.from({ length: 4 }, () => randomLayer(random));
           const expected = linesOf(reference.layers.unpack(layers));
           t.expect(linesOf(t.student.layers.unpack(structuredCopy(layers))), {
-            en: "The file system",
-            zh: "文件系统",
+            en: "Your file system differs from the reference solution's",
+            zh: "你得到的文件系统与参考实现不一致",
           }).toEqual(expected);
         }),
     );
@@ -32,14 +32,17 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-calls",
       {
-        en: "Any order of calls gives what the reference solution gives",
-        zh: "任意顺序的调用，结果都与参考实现一致",
+        en: "Random sequences of calls behave as in the reference solution",
+        zh: "随机的调用序列，结果与参考实现一致",
       },
       (t) =>
         t.seeds(4, async (seed) => {
           const expected = await play(new NodeScene({ ...t, student: reference }, { seed }));
           const actual = await play(new NodeScene(t, { seed }));
-          t.expect(actual, { en: "Calls and lists", zh: "各次调用与列表" }).toEqual(expected);
+          t.expect(actual, {
+            en: "The results of the calls differ from the reference solution's",
+            zh: "各次调用的结果与参考实现不一致",
+          }).toEqual(expected);
         }),
     );
   });

@@ -4,11 +4,11 @@ export default defineLab({
   id: "cri",
   title: { en: "Build a container runtime", zh: "实现一个容器运行时" },
   summary: {
-    en: "What containerd does for the kubelet: read image names, stack layers into a file system, prepare bundles for runc, and run pods through the CRI.",
+    en: "Do containerd's job for the kubelet: parse image names, stack layers into a file system, prepare bundles for runc, and run pods through the CRI.",
     zh: "containerd 为 kubelet 做的事：解析镜像名称，把镜像层叠成文件系统，为 runc 准备 bundle，并通过 CRI 运行 Pod。",
   },
   built: {
-    en: "You have built what containerd does between the kubelet and runc. When a pod hangs in ImagePullBackOff or CreateContainerError, you know which step failed.",
+    en: "You have built the layer between the kubelet and runc. When a pod is stuck in ImagePullBackOff or CreateContainerError, you know which step failed.",
     zh: "你实现了 containerd 在 kubelet 和 runc 之间做的事。以后 Pod 卡在 ImagePullBackOff 或 CreateContainerError，你就知道是哪一步出了错。",
   },
   stages: {

@@ -17,7 +17,7 @@ export default suite<Modules>((lab) => {
     referenceTests(lab),
   );
   lab.group("layers", { en: "Stage 2: layers", zh: "阶段 2：镜像层" }, () => layerTests(lab));
-  lab.group("changes", { en: "Stage 3: making a layer", zh: "阶段 3：生成一层" }, () =>
+  lab.group("changes", { en: "Stage 3: building a layer", zh: "阶段 3：生成镜像层" }, () =>
     changeTests(lab),
   );
   lab.group("images", { en: "Stage 4: images on a node", zh: "阶段 4：节点上的镜像" }, () => {

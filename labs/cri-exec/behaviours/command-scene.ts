@@ -94,7 +94,7 @@ export class CommandScene {
     const { error } = ended;
     const told = error instanceof RpcError ? `${error.code}, ${error.message}` : error.message;
     return this.#t.fail({
-      en: `${what} has to succeed here, but failed: ${told}`,
+      en: `${what} should have succeeded, but failed: ${told}`,
       zh: `${what} 此时应当成功，却失败了：${told}`,
     });
   }

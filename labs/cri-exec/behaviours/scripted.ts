@@ -46,8 +46,8 @@ export function scriptedTests(lab: Builder): void {
         const ended = sim.clock.sleep(999).then(() => exitCode);
         const process = { ...output, wait: () => ended, kill: async () => {} };
         t.expect<unknown>(await sim.drive(() => execSync(process, 1_000).catch(String)), {
-          en: `The result of execSync for a command that exits with ${exitCode} after 999 ms, with a timeout of 1000 ms`,
-          zh: `命令在 999 ms 后以 ${exitCode} 退出、超时为 1000 ms 时，execSync 的结果`,
+          en: `The command exits with ${exitCode} after 999 ms, just within the 1000 ms timeout. execSync should return that code and the unchanged output`,
+          zh: `命令在 999 ms 后以 ${exitCode} 退出，恰好没超过 1000 ms 的时限。execSync 应返回这个退出码和原样的输出`,
         }).toEqual({ ...output, exitCode });
         t.expect(started, {
           en: "oci.exec should be called once, with the container's id and the whole command",
@@ -93,8 +93,8 @@ export function scriptedTests(lab: Builder): void {
   lab.test(
     "exec.runtime-error",
     {
-      en: "An error while waiting is neither a result nor a timeout",
-      zh: "等待时出现的错误，既不是结果，也不是超时",
+      en: "An error from wait() is passed to the caller",
+      zh: "wait() 报错时，错误要抛给调用方",
     },
     async (t) => {
       for (const timeout of [0, 1_000]) {
@@ -102,7 +102,7 @@ export function scriptedTests(lab: Builder): void {
         const wait = () => Promise.reject(new RpcError("UNAVAILABLE", "the shim has exited"));
         const process = { stdout: "", stderr: "", wait, kill: async () => {} };
         t.expect(await sim.drive(() => outcome(execSync(process, timeout))), {
-          en: `wait() fails with UNAVAILABLE, and the timeout is ${timeout} ms. execSync should pass the error on`,
+          en: `wait() fails with UNAVAILABLE, and the timeout is ${timeout} ms. execSync should fail with the same error`,
           zh: `wait() 报 UNAVAILABLE，超时为 ${timeout} ms。execSync 应当把这个错误抛出去`,
         }).toBe("UNAVAILABLE");
       }
@@ -125,12 +125,12 @@ export function scriptedTests(lab: Builder): void {
           },
         };
         t.expect(await t.student.exec.execProbe(runtime, "c1", { ...probe, periodSeconds: 10 }), {
-          en: `execProbe for a command that exits with ${exitCode}. Its output does not matter`,
-          zh: `命令以 ${exitCode} 退出时，execProbe 的结果。命令的输出不影响结果`,
+          en: `The command exits with ${exitCode}. execProbe should decide by the exit code alone, and ignore the output`,
+          zh: `命令的退出码为 ${exitCode}。execProbe 应只看退出码，不看输出`,
         }).toBe(exitCode === 0 ? "success" : "failure");
         t.expect(calls, {
-          en: "The calls to execSync for a probe without timeoutSeconds",
-          zh: "探针没有设置 timeoutSeconds 时，对 execSync 的调用",
+          en: "The probe has no timeoutSeconds. execProbe should call execSync once, with the whole command and a timeout of 1000 ms",
+          zh: "探针没有设置 timeoutSeconds。execProbe 应调用一次 execSync，传入完整的命令和 1000 ms 的超时",
         }).toEqual([{ id: "c1", command: ["sh", "-c", "echo ok"], timeout: 1_000 }]);
       }
     },
@@ -139,14 +139,14 @@ export function scriptedTests(lab: Builder): void {
   lab.test(
     "exec.probe-other-errors",
     {
-      en: "Of the runtime's errors, only a timeout fails the probe",
+      en: "A timeout is the only runtime error that fails the probe",
       zh: "运行时的各种错误里，只有超时算探测失败",
     },
     async (t) => {
       for (const code of ["UNAVAILABLE", "NOT_FOUND", "FAILED_PRECONDITION", "UNKNOWN"] as const) {
         const runtime = { execSync: () => Promise.reject(new RpcError(code, "dial timeout")) };
         t.expect(await outcome(t.student.exec.execProbe(runtime, "c1", probe)), {
-          en: `execSync fails with ${code}. execProbe should pass the error on, because the check did not run`,
+          en: `execSync fails with ${code}. execProbe should rethrow the error, because the check did not run`,
           zh: `execSync 报 ${code}。检查并没有执行，所以 execProbe 应当把错误抛出去`,
         }).toBe(code);
       }

@@ -2,7 +2,10 @@ import type { CommandRunner, ExecSyncResponse } from "@reconcile/api";
 import { execSync } from "./exec";
 import { ContainerRuntime } from "./runtime";
 
-/** The runtime from the lab "cri", which now also runs commands in its containers. The kubelet calls it through the CRI. */
+/**
+ * The runtime from the "cri" lab, extended to run commands in containers. The kubelet calls it
+ * through the CRI.
+ */
 export class CRIService extends ContainerRuntime implements CommandRunner {
   async execSync(
     id: string,

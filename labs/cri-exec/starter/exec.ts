@@ -7,7 +7,10 @@ import {
   type Probe,
 } from "@reconcile/api";
 
-/** Runs a command in a running container, and returns its answer. After `timeout` ms it is killed; 0 means no limit. */
+/**
+ * Runs a command in a running container, and returns its output and exit code. Kills the command
+ * after `timeout` ms. 0 means no timeout.
+ */
 export async function execSync(
   oci: OCIRuntime,
   clock: Clock,
@@ -18,7 +21,7 @@ export async function execSync(
   throw new Error("not written yet: execSync");
 }
 
-/** The kubelet's side: the result of a probe that runs a command in the container. */
+/** The kubelet's side: runs an exec probe, and returns its result. */
 export async function execProbe(
   runtime: CommandRunner,
   containerId: string,

@@ -31,8 +31,8 @@ export function bundleTests(lab: Builder): void {
           both: args({ command: ["/bin/sh"], args: ["-c", "ls"] }),
         },
         {
-          en: "process.args of an image with the entrypoint /bin/web and the Cmd --port 80, by what the pod sets. A command without args does not get the image's: they were meant for another program",
-          zh: "镜像的 Entrypoint 是 /bin/web，Cmd 是 --port 80；Pod 设置不同字段时的 process.args。只设置 command 时，不使用镜像的 Cmd：那是给另一个程序的参数",
+          en: "The image has the entrypoint /bin/web and the Cmd --port 80. In process.args, the pod's command should replace both, and its args should replace only Cmd",
+          zh: "镜像的 Entrypoint 是 /bin/web，Cmd 是 --port 80。在 process.args 中，Pod 的 command 应同时替换两者，args 应只替换 Cmd",
         },
       ).toEqual({
         neither: "/bin/web --port 80",
@@ -46,7 +46,7 @@ export function bundleTests(lab: Builder): void {
   lab.test(
     "bundle.environment",
     {
-      en: "If both set a variable, the pod's value counts",
+      en: "The pod's environment variables override the image's",
       zh: "同名的环境变量以 Pod 的为准",
     },
     (t) => {
@@ -65,30 +65,33 @@ export function bundleTests(lab: Builder): void {
         },
       ).config.process;
       t.expect([...env].sort(), {
-        en: "process.env. Each name may be there only once, and values may contain an equals sign",
-        zh: "process.env。每个名称只能出现一次，值里可以有等号",
+        en: "process.env should contain each name once, with the pod's value if both set it. Note that a value may contain an equals sign",
+        zh: "process.env 中每个名称应只出现一次，重名时取 Pod 的值。注意值里可能含有等号",
       }).toEqual(["FLAGS=debug=on", "OPTS=b=2", "PATH=/opt"]);
       const plain = bundle(t, { Entrypoint: ["/bin/web"] }).config.process.cwd;
       const ofPod = bundle(t, { WorkingDir: "/srv" }, { workingDir: "/tmp" }).config.process.cwd;
-      t.expect([ofPod, cwd, plain], {
-        en: "process.cwd: the pod's workingDir, else the image's, else the root",
-        zh: "process.cwd：Pod 的 workingDir，其次是镜像的，最后是根目录",
-      }).toEqual(["/tmp", "/srv", "/"]);
+      t.expect(
+        { "set in the pod": ofPod, "set in the image": cwd, "set in neither": plain },
+        {
+          en: "process.cwd should be the pod's workingDir, or else the image's WorkingDir, or else /",
+          zh: "process.cwd 应优先取 Pod 的 workingDir，其次是镜像的 WorkingDir，都没有时为 /",
+        },
+      ).toEqual({ "set in the pod": "/tmp", "set in the image": "/srv", "set in neither": "/" });
     },
   );
 
   lab.test(
     "bundle.network",
     {
-      en: "The container joins its pod's network, and gets its own mounts and processes",
-      zh: "容器加入 Pod 的网络，挂载和进程则是自己的",
+      en: "The container joins its pod's network namespace, and gets its own mount and pid namespaces",
+      zh: "容器加入 Pod 的网络命名空间，mount 和 pid 命名空间则各自独立",
     },
     (t) => {
       const { namespaces } = bundle(t, { Entrypoint: ["/bin/web"] }).config.linux;
       const paths = namespaces.map(({ type, path = "new" }) => `${type}: ${path}`);
       t.expect([...paths].sort(), {
-        en: "linux.namespaces. The pod's containers reach each other on localhost only if they join the same network",
-        zh: "linux.namespaces。只有加入已有的网络，同一个 Pod 的容器才能通过 localhost 互访",
+        en: "linux.namespaces should join the sandbox's network namespace, and create new mount and pid namespaces. The shared network lets a pod's containers reach each other on localhost",
+        zh: "linux.namespaces 应加入沙箱的网络命名空间，并新建 mount 和 pid 命名空间。共用网络，同一个 Pod 的容器才能通过 localhost 互访",
       }).toEqual(["mount: new", "network: /var/run/netns/pod-1", "pid: new"]);
     },
   );
@@ -96,7 +99,7 @@ export function bundleTests(lab: Builder): void {
   lab.test(
     "bundle.own-files",
     {
-      en: "What a container writes does not change its image",
+      en: "A container's writes do not change its image",
       zh: "容器写入的内容不会改变镜像",
     },
     (t) => {
@@ -105,8 +108,8 @@ export function bundleTests(lab: Builder): void {
       rootfs.set("log", { type: "file", content: "hello" });
       rootfs.delete("bin/web");
       t.expect([...image.rootfs.keys()], {
-        en: "The paths in the image after a container created the file /log and deleted /bin/web. The next container starts from the same image",
-        zh: "容器写入 log、删除 bin/web 之后，镜像中的路径。下一个容器也从这个镜像启动",
+        en: "A container created /log and deleted /bin/web. The image should be unchanged, because other containers start from it too. Paths in the image",
+        zh: "容器创建了 /log，并删除了 /bin/web。镜像应保持不变，因为其他容器也要从它启动。镜像中的路径",
       }).toEqual(["bin", "bin/web"]);
     },
   );
@@ -116,8 +119,8 @@ export function bundleTests(lab: Builder): void {
     { en: "An image without an entrypoint runs its Cmd", zh: "镜像没有 Entrypoint 时执行它的 Cmd" },
     (t) => {
       t.expect(bundle(t, { Cmd: ["/bin/sh"] }).config.process.args, {
-        en: 'process.args for an image that has only Cmd: ["/bin/sh"]',
-        zh: '镜像只有 Cmd: ["/bin/sh"] 时的 process.args',
+        en: 'The image has only Cmd: ["/bin/sh"], so process.args should be that command',
+        zh: '镜像只有 Cmd: ["/bin/sh"]，process.args 应就是这条命令',
       }).toEqual(["/bin/sh"]);
     },
   );
@@ -137,8 +140,8 @@ export function bundleTests(lab: Builder): void {
       const { env } = bundle(t, { Env: ["HOME_DIR=/home", "PROXY=on", "LANG="] }, { envs }).config
         .process;
       t.expect([...env].sort(), {
-        en: "The image sets HOME_DIR=/home, PROXY=on and an empty LANG. The pod sets HOME=/app, MODE=prod and an empty PROXY. process.env",
-        zh: "镜像设置了 HOME_DIR=/home、PROXY=on 和空的 LANG，Pod 设置了 HOME=/app、MODE=prod 和空的 PROXY。此时的 process.env",
+        en: "The image sets HOME_DIR=/home, PROXY=on and an empty LANG. The pod sets HOME=/app, MODE=prod and an empty PROXY. In process.env, only PROXY should be overridden",
+        zh: "镜像设置了 HOME_DIR=/home、PROXY=on 和空的 LANG，Pod 设置了 HOME=/app、MODE=prod 和空的 PROXY。process.env 中应只有 PROXY 被覆盖",
       }).toEqual(["HOME=/app", "HOME_DIR=/home", "LANG=", "MODE=prod", "PROXY="]);
     },
   );
@@ -146,7 +149,7 @@ export function bundleTests(lab: Builder): void {
   lab.test(
     "bundle.image-stays",
     {
-      en: "The bundle has the image's files, and the image's configuration stays as it is",
+      en: "The bundle has the image's files, and the image's configuration is not modified",
       zh: "bundle 包含镜像的文件，镜像的配置保持不变",
     },
     (t) => {
@@ -155,7 +158,7 @@ export function bundleTests(lab: Builder): void {
       for (const container of [{ args: ["--help"], envs: [{ key: "MODE", value: "prod" }] }, {}]) {
         const { rootfs } = t.student.bundle.bundleOf(image, containerOf("web", container), "");
         t.expect([...rootfs.keys()].sort(), {
-          en: "The bundle's rootfs should have the paths of the image",
+          en: "The bundle's rootfs should contain the same paths as the image",
           zh: "bundle 的 rootfs 应当包含镜像里的各个路径",
         }).toEqual(["bin", "bin/web"]);
         t.expect(image.config, {

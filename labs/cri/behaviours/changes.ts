@@ -16,26 +16,30 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "changes.added",
     {
-      en: "A layer holds what was added or changed, and nothing else",
-      zh: "一层只包含新增和改动的内容",
+      en: "A layer contains only the added and changed paths",
+      zh: "镜像层只包含新增和改动的路径",
     },
     (t) => {
       t.expect(changed(t, before, ["app = 2", "etc/", "etc/conf.d/", "etc/hosts = local"]), {
-        en: "The file app was changed, and the directory etc/conf.d was added. Directories end with a slash, and entries are sorted by path",
-        zh: "app 有改动，etc/conf.d 是新增的。目录以斜杠结尾，条目按路径排序",
+        en: "The file app was changed, and the directory etc/conf.d was added. The layer should list only these two, sorted by path, with a trailing slash on the directory",
+        zh: "文件 app 有改动，目录 etc/conf.d 是新增的。镜像层应只包含这两项，按路径排序，目录以斜杠结尾",
       }).toEqual(["app", "etc/conf.d/"]);
     },
   );
 
-  lab.test("changes.mode", { en: "New permissions are a change", zh: "权限变了也算改动" }, (t) => {
-    const file = (mode: number): FileTree =>
-      new Map([["app", { type: "file", content: "1", mode }]]);
-    const layer = t.student.changes.changesBetween(file(0o644), file(0o755));
-    t.expect(layer, {
-      en: "The layer after chmod +x app. It has the whole file again, which is why a chmod can double an image's size",
-      zh: "chmod +x app 之后的层。其中又有一份完整的文件，所以一条 chmod 能让镜像大一倍",
-    }).toEqual([{ path: "app", type: "file", content: "1", mode: 0o755 }]);
-  });
+  lab.test(
+    "changes.mode",
+    { en: "A change in permissions counts as a change", zh: "权限变了也算改动" },
+    (t) => {
+      const file = (mode: number): FileTree =>
+        new Map([["app", { type: "file", content: "1", mode }]]);
+      const layer = t.student.changes.changesBetween(file(0o644), file(0o755));
+      t.expect(layer, {
+        en: "After chmod +x app, the layer should contain the whole file with its new mode. This is why a chmod can double an image's size",
+        zh: "执行 chmod +x app 后，镜像层应包含完整的文件和新的权限。这也是一条 chmod 能让镜像大一倍的原因",
+      }).toEqual([{ path: "app", type: "file", content: "1", mode: 0o755 }]);
+    },
+  );
 
   lab.test(
     "changes.deleted",
@@ -45,8 +49,8 @@ export function changeTests(lab: Builder): void {
     },
     (t) => {
       t.expect(changed(t, before, ["app = 1"]), {
-        en: "The directory etc was deleted, with a file in it. A whiteout removes everything below it as well",
-        zh: "etc 连同里面的文件被删除。一个 whiteout 会带走它下面的一切",
+        en: "The directory etc was deleted, along with a file in it. One whiteout should be enough, because it also removes everything below etc",
+        zh: "目录 etc 连同其中的文件被删除。一个 whiteout 就够了，因为它会连同目录下的内容一起删除",
       }).toEqual([".wh.etc"]);
     },
   );
@@ -59,8 +63,8 @@ export function changeTests(lab: Builder): void {
     },
     (t) => {
       t.expect(changed(t, before, ["app = 1", "etc = file"]), {
-        en: "The path etc was a directory and is a file now. There is no directory in which a whiteout for etc/hosts could stand",
-        zh: "etc 原来是目录，现在是文件。已经没有目录可以放 etc/hosts 的 whiteout 了",
+        en: "The directory etc was replaced by a file. The layer should contain only that file, because there is no directory left to hold a whiteout for etc/hosts",
+        zh: "目录 etc 被替换成了文件。镜像层应只包含这个文件，因为已经没有目录可以存放 etc/hosts 的 whiteout",
       }).toEqual(["etc"]);
     },
   );
@@ -104,8 +108,8 @@ export function changeTests(lab: Builder): void {
         const [from, to] = [JSON.stringify(old), JSON.stringify(now)];
         // Fields that are undefined count as absent.
         t.expect<unknown>(JSON.parse(JSON.stringify(layer)), {
-          en: `The layer after the path "a" changed from ${from} to ${to}`,
-          zh: `路径 a 从 ${from} 变成 ${to} 之后的层`,
+          en: `The path "a" changed from ${from} to ${to}, so the layer should contain its new version`,
+          zh: `路径 a 从 ${from} 变成了 ${to}，镜像层应包含它的新版本`,
         }).toEqual([{ ...now, path: now.type === "dir" ? "a/" : "a" }]);
       }
     },
@@ -136,8 +140,8 @@ export function changeTests(lab: Builder): void {
           ({ path, type, content = "" }) => `${path}: ${type}${content && ` with ${content}`}`,
         ),
         {
-          en: "The layer after deleting usr/lib/a, the directory tmp and the file tmp2, and replacing the directory bin with a link",
-          zh: "删除 usr/lib/a、目录 tmp 和文件 tmp2，并把目录 bin 换成链接之后的层",
+          en: "The paths usr/lib/a, tmp (a directory) and tmp2 were deleted, and the directory bin was replaced by a symlink. Each deleted path should get an empty whiteout file in its own directory",
+          zh: "usr/lib/a、目录 tmp 和文件 tmp2 被删除，目录 bin 被换成了符号链接。每个被删除的路径都应在其所在目录中有一个空的 whiteout 文件",
         },
       ).toEqual([".wh.tmp: file", ".wh.tmp2: file", "bin: symlink", "usr/lib/.wh.a: file"]);
       t.expect(linesOf(lower), {
@@ -152,8 +156,8 @@ export function changeTests(lab: Builder): void {
     { en: "Entries are sorted by their final path", zh: "条目按最终的路径排序" },
     (t) => {
       t.expect(changed(t, ["z = 1"], ["b = 1", "a/", "a/x = 1", "a.txt = 1", "Makefile = 1"]), {
-        en: "The order of the entries. Compare with <, after adding the slash of a directory and the prefix of a whiteout",
-        zh: "条目的顺序。先给目录加上斜杠、给 whiteout 加上前缀，再用 < 比较",
+        en: "The entries are in the wrong order. Add each directory's slash and each whiteout's prefix first, and then compare the paths with <",
+        zh: "条目的顺序不正确。应先给目录加上斜杠、给 whiteout 加上前缀，再用 < 比较路径",
       }).toEqual([".wh.z", "Makefile", "a.txt", "a/", "a/x", "b"]);
     },
   );
@@ -161,7 +165,7 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "changes.round-trip",
     {
-      en: "Applied to the old file system, the layer gives the new one",
+      en: "Applying the layer to the old file system produces the new one",
       zh: "把这一层应用到旧文件系统，得到新文件系统",
     },
     (t) =>
@@ -173,8 +177,8 @@ export function changeTests(lab: Builder): void {
         const lines = [linesOf(lower), layer.map(({ path }) => path)];
         sim.state("rootfs", { layers: lines, tree: applied });
         t.expect(applied, {
-          en: `The file system after applying your layer: ${lines[1]!.join(", ")}`,
-          zh: `应用你的层之后的文件系统：${lines[1]!.join("、")}`,
+          en: `Applying your layer to the old file system should produce ${lines[1]!.join(", ")}`,
+          zh: `把你生成的层应用到旧文件系统，结果应为 ${lines[1]!.join("、")}`,
         }).toEqual(linesOf(upper));
       }),
   );

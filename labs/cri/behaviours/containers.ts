@@ -14,16 +14,19 @@ export function containerTests(lab: Builder): void {
       );
       const created = await scene.state(id);
       await scene.call("StartContainer web", () => scene.runtime.startContainer(id));
-      t.expect([created, await scene.state(id)], {
-        en: "Its state after createContainer, and after startContainer",
-        zh: "createContainer 之后和 startContainer 之后的状态",
-      }).toEqual(["CONTAINER_CREATED", "CONTAINER_RUNNING"]);
+      t.expect(
+        { afterCreate: created, afterStart: await scene.state(id) },
+        {
+          en: "createContainer should only create the container, and startContainer should then run it",
+          zh: "createContainer 应只创建容器，之后由 startContainer 让它运行",
+        },
+      ).toEqual({ afterCreate: "CONTAINER_CREATED", afterStart: "CONTAINER_RUNNING" });
       const netns = scene.runc
         .bundle(id)
         ?.config.linux.namespaces.find((n) => n.type === "network");
       t.expect(netns?.path, {
-        en: "The network namespace in the container's bundle: that of its sandbox",
-        zh: "容器的 bundle 中的网络命名空间：应当是沙箱的那一个",
+        en: "The container's bundle should use its sandbox's network namespace",
+        zh: "容器的 bundle 应使用所在沙箱的网络命名空间",
       }).toBe(`/var/run/netns/${web}`);
     },
   );
@@ -52,8 +55,8 @@ export function containerTests(lab: Builder): void {
       const start = () => scene.runtime.startContainer(id);
       ends["stopped sandbox"] = await scene.outcome("StartContainer", start);
       t.expect(ends, {
-        en: "createContainer without the image, with a command that is not in it, and with the metadata of a container that is there; startContainer after stopPodSandbox",
-        zh: "createContainer：没有镜像时、命令不在镜像里时、metadata 与已有容器相同时；以及 stopPodSandbox 之后的 startContainer",
+        en: "createContainer should fail if the image is missing, the command is not in the image, or the metadata is already in use. startContainer should fail after stopPodSandbox",
+        zh: "镜像不存在、命令不在镜像里，或 metadata 与已有容器重复时，createContainer 应报错。stopPodSandbox 之后，startContainer 应报错",
       }).toEqual({
         "no image": "NOT_FOUND",
         "no such program": "an error",
@@ -66,8 +69,8 @@ export function containerTests(lab: Builder): void {
   lab.test(
     "runtime.grace",
     {
-      en: "A container gets time to end by itself, but only until the grace period is over",
-      zh: "容器有时间自行退出，但时间有限",
+      en: "A container may exit on its own until its grace period ends",
+      zh: "容器可以在宽限期内自行退出",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -80,8 +83,8 @@ export function containerTests(lab: Builder): void {
         seen[name] = `${await scene.state(id)}, ${scene.sim.now - before} ms`;
       }
       t.expect(seen, {
-        en: 'stopContainer with 2000 ms. The container "web" ends at SIGTERM. "stubborn" ignores it, so only SIGKILL helps',
-        zh: "stopContainer，宽限期 2000 ms。web 收到 SIGTERM 就退出；stubborn 置之不理，只能用 SIGKILL",
+        en: 'stopContainer was called with a timeout of 2000 ms. The container "web" exits on SIGTERM, so it should stop immediately. "stubborn" ignores SIGTERM, so it should be killed after 2000 ms',
+        zh: "以 2000 ms 的超时调用 stopContainer。容器 web 收到 SIGTERM 就退出，应立即停止；stubborn 忽略 SIGTERM，应在 2000 ms 后被杀掉",
       }).toEqual({ web: "CONTAINER_EXITED 0, 0 ms", stubborn: "CONTAINER_EXITED 137, 2000 ms" });
     },
   );
@@ -94,8 +97,8 @@ export function containerTests(lab: Builder): void {
       const id = await scene.container(await scene.sandbox("web"), "stubborn");
       await scene.call("RemoveContainer stubborn", () => scene.runtime.removeContainer(id));
       t.expect(scene.runc.show().length, {
-        en: "Containers left in runc. It only deletes containers that have ended",
-        zh: "runc 里剩下的容器数。runc 只能删除已经结束的容器",
+        en: "removeContainer should stop the container and then delete it from runc, which deletes only stopped containers. Containers left in runc",
+        zh: "removeContainer 应先停止容器，再从 runc 中删除，因为 runc 只能删除已停止的容器。runc 中剩余的容器数",
       }).toBe(0);
     },
   );
@@ -103,8 +106,8 @@ export function containerTests(lab: Builder): void {
   lab.test(
     "runtime.handler",
     {
-      en: "The pod's runtime class chooses the low-level runtime",
-      zh: "Pod 的 RuntimeClass 决定用哪种低层运行时",
+      en: "The pod's runtime handler selects the low-level runtime",
+      zh: "Pod 的 handler 决定使用哪种低层运行时",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -113,20 +116,20 @@ export function containerTests(lab: Builder): void {
       t.expect(
         { runc: scene.runc.show().length, runsc: scene.runsc.show().length },
         {
-          en: "Containers in each low-level runtime. The second pod's sandbox was made with the handler runsc, which is gVisor",
-          zh: "各低层运行时里的容器数。第二个 Pod 的沙箱使用 handler runsc，即 gVisor",
+          en: "One pod uses the default handler, and another uses runsc (gVisor). Each low-level runtime should have one container",
+          zh: "一个 Pod 使用默认的 handler，另一个使用 runsc（gVisor）。两种低层运行时里应各有一个容器",
         },
       ).toEqual({ runc: 1, runsc: 1 });
       const unknown = () => scene.runtime.runPodSandbox(sandboxOf("other"), "kata");
       t.expect(await scene.outcome("RunPodSandbox with the handler kata", unknown), {
-        en: "runPodSandbox with a handler that is not configured. Running the pod with less isolation than it asked for would be worse than an error",
-        zh: "使用未配置的 handler 调用 runPodSandbox。以低于要求的隔离级别运行 Pod，比报错更糟",
+        en: "runPodSandbox should fail for a handler that is not configured. Otherwise the pod would run with less isolation than it asked for",
+        zh: "handler 未配置时，runPodSandbox 应报错，否则 Pod 会以低于要求的隔离级别运行",
       }).toBe("INVALID_ARGUMENT");
       const sandboxes = (await scene.runtime.listPodSandbox()).length;
       t.expect(
         { sandboxes, addressesInUse: scene.network.given.size },
         {
-          en: "The refused third pod should have neither a sandbox nor an address",
+          en: "The third pod was rejected, so it should have neither a sandbox nor an IP address",
           zh: "第三个 Pod 被拒绝，不应当占用沙箱或地址",
         },
       ).toEqual({ sandboxes: 2, addressesInUse: 2 });
@@ -157,8 +160,8 @@ export function containerTests(lab: Builder): void {
           imageRef,
         },
         {
-          en: "createdAt of a sandbox and of a container created 100 ms later, and the container's imageRef, which is the id of its image",
-          zh: "沙箱和 100 ms 之后创建的容器各自的 createdAt，以及容器的 imageRef（即镜像的 id）",
+          en: "A sandbox was created, and a container 100 ms later. Each should have its own createdAt, and the container's imageRef should be the id of its image",
+          zh: "先创建沙箱，100 ms 后创建容器。两者应各有自己的 createdAt，容器的 imageRef 应是其镜像的 id",
         },
       ).toEqual({ sandbox: sandboxAt, container: sandboxAt + 100, imageRef: webManifest.config });
     },
@@ -167,8 +170,8 @@ export function containerTests(lab: Builder): void {
   lab.test(
     "runtime.stop-early",
     {
-      en: "Stopping waits only as long as the container runs",
-      zh: "停止容器时，容器一结束就不再等待",
+      en: "stopContainer returns as soon as the container exits",
+      zh: "容器一退出，stopContainer 就返回",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -188,8 +191,8 @@ export function containerTests(lab: Builder): void {
         );
         const needs = program === "slow" ? 500 : 0;
         t.expect(`${await scene.state(id)} after ${scene.sim.now - before} ms`, {
-          en: `stopContainer with a timeout of ${timeout} ms, for a container that exits ${needs} ms after SIGTERM. 137 means SIGKILL`,
-          zh: `容器收到 SIGTERM 后 ${needs} ms 退出，以 ${timeout} ms 的超时调用 stopContainer 的结果。137 表示被 SIGKILL 结束`,
+          en: `The container exits ${needs} ms after SIGTERM, and the timeout is ${timeout} ms. stopContainer should wait only until the first of these. Exit code 137 means SIGKILL`,
+          zh: `容器收到 SIGTERM 后 ${needs} ms 退出，超时为 ${timeout} ms。stopContainer 应只等到两者中较早的时刻。退出码 137 表示被 SIGKILL 杀掉`,
         }).toBe(expected);
       }
     },

@@ -5,8 +5,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "runtime.stop-sandbox",
     {
-      en: "Stopping a sandbox ends its containers and frees its address",
-      zh: "停止沙箱会结束其中的容器，并归还地址",
+      en: "Stopping a sandbox kills its containers and releases its IP address",
+      zh: "停止沙箱会杀掉其中的容器，并释放 IP 地址",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -17,8 +17,8 @@ export function endingTests(lab: Builder): void {
       const states = [];
       for (const id of [...inside, outside]) states.push(await scene.state(id));
       t.expect(states, {
-        en: "The two containers of the stopped pod, and one of another pod. Exit code 137 means killed: there is no grace period here",
-        zh: "被停止的 Pod 的两个容器，以及另一个 Pod 的容器。137 表示被强制结束：这里没有宽限期",
+        en: "stopPodSandbox should kill the pod's two containers with no grace period (exit code 137), and leave the other pod's container running",
+        zh: "stopPodSandbox 应立即杀掉该 Pod 的两个容器（退出码 137），另一个 Pod 的容器应继续运行",
       }).toEqual(["CONTAINER_EXITED 137", "CONTAINER_EXITED 137", "CONTAINER_RUNNING"]);
       const { state, network } = await scene.call("PodSandboxStatus", () =>
         scene.runtime.podSandboxStatus(web),
@@ -26,8 +26,8 @@ export function endingTests(lab: Builder): void {
       t.expect(
         { state, ip: network.ip, addressesInUse: scene.network.given.size },
         {
-          en: "The stopped sandbox. It stays until it is removed, but its address is free for the next pod",
-          zh: "停止之后的沙箱。删除之前它一直在，但地址已经可以给下一个 Pod 使用",
+          en: "A stopped sandbox should remain, as not ready, until it is removed. Its IP address should be free for the next pod",
+          zh: "已停止的沙箱在删除之前应保留，状态为未就绪。它的 IP 地址应已释放，可供下一个 Pod 使用",
         },
       ).toEqual({ state: "SANDBOX_NOTREADY", ip: "", addressesInUse: 1 });
     },
@@ -56,8 +56,8 @@ export function endingTests(lab: Builder): void {
           addressesInUse: scene.network.given.size,
         },
         {
-          en: "After removePodSandbox of a pod with a running and a created container. Whatever stays in runc fills up the disk, pod by pod",
-          zh: "Pod 里有一个运行中的容器和一个刚创建的容器，removePodSandbox 之后的情况。残留在 runc 里的东西会随着一个个 Pod 占满磁盘",
+          en: "The pod had one running container and one that was only created. removePodSandbox should remove both, from runc too, and release the IP address",
+          zh: "Pod 有一个运行中的容器和一个刚创建的容器。removePodSandbox 应删除两者（包括 runc 中的记录），并释放 IP 地址",
         },
       ).toEqual({ sandboxes: 0, containers: 0, inRunc: 0, addressesInUse: 0 });
     },
@@ -66,8 +66,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "runtime.again",
     {
-      en: "Stopping or removing what is already gone is not an error",
-      zh: "停止或删除已经不在的东西，不报错",
+      en: "Stopping or removing a container or sandbox that is already gone is not an error",
+      zh: "停止或删除已不存在的容器、沙箱时不报错",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -87,8 +87,8 @@ export function endingTests(lab: Builder): void {
       const ends: Record<string, string> = {};
       for (const [what, call] of calls) ends[what] = await scene.outcome(what, call);
       t.expect(ends, {
-        en: "How the calls end, in this order. The kubelet repeats a call until it succeeds, so with an error here, the pod could never be deleted",
-        zh: "依次调用的结果。kubelet 会重复调用直到成功，所以这里一旦报错，Pod 就永远删不掉",
+        en: "All of these calls should succeed, in this order. The kubelet retries a call until it succeeds, so an error here would keep the pod from ever being deleted",
+        zh: "依次执行的这些调用都应成功。kubelet 会重试到成功为止，这里一旦报错，Pod 就永远删不掉",
       }).toEqual(Object.fromEntries(calls.map(([what]) => [what, "no error"])));
     },
   );
@@ -107,8 +107,8 @@ export function endingTests(lab: Builder): void {
       const before = scene.sim.now;
       await scene.call("StopPodSandbox web", () => scene.runtime.stopPodSandbox(web));
       t.expect(scene.sim.now - before, {
-        en: "stopPodSandbox gives no grace period. The ms it took for a container that ignores SIGTERM",
-        zh: "stopPodSandbox 不留宽限期。容器不理会 SIGTERM 时，它用了多少毫秒",
+        en: "stopPodSandbox gives no grace period, so it should not wait for a container that ignores SIGTERM. Time taken, in ms",
+        zh: "stopPodSandbox 不留宽限期，不应等待忽略 SIGTERM 的容器。实际耗时（毫秒）",
       }).toBe(0);
       await scene.call("RemovePodSandbox web", () => scene.runtime.removePodSandbox(web));
       await scene.sandbox("web");
@@ -116,13 +116,13 @@ export function endingTests(lab: Builder): void {
       t.expect(
         left.map(({ id, state }) => `${id === outside ? "other" : "web"}: ${state}`),
         {
-          en: "The containers on the node, by pod, after the pod web was stopped and removed",
-          zh: "停止并删除 Pod web 之后，节点上各个 Pod 的容器",
+          en: "The pod web was stopped and removed. Only the other pod's container should remain, and it should still be running",
+          zh: "停止并删除 Pod web 之后，应只剩另一个 Pod 的容器，且仍在运行",
         },
       ).toEqual(["other: CONTAINER_RUNNING"]);
       t.expect(scene.runsc.show().length, {
-        en: "The removed pod used the handler runsc. The number of containers left in that runtime",
-        zh: "被删除的 Pod 使用 handler runsc。这个低层运行时里剩下的容器数",
+        en: "The removed pod used the handler runsc, so its containers should be deleted from that runtime. Containers left",
+        zh: "被删除的 Pod 使用 handler runsc，它的容器应从该运行时中删除。剩余的容器数",
       }).toBe(0);
     },
   );

@@ -63,7 +63,7 @@ async function expectLifecycle(
     if ((await scene.outcome(what, observed)) !== "no error") {
       if (what === "runPodSandbox")
         t.expect(await nodeState(scene), {
-          en: "runPodSandbox failed, so it should have torn down the network and forgotten the sandbox",
+          en: "runPodSandbox failed, so it should have torn down the network and removed the sandbox's record",
           zh: "runPodSandbox 失败了，它应当已经拆除网络，并删除沙箱的记录",
         }).toEqual({ sandboxes: [], addresses: 0, ...holds() });
       // Whether a container stays listed after a failed delete is left open.
@@ -71,8 +71,8 @@ async function expectLifecycle(
       await scene.call(`${what} (retry)`, observed);
     }
     t.expect(after, {
-      en: `${what} reported success. At that moment, the node should look like this`,
-      zh: `${what} 已报告成功。此时节点的状态应当如下`,
+      en: `${what} reported success, but the node's state shows that its work was not finished`,
+      zh: `${what} 已报告成功，但从节点的状态看，工作还没有完成`,
     }).toEqual(expected);
     // Later steps would only repeat the run without a failure.
     if (calls?.failed && !failedBefore && what.endsWith("Container")) return;

@@ -47,8 +47,8 @@ export function imageStoreTests(lab: Builder): void {
         ["3".repeat(64), undefined],
       ] as const)
         t.expect(images.find(name)?.id, {
-          en: `The id of find("${name}"), after pulling quay.io/web:10 (id 11…, manifest dd…) and quay.io/web (id 22…, manifest ee…)`,
-          zh: `拉取 quay.io/web:10（id 为 11…，清单为 dd…）和 quay.io/web（id 为 22…，清单为 ee…）之后，find("${name}") 的 id`,
+          en: `The node has quay.io/web:10 (id 11…, manifest dd…) and quay.io/web (id 22…, manifest ee…). find("${name}") returned the wrong result`,
+          zh: `节点上有 quay.io/web:10（id 为 11…，清单为 dd…）和 quay.io/web（id 为 22…，清单为 ee…）。find("${name}") 的结果不正确`,
         }).toBe(id && digestOf(id));
     },
   );
@@ -56,7 +56,7 @@ export function imageStoreTests(lab: Builder): void {
   lab.test(
     "images.repo-digests",
     {
-      en: "Every pull records the name with the digest, once",
+      en: "Every pull adds the name to repoDigests, without duplicates",
       zh: "每次拉取都记下带摘要的名称，且不重复",
     },
     async (t) => {
@@ -69,8 +69,8 @@ export function imageStoreTests(lab: Builder): void {
       t.expect(
         { repoTags: image?.repoTags, repoDigests: [...(image?.repoDigests ?? [])].sort() },
         {
-          en: "The names of an image that was pulled twice as quay.io/web:1, and then by digest as quay.io/mirror:2@sha256:ee…",
-          zh: "同一个镜像先以 quay.io/web:1 拉取两次，再按摘要以 quay.io/mirror:2@sha256:ee… 拉取之后，它的名称",
+          en: "An image was pulled twice as quay.io/web:1, and then as quay.io/mirror:2@sha256:ee…. It should have one tag, and one repoDigests entry for each repository",
+          zh: "同一个镜像先以 quay.io/web:1 拉取两次，再以 quay.io/mirror:2@sha256:ee… 拉取。它应只有一个标签，repoDigests 中每个 repository 各有一项",
         },
       ).toEqual({
         repoTags: ["quay.io/web:1"],
@@ -99,15 +99,15 @@ export function imageStoreTests(lab: Builder): void {
         ["web:2", "a, b, a", ["app = 1", "lib = 1"]],
       ] as const)
         t.expect(files(name), {
-          en: `Layer a writes app = 1 and lib = 1. Layer b writes app = 2 and deletes lib. The rootfs of an image with the layers ${layers}`,
-          zh: `a 层写入 app = 1 和 lib = 1，b 层写入 app = 2 并删除 lib。依次由 ${layers} 组成的镜像的 rootfs`,
+          en: `Layer "a" writes app = 1 and lib = 1. Layer "b" writes app = 2 and deletes lib. The rootfs is wrong for an image with the layers ${layers}`,
+          zh: `a 层写入 app = 1 和 lib = 1，b 层写入 app = 2 并删除 lib。依次由 ${layers} 组成的镜像，其 rootfs 不正确`,
         }).toEqual([...expected]);
       t.expect(registry.fetched, {
-        en: "The layers fetched for four images with the layers (c), (a), (a, b) and (a, b, a). Look for a layer in all images on the node",
-        zh: "四个镜像的层分别是 (c)、(a)、(a, b)、(a, b, a)，实际下载的层。应当在节点的所有镜像里查找已有的层",
+        en: "Four images have the layers (c), (a), (a, b) and (a, b, a). Each layer should be fetched only once, so look for it in all images on the node first. Layers fetched",
+        zh: "四个镜像的层分别是 (c)、(a)、(a, b)、(a, b, a)。每层应只下载一次，下载前要在节点的所有镜像里查找。实际下载的层",
       }).toEqual(["c", "a", "b"]);
       t.expect(images.find("quay.io/web:1")?.config, {
-        en: "The config of an image should be what registry.config returned for it",
+        en: "An image's config should be the one that registry.config returned for it",
         zh: "镜像的 config 应当是 registry.config 为它返回的内容",
       }).toEqual({ Entrypoint: ["/bin/app-3"] });
     },
@@ -131,8 +131,8 @@ export function imageStoreTests(lab: Builder): void {
       registry.push("web:stable", "1", "a", "d");
       await pull("web:stable");
       t.expect(await tags(), {
-        en: "The tag web:stable was pulled, rolled back from image 2 to image 1, and pulled again. The tags of each image",
-        zh: "拉取 web:stable 后，这个标签从镜像 2 回滚到镜像 1，然后再次拉取。各镜像的标签",
+        en: "The tag web:stable was pulled, rolled back in the registry from image 2 to image 1, and pulled again. It should now be on image 1 only",
+        zh: "拉取 web:stable 后，仓库把这个标签从镜像 2 回滚到了镜像 1，随后再次拉取。这个标签现在应只属于镜像 1",
       }).toEqual(["1: web:1 web:stable", "2: web:2"]);
     },
   );
@@ -152,8 +152,8 @@ export function imageStoreTests(lab: Builder): void {
       for (const name of ["web:1", "web:old", "base:1"]) await pull(name);
       await images.removeImage({ image: digestOf("1") });
       t.expect(await tags(), {
-        en: "The images and their tags after removeImage with the id of image 1",
-        zh: "用镜像 1 的 id 调用 removeImage 之后，剩下的镜像及其标签",
+        en: "removeImage was called with the id of image 1, so only image 2 should remain",
+        zh: "用镜像 1 的 id 调用 removeImage 之后，应只剩镜像 2",
       }).toEqual(["2: base:1"]);
       registry.fetched.length = 0;
       await pull("web:1");
@@ -164,8 +164,8 @@ export function imageStoreTests(lab: Builder): void {
           "web:old": images.find("quay.io/web:old")?.id,
         },
         {
-          en: "Image 1 had the tags web:1 and web:old, and shared a layer with image 2. It was removed and then pulled as web:1",
-          zh: "镜像 1 原有 web:1 和 web:old 两个标签，并与镜像 2 共用一层。删除它之后，再以 web:1 拉取",
+          en: "Image 1 had the tags web:1 and web:old, and shared a layer with image 2. It was removed and then pulled as web:1. It should have only that tag, and the shared layer should not be fetched again",
+          zh: "镜像 1 原有 web:1 和 web:old 两个标签，并与镜像 2 共用一层。删除后再以 web:1 拉取，它应只有这一个标签，共用的层也不应重新下载",
         },
       ).toEqual({
         images: ["1: web:1", "2: base:1"],

@@ -10,25 +10,25 @@ export function imageTests(lab: Builder): void {
       const scene = new NodeScene(t);
       const id = await scene.pull("web:1");
       t.expect(id === webManifest.config ? "the digest of the image's configuration" : id, {
-        en: "What pullImage returned: the image's id, which is the same on every node",
-        zh: "pullImage 的返回值：镜像的 id，在所有节点上都相同",
+        en: "pullImage should return the image's id, which is the digest of its configuration",
+        zh: "pullImage 应返回镜像的 id，即镜像配置的摘要",
       }).toBe("the digest of the image's configuration");
       t.expect(await scene.named(), {
-        en: "repoTags of all images after pullImage(web:1): the full names",
-        zh: "pullImage(web:1) 之后，所有镜像的 repoTags：完整的名称",
+        en: "After a pull of web:1, the image's repoTags should contain the full name",
+        zh: "拉取 web:1 之后，镜像的 repoTags 中应是完整的名称",
       }).toEqual(["docker.io/library/web:1"]);
     },
   );
 
   lab.test(
     "images.rootfs",
-    { en: "Its layers are unpacked in order", zh: "各层按顺序解包" },
+    { en: "An image's layers are unpacked in order", zh: "镜像的各层按顺序解包" },
     async (t) => {
       const scene = new NodeScene(t);
       await scene.pull("web:1");
       t.expect([...(scene.images.find("web:1")?.rootfs.keys() ?? [])].sort(), {
-        en: 'The paths in the rootfs of find("web:1")',
-        zh: 'find("web:1") 的 rootfs 中的路径',
+        en: "The rootfs of web:1 should be the result of applying all its layers in order",
+        zh: "web:1 的 rootfs 应是按顺序应用所有层的结果",
       }).toEqual(["bin", "bin/sh", "bin/web", "etc", "etc/os-release"]);
     },
   );
@@ -40,8 +40,8 @@ export function imageTests(lab: Builder): void {
       const scene = new NodeScene(t);
       for (const name of ["web:1", "web:stable", "quay.io/team/web:1"]) await scene.pull(name);
       t.expect(await scene.named(), {
-        en: "repoTags of each image, after the same image was pulled by three names",
-        zh: "用三个名称拉取同一个镜像之后的 repoTags，每行一个镜像",
+        en: "The same image was pulled by three names. The node should have one image, with all three in its repoTags",
+        zh: "用三个名称拉取了同一个镜像。节点上应只有一个镜像，repoTags 中包含这三个名称",
       }).toEqual(["docker.io/library/web:1 docker.io/library/web:stable quay.io/team/web:1"]);
     },
   );
@@ -59,8 +59,8 @@ export function imageTests(lab: Builder): void {
       t.expect(
         { repoTags: status?.repoTags, repoDigests: status?.repoDigests },
         {
-          en: "imageStatus by the image's id, after a pull by digest: no tag was used, so it has none",
-          zh: "按摘要拉取之后，用 id 查询 imageStatus：没有用过标签，所以没有标签",
+          en: "An image was pulled by digest, and then looked up by id. It should have a repoDigests entry and no tags",
+          zh: "按摘要拉取镜像后，再按 id 查询。它应有一项 repoDigests，但没有标签",
         },
       ).toEqual({ repoTags: [], repoDigests: [`docker.io/library/web@${digest}`] });
     },
@@ -75,20 +75,23 @@ export function imageTests(lab: Builder): void {
       scene.fetched();
       await scene.pull("web:2");
       t.expect(scene.fetched(), {
-        en: "Layers fetched for web:2 while web:1 is on the node. Both are built on the layer called base",
-        zh: "web:1 已在节点上，再拉取 web:2 时下载的层。两者都建立在 base 层上",
+        en: 'web:1 is on the node, and shares the layer "base" with web:2. Pulling web:2 should fetch only its other layer. Layers fetched',
+        zh: "web:1 已在节点上，且与 web:2 共用 base 层。拉取 web:2 时应只下载另一层。实际下载的层",
       }).toEqual(["web-2"]);
       await scene.pull("web:2");
       t.expect(scene.fetched(), {
-        en: "Layers fetched when web:2 is pulled again. This is why the policy Always costs little",
-        zh: "再次拉取 web:2 时下载的层。正因如此，Always 策略的代价很小",
+        en: "Pulling web:2 again should fetch no layers. This is why the policy Always is cheap",
+        zh: "再次拉取 web:2 时不应下载任何层。正因如此，Always 策略的开销很小",
       }).toEqual([]);
     },
   );
 
   lab.test(
     "images.moved-tag",
-    { en: "A tag that has moved leaves its old image", zh: "标签移走之后，旧镜像不再拥有它" },
+    {
+      en: "A tag that has moved is removed from its old image",
+      zh: "标签移走之后，旧镜像不再拥有它",
+    },
     async (t) => {
       const registry = new ImageRegistry([web]);
       const scene = new NodeScene(t, { registry });
@@ -96,8 +99,8 @@ export function imageTests(lab: Builder): void {
       registry.push({ ...newerWeb, refs: ["docker.io/library/web:stable"] });
       await scene.pull("web:stable");
       t.expect(await scene.named(), {
-        en: "repoTags of each image, after web:stable was pulled, moved to another image and pulled again. The old image stays, but without a name",
-        zh: "拉取 web:stable，标签移到另一个镜像，再次拉取之后的 repoTags，每行一个镜像。旧镜像还在，但没有名称",
+        en: "web:stable was pulled, moved to another image in the registry, and pulled again. The old image should remain, but without the tag. Tags of each image",
+        zh: "拉取 web:stable 后，仓库把它改指另一个镜像，随后再次拉取。旧镜像应保留，但不再有这个标签。各镜像的标签",
       }).toEqual(["", "docker.io/library/web:stable"]);
     },
   );
@@ -111,8 +114,8 @@ export function imageTests(lab: Builder): void {
         Promise.all(["web:1", "web:stable"].map((image) => scene.images.pullImage({ image }))),
       );
       t.expect(await scene.named(), {
-        en: "repoTags after two pulls at once. The kubelet pulls for several pods at the same time, and the slower one must not undo the faster one's name",
-        zh: "同时拉取两次之后的 repoTags。kubelet 会同时为多个 Pod 拉取镜像，后完成的不能抹掉先完成的名称",
+        en: "The same image was pulled by two names at once, so it should have both tags. The slower pull must not overwrite the faster one's name",
+        zh: "同时用两个名称拉取同一个镜像，两个标签都应保留。后完成的拉取不能覆盖先完成的名称",
       }).toEqual(["docker.io/library/web:1 docker.io/library/web:stable"]);
     },
   );
@@ -127,12 +130,12 @@ export function imageTests(lab: Builder): void {
         scene.images.pullImage({ image: "web:1" }),
       );
       t.expect(first, {
-        en: "How pullImage ends when a layer cannot be fetched. The kubelet tries again later",
-        zh: "有一层下载失败时，pullImage 的结果。kubelet 之后会重试",
+        en: "A layer cannot be fetched, so pullImage should fail with the registry's error. The kubelet will retry later",
+        zh: "有一层下载失败，pullImage 应抛出仓库的错误，kubelet 稍后会重试",
       }).toBe("UNAVAILABLE");
       t.expect(await scene.named(), {
-        en: "Images on the node after the broken pull. A container started from half an image would miss files",
-        zh: "拉取失败之后节点上的镜像。残缺的镜像会被当成完整的",
+        en: "A failed pull should leave no image on the node. A container started from a partial image would be missing files",
+        zh: "拉取失败后，节点上不应留下镜像。从残缺的镜像启动的容器会缺少文件",
       }).toEqual([]);
     },
   );
@@ -146,12 +149,12 @@ export function imageTests(lab: Builder): void {
       const remove = () => scene.images.removeImage({ image: "web:1" });
       await scene.call("RemoveImage web:1", remove);
       t.expect(await scene.named(), {
-        en: "repoTags after removeImage(web:1). The kubelet removes images to free space, so web:stable must not keep it",
-        zh: "removeImage(web:1) 之后的 repoTags。kubelet 删除镜像是为了腾出空间，所以 web:stable 不能把它留住",
+        en: "Removing web:1 should remove the whole image, including its other tag web:stable, because the kubelet removes images to free space. Remaining tags",
+        zh: "删除 web:1 时应删除整个镜像，包括它的另一个标签 web:stable，因为 kubelet 删镜像是为了腾出空间。剩余的标签",
       }).toEqual(["docker.io/library/web:2"]);
       t.expect(await scene.outcome("RemoveImage web:1 again", remove), {
-        en: "How removeImage ends if the image is gone",
-        zh: "镜像已经不在时，removeImage 的结果",
+        en: "removeImage should succeed if the image is already gone",
+        zh: "镜像已不存在时，removeImage 不应报错",
       }).toBe("no error");
     },
   );

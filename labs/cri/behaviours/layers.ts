@@ -22,8 +22,8 @@ function applied(t: Context, lower: FileTree, lines: readonly string[]): FileTre
   if (Object.prototype.toString.call(tree) === "[object Map]") return tree as FileTree;
   return t.fail(
     {
-      en: "applyLayer has to return the new file system, a Map",
-      zh: "applyLayer 要返回新的文件系统，即一个 Map",
+      en: "applyLayer should return the new file system as a Map",
+      zh: "applyLayer 应以 Map 的形式返回新的文件系统",
     },
     { actual: tree },
   );
@@ -36,28 +36,31 @@ function expectStacks(
 ): void {
   for (const [lower, upper, expected] of cases)
     t.expect(stack(t, lower, upper), {
-      en: `The file system after applying [${upper.join(", ")}] on top of [${lower.join(", ")}]`,
-      zh: `在 [${lower.join(", ")}] 之上应用 [${upper.join(", ")}] 之后的文件系统`,
+      en: `Applying [${upper.join(", ")}] on top of [${lower.join(", ")}] produced the wrong file system`,
+      zh: `在 [${lower.join(", ")}] 之上应用 [${upper.join(", ")}]，得到的文件系统不正确`,
     }).toEqual(expected);
 }
 
 export function layerTests(lab: Builder): void {
-  lab.test("layers.adds", { en: "A layer adds its files", zh: "一层把自己的文件加进来" }, (t) => {
+  lab.test("layers.adds", { en: "A layer adds its files", zh: "应用一层会加入其中的文件" }, (t) => {
     t.expect(stack(t, ["./etc/", "./etc/hosts = local"], ["app = 1"]), {
-      en: "The file system after two layers. Archives may write ./etc/ for etc; locate returns the key to use",
-      zh: "应用两层之后的文件系统。归档里可能把 etc 写成 ./etc/，用 locate 得到它的键",
+      en: "The file system should contain the files of both layers. An archive may write etc as ./etc/, so use locate to get the key",
+      zh: "文件系统应包含两层的文件。归档里可能把 etc 写成 ./etc/，请用 locate 得到对应的键",
     }).toEqual(["app = 1", "etc/", "etc/hosts = local"]);
   });
 
   lab.test(
     "layers.lower-stays",
-    { en: "The layer below stays as it is", zh: "下面的层保持不变" },
+    {
+      en: "applyLayer does not modify the lower file system",
+      zh: "applyLayer 不修改下层的文件系统",
+    },
     (t) => {
       const lower = applied(t, new Map(), ["app = 1", "old = 1"]);
       t.student.layers.applyLayer(lower, layerOf(["app = 2", "more = 1", ".wh.old"]));
       t.expect(linesOf(lower), {
-        en: "The lower file system after another one was made from it. Other images are built on the same layers, so change a copy",
-        zh: "在它之上又应用一层之后，下层的文件系统。别的镜像也建立在同样的层上，所以要改的是副本",
+        en: "applyLayer changed the lower file system. Other images share it, so modify a copy",
+        zh: "applyLayer 改动了下层的文件系统。其他镜像也在使用它，请修改副本",
       }).toEqual(["app = 1", "old = 1"]);
     },
   );
@@ -72,8 +75,8 @@ export function layerTests(lab: Builder): void {
       t.expect(
         stack(t, ["etc/", "etc/hosts = local", "data/", "data/old = 1"], ["etc/", "data = file"]),
         {
-          en: "The path etc is a directory in both layers, so its files stay. The path data was a directory and is a file now, so nothing is below it any more",
-          zh: "etc 在两层里都是目录，里面的文件保留。data 原来是目录，现在是文件，它下面什么都不剩",
+          en: "etc is a directory in both layers, so its files should stay. data changed from a directory to a file, so its old contents should be gone",
+          zh: "etc 在两层里都是目录，其中的文件应保留。data 从目录变成了文件，原来的内容应全部消失",
         },
       ).toEqual(["data = file", "etc/", "etc/hosts = local"]);
     },
@@ -90,8 +93,8 @@ export function layerTests(lab: Builder): void {
           ["etc/.wh.hosts", ".wh.tmp"],
         ),
         {
-          en: "What is left after whiteouts for etc/hosts and tmp. The whiteouts themselves are never visible",
-          zh: "用 whiteout 删除 etc/hosts 和 tmp 之后剩下的文件。whiteout 自己永远不可见",
+          en: "The layer has whiteouts for etc/hosts and tmp. Both should be removed, and the whiteouts themselves should not appear as files",
+          zh: "这一层有 etc/hosts 和 tmp 的 whiteout。两者都应被删除，whiteout 本身也不应成为文件",
         },
       ).toEqual(["etc/", "tmpfile = 1"]);
     },
@@ -100,13 +103,13 @@ export function layerTests(lab: Builder): void {
   lab.test(
     "layers.own-files",
     {
-      en: "A whiteout does not touch files of its own layer",
+      en: "A whiteout does not affect files in its own layer",
       zh: "whiteout 不影响同一层里的文件",
     },
     (t) => {
       t.expect(stack(t, ["app = old"], ["app = new", ".wh.app"]), {
-        en: "The layer has a new file app, and after it a whiteout for the old one. A whiteout only applies to lower layers, wherever it appears in the archive",
-        zh: "这一层先有新的 app，后有删除旧 app 的 whiteout。无论排在哪里，whiteout 只针对下面的层",
+        en: "The layer has a new file app, followed by a whiteout for app. The new file should survive, because a whiteout applies only to lower layers",
+        zh: "这一层先有新文件 app，后有 app 的 whiteout。新文件应保留，因为 whiteout 只作用于下层",
       }).toEqual(["app = new"]);
     },
   );
@@ -125,8 +128,8 @@ export function layerTests(lab: Builder): void {
           ["etc/", "etc/new = 1", "etc/.wh..wh..opq"],
         ),
         {
-          en: "The layer has .wh..wh..opq in etc. Everything that lower layers had there is gone, and the directory itself stays",
-          zh: "etc 里有 .wh..wh..opq：下面各层在其中的一切都消失，目录本身保留",
+          en: "The layer has .wh..wh..opq in etc. This should remove everything that lower layers put in etc, but keep the directory and this layer's own files",
+          zh: "这一层的 etc 里有 .wh..wh..opq。下层放在 etc 里的内容都应删除，目录本身和本层的文件则应保留",
         },
       ).toEqual(["app = 1", "etc/", "etc/new = 1"]);
     },
@@ -135,13 +138,13 @@ export function layerTests(lab: Builder): void {
   lab.test(
     "layers.links",
     {
-      en: "A link is replaced, never written through",
-      zh: "链接会被替换，而不是透过它写入",
+      en: "A symlink is replaced, not followed",
+      zh: "符号链接会被替换，而不是顺着它写入",
     },
     (t) => {
       t.expect(stack(t, ["passwd = secret", "log -> passwd"], ["log = hello"]), {
-        en: "The path log was a link to passwd, and the next layer has a file called log. If it were written through the link, it would overwrite passwd",
-        zh: "log 原是指向 passwd 的链接，下一层里有文件 log。如果透过链接写入，就会覆盖 passwd",
+        en: "log is a symlink to passwd, and the next layer has a file named log. The file should replace the symlink, and passwd should be unchanged",
+        zh: "log 是指向 passwd 的符号链接，而上层里有同名文件 log。该文件应替换链接，passwd 应保持不变",
       }).toEqual(["log = hello", "passwd = secret"]);
     },
   );
@@ -151,8 +154,8 @@ export function layerTests(lab: Builder): void {
     { en: "A hard link is a second name for a file", zh: "硬链接是文件的另一个名字" },
     (t) => {
       t.expect(stack(t, ["bin/", "bin/gzip = zip"], ["bin/gunzip => bin/gzip"], ["bin/.wh.gzip"]), {
-        en: "The file gunzip is a hard link to gzip, and gzip is removed later. A file exists as long as it has a name",
-        zh: "gunzip 是 gzip 的硬链接，之后 gzip 被删除。只要还有名字，文件就还在",
+        en: "gunzip is a hard link to gzip, and a later layer removes gzip. gunzip should still have the file's content",
+        zh: "gunzip 是 gzip 的硬链接，后面的层删除了 gzip。gunzip 应仍保有文件的内容",
       }).toEqual(["bin/", "bin/gunzip = zip"]);
     },
   );
@@ -163,8 +166,8 @@ export function layerTests(lab: Builder): void {
     async (t) => {
       const apply = () => t.student.layers.applyLayer(new Map(), layerOf(["etc/", "etc/.wh."]));
       t.expect(await outcome(apply), {
-        en: "How applyLayer ends for the entry etc/.wh. A broken archive must not become an image",
-        zh: "应用含有 etc/.wh. 的层，applyLayer 的结果。有问题的归档不能变成镜像",
+        en: 'applyLayer should throw for the entry "etc/.wh.", which is a whiteout with no name',
+        zh: "条目“etc/.wh.”是没有名称的 whiteout，applyLayer 应抛出错误",
       }).toBe("an error");
     },
   );
@@ -209,8 +212,8 @@ export function layerTests(lab: Builder): void {
         `mode ${tree.get(path)?.mode?.toString(8)}, uid ${tree.get(path)?.uid}`;
       for (const path of ["etc", "app", "copy"]) {
         t.expect(attributes(upper, path), {
-          en: `A second layer gives the directory etc and the file app new attributes, and copy is a hard link to app. The attributes of ${path}`,
-          zh: `第二层给目录 etc 和文件 app 设置了新的属性，copy 是 app 的硬链接。${path} 的属性`,
+          en: `A second layer gives the directory etc and the file app a new mode and owner, and adds "copy" as a hard link to app. ${path} should have the new attributes`,
+          zh: `第二层给目录 etc 和文件 app 设置了新的权限和属主，并添加了 app 的硬链接 copy。${path} 应带有新的属性`,
         }).toBe("mode 700, uid 1000");
         t.expect(attributes(lower, path), {
           en: `applyLayer changed ${path} in the lower file system. Put a new node there instead of changing the old one`,
@@ -223,8 +226,8 @@ export function layerTests(lab: Builder): void {
   lab.test(
     "layers.locate",
     {
-      en: "Entries, whiteouts and hard links all find their place with locate",
-      zh: "普通条目、whiteout 和硬链接都用 locate 确定位置",
+      en: "The paths of entries, whiteouts and hard links are all resolved with locate",
+      zh: "普通条目、whiteout 和硬链接的路径都用 locate 解析",
     },
     (t) => {
       const linked = ["bin -> usr", "usr/", "usr/sh = 1"];
@@ -241,7 +244,10 @@ export function layerTests(lab: Builder): void {
 
   lab.test(
     "layers.whiteout-names",
-    { en: "A whiteout removes exactly what it names", zh: "whiteout 只删除它指明的内容" },
+    {
+      en: "A whiteout removes only the exact path that it names",
+      zh: "whiteout 只删除它指明的内容",
+    },
     (t) => {
       expectStacks(
         t,

@@ -128,7 +128,7 @@ export class NodeScene {
     const ended = await this.#settle(what, action);
     if ("value" in ended) return ended.value;
     return this.#t.fail({
-      en: `${what} has to succeed here, but failed: ${told(ended.error)}`,
+      en: `${what} should have succeeded, but failed: ${told(ended.error)}`,
       zh: `${what} 此时应当成功，却失败了：${told(ended.error)}`,
     });
   }

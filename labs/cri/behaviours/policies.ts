@@ -8,8 +8,8 @@ export function policyTests(lab: Builder): void {
   lab.test(
     "policy.default",
     {
-      en: "Without a policy, the tag decides",
-      zh: "没有设置策略时，由标签决定",
+      en: "The default pull policy depends on the tag",
+      zh: "默认的拉取策略由标签决定",
     },
     (t) => {
       const digest = `sha256:${"ab".repeat(32)}`;
@@ -24,8 +24,8 @@ export function policyTests(lab: Builder): void {
       ];
       const policies = images.map((image) => t.student.pull_policy.defaultPullPolicy(image));
       t.expect(Object.fromEntries(images.map((image, i) => [image, policies[i]])), {
-        en: 'defaultPullPolicy. The tag "latest" can mean another image tomorrow, and no tag means the same as "latest". A digest never changes',
-        zh: "defaultPullPolicy 的结果。latest 明天可能指向另一个镜像，没有标签等同于 latest；摘要则永远不变",
+        en: 'defaultPullPolicy should return Always for the tag "latest" and for a name with neither tag nor digest, and IfNotPresent otherwise',
+        zh: "标签为 latest，或既没有标签也没有摘要时，defaultPullPolicy 应返回 Always，其他情况应返回 IfNotPresent",
       }).toEqual({
         web: "Always",
         "web:latest": "Always",
@@ -40,7 +40,10 @@ export function policyTests(lab: Builder): void {
 
   lab.test(
     "policy.ensure",
-    { en: "The policy decides when the registry is asked", zh: "策略决定何时访问镜像仓库" },
+    {
+      en: "The pull policy decides when the registry is contacted",
+      zh: "策略决定何时访问镜像仓库",
+    },
     async (t) => {
       const seen: Record<string, string> = {};
       for (const policy of ["Always", "IfNotPresent", "Never"] as const satisfies PullPolicy[]) {
@@ -59,8 +62,8 @@ export function policyTests(lab: Builder): void {
         }
       }
       t.expect(seen, {
-        en: "What ensureImage does for an image that is on the node, and for one that is missing",
-        zh: "镜像已在节点上，以及镜像不在节点上时，ensureImage 的行为",
+        en: "ensureImage should pull every time with Always, only a missing image with IfNotPresent, and fail for a missing image with Never",
+        zh: "策略为 Always 时，ensureImage 应每次都拉取；为 IfNotPresent 时只拉取缺少的镜像；为 Never 时遇到缺少的镜像应报错",
       }).toEqual({
         "Always, on the node": "pulls, no error",
         "Always, missing": "pulls, no error",
@@ -74,7 +77,10 @@ export function policyTests(lab: Builder): void {
 
   lab.test(
     "policy.id",
-    { en: "The image's id is returned, pulled or not", zh: "无论是否拉取，都返回镜像 id" },
+    {
+      en: "ensureImage returns the image's id, whether or not it pulls",
+      zh: "无论是否拉取，都返回镜像 id",
+    },
     async (t) => {
       const scene = new NodeScene(t);
       const id = await scene.pull("web:1");
@@ -82,8 +88,8 @@ export function policyTests(lab: Builder): void {
         t.student.pull_policy.ensureImage(scene.images, "web:1", "IfNotPresent"),
       );
       t.expect(ensured, {
-        en: "What ensureImage returned for an image that was there. The container is created from this id, even if the tag moves meanwhile",
-        zh: "镜像已经存在时，ensureImage 的返回值。容器用这个 id 创建，即使标签在此期间移走也不受影响",
+        en: "The image is already on the node, and ensureImage should return its id, not its name. The tag could move before the container is created",
+        zh: "镜像已在节点上，ensureImage 应返回它的 id 而不是名称，因为创建容器之前标签可能改指别的镜像",
       }).toBe(id);
     },
   );
@@ -104,8 +110,8 @@ export function policyTests(lab: Builder): void {
         ["Always", "2"],
       ] as const) {
         t.expect(await t.student.pull_policy.ensureImage(images, "quay.io/web", policy), {
-          en: `The id from ensureImage with ${policy}. The tag means image 11… in the first call, and then moves to image 22…`,
-          zh: `策略为 ${policy} 时 ensureImage 返回的 id。第一次调用时标签指向镜像 11…，之后移到了镜像 22…`,
+          en: `The tag points to image 11… during the first call, and then moves to image 22…. With ${policy}, ensureImage returned the wrong id`,
+          zh: `第一次调用时标签指向镜像 11…，之后改指镜像 22…。策略为 ${policy} 时，ensureImage 返回的 id 不正确`,
         }).toBe(digestOf(id));
         registry.push("web:latest", "2", "b");
       }
@@ -134,7 +140,7 @@ export function policyTests(lab: Builder): void {
             ),
           );
           t.expect(ended === "no error" ? "succeeds" : "fails", {
-            en: `ensureImage with ${policy} should pass an error on, and succeed otherwise`,
+            en: `With ${policy}, ensureImage should fail if a call to the runtime fails, and succeed otherwise`,
             zh: `策略为 ${policy} 时，ensureImage 遇到错误应当抛出，否则应当成功`,
           }).toBe(calls.failed ? "fails" : "succeeds");
         });

@@ -14,12 +14,12 @@ export function referenceTests(lab: Builder): void {
     { en: "A reference has up to four parts", zh: "镜像引用最多有四个部分" },
     (t) => {
       t.expect(t.student.reference.parseReference(`quay.io/team/web:1.2@${digest}`), {
-        en: "parseReference of a reference with all its parts",
-        zh: "parseReference 的结果：四个部分齐全的引用",
+        en: "parseReference should split a full reference into its domain, path, tag and digest",
+        zh: "parseReference 应把完整的引用拆成域名、路径、标签和摘要",
       }).toEqual({ domain: "quay.io", path: "team/web", tag: "1.2", digest });
       t.expect(t.student.reference.parseReference("web"), {
-        en: 'parseReference("web"): parts that are absent are ""',
-        zh: 'parseReference("web")：没有的部分是 ""',
+        en: 'parseReference("web") should return "" for each missing part',
+        zh: 'parseReference("web") 的结果中，缺少的部分应为 ""',
       }).toEqual({ domain: "", path: "web", tag: "", digest: "" });
     },
   );
@@ -36,8 +36,8 @@ export function referenceTests(lab: Builder): void {
         return { domain, path, tag };
       };
       t.expect(table(["localhost:5000/web", "localhost:5000/web:1", "web.example:5000"], parts), {
-        en: "Where the domain ends and the tag begins. Without a slash there is no domain, so 5000 is a tag in the last one",
-        zh: "域名到哪里为止，标签从哪里开始。没有斜杠就没有域名，所以最后一个引用中的 5000 是标签",
+        en: "A colon before the last slash starts a port, and any other starts a tag. Without a slash there is no domain, so in localhost:5000 the 5000 is a tag",
+        zh: "最后一个斜杠之前的冒号是端口的开头，其他冒号是标签的开头。没有斜杠就没有域名，所以 localhost:5000 中的 5000 是标签",
       }).toEqual({
         "localhost:5000/web": { domain: "localhost:5000", path: "web", tag: "" },
         "localhost:5000/web:1": { domain: "localhost:5000", path: "web", tag: "1" },
@@ -57,8 +57,8 @@ export function referenceTests(lab: Builder): void {
       t.expect(
         { domain, path },
         {
-          en: 'parseReference("my_team/web"). Host names have no underscore, see domainPattern',
-          zh: 'parseReference("my_team/web")。主机名里没有下划线，参见 domainPattern',
+          en: "In my_team/web, my_team should be part of the path, because a host name cannot contain an underscore (see domainPattern)",
+          zh: "my_team/web 中的 my_team 应属于路径，因为主机名不能含有下划线（参见 domainPattern）",
         },
       ).toEqual({ domain: "", path: "my_team/web" });
     },
@@ -66,7 +66,7 @@ export function referenceTests(lab: Builder): void {
 
   lab.test(
     "reference.refuses",
-    { en: "What is not a reference is refused", zh: "格式不对的引用会被拒绝" },
+    { en: "Malformed references are rejected", zh: "格式不对的引用会被拒绝" },
     async (t) => {
       const wrong = [
         "",
@@ -81,8 +81,8 @@ export function referenceTests(lab: Builder): void {
       for (const input of wrong)
         ends[input.slice(0, 20)] = await outcome(() => t.student.reference.parseReference(input));
       t.expect(ends, {
-        en: "How parseReference ends. An empty tag is refused, but a missing one is fine; a path has up to 255 characters",
-        zh: "parseReference 的结果。写了冒号却没有标签要拒绝，完全没有标签则没问题；路径最长 255 个字符",
+        en: "parseReference should reject each of these inputs with INVALID_ARGUMENT. Note that an empty tag is invalid, and that a path has at most 255 characters",
+        zh: "parseReference 应以 INVALID_ARGUMENT 拒绝下列每个输入。注意标签不能为空，路径最长 255 个字符",
       }).toEqual(
         Object.fromEntries(wrong.map((input) => [input.slice(0, 20), "INVALID_ARGUMENT"])),
       );
@@ -107,8 +107,8 @@ export function referenceTests(lab: Builder): void {
           full(t),
         ),
         {
-          en: "Domain and path. Only names with a single component are official images, which are in library/",
-          zh: "域名与路径。只有一段的名称才是官方镜像，它们位于 library/ 下",
+          en: "normalizeReference should use the domain docker.io for these names, and add library/ only to a name with a single component",
+          zh: "对这些名称，normalizeReference 应使用域名 docker.io，且只给仅有一段的名称加上 library/",
         },
       ).toEqual({
         nginx: "docker.io library/nginx",
@@ -129,8 +129,8 @@ export function referenceTests(lab: Builder): void {
       t.expect(
         table(["quay.io/web", "registry:5000/web", "localhost/web", "registry/web"], full(t)),
         {
-          en: "Domain and path. A host has a dot or a colon, or is localhost. Otherwise the users of Docker Hub would be taken for servers",
-          zh: "域名与路径。主机名含有点或冒号，或者就是 localhost；否则 Docker Hub 的用户名都会被当成服务器",
+          en: "normalizeReference should treat the first component as a registry only if it has a dot or a colon, or is localhost. Otherwise it is a Docker Hub user",
+          zh: "只有第一段含有点或冒号，或者就是 localhost 时，normalizeReference 才应把它当作仓库地址，否则它是 Docker Hub 的用户名",
         },
       ).toEqual({
         "quay.io/web": "quay.io web",
@@ -154,8 +154,8 @@ export function referenceTests(lab: Builder): void {
         },
       );
       t.expect(tags, {
-        en: 'Tag and digest to pull by. The tag "latest" is only filled in if there is neither. With a digest, the tag is not needed',
-        zh: "拉取时使用的标签与摘要。两者都没有才补上 latest；有了摘要，标签就多余了",
+        en: 'pullReference should drop the tag if there is a digest, and use "latest" only if there is neither',
+        zh: "有摘要时，pullReference 应去掉标签；两者都没有时才补上 latest",
       }).toEqual({
         nginx: { tag: "latest", digest: "" },
         "nginx:1.29": { tag: "1.29", digest: "" },
@@ -208,8 +208,8 @@ export function referenceTests(lab: Builder): void {
         `web@${digest}@${digest}`,
       ])
         t.expect(await outcome(() => parseReference(input)), {
-          en: `parseReference("${input}") should be refused`,
-          zh: `parseReference("${input}") 应当报错`,
+          en: `parseReference("${input}") should throw INVALID_ARGUMENT`,
+          zh: `parseReference("${input}") 应抛出 INVALID_ARGUMENT`,
         }).toBe("INVALID_ARGUMENT");
     },
   );
@@ -260,8 +260,8 @@ export function referenceTests(lab: Builder): void {
         ["/web", "INVALID_ARGUMENT"],
       ] as const)
         t.expect(await outcome(() => t.student.reference.normalizeReference(input)), {
-          en: `The result of normalizeReference("${input}"). It refuses malformed names, and exactly 64 hexadecimal digits`,
-          zh: `normalizeReference("${input}") 的结果。格式错误的名称，以及恰好 64 位的十六进制数字，都要拒绝`,
+          en: `normalizeReference("${input}") should throw only if the name is malformed, or is exactly 64 hex digits`,
+          zh: `只有名称格式错误，或恰好是 64 位十六进制数字时，normalizeReference("${input}") 才应报错`,
         }).toBe(expected);
     },
   );

@@ -4,7 +4,10 @@ import type { Builder } from "./student";
 export function sandboxTests(lab: Builder): void {
   lab.test(
     "runtime.sandbox",
-    { en: "A sandbox is ready and has an address", zh: "沙箱就绪，并且有地址" },
+    {
+      en: "A new sandbox is ready and has an IP address",
+      zh: "新建的沙箱处于就绪状态，并有 IP 地址",
+    },
     async (t) => {
       const scene = new NodeScene(t);
       const id = await scene.sandbox("web");
@@ -12,8 +15,8 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         { state: status.state, ip: status.network.ip },
         {
-          en: "podSandboxStatus after runPodSandbox(web). The address is what network.setUp returned",
-          zh: "runPodSandbox(web) 之后的 podSandboxStatus。地址来自 network.setUp 的返回值",
+          en: "After runPodSandbox, the sandbox should be ready, with the IP address that network.setUp returned",
+          zh: "runPodSandbox 之后，沙箱应已就绪，IP 地址应是 network.setUp 返回的那个",
         },
       ).toEqual({ state: "SANDBOX_READY", ip: scene.network.given.get(id) ?? "" });
     },
@@ -21,27 +24,30 @@ export function sandboxTests(lab: Builder): void {
 
   lab.test(
     "runtime.no-network",
-    { en: "Without a network there is no sandbox", zh: "没有网络，就没有沙箱" },
+    {
+      en: "runPodSandbox fails if the network cannot be set up",
+      zh: "网络配置失败时，runPodSandbox 也失败",
+    },
     async (t) => {
       const scene = new NodeScene(t);
       const run = () => scene.runtime.runPodSandbox(sandboxOf("web"));
       scene.network.broken = "cni plugin not initialized";
       const first = await scene.outcome("RunPodSandbox web, and the network fails", run);
       t.expect(first === "no error" ? first : "fails", {
-        en: "How runPodSandbox ends when network.setUp fails",
-        zh: "network.setUp 失败时，runPodSandbox 的结果",
+        en: "network.setUp failed, so runPodSandbox should fail too",
+        zh: "network.setUp 失败了，runPodSandbox 也应报错",
       }).toBe("fails");
       scene.network.broken = undefined;
       t.expect(await scene.outcome("RunPodSandbox web again", run), {
-        en: "How the same call ends once the network works. Nothing that the first try left behind may get in its way",
-        zh: "网络恢复之后，同样的调用的结果。第一次尝试的残留不能妨碍它",
+        en: "The network works again, so the same call should now succeed. The failed attempt must not leave a sandbox record behind",
+        zh: "网络恢复后，同样的调用应当成功。失败的那次尝试不能留下沙箱记录",
       }).toBe("no error");
     },
   );
 
   lab.test(
     "runtime.repeated",
-    { en: "A repeated call makes no second sandbox", zh: "重复调用不会产生第二个沙箱" },
+    { en: "A repeated call does not create a second sandbox", zh: "重复调用不会产生第二个沙箱" },
     async (t) => {
       const scene = new NodeScene(t);
       await scene.sandbox("web");
@@ -49,18 +55,21 @@ export function sandboxTests(lab: Builder): void {
         scene.outcome(`RunPodSandbox web, attempt ${attempt}`, () =>
           scene.runtime.runPodSandbox(sandboxOf("web", attempt)),
         );
-      t.expect([await again(0), await again(1)], {
-        en: "runPodSandbox with the same metadata, and with the next attempt. The kubelet repeats a call if the answer got lost. The given function reserve detects this",
-        zh: "用相同的 metadata 再次调用 runPodSandbox，以及换成下一个 attempt。响应丢失时 kubelet 会重复调用，用 reserve 可以发现",
-      }).toEqual(["ALREADY_EXISTS", "no error"]);
+      t.expect(
+        { "same metadata": await again(0), "next attempt": await again(1) },
+        {
+          en: "The kubelet repeats a call if the response is lost. runPodSandbox should reject the same metadata, but accept the next attempt number. The given function reserve checks this",
+          zh: "响应丢失时，kubelet 会重复调用。runPodSandbox 应拒绝相同的 metadata，但接受下一个 attempt。可以用已给出的 reserve 来检查",
+        },
+      ).toEqual({ "same metadata": "ALREADY_EXISTS", "next attempt": "no error" });
     },
   );
 
   lab.test(
     "runtime.overlapping",
     {
-      en: "A call that is repeated while the first one runs makes no second sandbox",
-      zh: "第一次调用还没结束就重复调用，也不会产生第二个沙箱",
+      en: "Two overlapping calls do not create two sandboxes",
+      zh: "两个并发的相同调用不会产生两个沙箱",
     },
     async (t) => {
       const scene = new NodeScene(t);
@@ -73,8 +82,8 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         { sandboxes, addressesInUse: scene.network.given.size },
         {
-          en: "runPodSandbox was called twice at once with the same metadata. Remember the sandbox before you wait for the network, so that reserve finds it",
-          zh: "用相同的 metadata 同时调用了两次 runPodSandbox。应当先登记沙箱再等待网络，这样 reserve 才能发现它",
+          en: "runPodSandbox was called twice at once with the same metadata, and should create only one sandbox. Record it before you wait for the network, so that reserve finds it",
+          zh: "用相同的 metadata 同时调用了两次 runPodSandbox，应只创建一个沙箱。请先登记沙箱再等待网络，这样 reserve 才能发现它",
         },
       ).toEqual({ sandboxes: 1, addressesInUse: 1 });
     },

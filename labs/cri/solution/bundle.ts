@@ -1,8 +1,9 @@
 import type { ContainerConfig, OCIBundle, UnpackedImage } from "@reconcile/api";
 
 /**
- * The bundle of one container: the image's file system and what is to be done with it (containerd, internal/cri/server). Of the namespaces only those are here that
- * make a pod a pod; mounts, users and limits are left out.
+ * Builds a container's bundle: the image's file system, and the config for running it (containerd,
+ * internal/cri/server). It sets only the namespaces that matter for a pod, and omits mounts, users
+ * and resource limits.
  */
 export function bundleOf(image: UnpackedImage, config: ContainerConfig, netns: string): OCIBundle {
   const { WorkingDir = "", Env = [] } = image.config;
@@ -17,12 +18,15 @@ export function bundleOf(image: UnpackedImage, config: ContainerConfig, netns: s
         namespaces: [{ type: "network", path: netns }, { type: "mount" }, { type: "pid" }],
       },
     },
-    // A container's own: what it writes must reach neither the image nor its neighbours.
+    // Each container gets a copy, so that its writes affect neither the image nor other containers.
     rootfs: new Map(image.rootfs),
   };
 }
 
-/** The pod's `command` replaces the image's entrypoint, and its `Cmd` as well, since those were arguments for another program. */
+/**
+ * The pod's `command` replaces the image's entrypoint. It also discards `Cmd`, which holds that
+ * entrypoint's arguments.
+ */
 function commandOf(
   { config: { Entrypoint = [], Cmd = [] } }: UnpackedImage,
   { command = [], args = [] }: ContainerConfig,
@@ -31,7 +35,7 @@ function commandOf(
   return [...Entrypoint, ...(args.length > 0 ? args : Cmd)];
 }
 
-/** The image's variables, and the pod's in the place of those with the same name. */
+/** Merges the image's environment variables with the pod's. The pod's values win. */
 function environment(ofImage: readonly string[], { envs = [] }: ContainerConfig): string[] {
   const values = new Map<string, string>();
   for (const variable of ofImage) {

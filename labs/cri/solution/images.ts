@@ -12,29 +12,29 @@ import { unpack } from "./layers";
 import { formatReference, imageId, pullReference, type Reference } from "./reference";
 
 interface StoredImage extends UnpackedImage {
-  /** By digest, the lowest first. */
+  /** Keyed by digest, with the lowest layer first. */
   readonly layers: ReadonlyMap<string, readonly TarEntry[]>;
   readonly repoTags: Set<string>;
   readonly repoDigests: Set<string>;
 }
 
-/** The images on a node. An image is its content, and names are what was pulled: several may lead to one image. */
+/** The node's image store. An image is identified by its content, and may have several names. */
 export class Images implements ImageService {
   readonly #registry: Registry;
-  /** By id. */
+  /** Keyed by id. */
   readonly #images = new Map<string, StoredImage>();
 
   constructor(registry: Registry) {
     this.#registry = registry;
   }
 
-  /** The image is there when all of it is: a pull that fails leaves nothing that a container could start from. */
+  /** Stores the image only once it is complete, so a failed pull leaves nothing behind. */
   async pullImage({ image }: ImageSpec): Promise<string> {
     const reference = pullReference(image);
     const repository = `${reference.domain}/${reference.path}`;
     const manifest = await this.#registry.manifest(repository, reference.digest || reference.tag);
     const known = this.#images.get(manifest.config) ?? (await this.#download(repository, manifest));
-    // Another pull may have brought the same image meanwhile, and given it names.
+    // A concurrent pull may already have stored this image and added its names.
     const stored = this.#images.get(manifest.config) ?? known;
     this.#images.set(stored.id, stored);
     this.#name(stored, reference, manifest);
@@ -55,7 +55,7 @@ export class Images implements ImageService {
     if (stored !== undefined) this.#images.delete(stored.id);
   }
 
-  /** By an id or any of its names. */
+  /** Finds an image by its id or by any of its names. */
   find(image: string): StoredImage | undefined {
     const id = imageId(image);
     if (id !== undefined) return this.#images.get(id);
@@ -65,7 +65,7 @@ export class Images implements ImageService {
     );
   }
 
-  /** Fetches what no other image has brought already. */
+  /** Downloads an image, reusing the layers that are already on the node. */
   async #download(repository: string, manifest: ImageManifest): Promise<StoredImage> {
     const config = await this.#registry.config(repository, manifest.config);
     const layers = new Map<string, readonly TarEntry[]>();
@@ -90,7 +90,10 @@ export class Images implements ImageService {
     return undefined;
   }
 
-  /** A tag belongs to one image only. It may have moved since it was pulled the last time. */
+  /**
+   * Records the image's names. A tag belongs to one image only, and may have moved since the last
+   * pull.
+   */
   #name(stored: StoredImage, reference: Reference, { digest }: ImageManifest): void {
     if (reference.tag !== "") {
       const tag = formatReference(reference);

@@ -4,14 +4,15 @@ import { childrenOf, join, locate, put, remove, split } from "./files";
 const whiteout = ".wh.";
 const opaque = ".wh..wh..opq";
 
-/** All layers of an image, the lowest first, as one file system. Given. */
+/** Merges an image's layers, lowest first, into one file system. Given. */
 export function unpack(layers: readonly (readonly TarEntry[])[]): FileTree {
   return layers.reduce<FileTree>(applyLayer, new Map());
 }
 
 /**
- * The file system that a layer makes of the one below it, which stays as it is (image-spec, layer.md). Whiteouts come first, wherever they stand in the archive: they
- * are about what lower layers made, never about files of their own layer.
+ * Applies a layer and returns the resulting file system, without changing `lower` (image-spec,
+ * layer.md). Whiteouts are applied first, wherever they appear in the archive, because they affect
+ * only lower layers.
  */
 export function applyLayer(lower: FileTree, layer: readonly TarEntry[]): FileTree {
   const tree: FileTree = new Map(lower);
@@ -35,7 +36,10 @@ function hide(tree: FileTree, path: string): void {
   remove(tree, join(directory, hidden));
 }
 
-/** Only two directories are merged. Anything else that is at the path goes first, so that nothing is written through a link. */
+/**
+ * A directory is merged with an existing directory. Anything else at the path is removed first, so
+ * that nothing is written through a symlink.
+ */
 function extract(tree: FileTree, { path, ...entry }: TarEntry): void {
   const at = locate(tree, path);
   if (at === "") return;
@@ -44,7 +48,7 @@ function extract(tree: FileTree, { path, ...entry }: TarEntry): void {
   put(tree, at, node);
 }
 
-/** Two names for one file. */
+/** Returns the file that a hard link points to. */
 function linked(tree: FileTree, target = ""): FileNode {
   const node = tree.get(locate(tree, target));
   if (node === undefined || node.type === "dir") throw new Error(`no file to link to at ${target}`);

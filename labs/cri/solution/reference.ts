@@ -7,9 +7,9 @@ import {
   tagPattern,
 } from "./grammar";
 
-/** An image reference in its parts. A part that is absent is "". */
+/** The parts of an image reference. A missing part is "". */
 export interface Reference {
-  /** The registry's host, with its port. */
+  /** The registry's host, including the port. */
   readonly domain: string;
   readonly path: string;
   readonly tag: string;
@@ -20,7 +20,8 @@ const hub = "docker.io";
 const official = "library/";
 
 /**
- * Takes a reference apart and fills nothing in (distribution/reference, Parse). A colon begins a tag only behind the last slash; before it, it is a port's.
+ * Splits a reference into its parts, without filling in defaults (distribution/reference, Parse). A
+ * colon after the last slash starts the tag. An earlier colon starts a port.
  */
 export function parseReference(text: string): Reference {
   const [named, digest] = cut(text, text.indexOf("@"));
@@ -39,12 +40,15 @@ export function parseReference(text: string): Reference {
   return { domain, path, tag: tag ?? "", digest: digest ?? "" };
 }
 
-/** The opposite of parseReference. Given. */
+/** The inverse of parseReference. Given. */
 export function formatReference({ domain, path, tag, digest }: Reference): string {
   return [domain && `${domain}/`, path, tag && `:${tag}`, digest && `@${digest}`].join("");
 }
 
-/** What people type, in full: Docker Hub is the registry that nobody writes (ParseNormalizedNamed). */
+/**
+ * Expands a short name to a full reference. The default registry is Docker Hub
+ * (ParseNormalizedNamed).
+ */
 export function normalizeReference(text: string): Reference {
   if (/^[a-f0-9]{64}$/.test(text))
     throw new RpcError("INVALID_ARGUMENT", `"${text}" is an id, not a name`);
@@ -56,20 +60,29 @@ export function normalizeReference(text: string): Reference {
   return parseReference(`${domain}/${isOfficial ? official : ""}${name}`);
 }
 
-/** What a runtime pulls: never without a tag or a digest, and never by both, since a digest says it all (ParseDockerRef). */
+/**
+ * Returns the reference to pull, which has either a tag or a digest. A digest makes the tag
+ * unnecessary (ParseDockerRef).
+ */
 export function pullReference(text: string): Reference {
   const reference = normalizeReference(text);
   if (reference.digest !== "") return { ...reference, tag: "" };
   return { ...reference, tag: reference.tag || "latest" };
 }
 
-/** The image's id if the text is one, written in full or as 64 digits. Undefined for a name. Given. */
+/**
+ * Returns the image id if `text` is one, with or without the `sha256:` prefix. Returns undefined
+ * for a name. Given.
+ */
 export function imageId(text: string): string | undefined {
   const digest = text.startsWith("sha256:") ? text : `sha256:${text}`;
   return digestPattern.test(digest) ? digest : undefined;
 }
 
-/** The text before and behind the character at `at`; with -1, all of it and undefined. */
+/**
+ * Splits `text` around the character at index `at`. If `at` is -1, returns the whole text and
+ * undefined.
+ */
 function cut(text: string, at: number): [before: string, behind: string | undefined] {
   return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];
 }

@@ -16,14 +16,14 @@ import {
 import { bundleOf } from "./bundle";
 import type { Images } from "./images";
 
-/** What the runtime needs. */
+/** The runtime's dependencies. */
 export interface RuntimeParts {
   readonly clock: Clock;
-  /** A new id each time, for a sandbox or a container. */
+  /** Generates a new id for a sandbox or a container. */
   readonly newId: () => string;
   readonly images: Images;
   readonly network: PodNetwork;
-  /** Low-level runtimes by the name of their handler; "" is the usual one. */
+  /** The low-level runtimes, keyed by handler name. "" is the default. */
   readonly handlers: Readonly<Record<string, OCIRuntime>>;
 }
 
@@ -31,9 +31,9 @@ interface Sandbox {
   readonly id: string;
   readonly config: PodSandboxConfig;
   readonly createdAt: number;
-  /** Runs all the pod's containers. */
+  /** The low-level runtime for all of the pod's containers. */
   readonly oci: OCIRuntime;
-  /** Until the sandbox is stopped. */
+  /** True from when the sandbox is set up until it is stopped. */
   ready: boolean;
   ip: string;
   netns: string;
@@ -53,13 +53,16 @@ const states = {
   stopped: "CONTAINER_EXITED",
 } as const;
 
-/** `NODE`: the pod has no network of its own, but that of its node. */
+/**
+ * Returns the pod's network mode. `NODE` means that it uses the node's network instead of its own.
+ */
 const networkOf = ({ linux }: PodSandboxConfig) =>
   linux?.securityContext.namespaceOptions.network ?? "POD";
 
 /**
- * The part of a high-level runtime that runs pods, as in containerd (internal/cri/server) and CRI-O. It knows pods, images and networks; each container it hands as a
- * bundle to a low-level runtime. What it keeps is in memory: surviving its own restart is left out.
+ * The part of a high-level runtime that runs pods, as in containerd (internal/cri/server) and
+ * CRI-O. It manages pods, images and networks, and passes each container to a low-level runtime as
+ * a bundle. Its state is in memory, so it does not survive a restart.
  */
 export class ContainerRuntime implements RuntimeService {
   protected readonly parts: RuntimeParts;
@@ -70,7 +73,9 @@ export class ContainerRuntime implements RuntimeService {
     this.parts = parts;
   }
 
-  /** The sandbox is known from the first moment, so that a repeated call cannot make the pod another one. */
+  /**
+   * Records the sandbox before setting it up, so that a repeated call cannot create a second one.
+   */
   async runPodSandbox(config: PodSandboxConfig, runtimeHandler = ""): Promise<string> {
     const { clock, newId, network, handlers } = this.parts;
     const oci = handlers[runtimeHandler];
@@ -142,7 +147,7 @@ export class ContainerRuntime implements RuntimeService {
     await sandbox.oci.start(id);
   }
 
-  /** The program gets SIGTERM and `timeout` ms to end by itself; then SIGKILL, which no program can ignore. */
+  /** Sends SIGTERM and waits up to `timeout` ms. Then sends SIGKILL, which cannot be ignored. */
   async stopContainer(id: string, timeout: number): Promise<void> {
     const oci = this.#containers.get(id)?.sandbox.oci;
     if (oci === undefined || !this.#runs(id)) return;
@@ -157,7 +162,7 @@ export class ContainerRuntime implements RuntimeService {
 
   async removeContainer(id: string): Promise<void> {
     await this.stopContainer(id, 0);
-    // Looked up only now: a call that was made twice must not remove it twice.
+    // Look it up only after the wait, so that two overlapping calls do not both delete it.
     const container = this.#containers.get(id);
     this.#containers.delete(id);
     await container?.sandbox.oci.delete(id);
@@ -202,7 +207,10 @@ export class ContainerRuntime implements RuntimeService {
   }
 }
 
-/** Fails if one of `others` has the same name. Each new attempt has another name, so this is a repeated call. */
+/**
+ * Throws if one of `others` has the same name. The name includes the attempt number, so a duplicate
+ * means a repeated call.
+ */
 function reserve<C>(
   others: Iterable<{ readonly id: string; readonly config: C }>,
   nameOf: (config: C) => string,

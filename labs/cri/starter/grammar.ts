@@ -1,18 +1,18 @@
-/** What the parts of an image reference may look like (distribution/reference, regexp.go). Given. */
+/** Patterns for the parts of an image reference (distribution/reference, regexp.go). Given. */
 
 const label = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?";
 
-/** The host of a registry, with its port if it has one: `quay.io`, `localhost:5000`, `[::1]:5000`. */
+/** A registry host with an optional port: `quay.io`, `localhost:5000`, `[::1]:5000`. */
 export const domainPattern = new RegExp(
   `^(?:${label}(?:\\.${label})*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?$`,
 );
 
 const word = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
 
-/** `library/nginx`: lower-case words between slashes. */
+/** Lowercase components separated by slashes, such as `library/nginx`. */
 export const pathPattern = new RegExp(`^${word}(?:/${word})*$`);
 
-/** The longest path. */
+/** The maximum length of a path. */
 export const mostPathCharacters = 255;
 
 export const tagPattern = /^\w[\w.-]{0,127}$/;

@@ -10,30 +10,30 @@ import {
 import { unpack } from "./layers";
 import { formatReference, imageId, pullReference } from "./reference";
 
-/** An image on the node. Add what else you want to remember. */
+/** An image on the node. Add any other fields that you need. */
 interface StoredImage extends UnpackedImage {
-  /** The names with a tag by which it was pulled. */
+  /** The tagged names by which the image was pulled. */
   readonly repoTags: Set<string>;
-  /** The same names with the manifest's digest. */
+  /** The names by which it was pulled, with the manifest's digest instead of a tag. */
   readonly repoDigests: Set<string>;
 }
 
-/** The images on a node. */
+/** The node's image store. */
 export class Images implements ImageService {
   readonly #registry: Registry;
-  /** By id. */
+  /** Keyed by id. */
   readonly #images = new Map<string, StoredImage>();
 
   constructor(registry: Registry) {
     this.#registry = registry;
   }
 
-  /** Stage 4. Fetches an image and returns its id. */
+  /** Stage 4. Pulls an image and returns its id. */
   async pullImage({ image }: ImageSpec): Promise<string> {
     throw new Error("not written yet: Images.pullImage");
   }
 
-  /** Stage 4. An image by its id or by any of its names. */
+  /** Stage 4. Finds an image by its id or by any of its names. */
   find(image: string): StoredImage | undefined {
     throw new Error("not written yet: Images.find");
   }

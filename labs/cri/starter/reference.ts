@@ -7,36 +7,45 @@ import {
   tagPattern,
 } from "./grammar";
 
-/** An image reference in its parts. A part that is absent is "". */
+/** The parts of an image reference. A missing part is "". */
 export interface Reference {
-  /** The registry's host, with its port. */
+  /** The registry's host, including the port. */
   readonly domain: string;
   readonly path: string;
   readonly tag: string;
   readonly digest: string;
 }
 
-/** Stage 1. Takes a reference apart and fills nothing in. Throws an RpcError with the code INVALID_ARGUMENT if it is not one. */
+/**
+ * Stage 1. Splits a reference into its parts, without filling in defaults. Throws an RpcError with
+ * the code INVALID_ARGUMENT if it is malformed.
+ */
 export function parseReference(text: string): Reference {
   throw new Error("not written yet: parseReference");
 }
 
-/** The opposite of parseReference. Given. */
+/** The inverse of parseReference. Given. */
 export function formatReference({ domain, path, tag, digest }: Reference): string {
   return [domain && `${domain}/`, path, tag && `:${tag}`, digest && `@${digest}`].join("");
 }
 
-/** Stage 1. The full name behind what people type: `nginx` is `docker.io/library/nginx`. */
+/** Stage 1. Expands a short name to a full reference: `nginx` becomes `docker.io/library/nginx`. */
 export function normalizeReference(text: string): Reference {
   throw new Error("not written yet: normalizeReference");
 }
 
-/** Stage 1. What a runtime asks the registry for: the full name with either a tag or a digest. */
+/**
+ * Stage 1. Returns the reference that the runtime pulls: the full name with either a tag or a
+ * digest.
+ */
 export function pullReference(text: string): Reference {
   throw new Error("not written yet: pullReference");
 }
 
-/** The image's id if the text is one, written in full or as 64 digits. Undefined for a name. Given. */
+/**
+ * Returns the image id if `text` is one, with or without the `sha256:` prefix. Returns undefined
+ * for a name. Given.
+ */
 export function imageId(text: string): string | undefined {
   const digest = text.startsWith("sha256:") ? text : `sha256:${text}`;
   return digestPattern.test(digest) ? digest : undefined;

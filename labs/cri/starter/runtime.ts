@@ -16,14 +16,14 @@ import {
 import { bundleOf } from "./bundle";
 import type { Images } from "./images";
 
-/** What the runtime needs. */
+/** The runtime's dependencies. */
 export interface RuntimeParts {
   readonly clock: Clock;
-  /** A new id each time, for a sandbox or a container. */
+  /** Generates a new id for a sandbox or a container. */
   readonly newId: () => string;
   readonly images: Images;
   readonly network: PodNetwork;
-  /** Low-level runtimes by the name of their handler; "" is the usual one. */
+  /** The low-level runtimes, keyed by handler name. "" is the default. */
   readonly handlers: Readonly<Record<string, OCIRuntime>>;
 }
 
@@ -31,9 +31,9 @@ interface Sandbox {
   readonly id: string;
   readonly config: PodSandboxConfig;
   readonly createdAt: number;
-  /** Runs all the pod's containers. */
+  /** The low-level runtime for all of the pod's containers. */
   readonly oci: OCIRuntime;
-  /** Until the sandbox is stopped. */
+  /** True from when the sandbox is set up until it is stopped. */
   ready: boolean;
   ip: string;
   netns: string;
@@ -53,7 +53,7 @@ const states = {
   stopped: "CONTAINER_EXITED",
 } as const;
 
-/** The part of a high-level runtime that runs pods. The methods that only read are given. */
+/** The part of a high-level runtime that runs pods. The read-only methods are given. */
 export class ContainerRuntime implements RuntimeService {
   protected readonly parts: RuntimeParts;
   readonly #sandboxes = new Map<string, Sandbox>();
@@ -63,12 +63,12 @@ export class ContainerRuntime implements RuntimeService {
     this.parts = parts;
   }
 
-  /** Stage 7. Gives a pod its sandbox, and returns the sandbox's id. */
+  /** Stage 7. Creates a pod's sandbox, and returns its id. */
   async runPodSandbox(config: PodSandboxConfig, runtimeHandler = ""): Promise<string> {
     throw new Error("not written yet: ContainerRuntime.runPodSandbox");
   }
 
-  /** Stage 7. Ends everything in the sandbox by force, and gives its network back. */
+  /** Stage 7. Kills all containers in the sandbox, and releases its network. */
   async stopPodSandbox(id: string): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.stopPodSandbox");
   }
@@ -89,7 +89,7 @@ export class ContainerRuntime implements RuntimeService {
       .filter((sandbox) => matches(sandbox, filter));
   }
 
-  /** Stage 7. Hands a bundle to the sandbox's low-level runtime, and returns the container's id. */
+  /** Stage 7. Creates a container in the sandbox's low-level runtime, and returns its id. */
   async createContainer(podSandboxId: string, config: ContainerConfig): Promise<string> {
     throw new Error("not written yet: ContainerRuntime.createContainer");
   }
@@ -99,12 +99,12 @@ export class ContainerRuntime implements RuntimeService {
     throw new Error("not written yet: ContainerRuntime.startContainer");
   }
 
-  /** Stage 7. SIGTERM, and SIGKILL after `timeout` ms. */
+  /** Stage 7. Sends SIGTERM, and then SIGKILL after `timeout` ms. */
   async stopContainer(id: string, timeout: number): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.stopContainer");
   }
 
-  /** Stage 7. Also removes a running container. */
+  /** Stage 7. Removes a container, even if it is running. */
   async removeContainer(id: string): Promise<void> {
     throw new Error("not written yet: ContainerRuntime.removeContainer");
   }
@@ -144,7 +144,10 @@ export class ContainerRuntime implements RuntimeService {
   }
 }
 
-/** Fails if one of `others` has the same name. Each new attempt has another name, so this is a repeated call. */
+/**
+ * Throws if one of `others` has the same name. The name includes the attempt number, so a duplicate
+ * means a repeated call.
+ */
 function reserve<C>(
   others: Iterable<{ readonly id: string; readonly config: C }>,
   nameOf: (config: C) => string,
