@@ -51,6 +51,12 @@ export function policyWithoutNonce(
   return policy.replace(nonceSource(nonce), scripts.map(hashSource).join(" "));
 }
 
+/** A policy as a `<meta>` element, for a host that sends no headers. Two directives work only in a header. */
+export function metaPolicy(policy: string): string {
+  const directives = policy.split("; ").filter((one) => !/^(frame-ancestors|sandbox) /.test(one));
+  return `<meta http-equiv="Content-Security-Policy" content="${directives.join("; ")}"/>`;
+}
+
 function nonceSource(nonce: string): string {
   return `'nonce-${nonce}'`;
 }

@@ -26,6 +26,9 @@ let untoldTimer: ReturnType<typeof setTimeout> | undefined;
 window.addEventListener(
   "message",
   (event) => {
+    // On a static site, no header makes the origin opaque. Another site could frame this page
+    // without the sandbox attribute, and its code would then reach the student's stored work.
+    if (window.origin !== "null") return;
     if (event.source !== window.parent || !event.ports[0]) return;
     port = event.ports[0];
     port.onmessage = ({ data }: MessageEvent<ToFrame>) => {
