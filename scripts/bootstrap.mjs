@@ -105,6 +105,14 @@ export function runScript(script, args = []) {
   );
 }
 
+/** Installs and builds a checkout, as far as its sources have changed. A package comes built. */
+export async function ensureBuilt() {
+  if (!isCheckout) return;
+  await ensureInstalled();
+  if ((await runScript("scripts/build.ts", ["--if-changed"])) !== 0)
+    fail("The build failed (see above).");
+}
+
 /** If COURSE_DIR names a course, runs `scripts/<script>` for that course and exits with it. Otherwise does nothing. */
 export async function handOverToCourse(script, args = []) {
   loadSettings();
@@ -138,7 +146,7 @@ export async function runBuilt(file) {
   process.env.RECONCILE_ROOT ??= root;
   process.env.INIT_CWD ??= process.cwd();
   process.chdir(folder);
-  await import(pathToFileURL(path.join(folder, file)).href);
+  return import(pathToFileURL(path.join(folder, file)).href);
 }
 
 /** A command's source file, relative to scripts/. */

@@ -7,6 +7,7 @@ import { handOverToCourse, isCheckout, root, runCommand, scriptOf } from "./boot
 const usage = `Usage: npx --no-install reconcile [command]
 
   start                     serves the site; its data is in the folder data/ here. The command if none is named
+  export [<folder>]         writes the course as static files, for any file host (--url <URL>)
   grade <lab> <files…>      grades files in the server's sandbox (--json, --seed N, --lang zh)
   check [<lab>…]            proves that each lab does what it says
   doctor <files…>           explains why pods aren't running, from saved kubectl output
@@ -43,7 +44,10 @@ if (inCourse || !isCheckout) process.env.RECONCILE_FOLDER ??= process.cwd();
 if (["doctor", "cluster", "admin"].includes(command)) await runCommand(command, args);
 else if (["login", "logout", "get", "test", "submit", "status"].includes(command))
   await runCommand("student", [command, ...args]);
-else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
+else if (command === "export") {
+  process.argv.splice(2, 1);
+  await import("./export.mjs");
+} else if (args.includes("--help") && command !== "grade" && !fromNpmScript) help();
 else if (command === "start") await import("./start.mjs");
 else if (["grade", "check", ...(isCheckout ? authoring : [])].includes(command)) {
   if (command !== "new" || args[0] !== "course") await handOverToCourse(scriptOf(command), args);

@@ -12,12 +12,11 @@ import { text } from "node:stream/consumers";
 import {
   checkNode,
   checkSettings,
-  ensureInstalled,
+  ensureBuilt,
   fail,
   handOverToCourse,
   isCheckout,
   root,
-  runScript,
   say,
   startCommand,
 } from "./bootstrap.mjs";
@@ -37,11 +36,7 @@ await handOverToCourse("start.mjs");
 const port = readPort(process.env.PORT || "3000");
 await checkPort(port);
 checkDataDir();
-if (isCheckout) {
-  await ensureInstalled();
-  if ((await runScript("scripts/build.ts", ["--if-changed"])) !== 0)
-    fail("The build failed (see above).");
-}
+await ensureBuilt();
 serve();
 
 /** Every shell sets variables in its own way, and `.env` works in all of them. */

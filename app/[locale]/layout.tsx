@@ -5,6 +5,7 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { getTranslations, setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { productVersion } from "@/lib/config/version";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
@@ -74,7 +75,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           label={text.footer.label}
           links={[{ href: `/${locale}/about`, label: text.footer.about }]}
         />
-        <SoftNavigation />
+        {!isStaticSite() && <SoftNavigation />}
         {process.env.NODE_ENV === "development" && <ContentRefresh />}
       </body>
     </html>

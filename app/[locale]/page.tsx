@@ -1,9 +1,11 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { getCourse, readyLessons, type Course } from "@/lib/content";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import * as staticSite from "@/lib/i18n/messages/static-site";
 import { Atlas, regions } from "@/lib/ui/atlas/atlas";
 import { Contents } from "@/lib/ui/home/contents";
 import { FailureFigure } from "@/lib/ui/home/failure-figure";
@@ -42,7 +44,13 @@ export default async function HomePage({ params }: Props) {
         <>
           <section className={styles.section} aria-labelledby="how">
             <h2 id="how">{text.steps.title}</h2>
-            <Steps items={text.steps.items} />
+            <Steps
+              items={
+                isStaticSite()
+                  ? text.steps.items.with(-1, staticSite[locale].keep)
+                  : text.steps.items
+              }
+            />
           </section>
           <section className={styles.section} aria-labelledby="failure">
             <h2 id="failure">{text.failure.title}</h2>

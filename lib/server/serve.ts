@@ -3,16 +3,15 @@
  * request, before pending writes are done. scripts/serve.mjs prepares the environment and loads
  * this file.
  */
-import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { setFlagsFromString } from "node:v8";
-import type next from "next";
 import { processState } from "@/lib/config/process-state";
 import { type Environment, readEnvironment } from "@/lib/config/environment";
 import { processCounts } from "@/lib/config/machine";
 import { listen, listenWhenFree, siteServer, type RequestHandler } from "./http";
 import { withPageCache } from "./page-cache/page-cache";
+import { loadNext } from "./load-next";
 import { structuredConsole } from "./log";
 import { observeRequests } from "./observe";
 import { announceReady, cannotStart, isSuccessor, isWorker } from "./process";
@@ -25,19 +24,11 @@ setFlagsFromString("--heap-growing-percent=30");
 // The only WebAssembly here is Prisma's, whose results are cached. Optimizing it would take 60 MB.
 setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
 
-const dir = import.meta.dirname;
-// The standalone folder has no next.config.mjs. Next's own server.js passes the configuration in
-// the same way.
-const built = readFileSync(path.join(dir, ".next", "required-server-files.json"), "utf8");
-process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(
-  (JSON.parse(built) as { config: unknown }).config,
-);
-
 try {
   const env = readEnvironment(process.env);
   Object.assign(console, structuredConsole(env.LOG_LEVEL));
   if (isWorker() || processCounts(env).web === 1) await servePages(env);
-  else await import(pathToFileURL(path.join(dir, "supervisor.mjs")).href);
+  else await import(pathToFileURL(path.join(import.meta.dirname, "supervisor.mjs")).href);
 } catch (error) {
   cannotStart(error);
 }
@@ -65,7 +56,7 @@ async function servePages(env: Environment): Promise<void> {
   const handler = (listenFirst ? listen(server, port, hostname) : Promise.resolve()).then(
     async () => {
       const site = withPageCache(
-        await load({ dev: false, dir, hostname, port, httpServer: server }),
+        await loadNext({ hostname, port, httpServer: server }),
         NEXTAUTH_URL,
       );
       return env.REQUIRE_SIGN_IN === "1" ? signedInOnly(site) : site;
@@ -101,10 +92,4 @@ async function started(answer: RequestHandler): Promise<void> {
     if ((error as Error).name !== "AbortError") throw error;
     await started(answer);
   }
-}
-
-async function load(options: Parameters<typeof next>[0]): Promise<RequestHandler> {
-  const app = (await import("next")).default(options);
-  await app.prepare();
-  return app.getRequestHandler();
 }

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { siteUrl } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { projectRoot } from "@/lib/config/root";
 import { diskFiles } from "@/lib/content/files/files";
@@ -81,5 +82,5 @@ export async function apiTypesUrl(locale: Locale): Promise<string> {
     path.join(/* turbopackIgnore: true */ projectRoot(), "build", "api", "index.json"),
     "utf8",
   );
-  return `/_reconcile/api/${(JSON.parse(index) as Record<Locale, string>)[locale]}.txt`;
+  return siteUrl(`/_reconcile/api/${(JSON.parse(index) as Record<Locale, string>)[locale]}.txt`);
 }

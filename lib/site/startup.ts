@@ -1,4 +1,5 @@
 import { hostname } from "node:os";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { processState } from "@/lib/config/process-state";
 import { scheduleBackups } from "@/lib/admin/backup-schedule";
 import { ProcessMetrics } from "@/lib/admin/metrics";
@@ -103,7 +104,7 @@ async function prepareDatabase(): Promise<void> {
 
 /** Resolves when requests can be answered. In `next dev` the first request may come before instrumentation has run. */
 export async function serverReady(): Promise<void> {
-  await startServer();
+  if (!isStaticSite()) await startServer();
 }
 
 /** Tells the graders that a submission waits. */

@@ -50,7 +50,17 @@ for (const entry of readdirSync(links, { recursive: true, withFileTypes: true })
 writeThirdPartyFiles(root, standalone);
 
 /** The commands that work without a checkout. */
-const shipped = ["admin", "check", "cluster", "data", "doctor", "grade", "student", "supervisor"];
+const shipped = [
+  "admin",
+  "check",
+  "cluster",
+  "data",
+  "doctor",
+  "export",
+  "grade",
+  "student",
+  "supervisor",
+];
 
 await build({
   entryPoints: {

@@ -16,7 +16,8 @@ const editing = ["new", "mutant", "stamp-translation", "figure-heights"].map(
 const [course = "", script = "", ...args] = process.argv.slice(2);
 const workspace = update() ?? process.exit(2);
 mkdirSync(path.join(course, "labs"), { recursive: true });
-if (script === "start.mjs" || script === "build.ts") await reuseSiteBuild(course, workspace);
+if (["start.mjs", "export.mjs", "build.ts"].includes(script))
+  await reuseSiteBuild(course, workspace);
 if (script === "dev.mjs") followEdits();
 
 const before = ownLabs();

@@ -1,11 +1,13 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { messages } from "@/lib/i18n/messages";
 import * as terminal from "@/lib/i18n/messages/terminal";
+import { Problem } from "@/lib/i18n/problem";
+import { serveFiles } from "../helpers/file-server";
 import { freePort } from "../helpers/free-port";
 import { expectAccessibleInBothThemes } from "./axe";
 import { hydrated } from "./hydrated";
@@ -116,4 +118,22 @@ test("an instructor serves a course of their own, and a student passes its lab f
   await server.stop();
   await reconcile(lab, ["test"]).ends(0, terminal.en.readyToSubmit);
   await reconcile(lab, ["submit"]).ends(2, "Your files are safe");
+
+  await test.step("the course works as static files, without a withheld solution", async () => {
+    const env = { REFERENCES: "after-pass" };
+    await reconcile("course", ["export"], { env }).ends(0, "Exported");
+    const out = path.join(home, "course", "out");
+    expect(
+      JSON.parse(readFileSync(path.join(out, "en/labs", lab, "solution.json"), "utf8")),
+    ).toEqual({
+      message: new Problem("reference-never").text,
+    });
+    const files = await serveFiles(out, ["/bank/"]);
+    await page.goto(`http://localhost:${files.port}/bank/en/labs/${lab}/`);
+    await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
+    await page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
+    await expect(page.locator('[data-test="deposit.adds"]')).toContainText("deposit");
+    files.close();
+    expect(files.missing).toEqual([]);
+  });
 });

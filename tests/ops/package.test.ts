@@ -28,7 +28,7 @@ const reconcile = (args: string[], env = {}) =>
 function skeleton(): string {
   const copy = path.join(folder, "checkout");
   const sources = readdirSync(root, { withFileTypes: true })
-    .filter(({ name }) => !/^(\.|(node_modules|build|public|data|test-results)$)/.test(name))
+    .filter(({ name }) => !/^(\.|(node_modules|build|public|data|out|test-results)$)/.test(name))
     .flatMap((entry) =>
       entry.isFile()
         ? [entry]
@@ -73,7 +73,7 @@ test("the package holds what running needs, and no tests, pages or data", () => 
 test("--help names every command, and an unknown one is answered with them", () => {
   const help = reconcile(["--help"]);
   expect(help.status).toBe(0);
-  for (const command of ["start", "grade", "check", "backup", "restore"])
+  for (const command of ["start", "export", "grade", "check", "backup", "restore"])
     expect(help.stdout).toMatch(new RegExp(`^  ${command} `, "m"));
   const unknown = reconcile(["frobnicate"]);
   expect(unknown.status).toBe(2);

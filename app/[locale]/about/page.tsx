@@ -3,9 +3,11 @@ import path from "node:path";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { projectRoot } from "@/lib/config/root";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import * as staticSite from "@/lib/i18n/messages/static-site";
 import { Page } from "@/lib/ui/shell/page";
 import styles from "./about.module.css";
 
@@ -23,6 +25,7 @@ export default async function AboutPage({ params }: Props) {
   if (!isLocale(locale)) notFound();
   setRequestLocale(locale);
   const text = messages[locale].about;
+  const { here, labs } = isStaticSite() ? staticSite[locale] : text;
   const licence = await readFile(
     path.join(/* turbopackIgnore: true */ projectRoot(), "LICENSE"),
     "utf8",
@@ -31,8 +34,8 @@ export default async function AboutPage({ params }: Props) {
     <Page narrow>
       <h1>{text.title}</h1>
       <p>{text.what}</p>
-      <p>{text.here}</p>
-      <p>{text.labs}</p>
+      <p>{here}</p>
+      <p>{labs}</p>
       <p>{text.trademark}</p>
       <h2>{text.licence}</h2>
       <div lang="en" className={styles.licence}>

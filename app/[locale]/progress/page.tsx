@@ -2,10 +2,12 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { getViewer, type Viewer } from "@/lib/auth";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { getCourse } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import * as staticSite from "@/lib/i18n/messages/static-site";
 import { missionOf } from "@/lib/site/missions";
 import { listSubmissions } from "@/lib/progress";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
@@ -15,6 +17,7 @@ import { SubmissionsTable } from "@/lib/ui/progress/submissions-table";
 import { Page } from "@/lib/ui/shell/page";
 import { accountDone, progressLessons } from "../_progress/account-done.server";
 import { LiveOverview } from "./overview.client";
+import { WorkFile } from "./work-file.client";
 
 interface Props {
   params: Promise<{ locale: string }>;
@@ -42,19 +45,28 @@ export default async function ProgressPage({ params }: Props) {
         <aside className={styles.offer}>
           <p>
             <strong>{text.guest.title}</strong>
-            {text.guest.text}
+            {isStaticSite() ? staticSite[locale].progress : text.guest.text}
           </p>
-          <div className={styles.actions}>
-            <LinkButton kind="primary" href={`/${locale}/sign-up?next=/${locale}/progress`}>
-              {text.guest.signUp}
-            </LinkButton>
-            <LinkButton href={`/${locale}/sign-in?next=/${locale}/progress`}>
-              {text.guest.signIn}
-            </LinkButton>
-          </div>
+          {!isStaticSite() && (
+            <div className={styles.actions}>
+              <LinkButton kind="primary" href={`/${locale}/sign-up?next=/${locale}/progress`}>
+                {text.guest.signUp}
+              </LinkButton>
+              <LinkButton href={`/${locale}/sign-in?next=/${locale}/progress`}>
+                {text.guest.signIn}
+              </LinkButton>
+            </div>
+          )}
         </aside>
       )}
-      <LiveOverview locale={locale} lessons={lessons} account={done} />
+      <WorkFile
+        locale={locale}
+        labs={Object.fromEntries(
+          lessons.flatMap(({ labs }) => labs.map(({ id, title }) => [id, title])),
+        )}
+      >
+        <LiveOverview locale={locale} lessons={lessons} account={done} />
+      </WorkFile>
       {viewer && <Submissions locale={locale} viewer={viewer} />}
     </Page>
   );

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { siteUrl } from "@/lib/browser/site-url";
 import { projectRoot } from "@/lib/config/root";
 
 /** The content of build/sandbox/index.json, which `scripts/build-tools/sandbox.ts` writes. */
@@ -36,9 +37,9 @@ export async function readEarlierSandbox(version: string): Promise<SandboxIndex 
 }
 
 export function sandboxUrls({ version }: Pick<SandboxIndex, "version">): SandboxUrls {
-  const folder = `/_reconcile/sandbox/${version}`;
+  const folder = siteUrl(`/_reconcile/sandbox/${version}`);
   return {
-    frame: `/sandbox/${version}`,
+    frame: siteUrl(`/sandbox/${version}`),
     compiler: `${folder}/compiler.js`,
     runner: `${folder}/runner.js`,
   };
@@ -46,11 +47,11 @@ export function sandboxUrls({ version }: Pick<SandboxIndex, "version">): Sandbox
 
 /** The URL of a lab's visible bundle. */
 export function labBundleUrl(lab: string, version: string): string {
-  return `/_reconcile/labs/${lab}/${version}.js`;
+  return siteUrl(`/_reconcile/labs/${lab}/${version}.js`);
 }
 
 /** The URL of the folder that `scripts/build-tools/cluster.ts` publishes. */
 export async function clusterAssetsUrl(): Promise<string> {
   const file = path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster/version");
-  return `/_reconcile/cluster/${await readFile(file, "utf8")}`;
+  return siteUrl(`/_reconcile/cluster/${await readFile(file, "utf8")}`);
 }

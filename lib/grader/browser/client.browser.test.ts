@@ -4,9 +4,8 @@ import path from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { buildSandbox } from "@/scripts/commands/built-labs";
-import type { Attack } from "@/tests/attacks/attack";
-import { corpus } from "@/tests/attacks/corpus";
-import { escapeMark, submission } from "@/tests/attacks/submission";
+import { browserAttackFindings } from "@/tests/attacks/in-browser";
+import { submission } from "@/tests/attacks/submission";
 import type { LabManifest } from "../../contract/lab";
 import type { Report, SourceFiles } from "../../contract/report";
 import { createGraderPool } from "../server/pool";
@@ -287,30 +286,8 @@ describe("the browser's grader", () => {
   });
 
   it("survives the attacks that make sense here: none passes, and the page stays alive", async () => {
-    const attacks = Object.values(corpus)
-      .flat()
-      .filter((attack) => attack.browser);
-    const byClock = (attack: Attack): boolean => attack.browser?.includes("timeout") === true;
-    // Group the attacks by their limits, because a grader is reused while its limits stay the same.
-    for (const attack of [...attacks.filter((one) => !byClock(one)), ...attacks.filter(byClock)]) {
-      const { report } = await run(submission(attack), byClock(attack) ? { pieces: 20 } : {});
-      const end =
-        report.stop?.code ?? report.tests.find((test) => test.status === "failed")?.failure?.code;
-      expect(
-        {
-          attack: attack.id,
-          verdict: report.verdict,
-          end,
-          escaped: JSON.stringify(report).includes(escapeMark),
-        },
-        JSON.stringify(report.stop),
-      ).toEqual({
-        attack: attack.id,
-        verdict: "failed",
-        end: expect.toBeOneOf([...(attack.browser ?? [])]) as string,
-        escaped: false,
-      });
-    }
+    const findings = await browserAttackFindings(async (...args) => (await run(...args)).report);
+    expect(findings).toEqual([]);
     expect((await run(reference)).report.verdict).toBe("passed");
   });
 });

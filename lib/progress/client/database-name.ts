@@ -1,5 +1,7 @@
-const guest = "reconcile-guest";
-const account = "reconcile-account-";
+import { storageName } from "@/lib/browser/site-url";
+
+const guest = storageName("reconcile-guest");
+const account = storageName("reconcile-account-");
 
 /** Of the database that keeps an owner's records in this browser; null is a guest. */
 export function databaseName(owner: string | null): string {
@@ -11,7 +13,7 @@ export function databaseName(owner: string | null): string {
  * write there.
  */
 export function runsDatabaseName(owner: string | null): string {
-  return owner === null ? "reconcile-runs-guest" : `reconcile-runs-account-${owner}`;
+  return storageName(owner === null ? "reconcile-runs-guest" : `reconcile-runs-account-${owner}`);
 }
 
 /** The accounts that have records in this browser; none where it does not tell. */

@@ -1,3 +1,4 @@
+import { storageName } from "@/lib/browser/site-url";
 import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
 import { deviceId } from "./device";
@@ -53,7 +54,7 @@ export function labDrafts({
   const channel =
     typeof BroadcastChannel === "undefined"
       ? undefined
-      : new BroadcastChannel(`reconcile:${progress.owner ?? ""}:${lab}`);
+      : new BroadcastChannel(storageName(`reconcile:${progress.owner ?? ""}:${lab}`));
   const onDevice = draftsOnDevice(progress.opened, lab);
   const account = draftsInAccount(fetcher, lab, progress.owner ?? "", device);
   const words = unloadBuffer(progress.owner, lab);

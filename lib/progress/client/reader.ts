@@ -1,3 +1,4 @@
+import { isStaticSite, storageName } from "@/lib/browser/site-url";
 import { mayHoldRecords } from "./database-name";
 import type { OwnedProgress } from "./progress";
 
@@ -31,7 +32,7 @@ interface Kept extends Reader {
 /** Names the session without being worth anything; lib/server/reader-cookie.ts sets it, for scripts to read. */
 export const readerCookieName = "reader";
 /** In localStorage. The script in the page's header reads the name from it before the first paint. */
-export const readerKey = "reconcile-reader";
+export const readerKey = storageName("reconcile-reader");
 
 const nothing = { lessons: [], passed: [], verified: [], stages: [], lab: "" } as const;
 /** What a page says that was rendered for everybody. */
@@ -52,6 +53,8 @@ function recall(): Kept {
 }
 
 function sessionHere(): string {
+  // The cookie would be that of a server elsewhere on this host.
+  if (isStaticSite()) return "";
   return new RegExp(`(?:^|; )${readerCookieName}=([^;]*)`).exec(document.cookie)?.[1] ?? "";
 }
 

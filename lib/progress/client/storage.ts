@@ -212,7 +212,7 @@ function onDevice(opened: IDBPDatabase, reopen: () => Promise<IDBPDatabase>): St
   };
 }
 
-function inMemory(): Storage {
+export function inMemory(): Storage {
   const stores = new Map<StoreName, Map<string, unknown>>(
     [...names, ...runNames].map((name) => [name, new Map()]),
   );

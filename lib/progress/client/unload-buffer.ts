@@ -1,4 +1,5 @@
 import { randomId } from "@/lib/browser/random-id";
+import { storageName } from "@/lib/browser/site-url";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { KeptWhy } from "@/lib/contract/work";
 
@@ -22,7 +23,7 @@ export interface UnloadBuffer {
   forget(): void;
 }
 
-const prefix = "reconcile-last-words:";
+const prefix = storageName("reconcile-last-words:");
 
 /** The labs of which an owner's pages have left words. */
 export function labsWithBufferedEdits(owner: string | null): readonly string[] {

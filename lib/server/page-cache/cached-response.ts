@@ -57,20 +57,22 @@ export async function renderPage(
     },
     body: Buffer.from(clean(html)),
   });
-  return { ...page, keep: page.keep && !failure.test(html) };
+  return { ...page, keep: page.keep && !renderFailed(html) };
 }
 
 /**
- * Matches an error or not-found row in an RSC payload, for which Next still responds with 200. In
+ * Whether an RSC payload has an error or not-found row, for which Next still responds with 200. In
  * HTML, the payload is inside string literals.
  */
-const failure = /(?:^|\n|\\n|")[0-9a-f]+:E\{\\?"digest/;
+export function renderFailed(body: string): boolean {
+  return /(?:^|\n|\\n|")[0-9a-f]+:E\{\\?"digest/.test(body);
+}
 
 /**
  * The source of the inline scripts that have the nonce, which means that Next wrote them. An
  * injected script has none. Next escapes ">" in attributes, so a regular expression is enough.
  */
-function scriptsWith(nonce: string, html: string): string[] {
+export function scriptsWith(nonce: string, html: string): string[] {
   return [...html.matchAll(/(<script(?![^>]*\ssrc=)[^>]*>)([^]*?)<\/script>/g)].flatMap(
     ([, tag = "", text = ""]) => (tag.includes(`nonce="${nonce}"`) ? [text] : []),
   );

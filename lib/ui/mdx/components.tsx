@@ -1,5 +1,6 @@
 import { Link as LinkIcon } from "lucide";
 import type { ComponentProps, ComponentType, ReactNode } from "react";
+import { siteUrl } from "@/lib/browser/site-url";
 import { Callout, FoldedCallout } from "./callout";
 import { CodeBlock, type CodeBlockProps } from "./code-block";
 import { Diagram, type DiagramProps } from "./diagram/diagram";
@@ -61,6 +62,9 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
         </a>
       );
     },
+    img: ({ src = "", alt, ...rest }: ComponentProps<"img"> & { src?: string }) => (
+      <img src={siteUrl(src)} alt={alt} {...rest} />
+    ),
     pre: (props: Omit<CodeBlockProps, "strings" | "languageName">) => (
       <CodeBlock {...props} strings={strings} languageName={context.languageName} />
     ),

@@ -1,3 +1,4 @@
+import { isStaticSite } from "@/lib/browser/site-url";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
 import { Link } from "../primitives/link";
@@ -141,7 +142,7 @@ function labMark(lab: ProgressLab, done: Done, locale: Locale) {
     return <StatusMark status="verified">{text.verified}</StatusMark>;
   if (done.local.includes(lab.id))
     return (
-      <span title={text.localHint}>
+      <span title={isStaticSite() ? undefined : text.localHint}>
         <StatusMark status="local">{text.local}</StatusMark>
       </span>
     );

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { siteUrl } from "@/lib/browser/site-url";
 import styles from "./footer.module.css";
 
 export const footerId = "site-footer";
@@ -20,7 +21,7 @@ export function Footer({ note, label, links }: FooterProps) {
           <ul className={styles.links}>
             {links.map(({ href, label: name }) => (
               <li key={href}>
-                <a href={href}>{name}</a>
+                <a href={siteUrl(href)}>{name}</a>
               </li>
             ))}
           </ul>

@@ -1,5 +1,6 @@
 import { CircleUserRound, Monitor, Moon, Sun } from "lucide";
 import type { ReactNode } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import type { Locale } from "@/lib/i18n/locales";
 import { classNames } from "../primitives/class-names";
 import { Icon } from "../primitives/icon";
@@ -64,11 +65,18 @@ export function Header({ locale, text, account }: HeaderProps) {
             className={styles.item}
           />
           <ThemeMenu label={text.theme} names={text.themes} icons={themeIcons} />
-          <SignInLink href={`${root}/sign-in`} className={classNames(styles.item, styles.guest)}>
-            <Icon of={CircleUserRound} size={18} className={styles.narrow} />
-            <span className={styles.wide}>{text.signIn}</span>
-          </SignInLink>
-          {account}
+          {!isStaticSite() && (
+            <>
+              <SignInLink
+                href={`${root}/sign-in`}
+                className={classNames(styles.item, styles.guest)}
+              >
+                <Icon of={CircleUserRound} size={18} className={styles.narrow} />
+                <span className={styles.wide}>{text.signIn}</span>
+              </SignInLink>
+              {account}
+            </>
+          )}
         </div>
       </div>
     </header>

@@ -1,6 +1,7 @@
 "use client";
 import { CloudUpload, Play, Square } from "lucide";
 import { useTranslations } from "next-intl";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
 import { useWorkspace } from "./context";
 import { MoreMenu } from "./more-menu";
@@ -34,9 +35,11 @@ export function Header() {
           {running ? <Icon of={Square} /> : <Icon of={Play} />}{" "}
           {running ? t("run.stop") : t("run.run")}
         </Button>
-        <Button size="small" busy={sending} title={t("submit.help")} onClick={submit}>
-          {!sending && <Icon of={CloudUpload} />} {t("submit.submit")}
-        </Button>
+        {!isStaticSite() && (
+          <Button size="small" busy={sending} title={t("submit.help")} onClick={submit}>
+            {!sending && <Icon of={CloudUpload} />} {t("submit.submit")}
+          </Button>
+        )}
         <MoreMenu />
       </div>
     </header>

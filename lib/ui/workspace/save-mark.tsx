@@ -11,6 +11,7 @@ import {
   Split,
 } from "lucide";
 import { useTranslations } from "next-intl";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
 import { useFiles, useWorkspace } from "./context";
 import { type SaveView, saveView } from "./save-view";
@@ -55,7 +56,10 @@ export function SaveMark() {
       </Button>
     );
   }
-  const help = view === "device" && !viewer.signedIn ? "deviceGuestHelp" : (`${view}Help` as const);
+  const help =
+    view === "device" && !viewer.signedIn && !isStaticSite()
+      ? "deviceGuestHelp"
+      : (`${view}Help` as const);
   // The word has its element to itself: a browser's translator puts its own text in the place of React's, which would stay.
   return (
     <Popover.Root>

@@ -1,5 +1,6 @@
 "use client";
 import { useSyncExternalStore } from "react";
+import { storageName } from "@/lib/browser/site-url";
 
 /** A small preference kept in this browser's localStorage. Where storage is refused it lives as long as the page. */
 export interface Stored<T> {
@@ -16,7 +17,7 @@ export function createStored<T>(key: string, fallback: T, read: (stored: unknown
 
   function load(): T {
     try {
-      const text = localStorage.getItem(key);
+      const text = localStorage.getItem(storageName(key));
       return text === null ? fallback : read(JSON.parse(text));
     } catch {
       return fallback;
@@ -28,7 +29,7 @@ export function createStored<T>(key: string, fallback: T, read: (stored: unknown
     set(next) {
       value = next;
       try {
-        localStorage.setItem(key, JSON.stringify(next));
+        localStorage.setItem(storageName(key), JSON.stringify(next));
       } catch {
         // Refused or full: the preference holds for this page, which is all it can do.
       }

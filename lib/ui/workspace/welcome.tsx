@@ -2,6 +2,7 @@
 import { X } from "lucide";
 import { useTranslations } from "next-intl";
 import { useEffect, useState, useSyncExternalStore } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
@@ -57,7 +58,7 @@ export function Welcome() {
         <li>{t("task")}</li>
         <li>{t("code")}</li>
         <li>{hasKeyboard ? t("results", { keys: keys("Mod", "Enter") }) : t("resultsTouch")}</li>
-        <li>{t(assignments ? "submitRequired" : "submit")}</li>
+        {!isStaticSite() && <li>{t(assignments ? "submitRequired" : "submit")}</li>}
       </ul>
       <Button size="small" kind="quiet" iconOnly aria-label={t("close")} onClick={close}>
         <Icon of={X} />

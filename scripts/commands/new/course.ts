@@ -10,6 +10,7 @@ const commands = [
   "update",
   "dev",
   "build",
+  "export",
   "new",
   "generate",
   "stamp-translation",
@@ -43,7 +44,7 @@ export function beginCourse(platform: string, folder: string): void {
         include: ["labs"],
       }),
     ],
-    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\n")],
+    [".gitignore", Buffer.from(".reconcile/\n.env\ndata/\nout/\n")],
   ]);
   const present = [...files.keys()].find((file) => existsSync(path.join(folder, file)));
   if (present) throw new CourseRefused(`${folder} already has ${present}. Choose a new folder.`);

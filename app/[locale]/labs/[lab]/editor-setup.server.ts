@@ -1,3 +1,4 @@
+import { siteUrl } from "@/lib/browser/site-url";
 import { typeCheckOptions } from "@/lib/grader/compile/options";
 import type { Locale } from "@/lib/i18n/locales";
 import type { EditorSetup } from "@/lib/ui/workspace/types";
@@ -8,7 +9,7 @@ import { apiTypesUrl } from "@/lib/site/labs";
 export async function editorSetup(locale: Locale): Promise<EditorSetup> {
   return {
     // Pinned to one version there, and copied to the public folder under it by scripts/build.ts.
-    vs: `/_reconcile/monaco/${project.devDependencies["monaco-editor"]}/vs`,
+    vs: siteUrl(`/_reconcile/monaco/${project.devDependencies["monaco-editor"]}/vs`),
     compilerOptions: typeCheckOptions,
     // Declares the module and the globals of lab code; all in one file.
     libraries: { "file:///reconcile-api.d.ts": await apiTypesUrl(locale) },

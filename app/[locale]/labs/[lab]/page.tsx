@@ -2,6 +2,7 @@ import type { Metadata } from "next";
 import { NextIntlClientProvider } from "next-intl";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
+import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getLabTexts, getLesson, readyLessons } from "@/lib/content";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import { isLocale } from "@/lib/i18n/locales";
@@ -61,6 +62,9 @@ export default async function LabPage({ params }: Props) {
           key={lab.version}
           lab={workspaceLab(lab, locale)}
           grader={{ bundleUrl: labBundleUrl(lab.id, lab.version), sandbox: sandboxUrls(sandbox) }}
+          solutionUrl={siteUrl(
+            `/${locale}/labs/${lab.id}/solution${isStaticSite() ? ".json" : ""}`,
+          )}
           setup={setup}
           locale={locale}
           next={next}

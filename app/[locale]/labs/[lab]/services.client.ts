@@ -26,6 +26,7 @@ import { latestSubmission } from "./latest-submission";
 interface Options {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
+  readonly solutionUrl: string;
   readonly locale: Locale;
 }
 
@@ -36,6 +37,7 @@ interface Options {
 export function createServices({
   lab,
   grader,
+  solutionUrl,
   locale,
 }: Options): WorkspaceServices & { start(): () => void } {
   const running = once<BrowserGrader>(() => createBrowserGrader({ lab, ...grader }));
@@ -50,7 +52,7 @@ export function createServices({
     drafts: throughout(drafts.get),
     runs: runsOf(lab),
     submissions: submissionsOf(lab),
-    solutions: solutionsOf(`/${locale}/labs/${lab.id}/solution`, locale),
+    solutions: solutionsOf(solutionUrl, locale),
     onReport: (report) => void openRecords().then((progress) => progress.recordReport(report)),
     start() {
       // The page comes first; a run that comes before this warms itself.
@@ -122,8 +124,13 @@ function submissionsOf(lab: WorkspaceLab): WorkspaceSubmissions {
 function solutionsOf(url: string, locale: Locale): Solutions {
   return {
     async fetch() {
-      const response = await call<{ files: SourceFiles }>((...args) => fetch(...args), "GET", url);
-      if (response.kind === "ok") return response.value;
+      // A static site's refusal is a file, so it has the status 200.
+      type Body = { files: SourceFiles } | { message: Text };
+      const response = await call<Body>((...args) => fetch(...args), "GET", url);
+      if (response.kind === "ok")
+        return "files" in response.value
+          ? response.value
+          : { refusal: response.value.message[locale] };
       const refused = response.kind === "problem" && [401, 403].includes(response.status);
       const message = refused ? (response.body["message"] as Text | undefined) : undefined;
       return message && { refusal: message[locale] };

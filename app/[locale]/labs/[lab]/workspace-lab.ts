@@ -1,3 +1,4 @@
+import { isStaticSite } from "@/lib/browser/site-url";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Locale } from "@/lib/i18n/locales";
 import { starterPrints } from "@/lib/site/starter-prints";
@@ -22,7 +23,7 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     api: lab.api,
     groups: lab.groups,
     built: lab.built,
-    tests: lab.tests,
+    tests: isStaticSite() ? lab.tests.filter((test) => !test.hidden) : lab.tests,
   };
 }
 

@@ -13,6 +13,7 @@ import { useAssignments } from "./use-assignments.client";
 interface Props extends GuideContents {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
+  readonly solutionUrl: string;
   readonly setup: EditorSetup;
   readonly locale: Locale;
   readonly next: WorkspaceInput["next"];
@@ -24,6 +25,7 @@ interface Props extends GuideContents {
 export function LabWorkspace({
   lab,
   grader,
+  solutionUrl,
   setup,
   locale,
   next,
@@ -33,7 +35,7 @@ export function LabWorkspace({
   hints,
   lesson,
 }: Props) {
-  const [services] = useState(() => createServices({ lab, grader, locale }));
+  const [services] = useState(() => createServices({ lab, grader, solutionUrl, locale }));
   const viewer = useViewer();
   const { assignments, reload } = useAssignments(lab.id, locale, viewer?.id);
   const { lessons, stages } = useReader();

@@ -1,4 +1,5 @@
 import { getTranslations } from "next-intl/server";
+import { siteUrl } from "@/lib/browser/site-url";
 import type { CourseLesson, Lesson } from "@/lib/content";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { LessonLabs } from "./lesson-labs";
@@ -25,7 +26,9 @@ export async function LessonEnd({ lesson, place }: { lesson: Lesson; place: Plac
           <ul>
             {lesson.translation.missing.map(({ id, text }) => (
               <li key={id}>
-                <a href={`/${lesson.translation.source}/learn/${lesson.id}#${id}`}>{text}</a>
+                <a href={siteUrl(`/${lesson.translation.source}/learn/${lesson.id}#${id}`)}>
+                  {text}
+                </a>
               </li>
             ))}
           </ul>

@@ -1,6 +1,7 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { getTranslations } from "next-intl/server";
+import { siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getLesson } from "@/lib/content";
 import { isLocale, languageTag, locales, type Locale } from "@/lib/i18n/locales";
 import { Contents, FoldedContents } from "@/lib/ui/lesson/contents";
@@ -29,7 +30,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
     description: summary,
     alternates: {
       languages: Object.fromEntries(
-        locales.map((other) => [languageTag[other], `/${other}/learn/${lesson}`]),
+        locales.map((other) => [languageTag[other], siteUrl(`/${other}/learn/${lesson}`)]),
       ),
     },
   };

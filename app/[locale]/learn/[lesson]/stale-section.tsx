@@ -1,4 +1,5 @@
 import { getTranslations } from "next-intl/server";
+import { siteUrl } from "@/lib/browser/site-url";
 import type { Locale } from "@/lib/i18n/locales";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 
@@ -18,7 +19,7 @@ export async function StaleSection({
   return (
     <p className={styles.stale}>
       {t("section")}{" "}
-      <a href={`/${source}/learn/${lesson}#${heading}`} hrefLang={source}>
+      <a href={siteUrl(`/${source}/learn/${lesson}#${heading}`)} hrefLang={source}>
         {t("read")}
       </a>
     </p>

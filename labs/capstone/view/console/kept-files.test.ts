@@ -23,6 +23,19 @@ describe("the kept files", () => {
     expect(storage.text).toBe('[["a","1"]]');
   });
 
+  it("take files from another browser once, and overwrite no edit", () => {
+    const { one } = twoTabs('[["a","mine"]]');
+    const loaded = Object.entries({ a: "theirs", b: "new", "guestbook.yaml": "edited" });
+    one.add(loaded);
+    one.add(loaded);
+    expect(one.edited()).toEqual({
+      a: "mine",
+      "a.bak": "theirs",
+      b: "new",
+      "guestbook.yaml": "edited",
+    });
+  });
+
   it("merge what two tabs save, a restored original too", () => {
     const { one, other } = twoTabs('[["guestbook.yaml","old"]]');
     other.read();

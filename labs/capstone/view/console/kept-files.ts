@@ -1,3 +1,4 @@
+import { storageName } from "@/lib/browser/site-url";
 import { manifests } from "../../shell/manifests";
 
 export type Files = Readonly<Record<string, string>>;
@@ -9,7 +10,7 @@ export interface Unsaved {
 }
 
 /** Holds `[name, text]` pairs of the files that differ from the shipped ones. */
-const key = "reconcile.cluster.files";
+const key = storageName("reconcile.cluster.files");
 
 export const changedFrom = (before: Files, files: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([name, text]) => before[name] !== text));
@@ -54,6 +55,24 @@ export class KeptFiles {
       const isFull = error instanceof DOMException && error.name === "QuotaExceededError";
       this.#reason = isFull ? "full" : "refused";
     }
+  }
+
+  /** The files that the student has written or changed. */
+  edited(): Files {
+    return changedFrom(manifests, this.read());
+  }
+
+  /** Adds files from another browser. If the student has other text under a name, the new one gets a backup name. */
+  add(files: readonly (readonly [name: string, text: string])[]): void {
+    let own = this.edited();
+    for (const [name, text] of files) {
+      const isKnown = Object.entries(own).some(
+        ([other, known]) => known === text && (other === name || other.startsWith(`${name}.bak`)),
+      );
+      if (!isKnown)
+        own = { ...own, [Object.hasOwn(own, name) ? freeBackupName(name, own) : name]: text };
+    }
+    if (files.length > 0) this.save(own);
   }
 
   /** Calls back when another tab has saved. Returns a function that stops it. */

@@ -1,3 +1,4 @@
+import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
@@ -16,7 +17,7 @@ export function VerificationNote({ store, state: { verification }, locale }: Pan
   );
 
   function content() {
-    if (!verification) return null;
+    if (!verification || isStaticSite()) return null;
     if (verification.state === "too-long") return words.tooLong(longestReplay);
     if (verification.state === "refused") {
       if (verification.problem !== "sign-in")

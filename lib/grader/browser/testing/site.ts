@@ -10,8 +10,8 @@ import { root } from "@/scripts/root.mjs";
 import { chromiumFlags } from "@/tests/e2e/chromium-flags";
 import { readSandboxIndex } from "../assets.server";
 
-/** Serves one page with the real site's security policy and a global `createBrowserGrader`. */
-export async function startSite(): Promise<{ readonly url: string; readonly server: Server }> {
+/** A script that defines `grader.createBrowserGrader`. */
+export async function graderScript(): Promise<string> {
   const client = await build({
     entryPoints: [path.join(root, "lib/grader/browser/client.ts")],
     bundle: true,
@@ -22,7 +22,12 @@ export async function startSite(): Promise<{ readonly url: string; readonly serv
     target: "es2022",
     logLevel: "error",
   });
-  const page = `<!doctype html><meta charset="utf-8"><title>test</title><body><script nonce="test">${client.outputFiles[0]?.text ?? ""}</script>`;
+  return client.outputFiles[0]?.text ?? "";
+}
+
+/** Serves one page with the real site's security policy and {@link graderScript}. */
+export async function startSite(): Promise<{ readonly url: string; readonly server: Server }> {
+  const page = `<!doctype html><meta charset="utf-8"><title>test</title><body><script nonce="test">${await graderScript()}</script>`;
   const server = createServer((request, response) => {
     void answer(request.url ?? "/", page).then(({ status = 200, headers, body }) =>
       response.writeHead(status, headers).end(body),

@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Notice } from "@/lib/ui/primitives/notice";
@@ -52,7 +53,11 @@ export function SolutionDialog() {
         )
       }
     >
-      {shown ? <Reference /> : <p className={styles.note}>{t("solution.recorded")}</p>}
+      {shown ? (
+        <Reference />
+      ) : (
+        !isStaticSite() && <p className={styles.note}>{t("solution.recorded")}</p>
+      )}
     </Dialog>
   );
 }

@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { Fragment } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { sameFiles } from "@/lib/contract/report";
 import { milestoneStages } from "@/lib/contract/stages";
 import type { FinishedRun } from "@/lib/contract/work";
@@ -82,7 +83,7 @@ export function ReportResults({
       )}
       {allPass && (
         <Notice tone="ok" title={t("allPassed")}>
-          {t("allPassedHelp")}
+          {!isStaticSite() && t("allPassedHelp")}
         </Notice>
       )}
       {report.verdict === "passed" && <Passed />}
@@ -99,7 +100,9 @@ export function ReportResults({
       {view.elsewhere > 0 && (
         <p className={styles.quiet}>{t("hiddenMore", { count: view.elsewhere })}</p>
       )}
-      {!onServer && !allPass && <p className={styles.quiet}>{t("runOrSubmit")}</p>}
+      {!onServer && !allPass && !isStaticSite() && (
+        <p className={styles.quiet}>{t("runOrSubmit")}</p>
+      )}
     </>
   );
 }

@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { sameFiles } from "@/lib/contract/report";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useFiles, useWorkspace } from "../context";
@@ -19,7 +20,7 @@ function Running() {
   return (
     <div className={styles.bar} role="status">
       <StatusMark status="running">{t("running")}</StatusMark>
-      {long && <p>{t("long")}</p>}
+      {long && !isStaticSite() && <p>{t("long")}</p>}
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { ArrowRight } from "lucide";
 import { useTranslations } from "next-intl";
 import { Children, type ReactNode } from "react";
+import { isStaticSite } from "@/lib/browser/site-url";
 import { stageName } from "@/lib/contract/stages";
 import { Button } from "@/lib/ui/primitives/button";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -59,7 +60,7 @@ export function StageFinished({ id, next }: { readonly id: string; readonly next
           stage: titled,
         })}
       </p>
-      {id === lab.groups[0]?.id && <p className={styles.next}>{t("saved")}</p>}
+      {id === lab.groups[0]?.id && !isStaticSite() && <p className={styles.next}>{t("saved")}</p>}
       <div className={styles.ways}>
         <Button size="small" kind="primary" onClick={goOn}>
           {t("goOn", { stage: stageName(title(next)) })} <Icon of={ArrowRight} />

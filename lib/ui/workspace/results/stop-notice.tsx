@@ -13,6 +13,7 @@ import {
   Wrench,
 } from "lucide";
 import { useLocale, useTranslations } from "next-intl";
+import { isStaticSite } from "@/lib/browser/site-url";
 import type { Stop } from "@/lib/contract/report";
 import { stopMessage } from "@/lib/i18n/stop-message";
 import { Button } from "../../primitives/button";
@@ -74,9 +75,11 @@ export function StopNotice({
           <Button size="small" kind="primary" onClick={() => run.start(seed)}>
             <Icon of={Play} /> {t("again")}
           </Button>
-          <Button size="small" onClick={submit}>
-            <Icon of={CloudUpload} /> {submission("submit")}
-          </Button>
+          {!isStaticSite() && (
+            <Button size="small" onClick={submit}>
+              <Icon of={CloudUpload} /> {submission("submit")}
+            </Button>
+          )}
         </p>
       )}
       {kind === "ours" && (

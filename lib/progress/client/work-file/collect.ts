@@ -1,0 +1,94 @@
+import { sameFiles } from "@/lib/contract/report";
+import type { KeptCopy } from "@/lib/contract/work";
+import { deviceId } from "../device";
+import { draftsInAccount } from "../drafts-in-account";
+import { joinHistories } from "../history";
+import type { Fetch } from "../http";
+import type { OwnedProgress } from "../progress";
+import { labsWithBufferedEdits, unloadBuffer } from "../unload-buffer";
+import { type Work, WorkError } from "./format";
+
+/** How many earlier versions of each lab go into the file. */
+export const versionsPerLab = 20;
+
+type Draft = Pick<KeptCopy, "files" | "savedAt">;
+
+/**
+ * The student's work in this browser and, if they are signed in, in their account.
+ * @param courseLabs the labs whose drafts to ask the account for
+ * @throws WorkError if the account does not respond, because the file would be incomplete
+ */
+export async function collectWork(
+  progress: OwnedProgress,
+  courseLabs: readonly string[],
+  fetcher: Fetch = (...args) => fetch(...args),
+): Promise<Omit<Work, "clusterFiles">> {
+  const { owner } = progress;
+  if (owner !== null && !(await progress.sync())) throw new WorkError("account-unreachable");
+  const storage = await progress.opened;
+  const stored = await storage.all("drafts");
+  const ids = [...courseLabs, ...stored.map(({ lab }) => lab), ...labsWithBufferedEdits(owner)];
+  const labs = await Promise.all(
+    [...new Set(ids)].map(async (lab) => {
+      const account = owner === null ? undefined : await askAccount(fetcher, lab, owner);
+      const buffered = unloadBuffer(owner, lab).find();
+      const drafts = [
+        ...stored.filter((draft) => draft.lab === lab),
+        ...buffered.map(({ files, at }) => ({ files, savedAt: at })),
+        ...(account ? [account.draft] : []),
+      ];
+      return newestAndHistory(lab, drafts, [
+        ...(await storage.copies(lab)),
+        ...(account?.copies ?? []),
+      ]);
+    }),
+  );
+  return {
+    drafts: labs.flatMap(({ drafts }) => drafts),
+    history: labs.flatMap(({ history }) => history).sort(mostValuableFirst),
+    lessons: (await storage.all("lessons")).map(withoutSyncMark),
+    quizAnswers: (await storage.all("answers")).map(withoutSyncMark),
+    stages: (await storage.all("stages")).map(withoutSyncMark),
+    passes: [...(await storage.all("passes"))],
+  };
+}
+
+async function askAccount(fetcher: Fetch, lab: string, owner: string) {
+  const account = draftsInAccount(fetcher, lab, owner, deviceId());
+  const answer = await account.text();
+  if (answer.kind === "none") return undefined;
+  const copies = await account.copies();
+  if (answer.kind !== "text" || !copies) throw new WorkError("account-unreachable");
+  return { draft: answer.text, copies };
+}
+
+function newestAndHistory(
+  lab: string,
+  drafts: readonly Draft[],
+  copies: readonly KeptCopy[],
+): Pick<Work, "drafts" | "history"> {
+  const [newest, ...older] = drafts.toSorted((a, b) => b.savedAt - a.savedAt);
+  if (!newest) return { drafts: [], history: [] };
+  const history = joinHistories(
+    [...older.map((one) => ({ ...one, why: "merge" as const })), ...copies],
+    [],
+  )
+    .filter(({ files }) => !sameFiles(files, newest.files))
+    .toSorted(mostValuableFirst)
+    .slice(0, versionsPerLab)
+    // The place that loads the file has no such submission.
+    .map(
+      ({ files, savedAt, why }) =>
+        ({ lab, files, savedAt, why: why === "submitted" ? "merge" : why }) as const,
+    );
+  return { drafts: [{ lab, files: newest.files, savedAt: newest.savedAt }], history };
+}
+
+/** Snapshots come before versions that were saved while typing, and newer before older. */
+function mostValuableFirst(a: KeptCopy, b: KeptCopy): number {
+  return Number(a.why === "edit") - Number(b.why === "edit") || b.savedAt - a.savedAt;
+}
+
+function withoutSyncMark<T extends { synced: boolean }>({ synced: _, ...record }: T) {
+  return record;
+}

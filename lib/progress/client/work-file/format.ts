@@ -1,0 +1,102 @@
+/** The file in which a student carries all their work to another browser or into an account. */
+import * as z from "zod/mini";
+
+export const workFormat = "reconcile-work";
+export const workVersion = 1;
+export const maxFileBytes = 20_000_000;
+/** The account accepts about 1,200 versions a minute, and a file must load in one go. */
+export const maxVersions = 800;
+
+const id = z.string().check(z.regex(/^[\w./:-]{1,100}$/));
+/** In ms since the epoch. A clock that runs ahead must not win every later comparison. */
+const time = z.pipe(
+  z.int().check(z.nonnegative()),
+  z.transform((ms) => Math.min(ms, Date.now())),
+);
+const path = z.string().check(z.minLength(1), z.maxLength(255));
+const text = { lab: id, files: z.record(path, z.string()), savedAt: time };
+const list = <T extends z.ZodMiniType>(entry: T, most: number) =>
+  z.array(entry).check(z.maxLength(most));
+
+const workSchema = z.object({
+  drafts: list(z.object(text), 200),
+  /** Earlier versions of the drafts. */
+  history: list(
+    z.object({ ...text, why: z.enum(["edit", "reset", "conflict", "merge", "restore"]) }),
+    maxVersions,
+  ),
+  lessons: list(z.object({ lesson: id, readAt: time }), 2_000),
+  quizAnswers: list(
+    z.object({
+      lesson: id,
+      question: id,
+      options: z.readonly(list(id, 20)),
+      correct: z.boolean(),
+      answeredAt: time,
+    }),
+    10_000,
+  ),
+  /** Finished stages of labs, and completed missions. */
+  stages: list(z.object({ lab: id, stage: id, doneAt: time }), 5_000),
+  /** Anybody can edit a file, so these count only as passes in a browser. */
+  passes: list(z.object({ lab: id, labVersion: z.string(), passedAt: time }), 200),
+  /** The files in the cluster's terminal, as [name, text] pairs. */
+  clusterFiles: list(z.tuple([z.string(), z.string()]), 5_000),
+});
+
+export type Work = z.infer<typeof workSchema>;
+
+export type WorkProblem =
+  | "too-large"
+  | "unreadable"
+  | "other-format"
+  | "newer-version"
+  | "damaged"
+  | "account-unreachable"
+  | "storage";
+
+export class WorkError extends Error {
+  readonly problem: WorkProblem;
+  /** For `damaged`: the first bad entry, such as "drafts.0.files". */
+  readonly where: string;
+
+  constructor(problem: WorkProblem, where = "", options?: ErrorOptions) {
+    super(`${problem} ${where}`.trim(), options);
+    this.name = "WorkError";
+    this.problem = problem;
+    this.where = where;
+  }
+}
+
+/** Returns the file's text. If it would be too large to load, the last of `history` are left out. */
+export function writeWork(work: Work): string {
+  const head = { format: workFormat, version: workVersion, savedAt: new Date().toISOString() };
+  const bytesOf = (value: unknown) => new Blob([JSON.stringify(value)]).size + 1;
+  let room = maxFileBytes - bytesOf({ ...head, ...work, history: [] });
+  const history = work.history.slice(0, maxVersions).filter((one) => (room -= bytesOf(one)) >= 0);
+  return `${JSON.stringify({ ...head, ...work, history })}\n`;
+}
+
+/** Reads and validates the whole file. @throws WorkError */
+export async function readWork(file: Blob): Promise<Work> {
+  if (file.size > maxFileBytes) throw new WorkError("too-large");
+  let value: unknown;
+  try {
+    value = JSON.parse(decode(new Uint8Array(await file.arrayBuffer())));
+  } catch (cause) {
+    throw new WorkError("unreadable", "", { cause });
+  }
+  const head = z.object({ format: z.literal(workFormat), version: z.int() }).safeParse(value);
+  if (!head.success) throw new WorkError("other-format");
+  if (head.data.version > workVersion) throw new WorkError("newer-version");
+  const work = workSchema.safeParse(value);
+  if (!work.success)
+    throw new WorkError("damaged", work.error.issues[0]?.path.join(".").slice(0, 100));
+  return work.data;
+}
+
+/** Windows tools may save a file again as UTF-16. Any other encoding would garble the code. */
+function decode(bytes: Uint8Array): string {
+  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+}

@@ -1,0 +1,92 @@
+import { sameFiles } from "@/lib/contract/report";
+import { asAccount, type Fetch } from "../http";
+import { answerKey, mergeGuestWork, recoverBufferedEdits, stageKey } from "../merge-guest";
+import type { OwnedProgress } from "../progress";
+import { copyKey, inMemory, type Storage, type Stores } from "../storage";
+import { type Work, WorkError } from "./format";
+
+export interface Merged {
+  /** The labs that had other code here. The newer code is the draft, and the other is in the history. */
+  readonly bothKept: readonly string[];
+  /** The labs whose code the account refused, usually because it is too large. */
+  readonly refused: readonly string[];
+}
+
+/**
+ * Adds a file's work to a guest's or to an account. Nothing is lost on either side, and a second
+ * call changes nothing, so an interrupted one can be repeated.
+ * @throws WorkError
+ */
+export async function mergeWork(
+  progress: OwnedProgress,
+  work: Work,
+  fetcher: Fetch = (...args) => fetch(...args),
+): Promise<Merged> {
+  const storage = await progress.opened;
+  if (progress.owner === null) {
+    if (storage.kind === "memory") throw new WorkError("storage");
+    await recoverBufferedEdits(storage);
+    return { bothKept: await addTo(storage, work), refused: [] };
+  }
+  // The account takes a file exactly as it takes a guest's work at sign-in.
+  const guest = inMemory();
+  await addTo(guest, work);
+  const result = await mergeGuestWork(guest, storage, asAccount(fetcher, progress.owner));
+  const stores = ["drafts", "kept", "lessons", "answers", "stages"] as const;
+  const left = await Promise.all(stores.map((store) => guest.all(store)));
+  if (!result && left.some((records) => records.length > 0))
+    throw new WorkError("account-unreachable");
+  const refused = (await guest.all("drafts")).map(({ lab }) => lab);
+  return { bothKept: result?.bothKept ?? [], refused };
+}
+
+/** Follows the rules of the server's `mergeProgress`. Returns the labs that had other code. */
+async function addTo(storage: Storage, work: Work): Promise<string[]> {
+  const bothKept: string[] = [];
+  for (const draft of work.drafts) if (await addDraft(storage, draft)) bothKept.push(draft.lab);
+  for (const version of work.history) {
+    if (await inHistory(storage, version)) continue;
+    const copy = copyOf(version, version.why);
+    await storage.update("kept", copy.id, () => copy);
+  }
+  for (const lesson of work.lessons)
+    await storage.update("lessons", lesson.lesson, (now) =>
+      now && now.readAt <= lesson.readAt ? now : { ...lesson, synced: false },
+    );
+  for (const answer of work.quizAnswers)
+    await storage.update("answers", answerKey(answer), (now) =>
+      now && now.answeredAt >= answer.answeredAt ? now : { ...answer, synced: false },
+    );
+  for (const stage of work.stages)
+    await storage.update("stages", stageKey(stage), (now) =>
+      now && now.doneAt <= stage.doneAt ? now : { ...stage, synced: false },
+    );
+  for (const pass of work.passes) await storage.update("passes", pass.lab, (now) => now ?? pass);
+  return bothKept;
+}
+
+type Draft = Work["drafts"][number];
+
+/** Returns whether the lab had other code, and this draft is new to it. */
+async function addDraft(storage: Storage, loaded: Draft): Promise<boolean> {
+  const known = await inHistory(storage, loaded);
+  const draft = { ...loaded, base: 0, synced: false };
+  let differs = false;
+  await storage.writeDraft(loaded.lab, (now) => {
+    if (!now) return { draft };
+    if (sameFiles(now.files, loaded.files)) return {};
+    const isNewer = loaded.savedAt > now.savedAt;
+    differs = isNewer || !known;
+    if (isNewer) return { draft, copies: [copyOf(now, "merge")] };
+    return known ? {} : { copies: [copyOf(loaded, "merge")] };
+  });
+  return differs;
+}
+
+async function inHistory(storage: Storage, { lab, files }: Draft): Promise<boolean> {
+  return (await storage.copies(lab)).some((copy) => sameFiles(copy.files, files));
+}
+
+function copyOf({ lab, files, savedAt }: Draft, why: Stores["kept"]["why"]): Stores["kept"] {
+  return { id: copyKey(lab, savedAt), lab, files, why, savedAt, synced: why === "edit" };
+}

@@ -1,0 +1,162 @@
+import { IDBFactory } from "fake-indexeddb";
+import "fake-indexeddb/auto";
+import { beforeEach, describe, expect, it } from "vitest";
+import { browserProgress, type OwnedProgress } from "../progress";
+import { draftServer } from "../testing";
+import { collectWork, versionsPerLab } from "./collect";
+import { maxFileBytes, readWork, type Work, writeWork } from "./format";
+import { mergeWork } from "./merge";
+
+const nothing: Work = {
+  drafts: [],
+  history: [],
+  lessons: [],
+  quizAnswers: [],
+  stages: [],
+  passes: [],
+  clusterFiles: [],
+};
+const code = (text: string, savedAt: number) => ({
+  lab: "queue",
+  files: { "q.ts": text },
+  savedAt,
+});
+const work: Work = {
+  drafts: [code("// 队列", 200)],
+  history: [{ ...code("before the reset", 100), why: "reset" }],
+  lessons: [{ lesson: "raft", readAt: 5 }],
+  quizAnswers: [{ lesson: "raft", question: "q1", options: ["a"], correct: true, answeredAt: 6 }],
+  stages: [{ lab: "queue", stage: "basics", doneAt: 7 }],
+  passes: [{ lab: "queue", labVersion: "v1", passedAt: 8 }],
+  clusterFiles: [],
+};
+const text = writeWork(work);
+const changed = (changes: object) =>
+  new Blob([JSON.stringify({ ...JSON.parse(text), ...changes })]);
+const collected = async (progress: OwnedProgress, fetcher?: typeof fetch): Promise<Work> => ({
+  ...(await collectWork(progress, ["queue"], fetcher)),
+  clusterFiles: [],
+});
+const sources = (list: Work["drafts"]) => list.map(({ files }) => files["q.ts"]);
+
+beforeEach(() => {
+  globalThis.indexedDB = new IDBFactory();
+});
+
+describe("reading", () => {
+  it.each([
+    ["as it was written", Buffer.from(text)],
+    ["with a byte order mark", Buffer.from(`\ufeff${text}`)],
+    ["as UTF-16", Buffer.from(`\ufeff${text}`, "utf16le")],
+  ])("accepts the file %s", async (_, bytes) => {
+    expect(await readWork(new Blob([bytes]))).toEqual(work);
+  });
+
+  it.each([
+    ["too-large", "", new Blob([text, " ".repeat(maxFileBytes)])],
+    ["unreadable", "", new Blob([])],
+    ["unreadable", "", new Blob([text.slice(0, -20)])],
+    ["unreadable", "", new Blob([Buffer.from(text.replace("队列", "é"), "latin1")])],
+    ["other-format", "", new Blob(["null"])],
+    ["other-format", "", changed({ format: "reconcile-export-1" })],
+    ["newer-version", "", changed({ version: 2 })],
+    ["damaged", "stages", changed({ stages: undefined })],
+    ["damaged", "drafts.0.lab", changed({ drafts: [{ ...code("", 1), lab: "a\nb" }] })],
+    ["damaged", "drafts.0.files.a", changed({ drafts: [{ ...code("", 1), files: { a: 1 } }] })],
+  ])("refuses a file that is %s %s", async (problem, where, file) => {
+    await expect(readWork(file)).rejects.toMatchObject({ problem, where });
+  });
+
+  it("does not believe a time in the future", async () => {
+    const { drafts } = await readWork(changed({ drafts: [code("", 9e12)] }));
+    expect(drafts[0]?.savedAt).toBeLessThanOrEqual(Date.now());
+  });
+
+  it("can read what was written, however large the history is", async () => {
+    const large = { ...code("x".repeat(maxFileBytes * 0.4), 1), why: "edit" } as const;
+    const file = new Blob([writeWork({ ...work, history: [large, large, large] })]);
+    const { drafts, history } = await readWork(file);
+    expect([drafts, history.length]).toEqual([work.drafts, 2]);
+  });
+});
+
+describe("a guest", () => {
+  it("gets all of a file's work, once, however often it is loaded", async () => {
+    const progress = browserProgress(null);
+    for (let i = 0; i < 2; i++)
+      expect(await mergeWork(progress, work)).toEqual({ bothKept: [], refused: [] });
+    expect(await collected(progress)).toEqual(work);
+    expect(await (await progress.opened).copies("queue")).toHaveLength(1);
+  });
+
+  it.each([
+    [50, ["// 队列"], ["before the reset", "mine"]],
+    [300, ["mine"], ["// 队列", "before the reset"]],
+  ])(
+    "keeps their own code from time %i, and the newer is the draft",
+    async (at, drafts, history) => {
+      const progress = browserProgress(null);
+      const lessons = [{ lesson: "etcd", readAt: 1 }];
+      await mergeWork(progress, { ...nothing, drafts: [code("mine", at)], lessons });
+      expect((await mergeWork(progress, work)).bothKept).toEqual(["queue"]);
+      expect((await mergeWork(progress, work)).bothKept).toEqual([]);
+      const after = await collected(progress);
+      expect([sources(after.drafts), sources(after.history)]).toEqual([drafts, history]);
+      expect(after.lessons).toEqual([...lessons, ...work.lessons]);
+    },
+  );
+
+  it("saves snapshots before the newest versions from typing", async () => {
+    const progress = browserProgress(null);
+    const typed = Array.from({ length: 30 }, (_, i) => ({
+      ...code(`v${i}`, 101 + i),
+      why: "edit" as const,
+    }));
+    await mergeWork(progress, { ...work, history: [...work.history, ...typed] });
+    const history = sources((await collected(progress)).history);
+    expect(history).toHaveLength(versionsPerLab);
+    expect(history.slice(0, 2)).toEqual(["before the reset", "v29"]);
+  });
+});
+
+describe("an account", () => {
+  function signedIn() {
+    const server = draftServer();
+    server.on("GET /api/progress", () => ({ body: { lessons: [], quizAnswers: [], stages: [] } }));
+    return { server, progress: browserProgress("ada", { fetch: server.fetch }) };
+  }
+
+  it("keeps both sides' code, and is never sent a pass", async () => {
+    const { server, progress } = signedIn();
+    server.draft = { revision: 1, files: { "q.ts": "in the account" }, savedAt: 150 };
+    await mergeWork(progress, work, server.fetch);
+    expect(server.draft.files).toEqual(work.drafts[0]?.files);
+    expect(JSON.stringify(server.asked)).not.toMatch(/passe/);
+    const after = await collected(progress, server.fetch);
+    expect(sources(after.history)).toEqual(["in the account", "before the reset"]);
+    expect(after).toMatchObject({ stages: work.stages, passes: work.passes });
+  });
+
+  it("saves code that this browser has never seen", async () => {
+    const { server, progress } = signedIn();
+    server.draft = { revision: 1, files: { "q.ts": "from a laptop" }, savedAt: 150 };
+    expect(sources((await collected(progress, server.fetch)).drafts)).toEqual(["from a laptop"]);
+  });
+
+  it("names the labs that it refuses", async () => {
+    const { server, progress } = signedIn();
+    server.on<{ drafts: unknown[] }>("POST /api/progress/merge", ({ drafts }) => ({
+      status: drafts.length > 0 ? 413 : 200,
+      body: { drafts: 0, lessons: 0, quizAnswers: 0, bothKept: [] },
+    }));
+    expect((await mergeWork(progress, work, server.fetch)).refused).toEqual(["queue"]);
+  });
+
+  it("reports that it is out of reach, and writes no incomplete file", async () => {
+    const { server, progress } = signedIn();
+    server.online = false;
+    const unreachable = { problem: "account-unreachable" };
+    await expect(mergeWork(progress, work, server.fetch)).rejects.toMatchObject(unreachable);
+    await expect(collected(progress, server.fetch)).rejects.toMatchObject(unreachable);
+  });
+});

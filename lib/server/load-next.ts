@@ -1,0 +1,20 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import type next from "next";
+import type { RequestHandler } from "./http";
+
+type Options = Pick<Parameters<typeof next>[0], "hostname" | "port" | "httpServer">;
+
+/** Starts Next on the built site. The caller must be bundled into Next's standalone folder. */
+export async function loadNext(options: Options): Promise<RequestHandler> {
+  const dir = import.meta.dirname;
+  // The standalone folder has no next.config.mjs. Next's own server.js passes the configuration in
+  // the same way.
+  const built = readFileSync(path.join(dir, ".next", "required-server-files.json"), "utf8");
+  process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(
+    (JSON.parse(built) as { config: unknown }).config,
+  );
+  const app = (await import("next")).default({ ...options, dev: false, dir });
+  await app.prepare();
+  return app.getRequestHandler();
+}

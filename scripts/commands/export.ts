@@ -1,0 +1,56 @@
+/**
+ * Writes the built site as static files. It is bundled into the server's folder, where
+ * scripts/export.mjs loads it. docs/static-site.md explains the design.
+ */
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { projectRoot } from "@/lib/config/root";
+import { loadNext } from "@/lib/server/load-next";
+import { renderer } from "@/lib/server/render";
+import { markerFile } from "../export-folder.mjs";
+import { crawl } from "./export/crawl";
+import { notFoundPage, rootPage } from "./export/entry-pages";
+import { checkHostLimits, listFiles } from "./export/host-limits";
+import { checkChunks } from "./export/relocate";
+
+export interface ExportSummary {
+  readonly pages: number;
+  readonly files: number;
+  readonly bytes: number;
+  readonly warnings: readonly string[];
+}
+
+const built = import.meta.dirname;
+
+/** @param target an empty folder */
+export async function exportSite(target: string, publicUrl?: string): Promise<ExportSummary> {
+  const copy = (from: string, to: string) =>
+    cpSync(from, path.join(target, to), { recursive: true });
+  const write = (file: string, content: string | Buffer) => {
+    mkdirSync(path.dirname(path.join(target, file)), { recursive: true });
+    writeFileSync(path.join(target, file), content);
+  };
+  copy(path.join(built, "public"), ".");
+  copy(path.join(built, ".next", "static"), "_next/static");
+  checkChunks(path.join(target, "_next", "static", "chunks"));
+  copy(path.join(built, "THIRD-PARTY-LICENSES.txt"), "THIRD-PARTY-LICENSES.txt");
+  for (const name of ["LICENSE", "NOTICE"]) copy(path.join(projectRoot(), name), `${name}.txt`);
+
+  // Set before Next starts, so that the site starts without a database and graders.
+  globalThis.reconcileStaticSite = { root: "./" };
+  const render = renderer(await loadNext({ hostname: "localhost", port: 3000 }));
+  const assets = new Set(listFiles(target).map(({ file }) => file));
+  let pages = 0;
+  for await (const { file, content, isPage } of crawl(render, assets, publicUrl)) {
+    write(file, content);
+    if (isPage) pages += 1;
+    if (file === "en/index.html") write("index.html", rootPage(content.toString()));
+  }
+  write("404.html", notFoundPage(markerFile));
+  // Otherwise GitHub Pages leaves out the folders whose names start with "_".
+  write(".nojekyll", "");
+
+  const files = listFiles(target);
+  const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
+  return { pages, files: files.length, bytes, warnings: checkHostLimits(files) };
+}

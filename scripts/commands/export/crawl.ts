@@ -1,0 +1,101 @@
+import { randomBytes } from "node:crypto";
+import { Parser } from "htmlparser2";
+import { fromRoot } from "@/lib/browser/site-url";
+import { locales } from "@/lib/i18n/locales";
+import { placeholderOrigin, renderFailed } from "@/lib/server/page-cache/cached-response";
+import { sharedRenderHeader } from "@/lib/server/page-cache/shared-render-header";
+import type { Render } from "@/lib/server/render";
+import { relocatePage } from "./relocate";
+
+export interface Saved {
+  readonly file: string;
+  readonly content: string | Buffer;
+  readonly isPage: boolean;
+}
+
+/** Where the crawl starts. Everything else is exported because a page refers to it. */
+const startPaths = ["/icon.svg", ...locales.flatMap((locale) => [`/${locale}`, `/${locale}/labs`])];
+/** Exported if the site has them. No page refers to them, and they need the public URL. */
+const searchEnginePaths = ["/sitemap.xml", "/robots.txt"];
+const serverOnly = /^\/(api|[^/]+\/(sign-in|sign-up|settings|classes|admin))(\/|$)/;
+
+const host = new URL(placeholderOrigin).host;
+
+/**
+ * Renders the course's pages, and everything that they name through `siteUrl` or `publicUrl`.
+ * Throws if a link would not work in the export.
+ *
+ * @param assets the files that the export already has
+ */
+export async function* crawl(
+  render: Render,
+  assets: ReadonlySet<string>,
+  publicUrl: string | undefined,
+): AsyncGenerator<Saved> {
+  const files = new Set(assets);
+  /** Each path, and the page that first referred to it. The map grows during the loop. */
+  const found = new Map<string, string | undefined>(
+    [...startPaths, ...(publicUrl ? searchEnginePaths : [])].map((path) => [path, undefined]),
+  );
+  const links = new Map<string, string[]>();
+  for (const [path, referrer] of found) {
+    const file = fileOf(fromRoot(path));
+    if (files.has(file) || path === "/" || path.startsWith("/_")) continue;
+    const name = referrer ? `${path}, which ${referrer} refers to,` : path;
+    if (serverOnly.test(path))
+      throw new Error(`${name} needs a server. Leave that link out if isStaticSite() is true.`);
+
+    const root = "../".repeat(file.split("/").length - 1) || "./";
+    const onPath = (other: string) => {
+      const pathname = other.replace(/[?#].*/s, "");
+      if (!found.has(pathname)) found.set(pathname, path);
+    };
+    // One global serves the whole render, so pages are rendered one at a time.
+    globalThis.reconcileStaticSite = { root, publicUrl, onPath };
+    const nonce = randomBytes(16).toString("hex");
+    const { status, headers, body } = await render(path, { host, [sharedRenderHeader]: nonce });
+    if (status === 404 && searchEnginePaths.includes(path)) continue;
+    if (status !== 200) throw new Error(`${name} responded with status ${status}.`);
+
+    const isHtml = headers["content-type"]?.startsWith("text/html") ?? false;
+    if (file.endsWith("/index.html") && !isHtml)
+      throw new Error(`${name} is not a page, so its path needs a file extension.`);
+    files.add(file);
+    if (!isHtml || !locales.some((locale) => file.startsWith(`${locale}/`))) {
+      yield { file, content: body, isPage: false };
+      continue;
+    }
+    if (renderFailed(body.toString())) throw new Error(`${name} could not be rendered.`);
+    const content = relocatePage({ html: body.toString(), headers, nonce }, root, files);
+    links.set(file, linksIn(content));
+    yield { file, content, isPage: true };
+  }
+  for (const [page, urls] of links) for (const url of urls) checkLink(page, url, files);
+}
+
+/** The file that a file server sends for a URL relative to the root. */
+function fileOf(url: string): string {
+  return decodeURIComponent(url).replace(/(^|\/)$/, "$1index.html");
+}
+
+/** The URLs in a page's markup, except those of other hosts. */
+function linksIn(html: string): string[] {
+  const urls: string[] = [];
+  new Parser({
+    onattribute(name, url) {
+      if ((name === "href" || name === "src") && !/^([a-z][a-z\d+.-]*:|\/\/|#)/i.test(url))
+        urls.push(url);
+    },
+  }).end(html);
+  return urls;
+}
+
+function checkLink(page: string, url: string, files: ReadonlySet<string>): void {
+  const base = `${placeholderOrigin}/export/`;
+  const { origin, pathname } = new URL(url, base + page);
+  if (!(origin + pathname).startsWith(base))
+    throw new Error(`${page} refers to ${url}, which is outside the export. Use siteUrl() for it.`);
+  const file = fileOf((origin + pathname).slice(base.length));
+  if (file !== "index.html" && !files.has(file))
+    throw new Error(`${page} refers to ${url}, but the export has no ${file}.`);
+}

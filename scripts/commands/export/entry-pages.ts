@@ -1,0 +1,78 @@
+/** The two pages that stand in for a server's routing. They have no language, and load no other file. */
+import { languageTag, type Locale, locales } from "@/lib/i18n/locales";
+import * as site from "@/lib/i18n/messages/site";
+
+/** In localStorage: the language tag of the page that was read last. */
+export const lastLocaleKey = "reconcile-locale";
+
+/**
+ * Redirects to the language last read, or else to the browser's preferred one. People share this
+ * URL, so it repeats the title and the preview of `home`, the English home page.
+ */
+export function rootPage(home: string): string {
+  const preview = home.match(
+    /<title>[^<]*<\/title>|<meta (name="(description|twitter:[^"]*)"|property="og:[^"]*")[^>]*>|<link rel="canonical" href="http[^>]*>/g,
+  );
+  const script = `
+let last;
+try { last = localStorage.getItem("${lastLocaleKey}"); } catch {}
+const locale = [last ?? "", ...navigator.languages]
+  .map((tag) => tag.split("-")[0].toLowerCase())
+  .find((language) => ${JSON.stringify(locales)}.includes(language));
+const { origin, pathname, search, hash } = location;
+const root = pathname.replace(/\\/?(index\\.html)?$/, "/");
+location.replace(origin + root + (locale ?? "en") + "/" + search + hash);`;
+  return page(
+    `${preview?.join("\n") ?? ""}\n<script>${script}</script>`,
+    `<noscript>${inEachLanguage((locale) => `<p><a href="${locale}/">${site[locale].name}</a></p>`)}</noscript>`,
+  );
+}
+
+/**
+ * A host sends this page for a URL of any depth, so it cannot have relative links. It finds the
+ * export's root by looking for `markerFile` in each parent folder.
+ */
+export function notFoundPage(markerFile: string): string {
+  const script = `
+for (let folder = new URL(".", location.href); ; folder = new URL("..", folder)) {
+  const response = await fetch(new URL("${markerFile}", folder), { method: "HEAD" });
+  if (response.ok)
+    for (const link of document.querySelectorAll("a")) {
+      link.href = new URL(link.dataset.path, folder);
+      link.hidden = false;
+    }
+  if (response.ok || folder.pathname === "/") break;
+}`;
+  return page(
+    `<title>${site.en.notFound.title}</title>\n<script type="module">${script}</script>`,
+    inEachLanguage((locale) => {
+      const { title, action } = site[locale].notFound;
+      return `<h1>${title}</h1><p><a data-path="${locale}/#map" hidden>${action}</a></p>`;
+    }),
+  );
+}
+
+function inEachLanguage(markup: (locale: Locale) => string): string {
+  return locales
+    .map((locale) => `<div lang="${languageTag[locale]}">${markup(locale)}</div>`)
+    .join("\n");
+}
+
+function page(head: string, main: string): string {
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<link rel="icon" href="data:,">
+${head}
+<style>
+main { max-width: 36rem; margin: 15vh auto; padding: 1rem; font: 1rem/1.6 system-ui, sans-serif }
+h1 { margin: 2rem 0 0; font-size: 1.5rem }
+</style>
+<main>
+${main}
+</main>
+</html>
+`;
+}

@@ -1,0 +1,34 @@
+import { readdirSync, statSync } from "node:fs";
+import path from "node:path";
+
+export interface ExportedFile {
+  /** Relative to the export's root, with forward slashes. */
+  readonly file: string;
+  readonly bytes: number;
+}
+
+const cloudflareFiles = 20_000;
+const cloudflareFileBytes = 25 * 2 ** 20;
+const githubBytes = 1e9;
+
+export function listFiles(folder: string): ExportedFile[] {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.join(entry.parentPath, entry.name))
+    .map((file) => ({
+      file: path.relative(folder, file).replaceAll(path.sep, "/"),
+      bytes: statSync(file).size,
+    }));
+}
+
+/** Warnings about the limits of GitHub Pages and Cloudflare Pages. Other hosts may accept more. */
+export function checkHostLimits(files: readonly ExportedFile[]): string[] {
+  const warnings = files
+    .filter(({ bytes }) => bytes > cloudflareFileBytes)
+    .map(({ file }) => `${file} is larger than 25 MiB, the limit of Cloudflare Pages.`);
+  if (files.length > cloudflareFiles)
+    warnings.push(`The export has ${files.length} files. Cloudflare Pages accepts 20,000.`);
+  if (files.reduce((sum, { bytes }) => sum + bytes, 0) > githubBytes)
+    warnings.push("The export is larger than 1 GB, the limit of GitHub Pages.");
+  return warnings;
+}

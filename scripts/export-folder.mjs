@@ -1,0 +1,77 @@
+/** The folder that `reconcile export` writes. Only files of an earlier export are ever deleted from it. */
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+
+/** Marks the root of an export, and lists the files and folders there that belong to it. */
+export const markerFile = "reconcile-export.json";
+/** The new export is written here first, so a failure leaves the earlier one intact. */
+const stagingFolder = ".reconcile-partial";
+
+/**
+ * Throws unless the folder is missing, empty or an earlier export.
+ * @param {string} folder
+ * @returns {{ exported: string[], others: string[] }} its entries
+ */
+export function checkOutputFolder(folder) {
+  const present = entriesOf(folder);
+  const listed = present.includes(markerFile) ? readMarker(folder) : undefined;
+  if (!listed && present.length > 0)
+    throw new Error(
+      `${folder} is not empty, and is not an earlier export. Nothing was changed. Name a new or empty folder.`,
+    );
+  return {
+    exported: present.filter((name) => listed.includes(name)),
+    others: present.filter((name) => name !== markerFile && !listed.includes(name)),
+  };
+}
+
+/**
+ * Replaces the earlier export with what `write` puts into the folder that it is given. Entries that
+ * were added since, such as `.git` or `CNAME`, stay.
+ * @template T
+ * @param {string} folder
+ * @param {(target: string) => Promise<T>} write
+ * @returns {Promise<T>}
+ */
+export async function writeOutputFolder(folder, write) {
+  const staging = path.join(folder, stagingFolder);
+  const remove = (file) => rmSync(file, { recursive: true, force: true });
+  remove(staging);
+  mkdirSync(staging, { recursive: true });
+  try {
+    const result = await write(staging);
+    const entries = readdirSync(staging);
+    const { exported, others } = checkOutputFolder(folder);
+    const taken = others.find((name) => entries.includes(name));
+    if (taken)
+      throw new Error(
+        `It would overwrite ${path.join(folder, taken)}, which is not from an earlier export. Move that away first.`,
+      );
+    for (const name of exported) remove(path.join(folder, name));
+    writeFileSync(path.join(folder, markerFile), `${JSON.stringify({ entries })}\n`);
+    for (const name of entries) renameSync(path.join(staging, name), path.join(folder, name));
+    return result;
+  } finally {
+    remove(staging);
+  }
+}
+
+function entriesOf(folder) {
+  try {
+    return readdirSync(folder).filter((name) => name !== stagingFolder);
+  } catch (error) {
+    if (error.code === "ENOENT") return [];
+    throw new Error(`${folder} cannot be used as a folder (${error.code}). Name another one.`, {
+      cause: error,
+    });
+  }
+}
+
+function readMarker(folder) {
+  try {
+    const { entries } = JSON.parse(readFileSync(path.join(folder, markerFile), "utf8"));
+    return Array.isArray(entries) ? entries : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,26 @@
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import type { Attack } from "./attack";
+import { corpus } from "./corpus";
+import { escapeMark, submission } from "./submission";
+
+type Run = (files: SourceFiles, limits: { pieces?: number }) => Promise<Report>;
+
+/** Runs the attacks that make sense in a browser. Describes each one that did not fail as it should. */
+export async function browserAttackFindings(run: Run): Promise<string[]> {
+  const attacks = Object.values(corpus)
+    .flat()
+    .filter((attack) => attack.browser);
+  if (attacks.length === 0) return ["The corpus has no attacks for browsers."];
+  const byClock = (attack: Attack): boolean => attack.browser?.includes("timeout") === true;
+  const findings: string[] = [];
+  // Group the attacks by their limits, because a grader is reused while its limits stay the same.
+  for (const attack of [...attacks.filter((one) => !byClock(one)), ...attacks.filter(byClock)]) {
+    const report = await run(submission(attack), byClock(attack) ? { pieces: 20 } : {});
+    const { verdict, stop, tests } = report;
+    const end = stop?.code ?? tests.find((test) => test.status === "failed")?.failure?.code;
+    const escaped = JSON.stringify(report).includes(escapeMark);
+    if (verdict !== "failed" || escaped || !attack.browser?.some((allowed) => allowed === end))
+      findings.push(`${attack.id}: ${JSON.stringify({ verdict, end, escaped, stop })}`);
+  }
+  return findings;
+}

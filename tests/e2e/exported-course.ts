@@ -1,0 +1,39 @@
+import { execFile } from "node:child_process";
+import { cpSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { promisify } from "node:util";
+import { root } from "@/scripts/root.mjs";
+
+/** A host's settings, which the export must neither use nor contain. */
+export const secrets = {
+  NEXTAUTH_SECRET: "session-secret-of-a-running-site-0123456789",
+  GRADE_SECRET: "grade-secret-of-a-running-site-0123456789",
+  DATABASE_URL: "file:database-of-a-running-site.db",
+};
+
+/**
+ * Runs `reconcile export` in `home`, from a copy of the launcher that has no build tools, as in the
+ * installed package. Resolves to the export's folder and the command's warnings.
+ */
+export async function exportCourse(home: string): Promise<{ folder: string; warnings: string }> {
+  const installed = path.join(home, "node_modules", "reconcile");
+  mkdirSync(installed, { recursive: true });
+  const scripts = readdirSync(path.join(root, "scripts")).filter((name) => name.endsWith(".mjs"));
+  for (const file of ["package.json", "LICENSE", "NOTICE", ...scripts.map((s) => `scripts/${s}`)])
+    cpSync(path.join(root, file), path.join(installed, file));
+  for (const folder of [".next", "build", "content", "labs"])
+    symlinkSync(path.join(root, folder), path.join(installed, folder), "junction");
+  const settings = Object.entries(secrets).map(([name, value]) => `${name}=${value}\n`);
+  writeFileSync(path.join(home, ".env"), settings.join(""), { mode: 0o600 });
+  const { stderr } = await promisify(execFile)(
+    process.execPath,
+    [
+      path.join(installed, "scripts", "reconcile.mjs"),
+      "export",
+      "--url",
+      "https://example.org/k8s",
+    ],
+    { cwd: home, env: { ...process.env, NODE_NO_WARNINGS: "1" } },
+  );
+  return { folder: path.join(home, "out"), warnings: stderr };
+}

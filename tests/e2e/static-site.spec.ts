@@ -1,0 +1,347 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, test, type Page } from "@playwright/test";
+import { consoleWords } from "@/labs/capstone/view/console/words";
+import type { LabManifest } from "@/lib/contract/lab";
+import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
+import type { BrowserGrader, createBrowserGrader } from "@/lib/grader/browser/client";
+import { graderScript } from "@/lib/grader/browser/testing/site";
+import { messages } from "@/lib/i18n/messages";
+import * as workFile from "@/lib/i18n/messages/work-file";
+import { listFiles } from "@/scripts/commands/export/host-limits";
+import { findChromium } from "@/scripts/dev-tools/chromium";
+import { root } from "@/scripts/root.mjs";
+import { browserAttackFindings } from "../attacks/in-browser";
+import { type FileServer, serveFiles } from "../helpers/file-server";
+import { expectAccessibleInBothThemes } from "./axe";
+import { chromiumFlags } from "./chromium-flags";
+import { exportCourse, secrets } from "./exported-course";
+import { hydrated } from "./hydrated";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
+
+// Unlike localhost, this name is not a secure context over plain HTTP.
+const hostName = "files.test";
+test.use({
+  launchOptions: {
+    executablePath: findChromium(),
+    args: [
+      ...chromiumFlags,
+      "--no-proxy-server",
+      `--host-resolver-rules=MAP ${hostName} 127.0.0.1`,
+    ],
+  },
+});
+// In one worker, so that they share one export.
+test.describe.configure({ mode: "default" });
+
+const read = (...file: string[]) => readFileSync(path.join(...file), "utf8");
+const manifestOf = (id: string) =>
+  JSON.parse(read(root, "build/labs", id, "manifest.json")) as LabManifest;
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const { workspace, progress } = messages.en;
+
+let home: string;
+let exported: Awaited<ReturnType<typeof exportCourse>>;
+let server: FileServer;
+let host: string;
+test.beforeAll(async () => {
+  home = mkdtempSync(path.join(tmpdir(), "reconcile export "));
+  const given = process.env.E2E_EXPORT;
+  exported = given ? { folder: given, warnings: "" } : await exportCourse(home);
+  server = await serveFiles(exported.folder, ["/course/", "/a/b/", "/"]);
+  host = `http://${hostName}:${server.port}`;
+});
+test.afterAll(() => {
+  server.close();
+  rmSync(home, { recursive: true, force: true });
+});
+
+/** Collects requests that leave `site` or fail, script errors, and whatever the security policy blocks. */
+function watch(page: Page, site: string): string[] {
+  const problems: string[] = [];
+  page.context().on("request", (request) => {
+    const url = request.url();
+    if (!url.startsWith(site) && !/^(blob|data):/.test(url)) problems.push(`outside: ${url}`);
+  });
+  page.context().on("response", (response) => {
+    if (response.status() >= 400) problems.push(`${response.status()}: ${response.url()}`);
+  });
+  page.on("pageerror", (error) => problems.push(error.message));
+  page.on("console", (line) => {
+    if (/Content.Security.Policy/i.test(line.text())) problems.push(line.text());
+  });
+  return problems;
+}
+
+async function expectNoServerOffered(page: Page): Promise<void> {
+  await expect(
+    page.getByText(/\b(submit|sign in|(create|with|have) an account)\b/i).filter({ visible: true }),
+  ).toHaveCount(0);
+}
+
+async function loadFile(page: Page, file: Parameters<Page["setInputFiles"]>[1]): Promise<void> {
+  await hydrated(button(page, workFile.en.load));
+  const choosing = page.waitForEvent("filechooser");
+  await button(page, workFile.en.load).click();
+  await (await choosing).setFiles(file);
+}
+
+test("a guest works through the static course, and carries the work into an account", async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  const site = `${host}/course/`;
+  const problems = watch(page, site);
+  const solution = manifestOf("workqueue")
+    .files.filter((file) => !file.readonly)
+    .map(({ path: name }) => ({ name, text: read(root, "labs/workqueue/solution", name) }));
+  const passedHere = (where: Page) => where.getByText(progress.local, { exact: true });
+  const saved = path.join(home, "work.json");
+  await preferPlainEditor(page, {}, "/course/:");
+
+  await test.step("the root leads to a lesson whose figure and quiz work", async () => {
+    await page.goto(site);
+    await expect(page).toHaveURL(`${site}en/`);
+    await expectNoServerOffered(page);
+    await page.locator('main a[href$="/learn/workqueue/"]:visible').first().click();
+    await expect(page).toHaveURL(`${site}en/learn/workqueue/`);
+    const figure = page.locator("figure").filter({ hasText: "The queue at work" });
+    await figure.scrollIntoViewIfNeeded();
+    await expect(figure.getByRole("status")).toContainText("A new queue");
+    const question = page.getByRole("group", { name: /Question 1 of/ });
+    await hydrated(question);
+    await question.getByRole("radio").first().check();
+    await question.getByRole("button", { name: "Check" }).click();
+    await expect(question.getByText(/^(Right|Not quite)\.$/)).toBeVisible();
+  });
+
+  await test.step("the lab passes in the browser, and is still there after a reload", async () => {
+    await page.locator('a[href$="/labs/workqueue/"]:visible').first().click();
+    for (const { name, text } of solution) {
+      await page.getByRole("tab", { name }).click();
+      await page.getByRole("textbox", { name }).fill(text);
+    }
+    await button(page, workspace.run.run).click();
+    await expect(page.getByText(workspace.results.allPassed).first()).toBeVisible();
+    await expectNoServerOffered(page);
+    await page.waitForFunction(() =>
+      localStorage.getItem("/course/:reconcile-reader")?.includes('"passed":["workqueue"]'),
+    );
+    await page.reload();
+    await expect(page.getByRole("textbox", { name: solution.at(-1)?.name })).toHaveValue(
+      solution.at(-1)?.text ?? "",
+    );
+  });
+
+  await test.step("a mission is completed with the student's own work queue", async () => {
+    const words = consoleWords.en;
+    await page.goto(`${site}en/labs/cluster/?mission=deploy&seed=1`);
+    await page.getByRole("radio", { name: "Work queue: Mine" }).check();
+    await button(page, words.clock.pause).click();
+    await expect(page.getByRole("timer")).toHaveText(/\d:\d\d/);
+    const input = page.getByRole("textbox", { name: words.terminal.input });
+    for (const line of [
+      "kubectl apply -f guestbook.yaml",
+      "kubectl expose deploy guestbook --port=80 --target-port=8080",
+      "kubectl scale deploy guestbook --replicas=5",
+      "sleep 30",
+    ]) {
+      await input.fill(line);
+      await input.press("Enter");
+    }
+    await expect(page.getByText(words.missions.passed)).toBeVisible();
+    await expectNoServerOffered(page);
+    await page.waitForFunction(() =>
+      localStorage.getItem("/course/:reconcile-reader")?.includes('/deploy"'),
+    );
+  });
+
+  await test.step("the progress page saves all work as one file", async () => {
+    await page.goto(`${site}en/progress/`);
+    await expect(passedHere(page).first()).toBeVisible();
+    await expectNoServerOffered(page);
+    const downloading = page.waitForEvent("download");
+    await button(page, workFile.en.save).click();
+    await (await downloading).saveAs(saved);
+    expect(problems).toEqual([]);
+  });
+
+  await test.step("a course in another folder has none of it, until the file is loaded", async () => {
+    await page.goto(`${host}/a/b/en/progress/`);
+    const cutShort = Buffer.from(read(saved).slice(0, -100));
+    await loadFile(page, { name: "work.json", mimeType: "application/json", buffer: cutShort });
+    await expect(page.getByText(workFile.en.problems.unreadable)).toBeVisible();
+    await expectAccessibleInBothThemes(page);
+    const downloading = page.waitForEvent("download");
+    await button(page, workFile.en.save).click();
+    expect(JSON.parse(read(await (await downloading).path()))).toMatchObject({
+      drafts: [],
+      stages: [],
+      passes: [],
+    });
+    await loadFile(page, saved);
+    await expect(passedHere(page).first()).toBeVisible();
+  });
+
+  await test.step("an account takes the work, and has a pass only after it is submitted", async () => {
+    const account = await browser.newPage({ baseURL });
+    await preferPlainEditor(account);
+    await signUp(account, { next: "/en/progress" });
+    await loadFile(account, saved);
+    await expect(account.getByText(workFile.en.unverified)).toBeVisible();
+    expect(await (await account.request.get("/api/progress")).json()).toMatchObject({
+      passes: [],
+      quizAnswers: [{ lesson: "workqueue" }],
+      stages: expect.arrayContaining([expect.objectContaining({ stage: "deploy" })]),
+    });
+    await account.goto("/en/labs/workqueue");
+    await expect(account.getByText(workspace.save.server).first()).toBeVisible();
+    await button(account, workspace.submit.submit).click();
+    await expect(account.getByText(workspace.submit.passed).first()).toBeVisible();
+    await account.close();
+  });
+});
+
+test("the same files work at the root and in a deeper folder, in Chinese", async ({ browser }) => {
+  const page = await browser.newPage({ locale: "zh-CN" });
+  await page.goto(host);
+  await expect(page).toHaveURL(`${host}/zh/`);
+  await hydrated(page.getByRole("link", { name: messages.zh.site.otherLanguage }));
+
+  const site = `${host}/a/b/`;
+  await page.goto(`${site}zh/labs/workqueue?from=link`);
+  await expect(page).toHaveURL(`${site}zh/labs/workqueue/?from=link`);
+  const problems = watch(page, site);
+  await test.step("the full editor and its type checker load", async () => {
+    await page.locator(".monaco-editor .view-line").first().click();
+    await page.keyboard.press("Control+Home");
+    await page.keyboard.insertText('export const n: number = "";\n');
+    await expect(page.locator(".monaco-editor .squiggly-error").first()).toBeVisible();
+  });
+  await test.step("the language switch keeps the page, and the root remembers it", async () => {
+    await page.getByRole("link", { name: messages.zh.site.otherLanguage }).click();
+    await expect(page).toHaveURL(new RegExp(`^${site}en/labs/workqueue/\\?from=link`));
+    await page.goto(site);
+    await expect(page).toHaveURL(`${site}en/`);
+    expect(problems).toEqual([]);
+  });
+  await test.step("a missing page links to the course", async () => {
+    await page.goto(`${site}en/learn/no/such/lesson`);
+    await page.getByRole("link", { name: messages.en.site.notFound.action }).click();
+    await expect(page).toHaveURL(`${site}en/#map`);
+  });
+  await page.close();
+});
+
+test("the export has every lab, no hidden test and no secret, and fits the hosts' limits", () => {
+  const { folder, warnings } = exported;
+  expect(warnings).toBe("");
+  const labs = readdirSync(path.join(root, "build/labs"))
+    .filter((id) => existsSync(path.join(root, "build/labs", id, "manifest.json")))
+    .map(manifestOf);
+  const files = listFiles(folder).map(({ file }) => file);
+  expect(files).toEqual(
+    expect.arrayContaining([
+      ".nojekyll",
+      ...labs.flatMap(({ id }) => [`en/labs/${id}/index.html`, `zh/labs/${id}/solution.json`]),
+    ]),
+  );
+  expect(JSON.parse(read(folder, "en/labs/workqueue/solution.json"))).toMatchObject({
+    files: { "queue.ts": expect.stringContaining("return this.queue.length;") },
+  });
+
+  expect(read(folder, "en/index.html")).toMatch(/<link rel="preload" href="[^"]+" as="font"/);
+
+  const hidden = labs.flatMap(({ tests }) => tests.filter((one) => one.hidden).map(({ id }) => id));
+  expect(hidden).toContain("hidden.queue-random");
+  const forbidden = [
+    ...hidden,
+    ...Object.values(secrets),
+    home,
+    `${root}/labs`,
+    "everybody.invalid",
+  ];
+  const pattern = new RegExp(forbidden.map((text) => text.replace(/\W/g, "\\$&")).join("|"));
+  const leaks = files.flatMap((file) => {
+    const found = pattern.exec(read(folder, file));
+    return found ? [`${file}: ${found[0]}`] : [];
+  });
+  expect(leaks).toEqual([]);
+  expect(readdirSync(home).filter((name) => /^data/.test(name))).toEqual([]);
+});
+
+test("the sandbox holds without response headers", async ({ page }) => {
+  await page.goto(`${host}/course/en/about/`);
+  const lab = manifestOf("workqueue");
+  const { frame, compiler, runner } = sandboxUrls(await readSandboxIndex());
+  const sandbox = {
+    frame: `/course${frame}/`,
+    compiler: `/course${compiler}`,
+    runner: `/course${runner}`,
+  };
+
+  await test.step("even code that escapes the harness has no network and no storage", async () => {
+    const source = `Promise.allSettled([
+      async () => fetch("${host}/course/reached-by-fetch", { mode: "no-cors" }),
+      async () => importScripts("${host}${sandbox.runner}"),
+      async () => indexedDB.open("reconcile-guest"),
+    ].map((attempt) => attempt())).then((all) =>
+      postMessage({ type: "fault", message: all.map(({ status }) => status).join() }));`;
+    const outcome = await page.evaluate(
+      async ([url, code]) => {
+        const iframe = Object.assign(document.createElement("iframe"), {
+          src: url,
+          sandbox: "allow-scripts",
+        });
+        await new Promise((resolve) => (document.body.appendChild(iframe).onload = resolve));
+        const { port1, port2 } = new MessageChannel();
+        iframe.contentWindow?.postMessage("port", "*", [port2]);
+        port1.postMessage({ type: "open", source: code });
+        return new Promise((resolve) => {
+          port1.onmessage = ({ data }) => data.type === "fault" && resolve(data.message);
+        });
+      },
+      [sandbox.frame, source] as const,
+    );
+    expect(outcome).toBe("rejected,rejected,rejected");
+    expect(server.missing).not.toContain("/course/reached-by-fetch");
+  });
+
+  await test.step("framed without the sandbox attribute, its page accepts no code", async () => {
+    const listens = await page.evaluate(async (url) => {
+      const iframe = Object.assign(document.createElement("iframe"), { src: url });
+      await new Promise((resolve) => (document.body.appendChild(iframe).onload = resolve));
+      return new Promise((resolve) => {
+        // This listener runs after the page's own.
+        iframe.contentWindow?.addEventListener("message", ({ ports }) =>
+          resolve(ports[0]?.onmessage !== null),
+        );
+        iframe.contentWindow?.postMessage("port", "*", [new MessageChannel().port2]);
+      });
+    }, sandbox.frame);
+    expect(listens).toBe(false);
+  });
+
+  await test.step("none of the attacks passes or escapes", async () => {
+    const body = `${await graderScript()}; var graders = {};`;
+    await page.route("**/grader.js", (route) => route.fulfill({ body }));
+    await page.addScriptTag({ url: "grader.js" });
+    const options = { lab, sandbox, bundleUrl: `/course${labBundleUrl(lab.id, lab.version)}` };
+    const findings = await browserAttackFindings((files, limits) =>
+      page.evaluate(
+        ([given, sources, key]) => {
+          const { grader, graders } = window as unknown as {
+            grader: { createBrowserGrader: typeof createBrowserGrader };
+            graders: Record<string, BrowserGrader>;
+          };
+          return (graders[key] ??= grader.createBrowserGrader(given)).run(sources, { seed: 7 });
+        },
+        [{ ...options, ...limits }, files, JSON.stringify(limits)] as const,
+      ),
+    );
+    expect(findings).toEqual([]);
+  });
+});
