@@ -1,7 +1,7 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: "What a metrics API returned, in thousandths: a sample per pod, or one number for an Object or External metric."
+- en: "A metrics API response, in thousandths: one sample per pod, or a single number for an Object or External metric."
   zh: 指标 API 的返回值，以千分之一为单位：每个 Pod 一次采样；Object 和 External 指标则是一个数。
 - en: The measured value, in thousandths. It's per pod unless the target's type is `Value`.
   zh: 实测值，以千分之一为单位。目标类型不是 `Value` 时，是每个 Pod 的平均值。
@@ -33,26 +33,26 @@
 - en: no pods returned by selector while calculating replica count
   zh: 计算副本数时，选择器没有选中任何 Pod
   keep: true
-- en: What the controller knows in one round.
-  zh: 控制器在一轮里掌握的信息。
+- en: The inputs to one round of the controller.
+  zh: 控制器一轮决策的输入。
 - en: The workload's `spec.replicas`.
   zh: 工作负载的 `spec.replicas`。
 - en: The replica count that each metric calls for, or undefined if it couldn't be read.
   zh: 每项指标需要的副本数；读取失败时为 undefined。
-- en: Whether the HPA itself took the workload to zero.
+- en: Whether the HPA itself scaled the workload to zero.
   zh: 工作负载是不是 HPA 自己缩到 0 的。
-- en: One recommendation from several metrics, or undefined if it isn't safe to make one.
+- en: Combines several metrics' proposals into one recommendation. Returns undefined if it isn't safe to make one.
   zh: 把多项指标合成一个推荐值；无法安全地推荐时返回 undefined。
 - en: Makes the decisions for one HPA (reconcileAutoscaler in horizontal.go).
   zh: 为一个 HPA 做决策（horizontal.go 中的 reconcileAutoscaler）。
 - en: Called once the API server has accepted a new replica count.
-  zh: API 服务器接受新的副本数之后调用。
+  zh: API Server 接受新的副本数之后调用。
 - en: One value for scaling up and one for scaling down.
   zh: 扩容和缩容各一个值。
 - en: How often each HPA is evaluated, in ms.
   zh: 每个 HPA 多久计算一次，单位 ms。
-- en: When to distrust the CPU usage of a pod that has just started. Both are in ms.
-  zh: 刚启动的 Pod，CPU 用量在什么时候不可信。单位都是 ms。
+- en: How long the CPU usage of a newly started pod is considered unreliable. Both times are in ms.
+  zh: Pod 启动后多长时间内，CPU 用量不可信。单位都是 ms。
 - en: Never empty.
   zh: 不会为空。
 - en: An HPA's `spec.behavior` with all the defaults filled in.
@@ -63,14 +63,14 @@
   zh: 显示在 HPA 的 `ScalingLimited` condition 里的原因。
 - en: "A past change, at `time` ms: positive for pods added, negative for pods removed."
   zh: 发生在 `time` 毫秒的一次伸缩：扩容为正，缩容为负。
-- en: The limits of an HPA that has no `spec.behavior`.
-  zh: 没有 `spec.behavior` 的 HPA 所受的限制。
+- en: Applies the limits for an HPA that has no `spec.behavior`.
+  zh: 对没有 `spec.behavior` 的 HPA，应用默认的限制。
 - en: The net change over the last `periodSeconds`.
   zh: 最近 `periodSeconds` 秒内的净变化。
-- en: The furthest replica count that the policies allow in this direction.
-  zh: 按照策略，这个方向上最远能调到多少副本。
-- en: The limits of an HPA that has a `spec.behavior`.
-  zh: 设置了 `spec.behavior` 的 HPA 所受的限制。
+- en: Returns the highest (up) or lowest (down) replica count that the policies allow.
+  zh: 返回策略允许的副本数上限（扩容）或下限（缩容）。
+- en: Applies the limits for an HPA that has a `spec.behavior`.
+  zh: 对设置了 `spec.behavior` 的 HPA，应用其中的限制。
 - en: "One sample: the average over the `window` ms that ended at `timestamp`."
   zh: 一次采样：截至 `timestamp` 的 `window` 毫秒内的平均值。
 - en: The values you can trust, by pod name.
@@ -79,27 +79,27 @@
   zh: 还在启动的 Pod。
 - en: Pods that should have a sample but don't.
   zh: 本该有采样却没有的 Pod。
-- en: Sorts pods by how far their metrics can be trusted (groupPods in replica_calculator.go).
+- en: Groups pods by whether their metrics can be trusted (groupPods in replica_calculator.go).
   zh: 按指标是否可信给 Pod 分组（replica_calculator.go 中的 groupPods）。
 - en: Whether `ratio` (measured value ÷ target) is too close to 1 to act on.
   zh: "`ratio`（实测值 ÷ 目标值）是否足够接近 1，不必调整。"
 - en: Total usage as a whole percentage of total requests, over the pods in `usage`. Both maps are keyed by pod name.
   zh: "`usage` 中各 Pod 的总用量占总 requests 的百分比，取整数。两个 Map 的键都是 Pod 名。"
-- en: How many replicas would bring `ratio` to 1, given that `readyPods` carry the load now.
+- en: Returns the replica count that would bring `ratio` to 1, given that `readyPods` pods carry the load now.
   zh: 现在由 `readyPods` 个 Pod 承担负载，要多少副本才能让 `ratio` 回到 1。
-- en: How many replicas it takes to share a total, such as a queue's length, at `perPod` each.
-  zh: 每个 Pod 分担 `perPod`，分完一个总量（比如队列长度）要多少副本。
+- en: Returns the replica count needed to handle a total, such as a queue's length, if each pod handles `perPod`.
+  zh: 每个 Pod 处理 `perPod`，返回处理完总量（比如队列长度）所需的副本数。
 - en: The target of a metric that each pod reports.
-  zh: 按 Pod 上报的指标的目标。
+  zh: 每个 Pod 各自上报的指标所对应的目标。
 - en: Measured value ÷ target for these pods.
   zh: 这些 Pod 的实测值 ÷ 目标值。
-- en: What this pod would report if it were fully busy.
+- en: Returns the value this pod would report if it were fully busy.
   zh: 这个 Pod 满载时会上报的值。
 - en: The replica count that one per-pod metric calls for. `groups.ready` is never empty.
   zh: 一项按 Pod 上报的指标需要多少副本。`groups.ready` 不会为空。
-- en: What the metrics called for at one time (in ms), before any window or limit.
+- en: The replica count that the metrics called for at `time` (in ms), before stabilization and rate limits.
   zh: 某个时刻（ms）指标算出的副本数，未经窗口和限速处理。
 - en: The highest of `desired` and the recommendations from the last `window` ms.
   zh: "`desired` 和最近 `window` 毫秒内各推荐值中的最大值。"
-- en: Moves from `current` only as far as every recent recommendation agrees.
-  zh: 从 `current` 出发，只调整到近期所有推荐值都认可的位置。
+- en: Changes `current` only as far as all recent recommendations agree.
+  zh: 只有近期的推荐值一致要求扩容或缩容时，才调整 `current`，幅度取其中最保守的。

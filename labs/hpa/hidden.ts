@@ -29,8 +29,8 @@ export default suite<Modules>((lab) => {
           };
           const expected = replicasOf(reference, fleet);
           t.expect(replicasOf(t.student, fleet), {
-            en: "Replicas for a random fleet",
-            zh: "随机场景下的副本数",
+            en: "replicasForPods returned the wrong count for a random set of pods",
+            zh: "对随机生成的一组 Pod，replicasForPods 的结果不对",
           }).toBe(expected);
         }
       },
@@ -59,8 +59,8 @@ export default suite<Modules>((lab) => {
           const proposals = Array.from({ length: 16 }, () => random.int(0, 30));
           const expected = follow(reference, spec, 8, proposals);
           t.expect(follow(t.student, spec, 8, proposals), {
-            en: "Replicas under a random behavior",
-            zh: "随机 behavior 下各轮的副本数",
+            en: "The replica counts are wrong for a random spec.behavior",
+            zh: "使用随机生成的 spec.behavior 时，各轮的副本数不对",
           }).toEqual(expected);
         }
       },

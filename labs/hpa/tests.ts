@@ -13,7 +13,7 @@ export default suite<Modules>((lab) => {
   lab.group("pods", { en: "Stage 2: which pods count", zh: "阶段 2：哪些 Pod 算数" }, () =>
     podTests(lab),
   );
-  lab.group("missing", { en: "Stage 3: gaps in the data", zh: "阶段 3：数据不全怎么办" }, () =>
+  lab.group("missing", { en: "Stage 3: missing metrics", zh: "阶段 3：处理缺失的指标" }, () =>
     missingTests(lab),
   );
   lab.group("stabilize", { en: "Stage 4: stabilization", zh: "阶段 4：稳定窗口" }, () =>

@@ -7,7 +7,7 @@ import type { Builder, Context, Modules } from "./student";
 export type Spec = Partial<HorizontalPodAutoscalerSpec>;
 type Decision = ReturnType<InstanceType<Modules["autoscaler"]["Autoscaler"]>["decide"]>;
 
-export const decideStage = { en: "Stage 6: the whole decision", zh: "阶段 6：完整的决策" };
+export const decideStage = { en: "Stage 6: the complete decision", zh: "阶段 6：完整的决策" };
 
 /** Feeds one proposal a minute to a new autoscaler, and applies each decision. */
 export function follow(
@@ -42,8 +42,8 @@ function expectSeries(
 ) {
   const behavior = JSON.stringify(spec.behavior);
   t.expect(chart(t, follow(t.student, spec, initial, proposals)), {
-    en: `Replicas, starting from ${initial}, for the proposals ${proposals.join(", ")}, one a minute (behavior: ${behavior})`,
-    zh: `初始 ${initial} 个副本，指标每分钟依次需要 ${proposals.join("、")} 个，各轮的副本数（behavior：${behavior}）`,
+    en: `The workload starts with ${initial} replicas. The metric calls for ${proposals.join(", ")} replicas, one value per minute (behavior: ${behavior}). Replicas after each round`,
+    zh: `初始有 ${initial} 个副本，每分钟决策一轮，指标依次需要 ${proposals.join("、")} 个（behavior：${behavior}）。各轮之后的副本数`,
   }).toEqual(expected);
 }
 
@@ -100,8 +100,8 @@ export function decideTests(lab: Builder): void {
       expectCombined(t, [4, undefined], undefined);
       expectCombined(t, [], undefined);
       t.expect(t.student.autoscaler.combineProposals(0, [undefined]), {
-        en: "combineProposals(0, [undefined]): no metric could be read",
-        zh: "combineProposals(0, [undefined])：所有指标都读不到",
+        en: "combineProposals(0, [undefined]) should return undefined, because no metric could be read",
+        zh: "所有指标都读不到，combineProposals(0, [undefined]) 应返回 undefined",
       }).toBe(undefined);
     },
   );
@@ -118,8 +118,8 @@ export function decideTests(lab: Builder): void {
         [3, 3, "FailedComputeMetricsReplicas"],
       ] as const)
         t.expect(decideOnce(t, { minReplicas: 3, maxReplicas: 10 }, current), {
-          en: `${current} replicas, min 3, max 10, and a broken metric`,
-          zh: `${current} 个副本，下限 3，上限 10，指标读不到`,
+          en: `The workload has ${current} replicas, min is 3 and max is 10. The metric can't be read, but min and max should still apply`,
+          zh: `当前有 ${current} 个副本，下限 3，上限 10。即使指标读不到，上下限也应生效`,
         }).toEqual({ replicas, reason });
       for (const [current, replicas, reason] of [
         [11, 10, "TooManyReplicas"],
@@ -137,8 +137,8 @@ export function decideTests(lab: Builder): void {
             5,
           ),
           {
-            en: `${current} replicas, min 3, max 10, and the metric calls for 5. The bound comes first`,
-            zh: `${current} 个副本，下限 3，上限 10，指标需要 5 个。上下限优先`,
+            en: `The workload has ${current} replicas, min is 3 and max is 10. The metric calls for 5, but a count that is out of bounds should first move to the nearest bound`,
+            zh: `当前有 ${current} 个副本，下限 3，上限 10。指标需要 5 个，但副本数越界时，应先调整到最近的边界`,
           },
         ).toEqual({ replicas, reason });
     },
@@ -150,16 +150,16 @@ export function decideTests(lab: Builder): void {
     (t) => {
       for (const minReplicas of [0, 1])
         t.expect(decideOnce(t, { minReplicas }, 0, 3), {
-          en: `A user scaled to zero, min is ${minReplicas}, and the metric calls for 3`,
-          zh: `用户手动缩到了 0，下限 ${minReplicas}，指标需要 3 个副本`,
+          en: `A user scaled the workload to zero, and min is ${minReplicas}. The metric calls for 3 replicas, but the HPA should leave the workload at zero`,
+          zh: `用户手动把副本数缩到了 0，下限为 ${minReplicas}。即使指标需要 3 个副本，HPA 也不应扩容`,
         }).toEqual({ replicas: 0, reason: "ScalingDisabled" });
       t.expect(decideOnce(t, { minReplicas: 0 }, 0, 3, true), {
-        en: "The HPA scaled to zero, min is 0, and the metric calls for 3",
-        zh: "HPA 自己缩到了 0，下限 0，指标需要 3 个副本",
+        en: "The HPA itself scaled to zero, and min is 0. The metric now calls for 3 replicas, so the HPA should scale back up",
+        zh: "HPA 自己把副本数缩到了 0，下限为 0。现在指标需要 3 个副本，应重新扩容",
       }).toEqual({ replicas: 3, reason: "DesiredWithinRange" });
       t.expect(decideOnce(t, { minReplicas: 2 }, 0, 3, true), {
-        en: "The HPA scaled to zero, and min has since been raised to 2",
-        zh: "HPA 自己缩到了 0，之后下限被改为 2",
+        en: "The HPA itself scaled to zero, and min was then raised to 2. The HPA should scale up to the new minimum",
+        zh: "HPA 自己把副本数缩到了 0，之后下限改为 2，应扩容到新的下限",
       }).toEqual({ replicas: 2, reason: "TooFewReplicas" });
     },
   );
@@ -167,7 +167,7 @@ export function decideTests(lab: Builder): void {
   lab.test(
     "decide.remembers",
     {
-      en: "The history holds recommendations, not results",
+      en: "The history records recommendations, not final replica counts",
       zh: "历史里记的是推荐值，不是最终结果",
     },
     (t) => {
@@ -189,7 +189,10 @@ export function decideTests(lab: Builder): void {
 
   lab.test(
     "decide.behavior",
-    { en: "A behavior sets the windows and the pace", zh: "behavior 决定窗口和速度" },
+    {
+      en: "spec.behavior sets the stabilization windows and rate limits",
+      zh: "spec.behavior 决定稳定窗口和限速",
+    },
     (t) => {
       expectSeries(
         t,
@@ -211,8 +214,8 @@ export function decideTests(lab: Builder): void {
   lab.test(
     "decide.failed-write",
     {
-      en: "A change that was never applied uses up no allowance",
-      zh: "没有写入成功的调整不占额度",
+      en: "A change that was never applied doesn't count toward the rate limit",
+      zh: "没有写入成功的调整不占限速额度",
     },
     (t) => {
       const autoscaler = new t.student.autoscaler.Autoscaler();
@@ -223,8 +226,8 @@ export function decideTests(lab: Builder): void {
             .replicas,
       );
       t.expect(replicas, {
-        en: "Two rounds at 5 replicas with a limit of 4 pods a minute. The first write failed, so scaled() wasn't called",
-        zh: "5 个副本，每分钟最多加 4 个，连续两轮的结果。第一次写入失败，没有调用 scaled()",
+        en: "The workload has 5 replicas and may add 4 pods a minute. The first round's write failed, so scaled() wasn't called. The second round should make the same decision. Replicas in each round",
+        zh: "当前有 5 个副本，每分钟最多加 4 个。第一轮写入失败，没有调用 scaled()，所以第二轮应做出同样的决策。两轮的副本数",
       }).toEqual([9, 9]);
     },
   );
@@ -232,8 +235,8 @@ export function decideTests(lab: Builder): void {
   lab.test(
     "decide.traffic",
     {
-      en: "Under live traffic, replicas rise, ride out a dip, and fall",
-      zh: "接入流量：先扩容，扛过短暂的低谷，最后缩容",
+      en: "Under changing load, replicas rise, hold through a brief dip, and then fall",
+      zh: "负载变化时，先扩容，短暂回落时保持不变，最后缩容",
     },
     (t) => {
       const cores = [1, 4, 4, 1, 4];
@@ -244,8 +247,8 @@ export function decideTests(lab: Builder): void {
       });
       const steps = chart(t, samples).filter((replicas, i, all) => replicas !== all[i - 1]);
       t.expect(steps, {
-        en: "Successive replica counts as the load goes 1, 4, 1, 4, 1 cores, at half a core per pod",
-        zh: "负载依次为 1、4、1、4、1 核，每个 Pod 的目标是半核，副本数的变化过程",
+        en: "The load is 1, 4, 1, 4 and then 1 cores, and the target is half a core per pod. The brief dip should not cause a scale-down. Replica counts over time",
+        zh: "负载依次为 1、4、1、4、1 核，每个 Pod 的目标是半核。中间短暂的回落不应引发缩容。副本数的变化过程",
       }).toEqual([2, 4, 8, 2]);
     },
   );
@@ -253,7 +256,7 @@ export function decideTests(lab: Builder): void {
   lab.test(
     "decide.limits",
     {
-      en: "A decision keeps to min and max, and names the reason",
+      en: "A decision respects min and max, and reports the reason",
       zh: "决策遵守上下限，并给出原因",
     },
     (t) => {
@@ -268,8 +271,8 @@ export function decideTests(lab: Builder): void {
       ];
       for (const [spec, current, proposal, expected] of cases)
         t.expect(decideOnce(t, spec, current, proposal), {
-          en: `The first round with ${current} replicas and the spec ${JSON.stringify(spec)}. The metric calls for ${proposal}`,
-          zh: `第一轮：${current} 个副本，spec 为 ${JSON.stringify(spec)}，指标需要 ${proposal} 个`,
+          en: `In the first round, the workload has ${current} replicas and the metric calls for ${proposal}. The spec is ${JSON.stringify(spec)}. The decision`,
+          zh: `第一轮有 ${current} 个副本，指标需要 ${proposal} 个，spec 为 ${JSON.stringify(spec)}。决策结果`,
         }).toEqual(expected);
       const round = { now: 0, spec: hpaSpec(), current: 5, scaledToZero: false };
       for (const [proposals, expected] of [
@@ -279,8 +282,8 @@ export function decideTests(lab: Builder): void {
         t.expect(
           new t.student.autoscaler.Autoscaler().decide({ ...round, proposals: [...proposals] }),
           {
-            en: `The first round with 5 replicas and the proposals ${proposals.map(String).join(", ")}`,
-            zh: `第一轮：5 个副本，各项指标依次需要 ${proposals.map(String).join("、")} 个`,
+            en: `In the first round, the workload has 5 replicas and the metrics propose ${proposals.map(String).join(", ")}. The decision`,
+            zh: `第一轮有 5 个副本，各项指标分别需要 ${proposals.map(String).join("、")} 个。决策结果`,
           },
         ).toEqual(expected);
     },

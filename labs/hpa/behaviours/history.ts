@@ -32,7 +32,7 @@ function expectRounds(
       `${seconds} s 时 current 为 ${current}，指标${proposal === undefined ? "读不到" : `需要 ${proposal} 个`}`,
   );
   t.expect(decided.at(-1), {
-    en: `Replicas in the last of these rounds, with the spec ${JSON.stringify(spec)}: ${en.join("; ")}`,
+    en: `The spec is ${JSON.stringify(spec)}. The test ran these rounds: ${en.join("; ")}. Replicas in the last round`,
     zh: `spec 为 ${JSON.stringify(spec)}。${zh.join("；")}。最后一轮的副本数`,
   }).toBe(expected);
 }
@@ -42,7 +42,7 @@ export function historyTests(lab: Builder): void {
   lab.test(
     "decide.early-rounds",
     {
-      en: "A round that ends early records nothing, except in the very first round",
+      en: "A round that returns early records no recommendation, unless it is the first round",
       zh: "提前结束的一轮不记录推荐值，第一轮除外",
     },
     (t) => {
@@ -184,7 +184,7 @@ export function historyTests(lab: Builder): void {
   lab.test(
     "decide.raw-history",
     {
-      en: "A recommendation is recorded before any window or bound changes it",
+      en: "A recommendation is recorded before stabilization and limits are applied",
       zh: "记录的推荐值不经过窗口和上下限的处理",
     },
     (t) => {
@@ -214,8 +214,8 @@ export function historyTests(lab: Builder): void {
       t.expect(
         autoscaler.decide({ ...round, now: 15_000, spec: hpaSpec(), proposals: [2] }).replicas,
         {
-          en: "The metric called for 9 while max was 5. 15 s later, max is 100 and the metric calls for 2. Without a behavior, the highest recent recommendation decides",
-          zh: "上限为 5 时，指标需要 9 个副本。15 s 后上限改为 100，指标需要 2 个。没有 behavior 时，取近期最高的推荐值",
+          en: "The metric called for 9 replicas while max was 5. After 15 s, max is 100 and the metric calls for 2. There is no spec.behavior, so the highest recent recommendation should win",
+          zh: "上限为 5 时，指标需要 9 个副本。15 s 后上限改为 100，指标需要 2 个。没有 spec.behavior 时，应取近期最高的推荐值",
         },
       ).toBe(9);
     },

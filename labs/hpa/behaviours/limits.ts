@@ -30,8 +30,8 @@ function expectLimit(
     .map(({ type, value, periodSeconds }) => `${value} ${type}/${periodSeconds} s`)
     .join(", ");
   t.expect(t.student.limits.rateLimit(direction, 10, rules, events, now), {
-    en: `rateLimit ${direction} from 10 replicas with ${rules.selectPolicy} of ${policies} (change 30 s ago: ${change})`,
-    zh: `rateLimit：10 个副本，方向 ${direction}，策略 ${policies}，取 ${rules.selectPolicy}（30 s 前的变化：${change}）`,
+    en: `rateLimit returned the wrong scale-${direction} limit for 10 replicas. The policies are ${policies}, selectPolicy is ${rules.selectPolicy}, and the count changed by ${change} pods 30 s ago`,
+    zh: `rateLimit 返回的限速值不对。当前有 10 个副本，方向为 ${direction}，策略为 ${policies}，selectPolicy 为 ${rules.selectPolicy}，30 s 前副本数的变化量为 ${change}`,
   }).toBe(expected);
 }
 
@@ -39,8 +39,8 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "limits.default",
     {
-      en: "Without a behavior, one round can double the replicas or go to 4",
-      zh: "没有 behavior 时，一轮最多翻倍或扩到 4 个",
+      en: "Without spec.behavior, one round can at most double the replicas or raise them to 4",
+      zh: "没有 spec.behavior 时，一轮最多翻倍或扩到 4 个",
     },
     (t) => {
       for (const [current, desired, replicas, reason] of [
@@ -57,19 +57,22 @@ export function limitTests(lab: Builder): void {
         [9, 0, 1, "TooFewReplicas"],
       ] as const)
         t.expect(t.student.limits.limitWithoutBehavior({ current, desired, min: 1, max: 10 }), {
-          en: `From ${current} to ${desired} replicas, with min 1 and max 10`,
-          zh: `从 ${current} 个副本调到 ${desired} 个，下限 1，上限 10`,
+          en: `limitWithoutBehavior returned the wrong result for scaling from ${current} to ${desired} replicas, with min 1 and max 10`,
+          zh: `要从 ${current} 个副本调到 ${desired} 个，下限 1，上限 10，limitWithoutBehavior 的结果不对`,
         }).toEqual({ replicas, reason });
       t.expect(t.student.limits.limitWithoutBehavior({ current: 8, desired: 2, min: 3, max: 10 }), {
-        en: "From 8 to 2 replicas, with min 3 and max 10",
-        zh: "从 8 个副本调到 2 个，下限 3，上限 10",
+        en: "Scaling from 8 to 2 replicas with min 3 and max 10 should stop at the minimum",
+        zh: "要从 8 个副本调到 2 个，下限 3，上限 10，应只缩到下限",
       }).toEqual({ replicas: 3, reason: "TooFewReplicas" });
     },
   );
 
   lab.test(
     "limits.period",
-    { en: "Changes inside the period add up", zh: "周期内的变化要累加" },
+    {
+      en: "changeInPeriod adds up the changes within the period",
+      zh: "changeInPeriod 累加周期内的变化",
+    },
     (t) => {
       const events = [
         { change: 7, time: now - 60_000 },
@@ -77,8 +80,8 @@ export function limitTests(lab: Builder): void {
         { change: -2, time: now - 15_000 },
       ];
       t.expect(t.student.limits.changeInPeriod(events, 60, now), {
-        en: "Net change over 60 s, after +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago)",
-        zh: "60 s 前 +7，45 s 前 +5，15 s 前 -2，最近 60 s 的净变化",
+        en: "The replica count changed by +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago). A change exactly one period old no longer counts. Net change over 60 s",
+        zh: "副本数在 60 s 前 +7，45 s 前 +5，15 s 前 -2。恰好满一个周期的变化不再计入。最近 60 s 的净变化",
       }).toBe(3);
       for (const [period, expected] of [
         [15, 0],
@@ -86,15 +89,18 @@ export function limitTests(lab: Builder): void {
         [61, 10],
       ] as const)
         t.expect(t.student.limits.changeInPeriod(events, period, now), {
-          en: `Net change over ${period} s, after +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago)`,
-          zh: `60 s 前 +7，45 s 前 +5，15 s 前 -2，最近 ${period} s 的净变化`,
+          en: `The replica count changed by +7 (60 s ago), +5 (45 s ago) and -2 (15 s ago). Net change over ${period} s`,
+          zh: `副本数在 60 s 前 +7，45 s 前 +5，15 s 前 -2。最近 ${period} s 的净变化`,
         }).toBe(expected);
     },
   );
 
   lab.test(
     "limits.policy",
-    { en: "A policy allows a number of pods or a percentage", zh: "策略按 Pod 个数或百分比限速" },
+    {
+      en: "A policy limits a change to a number of pods or a percentage",
+      zh: "策略按 Pod 个数或百分比限速",
+    },
     (t) => {
       expectLimit(t, "up", select("Max", pods(3)), 13);
       expectLimit(t, "down", select("Max", pods(3)), 7);
@@ -151,7 +157,7 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "limits.used-up",
     {
-      en: "A policy that is used up stops scaling but doesn't reverse it",
+      en: "An exhausted policy stops scaling but never reverses it",
       zh: "额度用完只会停下，不会反向调整",
     },
     (t) => {
@@ -162,7 +168,7 @@ export function limitTests(lab: Builder): void {
 
   lab.test(
     "limits.reason",
-    { en: "The reason names the tighter limit", zh: "原因取决于哪个限制更严" },
+    { en: "The reason reports whichever limit is stricter", zh: "原因取决于哪个限制更严" },
     (t) => {
       const rules = { up: select("Max", pods(4)), down: select("Max", pods(2)) };
       for (const [current, desired, replicas, reason] of [
@@ -185,8 +191,8 @@ export function limitTests(lab: Builder): void {
         t.expect(
           t.student.limits.limitWithBehavior({ current, desired, min: 3, max: 20 }, rules, [], now),
           {
-            en: `From ${current} to ${desired} replicas, with min 3, max 20, and at most 4 pods up or 2 down`,
-            zh: `从 ${current} 个副本调到 ${desired} 个，下限 3，上限 20，最多加 4 个或减 2 个`,
+            en: `limitWithBehavior returned the wrong result for scaling from ${current} to ${desired} replicas. Min is 3, max is 20, and the policies allow adding 4 pods or removing 2`,
+            zh: `要从 ${current} 个副本调到 ${desired} 个，limitWithBehavior 的结果不对。下限 3，上限 20，策略允许加 4 个或减 2 个`,
           },
         ).toEqual({ replicas, reason });
     },
@@ -195,7 +201,7 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "limits.other-direction",
     {
-      en: "Changes in the other direction also move the start of the period",
+      en: "Changes in both directions determine the replica count at the start of a period",
       zh: "反方向的变化同样影响周期起点的副本数",
     },
     (t) => {
@@ -228,8 +234,8 @@ export function limitTests(lab: Builder): void {
             now,
           ),
           {
-            en: `From 10 to ${desired} replicas, with at most 4 pods up or 2 down a minute (change 30 s ago: ${change})`,
-            zh: `从 10 个副本调到 ${desired} 个，每分钟最多加 4 个或减 2 个（30 s 前的变化：${change}）`,
+            en: `limitWithBehavior returned the wrong result for scaling from 10 to ${desired} replicas. The policies allow adding 4 pods or removing 2 per minute, and the count changed by ${change} pods 30 s ago`,
+            zh: `要从 10 个副本调到 ${desired} 个，limitWithBehavior 的结果不对。策略允许每分钟加 4 个或减 2 个，30 s 前副本数的变化量为 ${change}`,
           },
         ).toEqual({ replicas, reason });
     },

@@ -36,15 +36,18 @@ function expectReplicas(t: Context, fleet: Fleet, expected: number) {
   const { current, unready = 0, missing = 0 } = fleet;
   const usage = fleet.usage.map((value) => `${value}%`);
   t.expect(replicasOf(t.student, fleet), {
-    en: `${current} replicas with a 50% target: ready pods at ${usage.join(", ")}, plus ${unready} unready and ${missing} missing`,
-    zh: `${current} 个副本，目标 50%：就绪 Pod 的利用率为 ${usage.join("、")}，另有 ${unready} 个未就绪、${missing} 个缺失`,
+    en: `The workload has ${current} replicas and a 50% target. The ready pods' utilization is ${usage.join(", ")}. There are also ${unready} unready and ${missing} missing pods. Result of replicasForPods`,
+    zh: `当前有 ${current} 个副本，目标 50%。就绪 Pod 的利用率为 ${usage.join("、")}，另有 ${unready} 个未就绪、${missing} 个缺少采样。replicasForPods 的结果`,
   }).toBe(expected);
 }
 
 export function missingTests(lab: Builder): void {
   lab.test(
     "missing.none",
-    { en: "With every sample in hand, the ratio decides", zh: "采样齐全时，直接按比值计算" },
+    {
+      en: "When every pod has a sample, the ratio alone decides",
+      zh: "采样齐全时，直接按比值计算",
+    },
     (t) => {
       expectReplicas(t, { current: 2, usage: [80, 90] }, 4);
       expectReplicas(t, { current: 2, usage: [52, 54] }, 2);
@@ -87,7 +90,7 @@ export function missingTests(lab: Builder): void {
 
   lab.test(
     "missing.flip",
-    { en: "An assumption never reverses the direction", zh: "假设的数据不能让伸缩反向" },
+    { en: "Assumed values never reverse the scaling direction", zh: "假设的数据不能让伸缩反向" },
     (t) => {
       expectReplicas(t, { current: 4, usage: [40], missing: 3 }, 4);
       expectReplicas(t, { current: 4, usage: [70], unready: 3 }, 4);
@@ -100,8 +103,8 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.rollout",
     {
-      en: "A rollout's pod count doesn't reverse the direction either",
-      zh: "滚动更新时 Pod 数的偏差也不能让伸缩反向",
+      en: "Extra or absent pods during a rollout never reverse the scaling direction",
+      zh: "滚动更新时，Pod 数与副本数不一致也不能让伸缩反向",
     },
     (t) => {
       expectReplicas(t, { current: 2, usage: [10, 10], missing: 1 }, 2);
@@ -112,7 +115,7 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.busy",
     {
-      en: "Each missing pod is filled in with its own busy value",
+      en: "Each missing pod is assumed to report its own target.busy value",
       zh: "每个缺失的 Pod 用它自己的满载值补齐",
     },
     (t) => {
@@ -131,8 +134,8 @@ export function missingTests(lab: Builder): void {
       };
       const target = { ratio: ratioOf, busy: (pod: string) => busy[pod] ?? 0 };
       t.expect(t.student.replica_calculator.replicasForPods(8, groups, target, tenPercent()), {
-        en: "8 replicas with a target of 50: six ready pods at 0, and two missing pods for which target.busy returns 10 and 190",
-        zh: "8 个副本，目标值 50：六个就绪 Pod 的值为 0，另有两个缺失，target.busy 对它们分别返回 10 和 190",
+        en: "The workload has 8 replicas and a target of 50. Six ready pods report 0. Two pods are missing, and should count as their target.busy values, 10 and 190. Result of replicasForPods",
+        zh: "当前有 8 个副本，目标值 50。六个就绪 Pod 的值为 0；另有两个缺少采样，应分别按 target.busy 返回的 10 和 190 计算。replicasForPods 的结果",
       }).toBe(4);
     },
   );
@@ -140,7 +143,7 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.tolerance",
     {
-      en: "The tolerance applies to the ratio after the gaps are filled",
+      en: "The tolerance applies to the ratio that includes the assumed values",
       zh: "容差针对的是补全数据之后的比值",
     },
     (t) => {
@@ -156,8 +159,8 @@ export function missingTests(lab: Builder): void {
         [105, 0, 3],
       ] as const)
         t.expect(replicas(usage, up), {
-          en: `2 replicas with a 50% target and a scale-up tolerance of ${up}: one ready pod at ${usage}%, and one missing`,
-          zh: `2 个副本，目标 50%，扩容容差 ${up}：一个就绪 Pod 的利用率为 ${usage}%，另一个缺失`,
+          en: `The workload has 2 replicas, a 50% target and a scale-up tolerance of ${up}. One pod is at ${usage}% and the other is missing. Result of replicasForPods`,
+          zh: `当前有 2 个副本，目标 50%，扩容容差 ${up}。一个 Pod 的利用率为 ${usage}%，另一个缺少采样。replicasForPods 的结果`,
         }).toBe(expected);
     },
   );

@@ -45,8 +45,8 @@ function expectGroup(
 ) {
   const status = ready ? "True" : "False";
   t.expect(group(t, [aged(started, ready, changed)], { a: 900 }), {
-    en: `Pod a started ${started} s ago and has been Ready=${status} for ${changed} s. Its CPU sample runs from 40 s to 10 s ago`,
-    zh: `Pod a 在 ${started} s 前启动，Ready=${status} 已持续 ${changed} s，CPU 采样区间是 40 s 前到 10 s 前`,
+    en: `groupPods put pod "a" in the wrong group. It started ${started} s ago and has been Ready=${status} for ${changed} s. Its CPU sample covers 40 s ago to 10 s ago`,
+    zh: `groupPods 把 Pod a 分错了组。它在 ${started} s 前启动，Ready=${status} 已持续 ${changed} s，CPU 采样区间是 40 s 前到 10 s 前`,
   }).toEqual(expected);
 }
 
@@ -60,8 +60,8 @@ export function podTests(lab: Builder): void {
     (t) => {
       const pods = ["a", "b", "c"].map((name) => aged(900, true, 800, name));
       t.expect(group(t, pods, { a: 400, b: 0, gone: 700 }), {
-        en: "Pods a, b and c, with samples for a, b and a pod that no longer exists",
-        zh: "有 a、b、c 三个 Pod，采样来自 a、b 和一个已不存在的 Pod",
+        en: "The pods are a, b and c. There are samples for a, for b, and for a deleted pod, which should be ignored. Only c should be missing",
+        zh: "有 a、b、c 三个 Pod。采样来自 a、b 和一个已删除的 Pod，后者应忽略。只有 c 应归入 missing",
       }).toEqual({ ready: { a: 400, b: 0 }, unready: [], missing: ["c"] });
     },
   );
@@ -78,8 +78,8 @@ export function podTests(lab: Builder): void {
         { metadata: { name: "failed" }, status: { phase: "Failed" } },
       ];
       t.expect(group(t, pods, { terminating: 10 }), {
-        en: "A terminating pod and a failed pod",
-        zh: "一个正在终止的 Pod 和一个已失败的 Pod",
+        en: "A terminating pod and a failed pod should not be in any group",
+        zh: "正在终止的 Pod 和已失败的 Pod 不应归入任何一组",
       }).toEqual({ ready: {}, unready: [], missing: [] });
     },
   );
@@ -92,8 +92,8 @@ export function podTests(lab: Builder): void {
         t.expect(
           group(t, [{ metadata: { name: "a" }, status: { phase: "Pending" } }], {}, resource),
           {
-            en: `A pending pod without a ${resource} sample`,
-            zh: `没有 ${resource} 采样的 Pending Pod`,
+            en: `A pending pod should be unready, even though it has no ${resource} sample`,
+            zh: `Pending 的 Pod 即使没有 ${resource} 采样，也应归入 unready`,
           },
         ).toEqual(setAside);
     },
@@ -101,7 +101,7 @@ export function podTests(lab: Builder): void {
 
   lab.test(
     "pods.starting",
-    { en: "CPU spent on starting up isn't load", zh: "启动消耗的 CPU 不算负载" },
+    { en: "CPU used during startup doesn't count as load", zh: "启动消耗的 CPU 不算负载" },
     (t) => {
       expectGroup(t, 200, false, 60, setAside);
       expectGroup(t, 200, true, 35, setAside);
@@ -111,8 +111,8 @@ export function podTests(lab: Builder): void {
         t.expect(
           group(t, [{ ...pod, status: { ...pod.status, [field]: undefined } }], { a: 900 }),
           {
-            en: `A running pod without status.${field}`,
-            zh: `没有 status.${field} 的 Running Pod`,
+            en: `A running pod without status.${field} should be unready`,
+            zh: `没有 status.${field} 的 Running Pod 应归入 unready`,
           },
         ).toEqual(setAside);
       expectGroup(t, 200, true, 39, setAside);
@@ -143,8 +143,8 @@ export function podTests(lab: Builder): void {
     { en: "The startup rules apply only to CPU", zh: "启动期的规则只针对 CPU" },
     (t) => {
       t.expect(group(t, [aged(20, false, 20)], { a: 900 }, "memory"), {
-        en: "The memory sample of a pod that isn't ready yet",
-        zh: "尚未就绪的 Pod 的内存采样",
+        en: "A memory sample should count even if the pod isn't ready yet",
+        zh: "即使 Pod 尚未就绪，内存采样也应计入",
       }).toEqual(counted);
       for (const resource of ["memory", ""])
         t.expect(
@@ -155,8 +155,8 @@ export function podTests(lab: Builder): void {
             resource,
           ),
           {
-            en: `A running pod without a start time or conditions, for the resource "${resource}" (a custom metric has "")`,
-            zh: `没有启动时间和 condition 的 Running Pod，资源是 "${resource}"（自定义指标的资源是 ""）`,
+            en: `A running pod has no start time or conditions. Its sample for the resource "${resource}" should still count, because it isn't CPU ("" means a custom metric)`,
+            zh: `一个 Running Pod 没有启动时间和 condition。资源 "${resource}" 不是 CPU，所以采样仍应计入（"" 表示自定义指标）`,
           },
         ).toEqual(counted);
     },
@@ -194,8 +194,8 @@ export function podTests(lab: Builder): void {
             resource,
           ),
           {
-            en: `The ${resource} groups of the pods ${pods.map(({ metadata }) => metadata?.name).join(", ")}. Of the three running web pods, only web-10 has a sample`,
-            zh: `Pod ${pods.map(({ metadata }) => metadata?.name).join("、")} 按 ${resource} 指标的分组。三个正常运行的 web Pod 中，只有 web-10 有采样`,
+            en: `groupPods returned the wrong ${resource} groups for the pods ${pods.map(({ metadata }) => metadata?.name).join(", ")}. Of the three running web pods, only web-10 has a sample`,
+            zh: `groupPods 按 ${resource} 指标给 ${pods.map(({ metadata }) => metadata?.name).join("、")} 分组，结果不对。三个正常运行的 web Pod 中，只有 web-10 有采样`,
           },
         ).toEqual({
           ready: { "web-10": 3 },
@@ -208,8 +208,8 @@ export function podTests(lab: Builder): void {
   lab.test(
     "pods.condition",
     {
-      en: 'Only the Ready condition counts, and only its status "False"',
-      zh: '只看 Ready 这一个 condition，也只有 "False" 算未就绪',
+      en: 'Only a Ready condition with status "False" means not ready',
+      zh: '只有 Ready condition 为 "False" 才算未就绪',
     },
     (t) => {
       const cases = [
@@ -241,8 +241,8 @@ export function podTests(lab: Builder): void {
           lastTransitionTime,
         }));
         t.expect(group(t, [{ ...pod, status: { ...pod.status, conditions } }], { a: 900 }), {
-          en: `Pod a started ${started} s ago. Since 5 s after its start, its conditions have been ${JSON.stringify(statuses)}. Its CPU sample is recent`,
-          zh: `Pod a 在 ${started} s 前启动，从启动后 5 s 起，condition 一直是 ${JSON.stringify(statuses)}。CPU 采样是最近的`,
+          en: `groupPods put pod "a" in the wrong group. It started ${started} s ago, and 5 s later its conditions became ${JSON.stringify(statuses)}. Its CPU sample is recent`,
+          zh: `groupPods 把 Pod a 分错了组。它在 ${started} s 前启动，5 s 后 condition 变为 ${JSON.stringify(statuses)}。CPU 采样是最近的`,
         }).toEqual(expected);
       }
     },
@@ -254,8 +254,8 @@ export function podTests(lab: Builder): void {
     (t) => {
       const times = { cpuInitializationPeriod: 120_000, initialReadinessDelay: 10_000 };
       t.expect(group(t, [aged(200, false, 180)], { a: 900 }, "cpu", times), {
-        en: "cpuInitializationPeriod is 120 s and initialReadinessDelay is 10 s. Pod a started 200 s ago and became Ready=False 20 s after its start",
-        zh: "cpuInitializationPeriod 为 120 s，initialReadinessDelay 为 10 s。Pod a 在 200 s 前启动，启动 20 s 后变为 Ready=False",
+        en: 'cpuInitializationPeriod is 120 s and initialReadinessDelay is 10 s. Pod "a" started 200 s ago and became Ready=False 20 s later. That is after the delay, so its sample should count',
+        zh: "cpuInitializationPeriod 为 120 s，initialReadinessDelay 为 10 s。Pod a 在 200 s 前启动，20 s 后变为 Ready=False。这已超过 initialReadinessDelay，所以采样应计入",
       }).toEqual(counted);
     },
   );

@@ -9,8 +9,8 @@ function expectReplicas(
   expected: number,
 ) {
   t.expect(t.student.ratio.replicasForRatio(current, ratio, ready, tenPercent()), {
-    en: `replicasForRatio with ${current} replicas, ${ready} ready pods and a ratio of ${ratio}`,
-    zh: `replicasForRatio：${current} 个副本，${ready} 个就绪，比值 ${ratio}`,
+    en: `replicasForRatio returned the wrong count for ${current} replicas, ${ready} ready pods and a ratio of ${ratio}`,
+    zh: `有 ${current} 个副本，${ready} 个就绪，比值为 ${ratio}，replicasForRatio 的结果不对`,
   }).toBe(expected);
 }
 
@@ -31,8 +31,8 @@ export function ratioTests(lab: Builder): void {
       ) =>
         t
           .expect(t.student.ratio.withinTolerance(ratio, { up, down }), {
-            en: `withinTolerance for a ratio of ${ratio}, with a tolerance of ${up} up and ${down} down${why.en}`,
-            zh: `withinTolerance：比值 ${ratio}，扩容容差 ${up}，缩容容差 ${down}${why.zh}`,
+            en: `withinTolerance returned the wrong result for a ratio of ${ratio}, with a scale-up tolerance of ${up} and a scale-down tolerance of ${down}${why.en}`,
+            zh: `比值为 ${ratio}，扩容容差 ${up}，缩容容差 ${down}，withinTolerance 的结果不对${why.zh}`,
           })
           .toBe(expected);
       for (const ratio of [0.75, 1, 1.125]) expectWithin(ratio, 0.125, 0.25, true);
@@ -61,15 +61,15 @@ export function ratioTests(lab: Builder): void {
       const usage = new Map(Object.entries({ a: 200, b: 307 }));
       const requests = new Map(Object.entries({ a: 100, b: 900, c: 1000 }));
       t.expect(t.student.ratio.utilization(usage, requests), {
-        en: "Utilization when a uses 200m of 100m, b uses 307m of 900m, and c isn't measured",
-        zh: "a 申请 100m 用了 200m，b 申请 900m 用了 307m，c 没有采样，此时的利用率",
+        en: 'Pod "a" requests 100m and uses 200m. Pod "b" requests 900m and uses 307m. Pod "c" has no sample and should not count. Utilization',
+        zh: "a 请求 100m，用了 200m；b 请求 900m，用了 307m；c 没有采样，不应计入。利用率",
       }).toBe(50);
     },
   );
 
   lab.test(
     "ratio.replicas",
-    { en: "Replicas follow the ratio, rounded up", zh: "副本数按比值变化，向上取整" },
+    { en: "The replica count scales with the ratio, rounded up", zh: "副本数按比值变化，向上取整" },
     (t) => {
       expectReplicas(t, 4, 1.5, 4, 6);
       expectReplicas(t, 4, 1.3, 4, 6);
@@ -83,8 +83,8 @@ export function ratioTests(lab: Builder): void {
   lab.test(
     "ratio.ready",
     {
-      en: "The ratio applies to the pods that carry the load",
-      zh: "比值要乘的是真正承担负载的 Pod 数",
+      en: "The ratio is multiplied by the number of ready pods",
+      zh: "比值要乘以就绪的 Pod 数",
     },
     (t) => {
       expectReplicas(t, 8, 2, 4, 8);
@@ -105,7 +105,7 @@ export function ratioTests(lab: Builder): void {
 
   lab.test(
     "ratio.from-zero",
-    { en: "A workload can come back from zero", zh: "工作负载能从 0 个副本恢复" },
+    { en: "A workload can scale up from zero", zh: "工作负载能从 0 个副本恢复" },
     (t) => {
       expectReplicas(t, 0, 2.5, 0, 3);
       expectReplicas(t, 0, 1, 0, 1);
@@ -118,7 +118,10 @@ export function ratioTests(lab: Builder): void {
 
   lab.test(
     "ratio.total",
-    { en: "A total is shared among the pods", zh: "总量由各个 Pod 分担" },
+    {
+      en: "replicasForTotal divides a total among the pods",
+      zh: "replicasForTotal 把总量分摊给各个 Pod",
+    },
     (t) => {
       for (const [current, total, expected] of [
         [2, 100, 4],
@@ -132,15 +135,18 @@ export function ratioTests(lab: Builder): void {
         [0, 0, 0],
       ] as const)
         t.expect(t.student.ratio.replicasForTotal(current, total, 30, tenPercent()), {
-          en: `replicasForTotal with ${current} replicas, ${total} queued jobs and 30 per pod`,
-          zh: `replicasForTotal：${current} 个副本，${total} 个排队任务，每个 Pod 分担 30 个`,
+          en: `replicasForTotal returned the wrong count for ${current} replicas and ${total} queued jobs, at 30 jobs per pod`,
+          zh: `有 ${current} 个副本、${total} 个排队任务，每个 Pod 处理 30 个，replicasForTotal 的结果不对`,
         }).toBe(expected);
     },
   );
 
   lab.test(
     "ratio.exact",
-    { en: "Utilization is what integer arithmetic gives", zh: "利用率要与整数运算的结果一致" },
+    {
+      en: "Utilization matches the result of integer arithmetic",
+      zh: "利用率要与整数运算的结果一致",
+    },
     (t) => {
       const utilization = (used: number, requested: number) =>
         t.student.ratio.utilization(new Map([["a", used]]), new Map([["a", requested]]));
@@ -153,8 +159,8 @@ export function ratioTests(lab: Builder): void {
         [2 ** 32 - 1, 2 ** 32, 99],
       ] as const)
         t.expect(utilization(used, requested), {
-          en: `Utilization of a pod that uses ${used} and requests ${requested}`,
-          zh: `Pod 的用量为 ${used}，requests 为 ${requested}，此时的利用率`,
+          en: `utilization returned the wrong percentage for a pod that uses ${used} and requests ${requested}`,
+          zh: `Pod 的用量为 ${used}，请求量为 ${requested}，utilization 的结果不对`,
         }).toBe(expected);
       for (const [used, requested, expected] of [
         [290, 1000, 29],
@@ -163,8 +169,8 @@ export function ratioTests(lab: Builder): void {
         [117, 390, 30],
       ] as const)
         t.expect(utilization(used, requested), {
-          en: `Utilization of a pod that uses ${used} and requests ${requested}. Multiply by 100 first and divide last, as Kubernetes does with integers. Dividing first leaves a floating-point error (290 / 1000 * 100 is 28.999999999999996), and rounding down then loses a whole percent`,
-          zh: `Pod 的用量为 ${used}，requests 为 ${requested}，此时的利用率。Kubernetes 用整数运算，先乘 100，最后再除。先做除法会留下浮点误差（290 / 1000 * 100 等于 28.999999999999996），向下取整后就少了一个百分点`,
+          en: `utilization returned the wrong percentage for a pod that uses ${used} and requests ${requested}. Multiply by 100 first and divide last, as Kubernetes does. Dividing first causes a floating-point error (290 / 1000 * 100 is 28.999999999999996), and rounding down then loses a whole percent`,
+          zh: `Pod 的用量为 ${used}，请求量为 ${requested}，utilization 的结果不对。请像 Kubernetes 那样先乘 100，再做除法。先除会产生浮点误差（290 / 1000 * 100 等于 28.999999999999996），向下取整后就少了一个百分点`,
         }).toBe(expected);
       const usage = new Map([
         ["web-1", 10],
@@ -176,8 +182,8 @@ export function ratioTests(lab: Builder): void {
         ["web-1", 100],
       ]);
       t.expect(t.student.ratio.utilization(usage, requests), {
-        en: "Utilization when web-1 uses 10m of 100m, web-10 uses 80m of 200m, and web-100 isn't measured",
-        zh: "web-1 申请 100m 用了 10m，web-10 申请 200m 用了 80m，web-100 没有采样，此时的利用率",
+        en: "web-1 uses 10m of 100m, and web-10 uses 80m of 200m. web-100 has no sample and should not count. Utilization",
+        zh: "web-1 请求 100m，用了 10m；web-10 请求 200m，用了 80m；web-100 没有采样，不应计入。利用率",
       }).toBe(30);
     },
   );
@@ -195,8 +201,8 @@ export function ratioTests(lab: Builder): void {
         [1, 525, 75],
       ] as const)
         t.expect(t.student.ratio.replicasForTotal(current, total, perPod, { up: 0, down: 0 }), {
-          en: `replicasForTotal with ${current} replicas, ${total} queued jobs and ${perPod} per pod. Round up total / perPod itself. A detour through the ratio adds floating-point error (29 / 7 * 7 is 29.000000000000004), which rounds up to an extra replica`,
-          zh: `replicasForTotal：${current} 个副本，${total} 个排队任务，每个 Pod 分担 ${perPod} 个。请直接对 total / perPod 向上取整。先算比值再乘回去会带来浮点误差（29 / 7 * 7 等于 29.000000000000004），向上取整后就多出一个副本`,
+          en: `replicasForTotal returned the wrong count for ${current} replicas and ${total} queued jobs, at ${perPod} per pod. Round up total / perPod directly. Multiplying the ratio by the replica count causes a floating-point error (29 / 7 * 7 is 29.000000000000004), which rounds up to an extra replica`,
+          zh: `有 ${current} 个副本、${total} 个排队任务，每个 Pod 处理 ${perPod} 个，replicasForTotal 的结果不对。请直接对 total / perPod 向上取整。先算比值再乘副本数会产生浮点误差（29 / 7 * 7 等于 29.000000000000004），向上取整后就多出一个副本`,
         }).toBe(total / perPod);
     },
   );
@@ -215,12 +221,12 @@ export function ratioTests(lab: Builder): void {
         [0.9375, 15],
       ] as const) {
         t.expect(replicasForRatio(16, ratio, 16, tolerances), {
-          en: `replicasForRatio with 16 ready replicas, a ratio of ${ratio}, and a tolerance of 0.5 up and 0 down`,
-          zh: `replicasForRatio：16 个就绪的副本，比值 ${ratio}，扩容容差 0.5，缩容容差 0`,
+          en: `replicasForRatio returned the wrong count for 16 ready replicas and a ratio of ${ratio}. The tolerance is 0.5 for scaling up and 0 for scaling down`,
+          zh: `有 16 个就绪的副本，比值为 ${ratio}，扩容容差 0.5，缩容容差 0，replicasForRatio 的结果不对`,
         }).toBe(expected);
         t.expect(replicasForTotal(16, ratio * 160, 10, tolerances), {
-          en: `replicasForTotal with 16 replicas, ${ratio * 160} queued jobs, 10 per pod, and a tolerance of 0.5 up and 0 down`,
-          zh: `replicasForTotal：16 个副本，${ratio * 160} 个排队任务，每个 Pod 分担 10 个，扩容容差 0.5，缩容容差 0`,
+          en: `replicasForTotal returned the wrong count for 16 replicas and ${ratio * 160} queued jobs, at 10 per pod. The tolerance is 0.5 for scaling up and 0 for scaling down`,
+          zh: `有 16 个副本、${ratio * 160} 个排队任务，每个 Pod 处理 10 个，扩容容差 0.5，缩容容差 0，replicasForTotal 的结果不对`,
         }).toBe(expected);
       }
     },

@@ -23,8 +23,8 @@ function expectSeries(
     return { time, needed, replicas, overloaded: false };
   });
   t.expect(chart(t, samples), {
-    en: `Replicas for the recommendations ${recommended.join(", ")}, one a minute, with windows of ${up} min up and ${down} min down`,
-    zh: `每分钟一个推荐值：${recommended.join("、")}。扩容窗口 ${up} 分钟、缩容窗口 ${down} 分钟时的副本数`,
+    en: `The recommendations are ${recommended.join(", ")}, one per minute. The scale-up window is ${up} min and the scale-down window is ${down} min. Replicas after each round`,
+    zh: `每分钟一个推荐值，依次为 ${recommended.join("、")}。扩容窗口 ${up} 分钟，缩容窗口 ${down} 分钟。各轮之后的副本数`,
   }).toEqual(expected);
 }
 
@@ -46,8 +46,8 @@ export function stabilizeTests(lab: Builder): void {
         t.expect(
           t.student.stabilization.highestRecommendation(desired, history, 300_000, seconds * 1000),
           {
-            en: `9 was recommended at 0 s and 6 at 60 s. It's now ${seconds} s, ${desired} are desired, and the window is 300 s`,
-            zh: `0 s 时推荐 9，60 s 时推荐 6。现在是 ${seconds} s，期望 ${desired} 个，窗口 300 s`,
+            en: `The recommendations were 9 at 0 s and 6 at 60 s. It's now ${seconds} s, desired is ${desired}, and the window is 300 s. Result of highestRecommendation`,
+            zh: `0 s 时推荐 9，60 s 时推荐 6。现在是 ${seconds} s，desired 为 ${desired}，窗口 300 s。highestRecommendation 的结果`,
           },
         ).toBe(expected);
     },

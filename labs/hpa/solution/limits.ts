@@ -20,7 +20,7 @@ export interface ScaleEvent {
   readonly time: number;
 }
 
-/** The limits of an HPA that has no `spec.behavior`. */
+/** Applies the limits for an HPA that has no `spec.behavior`. */
 export function limitWithoutBehavior({ current, desired, min, max }: ScaleRequest): Limited {
   if (desired < min) return { replicas: min, reason: "TooFewReplicas" };
   return capped(desired, Math.max(2 * current, 4), max);
@@ -37,7 +37,7 @@ export function changeInPeriod(
     .reduce((sum, { change }) => sum + change, 0);
 }
 
-/** The furthest replica count that the policies allow in this direction. */
+/** Returns the highest (up) or lowest (down) replica count that the policies allow. */
 export function rateLimit(
   direction: "up" | "down",
   current: number,
@@ -57,7 +57,7 @@ export function rateLimit(
   return up ? Math.max(limit, current) : Math.min(limit, current);
 }
 
-/** The limits of an HPA that has a `spec.behavior`. */
+/** Applies the limits for an HPA that has a `spec.behavior`. */
 export function limitWithBehavior(
   { current, desired, min, max }: ScaleRequest,
   rules: PerDirection<RateRules>,

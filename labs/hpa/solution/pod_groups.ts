@@ -18,7 +18,7 @@ export interface PodGroups {
   readonly missing: string[];
 }
 
-/** Sorts pods by how far their metrics can be trusted (groupPods in replica_calculator.go). */
+/** Groups pods by whether their metrics can be trusted (groupPods in replica_calculator.go). */
 export function groupPods(
   pods: readonly Pod[],
   metrics: ReadonlyMap<string, PodMetric>,

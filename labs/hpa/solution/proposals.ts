@@ -5,7 +5,7 @@ import { replicasForRatio, replicasForTotal, utilization } from "./ratio";
 import { replicasForPods, type PodTarget } from "./replica_calculator";
 
 /**
- * What a metrics API returned, in thousandths: a sample per pod, or one number for an Object or
+ * A metrics API response, in thousandths: one sample per pod, or a single number for an Object or
  * External metric.
  */
 export type Reading = ReadonlyMap<string, PodMetric> | number;

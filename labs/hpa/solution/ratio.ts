@@ -22,7 +22,10 @@ export function utilization(
   return Math.floor((used * 100) / requested);
 }
 
-/** How many replicas would bring `ratio` to 1, given that `readyPods` carry the load now. */
+/**
+ * Returns the replica count that would bring `ratio` to 1, given that `readyPods` pods carry the
+ * load now.
+ */
 export function replicasForRatio(
   current: number,
   ratio: number,
@@ -34,7 +37,10 @@ export function replicasForRatio(
   return Math.ceil(ratio * readyPods);
 }
 
-/** How many replicas it takes to share a total, such as a queue's length, at `perPod` each. */
+/**
+ * Returns the replica count needed to handle a total, such as a queue's length, if each pod handles
+ * `perPod`.
+ */
 export function replicasForTotal(
   current: number,
   total: number,

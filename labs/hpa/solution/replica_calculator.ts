@@ -6,7 +6,7 @@ import { replicasForRatio, withinTolerance } from "./ratio";
 export interface PodTarget {
   /** Measured value ÷ target for these pods. */
   ratio(values: ReadonlyMap<string, number>): number;
-  /** What this pod would report if it were fully busy. */
+  /** Returns the value this pod would report if it were fully busy. */
   busy(pod: string): number;
 }
 

@@ -3,7 +3,7 @@ import { withDefaults } from "./config";
 import { limitWithBehavior, limitWithoutBehavior, type Limited, type ScaleEvent } from "./limits";
 import { highestRecommendation, stabilize, type Recommendation } from "./stabilization";
 
-/** What the controller knows in one round. */
+/** The inputs to one round of the controller. */
 export interface Round {
   readonly now: number;
   readonly spec: HorizontalPodAutoscalerSpec;
@@ -11,7 +11,7 @@ export interface Round {
   readonly current: number;
   /** The replica count that each metric calls for, or undefined if it couldn't be read. */
   readonly proposals: readonly (number | undefined)[];
-  /** Whether the HPA itself took the workload to zero. */
+  /** Whether the HPA itself scaled the workload to zero. */
   readonly scaledToZero: boolean;
 }
 
@@ -20,7 +20,10 @@ export interface Decision {
   readonly reason: Limited["reason"] | "ScalingDisabled" | "FailedComputeMetricsReplicas";
 }
 
-/** One recommendation from several metrics, or undefined if it isn't safe to make one. */
+/**
+ * Combines several metrics' proposals into one recommendation. Returns undefined if it isn't safe
+ * to make one.
+ */
 export function combineProposals(
   current: number,
   proposals: Round["proposals"],

@@ -14,7 +14,7 @@ export interface PerDirection<T> {
 /** How often each HPA is evaluated, in ms. */
 export const syncPeriod = 15_000;
 
-/** When to distrust the CPU usage of a pod that has just started. Both are in ms. */
+/** How long the CPU usage of a newly started pod is considered unreliable. Both times are in ms. */
 export interface StartupTimes {
   readonly cpuInitializationPeriod: number;
   readonly initialReadinessDelay: number;

@@ -20,7 +20,7 @@ export interface ScaleEvent {
   readonly time: number;
 }
 
-/** The limits of an HPA that has no `spec.behavior`. */
+/** Applies the limits for an HPA that has no `spec.behavior`. */
 export function limitWithoutBehavior({ current, desired, min, max }: ScaleRequest): Limited {
   throw new Error("not written yet: limitWithoutBehavior");
 }
@@ -34,7 +34,7 @@ export function changeInPeriod(
   throw new Error("not written yet: changeInPeriod");
 }
 
-/** The furthest replica count that the policies allow in this direction. */
+/** Returns the highest (up) or lowest (down) replica count that the policies allow. */
 export function rateLimit(
   direction: "up" | "down",
   current: number,
@@ -45,7 +45,7 @@ export function rateLimit(
   throw new Error("not written yet: rateLimit");
 }
 
-/** The limits of an HPA that has a `spec.behavior`. */
+/** Applies the limits for an HPA that has a `spec.behavior`. */
 export function limitWithBehavior(
   { current, desired, min, max }: ScaleRequest,
   rules: PerDirection<RateRules>,

@@ -16,7 +16,10 @@ export function utilization(
   throw new Error("not written yet: utilization");
 }
 
-/** How many replicas would bring `ratio` to 1, given that `readyPods` carry the load now. */
+/**
+ * Returns the replica count that would bring `ratio` to 1, given that `readyPods` pods carry the
+ * load now.
+ */
 export function replicasForRatio(
   current: number,
   ratio: number,
@@ -26,7 +29,10 @@ export function replicasForRatio(
   throw new Error("not written yet: replicasForRatio");
 }
 
-/** How many replicas it takes to share a total, such as a queue's length, at `perPod` each. */
+/**
+ * Returns the replica count needed to handle a total, such as a queue's length, if each pod handles
+ * `perPod`.
+ */
 export function replicasForTotal(
   current: number,
   total: number,

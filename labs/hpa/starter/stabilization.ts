@@ -1,6 +1,9 @@
 import type { PerDirection } from "./config";
 
-/** What the metrics called for at one time (in ms), before any window or limit. */
+/**
+ * The replica count that the metrics called for at `time` (in ms), before stabilization and rate
+ * limits.
+ */
 export interface Recommendation {
   readonly replicas: number;
   readonly time: number;
@@ -16,7 +19,7 @@ export function highestRecommendation(
   throw new Error("not written yet: highestRecommendation");
 }
 
-/** Moves from `current` only as far as every recent recommendation agrees. */
+/** Changes `current` only as far as all recent recommendations agree. */
 export function stabilize(
   current: number,
   desired: number,
