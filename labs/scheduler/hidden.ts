@@ -76,8 +76,8 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.filters",
         {
-          en: "Random pods are refused by the same plugins, on the same nodes and for the same reasons as in the reference solution",
-          zh: "任意 Pod，在哪些节点上、被哪个插件、因什么原因拒绝，都与参考实现一致",
+          en: "Random pods get the same filter results as in the reference solution",
+          zh: "随机生成的 Pod，过滤结果与参考实现一致",
         },
         (t) =>
           t.seeds(3, (seed) =>
@@ -92,7 +92,7 @@ export default suite<Modules>((lab) => {
 
   lab.group(
     "choose",
-    { en: "Stage 7: one node, or a reason", zh: "阶段 7：选出节点，或说明原因" },
+    { en: "Stage 7: choose a node, or explain why none fits", zh: "阶段 7：选出节点，或说明原因" },
     () => {
       lab.test(
         "hidden.messages",
@@ -162,7 +162,10 @@ function compare(
   ask: (modules: Modules, random: Random) => unknown,
 ): void {
   const answers = [reference, t.student].map((modules) => ask(modules, t.sim({ seed }).random));
-  t.expect(answers[1], { en: "What your code returns", zh: "你的代码的结果" }).toEqual(answers[0]);
+  t.expect(answers[1], {
+    en: "Your result differs from the reference solution's",
+    zh: "你的结果与参考实现不一致",
+  }).toEqual(answers[0]);
 }
 
 /** A random cluster that fills up. Where pods go is drawn, so that one wrong answer does not lead to others. */

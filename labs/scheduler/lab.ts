@@ -4,12 +4,12 @@ export default defineLab({
   id: "scheduler",
   title: { en: "Filter and score nodes", zh: "实现节点的过滤与打分" },
   summary: {
-    en: "The plugins of kube-scheduler that rule nodes out and rank the rest, and the loop that picks one of them: from a taint to the message that says why a pod is pending.",
+    en: "Write the kube-scheduler plugins that filter and score nodes, the loop that picks one, and the message that explains why a pod is pending.",
     zh: "kube-scheduler 里排除节点、给剩下的节点排名的插件，以及从中选出一个节点的循环。最后还要生成那条消息，解释 Pod 为什么一直 Pending。",
   },
   built: {
-    en: 'You have built the two questions that kube-scheduler asks for each pod: where can it run, and where is it best? Now you can read "0/5 nodes are available" like its author.',
-    zh: "你实现了 kube-scheduler 对每个 Pod 都要问的两个问题：它能放在哪里，放在哪里最好？以后看到 “0/5 nodes are available”，你就能像它的作者一样读懂。",
+    en: 'You have built kube-scheduler\'s answers to two questions: where can this pod run, and which node is best? Now you know exactly what "0/5 nodes are available" is telling you.',
+    zh: "你实现了 kube-scheduler 对每个 Pod 都要回答的两个问题：它能放在哪里，放在哪里最好？以后再看到“0/5 nodes are available”，你就清楚其中每一项的含义了。",
   },
   stages: { filter: 15, fit: 22, score: 20, total: 12, neighbours: 25, affinity: 15, choose: 22 },
   points: 30,

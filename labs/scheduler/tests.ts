@@ -30,7 +30,7 @@ export default suite<Modules>((lab) => {
     scoringTests(lab);
     taintScoreTests(lab);
   });
-  lab.group("total", { en: "Stage 4: the total", zh: "阶段 4：总分" }, () => {
+  lab.group("total", { en: "Stage 4: add up the scores", zh: "阶段 4：计算总分" }, () => {
     weighingTests(lab);
   });
   lab.group("neighbours", { en: "Stage 5: spread pods out", zh: "阶段 5：让 Pod 分散开" }, () => {
@@ -42,7 +42,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group(
     "choose",
-    { en: "Stage 7: one node, or a reason", zh: "阶段 7：选出节点，或说明原因" },
+    { en: "Stage 7: choose a node, or explain why none fits", zh: "阶段 7：选出节点，或说明原因" },
     () => {
       messageTests(lab);
       searchTests(lab);

@@ -58,13 +58,16 @@ export function affinityTests(lab: Builder): void {
       t.expect(
         ask(t, [app("cache", "a1")], incoming("web", { near: [{ app: "cache", by: zoneKey }] })),
         {
-          en: "The pod has to be in the same zone as cache, which runs on a1. Every node in zone a will do",
-          zh: "Pod 想和 cache 在同一个区，而 cache 在 a1 上：整个 a 区都可以",
+          en: "The pod must be in the same zone as cache, which runs on a1. Every node in zone a should fit",
+          zh: "Pod 必须与 cache 同区，而 cache 在 a1 上。a 区的节点都应通过",
         },
       ).toEqual({ a1: "fits", a2: "fits", b1: far });
       t.expect(
         ask(t, [app("cache", "a1")], incoming("web", { near: [{ app: "cache", by: hostKey }] })),
-        { en: "The pod has to be on the same node as cache", zh: "同样的要求，按主机" },
+        {
+          en: "The pod must be on the same node as cache, so only a1 should fit",
+          zh: "Pod 必须与 cache 在同一个节点上，所以只有 a1 应通过",
+        },
       ).toEqual({ a1: "fits", a2: far, b1: far });
       t.expect(
         ask(
@@ -73,8 +76,8 @@ export function affinityTests(lab: Builder): void {
           incoming("web", { near: [{ app: "cache", by: zoneKey }] }),
         ),
         {
-          en: "The pod has to be in the same zone as cache, and zone a has two cache pods",
-          zh: "Pod 要与 cache 同区，而 a 区有两个 cache Pod",
+          en: "The pod must be in the same zone as cache, and zone a has two cache pods. Every node in zone a should fit",
+          zh: "Pod 必须与 cache 同区，而 a 区有两个 cache Pod。a 区的节点都应通过",
         },
       ).toEqual({ a1: "fits", a2: "fits", b1: far });
     },
@@ -89,8 +92,8 @@ export function affinityTests(lab: Builder): void {
     (t) => {
       const own = incoming("web", { near: [{ app: "web", by: "rack" }] });
       t.expect(ask(t, [], own), {
-        en: "No node has a rack label, and no web pod is running yet. Even the first pod of a group needs a node with all the labels",
-        zh: "没有节点带 rack 标签，也还没有 web Pod。即使是一组 Pod 中的第一个，也需要带有所需标签的节点",
+        en: "The pod has affinity to web pods by rack, and none is running yet. No node has a rack label, so none should fit, even for the first pod of a group",
+        zh: "Pod 要求与 web Pod 同机架，而现在还没有 web Pod。节点都没有 rack 标签，所以即使它是这组 Pod 中的第一个，也没有节点能通过",
       }).toEqual({ a1: far, a2: far, b1: far });
     },
   );
@@ -106,8 +109,8 @@ export function affinityTests(lab: Builder): void {
         ],
       });
       t.expect(ask(t, [app("cache", "a1")], both), {
-        en: "The pod has to be in the zone of cache, and on its node",
-        zh: "既要与 cache 同区，又要与它同节点",
+        en: "The pod must be in the same zone as cache and on the same node. Only a1 meets both terms",
+        zh: "Pod 既要与 cache 同区，又要与它同节点。只有 a1 同时满足这两条",
       }).toEqual({ a1: "fits", a2: far, b1: far });
       const reversed = incoming("web", {
         near: [
@@ -116,8 +119,8 @@ export function affinityTests(lab: Builder): void {
         ],
       });
       t.expect(ask(t, [app("cache", "a1")], reversed), {
-        en: "The same two terms in the opposite order",
-        zh: "同样的两条规则，顺序相反",
+        en: "The pod must be on the same node as cache and in the same zone. The order of the terms should not matter",
+        zh: "Pod 既要与 cache 同节点，又要与它同区。规则的顺序不应影响结果",
       }).toEqual({ a1: "fits", a2: far, b1: far });
     },
   );
@@ -131,16 +134,16 @@ export function affinityTests(lab: Builder): void {
     (t) => {
       const own = incoming("web", { near: [{ app: "web", by: zoneKey }] });
       t.expect(ask(t, [], own), {
-        en: "Web pods have to be near web pods, and there are none yet",
-        zh: "web Pod 必须与 web Pod 相邻，而现在一个都没有",
+        en: "A web pod has affinity to web pods, and there are none yet. Every node should fit",
+        zh: "一个 web Pod 对 web Pod 有亲和要求，而现在一个都没有。所有节点都应通过",
       }).toEqual({ a1: "fits", a2: "fits", b1: "fits" });
       t.expect(ask(t, [app("web", "b1")], own), {
-        en: "Now there is one on b1, so the rule applies",
-        zh: "b1 上已经有一个：规则开始生效",
+        en: "A web pod has affinity to web pods, and one already runs on b1. Only b1 should fit",
+        zh: "一个 web Pod 对 web Pod 有亲和要求，而 b1 上已经有一个。只有 b1 应通过",
       }).toEqual({ a1: far, a2: far, b1: "fits" });
       t.expect(ask(t, [], incoming("web", { near: [{ app: "cache", by: zoneKey }] })), {
-        en: "A web pod has to be near cache, and there is no cache. The exception is only for pods that match their own terms",
-        zh: "web Pod 必须与 cache 相邻，而现在没有 cache：它自己不符合规则，所以不能例外",
+        en: "A web pod has affinity to cache, which isn't running. No node should fit, because the first-pod exception applies only to a pod that matches its own terms",
+        zh: "web Pod 对 cache 有亲和要求，而 cache 不存在。它不符合自己的规则，不适用“第一个 Pod”的例外，所以没有节点能通过",
       }).toEqual({ a1: far, a2: far, b1: far });
       const two = incoming("web", {
         near: [
@@ -154,8 +157,8 @@ export function affinityTests(lab: Builder): void {
         node("both", { zone: "a", labels: { rack: "" } }),
       ];
       t.expect(ask(t, [], two, nodes), {
-        en: 'The first pod of a group has a term by zone and one by rack. Two nodes have only one of the labels. The third has both, and its rack is ""',
-        zh: '一组 Pod 中的第一个有两条规则，分别按区和按 rack。两个节点各只有其中一个标签；第三个两个都有，rack 的值是 ""',
+        en: 'The first pod of a group has one term by zone and one by rack. Only the node with both labels should fit, even though its rack label is ""',
+        zh: '一组 Pod 中的第一个有两条规则，分别按区和按机架。只有两个标签都有的节点应通过，即使它的 rack 标签是 ""',
       }).toEqual({ "zone-only": far, "rack-only": far, both: "fits" });
     },
   );
@@ -170,8 +173,8 @@ export function affinityTests(lab: Builder): void {
       t.expect(
         ask(t, [app("web", "a1")], incoming("web", { away: [{ app: "web", by: zoneKey }] })),
         {
-          en: "The pod must not be in a zone with web, which runs on a1",
-          zh: "按区远离 web，而 web 在 a1 上",
+          en: "The pod must not share a zone with web, which runs on a1. Every node in zone a should be rejected",
+          zh: "Pod 不能与 web 同区，而 web 在 a1 上。a 区的节点都应被拒绝",
         },
       ).toEqual({ a1: close, a2: close, b1: "fits" });
       t.expect(
@@ -186,8 +189,8 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod must not share a rack with db or a node with web. No node has a rack label, so the first rule refuses none",
-          zh: "按 rack 远离 db（没有节点带这个标签），按主机远离 web：不属于任何域的节点，不受这条规则限制",
+          en: "The pod must not share a rack with db or a node with web. No node has a rack label, so the rack term should reject no node",
+          zh: "Pod 不能与 db 同机架，也不能与 web 同节点。节点都没有 rack 标签，所以按机架的规则不应拒绝任何节点",
         },
       ).toEqual({ a1: close, a2: "fits", b1: "fits" });
       t.expect(
@@ -202,8 +205,8 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod must not share a zone with web or a node with cache. Zone a has two web pods, and there is no cache",
-          zh: "Pod 不能与 web 同区，也不能与 cache 同节点。a 区有两个 web Pod，集群里没有 cache",
+          en: "The pod must not share a zone with web or a node with cache. Zone a has two web pods, and there is no cache. One violated term should be enough to reject a node",
+          zh: "Pod 不能与 web 同区，也不能与 cache 同节点。a 区有两个 web Pod，集群里没有 cache。违反一条规则就应拒绝节点",
         },
       ).toEqual({ a1: close, a2: close, b1: "fits" });
     },
@@ -219,8 +222,8 @@ export function affinityTests(lab: Builder): void {
       t.expect(
         ask(t, [app("db", "a1", { away: [{ app: "web", by: zoneKey }] })], incoming("web", {})),
         {
-          en: "The new pod has no rules, but db on a1 does not allow web pods in its zone",
-          zh: "新 Pod 没有任何规则。a1 上的 db 声明了反亲和，不允许 web Pod 与它同区",
+          en: "The new web pod has no terms, but db on a1 does not allow web pods in its zone. Every node in zone a should be rejected",
+          zh: "新的 web Pod 没有任何规则，但 a1 上的 db 不允许 web Pod 与它同区。a 区的节点都应被拒绝",
         },
       ).toEqual({ a1: refused, a2: refused, b1: "fits" });
     },
@@ -229,7 +232,7 @@ export function affinityTests(lab: Builder): void {
   lab.test(
     "affinity.order",
     {
-      en: "The order is affinity, the pod's anti-affinity, then the anti-affinity of other pods",
+      en: "Affinity is checked first, then the pod's anti-affinity, then other pods' anti-affinity",
       zh: "先检查亲和，再检查自己的反亲和，最后检查其他 Pod 的反亲和",
     },
     (t) => {
@@ -249,8 +252,8 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "a1 has cache, and a web pod that must not share a node with the new pod, in either direction; a2 has cache, and db, which does not allow web pods; b1 has nothing. There must be one reason for each node",
-          zh: "a1 上有 cache，还有一个必须避开的 web；a2 上有 cache，还有排斥 web 的 db；b1 上什么都没有。每个节点只给一个原因",
+          en: "The new web pod must run with cache and away from other web pods. a1 has cache and a web pod that also rejects the new pod. a2 has cache and db, which rejects web pods. b1 is empty. Each node should report only its first failed check",
+          zh: "新的 web Pod 必须与 cache 在一起，并避开其他 web Pod。a1 上有 cache 和一个同样排斥新 Pod 的 web；a2 上有 cache 和排斥 web 的 db；b1 是空的。每个节点只应报告第一项未通过的检查",
         },
       ).toEqual({ a1: close, a2: refused, b1: far });
       t.expect(
@@ -263,8 +266,8 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The same cluster, but the pod has to be near queue, which runs nowhere. This reason comes before both kinds of anti-affinity",
-          zh: "同一个集群，但 Pod 必须与 queue 相邻，而 queue 并不存在。这个原因排在两种反亲和之前",
+          en: "The pod has affinity to queue, which isn't running. Every node should report that reason, even if it also fails an anti-affinity check",
+          zh: "Pod 对 queue 有亲和要求，而 queue 不存在。即使节点同时违反反亲和，也应报告亲和的原因",
         },
       ).toEqual({ a1: far, a2: far, b1: far });
     },
@@ -288,8 +291,8 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The first web pod has to be near web pods, and must not share a node with db, which runs on a1. A pod on a2 does not allow web pods on its node",
-          zh: "第一个 web Pod 必须与 web Pod 相邻，并且不能与 a1 上的 db 同节点。a2 上有个 Pod 不允许 web Pod 与它同节点",
+          en: "The first web pod has affinity to web pods, and must not share a node with db, which runs on a1. A pod on a2 does not allow web pods on its node. Only b1 should fit",
+          zh: "第一个 web Pod 对 web Pod 有亲和要求，并且不能与 a1 上的 db 同节点。a2 上有个 Pod 不允许 web Pod 与它同节点。只有 b1 应通过",
         },
       ).toEqual({ a1: close, a2: refused, b1: "fits" });
     },

@@ -20,12 +20,12 @@ export function choosingTests(lab: Builder): void {
         Array.from({ length: 40 }, () => t.student.select_host.selectHost(scores, random)),
       );
       t.expect([...chosen], {
-        en: "a has 3, b has 7, c has 5. The nodes chosen in 40 draws",
-        zh: "总分：a 是 3，b 是 7，c 是 5。40 次选中的节点",
+        en: "The totals are a: 3, b: 7 and c: 5. selectHost should always choose b. Nodes chosen in 40 calls",
+        zh: "总分：a 是 3，b 是 7，c 是 5。selectHost 应当总是选 b。调用 40 次选中过的节点",
       }).toEqual(["b"]);
       t.expect(t.student.select_host.selectHost([{ name: "a", totalScore: 0 }], random), {
-        en: "The node chosen from a list of only one, whose total is 0",
-        zh: "只有一个节点，总分为 0：选中的节点",
+        en: "selectHost should choose the only node, even though its total is 0",
+        zh: "只有一个节点时，即使总分为 0，selectHost 也应选它",
       }).toBe("a");
       t.expect(
         t.student.select_host.selectHost(
@@ -37,8 +37,8 @@ export function choosingTests(lab: Builder): void {
           random,
         ),
         {
-          en: "a has 90, b has 99, c has 100. The chosen node",
-          zh: "总分：a 是 90，b 是 99，c 是 100。选中的节点",
+          en: "The totals are a: 90, b: 99 and c: 100. selectHost should choose the highest",
+          zh: "总分：a 是 90，b 是 99，c 是 100。selectHost 应选最高的",
         },
       ).toBe("c");
     },
@@ -47,8 +47,8 @@ export function choosingTests(lab: Builder): void {
   lab.test(
     "choose.ties",
     {
-      en: "If several nodes are equal, each is chosen equally often",
-      zh: "分数相同时由随机决定，机会均等",
+      en: "Tied nodes are chosen equally often",
+      zh: "同分的节点被选中的概率相同",
     },
     (t) => {
       const { random } = t.sim();
@@ -63,16 +63,16 @@ export function choosingTests(lab: Builder): void {
       }
       const fair = ["a", "b", "c", "d"].every((name) => Math.abs((counts[name] ?? 0) - 1000) < 150);
       t.expect(fair && Object.keys(counts).length === 4, {
-        en: `Whether each of the best nodes was chosen about 1000 times out of 4000. The nodes are low-1, low-2, a, low-3, b, c, d. The low ones have a total of 1, the others 9. The choices were ${JSON.stringify(counts)}`,
-        zh: `依次是 low-1、low-2、a、low-3、b、c、d：名字带 low 的各 1 分，其余各 9 分。选 4000 次，四个 9 分的节点是否各出现 1000 次左右；实际：${JSON.stringify(counts)}`,
+        en: `The nodes are low-1, low-2, a, low-3, b, c and d. The low ones have a total of 1, and the others 9. In 4000 calls, each of the best four should be chosen about 1000 times, but the counts were ${JSON.stringify(counts)}`,
+        zh: `节点依次是 low-1、low-2、a、low-3、b、c、d，名字带 low 的各 1 分，其余各 9 分。选 4000 次，四个 9 分的节点应各被选中约 1000 次，实际为 ${JSON.stringify(counts)}`,
       }).toBe(true);
       const zeros = ["a", "b"].map((name) => ({ name, totalScore: 0 }));
       const chosen = new Set(
         Array.from({ length: 40 }, () => t.student.select_host.selectHost(zeros, random)),
       );
       t.expect([...chosen].sort(), {
-        en: "a and b both have a total of 0. The nodes chosen in 40 draws",
-        zh: "a 和 b 的总分都是 0。40 次里选中过的节点",
+        en: "Nodes a and b both have a total of 0, so each should be chosen sometimes. Nodes chosen in 40 calls",
+        zh: "a 和 b 的总分都是 0，两者都应有机会被选中。调用 40 次选中过的节点",
       }).toEqual(["a", "b"]);
     },
   );
@@ -80,8 +80,8 @@ export function choosingTests(lab: Builder): void {
   lab.test(
     "choose.whole",
     {
-      en: "All together: a pod goes to the best node, or learns why it fits nowhere",
-      zh: "合在一起：Pod 去最好的节点；去不了就说明原因",
+      en: "End to end: a pod gets the best node, or a message that explains why none fits",
+      zh: "完整流程：为 Pod 选出最好的节点，选不出来就说明原因",
     },
     (t) => {
       const scene = new Scene(
@@ -130,15 +130,15 @@ export function choosingTests(lab: Builder): void {
           },
         }),
         {
-          en: "The same, but the pod has to be in db's zone, so only a1 and a2 remain. Taints count three times. The chosen node",
-          zh: "同样的 Pod，但要与 db 同区：a1 或 a2，而污点的权重是 3。选中的节点",
+          en: "The pod must be in db's zone, so only a1 (nearly full) and a2 (PreferNoSchedule taint) are feasible. The taint score has a weight of 3. The chosen node",
+          zh: "Pod 必须与 db 同区，所以只有 a1（几乎满了）和 a2（有 PreferNoSchedule 污点）可行。污点得分的权重是 3。选中的节点",
         },
       ).toBe("a1");
       t.expect(
         place("huge", { cpu: "3500m", memory: "1Gi", spec: { nodeSelector: { [zoneKey]: "b" } } }),
         {
-          en: "The pod requests 3.5 CPUs and has to be in zone b. b1 is too small, gpu has its taint, and the others are in zone a. The result",
-          zh: "Pod 请求 3.5 个 CPU，并且要在 b 区：b1 太小，gpu 有污点，其余节点在 a 区。结果",
+          en: "The pod requests 3.5 CPUs and must be in zone b. b1 is too small, gpu is tainted, and the other nodes are in zone a. Scheduling should fail with a message that gives all three reasons",
+          zh: "Pod 请求 3.5 个 CPU，并且必须在 b 区。b1 太小，gpu 有污点，其余节点在 a 区。调度应当失败，消息里要列出这三个原因",
         },
       ).toBe(
         "0/4 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.",

@@ -22,26 +22,29 @@ export function fitTests(lab: Builder): void {
         ],
       );
       t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "1" })), {
-        en: "The pod requests 1 CPU. Three nodes have 4 CPUs, of which 1, 3 and 3.001 are already requested",
-        zh: "节点有 4 个 CPU，已经分别请求掉 1、3、3.001 个；Pod 请求 1 个",
+        en: "The pod requests 1 CPU. Three nodes have 4 CPUs each, of which 1, 3 and 3.001 are already requested. Only the last node should be rejected",
+        zh: "Pod 请求 1 个 CPU。三个节点各有 4 个 CPU，已分配的分别是 1、3、3.001 个。只有最后一个节点应被拒绝",
       }).toEqual({ free: "fits", exact: "fits", full: "Unschedulable: Insufficient cpu" });
     },
   );
 
   lab.test(
     "filter.fit-not-requested",
-    { en: "What a pod does not request is never missing", zh: "Pod 没有请求的资源不算不足" },
+    {
+      en: "A resource that the pod doesn't request is never insufficient",
+      zh: "Pod 没有请求的资源不算不足",
+    },
     (t) => {
       const over = node("over", { memory: "1Gi" });
       const scene = new Scene(t, [over], [pod("a", { memory: "2Gi", on: "over" })]);
       const plugin = new t.student.fit.Fit();
       t.expect(scene.filter(plugin, pod("web", { cpu: "1" })), {
-        en: "The node's memory is overcommitted, because its allocatable amount has shrunk. The pod only requests CPU",
-        zh: "节点的内存已超额（可分配量缩小过），而 Pod 只请求 CPU",
+        en: "The node's memory is overcommitted, but the pod requests only CPU, so it should fit",
+        zh: "节点的内存已超额分配，但 Pod 只请求 CPU，应当放得下",
       }).toEqual({ over: "fits" });
       t.expect(scene.filter(plugin, pod("best-effort")), {
-        en: "The same node, and a pod that requests nothing",
-        zh: "同一个节点，什么都不请求的 Pod",
+        en: "The node's memory is overcommitted, but the pod requests nothing, so it should fit",
+        zh: "节点的内存已超额分配，但 Pod 什么都不请求，应当放得下",
       }).toEqual({ over: "fits" });
       const twoOfEach = { cpu: "2", "ephemeral-storage": "2", "nvidia.com/gpu": "2" };
       const shrunk = new Scene(
@@ -52,8 +55,8 @@ export function fitTests(lab: Builder): void {
       t.expect(
         shrunk.filter(plugin, pod("web", { memory: "1Gi", more: { "nvidia.com/gpu": "0" } })),
         {
-          en: "The node's CPU, ephemeral storage and GPUs are overcommitted. The pod requests memory and 0 GPUs",
-          zh: "节点的 CPU、临时存储和 GPU 都已超额。Pod 请求内存和 0 块 GPU",
+          en: "The node's CPU, ephemeral storage and GPUs are overcommitted. The pod requests only memory and 0 GPUs, so it should fit",
+          zh: "节点的 CPU、临时存储和 GPU 都已超额分配。Pod 只请求内存和 0 块 GPU，应当放得下",
         },
       ).toEqual({ over: "fits" });
     },
@@ -62,8 +65,8 @@ export function fitTests(lab: Builder): void {
   lab.test(
     "filter.fit-all-reasons",
     {
-      en: "Everything that is missing is reported, in Kubernetes' order",
-      zh: "列出所有不足的资源，顺序与上游一致",
+      en: "All insufficient resources are reported, in the same order as in Kubernetes",
+      zh: "列出所有不足的资源，顺序与 Kubernetes 一致",
     },
     (t) => {
       const scene = new Scene(
@@ -91,8 +94,8 @@ export function fitTests(lab: Builder): void {
         cpu: "1500m",
       });
       t.expect(scene.filter(new t.student.fit.Fit(), wants), {
-        en: "The node may run one pod and already has one. It is also short of CPU, memory, ephemeral storage and GPUs",
-        zh: "节点最多运行一个 Pod，而且已经有一个；CPU、内存、临时存储和 GPU 也都不够",
+        en: "The node is at its pod limit, and is also short of CPU, memory, ephemeral storage and GPUs. The status should list all five reasons, in that order",
+        zh: "节点的 Pod 数已达上限，CPU、内存、临时存储和 GPU 也都不够。状态里应按这个顺序列出五个原因",
       }).toEqual({
         small:
           "Unschedulable: Too many pods, Insufficient cpu, Insufficient memory, Insufficient ephemeral-storage, Insufficient nvidia.com/gpu",
@@ -103,7 +106,7 @@ export function fitTests(lab: Builder): void {
   lab.test(
     "filter.fit-pods",
     {
-      en: "A pod that requests nothing still counts as a pod",
+      en: "A pod that requests nothing still counts toward the node's pod limit",
       zh: "什么都不请求的 Pod，也占一个 Pod 的名额",
     },
     (t) => {
@@ -113,8 +116,8 @@ export function fitTests(lab: Builder): void {
         [pod("a", { on: "last-place" }), pod("b", { on: "full" })],
       );
       t.expect(scene.filter(new t.student.fit.Fit(), pod("best-effort")), {
-        en: "The pod requests nothing. The node last-place may run 2 pods and has 1; the node full may run 1 and has 1",
-        zh: "Pod 什么都不请求。last-place 最多运行 2 个 Pod，已有 1 个；full 最多运行 1 个，已经有了",
+        en: 'The pod requests nothing. The node "last-place" allows 2 pods and has 1, so it should fit. The node "full" allows 1 pod and has 1, so it should be rejected',
+        zh: "Pod 什么都不请求。节点 last-place 最多运行 2 个 Pod，已有 1 个，应通过；full 最多运行 1 个，已经满了，应被拒绝",
       }).toEqual({ "last-place": "fits", full: "Unschedulable: Too many pods" });
       const shrunk = new Scene(
         t,
@@ -122,8 +125,8 @@ export function fitTests(lab: Builder): void {
         [pod("a", { on: "over" }), pod("b", { on: "over" })],
       );
       t.expect(shrunk.filter(new t.student.fit.Fit(), pod("best-effort")), {
-        en: "The node closed may run 0 pods; the node over may run 1 and has 2. Too many pods is never unresolvable",
-        zh: "closed 最多运行 0 个 Pod；over 最多运行 1 个，却已有 2 个。Too many pods 的状态总是 Unschedulable",
+        en: 'The node "closed" allows 0 pods. The node "over" allows 1 and has 2. "Too many pods" should always have the code Unschedulable',
+        zh: "节点 closed 最多运行 0 个 Pod；over 最多运行 1 个，却已有 2 个。Too many pods 的状态码应当总是 Unschedulable",
       }).toEqual({ closed: "Unschedulable: Too many pods", over: "Unschedulable: Too many pods" });
     },
   );
@@ -141,23 +144,23 @@ export function fitTests(lab: Builder): void {
         [pod("a", { cpu: "3", on: "busy" })],
       );
       t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2" })), {
-        en: "The pod requests 2 CPUs. The node busy has 4, of which 3 are requested; the node tiny has only 1",
-        zh: "Pod 请求 2 个 CPU。一个节点有 4 个，已占 3 个；另一个总共只有 1 个",
+        en: 'The pod requests 2 CPUs. The node "busy" has 4, with 3 already requested, so preemption could help. The node "tiny" has only 1, so it should be unresolvable',
+        zh: "Pod 请求 2 个 CPU。节点 busy 有 4 个，已分配 3 个，抢占可能有用；tiny 总共只有 1 个，应返回 unresolvable",
       }).toEqual({
         busy: "Unschedulable: Insufficient cpu",
         tiny: "UnschedulableAndUnresolvable: Insufficient cpu",
       });
       t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2", memory: "64Gi" })), {
-        en: "Now the pod also requests more memory than either node has. One resource that preemption cannot provide is enough",
-        zh: "现在它还请求比两个节点都多的内存：只要有一样资源超过总量，抢占就没有用",
+        en: "The pod requests 2 CPUs, and more memory than either node has. One such resource should make the whole status unresolvable",
+        zh: "Pod 请求 2 个 CPU，请求的内存比任何一个节点的总量都多。只要有一种资源超过总量，就应返回 unresolvable",
       }).toEqual({
         busy: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
         tiny: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
       });
       const filled = new Scene(t, [node("filled")], [pod("a", { memory: "15Gi", on: "filled" })]);
       t.expect(filled.filter(new t.student.fit.Fit(), pod("web", { cpu: "8", memory: "4Gi" })), {
-        en: "The pod requests 8 CPUs, but the node has 4, and 4 GiB, where 15 of 16 GiB are requested. Preemption cannot provide the CPUs",
-        zh: "节点有 4 个 CPU，Pod 请求 8 个；节点有 16 GiB 内存，已占 15，Pod 请求 4：这次超过总量的是 CPU",
+        en: "The pod requests 8 CPUs and 4 GiB. The node has 4 CPUs in total, and 1 of 16 GiB free. Preemption can't provide the CPUs, so the status should be unresolvable",
+        zh: "Pod 请求 8 个 CPU 和 4 GiB 内存。节点总共只有 4 个 CPU，16 GiB 内存还剩 1 GiB。抢占也凑不够 CPU，所以应返回 unresolvable",
       }).toEqual({ filled: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory" });
     },
   );
@@ -165,8 +168,8 @@ export function fitTests(lab: Builder): void {
   lab.test(
     "filter.fit-unknown-resource",
     {
-      en: "A resource that the node does not have is reported as missing",
-      zh: "节点根本没有的资源也是不足",
+      en: "A resource that the node doesn't have is insufficient",
+      zh: "节点没有的资源也算不足",
     },
     (t) => {
       const scene = new Scene(t, [node("plain"), node("gpu", { more: { "nvidia.com/gpu": "2" } })]);
@@ -176,8 +179,8 @@ export function fitTests(lab: Builder): void {
           pod("train", { cpu: "1", more: { "nvidia.com/gpu": "1" } }),
         ),
         {
-          en: "The pod requests a GPU. The node plain has no nvidia.com/gpu in its allocatable, which means 0",
-          zh: "Pod 请求一块 GPU。plain 的 allocatable 里根本没有 nvidia.com/gpu 这一项，也就是 0 块",
+          en: 'The pod requests a GPU. The node "plain" doesn\'t list nvidia.com/gpu as allocatable, which should count as 0',
+          zh: "Pod 请求一块 GPU。节点 plain 的 allocatable 里没有 nvidia.com/gpu，应按 0 计算",
         },
       ).toEqual({
         plain: "UnschedulableAndUnresolvable: Insufficient nvidia.com/gpu",
@@ -214,8 +217,8 @@ export function fitTests(lab: Builder): void {
           ],
         );
         t.expect(scene.filter(plugin, pod("web", has(2))), {
-          en: `The pod requests 2 of ${name}. The node empty has 2; exact has 3, with 1 requested; busy has 2, with 1 requested; small has 1`,
-          zh: `Pod 请求 2 个单位的 ${name}。节点 empty 有 2；exact 有 3，已占 1；busy 有 2，已占 1；small 只有 1`,
+          en: `The pod requests 2 units of ${name}. It should fit on "empty" (2 of 2 free) and "exact" (2 of 3 free), but not on "busy" (1 of 2 free) or "small" (1 in total)`,
+          zh: `Pod 请求 2 个单位的 ${name}。empty（共 2，剩 2）和 exact（共 3，剩 2）应通过；busy（共 2，剩 1）和 small（共 1）应被拒绝`,
         }).toEqual({
           empty: "fits",
           exact: "fits",
@@ -241,8 +244,8 @@ export function fitTests(lab: Builder): void {
         "amd.com/gpu": "1",
       };
       t.expect(scene.filter(new t.student.fit.Fit(), pod("train", { more })), {
-        en: "The pod requests 0 of example.com/none, and 1 each of example.com/nic, nvidia.com/gpu and amd.com/gpu. The node has only example.com/nic",
-        zh: "Pod 请求 0 个 example.com/none，以及 example.com/nic、nvidia.com/gpu、amd.com/gpu 各 1 个。节点只有 example.com/nic",
+        en: "The pod requests 0 of example.com/none, and 1 each of example.com/nic, nvidia.com/gpu and amd.com/gpu. The node has only example.com/nic, so both GPUs should be reported, in that order",
+        zh: "Pod 请求 0 个 example.com/none，以及 example.com/nic、nvidia.com/gpu、amd.com/gpu 各 1 个。节点只有 example.com/nic，应按顺序报告两种 GPU 不足",
       }).toEqual({
         n: "UnschedulableAndUnresolvable: Insufficient nvidia.com/gpu, Insufficient amd.com/gpu",
       });
@@ -253,7 +256,7 @@ export function fitTests(lab: Builder): void {
     "filter.fit-init",
     {
       en: "The request includes init containers, sidecars and overhead",
-      zh: "init 容器、sidecar 和 overhead 都算进 Pod 的请求",
+      zh: "Init 容器、sidecar 和 overhead 都算进 Pod 的请求",
     },
     (t) => {
       const scene = new Scene(t, [node("four")]);
@@ -266,8 +269,8 @@ export function fitTests(lab: Builder): void {
           },
         });
       t.expect([scene.filter(plugin, init("4")), scene.filter(plugin, init("4100m"))], {
-        en: "A node with 4 CPUs. The container requests 1. First its two init containers, which run one after another, request 4 and 1; then 4.1 and 1",
-        zh: "4 个 CPU 的节点。容器请求 1；init 容器依次请求 4 和 1；再换成 4.1 和 1",
+        en: "The node has 4 CPUs. The pod's container requests 1, and it has two init containers, which run one at a time. The smaller one requests 1. Results, keyed by the larger one's request",
+        zh: "节点有 4 个 CPU。Pod 的容器请求 1 个，另有两个依次运行的 Init 容器，较小的请求 1 个。按较大的 Init 容器的请求量列出的结果",
       }).toEqual([{ four: "fits" }, { four: "UnschedulableAndUnresolvable: Insufficient cpu" }]);
       const sidecar = (cpu: string) =>
         pod("web", {
@@ -275,14 +278,14 @@ export function fitTests(lab: Builder): void {
           spec: { initContainers: [{ ...container("proxy", { cpu }), restartPolicy: "Always" }] },
         });
       t.expect([scene.filter(plugin, sidecar("2")), scene.filter(plugin, sidecar("2100m"))], {
-        en: "The container requests 2 CPUs, and a sidecar requests 2; then 2.1",
-        zh: "容器请求 2，旁边的 sidecar 请求 2，再换成 2.1",
+        en: "The node has 4 CPUs. The pod's container requests 2, and a sidecar's request should be added to that. Results, keyed by the sidecar's request",
+        zh: "节点有 4 个 CPU。Pod 的容器请求 2 个，sidecar 的请求应与它相加。按 sidecar 的请求量列出的结果",
       }).toEqual([{ four: "fits" }, { four: "UnschedulableAndUnresolvable: Insufficient cpu" }]);
       t.expect(
         scene.filter(plugin, pod("kata", { cpu: "3900m", spec: { overhead: { cpu: "250m" } } })),
         {
-          en: "The container requests 3.9 CPUs, and the runtime class adds 0.25",
-          zh: "容器请求 3.9，RuntimeClass 再加 0.25",
+          en: "The container requests 3.9 CPUs, and the RuntimeClass overhead adds 0.25. The pod should not fit on a node with 4 CPUs",
+          zh: "容器请求 3.9 个 CPU，RuntimeClass 的 overhead 再加 0.25，4 个 CPU 的节点应放不下",
         },
       ).toEqual({ four: "UnschedulableAndUnresolvable: Insufficient cpu" });
     },
@@ -291,8 +294,8 @@ export function fitTests(lab: Builder): void {
   lab.test(
     "filter.fit-states",
     {
-      en: "Each pod is compared using its own request",
-      zh: "判断每个 Pod 时，使用为它计算的结果",
+      en: "Fit keeps each pod's requests in that pod's state",
+      zh: "Fit 把每个 Pod 的请求量存在各自的 state 里",
     },
     (t) => {
       const { snapshot } = new Scene(t, [node("four")]);
@@ -308,8 +311,8 @@ export function fitTests(lab: Builder): void {
             `${one.metadata?.name ?? ""}: ${plugin.filter(state, one, snapshot.list()[0]!)?.reasons.join() ?? "fits"}`,
         ),
         {
-          en: 'One plugin, and a node with 4 CPUs. preFilter is called for the pod "large" (5 CPUs), then for "small" (1), each with its own state; then filter is called for both. Keep what belongs to one pod in its state, not in a field of the plugin',
-          zh: "同一个插件，4 个 CPU 的节点。先后对 large（5 个 CPU）和 small（1 个）调用 preFilter，各带各的 state；然后分别调用 filter。与某个 Pod 有关的数据要放进它的 state，不要放在插件的字段里",
+          en: 'The node has 4 CPUs. The test called preFilter for the pods "large" (5 CPUs) and "small" (1 CPU), and then filter for both. Each should be judged by its own request, so store it in the pod\'s state, not in a field of the plugin',
+          zh: "节点有 4 个 CPU。测试先后对 large（5 个 CPU）和 small（1 个）调用 preFilter，再分别调用 filter。每个 Pod 应按自己的请求判断，所以请求量要存进它的 state，不要存在插件的字段里",
         },
       ).toEqual(["large: Insufficient cpu", "small: fits"]);
     },

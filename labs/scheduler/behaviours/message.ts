@@ -37,8 +37,8 @@ export function messageTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "5 nodes: 3 are short of CPU, and 2 have a taint",
-          zh: "5 个节点里，3 个 CPU 不足，2 个有污点",
+          en: "Of 5 nodes, 3 are short of CPU and 2 have a taint. The message should give the count for each reason",
+          zh: "5 个节点里，3 个 CPU 不足，2 个有污点。消息应给出每个原因的节点数",
         },
       ).toBe("0/5 nodes are available: 2 node(s) had untolerated taint(s), 3 Insufficient cpu.");
     },
@@ -60,8 +60,8 @@ export function messageTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "2 nodes are short of CPU and memory, and 1 only of memory. The numbers may add up to more than 3",
-          zh: "2 个节点 CPU 和内存都不足，1 个只缺内存：这些数字加起来不必等于 3",
+          en: "Two nodes are short of CPU and memory, and one is short of memory only. Every reason should be counted, so the numbers add up to more than 3",
+          zh: "2 个节点 CPU 和内存都不足，1 个只缺内存。每个原因都应计入，所以数字之和大于 3",
         },
       ).toBe("0/3 nodes are available: 2 Insufficient cpu, 3 Insufficient memory.");
     },
@@ -70,8 +70,8 @@ export function messageTests(lab: Builder): void {
   lab.test(
     "choose.message-order",
     {
-      en: "The parts are sorted as text, including their numbers",
-      zh: "各原因连同数字一起，按文本排序",
+      en: "The parts of the message are sorted as strings, including their counts",
+      zh: "消息中的各个原因连同数字一起，按字符串排序",
     },
     (t) => {
       t.expect(
@@ -85,8 +85,8 @@ export function messageTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "10 nodes have a taint, 3 are short of CPU, 2 are cordoned, 2 are full. Kubernetes sorts the parts as strings, so 10 comes before 2, and T before n",
-          zh: "10 个节点有污点，3 个 CPU 不足，2 个被 cordon，2 个 Pod 数已满。上游把各部分当作字符串、按字符编码排序：10 排在 2 前面，T 排在 n 前面",
+          en: '10 nodes have a taint, 3 are short of CPU, 2 are cordoned, and 2 are full. The parts should be sorted as strings, so "10" comes before "2", and uppercase before lowercase',
+          zh: "10 个节点有污点，3 个 CPU 不足，2 个被 cordon，2 个 Pod 数已满。各部分应按字符串排序：10 排在 2 前面，大写字母排在小写字母前面",
         },
       ).toBe(
         "0/17 nodes are available: 10 node(s) had untolerated taint(s), 2 Too many pods, 2 node(s) were unschedulable, 3 Insufficient cpu.",
@@ -97,7 +97,7 @@ export function messageTests(lab: Builder): void {
   lab.test(
     "choose.message-prefilter",
     {
-      en: "If PreFilter has refused the pod, the message contains only its reason",
+      en: "If PreFilter rejected the pod, the message contains only its reason",
       zh: "如果是 PreFilter 拒绝的，只写它的原因",
     },
     (t) => {
@@ -111,8 +111,8 @@ export function messageTests(lab: Builder): void {
           diagnosis([[4, missing]], { preFilterMsg: 'persistentvolumeclaim "data" not found' }),
         ),
         {
-          en: "PreFilter has refused the pod, and all 4 nodes have its status. The reason must not appear twice",
-          zh: "PreFilter 拒绝了；4 个节点都是它的状态，不要重复统计",
+          en: "PreFilter rejected the pod, and all 4 nodes have its status. The reason should appear only once",
+          zh: "PreFilter 拒绝了 Pod，4 个节点都记录了这个状态。原因只应出现一次",
         },
       ).toBe('0/4 nodes are available: persistentvolumeclaim "data" not found.');
     },
@@ -134,8 +134,8 @@ export function messageTests(lab: Builder): void {
           }),
         ),
         {
-          en: "A DaemonSet's pod names one node, which is short of CPU. The other 4 nodes are not in nodeToStatus, and absentNodesStatus says why",
-          zh: "DaemonSet 的 Pod 指定了一个节点，而它 CPU 不足。另外 4 个不在 nodeToStatus 里，原因写在 absentNodesStatus 里",
+          en: "A DaemonSet's pod names one node, which is short of CPU. The other 4 nodes are not in nodeToStatus, so they should be counted under absentNodesStatus",
+          zh: "DaemonSet 的 Pod 指定了一个节点，而它 CPU 不足。另外 4 个节点不在 nodeToStatus 里，应按 absentNodesStatus 的原因计数",
         },
       ).toBe(
         "0/5 nodes are available: 1 Insufficient cpu, 4 node(s) didn't satisfy plugin(s) [NodeAffinity].",
@@ -148,8 +148,8 @@ export function messageTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The same in a cluster with only that node. No other node exists, and a reason for 0 nodes must not appear",
-          zh: "同样的情形，但集群里只有这一个节点：没有遗漏的节点，所以 absentNodesStatus 的原因计数为 0，不写",
+          en: "The cluster's only node is in nodeToStatus. absentNodesStatus applies to 0 nodes, so its reason should not appear",
+          zh: "集群里唯一的节点在 nodeToStatus 里。absentNodesStatus 对应 0 个节点，它的原因不应出现",
         },
       ).toBe("0/1 nodes are available: 1 Insufficient cpu.");
     },
@@ -166,16 +166,16 @@ export function messageTests(lab: Builder): void {
       const cpu = newStatus("Unschedulable", "Insufficient cpu");
       const absentNodesStatus = newStatus("Unschedulable", "Insufficient cpu", "Too many pods");
       t.expect(fitErrorMessage(3, diagnosis([[2, cpu]], { absentNodesStatus })), {
-        en: "2 of 3 nodes are short of CPU. The third is not in nodeToStatus, and absentNodesStatus has the reasons Insufficient cpu and Too many pods",
-        zh: "3 个节点里有 2 个 CPU 不足。第三个不在 nodeToStatus 里，absentNodesStatus 的原因是 Insufficient cpu 和 Too many pods",
+        en: 'Two of 3 nodes are short of CPU. The third is not in nodeToStatus, and absentNodesStatus has the reasons "Insufficient cpu" and "Too many pods". Equal reasons should be counted together',
+        zh: "3 个节点里有 2 个 CPU 不足。第三个不在 nodeToStatus 里，absentNodesStatus 的原因是 Insufficient cpu 和 Too many pods。相同的原因应合并计数",
       }).toBe("0/3 nodes are available: 1 Too many pods, 3 Insufficient cpu.");
       t.expect(fitErrorMessage(3, diagnosis([], { absentNodesStatus: taint })), {
-        en: "nodeToStatus is empty, so all 3 nodes have the absentNodesStatus",
-        zh: "nodeToStatus 为空，3 个节点的状态都是 absentNodesStatus",
+        en: "nodeToStatus is empty, so all 3 nodes should be counted under absentNodesStatus",
+        zh: "nodeToStatus 为空，3 个节点都应按 absentNodesStatus 计数",
       }).toBe("0/3 nodes are available: 3 node(s) had untolerated taint(s).");
       t.expect(fitErrorMessage(3, diagnosis([[2, cpu]])), {
-        en: "2 of 3 nodes are in nodeToStatus, and there is no absentNodesStatus",
-        zh: "3 个节点里有 2 个在 nodeToStatus 里，没有 absentNodesStatus",
+        en: "Two of 3 nodes are in nodeToStatus, and there is no absentNodesStatus. Only those two should be counted",
+        zh: "3 个节点里有 2 个在 nodeToStatus 里，没有 absentNodesStatus。只应统计这 2 个",
       }).toBe("0/3 nodes are available: 2 Insufficient cpu.");
       t.expect(
         fitErrorMessage(3, diagnosis([], { absentNodesStatus, preFilterMsg: "the claim is lost" })),
@@ -189,20 +189,23 @@ export function messageTests(lab: Builder): void {
 
   lab.test(
     "choose.message-postfilter",
-    { en: "The result of preemption comes last", zh: "抢占的结果放在最后" },
+    { en: "The postFilterMsg from preemption comes last", zh: "抢占给出的 postFilterMsg 放在最后" },
     (t) => {
       const postFilterMsg =
         "preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.";
       t.expect(t.student.fit_error.fitErrorMessage(2, diagnosis([[2, taint]], { postFilterMsg })), {
-        en: "With a postFilterMsg, which already ends in a full stop",
-        zh: "带有 postFilterMsg（它自带句号）",
+        en: "The postFilterMsg should be appended unchanged, because it already ends with a period",
+        zh: "postFilterMsg 自带句号，应原样附在最后",
       }).toBe(`0/2 nodes are available: 2 node(s) had untolerated taint(s). ${postFilterMsg}`);
       t.expect(
         t.student.fit_error.fitErrorMessage(
           2,
           diagnosis([[2, taint]], { preFilterMsg: "the claim is lost", postFilterMsg }),
         ),
-        { en: "With a preFilterMsg and a postFilterMsg", zh: "preFilterMsg 和 postFilterMsg 都有" },
+        {
+          en: "The postFilterMsg should also be appended after a preFilterMsg",
+          zh: "有 preFilterMsg 时，也应在后面附上 postFilterMsg",
+        },
       ).toBe(`0/2 nodes are available: the claim is lost. ${postFilterMsg}`);
     },
   );

@@ -40,12 +40,12 @@ export function searchTests(lab: Builder): void {
       const { numFeasibleNodesToFind } = t.student.feasible_nodes;
       const adaptive = (nodes: number) => `${nodes}: ${numFeasibleNodesToFind(0, nodes)}`;
       t.expect([3, 99, 100, 250, 400].map(adaptive), {
-        en: "How many nodes are enough, without a given percentage. Below 100: all of them. Otherwise 50% minus 1 for every full 125 nodes (47% for 400 nodes), but at least 100",
-        zh: "不同节点数时，找到多少个就够（未指定百分比）。不到 100 个时检查全部；比例为 50% 减去每满 125 个节点 1 个百分点（400 个节点是 47%），至少 100 个",
+        en: "With a percentage of 0, numFeasibleNodesToFind should return all nodes if there are fewer than 100. Otherwise it takes 50%, minus 1 point for every full 125 nodes, but at least 100 nodes. Results by cluster size",
+        zh: "百分比为 0 时，节点不足 100 个，numFeasibleNodesToFind 应返回全部；否则比例从 50% 起，每满 125 个节点减 1 个百分点，结果至少为 100。各集群规模下的结果",
       }).toEqual(["3: 3", "99: 99", "100: 100", "250: 120", "400: 188"]);
       t.expect([1000, 5000, 6000, 15000].map(adaptive), {
-        en: "The same for larger clusters. The percentage must not fall below 5",
-        zh: "更大的集群：比例不会低于 5%",
+        en: "In large clusters, the default percentage should not fall below 5. Results by cluster size",
+        zh: "在大集群里，默认的比例不应低于 5%。各集群规模下的结果",
       }).toEqual(["1000: 420", "5000: 500", "6000: 300", "15000: 750"]);
       t.expect(
         [
@@ -59,8 +59,8 @@ export function searchTests(lab: Builder): void {
             `${percentage} % of ${nodes}: ${numFeasibleNodesToFind(percentage, nodes)}`,
         ),
         {
-          en: "How many nodes are enough, with a given percentage. Round down, but return at least 100, and at most all nodes",
-          zh: "指定了百分比：按它来，舍去小数，但不会少于 100 个节点，也不会多于总数",
+          en: "With an explicit percentage, numFeasibleNodesToFind should round down, return at least 100, and never exceed the number of nodes",
+          zh: "指定了百分比时，numFeasibleNodesToFind 应向下取整，结果至少为 100，但不超过节点总数",
         },
       ).toEqual([
         "40 % of 6000: 2400",
@@ -79,8 +79,8 @@ export function searchTests(lab: Builder): void {
         [33, 1003, 330],
       ] as const)
         t.expect(numFeasibleNodesToFind(percentage, nodes), {
-          en: `numFeasibleNodesToFind(${percentage}, ${nodes}). Multiply before you divide, and round every division down`,
-          zh: `numFeasibleNodesToFind(${percentage}, ${nodes}) 的结果。先乘后除，每次除法都向下取整`,
+          en: `numFeasibleNodesToFind(${percentage}, ${nodes}) returned the wrong number. Multiply before you divide, and round every division down`,
+          zh: `numFeasibleNodesToFind(${percentage}, ${nodes}) 的结果不对。请先乘后除，每次除法都向下取整`,
         }).toBe(expected);
     },
   );
@@ -100,8 +100,8 @@ export function searchTests(lab: Builder): void {
       t.expect(
         { feasible: feasible.map(({ name }) => name), refused: Object.fromEntries(nodeToStatus) },
         {
-          en: "Four nodes, of which n2 is refused. A status of Success means yes too",
-          zh: "四个节点里 n2 被拒绝；状态为 Success 也是通过",
+          en: "The filter rejects only n2 of four nodes. A status of Success should count as passing, just like undefined",
+          zh: "四个节点里只有 n2 被拒绝。状态 Success 与 undefined 一样，都应算通过",
         },
       ).toEqual({ feasible: ["n0", "n1", "n3"], refused: { n2: busy } });
       const finder = new t.student.feasible_nodes.NodeSearch();
@@ -109,15 +109,15 @@ export function searchTests(lab: Builder): void {
         t.expect(
           search(finder, nodes, (i) => (i === 0 ? newStatus(code, "no") : undefined)).refused,
           {
-            en: `Four nodes, of which n0 is refused with ${code}. The size of nodeToStatus`,
-            zh: `四个节点里，n0 被拒绝，状态为 ${code}。nodeToStatus 的大小`,
+            en: `The filter rejects n0 with ${code}, which should be recorded. The size of nodeToStatus`,
+            zh: `n0 被拒绝，状态为 ${code}，应当记录下来。nodeToStatus 的大小`,
           },
         ).toBe(1);
       const next = search(finder, nodes);
       t.expect(
         { feasible: next.feasible, refused: next.refused },
         {
-          en: "The next search with the same NodeSearch, in which all four nodes pass. Nothing must be left from the one before",
+          en: "All four nodes pass in a second search with the same NodeSearch. The result should contain nothing from the first search",
           zh: "用同一个 NodeSearch 再查找一次，四个节点全部通过。上一次的结果不应留下",
         },
       ).toEqual({ feasible: 4, refused: 0 });
@@ -130,21 +130,21 @@ export function searchTests(lab: Builder): void {
     (t) => {
       const nodes = many(400);
       t.expect(search(new t.student.feasible_nodes.NodeSearch(), nodes), {
-        en: "400 nodes that are all feasible. 47% of them are enough",
-        zh: "400 个节点，全部可行：47% 就够了",
+        en: "All 400 nodes are feasible. The search should stop after 47% of them",
+        zh: "400 个节点全部可行，找到 47% 就应停止",
       }).toEqual({ looked: "n0 to n187, 188 nodes", feasible: 188, refused: 0 });
       t.expect(
         search(new t.student.feasible_nodes.NodeSearch(), nodes, (i) =>
           i < 300 ? busy : undefined,
         ),
         {
-          en: "The first 300 of 400 nodes are refused. What counts is how many have passed, not how many were checked",
-          zh: "前 300 个被拒绝：计数的是通过的节点，不是检查过的节点",
+          en: "The first 300 of 400 nodes are rejected. The search should continue, because only nodes that pass count toward the limit",
+          zh: "400 个节点中，前 300 个被拒绝。只有通过的节点才算数，所以应继续查找",
         },
       ).toEqual({ looked: "n0 to n399, 400 nodes", feasible: 100, refused: 300 });
       t.expect(search(new t.student.feasible_nodes.NodeSearch(30), nodes), {
-        en: "400 feasible nodes, and a NodeSearch that was created with 30 percent",
-        zh: "400 个节点全部可行，创建 NodeSearch 时指定了 30%",
+        en: "All 400 nodes are feasible, and the NodeSearch was created with a percentage of 30. The search should stop after 120 nodes",
+        zh: "400 个节点全部可行，创建 NodeSearch 时指定了 30%，找到 120 个就应停止",
       }).toEqual({ looked: "n0 to n119, 120 nodes", feasible: 120, refused: 0 });
     },
   );
@@ -163,15 +163,15 @@ export function searchTests(lab: Builder): void {
           ({ looked }) => looked,
         ),
         {
-          en: "150 nodes, of which 100 are enough. The nodes checked for three pods in a row. After the last node comes the first again",
-          zh: "150 个节点，100 个就够；最后一个节点之后接着第一个。依次调度三个 Pod，各检查了哪些节点",
+          en: "There are 150 nodes, and 100 are enough. Each search should start where the last one ended, and wrap around. Nodes checked in three searches",
+          zh: "共有 150 个节点，找到 100 个就够。每次查找应从上次结束的位置开始，到末尾再回到开头。三次查找分别检查的节点",
         },
       ).toEqual(["n0 to n99, 100 nodes", "n100 to n49, 100 nodes", "n50 to n149, 100 nodes"]);
       const other = new t.student.feasible_nodes.NodeSearch();
       search(other, nodes, (i) => (i < 30 ? busy : undefined));
       t.expect(search(other, nodes).looked, {
-        en: "One search refused 30 nodes and found 100, so it checked 130. The nodes of the next search, which must start at n130",
-        zh: "上一次查找拒绝了 30 个、找到 100 个，一共检查了 130 个：下一次从 n130 开始。下一次检查的节点",
+        en: "The last search rejected 30 nodes and found 100, so the next one should start at n130. Nodes checked",
+        zh: "上一次查找拒绝了 30 个、找到 100 个，所以下一次应从 n130 开始。检查的节点",
       }).toBe("n130 to n79, 100 nodes");
       const { feasible, nodeToStatus } = other.findNodesThatPassFilters(nodes, ({ name }) =>
         name === "n90" ? busy : undefined,
@@ -185,8 +185,8 @@ export function searchTests(lab: Builder): void {
           refused: [...nodeToStatus.keys()],
         },
         {
-          en: "A third search starts at n80, refuses n90, and ends at n30. Which of n30, n31, n79, n80 and n90 are in feasible, and which nodes are in nodeToStatus",
-          zh: "第三次查找从 n80 开始，拒绝了 n90，到 n30 结束。n30、n31、n79、n80、n90 里哪些在 feasible 中，以及 nodeToStatus 里有哪些节点",
+          en: 'The third search should start at n80, reject n90, wrap around, and end at n30. "passed" shows which of n30, n31, n79, n80 and n90 are in feasible. "refused" shows nodeToStatus',
+          zh: "第三次查找应从 n80 开始，拒绝 n90，绕回开头后到 n30 结束。passed 是 n30、n31、n79、n80、n90 中进入 feasible 的节点，refused 是 nodeToStatus 里的节点",
         },
       ).toEqual({ passed: ["n30", "n80"], refused: ["n90"] });
     },
@@ -211,14 +211,14 @@ export function searchTests(lab: Builder): void {
       };
       looked(150);
       t.expect(looked(3), {
-        en: "A search through 150 nodes has ended at n99, and the next one has only three nodes. Which nodes were checked, sorted by name",
-        zh: "在 150 个节点中查找，停在 n99；下一个 Pod 只有三个节点可选。调用 filter 检查过的节点，按名称排序",
+        en: "A search of 150 nodes ended at n99. The next search has only three nodes, and should check them all. Nodes checked, sorted by name",
+        zh: "上一次在 150 个节点中查找，停在 n99。这一次只有三个节点，应全部检查。检查过的节点（按名称排序）",
       }).toEqual(["n0", "n1", "n2"]);
       t.expect(
         { none: looked(0), afterwards: looked(3) },
         {
-          en: "Then a search without any nodes, and one with three nodes again. What is x % 0?",
-          zh: "接着一个没有节点可选，再一个又有三个节点可选。x % 0 等于什么？",
+          en: "After a search with no nodes, a search with three nodes should still check all three. Note that x % 0 is NaN",
+          zh: "在空列表上查找之后，再查找三个节点，仍应全部检查。注意 x % 0 等于 NaN",
         },
       ).toEqual({ none: [], afterwards: ["n0", "n1", "n2"] });
     },
@@ -227,7 +227,7 @@ export function searchTests(lab: Builder): void {
   lab.test(
     "choose.error",
     {
-      en: "A status of Error is not a refusal: it ends the search",
+      en: "An Error status aborts the search instead of rejecting the node",
       zh: "Error 不是拒绝：立即停止查找",
     },
     (t) => {
@@ -239,12 +239,12 @@ export function searchTests(lab: Builder): void {
         }),
       );
       t.expect(message.includes("the lister is broken") && message.includes("try later"), {
-        en: `Whether an error was thrown that contains both reasons of the status. A filter returned the code Error, and the result was: ${message}`,
-        zh: `某个 filter 返回 Error。抛出的异常是否包含状态里的两个原因；实际：${message}`,
+        en: `A filter returned an Error status with two reasons. The search should throw an error that contains both, but the result was: ${message}`,
+        zh: `filter 返回了带两个原因的 Error 状态。查找应抛出包含这两个原因的异常，实际结果是：${message}`,
       }).toBe(true);
       t.expect(checked.includes(2), {
-        en: "Whether n2 was checked after the Error on n1",
-        zh: "n1 返回 Error 之后，是否还检查了 n2",
+        en: "The search should stop at the Error on n1, but it went on to check n2",
+        zh: "n1 返回 Error 之后应停止查找，却继续检查了 n2",
       }).toBe(false);
     },
   );

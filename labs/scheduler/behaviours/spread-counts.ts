@@ -31,8 +31,8 @@ export function spreadCountTests(lab: Builder): void {
           inShop(spreading(evenly(zoneKey))),
         ),
         {
-          en: "The new pod is in the namespace shop. Zone a has a web pod in shop, and zone b has one in default",
-          zh: "新 Pod 在命名空间 shop。a 区有一个 shop 里的 web Pod，b 区有一个 default 里的",
+          en: 'The new pod is in the namespace "shop". Zone a has a web pod in "shop". Zone b has one in "default", which should not count',
+          zh: "新 Pod 在命名空间 shop。a 区有一个 shop 里的 web Pod；b 区的那个在 default 里，不应计入",
         },
       ).toEqual({ a1: uneven, b1: "fits" });
     },
@@ -41,7 +41,7 @@ export function spreadCountTests(lab: Builder): void {
   lab.test(
     "spread.left-out",
     {
-      en: "A node that does not count affects neither its domain nor the nodes after it",
+      en: "An excluded node affects neither its domain's count nor the nodes after it",
       zh: "不参与统计的节点，既不影响所在的域，也不影响后面的节点",
     },
     (t) => {
@@ -60,8 +60,8 @@ export function spreadCountTests(lab: Builder): void {
       t.expect(
         { a1, b1 },
         {
-          en: "The pod needs an SSD. The first node has no zone, and the second, b-hdd, has no SSD. a1 and b-hdd run 1 web pod each, so zone a counts 1 and zone b counts 0",
-          zh: "Pod 要求 SSD。第一个节点没有 zone 标签，第二个节点 b-hdd 没有 SSD。a1 和 b-hdd 上各有 1 个 web Pod，所以 a 区计 1，b 区计 0",
+          en: "The pod needs an SSD. The first node has no zone, and b-hdd has no SSD, so both are excluded. a1 and b-hdd each run 1 web pod, so zone a should count 1 and zone b 0",
+          zh: "Pod 要求 SSD。第一个节点没有 zone 标签，b-hdd 没有 SSD，两者都不参与统计。a1 和 b-hdd 上各有 1 个 web Pod，所以 a 区应计 1，b 区应计 0",
         },
       ).toEqual({ a1: uneven, b1: "fits" });
     },
@@ -80,16 +80,16 @@ export function spreadCountTests(lab: Builder): void {
       ];
       const honoring = evenly(hostKey, { nodeTaintsPolicy: "Honor" });
       t.expect(ask(t, nodes, webs("a1"), spreading(honoring)), {
-        en: "a1 has 1 web pod. b1 has none, but it has a taint, and nodeTaintsPolicy is Honor, so constraint.includes leaves it out and its domain has no count",
-        zh: "a1 上有 1 个 web Pod。b1 上没有，但它有污点，而 nodeTaintsPolicy 是 Honor：constraint.includes 会排除它，它的域不参与统计",
+        en: "a1 has 1 web pod. b1 has none, but it is tainted and nodeTaintsPolicy is Honor. constraint.includes excludes b1, so zone b should not count as an empty domain",
+        zh: "a1 上有 1 个 web Pod。b1 上没有，但它有污点，而 nodeTaintsPolicy 是 Honor。constraint.includes 会排除 b1，所以 b 区不应算作空的域",
       }).toEqual({ a1: "fits", b1: "fits" });
       t.expect(ask(t, nodes, webs("a1"), spreading(honoring, evenly(zoneKey))).a1, {
-        en: "The same, with a second constraint by zone that ignores taints. For that one, zone b counts as empty. The result for a1",
-        zh: "同上，再加一条按区分布、忽略污点的约束。对这条约束来说，b 区是空的。a1 的结果",
+        en: "a1 has 1 web pod, and b1 is empty and tainted. The first constraint honors taints, but the second ignores them and sees zone b as empty. a1 should be rejected",
+        zh: "a1 上有 1 个 web Pod，b1 是空的，并且有污点。第一条约束排除有污点的节点；第二条忽略污点，会把 b 区算作空的域，所以 a1 应被拒绝",
       }).toBe(uneven);
       t.expect(ask(t, nodes, webs("b1"), spreading(honoring)).b1, {
-        en: "With only the first constraint, the only web pod runs on b1, which is left out. A domain without a count has 0 pods. The result for b1",
-        zh: "只有第一条约束，唯一的 web Pod 在被排除的 b1 上。没有计数的域按 0 个 Pod 算。b1 的结果",
+        en: "The only web pod runs on b1, which the constraint excludes. A domain without a count should be treated as having 0 pods. The result for b1",
+        zh: "唯一的 web Pod 在 b1 上，而约束排除了 b1。没有计数的域应按 0 个 Pod 算。b1 的结果",
       }).toBe("fits");
     },
   );
@@ -123,7 +123,7 @@ export function spreadCountTests(lab: Builder): void {
             spreading(evenly(zoneKey), evenly("rack", { maxSkew, ...selects("app=db") })),
           ).b1,
           {
-            en: `The first constraint spreads web pods by zone, and allows b1. The second spreads db pods by rack with maxSkew ${maxSkew}. b1 has 2 db pods, a1 has none, and the new pod is not one. The result for b1`,
+            en: `The first constraint spreads web pods by zone, and allows b1. The second spreads db pods by rack, with maxSkew ${maxSkew}. b1 has 2 db pods and a1 has none. The new pod is not a db pod. The result for b1`,
             zh: `第一条约束按区分布 web Pod，允许 b1。第二条按 rack 分布 db Pod，maxSkew 为 ${maxSkew}。b1 上有 2 个 db Pod，a1 上没有，新 Pod 也不是 db。b1 的结果`,
           },
         ).toBe(b1);
@@ -133,7 +133,7 @@ export function spreadCountTests(lab: Builder): void {
   lab.test(
     "spread.domains-counted",
     {
-      en: "minDomains is compared with the number of domains that its constraint counts",
+      en: "minDomains is compared with the number of domains in its own constraint",
       zh: "与 minDomains 比较的，是这条约束统计到的域的个数",
     },
     (t) => {
@@ -150,7 +150,7 @@ export function spreadCountTests(lab: Builder): void {
             spreading(evenly(hostKey, { maxSkew: 5 }), evenly(zoneKey, { maxSkew, minDomains: 3 })),
           ).b1,
           {
-            en: `Three nodes are in two zones with 1 web pod each, and a fourth has no zone. The second constraint is by zone, with minDomains 3 and maxSkew ${maxSkew}. The minimum is 0, so the skew would be 2. The result for b1`,
+            en: `Three nodes are in two zones, and each zone has 1 web pod. A fourth node has no zone. The second constraint spreads by zone, with minDomains 3 and maxSkew ${maxSkew}. With too few domains, the minimum is 0 and the skew is 2. The result for b1`,
             zh: `三个节点分属两个区，每个区有 1 个 web Pod；第四个节点没有 zone 标签。第二条约束按区分布，minDomains 为 3，maxSkew 为 ${maxSkew}。最小值按 0 算，所以 skew 是 2。b1 的结果`,
           },
         ).toBe(b1);
@@ -169,8 +169,8 @@ export function spreadCountTests(lab: Builder): void {
           spreading(evenly(zoneKey)),
         ),
         {
-          en: 'a1 has 1 web pod. The zone label of the node blank is "", and the node nowhere has no such label',
-          zh: 'a1 上有 1 个 web Pod。节点 blank 的 zone 标签是 ""，节点 nowhere 没有这个标签',
+          en: 'a1 has 1 web pod. The node "blank" has the zone label "", which should count as a domain. The node "nowhere" has no zone label',
+          zh: 'a1 上有 1 个 web Pod。节点 blank 的 zone 标签是 ""，应算作一个域；节点 nowhere 没有这个标签',
         },
       ).toEqual({ a1: uneven, blank: "fits", nowhere: unlabelled });
     },
@@ -179,14 +179,14 @@ export function spreadCountTests(lab: Builder): void {
   lab.test(
     "spread.soft",
     {
-      en: "A ScheduleAnyway constraint refuses no node",
+      en: "A ScheduleAnyway constraint never rejects a node",
       zh: "ScheduleAnyway 约束不会拒绝任何节点",
     },
     (t) => {
       const soft = evenly("rack", { whenUnsatisfiable: "ScheduleAnyway" });
       t.expect(ask(t, twoZones(), webs("a1"), spreading(soft, evenly(zoneKey))), {
-        en: "Zone a has 1 web pod. The pod must be spread by zone, and prefers to be spread by rack, a label that no node has. constraintsOf returns only the first kind",
-        zh: "a 区有 1 个 web Pod。Pod 必须按区分布，并且希望按 rack 分布，但没有节点带 rack 标签。constraintsOf 只返回前一种约束",
+        en: "Zone a has 1 web pod. The pod has a required constraint by zone, and a ScheduleAnyway constraint by rack. No node has a rack label. Only the required constraint should be checked",
+        zh: "a 区有 1 个 web Pod。Pod 有一条按区分布的硬性约束，还有一条按机架分布的 ScheduleAnyway 约束，而节点都没有 rack 标签。过滤时只应检查硬性约束",
       }).toEqual({ a1: uneven, b1: "fits" });
     },
   );

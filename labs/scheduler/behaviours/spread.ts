@@ -21,8 +21,8 @@ export function spreadTests(lab: Builder): void {
       t.expect(
         scene.filter(new t.student.topology_spread.PodTopologySpread(), spreading(evenly(zoneKey))),
         {
-          en: "Zone a has 2 web pods. Zone b has 1, and another pod that does not count. maxSkew is 1, and a new pod in zone a would make it 3 against 1",
-          zh: "a 区有 2 个 web Pod，b 区有 1 个（另有一个不计入的）。maxSkew 为 1：放进 a 就是 3 对 1",
+          en: "Zone a has 2 web pods. Zone b has 1, plus an unrelated pod. maxSkew is 1, so zone a should be rejected: it would have 3 pods to zone b's 1",
+          zh: "a 区有 2 个 web Pod，b 区有 1 个（另有一个无关的 Pod）。maxSkew 为 1，放进 a 区就成了 3 比 1，所以 a 区应被拒绝",
         },
       ).toEqual({ a1: uneven, a2: uneven, b1: "fits" });
       t.expect(
@@ -30,7 +30,10 @@ export function spreadTests(lab: Builder): void {
           new t.student.topology_spread.PodTopologySpread(),
           spreading(evenly(zoneKey, { maxSkew: 2 })),
         ),
-        { en: "The same with maxSkew 2", zh: "同样的情况，maxSkew 为 2" },
+        {
+          en: "Zone a has 2 web pods and zone b has 1. With maxSkew 2, every node should fit",
+          zh: "a 区有 2 个 web Pod，b 区有 1 个。maxSkew 为 2 时，所有节点都应通过",
+        },
       ).toEqual({ a1: "fits", a2: "fits", b1: "fits" });
     },
   );
@@ -60,8 +63,8 @@ export function spreadTests(lab: Builder): void {
       t.expect(
         scene.filter(new t.student.topology_spread.PodTopologySpread(), spreading(evenly(zoneKey))),
         {
-          en: "a1 runs a web pod from another namespace, and one that is being deleted. countPods leaves out both, so zones a and b have 0 pods each",
-          zh: "a1 上有一个其他命名空间的 web Pod，还有一个正在删除。countPods 会排除它们：a 区是 0，b 区也是 0",
+          en: "a1 runs a web pod from another namespace, and one that is being deleted. Neither should count, so both zones have 0 pods. countPods handles this for you",
+          zh: "a1 上有一个其他命名空间的 web Pod，还有一个正在删除。两者都不应计入，所以两个区都是 0。countPods 已经处理了这种情况",
         },
       ).toEqual({ a1: "fits", b1: "fits" });
     },
@@ -70,8 +73,8 @@ export function spreadTests(lab: Builder): void {
   lab.test(
     "spread.empty-domain",
     {
-      en: "A domain without matching pods is the one with the fewest",
-      zh: "一个 Pod 也没有的域就是最少的那个",
+      en: "A domain without matching pods sets the minimum to 0",
+      zh: "没有匹配 Pod 的域会让最小值变成 0",
     },
     (t) => {
       const scene = new Scene(
@@ -82,8 +85,8 @@ export function spreadTests(lab: Builder): void {
       t.expect(
         scene.filter(new t.student.topology_spread.PodTopologySpread(), spreading(evenly(zoneKey))),
         {
-          en: "Zones a and b have 1 web pod each, and zone c has none, so the smallest number is 0",
-          zh: "a 区和 b 区各有 1 个 web Pod，c 区没有：最小值是 0",
+          en: "Zones a and b have 1 web pod each, and zone c has none. The minimum is 0, so only zone c should fit",
+          zh: "a 区和 b 区各有 1 个 web Pod，c 区没有。最小值是 0，所以只有 c 区应通过",
         },
       ).toEqual({ a1: uneven, b1: uneven, c1: "fits" });
     },
@@ -101,8 +104,8 @@ export function spreadTests(lab: Builder): void {
       t.expect(
         scene.filter(new t.student.topology_spread.PodTopologySpread(), spreading(evenly(zoneKey))),
         {
-          en: "Zones a and b have 1 web pod each. The third node has no zone label, so it cannot take the pod, and does not count as an empty zone",
-          zh: "a 区和 b 区各有 1 个 web Pod；第三个节点没有 zone 标签，它既不能放这个 Pod，也不算一个空的区",
+          en: "Zones a and b have 1 web pod each. The third node has no zone label, so it should be rejected, and should not count as an empty zone",
+          zh: "a 区和 b 区各有 1 个 web Pod。第三个节点没有 zone 标签，应被拒绝，也不应算作空的区",
         },
       ).toEqual({ a1: "fits", b1: "fits", nowhere: unlabelled });
     },
@@ -125,8 +128,8 @@ export function spreadTests(lab: Builder): void {
         spec: { topologySpreadConstraints: [evenly(zoneKey)] },
       });
       t.expect(scene.filter(new t.student.topology_spread.PodTopologySpread(), stranger), {
-        en: "Zone a has 1 web pod, zone b has none. The new pod spreads web pods but is not one itself, so 1 against 0 is allowed",
-        zh: "a 区有 1 个 web Pod，b 区没有。约束统计的是 web Pod，而新 Pod 自己不是，所以 1 对 0 是允许的",
+        en: "Zone a has 1 web pod, and zone b has none. The new pod's constraint counts web pods, but it isn't one. The skew stays at 1, so both zones should fit",
+        zh: "a 区有 1 个 web Pod，b 区没有。约束统计的是 web Pod，而新 Pod 不是，所以 skew 仍为 1，两个区都应通过",
       }).toEqual({ a1: "fits", b1: "fits" });
     },
   );
@@ -155,8 +158,8 @@ export function spreadTests(lab: Builder): void {
       t.expect(
         { a1, b1 },
         {
-          en: "Zones a and b have 1 web pod each, and zone c has none. But the pod needs an SSD, and zone c has none, so it must not count as an empty zone",
-          zh: "a 区和 b 区各有 1 个 web Pod，c 区没有；但 Pod 要求 SSD，而 c 区没有。不能让这个空区拦住它",
+          en: "Zones a and b have 1 web pod each, and zone c has none. But the pod needs an SSD, and no node in zone c has one, so zone c should not count as an empty zone",
+          zh: "a 区和 b 区各有 1 个 web Pod，c 区没有。但 Pod 要求 SSD，而 c 区的节点都没有 SSD，所以 c 区不应算作空的区",
         },
       ).toEqual({ a1: "fits", b1: "fits" });
     },
@@ -182,8 +185,8 @@ export function spreadTests(lab: Builder): void {
           spreading(evenly(zoneKey), evenly(hostKey)),
         ),
         {
-          en: "By zone, a has 1 pod and b has 2, so only zone a is allowed. By hostname, a1 has 1, a2 has 0, b1 has 2 and b2 has 0, so only a2 and b2 are allowed",
-          zh: "按区：a 有 1 个、b 有 2 个，只能放 a。按主机：a1 有 1 个，a2 没有，b1 有 2 个，b2 没有，只能放 a2 和 b2",
+          en: "Zone a has 1 pod and zone b has 2, so the zone constraint allows only zone a. The hostname constraint allows only the empty nodes, a2 and b2. Only a2 should pass both",
+          zh: "a 区有 1 个 Pod，b 区有 2 个，按区的约束只允许 a 区。按主机的约束只允许空的 a2 和 b2。只有 a2 同时满足两条约束",
         },
       ).toEqual({ a1: uneven, a2: "fits", b1: uneven, b2: uneven });
     },
@@ -192,7 +195,7 @@ export function spreadTests(lab: Builder): void {
   lab.test(
     "spread.min-domains",
     {
-      en: "With fewer domains than minDomains, the smallest number is 0",
+      en: "With fewer domains than minDomains, the minimum is 0",
       zh: "域的数量少于 minDomains 时，最小值按 0 算",
     },
     (t) => {
@@ -207,8 +210,8 @@ export function spreadTests(lab: Builder): void {
           (minDomains) => scene.filter(plugin, spreading(evenly(zoneKey, { minDomains }))).a1,
         ),
         {
-          en: "Two zones with 1 web pod each. minDomains is 2, and then 3, so that the pod has to wait for a third zone",
-          zh: "两个区各有 1 个 web Pod。minDomains 先是 2，再是 3：这时 Pod 要等第三个区出现",
+          en: "Two zones have 1 web pod each. With minDomains 2, the pod should fit. With minDomains 3, it should be rejected until there is a third zone",
+          zh: "两个区各有 1 个 web Pod。minDomains 为 2 时应通过；为 3 时应被拒绝，直到出现第三个区",
         },
       ).toEqual(["fits", uneven]);
     },
@@ -237,7 +240,7 @@ export function spreadTests(lab: Builder): void {
         ),
         {
           en: "The pod is spread by zone and by rack. a1 and b1 have 1 web pod each. c1 has none, but without a rack label it can never take the pod, so zone c must not count as an empty zone",
-          zh: "按区，也按 rack。a1 和 b1 各有 1 个 web Pod；c1 没有，但它没有 rack 标签，永远放不了这个 Pod：c 区不能算作空的区",
+          zh: "Pod 要同时按区和按机架分布。a1 和 b1 各有 1 个 web Pod；c1 没有，但它缺少 rack 标签，永远放不了这个 Pod，所以 c 区不应算作空的区",
         },
       ).toEqual({ a1: "fits", b1: "fits", c1: unlabelled });
     },
@@ -246,8 +249,8 @@ export function spreadTests(lab: Builder): void {
   lab.test(
     "spread.states",
     {
-      en: "Each pod is compared using its own counts",
-      zh: "判断每个 Pod 时，使用为它统计的结果",
+      en: "PodTopologySpread keeps each pod's counts in that pod's state",
+      zh: "PodTopologySpread 把每个 Pod 的统计结果存在各自的 state 里",
     },
     (t) => {
       const { snapshot } = new Scene(
@@ -269,8 +272,8 @@ export function spreadTests(lab: Builder): void {
             `maxSkew ${maxSkew}: ${plugin.filter(state, one, snapshot.list()[0]!)?.code ?? "fits"}`,
         ),
         {
-          en: "Zone a has 2 web pods, zone b has none. preFilter is called for a pod with maxSkew 1, then for one with maxSkew 5, each with its own state; then filter is called for both on a1",
-          zh: "a 区有 2 个 web Pod，b 区没有。先后对 maxSkew 为 1 和 5 的两个 Pod 调用 preFilter，各带各的 state；然后分别就 a1 调用 filter",
+          en: "Zone a has 2 web pods, and zone b has none. The test called preFilter for two pods (maxSkew 1 and 5), and then filter for both on a1. Each should be judged by its own constraints, so store them in the pod's state",
+          zh: "a 区有 2 个 web Pod，b 区没有。测试先后对 maxSkew 为 1 和 5 的两个 Pod 调用 preFilter，再分别在 a1 上调用 filter。每个 Pod 应按自己的约束判断，所以约束要存进它的 state",
         },
       ).toEqual(["maxSkew 1: Unschedulable", "maxSkew 5: fits"]);
     },

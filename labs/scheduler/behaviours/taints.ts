@@ -11,8 +11,8 @@ export function taintTests(lab: Builder): void {
   lab.test(
     "filter.taints",
     {
-      en: "NoSchedule and NoExecute taints keep a pod away, PreferNoSchedule taints do not",
-      zh: "污点挡住 Pod，除非它是 PreferNoSchedule",
+      en: "NoSchedule and NoExecute taints reject a pod, but PreferNoSchedule taints don't",
+      zh: "NoSchedule 和 NoExecute 污点会拒绝 Pod，PreferNoSchedule 不会",
     },
     (t) => {
       const scene = new Scene(t, [
@@ -22,8 +22,8 @@ export function taintTests(lab: Builder): void {
         node("old", { taints: ["age=7:PreferNoSchedule"] }),
       ]);
       t.expect(scene.filter(new t.student.taint_toleration.TaintToleration(), pod("web")), {
-        en: "A pod without tolerations, and four nodes: one without taints, one with NoSchedule, one with NoExecute, one with PreferNoSchedule",
-        zh: "四个节点：一个没有污点，另外三个分别带 NoSchedule、NoExecute、PreferNoSchedule 污点。对一个没有容忍的 Pod，filter 的结果",
+        en: "The pod has no tolerations. The nodes with a NoSchedule or NoExecute taint should be unresolvable. The untainted node and the PreferNoSchedule node should fit",
+        zh: "Pod 没有任何容忍。带 NoSchedule 或 NoExecute 污点的节点应返回 unresolvable；没有污点的节点和带 PreferNoSchedule 污点的节点应通过",
       }).toEqual({ plain: "fits", gpu: untolerated, dying: untolerated, old: "fits" });
     },
   );
@@ -49,8 +49,8 @@ export function taintTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod tolerates dedicated=gpu:NoSchedule. The other node has dedicated=db:NoSchedule",
-          zh: "Pod 容忍 dedicated=gpu:NoSchedule；另一个节点的污点是 dedicated=db:NoSchedule",
+          en: "The pod tolerates dedicated=gpu:NoSchedule. The node with that taint should fit, but not the node with dedicated=db:NoSchedule",
+          zh: "Pod 容忍 dedicated=gpu:NoSchedule。带这个污点的节点应通过，带 dedicated=db:NoSchedule 的应被拒绝",
         },
       ).toEqual({ gpu: "fits", db: untolerated });
       t.expect(
@@ -61,8 +61,8 @@ export function taintTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod tolerates the key dedicated only with NoExecute, but both taints have NoSchedule",
-          zh: "Pod 只容忍 effect 为 NoExecute 的 dedicated，而两个污点的 effect 都是 NoSchedule",
+          en: 'The pod tolerates the key "dedicated" only with the effect NoExecute. Both nodes have NoSchedule taints, so both should be rejected',
+          zh: "Pod 只容忍 effect 为 NoExecute 的 dedicated 污点，而两个节点的污点都是 NoSchedule，都应被拒绝",
         },
       ).toEqual({ gpu: untolerated, db: untolerated });
     },
@@ -78,8 +78,8 @@ export function taintTests(lab: Builder): void {
       const gpu = { key: "dedicated", operator: "Exists" as const };
       const plugin = new t.student.taint_toleration.TaintToleration();
       t.expect(scene.filter(plugin, pod("train", { tolerations: [gpu] })), {
-        en: "The node has two taints, and the pod tolerates only the first",
-        zh: "节点有两个污点，Pod 只容忍其中第一个",
+        en: "The node has two taints, and the pod tolerates only the first. The node should be rejected",
+        zh: "节点有两个污点，Pod 只容忍第一个，节点应被拒绝",
       }).toEqual({ both: untolerated });
       t.expect(
         scene.filter(
@@ -87,8 +87,8 @@ export function taintTests(lab: Builder): void {
           pod("train", { tolerations: [gpu, { key: "maintenance", operator: "Exists" }] }),
         ),
         {
-          en: "Now the pod tolerates both. A toleration without an effect covers all effects",
-          zh: "现在两个都容忍；没有写 effect 的容忍对所有 effect 有效",
+          en: "The pod tolerates both of the node's taints, so it should fit. A toleration without an effect covers all effects",
+          zh: "Pod 容忍节点的两个污点，应当通过。没有写 effect 的容忍对所有 effect 有效",
         },
       ).toEqual({ both: "fits" });
       t.expect(
@@ -99,13 +99,13 @@ export function taintTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod tolerates only the second taint",
-          zh: "Pod 只容忍第二个污点",
+          en: "The node has two taints, and the pod tolerates only the second. The node should be rejected",
+          zh: "节点有两个污点，Pod 只容忍第二个，节点应被拒绝",
         },
       ).toEqual({ both: untolerated });
       t.expect(scene.filter(plugin, pod("agent", { tolerations: [{ operator: "Exists" }] })), {
-        en: "The pod has a single toleration without a key, which covers every taint",
-        zh: "Pod 只有一条不带 key 的容忍，它能容忍所有污点",
+        en: "The pod has a single toleration without a key. It covers every taint, so the pod should fit",
+        zh: "Pod 只有一条不带 key 的容忍。它能容忍所有污点，应当通过",
       }).toEqual({ both: "fits" });
     },
   );
@@ -122,8 +122,8 @@ export function taintTests(lab: Builder): void {
         node("old", { taints: ["age=7:PreferNoSchedule"] }),
       ]);
       t.expect(scene.filter(new t.student.taint_toleration.TaintToleration(), pod("web")), {
-        en: "The node old-gpu has a PreferNoSchedule taint and after it a NoSchedule taint; the node old has only the first. Use the third argument of findMatchingUntoleratedTaint to select which taints are checked",
-        zh: "old-gpu 有两个污点，先是 PreferNoSchedule，后是 NoSchedule；old 只有前一个。findMatchingUntoleratedTaint 的第三个参数决定看哪些污点",
+        en: 'The node "old-gpu" has a PreferNoSchedule taint followed by a NoSchedule taint, so it should be rejected. The node "old" has only the first. Use the third argument of findMatchingUntoleratedTaint to select which taints are checked',
+        zh: "节点 old-gpu 先有一个 PreferNoSchedule 污点，后有一个 NoSchedule 污点，应被拒绝；old 只有前一个。可以用 findMatchingUntoleratedTaint 的第三个参数筛选污点",
       }).toEqual({ "old-gpu": untolerated, old: "fits" });
     },
   );
@@ -144,8 +144,8 @@ export function taintScoreTests(lab: Builder): void {
         node("hard", { taints: ["c:NoSchedule"] }),
       ]);
       t.expect(scene.scores(new t.student.taint_toleration.TaintToleration(), pod("web")), {
-        en: "The normalized scores of nodes with 0, 1 and 2 PreferNoSchedule taints, and of one with a NoSchedule taint, which does not affect the score",
-        zh: "节点分别有 0、1、2 个 PreferNoSchedule 污点，还有一个 NoSchedule 污点（与打分无关）。归一化之后的分数",
+        en: "Three nodes have 0, 1 and 2 PreferNoSchedule taints. A fourth has a NoSchedule taint, which should not affect its score. Normalized scores",
+        zh: "三个节点分别有 0、1、2 个 PreferNoSchedule 污点。第四个有 NoSchedule 污点，不应影响得分。归一化之后的分数",
       }).toEqual({ none: 100, one: 50, two: 0, hard: 100 });
     },
   );
@@ -173,8 +173,8 @@ export function taintScoreTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod tolerates both taints, one with PreferNoSchedule and one without an effect",
-          zh: "Pod 容忍两个污点：一个写明 PreferNoSchedule，一个没有写 effect。两个节点都没有不能容忍的污点",
+          en: "The pod tolerates both taints: one toleration has the effect PreferNoSchedule, and the other has no effect set. Both nodes should score 100",
+          zh: "Pod 容忍两个污点：一条容忍写明 PreferNoSchedule，另一条没有写 effect。两个节点都应得 100 分",
         },
       ).toEqual({ one: 100, two: 100 });
       t.expect(
@@ -183,8 +183,8 @@ export function taintScoreTests(lab: Builder): void {
           pod("web", { tolerations: [{ key: "a", operator: "Exists", effect: "NoSchedule" }] }),
         ),
         {
-          en: "The pod tolerates a taint only with NoSchedule, which does not cover PreferNoSchedule",
-          zh: "NoSchedule 的容忍不覆盖 PreferNoSchedule 的污点",
+          en: "The pod's toleration has the effect NoSchedule, so the PreferNoSchedule taints should still count. Normalized scores",
+          zh: "Pod 的容忍只针对 NoSchedule，所以 PreferNoSchedule 污点仍应计入。归一化之后的分数",
         },
       ).toEqual({ one: 50, two: 0 });
     },
@@ -221,8 +221,8 @@ export function taintScoreTests(lab: Builder): void {
       for (const { state, one } of cycles) plugin.preScore(state, one, [info]);
       for (const { state, one, tolerations, expected } of cycles)
         t.expect(plugin.score(state, one, info), {
-          en: `The node has the taints ${taints.join(", ")}. preScore was called for several pods, each with its own state. The score before normalizing for the tolerations ${JSON.stringify(tolerations)}`,
-          zh: `节点的污点是 ${taints.join("、")}。已对多个 Pod 调用过 preScore，各带各的 state。容忍为 ${JSON.stringify(tolerations)} 的 Pod 在归一化之前的分数`,
+          en: `The node has the taints ${taints.join(", ")}, and the pod has the tolerations ${JSON.stringify(tolerations)}. preScore was also called for other pods, each with its own state. The score before normalizing`,
+          zh: `节点的污点是 ${taints.join("、")}，Pod 的容忍是 ${JSON.stringify(tolerations)}。测试还对其他 Pod 调用过 preScore，各有各的 state。归一化之前的分数`,
         }).toBe(expected);
     },
   );

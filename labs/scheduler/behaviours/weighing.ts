@@ -72,20 +72,20 @@ export function weighingTests(lab: Builder): void {
       t.expect(
         result.map(({ name, totalScore }) => `${name}: ${totalScore}`),
         {
-          en: "Emptiness (weight 1) gives a 60 and b 90. Taste (weight 3) gives a 50 and b 30. The nodes are in the order b, a. Their totals, in the same order",
-          zh: "Emptiness（权重 1）给 a 60、b 90；Taste（权重 3）给 a 50、b 30。节点依次是 b、a。总分，按节点的顺序",
+          en: "The plugin Emptiness (weight 1) scores node a 60 and node b 90. Taste (weight 3) scores them 50 and 30. The totals should be in the order of the input: b, then a",
+          zh: "插件 Emptiness（权重 1）给 a 60 分、b 90 分；Taste（权重 3）给 a 50 分、b 30 分。总分应按输入的顺序排列，先 b 后 a",
         },
       ).toEqual(["b: 180", "a: 210"]);
       t.expect(result[1]?.scores, {
-        en: "The parts of a's total: each plugin's score times its weight",
-        zh: "a 的总分由哪些组成：每个插件的分数乘以权重",
+        en: "The scores field of node a should hold each plugin's score times its weight",
+        zh: "节点 a 的 scores 应是每个插件的分数乘以权重",
       }).toEqual([
         { name: "Emptiness", score: 60 },
         { name: "Taste", score: 150 },
       ]);
       t.expect(result[1]?.rawScores, {
-        en: "a's rawScores: each plugin's score without its weight",
-        zh: "a 的 rawScores：每个插件未乘权重的分数",
+        en: "The rawScores field of node a should hold each plugin's unweighted score",
+        zh: "节点 a 的 rawScores 应是每个插件未加权的分数",
       }).toEqual([
         { name: "Emptiness", score: 60 },
         { name: "Taste", score: 50 },
@@ -112,19 +112,19 @@ export function weighingTests(lab: Builder): void {
         infos("a", "b", "c"),
       );
       t.expect(asked, {
-        en: "What normalizeScore received",
-        zh: "normalizeScore 收到的内容",
+        en: "normalizeScore should be called once, with the unweighted scores of all nodes",
+        zh: "normalizeScore 应只调用一次，参数是所有节点未加权的分数",
       }).toEqual(["a: 800", "b: 400", "c: 0"]);
       t.expect(
         result.map(({ totalScore }) => totalScore),
         {
-          en: "800, 400 and 0 become 100, 50 and 0, and are then multiplied by the weight 2",
-          zh: "800、400、0 归一化为 100、50、0，再乘权重 2",
+          en: "The scores 800, 400 and 0 should be normalized to 100, 50 and 0, and then multiplied by the weight, 2",
+          zh: "800、400、0 应先归一化为 100、50、0，再乘以权重 2",
         },
       ).toEqual([200, 100, 0]);
       t.expect(result[0]?.rawScores, {
-        en: "rawScores, which must contain what score() returned",
-        zh: "rawScores 保留 score() 的原始结果",
+        en: "rawScores should hold the value that score() returned, before normalizing",
+        zh: "rawScores 应保留 score() 的返回值，不受归一化影响",
       }).toEqual([{ name: "Rooms", score: 800 }]);
     },
   );
@@ -160,7 +160,7 @@ export function weighingTests(lab: Builder): void {
           ({ name, scores }) => `${name}: ${scores.map(({ score }) => score).join(" + ")}`,
         ),
         {
-          en: "First gives each node 80, and Last gives 20. Both halve their scores in normalizeScore, using a value in the state, and return the status Success. Plain gives a 0 and b 7. The scores of each node",
+          en: "The plugin First scores each node 80, and Last scores each 20. Both halve their scores in normalizeScore, using a value in the state, and return Success. Plain scores node a 0 and node b 7. The scores of each node",
           zh: "First 给每个节点 80 分，Last 给 20 分；两者的 normalizeScore 都按 state 里的值把分数减半，并返回 Success。Plain 给 a 0 分、b 7 分。各节点的分数",
         },
       ).toEqual(["a: 40 + 0 + 10", "b: 40 + 7 + 10"]);
@@ -189,8 +189,8 @@ export function weighingTests(lab: Builder): void {
         state,
       );
       t.expect(result[0]?.scores, {
-        en: "The scores of a, with Taste in state.skipScorePlugins",
-        zh: "state.skipScorePlugins 里有 Taste。a 的各项分数",
+        en: "The plugin Taste is in state.skipScorePlugins, so it should not appear in node a's scores",
+        zh: "插件 Taste 在 state.skipScorePlugins 里，不应出现在节点 a 的 scores 中",
       }).toEqual([{ name: "Emptiness", score: 60 }]);
       const skipped = { plugin: silent, weight: 3 };
       t.expect(
@@ -201,7 +201,7 @@ export function weighingTests(lab: Builder): void {
           state,
         )[0]?.totalScore,
         {
-          en: "The skipped plugin comes first, and then one that gives 60 with weight 2. The total of a",
+          en: "A skipped plugin is followed by one that scores 60 with weight 2, which should still run. Node a's total",
           zh: "被跳过的插件排在前面，后一个插件给 60 分，权重为 2。a 的总分",
         },
       ).toBe(120);
@@ -210,8 +210,8 @@ export function weighingTests(lab: Builder): void {
           ({ name, totalScore }) => `${name}: ${totalScore}`,
         ),
         {
-          en: "The only plugin is skipped. The nodes with their totals",
-          zh: "唯一的插件被跳过。各节点及其总分",
+          en: "The only plugin is skipped. Every node should still be returned, with a total of 0",
+          zh: "唯一的插件被跳过时，仍应返回每个节点，总分为 0",
         },
       ).toEqual(["a: 0"]);
     },
@@ -219,7 +219,7 @@ export function weighingTests(lab: Builder): void {
 
   lab.test(
     "score.normalize-fails",
-    { en: "If normalizeScore fails, an error is thrown", zh: "归一化失败是错误" },
+    { en: "If normalizeScore fails, an error is thrown", zh: "normalizeScore 失败时抛出异常" },
     (t) => {
       for (const code of ["Error", "Unschedulable"] as const) {
         const plugin = scripted("Broken", { a: 60 }, () => ({
@@ -228,8 +228,8 @@ export function weighingTests(lab: Builder): void {
         }));
         const message = thrownBy(() => run(t, [{ plugin, weight: 1 }], infos("a")));
         t.expect(message.includes("the lister is broken") && message.includes("try later"), {
-          en: `Whether an error was thrown that contains both reasons of the status. normalizeScore returned the code ${code}, and the result was: ${message}`,
-          zh: `normalizeScore 返回 ${code}。抛出的异常是否包含状态里的两个原因；实际：${message}`,
+          en: `normalizeScore returned ${code} with two reasons. runScorePlugins should throw an error that contains both, but the result was: ${message}`,
+          zh: `normalizeScore 返回了带两个原因的 ${code} 状态。runScorePlugins 应抛出包含这两个原因的异常，实际结果是：${message}`,
         }).toBe(true);
       }
     },
@@ -253,8 +253,8 @@ export function weighingTests(lab: Builder): void {
       t.expect(
         [0, 100, 101, -1].map((score) => `${score}: ${verdict(score)}`),
         {
-          en: "The result for different scores of one plugin. Throw an Error if one is outside 0 to 100, because a plugin that could give 1000 would outweigh all others",
-          zh: "同一个插件给出不同分数时的结果。如果有分数不在 0 到 100 之间，就抛出 Error，因为能给 1000 分的插件会压倒其他所有插件",
+          en: "runScorePlugins should throw for a score outside 0 to 100, because a plugin that gave 1000 would outweigh all the others. Results by score",
+          zh: "分数不在 0 到 100 之间时，runScorePlugins 应抛出异常，否则一个给 1000 分的插件就能压倒其他所有插件。各个分数的结果",
         },
       ).toEqual(["0: accepted", "100: accepted", "101: refused", "-1: refused"]);
       const doubling = scripted("Greedy", { a: 10, b: 60 }, (_state, _pod, scores) => {
@@ -265,8 +265,8 @@ export function weighingTests(lab: Builder): void {
         thrownBy(() => run(t, [{ plugin: doubling, weight: 1 }], infos("a", "b"))) !==
           "no exception",
         {
-          en: "normalizeScore turns 10 and 60 into 20 and 120. Whether an error was thrown",
-          zh: "normalizeScore 把 10 和 60 变成 20 和 120。是否抛出了异常",
+          en: "normalizeScore turned a score of 60 into 120. runScorePlugins should check the range after normalizing, and throw",
+          zh: "normalizeScore 把 60 分变成了 120 分。runScorePlugins 应在归一化之后检查范围，并抛出异常",
         },
       ).toBe(true);
     },

@@ -2,7 +2,7 @@ import type { CycleState, StateData } from "@reconcile/api";
 
 const none: ReadonlySet<string> = new Set();
 
-/** framework/cycle_state.go: what plugins remember during one attempt to schedule one pod. */
+/** Data that plugins store during one attempt to schedule one pod (framework/cycle_state.go). */
 export class MapCycleState implements CycleState {
   skipFilterPlugins: ReadonlySet<string> = none;
   skipScorePlugins: ReadonlySet<string> = none;

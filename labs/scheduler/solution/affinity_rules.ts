@@ -2,7 +2,10 @@ import type { NodeInfo, PluginStatus } from "@reconcile/api";
 import type { AffinityCounts } from "./affinity_counts";
 import { unresolvable, unschedulable } from "./status";
 
-/** InterPodAffinity's filter, once the pods are counted: may the pod go to this node? (plugins/interpodaffinity/filtering.go) */
+/**
+ * The InterPodAffinity filter. Uses the pod counts to decide whether the pod can run on this node
+ * (plugins/interpodaffinity/filtering.go).
+ */
 export function affinityStatus(
   counts: AffinityCounts,
   nodeInfo: NodeInfo,
@@ -16,7 +19,10 @@ export function affinityStatus(
   return undefined;
 }
 
-/** Every term must find a pod in the node's domain. The first pod of a group that wants to be together finds none, and may start anywhere. */
+/**
+ * Every term must match a pod in the node's domain. The first pod of a group with affinity to
+ * itself has no match yet, so it may start in any domain.
+ */
 function satisfyPodAffinity(counts: AffinityCounts, nodeInfo: NodeInfo): boolean {
   const terms = counts.podInfo.requiredAffinityTerms;
   if (terms.some(({ topologyKey }) => nodeInfo.labels[topologyKey] === undefined)) return false;
@@ -29,14 +35,14 @@ function satisfyPodAffinity(counts: AffinityCounts, nodeInfo: NodeInfo): boolean
   return counts.affinity.isEmpty && counts.matchesAllAffinityTerms(counts.podInfo.pod);
 }
 
-/** No term may find a pod in the node's domain. A node without the label is in no domain. */
+/** No term may match a pod in the node's domain. A node without the label is in no domain. */
 function satisfyPodAntiAffinity(counts: AffinityCounts, nodeInfo: NodeInfo): boolean {
   return counts.podInfo.requiredAntiAffinityTerms.every(
     ({ topologyKey }) => counts.antiAffinity.get(topologyKey, nodeInfo.labels[topologyKey]) === 0,
   );
 }
 
-/** Anti-affinity is mutual: a pod that is there already keeps others away too. */
+/** Anti-affinity works both ways: an existing pod's terms can also reject the new pod. */
 function satisfyExistingPodsAntiAffinity(counts: AffinityCounts, nodeInfo: NodeInfo): boolean {
   return !counts.existingAntiAffinity.hasAnyOf(nodeInfo);
 }

@@ -9,7 +9,10 @@ export interface FilterOutcome {
   readonly nodeToStatus: ReadonlyMap<string, PluginStatus>;
 }
 
-/** How many feasible nodes are enough: all of fewer than 100; 50 % of 100 nodes, less of more, 5 % at least, and never fewer than 100. */
+/**
+ * Returns how many feasible nodes are enough. Below 100 nodes, all are needed. Otherwise, the
+ * percentage drops from 50% to 5% as the cluster grows, but the result is at least 100.
+ */
 export function numFeasibleNodesToFind(
   percentageOfNodesToScore: number,
   numAllNodes: number,
@@ -22,7 +25,10 @@ export function numFeasibleNodesToFind(
   return Math.max(Math.trunc((numAllNodes * percentage) / 100), minFeasibleNodesToFind);
 }
 
-/** Looks for nodes for one pod after the other, so that every node has its turn (findNodesThatPassFilters in pkg/scheduler/schedule_one.go). */
+/**
+ * Finds feasible nodes for successive pods, rotating the starting point so that every node gets
+ * checked (findNodesThatPassFilters in pkg/scheduler/schedule_one.go).
+ */
 export class NodeSearch {
   readonly #percentageOfNodesToScore: number;
   #nextStartNodeIndex = 0;
@@ -31,7 +37,10 @@ export class NodeSearch {
     this.#percentageOfNodesToScore = percentageOfNodesToScore;
   }
 
-  /** Looks at nodes, from where the last search ended, until enough have passed. An Error status ends it with an exception. */
+  /**
+   * Checks nodes, starting where the last search ended, until enough have passed. Throws on an
+   * Error status.
+   */
   findNodesThatPassFilters(
     nodes: readonly NodeInfo[],
     filter: (nodeInfo: NodeInfo) => PluginStatus | undefined,

@@ -13,25 +13,28 @@ import { newStatus } from "./status";
 
 const preFilterStateKey = "PreFilterNodeResourcesFit";
 
-/** What is missing on a node. */
+/** A resource that the node has too little of. */
 export interface InsufficientResource {
   readonly resourceName: string;
   readonly reason: string;
   readonly requested: number;
   readonly used: number;
   readonly capacity: number;
-  /** The pod asks for more than the whole node has: no preemption can help. */
+  /** The pod requests more than the whole node has, so preemption can't help. */
   readonly unresolvable: boolean;
 }
 
-/** Extended resources that the filter does not look at: somebody else (an extender) does. */
+/** Extended resources that the filter ignores, because a scheduler extender checks them. */
 export interface FitArgs {
   readonly ignoredResources?: readonly string[];
-  /** By the part of their names before the slash. */
+  /** Resource groups to ignore. A resource's group is the part of its name before the slash. */
   readonly ignoredResourceGroups?: readonly string[];
 }
 
-/** plugins/noderesources/fit.go, its filter: does the node have what the pod requests? */
+/**
+ * Checks whether the node has the resources that the pod requests (the filter in
+ * plugins/noderesources/fit.go).
+ */
 export class Fit implements PreFilterPlugin, FilterPlugin {
   readonly name = "NodeResourcesFit";
   readonly #args: FitArgs;
@@ -56,7 +59,10 @@ export class Fit implements PreFilterPlugin, FilterPlugin {
   }
 }
 
-/** All that is missing: pods, cpu, memory, ephemeral storage, then the others. What the pod does not request is never missing. */
+/**
+ * Returns all insufficient resources: pods, cpu, memory, ephemeral storage, then the others. Skips
+ * resources that the pod doesn't request.
+ */
 export function fitsRequest(
   requests: Resource,
   { allocatable, requested, pods }: NodeInfo,

@@ -1,6 +1,9 @@
 import type { Diagnosis } from "@reconcile/api";
 
-/** Why no node took the pod, in upstream's words: what `kubectl describe pod` shows (FitError.Error in framework/types.go). */
+/**
+ * Explains why the pod fits on no node. This is the message that `kubectl describe pod` shows
+ * (FitError.Error in framework/types.go).
+ */
 export function fitErrorMessage(numAllNodes: number, diagnosis: Diagnosis): string {
   const { nodeToStatus, absentNodesStatus, preFilterMsg, postFilterMsg } = diagnosis;
   let message = `0/${numAllNodes} nodes are available:`;
@@ -12,17 +15,17 @@ export function fitErrorMessage(numAllNodes: number, diagnosis: Diagnosis): stri
       for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + nodes);
     };
     for (const status of nodeToStatus.values()) count(status.reasons, 1);
-    // Nodes that a PreFilterResult left out were never looked at.
+    // Nodes excluded by a PreFilterResult were never checked.
     if (absentNodesStatus !== undefined && nodeToStatus.size < numAllNodes)
       count(absentNodesStatus.reasons, numAllNodes - nodeToStatus.size);
-    // Sorted as text, as upstream does: "10 …" comes before "3 …".
+    // Sorted as strings, as in Kubernetes: "10 …" comes before "3 …".
     const histogram = [...counts].map(([reason, nodes]) => `${nodes} ${reason}`).sort(byText);
     if (histogram.length > 0) message += ` ${histogram.join(", ")}.`;
   }
   return postFilterMsg === "" ? message : `${message} ${postFilterMsg}`;
 }
 
-/** By code units; the sort that Go has for ASCII. */
+/** Compares UTF-16 code units, which matches Go's order for ASCII. */
 function byText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -21,7 +21,10 @@ import { newStatus, unresolvable } from "./status";
 
 const preScoreStateKey = "PreScoreNodeAffinity";
 
-/** plugins/nodeaffinity: the pod's `nodeSelector` and node affinity. `addedAffinity` is the administrator's, for all pods of the profile. */
+/**
+ * Checks the pod's `nodeSelector` and node affinity (plugins/nodeaffinity). An administrator can
+ * set `addedAffinity`, which applies to all pods of the scheduler profile.
+ */
 export class NodeAffinity implements PreFilterPlugin, FilterPlugin, PreScorePlugin, ScorePlugin {
   readonly name = "NodeAffinity";
   readonly #enforced: Pod | undefined;
@@ -30,12 +33,15 @@ export class NodeAffinity implements PreFilterPlugin, FilterPlugin, PreScorePlug
 
   constructor(addedAffinity?: Terms) {
     this.#addedAffinity = addedAffinity;
-    // The helper asks what a pod requires: this pod requires what the administrator has added.
+    // The helper takes a pod, so wrap the administrator's added affinity in a placeholder pod.
     if (addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution)
       this.#enforced = { spec: { containers: [], affinity: { nodeAffinity: addedAffinity } } };
   }
 
-  /** Nothing to do without any requirement; and a pod that names its nodes (as a DaemonSet's do) is looked at there only. */
+  /**
+   * Skips filtering if the pod has no requirements. If the pod names its nodes, as a DaemonSet's
+   * pods do, only those nodes are checked.
+   */
   preFilter(_state: CycleState, pod: Pod): PreFilterReturn | undefined {
     const required =
       pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
@@ -51,7 +57,7 @@ export class NodeAffinity implements PreFilterPlugin, FilterPlugin, PreScorePlug
         .filter(({ key, operator }) => key === "metadata.name" && operator === "In")
         .map(({ values = [] }) => values);
       const [first, ...others] = lists;
-      // Terms are ORed: one that names no node may match any.
+      // Terms are ORed, so a term that names no node could match any node.
       if (first === undefined) return undefined;
       for (const name of first)
         if (others.every((list) => list.includes(name))) nodeNames.add(name);
@@ -78,7 +84,7 @@ export class NodeAffinity implements PreFilterPlugin, FilterPlugin, PreScorePlug
     return undefined;
   }
 
-  /** The weights of all preferences that match, summed. */
+  /** Returns the total weight of the preferred terms that match. */
   score(state: CycleState, pod: Pod, { node }: NodeInfo): number {
     return preferredNodeAffinityScore(
       state.read<Fixed<readonly PreferredSchedulingTerm[]>>(preScoreStateKey)?.value ??

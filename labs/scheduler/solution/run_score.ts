@@ -9,16 +9,16 @@ import type {
 } from "@reconcile/api";
 import { maxNodeScore, minNodeScore } from "./score_range";
 
-/** A score plugin of a profile. */
+/** A score plugin and its weight in a scheduler profile. */
 export interface WeightedScorePlugin {
   readonly plugin: ScorePlugin;
-  /** 1 or more; how much its 0–100 count. */
+  /** The multiplier for the plugin's score of 0–100. At least 1. */
   readonly weight: number;
 }
 
 /**
- * RunScorePlugins of framework/runtime: each plugin scores all nodes, brings its scores to 0–100, and they are weighted and added up.
- * Plugins whose PreScore said Skip are left out.
+ * Scores all nodes with each plugin, normalizes the scores to 0–100, and adds them up by weight.
+ * Skips plugins whose PreScore returned Skip (RunScorePlugins in framework/runtime).
  */
 export function runScorePlugins(
   plugins: readonly WeightedScorePlugin[],

@@ -16,15 +16,18 @@ import { FitError } from "./fit_error";
 import { selectHost } from "./select_host";
 import { isRejected, isSuccess, unresolvable } from "./status";
 
-/** What the algorithm needs besides. */
+/** Options for the scheduling algorithm. */
 export interface ScheduleOptions {
-  /** Where ties are decided; the only chance in it. */
+  /** Breaks ties between nodes. This is the algorithm's only source of randomness. */
   readonly random: Random;
-  /** How many percent of the nodes are enough, once they are found to be feasible. 0: it depends on the number of nodes. */
+  /**
+   * The search stops once this percentage of the nodes has been found feasible. With 0, the
+   * percentage depends on the cluster's size.
+   */
   readonly percentageOfNodesToScore?: number;
 }
 
-/** Finds a node for one pod after the other (schedulePod in pkg/scheduler/schedule_one.go). */
+/** Chooses a node for each pod in turn (schedulePod in pkg/scheduler/schedule_one.go). */
 export class ScheduleAlgorithm {
   readonly #framework: PluginsRunner;
   readonly #random: Random;
@@ -54,7 +57,7 @@ export class ScheduleAlgorithm {
       throw new FitError(allNodes.length, diagnose(nodeToStatus, preFilter));
     const evaluatedNodes = feasible.length + nodeToStatus.size;
     const [only] = feasible;
-    // A single node need not be scored.
+    // Skip scoring if only one node is feasible.
     if (feasible.length === 1 && only !== undefined)
       return { suggestedHost: only.name, evaluatedNodes, feasibleNodes: 1 };
     const scores = this.prioritizeNodes(state, pod, feasible);
@@ -65,7 +68,7 @@ export class ScheduleAlgorithm {
     };
   }
 
-  /** Scores the nodes that passed; without score plugins they are all alike. */
+  /** Scores the feasible nodes. Without score plugins, all get the same score. */
   prioritizeNodes(
     state: CycleState,
     pod: Pod,
@@ -78,7 +81,9 @@ export class ScheduleAlgorithm {
     return this.#framework.runScorePlugins(state, pod, nodes);
   }
 
-  /** The node on which a preemption has made room for the pod, if the pod fits there now. */
+  /**
+   * Returns the pod's nominated node (where preemption made room for it) if the pod fits there now.
+   */
   #nominatedNode(state: CycleState, pod: Pod, snapshot: SharedLister): NodeInfo | undefined {
     const nominated = snapshot.nodeInfos().get(pod.status?.nominatedNodeName ?? "");
     if (nominated === undefined) return undefined;
@@ -87,7 +92,7 @@ export class ScheduleAlgorithm {
       : undefined;
   }
 
-  /** PreFilter refused the pod: that is true of every node. */
+  /** PreFilter rejected the pod, so its status applies to every node. */
   #preFilterError(allNodes: readonly NodeInfo[], status: PluginStatus | undefined): Error {
     const message = status?.reasons.join(", ") ?? "";
     if (status === undefined || !isRejected(status)) return new Error(message);

@@ -1,12 +1,15 @@
 import type { Random } from "@reconcile/api";
 
-/** A node with all its scores added up. */
+/** A node and the sum of its scores. */
 export interface TotalScore {
   readonly name: string;
   readonly totalScore: number;
 }
 
-/** One of the nodes with the highest total, each as likely as the other: the k-th of them takes the place with a chance of 1/k (reservoir sampling). */
+/**
+ * Picks one of the highest-scoring nodes uniformly at random. The k-th tied node replaces the
+ * current choice with probability 1/k (reservoir sampling).
+ */
 export function selectHost(scores: readonly TotalScore[], random: Random): string {
   let selected: string | undefined;
   let highest = -Infinity;

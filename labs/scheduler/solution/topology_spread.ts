@@ -22,9 +22,9 @@ import {
 const preFilterStateKey = "PreFilterPodTopologySpread";
 const mismatch = "node(s) didn't match pod topology spread constraints";
 
-/** How many pods each domain has, constraint by constraint. */
+/** The number of pods in each domain, for each constraint. */
 class Spread implements StateData {
-  /** `counts[i]`: value of the topology key → pods, for the domains that constraint i counts. */
+  /** `counts[i]` maps each domain of constraint i to its number of matching pods. */
   readonly counts: Map<string, number>[];
   readonly #least: (number | undefined)[] = [];
 
@@ -44,7 +44,9 @@ class Spread implements StateData {
     this.#least[i] = undefined;
   }
 
-  /** The pods of the least used domain; 0 if there are fewer domains than the constraint wants. */
+  /**
+   * Returns the lowest pod count of any domain, or 0 if there are fewer domains than `minDomains`.
+   */
   least(i: number): number {
     const counts = this.counts[i] as Map<string, number>;
     if (counts.size < (this.constraints[i] as SpreadConstraint).minDomains) return 0;
@@ -59,7 +61,10 @@ class Spread implements StateData {
   }
 }
 
-/** plugins/podtopologyspread/filtering.go: no domain may get too far ahead of the least used one. */
+/**
+ * Keeps every domain within `maxSkew` pods of the domain with the fewest
+ * (plugins/podtopologyspread/filtering.go).
+ */
 export class PodTopologySpread implements PreFilterPlugin, FilterPlugin, PreFilterExtensions {
   readonly name = "PodTopologySpread";
   readonly #listers: Pick<Listers, "defaultSelector"> | undefined;
@@ -77,7 +82,7 @@ export class PodTopologySpread implements PreFilterPlugin, FilterPlugin, PreFilt
       if (!hasAllTopologies(nodeInfo, constraints)) continue;
       for (const [i, constraint] of constraints.entries()) {
         if (!constraint.includes(nodeInfo)) continue;
-        // A domain without any pod has to be known as well: it is the least used one.
+        // Record empty domains too, because they set the minimum to 0.
         spread.add(
           i,
           nodeInfo.labels[constraint.topologyKey] as string,

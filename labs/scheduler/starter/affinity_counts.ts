@@ -2,7 +2,10 @@ import type { AffinityTerm, Listers, NodeInfo, Pod, PodInfo, StateData } from "@
 
 type Labels = Readonly<Record<string, string>>;
 
-/** The number of pods in each topology domain: key of a node label → value → pods. A domain without pods has no entry. */
+/**
+ * The number of pods in each topology domain, by node label key and then by value. A domain without
+ * pods has no entry.
+ */
 export class TopologyCounts {
   readonly #counts = new Map<string, Map<string, number>>();
 
@@ -39,7 +42,10 @@ export class TopologyCounts {
   }
 }
 
-/** What InterPodAffinity calculates once per cycle: where are the pods that its rules refer to? (preFilterState in interpodaffinity/filtering.go) */
+/**
+ * The locations of the pods that affect this pod's affinity. InterPodAffinity computes them once
+ * per scheduling cycle (preFilterState in interpodaffinity/filtering.go).
+ */
 export class AffinityCounts implements StateData {
   /** The pod that is being scheduled. */
   readonly podInfo: PodInfo;
@@ -62,7 +68,7 @@ export class AffinityCounts implements StateData {
     this.updateOwnTerms(existing, nodeInfo, change);
   }
 
-  /** The terms of the other pod that match ours. */
+  /** Counts the existing pod's anti-affinity terms that match the pod being scheduled. */
   updateExistingAntiAffinity(existing: PodInfo, nodeInfo: NodeInfo, change: 1 | -1): void {
     for (const term of existing.requiredAntiAffinityTerms) {
       if (this.#namespaceLabels.matches(term, this.podInfo.pod))
@@ -70,7 +76,7 @@ export class AffinityCounts implements StateData {
     }
   }
 
-  /** The terms of our pod that match the other one. */
+  /** Counts the terms of the pod being scheduled that match the existing pod. */
   updateOwnTerms(existing: PodInfo, nodeInfo: NodeInfo, change: 1 | -1): void {
     const { requiredAffinityTerms, requiredAntiAffinityTerms } = this.podInfo;
     if (this.matchesAllAffinityTerms(existing.pod))

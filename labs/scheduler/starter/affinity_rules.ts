@@ -3,10 +3,9 @@ import type { AffinityCounts } from "./affinity_counts";
 import { unresolvable, unschedulable } from "./status";
 
 /**
- * Stage 6. The filter of InterPodAffinity: may the pod run on this node, given
- * the pods in its domains? affinity_counts.ts has already counted them; read
- * there what the three counts mean. counts.podInfo contains the pod and its
- * terms.
+ * Stage 6. The InterPodAffinity filter: can the pod run on this node, given the pods in the node's
+ * domains? affinity_counts.ts has already counted those pods, and explains the three counts.
+ * counts.podInfo contains the pod and its terms.
  */
 export function affinityStatus(
   counts: AffinityCounts,

@@ -3,11 +3,14 @@ import type { NodeInfo, PluginStatus } from "@reconcile/api";
 /** The nodes that passed, and the reasons for the others. */
 export interface FilterOutcome {
   readonly feasible: readonly NodeInfo[];
-  /** By name, only for nodes that were checked. */
+  /** Keyed by node name. Contains only nodes that were checked. */
   readonly nodeToStatus: ReadonlyMap<string, PluginStatus>;
 }
 
-/** Stage 7. How many feasible nodes are enough? With 0 percent, the number of nodes decides. */
+/**
+ * Stage 7. Returns how many feasible nodes are enough. If the percentage is 0, it is derived from
+ * the number of nodes.
+ */
 export function numFeasibleNodesToFind(
   percentageOfNodesToScore: number,
   numAllNodes: number,
@@ -15,7 +18,10 @@ export function numFeasibleNodesToFind(
   throw new Error("not written yet: numFeasibleNodesToFind");
 }
 
-/** Stage 7. Searches nodes for one pod after another, so that every node gets its turn. */
+/**
+ * Stage 7. Finds feasible nodes for successive pods, rotating the starting point so that every node
+ * gets checked.
+ */
 export class NodeSearch {
   readonly #percentageOfNodesToScore: number;
 

@@ -23,27 +23,28 @@ export interface InsufficientResource {
   readonly unresolvable: boolean;
 }
 
-/** Stage 2. Does the node have enough for the pod? */
+/** Stage 2. Checks whether the node has enough resources left for the pod. */
 export class Fit implements PreFilterPlugin, FilterPlugin {
   readonly name = "NodeResourcesFit";
 
   /**
-   * Called once per pod, before any node is checked. podResource(pod) from
-   * resources.ts returns the request of the whole pod. Calculate it here, not
-   * once per node. To store a value in the state, use new Fixed(value), see
-   * fixed.ts.
+   * Called once per pod, before any node is checked. podResource(pod) from resources.ts returns the
+   * pod's total requests. Compute them here, not once per node. To store a value in the state, wrap
+   * it in new Fixed(value) from fixed.ts.
    */
   preFilter(state: CycleState, pod: Pod): PreFilterReturn | undefined {
     return undefined;
   }
 
-  /** Reports everything that is missing. See status.ts for how to return it. */
+  /** Reports every insufficient resource. status.ts has helpers for creating the status. */
   filter(state: CycleState, pod: Pod, nodeInfo: NodeInfo): PluginStatus | undefined {
     throw new Error("not written yet: Fit.filter");
   }
 }
 
-/** Everything that is missing, in the order pods, cpu, memory, ephemeral-storage, others. */
+/**
+ * Returns all insufficient resources, in the order pods, cpu, memory, ephemeral-storage, others.
+ */
 export function fitsRequest(
   requests: Resource,
   nodeInfo: NodeInfo,

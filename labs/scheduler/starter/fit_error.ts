@@ -1,9 +1,8 @@
 import type { Diagnosis } from "@reconcile/api";
 
 /**
- * Stage 7. The message that says why the pod fits on no node, as `kubectl
- * describe pod` shows it. It counts how many nodes each reason applies to. See
- * the instructions for the order.
+ * Stage 7. Explains why the pod fits on no node, as `kubectl describe pod` shows it. The message
+ * gives the number of nodes for each reason. See the instructions for the order.
  */
 export function fitErrorMessage(numAllNodes: number, diagnosis: Diagnosis): string {
   throw new Error("not written yet: fitErrorMessage");

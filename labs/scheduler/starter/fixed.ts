@@ -1,6 +1,9 @@
 import type { StateData } from "@reconcile/api";
 
-/** Wraps a value for the cycle's state that does not depend on which pods are on the nodes. When the state is cloned, the value does not have to be copied. */
+/**
+ * Wraps a CycleState value that doesn't depend on the pods on the nodes. Such a value doesn't need
+ * to be copied when the state is cloned.
+ */
 export class Fixed<T> implements StateData {
   readonly value: T;
 

@@ -9,7 +9,10 @@ import {
 
 const noScalars: ReadonlyMap<string, number> = new Map();
 
-/** For scores, a container without a request counts as if it requested this much (util/pod_resources.go). */
+/**
+ * For scoring, a container without a request counts as requesting these amounts
+ * (util/pod_resources.go).
+ */
 export const defaultMilliCPURequest = 100;
 export const defaultMemoryRequest = 200 * 1024 * 1024;
 
@@ -18,7 +21,7 @@ const nonMissingContainerRequests: ResourceList = {
   memory: `${defaultMemoryRequest}`,
 };
 
-/** The sums for a node: a {@link Resource} that you can add to. */
+/** A node's resource totals: a mutable {@link Resource}. */
 export class ResourceTotals implements Resource {
   milliCPU = 0;
   memory = 0;
@@ -47,7 +50,10 @@ export class ResourceTotals implements Resource {
   }
 }
 
-/** A list of quantities in base units: CPU in thousandths, everything else in whole units, rounded up. */
+/**
+ * Converts quantities to base units, rounding up: millicores for CPU, and whole units for
+ * everything else.
+ */
 export function resourceOf(list: ResourceList | undefined): Resource {
   return resourceOfQuantities(
     Object.entries(list ?? {}).map(([name, text]) => [name, parseQuantity(text)]),
@@ -85,12 +91,16 @@ function resourceOfQuantities(quantities: Iterable<readonly [string, Quantity]>)
   return resource;
 }
 
-/** The request of the whole pod: the larger of the sum of its containers, and of each init container with the sidecars started before it, plus overhead. */
+/**
+ * Returns the pod's total requests. This is the sum of its containers or the peak during
+ * initialization (an init container plus the sidecars started before it), whichever is larger, plus
+ * overhead.
+ */
 export function podResource(pod: Pod): Resource {
   return resourceOfQuantities(Object.entries(podRequests(pod)));
 }
 
-/** The same, with default values for containers without a CPU or memory request. */
+/** Like podResource, but uses default values for containers without a CPU or memory request. */
 export function nonZeroPodResource(pod: Pod): { milliCPU: number; memory: number } {
   const { milliCPU, memory } = resourceOfQuantities(
     Object.entries(podRequests(pod, { nonMissingContainerRequests })),
@@ -114,12 +124,18 @@ export function amountOf(resource: Resource, name: string): number {
   }
 }
 
-/** An extended resource such as `vendor.com/device`: its domain is not one of Kubernetes', and it has no quota prefix (v1helper.IsExtendedResourceName). */
+/**
+ * Whether this is an extended resource, such as `vendor.com/device`: outside the Kubernetes
+ * domains, and without a quota prefix (v1helper.IsExtendedResourceName).
+ */
 export function isExtendedResourceName(name: string): boolean {
   return !isNativeResource(name) && !name.startsWith("requests.");
 }
 
-/** Resources that are counted by name: extended resources, huge pages and attachable volumes (util.IsScalarResourceName). */
+/**
+ * Whether this is a scalar resource: an extended resource, huge pages or attachable volumes
+ * (util.IsScalarResourceName).
+ */
 export function isScalarResourceName(name: string): boolean {
   return (
     isExtendedResourceName(name) ||

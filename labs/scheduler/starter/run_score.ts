@@ -3,11 +3,14 @@ import type { CycleState, NodeInfo, NodePluginScores, Pod, ScorePlugin } from "@
 /** A score plugin in a profile. */
 export interface WeightedScorePlugin {
   readonly plugin: ScorePlugin;
-  /** How much its scores of 0 to 100 count; 1 or more. */
+  /** The multiplier for the plugin's score of 0 to 100. At least 1. */
   readonly weight: number;
 }
 
-/** Stage 4. Each plugin scores all nodes. Normalize the scores, multiply them by the weight, and add them up. Keep the order of the nodes. */
+/**
+ * Stage 4. Returns each node's total: the weighted sum of every plugin's normalized score. The
+ * results are in the same order as the nodes.
+ */
 export function runScorePlugins(
   plugins: readonly WeightedScorePlugin[],
   state: CycleState,

@@ -1,8 +1,7 @@
 /**
- * Calculates one score from a node's resources. The three lists belong
- * together: requested[i] is how much of a resource would be requested with the
- * pod on the node, allocatable[i] is how much the node has (if it is 0, leave
- * the resource out), and weights[i] is how much the resource counts.
+ * Computes one score from a node's resources. The three lists are parallel. requested[i] is the
+ * node's total request for a resource, including the new pod. allocatable[i] is the amount the node
+ * has (skip the resource if it is 0). weights[i] is the resource's weight.
  */
 export type ResourceScorer = (
   requested: readonly number[],
@@ -20,7 +19,7 @@ export const mostAllocated: ResourceScorer = (requested, allocatable, weights) =
   throw new Error("not written yet: mostAllocated");
 };
 
-/** Stage 3. The more even the shares of its resources, the better. */
+/** Stage 3. The more evenly the node's resources are used, the better. */
 export const balancedAllocation: ResourceScorer = (requested, allocatable) => {
   throw new Error("not written yet: balancedAllocation");
 };

@@ -6,7 +6,10 @@ export interface TotalScore {
   readonly totalScore: number;
 }
 
-/** Stage 7. Returns one of the nodes with the highest total, each equally likely. Use only `random` for chance. */
+/**
+ * Stage 7. Returns one of the nodes with the highest total, each equally likely. Use `random` as
+ * the only source of randomness.
+ */
 export function selectHost(scores: readonly TotalScore[], random: Random): string {
   throw new Error("not written yet: selectHost");
 }

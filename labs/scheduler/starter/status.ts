@@ -1,6 +1,6 @@
 import type { Code, PluginStatus } from "@reconcile/api";
 
-/** Creates a status. For refusals, `unschedulable("Insufficient cpu")` is easier to read. */
+/** Creates a status. To reject a node, `unschedulable("Insufficient cpu")` is easier to read. */
 export function newStatus(code: Code, ...reasons: string[]): PluginStatus {
   return { code, reasons };
 }
@@ -24,7 +24,10 @@ export function isSkip(status: PluginStatus | undefined): boolean {
   return status?.code === "Skip";
 }
 
-/** Whether the pod was refused, or has to wait for something outside the scheduler. An Error is not a refusal. */
+/**
+ * Whether the pod was rejected, or has to wait for a component outside the scheduler. An Error is
+ * not a rejection.
+ */
 export function isRejected(status: PluginStatus | undefined): boolean {
   return (
     status !== undefined &&

@@ -23,7 +23,7 @@ export class TaintToleration implements FilterPlugin, PreScorePlugin, ScorePlugi
     throw new Error("not written yet: TaintToleration.filter");
   }
 
-  /** Stage 3. Called before the scores. It can store something in the state. */
+  /** Stage 3. Called once before the nodes are scored. It can store data in the state. */
   preScore(state: CycleState, pod: Pod): PluginStatus | undefined {
     return undefined;
   }
@@ -33,7 +33,7 @@ export class TaintToleration implements FilterPlugin, PreScorePlugin, ScorePlugi
     throw new Error("not written yet: TaintToleration.score");
   }
 
-  /** Stage 3. Many taints are bad, but a high score is good. */
+  /** Stage 3. The node with the most untolerated taints must get the lowest score. */
   normalizeScore(
     state: CycleState,
     pod: Pod,

@@ -12,8 +12,8 @@ import { newStatus } from "./status";
 import { constraintsOf } from "./topology_spread_constraints";
 
 /**
- * Stage 5. Spreads pods over the values of a node label, the domains. No
- * domain may have more than maxSkew pods more than the one with the fewest.
+ * Stage 5. Spreads pods across domains. A domain is a set of nodes with the same value for a label.
+ * Each domain may be at most maxSkew pods above the domain with the fewest.
  */
 export class PodTopologySpread implements PreFilterPlugin, FilterPlugin {
   readonly name = "PodTopologySpread";
@@ -24,9 +24,9 @@ export class PodTopologySpread implements PreFilterPlugin, FilterPlugin {
   }
 
   /**
-   * For each constraint, counts the pods in every domain over all nodes, and
-   * stores the counts in the state. topology_spread_constraints.ts has what
-   * you need: hasAllTopologies, countPods, constraint.includes(nodeInfo).
+   * For each constraint, counts the matching pods in every domain, and stores the counts in the
+   * state. topology_spread_constraints.ts has these helpers: hasAllTopologies, countPods,
+   * constraint.includes(nodeInfo).
    */
   preFilter(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): PreFilterReturn | undefined {
     const constraints = constraintsOf(pod, "DoNotSchedule", this.#listers);

@@ -12,7 +12,7 @@ import { nodeMatches } from "./node_match";
 
 type Labels = Readonly<Record<string, string>>;
 
-/** A constraint of a pod, prepared for use. */
+/** One of a pod's topology spread constraints, in parsed form. */
 export interface SpreadConstraint {
   readonly maxSkew: number;
   readonly topologyKey: string;
@@ -23,13 +23,19 @@ export interface SpreadConstraint {
   includes(nodeInfo: NodeInfo): boolean;
 }
 
-/** The default constraints, for pods without any that belong to a Service, ReplicaSet or StatefulSet (systemDefaultConstraints). */
+/**
+ * The default constraints. They apply to pods that have none of their own and belong to a Service,
+ * ReplicaSet or StatefulSet (systemDefaultConstraints).
+ */
 export const systemDefaultConstraints: readonly TopologySpreadConstraint[] = [
   { topologyKey: "kubernetes.io/hostname", whenUnsatisfiable: "ScheduleAnyway", maxSkew: 3 },
   { topologyKey: "topology.kubernetes.io/zone", whenUnsatisfiable: "ScheduleAnyway", maxSkew: 5 },
 ];
 
-/** The pod's constraints of one kind, or the defaults if it has none at all (podtopologyspread/common.go). */
+/**
+ * Returns the pod's constraints with this `whenUnsatisfiable` action, or the defaults if it has no
+ * constraints at all (podtopologyspread/common.go).
+ */
 export function constraintsOf(
   pod: Pod,
   action: TopologySpreadConstraint["whenUnsatisfiable"],
@@ -58,7 +64,10 @@ export function hasAllTopologies(
   return constraints.every(({ topologyKey }) => labels[topologyKey] !== undefined);
 }
 
-/** How many of these pods the constraint counts: those in the same namespace that its selector matches and that are not being deleted. */
+/**
+ * Counts the pods that match the constraint's selector, are in the same namespace, and are not
+ * being deleted.
+ */
 export function countPods(
   podInfos: readonly PodInfo[],
   constraint: SpreadConstraint,
