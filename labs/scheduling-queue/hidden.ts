@@ -13,7 +13,7 @@ export default suite<Modules>((lab) => {
         "more.random",
         {
           en: "Longer runs: no node is ever overcommitted, and no pod is lost",
-          zh: "无论发生什么，节点不超额分配，Pod 不丢失：更多、更长的运行",
+          zh: "更长的随机场景下，节点不超额分配，Pod 不丢失",
         },
         (t) => t.seeds(6, (seed) => randomRun(t, seed, 50)),
       );
@@ -21,7 +21,7 @@ export default suite<Modules>((lab) => {
       lab.test(
         "more.backoff",
         {
-          en: "Each pod leaves backoff once, not early, and at most one check late",
+          en: "Each pod leaves backoffQ exactly once, never early, and by the next flush at the latest",
           zh: "每个 Pod 恰好离开退避一次，不提前，最晚在下一次检查时离开",
         },
         (t) =>
@@ -42,15 +42,15 @@ export default suite<Modules>((lab) => {
                 const key = podKey(one.podInfo.pod);
                 const late = time.now - (due.get(key) ?? Infinity);
                 t.expect(late >= 0, {
-                  en: "Pods that left backoff early, or twice",
-                  zh: "在退避结束之前离开，或离开了两次的 Pod",
+                  en: "A pod left backoffQ early, or left it twice",
+                  zh: "有 Pod 提前离开了 backoffQ，或者离开了两次",
                 }).toBe(true);
                 due.delete(key);
               }
               const overdue = [...due.values()].filter((end) => time.now - end > 1000);
               t.expect(overdue.length, {
-                en: "Pods that are still in backoff more than 1 s after its end",
-                zh: "退避结束一秒多仍未离开的 Pod 数",
+                en: "No pod should still be in backoffQ more than 1 s after its backoff ended. Number of such pods",
+                zh: "退避结束超过一秒后，Pod 不应还在 backoffQ 里。这样的 Pod 个数",
               }).toBe(0);
               const info = newQueuedPodInfo(
                 given.newPodInfo(pod(`p${i}`, random.int(0, 5))),
@@ -69,14 +69,14 @@ export default suite<Modules>((lab) => {
                   theirs.get(key) === undefined &&
                   theirs.delete(key) === undefined,
                 {
-                  en: "delete removes a pod, and only once",
-                  zh: "delete 取走一个 Pod，且只有一次",
+                  en: "delete should return the pod and remove it from the queue",
+                  zh: "delete 应返回 Pod，并把它从队列中移除",
                 },
               ).toBe(true);
             }
             t.expect(theirs.list().length, {
-              en: "What is left after all pods were deleted",
-              zh: "全部删除之后剩下的 Pod",
+              en: "The queue should be empty after all pods are deleted. Number of pods left",
+              zh: "删除所有 Pod 之后，队列应为空。剩下的 Pod 个数",
             }).toBe(0);
           }),
       );

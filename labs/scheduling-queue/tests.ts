@@ -15,15 +15,19 @@ import { requeueTests } from "./behaviours/requeue";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
-  lab.group("order", { en: "Stage 1: in order", zh: "阶段 1：按顺序" }, () => {
+  lab.group("order", { en: "Stage 1: pop pods in order", zh: "阶段 1：按顺序取出 Pod" }, () => {
     orderTests(lab);
   });
-  lab.group("backoff", { en: "Stage 2: not too often", zh: "阶段 2：不过于频繁" }, () => {
-    backoffTests(lab);
-  });
+  lab.group(
+    "backoff",
+    { en: "Stage 2: back off after a failure", zh: "阶段 2：失败之后退避" },
+    () => {
+      backoffTests(lab);
+    },
+  );
   lab.group(
     "events",
-    { en: "Stage 3: wait for what can help", zh: "阶段 3：等待有帮助的事件" },
+    { en: "Stage 3: wait for a useful event", zh: "阶段 3：等待有帮助的事件" },
     () => {
       eventTests(lab);
       requeueTests(lab);

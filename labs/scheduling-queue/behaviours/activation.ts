@@ -7,7 +7,7 @@ export function activationTests(lab: Builder): void {
   lab.test(
     "delete.anywhere",
     {
-      en: "A deleted pod is removed from wherever it is",
+      en: "A deleted pod is removed from whichever queue it is in",
       zh: "删除 Pod 时，无论它在哪里等待都要移除",
     },
     async (t) => {
@@ -28,9 +28,10 @@ export function activationTests(lab: Builder): void {
         ),
       ).toEqual({});
       await scene.pass(3_000);
-      t.expect(await scene.popName(), { en: "pop(), 3 s later", zh: "3 秒后的 pop()" }).toBe(
-        "waiting",
-      );
+      t.expect(await scene.popName(), {
+        en: "All pods were deleted, so pop() should still be waiting 3 s later",
+        zh: "所有 Pod 都已删除，3 秒后 pop() 仍应在等待",
+      }).toBe("waiting");
     },
   );
 
@@ -38,7 +39,7 @@ export function activationTests(lab: Builder): void {
     "activate.now",
     {
       en: "activate moves a pod to the active queue at once, and ignores unknown pods",
-      zh: "activate 结束等待与退避；忽略未知的 Pod",
+      zh: "activate 立即把 Pod 移到 active 队列，并忽略未知的 Pod",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -75,8 +76,8 @@ export function activationTests(lab: Builder): void {
       t.expect(
         { popped: await scene.popName(), places: scene.places },
         {
-          en: 'A pop() is waiting. An unknown pod, a pod in flight and "helped", which is in backoff after a refusal, are activated in this order. What pop() returns, and the pods that are left in the queue',
-          zh: "有一个 pop() 在等待。依次 activate 未知的 Pod、在途的 Pod，以及被拒绝后正在退避的 helped。pop() 的结果，以及队列里还剩什么",
+          en: 'While a pop() was waiting, the test activated an unknown pod, a pod in flight, and the pod "helped", which is in backoff. pop() should return "helped" and leave the queue empty',
+          zh: "pop() 等待期间，测试依次 activate 了未知的 Pod、在途的 Pod 和正在退避的 helped。pop() 应返回 helped，之后队列应为空",
         },
       ).toEqual({ popped: "helped", places: {} });
     },
@@ -84,7 +85,7 @@ export function activationTests(lab: Builder): void {
 
   lab.test(
     "activate.gated",
-    { en: "activate does not get a pod past its gate", zh: "activate 不能越过门控" },
+    { en: "activate does not bypass a scheduling gate", zh: "activate 不能越过门控" },
     async (t) => {
       const scene = gatedScene(t);
       scene.add(gated("a"));
@@ -102,7 +103,7 @@ export function activationTests(lab: Builder): void {
   lab.test(
     "activate.in-flight",
     {
-      en: "If a pod is activated while in flight, it is tried again, but no other pod is",
+      en: "Activating a pod in flight retries only that pod",
       zh: "在途时被 activate 的 Pod 会重试，其他 Pod 不受影响",
     },
     async (t) => {
@@ -125,7 +126,7 @@ export function activationTests(lab: Builder): void {
   lab.test(
     "update.namesakes",
     {
-      en: "update, activate and delete do not touch a pod with the same name",
+      en: "update, activate and delete don't affect a different pod with the same name",
       zh: "update、activate 和 delete 不会影响同名的其他 Pod",
     },
     async (t) => {
@@ -148,8 +149,8 @@ export function activationTests(lab: Builder): void {
       });
       scene.act("update b", () => scene.queue.update(undefined, pod("b", 1, { uid: "new" })));
       t.expect(scene.places["b"], {
-        en: "b is in flight, and an update arrives for a new pod with the same name and another uid. Where the new pod is",
-        zh: "b 在途，这时收到一个同名但 uid 不同的新 Pod 的更新。新 Pod 所在的位置",
+        en: 'While pod "b" was in flight, an update arrived for a new pod with the same name but a different uid. The new pod should be added to activeQ',
+        zh: "b 在途时，收到了一个同名但 uid 不同的新 Pod 的更新。新 Pod 应加入 activeQ",
       }).toBe("activeQ");
     },
   );

@@ -13,8 +13,8 @@ export function backoffTests(lab: Builder): void {
           (count) => `${count}: ${backoffDuration(count, 1000, 10_000)}`,
         ),
         {
-          en: "The backoff in ms by number of failures, with 1000 and 10,000",
-          zh: "连续失败的次数，以及对应的退避时长（ms），参数为 1000 和 10000",
+          en: "With an initial backoff of 1000 ms and a maximum of 10,000 ms, backoffDuration should double up to the maximum. Results by number of failures",
+          zh: "初始退避 1000 ms，上限 10000 ms，backoffDuration 应逐次翻倍，直到上限。各失败次数对应的结果",
         },
       ).toEqual([
         "0: 0",
@@ -31,8 +31,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         [1, 2, 3].map((count) => backoffDuration(count, 300, 700)),
         {
-          en: "The backoff after 1, 2 and 3 failures, with 300 and 700",
-          zh: "失败 1、2、3 次之后的退避时长，参数为 300 和 700",
+          en: "With an initial backoff of 300 ms and a maximum of 700 ms, the first three backoffs should be 300, 600 and 700",
+          zh: "初始退避 300 ms，上限 700 ms，前三次退避应为 300、600、700",
         },
       ).toEqual([300, 600, 700]);
     },
@@ -41,7 +41,7 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.error",
     {
-      en: "After an error, a pod goes to backoff, for longer each time",
+      en: "Each consecutive error makes a pod's backoff longer",
       zh: "出错之后 Pod 退避，一次比一次久",
     },
     async (t) => {
@@ -68,8 +68,8 @@ export function backoffTests(lab: Builder): void {
         ).toEqual({ a: "backoffQ" });
       }
       t.expect(waits, {
-        en: "Five errors, each 300 ms after the pop. How long each backoff lasted, in full seconds. The queue checks once a second, so it may be up to a second longer",
-        zh: "出错五次，每次在 pop 之后 300 ms。每次退避的时长，取整秒（每秒检查一次，所以最多多等一秒）",
+        en: "The pod failed five times, each 300 ms after it was popped. Its backoff should double each time, up to 10 s. Time spent in each backoff, rounded down to seconds",
+        zh: "Pod 连续出错五次，每次都在 pop 之后 300 ms。退避应逐次翻倍，最多 10 秒。每次退避的时长（向下取整到秒）",
       }).toEqual(["1 s", "2 s", "4 s", "8 s", "10 s"]);
     },
   );
@@ -93,8 +93,8 @@ export function backoffTests(lab: Builder): void {
           unschedulableCount: info.unschedulableCount,
         },
         {
-          en: "Plugins have refused a four times (unschedulableCount). At 300 ms it returns with its first error. Both counts",
-          zh: "a 曾被插件拒绝四次（unschedulableCount）；300 ms 时第一次出错归队。两个计数",
+          en: 'Pod "a" has been rejected four times, and now returns with its first error. consecutiveErrorsCount should become 1, and unschedulableCount should not change',
+          zh: "a 曾被拒绝四次，现在第一次出错归队。consecutiveErrorsCount 应变为 1，unschedulableCount 应保持不变",
         },
       ).toEqual({ consecutiveErrorsCount: 1, unschedulableCount: 4 });
       await scene.pass(2_000);
@@ -110,7 +110,10 @@ export function backoffTests(lab: Builder): void {
 
   lab.test(
     "backoff.flush",
-    { en: "A check moves only the pods whose backoff is over", zh: "每次检查只取走退避结束的 Pod" },
+    {
+      en: "The periodic flush moves only pods whose backoff is over",
+      zh: "定时检查只移走退避结束的 Pod",
+    },
     async (t) => {
       const scene = new Scene(t);
       scene.add(pod("often"), pod("once", 5));
@@ -128,11 +131,14 @@ export function backoffTests(lab: Builder): void {
           "300 ms 时两个都出错归队：once 是第一次，often 是第三次（4 秒）。现在 2300 ms。",
         ),
       ).toEqual({ once: "activeQ", often: "backoffQ" });
-      t.expect(await scene.popName(), { en: "pop()", zh: "pop()" }).toBe("once");
+      t.expect(await scene.popName(), {
+        en: 'pop() should return "once", whose backoff is over',
+        zh: "pop() 应返回退避已经结束的 once",
+      }).toBe("once");
       await scene.pass(3_000);
       t.expect(await scene.popName(), {
-        en: "pop() at 5300 ms. The check must wake a pop that is waiting",
-        zh: "5300 ms 时的 pop()：取走之后要唤醒等待中的 pop()",
+        en: 'At 5300 ms, pop() should have returned "often". The flush must wake a waiting pop()',
+        zh: "5300 ms 时，pop() 应已返回 often。定时检查移走 Pod 之后，要唤醒等待中的 pop()",
       }).toBe("often");
     },
   );
@@ -140,8 +146,8 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.all-due",
     {
-      en: "A check moves all pods that are due, whatever pod is in front of them",
-      zh: "每次检查都取走所有到期的 Pod，不管排在前面的是谁",
+      en: "The periodic flush moves every pod whose backoff is over, in whatever order they arrived",
+      zh: "定时检查移走所有退避结束的 Pod，与入队顺序无关",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -193,7 +199,10 @@ export function backoffTests(lab: Builder): void {
 
   lab.test(
     "backoff.fresh",
-    { en: "Each backoff begins when the pod returns", zh: "每次退避都从 Pod 归队时算起" },
+    {
+      en: "Each backoff starts when the pod returns to the queue",
+      zh: "每次退避都从 Pod 归队时算起",
+    },
     async (t) => {
       const scene = new Scene(t);
       scene.add(pod("a"));
@@ -229,8 +238,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         { thrown, places: scene.places, inFlight: [...scene.queue.inFlightPods()] },
         {
-          en: "addUnschedulableIfNotPresent for a pod that is already in backoffQ. What it throws, and where the pod is",
-          zh: "对已经在 backoffQ 里的 Pod 调用 addUnschedulableIfNotPresent。抛出了什么，Pod 在哪里",
+          en: "addUnschedulableIfNotPresent was called for a pod that is already in backoffQ. It should throw, leave the pod there, and mark it as done",
+          zh: "对已经在 backoffQ 里的 Pod 调用 addUnschedulableIfNotPresent，应抛出异常，Pod 留在原处，并且不再在途",
         },
       ).toEqual({ thrown: "an exception", places: { a: "backoffQ" }, inFlight: [] });
     },
@@ -239,7 +248,7 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.twice-done",
     {
-      en: "Even if a pod must not return to the queue, it is done",
+      en: "A pod is marked done even if it can't be requeued",
       zh: "不能归队的 Pod 也要标记为 done",
     },
     async (t) => {
@@ -249,14 +258,14 @@ export function backoffTests(lab: Builder): void {
       scene.add(pod("a"));
       const threw = attempt(() => scene.refuse(info)) === "an exception";
       t.expect([...scene.queue.inFlightPods()], {
-        en: "a is in flight and was added again in the meantime, so addUnschedulableIfNotPresent throws. The pods in flight after that",
-        zh: "a 在途，其间又被加入一次。addUnschedulableIfNotPresent 抛出异常；之后谁还在途",
+        en: 'Pod "a" was added again while in flight, so addUnschedulableIfNotPresent throws. It should still call done. Pods in flight',
+        zh: "a 在途期间又被加入一次，所以 addUnschedulableIfNotPresent 抛出异常，但仍应调用 done。在途的 Pod",
       }).toEqual([]);
       t.expect(
         { threw, places: scene.places },
         {
-          en: "Whether addUnschedulableIfNotPresent threw for the pod in the active queue, and where the pod is",
-          zh: "对已经在 active 队列里的 Pod，addUnschedulableIfNotPresent 是否抛出了异常，以及 Pod 在哪里",
+          en: "addUnschedulableIfNotPresent should throw for a pod that is already in activeQ, and leave it there",
+          zh: "对已经在 activeQ 里的 Pod，addUnschedulableIfNotPresent 应抛出异常，Pod 留在原处",
         },
       ).toEqual({ threw: true, places: { a: "activeQ" } });
     },

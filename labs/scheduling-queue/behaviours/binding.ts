@@ -8,7 +8,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "failure.latest",
     {
-      en: "A pod returns to the queue in its latest version, not as it was popped",
+      en: "A failed pod is requeued in its latest version, not the one that was popped",
       zh: "归队时使用 Pod 的最新状态，而不是 pop 时的旧对象",
     },
     async (t) => {
@@ -20,8 +20,8 @@ export function bindingTests(lab: Builder): void {
       t.expect(
         scheduler.queue.unschedulablePods().map(({ podInfo }) => podInfo.requests.milliCPU),
         {
-          en: "a requests 4 CPUs when it is popped. Then it is changed to 500m, and refused. The request of the pod in unschedulablePods",
-          zh: "a 请求 4 核并被 pop，其间改成 500m，随后被拒绝。unschedulablePods 里的 Pod 请求多少",
+          en: 'Pod "a" requested 4 CPUs when it was popped. It was then changed to 500m and rejected. The queue should hold the new version. Its request in millicores',
+          zh: "a 被 pop 时请求 4 核，随后改成 500m 并被拒绝。队列里应是新的版本。它的请求量（毫核）",
         },
       ).toEqual([500]);
     },
@@ -30,7 +30,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "failure.refusers",
     {
-      en: "A pod returns with all plugins that refused it, including pending ones",
+      en: "A requeued pod records every plugin that returned Unschedulable or Pending",
       zh: "归队的 Pod 记录所有拒绝它的插件，包括返回 Pending 的",
     },
     async (t) => {
@@ -50,8 +50,8 @@ export function bindingTests(lab: Builder): void {
           pendingPlugins: [...pendingPlugins].sort(),
         })),
         {
-          en: "Fit and Ports returned Unschedulable for a, and Volumes and Claims returned Pending. The two sets of the pod in unschedulablePods",
-          zh: "a 被拒绝：Fit 和 Ports 返回 Unschedulable，Volumes 和 Claims 返回 Pending。unschedulablePods 里各 Pod 的这两个集合",
+          en: "Fit and Ports returned Unschedulable, and Volumes and Claims returned Pending. The requeued pod should record both sets",
+          zh: "Fit 和 Ports 返回 Unschedulable，Volumes 和 Claims 返回 Pending。归队的 Pod 应记下这两个集合",
         },
       ).toEqual([
         { unschedulablePlugins: ["Fit", "Ports"], pendingPlugins: ["Claims", "Volumes"] },
@@ -85,8 +85,8 @@ export function bindingTests(lab: Builder): void {
           inFlight: [...scheduler.queue.inFlightPods()],
         },
         {
-          en: 'Three pods are refused. Before they return, "gone" is deleted, "replaced" is created again under the same name, and "placed" gets a node. The pods in unschedulablePods, and those in flight',
-          zh: "三个 Pod 被拒绝。归队时，gone 已删除，replaced 是同名的新 Pod，placed 已有节点。队列里有什么，还有谁在途",
+          en: 'Three pods were rejected. In the meantime, "gone" was deleted, "replaced" was recreated, and "placed" was bound. None should be requeued or stay in flight',
+          zh: "三个 Pod 被拒绝。在此期间，gone 被删除，replaced 被重建，placed 已绑定。它们都不应归队，也不应继续在途",
         },
       ).toEqual({ unschedulablePods: [], inFlight: [] });
     },
@@ -95,7 +95,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "binding.fails",
     {
-      en: "If a binding fails, the space is free again, and the pod goes to backoff",
+      en: "If a binding fails, the pod's resources are freed and it backs off",
       zh: "绑定失败就释放资源，Pod 开始退避",
     },
     async (t) => {
@@ -112,14 +112,14 @@ export function bindingTests(lab: Builder): void {
             .map(({ podInfo: { pod: one } }) => one.metadata?.name),
         },
         {
-          en: "At 200 ms the API server answers with an error. At 300 ms: the mCPU in use, and the pods in backoff",
-          zh: "API Server 在 200 ms 返回错误。300 ms 时已用 mCPU，以及谁在退避",
+          en: "The binding failed at 200 ms. By 300 ms, the node's CPU should be free and the pod should be in backoffQ",
+          zh: "绑定在 200 ms 时失败。到 300 ms 时，节点的 CPU 应已释放，Pod 应在 backoffQ 里",
         },
       ).toEqual({ nodes: { n1: 0 }, backoff: ["a"] });
       await scheduler.pass(3_000);
       t.expect(scheduler.pods.get("a")?.spec?.nodeName, {
-        en: "a's node, 3 s later",
-        zh: "3 秒之后。a 的节点",
+        en: 'Pod "a" should have been retried and bound to n1 within 3 s',
+        zh: "3 秒之内，a 应当重试并绑定到 n1",
       }).toBe("n1");
     },
   );
@@ -127,8 +127,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "binding.others",
     {
-      en: "The space that a pod frees can help other pods, but not the pod itself",
-      zh: "释放资源的事件可以帮到其他 Pod，但不能帮到自己",
+      en: "Freed resources requeue other pods, but not the pod that freed them",
+      zh: "释放的资源触发其他 Pod 重试，但不触发它自己",
     },
     async (t) => {
       const outcomes: Binding[] = ["refused"];
@@ -146,14 +146,14 @@ export function bindingTests(lab: Builder): void {
           backoffQ: names(scheduler.queue.podsInBackoffQ()),
         },
         {
-          en: "Pod b found no room, because pod a was assumed. At 200 ms pod a is refused in its binding cycle and forgotten. Pod b may try again, but for pod a nothing has changed. The pods in unschedulablePods and in backoffQ",
-          zh: "b 放不下，因为 a 已被 assume。200 ms 时 a 在绑定周期被拒绝并 forget：b 可以重试，a 不能因此重试。谁在 unschedulablePods，谁在 backoffQ",
+          en: 'Pod "b" didn\'t fit because pod "a" was assumed. Pod "a" was then rejected in its binding cycle and forgotten. "b" should move to backoffQ. "a" should wait in unschedulablePods, because nothing has changed for it',
+          zh: "a 已被 assume，所以 b 放不下。随后 a 在绑定周期被拒绝并 forget。b 应移到 backoffQ；对 a 来说什么都没变，它应留在 unschedulablePods",
         },
       ).toEqual({ unschedulablePods: ["a"], backoffQ: ["b"] });
       await scheduler.pass(2_500);
       t.expect(scheduler.pods.get("b")?.spec?.nodeName, {
-        en: "b's node, 2.5 s later",
-        zh: "2.5 秒之后，b 的节点",
+        en: 'Pod "b" should have been bound to n1 within 2.5 s',
+        zh: "2.5 秒之内，b 应当绑定到 n1",
       }).toBe("n1");
     },
   );
@@ -161,8 +161,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "binding.tells",
     {
-      en: "The event after a failed binding says which pod has freed its space",
-      zh: "事件里要包含释放资源的是哪个 Pod",
+      en: "The event after a failed binding identifies the pod whose resources were freed",
+      zh: "绑定失败后的事件要指明是哪个 Pod 释放了资源",
     },
     async (t) => {
       const { cache } = cacheOf(t, "n1");
@@ -192,8 +192,8 @@ export function bindingTests(lab: Builder): void {
         undefined,
       );
       t.expect(told, {
-        en: "Fit has refused pod b and waits for assigned pods to be deleted. Pod a was assumed on n1, and its binding fails with an error. What Fit's hint receives for b",
-        zh: "Fit 拒绝了 b，在等已分配的 Pod 被删除。a 已 assume 到 n1，绑定出错。Fit 的 hint 为 b 收到的内容",
+        en: 'Fit rejected pod "b", and is waiting for an assigned pod to be deleted. Then the binding of pod "a" to n1 failed. Fit\'s hint should receive the assumed pod as oldObj, and no newObj',
+        zh: "Fit 拒绝了 b，在等待已分配的 Pod 被删除。随后 a 绑定到 n1 时出错。Fit 的 hint 收到的 oldObj 应是 assume 的 Pod，没有 newObj",
       }).toEqual(["old: a on n1, new: nothing"]);
     },
   );
@@ -201,7 +201,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "binding.confirmed",
     {
-      en: "If a pod was bound and only the answer was lost, it keeps its space",
+      en: "If a binding succeeded but its response was lost, the pod keeps its resources",
       zh: "响应丢失但其实已绑定的 Pod，资源不释放",
     },
     async (t) => {
@@ -224,8 +224,8 @@ export function bindingTests(lab: Builder): void {
       t.expect(
         { call, used: used(), inFlight: [...queue.inFlightPods()] },
         {
-          en: "a is assumed, bound and confirmed by the informer. Only then does the binding request fail, so forgetPod throws. The result of handleBindingCycleFailure, the resources in use, and the pods in flight",
-          zh: "a 已 assume、已绑定，也被 Informer 确认；此后绑定请求才出错，于是 forgetPod 抛出异常。handleBindingCycleFailure 的结果、已用量、谁还在途",
+          en: 'The informer confirmed pod "a" before the binding request failed, so forgetPod throws. handleBindingCycleFailure should catch that, keep the pod counted, and mark it as done',
+          zh: "绑定请求报错之前，Informer 已经确认了 a，所以 forgetPod 抛出异常。handleBindingCycleFailure 应捕获异常，保留 Pod 占用的资源，并标记为 done",
         },
       ).toEqual({ call: "accepted", used: { n1: "500m, 1 pods" }, inFlight: [] });
       t.expect(
@@ -243,8 +243,8 @@ export function randomTests(lab: Builder): void {
   lab.test(
     "binding.random",
     {
-      en: "Whatever happens, no node is overcommitted and no pod is lost",
-      zh: "无论发生什么，节点不超额分配，Pod 不丢失",
+      en: "In random scenarios, no node is overcommitted and no pod is lost",
+      zh: "随机场景下，节点不超额分配，Pod 不丢失",
     },
     (t) =>
       t.seeds(3, async (seed) => {
@@ -272,8 +272,8 @@ export async function randomRun(t: Context, seed: number, steps = 25): Promise<v
     if (random.int(1, 6) === 1) scheduler.delete(`p${random.int(1, i)}`);
     await scheduler.pass(random.int(0, 700));
     t.expect(over(), {
-      en: "The mCPU in use on nodes with 1000m, whenever it was more than that",
-      zh: "1000m 的节点上，超过总量时的已用 mCPU",
+      en: "No node should ever have more than its 1000m of CPU in use. Overcommitted nodes",
+      zh: "节点已用的 CPU 任何时候都不应超过 1000m。超额分配的节点",
     }).toEqual([]);
   }
   for (let i = 0; i < steps; i++) scheduler.addNode(`late${i}`, "1");
@@ -284,12 +284,12 @@ export async function randomRun(t: Context, seed: number, steps = 25): Promise<v
       .filter(({ spec }) => !spec?.nodeName)
       .map(({ metadata }) => metadata?.name),
     {
-      en: "In the end there is a node for every pod, and no binding fails any more. Pods that still have no node 30 s later",
-      zh: "最后节点足够每个 Pod 用，绑定也不再失败。30 秒后仍没有节点的 Pod",
+      en: "There is now room for every pod, and bindings no longer fail, so all pods should be bound within 30 s. Pods still without a node",
+      zh: "现在节点足够，绑定也不再失败，所有 Pod 都应在 30 秒内绑定。仍没有节点的 Pod",
     },
   ).toEqual([]);
   t.expect(over(), {
-    en: "Nodes that are overcommitted at the end",
-    zh: "最终超额分配的节点",
+    en: "No node should be overcommitted at the end",
+    zh: "最终不应有节点超额分配",
   }).toEqual([]);
 }

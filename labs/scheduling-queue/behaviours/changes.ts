@@ -6,8 +6,8 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.order",
     {
-      en: "An updated pod gets its new place in the active queue",
-      zh: "Pod 变了，在 active 队列中的位置随之改变",
+      en: "An updated pod is reordered in the active queue",
+      zh: "Pod 更新后，在 active 队列中重新排序",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -20,8 +20,8 @@ export function changeTests(lab: Builder): void {
         b: "activeQ",
       });
       t.expect([await scene.popName(), await scene.popName(), await scene.popName()], {
-        en: "Pod a has priority 1 and pod b has 2; then pod a is changed to 3. What three pops return",
-        zh: "a（优先级 1）、b（2），然后 a 变为 3。三次 pop 的结果",
+        en: 'The priority of pod "a" was raised from 1 to 3, so it should now come before pod "b" (priority 2). Results of three pops',
+        zh: "a 的优先级从 1 提高到 3，应排到 b（优先级 2）前面。三次 pop 的结果",
       }).toEqual(["a", "b", "waiting"]);
     },
   );
@@ -29,8 +29,8 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.backoff",
     {
-      en: "An updated pod stays in backoff, and gets its new place there",
-      zh: "退避中的 Pod 更新后继续退避，位置随之改变",
+      en: "An updated pod stays in backoffQ, and is reordered there",
+      zh: "退避中的 Pod 更新后继续退避，并重新排序",
     },
     async (t) => {
       const scene = new Scene(t, { popFromBackoffQ: true });
@@ -56,8 +56,8 @@ export function changeTests(lab: Builder): void {
           unschedulableCount: again?.unschedulableCount,
         },
         {
-          en: "b now has priority 3, and an idle scheduler takes it before a (2). What pop() returns, and the pod's counts, which the update must not reset",
-          zh: "b 现在优先级是 3，空闲的调度器先取它，再取 a（2）。pop() 的结果，以及 Pod 的各个计数（更新不应重置它们）",
+          en: 'Pod "b" now has priority 3, so an idle scheduler should pop it before pod "a" (priority 2). The update should not reset its counts',
+          zh: "b 的优先级改成了 3，空闲的调度器应先取它，再取 a（优先级 2）。更新不应重置它的计数",
         },
       ).toEqual({ pod: "b", attempts: 2, unschedulableCount: 1 });
     },
@@ -66,8 +66,8 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.helps",
     {
-      en: "An update is also an event, which moves a refused pod only if it can help",
-      zh: "更新也是事件：有帮助才移动被拒绝的 Pod",
+      en: "An update moves a rejected pod only if the change could help it",
+      zh: "只有更新可能有帮助时，才移动被拒绝的 Pod",
     },
     async (t) => {
       const label = plugin("Labels", {
@@ -91,8 +91,8 @@ export function changeTests(lab: Builder): void {
         ),
       ).toEqual({ a: "unschedulablePods", b: "activeQ" });
       t.expect(scene.queue.unschedulablePods()[0]?.podInfo.pod.metadata?.labels, {
-        en: "The labels of a in the queue. The new object must be stored, even if the pod does not move",
-        zh: "队列里 a 的对象也应换成新的：它的标签",
+        en: 'The queue should store the updated object, even if the pod doesn\'t move. Labels of pod "a"',
+        zh: "即使 Pod 没有移动，队列也应保存更新后的对象。a 的标签",
       }).toEqual({ app: "x" });
     },
   );
@@ -100,7 +100,7 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.in-place",
     {
-      en: "An update replaces the object, and keeps the pod's place and timestamp",
+      en: "An update replaces the object, but keeps the pod's queue and timestamp",
       zh: "更新只替换对象，Pod 的位置和 timestamp 不变",
     },
     async (t) => {
@@ -126,8 +126,8 @@ export function changeTests(lab: Builder): void {
           unschedulablePods: shown(scene.queue.unschedulablePods()),
         },
         {
-          en: 'The pod "ready" was added at 0 ms, and at 300 ms "failed" returned with an error and "refused" with a refusal. At 400 ms each gets the label v=2. Their labels and timestamps',
-          zh: "ready 在 0 ms 加入；300 ms 时 failed 出错归队，refused 被拒绝归队。400 ms 时三个都加上标签 v=2。它们的标签和 timestamp",
+          en: 'The pod "ready" was added at 0 ms. At 300 ms, "failed" returned with an error and "refused" was rejected. At 400 ms, each got the label v=2. The labels should change, but the timestamps should not',
+          zh: "ready 在 0 ms 加入；300 ms 时，failed 出错归队，refused 被拒绝归队。400 ms 时，三个都加上了标签 v=2。标签应更新，timestamp 应保持不变",
         },
       ).toEqual({
         activeQ: ["ready: v=2, 0 ms"],
@@ -135,8 +135,8 @@ export function changeTests(lab: Builder): void {
         unschedulablePods: ["refused: v=2, 300 ms"],
       });
       t.expect([await scene.popName(), await scene.popName()], {
-        en: "What two pops return. A pod that failed with an error must not be taken early, even after an update",
-        zh: "两次 pop 的结果。出错的 Pod 即使更新过，也不能提前取出",
+        en: "A pod that failed with an error should not be popped early, even after an update. Results of two pops",
+        zh: "出错的 Pod 即使更新过，也不应提前取出。两次 pop 的结果",
       }).toEqual(["ready", "waiting"]);
     },
   );
@@ -169,8 +169,8 @@ export function changeTests(lab: Builder): void {
         scene.queue.update(pod("a"), pod("a", 0, { labels: { app: "x" } })),
       );
       t.expect(told, {
-        en: "a gets the label app=x. What the hint of Labels receives: the label of oldObj → the label of newObj",
-        zh: "a 加上标签 app=x。Labels 的 hint 收到的：oldObj 的标签 → newObj 的标签",
+        en: 'Pod "a" got the label app=x. The Labels plugin\'s hint should receive the old pod as oldObj and the new one as newObj. Their labels (old → new)',
+        zh: "a 加上了标签 app=x。Labels 插件的 hint 收到的 oldObj 应是旧 Pod，newObj 应是新 Pod。两者的标签（旧 → 新）",
       }).toEqual(["none → x"]);
     },
   );
@@ -178,7 +178,7 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.every-change",
     {
-      en: "If an update changes two things, either of them can help",
+      en: "If an update makes two changes, either one can requeue the pod",
       zh: "一次更新改了两处，每一处都可能有帮助",
     },
     async (t) => {
@@ -214,7 +214,7 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.in-flight",
     {
-      en: "An update of a pod in flight is remembered until it returns",
+      en: "An update to a pod in flight is checked when the pod returns",
       zh: "在途 Pod 的更新，等它归队时再检查",
     },
     async (t) => {
@@ -249,7 +249,7 @@ export function changeTests(lab: Builder): void {
   lab.test(
     "update.in-flight-changes",
     {
-      en: "All changes of a pod in flight are remembered, but they do not shorten its backoff",
+      en: "Every change to a pod in flight is recorded, but none shortens its backoff",
       zh: "在途 Pod 的每处变化都要记下，但不会缩短退避",
     },
     async (t) => {
@@ -301,8 +301,8 @@ export function changeTests(lab: Builder): void {
         places("a and b are updated, but were never added.", "a 和 b 从未加入，各来了一次更新。"),
       ).toEqual({ a: "activeQ", b: "activeQ" });
       t.expect([await scene.popName(), await scene.popName(), await scene.popName()], {
-        en: "What three pops return. b has the higher priority",
-        zh: "三次 pop 的结果；b 的优先级更高",
+        en: 'Updates should add the unknown pods "a" and "b", and "b" has the higher priority. Results of three pops',
+        zh: "收到未知的 a、b 的更新时，应把它们加入队列，其中 b 的优先级更高。三次 pop 的结果",
       }).toEqual(["b", "a", "waiting"]);
     },
   );

@@ -6,7 +6,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.lies",
     {
-      en: "A refused pod stays in unschedulablePods until an event can help it",
+      en: "A rejected pod stays in unschedulablePods until an event could help it",
       zh: "被拒绝的 Pod 一直等待，直到发生对它有帮助的事件",
     },
     async (t) => {
@@ -27,7 +27,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.helps",
     {
-      en: "An event moves only pods whose refusing plugin has registered it",
+      en: "An event moves a pod only if a plugin that rejected the pod has registered for it",
       zh: "只有拒绝 Pod 的插件注册了该事件，才移动这个 Pod",
     },
     async (t) => {
@@ -54,8 +54,8 @@ export function eventTests(lab: Builder): void {
       ).toEqual({ room: "activeQ", volume: "unschedulablePods" });
       scene.event(volumeAdd);
       t.expect(scene.places["volume"], {
-        en: 'Where the pod "volume" is after a volume was added',
-        zh: "新增一个存储卷。volume 所在的位置",
+        en: 'A volume was added, so the pod "volume" should move to activeQ',
+        zh: "新增了存储卷，名为 volume 的 Pod 应移到 activeQ",
       }).toBe("activeQ");
     },
   );
@@ -95,7 +95,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.backoff-order",
     {
-      en: "A refused pod with a long backoff does not hold up others, whatever its priority",
+      en: "A rejected pod with a long backoff doesn't block others, whatever its priority",
       zh: "退避时间长的 Pod 优先级再高，也不挡住其他 Pod",
     },
     async (t) => {
@@ -121,7 +121,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.attempts",
     {
-      en: "Each pop counts as an attempt, and clears what is left from the last one",
+      en: "Each pop counts as an attempt, and clears the results of the previous one",
       zh: "每次 pop 计为一次调度，并清除上次的结果",
     },
     async (t) => {
@@ -129,8 +129,8 @@ export function eventTests(lab: Builder): void {
       scene.add(pod("a"));
       const info = await scene.take(t, "a");
       t.expect(info.attempts, {
-        en: "attempts after the first pop",
-        zh: "第一次 pop 之后的 attempts",
+        en: "attempts should be 1 after the first pop",
+        zh: "第一次 pop 之后，attempts 应为 1",
       }).toBe(1);
       info.pendingPlugins.add("Volumes");
       scene.refuse(info, "Fit");
@@ -139,8 +139,8 @@ export function eventTests(lab: Builder): void {
       for (const queued of scene.queue.podsInActiveQ()) queued.backoffExpiration = 1_000;
       const again = await scene.take(t, "a");
       t.expect(again.backoffExpiration, {
-        en: "backoffExpiration of a pod that has had a backoff and is popped again",
-        zh: "经历过退避的 Pod 再次被 pop 之后的 backoffExpiration",
+        en: "Popping a pod again after a backoff should clear its backoffExpiration",
+        zh: "退避之后再次 pop，应清除 Pod 的 backoffExpiration",
       }).toBe(undefined);
       t.expect(
         {
@@ -149,8 +149,8 @@ export function eventTests(lab: Builder): void {
           pendingPlugins: [...again.pendingPlugins],
         },
         {
-          en: "The pod was refused by Fit, with Volumes pending, was moved by an event, and is popped again. Its attempts, and both sets of plugins, which must be empty",
-          zh: "被 Fit 拒绝，Volumes 是 Pending；被事件移走，再次 pop。它的 attempts，以及两个插件集合（应当为空）",
+          en: "Fit rejected the pod, and Volumes returned Pending. After an event and a second pop, attempts should be 2 and both plugin sets should be empty",
+          zh: "Fit 拒绝了 Pod，Volumes 返回 Pending。事件触发第二次 pop 之后，attempts 应为 2，两个插件集合都应为空",
         },
       ).toEqual({ attempts: 2, unschedulablePlugins: [], pendingPlugins: [] });
     },
@@ -159,8 +159,8 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.hint",
     {
-      en: "The plugin's hint decides, and receives the objects of the event",
-      zh: "由插件的 hint 决定，并把对象交给它",
+      en: "The plugin's hint receives the event's objects and decides whether the pod moves",
+      zh: "插件的 hint 根据事件中的对象，决定是否移动 Pod",
     },
     async (t) => {
       const asked: string[] = [];
@@ -180,8 +180,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         { asked, places: scene.places },
         {
-          en: "A node with 1 CPU is added, and Fit's hint returns QueueSkip. The hint's arguments (it must be called only for pods that Fit refused), and where each pod is",
-          zh: "新增一个 1 核的节点，Fit 的 hint 返回 QueueSkip。hint 收到的参数（只针对 Fit 拒绝的 Pod），各个 Pod 在哪里",
+          en: "A node with 1 CPU was added, and Fit's hint returned QueueSkip. The hint should be called only for the pod that Fit rejected, and no pod should move",
+          zh: "新增了一个 1 核的节点，Fit 的 hint 返回 QueueSkip。hint 应只对 Fit 拒绝的 Pod 调用，并且不应移动任何 Pod",
         },
       ).toEqual({
         asked: ['a, undefined, {"cpu":1}'],
@@ -201,8 +201,8 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.hint-fails",
     {
-      en: "If a hint throws, the pod is moved, because a useless attempt is better than none",
-      zh: "hint 抛出异常就移动 Pod：宁可白试一次，也不能一直不试",
+      en: "If a hint throws, the pod is moved so that it can't get stuck",
+      zh: "hint 抛出异常时移动 Pod，以免它一直等下去",
     },
     async (t) => {
       const scene = new Scene(t, {
@@ -225,7 +225,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.hint-again",
     {
-      en: "If one hint says no, the others are still asked",
+      en: "If one hint returns QueueSkip, the others are still called",
       zh: "一个 hint 返回 QueueSkip，不影响其他 hint",
     },
     async (t) => {
@@ -252,8 +252,8 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.registered-wider",
     {
-      en: "A registered event can cover more than the event that arrives",
-      zh: "注册的范围可以比到来的事件大",
+      en: "A registration for several actions matches an event with any one of them",
+      zh: "注册了多种动作时，其中任何一种事件都能匹配",
     },
     async (t) => {
       const scene = new Scene(t, {
@@ -284,8 +284,8 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.pending-alone",
     {
-      en: "A pod that is only pending counts as refused, not as failed",
-      zh: "只有 Pending 也是被拒绝，不是出错",
+      en: "A Pending result counts as a rejection, not as an error",
+      zh: "返回 Pending 算被拒绝，不算出错",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -302,8 +302,8 @@ export function eventTests(lab: Builder): void {
           unschedulableCount: info.unschedulableCount,
         },
         {
-          en: "a returns with Volumes in pendingPlugins, and nothing in unschedulablePlugins. Where it is, and its counts",
-          zh: "a 归队，pendingPlugins 里有 Volumes，unschedulablePlugins 为空。它在哪里，各个计数",
+          en: 'Pod "a" returned with Volumes in pendingPlugins, and no unschedulablePlugins. It should go to unschedulablePods and count as rejected',
+          zh: "a 归队时，pendingPlugins 里有 Volumes，unschedulablePlugins 为空。它应进入 unschedulablePods，并计为一次拒绝",
         },
       ).toEqual({
         places: { a: "unschedulablePods" },
@@ -316,7 +316,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.pending",
     {
-      en: "An event that a pending plugin waits for moves the pod past its backoff",
+      en: "An event that a Pending plugin is waiting for skips the pod's backoff",
       zh: "返回 Pending 的插件等到了事件，Pod 跳过退避",
     },
     async (t) => {
@@ -350,7 +350,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.pending-strongest",
     {
-      en: "If an event helps several plugins, the pending one decides",
+      en: "If an event helps several plugins, the Pending one takes precedence",
       zh: "几个插件都在等同一个事件时，以返回 Pending 的为准",
     },
     async (t) => {

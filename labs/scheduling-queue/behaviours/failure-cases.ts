@@ -53,8 +53,8 @@ export function failureCaseTests(lab: Builder): void {
           .podsInBackoffQ()
           .map(({ attempts, consecutiveErrorsCount }) => ({ attempts, consecutiveErrorsCount })),
         {
-          en: 'a fails with its third error in a row. Its latest version has the nodeName "", which means no node. The counts of the pod in backoffQ',
-          zh: 'a 连续第三次出错。它最新版本的 nodeName 是 ""，表示没有节点。backoffQ 里这个 Pod 的各个计数',
+          en: 'Pod "a" failed with its third consecutive error. Its latest nodeName is "", which means no node. It should return to backoffQ with its counts intact',
+          zh: 'a 连续第三次出错。它最新的 nodeName 是 ""，表示没有节点。它应回到 backoffQ，并保留各个计数',
         },
       ).toEqual([{ attempts: 1, consecutiveErrorsCount: 3 }]);
     },
@@ -63,7 +63,7 @@ export function failureCaseTests(lab: Builder): void {
   lab.test(
     "binding.frees-first",
     {
-      en: "The space is free before the event, which leaves out only the pod itself",
+      en: "Resources are freed before the event is sent, and the event excludes only the failed pod",
       zh: "先释放资源再发事件，事件只排除 Pod 自己",
     },
     async (t) => {
@@ -82,7 +82,7 @@ export function failureCaseTests(lab: Builder): void {
   lab.test(
     "binding.deleted",
     {
-      en: "A pod that was deleted during its binding still frees its space",
+      en: "A pod that was deleted during binding still frees its resources",
       zh: "绑定期间被删除的 Pod 同样要释放资源",
     },
     async (t) => {
@@ -92,8 +92,8 @@ export function failureCaseTests(lab: Builder): void {
         t.expect(
           { places: scene.places, inFlight: [...scene.queue.inFlightPods()] },
           {
-            en: `default/a is deleted, and its binding ends with ${refusal ? "a refusal" : "an error"}. other/a waits for its space. Where each pod is, and the pods in flight`,
-            zh: `default/a 已被删除，它的绑定以${refusal ? "拒绝" : "出错"}告终。other/a 在等它的位置。各个 Pod 在哪里，还有谁在途`,
+            en: `default/a was deleted, and its binding ended with ${refusal ? "a refusal" : "an error"}. other/a needs its resources, so it should move to backoffQ. No pod should stay in flight`,
+            zh: `default/a 已被删除，它的绑定${refusal ? "被拒绝" : "出了错"}。other/a 在等待它的资源，应移到 backoffQ。不应再有在途的 Pod`,
           },
         ).toEqual({ places: { "other/a": "backoffQ" }, inFlight: [] });
       }

@@ -22,29 +22,29 @@ export function gateTests(lab: Builder): void {
   lab.test(
     "gate.closed",
     {
-      en: "A gated pod is not tried, whatever happens",
+      en: "A gated pod is never popped, whatever events occur",
       zh: "被门控的 Pod 不会调度，无论发生什么事件",
     },
     async (t) => {
       const scene = gatedScene(t);
       scene.add(gated("a"));
       t.expect(await scene.popName(), {
-        en: "pop() after a pod with a scheduling gate was added",
-        zh: "加入一个带 schedulingGates 的 Pod 之后的 pop()",
+        en: "The only pod has a scheduling gate, so pop() should keep waiting",
+        zh: "唯一的 Pod 带有 schedulingGates，pop() 应继续等待",
       }).toBe("waiting");
       t.expect(
         scene.queue.unschedulablePods().map(({ gatingPlugin }) => gatingPlugin),
         {
-          en: "Which plugin gates the pod, according to unschedulablePods()",
-          zh: "unschedulablePods()：被谁拦住",
+          en: "The pod should be in unschedulablePods, with gatingPlugin set to the plugin that gates it",
+          zh: "Pod 应在 unschedulablePods 里，gatingPlugin 应是拦住它的插件",
         },
       ).toEqual(["SchedulingGates"]);
       scene.event(nodeAdd);
       scene.event(wildCardEvent);
       await scene.pass(31_000);
       t.expect(await scene.popName(), {
-        en: "pop() after a node was added, everything was moved, and the check for pods that have waited too long has run",
-        zh: "新增节点、移动全部，又检查过停留过久的 Pod 之后的 pop()",
+        en: "The pod is still gated, so pop() should keep waiting after a node event, a wildcard event and the five-minute flush",
+        zh: "Pod 仍被门控，所以即使发生了节点事件、通配事件和五分钟的超时检查，pop() 也应继续等待",
       }).toBe("waiting");
     },
   );
@@ -67,8 +67,8 @@ export function gateTests(lab: Builder): void {
       ).toEqual({ a: "activeQ" });
       const info = await scene.take(t, "a");
       t.expect(info.gatingPlugin, {
-        en: "Which plugin gates the pod now",
-        zh: "现在被谁拦住",
+        en: "gatingPlugin should be cleared once the pod's gates are removed",
+        zh: "门控移除之后，应清除 gatingPlugin",
       }).toBe(undefined);
     },
   );
@@ -76,7 +76,7 @@ export function gateTests(lab: Builder): void {
   lab.test(
     "gate.asks",
     {
-      en: "The plugin that gates a pod is asked first, and the others only if it agrees",
+      en: "The plugin that gates a pod runs first, and the others only if it passes the pod",
       zh: "先问当前拦住它的插件，通过了再问其他的",
     },
     (t) => {
@@ -109,8 +109,8 @@ export function gateTests(lab: Builder): void {
           unschedulablePlugins: [...info.unschedulablePlugins],
         },
         {
-          en: 'The plugin "second" gates the pod and still refuses. Which plugins were asked, which one gates the pod, and which ones have refused it',
-          zh: "second 拦着它，仍然不放行。问了哪些插件，被谁拦住，哪些算作拒绝它的插件",
+          en: 'The plugin "second" gates the pod and still rejects it. It should be the only plugin called, and should be recorded in unschedulablePlugins',
+          zh: "插件 second 拦着 Pod，并且仍不放行。应只调用它，并把它记入 unschedulablePlugins",
         },
       ).toEqual({ asked: ["second"], gate: "second", unschedulablePlugins: ["second"] });
       asked.length = 0;
@@ -124,8 +124,8 @@ export function gateTests(lab: Builder): void {
           events: info.gatingPluginEvents.map(({ customLabel }) => customLabel),
         },
         {
-          en: 'The plugins "second" and "first" agree ("first" returns the code Success), and "third" refuses. Which plugins were asked, which one gates the pod, and whose events count',
-          zh: "second、first 放行（first 返回 Success），third 不放行。问了哪些插件，被谁拦住，要等谁注册的事件",
+          en: 'The gating plugin "second" now passes the pod, and so does "first" (with Success). "third" rejects it, so it should become the gating plugin, and its events should be recorded',
+          zh: "原先拦住 Pod 的 second 放行了，first 也放行（返回 Success）。third 不放行，所以应改记为被 third 拦住，并记下它注册的事件",
         },
       ).toEqual({ asked: ["second", "first", "third"], gate: "third", events: ["third"] });
       asked.length = 0;
@@ -135,8 +135,8 @@ export function gateTests(lab: Builder): void {
       t.expect(
         { asked: [...asked], gate: info.gatingPlugin },
         {
-          en: "No plugin gates the pod yet, and all three would refuse. Which plugins were asked, and which one gates the pod",
-          zh: "Pod 还没有被拦住，三个插件都不会放行。问了哪些插件，被谁拦住",
+          en: "The pod isn't gated yet, and all three plugins would reject it. Only the first should be called",
+          zh: "Pod 还没有被拦住，三个插件都不会放行。应只调用第一个",
         },
       ).toEqual({ asked: ["first"], gate: "first" });
     },
@@ -145,7 +145,7 @@ export function gateTests(lab: Builder): void {
   lab.test(
     "gate.its-event",
     {
-      en: "Only an event that the gating plugin has registered can move a gated pod",
+      en: "Only an event that the gating plugin has registered for can move a gated pod",
       zh: "只有拦住它的插件所注册的事件，才会再检查一次门控",
     },
     async (t) => {
@@ -181,7 +181,7 @@ export function gateTests(lab: Builder): void {
   lab.test(
     "gate.any-event",
     {
-      en: "Any of the gating plugin's events can move the pod, if a hint agrees",
+      en: "Any of the gating plugin's events can move the pod, if a hint returns Queue",
       zh: "拦住它的插件注册的任何一个事件都能移动 Pod，前提是 hint 同意",
     },
     async (t) => {
@@ -223,7 +223,7 @@ export function gateTests(lab: Builder): void {
   lab.test(
     "gate.others",
     {
-      en: "A gated pod does not hold up the pods behind it",
+      en: "A gated pod doesn't block the pods behind it",
       zh: "被门控的 Pod 不会挡住后面的 Pod",
     },
     async (t) => {
@@ -234,13 +234,13 @@ export function gateTests(lab: Builder): void {
       await scene.pass(3_000);
       scene.event(nodeAdd);
       t.expect(scene.places["helped"], {
-        en: 'A gated pod is the first in unschedulablePods. Where the pod "helped" is after the node that it waits for was added',
-        zh: "unschedulablePods 里的第一个 Pod 被门控。helped 等待的节点新增之后，它所在的位置",
+        en: 'A gated pod is first in unschedulablePods. The pod "helped" should still move to activeQ when a node is added',
+        zh: "unschedulablePods 里的第一个 Pod 被门控。新增节点之后，helped 仍应移到 activeQ",
       }).toBe("activeQ");
       await scene.pass(28_000);
       t.expect(scene.places["leftover"], {
-        en: 'Where the pod "leftover" is after the check for pods that have waited too long',
-        zh: "检查过停留过久的 Pod 之后，leftover 所在的位置",
+        en: 'The five-minute flush should move the pod "leftover" to activeQ, despite the gated pod',
+        zh: "即使前面有被门控的 Pod，五分钟的超时检查也应把 leftover 移到 activeQ",
       }).toBe("activeQ");
     },
   );

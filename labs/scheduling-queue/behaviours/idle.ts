@@ -6,7 +6,7 @@ export function idleTests(lab: Builder): void {
   lab.test(
     "events.idle",
     {
-      en: "An idle scheduler takes pods out of backoff early if they were refused, but not if they failed with an error",
+      en: "An idle scheduler pops rejected pods from backoffQ early, but not pods that failed with an error",
       zh: "空闲的调度器会提前取走退避中的 Pod，但不取出错的",
     },
     async (t) => {
@@ -21,8 +21,8 @@ export function idleTests(lab: Builder): void {
       important.podInfo.pod.spec!.priority = 100;
       scene.event(nodeAdd);
       t.expect([await scene.popName(), await scene.popName(), await scene.popName()], {
-        en: 'popFromBackoffQ is on. The pods "refused" and "important" were refused by Fit, and "broken" is in backoff after an error. A node is added, so the first two go to backoff too, with Fit still in their unschedulablePlugins. What three pops return. The backoffs end in the same second, so priority decides',
-        zh: "popFromBackoffQ 打开。refused 和 important 被 Fit 拒绝，broken 出错退避中。新增节点，refused 和 important 也开始退避，unschedulablePlugins 里仍有 Fit。立刻 pop 三次：它们的退避在同一秒结束，由优先级决定",
+        en: 'popFromBackoffQ is on. The pods "refused" and "important" are in backoffQ after Fit rejected them, and "broken" is there after an error. The first two backoffs end in the same second, so priority should decide. "broken" should not be popped. Results of three pops',
+        zh: "已开启 popFromBackoffQ。refused 和 important 被 Fit 拒绝后在退避，broken 出错后在退避。前两个的退避在同一秒结束，应按优先级取出；broken 不应取出。三次 pop 的结果",
       }).toEqual(["important", "refused", "waiting"]);
     },
   );
@@ -41,8 +41,8 @@ export function idleTests(lab: Builder): void {
       scene.event(nodeAdd);
       scene.add(pod("new", 1));
       t.expect([await scene.popName(), await scene.popName()], {
-        en: 'The pod "refused" (priority 5) is in backoff, and "new" (priority 1) is in the active queue. What two pops return',
-        zh: "refused（优先级 5）在退避，new（优先级 1）在 active 队列。两次 pop 的结果",
+        en: 'The pod "new" (priority 1) is in activeQ, so it should be popped before "refused" (priority 5), which is in backoffQ. Results of two pops',
+        zh: "new（优先级 1）在 activeQ 里，应先于退避中的 refused（优先级 5）取出。两次 pop 的结果",
       }).toEqual(["new", "refused"]);
     },
   );
@@ -71,8 +71,8 @@ export function idleTests(lab: Builder): void {
           places: scene.places,
         },
         {
-          en: 'The backoff of "often" (priority 5) ends a second later than that of "once" (priority 1). What pop() returns, and the queue after that. A pod that is taken early is in flight like any other',
-          zh: "often（优先级 5）的退避比 once（优先级 1）晚一秒结束。pop() 的结果，以及之后队列的状态。提前取出的 Pod 同样算在途",
+          en: 'The backoff of "once" (priority 1) ends a second before that of "often" (priority 5), so pop() should return "once". It should then be in flight like any other popped pod',
+          zh: "once（优先级 1）的退避比 often（优先级 5）早一秒结束，所以 pop() 应返回 once。提前取出的 Pod 同样应进入在途状态",
         },
       ).toEqual({
         pod: "once",

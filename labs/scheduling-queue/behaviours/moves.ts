@@ -21,13 +21,13 @@ export function moveTests(lab: Builder): void {
       await scene.pass(100);
       scene.refuse(b, "Fit");
       t.expect(scene.places["b"], {
-        en: "b was popped after the node was added, and refused all the same, so that event cannot help it. Where b is",
-        zh: "b 是在节点新增之后才被 pop 的，仍被拒绝：那个事件对它没有帮助。b 所在的位置",
+        en: 'Pod "b" was popped after the node was added, and was still rejected. That event can\'t help it, so it should go to unschedulablePods',
+        zh: "b 是在新增节点之后才被 pop 的，仍被拒绝。这个事件对它没有帮助，它应进入 unschedulablePods",
       }).toBe("unschedulablePods");
       scene.refuse(a, "Fit");
       t.expect(scene.places["a"], {
-        en: "A node was added after pod a was popped, and pod a is refused by Fit, which cannot have seen the node. Where pod a is",
-        zh: "a 被 pop 之后新增了节点；随后 a 被 Fit 拒绝，而 Fit 不可能看到那个节点。a 所在的位置",
+        en: 'A node was added while pod "a" was in flight, and Fit rejected the pod without seeing that node. The pod should go to backoffQ',
+        zh: "a 在途期间新增了节点，Fit 拒绝它时没有看到这个节点。它应进入 backoffQ",
       }).toBe("backoffQ");
     },
   );
@@ -63,8 +63,8 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.in-flight-strongest",
     {
-      en: "Of the events that arrived in flight, the one that helps most decides",
-      zh: "在途期间的事件里，由帮助最大的那个决定",
+      en: "Of the events during an attempt, the one with the strongest result decides",
+      zh: "在途期间有多个事件时，取最强的结果",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -100,7 +100,7 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.in-flight-trimmed",
     {
-      en: "Deleting old events does not shift the events of other pods",
+      en: "Dropping old events doesn't affect the events of other pods in flight",
       zh: "删除旧事件不会让其他 Pod 的事件错位",
     },
     async (t) => {
@@ -161,8 +161,8 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.in-flight-kept",
     {
-      en: "A remembered event keeps its objects, whatever else happens in the queue",
-      zh: "无论队列里还发生什么，记下的事件都连同对象一起保留",
+      en: "A recorded event keeps its oldObj and newObj until the pod returns",
+      zh: "记录的事件要保留 oldObj 和 newObj，直到 Pod 归队",
     },
     async (t) => {
       const told: unknown[] = [];
@@ -186,8 +186,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         { told: told.slice(0, 2), places: scene.places },
         {
-          en: 'While a is in flight, an event with a preCheck moves the pod "waiting". Then a is added again, and a pop drops that copy. When a returns: the oldObj and newObj that its hint receives, and where each pod is',
-          zh: "a 在途时，一个带 preCheck 的事件移动了 waiting。随后 a 又被加入一次，pop 丢掉了这个重复项。a 归队时，hint 收到的 oldObj、newObj，以及各个 Pod 的位置",
+          en: 'While pod "a" was in flight, an event with a preCheck moved the pod "waiting". Then "a" was added again, and a pop dropped the duplicate. When "a" returns, its hint should still receive the event\'s oldObj and newObj',
+          zh: "a 在途时，一个带 preCheck 的事件移动了 waiting。随后 a 又被加入一次，pop 丢弃了这个重复项。a 归队时，它的 hint 仍应收到该事件的 oldObj 和 newObj",
         },
       ).toEqual({ told: [{ cpu: 1 }, { cpu: 8 }], places: { waiting: "backoffQ", a: "backoffQ" } });
     },
@@ -215,7 +215,7 @@ export function moveTests(lab: Builder): void {
 
   lab.test(
     "events.errors-forgotten",
-    { en: "Errors and refusals are counted separately", zh: "出错与被拒绝分开计数" },
+    { en: "Errors and rejections are counted separately", zh: "出错与被拒绝分开计数" },
     async (t) => {
       const scene = new Scene(t);
       scene.add(pod("a"));
@@ -228,8 +228,8 @@ export function moveTests(lab: Builder): void {
           unschedulableCount: info.unschedulableCount,
         },
         {
-          en: "a's counts after four errors, when it is then refused by Fit. The refusal resets the errors",
-          zh: "四次出错之后，a 被 Fit 拒绝，出错次数随之归零。它的各个计数",
+          en: 'After four errors, Fit rejected pod "a". That should reset consecutiveErrorsCount, and count as one rejection',
+          zh: "a 出错四次之后被 Fit 拒绝。consecutiveErrorsCount 应归零，并计为一次拒绝",
         },
       ).toEqual({ consecutiveErrorsCount: 0, unschedulableCount: 1 });
       await scene.pass(2_500);
@@ -246,7 +246,7 @@ export function moveTests(lab: Builder): void {
 
   lab.test(
     "events.wildcard",
-    { en: "The wildcard event moves all refused pods", zh: "通配事件移动所有被拒绝的 Pod" },
+    { en: "The wildcard event moves all rejected pods", zh: "通配事件移动所有被拒绝的 Pod" },
     async (t) => {
       const scene = new Scene(t);
       scene.add(pod("a", 2), pod("b", 1));
@@ -267,7 +267,7 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.wildcard-pending",
     {
-      en: "The wildcard event does not shorten a backoff, not even for a pending pod",
+      en: "The wildcard event doesn't shorten a backoff, even after a Pending result",
       zh: "通配事件不缩短退避，Pending 的 Pod 也一样",
     },
     async (t) => {
@@ -345,7 +345,7 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.leftover-each",
     {
-      en: "Each check moves the pods that have waited too long since their last refusal",
+      en: "Each flush moves the pods that have waited too long since their last rejection",
       zh: "每次检查都移动自上次被拒绝以来停留过久的 Pod",
     },
     async (t) => {

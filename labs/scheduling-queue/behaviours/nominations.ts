@@ -22,7 +22,7 @@ export function nominationTests(lab: Builder): void {
   lab.test(
     "nominate.promise",
     {
-      en: "A nomination lasts until the pod is gone, or nominated for another node",
+      en: "A nomination lasts until the pod is deleted or nominated for another node",
       zh: "提名一直有效，直到 Pod 删除或改为提名其他节点",
     },
     (t) => {
@@ -40,8 +40,8 @@ export function nominationTests(lab: Builder): void {
         scene.queue.addNominatedPod(given.newPodInfo(pod("c")));
       });
       t.expect(on("n1"), {
-        en: "a is nominated for n1, b's status names n1, and c has no node. The pods nominated for n1",
-        zh: "a 被提名到 n1，b 的 status 写着 n1，c 没有节点。n1 的提名",
+        en: 'Pod "a" was nominated for n1, the status of "b" names n1, and "c" has no nomination. Pods nominated for n1',
+        zh: "a 被提名到 n1，b 的 status 指定了 n1，c 没有提名。提名到 n1 的 Pod",
       }).toEqual(["a", "b"]);
       scene.act("nominate a for n2", () =>
         scene.queue.addNominatedPod(given.newPodInfo(pod("a")), {
@@ -52,8 +52,8 @@ export function nominationTests(lab: Builder): void {
       t.expect(
         { n1: on("n1"), n2: on("n2") },
         {
-          en: "The pods nominated for n1 and n2 after a was nominated for n2",
-          zh: "a 改提名到 n2 之后，n1 和 n2 的提名",
+          en: 'Nominating pod "a" for n2 should remove its nomination for n1',
+          zh: "把 a 改为提名到 n2 之后，它在 n1 上的提名应被移除",
         },
       ).toEqual({ n1: ["b"], n2: ["a"] });
       scene.act("delete a, b", () => {
@@ -62,7 +62,10 @@ export function nominationTests(lab: Builder): void {
       });
       t.expect(
         { n1: on("n1"), n2: on("n2") },
-        { en: "The same after a and b were deleted", zh: "a 和 b 被删除之后，n1 和 n2 的提名" },
+        {
+          en: 'Deleting pods "a" and "b" should remove their nominations',
+          zh: "删除 a 和 b 之后，它们的提名应被移除",
+        },
       ).toEqual({ n1: [], n2: [] });
     },
   );
@@ -70,8 +73,8 @@ export function nominationTests(lab: Builder): void {
   lab.test(
     "nominate.modes",
     {
-      en: "With the mode override, the given node counts, even if it is empty; otherwise the pod's status counts",
-      zh: "override 模式以调用方指定的为准，没写节点也算；否则看 status",
+      en: "The override mode uses the given node, even if it is empty; otherwise the pod's status is used",
+      zh: "override 模式使用调用方指定的节点（即使为空），否则使用 Pod 的 status",
     },
     (t) => {
       const scene = new Scene(t, { run: false });
@@ -90,8 +93,8 @@ export function nominationTests(lab: Builder): void {
       t.expect(
         scene.queue.nominatedPodsForNode("n1").map(({ pod: one }) => one.metadata?.name),
         {
-          en: "The status of both pods names n1. One is nominated with the mode noop, the other (cleared) with override and no node. The pods nominated for n1",
-          zh: "两个 Pod 的 status 都写着 n1。一个用 noop 模式提名，另一个（cleared）用 override 模式且没写节点。n1 的提名",
+          en: 'The status of both pods names n1. The pod "noop" was nominated in noop mode. The pod "cleared" was nominated in override mode with no node. Only "noop" should be nominated for n1',
+          zh: "两个 Pod 的 status 都指定了 n1。noop 以 noop 模式提名；cleared 以 override 模式提名，且没有指定节点。只有 noop 应被提名到 n1",
         },
       ).toEqual(["noop"]);
     },
@@ -112,8 +115,8 @@ export function nominationTests(lab: Builder): void {
           scene.queue.addNominatedPod(given.newPodInfo(naming("n1")), info),
         );
         t.expect(nominations(scene), {
-          en: `The status of a names n1, and a is nominated several times in a row. The nominations after addNominatedPod with ${JSON.stringify(info)}`,
-          zh: `a 的 status 写着 n1，并且连续被提名多次。以 ${JSON.stringify(info)} 调用 addNominatedPod 之后的提名`,
+          en: `The status of pod "a" names n1, and each new nomination should replace the last. Nominations after addNominatedPod with ${JSON.stringify(info)}`,
+          zh: `a 的 status 指定了 n1，每次新的提名都应取代上一次。以 ${JSON.stringify(info)} 调用 addNominatedPod 之后的提名`,
         }).toEqual([...expected]);
       }
     },
@@ -122,7 +125,7 @@ export function nominationTests(lab: Builder): void {
   lab.test(
     "nominate.ends-one",
     {
-      en: "Ending a nomination affects only that pod, and is final",
+      en: "Removing a nomination affects only that pod, and is permanent",
       zh: "结束提名只影响这一个 Pod，而且不会恢复",
     },
     (t) => {
@@ -134,15 +137,15 @@ export function nominationTests(lab: Builder): void {
         queue.deleteNominatedPodIfExists(pod("a")),
       );
       t.expect(nominations(scene), {
-        en: "default/a and other/a are nominated for n1. The nominations after that of default/a was ended",
-        zh: "default/a 和 other/a 都被提名到 n1。结束 default/a 的提名之后，剩下的提名",
+        en: "default/a and other/a were nominated for n1. Removing the nomination of default/a should leave the other one",
+        zh: "default/a 和 other/a 都被提名到 n1。移除 default/a 的提名之后，另一个应保留",
       }).toEqual(["other/a on n1"]);
       scene.act("update default/a", () =>
         queue.updateNominatedPod(pod("a"), given.newPodInfo(pod("a"))),
       );
       t.expect(nominations(scene), {
-        en: "The nominations after an update of default/a that names no node",
-        zh: "default/a 又有一次没有写节点的更新。之后的提名",
+        en: "An update of default/a that names no node should not restore its nomination",
+        zh: "default/a 的更新没有指定节点，不应恢复它的提名",
       }).toEqual(["other/a on n1"]);
     },
   );
@@ -150,7 +153,7 @@ export function nominationTests(lab: Builder): void {
   lab.test(
     "nominate.update",
     {
-      en: "An update that does not mention the nomination does not end it",
+      en: "An update with no nominatedNodeName before or after keeps the nomination",
       zh: "更新前后都没有写提名时，保留已有的提名",
     },
     (t) => {
@@ -174,30 +177,36 @@ export function nominationTests(lab: Builder): void {
         scene.queue.updateNominatedPod(labelled("1"), given.newPodInfo(labelled("2"))),
       );
       t.expect(on("n1"), {
-        en: "a was nominated for n1 in memory. Then comes an update with no nominatedNodeName before or after. The nomination",
-        zh: "a 在内存里被提名到 n1。来了一次更新，前后都没有 nominatedNodeName。现有的提名",
+        en: 'Pod "a" was nominated for n1 in memory only. An update with no nominatedNodeName before or after should keep the nomination, with the new version of the pod',
+        zh: "a 只在内存里被提名到 n1。更新前后都没有 nominatedNodeName 时，应保留提名，并换成新版本的 Pod",
       }).toEqual(["a 2"]);
       scene.act("update", () =>
         scene.queue.updateNominatedPod(labelled("2"), given.newPodInfo(labelled("3", "n2"))),
       );
       t.expect(
         { n1: on("n1"), n2: on("n2") },
-        { en: "After the next update, which names n2", zh: "下一次更新写着 n2 之后" },
+        {
+          en: "An update that names n2 should move the nomination to n2",
+          zh: "更新指定了 n2，提名应移到 n2",
+        },
       ).toEqual({ n1: [], n2: ["a 3"] });
       scene.act("update", () =>
         scene.queue.updateNominatedPod(labelled("3", "n2"), given.newPodInfo(labelled("4"))),
       );
       t.expect(
         { n1: on("n1"), n2: on("n2") },
-        { en: "After another update, which removes the name", zh: "又一次更新去掉了它之后" },
+        {
+          en: "An update that removes nominatedNodeName should remove the nomination",
+          zh: "更新去掉了 nominatedNodeName，提名应被移除",
+        },
       ).toEqual({ n1: [], n2: [] });
       scene.queue.addNominatedPod(given.newPodInfo(naming("n1")), override("n2"));
       scene.act("update", () =>
         scene.queue.updateNominatedPod(naming("n1"), given.newPodInfo(naming("n1"))),
       );
       t.expect(nominations(scene), {
-        en: "a is nominated for n2 in memory. Then comes an update that names n1 before and after, so the status counts",
-        zh: "a 在内存里被提名到 n2。随后的一次更新前后都写着 n1，所以以 status 为准",
+        en: 'Pod "a" was nominated for n2 in memory only. An update that names n1 both before and after should nominate it for n1',
+        zh: "a 只在内存里被提名到 n2。更新前后都指定了 n1，提名应改为 n1",
       }).toEqual(["a on n1"]);
     },
   );
@@ -230,13 +239,16 @@ export function nominationTests(lab: Builder): void {
       );
       scene.act("update a", () => scene.queue.update(labelled("1"), labelled("2")));
       t.expect(on("n1"), {
-        en: "a is in the active queue and nominated for n1. update(a) adds a label and names no node. The pods nominated for n1, with their labels",
-        zh: "a 在 active 队列中等待，被提名到 n1。update(a) 带来新标签，没有提到节点：n1 的提名及其标签",
+        en: 'Pod "a" is in activeQ and nominated for n1. An update that adds a label and names no node should keep the nomination, with the new label',
+        zh: "a 在 activeQ 里，被提名到 n1。更新加了标签，没有指定节点，提名应保留，并带上新标签",
       }).toEqual(["a 2"]);
       scene.act("update a", () => scene.queue.update(labelled("2"), labelled("3", "n2")));
       t.expect(
         { n1: on("n1"), n2: on("n2") },
-        { en: "After the next update(a), which names n2", zh: "下一次 update(a) 写着 n2 之后" },
+        {
+          en: "Calling update with a pod that names n2 should move the nomination to n2",
+          zh: "传给 update 的 Pod 指定了 n2，提名应移到 n2",
+        },
       ).toEqual({ n1: [], n2: ["a 3"] });
       scene.act("end the nomination", () =>
         scene.queue.deleteNominatedPodIfExists(labelled("3", "n2")),
@@ -244,8 +256,8 @@ export function nominationTests(lab: Builder): void {
       t.expect(
         { n2: on("n2"), places: scene.places },
         {
-          en: "After deleteNominatedPodIfExists(a): the pods nominated for n2, and where a is",
-          zh: "deleteNominatedPodIfExists(a) 之后：n2 的提名，以及 a 在哪里等待",
+          en: "deleteNominatedPodIfExists should remove the nomination, but leave the pod in activeQ",
+          zh: "deleteNominatedPodIfExists 应移除提名，但 Pod 仍留在 activeQ",
         },
       ).toEqual({ n2: [], places: { a: "activeQ" } });
     },
@@ -254,15 +266,15 @@ export function nominationTests(lab: Builder): void {
   lab.test(
     "nominate.anywhere",
     {
-      en: "A nomination follows the pod's status wherever the pod waits",
+      en: "A nomination follows the pod's status, whichever queue the pod is in",
       zh: "无论 Pod 在哪里等待，提名都跟随它的 status",
     },
     async (t) => {
       const scene = new Scene(t, { run: false });
       scene.add(naming("n1", "helped", 2), naming("n1", "refused", 1));
       t.expect(nominations(scene), {
-        en: "The nominations after two pods whose status names n1 were added",
-        zh: "加入两个 status 写着 n1 的 Pod 之后的提名",
+        en: "Adding two pods whose status names n1 should nominate both for n1",
+        zh: "加入两个 status 指定了 n1 的 Pod，两者都应被提名到 n1",
       }).toEqual(["helped on n1", "refused on n1"]);
       await scene.pass(300);
       await scene.tryInVain(t, "helped", "Fit");
@@ -273,14 +285,14 @@ export function nominationTests(lab: Builder): void {
           scene.queue.update(naming("n1", name), naming("n2", name)),
         );
       t.expect(nominations(scene), {
-        en: 'The pod "helped" is in backoff, "refused" is in unschedulablePods, and "unknown" was never added. The nominations after each gets an update that names n2',
-        zh: "helped 在退避，refused 在 unschedulablePods，unknown 从未加入。三个都收到写着 n2 的更新之后的提名",
+        en: 'The pod "helped" is in backoffQ, "refused" is in unschedulablePods, and "unknown" was never added. After updates that name n2, all three should be nominated for n2',
+        zh: "helped 在 backoffQ，refused 在 unschedulablePods，unknown 从未加入。收到指定 n2 的更新之后，三个都应被提名到 n2",
       }).toEqual(["helped on n2", "refused on n2", "unknown on n2"]);
       for (const name of ["helped", "refused", "unknown"])
         scene.act(`delete ${name}`, () => scene.queue.delete(pod(name)));
       t.expect(nominations(scene), {
-        en: "The nominations after all three were deleted",
-        zh: "三个都被删除之后的提名",
+        en: "Deleting all three pods should remove their nominations",
+        zh: "删除三个 Pod 之后，它们的提名都应被移除",
       }).toEqual([]);
     },
   );

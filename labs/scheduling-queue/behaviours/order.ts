@@ -22,8 +22,8 @@ export function orderTests(lab: Builder): void {
       const order = [];
       for (let i = 0; i < 4; i++) order.push(await scene.popName());
       t.expect(order, {
-        en: "Added 10 ms apart: low (0), first (10), high (100), second (10). What four pops return",
-        zh: "每隔 10 ms 加入：low（优先级 0）、first（10）、high（100）、second（10）。四次 pop 的结果",
+        en: "The pods low (priority 0), first (10), high (100) and second (10) were added 10 ms apart. They should be popped by priority, and then by arrival",
+        zh: "每隔 10 ms 依次加入 low（优先级 0）、first（10）、high（100）、second（10）。应先按优先级、再按加入的先后取出",
       }).toEqual(["high", "first", "second", "low"]);
     },
   );
@@ -32,26 +32,27 @@ export function orderTests(lab: Builder): void {
     "order.wakes",
     {
       en: "pop waits for a pod, and returns as soon as one is added",
-      zh: "pop 等待，来了 Pod 就被唤醒",
+      zh: "pop 在队列为空时等待，有 Pod 加入就立即返回",
     },
     async (t) => {
       const scene = new Scene(t, { run: false });
-      t.expect(await scene.popName(), { en: "pop() of an empty queue", zh: "空队列的 pop()" }).toBe(
-        "waiting",
-      );
+      t.expect(await scene.popName(), {
+        en: "pop() should wait while the queue is empty",
+        zh: "队列为空时，pop() 应等待",
+      }).toBe("waiting");
       scene.add(pod("a"));
       t.expect(await scene.popName(), {
-        en: "a is added while pop() is waiting. What pop() returns at that moment",
-        zh: "pop() 等待时加入 a，时间没有流逝。pop() 的结果",
+        en: 'A waiting pop() should return as soon as pod "a" is added',
+        zh: "加入 a 之后，等待中的 pop() 应立即返回",
       }).toBe("a");
       t.expect([...scene.queue.inFlightPods()], {
-        en: "The uids in inFlightPods() after the pop",
-        zh: "pop 之后的 inFlightPods()：uid",
+        en: "inFlightPods() should list the uid of the popped pod",
+        zh: "inFlightPods() 应列出已取出的 Pod 的 uid",
       }).toEqual(["a"]);
       scene.act("done a", () => scene.queue.done("a"));
       t.expect([...scene.queue.inFlightPods()], {
-        en: "inFlightPods() after done",
-        zh: "done 之后的 inFlightPods()",
+        en: "inFlightPods() should be empty after done",
+        zh: "done 之后，inFlightPods() 应为空",
       }).toEqual([]);
     },
   );
@@ -60,7 +61,7 @@ export function orderTests(lab: Builder): void {
     "order.two-waiters",
     {
       en: "If two callers are woken, only one of them gets the pod",
-      zh: "被唤醒之后要再检查一次：一个 Pod 只交给一个等待中的 pop()",
+      zh: "两个 pop() 同时被唤醒时，只有一个得到 Pod",
     },
     async (t) => {
       const scene = new Scene(t, { run: false });
@@ -73,12 +74,15 @@ export function orderTests(lab: Builder): void {
       scene.add(pod("a"));
       await scene.pass(0);
       t.expect(given, {
-        en: "Two calls of pop() are waiting, and a is added. broadcast wakes both. What they have returned so far. One of them must keep waiting",
-        zh: "两个 pop() 在等待，加入 a。broadcast 会把两个都唤醒；到此为止它们给出的结果（第二个继续等）",
+        en: 'Two calls to pop() were waiting when pod "a" was added. Both are woken, but one should keep waiting. Results so far',
+        zh: "两个 pop() 等待时加入了 a。两者都被唤醒，但其中一个应继续等待。目前返回的结果",
       }).toEqual(["a"]);
       scene.add(pod("b"));
       await scene.pass(0);
-      t.expect(given, { en: "After b was added too", zh: "再加入 b" }).toEqual(["a", "b"]);
+      t.expect(given, {
+        en: 'When pod "b" is added, the second pop() should return it',
+        zh: "再加入 b 之后，第二个 pop() 应返回它",
+      }).toEqual(["a", "b"]);
     },
   );
 
@@ -91,13 +95,13 @@ export function orderTests(lab: Builder): void {
       await scene.take(t, "a");
       scene.add(pod("a", 2), pod("b", 1));
       t.expect([await scene.popName(), await scene.popName()], {
-        en: "a was popped and is not done yet. Then a is added again (because the informer has listed again), and b. What two pops return. A pop that finds a pod in flight must drop it and take the next one",
-        zh: "a 已被 pop，还没有 done。a 又被加入一次（Informer 重新 list 过），还有 b。两次 pop 的结果：取到在途的 Pod 就丢掉它，再取下一个",
+        en: 'While pod "a" was in flight, it was added again (as after an informer relist), followed by pod "b". pop() should drop the duplicate and return "b". Results of two pops',
+        zh: "a 在途时又被加入一次（比如 Informer 重新 list），随后加入 b。pop() 应丢弃重复的 a，返回 b。两次 pop 的结果",
       }).toEqual(["b", "waiting"]);
       scene.add(pod("a", 2, { uid: "a, created anew" }));
       t.expect(await scene.popName(), {
-        en: "pop() after adding a pod that is also called a but has a different uid, so it is a different pod",
-        zh: "加入一个名叫 a、但 uid 不同的 Pod：它是另一个 Pod。pop()",
+        en: 'A pod named "a" with a different uid is a different pod, so pop() should return it',
+        zh: "名字同为 a 但 uid 不同的是另一个 Pod，pop() 应返回它",
       }).toBe("a");
     },
   );
@@ -112,35 +116,39 @@ export function orderTests(lab: Builder): void {
       const scene = new Scene(t, { run: false });
       scene.add(pod("a", 2, { uid: "uid-1" }), namesake(pod("a", 1, { uid: "uid-2" })));
       t.expect([await scene.popName(), await scene.popName()], {
-        en: "default/a and other/a are added. What two pops return",
-        zh: "加入 default/a 和 other/a。两次 pop 的结果",
+        en: "default/a and other/a were added, and both should be popped",
+        zh: "加入了 default/a 和 other/a，两个都应能取出",
       }).toEqual(["a", "other/a"]);
       scene.act("done other/a", () => scene.queue.done("other-uid-2"));
       t.expect([...scene.queue.inFlightPods()], {
-        en: "inFlightPods() after done for other/a. The uid of default/a is uid-1",
-        zh: "对 other/a 调用 done 之后的 inFlightPods()。default/a 的 uid 是 uid-1",
+        en: "After done for other/a, default/a (uid-1) should still be in flight",
+        zh: "对 other/a 调用 done 之后，default/a（uid-1）仍应在途",
       }).toEqual(["uid-1"]);
     },
   );
 
-  lab.test("order.close", { en: "close ends the waiting", zh: "close 让等待结束" }, async (t) => {
-    const scene = new Scene(t, { run: false });
-    let given: unknown = "waiting";
-    void scene.queue.pop().then((info) => {
-      given = info;
-    });
-    await scene.pass(0);
-    scene.act("close()", () => scene.queue.close());
-    await scene.pass(0);
-    t.expect(given, {
-      en: "What a waiting pop() returns after close()",
-      zh: "pop() 等待时调用 close()。pop() 的返回值",
-    }).toBe(undefined);
-  });
+  lab.test(
+    "order.close",
+    { en: "close ends a waiting pop", zh: "close 让等待中的 pop 返回" },
+    async (t) => {
+      const scene = new Scene(t, { run: false });
+      let given: unknown = "waiting";
+      void scene.queue.pop().then((info) => {
+        given = info;
+      });
+      await scene.pass(0);
+      scene.act("close()", () => scene.queue.close());
+      await scene.pass(0);
+      t.expect(given, {
+        en: "A waiting pop() should return undefined after close()",
+        zh: "调用 close() 之后，等待中的 pop() 应返回 undefined",
+      }).toBe(undefined);
+    },
+  );
 
   lab.test(
     "order.close-all",
-    { en: "close ends the waiting of every caller", zh: "close 让所有等待中的调用都结束" },
+    { en: "close ends every waiting pop", zh: "close 让所有等待中的调用都结束" },
     async (t) => {
       const scene = new Scene(t, { run: false });
       const returned: unknown[] = [];
@@ -149,8 +157,8 @@ export function orderTests(lab: Builder): void {
       scene.act("close()", () => scene.queue.close());
       await scene.pass(0);
       t.expect(returned, {
-        en: "What two waiting calls of pop() return after close()",
-        zh: "两个 pop() 在等待时调用 close()。它们的返回值",
+        en: "Both waiting calls to pop() should return undefined after close()",
+        zh: "调用 close() 之后，两个等待中的 pop() 都应返回 undefined",
       }).toEqual([undefined, undefined]);
     },
   );
@@ -166,8 +174,8 @@ export function orderTests(lab: Builder): void {
       scene.add(pod("a"));
       scene.act("close()", () => scene.queue.close());
       t.expect([await scene.popName(), await scene.popName()], {
-        en: "a is added, then close() is called. What two pops return",
-        zh: "加入 a，然后 close()。两次 pop 的结果",
+        en: 'Pod "a" was added before close(). The first pop() should return it, and the second should return undefined',
+        zh: "加入 a 之后调用了 close()。第一次 pop() 应返回 a，第二次应返回 undefined",
       }).toEqual(["a", "undefined"]);
     },
   );

@@ -88,14 +88,14 @@ export function requeueTests(lab: Builder): void {
             hints,
           ),
           {
-            en: `Fit has refused the pod, and Volumes is pending. The hints for the event are, in this order, ${listed}. The result of isPodWorthRequeuing`,
-            zh: `Fit 拒绝了 Pod，Volumes 是 Pending。这个事件的 hint 依次是 ${listed}。isPodWorthRequeuing 的结果`,
+            en: `Fit rejected the pod, and Volumes returned Pending. The hints for the event are, in order: ${listed}. Result of isPodWorthRequeuing`,
+            zh: `Fit 拒绝了 Pod，Volumes 返回 Pending。这个事件的 hint 依次是 ${listed}。isPodWorthRequeuing 的结果`,
           },
         ).toBe(expected);
       }
       t.expect(t.student.queueing_hints.isPodWorthRequeuing(refusedBy([]), happened, []), {
-        en: "The result of isPodWorthRequeuing for a pod that no plugin has refused",
-        zh: "对没有被任何插件拒绝的 Pod，isPodWorthRequeuing 的结果",
+        en: "isPodWorthRequeuing should return QueueAfterBackoff for a pod that no plugin rejected",
+        zh: "没有插件拒绝过的 Pod，isPodWorthRequeuing 应返回 QueueAfterBackoff",
       }).toBe("QueueAfterBackoff");
     },
   );
@@ -129,8 +129,8 @@ export function requeueTests(lab: Builder): void {
             [],
           ),
           {
-            en: `The result of isPodWorthRequeuing for a wildcard event whose newObj is ${en}`,
-            zh: `通配事件的 newObj 是${zh}时，isPodWorthRequeuing 的结果`,
+            en: `isPodWorthRequeuing returned the wrong result for a wildcard event whose newObj is ${en}`,
+            zh: `通配事件的 newObj 是${zh}时，isPodWorthRequeuing 的结果不对`,
           },
         ).toBe(expected);
     },
@@ -171,8 +171,8 @@ export function requeueTests(lab: Builder): void {
       t.expect(
         attempt(() => scene.refuse(info, "Fit")),
         {
-          en: "The result of addUnschedulableIfNotPresent for a pod that is already in unschedulablePods",
-          zh: "对已经在 unschedulablePods 里的 Pod 调用 addUnschedulableIfNotPresent 的结果",
+          en: "addUnschedulableIfNotPresent should throw for a pod that is already in unschedulablePods",
+          zh: "对已经在 unschedulablePods 里的 Pod，addUnschedulableIfNotPresent 应抛出异常",
         },
       ).toBe("an exception");
     },
@@ -181,7 +181,7 @@ export function requeueTests(lab: Builder): void {
   lab.test(
     "events.backoff-mixed",
     {
-      en: "Refused pods and failed pods do not hold each other up in backoff",
+      en: "In backoffQ, rejected pods and pods with errors don't block each other",
       zh: "退避中，被拒绝的 Pod 和出错的 Pod 互不阻挡",
     },
     async (t) => {

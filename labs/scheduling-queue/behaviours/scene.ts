@@ -189,7 +189,7 @@ export class Scene {
       t.fail(
         {
           en: `pop() should return ${name} at ${this.sim.now} ms`,
-          zh: `在 ${this.sim.now} ms，pop() 应当给出 ${name}`,
+          zh: `在 ${this.sim.now} ms 时，pop() 应返回 ${name}`,
         },
         { expected: name, actual: info === undefined ? "waiting" : nameOf(info) },
       );
@@ -247,5 +247,5 @@ export function nameOf({ podInfo: { pod: one } }: Pick<QueuedPodInfo, "podInfo">
 
 /** Says where pods lie. */
 export function places(en: string, zh: string): Text {
-  return { en: `${en} Where each pod is now`, zh: `${zh} 各个 Pod 所在的位置` };
+  return { en: `${en} Each pod's queue`, zh: `${zh}各个 Pod 所在的队列` };
 }

@@ -8,16 +8,16 @@ import {
 } from "@reconcile/api";
 import { podUID } from "./queued_pod";
 
-/** What the scheduler has at hand when something fails. */
+/** The parts of the scheduler that failure handling needs. */
 export interface FailureContext {
   readonly queue: SchedulingQueue;
   readonly cache: SchedulerCache;
   readonly newPodInfo: (pod: Pod) => PodInfo;
-  /** The pod as the informer has it now; undefined if it is gone. */
+  /** Returns the informer's latest version of the pod, or undefined if it was deleted. */
   getPod(pod: Pod): Pod | undefined;
 }
 
-/** Who refused a pod. An error is no refusal: then there is none. */
+/** The plugins that rejected a pod. Absent if the attempt ended with an error. */
 export interface Refusal {
   readonly unschedulablePlugins: ReadonlySet<string>;
   readonly pendingPlugins: ReadonlySet<string>;
@@ -37,7 +37,7 @@ export function handleSchedulingFailure(
   }
   for (const plugin of refusal?.unschedulablePlugins ?? []) info.unschedulablePlugins.add(plugin);
   for (const plugin of refusal?.pendingPlugins ?? []) info.pendingPlugins.add(plugin);
-  // It may have changed since it was popped.
+  // The pod may have changed since it was popped.
   info.podInfo = newPodInfo(latest);
   queue.addUnschedulableIfNotPresent(info);
 }
@@ -55,7 +55,8 @@ export function handleBindingCycleFailure(
     return;
   }
   const uid = podUID(assumed);
-  // To the others it is as if a pod had been deleted. The pod itself gains nothing from a place that it had: it comes back first, and is left out.
+  // To other pods, this looks like a deleted pod. The freed resources can't help the pod itself, so
+  // requeue it first and exclude it from the event.
   if (refusal !== undefined) handleSchedulingFailure(context, info, refusal);
   queue.moveAllToActiveOrBackoffQueue(
     assignedPodDelete,
@@ -66,7 +67,10 @@ export function handleBindingCycleFailure(
   if (refusal === undefined) handleSchedulingFailure(context, info, undefined);
 }
 
-/** False if the informer has confirmed the pod meanwhile: it was bound after all, only the answer was lost, and its place is not free. */
+/**
+ * Returns false if the informer has confirmed the pod in the meantime. In that case the binding
+ * succeeded and only the response was lost, so no resources are freed.
+ */
 function forget({ cache }: FailureContext, assumed: Pod): boolean {
   try {
     cache.forgetPod(assumed);

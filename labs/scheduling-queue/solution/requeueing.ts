@@ -21,7 +21,7 @@ export const defaultMaxInUnschedulablePods = 5 * 60_000;
 export class Requeueing extends ThreeQueues {
   #closed = false;
 
-  /** A new pod. */
+  /** Adds a new pod. */
   add(pod: Pod): void {
     this.moveToActiveQ(newQueuedPodInfo(this.config.newPodInfo(pod), this.config.clock.now()));
   }

@@ -11,17 +11,20 @@ import { runPreEnqueuePlugins } from "./pre_enqueue";
 import { podKey } from "./queued_pod";
 import { queueingHintsOf } from "./queueing_hints";
 
-/** The backoff after the first failure, and the longest, in ms. */
+/** The initial and maximum backoff, in ms. */
 export const defaultPodInitialBackoff = 1000;
 export const defaultPodMaxBackoff = 10_000;
 
-/** The three places in which a pod waits, and the ways between them (moveToActiveQ, moveToBackoffQ, requeuePodWithQueueingStrategy upstream). */
+/**
+ * The three queues in which a pod can wait, and the moves between them (moveToActiveQ,
+ * moveToBackoffQ and requeuePodWithQueueingStrategy in Kubernetes).
+ */
 export class ThreeQueues {
   protected readonly config: SchedulingQueueConfig;
   protected readonly hints: readonly QueueingHintFunction[];
   protected readonly backoffQ: BackoffQueue;
   protected readonly activeQ: ActiveQueue;
-  /** By `podKey`: refused pods that wait for an event, and gated ones. */
+  /** Rejected pods that are waiting for an event, and gated pods. Keyed by `podKey`. */
   protected readonly unschedulable = new Map<string, QueuedPodInfo>();
 
   constructor(config: SchedulingQueueConfig) {
@@ -38,21 +41,24 @@ export class ThreeQueues {
     this.activeQ = new ActiveQueue(less, popFromBackoffQ ? this.backoffQ : undefined);
   }
 
-  /** Where the pod lies. */
+  /** Looks the pod up in all three queues. */
   protected find(key: string): QueuedPodInfo | undefined {
     return this.activeQ.get(key) ?? this.backoffQ.get(key) ?? this.unschedulable.get(key);
   }
 
-  /** Takes the pod out of wherever it lies. */
+  /** Removes the pod from whichever queue it is in. */
   protected remove(key: string): void {
     this.activeQ.delete(key);
     this.backoffQ.delete(key);
     this.unschedulable.delete(key);
   }
 
-  /** Into the active queue, and whoever waits there is woken; a gated pod goes to unschedulablePods. */
+  /**
+   * Moves the pod to activeQ and wakes any waiting `pop`. A gated pod goes to unschedulablePods
+   * instead.
+   */
   protected moveToActiveQ(info: QueuedPodInfo, movesFromBackoffQ = false): void {
-    // A pod in backoffQ has passed the gates already.
+    // A pod in backoffQ has already passed the PreEnqueue plugins.
     if (!movesFromBackoffQ && this.#isGated(info)) return;
     info.initialAttemptTimestamp ??= this.config.clock.now();
     this.remove(podKey(info.podInfo.pod));
@@ -60,7 +66,10 @@ export class ThreeQueues {
     this.activeQ.broadcast();
   }
 
-  /** Into backoffQ; a gated pod goes to unschedulablePods. An idle scheduler may take it from there, so it is told. */
+  /**
+   * Moves the pod to backoffQ and wakes any waiting `pop`, because an idle scheduler may take it
+   * early. A gated pod goes to unschedulablePods instead.
+   */
   protected moveToBackoffQ(info: QueuedPodInfo): void {
     if (this.#isGated(info)) return;
     this.remove(podKey(info.podInfo.pod));
@@ -68,7 +77,7 @@ export class ThreeQueues {
     this.activeQ.broadcast();
   }
 
-  /** To where an event (or none) sends it. */
+  /** Moves the pod to the queue that `strategy` calls for. */
   protected requeue(info: QueuedPodInfo, strategy: QueueingStrategy): void {
     if (strategy === "QueueSkip") this.unschedulable.set(podKey(info.podInfo.pod), info);
     else if (strategy === "QueueAfterBackoff" && this.backoffQ.isPodBackingOff(info))
@@ -76,7 +85,7 @@ export class ThreeQueues {
     else this.moveToActiveQ(info);
   }
 
-  /** Asks the gates. A pod that does not pass lies in unschedulablePods afterwards. */
+  /** Runs the PreEnqueue plugins. A pod that doesn't pass is put in unschedulablePods. */
   #isGated(info: QueuedPodInfo): boolean {
     runPreEnqueuePlugins(this.config.preEnqueuePlugins ?? [], info, (name) => this.#eventsOf(name));
     if (info.gatingPlugin === undefined) return false;

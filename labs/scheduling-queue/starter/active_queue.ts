@@ -10,18 +10,24 @@ export interface InFlightEvent {
   readonly newObj: object | undefined;
 }
 
-/** Gives an idle scheduler a pod whose backoff is not over yet. */
+/** Lets an idle scheduler take a pod whose backoff isn't over yet. */
 export interface BackoffQPopper {
   readonly lenBackoff: number;
   popBackoff(): QueuedPodInfo | undefined;
 }
 
-/** Stage 1. The pods that can be tried now. From stage 3 on, also the pods in flight, and the events since they were popped. */
+/**
+ * Stage 1. The pods that are ready to be scheduled. Also tracks the pods in flight and, from stage
+ * 4 on, the events since each was popped.
+ */
 export class ActiveQueue {
   readonly #queue: KeyedHeap<QueuedPodInfo>;
   readonly #backoffQ: BackoffQPopper | undefined;
 
-  /** `backoffQ`: where to look if there is no other pod; undefined if pods must not be taken from there. */
+  /**
+   * `pop` falls back to `backoffQ` when this queue is empty. If `backoffQ` is undefined, pods are
+   * never taken early.
+   */
   constructor(
     less: (a: QueuedPodInfo, b: QueuedPodInfo) => boolean,
     backoffQ: BackoffQPopper | undefined,
@@ -30,7 +36,7 @@ export class ActiveQueue {
     this.#backoffQ = backoffQ;
   }
 
-  /** Adds the pod, or moves it to its new place. Wakes nobody. */
+  /** Adds the pod, or updates its position if it is already here. Doesn't wake a waiting `pop`. */
   add(info: QueuedPodInfo): void {
     throw new Error("not written yet: ActiveQueue.add");
   }
@@ -57,19 +63,19 @@ export class ActiveQueue {
 
   close(): void {}
 
-  /** Stage 3. Remembers an event if any pods are in flight. */
+  /** Stage 4. Records an event if any pods are in flight. */
   addEventIfAnyInFlight(event: InFlightEvent): void {}
 
   isInFlight(uid: string): boolean {
     return false;
   }
 
-  /** Stage 3. The events since the pod was popped. */
+  /** Stage 4. Returns the events since the pod was popped. */
   eventsSincePop(uid: string): readonly InFlightEvent[] {
     return [];
   }
 
-  /** The pod is no longer in flight. Delete all events that are not needed any more. */
+  /** Marks the pod as no longer in flight, and drops the events that no other pod needs. */
   done(uid: string): void {}
 
   inFlightPods(): string[] {

@@ -12,12 +12,15 @@ export interface BackoffConfig {
   readonly max: number;
 }
 
-/** Stage 1. How long a pod has to wait after `count` failures in a row, in ms. */
+/** Stage 2. Returns how long a pod must wait after `count` consecutive failures, in ms. */
 export function backoffDuration(count: number, initial: number, max: number): number {
   throw new Error("not written yet: backoffDuration");
 }
 
-/** Stage 1. Pods that have failed and have to wait before the next attempt. Keep those that failed with an error separate, because they must not be popped early. */
+/**
+ * Stage 2. Failed pods that must wait before their next attempt. Keep pods that failed with an
+ * error separate, because they must not be popped early.
+ */
 export class BackoffQueue {
   readonly #config: BackoffConfig;
 
@@ -25,7 +28,7 @@ export class BackoffQueue {
     this.#config = config;
   }
 
-  /** Is the pod's backoff not over yet? */
+  /** Whether the pod is still backing off. */
   isPodBackingOff(info: QueuedPodInfo): boolean {
     throw new Error("not written yet: BackoffQueue.isPodBackingOff");
   }
@@ -39,7 +42,10 @@ export class BackoffQueue {
     return [];
   }
 
-  /** Removes and returns the pod whose backoff ends first, before its end, but never one that failed with an error. */
+  /**
+   * Removes and returns the pod whose backoff ends first, even if it isn't over yet. Never returns
+   * a pod that failed with an error.
+   */
   popBackoff(): QueuedPodInfo | undefined {
     return undefined;
   }

@@ -1,6 +1,6 @@
 import type { Pod, PodInfo, QueuedPodInfo, SchedulerCache, SchedulingQueue } from "@reconcile/api";
 
-/** What the scheduler needs when something fails. */
+/** The parts of the scheduler that your failure handlers can use. */
 export interface FailureContext {
   readonly queue: SchedulingQueue;
   readonly cache: SchedulerCache;
@@ -9,13 +9,16 @@ export interface FailureContext {
   getPod(pod: Pod): Pod | undefined;
 }
 
-/** The plugins that refused the pod. If an error happened instead, there is no refusal. */
+/** The plugins that rejected the pod. Absent if the attempt ended with an error. */
 export interface Refusal {
   readonly unschedulablePlugins: ReadonlySet<string>;
   readonly pendingPlugins: ReadonlySet<string>;
 }
 
-/** Stage 8. A popped pod was not scheduled. Returns it to the queue, unless it was deleted or has a node by now. In every case it is no longer in flight. */
+/**
+ * Stage 8. Handles a popped pod that wasn't scheduled. Returns it to the queue, unless it has been
+ * deleted or bound. Either way, it is no longer in flight.
+ */
 export function handleSchedulingFailure(
   context: FailureContext,
   info: QueuedPodInfo,
@@ -24,7 +27,10 @@ export function handleSchedulingFailure(
   throw new Error("not written yet: handleSchedulingFailure");
 }
 
-/** Stage 8. The same for a pod that was already assumed on a node (`assumed.spec.nodeName`). Its space is free again, and other pods may need it. */
+/**
+ * Stage 8. Handles a failure for a pod that was already assumed on a node
+ * (`assumed.spec.nodeName`). Its resources are freed, which may help other pods.
+ */
 export function handleBindingCycleFailure(
   context: FailureContext,
   info: QueuedPodInfo,

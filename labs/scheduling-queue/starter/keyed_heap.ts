@@ -1,6 +1,6 @@
 /**
- * A heap whose items have names (backend/heap/heap.go). `less` decides which
- * one comes first. `addOrUpdate`, `delete` and `pop` take O(log n) steps.
+ * A heap whose items can be looked up by key (backend/heap/heap.go). `less` defines the order.
+ * `addOrUpdate`, `delete` and `pop` take O(log n) time.
  */
 export class KeyedHeap<T> {
   readonly #items: T[] = [];
@@ -17,7 +17,10 @@ export class KeyedHeap<T> {
     return this.#items.length;
   }
 
-  /** Adds the item, and replaces one with the same name. Also call it after an item has changed in a way that affects `less`. */
+  /**
+   * Adds the item, replacing any item with the same key. Also call it after an item has changed in
+   * a way that affects `less`.
+   */
   addOrUpdate(item: T): void {
     const place = this.#places.get(this.#keyOf(item)) ?? this.#items.length;
     this.#put(item, place);
@@ -33,7 +36,7 @@ export class KeyedHeap<T> {
     return this.#places.has(key);
   }
 
-  /** Removes an item by name and returns it; undefined if it is not there. */
+  /** Removes and returns the item with this key, or undefined if there is none. */
   delete(key: string): T | undefined {
     const place = this.#places.get(key);
     if (place === undefined) return undefined;

@@ -1,6 +1,6 @@
 import type { Node, NodeInfo, Pod, PodInfo, SharedLister } from "@reconcile/api";
 
-/** The nodes and their pods, as plugins see them. The cache decides what is in it. */
+/** The nodes and their pods, as plugins see them. The cache maintains its contents. */
 export interface NodeTable extends SharedLister {
   /** Adds a node without pods. If the node is already there, replaces its object and keeps its pods. */
   addNode(node: Node): NodeInfo;

@@ -3,7 +3,7 @@ import { podUID } from "./queued_pod";
 
 /** Stage 6. Records which pods are nominated for which node. */
 export class Nominator implements PodNominator {
-  /** Without `nominatingInfo`, or with the mode noop, the pod's own status names the node. */
+  /** If `nominatingInfo` is absent or its mode is noop, the node comes from the pod's status. */
   addNominatedPod(podInfo: PodInfo, nominatingInfo?: NominatingInfo): void {}
 
   deleteNominatedPodIfExists(pod: Pod): void {}

@@ -11,7 +11,10 @@ import { Nominator } from "./nominator";
 import { newQueuedPodInfo, podKey, podUID } from "./queued_pod";
 import { Requeueing } from "./requeueing";
 
-/** PriorityQueue in backend/queue/scheduling_queue.go: handles pods that are changed or deleted while they wait. */
+/**
+ * Handles pods that are updated or deleted while they wait (PriorityQueue in
+ * backend/queue/scheduling_queue.go).
+ */
 export class PriorityQueue extends Requeueing implements SchedulingQueue {
   readonly #nominator = new Nominator();
 

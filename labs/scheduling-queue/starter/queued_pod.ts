@@ -5,12 +5,15 @@ export function podKey(pod: Pod): string {
   return metaNamespaceKeyFunc(pod);
 }
 
-/** The key of a pod in flight. A pod that is deleted and created again under the same name is a different one. */
+/**
+ * The key of a pod in flight. A pod that is deleted and recreated with the same name has a
+ * different uid.
+ */
 export function podUID(pod: Pod): string {
   return pod.metadata?.uid ?? podKey(pod);
 }
 
-/** A pod that has not been tried yet. */
+/** Creates the queue entry for a pod that hasn't been tried yet. */
 export function newQueuedPodInfo(podInfo: PodInfo, timestamp: number): QueuedPodInfo {
   return {
     podInfo,
@@ -27,7 +30,7 @@ export function newQueuedPodInfo(podInfo: PodInfo, timestamp: number): QueuedPod
   };
 }
 
-/** The plugins that refused the pod in the last attempt, or are still pending. */
+/** The plugins that returned Unschedulable or Pending in the pod's last attempt. */
 export function rejectorPlugins({
   unschedulablePlugins,
   pendingPlugins,

@@ -10,7 +10,9 @@ import {
 import type { InFlightEvent } from "./active_queue";
 import { podUID, rejectorPlugins } from "./queued_pod";
 
-/** Which plugin waits for which events. Called once. */
+/**
+ * Collects the events that each plugin has registered for, with their queueing hints. Called once.
+ */
 export function queueingHintsOf(plugins: readonly EnqueueExtensions[]): QueueingHintFunction[] {
   return plugins.flatMap((plugin) =>
     plugin.eventsToRegister().map(({ event, queueingHintFn }) => ({
@@ -21,7 +23,7 @@ export function queueingHintsOf(plugins: readonly EnqueueExtensions[]): Queueing
   );
 }
 
-/** Stage 3. Can the event help a pod that was refused? */
+/** Stage 3. Decides whether the event could help a rejected pod. */
 export function isPodWorthRequeuing(
   info: QueuedPodInfo,
   { event, oldObj, newObj }: InFlightEvent,

@@ -12,11 +12,14 @@ import { newQueuedPodInfo, podKey, podUID, rejectorPlugins } from "./queued_pod"
 import { isPodWorthRequeuing } from "./queueing_hints";
 import { ThreeQueues } from "./three_queues";
 
-/** How pods get into the queue, out of it, and back after a refusal. The moves themselves are in ThreeQueues. */
+/**
+ * Adds pods to the queue, pops them, and requeues them after a failure. ThreeQueues performs the
+ * actual moves.
+ */
 export class Requeueing extends ThreeQueues {
   #closed = false;
 
-  /** A new pod. */
+  /** Adds a new pod. */
   add(pod: Pod): void {
     this.moveToActiveQ(newQueuedPodInfo(this.config.newPodInfo(pod), this.config.clock.now()));
   }
@@ -29,12 +32,15 @@ export class Requeueing extends ThreeQueues {
     this.activeQ.done(uid);
   }
 
-  /** Stages 1 to 4. The pod was refused, or failed with an error. After an error, no plugin is named. */
+  /**
+   * Stages 2 to 4. Requeues a pod that was rejected or failed with an error. After an error, both
+   * of its plugin sets are empty.
+   */
   addUnschedulableIfNotPresent(info: QueuedPodInfo): void {
     throw new Error("not written yet: Requeueing.addUnschedulableIfNotPresent");
   }
 
-  /** Stage 3. Something has changed in the cluster. */
+  /** Stage 3. Handles a cluster event by moving the pods that it could help. */
   moveAllToActiveOrBackoffQueue(
     event: ClusterEvent,
     oldObj: object | undefined,
@@ -49,7 +55,10 @@ export class Requeueing extends ThreeQueues {
     throw new Error("not written yet: Requeueing.moveIfWorth");
   }
 
-  /** Stage 1: flushBackoffQCompleted each second. Stage 3: flushUnschedulablePodsLeftover each 30 seconds. */
+  /**
+   * Starts the timers. Stage 2: flushBackoffQCompleted every second. Stage 4:
+   * flushUnschedulablePodsLeftover every 30 seconds.
+   */
   run(): void {
     throw new Error("not written yet: Requeueing.run");
   }

@@ -18,7 +18,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 300,
     title: { en: "The important pod goes first", zh: "重要的 Pod 先调度" },
     text: {
-      en: "Two small pods are created, then an important one. The first is already in flight, and the important one overtakes the second. Here a scheduling cycle takes 300 ms and a binding 200 ms, and they overlap.",
+      en: "Two small pods are created, then an important one. The first is already in flight, so the important pod overtakes only the second. Here a scheduling cycle takes 300 ms and a binding 200 ms, and they can overlap.",
       zh: "先创建两个小 Pod，再来一个重要的。第一个已经在途；重要的那个排到了第二个前面。这里调度周期要 300 ms，绑定要 200 ms，两者可以重叠。",
     },
   },
@@ -26,7 +26,7 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "event",
     actions: figureActions.event,
     startAt: 450,
-    title: { en: "Only a node can help", zh: "只有新节点有帮助" },
+    title: { en: "Only a new node can help", zh: "只有新节点有帮助" },
     text: {
       en: "A pod with 2 CPUs finds no room at 400 ms and goes to unschedulablePods. At 3 s another pod is created and bound, which does not help. At 6 s a node with 2 CPUs is added, and the big pod is moved and placed.",
       zh: "2 核的 Pod 在 400 ms 放不下，进入 unschedulablePods。3 秒时来了另一个 Pod，照常调度、绑定，对它没有帮助。6 秒新增一个 2 核的节点：大 Pod 重新调度，放到新节点上。",
@@ -36,9 +36,9 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "in-flight",
     actions: figureActions.inFlight,
     startAt: 950,
-    title: { en: "The node comes one moment too early", zh: "节点早来了一步" },
+    title: { en: "The node arrives during the attempt", zh: "节点在调度期间加入" },
     text: {
-      en: "The node is added while the big pod is being tried. The pod is refused and returns, but the queue has remembered the event. So the pod goes to backoffQ, not to unschedulablePods, and is tried again after its backoff.",
+      en: "The node is added while the big pod is being tried. The pod is rejected, but the queue has recorded the event. So the pod goes to backoffQ, not to unschedulablePods, and is tried again after its backoff.",
       zh: "大 Pod 正在调度时，新增了一个节点。Pod 被拒绝后归队，但队列保留了这个事件，所以它进入 backoffQ，退避之后重试，而不是一直留在 unschedulablePods。",
     },
   },
