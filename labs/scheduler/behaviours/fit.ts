@@ -268,19 +268,34 @@ export function fitTests(lab: Builder): void {
             initContainers: [container("migrate", { cpu }), container("warm-up", { cpu: "1" })],
           },
         });
-      t.expect([scene.filter(plugin, init("4")), scene.filter(plugin, init("4100m"))], {
-        en: "The node has 4 CPUs. The pod's container requests 1, and it has two init containers, which run one at a time. The smaller one requests 1. Results, keyed by the larger one's request",
-        zh: "节点有 4 个 CPU。Pod 的容器请求 1 个，另有两个依次运行的 Init 容器，较小的请求 1 个。按较大的 Init 容器的请求量列出的结果",
-      }).toEqual([{ four: "fits" }, { four: "UnschedulableAndUnresolvable: Insufficient cpu" }]);
+      t.expect(
+        { "4": scene.filter(plugin, init("4")), "4100m": scene.filter(plugin, init("4100m")) },
+        {
+          en: "The node has 4 CPUs. The pod's container requests 1, and it has two init containers, which run one at a time. The smaller one requests 1. Results, keyed by the larger one's request",
+          zh: "节点有 4 个 CPU。Pod 的容器请求 1 个，另有两个依次运行的 Init 容器，较小的请求 1 个。按较大的 Init 容器的请求量列出的结果",
+        },
+      ).toEqual({
+        "4": { four: "fits" },
+        "4100m": { four: "UnschedulableAndUnresolvable: Insufficient cpu" },
+      });
       const sidecar = (cpu: string) =>
         pod("web", {
           cpu: "2",
           spec: { initContainers: [{ ...container("proxy", { cpu }), restartPolicy: "Always" }] },
         });
-      t.expect([scene.filter(plugin, sidecar("2")), scene.filter(plugin, sidecar("2100m"))], {
-        en: "The node has 4 CPUs. The pod's container requests 2, and a sidecar's request should be added to that. Results, keyed by the sidecar's request",
-        zh: "节点有 4 个 CPU。Pod 的容器请求 2 个，sidecar 的请求应与它相加。按 sidecar 的请求量列出的结果",
-      }).toEqual([{ four: "fits" }, { four: "UnschedulableAndUnresolvable: Insufficient cpu" }]);
+      t.expect(
+        {
+          "2": scene.filter(plugin, sidecar("2")),
+          "2100m": scene.filter(plugin, sidecar("2100m")),
+        },
+        {
+          en: "The node has 4 CPUs. The pod's container requests 2, and a sidecar's request should be added to that. Results, keyed by the sidecar's request",
+          zh: "节点有 4 个 CPU。Pod 的容器请求 2 个，sidecar 的请求应与它相加。按 sidecar 的请求量列出的结果",
+        },
+      ).toEqual({
+        "2": { four: "fits" },
+        "2100m": { four: "UnschedulableAndUnresolvable: Insufficient cpu" },
+      });
       t.expect(
         scene.filter(plugin, pod("kata", { cpu: "3900m", spec: { overhead: { cpu: "250m" } } })),
         {

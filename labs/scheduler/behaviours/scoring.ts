@@ -69,18 +69,15 @@ export function scoringTests(lab: Builder): void {
     },
     (t) => {
       t.expect(
-        [
-          normalized(t, [4, 2, 1], { max: 10 }),
-          normalized(t, [4, 2, 1], { max: 10, reverse: true }),
-        ],
+        {
+          forward: normalized(t, [4, 2, 1], { max: 10 }),
+          reverse: normalized(t, [4, 2, 1], { max: 10, reverse: true }),
+        },
         {
           en: "The scores 4, 2 and 1 should be normalized to a maxScore of 10, not 100",
           zh: "maxScore 为 10 时，4、2、1 应按 10 而不是 100 归一化",
         },
-      ).toEqual([
-        [10, 5, 2],
-        [0, 5, 8],
-      ]);
+      ).toEqual({ forward: [10, 5, 2], reverse: [0, 5, 8] });
     },
   );
 
@@ -169,10 +166,13 @@ export function scoringTests(lab: Builder): void {
     },
     (t) => {
       const { leastAllocated, mostAllocated } = t.student.scorers;
-      t.expect([leastAllocated([71], [100], [1]), mostAllocated([29], [100], [1])], {
-        en: "With 29 of 100 free (leastAllocated) or requested (mostAllocated), the score should be exactly 29. Multiply first: in floating point, 29 / 100 * 100 is 28.999…",
-        zh: "总量 100 中空闲 29（leastAllocated）或占用 29（mostAllocated）时，得分应恰好是 29。请先乘后除：浮点运算里 29 / 100 * 100 得 28.999…",
-      }).toEqual([29, 29]);
+      t.expect(
+        { least: leastAllocated([71], [100], [1]), most: mostAllocated([29], [100], [1]) },
+        {
+          en: "With 29 of 100 free (leastAllocated) or requested (mostAllocated), the score should be exactly 29. Multiply first: in floating point, 29 / 100 * 100 is 28.999…",
+          zh: "总量 100 中空闲 29（leastAllocated）或占用 29（mostAllocated）时，得分应恰好是 29。请先乘后除：浮点运算里 29 / 100 * 100 得 28.999…",
+        },
+      ).toEqual({ least: 29, most: 29 });
     },
   );
 
@@ -184,26 +184,26 @@ export function scoringTests(lab: Builder): void {
     },
     (t) => {
       const { leastAllocated, mostAllocated } = t.student.scorers;
-      const of = (requested: number[], allocatable: number[], weights: number[]) => [
-        leastAllocated(requested, allocatable, weights),
-        mostAllocated(requested, allocatable, weights),
-      ];
+      const of = (requested: number[], allocatable: number[], weights: number[]) => ({
+        least: leastAllocated(requested, allocatable, weights),
+        most: mostAllocated(requested, allocatable, weights),
+      });
       t.expect(of([1000, 4 * gibibyte], [4000, 8 * gibibyte], [3, 1]), {
         en: "1 of 4 CPUs (weight 3) and 4 of 8 GiB (weight 1) are requested. Both scorers should return the weighted mean",
         zh: "4 个 CPU 占用 1 个（权重 3），8 GiB 占用 4 GiB（权重 1）。两个打分函数都应返回加权平均值",
-      }).toEqual([68, 31]);
+      }).toEqual({ least: 68, most: 31 });
       t.expect(of([1000, 0], [4000, 0], [1, 5]), {
         en: "1 of 4 CPUs is requested (weight 1). The node has none of the second resource (weight 5), so both scorers should skip it",
         zh: "4 个 CPU 占用 1 个（权重 1）。节点没有第二种资源（权重 5），两个打分函数都应跳过它",
-      }).toEqual([75, 25]);
+      }).toEqual({ least: 75, most: 25 });
       t.expect(of([0], [0], [1]), {
         en: "If the node has none of the resources, both scorers should return 0",
         zh: "节点没有任何一种资源时，两个打分函数都应返回 0",
-      }).toEqual([0, 0]);
+      }).toEqual({ least: 0, most: 0 });
       t.expect(of([1, 1, 4], [0, 4, 8], [5, 3, 1]), {
         en: "The node has none of the first resource (weight 5), so both scorers should skip it, although 1 is requested. The others are 1 of 4 CPUs (weight 3) and 4 of 8 GiB (weight 1)",
         zh: "第一种资源（权重 5）请求了 1，但节点没有，两个打分函数都应跳过它。其余是 4 个 CPU 占用 1 个（权重 3）、8 GiB 占用 4 GiB（权重 1）",
-      }).toEqual([68, 31]);
+      }).toEqual({ least: 68, most: 31 });
     },
   );
 

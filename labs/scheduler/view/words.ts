@@ -7,14 +7,14 @@ const en: TableWords = {
   scores: "Scores",
   total: "Total",
   passes: "passes",
-  refuses: "refuses",
-  notAsked: "would refuse too, but is not called",
+  refuses: "rejects",
+  notAsked: "would reject too, but is not called",
   chosen: "chosen",
   codes: { resolvable: "preempting pods may help", unresolvable: "preempting pods cannot help" },
   weight: (weight) => `× ${weight}`,
   score: (raw, normalized, weight) => `raw ${raw}, normalized ${normalized}, × ${weight}`,
   silent: (plugins) => `Nothing to do for this pod: ${plugins.join(", ")}.`,
-  caption: (pod) => `What each plugin says about each node, for the pod ${pod}`,
+  caption: (pod) => `Each plugin's result for each node, for the pod ${pod}`,
 };
 
 const zh: TableWords = {

@@ -23,8 +23,8 @@ export function activationTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'Four pods are deleted: "refused" from unschedulablePods, "ready" from activeQ, and from backoffQ "helped" (refused, then a node was added) and "failed" (an error).',
-          "refused 在 unschedulablePods，ready 在 active 队列，helped（被拒绝，后来新增的节点对它有帮助）和 failed（出错）在 backoffQ。四个全部删除。",
+          'The test deleted one pod from activeQ, one from unschedulablePods, and two from backoffQ ("helped" was rejected, and "failed" had an error). No pod should be left.',
+          "测试从 activeQ 和 unschedulablePods 各删除一个 Pod，从 backoffQ 删除两个（helped 是被拒绝的，failed 是出错的）。不应剩下任何 Pod。",
         ),
       ).toEqual({});
       await scene.pass(3_000);
@@ -52,8 +52,8 @@ export function activationTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'Three pods are activated: "refused" is in unschedulablePods, "failed" is in backoff after an error, and "stranger" was never added.',
-          "refused 被拒绝，failed 出错，stranger 从未加入。三个都 activate。",
+          'The test activated "refused" (in unschedulablePods), "failed" (in backoffQ) and "stranger" (never added). The first two should move to activeQ.',
+          "测试 activate 了 refused（在 unschedulablePods）、failed（在 backoffQ）和 stranger（从未加入）。前两个应移到 activeQ。",
         ),
       ).toEqual({ refused: "activeQ", failed: "activeQ" });
     },
@@ -93,8 +93,8 @@ export function activationTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a has a scheduling gate, and is activated.",
-          "a 带有 schedulingGates，被 activate。",
+          'Pod "a" has a scheduling gate, so activating it should not move it.',
+          "a 带有 schedulingGates，activate 不应移动它。",
         ),
       ).toEqual({ a: "unschedulablePods" });
     },
@@ -116,8 +116,8 @@ export function activationTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a and b are in flight. a is activated, then both are refused.",
-          "两个都在途，activate a，随后都被拒绝。",
+          'Pods "a" and "b" were in flight when "a" was activated. Both were then rejected, and only "a" should be retried.',
+          "a 和 b 在途时，a 被 activate。随后两个都被拒绝，只有 a 应当重试。",
         ),
       ).toEqual({ a: "backoffQ", b: "unschedulablePods" });
     },
@@ -139,12 +139,18 @@ export function activationTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "default/a was refused. The unknown pod other/a is activated, and then updated.",
-          "default/a 被拒绝。先 activate 未知的 other/a，再更新它。",
+          "default/a was rejected. Activating and then updating the unknown pod other/a should not affect it.",
+          "default/a 被拒绝了。activate 并更新未知的 other/a，不应影响它。",
         ),
       ).toEqual({ a: "unschedulablePods", "other/a": "activeQ" });
       scene.act("delete other/a", () => scene.queue.delete(namesake(pod("a"))));
-      t.expect(scene.places, places("other/a is deleted.", "other/a 被删除。")).toEqual({
+      t.expect(
+        scene.places,
+        places(
+          "Deleting other/a should not affect default/a.",
+          "删除 other/a 不应影响 default/a。",
+        ),
+      ).toEqual({
         a: "unschedulablePods",
       });
       scene.act("update b", () => scene.queue.update(undefined, pod("b", 1, { uid: "new" })));

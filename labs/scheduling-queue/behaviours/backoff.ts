@@ -62,8 +62,8 @@ export function backoffTests(lab: Builder): void {
         t.expect(
           scene.places,
           places(
-            "a has failed with an error, and no plugin refused it. It needs no event, and only has to wait for its backoff.",
-            "这是出错，没有插件拒绝它：不需要等待事件，只需退避。",
+            'Pod "a" failed with an error, and no plugin rejected it. It should back off instead of waiting for an event.',
+            "a 出了错，没有插件拒绝它。它应当退避，而不是等待事件。",
           ),
         ).toEqual({ a: "backoffQ" });
       }
@@ -101,8 +101,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "It is 2300 ms. The backoff after one error is 1 s, however often the pod was refused before.",
-          "现在 2300 ms：出错一次退避 1 秒，与之前被拒绝几次无关。",
+          "It is now 2300 ms. The backoff after one error is 1 s regardless of earlier rejections, so it should be over.",
+          "现在是 2300 ms。出错一次只退避 1 秒，与之前被拒绝几次无关，所以退避应已结束。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -127,8 +127,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'At 300 ms both pods return with an error: the pod "once" for the first time (1 s), the pod "often" for the third time (4 s). Now it is 2300 ms.',
-          "300 ms 时两个都出错归队：once 是第一次，often 是第三次（4 秒）。现在 2300 ms。",
+          'At 300 ms, the pod "once" returned with its first error (1 s backoff), and "often" with its third (4 s). At 2300 ms, only "once" should be active.',
+          "300 ms 时，once 第一次出错（退避 1 秒），often 第三次出错（退避 4 秒）。到 2300 ms，只有 once 应结束退避。",
         ),
       ).toEqual({ once: "activeQ", often: "backoffQ" });
       t.expect(await scene.popName(), {
@@ -162,8 +162,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'At 300 ms three pods return with an error: "often" (priority 5) for the third time (4 s), then default/a and other/a for the first time (1 s). The check at 2000 ms has just run.',
-          "300 ms 时三个 Pod 出错归队：often（优先级 5）是第三次（4 秒），default/a 和 other/a 是第一次（1 秒）。2000 ms 的检查刚刚做完。",
+          'At 300 ms, the pod "often" (priority 5) started a 4 s backoff, and then default/a and other/a each started a 1 s backoff. The flush at 2000 ms should move the last two.',
+          "300 ms 时，often（优先级 5）开始 4 秒的退避，随后 default/a 和 other/a 各开始 1 秒的退避。2000 ms 的定时检查应移走后两个。",
         ),
       ).toEqual({ often: "backoffQ", a: "activeQ", "other/a": "activeQ" });
     },
@@ -189,7 +189,7 @@ export function backoffTests(lab: Builder): void {
         t.expect(
           scene.places,
           places(
-            `The backoff starts at 3 s and is at most 5 s. At 300 ms "once" returns with its first error, and "twice" with its second. Now it is ${now} ms.`,
+            `The initial backoff is 3 s, and the maximum is 5 s. At 300 ms, the pod "once" returned with its first error, and "twice" with its second. It is now ${now} ms.`,
             `退避从 3 秒起，最多 5 秒。300 ms 时 once 第一次出错，twice 第二次出错。现在 ${now} ms。`,
           ),
         ).toEqual(expected);
@@ -214,8 +214,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a is popped at 0 ms and returns with an error at 3300 ms, with an old backoffExpiration that must be cleared. Now it is 4200 ms, and its backoff of 1 s is not over.",
-          "a 在 0 ms 被 pop，3300 ms 出错归队，还带着一个应当清除的旧 backoffExpiration。现在 4200 ms，1 秒的退避还没结束。",
+          'Pod "a" returned with an error at 3300 ms, still carrying an old backoffExpiration that must be cleared. At 4200 ms, its new 1 s backoff should not be over yet.',
+          "a 在 3300 ms 出错归队，还带着一个应当清除的旧 backoffExpiration。到 4200 ms，新的 1 秒退避不应已经结束。",
         ),
       ).toEqual({ a: "backoffQ" });
     },

@@ -231,8 +231,8 @@ export function bindingTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "b was refused by Fit, which waits for deleted pods. No space has become free, so the queue must not get an event.",
-          "b 被 Fit 拒绝，Fit 在等 Pod 离开。并没有资源空出来，所以不用通知。",
+          'Fit rejected pod "b", and is waiting for a pod to be deleted. No resources were freed, so the queue should get no event.',
+          "Fit 拒绝了 b，在等待有 Pod 被删除。并没有资源释放，所以不应向队列发送事件。",
         ),
       ).toEqual({ b: "unschedulablePods" });
     },

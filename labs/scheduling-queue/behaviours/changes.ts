@@ -15,7 +15,13 @@ export function changeTests(lab: Builder): void {
       await scene.pass(10);
       scene.add(pod("b", 2));
       scene.act("update a", () => scene.queue.update(pod("a", 1), pod("a", 3)));
-      t.expect(scene.places, places("a is updated in the queue.", "a 在队列里被更新。")).toEqual({
+      t.expect(
+        scene.places,
+        places(
+          'Pod "a" was updated in activeQ, and should stay there.',
+          "a 在 activeQ 里被更新，应留在原队列。",
+        ),
+      ).toEqual({
         a: "activeQ",
         b: "activeQ",
       });
@@ -44,8 +50,8 @@ export function changeTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Both pods are in backoff until the same second. b is updated, which does not end its backoff.",
-          "两个都在退避，在同一秒结束。b 被更新，但之前的失败次数不变。",
+          'Both pods are backing off. Updating pod "b" should not end its backoff.',
+          "两个 Pod 都在退避。更新 b 不应结束它的退避。",
         ),
       ).toEqual({ a: "backoffQ", b: "backoffQ" });
       const again = await scene.pop();
@@ -86,8 +92,8 @@ export function changeTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Both pods get a label. b was refused by a plugin that waits for that, a was not.",
-          "两个都加了标签。拒绝 b 的插件在等这个，拒绝 a 的不是。",
+          'Both pods got a new label. Only the plugin that rejected "b" has registered for label changes, so only "b" should move.',
+          "两个 Pod 都加了标签。只有拒绝 b 的插件注册了标签变化事件，所以只应移动 b。",
         ),
       ).toEqual({ a: "unschedulablePods", b: "activeQ" });
       t.expect(scene.queue.unschedulablePods()[0]?.podInfo.pod.metadata?.labels, {
@@ -204,8 +210,8 @@ export function changeTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a was refused by Labels, b by Tolerations. Each pod gets a label and a toleration in one update, which podSchedulingPropertiesChange turns into two events.",
-          "Labels 拒绝了 a，Tolerations 拒绝了 b。两个 Pod 都在一次更新里加了标签和容忍：podSchedulingPropertiesChange 会给出两个事件。",
+          'The plugin Labels rejected pod "a", and Tolerations rejected "b". Each pod then got a label and a toleration in one update. That makes two events, and both pods should move.',
+          "Labels 插件拒绝了 a，Tolerations 插件拒绝了 b。两个 Pod 都在一次更新里加了标签和容忍。这会产生两个事件，两个 Pod 都应移动。",
         ),
       ).toEqual({ a: "activeQ", b: "activeQ" });
     },
@@ -231,16 +237,16 @@ export function changeTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a is updated while it is in flight. It must not be queued a second time.",
-          "a 在途，不能再排一次队。",
+          'Pod "a" was updated while in flight. It should not be queued a second time.',
+          "a 在途时被更新，不应再次入队。",
         ),
       ).toEqual({});
       scene.refuse(info, "Labels");
       t.expect(
         scene.places,
         places(
-          "a returns to the queue, refused by a plugin that waits for labels.",
-          "a 归队，拒绝它的插件正等着标签变化。",
+          'Pod "a" was updated while in flight, and then rejected by a plugin that waits for label changes. The update should send it to backoffQ.',
+          "a 在途时被更新，随后被等待标签变化的插件拒绝。这次更新应让它进入 backoffQ。",
         ),
       ).toEqual({ a: "backoffQ" });
     },
@@ -282,8 +288,8 @@ export function changeTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'Both pods get a label and a toleration in one update: "flying" while it is in flight, "waiting" right after its refusal. The plugin that refused them waits for a toleration that newObj has and oldObj lacks.',
-          "两个 Pod 都在一次更新里加了标签和容忍：flying 更新时正在途，waiting 更新时刚被拒绝。拒绝它们的插件在等一条 newObj 有、oldObj 没有的容忍。",
+          'Both pods got a label and a toleration in one update: "flying" while in flight, and "waiting" just after it was rejected. The rejecting plugin waits for a new toleration, so both should back off.',
+          "两个 Pod 都在一次更新里加了标签和容忍：flying 当时在途，waiting 刚被拒绝。拒绝它们的插件在等待新的容忍，所以两个都应开始退避。",
         ),
       ).toEqual({ flying: "backoffQ", waiting: "backoffQ" });
     },
@@ -298,7 +304,10 @@ export function changeTests(lab: Builder): void {
       scene.act("update b", () => scene.queue.update(pod("b"), pod("b", 1)));
       t.expect(
         scene.places,
-        places("a and b are updated, but were never added.", "a 和 b 从未加入，各来了一次更新。"),
+        places(
+          "Updates arrived for two pods that were never added. Both should be added to activeQ.",
+          "收到了两个从未加入的 Pod 的更新，它们都应加入 activeQ。",
+        ),
       ).toEqual({ a: "activeQ", b: "activeQ" });
       t.expect([await scene.popName(), await scene.popName(), await scene.popName()], {
         en: 'Updates should add the unknown pods "a" and "b", and "b" has the higher priority. Results of three pops',

@@ -13,13 +13,22 @@ export function eventTests(lab: Builder): void {
       const scene = new Scene(t);
       scene.add(pod("a"));
       await scene.tryInVain(t, "a", "Fit");
-      t.expect(scene.places, places("a was refused by Fit.", "被 Fit 拒绝。")).toEqual({
+      t.expect(
+        scene.places,
+        places(
+          'Fit rejected pod "a", so it should wait in unschedulablePods.',
+          "Fit 拒绝了 a，它应在 unschedulablePods 里等待。",
+        ),
+      ).toEqual({
         a: "unschedulablePods",
       });
       await scene.pass(60_000);
       t.expect(
         scene.places,
-        places("A minute later, without any event.", "过了一分钟，什么也没发生。"),
+        places(
+          "A minute has passed without any event, so the rejected pod should not have moved.",
+          "过了一分钟，没有任何事件，被拒绝的 Pod 不应移动。",
+        ),
       ).toEqual({ a: "unschedulablePods" });
     },
   );
@@ -40,16 +49,16 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'The pod "room" was refused by Fit, the pod "volume" by Volumes. A node\'s label changes, but no plugin has registered that.',
-          "room 被 Fit 拒绝，volume 被 Volumes 拒绝。节点的标签变了：没人注册过。",
+          'Fit rejected the pod "room", and Volumes rejected the pod "volume". A node label then changed. Neither plugin has registered for that event, so no pod should move.',
+          "Fit 拒绝了 room，Volumes 拒绝了 volume。随后节点的标签变了，但两个插件都没有注册这个事件，所以不应移动任何 Pod。",
         ),
       ).toEqual({ room: "unschedulablePods", volume: "unschedulablePods" });
       scene.event(nodeAdd);
       t.expect(
         scene.places,
         places(
-          "A node is added, which Fit has registered and Volumes has not.",
-          "新增一个节点：Fit 注册了此事件，Volumes 没有。",
+          'A node was added. Only Fit has registered for that event, so only the pod "room" should move.',
+          "新增了一个节点。只有 Fit 注册了这个事件，所以只应移动 room。",
         ),
       ).toEqual({ room: "activeQ", volume: "unschedulablePods" });
       scene.event(volumeAdd);
@@ -73,20 +82,23 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a was refused at 300 ms, and an event comes at 500 ms. Its backoff of 1 s is not over yet.",
-          "300 ms 被拒绝，500 ms 来了事件：1 秒的退避还没结束。",
+          'Pod "a" was rejected at 300 ms, and an event arrived at 500 ms. It should still finish its 1 s backoff.',
+          "a 在 300 ms 被拒绝，500 ms 时来了事件。它仍应等完 1 秒的退避。",
         ),
       ).toEqual({ a: "backoffQ" });
       await scene.pass(1_800);
-      t.expect(scene.places, places("It is 2300 ms.", "现在 2300 ms。")).toEqual({ a: "activeQ" });
+      t.expect(
+        scene.places,
+        places("By 2300 ms, the pod's backoff should be over.", "到 2300 ms，Pod 的退避应已结束。"),
+      ).toEqual({ a: "activeQ" });
       await scene.tryInVain(t, "a", "Fit");
       await scene.pass(1_500);
       scene.event(nodeAdd);
       t.expect(
         scene.places,
         places(
-          "a was refused for the second time, and an event comes 1.5 s later. Its backoff is 2 s now.",
-          "第二次被拒绝，1.5 秒后来了事件：现在退避是 2 秒。",
+          'Pod "a" was rejected a second time, and an event arrived 1.5 s later. Its backoff is now 2 s, so it should still be backing off.',
+          "a 第二次被拒绝，1.5 秒后来了事件。这次的退避是 2 秒，所以还不应结束。",
         ),
       ).toEqual({ a: "backoffQ" });
     },
@@ -111,8 +123,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'At 300 ms the pod "often" (priority 5) is refused for the fourth time (8 s), the pod "once" (priority 1) for the first time (1 s), and a node is added. Now it is 2300 ms. Pods leave backoff when their time is over, whatever their priority.',
-          "300 ms 时 often（优先级 5）第四次被拒绝（8 秒），once（优先级 1）第一次被拒绝（1 秒），随后新增节点。现在 2300 ms：先看退避何时结束，再看优先级。",
+          'At 300 ms, the pod "often" (priority 5) started an 8 s backoff, and "once" (priority 1) a 1 s backoff. By 2300 ms, "once" should be active despite its lower priority.',
+          "300 ms 时，often（优先级 5）开始 8 秒的退避，once（优先级 1）开始 1 秒的退避。到 2300 ms，once 应结束退避，与优先级无关。",
         ),
       ).toEqual({ often: "backoffQ", once: "activeQ" });
     },
@@ -191,8 +203,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "A node with 8 CPUs is added, and the hint returns Queue.",
-          "新增一个 8 核的节点，hint 返回 Queue。",
+          'A node with 8 CPUs was added, and the hint returned Queue, so pod "a" should move.',
+          "新增了一个 8 核的节点，hint 返回 Queue，所以应移动 a。",
         ),
       ).toEqual({ a: "activeQ", other: "unschedulablePods" });
     },
@@ -216,7 +228,13 @@ export function eventTests(lab: Builder): void {
       await scene.tryInVain(t, "a", "Fit");
       await scene.pass(3_000);
       scene.event(nodeAdd);
-      t.expect(scene.places, places("Fit's hint throws.", "Fit 的 hint 抛出异常。")).toEqual({
+      t.expect(
+        scene.places,
+        places(
+          "Fit's hint threw an exception, which should count as Queue.",
+          "Fit 的 hint 抛出了异常，应按 Queue 处理。",
+        ),
+      ).toEqual({
         a: "activeQ",
       });
     },
@@ -242,8 +260,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a was refused by Fit and Ports. A node is added. Fit's hint returns QueueSkip, and the hint of Ports, which is called after it, returns Queue.",
-          "Fit 和 Ports 都拒绝了 a。新增一个节点：Fit 的 hint 返回 QueueSkip，随后问到的 Ports 返回 Queue。",
+          'Fit and Ports rejected pod "a", and then a node was added. Fit\'s hint returned QueueSkip, but the next hint returned Queue, so the pod should move.',
+          "Fit 和 Ports 都拒绝了 a，随后新增了节点。Fit 的 hint 返回 QueueSkip，但下一个 hint 返回 Queue，所以应移动 Pod。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -274,8 +292,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Fit has registered added nodes and changed node labels, and Spread the deletion of any pod. A node's label changes, and an assigned pod is deleted. The first argument of matchClusterEvents is the registered event.",
-          "Fit 注册了节点新增和标签变化，Spread 注册了任意 Pod 的删除。一个节点的标签变了，一个已分配的 Pod 被删除。matchClusterEvents 的第一个参数是注册的事件。",
+          "Fit has registered for new nodes and node label changes, and Spread for the deletion of any pod. A node label changed and an assigned pod was deleted, so both pods should move. Pass the registered event to matchClusterEvents first.",
+          "Fit 注册了节点新增和标签变化，Spread 注册了任意 Pod 的删除。一个节点的标签变了，一个已分配的 Pod 被删除，所以两个 Pod 都应移动。注意 matchClusterEvents 的第一个参数是注册的事件。",
         ),
       ).toEqual({ a: "activeQ", b: "activeQ" });
     },
@@ -329,8 +347,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Volumes has returned Pending, and Fit has refused a. A volume is added right after that.",
-          "Volumes 返回 Pending，Fit 拒绝。紧接着新增一个存储卷。",
+          'Fit rejected pod "a", and Volumes returned Pending. A volume was then added, so the pod should skip its backoff.',
+          "Fit 拒绝了 a，Volumes 返回 Pending。随后新增了存储卷，Pod 应跳过退避。",
         ),
       ).toEqual({ a: "activeQ" });
       const again = await scene.take(t, "a");
@@ -340,8 +358,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "The same again, but a node is added. That only helps Fit, so the pod has to wait for its backoff.",
-          "同样的情形，但新增的是节点：有帮助的是 Fit 等待的事件，而被 Fit 拒绝要退避。",
+          'Fit rejected pod "a", and Volumes returned Pending. A node was then added, which helps only Fit, so the pod should back off.',
+          "Fit 拒绝了 a，Volumes 返回 Pending。随后新增了节点，这只对 Fit 有帮助，所以 Pod 仍应退避。",
         ),
       ).toEqual({ a: "backoffQ" });
     },
@@ -363,8 +381,8 @@ export function eventTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Fit has refused a, Volumes has returned Pending, and both wait for nodes. A node is added, and Fit is asked before Volumes.",
-          "Fit 拒绝，Volumes 返回 Pending，两个都在等节点。新增一个节点；先问 Fit，再问 Volumes。",
+          'Fit rejected pod "a", and Volumes returned Pending. A new node helps both, so the pod should skip its backoff, even though Fit\'s hint is called first.',
+          "Fit 拒绝了 a，Volumes 返回 Pending。新增的节点对两者都有帮助，即使先调用的是 Fit 的 hint，Pod 也应跳过退避。",
         ),
       ).toEqual({ a: "activeQ" });
     },

@@ -72,8 +72,8 @@ export function failureCaseTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "default/a is refused in its binding cycle. other/a waits for room, and Fit's hint returns Queue only if the cache shows n1 as empty.",
-          "default/a 在绑定周期被拒绝。other/a 在等空位，只有缓存里 n1 已经空了，Fit 的 hint 才返回 Queue。",
+          "default/a was rejected in its binding cycle, and only other/a should be retried. Fit's hint returns Queue only if the cache already shows n1 as empty.",
+          "default/a 在绑定周期被拒绝，只有 other/a 应当重试。只有缓存里的 n1 已经空了，Fit 的 hint 才返回 Queue。",
         ),
       ).toEqual({ a: "unschedulablePods", "other/a": "backoffQ" });
     },
@@ -92,7 +92,7 @@ export function failureCaseTests(lab: Builder): void {
         t.expect(
           { places: scene.places, inFlight: [...scene.queue.inFlightPods()] },
           {
-            en: `default/a was deleted, and its binding ended with ${refusal ? "a refusal" : "an error"}. other/a needs its resources, so it should move to backoffQ. No pod should stay in flight`,
+            en: `default/a was deleted, and its binding ended with ${refusal ? "a rejection" : "an error"}. other/a needs its resources, so it should move to backoffQ. No pod should stay in flight`,
             zh: `default/a 已被删除，它的绑定${refusal ? "被拒绝" : "出了错"}。other/a 在等待它的资源，应移到 backoffQ。不应再有在途的 Pod`,
           },
         ).toEqual({ places: { "other/a": "backoffQ" }, inFlight: [] });

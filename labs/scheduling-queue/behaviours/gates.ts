@@ -61,8 +61,8 @@ export function gateTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "An update removes the gate of pod a, which was never tried, so it has no backoff.",
-          "一次更新移除了门控。它从未失败过，不必退避。",
+          'An update removed the gate from pod "a". It has never been tried, so it should go straight to activeQ.',
+          "一次更新移除了 a 的门控。它从未失败过，应直接进入 activeQ。",
         ),
       ).toEqual({ a: "activeQ" });
       const info = await scene.take(t, "a");
@@ -167,12 +167,18 @@ export function gateTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a is gated by Quota, which waits for volumes. Quota would agree by now. But only a node is added, the wildcard event arrives, and the check for pods that have waited too long runs.",
-          "Quota 拦着 a，在等存储卷。它现在愿意放行，但发生的只是节点事件、通配事件，以及对停留过久的 Pod 的检查。",
+          'The plugin Quota gates pod "a", and has registered for volume events. It would now pass the pod, but a node event, the wildcard event and the five-minute flush should not move it.',
+          "Quota 插件拦着 a，它注册的是存储卷事件。即使它现在会放行，节点事件、通配事件和五分钟的超时检查也都不应移动 a。",
         ),
       ).toEqual({ a: "unschedulablePods" });
       scene.event(volumeAdd);
-      t.expect(scene.places, places("A volume is added.", "新增一个存储卷。")).toEqual({
+      t.expect(
+        scene.places,
+        places(
+          "A volume was added. The gating plugin has registered for that event, so the pod should move.",
+          "新增了存储卷。门控插件注册了这个事件，所以应移动 Pod。",
+        ),
+      ).toEqual({
         a: "activeQ",
       });
     },
@@ -205,16 +211,16 @@ export function gateTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Quota gates a and would agree by now. It has registered added volumes, with a hint that returns QueueSkip. A volume is added.",
-          "Quota 拦着 a，现在愿意放行。它注册了存储卷新增事件，但 hint 返回 QueueSkip。新增一个存储卷。",
+          'The plugin Quota gates pod "a", but would now pass it. A volume was added, and Quota\'s hint returned QueueSkip, so the pod should stay.',
+          "Quota 插件拦着 a，但现在会放行。新增了存储卷，而 Quota 的 hint 返回 QueueSkip，所以 Pod 不应移动。",
         ),
       ).toEqual({ a: "unschedulablePods" });
       scene.event(nodeAdd);
       t.expect(
         scene.places,
         places(
-          "Quota has also registered added and deleted nodes. A node is added.",
-          "Quota 还注册了节点的新增和删除。新增一个节点。",
+          "Quota has also registered for added and deleted nodes. A node was added, so the pod should move.",
+          "Quota 还注册了节点的新增和删除。现在新增了节点，所以应移动 Pod。",
         ),
       ).toEqual({ a: "activeQ" });
     },

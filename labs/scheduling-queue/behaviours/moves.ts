@@ -53,8 +53,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Pod a is popped, a volume is added, pod b is popped, a node is added, pod c is popped, pod a is done, and another volume is added. Then b and c are refused by Fit, which waits for nodes.",
-          "pop a，来了卷，pop b，来了节点，pop c，a 结束，来了卷。b 和 c 都被 Fit 拒绝，而 Fit 等的是节点。",
+          'The sequence was: pop "a", add a volume, pop "b", add a node, pop "c", done for "a", add a volume. Fit then rejected "b" and "c". Only "b" was in flight when the node was added, so only it should be retried.',
+          "依次发生：pop a、新增卷、pop b、新增节点、pop c、a 结束、新增卷。随后 Fit 拒绝了 b 和 c。两者中只有 b 在新增节点时在途，所以只有它应当重试。",
         ),
       ).toEqual({ b: "backoffQ", c: "unschedulablePods" });
     },
@@ -77,8 +77,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "While pod a is in flight, a node and then a volume are added. Pod a returns, refused by Fit, which waits for nodes, and with Volumes pending, which waits for volumes.",
-          "a 在途时先新增节点，再新增存储卷。归队时，Fit 拒绝了它，正在等节点；Volumes 返回 Pending，而它等的卷已经有了。",
+          'A node and then a volume were added while pod "a" was in flight. Fit rejected it, and Volumes returned Pending. The volume event should let it skip its backoff.',
+          "a 在途时，先后新增了节点和存储卷。Fit 拒绝了它，Volumes 返回 Pending。存储卷事件应让它跳过退避。",
         ),
       ).toEqual({ a: "activeQ" });
       const again = await scene.take(t, "a");
@@ -90,8 +90,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "The same again, but first a node's label changes, which helps no plugin, then the volume is added, and then the node.",
-          "再来一次，但这次先是节点标签变化（对哪个插件都没有帮助），然后新增存储卷，最后新增节点。",
+          'While pod "a" was in flight, a node label changed, a volume was added, and then a node was added. Volumes returned Pending, so the volume event should let it skip its backoff.',
+          "a 在途时，先是节点标签变化，然后新增存储卷，最后新增节点。Volumes 返回 Pending，所以存储卷事件应让它跳过退避。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -126,8 +126,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Pods a and b come and go, and old events are deleted. The volume that c waits for and the node that d waits for are each added right after that pod's pop. other/d also waits for a node, but is popped after the last one.",
-          "a 和 b 先后被 pop 又结束，旧事件随之删除。c 等待的存储卷、d 等待的节点，都紧接着各自的 pop 新增。other/d 也在等节点，但它是在最后一个节点新增之后才被 pop 的。",
+          'Pods "a" and "b" finished, and old events were dropped. Pods "c" and "d" each got a useful event while in flight, and should back off. other/d was popped after the last event, and should keep waiting.',
+          "a 和 b 先后结束，旧事件随之删除。c 和 d 在途期间各有一个有帮助的事件，应开始退避；other/d 在最后一个事件之后才被 pop，应继续等待。",
         ),
       ).toEqual({ c: "backoffQ", d: "backoffQ", "other/d": "unschedulablePods" });
     },
@@ -151,8 +151,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'A node is added during the first attempt of a, so it gets a second one, during which nothing happens. The pod "slow" is in flight all the time.',
-          "a 第一次调度期间新增了节点，于是它得到第二次调度，这次什么也没发生。slow 一直在途。",
+          'A node was added during the first attempt of pod "a", but nothing happened during its second. The old event should not count again, even though the pod "slow" is still in flight.',
+          "a 第一次调度期间新增了节点，第二次期间没有事件。即使 slow 一直在途，旧事件也不应再算一次。",
         ),
       ).toEqual({ a: "unschedulablePods" });
     },
@@ -206,8 +206,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a and b were refused by Fit, and preCheck returns false for a.",
-          "两个都被 Fit 拒绝；预检不放行 a。",
+          'Fit rejected pods "a" and "b". preCheck returned false for "a", so only "b" should move.',
+          "Fit 拒绝了 a 和 b。preCheck 对 a 返回 false，所以只应移动 b。",
         ),
       ).toEqual({ a: "unschedulablePods", b: "activeQ" });
     },
@@ -237,8 +237,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "2.5 s later a node is added. The backoff after a first refusal is 1 s, however many errors there were before.",
-          "2.5 秒后新增节点：第一次被拒绝只退避 1 秒，与之前无关。",
+          "A node was added 2.5 s after the pod's first rejection. That backoff is 1 s regardless of earlier errors, so it should be over.",
+          "Pod 第一次被拒绝，2.5 秒后新增了节点。这次退避只有 1 秒，与之前的错误无关，所以应已结束。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -257,8 +257,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a was refused by Fit, b by a plugin that has registered nothing.",
-          "a 被 Fit 拒绝，b 被一个什么都没注册的插件拒绝。",
+          'Fit rejected pod "a", and a plugin with no registered events rejected "b". The wildcard event should move both.',
+          "Fit 拒绝了 a，一个没有注册任何事件的插件拒绝了 b。通配事件应移动这两个 Pod。",
         ),
       ).toEqual({ a: "activeQ", b: "activeQ" });
     },
@@ -282,8 +282,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "Volumes has returned Pending. The wildcard event comes right after that, but Volumes is waiting for something else.",
-          "Volumes 返回 Pending。紧接着来了通配事件，不是 Volumes 等待的事件。",
+          "Volumes returned Pending, and the wildcard event followed at once. That isn't the event Volumes is waiting for, so the pod should back off.",
+          "Volumes 返回 Pending，紧接着来了通配事件。这不是 Volumes 等待的事件，所以 Pod 仍应退避。",
         ),
       ).toEqual({ a: "backoffQ" });
     },
@@ -304,8 +304,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "a was refused at 29,999 ms, exactly five minutes ago.",
-          "a 在 29999 ms 被拒绝，现在恰好过了五分钟。",
+          'Pod "a" was rejected at 29,999 ms, exactly five minutes ago. It should not have moved yet.',
+          "a 在 29999 ms 被拒绝，现在恰好过了五分钟，还不应移动。",
         ),
       ).toEqual({
         a: "unschedulablePods",
@@ -314,8 +314,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "1 ms later, at 330 s, the queue checks for such pods, as it does every 30 s.",
-          "再过 1 ms 就是第 330 秒，队列每 30 秒检查一次停留过久的 Pod。",
+          "At 330 s, the pod has waited just over five minutes. The flush that runs every 30 s should move it.",
+          "第 330 秒时，Pod 的等待刚超过五分钟，每 30 秒一次的检查应移走它。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -335,8 +335,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "podMaxInUnschedulablePods is 60,000, and it is 95 s after the refusal.",
-          "podMaxInUnschedulablePods 为 60000；被拒绝之后 95 秒。",
+          "podMaxInUnschedulablePods is 60,000 ms, and the pod was rejected 95 s ago, so it should have moved.",
+          "podMaxInUnschedulablePods 为 60000 ms，Pod 在 95 秒前被拒绝，应已被移走。",
         ),
       ).toEqual({ a: "activeQ" });
     },
@@ -363,8 +363,8 @@ export function moveTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'podMaxInUnschedulablePods is 5000, and all pods were added at 0 ms. a and b were refused at 0 ms, "often" at 24,999 ms with a backoff of 10 s, and "exact" at 25,000 ms. The first check has just run, at 30,000 ms.',
-          "podMaxInUnschedulablePods 为 5000，所有 Pod 都在 0 ms 加入。a 和 b 在 0 ms 被拒绝；often 在 24999 ms 被拒绝，退避 10 秒；exact 在 25000 ms 被拒绝。30000 ms 时刚做完第一次检查。",
+          'podMaxInUnschedulablePods is 5000 ms. Pods "a" and "b" were rejected at 0 ms, "often" at 24,999 ms (with a 10 s backoff), and "exact" at 25,000 ms. The flush at 30,000 ms should move all but "exact".',
+          "podMaxInUnschedulablePods 为 5000 ms。a 和 b 在 0 ms 被拒绝，often 在 24999 ms（退避 10 秒），exact 在 25000 ms。30000 ms 的检查应移走 exact 以外的所有 Pod。",
         ),
       ).toEqual({ a: "activeQ", b: "activeQ", often: "backoffQ", exact: "unschedulablePods" });
     },

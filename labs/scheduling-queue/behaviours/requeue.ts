@@ -151,8 +151,8 @@ export function requeueTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          "default/a was refused by Fit, then other/a and b by Volumes. A volume is added 3 s later.",
-          "default/a 被 Fit 拒绝，随后 other/a 和 b 被 Volumes 拒绝。3 秒后新增一个存储卷。",
+          'Fit rejected default/a, and Volumes rejected other/a and "b". A volume added 3 s later should move both of the last two.',
+          "Fit 拒绝了 default/a，Volumes 拒绝了 other/a 和 b。3 秒后新增存储卷，后两个都应移动。",
         ),
       ).toEqual({ a: "unschedulablePods", "other/a": "activeQ", b: "activeQ" });
     },
@@ -208,8 +208,8 @@ export function requeueTests(lab: Builder): void {
       t.expect(
         scene.places,
         places(
-          'At 300 ms two pods get a backoff of 8 s, and then "refused" and "failed" get one of 1 s. Now it is 2300 ms.',
-          "300 ms 时两个 Pod 开始 8 秒的退避，随后 refused 和 failed 开始 1 秒的退避。现在 2300 ms。",
+          'At 300 ms, two pods started an 8 s backoff, and then "refused" and "failed" started a 1 s backoff. By 2300 ms, the last two should be active.',
+          "300 ms 时，两个 Pod 开始 8 秒的退避，随后 refused 和 failed 开始 1 秒的退避。到 2300 ms，后两个应结束退避。",
         ),
       ).toEqual({
         "refused-often": "backoffQ",
