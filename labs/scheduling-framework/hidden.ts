@@ -8,8 +8,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "more.balance",
       {
-        en: "Whatever plugins return, everything reserved is bound or undone, and no pod is lost",
-        zh: "无论插件返回什么：预留的资源要么用于绑定，要么撤销，Pod 不丢失",
+        en: "With random plugin results, every reservation is bound or rolled back, and no pod is lost",
+        zh: "插件随机返回各种结果时，预留的资源要么绑定，要么撤销，Pod 不丢失",
       },
       (t) =>
         t.seeds(8, async (seed) => {
@@ -59,24 +59,24 @@ export default suite<Modules>((lab) => {
           }
           await scene.pass(5_000);
           t.expect([...tried].sort(), {
-            en: "Pods that the scheduler tried to place",
-            zh: "调度过的 Pod",
+            en: "The scheduler should have tried every pod",
+            zh: "调度器应尝试过每一个 Pod",
           }).toEqual([...names].sort());
           const placed = Object.values(scene.onNodes).flat().sort();
           const waiting = Object.keys(scene.places);
           t.expect(placed, {
-            en: "The number of pods on nodes compared with those that were bound, and whether any is still waiting in Permit",
-            zh: "节点上的 Pod，与绑定成功的相比；此时已无人在 Permit 等待",
+            en: "At the end, only the pods that were bound should count on nodes",
+            zh: "最后，只有绑定成功的 Pod 应计入节点",
           }).toEqual([...bound].sort());
           t.expect([...waiting, ...placed].sort(), {
-            en: "Whether each pod is either in the queue or on a node",
-            zh: "每个 Pod 要么在队列里，要么在节点上",
+            en: "Every pod should be either in the queue or on a node",
+            zh: "每个 Pod 应当要么在队列里，要么在节点上",
           }).toEqual([...names].sort());
           t.expect(
             [...reserved.keys()].filter((key) => !bound.has(key.split(" ")[1] ?? "")),
             {
-              en: "What is still reserved for pods that were not bound",
-              zh: "仍为未绑定的 Pod 预留的资源",
+              en: "Nothing should stay reserved for a pod that wasn't bound",
+              zh: "不应继续为未绑定的 Pod 预留资源",
             },
           ).toEqual([]);
         }),

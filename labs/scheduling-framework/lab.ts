@@ -4,12 +4,12 @@ export default defineLab({
   id: "scheduling-framework",
   title: { en: "Build the scheduling framework", zh: "实现调度框架" },
   summary: {
-    en: "kube-scheduler's extension points and the code that runs them, from PreFilter to PostBind: which plugin may refuse a pod, which one is called next, and what has to be undone. And what the same policy costs as an extender.",
+    en: "Build the code that runs kube-scheduler's plugins, from PreFilter to PostBind, and rolls back when one fails. Then measure the cost of running the same policy as an extender.",
     zh: "kube-scheduler 的扩展点，以及调用它们的框架，从 PreFilter 到 PostBind：哪些插件可以拒绝，接下来调用哪一个，失败时要撤销什么。最后比较同一条策略写成 Extender 的代价。",
   },
   built: {
-    en: "You have built the frame into which every plugin of kube-scheduler fits. With it, you can write a scheduling policy of your own without forking the scheduler.",
-    zh: "你实现了 kube-scheduler 所有插件都要嵌入的框架。有了它，不必复刻整个调度器，也能写出自己的调度策略。",
+    en: "You have built the framework that runs every kube-scheduler plugin. With it, you can write your own scheduling policy without forking the scheduler.",
+    zh: "你实现了运行 kube-scheduler 所有插件的框架。有了它，不必 fork 调度器，也能写出自己的调度策略。",
   },
   stages: { filter: 25, reserve: 25, cycle: 22, failures: 25, extender: 25 },
   points: 30,

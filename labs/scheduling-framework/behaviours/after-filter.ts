@@ -10,7 +10,7 @@ export function afterFilterTests(lab: Builder): void {
   lab.test(
     "filter.post",
     {
-      en: "No more PostFilter plugins are called after the first one that makes room",
+      en: "PostFilter stops at the first plugin that makes room",
       zh: "PostFilter：有插件腾出位置之后，不再调用其他插件",
     },
     async (t) => {
@@ -48,8 +48,8 @@ export function afterFilterTests(lab: Builder): void {
           { status: says("Unschedulable") },
         ),
         {
-          en: "The first plugin finds nothing, the second makes room on n1, and there is a third. The status, how many were called, and the nominated node",
-          zh: "第一个不行，第二个在 n1 腾出位置，还有第三个。状态、调用了几个插件、提名的节点",
+          en: "The second of three PostFilter plugins made room on n1. The result should be Success with n1 nominated, and the third should not be called",
+          zh: "三个 PostFilter 插件中，第二个在 n1 上腾出了位置。结果应为 Success 并提名 n1，不应再调用第三个",
         },
       ).toEqual({ status: "Success of nobody: ", asked: 2, nominated: "n1" });
       t.expect(
@@ -58,8 +58,8 @@ export function afterFilterTests(lab: Builder): void {
           { status: says("Unschedulable", "two"), ...override("") },
         ),
         {
-          en: "Neither plugin finds anything, and the second clears the nomination",
-          zh: "都不行；第二个撤回提名",
+          en: "Neither PostFilter plugin made room, and the second cleared the nomination. The result should have both reasons and an empty nomination",
+          zh: "两个 PostFilter 插件都没有腾出位置，第二个清除了提名。结果应包含两者的原因，提名为空",
         },
       ).toEqual({ status: "Unschedulable of P1: one, two", asked: 2, nominated: "" });
       t.expect(
@@ -68,8 +68,8 @@ export function afterFilterTests(lab: Builder): void {
           { status: says("Success") },
         ),
         {
-          en: "The first plugin says that nothing can help",
-          zh: "第一个返回 UnschedulableAndUnresolvable",
+          en: "The first PostFilter plugin returned UnschedulableAndUnresolvable, which should be the final result",
+          zh: "第一个 PostFilter 插件返回 UnschedulableAndUnresolvable，这应是最终结果",
         },
       ).toEqual({
         status: "UnschedulableAndUnresolvable of P1: hopeless",
@@ -82,8 +82,8 @@ export function afterFilterTests(lab: Builder): void {
           { status: says("Success"), ...override("n1") },
         ),
         {
-          en: "The first plugin returns Error",
-          zh: "第一个插件返回 Error",
+          en: "The first PostFilter plugin returned Error, which should be the final result",
+          zh: "第一个 PostFilter 插件返回 Error，这应是最终结果",
         },
       ).toEqual({
         status: 'Error of P1: running PostFilter plugin "P1": broken',
@@ -101,8 +101,8 @@ export function afterFilterTests(lab: Builder): void {
           { status: says("Unschedulable", "five") },
         ),
         {
-          en: "Four plugins refuse, the first with two reasons and the second with Pending. They nominate n1 and n2 with the mode override, n3 with noop, and nothing",
-          zh: "四个插件都拒绝，第一个有两个原因，第二个返回 Pending。它们依次以 override 提名 n1、n2，以 noop 提名 n3，最后一个不提名",
+          en: "Four PostFilter plugins rejected the pod, one of them with Pending. The first two nominated n1 and n2 in override mode, and the third nominated n3 in noop mode. The result should have all the reasons, and nominate n2",
+          zh: "四个 PostFilter 插件都拒绝了 Pod，其中一个返回 Pending。前两个以 override 模式提名 n1、n2，第三个以 noop 模式提名 n3。结果应包含所有原因，并提名 n2",
         },
       ).toEqual({
         status: "Unschedulable of P1: one, two, three, four, five",
@@ -113,13 +113,13 @@ export function afterFilterTests(lab: Builder): void {
         (await run({ status: says("UnschedulableAndUnresolvable", "hopeless"), ...override("") }))
           .nominated,
         {
-          en: "A plugin says that nothing can help, and clears the nomination. The nominated node",
-          zh: "插件返回 UnschedulableAndUnresolvable，同时撤回提名。提名的节点",
+          en: "A PostFilter plugin returned UnschedulableAndUnresolvable and cleared the nomination. The result should also have an empty nomination",
+          zh: "PostFilter 插件返回 UnschedulableAndUnresolvable，并清除了提名。结果中的提名也应为空",
         },
       ).toBe("");
       t.expect((await run()).status.split(" ")[0], {
-        en: "The code if there is no PostFilter plugin",
-        zh: "没有 PostFilter 插件时的 code",
+        en: "Without PostFilter plugins, the status should be Unschedulable",
+        zh: "没有 PostFilter 插件时，状态应为 Unschedulable",
       }).toBe("Unschedulable");
     },
   );
@@ -127,7 +127,7 @@ export function afterFilterTests(lab: Builder): void {
   lab.test(
     "filter.pre-score",
     {
-      en: "If PreScore returns Skip, the plugin does not score; if it refuses, that is an error",
+      en: "In PreScore, Skip leaves a plugin out of scoring, and a rejection is an error",
       zh: "PreScore 返回 Skip 的插件不打分；这里的拒绝是错误",
     },
     (t) => {
@@ -141,13 +141,13 @@ export function afterFilterTests(lab: Builder): void {
           skipped: [...state.skipScorePlugins],
         },
         {
-          en: "Image returns Skip, Fit returns nothing. The status, and state.skipScorePlugins",
-          zh: "Image 返回 Skip，Fit 返回 undefined。状态，以及 state.skipScorePlugins",
+          en: "In PreScore, the plugin Image returned Skip and Fit returned nothing. The status should be Success, with Image in state.skipScorePlugins",
+          zh: "在 PreScore，Image 插件返回 Skip，Fit 返回 undefined。状态应为 Success，Image 应记入 state.skipScorePlugins",
         },
       ).toEqual({ status: "Success", skipped: ["Image"] });
       t.expect(run(plugin("Fit", says("Unschedulable", "no"))), {
-        en: "Fit refuses in PreScore. The status",
-        zh: "Fit 在 PreScore 拒绝时的状态",
+        en: "Fit rejected the pod in PreScore, which should become an Error",
+        zh: "Fit 在 PreScore 拒绝了 Pod，这应转成 Error",
       }).toBe('Error of Fit: running PreScore plugin "Fit": no');
       const next = new MapCycleState();
       t.student.pre_score.runPreScorePlugins(
@@ -161,8 +161,8 @@ export function afterFilterTests(lab: Builder): void {
         nodes("n1"),
       );
       t.expect([...next.skipScorePlugins].sort(), {
-        en: "For a second pod with its own state, Taints and Spread return Skip, and Fit returns Success. skipScorePlugins in that state",
-        zh: "第二个 Pod 有自己的 state，Taints 和 Spread 返回 Skip，Fit 返回 Success。这个 state 里的 skipScorePlugins",
+        en: "For a second pod, Taints and Spread returned Skip, and Fit returned Success. That pod's skipScorePlugins should contain only the first two",
+        zh: "对第二个 Pod，Taints 和 Spread 返回 Skip，Fit 返回 Success。它的 skipScorePlugins 应只包含前两个",
       }).toEqual(["Spread", "Taints"]);
     },
   );

@@ -25,20 +25,20 @@ export function bindingTests(lab: Builder): void {
         ];
       };
       t.expect(await run(says("Skip"), undefined, undefined), {
-        en: "B1 returns Skip, B2 binds, and there is a B3. The status, and the calls",
-        zh: "B1 返回 Skip，B2 绑定，后面还有 B3。状态，以及调用了哪些插件",
+        en: "The Bind plugin B1 returned Skip, and B2 bound the pod, so B3 should not be called. The status, followed by the calls",
+        zh: "Bind 插件 B1 返回 Skip，B2 完成了绑定，不应再调用 B3。状态及各次调用",
       }).toEqual(["Success", "bind B1 on n1", "bind B2 on n1"]);
       t.expect(await run(says("Error", "conflict"), undefined), {
-        en: "B1 fails. No other plugin may try",
-        zh: "B1 失败，不能再交给其他插件。状态，以及调用了哪些插件",
+        en: "The Bind plugin B1 failed, so no other plugin should be tried. The status, followed by the calls",
+        zh: "Bind 插件 B1 失败，不应再尝试其他插件。状态及各次调用",
       }).toEqual(['Error of B1: running Bind plugin "B1": conflict', "bind B1 on n1"]);
       t.expect((await run(says("Skip")))[0]?.split(" ")[0], {
-        en: "All plugins return Skip. The status",
-        zh: "全都返回 Skip 时的状态",
+        en: "If every Bind plugin returns Skip, the status should be Skip",
+        zh: "所有 Bind 插件都返回 Skip 时，状态应为 Skip",
       }).toBe("Skip");
       t.expect((await run(says("Success"), undefined)).slice(1), {
-        en: "B1 returns the status Success. The calls",
-        zh: "B1 返回 Success。调用了哪些插件",
+        en: "The Bind plugin B1 returned Success, so no other plugin should be called",
+        zh: "Bind 插件 B1 返回 Success，不应再调用其他插件",
       }).toEqual(["bind B1 on n1"]);
       t.expect(
         outcome(
@@ -50,17 +50,17 @@ export function bindingTests(lab: Builder): void {
           ),
         ),
         {
-          en: "The only plugin returns the status Success. The status",
-          zh: "唯一的插件返回 Success 时的状态",
+          en: "The only Bind plugin returned Success, so the result should be Success",
+          zh: "唯一的 Bind 插件返回 Success，结果应为 Success",
         },
       ).toBe("Success");
       t.expect(await run(says("Skip"), says("Unschedulable", "taken"), undefined), {
-        en: "B1 returns Skip, and B2 refuses, which is final too. The status, and the calls",
-        zh: "B1 返回 Skip，B2 拒绝，这同样是最终结果。状态，以及调用了哪些插件",
+        en: "The Bind plugin B1 returned Skip, and B2 rejected the pod, which should be final. The status, followed by the calls",
+        zh: "Bind 插件 B1 返回 Skip，B2 拒绝了 Pod，这应是最终结果。状态及各次调用",
       }).toEqual(["Unschedulable of B2: taken", "bind B1 on n1", "bind B2 on n1"]);
       t.expect((await run())[0]?.split(" ")[0], {
-        en: "The status if there is no Bind plugin",
-        zh: "没有 Bind 插件时的状态",
+        en: "Without Bind plugins, the status should be Skip",
+        zh: "没有 Bind 插件时，状态应为 Skip",
       }).toBe("Skip");
     },
   );
@@ -68,7 +68,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bind.pre",
     {
-      en: "PreBind: plugins with nothing to do are left out, and the first failure ends it",
+      en: "PreBind skips plugins with nothing to do, and stops at the first failure",
       zh: "PreBind：没有事要做的插件不调用，遇到第一个失败就终止",
     },
     async (t) => {
@@ -98,8 +98,8 @@ export function bindingTests(lab: Builder): void {
           skipped: [...cycle.skipPreBindPlugins],
         },
         {
-          en: "Idle's PreBindPreFlight returns Skip, and Claim's PreBind fails",
-          zh: "Idle 的 preBindPreFlight 返回 Skip，Claim 的 PreBind 失败",
+          en: "The plugin Idle returned Skip from preBindPreFlight, so its PreBind should not run. Claim's PreBind failed, which should be the result",
+          zh: "Idle 插件的 preBindPreFlight 返回 Skip，不应执行它的 PreBind。Claim 的 PreBind 失败，这应是最终结果",
         },
       ).toEqual({
         status: 'Error of Claim: running PreBind plugin "Claim": gone',
@@ -112,7 +112,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "bind.pre-flight",
     {
-      en: "All plugins are asked with preBindPreFlight before the first PreBind",
+      en: "preBindPreFlight is called on every plugin before the first PreBind",
       zh: "先对所有插件调用 preBindPreFlight，再开始 PreBind",
     },
     async (t) => {
@@ -134,8 +134,8 @@ export function bindingTests(lab: Builder): void {
         ];
       };
       t.expect(await run("Skip", "Success", "Skip"), {
-        en: "preBindPreFlight returns Skip for P1 and P3, and Success for P2. The status, and the calls",
-        zh: "P1 和 P3 的 preBindPreFlight 返回 Skip，P2 的返回 Success。状态，以及各次调用",
+        en: "preBindPreFlight returned Skip for P1 and P3, so only P2's PreBind should run. The status, followed by the calls",
+        zh: "P1 和 P3 的 preBindPreFlight 返回 Skip，只应执行 P2 的 PreBind。状态及各次调用",
       }).toEqual([
         "Success",
         "preBindPreFlight P1",
@@ -144,12 +144,12 @@ export function bindingTests(lab: Builder): void {
         "preBind P2",
       ]);
       t.expect(await run("Success", "Error"), {
-        en: "For the next pod, preBindPreFlight returns Success for P1 and Error for P2. The status, and the calls",
-        zh: "对下一个 Pod，P1 的 preBindPreFlight 返回 Success，P2 的返回 Error。状态，以及各次调用",
+        en: "preBindPreFlight returned Error for P2, so no PreBind should run. The status, followed by the calls",
+        zh: "P2 的 preBindPreFlight 返回 Error，不应执行任何 PreBind。状态及各次调用",
       }).toEqual(["Error of P2", "preBindPreFlight P1", "preBindPreFlight P2"]);
       t.expect((await run("Success")).at(-1), {
-        en: "For a third pod, P1 has something to do, although it skipped the first pod. The last call",
-        zh: "P1 跳过了第一个 Pod，但对第三个 Pod 有事要做。最后一次调用",
+        en: "P1 skipped an earlier pod, but has work to do for this one, so its PreBind should run",
+        zh: "P1 跳过了之前的 Pod，但对这个 Pod 没有返回 Skip，应执行它的 PreBind",
       }).toBe("preBind P1");
     },
   );

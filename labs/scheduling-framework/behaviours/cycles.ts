@@ -26,8 +26,8 @@ export function cycleTests(lab: Builder): void {
           "postBind",
         ),
         {
-          en: "Two plugins at all extension points, a Bind plugin, and two nodes that both fit. The calls, without Filter and Score",
-          zh: "两个插件，所有扩展点都有，外加一个 binder；两个节点都合适。依次发生的调用，不含 Filter 和 Score",
+          en: "Plugins A and B implement every extension point but Bind, and both nodes fit. The calls should be in this order (Filter and Score aren't shown)",
+          zh: "插件 A 和 B 实现了 Bind 以外的所有扩展点，两个节点都可行。各次调用应按以下顺序发生（不含 Filter 和 Score）",
         },
       ).toEqual([
         "preFilter A",
@@ -53,13 +53,13 @@ export function cycleTests(lab: Builder): void {
           inFlight: [...scene.queue.inFlightPods()],
         },
         {
-          en: "The calls of PostFilter and Unreserve, which must not happen if all goes well, and the pods in flight at the end",
-          zh: "一切顺利时不该出现的调用（PostFilter、Unreserve），以及最后谁在途",
+          en: "After a successful binding, PostFilter and Unreserve should not have been called, and no pod should be in flight",
+          zh: "绑定成功时，不应调用 PostFilter 和 Unreserve，最后也不应有在途的 Pod",
         },
       ).toEqual({ postFilter: [], unreserve: [], inFlight: [] });
       t.expect(scene.cache.finished, {
-        en: "The pods for which the cache was told that the binding has finished (finishBinding)",
-        zh: "通知缓存哪些 Pod 的绑定已结束（finishBinding）",
+        en: "cache.finishBinding should be called for the bound pod",
+        zh: "应对绑定完成的 Pod 调用 cache.finishBinding",
       }).toEqual(["p"]);
     },
   );
@@ -67,7 +67,7 @@ export function cycleTests(lab: Builder): void {
   lab.test(
     "cycle.assume",
     {
-      en: "The pod counts on its node before Reserve is called, and stays there",
+      en: "The pod is assumed on its node before Reserve, and stays there",
       zh: "调用 Reserve 之前 Pod 就已记在节点上，并留在那里",
     },
     async (t) => {
@@ -90,19 +90,19 @@ export function cycleTests(lab: Builder): void {
       scene.create(pod("p"));
       await scene.pass(100);
       t.expect(seen, {
-        en: "During Reserve: the pod's spec.nodeName, the node's name, and the pods on it",
-        zh: "在 Reserve 里：Pod 的 spec.nodeName、节点，以及节点上有谁",
+        en: "When Reserve runs, the pod's spec.nodeName should be n2, and the pod should already count on n2",
+        zh: "执行 Reserve 时，Pod 的 spec.nodeName 应为 n2，并且已经计入 n2",
       }).toEqual(["n2 of n2: p"]);
       t.expect(scene.onNodes, {
-        en: "The pods on each node at the end",
-        zh: "最后各节点上有谁",
+        en: "After binding, the pod should count only on n2",
+        zh: "绑定之后，Pod 应只计入 n2",
       }).toEqual({
         n1: [],
         n2: ["p"],
       });
       t.expect(scene.queue.nominatedPodsForNode("n1").length, {
-        en: "How many pods are nominated for n1. The pod was, but now it has its place on n2",
-        zh: "它曾被提名到 n1。现在 n1 的提名数：在 n2 有了位置，提名就结束了",
+        en: "The pod was assumed on n2, so its nomination for n1 should be removed. Number of pods nominated for n1",
+        zh: "Pod 已被 assume 到 n2，它在 n1 上的提名应被移除。提名到 n1 的 Pod 数",
       }).toBe(0);
     },
   );
@@ -135,20 +135,20 @@ export function cycleTests(lab: Builder): void {
       scene.create(original);
       await scene.pass(100);
       t.expect(original.spec?.nodeName, {
-        en: "spec.nodeName of the pod that was in the queue, after it was scheduled",
-        zh: "调度之后，原先在队列里的那个 Pod 对象的 spec.nodeName",
+        en: "Scheduling should set spec.nodeName on a copy, not on the pod object from the queue",
+        zh: "应在副本上设置 spec.nodeName，不能修改队列里的 Pod 对象",
       }).toBe(undefined);
       t.expect(seen, {
-        en: "The pod that a plugin receives from Reserve on",
-        zh: "从 Reserve 起，插件收到的 Pod",
+        en: "From Reserve on, plugins should receive a complete copy of the pod, with spec.nodeName set",
+        zh: "从 Reserve 起，插件收到的应是 Pod 的完整副本，并且设置了 spec.nodeName",
       }).toEqual(
         ["reserve", "permit", "preBind", "bind", "postBind"].map(
           (point) => `${point}: other-p, priority 7, 1 container, on n1`,
         ),
       );
       t.expect([...scene.queue.inFlightPods()], {
-        en: "The pods in flight at the end. done takes the pod's uid, which is other-p",
-        zh: "最后还在途的 Pod。done 的参数是 Pod 的 uid，这里是 other-p",
+        en: "No pod should be in flight at the end. Pass done the pod's uid (other-p), not its name",
+        zh: "最后不应有在途的 Pod。done 的参数是 Pod 的 uid（other-p），不是名字",
       }).toEqual([]);
     },
   );
@@ -183,8 +183,8 @@ export function cycleTests(lab: Builder): void {
       await scene.pass(100);
       for (const name of ["a", "b"])
         t.expect(seen[name], {
-          en: `PreFilter writes the pod's name into the state. What each extension point finds there for the pod ${name}`,
-          zh: `PreFilter 把 Pod 的名字写进 state。调度 ${name} 时，各扩展点读到的内容`,
+          en: `PreFilter writes the pod's name into the state. For the pod ${name}, the state should start empty, and every later extension point should find that name`,
+          zh: `PreFilter 把 Pod 的名字写进 state。调度 ${name} 时，state 起初应为空，之后的每个扩展点都应读到这个名字`,
         }).toEqual([
           "preFilter: nothing",
           ...["reserve", "permit", "preBind", "bind", "postBind"].map(
@@ -222,14 +222,14 @@ export function cycleTests(lab: Builder): void {
       scene.create(pod("p"));
       await scene.pass(100);
       t.expect(scene.queue.nominatedPodsForNode("n1").length, {
-        en: "How many pods are nominated for n1 while p waits there in Permit. It is assumed, so it would count twice",
-        zh: "p 在 n1 上等待 Permit 时，n1 的提名数。它已经被 assume，再保留提名就会重复计入",
+        en: "While the pod waits in Permit on n1, it is already assumed. Its nomination should be gone, or it would count twice. Number of pods nominated for n1",
+        zh: "Pod 在 n1 上等待 Permit 时已被 assume，提名应已移除，否则会重复计入。提名到 n1 的 Pod 数",
       }).toBe(0);
       scene.framework.getWaitingPod("p")?.allow("Slow");
       await scene.pass(300);
       t.expect(done, {
-        en: "Permit allows the pod at 100 ms, and PreBind and Bind take 100 ms each. When each step begins",
-        zh: "Permit 在 100 ms 放行，PreBind 和 Bind 各需 100 ms。每一步开始的时刻",
+        en: "Permit allowed the pod at 100 ms, and PreBind and Bind take 100 ms each. Each step should start when the previous one ends",
+        zh: "Permit 在 100 ms 放行，PreBind 和 Bind 各需 100 ms。每一步都应在上一步结束时才开始",
       }).toEqual(["100 ms: preBind", "200 ms: bind", "300 ms: finishBinding", "300 ms: postBind"]);
     },
   );

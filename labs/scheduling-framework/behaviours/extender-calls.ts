@@ -64,14 +64,14 @@ export function extenderCallTests(lab: Builder): void {
           json({ NodeNames: ["n10"], FailedAndUnresolvableNodes: { n2: "never" }, Error: "" }),
         ),
         {
-          en: 'The response lets n10 pass, has n2 in FailedAndUnresolvableNodes only, and does not mention n1. Its Error is "", which means no error',
-          zh: '响应放行了 n10，n2 只出现在 FailedAndUnresolvableNodes 里，n1 没有提到。它的 Error 是 ""，表示没有错误',
+          en: 'The response passes n10, lists n2 only in FailedAndUnresolvableNodes, and doesn\'t mention n1. Its Error is "", which means no error. Only n10 should pass',
+          zh: '响应放行了 n10，n2 只出现在 FailedAndUnresolvableNodes 里，n1 没有提到。Error 为 ""，表示没有错误。只有 n10 应通过',
         },
       ).toBe("pass: n10; refused: n2 UnschedulableAndUnresolvable");
       for (const status of [202, 404])
         t.expect(await filter(json({ NodeNames: ["n1"] }, status)), {
-          en: `The response has a valid body and the status ${status}. The error, which must name the status`,
-          zh: `响应体有效，但状态码是 ${status}。错误信息里应当有这个状态码`,
+          en: `The response has a valid body, but HTTP status ${status}. filter should throw an error that contains that status`,
+          zh: `响应体有效，但 HTTP 状态码是 ${status}。filter 应抛出包含该状态码的错误`,
         }).toContain(`${status}`);
     },
   );
@@ -96,8 +96,8 @@ export function extenderCallTests(lab: Builder): void {
       t.expect(
         { sent, host },
         {
-          en: 'The pod requests no GPU. The extender "gpu" manages GPUs, "ranker" has only the prioritizeVerb rank and prefers n2, and "sieve" has only the filterVerb sift and refuses n1. The requests, and the chosen node',
-          zh: "Pod 不请求 GPU。gpu 管理 GPU；ranker 只配置了 prioritizeVerb（rank），偏好 n2；sieve 只配置了 filterVerb（sift），拒绝 n1。发出的请求，以及选中的节点",
+          en: 'The pod requests no GPU, so the extender "gpu" should not be called. "sieve" only filters (verb sift), and rejects n1. "ranker" only scores (verb rank), and prefers n2. The requests sent, and the chosen node',
+          zh: "Pod 不请求 GPU，不应调用名为 gpu 的 Extender。sieve 只负责过滤（操作名 sift），拒绝 n1；ranker 只负责打分（操作名 rank），偏好 n2。发出的请求和选中的节点",
         },
       ).toEqual({ sent: ["sieve/sift: n1 n2 n3", "ranker/rank: n2 n3"], host: "n2" });
     },
@@ -106,7 +106,7 @@ export function extenderCallTests(lab: Builder): void {
   lab.test(
     "extender.any-call",
     {
-      en: "Only a failed filter of an extender that is not ignorable ends the scheduling",
+      en: "An extender error aborts scheduling only during filtering, and only if the extender isn't ignorable",
       zh: "只有不可忽略的 Extender 过滤失败，才会中止调度",
     },
     async (t) => {
@@ -166,7 +166,7 @@ export function extenderCallTests(lab: Builder): void {
             pluginGives({ n1: points }),
           ),
           {
-            en: `The plugin gives n1 ${points}. An extender without a weight gives n2 1, and one with weight 3 gives it 2, which makes 70. Neither mentions n1. The chosen node`,
+            en: `The plugin scores n1 ${points}. Two extenders score only n2: one gives 1 (no weight), and the other gives 2 (weight 3), for a total of 70. The chosen node`,
             zh: `插件给 n1 ${points} 分。没有设置权重的 Extender 给 n2 1 分，权重为 3 的给它 2 分，合计 70；两者都没有提到 n1。选中的节点`,
           },
         ).toBe(expected);
@@ -176,8 +176,8 @@ export function extenderCallTests(lab: Builder): void {
           name === "n1" ? says("Unschedulable", "full") : undefined,
       };
       t.expect(await place([giving({ n1: 10 })], notN1), {
-        en: "The plugin refuses n1 and prefers n2. The extender gives n1 10 points, but a node that did not pass has no total. The chosen node",
-        zh: "插件拒绝 n1，偏好 n2。Extender 给了 n1 10 分，但没有通过过滤的节点没有总分。选中的节点",
+        en: "The plugin rejected n1. The extender still scores n1 10, but a rejected node should never be chosen",
+        zh: "插件拒绝了 n1。即使 Extender 给 n1 打了 10 分，被拒绝的节点也不应被选中",
       }).toBe("n2");
     },
   );
@@ -196,8 +196,8 @@ export function extenderCallTests(lab: Builder): void {
       t.expect(
         await place(advice(), { ...pluginGives({ n1: 100 }), preScore: () => says("Skip") }),
         {
-          en: "The plugin would give n1 100, but its PreScore returns Skip. The extender gives n2 1. The chosen node",
-          zh: "插件本会给 n1 100 分，但它的 PreScore 返回 Skip。Extender 给 n2 1 分。选中的节点",
+          en: "The plugin would score n1 100, but its PreScore returned Skip. The extender scores n2 1, so n2 should win",
+          zh: "插件本会给 n1 100 分，但它的 PreScore 返回 Skip。Extender 给 n2 1 分，所以应选 n2",
         },
       ).toBe("n2");
       t.expect(
@@ -206,8 +206,8 @@ export function extenderCallTests(lab: Builder): void {
           preScore: () => says("Error", "the lister is broken"),
         }),
         {
-          en: "PreScore returns Error. The error that schedulePod must throw",
-          zh: "PreScore 返回 Error。schedulePod 应当抛出的错误",
+          en: "PreScore returned Error, so schedulePod should throw an error with its reason",
+          zh: "PreScore 返回 Error，schedulePod 应抛出包含其原因的错误",
         },
       ).toContain("the lister is broken");
     },
@@ -230,8 +230,8 @@ export function extenderCallTests(lab: Builder): void {
       t.expect(
         { host, ms: scene.sim.now },
         {
-          en: "One extender takes 100 ms to give n1 2 and n2 3. Another takes 50 ms to give n1 2 and n3 3. The chosen node, and the time it took",
-          zh: "一个 Extender 用 100 ms 给出 n1 2 分、n2 3 分；另一个用 50 ms 给出 n1 2 分、n3 3 分。选中的节点，以及所用的时间",
+          en: "One extender takes 100 ms to score n1 2 and n2 3. Another takes 50 ms to score n1 2 and n3 3. They should run in parallel, so n1 should win after 100 ms",
+          zh: "一个 Extender 用 100 ms 给出 n1 2 分、n2 3 分；另一个用 50 ms 给出 n1 2 分、n3 3 分。两者应并行执行，在 100 ms 时选出 n1",
         },
       ).toEqual({ host: "n1", ms: 100 });
     },

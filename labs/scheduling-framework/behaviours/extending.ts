@@ -35,7 +35,7 @@ export function extenderTests(lab: Builder): void {
   lab.test(
     "extender.filter",
     {
-      en: "An extender gets a POST request, and its answer says which nodes pass",
+      en: "An extender gets a POST request, and its response says which nodes pass",
       zh: "用 POST 调用 Extender，按它的响应划分节点",
     },
     async (t) => {
@@ -55,8 +55,8 @@ export function extenderTests(lab: Builder): void {
           names: args.NodeNames,
         })),
         {
-          en: "The request, which must contain whole nodes unless nodeCacheCapable is set",
-          zh: "请求：除非 nodeCacheCapable，否则带完整的节点",
+          en: "filter should send one POST request. Without nodeCacheCapable, it should contain full node objects",
+          zh: "filter 应发送一个 POST 请求。没有设置 nodeCacheCapable 时，请求里应是完整的节点对象",
         },
       ).toEqual([
         {
@@ -68,7 +68,10 @@ export function extenderTests(lab: Builder): void {
         },
       ]);
       if (typeof result === "string")
-        return t.fail({ en: `The result of filter: ${result}`, zh: `filter 的结果：${result}` });
+        return t.fail({
+          en: `filter should have succeeded, but failed with: ${result}`,
+          zh: `filter 应当成功，却报错：${result}`,
+        });
       t.expect(
         {
           feasible: result.feasible.map(({ name }) => name),
@@ -80,8 +83,8 @@ export function extenderTests(lab: Builder): void {
           ),
         },
         {
-          en: "Nodes with even numbers pass. n1 and n3 are in FailedNodes, and n3 is also in FailedAndUnresolvableNodes, which counts. The nodes that pass, and the status of the others",
-          zh: "偶数节点通过；n1、n3 在 FailedNodes 里，n3 也在 FailedAndUnresolvableNodes 里，后者优先。通过的节点，以及其余节点的状态",
+          en: "The extender passed the even-numbered nodes. n1 and n3 are in FailedNodes. n3 is also in FailedAndUnresolvableNodes, which should take precedence",
+          zh: "Extender 放行了偶数编号的节点。n1、n3 在 FailedNodes 里；n3 同时也在 FailedAndUnresolvableNodes 里，应以后者为准",
         },
       ).toEqual({
         feasible: ["n2", "n4"],
@@ -109,8 +112,8 @@ export function extenderTests(lab: Builder): void {
           feasible: typeof result === "string" ? result : result.feasible.map(({ name }) => name),
         },
         {
-          en: "nodeCacheCapable is set. NodeNames and Nodes in the request, and the nodes that pass",
-          zh: "nodeCacheCapable 打开。请求里的 NodeNames 和 Nodes，以及通过的节点",
+          en: "With nodeCacheCapable, the request should contain NodeNames instead of Nodes, and the result should be read from NodeNames too",
+          zh: "设置了 nodeCacheCapable 时，请求里应是 NodeNames 而不是 Nodes，结果也应从 NodeNames 读取",
         },
       ).toEqual({ names: ["n1", "n2"], nodes: undefined, feasible: ["n2"] });
     },
@@ -128,13 +131,13 @@ export function extenderTests(lab: Builder): void {
       t.expect(
         [asking("cpu", "cpu"), asking("gpu", "nvidia.com/gpu")].map((one) => gpu.isInterested(one)),
         {
-          en: "managedResources contains nvidia.com/gpu. isInterested for a pod that requests CPU, and for one that requests a GPU",
-          zh: "它管理 nvidia.com/gpu：对请求 cpu 的 Pod、请求 GPU 的 Pod 是否感兴趣",
+          en: "The extender manages nvidia.com/gpu. isInterested should be false for a pod that requests only CPU, and true for one that requests a GPU",
+          zh: "Extender 管理 nvidia.com/gpu。isInterested 对只请求 CPU 的 Pod 应为 false，对请求 GPU 的应为 true",
         },
       ).toEqual([false, true]);
       t.expect(scene.extender("gpu").isInterested(asking("cpu", "cpu")), {
-        en: "isInterested without managedResources",
-        zh: "没有 managedResources 时是否感兴趣",
+        en: "Without managedResources, isInterested should be true for every pod",
+        zh: "没有 managedResources 时，isInterested 对所有 Pod 都应为 true",
       }).toBe(true);
       const mute: ExtenderConfig = { urlPrefix: "http://gpu/scheduler" };
       const silent = new t.student.extender.HTTPExtender(mute, () =>
@@ -150,8 +153,8 @@ export function extenderTests(lab: Builder): void {
           ),
         ],
         {
-          en: "Without filterVerb and prioritizeVerb, all nodes must pass and there must be no scores. The number of nodes, and of requests sent",
-          zh: "没有 filterVerb 和 prioritizeVerb 时，应当全部通过、没有分数。节点数，以及发送的请求数",
+          en: "Without filterVerb and prioritizeVerb, the one node should pass and no request should be sent. The number of nodes that passed, then the number of requests",
+          zh: "没有 filterVerb 和 prioritizeVerb 时，唯一的节点应通过，并且不应发送请求。通过的节点数和请求数",
         },
       ).toEqual([1, 0]);
       const two = scene.extender("gpu", { managedResources: ["amd.com/gpu", "nvidia.com/gpu"] });
@@ -163,8 +166,8 @@ export function extenderTests(lab: Builder): void {
           similarName: two.isInterested(asking("p", "nvidia.com/gpu.shared")),
         },
         {
-          en: "managedResources contains amd.com/gpu and nvidia.com/gpu. isInterested if a second container requests nvidia.com/gpu, if an init container does, and for nvidia.com/gpu.shared",
-          zh: "它管理 amd.com/gpu 和 nvidia.com/gpu。第二个容器请求 nvidia.com/gpu、init 容器请求它，以及请求 nvidia.com/gpu.shared 时是否感兴趣",
+          en: "The extender manages amd.com/gpu and nvidia.com/gpu. isInterested should be true if a second container or an init container requests nvidia.com/gpu, but not for nvidia.com/gpu.shared",
+          zh: "Extender 管理 amd.com/gpu 和 nvidia.com/gpu。第二个容器或 Init 容器请求 nvidia.com/gpu 时，isInterested 应为 true；请求 nvidia.com/gpu.shared 时应为 false",
         },
       ).toEqual({ second: true, init: true, similarName: false });
     },
@@ -174,7 +177,7 @@ export function extenderTests(lab: Builder): void {
     "extender.fails",
     {
       en: "If an extender fails, that is an error, unless it is ignorable",
-      zh: "Extender 失败就是错误，除非它 ignorable",
+      zh: "Extender 失败会报错，除非它设置了 ignorable",
     },
     async (t) => {
       const scene = new ExtenderScene(t, ["down", "broken"], (name) =>
@@ -187,14 +190,14 @@ export function extenderTests(lab: Builder): void {
             (await scene.extender(name).filter(pod("p"), nodes("n1", "n2"))).feasible.length,
         );
       t.expect([(await filtered("down")).toString().includes("500"), await filtered("broken")], {
-        en: 'The extender "down" answers 500: whether the error contains that status. The extender "broken" returns an Error: its text',
-        zh: "down 返回 500：错误信息里有没有状态码？broken 的响应里有 Error：错误的内容",
+        en: 'The extender "down" responds with HTTP 500, so the error should contain that status. "broken" returns an Error field, so the error should be that text',
+        zh: "名为 down 的 Extender 返回 HTTP 500，错误信息应包含这个状态码；broken 的响应带有 Error 字段，错误信息应是它的内容",
       }).toEqual([true, "no GPU driver"]);
       const place = (ignorable: boolean) =>
         schedule(scene, t, [scene.extender("down", { ignorable })], ["n1"]);
       t.expect([(await place(true)).host, (await place(false)).host.includes("500")], {
-        en: 'Scheduling on one node, with the extender "down". If it is ignorable: the chosen node. If not: whether the error is passed on',
-        zh: "在一个节点上调度，down 可忽略与不可忽略：选中的节点，以及错误是否抛出",
+        en: "The only extender is down. If it is ignorable, n1 should be chosen. If not, its error should be thrown",
+        zh: "唯一的 Extender 不可用。它设置了 ignorable 时应选中 n1，否则应抛出它的错误",
       }).toEqual(["n1", true]);
     },
   );
@@ -228,13 +231,13 @@ export function extenderTests(lab: Builder): void {
       t.expect(
         scene.requests.map(({ to, args }) => `${to}: ${namesOf(args).join(" ")}`),
         {
-          en: 'A plugin refuses n4. The extender "even" refuses nodes with odd numbers, "none" refuses everything, and "late" comes after them. Which extenders were called, and with which nodes',
-          zh: "插件拒绝 n4，even 拒绝奇数，none 全部拒绝，late 在它之后。各 Extender 收到了哪些节点",
+          en: 'A plugin rejects n4. The extender "even" then rejects odd-numbered nodes, and "none" rejects the rest, so "late" should not be called. Nodes sent to each extender',
+          zh: "插件拒绝 n4。随后名为 even 的 Extender 拒绝奇数节点，none 拒绝剩下的，所以不应再调用 late。各 Extender 收到的节点",
         },
       ).toEqual(["even: n1 n2 n3", "none: n2"]);
       t.expect(host, {
-        en: "The message that the pod's owner sees",
-        zh: "Pod 的用户看到的消息",
+        en: "The failure message should include the reasons from both plugins and extenders",
+        zh: "失败消息应同时包含插件和 Extender 给出的原因",
       }).toBe("0/4 nodes are available: 1 four, 1 full, 2 odd.");
     },
   );
@@ -242,7 +245,7 @@ export function extenderTests(lab: Builder): void {
   lab.test(
     "extender.scores",
     {
-      en: "An extender's score of 0 to 10 counts like a plugin's 0 to 100, times the extender's weight",
+      en: "An extender's score of 0 to 10 is scaled to 0 to 100, and then weighted",
       zh: "Extender 的 0 到 10 相当于插件的 0 到 100，再乘权重",
     },
     async (t) => {
@@ -280,14 +283,14 @@ export function extenderTests(lab: Builder): void {
           await host(1, plugin(0, 95, 0)),
         ],
         {
-          en: "The extender gives n1 4, n2 0 and n3 9. The plugin gives, in turn: n1 60; n1 40; n1 99, with weight 2 for the extender; n2 95. The chosen node each time",
-          zh: "Extender 给 n1 4 分、n2 0 分、n3 9 分。插件依次给 n1 60；n1 40；n1 99 而 Extender 权重为 2；n2 95。每次谁胜出",
+          en: "The extender scores n1 4, n2 0 and n3 9. In four runs, the plugin scores: (1) n1 60, (2) n1 40, (3) n1 99, with the extender's weight set to 2, (4) n2 95. The node chosen in each run",
+          zh: "Extender 给 n1 4 分、n2 0 分、n3 9 分。四次调度中，插件分别给出：(1) n1 60 分；(2) n1 40 分；(3) n1 99 分，且 Extender 权重为 2；(4) n2 95 分。每次选中的节点",
         },
       ).toEqual(["n1", "n3", "n3", "n2"]);
       const other = scene.extender("down", { ignorable: true });
       t.expect(await host(1, plugin(0, 0, 0), other), {
-        en: "The chosen node when another extender fails to return scores, which must be ignored",
-        zh: "另一个 Extender 打分时失败：缺少它的分数不算出错",
+        en: "A second extender failed to return scores. That failure should be ignored, so n3 should still win",
+        zh: "另一个 Extender 打分失败。这个错误应被忽略，仍应选中 n3",
       }).toBe("n3");
     },
   );
@@ -295,7 +298,7 @@ export function extenderTests(lab: Builder): void {
   lab.test(
     "extender.cost",
     {
-      en: "As a plugin or as an extender, the same policy chooses the same node, but at a different cost",
+      en: "A plugin and an extender with the same policy choose the same node, but the extender is slower",
       zh: "同一条策略写成插件与 Extender：选同样的节点，代价不同",
     },
     async (t) => {
@@ -340,12 +343,12 @@ export function extenderTests(lab: Builder): void {
       const said = ({ hosts, requests, ms }: typeof plugin) =>
         `${hosts.join(" ")}: ${requests} requests, ${ms} ms`;
       t.expect([said(plugin), said(whole), said(names)], {
-        en: "Four pods, 50 nodes, and 5 ms for a message in each direction. The results with a plugin, with an extender, and with an extender that has nodeCacheCapable",
-        zh: "4 个 Pod、50 个节点、单程 5 ms。写成插件；写成 Extender；写成 nodeCacheCapable 的 Extender。各自的结果",
+        en: "The test scheduled 4 pods on 50 nodes, with 5 ms of latency each way. It ran the same policy as a plugin, as an extender, and as a nodeCacheCapable extender. Results, in that order",
+        zh: "测试在 50 个节点上调度 4 个 Pod，单程延迟 5 ms。同一条策略依次写成插件、Extender、设置了 nodeCacheCapable 的 Extender。三者的结果",
       }).toEqual(["n24: 0 requests, 0 ms", "n24: 8 requests, 80 ms", "n24: 8 requests, 80 ms"]);
       t.expect(whole.bytes > 10 * names.bytes, {
-        en: `Whether the names take less than a tenth of the bytes. Sent were ${whole.bytes} bytes with whole nodes, and ${names.bytes} with names`,
-        zh: `只发名称是否用了不到十分之一的字节：带完整节点 ${whole.bytes}，只带名称 ${names.bytes}`,
+        en: `Sending only node names should take less than a tenth of the bytes. Full nodes took ${whole.bytes} bytes, and names took ${names.bytes}`,
+        zh: `只发节点名的数据量应不到十分之一。实际上完整节点用了 ${whole.bytes} 字节，只发名称用了 ${names.bytes} 字节`,
       }).toBe(true);
     },
   );

@@ -7,7 +7,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "cycle.no-node",
     {
-      en: "If no node passes, PostFilter is called, and the pod returns with the plugins that refused it",
+      en: "If no node passes, PostFilter runs, and the pod is requeued with the plugins that rejected it",
       zh: "没有节点通过，就调用 PostFilter；归队时记录拒绝 Pod 的插件",
     },
     async (t) => {
@@ -28,13 +28,13 @@ export function failureTests(lab: Builder): void {
           inFlight: [...scene.queue.inFlightPods()],
         },
         {
-          en: "OnlyOn refuses both nodes. Where the pod is, which plugins refused it, and which pods are in flight",
-          zh: "OnlyOn 拒绝两个节点。Pod 在哪里，谁拒绝了它，谁在途",
+          en: "The plugin OnlyOn rejected both nodes. The pod should be in unschedulablePods with OnlyOn recorded, and no longer in flight",
+          zh: "OnlyOn 插件拒绝了两个节点。Pod 应进入 unschedulablePods，记下 OnlyOn，并且不再在途",
         },
       ).toEqual({ places: { p: "unschedulablePods" }, refusers: [["OnlyOn"]], inFlight: [] });
       t.expect(scene.reports, {
-        en: "The report. PostFilter's reasons must come last in the message",
-        zh: "上报的内容：PostFilter 的消息接在后面",
+        en: "report should be called with the reason Unschedulable, and a message that ends with PostFilter's reasons",
+        zh: "应以 Unschedulable 调用 report，消息以 PostFilter 给出的原因结尾",
       }).toEqual([
         {
           pod: "p",
@@ -76,8 +76,8 @@ export function failureTests(lab: Builder): void {
       scene.create(pod("first", 2), pod("second", 1));
       await scene.pass(100);
       t.expect(seen, {
-        en: 'A slow PostFilter nominates the pod "first" for n2, and then the cycle of the pod "second" begins. The pods nominated for n2 at the start of each cycle',
-        zh: "PostFilter 过了一会儿才提名 first 到 n2，然后 second 的周期开始。每个周期开始时，n2 的提名",
+        en: 'A slow PostFilter nominated the pod "first" for n2. That nomination should be in place before the pod "second" starts its cycle. Pods nominated for n2 at the start of each cycle',
+        zh: "较慢的 PostFilter 把 first 提名到了 n2。second 的周期开始之前，提名应已生效。每个周期开始时提名到 n2 的 Pod",
       }).toEqual(["first: ", "second: first"]);
     },
   );
@@ -85,7 +85,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "cycle.error",
     {
-      en: "An error is not a refusal: PostFilter is not called, and the pod goes to backoff",
+      en: "After an error, PostFilter doesn't run and the pod backs off",
       zh: "出错不是拒绝：不调用 PostFilter，Pod 开始退避",
     },
     async (t) => {
@@ -103,20 +103,20 @@ export function failureTests(lab: Builder): void {
           reasons: scene.reports.map(({ reason }) => reason),
         },
         {
-          en: "Filter returns Error. The calls of PostFilter, where the pod is, and the reason in the report",
-          zh: "Filter 返回 Error。对 PostFilter 的调用、Pod 在哪里、上报的原因",
+          en: "Filter returned Error. PostFilter should not run, the pod should go to backoffQ, and the report's reason should be SchedulerError",
+          zh: "Filter 返回 Error。不应执行 PostFilter，Pod 应进入 backoffQ，上报的原因应为 SchedulerError",
         },
       ).toEqual({ postFilter: [], places: { p: "backoffQ" }, reasons: ["SchedulerError"] });
       t.expect(scene.reports[0]?.message, {
-        en: "The message in the report, which must keep the cause",
-        zh: "上报的消息，其中应当保留出错的原因",
+        en: "The reported message should contain the cause of the error",
+        zh: "上报的消息应包含出错的原因",
       }).toContain("the lister is broken");
     },
   );
 
   lab.test(
     "cycle.reserve-fails",
-    { en: "If a plugin cannot reserve, everything is undone", zh: "有插件无法预留，就全部撤销" },
+    { en: "If Reserve fails, everything is rolled back", zh: "Reserve 失败时，全部撤销" },
     async (t) => {
       const scene = new SchedulerScene(t, [
         reserves("A"),
@@ -131,13 +131,16 @@ export function failureTests(lab: Builder): void {
           .lines("reserve", "unreserve", "permit", "bind")
           .map((line) => line.replace(/ on n\d/, "")),
         {
-          en: "B cannot reserve. The calls of Reserve, Unreserve, Permit and Bind",
-          zh: "B 预留失败。Reserve、Unreserve、Permit 和 Bind",
+          en: "Plugin B failed in Reserve. Every plugin should be unreserved in reverse order, and Permit and Bind should not run",
+          zh: "插件 B 预留失败。应按相反的顺序对所有插件调用 Unreserve，不应执行 Permit 和 Bind",
         },
       ).toEqual(["reserve A", "reserve B", "unreserve C", "unreserve B", "unreserve A"]);
       t.expect(
         { onNodes: scene.onNodes, places: scene.places },
-        { en: "The pods on each node, and where p is", zh: "节点上有谁，p 在哪里" },
+        {
+          en: "After Reserve fails, the pod should be off its node and back in the queue",
+          zh: "Reserve 失败之后，Pod 应从节点上移除并归队",
+        },
       ).toEqual({ onNodes: { n1: [], n2: [] }, places: { p: "unschedulablePods" } });
     },
   );
@@ -145,8 +148,8 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "cycle.permit-refuses",
     {
-      en: "If Permit refuses the pod, everything is undone too",
-      zh: "Permit 拒绝时，同样要全部撤销",
+      en: "If Permit rejects the pod, everything is rolled back",
+      zh: "Permit 拒绝时，全部撤销",
     },
     async (t) => {
       const scene = new SchedulerScene(t, [
@@ -166,13 +169,13 @@ export function failureTests(lab: Builder): void {
             .map(({ unschedulablePlugins }) => [...unschedulablePlugins]),
         },
         {
-          en: "Quota refuses the pod. How often Unreserve was called, the calls of Bind, the pods on each node, and which plugins refused p",
-          zh: "Quota 拒绝。Unreserve 的次数、Bind、节点上有谁、谁拒绝了 p",
+          en: "The plugin Quota rejected the pod in Permit. Unreserve should run once, and Bind not at all. The pod should be off its node, and requeued with Quota recorded",
+          zh: "Quota 插件在 Permit 拒绝了 Pod。应调用一次 Unreserve，不调用 Bind；Pod 应从节点上移除，归队时记下 Quota",
         },
       ).toEqual({ unreserve: 1, bind: [], onNodes: { n1: [], n2: [] }, refusers: [["Quota"]] });
       t.expect(scene.reports, {
-        en: "The report. Its reason must be Unschedulable, not SchedulerError",
-        zh: "上报的内容：拒绝不是错误",
+        en: "A rejection should be reported as Unschedulable, not SchedulerError",
+        zh: "拒绝应上报为 Unschedulable，而不是 SchedulerError",
       }).toEqual([{ pod: "p", reason: "Unschedulable", message: "quota" }]);
       const pending = new SchedulerScene(t, [
         reserves("A"),
@@ -187,8 +190,8 @@ export function failureTests(lab: Builder): void {
           pendingPlugins: [...pendingPlugins],
         })),
         {
-          en: "The plugin Later returns Pending in Permit. The sets of plugins with which p returns to the queue",
-          zh: "Later 在 Permit 返回 Pending：p 归队时的两个插件集合",
+          en: "The plugin Later returned Pending in Permit, so it should be recorded in pendingPlugins, not unschedulablePlugins",
+          zh: "Later 插件在 Permit 返回 Pending，应记入 pendingPlugins，而不是 unschedulablePlugins",
         },
       ).toEqual([{ unschedulablePlugins: [], pendingPlugins: ["Later"] }]);
     },
@@ -197,7 +200,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "cycle.throws",
     {
-      en: "If something throws in the scheduling cycle, only this pod fails, and the scheduler carries on",
+      en: "An exception in the scheduling cycle fails only that pod",
       zh: "调度周期里抛出的异常只让这个 Pod 失败，不会让调度器停下",
     },
     async (t) => {
@@ -238,8 +241,8 @@ export function failureTests(lab: Builder): void {
             ),
           },
           {
-            en: `${what} for p, and then comes a pod named "next". The bindings, the pods on nodes, where p is, the pods in flight, and the reports`,
-            zh: `${zh}（Pod 为 p）；next 排在后面。绑定了什么、节点上有谁、p 在哪里、谁在途，以及上报的内容`,
+            en: `${what} for pod "p". It should be rolled back, requeued and reported, and the pod "next" should still be bound`,
+            zh: `调度 p 时，${zh}。p 应被撤销、归队并上报，后面的 next 仍应完成绑定`,
           },
         ).toEqual({
           bound: ["bind DefaultBinder"],
@@ -280,8 +283,8 @@ export function failureTests(lab: Builder): void {
           placed: Object.values(scene.onNodes).flat().sort(),
         },
         {
-          en: 'The pod "slow" is waiting in Permit, and "quick" comes after it. Which pods are bound, in flight, and on a node',
-          zh: "slow 在 Permit 等待，quick 跟在后面。谁绑定了，谁在途，谁计入了节点",
+          en: 'The pod "slow" is waiting in Permit. It should stay in flight and keep its node, while the next pod, "quick", is bound',
+          zh: "slow 在 Permit 等待。它应保持在途并继续占用节点，而后面的 quick 应完成绑定",
         },
       ).toEqual({ bound: ["quick"], inFlight: ["slow"], placed: ["quick", "slow"] });
       await scene.pass(10_000);
@@ -292,8 +295,8 @@ export function failureTests(lab: Builder): void {
           unreserved: scene.calls.lines("unreserve").length,
         },
         {
-          en: 'The same after 10 s, when the timeout of "slow" is over',
-          zh: "slow 的 10 秒到期之后，同上",
+          en: 'After its 10 s timeout, "slow" should be off its node and in unschedulablePods',
+          zh: "10 秒超时之后，slow 应从节点上移除，进入 unschedulablePods",
         },
       ).toEqual({ places: { slow: "unschedulablePods" }, placed: ["quick"], unreserved: 1 });
     },
@@ -324,14 +327,14 @@ export function failureTests(lab: Builder): void {
       scene.create(pod("a"), pod("b"));
       await scene.pass(1_000);
       t.expect(bound(), {
-        en: "A plugin lets pods wait until there are three. There are two. The bound pods",
-        zh: "插件让 Pod 等到三个都在。现在有两个：谁绑定了",
+        en: "A plugin holds pods in Permit until there are three. Only two have arrived, so none should be bound",
+        zh: "插件让 Pod 在 Permit 等待，直到凑齐三个。现在只有两个，不应绑定任何 Pod",
       }).toEqual([]);
       scene.create(pod("c"));
       await scene.pass(1_000);
       t.expect(bound(), {
-        en: "The bound pods after the third has arrived",
-        zh: "第三个来了之后，谁绑定了",
+        en: "Once the third pod arrives, all three should be bound",
+        zh: "第三个 Pod 到来之后，三个都应完成绑定",
       }).toEqual(["a", "b", "c"]);
     },
   );
@@ -339,7 +342,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "cycle.bind-fails",
     {
-      en: "If a binding fails or throws, it is undone, and the pod goes to backoff",
+      en: "If a binding fails or throws, it is rolled back and the pod backs off",
       zh: "绑定失败或抛出异常都要撤销，Pod 开始退避",
     },
     async (t) => {
@@ -380,8 +383,8 @@ export function failureTests(lab: Builder): void {
             reasons: scene.reports.map(({ reason }) => reason),
           },
           {
-            en: `${what}. The calls of Unreserve, the pods on nodes, where p is, the calls of PostBind, and the reports`,
-            zh: `${what}。撤销了谁，节点上有谁，p 在哪里，PostBind，上报了什么`,
+            en: `${what}. Unreserve should run in reverse order, and PostBind should not run. The pod should be off its node, in backoffQ, and reported`,
+            zh: `${what}。应按相反的顺序调用 Unreserve，不调用 PostBind；Pod 应从节点上移除，进入 backoffQ，并上报失败`,
           },
         ).toEqual({
           unreserve: ["B", "A"],
@@ -397,8 +400,8 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "cycle.done",
     {
-      en: "Once the binding cycle has passed Permit, the queue does not remember events for the pod",
-      zh: "绑定期间不再保留事件：此后不会再有插件拒绝这个 Pod",
+      en: "Once a pod has passed Permit, the queue stops recording events for it",
+      zh: "Pod 通过 Permit 之后，队列不再为它记录事件",
     },
     async (t) => {
       let release = () => {};
@@ -413,14 +416,14 @@ export function failureTests(lab: Builder): void {
       scene.create(pod("p"));
       await scene.pass(100);
       t.expect([...scene.queue.inFlightPods()], {
-        en: "PreBind is still busy, for example with a volume. The pods that the queue considers in flight",
-        zh: "PreBind 很慢（在等卷就绪）。对队列来说谁在途",
+        en: "PreBind is still running, but the pod has passed Permit, so it should no longer be in flight",
+        zh: "PreBind 还在执行，但 Pod 已通过 Permit，不应仍然在途",
       }).toEqual([]);
       release();
       await scene.pass(100);
       t.expect(scene.calls.lines("bind").length, {
-        en: "How often Bind was called after PreBind had finished",
-        zh: "PreBind 结束。Bind 的次数",
+        en: "Bind should be called once after PreBind finishes",
+        zh: "PreBind 结束之后，应调用一次 Bind",
       }).toBe(1);
     },
   );

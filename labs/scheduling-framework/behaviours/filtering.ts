@@ -39,16 +39,16 @@ export function filteringTests(lab: Builder): void {
       t.expect(
         { status: shown(outcome.status), skipped: [...state.skipFilterPlugins] },
         {
-          en: "Ports and Spread return Skip, Fit returns nothing, Volumes returns Success. The status, and state.skipFilterPlugins",
-          zh: "Ports 和 Spread 返回 Skip，Fit 返回 undefined，Volumes 返回 Success。状态，以及 state.skipFilterPlugins",
+          en: "In PreFilter, Ports and Spread returned Skip, and the other plugins passed. The status should be Success, with those two in state.skipFilterPlugins",
+          zh: "在 PreFilter，Ports 和 Spread 返回 Skip，其他插件通过。状态应为 Success，这两个插件应记入 state.skipFilterPlugins",
         },
       ).toEqual({ status: "Success", skipped: ["Ports", "Spread"] });
       const status = t.student.filter.runFilterPlugins(plugins, state, pod("p"), n1);
       t.expect(
         { status: shown(status), calls: log.lines("filter") },
         {
-          en: "runFilterPlugins with the same state. The status, and the calls",
-          zh: "用同一个 state 调用 runFilterPlugins。状态，以及调用了哪些插件",
+          en: "runFilterPlugins should not call the plugins that returned Skip in PreFilter",
+          zh: "runFilterPlugins 不应调用在 PreFilter 返回 Skip 的插件",
         },
       ).toEqual({ status: "Success", calls: ["filter Fit on n1", "filter Volumes on n1"] });
       const next = new MapCycleState();
@@ -56,8 +56,8 @@ export function filteringTests(lab: Builder): void {
       t.expect(
         { first: [...state.skipFilterPlugins], second: [...next.skipFilterPlugins] },
         {
-          en: "For a second pod with its own state, only Fit returns Skip. skipFilterPlugins in both states",
-          zh: "第二个 Pod 有自己的 state，只有 Fit 对它返回 Skip。两个 state 里的 skipFilterPlugins",
+          en: "For a second pod, only Fit returned Skip. Each pod's state should have its own skipFilterPlugins",
+          zh: "对第二个 Pod，只有 Fit 返回 Skip。每个 Pod 的 state 应各有自己的 skipFilterPlugins",
         },
       ).toEqual({ first: ["Ports", "Spread"], second: ["Fit"] });
     },
@@ -66,8 +66,8 @@ export function filteringTests(lab: Builder): void {
   lab.test(
     "filter.first",
     {
-      en: "The first refusal is the result, with the plugin's name",
-      zh: "返回第一个拒绝，并带上插件名",
+      en: "Filter returns the first rejection, with the plugin's name",
+      zh: "Filter 返回第一个拒绝，并带上插件名",
     },
     (t) => {
       const log = logOf(t);
@@ -85,8 +85,8 @@ export function filteringTests(lab: Builder): void {
       t.expect(
         { status: shown(status), calls: log.lines() },
         {
-          en: "Taints returns nothing, Fit refuses, and Affinity would refuse too. The status, and the calls",
-          zh: "Taints 返回 undefined，Fit 拒绝，Affinity 也会拒绝。状态，以及调用了哪些插件",
+          en: "Taints passed the node, and Fit rejected it. The result should be Fit's status, and Affinity should not be called",
+          zh: "Taints 通过，Fit 拒绝。结果应是 Fit 的状态，不应再调用 Affinity",
         },
       ).toEqual({
         status: "Unschedulable of Fit: Insufficient cpu",
@@ -98,8 +98,8 @@ export function filteringTests(lab: Builder): void {
   lab.test(
     "filter.error",
     {
-      en: "Anything but success and refusal becomes an Error that names the plugin and the extension point",
-      zh: "既非允许也非拒绝的状态都是 Error，并写明来自哪个插件",
+      en: "An unexpected status becomes an Error that names the plugin and the extension point",
+      zh: "意外的状态都转成 Error，并写明插件和扩展点",
     },
     (t) => {
       const status = t.student.filter.runFilterPlugins(
@@ -109,8 +109,8 @@ export function filteringTests(lab: Builder): void {
         nodes("n1")[0] as NodeInfo,
       );
       t.expect(shown(status), {
-        en: "Filter returns Error. The status",
-        zh: "Filter 返回 Error 时的状态",
+        en: "Filter returned Error. The result should name the plugin and the extension point",
+        zh: "Filter 返回 Error，结果应写明插件和扩展点",
       }).toBe('Error of Fit: running Filter plugin "Fit": the lister is broken');
       t.expect(
         t.student.filter.runFilterPlugins(
@@ -120,8 +120,8 @@ export function filteringTests(lab: Builder): void {
           nodes("n1")[0] as NodeInfo,
         )?.code,
         {
-          en: "Filter returns Wait, which only Permit may do. The code that the framework turns it into",
-          zh: "Filter 返回 Wait，而只有 Permit 能返回它。框架给出的 code",
+          en: "Filter returned Wait, which only Permit may do, so the result should be an Error",
+          zh: "Filter 返回了只有 Permit 才能返回的 Wait，结果应为 Error",
         },
       ).toBe("Error");
       t.expect(
@@ -133,7 +133,10 @@ export function filteringTests(lab: Builder): void {
             nodes("n1"),
           ).status,
         ),
-        { en: "PreFilter returns Error. The status", zh: "PreFilter 返回 Error 时的状态" },
+        {
+          en: "PreFilter returned Error. The result should name the plugin and the extension point",
+          zh: "PreFilter 返回 Error，结果应写明插件和扩展点",
+        },
       ).toBe('Error of Fit: running PreFilter plugin "Fit": the lister is broken');
     },
   );
@@ -141,8 +144,8 @@ export function filteringTests(lab: Builder): void {
   lab.test(
     "filter.pre-refuses",
     {
-      en: "If a PreFilter refuses the pod, no other plugin is called",
-      zh: "PreFilter 拒绝 Pod，对所有节点到此为止",
+      en: "PreFilter stops at the first plugin that rejects the pod",
+      zh: "PreFilter 遇到第一个拒绝就停止",
     },
     (t) => {
       const log = logOf(t);
@@ -160,8 +163,8 @@ export function filteringTests(lab: Builder): void {
       t.expect(
         { status: shown(outcome.status), calls: log.lines() },
         {
-          en: "The second of three plugins refuses. The status, and the calls",
-          zh: "三个插件里的第二个拒绝。状态，以及调用了哪些插件",
+          en: "The second of three PreFilter plugins rejected the pod. That should be the result, and the third should not be called",
+          zh: "三个 PreFilter 插件中的第二个拒绝了 Pod。这应是最终结果，不应再调用第三个",
         },
       ).toEqual({
         status: "UnschedulableAndUnresolvable of Volumes: claim not found",
@@ -173,7 +176,7 @@ export function filteringTests(lab: Builder): void {
   lab.test(
     "filter.narrow",
     {
-      en: "If several PreFilter plugins name nodes, only those that all of them name remain",
+      en: "The node sets from several PreFilter plugins are intersected",
       zh: "各个 PreFilter 指定的节点取交集",
     },
     (t) => {
@@ -198,27 +201,27 @@ export function filteringTests(lab: Builder): void {
         };
       };
       t.expect(run(pre("Quiet"), pre("All", { result: {} })), {
-        en: "One plugin returns nothing, another a result without nodeNames",
-        zh: "一个返回 undefined，另一个的结果没有 nodeNames",
+        en: "One plugin returned nothing, and another a result without nodeNames. All nodes should remain",
+        zh: "一个插件返回 undefined，另一个的结果没有 nodeNames，应保留所有节点",
       }).toEqual({ nodes: "all", by: [], status: "Success" });
       t.expect(run(naming("A", "n1", "n2", "n3"), pre("Quiet"), naming("B", "n4", "n3", "n2")), {
-        en: "A names n1 to n3, and B names n2 to n4",
-        zh: "A 指定 n1 到 n3，B 指定 n2 到 n4",
+        en: "Plugin A allows n1 to n3, and B allows n2 to n4. Only n2 and n3 should remain",
+        zh: "插件 A 指定 n1 到 n3，B 指定 n2 到 n4，应只剩下 n2 和 n3",
       }).toEqual({ nodes: ["n2", "n3"], by: ["A", "B"], status: "Success" });
       log.clear();
       t.expect(run(naming("B", "n1"), naming("A", "n2"), naming("C", "n1")), {
-        en: "B names n1, and A names n2, so no node is left",
-        zh: "B 指定 n1，A 指定 n2：没有剩下任何节点",
+        en: "Plugin B allows only n1, and A allows only n2. No node is left, so the pod should be rejected",
+        zh: "插件 B 只指定 n1，A 只指定 n2。没有剩下任何节点，应拒绝 Pod",
       }).toEqual({
         nodes: [],
         by: ["A", "B"],
         status:
           "UnschedulableAndUnresolvable of A: node(s) didn't satisfy plugin(s) [A B] simultaneously",
       });
-      t.expect(log.lines(), { en: "Which plugins were called", zh: "调用了哪些插件" }).toEqual([
-        "preFilter B",
-        "preFilter A",
-      ]);
+      t.expect(log.lines(), {
+        en: "Once no node is left, no more plugins should be called",
+        zh: "没有节点剩下之后，不应再调用其他插件",
+      }).toEqual(["preFilter B", "preFilter A"]);
       t.expect(
         run(
           log.recorded(
@@ -226,8 +229,8 @@ export function filteringTests(lab: Builder): void {
           ),
         ),
         {
-          en: "Skip together with a result, which must be ignored",
-          zh: "Skip 同时带结果：结果忽略",
+          en: "A plugin returned Skip together with a set of nodes. The set should be ignored",
+          zh: "插件返回 Skip 的同时指定了节点，这些节点应被忽略",
         },
       ).toEqual({ nodes: "all", by: [], status: "Success" });
       const shared = new Set(["n1", "n2", "n3"]);
@@ -242,8 +245,8 @@ export function filteringTests(lab: Builder): void {
           setOfA: [...shared],
         },
         {
-          en: "A names n1 to n3 with the status Success, B names n1 and n2, the next result has no nodeNames, and C names n2 and n3. The set that A returned must not change",
-          zh: "A 指定 n1 到 n3 并返回 Success，B 指定 n1、n2，下一个结果没有 nodeNames，C 指定 n2、n3。A 返回的集合不应被修改",
+          en: "Plugin A allows n1 to n3, B allows n1 and n2, a third plugin has no nodeNames, and C allows n2 and n3. Only n2 should remain, and A's set should not be modified",
+          zh: "插件 A 指定 n1 到 n3，B 指定 n1、n2，第三个插件没有 nodeNames，C 指定 n2、n3。应只剩下 n2，并且不能修改 A 返回的集合",
         },
       ).toEqual({
         nodes: ["n2"],
@@ -252,8 +255,8 @@ export function filteringTests(lab: Builder): void {
         setOfA: ["n1", "n2", "n3"],
       });
       t.expect(run(naming("A"), naming("B", "n1")), {
-        en: "The first plugin returns an empty set, which means no node rather than all nodes",
-        zh: "第一个插件返回空集合，这表示没有节点，而不是所有节点",
+        en: "The first plugin returned an empty set. That should mean no nodes, not all nodes",
+        zh: "第一个插件返回空集合，这应表示没有节点，而不是所有节点",
       }).toEqual({
         nodes: [],
         by: ["A"],

@@ -52,8 +52,8 @@ export function nominatedTests(lab: Builder): void {
         return { status: shown(status), rounds: [...rounds] };
       };
       t.expect(run([]), {
-        en: "No pod is nominated. The pods on the node each time it was filtered",
-        zh: "没有提名。每一轮过滤时节点上有什么",
+        en: 'No pod is nominated, so the node should be filtered only once. "rounds" lists the pods on the node in each pass',
+        zh: "没有被提名的 Pod，只应过滤一次。rounds 是每次过滤时节点上的 Pod",
       }).toEqual({ status: "Success", rounds: ["[]"] });
       t.expect(
         run([
@@ -63,25 +63,28 @@ export function nominatedTests(lab: Builder): void {
           podInfo(pod("p", 5)),
         ]),
         {
-          en: 'p has priority 5. The nominated pods are "higher" (9), "equal" (5), "lower" (1) and p itself. The pods on the node each time it was filtered',
-          zh: "提名的有 higher（优先级 9）、equal（5）、lower（1）和 p 自己；p 是 5",
+          en: 'Pod "p" has priority 5. The nominated pods are "higher" (9), "equal" (5), "lower" (1) and "p" itself. The node should be filtered with "higher" and "equal" on it, and then without them',
+          zh: "p 的优先级是 5。被提名的有 higher（9）、equal（5）、lower（1）和 p 自己。应先算上 higher 和 equal 过滤一次，再不算它们过滤一次",
         },
       ).toEqual({ status: "Success", rounds: ["[higher equal]", "[]"] });
       t.expect(
         run([podInfo(pod("higher", 9))], (names) => names.length > 0),
-        { en: 'p does not fit when "higher" is on the node', zh: "算上 higher，p 放不下" },
+        {
+          en: 'The pod doesn\'t fit once the nominated pod "higher" is added, so it should be rejected',
+          zh: "算上被提名的 higher 之后 Pod 放不下，应被拒绝",
+        },
       ).toEqual({ status: "Unschedulable of Fit: too many pods", rounds: ["[higher]"] });
       t.expect(run([podInfo(pod("higher", 9))], (names) => names.length === 0).status, {
-        en: 'p only fits when "higher" is on the node, because it has to be near it. But "higher" is not there yet',
-        zh: "只有 higher 在节点上，p 才能通过（必须与它相邻），而它还没到",
+        en: 'The pod fits only if the nominated pod "higher" is on the node. "higher" isn\'t there yet, so the pod should be rejected',
+        zh: "只有被提名的 higher 在节点上，Pod 才能通过。higher 还没有到，所以 Pod 应被拒绝",
       }).toBe("Unschedulable of Fit: too many pods");
       t.expect(run([podInfo(pod("lower", 4))]).rounds, {
-        en: "The only nominated pod has a lower priority. The pods on the node each time it was filtered",
-        zh: "唯一被提名的 Pod 优先级更低。每一轮过滤时节点上有什么",
+        en: "The only nominated pod has a lower priority, so the node should be filtered once, without it",
+        zh: "唯一被提名的 Pod 优先级更低，应不算它，只过滤一次",
       }).toEqual(["[]"]);
       t.expect(run([podInfo(namesake(pod("p", 5)))]).rounds, {
-        en: "A pod that is also called p, but is in another namespace, is nominated. The pods on the node each time it was filtered",
-        zh: "被提名的是另一个命名空间里同样叫 p 的 Pod。每一轮过滤时节点上有什么",
+        en: "A pod with the same name in another namespace is nominated. It is a different pod, so it should be on the node in the first pass",
+        zh: "被提名的是另一个命名空间里的同名 Pod。它是另一个 Pod，第一次过滤时应算上它",
       }).toEqual(["[p]", "[]"]);
     },
   );
@@ -90,7 +93,7 @@ export function nominatedTests(lab: Builder): void {
     "filter.isolation",
     {
       en: "Filtering with nominated pods changes neither the state nor the node",
-      zh: "做假设时，不改变 state 和节点",
+      zh: "算上被提名的 Pod 过滤时，不改变原来的 state 和节点",
     },
     (t) => {
       const [n1] = nodes("n1") as [NodeInfo];
@@ -121,8 +124,8 @@ export function nominatedTests(lab: Builder): void {
           onNode: n1.pods.length,
         },
         {
-          en: "One pod is nominated, and the PreFilter extension records it in the state. What the state contains during each run and after that, and how many pods are on the node",
-          zh: "提名了一个 Pod，PreFilter 扩展把它记进 state。每一轮看到的 state、之后的 state，以及节点上的 Pod 数",
+          en: "One pod is nominated, and a plugin records it in the state. Only the first pass should see it. The original state and node should be unchanged afterward",
+          zh: "有一个被提名的 Pod，插件会把它记进 state。只有第一次过滤应看到它，之后原来的 state 和节点应保持不变",
         },
       ).toEqual({ status: "Success", seen: ["[nominated]", "[]"], after: [], onNode: 0 });
     },
@@ -131,8 +134,8 @@ export function nominatedTests(lab: Builder): void {
   lab.test(
     "filter.nominated-added",
     {
-      en: "Every nominated pod of this node is added to the same copies",
-      zh: "这个节点上被提名的每个 Pod 都加到同一份副本里",
+      en: "All of a node's nominated pods are added to the same copy of the node and state",
+      zh: "节点上被提名的所有 Pod，都加到同一份节点和 state 的副本里",
     },
     (t) => {
       const [n1] = nodes("n1") as [NodeInfo];

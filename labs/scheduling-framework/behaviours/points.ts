@@ -41,8 +41,8 @@ async function expectCodes(
     t.expect(
       { status: outcome(status), called },
       {
-        en: `In ${point}, A and C return the status Success, and B returns ${code}. The status, and the plugins that were called`,
-        zh: `在 ${point}，A 和 C 返回 Success，B 返回 ${code}。状态，以及调用了哪些插件`,
+        en: `In ${point}, plugins A and C return Success, and B returns ${code}. The resulting status or the list of called plugins is wrong`,
+        zh: `在 ${point}，插件 A 和 C 返回 Success，B 返回 ${code}。得到的状态或调用的插件不对`,
       },
     ).toEqual(
       result === "Success"
@@ -51,8 +51,8 @@ async function expectCodes(
     );
     if (result === "Error")
       t.expect(status?.reasons.join(), {
-        en: `The reason after B returned ${code} in ${point}`,
-        zh: `B 在 ${point} 返回 ${code} 之后，状态里的原因`,
+        en: `Plugin B returned ${code} in ${point}. The reason should name the plugin and the extension point`,
+        zh: `插件 B 在 ${point} 返回 ${code}，原因里应写明插件和扩展点`,
       }).toBe(`running ${point} plugin "B": why`);
   }
 }
@@ -115,8 +115,8 @@ export function filterCodeTests(lab: Builder): void {
         broken?.code === "Error" &&
           /^running PreScore plugin "B": why\W+and why$/.test(broken.reasons.join()),
         {
-          en: `In PreScore, A returns Success, and B returns Error with two reasons. Whether the result is an Error that names B and both reasons. It was: ${JSON.stringify(broken)}`,
-          zh: `在 PreScore，A 返回 Success，B 返回带两个原因的 Error。结果是否为写明 B 和这两个原因的 Error；实际：${JSON.stringify(broken)}`,
+          en: `In PreScore, plugin B returned Error with two reasons. The result should be an Error that names B and both reasons, but it was: ${JSON.stringify(broken)}`,
+          zh: `在 PreScore，插件 B 返回了带两个原因的 Error。结果应是写明 B 和这两个原因的 Error，实际是：${JSON.stringify(broken)}`,
         },
       ).toBe(true);
     },

@@ -64,7 +64,7 @@ export function reservingTests(lab: Builder): void {
   lab.test(
     "reserve.stops",
     {
-      en: "After the first plugin that cannot reserve, no other is called",
+      en: "Reserve stops at the first plugin that fails",
       zh: "遇到第一个无法预留的插件就终止",
     },
     (t) => {
@@ -82,8 +82,8 @@ export function reservingTests(lab: Builder): void {
           calls: log.lines(),
         },
         {
-          en: "B cannot reserve. The status, and the calls",
-          zh: "B 预留失败。状态，以及调用了哪些插件",
+          en: "Plugin B failed in Reserve. That should be the result, and no later plugin should be called",
+          zh: "插件 B 预留失败。这应是最终结果，不应再调用后面的插件",
         },
       ).toEqual({
         status: "Unschedulable of B: taken",
@@ -103,14 +103,14 @@ export function reservingTests(lab: Builder): void {
       const plugins = ["A", "B", "C"].map((name) => log.recorded(reserve(name)));
       t.student.reserve.runReservePluginsUnreserve(plugins, state(), pod("p"), "n1");
       t.expect(log.lines(), {
-        en: "The calls of Unreserve for three plugins",
-        zh: "三个 Reserve 插件，对 Unreserve 的调用",
+        en: "Unreserve should be called on all three plugins, in reverse order",
+        zh: "应按相反的顺序，对三个插件都调用 Unreserve",
       }).toEqual(["unreserve C on n1", "unreserve B on n1", "unreserve A on n1"]);
       t.expect(
         plugins.map(({ name }) => name),
         {
-          en: "The order of the plugins in the list, which must not change",
-          zh: "传入的列表里插件的顺序（不应改变）",
+          en: "Unreserve should not reorder the list of plugins that was passed in",
+          zh: "Unreserve 不应改变传入的插件列表的顺序",
         },
       ).toEqual(["A", "B", "C"]);
     },
@@ -119,19 +119,19 @@ export function reservingTests(lab: Builder): void {
   lab.test(
     "permit.answers",
     {
-      en: "Permit: a pod waits only if a plugin asks for it, and one refusal is enough",
-      zh: "Permit：没有插件要求就不等；一个拒绝就够了",
+      en: "In Permit, a pod waits only if a plugin returns Wait and none rejects it",
+      zh: "只有插件返回 Wait 且没有插件拒绝时，Pod 才在 Permit 等待",
     },
     async (t) => {
       const scene = permitScene(t);
       t.expect([scene.permit(undefined, {}), ...scene.pending()], {
-        en: "Two plugins that allow the pod. The status, and the plugins that have not decided",
-        zh: "两个插件都同意：状态，以及在等谁",
+        en: "Both Permit plugins allowed the pod, so the status should be Success, with no plugins pending",
+        zh: "两个 Permit 插件都放行，状态应为 Success，不再等待任何插件",
       }).toEqual(["Success"]);
       scene.wait();
       t.expect(await scene.now(), {
-        en: "waitOnPermit for a pod that does not have to wait",
-        zh: "对不在等待的 Pod 调用 waitOnPermit",
+        en: "waitOnPermit should succeed at once for a pod that isn't waiting",
+        zh: "对不在等待的 Pod，waitOnPermit 应立即成功",
       }).toBe("Success");
       t.expect(
         [
@@ -143,8 +143,8 @@ export function reservingTests(lab: Builder): void {
           ...scene.pending(),
         ],
         {
-          en: "The first plugin returns Wait, the second refuses. The status, and the plugins that have not decided",
-          zh: "第一个返回 Wait，第二个拒绝：状态，以及在等谁",
+          en: "The first Permit plugin returned Wait, and the second rejected the pod. The pod should be rejected without waiting",
+          zh: "第一个 Permit 插件返回 Wait，第二个拒绝。Pod 应直接被拒绝，不进入等待",
         },
       ).toEqual(["Unschedulable of P2: quota"]);
     },
@@ -169,30 +169,30 @@ export function reservingTests(lab: Builder): void {
           ...scene.pending(),
         ],
         {
-          en: "P1 and P3 return Wait. The code, and the plugins that have not decided",
-          zh: "P1 和 P3 返回 Wait：code，以及在等谁",
+          en: "P1 and P3 returned Wait, so the status should be Wait, with both plugins pending",
+          zh: "P1 和 P3 返回 Wait，状态应为 Wait，并等待这两个插件",
         },
       ).toEqual(["Wait", "P1", "P3"]);
       scene.wait();
       scene.waitingPods.get("p")?.allow("P1");
       t.expect([await scene.now(), ...scene.pending()], {
-        en: "After P1 has allowed the pod: the result of waitOnPermit, and the plugins that have not decided",
-        zh: "P1 已放行。waitOnPermit 的结果，以及在等谁",
+        en: "Only P1 has allowed the pod, so waitOnPermit should still be waiting for P3",
+        zh: "只有 P1 放行了，waitOnPermit 应继续等待 P3",
       }).toEqual(["waiting", "P3"]);
       scene.waitingPods.get("p")?.allow("P2");
       t.expect(await scene.now(), {
-        en: "The same after P2 has allowed it, which had not returned Wait",
-        zh: "P2 没有要求等待，却也来放行：同上",
+        en: "P2 allowed the pod, but it never returned Wait. waitOnPermit should still be waiting for P3",
+        zh: "P2 放行了，但它并没有返回过 Wait。waitOnPermit 应继续等待 P3",
       }).toBe("waiting");
       const waiting = scene.waitingPods.get("p");
       waiting?.allow("P3");
       t.expect([await scene.now(), scene.waitingPods.get("p") === undefined], {
-        en: "After P3 has allowed it too: the result of waitOnPermit, and whether the pod is no longer in the map of waiting pods",
-        zh: "P3 也放行了。waitOnPermit 的结果，以及 Pod 是否已不再等待",
+        en: "Once P3 allows the pod too, waitOnPermit should succeed and remove the pod from the waiting pods",
+        zh: "P3 也放行之后，waitOnPermit 应成功，并把 Pod 移出等待列表",
       }).toEqual(["Success", true]);
       t.expect(await scene.now(120_000), {
-        en: "The result two minutes later. The timeouts must have no effect any more",
-        zh: "两分钟后的结果：超时不应再起作用",
+        en: "Two minutes later, the result should still be Success. The timeouts should have no effect",
+        zh: "两分钟后，结果仍应是 Success，超时不应再起作用",
       }).toBe("Success");
     },
   );
@@ -213,12 +213,12 @@ export function reservingTests(lab: Builder): void {
       scene.waitingPods.get("p")?.allow("P1");
       scene.waitingPods.get("p")?.reject("P2", "the group is too small");
       t.expect(await scene.now(), {
-        en: "P1 allows the pod, and P2 rejects it",
-        zh: "P1 放行，P2 拒绝",
+        en: "P1 allowed the pod and P2 rejected it, so the result should be P2's rejection",
+        zh: "P1 放行，P2 拒绝，结果应是 P2 的拒绝",
       }).toBe("Unschedulable of P2: the group is too small");
       t.expect(scene.waitingPods.get("p") === undefined, {
-        en: "Whether the rejected pod is no longer in the map of waiting pods",
-        zh: "被拒绝的 Pod 是否已从等待中的 Pod 里移除",
+        en: "The rejected pod should be removed from the waiting pods",
+        zh: "被拒绝的 Pod 应移出等待列表",
       }).toBe(true);
     },
   );
@@ -226,7 +226,7 @@ export function reservingTests(lab: Builder): void {
   lab.test(
     "permit.early",
     {
-      en: "A decision that comes before anybody waits for it is not lost",
+      en: "A decision made before waitOnPermit is called isn't lost",
       zh: "调用 waitOnPermit 之前就有了结果，结果不能丢",
     },
     async (t) => {
@@ -236,8 +236,8 @@ export function reservingTests(lab: Builder): void {
       await scene.now(1_000);
       scene.wait();
       t.expect(await scene.now(), {
-        en: "The pod is rejected at once, and waitOnPermit is called a second later",
-        zh: "立刻被拒绝，一秒之后才调用 waitOnPermit",
+        en: "The pod was rejected a second before waitOnPermit was called. waitOnPermit should still return the rejection",
+        zh: "Pod 被拒绝一秒之后才调用 waitOnPermit，它仍应返回这次拒绝",
       }).toBe("Unschedulable of P1: no");
     },
   );
@@ -294,8 +294,8 @@ export function reservingTests(lab: Builder): void {
         if (waiting !== undefined) decide(waiting);
         scene.wait();
         t.expect(await scene.now(), {
-          en: `P1 and P2 return Wait. ${en}. The result of waitOnPermit, which is called after that`,
-          zh: `P1 和 P2 返回 Wait。${zh}。之后才调用的 waitOnPermit 的结果`,
+          en: `P1 and P2 returned Wait. ${en}. waitOnPermit was called afterward, and should return the first decision`,
+          zh: `P1 和 P2 返回 Wait。${zh}。之后调用 waitOnPermit，应得到最先做出的决定`,
         }).toBe(expected);
       }
     },
@@ -309,13 +309,13 @@ export function reservingTests(lab: Builder): void {
       scene.permit(waits(60_000));
       scene.wait();
       t.expect(await scene.now(), {
-        en: "waitOnPermit for a waiting pod with the name p and the uid other-p",
-        zh: "对名为 p、uid 为 other-p 的等待中的 Pod 调用 waitOnPermit",
+        en: 'A pod named "p" with the uid other-p is waiting. waitOnPermit should find it by uid, and wait',
+        zh: "名为 p、uid 为 other-p 的 Pod 在等待。waitOnPermit 应按 uid 找到它，并继续等待",
       }).toBe("waiting");
       scene.waitingPods.get("other-p")?.allow("P1");
       t.expect([await scene.now(), scene.waitingPods.get("other-p") === undefined], {
-        en: "After the pod is allowed: the result of waitOnPermit, and whether the pod is no longer in the map of waiting pods",
-        zh: "放行之后 waitOnPermit 的结果，以及 Pod 是否已不再等待",
+        en: "Once the pod is allowed, waitOnPermit should succeed and remove it from the waiting pods by uid",
+        zh: "放行之后，waitOnPermit 应成功，并按 uid 把 Pod 移出等待列表",
       }).toEqual(["Success", true]);
     },
   );
@@ -323,7 +323,7 @@ export function reservingTests(lab: Builder): void {
   lab.test(
     "permit.timeout",
     {
-      en: "Each plugin has its own timeout, and the first one that ends rejects the pod",
+      en: "Each plugin has its own timeout, and the first to expire rejects the pod",
       zh: "每个插件各有超时，最先超时的就拒绝",
     },
     async (t) => {
@@ -334,12 +334,12 @@ export function reservingTests(lab: Builder): void {
       );
       scene.wait();
       t.expect(await scene.now(1_900), {
-        en: "The timeouts are 5 s for P1 and 2 s for P2, and 1.9 s have passed",
-        zh: "P1 是 5 秒，P2 是 2 秒；过了 1.9 秒",
+        en: "The timeouts are 5 s for P1 and 2 s for P2. After 1.9 s, the pod should still be waiting",
+        zh: "P1 的超时是 5 秒，P2 是 2 秒。过了 1.9 秒，Pod 仍应在等待",
       }).toBe("waiting");
       t.expect((await scene.now(200)).split(":")[0], {
-        en: "The same after 2.1 s",
-        zh: "过了 2.1 秒",
+        en: "After 2.1 s, P2's timeout of 2 s should have rejected the pod",
+        zh: "过了 2.1 秒，Pod 应因 P2 的 2 秒超时而被拒绝",
       }).toBe("Unschedulable of P2");
     },
   );
@@ -354,12 +354,12 @@ export function reservingTests(lab: Builder): void {
       scene.wait();
       scene.waitingPods.get("p")?.allow("P1");
       t.expect(await scene.now(9_499), {
-        en: "The timeouts are 1 s for P1 and 10 s for P2. At 500 ms waitOnPermit is called, and P1 allows the pod. The result at 9999 ms",
-        zh: "P1 的超时是 1 秒，P2 是 10 秒。500 ms 时调用 waitOnPermit，P1 也在这时放行。9999 ms 时的结果",
+        en: "The timeouts are 1 s for P1 and 10 s for P2. P1 allowed the pod at 500 ms, so at 9999 ms it should still be waiting",
+        zh: "P1 的超时是 1 秒，P2 是 10 秒。P1 在 500 ms 时已放行，所以到 9999 ms，Pod 仍应在等待",
       }).toBe("waiting");
       t.expect((await scene.now(1)).split(":")[0], {
-        en: "The result 10 s after Permit",
-        zh: "Permit 之后 10 秒时的结果",
+        en: "At 10 s, P2's timeout should reject the pod",
+        zh: "到 10 秒时，Pod 应因 P2 超时而被拒绝",
       }).toBe("Unschedulable of P2");
     },
   );
@@ -367,7 +367,7 @@ export function reservingTests(lab: Builder): void {
   lab.test(
     "permit.no-timeout",
     {
-      en: "A plugin that waits without a timeout has a timeout of 0",
+      en: "Wait without a timeout expires immediately",
       zh: "要求等待却没有给出超时，超时就是 0",
     },
     async (t) => {
@@ -379,8 +379,8 @@ export function reservingTests(lab: Builder): void {
         scene.permit(answer);
         scene.wait();
         t.expect((await scene.now()).split(":")[0], {
-          en: `P1 returns Wait (timeout: ${timeout}). The result before any time has passed`,
-          zh: `P1 返回 Wait（超时：${timeout === "none" ? "未给出" : timeout}）。时间还没有流逝时的结果`,
+          en: `P1 returned Wait (timeout: ${timeout}), so the pod should be rejected immediately`,
+          zh: `P1 返回 Wait（超时：${timeout === "none" ? "未给出" : timeout}），Pod 应立即被拒绝`,
         }).toBe("Unschedulable of P1");
       }
     },
@@ -394,12 +394,12 @@ export function reservingTests(lab: Builder): void {
       scene.permit({ status: says("Wait"), timeout: 86_400_000 });
       scene.wait();
       t.expect(await scene.now(899_999), {
-        en: "The plugin asks for a day, and 899.999 s have passed",
-        zh: "插件要求一天；过了 899.999 秒",
+        en: "The plugin asked for a timeout of one day. After 899.999 s, the pod should still be waiting",
+        zh: "插件要求等待一天。过了 899.999 秒，Pod 仍应在等待",
       }).toBe("waiting");
       t.expect((await scene.now(1)).split(":")[0], {
-        en: "The same after 900 s",
-        zh: "过了 900 秒",
+        en: "After 900 s, the 15-minute limit should reject the pod",
+        zh: "过了 900 秒，达到 15 分钟的上限，Pod 应被拒绝",
       }).toBe("Unschedulable of P1");
     },
   );

@@ -37,7 +37,7 @@ export function undoTests(lab: Builder): void {
   lab.test(
     "cycle.any-step",
     {
-      en: "Whichever step fails after the pod is assumed, everything is undone",
+      en: "Any failure after the pod is assumed rolls everything back",
       zh: "assume 之后无论哪一步失败，都要全部撤销",
     },
     async (t) => {
@@ -83,18 +83,18 @@ export function undoTests(lab: Builder): void {
           t.expect(
             { steps, onNode: scene.onNodes["n1"], events: scene.queue.events },
             {
-              en: `${how.en} The calls after that, the pods on n1, and how many events the queue got. Unreserve comes first, and then handleBindingCycleFailure frees the space and tells the queue`,
-              zh: `${how.zh}之后的调用、n1 上的 Pod，以及队列收到的事件数。应当先 Unreserve，再由 handleBindingCycleFailure 释放资源并通知队列`,
+              en: `${how.en} Unreserve should run first, while the pod is still on n1. Then handleBindingCycleFailure should free its resources and send the queue one event`,
+              zh: `${how.zh}应先在 Pod 还在 n1 上时执行 Unreserve，再由 handleBindingCycleFailure 释放资源，并向队列发送一个事件`,
             },
           ).toEqual({ steps: ["Unreserve while n1 has [p]"], onNode: [], events: 1 });
           t.expect<object>(aftermath(scene), {
-            en: `${how.en} Where p is when report is called, the plugins that refused it, the pods in flight, and the reports`,
-            zh: `${how.zh}调用 report 时 p 在哪里、谁拒绝了它、谁在途，以及上报的原因`,
+            en: `${how.en} The pod should be back in the queue before report is called, with any rejecting plugin recorded. It should no longer be in flight`,
+            zh: `${how.zh}调用 report 之前，Pod 应已归队，记下拒绝它的插件（如果有），并且不再在途`,
           }).toEqual(expected);
           const message = scene.reports[0]?.message ?? "";
           t.expect(message.includes("out of disks") && message.includes("try later"), {
-            en: `${how.en} Whether the report has both reasons, "out of disks" and "try later". Its message was: ${message}`,
-            zh: `${how.zh}上报的消息是否包含 "out of disks" 和 "try later" 两个原因；实际：${message}`,
+            en: `${how.en} The reported message should contain both "out of disks" and "try later", but it was: ${message}`,
+            zh: `${how.zh}上报的消息应包含 "out of disks" 和 "try later" 两个原因，实际是：${message}`,
           }).toBe(true);
         });
     },
@@ -103,7 +103,7 @@ export function undoTests(lab: Builder): void {
   lab.test(
     "cycle.rejected-later",
     {
-      en: "A pod that is rejected while it waits in Permit returns with that plugin",
+      en: "A pod that is rejected while waiting in Permit is requeued with that plugin recorded",
       zh: "在 Permit 等待时被拒绝的 Pod，归队时记录这个插件",
     },
     async (t) => {
@@ -124,8 +124,8 @@ export function undoTests(lab: Builder): void {
           bind: scene.calls.lines("bind"),
         },
         {
-          en: "Gang rejects the waiting pod. Where p is when report is called, the plugins that refused it, the pods in flight, the report, and the calls of Bind",
-          zh: "Gang 拒绝了等待中的 Pod。调用 report 时 p 在哪里、谁拒绝了它、谁在途、上报的内容，以及对 Bind 的调用",
+          en: "The plugin Gang rejected the waiting pod. The pod should be requeued with Gang recorded, and then reported. Bind should not run",
+          zh: "Gang 插件拒绝了等待中的 Pod。Pod 应先归队并记下 Gang，然后上报；不应执行 Bind",
         },
       ).toEqual({ ...afterRefusal("Gang"), message: "the group is too small", bind: [] });
     },
@@ -147,8 +147,8 @@ export function undoTests(lab: Builder): void {
       t.expect(
         { ...aftermath(scene), calls: scene.calls.lines(), events: scene.queue.events },
         {
-          en: "assumePod throws. Where p is when report is called, the pods in flight, the reports, the calls of plugins, and how many events the queue got",
-          zh: "assumePod 抛出异常。调用 report 时 p 在哪里、谁在途、上报的原因、对插件的调用，以及队列收到的事件数",
+          en: "assumePod threw. The pod should go to backoffQ and then be reported. No plugin should be called, and the queue should get no event",
+          zh: "assumePod 抛出了异常。Pod 应先进入 backoffQ，然后上报；不应调用任何插件，也不应向队列发送事件",
         },
       ).toEqual({ ...afterError, calls: [], events: 0 });
     },
@@ -157,7 +157,7 @@ export function undoTests(lab: Builder): void {
   lab.test(
     "cycle.post-filter-fails",
     {
-      en: "If PostFilter fails or throws, the pod still returns with the plugins that refused it",
+      en: "If PostFilter fails or throws, the pod is still requeued with the plugins that rejected it",
       zh: "PostFilter 失败或抛出异常时，Pod 照样带着拒绝它的插件归队",
     },
     async (t) => {
@@ -182,11 +182,11 @@ export function undoTests(lab: Builder): void {
         scene.create(pod("p"));
         await scene.pass(0);
         t.expect(aftermath(scene), {
-          en: `OnlyOn refuses the only node, and PostFilter ${en}. Where p is when report is called, the plugins that refused it, the pods in flight, and the reports`,
-          zh: `OnlyOn 拒绝了唯一的节点，PostFilter ${zh}。调用 report 时 p 在哪里、谁拒绝了它、谁在途，以及上报的原因`,
+          en: `The plugin OnlyOn rejected the only node, and PostFilter ${en}. The pod should still be requeued with OnlyOn recorded, and then reported as Unschedulable`,
+          zh: `OnlyOn 插件拒绝了唯一的节点，PostFilter ${zh}。Pod 仍应归队并记下 OnlyOn，然后上报为 Unschedulable`,
         }).toEqual(afterRefusal("OnlyOn"));
         t.expect(scene.reports[0]?.message, {
-          en: `PostFilter ${en}. The message, which must contain its reason`,
+          en: `PostFilter ${en}. The reported message should contain its reason`,
           zh: `PostFilter ${zh}。上报的消息应当包含它的原因`,
         }).toContain("the lister is broken");
       }
@@ -225,14 +225,14 @@ export function undoTests(lab: Builder): void {
       t.expect(
         { ...aftermath(scene), nominated: scene.queue.nominatedPodsForNode("n1").length },
         {
-          en: "Volumes returns Pending in Filter, and PostFilter refuses and names n1 with the mode noop. Where p is, the plugins that refused it, and how many pods are nominated for n1",
-          zh: "Volumes 在 Filter 返回 Pending；PostFilter 拒绝，并以 noop 模式给出 n1。p 在哪里、谁拒绝了它，以及 n1 的提名数",
+          en: "Volumes returned Pending in Filter. PostFilter then rejected the pod, and named n1 in noop mode. The pod should be requeued with Volumes recorded, and should not be nominated",
+          zh: "Volumes 在 Filter 返回 Pending。随后 PostFilter 拒绝了 Pod，并以 noop 模式给出 n1。Pod 应归队并记下 Volumes，不应被提名",
         },
       ).toEqual({ ...afterRefusal("Volumes (pending)"), nominated: 0 });
       for (const reason of ["same state", "no victims"])
         t.expect(scene.reports[0]?.message, {
-          en: "PostFilter gives two reasons, of which the first says whether it got the same state as Filter. The message",
-          zh: "PostFilter 给出两个原因，第一个说明它拿到的 state 是否与 Filter 的相同。上报的消息",
+          en: "PostFilter should get the same state as Filter, and both of its reasons should be in the reported message",
+          zh: "PostFilter 应拿到与 Filter 相同的 state，它的两个原因都应出现在上报的消息里",
         }).toContain(reason);
     },
   );

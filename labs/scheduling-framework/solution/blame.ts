@@ -1,7 +1,10 @@
 import type { PluginStatus, SchedulerPlugin } from "@reconcile/api";
 import { isRejected, newStatus } from "./status";
 
-/** The status with the name of the plugin that said it. Whatever is neither yes nor no becomes an Error that says where it happened. */
+/**
+ * Adds the plugin's name to its status. Any status other than a success or a rejection becomes an
+ * Error that names the extension point.
+ */
 export function blame(
   plugin: SchedulerPlugin,
   point: string,

@@ -44,7 +44,7 @@ export interface CycleContext extends FailureContext {
 /** A pod that has got a place, and is yet to be bound to it. */
 export interface Placed {
   readonly state: CycleState;
-  /** With `spec.nodeName`. */
+  /** A copy of the pod with `spec.nodeName` set. */
   readonly assumed: Pod;
   readonly nodeName: string;
 }

@@ -53,15 +53,21 @@ export interface FrameworkConfig {
   readonly clock: Clock;
   readonly client: SchedulerClient;
   readonly listers: Listers;
-  /** The picture that the current cycle works on. */
+  /** The snapshot of the cluster that the current cycle uses. */
   readonly snapshot: () => SharedLister;
-  /** The scheduling queue. Asked for late, since the queue is made with this framework's QueueSort and gates. */
+  /**
+   * Returns the scheduling queue. This is a function because the queue is created later, from this
+   * framework's QueueSort and PreEnqueue plugins.
+   */
   readonly queue: () => PodNominator & { activate(pods: readonly Pod[]): void };
-  /** Makes the plugins, in the order in which they are to run. */
+  /** Creates the plugins, in the order in which they run. */
   readonly plugins: (handle: FrameworkHandle) => readonly WeightedPlugin[];
 }
 
-/** Runs the plugins of one profile (frameworkImpl in framework/runtime/framework.go). The extension points are files of their own. */
+/**
+ * Runs the plugins of one profile (frameworkImpl in framework/runtime/framework.go). Each extension
+ * point has its own file.
+ */
 export class SchedulerFramework implements Framework {
   readonly profileName: string;
   readonly listers: Listers;
@@ -112,7 +118,10 @@ export class SchedulerFramework implements Framework {
     return this.#with<PreEnqueuePlugin>("preEnqueue");
   }
 
-  /** A plugin that can refuse a pod and says nothing of events waits for every event. */
+  /**
+   * A plugin that can reject a pod but registers no events is treated as registering for all of
+   * them.
+   */
   enqueueExtensions(): readonly EnqueueExtensions[] {
     return this.#plugins.flatMap((plugin): EnqueueExtensions[] => {
       if (plugin.eventsToRegister !== undefined) return [plugin as EnqueueExtensions];

@@ -1,7 +1,7 @@
 import type { QueuedPodInfo } from "@reconcile/api";
 import { bindingCycle, schedulingCycle, type CycleContext } from "./cycle";
 
-/** The loop of kube-scheduler (scheduleOne in pkg/scheduler/schedule_one.go). */
+/** The main loop of kube-scheduler (scheduleOne in pkg/scheduler/schedule_one.go). */
 export class Scheduler {
   readonly #context: CycleContext;
 
@@ -18,7 +18,10 @@ export class Scheduler {
     }
   }
 
-  /** The scheduling cycle of one pod. Its binding cycle goes on by itself; `bound` resolves when that is over. */
+  /**
+   * Runs one pod's scheduling cycle. Its binding cycle continues in the background, and `bound`
+   * resolves when it ends.
+   */
   async scheduleOne(info: QueuedPodInfo): Promise<{ readonly bound: Promise<void> }> {
     const { queue, cache, getPod } = this.#context;
     const { pod } = info.podInfo;

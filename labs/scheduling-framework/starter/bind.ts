@@ -9,7 +9,9 @@ import type {
 import { blame } from "./blame";
 import { isSkip, isSuccess, newStatus } from "./status";
 
-/** Stage 2. Asks all plugins whether they have anything to do (preBindPreFlight), then runs those that do. */
+/**
+ * Stage 2. Asks every plugin whether it has work to do (preBindPreFlight), then runs those that do.
+ */
 export async function runPreBindPlugins(
   plugins: readonly PreBindPlugin[],
   state: CycleState,

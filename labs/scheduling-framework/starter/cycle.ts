@@ -18,7 +18,7 @@ import {
 import { FitError } from "./fit_error";
 import { isRejected, isSuccess } from "./status";
 
-/** What both cycles need. */
+/** The dependencies of both cycles. */
 export interface CycleContext extends FailureContext {
   readonly framework: Framework;
   /** Filters and scores the nodes and chooses one (ScheduleAlgorithm). Throws a FitError if no node fits. */
@@ -40,15 +40,18 @@ export interface CycleContext extends FailureContext {
   ) => void;
 }
 
-/** A pod that has a place but is not bound yet. */
+/** A pod that has been assigned a node but isn't bound yet. */
 export interface Placed {
   readonly state: CycleState;
-  /** With `spec.nodeName`. */
+  /** A copy of the pod with `spec.nodeName` set. */
   readonly assumed: Pod;
   readonly nodeName: string;
 }
 
-/** Stage 3. Finds a node for the pod, assumes the pod there, and runs Reserve and Permit. If anything fails, undoes everything, returns the pod to the queue, and resolves to undefined. */
+/**
+ * Stage 3. Finds a node for the pod, assumes the pod there, and runs Reserve and Permit. If
+ * anything fails, rolls back, requeues the pod, and resolves to undefined.
+ */
 export async function schedulingCycle(
   context: CycleContext,
   info: QueuedPodInfo,
@@ -56,7 +59,10 @@ export async function schedulingCycle(
   throw new Error("not written yet: schedulingCycle");
 }
 
-/** Stage 3. Waits for permission, then binds the pod. Never rejects. If anything fails, undoes everything and returns the pod to the queue. */
+/**
+ * Stage 3. Waits for Permit, then binds the pod. The promise never rejects. If anything fails,
+ * rolls back and requeues the pod.
+ */
 export async function bindingCycle(
   context: CycleContext,
   info: QueuedPodInfo,

@@ -11,13 +11,16 @@ import {
 } from "@reconcile/api";
 import { newStatus } from "./status";
 
-/** An extender's answer about nodes. */
+/** The result of filtering nodes with an extender. */
 export interface ExtenderOutcome {
   readonly feasible: readonly NodeInfo[];
   readonly failed: ReadonlyMap<string, PluginStatus>;
 }
 
-/** Stage 5. The scheduler's side of an extender, which is a policy behind an HTTP interface. */
+/**
+ * Stage 5. The scheduler's client for an extender, which is an HTTP service that filters and scores
+ * nodes.
+ */
 export class HTTPExtender {
   readonly config: ExtenderConfig;
   readonly #roundTrip: RoundTripper;
@@ -32,7 +35,10 @@ export class HTTPExtender {
     throw new Error("not written yet: HTTPExtender.isInterested");
   }
 
-  /** Which of the nodes may the pod use? Rejects if the extender cannot be reached or returns an error. */
+  /**
+   * Asks the extender which of the nodes the pod may use. Throws if the extender can't be reached
+   * or returns an error.
+   */
   async filter(pod: Pod, nodes: readonly NodeInfo[]): Promise<ExtenderOutcome> {
     throw new Error("not written yet: HTTPExtender.filter");
   }

@@ -17,7 +17,10 @@ import { isSuccess } from "./status";
 /** An extender's 0 to 10 correspond to a plugin's 0 to 100. */
 const extenderScale = 100 / 10;
 
-/** Finds a node with the help of extenders. PreFilter and nominations are left to the algorithm without extenders. */
+/**
+ * Finds a node using extenders as well as plugins. PreFilter and nominations are delegated to the
+ * basic algorithm.
+ */
 export class ExtenderAlgorithm {
   readonly #framework: PluginsRunner;
   readonly #extenders: readonly HTTPExtender[];
@@ -63,7 +66,10 @@ export class ExtenderAlgorithm {
     };
   }
 
-  /** Stage 5. Asks the extenders, one after another, which of the nodes pass, and records the others in `statuses`. */
+  /**
+   * Stage 5. Filters the nodes with each extender in turn, and records the rejected nodes in
+   * `statuses`.
+   */
   async #findNodesThatPassExtenders(
     pod: Pod,
     nodes: readonly NodeInfo[],

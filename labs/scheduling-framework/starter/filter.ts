@@ -9,7 +9,7 @@ import type {
 import { blame } from "./blame";
 import { isSuccess } from "./status";
 
-/** Stage 1. Calls the Filter plugins in order. The first refusal is the result. */
+/** Stage 1. Calls the Filter plugins in order, and returns the first rejection. */
 export function runFilterPlugins(
   plugins: readonly FilterPlugin[],
   state: CycleState,

@@ -3,7 +3,10 @@ import { blame } from "./blame";
 import { isSuccess, newStatus } from "./status";
 import { PermitWait, type WaitingPodsMap } from "./waiting_pods";
 
-/** Stage 2. Calls the Permit plugins in order. If at least one returns Wait and none refuses, adds the pod to the waiting pods and returns Wait. */
+/**
+ * Stage 2. Calls the Permit plugins in order. If at least one returns Wait and none rejects the
+ * pod, adds it to the waiting pods and returns Wait.
+ */
 export function runPermitPlugins(
   plugins: readonly PermitPlugin[],
   clock: Clock,
@@ -15,7 +18,7 @@ export function runPermitPlugins(
   throw new Error("not written yet: runPermitPlugins");
 }
 
-/** Stage 2. The result for a waiting pod. Resolves at once if the pod does not have to wait. */
+/** Stage 2. Waits for the Permit plugins' decision. Resolves at once if the pod isn't waiting. */
 export async function waitOnPermit(
   waitingPods: WaitingPodsMap,
   pod: Pod,

@@ -19,7 +19,9 @@ export function runPreFilterPlugins(
   throw new Error("not written yet: runPreFilterPlugins");
 }
 
-/** The status when no node is left: `plugin` is the last one that named nodes. */
+/**
+ * The status to return when no node is left. `plugin` is the last plugin that restricted the nodes.
+ */
 function noNodeLeft(plugin: string, narrowedBy: ReadonlySet<string>): PluginStatus {
   const reason =
     narrowedBy.size === 1

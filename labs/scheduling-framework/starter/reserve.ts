@@ -2,7 +2,7 @@ import type { CycleState, PluginStatus, Pod, ReservePlugin } from "@reconcile/ap
 import { blame } from "./blame";
 import { isSuccess } from "./status";
 
-/** Stage 2. Calls the Reserve plugins in order. The first refusal is the result. */
+/** Stage 2. Calls the Reserve plugins in order, and returns the first rejection. */
 export function runReservePluginsReserve(
   plugins: readonly ReservePlugin[],
   state: CycleState,

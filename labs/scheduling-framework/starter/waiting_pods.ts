@@ -1,10 +1,13 @@
 import type { Clock, PluginStatus, Pod, Timer, WaitingPod } from "@reconcile/api";
 import { newStatus } from "./status";
 
-/** Stage 2. A pod that waits for the plugins that returned Wait. The decision is kept, even if nobody waits for it yet. */
+/**
+ * Stage 2. A pod that is waiting for the plugins that returned Wait. The decision must be kept,
+ * even if waitOnPermit hasn't been called yet.
+ */
 export class PermitWait implements WaitingPod {
   readonly pod: Pod;
-  /** The result of all plugins; undefined means that the pod may continue. */
+  /** The plugins' combined decision. undefined means that the pod may continue. */
   readonly answer: Promise<PluginStatus | undefined>;
 
   /** `timeouts`: how long each plugin lets the pod wait, in ms. */

@@ -17,9 +17,9 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "through",
     actions: figureActions.through,
     startAt: 550,
-    title: { en: "All the way through", zh: "一路走完" },
+    title: { en: "From PreFilter to PostBind", zh: "从 PreFilter 到 PostBind" },
     text: {
-      en: "An ordinary pod and three nodes. Zone returns Skip in PreFilter, so its Filter is not called. Step through: up to Permit no time passes, then PreBind takes 600 ms and Bind 300 ms.",
+      en: "An ordinary pod and three nodes. The Zone plugin returns Skip in PreFilter, so its Filter is not called. As you step through, no time passes until Permit. Then PreBind takes 600 ms and Bind 300 ms.",
       zh: "一个普通 Pod，三个节点。Zone 在 PreFilter 返回 Skip，所以不调用它的 Filter。逐步看：到 Permit 为止不花时间，PreBind 要 600 ms，Bind 要 300 ms。",
     },
   },
@@ -39,7 +39,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 550,
     title: { en: "No node is left", zh: "没有节点可用" },
     text: {
-      en: "Fit refuses all three nodes. Only then is PostFilter called. It cannot help either, and the pod returns to the queue.",
+      en: "Fit rejects all three nodes. Only then is PostFilter called. It cannot help either, and the pod returns to the queue.",
       zh: "Fit 拒绝了三个节点。到这时才调用 PostFilter。它也腾不出位置，Pod 归队。",
     },
   },
@@ -49,7 +49,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 550,
     title: { en: "Waiting in Permit", zh: "在 Permit 等待" },
     text: {
-      en: "Quota makes the first pod wait, for 4 s at most. The pod keeps its place, while the next one is scheduled and bound. At 3 s the waiting pod is allowed. Try it yourself: create one, and reject it or let the time run out.",
+      en: "The Quota plugin makes the first pod wait for up to 4 s. The pod keeps its node while the next one is scheduled and bound. At 3 s, the waiting pod is allowed. Try it yourself: create one, and reject it or let it time out.",
       zh: "Quota 让第一个 Pod 等待，最多 4 秒。其间它占着位置，下一个 Pod 照常调度、绑定。3 秒时放行。可以自己再创建一个，然后拒绝它，或让时间耗尽。",
     },
   },
