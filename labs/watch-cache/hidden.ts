@@ -11,8 +11,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-events",
       {
-        en: "Random events: the window behaves like the one in the reference solution",
-        zh: "无论事件何时到来，窗口的内容都与参考实现一致",
+        en: "With random events, the window behaves like the reference solution's",
+        zh: "随机事件下，窗口的行为与参考实现一致",
       },
       (t) =>
         t.seeds(4, () => {
@@ -42,8 +42,8 @@ export default suite<Modules>((lab) => {
           });
           for (const [i, answers] of said.entries())
             t.expect(answers, {
-              en: "The results of push, capacity and since for random events",
-              zh: "随机事件之后的 push、capacity 与 since",
+              en: "For random events, the results of push, capacity or since differ from the reference solution's",
+              zh: "随机事件下，push、capacity 或 since 的结果与参考实现不一致",
             }).toEqual(expected[i] ?? []);
         }),
     );
@@ -55,8 +55,8 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.faults",
         {
-          en: "More faults: clients lose no change and get none twice",
-          zh: "更多故障下，结果也一样",
+          en: "Under more random faults, clients receive every change exactly once",
+          zh: "更多随机故障下，客户端收到的变化仍不重不漏",
         },
         (t) => faultScenario(t, 3),
       );

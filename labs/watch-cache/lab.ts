@@ -4,11 +4,11 @@ export default defineLab({
   id: "watch-cache",
   title: { en: "Build the watch cache", zh: "实现 watch 缓存" },
   summary: {
-    en: "The layer between an API server's clients and etcd: all objects in memory, a sliding window of the latest changes, and watches that lose nothing, repeat nothing and do not slow each other down.",
+    en: "Write the layer between an API server's clients and etcd. It keeps all objects and a sliding window of recent changes in memory, and serves watches that never lose or repeat an event or slow each other down.",
     zh: "API Server 的客户端与 etcd 之间的一层：内存里的全部对象、最近变化的滑动窗口，以及不重不漏、互不影响的 watch。",
   },
   built: {
-    en: "You have built the layer that lets a single watch on etcd serve every client of an API server. Without it, each controller and each kubelet would have a watch of its own in etcd.",
+    en: "You have built the layer that lets one etcd watch serve every client of an API server. Without it, every controller and kubelet would need its own watch on etcd.",
     zh: "你实现的这一层，让 API Server 只用 etcd 的一个 watch 就能服务所有客户端。没有它，每个控制器、每个 kubelet 都得在 etcd 里各开一个 watch。",
   },
   stages: { window: 15, cache: 20, watcher: 25, lists: 20, watches: 25, breaks: 25 },

@@ -20,7 +20,7 @@ const words: Readonly<
   >
 > = {
   en: {
-    steps: "Calls (←) and answers (→)",
+    steps: "Calls (←) and responses (→)",
     none: "none yet",
     object: "The object",
     allowed: "allowed",

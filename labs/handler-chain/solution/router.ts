@@ -186,7 +186,7 @@ function bodyOf<T>(request: HttpRequest, accepted: readonly string[] = ["applica
     if (typeof body === "object" && body !== null && Array.isArray(body) === array)
       return body as T;
   } catch {
-    // Told below.
+    // Fall through to the error below.
   }
   throw newBadRequest(`the body of the request is not an ${array ? "array" : "object"} in JSON`);
 }

@@ -6,8 +6,8 @@ export function breakTests(lab: Builder): void {
   lab.test(
     "break.start",
     {
-      en: "While the cache is empty, a request is answered by etcd or gets a 429",
-      zh: "缓存尚未就绪时，由 etcd 响应，或让客户端稍后重试",
+      en: "Requests that need the cache get a 429 until it is ready",
+      zh: "缓存就绪之前，需要缓存的请求得到 429",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
@@ -16,14 +16,17 @@ export function breakTests(lab: Builder): void {
       scene.apiserver.restart();
       await scene.sim.advance(100);
       const early = await scene.watch({ resourceVersion: "2" }, { name: "early" });
-      t.expect([await scene.list({ resourceVersion: "2" }), early.lines[0]], {
-        en: 'The API server has just started and cannot reach etcd. A list with version "2", and a watch from 2',
-        zh: 'API Server 刚启动，连不上 etcd：版本 "2" 的 list，以及从 2 开始的 watch',
-      }).toEqual(["TooManyRequests (429)", "refused: TooManyRequests (429)"]);
+      t.expect(
+        { list: await scene.list({ resourceVersion: "2" }), watch: early.lines[0] },
+        {
+          en: 'The API server has just started and cannot reach etcd. A list and a watch with version "2" should both get a 429',
+          zh: 'API Server 刚启动，连不上 etcd。版本为 "2" 的 list 和 watch 都应得到 429',
+        },
+      ).toEqual({ list: "TooManyRequests (429)", watch: "refused: TooManyRequests (429)" });
       await scene.sim.advance(6_000);
       t.expect(await scene.list({ resourceVersion: "2" }), {
-        en: 'A list with version "2", 2 s after etcd is reachable again',
-        zh: 'etcd 恢复 2 s 之后：版本 "2" 的 list',
+        en: 'Two seconds after etcd becomes reachable, a list with version "2" should succeed',
+        zh: 'etcd 恢复 2 秒后，版本为 "2" 的 list 应成功',
       }).toBe("[web@2] as of 2");
     },
   );
@@ -31,8 +34,8 @@ export function breakTests(lab: Builder): void {
   lab.test(
     "break.delegates",
     {
-      en: "Until the cache is filled, etcd answers only cheap requests: single objects, and pages without a selector",
-      zh: "在此之前，etcd 只响应开销小的请求：单个对象，或不带选择器的一页",
+      en: "Until the cache is ready, only gets and paginated lists without a selector go to etcd",
+      zh: "缓存就绪之前，只有 get 和不带选择器的分页 list 交给 etcd",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
@@ -51,8 +54,8 @@ export function breakTests(lab: Builder): void {
         await scene.list({ resourceVersion: "0", limit: 5, labelSelector: "color=red" }),
       ];
       t.expect(answers, {
-        en: 'The first list from etcd failed, and the next attempt comes later. Meanwhile there are four requests with version "0": get web; a page of at most 5; everything; a page with a selector for red pods',
-        zh: '向 etcd 的第一次 list 丢失了，稍后才会再试。其间有客户端以版本 "0" 请求：web、最多 5 个的一页、全部、红色的一页',
+        en: 'The cache is not ready. Four requests use version "0". The first two (a get, and a list with a limit) should go to etcd. The last two (a full list, and a limited list with a selector) should get a 429',
+        zh: '缓存尚未就绪，四个请求的版本都是 "0"。前两个（get、带 limit 的 list）应交给 etcd；后两个（完整的 list、带 limit 和选择器的 list）应得到 429',
       }).toEqual(["web@2", "[web@2] as of 2", "TooManyRequests (429)", "TooManyRequests (429)"]);
     },
   );
@@ -60,8 +63,8 @@ export function breakTests(lab: Builder): void {
   lab.test(
     "break.rewatch",
     {
-      en: "If the watch on etcd breaks, it is opened again from the last version, and no watcher notices",
-      zh: "对 etcd 的 watch 断开后，从最后的版本重新 watch；watcher 不受影响",
+      en: "A broken etcd watch resumes from the last version without affecting clients",
+      zh: "对 etcd 的 watch 断开后从最后的版本恢复，客户端不受影响",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
@@ -76,8 +79,8 @@ export function breakTests(lab: Builder): void {
       await scene.put("db");
       await scene.sim.advance(200);
       t.expect(reader.lines, {
-        en: "web@3 is written. Then etcd is unreachable for 3 s; meanwhile web@4 and db@5 are written, and web is deleted (6). Later comes db@7. The events of a watch from 2 that stays open all the time",
-        zh: "web@3；之后 3 s 连不上 etcd，其间写入 web@4、db@5，删除 web（6）；再后来是 db@7。一直开着的、从 2 开始的 watch",
+        en: "etcd was unreachable for 3 s, during which versions 4 to 6 were written. A watch opened from version 2 should stay open and receive every change",
+        zh: "etcd 有 3 秒无法访问，其间写入了版本 4 到 6。从版本 2 开始的 watch 应保持打开，并收到每一次变化",
       }).toEqual([
         "MODIFIED web@3",
         "MODIFIED web@4",
@@ -90,7 +93,7 @@ export function breakTests(lab: Builder): void {
 
   lab.test(
     "break.crash",
-    { en: "The same happens if etcd crashes and restarts", zh: "etcd 崩溃又重启，也是一样" },
+    { en: "Watches survive an etcd crash and restart", zh: "etcd 崩溃重启后，watch 不中断" },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
       const reader = await scene.watch({ resourceVersion: "2" });
@@ -99,18 +102,21 @@ export function breakTests(lab: Builder): void {
       scene.etcd.restart();
       await scene.put("web");
       await scene.sim.advance(5_000);
-      t.expect([reader.lines, await scene.list({ resourceVersion: "0" })], {
-        en: 'etcd is down for 2 s, then web@3 is written. The events of an open watch, and a list with version "0"',
-        zh: 'etcd 停了 2 s，然后写入 web@3：一直开着的 watch，以及版本 "0" 的 list',
-      }).toEqual([["MODIFIED web@3"], "[web@3] as of 3"]);
+      t.expect(
+        { events: reader.lines, list: await scene.list({ resourceVersion: "0" }) },
+        {
+          en: 'etcd was down for 2 s, and then web@3 was written. Both an open watch and a list with version "0" should see it',
+          zh: 'etcd 停了 2 秒，随后写入 web@3。已打开的 watch 和版本为 "0" 的 list 都应看到它',
+        },
+      ).toEqual({ events: ["MODIFIED web@3"], list: "[web@3] as of 3" });
     },
   );
 
   lab.test(
     "break.relist",
     {
-      en: "If the missing changes have been compacted, all watches end, and the cache lists again",
-      zh: "接下来的历史已被压缩时，所有 watch 结束，缓存重新 list",
+      en: "If missed changes were compacted, all watches end and the cache relists",
+      zh: "错过的变化已被压缩时，结束所有 watch 并重新 list",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web", "db"]);
@@ -122,12 +128,12 @@ export function breakTests(lab: Builder): void {
       await scene.compact(6);
       await scene.sim.advance(10_000);
       t.expect(reader.lines, {
-        en: "The store has web@2 and db@3. While etcd is unreachable, web@4 is written, db deleted (5), api@6 written, and the history compacted at 6. A watch from 3 can no longer get the changes 4 and 5. What it sends",
-        zh: "web@2、db@3；连不上 etcd 期间写入 web@4、删除 db（5）、写入 api@6，并压缩到 6。从 3 开始的 watch 再也拿不到 4 和 5：它得到的内容",
+        en: "While etcd was unreachable, versions 4 to 6 were written and the history was compacted. A watch from version 3 can never get those changes, so it should end",
+        zh: "etcd 无法访问期间写入了版本 4 到 6，历史随后被压缩。从版本 3 开始的 watch 再也拿不到这些变化，所以应结束",
       }).toEqual(["end"]);
       t.expect(await scene.list({ resourceVersion: "0" }), {
-        en: 'A list with version "0" after that',
-        zh: '之后版本 "0" 的 list',
+        en: 'After the relist, a list with version "0" should return the current state',
+        zh: '重新 list 之后，版本为 "0" 的 list 应返回当前状态',
       }).toBe("[api@6, web@4] as of 6");
       const [old, now] = [
         await scene.watch({ resourceVersion: "3" }, { name: "old" }),
@@ -135,10 +141,13 @@ export function breakTests(lab: Builder): void {
       ];
       await scene.put("api");
       await scene.sim.advance(200);
-      t.expect([old.lines[0], now.lines], {
-        en: "New watches from 3 and from 6, after which api@7 is written",
-        zh: "之后从 3 和从 6 开始的 watch；然后写入 api@7。各自收到的内容",
-      }).toEqual(["ERROR Expired", ["MODIFIED api@7"]]);
+      t.expect(
+        { from3: old.lines[0], from6: now.lines },
+        {
+          en: "The cache relisted at version 6. A new watch from 3 should get Expired, and one from 6 should receive the next change",
+          zh: "缓存在版本 6 重新 list。此后从 3 开始的 watch 应得到 Expired，从 6 开始的应收到下一次变化",
+        },
+      ).toEqual({ from3: "ERROR Expired", from6: ["MODIFIED api@7"] });
     },
   );
 }

@@ -60,8 +60,8 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.events",
     {
-      en: "The cache applies events, and remembers each object's previous state",
-      zh: "缓存跟随事件，并记住每次变化之前的对象",
+      en: "The cache applies events and records each object's previous state",
+      zh: "缓存应用事件，并记录变化之前的对象",
     },
     async (t) => {
       const { sim, cache, replace, change } = cacheOf(t);
@@ -78,8 +78,8 @@ export function cacheTests(lab: Builder): void {
             `${type} ${key} ${show(object)}, before ${prevObject ? show(prevObject) : "nothing"}, version ${resourceVersion}, at ${recordTime}`,
         ),
         {
-          en: "replace([web@4, db@2], 10); then at 500 ms ADDED api@11, MODIFIED web@12, DELETED db@13. What processEvent returns for each",
-          zh: "replace([web@4, db@2], 10)；500 ms 时 ADDED api@11、MODIFIED web@12、DELETED db@13：processEvent 返回的事件",
+          en: "The cache starts with web@4 and db@2. At 500 ms, api is added, web is modified and db is deleted. processEvent should return each change with its key, previous object, version and time",
+          zh: "缓存里起初有 web@4 和 db@2。500 ms 时新增 api、修改 web、删除 db。processEvent 返回的每个事件都应带有 key、变化之前的对象、版本和时间",
         },
       ).toEqual([
         `ADDED ${keyOf("api")} api@11, before nothing, version 11, at 500`,
@@ -87,16 +87,12 @@ export function cacheTests(lab: Builder): void {
         `DELETED ${keyOf("db")} db@13, before db@2, version 13, at 500`,
       ]);
       t.expect(
-        [
-          cache.list(prefix).map(show),
-          cache.list(`${prefix}other/`).map(show),
-          cache.resourceVersion,
-        ],
+        { allPods: cache.list(prefix).map(show), otherNamespace: cache.list(`${prefix}other/`).map(show), resourceVersion: cache.resourceVersion },
         {
-          en: "A list of all pods (sorted by key), a list of another namespace, and resourceVersion",
-          zh: "全部 Pod 的 list（按 key 排序）、另一个命名空间的 list、resourceVersion",
+          en: "After those three events, the cache should be at version 13 and list api and web, sorted by key",
+          zh: "三个事件之后，缓存应到达版本 13，并按 key 的顺序列出 api 和 web",
         },
-      ).toEqual([["api@11", "web@12"], [], 13]);
+      ).toEqual({ allPods: ["api@11", "web@12"], otherNamespace: [], resourceVersion: 13 });
     },
   );
 
@@ -110,20 +106,20 @@ export function cacheTests(lab: Builder): void {
       const { cache, replace, change } = cacheOf(t);
       replace([pod("web", 4, { namespace: "dev" }), pod("db", 2, { namespace: "dev2" })], 10);
       t.expect(change("ADDED", pod("web", 11, { namespace: "app" })).prevObject, {
-        en: "The cache has dev/web. prevObject of the event that adds app/web",
-        zh: "缓存里有 dev/web。新增 app/web 的事件的 prevObject",
+        en: "The cache has dev/web. app/web is a different object, so adding it should leave prevObject undefined",
+        zh: "缓存里有 dev/web。app/web 是另一个对象，所以新增它时 prevObject 应为 undefined",
       }).toBe(undefined);
       const state = {
         en: "The cache has app/web@11, dev/web@4 and dev2/db@2",
         zh: "缓存里有 app/web@11、dev/web@4、dev2/db@2",
       };
       t.expect(cache.list(prefix).map(show), {
-        en: `${state.en}. A list of everything`,
-        zh: `${state.zh}。列出全部`,
+        en: `${state.en}. Listing everything should return them in key order`,
+        zh: `${state.zh}。列出全部时应按 key 排序`,
       }).toEqual(["web@11", "web@4", "db@2"]);
       t.expect(cache.list(`${prefix}dev/`).map(show), {
-        en: `${state.en}. A list of the namespace dev`,
-        zh: `${state.zh}。列出命名空间 dev`,
+        en: `${state.en}. Listing the namespace dev should not include dev2`,
+        zh: `${state.zh}。列出命名空间 dev 时不应包含 dev2`,
       }).toEqual(["web@4"]);
     },
   );
@@ -131,35 +127,28 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.since",
     {
-      en: "Events are available from the version of the list on",
+      en: "Events are available starting from the version of the list",
       zh: "从 list 的版本起，都能取到事件",
     },
     (t) => {
       const { replace, change, since } = cacheOf(t);
       replace([pod("web", 4)], 10);
-      t.expect([since(10), since(9)], {
-        en: "A list at version 10, and no events yet. getAllEventsSince(10) and getAllEventsSince(9)",
-        zh: "版本 10 的 list，还没有事件：getAllEventsSince(10)、getAllEventsSince(9)",
-      }).toEqual([[], "410 too old resource version: 9 (10)"]);
+      t.expect({ since(10), since(9) }, {
+        en: "The cache listed at version 10 and has no events. getAllEventsSince should accept 10 and report 9 as too old",
+        zh: "缓存在版本 10 完成 list，还没有事件。getAllEventsSince 应接受 10，对 9 则报告版本太旧",
+      }).toEqual({ "since(10)": [], "since(9)": "410 too old resource version: 9 (10)" });
       for (const version of [14, 15, 18]) change("MODIFIED", pod("web", version));
-      t.expect([since(10), since(12), since(15), since(18), since(30), since(9)], {
-        en: "After events 14, 15 and 18: getAllEventsSince(10), (12), (15), (18), (30) and (9)",
-        zh: "又来了事件 14、15、18：getAllEventsSince(10)、(12)、(15)、(18)、(30)、(9)",
-      }).toEqual([
-        [14, 15, 18],
-        [14, 15, 18],
-        [18],
-        [],
-        [],
-        "410 too old resource version: 9 (10)",
-      ]);
+      t.expect({ since(10), since(12), since(15), since(18), since(30), since(9) }, {
+        en: "The cache listed at version 10, then got events 14, 15 and 18. getAllEventsSince should return the newer events for any version from 10 on",
+        zh: "缓存在版本 10 完成 list，随后收到事件 14、15、18。对不小于 10 的版本，getAllEventsSince 都应返回比它新的事件",
+      }).toEqual({ "since(10)": [14, 15, 18], "since(12)": [14, 15, 18], "since(15)": [18], "since(18)": [], "since(30)": [], "since(9)": "410 too old resource version: 9 (10)" });
     },
   );
 
   lab.test(
     "cache.expired",
     {
-      en: "If events have left the window, the answer is Expired, not an incomplete list",
+      en: "A version older than the window gets Expired, not an incomplete result",
       zh: "版本早于窗口时返回 Expired，而不是悄悄漏掉一段",
     },
     (t) => {
@@ -169,14 +158,10 @@ export function cacheTests(lab: Builder): void {
       });
       replace([pod("web", 4)], 10);
       for (const version of [14, 15, 18, 20]) change("MODIFIED", pod("web", version));
-      t.expect([since(14), since(13), since(10)], {
-        en: "Capacity 3, a list at version 10, then events 14, 15, 18 and 20. 14 has left the window, and 15 is the oldest. getAllEventsSince(14), (13) and (10)",
-        zh: "容量 3，版本 10 的 list，事件 14、15、18、20，于是 14 已离开，最旧的是 15：getAllEventsSince(14)、(13)、(10)",
-      }).toEqual([
-        [15, 18, 20],
-        "410 too old resource version: 13 (14)",
-        "410 too old resource version: 10 (14)",
-      ]);
+      t.expect({ since(14), since(13), since(10) }, {
+        en: "The window has dropped event 14 and holds 15, 18 and 20. getAllEventsSince should accept 14 and reject anything older",
+        zh: "事件 14 已移出窗口，窗口里是 15、18、20。getAllEventsSince 应接受 14，拒绝更早的版本",
+      }).toEqual({ "since(14)": [15, 18, 20], "since(13)": "410 too old resource version: 13 (14)", "since(10)": "410 too old resource version: 10 (14)" });
     },
   );
 
@@ -194,14 +179,14 @@ export function cacheTests(lab: Builder): void {
       replace([pod("web", 4)], 10);
       for (const version of [14, 15]) change("MODIFIED", pod("web", version));
       t.expect(since(10), {
-        en: "A list at 10, then events 14 and 15 fill the window. Nothing has been dropped. getAllEventsSince(10)",
-        zh: "版本 10 的 list 之后，事件 14、15 填满了窗口，还没有丢弃任何事件。getAllEventsSince(10)",
+        en: "The cache listed at version 10, and events 14 and 15 fill the window. Nothing was dropped, so getAllEventsSince(10) should return both",
+        zh: "缓存在版本 10 完成 list，事件 14、15 填满了窗口。还没有丢弃过事件，所以 getAllEventsSince(10) 应返回这两个事件",
       }).toEqual([14, 15]);
       await sim.advance(80_000);
       for (const version of [16, 17, 18]) change("MODIFIED", pod("web", version));
       t.expect(since(14), {
-        en: "80 s later, 16 and 17 replace them, and 18 makes the window grow, so the last push dropped nothing. getAllEventsSince(14)",
-        zh: "80 s 之后，16、17 挤掉了它们；18 使窗口扩容，所以最后一次 push 没有丢弃事件。getAllEventsSince(14)",
+        en: "Events 16 and 17 pushed out 14 and 15, and then event 18 made the window grow. Although the last push dropped nothing, version 14 should still be expired",
+        zh: "事件 16、17 挤掉了 14、15，随后事件 18 使窗口扩容。虽然最后一次 push 没有丢弃事件，版本 14 仍应是过期的",
       }).toBe("410 too old resource version: 14 (15)");
     },
   );
@@ -220,8 +205,8 @@ export function cacheTests(lab: Builder): void {
       t.expect(
         { version: cache.resourceVersion, events: since(10) },
         {
-          en: "A list at 10, event 11, then updateResourceVersion(20). resourceVersion, and getAllEventsSince(10)",
-          zh: "版本 10 的 list、事件 11，然后 updateResourceVersion(20)。resourceVersion，以及 getAllEventsSince(10)",
+          en: "updateResourceVersion(20) should advance the version and leave event 11 as the only event",
+          zh: "updateResourceVersion(20) 应推进版本，窗口里仍只有事件 11",
         },
       ).toEqual({ version: 20, events: [11] });
     },
@@ -230,8 +215,8 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.relist",
     {
-      en: "A new list replaces everything, including the window",
-      zh: "新的 list 取代所有内容，包括窗口",
+      en: "A relist replaces everything, including the window",
+      zh: "重新 list 会替换所有内容，包括窗口",
     },
     (t) => {
       const { cache, replace, change, since } = cacheOf(t, {
@@ -242,26 +227,20 @@ export function cacheTests(lab: Builder): void {
       for (const version of [14, 15, 18, 20]) change("MODIFIED", pod("web", version));
       replace([pod("web", 27)], 30);
       t.expect(
-        [cache.list(prefix).map(show), cache.resourceVersion, since(30), since(29), since(20)],
+        { list: cache.list(prefix).map(show), resourceVersion: cache.resourceVersion, since(30), since(29), since(20) },
         {
-          en: "replace([web@27], 30) after four events. Nobody knows what happened between 20 and 30. The list, resourceVersion, and getAllEventsSince(30), (29) and (20)",
-          zh: "四个事件之后 replace([web@27], 30)：list、resourceVersion、getAllEventsSince(30)、(29)、(20)。20 到 30 之间的变化，缓存没有看到",
+          en: "The cache was at version 20 when replace([web@27], 30) was called. The changes in between are unknown, so every version below 30 should be expired",
+          zh: "缓存在版本 20 时调用了 replace([web@27], 30)。其间的变化无从得知，所以小于 30 的版本都应过期",
         },
-      ).toEqual([
-        ["web@27"],
-        30,
-        [],
-        "410 too old resource version: 29 (30)",
-        "410 too old resource version: 20 (30)",
-      ]);
+      ).toEqual({ list: ["web@27"], resourceVersion: 30, "since(30)": [], "since(29)": "410 too old resource version: 29 (30)", "since(20)": "410 too old resource version: 20 (30)" });
       const event = change("MODIFIED", pod("web", 31));
-      t.expect([show(event.prevObject ?? pod("nothing", 0)), since(30)], {
-        en: "After MODIFIED web@31: the object before the change, and getAllEventsSince(30)",
-        zh: "之后 MODIFIED web@31：变化之前的对象，以及 getAllEventsSince(30)",
-      }).toEqual(["web@27", [31]]);
+      t.expect({ prevObject: show(event.prevObject ?? pod("nothing", 0)), since(30) }, {
+        en: "After the relist, MODIFIED web@31 should have web@27 as its previous object, and be the only event in the window",
+        zh: "重新 list 之后，MODIFIED web@31 的前一个对象应是 web@27，且它应是窗口里唯一的事件",
+      }).toEqual({ prevObject: "web@27", "since(30)": [31] });
       t.expect(since(20), {
-        en: "getAllEventsSince(20) after that. The events from before the list must be gone from the window",
-        zh: "之后的 getAllEventsSince(20)。list 之前的事件不应再留在窗口里",
+        en: "Events from before the relist should be gone, so getAllEventsSince(20) should still be expired",
+        zh: "重新 list 之前的事件不应留在窗口里，所以 getAllEventsSince(20) 仍应报告过期",
       }).toBe("410 too old resource version: 20 (30)");
     },
   );
@@ -269,8 +248,8 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.fresh",
     {
-      en: "A request for a version waits until the cache has reached it",
-      zh: "要求某个版本的请求，等到缓存到达为止",
+      en: "waitUntilFresh waits until the cache reaches the version",
+      zh: "waitUntilFresh 等待缓存到达指定版本",
     },
     async (t) => {
       const { sim, cache, replace, change, act } = cacheOf(t);
@@ -289,8 +268,8 @@ export function cacheTests(lab: Builder): void {
       act("updateResourceVersion(20)", () => cache.updateResourceVersion(20));
       await sim.advance(5_000);
       t.expect(done, {
-        en: "The cache is at version 10. Event 11 comes at 100 ms, event 13 at 200 ms, updateResourceVersion(20) at 300 ms. When waitUntilFresh(0), (10), (12) and (15) resolve",
-        zh: "缓存在版本 10；100 ms 时事件 11，200 ms 时 13，300 ms 时 updateResourceVersion(20)。waitUntilFresh(0)、(10)、(12)、(15) 各在何时完成",
+        en: "The cache starts at version 10 and reaches 11 at 100 ms, 13 at 200 ms, and 20 (through updateResourceVersion) at 300 ms. Each waitUntilFresh call should resolve as soon as its version is reached",
+        zh: "缓存从版本 10 开始，100 ms 时到达 11，200 ms 时到达 13，300 ms 时通过 updateResourceVersion 到达 20。每次 waitUntilFresh 都应在所等的版本到达时立即完成",
       }).toEqual(["0 at 0 ms", "10 at 0 ms", "12 at 200 ms", "15 at 300 ms"]);
     },
   );
@@ -298,7 +277,7 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.fresh-all",
     {
-      en: "An event or a new list wakes every request that waits for its version",
+      en: "An event or a relist wakes every request waiting for that version",
       zh: "事件或新的 list 会唤醒所有在等这个版本的请求",
     },
     async (t) => {
@@ -313,14 +292,14 @@ export function cacheTests(lab: Builder): void {
       change("ADDED", pod("web", 10));
       await sim.advance(0);
       t.expect([...done], {
-        en: "Requests wait for the versions 30, 10 and 10. Which have resolved after event 10",
-        zh: "三个请求分别在等版本 30、10、10。事件 10 到来后完成的请求",
+        en: "Three requests are waiting for versions 30, 10 and 10. Event 10 should wake both requests for 10",
+        zh: "三个请求分别在等版本 30、10、10。事件 10 应唤醒等待 10 的两个请求",
       }).toEqual([10, 10]);
       replace([], 30);
       await sim.advance(0);
       t.expect(done, {
-        en: "Which have resolved after replace([], 30)",
-        zh: "replace([], 30) 之后完成的请求",
+        en: "replace([], 30) should also wake the request for version 30",
+        zh: "replace([], 30) 还应唤醒等待版本 30 的请求",
       }).toEqual([10, 10, 30]);
     },
   );
@@ -328,8 +307,8 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.too-large",
     {
-      en: "After 3 s the answer is that the version is too large",
-      zh: "3 s 之后得到响应：版本太大",
+      en: "waitUntilFresh rejects after 3 s with \"Too large resource version\"",
+      zh: "waitUntilFresh 在 3 秒后报告版本太大",
     },
     async (t) => {
       const { sim, cache, replace, change } = cacheOf(t);
@@ -348,8 +327,8 @@ export function cacheTests(lab: Builder): void {
       change("MODIFIED", pod("web", 11));
       await sim.advance(10_000);
       t.expect(done, {
-        en: "waitUntilFresh(50), while the cache gets no further than version 11. When it rejects (in ms), with which error, and whether the error has the cause ResourceVersionTooLarge",
-        zh: "waitUntilFresh(50)，缓存在 2999 ms 到达 11，之后不再前进：何时被拒绝（ms）、怎样拒绝、原因里是否有 ResourceVersionTooLarge",
+        en: "The cache never gets past version 11, so waitUntilFresh(50) should reject after 3000 ms with the cause ResourceVersionTooLarge. Time, error, and whether it has that cause",
+        zh: "缓存最终只到达版本 11，所以 waitUntilFresh(50) 应在 3000 ms 后失败，cause 为 ResourceVersionTooLarge。下面依次是时间、错误和是否带有该 cause",
       }).toEqual([3_000, "504 Timeout: Too large resource version: 50, current: 11", true]);
     },
   );

@@ -41,8 +41,8 @@ async function run(t: Context, schedule: Schedule, sim: Simulation): Promise<voi
   const stored = await sim.drive(() => scene.storage.getList(prefix, {}));
   for (const [name, client] of Object.entries(clients)) {
     t.expect([...client.pods.values()].map(show).sort(), {
-      en: `Long after the last write and the last fault: the pods that the ${name} client knows, compared with those in etcd`,
-      zh: `最后一次写入和最后一次故障过去很久之后：${name} 客户端所知的 Pod，与 etcd 比较`,
+      en: `Long after the last write and the last fault, the ${name} client should have the same pods as etcd`,
+      zh: `最后一次写入和故障过去很久之后，${name} 客户端看到的 Pod 应与 etcd 一致`,
     }).toEqual(stored.items.map(show).sort());
   }
 }
@@ -83,8 +83,8 @@ export function faultTests(lab: Builder): void {
   lab.test(
     "faults.schedules",
     {
-      en: "Whatever fails, clients lose no change and get none twice",
-      zh: "无论出什么故障，客户端不丢事件，也不会收到两次",
+      en: "Under random faults, clients receive every change exactly once",
+      zh: "随机故障下，客户端收到的变化不重不漏",
     },
     (t) => faultScenario(t, 2),
   );

@@ -20,22 +20,22 @@ export function listTests(lab: Builder): void {
   lab.test(
     "list.any",
     {
-      en: 'A list with version "0" is answered from memory, without etcd',
-      zh: '版本 "0" 由内存直接返回，不经过 etcd',
+      en: 'A list with version "0" is served from memory',
+      zh: '版本为 "0" 的 list 直接从内存返回',
     },
     async (t) => {
       const scene = await sceneOf(t, ["web", "db"]);
       t.expect(await scene.list({ resourceVersion: "0" }), {
-        en: 'web@2 and db@3 were written some time ago. A list with version "0"',
-        zh: 'web@2 和 db@3 早已写入：版本 "0" 的 list',
+        en: 'A list with version "0" should return the existing pods, web@2 and db@3',
+        zh: '版本为 "0" 的 list 应返回已有的 web@2 和 db@3',
       }).toBe("[db@3, web@2] as of 3");
       await scene.put("api");
       await scene.sim.advance(50);
       await scene.remove("web");
       await scene.sim.advance(50);
       t.expect(await scene.list({ resourceVersion: "0" }), {
-        en: "The same after api@4 was written and web deleted (5)",
-        zh: "写入 api@4、删除 web（版本 5）之后",
+        en: 'A list with version "0" should reflect the creation of api and the deletion of web',
+        zh: '创建 api、删除 web 之后，版本为 "0" 的 list 应反映这些变化',
       }).toBe("[api@4, db@3] as of 5");
       scene.cut(10_000);
       const started = scene.sim.now;
@@ -54,39 +54,48 @@ export function listTests(lab: Builder): void {
           show,
         ),
       ];
-      t.expect([answers, scene.sim.now - started <= 300], {
-        en: 'etcd is unreachable. Lists with version "0" of everything, of the name db, and of the namespace other; then get db and get web with version "0"; and whether the answers came at once',
-        zh: '连不上 etcd。版本 "0" 的 list：全部、名称为 db、命名空间 other。再以 "0" get db 和 web；以及是否都立即得到响应',
-      }).toEqual([
-        ["[api@4, db@3] as of 5", "[db@3] as of 5", "[] as of 5", "db@3", "NotFound (404)"],
-        true,
-      ]);
+      t.expect(
+        { responses: answers, immediate: scene.sim.now - started <= 300 },
+        {
+          en: 'etcd is unreachable, so requests with version "0" should be served immediately from the cache. In order: list everything, list by the name db, list the namespace other, get db, and get web',
+          zh: 'etcd 无法访问，版本为 "0" 的请求应立即由缓存响应。五个请求依次是：list 全部、按名称 db list、list 命名空间 other、get db、get web',
+        },
+      ).toEqual({
+        responses: [
+          "[api@4, db@3] as of 5",
+          "[db@3] as of 5",
+          "[] as of 5",
+          "db@3",
+          "NotFound (404)",
+        ],
+        immediate: true,
+      });
     },
   );
 
   lab.test(
     "list.newest",
     {
-      en: "Without a version, the answer is the newest state, whatever is in the cache",
-      zh: "不带版本时必须返回最新状态，不管缓存是否落后",
+      en: "A read without a version returns the latest state, even if the cache is stale",
+      zh: "不带版本的读请求返回最新状态，即使缓存已落后",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
       scene.gate.shut();
       const version = await scene.put("web");
       t.expect(
-        [
-          await scene.list({}),
-          await scene.call("get web", (cacher) => cacher.get(keyOf("web")), show),
-        ],
         {
-          en: "web was written again, but the event has not reached the cache yet. A list and a get without a version",
-          zh: "web 又写了一次，而缓存还没有收到事件：不带版本的 list 和 get",
+          list: await scene.list({}),
+          get: await scene.call("get web", (cacher) => cacher.get(keyOf("web")), show),
         },
-      ).toEqual([`[web@${version}] as of ${version}`, `web@${version}`]);
+        {
+          en: "web was updated, but the cache has not seen it yet. A list and a get without a version should both return the update",
+          zh: "web 已更新，但缓存还没收到。不带版本的 list 和 get 都应返回更新后的对象",
+        },
+      ).toEqual({ list: `[web@${version}] as of ${version}`, get: `web@${version}` });
       t.expect(await scene.list({ resourceVersion: "0" }), {
-        en: 'A list with version "0", which may be old',
-        zh: '版本 "0" 的 list，可以是旧的',
+        en: 'A list with version "0" should come from the cache, even though it is stale',
+        zh: '版本为 "0" 的 list 应由缓存响应，即使内容已过期',
       }).toBe("[web@2] as of 2");
       scene.gate.open();
     },
@@ -95,8 +104,8 @@ export function listTests(lab: Builder): void {
   lab.test(
     "list.not-older",
     {
-      en: "A request for a version waits for it, at most 3 s",
-      zh: "要求某个版本时，等缓存达到它，最多 3 s",
+      en: "A read with a version waits up to 3 s for the cache to reach it",
+      zh: "带版本的读请求最多等待缓存 3 秒",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
@@ -105,63 +114,69 @@ export function listTests(lab: Builder): void {
       scene.sim.at(scene.sim.now + 1_000, () => scene.gate.open());
       const started = scene.sim.now;
       t.expect(
-        [
-          await scene.list({ resourceVersion: "3" }),
-          scene.sim.now - started >= 900 && scene.sim.now - started < 1_200,
-        ],
         {
-          en: 'db@3 is written, and the event reaches the cache 1 s later. A list with version "3", and whether it was answered at that moment',
-          zh: '写入 db@3，缓存 1 s 之后才收到事件。版本 "3" 的 list，以及是否在那时响应',
+          list: await scene.list({ resourceVersion: "3" }),
+          onTime: scene.sim.now - started >= 900 && scene.sim.now - started < 1_200,
         },
-      ).toEqual(["[db@3, web@2] as of 3", true]);
-      t.expect(
-        [
-          await scene.list({ resourceVersion: "2" }),
-          await scene.list({ resourceVersion: "2", resourceVersionMatch: "NotOlderThan" }),
-        ],
         {
-          en: 'A list with version "2", without resourceVersionMatch and with NotOlderThan',
-          zh: '版本 "2" 的 list，不带 match 和带 NotOlderThan',
+          en: 'db@3 reaches the cache 1 s after it is written. A list with version "3" should wait for it, then return immediately',
+          zh: 'db@3 写入 1 秒后才到达缓存。版本为 "3" 的 list 应等到那时，然后立即返回',
         },
-      ).toEqual(["[db@3, web@2] as of 3", "[db@3, web@2] as of 3"]);
+      ).toEqual({ list: "[db@3, web@2] as of 3", onTime: true });
       t.expect(
-        [
-          await scene.list({ resourceVersion: "9" }),
-          await scene.call(
+        {
+          default: await scene.list({ resourceVersion: "2" }),
+          NotOlderThan: await scene.list({
+            resourceVersion: "2",
+            resourceVersionMatch: "NotOlderThan",
+          }),
+        },
+        {
+          en: 'A list with version "2" should return the cache\'s newer state, both by default and with NotOlderThan',
+          zh: '无论是否指定 NotOlderThan，版本为 "2" 的 list 都应返回缓存里更新的状态',
+        },
+      ).toEqual({ default: "[db@3, web@2] as of 3", NotOlderThan: "[db@3, web@2] as of 3" });
+      t.expect(
+        {
+          list: await scene.list({ resourceVersion: "9" }),
+          get: await scene.call(
             'get web of "9"',
             (cacher) => cacher.get(keyOf("web"), { resourceVersion: "9" }),
             show,
           ),
-        ],
-        {
-          en: 'A list and a get with version "9", which never arrives',
-          zh: '版本 "9" 的 list 和 get，而存储始终没有到达这个版本',
         },
-      ).toEqual(["Timeout (504)", "Timeout (504)"]);
+        {
+          en: 'The cache never reaches version 9, so a list and a get with version "9" should time out',
+          zh: '缓存始终到不了版本 9，所以版本为 "9" 的 list 和 get 都应超时',
+        },
+      ).toEqual({ list: "Timeout (504)", get: "Timeout (504)" });
     },
   );
 
   lab.test(
     "list.exact",
-    { en: "Exact versions and pages come from etcd", zh: "精确版本与分页由 etcd 响应" },
+    {
+      en: "Exact versions and paginated lists are served by etcd",
+      zh: "精确版本与分页由 etcd 响应",
+    },
     async (t) => {
       const scene = await sceneOf(t, ["web", "db", "api"]);
       await scene.remove("web");
       await scene.sim.advance(100);
       t.expect(await scene.list({ resourceVersion: "3", resourceVersionMatch: "Exact" }), {
-        en: 'web@2, db@3 and api@4 are written, then web is deleted. A list of exactly version "3"',
-        zh: 'web@2、db@3、api@4，然后删除 web：恰好版本 "3" 的 list',
+        en: 'A list with Exact and version "3" should return the state at that version, before api was created and web was deleted',
+        zh: '指定 Exact 且版本为 "3" 的 list 应返回该版本的状态，那时还没有创建 api，也没有删除 web',
       }).toBe("[db@3, web@2] as of 3");
       t.expect(
-        [
-          await scene.list({ resourceVersion: "4", limit: 1 }),
-          await scene.list({ resourceVersion: "0", limit: 1 }),
-        ],
         {
-          en: 'A list with version "4" and limit 1, and one with version "0" and limit 1. The second comes from the cache, which ignores the limit',
-          zh: '版本 "4" 加 limit 1；版本 "0" 加 limit 1（由缓存响应，全部返回）',
+          "version 4": await scene.list({ resourceVersion: "4", limit: 1 }),
+          "version 0": await scene.list({ resourceVersion: "0", limit: 1 }),
         },
-      ).toEqual(["[api@4] as of 5", "[api@4, db@3] as of 5"]);
+        {
+          en: 'With limit 1, a list with version "4" should go to etcd and return one item. With version "0" it should come from the cache, which ignores the limit',
+          zh: 'limit 为 1 时，版本为 "4" 的 list 应交给 etcd，只返回一项；版本为 "0" 的应由缓存响应，忽略 limit',
+        },
+      ).toEqual({ "version 4": "[api@4] as of 5", "version 0": "[api@4, db@3] as of 5" });
       const pages = await scene.call(
         "two pages",
         async (cacher) => {
@@ -177,8 +192,8 @@ export function listTests(lab: Builder): void {
         (lists) => lists.map(({ items }) => items.map(show)),
       );
       t.expect(pages, {
-        en: "A list with limit 1 and no version, and the next page",
-        zh: "不带版本、limit 1，以及它的 continue 指向的下一页",
+        en: "A list with limit 1 and no version should return one pod per page",
+        zh: "不带版本、limit 为 1 的 list，每页应返回一个 Pod",
       }).toEqual([["api@4"], ["db@3"]]);
     },
   );
@@ -186,7 +201,7 @@ export function listTests(lab: Builder): void {
   lab.test(
     "write.newest",
     {
-      en: "Whether a write is accepted depends on what is stored, not on the cache",
+      en: "Writes are checked against the storage, not the cache",
       zh: "修改能否接受，由存储决定，不由缓存决定",
     },
     async (t) => {
@@ -206,8 +221,8 @@ export function listTests(lab: Builder): void {
         ({ metadata }) => metadata?.labels,
       );
       t.expect(read, {
-        en: "Someone has added the label tier (web@3), but the cache does not know it yet. guaranteedUpdate adds color=red to the object it receives. The labels after that",
-        zh: "有人设置了标签 tier（web@3），缓存还不知道。guaranteedUpdate 给拿到的对象加上 color=red：之后的标签",
+        en: "Another client added the label tier, which the cache has not seen yet. guaranteedUpdate adds color=red, and the pod should end up with both labels",
+        zh: "另一个客户端加了标签 tier，缓存还没收到。guaranteedUpdate 再加上 color=red 之后，Pod 应同时带有两个标签",
       }).toEqual({ tier: "front", color: "red" });
       const stale = (version: string) =>
         scene.call(
@@ -220,20 +235,34 @@ export function listTests(lab: Builder): void {
             }),
           show,
         );
-      t.expect([await stale("2"), await stale("4")], {
-        en: "An update based on web@2, which is still in the cache, and one based on web@4, which is stored",
-        zh: "依据 web@2（还在缓存里）的更新，以及依据 web@4（已存储）的更新：各自的结果",
-      }).toEqual(["Conflict (409)", "web@5"]);
+      t.expect(
+        { "based on version 2": await stale("2"), "based on version 4": await stale("4") },
+        {
+          en: "The cache has web@2, but web@4 is stored. Only an update based on the stored version should succeed",
+          zh: "缓存里是 web@2，存储里是 web@4。只有基于存储中版本的更新才应成功",
+        },
+      ).toEqual({ "based on version 2": "Conflict (409)", "based on version 4": "web@5" });
       const remove = (resourceVersion: string) =>
         scene.call(
           `delete web, if it is at ${resourceVersion}`,
           (cacher) => cacher.delete(keyOf("web"), { preconditions: { resourceVersion } }),
           show,
         );
-      t.expect([await remove("2"), await remove("5"), await remove("5")], {
-        en: "Deletions with preconditions: version 2, version 5, and version 5 again",
-        zh: "带前提条件的删除：版本 2、版本 5、再来一次版本 5",
-      }).toEqual(["Conflict (409)", "web@6", "NotFound (404)"]);
+      t.expect(
+        {
+          "version 2": await remove("2"),
+          "version 5": await remove("5"),
+          "version 5 again": await remove("5"),
+        },
+        {
+          en: "web is stored at version 5. A delete with a version precondition should succeed only for that version, and only once",
+          zh: "存储中 web 的版本是 5。带版本前置条件的删除，只有版本为 5 时才应成功，且只能成功一次",
+        },
+      ).toEqual({
+        "version 2": "Conflict (409)",
+        "version 5": "web@6",
+        "version 5 again": "NotFound (404)",
+      });
       const recreated = await scene.put("web");
       const update = (resourceVersion: number) =>
         scene.call(
@@ -249,17 +278,23 @@ export function listTests(lab: Builder): void {
             ),
           show,
         );
-      t.expect([await update(recreated - 1), await update(recreated)], {
-        en: "web is created again. guaranteedUpdate with preconditions: an older version, and the stored one",
-        zh: "web 又创建了一次。带前提条件的 guaranteedUpdate：旧的版本，以及存储里的版本",
-      }).toEqual(["Conflict (409)", `web@${recreated + 1}`]);
+      t.expect(
+        {
+          "older version": await update(recreated - 1),
+          "current version": await update(recreated),
+        },
+        {
+          en: "After web is recreated, guaranteedUpdate with a version precondition should succeed only for the current version",
+          zh: "web 重新创建后，带版本前置条件的 guaranteedUpdate 只有使用当前版本才应成功",
+        },
+      ).toEqual({ "older version": "Conflict (409)", "current version": `web@${recreated + 1}` });
       scene.gate.open();
     },
   );
 
   lab.test(
     "write.race",
-    { en: "Many writers at once: no change is lost", zh: "多个客户端同时写入：一次改动都不丢" },
+    { en: "Concurrent writes do not lose updates", zh: "并发写入不会丢失更新" },
     async (t) => {
       const scene = await sceneOf(t, ["counter"]);
       const add = (cacher: Storage<Pod>) =>
@@ -276,8 +311,8 @@ export function listTests(lab: Builder): void {
         (all) => Math.max(...all.map(({ metadata }) => Number(metadata?.annotations?.n))),
       );
       t.expect(total, {
-        en: "Eight calls of guaranteedUpdate at once, each of which adds 1 to the annotation n. The largest n",
-        zh: "八个 guaranteedUpdate 同时进行，各给注解 n 加一：最大的 n",
+        en: "Eight concurrent guaranteedUpdate calls each add 1 to the annotation n, so it should reach 8",
+        zh: "八个 guaranteedUpdate 并发执行，各给注解 n 加一，n 最终应达到 8",
       }).toBe(8);
     },
   );

@@ -78,8 +78,8 @@ export function momentTests(lab: Builder): void {
   lab.test(
     "watch.one-moment",
     {
-      en: "No event is lost between the initial state of a watch and its first event",
-      zh: "watch 开始时的状态与之后收到的第一个事件之间，一个事件也不丢",
+      en: "No event is lost between a watch's initial state and its first change",
+      zh: "watch 的初始状态与第一个变化之间不丢事件",
     },
     async (t) => {
       const changes = Array.from({ length: 12 }, (_, i): WatchEvent<Pod> => ({
@@ -107,8 +107,8 @@ export function momentTests(lab: Builder): void {
           ),
         ],
         {
-          en: 'etcd sends the versions 2 to 13 of web without a pause. Meanwhile, watches with version "0" are opened at every possible moment. Whether any was opened, and which events they missed. There must be no await between reading the state and adding the watcher',
-          zh: 'etcd 连续不断地送来 web 的版本 2 到 13，其间 Promise 每走一步就打开一个版本 "0" 的 watch。是否打开过 watch，以及这些 watch 漏掉了什么。从读取状态到加入 watcher，中间不能有 await',
+          en: 'While etcd sends versions 2 to 13 of web back to back, watches with version "0" are opened at every possible moment. None should miss an event, so do not await between reading the state and adding the watcher. Whether any watch opened, followed by any missed events',
+          zh: 'etcd 连续送来 web 的版本 2 到 13，测试在其间每个可能的时刻都打开一个版本为 "0" 的 watch。它们都不应漏掉事件，所以读取状态和加入 watcher 之间不能有 await。下面第一项表示是否打开过 watch，其余是漏掉的事件',
         },
       ).toEqual([true]);
     },
@@ -120,8 +120,8 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "break.pause",
     {
-      en: "Between two attempts, the cacher waits for retryPeriod",
-      zh: "两次尝试之间要等 retryPeriod",
+      en: "The cacher waits for retryPeriod between attempts",
+      zh: "每次重试之前等待 retryPeriod",
     },
     async (t) => {
       const ended = new QuickStorage([]);
@@ -133,8 +133,8 @@ export function retryTests(lab: Builder): void {
             ? `${ended.watches} times or more`
             : "about ten times";
       t.expect(opened, {
-        en: "etcd ends every watch as soon as it is opened. How many times the cacher opened one within 10 s",
-        zh: "watch 一打开就被 etcd 结束。10 s 内 cacher 打开了几次",
+        en: "etcd ends every watch immediately. The cacher should retry once a second, so about ten times in 10 s",
+        zh: "watch 一打开就被 etcd 结束。Cacher 应每秒重试一次，10 秒内约十次",
       }).toBe("about ten times");
     },
   );
@@ -142,8 +142,8 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "break.not-ready",
     {
-      en: "After an Expired watch, the cache answers nothing until it has listed again",
-      zh: "watch 过期之后，重新 list 完成之前，缓存什么都不响应",
+      en: "After an Expired error, the cache serves nothing until it has relisted",
+      zh: "watch 过期之后，缓存要重新 list 完成才能响应",
     },
     async (t) => {
       const storage = new QuickStorage([], true);
@@ -159,10 +159,13 @@ export function retryTests(lab: Builder): void {
         },
       );
       await sim.advance(100);
-      t.expect([answer, storage.lists], {
-        en: 'The watch on etcd has ended with Expired, and the next list never finishes. The answer to a list with version "0", and the number of lists that etcd was asked for',
-        zh: 'etcd 的 watch 已 Expired，之后的 list 迟迟没有结果。版本 "0" 的 list 从缓存得到什么，以及向 etcd 要了几次 list',
-      }).toEqual(["TooManyRequests", 2]);
+      t.expect(
+        { response: answer, listCalls: storage.lists },
+        {
+          en: 'The etcd watch ended with Expired, and the relist never finishes. The cacher should have started that second list, and a list with version "0" should get a 429',
+          zh: '对 etcd 的 watch 因 Expired 结束，重新 list 又一直没有返回。Cacher 应已发起第二次 list，此时版本为 "0" 的 list 应得到 429',
+        },
+      ).toEqual({ response: "TooManyRequests", listCalls: 2 });
     },
   );
 }

@@ -18,13 +18,13 @@ async function expectRoute(
   const route = !answer.startsWith("[") ? answer : request ? "the storage" : "the cache";
   const given = JSON.stringify(options);
   t.expect(route, {
-    en: `Who answers a list with ${given}`,
-    zh: `带 ${given} 的 list 由谁响应`,
+    en: `A list with ${given} was routed incorrectly`,
+    zh: `带 ${given} 的 list 没有交给正确的一方处理`,
   }).toBe(expected);
   if (request)
     t.expect(request.args, {
-      en: `The prefix and the options that the storage got for a list with ${given}`,
-      zh: `对带 ${given} 的 list，存储收到的前缀和选项`,
+      en: `A list with ${given} should reach the storage with its prefix and options unchanged`,
+      zh: `带 ${given} 的 list 交给存储时，前缀和选项应保持不变`,
     }).toEqual([shop, options]);
 }
 
@@ -33,7 +33,7 @@ export function routingTests(lab: Builder): void {
   lab.test(
     "list.routes",
     {
-      en: "Each list goes either to the cache or, unchanged, to the storage",
+      en: "Each list is either served from the cache or passed to the storage unchanged",
       zh: "每个 list 要么由缓存响应，要么原样交给存储",
     },
     async (t) => {
@@ -58,8 +58,8 @@ export function routingTests(lab: Builder): void {
   lab.test(
     "list.not-ready",
     {
-      en: "Until the first list has finished, only cheap or delegated requests are answered",
-      zh: "第一次 list 完成之前，只响应开销小的和本来就交给存储的请求",
+      en: "Until the first list finishes, only requests that can go to the storage succeed",
+      zh: "第一次 list 完成之前，只有能交给存储的请求会成功",
     },
     async (t) => {
       const bench = await Bench.start(t, {
@@ -78,8 +78,8 @@ export function routingTests(lab: Builder): void {
         await expectRoute(t, bench, { ...any, ...rest }, "TooManyRequests (429)");
       await bench.answer(bench.cacher.get(keyOf("web"), { resourceVersion: "2" }), show);
       t.expect(bench.storage.requests.at(-1)?.args, {
-        en: 'The key and the options that the storage got for a get with version "2"',
-        zh: '对版本 "2" 的 get，存储收到的 key 和选项',
+        en: 'The cache is not ready, so a get with version "2" should reach the storage with its key and options unchanged',
+        zh: '缓存尚未就绪，版本为 "2" 的 get 应连同 key 和选项原样交给存储',
       }).toEqual([keyOf("web"), { resourceVersion: "2" }]);
       t.expect(
         await bench.answer(
@@ -90,11 +90,14 @@ export function routingTests(lab: Builder): void {
           ),
           String,
         ),
-        { en: "retryAfterSeconds of the 429", zh: "429 里的 retryAfterSeconds" },
+        {
+          en: "The 429 should have retryAfterSeconds set to 1",
+          zh: "429 的 retryAfterSeconds 应为 1",
+        },
       ).toBe("1");
       t.expect(await bench.answer(bench.cacher.create(keyOf("db"), pod("db")), show), {
-        en: "A create, which does not need the cache",
-        zh: "不需要缓存的 create",
+        en: "A create should succeed even though the cache is not ready",
+        zh: "即使缓存尚未就绪，create 也应成功",
       }).toBe("db@3");
     },
   );
@@ -102,7 +105,7 @@ export function routingTests(lab: Builder): void {
   lab.test(
     "list.selects",
     {
-      en: "A list from the cache selects by namespace, labels and fields",
+      en: "A list from the cache filters by namespace, labels and fields",
       zh: "缓存响应的 list 按命名空间、标签和字段筛选",
     },
     async (t) => {
@@ -117,13 +120,13 @@ export function routingTests(lab: Builder): void {
       ] as const;
       for (const [below, selector, expected] of cases)
         t.expect(await bench.list({ resourceVersion: "0", ...selector }, below), {
-          en: `The cache has default/web@2, the red shop/web@3, and shop2/db@4, for which the config's fieldsOf gives the node n1. A list of ${below} with ${JSON.stringify(selector)}`,
-          zh: `缓存里有 default/web@2、红色的 shop/web@3，以及 shop2/db@4（配置里的 fieldsOf 给出它的节点是 n1）。带 ${JSON.stringify(selector)} 列出 ${below}`,
+          en: `The cache has default/web@2, shop/web@3 (labeled red) and shop2/db@4 (on the node n1, according to fieldsOf). Listing ${below} with ${JSON.stringify(selector)} returned the wrong pods`,
+          zh: `缓存里有 default/web@2、shop/web@3（标签为红色）和 shop2/db@4（fieldsOf 给出它在节点 n1 上）。用 ${JSON.stringify(selector)} 列出 ${below} 时，返回的 Pod 不对`,
         }).toBe(`[${expected}] as of 4`);
       const missing = bench.cacher.get(keyOf("db"), { resourceVersion: "0" });
       t.expect(await bench.answer(missing, show), {
-        en: 'A get of default/db with version "0". Only shop2 has a pod of that name',
-        zh: '以版本 "0" get default/db。只有 shop2 里有这个名称的 Pod',
+        en: "Only the namespace shop2 has a pod named db, so a get of default/db should be NotFound",
+        zh: "只有命名空间 shop2 里有名为 db 的 Pod，所以 get default/db 应返回 NotFound",
       }).toBe("NotFound (404)");
     },
   );
@@ -131,22 +134,22 @@ export function routingTests(lab: Builder): void {
   lab.test(
     "list.progress",
     {
-      en: "A bookmark from the storage advances the version, and nothing else",
+      en: "A bookmark from the storage advances only the version",
       zh: "存储发来的 bookmark 只推进版本",
     },
     async (t) => {
       const bench = await Bench.start(t);
       bench.storage.bookmark(9);
       t.expect(await bench.list({ resourceVersion: "9" }), {
-        en: 'The cache has web@2, and its watch of the storage brings a BOOKMARK with version 9. A list with version "9"',
-        zh: '缓存里有 web@2，对存储的 watch 收到了版本 9 的 BOOKMARK。版本 "9" 的 list',
+        en: 'The storage sent a BOOKMARK with version 9. A list with version "9" should return web@2 as of that version',
+        zh: '存储发来了版本 9 的 BOOKMARK。版本为 "9" 的 list 应返回 web@2，list 的版本为 9',
       }).toBe("[web@2] as of 9");
       const get = bench.cacher.get(keyOf("web"), { resourceVersion: "10" });
       await bench.sim.advance(10);
       bench.storage.write("web");
       t.expect(await bench.answer(get, show), {
-        en: 'A get of web with version "10" waits until web@10 is written. Its result',
-        zh: '版本 "10" 的 get web 一直等到 web@10 写入。它的结果',
+        en: 'A get of web with version "10" should wait for that version and return it',
+        zh: '版本为 "10" 的 get 应等到 web@10 写入后返回它',
       }).toBe("web@10");
     },
   );

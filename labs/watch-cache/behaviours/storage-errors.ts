@@ -16,7 +16,7 @@ export function storageErrorTests(lab: Builder): void {
   lab.test(
     "break.other-errors",
     {
-      en: "After any error but Expired, the watch continues from the last version",
+      en: "After any error other than Expired, the watch resumes from the last version",
       zh: "Expired 之外的错误发生后，从最后的版本继续 watch",
     },
     async (t) => {
@@ -24,9 +24,9 @@ export function storageErrorTests(lab: Builder): void {
         [undefined, { en: "ends", zh: "结束了" }],
         [
           { type: "ERROR", object: newInternalError("etcd is down").status },
-          { en: "brings an ERROR event with code 500", zh: "收到了 code 为 500 的 ERROR 事件" },
+          { en: "delivers an ERROR event with code 500", zh: "收到了 code 为 500 的 ERROR 事件" },
         ],
-        [new Error("connection reset"), { en: "rejects in next()", zh: "在 next() 里抛出了错误" }],
+        [new Error("connection reset"), { en: "throws from next()", zh: "在 next() 里抛出了错误" }],
       ];
       for (const [delivery, what] of cases) {
         const bench = await Bench.start(t);
@@ -35,16 +35,16 @@ export function storageErrorTests(lab: Builder): void {
         bench.storage.deliver(delivery);
         await bench.sim.advance(500);
         t.expect(await bench.list({ resourceVersion: "0" }), {
-          en: `The watch of the storage ${what.en} after a bookmark with version 9. A list with version "0" half a second later`,
-          zh: `对存储的 watch 在版本 9 的 bookmark 之后${what.zh}。半秒后版本 "0" 的 list`,
+          en: `The storage watch ${what.en} after a bookmark with version 9. Half a second later, the cache should still serve a list with version "0"`,
+          zh: `对存储的 watch 在版本 9 的 bookmark 之后${what.zh}。半秒后，缓存仍应能响应版本为 "0" 的 list`,
         }).toBe("[web@2] as of 9");
         bench.storage.write("web");
         await bench.sim.advance(1_000);
         t.expect(
           { requests: retries(bench), events: reader.lines },
           {
-            en: `The watch of the storage ${what.en} after a bookmark with version 9, then web@10 is written. The cacher's next requests, and the events of a client's watch`,
-            zh: `对存储的 watch 在版本 9 的 bookmark 之后${what.zh}，随后写入 web@10。cacher 接下来的请求，以及客户端的 watch 收到的事件`,
+            en: `The storage watch ${what.en} after a bookmark with version 9, and then web@10 is written. The cacher should resume from 9 after 1 s, and the client should receive the change`,
+            zh: `对存储的 watch 在版本 9 的 bookmark 之后${what.zh}，随后写入 web@10。Cacher 应在 1 秒后从版本 9 恢复，客户端应收到这次变化`,
           },
         ).toEqual({ requests: ["watch from 9 at 1 s"], events: ["MODIFIED web@10"] });
       }
@@ -54,7 +54,7 @@ export function storageErrorTests(lab: Builder): void {
   lab.test(
     "break.expired-event",
     {
-      en: "An Expired event ends every watch at once, and the next list comes after retryPeriod",
+      en: "An Expired event ends all watches immediately, and the cache relists after retryPeriod",
       zh: "Expired 事件立即结束所有 watch，retryPeriod 之后重新 list",
     },
     async (t) => {
@@ -66,24 +66,24 @@ export function storageErrorTests(lab: Builder): void {
       bench.storage.deliver({ type: "ERROR", object: newResourceExpired("too old").status });
       await bench.sim.advance(500);
       const what = {
-        en: "The watch of the storage brings an ERROR event with Expired",
+        en: "The storage watch delivers an Expired ERROR event",
         zh: "对存储的 watch 收到了 Expired 的 ERROR 事件",
       };
       t.expect(
         readers.map(({ lines }) => lines),
         {
-          en: `${what.en}. What two clients have read half a second later`,
-          zh: `${what.zh}。半秒后两个客户端各自读到的内容`,
+          en: `${what.en}. Within half a second, both clients' watches should end`,
+          zh: `${what.zh}。半秒之内，两个客户端的 watch 都应结束`,
         },
       ).toEqual([["end"], ["end"]]);
       t.expect((await bench.watch({ resourceVersion: "2" })).lines[0], {
-        en: `${what.en}. A new watch before the cache has listed again`,
-        zh: `${what.zh}。缓存重新 list 之前新开的 watch`,
+        en: `${what.en}. A new watch should get a 429 until the cache has relisted`,
+        zh: `${what.zh}。缓存重新 list 之前，新的 watch 应得到 429`,
       }).toBe("refused: TooManyRequests (429)");
       await bench.sim.advance(1_000);
       t.expect(retries(bench), {
-        en: `${what.en}. The cacher's next requests`,
-        zh: `${what.zh}。cacher 接下来的请求`,
+        en: `${what.en}. After 1 s, the cacher should relist and then watch`,
+        zh: `${what.zh}。Cacher 应在 1 秒后重新 list，然后 watch`,
       }).toEqual(["list at 1 s", "watch from 2 at 1 s"]);
     },
   );
@@ -91,7 +91,7 @@ export function storageErrorTests(lab: Builder): void {
   lab.test(
     "break.any-call",
     {
-      en: "The cache recovers whichever call to the storage fails",
+      en: "The cache recovers from a failure in any storage call",
       zh: "对存储的任何一次调用失败，缓存都能恢复",
     },
     (t) => {
@@ -103,8 +103,8 @@ export function storageErrorTests(lab: Builder): void {
         await bench.sim.advance(500);
         if (calls.failed === "storage.getList")
           t.expect(bench.storage.requests.length, {
-            en: "The number of requests to the storage in the next 500 ms, while retryPeriod has not passed",
-            zh: "之后 500 ms 内（retryPeriod 还没到）对存储的请求数",
+            en: "The cacher should not call the storage again before retryPeriod has passed. Requests in the next 500 ms",
+            zh: "retryPeriod 还没到，Cacher 不应再请求存储。随后 500 ms 内的请求数",
           }).toBe(0);
         await bench.sim.advance(1_000);
         const reader = await bench.watch({ resourceVersion: "2" });
@@ -112,8 +112,8 @@ export function storageErrorTests(lab: Builder): void {
         bench.storage.write("web");
         await bench.sim.advance(2_500);
         t.expect(reader.lines, {
-          en: "A client watches from 2. The watch of the storage ends, and web@3 is written. What the client has read 2.5 s later",
-          zh: "客户端从 2 开始 watch。对存储的 watch 结束了，随后写入 web@3。2.5 s 后客户端读到的内容",
+          en: "The storage watch ends, and web@3 is written. A client watching from 2 should receive it within 2.5 s",
+          zh: "对存储的 watch 结束后写入了 web@3。从版本 2 开始 watch 的客户端应在 2.5 秒内收到它",
         }).toEqual(["MODIFIED web@3"]);
       });
     },

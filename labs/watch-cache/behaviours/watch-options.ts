@@ -11,7 +11,7 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.starts",
     {
-      en: "The version, sendInitialEvents and allowWatchBookmarks decide how a watch begins",
+      en: "The version, sendInitialEvents and allowWatchBookmarks determine a watch's first events",
       zh: "版本、sendInitialEvents 和 allowWatchBookmarks 共同决定 watch 怎样开始",
     },
     async (t) => {
@@ -30,8 +30,8 @@ export function watchOptionTests(lab: Builder): void {
       ];
       for (const [options, expected] of cases)
         t.expect((await bench.watch(options)).lines, {
-          en: `The cache listed web@2, then web@3 was written. What a watch with ${JSON.stringify(options)} begins with`,
-          zh: `缓存 list 到 web@2，之后写入了 web@3。带 ${JSON.stringify(options)} 的 watch 开头收到的内容`,
+          en: `The cache listed web@2, and then web@3 was written. A watch with ${JSON.stringify(options)} started with the wrong events`,
+          zh: `缓存 list 到 web@2，之后写入了 web@3。选项为 ${JSON.stringify(options)} 的 watch，开头的事件不对`,
         }).toEqual(expected);
     },
   );
@@ -39,8 +39,8 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.ahead",
     {
-      en: "A watch from a version that the cache has not reached stays open, however long that takes",
-      zh: "从缓存还没到达的版本开始的 watch，不论等多久都保持打开",
+      en: "A watch from a future version stays open until the cache catches up",
+      zh: "起始版本超前于缓存的 watch 会一直保持打开",
     },
     async (t) => {
       const bench = await Bench.start(t);
@@ -49,8 +49,8 @@ export function watchOptionTests(lab: Builder): void {
       for (let i = 0; i < 2; i++) bench.storage.write("web");
       await bench.sim.advance(0);
       t.expect(reader.lines, {
-        en: "The cache is at 2 when a watch from 3 is opened. 5 s later web@3 and web@4 are written. What the watch sends",
-        zh: "缓存在版本 2 时，打开从 3 开始的 watch。5 s 后写入 web@3 和 web@4。watch 发送的内容",
+        en: "A watch from 3 is opened while the cache is at 2. After 5 s, web@3 and web@4 are written. The watch should send only web@4",
+        zh: "缓存在版本 2 时，打开了从 3 开始的 watch。5 秒后写入 web@3 和 web@4，watch 只应发送 web@4",
       }).toEqual(["MODIFIED web@4"]);
     },
   );
@@ -69,8 +69,8 @@ export function watchOptionTests(lab: Builder): void {
       bench.storage.write("web");
       await bench.sim.advance(1_000);
       t.expect(reader.lines, {
-        en: "timeoutSeconds is 600, and web is written after 599.5 s. What the watch has sent after 600.5 s",
-        zh: "timeoutSeconds 是 600，599.5 s 时写入 web。600.5 s 时 watch 已发送的内容",
+        en: "timeoutSeconds is 600, and web is written at 599.5 s. The watch should send that event and still end at 600 s",
+        zh: "timeoutSeconds 为 600，599.5 秒时写入了 web。watch 应发送这个事件，并照常在 600 秒时结束",
       }).toEqual(["MODIFIED web@3", "end"]);
     },
   );
@@ -78,7 +78,7 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.scope",
     {
-      en: "A watch sends only objects of its namespace that match its selectors",
+      en: "A watch sends only objects in its namespace that match its selectors",
       zh: "watch 只发送本命名空间里符合选择器的对象",
     },
     async (t) => {
@@ -109,8 +109,8 @@ export function watchOptionTests(lab: Builder): void {
       await writeAll();
       for (const [i, { lines }] of readers.entries())
         t.expect(lines, {
-          en: `shop/web (3), shop/db (4) and shop2/web (5) are written; both web are red, and the config's fieldsOf puts them on n1. A watch of shop with ${JSON.stringify(cases[i])} is opened, and all three are written again. Its events`,
-          zh: `写入 shop/web（3）、shop/db（4）、shop2/web（5）；两个 web 都是红色，配置里的 fieldsOf 给出它们在 n1 上。带 ${JSON.stringify(cases[i])} watch shop，然后三个再各写一次。它收到的事件`,
+          en: `The pods shop/web and shop2/web are labeled red and run on n1, but shop/db is not. A watch on shop with ${JSON.stringify(cases[i])} should report only shop/web`,
+          zh: `shop/web 和 shop2/web 的标签都是红色且位于 n1，shop/db 则不是。用 ${JSON.stringify(cases[i])} watch 命名空间 shop 时，只应收到 shop/web 的事件`,
         }).toEqual(["ADDED web@3", "MODIFIED web@6"]);
     },
   );
@@ -128,8 +128,8 @@ export function watchOptionTests(lab: Builder): void {
       bench.storage.write("web");
       await bench.sim.advance(200);
       t.expect(reader.lines.at(-1)?.split(" ")[1], {
-        en: "A watch with sendInitialEvents and no version lists web@2 from the storage. Before that answer arrives, web@3 reaches the cache. The last object that the watch sends",
-        zh: "带 sendInitialEvents、不带版本的 watch 从存储 list 到 web@2。这个响应到达之前，web@3 已进入缓存。watch 最后发送的对象",
+        en: "A watch with sendInitialEvents and no version lists web@2 from the storage. web@3 reaches the cache before that list returns, and should be the last object sent",
+        zh: "带 sendInitialEvents、不带版本的 watch 从存储 list 到 web@2。list 返回之前，web@3 已进入缓存，所以最后发送的对象应是 web@3",
       }).toBe("web@3");
     },
   );
@@ -137,7 +137,7 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.list-fails",
     {
-      en: "If the list for the newest state fails, the watch fails too",
+      en: "A watch fails if its list of the latest state fails",
       zh: "获取最新状态的 list 失败时，watch 也随之失败",
     },
     async (t) => {
@@ -145,8 +145,8 @@ export function watchOptionTests(lab: Builder): void {
       bench.storage.getList = () => Promise.reject(newInternalError("etcd is down"));
       const { lines } = await bench.watch(streaming);
       t.expect(lines[0]?.replace("ERROR InternalError", "refused: InternalError (500)"), {
-        en: "The storage answers lists with a 500, so the newest state is unknown. How a watch with sendInitialEvents and no version begins",
-        zh: "存储对 list 返回 500，因此无法得知最新状态。带 sendInitialEvents、不带版本的 watch 怎样开始",
+        en: "A watch with sendInitialEvents and no version needs a list from the storage. That list fails with a 500, so the watch should fail too",
+        zh: "带 sendInitialEvents、不带版本的 watch 需要先向存储 list。list 返回 500，所以 watch 也应失败",
       }).toBe("refused: InternalError (500)");
     },
   );
@@ -169,8 +169,8 @@ export function watchOptionTests(lab: Builder): void {
         await bench.sim.advance(61_000);
       }
       t.expect(reader.lines, {
-        en: "A watch with sendInitialEvents and bookmarks. web is written at 0 s (3) and at 61 s (4). What it has sent after 122 s",
-        zh: "带 sendInitialEvents、允许 bookmark 的 watch。0 s 时写入 web（3），61 s 时再写（4）。122 s 时它已发送的内容",
+        en: "A watch has sendInitialEvents and allows bookmarks. web is written at 0 s and 61 s. By 122 s, it should have sent both changes and a bookmark each minute",
+        zh: "watch 带有 sendInitialEvents 且允许 bookmark，web 在 0 秒和 61 秒各写入一次。到 122 秒时，应已发送这两次变化和每分钟一个的 bookmark",
       }).toEqual([
         "ADDED web@2",
         endAt(2),
@@ -207,8 +207,8 @@ export function watchOptionTests(lab: Builder): void {
           (event) => `${event?.type} of kind ${event?.object.kind}`,
         ),
         {
-          en: "The config's newFunc creates a Pod. The event that follows the initial ones",
-          zh: "配置里的 newFunc 创建的是 Pod。初始事件之后的那个事件",
+          en: "The config's newFunc creates a Pod, so the bookmark after the initial events should have the kind Pod",
+          zh: "配置里的 newFunc 创建的是 Pod，所以初始事件之后的 bookmark，kind 应是 Pod",
         },
       ).toBe("BOOKMARK of kind Pod");
     },
@@ -217,8 +217,8 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.chan-size",
     {
-      en: "chanSize events may wait for a client, and 10 by default",
-      zh: "最多有 chanSize 个事件等待客户端读取，默认 10 个",
+      en: "A watcher buffers up to chanSize events, 10 by default",
+      zh: "每个 watcher 最多缓冲 chanSize 个事件，默认 10 个",
     },
     async (t) => {
       for (const [config, room] of [
@@ -232,8 +232,8 @@ export function watchOptionTests(lab: Builder): void {
         void reader.read();
         await bench.sim.advance(0);
         t.expect(reader.lines.slice(-2), {
-          en: `The config is ${JSON.stringify(config)}. web is written ${room + 1} times, beginning with version 3, and the client starts to read 200 ms later. The last two things it reads`,
-          zh: `配置是 ${JSON.stringify(config)}。从版本 3 起写入 web ${room + 1} 次，客户端 200 ms 之后才开始读。它最后读到的两项`,
+          en: `With the config ${JSON.stringify(config)}, web is written ${room + 1} times before the client reads. The last write does not fit in the buffer, so the watch should end instead. Last two items read`,
+          zh: `配置为 ${JSON.stringify(config)}。客户端开始读取之前，web 写入了 ${room + 1} 次。最后一次写入放不进缓冲区，所以 watch 应就此结束。客户端最后读到的两项`,
         }).toEqual([`MODIFIED web@${room + 2}`, "end"]);
       }
     },
@@ -259,14 +259,14 @@ export function watchOptionTests(lab: Builder): void {
         await bench.sim.advance(1);
       }
       t.expect(quick.lines.at(-1), {
-        en: "Five clients never read, and chanSize is 1. web is written twice at 0 ms and twice after 100 ms, when the budget is used up. The last event that a sixth client has read by 102 ms",
-        zh: "五个客户端从不读取，chanSize 是 1。0 ms 时写入 web 两次；100 ms 后预算已用完，再写两次。第六个客户端在 102 ms 时读到的最后一个事件",
+        en: "Five clients never read, and chanSize is 1. web is written twice at 0 ms and twice at 100 ms, when the budget is used up. A sixth client should have all four events by 102 ms. Last event it read",
+        zh: "五个客户端从不读取，chanSize 为 1。web 在 0 ms 写入两次，在预算耗尽的 100 ms 又写入两次。第六个客户端应在 102 ms 前收到全部四个事件。它读到的最后一个事件",
       }).toBe("MODIFIED web@6");
       for (const reader of slow) void reader.read();
       await bench.sim.advance(0);
       t.expect(slow.filter(({ lines }) => lines.at(-1) === "end").length, {
-        en: "How many of the five slow watchers were closed",
-        zh: "五个慢的 watcher 中有几个被关闭",
+        en: "All five slow watchers should be closed",
+        zh: "五个慢 watcher 都应被关闭",
       }).toBe(5);
     },
   );
@@ -274,7 +274,7 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.room-in-time",
     {
-      en: "A watcher that makes room while the cacher waits gets each event once",
+      en: "A watcher that frees buffer space while the cacher waits gets each event once",
       zh: "在 cacher 等待期间腾出空位的 watcher，每个事件只收到一次",
     },
     async (t) => {
@@ -294,8 +294,8 @@ export function watchOptionTests(lab: Builder): void {
       const all = [3, 4, 5, 6].map((version) => `MODIFIED web@${version}`);
       for (const [i, { lines }] of readers.entries())
         t.expect(lines, {
-          en: `chanSize is 2, and web is written three times at 0 ms and once at 20 ms. Client 1 reads after 220 ms, clients 2 and 3 after 10 ms. Each must get every event once, or the first ones and then the end. What client ${i + 1} reads`,
-          zh: `chanSize 是 2，在 0 ms 时写入 web 三次，20 ms 时再写一次。客户端 1 在 220 ms 后才读，客户端 2、3 在 10 ms 后开始读。每个客户端要么不重不漏地收到全部事件，要么收到前几个之后结束。客户端 ${i + 1} 读到的内容`,
+          en: `chanSize is 2, and web is written three times at 0 ms and once at 20 ms. Client 1 starts reading at 220 ms, and clients 2 and 3 at 10 ms. Client ${i + 1}'s watch may end early, but should have no gaps or duplicates`,
+          zh: `chanSize 为 2，web 在 0 ms 写入三次，20 ms 再写一次。客户端 1 在 220 ms 才开始读，客户端 2、3 在 10 ms 开始读。客户端 ${i + 1} 的 watch 可以提前结束，但事件不应重复或遗漏`,
         }).toEqual(lines.at(-1) === "end" ? [...all.slice(0, lines.length - 1), "end"] : all);
     },
   );

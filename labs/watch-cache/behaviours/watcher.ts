@@ -80,8 +80,8 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.selector",
     {
-      en: "For a watcher with a selector, a change can add or delete an object",
-      zh: "对带选择器的 watcher 来说，修改对象可能等于新增或删除",
+      en: "With a selector, an update can appear as ADDED or DELETED",
+      zh: "带选择器时，一次修改可能表现为 ADDED 或 DELETED",
     },
     (t) => {
       const { toWatchEvent } = t.student.cache_watcher;
@@ -93,45 +93,45 @@ export function watcherTests(lab: Builder): void {
           : `${told(result)}${result.type !== "ERROR" && selected(result.object) ? " (red)" : ""}`;
       };
       t.expect(
-        [
-          line(cacheEvent("ADDED", red5)),
-          line(cacheEvent("ADDED", blue)),
-          line(cacheEvent("MODIFIED", red(6), { before: red5 })),
-          line(cacheEvent("MODIFIED", red5, { before: blue })),
-          line(cacheEvent("MODIFIED", red(7, { color: "blue" }), { before: red5 })),
-          line(cacheEvent("MODIFIED", red(7, { color: "blue" }), { before: blue })),
-          line(cacheEvent("DELETED", red(8), { before: red5 })),
-          line(cacheEvent("DELETED", red(8, { color: "blue" }), { before: blue })),
-        ],
         {
-          en: "toWatchEvent for a watcher of color=red: red ADDED; blue ADDED; red to red; blue to red; red to blue, which needs the last red object with the version of the event; blue to blue; red DELETED; blue DELETED",
-          zh: "选择 color=red 时的 toWatchEvent：红 ADDED、蓝 ADDED、红变红、蓝变红、红变蓝（watcher 应得到最后那个红的对象，带上这次事件的版本）、蓝变蓝、红 DELETED、蓝 DELETED",
+          "red added": line(cacheEvent("ADDED", red5)),
+          "blue added": line(cacheEvent("ADDED", blue)),
+          "red to red": line(cacheEvent("MODIFIED", red(6), { before: red5 })),
+          "blue to red": line(cacheEvent("MODIFIED", red5, { before: blue })),
+          "red to blue": line(cacheEvent("MODIFIED", red(7, { color: "blue" }), { before: red5 })),
+          "blue to blue": line(cacheEvent("MODIFIED", red(7, { color: "blue" }), { before: blue })),
+          "red deleted": line(cacheEvent("DELETED", red(8), { before: red5 })),
+          "blue deleted": line(cacheEvent("DELETED", red(8, { color: "blue" }), { before: blue })),
         },
-      ).toEqual([
-        "ADDED web@5 (red)",
-        "nothing",
-        "MODIFIED web@6 (red)",
-        "ADDED web@5 (red)",
-        "DELETED web@7 (red)",
-        "nothing",
-        "DELETED web@8 (red)",
-        "nothing",
-      ]);
+        {
+          en: "The watcher selects color=red. toWatchEvent should report a pod that becomes red as ADDED. A pod that stops being red should be DELETED, with its last red state and the event's version",
+          zh: "watcher 的选择器是 color=red。Pod 变红时 toWatchEvent 应返回 ADDED；不再是红色时应返回 DELETED，对象取最后的红色状态，版本取这次事件的版本",
+        },
+      ).toEqual({
+        "red added": "ADDED web@5 (red)",
+        "blue added": "nothing",
+        "red to red": "MODIFIED web@6 (red)",
+        "blue to red": "ADDED web@5 (red)",
+        "red to blue": "DELETED web@7 (red)",
+        "blue to blue": "nothing",
+        "red deleted": "DELETED web@8 (red)",
+        "blue deleted": "nothing",
+      });
       t.expect(show(red5), {
-        en: "The object before the change. It must not be modified, because the window and other watchers still use it",
-        zh: "变化之前的那个对象：别的 watcher 和窗口还在用，不能修改",
+        en: "toWatchEvent should not modify prevObject, because the window and other watchers share it",
+        zh: "toWatchEvent 不应修改 prevObject，因为窗口和其他 watcher 也在使用它",
       }).toBe("web@5");
       t.expect(line(cacheEvent("ADDED", red5), "/registry/pods/other/"), {
-        en: "toWatchEvent for a watcher of the namespace other",
-        zh: "命名空间 other 的 watcher：toWatchEvent 的结果",
+        en: "A watcher on a different namespace should get no event",
+        zh: "watch 其他命名空间的 watcher 不应收到事件",
       }).toBe("nothing");
       t.expect(line(cacheEvent("DELETED", red(8, { color: "blue" }), { before: red5 })), {
-        en: "A red pod is deleted, and the object in the event is blue. toWatchEvent must use the object from before",
-        zh: "删除一个红色的 Pod，而事件里的对象是蓝色的。toWatchEvent 应当使用变化之前的对象",
+        en: "A red pod is deleted, but the event's object is blue. toWatchEvent should use prevObject",
+        zh: "删除的是红色的 Pod，但事件里的对象是蓝色的。toWatchEvent 应使用 prevObject",
       }).toBe("DELETED web@8 (red)");
       t.expect(line(cacheEvent("DELETED", red(8), { before: red5 }), "/registry/pods/other/"), {
-        en: "toWatchEvent of a deletion in default, for a watcher of the namespace other",
-        zh: "default 里的删除事件，对命名空间 other 的 watcher：toWatchEvent 的结果",
+        en: "A watcher on a different namespace should get no event for a deletion",
+        zh: "watch 其他命名空间的 watcher 不应收到删除事件",
       }).toBe("nothing");
     },
   );
@@ -139,7 +139,7 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.order",
     {
-      en: "Initial events come first, then new ones, and none of them twice",
+      en: "Initial events come before new ones, with no duplicates",
       zh: "先发送初始事件，再发送新事件，两者不重叠",
     },
     async (t) => {
@@ -152,15 +152,15 @@ export function watcherTests(lab: Builder): void {
       add(9, 10, 11);
       for (const version of [9, 10, 11]) watcher.addBookmark(pod("", version), version);
       t.expect(await read(), {
-        en: "Initial events web@7 and db@9 at version 10; then events 9, 10 and 11, and bookmarks with versions 9, 10 and 11. What the client reads",
-        zh: "初始事件 web@7 和 db@9，涵盖了版本 10 以前的一切；之后是事件 9、10、11，以及 9、10、11 的 bookmark。客户端读到的内容",
+        en: "The initial events cover everything up to version 10. Events and bookmarks with versions 9, 10 and 11 follow. The client should get only event 11, and no bookmark older than an event it has been sent",
+        zh: "初始事件已涵盖到版本 10，之后又加入版本为 9、10、11 的事件和 bookmark。新事件中客户端只应收到 11，比已发送事件更旧的 bookmark 也应跳过",
       }).toEqual(["ADDED web@7", "ADDED db@9", "MODIFIED web@11", "BOOKMARK @11", "waiting"]);
     },
   );
 
   lab.test(
     "watcher.bounded",
-    { en: "Only a limited number of events can wait for a client", zh: "等待读取的事件数量有上限" },
+    { en: "A watcher's buffer is bounded", zh: "watcher 的缓冲区有上限" },
     async (t) => {
       const { read, watcher } = watcherOf(t, {
         selected,
@@ -174,32 +174,43 @@ export function watcherTests(lab: Builder): void {
           cacheEvent("MODIFIED", red(version, labels), { before: red(version - 1, labels) }),
         );
       t.expect(
-        [
-          put(11),
-          put(12, { color: "blue" }),
-          put(13),
-          put(14),
-          put(15),
-          watcher.addBookmark(pod("", 15), 15),
-          put(16, { color: "blue" }),
-        ],
         {
-          en: "chanSize 3, five initial events, and nobody reads. Then red 11, blue 12 (not selected), red 13, red 14, red 15, a bookmark, blue 16. What each add returns. Initial events and events that are not selected must not count",
-          zh: "chanSize 3，五个初始事件，没有人读。红 11、蓝 12（未选中）、红 13、红 14、红 15、一个 bookmark、蓝 16：add 的返回值（初始事件和未选中的不占位置）",
+          "red 11": put(11),
+          "blue 12": put(12, { color: "blue" }),
+          "red 13": put(13),
+          "red 14": put(14),
+          "red 15": put(15),
+          bookmark: watcher.addBookmark(pod("", 15), 15),
+          "blue 16": put(16, { color: "blue" }),
         },
-      ).toEqual([true, true, true, true, false, false, true]);
+        {
+          en: "chanSize is 3, the watcher selects red pods, and the client does not read. add should return false only once three red events are buffered. The five initial events and blue events take no space",
+          zh: "chanSize 为 3，watcher 选择红色的 Pod，客户端不读取。缓冲了三个红色事件之后，add 才应返回 false；五个初始事件和蓝色事件都不占空间",
+        },
+      ).toEqual({
+        "red 11": true,
+        "blue 12": true,
+        "red 13": true,
+        "red 14": true,
+        "red 15": false,
+        bookmark: false,
+        "blue 16": true,
+      });
       await read(7);
-      t.expect([put(15), await read()], {
-        en: "After seven reads: what add returns for red 15, and everything that can be read",
-        zh: "读过七次之后：再次 add 红 15，以及还能读到的全部",
-      }).toEqual([true, ["MODIFIED web@14", "MODIFIED web@15", "waiting"]]);
+      t.expect(
+        { added: put(15), read: await read() },
+        {
+          en: "After the client reads seven events, there should be room for red 15",
+          zh: "客户端读走七个事件后，应能放入红色的事件 15",
+        },
+      ).toEqual({ added: true, read: ["MODIFIED web@14", "MODIFIED web@15", "waiting"] });
     },
   );
 
   lab.test(
     "watcher.bookmarks",
     {
-      en: "A bookmark is queued like an event, unless it is too old",
+      en: "A bookmark is buffered like an event, unless it is too old",
       zh: "bookmark 和事件一样排队，过旧的除外",
     },
     async (t) => {
@@ -207,22 +218,22 @@ export function watcherTests(lab: Builder): void {
       const got: string[] = [];
       void watcher.next().then((event) => got.push(event === undefined ? "end" : told(event)));
       t.expect(watcher.addBookmark(pod("", 9), 9), {
-        en: "The watch began at 10. addBookmark skips version 9, which is not a lack of room. What it returns",
-        zh: "watch 从 10 开始。addBookmark 跳过版本 9，但这不是因为没有空位。它的返回值",
+        en: "The watch began at version 10. addBookmark should skip version 9 but return true, because the buffer is not full",
+        zh: "watch 从版本 10 开始。addBookmark 应跳过版本 9，但返回 true，因为缓冲区没有满",
       }).toBe(true);
       t.expect(watcher.addBookmark(pod("", 12), 12), {
-        en: "What addBookmark returns for version 12",
-        zh: "addBookmark 对版本 12 的返回值",
+        en: "addBookmark should accept version 12 and return true",
+        zh: "addBookmark 应接受版本 12 并返回 true",
       }).toBe(true);
       await sim.advance(0);
       t.expect(got, {
-        en: "next() was waiting when the bookmarks 9 and 12 were added. What it resolves to",
-        zh: "next() 等待期间加入了 9 和 12 两个 bookmark。它的结果",
+        en: "Bookmarks 9 and 12 were added while next() was waiting. It should resolve to bookmark 12",
+        zh: "next() 等待期间加入了版本 9 和 12 的 bookmark，它应返回版本 12 的那个",
       }).toEqual(["BOOKMARK @12"]);
       watcher.addBookmark(pod("", 13), 13);
       t.expect(add(14)[0], {
-        en: "chanSize is 1, and a bookmark is waiting. What add returns",
-        zh: "chanSize 是 1，已有一个 bookmark 在等待。add 的返回值",
+        en: "chanSize is 1, and a bookmark is buffered, so add should return false",
+        zh: "chanSize 为 1，且已缓冲了一个 bookmark，所以 add 应返回 false",
       }).toBe(false);
     },
   );
@@ -230,18 +241,25 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.close",
     {
-      en: "After the server has closed a watch, waiting events can still be read",
-      zh: "服务端结束 watch 时，等待中的事件仍可读完",
+      en: "Buffered events can still be read after close()",
+      zh: "close() 之后仍可读完已缓冲的事件",
     },
     async (t) => {
       const { add, read, watcher, forgotten } = watcherOf(t);
       add(11, 12);
       watcher.close();
       watcher.close();
-      t.expect([add(13), await read(), forgotten()], {
-        en: "add 11 and 12, close() twice, add 13. What the last add returns, what the client reads, and how often forget was called",
-        zh: "add 11、12，close() 两次，add 13：最后一次 add 的返回值、读到的内容、forget 被调用的次数",
-      }).toEqual([[true], ["MODIFIED web@11", "MODIFIED web@12", "end"], 1]);
+      t.expect(
+        { lastAdd: add(13), read: await read(), forgetCalls: forgotten() },
+        {
+          en: "The test added events 11 and 12, called close() twice, and added event 13. The client should read only 11 and 12, and forget should be called once",
+          zh: "测试加入事件 11、12，调用两次 close()，再加入事件 13。客户端只应读到 11 和 12，forget 只应调用一次",
+        },
+      ).toEqual({
+        lastAdd: [true],
+        read: ["MODIFIED web@11", "MODIFIED web@12", "end"],
+        forgetCalls: 1,
+      });
       const waiting = watcherOf(t);
       const ends: string[] = [];
       void waiting.watcher
@@ -251,8 +269,8 @@ export function watcherTests(lab: Builder): void {
       waiting.watcher.close();
       await waiting.sim.advance(10);
       t.expect(ends, {
-        en: "close() while next() is waiting: what next() resolves to",
-        zh: "next() 等待时 close()：它的结果",
+        en: "close() should wake a pending next() and end the watch",
+        zh: "close() 应唤醒正在等待的 next()，并结束 watch",
       }).toEqual(["end"]);
     },
   );
@@ -260,8 +278,8 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.stop",
     {
-      en: "When the client calls stop(), the watch is over at once",
-      zh: "客户端调用 stop() 之后，立即结束",
+      en: "stop() ends the watch immediately",
+      zh: "stop() 立即结束 watch",
     },
     async (t) => {
       const { add, read, watcher, forgotten } = watcherOf(t, {
@@ -269,17 +287,20 @@ export function watcherTests(lab: Builder): void {
       });
       add(11, 12);
       watcher.stop();
-      t.expect([await read(), forgotten()], {
-        en: "One initial event, add 11 and 12, stop(). What the client reads, and how often forget was called",
-        zh: "一个初始事件，add 11、12，stop()：读到的内容，以及 forget 被调用的次数",
-      }).toEqual([["end"], 1]);
+      t.expect(
+        { read: await read(), forgetCalls: forgotten() },
+        {
+          en: "stop() should discard the initial and buffered events, and call forget once",
+          zh: "stop() 应丢弃初始事件和已缓冲的事件，并调用一次 forget",
+        },
+      ).toEqual({ read: ["end"], forgetCalls: 1 });
     },
   );
 
   lab.test(
     "watcher.over",
     {
-      en: "A closed watch accepts nothing more, and stop() still discards what is waiting",
+      en: "A closed watch accepts nothing new, and stop() still discards its buffer",
       zh: "已关闭的 watch 不再接收任何内容；stop() 仍会丢弃等待中的事件",
     },
     async (t) => {
@@ -292,23 +313,23 @@ export function watcherTests(lab: Builder): void {
       t.expect(
         { returned: closed.watcher.addBookmark(pod("", 12), 12), read: await closed.read() },
         {
-          en: "One initial event, add 11, close(), then addBookmark. What addBookmark returns, and what the client reads",
-          zh: "一个初始事件，add 11，close()，然后 addBookmark。addBookmark 的返回值，以及客户端读到的内容",
+          en: "After close(), addBookmark should return true without buffering the bookmark",
+          zh: "close() 之后，addBookmark 应返回 true，但不再缓冲 bookmark",
         },
       ).toEqual({ returned: true, read: ["ADDED db@9", "MODIFIED web@11", "end"] });
       const { add, read, watcher, forgotten } = watcherOf(t, { chanSize: 1 });
       add(11);
       watcher.close();
       t.expect(add(12)[0], {
-        en: "What add returns if the watch is full and closed",
-        zh: "watch 已满并且已关闭时，add 的返回值",
+        en: "After close(), add should return true even if the buffer is full",
+        zh: "close() 之后，即使缓冲区已满，add 也应返回 true",
       }).toBe(true);
       watcher.stop();
       t.expect(
         { read: await read(), forgotten: forgotten() },
         {
-          en: "add 11, close(), stop(). What the client reads, and how often forget was called",
-          zh: "add 11、close()、stop()。客户端读到的内容，以及 forget 被调用的次数",
+          en: "stop() after close() should discard the buffered event, without calling forget again",
+          zh: "close() 之后再 stop()，应丢弃已缓冲的事件，且不再调用 forget",
         },
       ).toEqual({ read: ["end"], forgotten: 1 });
     },
@@ -316,7 +337,7 @@ export function watcherTests(lab: Builder): void {
 
   lab.test(
     "watcher.stop-wakes",
-    { en: "stop() wakes a reader that is waiting", zh: "stop() 会唤醒正在等待的读取方" },
+    { en: "stop() wakes a waiting reader", zh: "stop() 会唤醒正在等待的读取方" },
     async (t) => {
       const { sim, watcher } = watcherOf(t);
       let result = "still waiting";
@@ -325,8 +346,8 @@ export function watcherTests(lab: Builder): void {
       watcher.stop();
       await sim.advance(0);
       t.expect(result, {
-        en: "stop() while next() is waiting: what next() resolves to",
-        zh: "next() 等待时 stop()：它的结果",
+        en: "stop() should wake a pending next() and end the watch",
+        zh: "stop() 应唤醒正在等待的 next()，并结束 watch",
       }).toBe("end");
     },
   );
@@ -334,7 +355,7 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.room",
     {
-      en: "waitForRoom waits for the client to read, but not forever",
+      en: "waitForRoom waits for the client to read, up to a timeout",
       zh: "waitForRoom 等待客户端取走事件，但有时限",
     },
     async (t) => {
@@ -355,8 +376,8 @@ export function watcherTests(lab: Builder): void {
       watcher.close();
       await sim.advance(100);
       t.expect(done, {
-        en: "waitForRoom(50) at 0, 100 and 200 ms. The client reads an event at 120 ms, and the watch is closed at 210 ms. When each call resolves",
-        zh: "在 0、100、200 ms 各 waitForRoom(50)；客户端在 120 取走一个，watch 在 210 关闭。各在何时返回",
+        en: "waitForRoom(50) is called at 0, 100 and 200 ms. The first call should time out, the second should resolve when the client reads at 120 ms, and the third when the watch closes at 210 ms",
+        zh: "在 0、100、200 ms 各调用一次 waitForRoom(50)。第一次应超时，第二次应在客户端读取时（120 ms）返回，第三次应在 watch 关闭时（210 ms）返回",
       }).toEqual(["nobody reads, 50 ms at 50", "read at 120 at 120", "closed at 210 at 210"]);
     },
   );
@@ -364,7 +385,7 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.room-again",
     {
-      en: "The timer of an earlier waitForRoom does not disturb the next one",
+      en: "An earlier waitForRoom's timer does not affect the next call",
       zh: "上一次 waitForRoom 的定时器不影响下一次",
     },
     async (t) => {
@@ -380,8 +401,8 @@ export function watcherTests(lab: Builder): void {
       watcher.stop();
       await sim.advance(100);
       t.expect(resolvedAt, {
-        en: "waitForRoom(50) at 0 ms ends early because the client reads. waitForRoom(100) begins at 10 ms, and the client stops the watch at 70 ms. When the second call resolves",
-        zh: "0 ms 时的 waitForRoom(50) 因客户端读取而提前结束。10 ms 时 waitForRoom(100)，客户端在 70 ms 时 stop()。第二次调用何时返回",
+        en: "waitForRoom(50) at 0 ms resolves early because the client reads. waitForRoom(100) at 10 ms should then resolve when the client stops the watch at 70 ms",
+        zh: "0 ms 时的 waitForRoom(50) 因客户端读取而提前返回。10 ms 时调用的 waitForRoom(100) 应在客户端停止 watch 时（70 ms）返回",
       }).toBe(70);
     },
   );
@@ -389,7 +410,7 @@ export function watcherTests(lab: Builder): void {
   lab.test(
     "watcher.bookmark-time",
     {
-      en: "A bookmark is due every minute, and 2 s before the end of the watch",
+      en: "A bookmark is due every minute, and 2 s before the watch ends",
       zh: "每分钟一个 bookmark，结束前 2 s 再来一个",
     },
     (t) => {
@@ -404,8 +425,8 @@ export function watcherTests(lab: Builder): void {
       t.expect(
         cases.map(([now, deadline]) => nextBookmarkTime(now, deadline)),
         {
-          en: "nextBookmarkTime, in ms, for: 5 s, without an end; 5 s, end at 300 s; 250 s, end at 300 s; 298 s, end at 300 s; 0 s, end at 1.5 s",
-          zh: "nextBookmarkTime(5 s, 不结束)、(5 s, 300 s 结束)、(250 s, 300 s 结束)、(298 s, 300 s 结束)、(0 s, 1.5 s 结束)，单位 ms",
+          en: "nextBookmarkTime should return the earlier of one minute from now and 2 s before the deadline, or undefined if that is not in the future",
+          zh: "nextBookmarkTime 应返回“一分钟后”与“截止前 2 秒”中较早的时间；该时间不在将来时返回 undefined",
         },
       ).toEqual([65_000, 65_000, 298_000, undefined, undefined]);
     },

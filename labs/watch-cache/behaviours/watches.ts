@@ -6,7 +6,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.initial",
     {
-      en: 'A watch with version "0" begins with all existing objects',
+      en: 'A watch with version "0" starts with all existing objects',
       zh: '版本 "0" 的 watch 先给出已有的对象',
     },
     async (t) => {
@@ -21,16 +21,16 @@ export function watchTests(lab: Builder): void {
       t.expect(
         [any, none].map(({ lines }) => [...lines.slice(0, 2).sort(), ...lines.slice(2)]),
         {
-          en: 'web@2 and db@3 exist. Two watches are opened, with version "0" and without a version; then web is written (4). What each of them sends',
-          zh: '已有 web@2 和 db@3；分别以 "0" 和不带版本开始 watch，然后写 web（版本 4）。各自收到的内容',
+          en: 'Two watches are opened, one with version "0" and one with no version. Both should send the existing pods as ADDED, followed by the update to web',
+          zh: '打开两个 watch，一个版本为 "0"，一个不带版本。两者都应先以 ADDED 发送已有的 Pod，再发送 web 的更新',
         },
       ).toEqual([
         ["ADDED db@3", "ADDED web@2", "MODIFIED web@4"],
         ["ADDED db@3", "ADDED web@2", "MODIFIED web@4"],
       ]);
       t.expect(silent.lines, {
-        en: 'A watch with version "0" and sendInitialEvents: false, which only sends new changes',
-        zh: '版本 "0" 且 sendInitialEvents 为 false：只要从现在起的变化',
+        en: 'A watch with version "0" and sendInitialEvents: false should send only new changes',
+        zh: '版本为 "0" 且 sendInitialEvents 为 false 的 watch 只应发送新的变化',
       }).toEqual(["MODIFIED web@4"]);
     },
   );
@@ -38,7 +38,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.since",
     {
-      en: "A watch continues where the last one ended, without losing or repeating a change",
+      en: "A watch resumes from a version without losing or repeating changes",
       zh: "watch 从上次结束的地方继续，不丢失也不重复",
     },
     async (t) => {
@@ -58,8 +58,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         readers.slice(1).map(({ lines }) => lines),
         {
-          en: "The cache has listed at version 3; then web@4 was written and db deleted (5). Watches are opened from 3, 4, 5 and 7; then api is written three times (6, 7, 8). What each of them sends",
-          zh: "缓存的 list 在版本 3；之后 web@4、删除 db（5）。分别从 3、4、5、7 开始 watch，然后写三次 api（6、7、8）。各自收到的内容",
+          en: "The cache is at version 5 when watches are opened from 3, 4, 5 and 7. Versions 6 to 8 are written next. Each watch should send exactly the changes after its version",
+          zh: "缓存在版本 5 时，分别打开从 3、4、5、7 开始的 watch，随后写入版本 6 到 8。每个 watch 都应恰好发送其起始版本之后的变化",
         },
       ).toEqual([
         ["MODIFIED web@4", "DELETED db@5", "ADDED api@6", "MODIFIED api@7", "MODIFIED api@8"],
@@ -71,10 +71,13 @@ export function watchTests(lab: Builder): void {
       stopped.stop();
       await scene.put("api");
       await scene.sim.advance(150);
-      t.expect([stopped.lines.at(-1), readers[4]!.lines.at(-1)], {
-        en: "The client stops the third watch, and api is written again (9). The last line of the third and of the fourth watch",
-        zh: "第三个 watch 由客户端 stop()，再写 api（9）：它的最后一行，以及下一个的最后一行",
-      }).toEqual(["end", "MODIFIED api@9"]);
+      t.expect(
+        { stoppedWatch: stopped.lines.at(-1), otherWatch: readers[4]!.lines.at(-1) },
+        {
+          en: "One client stops its watch, and then api@9 is written. That watch should end, and another should still get the change. Last item from each",
+          zh: "一个客户端停止 watch 后写入了 api@9。该 watch 应结束，另一个 watch 仍应收到这次变化。各自的最后一项",
+        },
+      ).toEqual({ stoppedWatch: "end", otherWatch: "MODIFIED api@9" });
     },
   );
 
@@ -98,8 +101,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         readers.map(({ lines }) => lines[0]),
         {
-          en: "The window contains four events, web@5 to web@8. The first line of watches from 4, from 3 and from 1",
-          zh: "窗口容纳四个事件：web@5 到 web@8。从 4、3、1 开始的 watch 的第一行",
+          en: "The window holds web@5 to web@8. A watch from 4 should work, and watches from 3 and 1 should get Expired. First event of each",
+          zh: "窗口里是 web@5 到 web@8。从 4 开始的 watch 应正常工作，从 3 和 1 开始的应得到 Expired。各自的第一个事件",
         },
       ).toEqual(["MODIFIED web@5", "ERROR Expired", "ERROR Expired"]);
     },
@@ -108,8 +111,8 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.selector",
     {
-      en: "Each watcher gets only events that its selector matches",
-      zh: "每个 watcher 只得到自己选择的对象",
+      en: "Each watcher gets only the events that match its selector",
+      zh: "每个 watcher 只收到匹配其选择器的事件",
     },
     async (t) => {
       const scene = await sceneOf(t, []);
@@ -125,10 +128,13 @@ export function watchTests(lab: Builder): void {
         { resourceVersion: "2", labelSelector: "color=red" },
         { name: "late" },
       );
-      t.expect([red.lines, late.lines], {
-        en: "a is red (2), b is blue (3), a becomes blue (4). What is sent by a watch of color=red that was open from the start, and by one from version 2",
-        zh: "a 是红的（2），b 是蓝的（3），a 变蓝（4）。从头开始 watch color=red，以及从 2 开始。各自收到的内容",
-      }).toEqual([["ADDED a@2", "DELETED a@4"], ["DELETED a@4"]]);
+      t.expect(
+        { fromStart: red.lines, fromVersion2: late.lines },
+        {
+          en: "The pod a is created red (version 2), b is created blue (3), and a turns blue (4). Watches on color=red should report only a",
+          zh: "先创建红色的 Pod a（版本 2）和蓝色的 b（版本 3），随后 a 变蓝（版本 4）。选择 color=red 的 watch 只应收到 a 的事件",
+        },
+      ).toEqual({ fromStart: ["ADDED a@2", "DELETED a@4"], fromVersion2: ["DELETED a@4"] });
       await scene.put("c", { labels: { color: "red" } });
       await scene.sim.advance(150);
       const [now, both] = [
@@ -145,10 +151,13 @@ export function watchTests(lab: Builder): void {
         ),
       ];
       await scene.sim.advance(1_500);
-      t.expect([now.lines, both.lines.slice(0, 1)], {
-        en: 'Then c is created in red (5). What a watch of color=red with version "0" begins with, and the first event of one with sendInitialEvents',
-        zh: '随后 c 是红的（5）：版本 "0"、color=red 的 watch 开头给出的全部，以及带 sendInitialEvents 的 watch 的第一行',
-      }).toEqual([["ADDED c@5"], ["ADDED c@5"]]);
+      t.expect(
+        { version0: now.lines, sendInitialEvents: both.lines.slice(0, 1) },
+        {
+          en: "Only the new pod c is red, so it should be the only initial event for a watch on color=red",
+          zh: "只有新建的 Pod c 是红色的，所以选择 color=red 的 watch 只应有它这一个初始事件",
+        },
+      ).toEqual({ version0: ["ADDED c@5"], sendInitialEvents: ["ADDED c@5"] });
     },
   );
 
@@ -169,8 +178,8 @@ export function watchTests(lab: Builder): void {
       const any = await scene.watch({ ...options, resourceVersion: "0" }, { name: "any" });
       await scene.sim.advance(1_500);
       t.expect([...any.lines.slice(0, 2).sort(), ...any.lines.slice(2)], {
-        en: 'web@2 and db@3 exist. What a watch with version "0" and sendInitialEvents sends',
-        zh: '已有 web@2 和 db@3：版本 "0"、带 sendInitialEvents 的 watch 收到的内容',
+        en: 'A watch with version "0" and sendInitialEvents should send the existing pods, then the annotated bookmark',
+        zh: '版本为 "0" 且带 sendInitialEvents 的 watch 应先发送已有的 Pod，再发送带注解的 bookmark',
       }).toEqual(["ADDED db@3", "ADDED web@2", end(3)]);
       scene.gate.shut();
       await scene.put("web");
@@ -187,13 +196,19 @@ export function watchTests(lab: Builder): void {
         [fourth, 'of "4"'],
       ] as const) {
         const at = reader.lines.indexOf(end(4));
-        t.expect([foldAt(reader.lines.slice(0, at)), reader.lines.slice(at)], {
-          en: `web@4 is written, and the event reaches the cache 1 s later. A watch ${which} with sendInitialEvents: the pods it has sent before the annotated bookmark, and everything from the bookmark on. After that, api is written (5)`,
-          zh: `写入 web@4，缓存 1 s 之后才收到事件。${which === 'of "4"' ? '版本 "4"' : "不带版本"}、带 sendInitialEvents 的 watch：带注解的 bookmark 之前得知的 Pod，以及从它开始的内容（之后写入 api，版本 5）`,
-        }).toEqual([
-          ["db@3", "web@4"],
-          [end(4), "ADDED api@5"],
-        ]);
+        t.expect(
+          {
+            podsBeforeBookmark: foldAt(reader.lines.slice(0, at)),
+            fromBookmarkOn: reader.lines.slice(at),
+          },
+          {
+            en: `web@4 takes 1 s to reach the cache. A watch with sendInitialEvents (${which === 'of "4"' ? 'version "4"' : "no version"}) should include it before the annotated bookmark, then send the later change to api`,
+            zh: `web@4 写入 1 秒后才到达缓存。${which === 'of "4"' ? '版本为 "4"' : "不带版本"}、带 sendInitialEvents 的 watch 应在带注解的 bookmark 之前发送它，之后再发送 api 的变化`,
+          },
+        ).toEqual({
+          podsBeforeBookmark: ["db@3", "web@4"],
+          fromBookmarkOn: [end(4), "ADDED api@5"],
+        });
       }
       const far = await scene.watch({ ...options, resourceVersion: "50" }, { name: "far" });
       await scene.sim.advance(5_000);
@@ -202,8 +217,8 @@ export function watchTests(lab: Builder): void {
           .map((line) => line.replace(/^ERROR Timeout$/, "refused: Timeout (504)"))
           .slice(0, 1),
         {
-          en: 'The same with version "50", which never arrives',
-          zh: '同样的请求，版本 "50"，一直等不到',
+          en: "The cache never reaches version 50, so a watch with that version and sendInitialEvents should time out",
+          zh: "缓存始终到不了版本 50，所以要求该版本且带 sendInitialEvents 的 watch 应超时",
         },
       ).toEqual(["refused: Timeout (504)"]);
     },
@@ -212,7 +227,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.bookmarks",
     {
-      en: "Clients that allow bookmarks get one every minute, and one before the end",
+      en: "Clients that allow bookmarks get one every minute, and one before the watch ends",
       zh: "bookmark 每分钟一个，结束前一个，只发给允许它的 watch",
     },
     async (t) => {
@@ -230,24 +245,30 @@ export function watchTests(lab: Builder): void {
       await scene.put("db");
       await scene.sim.advance(60_000);
       const seconds = with_.times.map((time) => Math.round((time - started) / 1000));
-      t.expect([with_.lines, without.lines], {
-        en: "timeoutSeconds is 100, and db is written at 0 s (3) and at 70 s (4). What a watch with allowWatchBookmarks sends, and one without",
-        zh: "timeoutSeconds 100；0 s 时写 db（3），70 s 时再写（4）。带 allowWatchBookmarks 的 watch 和不带的各收到什么",
-      }).toEqual([
-        ["ADDED db@3", "BOOKMARK @3", "MODIFIED db@4", "BOOKMARK @4", "end"],
-        ["ADDED db@3", "MODIFIED db@4", "end"],
-      ]);
-      t.expect([seconds[1], seconds[3], seconds[4]], {
-        en: "When the two bookmarks and the end came, in seconds",
-        zh: "两个 bookmark 和结束的时刻（s）",
-      }).toEqual([60, 98, 100]);
+      t.expect(
+        { withBookmarks: with_.lines, withoutBookmarks: without.lines },
+        {
+          en: "timeoutSeconds is 100, and db is written at 0 s and 70 s. Only the watch with allowWatchBookmarks should get bookmarks",
+          zh: "timeoutSeconds 为 100，db 在 0 秒和 70 秒各写入一次。只有带 allowWatchBookmarks 的 watch 才应收到 bookmark",
+        },
+      ).toEqual({
+        withBookmarks: ["ADDED db@3", "BOOKMARK @3", "MODIFIED db@4", "BOOKMARK @4", "end"],
+        withoutBookmarks: ["ADDED db@3", "MODIFIED db@4", "end"],
+      });
+      t.expect(
+        { firstBookmark: seconds[1], secondBookmark: seconds[3], end: seconds[4] },
+        {
+          en: "The bookmarks should arrive at 60 s and 98 s, and the watch should end at 100 s",
+          zh: "两个 bookmark 应分别在 60 秒和 98 秒到达，watch 应在 100 秒结束",
+        },
+      ).toEqual({ firstBookmark: 60, secondBookmark: 98, end: 100 });
     },
   );
 
   lab.test(
     "watch.bookmark-progress",
     {
-      en: "A bookmark only contains a version up to which its watcher has been sent everything",
+      en: "A bookmark never gets ahead of the events sent to its watcher",
       zh: "bookmark 不会越过还没发出的事件",
     },
     async (t) => {
@@ -271,8 +292,8 @@ export function watchTests(lab: Builder): void {
         return false;
       });
       t.expect(wrong, {
-        en: "The buffers have room for three events, and web is written four times. One client never reads, and another begins to read 5 ms before its bookmark. Bookmarks with a version that this client has not been sent yet: if its connection broke now, it would never get that change",
-        zh: "缓冲区容量为三，写了四次 web；一个 watcher 从不读，另一个在它的 bookmark 前 5 ms 才开始读。版本超过已发事件的 bookmark（如果 watch 此刻断开，那些事件就永远丢了）",
+        en: "A bookmark had a newer version than the events its client had been sent. If that client reconnected from the bookmark, it would miss a change. (Buffers hold three events, web is written four times, and the client starts reading just before the bookmark is due.) Premature bookmarks",
+        zh: "bookmark 的版本超过了已发给该客户端的事件。客户端如果从这个版本重连，就会漏掉变化。（缓冲区容量为三，web 写入四次，客户端在 bookmark 到期前才开始读。）版本超前的 bookmark",
       }).toEqual([]);
     },
   );
@@ -280,7 +301,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.slow",
     {
-      en: "A watcher whose client does not read is closed, and the others get everything in time",
+      en: "A slow watcher is closed, and the others still get every event promptly",
       zh: "没人读取的 watcher 被断开；其他 watcher 照常及时收到所有事件",
     },
     async (t) => {
@@ -296,32 +317,35 @@ export function watchTests(lab: Builder): void {
       await scene.sim.advance(500);
       const expected = Array.from({ length: 40 }, (_, i) => `MODIFIED web@${3 + i}`);
       t.expect(quick.lines, {
-        en: "40 writes, about one every 20 ms. One client reads, another does not. What the first one gets",
-        zh: "40 次写入，大约每 20 ms 一次；一个 watcher 有人读，另一个没有。有人读的那个收到的内容",
+        en: "There are 40 writes, about 20 ms apart, and one of two clients never reads. The other should still get every event",
+        zh: "共写入 40 次，间隔约 20 ms，两个客户端中有一个从不读取。另一个仍应收到所有事件",
       }).toEqual(expected);
       const delay = Math.max(...quick.times.map((time, i) => time - (written[i] ?? 0)));
       t.expect(Math.round(delay), {
-        en: "The longest time from a write to that client, in ms. The budget for slow watchers is 100 ms",
-        zh: "写入到达这个客户端最多用了多少 ms（留给慢 watcher 的预算是 100 ms）",
+        en: "The slow watcher should not delay the other client by much more than the 100 ms budget. Longest delay in ms",
+        zh: "慢 watcher 给另一个客户端造成的延迟，不应明显超过 100 ms 的预算。最大延迟（ms）",
       }).toBeLessThanOrEqual(200);
       void slow.read();
       await scene.sim.advance(100);
       const got = slow.lines.slice(0, -1);
-      t.expect([slow.lines.at(-1), got.length < 40], {
-        en: "Now the slow client reads too. Its last line, and whether it got less than everything",
-        zh: "现在读那个慢的：它的最后一行，以及内容是否少于全部",
-      }).toEqual(["end", true]);
+      t.expect(
+        { last: slow.lines.at(-1), incomplete: got.length < 40 },
+        {
+          en: "When the slow client finally reads, its watch should end before all 40 events",
+          zh: "慢客户端终于开始读取时，它的 watch 应在收齐 40 个事件之前结束",
+        },
+      ).toEqual({ last: "end", incomplete: true });
       t.expect(got, {
-        en: "What the slow client got before the end: the first events, without a gap",
-        zh: "结束之前收到的内容：最初的若干事件，中间没有遗漏",
+        en: "Up to the end of its watch, the slow client should get the events in order with no gaps",
+        zh: "watch 结束之前，慢客户端收到的事件应连续，没有遗漏",
       }).toEqual(expected.slice(0, got.length));
       const again = await scene.watch(
         { resourceVersion: String(2 + got.length) },
         { name: "again" },
       );
       t.expect([...got, ...again.lines], {
-        en: "This and what it gets when it watches again from its last version",
-        zh: "它从最后的版本重新 watch，前后合起来",
+        en: "After resuming from its last version, the slow client should have received every event exactly once",
+        zh: "慢客户端从最后的版本重新 watch 之后，收到的事件应不重不漏",
       }).toEqual(expected);
     },
   );

@@ -36,18 +36,18 @@ export function windowTests(lab: Builder): void {
   lab.test(
     "window.since",
     {
-      en: "since(version) returns all newer events, the oldest first",
+      en: "since(version) returns all newer events, oldest first",
       zh: "since(version) 返回更新的事件，最旧的在前",
     },
     (t) => {
       const { push, since } = windowOf(t, { lowerBoundCapacity: 8 });
-      t.expect(since(0), { en: "since(0) of an empty window", zh: "空窗口的 since(0)" }).toEqual(
+      t.expect(since(0), { en: "since(0) should return nothing for an empty window", zh: "窗口为空时，since(0) 应返回空列表" }).toEqual(
         [],
       );
       push([3, 7, 8, 12]);
       t.expect([0, 3, 5, 8, 12, 40].map(since), {
-        en: "After events 3, 7, 8 and 12: since(0), since(3), since(5), since(8), since(12), since(40)",
-        zh: "推入了事件 3、7、8、12：since(0)、since(3)、since(5)、since(8)、since(12)、since(40)",
+        en: "The window holds events 3, 7, 8 and 12. since(v) should return those newer than v",
+        zh: "窗口里有事件 3、7、8、12。since(v) 应返回版本大于 v 的事件",
       }).toEqual([[3, 7, 8, 12], [7, 8, 12], [7, 8, 12], [12], [], []]);
     },
   );
@@ -58,17 +58,17 @@ export function windowTests(lab: Builder): void {
     (t) => {
       const { buffer, push, since } = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 4 });
       t.expect(push(from(1, 6)), {
-        en: "Capacity 4, and six events. What each push returns, which is true if an event was dropped",
-        zh: "容量 4，推入六个事件：push 每次的返回值（是否移除了事件）",
+        en: "The capacity is 4, and six events are pushed. Only the last two pushes drop an event, so only they should return true",
+        zh: "容量为 4，推入六个事件。只有最后两次 push 移除了事件，所以只有它们应返回 true",
       }).toEqual([false, false, false, false, true, true]);
-      t.expect([since(0), since(4), buffer.oldest?.resourceVersion], {
-        en: "since(0), since(4), and the version of the oldest event",
-        zh: "since(0)、since(4)，以及 oldest 的版本",
-      }).toEqual([[3, 4, 5, 6], [5, 6], 3]);
+      t.expect({ since(0), since(4), oldest: buffer.oldest?.resourceVersion }, {
+        en: "After six pushes, a window of capacity 4 should hold events 3 to 6",
+        zh: "推入六个事件后，容量为 4 的窗口里应是事件 3 到 6",
+      }).toEqual({ "since(0)": [3, 4, 5, 6], "since(4)": [5, 6], oldest: 3 });
       push(from(7, 9));
       t.expect(since(0), {
-        en: "since(0) after nine more events",
-        zh: "再推入九个事件之后的 since(0)",
+        en: "After nine more pushes, since(0) should return the latest four events",
+        zh: "再推入九个事件后，since(0) 应返回最新的四个",
       }).toEqual([12, 13, 14, 15]);
     },
   );
@@ -76,8 +76,8 @@ export function windowTests(lab: Builder): void {
   lab.test(
     "window.grows",
     {
-      en: "If all events in a full window are fresh, its capacity doubles, up to the upper limit",
-      zh: "满的窗口里全是新事件时容量翻倍，直到上限",
+      en: "A window that is full of recent events doubles its capacity, up to the maximum",
+      zh: "窗口已满且事件都很新时，容量翻倍，直到上限",
     },
     (t) => {
       const { buffer, push, since } = windowOf(t, {
@@ -85,29 +85,29 @@ export function windowTests(lab: Builder): void {
         upperBoundCapacity: 12,
       });
       push(from(1, 6), 1_000);
-      t.expect([buffer.capacity, since(0)], {
-        en: "Lower limit 4, upper limit 12, and six events within a second. The capacity, and since(0)",
-        zh: "下限 4，上限 12，一秒之内六个事件：容量，以及 since(0)",
-      }).toEqual([8, from(1, 6)]);
+      t.expect({ capacity: buffer.capacity, since(0) }, {
+        en: "Six events arrive within a second, so the capacity should double from 4 to 8 and keep them all",
+        zh: "一秒内到达六个事件，容量应从 4 翻倍到 8，并保留全部事件",
+      }).toEqual({ capacity: 8, "since(0)": from(1, 6) });
       push(from(7, 8), 2_000);
-      t.expect([buffer.capacity, since(0)], {
-        en: "After eight more events. The capacity, which must not exceed 12, and since(0)",
-        zh: "再来八个：容量（8 的两倍超过了上限），以及 since(0)",
-      }).toEqual([12, from(3, 12)]);
+      t.expect({ capacity: buffer.capacity, since(0) }, {
+        en: "After eight more events, the capacity should stop at the maximum of 12",
+        zh: "再推入八个事件后，容量应停在上限 12",
+      }).toEqual({ capacity: 12, "since(0)": from(3, 12) });
       const old = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 12 });
       old.push(from(1, 4), 0);
       old.push([5], 75_000);
-      t.expect([old.buffer.capacity, old.since(0)], {
-        en: "Four events at 0 s and one at 75 s, when the oldest is no longer fresh. The capacity, and since(0)",
-        zh: "0 s 时四个事件，75 s 时一个：最旧的已经不新了。容量，以及 since(0)",
-      }).toEqual([4, from(2, 4)]);
+      t.expect({ capacity: old.buffer.capacity, "since(0)": old.since(0) }, {
+        en: "Four events arrive at 0 s and one at 75 s. The oldest is no longer fresh, so the window should drop it instead of growing",
+        zh: "0 秒时到达四个事件，75 秒时又到达一个。最旧的事件已满 75 秒，所以应移除它，而不是扩容",
+      }).toEqual({ capacity: 4, "since(0)": from(2, 4) });
     },
   );
 
   lab.test(
     "window.shrinks",
     {
-      en: "If a window is too large, its capacity is halved, and the latest events stay",
+      en: "An oversized window halves its capacity and keeps the latest events",
       zh: "过大的窗口容量减半，保留最新的事件",
     },
     (t) => {
@@ -117,23 +117,23 @@ export function windowTests(lab: Builder): void {
       });
       push(from(1, 16), 0);
       t.expect(buffer.capacity, {
-        en: "The capacity after sixteen events at 0 s",
-        zh: "0 s 时十六个事件：容量",
+        en: "Sixteen events at 0 s should grow the capacity to 16",
+        zh: "0 秒时推入十六个事件，容量应增长到 16",
       }).toBe(16);
       const left = push([17], 80_000);
-      t.expect([buffer.capacity, since(0)], {
-        en: "One more event at 80 s. The latest quarter of the full window now covers more than 75 s. The capacity, and since(0)",
-        zh: "80 s 时再来一个。满窗口最新的四分之一都已超过 75 s：容量，以及 since(0)",
-      }).toEqual([8, from(10, 8)]);
+      t.expect({ capacity: buffer.capacity, since(0) }, {
+        en: "One more event arrives at 80 s. Even the newest quarter of the window is older than 75 s, so the capacity should halve",
+        zh: "80 秒时又到达一个事件。窗口里最新的四分之一也已超过 75 秒，所以容量应减半",
+      }).toEqual({ capacity: 8, "since(0)": from(10, 8) });
       t.expect(left, {
-        en: "What that push returned. Shrinking has dropped events, so it must be true",
-        zh: "这次 push 的返回值：缩小容量时移除了事件",
+        en: "Shrinking dropped events, so push should return true",
+        zh: "缩容时移除了事件，所以 push 应返回 true",
       }).toEqual([true]);
       push(from(18, 20), 81_000);
       push(from(38, 2), 82_000);
       t.expect(since(34), {
-        en: "since(34) after many more events",
-        zh: "又来了许多事件：since(34)",
+        en: "After many more pushes, since(34) should still return the newer events in order",
+        zh: "再推入许多事件后，since(34) 仍应按顺序返回更新的事件",
       }).toEqual(from(35, 5));
     },
   );
@@ -141,8 +141,8 @@ export function windowTests(lab: Builder): void {
   lab.test(
     "window.resize-edges",
     {
-      en: "A window is resized only when it is full, and the age of one exact event decides",
-      zh: "窗口满了才调整容量，依据的是特定位置上事件的年龄",
+      en: "A window is resized only when full, based on the age of the events at specific positions",
+      zh: "窗口满了才调整容量，依据是特定位置的事件存在了多久",
     },
     (t) => {
       /** The capacity after one more push at 75 s, if the events so far came at these times. */
@@ -151,8 +151,8 @@ export function windowTests(lab: Builder): void {
         for (const [i, at] of times.entries()) push([i + 1], at);
         push([times.length + 1], 75_000);
         t.expect(buffer.capacity, {
-          en: `Lower limit 5, upper limit 20, and events at ${times.join(", ")} ms. The capacity after one more at 75000 ms`,
-          zh: `下限 5，上限 20，各事件的时间是 ${times.join("、")} ms。75000 ms 时再推入一个之后的容量`,
+          en: `The capacity can range from 5 to 20. Events arrived at ${times.join(", ")} ms, and one more at 75000 ms. The resulting capacity is wrong`,
+          zh: `容量范围是 5 到 20。事件分别在 ${times.join("、")} ms 到达，75000 ms 时又到达一个。此后的容量不对`,
         }).toBe(expected);
       };
       expectCapacity([1, 1, 1, 1], 5);
@@ -168,7 +168,7 @@ export function windowTests(lab: Builder): void {
   lab.test(
     "window.halves",
     {
-      en: "The capacity is halved only once, and not below the lower limit",
+      en: "One push halves the capacity at most once, and never below the minimum",
       zh: "容量每次只减半一次，且不低于下限",
     },
     (t) => {
@@ -180,8 +180,8 @@ export function windowTests(lab: Builder): void {
         push(from(1, upperBoundCapacity), 0);
         push([20], 80_000);
         t.expect(buffer.capacity, {
-          en: `The lower limit is ${lowerBoundCapacity}, and the window is full with ${upperBoundCapacity} events from 0 s. Its capacity after one more at 80 s`,
-          zh: `下限是 ${lowerBoundCapacity}，窗口里装满了 0 s 时的 ${upperBoundCapacity} 个事件。80 s 时再推入一个之后的容量`,
+          en: `The window is full with ${upperBoundCapacity} events from 0 s. One more at 80 s should halve the capacity once, but not below ${lowerBoundCapacity}`,
+          zh: `窗口里装满了 0 秒时的 ${upperBoundCapacity} 个事件。80 秒时再推入一个，容量应减半一次，但不低于 ${lowerBoundCapacity}`,
         }).toBe(expected);
       }
     },
@@ -200,8 +200,8 @@ export function windowTests(lab: Builder): void {
       t.expect(
         { dropped: push([9], 80_000)[0], events: since(0) },
         {
-          en: "Capacity 4. Events 5 to 8 have replaced four old ones, and event 9 makes the window grow. What that push returns, and since(0)",
-          zh: "容量 4。事件 5～8 挤掉了四个旧事件，事件 9 使窗口扩容。这次 push 的返回值，以及 since(0)",
+          en: "Events 5 to 8 replaced four older ones, and event 9 makes the window grow. It should keep events 5 to 9 in order",
+          zh: "事件 5 到 8 挤掉了四个旧事件，事件 9 使窗口扩容。窗口应按顺序保留事件 5 到 9",
         },
       ).toEqual({ dropped: false, events: from(5, 5) });
     },
@@ -210,7 +210,7 @@ export function windowTests(lab: Builder): void {
   lab.test(
     "window.clear",
     {
-      en: "A cleared window is empty, and can be filled again",
+      en: "A cleared window is empty and can be reused",
       zh: "清空之后窗口是空的，还可以继续使用",
     },
     (t) => {
@@ -219,13 +219,13 @@ export function windowTests(lab: Builder): void {
       buffer.clear();
       t.expect(
         { size: buffer.size, oldest: buffer.oldest, events: since(0) },
-        { en: "The window after five events and clear()", zh: "推入五个事件再 clear() 之后的窗口" },
+        { en: "The window should be empty after clear()", zh: "clear() 之后窗口应为空" },
       ).toEqual({ size: 0, oldest: undefined, events: [] });
       t.expect(
         { dropped: push([9])[0], oldest: buffer.oldest?.resourceVersion, events: since(0) },
         {
-          en: "What the next push, of event 9, returns, and the window after it",
-          zh: "接着推入事件 9：push 的返回值，以及之后的窗口",
+          en: "After clear(), pushing event 9 should drop nothing and make it the only event",
+          zh: "clear() 之后推入事件 9，不应移除任何事件，且窗口里只有它",
         },
       ).toEqual({ dropped: false, oldest: 9, events: [9] });
     },

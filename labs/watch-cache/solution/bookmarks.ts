@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "@reconcile/api";
 
-/** How often a watcher gets a bookmark, in ms. */
+/** The interval between bookmarks, in ms. */
 export const bookmarkFrequency = 60_000;
 
 /** So long before a watch's end it gets a last one, in ms. */

@@ -27,12 +27,12 @@ import type {
 import { Etcd3Watch } from "./etcd3_watch";
 import { metadataFields, selectionOf, type FieldsOf } from "./selection";
 
-/** So many keys are read from etcd at a time when a selector may leave most of them out. */
+/** The number of keys to read from etcd per request when a selector may filter out most of them. */
 const pageOfSelected = 500;
 
 /**
- * Objects in etcd, one key each, as JSON: k8s.io/apiserver/pkg/storage/etcd3/store.go. Every call goes to etcd; a connection that fails
- * becomes an internal error.
+ * Stores objects in etcd as JSON, one key per object (k8s.io/apiserver/pkg/storage/etcd3/store.go).
+ * Every call goes to etcd, and a failed connection becomes an internal error.
  */
 export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
   readonly #etcd: EtcdConnection;
@@ -97,7 +97,7 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
       );
       if (from.revision === 0)
         this.#mustNotBeNewer(options.resourceVersion ?? "", page.header.revision);
-      // All pages show the store as it was when the first one was read.
+      // Every page is read at the revision of the first page.
       if (revision === 0) revision = page.header.revision;
       for (const [i, kv] of page.kvs.entries()) {
         start = `${kv.key.slice(prefix.length)}\0`;
@@ -145,7 +145,7 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
       this.#check(key, stored, preconditions);
       const changed = await update(decode<T>(stored));
       const value = encode(changed);
-      // What changes nothing is not written, and makes no new version.
+      // Skip a write that changes nothing, so the version stays the same.
       if (value === stored.value) return decode<T>(stored);
       const { succeeded, header, responses } = await this.#call(
         this.#etcd.txn({
@@ -200,7 +200,9 @@ export class Etcd3Storage<T extends KubernetesObject> implements Storage<T> {
       throw newConflict(this.#resource, nameIn(key), optimisticLockErrorMsg);
   }
 
-  /** A client may have seen, through another server, what this etcd has not come to yet. */
+  /**
+   * Through another server, a client may have seen a version that this etcd has not reached yet.
+   */
   #mustNotBeNewer(resourceVersion: string, revision: number): void {
     const wanted = versionOf(resourceVersion);
     if (wanted > revision) throw tooLargeResourceVersion(wanted, revision);
@@ -224,7 +226,10 @@ const expiredList = "The resourceVersion for the provided list is too old.";
 const expiredContinue =
   "The provided continue parameter is too old to display a consistent list result. You must start a new list without the continue parameter.";
 
-/** The server has not come to that version yet; the client should ask again in a second. */
+/**
+ * The error for a version that the server has not reached yet. The client should retry in one
+ * second.
+ */
 export function tooLargeResourceVersion(wanted: number, current: number): Error {
   const error = newTimeoutError(`Too large resource version: ${wanted}, current: ${current}`, 1);
   return Object.assign(error, {
@@ -238,7 +243,10 @@ export function tooLargeResourceVersion(wanted: number, current: number): Error 
   });
 }
 
-/** The number behind a `resourceVersion`; 0 for `""` and `"0"`. Throws BadRequest for what is no number. */
+/**
+ * Parses a `resourceVersion`. Returns 0 for `""` and `"0"`, and throws BadRequest if it is not a
+ * number.
+ */
 export function versionOf(resourceVersion: string): number {
   if (!/^[0-9]*$/.test(resourceVersion))
     throw newBadRequest(
@@ -247,7 +255,7 @@ export function versionOf(resourceVersion: string): number {
   return Number(resourceVersion);
 }
 
-/** The end of the range of all keys that begin with the prefix, which ends in a slash. */
+/** Returns the end of the key range for a prefix. The prefix must end in a slash. */
 function endOf(prefix: string): string {
   return `${prefix.slice(0, -1)}0`;
 }
@@ -256,7 +264,7 @@ function nameIn(key: string): string {
   return key.slice(key.lastIndexOf("/") + 1);
 }
 
-/** The version of an object is where it is stored, not in what is stored. */
+/** An object's version is its etcd revision, so it is left out of the stored JSON. */
 function encode(object: KubernetesObject): string {
   const { resourceVersion: _, ...metadata } = object.metadata ?? {};
   return JSON.stringify({ ...object, metadata });
@@ -278,7 +286,7 @@ function list<T>(
   return { metadata: { resourceVersion: String(revision), ...more }, items };
 }
 
-/** Where a list goes on, and as of which revision. Opaque to clients. */
+/** Builds an opaque continue token from the next key and the list's revision. */
 function tokenOf(start: string, revision: number): string {
   return encodeURIComponent(JSON.stringify({ v: "meta.k8s.io/v1", rv: revision, start }));
 }
@@ -289,7 +297,7 @@ function continueFrom(token: string): { start: string; revision: number } {
     if (Number.isSafeInteger(rv) && rv > 0 && typeof start === "string")
       return { start, revision: rv };
   } catch {
-    // Told below.
+    // Fall through to the error below.
   }
   throw newBadRequest("continue key is not valid");
 }

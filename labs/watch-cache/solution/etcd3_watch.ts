@@ -9,8 +9,8 @@ import type {
 } from "@reconcile/api";
 
 /**
- * Changes of keys as changes of objects: k8s.io/apiserver/pkg/storage/etcd3/watcher.go. To a watcher with a selector an object that comes to be
- * selected is ADDED, and one that ceases to be is DELETED.
+ * Converts etcd's key events into watch events (k8s.io/apiserver/pkg/storage/etcd3/watcher.go).
+ * With a selector, an object that starts to match is ADDED, and one that stops matching is DELETED.
  */
 export class Etcd3Watch<T extends KubernetesObject> implements Watch<T> {
   readonly #changes: WatchChan;
@@ -52,7 +52,7 @@ export class Etcd3Watch<T extends KubernetesObject> implements Watch<T> {
     this.#changes.cancel();
   }
 
-  /** What came before can still be told; then it is over. */
+  /** Ends the watch with an error, after the events already queued. */
   #end(message: string): WatchEvent<T> | undefined {
     this.#queue.push({ type: "ERROR", object: newResourceExpired(message).status });
     this.#over = true;
@@ -67,7 +67,7 @@ export class Etcd3Watch<T extends KubernetesObject> implements Watch<T> {
     const is = now !== undefined && this.#selected(now);
     if (is) return { type: was ? "MODIFIED" : "ADDED", object: now };
     if (!was) return undefined;
-    // The last that was known of it, with the version at which it went.
+    // The object's last known state, with the version of the deletion.
     return {
       type: "DELETED",
       object: {
@@ -80,7 +80,10 @@ export class Etcd3Watch<T extends KubernetesObject> implements Watch<T> {
 
 const expired = "The resourceVersion for the provided watch is too old.";
 
-/** The object was there before, and etcd has forgotten how it was: a compaction was faster. Nobody can tell whether it was selected. */
+/**
+ * Whether the object's previous state has been compacted away. Without it, we cannot tell whether
+ * the selector used to match.
+ */
 function lacksPast({ type, kv, prevKv }: EtcdEvent): boolean {
   return prevKv === undefined && (type === "DELETE" || kv.createRevision !== kv.modRevision);
 }

@@ -1,21 +1,20 @@
 import type { Clock, Timer } from "@reconcile/api";
 
-/** How often a watcher gets a bookmark, in ms. */
+/** The interval between bookmarks, in ms. */
 export const bookmarkFrequency = 60_000;
 
-/** A watcher gets a last bookmark this long before the watch ends, in ms. */
+/** How long before a watch's deadline its final bookmark is sent, in ms. */
 export const beforeDeadline = 2_000;
 
 /**
- * Stage 3. When the next bookmark is due for a watch that ends at `deadline`
- * (or never). Undefined if there is none to send any more. All times are in
- * ms.
+ * Stage 3. Returns when the next bookmark is due, or undefined if no more are needed. `deadline` is
+ * when the watch ends, if it has a timeout. All times are in ms.
  */
 export function nextBookmarkTime(now: number, deadline: number | undefined): number | undefined {
   throw new Error("not written yet: nextBookmarkTime");
 }
 
-/** Stage 5. Calls `send` each time a bookmark is due, until `stop`. */
+/** Stage 5. Calls `send` each time a bookmark is due, until `stop` is called. */
 export class BookmarkTimer {
   readonly #clock: Clock;
   readonly #deadline: number | undefined;

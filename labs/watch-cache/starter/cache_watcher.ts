@@ -2,22 +2,22 @@ import type { Clock, KubernetesObject, Watch, WatchEvent } from "@reconcile/api"
 import type { WatchCacheEvent } from "./watch_cache_event";
 
 export interface CacheWatcherOptions<T extends KubernetesObject> {
-  /** The events that the client gets first. They do not count towards chanSize. */
+  /** The events that the client receives first. They do not count toward chanSize. */
   readonly initial: readonly WatchEvent<T>[];
-  /** After the initial events, the client knows everything up to this version. */
+  /** The version up to which the initial events bring the client. */
   readonly resourceVersion: number;
-  /** How many events may wait for the client. */
+  /** The maximum number of unread events to buffer. */
   readonly chanSize: number;
-  /** Only objects whose keys begin with this are watched. */
+  /** Only objects whose keys have this prefix are watched. */
   readonly key: string;
   readonly selected: (object: T) => boolean;
-  /** Called once when the watch is over, whichever side has ended it. */
+  /** Called once when the watch ends, whichever side ends it. */
   readonly forget: () => void;
 }
 
-/** Stage 3. One watch, with the events that the client has not read yet. */
+/** Stage 3. One client's watch, with its buffer of unread events. */
 export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
-  // The trace shows this field if it keeps its name.
+  // Keep this field's name so that the trace viewer can show it.
   protected readonly input: WatchEvent<T>[] = [];
   readonly #options: CacheWatcherOptions<T>;
 
@@ -26,19 +26,21 @@ export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
   }
 
   /**
-   * Queues a change for the client, if its selector matches. If there is no
-   * room, does nothing and returns false. Returns true once the watch is over.
+   * Buffers a change for the client, if it matches the selector. Returns false, without buffering
+   * it, if the buffer is full. Always returns true after the watch has ended.
    */
   add(event: WatchCacheEvent<T>): boolean {
     throw new Error("not written yet: CacheWatcher.add");
   }
 
-  /** The same for a bookmark with that version. Skips it if the client has already been sent something newer. */
+  /**
+   * Like `add`, but for a bookmark. Skips it if the client has already been sent a newer version.
+   */
   addBookmark(bookmark: T, resourceVersion: number): boolean {
     throw new Error("not written yet: CacheWatcher.addBookmark");
   }
 
-  /** Waits until the client reads something or the watch is over, but at most this many milliseconds. */
+  /** Waits until the client reads an event or the watch ends, for at most `ms` milliseconds. */
   waitForRoom(clock: Clock, ms: number): Promise<void> {
     throw new Error("not written yet: CacheWatcher.waitForRoom");
   }
@@ -47,18 +49,21 @@ export class CacheWatcher<T extends KubernetesObject> implements Watch<T> {
     throw new Error("not written yet: CacheWatcher.next");
   }
 
-  /** The client ends the watch. Nothing more can be read. */
+  /** Ends the watch from the client's side. Buffered events are discarded. */
   stop(): void {
     throw new Error("not written yet: CacheWatcher.stop");
   }
 
-  /** The server ends the watch. Waiting events can still be read. */
+  /** Ends the watch from the server's side. Buffered events can still be read. */
   close(): void {
     throw new Error("not written yet: CacheWatcher.close");
   }
 }
 
-/** The event that a watcher gets for a change; undefined if it gets none. */
+/**
+ * Converts a change into the event that this watcher should receive. Returns undefined if the
+ * change is not relevant to it.
+ */
 export function toWatchEvent<T extends KubernetesObject>(
   event: WatchCacheEvent<T>,
   { key, selected }: Pick<CacheWatcherOptions<T>, "key" | "selected">,

@@ -31,21 +31,24 @@ export interface CacherConfig<T extends KubernetesObject> extends Omit<
   readonly newFunc?: () => T;
   readonly fieldsOf?: FieldsOf<T>;
   readonly log?: Pick<Log, "warn">;
-  /** How many events may wait for each client. The default is 10. */
+  /** The maximum number of unread events to buffer per client. Defaults to 10. */
   readonly chanSize?: number;
 }
 
-/** How long to wait after a failure before the next attempt, in ms. */
+/** How long to wait before retrying after a failure, in ms. */
 const retryPeriod = 1_000;
 
-/** Stages 4 to 6. Answers lists and watches from memory, and passes everything else on to the storage. */
+/**
+ * Stages 4 to 6. Serves lists and watches from memory, and delegates everything else to the
+ * storage.
+ */
 export class Cacher<T extends KubernetesObject> implements Storage<T> {
-  // The trace shows these fields if they keep their names.
+  // Keep these fields' names so that the trace viewer can show them.
   protected readonly watchCache: WatchCache<T>;
   protected readonly dispatcher: Dispatcher<T>;
   readonly #storage: Storage<T>;
   readonly #config: CacherConfig<T>;
-  /** Whether the cache has been filled and is kept up to date, so that it can be read. */
+  /** Whether the cache is populated and can serve reads. */
   #ready = false;
 
   constructor(storage: Storage<T>, config: CacherConfig<T>) {
@@ -59,7 +62,7 @@ export class Cacher<T extends KubernetesObject> implements Storage<T> {
     this.dispatcher = new Dispatcher<T>(config.clock);
   }
 
-  /** Fills the cache and keeps it up to date, forever and whatever fails. */
+  /** Populates the cache and keeps it up to date. Retries after any failure, and never returns. */
   async run(): Promise<never> {
     throw new Error("not written yet: Cacher.run");
   }

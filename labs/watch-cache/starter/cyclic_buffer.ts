@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "@reconcile/api";
 import type { WatchCacheEvent } from "./watch_cache_event";
 
-/** How long events should be kept, in ms: a little longer than the time between two bookmarks. */
+/** How long events should be kept, in ms. Slightly longer than the bookmark interval. */
 export const eventFreshDuration = 75_000;
 
 export interface CapacityBounds {
@@ -10,12 +10,11 @@ export interface CapacityBounds {
 }
 
 /**
- * Stage 1. The sliding window of the latest events. Positions only ever grow;
- * the event at position `i` is stored at `i % capacity`. The window contains
- * the positions `[startIndex, endIndex)`.
+ * Stage 1. A sliding window of recent events, covering the positions `[startIndex, endIndex)`.
+ * Positions only increase. The event at position `i` is stored at index `i % capacity`.
  */
 export class CyclicBuffer<T extends KubernetesObject> {
-  // The trace shows these fields if they keep their names.
+  // Keep these fields' names so that the trace viewer can show them.
   protected cache: (WatchCacheEvent<T> | undefined)[];
   protected startIndex = 0;
   protected endIndex = 0;
@@ -36,17 +35,17 @@ export class CyclicBuffer<T extends KubernetesObject> {
     return this.endIndex - this.startIndex;
   }
 
-  /** The event that will be dropped next; undefined if there is none. */
+  /** The oldest event, or undefined if the window is empty. */
   get oldest(): WatchCacheEvent<T> | undefined {
     throw new Error("not written yet: CyclicBuffer.oldest");
   }
 
-  /** Appends the newest event, and makes room first if necessary. Returns whether an event was dropped. */
+  /** Appends an event, making room first if necessary. Returns whether any event was dropped. */
   push(event: WatchCacheEvent<T>): boolean {
     throw new Error("not written yet: CyclicBuffer.push");
   }
 
-  /** All events in the window that are newer than a version, oldest first. */
+  /** Returns the events newer than the given version, oldest first. */
   since(resourceVersion: number): WatchCacheEvent<T>[] {
     throw new Error("not written yet: CyclicBuffer.since");
   }

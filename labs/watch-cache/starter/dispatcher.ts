@@ -3,11 +3,11 @@ import type { CacheWatcher } from "./cache_watcher";
 import { TimeBudget } from "./time_budget";
 import type { WatchCacheEvent } from "./watch_cache_event";
 
-/** Stage 4. Passes every event to every watcher. */
+/** Stage 4. Delivers each event to every watcher. */
 export class Dispatcher<T extends KubernetesObject> {
-  /** Every watcher has been sent everything up to this version. */
+  /** Every watcher has been sent all events up to this version. */
   lastProcessedResourceVersion = 0;
-  // The trace shows this field if it keeps its name.
+  // Keep this field's name so that the trace viewer can show it.
   protected readonly watchers = new Set<CacheWatcher<T>>();
   readonly #clock: Clock;
   readonly #budget: TimeBudget;

@@ -1,12 +1,11 @@
 import type { Clock } from "@reconcile/api";
 
-/** How much time the budget gains per second, and its maximum, in ms. */
+/** The budget's refill rate per second and its maximum, in ms. */
 const [perSecond, most] = [50, 100];
 
 /**
- * How long you may wait for slow watchers, for all of them together: 50 ms
- * more each second, but never more than 100 ms
- * (k8s.io/apiserver/pkg/storage/cacher/time_budget.go).
+ * The total time you may spend waiting for slow watchers. It refills by 50 ms each second, up to
+ * 100 ms (k8s.io/apiserver/pkg/storage/cacher/time_budget.go).
  */
 export class TimeBudget {
   readonly #clock: Clock;
@@ -18,7 +17,7 @@ export class TimeBudget {
     this.#since = clock.now();
   }
 
-  /** Takes the whole budget, in ms. Give back what you have not used. */
+  /** Takes the whole budget, in ms. Return any unused time with `returnUnused`. */
   takeAvailable(): number {
     const seconds = Math.floor((this.#clock.now() - this.#since) / 1000);
     this.#since += seconds * 1000;

@@ -9,15 +9,18 @@ export const blockTimeout = 3_000;
 
 export interface WatchCacheConfig<T extends KubernetesObject> extends CapacityBounds {
   readonly clock: Clock;
-  /** The key under which an object is stored. */
+  /** Returns an object's storage key. */
   readonly keyFunc: (object: T) => string;
 }
 
-/** Stage 2. All objects of a resource at one version, and the latest events before it. */
+/**
+ * Stage 2. Holds the current state of all objects of one resource, and the recent events that led
+ * to it.
+ */
 export class WatchCache<T extends KubernetesObject> {
   /** The version that the cache has reached. */
   resourceVersion = 0;
-  // The trace shows these fields if they keep their names.
+  // Keep these fields' names so that the trace viewer can show them.
   protected readonly buffer: CyclicBuffer<T>;
   protected readonly store = new Map<string, T>();
   readonly #config: WatchCacheConfig<T>;
@@ -27,17 +30,17 @@ export class WatchCache<T extends KubernetesObject> {
     this.buffer = new CyclicBuffer<T>(config);
   }
 
-  /** Replaces everything with the objects from a list. */
+  /** Replaces the cache's contents with the result of a list. */
   replace(objects: readonly T[], resourceVersion: number): void {
     throw new Error("not written yet: WatchCache.replace");
   }
 
-  /** Applies a change, and returns it together with the object before the change. */
+  /** Applies a change, and returns an event that includes the object's previous state. */
   processEvent(type: WatchCacheEvent<T>["type"], object: T): WatchCacheEvent<T> {
     throw new Error("not written yet: WatchCache.processEvent");
   }
 
-  /** The cache has reached this version without a change to this resource. */
+  /** Advances the cache's version without changing any object. */
   updateResourceVersion(resourceVersion: number): void {
     throw new Error("not written yet: WatchCache.updateResourceVersion");
   }
@@ -46,12 +49,12 @@ export class WatchCache<T extends KubernetesObject> {
     return this.store.get(key);
   }
 
-  /** All objects whose keys begin with the prefix, sorted by key. */
+  /** Returns the objects whose keys have the prefix, sorted by key. */
   list(prefix: string): T[] {
     throw new Error("not written yet: WatchCache.list");
   }
 
-  /** All events after a version. Throws Expired if some of them are missing. */
+  /** Returns all events after a version. Throws Expired if some are no longer in the window. */
   getAllEventsSince(resourceVersion: number): WatchCacheEvent<T>[] {
     throw new Error("not written yet: WatchCache.getAllEventsSince");
   }

@@ -105,7 +105,7 @@ export class MemoryStorage<T extends KubernetesObject> implements Storage<T> {
       const changed = await update(current);
       // Somebody else was faster, while `update` waited for something.
       if (store.get(key) !== text) continue;
-      // What changes nothing is not written, and makes no new version.
+      // Skip a write that changes nothing, so the version stays the same.
       const next = { ...changed, metadata: { ...changed.metadata, resourceVersion } };
       if (!deepEqual(next, this.#read(key))) store.put(key, next);
       return this.#read(key);
@@ -184,7 +184,7 @@ function readToken(token: string): { readonly revision: number; readonly after: 
     const { revision, after } = JSON.parse(token) as { revision: unknown; after: unknown };
     if (typeof revision === "number" && typeof after === "string") return { revision, after };
   } catch {
-    // Told below.
+    // Fall through to the error below.
   }
   throw newBadRequest("continue key is not valid");
 }

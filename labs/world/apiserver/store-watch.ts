@@ -100,7 +100,7 @@ export class StoreWatch<T extends KubernetesObject> implements Watch<T> {
     if (now !== undefined && selected(now))
       return { type: was ? "MODIFIED" : "ADDED", object: now };
     if (!was) return undefined;
-    // The last that was known of it, with the version at which it went.
+    // The object's last known state, with the version of the deletion.
     const old = JSON.parse(before) as T;
     const metadata = { ...old.metadata, resourceVersion: String(revision) };
     return { type: "DELETED", object: { ...old, metadata } };
