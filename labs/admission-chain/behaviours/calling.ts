@@ -333,7 +333,7 @@ export function callTests(lab: Builder): void {
       const { patch, patchType } = addLabel("x");
       const cases: [string, string, boolean, (uid: string) => ReturnType<Answer>, string][] = [
         [
-          "no response",
+          "no response field",
           "没有 response",
           true,
           () => reviewed(undefined),
@@ -354,22 +354,22 @@ export function callTests(lab: Builder): void {
           "expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got admission.k8s.io/v1beta1, Kind=AdmissionReview",
         ],
         [
-          "a patch without its type",
-          "有 patch 没有类型",
+          "a patch but no patchType",
+          "有 patch 而没有 patchType",
           true,
           () => ({ allowed: true, patch }),
           "webhook returned response.patch but not response.patchType",
         ],
         [
-          "a type without a patch",
-          "有类型没有 patch",
+          "a patchType but no patch",
+          "有 patchType 而没有 patch",
           true,
           () => ({ allowed: true, patchType }),
           "webhook returned response.patchType but not response.patch",
         ],
         [
-          "a patch by a validating webhook",
-          "验证型 webhook 带 patch",
+          "a patch from a validating webhook",
+          "来自验证型 webhook 却带有 patch",
           false,
           () => addLabel("x"),
           "validating webhook may not return response.patch",

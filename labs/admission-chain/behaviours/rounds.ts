@@ -67,7 +67,7 @@ export function roundTests(lab: Builder): void {
       const first = { ...again, name: "0.example.com" };
       const cases: [string, string, MutatingWebhook[], string][] = [
         [
-          "broken (IfNeeded, Ignore) fails",
+          "the call to a webhook named broken (IfNeeded, Ignore) fails",
           "broken（IfNeeded、Ignore）调用失败",
           [webhook("broken", { ...first, failurePolicy: "Ignore" })],
           "broken b broken",
@@ -90,7 +90,7 @@ export function roundTests(lab: Builder): void {
           "a b",
         ],
         [
-          "a (Never) and quiet (IfNeeded) are called",
+          "the webhooks a (Never) and quiet (IfNeeded) are called",
           "先调用 a（Never）和 quiet（IfNeeded）",
           [
             webhook("a", { ...first, reinvocationPolicy: "Never" }),
@@ -99,7 +99,7 @@ export function roundTests(lab: Builder): void {
           "a quiet b quiet",
         ],
         [
-          "quiet (IfNeeded) is called, which has the same name as b",
+          "another configuration's webhook with the same name as b (shown as quiet, IfNeeded) is called",
           "先调用与 b 同名的 quiet（IfNeeded）",
           [webhook("quiet", { ...again, name: "b.example.com" })],
           "quiet b quiet",

@@ -87,7 +87,11 @@ export function cacheTests(lab: Builder): void {
         `DELETED ${keyOf("db")} db@13, before db@2, version 13, at 500`,
       ]);
       t.expect(
-        { allPods: cache.list(prefix).map(show), otherNamespace: cache.list(`${prefix}other/`).map(show), resourceVersion: cache.resourceVersion },
+        {
+          allPods: cache.list(prefix).map(show),
+          otherNamespace: cache.list(`${prefix}other/`).map(show),
+          resourceVersion: cache.resourceVersion,
+        },
         {
           en: "After those three events, the cache should be at version 13 and list api and web, sorted by key",
           zh: "三个事件之后，缓存应到达版本 13，并按 key 的顺序列出 api 和 web",
@@ -133,15 +137,35 @@ export function cacheTests(lab: Builder): void {
     (t) => {
       const { replace, change, since } = cacheOf(t);
       replace([pod("web", 4)], 10);
-      t.expect({ since(10), since(9) }, {
-        en: "The cache listed at version 10 and has no events. getAllEventsSince should accept 10 and report 9 as too old",
-        zh: "缓存在版本 10 完成 list，还没有事件。getAllEventsSince 应接受 10，对 9 则报告版本太旧",
-      }).toEqual({ "since(10)": [], "since(9)": "410 too old resource version: 9 (10)" });
+      t.expect(
+        { "since(10)": since(10), "since(9)": since(9) },
+        {
+          en: "The cache listed at version 10 and has no events. getAllEventsSince should accept 10 and report 9 as too old",
+          zh: "缓存在版本 10 完成 list，还没有事件。getAllEventsSince 应接受 10，对 9 则报告版本太旧",
+        },
+      ).toEqual({ "since(10)": [], "since(9)": "410 too old resource version: 9 (10)" });
       for (const version of [14, 15, 18]) change("MODIFIED", pod("web", version));
-      t.expect({ since(10), since(12), since(15), since(18), since(30), since(9) }, {
-        en: "The cache listed at version 10, then got events 14, 15 and 18. getAllEventsSince should return the newer events for any version from 10 on",
-        zh: "缓存在版本 10 完成 list，随后收到事件 14、15、18。对不小于 10 的版本，getAllEventsSince 都应返回比它新的事件",
-      }).toEqual({ "since(10)": [14, 15, 18], "since(12)": [14, 15, 18], "since(15)": [18], "since(18)": [], "since(30)": [], "since(9)": "410 too old resource version: 9 (10)" });
+      t.expect(
+        {
+          "since(10)": since(10),
+          "since(12)": since(12),
+          "since(15)": since(15),
+          "since(18)": since(18),
+          "since(30)": since(30),
+          "since(9)": since(9),
+        },
+        {
+          en: "The cache listed at version 10, then got events 14, 15 and 18. getAllEventsSince should return the newer events for any version from 10 on",
+          zh: "缓存在版本 10 完成 list，随后收到事件 14、15、18。对不小于 10 的版本，getAllEventsSince 都应返回比它新的事件",
+        },
+      ).toEqual({
+        "since(10)": [14, 15, 18],
+        "since(12)": [14, 15, 18],
+        "since(15)": [18],
+        "since(18)": [],
+        "since(30)": [],
+        "since(9)": "410 too old resource version: 9 (10)",
+      });
     },
   );
 
@@ -158,10 +182,17 @@ export function cacheTests(lab: Builder): void {
       });
       replace([pod("web", 4)], 10);
       for (const version of [14, 15, 18, 20]) change("MODIFIED", pod("web", version));
-      t.expect({ since(14), since(13), since(10) }, {
-        en: "The window has dropped event 14 and holds 15, 18 and 20. getAllEventsSince should accept 14 and reject anything older",
-        zh: "事件 14 已移出窗口，窗口里是 15、18、20。getAllEventsSince 应接受 14，拒绝更早的版本",
-      }).toEqual({ "since(14)": [15, 18, 20], "since(13)": "410 too old resource version: 13 (14)", "since(10)": "410 too old resource version: 10 (14)" });
+      t.expect(
+        { "since(14)": since(14), "since(13)": since(13), "since(10)": since(10) },
+        {
+          en: "The window has dropped event 14 and holds 15, 18 and 20. getAllEventsSince should accept 14 and reject anything older",
+          zh: "事件 14 已移出窗口，窗口里是 15、18、20。getAllEventsSince 应接受 14，拒绝更早的版本",
+        },
+      ).toEqual({
+        "since(14)": [15, 18, 20],
+        "since(13)": "410 too old resource version: 13 (14)",
+        "since(10)": "410 too old resource version: 10 (14)",
+      });
     },
   );
 
@@ -227,17 +258,32 @@ export function cacheTests(lab: Builder): void {
       for (const version of [14, 15, 18, 20]) change("MODIFIED", pod("web", version));
       replace([pod("web", 27)], 30);
       t.expect(
-        { list: cache.list(prefix).map(show), resourceVersion: cache.resourceVersion, since(30), since(29), since(20) },
+        {
+          list: cache.list(prefix).map(show),
+          resourceVersion: cache.resourceVersion,
+          "since(30)": since(30),
+          "since(29)": since(29),
+          "since(20)": since(20),
+        },
         {
           en: "The cache was at version 20 when replace([web@27], 30) was called. The changes in between are unknown, so every version below 30 should be expired",
           zh: "缓存在版本 20 时调用了 replace([web@27], 30)。其间的变化无从得知，所以小于 30 的版本都应过期",
         },
-      ).toEqual({ list: ["web@27"], resourceVersion: 30, "since(30)": [], "since(29)": "410 too old resource version: 29 (30)", "since(20)": "410 too old resource version: 20 (30)" });
+      ).toEqual({
+        list: ["web@27"],
+        resourceVersion: 30,
+        "since(30)": [],
+        "since(29)": "410 too old resource version: 29 (30)",
+        "since(20)": "410 too old resource version: 20 (30)",
+      });
       const event = change("MODIFIED", pod("web", 31));
-      t.expect({ prevObject: show(event.prevObject ?? pod("nothing", 0)), since(30) }, {
-        en: "After the relist, MODIFIED web@31 should have web@27 as its previous object, and be the only event in the window",
-        zh: "重新 list 之后，MODIFIED web@31 的前一个对象应是 web@27，且它应是窗口里唯一的事件",
-      }).toEqual({ prevObject: "web@27", "since(30)": [31] });
+      t.expect(
+        { prevObject: show(event.prevObject ?? pod("nothing", 0)), "since(30)": since(30) },
+        {
+          en: "After the relist, MODIFIED web@31 should have web@27 as its previous object, and be the only event in the window",
+          zh: "重新 list 之后，MODIFIED web@31 的前一个对象应是 web@27，且它应是窗口里唯一的事件",
+        },
+      ).toEqual({ prevObject: "web@27", "since(30)": [31] });
       t.expect(since(20), {
         en: "Events from before the relist should be gone, so getAllEventsSince(20) should still be expired",
         zh: "重新 list 之前的事件不应留在窗口里，所以 getAllEventsSince(20) 仍应报告过期",
@@ -307,7 +353,7 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.too-large",
     {
-      en: "waitUntilFresh rejects after 3 s with \"Too large resource version\"",
+      en: 'waitUntilFresh rejects after 3 s with "Too large resource version"',
       zh: "waitUntilFresh 在 3 秒后报告版本太大",
     },
     async (t) => {

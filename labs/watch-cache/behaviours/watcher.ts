@@ -415,20 +415,17 @@ export function watcherTests(lab: Builder): void {
     },
     (t) => {
       const { nextBookmarkTime } = t.student.bookmarks;
-      const cases = [
-        [5_000, undefined],
-        [5_000, 300_000],
-        [250_000, 300_000],
-        [298_000, 300_000],
-        [0, 1_500],
-      ] as const;
-      t.expect(
-        cases.map(([now, deadline]) => nextBookmarkTime(now, deadline)),
-        {
-          en: "nextBookmarkTime should return the earlier of one minute from now and 2 s before the deadline, or undefined if that is not in the future",
-          zh: "nextBookmarkTime 应返回“一分钟后”与“截止前 2 秒”中较早的时间；该时间不在将来时返回 undefined",
-        },
-      ).toEqual([65_000, 65_000, 298_000, undefined, undefined]);
+      for (const [now, deadline, expected] of [
+        [5_000, undefined, 65_000],
+        [5_000, 300_000, 65_000],
+        [250_000, 300_000, 298_000],
+        [298_000, 300_000, undefined],
+        [0, 1_500, undefined],
+      ] as const)
+        t.expect(nextBookmarkTime(now, deadline), {
+          en: `nextBookmarkTime(${now}, ${deadline}) should return the earlier of one minute from now and 2 s before the deadline, or undefined if that is not in the future`,
+          zh: `nextBookmarkTime(${now}, ${deadline}) 应返回“一分钟后”与“截止前 2 秒”中较早的时间；该时间不在将来时返回 undefined`,
+        }).toBe(expected);
     },
   );
 }

@@ -41,9 +41,10 @@ export function windowTests(lab: Builder): void {
     },
     (t) => {
       const { push, since } = windowOf(t, { lowerBoundCapacity: 8 });
-      t.expect(since(0), { en: "since(0) should return nothing for an empty window", zh: "窗口为空时，since(0) 应返回空列表" }).toEqual(
-        [],
-      );
+      t.expect(since(0), {
+        en: "since(0) should return nothing for an empty window",
+        zh: "窗口为空时，since(0) 应返回空列表",
+      }).toEqual([]);
       push([3, 7, 8, 12]);
       t.expect([0, 3, 5, 8, 12, 40].map(since), {
         en: "The window holds events 3, 7, 8 and 12. since(v) should return those newer than v",
@@ -61,10 +62,13 @@ export function windowTests(lab: Builder): void {
         en: "The capacity is 4, and six events are pushed. Only the last two pushes drop an event, so only they should return true",
         zh: "容量为 4，推入六个事件。只有最后两次 push 移除了事件，所以只有它们应返回 true",
       }).toEqual([false, false, false, false, true, true]);
-      t.expect({ since(0), since(4), oldest: buffer.oldest?.resourceVersion }, {
-        en: "After six pushes, a window of capacity 4 should hold events 3 to 6",
-        zh: "推入六个事件后，容量为 4 的窗口里应是事件 3 到 6",
-      }).toEqual({ "since(0)": [3, 4, 5, 6], "since(4)": [5, 6], oldest: 3 });
+      t.expect(
+        { "since(0)": since(0), "since(4)": since(4), oldest: buffer.oldest?.resourceVersion },
+        {
+          en: "After six pushes, a window of capacity 4 should hold events 3 to 6",
+          zh: "推入六个事件后，容量为 4 的窗口里应是事件 3 到 6",
+        },
+      ).toEqual({ "since(0)": [3, 4, 5, 6], "since(4)": [5, 6], oldest: 3 });
       push(from(7, 9));
       t.expect(since(0), {
         en: "After nine more pushes, since(0) should return the latest four events",
@@ -85,22 +89,31 @@ export function windowTests(lab: Builder): void {
         upperBoundCapacity: 12,
       });
       push(from(1, 6), 1_000);
-      t.expect({ capacity: buffer.capacity, since(0) }, {
-        en: "Six events arrive within a second, so the capacity should double from 4 to 8 and keep them all",
-        zh: "一秒内到达六个事件，容量应从 4 翻倍到 8，并保留全部事件",
-      }).toEqual({ capacity: 8, "since(0)": from(1, 6) });
+      t.expect(
+        { capacity: buffer.capacity, "since(0)": since(0) },
+        {
+          en: "Six events arrive within a second, so the capacity should double from 4 to 8 and keep them all",
+          zh: "一秒内到达六个事件，容量应从 4 翻倍到 8，并保留全部事件",
+        },
+      ).toEqual({ capacity: 8, "since(0)": from(1, 6) });
       push(from(7, 8), 2_000);
-      t.expect({ capacity: buffer.capacity, since(0) }, {
-        en: "After eight more events, the capacity should stop at the maximum of 12",
-        zh: "再推入八个事件后，容量应停在上限 12",
-      }).toEqual({ capacity: 12, "since(0)": from(3, 12) });
+      t.expect(
+        { capacity: buffer.capacity, "since(0)": since(0) },
+        {
+          en: "After eight more events, the capacity should stop at the maximum of 12",
+          zh: "再推入八个事件后，容量应停在上限 12",
+        },
+      ).toEqual({ capacity: 12, "since(0)": from(3, 12) });
       const old = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 12 });
       old.push(from(1, 4), 0);
       old.push([5], 75_000);
-      t.expect({ capacity: old.buffer.capacity, "since(0)": old.since(0) }, {
-        en: "Four events arrive at 0 s and one at 75 s. The oldest is no longer fresh, so the window should drop it instead of growing",
-        zh: "0 秒时到达四个事件，75 秒时又到达一个。最旧的事件已满 75 秒，所以应移除它，而不是扩容",
-      }).toEqual({ capacity: 4, "since(0)": from(2, 4) });
+      t.expect(
+        { capacity: old.buffer.capacity, "since(0)": old.since(0) },
+        {
+          en: "Four events arrive at 0 s and one at 75 s. The oldest is no longer fresh, so the window should drop it instead of growing",
+          zh: "0 秒时到达四个事件，75 秒时又到达一个。最旧的事件已满 75 秒，所以应移除它，而不是扩容",
+        },
+      ).toEqual({ capacity: 4, "since(0)": from(2, 4) });
     },
   );
 
@@ -121,10 +134,13 @@ export function windowTests(lab: Builder): void {
         zh: "0 秒时推入十六个事件，容量应增长到 16",
       }).toBe(16);
       const left = push([17], 80_000);
-      t.expect({ capacity: buffer.capacity, since(0) }, {
-        en: "One more event arrives at 80 s. Even the newest quarter of the window is older than 75 s, so the capacity should halve",
-        zh: "80 秒时又到达一个事件。窗口里最新的四分之一也已超过 75 秒，所以容量应减半",
-      }).toEqual({ capacity: 8, "since(0)": from(10, 8) });
+      t.expect(
+        { capacity: buffer.capacity, "since(0)": since(0) },
+        {
+          en: "One more event arrives at 80 s. Even the newest quarter of the window is older than 75 s, so the capacity should halve",
+          zh: "80 秒时又到达一个事件。窗口里最新的四分之一也已超过 75 秒，所以容量应减半",
+        },
+      ).toEqual({ capacity: 8, "since(0)": from(10, 8) });
       t.expect(left, {
         en: "Shrinking dropped events, so push should return true",
         zh: "缩容时移除了事件，所以 push 应返回 true",
