@@ -1,181 +1,181 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: "Puts your parts together: which level a request belongs to, its queues, and the seats that levels lend each other (util/flowcontrol/apf_controller.go). Given."
-  zh: 把你写的各部分组合起来：请求属于哪个级别、排进哪个队列，以及级别之间怎样借用席位（util/flowcontrol/apf_controller.go）。已给出。
-- en: How often levels lend and get back seats, in ms.
-  zh: 每隔多久借出和收回席位，单位 ms。
-- en: "`--max-requests-inflight` and `--max-mutating-requests-inflight` together."
+- en: Given. Combines your code into a flow controller, which classifies requests, queues them, and lets priority levels borrow seats (util/flowcontrol/apf_controller.go).
+  zh: 已给出。把你写的各部分组合成流控器：给请求分类、排队，并在优先级之间借用席位（util/flowcontrol/apf_controller.go）。
+- en: How often seats are redistributed among levels, in ms.
+  zh: 每隔多久重新分配一次席位，单位 ms。
+- en: The sum of `--max-requests-inflight` and `--max-mutating-requests-inflight`.
   zh: "`--max-requests-inflight` 与 `--max-mutating-requests-inflight` 之和。"
-- en: Seats of the whole server. The default is 600.
+- en: The server's total number of seats. Defaults to 600.
   zh: 整个服务器的席位数，默认 600。
-- en: How many seats a request takes. One seat unless given. `maxSeats` is what its level allows; 0 if it does not say.
-  zh: 一个请求占几个席位；不给出时占一个。`maxSeats` 是它的级别允许的上限，没有规定时为 0。
-- en: A priority level at work.
-  zh: 一个正在工作的优先级。
-- en: Where a request belongs.
-  zh: 一个请求归到哪里。
+- en: Estimates how many seats a request needs. If omitted, every request takes one seat. `maxSeats` is the level's per-request limit, or 0 if it has none.
+  zh: 估计一个请求需要几个席位；不提供时每个请求占一个。`maxSeats` 是该级别对单个请求的上限，没有上限时为 0。
+- en: A priority level and its runtime state.
+  zh: 一个优先级及其运行时状态。
+- en: The schema, priority level and flow that a request is assigned to.
+  zh: 请求所属的 FlowSchema、优先级和流。
 - en: "`service-accounts/alice`"
   zh: "`service-accounts/alice`"
-- en: Begins with the configuration of a new cluster.
+- en: Starts with a new cluster's default configuration.
   zh: 以新集群的默认配置开始。
-- en: Takes over new objects. Broken ones count as missing, and what is mandatory is there in any case. Requests of a level that is gone still end as they began.
-  zh: 换用新的对象。有错误的当作不存在；必需的对象总是存在。级别被删除后，它已有的请求仍照原来的方式处理完。
-- en: Lets levels lend each other seats from now on. Returns how to stop that.
-  zh: 从现在起，级别之间可以互相借用席位。返回一个停止借用的函数。
-- en: Carries a request out when its level has seats for it, or rejects it.
+- en: Applies a new configuration. Invalid objects are ignored, and the mandatory ones are always present. Requests already in a removed level run to completion there.
+  zh: 应用新的配置。无效的对象会被忽略，必需的对象总是存在。级别被删除后，其中已有的请求仍会处理完。
+- en: Starts redistributing seats periodically. Returns a function that stops it.
+  zh: 开始定期重新分配席位。返回用来停止的函数。
+- en: Executes a request once its level has seats for it, or rejects it.
   zh: 等请求的级别有席位时执行它，或者拒绝它。
-- en: Divides the seats anew, by what each level asked for since the last time (updateBorrowingLocked).
+- en: Redistributes the seats based on each level's demand since the last call (updateBorrowingLocked).
   zh: 按各级别上次划分以来的需求，重新划分席位（updateBorrowingLocked）。
-- en: What is exempt takes its seats whether there are any or not.
+- en: Exempt requests run whether or not seats are available.
   zh: exempt 级别的请求不管有没有席位都会执行。
-- en: A request may take 15% of its level's seats, or so many that a whole hand of queues could be served at once.
-  zh: 一个请求最多占用所属级别 15% 的席位，并且要让一手牌里的所有队列能同时得到服务。
-- en: A 64-bit hash (FNV-1a). Upstream takes the first bytes of a SHA-256.
-  zh: 64 位哈希（FNV-1a）。上游取 SHA-256 的前几个字节。
-- en: Guesses how many seats a request will take (util/flowcontrol/request). Given.
-  zh: 估计一个请求要占几个席位（util/flowcontrol/request）。已给出。
-- en: "What is known of a resource's objects: their number, and their average size in bytes."
-  zh: 一种资源的对象有多少个，平均多少字节。
-- en: Where the estimator looks things up.
+- en: A request may take at most 15% of its level's seats, and few enough that every queue in a hand can be served at once.
+  zh: 单个请求最多占所属级别 15% 的席位，同时要保证一个流的所有队列能同时得到服务。
+- en: A 64-bit hash (FNV-1a). Kubernetes uses the first bytes of a SHA-256 hash.
+  zh: 64 位哈希（FNV-1a）。Kubernetes 取的是 SHA-256 的前几个字节。
+- en: Given. Estimates how many seats a request needs (util/flowcontrol/request).
+  zh: 已给出。估计一个请求需要几个席位（util/flowcontrol/request）。
+- en: The number of objects of a resource, and their average size in bytes.
+  zh: 一种资源的对象个数和平均大小（字节）。
+- en: The estimator's data sources.
   zh: 估计时查询的数据来源。
-- en: "`stale` if nobody has counted for a while; undefined if nobody knows the resource."
-  zh: 很久没有统计过时是 `stale`；没人知道这种资源时是 undefined。
-- en: How many watches would hear of a change by this request.
+- en: Returns `stale` if the statistics are out of date, or undefined for an unknown resource.
+  zh: 统计数据过期时返回 `stale`；资源未知时返回 undefined。
+- en: Returns the number of watches that this request's change would notify.
   zh: 有多少个 watch 会收到这个请求带来的变化。
-- en: Whether the watch cache answers lists that ask for the newest state. It does with an etcd that reports its progress.
-  zh: 要求读取最新状态的 list，是否由 watch 缓存响应。etcd 能报告进度时才可以。
-- en: What a list from the watch cache takes at most, since it is sent piece by piece.
+- en: Whether the watch cache can serve lists of the latest state. This requires etcd's progress notifications.
+  zh: watch 缓存能否响应要求最新状态的 list。这需要 etcd 支持进度通知。
+- en: The maximum memory used by a list from the watch cache, which is streamed in chunks.
   zh: 由 watch 缓存响应的 list 最多占这么多内存，因为结果是分批发送的。
-- en: The largest object that etcd takes.
+- en: The largest object that etcd accepts.
   zh: etcd 能接受的最大对象。
-- en: How long one seat is busy with telling its watchers, in ms.
+- en: How long one seat takes to notify its watchers, in ms.
   zh: 一个席位通知完它的 watcher 需要多久，单位 ms。
-- en: "@param maxSeats what a request of this level may take at most; 0 if the level does not say"
+- en: "@param maxSeats the most seats that one request may take in this level, or 0 for no limit"
   zh: "@param maxSeats 这个级别的一个请求最多占几个席位；没有规定时为 0"
-- en: A write takes one seat. Telling many watchers takes more, after the answer.
+- en: A write takes one seat. Notifying many watchers takes more seats after the response.
   zh: 写请求占一个席位。如果 watcher 很多，响应之后通知它们要占更多。
-- en: A token changes no object, so nobody hears of it.
-  zh: 创建令牌不会改变任何对象，所以没有人需要通知。
-- en: The same work with fewer seats takes longer.
+- en: Creating a token changes no object, so no watcher is notified.
+  zh: 创建令牌不会改变任何对象，所以不需要通知 watcher。
+- en: With fewer seats, the same work takes longer.
   zh: 同样的工作，席位少就要做得更久。
-- en: One seat for every 100 kB that the objects take in memory.
+- en: One seat per 100 kB of objects held in memory.
   zh: 对象在内存中每占 100 kB，算一个席位。
-- en: Such a watch begins with news, not with all objects.
+- en: This watch sends only new changes, with no initial objects.
   zh: 这样的 watch 从新的变化开始，不会先发送全部对象。
-- en: Another server may serve the resource, so this one has little to do.
+- en: An unknown resource may be served by another server, which leaves little work for this one.
   zh: 这种资源可能由别的服务器提供，本服务器要做的事很少。
 - en: Pages are read from etcd until enough objects match.
   zh: 会从 etcd 一页页地读，直到找够匹配的对象。
-- en: Whether a list is answered from the watch cache (storage/cacher/delegator).
+- en: Whether a list is served from the watch cache (storage/cacher/delegator).
   zh: 一个 list 是否由 watch 缓存响应（storage/cacher/delegator）。
-- en: The levels and schemas of a new cluster (pkg/apis/flowcontrol/bootstrap/default.go). Given.
-  zh: 新集群自带的优先级和 FlowSchema（pkg/apis/flowcontrol/bootstrap/default.go）。已给出。
-- en: These two are there even if somebody deletes them.
+- en: Given. The default priority levels and FlowSchemas of a new cluster (pkg/apis/flowcontrol/bootstrap/default.go).
+  zh: 已给出。新集群自带的优先级和 FlowSchema（pkg/apis/flowcontrol/bootstrap/default.go）。
+- en: These two always exist, even if someone deletes them.
   zh: 这两个即使被人删除，也仍然有效。
-- en: Between which numbers of seats a level's limit moves.
+- en: The range in which a level's concurrency limit can vary.
   zh: 一个级别的席位上限可以在什么范围内变动。
-- en: Its own seats.
-  zh: 自有的席位。
-- en: What is left when it has lent all that it may lend.
+- en: The level's own seats, before any lending or borrowing.
+  zh: 级别自有的席位数，不计借入和借出。
+- en: The seats it keeps after lending as many as allowed.
   zh: 把能借出的都借出后，还剩多少。
-- en: What it has when it has borrowed all that it may borrow.
+- en: The seats it has after borrowing as many as allowed.
   zh: 把能借入的都借入后，共有多少。
-- en: How many seats a level's requests asked for in the last 10 s, whether they got them or had to wait.
+- en: The seats that a level's running and waiting requests needed over the last 10 s.
   zh: 过去 10 秒内，这个级别的请求要用多少席位，等待中的也算。
-- en: The most at any one time.
+- en: The highest demand at any one time.
   zh: 同一时刻的最大值。
-- en: An average that falls slowly after a busy time.
-  zh: 一个平均值，忙过之后会慢慢下降。
-- en: What a level wants of the seats that are divided, and the bounds of what it gets.
+- en: A moving average that decays slowly after a busy period.
+  zh: 平滑后的平均值，高峰过后缓慢下降。
+- en: The number of seats a level asks for, and the bounds on what it can get.
   zh: 划分席位时，一个级别想要多少，以及所得的下限和上限。
-- en: Stage 6. The limits of each level, in the order of `levels`.
+- en: Stage 6. Returns each level's limits, in the same order as `levels`.
   zh: 阶段 6：各级别的席位范围，顺序与 `levels` 相同。
-- en: Stage 6. What a level wants for the next 10 s.
+- en: Stage 6. Returns a level's claim on seats for the next 10 s.
   zh: 阶段 6：一个级别在接下来的 10 秒想要多少席位。
-- en: Stage 6. Divides `total` seats among the claims; undefined if their bounds do not allow that.
-  zh: 阶段 6：把 `total` 个席位按各级别的申请分配；上下限容不下这个总数时，返回 undefined。
-- en: Stage 1. Whether one of the schema's rules describes this request.
+- en: Stage 6. Divides `total` seats among the claims. Returns undefined if their bounds make that impossible.
+  zh: 阶段 6：按各级别的申请分配 `total` 个席位。在上下限之内无法分配时，返回 undefined。
+- en: Stage 1. Whether any of the schema's rules matches the request.
   zh: 阶段 1：schema 中是否有规则与这个请求相符。
-- en: Stage 1. The schema that decides about this request, or undefined if none matches.
-  zh: 阶段 1：由哪个 schema 决定这个请求；没有匹配的就返回 undefined。
-- en: Stage 1. What tells this request's flow from the other flows of its schema.
-  zh: 阶段 1：在同一个 schema 里，用什么把这个请求的流与其他流区分开。
-- en: Tells rejected clients when to come back (util/flowcontrol/dropped_requests_tracker.go). Given.
-  zh: 告诉被拒绝的客户端过多久再来（util/flowcontrol/dropped_requests_tracker.go）。已给出。
-- en: In how many seconds a client should come back.
-  zh: 客户端应当过几秒再来。
-- en: When that was last raised, in seconds.
-  zh: 上次延长这个时间是在第几秒。
-- en: How many requests were rejected in each second, by its number.
-  zh: 每一秒拒绝了多少请求，以秒的编号为键。
-- en: The more requests of a level are rejected, the longer its clients are told to stay away.
-  zh: 一个级别拒绝的请求越多，就让客户端等得越久再来。
-- en: Notes one more rejection, and returns the seconds for the header `Retry-After`.
-  zh: 记下又一次拒绝，返回 `Retry-After` 响应头的秒数。
-- en: The first rejection of a second looks back at those before.
-  zh: 每秒的第一次拒绝，会回顾之前的情况。
-- en: Doubles the time after many rejections, and takes a second off after few.
-  zh: 拒绝得多，时间就翻倍；拒绝得少，就减一秒。
-- en: A request as its queues see it. Given.
-  zh: 队列所看到的请求。已给出。
-- en: How much of the server a request takes.
+- en: Stage 1. Returns the FlowSchema that applies to the request, or undefined if none matches.
+  zh: 阶段 1：返回适用于该请求的 FlowSchema；没有匹配的就返回 undefined。
+- en: Stage 1. Returns the string that distinguishes this request's flow from other flows in the same schema.
+  zh: 阶段 1：返回流的标识，用来区分同一个 schema 里不同的流。
+- en: Given. Works out when rejected clients should retry (util/flowcontrol/dropped_requests_tracker.go).
+  zh: 已给出。计算被拒绝的客户端应在多久后重试（util/flowcontrol/dropped_requests_tracker.go）。
+- en: How many seconds a client should wait before retrying.
+  zh: 客户端应等待几秒再重试。
+- en: When `retryAfter` was last increased, in seconds.
+  zh: 上次增大 `retryAfter` 的时间，单位是秒。
+- en: The number of rejections in each second, keyed by the time in seconds.
+  zh: 每秒拒绝的请求数，以时间（秒）为键。
+- en: The more requests a level rejects, the longer its clients are told to wait.
+  zh: 一个级别拒绝的请求越多，要求客户端等待的时间就越长。
+- en: Records a rejection, and returns the value for the `Retry-After` header, in seconds.
+  zh: 记录一次拒绝，返回 `Retry-After` 响应头的秒数。
+- en: The first rejection in each second adjusts the delay based on earlier ones.
+  zh: 每秒的第一次拒绝会根据之前的记录调整等待时间。
+- en: Doubles the delay after many rejections, and reduces it by one second after few.
+  zh: 拒绝得多，等待时间就翻倍；拒绝得少，就减一秒。
+- en: Given. The request data that the queues work with.
+  zh: 已给出。排队时用到的请求信息。
+- en: An estimate of the server capacity that a request needs.
   zh: 一个请求要占用服务器多少资源。
-- en: Seats while the request is carried out. A small request takes one.
+- en: Seats needed while the request executes. A small request needs one.
   zh: 执行期间占用的席位。小请求占一个。
-- en: Seats for the work that follows the answer, such as telling all watchers about a change.
+- en: Seats needed for work after the response, such as notifying watchers of a change.
   zh: 响应之后的工作占用的席位，例如把变化通知给所有 watcher。
-- en: How long that work goes on after the answer, in ms.
+- en: How long that work continues after the response, in ms.
   zh: 响应之后的工作持续多久，单位 ms。
-- en: "Whose request it is: `service-accounts/alice`. Requests of one flow compete with each other first."
-  zh: 请求属于哪个流：`service-accounts/alice`。同一个流的请求先在内部竞争。
+- en: The request's flow, such as `service-accounts/alice`. Requests in the same flow share queues.
+  zh: 请求所属的流，例如 `service-accounts/alice`。同一个流的请求共用队列。
 - en: The same flow always has the same 64-bit hash.
   zh: 同一个流的 64 位哈希总是相同。
-- en: How long it may wait for its seats, in ms.
+- en: How long the request may wait for seats, in ms.
   zh: 最多可以等席位多久，单位 ms。
-- en: A request was carried out, or rejected for one of three reasons.
+- en: The request was either executed or rejected for one of three reasons.
   zh: 请求已执行，或者因三种原因之一被拒绝。
-- en: "0: no request waits. It gets its seats at once or is rejected."
-  zh: 为 0 时请求不排队：要么立即得到席位，要么被拒绝。
+- en: The number of queues. With 0, a request either gets seats immediately or is rejected.
+  zh: 队列数。为 0 时请求不排队：要么立即得到席位，要么被拒绝。
 - en: How many of the queues each flow may use.
   zh: 每个流可以使用其中几个队列。
-- en: How many requests may wait in one queue.
+- en: The maximum number of requests waiting in one queue.
   zh: 一个队列里最多有几个请求等待。
-- en: The seats that a request occupies from its start to its end.
+- en: Returns the number of seats that a request holds from start to finish.
   zh: 一个请求从开始到结束占用的席位数。
-- en: "How many bits of a hash it takes to deal a hand: a little more than needed (RequiredEntropyBits)."
-  zh: 发一手牌要用掉哈希的多少位，估计得略偏多（RequiredEntropyBits）。
-- en: Whether hands of this size can be dealt from so many queues. With more than 60 of the hash's 64 bits, some hands would be rarer than others.
-  zh: 能否从这么多队列里发出这么大的一手牌。64 位哈希如果用掉超过 60 位，各手牌出现的机会就不均等。
-- en: Stage 7. Lets each request in when its priority level has room for it. Those that find none within `waitLimit` ms get a 429.
-  zh: 阶段 7：等请求的优先级有空位时放行。`waitLimit` 毫秒内没有等到的请求得到 429。
-- en: A request that has no seats yet. Add what you need.
-  zh: 一个还没有席位的请求。需要什么字段就自己加。
-- en: Tells `handle`, which is waiting, that the request has got its seats.
-  zh: 告诉正在等待的 `handle`：请求已经拿到席位。
-- en: Add what you need.
-  zh: 需要什么字段就自己加。
-- en: The oldest one first.
+- en: Returns a slight overestimate of the hash bits needed to deal a hand (RequiredEntropyBits).
+  zh: 返回给一个流分配队列需要用掉的哈希位数，估计值略偏大（RequiredEntropyBits）。
+- en: Whether hands of this size can be dealt evenly from this many queues. If that takes more than 60 of the hash's 64 bits, some hands become less likely than others.
+  zh: 能否从这么多队列中均匀地选出 `handSize` 个。64 位哈希如果要用掉 60 位以上，各种组合出现的概率就不均等。
+- en: Stage 7. Admits each request once its priority level has seats for it. A request that gets none within `waitLimit` ms gets a 429.
+  zh: 阶段 7：请求所属的优先级有空闲席位时才放行。`waitLimit` 毫秒内没有等到，就返回 429。
+- en: A request that is waiting for seats. Add any fields you need.
+  zh: 正在等待席位的请求。可以按需添加字段。
+- en: Wakes the waiting `handle` call once the request has its seats.
+  zh: 请求拿到席位后，用它唤醒正在等待的 `handle`。
+- en: Add any fields you need.
+  zh: 可以按需添加字段。
+- en: Ordered oldest first.
   zh: 等得最久的排在最前面。
 - en: Stages 3 to 5. The seats of one priority level, and the queues in which requests wait for them.
   zh: 阶段 3 到 5：一个优先级的席位，以及请求等待席位的队列。
-- en: The picture beside a failed test shows these queues.
-  zh: 测试失败时，旁边的图会画出这些队列。
-- en: How many seats there are.
+- en: The trace viewer draws these queues when a test fails.
+  zh: 测试失败时，轨迹图会画出这些队列。
+- en: The current number of seats.
   zh: 共有多少个席位。
-- en: Calls `execute` as soon as there are seats for the request, and says how it ended.
-  zh: 请求一有席位就调用 `execute`，并返回结局。
-- en: There are more seats from now on, or fewer.
-  zh: 从现在起，席位变多或变少。
-- en: Measures how many seats the requests of a level ask for (fairqueuing/integrator.go, seatDemandStats). Given.
-  zh: 测量一个级别的请求要用多少席位（fairqueuing/integrator.go、seatDemandStats）。已给出。
-- en: "How much of an old average is left after one period: half of it after five minutes."
-  zh: 过一个周期后，旧平均值还剩多少：五分钟后剩一半。
-- en: The integrals of the number of seats and of its square over the time since `#start`.
+- en: Calls `execute` as soon as the request gets its seats, and resolves to the outcome.
+  zh: 请求一拿到席位就调用 `execute`，最后返回处理结果。
+- en: Changes the number of seats.
+  zh: 修改席位数。
+- en: Given. Measures a level's demand for seats (fairqueuing/integrator.go, seatDemandStats).
+  zh: 已给出。测量一个级别对席位的需求（fairqueuing/integrator.go、seatDemandStats）。
+- en: The fraction of the old average that remains after one period. It halves every five minutes.
+  zh: 每过一个周期，旧平均值保留的比例，相当于每五分钟减半。
+- en: The time integrals of the seat count and of its square since `#start`.
   zh: 从 `#start` 开始，席位数及其平方对时间的积分。
-- en: Seats are asked for, or given back if the number is negative.
-  zh: 申请席位；负数表示归还。
-- en: "Ends a period: the most seats that were asked for at once, and an average that rises at once and falls slowly."
+- en: Adds to the current demand. A negative number reduces it.
+  zh: 增加当前的席位需求；负数表示减少。
+- en: Ends a period. Returns its peak demand, and an average that rises immediately but decays slowly.
   zh: 结束一个周期，返回同一时刻申请席位的最大值，以及一个上升快、下降慢的平均值。
-- en: "Stage 2. The queues that a flow may use: `handSize` different numbers from 0 to `queues` - 1. The same hash always gets the same hand."
+- en: "Stage 2. Returns the queues that a flow may use: `handSize` distinct numbers from 0 to `queues` - 1. The same hash always gets the same hand."
   zh: 阶段 2：一个流可以使用的队列，即从 0 到 `queues` - 1 中取 `handSize` 个不同的数。哈希相同，结果总是相同。

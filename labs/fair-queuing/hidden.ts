@@ -60,57 +60,56 @@ function randomRule(random: Random): PolicyRulesWithSubjects {
 
 /** Run on the server only. The reference is asked first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
-  lab.group(
-    "classify",
-    { en: "Stage 1: where a request belongs", zh: "阶段 1：请求归到哪里" },
-    () => {
-      lab.test(
-        "hidden.any-schema",
-        {
-          en: "Any request finds the schema that decides about it, whatever schemas there are",
-          zh: "无论有哪些 schema，每个请求都能找到决定它的那个",
-        },
-        (t) =>
-          t.seeds(4, () => {
-            const { random } = t.sim();
-            for (let i = 0; i < 20; i++) {
-              const schemas: FlowSchema[] = Array.from({ length: 5 }, (_, at) =>
-                schemaOf(`s${at}`, random.pick([1, 500, 500, 2000, undefined]), [
-                  randomRule(random),
-                  randomRule(random),
-                ]),
-              );
-              for (const request of requests)
-                for (const user of users) {
-                  const nameOf = (schema: FlowSchema | undefined) => schema?.metadata?.name;
-                  const expected = nameOf(
-                    reference.classify.classify(schemas, infoOf(request), user),
-                  );
-                  t.expect(nameOf(t.student.classify.classify(schemas, infoOf(request), user)), {
-                    en: `The schema for ${request}`,
-                    zh: `${request} 对应的 schema`,
-                  }).toBe(expected);
-                }
-            }
-          }),
-      );
-    },
-  );
+  lab.group("classify", { en: "Stage 1: classifying requests", zh: "阶段 1：给请求分类" }, () => {
+    lab.test(
+      "hidden.any-schema",
+      {
+        en: "Random requests and schemas are classified correctly",
+        zh: "随机的请求和 schema 都能正确分类",
+      },
+      (t) =>
+        t.seeds(4, () => {
+          const { random } = t.sim();
+          for (let i = 0; i < 20; i++) {
+            const schemas: FlowSchema[] = Array.from({ length: 5 }, (_, at) =>
+              schemaOf(`s${at}`, random.pick([1, 500, 500, 2000, undefined]), [
+                randomRule(random),
+                randomRule(random),
+              ]),
+            );
+            for (const request of requests)
+              for (const user of users) {
+                const nameOf = (schema: FlowSchema | undefined) => schema?.metadata?.name;
+                const expected = nameOf(
+                  reference.classify.classify(schemas, infoOf(request), user),
+                );
+                t.expect(nameOf(t.student.classify.classify(schemas, infoOf(request), user)), {
+                  en: `classify chose the wrong schema for ${request}`,
+                  zh: `classify 为 ${request} 选择的 schema 不对`,
+                }).toBe(expected);
+              }
+          }
+        }),
+    );
+  });
 
-  lab.group("fair", { en: "Stage 4: whose turn it is", zh: "阶段 4：轮到谁" }, () => {
+  lab.group("fair", { en: "Stage 4: fair queuing", zh: "阶段 4：公平排队" }, () => {
     lab.test(
       "hidden.more-elephants",
-      { en: "More elephants, and mice that hardly wait", zh: "更多的大象，小鼠仍几乎不用等" },
+      {
+        en: "Light flows never wait long in more random scenarios",
+        zh: "更多随机场景下，小流量的流仍不会久等",
+      },
       (t) => t.seeds(2, (seed) => elephantAndMice(new QueueScene(t, { seats: 3, seed }), t)),
     );
   });
 
-  lab.group("borrow", { en: "Stage 6: borrowed seats", zh: "阶段 6：借用席位" }, () => {
+  lab.group("borrow", { en: "Stage 6: borrowing seats", zh: "阶段 6：借用席位" }, () => {
     lab.test(
       "hidden.any-claims",
       {
-        en: "Seats are divided as in the reference solution, whatever the levels claim",
-        zh: "无论各级别申请多少席位，席位的划分都与参考实现一致",
+        en: "Random claims are allocated as in the reference solution",
+        zh: "随机申请的分配结果与参考实现一致",
       },
       (t) =>
         t.seeds(4, () => {
@@ -133,8 +132,8 @@ export default suite<Modules>((lab) => {
                 : actual.length === expected.length &&
                   actual.every((seats, at) => Math.abs(seats - expected[at]!) < 0.01);
             t.expect(isClose, {
-              en: "Whether the seats are divided as in the reference solution",
-              zh: "席位的划分是否与参考实现一致",
+              en: "For random claims, allocate should agree with the reference solution",
+              zh: "对随机的申请，allocate 的结果应与参考实现一致",
             }).toBe(true);
           }
         }),

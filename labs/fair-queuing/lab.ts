@@ -4,11 +4,11 @@ export default defineLab({
   id: "fair-queuing",
   title: { en: "Build priority and fairness", zh: "实现优先级与公平性" },
   summary: {
-    en: "The part of an API server that decides whose request is carried out next. When one client floods the server, it has to wait, and everyone else hardly notices.",
+    en: "Write the part of an API server that decides which request runs next. When one client floods the server, its own requests wait, and everyone else hardly notices.",
     zh: "API Server 中决定下一个执行谁的请求的部分。谁的请求泛滥，谁就排队；其他用户几乎感觉不到。",
   },
   built: {
-    en: "You have built what keeps a cluster alive when a controller runs wild. kube-apiserver decides about each of its requests in the same way.",
+    en: "You have built the mechanism that keeps a cluster running when a controller floods it with requests. kube-apiserver schedules its requests the same way.",
     zh: "你实现了控制器失控时保护集群的机制。kube-apiserver 就是这样决定每个请求何时执行的。",
   },
   stages: { classify: 20, shard: 10, queues: 25, fair: 20, seats: 12, borrow: 25, filter: 15 },

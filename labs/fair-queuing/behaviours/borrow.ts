@@ -21,7 +21,7 @@ export function borrowTests(lab: Builder): void {
   lab.test(
     "borrow.nominal",
     {
-      en: "The server's seats are divided by shares, and rounded up",
+      en: "The server's seats are divided by shares, rounding up",
       zh: "服务器的席位按份额划分，向上取整",
     },
     (t) => {
@@ -36,27 +36,27 @@ export function borrowTests(lab: Builder): void {
       const nominal = (...levels: PriorityLevelConfiguration[]) =>
         t.student.borrowing.limitsOf(levels, 100).map((limits) => limits.nominal);
       t.expect(
-        [
-          nominal(level("a", 30), level("b", 10)),
-          nominal(level("a", 1), level("b", 2), exempt),
-          nominal(level("a", 30), unsaid),
-        ],
         {
-          en: "100 seats for levels with 30 and 10 shares; with 1, 2 and an exempt level, which has none unless it says so; with 30 and a level that says nothing, which means 30",
-          zh: "把 100 个席位分给：份额为 30 和 10 的级别；份额为 1、2 的级别和一个 exempt 级别（没有写就是 0）；份额为 30 的级别和一个没有写的级别（按 30 算）",
+          "shares 30 and 10": nominal(level("a", 30), level("b", 10)),
+          "shares 1 and 2 and an exempt level": nominal(level("a", 1), level("b", 2), exempt),
+          "shares 30 and unset": nominal(level("a", 30), unsaid),
         },
-      ).toEqual([
-        [75, 25],
-        [34, 67, 0],
-        [50, 50],
-      ]);
+        {
+          en: "limitsOf should divide 100 seats in proportion to the shares, rounding up. Shares default to 30, or to 0 for an exempt level. Nominal seats",
+          zh: "limitsOf 应按份额划分 100 个席位，并向上取整。份额默认是 30，exempt 级别默认是 0。各级别的 nominal",
+        },
+      ).toEqual({
+        "shares 30 and 10": [75, 25],
+        "shares 1 and 2 and an exempt level": [34, 67, 0],
+        "shares 30 and unset": [50, 50],
+      });
     },
   );
 
   lab.test(
     "borrow.limits",
     {
-      en: "lendablePercent says how many seats a level may lose, borrowingLimitPercent how many it may gain",
+      en: "lendablePercent limits lending, and borrowingLimitPercent limits borrowing",
       zh: "lendablePercent 决定最多借出多少席位，borrowingLimitPercent 决定最多借入多少",
     },
     (t) => {
@@ -65,8 +65,8 @@ export function borrowTests(lab: Builder): void {
         level("b", 1, { lendablePercent: 33, borrowingLimitPercent: 50 }),
       ];
       t.expect(t.student.borrowing.limitsOf(levels, 100), {
-        en: "Two levels with 50 seats each. The first lends up to 90% and borrows without limit, which means up to all 100 seats of the server. The second lends up to 33% and borrows up to 50%",
-        zh: "两个级别各有 50 个席位。第一个最多借出 90%，借入不设上限，也就是最多再借整个服务器的 100 个；第二个最多借出 33%，最多借入 50%",
+        en: "Two levels have 50 of the server's 100 seats each. The first can lend 90% and has no borrowing limit. The second can lend 33% and borrow 50%. limitsOf returned the wrong limits",
+        zh: "服务器共 100 个席位，两个级别各有 50 个。第一个最多借出 90%，借入不限；第二个最多借出 33%、借入 50%。limitsOf 的结果不对",
       }).toEqual([
         { nominal: 50, min: 5, max: 150 },
         { nominal: 50, min: 33, max: 75 },
@@ -102,8 +102,8 @@ export function borrowTests(lab: Builder): void {
       ];
       for (const [one, others, expected] of cases)
         t.expect(t.student.borrowing.limitsOf([level("others", others), one], 100)[1], {
-          en: `The limits of ${JSON.stringify(one.spec)}, with 100 seats and ${others} other shares. Multiply before you divide, or floating-point errors change the rounding`,
-          zh: `共 100 个席位，其他优先级有 ${others} 份额，${JSON.stringify(one.spec)} 的限额。请先乘后除，否则浮点误差会改变取整结果`,
+          en: `limitsOf returned the wrong limits for ${JSON.stringify(one.spec)}, with 100 seats and ${others} other shares. Multiply before you divide, or floating-point errors can change the rounding`,
+          zh: `共 100 个席位，其他级别的份额为 ${others}，limitsOf 对 ${JSON.stringify(one.spec)} 的结果不对。请先乘后除，否则浮点误差会影响取整`,
         }).toEqual(expected);
     },
   );
@@ -111,25 +111,33 @@ export function borrowTests(lab: Builder): void {
   lab.test(
     "borrow.claim",
     {
-      en: "A level gets back what it needs, up to its own seats, before anybody borrows",
+      en: "A level reclaims the seats it needs, up to its nominal limit, before others borrow",
       zh: "级别先收回自己需要的席位（以自有席位为限），其余的才借给别人",
     },
     (t) => {
       const limits = { nominal: 50, min: 20, max: 150 };
       const of = (peak: number, smoothed: number) =>
         t.student.borrowing.claimOf(limits, { peak, smoothed });
-      t.expect([of(0, 0), of(35, 10), of(200, 120), of(0, 30)], {
-        en: "Claims of a level with 50 seats that may lend 30 of them. It needed nothing; at most 35; at most 200, and 120 on average; nothing, but 30 on average some time ago",
-        zh: "一个级别有 50 个席位，其中 30 个可以借出。它没有需求；最多要 35 个；最多要 200 个、平均 120 个；现在没有需求，但之前平均要 30 个。这四种情况下的席位申请",
-      }).toEqual([
-        { target: 20, lower: 20, upper: 150 },
-        { target: 35, lower: 35, upper: 150 },
-        { target: 120, lower: 50, upper: 150 },
-        { target: 30, lower: 20, upper: 150 },
-      ]);
+      t.expect(
+        {
+          "no demand": of(0, 0),
+          "peak 35": of(35, 10),
+          "peak 200 and smoothed 120": of(200, 120),
+          "peak 0 and smoothed 30": of(0, 30),
+        },
+        {
+          en: "A level has 50 seats and can lend 30. Its claim's lower bound should follow its peak demand between 20 and 50, and its target should follow the smoothed demand",
+          zh: "一个级别有 50 个席位，可借出 30 个。申请的 lower 应随峰值需求在 20 到 50 之间变化，target 应取平滑后的需求",
+        },
+      ).toEqual({
+        "no demand": { target: 20, lower: 20, upper: 150 },
+        "peak 35": { target: 35, lower: 35, upper: 150 },
+        "peak 200 and smoothed 120": { target: 120, lower: 50, upper: 150 },
+        "peak 0 and smoothed 30": { target: 30, lower: 20, upper: 150 },
+      });
       t.expect(of(300, 200), {
-        en: "The claim of the same level if it needed 200 on average. The target may be above upper",
-        zh: "同一个优先级平均需要 200 个席位时的申请。target 可以高于 upper",
+        en: "With a smoothed demand of 200, the claim's target should be 200, even though that is above upper",
+        zh: "平滑后的需求为 200 时，申请的 target 应是 200，即使它高于 upper",
       }).toEqual({ target: 200, lower: 50, upper: 150 });
     },
   );
@@ -139,35 +147,35 @@ export function borrowTests(lab: Builder): void {
   lab.test(
     "borrow.proportion",
     {
-      en: "Seats are divided in proportion to what the levels want",
-      zh: "席位按各级别的需求成比例划分",
+      en: "Seats are divided in proportion to the targets",
+      zh: "席位按 target 成比例分配",
     },
     (t) => {
       const allocate = (total: number, ...claims: Claim[]) =>
         rounded(t.student.borrowing.allocate(total, claims));
       t.expect(
-        [
-          allocate(90, claim(10), claim(20)),
-          allocate(10, claim(10), claim(30)),
-          allocate(8, claim(0), claim(0)),
-        ],
         {
-          en: "90 seats for levels that want 10 and 20; 10 seats for 10 and 30; 8 seats for two that want nothing",
-          zh: "90 个席位分给需求为 10 和 20 的级别；10 个席位分给 10 和 30；8 个席位分给两个没有需求的级别",
+          "90 seats for targets 10 and 20": allocate(90, claim(10), claim(20)),
+          "10 seats for targets 10 and 30": allocate(10, claim(10), claim(30)),
+          "8 seats for targets 0 and 0": allocate(8, claim(0), claim(0)),
         },
-      ).toEqual([
-        [30, 60],
-        [2.5, 7.5],
-        [4, 4],
-      ]);
+        {
+          en: "allocate should divide the seats in proportion to the targets, and equally if they are all 0",
+          zh: "allocate 应按 target 成比例分配席位；target 都是 0 时则平分",
+        },
+      ).toEqual({
+        "90 seats for targets 10 and 20": [30, 60],
+        "10 seats for targets 10 and 30": [2.5, 7.5],
+        "8 seats for targets 0 and 0": [4, 4],
+      });
     },
   );
 
   lab.test(
     "borrow.bounds",
     {
-      en: "Nobody gets less than its lower or more than its upper bound; the others share the rest",
-      zh: "谁都不低于下限、不高于上限，其余的由别人分",
+      en: "Every level stays within its bounds, and the others share the remainder",
+      zh: "每个级别的席位都在上下限之内，剩余的由其他级别分配",
     },
     (t) => {
       const allocate = (total: number, ...claims: Claim[]) =>
@@ -180,8 +188,8 @@ export function borrowTests(lab: Builder): void {
           "only the upper bounds": allocate(30, claim(1, 0, 10), claim(5, 0, 20)),
         },
         {
-          en: "Seats for claims of [target, lower, upper]: 100 for [10, 0, 20], 10 and 30; 40 for [20, 20], 20 and 60; 60 for [10, 0, 12], [20, 18] and [40, 10, 35]; 30 for [1, 0, 10] and [5, 0, 20]",
-          zh: "按申请 [目标, 下限, 上限] 分配：100 个分给 [10, 0, 20]、10、30；40 个分给 [20, 20]、20、60；60 个分给 [10, 0, 12]、[20, 18]、[40, 10, 35]；30 个分给 [1, 0, 10]、[5, 0, 20]",
+          en: "allocate should keep each claim within its bounds and divide the rest in proportion. Writing each claim as [target, lower, upper], the cases are 100 seats for [10, 0, 20], [10] and [30]; 40 for [20, 20], [20] and [60]; 60 for [10, 0, 12], [20, 18] and [40, 10, 35]; and 30 for [1, 0, 10] and [5, 0, 20]",
+          zh: "allocate 应让每份申请都在上下限之内，其余席位按比例分配。申请记作 [target, lower, upper]，四种情况是：100 个席位分给 [10, 0, 20]、[10]、[30]；40 个分给 [20, 20]、[20]、[60]；60 个分给 [10, 0, 12]、[20, 18]、[40, 10, 35]；30 个分给 [1, 0, 10]、[5, 0, 20]",
         },
       ).toEqual({
         "upper bound": [20, 20, 60],
@@ -195,25 +203,28 @@ export function borrowTests(lab: Builder): void {
   lab.test(
     "borrow.impossible",
     {
-      en: "If the bounds do not allow the total, the result is undefined",
-      zh: "上下限容不下总数时，结果是 undefined",
+      en: "allocate returns undefined if the bounds cannot add up to the total",
+      zh: "上下限之内凑不出总数时，allocate 返回 undefined",
     },
     (t) => {
       const { allocate } = t.student.borrowing;
       t.expect(
-        [allocate(10, [claim(8, 8), claim(8, 8)]), allocate(10, [claim(2, 0, 3), claim(2, 0, 3)])],
         {
-          en: "10 seats for two levels that need at least 8 each, and for two that take at most 3 each",
-          zh: "10 个席位：两个级别各至少要 8 个；两个级别各最多要 3 个",
+          "lower bounds of 8": allocate(10, [claim(8, 8), claim(8, 8)]),
+          "upper bounds of 3": allocate(10, [claim(2, 0, 3), claim(2, 0, 3)]),
         },
-      ).toEqual([undefined, undefined]);
+        {
+          en: "10 seats cannot be divided between two levels that each need at least 8, or that each take at most 3. allocate should return undefined",
+          zh: "两个级别各至少要 8 个或各最多要 3 个时，10 个席位无法分配，allocate 应返回 undefined",
+        },
+      ).toEqual({ "lower bounds of 8": undefined, "upper bounds of 3": undefined });
     },
   );
 
   lab.test(
     "borrow.edges",
     {
-      en: "allocate works at the bounds themselves, and for very small and very large targets",
+      en: "allocate handles exact bounds and extreme targets",
       zh: "恰好落在边界上，或者 target 极小、极大时，allocate 也要正确",
     },
     (t) => {
@@ -246,8 +257,8 @@ export function borrowTests(lab: Builder): void {
   lab.test(
     "borrow.back",
     {
-      en: "A busy level borrows idle seats, and gives them back when their owner needs them",
-      zh: "忙的级别借用空闲席位；主人需要时，再还回去",
+      en: "A busy level borrows idle seats, and returns them when their owner needs them",
+      zh: "繁忙的级别借用空闲席位，出借方需要时再归还",
     },
     async (t) => {
       const scene = new LevelScene(t, { seats: 20 });
@@ -259,8 +270,8 @@ export function borrowTests(lab: Builder): void {
       t.expect(
         { "high is idle": alone, "high is busy": scene.executing() },
         {
-          en: "high and low own 10 seats each. high may lend 8 of them. low always has 25 requests, and after 10 s high has as many, too. Requests that are being carried out, shortly after the seats were redistributed",
-          zh: "high 和 low 各有 10 个席位，high 最多借出 8 个。low 一直有 25 个请求；10 秒后 high 也有这么多。每次重新划分席位后不久，正在执行的请求数",
+          en: "The levels high and low have 10 seats each, and high can lend 8. low is always busy, so it should borrow those seats until high becomes busy too. Running requests after each redistribution",
+          zh: "级别 high 和 low 各有 10 个席位，high 可借出 8 个。low 一直很忙，应借用这些席位，直到 high 也忙起来。每次重新分配后正在执行的请求数",
         },
       ).toEqual({ "high is idle": { high: 0, low: 18 }, "high is busy": { high: 10, low: 10 } });
     },

@@ -68,7 +68,7 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.subjects",
     {
-      en: "A schema matches users, groups and service accounts by name; * matches all of them",
+      en: "A schema matches users, groups and service accounts by name or by *",
       zh: "按名称匹配用户、组和服务账号，* 匹配全部",
     },
     (t) => {
@@ -100,8 +100,8 @@ export function classifyTests(lab: Builder): void {
       t.expect(
         { alice: of(alice), [robot.username!]: of(robot) },
         {
-          en: "Subjects that match alice, who is in the group dev, and those that match a service account",
-          zh: "匹配 alice（属于 dev 组）的主体，以及匹配一个服务账号的主体",
+          en: "The wrong subjects matched alice, who is in the group dev, or the service account",
+          zh: "与 alice（属于 dev 组）或 ServiceAccount 匹配的主体不对",
         },
       ).toEqual({
         alice: ["User alice", "User *", "Group dev", "Group *"],
@@ -140,8 +140,8 @@ export function classifyTests(lab: Builder): void {
       ];
       for (const [some, user, expected] of cases)
         t.expect(matched(t, { subjects: some, ...anything }, [pods], user).length > 0, {
-          en: `Do the subjects ${JSON.stringify(some)} match ${JSON.stringify(user)}?`,
-          zh: `主体 ${JSON.stringify(some)} 是否匹配 ${JSON.stringify(user)}？`,
+          en: `matchesFlowSchema returned the wrong result for the subjects ${JSON.stringify(some)} and the user ${JSON.stringify(user)}`,
+          zh: `主体为 ${JSON.stringify(some)}、用户为 ${JSON.stringify(user)} 时，matchesFlowSchema 的结果不对`,
         }).toBe(expected);
     },
   );
@@ -149,7 +149,7 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.resources",
     {
-      en: "A resource rule compares verb, API group and resource; a subresource is a resource of its own",
+      en: "A resource rule matches on verb, API group and resource, and lists subresources separately",
       zh: "资源规则比较动词、API 组和资源；子资源要单独列出",
     },
     (t) => {
@@ -170,8 +170,8 @@ export function classifyTests(lab: Builder): void {
           "GET /api/v1/nodes/n1/status",
         ]),
         {
-          en: 'What a rule matches that has the verbs get and list, the core group "" and the resources pods and nodes/status',
-          zh: '规则：动词 get、list，核心组 ""，资源 pods、nodes/status。它匹配的请求',
+          en: "A rule allows get and list on pods and nodes/status in the core group. It matched the wrong requests",
+          zh: "规则的动词是 get 和 list，资源是核心组的 pods 和 nodes/status。它匹配到的请求不对",
         },
       ).toEqual([pods, "GET /api/v1/nodes/n1/status"]);
     },
@@ -180,7 +180,7 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.namespaces",
     {
-      en: "A request without a namespace needs clusterScope; the namespace * is not enough",
+      en: "A request without a namespace needs clusterScope, not the namespace *",
       zh: "没有命名空间的请求需要 clusterScope，命名空间写 * 也不行",
     },
     (t) => {
@@ -202,8 +202,8 @@ export function classifyTests(lab: Builder): void {
           "clusterScope: true": of({ clusterScope: true }),
         },
         {
-          en: "What three rules match of a list in shop, one in bank, and one across all namespaces",
-          zh: "分别列出 shop、bank 和所有命名空间的 Pod，三条规则各匹配哪些",
+          en: "Three rules were tried on lists in shop, in bank and across all namespaces. Only clusterScope should match the last list. Requests matched by each rule",
+          zh: "用三条规则分别匹配 shop、bank 和所有命名空间的 list。最后一个只有 clusterScope 才应匹配。各规则匹配到的请求",
         },
       ).toEqual({
         "namespaces: [shop]": [pods],
@@ -239,8 +239,8 @@ export function classifyTests(lab: Builder): void {
           ],
         ),
         {
-          en: "What a rule matches that has the verb get and the paths /healthz and /logs/*",
-          zh: "规则：动词 get，路径 /healthz、/logs/*。它匹配的请求",
+          en: "A rule for get on /healthz and /logs/* matched the wrong requests",
+          zh: "规则的动词是 get，路径是 /healthz 和 /logs/*。它匹配到的请求不对",
         },
       ).toEqual(["GET /healthz", "GET /healthz/etcd", "GET /logs/kubelet"]);
     },
@@ -249,8 +249,8 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.together",
     {
-      en: "Subject and resource have to match in the same entry of rules",
-      zh: "主体和资源必须在 rules 的同一项里匹配",
+      en: "The subject and the request must match in the same entry of rules",
+      zh: "主体和请求必须在 rules 的同一项里匹配",
     },
     (t) => {
       const schema = schemaOf("test", 1, [
@@ -262,8 +262,8 @@ export function classifyTests(lab: Builder): void {
           t.student.classify.matchesFlowSchema(schema, infoOf(pods), { username }),
         ),
         {
-          en: "The first entry names alice and no request, the second names bob and every request. Who matches?",
-          zh: "第一项写着 alice，没有任何请求；第二项写着 bob 和所有请求。谁匹配？",
+          en: "The first entry names alice but matches no request. The second names bob and matches every request. Only bob should match",
+          zh: "第一项的主体是 alice，但不匹配任何请求；第二项的主体是 bob，匹配所有请求。只有 bob 应匹配",
         },
       ).toEqual(["bob"]);
     },
@@ -272,8 +272,8 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.one-rule",
     {
-      en: "One rule of the right kind must describe the whole request",
-      zh: "必须有一条种类正确的规则完整地描述请求",
+      en: "A single rule of the right kind must match the whole request",
+      zh: "必须有一条类型正确的规则完整匹配请求",
     },
     (t) => {
       const resources = (...some: Partial<ResourcePolicyRule>[]) => ({
@@ -301,8 +301,8 @@ export function classifyTests(lab: Builder): void {
       ];
       for (const [rules, request, expected] of cases)
         t.expect(matched(t, { subjects: everyone, ...rules }, [request]).length > 0, {
-          en: `Does ${JSON.stringify(rules)} match ${request}?`,
-          zh: `${JSON.stringify(rules)} 是否匹配 ${request}？`,
+          en: `matchesFlowSchema returned the wrong result for ${JSON.stringify(rules)} and the request ${request}`,
+          zh: `规则为 ${JSON.stringify(rules)}、请求为 ${request} 时，matchesFlowSchema 的结果不对`,
         }).toBe(expected);
       const alices = [{ kind: "User" as const, user: { name: "alice" } }];
       const twice = schemaOf("test", 1, [{ subjects: alices }, { subjects: alices, ...anything }]);
@@ -311,8 +311,8 @@ export function classifyTests(lab: Builder): void {
           t.student.classify.matchesFlowSchema(schema, infoOf(pods), alice),
         ),
         {
-          en: "Does alice match a schema whose first entry names her and no request, and whose second names her and every request? And a schema without rules?",
-          zh: "schema 的第一项写了 alice 但没有任何请求，第二项写了 alice 和所有请求，alice 是否匹配？没有 rules 的 schema 呢？",
+          en: "The first schema names alice in two entries, and should match because its second entry does. The second schema has no rules, and should not match",
+          zh: "第一个 schema 有两项都写了 alice，其中第二项匹配请求，所以它应匹配。第二个 schema 没有 rules，不应匹配",
         },
       ).toEqual([true, false]);
     },
@@ -321,7 +321,7 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.precedence",
     {
-      en: "Of several matching schemas, the lowest matchingPrecedence decides, then the name",
+      en: "The matching schema with the lowest matchingPrecedence wins, with ties broken by name",
       zh: "多个 schema 匹配时，matchingPrecedence 最小的优先；相同则按名称",
     },
     (t) => {
@@ -330,18 +330,24 @@ export function classifyTests(lab: Builder): void {
       const pick = (...schemas: FlowSchema[]) =>
         t.student.classify.classify(schemas, infoOf(pods), alice)?.metadata?.name;
       t.expect(
-        [
-          pick(all("a", 9000), all("b", 800), all("c", 10_000)),
-          pick(all("b", 800), all("a", 800)),
-          pick(all("a", 2000), all("default")),
-          pick(schemaOf("nobody", 1, []), all("a", 500)),
-          pick(schemaOf("nobody", 1, [])),
-        ],
         {
-          en: "The schema chosen from: a 9000, b 800, c 10000; b 800, a 800; a 2000 and one without a precedence, which counts as 1000; one that matches nothing, a 500; only one that matches nothing",
-          zh: "从以下各组中选出的 schema：a 9000、b 800、c 10000；b 800、a 800；a 2000 和一个没有写的（按 1000 算）；一个什么都不匹配的、a 500；只有一个什么都不匹配的",
+          "a=9000 b=800 c=10000": pick(all("a", 9000), all("b", 800), all("c", 10_000)),
+          "b=800 a=800": pick(all("b", 800), all("a", 800)),
+          "a=2000 default=unset": pick(all("a", 2000), all("default")),
+          "a=500 and one that does not match": pick(schemaOf("nobody", 1, []), all("a", 500)),
+          "no schema matches": pick(schemaOf("nobody", 1, [])),
         },
-      ).toEqual(["b", "a", "default", "a", undefined]);
+        {
+          en: "classify should choose the matching schema with the lowest matchingPrecedence (1000 by default), breaking ties by name",
+          zh: "classify 应在匹配的 schema 中选择 matchingPrecedence（默认 1000）最小的，相同时按名称",
+        },
+      ).toEqual({
+        "a=9000 b=800 c=10000": "b",
+        "b=800 a=800": "a",
+        "a=2000 default=unset": "default",
+        "a=500 and one that does not match": "a",
+        "no schema matches": undefined,
+      });
       for (const [schemas, expected] of [
         [[all("a", 800), all("b", 800)], "a"],
         [[all("c", 800), all("a", 800), all("b", 800)], "a"],
@@ -355,12 +361,15 @@ export function classifyTests(lab: Builder): void {
             .join(", ");
         const before = told();
         t.expect(
-          [t.student.classify.classify(schemas, infoOf(pods), alice)?.metadata?.name, told()],
           {
-            en: `The schema chosen from ${before} (- has no precedence), and the list afterwards, which must not change`,
-            zh: `从 ${before}（- 表示没有优先级）中选出的 schema，以及调用之后的列表（不应改变）`,
+            chosen: t.student.classify.classify(schemas, infoOf(pods), alice)?.metadata?.name,
+            list: told(),
           },
-        ).toEqual([expected, before]);
+          {
+            en: `classify should choose the right schema from ${before} without reordering the list (- means no matchingPrecedence)`,
+            zh: `classify 应从 ${before} 中选出正确的 schema，且不改变列表（- 表示没有设置 matchingPrecedence）`,
+          },
+        ).toEqual({ chosen: expected, list: before });
       }
     },
   );
@@ -368,8 +377,8 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.flow",
     {
-      en: "A flow is a user or a namespace, whichever the schema says",
-      zh: "按 schema 的设置，一个流是一个用户，或一个命名空间",
+      en: "Flows are distinguished by user or by namespace, as the schema specifies",
+      zh: "按 schema 的设置，以用户或命名空间区分流",
     },
     (t) => {
       const of = (type?: "ByUser" | "ByNamespace") =>
@@ -383,18 +392,21 @@ export function classifyTests(lab: Builder): void {
           infoOf(pods),
           alice,
         );
-      t.expect([of("ByUser"), of("ByNamespace"), of()], {
-        en: "alice lists pods in shop. The distinguisher of a schema with ByUser, with ByNamespace, and without a method",
-        zh: "alice 列出 shop 的 Pod。schema 设为 ByUser、ByNamespace、没有设置时，流的标识",
-      }).toEqual(["alice", "shop", ""]);
+      t.expect(
+        { ByUser: of("ByUser"), ByNamespace: of("ByNamespace"), unset: of() },
+        {
+          en: "alice lists pods in shop. flowDistinguisher should follow the schema's distinguisher method",
+          zh: "alice 列出 shop 的 Pod。flowDistinguisher 应按 schema 设置的方式返回流的标识",
+        },
+      ).toEqual({ ByUser: "alice", ByNamespace: "shop", unset: "" });
     },
   );
 
   lab.test(
     "classify.new-cluster",
     {
-      en: "In a new cluster, every request finds the schema that is meant for it",
-      zh: "在新集群里，每个请求都归到应有的 schema",
+      en: "The default schemas classify typical requests correctly",
+      zh: "默认的 schema 能正确地给典型请求分类",
     },
     (t) => {
       const { defaultSchemas } = t.student.bootstrap;
@@ -419,7 +431,10 @@ export function classifyTests(lab: Builder): void {
           "an operator": of(robot.username!, "system:serviceaccounts", pods),
           alice: of("alice", "dev", pods),
         },
-        { en: "The schema of each request", zh: "各个请求对应的 schema" },
+        {
+          en: "With a new cluster's default schemas, a request was assigned to the wrong schema",
+          zh: "使用新集群的默认配置时，有请求被分到了错误的 schema",
+        },
       ).toEqual({
         "an administrator": "exempt",
         "a health check": "probes",

@@ -73,6 +73,6 @@ export function hashFor(t: Context, queues: number, ...hand: number[]): bigint {
       return hash;
   return t.fail({
     en: `dealHand never deals the hand [${hand.join(", ")}] from ${queues} queues.`,
-    zh: `dealHand 从未从 ${queues} 个队列里发出手牌 [${hand.join(", ")}]。`,
+    zh: `dealHand 从未从 ${queues} 个队列里选出 [${hand.join(", ")}] 这个组合。`,
   });
 }

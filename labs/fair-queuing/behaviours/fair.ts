@@ -6,8 +6,8 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.mouse",
     {
-      en: "A mouse need not wait until the elephant's queue is empty",
-      zh: "小鼠不必等大象的队列清空",
+      en: "A light flow does not wait for a heavy flow's queue to drain",
+      zh: "请求少的流不必等请求多的流排空",
     },
     async (t) => {
       const scene = new QueueScene(t, { seats: 1 });
@@ -16,8 +16,8 @@ export function fairTests(lab: Builder): void {
       await scene.send("mouse");
       await scene.advance(30);
       t.expect(scene.starts().slice(0, 3), {
-        en: "There is one seat. The elephant sends 20 requests that take 10 ms each, the mouse sends one after 15 ms. The first three that start",
-        zh: "只有一个席位。大象一次发来 20 个请求，每个需要 10 ms；小鼠在 15 ms 时发来一个。最先开始的三个请求",
+        en: "There is one seat. The elephant sends 20 requests of 10 ms each, and the mouse sends one at 15 ms. The mouse should get the next free seat. First three requests started",
+        zh: "只有一个席位。大象一次发来 20 个请求，各需 10 ms；小鼠在 15 ms 时发来一个，应得到下一个空闲的席位。最先开始的三个请求",
       }).toEqual(["0 ms: elephant", "10 ms: elephant", "20 ms: mouse"]);
     },
   );
@@ -25,8 +25,8 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.share",
     {
-      en: "Flows that all want more get the same share, however much they send",
-      zh: "大家都不够用时，每个流得到同样多，与发了多少无关",
+      en: "Busy flows get equal shares, regardless of how much they send",
+      zh: "繁忙的流得到相同的份额，与发送量无关",
     },
     async (t) => {
       const scene = new QueueScene(t, { seats: 2, queueLengthLimit: 100 });
@@ -36,8 +36,8 @@ export function fairTests(lab: Builder): void {
       await scene.advance(299);
       const counts = ["elephant", "cat", "dog"].map((flow) => scene.count(flow));
       t.expect(counts.every((count) => count >= 18 && count <= 22) ? "about 20 each" : counts, {
-        en: "Two seats, and requests of 10 ms. The elephant sends 80 of them, cat and dog 40 each. How many of each have started after 300 ms, when there was room for 60",
-        zh: "两个席位，请求各需 10 ms。大象发来 80 个，猫和狗各 40 个。300 ms 内总共能执行 60 个，三者各开始了几个",
+        en: "The elephant sends 80 requests, and the flows cat and dog send 40 each. There is time for 60 to start in 300 ms, so each flow should start about 20",
+        zh: "大象发来 80 个请求，cat 和 dog 两个流各发来 40 个。300 ms 内共能开始 60 个，所以每个流应各占约 20 个",
       }).toEqual("about 20 each");
     },
   );
@@ -45,8 +45,8 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.duration",
     {
-      en: "What counts is the time that requests take, not their number",
-      zh: "按占用的时间算，而不是按请求的个数",
+      en: "Shares are measured in seat time, not in number of requests",
+      zh: "份额按占用席位的时间计算，而不是按请求个数",
     },
     async (t) => {
       const scene = new QueueScene(t, { seats: 1 });
@@ -55,8 +55,8 @@ export function fairTests(lab: Builder): void {
       await scene.advance(799);
       const used = { slow: scene.count("slow") * 50, quick: scene.count("quick") * 10 };
       t.expect(Math.abs(used.slow - used.quick) <= 150 ? "about the same" : used, {
-        en: "One seat. Requests of slow take 50 ms, those of quick 10 ms, and both always have some waiting. How long each has had the seat after 800 ms",
-        zh: "只有一个席位。slow 的请求各需 50 ms，quick 的各需 10 ms，两者一直有请求在等。800 ms 内各占用席位多少毫秒",
+        en: "Two busy flows share one seat. One sends 50 ms requests, and the other 10 ms requests. Over 800 ms, each should hold the seat for about the same time",
+        zh: "两个繁忙的流共用一个席位，请求分别耗时 50 ms 和 10 ms。800 ms 内，两者占用席位的时间应大致相同",
       }).toEqual("about the same");
     },
   );
@@ -64,7 +64,7 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.idle",
     {
-      en: "A flow that was away for long has saved up nothing",
+      en: "An idle flow does not build up credit",
       zh: "长时间没有请求的流，不会攒下份额",
     },
     async (t) => {
@@ -76,8 +76,8 @@ export function fairTests(lab: Builder): void {
       await scene.advance(199);
       const counts = [scene.count("busy") - before, scene.count("sleeper")];
       t.expect(counts.every((count) => count >= 8 && count <= 12) ? "about 10 each" : counts, {
-        en: "busy has had the only seat for 500 ms. Now sleeper sends 40 requests at once. How many of busy and of sleeper start in the next 200 ms, when there is room for 20",
-        zh: "busy 独占唯一的席位 500 ms 之后，sleeper 一次发来 40 个请求。接下来 200 ms 能执行 20 个，busy 和 sleeper 各开始了几个",
+        en: "One flow has had the only seat for 500 ms when an idle flow sends 40 requests. They should split the next 20 starts about equally",
+        zh: "一个流独占唯一的席位 500 ms 之后，另一个一直空闲的流发来 40 个请求。接下来开始的 20 个请求应由两者大致平分",
       }).toEqual("about 10 each");
     },
   );
@@ -85,7 +85,7 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.trickle",
     {
-      en: "A flow that always used less than its share is treated like a new one",
+      en: "A flow that used less than its share does not build up credit",
       zh: "一直没有用满份额的流，与新来的流一视同仁",
     },
     async (t) => {
@@ -102,8 +102,8 @@ export function fairTests(lab: Builder): void {
       await scene.advance(99);
       const counts = [scene.count("modest") - before, scene.count("new")] as const;
       t.expect(Math.abs(counts[0] - counts[1]) <= 6 ? "about the same" : counts, {
-        en: "Four seats. For 400 ms, modest has needed one of them, and busy has had the rest. Now modest and new send 60 requests each. How many of modest and of new start in the next 100 ms",
-        zh: "四个席位。400 ms 内 modest 只需要一个，其余都归 busy。现在 modest 和 new 各发来 60 个请求。接下来 100 ms 内，modest 和 new 各开始了几个",
+        en: "For 400 ms, one flow used only one of four seats while another used the rest. Then the light flow and a new flow each send 60 requests. They should start about the same number in the next 100 ms",
+        zh: "400 ms 内，一个流只用了四个席位中的一个，其余归另一个流。随后这个用量少的流和一个新流各发来 60 个请求。接下来 100 ms 内，两者开始的请求数应大致相同",
       }).toEqual("about the same");
     },
   );
@@ -111,8 +111,8 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.debt",
     {
-      en: "A flow whose requests are all done owes nothing",
-      zh: "请求都处理完的流，不再欠账",
+      en: "A flow's past usage is forgotten once it becomes idle",
+      zh: "流空闲之后，不再计较它之前的用量",
     },
     async (t) => {
       const scene = new QueueScene(t, { seats: 4, queueLengthLimit: 500 });
@@ -128,8 +128,8 @@ export function fairTests(lab: Builder): void {
       await scene.advance(99);
       const counts = [scene.count("busy") - before, scene.count("new")] as const;
       t.expect(Math.abs(counts[0] - counts[1]) <= 6 ? "about the same" : counts, {
-        en: "busy has used three of four seats for a while, because nobody else needed them. Then the server is idle for a moment. Now busy and new send 60 requests each. How many of busy and of new start in the next 100 ms",
-        zh: "有一阵子没有别人需要，busy 用了四个席位中的三个。之后服务器空闲了片刻。现在 busy 和 new 各发来 60 个请求。接下来 100 ms 内，busy 和 new 各开始了几个",
+        en: "One flow used three of four seats while nobody else needed them, then went idle. Now it and a new flow each send 60 requests. They should start about the same number in the next 100 ms",
+        zh: "一个流在无人竞争时用了四个席位中的三个，随后空闲下来。现在它和一个新流各发来 60 个请求。接下来 100 ms 内，两者开始的请求数应大致相同",
       }).toEqual("about the same");
     },
   );
@@ -137,7 +137,7 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.keeps-sending",
     {
-      en: "Sending more requests does not cancel what a flow has used",
+      en: "Sending more requests does not reset a flow's usage",
       zh: "继续发送请求并不能抵消一个流已经用掉的时间",
     },
     async (t) => {
@@ -149,8 +149,8 @@ export function fairTests(lab: Builder): void {
       }
       const slow = level.started.filter((flow) => flow === "slow").length;
       t.expect(slow === 3 || slow === 4 ? "3 or 4" : slow, {
-        en: "One seat. Every 90 ms, quick sends two requests of 50 ms, and slow sends one of 300 ms. How many of slow have started after 1,800 ms, of which it is entitled to half",
-        zh: "一个席位。每隔 90 ms，quick 发送两个耗时 50 ms 的请求，slow 发送一个耗时 300 ms 的请求。1800 ms 里 slow 应得一半时间，它有几个请求开始了",
+        en: "Two flows share one seat. Every 90 ms, one sends two 50 ms requests and the other sends one 300 ms request. The second flow should get half of 1,800 ms. Number of its requests started",
+        zh: "两个流共用一个席位。每隔 90 ms，一个发送两个 50 ms 的请求，另一个发送一个 300 ms 的请求。1800 ms 里后者应分到一半时间。它已开始的请求数",
       }).toBe("3 or 4");
     },
   );
@@ -158,7 +158,7 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.newcomer",
     {
-      en: "Whatever happened before, a new flow gets an equal share: no more, and no less",
+      en: "A new flow gets an equal share, regardless of earlier traffic",
       zh: "无论之前发生过什么，新来的流都得到均等的份额，不多也不少",
     },
     async (t) => {
@@ -244,8 +244,8 @@ export function fairTests(lab: Builder): void {
           .slice(earlier, earlier + 9)
           .filter((flow) => flow === "new").length;
         t.expect(count >= 3 && count <= 6 ? "about half" : count, {
-          en: `busy has requests of 100 ms waiting, and ${en}. Now new sends nine such requests. How many of the next nine starts are those of new`,
-          zh: `busy 有耗时 100 ms 的请求在排队，此前${zh}。现在 new 发送九个同样的请求。接下来开始的九个请求里有几个属于 new`,
+          en: `The flow busy has 100 ms requests waiting, and ${en}. A new flow then sends nine such requests, and should get about half of the next nine starts`,
+          zh: `名为 busy 的流有耗时 100 ms 的请求在排队，此前${zh}。现在一个新流发送九个同样的请求，接下来开始的九个请求里应约有一半属于它`,
         }).toBe("about half");
       }
     },
@@ -254,8 +254,8 @@ export function fairTests(lab: Builder): void {
   lab.test(
     "fair.random",
     {
-      en: "Whatever an elephant sends, no mouse waits for long",
-      zh: "无论大象发来什么，小鼠都不会久等",
+      en: "Light flows never wait long behind a heavy flow",
+      zh: "无论大流量的流发来什么，小流量的流都不会久等",
     },
     (t) => t.seeds(2, (seed) => elephantAndMice(new QueueScene(t, { seats: 3, seed }), t)),
   );
@@ -283,7 +283,7 @@ export async function elephantAndMice(
     }));
   const worst = waits.toSorted((a, b) => b.waited - a.waited)[0]!;
   t.expect(worst.waited, {
-    en: `The elephant always has requests waiting, which take up to 20 ms each. The ${worst.flow} that came at ${worst.sentAt} ms waited longest of all small animals: so many ms`,
-    zh: `大象一直有请求在等，每个最多需要 20 ms。小动物里等得最久的是 ${worst.sentAt} ms 时到的 ${worst.flow}，等待的毫秒数`,
+    en: `The elephant always has requests of up to 20 ms waiting. The request that ${worst.flow} sent at ${worst.sentAt} ms waited too long. Wait in ms`,
+    zh: `大象一直有请求在排队，每个最多耗时 20 ms。${worst.flow} 在 ${worst.sentAt} ms 发出的请求等得太久。等待的毫秒数`,
   }).toBeLessThanOrEqual(40);
 }

@@ -14,7 +14,7 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.waits",
     {
-      en: "A request passes when its level has a seat for it, and waits until then",
+      en: "A request waits until its priority level has a free seat",
       zh: "所属级别有席位时才放行，在此之前请求等待",
     },
     async (t) => {
@@ -26,8 +26,8 @@ export function filterTests(lab: Builder): void {
       t.expect(
         { "at once": first, "after 20 ms": tally(sent) },
         {
-          en: `A service account sends ${seats + 5} requests of 10 ms. Its level, workload-low, has ${seats} seats. How many requests are in which state`,
-          zh: `一个服务账号发来 ${seats + 5} 个请求，各需 10 ms。它的级别 workload-low 有 ${seats} 个席位。处于各种状态的请求数`,
+          en: `A service account sends ${seats + 5} requests of 10 ms each. Its level, workload-low, has ${seats} seats, so five should wait at first. Number of requests in each state`,
+          zh: `一个 ServiceAccount 发来 ${seats + 5} 个请求，各需 10 ms。它的级别 workload-low 有 ${seats} 个席位，所以起初应有五个在等待。各状态的请求数`,
         },
       ).toEqual({ "at once": { executing: seats, waiting: 5 }, "after 20 ms": { 200: seats + 5 } });
     },
@@ -36,8 +36,8 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.headers",
     {
-      en: "The response says by UID which schema and level decided",
-      zh: "响应头用 UID 说明由哪个 schema 和级别决定",
+      en: "Response headers give the UIDs of the schema and priority level",
+      zh: "响应头带有 schema 和优先级的 UID",
     },
     async (t) => {
       const scene = new FilterScene(t, { seats: 49 });
@@ -46,8 +46,8 @@ export function filterTests(lab: Builder): void {
       t.expect(
         { ...sent?.response?.headers },
         {
-          en: "Headers of the response to a service account. Those of the handler stay",
-          zh: "给一个服务账号的响应头，处理器写的要保留",
+          en: "The response should have the two UID headers as well as the handler's own headers",
+          zh: "响应应带有两个 UID 响应头，并保留处理器设置的响应头",
         },
       ).toEqual({
         "content-type": "application/json",
@@ -60,7 +60,7 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.rejects",
     {
-      en: "A request that is rejected gets a 429 with Retry-After, in plain text",
+      en: "A rejected request gets a plain-text 429 with Retry-After",
       zh: "被拒绝的请求得到 429 和 Retry-After，正文是纯文本",
     },
     async (t) => {
@@ -81,8 +81,8 @@ export function filterTests(lab: Builder): void {
           "is an object": String(body).startsWith("{"),
         },
         {
-          en: "All seats of the level are taken for a minute. A request that came last, and what it is told. Times out after 15 s",
-          zh: "级别的席位全部被占用一分钟。最后到的请求 15 秒后超时，得到的响应",
+          en: "All of the level's seats are taken for a minute. Another request should wait for 15 s, then get a plain-text 429 with Retry-After",
+          zh: "级别的席位全部被占用一分钟。新的请求应等待 15 秒，然后得到带 Retry-After 的纯文本 429",
         },
       ).toEqual({
         "after 14.999 s": "waiting",
@@ -98,8 +98,8 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.retry-after",
     {
-      en: "The more requests of a level are rejected, the longer its clients are told to stay away",
-      zh: "一个级别拒绝得越多，就让客户端等得越久再来",
+      en: "Retry-After grows as a level rejects more requests",
+      zh: "级别拒绝的请求越多，Retry-After 越大",
     },
     async (t) => {
       const scene = new FilterScene(t, { seats: 10 });
@@ -113,8 +113,8 @@ export function filterTests(lab: Builder): void {
       t.expect(
         [0, 5, 10, 20].map((i) => late[i]?.response?.headers["retry-after"]),
         {
-          en: "Five requests in each second are rejected. Retry-After of the first one in the first, second, third and fifth second. DroppedRequests works it out, if it hears of every rejection",
-          zh: "每秒有五个请求被拒绝。第一、二、三、五秒里第一个请求的 Retry-After。只要每次拒绝都告诉 DroppedRequests，它就会算好",
+          en: "Five requests are rejected every second, so Retry-After should grow. Call dropped.retryAfter for every rejection. Values in seconds 1, 2, 3 and 5",
+          zh: "每秒有五个请求被拒绝，Retry-After 应逐渐增大。每次拒绝都要调用 dropped.retryAfter。第 1、2、3、5 秒的值",
         },
       ).toEqual(["1", "2", "2", "4"]);
     },
@@ -123,7 +123,7 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.exempt",
     {
-      en: "Administrators and health checks get through, however full the server is",
+      en: "Administrators and health checks get through even when the server is full",
       zh: "服务器再满，管理员和健康检查也不受影响",
     },
     async (t) => {
@@ -137,8 +137,8 @@ export function filterTests(lab: Builder): void {
       ];
       await scene.advance(10);
       t.expect(tally(sent), {
-        en: "All levels are full for 5 s. Then come 20 requests of an administrator, a health check, and one request of alice. What became of them after 10 ms",
-        zh: "所有级别都满了，要持续 5 秒。然后来了管理员的 20 个请求、一次健康检查和 alice 的一个请求。10 ms 后它们的状态",
+        en: "All levels are full. An administrator's 20 requests and a health check should succeed, while alice's request waits. States after 10 ms",
+        zh: "所有级别都已满。管理员的 20 个请求和一次健康检查应成功，alice 的请求应等待。10 ms 后的状态",
       }).toEqual({ 200: 21, waiting: 1 });
     },
   );
@@ -146,7 +146,7 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.long-running",
     {
-      en: "A watch has a seat only until it has begun; following logs needs none",
+      en: "A watch holds a seat only during setup, and following logs needs none",
       zh: "watch 只在建立期间占用席位；查看日志不占席位",
     },
     async (t) => {
@@ -167,8 +167,8 @@ export function filterTests(lab: Builder): void {
         "watches after 10 ms": tally(watches),
       };
       t.expect(states, {
-        en: `alice's level has ${limit} seats. First she follows 50 logs. Then she begins ${limit + 1} watches, each of which takes 10 ms to set up. How many requests are in which state`,
-        zh: `alice 的级别有 ${limit} 个席位。她先查看 50 份日志，再发起 ${limit + 1} 个 watch，每个需要 10 ms 建立。处于各种状态的请求数`,
+        en: `alice's level has ${limit} seats. Her 50 log requests should need no seats. Her ${limit + 1} watches should each hold a seat for the 10 ms of setup. Number of requests in each state`,
+        zh: `alice 的级别有 ${limit} 个席位。她的 50 个日志请求不应占席位；${limit + 1} 个 watch 只应在建立的 10 ms 内各占一个。各状态的请求数`,
       }).toEqual({
         logs: { executing: 50 },
         "watches at once": { executing: limit, waiting: 1 },
@@ -180,8 +180,8 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.elephant",
     {
-      en: "A controller that runs wild holds up neither nodes nor other users",
-      zh: "一个失控的控制器，既拖不住节点，也拖不住其他用户",
+      en: "A runaway controller does not delay nodes or other users",
+      zh: "失控的控制器不会拖慢节点和其他用户",
     },
     async (t) => {
       const scene = new FilterScene(t, { seats: 60 });
@@ -204,8 +204,8 @@ export function filterTests(lab: Builder): void {
       t.expect(
         waits.filter(({ waited }) => waited > 0).map(({ who, waited }) => `${who}: ${waited} ms`),
         {
-          en: "A service account sends 800 requests a second, many more than its level can serve. A kubelet reports its status and alice lists pods. Those of them that had to wait",
-          zh: "一个服务账号每秒发来 800 个请求，远超它的级别所能处理的。同时 kubelet 上报状态，alice 列出 Pod。这两者中需要等待的请求",
+          en: "A service account floods its level with 800 requests a second. A kubelet's status updates and alice's lists should not have to wait. Requests that waited",
+          zh: "一个 ServiceAccount 每秒发来 800 个请求，远超其级别的处理能力。kubelet 的状态上报和 alice 的 list 都不应等待。发生等待的请求",
         },
       ).toEqual([]);
     },

@@ -48,8 +48,8 @@ export function passingTests(lab: Builder): void {
   lab.test(
     "filter.passes-on",
     {
-      en: "The filter describes each request to flow control, and passes on the handler's response",
-      zh: "过滤器把每个请求如实告诉流控，并转交 handler 的响应",
+      en: "The filter passes the request's details to flow control, and returns the handler's response",
+      zh: "过滤器把请求的信息传给流控器，并返回处理器的响应",
     },
     async (t) => {
       for (const line of [
@@ -63,13 +63,19 @@ export function passingTests(lab: Builder): void {
           body: "the storage is busy",
         };
         const { response, handled, drops } = filtered(t, line, "executed", async () => own);
-        t.expect([await response, drops], {
-          en: `${line} gets a seat, and the handler itself answers 429. The response, and the calls to dropped.retryAfter, which counts each call as a rejection`,
-          zh: `${line} 得到了席位，handler 自己返回 429。响应，以及对 dropped.retryAfter 的调用（每次调用都会记为一次拒绝）`,
-        }).toEqual([{ ...own, headers: { "retry-after": "3", ...uids } }, []]);
+        t.expect(
+          { response: await response, retryAfterCalls: drops },
+          {
+            en: `${line} gets a seat, and the handler itself responds with 429. The filter should return that response without calling dropped.retryAfter, which would count it as a rejection`,
+            zh: `${line} 得到了席位，处理器自己返回 429。过滤器应返回这个响应，且不调用 dropped.retryAfter（调用会被记为一次拒绝）`,
+          },
+        ).toEqual({
+          response: { ...own, headers: { "retry-after": "3", ...uids } },
+          retryAfterCalls: [],
+        });
         t.expect(handled, {
-          en: `What flowControl.handle is told about ${line}, if the filter's waitLimit is 700`,
-          zh: `过滤器的 waitLimit 为 700 时，flowControl.handle 收到的关于 ${line} 的信息`,
+          en: `For ${line}, flowControl.handle should receive the request's info and URL, and the filter's waitLimit of 700`,
+          zh: `对于 ${line}，flowControl.handle 应收到请求的 info、URL，以及过滤器的 waitLimit（700）`,
         }).toEqual([{ info: infoOf(line), url: line.slice(4), waitLimit: 700 }]);
       }
       const exec = filtered(
@@ -79,8 +85,8 @@ export function passingTests(lab: Builder): void {
         async () => ({ status: 101, headers: {}, body: "" }),
       );
       t.expect((await exec.response).status, {
-        en: "The status code for an exec while all queues are full. Its handler answers 101",
-        zh: "队列全满时 exec 请求的状态码。它的 handler 返回 101",
+        en: "An exec is long-running, so it should reach its handler even when all queues are full",
+        zh: "exec 是长时间运行的请求，即使队列全满也应到达处理器",
       }).toBe(101);
     },
   );
@@ -88,8 +94,8 @@ export function passingTests(lab: Builder): void {
   lab.test(
     "filter.any-refusal",
     {
-      en: "Every refusal is a 429 that counts once against its level, but an error is no refusal",
-      zh: "每种拒绝都是 429，并在所属优先级上记一次；错误不算拒绝",
+      en: "Every rejection is a 429 and is counted once, but errors are not rejections",
+      zh: "每次拒绝都返回 429 并计数一次，异常不算拒绝",
     },
     async (t) => {
       const failing: RequestHandler = () => Promise.reject(new Error("the handler fails"));
@@ -97,17 +103,27 @@ export function passingTests(lab: Builder): void {
         const { response, drops } = filtered(t, "GET /api/v1/pods", outcome, failing);
         const { status, headers } = await response;
         t.expect(
-          [status, headers["retry-after"], Object.keys(uids).map((name) => headers[name]), drops],
           {
-            en: `A request of the level "level" ends as ${outcome}, and retryAfter returns 8. The status code, retry-after, both UIDs, and the arguments of the calls to retryAfter`,
-            zh: `优先级 "level" 的请求以 ${outcome} 结束，retryAfter 返回 8。状态码、retry-after、两个 UID，以及各次调用 retryAfter 的参数`,
+            status,
+            retryAfter: headers["retry-after"],
+            uids: Object.keys(uids).map((name) => headers[name]),
+            retryAfterCalls: drops,
           },
-        ).toEqual([429, "8", Object.values(uids), ["level"]]);
+          {
+            en: `A request ends with the outcome ${outcome}. It should get a 429 with both UID headers, and a Retry-After value from one call to retryAfter with the level's name`,
+            zh: `请求的处理结果是 ${outcome}。应返回带两个 UID 响应头的 429，并用级别名称调用一次 retryAfter 得到 Retry-After`,
+          },
+        ).toEqual({
+          status: 429,
+          retryAfter: "8",
+          uids: Object.values(uids),
+          retryAfterCalls: ["level"],
+        });
       }
       const { response } = filtered(t, "GET /api/v1/pods", "executed", failing);
       t.expect(await response.then(({ status }) => String(status), String), {
-        en: "The result of a request whose handler throws",
-        zh: "handler 抛出异常时请求的结果",
+        en: "An error thrown by the handler should propagate through the filter",
+        zh: "处理器抛出的异常应继续向外抛出",
       }).toBe("Error: the handler fails");
     },
   );

@@ -6,18 +6,18 @@ import type { Builder } from "./student";
 export function queueTests(lab: Builder): void {
   lab.test(
     "queues.free",
-    { en: "If there is a free seat, a request starts at once", zh: "有空席位，请求立即开始" },
+    { en: "A request starts immediately if a seat is free", zh: "有空席位，请求立即开始" },
     async (t) => {
       const scene = new QueueScene(t, { seats: 2 });
       await scene.send("alice");
       t.expect(scene.states(), {
-        en: "There are two seats. A request that takes 10 ms, right after it came",
-        zh: "共有两个席位。一个需要 10 ms 的请求，刚到达时的状态",
+        en: "There are two free seats, so a new request should start immediately",
+        zh: "有两个空闲席位，新请求应立即开始",
       }).toEqual(["executing"]);
       await scene.advance(10);
       t.expect(scene.states(), {
-        en: "What handle() resolves to 10 ms later",
-        zh: "10 ms 后 handle() 的结果",
+        en: 'When the request finishes, handle() should resolve to "executed"',
+        zh: '请求结束后，handle() 应返回 "executed"',
       }).toEqual(["executed"]);
     },
   );
@@ -33,20 +33,23 @@ export function queueTests(lab: Builder): void {
       await scene.send("alice", 4);
       const first = scene.states();
       await scene.advance(10);
-      t.expect([first, scene.states()], {
-        en: "There are two seats. The states of four requests that take 10 ms each: at the start, and 10 ms later",
-        zh: "共有两个席位。四个各需 10 ms 的请求：刚开始和 10 ms 后的状态",
-      }).toEqual([
-        ["executing", "executing", "waiting", "waiting"],
-        ["executed", "executed", "executing", "executing"],
-      ]);
+      t.expect(
+        { "at 0 ms": first, "at 10 ms": scene.states() },
+        {
+          en: "Four 10 ms requests share two seats. Two should start immediately, and the other two when those finish",
+          zh: "四个各需 10 ms 的请求共用两个席位。两个应立即开始，另两个应在它们结束后开始",
+        },
+      ).toEqual({
+        "at 0 ms": ["executing", "executing", "waiting", "waiting"],
+        "at 10 ms": ["executed", "executed", "executing", "executing"],
+      });
     },
   );
 
   lab.test(
     "queues.failure",
     {
-      en: "A request that fails gives its seat back, and its error is passed on",
+      en: "A failed request releases its seat, and its error propagates",
       zh: "失败的请求也要归还席位，错误继续向外抛",
     },
     async (t) => {
@@ -55,8 +58,8 @@ export function queueTests(lab: Builder): void {
       await scene.send("alice");
       await scene.advance(20);
       t.expect(scene.states(), {
-        en: "There is one seat. The first request throws an error after 10 ms, the second one is waiting",
-        zh: "只有一个席位。第一个请求 10 ms 后抛出异常，第二个正在等待。两者的结局",
+        en: "The request in the only seat throws after 10 ms. handle should reject with that error, and the waiting request should then run",
+        zh: "占着唯一席位的请求在 10 ms 后抛出异常。handle 应抛出该异常，等待中的请求随后应执行",
       }).toEqual(["Error: the handler fails", "executed"]);
     },
   );
@@ -64,7 +67,7 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.full",
     {
-      en: "A request whose queue is full is rejected; other queues still take requests",
+      en: "A full queue rejects requests without affecting other queues",
       zh: "队列满了就拒绝；其他队列照常接收",
     },
     async (t) => {
@@ -74,8 +77,8 @@ export function queueTests(lab: Builder): void {
       t.expect(
         { elephant: scene.states("elephant"), mouse: scene.states("mouse") },
         {
-          en: "There is one seat, and two requests may wait in each queue. The elephant sends four requests. Then comes a mouse, which has another queue",
-          zh: "只有一个席位，每个队列最多等两个请求。大象发来四个请求，然后小鼠发来一个，它用的是另一个队列",
+          en: "There is one seat, and each queue holds two requests. The elephant's fourth request should be rejected, but the mouse should still get into its own queue",
+          zh: "只有一个席位，每个队列最多排两个请求。大象的第四个请求应被拒绝，但小鼠仍应能进入自己的队列",
         },
       ).toEqual({
         elephant: ["executing", "waiting", "waiting", "queue-full"],
@@ -87,15 +90,15 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.shortest",
     {
-      en: "A request joins the queue of its hand in which the least work is waiting",
-      zh: "请求进入自己那手牌里积压工作最少的队列",
+      en: "A request joins the queue in its hand with the least waiting work",
+      zh: "请求进入可用队列中积压最少的那个",
     },
     async (t) => {
       const scene = new QueueScene(t, { seats: 1, handSize: 3, queueLengthLimit: 2 });
       await scene.send("elephant", 8);
       t.expect(scene.states(), {
-        en: "There is one seat. The elephant has three queues, and two requests may wait in each of them. It sends eight requests",
-        zh: "只有一个席位。大象有三个队列，每个最多等两个请求。它发来八个请求",
+        en: "There is one seat, and the elephant has three queues that hold two requests each. Of its eight requests, one should run, six should wait, and one should be rejected",
+        zh: "只有一个席位，大象有三个队列，每个最多排两个请求。它的八个请求中，应有一个执行、六个等待、一个被拒绝",
       }).toEqual(["executing", ...Array.from({ length: 6 }, () => "waiting"), "queue-full"]);
     },
   );
@@ -103,7 +106,7 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.time-out",
     {
-      en: "A request that has waited too long is rejected, and does not start later",
+      en: "A request that waits too long is rejected and never starts",
       zh: "等待过久的请求被拒绝，之后也不再执行",
     },
     async (t) => {
@@ -114,20 +117,23 @@ export function queueTests(lab: Builder): void {
       const before = scene.states();
       await scene.advance(101);
       await scene.send("alice");
-      t.expect([before, scene.states()], {
-        en: "A request may wait for 100 ms. The only seat is taken for 150 ms, and a second request is waiting. The states after 99 ms; and after 200 ms, when a third request has come",
-        zh: "请求最多等 100 ms。唯一的席位被占用 150 ms，第二个请求在等待。99 ms 时的状态；以及 200 ms 时又来了第三个请求，此时的状态",
-      }).toEqual([
-        ["executing", "waiting"],
-        ["executed", "time-out", "executing"],
-      ]);
+      t.expect(
+        { "at 99 ms": before, "at 200 ms": scene.states() },
+        {
+          en: "The only seat is taken for 150 ms, and waitLimit is 100 ms. The second request should time out, and a later third request should get the seat",
+          zh: "唯一的席位被占用 150 ms，waitLimit 为 100 ms。第二个请求应超时，之后到达的第三个请求应得到席位",
+        },
+      ).toEqual({
+        "at 99 ms": ["executing", "waiting"],
+        "at 200 ms": ["executed", "time-out", "executing"],
+      });
     },
   );
 
   lab.test(
     "queues.timer",
     {
-      en: "Once a request has started, no timer is left running",
+      en: "A request's timer is stopped when it starts",
       zh: "请求开始执行后，不留下定时器",
     },
     async (t) => {
@@ -142,8 +148,8 @@ export function queueTests(lab: Builder): void {
       for (let i = 0; i < 3; i++)
         await queueSet.handle({ flow: "alice", hash: 0n, work, waitLimit: 15_000 }, async () => {});
       t.expect(timers.running, {
-        en: "Timers still running after three requests have been carried out. Each would keep its request in memory for 15 s, so stop it",
-        zh: "三个请求执行完之后仍在计时的定时器个数。每个都会让它的请求在内存里多留 15 秒：要停掉它",
+        en: "Three requests have finished, so their timers should be stopped. A running timer keeps its request in memory for 15 s. Timers still running",
+        zh: "三个请求都已执行完，应停止它们的定时器，否则每个请求都会在内存里多留 15 秒。仍在运行的定时器个数",
       }).toBe(0);
     },
   );
@@ -151,7 +157,7 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.none",
     {
-      en: "A level without queues rejects what finds no free seat",
+      en: "A level without queues rejects a request if no seat is free",
       zh: "没有队列的级别，没有空席位就立即拒绝",
     },
     async (t) => {
@@ -161,8 +167,8 @@ export function queueTests(lab: Builder): void {
       await scene.send("alice");
       await scene.advance(10);
       t.expect(scene.states(), {
-        en: "There is one seat and no queue. Two requests at once, and a third one when the first is done",
-        zh: "只有一个席位，没有队列。同时来两个请求，第一个结束后再来第三个",
+        en: "There is one seat and no queue. The second of two simultaneous requests should be rejected, and a later third request should run",
+        zh: "只有一个席位，没有队列。同时到达的两个请求中，第二个应被拒绝；之后到达的第三个应执行",
       }).toEqual(["executed", "concurrency-limit", "executed"]);
     },
   );
@@ -170,7 +176,7 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.limit",
     {
-      en: "More seats let waiting requests start; fewer seats interrupt nobody",
+      en: "Raising the limit starts waiting requests, and lowering it interrupts none",
       zh: "席位增加，等待的请求立即开始；席位减少，不打断任何请求",
     },
     async (t) => {
@@ -186,17 +192,28 @@ export function queueTests(lab: Builder): void {
       const fewer = await setLimit(1);
       await scene.advance(10);
       const later = scene.states().filter((state) => state === "executing").length;
-      t.expect([more, fewer, later], {
-        en: "Six requests and one seat. How many requests are being carried out after setConcurrencyLimit(3), after setConcurrencyLimit(1), and 10 ms later, when the first three are done",
-        zh: "六个请求，一个席位。调用 setConcurrencyLimit(3) 之后、setConcurrencyLimit(1) 之后，以及 10 ms 后前三个都结束时，各有几个请求在执行",
-      }).toEqual([3, 3, 1]);
+      t.expect(
+        {
+          "after raising the limit to 3": more,
+          "after lowering it to 1": fewer,
+          "after the first three finish": later,
+        },
+        {
+          en: "Six requests share one seat. Raising the limit should start more of them immediately. Lowering it should take effect only as they finish. Running requests",
+          zh: "六个请求共用一个席位。提高上限后应立即开始更多请求；降低上限则要等请求结束才生效。正在执行的请求数",
+        },
+      ).toEqual({
+        "after raising the limit to 3": 3,
+        "after lowering it to 1": 3,
+        "after the first three finish": 1,
+      });
     },
   );
 
   lab.test(
     "queues.oldest-first",
     {
-      en: "The oldest request goes first, and one that times out gives up only its own place",
+      en: "The oldest request goes first, and a timeout removes only the request that timed out",
       zh: "最早的请求先执行；超时的请求只让出自己的位置",
     },
     async (t) => {
@@ -210,8 +227,8 @@ export function queueTests(lab: Builder): void {
       await level.send("f");
       await level.advance(100);
       t.expect(level.events, {
-        en: "One seat, and one queue for three requests. a takes 100 ms, the others 10 ms. b, c and d wait, c for at most 30 ms and d for at most 115 ms. e and f come at 40 ms. When each starts or is refused",
-        zh: "一个席位，一个最多排三个请求的队列。a 执行 100 ms，其余各 10 ms。b、c、d 排队，c 最多等 30 ms，d 最多等 115 ms。e 和 f 在 40 ms 到达。各请求开始或被拒绝的时间",
+        en: "Request a holds the only seat for 100 ms. b, c and d fill the queue, with wait limits of 30 ms for c and 115 ms for d. e and f arrive at 40 ms, when there is room for only one. The others take 10 ms each, and should run in arrival order",
+        zh: "请求 a 占用唯一的席位 100 ms。b、c、d 排满了队列，c 最多等 30 ms，d 最多等 115 ms。e 和 f 在 40 ms 到达，此时只有一个空位。其余请求各需 10 ms，应按到达顺序执行",
       }).toEqual([
         "0 ms: a",
         "30 ms: c time-out",
@@ -221,8 +238,8 @@ export function queueTests(lab: Builder): void {
         "120 ms: e",
       ]);
       t.expect(level.timers.running, {
-        en: "Timers still running after all requests have ended or were refused",
-        zh: "所有请求都已结束或被拒绝之后，仍在运行的定时器",
+        en: "No timer should be running after every request has finished or been rejected",
+        zh: "所有请求都已结束或被拒绝之后，不应还有定时器在运行",
       }).toBe(0);
     },
   );
@@ -230,15 +247,15 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.no-room-needed",
     {
-      en: "A request that finds a free seat needs no room in a queue",
+      en: "A request that finds a free seat needs no space in a queue",
       zh: "有空闲席位的请求不需要队列里的位置",
     },
     async (t) => {
       const level = new DirectQueues(t, 2, { queueLengthLimit: 0 });
       for (const flow of ["a", "b", "c"]) await level.send(flow);
       t.expect(level.events, {
-        en: "There are two seats, and queueLengthLimit is 0. What becomes of a, b and c",
-        zh: "有两个席位，queueLengthLimit 为 0。a、b、c 的结果",
+        en: "There are two seats, and queueLengthLimit is 0. a and b should start, and c should be rejected",
+        zh: "有两个席位，queueLengthLimit 为 0。a 和 b 应开始执行，c 应被拒绝",
       }).toEqual(["0 ms: a", "0 ms: b", "0 ms: c queue-full"]);
     },
   );
@@ -246,16 +263,16 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queues.balanced",
     {
-      en: "A flow spreads its requests over its hand, and uses no other queue",
-      zh: "一个流把请求分散到自己手牌里的队列，不使用其他队列",
+      en: "A flow spreads its requests across its own queues and uses no others",
+      zh: "一个流把请求分散到自己的队列，不使用其他队列",
     },
     async (t) => {
       const level = new DirectQueues(t, 1, { queues: 3, handSize: 2, queueLengthLimit: 2 });
       await level.send("a", { hash: hashFor(t, 3, 0, 1) }, 3);
       await level.send("b", { hash: hashFor(t, 3, 1, 2) }, 4);
       t.expect(level.events, {
-        en: "One seat, and three queues for two requests each. a has the queues 0 and 1 and sends three requests, so one waits in each. b has the queues 1 and 2 and sends four. Starts and refusals",
-        zh: "一个席位，三个队列，每个最多排两个请求。a 的手牌是队列 0 和 1，它发送三个请求，于是两个队列各排一个。b 的手牌是队列 1 和 2，它发送四个。开始和被拒绝的请求",
+        en: "There is one seat, and each queue holds two requests. Flow a runs one request and should put one in each of queues 0 and 1. Flow b uses queues 1 and 2, so only its fourth request should be rejected",
+        zh: "只有一个席位，每个队列最多排两个请求。流 a 有一个请求在执行，另两个应分别排在队列 0 和 1。流 b 使用队列 1 和 2，所以只有它的第四个请求应被拒绝",
       }).toEqual(["0 ms: a", "0 ms: b queue-full"]);
     },
   );
@@ -275,8 +292,8 @@ export function queueTests(lab: Builder): void {
         level.queueSet.setConcurrencyLimit(2);
         await level.send("c", {}, 3);
         t.expect(level.events.toSorted(), {
-          en: `One seat, and config.queues is ${queues}. The execute of a throws at once, and that of b rejects after 10 ms. Then the limit is raised to 2, and c sends three requests. Starts, errors and refusals`,
-          zh: `一个席位，config.queues 为 ${queues}。a 的 execute 立即抛出异常，b 的 execute 在 10 ms 后失败。随后限额提高到 2，c 发送三个请求。开始、出错和被拒绝的请求`,
+          en: `There is one seat, and config.queues is ${queues}. a throws immediately and b fails after 10 ms, and each should release its seat. The limit is then raised to 2, so two of c's three requests should start`,
+          zh: `只有一个席位，config.queues 为 ${queues}。a 立即抛出异常，b 在 10 ms 后失败，两者都应释放席位。随后上限提高到 2，c 的三个请求中应有两个开始`,
         }).toEqual([
           "0 ms: a",
           "0 ms: a error",

@@ -6,7 +6,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.wide",
     {
-      en: "A request that needs several seats waits until so many are free",
+      en: "A request that needs several seats waits until enough are free",
       zh: "需要多个席位的请求，等到空出这么多才开始",
     },
     async (t) => {
@@ -16,8 +16,8 @@ export function seatTests(lab: Builder): void {
       await scene.send("list", 1, { seats: 3 });
       await scene.advance(30);
       t.expect(scene.starts(), {
-        en: "There are four seats. Two requests take one seat each, until 10 and 20 ms. The third needs three seats",
-        zh: "共有四个席位。两个请求各占一个，分别到 10 ms 和 20 ms。第三个需要三个席位",
+        en: "Two of four seats are taken, until 10 and 20 ms. A list that needs three seats should start at 10 ms",
+        zh: "四个席位中有两个被占用，分别到 10 ms 和 20 ms。需要三个席位的 list 应在 10 ms 开始",
       }).toEqual(["0 ms: alice", "0 ms: alice", "10 ms: list"]);
     },
   );
@@ -25,7 +25,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.no-overtaking",
     {
-      en: "While a wide request waits for its seats, small ones do not take them away",
+      en: "Small requests do not overtake a multi-seat request that is next in line",
       zh: "多席位的请求在等位时，小请求不能抢走空出的席位",
     },
     async (t) => {
@@ -39,8 +39,8 @@ export function seatTests(lab: Builder): void {
         await scene.advance(5);
       }
       t.expect(scene.starts()[2], {
-        en: "There are two seats, taken until 10 and 15 ms. A list that needs both is waiting. From 5 ms on, a small request comes every 5 ms. The next one that starts",
-        zh: "两个席位分别被占用到 10 ms 和 15 ms，一个需要两个席位的 list 在等待；从 5 ms 起，每 5 ms 来一个小请求。下一个开始的请求",
+        en: "Both seats are taken, until 10 and 15 ms, and a list is waiting for both. Small requests keep arriving, but the list should start next",
+        zh: "两个席位分别被占用到 10 ms 和 15 ms，一个需要两个席位的 list 在等待。虽然小请求不断到来，下一个开始的仍应是这个 list",
       }).toBe("15 ms: list");
     },
   );
@@ -48,7 +48,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.all",
     {
-      en: "A request that needs more seats than there are is carried out alone",
+      en: "A request that needs more seats than the level has runs alone",
       zh: "所需席位超过总数的请求，单独执行",
     },
     async (t) => {
@@ -58,8 +58,8 @@ export function seatTests(lab: Builder): void {
       await scene.send("list", 1, { takes: 10 });
       await scene.advance(30);
       t.expect(scene.starts(), {
-        en: "There are two seats, and one is taken until 10 ms. A list that needs five seats is waiting, and behind it a small request of the same flow. Each takes 10 ms",
-        zh: "共有两个席位，其中一个被占用到 10 ms。一个需要五个席位的 list 在等待，它后面是同一个流的小请求。每个需要 10 ms",
+        en: "One of two seats is taken until 10 ms. A list that needs five seats should then run alone for 10 ms, before the small request behind it",
+        zh: "两个席位中有一个被占用到 10 ms。需要五个席位的 list 应在那时单独执行 10 ms，之后才轮到它后面的小请求",
       }).toEqual(["0 ms: mouse", "10 ms: list", "20 ms: list"]);
     },
   );
@@ -67,7 +67,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.linger",
     {
-      en: "Seats for the work after the answer stay taken, but the client does not wait for it",
+      en: "Seats stay reserved for work after the response, without delaying the client",
       zh: "响应之后的工作仍占用席位，但客户端不必等它",
     },
     async (t) => {
@@ -79,8 +79,8 @@ export function seatTests(lab: Builder): void {
       t.expect(
         { "the write is answered": write?.answeredAt, "the mouse starts": mouse?.startedAt },
         {
-          en: "There are three seats. A write takes 10 ms, and for 5 ms after its answer three seats are needed to tell all watchers. A mouse is waiting. Times in ms",
-          zh: "共有三个席位。一个写请求需要 10 ms，响应之后还有 5 ms 要用三个席位通知所有 watcher。一只小鼠在等待。各自的时刻（ms）",
+          en: "A write takes 10 ms, then needs all three seats for 5 ms to notify watchers. It should respond at 10 ms, and the waiting mouse should start at 15 ms",
+          zh: "写请求耗时 10 ms，之后还要用全部三个席位 5 ms 来通知 watcher。它应在 10 ms 得到响应，等待中的小鼠应在 15 ms 开始",
         },
       ).toEqual({ "the write is answered": 10, "the mouse starts": 15 });
     },
@@ -89,7 +89,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.cost",
     {
-      en: "A request with several seats counts several times",
+      en: "A request's cost is proportional to its seats",
       zh: "占多个席位的请求，按席位数计入份额",
     },
     async (t) => {
@@ -99,8 +99,8 @@ export function seatTests(lab: Builder): void {
       await scene.advance(199);
       const used = { wide: scene.count("wide") * 4, small: scene.count("small") };
       t.expect(Math.abs(used.wide - used.small) <= 12 ? "about the same" : used, {
-        en: "Four seats, and requests of 10 ms. Those of wide need all four seats, those of small one. How many seats each has had in 200 ms, counted once for every request",
-        zh: "四个席位，请求各需 10 ms。wide 的请求需要全部四个席位，small 的只要一个。200 ms 内各用了多少席位（每个请求计一次）",
+        en: "One flow's requests need all four seats, and another's need one. All take 10 ms. Over 200 ms, both flows should get about the same seat time",
+        zh: "一个流的请求需要全部四个席位，另一个流的只需一个，耗时都是 10 ms。200 ms 内，两个流得到的席位时间应大致相同",
       }).toEqual("about the same");
     },
   );
@@ -108,7 +108,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.reserved",
     {
-      en: "A request holds seatsOf(work) seats from its start until its additional latency is over",
+      en: "A request holds seatsOf(work) seats until its additional latency has passed",
       zh: "请求从开始到额外延迟结束，一直占用 seatsOf(work) 个席位",
     },
     async (t) => {
@@ -127,8 +127,8 @@ export function seatTests(lab: Builder): void {
         await level.send("second", second);
         await level.advance(30);
         t.expect(level.events.at(-1), {
-          en: `Four seats, and two requests of 10 ms in one queue: ${JSON.stringify(first)} and ${JSON.stringify(second)}. initialSeats is 1 unless given. When the second starts`,
-          zh: `四个席位，同一个队列里有两个耗时 10 ms 的请求：${JSON.stringify(first)} 和 ${JSON.stringify(second)}，initialSeats 默认为 1。第二个请求何时开始`,
+          en: `There are four seats, and two 10 ms requests in one queue. Their work estimates are ${JSON.stringify(first)} and ${JSON.stringify(second)} (initialSeats defaults to 1). The second started at the wrong time`,
+          zh: `共四个席位，同一个队列里有两个耗时 10 ms 的请求，work 分别是 ${JSON.stringify(first)} 和 ${JSON.stringify(second)}（initialSeats 默认为 1）。第二个请求的开始时间不对`,
         }).toBe(`${startsAt} ms: second`);
       }
     },
@@ -150,8 +150,8 @@ export function seatTests(lab: Builder): void {
       await level.advance(10);
       await level.send("e", { initialSeats: 9 });
       t.expect(level.events, {
-        en: "Three seats and no queues. a takes two seats for 10 ms, and keeps them for 10 ms more. b (two seats) and c (nine) come at once, d (three) at 15 ms, and e (nine) at 25 ms",
-        zh: "三个席位，没有队列。a 占用两个席位 10 ms，之后再保留 10 ms。b（两个席位）和 c（九个）紧随其后，d（三个）在 15 ms 到达，e（九个）在 25 ms 到达",
+        en: "There are three seats and no queues. a holds two seats until 20 ms, including its additional latency. b (2 seats), c (9) and d (3) arrive before then and should be rejected. e (9) arrives at 25 ms and should run",
+        zh: "共三个席位，没有队列。算上额外延迟，a 占用两个席位直到 20 ms。在此之前到达的 b（2 个席位）、c（9 个）、d（3 个）都应被拒绝；25 ms 到达的 e（9 个）应执行",
       }).toEqual([
         "0 ms: a",
         "0 ms: b concurrency-limit",
@@ -165,7 +165,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.full-queue",
     {
-      en: "A full queue refuses a request only if all seats are taken",
+      en: "A full queue rejects a request only if all seats are taken",
       zh: "只有席位全部被占用时，已满的队列才会拒绝请求",
     },
     async (t) => {
@@ -178,8 +178,8 @@ export function seatTests(lab: Builder): void {
       await level.send("d");
       await level.advance(10);
       t.expect(level.events, {
-        en: "Two seats, and a queue for one request. a takes one seat, and a list waits for both. b and c come while a seat is free, and d at 10 ms, when the list has both. Each takes 10 ms",
-        zh: "两个席位，队列限长为 1。a 占用一个席位，一个 list 在等待两个席位。b 和 c 在还有空闲席位时到达；d 在 10 ms 到达，此时 list 占用了两个席位。每个请求耗时 10 ms",
+        en: "The queue holds one request. a has one of two seats, and a list is waiting for both. b and c arrive while a seat is free, so they should be queued anyway. d arrives when the list has both seats, and should be rejected",
+        zh: "队列最多排一个请求。a 占着两个席位中的一个，一个 list 在等待全部两个。b 和 c 到达时还有空闲席位，所以仍应入队；d 到达时 list 已占满席位，应被拒绝",
       }).toEqual(["0 ms: a", "10 ms: list", "10 ms: d queue-full", "20 ms: b", "20 ms: c"]);
     },
   );
@@ -187,8 +187,8 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.least-work",
     {
-      en: "A wide request is more work in its queue than a small one",
-      zh: "宽请求在队列里算作比小请求更多的工作量",
+      en: "A multi-seat request counts as more waiting work than a small one",
+      zh: "计算队列积压时，多席位的请求比小请求算得更多",
     },
     async (t) => {
       const level = new DirectQueues(t, 1, { queues: 2, handSize: 2, queueLengthLimit: 2 });
@@ -196,8 +196,8 @@ export function seatTests(lab: Builder): void {
       await level.send("list", { initialSeats: 5 });
       for (const flow of ["b", "c", "d"]) await level.send(flow);
       t.expect(level.events, {
-        en: "a has the only seat. There are two queues for two requests each, and a list of five seats waits in one. The small requests b, c and d each choose the queue with less work, even if it is full",
-        zh: "a 占用了唯一的席位。有两个队列，每个最多排两个请求，其中一个排着需要五个席位的 list。小请求 b、c、d 都应选择工作量较少的队列，即使它已满",
+        en: "The only seat is taken, and each of two queues holds two requests. A five-seat list waits in one. The small requests b, c and d should all choose the other queue, even though it is full when d arrives",
+        zh: "唯一的席位已被占用，两个队列各能排两个请求，其中一个排着需要五个席位的 list。小请求 b、c、d 都应选择另一个队列，即使 d 到达时它已满",
       }).toEqual(["0 ms: a", "0 ms: d queue-full"]);
     },
   );
@@ -205,7 +205,7 @@ export function seatTests(lab: Builder): void {
   lab.test(
     "seats.final-cost",
     {
-      en: "The work after the answer counts towards a flow's share",
+      en: "Work after the response counts toward a flow's share",
       zh: "响应之后的工作也计入一个流的份额",
     },
     async (t) => {
@@ -219,8 +219,8 @@ export function seatTests(lab: Builder): void {
       await level.advance(500);
       const writes = level.started.slice(0, 21).filter((flow) => flow === "write").length;
       t.expect(Math.abs(writes - 14) <= 1 ? "about 14" : writes, {
-        en: "Four seats, and requests of 20 ms. A write has one seat and then four for 5 ms, so it costs 40. A list has four seats, so it costs 80. How many of the first 21 starts are writes",
-        zh: "四个席位，请求各耗时 20 ms。写请求先用一个席位，之后用四个席位 5 ms，开销为 40；list 用四个席位，开销为 80。最先开始的 21 个请求里有几个是写请求",
+        en: "A write uses one seat for 20 ms and then four for 5 ms, so it costs 40. A list uses four seats for 20 ms, so it costs 80. About 14 of the first 21 requests started should be writes",
+        zh: "写请求先用一个席位 20 ms，再用四个席位 5 ms，代价为 40；list 用四个席位 20 ms，代价为 80。最先开始的 21 个请求里，应约有 14 个是写请求",
       }).toBe("about 14");
     },
   );

@@ -10,8 +10,8 @@ export function shardTests(lab: Builder): void {
   lab.test(
     "shard.hand",
     {
-      en: "A hand has handSize different queues, and is always the same for a hash",
-      zh: "一手牌是 handSize 个不同的队列；哈希相同，牌就相同",
+      en: "A hand has handSize distinct queues, and is the same for the same hash",
+      zh: "每个流分到 handSize 个不同的队列，哈希相同则结果相同",
     },
     (t) => {
       const { dealHand } = t.student.shuffle_sharding;
@@ -26,14 +26,14 @@ export function shardTests(lab: Builder): void {
             "the same again": String(dealHand(hash, 8, 4)) === String(hand),
           },
           {
-            en: `dealHand(${hash}n, 8, 4), which is [${hand.join(", ")}]`,
-            zh: `dealHand(${hash}n, 8, 4)，结果是 [${hand.join(", ")}]`,
+            en: `dealHand(${hash}n, 8, 4) returned [${hand.join(", ")}]. It should return four distinct queues from 0 to 7, and the same ones every time`,
+            zh: `dealHand(${hash}n, 8, 4) 返回了 [${hand.join(", ")}]。它应返回 0 到 7 之间四个不同的队列，且每次结果相同`,
           },
         ).toEqual({ "different queues": 4, "from 0 to 7": true, "the same again": true });
       }
       t.expect([...dealHand(3n, 3, 3)].sort(), {
-        en: "dealHand(3n, 3, 3), sorted: all queues",
-        zh: "dealHand(3n, 3, 3) 排序后：全部队列",
+        en: "dealHand(3n, 3, 3) should return all three queues",
+        zh: "dealHand(3n, 3, 3) 应返回全部三个队列",
       }).toEqual([0, 1, 2]);
     },
   );
@@ -42,7 +42,7 @@ export function shardTests(lab: Builder): void {
     "shard.even",
     {
       en: "All queues are dealt equally often",
-      zh: "每个队列被发到的机会均等",
+      zh: "每个队列被选中的机会均等",
     },
     (t) => {
       const { random } = t.sim();
@@ -54,8 +54,8 @@ export function shardTests(lab: Builder): void {
         count < 140 || count > 260 ? [`queue ${queue}: ${count} times`] : [],
       );
       t.expect(odd, {
-        en: "500 flows are dealt 2 of 5 queues, so each queue should come about 200 times. Queues that are far from it",
-        zh: "给 500 个流各发 5 个队列中的 2 个，每个队列应出现约 200 次。偏差很大的队列",
+        en: "500 flows are each dealt 2 of 5 queues, so each queue should appear about 200 times. Queues that are far off",
+        zh: "给 500 个流各分配 5 个队列中的 2 个，每个队列应出现约 200 次。偏差很大的队列",
       }).toEqual([]);
     },
   );
@@ -63,8 +63,8 @@ export function shardTests(lab: Builder): void {
   lab.test(
     "shard.apart",
     {
-      en: "Two flows hardly ever get the same hand",
-      zh: "两个流几乎不会拿到同一手牌",
+      en: "Two flows rarely get the same hand",
+      zh: "两个流很少分到完全相同的队列",
     },
     (t) => {
       const { random } = t.sim();
@@ -75,15 +75,15 @@ export function shardTests(lab: Builder): void {
           .join(" "),
       );
       t.expect(new Set(hands).size, {
-        en: "100 flows are dealt 6 of 64 queues. How many different hands there are: 75 million are possible. Neighbouring queues would be only 64",
-        zh: "给 100 个流各发 64 个队列中的 6 个，不同的牌有几手。可能的组合有 7500 万种；如果总取相邻的队列，就只有 64 种",
+        en: "100 flows are each dealt 6 of 64 queues. There are 75 million possible hands, so almost all should differ. Dealing adjacent queues gives only 64 hands. Number of distinct hands",
+        zh: "给 100 个流各分配 64 个队列中的 6 个。可能的组合有 7500 万种，所以几乎都应不同；如果总取相邻的队列，就只有 64 种。不同组合的个数",
       }).toBeGreaterThanOrEqual(99);
     },
   );
 
   lab.test(
     "shard.every-hand",
-    { en: "Every possible hand is dealt equally often", zh: "每一种可能的手牌出现的次数都相同" },
+    { en: "Every possible hand is dealt equally often", zh: "每种队列组合出现的次数相同" },
     (t) => {
       const counts = new Map<string, number>();
       for (let i = 0n; i < 120n; i++) {
@@ -94,8 +94,8 @@ export function shardTests(lab: Builder): void {
         counts.set(hand, (counts.get(hand) ?? 0) + 1);
       }
       t.expect([...counts.values()], {
-        en: "There are 6 × 5 × 4 = 120 ways to deal 3 of 6 queues, and 20 different hands. How often each hand is dealt for 120 hashes in a row. Divide the hash by the number of queues that are left",
-        zh: "从 6 个队列里发 3 个，有 6 × 5 × 4 = 120 种发法、20 种不同的手牌。连续 120 个哈希值下每种手牌出现的次数。每次都要用剩余队列的数量去除哈希值",
+        en: "There are 120 ways to deal 3 of 6 queues in order, giving 20 distinct hands. Over 120 consecutive hashes, each hand should appear 6 times. After each pick, divide the hash by the number of queues you picked from",
+        zh: "从 6 个队列里按顺序选 3 个，有 120 种选法、20 种组合。连续 120 个哈希值下，每种组合应出现 6 次。每选出一个队列，就把哈希除以当时可选的队列数",
       }).toEqual(Array.from({ length: 20 }, () => 6));
     },
   );

@@ -18,22 +18,28 @@ import {
 import { QueueSet } from "./queue_set";
 import { SeatDemandMeter } from "./seat_demand";
 
-/** Puts your parts together: which level a request belongs to, its queues, and the seats that levels lend each other (util/flowcontrol/apf_controller.go). Given. */
+/**
+ * Given. Combines your code into a flow controller, which classifies requests, queues them, and
+ * lets priority levels borrow seats (util/flowcontrol/apf_controller.go).
+ */
 
-/** How often levels lend and get back seats, in ms. */
+/** How often seats are redistributed among levels, in ms. */
 export const borrowingAdjustmentPeriod = 10_000;
-/** `--max-requests-inflight` and `--max-mutating-requests-inflight` together. */
+/** The sum of `--max-requests-inflight` and `--max-mutating-requests-inflight`. */
 export const defaultServerConcurrencyLimit = 600;
 
 export interface FlowControlConfig {
   readonly clock: Clock;
-  /** Seats of the whole server. The default is 600. */
+  /** The server's total number of seats. Defaults to 600. */
   readonly serverConcurrencyLimit?: number;
-  /** How many seats a request takes. One seat unless given. `maxSeats` is what its level allows; 0 if it does not say. */
+  /**
+   * Estimates how many seats a request needs. If omitted, every request takes one seat. `maxSeats`
+   * is the level's per-request limit, or 0 if it has none.
+   */
   readonly estimateWork?: (info: RequestInfo, url: string, maxSeats: number) => WorkEstimate;
 }
 
-/** A priority level at work. */
+/** A priority level and its runtime state. */
 export interface Level {
   readonly configuration: PriorityLevelConfiguration;
   readonly limits: LevelLimits;
@@ -41,7 +47,7 @@ export interface Level {
   readonly demand: SeatDemandMeter;
 }
 
-/** Where a request belongs. */
+/** The schema, priority level and flow that a request is assigned to. */
 export interface Classification {
   readonly schema: FlowSchema;
   readonly level: Level;
@@ -57,14 +63,17 @@ export class FlowController {
   readonly #serverLimit: number;
   #schemas: readonly FlowSchema[] = [];
 
-  /** Begins with the configuration of a new cluster. */
+  /** Starts with a new cluster's default configuration. */
   constructor(config: FlowControlConfig) {
     this.#config = config;
     this.#serverLimit = config.serverConcurrencyLimit ?? defaultServerConcurrencyLimit;
     this.configure(defaultLevels, defaultSchemas);
   }
 
-  /** Takes over new objects. Broken ones count as missing, and what is mandatory is there in any case. Requests of a level that is gone still end as they began. */
+  /**
+   * Applies a new configuration. Invalid objects are ignored, and the mandatory ones are always
+   * present. Requests already in a removed level run to completion there.
+   */
   configure(levels: readonly PriorityLevelConfiguration[], schemas: readonly FlowSchema[]): void {
     const all = withMissing(levels.filter(isSound), mandatoryLevels);
     const limits = limitsOf(all, this.#serverLimit);
@@ -75,7 +84,7 @@ export class FlowController {
     this.adjustLimits();
   }
 
-  /** Lets levels lend each other seats from now on. Returns how to stop that. */
+  /** Starts redistributing seats periodically. Returns a function that stops it. */
   start(): () => void {
     const { clock } = this.#config;
     const adjust = () => {
@@ -94,7 +103,7 @@ export class FlowController {
     return { schema, level, flow: `${nameOf(schema)}/${flowDistinguisher(schema, info, user)}` };
   }
 
-  /** Carries a request out when its level has seats for it, or rejects it. */
+  /** Executes a request once its level has seats for it, or rejects it. */
   async handle(
     { level, flow }: Classification,
     request: { readonly info: RequestInfo; readonly url: string; readonly waitLimit: number },
@@ -111,7 +120,10 @@ export class FlowController {
     }
   }
 
-  /** Divides the seats anew, by what each level asked for since the last time (updateBorrowingLocked). */
+  /**
+   * Redistributes the seats based on each level's demand since the last call
+   * (updateBorrowingLocked).
+   */
   adjustLimits(): void {
     const demands = [...this.levels.values()].map((level) => ({
       level,
@@ -122,7 +134,7 @@ export class FlowController {
     ) as [typeof demands, typeof demands];
     const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
     const nominal = sum(demands.map(({ level }) => level.limits.nominal));
-    // What is exempt takes its seats whether there are any or not.
+    // Exempt requests run whether or not seats are available.
     const taken = sum(exempt.map(({ level, demand }) => Math.max(level.limits.min, demand.peak)));
     const claims = others.map(({ level, demand }) => claimOf(level.limits, demand));
     const least = sum(others.map(({ level }) => level.limits.min));
@@ -157,7 +169,10 @@ export class FlowController {
   }
 }
 
-/** A request may take 15% of its level's seats, or so many that a whole hand of queues could be served at once. */
+/**
+ * A request may take at most 15% of its level's seats, and few enough that every queue in a hand
+ * can be served at once.
+ */
 function maxSeatsOf({ configuration, limits: { nominal } }: Level): number {
   const { queues, handSize } = queuingOf(configuration);
   if (queues === 0) return 0;
@@ -195,7 +210,7 @@ function withMissing<T extends FlowSchema | PriorityLevelConfiguration>(
   return [...given, ...mandatory.filter((each) => !names.includes(nameOf(each)))];
 }
 
-/** A 64-bit hash (FNV-1a). Upstream takes the first bytes of a SHA-256. */
+/** A 64-bit hash (FNV-1a). Kubernetes uses the first bytes of a SHA-256 hash. */
 function hashOf(text: string): bigint {
   let hash = 0xcbf29ce484222325n;
   for (const character of text)

@@ -2,36 +2,39 @@ import type { RequestInfo } from "@reconcile/api";
 import type { WorkEstimate } from "./flow_request";
 import { queryOf } from "./query";
 
-/** Guesses how many seats a request will take (util/flowcontrol/request). Given. */
+/** Given. Estimates how many seats a request needs (util/flowcontrol/request). */
 
-/** What is known of a resource's objects: their number, and their average size in bytes. */
+/** The number of objects of a resource, and their average size in bytes. */
 export interface ObjectStats {
   readonly objectCount: number;
   readonly averageSize: number;
 }
 
-/** Where the estimator looks things up. */
+/** The estimator's data sources. */
 export interface WorkSources {
-  /** `stale` if nobody has counted for a while; undefined if nobody knows the resource. */
+  /** Returns `stale` if the statistics are out of date, or undefined for an unknown resource. */
   statsOf(resource: string): ObjectStats | "stale" | undefined;
-  /** How many watches would hear of a change by this request. */
+  /** Returns the number of watches that this request's change would notify. */
   watchersOf(info: RequestInfo): number;
-  /** Whether the watch cache answers lists that ask for the newest state. It does with an etcd that reports its progress. */
+  /**
+   * Whether the watch cache can serve lists of the latest state. This requires etcd's progress
+   * notifications.
+   */
   readonly cacheReadsNewest: boolean;
 }
 
 const bytesPerSeat = 100_000;
-/** What a list from the watch cache takes at most, since it is sent piece by piece. */
+/** The maximum memory used by a list from the watch cache, which is streamed in chunks. */
 const cacheMemory = 1_000_000;
-/** The largest object that etcd takes. */
+/** The largest object that etcd accepts. */
 const maxObjectSize = 1_500_000;
 const maxListSeats = 100;
 const maxMutatingSeats = 10;
 const watchersPerSeat = 10;
-/** How long one seat is busy with telling its watchers, in ms. */
+/** How long one seat takes to notify its watchers, in ms. */
 const eventDuration = 5;
 
-/** @param maxSeats what a request of this level may take at most; 0 if the level does not say */
+/** @param maxSeats the most seats that one request may take in this level, or 0 for no limit */
 export function estimateWork(
   info: RequestInfo | undefined,
   url: string,
@@ -58,19 +61,19 @@ function reading(initialSeats: number): WorkEstimate {
   return { initialSeats, finalSeats: 0, additionalLatency: 0 };
 }
 
-/** A write takes one seat. Telling many watchers takes more, after the answer. */
+/** A write takes one seat. Notifying many watchers takes more seats after the response. */
 function writing(info: RequestInfo, maxSeats: number, sources: WorkSources): WorkEstimate {
-  // A token changes no object, so nobody hears of it.
+  // Creating a token changes no object, so no watcher is notified.
   const isSilent = info.resource === "serviceaccounts" && info.subresource === "token";
   const watchers = isSilent ? 0 : sources.watchersOf(info);
   if (watchers < watchersPerSeat) return reading(1);
   const seats = Math.ceil(watchers / watchersPerSeat);
   const finalSeats = Math.min(seats, maxSeats);
-  // The same work with fewer seats takes longer.
+  // With fewer seats, the same work takes longer.
   return { initialSeats: 1, finalSeats, additionalLatency: (seats * eventDuration) / finalSeats };
 }
 
-/** One seat for every 100 kB that the objects take in memory. */
+/** One seat per 100 kB of objects held in memory. */
 function listSeats(
   info: RequestInfo,
   url: string,
@@ -82,14 +85,14 @@ function listSeats(
   if (numbers.some((value = "0") => !/^[+-]?\d+$/.test(value))) return maxSeats;
   const version = query.get("resourceVersion") ?? "";
   const isWatch = info.verb === "watch";
-  // Such a watch begins with news, not with all objects.
+  // This watch sends only new changes, with no initial objects.
   if (isWatch && !isTrue(query.get("sendInitialEvents")) && version !== "" && version !== "0")
     return 1;
   const limit = Number(query.get("limit") ?? 0);
   const fromCache = isWatch || cacheAnswers(query, limit, cacheReadsNewest);
 
   const stats = statsOf(info.apiGroup === "" ? info.resource : `${info.resource}.${info.apiGroup}`);
-  // Another server may serve the resource, so this one has little to do.
+  // An unknown resource may be served by another server, which leaves little work for this one.
   if (stats === undefined) return 1;
   const count = stats === "stale" ? 1_000_000_000 : stats.objectCount;
   const knownSize = stats === "stale" ? 0 : stats.averageSize;
@@ -104,7 +107,7 @@ function listSeats(
   return Math.min(Math.max(1, Math.ceil(memory / bytesPerSeat)), maxSeats);
 }
 
-/** Whether a list is answered from the watch cache (storage/cacher/delegator). */
+/** Whether a list is served from the watch cache (storage/cacher/delegator). */
 function cacheAnswers(
   query: ReadonlyMap<string, string>,
   limit: number,

@@ -5,7 +5,10 @@ import type {
   PriorityLevelConfiguration,
 } from "@reconcile/api";
 
-/** The levels and schemas of a new cluster (pkg/apis/flowcontrol/bootstrap/default.go). Given. */
+/**
+ * Given. The default priority levels and FlowSchemas of a new cluster
+ * (pkg/apis/flowcontrol/bootstrap/default.go).
+ */
 
 const limited = (
   name: string,
@@ -26,7 +29,7 @@ function level(
   return { metadata: { name }, spec: { type: "Limited", limited: limits } };
 }
 
-/** These two are there even if somebody deletes them. */
+/** These two always exist, even if someone deletes them. */
 export const mandatoryLevels: readonly PriorityLevelConfiguration[] = [
   {
     metadata: { name: "exempt" },
@@ -95,7 +98,7 @@ function schema(
   };
 }
 
-/** These two are there even if somebody deletes them. */
+/** These two always exist, even if someone deletes them. */
 export const mandatorySchemas: readonly FlowSchema[] = [
   schema("exempt", "exempt", 1, "", groups("system:masters")),
   schema("catch-all", "catch-all", 10_000, "ByUser", everybody),

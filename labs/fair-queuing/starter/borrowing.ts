@@ -1,31 +1,31 @@
 import type { PriorityLevelConfiguration } from "@reconcile/api";
 
-/** Between which numbers of seats a level's limit moves. */
+/** The range in which a level's concurrency limit can vary. */
 export interface LevelLimits {
-  /** Its own seats. */
+  /** The level's own seats, before any lending or borrowing. */
   readonly nominal: number;
-  /** What is left when it has lent all that it may lend. */
+  /** The seats it keeps after lending as many as allowed. */
   readonly min: number;
-  /** What it has when it has borrowed all that it may borrow. */
+  /** The seats it has after borrowing as many as allowed. */
   readonly max: number;
 }
 
-/** How many seats a level's requests asked for in the last 10 s, whether they got them or had to wait. */
+/** The seats that a level's running and waiting requests needed over the last 10 s. */
 export interface SeatDemand {
-  /** The most at any one time. */
+  /** The highest demand at any one time. */
   readonly peak: number;
-  /** An average that falls slowly after a busy time. */
+  /** A moving average that decays slowly after a busy period. */
   readonly smoothed: number;
 }
 
-/** What a level wants of the seats that are divided, and the bounds of what it gets. */
+/** The number of seats a level asks for, and the bounds on what it can get. */
 export interface Claim {
   readonly target: number;
   readonly lower: number;
   readonly upper: number;
 }
 
-/** Stage 6. The limits of each level, in the order of `levels`. */
+/** Stage 6. Returns each level's limits, in the same order as `levels`. */
 export function limitsOf(
   levels: readonly PriorityLevelConfiguration[],
   serverLimit: number,
@@ -33,12 +33,15 @@ export function limitsOf(
   throw new Error("not written yet: limitsOf");
 }
 
-/** Stage 6. What a level wants for the next 10 s. */
+/** Stage 6. Returns a level's claim on seats for the next 10 s. */
 export function claimOf(limits: LevelLimits, demand: SeatDemand): Claim {
   throw new Error("not written yet: claimOf");
 }
 
-/** Stage 6. Divides `total` seats among the claims; undefined if their bounds do not allow that. */
+/**
+ * Stage 6. Divides `total` seats among the claims. Returns undefined if their bounds make that
+ * impossible.
+ */
 export function allocate(total: number, claims: readonly Claim[]): number[] | undefined {
   throw new Error("not written yet: allocate");
 }

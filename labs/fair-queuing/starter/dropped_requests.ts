@@ -1,19 +1,22 @@
 import type { Clock } from "@reconcile/api";
 
-/** Tells rejected clients when to come back (util/flowcontrol/dropped_requests_tracker.go). Given. */
+/**
+ * Given. Works out when rejected clients should retry
+ * (util/flowcontrol/dropped_requests_tracker.go).
+ */
 
 const maxRetryAfter = 32;
 
 interface Rejections {
-  /** In how many seconds a client should come back. */
+  /** How many seconds a client should wait before retrying. */
   retryAfter: number;
-  /** When that was last raised, in seconds. */
+  /** When `retryAfter` was last increased, in seconds. */
   raisedAt: number;
-  /** How many requests were rejected in each second, by its number. */
+  /** The number of rejections in each second, keyed by the time in seconds. */
   readonly perSecond: Map<number, number>;
 }
 
-/** The more requests of a level are rejected, the longer its clients are told to stay away. */
+/** The more requests a level rejects, the longer its clients are told to wait. */
 export class DroppedRequests {
   readonly #clock: Clock;
   readonly #levels = new Map<string, Rejections>();
@@ -22,7 +25,7 @@ export class DroppedRequests {
     this.#clock = clock;
   }
 
-  /** Notes one more rejection, and returns the seconds for the header `Retry-After`. */
+  /** Records a rejection, and returns the value for the `Retry-After` header, in seconds. */
   retryAfter(level: string): number {
     const second = Math.floor(this.#clock.now() / 1000);
     let rejections = this.#levels.get(level);
@@ -30,14 +33,14 @@ export class DroppedRequests {
       rejections = { retryAfter: 1, raisedAt: -maxRetryAfter, perSecond: new Map() };
       this.#levels.set(level, rejections);
     }
-    // The first rejection of a second looks back at those before.
+    // The first rejection in each second adjusts the delay based on earlier ones.
     if (!rejections.perSecond.has(second)) adjust(rejections, second);
     rejections.perSecond.set(second, (rejections.perSecond.get(second) ?? 0) + 1);
     return rejections.retryAfter;
   }
 }
 
-/** Doubles the time after many rejections, and takes a second off after few. */
+/** Doubles the delay after many rejections, and reduces it by one second after few. */
 function adjust(rejections: Rejections, now: number): void {
   const { retryAfter, raisedAt, perSecond } = rejections;
   let recent = 0;

@@ -4,8 +4,8 @@ import type { FlowController } from "./flow_controller";
 import { isLongRunning } from "./long_running";
 
 /**
- * Stage 7. Lets each request in when its priority level has room for it. Those that
- * find none within `waitLimit` ms get a 429.
+ * Stage 7. Admits each request once its priority level has seats for it. A request that gets none
+ * within `waitLimit` ms gets a 429.
  */
 export function withPriorityAndFairness(
   flowControl: FlowController,

@@ -2,23 +2,23 @@ import type { Clock } from "@reconcile/api";
 import { seatsOf, type FlowRequest, type Outcome, type QueuingConfig } from "./flow_request";
 import { dealHand } from "./shuffle_sharding";
 
-/** A request that has no seats yet. Add what you need. */
+/** A request that is waiting for seats. Add any fields you need. */
 interface WaitingRequest extends FlowRequest {
-  /** Tells `handle`, which is waiting, that the request has got its seats. */
+  /** Wakes the waiting `handle` call once the request has its seats. */
   readonly dispatch: () => void;
 }
 
-/** Add what you need. */
+/** Add any fields you need. */
 interface Queue {
-  /** The oldest one first. */
+  /** Ordered oldest first. */
   readonly requestsWaiting: WaitingRequest[];
 }
 
 /** Stages 3 to 5. The seats of one priority level, and the queues in which requests wait for them. */
 export class QueueSet {
-  /** The picture beside a failed test shows these queues. */
+  /** The trace viewer draws these queues when a test fails. */
   readonly queues: readonly Queue[];
-  /** How many seats there are. */
+  /** The current number of seats. */
   concurrencyLimit: number;
   readonly #clock: Clock;
   readonly #config: QueuingConfig;
@@ -30,12 +30,12 @@ export class QueueSet {
     this.queues = Array.from({ length: config.queues }, () => ({ requestsWaiting: [] }));
   }
 
-  /** Calls `execute` as soon as there are seats for the request, and says how it ended. */
+  /** Calls `execute` as soon as the request gets its seats, and resolves to the outcome. */
   async handle(request: FlowRequest, execute: () => Promise<void>): Promise<Outcome> {
     throw new Error("not written yet: QueueSet.handle");
   }
 
-  /** There are more seats from now on, or fewer. */
+  /** Changes the number of seats. */
   setConcurrencyLimit(limit: number): void {
     throw new Error("not written yet: QueueSet.setConcurrencyLimit");
   }

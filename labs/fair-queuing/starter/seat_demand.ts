@@ -1,8 +1,8 @@
 import type { Clock } from "@reconcile/api";
 
-/** Measures how many seats the requests of a level ask for (fairqueuing/integrator.go, seatDemandStats). Given. */
+/** Given. Measures a level's demand for seats (fairqueuing/integrator.go, seatDemandStats). */
 
-/** How much of an old average is left after one period: half of it after five minutes. */
+/** The fraction of the old average that remains after one period. It halves every five minutes. */
 const smoothing = 0.977;
 
 export class SeatDemandMeter {
@@ -12,7 +12,7 @@ export class SeatDemandMeter {
   #smoothed = 0;
   #start: number;
   #lastTime: number;
-  /** The integrals of the number of seats and of its square over the time since `#start`. */
+  /** The time integrals of the seat count and of its square since `#start`. */
   #sum = 0;
   #sumOfSquares = 0;
 
@@ -22,14 +22,17 @@ export class SeatDemandMeter {
     this.#lastTime = this.#start;
   }
 
-  /** Seats are asked for, or given back if the number is negative. */
+  /** Adds to the current demand. A negative number reduces it. */
   add(seats: number): void {
     this.#measure();
     this.#seats += seats;
     this.#peak = Math.max(this.#peak, this.#seats);
   }
 
-  /** Ends a period: the most seats that were asked for at once, and an average that rises at once and falls slowly. */
+  /**
+   * Ends a period. Returns its peak demand, and an average that rises immediately but decays
+   * slowly.
+   */
   endPeriod(): { readonly peak: number; readonly smoothed: number } {
     this.#measure();
     const duration = this.#lastTime - this.#start;
