@@ -170,7 +170,7 @@ export function fairTests(lab: Builder): void {
         before: (level: DirectQueues) => Promise<void>,
       ][] = [
         [
-          "the server was idle for 5 s before busy came",
+          "the server was idle for 5 s before it arrived",
           "busy 到来之前，服务器空闲了 5 s",
           1,
           async (level) => {
@@ -180,7 +180,7 @@ export function fairTests(lab: Builder): void {
           },
         ],
         [
-          "busy has had all three seats for 600 ms",
+          "it has had all three seats for 600 ms",
           "busy 独占三个席位 600 ms",
           3,
           async (level) => {
@@ -189,7 +189,7 @@ export function fairTests(lab: Builder): void {
           },
         ],
         [
-          "busy has shared the seat with two other flows, which are done",
+          "it shared the seat with two other flows that have since finished",
           "busy 曾与另外两个流共用席位，它们已经结束",
           1,
           async (level) => {
@@ -211,7 +211,7 @@ export function fairTests(lab: Builder): void {
           },
         ],
         [
-          "another flow has had one of two seats for 2 s, with a single request",
+          "another flow's single request has held one of the two seats for 2 s",
           "另一个流用一个请求占用了两个席位中的一个，持续 2 s",
           2,
           async (level) => {
