@@ -74,8 +74,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-object",
       {
-        en: "Any object is pruned, defaulted and validated as an API server does it",
-        zh: "无论什么对象，裁剪、默认值和校验都与 API Server 一致",
+        en: "Random objects are pruned, defaulted and validated as an API server would",
+        zh: "随机对象的裁剪、默认值和校验结果与 API Server 一致",
       },
       (t) =>
         t.seeds(40, (seed) => {
@@ -91,8 +91,8 @@ export default suite<Modules>((lab) => {
           });
           const { pruning, defaulting, validation } = t.student;
           t.expect(handled(sent, schema, { ...pruning, ...defaulting, ...validation }), {
-            en: "What becomes of the object",
-            zh: "对象处理之后的样子",
+            en: "A random object was not pruned, defaulted and validated as in the reference solution",
+            zh: "对一个随机对象，裁剪、填充默认值和校验的结果与参考实现不一致",
           }).toEqual(expected);
         }),
     );

@@ -4,11 +4,11 @@ export default defineLab({
   id: "crd",
   title: { en: "Build custom resources", zh: "实现自定义资源" },
   summary: {
-    en: "What an API server does with a CustomResourceDefinition: it prunes, defaults and validates objects by their schema, converts them between versions, and keeps the status apart.",
+    en: "Write the code behind a CustomResourceDefinition. It prunes, defaults and validates objects against their schema, converts them between versions, and handles the status subresource.",
     zh: "API Server 怎样处理 CustomResourceDefinition：按 schema 裁剪字段、填充默认值、校验对象，在版本之间转换，并单独管理 status。",
   },
   built: {
-    en: "You have built what stands behind every CustomResourceDefinition. When a field of your object has disappeared, you now know which schema took it.",
+    en: "You have built the machinery behind every CustomResourceDefinition. The next time a field disappears from one of your objects, you will know which schema pruned it.",
     zh: "你实现了每个 CustomResourceDefinition 背后的机制。以后对象里的字段不见了，你就知道是哪个 schema 裁掉的。",
   },
   stages: {

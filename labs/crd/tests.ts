@@ -29,7 +29,5 @@ export default suite<Modules>((lab) => {
     { en: "Stage 6: status and generation", zh: "阶段 6：status 与 generation" },
     () => statusTests(lab),
   );
-  lab.group("codec", { en: "Stage 7: to etcd and back", zh: "阶段 7：写入 etcd 再读出" }, () =>
-    codecTests(lab),
-  );
+  lab.group("codec", { en: "Stage 7: the codec", zh: "阶段 7：编解码" }, () => codecTests(lab));
 });

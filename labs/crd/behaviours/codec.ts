@@ -19,7 +19,7 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.decode",
     {
-      en: "What a client sends is pruned and gets its defaults, by the schema of its own version",
+      en: "decode prunes and defaults an object using its own version's schema",
       zh: "客户端发来的对象按它自己版本的 schema 裁剪、去掉 null、填充默认值",
     },
     (t) => {
@@ -30,8 +30,8 @@ export function codecTests(lab: Builder): void {
       t.expect(
         { object, unknown },
         {
-          en: "A Database of v1 with the unknown field spec.replica and size null. In v1, replicas is 1 by default and size 10Gi",
-          zh: "v1 的 Database，有未知字段 spec.replica，size 为 null。在 v1 中，replicas 默认为 1，size 默认为 10Gi",
+          en: "A v1 Database has the unknown field spec.replica and a null size. decode should remove and report the unknown field, and default replicas to 1 and size to 10Gi",
+          zh: "v1 的 Database 带有未知字段 spec.replica，size 为 null。decode 应删除并报告未知字段，再把 replicas 和 size 填为默认的 1 和 10Gi",
         },
       ).toEqual({
         object: database("v1", { replicas: 1, size: "10Gi" }),
@@ -43,16 +43,16 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.encode",
     {
-      en: "An object is stored in the storage version, without the fields that this version does not know",
-      zh: "对象以存储版本写入，存储版本不认识的字段会丢掉",
+      en: "encode converts to the storage version and prunes fields unknown to it",
+      zh: "encode 转换成存储版本，并裁剪该版本没有的字段",
     },
     async (t) => {
       const journey = new Journey(t);
       const object = journey.show("sent", database("v2", { replicas: 2, backups: true }));
       const stored = await codecOf(t, databases({ storage: "v1" })).encode(object);
       t.expect(journey.show("stored", stored), {
-        en: "A Database of v2 on its way to etcd. The storage version is v1, which knows no backups, and the conversion strategy is None",
-        zh: "v2 的 Database 写入 etcd。存储版本是 v1，没有 backups 字段；转换策略是 None",
+        en: "A v2 Database is stored as v1, with the conversion strategy None. v1 has no backups field, so encode should remove it",
+        zh: "v2 的 Database 要以 v1 存储，转换策略是 None。v1 没有 backups 字段，所以 encode 应删除它",
       }).toEqual(database("v1", { replicas: 2 }));
     },
   );
@@ -60,7 +60,7 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.read",
     {
-      en: "An object that is read gets the defaults of the version in which it was stored, and is then converted",
+      en: "read applies the stored version's defaults, then converts",
       zh: "读出的对象先按存储时的版本填充默认值，再转换版本",
     },
     async (t) => {
@@ -70,12 +70,12 @@ export function codecTests(lab: Builder): void {
       const crd = databases({ storage: "v2", strategy: "Webhook" });
       const [read] = await codecOf(t, crd).read([stored], "v2");
       t.expect(journey.show("read", read), {
-        en: "A Database that was stored in v1, before size had the default 10Gi there. A client reads it in v2, to which the webhook moves the size. The default of backups is one of v2, and not filled in",
-        zh: "一个以 v1 存储的 Database，当时 v1 的 size 还没有默认值 10Gi。客户端以 v2 读取，webhook 会移动 size 的位置。backups 的默认值属于 v2，不会填充",
+        en: "A Database was stored as v1 without a size, and is read as v2. It should get v1's default size before the webhook converts it, but not v2's default for backups",
+        zh: "一个没有 size 的 Database 以 v1 存储，现在以 v2 读取。应先填上 v1 的默认 size 再交给 webhook 转换，不应填充 v2 中 backups 的默认值",
       }).toEqual(database("v2", { replicas: 1, storage: { size: "10Gi" } }));
       t.expect(stored, {
-        en: "The object that was given to read, afterwards. It is in a cache",
-        zh: "传给 read 的那个对象，读取之后。它来自缓存",
+        en: "read should not modify the object it is given, which comes from a cache",
+        zh: "read 不应修改传入的对象，因为它来自缓存",
       }).toEqual(old);
     },
   );
@@ -83,8 +83,8 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.around-conversion",
     {
-      en: "Objects are tidied on both sides of one conversion, each with the schema of its version",
-      zh: "在一次转换的前后都要整理对象，各用自己版本的 schema",
+      en: "Objects are pruned before and after conversion, using the right version's schema",
+      zh: "转换前后都要裁剪，各用对应版本的 schema",
     },
     async (t) => {
       const crd = databases({ storage: "v2" });
@@ -105,12 +105,12 @@ export function codecTests(lab: Builder): void {
       const sent = database("v2", { engine: null, size: "1Gi" });
       codec.decode(sent);
       t.expect(sent, {
-        en: "A Database of v2 after decode. It has engine null, which has no default, and size, which only v1 and v2beta1 know",
-        zh: "v2 的 Database 经过 decode 之后。它的 engine 为 null 且没有默认值，还带有只有 v1 和 v2beta1 才认识的 size",
+        en: "decode should remove two fields from this v2 Database: engine, which is null and has no default, and size, which v2 does not define",
+        zh: "decode 应从这个 v2 的 Database 中删除两个字段：值为 null 且没有默认值的 engine，以及 v2 没有定义的 size",
       }).toEqual(tidy("v2", { replicas: 1, backups: false }));
       t.expect(await codec.encode(database("v1", { size: "1Gi" })), {
-        en: "A Database of v1 with a size, encoded for v2. The converter keeps size, sets engine to null and adds the field junk",
-        zh: "带有 size 的 v1 Database 编码为 v2。转换器保留了 size，把 engine 设为 null，并添加了字段 junk",
+        en: "When a v1 Database is encoded as v2, the converter keeps size, sets engine to null and adds a field called junk. encode should remove all three",
+        zh: "把 v1 的 Database 编码为 v2 时，转换器保留了 size，把 engine 设为 null，还添加了字段 junk。encode 应删除这三个字段",
       }).toEqual(tidy("v2", {}));
       asked.length = 0;
       const stored = () => [
@@ -120,8 +120,8 @@ export function codecTests(lab: Builder): void {
       const given = stored();
       const read = await codec.read(given, "v1");
       t.expect(asked, {
-        en: "What read passes to each call of the converter, for a Database of v1 with engine null and backups, and one of v2 with a size",
-        zh: "读取两个 Database：一个是 v1，engine 为 null 且带有 backups；一个是 v2，带有 size。read 每次调用转换器时传入的对象",
+        en: "read is given a v1 and a v2 Database. It should prune and default each with its own schema, then pass both to the converter in one call. Calls to the converter",
+        zh: "read 收到一个 v1 和一个 v2 的 Database。应先按各自的 schema 裁剪并填充默认值，再一次性交给转换器。对转换器的调用",
       }).toEqual([
         [
           tidy("v1", { replicas: 1, size: "10Gi" }),
@@ -129,12 +129,12 @@ export function codecTests(lab: Builder): void {
         ],
       ]);
       t.expect(read, {
-        en: "The same two objects as read returns them in v1. The converter sets engine to null and adds the field junk",
-        zh: "read 以 v1 返回的这两个对象。转换器把 engine 设为 null，并添加了字段 junk",
+        en: "The converter sets engine to null and adds a field called junk. read should remove both from the converted objects",
+        zh: "转换器把 engine 设为 null，还添加了字段 junk。read 应从转换结果中删除这两个字段",
       }).toEqual([tidy("v1", { replicas: 1, size: "10Gi" }), tidy("v1", { replicas: 1 })]);
       t.expect(given, {
-        en: "The objects that were given to read, afterwards",
-        zh: "传给 read 的对象在调用之后的样子",
+        en: "read should not modify the objects it is given",
+        zh: "read 不应修改传入的对象",
       }).toEqual(stored());
     },
   );
@@ -142,7 +142,7 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.failure",
     {
-      en: "If the conversion fails, nothing is stored or returned",
+      en: "If conversion fails, nothing is stored or returned",
       zh: "转换失败时，不存储也不返回任何对象",
     },
     (t) =>
@@ -160,8 +160,8 @@ export function codecTests(lab: Builder): void {
             () => "rejected",
           );
         t.expect(outcome, {
-          en: "The outcome of encode and then read, for a Database of v1 that has to become v2",
-          zh: "先 encode 再 read 一个需要转换成 v2 的 v1 Database，得到的结果",
+          en: "A v1 Database is encoded and then read as v2. Each call should reject if its conversion fails, and resolve otherwise",
+          zh: "先对 v1 的 Database 调用 encode，再以 v2 调用 read。转换失败时调用应抛出错误，否则应成功",
         }).toBe(calls.failed === undefined ? "resolved" : "rejected");
       }),
   );
@@ -169,7 +169,7 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.served",
     {
-      en: "An API server serves your kind in both versions",
+      en: "An API server uses your code to serve a kind in two versions",
       zh: "API Server 用你的代码，同时以两个版本提供这种资源",
     },
     async (t) => {
@@ -200,8 +200,8 @@ export function codecTests(lab: Builder): void {
         status,
       });
       t.expect([created, read, changed].map(show), {
-        en: "A Database is created in v1, gets a status, is read in v2, and is changed in v2. The storage version is v2, where backups is false by default",
-        zh: "以 v1 创建 Database，写入 status，以 v2 读取，再以 v2 修改。存储版本是 v2，其中 backups 默认为 false",
+        en: "A Database is created as v1, given a status, then read and updated as v2, the storage version. The responses to the create, read and update are not as expected",
+        zh: "以 v1 创建 Database 并写入 status，再以存储版本 v2 读取和更新。创建、读取、更新这三次响应与预期不符",
       }).toEqual([
         {
           apiVersion: "example.com/v1",

@@ -28,9 +28,10 @@ function expectEach(
     const value = deepCopy(sent);
     t.student.defaulting[name](value, schema);
     const call = `${name}(${JSON.stringify(sent)}, ${JSON.stringify(schema)})`;
-    t.expect(value, { en: `The value after ${call}`, zh: `调用 ${call} 之后的值` }).toEqual(
-      expected,
-    );
+    t.expect(value, {
+      en: `The value is wrong after ${call}`,
+      zh: `调用 ${call} 之后，值与预期不符`,
+    }).toEqual(expected);
   }
 }
 
@@ -41,8 +42,8 @@ export function defaultingTests(lab: Builder): void {
     (t) => {
       const schema: JSONSchemaProps = { type: "object", properties: { size } };
       t.expect(applyDefaults(t, {}, schema), {
-        en: "{} with the default 10Gi for size",
-        zh: "{}，size 的默认值是 10Gi",
+        en: "An empty object should get the default size, 10Gi",
+        zh: "空对象应得到 size 的默认值 10Gi",
       }).toEqual({ size: "10Gi" });
       expectEach(t, "applyDefaults", [
         [
@@ -60,7 +61,7 @@ export function defaultingTests(lab: Builder): void {
   lab.test(
     "defaulting.present",
     {
-      en: "A field that is there stays as it is, even if it is 0, false or empty",
+      en: "An existing field keeps its value, even if it is 0, false or empty",
       zh: "已有的字段保持不变，哪怕是 0、false 或空字符串",
     },
     (t) => {
@@ -74,8 +75,8 @@ export function defaultingTests(lab: Builder): void {
         },
       };
       t.expect(applyDefaults(t, value, schema), {
-        en: "replicas 0, backups false and an empty size; the defaults are 1, true and 10Gi",
-        zh: "replicas 为 0，backups 为 false，size 为空；默认值分别是 1、true 和 10Gi",
+        en: "0, false and the empty string are real values, so defaults should not replace them",
+        zh: "0、false 和空字符串都是有效的值，不应被默认值替换",
       }).toEqual(value);
     },
   );
@@ -83,8 +84,8 @@ export function defaultingTests(lab: Builder): void {
   lab.test(
     "defaulting.depth",
     {
-      en: "Defaults apply at every depth: in objects, lists and maps",
-      zh: "默认值在每一层都生效：对象、列表和映射里都是",
+      en: "Defaults apply at every depth, in objects, lists and maps",
+      zh: "默认值在对象、列表和 map 的每一层都生效",
     },
     (t) => {
       const volume: JSONSchemaProps = { type: "object", properties: { size } };
@@ -99,8 +100,8 @@ export function defaultingTests(lab: Builder): void {
       t.expect(
         applyDefaults(t, { main: {}, list: [{}, { size: "1Gi" }], map: { logs: {} } }, schema),
         {
-          en: "Volumes in an object, a list and a map; one of them has a size",
-          zh: "对象、列表和映射里的卷，其中一个写了 size",
+          en: "Every volume without a size should get the default, whether it is in an object, a list or a map",
+          zh: "无论位于对象、列表还是 map 里，没有 size 的卷都应得到默认值",
         },
       ).toEqual({
         main: { size: "10Gi" },
@@ -113,8 +114,8 @@ export function defaultingTests(lab: Builder): void {
   lab.test(
     "defaulting.parent",
     {
-      en: "A missing object is not created just because fields in it have defaults",
-      zh: "缺少的对象不会因为里面的字段有默认值就凭空出现",
+      en: "A missing object is not created just because its fields have defaults",
+      zh: "不会因为内部字段有默认值就创建缺少的对象",
     },
     (t) => {
       const schema: JSONSchemaProps = {
@@ -125,8 +126,8 @@ export function defaultingTests(lab: Builder): void {
         },
       };
       t.expect(applyDefaults(t, {}, schema), {
-        en: "{}; storage and logs both have a size with a default, and logs has the default {} itself",
-        zh: "{}；storage 和 logs 里的 size 都有默认值，而 logs 自己的默认值是 {}",
+        en: "Both storage and logs have a field with a default, but only logs has a default of its own. Only logs should be created",
+        zh: "storage 和 logs 的内部字段都有默认值，但只有 logs 自己有默认值，所以只应创建 logs",
       }).toEqual({ logs: { size: "10Gi" } });
     },
   );
@@ -147,8 +148,8 @@ export function defaultingTests(lab: Builder): void {
         },
       };
       t.expect(applyDefaults(t, { size: null, limit: null, sizes: [null, "1Gi"] }, schema), {
-        en: "size, limit and the first of sizes are null, and have the default 10Gi. Only limit is nullable",
-        zh: "size、limit 和 sizes 的第一个元素都是 null，默认值都是 10Gi。只有 limit 是 nullable",
+        en: "size, limit and the first item of sizes are null. Each should get the default 10Gi, except limit, which is nullable",
+        zh: "size、limit 和 sizes 的第一个元素都是 null。除了 nullable 的 limit，其余都应得到默认值 10Gi",
       }).toEqual({ size: "10Gi", limit: null, sizes: ["10Gi", "1Gi"] } as never);
       expectEach(t, "applyDefaults", [
         [mapOf(size), { a: null, b: "" }, { a: "10Gi", b: "" }],
@@ -166,8 +167,8 @@ export function defaultingTests(lab: Builder): void {
   lab.test(
     "defaulting.copy",
     {
-      en: "Each object gets a default of its own, not the schema's",
-      zh: "每个对象得到自己的一份默认值，而不是 schema 里的那一份",
+      en: "Each object gets its own copy of a default",
+      zh: "每个对象得到默认值的独立副本",
     },
     (t) => {
       const schema: JSONSchemaProps = {
@@ -179,8 +180,8 @@ export function defaultingTests(lab: Builder): void {
       if (first?.labels) first.labels.app = "changed";
       t.student.defaulting.applyDefaults(second, schema);
       t.expect(second, {
-        en: "A second object with the default labels { app: db }, after the labels of the first one were changed",
-        zh: "先修改第一个对象的 labels，再看第二个对象得到的默认值 { app: db }",
+        en: "Changing the first object's default labels should not affect the second object",
+        zh: "修改第一个对象的默认 labels，不应影响第二个对象",
       }).toEqual({ labels: { app: "db" } });
       const tagged = (): JSONSchemaProps => ({ type: "object", default: { tags: ["db"] } });
       for (const [holder, value] of [
@@ -191,10 +192,13 @@ export function defaultingTests(lab: Builder): void {
         t.student.defaulting.applyDefaults(value, holder);
         const [one, other] = Object.values(value) as ({ tags?: string[] } | null)[];
         one?.tags?.push("changed");
-        t.expect([other, JSON.stringify(holder)], {
-          en: `Two nulls get the default of ${before}. Then a tag is added to the first. The second one, and the schema`,
-          zh: `两个 null 按 ${before} 填入默认值，随后给第一个添加一个 tag。第二个的值，以及 schema`,
-        }).toEqual([{ tags: ["db"] }, before]);
+        t.expect(
+          { second: other, schema: JSON.stringify(holder) },
+          {
+            en: `Two nulls are defaulted using ${before}. Adding a tag to the first should change neither the second nor the schema`,
+            zh: `两个 null 按 ${before} 填入默认值。给第一个添加 tag，不应影响第二个，也不应影响 schema`,
+          },
+        ).toEqual({ second: { tags: ["db"] }, schema: before });
       }
     },
   );
@@ -202,7 +206,7 @@ export function defaultingTests(lab: Builder): void {
   lab.test(
     "defaulting.drop-nulls",
     {
-      en: "null is removed if it is not allowed and there is no default",
+      en: "A null field is removed if it is not nullable and has no default",
       zh: "既不允许为 null 又没有默认值时，删除 null",
     },
     (t) => {
@@ -225,8 +229,8 @@ export function defaultingTests(lab: Builder): void {
       });
       t.student.defaulting.dropNulls(object, schema);
       t.expect(journey.show("without nulls", object), {
-        en: "dropNulls for engine, limit (nullable), size (has a default) and storage.name, all of them null. applyDefaults will replace that of size",
-        zh: "engine、limit（nullable）、size（有默认值）和 storage.name 都是 null，经过 dropNulls。size 的 null 之后由 applyDefaults 替换",
+        en: "dropNulls should remove the null fields engine and storage.name. It should keep limit, which is nullable, and size, which has a default",
+        zh: "dropNulls 应删除值为 null 的 engine 和 storage.name，保留 nullable 的 limit 和有默认值的 size",
       }).toEqual({ limit: null, size: null, storage: {} } as never);
       expectEach(t, "dropNulls", [
         [listOf(withA(text)), [null, { a: null }, { a: "" }], [null, {}, { a: "" }]],

@@ -20,12 +20,12 @@ function prune(t: Context, value: unknown, schema: JSONSchemaProps, isRoot = fal
 export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.unknown",
-    { en: "A field that the schema does not know is removed", zh: "schema 里没有的字段会被删除" },
+    { en: "A field that the schema does not define is removed", zh: "schema 里没有的字段会被删除" },
     (t) => {
       const schema = object({ engine: text, replicas: { type: "integer" } });
       t.expect(prune(t, { engine: "postgres", replica: 3 }, schema).left, {
-        en: "{ engine, replica } after pruning. The schema knows engine and replicas; replica is a typing mistake",
-        zh: "{ engine, replica } 裁剪之后。schema 里有 engine 和 replicas；replica 是拼写错误",
+        en: "The schema defines engine and replicas, so the misspelled field replica should be removed",
+        zh: "schema 定义了 engine 和 replicas，拼错的字段 replica 应被删除",
       }).toEqual({ engine: "postgres" });
     },
   );
@@ -33,7 +33,7 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.depth",
     {
-      en: "Unknown fields are removed at every depth, in the items of lists too",
+      en: "Unknown fields are removed at every depth, including inside lists",
       zh: "每一层的未知字段都会删除，包括列表元素里的",
     },
     (t) => {
@@ -46,8 +46,8 @@ export function pruningTests(lab: Builder): void {
         users: [{ name: "ann", rolle: "admin" }, { name: "bob" }],
       };
       t.expect(prune(t, value, schema).left, {
-        en: "An object with the unknown fields storage.sise and users[0].rolle, after pruning",
-        zh: "对象中有未知字段 storage.sise 和 users[0].rolle，裁剪之后",
+        en: "The nested unknown fields storage.sise and users[0].rolle should be removed",
+        zh: "嵌套的未知字段 storage.sise 和 users[0].rolle 应被删除",
       }).toEqual({ storage: { size: "10Gi" }, users: [{ name: "ann" }, { name: "bob" }] });
     },
   );
@@ -55,16 +55,16 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.map",
     {
-      en: "The keys of a map are data, and stay; its values are pruned",
-      zh: "映射（map）的键是数据，要保留；它的值照样裁剪",
+      en: "A map keeps all its keys, but its values are pruned",
+      zh: "map 的键全部保留，值照样裁剪",
     },
     (t) => {
       const schema = object({
         users: { type: "object", additionalProperties: object({ role: text }) },
       });
       t.expect(prune(t, { users: { ann: { role: "admin", age: 30 }, bob: {} } }, schema).left, {
-        en: "users is a map: additionalProperties says what each value looks like. The value of ann has the unknown field age",
-        zh: "users 是映射，additionalProperties 规定每个值的样子。ann 的值里有未知字段 age",
+        en: "users is a map, with additionalProperties as the schema of its values. Its keys should stay, and the unknown field age should be removed from ann",
+        zh: "users 是 map，值的 schema 由 additionalProperties 规定。它的键应保留，ann 里的未知字段 age 应删除",
       }).toEqual({ users: { ann: { role: "admin" }, bob: {} } });
     },
   );
@@ -72,8 +72,8 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.metadata",
     {
-      en: "A whole object keeps its apiVersion, kind and metadata",
-      zh: "完整的对象保留 apiVersion、kind 和 metadata",
+      en: "A root object keeps its apiVersion, kind and metadata",
+      zh: "根对象保留 apiVersion、kind 和 metadata",
     },
     (t) => {
       const database = {
@@ -83,8 +83,8 @@ export function pruningTests(lab: Builder): void {
         spec: { engine: "postgres", metadata: { name: "x" } },
       };
       t.expect(prune(t, database, object({ spec: object({ engine: text }) }), true).left, {
-        en: "A Database after pruning with isResourceRoot. The schema names spec.engine only. The metadata within spec is a field like any other",
-        zh: "以 isResourceRoot 裁剪一个 Database。schema 只写了 spec.engine。spec 里面的 metadata 只是普通字段",
+        en: "With isResourceRoot, a Database should keep its top-level metadata. spec.metadata is an ordinary unknown field, and should be removed",
+        zh: "指定 isResourceRoot 时，Database 应保留顶层的 metadata；spec.metadata 只是普通的未知字段，应删除",
       }).toEqual({ ...database, spec: { engine: "postgres" } });
       const schema = object({ metadata: { type: "object" } });
       const whole = { kind: "Database", metadata: { name: "main" } };
@@ -93,8 +93,8 @@ export function pruningTests(lab: Builder): void {
         if (isRoot) t.student.pruning.prune(value, schema, true);
         else t.student.pruning.prune(value, schema);
         t.expect(value as unknown, {
-          en: `An object with a kind and a name after pruning ${isRoot ? "with" : "without"} isResourceRoot. The schema only says that metadata is an object`,
-          zh: `带有 kind 和名字的对象，${isRoot ? "指定" : "不指定"} isResourceRoot 时裁剪的结果。schema 只说明 metadata 是对象`,
+          en: `An object is pruned ${isRoot ? "with" : "without"} isResourceRoot, and its schema defines only an empty metadata object. Its kind and name should survive only with isResourceRoot`,
+          zh: `裁剪时${isRoot ? "指定" : "不指定"} isResourceRoot，schema 只定义了空的 metadata 对象。只有指定 isResourceRoot，kind 和名称才应保留`,
         }).toEqual(isRoot ? whole : { metadata: {} });
       }
     },
@@ -103,8 +103,8 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.embedded",
     {
-      en: "So does a Kubernetes object that is embedded in another one",
-      zh: "嵌在其他对象里的 Kubernetes 对象也一样",
+      en: "An embedded resource keeps its apiVersion, kind and metadata",
+      zh: "内嵌的资源保留 apiVersion、kind 和 metadata",
     },
     (t) => {
       const schema = object({
@@ -112,8 +112,8 @@ export function pruningTests(lab: Builder): void {
       });
       const template = { apiVersion: "v1", kind: "Pod", metadata: { name: "db" } };
       t.expect(prune(t, { template: { ...template, sepc: {}, spec: { a: 1 } } }, schema).left, {
-        en: "template has x-kubernetes-embedded-resource, and its schema names spec only",
-        zh: "template 带有 x-kubernetes-embedded-resource，它的 schema 只写了 spec",
+        en: "template has x-kubernetes-embedded-resource, so it should keep its apiVersion, kind and metadata, and lose other unknown fields",
+        zh: "template 带有 x-kubernetes-embedded-resource，应保留 apiVersion、kind 和 metadata，删除其他未知字段",
       }).toEqual({ template: { ...template, spec: {} } });
     },
   );
@@ -121,7 +121,7 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.preserve",
     {
-      en: "x-kubernetes-preserve-unknown-fields keeps the unknown fields of its own object only",
+      en: "x-kubernetes-preserve-unknown-fields applies only to its own object",
       zh: "x-kubernetes-preserve-unknown-fields 只保留它所在那一层的未知字段",
     },
     (t) => {
@@ -131,8 +131,8 @@ export function pruningTests(lab: Builder): void {
       );
       const value = { shared_buffers: "1GB", more: { any: [1] }, storage: { size: "1Gi", x: 1 } };
       t.expect(prune(t, value, schema).left, {
-        en: "The object keeps its unknown fields with all that is in them. storage has a schema of its own, which does not keep x",
-        zh: "这个对象保留未知字段及其全部内容。storage 有自己的 schema，它不保留 x",
+        en: "The outer object preserves unknown fields. storage has its own schema, so its unknown field x should still be removed",
+        zh: "外层对象保留未知字段，但 storage 有自己的 schema，它的未知字段 x 仍应删除",
       }).toEqual({ shared_buffers: "1GB", more: { any: [1] }, storage: { size: "1Gi" } });
     },
   );
@@ -140,8 +140,8 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.paths",
     {
-      en: "The paths of the removed fields are returned, so that the client can be warned",
-      zh: "返回被删除字段的路径，以便警告客户端",
+      en: "prune returns the paths of the removed fields",
+      zh: "prune 返回被删除字段的路径",
     },
     (t) => {
       const schema = object({
@@ -150,8 +150,8 @@ export function pruningTests(lab: Builder): void {
       const value = { spec: { replica: 3, users: [{ name: "ann" }, { nam: "bob" }] } };
       const { paths } = prune(t, value, schema, true);
       t.expect(Array.isArray(paths) ? [...paths].sort() : paths, {
-        en: "What prune returns for an object with the unknown fields replica (in spec) and nam (in its second user)",
-        zh: "对象的 spec 里有未知字段 replica，第二个用户里有未知字段 nam，prune 返回的结果",
+        en: "prune should return the full path of each unknown field that it removed",
+        zh: "prune 应返回每个被删除字段的完整路径",
       }).toEqual(["spec.replica", "spec.users[1].nam"]);
     },
   );
@@ -159,8 +159,8 @@ export function pruningTests(lab: Builder): void {
   lab.test(
     "pruning.nested",
     {
-      en: "Each rule holds wherever its schema stands, and every removed field is reported once",
-      zh: "无论 schema 位于哪一层，每条规则都成立；每个被删除的字段只报告一次",
+      en: "The pruning rules apply at any depth, and each removed field is reported once",
+      zh: "裁剪规则在每一层都适用，每个被删除的字段只报告一次",
     },
     (t) => {
       const list = (items: JSONSchemaProps): JSONSchemaProps => ({ type: "array", items });
@@ -200,13 +200,18 @@ export function pruningTests(lab: Builder): void {
       for (const [schema, sent, left, paths] of cases) {
         const value = { spec: deepCopy(sent) };
         const removed = t.student.pruning.prune(value, object({ spec: schema }));
-        t.expect([value.spec, removed.toSorted()], {
-          en: `spec is ${JSON.stringify(sent)}, and its schema is ${JSON.stringify(schema)}. What is left of it, and the paths that prune returns`,
-          zh: `spec 是 ${JSON.stringify(sent)}，它的 schema 是 ${JSON.stringify(schema)}。裁剪后剩下的内容，以及 prune 返回的路径`,
-        }).toEqual([
-          left,
-          paths.map((path) => (path.startsWith("[") ? `spec${path}` : `spec.${path}`)),
-        ]);
+        t.expect(
+          { spec: value.spec, removedPaths: removed.toSorted() },
+          {
+            en: `spec is ${JSON.stringify(sent)}, and its schema is ${JSON.stringify(schema)}. prune removed or reported the wrong fields`,
+            zh: `spec 是 ${JSON.stringify(sent)}，它的 schema 是 ${JSON.stringify(schema)}。prune 删除或报告的字段不对`,
+          },
+        ).toEqual({
+          spec: left,
+          removedPaths: paths.map((path) =>
+            path.startsWith("[") ? `spec${path}` : `spec.${path}`,
+          ),
+        });
       }
     },
   );

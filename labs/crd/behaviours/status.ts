@@ -21,8 +21,8 @@ function update(
   const object = journey.show("sent", sent);
   prepare(object, old);
   t.expect(old, {
-    en: "The stored object, which others may be reading",
-    zh: "已存储的对象，可能还有别人在读",
+    en: "The stored object should not be modified, because other requests may be reading it",
+    zh: "不应修改已存储的对象，因为其他请求可能正在读取它",
   }).toEqual(stored);
   return journey.show("prepared", object);
 }
@@ -35,7 +35,7 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.create",
     {
-      en: "A new object begins with generation 1, and without a status",
+      en: "A new object starts with generation 1 and no status",
       zh: "新对象的 generation 从 1 开始，并且没有 status",
     },
     (t) => {
@@ -51,19 +51,19 @@ export function statusTests(lab: Builder): void {
       };
       const expected = { metadata: { name: "main", generation: 1 }, spec: { replicas: 1 } };
       t.expect(create(true), {
-        en: "A new Database whose client has sent a status. The kind has the status subresource",
-        zh: "新建 Database 时客户端写了 status。这个类型有 status 子资源",
+        en: "The kind has the status subresource, so a new Database should get generation 1 and lose the status that the client sent",
+        zh: "这种资源有 status 子资源，所以新建的 Database 应丢弃客户端写的 status，generation 为 1",
       }).toEqual(expected);
       t.expect(create(false), {
-        en: "The same, for a kind without the subresource. There, the status is a field like any other",
-        zh: "同样的请求，但类型没有 status 子资源。这时 status 只是普通字段",
+        en: "Without the status subresource, status is an ordinary field, so a new Database should keep it",
+        zh: "没有 status 子资源时，status 只是普通字段，新建的 Database 应保留它",
       }).toEqual({ ...expected, status: { readyReplicas: 5 } });
       for (const object of [{}, { metadata: { generation: 7 } }] as CustomResource[]) {
         const sent = JSON.stringify(object);
         t.student.strategy.prepareForCreate(object, false);
         t.expect(object, {
-          en: `The new object ${sent} after prepareForCreate`,
-          zh: `新对象 ${sent} 经过 prepareForCreate 之后`,
+          en: `prepareForCreate should give the new object ${sent} generation 1`,
+          zh: `prepareForCreate 应把新对象 ${sent} 的 generation 设为 1`,
         }).toEqual({ metadata: { generation: 1 } });
       }
     },
@@ -72,8 +72,8 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.update",
     {
-      en: "An update of the object does not change the status",
-      zh: "更新对象不会改动 status",
+      en: "An ordinary update does not change the status",
+      zh: "普通的更新不改变 status",
     },
     (t) => {
       const sent = { ...stored, status: { readyReplicas: 5 } };
@@ -81,8 +81,8 @@ export function statusTests(lab: Builder): void {
         t.student.strategy.prepareForUpdate(object, old, true),
       );
       t.expect(object, {
-        en: "An update that changes nothing but the status, which has a subresource. There is nothing new, and no new generation",
-        zh: "更新只改了 status，而 status 有自己的子资源。没有任何变化，generation 也不变",
+        en: "An ordinary update changes only the status. The kind has the status subresource, so the object and its generation should stay the same",
+        zh: "普通的更新只改了 status。这种资源有 status 子资源，所以对象和 generation 都应保持不变",
       }).toEqual(stored);
     },
   );
@@ -90,31 +90,33 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.generation",
     {
-      en: "A change of the spec is a new generation, one of the metadata is not",
+      en: "A spec change increments the generation, but a metadata change does not",
       zh: "spec 变了，generation 加一；metadata 变了则不加",
     },
     (t) => {
       const prepare = (object: CustomResource, old: CustomResource) =>
         t.student.strategy.prepareForUpdate(object, old, true);
       t.expect(
-        [
-          generation(update(t, { ...stored, spec: { replicas: 2 } }, prepare)),
-          generation(
+        {
+          "after a spec change": generation(
+            update(t, { ...stored, spec: { replicas: 2 } }, prepare),
+          ),
+          "after a new label": generation(
             update(t, { ...stored, metadata: { ...metadata, labels: { a: "b" } } }, prepare),
           ),
-        ],
-        {
-          en: "The generation, 4 so far, after a change of spec.replicas; and after a new label instead",
-          zh: "generation 原来是 4。改了 spec.replicas 之后；或者只加了一个标签之后",
         },
-      ).toEqual([5, 4]);
+        {
+          en: "The generation is 4. A spec change should increment it, and a new label should not",
+          zh: "generation 原来是 4。修改 spec 应使它加一，添加标签则不应",
+        },
+      ).toEqual({ "after a spec change": 5, "after a new label": 4 });
     },
   );
 
   lab.test(
     "status.without",
     {
-      en: "Without the status subresource, a new status is a new generation",
+      en: "Without the status subresource, a status change increments the generation",
       zh: "没有 status 子资源时，写 status 也会让 generation 加一",
     },
     (t) => {
@@ -122,8 +124,8 @@ export function statusTests(lab: Builder): void {
         t.student.strategy.prepareForUpdate(object, old, false),
       );
       t.expect(object, {
-        en: "The same update for a kind without the subresource. An operator that waits for new generations wakes itself",
-        zh: "同样的更新，但类型没有 status 子资源。等待新 generation 的 Operator 会被自己的写入唤醒",
+        en: "The kind has no status subresource, so an update to the status should be kept and should increment the generation",
+        zh: "这种资源没有 status 子资源，所以对 status 的修改应生效，并使 generation 加一",
       }).toEqual({
         ...stored,
         metadata: { ...metadata, generation: 5 },
@@ -135,7 +137,7 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.subresource",
     {
-      en: "Through the status subresource nothing but the status changes",
+      en: "The status subresource changes only the status",
       zh: "通过 status 子资源只能改 status",
     },
     (t) => {
@@ -149,8 +151,8 @@ export function statusTests(lab: Builder): void {
         t.student.strategy.prepareForStatusUpdate(object, old),
       );
       t.expect(object, {
-        en: "An update of the subresource with another status, another spec and a new label",
-        zh: "对 status 子资源的更新，带有新的 status、新的 spec 和新的标签",
+        en: "An update to the status subresource also changes the spec and adds a label. Only the status change should be kept",
+        zh: "对 status 子资源的更新还改了 spec、加了标签。只有 status 的修改应生效",
       }).toEqual({ ...stored, status: { readyReplicas: 0 } });
       const { status: _, ...withoutStatus } = stored;
       const bare = update(
@@ -159,8 +161,8 @@ export function statusTests(lab: Builder): void {
         (object, old) => t.student.strategy.prepareForStatusUpdate(object, old),
       );
       t.expect(bare, {
-        en: "An update of the subresource with no status and no spec, but with generation 9 and a new field data",
-        zh: "对子资源的更新没有 status 和 spec，但带有 generation 9 和新字段 data",
+        en: "An update to the status subresource has no status or spec, but sets generation 9 and a new field. It should only clear the status",
+        zh: "对 status 子资源的更新不带 status 和 spec，却带有 generation 9 和一个新字段。它只应清除 status",
       }).toEqual(withoutStatus);
     },
   );
@@ -168,7 +170,7 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.any-field",
     {
-      en: "Every field outside of metadata counts for the generation, and the client cannot set it",
+      en: "A change to any field outside metadata increments the generation, which clients cannot set",
       zh: "metadata 之外的每个字段都影响 generation，客户端不能自己设置它",
     },
     (t) => {
@@ -200,8 +202,8 @@ export function statusTests(lab: Builder): void {
           hasStatus,
         );
         t.expect(object as unknown, {
-          en: `An update from ${JSON.stringify(old)} in generation 4 to ${JSON.stringify(sent)}, ${hasStatus ? "with" : "without"} the status subresource. The client also sends a label and generation 9`,
-          zh: `把 generation 为 4 的 ${JSON.stringify(old)} 更新为 ${JSON.stringify(sent)}，${hasStatus ? "有" : "没有"} status 子资源。客户端还发来了一个标签和 generation 9`,
+          en: `${JSON.stringify(old)} at generation 4 is updated to ${JSON.stringify(sent)}, ${hasStatus ? "with" : "without"} the status subresource. The client also sends a label, which should be kept, and generation 9, which should be ignored`,
+          zh: `把 generation 为 4 的 ${JSON.stringify(old)} 更新为 ${JSON.stringify(sent)}（${hasStatus ? "有" : "没有"} status 子资源）。客户端还发来了一个标签和 generation 9，前者应保留，后者应忽略`,
         }).toEqual({ ...expected, metadata: { generation: number, labels: { a: "b" } } });
       }
     },

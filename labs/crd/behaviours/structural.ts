@@ -34,8 +34,8 @@ function expectEach(
     const call = `structuralErrors("s", ${JSON.stringify(schema)}, "${place}")`;
     const found = t.student.structural.structuralErrors("s", schema, place);
     t.expect(found.map(({ field, type }) => `${field}: ${reasons[type] ?? type}`).sort(), {
-      en: `The errors from ${call}`,
-      zh: `${call} 返回的错误`,
+      en: `${call} returned the wrong errors`,
+      zh: `${call} 返回的错误不对`,
     }).toEqual(expected.map((error) => `s.${error}`));
   }
 }
@@ -47,13 +47,13 @@ export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.types",
     {
-      en: "Every field, item and value of a map needs a type",
-      zh: "每个字段、列表元素和映射的值都要有 type",
+      en: "Every field, list item and map value needs a type",
+      zh: "每个字段、列表元素和 map 的值都要有 type",
     },
     (t) => {
       t.expect(problems(t, schemas.v1), {
-        en: "What is wrong with the schema of a Database, which is structural",
-        zh: "Database 的 schema 是结构化的，有什么错误",
+        en: "The Database schema is structural, so there should be no errors",
+        zh: "Database 的 schema 是结构化的，不应有错误",
       }).toEqual([]);
       const schema = object({
         engine: {},
@@ -61,8 +61,8 @@ export function structuralTests(lab: Builder): void {
         labels: { type: "object", additionalProperties: {} },
       });
       t.expect(problems(t, schema), {
-        en: "What is wrong if engine, the items of users and the values of labels have no type",
-        zh: "engine、users 的元素和 labels 的值都没有写 type，有什么错误",
+        en: "engine, the items of users and the values of labels have no type. Each should be reported",
+        zh: "engine、users 的元素和 labels 的值都没有 type，三处都应报错",
       }).toEqual([
         "properties[engine].type: required",
         "properties[labels].additionalProperties.type: required",
@@ -82,8 +82,8 @@ export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.any-type",
     {
-      en: "No type is needed where an integer or a string is allowed, or unknown fields are kept",
-      zh: "允许整数或字符串、或者保留未知字段的地方，不需要 type",
+      en: "No type is needed with int-or-string or preserve-unknown-fields",
+      zh: "带有 int-or-string 或 preserve-unknown-fields 时不需要 type",
     },
     (t) => {
       const schema = object({
@@ -94,8 +94,8 @@ export function structuralTests(lab: Builder): void {
         config: { "x-kubernetes-preserve-unknown-fields": true },
       });
       t.expect(problems(t, schema), {
-        en: "What is wrong with port and config. The anyOf of port is the one form in which types may stand there (withoutIntOrString)",
-        zh: "port 和 config 有什么错误。port 的 anyOf 是唯一允许在里面写 type 的形式（withoutIntOrString）",
+        en: "port is int-or-string and config preserves unknown fields, so there should be no errors. Use withoutIntOrString to allow the types in port's anyOf",
+        zh: "port 是 int-or-string，config 保留未知字段，所以不应有错误。请用 withoutIntOrString 放行 port 的 anyOf 里的 type",
       }).toEqual([]);
       expectEach(t, "field", [
         [{ ...keeps, properties: { a: {} } }, ["properties[a].type: required"]],
@@ -108,21 +108,25 @@ export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.root",
     {
-      en: "A custom resource is an object, and a list says what its items are",
-      zh: "自定义资源必须是对象，列表必须说明元素的样子",
+      en: "The root must be an object, and an array must have items",
+      zh: "根必须是 object，array 必须有 items",
     },
     (t) => {
       t.expect(
-        [
-          problems(t, {}),
-          problems(t, { type: "string" }),
-          problems(t, object({ users: { type: "array" } })),
-        ],
         {
-          en: "What is wrong with a schema without a type, with one for a string, and with a list without items",
-          zh: "没有 type 的 schema、字符串的 schema、没有 items 的列表，各有什么错误",
+          "root without a type": problems(t, {}),
+          "root of type string": problems(t, { type: "string" }),
+          "array without items": problems(t, object({ users: { type: "array" } })),
         },
-      ).toEqual([["type: required"], ["type: invalid"], ["properties[users].items: required"]]);
+        {
+          en: "Each of these three schemas should produce one error",
+          zh: "这三个 schema 应各产生一个错误",
+        },
+      ).toEqual({
+        "root without a type": ["type: required"],
+        "root of type string": ["type: invalid"],
+        "array without items": ["properties[users].items: required"],
+      });
       expectEach(t, "root", [
         [{ type: "array" }, ["items: required", "type: invalid"]],
         [{ ...keeps, type: "string" }, ["type: invalid"]],
@@ -134,7 +138,7 @@ export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.branches",
     {
-      en: "allOf, anyOf, oneOf and not may restrict values, but not define them",
+      en: "allOf, anyOf, oneOf and not can restrict values, but not define structure",
       zh: "allOf、anyOf、oneOf 和 not 只能限制取值，不能定义结构",
     },
     (t) => {
@@ -144,8 +148,8 @@ export function structuralTests(lab: Builder): void {
         not: { allOf: [{ nullable: true }] },
       };
       t.expect(problems(t, object({ size })), {
-        en: "What is wrong with an anyOf that has a type and a default, and with a not that has nullable within an allOf",
-        zh: "anyOf 里写了 type 和 default，not 的 allOf 里写了 nullable，有什么错误",
+        en: "An anyOf sets type and default, and an allOf inside a not sets nullable. All three should be forbidden",
+        zh: "anyOf 里写了 type 和 default，not 内部的 allOf 里写了 nullable，三处都应报 forbidden",
       }).toEqual([
         "properties[size].anyOf[1].default: forbidden",
         "properties[size].anyOf[1].type: forbidden",
@@ -157,8 +161,8 @@ export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.inside-branches",
     {
-      en: "The same goes for fields and items inside them",
-      zh: "它们里面的字段和列表元素同样如此",
+      en: "Fields and items inside allOf, anyOf, oneOf and not cannot define structure either",
+      zh: "allOf、anyOf、oneOf 和 not 内部的字段和元素也不能定义结构",
     },
     (t) => {
       const schema: JSONSchemaProps = {
@@ -166,8 +170,8 @@ export function structuralTests(lab: Builder): void {
         oneOf: [{ properties: { users: { items: { type: "string" } } } }],
       };
       t.expect(problems(t, schema), {
-        en: "What is wrong with a oneOf that names the type of the items of users",
-        zh: "oneOf 里写了 users 元素的 type，有什么错误",
+        en: "A oneOf sets the type of the items of users, which should be forbidden",
+        zh: "oneOf 里写了 users 元素的 type，应报 forbidden",
       }).toEqual(["oneOf[0].properties[users].items.type: forbidden"]);
       expectEach(t, "item", [
         [
@@ -189,8 +193,8 @@ export function structuralTests(lab: Builder): void {
   lab.test(
     "structural.complete",
     {
-      en: "A field that they restrict must also be defined outside",
-      zh: "它们提到的字段，在外面也必须有定义",
+      en: "A field used in allOf, anyOf, oneOf or not must also be defined outside it",
+      zh: "allOf、anyOf、oneOf 和 not 里提到的字段，在外层也必须有定义",
     },
     (t) => {
       const schema: JSONSchemaProps = {
@@ -198,8 +202,8 @@ export function structuralTests(lab: Builder): void {
         allOf: [{ properties: { engine: { minLength: 1 }, size: { minLength: 1 } } }],
       };
       t.expect(problems(t, schema), {
-        en: "What is wrong with an allOf that restricts engine and size, of which the schema knows engine only. Pruning would remove size before anybody checks it",
-        zh: "allOf 限制了 engine 和 size，而 schema 只定义了 engine，有什么错误。size 还没检查就会被裁剪掉",
+        en: "An allOf restricts size, which the outer schema does not define. That should be an error, because size would be pruned before validation",
+        zh: "allOf 限制了 size，但外层 schema 没有定义它。size 在校验之前就会被裁剪掉，所以应报错",
       }).toEqual(["properties[size]: required"]);
       const names = (name: string, inner: JSONSchemaProps = {}) => ({
         properties: { [name]: inner },

@@ -29,8 +29,8 @@ function expectEach(
     t.expect(
       found.map((error) => fieldErrorText(error).split(": ").slice(0, 2).join(": ")).sort(),
       {
-        en: `The path and kind of each error from ${call}`,
-        zh: `${call} 返回的每个错误的路径和种类`,
+        en: `${call} returned errors with the wrong paths or types`,
+        zh: `${call} 返回的错误，路径或类型不对`,
       },
     ).toEqual(expected);
   }
@@ -42,16 +42,16 @@ const text: JSONSchemaProps = { type: "string" };
 export function validationTests(lab: Builder): void {
   lab.test(
     "validation.type",
-    { en: "A value of the wrong type is an error", zh: "类型不对的值是错误" },
+    { en: "A value of the wrong type is an error", zh: "值的类型不对时报错" },
     (t) => {
       const replicas: JSONSchemaProps = { type: "integer" };
       t.expect(problems(t, "3", replicas, "spec.replicas"), {
-        en: 'What is wrong with the text "3" where an integer belongs',
-        zh: '应该是整数的地方写了字符串 "3"，有什么错误',
+        en: 'The string "3" should be a type error where an integer is expected',
+        zh: '要求整数的地方写了字符串 "3"，应报类型错误',
       }).toEqual([wrongType("spec.replicas", "string", "integer")]);
       t.expect(problems(t, 3, replicas, "spec.replicas"), {
-        en: "What is wrong with the number 3 there",
-        zh: "写数字 3 时有什么错误",
+        en: "The number 3 should be valid where an integer is expected",
+        zh: "要求整数的地方写了数字 3，不应报错",
       }).toEqual([]);
     },
   );
@@ -59,7 +59,7 @@ export function validationTests(lab: Builder): void {
   lab.test(
     "validation.numbers",
     {
-      en: "An integer is a number, too; with x-kubernetes-int-or-string an integer or a string is right",
+      en: "An integer is also a number, and int-or-string accepts integers and strings",
       zh: "整数也是 number；有 x-kubernetes-int-or-string 时，整数和字符串都对",
     },
     (t) => {
@@ -72,8 +72,8 @@ export function validationTests(lab: Builder): void {
         problems(t, [], {}, "e"),
       ];
       t.expect(found, {
-        en: "What is wrong with 3 as a number; with 1.5, 80 and http as int-or-string; with a list where the schema names no type",
-        zh: "3 作为 number；1.5、80、http 作为 int-or-string；schema 没有写类型时的列表。各有什么错误",
+        en: 'Only 1.5 as an int-or-string should be an error. The cases are 3 as a number; 1.5, 80 and "http" as int-or-string; and a list with no type in its schema',
+        zh: '只有 1.5 作为 int-or-string 时应报错。各情况依次是：3 作为 number；1.5、80、"http" 作为 int-or-string；schema 没有 type 的列表',
       }).toEqual([[], [wrongType("b", "number", "integer,string")], [], [], []]);
       expectEach(t, [
         [{ type: "number" }, 1.5, []],
@@ -83,8 +83,8 @@ export function validationTests(lab: Builder): void {
         [port, true, [invalid()]],
       ]);
       t.expect(problems(t, 1.5, { type: "integer" }, "a"), {
-        en: "The errors for 1.5 where an integer belongs",
-        zh: "应该是整数的地方写了 1.5，得到的错误",
+        en: "1.5 should be a type error where an integer is expected",
+        zh: "要求整数的地方写了 1.5，应报类型错误",
       }).toContain(wrongType("a", "number", "integer"));
     },
   );
@@ -97,15 +97,20 @@ export function validationTests(lab: Builder): void {
     },
     (t) => {
       t.expect(
-        [
-          problems(t, null, { type: "string" }, "size"),
-          problems(t, null, { type: "string", nullable: true, minLength: 1 }, "limit"),
-        ],
         {
-          en: "What is wrong with null as a string, and as a string that is nullable",
-          zh: "null 作为字符串，以及作为 nullable 的字符串，各有什么错误",
+          string: problems(t, null, { type: "string" }, "size"),
+          "nullable string": problems(
+            t,
+            null,
+            { type: "string", nullable: true, minLength: 1 },
+            "limit",
+          ),
         },
-      ).toEqual([[wrongType("size", "null", "string")], []]);
+        {
+          en: "null should be a type error for a string, unless the string is nullable",
+          zh: "字符串字段为 null 时应报类型错误，除非它是 nullable",
+        },
+      ).toEqual({ string: [wrongType("size", "null", "string")], "nullable string": [] });
       expectEach(t, [
         [{ ...text, nullable: true }, false, [invalid()]],
         [{ ...text, nullable: false }, null, [invalid()]],
@@ -119,8 +124,8 @@ export function validationTests(lab: Builder): void {
   lab.test(
     "validation.fields",
     {
-      en: "Errors name the path of the field, also in lists and maps",
-      zh: "错误会指出字段的路径，在列表和映射里也一样",
+      en: "Errors include the field's path, even inside lists and maps",
+      zh: "错误带有字段的路径，列表和 map 里的也一样",
     },
     (t) => {
       const user: JSONSchemaProps = { type: "object", properties: { name: { type: "string" } } };
@@ -132,8 +137,8 @@ export function validationTests(lab: Builder): void {
         },
       };
       t.expect(problems(t, { users: [{ name: "ann" }, { name: 7 }], labels: { app: 1 } }, schema), {
-        en: "What is wrong if the name of the second user and the label app are numbers",
-        zh: "第二个用户的 name 和标签 app 都写成了数字，有什么错误",
+        en: "The second user's name and the label app are numbers. Each should be a type error with its full path",
+        zh: "第二个用户的 name 和标签 app 都写成了数字，应各报一个带完整路径的类型错误",
       }).toEqual([
         wrongType("labels.app", "integer", "string"),
         wrongType("users[1].name", "integer", "string"),
@@ -154,11 +159,11 @@ export function validationTests(lab: Builder): void {
 
   lab.test(
     "validation.required",
-    { en: "A required field that is missing is an error", zh: "缺少 required 的字段是错误" },
+    { en: "A missing required field is an error", zh: "缺少 required 字段时报错" },
     (t) => {
       t.expect(problems(t, { spec: { replicas: 1 } }, schemas.v1), {
-        en: "What is wrong with a Database without spec.engine",
-        zh: "Database 没有 spec.engine，有什么错误",
+        en: "spec.engine is required, so a Database without it should be an error",
+        zh: "spec.engine 是必填字段，Database 缺少它时应报错",
       }).toEqual(["spec.engine: Required value"]);
       const required = { required: ["a", "b", "c"] };
       expectEach(t, [
@@ -180,12 +185,12 @@ export function validationTests(lab: Builder): void {
     "validation.enum",
     {
       en: "A value that is not in the enum is an error",
-      zh: "不在 enum 里的值是错误",
+      zh: "值不在 enum 里时报错",
     },
     (t) => {
       t.expect(problems(t, { spec: { engine: "oracle" } }, schemas.v1), {
-        en: "What is wrong with the engine oracle",
-        zh: "engine 写了 oracle，有什么错误",
+        en: "The engine oracle is not in the enum, so it should be an error",
+        zh: "engine 的值 oracle 不在 enum 里，应报错",
       }).toEqual([
         'spec.engine: Unsupported value: "oracle": supported values: "postgres", "mysql"',
       ]);
@@ -201,7 +206,7 @@ export function validationTests(lab: Builder): void {
   lab.test(
     "validation.keywords",
     {
-      en: "Limits, patterns and combinations of schemas are checked",
+      en: "Bounds, patterns and combined schemas are checked",
       zh: "检查上下限、正则表达式和 schema 的组合",
     },
     (t) => {
@@ -211,8 +216,8 @@ export function validationTests(lab: Builder): void {
         not: { required: ["a"] },
       };
       t.expect(problems(t, { replicas: 0, a: "" }, schema, "spec"), {
-        en: "What is wrong with replicas 0 (at least 1) and a field a, which a `not` forbids. keywordErrors and combinationErrors find it",
-        zh: "replicas 为 0（至少为 1），还有 `not` 不允许的字段 a，有什么错误。由 keywordErrors 和 combinationErrors 检查",
+        en: "replicas is below its minimum, and a `not` forbids the field a. Both should be reported, using keywordErrors and combinationErrors",
+        zh: "replicas 小于最小值，字段 a 又被 `not` 禁止。应分别用 keywordErrors 和 combinationErrors 报告这两个错误",
       }).toEqual([
         "spec.replicas: Invalid value: 0: spec.replicas in body should be greater than or equal to 1",
         'spec: Invalid value: "": "spec" must not validate the schema (not)',
@@ -228,18 +233,18 @@ export function validationTests(lab: Builder): void {
   lab.test(
     "validation.unchanged",
     {
-      en: "What an update leaves as it was is not an error, even if the schema is stricter today",
-      zh: "更新时没有改动的部分不算错误，哪怕 schema 后来变严了",
+      en: "A value that an update leaves unchanged is valid, even if the schema has become stricter",
+      zh: "更新中没有改动的值不报错，即使 schema 已经变严",
     },
     (t) => {
       const old = { spec: { engine: "oracle", replicas: 1 } };
       t.expect(problems(t, { spec: { engine: "oracle", replicas: 2 } }, schemas.v1, "", old), {
-        en: "An update changes replicas. The engine oracle was allowed when the object was made",
-        zh: "这次更新只改了 replicas。创建对象时，engine 还可以是 oracle",
+        en: "An update changes only replicas. The engine oracle is no longer allowed, but it is unchanged, so there should be no error",
+        zh: "这次更新只改了 replicas。engine 的值 oracle 虽已不被允许，但没有改动，所以不应报错",
       }).toEqual([]);
       t.expect(problems(t, { spec: { engine: "db2", replicas: 1 } }, schemas.v1, "", old), {
-        en: "An update changes the engine from oracle to db2, which is not allowed either",
-        zh: "这次更新把 engine 从 oracle 改成 db2，db2 也不在允许的范围内",
+        en: "An update changes the engine from oracle to db2, which is not allowed either. That should be an error",
+        zh: "这次更新把 engine 从 oracle 改成了同样不被允许的 db2，应报错",
       }).toEqual(['spec.engine: Unsupported value: "db2": supported values: "postgres", "mysql"']);
       const fields = { properties: { a: text, b: text } };
       expectEach(t, [

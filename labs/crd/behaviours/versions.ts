@@ -44,31 +44,42 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.stored",
     {
-      en: "storedVersions remembers every version in which objects may have been written",
-      zh: "storedVersions 记住对象曾经以哪些版本写入",
+      en: "storedVersions lists every version in which objects may have been stored",
+      zh: "storedVersions 记录对象可能用过的所有存储版本",
     },
     (t) => {
       const after = (stored: string[], ...versions: string[]) =>
         t.student.stored_versions.storedVersionsAfter(stored, named(...versions));
-      t.expect([after([], "*v1"), after(["v1"], "v1", "*v2"), after(["v1", "v2"], "*v1", "v2")], {
-        en: "A new definition that stores v1; then it stores v2; then v1 again",
-        zh: "新的定义以 v1 存储；之后改为 v2；之后又改回 v1",
-      }).toEqual([["v1"], ["v1", "v2"], ["v1", "v2"]]);
+      t.expect(
+        {
+          "new definition with v1": after([], "*v1"),
+          "changed to v2": after(["v1"], "v1", "*v2"),
+          "changed back to v1": after(["v1", "v2"], "*v1", "v2"),
+        },
+        {
+          en: "storedVersionsAfter should add each new storage version once, and never remove one",
+          zh: "storedVersionsAfter 应把每个新的存储版本添加一次，且从不删除",
+        },
+      ).toEqual({
+        "new definition with v1": ["v1"],
+        "changed to v2": ["v1", "v2"],
+        "changed back to v1": ["v1", "v2"],
+      });
       const stored = ["v2", "v1beta1"];
-      t.expect([after(stored, "v3", "*v1"), stored], {
-        en: "The stored versions are v2 and v1beta1. The definition now has only v3 and v1, and stores v1. The result, and the list that was passed in, which must not change",
-        zh: "已存储的版本是 v2 和 v1beta1。定义现在只有 v3 和 v1，存储版本是 v1。返回值，以及传入的列表（不应改变）",
-      }).toEqual([
-        ["v2", "v1beta1", "v1"],
-        ["v2", "v1beta1"],
-      ]);
+      t.expect(
+        { result: after(stored, "v3", "*v1"), input: stored },
+        {
+          en: "The stored versions are v2 and v1beta1, and the storage version becomes v1. storedVersionsAfter should append v1 without modifying its input",
+          zh: "已存储的版本是 v2 和 v1beta1，存储版本现在改为 v1。storedVersionsAfter 应追加 v1，且不修改传入的列表",
+        },
+      ).toEqual({ result: ["v2", "v1beta1", "v1"], input: ["v2", "v1beta1"] });
     },
   );
 
   lab.test(
     "versions.errors",
     {
-      en: "A version in which objects may still be stored cannot be removed",
+      en: "A version cannot be removed while objects may still be stored in it",
       zh: "只要还可能有对象以某个版本存储，就不能删除这个版本",
     },
     (t) => {
@@ -84,29 +95,29 @@ export function versionTests(lab: Builder): void {
           : found;
       };
       t.expect(
-        [
-          errors(["v1", "v2"], "v1", "*v2"),
-          errors(["v2", "v1"], "*v2", "v3"),
-          errors(["v1"], "v1", "*v2"),
-          errors([], "*v1"),
-        ],
         {
-          en: "Fields with errors: all is well; v1 is stored and no longer a version; the storage version v2 is missing in storedVersions; storedVersions is empty",
-          zh: "出错的字段：一切正常；v1 仍有存储，却已不是版本之一；storedVersions 里缺少存储版本 v2；storedVersions 为空",
+          valid: errors(["v1", "v2"], "v1", "*v2"),
+          "stored version removed": errors(["v2", "v1"], "*v2", "v3"),
+          "storage version not listed": errors(["v1"], "v1", "*v2"),
+          "empty list": errors([], "*v1"),
         },
-      ).toEqual([
-        [],
-        ["status.storedVersions[1]"],
-        ["status.storedVersions"],
-        ["status.storedVersions"],
-      ]);
+        {
+          en: "storedVersionsErrors reported the wrong fields. Paths for each case",
+          zh: "storedVersionsErrors 报告的字段不对。各情况下的错误路径",
+        },
+      ).toEqual({
+        valid: [],
+        "stored version removed": ["status.storedVersions[1]"],
+        "storage version not listed": ["status.storedVersions"],
+        "empty list": ["status.storedVersions"],
+      });
       t.expect(errors(["v1beta1", "v2", "v3"], "*v1", "v2", "v3beta1").sort(), {
-        en: "Fields with errors if v1beta1, v2 and v3 are stored, and the versions are v1 (the storage version), v2 and v3beta1",
-        zh: "已存储 v1beta1、v2、v3，而现有版本是 v1（存储版本）、v2、v3beta1 时，有错误的字段",
+        en: "v1beta1, v2 and v3 are stored, but the definition has v1 (the storage version), v2 and v3beta1. There should be errors for the missing v1 and for both removed versions",
+        zh: "已存储 v1beta1、v2、v3，而 CRD 现有的版本是 v1（存储版本）、v2、v3beta1。缺少的 v1 和两个被删除的版本都应报错",
       }).toEqual(["status.storedVersions", "status.storedVersions[0]", "status.storedVersions[2]"]);
       t.expect(errors(["v1"], "*v1", "v2"), {
-        en: "Fields with errors if only v1 is stored and v2 has never been",
-        zh: "只存储过 v1、从未存储过 v2 时，有错误的字段",
+        en: "A version that has never been stored does not need to be in storedVersions, so there should be no errors",
+        zh: "从未用于存储的版本不必出现在 storedVersions 里，所以不应报错",
       }).toEqual([]);
     },
   );
@@ -125,12 +136,12 @@ export function versionTests(lab: Builder): void {
       const [converted] = await converter.convert([stored], "v2");
       journey.show("converted", converted);
       t.expect(converted, {
-        en: "A Database of v1 as v2. Nobody moves spec.size to where v2 has it",
-        zh: "把 v1 的 Database 转成 v2。没有人会把 spec.size 移到 v2 的位置",
+        en: "With the strategy None, converting a Database to v2 should change only its apiVersion",
+        zh: "策略为 None 时，把 Database 转成 v2 只应改变 apiVersion",
       }).toEqual({ ...old, apiVersion: "example.com/v2" });
       t.expect(stored, {
-        en: "The object that was given to convert, afterwards",
-        zh: "传给 convert 的那个对象，转换之后",
+        en: "convert should not modify the object it is given",
+        zh: "convert 不应修改传入的对象",
       }).toEqual(old);
       const { conversion: _, ...spec } = databases().spec;
       const plain = new t.student.converter.CRConverter(
@@ -142,8 +153,8 @@ export function versionTests(lab: Builder): void {
         apiVersion: object.apiVersion?.replace("example.com", "db.io"),
       }));
       t.expect(await plain.convert(objects, "v2"), {
-        en: "Two objects as v2, for a definition of the group db.io that has no conversion at all",
-        zh: "定义属于 db.io 组，完全没有 conversion 字段。两个对象转换成 v2 的结果",
+        en: "A definition in the group db.io has no conversion field. Converting its objects to v2 should change only their apiVersion",
+        zh: "db.io 组的 CRD 没有 conversion 字段。把它的对象转成 v2 只应改变 apiVersion",
       }).toEqual(objects.map((object) => ({ ...object, apiVersion: "db.io/v2" })));
     },
   );
@@ -151,7 +162,7 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.webhook",
     {
-      en: "The strategy Webhook asks once, for all objects that need it",
+      en: "The strategy Webhook makes one call for all objects that need converting",
       zh: "转换策略 Webhook：只调用一次，带上所有需要转换的对象",
     },
     async (t) => {
@@ -164,17 +175,20 @@ export function versionTests(lab: Builder): void {
         some.map((object) => ({ ...object, apiVersion, spec: { moved: true } }));
       const { converted, asked } = await convert(t, objects, "v2", answer);
       t.expect(asked, {
-        en: "Calls of the webhook to get a, b and c in v2. b is there already",
-        zh: "要得到 v2 的 a、b、c，webhook 被调用的情况。b 已经是 v2",
+        en: "a, b and c are converted to v2, and b is already v2. The webhook should be called once, with a and c",
+        zh: "要把 a、b、c 转成 v2，其中 b 已经是 v2。应只调用一次 webhook，带上 a 和 c",
       }).toEqual(["a, c → example.com/v2"]);
       t.expect(
         converted.map(({ metadata, spec }) => `${metadata?.name}: ${JSON.stringify(spec)}`),
-        { en: "What comes back, in the same order", zh: "返回的结果，顺序不变" },
+        {
+          en: "convert should return all three objects in their original order",
+          zh: "convert 应按原来的顺序返回三个对象",
+        },
       ).toEqual(['a: {"moved":true}', 'b: {"engine":"mysql"}', 'c: {"moved":true}']);
       const again = await convert(t, objects.slice(1, 2), "v2", answer);
       t.expect(again.asked, {
-        en: "Calls of the webhook to get b in v2, which it is in already",
-        zh: "b 已经是 v2，要得到 v2 的 b 时，webhook 被调用的情况",
+        en: "The only object is already v2, so the webhook should not be called",
+        zh: "唯一的对象已经是 v2，不应调用 webhook",
       }).toEqual([]);
     },
   );
@@ -182,7 +196,7 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.metadata",
     {
-      en: "A webhook can change labels and annotations, and no other metadata",
+      en: "A webhook can change labels and annotations, but no other metadata",
       zh: "webhook 只能改 labels 和 annotations，不能改其他元数据",
     },
     async (t) => {
@@ -208,8 +222,8 @@ export function versionTests(lab: Builder): void {
         },
       ]);
       t.expect(converted[0]?.metadata, {
-        en: "Metadata after a webhook has changed generation and the label a, added a finalizer and removed the annotations",
-        zh: "webhook 改了 generation 和标签 a，加了 finalizer，删了 annotations，得到的元数据",
+        en: "The webhook changed the generation and a label, added a finalizer, and removed the annotations. Only the label and annotation changes should be kept",
+        zh: "webhook 修改了 generation 和一个标签，添加了 finalizer，删除了注解。只有对标签和注解的修改应保留",
       }).toEqual({
         name: "main",
         namespace: "shop",
@@ -223,8 +237,8 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.mistakes",
     {
-      en: "A wrong answer from the webhook is refused",
-      zh: "webhook 的响应明显不对时，拒绝接受",
+      en: "An invalid webhook response is rejected",
+      zh: "webhook 的响应无效时抛出错误",
     },
     async (t) => {
       const objects = [database("main", "v1", { engine: "postgres" })];
@@ -244,8 +258,8 @@ export function versionTests(lab: Builder): void {
           () => "refused",
         );
         t.expect(`${name}: ${outcome}`, {
-          en: "What becomes of a webhook's answer",
-          zh: "webhook 返回的对象是否被接受",
+          en: "convert should accept the webhook's object only if its apiVersion, kind, name, namespace and uid are correct",
+          zh: "只有 apiVersion、kind、名称、命名空间和 uid 都正确，convert 才应接受 webhook 返回的对象",
         }).toBe(`${name}: ${name === "the right object" ? "accepted" : "refused"}`);
       }
     },
@@ -254,7 +268,7 @@ export function versionTests(lab: Builder): void {
   lab.test(
     "versions.pairs",
     {
-      en: "Each converted object is checked against its own original, and gets that one's metadata",
+      en: "Each converted object is checked against its own original, and keeps that object's metadata",
       zh: "每个转换后的对象都与它自己的原对象比对，并取得原对象的元数据",
     },
     async (t) => {
@@ -292,16 +306,16 @@ export function versionTests(lab: Builder): void {
           .map((one) => ({ ...one, metadata: { ...one.metadata, resourceVersion: "0" } })),
       );
       t.expect(converted, {
-        en: "Three objects called main, in v2, v2beta1 and v1, as v2. The webhook removes the labels, adds an annotation and changes the resourceVersion",
-        zh: "三个都叫 main 的对象，版本分别是 v2、v2beta1 和 v1，转换成 v2。webhook 去掉了标签，添加了注解，并修改了 resourceVersion",
+        en: "Three objects named main are converted to v2. The webhook removes their labels, adds an annotation and changes their resourceVersion. Each should keep the rest of its own metadata",
+        zh: "把三个都叫 main 的对象转成 v2。webhook 去掉了标签，添加了注解，还修改了 resourceVersion。除标签和注解外，每个对象都应保留自己原来的元数据",
       }).toEqual([
         inNamespace("shop", "v2"),
         annotate(inNamespace("bank", "v2")),
         annotate(inNamespace("mall", "v2")),
       ]);
       t.expect(objects, {
-        en: "The objects that were given to convert, afterwards",
-        zh: "传给 convert 的对象在调用之后的样子",
+        en: "convert should not modify the objects it is given",
+        zh: "convert 不应修改传入的对象",
       }).toEqual(made());
       const last =
         (change: (object: CustomResource) => CustomResource) => (good: CustomResource[]) => [
@@ -340,8 +354,8 @@ export function versionTests(lab: Builder): void {
             () => "refused",
           ),
           {
-            en: `The webhook is asked for two objects, and answers with ${en}`,
-            zh: `请 webhook 转换两个对象，它的响应：${zh}`,
+            en: `The webhook is sent two objects and responds with ${en}. convert should reject`,
+            zh: `请 webhook 转换两个对象，convert 应拒绝这样的响应：${zh}`,
           },
         ).toBe("refused");
     },

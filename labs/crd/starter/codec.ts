@@ -1,21 +1,24 @@
 import type { CustomResource, CustomResourceDefinition } from "@reconcile/api";
 import type { CRConverter } from "./converter";
 
-/** Stage 7. What happens to objects between a client and etcd. */
+/** Stage 7. Processes objects on their way between clients and etcd. */
 export class CustomResourceCodec {
   constructor(crd: CustomResourceDefinition, converter: Pick<CRConverter, "convert">) {}
 
-  /** Tidies up an object that a client has sent, in place. Returns the paths of the unknown fields that were removed. */
+  /**
+   * Prunes and defaults an object from a client, in place. Returns the paths of the unknown fields
+   * that were removed.
+   */
   decode(object: CustomResource): string[] {
     throw new Error("not written yet: CustomResourceCodec.decode");
   }
 
-  /** Returns the object as it is written to etcd. */
+  /** Returns the object in the form in which it is stored in etcd. */
   async encode(object: CustomResource): Promise<CustomResource> {
     throw new Error("not written yet: CustomResourceCodec.encode");
   }
 
-  /** Returns objects from etcd as clients of a version see them. Does not change the objects it is given. */
+  /** Returns stored objects as a client of `version` should see them. Does not modify its input. */
   async read(stored: readonly CustomResource[], version: string): Promise<CustomResource[]> {
     throw new Error("not written yet: CustomResourceCodec.read");
   }

@@ -1,11 +1,12 @@
 import type { CustomResource } from "@reconcile/api";
 
-/** The program that a definition with `conversion.strategy: Webhook` names, at the other end of a connection. Given. */
+/** Given. A client for the webhook of a definition with `conversion.strategy: Webhook`. */
 export interface ConversionWebhook {
   /**
-   * Converts objects and returns them in the same order. Its authors may have made mistakes.
+   * Converts objects and returns them in the same order. The webhook may have bugs, so check its
+   * results.
    *
-   * @param apiVersion the wanted version, with its group: `example.com/v2`
+   * @param apiVersion the target version, including the group, such as `example.com/v2`
    */
   convert(
     objects: readonly CustomResource[],

@@ -1,14 +1,15 @@
 import type { CustomResource, CustomResourceDefinition } from "@reconcile/api";
 import type { ConversionWebhook } from "./conversion_webhook";
 
-/** Stage 5. Brings objects from one version of their kind to another. */
+/** Stage 5. Converts objects between the versions of their kind. */
 export class CRConverter {
   constructor(crd: CustomResourceDefinition, webhook: ConversionWebhook) {}
 
   /**
-   * Returns the objects in the wanted version, in the same order. Does not change the objects it is given. Rejects if the webhook's answer cannot be right.
+   * Returns the objects in the target version, in the same order. Does not modify its input.
+   * Rejects if the webhook's response is invalid.
    *
-   * @param version without the group: `v2`
+   * @param version the target version, without the group, such as `v2`
    */
   async convert(
     objects: readonly CustomResource[],

@@ -5,7 +5,7 @@ const hex = "[0-9a-f]";
 const uuid = (third = hex, fourth = hex): RegExp =>
   new RegExp(`^${hex}{8}-?${hex}{4}-?${third}${hex}{3}-?${fourth}${hex}{3}-?${hex}{12}$`, "i");
 
-/** What a text of each format looks like. Formats that are not here are not checked. */
+/** The check for each string format. Formats not listed here are not checked. */
 const formats: Readonly<Record<string, RegExp | ((text: string) => boolean)>> = {
   bsonobjectid: /^[0-9a-f]{24}$/i,
   uri: /^([a-z][a-z0-9+.-]*:\S+|\/\S*)$/i,
@@ -48,7 +48,7 @@ const formats: Readonly<Record<string, RegExp | ((text: string) => boolean)>> = 
     text.length <= 253 && new RegExp(`^${shortName}(\\.${shortName})*$`).test(text),
 };
 
-/** Whether a text is of a format such as `date-time`, `ipv4` or `uuid`. Given. */
+/** Given. Whether a string matches a format such as `date-time`, `ipv4` or `uuid`. */
 export function hasFormat(text: string, format: string): boolean {
   const name = format.replaceAll("-", "");
   const looks = Object.hasOwn(formats, name) ? formats[name] : undefined;
@@ -95,7 +95,7 @@ function isISBN13(text: string): boolean {
   );
 }
 
-/** The issuers' prefixes, and Luhn's check digit. */
+/** Checks the issuer prefix and the Luhn check digit. */
 function isCreditCard(text: string): boolean {
   const digits = text.replace(/\D/g, "");
   if (

@@ -9,10 +9,12 @@ import {
 import { hasFormat } from "./formats";
 import { isObject } from "./schema";
 
-/** Integers are not larger than this. */
+/** The upper bound for integers. */
 const int64 = 2 ** 63;
 
-/** The type of a JSON value as schemas name it. 3 is an `integer`, 3.5 a `number`. */
+/**
+ * Returns the schema type of a JSON value. For example, 3 is an `integer` and 3.5 is a `number`.
+ */
 export function typeOf(value: unknown): string {
   if (value === null) return "null";
   if (Array.isArray(value)) return "array";
@@ -21,7 +23,10 @@ export function typeOf(value: unknown): string {
   return typeof value;
 }
 
-/** A value has the wrong type: `spec.replicas in body must be of type integer: "string"`. */
+/**
+ * Builds the error for a value of the wrong type, such as `spec.replicas in body must be of type
+ * integer: "string"`.
+ */
 export function typeError(path: string, value: unknown, types: readonly string[]): FieldError {
   const type = typeOf(value);
   return fieldTypeInvalid(
@@ -31,7 +36,7 @@ export function typeError(path: string, value: unknown, types: readonly string[]
   );
 }
 
-/** A value is not among the allowed ones. */
+/** Builds the error for a value that is not in the enum. */
 export function enumError(path: string, value: unknown, allowed: readonly unknown[]): FieldError {
   return fieldNotSupported(
     path,
@@ -41,8 +46,8 @@ export function enumError(path: string, value: unknown, allowed: readonly unknow
 }
 
 /**
- * Checks a value's size, range and form: `minimum`, `maxLength`, `pattern`, `format`, `maxItems` and the like. Does not check its type, and does not look into it. After
- * kube-openapi pkg/validation/validate. Given.
+ * Given. Checks keywords such as `minimum`, `maxLength`, `pattern`, `format` and `maxItems`. Does
+ * not check the value's type, or recurse into it. Modeled on kube-openapi pkg/validation/validate.
  */
 export function keywordErrors(path: string, value: unknown, schema: JSONSchemaProps): FieldError[] {
   if (typeof value === "string") return textErrors(path, value, schema);
@@ -78,7 +83,8 @@ export function keywordErrors(path: string, value: unknown, schema: JSONSchemaPr
 }
 
 /**
- * Checks `anyOf`, `oneOf`, `allOf` and `not`. `errorsOf` has to return what one of their schemas finds wrong with the value. Given.
+ * Given. Checks `anyOf`, `oneOf`, `allOf` and `not`. `errorsOf` must validate the value against one
+ * subschema and return the errors.
  */
 export function combinationErrors(
   path: string,
@@ -113,7 +119,7 @@ const hasTwins = (items: readonly unknown[]): boolean =>
 
 const isWrong = (errors: readonly FieldError[]): boolean => errors.length > 0;
 
-/** The errors of the schema that fits best. */
+/** Picks the errors of the subschema that came closest to matching. */
 const fewest = (all: readonly (readonly FieldError[])[]): readonly FieldError[] =>
   all.reduce((best, errors) => (errors.length < best.length ? errors : best));
 
@@ -135,7 +141,7 @@ function patternErrors(path: string, text: string, pattern: string): FieldError[
   }
 }
 
-/** Reports the first problem with a text's length or form, and whether it is of the right format. */
+/** Reports the first length or pattern error in a string, plus any format error. */
 function textErrors(path: string, text: string, schema: JSONSchemaProps): FieldError[] {
   const { minLength = 0, maxLength = Infinity, pattern = "", format = "", type } = schema;
   const found: FieldError[] = [];
@@ -187,7 +193,7 @@ function numberErrors(path: string, value: number, schema: JSONSchemaProps): Fie
 const isMultiple = (value: number, factor = 1): boolean =>
   factor > 0 && Number.isInteger(factor < 1 ? (1 / factor) * value : value / factor);
 
-/** Whether a number fits the schema's type and format, such as `int32`. */
+/** Checks that a number fits the schema's type and format, such as `int32`. */
 function rangeErrors(
   path: string,
   value: number,

@@ -1,9 +1,11 @@
 import type { JSONSchemaProps } from "@reconcile/api";
 
 /**
- * Stage 1. Removes all fields that the schema does not know, in place. Returns their paths, such as `spec.replica` or `spec.users[0].nam`.
+ * Stage 1. Removes all fields that the schema does not define, in place. Returns their paths, such
+ * as `spec.replica` or `spec.users[0].nam`.
  *
- * @param isResourceRoot the value is a whole Kubernetes object: its apiVersion, kind and metadata stay
+ * @param isResourceRoot whether the value is a whole Kubernetes object, which keeps its apiVersion,
+ * kind and metadata
  */
 export function prune(
   value: unknown,

@@ -1,6 +1,6 @@
 import { deepEqual, fieldChild, fieldKey, type JSONSchemaProps } from "@reconcile/api";
 
-/** A JSON object, such as a custom resource or a part of one. */
+/** A JSON object, such as a custom resource or part of one. */
 export interface JSONObject {
   [field: string]: unknown;
 }
@@ -10,12 +10,12 @@ export function isObject(value: unknown): value is JSONObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** What every Kubernetes object has. Schemas do not need to name these fields. */
+/** The fields that every Kubernetes object has. Schemas do not need to define them. */
 export const metaFields: readonly string[] = ["apiVersion", "kind", "metadata"];
 
 /**
- * What a schema says of one field: its own schema if it is among the `properties`, or that of all fields if the object is a map
- * (`additionalProperties`). Undefined if the schema does not know the field.
+ * Returns the schema of one field: its entry in `properties`, or `additionalProperties` if the
+ * object is a map. Returns undefined for an unknown field.
  */
 export function schemaOf(
   { properties = {}, additionalProperties }: JSONSchemaProps,
@@ -23,17 +23,17 @@ export function schemaOf(
 ): JSONSchemaProps | undefined {
   if (Object.hasOwn(properties, field)) return properties[field];
   if (additionalProperties === undefined) return undefined;
-  // A map of anything, null too.
+  // A map whose values can be anything, including null.
   return typeof additionalProperties === "object" ? additionalProperties : { nullable: true };
 }
 
-/** A schema that stands in another one's `allOf`, `anyOf`, `oneOf` or `not`, with its path: `spec.allOf[0]`. */
+/** A subschema of `allOf`, `anyOf`, `oneOf` or `not`, with its path, such as `spec.allOf[0]`. */
 export interface Branch {
   readonly path: string;
   readonly schema: JSONSchemaProps;
 }
 
-/** All schemas in a schema's `allOf`, `anyOf`, `oneOf` and `not`. */
+/** Returns the subschemas of `allOf`, `anyOf`, `oneOf` and `not`. */
 export function branchesOf(path: string, schema: JSONSchemaProps): Branch[] {
   const { not } = schema;
   return [
@@ -47,7 +47,10 @@ export function branchesOf(path: string, schema: JSONSchemaProps): Branch[] {
   ];
 }
 
-/** The schema without the one case in which a branch may name types: `anyOf: [{ type: integer }, { type: string }]`. */
+/**
+ * Returns the schema without `anyOf: [{ type: integer }, { type: string }]`, the only case in which
+ * a subschema may set a type.
+ */
 export function withoutIntOrString({ anyOf, ...schema }: JSONSchemaProps): JSONSchemaProps {
   const [first, ...others] = schema.allOf ?? [];
   if (isIntOrString(first?.anyOf)) {
@@ -76,7 +79,10 @@ const structure = [
   "x-kubernetes-validations",
 ] as const;
 
-/** The keywords of a schema that say what a value consists of, and not which values are valid: `["type", "default"]`. */
+/**
+ * Returns the schema's keywords that define structure instead of restricting values, such as
+ * `["type", "default"]`.
+ */
 export function structureKeywords(schema: JSONSchemaProps): string[] {
   return structure.filter((keyword) => {
     const value = schema[keyword];

@@ -1,9 +1,9 @@
 import type { CustomResourceDefinitionVersion, FieldError } from "@reconcile/api";
 
 /**
- * Stage 5. Returns the new `status.storedVersions` of a definition that has these versions now.
+ * Stage 5. Returns the new `status.storedVersions` after a definition's versions change.
  *
- * @param storedVersions its value so far
+ * @param storedVersions the previous value
  */
 export function storedVersionsAfter(
   storedVersions: readonly string[],
@@ -13,9 +13,10 @@ export function storedVersionsAfter(
 }
 
 /**
- * Stage 5. Returns what is wrong with a definition that has these `versions`, if objects may be stored in `storedVersions`.
+ * Stage 5. Checks a definition's `versions` against `storedVersions`, the versions in which objects
+ * may still be stored. Returns the errors.
  *
- * @param path where `storedVersions` stands
+ * @param path the field path of `storedVersions`
  */
 export function storedVersionsErrors(
   path: string,

@@ -1,10 +1,10 @@
 import type { FieldError, JSONSchemaProps } from "@reconcile/api";
 
 /**
- * Stage 4. Returns everything that keeps a schema from being structural.
+ * Stage 4. Checks that a schema is structural, and returns all the errors.
  *
- * @param path where the schema stands; `""` for one on its own
- * @param place the schema is that of a whole object, of a field, or of a list's items
+ * @param path the schema's field path, or `""` for a standalone schema
+ * @param place whether the schema describes the root object, a field, or a list's items
  */
 export function structuralErrors(
   path: string,

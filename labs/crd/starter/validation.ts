@@ -1,10 +1,10 @@
 import type { FieldError, JSONSchemaProps } from "@reconcile/api";
 
 /**
- * Stage 3. Returns everything that is wrong with a value.
+ * Stage 3. Validates a value against a schema, and returns all the errors.
  *
- * @param path where the value stands, such as `spec.replicas`; `""` for a whole object
- * @param old the value before an update; undefined if there was none
+ * @param path the value's field path, such as `spec.replicas`, or `""` for a whole object
+ * @param old the value before the update, or undefined if there was none
  */
 export function validateValue(
   path: string,
