@@ -18,7 +18,7 @@ const usage = `Usage: npx --no-install reconcile [command]
   --help, --version
 
 For students who work in their own editor (test --help says more):
-  login <address>, logout, get <lab>, test [--watch], submit, status
+  login <address>, logout, get <lab>, test [--watch] [--only <test>] [--inspect], submit, status
 
 Settings, such as PORT=8080, go in the file .env here, or in the environment.
 Keep --no-install: the package "reconcile" on the npm registry is somebody else's.

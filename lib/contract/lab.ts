@@ -115,6 +115,14 @@ export interface LabMessage extends Text {
   readonly keep?: true;
 }
 
+/** The scenes of a lab's preview.ts, which run the student's code with references for the stages to come. */
+export interface LabPreview {
+  /** Digest of the preview's bundle and of the references. */
+  readonly version: string;
+  readonly title: Text;
+  readonly scenes: readonly TestTitle[];
+}
+
 /** What the build writes of a lab (build/labs/<id>/manifest.json): all that graders and pages need, as data. */
 export interface LabManifest extends LabDefinition {
   /** Digest of harness, kernel, tests and compiler: the version a grade is valid for. */
@@ -138,6 +146,7 @@ export interface LabManifest extends LabDefinition {
   readonly api: readonly string[];
   /** Only for a mission of the capstone: the labs whose files may be sent, as `<lab>/<file>`. */
   readonly parts?: Readonly<Record<string, Pick<LabManifest, "files" | "starter" | "api">>>;
+  readonly preview?: LabPreview;
   /** What the reference costs in the server's engine, in polls, and the limit made of it. */
   readonly fuel: { readonly reference: number; readonly limit: number };
   /** File names beside the manifest. `visible` may be sent to a browser, `full` (with hidden tests) and `solution` may not. */

@@ -47,6 +47,8 @@ export interface Failure {
   readonly at?: Position;
   /** Frames of the student's own files only, innermost first. */
   readonly frames?: readonly Position[];
+  /** The engine's whole stack trace. Only a run that asks for it has one, because engines differ. */
+  readonly stack?: string;
 }
 
 export interface LogLine {

@@ -16,6 +16,7 @@ const failure = z.strictObject({
   actual: text(40_000).optional(),
   at: position.optional(),
   frames: z.array(position).max(10).optional(),
+  stack: text(20_000).optional(),
 });
 
 const trace = z.strictObject({

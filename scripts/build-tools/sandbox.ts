@@ -18,6 +18,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import type { SandboxIndex } from "@/lib/grader/browser/assets.server";
 import { sandboxPage } from "@/lib/grader/browser/frame/page";
+import { labFiles } from "@/lib/grader/browser/lab-files";
 import type { LabManifest } from "@/lib/contract/lab";
 import { root } from "../root.mjs";
 
@@ -46,14 +47,25 @@ function publishLabs(keepOld: boolean): void {
     ? readdirSync(built).filter((id) => existsSync(path.join(built, id, "manifest.json")))
     : [];
   for (const id of ids) {
-    const { version, bundles } = JSON.parse(
+    const { version, bundles, preview } = JSON.parse(
       readFileSync(path.join(built, id, "manifest.json"), "utf8"),
     ) as LabManifest;
     mkdirSync(path.join(published, id), { recursive: true });
-    const target = path.join(published, id, `${version}.js`);
-    copyFileSync(path.join(built, id, bundles.visible), `${target}.new`);
-    renameSync(`${target}.new`, target);
-    if (!keepOld) keepOnly(path.join(published, id), [`${version}.js`]);
+    const copies = {
+      [labFiles.bundle(version)]: bundles.visible,
+      [labFiles.testSources(version)]: "tests.json",
+      ...(preview && {
+        [labFiles.previewBundle(preview.version)]: "preview.js",
+        [labFiles.previewReferences(preview.version)]: "preview.json",
+      }),
+    };
+    for (const [name, source] of Object.entries(copies)) {
+      const target = path.join(published, id, name);
+      copyFileSync(path.join(built, id, source), `${target}.new`);
+      renameSync(`${target}.new`, target);
+    }
+    if (!keepOld)
+      keepOnly(path.join(published, id), [...Object.keys(copies), labFiles.mistakes(version)]);
   }
   keepOnly(published, ids);
 }

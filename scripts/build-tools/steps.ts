@@ -64,6 +64,15 @@ export const steps: readonly Step[] = [
     run: bundled("sandbox.ts"),
   },
   {
+    name: "mistakes",
+    title: "hints for known mistakes",
+    after: ["sandbox"],
+    reads: ["labs", "scripts/build-tools/mistakes.ts", "scripts/build-tools/known-mistakes.ts"],
+    without: /\.mdx$/,
+    makes: ["build/mistakes", "public/_reconcile/labs"],
+    run: bundled("mistakes.ts"),
+  },
+  {
     name: "lessons",
     title: "lessons",
     after: ["labs"],
@@ -111,7 +120,7 @@ export const steps: readonly Step[] = [
   {
     name: "server",
     title: "server folder",
-    after: ["site", "types", "sandbox", "lessons", "cluster", "editor"],
+    after: ["site", "types", "sandbox", "mistakes", "lessons", "cluster", "editor"],
     reads: [...project, "public", "lib", "labs", "prisma", "scripts"],
     without: /^public\/_reconcile\//,
     makes: [".next/standalone/serve.mjs", ".next/standalone/public"],

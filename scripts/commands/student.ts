@@ -3,15 +3,20 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { readLang, readSeed, defaultSeed } from "./grade/arguments";
 import { terminalLocale } from "./grade/messages";
-import { get, login, status, submit, test } from "./student/commands";
+import { get, login, status, submit } from "./student/commands";
+import { defaultInspectPort } from "./student/launch-configuration";
+import { test } from "./student/test-command";
 import { forgetLogin } from "./student/site";
 import { Terminal } from "./student/terminal";
 import { message, Refusal } from "./student/messages";
 
 const options = {
   help: { type: "boolean", short: "h" },
+  inspect: { type: "boolean" },
+  "inspect-port": { type: "string" },
   json: { type: "boolean" },
   lang: { type: "string" },
+  only: { type: "string" },
   seed: { type: "string" },
   watch: { type: "boolean", short: "w" },
 } as const;
@@ -21,9 +26,18 @@ const [command, first, second] = positionals;
 const folder = (name = ".") => path.resolve(process.env.INIT_CWD ?? ".", name);
 let terminal = new Terminal(terminalLocale(process.env), false);
 
+function inspectPort(): number | undefined {
+  const port = values["inspect-port"];
+  if (port === undefined) return values.inspect ? defaultInspectPort : undefined;
+  if (!/^\d+$/.test(String(port)) || Number(port) > 65_535) throw new Refusal(message("badPort"));
+  return Number(port);
+}
+
 try {
   terminal = new Terminal(readLang(values.lang) ?? terminal.lang, values.json === true);
   if (Object.keys(values).some((name) => !(name in options))) throw new Refusal(message("usage"));
+  const onlyForTest = ["only", "inspect", "inspect-port"].some((name) => name in values);
+  if (onlyForTest && command !== "test") throw new Refusal(message("usage"));
   if (values.help) terminal.say(message("usage"));
   else if (command === "login" && first) await login(terminal, first);
   else if (command === "get" && first) await get(terminal, first, folder(second ?? first));
@@ -31,6 +45,8 @@ try {
     await test(terminal, folder(first), {
       seed: readSeed(values.seed) ?? defaultSeed,
       watch: values.watch === true,
+      only: values.only === true ? "" : values.only || undefined,
+      inspectPort: inspectPort(),
     });
   else if (command === "submit") await submit(terminal, folder(first));
   else if (command === "status") await status(terminal);

@@ -1,8 +1,12 @@
 import { ReportBuilder, stoppedReport, type ReportedLab } from "../build-report";
-import type { CompiledFor, CompileResult } from "../compile";
+import type { CompiledFor, CompiledModule, CompileResult } from "../compile";
+import { hasDebuggerStatement, type RunOptions } from "../../contract/debugging";
 import type { LabManifest } from "../../contract/lab";
 import { place } from "../place";
 import type { Report, SourceFiles, Stop } from "../../contract/report";
+import type { BundlePosition } from "../../contract/test-sources";
+import { sourceMapComment } from "../source-map";
+import { bundlePositions } from "./bundle-stack";
 import { FrameHost, type CallOptions, type CallOutcome, type FrameOptions } from "./frame-host";
 import type { RunCall, RunEnd } from "./frame/runner.worker";
 
@@ -24,16 +28,25 @@ export interface BrowserGraderOptions {
   readonly longestMs?: number;
 }
 
+export interface BrowserRunOptions extends RunOptions {
+  /** Report stack traces, and the traces of tests that pass. */
+  readonly verbose?: boolean;
+  /** Modules that run in place of the student's modules with the same ids. For previews only. */
+  readonly substitutes?: readonly CompiledModule[];
+}
+
 export interface BrowserGrader {
   /**
    * Grades the files with the visible tests. Always resolves. The stop code is "cancelled" if the
    * run was aborted or replaced by a later one, "infrastructure" if the sandbox failed, and "busy"
    * if the computer was too busy to finish it.
    */
-  run(
-    files: SourceFiles,
-    options?: { readonly seed?: number; readonly signal?: AbortSignal },
-  ): Promise<Report>;
+  run(files: SourceFiles, options?: BrowserRunOptions): Promise<Report>;
+  /**
+   * Repeats a failed test to find where it fails in the lab's bundle, innermost call first. The
+   * list is empty if that is unknown. It does not cancel a run in progress. Never rejects.
+   */
+  locate(files: SourceFiles, test: string, seed: number): Promise<BundlePosition[]>;
   /**
    * Returns the compile errors, at most one for each file. The list is also empty if the compiler
    * failed. Never rejects.
@@ -115,10 +128,14 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     return { url: sandbox.frame, source, setup, fresh: true, patienceMs };
   });
 
-  async function attempt(files: SourceFiles, seed: number, signal: AbortSignal): Promise<Report> {
+  async function attempt(
+    files: SourceFiles,
+    run: BrowserRunOptions & { readonly seed: number; readonly signal: AbortSignal },
+  ): Promise<Report> {
+    const { seed, signal, only, verbose, debug = false, substitutes = [] } = run;
     const begun = performance.now();
     const passed = (): number => performance.now() - begun;
-    const about = { manifest: lab, seed, files, engine };
+    const about = { manifest: lab, seed, files, engine, ...(only && { only }) };
 
     const compiled =
       checked?.files === files
@@ -131,6 +148,19 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     if (result.modules.length === 0)
       return stoppedReport(about, result.ok ? { code: "infrastructure" } : result.stop, passed());
 
+    // A paused worker looks like a stuck one, so a run that may pause has no limit on its time.
+    // Loop iterations are still counted, and the student can still stop it.
+    const mayPause = debug || hasDebuggerStatement(files);
+    const limit = mayPause ? { pieces: Infinity, longestMs: Infinity } : { pieces, longestMs };
+    const call: RunCall = {
+      modules: result.modules.map(
+        (module) =>
+          substitutes.find(({ id }) => id === module.id) ??
+          (mayPause ? withSourceMap(module, files) : module),
+      ),
+      start: { seed, ...(only && { only }), ...(verbose && { verbose }) },
+      pause: debug,
+    };
     let builder = new ReportBuilder({ ...about, hidden: false });
     let flooded = false;
     const ran = await withRetries(() => {
@@ -141,12 +171,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         flooded ||= output > limits.output;
         if (!flooded) builder.add(String(json), at);
       };
-      return runner.call({ modules: result.modules, start: { seed } } satisfies RunCall, {
-        pieces,
-        longestMs,
-        signal,
-        onProgress,
-      });
+      return runner.call(call, { ...limit, signal, onProgress });
     });
     const stop = !result.ok
       ? result.stop
@@ -158,6 +183,12 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
     return builder.finish({ fuel: 0, realMs: passed(), ...(stop && { stop }) });
   }
 
+  function withSourceMap(module: CompiledModule, files: SourceFiles): CompiledModule {
+    const source = files[module.path] ?? lab.starter[module.path] ?? "";
+    const url = `reconcile://${lab.id}/${module.path}`;
+    return { ...module, code: module.code + sourceMapComment(url, source) };
+  }
+
   /** Reports a stopped loop at the first character of its line, like every position in a report. */
   function endOf({ stop }: RunEnd, files: SourceFiles): Stop | undefined {
     if (!stop) return undefined;
@@ -166,7 +197,7 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
   }
 
   return {
-    async run(files, { seed = defaultSeed, signal } = {}) {
+    async run(files, { seed = defaultSeed, signal, ...rest } = {}) {
       running?.abort();
       const mine = new AbortController();
       running = mine;
@@ -174,7 +205,9 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
       const failed = (stop: Stop): Report =>
         stoppedReport({ manifest: lab, seed, files, engine }, stop);
       try {
-        return any.aborted ? failed({ code: "cancelled" }) : await attempt(files, seed, any);
+        return any.aborted
+          ? failed({ code: "cancelled" })
+          : await attempt(files, { ...rest, seed, signal: any });
       } catch (error) {
         return failed({
           code: any.aborted ? "cancelled" : "infrastructure",
@@ -184,6 +217,11 @@ export function createBrowserGrader(options: BrowserGraderOptions): BrowserGrade
         if (running === mine) running = undefined;
         if (!disposal.signal.aborted) for (const part of [compiler, runner]) part.warm();
       }
+    },
+    async locate(files, test, seed) {
+      const run = { seed, only: [test], verbose: true, signal: disposal.signal };
+      const report = await attempt(files, run).catch(() => undefined);
+      return bundlePositions(report?.tests.find(({ id }) => id === test)?.failure?.stack ?? "");
     },
     async check(files) {
       const compiled = await compiler

@@ -30,7 +30,7 @@ export type CallOutcome =
   | { readonly type: "broken"; readonly message: string; readonly begun: boolean };
 
 export interface CallOptions {
-  /** The call's processor budget, in pieces of known work (frame/pace.ts). */
+  /** The call's processor budget, in pieces of known work (frame/pace.ts). With `Infinity`, the worker is not measured. */
   readonly pieces: number;
   /** The overall timeout in ms, including waiting, counted while the page is awake. */
   readonly longestMs: number;
@@ -155,7 +155,7 @@ export class FrameHost {
     if (!call) return;
     if (message.type === "begun") {
       call.begun = true;
-      setTimeout(() => this.#measure(call), unmeasuredMs);
+      if (call.pieces < Infinity) setTimeout(() => this.#measure(call), unmeasuredMs);
     } else if (message.type === "pace") {
       call.done += 1;
       if (call.done >= call.pieces) this.#end(call, { type: "late" });

@@ -9,7 +9,7 @@ import { print } from "./print";
 import { searchSchedules } from "./schedules";
 import { shownTrace } from "./shown-trace";
 import { Simulations, Untraced } from "./simulations";
-import { studentFrames, type Sources } from "./stack";
+import { stackOf, studentFrames, type Sources } from "./stack";
 
 /** One of several runs within a test, such as one for each seed. */
 type Scene = () => void | Promise<void>;
@@ -38,6 +38,7 @@ export class TestRun {
   private deferTrace: boolean;
   /** Whether the test read a trace that was not recorded, which makes this run invalid. */
   missedTrace = false;
+  private readonly verbose: boolean;
   private readonly sources: Sources;
   private readonly drain: () => Promise<void>;
   private readonly whenDrained: (proceed: () => void) => void;
@@ -45,7 +46,7 @@ export class TestRun {
 
   /**
    * @param options `traced`: whether this test's trace could be shown. `deferTrace`: record none
-   *   for now, because the test runs again if one is needed.
+   *   for now, because the test runs again if one is needed. `verbose`: keep stack traces.
    */
   constructor(options: {
     seed: number;
@@ -55,7 +56,9 @@ export class TestRun {
     drainRejections: () => Promise<void>;
     traced: boolean;
     deferTrace?: boolean;
+    verbose?: boolean;
   }) {
+    this.verbose = options.verbose ?? false;
     this.tracing = options.traced;
     this.deferTrace = options.deferTrace ?? false;
     this.seed = options.seed;
@@ -302,7 +305,11 @@ export class TestRun {
       : reported;
     const error = new AssertionFailed(failure);
     const frames = studentFrames(error, this.sources);
-    this.failure ??= frames[0] ? { ...failure, at: frames[0], frames } : failure;
+    this.failure ??= {
+      ...failure,
+      ...(frames[0] && { at: frames[0], frames }),
+      ...(this.verbose && { stack: stackOf(error) }),
+    };
     throw new AssertionFailed(this.failure);
   }
 }

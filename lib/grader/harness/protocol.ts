@@ -64,6 +64,8 @@ export interface StartOptions {
    * run is not a grade.
    */
   readonly failFast?: boolean;
+  /** Report each failure's whole stack trace, and the trace of a test that passes too. */
+  readonly verbose?: boolean;
 }
 
 export interface GuestDescription {

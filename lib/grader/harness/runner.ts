@@ -5,7 +5,7 @@ import { failureOf, outOfMemory, stuck } from "./failures";
 import type { Loader } from "./loader";
 import { describe } from "./print";
 import type { GuestEvent, StartOptions } from "./protocol";
-import { studentFrames } from "./stack";
+import { stackOf, studentFrames } from "./stack";
 import type { TestDefinition } from "./suite";
 
 /** Limits on the number of traces in a report, and on their total size in characters. */
@@ -35,6 +35,7 @@ export class Runner {
   private traces = 0;
   private room = maxTraceCharacters;
   private finished = false;
+  private verbose = false;
   /** Whether a test has run a simulation yet. */
   private simulated = false;
   private exhausted: Stop | undefined;
@@ -130,7 +131,8 @@ export class Runner {
     return this.drain();
   };
 
-  private async all({ seed, only, failFast }: StartOptions): Promise<void> {
+  private async all({ seed, only, failFast, verbose = false }: StartOptions): Promise<void> {
+    this.verbose = verbose;
     const tests =
       failFast && only
         ? only.flatMap((id) => this.tests.filter((test) => test.id === id))
@@ -212,6 +214,7 @@ export class Runner {
       drainRejections: this.drainRejections,
       traced: !test.hidden,
       deferTrace,
+      verbose: this.verbose,
     });
     this.running = running;
     const ended = new Promise<Failure | undefined>((resolve) => {
@@ -225,7 +228,9 @@ export class Runner {
         },
         (thrown: unknown) => {
           this.exhausted = outOfMemory(thrown, sources);
-          resolve(failureOf(thrown, sources));
+          const failure = failureOf(thrown, sources);
+          // A failed assertion has a stack of its own.
+          resolve(this.verbose ? { stack: stackOf(thrown), ...failure } : failure);
         },
       );
     });
@@ -281,7 +286,8 @@ export class Runner {
       running.digests(),
       running.schedule && JSON.stringify(running.schedule),
     );
-    const trace = failure && this.traces++ < tracesKept ? running.trace(this.room) : {};
+    const trace =
+      (failure || this.verbose) && this.traces++ < tracesKept ? running.trace(this.room) : {};
     if (trace.trace) this.room -= JSON.stringify(trace.trace).length;
     const report: Omit<TestReport, "realMs"> = {
       id,

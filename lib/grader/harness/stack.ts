@@ -51,7 +51,8 @@ function isAsync(
   );
 }
 
-function stackOf(thrown: unknown): string {
+/** The stack trace of an error, or "" for any other value. Never throws. */
+export function stackOf(thrown: unknown): string {
   try {
     const stack = thrown instanceof Error ? (thrown.stack as unknown) : "";
     return typeof stack === "string" ? stack.slice(0, 20_000) : "";

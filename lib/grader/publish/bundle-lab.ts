@@ -1,5 +1,13 @@
 import { build, type Plugin } from "esbuild";
 
+export interface LabBundle {
+  readonly code: string;
+  /** The bundled files, relative to the root. */
+  readonly inputs: readonly string[];
+  /** The source map's JSON, or "" if none was asked for. */
+  readonly map: string;
+}
+
 /**
  * Bundles the harness, the kernel and a lab's tests into one script. Evaluating it turns a fresh
  * realm into a sandbox, and its value is the GuestApi (harness/protocol.ts).
@@ -11,9 +19,10 @@ export async function bundleLab(options: {
   tests: string;
   hidden?: string;
   api: boolean;
+  sourcemap?: boolean;
   plugins?: Plugin[];
-}): Promise<{ code: string; inputs: string[] }> {
-  const { root, tests, hidden, api, plugins = [] } = options;
+}): Promise<LabBundle> {
+  const { root, tests, hidden, api, sourcemap = false, plugins = [] } = options;
   const entry = [
     `import { boot } from "./lib/grader/harness/boot.ts";`,
     `import visible from ${JSON.stringify(tests)};`,
@@ -26,6 +35,11 @@ export async function bundleLab(options: {
     absWorkingDir: root,
     bundle: true,
     write: false,
+    outfile: "bundle.js",
+    sourcemap: sourcemap && "external",
+    sourcesContent: false,
+    // As a banner, the wrapper is part of the source map's positions.
+    banner: { js: '(function(){"use strict";' },
     metafile: true,
     format: "iife",
     globalName: "lab",
@@ -37,9 +51,11 @@ export async function bundleLab(options: {
     logLevel: "silent",
     plugins,
   });
-  const code = result.outputFiles[0]?.text ?? "";
+  const output = (ending: string) =>
+    result.outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? "";
   return {
-    code: `(function(){"use strict";${code};return lab.api})()\n`,
+    code: `${output(".js")};return lab.api})()\n`,
+    map: output(".map"),
     inputs: Object.keys(result.metafile.inputs).filter((path) => path !== "entry.ts"),
   };
 }

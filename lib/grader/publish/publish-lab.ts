@@ -1,14 +1,12 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { constants, runInNewContext } from "node:vm";
 import { ReportBuilder } from "../build-report";
 import { compile } from "../compile";
 import { takesFromApi } from "../compile/imports";
 import { drive } from "../engine/drive";
 import type { Engine } from "../engine/engine";
 import { engineName } from "../engine/name";
-import type { GuestApi, GuestDescription } from "../harness/protocol";
 import {
   starterPath,
   type LabDefinition,
@@ -19,12 +17,15 @@ import {
 import type { Report, SourceFiles } from "../../contract/report";
 import { bundleLab } from "./bundle-lab";
 import { inChinese } from "./comments";
+import { describeBundle } from "./describe-bundle";
 import { compilerDigest, digest, readText, writeWhole } from "./files";
 import { fuelLimit } from "./fuel-limit";
 import { Inputs, publisherDigest } from "./inputs";
 import { LabError } from "./lab-error";
 import { messageTexts } from "./messages";
 import { exposureProblem } from "./exposure";
+import { publishPreview } from "./preview";
+import { testSources } from "./test-sources";
 import { allEntries, allTranslations } from "./translations";
 
 export { LabError };
@@ -71,33 +72,45 @@ export async function publishLab({
   const messages = allEntries(root).filter(({ en }) => thrown.has(en));
   const tests = path.join(folder, "tests.ts");
   const hidden = path.join(folder, "hidden.ts");
+  const scenes = path.join(folder, "preview.ts");
   const target = path.join(buildDir, "labs", lab.id);
   const inputs = new Inputs(root, path.join(target, "inputs.json"), [
     publisherDigest(root),
     compilerDigest(root),
     engineName,
-    JSON.stringify([lab, starter, inZh, messages, solution, existsSync(hidden)]),
+    JSON.stringify([
+      lab,
+      starter,
+      inZh,
+      messages,
+      solution,
+      existsSync(hidden),
+      existsSync(scenes),
+    ]),
   ]);
   if (inputs.unchanged()) return { id: lab.id, fresh: false };
 
   const bundles = (api: boolean) =>
     Promise.all([
-      bundleLab({ root, tests, api }),
+      bundleLab({ root, tests, api, sourcemap: true }),
       existsSync(hidden) ? bundleLab({ root, tests, hidden, api }) : undefined,
+      existsSync(scenes) ? bundleLab({ root, tests: scenes, api }) : undefined,
     ]);
   const asked = [starter, solution].some((files) =>
     Object.entries(files).some(([file, text]) => takesFromApi(file, text)),
   );
-  let [visible, full] = await bundles(asked);
+  let [visible, full, preview] = await bundles(asked);
   // Tests may pass values of the API to student code. Those must be frozen, so include the API.
   if (
     !asked &&
     [visible, full].some((bundle) => bundle?.inputs.some((file) => file.startsWith("labs/api/")))
   )
-    [visible, full] = await bundles(true);
+    [visible, full, preview] = await bundles(true);
   const problem = exposureProblem(
     lab,
-    visible.inputs.map((file) => path.relative(path.dirname(folder), path.resolve(root, file))),
+    [...visible.inputs, ...(preview?.inputs ?? [])].map((file) =>
+      path.relative(path.dirname(folder), path.resolve(root, file)),
+    ),
   );
   if (problem !== undefined) throw new LabError(`labs/${lab.id}: ${problem}`);
   const fullCode = (full ?? visible).code;
@@ -113,7 +126,7 @@ export async function publishLab({
     ...readonly,
   );
 
-  const { groups, tests: titles, api } = describe(fullCode);
+  const { groups, tests: titles, api } = describeBundle(fullCode);
   const draft: LabManifest = {
     ...lab,
     version,
@@ -130,11 +143,16 @@ export async function publishLab({
   const reference =
     lab.referenceFuel ?? (await measuredFuel(await engineFor(fullCode), draft, solution));
   const limit = Math.max(fuelLimit(reference), lab.limits?.fuel ?? 0);
-  const manifest: LabManifest = { ...draft, fuel: { reference, limit } };
+  const manifest: LabManifest = {
+    ...draft,
+    fuel: { reference, limit },
+    ...(preview && { preview: await publishPreview(target, draft, preview.code, solution) }),
+  };
+  writeWhole(path.join(target, "tests.json"), JSON.stringify(testSources(root, folder, visible)));
   writeWhole(path.join(target, "visible.js"), visible.code);
   writeWhole(path.join(target, "full.js"), fullCode);
   writeWhole(path.join(target, "manifest.json"), JSON.stringify(manifest));
-  inputs.remember([...new Set([visible, full].flatMap((bundle) => bundle?.inputs ?? []))]);
+  inputs.remember([...new Set([visible, full, preview].flatMap((bundle) => bundle?.inputs ?? []))]);
   return { id: lab.id, fresh: true };
 }
 
@@ -151,14 +169,6 @@ function timesOf(
     );
   const each = Math.max(1, Math.round(minutes / groups.length));
   return { stages: Object.fromEntries(groups.map(({ id }) => [id, each])), minutes, legacy: true };
-}
-
-/** A bundle has no student code, so V8 may evaluate it. QuickJS would take many times as long. */
-function describe(bundle: string): GuestDescription {
-  const guest = runInNewContext(bundle, constants.DONT_CONTEXTIFY, {
-    filename: "harness.js",
-  }) as GuestApi;
-  return JSON.parse(guest.describe()) as GuestDescription;
 }
 
 function readAll(

@@ -3,12 +3,11 @@
  * see grader.ts.
  */
 import process from "node:process";
-import { setImmediate } from "node:timers/promises";
 import { runInThisContext } from "node:vm";
 import { parentPort, workerData } from "node:worker_threads";
 import type { CompiledModule } from "../compile";
-import { endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
-import { Rejections } from "../rejections";
+import type { GuestApi, StartOptions } from "../harness/protocol";
+import { pumpTests } from "./pump";
 
 export interface TrustedRun {
   readonly modules: readonly CompiledModule[];
@@ -21,9 +20,6 @@ export interface TrustedRun {
 type Evaluated = (stopLoop: () => void) => unknown;
 
 const tooSlow = JSON.stringify([{ type: "stopped", stop: { code: "too-slow" } }]);
-const rejections = new Rejections<Promise<unknown>, unknown>();
-process.on("unhandledRejection", (reason, promise) => rejections.add(promise, reason));
-process.on("rejectionHandled", (promise) => rejections.handled(promise));
 parentPort?.on("message", (order: TrustedRun) => {
   run(order).then(
     (events) => parentPort?.postMessage(events),
@@ -46,12 +42,6 @@ async function run({ modules, start, counted }: TrustedRun): Promise<string[]> {
     const module = runInThisContext(code, { filename: `student/${path}` }) as Evaluated;
     api.define(id, counted ? module(stopLoop) : module, JSON.stringify(imports));
   }
-  api.start(JSON.stringify(start));
-  for (let json = ""; !endsRun(json);) {
-    await setImmediate();
-    if (json === "[]") for (const reason of rejections.take()) api.rejected(reason);
-    json = api.pump();
-    if (json !== "" && json !== "[]") events.push(json);
-  }
+  await pumpTests(api, start, (json) => events.push(json));
   return events;
 }

@@ -8,6 +8,7 @@ export const en = {
     `These labs build on this one, so they give out its reference: ${titles}.`,
   cluster:
     "The cluster runs this reference in the browser, where a student can read it in compiled form.",
+  preview: "The lab’s preview also runs it in the browser, in compiled form.",
   figures: "A lesson’s figure may also run it in the browser.",
   matches: (percent: number) =>
     `${percent}% of the code written for this attempt matches the reference solution.`,
@@ -21,6 +22,7 @@ export const zh: typeof en = {
   general: "后续实验、课程插图和集群也会把部分参考实现发送到浏览器。",
   laterLabs: (titles) => `以下实验以本实验为基础，会直接提供它的参考实现：${titles}。`,
   cluster: "集群会在浏览器中运行这份参考实现，学生可以读到编译后的代码。",
+  preview: "实验的预览也会在浏览器中运行它编译后的代码。",
   figures: "课程插图也可能在浏览器中运行它。",
   matches: (percent) => `这次提交中学生编写的代码有 ${percent}% 与参考实现一致。`,
 };

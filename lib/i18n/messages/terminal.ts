@@ -11,36 +11,59 @@ export const en = {
   },
   usage: `Usage: npx --no-install reconcile <command> [--lang en|zh]
 
-  login <address>      sign in to a site with a token from its settings page
-  logout               forget the token on this computer
+  login <URL>          sign in to a site with a token from its settings page
+  logout               remove the saved token from this computer
   get <lab> [folder]   download a lab, or update its tests; never overwrites your code
-  test [folder]        run the visible tests, offline too (--watch, --seed N, --json)
-  submit [folder]      have the server grade your code for the record (--json)
-  status               list the labs and what you have passed`,
+  test [folder]        run the visible tests on this computer; works offline
+    --only <name>        run one test (by id) or one stage (by number or id)
+    --watch              run again whenever you save a file
+    --inspect            run under a debugger, outside the sandbox (--inspect-port N)
+    --seed N             use another random seed
+    --json               print the report as JSON
+  submit [folder]      send your code to the server, which records the result (--json)
+  status               list the labs, and show which ones you have passed`,
   badAddress:
-    '"{address}" is not a site\'s address. Example: npx --no-install reconcile login https://learn.example.org',
+    '"{address}" is not a valid URL for a site. Example: npx --no-install reconcile login https://learn.example.org',
   askToken: "Create a token at {page}\nand paste it here: ",
   badToken: "That is not a token. Copy all of it from {page} and try again.",
   signedIn: "Signed in to {site} as {name}.",
   signedOut: "The token has been removed from this computer.",
-  notSignedIn: "You are not signed in. Run: npx --no-install reconcile login <address of the site>",
+  notSignedIn: "You are not signed in. Run: npx --no-install reconcile login <site URL>",
   expired:
     "{site} did not accept the token. To get a new one, run: npx --no-install reconcile login {site}",
   unreachable:
     "Cannot reach {site} ({reason}). Your files are safe, and npx --no-install reconcile test works offline.",
   notReconcile:
-    "{site} did not answer like a Reconcile site (HTTP {status}). Check the address, including http or https.",
+    "{site} does not look like a Reconcile site (HTTP {status}). Check the URL, including http or https.",
   unknownLab: 'There is no lab "{lab}". To see them all, run: npx --no-install reconcile status',
   noLabHere:
-    "{folder} is not a lab's folder. Change to one, or create one with: npx --no-install reconcile get <lab>",
-  otherLab: '{folder} already holds the lab "{lab}". Choose another folder.',
+    "{folder} does not contain a lab. Change to a lab's folder, or download a lab with: npx --no-install reconcile get <lab>",
+  otherLab: '{folder} already contains the lab "{lab}". Choose another folder.',
   cannotWrite: "Cannot use {path} ({reason}). Choose a folder that you can write to.",
-  got: "The lab is in {folder}. Start with INSTRUCTIONS.md, then run there: npx --no-install reconcile test --watch",
-  fromDraft: "It has the code that you last saved on the site.",
-  kept: "Your files were left as they are: {files}",
+  got: "The lab is in {folder}. Read INSTRUCTIONS.md, then run this in that folder: npx --no-install reconcile test --watch",
+  fromDraft: "It contains the code that you last saved on the site.",
+  kept: "These files already existed and were not changed: {files}",
   watching: "Watching for changes. Press Ctrl+C to stop.",
-  readyToSubmit: "To have your pass recorded, run: npx --no-install reconcile submit",
-  submitted: "Submitted. The verdict will appear here and at {page}",
+  howToWork:
+    "> To run the tests, use `npx --no-install reconcile test` in this folder. Add `--watch` to rerun them when you save, or `--only 1` to run only stage 1. To debug, open this folder in VS Code and press F5. For hints, see HINTS.md.",
+  needs: "needs {stages} first",
+  runOnly: "To run only this test: npx --no-install reconcile test --only {test}",
+  unknownTest: 'This lab has no test or stage "{name}". Use one of these with --only:\n{list}',
+  selectionPassed: "The selected tests passed. To check the whole lab, leave out --only.",
+  outsideSandbox:
+    "Warning: --inspect runs your code and the downloaded tests outside the sandbox, with access to your files. Use it only for labs from a site that you trust. Endless loops are not stopped: press Ctrl+C.",
+  waitingForDebugger:
+    'Waiting for a debugger on port {port}. In VS Code, start "Attach to reconcile test --inspect". In Chrome, open chrome://inspect.',
+  inspectPortInUse:
+    "Cannot listen for a debugger on port {port}. Stop the program that uses it, or choose another port with --inspect-port.",
+  inspectAndWatch: "--inspect and --watch cannot be used together. Leave out one of them.",
+  badPort: "--inspect-port needs a number from 0 to 65535.",
+  launchOne: "Debug one test or stage (outside the sandbox)",
+  launchAll: "Debug all tests (outside the sandbox)",
+  launchAttach: "Attach to reconcile test --inspect",
+  pickTest: "Which test or stage do you want to debug?",
+  readyToSubmit: "To record your pass, run: npx --no-install reconcile submit",
+  submitted: "Submitted. The result will appear here and at {page}",
   newTests: "This lab has new tests since you passed it. Your recorded pass still counts.",
   outdated:
     "The site has a newer version of this lab. To update the tests, run: npx --no-install reconcile get {lab} .",
@@ -55,11 +78,11 @@ export const en = {
   adviceProxy:
     "The request was sent through the proxy {proxy}. Check that address in HTTPS_PROXY or HTTP_PROXY. To connect directly, add {host} to the environment variable NO_PROXY.",
   adviceProxyPassword:
-    "The proxy {proxy} wants a user name and password. Put them in HTTPS_PROXY and HTTP_PROXY, like this: http://name:password@proxy.example.edu:3128",
+    "The proxy {proxy} requires a user name and password. Put them in HTTPS_PROXY and HTTP_PROXY, like this: http://name:password@proxy.example.edu:3128",
   adviceCertificate:
     "Node does not trust the certificate. If your school has its own certificate authority, get its certificate as a PEM file, and set the environment variable NODE_EXTRA_CA_CERTS to that file's path. Otherwise tell your instructor: the site may not be sending its whole certificate chain.",
   adviceCertificateName:
-    "The certificate is for another name than {host}. Use the address that your instructor gave you. On public Wi-Fi, sign in to the network in your browser first.",
+    "The certificate was not issued for {host}. Use the address that your instructor gave you. On public Wi-Fi, sign in to the network in your browser first.",
   adviceClock:
     "The certificate has expired or is not valid yet. Check this computer's date. If it is right, tell your instructor.",
   adviceNoTls: "This address does not accept HTTPS. Try it with http://, or check the port.",
@@ -87,7 +110,12 @@ export const zh: typeof en = {
   login <网址>         用设置页生成的令牌登录站点
   logout               删除本机保存的令牌
   get <实验> [目录]    下载实验或更新测试，不会覆盖你的代码
-  test [目录]          运行公开测试，离线也能用（--watch、--seed N、--json）
+  test [目录]          在本机运行公开测试，离线也能用
+    --only <名称>        只运行一个测试（写 id）或一个阶段（写序号或 id）
+    --watch              每次保存文件后重新运行
+    --inspect            在沙箱之外运行，供调试器连接（--inspect-port N）
+    --seed N             换一个随机种子
+    --json               以 JSON 格式输出结果
   submit [目录]        交给服务器评测并记录成绩（--json）
   status               列出全部实验和通过情况`,
   badAddress:
@@ -109,8 +137,26 @@ export const zh: typeof en = {
   cannotWrite: "无法使用 {path}（{reason}）。请换一个可写的目录。",
   got: "实验已放在 {folder}。先读 INSTRUCTIONS.md，再到该目录下运行：npx --no-install reconcile test --watch",
   fromDraft: "里面是你上次在网站上保存的代码。",
-  kept: "这些文件保持原样：{files}",
+  kept: "以下文件已经存在，没有改动：{files}",
   watching: "文件一保存就会重新测试。按 Ctrl+C 退出。",
+  howToWork:
+    "> 在本目录下用 `npx --no-install reconcile test` 运行测试。加上 `--watch`，每次保存后自动重新运行；加上 `--only 1`，只运行阶段 1。需要调试时，用 VS Code 打开本目录，按 F5。提示见 HINTS.md。",
+  needs: "需要先完成{stages}",
+  runOnly: "只运行这个测试：npx --no-install reconcile test --only {test}",
+  unknownTest: "这个实验没有名为“{name}”的测试或阶段。--only 可以使用以下名称：\n{list}",
+  selectionPassed: "所选测试全部通过。去掉 --only 可以检查整个实验。",
+  outsideSandbox:
+    "注意：--inspect 会在沙箱之外运行你的代码和下载的测试，它们可以访问你的文件。请只对可信站点的实验使用。死循环不会自动终止，请按 Ctrl+C。",
+  waitingForDebugger:
+    "正在端口 {port} 上等待调试器。在 VS Code 里启动“连接到 reconcile test --inspect”，或者在 Chrome 里打开 chrome://inspect。",
+  inspectPortInUse:
+    "无法在端口 {port} 上等待调试器。请关闭占用这个端口的程序，或者用 --inspect-port 换一个端口。",
+  inspectAndWatch: "--inspect 和 --watch 不能同时使用，请去掉其中一个。",
+  badPort: "--inspect-port 需要一个 0 到 65535 之间的整数。",
+  launchOne: "调试一个测试或阶段（在沙箱之外）",
+  launchAll: "调试全部测试（在沙箱之外）",
+  launchAttach: "连接到 reconcile test --inspect",
+  pickTest: "要调试哪个测试或阶段？",
   readyToSubmit: "要记录成绩，请运行：npx --no-install reconcile submit",
   submitted: "已提交。结果会显示在这里，也可以到 {page} 查看",
   newTests: "你通过之后，这个实验增加了新的测试。已记录的成绩仍然有效。",

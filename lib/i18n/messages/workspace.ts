@@ -1,3 +1,4 @@
+import * as debug from "./workspace-debug";
 import * as results from "./workspace-results";
 import * as saving from "./workspace-saving";
 
@@ -83,6 +84,7 @@ export const en = {
     warning: "Warning",
     hint: "Note",
   },
+  debug: debug.en,
   ...results.en,
   hints: {
     intro:
@@ -269,6 +271,7 @@ export const zh: typeof en = {
     warning: "警告",
     hint: "提示",
   },
+  debug: debug.zh,
   ...results.zh,
   hints: {
     intro: "每个阶段都有几条提示，越往后越接近答案。建议先自己试一试，再看下一条。",

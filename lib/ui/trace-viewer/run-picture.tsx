@@ -3,6 +3,7 @@ import { type ComponentType, useEffect, useState } from "react";
 import type { TestReport } from "@/lib/contract/report";
 import type { Locale } from "@/lib/i18n/locales";
 import { Dialog } from "@/lib/ui/primitives/dialog";
+import type { FailureSummaryProps } from "./failure-summary";
 import type { TraceLens } from "./lens";
 import styles from "./run-picture.module.css";
 import type { RunSummaryProps } from "./run-summary";
@@ -10,18 +11,20 @@ import type { TraceViewerProps } from "./trace-viewer";
 
 interface Loaded {
   readonly Summary: ComponentType<RunSummaryProps>;
+  readonly Failure: ComponentType<FailureSummaryProps>;
   readonly Viewer: ComponentType<TraceViewerProps>;
   readonly lens: TraceLens | undefined;
 }
 
 /** The viewer, and the lens of the lab. They are no part of a page until the first failure is looked at. */
 async function load(loadLens: LoadLens | undefined): Promise<Loaded> {
-  const [{ RunSummary }, { TraceViewer }, lens] = await Promise.all([
+  const [{ RunSummary }, { FailureSummary }, { TraceViewer }, lens] = await Promise.all([
     import("./run-summary"),
+    import("./failure-summary"),
     import("./trace-viewer"),
     loadLens?.(),
   ]);
-  return { Summary: RunSummary, Viewer: TraceViewer, lens };
+  return { Summary: RunSummary, Failure: FailureSummary, Viewer: TraceViewer, lens };
 }
 
 export type LoadLens = () => Promise<TraceLens | undefined>;
@@ -36,14 +39,16 @@ export interface RunPictureMessages {
 interface RunPictureProps {
   /** Brings what reads the lab's traces. The same function each time, or it is asked again. */
   readonly loadLens: LoadLens | undefined;
-  readonly result: Pick<TestReport, "trace" | "traceFocus" | "schedule">;
+  /** The test's title. */
+  readonly test: string;
+  readonly result: Pick<TestReport, "failure" | "trace" | "traceFocus" | "schedule">;
   readonly locale: Locale;
   /** What is said before the viewer and its own words are there. */
   readonly words: RunPictureMessages;
 }
 
 /** The run of a failed test as a picture, small beside its words and large on demand; it opens on the event that broke the rule. */
-export function RunPicture({ loadLens, result, locale, words }: RunPictureProps) {
+export function RunPicture({ loadLens, test, result, locale, words }: RunPictureProps) {
   const [loaded, setLoaded] = useState<Loaded | "failed">();
   // The event on which the large viewer opens, while it is open.
   const [enlarged, setEnlarged] = useState<number>();
@@ -69,13 +74,17 @@ export function RunPicture({ loadLens, result, locale, words }: RunPictureProps)
         {words.loading}
       </p>
     );
-  const { Summary, Viewer, lens } = loaded;
+  const { Summary, Failure, Viewer, lens } = loaded;
   const common = { trace, focus, locale, lens, schedule };
   return (
     <div className={styles.picture} data-picture>
       <Summary {...common} onEnlarge={setEnlarged} />
       <Dialog
-        title={words.title}
+        title={
+          <>
+            {test} <span className={styles.kind}>{words.title}</span>
+          </>
+        }
         closeLabel={words.close}
         full
         open={enlarged !== undefined}
@@ -83,6 +92,7 @@ export function RunPicture({ loadLens, result, locale, words }: RunPictureProps)
           if (!open) setEnlarged(undefined);
         }}
       >
+        {result.failure && <Failure failure={result.failure} locale={locale} />}
         {enlarged !== undefined && <Viewer {...common} openAt={enlarged} />}
       </Dialog>
     </div>

@@ -1,4 +1,5 @@
-import type { LabFile, LabMessage, Milestone, TestTitle } from "@/lib/contract/lab";
+import type { Debugging, RunOptions } from "@/lib/contract/debugging";
+import type { LabFile, LabMessage, LabPreview, Milestone, TestTitle } from "@/lib/contract/lab";
 import type { Report, SourceFiles, Stop } from "@/lib/contract/report";
 import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs, Submission, Submissions } from "@/lib/contract/work";
@@ -31,6 +32,7 @@ export interface WorkspaceLab {
   readonly api: readonly string[];
   readonly groups: readonly { readonly id: string; readonly title: Text }[];
   readonly tests: readonly TestTitle[];
+  readonly preview?: LabPreview | undefined;
 }
 
 /** Runs the visible tests here, in the browser. The page never learns what is behind it. */
@@ -40,7 +42,7 @@ export interface Runner {
   /** What keeps the files from being compiled, at most one a file. Never rejects. */
   check(files: SourceFiles): Promise<readonly Stop[]>;
   /** Never rejects: an abort gives a report whose stop has the code "cancelled", our own fault one with "infrastructure". */
-  run(files: SourceFiles, options: { seed?: number; signal: AbortSignal }): Promise<Report>;
+  run(files: SourceFiles, options: RunOptions & { signal: AbortSignal }): Promise<Report>;
 }
 
 export interface WorkspaceSubmissions extends Submissions {
@@ -102,6 +104,7 @@ export interface WorkspaceServices {
   /** Brings what reads the lab's traces, if it has such a lens. */
   readonly loadLens?: LoadLens;
   readonly runner: Runner;
+  readonly debugging: Debugging;
   readonly drafts: Drafts;
   readonly runs: Runs;
   readonly submissions: WorkspaceSubmissions;

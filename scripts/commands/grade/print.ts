@@ -11,6 +11,10 @@ export interface PrintOptions {
   readonly words: Words;
   readonly lang: keyof Text;
   readonly color: boolean;
+  /** The id of the failed test to show in full. Default: the first one. */
+  readonly explain?: string | undefined;
+  /** Remarks to print after the titles of stages, by stage id. */
+  readonly notes?: ReadonlyMap<string, Text>;
 }
 
 export const exitCodes = { passed: 0, failed: 1, error: 2 } as const;
@@ -30,7 +34,8 @@ export function printReport(
   for (const group of lab.groups) {
     const tests = lab.tests.filter((test) => test.group === group.id && results.has(test.id));
     if (tests.length === 0) continue;
-    lines.push(`${group.title[lang]}`);
+    const note = options.notes?.get(group.id)?.[lang];
+    lines.push(group.title[lang] + (note ? paint("dim", ` (${note})`) : ""));
     for (const { id, title, hidden } of tests) {
       lines.push(
         `  ${mark(results.get(id)?.status, paint)} ${title[lang]}${hidden ? paint("dim", ` (${words.hiddenTest})`) : ""}`,
@@ -38,7 +43,7 @@ export function printReport(
     }
     lines.push("");
   }
-  const failed = report.tests.find((test) => test.status === "failed");
+  const failed = report.tests.find(({ id, status }) => status === "failed" && id === (options.explain ?? id));
   if (report.stop) lines.push(...printStop(report.stop, lab, options, paint), "");
   if (failed) lines.push(...printFailure(failed, lab, options, paint), "");
   const passed = report.tests.filter((test) => test.status === "passed").length;

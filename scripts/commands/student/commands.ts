@@ -1,18 +1,13 @@
-import { watch } from "node:fs";
-import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFiles } from "@/lib/content/files/files";
 import { labKit, type LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
-import { limits } from "@/lib/grader/compile/limits";
-import { createGraderPool } from "@/lib/grader/server/pool";
 import type { SubmissionDetail } from "@/lib/progress";
 import { labsInOrder } from "../check/order";
-import { readSubmission } from "../grade/files";
 import { buildLabs, builtApiTypes, readManifest, root } from "../built-labs";
-import { labIn, testsOf, writeLab } from "./lab-folder";
+import { codeIn, requireLab, writeLab } from "./lab-folder";
 import { ask, savedLogin, saveLogin, siteOf } from "./site";
 import type { Terminal } from "./terminal";
 import { message, Refusal } from "./messages";
@@ -51,43 +46,6 @@ export async function get(terminal: Terminal, lab: string, folder: string): Prom
   else if (saved?.draft) terminal.say(message("fromDraft"));
 }
 
-export async function test(
-  terminal: Terminal,
-  folder: string,
-  options: { readonly seed: number; readonly watch: boolean },
-): Promise<void> {
-  const lab = requireLab(folder);
-  await buildLabs();
-  const pool = createGraderPool({
-    size: 1,
-    buildDir: path.join(root, "build"),
-    labsDir: testsOf(folder),
-  });
-  const run = async (signal?: AbortSignal) => {
-    const files = codeIn(folder, lab);
-    const report = await pool.grade({ lab: lab.id, files, seed: options.seed });
-    if (signal?.aborted) return;
-    if (options.watch) console.clear();
-    terminal.report(report, lab, files);
-    if (report.verdict === "passed") terminal.say(message("readyToSubmit"));
-    if (options.watch) terminal.say(message("watching"));
-  };
-  if (!options.watch) return run().finally(() => pool.close());
-
-  let latest = new AbortController();
-  const changed = () => {
-    latest.abort();
-    const { signal } = (latest = new AbortController());
-    // Editors save in several steps, and the file may be missing in between.
-    sleep(100, signal, { signal })
-      .then(run)
-      .catch((error: unknown) => signal.aborted || terminal.problem(error));
-  };
-  for (const each of new Set(lab.files.map((file) => path.dirname(path.join(folder, file.path)))))
-    watch(each, (_event, file) => file?.endsWith(".ts") && changed());
-  changed();
-}
-
 export async function submit(terminal: Terminal, folder: string): Promise<void> {
   const lab = requireLab(folder);
   const account = savedLogin();
@@ -105,8 +63,10 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     const { submission } = await ask<Answer>(account, `/api/submissions/${id}`);
     const { report } = submission;
     if (submission.passedEarlierVersion) terminal.say(message("newTests"));
-    if (report)
-      return terminal.report(report, { ...manifest, tests: [...manifest.tests, ...hiddenTests] });
+    if (report) {
+      terminal.report(report, { ...manifest, tests: [...manifest.tests, ...hiddenTests] }, sent.files);
+      return;
+    }
     await sleep(pause);
   }
 }
@@ -135,14 +95,4 @@ async function localLab(lab: string): Promise<LabManifest> {
   const manifest = readManifest(lab);
   if (!manifest) throw new Refusal(message("unknownLab", { lab }));
   return manifest;
-}
-
-function requireLab(folder: string): LabManifest {
-  const lab = labIn(folder);
-  if (!lab) throw new Refusal(message("noLabHere", { folder }));
-  return lab;
-}
-
-function codeIn(folder: string, lab: LabManifest): SourceFiles {
-  return readSubmission(lab, [folder], limits.fileBytes, folder);
 }

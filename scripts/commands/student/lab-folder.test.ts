@@ -45,7 +45,7 @@ it("updates the tests and leaves the student's code alone", () => {
 it("refuses a folder that holds another lab", () => {
   writeLab(folder, kit, "en");
   expect(() => writeLab(folder, changed({ id: "other" }), "en")).toThrow(
-    'already holds the lab "workqueue"',
+    'already contains the lab "workqueue"',
   );
 });
 

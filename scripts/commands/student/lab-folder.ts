@@ -3,9 +3,13 @@ import path from "node:path";
 import type { LabKit } from "@/lib/content/read/lab-kit";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { SourceFiles } from "@/lib/contract/report";
+import { limits } from "@/lib/grader/compile/limits";
 import { tsconfigOptions } from "@/lib/grader/compile/options";
 import { readText, writeWhole } from "@/lib/grader/publish/files";
 import type { Locale } from "@/lib/i18n/locales";
+import { readSubmission } from "../grade/files";
+import { launchConfiguration } from "./launch-configuration";
+import { plainMarkdown } from "./markdown";
 import { message, Refusal } from "./messages";
 
 /** Where a student's folder keeps its lab's tests, laid out as the grader expects. */
@@ -51,8 +55,14 @@ export function writeLab(
     if (readonly) write(file, starter[file] ?? "", "lab");
     else write(file, draft[file] ?? starter[file] ?? "", "student");
   }
-  write("INSTRUCTIONS.md", `# ${lab.title[locale]}\n\n${kit.instructions}`, "lab");
-  write("HINTS.md", kit.hints, "lab");
+  const instructions = [
+    `# ${lab.title[locale]}`,
+    message("howToWork")[locale],
+    plainMarkdown(kit.instructions, locale),
+  ];
+  write("INSTRUCTIONS.md", instructions.join("\n\n"), "lab");
+  write("HINTS.md", plainMarkdown(kit.hints, locale), "lab");
+  write(".vscode/launch.json", launchConfiguration(folder, lab, locale), "student");
   const include = ["**/*.ts", ".reconcile/api.d.ts"];
   write(
     "tsconfig.json",
@@ -63,4 +73,14 @@ export function writeLab(
   writeWhole(path.join(testsOf(folder), lab.id, lab.bundles.full), kit.bundle);
   writeWhole(path.join(testsOf(folder), lab.id, "manifest.json"), JSON.stringify(lab));
   return kept;
+}
+
+export function requireLab(folder: string): LabManifest {
+  const lab = labIn(folder);
+  if (!lab) throw new Refusal(message("noLabHere", { folder }));
+  return lab;
+}
+
+export function codeIn(folder: string, lab: LabManifest): SourceFiles {
+  return readSubmission(lab, [folder], limits.fileBytes, folder);
 }

@@ -80,7 +80,7 @@ it("goes through the proxy, and explains its refusals without printing the passw
 
   vi.stubEnv("http_proxy", `http://ada:wrong@${address}`);
   expect(await outcome(site)).toContain(
-    `The proxy http://${address} wants a user name and password`,
+    `The proxy http://${address} requires a user name and password`,
   );
   const nobody = `127.0.0.1:${await freePort()}`;
   vi.stubEnv("http_proxy", `http://ada:secret@${nobody}`);
@@ -129,7 +129,7 @@ it.skipIf(opensslMissing)(
     expect(await outcome(site)).toContain("NODE_EXTRA_CA_CERTS");
     const { address, seen } = await startProxy(site);
     vi.stubEnv("HTTPS_PROXY", address);
-    expect(await outcome(site)).toContain("wants a user name and password");
+    expect(await outcome(site)).toContain("requires a user name and password");
     vi.stubEnv("HTTPS_PROXY", `ada:p%40ss@${address}`);
     expect(await outcome(site)).toContain("NODE_EXTRA_CA_CERTS");
 

@@ -1,10 +1,10 @@
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
-import { isDone, stagesOf, touchedStages } from "@/lib/contract/stages";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
-import { exitCodes, printReport } from "../grade/print";
+import { exitCodes, type PrintOptions, printReport } from "../grade/print";
 import { UsageError, wordsOf } from "../grade/messages";
+import { byStage } from "./by-stage";
 import { message, Refusal } from "./messages";
 
 /** The commands' output. With `json`, standard output holds reports and nothing else. */
@@ -21,16 +21,32 @@ export class Terminal {
     (this.#json ? console.error : console.log)(text[this.lang]);
   }
 
-  /** @param files what was graded, where it is known */
-  report(report: Report, lab: LabManifest, files?: SourceFiles): void {
+  /** @returns the id of the failed test that it explains */
+  report(report: Report, lab: LabManifest, files: SourceFiles): string | undefined {
+    const { tests, explain, notes } = byStage(report, lab, files);
+    this.#print(report, { ...report, tests }, lab, { explain, notes });
+    return explain;
+  }
+
+  /** Shows only these tests. The exit code is about them, although such a run never passes the lab. */
+  partialReport(report: Report, lab: LabManifest, only: readonly string[]): void {
+    const tests = report.tests.filter(({ id }) => only.includes(id));
+    const passed = !report.stop && tests.every(({ status }) => status === "passed");
+    const words = wordsOf(this.lang);
+    const verdict = { ...words.verdict, passed: message("selectionPassed")[this.lang] };
+    const shown: Report = { ...report, tests, verdict: passed ? "passed" : report.verdict };
+    this.#print(report, shown, lab, { words: { ...words, verdict } });
+  }
+
+  #print(report: Report, shown: Report, lab: LabManifest, options: Partial<PrintOptions>): void {
     const { lang } = this;
     const color = process.stdout.isTTY && !process.env.NO_COLOR;
     console.log(
       this.#json
         ? JSON.stringify(report)
-        : printReport(byStage(report, lab, files), lab, { words: wordsOf(lang), lang, color }),
+        : printReport(shown, lab, { words: wordsOf(lang), lang, color, ...options }),
     );
-    process.exitCode = exitCodes[report.verdict];
+    process.exitCode = exitCodes[shown.verdict];
   }
 
   problem(error: unknown): void {
@@ -41,22 +57,4 @@ export class Terminal {
     else console.error(wordsOf(this.lang).cli.crashed, error);
     process.exitCode = exitCodes.error;
   }
-}
-
-/** As on the page, tests of stages that the student has not begun do not show as failures. */
-function byStage(report: Report, lab: LabManifest, files?: SourceFiles): Report {
-  const touched = files && touchedStages(lab, files);
-  const results = lab.groups.map(({ id }) => ({
-    id,
-    tests: report.tests.filter((test) => test.group === id).map((test) => test.status),
-    untouched: touched?.has(id) === false,
-  }));
-  const { states } = stagesOf(
-    results,
-    results.filter(isDone).map(({ id }) => id),
-  );
-  const tests = report.tests.map((test) =>
-    states.get(test.group) === "not-begun" ? { ...test, status: "not-run" as const } : test,
-  );
-  return { ...report, tests };
 }

@@ -18,12 +18,14 @@ export async function WithholdField({
 }): Promise<ReactNode> {
   const t = messages[locale];
   const lab = assignment?.lab;
-  const later = (await allLabs()).filter(({ buildsOn }) => lab && buildsOn.includes(lab));
+  const labs = await allLabs();
+  const later = labs.filter(({ buildsOn }) => lab && buildsOn.includes(lab));
   const leaks = lab
     ? [
         later.length > 0 &&
           t.laterLabs(new Intl.ListFormat(locale).format(later.map(({ title }) => title[locale]))),
         swappableParts.some((part) => part.lab === lab) && t.cluster,
+        labs.some(({ id, preview }) => id === lab && preview) && t.preview,
         t.figures,
       ]
     : [t.general];

@@ -19,6 +19,7 @@ import type {
   WorkspaceServices,
   WorkspaceSubmissions,
 } from "@/lib/ui/workspace/types";
+import { createDebugging } from "./debugging.client";
 import { readersDrafts } from "./readers-drafts.client";
 import { call } from "@/lib/progress/client/http";
 import { latestSubmission } from "./latest-submission";
@@ -49,6 +50,7 @@ export function createServices({
       check: (files) => running.get().check(files),
       run: (files, options) => running.get().run(files, options),
     },
+    debugging: createDebugging(lab, grader, running.get),
     drafts: throughout(drafts.get),
     runs: runsOf(lab),
     submissions: submissionsOf(lab),

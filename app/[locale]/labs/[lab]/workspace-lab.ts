@@ -24,6 +24,7 @@ export function workspaceLab(lab: LabManifest, locale: Locale): WorkspaceLab {
     groups: lab.groups,
     built: lab.built,
     tests: isStaticSite() ? lab.tests.filter((test) => !test.hidden) : lab.tests,
+    preview: lab.preview,
   };
 }
 

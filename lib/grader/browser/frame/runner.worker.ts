@@ -3,12 +3,16 @@ import type { CompiledModule } from "../../compile";
 import { endsRun, type GuestApi, type Origin, type StartOptions } from "../../harness/protocol";
 import type { Stop } from "../../../contract/report";
 import { Rejections } from "../../rejections";
+import { bundleName, linesAboveBundle } from "../bundle-stack";
 import type { FromWorker, ToWorker } from "../protocol";
+import { firstPause } from "./first-pause";
 
 /** The input of a run. */
 export interface RunCall {
   readonly modules: readonly CompiledModule[];
   readonly start: StartOptions;
+  /** Whether to pause for the developer tools before the tests start. */
+  readonly pause?: boolean;
 }
 
 /** The result of a run. The tests' events were sent earlier, as progress. */
@@ -88,8 +92,9 @@ self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
  * during the run. `eval` ignores that comment.
  */
 function evaluateBundle(bundle: string): GuestApi {
-  if (!isV8) return evaluate(bundle) as GuestApi;
-  loadScript(bundle, "//# allFunctionsCalledOnLoad\n");
+  const named = `${bundle}//# sourceURL=${bundleName}`;
+  if (!isV8) return evaluate("\n".repeat(linesAboveBundle) + named) as GuestApi;
+  loadScript("\n".repeat(linesAboveBundle - 1) + named, "//# allFunctionsCalledOnLoad\n");
   return loaded as GuestApi;
 }
 
@@ -106,7 +111,7 @@ function loadScript(expression: string, head = ""): string {
   return address;
 }
 
-function run({ modules, start }: RunCall): void {
+function run({ modules, start, pause }: RunCall): void {
   for (const { id, path, code, imports, asyncBounds } of modules) {
     let address: string | undefined;
     try {
@@ -131,6 +136,7 @@ function run({ modules, start }: RunCall): void {
       address && JSON.stringify({ address, asyncBounds } satisfies Origin),
     );
   }
+  if (pause) evaluate(firstPause);
   // This evaluates the modules, which may loop.
   over = false;
   api.start(JSON.stringify(start));

@@ -10,10 +10,13 @@ import { root } from "@/scripts/root.mjs";
 import { chromiumFlags } from "@/tests/e2e/chromium-flags";
 import { readSandboxIndex } from "../assets.server";
 
-/** A script that defines `grader.createBrowserGrader`. */
+/** A script that defines `grader.createBrowserGrader` and `grader.createPreviewRunner`. */
 export async function graderScript(): Promise<string> {
   const client = await build({
-    entryPoints: [path.join(root, "lib/grader/browser/client.ts")],
+    stdin: {
+      contents: 'export * from "./client"; export * from "./preview";',
+      resolveDir: path.join(root, "lib/grader/browser"),
+    },
     bundle: true,
     write: false,
     format: "iife",
@@ -37,8 +40,8 @@ export async function startSite(): Promise<{ readonly url: string; readonly serv
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, server };
 }
 
-export function startBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: findChromium(), args: chromiumFlags });
+export function startBrowser(flags: readonly string[] = []): Promise<Browser> {
+  return chromium.launch({ executablePath: findChromium(), args: [...chromiumFlags, ...flags] });
 }
 
 interface Answer {
@@ -65,9 +68,9 @@ async function answer(url: string, page: string): Promise<Answer> {
       };
   }
   try {
-    if (/^\/_reconcile\/[\w./-]+\.js$/.test(url))
+    if (/^\/_reconcile\/[\w./-]+\.js(on)?$/.test(url))
       return {
-        headers: { "content-type": "text/javascript" },
+        headers: { "content-type": url.endsWith(".js") ? "text/javascript" : "application/json" },
         body: readFileSync(path.join(root, "public", url), "utf8"),
       };
   } catch {

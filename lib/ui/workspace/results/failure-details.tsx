@@ -5,6 +5,7 @@ import type { Text } from "@/lib/contract/text";
 import { thrownMessage } from "@/lib/i18n/lab-message";
 import { RunPicture } from "@/lib/ui/trace-viewer/run-picture";
 import { useWorkspace } from "../context";
+import { FailureTools } from "../debug/failure-tools";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
 import { WholeNames } from "@/lib/ui/primitives/whole-names";
 import { Place } from "./place";
@@ -28,6 +29,7 @@ export function FailureDetails({
   const locale = useLocale() === "zh" ? "zh" : "en";
   const { lab, services, say } = useWorkspace();
   const { seed } = result;
+  const test = lab.tests.find(({ id }) => id === result.id);
   const { expected, actual } = failure;
   const compared = expected !== undefined && actual !== undefined && { expected, actual };
   return (
@@ -64,7 +66,9 @@ export function FailureDetails({
           </ol>
         </details>
       )}
+      {test && <FailureTools test={test} failure={failure} />}
       <RunPicture
+        test={test ? say(test.title) : result.id}
         loadLens={services.loadLens}
         result={result}
         locale={locale}

@@ -5,6 +5,7 @@ import { stageName } from "@/lib/contract/stages";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
+import { RunOnlyStage } from "../debug/run-only";
 import styles from "./results.module.css";
 import { TestItem } from "./test-item";
 import type { GroupView } from "./view";
@@ -69,6 +70,7 @@ export function Group({
           <TestItem key={test.id} test={test} open={test.id === openId} />
         ))}
       </ul>
+      <RunOnlyStage stage={group.id} />
     </details>
   );
 }

@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { useWorkspace } from "../context";
+import { WithDebugTools } from "../debug/debug-tools";
 import { lastRun } from "../run-state";
 import { EmptyResults } from "./empty-results";
 import { ReportResults } from "./report-results";
@@ -59,10 +60,12 @@ export function ResultsPane() {
         {here && graded && <SourceSwitch {...source} />}
       </header>
       <div ref={scroll} className={styles.scroll}>
-        <RunBar />
-        <SubmissionNotice here={here} />
-        {shown && <ReportResults key={name} run={shown} onServer={onServer} />}
-        {!shown && run.state.phase !== "running" && <EmptyResults />}
+        <WithDebugTools shown={shown}>
+          <RunBar />
+          <SubmissionNotice here={here} />
+          {shown && <ReportResults key={name} run={shown} onServer={onServer} />}
+          {!shown && run.state.phase !== "running" && <EmptyResults />}
+        </WithDebugTools>
       </div>
     </section>
   );

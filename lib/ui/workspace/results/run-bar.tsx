@@ -2,6 +2,7 @@
 import { useTranslations } from "next-intl";
 import { useEffect, useState } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
+import { hasDebuggerStatement } from "@/lib/contract/debugging";
 import { sameFiles } from "@/lib/contract/report";
 import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { useFiles, useWorkspace } from "../context";
@@ -10,8 +11,9 @@ import styles from "./results.module.css";
 /** After this long even an endless loop has been stopped, unless the computer has little time for it. Milliseconds of real time. */
 const usual = 8_000;
 
-function Running() {
+function Running({ mayPause }: { readonly mayPause: boolean }) {
   const t = useTranslations("workspace.run");
+  const debug = useTranslations("workspace.debug");
   const [long, setLong] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLong(true), usual);
@@ -19,8 +21,8 @@ function Running() {
   }, []);
   return (
     <div className={styles.bar} role="status">
-      <StatusMark status="running">{t("running")}</StatusMark>
-      {long && !isStaticSite() && <p>{t("long")}</p>}
+      <StatusMark status="running">{mayPause ? debug("mayBePaused") : t("running")}</StatusMark>
+      {long && !mayPause && !isStaticSite() && <p>{t("long")}</p>}
     </div>
   );
 }
@@ -33,7 +35,8 @@ export function RunBar() {
     files,
   } = useWorkspace();
   const text = useFiles(files);
-  if (state.phase === "running") return <Running key={state.id} />;
+  if (state.phase === "running")
+    return <Running key={state.id} mayPause={hasDebuggerStatement(text)} />;
   if (state.phase === "cancelled")
     return state.last ? (
       <p className={styles.bar}>

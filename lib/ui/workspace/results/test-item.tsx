@@ -5,6 +5,7 @@ import { useState } from "react";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../../primitives/icon";
 import { useWorkspace } from "../context";
+import { RunOnlyTest } from "../debug/run-only";
 import { ConsoleLines } from "./console-lines";
 import { FailureDetails } from "./failure-details";
 import styles from "./results.module.css";
@@ -60,6 +61,7 @@ export function TestItem({ test, open }: { readonly test: TestView; readonly ope
           )}
         </details>
       )}
+      <RunOnlyTest test={test} />
     </li>
   );
 }

@@ -119,6 +119,7 @@ export default async function SubmissionPage({ params }: Props) {
               url={`/api/submissions/${encodeURIComponent(id)}`}
               lab={submission.lab}
               test={test.id}
+              title={lab?.tests.find(({ id }) => id === test.id)?.title[locale] ?? test.id}
               locale={locale}
               words={messages[locale].workspace.trace}
             />

@@ -13,12 +13,13 @@ interface StoredRunProps {
   readonly url: string;
   readonly lab: string;
   readonly test: string;
+  readonly title: string;
   readonly locale: Locale;
   readonly words: RunPictureMessages & { readonly show: string };
 }
 
 /** Shows the run of a stored submission's failed test. Traces are large: they come when one is asked for, and not with the page. */
-export function StoredRun({ url, lab, test, locale, words }: StoredRunProps) {
+export function StoredRun({ url, lab, test, title, locale, words }: StoredRunProps) {
   const loadLens = useCallback(() => lensOf(lab), [lab]);
   const [state, setState] = useState<"closed" | "loading" | "failed" | TestReport>("closed");
 
@@ -29,7 +30,9 @@ export function StoredRun({ url, lab, test, locale, words }: StoredRunProps) {
   }
 
   if (typeof state === "object")
-    return <RunPicture loadLens={loadLens} result={state} locale={locale} words={words} />;
+    return (
+      <RunPicture loadLens={loadLens} test={title} result={state} locale={locale} words={words} />
+    );
   return (
     <>
       <Button size="small" busy={state === "loading"} onClick={() => void fetchRun()}>

@@ -140,6 +140,7 @@ function Results({
           url={`/api/classes/${scope.classId}/attempts/${attempt.id}`}
           lab={attempt.lab}
           test={test.id}
+          title={lab?.tests.find(({ id }) => id === test.id)?.title[locale] ?? test.id}
           locale={locale}
           words={messages[locale].workspace.trace}
         />

@@ -1,0 +1,36 @@
+import type { KnownMistake } from "./known-mistakes";
+import type { Report, SourceFiles } from "./report";
+import type { BundlePosition, TestSources } from "./test-sources";
+
+/** How to run a lab's visible tests in the browser. */
+export interface RunOptions {
+  readonly seed?: number;
+  readonly signal?: AbortSignal;
+  /** The ids of the tests to run. Default: all. A run of only some tests never passes. */
+  readonly only?: readonly string[];
+  /** Pause before the first test if the developer tools are open, so that breakpoints can be set. */
+  readonly debug?: boolean;
+}
+
+export interface PreviewOptions {
+  readonly scene: string;
+  /** The ids of the stages that run the student's code. The others run the reference solution. */
+  readonly own: ReadonlySet<string>;
+  readonly signal: AbortSignal;
+}
+
+/** What the workspace's debugging tools need. A call rejects if its data cannot be fetched. */
+export interface Debugging {
+  /** Repeats a failed test to find its call stack in the lab's bundle. Empty if that is unknown. */
+  locate(files: SourceFiles, test: string, seed: number): Promise<BundlePosition[]>;
+  testSources(): Promise<TestSources>;
+  knownMistakes(): Promise<KnownMistake[]>;
+  preview(files: SourceFiles, options: PreviewOptions): Promise<Report>;
+  /** Removes the preview's sandbox until it is needed again. */
+  readonly closePreview: () => void;
+}
+
+/** Whether a run of these files may pause by itself. A comment that looks like the statement counts too. */
+export function hasDebuggerStatement(files: SourceFiles): boolean {
+  return Object.values(files).some((text) => /\bdebugger[ \t]*(?:[;}]|\/[/*]|$)/m.test(text));
+}

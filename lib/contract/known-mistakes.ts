@@ -1,0 +1,31 @@
+import { hashString } from "@/lib/sim/random/mix";
+import type { Failure } from "./report";
+import type { Text } from "./text";
+
+/** What browsers learn about a mutant: how it fails, and its description. Never its code. */
+export interface KnownMistake {
+  /** The visible test that catches it. */
+  readonly test: string;
+  /** The {@link fingerprint} of that test's failure. */
+  readonly fingerprint: number;
+  readonly description: Text;
+}
+
+/** Summarizes a failure without its positions, which differ between two programs with the same bug. */
+export function fingerprint({ code, message, expected, actual, thrown }: Failure): number {
+  // The explanation of an exception depends on its stack, which the build does not record.
+  const said = code === "threw" ? undefined : message?.en;
+  return hashString(JSON.stringify([code, said, expected, actual, thrown]), 0);
+}
+
+/** The mistakes that make this test fail in exactly this way. */
+export function matchingMistakes(
+  known: readonly KnownMistake[],
+  test: string,
+  failure: Failure,
+): Text[] {
+  const found = fingerprint(failure);
+  return known
+    .filter((mistake) => mistake.test === test && mistake.fingerprint === found)
+    .map(({ description }) => description);
+}

@@ -1,0 +1,47 @@
+import path from "node:path";
+import { transform } from "esbuild";
+import type { LabManifest, LabPreview } from "../../contract/lab";
+import type { SourceFiles } from "../../contract/report";
+import { compile, type CompiledFor, type CompiledModule } from "../compile";
+import { describeBundle } from "./describe-bundle";
+import { digest, writeWhole } from "./files";
+import { LabError } from "./lab-error";
+
+/**
+ * Writes what browsers need for a lab's preview: the bundle of preview.ts, and the reference
+ * solution in compiled form.
+ * @param target the lab's folder in the build
+ */
+export async function publishPreview(
+  target: string,
+  lab: CompiledFor & Pick<LabManifest, "id">,
+  bundle: string,
+  solution: SourceFiles,
+): Promise<LabPreview> {
+  const { groups, tests: scenes } = describeBundle(bundle);
+  const [group] = groups;
+  if (!group || groups.length > 1 || scenes.length === 0)
+    throw new LabError(`labs/${lab.id}/preview.ts must have one group, with at least one test.`);
+  const compiled = compile(solution, lab);
+  if (!compiled.ok)
+    throw new LabError(
+      `labs/${lab.id}: the solution does not compile. ${JSON.stringify(compiled.stop)}`,
+    );
+  const own = compiled.modules.filter((module) => module.path in solution);
+  const references = JSON.stringify(await Promise.all(own.map(minified)));
+  writeWhole(path.join(target, "preview.js"), bundle);
+  writeWhole(path.join(target, "preview.json"), references);
+  return { version: digest(bundle, references), title: group.title, scenes };
+}
+
+/** Compiled code keeps the source's comments and layout, which students must not get. */
+async function minified(module: CompiledModule): Promise<CompiledModule> {
+  const { code } = await transform(module.code, {
+    minifyWhitespace: true,
+    minifyIdentifiers: true,
+    legalComments: "none",
+    charset: "utf8",
+  });
+  // Browsers expect the extra function of a module that counts loop iterations.
+  return { ...module, code: `(function(){return ${code}})` };
+}

@@ -1,0 +1,58 @@
+import path from "node:path";
+import { eachMapping, TraceMap } from "@jridgewell/trace-mapping";
+import ts from "typescript";
+import type { TestSources } from "../../contract/test-sources";
+import type { LabBundle } from "./bundle-lab";
+import { readText } from "./files";
+
+/**
+ * Collects the lab's own test files from the source map of its visible bundle. The result has only
+ * code that is in that bundle, so it has no hidden test.
+ * @param folder the lab's folder
+ */
+export function testSources(root: string, folder: string, bundle: LabBundle): TestSources {
+  const map = new TraceMap(bundle.map);
+  const files: { path: string; text: string }[] = [];
+  const indexes = new Map<string | null, number>();
+  for (const source of map.sources) {
+    const file = path.resolve(root, source ?? "");
+    const name = path.relative(folder, file).replaceAll(path.sep, "/");
+    if (path.isAbsolute(name) || /^(?:\.\.|solution|starter)\//.test(name)) continue;
+    indexes.set(source, files.push({ path: name, text: readText(file) ?? "" }) - 1);
+  }
+  const ranges: TestSources["ranges"][number][] = [];
+  eachMapping(map, ({ generatedLine, generatedColumn, source, originalLine }) => {
+    const file = indexes.get(source) ?? -1;
+    const line = file < 0 ? 0 : (originalLine ?? 0);
+    const last = ranges.at(-1);
+    if (last?.[2] !== file || last[3] !== line)
+      ranges.push([generatedLine, generatedColumn + 1, file, line]);
+  });
+  const bundled = (index: number) =>
+    ranges.flatMap(([, , file, line]) => (file === index ? [line] : []));
+  return {
+    files: files.map((file, index) => ({ ...file, text: onlyBundled(file.text, bundled(index)) })),
+    ranges,
+  };
+}
+
+/**
+ * Blanks the statements that the bundler dropped. A helper file may also have code that only hidden
+ * tests use. Imports, types and line numbers stay.
+ * @param bundled the lines that are in the bundle, counted from 1
+ */
+function onlyBundled(text: string, bundled: readonly number[]): string {
+  const source = ts.createSourceFile("test.ts", text, ts.ScriptTarget.Latest);
+  const lineAt = (offset: number) => source.getLineAndCharacterOfPosition(offset).line + 1;
+  const parts = source.statements.map((node) => {
+    const [first, last] = [lineAt(node.getStart(source)), lineAt(node.end)];
+    const isKept =
+      ts.isImportDeclaration(node) ||
+      ts.isInterfaceDeclaration(node) ||
+      ts.isTypeAliasDeclaration(node) ||
+      bundled.some((line) => first <= line && line <= last);
+    const part = text.slice(node.pos, node.end);
+    return isKept ? part : part.replace(/[^\n]+/g, "");
+  });
+  return `${parts.join("")}\n`;
+}

@@ -1,0 +1,27 @@
+import process from "node:process";
+import { setImmediate } from "node:timers/promises";
+import { endsRun, type GuestApi, type StartOptions } from "../harness/protocol";
+import { Rejections } from "../rejections";
+
+// The listeners stay, because a rejection may be reported after its run has ended.
+const rejections = new Rejections<Promise<unknown>, unknown>();
+const add = (reason: unknown, promise: Promise<unknown>) => rejections.add(promise, reason);
+
+/** Runs the tests of a bundle that was evaluated in this thread, and passes on their events. */
+export async function pumpTests(
+  api: GuestApi,
+  start: StartOptions,
+  onEvents: (json: string) => void,
+): Promise<void> {
+  if (!process.listeners("unhandledRejection").includes(add)) {
+    process.on("unhandledRejection", add);
+    process.on("rejectionHandled", (promise) => rejections.handled(promise));
+  }
+  api.start(JSON.stringify(start));
+  for (let json = ""; !endsRun(json);) {
+    await setImmediate();
+    if (json === "[]") for (const reason of rejections.take()) api.rejected(reason);
+    json = api.pump();
+    if (json !== "" && json !== "[]") onEvents(json);
+  }
+}

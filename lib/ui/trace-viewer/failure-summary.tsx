@@ -1,0 +1,35 @@
+import type { ReactNode } from "react";
+import type { Failure } from "@/lib/contract/report";
+import type { Locale } from "@/lib/i18n/locales";
+import * as grading from "@/lib/i18n/messages/grading";
+import { Scrollable } from "@/lib/ui/primitives/scrollable";
+import styles from "./run-picture.module.css";
+
+export interface FailureSummaryProps {
+  readonly failure: Failure;
+  readonly locale: Locale;
+}
+
+/** Why the test failed, in a few lines above its trace. */
+export function FailureSummary({ failure, locale }: FailureSummaryProps): ReactNode {
+  const words = grading[locale];
+  const { title } = words.failure[failure.code];
+  return (
+    <Scrollable label={title} className={styles.failure}>
+      <p>{failure.message?.[locale] ?? title}</p>
+      {failure.thrown && <code>{failure.thrown}</code>}
+      {failure.expected !== undefined && failure.actual !== undefined && (
+        <dl>
+          <dt>{words.expected}</dt>
+          <dd>
+            <code>{failure.expected}</code>
+          </dd>
+          <dt>{words.actual}</dt>
+          <dd>
+            <code>{failure.actual}</code>
+          </dd>
+        </dl>
+      )}
+    </Scrollable>
+  );
+}

@@ -1,0 +1,26 @@
+"use client";
+import { createContext, use } from "react";
+import type { SourceFiles } from "@/lib/contract/report";
+import type { Text } from "@/lib/contract/text";
+
+/** The tests of a partial run: one test, or the visible tests of one stage. */
+export interface Selection {
+  readonly title: Text;
+  readonly tests: readonly string[];
+}
+
+export interface DebugTools {
+  /** The input of the report on screen, from which any of its failures can be reproduced. */
+  readonly shown: { readonly files: SourceFiles; readonly seed: number } | undefined;
+  /** Whether the report on screen comes from a partial run. */
+  readonly isPartial: boolean;
+  runOnly(selection: Selection, options?: { readonly debug: boolean }): void;
+}
+
+export const DebugContext = createContext<DebugTools | null>(null);
+
+export function useDebugTools(): DebugTools {
+  const tools = use(DebugContext);
+  if (!tools) throw new Error("useDebugTools must be called inside <WithDebugTools>.");
+  return tools;
+}

@@ -1,0 +1,76 @@
+"use client";
+import { Bug, FileCode } from "lucide";
+import { useTranslations } from "next-intl";
+import { type ReactNode, useCallback } from "react";
+import { matchingMistakes } from "@/lib/contract/known-mistakes";
+import type { TestTitle } from "@/lib/contract/lab";
+import type { Failure } from "@/lib/contract/report";
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Button } from "@/lib/ui/primitives/button";
+import { Dialog } from "@/lib/ui/primitives/dialog";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { useWorkspace } from "../context";
+import { useDebugTools } from "./context";
+import styles from "./debug.module.css";
+import { TestSource } from "./test-source";
+import { useLoaded } from "./use-loaded";
+
+interface Props {
+  readonly test: TestTitle;
+  readonly failure: Failure;
+}
+
+/** Help with a visible test's failure: the test's code, the debugger, and a hint if the mistake is a known one. */
+export function FailureTools({ test, failure }: Props): ReactNode {
+  const t = useTranslations("workspace");
+  const { say } = useWorkspace();
+  const { runOnly, isPartial } = useDebugTools();
+  if (test.hidden) return null;
+  return (
+    <>
+      <div className={styles.actions}>
+        <Dialog
+          wide
+          title={say(test.title)}
+          closeLabel={t("trace.close")}
+          trigger={
+            <Button size="small">
+              <Icon of={FileCode} /> {t("debug.showTest")}
+            </Button>
+          }
+        >
+          <TestSource test={test.id} />
+        </Dialog>
+        {!isPartial && (
+          <Button
+            size="small"
+            onClick={() => runOnly({ title: test.title, tests: [test.id] }, { debug: true })}
+          >
+            <Icon of={Bug} /> {t("debug.debug")}
+          </Button>
+        )}
+      </div>
+      <MistakeHint test={test} failure={failure} />
+    </>
+  );
+}
+
+/** Closed at first, so that students who want to find the bug themselves can. */
+function MistakeHint({ test, failure }: Props): ReactNode {
+  const t = useTranslations("workspace.debug");
+  const { services, say } = useWorkspace();
+  const known = useLoaded(useCallback(() => services.debugging.knownMistakes(), [services]));
+  const mistakes = Array.isArray(known) ? matchingMistakes(known, test.id, failure) : [];
+  if (mistakes.length === 0) return null;
+  return (
+    <details className={styles.hint} data-mistake-hint>
+      <summary>{t("hint")}</summary>
+      <p>{t("hintHelp", { count: mistakes.length })}</p>
+      <ul>
+        {mistakes.map((mistake, index) => (
+          <li key={index}>{inlineMarkup(say(mistake))}</li>
+        ))}
+      </ul>
+    </details>
+  );
+}

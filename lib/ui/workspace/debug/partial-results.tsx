@@ -1,0 +1,102 @@
+"use client";
+import { ArrowLeft, Bug, Play, Square } from "lucide";
+import { useTranslations } from "next-intl";
+import { type ReactNode, useEffect, useRef } from "react";
+import { hasDebuggerStatement } from "@/lib/contract/debugging";
+import { sameFiles } from "@/lib/contract/report";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { useFiles, useWorkspace } from "../context";
+import results from "../results/results.module.css";
+import { StopNotice } from "../results/stop-notice";
+import { TestItem } from "../results/test-item";
+import styles from "./debug.module.css";
+import type { PartialRun, PartialRunControl } from "./use-partial-run";
+
+/** The results of one test or one stage, with the buttons to run it again. */
+export function PartialResults({
+  run,
+  control,
+}: {
+  readonly run: PartialRun;
+  readonly control: PartialRunControl;
+}): ReactNode {
+  const t = useTranslations("workspace");
+  const { lab, say, files } = useWorkspace();
+  const isStale = !sameFiles(run.files, useFiles(files));
+  const { selection, report } = run;
+  const tests = lab.tests.flatMap((test) => {
+    const result = report?.tests.find(({ id }) => id === test.id);
+    return result && selection.tests.includes(test.id)
+      ? [{ ...test, status: result.status, result }]
+      : [];
+  });
+  const passed = tests.filter(({ status }) => status === "passed").length;
+  const firstFailure = tests.find(({ status }) => status === "failed");
+
+  // The button that started the run is gone.
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), [selection]);
+
+  function back(): void {
+    control.close();
+    document.getElementById("workspace-results")?.focus();
+  }
+
+  return (
+    <div className={styles.partial} data-partial-run>
+      <Button size="small" kind="quiet" onClick={back}>
+        <Icon of={ArrowLeft} /> {t("debug.back")}
+      </Button>
+      <h3 ref={heading} tabIndex={-1}>
+        {say(selection.title)}
+      </h3>
+      <p className={results.quiet}>{t("debug.notRecorded")}</p>
+      <div className={styles.actions}>
+        <Button size="small" onClick={() => (report ? control.start(selection) : control.stop())}>
+          <Icon of={report ? Play : Square} /> {t(report ? "debug.again" : "debug.stop")}
+        </Button>
+        <Button size="small" onClick={() => control.start(selection, { debug: true })}>
+          <Icon of={Bug} /> {t("debug.debug")}
+        </Button>
+      </div>
+      {run.debug && (
+        <Notice tone="info" title={t("debug.howTitle")}>
+          {t("debug.how")}
+        </Notice>
+      )}
+      <div role="status">
+        {!report ? (
+          <StatusMark status="running">
+            {t(run.debug || hasDebuggerStatement(run.files) ? "debug.mayBePaused" : "run.running")}
+          </StatusMark>
+        ) : isStale ? (
+          <StatusMark status="warning">{t("results.stale")}</StatusMark>
+        ) : (
+          !report.stop && <strong>{t("results.progress", { passed, total: tests.length })}</strong>
+        )}
+      </div>
+      {report?.stop && (
+        <StopNotice
+          stop={report.stop}
+          seed={report.seed}
+          engine={report.engine}
+          hasFinishedStages={false}
+        />
+      )}
+      {tests.length > 0 && (
+        <ul className={results.tests}>
+          {tests.map((test) => (
+            <TestItem
+              key={test.id}
+              test={test}
+              open={test === firstFailure || tests.length === 1}
+            />
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

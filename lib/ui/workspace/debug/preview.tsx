@@ -1,0 +1,98 @@
+"use client";
+import { MonitorPlay } from "lucide";
+import { useLocale, useTranslations } from "next-intl";
+import { type ReactNode, useCallback, useEffect, useState } from "react";
+import type { LabPreview } from "@/lib/contract/lab";
+import { stageName, touchedStages } from "@/lib/contract/stages";
+import { thrownMessage } from "@/lib/i18n/lab-message";
+import { Button } from "@/lib/ui/primitives/button";
+import { Dialog } from "@/lib/ui/primitives/dialog";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { Select } from "@/lib/ui/primitives/select";
+import { useWorkspace } from "../context";
+import { StopNotice } from "../results/stop-notice";
+import styles from "./debug.module.css";
+import { useLoaded } from "./use-loaded";
+
+/** The button for a lab's preview, if it has one. A preview is not graded and not stored. */
+export function Preview(): ReactNode {
+  const t = useTranslations("workspace.trace");
+  const { lab, say } = useWorkspace();
+  if (!lab.preview) return null;
+  const title = say(lab.preview.title);
+  return (
+    <Dialog
+      full
+      title={title}
+      closeLabel={t("close")}
+      trigger={
+        <Button size="small">
+          <Icon of={MonitorPlay} /> {title}
+        </Button>
+      }
+    >
+      <Scenes preview={lab.preview} />
+    </Dialog>
+  );
+}
+
+function Scenes({ preview }: { readonly preview: LabPreview }): ReactNode {
+  const t = useTranslations("workspace.debug");
+  const locale = useLocale() === "zh" ? "zh" : "en";
+  const { lab, services, files, say } = useWorkspace();
+  const [scene, setScene] = useState(preview.scenes[0]?.id ?? "");
+  const [text] = useState(files.get);
+  const [own] = useState(() => touchedStages(lab, text));
+  useEffect(() => services.debugging.closePreview, [services]);
+  const loaded = useLoaded(
+    useCallback(
+      async (signal: AbortSignal) => {
+        const [report, { TraceViewer }, lens] = await Promise.all([
+          services.debugging.preview(text, { scene, own, signal }),
+          import("@/lib/ui/trace-viewer/trace-viewer"),
+          services.loadLens?.(),
+        ]);
+        return { report, TraceViewer, lens };
+      },
+      [services, text, own, scene],
+    ),
+  );
+  const stages = lab.groups
+    .filter(({ id }) => own.has(id))
+    .map(({ title }) => stageName(say(title)));
+  const ready = loaded === "failed" ? undefined : loaded;
+  const { stop, seed = 0, engine = "" } = ready?.report ?? {};
+  const { trace, failure, logs } = ready?.report.tests.find(({ id }) => id === scene) ?? {};
+  const error = failure?.thrown ?? logs?.find(({ level }) => level === "error")?.text;
+  return (
+    <div className={styles.preview}>
+      <div className={styles.previewHead}>
+        <Select
+          label={t("scene")}
+          value={scene}
+          onValueChange={setScene}
+          options={preview.scenes.map(({ id, title }) => ({ value: id, label: say(title) }))}
+        />
+        <p>
+          {stages.length > 0
+            ? t("previewOwn", { stages: new Intl.ListFormat(locale).format(stages) })
+            : t("previewNone")}{" "}
+          {t("previewHelp")}
+        </p>
+      </div>
+      {loaded === undefined && <p role="status">{t("loadingPreview")}</p>}
+      {loaded === "failed" && <p role="alert">{t("loadFailed")}</p>}
+      {stop && <StopNotice stop={stop} seed={seed} engine={engine} hasFinishedStages={false} />}
+      {(failure || error) && (
+        <Notice tone="warn" title={t("previewError")}>
+          {failure?.message && <p>{say(failure.message)}</p>}
+          {error && <code>{thrownMessage(error, locale, lab.messages)}</code>}
+        </Notice>
+      )}
+      {ready && trace && (
+        <ready.TraceViewer key={scene} trace={trace} locale={locale} lens={ready.lens} openAt={0} />
+      )}
+    </div>
+  );
+}

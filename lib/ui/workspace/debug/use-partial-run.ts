@@ -1,0 +1,53 @@
+"use client";
+import { useCallback, useEffect, useRef, useState } from "react";
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import { useWorkspace } from "../context";
+import type { Selection } from "./context";
+
+export interface PartialRun {
+  readonly selection: Selection;
+  readonly debug: boolean;
+  readonly files: SourceFiles;
+  /** Undefined while the run is in progress. */
+  readonly report?: Report;
+}
+
+export interface PartialRunControl {
+  readonly current: PartialRun | undefined;
+  start(selection: Selection, options?: { readonly debug: boolean }): void;
+  stop(): void;
+  close(): void;
+}
+
+/**
+ * Runs some of the tests. The report stays in this hook: it is never stored, and never replaces
+ * the last full run, so it cannot finish a stage or take one back.
+ */
+export function usePartialRun(): PartialRunControl {
+  const { services, files, run, submission } = useWorkspace();
+  const [current, setCurrent] = useState<PartialRun>();
+  const latest = useRef<AbortController>(undefined);
+  const stop = useCallback(() => latest.current?.abort(), []);
+
+  function start(selection: Selection, { debug } = { debug: false }): void {
+    // Otherwise the runner would cancel a full run, whose empty report would then be stored.
+    run.stop();
+    stop();
+    const { signal } = (latest.current = new AbortController());
+    const started = { selection, debug, files: files.get() };
+    setCurrent(started);
+    void services.runner
+      .run(started.files, { only: selection.tests, debug, signal })
+      .then((report) => setCurrent((now) => (now === started ? { ...started, report } : now)));
+  }
+
+  // A full run or a submission takes the pane back.
+  const [seen, setSeen] = useState(run.state);
+  const isNewRun = run.state !== seen && run.state.phase !== "cancelled";
+  if (run.state !== seen) setSeen(run.state);
+  if (current && (isNewRun || submission.state.phase === "sending")) setCurrent(undefined);
+
+  const isOpen = current !== undefined;
+  useEffect(() => (isOpen ? stop : undefined), [isOpen, stop]);
+  return { current, start, stop, close: () => setCurrent(undefined) };
+}

@@ -1,0 +1,45 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Report, SourceFiles, TestReport } from "@/lib/contract/report";
+import { isDone, stageName, stageResults, stagesOf } from "@/lib/contract/stages";
+import type { Text } from "@/lib/contract/text";
+import type { Locale } from "@/lib/i18n/locales";
+import { message } from "./messages";
+
+export interface StagedReport {
+  readonly tests: readonly TestReport[];
+  /** The id of the first real failure, or else of the first test whose code is unwritten. */
+  readonly explain: string | undefined;
+  /** For each stage that waits for earlier ones, a remark that names them. */
+  readonly notes: ReadonlyMap<string, Text>;
+}
+
+/** As on the page, a test of a later stage shows as failed only if the student's code is the cause. */
+export function byStage(report: Report, lab: LabManifest, files: SourceFiles): StagedReport {
+  const results = stageResults(
+    lab,
+    files,
+    lab.groups.map(({ id }) => ({ id, tests: report.tests.filter(({ group }) => group === id) })),
+  );
+  const { states } = stagesOf(
+    results,
+    results.filter(isDone).map(({ id }) => id),
+  );
+  const real = new Set(results.flatMap(({ realFailures = [] }) => realFailures));
+  const tests = report.tests.map((test): TestReport => {
+    const state = states.get(test.group);
+    const isAhead = state === "begun" && test.status === "failed" && !real.has(test.id);
+    return isAhead || state === "not-begun" ? { ...test, status: "not-run" } : test;
+  });
+  const failed = tests.filter(({ status }) => status === "failed").map(({ id }) => id);
+
+  const notes = new Map<string, Text>();
+  for (const { id, needs } of results) {
+    const needed = lab.groups.filter((stage) => [...(needs?.values() ?? [])].includes(stage.id));
+    const note = (locale: Locale) => {
+      const names = needed.map(({ title }) => stageName(title[locale]));
+      return message("needs", { stages: new Intl.ListFormat(locale).format(names) })[locale];
+    };
+    if (needed.length > 0) notes.set(id, { en: note("en"), zh: note("zh") });
+  }
+  return { tests, explain: failed.find((id) => real.has(id)) ?? failed[0], notes };
+}

@@ -1,0 +1,47 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { root } from "../built-labs";
+import { labIds } from "../check/sources";
+import { plainMarkdown } from "./markdown";
+
+const keys = "<kbd>Ctrl</kbd>/<kbd>⌘</kbd>+<kbd>Enter</kbd>";
+const command = "`npx --no-install reconcile test`";
+
+it.each([
+  ["en", `Then choose **Run**, or press ${keys}.`, `Then run ${command}.`],
+  ["en", `Run the tests with ${keys}.`, `Run the tests with ${command}.`],
+  ["zh", `然后点击**运行**，或按 ${keys}。`, `然后运行 ${command}。`],
+  ["zh", `随时可以按 ${keys} 运行测试。`, `随时可以用 ${command} 运行测试。`],
+  [
+    "en",
+    '<Figure name="a" caption="a > b">\n\nText\n\n</Figure>\n\nMore',
+    "**a > b**\n\nText\n\nMore",
+  ],
+  [
+    "en",
+    "[A lab](lab:informer), [a page](https://a.example)",
+    "A lab, [a page](https://a.example)",
+  ],
+] as const)("rewrites for a terminal: %s %j", (locale, mdx, markdown) => {
+  expect(plainMarkdown(mdx, locale)).toBe(markdown);
+});
+
+it("leaves code alone", () => {
+  const text = "`Queue<T>` and `` `<A>` ``\n\n```ts\nconst a = `x`;\n\n\nlet b: Set<Pod>;\n```\n";
+  expect(plainMarkdown(text, "en")).toBe(text);
+});
+
+it("leaves no tag, button or shortcut of the page in any lab's texts", () => {
+  const left = labIds(root).flatMap((lab) =>
+    (["en", "zh"] as const).flatMap((locale) =>
+      ["instructions", "hints"].flatMap((kind) => {
+        const file = path.join("labs", lab, kind, `${locale}.mdx`);
+        const text = plainMarkdown(readFileSync(path.join(root, file), "utf8"), locale);
+        const found = /<\/?(?:kbd|Figure|Callout|Term)\b|\*\*(?:Run|运行)\*\*|⌘|\ue000/.exec(text);
+        return found ? [`${file}: ${found[0]}`] : [];
+      }),
+    ),
+  );
+  expect(left).toEqual([]);
+});

@@ -1,0 +1,50 @@
+import type { Locale } from "@/lib/i18n/locales";
+
+const command = "`npx --no-install reconcile test`";
+const keys = String.raw`<kbd>Ctrl</kbd>/<kbd>⌘</kbd>\+<kbd>Enter</kbd>`;
+
+/** How texts tell students to run the tests on the page, and what they say for a terminal. */
+const running: Record<Locale, readonly (readonly [pattern: string, replacement: string])[]> = {
+  en: [
+    [
+      String.raw`\b(?:choose|press) (?:\*\*Run\*\*(?:,? or press ${keys})?|${keys})`,
+      `run ${command}`,
+    ],
+    [
+      String.raw`\b(?:Choose|Press) (?:\*\*Run\*\*(?:,? or press ${keys})?|${keys})`,
+      `Run ${command}`,
+    ],
+    [keys, command],
+  ],
+  zh: [
+    [String.raw`点击\s*\*\*运行\*\*(?:，?或按 ${keys})?`, `运行 ${command}`],
+    [`按 ${keys}`, `用 ${command}`],
+    [keys, command],
+  ],
+};
+
+/** A fenced block or a code span. */
+const code = /^[ \t>]*(`{3,}|~{3,})[^]*?^[ \t>]*\1|(`+)(?!`)[^]*?(?<!`)\2(?!`)/gm;
+const componentTag = /<\/?[A-Z]\w*((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*)>/g;
+
+/** Turns a lab's MDX into plain Markdown for a student who works in a terminal. Code stays as it is. */
+export function plainMarkdown(mdx: string, locale: Locale): string {
+  const kept: string[] = [];
+  // A character from the private use area marks where code was taken out.
+  let text = mdx.replace(code, (found) => `\ue000${kept.push(found) - 1}\ue000`);
+  for (const [pattern, replacement] of running[locale])
+    text = text.replace(new RegExp(pattern, "g"), replacement);
+  return (
+    text
+      .replace(/\{\/\*[^]*?\*\/\}| \{#[\w-]+\}$/gm, "")
+      .replace(componentTag, (_tag, attributes: string) => {
+        const caption = /\b(?:caption|title)="([^"]*)"/.exec(attributes)?.[1];
+        return caption ? `**${caption}**` : "";
+      })
+      .replace(/<kbd>(.*?)<\/kbd>/g, "$1")
+      // Links such as lab:informer lead somewhere only on the site.
+      .replace(/\[([^\]]*)\]\((?!https?:|mailto:)[a-z]+:[^)]*\)/g, "$1")
+      .replace(/\n{3,}/g, "\n\n")
+      .replace(/\ue000(\d+)\ue000/g, (_mark, index: string) => kept[Number(index)] ?? "")
+  );
+}

@@ -1,0 +1,31 @@
+import type { LabManifest } from "@/lib/contract/lab";
+import type { Locale } from "@/lib/i18n/locales";
+import { message, Refusal } from "./messages";
+
+type Lab = Pick<LabManifest, "groups" | "tests">;
+
+/** The values that `--only` accepts, with their titles: each stage's number, followed by its tests' ids. */
+export function choices(lab: Lab, locale: Locale): { value: string; label: string }[] {
+  return lab.groups.flatMap((group, index) => [
+    { value: String(index + 1), label: group.title[locale] },
+    ...lab.tests
+      .filter((test) => test.group === group.id)
+      .map(({ id, title }) => ({ value: id, label: `  ${title[locale]}` })),
+  ]);
+}
+
+/**
+ * The ids of the tests that `--only` names.
+ * @param name a test's id, or a stage's id or number
+ * @throws Refusal that lists the choices
+ */
+export function selectTests(lab: Lab, name: string, locale: Locale): string[] {
+  if (lab.tests.some(({ id }) => id === name)) return [name];
+  const stage = lab.groups.find(({ id }, index) => id === name || String(index + 1) === name);
+  const tests = lab.tests.filter(({ group }) => group === stage?.id).map(({ id }) => id);
+  if (tests.length > 0) return tests;
+  const all = choices(lab, locale);
+  const width = Math.max(...all.map(({ value }) => value.length));
+  const list = all.map(({ value, label }) => `  ${value.padEnd(width)}  ${label}`).join("\n");
+  throw new Refusal(message("unknownTest", { name, list }));
+}

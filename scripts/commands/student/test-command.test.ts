@@ -1,0 +1,106 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, expect, it } from "vitest";
+import { diskFiles } from "@/lib/content/files/files";
+import { labKit } from "@/lib/content/read/lab-kit";
+import type { LabManifest } from "@/lib/contract/lab";
+import { TrustedGrader } from "@/lib/grader/trusted/grader";
+import * as terminal from "@/lib/i18n/messages/terminal";
+import { DevTools } from "@/tests/helpers/devtools";
+import { buildLabs, builtApiTypes, readManifest, root } from "../built-labs";
+import { labSources } from "../check/sources";
+import { byStage } from "./by-stage";
+import { writeLab } from "./lab-folder";
+import { selectTests } from "./selection";
+
+await Promise.all([buildLabs(), builtApiTypes()]);
+const lab = readManifest("workqueue") as LabManifest;
+const kit = await labKit(diskFiles(root), lab, "en");
+const { solution } = labSources(path.join(root, "labs", lab.id), lab);
+const folder = mkdtempSync(path.join(tmpdir(), "reconcile lab "));
+afterAll(() => rmSync(folder, { recursive: true }));
+writeLab(folder, kit, "en");
+
+const queueFile = path.join(folder, "queue.ts");
+const signature = "  add(item: T): void {";
+const addLine = solution["queue.ts"]!.split("\n").indexOf(signature) + 1;
+const writeQueue = (statement: string) =>
+  writeFileSync(queueFile, solution["queue.ts"]!.replace(signature, `${signature}\n${statement}`));
+
+function reconcile(args: readonly string[]) {
+  const script = path.join(root, "scripts", "commands", "student.ts");
+  const child = spawn(process.execPath, ["--import", "tsx", script, ...args], {
+    cwd: root,
+    env: { ...process.env, INIT_CWD: folder },
+  });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr])
+    stream.on("data", (data: Buffer) => (output += data.toString()));
+  const ended = once(child, "close").then(([code]) => ({ code: code as number, output }));
+  return { output: () => output, ended };
+}
+
+it("selects a test by its id, and a stage by its id or number", () => {
+  const select = (name: string) => selectTests(kit.manifest, name, "en");
+  expect(select("queue.dedup")).toEqual(["queue.dedup"]);
+  expect(select("3")).toContain("delaying.keeps-earlier");
+  expect(select("3")).not.toContain("queue.dedup");
+  expect(select("delaying")).toEqual(select("3"));
+  for (const name of ["", "0", "5", kit.hiddenTests[0]!.id])
+    expect(() => select(name)).toThrow(/no test or stage[^]*queue\.dedup/);
+});
+
+it("succeeds if the selected stage passes, without saying that the lab did", async () => {
+  writeQueue("");
+  const { code, output } = await reconcile(["test", "--only", "1", "--lang", "en"]).ended;
+  expect(output).toContain(terminal.en.selectionPassed);
+  expect(output).not.toMatch(/Stage 2|submit/);
+  expect(code).toBe(0);
+});
+
+it("pauses in the student's file under the launch configuration's command, then reports", async () => {
+  writeQueue('debugger;\nif (item === "db") throw new Error("planted");');
+  const launch = JSON.parse(readFileSync(path.join(folder, ".vscode", "launch.json"), "utf8")) as {
+    configurations: [{ program: string; args: string[] }];
+  };
+  const [{ program, args }] = launch.configurations;
+  expect(path.resolve(program.replace("${workspaceFolder}", folder))).toBe(
+    path.join(root, "scripts", "reconcile.mjs"),
+  );
+  const picked = args.map((arg) => arg.replace("${input:test}", "queue.fifo"));
+  const command = reconcile([...picked, "--inspect-port", "0"]);
+  const url = /ws:\/\/127\.0\.0\.1:\S+/;
+  await expect.poll(command.output, { timeout: 120_000 }).toMatch(url);
+  const tools = await DevTools.attach(url.exec(command.output())![0], "node");
+
+  const first = await tools.nextPause();
+  const file = pathToFileURL(queueFile).href;
+  expect(first).toMatchObject({ file, line: addLine + 1, text: "debugger;" });
+  expect(await first.evaluate("item")).toBe("api");
+  await first.setBreakpoint(file, addLine + 3);
+  await first.resume();
+  const second = await tools.nextPause();
+  expect(second).toMatchObject({ file, line: addLine + 3 });
+  void second.finish();
+
+  const { code, output } = await command.ended;
+  expect(output).toContain(terminal.en.outsideSandbox);
+  expect(output).toContain("Error: planted");
+  expect(output).toMatch(new RegExp(`queue\\.ts\\D+${addLine + 2}\\b`));
+  expect(code).toBe(1);
+});
+
+it("explains a real failure before unwritten code, and says what a later stage needs", async () => {
+  const grader = new TrustedGrader(lab, path.join(root, "build"));
+  const limiters = solution["rate_limiters.ts"]!.replaceAll("Math.min(", "Math.max(");
+  const files = { ...solution, "queue.ts": lab.starter["queue.ts"]!, "rate_limiters.ts": limiters };
+  const report = await grader.grade(files, { seed: 1 }).finally(() => grader.close());
+  const { tests, explain, notes } = byStage(report!, lab, files);
+  expect(tests[0]).toMatchObject({ id: "queue.fifo", status: "failed" });
+  expect(tests.find(({ id }) => id === explain)?.group).toBe("rate-limited");
+  expect(notes.get("delaying")?.en).toBe("needs Stage 1 first");
+});

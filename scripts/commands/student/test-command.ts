@@ -1,0 +1,74 @@
+import { watch } from "node:fs";
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Report, SourceFiles } from "@/lib/contract/report";
+import { createGraderPool } from "@/lib/grader/server/pool";
+import { buildLabs, root } from "../built-labs";
+import { codeIn, requireLab, testsOf } from "./lab-folder";
+import { message, Refusal } from "./messages";
+import { selectTests } from "./selection";
+import type { Terminal } from "./terminal";
+
+export interface TestOptions {
+  readonly seed: number;
+  readonly watch: boolean;
+  /** A test's id, or a stage's id or number. Default: all tests. */
+  readonly only?: string | undefined;
+  /** Run outside the sandbox, for a debugger on this port. */
+  readonly inspectPort?: number | undefined;
+}
+
+/** `reconcile test`. It records nothing. */
+export async function test(
+  terminal: Terminal,
+  folder: string,
+  options: TestOptions,
+): Promise<void> {
+  const lab = requireLab(folder);
+  const only =
+    options.only === undefined ? undefined : selectTests(lab, options.only, terminal.lang);
+  const start = { seed: options.seed, ...(only && { only }) };
+  const show = (report: Report, files: SourceFiles) => {
+    if (only) return terminal.partialReport(report, lab, only);
+    const failed = terminal.report(report, lab, files);
+    if (failed) terminal.say(message("runOnly", { test: failed }));
+    if (report.verdict === "passed") terminal.say(message("readyToSubmit"));
+  };
+
+  if (options.inspectPort !== undefined) {
+    if (options.watch) throw new Refusal(message("inspectAndWatch"));
+    // It loads the compiler, which the other commands do not need in this process.
+    const { inspect } = await import("./inspect");
+    const files = codeIn(folder, lab);
+    return show(await inspect(terminal, options.inspectPort, { lab, folder, files, start }), files);
+  }
+
+  await buildLabs();
+  const pool = createGraderPool({
+    size: 1,
+    buildDir: path.join(root, "build"),
+    labsDir: testsOf(folder),
+  });
+  const run = async (signal?: AbortSignal) => {
+    const files = codeIn(folder, lab);
+    const report = await pool.grade({ lab: lab.id, files, ...start });
+    if (signal?.aborted) return;
+    if (options.watch) console.clear();
+    show(report, files);
+    if (options.watch) terminal.say(message("watching"));
+  };
+  if (!options.watch) return run().finally(() => pool.close());
+
+  let latest = new AbortController();
+  const changed = () => {
+    latest.abort();
+    const { signal } = (latest = new AbortController());
+    // Editors save in several steps, and the file may be missing in between.
+    sleep(100, signal, { signal })
+      .then(run)
+      .catch((error: unknown) => signal.aborted || terminal.problem(error));
+  };
+  for (const each of new Set(lab.files.map((file) => path.dirname(path.join(folder, file.path)))))
+    watch(each, (_event, file) => file?.endsWith(".ts") && changed());
+  changed();
+}
