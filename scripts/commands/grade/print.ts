@@ -43,7 +43,9 @@ export function printReport(
     }
     lines.push("");
   }
-  const failed = report.tests.find(({ id, status }) => status === "failed" && id === (options.explain ?? id));
+  const failed = report.tests.find(
+    ({ id, status }) => status === "failed" && id === (options.explain ?? id),
+  );
   if (report.stop) lines.push(...printStop(report.stop, lab, options, paint), "");
   if (failed) lines.push(...printFailure(failed, lab, options, paint), "");
   const passed = report.tests.filter((test) => test.status === "passed").length;

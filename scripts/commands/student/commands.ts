@@ -64,7 +64,11 @@ export async function submit(terminal: Terminal, folder: string): Promise<void> 
     const { report } = submission;
     if (submission.passedEarlierVersion) terminal.say(message("newTests"));
     if (report) {
-      terminal.report(report, { ...manifest, tests: [...manifest.tests, ...hiddenTests] }, sent.files);
+      terminal.report(
+        report,
+        { ...manifest, tests: [...manifest.tests, ...hiddenTests] },
+        sent.files,
+      );
       return;
     }
     await sleep(pause);
