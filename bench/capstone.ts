@@ -1,18 +1,20 @@
 import { readFileSync } from "node:fs";
-import { findMission } from "@/lib/site/missions";
+import { gradeMission } from "@/lib/site/missions";
 import { mistakes } from "@/labs/capstone/live/mistakes";
 import { RecordedSession } from "@/labs/capstone/live/recording";
 import { Session } from "@/labs/capstone/live/session";
-import { missionsFor } from "@/labs/capstone/missions/missions";
-import { onCall } from "@/labs/capstone/missions/on-call";
-import { longestReplay, missionLab, submissionOf } from "@/labs/capstone/missions/verification";
+import { Player } from "@/labs/capstone/missions/player";
+import { missionLab } from "@/lib/contract/mission";
+import { answerFor, variantOf } from "@/lib/contract/mission-variant";
+import { loadMissions } from "@/scripts/commands/mission/load";
+import { longestReplay, submissionOf } from "@/labs/capstone/missions/verification";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
 import { buildCluster, buildLabs, root } from "@/scripts/commands/built-labs";
 import { printTable, type Row } from "./table";
 
-// Switches on each famous mistake in a running cluster, and plays and verifies each mission. SEEDS: how many seeds of the last mission.
+// Switches on each famous mistake in a running cluster, and plays and verifies each mission. SEEDS: how many seeds of each mission.
 
 await buildLabs();
 await buildCluster();
@@ -50,20 +52,22 @@ await tally(
   },
 );
 
-const seeds = Array.from({ length: Number(process.env.SEEDS ?? 20) }, (_, i) => i + 1);
-const missions = [
-  ...missionsFor(1)
-    .slice(0, -1)
-    .map((mission) => ({ mission, seed: 1 })),
-  ...seeds.map((seed) => ({ mission: onCall(seed), seed })),
-];
-await tally("missions that their solution passes", missions, async ({ mission, seed }) => {
-  const session = new Session({ kit, drain, mission, seed });
-  const transcript = await session.play(mission.solution);
-  return (
-    session.attempt?.grade.verdict !== "passed" && `${mission.id}, seed ${seed}:\n${transcript}`
-  );
-});
+const seeds = Array.from({ length: Number(process.env.SEEDS ?? 5) }, (_, i) => i + 1);
+const missions = (await loadMissions(() => true)).flatMap((one) =>
+  one.ok && one.value.mission.kind === "mission" ? [one.value] : [],
+);
+await tally(
+  "missions that their solution passes",
+  missions.flatMap((playable) => seeds.map((seed) => ({ ...playable, seed }))),
+  async ({ mission, answer, seed }) => {
+    const player = await Player.start({ kit, drain }, variantOf(mission, seed));
+    await player.solve(answer);
+    return (
+      player.attempt.grade.verdict !== "passed" &&
+      `${mission.id}, seed ${seed}:\n${player.transcript}`
+    );
+  },
+);
 
 // The worst case for the server: every part is the student's, here with the reference's files.
 const sources = Object.fromEntries(
@@ -82,19 +86,28 @@ const opening = {
   lineup: { own: Object.keys(sources), mistakes: [] },
 } as const;
 const pool = createGraderPool({ size: 1 });
-const longest = { ...onCall(1), solution: [`sleep ${longestReplay - 3}m`, ...onCall(1).solution] };
+const capstone = missions
+  .filter(({ mission }) => mission.lesson === "capstone")
+  .map(({ mission, answer }) => ({
+    mission,
+    lines: answerFor(answer, variantOf(mission, 1)).solution,
+  }));
+const onCall = capstone.find(({ mission }) => mission.id === "on-call")!;
+const longest = { ...onCall, lines: [`sleep ${longestReplay - 3}m`, ...onCall.lines] };
 await tally(
   "missions that the server verifies",
-  [...missionsFor(1), longest],
-  async ({ id, solution }) => {
-    const played = new RecordedSession({ kit, drain, mission: id }, opening, {});
+  [...capstone, longest],
+  async ({ mission, lines }) => {
+    const { id } = mission;
+    const played = new RecordedSession({ kit, drain, mission }, opening, {});
     await played.session.tick(0);
-    await played.apply({ type: "run", lines: solution, isFast: true });
+    await played.apply({ type: "run", lines, isFast: true });
     await played.session.tick(0);
+    await played.session.tick(120_000, () => played.session.attempt?.grade.verdict === "open");
     const { recording } = played;
     const lab = missionLab(id);
     const files = submissionOf(recording, sources);
-    const report = await pool.grade({ lab, manifest: await findMission(lab), files, seed: 1 });
+    const report = (await gradeMission(pool, { lab, files, seed: 1 }))!;
     rows.push({
       what: `replay of ${id}, ${Math.round(recording.end / 1000)} virtual s`,
       figure: `${report.fuel} fuel, ${(report.realMs / 1000).toFixed(1)} s`,

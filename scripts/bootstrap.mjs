@@ -153,6 +153,12 @@ export async function runBuilt(file) {
 export const scriptOf = (name) =>
   ({ build: "build.ts", validate: "dev-tools/validate.ts" })[name] ?? `commands/${name}.ts`;
 
+/** Playing a mission loads the whole cluster, which is seconds faster from a bundle. A lab's check can't be bundled: it imports lab.ts by name. */
+function playsOnlyMissions(name, args) {
+  const isLab = (id) => id === "--labs" || existsSync(path.join(root, "labs", id, "lab.ts"));
+  return name === "mission" || (name === "check" && args.length > 0 && !args.some(isLab));
+}
+
 /** Runs a command from its source in a checkout, and otherwise from its bundle. */
 export async function runCommand(name, args) {
   checkNode();
@@ -163,7 +169,13 @@ export async function runCommand(name, args) {
   else if (name !== "validate") loadSettings();
   if (isCheckout) {
     await ensureInstalled();
-    process.exit(await runScript(`scripts/${scriptOf(name)}`, args));
+    const script = `scripts/${scriptOf(name)}`;
+    const bundled = ["scripts/build-tools/run-bundled.mjs", script, ...args];
+    process.exit(
+      await (playsOnlyMissions(name, args)
+        ? finished(startNode(bundled, { cwd: root, stdio: "inherit" }))
+        : runScript(script, args)),
+    );
   }
   process.argv.splice(2, Infinity, ...args);
   await runBuilt(`${name}.mjs`);

@@ -9,7 +9,7 @@ const usage = `Usage: npx --no-install reconcile [command]
   start                     serves the site; its data is in the folder data/ here. The command if none is named
   export [<folder>]         writes the course as static files, for any file host (--url <URL>)
   grade <lab> <files…>      grades files in the server's sandbox (--json, --seed N, --lang zh)
-  check [<lab>…]            proves that each lab does what it says
+  check [<id>…]             proves that each lab and mission does what it says
   doctor <files…>           explains why pods aren't running, from saved kubectl output
   cluster [--parts <dir>]   serves a cluster of your own parts to real kubectl
   backup [<file>]           the whole site's data in one file; the site may be running
@@ -27,7 +27,7 @@ Keep --no-install: the package "reconcile" on the npm registry is somebody else'
 /** These need the build tools, which only a checkout has. */
 const authoring = [
   ...["build", "new", "generate", "stamp-translation", "check-content"],
-  ...["mutant", "mutate", "gallery", "figure-heights"],
+  ...["mission", "mutant", "mutate", "gallery", "figure-heights"],
 ];
 /** Names from earlier releases. */
 const aliases = new Map([["figure-room", "figure-heights"]]);

@@ -1,11 +1,12 @@
+import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "./check/proofread";
 import type { ContentStore } from "./store/content-store";
-import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded } from "./types";
+import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded, MissionParts } from "./types";
 
 export { readyLessons } from "./read/course";
 export { renderMdx } from "./mdx/render";
-export type { ContentIssue } from "./check/issue";
+export { formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";
 
 let opened: Promise<ContentStore> | undefined;
@@ -38,6 +39,19 @@ export async function getGlossary(locale: Locale): Promise<readonly GlossaryEntr
 /** Instructions and hints of a lab; null when there is no such lab. */
 export async function getLabTexts(lab: string, locale: Locale): Promise<Loaded<LabTexts> | null> {
   return (await store()).labTexts(lab, locale);
+}
+
+/** All missions and try-its, in the order of the course. */
+export async function getMissions(): Promise<readonly MissionListing[]> {
+  return (await store()).missions();
+}
+
+/** What it takes to play a mission, its hints, or its solution and debrief; null when there is no such mission. */
+export async function getMissionPart<P extends keyof MissionParts>(
+  id: string,
+  part: P,
+): Promise<Loaded<MissionParts[P]> | null> {
+  return (await store()).missionPart(id, part);
 }
 
 /** A lesson laid out for its author; null in production, and when there is no such lesson. */

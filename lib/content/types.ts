@@ -1,4 +1,5 @@
 import type { ReferencePolicy } from "@/lib/config/references";
+import type { MissionListing } from "@/lib/contract/mission";
 import type { Text } from "@/lib/contract/text";
 import type { Locale } from "@/lib/i18n/locales";
 import type { ContentIssue } from "./check/issue";
@@ -32,6 +33,13 @@ export interface CourseLesson {
   /** Honest reading minutes; 0 while it is planned. */
   readonly minutes: number;
   readonly labs: readonly CourseLab[];
+  /** Absent if it has none. Try-its are not listed. */
+  readonly missions?: readonly CourseMission[];
+}
+
+export interface CourseMission extends Pick<MissionListing, "id" | "minutes" | "difficulty"> {
+  readonly title: string;
+  readonly summary: string;
 }
 
 export interface CourseLab {
@@ -119,6 +127,8 @@ export interface LabTexts {
   readonly instructions: CompiledMdx | null;
   readonly hints: readonly (CompiledMdx & { readonly title: string })[];
 }
+
+export type { MissionParts } from "@/lib/contract/mission";
 
 /** What the course's manifest says, in both languages. */
 export interface CourseManifest {

@@ -146,6 +146,8 @@ export interface LabManifest extends LabDefinition {
   readonly api: readonly string[];
   /** Only for a mission of the capstone: the labs whose files may be sent, as `<lab>/<file>`. */
   readonly parts?: Readonly<Record<string, Pick<LabManifest, "files" | "starter" | "api">>>;
+  /** Only for a mission: files that the server adds to every submission, in place of any that were sent. */
+  readonly given?: Readonly<Record<string, string>>;
   readonly preview?: LabPreview;
   /** What the reference costs in the server's engine, in polls, and the limit made of it. */
   readonly fuel: { readonly reference: number; readonly limit: number };

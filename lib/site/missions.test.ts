@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { RecordedSession, replay, type Recording } from "@/labs/capstone/live/recording";
 import type { Session } from "@/labs/capstone/live/session";
 import { submissionOf } from "@/labs/capstone/missions/verification";
@@ -7,9 +7,15 @@ import type { SourceFiles } from "@/lib/contract/report";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
-import { excuseIfOutdated, findMission, withPartsSent } from "./missions";
+import { playable } from "@/scripts/commands/mission/testing";
+import { findMission, gradeMission, withPartsSent } from "./missions";
 
-const stage = { kit: builtKit(), drain, mission: "deploy" };
+// Outside production the store would read and check the whole course.
+vi.mock("@/lib/content", () => ({
+  getMissionPart: async (id: string) => ({ ok: true, value: (await playable(id)).mission }),
+}));
+
+const stage = { kit: builtKit(), drain, mission: (await playable("deploy")).mission };
 const pool = createGraderPool({ size: 1 });
 afterAll(() => pool.close());
 
@@ -48,12 +54,10 @@ beforeAll(async () => {
 });
 
 async function grade(lab: string, changes: Partial<Recording>, files: SourceFiles = workqueue) {
-  return pool.grade({
-    lab,
-    manifest: await findMission(lab),
-    files: submissionOf({ ...recording, ...changes }, { workqueue: files }),
-    seed: 1,
-  });
+  const sent = submissionOf({ ...recording, ...changes }, { workqueue: files });
+  // The server's own copy of the mission takes the place of this one.
+  const forged = { ...sent, "mission.json": "{}" };
+  return (await gradeMission(pool, { lab, files: forged, seed: 1 }))!;
 }
 
 it("replays a recording event for event", async () => {
@@ -70,7 +74,10 @@ it("records only the last text of an edit", () => {
 });
 
 it("verifies a completed mission in the sandbox", async () => {
-  expect(await grade("cluster-deploy", {})).toMatchObject({ verdict: "passed" });
+  expect(await grade("cluster-deploy", {})).toMatchObject({
+    verdict: "passed",
+    tests: [{ id: "deploy", status: "passed" }],
+  });
 });
 
 it("evaluates CEL rules in the sandbox", async () => {
@@ -111,26 +118,22 @@ it("evaluates CEL rules in the sandbox", async () => {
 });
 
 it("judges a recording by the mission that it was sent for", async () => {
-  const { tests } = await grade("cluster-flood", { end: 0 });
+  const { tests } = await grade("cluster-flood", {
+    end: 0,
+    missionVersion: (await playable("flood")).mission.version,
+  });
   expect(tests[0]?.failure?.message?.en).toContain("didn't reach a goal: A FlowSchema");
 });
 
-it("doesn't hold a failed replay against the student if the cluster has changed since", async () => {
-  const failed = await grade("cluster-deploy", { end: 0 });
-  const sent = (kitVersion?: string) => ({
-    "recording.json": JSON.stringify({ ...recording, kitVersion }),
-  });
-  expect(await excuseIfOutdated(failed, sent(recording.kitVersion))).toMatchObject({
-    verdict: "failed",
-  });
-  for (const version of ["earlier", undefined])
-    expect(await excuseIfOutdated(failed, sent(version))).toMatchObject({
+it.each([{ kitVersion: "earlier" }, { missionVersion: undefined }])(
+  "doesn't hold a failed replay against the student if it was recorded with %o",
+  async (version) => {
+    expect(await grade("cluster-deploy", { ...version, end: 21 * 60_000 })).toMatchObject({
       verdict: "error",
       stop: { code: "outdated" },
     });
-  const passed = { ...failed, verdict: "passed" } as const;
-  expect(await excuseIfOutdated(passed, sent("earlier"))).toEqual(passed);
-});
+  },
+);
 
 it("runs the student's parts, where they can't reach the host", async () => {
   const [name = "", text] = Object.entries(workqueue)[0]!;

@@ -1,8 +1,11 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { limits } from "@/lib/auth/rate-limit";
-import { missionLab, missionsFor, recordingFile } from "@/labs/capstone/view/missions";
+import { missionFile, recordingFile, replayTest } from "@/labs/capstone/view/missions";
 import { projectRoot } from "@/lib/config/root";
+import { getMissionPart } from "@/lib/content";
+import { missionLab, type Mission } from "@/lib/contract/mission";
+import type { GradeRequest, GraderPool } from "@/lib/grader/server/pool";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
 import type { SubmittableLab } from "@/lib/progress/submissions";
@@ -15,16 +18,21 @@ const fileLimits = { bytes: 1_000_000, files: 300 };
 const built = (name: string) =>
   readFile(path.join(/* turbopackIgnore: true */ projectRoot(), "build/cluster", name), "utf8");
 
-/** The mission that is submitted under this lab id. */
-export const missionOf = (lab: string) => missionsFor(1).find(({ id }) => missionLab(id) === lab);
+/** The mission that is submitted under this lab id. A try-it is never submitted. */
+export async function missionOf(lab: string): Promise<Mission | undefined> {
+  const prefix = missionLab("");
+  const found =
+    lab.startsWith(prefix) && (await getMissionPart(lab.slice(prefix.length), "mission"));
+  return found && found.ok && found.value.kind === "mission" ? found.value : undefined;
+}
 
-/** A mission of the capstone, as the lab that the grader takes it for. Undefined for any other id. */
+/** A mission, as the lab that the grader takes it for. Undefined for any other id. */
 export async function findMission(lab: string): Promise<LabManifest | undefined> {
-  const mission = missionOf(lab);
+  const mission = await missionOf(lab);
   if (!mission) return undefined;
   const [version, labs] = await Promise.all([built("replay-version"), built("labs.json")]);
   const parts = JSON.parse(labs) as NonNullable<LabManifest["parts"]>;
-  const { id, title, story } = mission;
+  const { id, title, summary } = mission;
   const files = Object.entries(parts).flatMap(([name, part]) =>
     part.files.filter((file) => !file.readonly).map((file) => ({ path: `${name}/${file.path}` })),
   );
@@ -32,11 +40,12 @@ export async function findMission(lab: string): Promise<LabManifest | undefined>
     id: lab,
     version,
     title,
-    summary: story,
+    summary,
     parts,
+    given: { [missionFile]: JSON.stringify(mission) },
     files: [{ path: recordingFile }, ...files],
-    groups: [{ id: "replay", title: { en: "Replay on the server", zh: "在服务器上重放" } }],
-    tests: [{ id, group: "replay", title, hidden: false }],
+    groups: [replayTest],
+    tests: [{ id, group: replayTest.id, title, hidden: false }],
     startsAt: id,
     fuel,
     limits: { memoryMb: 112 },
@@ -51,20 +60,34 @@ export async function findMission(lab: string): Promise<LabManifest | undefined>
   };
 }
 
-function isFromAnotherKit(recording: string, version: string): boolean {
+async function isOutdated(recording: string, mission: Mission): Promise<boolean> {
+  const kitVersion = await built("kit-version");
   try {
-    return (JSON.parse(recording) as { kitVersion?: unknown }).kitVersion !== version;
+    const sent = JSON.parse(recording) as { kitVersion?: unknown; missionVersion?: unknown };
+    return sent.kitVersion !== kitVersion || sent.missionVersion !== mission.version;
   } catch {
     // No version of the page has sent this.
     return false;
   }
 }
 
-/** A replay that fails on another version of the cluster than it was recorded on says nothing about the student. */
-export async function excuseIfOutdated(report: Report, files: SourceFiles): Promise<Report> {
-  if (report.verdict !== "failed") return report;
-  if (!isFromAnotherKit(files[recordingFile] ?? "", await built("kit-version"))) return report;
-  return { ...report, verdict: "error", stop: { code: "outdated" }, tests: [] };
+/** Replays a submission. Undefined if its lab id is not a mission's. */
+export async function gradeMission(
+  pool: GraderPool,
+  request: Omit<GradeRequest, "manifest" | "only">,
+): Promise<Report | undefined> {
+  const [mission, manifest] = await Promise.all([missionOf(request.lab), findMission(request.lab)]);
+  if (!mission || !manifest) return undefined;
+  // In the shared bundle the test has one id for all missions. In stored reports it has the mission's.
+  const tests = manifest.tests.map((test) => ({ ...test, id: replayTest.id }));
+  const report = await pool.grade({ ...request, manifest: { ...manifest, tests } });
+  // A replay that fails on another version of the cluster or the mission says nothing about the student.
+  if (
+    report.verdict === "failed" &&
+    (await isOutdated(request.files[recordingFile] ?? "", mission))
+  )
+    return { ...report, verdict: "error", stop: { code: "outdated" }, tests: [] };
+  return { ...report, tests: report.tests.map((test) => ({ ...test, id: mission.id })) };
 }
 
 /** A mission needs its recording, and the files of only those parts that were sent. */

@@ -73,6 +73,8 @@ await build({
   outExtension: { ".js": ".mjs" },
   bundle: true,
   minify: true,
+  // This leaves out the compiler that lib/content has for development.
+  define: { "process.env.NODE_ENV": '"production"' },
   platform: "node",
   format: "esm",
   target: "node20",

@@ -1,5 +1,5 @@
 /**
- * `npm run check-content [-- <lesson or lab>…]`: checks all content, or those lessons with their labs, without building it. One line an
+ * `npm run check-content [-- <lesson, lab or mission>…]`: checks all content, or those lessons with their labs, without building it. One line an
  * issue, then `N passed, N failed`, counted by files. Warnings fail nothing.
  */
 import { existsSync, readFileSync } from "node:fs";

@@ -2,10 +2,12 @@
 import path from "node:path";
 import { setImmediate as drain } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { Session, type SessionOptions } from "@/labs/capstone/live/session";
+import type { SessionOptions } from "@/labs/capstone/live/session";
 import { swappableParts } from "@/labs/capstone/live/swappable-parts";
-import { missionsFor } from "@/labs/capstone/missions/missions";
+import { Player } from "@/labs/capstone/missions/player";
 import { messageOf } from "@/labs/world/printers/format";
+import { formatIssue } from "@/lib/content/check/issue";
+import { variantOf } from "@/lib/contract/mission-variant";
 import { isLocale } from "@/lib/i18n/locales";
 import { builtKit } from "./cluster/built";
 import { PartsFolder } from "./cluster/parts-folder";
@@ -84,10 +86,15 @@ async function main(): Promise<void> {
 }
 
 async function playMissions(options: SessionOptions, seed: number): Promise<void> {
-  for (const mission of missionsFor(seed)) {
-    const session = new Session({ ...options, mission });
-    const transcript = await session.play(mission.solution);
-    const { reached = 0, broken } = session.attempt?.grade ?? {};
+  const { loadMissions } = await import("./mission/load");
+  for (const loaded of await loadMissions(() => true)) {
+    if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
+    if (loaded.value.mission.kind !== "mission") continue;
+    const mission = variantOf(loaded.value.mission, seed);
+    const player = await Player.start(options, mission);
+    await player.solve(loaded.value.answer);
+    const { transcript } = player;
+    const { reached, broken } = player.attempt.grade;
     const missed = broken === undefined ? mission.goals[reached] : mission.rules[broken];
     console.log(`${missed ? "✗" : "✓"} ${mission.title[locale]}`);
     if (!missed) continue;

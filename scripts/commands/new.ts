@@ -1,15 +1,16 @@
-/** `npm run new -- lesson <id> [--module <id>]` and `npm run new -- lab <id> [--lesson <id>] [--module <id>]`: everything that a new lesson or lab begins with. */
+/** `npm run new`: the first files of a new course, lesson, lab, mission or try-it. */
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { projectRoot } from "@/lib/content/files/root";
-import { beginLab, beginLesson, checkNewLab } from "./new/begin";
+import { beginLab, beginLesson, beginMission, checkNewLab } from "./new/begin";
 import { beginCourse } from "./new/course";
 import { CourseRefused } from "./new/course-entry";
+import { tryItElement } from "./new/mission-files";
 import { stampTranslation } from "./stamp-translation/stamp";
 import { root as platform } from "../root.mjs";
 
 const usage =
-  "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)";
+  "Usage: npm run new -- course <folder>\n       npm run new -- lesson <id> [--module <id>]\n       npm run new -- lab <id> [--lesson <id>]   (the lesson has the lab's id unless you say otherwise)\n       npm run new -- lab <id> --module <id>     (a new lesson and its lab)\n       npm run new -- mission <id> --lesson <id>\n       npm run new -- try-it <id> --lesson <id>";
 const guide = "Step by step: docs/authoring-quick-start.md";
 const lastSteps = (lesson: string) => [
   `  npm run stamp-translation -- ${lesson}`,
@@ -24,13 +25,26 @@ try {
     allowPositionals: true,
     options: { module: { type: "string" }, lesson: { type: "string" } },
   });
-  if (id === undefined || more.length > 0 || !["course", "lesson", "lab"].includes(kind ?? ""))
+  if (
+    id === undefined ||
+    more.length > 0 ||
+    !["course", "lesson", "lab", "mission", "try-it"].includes(kind ?? "")
+  )
     throw new CourseRefused(usage);
   if (kind === "course") {
     const folder = path.resolve(process.env.INIT_CWD ?? ".", id);
     beginCourse(platform, folder);
     console.log(
       `${folder} has a small course for you to change. Run npm run dev there to see it.\nWhat comes next: docs/own-course.md`,
+    );
+  } else if (kind === "mission" || kind === "try-it") {
+    const isTryIt = kind === "try-it";
+    const folder = await beginMission(projectRoot(), id, { lesson: values.lesson, isTryIt });
+    const see = isTryIt
+      ? `Put this into the lesson, in both languages:\n\n${tryItElement(id)}\n`
+      : `Play it with npm run dev: http://localhost:3000/en/labs/cluster?mission=${id}`;
+    console.log(
+      `${folder} is a small ${kind} that works. ${see}\nChange it, then run:\n  npm run mission -- ${id} --solution\n  npm run check -- ${id}\nThe format: docs/authoring-missions.md`,
     );
   } else if (kind === "lesson") {
     await lesson(id, values.module);

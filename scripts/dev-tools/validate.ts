@@ -113,7 +113,18 @@ const parts: Part[] = [
     aside: true,
     optional: true,
   },
-  { name: "labs", command: tsx("scripts/commands/check.ts"), count: byLastLine, aside: true },
+  {
+    name: "labs",
+    command: tsx("scripts/commands/check.ts", "--labs"),
+    count: byLastLine,
+    aside: true,
+  },
+  {
+    name: "missions",
+    command: tsx("scripts/commands/check.ts", "--missions"),
+    count: byLastLine,
+    aside: true,
+  },
   unit("unit", node),
   ...(process.env.OTHER_NODE
     ? [{ ...unit("unit-other-node", process.env.OTHER_NODE), env: { SECOND_NODE_RUN: "1" } }]

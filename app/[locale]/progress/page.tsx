@@ -3,12 +3,12 @@ import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { getViewer, type Viewer } from "@/lib/auth";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { getCourse } from "@/lib/content";
+import { getCourse, getMissions } from "@/lib/content";
 import { database } from "@/lib/db";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
-import { missionOf } from "@/lib/site/missions";
+import { missionLab } from "@/lib/contract/mission";
 import { listSubmissions } from "@/lib/progress";
 import { EmptyState } from "@/lib/ui/primitives/empty-state";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
@@ -74,15 +74,17 @@ export default async function ProgressPage({ params }: Props) {
 
 async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer }) {
   const text = messages[locale].progress;
-  const [submissions, course] = await Promise.all([
+  const [submissions, course, missions] = await Promise.all([
     listSubmissions(database(), viewer),
     getCourse(locale),
+    getMissions(),
   ]);
   const titles = new Map(
     course.modules
       .flatMap((module) => module.lessons.flatMap((lesson) => lesson.labs))
       .map((lab) => [lab.id, lab.title]),
   );
+  for (const { id, title } of missions) titles.set(missionLab(id), title[locale]);
   if (submissions.length === 0)
     return (
       <EmptyState title={text.noSubmissions}>
@@ -91,7 +93,7 @@ async function Submissions({ locale, viewer }: { locale: Locale; viewer: Viewer 
     );
   const rows = submissions.map((entry) => ({
     ...entry,
-    labTitle: titles.get(entry.lab) ?? missionOf(entry.lab)?.title[locale] ?? entry.lab,
+    labTitle: titles.get(entry.lab) ?? entry.lab,
     href: `/${locale}/progress/submissions/${entry.id}`,
   }));
   return (

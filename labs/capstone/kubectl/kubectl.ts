@@ -103,6 +103,11 @@ function lookUp([first = "", second = "", third = ""]: readonly string[]) {
 export class Kubectl {
   readonly #cache: DiscoveryCache = { resources: [] };
 
+  /** What discovery has found so far. */
+  get resources(): readonly Resource[] {
+    return this.#cache.resources;
+  }
+
   async run(argv: readonly string[], environment: Environment): Promise<void> {
     const { locale, write } = environment;
     const print = (line: string) => write(`${line}\n`);

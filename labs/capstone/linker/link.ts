@@ -58,6 +58,9 @@ export function linkRaft(table: ModuleTable, replacements: Replacements): RaftPr
   };
 }
 
+/** The kit's copy of an npm package, which behaves the same in Node, a browser and the server's sandbox. */
+export const linkLibrary = (table: ModuleTable, name: string): object => evaluate(table, {}, name);
+
 function evaluate(table: ModuleTable, replacements: Replacements, entry: string): object {
   const replaced = new Map<string, Module>();
   for (const [lab, modules] of Object.entries(replacements))

@@ -1,4 +1,5 @@
 import type { RoundTripper, StorageClass } from "@reconcile/api";
+import { clusterAddons, type ClusterShape } from "@/lib/contract/mission";
 import { Simulation, type SimulationOptions } from "@/lib/sim";
 import type { NodeGroupSpec } from "@/labs/cluster-autoscaler/in-cluster/node-groups";
 import { admin, Cluster, newNode, type Programs } from "@/labs/cluster/cluster";
@@ -13,13 +14,13 @@ import { replicatedEtcd } from "./live-etcd";
 import { homeOf, swappableParts } from "./swappable-parts";
 import { Stored } from "./stored";
 
-export interface LiveOptions {
+/** Unless it says otherwise, a cluster has three nodes and all add-ons. */
+export interface LiveOptions extends Partial<ClusterShape> {
   readonly kit: Kit;
   readonly drain?: () => Promise<void>;
   /** In place of `drain`, for the grader's harness, which makes the simulations of a test itself. */
   readonly newSimulation?: (options: SimulationOptions) => Simulation;
   readonly seed?: number;
-  readonly nodes?: number;
   readonly replacements?: Replacements;
   /** The virtual time at which it boots, in ms. */
   readonly startAt?: number;
@@ -64,6 +65,7 @@ export class LiveCluster {
   readonly roundTrip: RoundTripper;
   readonly #kit: Kit;
   readonly #nodes: number;
+  readonly #hasRaft: boolean;
   #replacements: Replacements;
 
   constructor({
@@ -72,11 +74,15 @@ export class LiveCluster {
     newSimulation = (options) => new Simulation(options),
     seed = 1,
     nodes = 3,
+    cpu,
+    memory,
+    addons = clusterAddons,
     replacements = {},
     startAt = 0,
   }: LiveOptions) {
     this.#kit = kit;
     this.#nodes = nodes;
+    this.#hasRaft = nodes <= smallCluster && addons.includes("raft");
     this.recorder = new FlightRecorder(nodes > smallCluster ? "kubectl" : undefined);
     this.#replacements = replacements;
     this.sim = newSimulation({
@@ -90,16 +96,18 @@ export class LiveCluster {
     const names = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
     this.cluster = new Cluster(this.sim, {
       programs: this.#link(replacements),
-      nodes: names.slice(0, machines).map((name) => newNode(name)),
+      nodes: names.slice(0, machines).map((name) => newNode(name, { cpu, memory })),
+      addons: ["kube-proxy", "cloud", ...(addons.includes("standby") ? ["standby" as const] : [])],
       hollowNodes: names
         .slice(machines)
         .map((name) => newNode(name, { labels: { type: "hollow" } })),
       proxies: smallCluster,
       connector: this.network,
-      ...(nodes <= smallCluster && {
+      ...(this.#hasRaft && {
         etcd: replicatedEtcd(() => linkRaft(kit.table, this.#replacements), this.stored),
       }),
-      ...(nodes <= smallCluster && { autoscaling: { nodeGroups: [burstPool] } }),
+      ...(nodes <= smallCluster &&
+        addons.includes("autoscaler") && { autoscaling: { nodeGroups: [burstPool] } }),
       interactive: { schemas: kit.schemas },
     });
     this.roundTrip = this.sim.spawn("kubectl", (cap) => httpUser(cap, 8_000)).component!.as(admin);
@@ -150,7 +158,7 @@ export class LiveCluster {
             if (type === "Warning" || this.#nodes <= smallCluster) record(object, type, ...rest);
           };
         },
-        ...(this.#nodes > smallCluster && {
+        ...(!this.#hasRaft && {
           etcd: (config) => this.stored.follow(parts.etcd(config)),
         }),
         flowController: (config) =>

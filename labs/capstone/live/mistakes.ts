@@ -1,5 +1,4 @@
 import type { Text } from "@/lib/contract/text";
-import { apply, deployed, scaleTo, setImage } from "../missions/checks";
 
 /** A wrong solution of a lab, and how to see it in a running cluster. */
 export interface Mistake {
@@ -13,6 +12,14 @@ export interface Mistake {
   readonly symptom: RegExp;
 }
 
+const apply = "kubectl apply -f guestbook.yaml";
+const deployed = [
+  apply,
+  "kubectl expose deployment guestbook --port=80 --target-port=8080",
+  "sleep 10",
+];
+const setImage = (tag: string) =>
+  `kubectl set image deployment/guestbook guestbook=guestbook:${tag}`;
 const heavy = ["kubectl apply -f heavy.yaml", "sleep 5"];
 const urgent = (value: number) => [
   ...heavy,
@@ -169,7 +176,13 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
       en: "`done` doesn't release the key, just as if a worker forgot to call it. Each object is reconciled once and never again, so scaling has no effect.",
       zh: "`done` 没有释放 key，效果和 worker 忘记调用它一样。每个对象只会被调和一次，之后扩容毫无反应。",
     },
-    demo: [apply, "sleep 2", scaleTo(5), "sleep 8", "kubectl get pods,deployments"],
+    demo: [
+      apply,
+      "sleep 2",
+      "kubectl scale deployment guestbook --replicas=5",
+      "sleep 8",
+      "kubectl get pods,deployments",
+    ],
     symptom: / 0\/5/,
   },
   "scheduling-queue": {

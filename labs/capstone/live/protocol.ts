@@ -1,16 +1,18 @@
+import type { Mission } from "@/lib/contract/mission";
 import type { Text } from "@/lib/contract/text";
 import type { Trace } from "@/lib/sim";
 import type { Draft } from "../kubectl/command";
 import type { Replacements } from "../linker/link";
-import type { Grade } from "../missions/mission";
+import type { Grade } from "../missions/attempt";
 import type { Input, Lineup, Recording } from "./recording";
 import type { Output } from "./session";
 import type { Snapshot } from "./snapshot";
 
 export interface Scene {
   readonly seed: number;
+  /** A mission has its own number. */
   readonly nodes: number;
-  readonly mission?: string | undefined;
+  readonly mission?: Mission | undefined;
 }
 
 /** What the page asks of the worker in the sandbox. */

@@ -1,6 +1,7 @@
+import type { Mission } from "@/lib/contract/mission";
+import { variantOf } from "@/lib/contract/mission-variant";
 import type { Text } from "@/lib/contract/text";
 import type { Replacements } from "../linker/link";
-import { missionsFor } from "../missions/missions";
 import type { LiveOptions } from "./live-cluster";
 import { Session } from "./session";
 
@@ -30,12 +31,14 @@ export interface Opening {
 export interface Recording extends Opening {
   /** The version of the kit that it was recorded on. Early recordings have none. */
   readonly kitVersion?: string;
+  /** The version of the mission. Early recordings have none. */
+  readonly missionVersion?: string | undefined;
   readonly inputs: readonly (Input & { readonly at: number })[];
   readonly end: number;
 }
 
 type Stage = Pick<LiveOptions, "kit" | "drain" | "newSimulation" | "nodes"> & {
-  readonly mission?: string | undefined;
+  readonly mission?: Mission | undefined;
 };
 
 /** A session that notes each input with its virtual time. */
@@ -57,7 +60,7 @@ export class RecordedSession {
       seed,
       locale,
       hasEditor: true,
-      mission: missionsFor(seed).find(({ id }) => id === stage.mission),
+      mission: stage.mission && variantOf(stage.mission, seed),
       replacements: this.#replacementsOf(lineup),
     });
   }
@@ -66,6 +69,7 @@ export class RecordedSession {
     return {
       ...this.#opening,
       kitVersion: this.#stage.kit.version,
+      missionVersion: this.#stage.mission?.version,
       inputs: [...this.#inputs],
       end: this.session.live.sim.now,
     };
@@ -111,7 +115,7 @@ export class RecordedSession {
   }
 }
 
-/** A recording ends the moment its mission is passed. Another version of the cluster may get there later, and has so many virtual seconds more. */
+/** A recording ends the moment its mission is passed. Another version of the cluster or the mission may get there later, and has so many virtual seconds more. */
 const graceSeconds = 60;
 
 export async function replay(
@@ -119,7 +123,12 @@ export async function replay(
   recording: Recording,
   own: Replacements,
 ): Promise<Session> {
-  const again = new RecordedSession(stage, recording, own);
+  // Before missions had versions, each of them came with the standard files.
+  const mission =
+    stage.mission && recording.missionVersion === undefined
+      ? { ...stage.mission, standardFiles: true }
+      : stage.mission;
+  const again = new RecordedSession({ ...stage, mission }, recording, own);
   const { sim } = again.session.live;
   for (const input of recording.inputs) {
     await sim.run({ until: Math.min(input.at, recording.end) });
@@ -127,7 +136,7 @@ export async function replay(
     again.session.takeOutput();
   }
   await sim.run({ until: recording.end });
-  if (recording.kitVersion !== stage.kit.version)
+  if (recording.kitVersion !== stage.kit.version || recording.missionVersion !== mission?.version)
     for (
       let left = graceSeconds;
       left > 0 && again.session.attempt?.grade.verdict === "open";

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/commands/cluster/built";
-import { missionsFor } from "../missions/missions";
-import { onCall } from "../missions/on-call";
 import { mistakes } from "./mistakes";
 import { Session, type SessionOptions } from "./session";
 import { swappableParts } from "./swappable-parts";
@@ -27,27 +25,6 @@ describe("switching a part", () => {
     };
     expect(() => session.live.switchParts(broken)).toThrow("oops");
     expect(await session.play(demo.slice(-1))).toMatch(symptom);
-  });
-});
-
-describe("a mission", () => {
-  const mission = missionsFor(1).find(({ id }) => id === "drain")!;
-
-  it("is passed by a drain that a budget slows down", async () => {
-    const session = start({ mission });
-    expect(await session.play(mission.solution)).toContain("violate the pod's disruption budget");
-    expect(session.attempt?.grade).toEqual({ verdict: "passed", reached: 4 });
-  });
-
-  it("is failed by the same drain without the budget", async () => {
-    const session = start({ mission });
-    await session.play(["kubectl drain n1"]);
-    expect(session.attempt?.grade).toEqual({ verdict: "failed", reached: 0, broken: 0 });
-  });
-
-  it("depends on its seed alone", () => {
-    expect(JSON.stringify(onCall(7))).toBe(JSON.stringify(onCall(7)));
-    expect(onCall(7).setup).not.toEqual(onCall(8).setup);
   });
 });
 

@@ -1,7 +1,10 @@
+import type { Variant } from "@/lib/contract/mission-variant";
 import type { Text } from "@/lib/contract/text";
+import type { Kit } from "../linker/kit";
 import type { Replacements } from "../linker/link";
 import { Attempt } from "../missions/attempt";
-import type { Mission } from "../missions/mission";
+import { setUp } from "../missions/setup";
+import { startingFiles } from "../missions/starting-files";
 import { Shell } from "../shell/shell";
 import { LiveCluster, type LiveOptions } from "./live-cluster";
 
@@ -12,7 +15,8 @@ export interface Output {
 
 export interface SessionOptions extends LiveOptions {
   readonly locale?: keyof Text;
-  readonly mission?: Mission | undefined;
+  /** It decides the seed and the shape of the cluster. */
+  readonly mission?: Variant | undefined;
   /** Whether `kubectl edit` can open an editor. */
   readonly hasEditor?: boolean;
 }
@@ -20,11 +24,18 @@ export interface SessionOptions extends LiveOptions {
 /** Long enough for the lease of a restarted leader to expire, in ms. */
 const failoverTime = 25_000;
 
+const setupFailed: Text = {
+  en: "The mission could not be set up completely. If the cluster runs your parts or a famous mistake, switch to the references and start over.",
+  zh: "任务的初始状态没能完整建立。如果集群正在运行你的组件或典型错误，请换回参考实现后重新开始。",
+};
+
 /** A cluster, a shell on it, and perhaps a mission. Nothing happens between calls to {@link tick}. */
 export class Session {
   readonly live: LiveCluster;
   readonly shell: Shell;
   attempt: Attempt | undefined;
+  /** Each hidden command of the mission that failed, with its error. */
+  readonly hiddenErrors: string[] = [];
   readonly #locale: keyof Text;
   readonly #queue: { readonly line: string; readonly isFast: boolean }[] = [];
   #output: Output[] = [];
@@ -32,10 +43,14 @@ export class Session {
   #skipTo = 0;
 
   constructor({ locale = "en", mission, hasEditor, ...options }: SessionOptions) {
-    this.live = new LiveCluster(options);
-    this.shell = new Shell(this.live, locale, { hasEditor });
+    this.live = new LiveCluster({
+      ...options,
+      ...(mission && { ...mission.cluster, seed: mission.seed }),
+    });
+    const files = new Map(Object.entries(startingFiles(mission)));
+    this.shell = new Shell(this.live, locale, { hasEditor, files });
     this.#locale = locale;
-    void this.#boot(mission);
+    void this.#boot(options.kit, mission);
   }
 
   get isBooting(): boolean {
@@ -67,8 +82,8 @@ export class Session {
   }
 
   /** Runs a command next to the current one: a button can break something while `kubectl get -w` shows the effect. */
-  runAside(line: string, kubeconfig = this.shell.kubeconfig): void {
-    const { files } = this.shell;
+  runAside(line: string): void {
+    const { files, kubeconfig } = this.shell;
     void this.#execute(new Shell(this.live, this.#locale, { files, kubeconfig }), line);
   }
 
@@ -112,19 +127,18 @@ export class Session {
       .join("");
   }
 
-  async #boot(mission: Mission | undefined): Promise<void> {
-    // Discovery fills the cache that completion reads.
+  async #boot(kit: Kit, mission: Variant | undefined): Promise<void> {
+    // Discovery fills the cache that completion and goals read.
     for (const line of ["sleep 5", "kubectl api-resources"]) await this.shell.run(line, () => {});
-    // A shell of its own, because the student may have edited the manifests.
-    const setup = new Shell(this.live, this.#locale);
-    for (const line of mission?.setup ?? []) {
-      const error = await setup.run(line, () => {});
-      if (error) this.#output.push({ kind: "error", text: `${line}: ${error}\n` });
+    if (mission) {
+      const { live, hiddenErrors } = this;
+      const { kubectl } = this.shell;
+      const hidden = await setUp(mission, live, kubectl, (error) => hiddenErrors.push(error));
+      // The commands would give the cause away.
+      if (hiddenErrors.length > 0)
+        this.#output.push({ kind: "error", text: `${setupFailed[this.#locale]}\n` });
+      this.attempt = new Attempt(mission, { kit, live, resources: kubectl.resources, hidden });
     }
-    if (mission)
-      this.attempt = new Attempt(mission, this.live, (line) =>
-        this.runAside(line, setup.kubeconfig),
-      );
     await this.#work();
   }
 
@@ -137,12 +151,13 @@ export class Session {
   }
 
   async #execute(shell: Shell, line: string): Promise<void> {
+    const noteOutput = this.attempt?.noteCommand(line);
     let last = "\n";
     const emit = (kind: Output["kind"], text: string) => {
       if (text === "") return;
       last = text;
       this.#output.push({ kind, text });
-      if (kind !== "command") this.attempt?.noteOutput(text);
+      if (kind !== "command") noteOutput?.(text);
     };
     emit("command", `${line}\n`);
     const endLine = () => last.endsWith("\n") || emit("text", "\n");

@@ -43,6 +43,12 @@ export class Stored {
     return [...now.values()].map(({ result }) => result as R);
   }
 
+  /** Every object's stored text, by its path below /registry. */
+  dump(): Map<string, string> {
+    const { kvs = [] } = this.#store?.range({ key: "/registry/", rangeEnd: "/registry0" }) ?? {};
+    return new Map(kvs.map(({ key, value }) => [key.slice("/registry/".length), value]));
+  }
+
   get<T extends KubernetesObject>(path: string, name: string): T | undefined {
     return this.list<T>(path).find(({ metadata }) => metadata?.name === name);
   }

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "@/scripts/commands/cluster/built";
+import { playable } from "@/scripts/commands/mission/testing";
 import { replay, type Recording } from "../live/recording";
 import recordings from "./recordings/second-release.json";
 
@@ -9,7 +10,8 @@ const kit = builtKit();
 // Each mission's solution, typed line by line into the second release, up to the moment it passed. Never record these again.
 it.each(Object.entries(recordings))(
   "verifies %s as the second release recorded it",
-  async (mission, recording) => {
+  async (id, recording) => {
+    const { mission } = await playable(id);
     const { attempt } = await replay({ kit, drain, mission }, recording as Recording, {});
     expect(attempt?.grade).toMatchObject({ verdict: "passed" });
   },

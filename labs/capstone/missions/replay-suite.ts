@@ -1,12 +1,13 @@
+import type { Mission } from "@/lib/contract/mission";
 import { suite, type TestContext } from "@/lib/grader/harness/api";
 import type { Kit } from "../linker/kit";
 import type { Module, Replacements } from "../linker/link";
 import { replay, type Recording } from "../live/recording";
-import { missionsFor } from "./missions";
-import { isTooLong, longestReplay, recordingFile } from "./verification";
+import { isTooLong, longestReplay, missionFile, recordingFile, replayTest } from "./verification";
 
-/** What lib/grader/compile/parts.ts hands over: the recording's text, and a module that has not run yet for each `<lab>/<file>`. */
-type Submitted = Record<string, Module> & Record<typeof recordingFile, { text: string }>;
+/** What lib/grader/compile/parts.ts hands over: the text of the recording and of the mission, and a module that has not run yet for each `<lab>/<file>`. */
+type Submitted = Record<string, Module> &
+  Record<typeof recordingFile | typeof missionFile, { text: string }>;
 
 function partsOf(submitted: Submitted): Replacements {
   const parts: Record<string, Replacements[string]> = {};
@@ -19,18 +20,19 @@ function partsOf(submitted: Submitted): Replacements {
   return parts;
 }
 
-async function verify(t: TestContext<Submitted>, kit: Kit, id: string): Promise<void> {
+async function verify(t: TestContext<Submitted>, kit: Kit): Promise<void> {
   const recording = JSON.parse(t.student[recordingFile].text) as Recording;
   if (isTooLong(recording))
     t.fail({
       en: `The server only replays runs of up to ${longestReplay} virtual minutes.`,
       zh: `服务器只重放虚拟时间不超过 ${longestReplay} 分钟的记录。`,
     });
-  const stage = { kit, mission: id, newSimulation: t.sim };
+  const mission = JSON.parse(t.student[missionFile].text) as Mission;
+  const stage = { kit, mission, newSimulation: t.sim };
   const { attempt } = await replay(stage, recording, partsOf(t.student));
   if (attempt?.grade.verdict === "passed") return;
   const { reached = 0, broken = -1 } = attempt?.grade ?? {};
-  const { goals, rules } = missionsFor(recording.seed).find((one) => one.id === id)!;
+  const { goals, rules } = attempt?.mission ?? mission;
   const [rule, goal] = [rules[broken]?.text, goals[reached]?.text];
   t.fail(
     rule
@@ -42,10 +44,10 @@ async function verify(t: TestContext<Submitted>, kit: Kit, id: string): Promise<
   );
 }
 
-/** One test for each mission. It runs in the server's sandbox, and judges the replay as the page judged the original. */
+/** Its one test runs in the server's sandbox, and judges the replay as the page judged the original. */
 export const replaySuite = (kit: Kit) =>
   suite<Submitted>(({ group, test }) =>
-    group("replay", { en: "Replay on the server", zh: "在服务器上重放" }, () => {
-      for (const { id, title } of missionsFor(1)) test(id, title, (t) => verify(t, kit, id));
+    group(replayTest.id, replayTest.title, () => {
+      test(replayTest.id, replayTest.title, (t) => verify(t, kit));
     }),
   );

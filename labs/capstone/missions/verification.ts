@@ -2,10 +2,16 @@
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Recording } from "../live/recording";
 
-/** A mission is submitted and passed like a lab with this id. */
-export const missionLab = (mission: string) => `cluster-${mission}`;
-
 export const recordingFile = "recording.json";
+
+/** The server adds it to a submission before the replay. */
+export const missionFile = "mission.json";
+
+/** All missions share one bundle, which has this one test. */
+export const replayTest = {
+  id: "replay",
+  title: { en: "Replay on the server", zh: "在服务器上重放" },
+};
 
 /** The longest run that the server replays, in virtual minutes. Each one costs it over a second. */
 export const longestReplay = 20;

@@ -6,8 +6,8 @@ import { refuseStrangeSigns } from "./signs";
 
 const unsupported = (what: string) =>
   new ExplainedError({
-    en: `this shell doesn't support "${what}". It has quotes, "&&", "||", ";", "> FILE", and pipes to grep, head, tail, wc -l, base64 and kubectl.`,
-    zh: `这个 shell 不支持“${what}”。它支持引号、“&&”“||”“;”、“> 文件”，以及接 grep、head、tail、wc -l、base64、kubectl 的管道。`,
+    en: `this shell doesn't support "${what}". It has quotes, "&&", "||", ";", "> FILE", "$(COMMAND)", and pipes to grep, head, tail, wc -l, base64 and kubectl.`,
+    zh: `这个 shell 不支持“${what}”。它支持引号、“&&”“||”“;”、“> 文件”“$(命令)”，以及接 grep、head、tail、wc -l、base64、kubectl 的管道。`,
   });
 
 const incomplete = (operator: string) =>

@@ -7,6 +7,7 @@ import { aligned } from "../kubectl/output";
 import type { LiveCluster } from "../live/live-cluster";
 import { manifests } from "./manifests";
 import { parseLine, piped, type Pipeline, type Sink } from "./pipeline";
+import { expandWord, extractSubstitutions } from "./substitution";
 import { tools, type ToolContext } from "./tools";
 
 /** A command while it runs. */
@@ -22,6 +23,8 @@ interface Job {
 export interface ShellOptions {
   readonly files?: Map<string, string>;
   readonly kubeconfig?: Environment["kubeconfig"];
+  /** Shells that share it share its discovery cache. */
+  readonly kubectl?: Kubectl;
   /** Whether somebody shows {@link Shell.draft} and calls {@link Shell.closeEditor}. */
   readonly hasEditor?: boolean;
 }
@@ -34,8 +37,8 @@ const isKubectl = (name: string | undefined) => name === "kubectl" || name === "
 export class Shell {
   readonly files: Map<string, string>;
   readonly kubeconfig: Environment["kubeconfig"];
+  readonly kubectl: Kubectl;
   readonly #hasEditor: boolean;
-  readonly #kubectl = new Kubectl();
   readonly #live: LiveCluster;
   readonly #locale: keyof Text;
   #job: Job | undefined;
@@ -43,6 +46,7 @@ export class Shell {
   constructor(live: LiveCluster, locale: keyof Text, options: ShellOptions = {}) {
     this.files = options.files ?? new Map(Object.entries(manifests));
     this.kubeconfig = options.kubeconfig ?? { namespace: "default" };
+    this.kubectl = options.kubectl ?? new Kubectl();
     this.#hasEditor = options.hasEditor ?? false;
     this.#live = live;
     this.#locale = locale;
@@ -73,20 +77,32 @@ export class Shell {
    * @param writeError gets the error of a command after which the line continues
    */
   async run(line: string, write: Write, writeError = write): Promise<string | undefined> {
+    return (await this.#runLine(line, write, writeError)).failure;
+  }
+
+  async #runLine(
+    written: string,
+    write: Write,
+    writeError: Write,
+  ): Promise<{ failure?: string | undefined; wasInterrupted?: true }> {
+    const { line, commands } = extractSubstitutions(written);
     let pipelines: Pipeline[];
     try {
       pipelines = parseLine(line);
     } catch (error) {
-      return errorText(error, this.#locale);
+      return { failure: errorText(error, this.#locale) };
     }
     let failure: string | undefined;
     for (const pipeline of pipelines) {
       if (pipeline.after === (failure === undefined ? "||" : "&&")) continue;
       if (failure) writeError(`${failure}\n`);
+      const expanded = await this.#expand(pipeline, commands, writeError);
+      if (!expanded) return { wasInterrupted: true };
       const job: Job = (this.#job = { isOver: false, urgent: 0, streams: [] });
       try {
         failure = undefined;
-        if ((await this.#runPipeline(pipeline, job, write)) === "interrupted") break;
+        if ((await this.#runPipeline(expanded, job, write)) === "interrupted")
+          return { wasInterrupted: true };
       } catch (error) {
         failure = errorText(error, this.#locale);
       } finally {
@@ -95,7 +111,27 @@ export class Shell {
         this.#job = undefined;
       }
     }
-    return failure;
+    return { failure };
+  }
+
+  /** Runs the commands that a pipeline has in `$(…)`, and puts in their output. Undefined if one is interrupted. */
+  async #expand(
+    pipeline: Pipeline,
+    commands: ReadonlyMap<string, string>,
+    writeError: Write,
+  ): Promise<Pipeline | undefined> {
+    const { argv, filters, file } = pipeline;
+    const outputs = new Map<string, string>();
+    for (const [marker, command] of commands) {
+      if (![argv, ...filters, file].flat().some((word) => word?.includes(marker))) continue;
+      let output = "";
+      const result = await this.#runLine(command, (text) => (output += text), writeError);
+      if (result.wasInterrupted) return undefined;
+      if (result.failure) writeError(`${result.failure}\n`);
+      outputs.set(marker, output);
+    }
+    const expand = (words: readonly string[]) => words.flatMap((word) => expandWord(word, outputs));
+    return { argv: expand(argv), filters: filters.map(expand), file: file && expand([file])[0] };
   }
 
   /** kubectl reads all of its input at once, so a pipeline runs up to the next kubectl first. */
@@ -146,7 +182,7 @@ export class Shell {
     if (name === "cat" || (before.at(-1) === "-f" && !before.includes("logs")))
       return [...this.files.keys()];
     if (!isKubectl(name)) return tools[name]?.complete?.(before, this.#live) ?? [];
-    return this.#kubectl.complete(before, word, (resource, namespace = this.kubeconfig.namespace) =>
+    return this.kubectl.complete(before, word, (resource, namespace = this.kubeconfig.namespace) =>
       this.#live.stored
         .list(
           [resource.group, resource.name, resource.namespaced && namespace]
@@ -159,7 +195,7 @@ export class Shell {
 
   async #execute([name, ...args]: readonly string[], context: ToolContext): Promise<void> {
     if (name === undefined) return;
-    if (isKubectl(name)) return this.#kubectl.run(args, context);
+    if (isKubectl(name)) return this.kubectl.run(args, context);
     if (Object.hasOwn(tools, name)) return tools[name]?.run(args, context);
     if (name !== "help")
       throw new ExplainedError({

@@ -1,4 +1,3 @@
 /** The cluster's parts and missions, exported for the site. */
 export { swappableParts } from "../live/swappable-parts";
-export { missionsFor } from "../missions/missions";
-export { missionLab, recordingFile } from "../missions/verification";
+export { missionFile, recordingFile, replayTest } from "../missions/verification";

@@ -8,6 +8,7 @@ import { errorAt, type ContentIssue } from "./issue";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
+import { listMissions } from "../read/missions";
 import { projectCourse, readProject } from "../read/project";
 import type { CompiledMdx } from "../types";
 
@@ -74,6 +75,10 @@ export async function checkContent(
       rendered(`labs/${lab}/hints/${locale}.mdx`, locale, ...hints);
     }
   }
+  built.set(builtFile.missions, listMissions(project.missions));
+  for (const folder of project.missions)
+    for (const [part, value] of Object.entries(folder.ok ? folder.value : {}))
+      built.set(builtFile.missionPart(folder.place.id, part), value);
   for (const issue of await checkCode(files, labs)) issues.add(issue);
   const sorted = [...issues].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
   return { issues: sorted, files: [...read].filter(project.part), built, images };

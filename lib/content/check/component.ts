@@ -86,5 +86,7 @@ export function checkComponent(
         `labs/views.ts has no figure "${String(props.name)}"`,
       ),
     );
+  if (name === "Cluster" && typeof props.mission === "string" && !known.missions.has(props.mission))
+    issues.push(errorAt("reference-unknown", file, line, `there is no mission "${props.mission}"`));
   return issues;
 }

@@ -6,7 +6,7 @@ import type { ManifestLesson } from "../types";
 export type Part = (file: string) => boolean;
 
 /**
- * The lessons and labs that are named, each lesson with its labs and each lab with its lesson, and the two files that all of them
+ * The lessons, labs and missions that are named, each lesson with its labs and each lab with its lesson, and the two files that all of them
  * depend on. Without ids, the whole course.
  */
 export function partOf(entries: readonly ManifestLesson[], ids: readonly string[]): Part {
@@ -19,5 +19,6 @@ export function partOf(entries: readonly ManifestLesson[], ids: readonly string[
   return (file) =>
     file === manifestFile ||
     file === glossaryFile ||
+    ids.some((id) => file.includes(`/missions/${id}/`)) ||
     folders.some((folder) => file.startsWith(folder));
 }

@@ -1,5 +1,6 @@
 import { curlyQuotes } from "../mdx/curly-quotes";
 import type { LabManifest } from "@/lib/contract/lab";
+import type { MissionListing } from "@/lib/contract/mission";
 import { milestoneMinutes, stageName } from "@/lib/contract/stages";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Course, CourseLab, CourseLesson, CourseManifest } from "../types";
@@ -17,6 +18,7 @@ export function courseFor(
   manifest: CourseManifest,
   cardOf: (lesson: string) => LessonCard | null,
   labOf: (lab: string) => LabManifest | null,
+  allMissions: readonly MissionListing[] = [],
 ): Course {
   const { home, references } = manifest;
   return {
@@ -41,6 +43,15 @@ export function courseFor(
             minutes: 0,
             labs,
           };
+        const missions = allMissions
+          .filter(({ lesson, kind }) => lesson === entry.id && kind === "mission")
+          .map(({ id, title, summary, minutes, difficulty }) => ({
+            id,
+            title: title[locale],
+            summary: summary[locale],
+            minutes,
+            difficulty,
+          }));
         return {
           id: entry.id,
           title: card.title,
@@ -49,6 +60,7 @@ export function courseFor(
           summary: card.summary,
           minutes: card.minutes,
           labs,
+          ...(missions.length > 0 && { missions }),
         };
       }),
     })),

@@ -7,6 +7,7 @@ const known = {
   lessons: new Set<string>(),
   labs: new Set(["loop-lab"]),
   terms: new Set<string>(),
+  missions: new Set<string>(),
   figures: new Set<string>(),
 };
 

@@ -10,6 +10,7 @@ import { labIds, readLab, withLegacyLabs } from "./labs";
 import { imageFile } from "../mdx/image";
 import { readLessonFolder, type LessonFolder } from "./lesson-folder";
 import { manifestFile, parseManifest } from "./manifest";
+import { findMissions, listMissions, readMissions, type MissionFolder } from "./missions";
 import { partOf, type Part } from "../check/filter-issues";
 import type { Course, CourseManifest, ManifestLesson } from "../types";
 
@@ -17,6 +18,7 @@ import type { Course, CourseManifest, ManifestLesson } from "../types";
 export interface Project {
   readonly manifest: CourseManifest;
   readonly lessons: ReadonlyMap<string, LessonFolder>;
+  readonly missions: readonly MissionFolder[];
   readonly glossary: Glossary;
   readonly known: KnownIds;
   readonly issues: readonly ContentIssue[];
@@ -50,9 +52,11 @@ export async function readProject(
   );
 
   const entries = manifest.modules.flatMap((module) => module.lessons);
+  const places = await findMissions(files, manifest);
   const known: KnownIds = {
     lessons: new Set(entries.map(({ id }) => id)),
     labs,
+    missions: new Set(places.map(({ id }) => id)),
     terms: new Set(glossary?.value?.terms.map(({ id }) => id)),
     figures: await figureNames(files),
   };
@@ -66,6 +70,8 @@ export async function readProject(
     lessons.set(entry.id, folder);
     issues.push(...folder.issues);
   }
+  const missions = await readMissions(files, places, known, ({ file }) => part(file));
+  issues.push(...missions.flatMap((folder) => folder.issues));
   // A link to a heading may lead out of the part.
   const texts = [...lessons.values()].flatMap(({ documents }) => Object.values(documents));
   const targets = new Map(lessons);
@@ -78,10 +84,14 @@ export async function readProject(
       targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
   issues.push(...checkAnchors(targets));
   if (parsed?.value)
-    issues.push(...unnamedLabs(entries, known), ...(await strayFiles(files, entries, lessons)));
+    issues.push(
+      ...unnamedLabs(entries, known),
+      ...(await strayFiles(files, entries, lessons, missions)),
+    );
   return {
     manifest,
     lessons,
+    missions,
     glossary: glossary?.value ?? { terms: [] },
     known,
     issues: issues.filter(({ file }) => part(file)),
@@ -106,6 +116,7 @@ export async function projectCourse(
     project.manifest,
     (id) => project.lessons.get(id)?.documents[locale]?.frontMatter ?? null,
     (id) => labs.get(id) ?? null,
+    listMissions(project.missions),
   );
 }
 
@@ -145,8 +156,13 @@ async function strayFiles(
   files: ContentFiles,
   entries: readonly ManifestLesson[],
   lessons: ReadonlyMap<string, LessonFolder>,
+  missions: readonly MissionFolder[],
 ): Promise<ContentIssue[]> {
-  const expected = new Set([manifestFile, glossaryFile]);
+  const expected = new Set([
+    ...missions.flatMap((folder) => folder.files),
+    manifestFile,
+    glossaryFile,
+  ]);
   for (const entry of entries) {
     if (entry.planned) continue;
     for (const locale of locales) expected.add(`content/${entry.path}/${locale}.mdx`);
@@ -165,7 +181,9 @@ async function strayFiles(
         1,
         imageFile.test(file)
           ? "no text shows this image: write ![what it shows](its-name), or remove it"
-          : "course.yaml names no lesson with this file",
+          : file.includes("/missions/")
+            ? "a mission's folder has mission.yaml and, unless it is a try-it, en.mdx and zh.mdx"
+            : "course.yaml names no lesson with this file",
       ),
     );
 }

@@ -6,10 +6,22 @@ import { componentDocs } from "./components";
 import { courseSchema, lessonEntry, moduleEntry } from "./course";
 import { glossarySchema } from "./glossary";
 import { frontMatterSchema, sourceEntry } from "./lesson";
+import {
+  missionCluster,
+  missionEvent,
+  missionGoal,
+  missionRule,
+  missionSchema,
+  missionTraffic,
+} from "./mission";
 import { quizOption, quizQuestion, quizSchema } from "./quiz";
 
 /** The pages with parts generated from the schemas. */
-export const docsFiles = ["docs/authoring-lessons.md", "docs/self-hosting.md"] as const;
+export const docsFiles = [
+  "docs/authoring-lessons.md",
+  "docs/authoring-missions.md",
+  "docs/self-hosting.md",
+] as const;
 
 /** Generates the text between `<!-- generated: name -->` and `<!-- end -->`, by name. */
 export type Makers = Readonly<Record<string, () => string>>;
@@ -24,6 +36,12 @@ const schemaMakers: Makers = {
   question: () => fieldTable(quizQuestion),
   option: () => fieldTable(quizOption),
   term: () => fieldTable(glossarySchema.shape.terms.element),
+  mission: () => fieldTable(missionSchema),
+  "mission-cluster": () => fieldTable(missionCluster),
+  "mission-event": () => fieldTable(missionEvent),
+  "mission-traffic": () => fieldTable(missionTraffic),
+  "mission-goal": () => fieldTable(missionGoal),
+  "mission-rule": () => fieldTable(missionRule),
   languages: () =>
     Object.entries(codeLanguages)
       .map(([name, words]) => `\`${name}\` (${words})`)
@@ -82,7 +100,12 @@ function fieldTable(schema: z.ZodObject): string {
 
 /** A schema in a few words. */
 function form(type: z.ZodType): string {
-  if (type instanceof z.ZodOptional) return form(type.unwrap() as z.ZodType);
+  if (
+    type instanceof z.ZodOptional ||
+    type instanceof z.ZodDefault ||
+    type instanceof z.ZodPrefault
+  )
+    return form(type.unwrap() as z.ZodType);
   if (type instanceof z.ZodEnum) return type.options.map((option) => `\`${option}\``).join(" or ");
   if (type instanceof z.ZodArray) return `list (${form(type.element as z.ZodType)})`;
   if (type instanceof z.ZodRecord) return "map";
@@ -91,7 +114,8 @@ function form(type: z.ZodType): string {
   if (type instanceof z.ZodNumber) return "number";
   if (type instanceof z.ZodBoolean) return "boolean";
   if (type instanceof z.ZodURL) return "URL";
-  if (type instanceof z.ZodUnion) return "date";
+  if (type instanceof z.ZodUnion)
+    return type.options.some((option) => option instanceof z.ZodNumber) ? "text or number" : "date";
   if (type instanceof z.ZodPipe) return form(type.in as z.ZodType);
   return "text";
 }

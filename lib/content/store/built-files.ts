@@ -8,4 +8,6 @@ export const builtFile = {
   glossary: (locale: Locale) => `${builtFolder}/glossary.${locale}.json`,
   lesson: (id: string, locale: Locale) => `${builtFolder}/lessons/${id}.${locale}.json`,
   labTexts: (lab: string, locale: Locale) => `${builtFolder}/labs/${lab}.${locale}.json`,
+  missions: `${builtFolder}/missions.json`,
+  missionPart: (id: string, part: string) => `${builtFolder}/missions/${id}.${part}.json`,
 };

@@ -1,8 +1,9 @@
 import { readFile } from "node:fs/promises";
+import type { MissionListing } from "@/lib/contract/mission";
 import { builtFile } from "./built-files";
 import { projectPath } from "../files/root";
 import type { ContentStore } from "./content-store";
-import type { Course, GlossaryEntry, LabTexts, Lesson } from "../types";
+import type { Course, GlossaryEntry, LabTexts, Lesson, MissionParts } from "../types";
 
 /** Content as scripts/build-tools/content.ts left it: checked, compiled, read once and kept. */
 export function openBuilt(): ContentStore {
@@ -28,6 +29,13 @@ export function openBuilt(): ContentStore {
     glossary: (locale) => needed<GlossaryEntry[]>(builtFile.glossary(locale)),
     async lesson(id, locale) {
       const value = isId(id) ? await read<Lesson>(builtFile.lesson(id, locale)) : null;
+      return value && { ok: true, value, issues: [] };
+    },
+    missions: () => needed<MissionListing[]>(builtFile.missions),
+    async missionPart(id, part) {
+      const value = isId(id)
+        ? await read<MissionParts[typeof part]>(builtFile.missionPart(id, part))
+        : null;
       return value && { ok: true, value, issues: [] };
     },
     async labTexts(lab, locale) {

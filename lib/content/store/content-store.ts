@@ -1,6 +1,7 @@
+import type { MissionListing } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Proof } from "../check/proofread";
-import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded } from "../types";
+import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded, MissionParts } from "../types";
 
 /** Where pages get content from; two implementations, and a page never learns which it has. */
 export interface ContentStore {
@@ -8,6 +9,11 @@ export interface ContentStore {
   lesson(id: string, locale: Locale): Promise<Loaded<Lesson> | null>;
   glossary(locale: Locale): Promise<readonly GlossaryEntry[]>;
   labTexts(lab: string, locale: Locale): Promise<Loaded<LabTexts> | null>;
+  missions(): Promise<readonly MissionListing[]>;
+  missionPart<P extends keyof MissionParts>(
+    id: string,
+    part: P,
+  ): Promise<Loaded<MissionParts[P]> | null>;
   /** In development only. */
   proof?(lesson: string): Promise<Proof | null>;
 }

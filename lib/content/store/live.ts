@@ -4,6 +4,7 @@ import { diskFiles, type ContentFiles } from "../files/files";
 import { glossaryFor } from "../read/glossary";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
+import { listMissions } from "../read/missions";
 import { projectCourse, readProject, type Project } from "../read/project";
 import { proofread } from "../check/proofread";
 import { publishImages } from "../mdx/publish-images";
@@ -28,6 +29,13 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
     },
     proof: async (lesson) => proofread(files, await project(), lesson),
     glossary: async (locale) => glossaryFor((await project()).glossary, locale),
+    missions: async () => listMissions((await project()).missions),
+    async missionPart(id, part) {
+      const folder = (await project()).missions.find(({ place }) => place.id === id);
+      if (!folder) return null;
+      const { issues } = folder;
+      return folder.ok ? { ok: true, value: folder.value[part], issues } : { ok: false, issues };
+    },
     async labTexts(lab, locale) {
       const texts = await readLabTexts(files, lab, locale, (await project()).known);
       await publishImages(files, texts?.images ?? []);

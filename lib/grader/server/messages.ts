@@ -38,8 +38,7 @@ export function orderFor(
     bundle: manifest.bundles.full,
     version: manifest.version,
     compileFor: { files: manifest.files, starter: manifest.starter, api: manifest.api },
-    // The missions share one bundle, with a test for each.
-    ...(manifest.parts && { parts: manifest.parts, only: manifest.tests.map(({ id }) => id) }),
+    ...(manifest.parts && { parts: manifest.parts, files: { ...what.files, ...manifest.given } }),
     ...(only ? { only } : {}),
     fuel: manifest.fuel.limit,
     memoryBytes: (manifest.limits?.memoryMb ?? memoryMb) * 2 ** 20,

@@ -9,7 +9,7 @@ import { type GradingQueue, regradeTimeouts, startGradingQueue } from "@/lib/pro
 import { embeddedDispatcher, pgBossDispatcher } from "@/lib/progress/dispatch";
 import { GraderHealth } from "./grader-health";
 import { announceChange } from "./events";
-import { excuseIfOutdated, findMission, missionOf } from "../missions";
+import { gradeMission } from "../missions";
 
 export interface Grading {
   readonly queue: GradingQueue;
@@ -46,17 +46,18 @@ export async function startGrading(
     ...(size > 0 && processCounts(env).web !== 1 && { pollMs: remotePollMs }),
     onChange: announceChange,
     isCostly: ({ lab, stop, fuel }) =>
-      missionOf(lab) !== undefined ||
+      // A mission.
+      !labs.some(({ id }) => id === lab) ||
       stop?.code === "out-of-memory" ||
       stop?.code === "too-much-output" ||
       stop?.code === "too-slow" ||
       fuel > (labs.find(({ id }) => id === lab)?.fuel.limit ?? Infinity) / 2,
     grade: async ({ lab, files, seed, slowLane }, signal) => {
-      const manifest = await findMission(lab);
-      const report = await pool.grade({ lab, manifest, files, seed, slowLane, signal });
+      const request = { lab, files, seed, slowLane, signal };
+      const report = (await gradeMission(pool, request)) ?? (await pool.grade(request));
       watch.note(ownFailure(report));
       metrics?.grades.observe({ verdict: report.verdict }, report.realMs / 1000);
-      return manifest ? excuseIfOutdated(report, files) : report;
+      return report;
     },
   });
   if (size > 0) {
@@ -94,7 +95,7 @@ async function regradeOldTimeouts(db: Database, queue: GradingQueue): Promise<vo
 
 /** The error message, if the grade failed through our fault and not the student's. */
 function ownFailure({ verdict, stop }: Report): string | undefined {
-  return verdict === "error" && stop?.code !== "cancelled"
+  return verdict === "error" && stop?.code !== "cancelled" && stop?.code !== "outdated"
     ? (stop?.message ?? stop?.code ?? "unknown")
     : undefined;
 }

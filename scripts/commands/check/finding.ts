@@ -1,4 +1,4 @@
-/** One thing that was to be proven of a lab. */
+/** One thing that was to be proven of a lab or a mission. */
 export interface Finding {
   readonly what: string;
   /** Why it does not hold; nothing where it does. */

@@ -23,23 +23,46 @@ const common = [
   "scripts/commands/mutate",
 ];
 
-/** Remembers on this machine which labs passed, and how many checks, until anything changes that those depend on. */
+/** Labs or missions. */
+interface Subjects {
+  /** The folder of their records, below build/checked. */
+  readonly name: string;
+  /** Of everything that the findings on one of them depend on. */
+  digestOf(id: string): string;
+}
+
+function labsIn(root: string): Subjects {
+  const digestOf = sourceDigests(root);
+  return {
+    name: "",
+    digestOf: (lab) =>
+      digestOf([
+        ...common,
+        `labs/${lab}`,
+        // Given files of other labs, and whatever the tests import, are in here.
+        `build/labs/${lab}`,
+        `public/_reconcile/labs/${lab}`,
+      ]),
+  };
+}
+
+/** Remembers on this machine which labs or missions passed, and how many checks, until anything changes that those depend on. */
 export class PassedBefore {
-  readonly #root: string;
-  readonly #digestOf: ReturnType<typeof sourceDigests>;
+  readonly #folder: string;
+  readonly #subjects: Subjects;
   /** As they were before the check: what is changed meanwhile has not passed. */
   readonly #digests = new Map<string, string>();
 
-  constructor(root: string) {
-    this.#root = root;
-    this.#digestOf = sourceDigests(root);
+  constructor(root: string, subjects = labsIn(root)) {
+    this.#folder = path.join(root, "build", "checked", subjects.name);
+    this.#subjects = subjects;
   }
 
-  /** How many checks of the lab passed with the very same sources; undefined if it has to be checked. */
-  checks(lab: string): number | undefined {
-    const now = this.#digest(lab);
+  /** How many checks passed with the very same sources; undefined if it has to be checked. */
+  checks(id: string): number | undefined {
+    const now = this.#digest(id);
     try {
-      const [digest, checks] = readFileSync(this.#record(lab), "utf8").split(" ");
+      const [digest, checks] = readFileSync(this.#record(id), "utf8").split(" ");
       return digest === now ? Number(checks) : undefined;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
@@ -48,27 +71,19 @@ export class PassedBefore {
   }
 
   /** @param checks how many passed; undefined if any failed */
-  remember(lab: string, checks: number | undefined): void {
-    if (checks === undefined) return rmSync(this.#record(lab), { force: true });
-    mkdirSync(path.dirname(this.#record(lab)), { recursive: true });
-    writeFileSync(this.#record(lab), `${this.#digest(lab)} ${checks}`);
+  remember(id: string, checks: number | undefined): void {
+    if (checks === undefined) return rmSync(this.#record(id), { force: true });
+    mkdirSync(path.dirname(this.#record(id)), { recursive: true });
+    writeFileSync(this.#record(id), `${this.#digest(id)} ${checks}`);
   }
 
-  #digest(lab: string): string {
-    const digest =
-      this.#digests.get(lab) ??
-      this.#digestOf([
-        ...common,
-        `labs/${lab}`,
-        // Given files of other labs, and whatever the tests import, are in here.
-        `build/labs/${lab}`,
-        `public/_reconcile/labs/${lab}`,
-      ]);
-    this.#digests.set(lab, digest);
+  #digest(id: string): string {
+    const digest = this.#digests.get(id) ?? this.#subjects.digestOf(id);
+    this.#digests.set(id, digest);
     return digest;
   }
 
-  #record(lab: string): string {
-    return path.join(this.#root, "build", "checked", lab);
+  #record(id: string): string {
+    return path.join(this.#folder, id);
   }
 }

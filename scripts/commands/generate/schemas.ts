@@ -2,6 +2,7 @@ import * as z from "zod";
 import { courseSchema } from "@/lib/content/schema/course";
 import { glossarySchema } from "@/lib/content/schema/glossary";
 import { frontMatterSchema } from "@/lib/content/schema/lesson";
+import { missionSchema } from "@/lib/content/schema/mission";
 import { quizSchema } from "@/lib/content/schema/quiz";
 
 export const jsonFile = (value: unknown): Buffer =>
@@ -13,6 +14,7 @@ export function schemaFiles(): Map<string, Buffer> {
     course: courseSchema,
     glossary: glossarySchema,
     quiz: quizSchema,
+    mission: missionSchema,
     "front-matter": frontMatterSchema,
   };
   return new Map(
@@ -25,7 +27,7 @@ export function schemaFiles(): Map<string, Buffer> {
 
 /** Settings that make VS Code use the schemas in `folder`. It applies no schema to MDX, so front matter gets snippets. */
 export function editorFiles(folder: string): Map<string, Buffer> {
-  const schemas = ["course", "glossary", "quiz"].map((name) => [
+  const schemas = ["course", "glossary", "quiz", "mission"].map((name) => [
     `${folder}/${name}.json`,
     `content/**/${name}.yaml`,
   ]);

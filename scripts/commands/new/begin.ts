@@ -2,9 +2,13 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
 import { toWrite } from "@/lib/content/check/placeholders";
+import { diskFiles } from "@/lib/content/files/files";
+import { parseManifest } from "@/lib/content/read/manifest";
+import { findMissions } from "@/lib/content/read/missions";
 import { CourseRefused, CourseText } from "./course-entry";
 import { labFiles } from "./lab-files";
 import { lessonFiles } from "./lesson-files";
+import { missionFiles, tryItFiles } from "./mission-files";
 
 const courseFile = path.join("content", "course.yaml");
 
@@ -33,6 +37,28 @@ export function beginLab(root: string, lab: string, lesson = lab): string {
   const folder = path.join("labs", id);
   writeFolder(root, folder, labFiles(id));
   writeFileSync(path.join(root, courseFile), course.toString());
+  return folder;
+}
+
+/** Writes the files of a new mission or try-it into its lesson's folder. Returns the folder. Touches nothing if it refuses. */
+export async function beginMission(
+  root: string,
+  mission: string,
+  { lesson, isTryIt }: { readonly lesson: string | undefined; readonly isTryIt: boolean },
+): Promise<string> {
+  const id = checkedId(mission);
+  const manifest = parseManifest(readFileSync(path.join(root, courseFile), "utf8")).value;
+  if (!manifest) throw new CourseRefused(`${courseFile} has errors. Run npm run check-content.`);
+  const written = manifest.modules.flatMap(({ lessons }) => lessons).filter((one) => !one.planned);
+  const entry = written.find((one) => one.id === lesson);
+  if (!entry)
+    throw new CourseRefused(
+      `Name its lesson with --lesson. Lessons: ${written.map((one) => one.id).join(", ")}.`,
+    );
+  const taken = (await findMissions(diskFiles(root), manifest)).find((one) => one.id === id);
+  if (taken) throw new CourseRefused(`There is a mission ${taken.folder} already.`);
+  const folder = path.join("content", entry.path, "missions", id);
+  writeFolder(root, folder, isTryIt ? tryItFiles(id) : missionFiles(id, entry.id));
   return folder;
 }
 

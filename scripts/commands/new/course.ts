@@ -16,6 +16,7 @@ const commands = [
   "stamp-translation",
   "check-content",
   "check",
+  "mission",
   "mutant",
   "mutate",
   "gallery",

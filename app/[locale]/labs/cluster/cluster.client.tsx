@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { ClusterConsole } from "@/labs/capstone/view/console/console";
 import { capstone } from "@/labs/capstone/view/console/words";
+import type { LinkedMission } from "@/labs/capstone/view/mission-data";
 import { copyText } from "@/lib/browser/copy-text";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";
@@ -10,9 +11,11 @@ import { createServices, type ClusterUrls } from "./services.client";
 export function OwnCluster({
   locale,
   urls,
+  missions,
 }: {
   readonly locale: Locale;
   readonly urls: ClusterUrls;
+  readonly missions: readonly LinkedMission[];
 }) {
   const [services] = useState(() => createServices(urls));
   const prefix = `${capstone.lab}/`;
@@ -24,6 +27,7 @@ export function OwnCluster({
     <ClusterConsole
       locale={locale}
       services={services}
+      missions={missions}
       done={done}
       verified={verified}
       copy={copyText}

@@ -2,7 +2,9 @@ import type { Metadata } from "next";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
-import { getCourse, readyLessons } from "@/lib/content";
+import { linkMission } from "@/labs/capstone/view/mission-data";
+import { siteUrl } from "@/lib/browser/site-url";
+import { getCourse, getMissions, readyLessons } from "@/lib/content";
 import {
   clusterAssetsUrl,
   readSandboxIndex,
@@ -27,12 +29,16 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function ClusterPage({ params }: Props) {
   const { locale } = await params;
   if (!isLocale(locale)) notFound();
-  if (!readyLessons(await getCourse(locale)).some(({ id }) => id === capstone.lesson)) notFound();
+  const missions = (await getMissions())
+    .filter(({ kind }) => kind === "mission")
+    .map((listing) => linkMission(listing, locale, siteUrl));
+  const hasLesson = readyLessons(await getCourse(locale)).some(({ id }) => id === capstone.lesson);
+  if (!hasLesson && missions.length === 0) notFound();
   setRequestLocale(locale);
   const [sandbox, assets] = await Promise.all([readSandboxIndex(), clusterAssetsUrl()]);
   return (
     <main id={mainId} tabIndex={-1}>
-      <OwnCluster locale={locale} urls={{ ...sandboxUrls(sandbox), assets }} />
+      <OwnCluster locale={locale} missions={missions} urls={{ ...sandboxUrls(sandbox), assets }} />
     </main>
   );
 }

@@ -1,6 +1,6 @@
 import type { ClusterServices, OwnParts, Verification } from "@/labs/capstone/view/console/store";
 import { capstone } from "@/labs/capstone/view/console/words";
-import { missionLab } from "@/labs/capstone/view/missions";
+import { missionLab } from "@/lib/contract/mission";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { SandboxUrls } from "@/lib/grader/browser/assets.server";
 import { fetchText, Sandbox } from "@/lib/grader/browser/client";

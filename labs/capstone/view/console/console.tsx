@@ -6,9 +6,7 @@ import { Link } from "@/lib/ui/primitives/link";
 import { Notice } from "@/lib/ui/primitives/notice";
 import { Tabs } from "@/lib/ui/primitives/tabs";
 import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
-import type { Scene } from "../../live/protocol";
 import { swappableParts } from "../../live/swappable-parts";
-import { missionsFor } from "../../missions/missions";
 import styles from "./console.module.css";
 import { Drawing } from "./drawing";
 import { FaultPanel } from "./fault-panel";
@@ -20,22 +18,12 @@ import { ConsoleStore, type ClusterServices, type PanelProps } from "./store";
 import { Terminal } from "./terminal";
 import { Toolbar } from "./toolbar";
 import { UnsavedNotice } from "./unsaved-notice";
+import { useLinkedMission } from "./use-linked-mission";
 import { capstone, consoleWords } from "./words";
 
-interface Props extends Pick<MissionPanelProps, "done" | "verified" | "copy"> {
+interface Props extends Pick<MissionPanelProps, "missions" | "done" | "verified" | "copy"> {
   readonly locale: Locale;
   readonly services: ClusterServices;
-}
-
-/** A shared link holds a mission and a seed, and never any code. */
-function linkedScene(): Scene {
-  const query = new URLSearchParams(location.search);
-  const seed = Number(/^\d{1,9}$/.exec(query.get("seed") ?? "")?.[0] ?? 1);
-  return {
-    seed,
-    nodes: 3,
-    mission: missionsFor(seed).find(({ id }) => id === query.get("mission"))?.id,
-  };
 }
 
 /** Files are saved as they are typed. Ctrl+S would only open the browser's dialog for saving the page. */
@@ -56,15 +44,7 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
   const [selected, select] = useState<string>();
   useSaveKey();
-  useEffect(() => store.start(linkedScene()), [store]);
-  useEffect(() => {
-    const { mission, seed } = store.state().scene;
-    history.replaceState(
-      history.state,
-      "",
-      mission ? `?mission=${mission}&seed=${seed}` : location.pathname,
-    );
-  }, [store, state.scene]);
+  const problem = useLinkedMission(store, state.scene, missions.missions);
   const panel = { store, state, locale };
   const mine = Object.values(state.sources).filter((source) => source === "mine").length;
   const hasAny = Object.keys(state.parts?.own ?? {}).length > 0;
@@ -87,6 +67,11 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
         <Toolbar {...panel} />
       </header>
       <Trouble {...panel} />
+      {problem && (
+        <Notice tone="fail" role="alert" title={words.missions.unavailable}>
+          <pre translate="no">{problem}</pre>
+        </Notice>
+      )}
       <div className={styles.columns}>
         <div className={styles.stack}>
           <Drawing {...panel} selected={selected} onSelect={select} />

@@ -1,15 +1,21 @@
 import { useState } from "react";
 import { quote } from "shell-quote";
 import { Button } from "@/lib/ui/primitives/button";
-import { manifests } from "../../shell/manifests";
+import { startingFiles } from "../../missions/starting-files";
 import styles from "./console.module.css";
 import { FileText } from "./file-text";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
 
-export function FilesPanel({ store, state: { files, hasReadFiles, unsaved }, locale }: PanelProps) {
+export function FilesPanel({
+  store,
+  state: { files, hasReadFiles, unsaved, variant },
+  locale,
+}: PanelProps) {
   const words = consoleWords[locale].files;
-  const [name, setName] = useState("guestbook.yaml");
+  const [chosen, setName] = useState("guestbook.yaml");
+  const name = chosen in files ? chosen : Object.keys(files)[0];
+  if (name === undefined) return <p className={styles.note}>{words.add}</p>;
   return (
     <div className={styles.stack}>
       <div className={styles.row}>
@@ -33,7 +39,7 @@ export function FilesPanel({ store, state: { files, hasReadFiles, unsaved }, loc
         >
           {words.apply}
         </Button>
-        {manifests[name] && (
+        {startingFiles(variant)[name] && (
           <Button size="small" kind="quiet" onClick={() => store.restoreFile(name)}>
             {words.restore}
           </Button>

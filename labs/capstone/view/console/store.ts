@@ -1,3 +1,4 @@
+import { variantOf, type Variant } from "@/lib/contract/mission-variant";
 import type { SourceFiles } from "@/lib/contract/report";
 import type { Submissions } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
@@ -7,6 +8,7 @@ import type { Answer, Request, Scene, Status } from "../../live/protocol";
 import type { Lineup, Recording } from "../../live/recording";
 import type { Output } from "../../live/session";
 import { swappableParts } from "../../live/swappable-parts";
+import { startingFiles } from "../../missions/starting-files";
 import { isTooLong, submissionOf } from "../../missions/verification";
 import { manifests } from "../../shell/manifests";
 import { changedFrom, freeBackupName, KeptFiles, type Files, type Unsaved } from "./kept-files";
@@ -44,6 +46,8 @@ export type Source = "mine" | "reference" | "mistake";
 
 export interface ConsoleState {
   readonly scene: Scene;
+  /** The scene's mission on its seed. */
+  readonly variant?: Variant | undefined;
   readonly sources: Readonly<Record<string, Source>>;
   /** Undefined while the student's parts are being compiled. */
   readonly parts?: OwnParts;
@@ -79,6 +83,8 @@ export class ConsoleStore {
   readonly #services: ClusterServices;
   readonly #locale: Locale;
   readonly #kept = new KeptFiles();
+  /** A mission's own files and the edits to them. They last as long as the attempt. */
+  #missionFiles: Files | undefined;
   readonly #listeners = new Set<() => void>();
   readonly #unprinted: (Output | "reset")[] = [];
   #print: ((output: Output | "reset") => void) | undefined;
@@ -130,8 +136,15 @@ export class ConsoleStore {
     const sandbox = (this.#sandbox = this.#services.openSandbox());
     this.#recording = undefined;
     this.#isPlayingScript = script.length > 0;
+    const variant = scene.mission && variantOf(scene.mission, scene.seed);
+    const given = startingFiles(variant);
+    const usesKeptFiles =
+      !variant || (variant.standardFiles && Object.keys(variant.files).length === 0);
+    this.#missionFiles = usesKeptFiles ? undefined : given;
     this.#set({
       scene,
+      variant,
+      files: this.#missionFiles ?? this.#kept.read(),
       status: undefined,
       failure: undefined,
       verification: undefined,
@@ -142,7 +155,7 @@ export class ConsoleStore {
     const { own = {} } = this.#state.parts ?? {};
     void this.#call({ type: "boot", scene, own, lineup: this.#lineup(), locale: this.#locale });
     if (script.length > 0) this.send({ type: "run", lines: script, isFast: true });
-    else this.send({ type: "save", files: changedFrom(manifests, this.#state.files) });
+    else this.send({ type: "save", files: changedFrom(given, this.#state.files) });
     this.#isUntouched = script.length === 0;
     void this.#keepTicking(sandbox);
   }
@@ -163,14 +176,15 @@ export class ConsoleStore {
   }
 
   saveFiles(changed: Files): void {
-    this.#kept.save(changed);
+    if (this.#missionFiles) this.#missionFiles = { ...this.#missionFiles, ...changed };
+    else this.#kept.save(changed);
     this.#takeFiles();
   }
 
   /** Brings back a shipped manifest, and keeps the edited text beside it. */
   restoreFile(name: string): void {
-    const files = this.#kept.read();
-    const [original, text] = [manifests[name], files[name]];
+    const files = this.#missionFiles ?? this.#kept.read();
+    const [original, text] = [startingFiles(this.#state.variant)[name], files[name]];
     if (original === undefined || text === undefined || text === original) return;
     this.saveFiles({ [name]: original, [freeBackupName(name, files)]: text });
   }
@@ -183,7 +197,7 @@ export class ConsoleStore {
     if (isTooLong(recording)) return this.#set({ verification: { state: "too-long" } });
     this.#set({ verification: { state: "sending" } });
     const files = submissionOf(recording, parts?.files ?? {});
-    this.#services.verify(scene.mission, files, (verification) => {
+    this.#services.verify(scene.mission.id, files, (verification) => {
       if (this.#recording === recording) this.#set({ verification });
     });
   }
@@ -203,7 +217,7 @@ export class ConsoleStore {
   }
 
   #takeFiles(): void {
-    const files = this.#kept.read();
+    const files = this.#missionFiles ?? this.#kept.read();
     const changed = changedFrom(this.#state.files, files);
     this.#set({ files, unsaved: this.#kept.unsaved });
     if (!this.#isPlayingScript) void this.#call({ type: "save", files: changed });
@@ -227,7 +241,7 @@ export class ConsoleStore {
       if (written) this.saveFiles(written);
       if (recording && scene.mission && !isReplay) {
         this.#recording = recording;
-        this.#services.missionPassed(scene.mission);
+        this.#services.missionPassed(scene.mission.id);
         // A guest's code stays in the browser until they ask.
         if (this.#services.isGuest())
           this.#set({ verification: { state: "refused", problem: "sign-in" } });

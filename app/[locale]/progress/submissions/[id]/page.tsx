@@ -43,7 +43,7 @@ export default async function SubmissionPage({ params }: Props) {
   if (!viewer)
     redirect(`/${locale}/sign-in?next=/${locale}/progress/submissions/${encodeURIComponent(id)}`);
   const submission = await find(viewer, id);
-  const mission = missionOf(submission.lab);
+  const mission = await missionOf(submission.lab);
   const lab = (await findMission(submission.lab)) ?? (await findLab(submission.lab));
   const text = messages[locale].progress.submission;
   const { results } = messages[locale].workspace;

@@ -1,0 +1,45 @@
+title: { en: Deploy and expose, zh: 部署并对外提供服务 }
+summary:
+  en: Put an app online in an empty cluster, and scale it.
+  zh: 在空集群里把应用部署上线，再扩容。
+minutes: 5
+difficulty: easy
+order: 1
+cluster: { addons: [raft, standby, autoscaler] }
+standardFiles: true
+
+traffic:
+  visitors: { url: guestbook }
+goals:
+  - text:
+      en: Three guestbook pods are ready
+      zh: 三个留言板 Pod 就绪
+    check: size(readyPods("app=guestbook")) >= 3
+    step: true
+  - text:
+      en: "`curl guestbook` works"
+      zh: "`curl guestbook` 能够访问"
+    check: traffic.visitors.ok > 0
+    step: true
+  - text:
+      en: Scale to five ready pods
+      zh: 扩容到五个就绪的 Pod
+    check: size(pods("app=guestbook")) == 5 && size(readyPods("app=guestbook")) == 5
+    step: true
+  - text:
+      en: Visitors get ten answers in a row
+      zh: 访客的请求连续十次得到响应
+    check: traffic.visitors.ok >= 10
+rules:
+  - text:
+      en: No acknowledged write is lost
+      zh: 已确认的写入不能丢失
+    check: lostWrites() == 0
+
+solution:
+  - kubectl apply -f guestbook.yaml
+  - kubectl rollout status deployment/guestbook --timeout=2m
+  - kubectl expose deployment guestbook --port=80 --target-port=8080
+  - kubectl scale deployment guestbook --replicas=5
+  - sleep 10
+  - curl guestbook 5

@@ -1,0 +1,61 @@
+title: { en: Drain for an upgrade, zh: 排空节点以便升级 }
+summary:
+  en: Reboot the node that runs all of your pods, without an outage.
+  zh: 所有 Pod 都在同一个节点上，请在不中断服务的前提下重启它。
+minutes: 10
+difficulty: medium
+order: 5
+cluster: { addons: [raft, standby, autoscaler] }
+standardFiles: true
+
+setup:
+  - kubectl cordon n2 n3
+  - kubectl apply -f guestbook.yaml
+  - kubectl expose deployment guestbook --port=80 --target-port=8080
+  - sleep 10
+  - kubectl uncordon n2 n3
+
+goals:
+  - text:
+      en: A PodDisruptionBudget protects two pods
+      zh: 用 PodDisruptionBudget 保住两个 Pod
+    check: objects("pdb").exists(b, b.status.expectedPods > 0 && b.status.desiredHealthy >= 2)
+    step: true
+  - text:
+      en: "`n1` is cordoned and empty"
+      zh: "`n1` 已封锁并排空"
+    check: >-
+      get("node", "n1").spec.unschedulable
+      && pods("app=guestbook").all(p, p.spec.?nodeName.orValue("") != "n1")
+    step: true
+  - text:
+      en: Power off `n1`
+      zh: 给 `n1` 断电
+    check: fault("power-off", "n1")
+    step: true
+  - text:
+      en: "`n1` is back on and accepts pods"
+      zh: "`n1` 重新通电并恢复调度"
+    check: >-
+      !fault("power-off", "n1") && condition(get("node", "n1"), "Ready")
+      && !get("node", "n1").spec.?unschedulable.orValue(false)
+rules:
+  - text:
+      en: At least two pods are always ready
+      zh: 任何时候都至少有两个 Pod 就绪
+    check: size(readyPods("app=guestbook")) >= 2
+  - text:
+      en: No acknowledged write is lost
+      zh: 已确认的写入不能丢失
+    check: lostWrites() == 0
+
+solution:
+  - kubectl create pdb guestbook --selector=app=guestbook --min-available=2
+  - kubectl drain n1 --timeout=2m
+  - fault power-off n1
+  - sleep 5
+  - fault heal
+  - kubectl uncordon n1
+wrongFixes:
+  - name: a drain without a budget
+    run: [kubectl drain n1]

@@ -1,0 +1,99 @@
+import { answerFor, type Variant } from "@/lib/contract/mission-variant";
+import type { MissionAnswer } from "@/lib/contract/mission";
+import { Session, type SessionOptions } from "../live/session";
+import type { Attempt } from "./attempt";
+
+/** In virtual ms: how long a watch may run, how long any other command, and how long a reader takes between two commands. */
+const watchTime = 10_000;
+const longestCommand = 600_000;
+const readingTime = 2_000;
+/** After the solution's last command, the cluster has this long to reach the goals. */
+const recoveryTime = 120_000;
+
+const isWatch = (line: string) => /\s(-w|--watch\S*|--follow)(\s|$)|\slogs\s(.*\s)?-f\b/.test(line);
+
+/** Plays a mission without a person, as fast as the computer can. */
+export class Player {
+  /** What the terminal would show. */
+  transcript = "";
+  readonly errors: string[] = [];
+  readonly session: Session;
+  readonly attempt: Attempt;
+
+  /** @param session one with a mission, which has booted */
+  constructor(session: Session) {
+    this.session = session;
+    this.attempt = session.attempt!;
+  }
+
+  static async start(options: SessionOptions, mission: Variant): Promise<Player> {
+    const session = new Session({ ...options, mission });
+    const { sim } = session.live;
+    while (session.isBooting && sim.now < longestCommand) await sim.run({ until: sim.now + 100 });
+    if (session.isBooting) throw new Error("a command of the setup never ends");
+    return new Player(session);
+  }
+
+  get isOpen(): boolean {
+    return this.attempt.grade.verdict === "open";
+  }
+
+  /** Runs commands back to back. Ctrl+C ends a watch that is typed by itself, and anything that doesn't end. */
+  async type(...lines: readonly string[]): Promise<void> {
+    const { session } = this;
+    const { sim } = session.live;
+    const watches = lines.length === 1 && isWatch(lines[0]!);
+    const deadline = sim.now + (watches ? watchTime : longestCommand);
+    session.run(lines, true);
+    while (session.isBusy && sim.now < deadline) await sim.run({ until: sim.now + 100 });
+    if (session.isBusy) {
+      if (!watches) this.errors.push("a command didn't end within ten minutes");
+      session.interrupt();
+      await sim.run({ until: sim.now + 100 });
+    }
+    for (const { kind, text } of session.takeOutput()) {
+      this.transcript += kind === "command" ? `$ ${text}` : text;
+      if (kind === "error") this.errors.push(text.trimEnd());
+    }
+  }
+
+  /** Lets time pass, until the mission is passed or failed at the latest. */
+  async wait(ms: number): Promise<void> {
+    const { sim } = this.session.live;
+    const end = sim.now + ms;
+    while (this.isOpen && sim.now < end) await sim.run({ until: Math.min(end, sim.now + 1_000) });
+  }
+
+  /** Plays a mission's solution as the page does, and a try-it's as a reader would. */
+  async solve(answer: MissionAnswer): Promise<void> {
+    const { mission } = this.attempt;
+    const { sim } = this.session.live;
+    const { solution } = answerFor(answer, mission);
+    if (mission.kind === "mission") await this.type(...solution);
+    else
+      for (const line of solution) {
+        await this.type(line);
+        await sim.run({ until: sim.now + readingTime });
+      }
+    if (mission.goals.length > 0) await this.wait(recoveryTime);
+  }
+
+  /** The attempt's state, for an author: each goal and rule, and the traffic. */
+  status(): string {
+    const { mission, grade, expressions, visitors, elapsed } = this.attempt;
+    const why = (check = "") =>
+      expressions.errors.has(check) ? ` (${expressions.errors.get(check)})` : "";
+    return [
+      `After ${Math.round(elapsed / 1000)} s the mission is ${grade.verdict}.`,
+      ...mission.goals.map(
+        ({ text, check }, i) => `${i < grade.reached ? "✓" : "○"} ${text.en}${why(check)}`,
+      ),
+      ...mission.rules.map(
+        ({ text, check }, i) => `${i === grade.broken ? "✗" : "·"} rule: ${text.en}${why(check)}`,
+      ),
+      ...Object.entries(visitors.results).map(
+        ([name, result]) => `traffic.${name}: ${JSON.stringify(result)}`,
+      ),
+    ].join("\n");
+  }
+}

@@ -1,0 +1,28 @@
+import type { ReactNode } from "react";
+import type { Markup } from "@/lib/contract/mission";
+import type { Locale } from "@/lib/i18n/locales";
+import { Code } from "@/lib/ui/primitives/code";
+import { Link } from "@/lib/ui/primitives/link";
+
+/** A mission's story, hint or debrief. Its parameters must be filled in already. */
+export function missionMarkup(markup: Markup, locale: Locale): ReactNode {
+  return markup.map((node, i) => {
+    if (typeof node === "string") return node;
+    const { tag: Tag, href = "" } = node;
+    const children = missionMarkup(node.children, locale);
+    if (Tag === "code") return <Code key={i}>{children}</Code>;
+    if (Tag === "pre")
+      return (
+        <pre key={i} translate="no" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
+          {children}
+        </pre>
+      );
+    if (Tag !== "a") return <Tag key={i}>{children}</Tag>;
+    const path = href.replace(/^lesson:/, `/${locale}/learn/`).replace(/^lab:/, `/${locale}/labs/`);
+    return (
+      <Link key={i} href={path}>
+        {children}
+      </Link>
+    );
+  });
+}

@@ -1,0 +1,115 @@
+import { Environment } from "@marcbachmann/cel-js";
+import { missionFunctions, missionVariables } from "@/lib/contract/mission";
+import { placeholder } from "@/lib/contract/mission-variant";
+import type { MissionFile } from "../schema/mission";
+import { errorAt, type ContentIssue } from "./issue";
+
+type Path = readonly PropertyKey[];
+
+let environment: Environment | undefined;
+
+/** Only checks types, so its functions do nothing. */
+function newEnvironment(): Environment {
+  const made = new Environment({ enableOptionalTypes: true, homogeneousAggregateLiterals: false });
+  for (const [name, type] of Object.entries(missionVariables)) made.registerVariable(name, type);
+  for (const signature of missionFunctions) made.registerFunction(signature, () => undefined);
+  return made;
+}
+
+function expressionProblem(source: string, traffic: readonly string[]): string | undefined {
+  const { error, type } = (environment ??= newEnvironment()).check(
+    source.replace(placeholder, "1"),
+  );
+  if (error) return error.summary;
+  if (type !== "bool" && type !== "dyn") return `must be true or false, but is of type ${type}`;
+  for (const [, name = "", field] of source.matchAll(/\btraffic\.(\w+)(?:\.(\w+))?/g)) {
+    if (!traffic.includes(name)) return `\`traffic\` has no entry "${name}"`;
+    if (!["ok", "failed", "failures", "last"].includes(field ?? ""))
+      return `write traffic.${name}.ok, .failed, .failures or .last`;
+  }
+  return undefined;
+}
+
+/** Every string in the data, keys included, with its path. */
+function stringsIn(data: unknown, path: Path): (readonly [Path, string])[] {
+  if (typeof data === "string") return [[path, data]];
+  if (typeof data !== "object" || data === null) return [];
+  return Object.entries(data).flatMap(([key, value]) => {
+    const below = [...path, Array.isArray(data) ? Number(key) : key];
+    return [[below, key] as const, ...stringsIn(value, below)];
+  });
+}
+
+/** The parameters that have a value whenever this cause is drawn. Without a cause, those that always have one. */
+export function parametersOf({ parameters, causes }: MissionFile, cause?: string): string[] {
+  const possible = causes.filter(({ id }) => cause === undefined || id === cause);
+  const shared = Object.keys(possible[0]?.parameters ?? {}).filter((name) =>
+    possible.every((one) => name in one.parameters),
+  );
+  return [...Object.keys(parameters), ...shared];
+}
+
+export function unknownParameters(text: string, known: readonly string[]): string[] {
+  return [...text.matchAll(placeholder)]
+    .filter(([, name = ""]) => !known.includes(name))
+    .map(
+      ([written]) =>
+        `${written} is not a parameter here${known.length > 0 ? `; there are ${known.join(", ")}` : ""}`,
+    );
+}
+
+/** What the schema can't say about a mission.yaml: how its fields fit together. */
+export function checkMission(
+  mission: MissionFile,
+  file: string,
+  lineOf: (path: Path) => number,
+): ContentIssue[] {
+  const issues: ContentIssue[] = [];
+  const refuse = (path: Path, message: string) =>
+    void issues.push(errorAt("field-invalid", file, lineOf(path), message));
+  const { kind, causes, title, summary, ...rest } = mission;
+
+  if (kind === "mission") {
+    if (!summary) refuse([], "a mission needs a `summary`");
+    if (mission.goals.length === 0) refuse(["goals"], "a mission needs at least one goal");
+    if (mission.solution.length === 0 && causes.length === 0)
+      refuse(["solution"], "a mission needs a `solution`");
+  } else {
+    if (mission.solution.length > 0)
+      refuse(["solution"], "a try-it's commands are in the lesson, inside <Cluster>");
+    if (causes.length > 0 || Object.keys(mission.parameters).length > 0)
+      refuse(
+        [causes.length > 0 ? "causes" : "parameters"],
+        "a try-it is the same for everybody, so it has no causes or parameters",
+      );
+  }
+  if (mission.causesAtOnce > Math.max(1, causes.length))
+    refuse(["causesAtOnce"], `there are only ${causes.length} causes`);
+  for (const [i, { id }] of causes.entries())
+    if (causes.findIndex((other) => other.id === id) < i)
+      issues.push(
+        errorAt("id-duplicate", file, lineOf(["causes", i]), `a second cause with the id "${id}"`),
+      );
+
+  for (const [path, text] of stringsIn({ title, summary }, []))
+    if (text.search(placeholder) >= 0)
+      refuse(path, "lists show this text before a seed is chosen, so it can't have parameters");
+  const scopes = [
+    { strings: stringsIn(rest, []), known: parametersOf(mission) },
+    ...causes.map((cause, i) => ({
+      strings: stringsIn(cause, ["causes", i]),
+      known: parametersOf(mission, cause.id),
+    })),
+  ];
+  for (const { strings, known } of scopes)
+    for (const [path, text] of strings) {
+      for (const message of unknownParameters(text, known))
+        issues.push(errorAt("reference-unknown", file, lineOf(path), message));
+      const isExpression =
+        /(^(goals|rules)\.\d+\.check|events\.\d+\.when)$/.test(path.join(".")) &&
+        text !== path.at(-1);
+      const problem = isExpression && expressionProblem(text, Object.keys(mission.traffic));
+      if (problem) refuse(path, `${String(path.at(-1))}: ${problem}`);
+    }
+  return issues;
+}

@@ -1,0 +1,118 @@
+import type { Nodes, Root } from "mdast";
+import { toString } from "mdast-util-to-string";
+import type { Markup } from "@/lib/contract/mission";
+import type { Locale } from "@/lib/i18n/locales";
+import { errorAt, type ContentIssue } from "../check/issue";
+import type { KnownIds } from "../check/known-names";
+import { parametersOf, unknownParameters } from "../check/mission";
+import { checkText } from "../check/text";
+import { setQuotes } from "../mdx/curly-quotes";
+import { joinChinese } from "../mdx/join-chinese";
+import type { MissionFile } from "../schema/mission";
+import { parseMdxText } from "./lesson-document";
+
+/** A mission's `en.mdx` or `zh.mdx`, cut at its headings. */
+export interface MissionText {
+  readonly story: Markup;
+  /** By heading id, in the order written. */
+  readonly sections: ReadonlyMap<string, { readonly title: string; readonly body: Markup }>;
+}
+
+export const debriefSection = "debrief";
+export const causeSection = (cause: string): string => `cause-${cause}`;
+export const isHintSection = (id: string): boolean => /^hint(-|$)/.test(id);
+
+const tags = { paragraph: "p", emphasis: "em", strong: "strong", listItem: "li" } as const;
+
+function toMarkup(nodes: readonly Nodes[], refuse: (node: Nodes) => void): Markup {
+  return nodes.flatMap((node): Markup => {
+    const children = "children" in node ? toMarkup(node.children, refuse) : [toString(node)];
+    switch (node.type) {
+      case "text":
+        return children;
+      case "paragraph":
+      case "emphasis":
+      case "strong":
+      case "listItem":
+        return [{ tag: tags[node.type], children }];
+      case "inlineCode":
+        return [{ tag: "code", children }];
+      case "code":
+        return [{ tag: "pre", children }];
+      case "list":
+        return [{ tag: node.ordered ? "ol" : "ul", children }];
+      case "link":
+        return [{ tag: "a", href: node.url, children }];
+      // Comments. The text's check reports other expressions.
+      case "mdxFlowExpression":
+      case "mdxTextExpression":
+        return [];
+      default:
+        refuse(node);
+        return [];
+    }
+  });
+}
+
+const latest = new Map<string, { source: string; parsed: ReturnType<typeof parseMdxText> }>();
+
+/** Under `npm run dev`, every edit reads all missions again. */
+function parseOnce(file: string, source: string): ReturnType<typeof parseMdxText> {
+  if (latest.get(file)?.source !== source)
+    latest.set(file, { source, parsed: parseMdxText(file, source) });
+  return latest.get(file)!.parsed;
+}
+
+export function readMissionText(
+  { file, source, locale }: { file: string; source: string; locale: Locale },
+  mission: MissionFile,
+  known: KnownIds,
+): { text?: MissionText; issues: readonly ContentIssue[] } {
+  const { document, issues: syntax } = parseOnce(file, source);
+  if (!document) return { issues: syntax };
+  const issues = [...syntax, ...checkText(document, known, locale)];
+  const tree: Root = structuredClone(document.tree);
+  joinChinese()(tree);
+  setQuotes()(tree);
+
+  const { headings } = document.outline;
+  const lineOf = (node: Nodes) => node.position?.start.line ?? 1;
+  const unsupported =
+    "a mission's text may have paragraphs, lists, links, emphasis and code, but no components, tables, images or quotations";
+  function bodyBetween(after: number, before = Infinity, cause?: string): Markup {
+    const nodes = tree.children.filter(
+      (node) => node.type !== "heading" && lineOf(node) > after && lineOf(node) < before,
+    );
+    for (const node of nodes)
+      for (const message of unknownParameters(toString(node), parametersOf(mission, cause)))
+        issues.push(errorAt("reference-unknown", file, lineOf(node), message));
+    return toMarkup(nodes, (node) =>
+      issues.push(errorAt("markup-literal", file, lineOf(node), unsupported)),
+    );
+  }
+
+  const required = [debriefSection, ...mission.causes.map(({ id }) => causeSection(id))];
+  const story = bodyBetween(0, headings[0]?.line);
+  const sections = new Map(
+    headings.map(({ id, text, line }, i) => {
+      if (!isHintSection(id) && !required.includes(id))
+        issues.push(
+          errorAt(
+            "heading-id",
+            file,
+            line,
+            `use one of: hint-1, hint-2, …, ${required.join(", ")}`,
+          ),
+        );
+      const cause = mission.causes.find((one) => causeSection(one.id) === id)?.id;
+      return [id, { title: text, body: bodyBetween(line, headings[i + 1]?.line, cause) }];
+    }),
+  );
+  const missing = [
+    ...(story.length > 0 ? [] : ["the story, above the first heading"]),
+    ...(headings.some(({ id }) => isHintSection(id)) ? [] : ["a hint: ## … {#hint-1}"]),
+    ...required.filter((id) => !sections.has(id)).map((id) => `the section ## … {#${id}}`),
+  ];
+  for (const what of missing) issues.push(errorAt("heading-id", file, 1, `the text needs ${what}`));
+  return { text: { story, sections }, issues };
+}

@@ -1,0 +1,119 @@
+import { describe, expect, it } from "vitest";
+import { answerFor, variantOf } from "@/lib/contract/mission-variant";
+import { commandsIn } from "@/lib/contract/mission";
+import { missionFiles, tryItElement, tryItFiles } from "@/scripts/commands/new/mission-files";
+import { formatIssue } from "../check/issue";
+import { memoryFiles } from "../files/files";
+import { findMissions, readMissions } from "./missions";
+
+const lesson = "content/basics/loop";
+const folder = `${lesson}/missions/outage`;
+const text = { en: "", zh: "" };
+const manifest = {
+  modules: [
+    {
+      ...{ id: "basics", title: text, summary: text },
+      lessons: [{ id: "loop", path: "basics/loop", labs: [], planned: null }],
+    },
+  ],
+};
+const none = new Set<string>();
+const known = {
+  lessons: new Set(["loop"]),
+  labs: none,
+  missions: none,
+  terms: none,
+  figures: none,
+};
+
+async function read(mission: Record<string, string>, lessons: Record<string, string> = {}) {
+  const inFolder = Object.entries(mission).map(([name, text]) => [`${folder}/${name}`, text]);
+  const files = memoryFiles({ ...Object.fromEntries(inFolder), ...lessons });
+  const [loaded] = await readMissions(
+    files,
+    await findMissions(files, manifest),
+    known,
+    () => true,
+  );
+  const errors = loaded!.issues.filter(({ level }) => level === "error").map(formatIssue);
+  return { parts: loaded!.ok ? loaded!.value : undefined, errors };
+}
+
+describe("a mission", () => {
+  const good = missionFiles("outage", "loop");
+
+  it("keeps its hints, solution and debrief out of the public part", async () => {
+    const { mission, hints, answer } = (await read(good)).parts!;
+    for (const [secret, part] of [
+      ["Compare the Service", hints],
+      ["kubectl describe service", answer],
+      ["no pod has that label", answer],
+      ["rollout restart", answer],
+    ] as const) {
+      expect(JSON.stringify(part)).toContain(secret);
+      expect(JSON.stringify(mission)).not.toContain(secret);
+    }
+  });
+
+  it("gets its cause and its parameters from the seed", async () => {
+    const { mission, answer } = (await read(good)).parts!;
+    const variants = Array.from({ length: 20 }, (_, seed) => variantOf(mission, seed));
+    expect(variants[7]).toEqual(variantOf(mission, 7));
+    expect(new Set(variants.map(({ causes }) => causes.join()))).toEqual(
+      new Set(["selector", "port"]),
+    );
+    for (const variant of variants) {
+      const { debrief, solution } = answerFor(answer, variant);
+      expect(JSON.stringify([variant, debrief, solution])).not.toContain("((");
+      expect(solution.at(-1)).toContain(`service ${variant.values.app} `);
+      expect(JSON.stringify(debrief.en).includes("to port 80")).toBe(variant.causes[0] === "port");
+    }
+  });
+
+  it.each([
+    ["mission.yaml", "settle: 6s", "settle: soon", "must be a duration"],
+    ["mission.yaml", "difficulty: easy", "level: easy", 'has no field "level"'],
+    ["mission.yaml", "url: ((app))", "url: ((ap))", "((ap)) is not a parameter"],
+    ["mission.yaml", "url: ((app))", "url: ((app)):((port))", "((port)) is not a parameter"],
+    ["mission.yaml", "traffic.visitors.ok >= 5", "size(pod('a')) > 1", "pod(string)"],
+    ["mission.yaml", "traffic.visitors.ok", "traffic.guests.ok", 'no entry "guests"'],
+    ["mission.yaml", "traffic.visitors.ok >= 5", "elapsed", "must be true or false"],
+    ["en.mdx", "`app=((app))-v2`", "((port))", "((port)) is not a parameter"],
+    ["en.mdx", "(lesson:loop)", "(lesson:lop)", 'there is no lesson "lop"'],
+    ["en.mdx", "{#cause-port}", "{#cause-prot}", "use one of"],
+    ["en.mdx", "Compare the", "> Compare the", "no components, tables"],
+  ])("names the line when %s has %s changed to %s", async (name, right, wrong, message) => {
+    const line = good[name]!.split("\n").findIndex((one) => one.includes(right)) + 1;
+    const { parts, errors } = await read({ ...good, [name]: good[name]!.replace(right, wrong) });
+    expect(parts).toBeUndefined();
+    expect(errors.find((one) => one.includes(message))).toContain(`${folder}/${name}:${line} `);
+  });
+});
+
+describe("a try-it", () => {
+  const element = tryItElement("outage");
+  const inLessons = (zh: string) => ({
+    [`${lesson}/en.mdx`]: `---\n---\n${element}`,
+    [`${lesson}/zh.mdx`]: `---\n---\n${zh}`,
+  });
+
+  it("takes its solution from the lesson", async () => {
+    const { parts } = await read(
+      tryItFiles("outage"),
+      inLessons(element.replace("=3", "=3 # 扩容")),
+    );
+    expect(parts?.answer.solution).toEqual(["kubectl scale deployment web --replicas=3"]);
+  });
+
+  it.each([
+    [element.replace("=3", "=4"), "differ from those in the other language"],
+    ["正文", 'zh.mdx needs <Cluster mission="outage">'],
+  ])("needs the same commands in both languages", async (zh, message) => {
+    expect((await read(tryItFiles("outage"), inLessons(zh))).errors.join()).toContain(message);
+  });
+
+  it("has commands that may span lines", () => {
+    const block = "# don't run this\nkubectl get \\\n  pods # it's short\n\necho 'a\nb' > f";
+    expect(commandsIn(block)).toEqual(["kubectl get pods # it's short", "echo 'a\nb' > f"]);
+  });
+});

@@ -1,0 +1,192 @@
+import {
+  difficulties,
+  type Answer,
+  type MarkupText,
+  type Mission,
+  type MissionAnswer,
+  type MissionHint,
+  type MissionListing,
+} from "@/lib/contract/mission";
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { errorAt, hasErrors } from "../check/issue";
+import type { KnownIds } from "../check/known-names";
+import { checkMission } from "../check/mission";
+import { checkWritten } from "../check/placeholders";
+import type { ContentFiles } from "../files/files";
+import { parseYaml } from "../files/yaml";
+import { missionSchema, type MissionFile } from "../schema/mission";
+import { idPattern } from "../schema/text";
+import type { CourseManifest, Loaded, MissionParts } from "../types";
+import {
+  causeSection,
+  debriefSection,
+  isHintSection,
+  readMissionText,
+  type MissionText,
+} from "./mission-text";
+import { hashText } from "./outline";
+import { readTryIt } from "./try-it";
+
+export interface MissionPlace {
+  readonly id: string;
+  readonly lesson: string;
+  readonly module: string;
+  /** These three are paths from the project's root. */
+  readonly lessonFolder: string;
+  readonly folder: string;
+  readonly file: string;
+}
+
+export type MissionFolder = Loaded<MissionParts> & {
+  readonly place: MissionPlace;
+  /** The files that belong in it. */
+  readonly files: readonly string[];
+  readonly order?: number | undefined;
+};
+
+type Texts = Partial<Record<Locale, MissionText>>;
+
+/** With the prefix `cluster-`, an id has to fit where a lab's id is stored. */
+const longestId = 48;
+
+/** Every `missions/<id>/mission.yaml` in the folder of a written lesson, in the order of the lessons. */
+export async function findMissions(
+  files: ContentFiles,
+  { modules }: CourseManifest,
+): Promise<MissionPlace[]> {
+  const all = await files.list("content");
+  return modules.flatMap((module) =>
+    module.lessons
+      .filter(({ planned }) => !planned)
+      .flatMap((lesson) =>
+        all.flatMap((file) => {
+          const [, folder = "", lessonFolder = "", id = ""] =
+            /^((.+)\/missions\/([^/]+))\/mission\.yaml$/.exec(file) ?? [];
+          return lessonFolder === `content/${lesson.path}`
+            ? [{ id, lesson: lesson.id, module: module.id, lessonFolder, folder, file }]
+            : [];
+        }),
+      ),
+  );
+}
+
+/**
+ * Reads and checks missions, and puts those of each lesson in order.
+ * @param places all of the course's missions
+ */
+export async function readMissions(
+  files: ContentFiles,
+  places: readonly MissionPlace[],
+  known: KnownIds,
+  isWanted: (place: MissionPlace) => boolean,
+): Promise<MissionFolder[]> {
+  const folders = await Promise.all(
+    places.filter(isWanted).map(async (place): Promise<MissionFolder> => {
+      const folder = await readMission(files, place, known);
+      const issue = idIssue(place, places);
+      return issue ? { ...folder, ok: false, issues: [issue, ...folder.issues] } : folder;
+    }),
+  );
+  const lessonOf = ({ place }: MissionFolder) =>
+    places.findIndex(({ lesson }) => lesson === place.lesson);
+  const rankOf = (one: MissionFolder) =>
+    one.order ?? 1e6 + (one.ok ? difficulties.indexOf(one.value.mission.difficulty) : 0);
+  return folders.sort((a, b) => lessonOf(a) - lessonOf(b) || rankOf(a) - rankOf(b));
+}
+
+export function listMissions(folders: readonly MissionFolder[]): MissionListing[] {
+  return folders.flatMap((folder) => {
+    if (!folder.ok) return [];
+    const { id, kind, lesson, module, title, summary, minutes, difficulty } = folder.value.mission;
+    return [{ id, kind, lesson, module, title, summary, minutes, difficulty }];
+  });
+}
+
+function idIssue({ id, file }: MissionPlace, places: readonly MissionPlace[]) {
+  const other = places.find((one) => one.id === id && one.file !== file);
+  if (other) return errorAt("id-duplicate", file, 1, `${other.folder} has the same id`);
+  if (idPattern.test(id) && id.length <= longestId) return undefined;
+  const message = `the folder's name is the mission's id: lower-case words joined by hyphens, at most ${longestId} characters`;
+  return errorAt("field-invalid", file, 1, message);
+}
+
+async function readMission(
+  files: ContentFiles,
+  place: MissionPlace,
+  known: KnownIds,
+): Promise<MissionFolder> {
+  const { file, folder } = place;
+  const source = (await files.read(file)) ?? "";
+  const { value: written, issues: invalid, lineOf } = parseYaml(missionSchema, source, { file });
+  const textLocales = written?.kind === "try-it" ? [] : locales;
+  const found = { place, files: [file, ...textLocales.map((one) => `${folder}/${one}.mdx`)] };
+  if (!written) return { ...found, ok: false, issues: invalid };
+  const issues = [...checkMission(written, file, lineOf), ...checkWritten(file, source)];
+
+  const texts: Texts = {};
+  for (const locale of textLocales) {
+    const textFile = `${folder}/${locale}.mdx`;
+    const text = await files.read(textFile);
+    if (text === null) {
+      issues.push(errorAt("file-missing", file, 1, `the mission needs ${textFile}`));
+      continue;
+    }
+    const read = readMissionText({ file: textFile, source: text, locale }, written, known);
+    issues.push(...read.issues, ...checkWritten(textFile, text));
+    texts[locale] = read.text;
+  }
+  const [en, zh] = [texts.en, texts.zh].map((text) => text && hintIds(text).join(", "));
+  if (en && zh && en !== zh)
+    issues.push(
+      errorAt("translation-order", `${folder}/zh.mdx`, 1, `en.mdx has these hints: ${en}`),
+    );
+  const tryIt = written.kind === "try-it" ? await readTryIt(files, place) : undefined;
+  issues.push(...(tryIt?.issues ?? []));
+  if (hasErrors(issues)) return { ...found, ok: false, issues };
+  const value = toParts(
+    { ...written, solution: tryIt?.solution ?? written.solution },
+    place,
+    texts,
+  );
+  return { ...found, ok: true, value, issues, order: written.order };
+}
+
+const hintIds = ({ sections }: MissionText) => [...sections.keys()].filter(isHintSection);
+
+function toParts(
+  written: Omit<MissionFile, "solution"> & Pick<Answer, "solution">,
+  { id, lesson, module }: MissionPlace,
+  { en, zh }: Texts,
+): MissionParts {
+  const section = (name: string): MarkupText => ({
+    en: en?.sections.get(name)?.body ?? [],
+    zh: zh?.sections.get(name)?.body ?? [],
+  });
+  const { title, summary = title, minutes, difficulty, order: _, ...rest } = written;
+  const { solution, wrongFixes, expectedErrors, patience, causes, ...situation } = rest;
+  const playable = {
+    ...situation,
+    causes: causes.map(({ solution: _solution, wrongFixes: _wrongFixes, ...cause }) => cause),
+  };
+  const mission: Mission = {
+    ...{ id, lesson, module, title, summary, minutes, difficulty },
+    ...playable,
+    version: hashText(JSON.stringify(playable)),
+    story: { en: en?.story ?? [], zh: zh?.story ?? [] },
+  };
+  const hints = (en ? hintIds(en) : []).map((name): MissionHint => ({
+    title: { en: en?.sections.get(name)?.title ?? "", zh: zh?.sections.get(name)?.title ?? "" },
+    body: section(name),
+  }));
+  const answer: MissionAnswer = {
+    ...{ solution, wrongFixes, expectedErrors, patience },
+    debrief: section(debriefSection),
+    causes: Object.fromEntries(
+      causes.map(({ id, solution, wrongFixes }) => [
+        id,
+        { solution, wrongFixes, debrief: section(causeSection(id)) },
+      ]),
+    ),
+  };
+  return { mission, hints, answer };
+}

@@ -1,0 +1,183 @@
+import * as z from "zod";
+import { clusterAddons, difficulties, missionKinds } from "@/lib/contract/mission";
+import { id, text, words } from "./text";
+
+const name = z.string().regex(/^[a-z][a-zA-Z0-9]*$/);
+const named = <T extends z.ZodType>(value: T) =>
+  z.record(name, value, {
+    error: ({ code }) =>
+      code === "invalid_key" ? "must be named with letters and digits, as in webPort" : undefined,
+  });
+
+const commands = z.array(words);
+const duration = z
+  .string()
+  .regex(/^(\d+|\(\(\w+\)\))(ms|s|m)$/, "must be a duration, such as 500ms, 30s or 5m");
+const pattern = words.superRefine((source, context) => {
+  try {
+    new RegExp(source);
+  } catch (error) {
+    context.addIssue({ code: "custom", message: (error as Error).message });
+  }
+});
+const amount = z.union([z.string(), z.number()]).transform(String);
+
+const scalar = z.union([z.string(), z.number()]);
+const range = z
+  .strictObject({ from: z.int(), to: z.int() })
+  .refine(({ from, to }) => from <= to, "`from` must not be greater than `to`");
+const parameter = z.union([scalar, z.array(scalar).min(1), range], {
+  error: "must be a value, a list of values, or a range such as { from: 1, to: 9 }",
+});
+
+export const missionEvent = z
+  .strictObject({
+    at: duration.optional().describe("The time since the start of the mission."),
+    when: words
+      .optional()
+      .describe("A CEL expression. The event waits until it is true, and happens once."),
+    run: commands.min(1).describe("Hidden commands. They may include `sleep`."),
+  })
+  .refine(({ at, when }) => at ?? when, "needs `at`, `when` or both");
+
+export const missionTraffic = z
+  .strictObject({
+    url: words
+      .optional()
+      .describe("What to request, as for `curl`. A status below 400 is a success."),
+    host: words.optional().describe("The request's Host header."),
+    from: words
+      .optional()
+      .describe(
+        "A label selector. The request comes from the first running pod that matches, instead of the terminal.",
+      ),
+    namespace: words
+      .optional()
+      .describe("The namespace of `from`, and of short names in `url`. The default is `default`."),
+    command: words
+      .optional()
+      .describe("A hidden command to run instead of a request. It succeeds if it has no error."),
+    expect: pattern
+      .optional()
+      .describe("A regular expression that the response or the output must match."),
+    within: duration.optional().describe("A command that takes longer has failed."),
+    every: duration
+      .optional()
+      .describe("The pause between two tries: by default 1s for `url`, and 2s for `command`."),
+  })
+  .refine(({ url, command }) => !url !== !command, "needs either `url` or `command`");
+
+export const missionGoal = z
+  .strictObject({
+    text: text.describe("What the student sees. Describe the result, not the fix."),
+    check: words.optional().describe("A CEL expression that must be true."),
+    ran: pattern
+      .optional()
+      .describe(
+        "A regular expression for a command that the student has run since the previous goal. `k` counts as `kubectl`.",
+      ),
+    output: pattern
+      .optional()
+      .describe("A regular expression for that command's output, including its errors."),
+    for: duration.optional().describe("How long the goal must hold without a break."),
+    step: z
+      .boolean()
+      .optional()
+      .describe(
+        "`true`: once reached, it stays reached. This is the default in a try-it. A goal with `ran` or `output` is always a step.",
+      ),
+  })
+  .refine(({ check, ran, output }) => check ?? ran ?? output, "needs `check`, `ran` or `output`");
+
+export const missionRule = z.strictObject({
+  text: text.describe("What the student sees."),
+  check: words.describe("A CEL expression that must always be true."),
+  grace: duration.optional().describe("How long it may be false before the rule is broken."),
+});
+
+export const missionCluster = z.strictObject({
+  nodes: z.int().min(1).max(6).default(3).describe("They are named `n1`, `n2` and so on."),
+  cpu: amount.optional().describe("Of each node. The default is 4."),
+  memory: amount.optional().describe("Of each node. The default is 16Gi."),
+  addons: z
+    .array(z.enum(clusterAddons))
+    .default([])
+    .describe(
+      "`raft`: etcd has three members instead of one. `standby`: the scheduler and the controller manager run twice and elect a leader. `autoscaler`: the cluster autoscaler and its pool `burst`.",
+    ),
+});
+
+const situation = {
+  parameters: named(parameter)
+    .default({})
+    .describe("Values that the seed picks. See [Parameters](#parameters-and-causes)."),
+  files: z
+    .record(z.string(), z.string())
+    .default({})
+    .describe("Files that the student gets, by name. The setup can use them too."),
+  manifests: words
+    .optional()
+    .describe("YAML that is applied before `setup`. The student doesn't get it as a file."),
+  setup: commands.default([]).describe("Hidden commands that run before the student starts."),
+  events: z
+    .array(missionEvent)
+    .default([])
+    .describe("Hidden commands that run during the mission, such as faults."),
+  solution: commands
+    .default([])
+    .describe("Commands that diagnose and solve it. A cause's run before the mission's."),
+  wrongFixes: z
+    .array(z.strictObject({ name: words, run: commands.min(1) }))
+    .default([])
+    .describe("Each has a `name`, and commands in `run` that must not complete the mission."),
+};
+
+export const missionCause = z.strictObject({
+  id: id.describe("Names the cause in the debrief's heading, and in the check's output."),
+  ...situation,
+});
+
+/** content/<module>/<lesson>/missions/<id>/mission.yaml */
+export const missionSchema = z.strictObject({
+  kind: z
+    .enum(missionKinds)
+    .default("mission")
+    .describe("`try-it` for an exercise inside the lesson's text."),
+  title: text.describe("Name the symptom, not the cause."),
+  summary: text.optional().describe("One sentence for lists and search. A try-it needs none."),
+  minutes: z.int().min(1).max(60).describe("How long a student who has read the lesson needs."),
+  difficulty: z.enum(difficulties).default("easy").describe("The default is `easy`."),
+  order: z
+    .int()
+    .optional()
+    .describe("Its position among the lesson's missions. Without it, easier ones come first."),
+  cluster: missionCluster.prefault({}).describe("The cluster's size and add-ons."),
+  standardFiles: z
+    .boolean()
+    .default(false)
+    .describe("`true` also gives the student the cluster page's files, such as `guestbook.yaml`."),
+  ...situation,
+  causes: z.array(missionCause).default([]).describe("Alternatives, of which the seed picks one."),
+  causesAtOnce: z.int().min(1).default(1).describe("How many causes the seed picks."),
+  settle: duration
+    .optional()
+    .describe("Time that passes after all setup, so that the symptom shows at the start."),
+  traffic: named(missionTraffic)
+    .default({})
+    .describe("Requests that are sent throughout the mission, by name."),
+  goals: z.array(missionGoal).default([]).describe("Reached in order. A try-it may have none."),
+  rules: z.array(missionRule).default([]).describe("Breaking one fails the attempt."),
+  expectedErrors: z
+    .array(pattern)
+    .default([])
+    .describe(
+      "Regular expressions for errors that the solution prints. Any other fails the check.",
+    ),
+  patience: duration
+    .optional()
+    .describe(
+      "How long the check waits to see whether the mission solves itself. Set it if the cluster might recover late.",
+    ),
+});
+
+export type MissionFile = z.output<typeof missionSchema>;

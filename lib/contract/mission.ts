@@ -1,0 +1,167 @@
+/** A mission as plain data, in both languages. lib/content reads it from YAML and MDX, and labs/capstone plays it. */
+import type { Text } from "./text";
+
+type Files = Readonly<Record<string, string>>;
+
+export const missionKinds = ["mission", "try-it"] as const;
+export const difficulties = ["easy", "medium", "hard"] as const;
+export const clusterAddons = ["raft", "standby", "autoscaler"] as const;
+
+/** Markdown as a tree, so that a browser can fill in parameters and show it without a compiler. */
+export type Markup = readonly (
+  | string
+  | {
+      readonly tag: "p" | "em" | "strong" | "code" | "pre" | "ul" | "ol" | "li" | "a";
+      /** As written: `lesson:id`, `lab:id` or a URL. */
+      readonly href?: string;
+      readonly children: Markup;
+    }
+)[];
+
+export type MarkupText = Readonly<Record<keyof Text, Markup>>;
+
+export interface MissionListing {
+  /** Progress is stored under it, so it never changes. */
+  readonly id: string;
+  readonly kind: (typeof missionKinds)[number];
+  readonly lesson: string;
+  readonly module: string;
+  readonly title: Text;
+  readonly summary: Text;
+  readonly minutes: number;
+  readonly difficulty: (typeof difficulties)[number];
+}
+
+/** A constant, a list to pick from, or a range of whole numbers. */
+export type Parameter =
+  string | number | readonly (string | number)[] | { readonly from: number; readonly to: number };
+
+export interface MissionEvent {
+  readonly at?: string | undefined;
+  readonly when?: string | undefined;
+  readonly run: readonly string[];
+}
+
+export interface Traffic {
+  readonly url?: string | undefined;
+  readonly host?: string | undefined;
+  readonly from?: string | undefined;
+  readonly namespace?: string | undefined;
+  readonly command?: string | undefined;
+  readonly expect?: string | undefined;
+  readonly within?: string | undefined;
+  readonly every?: string | undefined;
+}
+
+export interface Goal {
+  readonly text: Text;
+  readonly check?: string | undefined;
+  readonly ran?: string | undefined;
+  readonly output?: string | undefined;
+  readonly for?: string | undefined;
+  readonly step?: boolean | undefined;
+}
+
+export interface Rule {
+  readonly text: Text;
+  readonly check: string;
+  readonly grace?: string | undefined;
+}
+
+export interface ClusterShape {
+  readonly nodes: number;
+  readonly cpu?: string | undefined;
+  readonly memory?: string | undefined;
+  readonly addons: readonly (typeof clusterAddons)[number][];
+}
+
+/** What a mission and each of its causes add to the cluster. */
+export interface Situation {
+  readonly parameters: Readonly<Record<string, Parameter>>;
+  readonly files: Files;
+  readonly manifests?: string | undefined;
+  readonly setup: readonly string[];
+  readonly events: readonly MissionEvent[];
+}
+
+export interface Cause extends Situation {
+  readonly id: string;
+}
+
+/** All that it takes to play a mission on any seed. It has no hint, solution or debrief. docs/authoring-missions.md explains the fields. */
+export interface Mission extends MissionListing, Situation {
+  /** A digest of everything that decides how a run goes. */
+  readonly version: string;
+  readonly story: MarkupText;
+  readonly cluster: ClusterShape;
+  readonly standardFiles: boolean;
+  readonly causes: readonly Cause[];
+  readonly causesAtOnce: number;
+  readonly settle?: string | undefined;
+  readonly traffic: Readonly<Record<string, Traffic>>;
+  readonly goals: readonly Goal[];
+  readonly rules: readonly Rule[];
+}
+
+export interface MissionHint {
+  readonly title: Text;
+  readonly body: MarkupText;
+}
+
+export interface Answer {
+  readonly solution: readonly string[];
+  readonly wrongFixes: readonly { readonly name: string; readonly run: readonly string[] }[];
+  readonly debrief: MarkupText;
+}
+
+/** What a server may withhold: the answer for all seeds, and what each cause adds to it. */
+export interface MissionAnswer extends Answer {
+  readonly causes: Readonly<Record<string, Answer>>;
+  /** Regular expressions for the errors that the solution's commands may print. */
+  readonly expectedErrors: readonly string[];
+  /** How long the check waits to see whether the mission solves itself. */
+  readonly patience?: string | undefined;
+}
+
+/** A mission is stored and served in three parts, so that a server can withhold the last two. */
+export interface MissionParts {
+  readonly mission: Mission;
+  readonly hints: readonly MissionHint[];
+  readonly answer: MissionAnswer;
+}
+
+/** A mission is submitted and verified like a lab with this id. */
+export const missionLab = (mission: string): string => `cluster-${mission}`;
+
+/** The page that plays a mission. */
+export const missionPath = (locale: keyof Text, mission: string): string =>
+  `/${locale}/labs/cluster?mission=${mission}`;
+
+/** The variables and functions of the CEL expressions in goals, rules and events. */
+export const missionVariables = { elapsed: "int", output: "string", traffic: "map" } as const;
+
+export const missionFunctions = [
+  "get(string, string): dyn",
+  "found(string, string): bool",
+  "initial(string, string): dyn",
+  "objects(string): list",
+  "objects(string, string): list",
+  "pods(string): list",
+  "pods(string, string): list",
+  "readyPods(string): list",
+  "readyPods(string, string): list",
+  "condition(dyn, string): bool",
+  "image(dyn): string",
+  "restarts(dyn): int",
+  "quantity(dyn): double",
+  "fault(string, string): bool",
+  "lostWrites(): int",
+] as const;
+
+/** The commands in a code block of a lesson's `<Cluster>`. A command continues after a backslash, and until its quotes are closed. */
+export function commandsIn(block: string): string[] {
+  const commands = block
+    .replace(/\s*\\\n\s*/g, " ")
+    .match(/(?:'[^']*'|"(?:\\.|[^"\\])*"|(?<!\S)#.*|.)+/g);
+  return (commands ?? []).map((line) => line.trim()).filter((line) => /^[^#]/.test(line));
+}

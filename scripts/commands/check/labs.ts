@@ -1,0 +1,152 @@
+import { availableParallelism } from "node:os";
+import path from "node:path";
+import pLimit from "p-limit";
+import { TrustedGrader } from "@/lib/grader/trusted/grader";
+import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
+import type { Finding } from "./finding";
+import { finding, forLegacyLab, newRule } from "./finding";
+import { gradeFindings } from "./grades";
+import { mutated } from "./mutants";
+import { orderFindings } from "./order";
+import { PassedBefore } from "./passed-before";
+import { sampleFindings } from "./sample";
+import { secretFindings } from "./secrets";
+import { labSources, readDefinition, type LabSources } from "./sources";
+import { stageFindings } from "./stages";
+import type { Tally } from "./tally";
+import { textFindings } from "./texts";
+import { typeErrors, type Variant } from "./types";
+import { untranslated } from "../generate/comments";
+import { staleFiles } from "../generate/lab";
+import { buildLabs, builtApiTypes, canBuild, readManifest, root } from "../built-labs";
+
+const buildDir = path.join(root, "build");
+const oneLabPerCore = pLimit(availableParallelism());
+
+/** What the checks of all labs share. */
+interface Shared {
+  readonly graders: GraderPool;
+  readonly declarations: string;
+  /** Comments that a Chinese reader would get in English. */
+  readonly english: ReturnType<typeof untranslated>;
+}
+
+/**
+ * @param known all labs of the course
+ * @throws BuildFailed
+ */
+export async function checkLabs(
+  wanted: readonly string[],
+  known: readonly string[],
+  tally: Tally,
+): Promise<void> {
+  const [declarations] = await Promise.all([
+    builtApiTypes(),
+    buildLabs(wanted.length < known.length ? wanted : []),
+  ]);
+  // An installed package may be read-only, and belongs to others.
+  const before = canBuild ? new PassedBefore(root) : undefined;
+  const due = wanted.filter((id) => tally.isDue(id, before));
+  if (due.length === 0) return;
+  // All labs are asked, since labs share files.
+  const english = canBuild
+    ? untranslated(
+        root,
+        await Promise.all(known.map((id) => readDefinition(root, id))),
+        declarations,
+      )
+    : [];
+  const graders = createGraderPool({
+    size: Math.min(due.length, availableParallelism()),
+    buildDir,
+  });
+  try {
+    // All at once: no core waits for the last grade of a lab, nor for the type checker.
+    for (const { id, findings } of checks(due, { graders, declarations, english }))
+      await tally.report(id, findings, before);
+  } finally {
+    await graders.close();
+  }
+}
+
+function checks(
+  ids: readonly string[],
+  shared: Shared,
+): { id: string; findings: Promise<Finding[]> }[] {
+  const labs = ids.map((id) => ({ id, lab: read(id) }));
+  const types = Promise.allSettled(labs.map(({ lab }) => lab)).then((read) =>
+    typeErrors(
+      read.flatMap((lab) => (lab.status === "fulfilled" ? variants(lab.value) : [])),
+      shared.declarations,
+    ),
+  );
+  return labs.map(({ id, lab }) => ({ id, findings: check(id, lab, types, shared) }));
+}
+
+/** The manifest says all that lab.ts does, and more. */
+async function read(id: string): Promise<LabSources> {
+  const manifest = readManifest(id);
+  if (!manifest) throw new Error("build/labs has no manifest of it");
+  return labSources(path.join(root, "labs", id), manifest);
+}
+
+async function check(
+  id: string,
+  reading: Promise<LabSources>,
+  types: Promise<Map<string, string[]>>,
+  { graders, english }: Shared,
+): Promise<Finding[]> {
+  const manifest = readManifest(id);
+  if (!manifest) return [finding("the build knows the lab", "build/labs has no manifest of it")];
+  let lab: LabSources;
+  try {
+    lab = await reading;
+  } catch (error) {
+    return [
+      finding("its folder is complete", error instanceof Error ? error.message : String(error)),
+    ];
+  }
+  const spoiled = lab.spoiled.map(({ name, problem }) =>
+    finding(`mutant ${name} is a patch of the reference`, problem),
+  );
+  const [errors, grades] = await Promise.all([
+    types,
+    oneLabPerCore(() => {
+      const quick = new TrustedGrader(manifest, buildDir);
+      return gradeFindings(lab, manifest, graders, quick)
+        .then(async (found) => [...found, ...(await sampleFindings(lab, manifest, graders, quick))])
+        .finally(() => quick.close());
+    }),
+  ]);
+  const mistyped = variants(lab).flatMap(({ name }) =>
+    (errors.get(name) ?? []).slice(0, 3).map((error) => `${name.slice(id.length + 1)}: ${error}`),
+  );
+  const findings = [
+    newRule(
+      "what follows from lab.ts is written",
+      staleFiles(lab.folder, lab.definition).size > 0 ? "write it with: npm run generate" : "",
+    ),
+    ...spoiled,
+    finding("the starter, solutions and mutants type-check", mistyped.join("\n    ")),
+    ...textFindings(lab, manifest, english),
+    ...stageFindings(manifest),
+    ...orderFindings(root, lab),
+    ...secretFindings(root, lab, manifest),
+    ...grades,
+  ];
+  return manifest.legacy ? forLegacyLab(findings) : findings;
+}
+
+/** All that a lab hands out or compares with, by names that no other lab has. */
+function variants(lab: LabSources): Variant[] {
+  const named = [
+    { name: "starter", files: lab.starter },
+    { name: "solution", files: lab.solution },
+    ...(lab.alternative ? [{ name: "alternative", files: lab.alternative }] : []),
+    ...lab.mutants.map((mutant) => ({
+      name: `mutant ${mutant.name}`,
+      files: mutated(lab.solution, mutant),
+    })),
+  ];
+  return named.map(({ name, files }) => ({ name: `${lab.definition.id} ${name}`, files }));
+}

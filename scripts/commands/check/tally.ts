@@ -1,0 +1,42 @@
+import { findingLines, type Finding } from "./finding";
+import type { PassedBefore } from "./passed-before";
+
+/** Prints the findings on labs and missions, and counts them. */
+export class Tally {
+  failed = 0;
+  #passed = 0;
+  #unchanged = 0;
+  readonly #skipsUnchanged: boolean;
+
+  constructor({ skipsUnchanged }: { skipsUnchanged: boolean }) {
+    this.#skipsUnchanged = skipsUnchanged;
+  }
+
+  /** Whether it has to be checked. If not, it is counted as unchanged. */
+  isDue(id: string, before: PassedBefore | undefined): boolean {
+    const checks = before?.checks(id);
+    if (checks === undefined || !this.#skipsUnchanged) return true;
+    this.#unchanged += checks;
+    process.stdout.write(`${id}: unchanged since its ${checks} checks passed\n`);
+    return false;
+  }
+
+  async report(
+    id: string,
+    findings: Promise<readonly Finding[]>,
+    before: PassedBefore | undefined,
+  ): Promise<void> {
+    process.stdout.write(`${id}\n`);
+    const found = await findings;
+    for (const line of findingLines(found)) process.stdout.write(`  ${line}\n`);
+    const wrong = found.filter(({ problem }) => problem !== undefined).length;
+    this.#passed += found.length - wrong;
+    this.failed += wrong;
+    before?.remember(id, wrong === 0 ? found.length : undefined);
+  }
+
+  get summary(): string {
+    const unchanged = this.#unchanged > 0 ? `, ${this.#unchanged} unchanged since they passed` : "";
+    return `${this.#passed} passed, ${this.failed} failed${unchanged}`;
+  }
+}

@@ -1,0 +1,90 @@
+import { expect, it } from "vitest";
+import { Player } from "@/labs/capstone/missions/player";
+import type { Mission, MissionAnswer } from "@/lib/contract/mission";
+import { variantOf } from "@/lib/contract/mission-variant";
+import { drain } from "@/lib/sim/testing/drain";
+import { builtKit } from "../cluster/built";
+import { proveMission } from "./prove";
+import { playable } from "./testing";
+
+const options = { kit: builtKit(), drain };
+const deploy = await playable("deploy");
+const text = { en: "goal", zh: "目标" };
+
+const small = (fields: Partial<Mission>): Mission => ({
+  ...deploy.mission,
+  ...{ cluster: { nodes: 1, addons: [] }, standardFiles: false, traffic: {}, rules: [] },
+  ...fields,
+});
+
+async function problems(mission: Partial<Mission>, answer: Partial<MissionAnswer>) {
+  const findings = await proveMission(options, {
+    mission: small(mission),
+    answer: { ...deploy.answer, ...answer },
+  });
+  return findings.flatMap(({ what, problem }) =>
+    problem ? `${what}: ${problem.split("\n")[0]}` : [],
+  );
+}
+
+it("finds each cheap trick and wrong fix that completes a mission", async () => {
+  const found = await problems(
+    {
+      files: { "fix.yaml": "{ apiVersion: v1, kind: ConfigMap, metadata: { name: fix } }" },
+      setup: ["kubectl run web --image=web", "kubectl create configmap old"],
+      goals: [{ text, check: 'size(pods("")) == 0 || !found("cm", "old") || found("cm", "fix")' }],
+    },
+    {
+      solution: ["kubectl create configmap fix"],
+      wrongFixes: [
+        { name: "harmless", run: ["ls"] },
+        { name: "rash", run: ["kubectl delete configmap old"] },
+      ],
+    },
+  );
+  expect(found).toEqual([
+    "seed 1: deleting all pods doesn't solve it: it does",
+    "seed 1: applying the given files doesn't solve it: it does",
+    "seed 1: deleting what the goals measure doesn't solve it: it does",
+    'seed 1: the wrong fix "rash" fails: it completes the mission',
+  ]);
+});
+
+it.each<[string, Partial<Mission>, string]>([
+  ["a hidden command failed", { setup: ["kubectl delete pod none"] }, "ls"],
+  ["it is over before the first command", { goals: [{ text, check: "true" }] }, "ls"],
+  ["the solution doesn't complete it", { rules: [{ text, check: "elapsed < 1" }] }, "ls"],
+  ["`expectedErrors` doesn't list it", { goals: [] }, "cat none"],
+])("reports that %s", async (problem, mission, command) => {
+  expect(await problems({ ...mission, kind: "try-it" }, { solution: [command] })).toEqual([
+    expect.stringContaining(problem),
+  ]);
+});
+
+it("reopens a goal that stops holding, keeps a step, and hides an event", async () => {
+  const mission = small({
+    events: [{ when: 'found("cm", "b")', run: ["kubectl delete configmap a"] }],
+    goals: [
+      { text, ran: "^kubectl get", output: "^n1 " },
+      { text, check: 'found("cm", "a")' },
+      { text, check: 'found("cm", "b")', for: "5s" },
+    ],
+  });
+  const player = await Player.start(options, variantOf(mission, 1));
+  async function reachedAfter(...lines: string[]) {
+    await player.type(...lines);
+    return player.attempt.grade.reached;
+  }
+  expect(await reachedAfter("echo n1 Ready", "kubectl get pods")).toBe(0);
+  expect(await reachedAfter("k get nodes", "kubectl create configmap a")).toBe(2);
+  expect(await reachedAfter("kubectl create configmap b", "sleep 6")).toBe(1);
+  expect(player.transcript).not.toContain("delete");
+  expect(await reachedAfter("kubectl create configmap a", "sleep 4")).toBe(2);
+  expect(await reachedAfter("sleep 2")).toBe(3);
+});
+
+it("gives on-call's released links the same mistakes and replicas", async () => {
+  const { causes, values } = variantOf((await playable("on-call")).mission, 1);
+  expect(causes).toEqual(["paused", "probe", "cpu"]);
+  expect(values.replicas).toBe("7");
+});

@@ -1,0 +1,107 @@
+import { duration } from "@/labs/capstone/kubectl/command";
+import type { SessionOptions } from "@/labs/capstone/live/session";
+import { Player } from "@/labs/capstone/missions/player";
+import type { MissionAnswer } from "@/lib/contract/mission";
+import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission-variant";
+import { finding, type Finding } from "../check/finding";
+import type { Playable } from "./load";
+import { coveringVariants, nameOf } from "./seeds";
+import { tricks, waiting } from "./tricks";
+
+/** A mission's solution is played on at least this many seeds. */
+const fewestSeeds = 2;
+/** A trick or a wrong fix gets as long as the solution took, and this many virtual ms more. */
+const margin = 10_000;
+/** After the wait, each further trick gets at most this long, and the time for which the goals must hold. */
+const trickTime = 40_000;
+
+/** The end of the transcript, and where the attempt stands. */
+function story(player: Player): string {
+  const lines = [...player.transcript.split("\n").slice(-30), ...player.status().split("\n")];
+  return lines.map((line) => `\n      ${line}`).join("");
+}
+
+const hasPassed = (player: Player) => player.attempt.grade.verdict === "passed";
+
+async function solutionFindings(options: SessionOptions, variant: Variant, answer: MissionAnswer) {
+  const player = await Player.start(options, variant);
+  const startsOpen = player.isOpen;
+  const atStart = story(player);
+  await player.solve(answer);
+  const { hiddenErrors } = player.session;
+  const expected = fill(answer.expectedErrors, variant.values).map((one) => new RegExp(one));
+  const unexpected = player.errors.find((error) => !expected.some((one) => one.test(error)));
+  const problem =
+    hiddenErrors.length > 0
+      ? `a hidden command failed: ${hiddenErrors[0]}`
+      : !startsOpen
+        ? `it is over before the first command${atStart}`
+        : variant.goals.length > 0 && !hasPassed(player)
+          ? `the solution doesn't complete it${story(player)}`
+          : unexpected !== undefined
+            ? `a command failed, and \`expectedErrors\` doesn't list it: ${unexpected}${story(player)}`
+            : player.attempt.grade.verdict === "failed"
+              ? `a rule was broken${story(player)}`
+              : undefined;
+  return {
+    found: finding(`${nameOf(variant)}: starts unsolved, and the solution solves it`, problem),
+    took: player.attempt.passedAfter ?? 0,
+  };
+}
+
+/** The tricks share a cluster, since one that doesn't help rarely spoils the next. A broken rule ends the attempt, so the rest get a new one. */
+async function trickFindings(start: () => Promise<Player>, time: number, patience: number) {
+  const found: Finding[] = [];
+  let player: Player | undefined;
+  for (const trick of tricks) {
+    if (!player?.isOpen) player = await start();
+    const { goals } = player.attempt.mission;
+    const limit = goals.reduce((sum, goal) => sum + duration(goal.for ?? "0s"), trickTime);
+    await trick.play(player, trick === waiting ? Math.max(time, patience) : Math.min(time, limit));
+    found.push({
+      ...finding(
+        `${nameOf(player.attempt.mission)}: ${trick.name} doesn't solve it`,
+        hasPassed(player) ? `it does${story(player)}` : undefined,
+      ),
+      summary: "cheap tricks don't solve it",
+    });
+  }
+  return found;
+}
+
+/** Plays a mission on seeds that cover its causes: the solution must complete it, and tricks and wrong fixes must not. */
+export async function proveMission(
+  options: SessionOptions,
+  { mission, answer }: Playable,
+): Promise<Finding[]> {
+  const covering = coveringVariants(mission);
+  const findings: Finding[] = [];
+  const triedFixes = new Set<string>();
+  for (const variant of covering) {
+    const { found, took } = await solutionFindings(options, variant, answer);
+    findings.push(found);
+    if (mission.kind === "try-it" || found.problem) continue;
+    const start = () => Player.start(options, variant);
+    const patience = duration(fill(answer.patience ?? "0s", variant.values));
+    findings.push(...(await trickFindings(start, took + margin, patience)));
+    for (const { name, run } of answerFor(answer, variant).wrongFixes) {
+      if (triedFixes.has(name)) continue;
+      triedFixes.add(name);
+      const player = await start();
+      await player.type(...run);
+      await player.wait(took + margin);
+      findings.push(
+        finding(
+          `${nameOf(variant)}: the wrong fix "${name}" fails`,
+          hasPassed(player) ? `it completes the mission${story(player)}` : undefined,
+        ),
+      );
+    }
+  }
+  if (mission.kind === "mission")
+    for (let count = covering.length; count < fewestSeeds; count++) {
+      const seed = Math.max(...covering.map((one) => one.seed)) + count;
+      findings.push((await solutionFindings(options, variantOf(mission, seed), answer)).found);
+    }
+  return findings;
+}
