@@ -6,11 +6,11 @@ import * as solution from "./solution";
 
 /** Run on the server only. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
-  lab.group("persistent", { en: "Stage 5: watches that stay", zh: "阶段 5：持久 watch" }, () => {
+  lab.group("persistent", { en: "Stage 5: persistent watches", zh: "阶段 5：持久 watch" }, () => {
     lab.test(
       "hidden.any-calls",
       {
-        en: "Any order of calls returns and reports what it should",
+        en: "Random calls produce the right results and events",
         zh: "任意顺序的调用，返回值和事件都正确",
       },
       (t) =>
@@ -18,8 +18,8 @@ export default suite<Modules>((lab) => {
           const calls = drawCalls(t.sim({ seed }).random, 150);
           const expected = playCalls(solution, calls);
           t.expect(playCalls(t.afresh(), calls), {
-            en: "Calls, what they return, and the events that they lead to",
-            zh: "各次调用、返回值，以及触发的事件",
+            en: "A random sequence of calls should produce the same results and events as the reference solution",
+            zh: "随机调用序列的返回值和事件都应与参考实现一致",
           }).toEqual(expected);
         }),
     );
@@ -29,8 +29,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-partition",
       {
-        en: "More clients that are paused, crash and lose ZooKeeper",
-        zh: "更多停顿、崩溃、与 ZooKeeper 断开的客户端",
+        en: "The fence holds under more pauses, crashes and partitions",
+        zh: "更多停顿、崩溃和断网：fence 始终有效",
       },
       (t) => randomPartitions(t, 8),
     );

@@ -4,8 +4,8 @@ export default defineLab({
   id: "zk-recipes",
   title: { en: "Build ZooKeeper and a lock on top", zh: "实现 ZooKeeper，再实现一把分布式锁" },
   summary: {
-    en: "A tree of znodes with sessions and watches; then a lock and an election on top of it, and the fencing token that keeps two clients from holding one lock.",
-    zh: "先实现带会话和 watch 的 znode 树，再用它实现锁和选主，最后加上 fencing token，防止两个客户端同时持有一把锁。",
+    en: "Build a tree of znodes with sessions and watches. Then build a lock and an election on top of it, and a fencing token that stops an old lock holder from writing.",
+    zh: "先实现带会话和 watch 的 znode 树，再用它实现锁和选主，最后加上 fencing token，阻止旧的锁持有者继续写入。",
   },
   built: {
     en: "You have built ZooKeeper's tree, sessions and watches, and the recipes on top. HBase and Solr find their leaders this way, and the fencing token is what makes any distributed lock safe.",

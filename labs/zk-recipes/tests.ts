@@ -15,10 +15,8 @@ export default suite<Modules>((lab) => {
   lab.group("nodes", { en: "Stage 1: a tree of znodes", zh: "阶段 1：znode 树" }, () =>
     nodesTests(lab),
   );
-  lab.group(
-    "sequence",
-    { en: "Stage 2: numbers that never repeat", zh: "阶段 2：不会重复的编号" },
-    () => sequenceTests(lab),
+  lab.group("sequence", { en: "Stage 2: sequential znodes", zh: "阶段 2：顺序节点" }, () =>
+    sequenceTests(lab),
   );
   lab.group(
     "session",
@@ -30,26 +28,28 @@ export default suite<Modules>((lab) => {
     { en: "Stage 4: watches that fire once", zh: "阶段 4：只触发一次的 watch" },
     () => watchTests(lab),
   );
-  lab.group("persistent", { en: "Stage 5: watches that stay", zh: "阶段 5：持久 watch" }, () =>
+  lab.group("persistent", { en: "Stage 5: persistent watches", zh: "阶段 5：持久 watch" }, () =>
     persistentTests(lab),
   );
   lab.group(
     "lock",
-    { en: "Stage 6: a lock without a herd", zh: "阶段 6：没有羊群效应的锁" },
+    { en: "Stage 6: a lock without the herd effect", zh: "阶段 6：避免惊群的锁" },
     () => {
       lockTests(lab);
       lockErrorTests(lab);
     },
   );
-  lab.group("election", { en: "Stage 7: one leader", zh: "阶段 7：选出一个 Leader" }, () =>
-    electionTests(lab),
+  lab.group(
+    "election",
+    { en: "Stage 7: elect a leader among clients", zh: "阶段 7：客户端选主" },
+    () => electionTests(lab),
   );
   lab.group("fence", { en: "Stage 8: the fencing token", zh: "阶段 8：fencing token" }, () =>
     fenceTests(lab),
   );
   lab.group(
     "votes",
-    { en: "Stage 9: the servers' own leader", zh: "阶段 9：服务器自己的 Leader" },
+    { en: "Stage 9: elect a leader among servers", zh: "阶段 9：服务器选主" },
     () => votesTests(lab),
   );
 });

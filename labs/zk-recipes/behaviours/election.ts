@@ -50,15 +50,15 @@ export function electionTests(lab: Builder): void {
       const scene = new ElectionScene(t);
       for (const name of ["a", "b", "c"]) await scene.candidate(name);
       t.expect([...scene.leaders], {
-        en: "a, b and c join the election in this order. Who was told that it leads",
-        zh: "a、b、c 依次加入选举。被告知成为 Leader 的候选者",
+        en: "a, b and c joined in that order, so only a should be notified that it leads. Leaders",
+        zh: "a、b、c 依次加入选举，只有 a 应被通知成为 Leader。实际的 Leader",
       }).toEqual(["a"]);
     },
   );
 
   lab.test(
     "election.name",
-    { en: "Everybody can find out who leads", zh: "所有人都能查到谁是 Leader" },
+    { en: "getLeaderHostName returns the current leader", zh: "getLeaderHostName 返回现任 Leader" },
     async (t) => {
       const scene = new ElectionScene(t);
       const a = await scene.candidate("a");
@@ -68,8 +68,8 @@ export function electionTests(lab: Builder): void {
       await scene.result("a: stop", () => a.election.stop());
       await scene.advance(200);
       t.expect([before, await ask(), ...scene.leaders], {
-        en: "b calls getLeaderHostName; a, which leads, calls stop; b asks again. The two answers, and who leads then",
-        zh: "b 调用 getLeaderHostName；Leader a 调用 stop；b 再查一次。两次的结果，以及此时的 Leader",
+        en: "b called getLeaderHostName before and after the leader a stopped. Leadership should pass to b. Both results, then the leader",
+        zh: "b 在 Leader a 退出的前后各调用一次 getLeaderHostName，Leader 应变为 b。两次的结果和最终的 Leader",
       }).toEqual(["a.example", "b.example", "b"]);
     },
   );
@@ -90,8 +90,8 @@ export function electionTests(lab: Builder): void {
           name: await scene.result("a: getLeaderHostName", () => election.getLeaderHostName()),
         },
         {
-          en: "b joins, then a, and getChildren lists the newest first. Who leads, and what getLeaderHostName returns",
-          zh: "b、a 依次加入，getChildren 把最新的节点排在最前。谁是 Leader，以及 getLeaderHostName 的返回值",
+          en: "b joined before a, and getChildren listed the newest first. b should still be the leader",
+          zh: "b 先于 a 加入，而 getChildren 把最新的节点排在最前。Leader 仍应是 b",
         },
       ).toEqual({ leaders: ["b"], name: "b.example" });
     },
@@ -100,7 +100,7 @@ export function electionTests(lab: Builder): void {
   lab.test(
     "election.stop",
     {
-      en: "A candidate that has stopped no longer leads, and has no offer",
+      en: "stop steps down and deletes the candidate's znode",
       zh: "stop 之后，候选者不再是 Leader，它的节点也被删除",
     },
     async (t) => {
@@ -110,13 +110,13 @@ export function electionTests(lab: Builder): void {
       t.expect(
         { told: [...told], offers: scene.server.tree.getChildren("/election") },
         {
-          en: "The only candidate calls stop. The calls of its listener, and the offers, at the moment when stop returns",
-          zh: "唯一的候选者调用 stop。stop 返回的那一刻，它的 listener 收到过的调用，以及剩下的节点",
+          en: "The only candidate called stop. By the time it returns, the listener should have been called with false and the offer deleted",
+          zh: "唯一的候选者调用了 stop。返回时，listener 应已收到 false，它的节点应已删除",
         },
       ).toEqual({ told: [true, false], offers: [] });
       t.expect(await scene.result("a: getLeaderHostName", () => election.getLeaderHostName()), {
-        en: "getLeaderHostName without any candidate",
-        zh: "没有候选者时的 getLeaderHostName",
+        en: "With no candidates, getLeaderHostName should return undefined",
+        zh: "没有候选者时，getLeaderHostName 应返回 undefined",
       }).toBe(undefined);
     },
   );
@@ -139,8 +139,8 @@ export function electionTests(lab: Builder): void {
       t.expect(
         { woken, leaders: [...scene.leaders] },
         {
-          en: "a leads and crashes. Who gets an event when its session ends, and who leads then",
-          zh: "Leader a 崩溃。它的会话结束时收到事件的候选者，以及此后的 Leader",
+          en: "The leader a crashed. When its session ends, only b should be notified, and b should become the leader",
+          zh: "Leader a 崩溃了。它的会话结束时，只应唤醒 b，并由 b 成为 Leader",
         },
       ).toEqual({ woken: ["b"], leaders: ["b"] });
     },
@@ -149,8 +149,8 @@ export function electionTests(lab: Builder): void {
   lab.test(
     "election.middle",
     {
-      en: "If a follower goes, the leader stays",
-      zh: "跟随者离开，Leader 不变",
+      en: "The leader does not change when a follower leaves",
+      zh: "Follower 离开，Leader 不变",
     },
     async (t) => {
       const scene = new ElectionScene(t);
@@ -160,14 +160,14 @@ export function electionTests(lab: Builder): void {
       await scene.result("b: stop", () => b.election.stop());
       await scene.advance(200);
       t.expect([...scene.leaders], {
-        en: "a leads, b and c follow, and b calls stop. Who leads",
-        zh: "a 是 Leader，b 和 c 跟随，b 调用 stop。此时的 Leader",
+        en: "a led, followed by b and c. After b stops, a should still be the only leader",
+        zh: "a 是 Leader，后面是 b 和 c。b 退出后，Leader 仍应只有 a",
       }).toEqual(["a"]);
       await scene.result("a: stop", () => a.election.stop());
       await scene.advance(200);
       t.expect([...scene.leaders], {
-        en: "Then a calls stop, too. Who leads",
-        zh: "然后 a 也调用 stop。此时的 Leader",
+        en: "After both b and a stop, c should be the leader",
+        zh: "b 和 a 都退出后，c 应成为 Leader",
       }).toEqual(["c"]);
     },
   );
@@ -188,8 +188,8 @@ export function electionTests(lab: Builder): void {
       await scene.result("b: stop", () => b.election.stop());
       await scene.advance(200);
       t.expect([...scene.leaders], {
-        en: "a stops. b calls stop while it is reading the list, in which its own offer is now the lowest. Who leads afterwards",
-        zh: "a stop 之后，b 正在读取列表（其中它的节点编号最小）时也调用了 stop。之后谁是 Leader",
+        en: "a stopped, and b called stop while it was rereading the list. b should not become the leader. Leaders",
+        zh: "a 退出后，b 在重新读取列表的过程中也调用了 stop，它不应成为 Leader。实际的 Leader",
       }).toEqual([]);
     },
   );
@@ -197,8 +197,8 @@ export function electionTests(lab: Builder): void {
   lab.test(
     "election.just-gone",
     {
-      en: "The candidate ahead may leave just before you begin to watch",
-      zh: "前一个候选者可能恰好在你开始 watch 之前离开",
+      en: "A candidate copes with its predecessor leaving just before the watch is set",
+      zh: "前一个候选者恰好在注册 watch 之前离开，也能正确处理",
     },
     async (t) => {
       for (const [ahead, leader] of [
@@ -212,8 +212,8 @@ export function electionTests(lab: Builder): void {
           beforeFirstRead(zk, () => candidates.at(-1)!.election.stop()),
         );
         t.expect([...scene.leaders], {
-          en: `The candidates ahead of c are: ${ahead.join(", ")}. c sees b's offer in the list, but b stops before c watches it. Who leads`,
-          zh: `排在 c 前面的是 ${ahead.join("、")}。c 在列表里看到了 b 的节点，但还没 watch，b 就 stop 了。谁是 Leader`,
+          en: `The candidates ahead of c were ${ahead.join(", ")}. b stopped after c listed the offers but before c set its watch. c should notice and check the list again. Leaders`,
+          zh: `排在 c 前面的是 ${ahead.join("、")}。c 读取列表之后、注册 watch 之前，b 退出了。c 应发现这一点并重新检查列表。实际的 Leader`,
         }).toEqual([leader]);
       }
     },
@@ -241,8 +241,8 @@ export function electionTests(lab: Builder): void {
       heal();
       await scene.advance(5_000);
       t.expect(seen, {
-        en: "a leads, and its connection to ZooKeeper is cut for 15 s; its session has a timeout of 6 s. Who leads, one after another",
-        zh: "a 是 Leader，它与 ZooKeeper 的连接中断 15 s，会话超时为 6 s。先后担任 Leader 的是",
+        en: "The leader a was disconnected for 15 s, with a 6 s session timeout. It should step down before b takes over. Leaders over time",
+        zh: "Leader a 断开连接 15 s，会话超时为 6 s。它应在 b 接管之前退位。先后的 Leader",
       }).toEqual(["a", "nobody", "b"]);
     },
   );
@@ -250,7 +250,7 @@ export function electionTests(lab: Builder): void {
   lab.test(
     "election.back",
     {
-      en: "After a short interruption, the leader goes on",
+      en: "The leader resumes after a short disconnection",
       zh: "连接短暂中断之后，Leader 继续工作",
     },
     async (t) => {
@@ -264,10 +264,13 @@ export function electionTests(lab: Builder): void {
       const during = [...scene.leaders];
       heal();
       await scene.advance(3_000);
-      t.expect([during, [...scene.leaders]], {
-        en: "a leads and notices that its connection is broken. Who leads at this moment, and who leads once a is connected again, still with the same session",
-        zh: "Leader a 发现连接中断。此刻的 Leader，以及 a 用原来的会话重新连上之后的 Leader",
-      }).toEqual([[], ["a"]]);
+      t.expect(
+        { disconnected: during, reconnected: [...scene.leaders] },
+        {
+          en: "The leader a lost its connection, then reconnected with the same session. It should step down, then lead again. Leaders",
+          zh: "Leader a 断开连接，随后用原来的会话重连。它应先退位，再恢复为 Leader。实际的 Leader",
+        },
+      ).toEqual({ disconnected: [], reconnected: ["a"] });
     },
   );
 
@@ -287,8 +290,8 @@ export function electionTests(lab: Builder): void {
       heal();
       await scene.advance(1_500);
       t.expect([...b.told], {
-        en: "a leads. b loses its connection, and gets it back with the same session. The calls of b's listener",
-        zh: "a 是 Leader。b 断开后又以同一个会话连上。b 的 listener 收到的调用",
+        en: "The follower b disconnected and reconnected. Its role did not change, so its listener should not be called. Calls",
+        zh: "Follower b 断开后又重连。它的身份没有变化，不应调用 listener。实际的调用",
       }).toEqual([]);
       heal = scene.sim.partition(["b"], ["zookeeper"]);
       await scene.advance(10_000);
@@ -297,8 +300,8 @@ export function electionTests(lab: Builder): void {
       t.expect(
         { state: zk.state, told: b.told },
         {
-          en: "Then b is cut off until its session has ended, and its watcher is called. b's state, and the calls of its listener",
-          zh: "随后 b 一直断开到会话结束，它的 watcher 被调用。b 的状态，以及 listener 收到的调用",
+          en: "The follower b stayed disconnected until its session expired. Its listener should still not be called",
+          zh: "Follower b 一直断开到会话过期，同样不应调用它的 listener",
         },
       ).toEqual({ state: "Expired", told: [] });
     },

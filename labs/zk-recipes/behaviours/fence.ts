@@ -20,8 +20,8 @@ export function fenceTests(lab: Builder): void {
         const token = () => contender.lock.fencingToken();
         tokens.push(await scene.result(`${name}: fencingToken`, token));
         t.expect(await scene.result(`${name}: fencingToken`, token), {
-          en: `${name} asks for its token again`,
-          zh: `${name} 再次查询自己的 token`,
+          en: `${name} asked for its token again, and should get the same one`,
+          zh: `${name} 再次查询自己的 token，应得到相同的值`,
         }).toBe(tokens.at(-1)!);
         await scene.release(contender);
         // As with a container znode: once it is empty, it may be deleted, and numbers begin anew.
@@ -31,11 +31,14 @@ export function fenceTests(lab: Builder): void {
       t.expect(
         [...tokens].sort((x, y) => x - y),
         {
-          en: "a, b and c have the lock in this order; in between, /lock is deleted and created again. Their tokens, sorted",
-          zh: "a、b、c 依次得到锁，其间 /lock 被删除并重新创建。各自的 token（排序后）",
+          en: "a, b and c held the lock in turn, and /lock was recreated in between. Their tokens should increase in that order",
+          zh: "a、b、c 依次持有锁，其间 /lock 被删除重建。它们的 token 应依次增大",
         },
       ).toEqual(tokens);
-      t.expect(new Set(tokens).size, { en: "Different tokens", zh: "不同的 token 个数" }).toBe(3);
+      t.expect(new Set(tokens).size, {
+        en: "Three holders should get three different tokens. Distinct tokens",
+        zh: "三个持有者的 token 应各不相同。不同 token 的个数",
+      }).toBe(3);
     },
   );
 
@@ -64,8 +67,8 @@ export function fenceTests(lab: Builder): void {
           if (error !== undefined) throw error;
         }),
         {
-          en: "An administrator has deleted the znode of a, which held the lock. What fencingToken fails with",
-          zh: "a 持有锁，但它的 znode 已被删除。fencingToken 失败时的错误码",
+          en: "An administrator deleted the lock holder's znode, so fencingToken should fail with NoNode",
+          zh: "管理员删除了锁持有者的 znode，fencingToken 应抛出 NoNode",
         },
       ).toBe("NoNode");
     },
@@ -96,15 +99,15 @@ export function fenceTests(lab: Builder): void {
         ),
       );
       t.expect(early, {
-        en: "What fencingToken does before lock(), when there is no znode yet",
-        zh: "lock() 之前还没有 znode，此时调用 fencingToken 的结果",
+        en: "Before lock() there is no znode, so fencingToken should fail",
+        zh: "lock() 之前还没有 znode，fencingToken 应当失败",
       }).toBe("fails");
       await scene.queue(a);
       await token();
       await scene.release(a);
       t.expect(await token(), {
-        en: "What fencingToken fails with after unlock()",
-        zh: "unlock() 之后 fencingToken 抛出的错误",
+        en: "After unlock(), fencingToken should fail with NoNode",
+        zh: "unlock() 之后，fencingToken 应抛出 NoNode",
       }).toBe("NoNode");
     },
   );
@@ -124,7 +127,7 @@ export function fenceTests(lab: Builder): void {
       const first = await scene.result("a: fencingToken", () => a.lock.fencingToken());
       await scene.release(a);
       t.expect(await scene.result("b: fencingToken", () => b.lock.fencingToken()), {
-        en: `While b waits, somebody sets the data of a's znode. a's token is ${first}. The token of b, the next holder, must be higher`,
+        en: `a's token is ${first}, and its znode's data was changed while b waited. The next holder, b, should still get a higher token`,
         zh: `b 等待期间，有人修改了 a 的节点的数据。a 的 token 是 ${first}。下一个持有者 b 的 token 应当更大`,
       }).toBeGreaterThanOrEqual(first + 1);
     },
@@ -133,7 +136,7 @@ export function fenceTests(lab: Builder): void {
   lab.test(
     "fence.refuses",
     {
-      en: "Once a newer token was seen, older ones are refused",
+      en: "Older tokens are rejected once a newer one has been admitted",
       zh: "见过新的 token 之后，旧的一律拒绝",
     },
     (t) => {
@@ -142,7 +145,10 @@ export function fenceTests(lab: Builder): void {
         [5, 5, 8, 5, 7, 8].map(
           (token) => `${token} ${fence().admit(token) ? "passes" : "refused"}`,
         ),
-        { en: "Requests with these tokens, in this order", zh: "依次带着这些 token 的请求" },
+        {
+          en: "The fence should reject a token only if it has admitted a higher one. Results in order",
+          zh: "只有放行过更大的 token，fence 才应拒绝。各次的结果",
+        },
       ).toEqual(["5 passes", "5 passes", "8 passes", "5 refused", "7 refused", "8 passes"]);
     },
   );
@@ -150,17 +156,20 @@ export function fenceTests(lab: Builder): void {
   lab.test(
     "fence.restart",
     {
-      en: "The fence remembers after a crash",
+      en: "The fence remembers the highest token after a crash",
       zh: "崩溃之后，仍然记得最大的 token",
     },
     (t) => {
       const { fence, crash } = fenceOf(t);
       fence().admit(8);
       crash();
-      t.expect([fence().admit(5), fence().admit(8)], {
-        en: "Token 8 has passed, then the storage crashes and restarts. Do tokens 5 and 8 pass",
-        zh: "token 8 通过之后，存储崩溃并重启。token 5 和 8 能否通过",
-      }).toEqual([false, true]);
+      t.expect(
+        { "token 5": fence().admit(5), "token 8": fence().admit(8) },
+        {
+          en: "Token 8 was admitted, then the storage crashed and restarted. Token 5 should be rejected and token 8 admitted",
+          zh: "放行 token 8 之后，存储崩溃并重启。token 5 应被拒绝，token 8 应被放行",
+        },
+      ).toEqual({ "token 5": false, "token 8": true });
     },
   );
 
@@ -175,14 +184,14 @@ export function fenceTests(lab: Builder): void {
       t.expect(
         [0, 9, 10, 9].map((token) => fence().admit(token)),
         {
-          en: "Whether the tokens 0, 9, 10 and 9 pass, in this order",
-          zh: "token 0、9、10、9 依次是否通过",
+          en: "The fence saw tokens 0, 9, 10 and 9. Only the last should be rejected. Results in order",
+          zh: "fence 依次收到 token 0、9、10、9，只有最后一个应被拒绝。各次的结果",
         },
       ).toEqual([true, true, true, false]);
       crash();
       t.expect(fence().admit(9), {
-        en: "Whether 9 passes after a crash of the storage",
-        zh: "存储崩溃重启之后，9 是否通过",
+        en: "Token 10 was admitted before the crash, so token 9 should be rejected after it",
+        zh: "崩溃之前放行过 token 10，重启后 token 9 应被拒绝",
       }).toBe(false);
     },
   );
@@ -190,8 +199,8 @@ export function fenceTests(lab: Builder): void {
   lab.test(
     "fence.partition",
     {
-      en: "A client that is cut off from ZooKeeper can do no harm",
-      zh: "与 ZooKeeper 失联的客户端不会造成破坏",
+      en: "The fence blocks an old holder that is cut off from ZooKeeper",
+      zh: "fence 能拦住与 ZooKeeper 失联的旧持有者",
     },
     async (t) => {
       const sim = t.sim({ network: { delay: 10 } });
@@ -205,8 +214,8 @@ export function fenceTests(lab: Builder): void {
       const admitted = play.record.entries.filter((entry) => entry.admitted).map(({ by }) => by);
       const turns = admitted.filter((by, i) => by !== admitted[i - 1]);
       t.expect(turns, {
-        en: `${first} holds the lock and writes every second. It is cut off from ZooKeeper, but not from the storage, and ${second} gets the lock. Whose requests the storage lets in, one after another`,
-        zh: `${first} 持有锁，每秒写入一次。它与 ZooKeeper 失联，但仍能访问存储；随后 ${second} 得到锁。存储先后接受的是谁的请求`,
+        en: `${first} held the lock and kept writing after it was cut off from ZooKeeper. Once ${second} uses the storage, ${first} should be rejected. Admitted clients over time`,
+        zh: `${first} 持有锁，与 ZooKeeper 失联后仍在写入。${second} 访问存储之后，${first} 就应被拒绝。先后被放行的客户端`,
       }).toEqual([first, second]);
       checkPlay(t, play);
     },
@@ -215,7 +224,7 @@ export function fenceTests(lab: Builder): void {
   lab.test(
     "fence.random",
     {
-      en: "Whatever fails, nobody writes behind the back of a later holder",
+      en: "Under random faults, an old holder never writes after a newer one",
       zh: "无论发生什么故障，旧的持有者都不能在新的持有者之后写入",
     },
     (t) => randomPartitions(t, 3),
@@ -249,8 +258,8 @@ function checkPlay(t: Context, play: LockPlay): void {
   const { intrusion } = play;
   if (intrusion === undefined) return;
   t.fail({
-    en: `The storage let an earlier holder in: ${intrusion.by} wrote with token ${intrusion.token} after token ${intrusion.highest} had been used`,
-    zh: `存储放过了旧的持有者：token ${intrusion.highest} 已经使用过，${intrusion.by} 却还能用 token ${intrusion.token} 写入`,
+    en: `The storage admitted an old holder: ${intrusion.by} wrote with token ${intrusion.token} after token ${intrusion.highest} had been used`,
+    zh: `存储放行了旧的持有者：token ${intrusion.highest} 已经使用过，${intrusion.by} 却还能用 token ${intrusion.token} 写入`,
   });
 }
 

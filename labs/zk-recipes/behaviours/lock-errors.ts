@@ -32,14 +32,14 @@ export function lockErrorTests(lab: Builder): void {
       t.expect(
         { holders: [...scene.holders], znodes: paths.sort() },
         {
-          en: "a holds the lock. b's create fails twice with ConnectionLoss; the second one did create the znode. Who has the lock, and the znodes, which must be the node of a and the node of b",
-          zh: "a 持有锁。b 的 create 两次因 ConnectionLoss 失败，其中第二次实际创建了节点。谁持有锁，以及现有的节点（应当正是 a 和 b 各自的 node）",
+          en: "While a held the lock, b's create failed twice with ConnectionLoss, but the second call did create a znode. a should keep the lock, and each client should have exactly one znode",
+          zh: "a 持有锁期间，b 的 create 两次遇到 ConnectionLoss，但第二次其实创建了节点。锁应仍归 a，两个客户端应各有一个节点",
         },
       ).toEqual({ holders: ["a"], znodes: [a.lock.node ?? "", b.lock.node ?? ""] });
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "Who has the lock after a has given it back",
-        zh: "a 释放之后，谁持有锁",
+        en: "After a releases the lock, b should hold it",
+        zh: "a 释放之后，锁应归 b",
       }).toEqual(["b"]);
     },
   );
@@ -80,8 +80,8 @@ export function lockErrorTests(lab: Builder): void {
         await scene.advance(200);
         await scene.release(a);
         t.expect(returned, {
-          en: "b waits behind a, and a gives the lock back. A call that fails does so with SessionExpired, as do all after it. Whether b's lock() returns, which means that b holds the lock",
-          zh: "b 排在 a 后面，随后 a 释放锁。失败的调用以及之后的所有调用都抛出 SessionExpired。b 的 lock() 是否正常返回（返回就表示 b 持有锁）",
+          en: "b waited for a to release the lock. b's lock() should return normally only if none of its calls failed with SessionExpired. Whether it returned",
+          zh: "b 在等 a 释放锁。只有 b 的调用都没有遇到 SessionExpired，lock() 才应正常返回。是否正常返回",
         }).toBe(calls.failed === undefined);
       });
     },

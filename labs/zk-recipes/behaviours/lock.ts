@@ -7,7 +7,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.waits",
     {
-      en: "One client gets the lock, the next waits until it is given back",
+      en: "One client gets the lock, and the next waits until it is released",
       zh: "一个客户端得到锁，下一个等到它释放为止",
     },
     async (t) => {
@@ -16,13 +16,13 @@ export function lockTests(lab: Builder): void {
       await scene.queue(a);
       await scene.queue(b);
       t.expect([...scene.holders], {
-        en: "a calls lock(), then b does. Who has the lock",
-        zh: "a 先调用 lock()，然后是 b。持有锁的客户端",
+        en: "a called lock() before b, so only a should hold it. Holders",
+        zh: "a 先于 b 调用 lock()，锁应只归 a。持有者",
       }).toEqual(["a"]);
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "Who has it after a has called unlock()",
-        zh: "a 调用 unlock() 之后，持有锁的客户端",
+        en: "After a calls unlock(), b should hold the lock",
+        zh: "a 调用 unlock() 之后，锁应归 b",
       }).toEqual(["b"]);
     },
   );
@@ -41,8 +41,8 @@ export function lockTests(lab: Builder): void {
       a.guest.crash();
       await scene.advance(12_000);
       t.expect(scene.holders.at(-1), {
-        en: "a holds the lock and crashes, and its session ends. Who got the lock last",
-        zh: "a 持有锁时崩溃，会话随之结束。最后得到锁的客户端",
+        en: "a crashed while holding the lock. When its session ends, b should get the lock",
+        zh: "a 持有锁时崩溃。它的会话结束后，锁应归 b",
       }).toBe("b");
     },
   );
@@ -58,8 +58,8 @@ export function lockTests(lab: Builder): void {
       await scene.queue(scene.contender("first", "zebra"));
       await scene.queue(scene.contender("second", "ant"));
       t.expect([...scene.holders], {
-        en: "The first client has the guid zebra, the second one ant. Who has the lock",
-        zh: "第一个客户端的 guid 是 zebra，第二个是 ant。持有锁的客户端",
+        en: "The first client's guid is zebra, and the second's is ant. The lock should go by sequence number, not by name. Holders",
+        zh: "第一个客户端的 guid 是 zebra，第二个是 ant。应按编号而不是名称决定先后。持有者",
       }).toEqual(["first"]);
     },
   );
@@ -67,7 +67,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.herd",
     {
-      en: "When the lock is given back, only the next client wakes up",
+      en: "Releasing the lock wakes only the next client",
       zh: "释放锁时，只唤醒下一个客户端",
     },
     async (t) => {
@@ -78,12 +78,12 @@ export function lockTests(lab: Builder): void {
       await scene.release(all[0]!);
       const woken = scene.server.events.slice(before).map((event) => event.split(":")[0]);
       t.expect(woken, {
-        en: "a holds the lock; b, c, d and e wait in this order. Who gets an event when a gives it back",
-        zh: "a 持有锁，b、c、d、e 依次等待。a 释放锁时，收到事件的客户端",
+        en: "b, c, d and e were waiting in that order when a released the lock. Only b should be notified. Notified clients",
+        zh: "b、c、d、e 依次等待，a 释放锁时只应唤醒 b。收到事件的客户端",
       }).toEqual(["b"]);
       t.expect([...scene.holders], {
-        en: "Who has the lock then",
-        zh: "此时持有锁的客户端",
+        en: "The first waiter, b, should now hold the lock",
+        zh: "此时锁应归排在最前的 b",
       }).toEqual(["b"]);
     },
   );
@@ -97,8 +97,8 @@ export function lockTests(lab: Builder): void {
       const before = scene.server.requests.length;
       await scene.advance(1_500);
       t.expect(scene.server.requests.slice(before, before + 4), {
-        en: "a holds the lock, and b should wait until its watcher is called. The first requests that ZooKeeper gets in the next 1.5 s",
-        zh: "a 持有锁，b 应当等到自己的 watcher 被调用。之后 1.5 s 内 ZooKeeper 收到的前几个请求",
+        en: "While a holds the lock, b should wait for its watcher instead of polling. Requests in the next 1.5 s",
+        zh: "a 持有锁期间，b 应等待 watcher，而不是轮询。之后 1.5 s 内的请求",
       }).toEqual([]);
     },
   );
@@ -119,8 +119,8 @@ export function lockTests(lab: Builder): void {
           woken: scene.server.events.map((event) => event.split(":")[0]),
         },
         {
-          en: "c, b and a queue up in this order, and getChildren lists the newest first. Who has the lock first, who has it next, and who gets an event",
-          zh: "c、b、a 依次排队，getChildren 把最新的节点排在最前。先持有锁的、接着持有锁的，以及收到事件的客户端",
+          en: "c, b and a queued in that order, and getChildren listed the newest first. The lock should go to c and then b, waking only b",
+          zh: "c、b、a 依次排队，而 getChildren 把最新的节点排在最前。锁应先归 c、再归 b，且只唤醒 b",
         },
       ).toEqual({ first: ["c"], next: ["b"], woken: ["b"] });
     },
@@ -129,7 +129,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.again",
     {
-      en: "A client that has given the lock back can queue up again",
+      en: "A client can queue again after releasing the lock",
       zh: "释放锁之后，客户端可以重新排队",
     },
     async (t) => {
@@ -139,19 +139,19 @@ export function lockTests(lab: Builder): void {
       scene.holders.length = 0;
       await scene.result("a: unlock", () => a.lock.unlock());
       t.expect(scene.server.tree.getChildren("/lock"), {
-        en: "The znodes below /lock at the moment when unlock() returns",
-        zh: "unlock() 返回的那一刻，/lock 下的节点",
+        en: "unlock() should delete the znode before it returns. Children of /lock",
+        zh: "unlock() 应先删除节点再返回。/lock 的子节点",
       }).toEqual([]);
       await scene.queue(b);
       await scene.queue(a);
       t.expect([...scene.holders], {
-        en: "b takes the lock, and a calls lock() again. Who has the lock",
-        zh: "b 拿到锁之后，a 再次调用 lock()。谁持有锁",
+        en: "b took the lock, then a called lock() again. a should have to wait. Holders",
+        zh: "b 拿到锁之后，a 再次调用 lock()，a 应当等待。持有者",
       }).toEqual(["b"]);
       await scene.release(b);
       t.expect([...scene.holders], {
-        en: "Who has it after b has given it back",
-        zh: "b 释放之后，谁持有锁",
+        en: "After b releases the lock, a should hold it again",
+        zh: "b 释放之后，锁应再次归 a",
       }).toEqual(["a"]);
     },
   );
@@ -169,13 +169,13 @@ export function lockTests(lab: Builder): void {
       b.guest.crash();
       await scene.advance(12_000);
       t.expect([...scene.holders], {
-        en: "a holds the lock, b and c wait, and b crashes. Who has the lock once b's session has ended",
-        zh: "a 持有锁，b 和 c 在等待，b 崩溃。b 的会话结束之后，持有锁的客户端",
+        en: "a held the lock, b and c waited, and b crashed. c should keep waiting. Holders",
+        zh: "a 持有锁，b 和 c 在等待，随后 b 崩溃。c 应继续等待。持有者",
       }).toEqual(["a"]);
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "Who has it after a has given it back",
-        zh: "a 释放锁之后，持有锁的客户端",
+        en: "After a releases the lock, c should hold it",
+        zh: "a 释放之后，锁应归 c",
       }).toEqual(["c"]);
     },
   );
@@ -183,8 +183,8 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.just-gone",
     {
-      en: "The lock may be given back just before you begin to watch",
-      zh: "开始 watch 之前，锁可能刚好被释放",
+      en: "A client gets a lock that is released just before it sets its watch",
+      zh: "锁恰好在注册 watch 之前释放，客户端也能得到它",
     },
     async (t) => {
       const scene = new LockScene(t);
@@ -194,8 +194,8 @@ export function lockTests(lab: Builder): void {
       const late = (zk: ZooKeeper) => beforeFirstRead(zk, () => a.lock.unlock());
       await scene.queue(scene.contender("b", "b-guid", late));
       t.expect(scene.holders.at(-1), {
-        en: "b sees a's znode in the list. Then a gives the lock back, and only after that b asks for a's znode. Who got the lock last",
-        zh: "b 在列表里看到 a 的 znode；随后 a 释放了锁，b 这时才去查询 a 的 znode。最后得到锁的客户端",
+        en: "a released the lock after b listed the children but before b set its watch. b should notice and take the lock",
+        zh: "b 读取列表之后、注册 watch 之前，a 释放了锁。b 应发现这一点并得到锁",
       }).toBe("b");
     },
   );
@@ -203,7 +203,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.waiter-gone",
     {
-      en: "If the client ahead has just left, the lock may still belong to another",
+      en: "A client does not take the lock just because its predecessor left",
       zh: "前一个客户端刚离开时，锁可能仍在别人手里",
     },
     async (t) => {
@@ -215,13 +215,13 @@ export function lockTests(lab: Builder): void {
       b.guest.crash();
       await scene.queue(scene.contender("c", "c-guid", (zk) => beforeFirstRead(zk, removeB)));
       t.expect([...scene.holders], {
-        en: "a holds the lock, and b waits. b's znode is deleted just before c begins to watch it. Who has the lock",
-        zh: "a 持有锁，b 在等待。c 正要 watch b 的节点时，它被删除了。谁持有锁",
+        en: "a held the lock, and the waiter b left just before c set its watch on b. c should keep waiting. Holders",
+        zh: "a 持有锁，c 正要 watch 等待中的 b，b 却离开了。c 应继续等待。持有者",
       }).toEqual(["a"]);
       await scene.release(a);
       t.expect([...scene.holders], {
-        en: "Who has it after a has given it back",
-        zh: "a 释放之后，谁持有锁",
+        en: "After a releases the lock, c should hold it",
+        zh: "a 释放之后，锁应归 c",
       }).toEqual(["c"]);
     },
   );
@@ -229,8 +229,8 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.lost-answer",
     {
-      en: "A client never waits behind its own forgotten znode",
-      zh: "客户端不会排在自己遗忘的 znode 后面",
+      en: "If the response to create is lost, the client reuses its znode",
+      zh: "create 的响应丢失时，客户端沿用已创建的 znode",
     },
     async (t) => {
       const scene = new LockScene(t);
@@ -243,8 +243,8 @@ export function lockTests(lab: Builder): void {
       t.expect(
         { znodes: scene.server.tree.getChildren("/lock").length, holders: [...scene.holders] },
         {
-          en: "ZooKeeper has created a's znode, but the answer was lost: create fails with ConnectionLoss. Znodes below /lock, and who has the lock 5 s later",
-          zh: "ZooKeeper 已经创建了 a 的 znode，但响应丢失，create 以 ConnectionLoss 失败。5 s 之后 /lock 下的 znode 数量，以及持有锁的客户端",
+          en: "a's create failed with ConnectionLoss, but the znode was created. a should find it and get the lock without creating another",
+          zh: "a 的 create 遇到 ConnectionLoss，但节点其实已经创建。a 应找到它并得到锁，而不是再建一个",
         },
       ).toEqual({ znodes: 1, holders: ["a"] });
     },
@@ -253,7 +253,7 @@ export function lockTests(lab: Builder): void {
   lab.test(
     "lock.lost-request",
     {
-      en: "If the request was lost, the client asks again",
+      en: "If the create request is lost, the client retries",
       zh: "如果丢失的是请求，客户端会重新创建",
     },
     async (t) => {
@@ -265,8 +265,8 @@ export function lockTests(lab: Builder): void {
       heal();
       await scene.advance(8_000);
       t.expect([...scene.holders], {
-        en: "a's create never reached ZooKeeper, and fails with ConnectionLoss. Who has the lock 8 s later",
-        zh: "a 的 create 没有到达 ZooKeeper，以 ConnectionLoss 失败。8 s 之后持有锁的客户端",
+        en: "a's create never reached ZooKeeper, and failed with ConnectionLoss. a should retry and get the lock. Holders after 8 s",
+        zh: "a 的 create 没有到达 ZooKeeper，抛出了 ConnectionLoss。a 应重试并得到锁。8 s 后的持有者",
       }).toEqual(["a"]);
     },
   );
@@ -299,12 +299,12 @@ export function lockTests(lab: Builder): void {
           .filter((turn) => turn.endsWith("begins"))
           .flatMap((turn) => [turn, turn.replace("begins", "ends")]);
         t.expect(turns, {
-          en: "Six clients take the lock once each, for up to 100 ms. Turns in the order in which they happened",
-          zh: "六个客户端各取一次锁，每次最多 100 ms。按发生顺序排列的记录",
+          en: "Six clients each took the lock once. Each should release it before the next gets it. Events in order",
+          zh: "六个客户端各取一次锁，前一个释放之后，下一个才应得到锁。事件的顺序",
         }).toEqual(expected);
         t.expect(expected.length / 2, {
-          en: "Clients that have had their turn after 3 s",
-          zh: "3 s 之后已经轮到过的客户端数量",
+          en: "All six clients should have had the lock within 3 s. Clients served",
+          zh: "3 s 之内，六个客户端都应得到过锁。实际的个数",
         }).toBe(6);
       }),
   );

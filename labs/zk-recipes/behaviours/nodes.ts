@@ -10,12 +10,12 @@ export function nodesTests(lab: Builder): void {
     (t) => {
       const tree = treeOf(t);
       t.expect(tree.create("/app", "v1"), {
-        en: 'create("/app", "v1") returns the path',
-        zh: 'create("/app", "v1") 返回的路径',
+        en: 'create("/app", "v1") should return the path',
+        zh: 'create("/app", "v1") 应返回路径',
       }).toBe("/app");
       t.expect(tree.getData("/app").data, {
-        en: 'The data that getData("/app") returns after create("/app", "v1")',
-        zh: 'create("/app", "v1") 之后，getData("/app") 返回的数据',
+        en: 'After create("/app", "v1"), getData("/app") should return that data',
+        zh: 'create("/app", "v1") 之后，getData("/app") 应返回这份数据',
       }).toBe("v1");
     },
   );
@@ -32,8 +32,8 @@ export function nodesTests(lab: Builder): void {
           exists: tree.exists("/app"),
         },
         {
-          en: "The tree is empty. create(/app/config), getData(/app) and exists(/app)",
-          zh: "树是空的。create(/app/config)、getData(/app) 和 exists(/app) 的结果",
+          en: "/app does not exist, so create(/app/config) and getData(/app) should fail, and exists(/app) should return undefined",
+          zh: "/app 不存在，create(/app/config) 和 getData(/app) 应当失败，exists(/app) 应返回 undefined",
         },
       ).toEqual({ create: "NoNode", getData: "NoNode", exists: undefined });
       t.expect(
@@ -42,8 +42,8 @@ export function nodesTests(lab: Builder): void {
           getChildren: outcome(t, () => tree.getChildren("/app")),
         },
         {
-          en: "The tree is empty. setData(/app) and getChildren(/app)",
-          zh: "树是空的。setData(/app) 和 getChildren(/app)",
+          en: "/app does not exist, so setData and getChildren should fail with NoNode",
+          zh: "/app 不存在，setData 和 getChildren 应抛出 NoNode",
         },
       ).toEqual({ setData: "NoNode", getChildren: "NoNode" });
     },
@@ -52,17 +52,20 @@ export function nodesTests(lab: Builder): void {
   lab.test(
     "nodes.twice",
     {
-      en: "Of two clients that create the same znode, one fails",
+      en: "Creating an existing znode fails",
       zh: "两个客户端创建同一个 znode，只有一个成功",
     },
     (t) => {
       const tree = treeOf(t);
       tree.create("/master", "a");
       const second = outcome(t, () => tree.create("/master", "b"));
-      t.expect([second, tree.getData("/master").data], {
-        en: 'The second create("/master", "b"), and what is in /master then',
-        zh: '第二个 create("/master", "b") 的结果，以及此后 /master 的内容',
-      }).toEqual(["NodeExists", "a"]);
+      t.expect(
+        { result: second, data: tree.getData("/master").data },
+        {
+          en: "A second create of /master should fail and leave its data unchanged",
+          zh: "第二次创建 /master 应当失败，且不改变它的数据",
+        },
+      ).toEqual({ result: "NodeExists", data: "a" });
     },
   );
 
@@ -74,20 +77,20 @@ export function nodesTests(lab: Builder): void {
       t.expect(
         ["/", "/app", "/app/b"].map((path) => [...tree.getChildren(path)].sort()),
         {
-          en: "Children of /, /app and /app/b, if there are /app, /app/a, /app/b, /app/a/deep and /other",
-          zh: "已有 /app、/app/a、/app/b、/app/a/deep 和 /other，此时 /、/app 和 /app/b 的子节点",
+          en: "The tree has /app, /app/a, /app/b, /app/a/deep and /other. getChildren should return the names of direct children only. Results for /, /app and /app/b",
+          zh: "树里有 /app、/app/a、/app/b、/app/a/deep 和 /other。getChildren 只应返回直接子节点的名称。/、/app 和 /app/b 的结果",
         },
       ).toEqual([["app", "other"], ["a", "b"], []]);
       t.expect(tree.exists("/app")?.numChildren, {
-        en: "numChildren of /app",
-        zh: "/app 的 numChildren",
+        en: "/app has two direct children, so numChildren should be 2",
+        zh: "/app 有两个直接子节点，numChildren 应是 2",
       }).toBe(2);
     },
   );
 
   lab.test(
     "nodes.set",
-    { en: "Each setData raises the version by one", zh: "每次 setData，版本号加一" },
+    { en: "Each setData increments the version", zh: "每次 setData，版本号加一" },
     (t) => {
       const tree = treeOf(t, "/app");
       const versions = [
@@ -98,8 +101,8 @@ export function nodesTests(lab: Builder): void {
       t.expect(
         { versions, data: tree.getData("/app").data },
         {
-          en: "Versions of /app after its creation and after two calls of setData, and its data then",
-          zh: "/app 创建之后、两次 setData 之后的版本号，以及最后的数据",
+          en: "/app was created, then setData was called twice. Its version should go 0, 1, 2, and it should hold the latest data",
+          zh: "创建 /app 之后调用了两次 setData。版本号应依次是 0、1、2，数据应是最后写入的",
         },
       ).toEqual({ versions: [0, 1, 2], data: "v3" });
     },
@@ -119,12 +122,15 @@ export function nodesTests(lab: Builder): void {
         tree.getData("/app").data,
       ];
       t.expect(results, {
-        en: "Two clients have read version 0, and both write with it. The outcome of each, and the data then",
-        zh: "两个客户端都读到版本 0，并都带着它写入。各自的结果，以及最后的数据",
+        en: "Two clients both called setData with version 0, and the second should fail. Both results, then the data",
+        zh: "两个客户端都带着版本 0 调用 setData，第二个应当失败。两次的结果和最终的数据",
       }).toEqual(["OK", "BadVersion", "by a"]);
       t.expect(
         outcome(t, () => tree.setData("/app", "whatever it was", -1)),
-        { en: "setData with version -1", zh: "用版本 -1 调用 setData" },
+        {
+          en: "setData with version -1 should always succeed",
+          zh: "版本为 -1 的 setData 应总是成功",
+        },
       ).toBe("OK");
     },
   );
@@ -136,13 +142,20 @@ export function nodesTests(lab: Builder): void {
       const tree = treeOf(t, "/app", "/app/a");
       const first = outcome(t, () => tree.delete("/app"));
       tree.delete("/app/a");
-      t.expect([first, tree.getChildren("/app"), outcome(t, () => tree.delete("/app"))], {
-        en: "/app has the child a. delete(/app); the children of /app after delete(/app/a); and delete(/app) again",
-        zh: "/app 有子节点 a。先 delete(/app)；再 delete(/app/a)，看 /app 的子节点；然后再次 delete(/app)",
-      }).toEqual(["NotEmpty", [], "OK"]);
+      t.expect(
+        {
+          firstDelete: first,
+          children: tree.getChildren("/app"),
+          secondDelete: outcome(t, () => tree.delete("/app")),
+        },
+        {
+          en: "Deleting /app should fail while it has a child, and succeed after the child is deleted",
+          zh: "/app 还有子节点时，删除应当失败；删掉子节点之后应当成功",
+        },
+      ).toEqual({ firstDelete: "NotEmpty", children: [], secondDelete: "OK" });
       t.expect(
         outcome(t, () => tree.delete("/app")),
-        { en: "delete(/app) once it is gone", zh: "/app 已经不在时，再 delete(/app)" },
+        { en: "Deleting /app again should fail with NoNode", zh: "再次删除 /app 应抛出 NoNode" },
       ).toBe("NoNode");
     },
   );
@@ -154,20 +167,23 @@ export function nodesTests(lab: Builder): void {
       const tree = treeOf(t, "/app");
       tree.setData("/app", "v2");
       t.expect(
-        [outcome(t, () => tree.delete("/app", 0)), outcome(t, () => tree.delete("/app", 1))],
         {
-          en: "/app is at version 1. delete with version 0, then with version 1",
-          zh: "/app 的版本是 1。先用版本 0 删除，再用版本 1 删除",
+          "version 0": outcome(t, () => tree.delete("/app", 0)),
+          "version 1": outcome(t, () => tree.delete("/app", 1)),
         },
-      ).toEqual(["BadVersion", "OK"]);
+        {
+          en: "/app is at version 1, so delete should succeed only with that version",
+          zh: "/app 的版本是 1，只有带着这个版本的 delete 才应成功",
+        },
+      ).toEqual({ "version 0": "BadVersion", "version 1": "OK" });
     },
   );
 
   lab.test(
     "nodes.zxid",
     {
-      en: "Every change has a number, and znodes say which ones were theirs",
-      zh: "每次改动都有编号，znode 记录与自己有关的编号",
+      en: "Every change gets a zxid, which the affected znodes record",
+      zh: "每次改动都有一个 zxid，并记录在受影响的 znode 上",
     },
     (t) => {
       const tree = treeOf(t, "/a", "/b");
@@ -188,13 +204,13 @@ export function nodesTests(lab: Builder): void {
       t.expect(
         [...order].sort(([, x], [, y]) => x - y).map(([change]) => change),
         {
-          en: "Changes in the order of the zxids that they have left: czxid of what was created, mzxid of what was set, pzxid of the parent whose list of children was changed",
-          zh: "按留下的 zxid 排列的改动：创建看自身的 czxid，写入看 mzxid，子节点列表变化看父节点的 pzxid",
+          en: "Each change should record a higher zxid than the last: in czxid for a creation, mzxid for setData, and the parent's pzxid when its children change. Changes sorted by zxid",
+          zh: "每次改动记录的 zxid 都应比上一次大：创建记在 czxid，setData 记在 mzxid，子节点变化记在父节点的 pzxid。按 zxid 排序的改动",
         },
       ).toEqual(order.map(([change]) => change));
       t.expect(new Set(order.map(([, zxid]) => zxid)).size, {
-        en: "Different zxids of these 6 changes",
-        zh: "这 6 次改动中不同的 zxid 个数",
+        en: "Six changes should have six different zxids. Distinct zxids",
+        zh: "六次改动的 zxid 应各不相同。不同 zxid 的个数",
       }).toBe(6);
     },
   );
@@ -218,14 +234,14 @@ export function nodesTests(lab: Builder): void {
           .expect(
             { czxid: stat?.czxid, mzxid: stat?.mzxid, pzxid: stat?.pzxid, version: stat?.version },
             {
-              en: `/app was created with zxid ${zxid}. Its Stat ${after.en}`,
-              zh: `/app 创建时的 zxid 是 ${zxid}。${after.zh}，它的 Stat`,
+              en: `/app was created with zxid ${zxid}. Its Stat is wrong ${after.en}`,
+              zh: `/app 创建时的 zxid 是 ${zxid}。${after.zh}，它的 Stat 有误`,
             },
           )
           .toEqual({ czxid, mzxid, pzxid, version });
       expectStat(
         tree.setData("/app", ""),
-        { en: "as returned by setData with the same data", zh: "用相同的数据 setData 时" },
+        { en: "in the result of a setData with the same data", zh: "用相同的数据 setData 之后" },
         [zxid, zxid + 1, zxid, 1],
       );
       tree.create("/app/a", "");
@@ -252,8 +268,8 @@ export function nodesTests(lab: Builder): void {
       expectStat(
         created,
         {
-          en: "as read at the beginning, which later changes must not alter",
-          zh: "最初读到的那一份不应随之后的改动而变化",
+          en: "in the copy read at the start, which later changes should not alter",
+          zh: "最初读到的副本不应随后续改动而变化，但再次检查时",
         },
         [zxid, zxid, zxid, 0],
       );
@@ -283,13 +299,13 @@ export function nodesTests(lab: Builder): void {
         t.expect(
           { code: outcome(t, request), ...state() },
           {
-            en: `/app and /app/a are at version 0. The outcome of ${name}, and the znodes afterwards`,
-            zh: `/app 和 /app/a 的版本都是 0。${name} 的结果，以及之后的各个 znode`,
+            en: `/app and /app/a are at version 0. ${name} should be rejected and change nothing`,
+            zh: `/app 和 /app/a 的版本都是 0。${name} 应被拒绝，且不做任何改动`,
           },
         ).toEqual({ code, ...before });
         t.expect(tree.setData("/other", "").mzxid, {
-          en: `The last change had zxid ${last}, and then ${name} was refused, which must not use up a number. The zxid of the next change`,
-          zh: `上一次变更的 zxid 是 ${last}，随后 ${name} 被拒绝，被拒绝的请求不应占用编号。下一次变更的 zxid`,
+          en: `The last change had zxid ${last}, and then ${name} was rejected. A rejected request should not use up a zxid. zxid of the next change`,
+          zh: `上一次改动的 zxid 是 ${last}，随后 ${name} 被拒绝。被拒绝的请求不应占用编号。下一次改动的 zxid`,
         }).toBe(last + 1);
       }
     },
@@ -298,7 +314,7 @@ export function nodesTests(lab: Builder): void {
   lab.test(
     "nodes.prefix",
     {
-      en: "A znode whose path begins with another one's is not its child",
+      en: "A shared path prefix does not make one znode a child of another",
       zh: "路径以另一个 znode 的路径开头，不等于是它的子节点",
     },
     (t) => {
@@ -310,8 +326,8 @@ export function nodesTests(lab: Builder): void {
           left: tree.getChildren("/"),
         },
         {
-          en: "There are /app and /apple. The children of /app, the outcome of delete(/app), and the children of / after that",
-          zh: "已有 /app 和 /apple。/app 的子节点、delete(/app) 的结果，以及之后 / 的子节点",
+          en: "/apple is not a child of /app. /app should have no children, and deleting it should leave /apple",
+          zh: "/apple 不是 /app 的子节点。/app 应没有子节点，删除它之后 /apple 应当还在",
         },
       ).toEqual({ children: [], deletion: "OK", left: ["apple"] });
     },

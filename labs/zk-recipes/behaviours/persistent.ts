@@ -15,8 +15,8 @@ export function persistentTests(lab: Builder): void {
       tree.create("/app/a/deep", "");
       tree.setData("/app", "v3");
       t.expect(heard, {
-        en: "A persistent watch on /app, which does not exist yet. /app is created and changed, /app/a and /app/a/deep are created, /app is changed again",
-        zh: "在尚不存在的 /app 上设置持久 watch。先创建并修改 /app，再创建 /app/a 和 /app/a/deep，最后再次修改 /app",
+        en: "After a persistent watch was set on /app, the test created and changed /app, created /app/a and /app/a/deep, and changed /app again. The watch should report every change to /app and its list of children. Events",
+        zh: "在 /app 上设置持久 watch 之后，测试创建并修改 /app，创建 /app/a 和 /app/a/deep，再次修改 /app。/app 自身及其子节点列表的每次变化都应报告。收到的事件",
       }).toEqual([
         "NodeCreated /app",
         "NodeDataChanged /app",
@@ -41,8 +41,8 @@ export function persistentTests(lab: Builder): void {
       tree.setData("/apple", "new");
       tree.delete("/app/a/deep");
       t.expect(heard, {
-        en: "A recursive watch on /app. /app/a and /app/a/deep are created, /apple is changed, /app/a/deep is deleted",
-        zh: "/app 上有递归 watch。创建 /app/a 和 /app/a/deep，修改 /apple，再删除 /app/a/deep",
+        en: "With a recursive watch on /app, the test created /app/a and /app/a/deep, changed /apple, and deleted /app/a/deep. The watch should report each znode under /app, and nothing else. Events",
+        zh: "/app 上有递归 watch。测试创建 /app/a 和 /app/a/deep，修改 /apple，再删除 /app/a/deep。只应报告 /app 之下各节点自身的变化。收到的事件",
       }).toEqual(["NodeCreated /app/a", "NodeCreated /app/a/deep", "NodeDeleted /app/a/deep"]);
     },
   );
@@ -50,7 +50,7 @@ export function persistentTests(lab: Builder): void {
   lab.test(
     "persistent.both",
     {
-      en: "Two watches of one client on one znode report a change once",
+      en: "A watcher with two matching watches is called once per change",
       zh: "同一个客户端在同一节点上的两个 watch，一次变化只通知一次",
     },
     (t) => {
@@ -61,8 +61,8 @@ export function persistentTests(lab: Builder): void {
       tree.setData("/app", "v2");
       tree.setData("/app", "v3");
       t.expect(heard, {
-        en: "A recursive watch on / and getData(/app) with the same watcher; then two calls of setData(/app)",
-        zh: "用同一个 watcher，在 / 上设置递归 watch，再调用 getData(/app)；然后两次 setData(/app)",
+        en: "One watcher has a recursive watch on / and a one-time watch on /app. Each of two setData calls should notify it once. Events",
+        zh: "同一个 watcher 在 / 上有递归 watch，在 /app 上有一次性 watch。两次 setData 应各通知它一次。收到的事件",
       }).toEqual(["NodeDataChanged /app", "NodeDataChanged /app"]);
     },
   );
@@ -70,7 +70,7 @@ export function persistentTests(lab: Builder): void {
   lab.test(
     "persistent.deleted",
     {
-      en: "A watch that stays reports the deletion of its znode once, and outlives it",
+      en: "A persistent watch reports its znode's deletion once, and survives it",
       zh: "持久 watch 对节点的删除只报告一次，之后依然有效",
     },
     (t) => {
@@ -84,8 +84,8 @@ export function persistentTests(lab: Builder): void {
         tree.create("/app", "");
         tree.setData("/app", "new");
         t.expect(heard, {
-          en: `One watcher has a ${mode} watch on /app, and those of exists and getChildren. /app is deleted, created again, and changed. What the watcher hears`,
-          zh: `同一个 watcher 在 /app 上有 ${mode} watch，还有 exists 和 getChildren 设置的 watch。/app 被删除、重新创建、再修改。它收到的事件`,
+          en: `One watcher has a ${mode} watch on /app, plus watches from exists and getChildren. /app was deleted, recreated and changed. Each should be reported once. Events`,
+          zh: `同一个 watcher 在 /app 上有 ${mode} watch，还有 exists 和 getChildren 设置的 watch。/app 被删除、重建、修改，每次都应只报告一次。收到的事件`,
         }).toEqual(["NodeDeleted /app", "NodeCreated /app", "NodeDataChanged /app"]);
       }
     },
@@ -94,7 +94,7 @@ export function persistentTests(lab: Builder): void {
   lab.test(
     "persistent.ancestors",
     {
-      en: "The recursive watches of all parents are triggered, each watcher once",
+      en: "Recursive watches on all ancestors fire, once per watcher",
       zh: "所有上级节点的递归 watch 都会触发，每个 watcher 只调用一次",
     },
     (t) => {
@@ -108,12 +108,12 @@ export function persistentTests(lab: Builder): void {
       tree.create("/app/a/deep", "");
       for (const [name, { heard }] of Object.entries(watchers))
         t.expect(heard, {
-          en: `Recursive watches: root on /, parent on /app/a, both on /app and /app/a. What ${name} hears when /app/a/deep is created`,
-          zh: `递归 watch：root 在 / 上，parent 在 /app/a 上，both 在 /app 和 /app/a 上。创建 /app/a/deep 时 ${name} 收到的事件`,
+          en: `The watcher "root" recursively watches /, "parent" watches /app/a, and "both" watches /app and /app/a. Creating /app/a/deep should notify each once. Events of "${name}"`,
+          zh: `三个 watcher 设置了递归 watch：root 在 / 上，parent 在 /app/a 上，both 在 /app 和 /app/a 上。创建 /app/a/deep 应各通知一次。${name} 收到的事件`,
         }).toEqual(["NodeCreated /app/a/deep"]);
       t.expect(tree.dataWatches.containsWatcher("/app", watchers.both.hear, "STANDARD"), {
-        en: "both had also called exists(/app). Whether that watch is still there after a change below /app",
-        zh: "both 还调用过 exists(/app)。/app 下面发生变化之后，这个 watch 是否还在",
+        en: "A change below /app should not use up a one-time watch on /app itself. containsWatcher",
+        zh: "/app 之下的变化不应消耗 /app 自身的一次性 watch。containsWatcher 的结果",
       }).toBe(true);
     },
   );
@@ -121,7 +121,7 @@ export function persistentTests(lab: Builder): void {
   lab.test(
     "persistent.remove",
     {
-      en: "Watches of different modes are removed one by one",
+      en: "Watches of different modes can be removed separately",
       zh: "不同模式的 watch 可以分别移除",
     },
     (t) => {
@@ -139,8 +139,8 @@ export function persistentTests(lab: Builder): void {
         hasNone: watches.containsWatcher("/app", hear),
       };
       t.expect(results, {
-        en: "A watcher has a persistent watch on /app. A standard one is added (twice); a recursive one, which it has not, is removed; then the persistent one; then all",
-        zh: "watcher 在 /app 上有持久 watch。添加普通 watch（两次）；移除并不存在的递归 watch；再移除持久 watch；最后移除全部",
+        en: "A watcher had a persistent watch on /app. The test added a standard watch twice, then removed a recursive watch that never existed, the persistent watch, and finally all modes. Each call should return whether it changed anything",
+        zh: "watcher 在 /app 上有持久 watch。测试两次添加普通 watch，再依次移除不存在的递归 watch、持久 watch 和全部模式。每次调用都应返回是否有改动",
       }).toEqual({
         addSecond: true,
         addAgain: false,
@@ -157,7 +157,7 @@ export function persistentTests(lab: Builder): void {
   lab.test(
     "persistent.remove-own",
     {
-      en: "Removing a watch leaves nothing of it, and does not affect other watchers",
+      en: "Removing a watch removes it completely, without affecting other watchers",
       zh: "移除 watch 之后不留痕迹，也不影响其他 watcher",
     },
     (t) => {
@@ -173,8 +173,8 @@ export function persistentTests(lab: Builder): void {
           removeElsewhere: watches.removeWatch("/other", leaves.hear),
         },
         {
-          en: "A watcher's only watch on /app was removed by its mode. containsWatcher and removeWatch without a mode, and removeWatch on another path",
-          zh: "按模式移除了某个 watcher 在 /app 上唯一的 watch。不带模式的 containsWatcher、removeWatch，以及另一个路径上的 removeWatch",
+          en: "A watcher's only watch on /app was removed. containsWatcher and any further removeWatch should return false",
+          zh: "watcher 在 /app 上唯一的 watch 已被移除，之后 containsWatcher 和 removeWatch 都应返回 false",
         },
       ).toEqual({ contains: false, removeAgain: false, removeElsewhere: false });
       watches.removeWatcher(gone.hear);
@@ -182,8 +182,8 @@ export function persistentTests(lab: Builder): void {
       t.expect(
         { leaves: leaves.heard, stays: stays.heard, gone: gone.heard },
         {
-          en: "Three watchers had persistent watches on /app. removeWatch was called for leaves, and removeWatcher for gone. What each hears of the next change",
-          zh: "三个 watcher 在 /app 上都有持久 watch。对 leaves 调用了 removeWatch，对 gone 调用了 removeWatcher。下一次变化时各自收到的事件",
+          en: 'Three watchers had persistent watches on /app. "leaves" was removed with removeWatch, and "gone" with removeWatcher. Only "stays" should get the next event',
+          zh: "三个 watcher 在 /app 上都有持久 watch。leaves 用 removeWatch 移除，gone 用 removeWatcher 移除。只有 stays 应收到下一个事件",
         },
       ).toEqual({ leaves: [], stays: ["NodeDataChanged /app"], gone: [] });
     },

@@ -5,14 +5,14 @@ export function sequenceTests(lab: Builder): void {
   lab.test(
     "sequence.digits",
     {
-      en: "A sequential znode gets a number of ten digits behind its name",
+      en: "A sequential znode's name ends in a ten-digit number",
       zh: "顺序节点的名称后面带 10 位编号",
     },
     (t) => {
       const tree = treeOf(t, "/queue");
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/job-", "/queue/job-", "/queue/"), {
-        en: "Three sequential znodes below /queue: job-, job-, and one without a name",
-        zh: "在 /queue 下创建三个顺序节点：job-、job-，以及一个没有名称的",
+        en: "The test created three sequential znodes under /queue, with the prefixes job-, job- and none. They should be numbered from 0. Paths",
+        zh: "测试在 /queue 下创建了三个顺序节点，前缀分别是 job-、job- 和空。编号应从 0 开始。得到的路径",
       }).toEqual(["/queue/job-0000000000", "/queue/job-0000000001", "/queue/0000000002"]);
     },
   );
@@ -20,7 +20,7 @@ export function sequenceTests(lab: Builder): void {
   lab.test(
     "sequence.repeats",
     {
-      en: "A number never comes back, even if its znode was deleted",
+      en: "A sequence number is never reused, even after its znode is deleted",
       zh: "即使节点已删除，编号也不会重复",
     },
     (t) => {
@@ -28,8 +28,8 @@ export function sequenceTests(lab: Builder): void {
       const [first = ""] = created(tree, "PERSISTENT_SEQUENTIAL", "/queue/job-");
       tree.delete(first);
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/job-"), {
-        en: "The znode that is created after job-0000000000 was deleted",
-        zh: "删除 job-0000000000 之后，新创建的节点",
+        en: "job-0000000000 was deleted. The next sequential znode should not reuse its number",
+        zh: "job-0000000000 已删除，下一个顺序节点不应重用它的编号",
       }).toEqual(["/queue/job-0000000001"]);
     },
   );
@@ -43,8 +43,8 @@ export function sequenceTests(lab: Builder): void {
     (t) => {
       const tree = treeOf(t, "/queue", "/queue/config", "/other");
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/a-", "/queue/b-", "/other/a-"), {
-        en: "/queue has the ordinary child config. Sequential znodes: a- and b- below /queue, then a- below /other",
-        zh: "/queue 已有普通子节点 config。依次创建顺序节点：/queue 下的 a- 和 b-，/other 下的 a-",
+        en: "/queue already had one ordinary child. The test created a- and b- under /queue, then a- under /other. Each parent should have one counter for all its children. Paths",
+        zh: "/queue 已有一个普通子节点。测试在 /queue 下创建顺序节点 a- 和 b-，再在 /other 下创建 a-。每个父节点的所有子节点应共用一个计数器。得到的路径",
       }).toEqual(["/queue/a-0000000001", "/queue/b-0000000002", "/other/a-0000000000"]);
     },
   );
@@ -60,8 +60,8 @@ export function sequenceTests(lab: Builder): void {
       t.expect(
         created(tree, "PERSISTENT_SEQUENTIAL", ...Array<string>(10).fill("/queue/job")).at(-1),
         {
-          en: "/queue has the ordinary child job. The tenth sequential znode that is created as /queue/job",
-          zh: "/queue 下已有普通节点 job。以 /queue/job 创建的第十个顺序节点",
+          en: "/queue had one ordinary child, so its tenth sequential child should get number 10, padded to ten digits",
+          zh: "/queue 已有一个普通子节点，所以第十个顺序节点的编号应是 10，补足十位",
         },
       ).toBe("/queue/job0000000010");
       t.expect(tree.getChildren("/queue"), {
@@ -72,8 +72,8 @@ export function sequenceTests(lab: Builder): void {
       t.expect(
         outcome(t, () => tree.create("/queue/job", "", "PERSISTENT_SEQUENTIAL")),
         {
-          en: "The next number is 12, but an ordinary znode job0000000012 exists. The outcome of the next sequential create",
-          zh: "下一个编号是 12，但已有名为 job0000000012 的普通节点。再创建顺序节点的结果",
+          en: "The next number is 12, but an ordinary znode named job0000000012 exists. The sequential create should fail",
+          zh: "下一个编号是 12，但已有名为 job0000000012 的普通节点，这次创建应当失败",
         },
       ).toBe("NodeExists");
     },
@@ -82,7 +82,7 @@ export function sequenceTests(lab: Builder): void {
   lab.test(
     "sequence.counted",
     {
-      en: "Only children that were really created below this very znode count",
+      en: "Only successfully created direct children advance the counter",
       zh: "只有确实在这个 znode 下创建的子节点才计数",
     },
     (t) => {
@@ -92,8 +92,8 @@ export function sequenceTests(lab: Builder): void {
       for (const path of ["/queue", "/queue/a", "/queue/a/deep"]) tree.create(path, "");
       outcome(t, () => tree.create("/queue/a", ""));
       t.expect(created(tree, "PERSISTENT_SEQUENTIAL", "/queue/job-"), {
-        en: "/queue was deleted and created again. Then a and a/deep were created below it, and a second create of a was refused. The next sequential znode",
-        zh: "/queue 删除后重新创建，随后在它下面创建了 a 和 a/deep，再次创建 a 被拒绝。下一个顺序节点",
+        en: "/queue was recreated. Then a and a/deep were created under it, and a second create of a was rejected. Only a should count toward the next number",
+        zh: "/queue 删除重建之后，创建了 a 和 a/deep，再次创建 a 被拒绝。只有 a 应计入编号",
       }).toEqual(["/queue/job-0000000001"]);
     },
   );
@@ -109,8 +109,8 @@ export function sequenceTests(lab: Builder): void {
       tree.delete("/queue/a");
       tree.setData("/queue/b", "new");
       t.expect(tree.exists("/queue")?.cversion, {
-        en: "cversion of /queue after two children were created, one was deleted, and the other got new data",
-        zh: "创建两个子节点、删除其中一个、修改另一个的数据之后，/queue 的 cversion",
+        en: "Two children of /queue were created, one was deleted, and the other's data changed. cversion should be 3",
+        zh: "/queue 下创建了两个子节点，删除了一个，修改了另一个的数据。cversion 应是 3",
       }).toBe(3);
     },
   );

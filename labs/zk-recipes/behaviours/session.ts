@@ -16,29 +16,35 @@ export function sessionTests(lab: Builder): void {
       t.expect(
         ["/services/a", "/services/all"].map((path) => tree.exists(path)?.ephemeralOwner),
         {
-          en: "Session 7 creates a (ephemeral) and all (persistent). Their ephemeralOwner",
-          zh: "会话 7 创建 a（临时）和 all（持久），两者的 ephemeralOwner",
+          en: "Session 7 created an ephemeral znode and a persistent one. Only the first should belong to it. ephemeralOwner of each",
+          zh: "会话 7 创建了一个临时节点和一个持久节点，只有前者应属于它。两者的 ephemeralOwner",
         },
       ).toEqual([7, 0]);
       t.expect(
         outcome(t, () => tree.create("/services/a/child", "", "PERSISTENT", 7)),
-        { en: "A child of the ephemeral znode a", zh: "在临时节点 a 下创建子节点" },
+        {
+          en: "Creating a child of an ephemeral znode should fail",
+          zh: "在临时节点下创建子节点应当失败",
+        },
       ).toBe("NoChildrenForEphemerals");
       t.expect(tree.exists("/services/a/child"), {
-        en: "exists of that child, whose creation was refused",
-        zh: "创建被拒绝之后，对这个子节点的 exists",
+        en: "The rejected child should not exist",
+        zh: "被拒绝创建的子节点不应存在",
       }).toBe(undefined);
       const numbered = tree.create("/services/n-", "", "EPHEMERAL_SEQUENTIAL", 1);
       t.expect(
         { path: numbered, owner: tree.exists(numbered)?.ephemeralOwner },
         {
-          en: "Session 1 creates the third child of /services with EPHEMERAL_SEQUENTIAL",
-          zh: "会话 1 以 EPHEMERAL_SEQUENTIAL 创建 /services 的第三个子节点",
+          en: "Session 1 created the third child of /services as EPHEMERAL_SEQUENTIAL. It should have both a number and an owner",
+          zh: "会话 1 以 EPHEMERAL_SEQUENTIAL 创建了 /services 的第三个子节点，它应既有编号，又属于该会话",
         },
       ).toEqual({ path: "/services/n-0000000002", owner: 1 });
       t.expect(
         outcome(t, () => tree.create(`${numbered}/child`, "", "EPHEMERAL", 1)),
-        { en: "An ephemeral child of that znode", zh: "在这个节点下再创建临时节点" },
+        {
+          en: "Creating a child of an ephemeral sequential znode should fail too",
+          zh: "在临时顺序节点下创建子节点同样应当失败",
+        },
       ).toBe("NoChildrenForEphemerals");
     },
   );
@@ -46,7 +52,7 @@ export function sessionTests(lab: Builder): void {
   lab.test(
     "session.kill",
     {
-      en: "When a session ends, its ephemeral znodes go, and nothing else",
+      en: "Ending a session deletes only its own ephemeral znodes",
       zh: "会话结束时，只删除它的临时节点",
     },
     (t) => {
@@ -56,8 +62,8 @@ export function sessionTests(lab: Builder): void {
       tree.create("/services/other", "", "EPHEMERAL", 2);
       tree.killSession(1);
       t.expect([...tree.getChildren("/services")].sort(), {
-        en: "Session 1 has a and b (ephemeral) and kept (persistent), session 2 has other (ephemeral). What is left after killSession(1)",
-        zh: "会话 1 创建了 a、b（临时）和 kept（持久），会话 2 创建了 other（临时）。killSession(1) 之后还剩",
+        en: 'Session 1 created the ephemeral znodes "a" and "b" and the persistent "kept". Session 2 created the ephemeral "other". killSession(1) should delete only "a" and "b". Remaining znodes',
+        zh: "会话 1 创建了临时节点 a、b 和持久节点 kept，会话 2 创建了临时节点 other。killSession(1) 只应删除 a 和 b。剩下的节点",
       }).toEqual(["kept", "other"]);
     },
   );
@@ -65,7 +71,7 @@ export function sessionTests(lab: Builder): void {
   lab.test(
     "session.kill-parents",
     {
-      en: "The end of a session changes the parents of its znodes like a deletion",
+      en: "Ending a session updates the parents as an ordinary deletion does",
       zh: "会话结束时，父节点的变化与普通删除相同",
     },
     (t) => {
@@ -82,8 +88,8 @@ export function sessionTests(lab: Builder): void {
             newPzxid: (stat?.pzxid ?? 0) > last,
           },
           {
-            en: `Session 1 had one ephemeral znode below /a and one below /b. ${parent} and its child after killSession(1)`,
-            zh: `会话 1 在 /a 和 /b 下各有一个临时节点。killSession(1) 之后的 ${parent} 和它的子节点`,
+            en: `killSession(1) should delete the session's znode under ${parent}, and update that parent's Stat`,
+            zh: `killSession(1) 应删除该会话在 ${parent} 下的节点，并更新父节点的 Stat`,
           },
         ).toEqual({ child: undefined, cversion: 2, newPzxid: true });
       }
@@ -104,8 +110,8 @@ export function sessionTests(lab: Builder): void {
       tree.create("/master", "", "EPHEMERAL", 2);
       tree.killSession(1);
       t.expect(tree.getChildren("/"), {
-        en: "Session 1 created /master and /gone, and both were deleted. Session 2 created /master again. What is left after killSession(1)",
-        zh: "会话 1 创建的 /master 和 /gone 都已删除，会话 2 又创建了 /master。killSession(1) 之后剩下的节点",
+        en: "Session 1's /master and /gone were deleted, then session 2 created /master. killSession(1) should leave it alone. Remaining znodes",
+        zh: "会话 1 的 /master 和 /gone 都已删除，会话 2 又创建了 /master。killSession(1) 不应删除它。剩下的节点",
       }).toEqual(["master"]);
     },
   );
@@ -121,8 +127,8 @@ export function sessionTests(lab: Builder): void {
       t.expect(
         [1_000, 10_000, 100_000].map((asked) => negotiateTimeout(asked, 2_000)),
         {
-          en: "What clients get that ask for 1 s, 10 s and 100 s, if a tick has 2 s",
-          zh: "tick 为 2 s 时，客户端分别申请 1 s、10 s 和 100 s，实际得到的超时",
+          en: "With 2 s ticks, a timeout should be clamped to between 4 s and 40 s. Results for 1 s, 10 s and 100 s",
+          zh: "tick 为 2 s 时，超时应限制在 4～40 s。申请 1 s、10 s、100 s 的结果",
         },
       ).toEqual([4_000, 10_000, 40_000]);
     },
@@ -139,8 +145,8 @@ export function sessionTests(lab: Builder): void {
       t.expect(
         [0, 1, 1_999, 2_000].map((now) => expiryTime(now, 4_000, 2_000)),
         {
-          en: "When sessions with a timeout of 4 s end that were last heard from at 0, 1, 1999 and 2000 ms, if a tick has 2 s",
-          zh: "tick 为 2 s，会话超时为 4 s。最后一次收到消息的时间是 0、1、1999 和 2000 ms，会话分别在什么时候结束",
+          en: "With 2 s ticks and a 4 s timeout, a session should expire at the first tick after the timeout. Results for a last message at 0, 1, 1999 and 2000 ms",
+          zh: "tick 为 2 s、超时为 4 s 时，会话应在超时之后的第一个 tick 结束。最后一次消息在 0、1、1999、2000 ms 时的结果",
         },
       ).toEqual([6_000, 6_000, 6_000, 8_000]);
     },
@@ -149,7 +155,7 @@ export function sessionTests(lab: Builder): void {
   lab.test(
     "session.expires",
     {
-      en: "A session lives as long as its client is heard from",
+      en: "A session stays alive as long as its client sends messages",
       zh: "只要还能收到客户端的消息，会话就一直有效",
     },
     async (t) => {
@@ -158,21 +164,21 @@ export function sessionTests(lab: Builder): void {
       for (let i = 0; i < 4; i++) {
         await sim.advance(5_000);
         t.expect([tracker.touchSession(sessionId), ...expired], {
-          en: `touchSession every 5 s, with a timeout of 6 s. What it returns at ${sim.now / 1000} s, and which sessions have expired`,
-          zh: `会话超时为 6 s，每 5 s 调用一次 touchSession。第 ${sim.now / 1000} s 时的返回值，以及已经过期的会话`,
+          en: `A session with a 6 s timeout was touched every 5 s, so it should not expire. touchSession's result at ${sim.now / 1000} s, then any expired sessions`,
+          zh: `会话超时为 6 s，每 5 s 调用一次 touchSession，它不应过期。第 ${sim.now / 1000} s 时的返回值，以及已过期的会话`,
         }).toEqual([true]);
       }
       await sim.advance(5_900);
       t.expect(expired, {
-        en: "Sessions that have expired 5.9 s after the last touchSession",
-        zh: "最后一次 touchSession 之后 5.9 s，已经过期的会话",
+        en: "5.9 s after the last touchSession, the session should not have expired. Expired sessions",
+        zh: "最后一次 touchSession 之后 5.9 s，会话不应过期。已过期的会话",
       }).toEqual([]);
       await sim.advance(20_000);
       t.expect(
         { expired, touched: tracker.touchSession(sessionId) },
         {
-          en: "Another 20 s later: calls of expire, and what touchSession returns",
-          zh: "再过 20 s：expire 的调用，以及 touchSession 的返回值",
+          en: "After another 20 s, expire should have been called once, and touchSession should return false",
+          zh: "再过 20 s，expire 应被调用一次，touchSession 应返回 false",
         },
       ).toEqual({ expired: [sessionId], touched: false });
     },
@@ -186,13 +192,13 @@ export function sessionTests(lab: Builder): void {
       const [first, second] = [tracker.createSession(6_000), tracker.createSession(6_000)];
       tracker.closeSession(first.sessionId);
       t.expect(tracker.touchSession(first.sessionId), {
-        en: "touchSession after closeSession",
-        zh: "closeSession 之后的 touchSession",
+        en: "touchSession should return false after closeSession",
+        zh: "closeSession 之后，touchSession 应返回 false",
       }).toBe(false);
       await sim.advance(20_000);
       t.expect(expired, {
-        en: "Two sessions, the first was closed. Calls of expire in the next 20 s",
-        zh: "共有两个会话，第一个已经关闭。之后 20 s 内 expire 的调用",
+        en: "The first of two sessions was closed, so only the second should expire. Expired sessions",
+        zh: "两个会话中的第一个已关闭，只有第二个应当过期。已过期的会话",
       }).toEqual([second.sessionId]);
     },
   );
@@ -225,8 +231,8 @@ export function sessionTests(lab: Builder): void {
         t.expect(
           { timeout: session.timeout, end: ends.get(session.sessionId) },
           {
-            en: `A tick has 3000 ms. A session asks for ${asked} ms, and is last heard from at ${touched ? 3000 : 1000} ms. Its timeout, and when it expires`,
-            zh: `一个 tick 是 3000 ms。会话请求 ${asked} ms 的超时时间，最后一次通信在 ${touched ? 3000 : 1000} ms。它得到的超时时间，以及过期的时刻`,
+            en: `A tick is 3000 ms. A client asked for a ${asked} ms timeout, and its last message came at ${touched ? 3000 : 1000} ms. The session should expire at the first tick after its granted timeout`,
+            zh: `tick 为 3000 ms。客户端申请 ${asked} ms 的超时，最后一次消息在 ${touched ? 3000 : 1000} ms。会话应在协商后的超时之后的第一个 tick 过期`,
           },
         ).toEqual({ timeout, end });
     },
@@ -245,8 +251,8 @@ export function sessionTests(lab: Builder): void {
       tracker.closeSession(first);
       const second = tracker.createSession(6_000).sessionId;
       t.expect(new Set([0, first, second]).size, {
-        en: `A session is created and closed twice, then another is created. Their ids are ${first} and ${second}. How many different numbers these and 0 are`,
-        zh: `创建一个会话并关闭两次，再创建一个。两个 id 是 ${first} 和 ${second}。连同 0 在内有几个不同的数`,
+        en: `Two sessions got the ids ${first} and ${second}, which should differ from each other and from 0. Distinct values among the three`,
+        zh: `两个会话的 id 是 ${first} 和 ${second}，它们应互不相同，且都不为 0。连同 0 在内不同数字的个数`,
       }).toBe(3);
     },
   );
@@ -272,12 +278,12 @@ export function sessionTests(lab: Builder): void {
         return { names, state: a.component!.zk.state };
       };
       t.expect(await left(3_000), {
-        en: "Client a has an ephemeral znode and a timeout of 6 s. Its connection is cut for 3 s. Children of /services at the end of it, and how a sees its session afterwards",
-        zh: "客户端 a 有一个临时节点，会话超时为 6 s。连接中断 3 s。中断结束时 /services 的子节点，以及之后 a 看到的会话状态",
+        en: "A client with a 6 s timeout was disconnected for 3 s. Its session and its ephemeral znode should survive",
+        zh: "会话超时为 6 s 的客户端断开了 3 s，它的会话和临时节点都应还在",
       }).toEqual({ names: ["a"], state: "SyncConnected" });
       t.expect(await left(12_000), {
-        en: "The connection is cut for 12 s",
-        zh: "连接中断 12 s",
+        en: "A client with a 6 s timeout was disconnected for 12 s. Its session should expire, and its ephemeral znode should be deleted",
+        zh: "会话超时为 6 s 的客户端断开了 12 s，会话应已过期，临时节点应已删除",
       }).toEqual({ names: [], state: "Expired" });
     },
   );

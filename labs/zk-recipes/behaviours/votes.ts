@@ -25,8 +25,8 @@ export function votesTests(lab: Builder): void {
             `${wordsOf(next)}: ${totalOrderPredicate(next, current) ? "better" : "not better"}`,
         ),
         {
-          en: `Votes compared with the current one, ${wordsOf(current)}`,
-          zh: `与当前选票（${wordsOf(current)}）相比`,
+          en: `Votes should be compared by epoch, then zxid, then server id. Results against ${wordsOf(current)}`,
+          zh: `选票应依次比较 epoch、zxid 和服务器 id。与 ${wordsOf(current)} 比较的结果`,
         },
       ).toEqual([
         "server 1, zxid 10, epoch 4: better",
@@ -36,13 +36,13 @@ export function votesTests(lab: Builder): void {
         "server 1, zxid 50, epoch 3: not better",
       ]);
       t.expect(totalOrderPredicate(current, current), {
-        en: "Is a vote better than itself?",
-        zh: "选票是否比它自己更好",
+        en: "A vote should not be better than itself",
+        zh: "选票不应优于它自己",
       }).toBe(false);
       const large = (leader: number, zxid: bigint): Vote => ({ leader, zxid, epoch: 1 });
       t.expect(totalOrderPredicate(large(1, 2n ** 60n + 1n), large(2, 2n ** 60n)), {
-        en: "A zxid can be a bigint. Whether server 1 with zxid 2^60 + 1 is better than server 2 with 2^60",
-        zh: "zxid 可以是 bigint。zxid 为 2^60 + 1 的服务器 1 是否优于 zxid 为 2^60 的服务器 2",
+        en: "A zxid can be a bigint. Server 1 with zxid 2^60 + 1 should beat server 2 with zxid 2^60",
+        zh: "zxid 可以是 bigint。zxid 为 2^60 + 1 的服务器 1 应优于 zxid 为 2^60 的服务器 2",
       }).toBe(true);
     },
   );
@@ -52,8 +52,8 @@ export function votesTests(lab: Builder): void {
     { en: "All servers agree on the best one", zh: "所有服务器都同意选最好的那个" },
     async (t) => {
       t.expect(await elect(t, [vote(1, 70, 1), vote(2, 90, 1), vote(3, 80, 1)]), {
-        en: "Three servers; the data of server 2 is the newest. Whom each of them takes for the leader after 2 s",
-        zh: "三台服务器，其中服务器 2 的数据最新。2 s 之后，各自认定的 Leader",
+        en: "Server 2 has the newest data, so all three servers should elect it. Each server's leader after 2 s",
+        zh: "服务器 2 的数据最新，三台服务器都应选它。2 s 后各自认定的 Leader",
       }).toEqual([2, 2, 2]);
     },
   );
@@ -64,12 +64,12 @@ export function votesTests(lab: Builder): void {
     async (t) => {
       const all = [1, 2, 3, 4, 5].map((id) => vote(id, 7, 1));
       t.expect(await elect(t, all.slice(0, 2), 5), {
-        en: "Servers 1 and 2 are up, of 5. Whom each of them takes for the leader",
-        zh: "5 台服务器中，只有 1 和 2 在线。各自认定的 Leader",
+        en: "Only two of five servers are up, so neither should decide on a leader",
+        zh: "五台服务器中只有两台在线，它们都不应确定 Leader",
       }).toEqual([undefined, undefined]);
       t.expect(await elect(t, all.slice(0, 3), 5), {
-        en: "Servers 1, 2 and 3 are up, of 5",
-        zh: "5 台服务器中，1、2、3 在线",
+        en: "Three of five servers are up, so they should elect server 3",
+        zh: "五台服务器中有三台在线，它们应选出服务器 3",
       }).toEqual([3, 3, 3]);
     },
   );
@@ -82,8 +82,8 @@ export function votesTests(lab: Builder): void {
     },
     async (t) => {
       t.expect(await elect(t, [vote(1, 7, 1), vote(2, 7, 1), vote(3, 7, 1)], 3, 100), {
-        en: "Three servers with the same data. Messages of server 3 take 100 ms, all others 1 ms. Whom each of them takes for the leader",
-        zh: "三台服务器的数据相同。服务器 3 发出的消息需要 100 ms，其余的需要 1 ms。各自认定的 Leader",
+        en: "Three servers have the same data, and server 3's messages take 100 ms instead of 1 ms. All should still elect server 3",
+        zh: "三台服务器的数据相同，服务器 3 的消息需要 100 ms，其余的只要 1 ms。它们仍应选出服务器 3",
       }).toEqual([3, 3, 3]);
     },
   );
@@ -91,7 +91,7 @@ export function votesTests(lab: Builder): void {
   lab.test(
     "votes.adopts",
     {
-      en: "A server passes on a vote that is better than its current one",
+      en: "A server adopts and broadcasts a better vote",
       zh: "收到比当前更好的选票，服务器就改投并通知其他服务器",
     },
     (t) => {
@@ -101,8 +101,8 @@ export function votesTests(lab: Builder): void {
       t.expect(
         sent.filter((leader, i) => leader !== sent[i - 1]),
         {
-          en: "Server 1 starts, then gets a vote for 4, then a worse one for 3. The servers for which it has sent votes, in order",
-          zh: "服务器 1 启动后先收到投给 4 的票，再收到较差的、投给 3 的票。它依次发出的选票投给了谁",
+          en: "Server 1 started, then received a vote for 4 and a worse one for 3. It should vote for itself, then for 4. Votes sent",
+          zh: "服务器 1 启动后，先收到投给 4 的票，再收到较差的、投给 3 的票。它应先投自己，再改投 4。发出的选票",
         },
       ).toEqual([1, 4]);
     },
@@ -121,14 +121,14 @@ export function votesTests(lab: Builder): void {
       election.receive(4, forServer(4));
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "There are 4 servers. Server 1 votes for 4, and has got a vote for 2 from server 2, and the vote of server 4 twice. Its leader",
-        zh: "共有 4 台服务器。服务器 1 投给 4，它收到了服务器 2 投给 2 的票，还两次收到服务器 4 的票。它认定的 Leader",
+        en: "Server 1 votes for 4. It received server 4's vote twice, and server 2's vote for 2. Two of four is not a majority, so it should not decide yet",
+        zh: "服务器 1 投给 4，它两次收到服务器 4 的票，还收到服务器 2 投给自己的票。四台中的两台不是多数派，它还不应确定 Leader",
       }).toBe(undefined);
       election.receive(2, forServer(4));
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "Then server 2 changes its vote to 4. The leader of server 1",
-        zh: "随后服务器 2 改投 4。服务器 1 认定的 Leader",
+        en: "Server 2 then changed its vote to 4. That makes three of four, so server 1 should decide on 4",
+        zh: "随后服务器 2 改投 4，四台中已有三台，服务器 1 应确定 4 为 Leader",
       }).toBe(4);
     },
   );
@@ -140,8 +140,8 @@ export function votesTests(lab: Builder): void {
       const { sim, election } = serverOne(t, 1);
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "The ensemble has one server. Its leader after 1 s",
-        zh: "集群只有一台服务器。1 s 之后它认定的 Leader",
+        en: "The only server should elect itself within 1 s",
+        zh: "唯一的服务器应在 1 s 内选出自己",
       }).toBe(1);
     },
   );
@@ -161,8 +161,8 @@ export function votesTests(lab: Builder): void {
       election.receive(3, forServer(5));
       election.receive(2, forServer(2));
       const what = (ms: number) => ({
-        en: `Server 5 has a majority from 100 ms on. At 250 ms, one more vote for 5 and a worse vote arrive. The leader of server 1 at ${ms} ms`,
-        zh: `从 100 ms 起服务器 5 得到多数。250 ms 时又来了一张投给 5 的票和一张较差的票。${ms} ms 时服务器 1 认定的 Leader`,
+        en: `Server 5 reached a majority at 100 ms. Another vote for 5 and a worse vote, both at 250 ms, should not extend the wait. Server 1's leader at ${ms} ms`,
+        zh: `服务器 5 在 100 ms 得到多数。250 ms 时到达的一张赞成票和一张较差的票都不应延长等待。${ms} ms 时服务器 1 认定的 Leader`,
       });
       await sim.advance(49);
       t.expect(election.leader, what(299)).toBe(undefined);
@@ -184,14 +184,14 @@ export function votesTests(lab: Builder): void {
       election.receive(5, forServer(5));
       await sim.advance(1_000);
       t.expect(election.leader, {
-        en: "Servers 1 to 4 vote for 4. After 100 ms, server 1 gets a better vote, for 5, which only two of five servers support. Its leader a second later",
-        zh: "服务器 1～4 都投给 4。100 ms 后服务器 1 收到更好的、投给 5 的票，但五台中只有两台支持 5。一秒之后它认定的 Leader",
+        en: "Server 4 had a majority, but during the wait server 1 received a better vote for 5. Only two of five support 5, so server 1 should not decide yet",
+        zh: "服务器 4 已得到多数，但服务器 1 在等待期间收到了更好的、投给 5 的票。五台中只有两台支持 5，服务器 1 还不应确定 Leader",
       }).toBe(undefined);
       election.receive(4, forServer(5));
       await sim.advance(200);
       t.expect(election.leader, {
-        en: "Then server 4 votes for 5 too. The leader of server 1 after 200 ms",
-        zh: "随后服务器 4 也改投 5。200 ms 之后服务器 1 认定的 Leader",
+        en: "Server 4 then voted for 5 too, which makes a majority. Server 1 should decide on 5 after 200 ms",
+        zh: "随后服务器 4 也改投 5，构成多数派。200 ms 之后，服务器 1 应确定 5 为 Leader",
       }).toBe(5);
     },
   );

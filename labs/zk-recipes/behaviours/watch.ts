@@ -24,15 +24,15 @@ export function watchTests(lab: Builder): void {
       });
       await scene.advance(100);
       t.expect(seen, {
-        en: "A client watches /config, changes it, and reads it. What it sees, in order (the answer to setData has the new version in it)",
-        zh: "客户端 watch 了 /config，修改它，然后读取。它依次看到的内容（setData 的响应里已经带有新版本号）",
+        en: "A client watched /config, changed it, and read it. It should get the event before any response that reveals the change. Order observed",
+        zh: "客户端 watch 了 /config，修改它，再读取。事件应先于任何带有新状态的响应到达。实际的顺序",
       }).toEqual(["NodeDataChanged", "setData returns", "reads new"]);
     },
   );
 
   lab.test(
     "watch.once",
-    { en: "A watch reports one change, and is gone", zh: "watch 只触发一次，随后就失效" },
+    { en: "A standard watch fires only once", zh: "watch 只触发一次，随后就失效" },
     (t) => {
       const tree = treeOf(t, "/config");
       const { heard, hear } = listener();
@@ -40,8 +40,8 @@ export function watchTests(lab: Builder): void {
       tree.setData("/config", "v2");
       tree.setData("/config", "v3");
       t.expect(heard, {
-        en: "One getData(/config) with a watcher, then two calls of setData. What the watcher hears",
-        zh: "一次带 watcher 的 getData(/config)，然后两次 setData。watcher 收到的事件",
+        en: "A watcher was set with getData(/config), then setData was called twice. It should fire only once. Events",
+        zh: "用 getData(/config) 注册 watcher 之后调用了两次 setData，它只应触发一次。收到的事件",
       }).toEqual(["NodeDataChanged /config"]);
     },
   );
@@ -58,10 +58,13 @@ export function watchTests(lab: Builder): void {
       tree.exists("/config", patient.hear);
       outcome(t, () => tree.getData("/config", hasty.hear));
       tree.create("/config", "v1");
-      t.expect([patient.heard, hasty.heard], {
-        en: "/config does not exist. One client calls exists, another getData, which fails; then /config is created. What each of them hears",
-        zh: "/config 不存在。一个客户端调用 exists，另一个调用 getData 并失败；随后 /config 被创建。两者各自收到的事件",
-      }).toEqual([["NodeCreated /config"], []]);
+      t.expect(
+        { exists: patient.heard, getData: hasty.heard },
+        {
+          en: "Two clients tried to watch the missing /config, with exists and with getData (which failed). Only the first should be notified of its creation. Events",
+          zh: "/config 不存在时，两个客户端分别用 exists 和 getData（失败）注册 watch。/config 创建时只应通知前者。收到的事件",
+        },
+      ).toEqual({ exists: ["NodeCreated /config"], getData: [] });
     },
   );
 
@@ -78,15 +81,15 @@ export function watchTests(lab: Builder): void {
       tree.setData("/services", "new");
       tree.setData("/services/a", "new");
       t.expect(heard, {
-        en: "getChildren(/services) with a watcher; then /services and its child a get new data. What the watcher hears",
-        zh: "带 watcher 的 getChildren(/services)；随后修改 /services 和子节点 a 的数据。watcher 收到的事件",
+        en: "A watch from getChildren(/services) should not fire when the data of /services or its child changes. Events",
+        zh: "/services 或其子节点的数据变化时，getChildren(/services) 注册的 watch 不应触发。收到的事件",
       }).toEqual([]);
       tree.create("/services/b", "");
       tree.getChildren("/services", hear);
       tree.delete("/services/b");
       t.expect(heard, {
-        en: "The child b is created, getChildren is called again, and b is deleted. What the watcher has heard",
-        zh: "创建子节点 b，再次调用 getChildren，然后删除 b。watcher 收到的全部事件",
+        en: "A child was created, the watch was set again, and the child was deleted. Both changes should be reported. Events",
+        zh: "创建子节点，再次注册 watch，然后删除子节点。两次变化都应报告。收到的事件",
       }).toEqual(["NodeChildrenChanged /services", "NodeChildrenChanged /services"]);
     },
   );
@@ -108,12 +111,12 @@ export function watchTests(lab: Builder): void {
       tree.create("/app/b/deep", "");
       tree.delete("/app/a");
       t.expect(data.heard, {
-        en: "exists and getData of /app with a watcher; then znodes below /app are created and deleted. What the watcher hears",
-        zh: "带 watcher 对 /app 调用 exists 和 getData，然后在 /app 下创建和删除节点。watcher 收到的事件",
+        en: "Watches from exists and getData on /app should not fire when its children change. Events",
+        zh: "/app 的子节点变化时，exists 和 getData 注册的 watch 不应触发。收到的事件",
       }).toEqual([]);
       t.expect(children.heard, {
-        en: "getChildren with a watcher of /app/a, and of /app/b, which fails. Then /app/b and /app/b/deep are created, and /app/a is deleted. What the watcher hears",
-        zh: "带 watcher 对 /app/a 和 /app/b 调用 getChildren，后者失败。然后创建 /app/b 和 /app/b/deep，删除 /app/a。watcher 收到的事件",
+        en: "getChildren set a watch on /app/a, and failed on the missing /app/b. Then /app/b and /app/b/deep were created, and /app/a was deleted. Only the deletion should be reported. Events",
+        zh: "getChildren 在 /app/a 上注册了 watch，在不存在的 /app/b 上失败。随后创建 /app/b 和 /app/b/deep，删除 /app/a。只应报告这次删除。收到的事件",
       }).toEqual(["NodeDeleted /app/a"]);
     },
   );
@@ -131,8 +134,8 @@ export function watchTests(lab: Builder): void {
       tree.exists("/job-0000000000", hear);
       tree.create("/job-", "", "PERSISTENT_SEQUENTIAL");
       t.expect(heard, {
-        en: "A client watches /job- and /job-0000000000. What it hears when /job- is created as a sequential znode",
-        zh: "客户端 watch 了 /job- 和 /job-0000000000。以顺序节点创建 /job- 时它收到的事件",
+        en: "A client watched /job- and /job-0000000000. Creating the sequential znode /job- should fire only the watch on its full name. Events",
+        zh: "客户端 watch 了 /job- 和 /job-0000000000。创建顺序节点 /job- 只应触发完整名称上的 watch。收到的事件",
       }).toEqual(["NodeCreated /job-0000000000"]);
     },
   );
@@ -149,8 +152,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         [first, first, second].map(({ hear }) => watches.addWatch("/app", hear)),
         {
-          en: "What addWatch(/app) returns for one watcher, for the same again, and for another",
-          zh: "对一个 watcher、同一个 watcher、另一个 watcher，addWatch(/app) 依次的返回值",
+          en: "addWatch(/app) was called twice for one watcher, then for another. It should return true only for a new watch. Results in order",
+          zh: "对同一个 watcher 调用两次 addWatch(/app)，再对另一个调用一次。只有新添加的 watch 才应返回 true。各次的结果",
         },
       ).toEqual([true, false, true]);
       watches.triggerWatch("/app", "NodeDeleted", new Set([first.hear]));
@@ -158,8 +161,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { first: first.heard, second: second.heard },
         {
-          en: "Two watchers watch /app. NodeDeleted is triggered with the first in suppress, then NodeCreated without suppress. What each hears",
-          zh: "两个 watcher 都在 watch /app。先触发 NodeDeleted（suppress 里是第一个），再触发 NodeCreated（不带 suppress）。各自收到的事件",
+          en: "NodeDeleted was triggered with the first of two watchers suppressed, then NodeCreated. The first trigger should use up both watches, but call only the second watcher",
+          zh: "先触发 NodeDeleted（suppress 了两个 watcher 中的第一个），再触发 NodeCreated。第一次触发应消耗两个 watch，但只调用第二个 watcher",
         },
       ).toEqual({ first: [], second: ["NodeDeleted /app"] });
     },
@@ -179,8 +182,8 @@ export function watchTests(lab: Builder): void {
       tree.getChildren("/config", hear);
       tree.delete("/config");
       t.expect(heard, {
-        en: "exists, getData and getChildren of /config, all with the same watcher; then /config is deleted. What the watcher hears",
-        zh: "用同一个 watcher 对 /config 调用 exists、getData 和 getChildren，然后删除 /config。watcher 收到的事件",
+        en: "One watcher was passed to exists, getData and getChildren of /config. Deleting /config should notify it once. Events",
+        zh: "用同一个 watcher 对 /config 调用了 exists、getData 和 getChildren。删除 /config 只应通知它一次。收到的事件",
       }).toEqual(["NodeDeleted /config"]);
     },
   );
@@ -197,15 +200,15 @@ export function watchTests(lab: Builder): void {
         outcome(t, () => tree.create("/config", "")),
       ];
       t.expect([...codes, ...heard], {
-        en: "setData with a wrong version and a second create, both on a watched znode: their outcomes, and what the watcher hears",
-        zh: "对被 watch 的 znode，用错误的版本 setData，再重复 create：两者的结果，以及 watcher 收到的事件",
+        en: "A setData with the wrong version and a duplicate create should both fail without firing the watch. Error codes, then any events",
+        zh: "版本错误的 setData 和重复的 create 都应失败，且不触发 watch。两个错误码，以及收到的事件",
       }).toEqual(["BadVersion", "NodeExists"]);
       tree.create("/config/a", "");
       outcome(t, () => tree.delete("/config"));
       tree.setData("/config", "new");
       t.expect(heard, {
-        en: "Then a deletion of /config is refused because it has a child, and a setData succeeds. What the watcher hears",
-        zh: "随后删除 /config 因为有子节点而被拒绝，接着 setData 成功。watcher 收到的事件",
+        en: "A delete was rejected because /config has a child, then a setData succeeded. Only the setData should fire the watch. Events",
+        zh: "/config 有子节点，删除被拒绝，随后 setData 成功。只有 setData 应触发 watch。收到的事件",
       }).toEqual(["NodeDataChanged /config"]);
     },
   );
@@ -221,8 +224,8 @@ export function watchTests(lab: Builder): void {
       const { heard, hear } = listener(({ path }) => {
         if (heard.length > 10)
           t.fail({
-            en: "One change calls the watcher again and again: it is called with the watch that it has just set",
-            zh: "一次改动反复触发 watcher：它刚刚设置的 watch 又被触发了",
+            en: "One change keeps calling the same watcher. A watch that is set inside the callback must not fire for the same change",
+            zh: "一次改动反复触发同一个 watcher。在回调里新注册的 watch 不应被同一次改动触发",
           });
         tree.exists(path, hear);
       });
@@ -230,8 +233,8 @@ export function watchTests(lab: Builder): void {
       tree.setData("/config", "v2");
       tree.setData("/config", "v3");
       t.expect(heard.length, {
-        en: "A watcher that calls exists whenever it hears of a change. How often it is called for two changes",
-        zh: "watcher 每次收到事件，都再次调用 exists。两次改动，它被调用的次数",
+        en: "A watcher set a new watch each time it was called, so it should be notified of both changes. Number of calls",
+        zh: "watcher 每次被调用都重新注册，所以两次改动都应通知到它。调用的次数",
       }).toBe(2);
     },
   );
@@ -256,8 +259,8 @@ export function watchTests(lab: Builder): void {
       tree.exists("/config", hear);
       tree.create("/config", "v3");
       t.expect(read, {
-        en: "/config is set to v2, deleted, and created with v3. What a watcher reads each time, at the moment when it is called",
-        zh: "/config 先改为 v2，再删除，再以 v3 创建。watcher 每次被调用时读到的内容",
+        en: "/config was set to v2, deleted, and recreated with v3. A watcher that reads it should see each new state. Values read",
+        zh: "/config 先改为 v2，再删除，再以 v3 重建。watcher 每次读取都应看到新的状态。读到的内容",
       }).toEqual(["v2", "nothing", "v3"]);
     },
   );
@@ -287,8 +290,8 @@ export function watchTests(lab: Builder): void {
         change();
         for (const one of seen)
           t.expect(one, {
-            en: `What a watcher reads while it is called for ${name}. It must be the state after the change`,
-            zh: `watcher 因 ${name} 被调用时读到的内容，应当是改动完成之后的状态`,
+            en: `A watcher that is called for ${name} should see the state after the whole change`,
+            zh: `watcher 因 ${name} 被调用时，应看到整个改动完成之后的状态`,
           }).toEqual(state());
       }
     },
@@ -310,15 +313,15 @@ export function watchTests(lab: Builder): void {
         });
       watches.triggerWatch("/app", "NodeCreated");
       t.expect(calls, {
-        en: "Two watchers watch /app once. Each reacts to NodeCreated by triggering another event on /app. How often they are called in total",
-        zh: "两个 watcher 各对 /app 设置了一次性 watch，收到 NodeCreated 时都会在 /app 上再触发一个事件。它们一共被调用的次数",
+        en: "Two watchers had one-time watches on /app, and each triggered another event on /app when called. Each should be called only once. Total calls",
+        zh: "两个 watcher 在 /app 上各有一次性 watch，被调用时都会在 /app 上再触发一个事件。它们应各被调用一次。调用的总次数",
       }).toBe(2);
     },
   );
 
   lab.test(
     "watch.gone",
-    { en: "A client that has gone is not called any more", zh: "已经离开的客户端不再收到事件" },
+    { en: "A removed watcher is no longer called", zh: "已移除的 watcher 不再收到事件" },
     (t) => {
       const tree = treeOf(t, "/a", "/b");
       const [gone, stays] = [listener(), listener()];
@@ -329,17 +332,20 @@ export function watchTests(lab: Builder): void {
       tree.dataWatches.removeWatcher(gone.hear);
       tree.setData("/a", "new");
       tree.setData("/b", "new");
-      t.expect([gone.heard, stays.heard], {
-        en: "Two clients watch /a and /b, and one of them is removed. What each hears when both znodes change",
-        zh: "两个客户端都 watch 了 /a 和 /b，其中一个被移除。两个 znode 都改变时，各自收到的事件",
-      }).toEqual([[], ["NodeDataChanged /a", "NodeDataChanged /b"]]);
+      t.expect(
+        { removed: gone.heard, remaining: stays.heard },
+        {
+          en: "Two watchers watched /a and /b, and one was removed. When both znodes change, only the other should be notified. Events",
+          zh: "两个 watcher 都在 watch /a 和 /b，其中一个被移除。两个节点变化时，只应通知另一个。收到的事件",
+        },
+      ).toEqual({ removed: [], remaining: ["NodeDataChanged /a", "NodeDataChanged /b"] });
     },
   );
 
   lab.test(
     "watch.session",
     {
-      en: "Others hear of it when a session ends",
+      en: "Ending a session fires the watches on its znodes",
       zh: "会话结束时，其他客户端会得到通知",
     },
     (t) => {
@@ -350,8 +356,8 @@ export function watchTests(lab: Builder): void {
       tree.getChildren("/services", hear);
       tree.killSession(1);
       t.expect([...heard].sort(), {
-        en: "A client watches an ephemeral znode and its parent's children. What it hears after killSession",
-        zh: "客户端 watch 了一个临时节点，以及父节点的子节点列表。killSession 之后它收到的事件",
+        en: "A client watched an ephemeral znode and its parent's children. killSession should fire both watches. Events",
+        zh: "客户端 watch 了一个临时节点及其父节点的子节点列表。killSession 应触发这两个 watch。收到的事件",
       }).toEqual(["NodeChildrenChanged /services", "NodeDeleted /services/a"]);
     },
   );

@@ -1,16 +1,16 @@
 import type { Clock, Timer } from "@reconcile/api";
 
-/** Whom a server wants to follow, and why: how new that server's data is. */
+/** A vote: the proposed leader, and how recent that server's data is. */
 export interface Vote {
   /** The id of the proposed leader. */
   readonly leader: number;
-  /** The last change that the proposed leader has. */
+  /** The zxid of the proposed leader's last change. */
   readonly zxid: number | bigint;
-  /** The last period of leadership that it took part in. */
+  /** The latest epoch (a leader's term of office) that the proposed leader took part in. */
   readonly epoch: number;
 }
 
-/** How long a server waits for a better vote before it believes the majority, in ms. */
+/** How long a server waits for a better vote after it sees a majority, in ms. */
 export const finalizeWait = 200;
 
 /** Whether `next` is better than `current`: the newer data wins, then the higher id. */

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "@reconcile/api";
 
-/** The unit of time of a ZooKeeper server, in milliseconds. */
+/** The length of a tick, the server's basic unit of time, in milliseconds. */
 export const tickTime = 3000;
 
 /** The timeout that the server grants. */

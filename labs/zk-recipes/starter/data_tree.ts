@@ -3,10 +3,13 @@ import { KeeperException } from "./keeper_exception";
 import { nameOf, parentOf, validatePath } from "./path_utils";
 import { WatchManager } from "./watch_manager";
 
-/** A znode. Add what you need. */
+/** A znode. Add any fields that you need. */
 interface DataNode {
   data: string;
-  /** Numbers of changes: which one created the znode, and which were the last ones of its data and of its list of children. */
+  /**
+   * The zxids of the znode's creation, its last data change, and the last change to its list of
+   * children.
+   */
   readonly czxid: number;
   mzxid: number;
   pzxid: number;
@@ -22,7 +25,7 @@ function newNode(data: string, zxid: number, ephemeralOwner = 0): DataNode {
   return { data, ...zxids, version: 0, ephemeralOwner, children: new Set() };
 }
 
-/** What clients see of a znode besides its data. `cversion` comes with stage 2. */
+/** Returns the znode's metadata, as clients see it. `cversion` is added in stage 2. */
 function statOf({ czxid, mzxid, pzxid, version, ephemeralOwner, children }: DataNode): Stat {
   const numChildren = children.size;
   return { czxid, mzxid, pzxid, version, cversion: 0, ephemeralOwner, numChildren };
@@ -33,9 +36,9 @@ export class DataTree {
   /** Watches on znodes, and on their lists of children. For stage 4. */
   readonly dataWatches = new WatchManager();
   readonly childWatches = new WatchManager();
-  /** All znodes by their path. */
+  /** All znodes, keyed by path. */
   readonly nodes = new Map([["/", newNode("", 0)]]);
-  /** The number of the last change. */
+  /** The zxid of the last change. */
   #lastZxid = 0;
 
   /**
@@ -47,7 +50,7 @@ export class DataTree {
     throw new Error("not written yet: DataTree.create");
   }
 
-  /** Stage 1. With -1, the version does not matter. */
+  /** Stage 1. A version of -1 skips the version check. */
   delete(path: string, version = -1): void {
     throw new Error("not written yet: DataTree.delete");
   }
@@ -57,17 +60,17 @@ export class DataTree {
     throw new Error("not written yet: DataTree.setData");
   }
 
-  /** Stage 1. Undefined if there is no such znode. Stage 4: the watcher. */
+  /** Stage 1. Returns undefined if the znode does not exist. Stage 4 adds the watcher. */
   exists(path: string, watcher?: ZooKeeperWatcher): Stat | undefined {
     throw new Error("not written yet: DataTree.exists");
   }
 
-  /** Stage 1. Stage 4: the watcher. */
+  /** Stage 1. Returns the znode's data and `Stat`. Stage 4 adds the watcher. */
   getData(path: string, watcher?: ZooKeeperWatcher): { data: string; stat: Stat } {
     throw new Error("not written yet: DataTree.getData");
   }
 
-  /** Stage 1. The names of the children, in any order. Stage 4: the watcher. */
+  /** Stage 1. Returns the names of the children, in any order. Stage 4 adds the watcher. */
   getChildren(path: string, watcher?: ZooKeeperWatcher): string[] {
     throw new Error("not written yet: DataTree.getChildren");
   }
@@ -77,7 +80,7 @@ export class DataTree {
     throw new Error("not written yet: DataTree.killSession");
   }
 
-  /** Stage 5. Sets a watch that stays. */
+  /** Stage 5. Sets a persistent watch. */
   addWatch(path: string, watcher: ZooKeeperWatcher, mode: WatcherMode): void {
     throw new Error("not written yet: DataTree.addWatch");
   }

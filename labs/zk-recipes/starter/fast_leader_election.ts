@@ -1,16 +1,16 @@
 import type { Clock } from "@reconcile/api";
 
-/** Whom a server wants to follow, and why: how new that server's data is. */
+/** A vote: the proposed leader, and how recent that server's data is. */
 export interface Vote {
   /** The id of the proposed leader. */
   readonly leader: number;
-  /** The last change that the proposed leader has. */
+  /** The zxid of the proposed leader's last change. */
   readonly zxid: number | bigint;
-  /** The last period of leadership that it took part in. */
+  /** The latest epoch (a leader's term of office) that the proposed leader took part in. */
   readonly epoch: number;
 }
 
-/** How long a server waits for a better vote before it believes the majority, in ms. */
+/** How long a server waits for a better vote after it sees a majority, in ms. */
 export const finalizeWait = 200;
 
 /** Stage 9. Whether `next` is better than `current`. */
@@ -18,9 +18,9 @@ export function totalOrderPredicate(next: Vote, current: Vote): boolean {
   throw new Error("not written yet: totalOrderPredicate");
 }
 
-/** Stage 9. One server of an ensemble that looks for a leader. */
+/** Stage 9. Runs leader election on one server of the ensemble. */
 export class FastLeaderElection {
-  /** The id of the leader, once this server is sure. */
+  /** The leader's id, once the election is decided. */
   leader: number | undefined;
   readonly #own: Vote;
   readonly #size: number;
@@ -29,7 +29,7 @@ export class FastLeaderElection {
 
   /**
    * @param own this server's first vote: for itself
-   * @param size how many servers the ensemble has, with this one
+   * @param size the number of servers in the ensemble, including this one
    * @param sendToAll sends a vote to all other servers. Those that are down do not get it
    */
   constructor(own: Vote, size: number, clock: Clock, sendToAll: (vote: Vote) => void) {
@@ -39,12 +39,12 @@ export class FastLeaderElection {
     this.#sendToAll = sendToAll;
   }
 
-  /** The election begins. */
+  /** Starts the election. */
   lookForLeader(): void {
     throw new Error("not written yet: FastLeaderElection.lookForLeader");
   }
 
-  /** Another server has sent its vote. */
+  /** Handles a vote from another server. */
   receive(from: number, vote: Vote): void {
     throw new Error("not written yet: FastLeaderElection.receive");
   }

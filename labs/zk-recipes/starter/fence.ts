@@ -1,6 +1,6 @@
 import type { Disk } from "@reconcile/api";
 
-/** Stage 8. Stands before the storage that the lock protects, and sees the token of each request. */
+/** Stage 8. Guards the storage that the lock protects, by checking each request's fencing token. */
 export class Fence {
   readonly #disk: Disk;
 

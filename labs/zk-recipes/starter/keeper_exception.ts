@@ -1,6 +1,6 @@
 import type { KeeperErrorCode } from "@reconcile/api";
 
-/** What ZooKeeper answers when it refuses a request: `throw new KeeperException("NoNode", path)`. Given. */
+/** Given. The error for a rejected request: `throw new KeeperException("NoNode", path)`. */
 export class KeeperException extends Error {
   readonly code: KeeperErrorCode;
 

@@ -11,8 +11,8 @@ export class LeaderElectionSupport {
   readonly #listener: (isLeader: boolean) => void;
 
   /**
-   * @param root the znode below which all candidates make their offers
-   * @param hostName what others see of this client if it leads
+   * @param root the znode under which each candidate creates its offer
+   * @param hostName the name that other clients see when this one is the leader
    * @param listener call it with true when this client becomes the leader, and with false when it no longer is
    */
   constructor(

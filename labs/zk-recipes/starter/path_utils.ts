@@ -2,10 +2,13 @@ import { KeeperException } from "./keeper_exception";
 
 // Helpers for paths. Given.
 
-/** Control characters, halves of characters beyond U+FFFF, and characters for private use. */
+/** Matches control characters, UTF-16 surrogates and private-use characters. */
 const forbidden = /[\0-\x1f\x7f-\x9f\ud800-\uf8ff\ufff0-\uffff]/;
 
-/** Throws `BadArguments` unless this is a full path, such as `/app/config`. `sequential`: a number will be put behind it, so `/app/` is fine as well. */
+/**
+ * Throws `BadArguments` unless this is a valid absolute path, such as `/app/config`. With
+ * `sequential`, a number will be appended, so `/app/` is valid too.
+ */
 export function validatePath(path: string, sequential = false): void {
   const whole = sequential ? `${path}1` : path;
   if (whole === "/") return;
@@ -21,7 +24,7 @@ export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf("/")) || "/";
 }
 
-/** The last name of the path: `config` for `/app/config`. */
+/** The last segment of the path: `config` for `/app/config`. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
@@ -31,7 +34,10 @@ export function childOf(parent: string, name: string): string {
   return parent === "/" ? `/${name}` : `${parent}/${name}`;
 }
 
-/** The first name of the path, by which ZooKeeper counts who uses it: `app` for `/app/config`. Undefined for `/`. */
+/**
+ * The first segment of the path, which ZooKeeper uses to group metrics: `app` for `/app/config`.
+ * Undefined for `/`.
+ */
 export function topNamespace(path: string): string | undefined {
   return path.split("/")[1] || undefined;
 }

@@ -1,6 +1,6 @@
 import type { Clock } from "@reconcile/api";
 
-/** The unit of time of a ZooKeeper server, in milliseconds. */
+/** The length of a tick, the server's basic unit of time, in milliseconds. */
 export const tickTime = 3000;
 
 /** Stage 3. The timeout that a client gets if it asks for `asked`: at least 2 ticks, at most 20. */
@@ -8,33 +8,36 @@ export function negotiateTimeout(asked: number, tick = tickTime): number {
   throw new Error("not written yet: negotiateTimeout");
 }
 
-/** Stage 3. When a session ends if the client is heard from `now`, and then never again. */
+/** Stage 3. Returns when a session expires if its last message arrives at `now`. */
 export function expiryTime(now: number, timeout: number, tick = tickTime): number {
   throw new Error("not written yet: expiryTime");
 }
 
-/** Stage 3. Which sessions are alive. */
+/** Stage 3. Tracks which sessions are alive. */
 export class SessionTracker {
   readonly #clock: Clock;
   readonly #expire: (session: number) => void;
 
-  /** @param expire call it with each session that ends because its client was not heard from */
+  /** @param expire call it with the id of each session that times out */
   constructor(clock: Clock, expire: (session: number) => void) {
     this.#clock = clock;
     this.#expire = expire;
   }
 
-  /** Begins a session. Its id is not 0, and no other session ever has the same. */
+  /** Starts a session. Its id is never 0 and never reused. */
   createSession(asked: number): { sessionId: number; timeout: number } {
     throw new Error("not written yet: SessionTracker.createSession");
   }
 
-  /** The client was heard from: its session has the whole timeout again. Returns false if the session has ended. */
+  /**
+   * Restarts the session's timeout after a message from its client. Returns false if the session
+   * has ended.
+   */
   touchSession(sessionId: number): boolean {
     throw new Error("not written yet: SessionTracker.touchSession");
   }
 
-  /** The client has said goodbye: the session ends without `expire`. */
+  /** Ends a session at the client's request, without calling `expire`. */
   closeSession(sessionId: number): void {
     throw new Error("not written yet: SessionTracker.closeSession");
   }

@@ -16,8 +16,8 @@ export class WriteLock {
   readonly #guid: string;
 
   /**
-   * @param dir the znode below which all clients queue up
-   * @param guid a text that no other lock has, for the name of your znode
+   * @param dir the znode under which all clients queue
+   * @param guid a string unique to this lock instance, to use in your znode's name
    */
   constructor(zk: ZooKeeper, dir: string, guid: string) {
     this.#zk = zk;
@@ -30,12 +30,15 @@ export class WriteLock {
     throw new Error("not written yet: WriteLock.lock");
   }
 
-  /** Gives the lock back. */
+  /** Releases the lock. */
   async unlock(): Promise<void> {
     throw new Error("not written yet: WriteLock.unlock");
   }
 
-  /** Stage 8. A number that is higher for each new holder. Fails with `NoNode` if the znode is gone, and the lock with it. */
+  /**
+   * Stage 8. Returns a number that is higher for each new holder. Fails with `NoNode` if this
+   * client's znode is gone, because it has then lost the lock.
+   */
   async fencingToken(): Promise<number> {
     throw new Error("not written yet: WriteLock.fencingToken");
   }

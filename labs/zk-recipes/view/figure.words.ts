@@ -29,7 +29,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 3_500,
     title: { en: "With a fence", zh: "有 fence" },
     text: {
-      en: "The same cut. But b has a higher token, and after its first request the storage refuses a, which has no idea that its lock is gone.",
+      en: "The same partition, with a fence. b has a higher token, so after its first request the storage rejects a, which does not know that it has lost the lock.",
       zh: "同样的断开。但 b 的 token 更大，它的第一个请求之后，存储就拒绝 a，尽管 a 并不知道锁已经没了。",
     },
   },
@@ -39,7 +39,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 4_000,
     title: { en: "A pause", zh: "停顿" },
     text: {
-      en: "The network is fine, but a is paused at 4.5 s for 15 s, as by a garbage collector. When it wakes up, it writes once more before it hears that its session has ended. There is no fence.",
+      en: "The network is fine, but at 4.5 s client a pauses for 15 s, as in a long garbage collection. When it resumes, it writes once more before it learns that its session has expired. There is no fence.",
       zh: "网络正常，但 a 在 4.5 s 时停顿了 15 s，例如因为垃圾回收。它恢复之后又写了一次，然后才得知会话已经结束。这里没有 fence。",
     },
   },
