@@ -6,12 +6,12 @@ import type { Modules } from "./behaviours/student";
 export default suite<Modules>((lab) => {
   lab.group(
     "cluster",
-    { en: "Stage 4: a cluster in which things fail", zh: "阶段 4：会出故障的集群" },
+    { en: "Stage 4: a cluster under faults", zh: "阶段 4：会出故障的集群" },
     () => {
       lab.test(
         "hidden.five",
         {
-          en: "Five servers: never two leaders in a term, and a leader once the faults are over",
+          en: "Five servers under faults: at most one leader per term, and a leader once the faults end",
           zh: "五台服务器：故障中保持安全，故障后选出 Leader",
         },
         (t) => schedules(t, { servers: 5, count: 20, faults: 16 }),
@@ -19,16 +19,16 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.network",
         {
-          en: "Four servers on a network that loses, delays and repeats messages, and is cut at times",
-          zh: "四台服务器，网络会丢包、延迟、重复和中断",
+          en: "Four servers elect safely despite lost, delayed and duplicated messages and partitions",
+          zh: "四台服务器：丢包、延迟、重复和分区之下，选举仍然安全",
         },
         (t) => schedules(t, { servers: 4, count: 24, faults: 12, kinds: ["network", "partition"] }),
       );
       lab.test(
         "hidden.crashes",
         {
-          en: "Three servers that crash just as they send a vote",
-          zh: "三台服务器，在选票发出的那一刻崩溃",
+          en: "Three servers elect safely despite crashing just as they send a vote",
+          zh: "三台服务器：在选票发出的那一刻崩溃，选举仍然安全",
         },
         (t) =>
           schedules(t, { servers: 3, count: 20, faults: 6, ambush: { chance: 0.4, down: 20 } }),

@@ -169,7 +169,7 @@ function disagreement(sim: Simulation, servers: readonly string[]): Foul {
   };
   return {
     rule: {
-      en: "Nothing has failed for ten election timeouts, so there should be one leader that everybody follows. The state of the servers",
+      en: "There have been no faults for ten election timeouts, so all servers should follow one leader. Server states",
       zh: "已有十个选举超时没有任何故障：这时应当有一个 Leader，其余服务器都跟随它。各服务器的状态",
     },
     actual: servers.map(what).join("; "),

@@ -14,24 +14,24 @@ export interface Foul {
 }
 
 const twoLeaders: Text = {
-  en: "Election safety: at most one leader can be elected in a term. The servers that sent AppendEntries as the leader of the same term",
-  zh: "选举安全性：一个任期最多只能选出一个 Leader。以同一任期的 Leader 身份发出 AppendEntries 的有",
+  en: "Election safety was violated: two servers acted as leader in the same term. Servers that sent AppendEntries",
+  zh: "违反了选举安全性：同一任期出现了两个 Leader。发出 AppendEntries 的服务器",
 };
 const twoVotes: Text = {
-  en: "A server has one vote per term, even after a crash. The candidates that one server voted for in the same term",
-  zh: "一台服务器在一个任期里只有一票，崩溃之后也一样。一台服务器在同一任期里投给了",
+  en: "A server voted twice in one term. It has only one vote per term, even after a crash. Candidates that it voted for",
+  zh: "有服务器在同一任期投了两票。即使崩溃过，一个任期也只有一票。它投给了",
 };
 const oldLog: Text = {
-  en: "A leader must have every entry that a majority has, so its log has to be at least as up to date as those of a majority. The leader's log, and the others",
-  zh: "Leader 必须拥有多数服务器都有的每一条日志：它的日志至少要和多数服务器一样新。Leader 的日志与其他服务器的日志",
+  en: "A server was elected with an outdated log. A leader's log must be at least as up to date as those of a majority. The leader's log, and the others",
+  zh: "日志落后的服务器当选了。Leader 的日志至少要和多数服务器的一样新。Leader 和其他服务器的日志",
 };
 const tooFewVotes: Text = {
-  en: "Election safety: a server needs votes from a majority to become the leader. The server that sent AppendEntries as a leader, and the servers that had voted for it",
-  zh: "选举安全性：得到多数选票才能成为 Leader。以 Leader 身份发出 AppendEntries 的服务器，以及投票给它的服务器",
+  en: "Election safety was violated: a server acted as leader without a majority of the votes. That server, and its voters",
+  zh: "违反了选举安全性：有服务器没得到多数选票就当了 Leader。这台服务器和它的支持者",
 };
 const termFell: Text = {
-  en: "A server's term never goes down, not even after a crash. The terms of two messages from one server, in the order sent",
-  zh: "服务器的任期只升不降，崩溃之后也一样。一台服务器先后发出的两条消息的任期",
+  en: "A server's term decreased, which must never happen, even after a crash. Terms of two of its messages, in order",
+  zh: "有服务器的任期降低了，即使崩溃过也不允许。它先后发出的两条消息的任期",
 };
 
 /**

@@ -19,7 +19,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group(
     "cluster",
-    { en: "Stage 4: a cluster in which things fail", zh: "阶段 4：会出故障的集群" },
+    { en: "Stage 4: a cluster under faults", zh: "阶段 4：会出故障的集群" },
     () => clusterTests(lab),
   );
 });

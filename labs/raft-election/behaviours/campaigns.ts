@@ -12,12 +12,12 @@ export function campaignTests(lab: Builder): void {
       const scene = new Scene(t);
       const { at } = await scene.untilCampaign();
       t.expect(at, {
-        en: "n1 started at 0 ms and heard nothing. When it sent its first RequestVote, in ms",
-        zh: "n1 在 0 ms 启动，什么消息都没收到。它发出第一个 RequestVote 的时刻（ms）",
+        en: "n1 started at 0 ms and received no messages. It should wait at least electionTimeout before requesting votes. Time of its first request, in ms",
+        zh: "n1 在 0 ms 启动，没有收到任何消息。它至少应等待 electionTimeout 才请求投票。第一个请求的时刻（ms）",
       }).toBeGreaterThanOrEqual(electionTimeout);
       t.expect(at, {
-        en: "When it sent its first RequestVote, in ms",
-        zh: "它发出第一个 RequestVote 的时刻（ms）",
+        en: "n1 should request votes within 2 × electionTimeout. Time of its first request, in ms",
+        zh: "n1 应在 2 × electionTimeout 之内请求投票。第一个请求的时刻（ms）",
       }).toBeLessThanOrEqual(2 * electionTimeout);
     },
   );
@@ -25,7 +25,7 @@ export function campaignTests(lab: Builder): void {
   lab.test(
     "campaign.requests",
     {
-      en: "A candidate raises its term, votes for itself, and asks everybody else",
+      en: "A candidate increments its term, votes for itself, and requests the others' votes",
       zh: "Candidate 任期加一，投自己一票，向其余所有服务器拉票",
     },
     async (t) => {
@@ -46,8 +46,8 @@ export function campaignTests(lab: Builder): void {
           .filter(({ message }) => message.type === "RequestVote")
           .map(({ to, message }) => ({ to, message })),
         {
-          en: "n1's log ends with index 3, term 2, and the last term it has seen is 6. What it sends when its election timer goes off",
-          zh: "n1 的日志末尾是索引 3、任期 2，最近得知的任期是 6。选举定时器到期时它发出的消息",
+          en: "n1 was in term 6, and its last entry has index 3 and term 2. When its election timer fires, it should request votes for term 7 from both peers. Messages",
+          zh: "n1 的任期是 6，日志末尾是索引 3、任期 2。选举定时器到期时，它应向另外两台请求任期 7 的选票。发出的消息",
         },
       ).toEqual([
         { to: "n2", message: request },
@@ -56,7 +56,10 @@ export function campaignTests(lab: Builder): void {
       const { role, currentTerm, votedFor, leaderId } = scene.status;
       t.expect(
         { role, currentTerm, votedFor, leaderId },
-        { en: "n1's status() at that moment", zh: "此时 n1 的 status()" },
+        {
+          en: "n1 should now be a candidate that has voted for itself. status()",
+          zh: "此时 n1 应是 Candidate，并已投票给自己。status() 的结果",
+        },
       ).toEqual({ role: "candidate", currentTerm: 7, votedFor: "n1", leaderId: null });
     },
   );
@@ -74,21 +77,21 @@ export function campaignTests(lab: Builder): void {
       t.expect(
         campaigns.map(({ term }) => term),
         {
-          en: "Nobody answers n1. The terms of its first 12 elections",
-          zh: "没有人回复 n1。它前 12 次选举的任期",
+          en: "No server responded to n1, so each retry should use the next term. Terms of its first 12 elections",
+          zh: "没有服务器回复 n1，它每次重试都应进入下一个任期。前 12 次选举的任期",
         },
       ).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
       const gaps = campaigns.map(({ at }, i) => at - (campaigns[i - 1]?.at ?? 0));
       t.expect(Math.min(...gaps), {
-        en: "The shortest of these timeouts, in ms",
-        zh: "其中最短的一次超时（ms）",
+        en: "No timeout should be shorter than electionTimeout. Shortest timeout, in ms",
+        zh: "超时不应短于 electionTimeout。最短的一次（ms）",
       }).toBeGreaterThanOrEqual(electionTimeout);
       t.expect(Math.max(...gaps), {
-        en: "The longest of these timeouts, in ms",
-        zh: "其中最长的一次超时（ms）",
+        en: "No timeout should be longer than 2 × electionTimeout. Longest timeout, in ms",
+        zh: "超时不应长于 2 × electionTimeout。最长的一次（ms）",
       }).toBeLessThanOrEqual(2 * electionTimeout);
       t.expect(Math.max(...gaps) - Math.min(...gaps), {
-        en: `The timeouts were ${gaps.join(", ")} ms. Pick each one anew from the whole range, or two servers that time out together will split the votes again and again. Difference between the shortest and the longest, in ms`,
+        en: `The timeouts were ${gaps.join(", ")} ms. Pick a new one from the whole range each time, or split votes will keep repeating. Gap between the shortest and the longest, in ms`,
         zh: `各次超时为 ${gaps.join("、")} ms。每一次都要在整个范围内重新随机选取，否则两台同时超时的服务器会一再瓜分选票。最短与最长相差多少（ms）`,
       }).toBeGreaterThanOrEqual(electionTimeout / 4);
     },
@@ -107,8 +110,8 @@ export function campaignTests(lab: Builder): void {
       t.expect(
         { campaigned: gaps.length > 0, outside: gaps.filter((gap) => gap < 2 || gap >= 4) },
         {
-          en: "electionTimeout is 2 ms, and nobody answers n1 for 70 ms. Whether it started elections, and its timeouts outside the range [2, 4)",
-          zh: "electionTimeout 是 2 ms，70 ms 内没有人回复 n1。它是否发起了选举，以及不在 [2, 4) 之内的超时时间",
+          en: "electionTimeout is 2 ms, and no server responded for 70 ms. n1 should start elections, with every timeout in [2, 4)",
+          zh: "electionTimeout 是 2 ms，70 ms 内没有服务器回复。n1 应发起选举，且每次超时都在 [2, 4) 之内",
         },
       ).toEqual({ campaigned: true, outside: [] });
     },
@@ -126,8 +129,8 @@ export function campaignTests(lab: Builder): void {
       const { term } = await scene.untilCampaign();
       await scene.restart();
       t.expect(await scene.requestVote("n3", term), {
-        en: `n1 asked n2 for its vote in term ${term}, and crashed just as the request was sent. By then its vote for itself must be on disk. After its restart n3 asks in the same term. n1's answer`,
-        zh: `n1 在任期 ${term} 向 n2 拉票，请求发出的那一刻就崩溃了；它自己那一票已经算在这次选举里。重启后 n3 在同一任期来拉票。n1 的回复`,
+        en: `n1 crashed just as it requested votes in term ${term}. Its own vote should already have been on disk, so after restarting it should reject n3 in that term. Response`,
+        zh: `n1 在任期 ${term} 刚发出投票请求就崩溃了。它给自己的一票应已落盘，所以重启后应拒绝同一任期的 n3。回复`,
       }).toEqual({ term, voteGranted: false });
     },
   );
@@ -135,7 +138,7 @@ export function campaignTests(lab: Builder): void {
   lab.test(
     "campaign.majority",
     {
-      en: "It takes a majority of all servers to become the leader, and not one vote less",
+      en: "A candidate needs votes from a majority of all servers",
       zh: "得到全体服务器的过半数才当选，少一票都不行",
     },
     async (t) => {
@@ -143,36 +146,36 @@ export function campaignTests(lab: Builder): void {
       const { term } = await scene.untilCampaign();
       await scene.answerVote("n2", term, true);
       scene.expectRole("candidate", {
-        en: "n1 and n2 have voted for n1: two votes out of five servers. n1's role",
-        zh: "五台服务器中，n1 和 n2 投了 n1：只有五票中的两票。n1 的角色",
+        en: "n1 has two votes out of five, so it should still be a candidate. Role",
+        zh: "n1 只有五票中的两票，应当仍是 Candidate。角色",
       });
       await scene.answerVote("n3", term, true);
       scene.expectRole("leader", {
-        en: "n3 votes for n1 too: three out of five. n1's role",
-        zh: "n3 也投了 n1：五票中的三票。n1 的角色",
+        en: "n1 has three votes out of five, so it should be the leader. Role",
+        zh: "n1 已有五票中的三票，应成为 Leader。角色",
       });
       t.expect(scene.status.leaderId, {
-        en: "n1's status().leaderId at that moment",
-        zh: "此时 n1 的 status().leaderId",
+        en: "A leader's status().leaderId should be its own name",
+        zh: "Leader 的 status().leaderId 应是它自己",
       }).toBe("n1");
     },
   );
 
   lab.test(
     "campaign.even",
-    { en: "Half of the servers are not a majority", zh: "半数不是过半数" },
+    { en: "Exactly half of the servers is not a majority", zh: "恰好半数不构成多数派" },
     async (t) => {
       const scene = new Scene(t, { servers: 4 });
       const { term } = await scene.untilCampaign();
       await scene.answerVote("n2", term, true);
       scene.expectRole("candidate", {
-        en: "n1 and n2 have voted for n1: two votes out of four servers. That is not enough, because the other two could elect another leader. n1's role",
-        zh: "四台服务器中，n1 和 n2 投了 n1。另外两台也可能同样选出一个：四票中的两票不够。n1 的角色",
+        en: "n1 has two votes out of four. The other two could elect another leader, so n1 should still be a candidate. Role",
+        zh: "n1 只有四票中的两票。另外两台也可能选出 Leader，所以 n1 应当仍是 Candidate。角色",
       });
       await scene.answerVote("n3", term, true);
       scene.expectRole("leader", {
-        en: "n3 votes for n1 too: three out of four. n1's role",
-        zh: "n3 也投了 n1：四票中的三票。n1 的角色",
+        en: "n1 has three votes out of four, so it should be the leader. Role",
+        zh: "n1 已有四票中的三票，应成为 Leader。角色",
       });
     },
   );
@@ -187,13 +190,13 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n3", term, false);
       await scene.answerVote("n4", term, false);
       t.expect(scene.status.role === "leader", {
-        en: "n2 votes for n1, while n3 and n4 refuse: two votes out of five servers. Whether n1 leads",
-        zh: "n2 投了 n1，n3 和 n4 拒绝：五票中的两票。n1 是否当上了 Leader",
+        en: "n2 voted for n1, and n3 and n4 refused. With two votes out of five, n1 should not be the leader. Whether it is",
+        zh: "n2 投了 n1，n3 和 n4 拒绝。n1 只有五票中的两票，不应成为 Leader。是否成为 Leader",
       }).toBe(false);
       await scene.answerVote("n5", term, true);
       scene.expectRole("leader", {
-        en: "n5 votes for n1 too: three out of five, despite the two refusals. n1's role",
-        zh: "n5 也投给了 n1：虽然有两票拒绝，仍是五票中的三票。n1 的角色",
+        en: "n5's vote makes three out of five, so n1 should be the leader despite two refusals. Role",
+        zh: "加上 n5 的一票就是五票中的三票，即使有两票拒绝，n1 也应成为 Leader。角色",
       });
     },
   );
@@ -210,12 +213,12 @@ export function campaignTests(lab: Builder): void {
       for (const name of ["n2", "n3", "n4", "n5"]) await scene.answerVote(name, first.term, false);
       const again = await scene.untilCampaign();
       t.expect(again.term, {
-        en: `All others refused n1 in term ${first.term}. The term of its next election`,
-        zh: `其余服务器在任期 ${first.term} 都拒绝了 n1。它下一次选举的任期`,
+        en: `Every other server refused n1 in term ${first.term}. It should try again in the next term. Term of its next election`,
+        zh: `其余服务器在任期 ${first.term} 都拒绝了 n1，它应在下一个任期重试。下一次选举的任期`,
       }).toBe(first.term + 1);
       t.expect(again.at - first.at, {
-        en: "Time between the start of the first election and the next, in ms. A candidate that tries again at once gives nobody else a chance to win",
-        zh: "两次选举相隔多久（ms）：如果一被拒绝就马上再次竞选，别人也没有机会当选",
+        en: "A refused candidate should wait for its timeout, to give others a chance to win. Time between its elections, in ms",
+        zh: "被拒绝的 Candidate 应等到超时再重试，让别人也有机会当选。两次选举的间隔（ms）",
       }).toBeGreaterThanOrEqual(electionTimeout);
     },
   );
@@ -223,16 +226,16 @@ export function campaignTests(lab: Builder): void {
   lab.test(
     "campaign.keeps-own-vote",
     {
-      en: "A candidate has used its vote, even if it loses",
-      zh: "候选者的票已经投给了自己，即使落选也不能再投",
+      en: "A candidate that loses cannot vote again in that term",
+      zh: "Candidate 已投票给自己，落选后也不能在该任期再投",
     },
     async (t) => {
       const scene = new Scene(t);
       const { term } = await scene.untilCampaign();
       for (const name of ["n2", "n3"]) await scene.answerVote(name, term, false);
       t.expect(await scene.requestVote("n2", term), {
-        en: `All others have refused n1 in term ${term}. Then n2 asks for its vote in the same term. n1's answer`,
-        zh: `在任期 ${term}，其他服务器都拒绝了 n1。随后 n2 在同一任期请求它的选票。n1 的回复`,
+        en: `n1 voted for itself in term ${term} and lost. It should still reject n2's request in that term. Response`,
+        zh: `n1 在任期 ${term} 投给了自己，但没有当选。它仍应拒绝 n2 在该任期的请求。回复`,
       }).toEqual({ term, voteGranted: false });
     },
   );
@@ -246,8 +249,8 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n2", term, true);
       await scene.answerVote("n2", term, true);
       scene.expectRole("candidate", {
-        en: "The network delivered n2's vote twice. n1 has two votes out of five, its own and n2's. n1's role",
-        zh: "网络把 n2 的选票送达了两次：n1 只有五票中的两票，即自己的和 n2 的。n1 的角色",
+        en: "n2's vote arrived twice. n1 has only two votes out of five, so it should still be a candidate. Role",
+        zh: "n2 的选票送达了两次。n1 其实只有五票中的两票，应当仍是 Candidate。角色",
       });
     },
   );
@@ -263,13 +266,13 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n3", first.term, true);
       await scene.answerVote("n4", first.term, true);
       scene.expectRole("candidate", {
-        en: `n1 was not elected in term ${first.term}. While it is a candidate in term ${second.term}, two late votes from term ${first.term} arrive. n1's role`,
-        zh: `n1 在任期 ${first.term} 的选举没有成功。任期 ${second.term} 的选举进行到一半，两张任期 ${first.term} 的选票才送到。n1 的角色`,
+        en: `n1 is a candidate in term ${second.term}. Two late votes from term ${first.term} arrived, and should not count. Role`,
+        zh: `n1 是任期 ${second.term} 的 Candidate。两张任期 ${first.term} 的选票迟到了，不应计入。角色`,
       });
       await scene.answerVote("n5", second.term, true);
       scene.expectRole("candidate", {
-        en: `The first vote of term ${second.term} arrives. With its own vote, n1 has two out of five; n2's vote from term ${first.term} no longer counts. n1's role`,
-        zh: `任期 ${second.term} 的第一张选票到了：加上自己的是五票中的两票。n2 在任期 ${first.term} 投给 n1 的那一票不算数。n1 的角色`,
+        en: `n1 has only two votes out of five in term ${second.term}. n2's vote from term ${first.term} should not carry over. Role`,
+        zh: `n1 在任期 ${second.term} 只有五票中的两票，n2 在任期 ${first.term} 投的票不应沿用。角色`,
       });
     },
   );
@@ -277,8 +280,8 @@ export function campaignTests(lab: Builder): void {
   lab.test(
     "campaign.old-refusals",
     {
-      en: "Refusals from an earlier election do not count either",
-      zh: "上一次选举中的拒绝同样不算数",
+      en: "Refusals from an earlier election do not count",
+      zh: "上一次选举中的拒绝不算数",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -289,8 +292,8 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n2", first.term, false);
       await scene.answerVote("n2", term, true);
       scene.expectRole("leader", {
-        en: `n2 and n3 refused n1 in term ${first.term}; some of these answers arrive late. In term ${term}, n2 votes for n1. n1's role`,
-        zh: `在任期 ${first.term}，n2 和 n3 拒绝了 n1，部分回复迟到了。在任期 ${term}，n2 投给了 n1。n1 的角色`,
+        en: `n2 and n3 refused n1 in term ${first.term}, and some of those responses arrived late. n2 voted for n1 in term ${term}, so n1 should win. Role`,
+        zh: `n2 和 n3 在任期 ${first.term} 拒绝了 n1，部分回复迟到了。n2 在任期 ${term} 投给了 n1，n1 应当当选。角色`,
       });
     },
   );
@@ -305,8 +308,8 @@ export function campaignTests(lab: Builder): void {
       t.expect(
         { role, currentTerm },
         {
-          en: "n1 is the only server in its cluster, so its own vote is a majority. Its state after two election timeouts",
-          zh: "n1 是集群里唯一的服务器，自己那一票就是多数。两个选举超时之后它的状态",
+          en: "n1 is the only server, so its own vote is a majority. It should be the leader after two election timeouts",
+          zh: "n1 是唯一的服务器，自己那一票就是多数。两个选举超时之后，它应已成为 Leader",
         },
       ).toEqual({ role: "leader", currentTerm: 1 });
     },

@@ -18,8 +18,8 @@ export function clusterTests(lab: Builder): void {
       t.seeds(3, async (seed) => {
         const cluster = new Cluster(t, seed);
         await cluster.expectAgreement({
-          en: "Five servers, ten election timeouts after they started",
-          zh: "五台服务器启动十个选举超时之后各台的状态",
+          en: "After ten election timeouts, the five servers should have one leader that all the others follow",
+          zh: "十个选举超时之后，五台服务器应有一个 Leader，其余都跟随它",
         });
       }),
   );
@@ -27,15 +27,15 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.minority",
     {
-      en: "In a partition only the majority elects a leader, and the old leader follows it afterwards",
+      en: "During a partition only the majority elects a leader, and the old leader follows it afterward",
       zh: "少数派选不出 Leader，多数派选得出；分区恢复后，旧 Leader 跟随新 Leader",
     },
     (t) =>
       t.seeds(3, async (seed) => {
         const cluster = new Cluster(t, seed);
         const old = await cluster.expectAgreement({
-          en: "Five servers, ten election timeouts after they started",
-          zh: "五台服务器启动十个选举超时之后各台的状态",
+          en: "After ten election timeouts, the five servers should have one leader that all the others follow",
+          zh: "十个选举超时之后，五台服务器应有一个 Leader，其余都跟随它",
         });
         const [friend = "", ...majority] = cluster.servers.filter((name) => name !== old);
         const heal = cluster.sim.partition([old, friend], majority);
@@ -46,14 +46,14 @@ export function clusterTests(lab: Builder): void {
             .filter((name) => name !== old)
             .map((name) => (majority.includes(name) ? "one of the majority" : name)),
           {
-            en: `The leader ${old} and ${friend} were cut off from ${majority.join(", ")}. Who else leads, at most ten election timeouts later`,
-            zh: `Leader ${old} 和 ${friend} 与 ${majority.join("、")} 之间网络不通。至多十个选举超时之后，除 ${old} 之外的 Leader`,
+            en: `The leader ${old} and ${friend} were partitioned from ${majority.join(", ")}. The majority should elect a new leader within ten election timeouts. New leaders`,
+            zh: `Leader ${old} 和 ${friend} 与 ${majority.join("、")} 之间网络不通。多数派应在十个选举超时之内选出新的 Leader。新的 Leader`,
           },
         ).toEqual(["one of the majority"]);
         heal();
         await cluster.expectAgreement({
-          en: "Ten election timeouts after the partition healed",
-          zh: "分区恢复十个选举超时之后各台的状态",
+          en: "Ten election timeouts after the partition healed, all servers should follow one leader",
+          zh: "分区恢复十个选举超时之后，所有服务器都应跟随同一个 Leader",
         });
       }),
   );
@@ -61,7 +61,7 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.schedules",
     {
-      en: "Whatever fails, no term has two leaders, and there is a leader once the faults are over",
+      en: "Under random faults no term has two leaders, and a leader is elected once the faults end",
       zh: "无论出什么故障，一个任期绝不会有两个 Leader；故障全部恢复后，一定能选出 Leader",
     },
     (t) => schedules(t, { servers: 5, count: 12, faults: 20, ambush: { chance: 0.1, down: 20 } }),

@@ -6,8 +6,8 @@ export function leadingTests(lab: Builder): void {
   lab.test(
     "lead.at-once",
     {
-      en: "A new leader announces itself to everybody at once",
-      zh: "新 Leader 当选后立刻告知所有服务器",
+      en: "A new leader sends heartbeats immediately",
+      zh: "新 Leader 立即发送心跳",
     },
     async (t) => {
       const scene = new Scene(t, { log: [1] });
@@ -27,8 +27,8 @@ export function leadingTests(lab: Builder): void {
           .filter(({ message }) => message.type === "AppendEntries")
           .map(({ to, message }) => ({ to, message })),
         {
-          en: `n2's vote made n1 the leader of term ${term}. The AppendEntries it sent at that moment`,
-          zh: `n2 的选票让 n1 成为任期 ${term} 的 Leader。它在那一刻发出的 AppendEntries`,
+          en: `n1 just won term ${term}, so it should send a heartbeat to both peers immediately. AppendEntries sent`,
+          zh: `n1 刚在任期 ${term} 当选，应立即向另外两台发送心跳。发出的 AppendEntries`,
         },
       ).toEqual([
         { to: "n2", message: heartbeat },
@@ -40,7 +40,7 @@ export function leadingTests(lab: Builder): void {
   lab.test(
     "lead.heartbeats",
     {
-      en: "A leader sends a heartbeat in every interval, and stays the leader",
+      en: "A leader sends a heartbeat every interval, and stays the leader",
       zh: "Leader 按固定间隔发送心跳，一直担任 Leader",
     },
     async (t) => {
@@ -52,16 +52,16 @@ export function leadingTests(lab: Builder): void {
         .filter(({ to, message }) => to === "n2" && message.type === "AppendEntries")
         .map(({ at }) => at - begun);
       t.expect(times, {
-        en: "When n1 sent heartbeats to n2, in ms after the election",
-        zh: "当选之后多久向 n2 发出各次心跳（ms）",
+        en: "n1 should send n2 a heartbeat every heartbeatInterval. Send times, in ms after the election",
+        zh: "n1 应每隔 heartbeatInterval 向 n2 发送心跳。发送的时刻（当选后的毫秒数）",
       }).toEqual([0, 100, 200, 300, 400, 500, 600, 700, 800, 900, 1000]);
       await scene.advance(4 * electionTimeout);
       const { role, currentTerm } = scene.status;
       t.expect(
         { role, currentTerm },
         {
-          en: "Four election timeouts later. A leader must not start an election against itself",
-          zh: "又过了四个选举超时：Leader 不会对自己发起选举",
+          en: "Four election timeouts later, n1 should still lead the same term. A leader must stop its election timer",
+          zh: "四个选举超时之后，n1 应仍是同一任期的 Leader。Leader 必须停掉选举定时器",
         },
       ).toEqual({ role: "leader", currentTerm: term });
     },
@@ -70,24 +70,27 @@ export function leadingTests(lab: Builder): void {
   lab.test(
     "follow.heartbeat",
     {
-      en: "A heartbeat is answered, and postpones the next election",
+      en: "A follower responds to a heartbeat and postpones its election",
       zh: "收到心跳要回复，并推迟下一次选举",
     },
     async (t) => {
       const scene = new Scene(t);
       t.expect(await scene.heartbeat("n2", 3), {
-        en: "n2 leads in term 3. n1's AppendEntriesResponse to its heartbeat",
-        zh: "n2 是任期 3 的 Leader。n1 对心跳的 AppendEntriesResponse",
+        en: "n1 should accept a heartbeat from n2, the leader of term 3. Response",
+        zh: "n2 是任期 3 的 Leader，n1 应接受它的心跳。回复",
       }).toEqual({ term: 3, success: true });
       const { role, currentTerm, leaderId } = scene.status;
       t.expect(
         { role, currentTerm, leaderId },
-        { en: "n1's status() at that moment", zh: "此时 n1 的 status()" },
+        {
+          en: "n1 should now be a candidate that has voted for itself. status()",
+          zh: "此时 n1 应是 Candidate，并已投票给自己。status() 的结果",
+        },
       ).toEqual({ role: "follower", currentTerm: 3, leaderId: "n2" });
       for (let i = 0; i < 8; i++) {
         await scene.advanceWithoutCampaign(0.9 * electionTimeout, {
-          en: "n1 hears from its leader every 900 ms, which is always in time. Elections that it starts nevertheless",
-          zh: "n1 每 900 ms 收到一次 Leader 的心跳，每次都在超时之前。这期间它发起的选举",
+          en: "n1 got a heartbeat every 900 ms, always before its timeout, so it should start no elections. Elections started",
+          zh: "n1 每 900 ms 收到一次心跳，都在超时之前，所以不应发起选举。发起的选举",
         });
         await scene.heartbeat("n2", 3);
       }
@@ -106,16 +109,16 @@ export function leadingTests(lab: Builder): void {
       const last = scene.sim.now - heartbeatInterval;
       const { at, term } = await scene.untilCampaign();
       t.expect(term, {
-        en: "n2 was the leader of term 3 and has gone silent. The term of n1's election",
-        zh: "n2 是任期 3 的 Leader，后来不再发送消息。n1 发起选举的任期",
+        en: "The leader of term 3 went silent, so n1 should start an election in term 4. Term",
+        zh: "任期 3 的 Leader 不再发送消息，n1 应发起任期 4 的选举。任期",
       }).toBe(4);
       t.expect(scene.status.leaderId, {
-        en: "leaderId in n1's status(): a candidate has no leader",
-        zh: "此时 n1 的 status() 里的 leaderId：Candidate 不跟随任何人",
+        en: "A candidate has no leader, so status().leaderId should be null",
+        zh: "Candidate 没有 Leader，status().leaderId 应为 null",
       }).toBe(null);
       t.expect(at - last, {
-        en: "Time between the last heartbeat and the election, in ms",
-        zh: "选举在最后一次心跳之后多久开始（ms）",
+        en: "n1 should wait a full timeout after the last heartbeat. Time until its election, in ms",
+        zh: "最后一次心跳之后，n1 应等满一个超时。距发起选举的时间（ms）",
       }).toBeGreaterThanOrEqual(electionTimeout - 2);
     },
   );
@@ -130,21 +133,21 @@ export function leadingTests(lab: Builder): void {
       const scene = new Scene(t);
       const { term } = await scene.untilCampaign();
       t.expect(await scene.heartbeat("n3", term), {
-        en: `n1 is a candidate in term ${term}; n3 has won that election. n1's answer to n3's heartbeat`,
-        zh: `n1 是任期 ${term} 的 Candidate，而 n3 赢得了选举。n1 对 n3 心跳的回复`,
+        en: `n1 is a candidate in term ${term}, which n3 has won. It should accept n3's heartbeat. Response`,
+        zh: `n1 是任期 ${term} 的 Candidate，而 n3 已经当选。n1 应接受它的心跳。回复`,
       }).toEqual({ term, success: true });
       await scene.answerVote("n2", term, true);
       const { role, leaderId } = scene.status;
       t.expect(
         { role, leaderId },
         {
-          en: "n2's vote for n1 arrives after all, but too late. n1's status()",
-          zh: "随后 n2 投给 n1 的票才到，已经晚了。n1 的 status()",
+          en: "n2's vote arrived after n1 began following n3, so n1 should ignore it. status()",
+          zh: "n1 跟随 n3 之后，n2 的选票才到，应当忽略。status() 的结果",
         },
       ).toEqual({ role: "follower", leaderId: "n3" });
       t.expect(await scene.requestVote("n2", term), {
-        en: `Then n2 asks for n1's vote in term ${term}, in which n1 has voted for itself. n1's answer`,
-        zh: `随后 n2 在任期 ${term} 请求 n1 的选票，而 n1 在这个任期已经投给了自己。n1 的回复`,
+        en: `n1 already voted for itself in term ${term}, so it should reject n2's request. Response`,
+        zh: `n1 在任期 ${term} 已投给自己，应拒绝 n2 的请求。回复`,
       }).toEqual({ term, voteGranted: false });
     },
   );
@@ -152,16 +155,16 @@ export function leadingTests(lab: Builder): void {
   lab.test(
     "follow.keeps-vote",
     {
-      en: "A server that follows a leader cannot vote again in that term",
-      zh: "跟随 Leader，并不收回投出的票",
+      en: "Following a leader does not clear the vote",
+      zh: "跟随 Leader 不会清空投票记录",
     },
     async (t) => {
       const scene = new Scene(t);
       await scene.requestVote("n2", 3);
       await scene.heartbeat("n2", 3);
       t.expect(await scene.requestVote("n3", 3), {
-        en: "n1 voted for n2 in term 3, and n2 became the leader. Now a late request from n3 for term 3 arrives. n1 has already used its vote in this term. n1's answer",
-        zh: "任期 3 里 n1 投给了 n2，n2 当上了 Leader。这时 n3 在任期 3 的拉票请求才到，n1 的回复：一张票投出去，这个任期里就用掉了，不论 n1 后来是什么角色",
+        en: "n1 voted for n2 in term 3, and n2 became the leader. n1 should reject n3's late request for the same term. Response",
+        zh: "n1 在任期 3 投给了 n2，n2 已经当选。n3 在同一任期的请求迟到了，n1 应当拒绝。回复",
       }).toEqual({ term: 3, voteGranted: false });
     },
   );
@@ -177,17 +180,17 @@ export function leadingTests(lab: Builder): void {
       await scene.heartbeat("n2", 5);
       const begun = scene.sim.now;
       t.expect(await scene.heartbeat("n3", 4), {
-        en: "n1 is in term 5; n3 still believes that it leads, in term 4. n1's answer to its heartbeat",
-        zh: "n1 在任期 5，n3 仍以为自己是任期 4 的 Leader。n1 对它心跳的回复",
+        en: "n1 is in term 5, so it should reject n3's heartbeat from term 4. Response",
+        zh: "n1 在任期 5，应拒绝 n3 在任期 4 的心跳。回复",
       }).toEqual({ term: 5, success: false });
       t.expect(scene.status.leaderId, {
-        en: "The leader that n1 follows after that",
-        zh: "此时 n1 跟随的 Leader",
+        en: "A stale heartbeat should not change n1's leader",
+        zh: "过时的心跳不应改变 n1 跟随的 Leader",
       }).toBe("n2");
       await repeat(scene, 5, () => scene.heartbeat("n3", 4));
       expectElection(t, scene, begun, {
-        en: "n2 has gone silent. n3 sends heartbeats from term 4 every 400 ms, which must not count in term 5. Whether n1 started an election within 2000 ms of n2's last heartbeat",
-        zh: "n2 不再发送消息，n3 每 400 ms 发一次任期 4 的心跳，而现在已经是任期 5，这些心跳早已过时。n1 是否在 n2 的心跳之后 2000 ms 内发起了选举",
+        en: "The leader n2 went silent, while n3 sent stale heartbeats every 400 ms. These should not reset n1's timer. Whether n1 started an election within 2000 ms",
+        zh: "Leader n2 不再发送消息，而 n3 每 400 ms 发来一次过时的心跳，它们不应重置 n1 的定时器。n1 是否在 2000 ms 内发起了选举",
       });
     },
   );
@@ -199,8 +202,8 @@ export function leadingTests(lab: Builder): void {
       const scene = new Scene(t);
       for (let term = 1; term <= 8; term++) {
         await scene.advanceWithoutCampaign(0.9 * electionTimeout, {
-          en: "Every 900 ms n2 gets n1's vote in a new term, and n1 has to give it time to win. Elections that n1 starts nevertheless",
-          zh: "每过 900 ms，n2 在新任期得到 n1 的一票：n1 应当给它时间当选。这期间 n1 发起的选举",
+          en: "n1 granted n2 a vote in a new term every 900 ms. Each grant should reset n1's timer, so it should start no elections. Elections started",
+          zh: "n1 每 900 ms 在新任期投给 n2 一票。每次投票都应重置定时器，所以它不应发起选举。发起的选举",
         });
         await scene.requestVote("n2", term);
       }
@@ -216,8 +219,8 @@ export function leadingTests(lab: Builder): void {
       const begun = scene.sim.now;
       await repeat(scene, 5, () => scene.requestVote("n3", 5));
       expectElection(t, scene, begun, {
-        en: "n1 voted for n2 in term 5. n3 asks for a vote in the same term every 400 ms, and is refused each time. Whether n1 started an election within 2000 ms of its vote. Otherwise one server that can never win could keep all others from trying",
-        zh: "n1 在任期 5 投给了 n2。n3 在同一任期每 400 ms 来拉一次票，每次都被拒绝。n1 是否在投票之后 2000 ms 内发起了选举：否则一台永远不可能当选的服务器，会让其他服务器也没有机会",
+        en: "n1 refused n3's request every 400 ms. Refusals should not reset its timer, or a server that cannot win could block all others. Whether n1 started an election within 2000 ms",
+        zh: "n1 每 400 ms 拒绝一次 n3 的请求。拒绝不应重置定时器，否则一台不可能当选的服务器会拖住所有人。n1 是否在 2000 ms 内发起了选举",
       });
     },
   );
@@ -233,8 +236,8 @@ export function leadingTests(lab: Builder): void {
       for (let i = 0; i < 4; i++) {
         await scene.requestVote("n2", 1);
         await scene.advanceWithoutCampaign(0.9 * electionTimeout, {
-          en: "Every 900 ms n2 repeats its request for term 1, and n1 grants it. Elections that n1 starts nevertheless",
-          zh: "n2 每 900 ms 重发一次任期 1 的请求，n1 每次都同意。n1 仍然发起的选举",
+          en: "n2 repeated its request every 900 ms, and n1 granted it each time. Each grant should reset n1's timer. Elections started",
+          zh: "n2 每 900 ms 重发一次请求，n1 每次都同意，每次都应重置定时器。n1 发起的选举",
         });
       }
     },
@@ -243,8 +246,8 @@ export function leadingTests(lab: Builder): void {
   lab.test(
     "timer.ignored",
     {
-      en: "Neither an old message nor a candidate with a worse log postpones the election",
-      zh: "旧任期的消息和日志落后的候选者都不会推迟选举",
+      en: "Stale messages and candidates with outdated logs do not postpone the election",
+      zh: "旧任期的消息和日志落后的 Candidate 都不会推迟选举",
     },
     async (t) => {
       const scene = new Scene(t, { log: [1] });
@@ -256,8 +259,8 @@ export function leadingTests(lab: Builder): void {
         await scene.answerVote("n3", 4, true);
       });
       expectElection(t, scene, begun, {
-        en: "n1 is in term 5, and its leader has gone silent. Every 400 ms it gets a request with a worse log, and a request and a vote from term 4. Whether n1 started an election within 2000 ms",
-        zh: "n1 在任期 5，它的 Leader 已经没有消息。每 400 ms 它收到一个日志落后的请求，以及任期 4 的一个请求和一张选票。n1 是否在 2000 ms 内发起了选举",
+        en: "n1's leader went silent. Every 400 ms, n1 got messages from an earlier term and a request with an outdated log. None should reset its timer. Whether n1 started an election within 2000 ms",
+        zh: "n1 的 Leader 不再发送消息。n1 每 400 ms 收到旧任期的消息和日志落后的请求，它们都不应重置定时器。n1 是否在 2000 ms 内发起了选举",
       });
     },
   );
@@ -266,7 +269,7 @@ export function leadingTests(lab: Builder): void {
     "timer.candidate-follows",
     {
       en: "A candidate that begins to follow a leader resets its timer",
-      zh: "候选者转而跟随 Leader 时，重置选举定时器",
+      zh: "Candidate 转而跟随 Leader 时，重置选举定时器",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -275,8 +278,8 @@ export function leadingTests(lab: Builder): void {
         await scene.advance(0.99 * electionTimeout);
         await scene.heartbeat("n2", term);
         await scene.advanceWithoutCampaign(0.99 * electionTimeout, {
-          en: "990 ms into its election, n1 hears from the leader of that term. Elections that it starts in the next 990 ms",
-          zh: "选举开始 990 ms 后，n1 收到了这个任期的 Leader 的心跳。之后 990 ms 内它发起的选举",
+          en: "990 ms into its election, n1 got a heartbeat from that term's leader, which should reset its timer. Elections started in the next 990 ms",
+          zh: "选举开始 990 ms 后，n1 收到了该任期 Leader 的心跳，应重置定时器。之后 990 ms 内发起的选举",
         });
       }
     },
@@ -285,7 +288,7 @@ export function leadingTests(lab: Builder): void {
   lab.test(
     "lead.steps-down",
     {
-      en: "A leader that learns of a later term steps down, whatever the type of message",
+      en: "A leader steps down on any message from a later term",
       zh: "Leader 得知更高的任期就退位，不论消息是哪一种",
     },
     async (t) => {
@@ -312,8 +315,8 @@ export function leadingTests(lab: Builder): void {
         t.expect(
           scene.sent.slice(heard).map(({ at, message }) => `${at} ms: ${message.type}`),
           {
-            en: "What n1 sends in the next 900 ms. It is no longer the leader",
-            zh: "此后 900 ms 内 n1 发出的消息：它已经不是 Leader 了",
+            en: "n1 has stepped down, so it should stop sending heartbeats. Messages in the next 900 ms",
+            zh: "n1 已经退位，应停止发送心跳。此后 900 ms 内发出的消息",
           },
         ).toEqual([]);
         await scene.untilCampaign();
@@ -337,8 +340,8 @@ export function leadingTests(lab: Builder): void {
       t.expect(
         { role, currentTerm },
         {
-          en: `n1 is a candidate in term ${term} and has two votes out of five. n3 answers that it is in term ${term + 4}. Then a third vote from term ${term} arrives. n1's status()`,
-          zh: `n1 是任期 ${term} 的 Candidate，已有五票中的两票；n3 回复说自己在任期 ${term + 4}；接着任期 ${term} 的第三票才到。n1 的 status()`,
+          en: `n1 was a candidate in term ${term} when n3 responded from term ${term + 4}. n1 should become a follower in that term, and ignore a later vote from term ${term}. status()`,
+          zh: `n1 是任期 ${term} 的 Candidate，n3 的回复却来自任期 ${term + 4}。n1 应成为该任期的 Follower，并忽略随后到达的任期 ${term} 的选票。status() 的结果`,
         },
       ).toEqual({ role: "follower", currentTerm: term + 4 });
     },

@@ -10,8 +10,8 @@ export const electionTimeout = 1000;
 export const heartbeatInterval = 100;
 
 export const neverAtRest: Text = {
-  en: "The servers never come to rest: they keep setting timers or sending messages. Between two elections, or two heartbeats, there should be nothing to do.",
-  zh: "服务器停不下来：一直在设置定时器或者发送消息。两次选举之间、两次心跳之间，本来无事可做。",
+  en: "The servers keep setting timers or sending messages without pause. They should be idle between elections and between heartbeats.",
+  zh: "服务器在不停地设置定时器或发送消息。两次选举之间、两次心跳之间，它们应当是空闲的。",
 };
 
 /** What came back, as it reads well in a failure. */
@@ -105,7 +105,7 @@ export class Scene {
     const campaign = this.campaigns()[before];
     if (campaign) return campaign;
     return this.#t.fail({
-      en: "n1 hears from no leader for three election timeouts, but does not start an election: it has not sent any RequestVote.",
+      en: "n1 heard from no leader for three election timeouts, but sent no RequestVote. It should have started an election.",
       zh: "n1 在三个选举超时的时间里没有收到任何 Leader 的消息，却没有发起选举：它没有发出 RequestVote。",
     });
   }
@@ -173,8 +173,8 @@ export class Scene {
     const { term } = await this.untilCampaign();
     for (const name of this.servers.slice(1)) await this.answerVote(name, term, true);
     this.expectRole("leader", {
-      en: `n1 got the votes of all servers in term ${term}. Its role`,
-      zh: `n1 在任期 ${term} 得到了所有服务器的选票，它的角色`,
+      en: `Every server voted for n1 in term ${term}, so it should be the leader. Role`,
+      zh: `所有服务器都在任期 ${term} 投给了 n1，它应成为 Leader。角色`,
     });
     return term;
   }

@@ -6,7 +6,7 @@ export function termTests(lab: Builder): void {
   lab.test(
     "follow.new-term",
     {
-      en: "In a later term, a follower has no leader and no vote until it hears of one",
+      en: "A later term clears a follower's leader and vote",
       zh: "进入更高的任期后，Follower 原来的 Leader 和投票都作废",
     },
     async (t) => {
@@ -22,8 +22,8 @@ export function termTests(lab: Builder): void {
         t.expect(
           { role, currentTerm, votedFor, leaderId },
           {
-            en: `n1 voted for n2 in term 3 and follows it. n1's status() after a message of the type ${message.type} from term 7`,
-            zh: `n1 在任期 3 投给了 n2 并跟随它。收到任期 7 的 ${message.type} 之后，n1 的 status()`,
+            en: `n1 voted for n2 in term 3 and follows it. A ${message.type} message from term 7 should clear its vote and its leader. status()`,
+            zh: `n1 在任期 3 投给了 n2 并跟随它。收到任期 7 的 ${message.type} 后，投票记录和 Leader 都应清空。status() 的结果`,
           },
         ).toEqual({ role: "follower", currentTerm: 7, votedFor: null, leaderId: null });
       }
@@ -44,8 +44,8 @@ export function termTests(lab: Builder): void {
       await scene.requestVote("n2", term);
       await scene.answerVote("n3", term, true);
       scene.expectRole("leader", {
-        en: `n1 is a candidate in term ${term}. It gets a heartbeat from term 3 and a rival's request, and then n3's vote. n1's role`,
-        zh: `n1 是任期 ${term} 的候选者。它先收到任期 3 的心跳和竞争者的请求，随后收到 n3 的选票。n1 的角色`,
+        en: `As a candidate in term ${term}, n1 got a heartbeat from term 3 and a rival's request. Neither should end its campaign, so n3's vote should elect it. Role`,
+        zh: `n1 是任期 ${term} 的 Candidate，收到了任期 3 的心跳和竞争者的请求。两者都不应中止竞选，所以得到 n3 的选票后它应当当选。角色`,
       });
     },
   );
@@ -61,12 +61,12 @@ export function termTests(lab: Builder): void {
       await scene.answerVote("n3", term, false);
       await scene.say("n3", { type: "AppendEntriesResponse", term, success: false });
       t.expect(await scene.requestVote("n3", term), {
-        en: `n1 leads in term ${term}. Its answer to a request for its vote in the same term`,
-        zh: `n1 是任期 ${term} 的 Leader。它对同一任期的投票请求的回复`,
+        en: `n1 is the leader of term ${term}, so it should reject a vote request in that term. Response`,
+        zh: `n1 是任期 ${term} 的 Leader，应拒绝同一任期的投票请求。回复`,
       }).toEqual({ term, voteGranted: false });
       t.expect(await scene.heartbeat("n2", 3), {
-        en: "Its answer to a heartbeat from term 3",
-        zh: "它对任期 3 的心跳的回复",
+        en: "The leader should reject a stale heartbeat from term 3. Response",
+        zh: "Leader 应拒绝任期 3 的过时心跳。回复",
       }).toEqual({ term, success: false });
       const before = scene.sent.length;
       await scene.advance(heartbeatInterval);
@@ -74,8 +74,8 @@ export function termTests(lab: Builder): void {
       t.expect(
         { role, leaderId, heartbeats: scene.sent.length - before },
         {
-          en: "n1's state after these messages and two late refusals, and how many heartbeats it sends to n2 and n3 in the next interval",
-          zh: "收到这些消息和两个迟到的拒绝之后 n1 的状态，以及下一个间隔内它向 n2、n3 发出的心跳数",
+          en: "None of these messages came from a later term, so n1 should remain the leader and keep sending heartbeats",
+          zh: "这些消息都不是来自更高的任期，n1 应继续担任 Leader 并发送心跳",
         },
       ).toEqual({ role: "leader", leaderId: "n1", heartbeats: 2 });
     },
@@ -95,8 +95,8 @@ export function termTests(lab: Builder): void {
       t.expect(
         { role, leaderId },
         {
-          en: `n1 leads, and gets a late answer to its RequestVote from term ${later}. The votes of its old election no longer count. Its state`,
-          zh: `n1 是 Leader，它收到一个来自任期 ${later} 的迟到的投票回复。上一次选举的选票已经作废。它的状态`,
+          en: `The leader n1 got a RequestVoteResponse from the later term ${later}. It should step down, and not count its old votes`,
+          zh: `Leader n1 收到了来自更高任期 ${later} 的投票回复。它应当退位，且不再计入旧的选票`,
         },
       ).toEqual({ role: "follower", leaderId: null });
       const term = await scene.elect();
@@ -107,8 +107,8 @@ export function termTests(lab: Builder): void {
             to === "n2" && message.type === "AppendEntries" && message.term === term,
         ).length,
         {
-          en: `n1 is elected again, in term ${term}. The heartbeats of that term that it has sent n2 one interval later`,
-          zh: `n1 在任期 ${term} 再次当选。一个间隔之后，它在这个任期向 n2 发出的心跳数`,
+          en: `n1 was elected again in term ${term}. It should send one heartbeat immediately and another after one interval. Heartbeats to n2`,
+          zh: `n1 在任期 ${term} 再次当选，应立即发送一次心跳，一个间隔后再发一次。发给 n2 的心跳数`,
         },
       ).toBe(2);
     },

@@ -11,12 +11,12 @@ export function votingTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       t.expect(await scene.requestVote("n2", 1), {
-        en: "n1 is new and has not voted yet. n2 asks for its vote in term 1. n1's RequestVoteResponse",
-        zh: "n1 刚启动，没给谁投过票。n2 在任期 1 向它拉票，n1 的 RequestVoteResponse",
+        en: "n1 has not voted yet, so it should grant n2's request in term 1. Response",
+        zh: "n1 还没有投过票，应同意 n2 在任期 1 的请求。回复",
       }).toEqual({ term: 1, voteGranted: true });
       t.expect(scene.status.votedFor, {
-        en: "n1's status().votedFor after that",
-        zh: "之后 n1 的 status().votedFor",
+        en: "After the vote, status().votedFor should be n2",
+        zh: "投票之后，status().votedFor 应是 n2",
       }).toBe("n2");
     },
   );
@@ -31,12 +31,12 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.requestVote("n2", 1);
       t.expect(await scene.requestVote("n3", 1), {
-        en: "n1 voted for n2 in term 1; then n3 asks in the same term. n1's answer to n3",
-        zh: "n1 在任期 1 已经投给 n2，n3 又在同一任期来拉票。n1 给 n3 的回复",
+        en: "n1 voted for n2 in term 1, so it should reject n3 in the same term. Response",
+        zh: "n1 在任期 1 已投给 n2，应拒绝同一任期的 n3。回复",
       }).toEqual({ term: 1, voteGranted: false });
       t.expect(scene.status.votedFor, {
-        en: "n1's status().votedFor after that refusal",
-        zh: "拒绝之后，n1 的 status().votedFor",
+        en: "Rejecting n3 should not change status().votedFor",
+        zh: "拒绝 n3 不应改变 status().votedFor",
       }).toBe("n2");
     },
   );
@@ -51,8 +51,8 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.requestVote("n2", 1);
       t.expect(await scene.requestVote("n2", 1), {
-        en: "n1 voted for n2, but the answer was lost, so n2 asks again in the same term. n1's second answer",
-        zh: "n1 投给了 n2，但回复在路上丢了，n2 在同一任期又来拉票。n1 的第二次回复",
+        en: "n1 voted for n2, but the response was lost and n2 asked again. n1 should grant the vote again. Response",
+        zh: "n1 投给了 n2，但回复丢失，n2 再次请求。n1 应再次同意。回复",
       }).toEqual({ term: 1, voteGranted: true });
     },
   );
@@ -67,29 +67,29 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.requestVote("n2", 5);
       t.expect(await scene.requestVote("n3", 4), {
-        en: "n1 is in term 5; n3 asks in term 4. n1's answer must contain its own term, so that n3 learns of it",
-        zh: "n1 已在任期 5，n3 在任期 4 来拉票。n1 的回复里应是自己的任期，好让 n3 知道",
+        en: "n1 is in term 5, and n3 requested a vote in term 4. n1 should reject it and report its own term. Response",
+        zh: "n1 在任期 5，n3 却请求任期 4 的选票。n1 应当拒绝，并告知自己的任期。回复",
       }).toEqual({ term: 5, voteGranted: false });
       t.expect(scene.status.currentTerm, {
-        en: "n1's term afterwards. A term never goes down",
-        zh: "之后 n1 的任期：任期只升不降",
+        en: "A stale request should not lower n1's term",
+        zh: "过时的请求不应降低 n1 的任期",
       }).toBe(5);
       t.expect(await scene.requestVote("n2", 4), {
-        en: "An old request of n2, for which n1 has voted in term 5, arrives from term 4. n1's answer",
-        zh: "n1 在任期 5 投给了 n2，现在收到 n2 在任期 4 的旧请求。n1 的回复",
+        en: "n1 voted for n2 in term 5, but should still reject n2's stale request from term 4. Response",
+        zh: "n1 在任期 5 投给了 n2，但仍应拒绝 n2 在任期 4 的旧请求。回复",
       }).toEqual({ term: 5, voteGranted: false });
     },
   );
 
   lab.test(
     "vote.later-term",
-    { en: "In a later term the server has a new vote", zh: "到了新的任期，就有新的一票" },
+    { en: "A server can vote again in a later term", zh: "到了新的任期，就有新的一票" },
     async (t) => {
       const scene = new Scene(t);
       await scene.requestVote("n2", 1);
       t.expect(await scene.requestVote("n3", 2), {
-        en: "n1 voted for n2 in term 1; n3 asks in term 2. n1's answer",
-        zh: "n1 在任期 1 投给了 n2，n3 在任期 2 来拉票。n1 的回复",
+        en: "n1 voted for n2 in term 1. Term 2 is new, so it should grant n3's request. Response",
+        zh: "n1 在任期 1 投给了 n2。任期 2 是新任期，它应同意 n3 的请求。回复",
       }).toEqual({ term: 2, voteGranted: true });
     },
   );
@@ -97,18 +97,18 @@ export function votingTests(lab: Builder): void {
   lab.test(
     "vote.log-term",
     {
-      en: "A candidate whose log ends in an earlier term is refused, however long it is",
+      en: "A candidate whose last entry has an earlier term is refused, even with a longer log",
       zh: "日志末尾任期较小的 Candidate，日志再长也被拒绝",
     },
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });
       t.expect(await scene.requestVote("n2", 3, { index: 9, term: 1 }), {
-        en: "n1's log ends with index 3, term 2; n2's with index 9, term 1. n1's answer in term 3",
-        zh: "n1 的日志末尾是索引 3、任期 2，n2 的是索引 9、任期 1。n1 在任期 3 的回复",
+        en: "n1's last entry has index 3 and term 2, and n2's has index 9 and term 1. n2's log is less up to date, so n1 should reject it. Response",
+        zh: "n1 的日志末尾是索引 3、任期 2，n2 的是索引 9、任期 1。n2 的日志较旧，n1 应当拒绝。回复",
       }).toEqual({ term: 3, voteGranted: false });
       t.expect(await scene.requestVote("n3", 3, { index: 2, term: 3 }), {
-        en: "In the same term n3 asks. Its log ends with index 2, term 3, and the later last term decides, however short the log is. n1's answer",
-        zh: "同一任期里 n3 来拉票，它的日志末尾是索引 2、任期 3：末尾任期较大者更新，日志再短也一样。n1 的回复",
+        en: "n3's log is shorter than n1's, but its last entry has a later term, so n1 should vote for it. Response",
+        zh: "n3 的日志比 n1 短，但最后一个条目的任期更大，n1 应投票给它。回复",
       }).toEqual({ term: 3, voteGranted: true });
     },
   );
@@ -122,16 +122,16 @@ export function votingTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });
       t.expect(await scene.requestVote("n2", 3, { index: 2, term: 2 }), {
-        en: "n1's log ends with index 3, term 2; n2's with index 2, term 2. n1's answer in term 3",
-        zh: "n1 的日志末尾是索引 3、任期 2，n2 的是索引 2、任期 2。n1 在任期 3 的回复",
+        en: "Both logs end in term 2, but n1's has three entries and n2's has two. n1 should reject n2. Response",
+        zh: "两份日志末尾的任期都是 2，但 n1 有三个条目，n2 只有两个。n1 应当拒绝。回复",
       }).toEqual({ term: 3, voteGranted: false });
       t.expect(await scene.requestVote("n3", 3, { index: 3, term: 2 }), {
-        en: "n3's log ends exactly like n1's. Equally up to date is enough. n1's answer in term 3",
-        zh: "n3 的日志末尾与 n1 完全相同：“至少一样新”就够了。n1 在任期 3 的回复",
+        en: "n3's log is exactly as up to date as n1's, so n1 should vote for it. Response",
+        zh: "n3 的日志与 n1 一样新，n1 应投票给它。回复",
       }).toEqual({ term: 3, voteGranted: true });
       t.expect(await scene.requestVote("n2", 4, { index: 10, term: 2 }), {
-        en: "n2's log has grown, and ends with index 10, term 2. n1's answer in term 4",
-        zh: "n2 的日志变长了，最后一条是索引 10、任期 2。n1 在任期 4 的回复",
+        en: "n2's log now ends at index 10 in term 2, which is ahead of n1's. n1 should vote for it in term 4. Response",
+        zh: "n2 的日志现在到索引 10、任期 2，比 n1 的新。n1 应在任期 4 投票给它。回复",
       }).toEqual({ term: 4, voteGranted: true });
     },
   );
@@ -146,13 +146,13 @@ export function votingTests(lab: Builder): void {
       t.expect(
         { currentTerm: scene.status.currentTerm, votedFor: scene.status.votedFor },
         {
-          en: "n1 voted for n2 in term 5, crashed, and started again. Its status() after that",
-          zh: "n1 在任期 5 投给 n2，随后崩溃并重启。重启后的 status()",
+          en: "n1 voted for n2 in term 5, crashed, and restarted. It should remember both the term and the vote",
+          zh: "n1 在任期 5 投给 n2，随后崩溃并重启。任期和投票记录都应还在",
         },
       ).toEqual({ currentTerm: 5, votedFor: "n2" });
       t.expect(await scene.requestVote("n3", 5), {
-        en: "Then n3 asks in term 5, in which n1 has already voted. n1's answer",
-        zh: "这时 n3 在任期 5 来拉票，而 n1 在这个任期已经投过了。n1 的回复",
+        en: "n1 voted in term 5 before the crash, so it should reject n3 in that term. Response",
+        zh: "n1 崩溃前已在任期 5 投过票，应拒绝该任期的 n3。回复",
       }).toEqual({ term: 5, voteGranted: false });
     },
   );
@@ -168,8 +168,8 @@ export function votingTests(lab: Builder): void {
       await scene.requestVote("n2", 7);
       await scene.restart();
       t.expect(await scene.requestVote("n3", 6, { index: 3, term: 2 }), {
-        en: "n1 learned of term 7 from a candidate that it refused because of its older log. Then n1 crashed and started again. Now n3 asks in term 6, with a log as good as n1's. n1's answer",
-        zh: "n1 拒绝了一个日志较旧的 Candidate，但由此得知了任期 7；随后崩溃并重启。现在 n3 在任期 6 来拉票，日志和 n1 一样新。n1 的回复",
+        en: "n1 learned of term 7 from a candidate that it rejected, then restarted. It should remember the term and reject n3's request in term 6. Response",
+        zh: "n1 从一个被它拒绝的 Candidate 那里得知了任期 7，随后重启。它应记得这个任期，拒绝 n3 在任期 6 的请求。回复",
       }).toEqual({ term: 7, voteGranted: false });
     },
   );
@@ -177,7 +177,7 @@ export function votingTests(lab: Builder): void {
   lab.test(
     "vote.after-refusal",
     {
-      en: "A refused request from a later term frees the vote, and the new vote is saved",
+      en: "A refused request from a later term still clears the vote, and a new vote is saved",
       zh: "更高任期的请求即使被拒绝，也会清空旧的投票；新投出的票同样要落盘",
     },
     async (t) => {
@@ -192,32 +192,32 @@ export function votingTests(lab: Builder): void {
         votedFor: scene.status.votedFor,
       });
       t.expect(state(), {
-        en: "n1 voted for n2 in term 2. It refused a request from term 3 because of its log, and crashed as the answer left. Its state after the restart",
-        zh: "n1 在任期 2 投给了 n2。它因为日志而拒绝了任期 3 的请求，并在回复发出的瞬间崩溃。重启之后它的状态",
+        en: "n1 voted for n2 in term 2, rejected a request from term 3, and crashed while responding. It should restart in term 3 with no vote",
+        zh: "n1 在任期 2 投给了 n2，又拒绝了任期 3 的请求，并在回复时崩溃。重启后它应处于任期 3，且没有投票记录",
       }).toEqual({ currentTerm: 3, votedFor: null });
       await scene.requestVote("n3", 3, good);
       await scene.restart();
       t.expect(state(), {
-        en: "Then n3 asks in term 3 with a good log, and n1 restarts again. Its state",
-        zh: "随后日志足够新的 n3 在任期 3 请求投票，n1 再次重启。它的状态",
+        en: "n1 then voted for n3 in term 3 and restarted again. It should remember that vote",
+        zh: "随后 n1 在任期 3 投给 n3，再次重启。它应记得这一票",
       }).toEqual({ currentTerm: 3, votedFor: "n3" });
     },
   );
 
   lab.test(
     "vote.sync-first",
-    { en: "A vote is on disk before the answer is sent", zh: "先落盘，再回复" },
+    { en: "A vote is on disk before the response is sent", zh: "投票记录先落盘，再回复" },
     async (t) => {
       const scene = new Scene(t);
       scene.crashAfterSending("RequestVoteResponse");
       t.expect(await scene.requestVote("n2", 5), {
-        en: "n2 asks in term 5, and n1 crashes just as it sends its answer. The answer, which arrives all the same",
-        zh: "n2 在任期 5 来拉票，n1 在回复发出的那一刻崩溃。回复仍会送达",
+        en: "n1 should grant n2's request in term 5. (It crashes while sending the response, which still arrives.) Response",
+        zh: "n1 应同意 n2 在任期 5 的请求（它在发出回复时崩溃，但回复仍会送达）。回复",
       }).toEqual({ term: 5, voteGranted: true });
       await scene.restart();
       t.expect(await scene.requestVote("n3", 5), {
-        en: "n2 counts on that vote. n1 starts again, and n3 asks in the same term. If n1 grants this vote too, two leaders may be elected, so write and sync before you send. n1's answer",
-        zh: "n2 已经把这一票算进去了。n1 重启后，n3 在同一任期来拉票；如果 n1 同意，就可能选出两个 Leader。要先写入并 sync，再发送。n1 的回复",
+        en: "n1 crashed just as it sent n2 its vote. After restarting it should reject n3 in the same term, or two leaders could be elected. Write and sync before you send. Response",
+        zh: "n1 刚把选票发给 n2 就崩溃了。重启后它应拒绝同一任期的 n3，否则可能选出两个 Leader。要先写入并 sync，再发送。回复",
       }).toEqual({ term: 5, voteGranted: false });
     },
   );

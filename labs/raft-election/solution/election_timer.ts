@@ -1,6 +1,9 @@
 import type { Random, Timers } from "@reconcile/api";
 
-/** The timer that makes a candidate of a server that has heard of no leader for too long. */
+/**
+ * The election timer. It starts an election when the server has not heard from a leader for too
+ * long.
+ */
 export class ElectionTimer {
   readonly #timers: Timers;
   readonly #random: Random;
@@ -13,8 +16,9 @@ export class ElectionTimer {
   }
 
   /**
-   * Starts it anew, with a timeout drawn anew from [electionTimeout, 2 × electionTimeout) (resetRandomizedElectionTimeout in etcd's
-   * raft.go; the paper takes 150–300 ms). Servers that once draw alike, and split the votes, will not do so again and again.
+   * Restarts the timer with a new random timeout in [electionTimeout, 2 × electionTimeout), so that
+   * a split vote is unlikely to repeat. See resetRandomizedElectionTimeout in etcd's raft.go; the
+   * paper uses 150–300 ms.
    */
   reset(): void {
     this.#timers.set(

@@ -2,9 +2,13 @@ import type { AppendEntries, RequestVote, RequestVoteResponse } from "@reconcile
 import type { Raft } from "./raft";
 import { isUpToDate } from "./up_to_date";
 
-// What a server does with each kind of message. `Raft.onMessage` has compared terms before: none of these is of a later one.
+// The message handlers. `Raft.onMessage` has already compared terms, so no message here is from a
+// later term.
 
-/** The paper's figure 2, RequestVote RPC. One vote a term, first come, first served; a repeated request gets the same answer again. */
+/**
+ * Handles RequestVote (Figure 2 of the Raft paper). A server has one vote per term, first come,
+ * first served. A repeated request gets the same response.
+ */
 export function handleRequestVote(raft: Raft, from: string, request: RequestVote): void {
   const { currentTerm, votedFor } = raft.hardState;
   const voteGranted =
@@ -18,7 +22,10 @@ export function handleRequestVote(raft: Raft, from: string, request: RequestVote
   raft.send(from, { type: "RequestVoteResponse", term: currentTerm, voteGranted });
 }
 
-/** Counts an answer, unless it is about an election that is over. A candidate that cannot win any more is a follower again, as in etcd. */
+/**
+ * Counts a vote, unless it is from an earlier election. A candidate that can no longer win becomes
+ * a follower, as in etcd.
+ */
 export function handleRequestVoteResponse(
   raft: Raft,
   from: string,
@@ -31,7 +38,10 @@ export function handleRequestVoteResponse(
   if (result === "lost") raft.becomeFollower(response.term, null);
 }
 
-/** Somebody says that it leads. If its term is over it has to learn that; otherwise it is the leader, for a candidate too. */
+/**
+ * Handles a heartbeat. A sender from an earlier term is rejected and told the current term.
+ * Otherwise this server follows it, even if it is a candidate.
+ */
 export function handleAppendEntries(raft: Raft, from: string, request: AppendEntries): void {
   const { currentTerm } = raft.hardState;
   if (request.term < currentTerm) {

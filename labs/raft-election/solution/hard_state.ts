@@ -1,8 +1,9 @@
 import type { Disk, HardState, Term } from "@reconcile/api";
 
 /**
- * The term and the vote, on disk. What a server has said to others it must know after a crash, so that `save` returns only when
- * everything is durable (etcd writes its HardState to the WAL, and syncs it, before it sends the messages of the same step).
+ * Stores the term and the vote on disk. Other servers rely on both, so `save` returns only once
+ * they are durable. (etcd syncs its HardState to the write-ahead log before it sends any messages
+ * that depend on it.)
  */
 export class HardStateStore {
   readonly #disk: Disk;

@@ -16,11 +16,13 @@ import type { LastEntry } from "./up_to_date";
 import { Votes } from "./votes";
 
 /**
- * A Raft server, as far as elections go: the paper's sections 5.1, 5.2 and 5.4.1, with the names of etcd's raft.go (becomeFollower,
- * campaign, becomeLeader). Left out: PreVote, CheckQuorum, leadership transfer, changes of membership.
+ * The election part of a Raft server (sections 5.1, 5.2 and 5.4.1 of the Raft paper), with the
+ * names from etcd's raft.go. It omits PreVote, CheckQuorum, leadership transfer and membership
+ * changes.
  *
- * Where the paper and etcd differ this follows the paper: a message that only raises the term leaves a follower's timer alone (etcd draws
- * it anew), and a request of an earlier term is answered (etcd's MsgVote of an earlier term is not).
+ * Where the paper and etcd differ, this follows the paper. A message that only raises the term does
+ * not reset a follower's timer (etcd resets it). A vote request from an earlier term gets a
+ * response (etcd drops it).
  */
 export class Raft implements RaftServer {
   readonly name: string;
@@ -78,7 +80,10 @@ export class Raft implements RaftServer {
     }
   }
 
-  /** Follows `leaderId`, or nobody yet, in `term`: the current one or a later one. A vote of an earlier term is over with its term. */
+  /**
+   * Becomes a follower in `term`, which is the current term or a later one. `leaderId` is null if
+   * the leader is unknown. A new term clears the vote.
+   */
   becomeFollower(term: Term, leaderId: string | null): void {
     if (term > this.hardState.currentTerm) this.hardState.save(term, null);
     if (this.role === "leader") {
@@ -89,7 +94,10 @@ export class Raft implements RaftServer {
     this.leaderId = leaderId;
   }
 
-  /** Starts an election: a new term, the own vote, a new timeout in case nobody wins, and a request to everybody else. */
+  /**
+   * Starts an election: increments the term, votes for itself, resets the timer in case nobody
+   * wins, and requests the other servers' votes.
+   */
   campaign(): void {
     this.role = "candidate";
     this.leaderId = null;

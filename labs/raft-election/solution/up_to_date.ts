@@ -1,14 +1,14 @@
 import type { Term } from "@reconcile/api";
 
-/** Where a log ends; both are 0 for an empty one. */
+/** The position of a log's last entry. Both fields are 0 for an empty log. */
 export interface LastEntry {
   readonly lastTerm: Term;
   readonly lastIndex: number;
 }
 
 /**
- * Whether a candidate's log is at least as up-to-date as one's own: the later last term wins, then the longer log
- * (the paper's 5.4.1; isUpToDate in etcd's raft/log.go).
+ * Whether the candidate's log is at least as up to date as this server's. The later last term wins,
+ * then the longer log (section 5.4.1 of the paper; isUpToDate in etcd's raft/log.go).
  */
 export function isUpToDate(candidate: LastEntry, own: LastEntry): boolean {
   if (candidate.lastTerm !== own.lastTerm) return candidate.lastTerm > own.lastTerm;

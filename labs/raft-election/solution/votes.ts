@@ -1,10 +1,13 @@
-/** How an election stands. */
+/** The current outcome of an election. */
 export type VoteResult = "won" | "lost" | "pending";
 
-/** The answers in one election. Each server has one vote, and its first answer counts (etcd: tracker.RecordVote, quorum.VoteResult). */
+/**
+ * Tallies the votes in one election. Only each server's first response counts (tracker.RecordVote
+ * and quorum.VoteResult in etcd).
+ */
 export class Votes {
   readonly #servers: readonly string[];
-  /** What each server has answered so far. */
+  /** The responses so far, by server. */
   readonly votes = new Map<string, boolean>();
 
   constructor(servers: readonly string[]) {
@@ -15,7 +18,10 @@ export class Votes {
     if (!this.votes.has(server)) this.votes.set(server, granted);
   }
 
-  /** Won with a majority of all servers, not of those that have answered; lost when no majority is possible any more. */
+  /**
+   * An election is won with a majority of all servers, not just of those that responded. It is lost
+   * once a majority is impossible.
+   */
   result(): VoteResult {
     const quorum = Math.floor(this.#servers.length / 2) + 1;
     const granted = this.#servers.filter((server) => this.votes.get(server) === true).length;

@@ -1,9 +1,8 @@
 import type { Random, Timers } from "@reconcile/api";
 
 /**
- * Stage 2. The timer that turns a server into a candidate if it has not heard
- * from a leader for too long. When it goes off, `Raft.onTimer("election")` is
- * called.
+ * Stage 2. The timer that turns a server into a candidate if it has not heard from a leader for too
+ * long. When it fires, `Raft.onTimer("election")` is called.
  */
 export class ElectionTimer {
   readonly #timers: Timers;
@@ -16,7 +15,7 @@ export class ElectionTimer {
     this.#electionTimeout = electionTimeout;
   }
 
-  /** Starts the timer again. Setting a timer replaces a pending one with the same name. */
+  /** Restarts the timer. Setting a timer replaces a pending one with the same name. */
   reset(): void {
     // Stage 2: this.#timers.set("election", …)
   }

@@ -1,16 +1,15 @@
 import type { AppendEntries, RequestVote, RequestVoteResponse } from "@reconcile/api";
 import type { Raft } from "./raft";
 
-// What a server does with each kind of message. Raft.onMessage has already
-// compared the terms, so no message here has a later term than the server's
-// own.
+// The message handlers. Raft.onMessage has already compared terms, so no message here has a later
+// term than the server's own.
 
-/** Stage 1. Always answers with a RequestVoteResponse. */
+/** Stage 1. Always sends a RequestVoteResponse. */
 export function handleRequestVote(raft: Raft, from: string, request: RequestVote): void {
   throw new Error("not written yet: handleRequestVote");
 }
 
-/** Stage 2. Counts the answer if it belongs to the current election. */
+/** Stage 2. Counts the response if it belongs to the current election. */
 export function handleRequestVoteResponse(
   raft: Raft,
   from: string,
@@ -19,7 +18,7 @@ export function handleRequestVoteResponse(
   throw new Error("not written yet: handleRequestVoteResponse");
 }
 
-/** Stage 3. Always answers with an AppendEntriesResponse. */
+/** Stage 3. Always sends an AppendEntriesResponse. */
 export function handleAppendEntries(raft: Raft, from: string, request: AppendEntries): void {
   throw new Error("not written yet: handleAppendEntries");
 }

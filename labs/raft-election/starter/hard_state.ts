@@ -10,8 +10,7 @@ export class HardStateStore {
 
   constructor(disk: Disk) {
     this.#disk = disk;
-    // A new server is in term 0 and has not voted. After a crash, there is
-    // something on the disk.
+    // A new server starts in term 0 with no vote. A restarted server finds its saved state on disk.
     this.#state = { currentTerm: 0, votedFor: null };
   }
 
@@ -23,7 +22,7 @@ export class HardStateStore {
     return this.#state.votedFor;
   }
 
-  /** Changes both, and returns only when a crash can no longer undo the change. */
+  /** Updates both values, and returns only once they are durable. */
   save(currentTerm: Term, votedFor: string | null): void {
     throw new Error("not written yet: HardStateStore.save");
   }

@@ -15,9 +15,8 @@ import { RaftLog } from "./log";
 import { Votes } from "./votes";
 
 /**
- * A Raft server. Methods that begin with "on" are called from outside, and run
- * to their end at one moment. Nothing happens in between, except perhaps a
- * crash.
+ * A Raft server. The simulation calls the methods whose names start with "on". Each runs to
+ * completion, and the only thing that can interrupt it is a crash.
  */
 export class Raft implements RaftServer {
   readonly name: string;
@@ -73,7 +72,10 @@ export class Raft implements RaftServer {
     }
   }
 
-  /** Stages 1 and 3. Follows `leaderId` in `term`. It is null if the leader is not known yet. */
+  /**
+   * Stages 1 and 3. Becomes a follower in `term`. `leaderId` is null if the leader is not known
+   * yet.
+   */
   becomeFollower(term: Term, leaderId: string | null): void {
     throw new Error("not written yet: Raft.becomeFollower");
   }
@@ -83,7 +85,7 @@ export class Raft implements RaftServer {
     throw new Error("not written yet: Raft.campaign");
   }
 
-  /** Stages 2 and 3. */
+  /** Stages 2 and 3. Takes over as leader after winning an election. */
   becomeLeader(): void {
     throw new Error("not written yet: Raft.becomeLeader");
   }
