@@ -1,17 +1,17 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: "What Go calls `sync.Cond`: a place where asynchronous functions wait until somebody says that something has changed."
-  zh: 对应 Go 的 `sync.Cond`：异步函数在这里等待，直到有人通知状态有变化。
-- en: "JavaScript runs one thing at a time, so the lock that belongs to Go's version is not needed. But between the signal and the moment when a waiter goes on, others may run and change everything again. So look again, in a loop:"
+- en: A condition variable, like Go's `sync.Cond`. Async functions wait on it until other code signals a change.
+  zh: 条件变量，对应 Go 的 `sync.Cond`：异步函数在这里等待，直到其他代码通知状态有变化。
+- en: "JavaScript is single-threaded, so Go's lock is not needed. But other code can run between the signal and the moment the waiter resumes, so always recheck in a loop:"
   zh: JavaScript 同一时刻只运行一段代码，所以不需要 Go 版本里的那把锁。但从发出信号到等待者恢复运行之间，其他代码可能已经运行过，状态又变了。所以要在循环里重新检查：
 - en: Resolves after a later `signal` or `broadcast`.
   zh: 下一次调用 `signal` 或 `broadcast` 时完成。
 - en: More waiters than this can only come from a loop that does not await the promise.
   zh: 正常情况下不会有这么多等待者，只有循环里忘了写 `await` 才会这样。
-- en: Wakes the one that has waited longest. If nobody is waiting, it does nothing, and the signal is not kept for later.
+- en: Wakes the longest waiter. If there are no waiters, the signal is lost.
   zh: 唤醒等待最久的那一个。没有等待者时什么也不做，信号不会留到以后。
-- en: Wakes everyone who is waiting.
+- en: Wakes all waiters.
   zh: 唤醒所有等待者。
 - en: "wait() was called 10,000 times, and nobody was woken: it returns a promise, so `await` it"
   zh: wait() 已被调用 10,000 次，却没有任何等待者被唤醒。它返回的是 Promise，请加上 await
@@ -29,35 +29,35 @@
   zh: "`Heap` 的元素。`index` 由堆维护，元素离开堆后为 -1。"
 - en: A binary heap like Go's `container/heap`. The smallest item is always at the top, and `push`, `pop` and `fix` take O(log n) steps. Equal items come out in no particular order.
   zh: 二叉堆，对应 Go 的 `container/heap`：随时可以取得最小的元素，`push`、`pop`、`fix` 的复杂度都是 O(log n)。相等的元素之间不保证顺序。
-- en: The smallest item, which stays in the heap; undefined if the heap is empty.
+- en: Returns the smallest item without removing it, or undefined if the heap is empty.
   zh: 最小的元素，不从堆中取出；堆为空时返回 undefined。
 - en: Removes the smallest item and returns it; undefined if the heap is empty.
   zh: 取出最小的元素；堆为空时返回 undefined。
-- en: Call this after you have changed an item in a way that affects `less`. It moves the item to its new place.
+- en: Moves an item to its correct position. Call it after changing a field that `less` compares.
   zh: 修改了堆中元素参与 `less` 比较的内容之后，调用它来调整元素的位置。
 - en: The items in no particular order.
   zh: 堆中的所有元素，不保证顺序。
 - en: How often the two "unfinished work" metrics are refreshed, in milliseconds.
   zh: 两个“未完成工作”指标的刷新间隔，单位是毫秒。
-- en: Measures a work queue, like client-go's `defaultQueueMetrics`. The queue only has to call it at the right moments. Without a name or a provider in the configuration, the calls do nothing.
+- en: Records a work queue's metrics, like client-go's `defaultQueueMetrics`. The queue only has to call each method at the right time. Without a name or a provider in the configuration, the calls do nothing.
   zh: 工作队列的指标，对应 client-go 的 `defaultQueueMetrics`。队列只需在合适的时机调用这些方法，其余的不用关心。配置里没有 name 或 metricsProvider 时，所有调用都不起作用。
-- en: The item has just become dirty. Do not call this if it was dirty before.
+- en: Call this when an item becomes dirty, but not if it was already dirty.
   zh: 元素刚刚变脏时调用；原本就是脏的，不要调用。
-- en: A worker takes the item.
-  zh: 元素被 worker 取走。
-- en: A worker has finished the item.
-  zh: worker 处理完了元素。
-- en: An item will be added later.
-  zh: 元素将延迟加入。
-- en: The queue is shutting down, so the "unfinished work" metrics are no longer updated.
-  zh: 队列关闭：不再刷新“未完成工作”指标。
+- en: Call this when a worker takes an item.
+  zh: 元素被 worker 取走时调用。
+- en: Call this when a worker finishes an item.
+  zh: worker 处理完元素时调用。
+- en: Call this when an item is scheduled to be added later.
+  zh: 元素被安排延迟加入时调用。
+- en: Call this when a shutdown begins. It stops updating the "unfinished work" metrics.
+  zh: 开始关闭时调用，之后不再刷新“未完成工作”指标。
 - en: Updates the metrics regularly as long as there is work in progress. Otherwise there is no timer, because nothing would change. (client-go's ticker runs from the creation of the queue to its shutdown.)
   zh: 只要还有元素在处理，就定期刷新。空闲时指标不会变，所以不设定时器。（client-go 的 ticker 从队列创建到关闭一直在运行。）
-- en: "Stage 1. The work queue: first in, first out, each item at most once, and each with at most one worker at a time. Hover over a method (or TypedInterface) to see what it must do."
+- en: Stage 1. A first-in, first-out work queue. An item is queued at most once, and only one worker processes it at a time. Hover over a method (or TypedInterface) to see what it must do.
   zh: 阶段 1：工作队列。先进先出；同一元素在队列里至多一份，同时至多由一个 worker 处理。把鼠标悬停在方法（或 TypedInterface）上，可以查看它的约定。
 - en: Three collections, as in client-go. You may change them, but the trace shows their contents only if they keep these names.
   zh: 三个容器，与 client-go 相同。可以修改，但只有沿用这些名称，才能在轨迹里看到其中的内容。
-- en: What workers get next, in order.
+- en: The items that are ready for workers, in order.
   zh: 接下来按顺序交给 worker 的元素。
 - en: Every item that needs to be processed.
   zh: 所有需要处理的元素。
@@ -67,13 +67,13 @@
   zh: 阶段 4：`baseDelay` × 2^失败次数，单位是毫秒，不超过 `maxDelay`。失败次数按元素分别计算。
 - en: Stage 4. `fastDelay` for an item's first `maxFastAttempts` failures, then `slowDelay`.
   zh: 阶段 4：元素的前 `maxFastAttempts` 次失败返回 `fastDelay`，之后返回 `slowDelay`。
-- en: Stage 4. A token bucket that all items share. It starts with `burst` tokens, never holds more, and gains `qps` tokens a second. Each call takes a token. If there is none, it reserves one in advance, and returns how long it takes until that token arrives.
+- en: Stage 4. A token bucket that all items share. It starts with `burst` tokens, never holds more, and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a future token and returns the time until it arrives.
   zh: 阶段 4：所有元素共用的令牌桶。一开始有 `burst` 个令牌，此后也不会超过这个数，每秒补充 `qps` 个。每次调用取走一个令牌；没有令牌时预支一个，返回距离它到来还有多久。
 - en: A bucket does not count per item, so there is nothing to do.
   zh: 令牌桶不按元素计数，这里什么也不用做。
 - en: Stage 4. Asks several limiters, and returns the longest delay.
   zh: 阶段 4：调用所有限速器，返回其中最大的值。
-- en: "Stage 4. The default for controllers: the larger of 5 ms doubling to 1000 s for each item, and 10 tokens a second with a burst of 100 for all items."
+- en: "Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket with 10 tokens per second and a burst of 100."
   zh: 阶段 4：控制器默认使用的限速器。每个元素从 5 ms 起翻倍，最长 1000 s；所有元素合计每秒 10 个，突发 100 个。两者取较大的。
 - en: Stage 4. A delaying queue that gets its delays from a rate limiter.
   zh: 阶段 4：延迟队列，延迟多久由限速器决定。

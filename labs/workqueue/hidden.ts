@@ -29,16 +29,17 @@ export default suite<Modules>((lab) => {
         for (const item of [...items, ...items]) queue.add(item);
         const got: unknown[] = [];
         for (let i = 0; i < items.length; i++) got.push((await sim.drive(() => queue.get())).item);
-        t.expect(got, { en: "Items that are not simple keys", zh: "不是普通 key 的元素" }).toEqual(
-          items,
-        );
+        t.expect(got, {
+          en: "Values that are not simple keys should come out of the queue unchanged",
+          zh: "不是普通 key 的值也应原样取出",
+        }).toEqual(items);
       },
     );
 
     lab.test(
       "hidden.queue-crew",
       {
-        en: "With many workers, no item is ever with two of them, and no change is lost",
+        en: "With many workers, no two process the same item at once, and no change is lost",
         zh: "多个 worker：同一元素绝不由两个 worker 同时处理，变化也不会丢失",
       },
       (t) =>
@@ -117,8 +118,8 @@ export default suite<Modules>((lab) => {
               )
                 return;
               t.fail({
-                en: "The delays and failure counts of each limiter",
-                zh: "每种限速器的延迟与失败次数",
+                en: "Each limiter's delays and failure counts should match the reference solution",
+                zh: "每种限速器的延迟和失败次数都应与参考实现一致",
               });
             });
           }
@@ -128,7 +129,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.controller",
       {
-        en: "In a controller, failing items are tried again after longer and longer delays, until they succeed",
+        en: "A controller retries failing items with growing delays until they succeed",
         zh: "在控制器中：失败的元素重试间隔越来越长，直到成功",
       },
       (t) => t.seeds(2, (seed) => retryScenario(t, seed)),

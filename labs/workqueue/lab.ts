@@ -4,11 +4,11 @@ export default defineLab({
   id: "workqueue",
   title: { en: "Build the work queue", zh: "实现工作队列" },
   summary: {
-    en: "client-go's queue between a controller's event handlers and its workers: first without duplicates, then with delays, then with rate limits.",
+    en: "Build client-go's queue between a controller's event handlers and its workers: first deduplication, then delays, then rate limits.",
     zh: "client-go 里，控制器的事件处理函数与 worker 之间的那个队列：先做去重，再做延迟，最后做限速。",
   },
   built: {
-    en: "You have built the last piece between an event and a reconcile. Together with the informer, this queue is the frame of almost every controller in Go.",
+    en: "You have built the last piece between an event and a reconcile. This queue and the informer are the backbone of almost every controller written in Go.",
     zh: "你补上了从事件到 reconcile 的最后一环。informer 加上这个队列，就是几乎所有 Go 控制器的骨架。",
   },
   stages: { queue: 20, shutdown: 15, delaying: 20, "rate-limited": 25 },

@@ -17,7 +17,7 @@ export function delayingTests(lab: Builder): void {
   lab.test(
     "delaying.later",
     {
-      en: "addAfter() adds an item once its time has come, not before",
+      en: "addAfter() adds an item after its delay, not before",
       zh: "addAfter() 到期才加入，不会提前",
     },
     async (t) => {
@@ -30,20 +30,20 @@ export function delayingTests(lab: Builder): void {
       const asked = scene.ask();
       await scene.advance(99);
       t.expect(asked.now(), {
-        en: "get(), which is already waiting, 99 ms after addAfter(api, 100)",
-        zh: "addAfter(api, 100) 之后 99 ms，等待中的 get()",
+        en: "99 ms after addAfter(api, 100), get() should still be waiting",
+        zh: "addAfter(api, 100) 之后 99 ms，get() 应仍在等待",
       }).toBe("waiting");
       await scene.advance(1);
       t.expect(asked.now(), {
-        en: "The same get(), 100 ms after addAfter(api, 100)",
-        zh: "addAfter(api, 100) 之后 100 ms，同一个 get()",
+        en: "100 ms after addAfter(api, 100), the waiting get() should return api",
+        zh: "addAfter(api, 100) 之后 100 ms，等待中的 get() 应返回 api",
       }).toBe("api");
     },
   );
 
   lab.test(
     "delaying.at-once",
-    { en: "A delay of zero or less adds at once", zh: "延迟为零或负数时立即加入" },
+    { en: "A delay of zero or less adds the item immediately", zh: "延迟为零或负数时立即加入" },
     async (t) => {
       const { scene, addAfter } = delaying(t);
       addAfter("api", 0);
@@ -58,14 +58,14 @@ export function delayingTests(lab: Builder): void {
       });
       addAfter("dns", 1);
       scene.expectLen(2, {
-        en: "right after addAfter(dns, 1), which has to wait",
-        zh: "刚调用 addAfter(dns, 1) 之后，dns 还需要等待",
+        en: "right after addAfter(dns, 1), which should not add dns yet",
+        zh: "刚调用 addAfter(dns, 1) 之后（dns 还不应加入）",
       });
       const runs = new RecordedRuns(scene);
       await scene.run();
       t.expect(runs.list, {
-        en: "addAfter(api, 0), addAfter(db, -5), addAfter(dns, 1). What a worker got, and when. An item that is added at once must not wait as well",
-        zh: "addAfter(api, 0)、addAfter(db, -5)、addAfter(dns, 1)：worker 何时得到什么。立即加入的元素不应再进入等待",
+        en: "api, db and dns were delayed by 0, -5 and 1 ms. Each should be delivered exactly once, the first two immediately. Deliveries",
+        zh: "api、db、dns 分别延迟 0、-5、1 ms。每个元素都应恰好被取到一次，前两个立即可取。worker 取到的元素和时刻",
       }).toEqual(["0 ms: api", "0 ms: db", "1 ms: dns"]);
     },
   );
@@ -84,8 +84,8 @@ export function delayingTests(lab: Builder): void {
       addAfter("fast", 250);
       await scene.run();
       t.expect(runs.list, {
-        en: "addAfter(slow, 1000), addAfter(middle, 500), addAfter(fast, 250). What a waiting worker got, and when",
-        zh: "addAfter(slow, 1000)、addAfter(middle, 500)、addAfter(fast, 250)：等待中的 worker 何时得到什么",
+        en: '"slow", "middle" and "fast" were delayed by 1000, 500 and 250 ms. Each should be delivered when it is due. Deliveries',
+        zh: "slow、middle、fast 分别延迟 1000、500、250 ms，应各自准时加入。worker 取到的元素和时刻",
       }).toEqual(["250 ms: fast", "500 ms: middle", "1000 ms: slow"]);
     },
   );
@@ -93,7 +93,7 @@ export function delayingTests(lab: Builder): void {
   lab.test(
     "delaying.keeps-earlier",
     {
-      en: "If a waiting item is delayed again, the earlier of the two times counts",
+      en: "If a waiting item is delayed again, the earlier time wins",
       zh: "等待中的元素再次延迟时，取两个时间中较早的",
     },
     async (t) => {
@@ -105,8 +105,8 @@ export function delayingTests(lab: Builder): void {
       addAfter("second", 50);
       await scene.run();
       t.expect([...runs.list].sort(), {
-        en: 'The item "first" was delayed by 50 ms and then by 300 ms, the item "second" by 300 ms and then by 50 ms. What a waiting worker got, and when. Each item must come once, after 50 ms',
-        zh: "first 先延迟 50 ms 再延迟 300 ms，second 先延迟 300 ms 再延迟 50 ms。等待中的 worker 何时得到什么：各一次，都在 50 ms",
+        en: '"first" was delayed by 50 ms and then by 300 ms, and "second" by 300 ms and then by 50 ms. Each should be delivered once, at 50 ms. Deliveries',
+        zh: "first 先延迟 50 ms 再延迟 300 ms，second 先延迟 300 ms 再延迟 50 ms。两者都应在 50 ms 加入，且只加入一次。worker 取到的元素和时刻",
       }).toEqual(["50 ms: first", "50 ms: second"]);
       const other = delaying(t);
       const later = new RecordedRuns(other.scene);
@@ -115,8 +115,8 @@ export function delayingTests(lab: Builder): void {
       other.addAfter("late", 20);
       await other.scene.run();
       t.expect(later.list, {
-        en: 'The item "other" was delayed by 100 ms, and "late" by 300 ms. Then "late" was delayed by 20 ms, so it has to move to the front (heap.fix). What a waiting worker got, and when',
-        zh: "other 延迟 100 ms；late 排在它后面，先延迟 300 ms 再延迟 20 ms，于是排到了前面（heap.fix）。等待中的 worker 何时得到什么",
+        en: '"other" was delayed by 100 ms, and "late" by 300 ms and then by 20 ms. "late" should move to the front (heap.fix). Deliveries',
+        zh: "other 延迟 100 ms，late 先延迟 300 ms 再延迟 20 ms。late 应排到前面（heap.fix）。worker 取到的元素和时刻",
       }).toEqual(["20 ms: late", "100 ms: other"]);
       const apart = delaying(t);
       const once = new RecordedRuns(apart.scene);
@@ -125,8 +125,8 @@ export function delayingTests(lab: Builder): void {
       apart.addAfter("api", 50);
       await apart.scene.run();
       t.expect(once.list, {
-        en: "addAfter(api, 100) at 0 ms, and addAfter(api, 50) at 80 ms. Compare the times, not the durations. When a waiting worker got api",
-        zh: "0 ms 时 addAfter(api, 100)，80 ms 时 addAfter(api, 50)。要比较的是到期时刻，而不是时长。等待中的 worker 何时得到 api",
+        en: "api was delayed by 100 ms at time 0, then by 50 ms at time 80. It should be delivered at 100 ms: compare due times, not durations. Deliveries",
+        zh: "0 ms 时把 api 延迟 100 ms，80 ms 时再延迟 50 ms。它应在 100 ms 加入：要比较的是到期时刻，而不是时长。worker 取到的元素和时刻",
       }).toEqual(["100 ms: api"]);
     },
   );
@@ -145,8 +145,8 @@ export function delayingTests(lab: Builder): void {
       addAfter("api", 80);
       await scene.run();
       t.expect(runs.list, {
-        en: "addAfter(api, 50) at 0 ms, and addAfter(api, 80) at 60 ms, after the first one is over. When a waiting worker got api",
-        zh: "0 ms 时 addAfter(api, 50)；60 ms 时（前一次已到期）addAfter(api, 80)。等待中的 worker 何时得到 api",
+        en: "api was delayed by 50 ms at time 0, and by 80 ms at time 60. The first delay had ended by then, so api should be delivered twice. Deliveries",
+        zh: "0 ms 时把 api 延迟 50 ms，60 ms 时再延迟 80 ms。这时前一次已经到期，所以 api 应加入两次。worker 取到的元素和时刻",
       }).toEqual(["50 ms: api", "140 ms: api"]);
     },
   );
@@ -154,8 +154,8 @@ export function delayingTests(lab: Builder): void {
   lab.test(
     "delaying.add-now",
     {
-      en: "add() queues a waiting item at once, and its waiting entry stays",
-      zh: "对等待中的元素调用 add() 会立即入队，等待中的条目仍然保留",
+      en: "add() queues a delayed item immediately, without canceling the delayed add",
+      zh: "对延迟中的元素调用 add() 会立即入队，且不取消原来的延迟加入",
     },
     async (t) => {
       const { scene, addAfter } = delaying(t);
@@ -165,8 +165,8 @@ export function delayingTests(lab: Builder): void {
       scene.add("api");
       await scene.run();
       t.expect(runs.list, {
-        en: "addAfter(api, 100) at 0 ms, add(api) at 10 ms. When a waiting worker got api",
-        zh: "0 ms 时 addAfter(api, 100)，10 ms 时 add(api)。等待中的 worker 何时得到 api",
+        en: "api was delayed by 100 ms, then added directly at 10 ms. It should be delivered both times. Deliveries",
+        zh: "api 先延迟 100 ms，又在 10 ms 时直接加入，两次都应生效。worker 取到的元素和时刻",
       }).toEqual(["10 ms: api", "100 ms: api"]);
       const queued = delaying(t);
       queued.scene.add("api", "db");
@@ -176,8 +176,8 @@ export function delayingTests(lab: Builder): void {
       const later = new RecordedRuns(queued.scene);
       await queued.scene.run();
       t.expect(later.list, {
-        en: "api and db are queued, then come addAfter(api, 100) and addAfter(db, 10). A worker starts at 20 ms. db becomes ready while it is still queued, so it comes once. What the worker got, and when",
-        zh: "api 和 db 已在排队，随后 addAfter(api, 100)、addAfter(db, 10)。worker 在 20 ms 时启动。db 到期时还在队列里，所以只出现一次。worker 何时得到什么",
+        en: "api and db were queued, and also delayed by 100 and 10 ms. A worker started at 20 ms. db was still queued when its delay ended, so it should be delivered only once. Deliveries",
+        zh: "api 和 db 已在排队，又分别延迟 100 ms 和 10 ms。worker 在 20 ms 启动。db 到期时还在队列里，所以只应被取到一次。worker 取到的元素和时刻",
       }).toEqual(["20 ms: api", "20 ms: db", "100 ms: api"]);
     },
   );
@@ -185,7 +185,7 @@ export function delayingTests(lab: Builder): void {
   lab.test(
     "delaying.while-working",
     {
-      en: "An item that becomes ready while a worker has it is not given out before done()",
+      en: "An item that becomes ready while being processed waits for done()",
       zh: "元素到期时如果还在 worker 手里，就等到 done()",
     },
     async (t) => {
@@ -196,21 +196,21 @@ export function delayingTests(lab: Builder): void {
       const second = scene.ask();
       await scene.advance(150);
       t.expect(second.now(), {
-        en: "get() of a second worker, 50 ms after api became ready. The first worker still has api",
-        zh: "api 到期后 50 ms，第二个 worker 的 get()；api 还在第一个 worker 手里",
+        en: "api's delay ended while the first worker was still processing it. A second worker's get() should keep waiting",
+        zh: "api 到期时，第一个 worker 还在处理它。第二个 worker 的 get() 应继续等待",
       }).toBe("waiting");
       scene.done("api");
       await scene.settle();
       t.expect(second.now(), {
-        en: "The same get() after done(api)",
-        zh: "done(api) 之后，同一个 get()",
+        en: "After done(api), the second worker's get() should return api",
+        zh: "done(api) 之后，第二个 worker 的 get() 应返回 api",
       }).toBe("api");
     },
   );
 
   lab.test(
     "delaying.shutdown",
-    { en: "After a shutdown nothing is added any more", zh: "关闭之后不再加入任何元素" },
+    { en: "No delayed item is added after a shutdown", zh: "关闭之后不再加入任何元素" },
     async (t) => {
       for (const how of ["shutDown", "shutDownWithDrain"] as const) {
         const { scene, addAfter } = delaying(t);
@@ -221,12 +221,12 @@ export function delayingTests(lab: Builder): void {
         addAfter("at once", 0);
         await scene.advance(200);
         scene.expectLen(0, {
-          en: `200 ms after ${how}(). One item was waiting before the shutdown, and two were delayed after it`,
-          zh: `${how}() 之后 200 ms；关闭之前有一个元素在等待，关闭之后又延迟了两个`,
+          en: `200 ms after ${how}(), when no delayed item should have been added`,
+          zh: `${how}() 之后 200 ms（延迟的元素都不应加入）`,
         });
         await scene.expectGets(["shutdown"], {
-          en: `get() after ${how}()`,
-          zh: `${how}() 之后的 get()`,
+          en: `After ${how}(), get() should report the shutdown`,
+          zh: `${how}() 之后，get() 应返回已关闭`,
         });
       }
       const { scene } = delaying(t);
@@ -235,8 +235,8 @@ export function delayingTests(lab: Builder): void {
       const drain = scene.begin("shutDownWithDrain()", async (queue) => queue.shutDownWithDrain());
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() of a DelayingQueue, while a worker has api. It must return the promise that Queue's method returns",
-        zh: "worker 手里有 api 时，DelayingQueue 的 shutDownWithDrain()：应当返回 Queue 的那个 Promise",
+        en: "A worker is processing api, so DelayingQueue's shutDownWithDrain() should still be waiting. Return the promise from Queue's method",
+        zh: "worker 还在处理 api，DelayingQueue 的 shutDownWithDrain() 应仍在等待。要返回 Queue 中同名方法的 Promise",
       }).toBe("waiting");
     },
   );
@@ -255,8 +255,8 @@ export function delayingTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       addAfter("late", 10);
       t.expect(scene.metrics.retries, {
-        en: "Retries counted after three calls of addAfter() before shutDown() and one after it",
-        zh: "记录的重试次数；shutDown() 之前调用了三次 addAfter()，之后一次",
+        en: "addAfter() was called three times before shutDown() and once after it. Only the first three should count as retries",
+        zh: "shutDown() 之前调用了三次 addAfter()，之后一次。只有前三次应计为重试",
       }).toBe(3);
     },
   );
@@ -289,8 +289,8 @@ export function delayingTests(lab: Builder): void {
         for (const [item, at] of waiting) expected.push({ item, at });
         await scene.run();
         t.expect([...runs.list].sort(), {
-          en: "24 random delays for six items. What a waiting worker got, and when (sorted as text)",
-          zh: "对六个元素随机延迟 24 次。等待中的 worker 何时得到什么（按文本排序）",
+          en: "Six items got 24 random delays. Each item should be delivered exactly when it is due. Deliveries, sorted as text",
+          zh: "对六个元素随机延迟了 24 次，每个元素都应准时加入。worker 取到的元素和时刻（按文本排序）",
         }).toEqual(expected.map(({ item, at }) => `${at} ms: ${item}`).sort());
       }),
   );

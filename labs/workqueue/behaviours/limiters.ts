@@ -21,7 +21,7 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "rate.exponential",
     {
-      en: "Exponential per item: the delay doubles with each failure",
+      en: "The exponential limiter doubles the delay with each failure",
       zh: "按元素指数退避：每失败一次，延迟翻倍",
     },
     (t) => {
@@ -31,12 +31,12 @@ export function limiterTests(lab: Builder): void {
         1_000_000,
       );
       t.expect(ask(sim, limiter, "api", 6), {
-        en: "baseDelay is 5 ms. The first six results of when(api), in ms",
-        zh: "baseDelay 为 5 ms：when(api) 的前六次返回值（ms）",
+        en: "With a baseDelay of 5 ms, when(api) should start at 5 and double each time. First six delays",
+        zh: "baseDelay 为 5 ms，when(api) 应从 5 开始，每次翻倍。前六次的延迟",
       }).toEqual([5, 10, 20, 40, 80, 160]);
       t.expect(limiter.numRequeues("api"), {
-        en: "numRequeues(api) after six failures",
-        zh: "六次失败之后的 numRequeues(api)",
+        en: "After six failures, numRequeues(api) should be 6",
+        zh: "六次失败之后，numRequeues(api) 应是 6",
       }).toBe(6);
     },
   );
@@ -54,8 +54,8 @@ export function limiterTests(lab: Builder): void {
         1_000_000,
       );
       const what = (n: number) => ({
-        en: `From 5 ms, doubling up to 1000 s. The delay after failure no. ${n}, in ms`,
-        zh: `从 5 ms 翻倍到 1000 s：第 ${n} 次失败的返回值（ms）`,
+        en: `The delay should double from 5 ms, up to a maximum of 1000 s. Delay for failure ${n}, in ms`,
+        zh: `延迟应从 5 ms 起翻倍，最长 1000 s。第 ${n} 次失败的延迟（ms）`,
       });
       const answers = Array.from({ length: 1200 }, () => limiter.when("api"));
       for (const n of [18, 19, 32, 33, 64, 65, 1025, 1200]) {
@@ -64,13 +64,13 @@ export function limiterTests(lab: Builder): void {
         t.expect(answer, what(n)).toBe(n === 18 ? 655_360 : 1_000_000);
       }
       t.expect(limiter.numRequeues("api"), {
-        en: "numRequeues(api) after 1200 failures. The count goes on when the delay has reached its maximum",
-        zh: "失败 1200 次之后的 numRequeues(api)。延迟到达上限之后，仍要继续计数",
+        en: "numRequeues(api) should keep counting after the delay reaches its maximum. Count after 1200 failures",
+        zh: "延迟到达上限之后，numRequeues(api) 仍应继续计数。失败 1200 次之后的值",
       }).toBe(1200);
       const capped = new t.student.rate_limiters.ItemExponentialFailureRateLimiter<string>(50, 20);
       t.expect(ask(sim, capped, "api", 2), {
-        en: "baseDelay is 50 ms, but maxDelay only 20 ms. Two results of when(api)",
-        zh: "baseDelay 为 50 ms，maxDelay 只有 20 ms：两次 when(api) 的返回值",
+        en: "baseDelay is 50 ms and maxDelay is 20 ms, so even the first delay should be capped. First two delays",
+        zh: "baseDelay 为 50 ms，maxDelay 为 20 ms，第一次的延迟就应受上限约束。前两次的延迟",
       }).toEqual([20, 20]);
     },
   );
@@ -88,33 +88,33 @@ export function limiterTests(lab: Builder): void {
         1_000_000,
       );
       t.expect(limiter.numRequeues("api"), {
-        en: "numRequeues(api) before any failure",
-        zh: "尚无失败时的 numRequeues(api)",
+        en: "Before any failure, numRequeues(api) should be 0",
+        zh: "尚无失败时，numRequeues(api) 应是 0",
       }).toBe(0);
       ask(sim, limiter, "api", 4);
       t.expect(ask(sim, limiter, "db", 2), {
-        en: "After four failures of api: the first two results of when(db)",
-        zh: "api 失败了四次；when(db) 的前两次返回值",
+        en: "Four failures of api should not affect db. First two delays for db",
+        zh: "api 的四次失败不应影响 db。db 前两次的延迟",
       }).toEqual([5, 10]);
       limiter.forget("api");
       t.expect(
         { api: limiter.numRequeues("api"), db: limiter.numRequeues("db") },
         {
-          en: "numRequeues after forget(api)",
-          zh: "forget(api) 之后的 numRequeues",
+          en: "forget(api) should reset only api's count. numRequeues by item",
+          zh: "forget(api) 只应清零 api 的计数。各元素的 numRequeues",
         },
       ).toEqual({ api: 0, db: 2 });
       t.expect(ask(sim, limiter, "api", 2), {
-        en: "when(api), twice, after forget(api)",
-        zh: "forget(api) 之后，两次 when(api)",
+        en: "After forget(api), its delay should start over. Next two delays",
+        zh: "forget(api) 之后，延迟应从头开始。接下来两次的延迟",
       }).toEqual([5, 10]);
       const another = new t.student.rate_limiters.ItemExponentialFailureRateLimiter<string>(
         5,
         1_000_000,
       );
       t.expect(another.numRequeues("api"), {
-        en: "numRequeues(api) of another limiter, which must keep its own counts",
-        zh: "另一个限速器的 numRequeues(api)：各自计数",
+        en: "Each limiter should keep its own counts. numRequeues(api) on a second limiter",
+        zh: "每个限速器应各自计数。另一个限速器的 numRequeues(api)",
       }).toBe(0);
     },
   );
@@ -122,37 +122,37 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "rate.fast-slow",
     {
-      en: "Fast/slow: the first few retries come soon, all later ones slowly",
+      en: "The fast/slow limiter returns a short delay at first, then a long one",
       zh: "先快后慢：前几次等得短，之后都等得久",
     },
     (t) => {
       const sim = t.sim();
       const limiter = new t.student.rate_limiters.ItemFastSlowRateLimiter<string>(5, 10_000, 3);
       t.expect(ask(sim, limiter, "api", 5), {
-        en: "5 ms for the first three failures, then 10 s. Five results of when(api)",
-        zh: "前三次 5 ms，之后 10 s：五次 when(api) 的返回值",
+        en: "when(api) should return 5 ms for the first three failures, then 10 s. First five delays",
+        zh: "前三次失败，when(api) 应返回 5 ms，之后返回 10 s。前五次的延迟",
       }).toEqual([5, 5, 5, 10_000, 10_000]);
       t.expect(ask(sim, limiter, "db", 1), {
-        en: "when(db), for the first failure of db",
-        zh: "db 第一次失败：when(db)",
+        en: "db's first failure should get the fast delay, regardless of api's failures",
+        zh: "db 第一次失败应得到短延迟，与 api 的失败无关",
       }).toEqual([5]);
       t.expect(limiter.numRequeues("api"), {
-        en: "numRequeues(api) after five failures",
-        zh: "五次失败之后的 numRequeues(api)",
+        en: "After five failures, numRequeues(api) should be 5",
+        zh: "五次失败之后，numRequeues(api) 应是 5",
       }).toBe(5);
       limiter.forget("api");
       t.expect(limiter.numRequeues("db"), {
-        en: "numRequeues(db) after one failure of db, and forget(api)",
-        zh: "db 失败过一次；forget(api) 之后的 numRequeues(db)",
+        en: "forget(api) should not change numRequeues(db)",
+        zh: "forget(api) 不应改变 numRequeues(db)",
       }).toBe(1);
       t.expect([limiter.numRequeues("api"), ...ask(sim, limiter, "api", 1)], {
-        en: "After forget(api): numRequeues(api), then when(api)",
-        zh: "forget(api) 之后：numRequeues(api)，然后 when(api)",
+        en: "After forget(api), numRequeues(api) should be 0, and when(api) should return the fast delay",
+        zh: "forget(api) 之后，numRequeues(api) 应是 0，when(api) 应返回短延迟",
       }).toEqual([0, 5]);
       const slow = new t.student.rate_limiters.ItemFastSlowRateLimiter<string>(5, 10_000, 0);
       t.expect(ask(sim, slow, "api", 1), {
-        en: "when(api) for the first failure, if maxFastAttempts is 0",
-        zh: "maxFastAttempts 为 0 时，第一次失败的 when(api)",
+        en: "With maxFastAttempts 0, even the first failure should get the slow delay",
+        zh: "maxFastAttempts 为 0 时，第一次失败就应得到长延迟",
       }).toEqual([10_000]);
     },
   );
@@ -160,7 +160,7 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "rate.bucket-burst",
     {
-      en: "Token bucket: no delay during the burst, then one call after another",
+      en: "The token bucket allows a burst, then spaces out further calls",
       zh: "令牌桶：突发部分立即放行，之后逐个放行",
     },
     (t) => {
@@ -170,8 +170,8 @@ export function limiterTests(lab: Builder): void {
         ask(sim, bucket, item, 1),
       );
       t.expect(answers, {
-        en: "10 tokens a second and a burst of 3, shared by all items. Six calls at the same moment",
-        zh: "每秒 10 个，突发 3 个，所有元素共用：同一时刻的六次调用",
+        en: "The bucket has a burst of 3 and gains 10 tokens per second. Of six simultaneous calls, three should pass and the rest should be 100 ms apart. Delays",
+        zh: "令牌桶突发 3 个，每秒补充 10 个。同一时刻的六次调用，前三次应立即放行，其余依次间隔 100 ms。各次的延迟",
       }).toEqual([0, 0, 0, 100, 200, 300]);
     },
   );
@@ -179,7 +179,7 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "rate.bucket-refill",
     {
-      en: "Token bucket: new tokens arrive evenly, up to the burst",
+      en: "The token bucket refills evenly, up to its burst size",
       zh: "令牌桶：令牌均匀补充，最多到突发上限",
     },
     async (t) => {
@@ -188,20 +188,20 @@ export function limiterTests(lab: Builder): void {
       ask(sim, bucket, "api", 5);
       await sim.advance(250);
       t.expect(ask(sim, bucket, "api", 2), {
-        en: "Five calls have emptied the bucket (10 a second, burst 3) and reserved two more tokens. Two more calls, 250 ms later",
-        zh: "五次调用取空了桶（每秒 10 个，突发 3 个）并预支了两个令牌；250 ms 之后再调用两次",
+        en: "Five calls emptied the bucket (burst 3, 10 per second) and reserved two more tokens. After 250 ms, it should hold half a token. Next two delays",
+        zh: "五次调用取空了桶（突发 3 个，每秒 10 个），并预支了两个令牌。250 ms 之后，桶里应有半个令牌。接下来两次的延迟",
       }).toEqual([50, 150]);
       await sim.advance(60_000);
       t.expect(ask(sim, bucket, "api", 4), {
-        en: "After an idle minute the bucket is full again, but has no more than 3 tokens. Four calls",
-        zh: "闲置一分钟之后桶又满了，但不会超过突发上限 3：四次调用",
+        en: "After an idle minute, the bucket should hold only its burst of 3 tokens. Next four delays",
+        zh: "闲置一分钟之后，桶里也只应有 3 个令牌。接下来四次的延迟",
       }).toEqual([0, 0, 0, 100]);
       const slow = new t.student.rate_limiters.BucketRateLimiter<string>(sim.clock, 0.5, 1);
       ask(sim, slow, "api", 1);
       await sim.advance(500);
       t.expect(ask(sim, slow, "api", 2), {
-        en: "0.5 tokens a second, burst 1. Two calls, 500 ms after the only token was taken",
-        zh: "每秒 0.5 个，突发 1 个。唯一的令牌被取走 500 ms 之后，再调用两次",
+        en: "The bucket gains one token every 2 s, and its only token was taken 500 ms ago. Fractions of a token should count. Next two delays",
+        zh: "令牌桶每 2 s 补充一个，唯一的令牌在 500 ms 前被取走。不足一个的令牌也应计入。接下来两次的延迟",
       }).toEqual([1500, 3500]);
     },
   );
@@ -209,8 +209,8 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "rate.max-of",
     {
-      en: "Max of: the longest delay counts, and every limiter counts the failure",
-      zh: "取最大值：返回最大的那个，而且每个限速器都计数",
+      en: "MaxOfRateLimiter returns the longest delay, and every limiter counts the failure",
+      zh: "MaxOfRateLimiter 返回最长的延迟，且每个限速器都计数",
     },
     (t) => {
       const sim = t.sim();
@@ -220,33 +220,41 @@ export function limiterTests(lab: Builder): void {
       const exponential = new ItemExponentialFailureRateLimiter<string>(5, 1000);
       const both = new MaxOfRateLimiter<string>(fastSlow, exponential);
       t.expect(ask(sim, both, "api", 5), {
-        en: "A limiter with 15, 15, 15, 3000 … ms and one with 5, 10, 20, 40 … ms. Five results of when(api)",
-        zh: "15、15、15、3000……与 5、10、20、40……合在一起：五次 when(api) 的返回值",
+        en: "One limiter returns 15, 15, 15, 3000, … and the other 5, 10, 20, 40, … when(api) should return the larger each time. First five delays",
+        zh: "一个限速器依次返回 15、15、15、3000……，另一个返回 5、10、20、40……when(api) 每次应取较大的。前五次的延迟",
       }).toEqual([15, 15, 20, 3000, 3000]);
       t.expect(
-        [fastSlow.numRequeues("api"), exponential.numRequeues("api"), both.numRequeues("api")],
         {
-          en: "numRequeues(api) of the two limiters, and of MaxOfRateLimiter, which returns the larger of the two",
-          zh: "两个限速器各自的 numRequeues(api)，以及 MaxOfRateLimiter 的（取两者中较大的）",
+          fastSlow: fastSlow.numRequeues("api"),
+          exponential: exponential.numRequeues("api"),
+          maxOf: both.numRequeues("api"),
         },
-      ).toEqual([5, 5, 5]);
+        {
+          en: "Both limiters should have counted all five failures. numRequeues(api) by limiter",
+          zh: "两个限速器都应记下全部五次失败。各限速器的 numRequeues(api)",
+        },
+      ).toEqual({ fastSlow: 5, exponential: 5, maxOf: 5 });
       both.forget("api");
       t.expect(
-        [fastSlow.numRequeues("api"), exponential.numRequeues("api"), both.numRequeues("api")],
         {
-          en: "The same after forget(api)",
-          zh: "forget(api) 之后，同上",
+          fastSlow: fastSlow.numRequeues("api"),
+          exponential: exponential.numRequeues("api"),
+          maxOf: both.numRequeues("api"),
         },
-      ).toEqual([0, 0, 0]);
+        {
+          en: "forget(api) should reset both limiters. numRequeues(api) by limiter",
+          zh: "forget(api) 应清零两个限速器。各限速器的 numRequeues(api)",
+        },
+      ).toEqual({ fastSlow: 0, exponential: 0, maxOf: 0 });
       ask(sim, exponential, "db", 2);
       t.expect(new MaxOfRateLimiter<string>(fastSlow, exponential, fastSlow).numRequeues("db"), {
-        en: "numRequeues(db) of a MaxOfRateLimiter whose limiters have counted 0, 2 and 0 failures of db",
-        zh: "三个限速器分别记录了 db 的 0、2、0 次失败：MaxOfRateLimiter 的 numRequeues(db)",
+        en: "Three limiters have counted 0, 2 and 0 failures of db. MaxOfRateLimiter's numRequeues(db) should be the largest",
+        zh: "三个限速器分别记录了 db 的 0、2、0 次失败，MaxOfRateLimiter 的 numRequeues(db) 应取最大值",
       }).toBe(2);
       const none = new MaxOfRateLimiter<string>();
       t.expect([...ask(sim, none, "api", 1), none.numRequeues("api")], {
-        en: "when(api) and numRequeues(api) of a MaxOfRateLimiter without limiters",
-        zh: "一个限速器也没有的 MaxOfRateLimiter：when(api) 与 numRequeues(api)",
+        en: "With no limiters, when(api) and numRequeues(api) should both return 0",
+        zh: "一个限速器也没有时，when(api) 和 numRequeues(api) 都应返回 0",
       }).toEqual([0, 0]);
     },
   );
@@ -254,24 +262,24 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "rate.default",
     {
-      en: "The default: the larger of 5 ms to 1000 s per item and 10 tokens a second for all items",
-      zh: "默认限速器：每个元素 5 ms 到 1000 s，所有元素每秒 10 个，取较大的",
+      en: "The default limiter combines per-item backoff with a shared token bucket",
+      zh: "默认限速器结合了按元素的退避和共用的令牌桶",
     },
     (t) => {
       const sim = t.sim();
       const limiter = t.student.rate_limiters.defaultControllerRateLimiter<string>(sim.clock);
       const first = Array.from({ length: 100 }, (_, i) => ask(sim, limiter, `item-${i}`, 1)[0]);
       t.expect([...new Set(first)], {
-        en: "A hundred items fail for the first time at the same moment, which is the burst. The different delays",
-        zh: "一百个元素在同一时刻首次失败（突发额度之内）：出现过的返回值",
+        en: "A hundred items failed once at the same moment. That fits in the burst, so each should get 5 ms. Distinct delays",
+        zh: "一百个元素在同一时刻首次失败，没有超出突发额度，延迟都应是 5 ms。出现过的延迟",
       }).toEqual([5]);
       t.expect(ask(sim, limiter, "one-more", 4), {
-        en: "After the burst, four failures of one item. Its own delays would be 5, 10, 20 and 40 ms, but the bucket's are 100, 200, 300 and 400 ms",
-        zh: "突发额度已用完。这个元素自身的延迟是 5、10、20、40 ms，令牌桶的延迟是 100、200、300、400 ms。四次失败的返回值",
+        en: "The burst is used up, and one item failed four times. The bucket's delays should win over the item's own 5 to 40 ms. Delays",
+        zh: "突发额度已用完，一个元素又失败了四次。令牌桶的延迟比它自身的 5～40 ms 更长，应取前者。各次的延迟",
       }).toEqual([100, 200, 300, 400]);
       t.expect(ask(sim, limiter, "hopeless", 25).at(-1), {
-        en: "The 25th failure of one item, whose own delay of 1000 s is longer than the bucket's",
-        zh: "某个元素第 25 次失败：它自身的延迟是 1000 s，大于令牌桶的延迟。返回值",
+        en: "On an item's 25th failure, its own delay of 1000 s should win over the bucket's",
+        zh: "元素第 25 次失败时，它自身的延迟（1000 s）比令牌桶的更长，应取前者",
       }).toBe(1_000_000);
     },
   );

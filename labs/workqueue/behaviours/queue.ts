@@ -13,13 +13,13 @@ export function queueTests(lab: Builder): void {
       const scene = plain(t);
       scene.add("api", "db", "dns");
       await scene.expectGets(["api", "db", "dns"], {
-        en: "After adding api, db and dns: what three calls of get() return",
-        zh: "依次加入 api、db、dns，三次 get() 依次返回的元素",
+        en: "api, db and dns were added, so get() should return them in that order",
+        zh: "依次加入了 api、db、dns，get() 应按这个顺序返回",
       });
       scene.add("", "ui");
       await scene.expectGets(["", "ui"], {
-        en: 'After adding "" and ui: what two calls of get() return. An empty string is an item too',
-        zh: '依次加入 "" 和 ui，两次 get() 返回的元素。空字符串也是一个元素',
+        en: '"" and ui were added. An empty string is an item too, so get() should return both',
+        zh: '依次加入了 "" 和 ui。空字符串也是元素，get() 应依次返回两者',
       });
     },
   );
@@ -29,19 +29,22 @@ export function queueTests(lab: Builder): void {
     { en: "len() counts only the items that are ready", zh: "len() 统计可以取走的元素数" },
     async (t) => {
       const scene = plain(t);
-      scene.expectLen(0, { en: "a new queue is empty", zh: "新建的队列是空的" });
+      scene.expectLen(0, { en: "for a new queue", zh: "队列刚创建时" });
       scene.add("api", "db");
-      scene.expectLen(2, { en: "two items were added", zh: "加入了两个元素" });
-      await scene.expectGets(["api"], { en: "What get() returns", zh: "get() 返回的元素" });
+      scene.expectLen(2, { en: "after two items were added", zh: "加入两个元素之后" });
+      await scene.expectGets(["api"], {
+        en: "get() should return the oldest item",
+        zh: "get() 应返回最早加入的元素",
+      });
       scene.expectLen(1, {
-        en: "after one of them was taken. An item that a worker has does not count",
-        zh: "两个中取走了一个；worker 手里的不算",
+        en: "after one of two items was taken (an item being processed does not count)",
+        zh: "两个元素取走一个之后（处理中的不算）",
       });
       scene.add("dns", "log", "ui");
       await scene.gets(1);
       scene.expectLen(3, {
         en: "after five items were added and two were taken",
-        zh: "共加入五个元素，取走了两个",
+        zh: "加入五个元素、取走两个之后",
       });
     },
   );
@@ -57,11 +60,11 @@ export function queueTests(lab: Builder): void {
       scene.add("api", "db", "api", "api");
       scene.expectLen(2, {
         en: "after api was added three times, and db once",
-        zh: "加入了 api 和 db，其中 api 加入了三次",
+        zh: "加入 api 三次、db 一次之后",
       });
       await scene.expectGets(["api", "db", "waiting"], {
-        en: "Three calls of get(). api keeps its place, db comes next, and there is no third item",
-        zh: "三次 get()：api 保持原来的位置，接着是 db，没有第三个元素",
+        en: "api was added three times, and db once. get() should return api, then db, and then wait",
+        zh: "api 加入了三次，db 一次。get() 应先返回 api，再返回 db，然后等待",
       });
     },
   );
@@ -74,18 +77,18 @@ export function queueTests(lab: Builder): void {
       const asked = scene.ask();
       await scene.advance(50);
       t.expect(asked.now(), {
-        en: "get() on an empty queue, 50 ms later",
-        zh: "对空队列调用 get()，50 ms 之后",
+        en: "get() on an empty queue should still be waiting after 50 ms",
+        zh: "队列为空时，get() 在 50 ms 后应仍在等待",
       }).toBe("waiting");
       scene.add("api");
       await scene.settle();
       t.expect(asked.now(), {
-        en: "The same get(), as soon as api was added",
-        zh: "同一个 get()，在加入 api 的那一刻",
+        en: "A waiting get() should return api as soon as it is added",
+        zh: "一加入 api，等待中的 get() 就应返回它",
       }).toBe("api");
       scene.expectLen(0, {
         en: "after the waiting get() has taken the only item",
-        zh: "等待中的 get() 已取走唯一的元素",
+        zh: "等待中的 get() 取走唯一的元素之后",
       });
     },
   );
@@ -103,14 +106,14 @@ export function queueTests(lab: Builder): void {
       scene.add("api", "db");
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "Three workers were waiting, then api and db were added at once. Two workers must get one each, and the third keeps waiting",
-        zh: "三个 worker 在等待，然后同时加入 api 和 db：两个 worker 各得一个，第三个继续等待",
+        en: "Three workers were waiting when api and db were added. Two should get one item each, and the third should keep waiting",
+        zh: "三个 worker 在等待时加入了 api 和 db。其中两个应各得一个，第三个应继续等待",
       }).toEqual(["api", "db", "waiting"]);
       scene.add("dns");
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "Then dns was added, which the third worker must get",
-        zh: "随后加入 dns：仍在等待的 worker 拿到了它",
+        en: "Then dns was added, and the third worker should get it",
+        zh: "随后加入的 dns 应由第三个 worker 得到",
       }).toEqual(["api", "db", "dns"]);
     },
   );
@@ -129,14 +132,14 @@ export function queueTests(lab: Builder): void {
       asked.push(scene.ask());
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "A worker was waiting. api was added, and before that worker could continue, a second one called get(). One of them must get api, and the other waits",
-        zh: "一个 worker 在等待；加入 api 之后、它还没来得及继续之前，第二个 worker 调用了 get()：其中一个拿到 api，另一个等待",
+        en: "api was added while one worker waited, and a second called get() before the first resumed. One should get api, and the other should wait",
+        zh: "一个 worker 等待时加入了 api，它还没恢复运行，第二个 worker 就调用了 get()。其中一个应得到 api，另一个应等待",
       }).toEqual(["api", "waiting"]);
       scene.add("db");
       await scene.settle();
       t.expect(asked.map((get) => get.now()).sort(), {
-        en: "Then db was added, which the other worker must get",
-        zh: "随后加入 db：另一个 worker 拿到了它",
+        en: "Then db was added, and the other worker should get it",
+        zh: "随后加入的 db 应由另一个 worker 得到",
       }).toEqual(["api", "db"]);
     },
   );
@@ -144,24 +147,24 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queue.one-worker",
     {
-      en: "An item that a worker has is not given to another one",
+      en: "An item that is being processed is not given to another worker",
       zh: "worker 手里的元素不会再交给另一个 worker",
     },
     async (t) => {
       const scene = plain(t);
       scene.add("api");
       await scene.expectGets(["api"], {
-        en: "What the first worker gets",
-        zh: "第一个 worker 得到的元素",
+        en: "The first worker should get api",
+        zh: "第一个 worker 应得到 api",
       });
       scene.add("api");
       scene.expectLen(0, {
-        en: "after api was added while a worker has it. It is not ready until that worker is done",
-        zh: "api 正由 worker 处理时再次加入；在那个 worker 调用 done 之前，它还不能取走",
+        en: "after api was added while being processed (it is not ready until done)",
+        zh: "api 在处理期间再次加入之后（done 之前不应排队）",
       });
       await scene.expectGets(["waiting"], {
-        en: "get() of a second worker, while the first one still has api",
-        zh: "api 还在第一个 worker 手里时，第二个 worker 的 get()",
+        en: "The first worker is still processing api, so a second worker's get() should wait",
+        zh: "第一个 worker 还在处理 api，第二个 worker 的 get() 应当等待",
       });
     },
   );
@@ -169,7 +172,7 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queue.readd",
     {
-      en: "If an item is added while a worker has it, done() queues it once more",
+      en: "An item that is added while being processed is requeued once by done()",
       zh: "处理期间再次加入的元素，在 done() 时重新排队一次",
     },
     async (t) => {
@@ -181,13 +184,13 @@ export function queueTests(lab: Builder): void {
       scene.done("api");
       await scene.settle();
       t.expect(second.now(), {
-        en: "api was added again while a worker had it, and a second worker is waiting in get(). What that get() returns after done(api)",
-        zh: "api 正由一个 worker 处理时再次加入，第二个 worker 在 get() 中等待。第一个 worker 调用 done(api) 之后，这个 get() 的结果",
+        en: "api was added again while being processed. After done(api), a waiting worker should get it",
+        zh: "api 在处理期间再次加入。done(api) 之后，等待中的 worker 应得到它",
       }).toBe("api");
       scene.done("api");
       await scene.expectGets(["waiting"], {
-        en: "api was added twice while a worker had it. That must lead to one more run, not two. Another get()",
-        zh: "处理期间 api 被加入两次：只应再处理一次，而不是两次。再调用一次 get()",
+        en: "api was added twice while being processed, which should cause only one more run. A further get() should wait",
+        zh: "api 在处理期间加入了两次，只应再处理一次。再调用 get() 应当等待",
       });
     },
   );
@@ -205,8 +208,8 @@ export function queueTests(lab: Builder): void {
       scene.add("api", "db", "dns");
       scene.done("api");
       await scene.expectGets(["db", "dns", "api"], {
-        en: "While a worker had api, api, db and dns were added; then came done(api). The next three calls of get()",
-        zh: "api 正在处理时加入 api、db、dns，然后 done(api)。接下来三次 get()",
+        en: "api, db and dns were added while api was being processed. done(api) should put api behind the others. Next three items",
+        zh: "处理 api 期间加入了 api、db、dns。done(api) 应把 api 排到最后。接下来的三个元素",
       });
     },
   );
@@ -223,19 +226,22 @@ export function queueTests(lab: Builder): void {
       await scene.gets(1);
       scene.done("api");
       scene.expectLen(0, {
-        en: "after done(api). api was not added again, so nothing may be queued",
-        zh: "api 没有再次加入，done(api) 不应让它排队",
+        en: "after done(api), which should not requeue an item that was not added again",
+        zh: "done(api) 之后（api 没有再次加入，不应排队）",
       });
       scene.add("api");
-      scene.expectLen(1, { en: "after api was added again", zh: "done 之后又加入了 api" });
-      await scene.expectGets(["api"], { en: "What get() returns", zh: "get() 返回的元素" });
+      scene.expectLen(1, { en: "after api was added again", zh: "done 后重新加入 api 之后" });
+      await scene.expectGets(["api"], {
+        en: "get() should return the oldest item",
+        zh: "get() 应返回最早加入的元素",
+      });
     },
   );
 
   lab.test(
     "queue.crew",
     {
-      en: "With many workers, no item is ever with two of them, and no change is lost",
+      en: "With many workers, no two process the same item at once, and no change is lost",
       zh: "多个 worker：同一元素绝不由两个 worker 同时处理，变化也不会丢失",
     },
     (t) =>
@@ -257,12 +263,12 @@ export function queueTests(lab: Builder): void {
         await crew.run();
         crew.expectNothingLost();
         t.expect(crew.jobs.length, {
-          en: "The number of runs. It must not exceed the number of adds",
+          en: "Items should not be processed more often than they were added. Number of runs",
           zh: "处理的总次数，不应超过加入的次数",
         }).toBeLessThanOrEqual(adds);
         scene.expectLen(0, {
-          en: "when all work is done. Nothing may be left in the queue",
-          zh: "所有元素都已处理完，队列里不应有剩余",
+          en: "after all work is done",
+          zh: "所有元素处理完之后",
         });
       }),
   );
@@ -270,8 +276,8 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queue.metrics",
     {
-      en: "The metrics count the adds, and the items that need work",
-      zh: "指标：加入了多少，还有多少待处理",
+      en: "The metrics count adds and queue depth",
+      zh: "指标：统计加入次数和队列深度",
     },
     async (t) => {
       const scene = plain(t, { measured: true });
@@ -279,7 +285,7 @@ export function queueTests(lab: Builder): void {
         t
           .expect(
             { adds: scene.metrics.adds, depth: scene.metrics.depth },
-            { en: `Metrics: ${en}`, zh: `指标：${zh}` },
+            { en: `The metrics are wrong ${en}`, zh: `${zh}，指标有误` },
           )
           .toEqual(expected);
 
@@ -304,8 +310,8 @@ export function queueTests(lab: Builder): void {
         "done(api) 让 api 排队；它在加入时已经计数",
       );
       t.expect(scene.metrics.workDuration.length, {
-        en: "How often metrics.done() was called for api. It must also be called when done(api) queues api again",
-        zh: "对 api 调用 metrics.done() 的次数。done(api) 让 api 重新排队时，也要调用它",
+        en: "done(api) should call metrics.done() even when it requeues api. Number of calls",
+        zh: "即使 api 重新排队，done(api) 也应调用 metrics.done()。调用的次数",
       }).toBe(1);
       await scene.gets(3);
       scene.add("dns");
@@ -333,18 +339,18 @@ export function measuringTests(lab: Builder): void {
       await scene.advance(250);
       await scene.gets(1);
       t.expect(scene.metrics.latency, {
-        en: "The wait that the metrics recorded. api waited 250 ms",
-        zh: "api 排队 250 ms。记录到的排队时间",
+        en: "api waited 250 ms in the queue, which the metrics should record in seconds",
+        zh: "api 排队了 250 ms，指标应以秒为单位记录",
       }).toEqual([0.25]);
       await scene.advance(1200);
       t.expect(scene.metrics.longestRunningProcessor, {
-        en: "The age of the longest work in progress, 1.2 s after get(api). It is updated every 500 ms",
-        zh: "get(api) 之后 1.2 s，每 500 ms 刷新一次：处理得最久的元素已经处理了多久",
+        en: "api has been in progress for 1.2 s. The longest-running metric is updated every 500 ms, so it should show 1 s",
+        zh: "api 已处理了 1.2 s。“最长处理时间”指标每 500 ms 刷新一次，应显示 1 s",
       }).toBe(1);
       scene.done("api");
       t.expect(scene.metrics.workDuration, {
-        en: "The duration that the metrics recorded. The work took 1.2 s",
-        zh: "处理用了 1.2 s。记录到的处理时间",
+        en: "Processing took 1.2 s, which the metrics should record as the work duration",
+        zh: "处理用了 1.2 s，指标应记下这个时长",
       }).toEqual([1.2]);
       await scene.advance(500);
       scene.add("db");
@@ -352,8 +358,8 @@ export function measuringTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       await scene.advance(1000);
       t.expect(scene.metrics.longestRunningProcessor, {
-        en: "The age of the longest work in progress, 1 s after shutDown(), while a worker has db. It was 0 before the shutdown, and must not be updated after it (metrics.stop())",
-        zh: "worker 取走 db，随后调用了 shutDown()；1 s 之后。此前它是 0，关闭之后不再刷新（metrics.stop()）",
+        en: "shutDown() should call metrics.stop(), so the longest-running metric should stay at 0 while a worker processes db",
+        zh: "shutDown() 应调用 metrics.stop()，所以即使 worker 还在处理 db，“最长处理时间”指标也应保持为 0",
       }).toBe(0);
     },
   );

@@ -86,8 +86,8 @@ export async function randomCalls(
     if (got !== expected || !Object.is(len, reference.len()))
       t.fail(
         {
-          en: `len() and the result of get() after call ${i + 1}`,
-          zh: `第 ${i + 1} 次调用之后的 len() 与 get() 的结果`,
+          en: `After call ${i + 1}, len() and get() should match the reference solution`,
+          zh: `第 ${i + 1} 次调用之后，len() 和 get() 的结果应与参考实现一致`,
         },
         { expected: [reference.len(), expected], actual: [len, got] },
       );

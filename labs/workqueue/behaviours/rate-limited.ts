@@ -35,12 +35,12 @@ export function rateLimitedTests(lab: Builder): void {
         await scene.run();
       }
       t.expect(runs.list, {
-        en: "api fails three times, each time as soon as a worker gets it. The delay begins at 10 ms and doubles. When the worker got api",
-        zh: "api 失败三次，每次都在刚被取走之后；从 10 ms 起翻倍。worker 何时得到 api",
+        en: "api failed three times, each time as soon as it was delivered. The delay should start at 10 ms and double. Deliveries",
+        zh: "api 失败了三次，每次都在刚被取走时。延迟应从 10 ms 起翻倍。worker 取到它的时刻",
       }).toEqual(["10 ms: api", "30 ms: api", "70 ms: api"]);
       t.expect(scene.queue.numRequeues("api"), {
-        en: "numRequeues(api) of the queue",
-        zh: "队列的 numRequeues(api)",
+        en: "The queue's numRequeues(api) should report the limiter's count",
+        zh: "队列的 numRequeues(api) 应返回限速器的计数",
       }).toBe(3);
       scene.act('addRateLimited("api") twice', (queue) => {
         queue.addRateLimited("api");
@@ -50,7 +50,7 @@ export function rateLimitedTests(lab: Builder): void {
       t.expect(
         { runs: runs.list.slice(3), numRequeues: scene.queue.numRequeues("api") },
         {
-          en: "At 70 ms, api fails two more times, for delays of 80 and 160 ms. Both failures count, and the earlier time wins",
+          en: "At 70 ms, api failed twice more, with delays of 80 and 160 ms. Both failures should count, and the earlier time should win",
           zh: "70 ms 时 api 又连续失败两次，延迟分别是 80 和 160 ms。两次失败都要计数，时间取较早的",
         },
       ).toEqual({ runs: ["150 ms: api"], numRequeues: 5 });
@@ -61,12 +61,12 @@ export function rateLimitedTests(lab: Builder): void {
       );
       prompt.act('addRateLimited("api")', (queue) => queue.addRateLimited("api"));
       prompt.expectLen(1, {
-        en: "right after addRateLimited(api), if the limiter returns 0",
+        en: "right after addRateLimited(api) with a limiter that returns 0",
         zh: "限速器返回 0 时，刚调用 addRateLimited(api) 之后",
       });
       t.expect(prompt.metrics.retries, {
-        en: "Retries that the metrics counted for one addRateLimited(api)",
-        zh: "调用一次 addRateLimited(api)，指标记录的重试次数",
+        en: "One addRateLimited(api) should count as one retry in the metrics",
+        zh: "一次 addRateLimited(api) 应在指标里计为一次重试",
       }).toBe(1);
     },
   );
@@ -89,26 +89,26 @@ export function rateLimitedTests(lab: Builder): void {
       retry();
       scene.act('forget("api")', (queue) => queue.forget("api"));
       t.expect(scene.queue.numRequeues("api"), {
-        en: "numRequeues(api) after forget(api)",
-        zh: "forget(api) 之后的 numRequeues(api)",
+        en: "After forget(api), numRequeues(api) should be 0",
+        zh: "forget(api) 之后，numRequeues(api) 应是 0",
       }).toBe(0);
       scene.add("api");
       scene.expectLen(0, {
-        en: "after forget(api) and add(api). A worker still has api, because forget(api) does not replace done(api)",
-        zh: "forget(api) 不等于 done(api)：api 还在 worker 手里",
+        en: "after forget(api) and add(api), while api is still being processed (forget does not replace done)",
+        zh: "api 仍在处理时调用 forget(api) 和 add(api) 之后（forget 不能代替 done）",
       });
       scene.done("api");
       const runs = new RecordedRuns(scene);
       await scene.run();
       t.expect(runs.list, {
-        en: "api was added again, and done(api) called at 0 ms; a retry is waiting until 10 ms. forget(api) must cancel neither. When a worker got api",
-        zh: "api 在 0 ms 再次加入，随后 done(api)；另有一次重试等到 10 ms。forget(api) 两者都不取消。worker 何时得到 api",
+        en: "api was requeued at 0 ms, and also had a retry due at 10 ms. forget(api) should cancel neither. Deliveries",
+        zh: "api 在 0 ms 重新排队，另有一次重试在 10 ms 到期。forget(api) 不应取消其中任何一个。worker 取到它的时刻",
       }).toEqual(["0 ms: api", "10 ms: api"]);
       retry();
       await scene.run();
       t.expect(runs.list.at(-1), {
-        en: "When the next retry of api came, which was requested at 10 ms. Its delay must start at 10 ms again",
-        zh: "10 ms 时 api 的下一次重试，重新从 10 ms 开始",
+        en: "After forget(api), a retry requested at 10 ms should use the initial 10 ms delay. Last delivery",
+        zh: "forget(api) 之后，10 ms 时请求的重试应重新使用 10 ms 的初始延迟。最后一次取到它的时刻",
       }).toBe("20 ms: api");
     },
   );
@@ -138,8 +138,8 @@ export function rateLimitedTests(lab: Builder): void {
         ...Array.from({ length: 20 }, (_, i) => [`${(i + 1) * 100} ms`, 1] as const),
       ]);
       t.expect(byTime, {
-        en: "120 items fail at 0 ms. How many of them a worker got, and when",
-        zh: "120 个元素在 0 ms 时失败。worker 在哪个时刻得到了多少个",
+        en: "120 items failed at 0 ms. The first 100 should be retried together, and the rest 100 ms apart. Deliveries by time",
+        zh: "120 个元素在 0 ms 时失败。前 100 个应一起重试，其余依次间隔 100 ms。各时刻取到的个数",
       }).toEqual(expected);
     },
   );
@@ -147,7 +147,7 @@ export function rateLimitedTests(lab: Builder): void {
   lab.test(
     "rate.controller",
     {
-      en: "In a controller, failing items are tried again after longer and longer delays, until they succeed",
+      en: "A controller retries failing items with growing delays until they succeed",
       zh: "在控制器中：失败的元素重试间隔越来越长，直到成功",
     },
     (t) => t.seeds(2, (seed) => retryScenario(t, seed)),

@@ -50,19 +50,19 @@ export async function retryScenario(t: Context, seed: number): Promise<void> {
   for (const { item, failures } of trials) {
     const jobs = crew.jobs.filter((job) => job.item === item);
     t.expect(jobs.length, {
-      en: `Attempts for ${item}, which fails ${failures} times before it succeeds`,
-      zh: `${item} 的尝试次数；它失败 ${failures} 次之后成功`,
+      en: `${item} fails ${failures} times, so it should be tried once more than that. Attempts`,
+      zh: `${item} 会失败 ${failures} 次，之后应再尝试一次。尝试的次数`,
     }).toBe(failures + 1);
     t.expect(
       jobs.slice(1).map((job, i) => rounded(job.start - (retriedAt.get(item)?.[i] ?? NaN))),
       {
-        en: `The delays between each failure of ${item} and its next attempt, in ms`,
-        zh: `${item} 每次失败之后过了多久再次尝试（ms）`,
+        en: `The delay before each retry of ${item} should double. Delays, in ms`,
+        zh: `${item} 每次重试前的延迟应当翻倍。各次的延迟（ms）`,
       },
     ).toEqual(Array.from({ length: failures }, (_, n) => 5 * 2 ** n));
     t.expect(queue.numRequeues(item), {
-      en: `numRequeues(${item}) after its success`,
-      zh: `${item} 成功之后的 numRequeues`,
+      en: `After ${item} succeeds, its numRequeues should be 0`,
+      zh: `${item} 成功之后，numRequeues 应是 0`,
     }).toBe(0);
   }
 }

@@ -104,7 +104,7 @@ export class Scene<Q extends AnyQueue> {
     });
     if (outcome.kind !== "limit") return;
     this.#t.fail({
-      en: "The queue never comes to rest: something keeps setting timers although there is nothing to do. Wait until you are woken, instead of checking again and again. And when a timer fires, everything due at that very moment must be removed too (<=, not <).",
+      en: "The queue keeps setting timers even though it has nothing to do. Wait to be woken instead of polling. When a timer fires, also remove the items that are due at exactly that time (<=, not <).",
       zh: "队列一直停不下来：明明无事可做，却有代码在一个接一个地设置定时器。请等待被唤醒，而不是反复查看；定时器触发之后，恰好在此刻到期的也要取走（用 <=，不是 <）。",
     });
   }
@@ -137,7 +137,10 @@ export class Scene<Q extends AnyQueue> {
 
   expectLen(expected: number, what: Text): void {
     this.#t
-      .expect(this.queue.len(), { en: `len(): ${what.en}`, zh: `len()：${what.zh}` })
+      .expect(this.queue.len(), {
+        en: `len() is wrong ${what.en}`,
+        zh: `${what.zh}，len() 的结果有误`,
+      })
       .toBe(expected);
   }
 }

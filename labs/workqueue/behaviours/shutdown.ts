@@ -16,22 +16,22 @@ export function shutdownTests(lab: Builder): void {
       const scene = plain(t);
       scene.add("api", "db");
       t.expect(scene.queue.shuttingDown(), {
-        en: "shuttingDown() before the shutdown",
-        zh: "关闭之前的 shuttingDown()",
+        en: "shuttingDown() should be false before a shutdown",
+        zh: "关闭之前，shuttingDown() 应为 false",
       }).toBe(false);
       scene.act("shutDown()", (queue) => queue.shutDown());
       t.expect(scene.queue.shuttingDown(), {
-        en: "shuttingDown() after shutDown()",
-        zh: "shutDown() 之后的 shuttingDown()",
+        en: "shuttingDown() should be true after shutDown()",
+        zh: "shutDown() 之后，shuttingDown() 应为 true",
       }).toBe(true);
       await scene.expectGets(["api", "db", "shutdown", "shutdown"], {
-        en: "api and db were in the queue when shutDown() was called. Four calls of get()",
-        zh: "shutDown() 时 api 和 db 还在排队。四次 get()",
+        en: "api and db were queued when shutDown() was called. get() should return both, then report the shutdown. Four calls",
+        zh: "shutDown() 时 api 和 db 还在排队。get() 应先返回两者，再返回已关闭。四次调用的结果",
       });
       scene.act("shutDown()", (queue) => queue.shutDown());
       await scene.expectGets(["shutdown"], {
-        en: "get() after a second shutDown()",
-        zh: "再次调用 shutDown() 之后的 get()",
+        en: "After a second shutDown(), get() should still report the shutdown",
+        zh: "再次调用 shutDown() 之后，get() 仍应返回已关闭",
       });
     },
   );
@@ -46,19 +46,19 @@ export function shutdownTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       scene.add("late", "api");
       scene.expectLen(0, {
-        en: "an item was added after shutDown()",
-        zh: "late 是在 shutDown() 之后加入的",
+        en: "after an add() that followed shutDown()",
+        zh: "shutDown() 后再调用 add() 之后",
       });
       scene.done("api");
       await scene.expectGets(["shutdown"], {
-        en: "While a worker has api, it was added after shutDown(). done(api) must not queue it. The next get()",
-        zh: "shutDown() 之后、api 还在处理时又加入了 api：done(api) 不应让它排队。下一次 get()",
+        en: "api was added after shutDown(), while being processed. done(api) should not requeue it. Next get()",
+        zh: "shutDown() 之后，处理中的 api 又被加入。done(api) 不应让它排队。下一次 get() 的结果",
       });
       const { adds } = scene.metrics;
       scene.add("late");
       t.expect(scene.metrics.adds - adds, {
-        en: "How often the metrics counted an add after shutDown(). The item is ignored, so it never becomes dirty",
-        zh: "shutDown() 之后的 add 被指标计数的次数。这个元素会被忽略，不会变脏",
+        en: "An add() after shutDown() is ignored, so the metrics should not count it",
+        zh: "shutDown() 之后的 add() 会被忽略，不应计入指标",
       }).toBe(0);
     },
   );
@@ -75,8 +75,8 @@ export function shutdownTests(lab: Builder): void {
       t.expect(
         asked.map((get) => get.now()),
         {
-          en: "Three workers were waiting in get() when shutDown() was called. What they get",
-          zh: "调用 shutDown() 时，三个 worker 正在 get() 中等待。它们得到的结果",
+          en: "Three workers were waiting in get() when shutDown() was called. All should be told of the shutdown",
+          zh: "调用 shutDown() 时，三个 worker 正在 get() 中等待，它们都应得知已关闭",
         },
       ).toEqual(["shutdown", "shutdown", "shutdown"]);
     },
@@ -96,8 +96,8 @@ export function shutdownTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       scene.done("api");
       await scene.expectGets(["api", "shutdown"], {
-        en: "api was added again while a worker had it; then came shutDown() and done(api). Two calls of get()",
-        zh: "api 在处理期间再次加入，随后 shutDown()，再 done(api)。两次 get()",
+        en: "api was added again while being processed, before shutDown(). After done(api), get() should return it once more, then report the shutdown",
+        zh: "shutDown() 之前，api 在处理期间再次加入。done(api) 之后，get() 应再返回它一次，然后返回已关闭",
       });
     },
   );
@@ -116,24 +116,24 @@ export function shutdownTests(lab: Builder): void {
       scene.add("late");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() while workers have api and db",
-        zh: "worker 手里有 api 和 db 时的 shutDownWithDrain()",
+        en: "shutDownWithDrain() should wait while api and db are being processed",
+        zh: "api 和 db 还在处理，shutDownWithDrain() 应当等待",
       }).toBe("waiting");
       scene.done("api");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() after done(api), but not yet done(db)",
-        zh: "api 已处理完、db 还没有时的 shutDownWithDrain()",
+        en: "api is done but db is not, so shutDownWithDrain() should still be waiting",
+        zh: "api 已处理完，db 还没有，shutDownWithDrain() 应仍在等待",
       }).toBe("waiting");
       scene.done("db");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() after done(api) and done(db)",
-        zh: "api 和 db 都已处理完时的 shutDownWithDrain()",
+        en: "api and db are both done, so shutDownWithDrain() should have resolved",
+        zh: "api 和 db 都已处理完，shutDownWithDrain() 应已完成",
       }).toBe("resolved");
       await scene.expectGets(["shutdown"], {
-        en: "get() after the drain, which is a shutdown too",
-        zh: "排空也是关闭。get()",
+        en: "A drain also shuts the queue down, so get() should report the shutdown",
+        zh: "排空也是关闭，get() 应返回已关闭",
       });
       const twice = plain(t);
       twice.add("api");
@@ -147,21 +147,21 @@ export function shutdownTests(lab: Builder): void {
       t.expect(
         idle.map((get) => get.now()),
         {
-          en: "One worker has api, and two were waiting in get() when a drain began. What the two get",
-          zh: "一个 worker 手里有 api，另外两个在 get() 中等待，这时开始排空。这两个 worker 得到的结果",
+          en: "Two workers were waiting in get() when a drain began. Both should be told of the shutdown",
+          zh: "开始排空时，两个 worker 正在 get() 中等待，它们都应得知已关闭",
         },
       ).toEqual(["shutdown", "shutdown"]);
       t.expect(twice.queue.shuttingDown(), {
-        en: "shuttingDown() during a drain",
-        zh: "排空期间的 shuttingDown()",
+        en: "shuttingDown() should be true during a drain",
+        zh: "排空期间，shuttingDown() 应为 true",
       }).toBe(true);
       twice.done("api");
       await twice.settle();
       t.expect(
         drains.map((each) => each.now()),
         {
-          en: "Two calls of shutDownWithDrain(), after done(api). Both must be woken",
-          zh: "done(api) 之后，两次 shutDownWithDrain() 的状态。两个都要唤醒",
+          en: "shutDownWithDrain() was called twice. Both calls should resolve after done(api)",
+          zh: "shutDownWithDrain() 调用了两次，done(api) 之后两次都应完成",
         },
       ).toEqual(["resolved", "resolved"]);
       const draining = plain(t, { measured: true });
@@ -170,8 +170,8 @@ export function shutdownTests(lab: Builder): void {
       draining.begin("shutDownWithDrain()", (queue) => queue.shutDownWithDrain());
       await draining.advance(1000);
       t.expect(draining.metrics.longestRunningProcessor, {
-        en: "The age of the longest work in progress, 1 s after shutDownWithDrain(). A drain must call metrics.stop() when it begins, too",
-        zh: "shutDownWithDrain() 之后 1 s，处理得最久的元素已经处理了多久。排空开始时也要调用 metrics.stop()",
+        en: "shutDownWithDrain() should call metrics.stop() as it begins, so the longest-running metric should stay at 0",
+        zh: "shutDownWithDrain() 一开始就应调用 metrics.stop()，所以“最长处理时间”指标应保持为 0",
       }).toBe(0);
     },
   );
@@ -191,8 +191,8 @@ export function shutdownTests(lab: Builder): void {
       t.expect(
         { drain: drain.now(), worker: waiting.now() },
         {
-          en: "The drain, and a worker that was waiting in get(), with an empty queue",
-          zh: "队列是空的，有一个 worker 在 get() 中等待。排空的状态，以及这个 worker 得到的结果",
+          en: "The queue is empty, so the drain should resolve and the waiting worker should be told of the shutdown",
+          zh: "队列是空的，排空应立即完成，等待中的 worker 应得知已关闭",
         },
       ).toEqual({ drain: "resolved", worker: "shutdown" });
     },
@@ -213,18 +213,18 @@ export function shutdownTests(lab: Builder): void {
       await scene.settle();
       scene.done("api");
       await scene.expectGets(["api"], {
-        en: "get() after done(api). api was added again before the drain",
-        zh: "api 在排空之前再次加入；done(api) 之后的 get()",
+        en: "api was added again before the drain, so get() should return it after done(api)",
+        zh: "api 在排空之前再次加入，done(api) 之后 get() 应返回它",
       });
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() while a worker has api for the second time",
-        zh: "api 正在第二次处理时的 shutDownWithDrain()",
+        en: "shutDownWithDrain() should wait while api is processed a second time",
+        zh: "api 正在第二次处理，shutDownWithDrain() 应当等待",
       }).toBe("waiting");
       scene.done("api");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() after the second done(api)",
-        zh: "api 的第二次处理也完成之后的 shutDownWithDrain()",
+        en: "shutDownWithDrain() should resolve after the second done(api)",
+        zh: "第二次 done(api) 之后，shutDownWithDrain() 应当完成",
       }).toBe("resolved");
     },
   );
@@ -245,15 +245,15 @@ export function shutdownTests(lab: Builder): void {
       t.expect(
         { get: next.now(), drain: drain.now() },
         {
-          en: "A worker has api, and db is in the queue, when shutDownWithDrain() is called. The worker calls done(api), and get() right after that. What it gets, and the drain, which has to check again after it was woken",
-          zh: "调用 shutDownWithDrain() 时，一个 worker 手里有 api，db 还在排队。worker 调用 done(api)，紧接着 get()：它得到的，以及排空的状态；排空被唤醒之后要再看一次",
+          en: "During a drain, a worker finished api and immediately took db from the queue. The drain should recheck when it wakes, and keep waiting",
+          zh: "排空期间，worker 处理完 api，紧接着取走了排队中的 db。排空被唤醒后应重新检查，继续等待",
         },
       ).toEqual({ get: "db", drain: "waiting" });
       scene.done("db");
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() after done(db)",
-        zh: "db 也处理完之后的 shutDownWithDrain()",
+        en: "shutDownWithDrain() should resolve after done(db)",
+        zh: "done(db) 之后，shutDownWithDrain() 应当完成",
       }).toBe("resolved");
     },
   );
@@ -273,8 +273,8 @@ export function shutdownTests(lab: Builder): void {
       scene.act("shutDown()", (queue) => queue.shutDown());
       await scene.settle();
       t.expect(drain.now(), {
-        en: "shutDownWithDrain() after a call of shutDown(), as after a second SIGTERM. A worker still has api, but the drain must not wait any longer",
-        zh: "api 仍在处理，但已调用 shutDown()（第二次 SIGTERM）：排空不应再等待",
+        en: "shutDown() was called during a drain, as after a second SIGTERM. The drain should resolve even though api is still being processed",
+        zh: "排空期间调用了 shutDown()（相当于第二次 SIGTERM）。即使 api 仍在处理，排空也应立即完成",
       }).toBe("resolved");
     },
   );
@@ -282,7 +282,7 @@ export function shutdownTests(lab: Builder): void {
   lab.test(
     "queue.drain-crew",
     {
-      en: "With many workers, a drain loses nothing, and every worker ends",
+      en: "With many workers, a drain loses nothing and every worker exits",
       zh: "多个 worker：排空不丢任何元素，并且所有 worker 都会结束",
     },
     (t) =>
@@ -314,13 +314,13 @@ export function shutdownTests(lab: Builder): void {
         await crew.run();
         crew.expectNothingLost();
         t.expect(crew.ended.length, {
-          en: "How many of the 3 workers ended after the shutdown",
-          zh: "关闭之后结束的 worker 数（共 3 个）",
+          en: "All 3 workers should exit after the shutdown. Number that exited",
+          zh: "关闭之后，3 个 worker 都应退出。退出的个数",
         }).toBe(3);
         const lastEnd = Math.max(asked, ...crew.jobs.map((job) => job.end ?? Infinity));
         t.expect(drained, {
-          en: "The virtual time at which shutDownWithDrain() resolved, in ms; -1 means never. It must be when the last work ended",
-          zh: "shutDownWithDrain() 完成的虚拟时间，单位 ms（-1 表示从未完成）。期望：最后一次处理结束的时刻",
+          en: "shutDownWithDrain() should resolve when the last item is done. Time it resolved, in ms (-1 means never)",
+          zh: "shutDownWithDrain() 应在最后一个元素处理完时完成。完成的时刻（ms，-1 表示从未完成）",
         }).toBe(lastEnd);
       }),
   );

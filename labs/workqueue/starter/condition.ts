@@ -1,10 +1,9 @@
 /**
- * What Go calls `sync.Cond`: a place where asynchronous functions wait until
- * somebody says that something has changed.
+ * A condition variable, like Go's `sync.Cond`. Async functions wait on it until other code signals
+ * a change.
  *
- * JavaScript runs one thing at a time, so the lock that belongs to Go's version
- * is not needed. But between the signal and the moment when a waiter goes on,
- * others may run and change everything again. So look again, in a loop:
+ * JavaScript is single-threaded, so Go's lock is not needed. But other code can run between the
+ * signal and the moment the waiter resumes, so always recheck in a loop:
  *
  * ```ts
  * while (!somethingIsThere) await this.changed.wait();
@@ -25,15 +24,12 @@ export class Condition {
     });
   }
 
-  /**
-   * Wakes the one that has waited longest. If nobody is waiting, it does
-   * nothing, and the signal is not kept for later.
-   */
+  /** Wakes the longest waiter. If there are no waiters, the signal is lost. */
   signal(): void {
     this.#waiters.shift()?.();
   }
 
-  /** Wakes everyone who is waiting. */
+  /** Wakes all waiters. */
   broadcast(): void {
     for (const wake of this.#waiters.splice(0)) wake();
   }

@@ -23,10 +23,7 @@ export class Heap<T extends HeapItem> {
     return this.#items.length;
   }
 
-  /**
-   * The smallest item, which stays in the heap; undefined if the heap is
-   * empty.
-   */
+  /** Returns the smallest item without removing it, or undefined if the heap is empty. */
   peek(): T | undefined {
     return this.#items[0];
   }
@@ -49,10 +46,7 @@ export class Heap<T extends HeapItem> {
     return least;
   }
 
-  /**
-   * Call this after you have changed an item in a way that affects `less`. It
-   * moves the item to its new place.
-   */
+  /** Moves an item to its correct position. Call it after changing a field that `less` compares. */
   fix(item: T): void {
     this.#up(item);
     this.#down(item);

@@ -6,9 +6,9 @@ import type { Clock, MetricsProvider, TypedQueueConfig } from "@reconcile/api";
 const unfinishedWorkUpdatePeriod = 500;
 
 /**
- * Measures a work queue, like client-go's `defaultQueueMetrics`. The queue
- * only has to call it at the right moments. Without a name or a provider in
- * the configuration, the calls do nothing.
+ * Records a work queue's metrics, like client-go's `defaultQueueMetrics`. The queue only has to
+ * call each method at the right time. Without a name or a provider in the configuration, the calls
+ * do nothing.
  */
 export class QueueMetrics<T> {
   readonly #clock: Clock;
@@ -24,7 +24,7 @@ export class QueueMetrics<T> {
       this.#metrics = makeMetrics(name, metricsProvider);
   }
 
-  /** The item has just become dirty. Do not call this if it was dirty before. */
+  /** Call this when an item becomes dirty, but not if it was already dirty. */
   add(item: T): void {
     if (this.#metrics === undefined) return;
     this.#metrics.adds.inc();
@@ -32,7 +32,7 @@ export class QueueMetrics<T> {
     if (!this.#addTimes.has(item)) this.#addTimes.set(item, this.#clock.now());
   }
 
-  /** A worker takes the item. */
+  /** Call this when a worker takes an item. */
   get(item: T): void {
     if (this.#metrics === undefined) return;
     this.#metrics.depth.dec();
@@ -43,7 +43,7 @@ export class QueueMetrics<T> {
     this.#keepUpdating();
   }
 
-  /** A worker has finished the item. */
+  /** Call this when a worker finishes an item. */
   done(item: T): void {
     if (this.#metrics === undefined) return;
     const started = this.#processingStartTimes.get(item);
@@ -51,15 +51,12 @@ export class QueueMetrics<T> {
     this.#processingStartTimes.delete(item);
   }
 
-  /** An item will be added later. */
+  /** Call this when an item is scheduled to be added later. */
   retry(): void {
     this.#metrics?.retries.inc();
   }
 
-  /**
-   * The queue is shutting down, so the "unfinished work" metrics are no longer
-   * updated.
-   */
+  /** Call this when a shutdown begins. It stops updating the "unfinished work" metrics. */
   stop(): void {
     this.#stopped = true;
   }

@@ -3,9 +3,8 @@ import { Condition } from "./condition";
 import { QueueMetrics } from "./metrics";
 
 /**
- * Stage 1. The work queue: first in, first out, each item at most once, and
- * each with at most one worker at a time. Hover over a method (or
- * TypedInterface) to see what it must do.
+ * Stage 1. A first-in, first-out work queue. An item is queued at most once, and only one worker
+ * processes it at a time. Hover over a method (or TypedInterface) to see what it must do.
  */
 export class Queue<T> implements TypedInterface<T> {
   protected readonly clock: Clock;
@@ -14,7 +13,7 @@ export class Queue<T> implements TypedInterface<T> {
   // Three collections, as in client-go. You may change them, but the trace
   // shows their contents only if they keep these names.
 
-  /** What workers get next, in order. */
+  /** The items that are ready for workers, in order. */
   protected readonly queue: T[] = [];
   /** Every item that needs to be processed. */
   protected readonly dirty = new Set<T>();

@@ -41,10 +41,9 @@ export class ItemFastSlowRateLimiter<T> implements TypedRateLimiter<T> {
 }
 
 /**
- * Stage 4. A token bucket that all items share. It starts with `burst` tokens,
- * never holds more, and gains `qps` tokens a second. Each call takes a token.
- * If there is none, it reserves one in advance, and returns how long it takes
- * until that token arrives.
+ * Stage 4. A token bucket that all items share. It starts with `burst` tokens, never holds more,
+ * and gains `qps` tokens per second. Each call takes a token. If none is left, the call reserves a
+ * future token and returns the time until it arrives.
  */
 export class BucketRateLimiter<T> implements TypedRateLimiter<T> {
   constructor(clock: Clock, qps: number, burst: number) {}
@@ -80,8 +79,8 @@ export class MaxOfRateLimiter<T> implements TypedRateLimiter<T> {
 }
 
 /**
- * Stage 4. The default for controllers: the larger of 5 ms doubling to 1000 s
- * for each item, and 10 tokens a second with a burst of 100 for all items.
+ * Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff
+ * that doubles from 5 ms to 1000 s, and a shared bucket with 10 tokens per second and a burst of 100.
  */
 export function defaultControllerRateLimiter<T>(clock: Clock): TypedRateLimiter<T> {
   throw new Error("not written yet: defaultControllerRateLimiter");
