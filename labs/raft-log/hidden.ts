@@ -25,7 +25,7 @@ export default suite<Modules>((lab) => {
       (t) => ordeals(t, hiddenOrdeals["hidden.apply-faults"]),
     );
   });
-  lab.group("snapshot", { en: "Stages 5 and 6: snapshots", zh: "阶段 5、6：快照" }, () => {
+  lab.group("snapshot", { en: "Stage 5: snapshots", zh: "阶段 5：快照" }, () => {
     lab.test(
       "hidden.snapshot-faults",
       {

@@ -52,7 +52,7 @@ export default suite<Modules>((lab) => {
       (t) => ordeals(t, visibleOrdeals["apply.faults"]),
     );
   });
-  lab.group("snapshot", { en: "Stages 5 and 6: snapshots", zh: "阶段 5、6：快照" }, () => {
+  lab.group("snapshot", { en: "Stage 5: snapshots", zh: "阶段 5：快照" }, () => {
     snapshotTests(lab);
   });
   lab.group("sending", { en: "Stage 6: sending a snapshot", zh: "阶段 6：发送快照" }, () => {

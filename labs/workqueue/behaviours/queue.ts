@@ -292,22 +292,22 @@ export function queueTests(lab: Builder): void {
       scene.add("api", "api", "db");
       expectMetrics(
         { adds: 2, depth: 2 },
-        "after api and db were added. A second add of api must not count",
-        "加入了 api 和 db；api 的第二次加入没有改变什么",
+        "after api and db were added (a second add of api should not count)",
+        "加入 api 和 db 之后（重复加入 api 不应计数）",
       );
       await scene.gets(1);
-      expectMetrics({ adds: 2, depth: 1 }, "after a worker took api", "api 已被取走");
+      expectMetrics({ adds: 2, depth: 1 }, "after a worker took api", "api 被取走之后");
       scene.add("api", "api");
       expectMetrics(
         { adds: 3, depth: 2 },
-        "after api became dirty again while a worker has it",
-        "api 正在处理时再次变脏",
+        "after api became dirty again while being processed",
+        "api 在处理期间再次变脏之后",
       );
       scene.done("api");
       expectMetrics(
         { adds: 3, depth: 2 },
-        "after done(api) has queued api. That was already counted when api was added",
-        "done(api) 让 api 排队；它在加入时已经计数",
+        "after done(api) requeued api, which was already counted when it was added",
+        "done(api) 让 api 重新排队之后（它在加入时已经计数）",
       );
       t.expect(scene.metrics.workDuration.length, {
         en: "done(api) should call metrics.done() even when it requeues api. Number of calls",
