@@ -303,11 +303,8 @@ export function leadingTests(lab: Builder): void {
         t.expect(
           { role, currentTerm },
           {
-            en: `n1 leads in term ${term - 3}; an ${kind} of term ${term} arrives. n1's status()`.replace(
-              "an R",
-              "a R",
-            ),
-            zh: `n1 是任期 ${term - 3} 的 Leader，收到一条任期 ${term} 的 ${kind}。n1 的 status()`,
+            en: `The leader of term ${term - 3} got a message (${kind}) from term ${term}. It should step down. status()`,
+            zh: `n1 是任期 ${term - 3} 的 Leader，收到一条任期 ${term} 的 ${kind}，应当退位。status() 的结果`,
           },
         ).toEqual({ role: "follower", currentTerm: term });
         const heard = scene.sent.length;
