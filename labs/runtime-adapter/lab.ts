@@ -8,7 +8,7 @@ export default defineLab({
     zh: "当年让 kubelet 能在 Docker 上运行 Pod 的适配器。先实现它，再把同一个 Pod 运行两次，一次经过它，一次绕过它；最后移除它，修好因此失效的东西。",
   },
   built: {
-    en: "You have built what dockershim was: a translator between the kubelet and Docker. You also know why it could go. The same work is still done outside Kubernetes, by cri-dockerd.",
+    en: "You have rebuilt dockershim, the translator between the kubelet and Docker, and seen why Kubernetes could remove it. Today cri-dockerd does the same job outside Kubernetes.",
     zh: "你实现了 dockershim 的工作：在 kubelet 和 Docker 之间做翻译，也明白了它为什么可以移除。如今同样的工作由 Kubernetes 之外的 cri-dockerd 承担。",
   },
   stages: { sandbox: 8, containers: 15, endings: 15, paths: 12, removal: 10 },

@@ -14,10 +14,14 @@ export default suite<Modules>((lab) => {
     { en: "Stage 2: containers in the sandbox", zh: "阶段 2：沙箱里的容器" },
     () => containerTests(lab),
   );
-  lab.group("endings", { en: "Stage 3: errors and endings", zh: "阶段 3：错误与停止" }, () => {
-    endingTests(lab);
-    failureTests(lab);
-  });
+  lab.group(
+    "endings",
+    { en: "Stage 3: errors, stopping and removing", zh: "阶段 3：错误、停止与删除" },
+    () => {
+      endingTests(lab);
+      failureTests(lab);
+    },
+  );
   lab.group(
     "paths",
     { en: "Stage 4: one pod, two runtimes", zh: "阶段 4：一个 Pod，两种运行时" },

@@ -11,7 +11,7 @@ export function containerTests(lab: Builder): void {
   lab.test(
     "container.created",
     {
-      en: "createContainer makes a container and does not start it",
+      en: "createContainer creates a container without starting it",
       zh: "createContainer 只创建容器，不启动",
     },
     async (t) => {
@@ -22,8 +22,8 @@ export function containerTests(lab: Builder): void {
       t.expect(
         made.map(({ image, state }) => `${image} ${state}`),
         {
-          en: "Image and state, in docker ps -a, of the container whose id createContainer returned",
-          zh: "createContainer 返回的 id 所对应的容器，在 docker ps -a 里的镜像和状态",
+          en: "createContainer should return the id of a container that is created but not started. Its image and state",
+          zh: "createContainer 应返回一个已创建、未启动的容器的 id。该容器的镜像和状态",
         },
       ).toEqual(["web:1 created"]);
     },
@@ -44,8 +44,8 @@ export function containerTests(lab: Builder): void {
       t.expect(
         running.map(({ ipAddress }) => (ipAddress === ip ? "the pod's" : `its own (${ipAddress})`)),
         {
-          en: "The address of each running container: pause, app, sidecar. In a pod, all reach each other on localhost",
-          zh: "各个运行中的容器的地址：pause、app、sidecar。同一个 Pod 里的容器可以通过 localhost 互相访问",
+          en: "All containers in a pod should share its IP address. Addresses of pause, app and sidecar",
+          zh: "同一个 Pod 里的容器应共用它的 IP 地址。pause、app、sidecar 的地址",
         },
       ).toEqual(["the pod's", "the pod's", "the pod's"]);
     },
@@ -53,7 +53,7 @@ export function containerTests(lab: Builder): void {
 
   lab.test(
     "container.states",
-    { en: "Docker's states become the CRI's", zh: "Docker 的状态转成 CRI 的状态" },
+    { en: "Docker's container states map to CRI states", zh: "Docker 的状态转成 CRI 的状态" },
     async (t) => {
       const states: readonly DockerContainerState[] = [
         "created",
@@ -81,8 +81,8 @@ export function containerTests(lab: Builder): void {
         seen.push(`${state}: ${status.state}`);
       }
       t.expect(seen, {
-        en: "What containerStatus returns for each of Docker's states. States that the CRI does not have become CONTAINER_UNKNOWN",
-        zh: "Docker 的每种状态对应的 containerStatus 结果。CRI 里没有对应的状态时，就是 UNKNOWN",
+        en: "containerStatus should map each Docker state to a CRI state, or to CONTAINER_UNKNOWN if there is none. Results by state",
+        zh: "containerStatus 应把 Docker 的状态映射为 CRI 的状态，没有对应的就是 CONTAINER_UNKNOWN。各状态的结果",
       }).toEqual([
         "created: CONTAINER_CREATED",
         "running: CONTAINER_RUNNING",
@@ -96,8 +96,8 @@ export function containerTests(lab: Builder): void {
   lab.test(
     "container.list",
     {
-      en: "listContainers returns the containers of pods, including those that have ended, and nothing else",
-      zh: "listContainers 列出所有 Pod 的容器，包括已经结束的，此外什么也不列",
+      en: "listContainers returns only the pods' containers, including exited ones",
+      zh: "listContainers 只列出 Pod 的容器，包括已经退出的",
     },
     async (t) => {
       const scene = new NodeScene(t, "shim", { images });
@@ -113,8 +113,8 @@ export function containerTests(lab: Builder): void {
       t.expect(
         listed.map(({ metadata, state }) => `${metadata.name} ${state}`),
         {
-          en: "On the node are the pause container, app (created), job (ended), and a container that was started by hand. listContainers()",
-          zh: "节点上有 pause 容器、app（已创建）、job（已结束），还有一个手动启动的容器。listContainers() 的结果",
+          en: "The node has a pause container, app (created), job (exited), and a manually started container. listContainers() should return only app and job",
+          zh: "节点上有 pause 容器、app（已创建）、job（已退出），还有一个手动启动的容器。listContainers() 只应返回 app 和 job",
         },
       ).toEqual(["app CONTAINER_CREATED", "job CONTAINER_EXITED"]);
     },
@@ -122,7 +122,10 @@ export function containerTests(lab: Builder): void {
 
   lab.test(
     "container.filter",
-    { en: "A filter's fields must all match", zh: "过滤条件的各个字段要同时满足" },
+    {
+      en: "listContainers supports each field of the filter",
+      zh: "listContainers 支持过滤条件的每个字段",
+    },
     async (t) => {
       const scene = new NodeScene(t, "shim", { images });
       const [web, db] = [await scene.sandbox("web"), await scene.sandbox("db")];
@@ -146,8 +149,8 @@ export function containerTests(lab: Builder): void {
           }),
         },
         {
-          en: "Pod web has app (tier front, running) and proxy (tier edge), pod db has store (tier front). listContainers for: pod web; state created; the id of app; tier front; pod web and tier front",
-          zh: "Pod web 有 app（tier=front，运行中）和 proxy（tier=edge），Pod db 有 store（tier=front）。分别按以下条件调用 listContainers：Pod web；已创建状态；app 的 id；tier=front；Pod web 且 tier=front",
+          en: "Pod web has app (tier=front, running) and proxy (tier=edge). Pod db has store (tier=front). listContainers should return only the containers that match. Results by filter",
+          zh: "Pod web 有 app（tier=front，运行中）和 proxy（tier=edge），Pod db 有 store（tier=front）。listContainers 只应返回匹配的容器。各过滤条件的结果",
         },
       ).toEqual({
         podSandboxId: ["app", "proxy"],
@@ -171,8 +174,8 @@ export function containerTests(lab: Builder): void {
       const app = await node.engine.inspectContainer(id);
       for (const state of ["restarting", "removing"] as const)
         t.expect(t.student.containers.containerState({ ...app, state }), {
-          en: `containerState of a container in the state ${state}`,
-          zh: `容器处于 ${state} 状态时，containerState 的结果`,
+          en: `containerState should map Docker's ${state} state to CONTAINER_UNKNOWN`,
+          zh: `containerState 应把 Docker 的 ${state} 状态映射为 CONTAINER_UNKNOWN`,
         }).toBe("CONTAINER_UNKNOWN");
     },
   );
@@ -205,8 +208,8 @@ export function containerTests(lab: Builder): void {
       t.expect(
         { metadata, labels, annotations, exitCode },
         {
-          en: "containerStatus of the second attempt of app, after it was killed",
-          zh: "app 的第二个实例被强制结束之后，containerStatus 的结果",
+          en: "The second instance of app was killed. containerStatus should report that instance's metadata, labels, annotations and exit code",
+          zh: "app 的第二个实例被强制结束。containerStatus 应返回这个实例的元数据、标签、注解和退出码",
         },
       ).toEqual({ ...own, exitCode: 137 });
     },
@@ -214,7 +217,7 @@ export function containerTests(lab: Builder): void {
 
   lab.test(
     "container.filter-together",
-    { en: "No field of a filter replaces another", zh: "过滤条件的各个字段不会互相取代" },
+    { en: "A container must match every field of a filter", zh: "过滤条件的各个字段要同时满足" },
     async (t) => {
       const node = new DirectNode(t);
       const [web, app = "", proxy = ""] = await node.pod("web", "app", "proxy");
@@ -236,8 +239,8 @@ export function containerTests(lab: Builder): void {
       for (const [what, filter, expected] of cases) {
         const original = JSON.stringify(filter);
         t.expect(names(await node.sim.drive(() => node.shim.listContainers(filter))), {
-          en: `Pod web has app (running) and proxy (exited). Pod db has app (running). The result of listContainers({ ${what} })`,
-          zh: `Pod web 有 app（运行中）和 proxy（已退出），Pod db 有 app（运行中）。listContainers({ ${what} }) 的结果`,
+          en: `Pod web has app (running) and proxy (exited). Pod db has app (running). listContainers({ ${what} }) should apply every field of the filter`,
+          zh: `Pod web 有 app（运行中）和 proxy（已退出），Pod db 有 app（运行中）。listContainers({ ${what} }) 应同时满足过滤条件的每个字段`,
         }).toEqual(expected);
         t.expect(JSON.stringify(filter), {
           en: "listContainers must not change the filter that it was given",

@@ -79,7 +79,7 @@ export async function expectDoneOrError(
   const after = await node.after(what, call);
   if (after === "an error" && calls.failed) return;
   t.expect(after, {
-    en: `What docker ps -a shows when ${what} returns. It must wait for every call to Docker, and must not report success unless the work is done`,
-    zh: `${what} 返回时 docker ps -a 显示的内容。它必须等待对 Docker 的每次调用，工作没做完就不能报告成功`,
+    en: `${what} should not succeed until its work is done, so await every call to Docker. docker ps -a when it returned`,
+    zh: `工作完成之前，${what} 不应返回成功，所以对 Docker 的每次调用都要 await。它返回时 docker ps -a 的内容`,
   }).toEqual(done);
 }

@@ -24,8 +24,8 @@ export function endingTests(lab: Builder): void {
           ),
         },
         {
-          en: "How three calls end: the status of a sandbox and of a container that do not exist, and creating a container from an image that is not on the node. The kubelet looks at an RpcError's code",
-          zh: "三次调用的结果：查询不存在的沙箱和容器的状态；用节点上没有的镜像创建容器。kubelet 看的是 RpcError 的 code",
+          en: "The test asked for the status of a missing sandbox and a missing container, and created a container from a missing image. Each call should fail with an RpcError whose code is NOT_FOUND",
+          zh: "测试查询了不存在的沙箱和容器，又用不存在的镜像创建容器。三次调用都应抛出 code 为 NOT_FOUND 的 RpcError",
         },
       ).toEqual({
         podSandboxStatus: "NOT_FOUND",
@@ -38,7 +38,7 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "errors.already-exists",
     {
-      en: "A name that is taken becomes ALREADY_EXISTS",
+      en: "A name conflict becomes ALREADY_EXISTS",
       zh: "名称已被占用，转成 ALREADY_EXISTS",
     },
     async (t) => {
@@ -55,8 +55,8 @@ export function endingTests(lab: Builder): void {
           ),
         },
         {
-          en: "How the calls for a second sandbox and a second container with the same metadata end",
-          zh: "用同样的元数据再创建一个沙箱、一个容器，两次调用的结果",
+          en: "Creating a second sandbox or container with the same metadata should fail with ALREADY_EXISTS",
+          zh: "用同样的元数据再创建沙箱或容器，应抛出 ALREADY_EXISTS",
         },
       ).toEqual({ runPodSandbox: "ALREADY_EXISTS", createContainer: "ALREADY_EXISTS" });
     },
@@ -75,8 +75,8 @@ export function endingTests(lab: Builder): void {
       const asked = scene.sim.now;
       await scene.call("stopContainer(app, 2000)", (cri) => cri.stopContainer(id, 2_000));
       t.expect(Math.floor((scene.sim.now - asked) / 1_000), {
-        en: "stopContainer(app, 2000), and app ignores SIGTERM: seconds until it was killed",
-        zh: "stopContainer(app, 2000)，而 app 不理会 SIGTERM：过了几秒才被强制终止",
+        en: "app ignores SIGTERM, so stopContainer(app, 2000) should kill it after 2 s. Seconds until it was killed",
+        zh: "app 不理会 SIGTERM，stopContainer(app, 2000) 应在 2 s 后强制终止它。实际经过的秒数",
       }).toBe(2);
     },
   );
@@ -101,8 +101,8 @@ export function endingTests(lab: Builder): void {
       const late = await scene.outcome("stopContainer(app)", (cri) => cri.stopContainer(id, 0));
       ended.push(`stopContainer: ${late}`);
       t.expect(ended, {
-        en: "A container is stopped twice, removed twice, and stopped once more. The kubelet repeats a call whose answer it has not seen",
-        zh: "同一个容器停止两次，删除两次，再停止一次。kubelet 没有收到响应时，会重复调用",
+        en: "A container was stopped twice, removed twice, and stopped again. Every call should succeed, because the kubelet retries when it gets no response",
+        zh: "同一个容器停止两次，删除两次，再停止一次。每次调用都应成功，因为 kubelet 收不到响应就会重试",
       }).toEqual([
         "stopContainer: no error",
         "stopContainer: no error",
@@ -125,10 +125,13 @@ export function endingTests(lab: Builder): void {
       await scene.call("startContainer(app)", (cri) => cri.startContainer(id));
       const ended = await scene.outcome("removeContainer(app)", (cri) => cri.removeContainer(id));
       const left = (await scene.ps()).filter((container) => container.id === id).length;
-      t.expect([ended, `${left} left`], {
-        en: "removeContainer of a running container, and how many are left of it",
-        zh: "对运行中的容器调用 removeContainer 的结果，以及还剩几个",
-      }).toEqual(["no error", "0 left"]);
+      t.expect(
+        { result: ended, containers: `${left} left` },
+        {
+          en: "removeContainer should succeed on a running container, and remove it",
+          zh: "对运行中的容器调用 removeContainer，应当成功并删除它",
+        },
+      ).toEqual({ result: "no error", containers: "0 left" });
     },
   );
 
@@ -136,7 +139,7 @@ export function endingTests(lab: Builder): void {
     "stop.failure",
     {
       en: "When Docker fails, the call fails too",
-      zh: "引擎自身的故障仍然是错误",
+      zh: "Docker 出错时，调用也要报错",
     },
     async (t) => {
       const fails = async () => {
@@ -155,8 +158,8 @@ export function endingTests(lab: Builder): void {
       t.expect(
         ended.map((end) => (end === "no error" ? end : "an error")),
         {
-          en: "Docker answers 500, and the container keeps running. How stopContainer and removeContainer end: without an error, the kubelet would believe that the pod has stopped",
-          zh: "引擎返回 500，容器仍在运行。stopContainer 和 removeContainer 的结果：如果没有报错，kubelet 就会以为 Pod 已经停止",
+          en: "Docker returned 500, and the container kept running. stopContainer and removeContainer should both fail, or the kubelet would think that the pod has stopped",
+          zh: "Docker 返回 500，容器仍在运行。stopContainer 和 removeContainer 都应报错，否则 kubelet 会以为 Pod 已经停止",
         },
       ).toEqual(["an error", "an error"]);
     },
@@ -165,7 +168,7 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "stop.sandbox",
     {
-      en: "stopPodSandbox ends every container of the pod, and of no other",
+      en: "stopPodSandbox stops all of the pod's containers, and no others",
       zh: "stopPodSandbox 停止这个 Pod 的全部容器，不影响其他 Pod",
     },
     async (t) => {
@@ -177,8 +180,8 @@ export function endingTests(lab: Builder): void {
         await scene.outcome("stopPodSandbox(web), again", (cri) => cri.stopPodSandbox(web)),
       ];
       t.expect(await scene.short(), {
-        en: "Pods web (app, sidecar) and db (store) run, then stopPodSandbox(web). Everything that docker ps -a shows: Docker does not know that these containers belong together",
-        zh: "Pod web（app、sidecar）和 db（store）在运行，然后调用 stopPodSandbox(web)。docker ps -a 显示的全部内容：Docker 并不知道这些容器属于同一个 Pod",
+        en: "Pods web and db were running. stopPodSandbox(web) should stop each of web's containers, because Docker does not know that they belong together. docker ps -a",
+        zh: "Pod web 和 db 在运行。Docker 不知道哪些容器属于同一个 Pod，所以 stopPodSandbox(web) 应逐个停止 web 的容器。docker ps -a 的内容",
       }).toEqual([
         "web/POD exited",
         "web/app exited",
@@ -187,8 +190,8 @@ export function endingTests(lab: Builder): void {
         "db/store running",
       ]);
       t.expect(ended, {
-        en: "How stopPodSandbox(web) ended, and how it ended the second time",
-        zh: "第一次和第二次调用 stopPodSandbox(web) 的结果",
+        en: "stopPodSandbox(web) was called twice, and should succeed both times",
+        zh: "stopPodSandbox(web) 调用了两次，两次都应成功",
       }).toEqual(["no error", "no error"]);
     },
   );
@@ -196,8 +199,8 @@ export function endingTests(lab: Builder): void {
   lab.test(
     "remove.sandbox",
     {
-      en: "removePodSandbox leaves nothing of the pod",
-      zh: "removePodSandbox 之后，这个 Pod 什么也不剩",
+      en: "removePodSandbox removes all of the pod's containers",
+      zh: "removePodSandbox 删除这个 Pod 的全部容器",
     },
     async (t) => {
       const scene = new NodeScene(t, "shim", { images });
@@ -208,12 +211,12 @@ export function endingTests(lab: Builder): void {
         await scene.outcome("removePodSandbox(web), again", (cri) => cri.removePodSandbox(web)),
       ];
       t.expect(await scene.short(), {
-        en: "Pods web and db run, then removePodSandbox(web). Everything that docker ps -a shows",
-        zh: "Pod web 和 db 在运行，然后调用 removePodSandbox(web)。docker ps -a 显示的全部内容",
+        en: "Pods web and db were running. After removePodSandbox(web), only db's containers should remain. docker ps -a",
+        zh: "Pod web 和 db 在运行。removePodSandbox(web) 之后，只应剩下 db 的容器。docker ps -a 的内容",
       }).toEqual(["db/POD running", "db/store running"]);
       t.expect(ended, {
-        en: "How removePodSandbox(web) ended, and how it ended the second time",
-        zh: "第一次和第二次调用 removePodSandbox(web) 的结果",
+        en: "removePodSandbox(web) was called twice, and should succeed both times",
+        zh: "removePodSandbox(web) 调用了两次，两次都应成功",
       }).toEqual(["no error", "no error"]);
     },
   );

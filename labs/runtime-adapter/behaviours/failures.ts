@@ -26,8 +26,8 @@ export function failureTests(lab: Builder): void {
           ["podSandboxStatus", () => node.shim.podSandboxStatus(sandbox)],
         ] as const)
           t.expect((await node.sim.settle<unknown>(call())).kind, {
-            en: `Docker fails with "${error.message}", so the promise of ${what} should be rejected`,
-            zh: `Docker 返回错误“${error.message}”，${what} 的 Promise 应当被拒绝`,
+            en: `Docker failed with "${error.message}", so ${what} should fail too`,
+            zh: `Docker 返回错误“${error.message}”，${what} 也应报错`,
           }).toBe("rejected");
       }
     },
@@ -52,8 +52,8 @@ export function failureTests(lab: Builder): void {
       };
       await node.after("stopPodSandbox(web)", () => node.shim.stopPodSandbox(sandbox));
       t.expect(stopped, {
-        en: "The order in which the pod's two containers and its pause container stopped, and their grace periods. One container needs 10 ms, and has to keep its network until then",
-        zh: "Pod 的两个容器和 pause 容器停止的顺序，以及宽限期。其中一个容器需要 10 ms，在此之前它的网络必须还在",
+        en: "Both containers should be stopped with no grace period. The pause container should stop only after they have, because they need its network. Stop order and timeouts",
+        zh: "两个容器应不留宽限期地停止。它们还需要网络，所以 pause 容器应最后停止。停止的顺序和宽限期",
       }).toEqual(["container, timeout 0", "container, timeout 0", "pause"]);
     },
   );
@@ -61,7 +61,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "remove.leftovers",
     {
-      en: "Stopping and removing a pod goes on when a part of it is already gone",
+      en: "Stopping or removing a pod succeeds even if some of its containers are gone",
       zh: "Pod 的一部分已经不在时，停止和删除照常进行",
     },
     async (t) => {
@@ -82,8 +82,8 @@ export function failureTests(lab: Builder): void {
             (name) => `web/${name} exited`,
           );
           t.expect(await node.after(`${call}(web)`, () => node.shim[call](sandbox)), {
-            en: `The pod has the containers app, sidecar and job (exited). Somebody removes the ${gone} container during ${call}. What docker ps -a shows afterward`,
-            zh: `Pod 有 app、sidecar 和 job（已退出）三个容器。${call} 执行期间，${gone} 容器被别人删除。之后 docker ps -a 显示的内容`,
+            en: `The pod has app, sidecar and job (exited). The ${gone} container was removed during ${call}, which should still finish its work. docker ps -a`,
+            zh: `Pod 有 app、sidecar 和 job（已退出）。${call} 执行期间，${gone} 容器被别人删除，但调用仍应完成。docker ps -a 的内容`,
           }).toEqual(call === "stopPodSandbox" ? left : []);
         }
     },

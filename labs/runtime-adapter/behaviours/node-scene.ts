@@ -120,7 +120,7 @@ export class NodeScene {
     const { error } = settled;
     if (!isRefusal(error)) throw error;
     return this.#t.fail({
-      en: `${what} has to succeed here, but failed with ${told(error)}`,
+      en: `${what} should have succeeded, but failed with ${told(error)}`,
       zh: `${what} 此时应当成功，却失败了：${told(error)}`,
     });
   }

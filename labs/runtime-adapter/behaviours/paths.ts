@@ -18,7 +18,7 @@ export function podOf(name: string, ...containers: readonly string[]): Pod {
 
 /** Both ways from the kubelet to a running container. */
 const paths = {
-  cri: { en: "Straight to containerd", zh: "直接连接 containerd" },
+  cri: { en: "With containerd directly", zh: "直接连接 containerd" },
   shim: { en: "Through your DockerShim", zh: "经过你的 DockerShim" },
 } as const;
 
@@ -58,8 +58,8 @@ export function pathTests(lab: Builder): void {
       const scene = new NodeScene(t, "cri");
       await run(t, scene, podOf("web", "app=web:1", "sidecar=job:1"));
       t.expect(scene.calls, {
-        en: "The pod has two containers, each with an image that is not on the node yet. What containerd was asked to do, in order",
-        zh: "Pod 有两个容器，镜像都还不在节点上。containerd 依次收到的调用",
+        en: "The pod has two containers whose images are not on the node. runPod should run the sandbox, then pull, create and start each container in turn. Calls to containerd",
+        zh: "Pod 有两个容器，镜像都不在节点上。runPod 应先运行沙箱，再逐个拉取镜像、创建并启动容器。containerd 收到的调用",
       }).toEqual([
         "runPodSandbox",
         "pullImage",
@@ -82,8 +82,8 @@ export function pathTests(lab: Builder): void {
       const scene = new NodeScene(t, "cri", { images: ["web:1"] });
       await run(t, scene, podOf("web", "app=web:1"));
       t.expect(scene.calls, {
-        en: "The image is on the node already. What containerd was asked to do",
-        zh: "镜像已经在节点上。containerd 依次收到的调用",
+        en: "The image is already on the node, so runPod should not pull it. Calls to containerd",
+        zh: "镜像已经在节点上，runPod 不应再拉取。containerd 收到的调用",
       }).toEqual(["runPodSandbox", "createContainer", "startContainer"]);
     },
   );
@@ -98,8 +98,8 @@ export function pathTests(lab: Builder): void {
       const scene = new NodeScene(t, "cri");
       await run(t, scene, podOf("web", "app=web:1", "sidecar=web:1"));
       t.expect(scene.calls.filter((call) => call === "pullImage").length, {
-        en: "Two containers have the same image, which is not on the node yet. When the second one's turn comes, it is. The number of pulls",
-        zh: "两个容器使用同一个镜像，起初它不在节点上，轮到第二个容器时已经在了。拉取的次数",
+        en: "Two containers use the same image, which was not on the node. It should be pulled only once. Number of pulls",
+        zh: "两个容器使用同一个镜像，起初它不在节点上，只应拉取一次。拉取的次数",
       }).toBe(1);
     },
   );
@@ -116,8 +116,8 @@ export function pathTests(lab: Builder): void {
         await run(t, scene, podOf("web", "app=web:1", "sidecar=web:1"));
         await run(t, scene, podOf("db", "store=web:1"));
         t.expect(await seen(scene), {
-          en: `${paths[path].en}: what the CRI shows after runPod of web and db`,
-          zh: `${paths[path].zh}：对 web 和 db 调用 runPod 之后，CRI 显示的内容`,
+          en: `${paths[path].en}: after runPod, the pods web and db should be ready and running. CRI state`,
+          zh: `${paths[path].zh}：runPod 之后，Pod web 和 db 都应就绪并在运行。CRI 显示的状态`,
         }).toEqual([
           "web: SANDBOX_READY, has an address",
           "web/app: CONTAINER_RUNNING, restartCount 0",
@@ -132,7 +132,7 @@ export function pathTests(lab: Builder): void {
   lab.test(
     "pod.kill",
     {
-      en: "killPod: all containers have the same grace period, and the sandbox ends last",
+      en: "killPod gives all containers one shared grace period, and stops the sandbox last",
       zh: "killPod：所有容器共用一段宽限期，沙箱最后停止",
     },
     async (t) => {
@@ -146,8 +146,8 @@ export function pathTests(lab: Builder): void {
         );
         const seconds = Math.floor((scene.sim.now - asked) / 1_000);
         t.expect([`after ${seconds} s`, ...(await seen(scene))], {
-          en: `${paths[path].en}: killPod(web, 2000), and both containers ignore SIGTERM. When it ended, and what the CRI shows then`,
-          zh: `${paths[path].zh}：killPod(web, 2000)，两个容器都不理会 SIGTERM。何时结束，以及此时 CRI 显示的内容`,
+          en: `${paths[path].en}: both containers ignore SIGTERM, so killPod(web, 2000) should stop the pod after 2 s in total. Duration, then CRI state`,
+          zh: `${paths[path].zh}：两个容器都不理会 SIGTERM，killPod(web, 2000) 总共应用 2 s 停止 Pod。用时和 CRI 显示的状态`,
         }).toEqual([
           "after 2 s",
           "web: SANDBOX_NOTREADY, no address",
@@ -201,7 +201,7 @@ export function pathTests(lab: Builder): void {
         ]);
         if (returned)
           t.expect(node.sim.now - from, {
-            en: "killPod(web, 2000) reported success, but the container, which ignores SIGTERM, did not get its grace period. The ms it took",
+            en: "killPod(web, 2000) succeeded without giving a container that ignores SIGTERM its full grace period. Duration, in ms",
             zh: "killPod(web, 2000) 报告成功，但不理会 SIGTERM 的容器没有得到完整的宽限期。实际用时（ms）",
           }).toBeGreaterThanOrEqual(2_000);
       });

@@ -43,8 +43,8 @@ export function removalTests(lab: Builder): void {
           mounting("logs", "/var/log"),
         ]),
         {
-          en: "ci/builder mounts /var/run/docker.sock, default/web nothing, default/logs /var/log",
-          zh: "ci/builder 挂载 /var/run/docker.sock，default/web 什么也没挂载，default/logs 挂载 /var/log",
+          en: "ci/builder mounts /var/run/docker.sock, default/logs mounts /var/log, and default/web mounts nothing. Only ci/builder should be reported",
+          zh: "ci/builder 挂载 /var/run/docker.sock，default/logs 挂载 /var/log，default/web 没有挂载。只应报告 ci/builder",
         },
       ).toEqual(["ci/builder"]);
       t.expect(
@@ -55,8 +55,8 @@ export function removalTests(lab: Builder): void {
           mounting("other", "/var/run/dock"),
         ]),
         {
-          en: "What each pod mounts: link /run/docker.sock (/var/run is a link to /run), folder /var/run/, root /, other /var/run/dock. A pod that mounts a folder can reach everything in it",
-          zh: "link 挂载 /run/docker.sock（/var/run 是指向 /run 的链接），folder 挂载 /var/run/，root 挂载 /，other 挂载 /var/run/dock。挂载了目录，就能访问其中的一切",
+          en: 'The pod "link" mounts /run/docker.sock, "folder" mounts /var/run/, "root" mounts /, and "other" mounts /var/run/dock. All but "other" can reach the socket, and should be reported',
+          zh: "Pod link 挂载 /run/docker.sock，folder 挂载 /var/run/，root 挂载 /，other 挂载 /var/run/dock。除 other 外都能访问套接字，应被报告",
         },
       ).toEqual(["default/link", "default/folder", "default/root"]);
     },
@@ -65,17 +65,17 @@ export function removalTests(lab: Builder): void {
   lab.test(
     "removal.agent",
     {
-      en: "With the shim or without it, the agent sees the pods",
+      en: "The agent sees the pods with or without the shim",
       zh: "无论有没有 shim，agent 都看得到 Pod",
     },
     async (t) => {
       t.expect(await reported(t, "cri"), {
-        en: "The kubelet speaks to containerd. Docker is installed, too, and runs nothing. web/task has ended. What the agent reports",
-        zh: "kubelet 连接的是 containerd。节点上也装有 Docker，但没有运行任何容器。web/task 已经结束。agent 上报的内容",
+        en: "The node runs its pods on containerd, and Docker runs nothing. The agent should still report the running containers, but not the exited web/task",
+        zh: "节点用 containerd 运行 Pod，Docker 里没有容器。agent 仍应上报运行中的容器，但不包括已退出的 web/task",
       }).toEqual(["default/web/app", "default/db/store"]);
       t.expect(await reported(t, "shim"), {
-        en: "An older node: the kubelet speaks to Docker through your DockerShim. What the agent reports",
-        zh: "旧节点：kubelet 经过你的 DockerShim 使用 Docker。agent 上报的内容",
+        en: "On an older node that uses Docker through your DockerShim, the agent should report the same containers",
+        zh: "在经过 DockerShim 使用 Docker 的旧节点上，agent 应上报同样的容器",
       }).toEqual(["default/web/app", "default/db/store"]);
     },
   );
@@ -105,8 +105,8 @@ export function removalTests(lab: Builder): void {
       ] as const)
         for (const path of paths)
           t.expect(t.student.node_agent.podsUsingDocker([mounting("agent", path)]), {
-            en: `podsUsingDocker for a pod that mounts ${path}`,
-            zh: `Pod 挂载 ${path} 时，podsUsingDocker 的结果`,
+            en: `podsUsingDocker should report only a mount of the socket or a directory above it. Result for a pod that mounts ${path}`,
+            zh: `只有挂载了套接字或其上级目录的 Pod 才应被报告。挂载 ${path} 时的结果`,
           }).toEqual(reported ? ["default/agent"] : []);
     },
   );
@@ -132,8 +132,8 @@ export function removalTests(lab: Builder): void {
       t.expect(
         t.student.node_agent.podsUsingDocker([pod("a", 4), pod("b", 2), pod("c", 3), pod("d", 0)]),
         {
-          en: "a/agent has an emptyDir and mounts /var/log, /run and /var/run. b/agent has the first two of these volumes, c/agent the first three, d/agent none",
-          zh: "a/agent 有一个 emptyDir，并挂载 /var/log、/run 和 /var/run。b/agent 只有前两个卷，c/agent 有前三个，d/agent 没有卷",
+          en: "a/agent mounts both /run and /var/run, and c/agent mounts /run as its third volume. b/agent and d/agent mount neither. Each affected pod should be reported once",
+          zh: "a/agent 同时挂载 /run 和 /var/run，c/agent 的第三个卷是 /run，b/agent 和 d/agent 两者都没挂载。受影响的 Pod 应各报告一次",
         },
       ).toEqual(["a/agent", "c/agent"]);
     },
@@ -162,8 +162,8 @@ export function removalTests(lab: Builder): void {
         return t.student.node_agent.runningContainers({ runtime: node.shim, docker: node.engine });
       });
       t.expect(reported, {
-        en: "The pod shop/web has the running container app, and one that was created but not started. What the agent reports",
-        zh: "Pod shop/web 有运行中的容器 app，还有一个已创建但未启动的容器。agent 上报的内容",
+        en: "In the pod shop/web, app is running and another container has not started. The agent should report only app",
+        zh: "Pod shop/web 的 app 在运行，另一个容器尚未启动。agent 只应上报 app",
       }).toEqual(["shop/web/app"]);
     },
   );

@@ -12,8 +12,8 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         (await scene.ps()).map(({ image, state }) => `${image} ${state}`),
         {
-          en: "After runPodSandbox(web): image and state of everything that docker ps -a shows",
-          zh: "runPodSandbox(web) 之后，docker ps -a 显示的所有容器的镜像和状态",
+          en: "runPodSandbox(web) should create and start one pause container. Images and states in docker ps -a",
+          zh: "runPodSandbox(web) 应创建并启动一个 pause 容器。docker ps -a 里的镜像和状态",
         },
       ).toEqual(["registry.k8s.io/pause:3.10 running"]);
     },
@@ -22,7 +22,7 @@ export function sandboxTests(lab: Builder): void {
   lab.test(
     "sandbox.id",
     {
-      en: "The sandbox's id is the pause container's",
+      en: "The sandbox id is the pause container's id",
       zh: "沙箱的 id 就是 pause 容器的 id",
     },
     async (t) => {
@@ -31,8 +31,8 @@ export function sandboxTests(lab: Builder): void {
         cri.runPodSandbox(sandboxOf("web")),
       );
       t.expect(id, {
-        en: "What runPodSandbox returned. The kubelet uses this id for the sandbox in every later call",
-        zh: "runPodSandbox 的返回值。之后的每次调用，kubelet 都用它来指明沙箱",
+        en: "runPodSandbox should return the pause container's id, which the kubelet uses in later calls",
+        zh: "runPodSandbox 应返回 pause 容器的 id，kubelet 之后的调用都要用它",
       }).toBe((await scene.ps())[0]?.id ?? "");
     },
   );
@@ -54,14 +54,14 @@ export function sandboxTests(lab: Builder): void {
           return { state, ip: network.ip };
         });
       t.expect(await status(), {
-        en: "podSandboxStatus of a running sandbox",
-        zh: "对运行中的沙箱调用 podSandboxStatus",
+        en: "A running sandbox should be ready and have its pause container's IP address. podSandboxStatus",
+        zh: "运行中的沙箱应处于就绪状态，并带有 pause 容器的 IP 地址。podSandboxStatus 的结果",
       }).toEqual({ state: "SANDBOX_READY", ip: (await scene.ps())[0]?.ipAddress ?? "" });
       scene.sim.note("docker stop: the pause container is stopped by hand");
       await scene.engine.stopContainer(id, 0);
       t.expect(await status(), {
-        en: "podSandboxStatus after docker stop of the pause container. The kubelet sees it and makes a new sandbox",
-        zh: "用 docker stop 停掉 pause 容器之后，podSandboxStatus 的结果。kubelet 据此重建沙箱",
+        en: "The pause container was stopped with docker stop, so the sandbox should no longer be ready. podSandboxStatus",
+        zh: "pause 容器已被 docker stop 停掉，沙箱不应再处于就绪状态。podSandboxStatus 的结果",
       }).toEqual({ state: "SANDBOX_NOTREADY", ip: "" });
     },
   );
@@ -85,8 +85,8 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         sandboxes.map(({ metadata, labels, annotations }) => ({ metadata, labels, annotations })),
         {
-          en: "listPodSandbox() of a new DockerShim. Only Docker remembers: listPodSandbox finds sandboxes by typeLabel and reads the rest from the container's name and labels",
-          zh: "新的 DockerShim 的 listPodSandbox()。只有 Docker 还记得：这个已给出的方法靠 typeLabel 找到沙箱，其余信息从容器的名称和标签里读出",
+          en: "A new DockerShim should find the existing sandbox. listPodSandbox finds it by typeLabel, and reads the rest from the container's name and labels. Sandboxes found",
+          zh: "新建的 DockerShim 应能找到已有的沙箱：listPodSandbox 靠 typeLabel 找到它，其余信息取自容器的名称和标签。找到的沙箱",
         },
       ).toEqual([
         { metadata: config.metadata, labels: { app: "shop" }, annotations: { note: "hello" } },
@@ -97,7 +97,7 @@ export function sandboxTests(lab: Builder): void {
   lab.test(
     "sandbox.states",
     {
-      en: "In every state but running, the sandbox is not ready",
+      en: "A sandbox is not ready unless its pause container is running",
       zh: "除了 running，其他状态下沙箱都不就绪",
     },
     async (t) => {
@@ -113,8 +113,8 @@ export function sandboxTests(lab: Builder): void {
         "dead",
       ] as const)
         t.expect(t.student.sandbox.sandboxState({ ...pause, state }), {
-          en: `sandboxState of a pause container in the state ${state}`,
-          zh: `pause 容器处于 ${state} 状态时，sandboxState 的结果`,
+          en: `A pause container in the ${state} state should make the sandbox not ready`,
+          zh: `pause 容器处于 ${state} 状态时，沙箱不应就绪`,
         }).toBe("SANDBOX_NOTREADY");
     },
   );
@@ -135,8 +135,8 @@ export function sandboxTests(lab: Builder): void {
       t.expect(
         { id: status.id, metadata: status.metadata, labels: status.labels, ip: status.network.ip },
         {
-          en: "podSandboxStatus of the second of two pods named web",
-          zh: "两个 Pod 都叫 web，对第二个调用 podSandboxStatus 的结果",
+          en: "Two pods are named web. podSandboxStatus should describe the second one when given its id",
+          zh: "两个 Pod 都叫 web。传入第二个的 id 时，podSandboxStatus 应返回第二个的信息",
         },
       ).toEqual({
         id,

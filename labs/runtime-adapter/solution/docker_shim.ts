@@ -15,8 +15,8 @@ import * as endings from "./endings";
 import * as sandbox from "./sandbox";
 
 /**
- * The adapter as the kubelet sees it: your functions of stages 1 to 3, put
- * together. It keeps nothing in memory, since only Docker outlives the kubelet.
+ * The adapter that the kubelet calls. It combines your functions from stages 1 to 3. It keeps no
+ * state in memory, because only Docker's state survives a kubelet restart.
  */
 export class DockerShim implements RuntimeService {
   readonly #docker: DockerClient;

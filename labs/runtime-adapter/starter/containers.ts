@@ -23,12 +23,12 @@ export async function createContainer(
   throw new Error("not written yet: createContainer");
 }
 
-/** Stage 2. Docker has seven states, the CRI four. */
+/** Stage 2. Maps Docker's seven container states to the CRI's four. */
 export function containerState({ state }: DockerContainer): CRIContainerState {
   throw new Error("not written yet: containerState");
 }
 
-/** Stage 2. */
+/** Stage 2. Returns a container's CRI status. */
 export async function containerStatus(
   docker: DockerClient,
   containerId: string,
@@ -36,9 +36,7 @@ export async function containerStatus(
   throw new Error("not written yet: containerStatus");
 }
 
-/**
- * Stage 2. The containers of pods, whatever their state.
- */
+/** Stage 2. Lists the pods' containers that match the filter, including exited ones. */
 export async function listContainers(
   docker: DockerClient,
   filter: ContainerFilter = {},

@@ -10,19 +10,19 @@ import type {
 } from "@reconcile/api";
 
 /**
- * How the CRI's objects are kept in Docker, which has only a name and labels
- * for them. dockershim used the same names.
+ * Stores CRI objects in Docker, which offers only a name and labels for this. The names are the
+ * ones that dockershim used.
  */
 
-/** Its container holds a pod's network, and does nothing else. */
+/** The image of the pause container, whose only job is to hold a pod's network. */
 export const pauseImage = "registry.k8s.io/pause:3.10";
 
-/** Says what a container is for. */
+/** The label that distinguishes pause containers from a pod's own containers. */
 export const typeLabel = "io.kubernetes.docker.type";
 export const sandboxType = "podsandbox";
 export const containerType = "container";
 
-/** The id of the sandbox that a container belongs to. */
+/** The label that holds the id of a container's sandbox. */
 export const sandboxIdLabel = "io.kubernetes.sandbox.id";
 
 const annotationPrefix = "annotation.";
@@ -39,9 +39,7 @@ export function containerName(sandbox: PodSandboxConfig, { metadata }: Container
   return ["k8s", metadata.name, name, namespace, uid, metadata.attempt].join("_");
 }
 
-/**
- * Labels and annotations together, since Docker has only labels.
- */
+/** Merges labels and annotations, because Docker has only labels. */
 export function dockerLabels({
   labels = {},
   annotations = {},
@@ -53,7 +51,7 @@ export function dockerLabels({
   return { ...labels, ...(Object.fromEntries(prefixed) as Record<string, string>) };
 }
 
-/** The sandbox that a pause container stands for. */
+/** Converts a pause container to a CRI sandbox. */
 export function toPodSandbox(container: DockerContainer, state: PodSandboxState): PodSandbox {
   const [, , name = "", namespace = "", uid = "", attempt] = container.name.split("_");
   const { id, createdAt } = container;
@@ -61,7 +59,7 @@ export function toPodSandbox(container: DockerContainer, state: PodSandboxState)
   return { id, metadata, state, createdAt, ...fromDockerLabels(container.labels) };
 }
 
-/** A container as the CRI lists it. */
+/** Converts a Docker container to a CRI container. */
 export function toContainer(container: DockerContainer, state: CRIContainerState): CRIContainer {
   const podSandboxId = container.labels[sandboxIdLabel] ?? "";
   const {

@@ -10,8 +10,8 @@ import {
 } from "@reconcile/api";
 
 /**
- * The CRI's calls for images, on Docker: a finished adapter to look at. See how
- * each method turns Docker's errors into what the CRI asks for.
+ * The CRI image service, implemented on Docker. Use it as an example: note how each method
+ * translates Docker's errors into the results that the CRI expects.
  */
 export class DockerImages implements ImageService {
   readonly #docker: DockerClient;
@@ -40,8 +40,8 @@ export class DockerImages implements ImageService {
   }
 
   /**
-   * Docker removes one name, and keeps the image as long as it has others. The
-   * CRI removes the image itself, so remove every name.
+   * Docker removes one name at a time, and keeps an image that still has other names. The CRI
+   * expects the image itself to be removed, so remove every name.
    */
   async removeImage({ image }: ImageSpec): Promise<void> {
     const found = await this.#find(image);
@@ -56,7 +56,7 @@ export class DockerImages implements ImageService {
     }
   }
 
-  /** Undefined if it is not on the node. */
+  /** Returns undefined if the image is not on the node. */
   async #find(image: string): Promise<DockerImage | undefined> {
     try {
       return await this.#docker.inspectImage(image);

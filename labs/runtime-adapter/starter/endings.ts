@@ -9,7 +9,7 @@ export async function translated<T>(call: Promise<T>): Promise<T> {
   return await call;
 }
 
-/** Stage 3. No error if it has stopped or is gone. */
+/** Stage 3. Stops a container. Succeeds if it has already stopped or does not exist. */
 export async function stopContainer(
   docker: DockerClient,
   containerId: string,
@@ -18,7 +18,7 @@ export async function stopContainer(
   throw new Error("not written yet: stopContainer");
 }
 
-/** Stage 3. Also removes a running container. */
+/** Stage 3. Removes a container, even a running one. */
 export async function removeContainer(docker: DockerClient, containerId: string): Promise<void> {
   throw new Error("not written yet: removeContainer");
 }

@@ -2,8 +2,8 @@ import type { ImageService, Pod, RuntimeService } from "@reconcile/api";
 import { containerConfigOf, sandboxConfigOf } from "./pod_config";
 
 /**
- * Stage 4. Runs a pod and returns the id of its sandbox. It speaks only the
- * CRI, so any runtime can be behind it.
+ * Stage 4. Runs a pod and returns the id of its sandbox. It uses only the CRI, so it works with any
+ * runtime.
  */
 export async function runPod(
   runtime: RuntimeService,
@@ -14,8 +14,8 @@ export async function runPod(
 }
 
 /**
- * Stage 4. Ends a pod: all its containers get `gracePeriod` ms to stop, at the
- * same time. Removes nothing.
+ * Stage 4. Stops a pod. All of its containers share one grace period of `gracePeriod` ms. Removes
+ * nothing.
  */
 export async function killPod(
   runtime: RuntimeService,

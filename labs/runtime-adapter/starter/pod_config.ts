@@ -1,15 +1,13 @@
 import type { Container, ContainerConfig, Pod, PodSandboxConfig } from "@reconcile/api";
 
-/**
- * What the kubelet tells a runtime about a pod. Given.
- */
+/** Given. Builds the pod and container configs that the kubelet passes to a runtime. */
 
 /** Labels that the kubelet puts on every container. */
 export const podNameLabel = "io.kubernetes.pod.name";
 export const podNamespaceLabel = "io.kubernetes.pod.namespace";
 export const podUidLabel = "io.kubernetes.pod.uid";
 export const containerNameLabel = "io.kubernetes.container.name";
-/** An annotation of each container: how often it was started before. */
+/** The annotation that holds a container's restart count. */
 export const restartCountAnnotation = "io.kubernetes.container.restartCount";
 
 /** @param attempt how many sandboxes the pod had before */

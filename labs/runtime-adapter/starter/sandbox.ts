@@ -10,8 +10,7 @@ import type {
 import * as convert from "./convert";
 
 /**
- * Stage 1. Gives a pod its sandbox: a running pause container.
- * Returns the container's id.
+ * Stage 1. Creates a pod's sandbox, which is a running pause container. Returns the container's id.
  */
 export async function runPodSandbox(
   docker: DockerClient,
@@ -20,12 +19,12 @@ export async function runPodSandbox(
   throw new Error("not written yet: runPodSandbox");
 }
 
-/** Stage 1. Ready while the pause container runs. */
+/** Stage 1. A sandbox is ready while its pause container is running. */
 export function sandboxState({ state }: DockerContainer): PodSandboxState {
   throw new Error("not written yet: sandboxState");
 }
 
-/** Stage 1. */
+/** Stage 1. Returns a sandbox's CRI status, including its IP address. */
 export async function podSandboxStatus(
   docker: DockerClient,
   podSandboxId: string,

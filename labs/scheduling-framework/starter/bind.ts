@@ -31,7 +31,7 @@ export async function runBindPlugins(
   throw new Error("not written yet: runBindPlugins");
 }
 
-/** Stage 2. */
+/** Stage 2. Returns a container's CRI status. */
 export function runPostBindPlugins(
   plugins: readonly PostBindPlugin[],
   state: CycleState,

@@ -68,7 +68,7 @@ export class Requeueing extends ThreeQueues {
     this.activeQ.close();
   }
 
-  /** Stage 1. */
+  /** Stage 1. Returns a sandbox's CRI status, including its IP address. */
   flushBackoffQCompleted(): void {}
 
   /** Stage 3. */
