@@ -1,34 +1,34 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Stage 1. The queue from the lab "informer", with one more method for resyncs. You can use `this.items` (the changes queued for each key), `this.knownObjects` (the store) and `this.queueAction(delta)`.
-  zh: 阶段 1：在实验“informer”的队列上加入 resync 方法。可以使用 `this.items`（每个 key 下排队的变化）、`this.knownObjects`（存储）和 `this.queueAction(delta)`。
+- en: Stage 1. The informer lab's queue, extended with resyncs. You can use `this.items` (the changes queued for each key), `this.knownObjects` (the store) and `this.queueAction(delta)`.
+  zh: 阶段 1：在 informer 实验的队列上加入 resync 方法。可以使用 `this.items`（每个 key 下排队的变化）、`this.knownObjects`（存储）和 `this.queueAction(delta)`。
 - en: Queues every object in the store once more, exactly as it is stored.
   zh: 把存储里的每个对象原样再排入一次。
-- en: Stage 2. The period that a listener gets if the informer only checks every `check` ms. For both arguments and the result, 0 means never.
-  zh: 阶段 2：Informer 每 `check` 毫秒才检查一次，监听器实际得到的周期是多少。参数和返回值中，0 都表示永不。
+- en: Stage 2. Returns the period that a listener gets if the informer checks only every `check` ms. In both arguments and the result, 0 means never.
+  zh: 阶段 2：Informer 每 `check` 毫秒才检查一次时，返回监听器实际得到的周期。参数和返回值中，0 都表示永不。
 - en: The period that was requested, in ms.
   zh: 要求的周期，单位是毫秒。
 - en: The actual period in ms; 0 means never.
   zh: 实际的周期，单位是毫秒；0 表示永不。
 - en: Stage 2. A listener that knows when its next resync is due.
   zh: 阶段 2：知道自己何时该做 resync 的监听器。
-- en: A resync takes place now, so the next one is due after one more period.
-  zh: 现在进行 resync，一个周期之后再次到期。
-- en: Changes the period, but not the time that is already set.
-  zh: 只改变周期，不改变已经确定的时间。
+- en: Schedules the next resync for one period after `now`.
+  zh: 把下一次 resync 安排在 `now` 之后一个周期。
+- en: Changes the period. The resync that is already scheduled does not move.
+  zh: 修改周期，不影响已经安排好的下一次 resync。
 - en: Stage 2. Returns a function that picks resync periods for a program's informers. Each one is random, between `min` and twice that, in ms.
   zh: 阶段 2：为程序里的各个 Informer 生成 resync 周期，单位是毫秒。每次随机，在 `min` 与其两倍之间。
 - en: How often to check whether a resync is due, in ms; 0 means never.
   zh: 每隔多久检查一次是否该做 resync，单位是毫秒；0 表示永不。
 - en: Stage 1. A Reflector that resyncs its store during a watch. You can use `this.options` (with `clock` and `store`) and `this.stopping`.
   zh: 阶段 1：watch 期间定期让存储 resync 的 Reflector。可以使用 `this.options`（包括 `clock` 和 `store`）和 `this.stopping`。
-- en: Called after each list. Resolves when a new list is needed, so it covers the time in which a watch is open or being opened.
-  zh: 每次 list 之后调用，需要重新 list 时完成。其间 watch 已经建立，或正在建立。
-- en: The resync period of handlers that do not ask for one, in ms. With 0, or if it is missing, this informer never resyncs any handler.
+- en: Called after each list, and keeps a watch open. Resolves when a new list is needed.
+  zh: 每次 list 之后调用，负责维持 watch，直到需要重新 list 时才结束。
+- en: The default resync period for handlers, in ms. If it is 0 or missing, this informer never resyncs any handler.
   zh: 处理函数没有指定时使用的 resync 周期，单位是毫秒。为 0 或不设置时，这个 Informer 完全不做 resync。
-- en: No handler is resynced more often than this, in ms.
-  zh: 处理函数的 resync 周期不能短于它，单位是毫秒。
+- en: The shortest allowed resync period, in ms.
+  zh: 允许的最短 resync 周期，单位是毫秒。
 - en: Stage 3. The informer that all controllers in a program share.
   zh: 阶段 3：一个程序里所有控制器共用的 Informer。
 - en: How often the Reflector checks whether a resync is due, in ms.
@@ -37,19 +37,19 @@
   zh: 调用 `run` 之前为 undefined。
 - en: Called by `processDeltas`. Passes every notification to the processor.
   zh: 由 `processDeltas` 调用，把每个通知交给 processor。
-- en: Stage 2. All listeners of an informer, and which of them take part in the current resync.
+- en: Stage 2. Holds an informer's listeners, and tracks which of them take part in the current resync.
   zh: 阶段 2：Informer 的所有监听器，以及其中哪些参与本轮 resync。
-- en: Whether each listener gets unchanged objects too. The trace shows what is waiting in the listeners if the field keeps this name.
+- en: Maps each listener to whether it takes part in the current resync. The trace shows the listeners' pending notifications if the field keeps this name.
   zh: 每个监听器是否参与本轮 resync，即是否接收没有变化的对象。沿用这个名称，就能在轨迹里看到监听器中等待的通知。
-- en: At first, a listener gets everything. If `run` has already been called, the listener is started at once.
+- en: Adds a listener, which initially takes part in resyncs. If `run` has already been called, the listener starts immediately.
   zh: 监听器最初接收所有通知。如果已经调用过 `run`，立即运行它。
-- en: Stops a listener. Does nothing if it is not here.
+- en: Stops and removes a listener. Does nothing if it is not registered.
   zh: 停止监听器。监听器不存在时什么也不做。
-- en: "`sync` means that the object has not changed. Not all listeners want such notifications."
+- en: Sends a notification to the listeners. `sync` means that the object is unchanged, so only those that take part in the resync get it.
   zh: "`sync` 为 true 表示对象没有变化，这时只通知参与 resync 的监听器。"
-- en: Whether any listener is due for a resync. Records which ones take part, and sets the time of their next one.
+- en: Returns whether any listener is due for a resync. Marks the due listeners as taking part, and schedules their next resync.
   zh: 现在是否有监听器到期。同时记下哪些参与 resync，并让它们确定自己的下一次时间。
-- en: Updates the period of each listener for this check period.
+- en: Recalculates each listener's period for a new check period.
   zh: 按新的检查周期，重新计算每个监听器的周期。
-- en: Runs all listeners, including those added later, until `stop`. Then waits until all of them have ended.
+- en: Runs all listeners, including those added later, until `stop`. Then waits for all of them to finish.
   zh: 运行所有监听器，包括之后加入的，直到 `stop`，并等它们全部结束。

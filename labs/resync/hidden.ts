@@ -7,7 +7,7 @@ import type { Modules } from "./behaviours/student";
 export default suite<Modules>((lab) => {
   lab.group(
     "processor",
-    { en: "Stage 2: which handlers, and when", zh: "阶段 2：通知谁，何时通知" },
+    { en: "Stage 2: schedule resyncs per handler", zh: "阶段 2：为每个处理函数安排 resync" },
     () => {
       lab.test(
         "hidden.periods",
@@ -23,7 +23,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.faults",
       {
-        en: "Whatever fails, a resync never shows an older version",
+        en: "Under random faults, a resync never delivers an older version",
         zh: "无论出什么故障，resync 都不会带回旧版本",
       },
       (t) => resyncFaults(t, { count: 3, faults: 6, compacts: true }),

@@ -2,14 +2,14 @@ import { defineLab } from "@/lib/contract/lab";
 
 export default defineLab({
   id: "resync",
-  title: { en: "Build the resync", zh: "实现 resync" },
+  title: { en: "Build the informer's resync", zh: "实现 resync" },
   summary: {
-    en: "The resync of a shared informer: handlers that ask for it are called again for every stored object, but never with an older version. And a handler that is added late still gets to know every object.",
+    en: "Build a shared informer's resync: handlers that request it are called again for every stored object, but never with an older version. A handler that is added late still receives every object.",
     zh: "共享 Informer 的 resync：把存储里的每个对象重新通知给需要的处理函数，并且不会通知到旧版本；还要支持后来加入的处理函数。",
   },
   built: {
-    en: "You have built the resync, and seen what it is not: it asks the API server for nothing, and repeats only what the cache knows.",
-    zh: "你实现了 resync，也看清了它不是什么：它不会向 API Server 请求任何数据，只是把缓存里已有的对象再通知一遍。",
+    en: "You have built the resync, and seen that it is not a relist: it sends no request to the API server, and only replays the cache.",
+    zh: "你实现了 resync，也看到了它与重新 list 的区别：它不向 API Server 发请求，只是把缓存里已有的对象再通知一遍。",
   },
   stages: { queue: 15, processor: 20, informer: 25 },
   points: 20,

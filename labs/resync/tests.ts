@@ -14,7 +14,7 @@ export default suite<Modules>((lab) => {
   });
   lab.group(
     "processor",
-    { en: "Stage 2: which handlers, and when", zh: "阶段 2：通知谁，何时通知" },
+    { en: "Stage 2: schedule resyncs per handler", zh: "阶段 2：为每个处理函数安排 resync" },
     () => {
       listenerTests(lab);
       processorTests(lab);

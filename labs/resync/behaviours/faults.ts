@@ -35,7 +35,7 @@ export function faultTests(lab: Builder): void {
   lab.test(
     "faults.schedules",
     {
-      en: "Whatever fails, a resync never shows an older version",
+      en: "Under random faults, a resync never delivers an older version",
       zh: "无论出什么故障，resync 都不会带回旧版本",
     },
     (t) => resyncFaults(t, { count: 2, faults: 4, compacts: true }),

@@ -25,8 +25,8 @@ export function handlerTests(lab: Builder): void {
       const { scene, storage, recorders, add } = starting(t, { handlers: ["default"] });
       const idle = new t.student.shared_informer.SharedInformer<Pod>(silent(scene.sim));
       t.expect(idle.hasSynced(), {
-        en: "hasSynced() of an informer that has not started",
-        zh: "尚未运行的 Informer 的 hasSynced()",
+        en: "hasSynced() should be false before the informer starts",
+        zh: "Informer 启动之前，hasSynced() 应为 false",
       }).toBe(false);
       storage.create("db");
       await scene.sim.advance(1_000);
@@ -41,17 +41,20 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         recorders.map((recorder) => recorder.take()),
         {
-          en: "The store has web@101 and db@102. A second handler is added, and web is updated right after that. What the first and the second handler were called with",
-          zh: "存储里有 web@101 和 db@102；加入第二个处理函数，随即更新 web。第一个和第二个分别得到的内容",
+          en: "The store had web@101 and db@102 when a second handler was added, and web was updated right after. Only the new handler should get the existing objects, and both should get the update. Calls by handler",
+          zh: "存储里有 web@101 和 db@102 时加入了第二个处理函数，随即更新 web。只有新的处理函数应收到已有对象，两者都应收到更新。各自收到的通知",
         },
       ).toEqual([
         ["update web@101 to web@103"],
         ["add web@101 (initial)", "add db@102 (initial)", "update web@101 to web@103"],
       ]);
-      t.expect([early, registration?.hasSynced()], {
-        en: "hasSynced() of the new registration: right after it was added, and 100 ms later",
-        zh: "它的注册句柄的 hasSynced()：刚加入时，以及 100 ms 之后",
-      }).toEqual([false, true]);
+      t.expect(
+        { immediately: early, "after 100 ms": registration?.hasSynced() },
+        {
+          en: "The new registration's hasSynced() should become true only after its handler has received the existing objects",
+          zh: "新的处理函数收到已有对象之后，注册句柄的 hasSynced() 才应为 true",
+        },
+      ).toEqual({ immediately: false, "after 100 ms": true });
     },
   );
 
@@ -70,19 +73,22 @@ export function handlerTests(lab: Builder): void {
       const early = registration.hasSynced();
       await scene.sim.advance(100);
       t.expect(recorders[0]?.take(), {
-        en: "The first list has web@101 and db@102. A handler is added when web is in the store, and db is still queued. What it was called with",
-        zh: "首次 list 有 web@101 和 db@102。web 已写入存储、db 还在队列里时加入处理函数。它得到的内容",
+        en: "A handler was added during the first list, when web was in the store and db was still queued. It should get each once, as an initial add. Calls",
+        zh: "首次 list 处理到一半（web 已写入存储，db 还在排队）时加入了处理函数。它应各收到一次初始新增通知。收到的通知",
       }).toEqual(["add web@101 (initial)", "add db@102 (initial)"]);
-      t.expect([early, registration.hasSynced()], {
-        en: "hasSynced() of its registration while db is queued, and afterward",
-        zh: "它的注册句柄的 hasSynced()：db 还在队列里时，以及之后",
-      }).toEqual([false, true]);
+      t.expect(
+        { "while db is queued": early, afterward: registration.hasSynced() },
+        {
+          en: "The registration's hasSynced() should be false until db has been delivered",
+          zh: "db 通知到之前，注册句柄的 hasSynced() 应为 false",
+        },
+      ).toEqual({ "while db is queued": false, afterward: true });
     },
   );
 
   lab.test(
     "informer.remove",
-    { en: "A handler that was removed is not called any more", zh: "移除的处理函数不再得到通知" },
+    { en: "A removed handler is no longer called", zh: "移除的处理函数不再得到通知" },
     async (t) => {
       const { scene, storage, recorders, add, informer } = starting(t, { handlers: ["default"] });
       await scene.sim.advance(100);
@@ -98,8 +104,8 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         recorders.map((recorder) => recorder.take()),
         {
-          en: "What the two handlers were called with after web@102",
-          zh: "web@102 之后，两个处理函数得到的内容",
+          en: "The second handler was removed, so only the first should get web@102. Calls by handler",
+          zh: "第二个处理函数已被移除，只有第一个应收到 web@102。各自收到的通知",
         },
       ).toEqual([["update web@101 to web@102"], []]);
       const slow = new Recorder(() => scene.sim.clock.sleep(100));
@@ -109,8 +115,8 @@ export function handlerTests(lab: Builder): void {
       scene.act("remove a busy handler", () => informer.removeEventHandler(busy));
       await scene.sim.advance(200);
       t.expect(slow.take(), {
-        en: "A handler was removed while it was busy with web@102, and web@103 was waiting. What it was called with",
-        zh: "处理函数正在处理 web@102、web@103 还在等待时被移除。它得到的内容",
+        en: "A handler was removed while it was handling web@102. It should not get the pending web@103. Calls",
+        zh: "处理函数在处理 web@102 时被移除，不应再收到等待中的 web@103。收到的通知",
       }).toEqual(["add web@102 (initial)"]);
     },
   );
@@ -142,8 +148,8 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         { run: ended, stopped: informer.isStopped() },
         {
-          en: "run() and isStopped() before stop()",
-          zh: "stop() 之前的 run() 和 isStopped()",
+          en: "Before stop(), run() should still be running and isStopped() should be false",
+          zh: "stop() 之前，run() 应仍在运行，isStopped() 应为 false",
         },
       ).toEqual({ run: "running", stopped: false });
       seconds();
@@ -163,23 +169,23 @@ export function handlerTests(lab: Builder): void {
       t.expect(
         { heard: recorders[0]?.take(), run: ended, stopped: informer.isStopped(), thrown },
         {
-          en: "10 s after stop(): the calls to the handler, run() of a second informer that was stopped, isStopped(), and what adding a handler threw",
-          zh: "stop() 之后 10 s：得到的通知，另一个被停止的 Informer 的 run()，isStopped()，再加处理函数时抛出的错误",
+          en: "After stop(), no handler should be called, run() should resolve, isStopped() should be true, and adding a handler should throw",
+          zh: "stop() 之后，不应再调用处理函数，run() 应当结束，isStopped() 应为 true，添加处理函数应抛出错误",
         },
       ).toEqual({ heard: [], run: "resolved", stopped: true, thrown: "an error" });
       t.expect(slow.take(), {
-        en: "A slow handler had notifications waiting when stop() was called. Its calls after that",
-        zh: "调用 stop() 时，一个慢的处理函数还有通知在等待。此后它得到的内容",
+        en: "A slow handler had pending notifications when stop() was called. They should not be delivered. Later calls",
+        zh: "调用 stop() 时，一个慢的处理函数还有通知在等待，这些通知不应再送达。此后收到的通知",
       }).toEqual([]);
       t.expect(scene.server.watches, {
-        en: "How many watches are still open on the server after stop()",
-        zh: "stop() 之后，服务端仍然打开的 watch 数",
+        en: "stop() should close the watch. Watches still open on the server",
+        zh: "stop() 应关闭 watch。服务端仍然打开的 watch 数",
       }).toBe(0);
       const unstarted = new t.student.shared_informer.SharedInformer<Pod>(silent(scene.sim));
       unstarted.stop();
       t.expect(unstarted.isStopped(), {
-        en: "isStopped() after stop(), if run() was never called",
-        zh: "从未调用 run() 时，stop() 之后的 isStopped()",
+        en: "isStopped() should be true after stop(), even if run() was never called",
+        zh: "即使从未调用 run()，stop() 之后 isStopped() 也应为 true",
       }).toBe(true);
     },
   );

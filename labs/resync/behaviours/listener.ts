@@ -28,42 +28,42 @@ export function listenerTests(lab: Builder): void {
       tested.determineNextResync(5_500);
       said.push(tested.shouldResync(8_499), tested.shouldResync(8_500));
       t.expect(said, {
-        en: "Created at 1000 with a period of 3000. shouldResync(3999), (4000), (5500); then determineNextResync(5500); shouldResync(8499), (8500)",
-        zh: "1000 时创建，周期 3000。shouldResync(3999)、(4000)、(5500)；然后 determineNextResync(5500)；shouldResync(8499)、(8500)",
+        en: "A listener with period 3000 was created at 1000, so it should be due from 4000. After determineNextResync(5500), it should be due from 8500. shouldResync() at 3999, 4000, 5500, 8499 and 8500",
+        zh: "周期为 3000 的监听器在 1000 创建，应从 4000 起到期；determineNextResync(5500) 之后，应从 8500 起到期。shouldResync() 在 3999、4000、5500、8499、8500 的结果",
       }).toEqual([false, true, true, false, true]);
       const slower = listener(t, new Recorder(), 1_000, 0);
       slower.setResyncPeriod(3_000);
       const due = [slower.shouldResync(999), slower.shouldResync(1_000)];
       slower.determineNextResync(1_000);
       t.expect([...due, slower.shouldResync(3_999), slower.shouldResync(4_000)], {
-        en: "Created at 0 with a period of 1000. setResyncPeriod(3000) must not change the time that is already set. shouldResync(999), (1000); determineNextResync(1000); shouldResync(3999), (4000)",
-        zh: "0 时创建，周期 1000；setResyncPeriod(3000) 不改变已经确定的时刻。shouldResync(999)、(1000)；determineNextResync(1000)；shouldResync(3999)、(4000)",
+        en: "A listener was due at 1000, and setResyncPeriod(3000) should not move that. After determineNextResync(1000), it should be due from 4000. shouldResync() at 999, 1000, 3999 and 4000",
+        zh: "监听器原定在 1000 到期，setResyncPeriod(3000) 不应改变它；determineNextResync(1000) 之后，应从 4000 起到期。shouldResync() 在 999、1000、3999、4000 的结果",
       }).toEqual([false, true, false, true]);
       const never = listener(t, new Recorder(), 0, 0);
       t.expect(
         [0, 1, 1e9].map((now) => never.shouldResync(now)),
         {
-          en: "shouldResync() at different times, with a period of 0",
-          zh: "周期为 0 时，不同时刻的 shouldResync()",
+          en: "With a period of 0, shouldResync() should always be false",
+          zh: "周期为 0 时，shouldResync() 应始终为 false",
         },
       ).toEqual([false, false, false]);
       never.setResyncPeriod(500);
       t.expect(never.shouldResync(1e9), {
-        en: "shouldResync() after setResyncPeriod(500)",
-        zh: "setResyncPeriod(500) 之后 shouldResync() 的结果",
+        en: "After setResyncPeriod(500), a listener that had period 0 should become due",
+        zh: "周期原为 0 的监听器在 setResyncPeriod(500) 之后应会到期",
       }).toBe(true);
       const raised = listener(t, new Recorder(), 3_000, 0, 1_000);
       const first = [raised.shouldResync(2_999), raised.shouldResync(3_000)];
       raised.determineNextResync(3_000);
       t.expect([...first, raised.shouldResync(5_999)], {
-        en: "Created at 0 with requestedResyncPeriod 1000 and resyncPeriod 3000, which is the one that counts. shouldResync(2999), (3000); determineNextResync(3000); shouldResync(5999)",
-        zh: "0 时创建，requestedResyncPeriod 为 1000，resyncPeriod 为 3000，以后者为准。shouldResync(2999)、(3000)；determineNextResync(3000)；shouldResync(5999)",
+        en: "A listener has requestedResyncPeriod 1000 and resyncPeriod 3000, and should use the latter. shouldResync() at 2999 and 3000, then at 5999 after determineNextResync(3000)",
+        zh: "监听器的 requestedResyncPeriod 为 1000，resyncPeriod 为 3000，应以后者为准。shouldResync() 在 2999、3000，以及 determineNextResync(3000) 之后在 5999 的结果",
       }).toEqual([false, true, false]);
       raised.setResyncPeriod(0);
       raised.determineNextResync(6_000);
       t.expect(raised.shouldResync(1e9), {
-        en: "shouldResync() long after setResyncPeriod(0) and determineNextResync()",
-        zh: "setResyncPeriod(0) 并 determineNextResync() 之后很久，shouldResync() 的结果",
+        en: "After setResyncPeriod(0), the listener should never be due again",
+        zh: "setResyncPeriod(0) 之后，监听器不应再到期",
       }).toBe(false);
     },
   );
@@ -72,7 +72,7 @@ export function listenerTests(lab: Builder): void {
     "listener.period",
     {
       en: "determineResyncPeriod returns at least the check period",
-      zh: "determineResyncPeriod：不比 Informer 检查得更频繁",
+      zh: "determineResyncPeriod 的结果不短于检查周期",
     },
     (t) => {
       const { determineResyncPeriod } = t.student.resync_listener;
@@ -84,8 +84,8 @@ export function listenerTests(lab: Builder): void {
           [5_000, 0],
         ].map(([desired, check]) => determineResyncPeriod(desired!, check!)),
         {
-          en: "desired 5000, check 2000; desired 1000, check 2000; desired 0; check 0, which means no resyncs at all",
-          zh: "determineResyncPeriod 的返回值：期望 5000、检查 2000；期望 1000、检查 2000；期望 0；检查 0：这个 Informer 不做 resync",
+          en: "determineResyncPeriod should return the longer period, or 0 if either is 0. Results by (desired, check)",
+          zh: "determineResyncPeriod 应返回较长的周期，其中一个为 0 时返回 0。各组 (desired, check) 的结果",
         },
       ).toEqual([5_000, 2_000, 0, 0]);
     },

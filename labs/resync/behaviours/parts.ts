@@ -49,8 +49,8 @@ export function queueTests(lab: Builder): void {
       act("resync", () => tested.resync());
       await sim.advance(10);
       t.expect(popped.map(String).sort(), {
-        en: "The store has web@5 and db@3, and resync() is called. What the pops return",
-        zh: "存储里有 web@5 和 db@3；resync()。pop 的结果",
+        en: "The store has web@5 and db@3. resync() should queue a Sync delta for each. Popped deltas",
+        zh: "存储里有 web@5 和 db@3，resync() 应为它们各排入一个 Sync。pop 出的 delta",
       }).toEqual(["Sync db@3", "Sync web@5"]);
     },
   );
@@ -58,7 +58,7 @@ export function queueTests(lab: Builder): void {
   lab.test(
     "queue.skips-queued",
     {
-      en: "An object that already has something in the queue is skipped",
+      en: "A resync skips objects that already have a queued delta",
       zh: "队列里已有更新的变化时，跳过该对象",
     },
     async (t) => {
@@ -70,8 +70,8 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.map(String).sort(), {
-        en: "web@7 and the deletion of db are in the queue when resync() is called. After them, Sync web@5 would take the store back in time, and Sync db@3 would bring db back to life. What the pops return",
-        zh: "resync() 到来时，web@7 和 db 的删除还在队列里。若在后面追加 Sync web@5，存储会倒退；追加 Sync db@3，已删除的 db 又会出现。pop 的结果",
+        en: "web@7 and the deletion of db were queued when resync() ran. It should skip both, or it would roll back web and bring back db. Popped deltas",
+        zh: "调用 resync() 时，web@7 和 db 的删除还在排队。应跳过这两个对象，否则 web 会倒退，db 会重新出现。pop 出的 delta",
       }).toEqual(["Deleted db@8", "Sync api@4", "Updated web@7"]);
       act("replace [web@10, db@11], resync", () => {
         tested.replace([pod("web", 10), pod("db", 11)], "11");
@@ -79,8 +79,8 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.slice(3).map(String).sort(), {
-        en: "Then a list with web@10 and db@11 is queued when resync() is called. Any queued delta counts, whatever its type. What the pops return",
-        zh: "随后带有 web@10 和 db@11 的 list 还在队列里时调用 resync()。无论排队的 delta 是什么类型，都要跳过。pop 的结果",
+        en: "A list with web@10 and db@11 was queued when resync() ran. It should skip any object with a queued delta, of any type. Popped deltas",
+        zh: "调用 resync() 时，带有 web@10 和 db@11 的 list 还在排队。无论排队的 delta 是什么类型，都应跳过该对象。pop 出的 delta",
       }).toEqual(["Deleted tombstone of api@4", "Replaced db@11", "Replaced web@10"]);
       act("resync twice", () => {
         tested.resync();
@@ -88,8 +88,8 @@ export function queueTests(lab: Builder): void {
       });
       await sim.advance(10);
       t.expect(popped.slice(6).map(String).sort(), {
-        en: "After those pops, resync() is called twice in a row. The second call finds all objects queued. What the pops return",
-        zh: "这些 pop 之后，连续调用两次 resync()。第二次调用时所有对象都已在队列里。pop 的结果",
+        en: "resync() was called twice in a row. The second call should add nothing. Popped deltas",
+        zh: "连续调用了两次 resync()，第二次不应排入任何内容。pop 出的 delta",
       }).toEqual(["Sync api@4", "Sync db@3", "Sync web@5"]);
     },
   );
@@ -102,8 +102,8 @@ export function queueTests(lab: Builder): void {
       act("resync", () => tested.resync());
       await sim.advance(10);
       t.expect(popped, {
-        en: "resync() of a queue without knownObjects. What the pops return",
-        zh: "创建时没有给 knownObjects 的队列，调用 resync() 之后 pop 的结果",
+        en: "Without knownObjects, resync() should queue nothing. Popped deltas",
+        zh: "没有 knownObjects 时，resync() 不应排入任何内容。pop 出的 delta",
       }).toEqual([]);
     },
   );
@@ -148,12 +148,12 @@ export function reflectorTests(lab: Builder): void {
       scene.takeRequests();
       await scene.sim.advance(7_000);
       t.expect(resyncs, {
-        en: "resyncPeriod is 2000. When store.resync() was called within 7 s, in seconds",
-        zh: "resyncPeriod 为 2000：前 7 秒内调用 store.resync() 的时刻（秒）",
+        en: "With a resyncPeriod of 2000, store.resync() should be called every 2 s. Call times, in seconds",
+        zh: "resyncPeriod 为 2000，应每 2 s 调用一次 store.resync()。调用的时刻（秒）",
       }).toEqual([2, 4, 6]);
       t.expect(scene.takeRequests(), {
-        en: "Requests in that time. A resync is not a list",
-        zh: "其间的请求。resync 不是 list",
+        en: "A resync is not a relist, so it should send no requests. Requests",
+        zh: "resync 不是重新 list，不应发请求。实际的请求",
       }).toEqual([]);
     },
   );
@@ -171,8 +171,8 @@ export function reflectorTests(lab: Builder): void {
       t.expect(
         { asked, resyncs },
         {
-          en: "resyncPeriod is 1000, and shouldResync() returns true every third time. How often it was called within 7 s, and when there were resyncs, in seconds",
-          zh: "resyncPeriod 为 1000；shouldResync() 每三次返回一次 true。7 s 内询问的次数，以及 resync 的时刻",
+          en: "resyncPeriod is 1000, and shouldResync() returns true every third time. The Reflector should ask every second, and resync only on true",
+          zh: "resyncPeriod 为 1000，shouldResync() 每三次返回一次 true。Reflector 应每秒询问一次，只在得到 true 时 resync",
         },
       ).toEqual({ asked: 7, resyncs: [3, 6] });
     },
@@ -186,12 +186,12 @@ export function reflectorTests(lab: Builder): void {
       const before = scene.sim.events;
       await scene.sim.advance(10_000);
       t.expect(resyncs, {
-        en: "resyncPeriod is 0. Resyncs within 10 s",
-        zh: "resyncPeriod 为 0：10 s 内的 resync",
+        en: "With a resyncPeriod of 0, there should be no resyncs. Resync times",
+        zh: "resyncPeriod 为 0 时不应做 resync。resync 的时刻",
       }).toEqual([]);
       t.expect(scene.sim.events - before < 200, {
-        en: "Whether there is no timer that fires again and again",
-        zh: "是否没有反复触发的定时器",
+        en: "With a resyncPeriod of 0, no timer should keep firing. Whether the Reflector was idle",
+        zh: "resyncPeriod 为 0 时，不应有反复触发的定时器。Reflector 是否空闲",
       }).toBe(true);
     },
   );
@@ -212,8 +212,8 @@ export function reflectorTests(lab: Builder): void {
       for (let i = 0; i < 300 && (i === 0 || scene.server.watches === 0); i++)
         await scene.sim.advance(100);
       t.expect(resyncs, {
-        en: "The watch failed at 2.6 s, and it takes a while until a list succeeds. There must be no resync in between, because the store is known to be out of date. When there were resyncs, in seconds",
-        zh: "2.6 s 时 watch 失败，过了一阵 list 才成功。其间 Informer 知道存储已经过时，不应 resync。到此为止各次 resync 的时刻（秒）",
+        en: "The watch failed at 2.6 s, and the relist took a while. The store is stale in between, so there should be no resyncs. Resync times, in seconds",
+        zh: "watch 在 2.6 s 失败，过了一阵 list 才成功。其间存储已经过时，不应 resync。resync 的时刻（秒）",
       }).toEqual([2]);
       resyncs.length = 0;
       const begin = scene.sim.now;
@@ -221,8 +221,8 @@ export function reflectorTests(lab: Builder): void {
       t.expect(
         resyncs.map((second) => Math.round(second - begin / 1_000)),
         {
-          en: "In the 7 s after the new watch was opened: when there were resyncs, in seconds. There must be one per period, not two",
-          zh: "新的 watch 建立之后 7 s 内的 resync（距建立的秒数）。每个周期一次，不是两次",
+          en: "The new watch should have exactly one resync per period. Resync times, in seconds after it opened",
+          zh: "新的 watch 每个周期应恰好 resync 一次。resync 的时刻（距建立的秒数）",
         },
       ).toEqual([2, 4, 6]);
       resyncs.length = 0;
@@ -237,8 +237,8 @@ export function reflectorTests(lab: Builder): void {
       for (let i = 0; i < 300 && (i === 0 || scene.server.watches === 0); i++)
         await scene.sim.advance(100);
       t.expect(resyncs, {
-        en: "Then the watch ended, and the next one could not be opened (410), so watch() throws. The timer must be stopped in that case too. Resyncs until the next watch",
-        zh: "之后 watch 结束，下一个 watch 无法建立（410），watch() 抛出错误。不论 watch() 怎样结束，计时都要停。重新有 watch 之前的 resync",
+        en: "watch() threw because the next watch could not be opened (410). The timer should stop in that case too. Resyncs before the next watch",
+        zh: "下一个 watch 无法建立（410），watch() 抛出了错误，这时定时器同样应当停止。重新建立 watch 之前的 resync",
       }).toEqual([]);
     },
   );
@@ -252,8 +252,8 @@ export function reflectorTests(lab: Builder): void {
       scene.act("stop", () => scene.subject.stop());
       await scene.sim.advance(10_000);
       t.expect(resyncs, {
-        en: "stop() was called after 2.1 s. When there were resyncs within 12 s, in seconds",
-        zh: "2.1 s 时调用 stop()：12 s 内的 resync",
+        en: "stop() was called at 2.1 s, so no resyncs should follow. Resync times, in seconds",
+        zh: "2.1 s 时调用了 stop()，之后不应再 resync。resync 的时刻（秒）",
       }).toEqual([2]);
     },
   );

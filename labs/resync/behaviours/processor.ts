@@ -38,7 +38,7 @@ export function processorTests(lab: Builder): void {
     "processor.distribute",
     {
       en: "Changes go to all listeners, unchanged objects only to those that take part in the resync",
-      zh: "变化发给所有监听器，没变的对象只发给正在 resync 的",
+      zh: "变化通知所有监听器，未变的对象只通知参与 resync 的监听器",
     },
     async (t) => {
       const { sim, tested, recorders, resync } = processor(t, [0, 1_000]);
@@ -47,32 +47,32 @@ export function processorTests(lab: Builder): void {
       t.expect(
         recorders.map((recorder) => recorder.take().length),
         {
-          en: "An add was distributed with sync false, to one listener with period 0 and one with 1000. How many notifications each got",
-          zh: "分发一次新增（sync 为 false），监听器的周期分别为 0 和 1000。各自得到的通知数",
+          en: "An add with sync false should reach both listeners, whatever their periods. Notifications per listener",
+          zh: "sync 为 false 的新增应通知两个监听器，与它们的周期无关。各自收到的通知数",
         },
       ).toEqual([1, 1]);
       t.expect(await resync(1), {
-        en: "An unchanged web@1 was distributed with sync true, before any resync. As in client-go, every listener takes part at first, so that none misses a relist. How many notifications each got",
-        zh: "还没有任何 resync 时分发没变的 web@1（sync 为 true）：与 client-go 一样，一开始所有监听器都参与，不会有监听器错过重新 list。各自得到的通知数",
+        en: "Before the first shouldResync(), every listener takes part, so an unchanged object should reach both. Notifications per listener",
+        zh: "第一次 shouldResync() 之前，所有监听器都参与，所以未变的对象应通知两者。各自收到的通知数",
       }).toEqual([1, 1]);
       await sim.advance(1_000);
       tested.shouldResync();
       t.expect(await resync(1), {
-        en: "shouldResync() was called after 1000 ms, so only the second listener takes part now. How many notifications each got",
-        zh: "1000 ms 之后调用 shouldResync()：现在只有第二个监听器参与。各自得到的通知数",
+        en: "Only the second listener was due at shouldResync(), so only it should get an unchanged object. Notifications per listener",
+        zh: "调用 shouldResync() 时只有第二个监听器到期，未变的对象只应通知它。各自收到的通知数",
       }).toEqual([0, 1]);
       tested.distribute({ type: "update", oldObj: pod("web", 1), newObj: pod("web", 2) }, false);
       await sim.advance(0);
       t.expect(
         recorders.map((recorder) => recorder.take().length),
         {
-          en: "A real change during the resync. How many notifications each got",
-          zh: "resync 期间的一次真正的变化：各自得到的通知数",
+          en: "A real change during a resync should reach both listeners. Notifications per listener",
+          zh: "resync 期间真正的变化应通知两个监听器。各自收到的通知数",
         },
       ).toEqual([1, 1]);
       t.expect(await resync(2), {
-        en: "One more unchanged object, without another shouldResync(). The second listener still takes part. How many notifications each got",
-        zh: "没有再调用 shouldResync()，又分发一个没变的对象。第二个监听器仍然参与。各自得到的通知数",
+        en: "The second listener should keep taking part until the next shouldResync(). Notifications per listener",
+        zh: "下一次 shouldResync() 之前，第二个监听器应继续参与。各自收到的通知数",
       }).toEqual([0, 1]);
     },
   );
@@ -88,8 +88,8 @@ export function processorTests(lab: Builder): void {
         said.push([tested.shouldResync(), await resync(1)]);
       }
       t.expect(said, {
-        en: "The periods are 2000 and 3000. For each second: shouldResync(), and how many notifications each listener got for an unchanged object after that",
-        zh: "周期为 2000 和 3000。每秒：shouldResync()，以及之后谁得到没变的对象",
+        en: "Two listeners have periods 2000 and 3000. Each should get unchanged objects only when it is due. For each second: [shouldResync(), notifications per listener]",
+        zh: "两个监听器的周期是 2000 和 3000，各自只应在到期时收到未变的对象。每一秒的 [shouldResync() 的结果, 各自收到的通知数]",
       }).toEqual([
         [false, [0, 0]],
         [true, [1, 0]],
@@ -104,7 +104,7 @@ export function processorTests(lab: Builder): void {
   lab.test(
     "processor.check-period",
     {
-      en: "A new check period changes each period, starting from the requested one",
+      en: "A new check period recalculates each listener's period from its requested one",
       zh: "检查周期改变后，按各监听器要求的周期重新计算",
     },
     (t) => {
@@ -124,8 +124,8 @@ export function processorTests(lab: Builder): void {
         const one = listeners[i]!;
         one.determineNextResync(0);
         t.expect([1_000, 2_000, 3_000, 5_000, 9_000].find((now) => one.shouldResync(now)) ?? 0, {
-          en: `The period of a listener that requested ${requested}, after resyncCheckPeriodChanged(9000) and then (2000). 0 means never`,
-          zh: `监听器要求的周期是 ${requested}。先后调用 resyncCheckPeriodChanged(9000) 和 (2000) 之后，它的周期（0 表示从不）`,
+          en: `A listener requested ${requested}. The check period changed to 9000, then to 2000, so its period should be recalculated from that request. Resulting period (0 means never)`,
+          zh: `监听器要求的周期是 ${requested}。检查周期先变为 9000，再变为 2000，应按最初的要求重新计算。最终的周期（0 表示永不）`,
         }).toBe(expected);
       }
     },
@@ -148,17 +148,20 @@ export function processorTests(lab: Builder): void {
       tested.removeListener(listeners[0]!);
       tested.distribute({ type: "add", newObj: pod("db", 2), isInInitialList: false }, false);
       await sim.advance(0);
-      t.expect([recorders[0]?.take(), late.take()], {
-        en: "There is one listener, and a second one is added. web is distributed; the first listener is removed (twice); db is distributed. What each was called with",
-        zh: "先有一个监听器；加入第二个；分发 web；移除第一个（两次）；分发 db。各自得到的内容",
-      }).toEqual([["add web@1"], ["add web@1", "add db@2"]]);
+      t.expect(
+        { first: recorders[0]?.take(), second: late.take() },
+        {
+          en: "The test added a second listener, distributed web, removed the first listener twice, and distributed db. Both should get web, and only the second db. Calls by listener",
+          zh: "测试加入第二个监听器，分发 web，两次移除第一个监听器，再分发 db。两者都应收到 web，只有第二个应收到 db。各自收到的通知",
+        },
+      ).toEqual({ first: ["add web@1"], second: ["add web@1", "add db@2"] });
       tested.shouldResync();
       const newest = new Recorder();
       tested.addListener(listener(t, newest, 0));
       await resync(1);
       t.expect(newest.take(), {
-        en: "A listener with period 0 is added after shouldResync(), then an unchanged web@1 is distributed. A new listener takes part at first. What it was called with",
-        zh: "shouldResync() 之后加入一个周期为 0 的监听器，随后分发没变的 web@1。新的监听器一开始总是参与。它得到的内容",
+        en: "A listener that is added after shouldResync() takes part at first, so it should get an unchanged object even with period 0. Calls",
+        zh: "shouldResync() 之后加入的监听器一开始总是参与，即使周期为 0 也应收到未变的对象。收到的通知",
       }).toEqual(["update web@1 to web@1"]);
     },
   );
@@ -166,7 +169,7 @@ export function processorTests(lab: Builder): void {
   lab.test(
     "processor.buffered",
     {
-      en: "A listener works through its buffer only between run and its removal or stop",
+      en: "A listener delivers notifications only after run, and until it is removed or stopped",
       zh: "监听器只在 run 之后、被移除或 stop 之前处理缓冲区",
     },
     async (t) => {
@@ -184,8 +187,8 @@ export function processorTests(lab: Builder): void {
         t.expect(
           recorders.map(({ heard }) => heard.length),
           {
-            en: `Three listeners have three notifications each, and a call takes 100 ms. How many calls each has begun ${when.en}`,
-            zh: `三个监听器各有三条通知，每次调用需要 100 ms。${when.zh}，各自已开始的调用数`,
+            en: `Three listeners have three notifications each, and a handler call takes 100 ms. Each should deliver only while it is running. Calls started per listener ${when.en}`,
+            zh: `三个监听器各有三条通知，每次调用需要 100 ms。监听器只应在运行期间处理通知。${when.zh}，各自已开始的调用数`,
           },
         ).toEqual(expected);
       };
@@ -194,17 +197,17 @@ export function processorTests(lab: Builder): void {
       await expectCalls(50, [1, 1, 1], { en: "50 ms after run()", zh: "run() 之后 50 ms" });
       tested.removeListener(removed!);
       await expectCalls(100, [1, 2, 2], {
-        en: "after 150 ms, if the first was removed at 50 ms",
+        en: "at 150 ms, after the first was removed at 50 ms",
         zh: "第一个在 50 ms 时被移除，到 150 ms 时",
       });
       t.expect(tested.shouldResync(), {
-        en: "shouldResync() after the only listener with a period was removed",
-        zh: "唯一有周期的监听器被移除之后，shouldResync() 的结果",
+        en: "The only listener with a period was removed, so shouldResync() should be false",
+        zh: "唯一有周期的监听器已被移除，shouldResync() 应为 false",
       }).toBe(false);
       tested.stop();
       await expectCalls(500, [1, 2, 2], {
-        en: "in the end, if stop() was called at 150 ms",
-        zh: "在 150 ms 时调用 stop()，到最后",
+        en: "at the end, after stop() at 150 ms",
+        zh: "150 ms 时调用 stop() 之后",
       });
     },
   );
@@ -228,8 +231,8 @@ export function processorTests(lab: Builder): void {
       tested.stop();
       await sim.advance(5_000);
       t.expect(ended, {
-        en: "stop() was called at 100, while a handler was busy until 500. When run() resolved",
-        zh: "100 时调用 stop()，处理函数要工作到 500。run() 何时结束",
+        en: "stop() was called at 100 ms, while a handler was busy until 500 ms. run() should wait for that handler",
+        zh: "100 ms 时调用了 stop()，而处理函数要工作到 500 ms。run() 应等它返回",
       }).toBe("ended at 500");
       const empty = new t.student.shared_processor.SharedProcessor<Pod>(sim.clock);
       const begin = sim.now;
@@ -239,8 +242,8 @@ export function processorTests(lab: Builder): void {
       });
       await sim.advance(100);
       t.expect(state, {
-        en: "run() of a processor without listeners, 100 ms later. It must wait for stop(), because listeners may still be added",
-        zh: "还没有监听器的 SharedProcessor，run() 在 100 ms 之后的状态：它要等 stop()，因为之后还可能加入监听器",
+        en: "run() should wait for stop() even with no listeners, because some may be added later",
+        zh: "即使没有监听器，run() 也应等到 stop()，因为之后还可能加入",
       }).toBe("running");
       const gone = listener(t, new Recorder(), 0);
       empty.addListener(gone);
@@ -251,8 +254,8 @@ export function processorTests(lab: Builder): void {
       empty.stop();
       await sim.advance(5_000);
       t.expect(state, {
-        en: "Two listeners were added at 100, and one of them is busy until 600. The other was removed at 200; then came stop(). When run() resolved. It must wait for a listener that was added later, but not for one that was removed",
-        zh: "100 时加入两个监听器，其中一个要工作到 600；200 时移除另一个，随后 stop()。run() 何时结束：之后加入的监听器也要等，移除的则早已停止",
+        en: "Two listeners were added after run(). One was busy until 600 ms, and the other was removed before stop(). run() should wait for the busy one, and then resolve",
+        zh: "run() 之后加入了两个监听器，一个要工作到 600 ms，另一个在 stop() 之前被移除。run() 应等前者完成后结束",
       }).toBe("ended after 600");
     },
   );
@@ -268,22 +271,28 @@ export function processorTests(lab: Builder): void {
       const next = t.student.resync_period.resyncPeriod(10_000, random);
       const drawn = Array.from({ length: 20 }, next);
       t.expect(Math.min(...drawn), {
-        en: "resyncPeriod(10000, random), called 20 times. The shortest period, which must be at least 10,000",
-        zh: "resyncPeriod(10000, random) 调用 20 次：最短的周期，至少应为 10,000",
+        en: "No period from resyncPeriod(10000, random) should be below 10,000. Shortest of 20",
+        zh: "resyncPeriod(10000, random) 生成的周期不应小于 10,000。20 次中最短的",
       }).toBeGreaterThanOrEqual(10_000);
       t.expect(Math.max(...drawn), {
-        en: "The longest period, which must be at most 20,000",
-        zh: "最长的周期，至多应为 20,000",
+        en: "No period should be above 20,000. Longest of 20",
+        zh: "周期不应大于 20,000。20 次中最长的",
       }).toBeLessThanOrEqual(20_000);
       t.expect(new Set(drawn.map(Math.round)).size > 15, {
-        en: "Whether they differ. If they were all the same, all informers would resync at the same moment",
-        zh: "各个周期是否不同：如果只抽一次随机数，所有 Informer 就会同时 resync",
+        en: "Each call should return a new random period, or all informers would resync at once. Whether the periods differ",
+        zh: "每次调用都应得到新的随机周期，否则所有 Informer 会同时 resync。各个周期是否不同",
       }).toBe(true);
       const many = Array.from({ length: 200 }, next);
-      t.expect([many.some((period) => period < 12_000), many.some((period) => period > 18_000)], {
-        en: "Whether 200 periods use the whole range: is one below 12,000, and is one above 18,000",
-        zh: "200 个周期是否覆盖整个范围：有没有小于 12,000 的，有没有大于 18,000 的",
-      }).toEqual([true, true]);
+      t.expect(
+        {
+          "some below 12,000": many.some((period) => period < 12_000),
+          "some above 18,000": many.some((period) => period > 18_000),
+        },
+        {
+          en: "200 random periods should cover the whole range",
+          zh: "200 个随机周期应覆盖整个范围",
+        },
+      ).toEqual({ "some below 12,000": true, "some above 18,000": true });
     },
   );
 }

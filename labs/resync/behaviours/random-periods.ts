@@ -47,7 +47,7 @@ export async function randomPeriods(t: Context, seed: number): Promise<void> {
       lines.push(...(heardBy[side]?.splice(0).sort() ?? []));
   }
   t.expect(said[0] ?? [], {
-    en: "Which handlers took part in each resync",
-    zh: "每次 resync 的参与者",
+    en: "The same handlers should take part in each resync as in the reference solution",
+    zh: "每次 resync 的参与者都应与参考实现一致",
   }).toEqual(said[1] ?? []);
 }

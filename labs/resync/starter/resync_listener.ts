@@ -2,8 +2,8 @@ import type { ResourceEventHandler } from "@reconcile/api";
 import { ProcessorListener } from "./processor_listener";
 
 /**
- * Stage 2. The period that a listener gets if the informer only checks every
- * `check` ms. For both arguments and the result, 0 means never.
+ * Stage 2. Returns the period that a listener gets if the informer checks only every `check` ms. In
+ * both arguments and the result, 0 means never.
  */
 export function determineResyncPeriod(desired: number, check: number): number {
   throw new Error("not written yet: determineResyncPeriod");
@@ -38,12 +38,12 @@ export class ResyncListener<T> extends ProcessorListener<T> {
     throw new Error("not written yet: ResyncListener.shouldResync");
   }
 
-  /** A resync takes place now, so the next one is due after one more period. */
+  /** Schedules the next resync for one period after `now`. */
   determineNextResync(now: number): void {
     throw new Error("not written yet: ResyncListener.determineNextResync");
   }
 
-  /** Changes the period, but not the time that is already set. */
+  /** Changes the period. The resync that is already scheduled does not move. */
   setResyncPeriod(resyncPeriod: number): void {
     throw new Error("not written yet: ResyncListener.setResyncPeriod");
   }

@@ -16,10 +16,7 @@ export class ResyncReflector<T extends KubernetesObject> extends Reflector<T> {
     super(options);
   }
 
-  /**
-   * Called after each list. Resolves when a new list is needed, so it covers
-   * the time in which a watch is open or being opened.
-   */
+  /** Called after each list, and keeps a watch open. Resolves when a new list is needed. */
   protected override async watch(): Promise<void> {
     await super.watch();
   }

@@ -25,15 +25,15 @@ export interface SharedInformerOptions<T extends KubernetesObject> {
   readonly log?: Pick<Log, "info" | "warn"> | undefined;
   readonly indexers?: Indexers<T>;
   /**
-   * The resync period of handlers that do not ask for one, in ms. With 0, or
-   * if it is missing, this informer never resyncs any handler.
+   * The default resync period for handlers, in ms. If it is 0 or missing, this informer never
+   * resyncs any handler.
    */
   readonly resyncPeriod?: number;
   /** Pass this on to the controller. */
   readonly beforePop?: (() => Promise<void>) | undefined;
 }
 
-/** No handler is resynced more often than this, in ms. */
+/** The shortest allowed resync period, in ms. */
 const minimumResyncPeriod = 1_000;
 
 /** Stage 3. The informer that all controllers in a program share. */

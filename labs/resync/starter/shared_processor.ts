@@ -4,13 +4,12 @@ import type { Notification } from "./processor_listener";
 import type { ResyncListener } from "./resync_listener";
 
 /**
- * Stage 2. All listeners of an informer, and which of them take part in the
- * current resync.
+ * Stage 2. Holds an informer's listeners, and tracks which of them take part in the current resync.
  */
 export class SharedProcessor<T> {
   /**
-   * Whether each listener gets unchanged objects too. The trace shows what is
-   * waiting in the listeners if the field keeps this name.
+   * Maps each listener to whether it takes part in the current resync. The trace shows the
+   * listeners' pending notifications if the field keeps this name.
    */
   protected readonly listeners = new Map<ResyncListener<T>, boolean>();
   protected readonly clock: Clock;
@@ -20,35 +19,44 @@ export class SharedProcessor<T> {
     this.clock = clock;
   }
 
-  /** At first, a listener gets everything. If `run` has already been called, the listener is started at once. */
+  /**
+   * Adds a listener, which initially takes part in resyncs. If `run` has already been called, the
+   * listener starts immediately.
+   */
   addListener(listener: ResyncListener<T>): void {
     throw new Error("not written yet: SharedProcessor.addListener");
   }
 
-  /** Stops a listener. Does nothing if it is not here. */
+  /** Stops and removes a listener. Does nothing if it is not registered. */
   removeListener(listener: ResyncListener<T>): void {
     throw new Error("not written yet: SharedProcessor.removeListener");
   }
 
-  /** `sync` means that the object has not changed. Not all listeners want such notifications. */
+  /**
+   * Sends a notification to the listeners. `sync` means that the object is unchanged, so only those
+   * that take part in the resync get it.
+   */
   distribute(notification: Notification<T>, sync: boolean): void {
     throw new Error("not written yet: SharedProcessor.distribute");
   }
 
   /**
-   * Whether any listener is due for a resync. Records which ones take part,
-   * and sets the time of their next one.
+   * Returns whether any listener is due for a resync. Marks the due listeners as taking part, and
+   * schedules their next resync.
    */
   shouldResync(): boolean {
     throw new Error("not written yet: SharedProcessor.shouldResync");
   }
 
-  /** Updates the period of each listener for this check period. */
+  /** Recalculates each listener's period for a new check period. */
   resyncCheckPeriodChanged(resyncCheckPeriod: number): void {
     throw new Error("not written yet: SharedProcessor.resyncCheckPeriodChanged");
   }
 
-  /** Runs all listeners, including those added later, until `stop`. Then waits until all of them have ended. */
+  /**
+   * Runs all listeners, including those added later, until `stop`. Then waits for all of them to
+   * finish.
+   */
   async run(): Promise<void> {
     throw new Error("not written yet: SharedProcessor.run");
   }

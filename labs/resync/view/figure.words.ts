@@ -8,7 +8,7 @@ export const stories: readonly [Story, ...Story[]] = [
     actions: figureActions.calm,
     startAt: 1_900,
     title: {
-      en: "Handlers are called although nothing changes",
+      en: "Handlers are called even though nothing changes",
       zh: "没有任何变化，处理函数却收到通知",
     },
     text: {
@@ -20,7 +20,7 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "newer",
     actions: figureActions.newer,
     startAt: 1_650,
-    title: { en: "Something newer is queued", zh: "队列里有更新的变化" },
+    title: { en: "A newer version is queued", zh: "队列里有更新的变化" },
     text: {
       en: "The queue is paused at 1700 ms, and a pod is updated. The resync soon after 2000 ms skips that pod, because the version in the store is older.",
       zh: "从 1700 ms 起停住队列，并更新一个 Pod。2000 ms 刚过 resync 到来，跳过这个 Pod：存储里的版本反而更旧。",
@@ -30,7 +30,7 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "cut",
     actions: figureActions.cut,
     startAt: 950,
-    title: { en: "The server is gone", zh: "服务端停机" },
+    title: { en: "The server is down", zh: "服务端停机" },
     text: {
       en: "The API server crashes at 1000 ms and restarts at 9000 ms. Resyncs continue in the meantime, because they only use the store. That is true as long as the watch can be opened again without a new list.",
       zh: "API Server 在 1000 ms 崩溃，9000 ms 重启。只要不需要重新 list，resync 就照常进行，因为对象来自存储，与服务端无关。",
