@@ -3,10 +3,10 @@
 
 - en: Missing if the package declares no license.
   zh: 包没有声明许可证时，没有这个字段。
-- en: Whether you can use a work while accepting only the approved licenses.
-  zh: 只接受 `approved` 里的许可证时，能否使用这个作品。
-- en: How the Apache Software Foundation would treat a work.
-  zh: 这个作品在 Apache 软件基金会属于哪一类。
+- en: Whether you can use a package while accepting only the approved licenses.
+  zh: 只接受 `approved` 里的许可证时，能否使用这个软件包。
+- en: Returns the Apache Software Foundation's category for a license expression.
+  zh: 返回许可证表达式在 Apache 软件基金会的分类。
 - en: The names of the direct and indirect dependencies that can't be used.
   zh: 直接和间接依赖中，不能使用的那些包的名字。
 - en: The sender. Each source picks its own ids.
@@ -17,7 +17,7 @@
   zh: 账期的长度，单位 ms。第 0 期从时间 0 开始。
 - en: How long a period stays open after it ends, in ms.
   zh: 账期结束后再等多久才能关账，单位 ms。
-- en: A disk key that no other list of parts can produce.
+- en: Builds a disk key. Different parts always give different keys.
   zh: 生成磁盘上的键，不同的参数不会得到相同的键。
 - en: The sender is acknowledged as soon as this returns, and may then discard the event.
   zh: 这个方法一返回就会向发送方确认，发送方随后可以丢掉该事件。
@@ -37,8 +37,8 @@
   zh: 一个账期里，客户使用某个套餐的那一段。
 - en: The phases are in order and cover the whole period.
   zh: "`phases` 按时间排列，合起来正好是整个账期。"
-- en: Whether a customer who has used this many units may do this.
-  zh: 已经用了这么多的客户，能否执行这个操作。
+- en: Whether a customer who has used `used` units may perform this operation.
+  zh: 用量已达到 `used` 的客户能否执行这个操作。
 - en: The licenses that a CNCF project may depend on without asking for an exception.
   zh: CNCF 项目无需申请例外就能依赖的许可证。
 - en: An Apache project may include A freely, B only in labeled binary form, and X not at all.
@@ -49,8 +49,8 @@
   zh: 单个许可证，比如 `GPL-2.0+ WITH Classpath-exception-2.0`。
 - en: Whether two licenses have a version in common. It understands `+`, `-or-later` and `-only`, and ignores exceptions.
   zh: 两个许可证是否有共同的版本。会处理 `+`、`-or-later` 和 `-only`，但不比较例外条款。
-- en: A custom name means nothing beyond itself.
-  zh: 自定义的名字没有版本的含义。
+- en: A custom license name has no version to compare.
+  zh: 自定义的许可证名称没有可比较的版本。
 - en: The identifiers that an expression may use, besides `LicenseRef-…`.
   zh: 除 `LicenseRef-…` 之外，表达式里允许出现的标识符。
 - en: Parses an SPDX license expression. `WITH` binds tightest, then `AND`, then `OR`.

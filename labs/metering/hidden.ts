@@ -19,14 +19,20 @@ export default suite<Modules>((lab) => {
   lab.group("late", lateStage, () => {
     lab.test(
       "hidden.storms",
-      { en: "More runs with lost messages and crashes", zh: "更多丢消息和崩溃的场景" },
+      {
+        en: "Billing stays exact under more lost messages and crashes",
+        zh: "更多丢消息和崩溃：计费仍然不重不漏",
+      },
       (t) => storms(t, 5),
     );
   });
   lab.group("licenses", licenseStage, () => {
     lab.test(
       "hidden.expressions",
-      { en: "Randomly nested license expressions", zh: "随机嵌套的许可证表达式" },
+      {
+        en: "Randomly nested license expressions are evaluated correctly",
+        zh: "随机嵌套的许可证表达式判定正确",
+      },
       (t) => {
         const { random } = t.sim();
         for (let i = 0; i < 20; i++) {
@@ -40,8 +46,8 @@ export default suite<Modules>((lab) => {
           ];
           const expected = verdictOf(reference);
           t.expect(verdictOf(t.student), {
-            en: "The verdict on a random expression",
-            zh: "随机表达式的判定结果",
+            en: "The result for a random expression should match the reference solution",
+            zh: "随机表达式的判定结果应与参考实现一致",
           }).toEqual(expected);
         }
       },

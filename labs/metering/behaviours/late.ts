@@ -22,11 +22,14 @@ export function storms(t: Context, count: number) {
     const totals = billing.totals();
     t.expect(
       totals.reduce((sum, units) => sum + units),
-      { en: "Units billed over all periods", zh: "各期计费用量的总和" },
+      {
+        en: "Every unit should be billed exactly once. Total over all periods",
+        zh: "用量应不重不漏地计费。各期的总和",
+      },
     ).toBe(events.reduce((sum, { units }) => sum + units, 0));
     t.expect(totals.slice(0, 2), {
-      en: "Periods 0 and 1, compared with when they were closed",
-      zh: "第 0、1 期的用量，与关账时相比",
+      en: "The totals of periods 0 and 1 should not change after they are closed",
+      zh: "第 0、1 期关账之后，用量不应再变",
     }).toEqual(billing.invoiced);
   });
 }
@@ -34,38 +37,47 @@ export function storms(t: Context, count: number) {
 export function lateTests(lab: Builder): void {
   lab.test(
     "late.grace",
-    { en: "A period stays open through its grace time", zh: "宽限期内不能关账" },
+    { en: "A period stays open until its grace period ends", zh: "宽限期内不能关账" },
     (t) => {
       const billing = newBilling(t);
       t.expect(billing.close(0, 1_199), {
-        en: "close at 1199 ms, for a period that ends at 1000 ms with 200 ms of grace",
-        zh: "账期在 1000 ms 结束，宽限 200 ms，在 1199 ms 调用 close",
+        en: "The period ends at 1000 ms, with 200 ms of grace, so close at 1199 ms should return false",
+        zh: "账期在 1000 ms 结束，宽限 200 ms，在 1199 ms 调用 close 应返回 false",
       }).toBe(false);
       t.expect(billing.deliver(usageEvent("1", 900, 5)), {
-        en: "The receipt for an event after a close that came too early",
-        zh: "过早的 close 之后收到事件，得到的回执",
+        en: "A close that came too early should leave the period open, so the next event should be counted",
+        zh: "过早的 close 不应关账，之后的事件应正常计入",
       }).toBe("counted");
       t.expect(billing.close(0, 1_200), {
-        en: "close at 1200 ms",
-        zh: "在 1200 ms 调用 close",
+        en: "The grace period is over at 1200 ms, so close should return true",
+        zh: "1200 ms 时宽限期已过，close 应返回 true",
       }).toBe(true);
-      t.expect([billing.close(2, 3_199), billing.deliver(usageEvent("2", 1_000, 5))], {
-        en: "close(2) at 3199 ms is too early, so it must close no period at all. Its result, and the receipt for an event of period 1",
-        zh: "在 3199 ms 调用 close(2) 还太早，不应关闭任何账期。它的返回值，以及随后第 1 期事件的回执",
-      }).toEqual([false, "counted"]);
+      t.expect(
+        {
+          "close(2)": billing.close(2, 3_199),
+          "event in period 1": billing.deliver(usageEvent("2", 1_000, 5)),
+        },
+        {
+          en: "close(2) at 3199 ms is too early, so it should close no period at all, not even period 1",
+          zh: "在 3199 ms 调用 close(2) 还太早，不应关闭任何账期，第 1 期也不例外",
+        },
+      ).toEqual({ "close(2)": false, "event in period 1": "counted" });
       t.expect(billing.close(2, 3_200), {
-        en: "close(2) at 3200 ms",
-        zh: "在 3200 ms 调用 close(2)",
+        en: "close(2) at 3200 ms should return true",
+        zh: "在 3200 ms 调用 close(2) 应返回 true",
       }).toBe(true);
       const { Meter } = t.student.meter;
       const { meter } = t.sim().spawn("meter", ({ disk }) => ({
         onStart() {},
         meter: new Meter(disk, { periodLength: 60, grace: 0 }),
       })).component!;
-      t.expect([meter.close(1, 119), meter.close(1, 120)], {
-        en: "close(1) at 119 ms and at 120 ms, with periods of 60 ms and no grace",
-        zh: "每期 60 ms，没有宽限期。分别在 119 ms 和 120 ms 调用 close(1)",
-      }).toEqual([false, true]);
+      t.expect(
+        { "at 119 ms": meter.close(1, 119), "at 120 ms": meter.close(1, 120) },
+        {
+          en: "With 60 ms periods and no grace, close(1) should succeed from 120 ms on",
+          zh: "每期 60 ms，没有宽限期，close(1) 应从 120 ms 起才成功",
+        },
+      ).toEqual({ "at 119 ms": false, "at 120 ms": true });
     },
   );
 
@@ -76,12 +88,12 @@ export function lateTests(lab: Builder): void {
       const billing = newBilling(t);
       billing.close(1, 2_200);
       t.expect(billing.deliver(usageEvent("1", 900, 5)), {
-        en: "The receipt for an event of period 0 after close(1)",
-        zh: "close(1) 之后收到第 0 期的事件，得到的回执",
+        en: "After close(1), a new event for period 0 should be reported as late",
+        zh: "close(1) 之后，第 0 期的新事件应返回 late",
       }).toBe("late");
       t.expect(billing.totals(), {
-        en: "Periods 0 to 2, after close(1) and 5 late units from period 0",
-        zh: "close(1) 之后收到第 0 期迟到的用量 5，第 0 到 2 期的用量",
+        en: "After close(1), 5 late units from period 0 should go into period 2. Totals for periods 0 to 2",
+        zh: "close(1) 之后，第 0 期迟到的 5 个单位应计入第 2 期。第 0～2 期的用量",
       }).toEqual([0, 0, 5]);
       const mixed = newBilling(t);
       mixed.deliver(usageEvent("1", 900, 1));
@@ -92,13 +104,13 @@ export function lateTests(lab: Builder): void {
           (event) => mixed.deliver(event),
         ),
         {
-          en: "Receipts for events of periods 0, 1 and 2, after close(0)",
-          zh: "close(0) 之后收到第 0、1、2 期的事件，各自的回执",
+          en: "After close(0), events arrived for periods 0, 1 and 2. Only the first should be late. Receipts",
+          zh: "close(0) 之后收到第 0、1、2 期的事件，只有第一个应算迟到。各自的回执",
         },
       ).toEqual(["late", "counted", "counted"]);
       t.expect(mixed.totals(), {
-        en: "Periods 0 and 1 had 1 and 20 units at close(0). Then came 300 units for period 0, 4000 for period 1 and 7 for period 2. The totals",
-        zh: "close(0) 时第 0、1 期的用量是 1 和 20。之后收到第 0 期的 300、第 1 期的 4000、第 2 期的 7，各期的用量",
+        en: "Periods 0 and 1 had 1 and 20 units at close(0). Then 300, 4000 and 7 units arrived for periods 0, 1 and 2. The late 300 should go into period 1. Totals",
+        zh: "close(0) 时第 0、1 期的用量是 1 和 20。之后第 0、1、2 期又分别收到 300、4000、7 个单位，迟到的 300 应计入第 1 期。各期的用量",
       }).toEqual([1, 4_320, 7]);
     },
   );
@@ -114,19 +126,19 @@ export function lateTests(lab: Builder): void {
       t.expect(
         [onTime, late, late].map((event) => billing.deliver(event)),
         {
-          en: "Event 1 was counted before its period closed. Receipts for 1, 2 and 2 afterward",
-          zh: "事件 1 在关账前已计入。关账后依次收到 1、2、2，各自的回执",
+          en: "Event 1 was counted before its period closed. Then events 1, 2 and 2 arrived. Both retries should be duplicates. Receipts",
+          zh: "事件 1 在关账前已计入，关账后依次收到事件 1、2、2。两次重试都应算重复。各自的回执",
         },
       ).toEqual(["duplicate", "late", "duplicate"]);
       billing.restart();
       t.expect(billing.totals(), {
-        en: "Periods 0 to 2, after 5 units on time, 7 late units, retries of both, and a crash",
-        zh: "按时收到用量 5，迟到用量 7，两者都重试过，随后崩溃。第 0 到 2 期的用量",
+        en: "5 units arrived on time and 7 late. Retries and a crash should not change the totals. Periods 0 to 2",
+        zh: "5 个单位按时到达，7 个单位迟到。重试和崩溃都不应改变用量。第 0～2 期的用量",
       }).toEqual([5, 7, 0]);
       billing.close(1, 2_200);
       t.expect(billing.deliver(late), {
-        en: "The receipt for a retry of the late event, after a crash and close(1)",
-        zh: "崩溃重启并 close(1) 之后，再次收到那个迟到的事件，得到的回执",
+        en: "After a crash and close(1), a retry of the late event should still be a duplicate",
+        zh: "崩溃重启并 close(1) 之后，迟到事件的重试仍应算重复",
       }).toBe("duplicate");
       expectAtomic(t, true);
     },
@@ -142,26 +154,32 @@ export function lateTests(lab: Builder): void {
       billing.close(0, 2_300);
       billing.deliver(usageEvent("1", 1_500, 5));
       t.expect(billing.totals(), {
-        en: "Periods 0 to 2, after close(1), a crash, close(0), and 5 units from period 1",
-        zh: "先 close(1)，崩溃重启，再 close(0)，然后收到第 1 期的用量 5，第 0 到 2 期的用量",
+        en: "The test ran close(1), crashed the meter, and ran close(0). Period 1 should stay closed, so its 5 late units belong in period 2. Totals for periods 0 to 2",
+        zh: "先 close(1)，崩溃重启，再 close(0)。第 1 期应保持关账，它迟到的 5 个单位应计入第 2 期。第 0～2 期的用量",
       }).toEqual([0, 0, 5]);
-      t.expect([billing.close(1, 2_400), billing.close(0, 2_400)], {
-        en: "The results of close(1) and close(0) at 2400 ms, when both periods are already closed",
-        zh: "第 0、1 期都已关账，在 2400 ms 再调用 close(1) 和 close(0) 的返回值",
-      }).toEqual([true, true]);
+      t.expect(
+        { "close(1)": billing.close(1, 2_400), "close(0)": billing.close(0, 2_400) },
+        {
+          en: "Closing a period that is already closed should return true",
+          zh: "对已关账的账期再调用 close，应返回 true",
+        },
+      ).toEqual({ "close(1)": true, "close(0)": true });
       for (const period of [8, 10, 9]) billing.close(period, 11_200);
       billing.restart();
       billing.deliver(usageEvent("2", 1_500, 7));
       t.expect(billing.meter.usage(customer, 11), {
-        en: "Period 11, after close(8), close(10), close(9), a crash, and 7 late units",
-        zh: "依次 close(8)、close(10)、close(9)，崩溃重启，再收到迟到的用量 7，第 11 期的用量",
+        en: "After close(8), close(10), close(9) and a crash, 7 late units should go into period 11. Its total",
+        zh: "依次 close(8)、close(10)、close(9) 并崩溃重启之后，迟到的 7 个单位应计入第 11 期。该期的用量",
       }).toBe(7);
     },
   );
 
   lab.test(
     "late.storm",
-    { en: "Every unit is billed once, whatever fails", zh: "无论出什么故障，用量都不重不漏" },
+    {
+      en: "Every unit is billed exactly once under random faults",
+      zh: "无论出什么故障，用量都不重不漏",
+    },
     (t) => storms(t, 2),
   );
 }

@@ -24,8 +24,8 @@ function expectUsable(t: Context, text: string, approved: string[], expected: bo
     approved.map((each) => parseLicense(each, known)),
   );
   t.expect(usable, {
-    en: `Is "${text}" usable if you approve ${approved.join(", ")}?`,
-    zh: `白名单是 ${approved.join("、")}，“${text}”能否使用`,
+    en: `The approved licenses are ${approved.join(", ")}. satisfies gave the wrong result for "${text}"`,
+    zh: `白名单是 ${approved.join("、")}，satisfies 对“${text}”的判断有误`,
   }).toBe(expected);
 }
 
@@ -43,8 +43,8 @@ function audit(t: Context, graph: Record<string, string[]>, direct = ["web"]): s
   const given = [...direct];
   const unusable = [...t.student.licenses.audit(given, packages, [{ license: "MIT" }])].sort();
   t.expect(given, {
-    en: "The caller's list of direct dependencies after audit(), which must not change it",
-    zh: "audit() 之后，调用方的直接依赖列表。这个列表不能被修改",
+    en: "audit() should not modify the caller's list of direct dependencies",
+    zh: "audit() 不应修改调用方的直接依赖列表",
   }).toEqual(direct);
   return unusable;
 }
@@ -66,8 +66,8 @@ export function licenseTests(lab: Builder): void {
       expectUsable(t, "BUSL-1.1 OR (MIT AND MPL-2.0)", ["MIT"], false);
       expectUsable(t, "MIT AND (BUSL-1.1 OR ISC)", ["ISC", "MIT"], true);
       t.expect(t.student.licenses.satisfies({ license: "MIT" }, []), {
-        en: 'Is "MIT" usable if you approve nothing?',
-        zh: "白名单为空时，“MIT”能否使用",
+        en: 'With no approved licenses, "MIT" should not be usable',
+        zh: "白名单为空时，“MIT”不应可用",
       }).toBe(false);
     },
   );
@@ -122,8 +122,8 @@ export function licenseTests(lab: Builder): void {
         ["(MPL-2.0 OR GPL-2.0-only) AND MIT", "B"],
       ] as const)
         t.expect(t.student.licenses.asfCategory(parseExpression(text, known)), {
-          en: `The category of "${text}"`,
-          zh: `“${text}”的类别`,
+          en: `asfCategory gave the wrong category for "${text}"`,
+          zh: `asfCategory 对“${text}”的分类有误`,
         }).toBe(expected);
     },
   );
@@ -139,8 +139,8 @@ export function licenseTests(lab: Builder): void {
         unused: ["BUSL-1.1"],
       };
       t.expect(audit(t, graph), {
-        en: "Only MIT is approved, and web (MIT) → orm (BUSL) → driver (GPL) → orm. Nothing depends on unused",
-        zh: "白名单只有 MIT，依赖链是 web（MIT）→ orm（BUSL）→ driver（GPL）→ orm，没有包依赖 unused",
+        en: "Only MIT is approved, and the dependencies are web (MIT) → orm (BUSL) → driver (GPL) → orm. audit should report orm and driver, but not a package that nothing depends on",
+        zh: "白名单只有 MIT，依赖链是 web（MIT）→ orm（BUSL）→ driver（GPL）→ orm。audit 应报告 orm 和 driver，不应报告没人依赖的包",
       }).toEqual(["driver", "orm"]);
       const shared = {
         web: ["MIT", "log", "orm"],
@@ -150,12 +150,12 @@ export function licenseTests(lab: Builder): void {
         csv: ["ISC"],
       };
       t.expect(audit(t, shared, ["web", "cli", "orm", "cli"]), {
-        en: "direct is web, cli, orm and cli again. web (MIT) → log (MIT) → web; web and cli (ISC) → orm (BUSL); cli → csv (ISC). Return each unusable package once",
-        zh: "直接依赖是 web、cli、orm，cli 重复出现。web（MIT）→ log（MIT）→ web；web 和 cli（ISC）→ orm（BUSL）；cli → csv（ISC）。每个不可用的包只返回一次",
+        en: "cli (ISC) is listed twice and depends on csv (ISC). orm (BUSL) is reachable in three ways. audit should report each unusable package once",
+        zh: "cli（ISC）在直接依赖里出现两次，它依赖 csv（ISC）；orm（BUSL）有三条依赖路径。每个不可用的包只应报告一次",
       }).toEqual(["cli", "csv", "orm"]);
       t.expect(audit(t, { web: ["BUSL-1.1 OR MIT", "orm"], orm: ["MIT AND BUSL-1.1"] }), {
-        en: "Only MIT is approved, and web (BUSL OR MIT) → orm (MIT AND BUSL)",
-        zh: "白名单只有 MIT，依赖链是 web（BUSL OR MIT）→ orm（MIT AND BUSL）",
+        en: "Only MIT is approved, and web (BUSL OR MIT) depends on orm (MIT AND BUSL). audit should report only orm",
+        zh: "白名单只有 MIT，web（BUSL OR MIT）依赖 orm（MIT AND BUSL）。audit 只应报告 orm",
       }).toEqual(["orm"]);
     },
   );
@@ -165,12 +165,12 @@ export function licenseTests(lab: Builder): void {
     { en: "No license means no permission", zh: "没有许可证就是没有授权" },
     (t) => {
       t.expect(audit(t, { web: ["MIT", "snippet", "unknown"], snippet: [] }), {
-        en: "web depends on snippet, which has no license, and on unknown, which isn't in the map",
-        zh: "web 依赖没有许可证的 snippet，以及不在 Map 里的 unknown",
+        en: 'web depends on "snippet", which has no license, and on "unknown", which isn\'t in the map. audit should report both',
+        zh: "web 依赖没有许可证的 snippet，以及不在 Map 里的 unknown。audit 应报告两者",
       }).toEqual(["snippet", "unknown"]);
       t.expect(audit(t, { web: ["", "orm", "gone"], orm: ["BUSL-1.1", "gone"] }, ["lost", "web"]), {
-        en: "direct is lost, which isn't in the map, and web. web has no license, but you still ship its dependencies: orm (BUSL) and gone, which isn't in the map and which orm needs too",
-        zh: "直接依赖是不在 Map 里的 lost，以及 web。web 没有许可证，但它的依赖照样会发布：orm（BUSL），以及不在 Map 里的 gone（orm 也依赖它）",
+        en: 'web has no license, but you still ship its dependencies, so audit should check them too. It should also report "lost" and "gone", which aren\'t in the map',
+        zh: "web 没有许可证，但它的依赖照样会发布，audit 也应检查。不在 Map 里的 lost 和 gone 同样应报告",
       }).toEqual(["gone", "lost", "orm", "web"]);
     },
   );

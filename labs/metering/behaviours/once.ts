@@ -17,25 +17,25 @@ export function onceTests(lab: Builder): void {
       ])
         billing.deliver(event);
       t.expect(billing.totals(), {
-        en: "Periods 0 to 2 (1000 ms each), after 5 units at 0 ms, 7 at 1000 ms and 5 at 999 ms",
-        zh: "每期 1000 ms。0 ms 用了 5，1000 ms 用了 7，999 ms 用了 5，第 0 到 2 期的用量",
+        en: "Periods are 1000 ms long. The 5 units at 0 ms and the 5 at 999 ms belong in period 0, and the 7 at 1000 ms in period 1. Totals for periods 0 to 2",
+        zh: "每期 1000 ms。0 ms 和 999 ms 的各 5 个单位应计入第 0 期，1000 ms 的 7 个单位应计入第 1 期。第 0～2 期的用量",
       }).toEqual([10, 7, 0]);
       t.expect(billing.meter.usage("globex", 0), {
-        en: "The usage of a customer with no events",
-        zh: "没有任何事件的客户的用量",
+        en: "A customer with no events should have a usage of 0",
+        zh: "没有任何事件的客户，用量应为 0",
       }).toBe(0);
       billing.meter.record({ ...usageEvent("4", 0, 3), customer: "globex" });
       t.expect(
         { acme: billing.totals()[0], globex: billing.meter.usage("globex", 0) },
         {
-          en: "Period 0, after acme used 10 units and globex 3",
-          zh: "acme 用了 10，globex 用了 3，各自第 0 期的用量",
+          en: "acme used 10 units and globex used 3. Each customer should have its own total",
+          zh: "acme 用了 10 个单位，globex 用了 3 个，两者应分开统计",
         },
       ).toEqual({ acme: 10, globex: 3 });
       billing.meter.record({ ...usageEvent("5", 1_000, 4), customer: "acme1" });
       t.expect(billing.meter.usage(customer, 11), {
-        en: "The usage of acme in period 11, after acme1 used 4 units in period 1",
-        zh: "acme1 在第 1 期用了 4 之后，acme 第 11 期的用量",
+        en: "acme1's usage in period 1 should not count as acme's in period 11. Check that their disk keys differ",
+        zh: "acme1 第 1 期的用量不应算作 acme 第 11 期的。请检查两者在磁盘上的键是否相同",
       }).toBe(0);
     },
   );
@@ -45,11 +45,14 @@ export function onceTests(lab: Builder): void {
     const [first, second] = [usageEvent("1", 100, 5), usageEvent("2", 100, 5)];
     t.expect(
       [second, first, second].map((event) => billing.deliver(event)),
-      { en: "Receipts for the events 2, 1 and 2 again", zh: "依次收到事件 2、1、2，各自的回执" },
+      {
+        en: "Event 2 arrived, then event 1, then event 2 again. Only the retry should be a duplicate. Receipts",
+        zh: "依次收到事件 2、1、2，只有最后的重试应算重复。各自的回执",
+      },
     ).toEqual(["counted", "counted", "duplicate"]);
     t.expect(billing.totals()[0], {
-      en: "Usage after two events of 5 units and one retry",
-      zh: "两个用量为 5 的事件加一次重试之后的用量",
+      en: "Two events of 5 units and one retry should add up to 10",
+      zh: "两个各 5 个单位的事件加一次重试，用量应是 10",
     }).toBe(10);
     for (const [field, value] of [
       ["customer", "globex"],
@@ -57,14 +60,17 @@ export function onceTests(lab: Builder): void {
       ["units", 9],
     ] as const)
       t.expect(billing.meter.record({ ...first, [field]: value }), {
-        en: `The receipt for event 1 again, now with ${field} ${value}. Only source and id identify an event`,
-        zh: `再次收到事件 1，但 ${field} 变成了 ${value}，得到的回执。事件只由 source 和 id 确定`,
+        en: `Event 1 arrived again with ${field} ${value}. Only source and id identify an event, so it should be a duplicate`,
+        zh: `再次收到事件 1，但 ${field} 变成了 ${value}。事件只由 source 和 id 确定，所以应算重复`,
       }).toBe("duplicate");
     const empty = usageEvent("3", 2_000, 0);
-    t.expect([billing.deliver(empty), billing.deliver(empty)], {
-      en: "Receipts for an event of 0 units, and for its retry",
-      zh: "用量为 0 的事件及其重试，各自的回执",
-    }).toEqual(["counted", "duplicate"]);
+    t.expect(
+      { event: billing.deliver(empty), retry: billing.deliver(empty) },
+      {
+        en: "An event of 0 units should be counted, and its retry should be a duplicate",
+        zh: "用量为 0 的事件应正常计入，它的重试应算重复",
+      },
+    ).toEqual({ event: "counted", retry: "duplicate" });
   });
 
   lab.test(
@@ -80,21 +86,21 @@ export function onceTests(lab: Builder): void {
       t.expect(
         events.map((event) => billing.deliver(event)),
         {
-          en: "Receipts for id 11 from node1, id 11 from node2, and id 1 from node11",
-          zh: "node1 的 11 号、node2 的 11 号、node11 的 1 号事件，各自的回执",
+          en: "Id 11 from node1, id 11 from node2, and id 1 from node11 are different events, so all should be counted. Receipts",
+          zh: "node1 的 11 号、node2 的 11 号、node11 的 1 号是不同的事件，都应计入。各自的回执",
         },
       ).toEqual(["counted", "counted", "counted"]);
       for (const separator of "/:-_.,;|#@ ") {
         const [source, id] = [`a${separator}b`, `b${separator}c`];
         billing.meter.record(usageEvent("c", 0, 1, source));
         t.expect(billing.meter.record(usageEvent(id, 0, 1, "a")), {
-          en: `The receipt for id "${id}" from source "a", after id "c" from source "${source}". keyOf keeps such keys apart`,
-          zh: `先收到发送方 "${source}" 的事件 "c"，再收到发送方 "a" 的事件 "${id}"，后者的回执。keyOf 生成的 key 不会混淆`,
+          en: `Id "${id}" from source "a" is not the same event as id "c" from source "${source}", so it should be counted. keyOf keeps such keys apart`,
+          zh: `发送方 "a" 的事件 "${id}" 与发送方 "${source}" 的事件 "c" 不是同一个，应当计入。用 keyOf 生成键就不会混淆`,
         }).toBe("counted");
       }
       t.expect(billing.meter.record(usageEvent("0", 0, 5, customer)), {
-        en: 'The receipt for id "0" from source "acme", when the customer acme has usage in period 0. Ids and totals need different keys',
-        zh: '客户 acme 在第 0 期已有用量，这时收到发送方 "acme" 的事件 "0"，得到的回执。id 和用量不能共用同一个 key',
+        en: 'Id "0" from source "acme" should be counted, even though the customer acme has usage in period 0. Ids and totals need different keys',
+        zh: '即使客户 acme 在第 0 期已有用量，发送方 "acme" 的事件 "0" 也应计入。id 和用量不能共用同一个键',
       }).toBe("counted");
     },
   );
@@ -108,22 +114,22 @@ export function onceTests(lab: Builder): void {
       billing.deliver(event);
       billing.restart();
       t.expect(billing.totals()[0], {
-        en: "Usage after 5 units and a crash",
-        zh: "记录用量 5 之后崩溃，重启后的用量",
+        en: "5 recorded units should survive a crash. Usage after the restart",
+        zh: "已记录的 5 个单位不应因崩溃而丢失。重启后的用量",
       }).toBe(5);
       t.expect(billing.deliver(event), {
-        en: "The receipt for a retry after the crash",
-        zh: "重启后收到重试，得到的回执",
+        en: "A retry after the crash should still be a duplicate",
+        zh: "重启后收到的重试仍应算重复",
       }).toBe("duplicate");
       billing.deliver(usageEvent("2", 200, 7));
       billing.restart();
       t.expect(billing.totals()[0], {
-        en: "Usage after 5 units, a crash, 7 more units and another crash",
-        zh: "记录用量 5，崩溃，再记录用量 7，再次崩溃之后的用量",
+        en: "The meter recorded 5 units, crashed, recorded 7 more, and crashed again. The total should be 12",
+        zh: "记录 5 个单位后崩溃，再记录 7 个单位后又崩溃，用量应是 12",
       }).toBe(12);
       t.expect(billing.deliver(event), {
-        en: "The receipt for a retry of the first event after the second crash",
-        zh: "第二次崩溃之后收到第一个事件的重试，得到的回执",
+        en: "After the second crash, a retry of the first event should still be a duplicate",
+        zh: "第二次崩溃之后，第一个事件的重试仍应算重复",
       }).toBe("duplicate");
     },
   );
@@ -154,7 +160,7 @@ export function expectAtomic(t: Context, late: boolean): void {
   const { meter } = process.component!;
   meter.record(event);
   t.expect(meter.usage(customer, late ? 1 : 0), {
-    en: `The power fails right after record's first sync(), and the ${late ? "late " : ""}event of 5 units is retried. The usage`,
-    zh: `record 第一次 sync() 之后立刻断电，这个用量为 5 的${late ? "迟到" : ""}事件随后被重试，最终的用量`,
+    en: `The power failed right after record's first sync(), and the ${late ? "late " : ""}event was retried. Its 5 units should be counted exactly once. Usage`,
+    zh: `record 第一次 sync() 之后立刻断电，这个${late ? "迟到的" : ""}事件随后被重试。它的 5 个单位应恰好计入一次。最终的用量`,
   }).toBe(5);
 }

@@ -16,12 +16,12 @@ export function planTests(lab: Builder): void {
         [10, 0],
       ] as const)
         t.expect(t.student.plans.invoice([{ plan: team, days: 30 }], units), {
-          en: `${units} units on a plan with a fee of 3000, 600 included, and 8 per extra unit`,
-          zh: `套餐费 3000，包含 600，超出单价 8，用量为 ${units} 时的账单`,
+          en: `The plan costs 3000, includes 600 units, and charges 8 per extra unit. The invoice for ${units} units is wrong`,
+          zh: `套餐费 3000，额度 600，超出单价 8。用量为 ${units} 时的账单有误`,
         }).toEqual({ fee: 3_000, included: 600, overage });
       t.expect(t.student.plans.invoice([{ plan: free, days: 30 }], 105).overage, {
-        en: "The overage for 5 extra units on a plan without a unit price",
-        zh: "没有单价的套餐超出 5 个单位，超额费用",
+        en: "A plan without a unit price should have no overage, even with 5 extra units",
+        zh: "没有单价的套餐即使超出 5 个单位，也不应有超额费用",
       }).toBe(0);
     },
   );
@@ -42,8 +42,8 @@ export function planTests(lab: Builder): void {
           1_500,
         ),
         {
-          en: "1500 units. As fee/included/unit price, 20 days on 3000/600/8, then 10 days on 9000/3000/5",
-          zh: "用量 1500。前 20 天的套餐费/额度/单价是 3000/600/8，后 10 天是 9000/3000/5",
+          en: "A customer used 1500 units. For 20 days the plan cost 3000 and included 600. For the last 10 it cost 9000 and included 3000, with extra units at 5. The fee and allowance should be prorated",
+          zh: "用量 1500。前 20 天的套餐费是 3000，额度 600；后 10 天的套餐费是 9000，额度 3000，单价 5。费用和额度都应按天折算",
         },
       ).toEqual({ fee: 5_000, included: 1_400, overage: 500 });
       for (const [plans, overage, en, zh] of [
@@ -60,14 +60,14 @@ export function planTests(lab: Builder): void {
       ] as const) {
         const phases = plans.map((plan) => ({ plan, days: 30 / plans.length }));
         t.expect(t.student.plans.invoice(phases, 2_000).overage, {
-          en: `The overage for 2000 units, with equal time on each plan. As included/unit price: ${en}. Only the last plan's price counts`,
-          zh: `用量 2000，各套餐的天数相同，额度/单价依次是 ${zh}。超额费用只按最后一个套餐的单价计算`,
+          en: `A customer used 2000 units, with equal time on each of these plans (allowance/unit price): ${en}. The overage should use only the last plan's price`,
+          zh: `用量 2000，各套餐的天数相同，额度/单价依次是 ${zh}。超额费用只应按最后一个套餐的单价计算`,
         }).toBe(overage);
         t.expect(
           phases.map(({ plan }) => plan),
           {
-            en: "The plans in the caller's list after invoice(), which must not change it",
-            zh: "invoice() 之后，调用方列表里的套餐。这个列表不能被修改",
+            en: "invoice() should not modify the caller's list",
+            zh: "invoice() 不应修改调用方的列表",
           },
         ).toEqual([...plans]);
       }
@@ -88,28 +88,28 @@ export function planTests(lab: Builder): void {
           0,
         ),
         {
-          en: "A 31-day month. As fee/included, the first and last days are on 3000/600 and the rest on 0/100",
-          zh: "这个月有 31 天。首尾两天的套餐费/额度是 3000/600，其余是 0/100",
+          en: "In a 31-day month, the first and last days were on a plan that costs 3000 and includes 600. The rest were on a free plan that includes 100. The fee should be rounded down and the allowance up, once each",
+          zh: "这个月有 31 天。首尾两天的套餐费是 3000，额度 600；其余时间免费，额度 100。应只在最后取整：费用向下，额度向上",
         },
       ).toEqual({ fee: 193, included: 133, overage: 0 });
       const samePlan = [27, 2, 2].map((days) => ({ plan: team, days }));
       t.expect(t.student.plans.invoice(samePlan, 0), {
-        en: "27, 2 and 2 days, all on 3000/600 (dividing each phase separately adds floating-point error)",
-        zh: "27 天、2 天、2 天三段都是 3000/600 时的账单（每段分别做除法会引入浮点误差）",
+        en: "Phases of 27, 2 and 2 days on the same plan should give exactly that plan's fee and allowance. Dividing each phase separately adds floating-point error",
+        zh: "27 天、2 天、2 天三段用的是同一个套餐，费用和额度应与该套餐完全一致。每段分别做除法会引入浮点误差",
       }).toEqual({ fee: 3_000, included: 600, overage: 0 });
       const uneven = [
         { plan: free, days: 29 },
         { plan: team, days: 2 },
       ];
       t.expect(t.student.plans.invoice(uneven, 134).overage, {
-        en: "The overage for 134 units at 8 each, when the allowance of 132.26 was rounded up to 133",
-        zh: "额度 132.26 向上取整为 133，用量 134，单价 8，超额费用",
+        en: "The allowance of 132.26 rounds up to 133, so 134 units should be charged as one extra unit, at 8. Overage",
+        zh: "额度 132.26 向上取整为 133，用量 134 只超出一个单位，单价是 8。超额费用",
       }).toBe(8);
       for (const days of [28, 29, 30, 31, 49]) {
         const plan = { fee: 999, included: 250 };
         t.expect(t.student.plans.invoice([{ plan, days }], 0), {
-          en: `All ${days} days of a period on 999/250 (divide last, or floating-point error changes the result)`,
-          zh: `整期 ${days} 天都是 999/250 时的账单（除法要放在最后，否则浮点误差会改变结果）`,
+          en: `All ${days} days were on one plan, so the invoice should show exactly its fee and allowance. Divide last, or floating-point error changes the result`,
+          zh: `整期 ${days} 天都是同一个套餐，费用和额度应与它完全一致。除法要放在最后，否则浮点误差会改变结果`,
         }).toEqual({ ...plan, overage: 0 });
       }
     },
@@ -132,18 +132,18 @@ export function planTests(lab: Builder): void {
         t.expect(
           operations.filter((operation) => allows(free, used, operation)),
           {
-            en: `What is allowed at ${used} units under a hard limit of 100`,
-            zh: `硬性上限 100，已用 ${used} 时允许的操作`,
+            en: `A hard limit of 100 should block only writes, and only once it is reached. Allowed operations at ${used} units`,
+            zh: `硬性上限是 100，达到之后只应拦住写入。已用 ${used} 时允许的操作`,
           },
         ).toEqual([...expected]);
       for (const unitPrice of [8, 0])
         t.expect(allows({ ...team, unitPrice }, 700, "write"), {
-          en: `A write beyond the allowance, on a plan with a unit price of ${unitPrice}`,
-          zh: `套餐的超出单价为 ${unitPrice}，超出额度后能否写入`,
+          en: `The plan has a unit price of ${unitPrice}, so a write beyond the allowance should be allowed`,
+          zh: `套餐的超出单价为 ${unitPrice}，超出额度后仍应允许写入`,
         }).toBe(true);
       t.expect(allows({ fee: 500, included: 0 }, 0, "write"), {
-        en: "The first write on a plan with a fee of 500, no units included and no unit price",
-        zh: "套餐费 500，额度为 0，没有单价，能否进行第一次写入",
+        en: "The plan includes no units and has no unit price, so even the first write should be refused",
+        zh: "套餐的额度为 0，也没有单价，第一次写入就应被拒绝",
       }).toBe(false);
     },
   );

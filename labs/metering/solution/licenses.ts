@@ -7,7 +7,7 @@ export interface Package {
   readonly dependencies: readonly string[];
 }
 
-/** Whether you can use a work while accepting only the approved licenses. */
+/** Whether you can use a package while accepting only the approved licenses. */
 export function satisfies(expression: Expression, approved: readonly License[]): boolean {
   if ("license" in expression)
     return approved.some(
@@ -18,7 +18,7 @@ export function satisfies(expression: Expression, approved: readonly License[]):
   return expression.conjunction === "or" ? left || right : left && right;
 }
 
-/** How the Apache Software Foundation would treat a work. */
+/** Returns the Apache Software Foundation's category for a license expression. */
 export function asfCategory(expression: Expression): Category {
   if ("license" in expression) return asfCategoryOf(expression);
   const left = asfCategory(expression.left);

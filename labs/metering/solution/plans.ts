@@ -31,7 +31,7 @@ export function invoice(phases: readonly Phase[], units: number): Invoice {
   return { fee, included, overage: Math.max(0, units - included) * unitPrice };
 }
 
-/** Whether a customer who has used this many units may do this. */
+/** Whether a customer who has used `used` units may perform this operation. */
 export function allows(
   plan: Plan,
   used: number,

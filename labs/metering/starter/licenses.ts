@@ -7,12 +7,12 @@ export interface Package {
   readonly dependencies: readonly string[];
 }
 
-/** Whether you can use a work while accepting only the approved licenses. */
+/** Whether you can use a package while accepting only the approved licenses. */
 export function satisfies(expression: Expression, approved: readonly License[]): boolean {
   throw new Error("not written yet: satisfies");
 }
 
-/** How the Apache Software Foundation would treat a work. */
+/** Returns the Apache Software Foundation's category for a license expression. */
 export function asfCategory(expression: Expression): Category {
   throw new Error("not written yet: asfCategory");
 }

@@ -19,7 +19,7 @@ export interface Calendar {
 
 export type Receipt = "counted" | "duplicate" | "late";
 
-/** A disk key that no other list of parts can produce. */
+/** Builds a disk key. Different parts always give different keys. */
 const keyOf = (...parts: (string | number)[]) => JSON.stringify(parts);
 
 export class Meter {

@@ -25,7 +25,7 @@ export function invoice(phases: readonly Phase[], units: number): Invoice {
   throw new Error("not written yet: invoice");
 }
 
-/** Whether a customer who has used this many units may do this. */
+/** Whether a customer who has used `used` units may perform this operation. */
 export function allows(
   plan: Plan,
   used: number,

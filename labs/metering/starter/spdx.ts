@@ -26,7 +26,7 @@ export function overlaps(a: License, b: License): boolean {
 }
 
 function rangeOf({ license, plus }: License) {
-  // A custom name means nothing beyond itself.
+  // A custom license name has no version to compare.
   if (license.includes("LicenseRef-")) return { family: license, version: "", orLater: false };
   const id = license.replace(/-(only|or-later)$/, "");
   const [, family = id, version = ""] = /^(.+-)(\d\.[\d.]+[a-z]?)$/.exec(id) ?? [];
