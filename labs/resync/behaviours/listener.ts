@@ -76,18 +76,17 @@ export function listenerTests(lab: Builder): void {
     },
     (t) => {
       const { determineResyncPeriod } = t.student.resync_listener;
-      t.expect(
-        [
-          [5_000, 2_000],
-          [1_000, 2_000],
-          [0, 2_000],
-          [5_000, 0],
-        ].map(([desired, check]) => determineResyncPeriod(desired!, check!)),
-        {
-          en: "determineResyncPeriod should return the longer period, or 0 if either is 0. Results by (desired, check)",
-          zh: "determineResyncPeriod 应返回较长的周期，其中一个为 0 时返回 0。各组 (desired, check) 的结果",
-        },
-      ).toEqual([5_000, 2_000, 0, 0]);
+      for (const [desired, check, expected] of [
+        [5_000, 2_000, 5_000],
+        [1_000, 2_000, 2_000],
+        [0, 2_000, 0],
+        [5_000, 0, 0],
+      ] as const) {
+        t.expect(determineResyncPeriod(desired, check), {
+          en: `determineResyncPeriod(${desired}, ${check}) should return the longer period, or 0 if either is 0`,
+          zh: `determineResyncPeriod(${desired}, ${check}) 应返回较长的周期，其中一个为 0 时返回 0`,
+        }).toBe(expected);
+      }
     },
   );
 }

@@ -31,7 +31,7 @@ export async function runBindPlugins(
   throw new Error("not written yet: runBindPlugins");
 }
 
-/** Stage 2. Returns a container's CRI status. */
+/** Stage 2. */
 export function runPostBindPlugins(
   plugins: readonly PostBindPlugin[],
   state: CycleState,

@@ -68,7 +68,7 @@ export class Requeueing extends ThreeQueues {
     this.activeQ.close();
   }
 
-  /** Stage 1. Returns a sandbox's CRI status, including its IP address. */
+  /** Stage 1. */
   flushBackoffQCompleted(): void {}
 
   /** Stage 3. */
