@@ -17,5 +17,5 @@
   zh: 现有的：["web-a", "web-b"]
 - en: How many pods are missing?
   zh: 还缺几个 Pod？
-- en: Which pods should be deleted? List their names.
+- en: Which pods are extra? List their names.
   zh: 哪些 Pod 是多余的？列出它们的名字。

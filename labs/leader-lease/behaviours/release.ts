@@ -112,10 +112,10 @@ export function releaseTests(lab: Builder): void {
     },
     async (t) => {
       for (const [verb, fault, ms, en, zh] of [
-        ["get", "refused", 0, "fails with a 503", "返回 503"],
-        ["update", "refused", 0, "fails with a 503", "返回 503"],
-        ["get", "hangs", 10_000, "hangs", "卡住"],
-        ["update", "hangs", 10_000, "hangs", "卡住"],
+        ["get", "refused", 0, "failed with a 503", "返回 503"],
+        ["update", "refused", 0, "failed with a 503", "返回 503"],
+        ["get", "hangs", 10_000, "hung", "卡住"],
+        ["update", "hangs", 10_000, "hung", "卡住"],
         [
           "update",
           "conflicts",

@@ -94,13 +94,13 @@ export function runTests(lab: Builder): void {
     },
     async (t) => {
       for (const [holder, hangsFrom, en, zh] of [
-        ["cm-2", Infinity, "waits between two tries", "在两次尝试之间等待"],
-        ["cm-2", 1_000, "waits for the response to a try", "在等待一次尝试的响应"],
-        ["", Infinity, "leads", "担任 Leader"],
+        ["cm-2", Infinity, "was waiting between attempts", "在两次尝试之间等待"],
+        ["cm-2", 1_000, "was waiting for a response to its attempt", "在等待一次尝试的响应"],
+        ["", Infinity, "was the leader", "担任 Leader"],
         [
           "",
           1_000,
-          "leads, and waits for the response to a renewal",
+          "was the leader and waiting for a renewal response",
           "担任 Leader，正在等待续约的响应",
         ],
       ] as const) {

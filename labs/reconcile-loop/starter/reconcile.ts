@@ -4,7 +4,7 @@ export function reconcile(
 ) {
   // How many pods are missing?
   const missing = 0;
-  // Which pods should be deleted? List their names.
+  // Which pods are extra? List their names.
   const extra: string[] = [];
 
   return { create: missing, delete: extra };

@@ -7,7 +7,7 @@ export const podsWords: Readonly<Record<Locale, PodsWords>> = {
     desired: "Desired",
     actual: "Actual",
     missing: "missing",
-    ending: "ending",
+    ending: "terminating",
     notReady: "not ready",
     deleted: "deleted",
   },

@@ -19,8 +19,8 @@ export const nodeWords: Readonly<Record<Locale, NodeWords>> = {
     sandbox: "sandbox",
     ready: "ready",
     notReady: "not ready",
-    states: { created: "created", running: "running", exited: "ended" },
-    others: "In no pod's network",
+    states: { created: "created", running: "running", exited: "exited" },
+    others: "Outside any pod's network",
   },
   zh: {
     empty: "没有容器",

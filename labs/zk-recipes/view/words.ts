@@ -34,20 +34,20 @@ export interface LockWords {
 /** What stands in the picture of a lock, in the lesson's figure and beside a failed test's lanes. */
 export const lockWords: Readonly<Record<Locale, LockWords>> = {
   en: {
-    znodes: "ZooKeeper: znodes, the oldest first",
-    clients: "What the clients believe",
-    storage: "What the storage gets, the latest last",
+    znodes: "ZooKeeper: znodes, oldest first",
+    clients: "Each client's view",
+    storage: "Storage requests, oldest first",
     servers: "Servers",
     none: "no znodes",
     noZnode: "no znode",
     holds: (token) => `I hold the lock, token ${token}`,
-    waits: "I wait for the lock",
+    waits: "I am waiting for the lock",
     doing: {
-      waits: "I wait for the lock",
+      waits: "I am waiting for the lock",
       holds: "I hold the lock",
-      released: "I have given the lock back",
-      leads: "I lead",
-      follows: "I follow",
+      released: "I have released the lock",
+      leads: "I am the leader",
+      follows: "I am a follower",
     },
     connection: {
       SyncConnected: "connected",
