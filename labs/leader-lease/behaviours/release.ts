@@ -120,8 +120,8 @@ export function releaseTests(lab: Builder): void {
           "update",
           "conflicts",
           10_000,
-          "ends in a conflict after 900 ms",
-          "在 900 ms 后以冲突告终",
+          "ended in a conflict after 900 ms",
+          "在 900 ms 后遇到冲突",
         ],
       ] as const) {
         const solo = new Solo(t);
