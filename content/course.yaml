@@ -1,5 +1,5 @@
 # The course: modules and lessons in the order of study. docs/authoring-lessons.md explains every field.
-# Ids never change: addresses and people's progress hang on them.
+# Ids never change, because URLs and saved progress depend on them.
 modules:
   - id: orientation
     title: { en: Orientation, zh: 入门 }
@@ -12,6 +12,7 @@ modules:
         labs: [reconcile-loop]
       - id: dockershim
         short: { en: dockershim, zh: dockershim }
+        assumes: [why-kubernetes]
         labs: [runtime-adapter]
 
   - id: state
@@ -22,18 +23,23 @@ modules:
     lessons:
       - id: etcd
         short: { en: etcd, zh: etcd }
+        assumes: [why-kubernetes]
         labs: [mvcc-store]
       - id: raft-election
         short: { en: "Raft: election", zh: Raft 选举 }
+        assumes: [etcd]
         labs: [raft-election]
       - id: raft-log
         short: { en: "Raft: log", zh: Raft 日志 }
+        assumes: [raft-election]
         labs: [raft-log]
       - id: zookeeper
         short: { en: ZooKeeper, zh: ZooKeeper }
+        assumes: [etcd]
         labs: [zk-recipes]
       - id: high-availability
         short: { en: High availability, zh: 高可用 }
+        assumes: [etcd]
         labs: [leader-lease]
 
   - id: api-server
@@ -44,21 +50,27 @@ modules:
     lessons:
       - id: apiserver-chain
         short: { en: Handler chain, zh: 请求处理链 }
+        assumes: [why-kubernetes]
         labs: [handler-chain]
       - id: access-control
         short: { en: Access control, zh: 认证与授权 }
+        assumes: [apiserver-chain]
         labs: [rbac]
       - id: admission
         short: { en: Admission, zh: 准入控制 }
+        assumes: [apiserver-chain]
         labs: [admission-chain]
       - id: watch-cache
         short: { en: Watch cache, zh: watch 缓存 }
+        assumes: [etcd, apiserver-chain]
         labs: [watch-cache]
       - id: flow-control
         short: { en: Flow control, zh: 流量控制 }
+        assumes: [apiserver-chain]
         labs: [fair-queuing]
       - id: crd-operator
         short: { en: "CRDs, operators", zh: CRD 与 Operator }
+        assumes: [why-kubernetes, apiserver-chain]
         labs: [crd, operator]
 
   - id: client-go
@@ -69,15 +81,19 @@ modules:
     lessons:
       - id: client-objects
         short: { en: Clients, zh: 客户端 }
+        assumes: [apiserver-chain]
         labs: [rest-client]
       - id: informer
         short: { en: Informer, zh: Informer }
+        assumes: [etcd]
         labs: [informer]
       - id: resync
         short: { en: Resync, zh: Resync }
+        assumes: [informer]
         labs: [resync]
       - id: workqueue
         short: { en: Work queue, zh: 工作队列 }
+        assumes: [informer]
         labs: [workqueue]
 
   - id: controllers
@@ -88,12 +104,15 @@ modules:
     lessons:
       - id: rolling-update
         short: { en: Rolling update, zh: 滚动更新 }
+        assumes: [why-kubernetes]
         labs: [rolling-update]
       - id: autoscaling
         short: { en: Autoscaling, zh: 弹性伸缩 }
+        assumes: [rolling-update]
         labs: [hpa, cluster-autoscaler]
       - id: helm
         short: { en: Helm, zh: Helm }
+        assumes: [rolling-update]
         labs: [helm]
 
   - id: scheduler
@@ -104,15 +123,19 @@ modules:
     lessons:
       - id: scheduler
         short: { en: Filter and score, zh: 过滤与打分 }
+        assumes: [why-kubernetes]
         labs: [scheduler]
       - id: scheduler-architecture
         short: { en: Scheduling queue, zh: 调度队列 }
+        assumes: [informer, scheduler]
         labs: [scheduling-queue]
       - id: scheduler-framework
         short: { en: Framework, zh: 调度框架 }
+        assumes: [scheduler-architecture]
         labs: [scheduling-framework]
       - id: preemption
         short: { en: Preemption, zh: 抢占 }
+        assumes: [scheduler-framework]
         labs: [preemption]
 
   - id: node
@@ -123,18 +146,23 @@ modules:
     lessons:
       - id: kubelet
         short: { en: kubelet, zh: kubelet }
+        assumes: [dockershim]
         labs: [kubelet]
       - id: cri
         short: { en: "Runtime, CRI", zh: 运行时 CRI }
+        assumes: [dockershim]
         labs: [cri, cri-exec]
       - id: cni
         short: { en: "Network, CNI", zh: 网络 CNI }
+        assumes: [kubelet]
         labs: [cni]
       - id: csi
         short: { en: "Storage, CSI", zh: 存储 CSI }
+        assumes: [kubelet]
         labs: [csi]
       - id: service
         short: { en: Services, zh: Service }
+        assumes: [cni]
         labs: [kube-proxy]
 
   - id: operations
@@ -145,15 +173,19 @@ modules:
     lessons:
       - id: pod-diagnosis
         short: { en: Diagnosis, zh: 故障诊断 }
+        assumes: [scheduler, kubelet]
         labs: [pod-doctor]
       - id: large-clusters
         short: { en: Scale, zh: 大规模集群 }
+        assumes: [watch-cache, flow-control]
         labs: [large-cluster]
       - id: config-ports
         short: { en: Configuration, zh: 配置与端口 }
+        assumes: [service]
         labs: [config-resolver]
       - id: clustering-an-app
         short: { en: Moving in, zh: 应用上集群 }
+        assumes: [rolling-update, service]
         labs: [app-cluster]
 
   - id: community
@@ -164,12 +196,15 @@ modules:
     lessons:
       - id: asking-questions
         short: { en: Asking, zh: 提问 }
+        assumes: [why-kubernetes]
         labs: [question-triage]
       - id: contributing
         short: { en: Contributing, zh: 贡献 }
+        assumes: [asking-questions]
         labs: [contributor-bot]
       - id: open-source-business
         short: { en: Business, zh: 商业模式 }
+        assumes: [contributing]
         labs: [metering]
 
   - id: capstone
@@ -180,3 +215,158 @@ modules:
     lessons:
       - id: capstone
         short: { en: Your own Kubernetes, zh: 你自己的 Kubernetes }
+        assumes: [etcd, apiserver-chain, scheduler, kubelet]
+
+tracks:
+  - id: weekend
+    title: { en: A weekend tour, zh: 周末速览 }
+    audience:
+      en: For anyone who uses kubectl and wonders what happens next. Visit every main component, write a small piece of most, and fix a live cluster.
+      zh: 适合会用 kubectl、想知道命令背后发生了什么的人。把主要组件都走一遍，动手写几小段，再修好一个运行中的集群。
+    steps:
+      - lesson: why-kubernetes
+      - lab: reconcile-loop
+        stages: [missing, drift, events, scaling]
+      - mission: deploy
+      - lesson: etcd
+      - lesson: apiserver-chain
+      - lab: handler-chain
+        stages: [info, filters]
+      - lesson: informer
+      - lesson: workqueue
+      - lab: workqueue
+        stages: [queue]
+      - lesson: rolling-update
+      - mission: bad-release
+      - lesson: scheduler
+      - lab: scheduler
+        stages: [filter]
+      - lesson: dockershim
+      - lesson: kubelet
+      - lab: kubelet
+        stages: [restarts]
+      - lesson: cni
+      - lesson: service
+      - lesson: capstone
+      - mission: lost-node
+
+  - id: operators
+    title: { en: Write operators, zh: 编写 Operator }
+    audience:
+      en: For developers who write controllers. Learn what informers and work queues guarantee, then build an operator that survives crashes and conflicts.
+      zh: 适合要写控制器的开发者。先弄清 Informer 和工作队列保证了什么，再写一个经得起崩溃和写冲突的 Operator。
+    steps:
+      - lesson: why-kubernetes
+      - lab: reconcile-loop
+      - lesson: etcd
+      - lesson: apiserver-chain
+      - lesson: client-objects
+      - lesson: informer
+      - lab: informer
+        stages: [indexer, queue, reflector]
+      - lesson: resync
+      - lesson: workqueue
+      - lab: workqueue
+      - lesson: admission
+      - lesson: crd-operator
+      - lab: operator
+      - lesson: high-availability
+
+  - id: on-call
+    title: { en: Go on call, zh: 值班排障 }
+    audience:
+      en: For SREs and anyone who gets paged. Learn where each component records what went wrong, and practice on incidents in a live cluster. No coding.
+      zh: 适合 SRE 和要值班的工程师。了解各个组件把故障线索记在哪里，再到运行中的集群里实战排障。不用写代码。
+    steps:
+      - lesson: why-kubernetes
+      - mission: deploy
+      - lesson: rolling-update
+      - mission: bad-release
+      - lesson: scheduler
+      - mission: drain
+      - lesson: dockershim
+      - lesson: kubelet
+      - mission: lost-node
+      - lesson: pod-diagnosis
+      - mission: stuck-pod
+      - lesson: cni
+      - lesson: service
+      - lesson: csi
+      - lesson: apiserver-chain
+      - lesson: access-control
+      - lesson: admission
+      - lesson: flow-control
+      - mission: flood
+      - lesson: autoscaling
+      - lesson: etcd
+      - lesson: high-availability
+      - mission: etcd-partition
+      - mission: on-call
+
+  - id: scheduler
+    title: { en: Understand the scheduler, zh: 吃透调度器 }
+    audience:
+      en: For platform and batch engineers who tune or extend scheduling. Write the filters, the queue and the plugin framework, and see how preemption picks its victims.
+      zh: 适合需要调优或扩展调度的平台、批处理工程师。亲手实现过滤插件、调度队列和插件框架，弄清抢占如何挑选牺牲者。
+    steps:
+      - lesson: why-kubernetes
+      - lesson: scheduler
+      - lab: scheduler
+      - lesson: etcd
+      - lesson: informer
+      - lesson: scheduler-architecture
+      - lab: scheduling-queue
+        stages: [order, backoff, events]
+      - lesson: scheduler-framework
+      - lab: scheduling-framework
+        stages: [filter, reserve, cycle]
+      - lesson: preemption
+      - lab: preemption
+        stages: [cost, victims, choice]
+      - mission: drain
+
+  - id: node
+    title: { en: Understand the node, zh: 吃透节点 }
+    audience:
+      en: For engineers who work on runtimes, networking or storage. Follow a pod from its spec to running containers with an IP address and a disk.
+      zh: 适合从事容器运行时、网络或存储的工程师。跟着一个 Pod，看它怎样从一份 spec 变成有 IP、有磁盘的容器。
+    steps:
+      - lesson: why-kubernetes
+      - lesson: dockershim
+      - lesson: kubelet
+      - lab: kubelet
+        stages: [restarts, actions, init, probes, phase, conditions, sync]
+      - lesson: cri
+      - lab: cri
+        stages: [reference, layers]
+      - lesson: cni
+      - lab: cni
+        stages: [ranges, addresses, bridge]
+      - lesson: service
+      - lab: kube-proxy
+        stages: [endpoints, affinity, policies]
+      - lesson: csi
+      - lab: csi
+        stages: [create, refuse, attach, stage, publish]
+      - lesson: pod-diagnosis
+      - mission: stuck-pod
+
+  - id: consensus
+    title: { en: Build consensus, zh: 实现共识算法 }
+    audience:
+      en: For students of distributed systems. Write Raft and a versioned store, run them under crashes and network partitions, and elect a leader with a lease.
+      zh: 适合学习分布式系统的人。实现 Raft 和多版本存储，让它们经受崩溃和网络分区的考验，再用租约完成选主。
+    steps:
+      - lesson: why-kubernetes
+      - lesson: etcd
+      - lab: mvcc-store
+        stages: [index, store, compaction, txn]
+      - lesson: raft-election
+      - lab: raft-election
+      - lesson: raft-log
+      - lab: raft-log
+      - lesson: high-availability
+      - lab: leader-lease
+        stages: [quorum, lock, acquire, lead]
+      - lesson: zookeeper
+      - mission: etcd-partition

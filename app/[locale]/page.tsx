@@ -6,15 +6,20 @@ import { getCourse, readyLessons, type Course } from "@/lib/content";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
+import * as trackMessages from "@/lib/i18n/messages/tracks";
 import { Atlas, regions } from "@/lib/ui/atlas/atlas";
 import { Contents } from "@/lib/ui/home/contents";
 import { FailureFigure } from "@/lib/ui/home/failure-figure";
 import { LoopFigure } from "@/lib/ui/home/loop-figure";
 import { Steps } from "@/lib/ui/home/steps";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
 import { Page } from "@/lib/ui/shell/page";
+import { roughHours } from "@/lib/ui/tracks/hours";
+import { TrackCards } from "@/lib/ui/tracks/track-cards";
 import { Continue } from "./_progress/continue.client";
 import { lessonMarks } from "./_progress/lesson-marks";
+import { ByTrack } from "./_tracks/by-track.client";
 import { HomeAgenda } from "./classes/_parts/home-agenda.client";
 import { atlasModules, contentsModules } from "./course-view";
 import styles from "./home.module.css";
@@ -40,6 +45,7 @@ export default async function HomePage({ params }: Props) {
   return (
     <Page>
       <Hero locale={locale} course={course} />
+      {course.tracks.length > 0 && <Tracks locale={locale} course={course} />}
       {!course.home && (
         <>
           <section className={styles.section} aria-labelledby="how">
@@ -102,8 +108,10 @@ function Hero({ locale, course }: { locale: Locale; course: Course }) {
               label: short ?? title,
               labs: labs.map((lab) => ({ id: lab.id, label: lab.title, stages: lab.stages })),
             }))}
+            tracks={course.tracks}
             text={text.go}
           />
+          {course.tracks.length > 0 && <LinkButton href="#tracks">{text.toTracks}</LinkButton>}
           {hasMap(course) && <LinkButton href="#map">{text.toMap}</LinkButton>}
         </div>
         {!course.home && <p className={styles.promise}>{text.promise}</p>}
@@ -117,6 +125,27 @@ function Hero({ locale, course }: { locale: Locale; course: Course }) {
         <HomeAgenda locale={locale} />
       </div>
     </div>
+  );
+}
+
+function Tracks({ locale, course }: { locale: Locale; course: Course }) {
+  const text = trackMessages[locale];
+  const minutes = readyLessons(course)
+    .flatMap((lesson) => [lesson, ...lesson.labs, ...lesson.missions])
+    .reduce((sum, each) => sum + each.minutes, 0);
+  const mark = <StatusMark status="open">{text.yours}</StatusMark>;
+  return (
+    <section className={styles.section} aria-labelledby="tracks">
+      <h2 id="tracks">{text.question}</h2>
+      <p className={styles.sectionLead}>
+        {text.lead(roughHours(minutes))} <a href="#contents">{text.seeAll}</a>
+      </p>
+      <TrackCards
+        locale={locale}
+        tracks={course.tracks}
+        markOf={(id) => <ByTrack tracks={{ [id]: mark }} />}
+      />
+    </section>
   );
 }
 

@@ -1,8 +1,10 @@
 import type { ReferencePolicy } from "@/lib/config/references";
 import type { MissionListing } from "@/lib/contract/mission";
 import type { Text } from "@/lib/contract/text";
+import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { ContentIssue } from "./check/issue";
+import type { StepEntry, TrackEntry } from "./schema/track";
 
 /** What pages know of the course, in one language. Plain data: it may be handed to a client component. */
 export interface Course {
@@ -10,6 +12,7 @@ export interface Course {
   readonly home?: { readonly title: string; readonly lead: string };
   readonly references?: ReferencePolicy;
   readonly modules: readonly CourseModule[];
+  readonly tracks: readonly Track[];
 }
 
 export interface CourseModule {
@@ -32,6 +35,8 @@ export interface CourseLesson {
   readonly summary: string;
   /** Honest reading minutes; 0 while it is planned. */
   readonly minutes: number;
+  /** Ids of the lessons that a reader should know first. */
+  readonly assumes: readonly string[];
   readonly labs: readonly CourseLab[];
   /** Absent if it has none. Try-its are not listed. */
   readonly missions?: readonly CourseMission[];
@@ -51,7 +56,13 @@ export interface CourseLab {
   readonly split?: { readonly first: number; readonly rest: number };
   readonly points: number;
   /** In their order. `name` is how texts call it: "Stage 2". */
-  readonly stages: readonly { readonly id: string; readonly name: string }[];
+  readonly stages: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly minutes: number;
+  }[];
+  /** Ids of its own lesson, and of the lessons of the labs that it builds on. */
+  readonly assumes: readonly string[];
 }
 
 /** A heading that the table of contents lists; ids are the same in every language. */
@@ -140,6 +151,10 @@ export interface CourseManifest {
     readonly summary: Text;
     readonly lessons: readonly ManifestLesson[];
   }[];
+  readonly tracks: readonly (Omit<TrackEntry, "steps"> & {
+    /** Each with its line in course.yaml. */
+    readonly steps: readonly (StepEntry & { readonly line: number })[];
+  })[];
 }
 
 export interface ManifestLesson {
@@ -148,6 +163,7 @@ export interface ManifestLesson {
   readonly path: string;
   readonly short?: Text;
   readonly labs: readonly string[];
+  readonly assumes: readonly string[];
   /** Set while the lesson is yet to be written. */
   readonly planned: Text | null;
 }

@@ -1,30 +1,53 @@
-import { getCourse, getLesson, readyLessons } from "@/lib/content";
+import { getCourse, getLesson, type CourseLesson } from "@/lib/content";
 import type { Viewer } from "@/lib/auth";
+import { missionLab, missionPath } from "@/lib/contract/mission";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import { getPasses, getProgress } from "@/lib/progress";
-import type { Done, ProgressLesson } from "@/lib/ui/progress/overview";
+import type { Done, ProgressLesson, ProgressModule } from "@/lib/ui/progress/overview";
 
-/** The open lessons, as the progress page lists them. */
-export async function progressLessons(locale: Locale): Promise<ProgressLesson[]> {
-  const lessons = readyLessons(await getCourse(locale));
-  return Promise.all(
-    lessons.map(async ({ id, title, labs }) => {
-      const lesson = await getLesson(id, locale);
+/** The modules that have written lessons, as the progress page lists them. */
+export async function progressModules(locale: Locale): Promise<ProgressModule[]> {
+  const { modules } = await getCourse(locale);
+  const listed = await Promise.all(
+    modules.map(async ({ id, number, title, lessons }) => {
+      const ready = lessons.filter(({ status }) => status === "ready");
       return {
         id,
+        number,
         title,
-        href: `/${locale}/learn/${id}`,
-        questions: lesson?.ok ? lesson.value.quiz.length : 0,
-        labs: labs.map((lab) => ({
-          id: lab.id,
-          title: lab.title,
-          href: `/${locale}/labs/${lab.id}`,
-          stages: lab.stages,
-        })),
+        lessons: await Promise.all(ready.map((lesson) => progressLesson(lesson, locale))),
+        missions: ready
+          .flatMap(({ missions }) => missions)
+          .map((mission) => ({
+            id: missionLab(mission.id),
+            title: mission.title,
+            href: missionPath(locale, mission.id),
+            stages: [],
+          })),
       };
     }),
   );
+  return listed.filter(({ lessons }) => lessons.length > 0);
+}
+
+async function progressLesson(
+  { id, title, labs }: CourseLesson,
+  locale: Locale,
+): Promise<ProgressLesson> {
+  const lesson = await getLesson(id, locale);
+  return {
+    id,
+    title,
+    href: `/${locale}/learn/${id}`,
+    questions: lesson?.ok ? lesson.value.quiz.length : 0,
+    labs: labs.map((lab) => ({
+      id: lab.id,
+      title: lab.title,
+      href: `/${locale}/labs/${lab.id}`,
+      stages: lab.stages,
+    })),
+  };
 }
 
 /** What the account knows of what has been done. */

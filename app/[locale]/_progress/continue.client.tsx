@@ -1,5 +1,7 @@
 "use client";
 
+import { nextInTrack, type Track } from "@/lib/contract/track";
+import { useChosenTrack } from "@/lib/progress/client/chosen-track";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { LinkButton } from "@/lib/ui/primitives/link-button";
 import { nextStep } from "./next-step";
@@ -18,12 +20,22 @@ export interface ContinueLesson {
 interface Props {
   readonly locale: string;
   readonly lessons: readonly ContinueLesson[];
+  readonly tracks: readonly Track[];
   readonly text: { readonly start: string; readonly lesson: string; readonly stage: string };
 }
 
-/** One button to what comes next: where to start, or where the reader goes on. */
-export function Continue({ locale, lessons, text }: Props) {
-  const step = nextStep(lessons, useReader());
+/** A button to the reader's next step: in their track until it is finished, otherwise in the whole course. */
+export function Continue({ locale, lessons, tracks, text }: Props) {
+  const reader = useReader();
+  const chosen = useChosenTrack();
+  const inTrack = nextInTrack(tracks.find(({ id }) => id === chosen)?.steps ?? [], reader);
+  if (inTrack)
+    return (
+      <LinkButton kind="primary" href={inTrack.href}>
+        {text.lesson.replace("{lesson}", () => inTrack.title)}
+      </LinkButton>
+    );
+  const step = nextStep(lessons, reader);
   const lesson = lessons.find(({ id }) => id === step?.lesson);
   if (!step || !lesson) return null;
   const isStage = step.kind === "stage";

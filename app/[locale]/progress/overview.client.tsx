@@ -5,11 +5,11 @@ import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
 import { readerProgress } from "@/lib/progress/client/reader";
 import { Notice } from "@/lib/ui/primitives/notice";
-import { Overview, type Done, type ProgressLesson } from "@/lib/ui/progress/overview";
+import { Overview, type Done, type ProgressModule } from "@/lib/ui/progress/overview";
 
 interface Props {
   locale: Locale;
-  lessons: readonly ProgressLesson[];
+  modules: readonly ProgressModule[];
   /** What the account knows; null for a guest. */
   account: Done | null;
 }
@@ -17,15 +17,16 @@ interface Props {
 type Here = Omit<Done, "verified"> & { readonly kept: boolean };
 
 /** The overview of what the account knows, completed by what this browser knows. */
-export function LiveOverview({ locale, lessons, account }: Props) {
+export function LiveOverview({ locale, modules, account }: Props) {
   const [here, setHere] = useState<Here | null>(null);
   useEffect(() => {
     let gone = false;
-    void doneHere(lessons.map((lesson) => lesson.id)).then((found) => gone || setHere(found));
+    const lessons = modules.flatMap((module) => module.lessons.map(({ id }) => id));
+    void doneHere(lessons).then((found) => gone || setHere(found));
     return () => {
       gone = true;
     };
-  }, [lessons]);
+  }, [modules]);
   return (
     <>
       {here && !here.kept && (
@@ -33,7 +34,7 @@ export function LiveOverview({ locale, lessons, account }: Props) {
           {messages[locale].memoryOnly}
         </Notice>
       )}
-      <Overview locale={locale} lessons={lessons} done={together(account, here)} />
+      <Overview locale={locale} modules={modules} done={together(account, here)} />
     </>
   );
 }

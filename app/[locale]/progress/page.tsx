@@ -15,7 +15,8 @@ import { LinkButton } from "@/lib/ui/primitives/link-button";
 import styles from "@/lib/ui/progress/progress.module.css";
 import { SubmissionsTable } from "@/lib/ui/progress/submissions-table";
 import { Page } from "@/lib/ui/shell/page";
-import { accountDone, progressLessons } from "../_progress/account-done.server";
+import { accountDone, progressModules } from "../_progress/account-done.server";
+import { ChosenTrack } from "./chosen-track";
 import { LiveOverview } from "./overview.client";
 import { WorkFile } from "./work-file.client";
 
@@ -34,8 +35,8 @@ export default async function ProgressPage({ params }: Props) {
   setRequestLocale(locale);
   const viewer = await getViewer();
   const text = messages[locale].progress;
-  const [lessons, done] = await Promise.all([
-    progressLessons(locale),
+  const [modules, done] = await Promise.all([
+    progressModules(locale),
     viewer && accountDone(viewer),
   ]);
   return (
@@ -59,13 +60,14 @@ export default async function ProgressPage({ params }: Props) {
           )}
         </aside>
       )}
+      <ChosenTrack locale={locale} />
       <WorkFile
         locale={locale}
         labs={Object.fromEntries(
-          lessons.flatMap(({ labs }) => labs.map(({ id, title }) => [id, title])),
+          modules.flatMap(({ lessons }) => lessons).flatMap(({ labs }) => labs.map(({ id, title }) => [id, title])),
         )}
       >
-        <LiveOverview locale={locale} lessons={lessons} account={done} />
+        <LiveOverview locale={locale} modules={modules} account={done} />
       </WorkFile>
       {viewer && <Submissions locale={locale} viewer={viewer} />}
     </Page>

@@ -10,6 +10,7 @@ import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
 import { listMissions } from "../read/missions";
 import { projectCourse, readProject } from "../read/project";
+import { checkTracks } from "./tracks";
 import type { CompiledMdx } from "../types";
 
 /** Renders a text once, as a page would; throws if that fails. */
@@ -49,7 +50,10 @@ export async function checkContent(
   };
 
   for (const locale of locales) {
-    built.set(builtFile.course(locale), await projectCourse(files, project, locale));
+    const course = await projectCourse(files, project, locale);
+    built.set(builtFile.course(locale), course);
+    if (locale === locales[0] && only.length === 0)
+      for (const issue of checkTracks(project.manifest, course)) issues.add(issue);
     built.set(builtFile.glossary(locale), glossaryFor(project.glossary, locale));
     for (const [id, folder] of project.lessons) {
       const lesson = await assembleLesson(id, folder, locale);

@@ -32,6 +32,7 @@ export const issueCodes = {
   "quiz-answer":
     "A question's options do not fit its kind: `single` has exactly one correct option, `multiple` at least one.",
   "lab-unnamed": "No lesson lists this lab, so students cannot find it.",
+  "track-prerequisite": "A track lists a lesson or stage without one that it assumes.",
   "translation-order":
     "A translation's headings differ from those of its source, or are in another order.",
   "translation-missing": "A section of the source is not translated yet.",

@@ -4,6 +4,7 @@ import type { MissionListing } from "@/lib/contract/mission";
 import { milestoneMinutes, stageName } from "@/lib/contract/stages";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Course, CourseLab, CourseLesson, CourseManifest } from "../types";
+import { trackFor } from "./tracks";
 
 /** What the course map needs of a lesson's front matter. */
 export interface LessonCard {
@@ -21,53 +22,66 @@ export function courseFor(
   allMissions: readonly MissionListing[] = [],
 ): Course {
   const { home, references } = manifest;
+  const entries = manifest.modules.flatMap((module) => module.lessons);
+  const lessonsWith = (labs: readonly string[]) =>
+    entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
+  const modules = manifest.modules.map((module, index) => ({
+    id: module.id,
+    number: index + 1,
+    title: module.title[locale],
+    summary: module.summary[locale],
+    lessons: module.lessons.map((entry): CourseLesson => {
+      const card = entry.planned ? null : cardOf(entry.id);
+      const labs = entry.labs.flatMap((id) => labCard(locale, labOf(id), lessonsWith));
+      const short = entry.short && { short: entry.short[locale] };
+      if (!card)
+        return {
+          id: entry.id,
+          title: entry.planned?.[locale] ?? entry.id,
+          ...short,
+          status: "planned",
+          summary: "",
+          minutes: 0,
+          assumes: entry.assumes,
+          labs,
+          missions: [],
+        };
+      const missions = allMissions
+        .filter(({ lesson, kind }) => lesson === entry.id && kind === "mission")
+        .map(({ id, title, summary, minutes, difficulty }) => ({
+          id,
+          title: title[locale],
+          summary: summary[locale],
+          minutes,
+          difficulty,
+        }));
+      return {
+        id: entry.id,
+        title: card.title,
+        ...short,
+        status: "ready",
+        summary: card.summary,
+        minutes: card.minutes,
+        assumes: entry.assumes,
+        labs,
+        missions,
+      };
+    }),
+  }));
+  const lessons = modules.flatMap((module) => module.lessons);
   return {
     ...(home && { home: { title: home.title[locale], lead: home.lead[locale] } }),
     ...(references && { references }),
-    modules: manifest.modules.map((module, index) => ({
-      id: module.id,
-      number: index + 1,
-      title: module.title[locale],
-      summary: module.summary[locale],
-      lessons: module.lessons.map((entry): CourseLesson => {
-        const card = entry.planned ? null : cardOf(entry.id);
-        const labs = entry.labs.flatMap((id) => labCard(locale, labOf(id)));
-        const short = entry.short && { short: entry.short[locale] };
-        if (!card)
-          return {
-            id: entry.id,
-            title: entry.planned?.[locale] ?? entry.id,
-            ...short,
-            status: "planned",
-            summary: "",
-            minutes: 0,
-            labs,
-          };
-        const missions = allMissions
-          .filter(({ lesson, kind }) => lesson === entry.id && kind === "mission")
-          .map(({ id, title, summary, minutes, difficulty }) => ({
-            id,
-            title: title[locale],
-            summary: summary[locale],
-            minutes,
-            difficulty,
-          }));
-        return {
-          id: entry.id,
-          title: card.title,
-          ...short,
-          status: "ready",
-          summary: card.summary,
-          minutes: card.minutes,
-          labs,
-          ...(missions.length > 0 && { missions }),
-        };
-      }),
-    })),
+    modules,
+    tracks: manifest.tracks.map((track) => trackFor(locale, track, lessons)),
   };
 }
 
-function labCard(locale: Locale, lab: LabManifest | null): CourseLab[] {
+function labCard(
+  locale: Locale,
+  lab: LabManifest | null,
+  lessonsWith: (labs: readonly string[]) => string[],
+): CourseLab[] {
   if (!lab) return [];
   const split = milestoneMinutes(lab);
   return [
@@ -78,7 +92,12 @@ function labCard(locale: Locale, lab: LabManifest | null): CourseLab[] {
       minutes: lab.minutes,
       ...(split && { split }),
       points: lab.points,
-      stages: lab.groups.map(({ id, title }) => ({ id, name: stageName(title[locale]) })),
+      stages: lab.groups.map(({ id, title }) => ({
+        id,
+        name: stageName(title[locale]),
+        minutes: lab.stages[id] ?? 0,
+      })),
+      assumes: lessonsWith([...lab.buildsOn, lab.id]),
     },
   ];
 }
@@ -88,4 +107,9 @@ export function readyLessons(course: Course): CourseLesson[] {
   return course.modules
     .flatMap((module) => module.lessons)
     .filter((lesson) => lesson.status === "ready");
+}
+
+/** The written lessons with these ids, in the order of study. */
+export function lessonsById(course: Course, ids: readonly string[]): CourseLesson[] {
+  return readyLessons(course).filter(({ id }) => ids.includes(id));
 }

@@ -2,7 +2,7 @@ import type * as z from "zod";
 import { errorAt, type ContentIssue } from "../check/issue";
 import { courseSchema } from "../schema/course";
 import type { CourseManifest } from "../types";
-import { parseYaml } from "../files/yaml";
+import { parseYaml, type ParsedYaml } from "../files/yaml";
 
 export const manifestFile = "content/course.yaml";
 
@@ -37,13 +37,21 @@ export function parseManifest(source: string): {
       lines.set(lesson.id, line);
     });
   });
+  parsed.value.tracks?.forEach(({ id }, t, tracks) => {
+    if (tracks.findIndex((other) => other.id === id) === t) return;
+    const line = parsed.lineOf(["tracks", t, "id"]);
+    issues.push(errorAt("id-duplicate", manifestFile, line, `a second track with the id "${id}"`));
+  });
   const lineOf = (lesson: string) => lines.get(lesson) ?? 1;
   return issues.length > 0
     ? { issues, lineOf }
-    : { value: toManifest(parsed.value), issues, lineOf };
+    : { value: toManifest(parsed.value, parsed.lineOf), issues, lineOf };
 }
 
-function toManifest(course: z.output<typeof courseSchema>): CourseManifest {
+function toManifest(
+  course: z.output<typeof courseSchema>,
+  lineOf: ParsedYaml<unknown>["lineOf"],
+): CourseManifest {
   return {
     ...(course.home && { home: course.home }),
     ...(course.references && { references: course.references }),
@@ -54,8 +62,13 @@ function toManifest(course: z.output<typeof courseSchema>): CourseManifest {
         path: lesson.path ?? `${module.id}/${lesson.id}`,
         ...(lesson.short && { short: lesson.short }),
         labs: lesson.labs ?? [],
+        assumes: lesson.assumes ?? [],
         planned: lesson.planned ?? null,
       })),
+    })),
+    tracks: (course.tracks ?? []).map((track, t) => ({
+      ...track,
+      steps: track.steps.map((step, s) => ({ ...step, line: lineOf(["tracks", t, "steps", s]) })),
     })),
   };
 }

@@ -41,7 +41,7 @@ export async function readProject(
     ...(parsed?.issues ?? [errorAt("file-missing", manifestFile, 1, "the course has no manifest")]),
   );
   const labs = await labIds(files);
-  const manifest = await withLegacyLabs(files, parsed?.value ?? { modules: [] }, labs);
+  const manifest = await withLegacyLabs(files, parsed?.value ?? { modules: [], tracks: [] }, labs);
 
   const glossaryText = await files.read(glossaryFile);
   const glossary = glossaryText === null ? null : parseGlossary(glossaryText);
@@ -65,6 +65,7 @@ export async function readProject(
   const lessons = new Map<string, LessonFolder>();
   for (const entry of entries) {
     issues.push(...unknownLabs(entry, known, lineOf(entry.id)));
+    issues.push(...unknownAssumptions(entry, known, lineOf(entry.id)));
     if (entry.planned || !part(`content/${entry.path}/`)) continue;
     const folder = await readLessonFolder(files, entry, known, lineOf(entry.id));
     lessons.set(entry.id, folder);
@@ -132,6 +133,19 @@ function unknownLabs(entry: ManifestLesson, known: KnownIds, line: number): Cont
         manifestFile,
         line,
         `lesson "${entry.id}" names the lab "${lab}", and there is no labs/${lab}/lab.ts`,
+      ),
+    );
+}
+
+function unknownAssumptions(entry: ManifestLesson, known: KnownIds, line: number): ContentIssue[] {
+  return entry.assumes
+    .filter((lesson) => !known.lessons.has(lesson) || lesson === entry.id)
+    .map((lesson) =>
+      errorAt(
+        "reference-unknown",
+        manifestFile,
+        line,
+        `lesson "${entry.id}" assumes "${lesson}", but no other lesson has that id`,
       ),
     );
 }

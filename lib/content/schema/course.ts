@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { referencePolicies } from "@/lib/config/references";
 import { id, text, words } from "./text";
+import { trackEntry } from "./track";
 
 export const lessonEntry = z.strictObject({
   id: id.describe(
@@ -20,6 +21,12 @@ export const lessonEntry = z.strictObject({
     .array(id)
     .optional()
     .describe("Ids of the labs (folders of `labs/`) that belong to the lesson, in order."),
+  assumes: z
+    .array(id)
+    .optional()
+    .describe(
+      "Ids of the lessons that a reader should know first. The lesson's page links to them.",
+    ),
   planned: text
     .optional()
     .describe(
@@ -55,4 +62,8 @@ export const courseSchema = z.strictObject({
       "When students can open a lab's reference solution; `always` by default. The host's `REFERENCES` setting overrides it.",
     ),
   modules: z.array(moduleEntry).min(1).describe("Modules in the order of study."),
+  tracks: z
+    .array(trackEntry)
+    .optional()
+    .describe("Shorter paths through the course, which the home page offers."),
 });

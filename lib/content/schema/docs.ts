@@ -15,6 +15,7 @@ import {
   missionTraffic,
 } from "./mission";
 import { quizOption, quizQuestion, quizSchema } from "./quiz";
+import { trackEntry, trackStep } from "./track";
 
 /** The pages with parts generated from the schemas. */
 export const docsFiles = [
@@ -30,6 +31,8 @@ const schemaMakers: Makers = {
   course: () => fieldTable(courseSchema),
   module: () => fieldTable(moduleEntry),
   lesson: () => fieldTable(lessonEntry),
+  track: () => fieldTable(trackEntry),
+  step: () => fieldTable(trackStep),
   "front-matter": () => fieldTable(frontMatterSchema),
   source: () => fieldTable(sourceEntry),
   quiz: () => fieldTable(quizSchema),

@@ -9,6 +9,7 @@ export const en = {
     lesson: "Continue: {lesson}",
     stage: "Continue: {lab}, {stage}",
   },
+  toTracks: "Pick a track",
   toMap: "See the map",
   loop: {
     description:
@@ -94,6 +95,7 @@ export const zh: typeof en = {
     lesson: "继续学习：{lesson}",
     stage: "继续：{lab}，{stage}",
   },
+  toTracks: "选择学习路线",
   toMap: "查看地图",
   loop: {
     description: "控制循环：期望三个 Pod，实际只有两个；控制器观察到差异，补上第三个。",

@@ -7,7 +7,16 @@ import { StatusMark } from "../primitives/status-mark";
 import { Table } from "../primitives/table";
 import styles from "./progress.module.css";
 
-/** An open lesson, as the progress page lists it. */
+export interface ProgressModule {
+  id: string;
+  number: number;
+  title: string;
+  lessons: readonly ProgressLesson[];
+  /** A mission's pass is recorded like that of a lab without stages. */
+  missions: readonly ProgressLab[];
+}
+
+/** A written lesson, as the progress page lists it. */
 export interface ProgressLesson {
   id: string;
   title: string;
@@ -31,31 +40,30 @@ export interface Done {
   stages: readonly string[];
 }
 
-/** The course, with what has been done of it: the labs under way, the counts that are above zero, then lesson by lesson. */
+/** The labs in progress, the totals that are above zero, and then each module. */
 export function Overview({
   locale,
-  lessons,
+  modules,
   done,
 }: {
   locale: Locale;
-  lessons: readonly ProgressLesson[];
+  modules: readonly ProgressModule[];
   done: Done;
 }) {
   const text = messages[locale];
+  const lessons = modules.flatMap((module) => module.lessons);
+  const missions = modules.flatMap((module) => module.missions);
   const labs = lessons.flatMap((lesson) => lesson.labs);
   const questions = lessons.reduce((sum, lesson) => sum + lesson.questions, 0);
   const right = lessons.reduce(
     (sum, lesson) => sum + Math.min(done.right[lesson.id] ?? 0, lesson.questions),
     0,
   );
-  const passed = labs.filter(
-    (lab) => done.verified.includes(lab.id) || done.local.includes(lab.id),
-  ).length;
   const of = (count: number, all: number) =>
     text.summary.of.replace("{done}", String(count)).replace("{all}", String(all));
   const read = lessons.filter((lesson) => done.read.includes(lesson.id)).length;
   const underWay = labs
-    .filter(({ id }) => !done.verified.includes(id) && !done.local.includes(id))
+    .filter(({ id }) => !isPassed(id, done))
     .map((lab) => {
       const value = stagesDone(lab, done);
       return {
@@ -68,7 +76,8 @@ export function Overview({
   const totals = [
     { label: text.summary.lessons, value: read, max: lessons.length },
     { label: text.summary.quizzes, value: right, max: questions },
-    { label: text.summary.labs, value: passed, max: labs.length },
+    { label: text.summary.labs, value: countPassed(labs, done), max: labs.length },
+    { label: text.summary.missions, value: countPassed(missions, done), max: missions.length },
   ].map((bar) => ({ ...bar, text: of(bar.value, bar.max) }));
   const bars = [...underWay, ...totals].filter(({ value }) => value > 0);
   return (
@@ -81,7 +90,30 @@ export function Overview({
         </div>
       )}
       <h2 className={styles.heading}>{text.lessons}</h2>
-      <Table label={text.lessons}>
+      {modules.map((module) => (
+        <ModuleProgress key={module.id} locale={locale} module={module} done={done} />
+      ))}
+    </>
+  );
+}
+
+function ModuleProgress({
+  locale,
+  module,
+  done,
+}: {
+  locale: Locale;
+  module: ProgressModule;
+  done: Done;
+}) {
+  const text = messages[locale];
+  const { lessons, missions } = module;
+  return (
+    <section className={styles.module}>
+      <h3>
+        <span className={styles.number}>{module.number}</span> {module.title}
+      </h3>
+      <Table label={module.title}>
         <thead>
           <tr>
             <th scope="col">{text.lesson}</th>
@@ -112,11 +144,33 @@ export function Overview({
           ))}
         </tbody>
       </Table>
-    </>
+      {missions.length > 0 && (
+        <details className={styles.missions}>
+          <summary>
+            {text.missions
+              .replace("{done}", String(countPassed(missions, done)))
+              .replace("{all}", String(missions.length))}
+          </summary>
+          {missions.map((mission) => (
+            <div key={mission.id} className={styles.lab}>
+              <Link href={mission.href}>{mission.title}</Link> {labMark(mission, done, locale)}
+            </div>
+          ))}
+        </details>
+      )}
+    </section>
   );
 }
 
 type ProgressLab = ProgressLesson["labs"][number];
+
+function isPassed(id: string, done: Done): boolean {
+  return done.verified.includes(id) || done.local.includes(id);
+}
+
+function countPassed(labs: readonly ProgressLab[], done: Done): number {
+  return labs.filter(({ id }) => isPassed(id, done)).length;
+}
 
 function stagesDone({ id: lab, stages }: ProgressLab, done: Done): number {
   return stages.filter(({ id }) => done.stages.includes(`${lab}/${id}`)).length;

@@ -25,7 +25,7 @@ export function combine(platform: Tree, course: Tree): Tree {
   ];
   if (issues.length > 0) throw new CourseRefused(issues.map(formatIssue).join("\n"));
 
-  type Manifest = { builtIn?: "before" | "after"; modules: unknown[] };
+  type Manifest = { builtIn?: "before" | "after"; modules: unknown[]; tracks?: unknown[] };
   const manifest = parse(theirs(manifestFile)) as Manifest;
   // Without its lab.ts, a built-in lab is only code that other labs and figures can import.
   const builtInCourse = /^content\/|^labs\/[^/]+\/lab\.ts$/;
@@ -43,9 +43,11 @@ export function combine(platform: Tree, course: Tree): Tree {
 
   const write = (file: string, text: string) => site.set(file, Buffer.from(text));
   if (manifest.builtIn) {
-    const parts = [(parse(ours(manifestFile)) as Manifest).modules, manifest.modules];
-    const modules = (manifest.builtIn === "before" ? parts : parts.reverse()).flat();
-    write(manifestFile, stringify({ ...manifest, modules }));
+    const parts = [parse(ours(manifestFile)) as Manifest, manifest];
+    if (manifest.builtIn === "after") parts.reverse();
+    const modules = parts.flatMap((part) => part.modules);
+    const tracks = parts.flatMap((part) => part.tracks ?? []);
+    write(manifestFile, stringify({ ...manifest, modules, tracks }));
   }
   const terms = [ours, theirs].flatMap(
     (read) => (parse(read(glossaryFile)) as { terms: { id: string }[] } | null)?.terms ?? [],

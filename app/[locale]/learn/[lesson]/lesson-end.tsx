@@ -1,23 +1,17 @@
 import { getTranslations } from "next-intl/server";
 import { siteUrl } from "@/lib/browser/site-url";
-import type { CourseLesson, Lesson } from "@/lib/content";
+import type { Lesson } from "@/lib/content";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { LessonLabs } from "./lesson-labs";
+import { LessonPager } from "./lesson-pager";
 import { LessonQuiz } from "./lesson-quiz";
 import type { Place } from "./place-in-course";
 import { LessonRead } from "./lesson-read.client";
-import { Link } from "@/lib/ui/primitives/link";
 
 /** What follows the text: the quiz, the mark that it was read, the lab, the sources, and the way on. */
 export async function LessonEnd({ lesson, place }: { lesson: Lesson; place: Place }) {
   const { locale } = lesson;
   const t = await getTranslations({ locale, namespace: "lesson" });
-  const leadTo = (label: string, to: CourseLesson) => (
-    <Link href={`/${locale}/learn/${to.id}`}>
-      <small>{label}</small>
-      {to.title}
-    </Link>
-  );
   return (
     <>
       {lesson.translation.missing.length > 0 && (
@@ -56,14 +50,7 @@ export async function LessonEnd({ lesson, place }: { lesson: Lesson; place: Plac
           </ul>
         </section>
       )}
-      <nav className={styles.pager} aria-label={t("pager")}>
-        {place.previous ? (
-          leadTo(t("previous"), place.previous)
-        ) : (
-          <Link href={`/${locale}`}>{t("courseMap")}</Link>
-        )}
-        {place.next && leadTo(t("next"), place.next)}
-      </nav>
+      <LessonPager locale={locale} place={place} />
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { Lesson } from "@/lib/content";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { Assumes } from "../../_tracks/assumes";
 import { LessonLabs } from "./lesson-labs";
 import type { Place } from "./place-in-course";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -57,6 +58,7 @@ export async function LessonHead({
           {t("updated", { date })}
         </li>
       </ul>
+      <Assumes locale={locale} lessons={place.assumes} />
       {translation.stale.length > 0 && (
         <p className={`${styles.stale} ${styles.staleTop}`}>
           {t(translation.source === "en" ? "stale.lesson" : "stale.lessonFromChinese", {

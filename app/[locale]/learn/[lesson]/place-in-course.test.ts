@@ -11,6 +11,7 @@ const lesson = (id: string, status: "ready" | "planned" = "ready"): CourseLesson
   labs: [],
 });
 const course: Course = {
+  tracks: [],
   modules: [
     {
       id: "one",

@@ -1,9 +1,18 @@
-import { readyLessons, type Course, type CourseLab, type CourseLesson } from "@/lib/content";
+import {
+  lessonsById,
+  readyLessons,
+  type Course,
+  type CourseLab,
+  type CourseLesson,
+} from "@/lib/content";
+import { placesInTracks, type TrackPlace } from "../../_tracks/places";
 
 /** Where a lesson stands in the course. */
 export interface Place {
   readonly module: { readonly id: string; readonly number: number; readonly title: string } | null;
   readonly labs: readonly CourseLab[];
+  readonly assumes: readonly CourseLesson[];
+  readonly inTracks: readonly TrackPlace[];
   readonly previous: CourseLesson | null;
   readonly next: CourseLesson | null;
 }
@@ -17,6 +26,8 @@ export function placeInCourse(course: Course, lesson: string): Place {
   return {
     module: inModule ? { id: inModule.id, number: inModule.number, title: inModule.title } : null,
     labs: inModule?.lessons.find(({ id }) => id === lesson)?.labs ?? [],
+    assumes: lessonsById(course, ready[at]?.assumes ?? []),
+    inTracks: placesInTracks(course.tracks, "lesson", lesson),
     previous: (at > 0 && ready[at - 1]) || null,
     next: (at >= 0 && ready[at + 1]) || null,
   };

@@ -1,0 +1,74 @@
+import { expect, it } from "vitest";
+import { courseFor } from "../read/course";
+import { parseManifest } from "../read/manifest";
+import { checkTracks } from "./tracks";
+
+const words = { en: "Words", zh: "文字" };
+const lab = (id, buildsOn) => ({
+  id,
+  title: words,
+  summary: words,
+  minutes: 30,
+  buildsOn,
+  stages: { one: 10, two: 20 },
+  groups: ["one", "two"].map((stage) => ({ id: stage, title: words })),
+});
+const labs = { store: lab("store", []), cache: lab("cache", ["store"]) };
+
+/** The first step is on line 15. */
+function read(...steps) {
+  const { value, issues } = parseManifest(`modules:
+  - id: basics
+    title: { en: Basics, zh: 基础 }
+    summary: { en: Basics, zh: 基础 }
+    lessons:
+      - { id: etcd, labs: [store] }
+      - { id: watch, labs: [cache] }
+      - { id: raft, assumes: [etcd] }
+      - { id: later, planned: { en: Later, zh: 以后 } }
+tracks:
+  - id: tour
+    title: { en: Tour, zh: 速览 }
+    audience: { en: Anyone, zh: 所有人 }
+    steps:
+${steps.map((step) => `      - { ${step} }`).join("\n")}
+`);
+  const card = { title: "Title", summary: "", minutes: 7 };
+  const course =
+    value &&
+    courseFor(
+      "en",
+      value,
+      () => card,
+      (id) => labs[id],
+    );
+  const found = value ? checkTracks(value, course) : issues;
+  return {
+    track: course?.tracks[0],
+    issues: found.map((it) => `${it.line} ${it.code} ${it.message}`),
+  };
+}
+
+it("accepts a track that splits a lab, and adds up only the listed stages", () => {
+  const steps = ["lesson: etcd", "lab: store, stages: [one]", "lesson: raft"];
+  expect(read(...steps)).toMatchObject({ issues: [], track: { minutes: 24 } });
+  expect(read(...steps, "lab: store, stages: [two]")).toMatchObject({
+    issues: [],
+    track: { minutes: 44 },
+  });
+});
+
+it.each([
+  [["lesson: raft", "lesson: etcd"], /^15 track-prerequisite .*"raft" assumes lesson "etcd"/],
+  [["lab: store"], /^15 track-prerequisite .*assumes lesson "etcd"/],
+  [["lesson: watch", "lab: cache"], /^16 track-prerequisite .*assumes lesson "etcd"/],
+  [["lesson: etcd", "lab: store, stages: [two]"], /^16 track-prerequisite .*assumes stage "one"/],
+  [["lesson: etcd", "lab: store, stages: [ten]"], /^16 reference-unknown .*stages are one, two/],
+  [["lesson: etcd", "lesson: etcd"], /^16 id-duplicate/],
+  [["lesson: later"], /^15 reference-unknown .*no written lesson "later"/],
+  [["lab: nope"], /^15 reference-unknown .*no lab "nope"/],
+  [["mission: nope"], /^15 reference-unknown .*no mission "nope"/],
+  [["lesson: etcd, lab: store"], /^15 field-invalid .*exactly one/],
+])("refuses %j", (steps, issue) => {
+  expect(read(...steps).issues).toEqual([expect.stringMatching(issue)]);
+});

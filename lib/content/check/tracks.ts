@@ -1,0 +1,67 @@
+import { manifestFile } from "../read/manifest";
+import type { StepEntry } from "../schema/track";
+import type { Course, CourseLesson, CourseManifest } from "../types";
+import { errorAt, type ContentIssue, type IssueCode } from "./issue";
+
+type Problem = readonly [IssueCode, string];
+
+/** Checks that each track names things that exist, and skips nothing that a step assumes. */
+export function checkTracks(manifest: CourseManifest, course: Course): ContentIssue[] {
+  const planned = new Set(
+    manifest.modules.flatMap(({ lessons }) =>
+      lessons.filter((each) => each.planned).map(({ id }) => id),
+    ),
+  );
+  const lessons = course.modules
+    .flatMap((each) => each.lessons)
+    .filter(({ id }) => !planned.has(id));
+  return manifest.tracks.flatMap((track) => {
+    const earlier = new Set<string>();
+    return track.steps.flatMap((step) =>
+      stepProblems(step, lessons, earlier).map(([code, message]) =>
+        errorAt(code, manifestFile, step.line, `track "${track.id}": ${message}`),
+      ),
+    );
+  });
+}
+
+/** @param earlier the lessons, stages and missions of the steps so far; this step's are added */
+function stepProblems(
+  step: StepEntry,
+  lessons: readonly CourseLesson[],
+  earlier: Set<string>,
+): Problem[] {
+  const problems: Problem[] = [];
+  const unknown = (name: string): Problem[] => [["reference-unknown", `the course has no ${name}`]];
+  const visit = (name: string, needs: readonly string[]) => {
+    if (earlier.has(name)) problems.push(["id-duplicate", `${name} is listed twice`]);
+    for (const need of needs.filter((each) => !earlier.has(each)))
+      problems.push(["track-prerequisite", `${name} assumes ${need}. Add that as an earlier step`]);
+    earlier.add(name);
+  };
+  const lessonName = (id: string) => `lesson "${id}"`;
+
+  if (step.lesson) {
+    const lesson = lessons.find(({ id }) => id === step.lesson);
+    if (!lesson) return unknown(`written ${lessonName(step.lesson)}`);
+    visit(lessonName(lesson.id), lesson.assumes.map(lessonName));
+  } else if (step.mission) {
+    const name = `mission "${step.mission}"`;
+    if (!lessons.some(({ missions }) => missions.some(({ id }) => id === step.mission)))
+      return unknown(name);
+    visit(name, []);
+  } else {
+    const lab = lessons.flatMap(({ labs }) => labs).find(({ id }) => id === step.lab);
+    if (!lab) return unknown(`lab "${step.lab}"`);
+    const ids = lab.stages.map(({ id }) => id);
+    const stageName = (id: string) => `stage "${id}" of lab "${lab.id}"`;
+    for (const stage of step.stages ?? ids) {
+      if (!ids.includes(stage))
+        return unknown(`${stageName(stage)}. Its stages are ${ids.join(", ")}`);
+      const before = ids[ids.indexOf(stage) - 1];
+      visit(stageName(stage), before ? [stageName(before)] : lab.assumes.map(lessonName));
+      if (problems.length > 0) break;
+    }
+  }
+  return problems;
+}

@@ -1,0 +1,57 @@
+import { missionLab, missionPath } from "@/lib/contract/mission";
+import type { Track, TrackStep } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+import type { StepEntry, TrackEntry } from "../schema/track";
+import type { CourseLesson } from "../types";
+
+/** A track in one language. Steps that do not exist are left out; check/tracks.ts reports them. */
+export function trackFor(
+  locale: Locale,
+  entry: TrackEntry,
+  lessons: readonly CourseLesson[],
+): Track {
+  const steps = entry.steps.flatMap((step) => stepFor(locale, step, lessons) ?? []);
+  return {
+    id: entry.id,
+    title: entry.title[locale],
+    audience: entry.audience[locale],
+    minutes: steps.reduce((sum, { minutes }) => sum + minutes, 0),
+    steps,
+  };
+}
+
+function stepFor(
+  locale: Locale,
+  step: StepEntry,
+  lessons: readonly CourseLesson[],
+): TrackStep | undefined {
+  const lesson = lessons.find(({ id }) => id === step.lesson);
+  if (lesson) {
+    const { id, title, minutes } = lesson;
+    return { kind: "lesson", id, title, minutes, href: `/${locale}/learn/${id}` };
+  }
+  const mission = lessons.flatMap((each) => each.missions).find(({ id }) => id === step.mission);
+  if (mission) {
+    const { id, title, minutes } = mission;
+    const href = missionPath(locale, id);
+    return { kind: "mission", id, title, minutes, href, passId: missionLab(id) };
+  }
+  const lab = lessons.flatMap((each) => each.labs).find(({ id }) => id === step.lab);
+  if (!lab) return undefined;
+  const { id, title, minutes } = lab;
+  const whole: TrackStep = {
+    kind: "lab",
+    id,
+    title,
+    minutes,
+    href: `/${locale}/labs/${id}`,
+    passId: id,
+  };
+  const stages = lab.stages.filter((stage) => step.stages?.includes(stage.id) ?? true);
+  if (stages.length === lab.stages.length) return whole;
+  return {
+    ...whole,
+    minutes: stages.reduce((sum, stage) => sum + stage.minutes, 0),
+    stages: stages.map((stage) => ({ id: stage.id, number: lab.stages.indexOf(stage) + 1 })),
+  };
+}

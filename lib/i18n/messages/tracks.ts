@@ -1,0 +1,60 @@
+export const en = {
+  question: "What do you want to learn?",
+  lead: (hours: number) =>
+    `The whole course takes about ${hours} hours. A track guides you through only the parts that you need, and you can switch at any time without losing progress.`,
+  label: "Track",
+  hours: (hours: number) => `about ${hours} ${hours === 1 ? "hour" : "hours"}`,
+  minutes: (minutes: number) => `${minutes} min`,
+  contents: (lessons: number, labs: number, missions: number) =>
+    [
+      lessons && `${lessons} ${lessons === 1 ? "lesson" : "lessons"}`,
+      labs && `${labs} ${labs === 1 ? "lab" : "labs"}`,
+      missions && `${missions} ${missions === 1 ? "mission" : "missions"}`,
+    ]
+      .filter(Boolean)
+      .join(" · "),
+  kinds: { lesson: "Lesson", lab: "Lab", mission: "Mission" },
+  stages: (first: number, last: number) =>
+    first === last ? `stage ${first}` : `stages ${first}–${last}`,
+  yours: "Your track",
+  start: "Start this track",
+  continue: (title: string) => `Continue: ${title}`,
+  finished: "You have finished this track.",
+  another: "Pick another track",
+  leave: "Follow the whole course instead",
+  seeAll: "See all lessons and labs",
+  steps: "Steps",
+  done: "done",
+  next: "up next",
+  progress: (done: number, all: number) => `${done} of ${all} steps`,
+  nextStep: "Next in your track",
+  assumes: "Before you start:",
+};
+
+export const zh: typeof en = {
+  question: "你想学什么？",
+  lead: (hours) =>
+    `学完全部课程大约需要 ${hours} 小时。选一条学习路线，就只用学你需要的部分。路线随时可以换，进度不会丢。`,
+  label: "学习路线",
+  hours: (hours) => `约 ${hours} 小时`,
+  minutes: (minutes) => `${minutes} 分钟`,
+  contents: (lessons, labs, missions) =>
+    [lessons && `${lessons} 课`, labs && `${labs} 个实验`, missions && `${missions} 个任务`]
+      .filter(Boolean)
+      .join(" · "),
+  kinds: { lesson: "课程", lab: "实验", mission: "任务" },
+  stages: (first, last) => (first === last ? `阶段 ${first}` : `阶段 ${first}–${last}`),
+  yours: "当前路线",
+  start: "开始学习这条路线",
+  continue: (title) => `继续：${title}`,
+  finished: "这条路线你已经学完了。",
+  another: "换一条路线",
+  leave: "改学完整课程",
+  seeAll: "查看全部课程与实验",
+  steps: "学习步骤",
+  done: "已完成",
+  next: "下一步",
+  progress: (done, all) => `完成 ${done}/${all} 步`,
+  nextStep: "路线的下一步",
+  assumes: "建议先学：",
+};
