@@ -1,5 +1,9 @@
 # The course: modules and lessons in the order of study. docs/authoring-lessons.md explains every field.
 # Ids never change, because URLs and saved progress depend on them.
+
+# This opens an e-mail, and the student picks the recipient. Hosts can set REPORT_URL instead.
+report: "mailto:?subject={title}&body={page}"
+
 modules:
   - id: orientation
     title: { en: Orientation, zh: 入门 }

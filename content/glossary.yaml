@@ -20,11 +20,47 @@ terms:
     definition:
       en: "What a node can give to pods, for each resource: its capacity minus what is reserved for the system and the kubelet."
       zh: 节点能够分配给 Pod 的各种资源的量，等于节点容量减去为系统和 kubelet 预留的部分。
+  - id: api-server
+    term: { en: API server, zh: API Server }
+    definition:
+      en: The server that every client and component talks to. It checks each request, and is the only component that reads and writes etcd.
+      zh: 所有客户端和组件都要访问的服务。它检查每个请求，也是唯一读写 etcd 的组件。
+    explainedIn: apiserver-chain#chain
   - id: audit-stage
     term: { en: audit stage, zh: 审计阶段 }
     definition:
       en: The point at which an audit event is written while a request is processed, such as RequestReceived or ResponseComplete.
       zh: 请求过程中写下审计事件的时刻，例如 RequestReceived、ResponseComplete。
+  - id: authentication
+    term: { en: authentication, zh: 认证 }
+    definition:
+      en: Working out who sent a request, from a certificate or a token.
+      zh: 根据证书或令牌，确定请求是谁发来的。
+    explainedIn: access-control#authentication
+  - id: authorization
+    term: { en: authorization, zh: 授权 }
+    definition:
+      en: Deciding whether a user may perform a request. RBAC is the usual way.
+      zh: 判断用户是否有权执行这个请求，通常由 RBAC 完成。
+    explainedIn: access-control#authorizers
+  - id: autoscaling
+    term: { en: autoscaling, zh: 弹性伸缩 }
+    definition:
+      en: Adding and removing pods or nodes automatically as the load changes.
+      zh: 随着负载变化，自动增减 Pod 或节点。
+    explainedIn: autoscaling#loops
+  - id: backoff
+    term: { en: backoff, zh: 退避 }
+    definition:
+      en: Waiting longer after each failure before trying again.
+      zh: 每失败一次，就等待更长的时间再重试。
+    explainedIn: workqueue#rate-limiters
+  - id: bookmark
+    term: { en: bookmark, zh: 书签 }
+    definition:
+      en: A watch event that carries only a newer resource version, so that a client can resume from there.
+      zh: 只携带较新资源版本的 watch 事件，客户端可以从这个版本恢复 watch。
+    explainedIn: watch-cache#bookmarks
   - id: cel
     term: { en: CEL, zh: CEL }
     definition:
@@ -40,11 +76,23 @@ terms:
     definition:
       en: "The container network interface: the rules by which a container runtime calls the plugins that connect a container to the network."
       zh: 容器网络接口（container network interface），规定容器运行时怎样调用插件，把容器接入网络。
+  - id: compaction
+    term: { en: compaction, zh: 压缩 }
+    definition:
+      en: Discarding old revisions. Afterward, a watch can no longer start from them.
+      zh: 丢弃旧的 revision。之后就不能再从这些 revision 开始 watch。
+    explainedIn: etcd#compaction
   - id: container-runtime
     term: { en: container runtime, zh: 容器运行时 }
     definition:
       en: A program on each node that pulls images and starts, stops and removes containers, such as containerd.
       zh: 每个节点上负责拉取镜像，以及启动、停止、删除容器的程序，例如 containerd。
+  - id: control-plane
+    term: { en: control plane, zh: 控制平面 }
+    definition:
+      en: "The components that manage a cluster: etcd, the API server, the scheduler and the controller manager."
+      zh: 管理集群的一组组件：etcd、API Server、调度器和 controller manager。
+    explainedIn: high-availability#parts
   - id: controller
     term: { en: controller, zh: 控制器 }
     definition:
@@ -80,6 +128,12 @@ terms:
     definition:
       en: A hash of some content, such as sha256:…. The same content always has the same digest, so an image named by its digest never changes.
       zh: 由内容算出的哈希值，例如 sha256:…。内容相同，摘要就相同，所以用摘要指定的镜像永远不变。
+  - id: distributed-lock
+    term: { en: distributed lock, zh: 分布式锁 }
+    definition:
+      en: A lock that processes on different machines share, kept in a store such as ZooKeeper or etcd.
+      zh: 不同机器上的进程共用的锁，保存在 ZooKeeper、etcd 这类存储中。
+    explainedIn: zookeeper#lock
   - id: endpoint
     term: { en: endpoint, zh: 端点 }
     definition:
@@ -105,6 +159,12 @@ terms:
     definition:
       en: A number that a client gets together with a lock, higher than that of every earlier holder. The storage that the lock protects refuses requests with a lower number than it has seen.
       zh: 客户端得到锁时一并得到的数字，比之前所有持有者的都大。锁所保护的存储会拒绝比已见过的更小的数字。
+  - id: finalizer
+    term: { en: finalizer, zh: finalizer（终结器） }
+    definition:
+      en: A name in an object's metadata that delays its deletion until a controller has cleaned up and removed that name.
+      zh: 写在对象 metadata 里的一个名字。控制器完成清理并把它移除之前，对象不会被真正删除。
+    explainedIn: crd-operator#operators
   - id: gated
     term: { en: gated, zh: 被门控 }
     definition:
@@ -115,6 +175,12 @@ terms:
     definition:
       en: In etcd's index, the time from the creation of a key to its deletion. If the key is created again, a new generation begins.
       zh: 在 etcd 的索引里，一个 key 从创建到删除的整个过程。key 再次创建时，开始新的 generation。
+  - id: graceful-shutdown
+    term: { en: graceful shutdown, zh: 优雅终止 }
+    definition:
+      en: Giving a container time to finish its work between SIGTERM and SIGKILL.
+      zh: 在 SIGTERM 和 SIGKILL 之间，给容器留出收尾的时间。
+    explainedIn: kubelet#ending
   - id: handler-filter
     term: { en: filter (API server), zh: 过滤器（API Server） }
     definition:
@@ -131,15 +197,27 @@ terms:
       en: One named installation of a Helm chart. Each install, upgrade or rollback adds a revision to it.
       zh: Helm chart 的一个具名安装实例。每次安装、升级或回滚都会为它新增一个修订版本。
   - id: herd-effect
-    term: { en: herd effect, zh: 羊群效应 }
+    term: { en: herd effect, zh: 惊群（羊群效应） }
     definition:
       en: Many clients wake up for a change that only one of them can use, and all ask the server at once.
       zh: 一次变化唤醒了大量客户端，其中只有一个用得上，它们却同时向服务器发出请求。
+  - id: high-availability
+    term: { en: high availability, zh: 高可用 }
+    definition:
+      en: Running several replicas of a component, so that it survives the loss of a machine.
+      zh: 为组件运行多个副本，即使一台机器故障也能继续工作。
+    explainedIn: high-availability#parts
   - id: idempotent
     term: { en: idempotent, zh: 幂等 }
     definition:
       en: An operation is idempotent if running it many times has the same result as running it once.
       zh: 执行多次与执行一次的结果相同，这样的操作就是幂等的。
+  - id: image
+    term: { en: image, zh: 镜像 }
+    definition:
+      en: A container's files and settings, packaged as layers and stored in a registry.
+      zh: 容器的文件和配置，按层打包，存放在镜像仓库里。
+    explainedIn: cri#names
   - id: image-layer
     term: { en: layer, zh: 层 }
     definition:
@@ -175,6 +253,12 @@ terms:
     definition:
       en: The agent on each node that runs the pods assigned to that node, and reports how they are doing.
       zh: 每个节点上的代理程序：运行分配到该节点的 Pod，并上报它们的状态。
+  - id: leader-election
+    term: { en: leader election, zh: 选主 }
+    definition:
+      en: Choosing which one of several replicas is active. Kubernetes components use a Lease object for this.
+      zh: 从多个副本中选出一个来工作。Kubernetes 的组件通过 Lease 对象来完成。
+    explainedIn: high-availability#election
   - id: learner
     term: { en: learner, zh: learner }
     definition:
@@ -210,6 +294,18 @@ terms:
     definition:
       en: A separate network stack in the Linux kernel, with its own interfaces, addresses and routes. All containers of a pod share one.
       zh: Linux 内核里一套独立的网络栈，有自己的接口、地址和路由。同一个 Pod 的所有容器共用一个。
+  - id: network-partition
+    term: { en: network partition, zh: 网络分区 }
+    definition:
+      en: A failure in which some machines keep running but cannot reach the others.
+      zh: 一部分机器仍在运行，却无法与其余机器通信的故障。
+    explainedIn: raft-election#partitions
+  - id: node
+    term: { en: node, zh: 节点 }
+    definition:
+      en: A machine that runs pods.
+      zh: 运行 Pod 的机器。
+    explainedIn: kubelet#loop
   - id: node-pressure-eviction
     term: { en: eviction, zh: 驱逐 }
     definition:
@@ -240,6 +336,12 @@ terms:
     definition:
       en: Objects are not locked while someone changes them. Instead, a write says which version it is based on, and is refused if that version is no longer current.
       zh: 修改之前不加锁。写入时注明依据的是哪个版本；如果它已不是当前版本，写入就被拒绝。
+  - id: owner-reference
+    term: { en: owner reference, zh: 属主引用 }
+    definition:
+      en: A link from an object to its owner. The garbage collector deletes the object once its owners are gone.
+      zh: 从对象指向其属主的引用。属主都被删除后，垃圾回收器会删除这个对象。
+    explainedIn: crd-operator#operators
   - id: owners-file
     term: { en: OWNERS file, zh: OWNERS 文件 }
     definition:
@@ -255,6 +357,12 @@ terms:
     definition:
       en: "Pod lifecycle event generator: the part of the kubelet that lists the runtime's containers once a second, to find out which have started or ended."
       zh: Pod lifecycle event generator，kubelet 的一部分：每秒列出一次运行时里的容器，得知哪些启动了、哪些退出了。
+  - id: pod-affinity
+    term: { en: affinity, zh: 亲和性 }
+    definition:
+      en: A rule that attracts a pod to certain nodes or pods. Anti-affinity keeps it away from them.
+      zh: 让 Pod 靠近某些节点或 Pod 的规则；反亲和性则让它远离。
+    explainedIn: scheduler#affinity
   - id: pod-disruption-budget
     term: { en: PodDisruptionBudget, zh: PodDisruptionBudget（中断预算） }
     definition:
@@ -275,6 +383,12 @@ terms:
     definition:
       en: An object that gives a priority a name and says whether its pods may preempt others. Pods name the class, and the number is copied when they are created.
       zh: 给优先级命名的对象，并规定这类 Pod 能否抢占其他 Pod。Pod 指定它的名称，数值在创建时复制到 Pod 上。
+  - id: probe
+    term: { en: probe, zh: 探针 }
+    definition:
+      en: A check that the kubelet runs regularly to find out whether a container has started, is alive, or is ready for traffic.
+      zh: kubelet 定期执行的检查，用来判断容器是否已启动、是否存活、能否接收流量。
+    explainedIn: kubelet#probes
   - id: prow
     term: { en: Prow, zh: Prow }
     definition:
@@ -285,6 +399,12 @@ terms:
     definition:
       en: "A container's setting that says when a node asks the registry for its image: always, only if it is missing, or never."
       zh: 容器的一项设置，决定节点何时向镜像仓库拉取镜像：总是、仅在缺少时，或者从不。
+  - id: qos-class
+    term: { en: QoS class, zh: 服务质量等级 }
+    definition:
+      en: Guaranteed, Burstable or BestEffort, depending on a pod's requests and limits.
+      zh: 根据 Pod 的 request 和 limit 划分的等级：Guaranteed、Burstable 或 BestEffort。
+    explainedIn: scheduler#qos
   - id: queueing-hint
     term: { en: queueing hint, zh: queueing hint }
     definition:
@@ -300,11 +420,23 @@ terms:
     definition:
       en: The number of an election in Raft. It rises with every attempt and is part of every message. Each term has at most one leader.
       zh: Raft 中选举的编号。每次发起选举都加一，每条消息都带有它。一个任期至多有一个 Leader。
+  - id: rate-limiter
+    term: { en: rate limit, zh: 限流 }
+    definition:
+      en: A cap on how many requests are sent or accepted per second.
+      zh: 限制每秒发送或接受的请求数量。
+    explainedIn: client-objects#rate-limit
   - id: reconcile
     term: { en: reconcile, zh: 调和 }
     definition:
       en: To compare an object's actual state with its desired state, and take a step towards the desired one.
       zh: 对比对象的实际状态与期望状态，并向期望状态推进一步。
+  - id: replica
+    term: { en: replica, zh: 副本 }
+    definition:
+      en: One of several identical pods or processes.
+      zh: 若干个相同的 Pod 或进程中的一个。
+    explainedIn: rolling-update#replica-sets
   - id: reprieve
     term: { en: reprieve, zh: 赦免 }
     definition:
@@ -325,11 +457,29 @@ terms:
     definition:
       en: An object that grants the rules of a role to users, groups or service accounts. Its kind and namespace decide where the rules apply.
       zh: 把某个角色的规则授予用户、组或 ServiceAccount 的对象。这些规则在哪里有效，由绑定的种类和命名空间决定。
+  - id: rollback
+    term: { en: rollback, zh: 回滚 }
+    definition:
+      en: Returning a Deployment or a Helm release to an earlier revision.
+      zh: 把 Deployment 或 Helm release 恢复到之前的版本。
+    explainedIn: helm#history
+  - id: rolling-update
+    term: { en: rolling update, zh: 滚动更新 }
+    definition:
+      en: Replacing a Deployment's pods a few at a time, so that the application stays available.
+      zh: 分批替换 Deployment 的 Pod，更新期间应用始终可用。
+    explainedIn: rolling-update#limits
   - id: runtime-class
     term: { en: RuntimeClass, zh: RuntimeClass }
     definition:
       en: An object that names one of the nodes' low-level runtimes, so that pods can choose it.
       zh: 为节点上的某种低层运行时命名的对象，Pod 可以通过它选择运行时。
+  - id: scheduler
+    term: { en: scheduler, zh: 调度器 }
+    definition:
+      en: The component that picks a node for each new pod.
+      zh: 为每个新 Pod 选择节点的组件。
+    explainedIn: scheduler#plugins
   - id: seat
     term: { en: seat, zh: 席位 }
     definition:
@@ -355,6 +505,12 @@ terms:
     definition:
       en: "A container that runs beside the main ones, for example to ship logs. It is written as an init container with `restartPolicy: Always`, starts before the others and ends after them."
       zh: "与主容器一起运行的辅助容器，例如收集日志。写成带 `restartPolicy: Always` 的 init 容器，比其他容器先启动、后结束。"
+  - id: snapshot
+    term: { en: snapshot, zh: 快照 }
+    definition:
+      en: A copy of a state machine's state, which replaces the log entries up to that point.
+      zh: 状态机在某一时刻的完整状态，可以取代此前的日志条目。
+    explainedIn: raft-log#snapshots
   - id: staging
     term: { en: staging, zh: 暂存 }
     definition:
@@ -380,11 +536,23 @@ terms:
     definition:
       en: A part of an object, or an action on it, that has its own path and its own permissions, such as status, scale or log.
       zh: 对象的一部分，或针对对象的一种操作，有自己的路径和权限，例如 status、scale、log。
+  - id: taint
+    term: { en: taint, zh: 污点 }
+    definition:
+      en: A mark on a node that keeps away the pods that do not tolerate it.
+      zh: 节点上的一种标记，不能容忍它的 Pod 不会被调度上去。
+    explainedIn: scheduler#node
   - id: token-bucket
     term: { en: token bucket, zh: 令牌桶 }
     definition:
       en: A rate limit. Each request takes a token. Saved tokens allow a short burst; after that, requests can only go as fast as new tokens arrive.
       zh: 一种限速方式：有积攒的令牌时允许突发通过，用完后只能按令牌产生的速度放行。
+  - id: toleration
+    term: { en: toleration, zh: 容忍 }
+    definition:
+      en: A field of a pod that lets it run on nodes with a matching taint.
+      zh: Pod 上的一项设置，允许它运行在带有相应污点的节点上。
+    explainedIn: scheduler#node
   - id: tombstone
     term: { en: tombstone, zh: 墓碑 }
     definition:
@@ -395,6 +563,12 @@ terms:
     definition:
       en: All nodes with the same value of a label, for example all nodes in one zone. A node without the label is in no domain.
       zh: 某个标签取值相同的所有节点，例如同一个可用区的节点。没有这个标签的节点不属于任何域。
+  - id: transaction
+    term: { en: transaction, zh: 事务 }
+    definition:
+      en: In etcd, comparisons and writes that are carried out as one atomic step.
+      zh: 在 etcd 中，作为一个原子步骤执行的一组比较和写入。
+    explainedIn: etcd#txn
   - id: veth
     term: { en: veth pair, zh: veth 对 }
     definition:
@@ -405,11 +579,23 @@ terms:
     definition:
       en: A pod that has to go so that a more important one fits.
       zh: 为了让更重要的 Pod 放得下，必须离开的 Pod。
+  - id: volume
+    term: { en: volume, zh: 存储卷 }
+    definition:
+      en: Storage that is mounted into a pod's containers.
+      zh: 挂载到 Pod 的容器里的存储。
+    explainedIn: csi#who
   - id: whiteout
     term: { en: whiteout, zh: whiteout }
     definition:
       en: An entry in an image's layer that hides a file of the layers below.
       zh: 镜像层里的一种条目，用来遮住下面各层的某个文件。
+  - id: work-queue
+    term: { en: work queue, zh: 工作队列 }
+    definition:
+      en: The queue between a controller's event handlers and its workers. It holds each key once, and retries failures with a delay.
+      zh: 控制器的事件处理函数与 worker 之间的队列。同一个 key 只保留一份，失败后会延迟重试。
+    explainedIn: workqueue#place
   - id: znode
     term: { en: znode, zh: znode }
     definition:

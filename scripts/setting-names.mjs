@@ -9,6 +9,7 @@ const security = [
   "REGISTRATION_DOMAINS",
   "REQUIRE_SIGN_IN",
   "REFERENCES",
+  "REPORT_URL",
   "HOST",
   "TRUST_PROXY",
   "DATA_DIR",

@@ -51,6 +51,7 @@ jobs:
         env:
           SITE_URL: ${{ needs.settings.outputs.url }}
           REFERENCES: ${{ vars.REFERENCES }}
+          REPORT_URL: ${{ vars.REPORT_URL || format('{0}/{1}/issues/new?title={{title}}&body={{page}}', github.server_url, github.repository) }}
       - uses: actions/upload-pages-artifact@v3
         with:
           path: out

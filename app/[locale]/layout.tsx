@@ -1,18 +1,21 @@
 import "@/lib/ui/tokens.css";
 import "@/lib/ui/base.css";
-import { CircleUserRound } from "lucide";
+import { CircleUserRound, Search } from "lucide";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { getTranslations, setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { productVersion } from "@/lib/config/version";
+import { getSearchFolder } from "@/lib/content";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
+import { publicUrl } from "@/lib/site/public-url";
 import { preloadFonts } from "@/lib/ui/fonts";
 import { Footer, footerId } from "@/lib/ui/shell/footer";
 import { Icon } from "@/lib/ui/primitives/icon";
 import { Link } from "@/lib/ui/primitives/link";
+import { SearchBox } from "@/lib/ui/search/search-box";
 import { Header } from "@/lib/ui/shell/header";
 import headerStyles from "@/lib/ui/shell/header.module.css";
 import { SoftNavigation } from "@/lib/ui/shell/soft-navigation";
@@ -20,6 +23,7 @@ import { Account } from "./_account/account.client";
 import { SignOut } from "./_account/sign-out.client";
 import { ContentRefresh } from "./_content/content-refresh.client";
 import { headScript, nameScript } from "./first-paint";
+import { PageLinks } from "./page-links.client";
 
 interface Props {
   children: ReactNode;
@@ -33,6 +37,9 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return {
     title: { default: t("name"), template: `%s · ${t("name")}` },
     description: t("description"),
+    // Next adds each page's title and description to these.
+    openGraph: { type: "website", siteName: t("name") },
+    twitter: { card: "summary_large_image" },
   };
 }
 
@@ -49,11 +56,20 @@ export default async function LocaleLayout({ children, params }: Props) {
         <script dangerouslySetInnerHTML={{ __html: headScript }} />
         {/* A slow computer would paint half of a row, which would then jump when the rest is parsed. */}
         <link rel="expect" href={`#${footerId}`} blocking="render" />
+        <PageLinks root={publicUrl("/")} />
       </head>
       <body>
         <Header
           locale={locale}
           text={text}
+          search={
+            <SearchBox
+              locale={locale}
+              folder={await getSearchFolder(locale)}
+              text={{ search: text.search, searchFailed: text.searchFailed, close: text.close }}
+              icon={<Icon of={Search} size={18} />}
+            />
+          }
           account={
             <>
               <Account label={text.account} icon={<Icon of={CircleUserRound} size={18} />}>
@@ -73,7 +89,10 @@ export default async function LocaleLayout({ children, params }: Props) {
         <Footer
           note={`${text.name} ${productVersion()} · ${text.footer.note}`}
           label={text.footer.label}
-          links={[{ href: `/${locale}/about`, label: text.footer.about }]}
+          links={[
+            { href: `/${locale}/glossary`, label: text.glossary.title },
+            { href: `/${locale}/about`, label: text.footer.about },
+          ]}
         />
         {!isStaticSite() && <SoftNavigation />}
         {process.env.NODE_ENV === "development" && <ContentRefresh />}

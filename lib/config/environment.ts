@@ -2,6 +2,7 @@ import path from "node:path";
 import { Cron } from "croner";
 import * as z from "zod";
 import { referencePolicies } from "./references";
+import { reportAddress } from "./report-address";
 import { settingsFolder } from "./root";
 import {
   cutsCredentialsShort,
@@ -160,6 +161,11 @@ export const environmentSchema = z
       .optional()
       .describe(
         "When students can open a lab's reference solution: `always`, `after-pass` or `never`. The default is the course's choice, or `always`.",
+      ),
+    REPORT_URL: reportAddress
+      .optional()
+      .describe(
+        "Where **Report a problem** leads, such as `mailto:help@example.org?subject={title}&body={page}`. The default is the course's choice.",
       ),
     SMTP_URL: z
       .url({ protocol: /^smtps?$/, error: "must look like smtps://user:password@mail.example.org" })

@@ -58,3 +58,13 @@ export async function getMissionPart<P extends keyof MissionParts>(
 export async function getProof(lesson: string): Promise<Proof | null> {
   return (await store()).proof?.(lesson) ?? null;
 }
+
+/** The URL path of the folder with a language's search index. */
+export async function getSearchFolder(locale: Locale): Promise<string> {
+  return (await store()).searchFolder(locale);
+}
+
+/** A file of the search index in development; undefined in production, and for an unknown name. */
+export async function getLiveSearchFile(locale: Locale, name: string): Promise<unknown> {
+  return (await store()).searchFile?.(locale, name);
+}

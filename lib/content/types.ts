@@ -11,6 +11,8 @@ export interface Course {
   /** The opening words of a course on another subject. */
   readonly home?: { readonly title: string; readonly lead: string };
   readonly references?: ReferencePolicy;
+  /** The URL template of "Report a problem". */
+  readonly report?: string;
   readonly modules: readonly CourseModule[];
   readonly tracks: readonly Track[];
 }
@@ -131,6 +133,8 @@ export interface GlossaryEntry {
   readonly id: string;
   readonly term: string;
   readonly definition: string;
+  /** The lesson's title, and the section's path below the language. Missing if no lesson uses the term. */
+  readonly explainedIn?: { readonly title: string; readonly path: string };
 }
 
 /** The texts that stand beside a lab's editor, in one language. */
@@ -145,6 +149,8 @@ export type { MissionParts } from "@/lib/contract/mission";
 export interface CourseManifest {
   readonly home?: { readonly title: Text; readonly lead: Text };
   readonly references?: ReferencePolicy;
+  /** The URL template of "Report a problem". */
+  readonly report?: string;
   readonly modules: readonly {
     readonly id: string;
     readonly title: Text;

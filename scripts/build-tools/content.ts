@@ -1,23 +1,29 @@
 /** Checks and compiles all content into build/content, so that the server needs no compiler. Exits 1, with a line an issue, when content is bad. */
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { builtFolder } from "@/lib/content/store/built-files";
+import { builtFile, builtFolder } from "@/lib/content/store/built-files";
 import { diskFiles } from "@/lib/content/files/files";
 import { publishImages } from "@/lib/content/mdx/publish-images";
 import { imagesFolder } from "@/lib/content/mdx/image";
 import { formatIssue, hasErrors } from "@/lib/content/check/issue";
 import { projectPath, projectRoot } from "@/lib/content/files/root";
+import { publishSearch, searchFolder } from "@/lib/content/search/publish";
 import { wholeContent } from "./check-all-content";
 
 const files = diskFiles(projectRoot());
-const { issues, built, images, files: checked } = await wholeContent();
+const { issues, built, search, images, files: checked } = await wholeContent();
 for (const issue of issues) console.error(formatIssue(issue));
 if (hasErrors(issues)) process.exit(1);
+
+rmSync(projectPath("public", searchFolder), { recursive: true, force: true });
+const folders = Object.fromEntries(
+  [...search].map(([locale, index]) => [locale, publishSearch(index)]),
+);
 
 // Written aside and renamed, so that a build cut short leaves the last whole one.
 const target = projectPath(builtFolder);
 const next = `${target}.next-${process.pid}`;
-for (const [file, value] of built) {
+for (const [file, value] of [...built, [builtFile.search, folders] as const]) {
   const place = path.join(next, path.relative(builtFolder, file));
   mkdirSync(path.dirname(place), { recursive: true });
   writeFileSync(place, JSON.stringify(value));

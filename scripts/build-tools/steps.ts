@@ -86,7 +86,7 @@ export const steps: readonly Step[] = [
       "scripts/build-tools/check-all-content.ts",
     ],
     without: /\.patch$/,
-    makes: ["build/content", "build/content-check.json"],
+    makes: ["build/content", "build/content-check.json", "public/_reconcile/search"],
     run: bundled("content.ts"),
   },
   {

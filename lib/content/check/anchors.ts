@@ -1,6 +1,7 @@
 import { visit } from "unist-util-visit";
 import { errorAt, type ContentIssue } from "./issue";
 import type { LessonFolder } from "../read/lesson-folder";
+import { glossaryFile, type Glossary } from "../read/glossary";
 import { quizSection } from "../read/outline";
 
 /** Links into other lessons (`lesson:<id>#<heading>`) must find their heading. Needs all lessons, so it runs when all are read. */
@@ -31,4 +32,25 @@ export function checkAnchors(lessons: ReadonlyMap<string, LessonFolder>): Conten
     }
   }
   return issues;
+}
+
+/** The `explainedIn` of each glossary term must name a written lesson, and one of its headings. */
+export function checkExplanations(
+  { terms }: Glossary,
+  lineOf: (term: number) => number,
+  lessons: ReadonlyMap<string, LessonFolder>,
+): ContentIssue[] {
+  return terms.flatMap(({ explainedIn }, index) => {
+    if (explainedIn === undefined) return [];
+    const [id = "", heading] = explainedIn.split("#");
+    const folder = lessons.get(id);
+    const hasHeading = Object.values(folder?.documents ?? {}).every(({ outline }) =>
+      outline.headings.some((known) => known.id === heading),
+    );
+    if (folder && (heading === undefined || hasHeading)) return [];
+    const missing = folder
+      ? `lesson "${id}" has no heading "${heading}"`
+      : `there is no lesson "${id}"`;
+    return [errorAt("reference-unknown", glossaryFile, lineOf(index), `explainedIn: ${missing}`)];
+  });
 }

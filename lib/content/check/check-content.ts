@@ -1,7 +1,7 @@
 import { locales, type Locale } from "@/lib/i18n/locales";
 import { builtFile } from "../store/built-files";
 import type { ContentFiles } from "../files/files";
-import { glossaryFile, glossaryFor } from "../read/glossary";
+import { glossaryFile } from "../read/glossary";
 import { checkCode } from "./code-files";
 import type { TextImage } from "../mdx/image";
 import { errorAt, type ContentIssue } from "./issue";
@@ -10,6 +10,8 @@ import { assembleLesson } from "../read/lesson";
 import { manifestFile } from "../read/manifest";
 import { listMissions } from "../read/missions";
 import { projectCourse, readProject } from "../read/project";
+import { searchIndex } from "../search/documents";
+import { explainedGlossary } from "../search/explanations";
 import { checkTracks } from "./tracks";
 import type { CompiledMdx } from "../types";
 
@@ -22,6 +24,8 @@ export interface WholeContent {
   readonly files: readonly string[];
   /** What pages read in production: path (see built-files.ts) → value. Complete only when there are no errors. */
   readonly built: ReadonlyMap<string, unknown>;
+  /** The files of each language's search index. Empty if only a part was checked. */
+  readonly search: ReadonlyMap<Locale, Record<string, unknown>>;
   /** The images that texts show. */
   readonly images: readonly TextImage[];
 }
@@ -40,6 +44,7 @@ export async function checkContent(
   const issues = new Set(project.issues);
   const read = new Set([manifestFile, glossaryFile, ...(await files.list("content"))]);
   const built = new Map<string, unknown>();
+  const search = new Map<Locale, Record<string, unknown>>();
   const images: TextImage[] = [];
   const rendered = (file: string, locale: Locale, ...texts: readonly CompiledMdx[]) => {
     try {
@@ -54,7 +59,8 @@ export async function checkContent(
     built.set(builtFile.course(locale), course);
     if (locale === locales[0] && only.length === 0)
       for (const issue of checkTracks(project.manifest, course)) issues.add(issue);
-    built.set(builtFile.glossary(locale), glossaryFor(project.glossary, locale));
+    built.set(builtFile.glossary(locale), explainedGlossary(project, locale));
+    if (only.length === 0) search.set(locale, await searchIndex(files, project, course, locale));
     for (const [id, folder] of project.lessons) {
       const lesson = await assembleLesson(id, folder, locale);
       lesson.issues.forEach((issue) => issues.add(issue));
@@ -85,5 +91,5 @@ export async function checkContent(
       built.set(builtFile.missionPart(folder.place.id, part), value);
   for (const issue of await checkCode(files, labs)) issues.add(issue);
   const sorted = [...issues].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
-  return { issues: sorted, files: [...read].filter(project.part), built, images };
+  return { issues: sorted, files: [...read].filter(project.part), built, search, images };
 }

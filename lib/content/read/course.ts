@@ -21,7 +21,7 @@ export function courseFor(
   labOf: (lab: string) => LabManifest | null,
   allMissions: readonly MissionListing[] = [],
 ): Course {
-  const { home, references } = manifest;
+  const { home, references, report } = manifest;
   const entries = manifest.modules.flatMap((module) => module.lessons);
   const lessonsWith = (labs: readonly string[]) =>
     entries.filter((entry) => entry.labs.some((lab) => labs.includes(lab))).map(({ id }) => id);
@@ -72,6 +72,7 @@ export function courseFor(
   return {
     ...(home && { home: { title: home.title[locale], lead: home.lead[locale] } }),
     ...(references && { references }),
+    ...(report && { report }),
     modules,
     tracks: manifest.tracks.map((track) => trackFor(locale, track, lessons)),
   };

@@ -55,6 +55,7 @@ function toManifest(
   return {
     ...(course.home && { home: course.home }),
     ...(course.references && { references: course.references }),
+    ...(course.report && { report: course.report }),
     modules: course.modules.map((module) => ({
       ...module,
       lessons: module.lessons.map((lesson) => ({

@@ -1,5 +1,5 @@
 import { locales, type Locale } from "@/lib/i18n/locales";
-import { checkAnchors } from "../check/anchors";
+import { checkAnchors, checkExplanations } from "../check/anchors";
 import { courseFor } from "./course";
 import { figureNames } from "./figures";
 import type { ContentFiles } from "../files/files";
@@ -84,6 +84,8 @@ export async function readProject(
     )
       targets.set(entry.id, await readLessonFolder(files, entry, known, lineOf(entry.id)));
   issues.push(...checkAnchors(targets));
+  if (parsed?.value && glossary?.value && only.length === 0)
+    issues.push(...checkExplanations(glossary.value, glossary.lineOf, lessons));
   if (parsed?.value)
     issues.push(
       ...unnamedLabs(entries, known),

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { referencePolicies } from "@/lib/config/references";
+import { reportAddress } from "@/lib/config/report-address";
 import { id, text, words } from "./text";
 import { trackEntry } from "./track";
 
@@ -60,6 +61,11 @@ export const courseSchema = z.strictObject({
     .optional()
     .describe(
       "When students can open a lab's reference solution; `always` by default. The host's `REFERENCES` setting overrides it.",
+    ),
+  report: reportAddress
+    .optional()
+    .describe(
+      "The URL of the **Report a problem** links. `{title}` and `{page}` in it are replaced by the title and URL of the lesson or stage. The host's `REPORT_URL` setting overrides it.",
     ),
   modules: z.array(moduleEntry).min(1).describe("Modules in the order of study."),
   tracks: z

@@ -9,6 +9,13 @@ export const glossarySchema = z.strictObject({
         id: id.describe('Stable id, used by `<Term id="…">`.'),
         term: text.describe("The term as it is written in each language."),
         definition: text.describe("One or two sentences, plain text."),
+        explainedIn: z
+          .string()
+          .regex(/^[a-z0-9-]+(#[a-z0-9-]+)?$/, "must be a lesson's id, or lesson-id#heading-id")
+          .optional()
+          .describe(
+            "The section that the glossary page links to, as `lesson-id#heading-id`. The default is its `<Term>` in the lesson that mentions it most.",
+          ),
       }),
     )
     .describe("Entries, by id in alphabetical order."),

@@ -6,6 +6,8 @@ export const builtFolder = "build/content";
 export const builtFile = {
   course: (locale: Locale) => `${builtFolder}/course.${locale}.json`,
   glossary: (locale: Locale) => `${builtFolder}/glossary.${locale}.json`,
+  /** The URL path of each language's search index. */
+  search: `${builtFolder}/search.json`,
   lesson: (id: string, locale: Locale) => `${builtFolder}/lessons/${id}.${locale}.json`,
   labTexts: (lab: string, locale: Locale) => `${builtFolder}/labs/${lab}.${locale}.json`,
   missions: `${builtFolder}/missions.json`,

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import type { MissionListing } from "@/lib/contract/mission";
+import type { Locale } from "@/lib/i18n/locales";
 import { builtFile } from "./built-files";
 import { projectPath } from "../files/root";
 import type { ContentStore } from "./content-store";
@@ -27,6 +28,8 @@ export function openBuilt(): ContentStore {
   return {
     course: (locale) => needed<Course>(builtFile.course(locale)),
     glossary: (locale) => needed<GlossaryEntry[]>(builtFile.glossary(locale)),
+    searchFolder: async (locale) =>
+      (await needed<Record<Locale, string>>(builtFile.search))[locale],
     async lesson(id, locale) {
       const value = isId(id) ? await read<Lesson>(builtFile.lesson(id, locale)) : null;
       return value && { ok: true, value, issues: [] };

@@ -14,6 +14,9 @@ export interface ContentStore {
     id: string,
     part: P,
   ): Promise<Loaded<MissionParts[P]> | null>;
+  searchFolder(locale: Locale): Promise<string>;
+  /** In development only. */
+  searchFile?(locale: Locale, name: string): Promise<unknown>;
   /** In development only. */
   proof?(lesson: string): Promise<Proof | null>;
 }

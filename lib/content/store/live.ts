@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { figuresFile } from "../read/figures";
 import { diskFiles, type ContentFiles } from "../files/files";
-import { glossaryFor } from "../read/glossary";
+import { searchIndex } from "../search/documents";
+import { explainedGlossary } from "../search/explanations";
 import { readLabTexts } from "../read/lab-texts";
 import { assembleLesson } from "../read/lesson";
 import { listMissions } from "../read/missions";
@@ -14,6 +15,7 @@ import type { ContentStore } from "./content-store";
 /** Content as it lies on disk at this moment, checked and compiled when asked for. For development; see built.ts. */
 export function openLive(files: ContentFiles = diskFiles(projectRoot())): ContentStore {
   const project = whileUnchanged(files);
+  let search: { of: Project; locale: string; index: Promise<object> } | undefined;
   return {
     course: async (locale) => projectCourse(files, await project(), locale),
     async lesson(id, locale) {
@@ -28,13 +30,23 @@ export function openLive(files: ContentFiles = diskFiles(projectRoot())): Conten
       return { ...loaded, issues: [...loaded.issues, ...general] };
     },
     proof: async (lesson) => proofread(files, await project(), lesson),
-    glossary: async (locale) => glossaryFor((await project()).glossary, locale),
     missions: async () => listMissions((await project()).missions),
     async missionPart(id, part) {
       const folder = (await project()).missions.find(({ place }) => place.id === id);
       if (!folder) return null;
       const { issues } = folder;
       return folder.ok ? { ok: true, value: folder.value[part], issues } : { ok: false, issues };
+    },
+    glossary: async (locale) => explainedGlossary(await project(), locale),
+    searchFolder: (locale) => Promise.resolve(`/api/dev/search/${locale}/`),
+    async searchFile(locale, name) {
+      const current = await project();
+      if (search?.of !== current || search.locale !== locale) {
+        const course = projectCourse(files, current, locale);
+        const index = course.then((value) => searchIndex(files, current, value, locale));
+        search = { of: current, locale, index };
+      }
+      return new Map(Object.entries(await search.index)).get(name);
     },
     async labTexts(lab, locale) {
       const texts = await readLabTexts(files, lab, locale, (await project()).known);

@@ -20,6 +20,7 @@ export interface HeaderText {
   home: string;
   mainNavigation: string;
   course: string;
+  cluster: string;
   progress: string;
   otherLanguage: string;
   signIn: string;
@@ -38,11 +39,13 @@ export interface HeaderProps {
   text: HeaderText;
   /** The menu of whoever is signed in: `AccountMenu`, with what the app knows of them. */
   account: ReactNode;
+  search: ReactNode;
 }
 
 /** The top of every page. Everything in it is visible at any width; only the theme and the account open a panel. */
-export function Header({ locale, text, account }: HeaderProps) {
+export function Header({ locale, text, account, search }: HeaderProps) {
   const root = `/${locale}`;
+  const cluster = `${root}/labs/cluster`;
   return (
     <header className={styles.header}>
       <SkipLink>{text.skip}</SkipLink>
@@ -51,14 +54,23 @@ export function Header({ locale, text, account }: HeaderProps) {
           <Mark /> <span className={styles.name}>{text.name}</span>
         </Link>
         <nav aria-label={text.mainNavigation} className={styles.nav}>
-          <NavLink href={root} also={[`${root}/learn`, `${root}/labs`]} className={styles.link}>
+          <NavLink
+            href={root}
+            also={[`${root}/learn`, `${root}/labs`, `${root}/tracks`]}
+            except={cluster}
+            className={styles.link}
+          >
             {text.course}
+          </NavLink>
+          <NavLink href={cluster} className={styles.link}>
+            {text.cluster}
           </NavLink>
           <NavLink href={`${root}/progress`} className={styles.link}>
             {text.progress}
           </NavLink>
         </nav>
         <div className={styles.tools}>
+          {search}
           <LanguageSwitch
             to={locale === "en" ? "zh" : "en"}
             label={text.otherLanguage}

@@ -8,11 +8,14 @@ import { usePagePath } from "./use-page-path";
 export function NavLink({
   href,
   also = [],
+  except,
   className,
   children,
 }: {
   href: string;
   also?: readonly string[];
+  /** A page below these paths that has a link of its own. */
+  except?: string;
   className?: string;
   children: ReactNode;
 }) {
@@ -20,7 +23,7 @@ export function NavLink({
   const below = [href, ...also].some(
     (path) => path !== "/" && pathname.startsWith(`${path}/`) && path.split("/").length > 2,
   );
-  const current = pathname === href ? "page" : below ? "true" : undefined;
+  const current = pathname === href ? "page" : below && pathname !== except ? "true" : undefined;
   return (
     <Link href={href} aria-current={current} className={className}>
       {children}

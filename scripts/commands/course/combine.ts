@@ -1,7 +1,7 @@
 import { parse, stringify } from "yaml";
 import { decodeText } from "@/lib/content/files/decode";
 import { figuresFile } from "@/lib/content/read/figures";
-import { glossaryFile, parseGlossary } from "@/lib/content/read/glossary";
+import { glossaryFile, parseGlossary, type Glossary } from "@/lib/content/read/glossary";
 import { formatIssue } from "@/lib/content/check/issue";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { CourseRefused } from "../new/course-entry";
@@ -49,9 +49,14 @@ export function combine(platform: Tree, course: Tree): Tree {
     const tracks = parts.flatMap((part) => part.tracks ?? []);
     write(manifestFile, stringify({ ...manifest, modules, tracks }));
   }
-  const terms = [ours, theirs].flatMap(
-    (read) => (parse(read(glossaryFile)) as { terms: { id: string }[] } | null)?.terms ?? [],
-  );
+  const termsIn = (text: string) => (parse(text) as Glossary | null)?.terms ?? [];
+  const terms = [
+    // Without the built-in lessons, their terms link to nothing.
+    ...termsIn(ours(glossaryFile)).map((term) =>
+      manifest.builtIn ? term : { ...term, explainedIn: undefined },
+    ),
+    ...termsIn(theirs(glossaryFile)),
+  ];
   write(
     glossaryFile,
     stringify({ terms: [...new Map(terms.map((term) => [term.id, term])).values()] }),

@@ -23,10 +23,11 @@ export const parts = {
     mayImport: ["contract", "db", "server", "site"],
   },
   config: { files: "lib/config", mayImport: [] },
+  search: { files: "lib/search", mayImport: [] },
   i18n: { files: "lib/i18n", mayImport: [] },
   server: { files: "lib/server", mayImport: ["config", "process-state", "i18n"] },
   db: { files: "lib/db", mayImport: ["config", "process-state"] },
-  content: { files: "lib/content", mayImport: ["db", "config", "i18n", "contract"] },
+  content: { files: "lib/content", mayImport: ["db", "config", "i18n", "contract", "search"] },
   auth: { files: "lib/auth", mayImport: ["db", "config", "i18n"] },
   progress: {
     files: "lib/progress",
@@ -37,7 +38,7 @@ export const parts = {
     mayImport: ["db", "auth", "progress", "config", "i18n", "contract"],
   },
   admin: { files: "lib/admin", mayImport: ["db", "auth", "progress", "config", "i18n"] },
-  ui: { files: "lib/ui", mayImport: ["browser", "sim", "i18n", "contract", "labs-api"] },
+  ui: { files: "lib/ui", mayImport: ["browser", "sim", "i18n", "contract", "labs-api", "search"] },
   site: {
     files: "lib/site",
     mayImport: [

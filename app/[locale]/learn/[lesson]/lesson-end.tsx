@@ -1,6 +1,8 @@
 import { getTranslations } from "next-intl/server";
 import { siteUrl } from "@/lib/browser/site-url";
 import type { Lesson } from "@/lib/content";
+import { messages } from "@/lib/i18n/messages";
+import { ReportLink } from "@/lib/ui/primitives/report-link";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { LessonLabs } from "./lesson-labs";
 import { LessonPager } from "./lesson-pager";
@@ -9,7 +11,15 @@ import type { Place } from "./place-in-course";
 import { LessonRead } from "./lesson-read.client";
 
 /** What follows the text: the quiz, the mark that it was read, the lab, the sources, and the way on. */
-export async function LessonEnd({ lesson, place }: { lesson: Lesson; place: Place }) {
+export async function LessonEnd({
+  lesson,
+  place,
+  report,
+}: {
+  lesson: Lesson;
+  place: Place;
+  report: string | undefined;
+}) {
   const { locale } = lesson;
   const t = await getTranslations({ locale, namespace: "lesson" });
   return (
@@ -50,6 +60,7 @@ export async function LessonEnd({ lesson, place }: { lesson: Lesson; place: Plac
           </ul>
         </section>
       )}
+      {report && <ReportLink href={report}>{messages[locale].site.report}</ReportLink>}
       <LessonPager locale={locale} place={place} />
     </>
   );

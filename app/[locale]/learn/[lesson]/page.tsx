@@ -3,7 +3,8 @@ import { notFound } from "next/navigation";
 import { getTranslations } from "next-intl/server";
 import { siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getLesson } from "@/lib/content";
-import { isLocale, languageTag, locales, type Locale } from "@/lib/i18n/locales";
+import { isLocale, type Locale } from "@/lib/i18n/locales";
+import { reportUrl } from "@/lib/site/report-url";
 import { Contents, FoldedContents } from "@/lib/ui/lesson/contents";
 import styles from "@/lib/ui/lesson/lesson.module.css";
 import { Page } from "@/lib/ui/shell/page";
@@ -25,15 +26,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const loaded = isLocale(locale) ? await getLesson(lesson, locale) : null;
   if (!loaded?.ok) return {};
   const { title, summary } = loaded.value;
-  return {
-    title,
-    description: summary,
-    alternates: {
-      languages: Object.fromEntries(
-        locales.map((other) => [languageTag[other], siteUrl(`/${other}/learn/${lesson}`)]),
-      ),
-    },
-  };
+  return { title, description: summary.replace(/[`*]/g, "") };
 }
 
 export default async function LessonPage({ params }: Props) {
@@ -98,7 +91,11 @@ export default async function LessonPage({ params }: Props) {
               )
             }
           />
-          <LessonEnd lesson={lesson} place={place} />
+          <LessonEnd
+            lesson={lesson}
+            place={place}
+            report={reportUrl(course, lesson.title, `/${locale}/learn/${id}`)}
+          />
         </article>
         <aside className={styles.aside}>
           <div className={styles.sticky}>

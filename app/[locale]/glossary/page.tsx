@@ -1,0 +1,62 @@
+import type { Metadata } from "next";
+import { notFound } from "next/navigation";
+import { setRequestLocale } from "next-intl/server";
+import { getGlossary } from "@/lib/content";
+import { isLocale, languageTag, locales } from "@/lib/i18n/locales";
+import { messages } from "@/lib/i18n/messages";
+import { Link } from "@/lib/ui/primitives/link";
+import { Page } from "@/lib/ui/shell/page";
+import styles from "./glossary.module.css";
+
+interface Props {
+  params: Promise<{ locale: string }>;
+}
+
+export async function generateMetadata({ params }: Props): Promise<Metadata> {
+  const { locale } = await params;
+  if (!isLocale(locale)) return {};
+  const { title, lead } = messages[locale].site.glossary;
+  return { title, description: lead };
+}
+
+export default async function GlossaryPage({ params }: Props) {
+  const { locale } = await params;
+  if (!isLocale(locale)) notFound();
+  setRequestLocale(locale);
+  const text = messages[locale].site.glossary;
+  const other = locales.find((each) => each !== locale) ?? locale;
+  const [own, translated] = await Promise.all([getGlossary(locale), getGlossary(other)]);
+  const { compare } = new Intl.Collator(languageTag[locale]);
+  return (
+    <Page>
+      <h1>{text.title}</h1>
+      <p>{text.lead}</p>
+      <dl className={styles.terms}>
+        {own
+          .toSorted((a, b) => compare(a.term, b.term))
+          .map(({ id, term, definition, explainedIn }) => {
+            // A course of one's own inherits built-in terms that it may never use.
+            if (!explainedIn) return null;
+            const counterpart = translated.find((each) => each.id === id)?.term ?? term;
+            return (
+              <div key={id} id={id}>
+                <dt>
+                  {term}{" "}
+                  {counterpart.toLowerCase() !== term.toLowerCase() && (
+                    <small lang={languageTag[other]}>{counterpart}</small>
+                  )}
+                </dt>
+                <dd>
+                  {definition}{" "}
+                  <small>
+                    {text.explainedIn}
+                    <Link href={`/${locale}${explainedIn.path}`}>{explainedIn.title}</Link>
+                  </small>
+                </dd>
+              </div>
+            );
+          })}
+      </dl>
+    </Page>
+  );
+}

@@ -1,0 +1,9 @@
+import { absoluteUrl } from "@/lib/site/sitemap";
+
+export const dynamic = "force-dynamic";
+
+export function GET(request: Request): Response {
+  return new Response(
+    `User-agent: *\nDisallow: /api/\n\nSitemap: ${absoluteUrl("/sitemap.xml", request)}\n`,
+  );
+}

@@ -1,0 +1,134 @@
+import { missionPath } from "@/lib/contract/mission";
+import { locales, type Locale } from "@/lib/i18n/locales";
+import { searchFiles, type SearchDocument } from "@/lib/search/index-file";
+import type { ContentFiles } from "../files/files";
+import { readyLessons } from "../read/course";
+import { parseMdxText } from "../read/lesson-document";
+import type { Project } from "../read/project";
+import type { Course, CourseLab, CourseLesson } from "../types";
+import { bareTerm, explainedGlossary } from "./explanations";
+import { plainSections } from "./sections";
+
+/** A question is usually answered by a lesson's own sections, so other kinds of text rank lower. */
+const weights = {
+  section: 1,
+  introduction: 0.8,
+  recurring: 0.5,
+  stage: 0.45,
+  mission: 0.6,
+  term: 0.7,
+};
+
+/** The files of one language's search index. It has only public text: no hints, solutions, debriefs or tests. */
+export async function searchIndex(
+  files: ContentFiles,
+  project: Project,
+  course: Course,
+  locale: Locale,
+): Promise<Record<string, unknown>> {
+  const other = locales.find((each) => each !== locale) ?? locale;
+  const lessons = readyLessons(course);
+  const stages = lessons.flatMap(({ labs }) => labs).map((lab) => labStages(files, lab, locale));
+  const terms = new Map(project.glossary.terms.map(({ id, term }) => [id, term]));
+  const documents: SearchDocument[] = [
+    ...lessonSections(project, lessons, locale, other),
+    ...(await Promise.all(stages)).flat(),
+    ...lessons.flatMap(({ missions }) =>
+      missions.map(({ id, title, summary }) => ({
+        kind: "mission" as const,
+        path: missionPath(id),
+        title,
+        // Naming its lesson would give the cause away.
+        within: "",
+        otherTitle: "",
+        text: summary,
+        weight: weights.mission,
+      })),
+    ),
+    ...explainedGlossary(project, locale)
+      .filter(({ explainedIn }) => explainedIn)
+      .map(({ id, term, definition }) => ({
+        kind: "term" as const,
+        path: `/glossary#${id}`,
+        title: term,
+        within: "",
+        otherTitle: terms.get(id)?.[other] ?? "",
+        text: definition,
+        weight: weights.term,
+      })),
+  ];
+  const translations = [...terms.values()]
+    .flatMap((term) =>
+      [bareTerm(term[other]), ...aliasOf(term.zh)].map(
+        (from) => [from, bareTerm(term[locale])] as const,
+      ),
+    )
+    .filter(([from, to]) => from.toLowerCase() !== to.toLowerCase());
+  return searchFiles(documents, translations);
+}
+
+/** A second Chinese name in parentheses, as in 惊群（羊群效应）. */
+function aliasOf(term: string): string[] {
+  return /（(\p{Script=Han}+)）/u.exec(term)?.slice(1) ?? [];
+}
+
+function lessonSections(
+  project: Project,
+  lessons: readonly CourseLesson[],
+  locale: Locale,
+  other: Locale,
+): SearchDocument[] {
+  const textOf = (lesson: string, language: Locale) =>
+    project.lessons.get(lesson)?.documents[language];
+  const titles = lessons.flatMap(({ id }) =>
+    (textOf(id, locale)?.outline.headings ?? []).map(({ text }) => text),
+  );
+  // Such as a summary, which mentions everything and explains nothing.
+  const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
+  return lessons.flatMap((lesson) => {
+    const [own, translated] = [textOf(lesson.id, locale), textOf(lesson.id, other)];
+    return (own ? plainSections(own.tree) : []).map(({ id, title, text }): SearchDocument =>
+      id === null
+        ? {
+            kind: "lesson",
+            path: `/learn/${lesson.id}`,
+            title: lesson.title,
+            within: "",
+            otherTitle: translated?.frontMatter.title ?? "",
+            text: `${lesson.summary} ${text}`,
+            weight: weights.introduction,
+          }
+        : {
+            kind: "lesson",
+            path: `/learn/${lesson.id}#${id}`,
+            title,
+            within: lesson.title,
+            otherTitle: translated?.outline.headings.find((each) => each.id === id)?.text ?? "",
+            text,
+            weight: isRecurring(title) ? weights.recurring : weights.section,
+          },
+    );
+  });
+}
+
+async function labStages(
+  files: ContentFiles,
+  lab: CourseLab,
+  locale: Locale,
+): Promise<SearchDocument[]> {
+  const file = `labs/${lab.id}/instructions/${locale}.mdx`;
+  const tree = parseMdxText(file, (await files.read(file)) ?? "").document?.tree;
+  const sections = tree ? plainSections(tree, 2) : [];
+  return lab.stages.map(({ id, name }) => {
+    const section = sections.find(({ title }) => title.startsWith(`${name} ·`));
+    return {
+      kind: "stage",
+      path: `/labs/${lab.id}#stage-${id}`,
+      title: section?.title ?? name,
+      within: lab.title,
+      otherTitle: "",
+      text: section?.text ?? lab.summary,
+      weight: weights.stage,
+    };
+  });
+}

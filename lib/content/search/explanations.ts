@@ -1,0 +1,56 @@
+import type { Locale } from "@/lib/i18n/locales";
+import type { Glossary } from "../read/glossary";
+import type { Project } from "../read/project";
+import type { GlossaryEntry } from "../types";
+import { plainSections, type PlainSection } from "./sections";
+
+type Term = Glossary["terms"][number];
+
+/** The glossary in one language, with the section that explains each term. */
+export function explainedGlossary(project: Project, locale: Locale): GlossaryEntry[] {
+  const lessons = [...project.lessons].flatMap(([id, { documents }]) => {
+    const document = documents[locale];
+    return document
+      ? [{ id, title: document.frontMatter.title, sections: plainSections(document.tree) }]
+      : [];
+  });
+  return project.glossary.terms.map((entry) => {
+    const [lessonId, heading] = entry.explainedIn?.split("#") ?? [];
+    const marks = ({ terms }: PlainSection) => terms.includes(entry.id);
+    const lesson =
+      lessons.find(({ id }) => id === lessonId) ??
+      mostMentions(
+        lessons.filter(({ sections }) => sections.some(marks)),
+        entry.term[locale],
+      );
+    const section =
+      lesson?.sections.find(({ id }) => lesson.id === lessonId && id === heading) ??
+      lesson?.sections.find(marks);
+    return {
+      id: entry.id,
+      term: entry.term[locale],
+      definition: entry.definition[locale],
+      ...(lesson && {
+        explainedIn: {
+          title: lesson.title,
+          path: `/learn/${lesson.id}${section?.id ? `#${section.id}` : ""}`,
+        },
+      }),
+    };
+  });
+}
+
+/** A term without its note in parentheses: "tombstone" for "tombstone (etcd)". */
+export function bareTerm(term: Term["term"][Locale]): string {
+  return term.replace(/\s*[(（].*/, "");
+}
+
+function mostMentions<Lesson extends { sections: readonly PlainSection[] }>(
+  lessons: readonly Lesson[],
+  term: string,
+): Lesson | undefined {
+  const word = bareTerm(term).toLowerCase();
+  const mentions = ({ sections }: Lesson) =>
+    sections.reduce((sum, { text }) => sum + text.toLowerCase().split(word).length - 1, 0);
+  return lessons.toSorted((a, b) => mentions(b) - mentions(a))[0];
+}

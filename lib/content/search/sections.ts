@@ -1,0 +1,36 @@
+import type { Nodes, Root } from "mdast";
+import { headingId, headingText } from "../mdx/tree";
+
+/** A heading and the plain text below it, up to the next heading. The first one has no heading. */
+export interface PlainSection {
+  readonly id: string | null;
+  readonly title: string;
+  readonly text: string;
+  /** Ids of the glossary terms that it marks with `<Term>`. */
+  readonly terms: readonly string[];
+}
+
+/** @param depth deeper headings stay part of the text */
+export function plainSections(tree: Root, depth = 3): PlainSection[] {
+  let current = { id: null as string | null, title: "", text: "", terms: [] as string[] };
+  const sections = [current];
+  const add = (node: Nodes): void => {
+    if (node.type === "heading" && node.depth <= depth) {
+      current = { id: headingId(node).id, title: headingText(node), text: "", terms: [] };
+      sections.push(current);
+      return;
+    }
+    // A diagram's labels make no sense as running text.
+    if (node.type === "mdxJsxFlowElement" && node.name === "Diagram") return;
+    if (node.type === "mdxJsxTextElement" && node.name === "Term")
+      current.terms.push(
+        ...node.attributes.flatMap(({ value }) => (typeof value === "string" ? value : [])),
+      );
+    if (node.type === "text" || node.type === "inlineCode" || node.type === "code")
+      current.text += node.value;
+    if ("children" in node) node.children.forEach(add);
+    if (["paragraph", "code", "tableCell", "heading"].includes(node.type)) current.text += " ";
+  };
+  add(tree);
+  return sections.map((each) => ({ ...each, text: each.text.replace(/\s+/g, " ").trim() }));
+}

@@ -1,0 +1,57 @@
+import MiniSearch, { type AsPlainObject, type Options } from "minisearch";
+import { indexTerms } from "./terms";
+
+/** A place that a search can lead to. */
+export interface Place {
+  readonly kind: "lesson" | "stage" | "mission" | "term";
+  /** The path below the language, with the heading's id. */
+  readonly path: string;
+  readonly title: string;
+  /** The title of the lesson or lab that it is part of. */
+  readonly within: string;
+  /** Multiplies its score. */
+  readonly weight: number;
+}
+
+export interface SearchDocument extends Place {
+  /** Its title in the course's other language. */
+  readonly otherTitle: string;
+  readonly text: string;
+}
+
+/** All that a query needs. Texts are in files of their own, which are fetched for the snippets. */
+export interface IndexFile {
+  readonly index: AsPlainObject;
+  /** A place's position is its id in the index. */
+  readonly places: readonly Place[];
+  /** Pairs of a glossary term in the other language and in this one. */
+  readonly translations: readonly (readonly [string, string])[];
+}
+
+export const indexOptions: Options = {
+  fields: ["title", "within", "otherTitle", "text"],
+  tokenize: indexTerms,
+  processTerm: (term) => term,
+};
+
+export const indexFileName = "index.json";
+const textsPerFile = 8;
+
+/** The file that has a place's text, and the position in it. */
+export function textLocation(place: number): { file: string; position: number } {
+  return { file: `${Math.floor(place / textsPerFile)}.json`, position: place % textsPerFile };
+}
+
+/** The files of one language's index, by name. */
+export function searchFiles(
+  documents: readonly SearchDocument[],
+  translations: IndexFile["translations"],
+): Record<string, unknown> {
+  const index = new MiniSearch(indexOptions);
+  index.addAll(documents.map((document, id) => ({ ...document, id })));
+  const places = documents.map(({ text: _text, otherTitle: _other, ...place }) => place);
+  const texts: Record<string, string[]> = {};
+  documents.forEach(({ text }, id) => (texts[textLocation(id).file] ??= []).push(text));
+  const file: IndexFile = { index: index.toJSON(), places, translations };
+  return { [indexFileName]: file, ...texts };
+}

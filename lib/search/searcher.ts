@@ -1,0 +1,65 @@
+import MiniSearch from "minisearch";
+import { indexOptions, type IndexFile, type Place } from "./index-file";
+import { characterPairs, chinesePhrases, hasChinese, latinTerms } from "./terms";
+
+export interface Hit extends Place {
+  readonly id: number;
+  /** The terms of the index that matched. */
+  readonly terms: readonly string[];
+}
+
+/** The rest of a longer query is ignored. */
+export const maxQueryLength = 200;
+const mostHits = 10;
+
+/** Answers queries from one language's index. */
+export class Searcher {
+  readonly #file: IndexFile;
+  readonly #index: MiniSearch;
+  readonly #known: ReadonlySet<string>;
+
+  constructor(file: IndexFile) {
+    this.#file = file;
+    this.#index = MiniSearch.loadJS(file.index, indexOptions);
+    this.#known = new Set(file.index.index.map(([term]) => term));
+  }
+
+  search(query: string): Hit[] {
+    const { places } = this.#file;
+    const isUnknown = (term: string) => /^[a-z]{4}/.test(term) && !this.#known.has(term);
+    const results = this.#index.search(query.slice(0, maxQueryLength), {
+      tokenize: (text) => [...new Set(this.#termsOf(`${text} ${this.#translationsIn(text)}`))],
+      boost: { title: 2.5, within: 1, otherTitle: 1 },
+      boostDocument: (id: number) => places[id]?.weight ?? 1,
+      // A word may be unfinished, or the start of a longer form: "evict" finds "eviction".
+      prefix: (term) => /^[a-z]/.test(term) && (term.length > 4 || !this.#known.has(term)),
+      // Two swapped letters count as two edits.
+      fuzzy: (term) => isUnknown(term) && (term.length > 5 ? 2 : 1),
+      weights: { prefix: 0.4, fuzzy: 0.9 },
+    });
+    return results.slice(0, mostHits).flatMap(({ id, terms }) => {
+      const place = places[id as number];
+      return place ? [{ ...place, id: id as number, terms }] : [];
+    });
+  }
+
+  #termsOf(text: string): string[] {
+    const chinese = chinesePhrases(text).flatMap((run) => {
+      const pairs = characterPairs(run).filter((pair) => this.#known.has(pair));
+      // Characters that belong to no known pair may be words by themselves.
+      const rest = run.split("");
+      return [...pairs, ...rest.filter((one) => !pairs.some((pair) => pair.includes(one)))];
+    });
+    return [...latinTerms(text), ...chinese];
+  }
+
+  /** This language's words for the glossary terms of the other language that are in the query. */
+  #translationsIn(query: string): string {
+    const words = ` ${latinTerms(query).join(" ")} `;
+    const isInQuery = (term: string) =>
+      hasChinese(term)
+        ? query.replaceAll(" ", "").toLowerCase().includes(term.replaceAll(" ", "").toLowerCase())
+        : words.includes(` ${latinTerms(term).join(" ")} `);
+    return this.#file.translations.flatMap(([from, to]) => (isInQuery(from) ? [to] : [])).join(" ");
+  }
+}

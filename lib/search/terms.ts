@@ -1,0 +1,67 @@
+/** Turns text into search terms. The index and the queries must agree on these rules. */
+
+const stopWords = new Set(
+  `a about after all an and any are as at be been before between but by can cannot could did do does
+  doesn don for from get gets had happen happens has have how i if in into is isn it its just me mean
+  means my no not of on or s should so still t than that the their them then there these they this
+  to too use used versus vs was we were what when where whether which while who why will with won
+  work works would you your`.split(/\s+/),
+);
+
+/** Question words, particles and pronouns, which are never part of a technical term. */
+const chineseStopWords =
+  /为什么|什么|怎么办|怎么|怎样|如何|为何|哪些|哪里|可以|能否|是否|不是|一个|这些|这样|没有|以及|如果|因为|所以|但是|它们|我们|已经|时候|之后|之前|一直|意思|原理|区别|到底|多少|[的了是在和与或也都就还把被让给它这那你我吗呢吧啊着哪很又才]/g;
+
+export const hasChinese = (text: string): boolean => /\p{Script=Han}/u.test(text);
+
+/** The runs of Chinese characters between punctuation, Latin words and stop words. */
+export function chinesePhrases(text: string): string[] {
+  return text.replace(chineseStopWords, " ").match(/\p{Script=Han}+/gu) ?? [];
+}
+
+/** Each Latin word or identifier, followed by its parts if it is in camel case. */
+export function latinTerms(text: string): string[] {
+  return (text.normalize("NFKC").match(/[a-z\d]+/gi) ?? [])
+    .flatMap((word) => {
+      const parts = word.split(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/);
+      return parts.length > 1 ? [word, ...parts] : [word];
+    })
+    .map((word) => word.toLowerCase())
+    .filter((word) => word.length > 1 && !stopWords.has(word))
+    .map(stem);
+}
+
+/** Removes inflections only. A full stemmer would turn "finalizer" into "final" and "informer" into "inform". */
+function stem(word: string): string {
+  return word
+    .replace(/(?<=...)ie[sd]$/, "y")
+    .replace(/(?<=..[^siu])s$/, "")
+    .replace(/(?<=[aeiouy].*)(?<=...)(?:([dgmnpt])\1)?(?:(?<!e)ed|ing)$/, "$1")
+    .replace(/(?<=...)e$/, "");
+}
+
+/** The pairs of neighboring characters in a Chinese word or phrase, or the single character. */
+export function characterPairs(phrase: string): string[] {
+  return Array.from({ length: Math.max(1, phrase.length - 1) }, (_, at) =>
+    phrase.slice(at, at + 2),
+  );
+}
+
+/**
+ * The terms of a text that is being indexed. Chinese is split into words, and each word is indexed
+ * by its pairs of characters. A query then needs no dictionary, which differs between browsers.
+ */
+export function indexTerms(text: string): string[] {
+  const chinese = chinesePhrases(text).flatMap((run) => {
+    const words = Array.from(segmenter().segment(run), ({ segment }) => segment);
+    // The dictionary lacks many technical words, such as 集群, and returns their characters one by one.
+    const unknown = words.flatMap((word, at) =>
+      word.length === 1 && words[at + 1]?.length === 1 ? [word + words[at + 1]] : [],
+    );
+    return [...words, ...unknown].flatMap(characterPairs);
+  });
+  return [...latinTerms(text), ...chinese];
+}
+
+let made: Intl.Segmenter | undefined;
+const segmenter = () => (made ??= new Intl.Segmenter("zh", { granularity: "word" }));

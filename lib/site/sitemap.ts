@@ -1,0 +1,41 @@
+import { getCourse, readyLessons } from "@/lib/content";
+import { missionPath } from "@/lib/contract/mission";
+import { languageTag, locales, type Locale } from "@/lib/i18n/locales";
+import { publicUrl } from "./public-url";
+
+/** The absolute URL of a path. If the host has not given the site's URL, the request's is used. */
+export function absoluteUrl(path: string, request: Request): string {
+  const origin = new URL(request.url);
+  origin.host = request.headers.get("host") ?? origin.host;
+  return publicUrl(path) ?? new URL(path, origin).href;
+}
+
+/** The course's public pages in both languages, in the format of sitemaps.org. */
+export async function sitemap(request: Request): Promise<string> {
+  const course = await getCourse(locales[0]);
+  const paths = [
+    ...["", "/labs", "/glossary", "/about"],
+    ...course.tracks.map(({ id }) => `/tracks/${id}`),
+    ...readyLessons(course).flatMap(({ id, labs, missions }) => [
+      `/learn/${id}`,
+      ...labs.map((lab) => `/labs/${lab.id}`),
+      ...missions.map((mission) => missionPath(mission.id)),
+    ]),
+  ];
+  const url = (locale: Locale, path: string) =>
+    absoluteUrl(`/${locale}${path}`, request).replaceAll("&", "&amp;").replaceAll('"', "&quot;");
+  const entries = [...new Set(paths.map((path) => path.replace(/[?#].*/, "")))].flatMap((path) => {
+    const alternates = locales.map(
+      (locale) =>
+        `<xhtml:link rel="alternate" hreflang="${languageTag[locale]}" href="${url(locale, path)}"/>`,
+    );
+    return locales.map(
+      (locale) => `<url><loc>${url(locale, path)}</loc>${alternates.join("")}</url>`,
+    );
+  });
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml">
+${entries.join("\n")}
+</urlset>
+`;
+}

@@ -1,0 +1,91 @@
+"use client";
+
+import { useEffect, useRef, useState, type ComponentType, type ReactNode } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import type { ResultsProps } from "./results";
+import styles from "./search.module.css";
+
+interface Props {
+  locale: Locale;
+  /** The path of the folder with this language's index. */
+  folder: string;
+  text: { search: string; close: string; searchFailed: string };
+  icon: ReactNode;
+}
+
+/**
+ * The header's search box and its dialog. Every page loads this, so it uses a native dialog, and
+ * the results are loaded on first use. The field takes input while they load.
+ */
+export function SearchBox({ locale, folder, text, icon }: Props) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [field, setField] = useState<HTMLInputElement | null>(null);
+  const [loaded, setLoaded] = useState<{ Results?: ComponentType<ResultsProps> }>();
+  const close = () => dialog.current?.close();
+  const open = () => {
+    dialog.current?.showModal();
+    field?.select();
+    import("./results").then(
+      ({ Results }) => setLoaded({ Results }),
+      () => setLoaded({}),
+    );
+  };
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (!isShortcut(event) || dialog.current?.open) return;
+      event.preventDefault();
+      open();
+    };
+    document.addEventListener("keydown", onKey);
+    return () => document.removeEventListener("keydown", onKey);
+  });
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.box}
+        aria-haspopup="dialog"
+        aria-keyshortcuts="/ Control+K Meta+K"
+        onClick={open}
+      >
+        {icon}
+        <span>{text.search}</span>
+        <kbd aria-hidden>/</kbd>
+      </button>
+      {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- a click on the backdrop does what Escape does */}
+      <dialog
+        ref={dialog}
+        className={styles.dialog}
+        aria-label={text.search}
+        onClick={({ target }) => target === dialog.current && close()}
+      >
+        <div className={styles.bar}>
+          {icon}
+          <input
+            ref={setField}
+            aria-label={text.search}
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            enterKeyHint="go"
+          />
+          <button type="button" onClick={close}>
+            {text.close}
+          </button>
+        </div>
+        {loaded?.Results && field ? (
+          <loaded.Results locale={locale} folder={folder} field={field} onChoose={close} />
+        ) : (
+          loaded && <p className={styles.status}>{text.searchFailed}</p>
+        )}
+      </dialog>
+    </>
+  );
+}
+
+/** Ctrl+K, ⌘K, or a slash that is not being typed into a field. An editor or terminal that handles the key keeps it. */
+function isShortcut({ key, ctrlKey, metaKey, target, defaultPrevented }: KeyboardEvent): boolean {
+  if (defaultPrevented) return false;
+  if (ctrlKey || metaKey) return key === "k";
+  return key === "/" && !(target as Element).closest("input, textarea, select, [role=textbox]");
+}
