@@ -41,7 +41,7 @@ export interface CourseLesson {
   readonly assumes: readonly string[];
   readonly labs: readonly CourseLab[];
   /** Absent if it has none. Try-its are not listed. */
-  readonly missions?: readonly CourseMission[];
+  readonly missions: readonly CourseMission[];
 }
 
 export interface CourseMission extends Pick<MissionListing, "id" | "minutes" | "difficulty"> {
@@ -133,7 +133,7 @@ export interface GlossaryEntry {
   readonly id: string;
   readonly term: string;
   readonly definition: string;
-  /** The lesson's title, and the section's path below the language. Missing if no lesson uses the term. */
+  /** The lesson's title, and the section's path. Missing if no lesson uses the term. */
   readonly explainedIn?: { readonly title: string; readonly path: string };
 }
 

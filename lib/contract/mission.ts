@@ -133,6 +133,14 @@ export interface MissionParts {
 /** A mission is submitted and verified like a lab with this id. */
 export const missionLab = (mission: string): string => `cluster-${mission}`;
 
+/** Whether a student has completed a mission, in a browser or verified by the server. */
+export function isMissionDone(
+  mission: string,
+  { stages, verified }: Record<"stages" | "verified", readonly string[]>,
+): boolean {
+  return stages.includes(`cluster/${mission}`) || verified.includes(missionLab(mission));
+}
+
 /** The page that plays a mission. */
 export const missionPath = (locale: keyof Text, mission: string): string =>
   `/${locale}/labs/cluster?mission=${mission}`;

@@ -4,9 +4,9 @@ import { isStepDone, nextInTrack } from "./track";
 const step = (kind, id, more = {}) => ({ kind, id, title: id, href: "", minutes: 5, ...more });
 const steps = [
   step("lesson", "loop"),
-  step("lab", "queue", { passId: "queue", stages: [{ id: "one", number: 1 }] }),
+  step("lab", "queue", { stages: [{ id: "one", number: 1 }] }),
   step("lesson", "etcd"),
-  step("mission", "drain", { passId: "mission-drain" }),
+  step("mission", "drain"),
 ];
 const progress = (done) => ({ lessons: [], passed: [], verified: [], stages: [], ...done });
 const next = (done) => nextInTrack(steps, progress(done))?.id;
@@ -19,12 +19,12 @@ it("counts a part of a lab as done when its stages are, or the whole lab is", ()
 
 it("offers the first step that is not done, even if a later one is", () => {
   expect(next({})).toBe("loop");
-  expect(next({ lessons: ["loop"], passed: ["mission-drain"] })).toBe("queue");
+  expect(next({ lessons: ["loop"], stages: ["cluster/drain"] })).toBe("queue");
 });
 
 it("comes back last to a lesson whose lab was started without marking it as read", () => {
   expect(next({ stages: ["queue/one"] })).toBe("etcd");
-  const rest = { stages: ["queue/one"], passed: ["mission-drain"] };
+  const rest = { stages: ["queue/one"], verified: ["cluster-drain"] };
   expect(next({ ...rest, lessons: ["etcd"] })).toBe("loop");
   expect(next({ ...rest, lessons: ["etcd", "loop"] })).toBeUndefined();
 });

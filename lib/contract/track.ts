@@ -1,3 +1,5 @@
+import { isMissionDone } from "./mission";
+
 /** A path through a part of the course, in one language. */
 export interface Track {
   readonly id: string;
@@ -14,8 +16,6 @@ export interface TrackStep {
   readonly title: string;
   readonly href: string;
   readonly minutes: number;
-  /** The id under which a pass of this lab or mission is recorded. */
-  readonly passId?: string;
   /** Only if the step is a part of a lab: its stages, numbered from 1 as in the lab. */
   readonly stages?: readonly { readonly id: string; readonly number: number }[];
 }
@@ -30,21 +30,22 @@ export interface TrackProgress {
 }
 
 export function isStepDone(step: TrackStep, progress: TrackProgress): boolean {
-  if (step.passId === undefined) return progress.lessons.includes(step.id);
-  if (progress.passed.includes(step.passId) || progress.verified.includes(step.passId)) return true;
+  if (step.kind === "lesson") return progress.lessons.includes(step.id);
+  if (step.kind === "mission") return isMissionDone(step.id, progress);
+  if (progress.passed.includes(step.id) || progress.verified.includes(step.id)) return true;
   return step.stages?.every(({ id }) => progress.stages.includes(`${step.id}/${id}`)) ?? false;
 }
 
 /**
  * The first step that is not done, or undefined when all are. Not everybody marks a lesson as read,
- * so a lesson comes last once the student has started on the step after it.
+ * so a lesson comes last once the student has started on the lab after it.
  */
 export function nextInTrack(
   steps: readonly TrackStep[],
   progress: TrackProgress,
 ): TrackStep | undefined {
   const isStarted = (step: TrackStep | undefined) =>
-    step?.passId !== undefined &&
+    step?.kind === "lab" &&
     (isStepDone(step, progress) || progress.stages.some((done) => done.startsWith(`${step.id}/`)));
   const open = steps.filter((step) => !isStepDone(step, progress));
   const isBehind = (step: TrackStep) =>

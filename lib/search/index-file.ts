@@ -1,10 +1,10 @@
 import MiniSearch, { type AsPlainObject, type Options } from "minisearch";
-import { indexTerms } from "./terms";
+import { indexTerms, wordPairs } from "./terms";
 
 /** A place that a search can lead to. */
 export interface Place {
   readonly kind: "lesson" | "stage" | "mission" | "term";
-  /** The path below the language, with the heading's id. */
+  /** The page's path, with the heading's id. */
   readonly path: string;
   readonly title: string;
   /** The title of the lesson or lab that it is part of. */
@@ -15,7 +15,11 @@ export interface Place {
 
 export interface SearchDocument extends Place {
   /** Its title in the course's other language. */
-  readonly otherTitle: string;
+  readonly otherTitle?: string | undefined;
+  /** Words that people search for, but that the text may not use. */
+  readonly keywords?: string;
+  /** Code, messages and other quoted text. */
+  readonly literals?: readonly string[];
   readonly text: string;
 }
 
@@ -29,8 +33,10 @@ export interface IndexFile {
 }
 
 export const indexOptions: Options = {
-  fields: ["title", "within", "otherTitle", "text"],
-  tokenize: indexTerms,
+  fields: ["title", "within", "otherTitle", "keywords", "literals", "text"],
+  stringifyField: (value: string | string[]) => [value].flat().join("\n"),
+  tokenize: (text, field) =>
+    field === "literals" ? text.split("\n").flatMap(wordPairs) : indexTerms(text),
   processTerm: (term) => term,
 };
 
@@ -49,7 +55,13 @@ export function searchFiles(
 ): Record<string, unknown> {
   const index = new MiniSearch(indexOptions);
   index.addAll(documents.map((document, id) => ({ ...document, id })));
-  const places = documents.map(({ text: _text, otherTitle: _other, ...place }) => place);
+  const places = documents.map(({ kind, path, title, within, weight }) => ({
+    kind,
+    path,
+    title,
+    within,
+    weight,
+  }));
   const texts: Record<string, string[]> = {};
   documents.forEach(({ text }, id) => (texts[textLocation(id).file] ??= []).push(text));
   const file: IndexFile = { index: index.toJSON(), places, translations };

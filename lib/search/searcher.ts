@@ -1,6 +1,6 @@
 import MiniSearch from "minisearch";
 import { indexOptions, type IndexFile, type Place } from "./index-file";
-import { characterPairs, chinesePhrases, hasChinese, latinTerms } from "./terms";
+import { characterPairs, chinesePhrases, hasChinese, latinTerms, wordPairs } from "./terms";
 
 export interface Hit extends Place {
   readonly id: number;
@@ -26,13 +26,15 @@ export class Searcher {
 
   search(query: string): Hit[] {
     const { places } = this.#file;
-    const isUnknown = (term: string) => /^[a-z]{4}/.test(term) && !this.#known.has(term);
+    const isUnknown = (term: string) => /^[a-z]{4,}$/.test(term) && !this.#known.has(term);
     const results = this.#index.search(query.slice(0, maxQueryLength), {
       tokenize: (text) => [...new Set(this.#termsOf(`${text} ${this.#translationsIn(text)}`))],
-      boost: { title: 2.5, within: 1, otherTitle: 1 },
+      boost: { title: 1.5, keywords: 1.5, within: 0.7, otherTitle: 0.7 },
+      // A long section is not less relevant: sections differ in length by their topic.
+      bm25: { k: 1.6, b: 0.4, d: 0.3 },
       boostDocument: (id: number) => places[id]?.weight ?? 1,
       // A word may be unfinished, or the start of a longer form: "evict" finds "eviction".
-      prefix: (term) => /^[a-z]/.test(term) && (term.length > 4 || !this.#known.has(term)),
+      prefix: (term) => /^[a-z]+$/.test(term) && (term.length > 4 || !this.#known.has(term)),
       // Two swapped letters count as two edits.
       fuzzy: (term) => isUnknown(term) && (term.length > 5 ? 2 : 1),
       weights: { prefix: 0.4, fuzzy: 0.9 },
@@ -50,7 +52,8 @@ export class Searcher {
       const rest = run.split("");
       return [...pairs, ...rest.filter((one) => !pairs.some((pair) => pair.includes(one)))];
     });
-    return [...latinTerms(text), ...chinese];
+    const pairs = wordPairs(text).filter((pair) => this.#known.has(pair));
+    return [...latinTerms(text), ...pairs, ...chinese];
   }
 
   /** This language's words for the glossary terms of the other language that are in the query. */

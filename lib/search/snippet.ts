@@ -8,7 +8,7 @@ export interface SnippetPart {
 /** The passage of a text that has the most different search terms, with the matches marked. */
 export function snippetOf(text: string, terms: readonly string[]): SnippetPart[] {
   const length = hasChinese(text) ? 90 : 170;
-  // Terms are only letters and digits, so they need no escaping. A Latin term is a word's stem.
+  // Terms are only letters, digits and underscores, so they need no escaping. A Latin term is a word's stem.
   const pattern = terms.map((term) => (hasChinese(term) ? term : `(?<![a-z])${term}[a-z]*`));
   const finder = new RegExp(`((?:${pattern.join("|") || "(?!)"})+)`, "gi");
   const matches = [...text.matchAll(finder)];

@@ -31,6 +31,12 @@ export function latinTerms(text: string): string[] {
     .map(stem);
 }
 
+/** Each pair of neighboring Latin words as one term, so that a pasted message ranks above its scattered words. */
+export function wordPairs(text: string): string[] {
+  const words = text.toLowerCase().match(/[a-z]+|\d+/g) ?? [];
+  return words.slice(1).map((word, at) => `${words[at]}_${word}`);
+}
+
 /** Removes inflections only. A full stemmer would turn "finalizer" into "final" and "informer" into "inform". */
 function stem(word: string): string {
   return word

@@ -1,5 +1,4 @@
 import { getCourse, readyLessons } from "@/lib/content";
-import { missionPath } from "@/lib/contract/mission";
 import { languageTag, locales, type Locale } from "@/lib/i18n/locales";
 import { publicUrl } from "./public-url";
 
@@ -14,17 +13,16 @@ export function absoluteUrl(path: string, request: Request): string {
 export async function sitemap(request: Request): Promise<string> {
   const course = await getCourse(locales[0]);
   const paths = [
-    ...["", "/labs", "/glossary", "/about"],
+    ...["", "/labs", "/labs/cluster", "/glossary", "/about"],
     ...course.tracks.map(({ id }) => `/tracks/${id}`),
-    ...readyLessons(course).flatMap(({ id, labs, missions }) => [
+    ...readyLessons(course).flatMap(({ id, labs }) => [
       `/learn/${id}`,
       ...labs.map((lab) => `/labs/${lab.id}`),
-      ...missions.map((mission) => missionPath(mission.id)),
     ]),
   ];
   const url = (locale: Locale, path: string) =>
     absoluteUrl(`/${locale}${path}`, request).replaceAll("&", "&amp;").replaceAll('"', "&quot;");
-  const entries = [...new Set(paths.map((path) => path.replace(/[?#].*/, "")))].flatMap((path) => {
+  const entries = paths.flatMap((path) => {
     const alternates = locales.map(
       (locale) =>
         `<xhtml:link rel="alternate" hreflang="${languageTag[locale]}" href="${url(locale, path)}"/>`,

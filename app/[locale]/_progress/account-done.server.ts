@@ -1,6 +1,6 @@
 import { getCourse, getLesson, type CourseLesson } from "@/lib/content";
 import type { Viewer } from "@/lib/auth";
-import { missionLab, missionPath } from "@/lib/contract/mission";
+import { missionPath } from "@/lib/contract/mission";
 import { database } from "@/lib/db";
 import type { Locale } from "@/lib/i18n/locales";
 import { getPasses, getProgress } from "@/lib/progress";
@@ -20,10 +20,9 @@ export async function progressModules(locale: Locale): Promise<ProgressModule[]>
         missions: ready
           .flatMap(({ missions }) => missions)
           .map((mission) => ({
-            id: missionLab(mission.id),
+            id: mission.id,
             title: mission.title,
             href: missionPath(locale, mission.id),
-            stages: [],
           })),
       };
     }),

@@ -50,7 +50,7 @@ export default async function GlossaryPage({ params }: Props) {
                   {definition}{" "}
                   <small>
                     {text.explainedIn}
-                    <Link href={`/${locale}${explainedIn.path}`}>{explainedIn.title}</Link>
+                    <Link href={explainedIn.path}>{explainedIn.title}</Link>
                   </small>
                 </dd>
               </div>

@@ -84,6 +84,17 @@ function parseLesson(file: string, locale: Locale, source: string): ParsedLesson
   const issues = [...front.issues, ...text.issues];
   if (!text.document) return { issues };
   if (!front.value) return { text: text.document, issues };
+  const { sections } = text.document.outline;
+  for (const id of Object.keys(front.value.keywords ?? {}))
+    if (!sections.some((section) => section.id === id))
+      issues.push(
+        errorAt(
+          "reference-unknown",
+          file,
+          front.lineOf(["keywords", id]),
+          `keywords: there is no heading "${id}"`,
+        ),
+      );
   return {
     text: text.document,
     document: {

@@ -1,4 +1,4 @@
-import { missionLab, missionPath } from "@/lib/contract/mission";
+import { missionPath } from "@/lib/contract/mission";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
 import type { StepEntry, TrackEntry } from "../schema/track";
@@ -34,7 +34,7 @@ function stepFor(
   if (mission) {
     const { id, title, minutes } = mission;
     const href = missionPath(locale, id);
-    return { kind: "mission", id, title, minutes, href, passId: missionLab(id) };
+    return { kind: "mission", id, title, minutes, href };
   }
   const lab = lessons.flatMap((each) => each.labs).find(({ id }) => id === step.lab);
   if (!lab) return undefined;
@@ -45,7 +45,6 @@ function stepFor(
     title,
     minutes,
     href: `/${locale}/labs/${id}`,
-    passId: id,
   };
   const stages = lab.stages.filter((stage) => step.stages?.includes(stage.id) ?? true);
   if (stages.length === lab.stages.length) return whole;

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { locales } from "@/lib/i18n/locales";
-import { id, prose } from "./text";
+import { id, prose, words } from "./text";
 
 const day = z
   .union([z.date().transform((date) => date.toISOString().slice(0, 10)), z.string()])
@@ -32,6 +32,12 @@ export const frontMatterSchema = z.strictObject({
     .min(1)
     .max(8)
     .describe("What the reader can do afterwards; each begins with a verb."),
+  keywords: z
+    .record(id, words)
+    .optional()
+    .describe(
+      "For search: maps a heading's id to other words and error messages that should lead there, separated by commas.",
+    ),
   sources: z
     .array(sourceEntry)
     .optional()

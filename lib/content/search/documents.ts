@@ -5,7 +5,7 @@ import type { ContentFiles } from "../files/files";
 import { readyLessons } from "../read/course";
 import { parseMdxText } from "../read/lesson-document";
 import type { Project } from "../read/project";
-import type { Course, CourseLab, CourseLesson } from "../types";
+import type { Course, CourseLab, CourseLesson, GlossaryEntry } from "../types";
 import { bareTerm, explainedGlossary } from "./explanations";
 import { plainSections } from "./sections";
 
@@ -16,7 +16,7 @@ const weights = {
   recurring: 0.5,
   stage: 0.45,
   mission: 0.6,
-  term: 0.7,
+  term: 0.5,
 };
 
 /** The files of one language's search index. It has only public text: no hints, solutions, debriefs or tests. */
@@ -30,29 +30,29 @@ export async function searchIndex(
   const lessons = readyLessons(course);
   const stages = lessons.flatMap(({ labs }) => labs).map((lab) => labStages(files, lab, locale));
   const terms = new Map(project.glossary.terms.map(({ id, term }) => [id, term]));
+  const glossary = explainedGlossary(project, locale);
   const documents: SearchDocument[] = [
-    ...lessonSections(project, lessons, locale, other),
+    ...lessonSections(project, lessons, glossary, locale, other),
     ...(await Promise.all(stages)).flat(),
     ...lessons.flatMap(({ missions }) =>
       missions.map(({ id, title, summary }) => ({
         kind: "mission" as const,
-        path: missionPath(id),
+        path: missionPath(locale, id),
         title,
         // Naming its lesson would give the cause away.
         within: "",
-        otherTitle: "",
         text: summary,
         weight: weights.mission,
       })),
     ),
-    ...explainedGlossary(project, locale)
+    ...glossary
       .filter(({ explainedIn }) => explainedIn)
       .map(({ id, term, definition }) => ({
         kind: "term" as const,
-        path: `/glossary#${id}`,
+        path: `/${locale}/glossary#${id}`,
         title: term,
         within: "",
-        otherTitle: terms.get(id)?.[other] ?? "",
+        otherTitle: terms.get(id)?.[other],
         text: definition,
         weight: weights.term,
       })),
@@ -75,6 +75,7 @@ function aliasOf(term: string): string[] {
 function lessonSections(
   project: Project,
   lessons: readonly CourseLesson[],
+  glossary: readonly GlossaryEntry[],
   locale: Locale,
   other: Locale,
 ): SearchDocument[] {
@@ -87,26 +88,37 @@ function lessonSections(
   const isRecurring = (title: string) => titles.filter((each) => each === title).length > 3;
   return lessons.flatMap((lesson) => {
     const [own, translated] = [textOf(lesson.id, locale), textOf(lesson.id, other)];
-    return (own ? plainSections(own.tree) : []).map(({ id, title, text }): SearchDocument =>
-      id === null
-        ? {
-            kind: "lesson",
-            path: `/learn/${lesson.id}`,
-            title: lesson.title,
-            within: "",
-            otherTitle: translated?.frontMatter.title ?? "",
-            text: `${lesson.summary} ${text}`,
-            weight: weights.introduction,
-          }
-        : {
-            kind: "lesson",
-            path: `/learn/${lesson.id}#${id}`,
-            title,
-            within: lesson.title,
-            otherTitle: translated?.outline.headings.find((each) => each.id === id)?.text ?? "",
-            text,
-            weight: isRecurring(title) ? weights.recurring : weights.section,
-          },
+    return (own ? plainSections(own.tree) : []).map(
+      ({ id, title, text, literals }): SearchDocument => {
+        const path = `/${locale}/learn/${lesson.id}${id ? `#${id}` : ""}`;
+        const keywords = [
+          own?.frontMatter.keywords?.[id ?? "top"] ?? "",
+          ...glossary.flatMap(({ term, explainedIn }) => (explainedIn?.path === path ? term : [])),
+        ].join(", ");
+        const common = {
+          kind: "lesson",
+          path,
+          keywords,
+          literals: [...literals, ...keywords.split(/[,，]/)],
+        } as const;
+        return id === null
+          ? {
+              ...common,
+              title: lesson.title,
+              within: "",
+              otherTitle: translated?.frontMatter.title,
+              text: `${lesson.summary} ${text}`,
+              weight: weights.introduction,
+            }
+          : {
+              ...common,
+              title,
+              within: lesson.title,
+              otherTitle: translated?.outline.headings.find((each) => each.id === id)?.text,
+              text,
+              weight: isRecurring(title) ? weights.recurring : weights.section,
+            };
+      },
     );
   });
 }
@@ -123,10 +135,9 @@ async function labStages(
     const section = sections.find(({ title }) => title.startsWith(`${name} ·`));
     return {
       kind: "stage",
-      path: `/labs/${lab.id}#stage-${id}`,
+      path: `/${locale}/labs/${lab.id}#stage-${id}`,
       title: section?.title ?? name,
       within: lab.title,
-      otherTitle: "",
       text: section?.text ?? lab.summary,
       weight: weights.stage,
     };

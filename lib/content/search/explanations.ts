@@ -33,7 +33,7 @@ export function explainedGlossary(project: Project, locale: Locale): GlossaryEnt
       ...(lesson && {
         explainedIn: {
           title: lesson.title,
-          path: `/learn/${lesson.id}${section?.id ? `#${section.id}` : ""}`,
+          path: `/${locale}/learn/${lesson.id}${section?.id ? `#${section.id}` : ""}`,
         },
       }),
     };

@@ -15,7 +15,7 @@ async function open(locale) {
   const course = await projectCourse(files, project, locale);
   const index = JSON.parse(JSON.stringify(await searchIndex(files, project, course, locale)));
   const searcher = new Searcher(index["index.json"]);
-  return { index, paths: (query) => searcher.search(query).map(({ path }) => path) };
+  return { index, paths: (query) => searcher.search(query).map(({ path }) => path.slice(3)) };
 }
 const site = { en: await open("en"), zh: await open("zh") };
 
@@ -36,7 +36,6 @@ describe.each([
       const first = paths(query).slice(0, 3);
       return first.includes(`/learn/${answer}`) ? [] : [`${query}: ${first.join(" ")}`];
     });
-    if (process.env.SHOW) console.log(missed, gzipSync(JSON.stringify(index["index.json"])).length);
     expect(missed.slice(asked.length / 10), missed.join("\n")).toEqual([]);
   });
 

@@ -6,17 +6,31 @@ export interface PlainSection {
   readonly id: string | null;
   readonly title: string;
   readonly text: string;
+  /** Its inline code, command output and quotations. */
+  readonly literals: readonly string[];
   /** Ids of the glossary terms that it marks with `<Term>`. */
   readonly terms: readonly string[];
 }
 
 /** @param depth deeper headings stay part of the text */
 export function plainSections(tree: Root, depth = 3): PlainSection[] {
-  let current = { id: null as string | null, title: "", text: "", terms: [] as string[] };
+  let current = {
+    id: null as string | null,
+    title: "",
+    text: "",
+    terms: [] as string[],
+    literals: [] as string[],
+  };
   const sections = [current];
   const add = (node: Nodes): void => {
     if (node.type === "heading" && node.depth <= depth) {
-      current = { id: headingId(node).id, title: headingText(node), text: "", terms: [] };
+      current = {
+        id: headingId(node).id,
+        title: headingText(node),
+        text: "",
+        terms: [],
+        literals: [],
+      };
       sections.push(current);
       return;
     }
@@ -28,9 +42,16 @@ export function plainSections(tree: Root, depth = 3): PlainSection[] {
       );
     if (node.type === "text" || node.type === "inlineCode" || node.type === "code")
       current.text += node.value;
+    current.literals.push(...literalsIn(node));
     if ("children" in node) node.children.forEach(add);
     if (["paragraph", "code", "tableCell", "heading"].includes(node.type)) current.text += " ";
   };
   add(tree);
   return sections.map((each) => ({ ...each, text: each.text.replace(/\s+/g, " ").trim() }));
+}
+
+function literalsIn(node: Nodes): string[] {
+  if (node.type === "text") return node.value.match(/["“][^"“”]+["”]/g) ?? [];
+  const isOutput = node.type === "code" && ["text", "console"].includes(node.lang ?? "");
+  return isOutput || node.type === "inlineCode" ? [node.value] : [];
 }

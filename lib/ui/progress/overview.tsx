@@ -1,4 +1,5 @@
 import { isStaticSite } from "@/lib/browser/site-url";
+import { isMissionDone, missionLab } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import * as messages from "@/lib/i18n/messages/progress";
 import { Link } from "../primitives/link";
@@ -12,8 +13,7 @@ export interface ProgressModule {
   number: number;
   title: string;
   lessons: readonly ProgressLesson[];
-  /** A mission's pass is recorded like that of a lab without stages. */
-  missions: readonly ProgressLab[];
+  missions: readonly { id: string; title: string; href: string }[];
 }
 
 /** A written lesson, as the progress page lists it. */
@@ -76,8 +76,16 @@ export function Overview({
   const totals = [
     { label: text.summary.lessons, value: read, max: lessons.length },
     { label: text.summary.quizzes, value: right, max: questions },
-    { label: text.summary.labs, value: countPassed(labs, done), max: labs.length },
-    { label: text.summary.missions, value: countPassed(missions, done), max: missions.length },
+    {
+      label: text.summary.labs,
+      value: labs.filter(({ id }) => isPassed(id, done)).length,
+      max: labs.length,
+    },
+    {
+      label: text.summary.missions,
+      value: missions.filter(({ id }) => isMissionDone(id, done)).length,
+      max: missions.length,
+    },
   ].map((bar) => ({ ...bar, text: of(bar.value, bar.max) }));
   const bars = [...underWay, ...totals].filter(({ value }) => value > 0);
   return (
@@ -148,12 +156,16 @@ function ModuleProgress({
         <details className={styles.missions}>
           <summary>
             {text.missions
-              .replace("{done}", String(countPassed(missions, done)))
+              .replace(
+                "{done}",
+                String(missions.filter(({ id }) => isMissionDone(id, done)).length),
+              )
               .replace("{all}", String(missions.length))}
           </summary>
           {missions.map((mission) => (
             <div key={mission.id} className={styles.lab}>
-              <Link href={mission.href}>{mission.title}</Link> {labMark(mission, done, locale)}
+              <Link href={mission.href}>{mission.title}</Link>{" "}
+              {missionMark(mission.id, done, locale)}
             </div>
           ))}
         </details>
@@ -168,8 +180,11 @@ function isPassed(id: string, done: Done): boolean {
   return done.verified.includes(id) || done.local.includes(id);
 }
 
-function countPassed(labs: readonly ProgressLab[], done: Done): number {
-  return labs.filter(({ id }) => isPassed(id, done)).length;
+function missionMark(id: string, done: Done, locale: Locale) {
+  const text = messages[locale];
+  if (done.verified.includes(missionLab(id)))
+    return <StatusMark status="verified">{text.verified}</StatusMark>;
+  return isMissionDone(id, done) && <StatusMark status="local">{text.local}</StatusMark>;
 }
 
 function stagesDone({ id: lab, stages }: ProgressLab, done: Done): number {

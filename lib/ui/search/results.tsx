@@ -84,7 +84,7 @@ export function Results({ locale, folder, field, onChoose }: ResultsProps) {
             id={`${listId}-${hit.id}`}
             role="option"
             aria-selected={index === active}
-            href={`/${locale}${hit.path}`}
+            href={hit.path}
             onClick={onChoose}
           >
             <small>{[text.kinds[hit.kind], hit.within].filter(Boolean).join(" · ")}</small>{" "}

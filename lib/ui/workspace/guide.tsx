@@ -9,7 +9,7 @@ import { type GuideTab, useWorkspace } from "./context";
 import styles from "./guide.module.css";
 import { type Hint, Hints } from "./hints";
 import { ResultsTab } from "./panes";
-import { StageNav } from "./stage-nav";
+import { StageNav, type StageReports } from "./stage-nav";
 import { lastRun } from "./run-state";
 import { stageHeading } from "./use-go-to-stage";
 import { Icon } from "../primitives/icon";
@@ -20,12 +20,13 @@ export interface GuideContents {
   readonly instructions: ReactNode;
   /** What the task assumes that the student knows. Shown above the introduction. */
   readonly assumes?: ReactNode;
+  readonly report?: StageReports | undefined;
   readonly hints: readonly Hint[];
   readonly lesson?: { readonly title: string; readonly href: string; readonly body: ReactNode };
 }
 
 /** Task, hints and lesson. On a screen too narrow for three columns, the results are a fourth tab. */
-export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
+export function Guide({ instructions, assumes, hints, lesson, report }: GuideContents) {
   const t = useTranslations("workspace");
   const { say, guideTab, showGuide, run, stages, sidePane, showPane } = useWorkspace();
   const results = use(ResultsTab);
@@ -57,7 +58,7 @@ export function Guide({ instructions, assumes, hints, lesson }: GuideContents) {
       label: t("guide.task"),
       panel: (
         <>
-          <StageNav />
+          <StageNav report={report} />
           <Scrollable label={t("guide.task")} className={styles.scroll}>
             <PassedTests value={passed}>
               <div className={styles.prose}>

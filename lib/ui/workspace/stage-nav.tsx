@@ -1,7 +1,7 @@
 "use client";
-import { Check, History } from "lucide";
+import { Check, Flag, History } from "lucide";
 import { useTranslations } from "next-intl";
-import { useEffect, useRef } from "react";
+import { useCallback, useEffect, useEffectEvent, useRef } from "react";
 import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import { Icon } from "../primitives/icon";
 import { useWorkspace } from "./context";
@@ -10,13 +10,20 @@ import { stageHeading } from "./use-go-to-stage";
 import { useLayout } from "./use-layout";
 import { useShownStage } from "./use-shown-stage";
 
+/** The "Report a problem" link's text, and its URL by stage id. */
+export interface StageReports {
+  readonly label: string;
+  readonly urls: Readonly<Record<string, string | undefined>>;
+}
+
 /** The lab's stages in a row above the instructions: which are done, which one is being read, and a way to each. */
-export function StageNav() {
+export function StageNav({ report }: { readonly report: StageReports | undefined }) {
   const t = useTranslations("workspace");
   const { lab, say, stages, goToStage } = useWorkspace();
   const { done, doneElsewhere } = stages;
   const nav = useRef<HTMLElement>(null);
   const shown = useShownStage(nav);
+  const reportUrl = report?.urls[shown ?? ""];
   useCurrentStageInView();
 
   return (
@@ -42,6 +49,17 @@ export function StageNav() {
           </li>
         ))}
       </ol>
+      {reportUrl && (
+        <a
+          href={reportUrl}
+          target="_blank"
+          rel="noreferrer"
+          title={report.label}
+          aria-label={report.label}
+        >
+          <Icon of={Flag} size={15} />
+        </a>
+      )}
     </nav>
   );
 }
@@ -55,6 +73,7 @@ function useCurrentStageInView(): void {
   const layout = useLayout();
   const { current } = stages;
   const placed = useRef<string>(undefined);
+  const isLinked = useLinkedStage();
   useEffect(() => {
     const wanted = `${layout} ${current?.id}`;
     if (!current || placed.current === wanted || guideTab !== "task") return;
@@ -63,8 +82,38 @@ function useCurrentStageInView(): void {
       if (!heading) return;
       placed.current = wanted;
       const choseStage = document.activeElement?.matches("#workspace-instructions h2");
-      if (!choseStage && current !== lab.groups[0]) heading.scrollIntoView({ block: "start" });
+      if (!choseStage && !isLinked() && current !== lab.groups[0])
+        heading.scrollIntoView({ block: "start" });
     });
     return () => cancelAnimationFrame(frame);
-  }, [layout, pane, sidePane, guideTab, current, lab, say]);
+  }, [layout, pane, sidePane, guideTab, current, lab, say, isLinked]);
+}
+
+/** Goes to the stage in a URL that ends with `#stage-<id>`. Returns whether the student has done nothing since. */
+function useLinkedStage(): () => boolean {
+  const { lab, goToStage } = useWorkspace();
+  const layout = useLayout();
+  const isFresh = useRef(true);
+  const linked = useCallback(
+    () => lab.groups.find(({ id }) => isFresh.current && location.hash === `#stage-${id}`),
+    [lab],
+  );
+  const follow = useEffectEvent(() => {
+    const stage = linked();
+    if (stage) goToStage(stage.id);
+  });
+  useEffect(() => {
+    const listening = new AbortController();
+    const { signal } = listening;
+    const onLink = () => {
+      isFresh.current = true;
+      follow();
+    };
+    window.addEventListener("hashchange", onLink, { signal });
+    for (const input of ["pointerdown", "keydown"])
+      window.addEventListener(input, () => (isFresh.current = false), { signal, capture: true });
+    follow();
+    return () => listening.abort();
+  }, [layout]);
+  return useCallback(() => linked() !== undefined, [linked]);
 }

@@ -3,12 +3,15 @@ import { NextIntlClientProvider } from "next-intl";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
-import { getCourse, getLabTexts, getLesson, readyLessons } from "@/lib/content";
+import { getCourse, getLabTexts, getLesson, lessonsById, readyLessons } from "@/lib/content";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import { isLocale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { findLab } from "@/lib/site/labs";
+import { reportUrl } from "@/lib/site/report-url";
+import { Assumes } from "../../_tracks/assumes";
+import { placesInTracks } from "../../_tracks/places";
 import { lessonsOf } from "../labs-by-module";
 import { editorSetup } from "./editor-setup.server";
 import { LabText } from "./lab-text";
@@ -42,6 +45,23 @@ export default async function LabPage({ params }: Props) {
     ...each.labs.map(({ id, title }) => ({ title, href: `/${locale}/labs/${id}` })),
   ]);
   const next = steps[steps.findIndex(({ href }) => href === `/${locale}/labs/${lab.id}`) + 1];
+  const nextInTracks = placesInTracks(course.tracks, "lab", lab.id).map(
+    ({ track, step, next }) => ({
+      track: track.id,
+      title: (next ?? track).title,
+      href: next?.href ?? `/${locale}/tracks/${track.id}`,
+      afterStage: step.stages?.at(-1)?.id,
+    }),
+  );
+  const assumed = lessons.flatMap(({ labs }) => labs).find((each) => each.id === lab.id)?.assumes;
+  const reportUrls = lab.groups.map(({ id, title }) => [
+    id,
+    reportUrl(
+      course,
+      `${lab.title[locale]} · ${title[locale]}`,
+      `/${locale}/labs/${lab.id}#stage-${id}`,
+    ),
+  ]);
   const [texts, lesson, setup, sandbox] = await Promise.all([
     getLabTexts(lab.id, locale),
     lessonId ? getLesson(lessonId, locale) : null,
@@ -68,6 +88,9 @@ export default async function LabPage({ params }: Props) {
           setup={setup}
           locale={locale}
           next={next}
+          nextInTracks={nextInTracks}
+          assumes={<Assumes locale={locale} lessons={lessonsById(course, assumed ?? [])} />}
+          report={{ label: messages[locale].site.report, urls: Object.fromEntries(reportUrls) }}
           // The course starts in this lab, so many have not read its lesson.
           firstRead={lessonId === lessons[0]?.id ? lessonId : undefined}
           instructions={
