@@ -1,15 +1,28 @@
 import { expect, it } from "vitest";
-import { isStepDone, nextInTrack } from "./track";
+import { isStepDone, nextInTrack, type TrackProgress, type TrackStep } from "./track";
 
-const step = (kind, id, more = {}) => ({ kind, id, title: id, href: "", minutes: 5, ...more });
+const step = (kind: TrackStep["kind"], id: string, more = {}) => ({
+  kind,
+  id,
+  title: id,
+  href: "",
+  minutes: 5,
+  ...more,
+});
 const steps = [
   step("lesson", "loop"),
   step("lab", "queue", { stages: [{ id: "one", number: 1 }] }),
   step("lesson", "etcd"),
   step("mission", "drain"),
-];
-const progress = (done) => ({ lessons: [], passed: [], verified: [], stages: [], ...done });
-const next = (done) => nextInTrack(steps, progress(done))?.id;
+] as const;
+const progress = (done: Partial<TrackProgress>) => ({
+  lessons: [],
+  passed: [],
+  verified: [],
+  stages: [],
+  ...done,
+});
+const next = (done: Partial<TrackProgress>) => nextInTrack(steps, progress(done))?.id;
 
 it("counts a part of a lab as done when its stages are, or the whole lab is", () => {
   expect(isStepDone(steps[1], progress({ stages: ["queue/two"] }))).toBe(false);

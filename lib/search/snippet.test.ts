@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { snippetOf } from "./snippet";
 import { indexTerms } from "./terms";
 
-const shown = (text, terms) =>
+const shown = (text: string, terms: string[]) =>
   snippetOf(text, terms)
     .map((part) => (part.isMatch ? `[${part.text}]` : part.text))
     .join("");

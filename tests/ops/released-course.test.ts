@@ -15,7 +15,7 @@ const course = mkdtempSync(path.join(tmpdir(), "reconcile-released-"));
 cpSync(path.join(import.meta.dirname, "released-course"), course, { recursive: true });
 afterAll(() => rmSync(course, { recursive: true, force: true }));
 
-async function run(command) {
+async function run(command: string) {
   const env = { ...process.env, COURSE_DIR: course };
   const args = ["scripts/reconcile.mjs", command];
   return (await promisify(execFile)(process.execPath, args, { env })).stdout;

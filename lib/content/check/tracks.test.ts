@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
+import type { LabManifest } from "@/lib/contract/lab";
 import { courseFor } from "../read/course";
 import { parseManifest } from "../read/manifest";
 import { checkTracks } from "./tracks";
 
 const words = { en: "Words", zh: "文字" };
-const lab = (id, buildsOn) => ({
+const lab = (id: string, buildsOn: string[]) => ({
   id,
   title: words,
   summary: words,
@@ -13,10 +14,10 @@ const lab = (id, buildsOn) => ({
   stages: { one: 10, two: 20 },
   groups: ["one", "two"].map((stage) => ({ id: stage, title: words })),
 });
-const labs = { store: lab("store", []), cache: lab("cache", ["store"]) };
+const labs = [lab("store", []), lab("cache", ["store"])] as unknown as LabManifest[];
 
 /** The first step is on line 15. */
-function read(...steps) {
+function read(...steps: string[]) {
   const { value, issues } = parseManifest(`modules:
   - id: basics
     title: { en: Basics, zh: 基础 }
@@ -40,9 +41,9 @@ ${steps.map((step) => `      - { ${step} }`).join("\n")}
       "en",
       value,
       () => card,
-      (id) => labs[id],
+      (id) => labs.find((each) => each.id === id) ?? null,
     );
-  const found = value ? checkTracks(value, course) : issues;
+  const found = value && course ? checkTracks(value, course) : issues;
   return {
     track: course?.tracks[0],
     issues: found.map((it) => `${it.line} ${it.code} ${it.message}`),

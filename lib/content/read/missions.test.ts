@@ -10,10 +10,11 @@ const lesson = "content/basics/loop";
 const folder = `${lesson}/missions/outage`;
 const text = { en: "", zh: "" };
 const manifest = {
+  tracks: [],
   modules: [
     {
       ...{ id: "basics", title: text, summary: text },
-      lessons: [{ id: "loop", path: "basics/loop", labs: [], planned: null }],
+      lessons: [{ id: "loop", path: "basics/loop", labs: [], assumes: [], planned: null }],
     },
   ],
 };

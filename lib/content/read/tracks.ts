@@ -1,13 +1,13 @@
 import { missionPath } from "@/lib/contract/mission";
 import type { Track, TrackStep } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
-import type { StepEntry, TrackEntry } from "../schema/track";
-import type { CourseLesson } from "../types";
+import type { StepEntry } from "../schema/track";
+import type { CourseLesson, CourseManifest } from "../types";
 
 /** A track in one language. Steps that do not exist are left out; check/tracks.ts reports them. */
 export function trackFor(
   locale: Locale,
-  entry: TrackEntry,
+  entry: CourseManifest["tracks"][number],
   lessons: readonly CourseLesson[],
 ): Track {
   const steps = entry.steps.flatMap((step) => stepFor(locale, step, lessons) ?? []);

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import type { Locale } from "@/lib/i18n/locales";
 import { Searcher } from "@/lib/search/searcher";
 import { diskFiles } from "../files/files";
 import { projectRoot } from "../files/root";
@@ -11,11 +12,14 @@ import { explainedGlossary } from "./explanations";
 const files = diskFiles(projectRoot());
 const project = await readProject(files);
 
-async function open(locale) {
+async function open(locale: Locale) {
   const course = await projectCourse(files, project, locale);
   const index = JSON.parse(JSON.stringify(await searchIndex(files, project, course, locale)));
   const searcher = new Searcher(index["index.json"]);
-  return { index, paths: (query) => searcher.search(query).map(({ path }) => path.slice(3)) };
+  return {
+    index,
+    paths: (query: string) => searcher.search(query).map(({ path }) => path.slice(3)),
+  };
 }
 const site = { en: await open("en"), zh: await open("zh") };
 
@@ -28,11 +32,11 @@ const queries = readFileSync(new URL("queries.tsv", import.meta.url), "utf8")
 describe.each([
   ["en", queries.slice(0, 30)],
   ["zh", queries.slice(30)],
-])("the index in %s", (locale, asked) => {
+] as const)("the index in %s", (locale, asked) => {
   const { index, paths } = site[locale];
 
   it("has the answer among the first three results for 90% of learners' questions", () => {
-    const missed = asked.flatMap(([query, answer]) => {
+    const missed = asked.flatMap(([query = "", answer]) => {
       const first = paths(query).slice(0, 3);
       return first.includes(`/learn/${answer}`) ? [] : [`${query}: ${first.join(" ")}`];
     });

@@ -20,13 +20,13 @@ export interface GuideContents {
   readonly instructions: ReactNode;
   /** What the task assumes that the student knows. Shown above the introduction. */
   readonly assumes?: ReactNode;
-  readonly report?: StageReports | undefined;
+  readonly reports?: StageReports | undefined;
   readonly hints: readonly Hint[];
   readonly lesson?: { readonly title: string; readonly href: string; readonly body: ReactNode };
 }
 
 /** Task, hints and lesson. On a screen too narrow for three columns, the results are a fourth tab. */
-export function Guide({ instructions, assumes, hints, lesson, report }: GuideContents) {
+export function Guide({ instructions, assumes, hints, lesson, reports }: GuideContents) {
   const t = useTranslations("workspace");
   const { say, guideTab, showGuide, run, stages, sidePane, showPane } = useWorkspace();
   const results = use(ResultsTab);
@@ -58,7 +58,7 @@ export function Guide({ instructions, assumes, hints, lesson, report }: GuideCon
       label: t("guide.task"),
       panel: (
         <>
-          <StageNav report={report} />
+          <StageNav reports={reports} />
           <Scrollable label={t("guide.task")} className={styles.scroll}>
             <PassedTests value={passed}>
               <div className={styles.prose}>

@@ -17,13 +17,13 @@ export interface StageReports {
 }
 
 /** The lab's stages in a row above the instructions: which are done, which one is being read, and a way to each. */
-export function StageNav({ report }: { readonly report: StageReports | undefined }) {
+export function StageNav({ reports }: { readonly reports: StageReports | undefined }) {
   const t = useTranslations("workspace");
   const { lab, say, stages, goToStage } = useWorkspace();
   const { done, doneElsewhere } = stages;
   const nav = useRef<HTMLElement>(null);
   const shown = useShownStage(nav);
-  const reportUrl = report?.urls[shown ?? ""];
+  const reportUrl = reports?.urls[shown ?? ""];
   useCurrentStageInView();
 
   return (
@@ -54,8 +54,8 @@ export function StageNav({ report }: { readonly report: StageReports | undefined
           href={reportUrl}
           target="_blank"
           rel="noreferrer"
-          title={report.label}
-          aria-label={report.label}
+          title={reports.label}
+          aria-label={reports.label}
         >
           <Icon of={Flag} size={15} />
         </a>

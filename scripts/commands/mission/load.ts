@@ -13,7 +13,10 @@ export type LoadedMission = Loaded<Playable> & { readonly id: string };
 export async function loadMissions(isWanted: (id: string) => boolean): Promise<LoadedMission[]> {
   if (!canBuild) return fromBuild(isWanted);
   const files = diskFiles(root);
-  const manifest = parseManifest((await files.read(manifestFile)) ?? "").value ?? { modules: [] };
+  const manifest = parseManifest((await files.read(manifestFile)) ?? "").value ?? {
+    modules: [],
+    tracks: [],
+  };
   const places = await findMissions(files, manifest);
   if (!places.some(({ id }) => isWanted(id))) return [];
   const known = {

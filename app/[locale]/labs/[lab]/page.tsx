@@ -90,7 +90,7 @@ export default async function LabPage({ params }: Props) {
           next={next}
           nextInTracks={nextInTracks}
           assumes={<Assumes locale={locale} lessons={lessonsById(course, assumed ?? [])} />}
-          report={{ label: messages[locale].site.report, urls: Object.fromEntries(reportUrls) }}
+          reports={{ label: messages[locale].site.report, urls: Object.fromEntries(reportUrls) }}
           // The course starts in this lab, so many have not read its lesson.
           firstRead={lessonId === lessons[0]?.id ? lessonId : undefined}
           instructions={

@@ -34,7 +34,7 @@ export function LabWorkspace({
   next,
   nextInTracks,
   firstRead,
-  report,
+  reports,
   instructions,
   assumes,
   hints,
@@ -70,7 +70,7 @@ export function LabWorkspace({
       )}
       assignments={assignments}
       reloadAssignments={reload}
-      guide={{ instructions, assumes, hints, lesson, report }}
+      guide={{ instructions, assumes, hints, lesson, reports }}
     />
   );
 }

@@ -8,6 +8,8 @@ const lesson = (id: string, status: "ready" | "planned" = "ready"): CourseLesson
   status,
   summary: "",
   minutes: 0,
+  assumes: [],
+  missions: [],
   labs: [],
 });
 const course: Course = {
@@ -40,6 +42,8 @@ test("the first has nothing before it, the last nothing after it", () => {
 test("a lesson that the course does not have stands nowhere", () => {
   expect(placeInCourse(course, "x")).toEqual({
     module: null,
+    assumes: [],
+    missions: [],
     labs: [],
     previous: null,
     next: null,
