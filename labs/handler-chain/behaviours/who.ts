@@ -90,10 +90,17 @@ export function whoTests(lab: Builder): void {
           request("POST", pods, { ...rest, as: "alice" }),
           context,
         );
-        t.expect({ forwarded: passed, user: context.user }, {
-          en: `The authenticator returns ${known ? "alice" : "undefined"}. Only an authenticated request should be forwarded, with its user stored in the original context object`,
-          zh: `认证器返回 ${known ? "alice" : "undefined"}。只有通过认证的请求才应继续传递，并且用户要存入原来的 context 对象`,
-        }).toEqual(known ? { forwarded: [request("POST", pods, rest)], user: alice } : { forwarded: [], user: undefined });
+        t.expect(
+          { forwarded: passed, user: context.user },
+          {
+            en: `The authenticator returns ${known ? "alice" : "undefined"}. Only an authenticated request should be forwarded, with its user stored in the original context object`,
+            zh: `认证器返回 ${known ? "alice" : "undefined"}。只有通过认证的请求才应继续传递，并且用户要存入原来的 context 对象`,
+          },
+        ).toEqual(
+          known
+            ? { forwarded: [request("POST", pods, rest)], user: alice }
+            : { forwarded: [], user: undefined },
+        );
       }
     },
   );

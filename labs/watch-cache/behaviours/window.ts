@@ -49,7 +49,14 @@ export function windowTests(lab: Builder): void {
       t.expect(Object.fromEntries([0, 3, 5, 8, 12, 40].map((v) => [`since(${v})`, since(v)])), {
         en: "The window holds events 3, 7, 8 and 12. since(v) should return those newer than v",
         zh: "窗口里有事件 3、7、8、12。since(v) 应返回版本大于 v 的事件",
-      }).toEqual({ "since(0)": [3, 7, 8, 12], "since(3)": [7, 8, 12], "since(5)": [7, 8, 12], "since(8)": [12], "since(12)": [], "since(40)": [] });
+      }).toEqual({
+        "since(0)": [3, 7, 8, 12],
+        "since(3)": [7, 8, 12],
+        "since(5)": [7, 8, 12],
+        "since(8)": [12],
+        "since(12)": [],
+        "since(40)": [],
+      });
     },
   );
 
