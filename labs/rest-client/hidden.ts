@@ -11,7 +11,7 @@ export default suite<Modules>((lab) => {
       "hidden.any-request",
       {
         en: "Random requests get the same path as in the reference solution",
-        zh: "任意请求的地址都与参考实现一致",
+        zh: "随机请求的路径与参考实现一致",
       },
       (t) =>
         t.seeds(6, (seed) => {
@@ -52,9 +52,10 @@ export default suite<Modules>((lab) => {
             }
             return request.url();
           });
-          t.expect(made[1], { en: "The path of a random request", zh: "随机请求的地址" }).toBe(
-            made[0],
-          );
+          t.expect(made[1], {
+            en: "The path of a random request differs from the reference solution's",
+            zh: "随机请求的路径与参考实现不一致",
+          }).toBe(made[0]);
         }),
     );
   });
@@ -63,8 +64,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.any-answers",
       {
-        en: "Random answers from the server lead to the same requests and results as in the reference solution",
-        zh: "无论服务端怎样响应，请求和结果都与参考实现一致",
+        en: "Random server responses lead to the same retries and results as in the reference solution",
+        zh: "随机响应下，重试过程和结果与参考实现一致",
       },
       (t) =>
         t.seeds(6, async () => {
@@ -113,18 +114,18 @@ export default suite<Modules>((lab) => {
           };
           const expected = await run(RESTClient);
           t.expect(await run(t.student.rest_client.RESTClient as typeof RESTClient), {
-            en: "The times of the requests, and the result",
-            zh: "各请求的时刻，以及结果",
+            en: "For random responses, the request times or the result differ from the reference solution's",
+            zh: "随机响应下，请求的时刻或结果与参考实现不一致",
           }).toEqual(expected);
         }),
     );
   });
 
-  lab.group("watch", { en: "Stage 4: the stream", zh: "阶段 4：事件流" }, () => {
+  lab.group("watch", { en: "Stage 4: the watch stream", zh: "阶段 4：事件流" }, () => {
     lab.test(
       "hidden.any-chunks",
       {
-        en: "The events are the same, whatever chunks they arrive in",
+        en: "The events are the same however the stream is split into chunks",
         zh: "无论事件流怎样切分，事件都不变",
       },
       (t) =>
@@ -152,7 +153,10 @@ export default suite<Modules>((lab) => {
             for (let event = await watch.next(); event !== undefined; event = await watch.next())
               got.push(nameOf(event));
           });
-          t.expect(got, { en: "The names of the objects", zh: "各对象的名称" }).toEqual(names);
+          t.expect(got, {
+            en: "A stream split into random chunks should produce every event, in order. Object names",
+            zh: "事件流被随机切分后，仍应按顺序产生所有事件。各对象的名称",
+          }).toEqual(names);
         }),
     );
   });

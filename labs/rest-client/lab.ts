@@ -4,7 +4,7 @@ export default defineLab({
   id: "rest-client",
   title: { en: "Build the clients", zh: "实现客户端" },
   summary: {
-    en: "client-go from the bottom up: build requests, limit their rate, send and retry them, decode a watch, and put the typed, dynamic and discovery clients on top.",
+    en: "Write client-go's clients from the bottom up. Build, rate limit, send and retry requests, decode a watch stream, and add the typed, dynamic and discovery clients on top.",
     zh: "自底向上实现 client-go：构造请求，限速、发送、重试，解码 watch 流，再在上层实现类型化客户端、动态客户端和发现客户端。",
   },
   built: {

@@ -16,10 +16,12 @@ export default suite<Modules>((lab) => {
     sendTests(lab);
     retryTests(lab);
   });
-  lab.group("limiter", { en: "Stage 3: limiting the rate", zh: "阶段 3：限速" }, () => {
+  lab.group("limiter", { en: "Stage 3: rate limiting", zh: "阶段 3：限速" }, () => {
     limiterTests(lab);
   });
-  lab.group("watch", { en: "Stage 4: the stream", zh: "阶段 4：事件流" }, () => watchTests(lab));
+  lab.group("watch", { en: "Stage 4: the watch stream", zh: "阶段 4：事件流" }, () =>
+    watchTests(lab),
+  );
   lab.group("clients", { en: "Stage 5: the clients", zh: "阶段 5：客户端" }, () => {
     clientTests(lab);
   });

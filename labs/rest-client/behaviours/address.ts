@@ -20,17 +20,17 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "url.core",
     {
-      en: "An object in the core group: /api/<version>/namespaces/<namespace>/<resource>/<name>",
+      en: "Core group paths have the form /api/<version>/namespaces/<namespace>/<resource>/<name>",
       zh: "核心组对象的路径：/api/<版本>/namespaces/<命名空间>/<资源>/<名称>",
     },
     (t) => {
       t.expect(core(t).get().namespace("default").resource("pods").name("web").url(), {
-        en: 'url() of get().namespace("default").resource("pods").name("web"), with a client for v1 of the core group',
-        zh: '核心组 v1 的客户端：get().namespace("default").resource("pods").name("web") 的 url()',
+        en: 'url() returned the wrong path for get().namespace("default").resource("pods").name("web") in the core group\'s v1',
+        zh: '核心组 v1 的客户端调用 get().namespace("default").resource("pods").name("web") 后，url() 返回的路径不对',
       }).toBe("/api/v1/namespaces/default/pods/web");
       t.expect(core(t).get().name("web").resource("pods").namespace("default").url(), {
-        en: "The same calls in another order",
-        zh: "换一种调用顺序，结果应当一样",
+        en: "Calling the same methods in a different order should give the same path",
+        zh: "换一种调用顺序，路径应保持不变",
       }).toBe("/api/v1/namespaces/default/pods/web");
     },
   );
@@ -38,13 +38,13 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "url.named-group",
     {
-      en: "An object in a named group: /apis/<group>/<version>/…",
-      zh: "具名组对象的路径：/apis/<组>/<版本>/…",
+      en: "Named group paths start with /apis/<group>/<version>",
+      zh: "具名组的路径以 /apis/<组>/<版本> 开头",
     },
     (t) => {
       t.expect(apps(t).get().namespace("default").resource("deployments").name("web").url(), {
-        en: "The Deployment web in the namespace default, with a client for apps/v1",
-        zh: "apps/v1 的客户端：命名空间 default 里的 Deployment web",
+        en: "A request for a Deployment in apps/v1 should start with /apis/apps/v1",
+        zh: "apps/v1 的 Deployment，路径应以 /apis/apps/v1 开头",
       }).toBe("/apis/apps/v1/namespaces/default/deployments/web");
     },
   );
@@ -52,24 +52,24 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "url.no-namespace",
     {
-      en: "Without a namespace, or with an empty one, the path contains no namespaces",
+      en: "The namespaces segment is omitted if the namespace is unset or empty",
       zh: "没有命名空间，或命名空间为空字符串时，路径里就没有这一段",
     },
     (t) => {
       t.expect(core(t).get().resource("nodes").name("n1").url(), {
-        en: "A node, which has no namespace",
-        zh: "Node 不属于任何命名空间",
+        en: "A node has no namespace, so its path should have no namespaces segment",
+        zh: "Node 不属于命名空间，路径里不应有 namespaces 这一段",
       }).toBe("/api/v1/nodes/n1");
       t.expect(core(t).get().namespace("").resource("pods").url(), {
-        en: 'The pods of all namespaces, with namespace("")',
-        zh: 'namespace("")：所有命名空间的 Pod',
+        en: 'namespace("") means all namespaces, so the path should have no namespaces segment',
+        zh: 'namespace("") 表示所有命名空间，路径里不应有 namespaces 这一段',
       }).toBe("/api/v1/pods");
     },
   );
 
   lab.test(
     "url.subresource",
-    { en: "Subresource and suffix follow the name", zh: "子资源和后缀跟在名称之后" },
+    { en: "The subresource and suffix follow the name", zh: "子资源和后缀跟在名称之后" },
     (t) => {
       t.expect(
         core(t)
@@ -81,13 +81,13 @@ export function addressTests(lab: Builder): void {
           .suffix("healthz")
           .url(),
         {
-          en: 'pods, name web, subResource("proxy"), suffix("healthz")',
-          zh: '资源 pods，名称 web，subResource("proxy")，suffix("healthz")',
+          en: 'subResource("proxy") and suffix("healthz") should follow the pod\'s name, in that order',
+          zh: 'subResource("proxy") 和 suffix("healthz") 应依次跟在 Pod 名称之后',
         },
       ).toBe("/api/v1/namespaces/default/pods/web/proxy/healthz");
       t.expect(core(t).get().absPath("/apis", "apps/v1").url(), {
-        en: 'absPath("/apis", "apps/v1"), which replaces the beginning of the path',
-        zh: 'absPath("/apis", "apps/v1") 取代路径的开头部分',
+        en: 'absPath("/apis", "apps/v1") should replace the path prefix',
+        zh: 'absPath("/apis", "apps/v1") 应替换路径的前缀',
       }).toBe("/apis/apps/v1");
       const pod = () => core(t).get().resource("pods").name("web");
       for (const [what, request, expected] of [
@@ -107,29 +107,25 @@ export function addressTests(lab: Builder): void {
       ] as const)
         for (const call of [1, 2])
           t.expect(request.url(), {
-            en: `Call ${call} of url(), after resource("pods").name("web").${what}`,
-            zh: `resource("pods").name("web").${what} 之后，第 ${call} 次调用 url()`,
+            en: `After resource("pods").name("web").${what}, url() returned the wrong path on call ${call}`,
+            zh: `resource("pods").name("web").${what} 之后，第 ${call} 次调用 url() 返回的路径不对`,
           }).toBe(expected);
     },
   );
 
-  lab.test(
-    "url.lower-case",
-    { en: "The resource is written in lower case", zh: "资源在路径里是小写的" },
-    (t) => {
-      t.expect(core(t).get().namespace("default").resource("Pods").name("Web").url(), {
-        en: 'resource("Pods") and name("Web"). Only the resource changes to lower case',
-        zh: 'resource("Pods")，name("Web")：资源写成小写，名称保持原样',
-      }).toBe("/api/v1/namespaces/default/pods/Web");
-      t.expect(
-        core(t).get().namespace("Prod").resource("ConfigMaps").name("a").subResource("Log").url(),
-        {
-          en: 'namespace("Prod"), resource("ConfigMaps"), name("a") and subResource("Log")',
-          zh: 'namespace("Prod")、resource("ConfigMaps")、name("a")、subResource("Log")',
-        },
-      ).toBe("/api/v1/namespaces/Prod/configmaps/a/Log");
-    },
-  );
+  lab.test("url.lower-case", { en: "The resource is lowercased", zh: "资源名转成小写" }, (t) => {
+    t.expect(core(t).get().namespace("default").resource("Pods").name("Web").url(), {
+      en: 'With resource("Pods") and name("Web"), only the resource should be lowercased',
+      zh: '调用 resource("Pods") 和 name("Web") 后，只有资源名应转成小写',
+    }).toBe("/api/v1/namespaces/default/pods/Web");
+    t.expect(
+      core(t).get().namespace("Prod").resource("ConfigMaps").name("a").subResource("Log").url(),
+      {
+        en: 'The namespace "Prod" and the subresource "Log" should keep their case. Only the resource should be lowercased',
+        zh: '命名空间 "Prod" 和子资源 "Log" 应保持大小写，只有资源名转成小写',
+      },
+    ).toBe("/api/v1/namespaces/Prod/configmaps/a/Log");
+  });
 
   lab.test(
     "url.query",
@@ -141,23 +137,23 @@ export function addressTests(lab: Builder): void {
         .param("labelSelector", "app in (a,b),tier!=db")
         .param("fieldSelector", "spec.nodeName=n 1");
       t.expect(request.url(), {
-        en: 'param("labelSelector", "app in (a,b),tier!=db"), then param("fieldSelector", "spec.nodeName=n 1")',
-        zh: '先 param("labelSelector", "app in (a,b),tier!=db")，再 param("fieldSelector", "spec.nodeName=n 1")',
+        en: "The parameters labelSelector and fieldSelector should be sorted by name, with their values escaped",
+        zh: "参数 labelSelector 和 fieldSelector 应按名称排序，值要转义",
       }).toBe(
         "/api/v1/pods?fieldSelector=spec.nodeName%3Dn+1&labelSelector=app+in+%28a%2Cb%29%2Ctier%21%3Ddb",
       );
       t.expect(
         core(t).get().resource("pods").param("z", "2").param("z", "1").param("a", "3").url(),
         {
-          en: 'param("z", "2"), param("z", "1"), param("a", "3"). Values with the same name keep their order',
-          zh: 'param("z", "2")、param("z", "1")、param("a", "3")：一个名称可以有多个值，它们之间保持原来的顺序',
+          en: 'After param("z", "2"), param("z", "1") and param("a", "3"), the two values of z should keep their order',
+          zh: '依次调用 param("z", "2")、param("z", "1")、param("a", "3") 后，z 的两个值应保持原来的顺序',
         },
       ).toBe("/api/v1/pods?a=3&z=2&z=1");
       t.expect(
         core(t).get().param("a1", "x").param("b&c", "").param("a", "y").param("a1", "x").url(),
         {
-          en: 'param("a1", "x"), param("b&c", ""), param("a", "y"), param("a1", "x"). Sort by the name alone, escape it too, and keep every parameter',
-          zh: 'param("a1", "x")、param("b&c", "")、param("a", "y")、param("a1", "x")：只按名称排序，名称也要转义，每个参数都要保留',
+          en: 'The test added a1=x, a parameter named "b&c" with an empty value, a=y, and a1=x again. All four should be kept, sorted by name only, with names escaped too',
+          zh: '测试依次添加了 a1=x、名为 "b&c" 的空值参数、a=y，以及又一个 a1=x。四个参数都应保留，只按名称排序，名称也要转义',
         },
       ).toBe("/api/v1?a=y&a1=x&a1=x&b%26c=");
     },
@@ -166,8 +162,8 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "url.options",
     {
-      en: "Options become parameters, except those that are unset, empty, false or 0",
-      zh: "选项变成查询参数；未设置、为空、为 false 或 0 的不写",
+      en: "Options become query parameters, unless they are unset, empty, false or 0",
+      zh: "选项转成查询参数，未设置、为空、false 或 0 的除外",
     },
     (t) => {
       const options = {
@@ -180,8 +176,8 @@ export function addressTests(lab: Builder): void {
         dryRun: ["All", "None"],
       };
       t.expect(core(t).get().resource("pods").versionedParams(options).url(), {
-        en: "versionedParams with a label selector, an empty field selector, limit 500, watch false, allowWatchBookmarks true, dryRun [All, None]",
-        zh: "versionedParams 的参数：标签选择器、空的字段选择器、limit 500、watch 为 false、allowWatchBookmarks 为 true、dryRun [All, None]",
+        en: "versionedParams should skip the empty field selector and watch: false, and add one parameter for each dryRun item",
+        zh: "versionedParams 应跳过空的字段选择器和 watch: false，并为 dryRun 的每一项各加一个参数",
       }).toBe(
         "/api/v1/pods?allowWatchBookmarks=true&dryRun=All&dryRun=None&labelSelector=app%3Dweb&limit=500",
       );
@@ -191,8 +187,8 @@ export function addressTests(lab: Builder): void {
         .versionedParams({ limit: 0, resourceVersion: "0", dryRun: [] })
         .versionedParams({ a: 2, b: 1 });
       t.expect(request.url(), {
-        en: 'param("a", "1"), versionedParams({ limit: 0, resourceVersion: "0", dryRun: [] }), versionedParams({ a: 2, b: 1 })',
-        zh: 'param("a", "1")、versionedParams({ limit: 0, resourceVersion: "0", dryRun: [] })、versionedParams({ a: 2, b: 1 })',
+        en: 'versionedParams should skip limit: 0 and an empty list, keep the string "0", and add to the parameters that are already set',
+        zh: 'versionedParams 应跳过 limit: 0 和空列表，保留字符串 "0"，且不覆盖已有的参数',
       }).toBe("/api/v1?a=1&a=2&b=1&resourceVersion=0");
     },
   );
@@ -200,8 +196,8 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "url.mistakes",
     {
-      en: "The first mistake is kept: do() rejects with it, and nothing is sent",
-      zh: "保留第一个错误：do() 以它拒绝，不发送任何请求",
+      en: "do() rejects with the first builder error, without sending anything",
+      zh: "do() 抛出构造请求时的第一个错误，且不发送请求",
     },
     async (t) => {
       const scene = new Scene(t, () => json({}));
@@ -276,8 +272,8 @@ export function addressTests(lab: Builder): void {
       ] as const;
       for (const [what, make, expected] of cases) {
         t.expect(thrownBy(make), {
-          en: `What is thrown while you build a request with ${what}. Keep the mistake for do() instead`,
-          zh: `拼装带有 ${what} 的请求时抛出的内容：错误要留到 do() 才给出`,
+          en: `Building a request with ${what} should not throw. Save the error for do() instead`,
+          zh: `构造带有 ${what} 的请求时不应抛出异常，错误要留给 do()`,
         }).toBe("nothing");
         const request = make();
         let done: Promise<unknown> | undefined;
@@ -286,23 +282,26 @@ export function addressTests(lab: Builder): void {
             (done = request.do()).catch(() => {});
           }),
           {
-            en: `What do() throws for a request with ${what}. It must return a promise that rejects instead`,
-            zh: `对带有 ${what} 的请求调用 do() 时抛出的内容：应当返回一个会被拒绝的 Promise`,
+            en: `For a request with ${what}, do() should return a rejected promise instead of throwing`,
+            zh: `对带有 ${what} 的请求，do() 应返回被拒绝的 Promise，而不是同步抛出异常`,
           },
         ).toBe("nothing");
         const ending = await scene.call(`${what} … do()`, () => done ?? Promise.resolve());
         t.expect(shown(ending), {
-          en: `The result of do() for a request with ${what}`,
-          zh: `带有 ${what} 的请求，do() 的结果`,
+          en: `For a request with ${what}, do() should reject with the specified message`,
+          zh: `对带有 ${what} 的请求，do() 应以规定的消息报错`,
         }).toBe(expected);
       }
-      t.expect(scene.lines, { en: "Requests that were sent", zh: "发送出去的请求" }).toEqual([]);
+      t.expect(scene.lines, {
+        en: "None of the invalid requests should be sent",
+        zh: "无效的请求都不应发送出去",
+      }).toEqual([]);
       await scene.call('name("..a.b") … do()', () =>
         client.get().resource("pods").name("..a.b").do(),
       );
       t.expect(scene.lines, {
-        en: 'Requests that were sent for name("..a.b"). A name may contain dots',
-        zh: 'name("..a.b") 发送出去的请求。名称里可以有点号',
+        en: 'A name may contain dots, so a request with name("..a.b") should be sent',
+        zh: '名称里可以有点号，所以 name("..a.b") 的请求应正常发送',
       }).toEqual(["GET /api/v1/pods/..a.b"]);
     },
   );
@@ -310,7 +309,7 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "url.preflight",
     {
-      en: "A request for a single object with an empty namespace is refused",
+      en: "A request for a single object with an empty namespace is rejected",
       zh: "针对单个对象时，拒绝空的命名空间",
     },
     async (t) => {
@@ -320,31 +319,32 @@ export function addressTests(lab: Builder): void {
         client.get().namespace("").resource("pods").name("web").do(),
       );
       t.expect(shown(named), {
-        en: 'A GET of the pod web with namespace("")',
-        zh: '用 namespace("") 对 Pod web 发起 GET',
+        en: 'A GET of the pod web with namespace("") should be rejected',
+        zh: '用 namespace("") 对 Pod web 发起 GET，应被拒绝',
       }).toBe("an empty namespace may not be set when a resource name is provided");
       const created = await scene.call('post().namespace("").resource("pods").do()', () =>
         client.post().namespace("").resource("pods").body({}).do(),
       );
       t.expect(shown(created), {
-        en: 'A POST of a pod with namespace("")',
-        zh: '用 namespace("") 对 Pod 发起 POST',
+        en: 'A POST of a pod with namespace("") should be rejected',
+        zh: '用 namespace("") 发起 POST，应被拒绝',
       }).toBe("an empty namespace may not be set during creation");
       await scene.call("a list of all namespaces", () =>
         client.get().namespace("").resource("pods").do(),
       );
       t.expect(scene.lines, {
-        en: "Requests that were sent. Only the list of all namespaces is allowed",
-        zh: "只有跨所有命名空间的 list 发送出去",
+        en: "Only the list across all namespaces should be sent",
+        zh: "只有跨所有命名空间的 list 应发送出去",
       }).toEqual(["GET /api/v1/pods"]);
       for (const verb of ["put", "delete"] as const) {
         const what = `${verb}().namespace("").resource("pods").name("web").do()`;
         const ending = await scene.call(what, () =>
           client[verb]().namespace("").resource("pods").name("web").do(),
         );
-        t.expect(shown(ending), { en: `The result of ${what}`, zh: `${what} 的结果` }).toBe(
-          "an empty namespace may not be set when a resource name is provided",
-        );
+        t.expect(shown(ending), {
+          en: `${what} should be rejected because of its empty namespace`,
+          zh: `${what} 应因命名空间为空而被拒绝`,
+        }).toBe("an empty namespace may not be set when a resource name is provided");
       }
       for (const [what, request, expected] of [
         ['post().resource("nodes")', client.post().resource("nodes"), "POST /api/v1/nodes"],
@@ -367,8 +367,8 @@ export function addressTests(lab: Builder): void {
         const before = scene.lines.length;
         await scene.call(what, () => request.do());
         t.expect(scene.lines.slice(before), {
-          en: `Requests that were sent for ${what}, which is not one of the two refused kinds`,
-          zh: `${what} 不属于要拒绝的两类请求。发送出去的请求`,
+          en: `The empty namespace check does not apply to ${what}, so it should be sent`,
+          zh: `空命名空间的检查不适用于 ${what}，它应正常发送`,
         }).toEqual([expected]);
       }
     },

@@ -39,8 +39,8 @@ export function clientTests(lab: Builder): void {
       ];
       for (const [what, call] of calls) await scene.call(what, call);
       t.expect(scene.lines, {
-        en: `The requests for ${calls.map(([what]) => what).join(", ")}`,
-        zh: `依次调用 ${calls.map(([what]) => what).join("、")} 发出的请求`,
+        en: `The test called ${calls.map(([what]) => what).join(", ")}. Each should send one request with the right method and path`,
+        zh: `测试依次调用了 ${calls.map(([what]) => what).join("、")}。每次调用都应发送一个方法和路径正确的请求`,
       }).toEqual([
         "POST /api/v1/namespaces/default/pods?dryRun=All",
         "PUT /api/v1/namespaces/default/pods/web",
@@ -51,17 +51,26 @@ export function clientTests(lab: Builder): void {
         "DELETE /api/v1/namespaces/default/pods?labelSelector=app%3Dweb",
         "PATCH /api/v1/namespaces/default/pods/web/status",
       ]);
-      t.expect([scene.requests[5]?.body, scene.requests[7]?.headers["content-type"]], {
-        en: "The body of a deletion, which contains its options, and the Content-Type of a patch, which names its format",
-        zh: "删除选项放在请求体里；patch 的格式写在 Content-Type 里",
-      }).toEqual(['{"gracePeriodSeconds":0}', "application/merge-patch+json"]);
+      t.expect(
+        {
+          deleteBody: scene.requests[5]?.body,
+          patchContentType: scene.requests[7]?.headers["content-type"],
+        },
+        {
+          en: "A delete should send its options as the body, and a patch should send its type as the Content-Type",
+          zh: "delete 应把选项放在请求体里，patch 应把类型写在 Content-Type 里",
+        },
+      ).toEqual({
+        deleteBody: '{"gracePeriodSeconds":0}',
+        patchContentType: "application/merge-patch+json",
+      });
     },
   );
 
   lab.test(
     "typed.arguments",
     {
-      en: "Each method sends its options and its body, and passes on the result",
+      en: "Each method sends its options and body, and returns the result",
       zh: "每个方法都要发送选项和请求体，并返回结果",
     },
     async (t) => {
@@ -93,24 +102,24 @@ export function clientTests(lab: Builder): void {
         t.expect(
           { url: request?.url, body: request?.body },
           {
-            en: `The request that ${method} sent. Options are query parameters, but those of a deletion are the body`,
-            zh: `${method} 发出的请求。选项放在查询参数里，只有删除选项放在请求体里`,
+            en: `${method} sent the wrong request. Options go in the query, except for delete options, which go in the body`,
+            zh: `${method} 发出的请求不对。选项应放在查询参数里，只有删除选项放在请求体里`,
           },
         ).toEqual({ url: `/api/v1/namespaces/default/pods${path}`, body: JSON.stringify(body) });
         if (method === "patch")
           t.expect(request?.headers["content-type"], {
-            en: "The Content-Type of a JSON patch",
-            zh: "JSON patch 的 Content-Type",
+            en: "A JSON patch should be sent with its patch type as the Content-Type",
+            zh: "JSON patch 的 Content-Type 应是它的 patch 类型",
           }).toBe(jsonPatch);
         if (!method.startsWith("delete"))
           t.expect(result, {
-            en: `What ${method} resolved to. It must be the server's response`,
-            zh: `${method} 的结果，应当是服务端的响应`,
+            en: `${method} should resolve to the server's response`,
+            zh: `${method} 应返回服务端的响应`,
           }).toEqual(stored);
         response = failure(404, "NotFound");
         t.expect(shown(await scene.call(`${method}, refused`, call)), {
-          en: `The error of ${method} when the server answers 404`,
-          zh: `服务端返回 404 时 ${method} 的错误`,
+          en: `${method} should reject with NotFound when the server responds with 404`,
+          zh: `服务端返回 404 时，${method} 应抛出 NotFound`,
         }).toBe("NotFound (404)");
       }
       for (const options of [{ limit: 2 }, { limit: 2, watch: false }]) {
@@ -119,8 +128,8 @@ export function clientTests(lab: Builder): void {
         t.expect(
           { request: scene.lines.at(-1), options: given },
           {
-            en: `The request for watch(${JSON.stringify(options)}), and the caller's options afterward`,
-            zh: `watch(${JSON.stringify(options)}) 发出的请求，以及调用之后调用方的选项`,
+            en: `watch(${JSON.stringify(options)}) should add watch=true to the request without modifying the caller's options`,
+            zh: `watch(${JSON.stringify(options)}) 应给请求加上 watch=true，且不修改调用方的选项`,
           },
         ).toEqual({ request: "GET /api/v1/namespaces/default/pods?limit=2&watch=true", options });
       }
@@ -130,8 +139,8 @@ export function clientTests(lab: Builder): void {
   lab.test(
     "typed.no-name",
     {
-      en: "An update or deletion without a name is not sent",
-      zh: "对象没有名称时，请求不会误发给整个集合",
+      en: "An update or delete without a name is not sent",
+      zh: "没有名称的更新和删除不会发送",
     },
     async (t) => {
       const scene = new Scene(t, () => json({}));
@@ -140,17 +149,23 @@ export function clientTests(lab: Builder): void {
         await scene.call("update of an object without a name", () => pods.update({ metadata: {} })),
         await scene.call('delete("")', () => pods.delete("")),
       ];
-      t.expect([ends.map(shown), scene.lines], {
-        en: 'The results of update with an object without a name, and of delete(""); and the requests that were sent',
-        zh: '更新没有名称的对象、调用 delete("") 的结果，以及发送的请求',
-      }).toEqual([["resource name may not be empty", "resource name may not be empty"], []]);
+      t.expect(
+        { results: ends.map(shown), sent: scene.lines },
+        {
+          en: 'Updating an object without a name and calling delete("") should both reject without sending a request',
+          zh: '更新没有名称的对象和调用 delete("") 都应报错，且不发送请求',
+        },
+      ).toEqual({
+        results: ["resource name may not be empty", "resource name may not be empty"],
+        sent: [],
+      });
       for (const method of ["update", "updateStatus"] as const) {
         const ending = await scene.call(`${method}({})`, () => pods[method]({}));
         t.expect(
           { rejected: "error" in ending, sent: scene.lines },
           {
-            en: `${method} of an object without metadata`,
-            zh: `对没有 metadata 的对象调用 ${method}`,
+            en: `${method} of an object without metadata should reject without sending a request`,
+            zh: `对没有 metadata 的对象调用 ${method} 应报错，且不发送请求`,
           },
         ).toEqual({ rejected: true, sent: [] });
       }
@@ -182,8 +197,8 @@ export function clientTests(lab: Builder): void {
           .list({ limit: 2 }),
       );
       t.expect(scene.lines, {
-        en: "The requests for nodes; for the Deployment default/web; and for widgets.example.com in all namespaces, two per page",
-        zh: "依次请求：所有 Node；Deployment default/web；所有命名空间的 widgets.example.com，每页两个。发出的请求",
+        en: "The test listed nodes, got the Deployment default/web, and listed widgets.example.com in all namespaces with limit 2. The requests are wrong",
+        zh: "测试依次 list 了 Node，get 了 Deployment default/web，又以 limit 2 list 了所有命名空间的 widgets.example.com。发出的请求不对",
       }).toEqual([
         "GET /api/v1/nodes",
         "GET /apis/apps/v1/namespaces/default/deployments/web",
@@ -202,8 +217,8 @@ export function clientTests(lab: Builder): void {
         const before = scene.lines.length;
         await scene.call(`get from ${what}`, () => resource.get("w"));
         t.expect(scene.lines.slice(before), {
-          en: `One dynamic client has made several clients for widgets, which must not affect each other. get("w") of the one from ${what}`,
-          zh: `同一个动态客户端创建了多个 widgets 客户端，它们不应互相影响。来自 ${what} 的那个调用 get("w")`,
+          en: `Several widget clients from one dynamic client should not affect each other. The one from ${what} sent the wrong request for get("w")`,
+          zh: `同一个动态客户端创建的多个 widgets 客户端不应互相影响。来自 ${what} 的那个调用 get("w") 时，请求不对`,
         }).toEqual([`GET /apis/${path}/widgets/w`]);
       }
     },
@@ -223,8 +238,8 @@ export function clientTests(lab: Builder): void {
       );
       await scene.call("three lists at once", () => Promise.all(lists));
       t.expect(scene.times, {
-        en: "Lists of three resources at once, with 1 request a second and a burst of 1. When they arrived, in ms",
-        zh: "每秒 1 个请求、突发 1 个，同时 list 三种资源：各请求到达的时刻（ms）",
+        en: "The limit is 1 request per second, with a burst of 1. Lists of three different resources should go out one second apart. Arrival times in ms",
+        zh: "限速为每秒 1 个、突发 1 个。三种不同资源的 list 应间隔一秒发出。到达时刻（ms）",
       }).toEqual([0, 1000, 2000]);
       const deployments = client.resource({
         group: "apps",
@@ -235,8 +250,8 @@ export function clientTests(lab: Builder): void {
         Promise.all([deployments.list({}), deployments.namespace("default").list({})]),
       );
       t.expect(scene.times.slice(3), {
-        en: "Then two lists of apps/v1 at 2000 ms, one of them in a namespace. All groups and namespaces share the limiter. When they arrived, in ms",
-        zh: "随后在 2000 ms 时发起两次 apps/v1 的 list，其中一次指定了命名空间。所有组和命名空间共用限速器。各请求到达的时刻（ms）",
+        en: "Two more lists, in another group and namespace, start at 2000 ms. They should wait for the same limiter. Arrival times in ms",
+        zh: "2000 ms 时又发起两次 list，针对其他 API 组和命名空间。它们应等待同一个限速器。到达时刻（ms）",
       }).toEqual([3000, 4000]);
       const rateLimiter = new t.student.rate_limiter.TokenBucketRateLimiter(
         scene.config.clock,
@@ -250,8 +265,8 @@ export function clientTests(lab: Builder): void {
       });
       await scene.call("a list with config.rateLimiter", () => nodes.list({}));
       t.expect(rateLimiter.tryAccept(), {
-        en: "A dynamic client got a bucket with one token as config.rateLimiter, and sent a request. Whether the token is still there",
-        zh: "动态客户端通过 config.rateLimiter 得到一个只有一个令牌的桶，并发送了一个请求。令牌是否还在",
+        en: "A dynamic client was given a one-token bucket as config.rateLimiter. Its request should have used that token, so tryAccept() should return false",
+        zh: "动态客户端通过 config.rateLimiter 得到一个只有一个令牌的桶。它的请求应已用掉该令牌，所以 tryAccept() 应返回 false",
       }).toBe(false);
     },
   );

@@ -31,20 +31,20 @@ export function discoveryTests(lab: Builder): void {
           : shown(ending);
       };
       t.expect(await names(serve(() => json({ kind: "APIVersions", versions: ["v1"] }))), {
-        en: "The names and versions of the groups from /api and /apis",
-        zh: "由 /api 和 /apis 得到的组名与版本",
+        en: "serverGroups() should return the core group from /api, followed by the groups from /apis",
+        zh: "serverGroups() 应先返回 /api 的核心组，再返回 /apis 的各组",
       }).toEqual(["core: v1", "apps: apps/v1"]);
       t.expect(await names(serve(() => failure(403, "Forbidden"))), {
-        en: "The groups when /api is forbidden. Those from /apis must still be there",
-        zh: "/api 被禁止访问时得到的组：/apis 里的应当还在",
+        en: "If /api is forbidden, serverGroups() should still return the groups from /apis",
+        zh: "无权访问 /api 时，serverGroups() 仍应返回 /apis 的各组",
       }).toEqual(["apps: apps/v1"]);
       t.expect(await names(serve(() => failure(500, "InternalError"))), {
-        en: "The error when /api fails for any other reason",
-        zh: "/api 因其他原因失败时的错误",
+        en: "If /api fails with a 500, serverGroups() should reject",
+        zh: "/api 返回 500 时，serverGroups() 应抛出错误",
       }).toBe("InternalError (500)");
       t.expect(await names(serve(() => json({ versions: ["v1", "v2"] }))), {
-        en: "The groups when /api lists two versions",
-        zh: "/api 列出两个版本时得到的组",
+        en: "If /api lists two versions, the core group should have both",
+        zh: "/api 列出两个版本时，核心组应包含这两个版本",
       }).toEqual(["core: v1 v2", "apps: apps/v1"]);
       for (const [path, code, reason, expected] of [
         ["/api", 404, "NotFound", ["apps: apps/v1"]],
@@ -59,8 +59,8 @@ export function discoveryTests(lab: Builder): void {
             : json(url === "/api" ? { versions: ["v1"] } : { groups: [apps] }),
         );
         t.expect(await names(scene), {
-          en: `The result of serverGroups() when ${path} answers ${code}`,
-          zh: `${path} 返回 ${code} 时 serverGroups() 的结果`,
+          en: `${path} responded with ${code}. serverGroups() should treat 403 and 404 as empty, and reject on other errors`,
+          zh: `${path} 返回了 ${code}。serverGroups() 应把 403 和 404 当作空结果，遇到其他错误则抛出`,
         }).toEqual(expected);
       }
     },
@@ -112,22 +112,25 @@ export function discoveryTests(lab: Builder): void {
         "value" in found
           ? (found.value as { resource: { resource: string }; namespaced: boolean })
           : { resource: { resource: String(shown(found)) }, namespaced: false };
-      t.expect([scene.lines, resource.resource, namespaced], {
-        en: "The request, the resource for Deployment, and whether it is namespaced",
-        zh: "发出的请求，Deployment 对应的资源，以及它是否属于命名空间",
-      }).toEqual([["GET /apis/apps/v1"], "deployments", true]);
+      t.expect(
+        { requests: scene.lines, resource: resource.resource, namespaced },
+        {
+          en: "restMapping for Deployment should query apps/v1 and find the namespaced resource deployments",
+          zh: "查找 Deployment 时，restMapping 应请求 apps/v1，并找到属于命名空间的资源 deployments",
+        },
+      ).toEqual({ requests: ["GET /apis/apps/v1"], resource: "deployments", namespaced: true });
       const missing = await scene.call("restMapping(apps/v1 Scale)", () =>
         client.restMapping({ group: "apps", version: "v1", kind: "Scale" }),
       );
       t.expect(shown(missing), {
-        en: "The error for Scale, which exists only as a subresource",
-        zh: "Scale 只作为子资源存在：restMapping() 的错误",
+        en: "Scale exists only as a subresource, so restMapping should reject",
+        zh: "Scale 只作为子资源存在，restMapping 应报错",
       }).toBe('no matches for kind "Scale" in version "apps/v1"');
       t.expect(
         "error" in missing && missing.error instanceof t.student.discovery.NoKindMatchError,
         {
-          en: "Whether the error for Scale is a NoKindMatchError",
-          zh: "Scale 的错误是否是 NoKindMatchError",
+          en: "The error for Scale should be a NoKindMatchError",
+          zh: "查找 Scale 的错误应是 NoKindMatchError",
         },
       ).toBe(true);
 
@@ -144,12 +147,12 @@ export function discoveryTests(lab: Builder): void {
         );
       const mapping = shown(await mapNode());
       t.expect(core.lines, {
-        en: "The request for a kind of the core group",
-        zh: "查找核心组的 kind 时发出的请求",
+        en: "For a kind in the core group, restMapping should query /api/v1",
+        zh: "查找核心组的 kind 时，restMapping 应请求 /api/v1",
       }).toEqual(["GET /api/v1"]);
       t.expect(mapping, {
-        en: "restMapping for Node, which is listed after NodePool",
-        zh: "Node 排在 NodePool 之后，它的 restMapping",
+        en: "restMapping for Node should match the kind exactly, even though NodePool is listed first",
+        zh: "即使 NodePool 排在前面，restMapping 也应精确匹配 Node",
       }).toEqual({
         resource: { group: "", version: "v1", resource: "nodes" },
         groupVersionKind: kind,
@@ -157,13 +160,13 @@ export function discoveryTests(lab: Builder): void {
         apiResource: node,
       });
       t.expect("value" in found && (found.value as { resource: unknown }).resource, {
-        en: "The group, version and resource for Deployment",
-        zh: "Deployment 对应的组、版本和资源",
+        en: "The mapping for Deployment should include its group, version and resource",
+        zh: "Deployment 的映射结果应包含组、版本和资源",
       }).toEqual({ group: "apps", version: "v1", resource: "deployments" });
       response = failure(500, "InternalError");
       t.expect(shown(await mapNode()), {
-        en: "The error of restMapping when the server answers 500. It does not mean that the kind is unknown",
-        zh: "服务端返回 500 时 restMapping 的错误。这并不表示没有这个 kind",
+        en: "If the server responds with 500, restMapping should reject with that error instead of reporting an unknown kind",
+        zh: "服务端返回 500 时，restMapping 应抛出该错误，而不是报告 kind 不存在",
       }).toBe("InternalError (500)");
     },
   );

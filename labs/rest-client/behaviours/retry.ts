@@ -33,7 +33,7 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "send.retry-after",
     {
-      en: "If the server sends Retry-After, the client waits that long and tries again",
+      en: "The client waits for Retry-After, then retries",
       zh: "服务端要求 n 秒后重试，就等 n 秒再重试",
     },
     async (t) => {
@@ -49,12 +49,12 @@ export function retryTests(lab: Builder): void {
       );
       const ending = await scene.call("get the pod web", () => pods().name("web").do());
       t.expect(scene.times, {
-        en: "A 429 with Retry-After: 2, a 503 with Retry-After: 1, then a 200. When the requests arrived, in ms",
-        zh: "先是带 Retry-After: 2 的 429，再是带 Retry-After: 1 的 503，最后 200。各请求到达的时刻（ms）",
+        en: "The server responds with a 429 (Retry-After: 2), a 503 (Retry-After: 1) and a 200. The client should wait that many seconds before each retry. Arrival times in ms",
+        zh: "服务端依次返回 429（Retry-After: 2）、503（Retry-After: 1）和 200。每次重试前应等待指定的秒数。到达时刻（ms）",
       }).toEqual([0, 2000, 3000]);
       t.expect(shown(ending), {
-        en: "What do() finally resolved to",
-        zh: "do() 最终的结果",
+        en: "do() should resolve to the object in the final response",
+        zh: "do() 应返回最后一次响应里的对象",
       }).toEqual(pod);
       const { scene: now, pods: nowPods } = start(
         t,
@@ -63,8 +63,8 @@ export function retryTests(lab: Builder): void {
       );
       await now.call("get the pod web", () => nowPods().name("web").do());
       t.expect(now.times, {
-        en: "A 429 with Retry-After: 0, then a 200. There is no need to wait. When the requests arrived, in ms",
-        zh: "先是带 Retry-After: 0 的 429，再是 200：立即重试。各请求到达的时刻（ms）",
+        en: "A 429 with Retry-After: 0 should be retried immediately. Arrival times in ms",
+        zh: "收到带 Retry-After: 0 的 429 应立即重试。到达时刻（ms）",
       }).toEqual([0, 0]);
       const { scene: date, pods: datePods } = start(
         t,
@@ -73,8 +73,8 @@ export function retryTests(lab: Builder): void {
       );
       await date.call("get the pod web", () => datePods().name("web").do());
       t.expect(date.times, {
-        en: "A 429 whose Retry-After is a date and not a number of seconds. It must be ignored. When the requests arrived, in ms",
-        zh: "429 带的 Retry-After 是日期，不是整数秒：当作没有。各请求到达的时刻（ms）",
+        en: "A 429 whose Retry-After is a date instead of a number of seconds should not be retried. Arrival times in ms",
+        zh: "429 的 Retry-After 是日期而不是秒数时，不应重试。到达时刻（ms）",
       }).toEqual([0]);
       const write = start(
         t,
@@ -83,19 +83,19 @@ export function retryTests(lab: Builder): void {
       );
       await write.scene.call("create the pod web", () => write.pods("post").body(pod).do());
       t.expect(write.scene.times, {
-        en: "A POST gets a 500 with Retry-After: 12, then a 200. A write is retried too if the server asks for it. When the requests arrived, in ms",
-        zh: "POST 先得到带 Retry-After: 12 的 500，再得到 200。服务端要求重试时，写操作也要重试。各请求到达的时刻（ms）",
+        en: "A POST gets a 500 with Retry-After: 12. Even a write should be retried when the server asks for it. Arrival times in ms",
+        zh: "POST 得到带 Retry-After: 12 的 500。服务端要求重试时，写请求也应重试。到达时刻（ms）",
       }).toEqual([0, 12_000]);
       t.expect(write.scene.requests[1], {
-        en: "The retry, which must be the same request",
-        zh: "重试的请求，应当与第一次相同",
+        en: "The retry should be identical to the original request",
+        zh: "重试的请求应与第一次完全相同",
       }).toEqual(write.scene.requests[0]);
     },
   );
 
   lab.test(
     "send.no-header-no-retry",
-    { en: "Without Retry-After there is no retry", zh: "没有 Retry-After 就不重发" },
+    { en: "A response without Retry-After is not retried", zh: "没有 Retry-After 就不重试" },
     async (t) => {
       for (const [status, reason] of [
         [503, "ServiceUnavailable (503)"],
@@ -104,23 +104,26 @@ export function retryTests(lab: Builder): void {
       ] as const) {
         const { scene, pods } = start(t, () => text(status, ""));
         const ending = await scene.call(`the server answers ${status}`, () => pods().do());
-        t.expect([scene.requests.length, shown(ending)], {
-          en: `The number of requests and the result of do() when the server answers ${status} without Retry-After`,
-          zh: `服务端返回 ${status} 且没有 Retry-After：发送的请求数，以及 do() 的结果`,
-        }).toEqual([1, reason]);
+        t.expect(
+          { requests: scene.requests.length, result: shown(ending) },
+          {
+            en: `A ${status} without Retry-After should make do() reject after a single request`,
+            zh: `收到没有 Retry-After 的 ${status}，do() 应直接报错，不再重试`,
+          },
+        ).toEqual({ requests: 1, result: reason });
       }
       for (const status of [200, 404, 430, 499]) {
         const { scene, pods } = start(t, () => json({}, status, { "retry-after": "1" }));
         await scene.call(`${status} with Retry-After`, () => pods().do());
         t.expect(scene.requests.length, {
-          en: `The number of requests when the server answers ${status} with Retry-After. Only a 429 or a 5xx leads to a retry`,
-          zh: `只有 429 和 5xx 才重发：返回带 Retry-After 的 ${status} 之后的请求数`,
+          en: `Only a 429 or a 5xx is retried, so a ${status} with Retry-After should not be. Requests sent`,
+          zh: `只有 429 和 5xx 才重试，带 Retry-After 的 ${status} 不应重试。发送的请求数`,
         }).toBe(1);
       }
       const { scene, pods } = start(t, () => busy("soon"));
       t.expect(shown(await scene.call("429 with Retry-After: soon", () => pods().do())), {
-        en: "The error of do() for a 429 whose Retry-After is not a number of seconds",
-        zh: "429 带的 Retry-After 不是整数秒时，do() 的错误",
+        en: "For a 429 whose Retry-After is not a number of seconds, do() should reject with that 429",
+        zh: "429 的 Retry-After 不是整数秒时，do() 应直接抛出这个 429",
       }).toBe("TooManyRequests (429)");
     },
   );
@@ -128,27 +131,30 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "send.retry-limit",
     {
-      en: "The client gives up after maxRetries, by default 10",
+      en: "The client gives up after maxRetries, which defaults to 10",
       zh: "重试 maxRetries 次后放弃，默认 10 次",
     },
     async (t) => {
       const { scene, pods } = start(t, () => busy("1"), unlimited);
       const ending = await scene.call("the server is always busy", () => pods().do());
-      t.expect([scene.requests.length, shown(ending)], {
-        en: "A server always answers 429 with Retry-After: 1. The number of requests it received, and the result of do()",
-        zh: "服务端始终返回 429 和 Retry-After: 1：它收到的请求数，以及 do() 的结果",
-      }).toEqual([11, "TooManyRequests (429)"]);
+      t.expect(
+        { requests: scene.requests.length, result: shown(ending) },
+        {
+          en: "The server always responds with 429 and Retry-After: 1. The client should retry 10 times, then reject",
+          zh: "服务端始终返回 429 和 Retry-After: 1。客户端应重试 10 次，然后报错",
+        },
+      ).toEqual({ requests: 11, result: "TooManyRequests (429)" });
       const impatient = start(t, () => busy("1"), unlimited);
       await impatient.scene.call("maxRetries(0)", () => impatient.pods().maxRetries(0).do());
       t.expect(impatient.scene.requests.length, {
-        en: "The number of requests with maxRetries(0)",
-        zh: "同样的情况，maxRetries(0)：它收到的请求数",
+        en: "With maxRetries(0), only one request should be sent",
+        zh: "maxRetries(0) 时只应发送一个请求",
       }).toBe(1);
       const late = start(t, () => busy("1"), unlimited);
       await late.scene.call("maxRetries(1)", () => late.pods().maxRetries(1).do());
       t.expect(late.scene.sim.now, {
-        en: "When do() rejected with maxRetries(1), in ms. There is nothing to wait for after the last attempt",
-        zh: "maxRetries(1) 时 do() 被拒绝的时刻（ms）。最后一次尝试之后不必再等待",
+        en: "With maxRetries(1), do() should reject right after the second attempt, without waiting again. Time in ms",
+        zh: "maxRetries(1) 时，do() 应在第二次尝试后立即报错，不再等待。报错的时刻（ms）",
       }).toBe(1000);
     },
   );
@@ -156,8 +162,8 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "send.connection",
     {
-      en: "If the connection fails, a GET is sent again after 1 s, but a write is not",
-      zh: "连接失败后，GET 在 1 秒后重发，写操作不重发",
+      en: "After a connection failure, a GET is retried in 1 s, but a write is not retried",
+      zh: "连接失败后，GET 在 1 秒后重试，写请求不重试",
     },
     async (t) => {
       const scene = new Scene(
@@ -172,10 +178,13 @@ export function retryTests(lab: Builder): void {
       const got = await scene.call("get, and the connection is reset", () =>
         client.get().namespace("default").resource("pods").name("web").do(),
       );
-      t.expect([scene.times, shown(got)], {
-        en: "A GET whose connection fails once: when the requests arrived, in ms, and the result of do()",
-        zh: "连接失败一次的 GET：各请求到达的时刻（ms），以及 do() 的结果",
-      }).toEqual([[0, 1000], pod]);
+      t.expect(
+        { times: scene.times, result: shown(got) },
+        {
+          en: "A GET's connection fails once. It should be retried after 1 s and succeed",
+          zh: "GET 的连接失败了一次，应在 1 秒后重试并成功",
+        },
+      ).toEqual({ times: [0, 1000], result: pod });
       const second = new Scene(
         t,
         () => {
@@ -190,14 +199,21 @@ export function retryTests(lab: Builder): void {
       const bare = await second.call("the same without a client", () =>
         second.config.roundTripper({ method: "PUT", url: "/", headers: {}, body: "" }),
       );
-      t.expect([second.lines[0], second.lines.length - 1, shown(put)], {
-        en: "A PUT whose connection fails, so that nobody knows whether it was carried out. The request, how often it was sent, and the error of do(), which must be that of the connection",
-        zh: "PUT 的连接失败，无法判断它是否已经执行。发送的请求、请求的个数，以及 do() 的错误（应当就是连接的错误）",
-      }).toEqual(["PUT /api/v1/namespaces/default/pods/web", 1, shown(bare)]);
+      t.expect(
+        { request: second.lines[0], timesSent: second.lines.length - 1, error: shown(put) },
+        {
+          en: "A PUT's connection fails, so it may or may not have been applied. It should be sent only once, and do() should reject with the connection error",
+          zh: "PUT 的连接失败，无法判断它是否已生效。它只应发送一次，do() 应抛出连接错误",
+        },
+      ).toEqual({
+        request: "PUT /api/v1/namespaces/default/pods/web",
+        timesSent: 1,
+        error: shown(bare),
+      });
       for (const method of ["POST", "PATCH", "DELETE"])
         t.expect(await attempts(t, method, 10, ["lost", 200]), {
-          en: `sendWithRetry of a ${method} whose connection fails. When it was sent, in ms, and the result`,
-          zh: `用 sendWithRetry 发送 ${method}，连接失败。发送的时刻（ms）以及结果`,
+          en: `A ${method}'s connection fails. sendWithRetry should reject without retrying`,
+          zh: `${method} 的连接失败，sendWithRetry 应直接抛出错误，不再重试`,
         }).toEqual({ times: [0], result: "connection 1 failed" });
     },
   );
@@ -205,7 +221,7 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "send.mixed",
     {
-      en: "Each attempt is judged by itself, and the last one is the result",
+      en: "Each attempt is evaluated separately, and the last one is the result",
       zh: "每次尝试单独判断，以最后一次为结果",
     },
     async (t) => {
@@ -217,8 +233,8 @@ export function retryTests(lab: Builder): void {
         ["POST", [429, "lost"], [0, 3000], "connection 2 failed"],
       ] as const)
         t.expect(await attempts(t, method, 2, outcomes), {
-          en: `sendWithRetry of a ${method} with maxRetries 2. The attempts end with ${outcomes.join(", ")}, and every response has Retry-After: 3. When it was sent, in ms, and the result`,
-          zh: `用 sendWithRetry 发送 ${method}，maxRetries 为 2。各次尝试的结果依次是 ${outcomes.join("、")}（lost 表示连接失败），每个响应都带 Retry-After: 3。发送的时刻（ms）以及结果`,
+          en: `A ${method} is sent with maxRetries 2. Its attempts end with ${outcomes.join(", ")} ("lost" is a failed connection), and every response has Retry-After: 3. The send times or the result are wrong`,
+          zh: `发送 ${method}，maxRetries 为 2。各次尝试的结果依次是 ${outcomes.join("、")}（lost 表示连接失败），每个响应都带 Retry-After: 3。发送时刻或结果不对`,
         }).toEqual({ times: [...times], result });
     },
   );

@@ -7,13 +7,16 @@ export function sendTests(lab: Builder): void {
   lab.test(
     "send.object",
     {
-      en: "do() sends method, path, headers and body, and resolves to the object in the answer",
-      zh: "do() 发送方法、路径、头和请求体，以返回的对象完成",
+      en: "do() sends the method, path, headers and body, and resolves to the response's object",
+      zh: "do() 发送方法、路径、请求头和请求体，返回响应中的对象",
     },
     async (t) => {
       const { scene, pods } = start(t, () => json(pod, 201));
       const ending = await scene.call("create the pod web", () => pods("post").body(pod).do());
-      t.expect(shown(ending), { en: "What do() resolved to", zh: "do() 得到的结果" }).toEqual(pod);
+      t.expect(shown(ending), {
+        en: "do() should resolve to the object that the server returned",
+        zh: "do() 应返回服务端响应里的对象",
+      }).toEqual(pod);
       const success = {
         kind: "Status",
         apiVersion: "v1",
@@ -24,8 +27,8 @@ export function sendTests(lab: Builder): void {
       t.expect(
         shown(await other.call("delete the pod web", () => others("delete").name("web").do())),
         {
-          en: "What do() resolves to for a DELETE that the server answers with a successful Status",
-          zh: "服务端用表示 Success 的 Status 响应 DELETE：do() 得到的结果",
+          en: "A Status with the status Success is not an error, so do() should resolve to it",
+          zh: "status 为 Success 的 Status 不是错误，do() 应返回它",
         },
       ).toEqual(success);
       const { method, url, headers, body } = scene.requests[0] ?? {
@@ -33,15 +36,23 @@ export function sendTests(lab: Builder): void {
         url: "",
         headers: {} as Record<string, string>,
       };
-      t.expect([`${method} ${url}`, headers.accept, headers["content-type"], body], {
-        en: "What the server received: method and path, Accept, Content-Type, body",
-        zh: "服务端收到的内容：方法与路径、Accept、Content-Type、请求体",
-      }).toEqual([
-        "POST /api/v1/namespaces/default/pods",
-        "application/json, */*",
-        "application/json",
-        JSON.stringify(pod),
-      ]);
+      t.expect(
+        {
+          request: `${method} ${url}`,
+          accept: headers.accept,
+          contentType: headers["content-type"],
+          body,
+        },
+        {
+          en: "The server should receive the request's method, path, headers and JSON body",
+          zh: "服务端应收到正确的方法、路径、请求头和 JSON 请求体",
+        },
+      ).toEqual({
+        request: "POST /api/v1/namespaces/default/pods",
+        accept: "application/json, */*",
+        contentType: "application/json",
+        body: JSON.stringify(pod),
+      });
       for (const [code, body] of [
         [206, pod],
         [200, { kind: "Backup", status: "Failure" }],
@@ -49,8 +60,8 @@ export function sendTests(lab: Builder): void {
       ] as const) {
         const one = start(t, () => json(body, code));
         t.expect(shown(await one.scene.call(`the server answers ${code}`, () => one.pods().do())), {
-          en: `What do() resolves to for a ${code} with the body ${JSON.stringify(body)}`,
-          zh: `状态码为 ${code}、响应体为 ${JSON.stringify(body)} 时，do() 得到的结果`,
+          en: `For a ${code} with the body ${JSON.stringify(body)}, do() should resolve to that body`,
+          zh: `状态码为 ${code}、响应体为 ${JSON.stringify(body)} 时，do() 应返回该响应体`,
         }).toEqual(body);
       }
     },
@@ -59,7 +70,7 @@ export function sendTests(lab: Builder): void {
   lab.test(
     "send.status-error",
     {
-      en: "A Status with the status Failure becomes a StatusError with the server's reason",
+      en: "A failure Status becomes a StatusError with the server's reason",
       zh: "表示失败的 Status 转换成 StatusError，reason 以服务端返回的为准",
     },
     async (t) => {
@@ -76,12 +87,12 @@ export function sendTests(lab: Builder): void {
       const { scene: odd, pods: oddPods } = start(t, () => json(status, 200));
       const failed = await odd.call("an answer 200 whose body is a failure", () => oddPods().do());
       t.expect(shown(failed), {
-        en: "The error of do() when the code is 200, but the body is a Status with the status Failure. The body decides",
-        zh: "状态码是 200、响应体是表示 Failure 的 Status 时，do() 的错误：以响应体为准",
+        en: "The HTTP status is 200, but the body is a failure Status. do() should reject with that Status",
+        zh: "HTTP 状态码是 200，但响应体是表示失败的 Status。do() 应按响应体报错",
       }).toBe("Expired (410)");
       t.expect(shown(ending), {
-        en: "The error of do(): its reason and code. A 410 can be Gone or Expired, and only the body says which",
-        zh: "do() 的错误：原因（和状态码）。410 可能是 Gone 也可能是 Expired，只能从响应体判断",
+        en: "The error should take its reason from the body, because a 410 can mean either Gone or Expired",
+        zh: "错误的 reason 应取自响应体，因为 410 可能是 Gone，也可能是 Expired",
       }).toBe("Expired (410)");
     },
   );
@@ -89,7 +100,7 @@ export function sendTests(lab: Builder): void {
   lab.test(
     "send.generic-error",
     {
-      en: "If there is no Status, the code decides the reason",
+      en: "Without a Status in the body, the HTTP status determines the reason",
       zh: "响应体里没有 Status 时，根据状态码推断 reason",
     },
     async (t) => {
@@ -110,20 +121,20 @@ export function sendTests(lab: Builder): void {
         const { scene, pods } = start(t, () => response);
         const ending = await scene.call(what, () => pods(verb).name("web").do());
         t.expect(shown(ending), {
-          en: `${what}: reason and code of the error`,
-          zh: `${what}：错误的原因和状态码`,
+          en: `The error has the wrong reason or code for this response: ${what}`,
+          zh: `错误的 reason 或状态码不对。响应是 ${what}`,
         }).toBe(expected);
       }
       const { scene: away, pods: awayPods } = start(t, () => text(302, "see the login page"));
       t.expect("error" in (await away.call("302", () => awayPods().do())), {
-        en: "A 302 from a proxy that asks for a login: whether do() rejects. Only codes from 200 to 206 mean success",
-        zh: "302，来自要求登录的代理：do() 是否拒绝。只有 200 到 206 算成功",
+        en: "A proxy responds with a 302 to its login page. Only 200 to 206 mean success, so do() should reject",
+        zh: "代理返回了跳转到登录页的 302。只有 200 到 206 算成功，所以 do() 应报错",
       }).toBe(true);
       const { scene, pods } = start(t, () => text(502, "bad gateway\n"));
       const ending = await scene.call("502", () => pods().name("web").do());
       t.expect("error" in ending && statusOf(ending.error)?.message, {
-        en: "The error message, which must name the request and contain the server's text",
-        zh: "错误消息里要写明请求的内容和服务端的响应",
+        en: "The error message should describe the request and include the server's text",
+        zh: "错误消息应说明是哪个请求，并包含服务端返回的文本",
       }).toBe(
         'an error on the server ("bad gateway") has prevented the request from succeeding (get pods web)',
       );
@@ -141,13 +152,17 @@ export function sendTests(lab: Builder): void {
             }
           ).status) ||
         {};
-      t.expect([message, details?.retryAfterSeconds], {
-        en: "A 502 with the content type application/octet-stream and Retry-After: 7, after maxRetries(0): the message, and details.retryAfterSeconds",
-        zh: "502，Content-Type 为 application/octet-stream，带 Retry-After: 7，maxRetries(0)：消息，以及 details.retryAfterSeconds",
-      }).toEqual([
-        'an error on the server ("unknown") has prevented the request from succeeding (get pods web)',
-        7,
-      ]);
+      t.expect(
+        { message, retryAfterSeconds: details?.retryAfterSeconds },
+        {
+          en: 'A 502 has a binary content type and Retry-After: 7. The error should show the body as "unknown" and include retryAfterSeconds',
+          zh: '502 的内容类型是二进制，带有 Retry-After: 7。错误消息里的响应体应写成 "unknown"，并带上 retryAfterSeconds',
+        },
+      ).toEqual({
+        message:
+          'an error on the server ("unknown") has prevented the request from succeeding (get pods web)',
+        retryAfterSeconds: 7,
+      });
     },
   );
 
@@ -187,8 +202,8 @@ export function sendTests(lab: Builder): void {
           (error: { status?: unknown }) => error.status ?? String(error),
         );
         t.expect(actual, {
-          en: `The status of the error that resultOf throws for a PUT of deployments.apps web, given ${JSON.stringify(response)}`,
-          zh: `对 deployments.apps web 的 PUT 得到响应 ${JSON.stringify(response)}，resultOf 抛出的错误的 status`,
+          en: `A PUT of deployments.apps web gets the response ${JSON.stringify(response)}. resultOf threw an error with the wrong status`,
+          zh: `对 deployments.apps web 的 PUT 得到响应 ${JSON.stringify(response)}。resultOf 抛出的错误里，status 不对`,
         }).toEqual(status);
       }
     },

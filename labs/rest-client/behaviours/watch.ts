@@ -38,14 +38,14 @@ export function watchTests(lab: Builder): void {
           streamOf([line("ADDED", "web"), line("MODIFIED", "web"), line("DELETED", "db")]),
         ),
         {
-          en: "Three lines arrived, each in its own chunk, then the stream ended. The events from next()",
-          zh: "来了三行，每行一个数据块，然后流结束。next() 给出的事件",
+          en: "Three lines arrive, one per chunk, and then the stream ends. next() should return one event per line",
+          zh: "三行内容各占一个数据块，随后流结束。next() 应为每行返回一个事件",
         },
       ).toEqual(["ADDED web", "MODIFIED web", "DELETED db"]);
       const expired = `${JSON.stringify({ type: "ERROR", object: { kind: "Status", reason: "Expired" } })}\n`;
       t.expect(await readAll(t, streamOf([expired])), {
-        en: "The server sends an ERROR event with the reason Expired. It is an event like any other. The events from next()",
-        zh: "服务端发来 reason 为 Expired 的 ERROR 事件，它和其他事件一样原样返回。next() 给出的事件",
+        en: "An ERROR event from the server should be returned by next() like any other event",
+        zh: "服务端发来的 ERROR 事件应和其他事件一样由 next() 返回",
       }).toEqual(["ERROR Expired"]);
     },
   );
@@ -53,27 +53,27 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.chunks",
     {
-      en: "A chunk can end anywhere, in the middle of a line or after several lines",
-      zh: "数据块可以断在任何地方：一行中间，或者好几行之后",
+      en: "A chunk can contain part of a line or several lines",
+      zh: "一个数据块可能只有半行，也可能有好几行",
     },
     async (t) => {
       const expected = ["ADDED web", "MODIFIED web", "DELETED db"];
       t.expect(await readAll(t, streamOf([lines])), {
-        en: "All three lines in one chunk",
-        zh: "三行在同一个数据块里",
+        en: "Three lines in one chunk should produce three events",
+        zh: "同一个数据块里的三行应产生三个事件",
       }).toEqual(expected);
       for (const size of [1, 7, 100]) {
         const chunks = Array.from({ length: Math.ceil(lines.length / size) }, (_, i) =>
           lines.slice(i * size, (i + 1) * size),
         );
         t.expect(await readAll(t, streamOf(chunks)), {
-          en: `The same lines in chunks of ${size} characters`,
-          zh: `同样的几行，每个数据块 ${size} 个字符`,
+          en: `Three lines split into chunks of ${size} characters should produce three events`,
+          zh: `三行内容按每块 ${size} 个字符切分，仍应产生三个事件`,
         }).toEqual(expected);
       }
       t.expect(await readAll(t, streamOf([lines.slice(0, 50), "", lines.slice(50)])), {
-        en: "The same lines in two chunks, with an empty chunk between them. Only undefined means the end",
-        zh: "同样的几行分成两块，中间夹着一个空数据块：只有 undefined 才是结尾",
+        en: "An empty chunk should not end the stream. Only undefined does",
+        zh: "空数据块不应结束事件流，只有 undefined 才表示结束",
       }).toEqual(expected);
       const open = new t.student.stream_watcher.StreamWatcher<object>(
         streamOf([lines], { open: true }),
@@ -84,14 +84,14 @@ export function watchTests(lab: Builder): void {
         return (await open.next())?.type;
       });
       t.expect(shown(third), {
-        en: "Three lines arrived in one chunk, and the stream stays open. The type of the third event, which must not wait for another chunk",
-        zh: "三行在同一个数据块里到达，流保持打开。第三个事件的类型：它不应等待下一个数据块",
+        en: "Three lines arrive in one chunk, and the stream stays open. next() should return the third event without waiting for another chunk",
+        zh: "三行在同一个数据块里到达，流保持打开。next() 应直接返回第三个事件，不等下一个数据块",
       }).toBe("DELETED");
       t.expect(
         await readAll(t, streamOf([`\n${line("ADDED", "web")}\n\n${line("DELETED", "db")}`, "\n"])),
         {
-          en: "Two events, with empty lines before, between and after them. The events from next()",
-          zh: "两个事件，前后和中间都有空行。next() 给出的事件",
+          en: "Empty lines before, between and after events should be skipped",
+          zh: "事件前后和中间的空行都应跳过",
         },
       ).toEqual(["ADDED web", "DELETED db"]);
     },
@@ -100,7 +100,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.cut-off",
     {
-      en: "A line that was cut off at the end is not an event",
+      en: "A truncated last line is not an event",
       zh: "被流的结尾截断的一行不算事件",
     },
     async (t) => {
@@ -108,8 +108,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         await readAll(t, streamOf([line("ADDED", "web"), line("MODIFIED", "web").slice(0, 30)])),
         {
-          en: "A complete line, half a line, then the end of the stream",
-          zh: "完整的一行，半行，然后流结束",
+          en: "The stream ends in the middle of its second line. Only the first line should become an event",
+          zh: "流在第二行中途结束，只有第一行应成为事件",
         },
       ).toEqual(expected);
       t.expect(
@@ -118,8 +118,8 @@ export function watchTests(lab: Builder): void {
           streamOf([line("ADDED", "web"), line("MODIFIED", "web").slice(0, 30)], { breaks: true }),
         ),
         {
-          en: "A complete line, half a line, then the connection breaks",
-          zh: "完整的一行，半行，然后连接断开",
+          en: "The connection breaks in the middle of the second line. The watch should end normally after the first event",
+          zh: "连接在第二行中途断开，watch 应在第一个事件之后正常结束",
         },
       ).toEqual(expected);
     },
@@ -128,22 +128,22 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.garbage",
     {
-      en: "An invalid line becomes an ERROR event, and the watch ends",
+      en: "An invalid line becomes an ERROR event and ends the watch",
       zh: "无法解码的内容变成 ERROR 事件，watch 随即结束",
     },
     async (t) => {
       t.expect(
         await readAll(t, streamOf([line("ADDED", "web"), "<html>\n", line("DELETED", "web")])),
         {
-          en: "A line, then one that is not JSON, then another line",
-          zh: "一行事件，一行不是 JSON 的内容，又一行事件",
+          en: "The second of three lines is not JSON. It should become an ERROR event and end the watch",
+          zh: "三行中的第二行不是 JSON，应变成 ERROR 事件，并结束 watch",
         },
       ).toEqual(["ADDED web", "ERROR InternalError"]);
       t.expect(
         await readAll(t, streamOf([`${line("ADDED", "web")}<html>\n${line("DELETED", "web")}`])),
         {
-          en: "An event, a line that is not JSON and another event, all in one chunk. Lines that are already buffered must not be returned after the ERROR",
-          zh: "同一个数据块里依次是一个事件、一行不是 JSON 的内容、又一个事件。ERROR 之后，缓冲区里剩下的行也不能再返回",
+          en: "One chunk has three lines, and the second is not JSON. The buffered third line should not be returned after the ERROR",
+          zh: "一个数据块里有三行，第二行不是 JSON。ERROR 之后，不应再返回缓冲区里的第三行",
         },
       ).toEqual(["ADDED web", "ERROR InternalError"]);
       const event = await new t.student.stream_watcher.StreamWatcher<object>(
@@ -154,8 +154,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { code: status?.code, cause: cause?.reason, hasMessage: Boolean(cause?.message) },
         {
-          en: "The status in the ERROR event: its code, the cause that isUnexpectedResponse adds, and whether there is a serverMessage",
-          zh: "ERROR 事件里的 status：状态码、isUnexpectedResponse 产生的 cause，以及是否带有 serverMessage",
+          en: "The ERROR event's status should be built with code 500, isUnexpectedResponse and a serverMessage",
+          zh: "生成 ERROR 事件的 status 时，应使用状态码 500、isUnexpectedResponse 和 serverMessage",
         },
       ).toEqual({ code: 500, cause: "UnexpectedServerResponse", hasMessage: true });
     },
@@ -164,7 +164,7 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.stop",
     {
-      en: "stop() closes the body, and a waiting next() resolves",
+      en: "stop() closes the body and resolves a pending next()",
       zh: "stop() 关闭响应体，并唤醒正在等待的 next()",
     },
     async (t) => {
@@ -180,13 +180,16 @@ export function watchTests(lab: Builder): void {
       await scene.call("the first of three events that came together", () => two.next());
       two.stop();
       t.expect(shown(await scene.call("stop(), then next()", () => two.next())), {
-        en: "Three events arrived in one chunk. What next() resolves to after the first event and stop()",
-        zh: "三个事件在同一个数据块里到达。读了第一个再 stop()，之后 next() 的结果",
+        en: "After stop(), next() should resolve to undefined even though events are still buffered",
+        zh: "stop() 之后，即使缓冲区里还有事件，next() 也应返回 undefined",
       }).toBe(undefined);
-      t.expect([shown(ending), body.closed], {
-        en: "What the waiting next() resolved to, and whether the body was closed",
-        zh: "等待中的 next() 的结果，以及响应体是否已关闭",
-      }).toEqual([undefined, true]);
+      t.expect(
+        { result: shown(ending), bodyClosed: body.closed },
+        {
+          en: "stop() should close the body, and the pending next() should resolve to undefined",
+          zh: "stop() 应关闭响应体，正在等待的 next() 应返回 undefined",
+        },
+      ).toEqual({ result: undefined, bodyClosed: true });
       let arrive: ((chunk: string) => void) | undefined;
       const racing = new t.student.stream_watcher.StreamWatcher<object>({
         read: () =>
@@ -199,8 +202,8 @@ export function watchTests(lab: Builder): void {
       t.expect(
         shown(await scene.call("next() waits; a chunk arrives with stop()", () => racing.next())),
         {
-          en: "next() is waiting, and a chunk arrives just as stop() is called. What next() resolves to",
-          zh: "next() 正在等待，调用 stop() 的同时恰好有数据块到达。next() 的结果",
+          en: "A chunk arrives just as stop() is called. The pending next() should still resolve to undefined",
+          zh: "调用 stop() 的同时恰好有数据块到达，正在等待的 next() 仍应返回 undefined",
         },
       ).toBe(undefined);
     },
@@ -228,13 +231,17 @@ export function watchTests(lab: Builder): void {
           [1, 2, 3].map(() => pods.watch({ resourceVersion: "7", allowWatchBookmarks: true })),
         ),
       );
-      t.expect([scene.lines[0], scene.times], {
-        en: "The request, and when three of them arrived, in ms. The limit is one request every 10 s, but watches do not count",
-        zh: "请求本身，以及三个请求到达的时刻（限速是每 10 秒一个请求，但 watch 不计）",
-      }).toEqual([
-        "GET /api/v1/namespaces/default/pods?allowWatchBookmarks=true&resourceVersion=7&watch=true",
-        [0, 0, 0],
-      ]);
+      t.expect(
+        { request: scene.lines[0], times: scene.times },
+        {
+          en: "Watches are not rate limited, so all three should be sent immediately, despite a limit of one request every 10 s",
+          zh: "watch 不受限速器限制。虽然限速是每 10 秒一个请求，三个 watch 都应立即发出",
+        },
+      ).toEqual({
+        request:
+          "GET /api/v1/namespaces/default/pods?allowWatchBookmarks=true&resourceVersion=7&watch=true",
+        times: [0, 0, 0],
+      });
       const [watch] =
         "value" in started
           ? (started.value as {
@@ -243,8 +250,8 @@ export function watchTests(lab: Builder): void {
           : [];
       const first = await scene.call("next()", () => watch?.next() ?? Promise.resolve(undefined));
       t.expect("value" in first && first.value !== undefined && told(first.value as never), {
-        en: "The first event",
-        zh: "第一个事件",
+        en: "The watch should return the first event in the response",
+        zh: "watch 应返回响应中的第一个事件",
       }).toBe("ADDED web");
     },
   );
@@ -252,8 +259,8 @@ export function watchTests(lab: Builder): void {
   lab.test(
     "watch.refused",
     {
-      en: "If the server refuses a watch, watch() rejects with a StatusError",
-      zh: "服务端拒绝的 watch 以 StatusError 拒绝",
+      en: "If the server rejects a watch, watch() rejects with a StatusError",
+      zh: "服务端拒绝 watch 时，watch() 抛出 StatusError",
     },
     async (t) => {
       const expired = {
@@ -269,8 +276,8 @@ export function watchTests(lab: Builder): void {
         new t.student.typed.CoreV1Client(scene.config).pods("").watch({ resourceVersion: "1" }),
       );
       t.expect(shown(ending), {
-        en: "The error of watch() when the server answers 410",
-        zh: "服务端返回 410 时 watch() 的错误",
+        en: "watch() should reject with the server's 410 error",
+        zh: "watch() 应抛出服务端返回的 410 错误",
       }).toBe("Expired (410)");
     },
   );

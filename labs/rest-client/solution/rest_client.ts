@@ -9,22 +9,22 @@ import type {
 import { Request } from "./request";
 import { TokenBucketRateLimiter } from "./rate_limiter";
 
-/** How a client reaches its server (rest.Config). */
+/** The settings for connecting to a server (rest.Config). */
 export interface Config {
   /** Sends one request and resolves to its response. */
   readonly roundTripper: RoundTripper;
   readonly clock: Clock;
-  /** Requests a second; 5 unless given, and no limit at all if it is negative. */
+  /** Requests per second. Defaults to 5. A negative value disables rate limiting. */
   readonly qps?: number;
-  /** Requests that may be sent at once after a rest; 10 unless given. */
+  /** How many requests may be sent at once after an idle period. Defaults to 10. */
   readonly burst?: number;
-  /** Instead of a limiter made of `qps` and `burst`: one that several clients share. */
+  /** A limiter to share with other clients. If set, `qps` and `burst` are ignored. */
   readonly rateLimiter?: RequestRateLimiter;
 }
 
 /**
- * A client of one version of one API group: it knows the beginning of the path, and the limiter that all its requests share. Everything
- * else is the request's business. See client-go's rest/client.go.
+ * A client for one version of one API group. It holds only the path prefix and the rate limiter
+ * that its requests share. `Request` does everything else. See client-go's rest/client.go.
  */
 export class RESTClient implements RESTInterface {
   readonly config: Config;

@@ -3,8 +3,8 @@ import { RESTClient, type Config } from "./rest_client";
 import { ResourceClient } from "./resource_client";
 
 /**
- * What client-gen writes for the core group (kubernetes/typed/core/v1), for two of its resources. There is no logic in it: a typed client
- * is a REST client, a resource's name, and a type.
+ * The code that client-gen generates for the core group (kubernetes/typed/core/v1), reduced to two
+ * resources. It has no logic: a typed client is just a REST client, a resource name and a type.
  */
 export class CoreV1Client {
   readonly restClient: RESTInterface;
@@ -13,12 +13,15 @@ export class CoreV1Client {
     this.restClient = new RESTClient(config, "", "v1");
   }
 
-  /** Pods of a namespace; `""`: lists and watches are of all namespaces. */
+  /**
+   * Returns a client for the pods in a namespace. With `""`, lists and watches cover all
+   * namespaces.
+   */
   pods(namespace: string): ResourceClient<Pod> {
     return new ResourceClient<Pod>(this.restClient, "pods", namespace);
   }
 
-  /** Nodes live in no namespace. */
+  /** Nodes are cluster-scoped. */
   nodes(): ResourceClient<Node> {
     return new ResourceClient<Node>(this.restClient, "nodes", undefined);
   }

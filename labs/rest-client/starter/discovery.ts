@@ -16,7 +16,10 @@ export class NoKindMatchError extends Error {
   }
 }
 
-/** Stage 6. Finds out what a server serves. `client.get().absPath(…)` can request any path. */
+/**
+ * Stage 6. Discovers the groups and resources that a server serves. `client.get().absPath(…)` can
+ * request any path.
+ */
 export class DiscoveryClient implements DiscoveryInterface {
   readonly #client: RESTClient;
 

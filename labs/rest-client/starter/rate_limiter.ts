@@ -1,9 +1,8 @@
 import type { Clock, RequestRateLimiter } from "@reconcile/api";
 
 /**
- * Stage 3. A bucket of at most `burst` tokens that starts full and gains `qps`
- * tokens a second, evenly. A caller that takes a token in advance has to wait
- * until it arrives.
+ * Stage 3. A token bucket that starts full, holds at most `burst` tokens, and refills continuously
+ * at `qps` tokens per second. If it is empty, a caller can reserve a future token and wait for it.
  */
 export class TokenBucketRateLimiter implements RequestRateLimiter {
   readonly #clock: Clock;
@@ -21,6 +20,6 @@ export class TokenBucketRateLimiter implements RequestRateLimiter {
   }
 
   async wait(): Promise<void> {
-    // As long as this is empty, no request has to wait.
+    // Until you implement this, requests are not rate limited.
   }
 }

@@ -5,18 +5,17 @@ import { sendWithRetry } from "./retry";
 import { StreamWatcher } from "./stream_watcher";
 
 /**
- * Stage 1. The request builder. All methods except the last three return the
- * request itself. Hover over the methods of RESTRequest to see what they must
- * do.
+ * Stage 1. The request builder. All methods except the last three return the request itself, so
+ * calls can be chained. Hover over the methods of RESTRequest to see what they must do.
  */
 export class Request implements RESTRequest {
   readonly #client: RESTClient;
   readonly #verb: string;
-  /** Names are in lower case. */
+  /** Header names are lowercase. */
   readonly #headers: Record<string, string> = { accept: "application/json, */*" };
   #payload: string | undefined;
   #retries = 10;
-  /** The first mistake made while the request was built. */
+  /** The first error that occurred while building the request. */
   #error: Error | undefined;
 
   constructor(client: RESTClient, verb: string) {
@@ -76,9 +75,10 @@ export class Request implements RESTRequest {
     throw new Error("not written yet: Request.url");
   }
 
-  /** Stage 2 uses this. You still have to check for mistakes in the request. */
+  /** Needed in stage 2. You still have to add the checks for an invalid request. */
   async do<T>(): Promise<T> {
-    // Before anything is sent, throw this.#error, or the mistake that the check before sending finds.
+    // Before sending anything, throw this.#error if it is set, and reject requests that misuse an
+    // empty namespace.
     await this.#client.rateLimiter?.wait();
     const response = await sendWithRetry(this.#client, this.#http(), this.#retries);
     return await resultOf<T>(response, this.#about());
@@ -94,7 +94,7 @@ export class Request implements RESTRequest {
     throw new Error(`for request ${this.url()}, got status: ${response.status}`);
   }
 
-  /** What the request refers to, for errors that the server does not explain. */
+  /** Describes the request, for errors that come without a Status from the server. */
   #about() {
     return { verb: this.#verb, group: this.#client.group, resource: "", name: "" };
   }
@@ -106,8 +106,8 @@ export class Request implements RESTRequest {
 }
 
 /**
- * Escapes a name or value in a query as Go's url.QueryEscape does: everything
- * except letters, digits and `-_.~`. A space becomes a plus.
+ * Escapes a query parameter's name or value like Go's url.QueryEscape: everything except letters,
+ * digits and `-_.~`. A space becomes `+`.
  */
 function queryEscape(text: string): string {
   return encodeURIComponent(text)

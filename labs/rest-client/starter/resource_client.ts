@@ -15,15 +15,15 @@ import type {
 } from "@reconcile/api";
 
 /**
- * Stage 5. The requests for one resource, as in every generated client. `get`
- * is written; the others follow its pattern.
+ * Stage 5. The client for one resource, as in every generated client. `get` is given, and the other
+ * methods follow the same pattern.
  */
 export class ResourceClient<T extends KubernetesObject> implements ResourceInterface<T> {
   readonly #client: RESTInterface;
   readonly #plural: string;
   readonly #ns: string | undefined;
 
-  /** @param namespace undefined for resources without a namespace; `""` for all namespaces */
+  /** @param namespace undefined for cluster-scoped resources, or `""` for all namespaces */
   constructor(client: RESTInterface, resource: string, namespace: string | undefined) {
     this.#client = client;
     this.#plural = resource;

@@ -1,19 +1,19 @@
 import { newGenericServerResponse, StatusError } from "@reconcile/api";
 import type { HttpResponse, Status } from "@reconcile/api";
 
-/** What a request referred to. */
+/** A description of a request, for error messages. */
 export interface About {
   readonly verb: string;
   readonly group: string;
-  /** `""` if the path contained no name. */
+  /** `""` if it is not part of the path. */
   readonly resource: string;
   readonly name: string;
 }
 
 /**
- * Stage 2. Turns a response into the returned object, or throws a StatusError.
- * `new StatusError(status)` contains the server's own explanation;
- * `newGenericServerResponse` creates one from a status code.
+ * Stage 2. Returns the object in a response, or throws a StatusError. Use `new StatusError(status)`
+ * if the server sent a Status, and `newGenericServerResponse` to build an error from the HTTP
+ * status code.
  */
 export async function resultOf<T>(
   response: HttpResponse,
@@ -23,7 +23,7 @@ export async function resultOf<T>(
   throw new Error("not written yet: resultOf");
 }
 
-/** The whole body, even if it arrives in chunks. */
+/** Reads the whole body, even if it arrives in chunks. */
 async function textOf({ body }: HttpResponse): Promise<string> {
   if (typeof body === "string") return body;
   let text = "";

@@ -2,8 +2,8 @@ import { newGenericServerResponse } from "@reconcile/api";
 import type { BodyStream, Watch, WatchEvent } from "@reconcile/api";
 
 /**
- * Stage 4. The events in the body of a watch: one JSON object per line, but
- * cut into chunks at any point.
+ * Stage 4. Decodes the events in a watch's body. Each line is one JSON event, but chunks can end
+ * anywhere.
  */
 export class StreamWatcher<T> implements Watch<T> {
   readonly #body: BodyStream;
