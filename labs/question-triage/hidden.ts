@@ -14,12 +14,12 @@ const ways: Readonly<Record<Item, readonly [heading: string, answer: string, sen
 };
 
 export default suite<Modules>((lab) => {
-  lab.group("triage", { en: "Stage 3: what to say", zh: "阶段 3：该说什么" }, () => {
+  lab.group("triage", { en: "Stage 3: labels and replies", zh: "阶段 3：标签与回复" }, () => {
     lab.test(
       "hidden.reports",
       {
-        en: "Random reports that mix form fields, prose and template text",
-        zh: "随机生成的报告，混有表单、正文和模板文字",
+        en: "Random reports that mix form fields, prose and template text are handled correctly",
+        zh: "能正确处理混有表单、正文和模板文字的随机报告",
       },
       (t) =>
         t.seeds(8, () => {

@@ -19,7 +19,7 @@ export function sectionTests(lab: Builder): void {
   lab.test(
     "sections.levels",
     {
-      en: "A heading has one to six # and a space, and may be indented",
+      en: "A heading starts with one to six # and a space, and may be indented",
       zh: "标题是一到六个 # 加一个空格，前面可以有缩进",
     },
     (t) => {
@@ -96,7 +96,7 @@ export function sectionTests(lab: Builder): void {
 export function missingTests(lab: Builder): void {
   lab.test(
     "missing.form",
-    { en: "A filled-in field provides its item", zh: "填写了的栏目就算提供了信息" },
+    { en: "A filled-in form field counts as providing its item", zh: "填写了的栏目就算提供了信息" },
     (t) => {
       expectMissing(
         t,
@@ -107,7 +107,7 @@ export function missingTests(lab: Builder): void {
   );
   lab.test(
     "missing.prose",
-    { en: "A good report doesn't need the form", zh: "不用表单，写清楚了也算" },
+    { en: "A report can provide every item without using the form", zh: "不用表单，写清楚了也算" },
     (t) => {
       expectMissing(
         t,
@@ -122,7 +122,7 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.code",
     {
-      en: "Pasted output can provide a version and logs, but not expectations",
+      en: "Pasted output can provide the version and logs, but not the expected behavior",
       zh: "粘贴的输出可以提供版本和日志，但不代表作者的预期",
     },
     (t) => {
@@ -137,8 +137,8 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.version",
     {
-      en: "A version is a number, and not every number is a version",
-      zh: "版本必须是数字，但数字不都是版本",
+      en: "Only a version number counts as a version",
+      zh: "只有版本号才算版本，其他数字不算",
     },
     (t) => {
       expectMissing(t, "## Version\n1.37.0", ["actual", "steps", "expected", "logs", "search"]);
@@ -156,7 +156,7 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.version-heading",
     {
-      en: "Any line under a version heading can be the number, in code too",
+      en: "A number under a Version heading counts, even in a code block",
       zh: "版本标题下的任何一行都可以是版本号，代码块里的也算",
     },
     (t) => {
@@ -170,8 +170,8 @@ export function missingTests(lab: Builder): void {
   lab.test(
     "missing.heading-only",
     {
-      en: "A heading's words count only through its own cue, and are not a line",
-      zh: "标题里的词只通过标题的模式起作用，不算正文",
+      en: "A heading is matched only against heading patterns, not as a line of text",
+      zh: "标题只与标题规则匹配，不当作正文",
     },
     (t) => {
       expectMissing(t, "## What should I add?\nNothing", [...items]);

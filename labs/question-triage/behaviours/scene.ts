@@ -23,8 +23,8 @@ export function expectSections(t: Context, text: string, ...expected: Partial<Se
     : [];
   showState(t.sim(), "bot", { text, kept });
   t.expect(sections, {
-    en: `The sections of ${JSON.stringify(text)}`,
-    zh: `${JSON.stringify(text)} 的分节结果`,
+    en: `parseSections returned the wrong sections for ${JSON.stringify(text)}`,
+    zh: `parseSections 对 ${JSON.stringify(text)} 的分节结果不对`,
   }).toEqual(expected.map((one) => ({ heading: "", prose: [], code: [], ...one })));
 }
 
@@ -32,8 +32,8 @@ export function expectMissing(t: Context, text: string, expected: Item[]): void 
   const missing = t.student.missing.findMissing(t.student.sections.parseSections(text));
   showState(t.sim(), "bot", { text, missing: strings(missing) });
   t.expect(missing, {
-    en: `What is missing from ${JSON.stringify(text)}`,
-    zh: `${JSON.stringify(text)} 缺少的信息`,
+    en: `findMissing returned the wrong items for ${JSON.stringify(text)}`,
+    zh: `findMissing 对 ${JSON.stringify(text)} 返回的缺失项不对`,
   }).toEqual(expected);
 }
 
@@ -52,10 +52,11 @@ export function expectVerdict(
   });
   const given = JSON.stringify(fields);
   t.expect(strings(verdict?.labels).sort(), {
-    en: `The labels for ${given}`,
-    zh: `${given} 的标签`,
+    en: `triage returned the wrong labels for ${given}`,
+    zh: `triage 给 ${given} 打的标签不对`,
   }).toEqual(labels);
-  t.expect(verdict?.reply, { en: `The reply to ${given}`, zh: `对 ${given} 的回复` }).toEqual(
-    reply,
-  );
+  t.expect(verdict?.reply, {
+    en: `triage returned the wrong reply for ${given}`,
+    zh: `triage 对 ${given} 的回复不对`,
+  }).toEqual(reply);
 }

@@ -11,7 +11,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.ask",
     {
-      en: "The bot asks for what is missing, three things at most",
+      en: "The bot asks for at most three missing items",
       zh: "缺什么问什么，最多问三项",
     },
     (t) => {
@@ -25,7 +25,7 @@ export function triageTests(lab: Builder): void {
   );
   lab.test(
     "triage.enough",
-    { en: "A report that is good enough is left alone", zh: "信息够用就不打扰" },
+    { en: "A report with enough information gets no reply", zh: "信息够用就不打扰" },
     (t) => {
       expectVerdict(
         t,
@@ -39,7 +39,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.each-required",
     {
-      en: "Each of actual, steps and version is required on its own",
+      en: "The bot asks questions if any of actual, steps or version is missing",
       zh: "actual、steps、version 缺少任何一项都要追问",
     },
     (t) => {
@@ -89,7 +89,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.route",
     {
-      en: "Ideas and how-to questions aren't treated as bugs",
+      en: "Feature requests and how-to questions aren't treated as bugs",
       zh: "功能建议和使用咨询不按 bug 处理",
     },
     (t) => {
@@ -103,7 +103,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.chat",
     {
-      en: "Chat has no labels, and is the right place for questions",
+      en: "Chat posts get no labels, and aren't redirected to the forum",
       zh: "群聊没有标签，使用咨询也不必转走",
     },
     (t) => {
@@ -170,7 +170,10 @@ export function triageTests(lab: Builder): void {
   );
   lab.test(
     "triage.follow-up",
-    { en: "Only the author's answer removes the label", zh: "只有作者本人补充了信息，才去掉标签" },
+    {
+      en: "Only the author's own answer removes triage/needs-information",
+      zh: "只有作者本人补充了信息，才去掉 triage/needs-information",
+    },
     (t) => {
       const question = { from: "bot", body: "Which version? For example, v1.37.0." } as const;
       expectVerdict(t, { body: noVersion, comments: [question] }, needsInformation, []);
@@ -195,7 +198,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.security-where",
     {
-      en: "A vulnerability counts in any prose of the author, but not in code or in other people's comments",
+      en: "Security keywords count anywhere in the author's prose, but not in code or other people's comments",
       zh: "作者写的任何正文里提到漏洞都算；代码和别人的评论不算",
     },
     (t) => {
@@ -217,7 +220,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.all-comments",
     {
-      en: "All of the author's comments count, each parsed on its own",
+      en: "All of the author's comments count, and each is parsed separately",
       zh: "作者的每条评论都算，而且各自单独解析",
     },
     (t) => {
@@ -251,7 +254,7 @@ export function triageTests(lab: Builder): void {
   lab.test(
     "triage.corpus",
     {
-      en: "Sixteen reports: at most one false alarm and one miss",
+      en: "Sixteen sample reports produce at most one false alarm and one miss",
       zh: "16 份报告中，误报和漏报各不超过一份",
     },
     (t) => {
@@ -259,12 +262,12 @@ export function triageTests(lab: Builder): void {
       const alarms = actionable.filter(asks);
       const misses = incomplete.filter((body) => !asks(body));
       t.expect(alarms.length, {
-        en: `Good reports that got questions: ${JSON.stringify(alarms)}`,
-        zh: `信息足够却被追问的报告：${JSON.stringify(alarms)}`,
+        en: `The bot should question at most one complete report, but it questioned these: ${JSON.stringify(alarms)}`,
+        zh: `信息足够的报告最多只能误问一份，但这些都被追问了：${JSON.stringify(alarms)}`,
       }).toBeLessThanOrEqual(1);
       t.expect(misses.length, {
-        en: `Incomplete reports that got none: ${JSON.stringify(misses)}`,
-        zh: `信息不全却没被追问的报告：${JSON.stringify(misses)}`,
+        en: `The bot should miss at most one incomplete report, but it asked nothing about these: ${JSON.stringify(misses)}`,
+        zh: `信息不全的报告最多只能漏掉一份，但这些都没被追问：${JSON.stringify(misses)}`,
       }).toBeLessThanOrEqual(1);
     },
   );

@@ -1,17 +1,18 @@
 import type { Item } from "./post";
 
 /**
- * A trimmed line that isn't an answer: a form's placeholder, an unchecked box, a quotation, or a
- * bare list marker or tag.
+ * Matches a trimmed line that isn't an answer: a form's placeholder, an unchecked box, a quotation,
+ * or a bare list marker or tag.
  */
 export const filler = /^(_No response_|N\/A|TBD|无|[-*] \[ \].*|>.*|[-*]|\d+\.|<\/?details>)$/i;
 
 export interface Cue {
   /**
-   * The heading under which a form asks for the item. Missing if a filled-in field isn't enough.
+   * Matches the form heading that asks for this item. Omitted if filling in the field isn't enough
+   * to provide it.
    */
   readonly heading?: RegExp;
-  /** A line that provides the item, under any heading. */
+  /** Matches a line that provides the item, under any heading. */
   readonly line: RegExp;
   /** Whether that line also counts inside a code block. */
   readonly inCode?: boolean;

@@ -3,7 +3,7 @@ export const items = ["actual", "steps", "version", "expected", "logs", "search"
 export type Item = (typeof items)[number];
 
 export interface Section {
-  /** Without the leading hashes. Empty for the text before the first heading. */
+  /** The heading's text, without the leading #. Empty for the text before the first heading. */
   heading: string;
   /** The lines outside code blocks. */
   prose: string[];
@@ -24,12 +24,12 @@ export interface Post {
   }[];
 }
 
-/** A canned sentence. An item stands for the question that asks for it. */
+/** Identifies a canned sentence. An Item means the question that asks for that item. */
 export type Sentence = Item | "welcome" | "report-privately" | "try-the-forum";
 
 export interface Verdict {
   /** The labels that the post should have now. */
   readonly labels: readonly string[];
-  /** What the bot says. Empty if it stays quiet. */
+  /** The sentences of the bot's reply. Empty if it stays quiet. */
   readonly reply: readonly Sentence[];
 }

@@ -38,7 +38,7 @@ export const sentences: Readonly<Record<Sentence, Text>> = {
   },
   actual: { en: "What do you see when it goes wrong?", zh: "出问题时，你看到了什么现象？" },
   steps: {
-    en: "Which commands or manifests would let us see it too?",
+    en: "Which commands or manifests would let us reproduce it?",
     zh: "用哪些命令或清单可以复现？",
   },
   version: {
