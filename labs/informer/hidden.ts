@@ -15,7 +15,7 @@ export default suite<Modules>((lab) => {
       (t) => t.seeds(3, (seed) => compareIndexers(t, seed)),
     );
   });
-  lab.group("queue", { en: "Stage 2: the queue of deltas", zh: "阶段 2：DeltaFIFO" }, () => {
+  lab.group("queue", { en: "Stage 2: the delta queue", zh: "阶段 2：DeltaFIFO" }, () => {
     lab.test(
       "hidden.queue-random",
       {
@@ -29,7 +29,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.faults",
       {
-        en: "Whatever fails, in the end the store matches the server",
+        en: "Under random faults, the store eventually matches the server",
         zh: "无论出什么故障，最终存储与服务端一致",
       },
       (t) => informerFaults(t, { count: 4, faults: 6, compacts: true }),

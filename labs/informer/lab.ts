@@ -4,11 +4,11 @@ export default defineLab({
   id: "informer",
   title: { en: "Build the informer", zh: "实现 Informer" },
   summary: {
-    en: "client-go's local cache: a Reflector lists and watches, a queue collects the changes, an indexed store follows them, and handlers are called.",
+    en: "Write client-go's local cache. A Reflector lists and watches, a queue collects the changes, an indexed store applies them, and event handlers are notified.",
     zh: "client-go 的本地缓存：Reflector 负责 list 和 watch，DeltaFIFO 收集变化，带索引的存储随之更新，再通知事件处理函数。",
   },
   built: {
-    en: "You have built the part of client-go that controllers lean on most. Thanks to it, they can look at thousands of objects without asking the API server.",
+    en: "You have built the part of client-go that controllers rely on most. It lets them read thousands of objects without calling the API server.",
     zh: "你实现了控制器最依赖的 client-go 组件。有了它，查看成千上万个对象也不必再去问 API Server。",
   },
   stages: { indexer: 25, queue: 25, reflector: 25, failures: 25, handlers: 20, informer: 20 },

@@ -13,7 +13,7 @@ import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
   lab.group("indexer", { en: "Stage 1: the store", zh: "阶段 1：存储" }, () => indexerTests(lab));
-  lab.group("queue", { en: "Stage 2: the queue of deltas", zh: "阶段 2：DeltaFIFO" }, () => {
+  lab.group("queue", { en: "Stage 2: the delta queue", zh: "阶段 2：DeltaFIFO" }, () => {
     deltaFifoTests(lab);
     replaceTests(lab);
   });

@@ -5,13 +5,13 @@ export interface BackoffOptions {
   readonly random: Random;
   /** The first delay, before jitter, in ms. */
   readonly duration: number;
-  /** Each delay is this many times as long as the last. */
+  /** Each delay is this many times as long as the previous one. */
   readonly factor: number;
   /** The maximum delay before jitter, in ms. */
   readonly cap: number;
-  /** How much a delay can be extended, as a part of itself: 1 means up to twice as long. */
+  /** The maximum random extension, as a fraction of the delay. 1 means up to twice as long. */
   readonly jitter: number;
-  /** After this time the delays start again with the first one, in ms. */
+  /** How long until the delay resets to its initial value, in ms. */
   readonly resetInterval: number;
 }
 

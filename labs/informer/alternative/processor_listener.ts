@@ -5,7 +5,7 @@ import type {
 } from "@reconcile/api";
 import { Condition } from "./condition";
 
-/** One call that a handler should receive. */
+/** A pending call to a handler. */
 export type Notification<T> =
   | { readonly type: "add"; readonly newObj: T; readonly isInInitialList: boolean }
   | { readonly type: "update"; readonly oldObj: T; readonly newObj: T }

@@ -33,8 +33,8 @@ export function backoffTests(lab: Builder): void {
     (t) => {
       const { steps } = backoff(t, always(0.5), 0);
       t.expect(steps(8), {
-        en: "Eight steps with duration 800, factor 2, cap 30,000 and no jitter",
-        zh: "duration 800、factor 2、cap 30,000、无抖动：连续八次 step()",
+        en: "With duration 800, factor 2 and no jitter, step() should double the delay up to the cap of 30,000",
+        zh: "duration 为 800、factor 为 2、没有抖动时，step() 应每次翻倍，直到上限 30000",
       }).toEqual([800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000]);
     },
   );
@@ -42,28 +42,28 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.jitter",
     {
-      en: "Jitter extends a delay, but does not affect the next one",
+      en: "Jitter extends a delay without affecting the next one",
       zh: "抖动只拉长这一次等待，不影响之后的",
     },
     (t) => {
       t.expect(backoff(t, always(0.5)).steps(3), {
-        en: "Three steps with jitter 1, where random.next() returns 0.5. Each delay is half as long again",
-        zh: "jitter 为 1，random.next() 返回 0.5：三次 step()，每次等待都延长一半",
+        en: "With jitter 1 and random.next() returning 0.5, each delay should be extended by 50%",
+        zh: "jitter 为 1 且 random.next() 返回 0.5 时，每次延迟都应延长 50%",
       }).toEqual([1_200, 2_400, 4_800]);
       t.expect(backoff(t, always(0.5)).steps(8).slice(-2), {
-        en: "The seventh and the eighth step. The cap of 30,000 applies before the jitter is added",
-        zh: "第七次和第八次：30,000 的上限针对的是延长之前的等待",
+        en: "The cap of 30,000 applies before jitter, so the seventh and eighth delays should be 45,000",
+        zh: "上限 30000 针对的是加抖动之前的值，所以第七、八次的延迟应是 45000",
       }).toEqual([45_000, 45_000]);
       t.expect(backoff(t, always(0)).steps(2), {
-        en: "Two steps where random.next() returns 0",
-        zh: "random.next() 返回 0 时的两次 step()",
+        en: "When random.next() returns 0, the delays should not be extended",
+        zh: "random.next() 返回 0 时，延迟不应延长",
       }).toEqual([800, 1_600]);
       const { sim, steps } = backoff(t, t.sim().random);
       void sim;
       const drawn = steps(4).map((delay, i) => delay / (800 * 2 ** i));
       t.expect(new Set(drawn.map((part) => part.toFixed(3))).size > 1, {
-        en: "With real random numbers, whether the delays are extended by different amounts",
-        zh: "随机数是真的随机时，各次等待拉长的比例是否不同",
+        en: "Each step should draw a new random number, so delays should be extended by different amounts",
+        zh: "每次 step() 都应重新取随机数，各次延长的比例应不同",
       }).toBe(true);
     },
   );
@@ -71,21 +71,21 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.reset",
     {
-      en: "After a quiet time, the delays start over",
-      zh: "一段时间没有出错之后，退避重新从头开始",
+      en: "The delay resets after resetInterval",
+      zh: "经过 resetInterval 后，延迟从头开始",
     },
     async (t) => {
       const { sim, steps } = backoff(t, always(0), 0);
       steps(5);
       await sim.advance(119_000);
       t.expect(steps(1), {
-        en: "Five steps, then 119 s without any. That is less than the resetInterval of 120,000. The next step",
-        zh: "五次 step() 之后过了 119 s，还没到 resetInterval（120,000）：下一次 step()",
+        en: "Only 119 s of the 120 s resetInterval have passed, so the sixth delay should continue to grow",
+        zh: "resetInterval 是 120 秒，现在只过了 119 秒，所以第六次的延迟应继续增长",
       }).toEqual([25_600]);
       await sim.advance(121_000);
       t.expect(steps(2), {
-        en: "The next step after another 121 s",
-        zh: "再过 121 s 之后的 step()",
+        en: "After another 121 s, the delays should start over",
+        zh: "再过 121 秒之后，延迟应从头开始",
       }).toEqual([800, 1_600]);
       await sim.advance(1_000);
       const late = new t.student.backoff.Backoff({
@@ -103,8 +103,8 @@ export function backoffTests(lab: Builder): void {
         delays.push(Math.round(late.step()));
       }
       t.expect(delays, {
-        en: "duration 100, factor 3, cap 1000, jitter 0.2, resetInterval 5000, and random.next() returns 0.5. Steps after pauses of 0, 1000, 1000, 1000, 5001, 1000 and 5001 ms",
-        zh: "duration 100、factor 3、cap 1000、jitter 0.2、resetInterval 5000，random.next() 返回 0.5。依次间隔 0、1000、1000、1000、5001、1000、5001 ms 调用 step()",
+        en: "The backoff has duration 100, factor 3, cap 1000 and resetInterval 5000, and jitter adds 10%. The fifth and seventh steps follow pauses of 5001 ms, so they should start over",
+        zh: "duration 为 100、factor 为 3、cap 为 1000、resetInterval 为 5000，抖动固定延长 10%。第五次和第七次 step() 之前都间隔了 5001 ms，所以应从头开始",
       }).toEqual([110, 330, 990, 1_100, 110, 330, 110]);
     },
   );

@@ -7,8 +7,8 @@ export function deltaFifoTests(lab: Builder): void {
   lab.test(
     "fifo.deltas",
     {
-      en: "A pop returns everything that has happened to one object, oldest first",
-      zh: "一次 pop 带来某个对象的全部变化，最早的在前",
+      en: "A pop returns all of one object's deltas, oldest first",
+      zh: "一次 pop 返回一个对象的全部 delta，最早的在前",
     },
     async (t) => {
       const scene = new QueueScene(t);
@@ -18,12 +18,12 @@ export function deltaFifoTests(lab: Builder): void {
         queue.update(pod("web", 3));
       });
       t.expect(await scene.pop(), {
-        en: "add(web@1), update(web@2), update(web@3), then pop",
-        zh: "add(web@1)、update(web@2)、update(web@3)，然后 pop",
+        en: "After add(web@1), update(web@2) and update(web@3), one pop should return all three deltas",
+        zh: "add(web@1)、update(web@2)、update(web@3) 之后，一次 pop 应返回这三个 delta",
       }).toEqual(["Added web@1", "Updated web@2", "Updated web@3"]);
       t.expect(await scene.pop(), {
-        en: "A second pop, when nothing else is queued",
-        zh: "web 已经取走，队列里没有别的：再 pop 一次",
+        en: "The queue is now empty, so a second pop should wait",
+        zh: "队列已空，第二次 pop 应等待",
       }).toBe("waiting");
       scene.act("update web@3 twice, add web@3", (queue) => {
         queue.update(pod("web", 3));
@@ -31,8 +31,8 @@ export function deltaFifoTests(lab: Builder): void {
         queue.add(pod("web", 3));
       });
       t.expect(await scene.pop(), {
-        en: "update(web@3) twice, then add(web@3), while a pop is waiting. Only deletions are merged",
-        zh: "pop 等待期间，两次 update(web@3)，再 add(web@3)。只有删除才会合并",
+        en: "The test called update(web@3) twice, then add(web@3). Only deletions are merged, so pop should return all three",
+        zh: "测试调用了两次 update(web@3)，再调用 add(web@3)。只有删除才会合并，所以 pop 应返回三个 delta",
       }).toEqual(["Updated web@3", "Updated web@3", "Added web@3"]);
     },
   );
@@ -40,8 +40,8 @@ export function deltaFifoTests(lab: Builder): void {
   lab.test(
     "fifo.order",
     {
-      en: "A key keeps its place in the queue, however often its object changes",
-      zh: "无论后来发生多少变化，key 的位置不变",
+      en: "A key keeps its place in the queue when its object changes again",
+      zh: "对象再次变化时，key 在队列里的位置不变",
     },
     async (t) => {
       const scene = new QueueScene(t);
@@ -51,23 +51,23 @@ export function deltaFifoTests(lab: Builder): void {
         queue.update(pod("a", 3));
       });
       t.expect(await scene.popAll(), {
-        en: "add(a@1), add(b@2), update(a@3). What each pop returns",
-        zh: "add(a@1)、add(b@2)、update(a@3)：依次 pop 的结果",
+        en: "After add(a@1), add(b@2) and update(a@3), a should still be popped first",
+        zh: "add(a@1)、add(b@2)、update(a@3) 之后，仍应先取出 a",
       }).toEqual([["Added a@1", "Updated a@3"], ["Added b@2"]]);
       scene.act("add a, add b", (queue) => {
         queue.update(pod("b", 4));
         queue.update(pod("a", 5));
       });
       t.expect(await scene.popAll(), {
-        en: "After that, update(b@4), update(a@5). Popped keys have lost their places. What each pop returns",
-        zh: "之后 update(b@4)、update(a@5)。取走之后原来的位置就没有了。依次 pop 的结果",
+        en: "Both keys were popped, and then b was updated before a. This time b should be popped first",
+        zh: "两个 key 都已取出，随后先更新 b 再更新 a。这次应先取出 b",
       }).toEqual([["Updated b@4"], ["Updated a@5"]]);
     },
   );
 
   lab.test(
     "fifo.waits",
-    { en: "If nothing is queued, pop waits", zh: "没有变化时 pop 一直等待" },
+    { en: "pop waits while the queue is empty", zh: "队列为空时 pop 会等待" },
     async (t) => {
       const scene = new QueueScene(t);
       const popped: string[] = [];
@@ -80,20 +80,20 @@ export function deltaFifoTests(lab: Builder): void {
       });
       await scene.sim.advance(10);
       t.expect(popped, {
-        en: "What pop has returned before anything was added",
-        zh: "还没有加入任何东西：pop 的结果",
+        en: "pop should not resolve before anything is added",
+        zh: "还没有加入任何对象，pop 不应返回",
       }).toEqual([]);
       scene.act("add web@1", (queue) => queue.add(pod("web", 1)));
       await scene.sim.advance(10);
       t.expect(popped, {
-        en: "web@1 was added while a pop was waiting. What it returned",
-        zh: "pop 等待期间加入了 web@1。pop 的结果",
+        en: "A waiting pop should resolve when web@1 is added",
+        zh: "加入 web@1 后，正在等待的 pop 应返回它",
       }).toEqual(["Added web@1"]);
       scene.act("close", (queue) => queue.close());
       await scene.sim.advance(10);
       t.expect(popped, {
-        en: "close() was called while a pop was waiting. It must resolve to undefined, so that the loop ends",
-        zh: "pop 等待期间调用了 close()：它应当返回 undefined，好让循环结束",
+        en: "A waiting pop should resolve to undefined when close() is called",
+        zh: "调用 close() 后，正在等待的 pop 应返回 undefined",
       }).toEqual(["Added web@1", "closed"]);
       const rest = new QueueScene(t);
       rest.act("add web@1, close", (queue) => {
@@ -106,8 +106,8 @@ export function deltaFifoTests(lab: Builder): void {
           await rest.sim.drive(async () => showDeltas(await rest.queue.pop(() => {}))),
         ],
         {
-          en: "add(web@1), then close(), then two pops. What is still queued must be popped first",
-          zh: "add(web@1)、close()，然后 pop 两次：剩下的仍会取出",
+          en: "After close(), pop should return the deltas that are still queued, and then undefined",
+          zh: "close() 之后，pop 应先返回队列里剩下的 delta，再返回 undefined",
         },
       ).toEqual([["Added web@1"], "nothing"]);
     },
@@ -116,7 +116,7 @@ export function deltaFifoTests(lab: Builder): void {
   lab.test(
     "fifo.several-pops",
     {
-      en: "When several pops wait, each key goes to one, and close ends the rest",
+      en: "Each key goes to one waiting pop, and close ends the others",
       zh: "多个 pop 同时等待时，每个 key 只交给其中一个，close 结束其余的",
     },
     async (t) => {
@@ -133,28 +133,31 @@ export function deltaFifoTests(lab: Builder): void {
       scene.act("replace [a@1, b@2]", (queue) => queue.replace([pod("a", 1), pod("b", 2)], "2"));
       await scene.sim.advance(0);
       t.expect([...results].sort(), {
-        en: "Four pops were waiting when replace([a@1, b@2]) was called. What they resolved to",
-        zh: "四个 pop 正在等待时调用 replace([a@1, b@2])。各自的结果",
+        en: "Four pops were waiting when replace([a@1, b@2]) was called. Two should get one key each, and two should keep waiting",
+        zh: "四个 pop 正在等待时调用了 replace([a@1, b@2])。其中两个应各得到一个 key，另两个应继续等待",
       }).toEqual(["Replaced a@1", "Replaced b@2", "waiting", "waiting"]);
       const before = scene.queue.isClosed();
       scene.act("close", (queue) => queue.close());
       await scene.sim.advance(0);
       t.expect([...results].sort(), {
-        en: "What the four pops have resolved to after close()",
-        zh: "close() 之后四个 pop 的结果",
+        en: "close() should resolve both remaining pops to undefined",
+        zh: "close() 之后，剩下的两个 pop 都应返回 undefined",
       }).toEqual(["Replaced a@1", "Replaced b@2", "nothing", "nothing"]);
-      t.expect([before, scene.queue.isClosed()], {
-        en: "isClosed() before and after close()",
-        zh: "close() 之前和之后的 isClosed()",
-      }).toEqual([false, true]);
+      t.expect(
+        { before, after: scene.queue.isClosed() },
+        {
+          en: "isClosed() should become true when close() is called",
+          zh: "调用 close() 后，isClosed() 应变为 true",
+        },
+      ).toEqual({ before: false, after: true });
     },
   );
 
   lab.test(
     "fifo.process",
     {
-      en: "process is called once per pop, and the queue is not touched in between",
-      zh: "取出后立即调用一次 process，其间队列没有别的动作",
+      en: "pop calls process once, and changes made during it are queued separately",
+      zh: "pop 调用一次 process，处理期间到达的变化另行排队",
     },
     async (t) => {
       const scene = new QueueScene(t);
@@ -168,12 +171,12 @@ export function deltaFifoTests(lab: Builder): void {
       });
       const deltas = await scene.sim.drive(() => answer);
       t.expect([...seen, `resolved to ${showDeltas(deltas)}`], {
-        en: "A pop of web@1, with web@2 arriving while it is processed",
-        zh: "pop 取出 web@1，处理期间 web@2 到达",
+        en: "web@2 arrives while web@1 is being processed. This pop should process and return only web@1",
+        zh: "处理 web@1 期间 web@2 到达。这次 pop 只应处理并返回 web@1",
       }).toEqual(["Added web@1", "resolved to Added web@1"]);
       t.expect(await scene.pop(), {
-        en: "The next pop, which must return the change that arrived during processing",
-        zh: "处理期间到达的变化，由下一次 pop 取出",
+        en: "The next pop should return the change that arrived during processing",
+        zh: "下一次 pop 应返回处理期间到达的变化",
       }).toEqual(["Updated web@2"]);
     },
   );
@@ -181,8 +184,8 @@ export function deltaFifoTests(lab: Builder): void {
   lab.test(
     "fifo.delete",
     {
-      en: "A deletion is queued like any other change, but dropped if the object is unknown",
-      zh: "删除也是一种变化；队列和存储里都没有的对象，删除直接丢弃",
+      en: "A deletion is queued like any other change, unless the object is unknown",
+      zh: "删除和其他变化一样入队，除非对象未知",
     },
     async (t) => {
       const scene = new QueueScene(t, [pod("db", 5)]);
@@ -191,18 +194,18 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 2));
       });
       t.expect(await scene.popAll(), {
-        en: "add(web@1), delete(web@2)",
-        zh: "add(web@1)、delete(web@2)",
+        en: "After add(web@1) and delete(web@2), both deltas should be queued",
+        zh: "add(web@1)、delete(web@2) 之后，两个 delta 都应入队",
       }).toEqual([["Added web@1", "Deleted web@2"]]);
       scene.act("delete db@6", (queue) => queue.delete(pod("db", 6)));
       t.expect(await scene.popAll(), {
-        en: "delete(db@6), where db is in the store (knownObjects) but not queued",
-        zh: "delete(db@6)；db 不在队列里，但在存储（knownObjects）中",
+        en: "db is in the store (knownObjects), so its deletion should be queued",
+        zh: "db 在存储（knownObjects）里，所以它的删除应入队",
       }).toEqual([["Deleted db@6"]]);
       scene.act("delete ghost@7", (queue) => queue.delete(pod("ghost", 7)));
       t.expect(await scene.popAll(), {
-        en: "delete(ghost@7), which is neither queued nor in the store. Its deletion has been reported after an earlier list",
-        zh: "delete(ghost@7)：它既不在队列也不在存储中，说明之前的 list 已经报告过它的删除",
+        en: "ghost is neither queued nor in the store, so its deletion should be dropped",
+        zh: "ghost 既不在队列里也不在存储里，它的删除应被丢弃",
       }).toEqual([]);
       const alone = new QueueScene(t);
       alone.act("delete ghost@1, add web@2, delete web@3", (queue) => {
@@ -211,8 +214,8 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 3));
       });
       t.expect(await alone.popAll(), {
-        en: "delete(ghost@1), add(web@2), delete(web@3), on a queue without knownObjects",
-        zh: "没有 knownObjects 的队列：delete(ghost@1)、add(web@2)、delete(web@3)",
+        en: "Without knownObjects, the deletion of the unknown object ghost should be dropped, and that of the queued object web should be kept",
+        zh: "没有 knownObjects 时，未知对象 ghost 的删除应丢弃，已在队列里的 web 的删除应保留",
       }).toEqual([["Added web@2", "Deleted web@3"]]);
     },
   );
@@ -240,8 +243,8 @@ export function deltaFifoTests(lab: Builder): void {
         scene.act("delete web@2", (queue) => queue.delete(pod("web", 2)));
         const rest = await scene.popAll();
         t.expect([...processed, ...rest.flat()], {
-          en: "add(web@1), a pop whose process stores web, and delete(web@2) right after it. With an await between taking the key and calling process, web is neither queued nor stored, and its deletion is dropped. All deltas that were popped",
-          zh: "add(web@1)，然后 pop（process 会把 web 写入存储），紧接着 delete(web@2)。如果取出 key 和调用 process 之间有 await，web 就既不在队列也不在存储里，删除会被丢弃。pop 出来的所有 delta",
+          en: "web is deleted right after a pop starts, and the deletion should not be lost. If you await between taking the key and calling process, web is briefly neither queued nor stored. Deltas popped",
+          zh: "pop 刚开始，web 就被删除，这次删除不应丢失。如果取出 key 和调用 process 之间有 await，web 会暂时既不在队列也不在存储里。取出的 delta",
         }).toEqual(["Added web@1", "Deleted web@2"]);
       }
     },
@@ -250,8 +253,8 @@ export function deltaFifoTests(lab: Builder): void {
   lab.test(
     "fifo.dedup",
     {
-      en: "Two deletions in a row become one, and the real object is kept",
-      zh: "连续两次删除合并为一次，保留信息更多的那个",
+      en: "Consecutive deletions are merged, keeping the real object",
+      zh: "连续的删除会合并，保留真实的对象",
     },
     async (t) => {
       const scene = new QueueScene(t, [pod("web", 1)]);
@@ -260,24 +263,24 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 2));
       });
       t.expect(await scene.popAll(), {
-        en: "delete(web@2) twice",
-        zh: "两次 delete(web@2)",
+        en: "Two consecutive calls to delete(web@2) should produce one delta",
+        zh: "连续两次 delete(web@2) 只应产生一个 delta",
       }).toEqual([["Deleted web@2"]]);
       scene.act("tombstone, then delete web@3", (queue) => {
         queue.delete({ key: "default/web", obj: pod("web", 1) });
         queue.delete(pod("web", 3));
       });
       t.expect(await scene.popAll(), {
-        en: "delete(tombstone of web@1), then delete(web@3). The real object must replace the tombstone",
-        zh: "先 delete(web@1 的墓碑)，再 delete(web@3)：保留真实的最后状态，而不是墓碑里的旧状态",
+        en: "A tombstone deletion is followed by delete(web@3). The real object should replace the tombstone",
+        zh: "先用墓碑删除，再 delete(web@3)。真实的对象应取代墓碑",
       }).toEqual([["Deleted web@3"]]);
       scene.act("delete web@4, then a tombstone", (queue) => {
         queue.delete(pod("web", 4));
         queue.delete({ key: "default/web", obj: pod("web", 1) });
       });
       t.expect(await scene.popAll(), {
-        en: "delete(web@4), then delete(tombstone of web@1)",
-        zh: "先 delete(web@4)，再 delete(web@1 的墓碑)",
+        en: "delete(web@4) is followed by a tombstone deletion. The real object should be kept",
+        zh: "先 delete(web@4)，再用墓碑删除。应保留真实的对象",
       }).toEqual([["Deleted web@4"]]);
       scene.act("update, delete, add, delete", (queue) => {
         queue.update(pod("web", 5));
@@ -286,8 +289,8 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 8));
       });
       t.expect(await scene.popAll(), {
-        en: "update(web@5), delete(web@6), add(web@7), delete(web@8). The two deletions are not next to each other",
-        zh: "update(web@5)、delete(web@6)、add(web@7)、delete(web@8)：两次删除并不相邻",
+        en: "Two deletions with an add between them should both be kept",
+        zh: "两次删除之间隔着一次 add，两次都应保留",
       }).toEqual([["Updated web@5", "Deleted web@6", "Added web@7", "Deleted web@8"]]);
       scene.act("update, tombstone, delete", (queue) => {
         queue.update(pod("web", 9));
@@ -295,8 +298,8 @@ export function deltaFifoTests(lab: Builder): void {
         queue.delete(pod("web", 10));
       });
       t.expect(await scene.popAll(), {
-        en: "update(web@9), delete(tombstone of web@9), delete(web@10). The delta before the two deletions stays",
-        zh: "update(web@9)、delete(web@9 的墓碑)、delete(web@10)：两次删除之前的 delta 要保留",
+        en: "Merging two deletions should keep the update that came before them",
+        zh: "合并两次删除时，应保留它们之前的更新",
       }).toEqual([["Updated web@9", "Deleted web@10"]]);
     },
   );

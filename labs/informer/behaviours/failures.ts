@@ -8,8 +8,8 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "reflector.expired",
     {
-      en: "If the server no longer has the version, the Reflector lists again",
-      zh: "服务端已清理这个版本之后的历史：重新 list",
+      en: "The Reflector relists when its version has expired",
+      zh: "版本过期后，Reflector 重新 list",
     },
     async (t) => {
       const it = await watching(t);
@@ -25,19 +25,20 @@ export function failureTests(lab: Builder): void {
         4_000,
       );
       t.expect(requests, {
-        en: 'The watch got an ERROR event with 410 Expired, and the history was compacted at 104. The list must ask for the last known version (102), not for "0". The requests',
-        zh: '收到 ERROR 事件 410 Expired；历史已压缩到 104。list 要求不早于已知版本（102），绝不能用 "0"。各个请求',
+        en: 'The watch failed with 410 Expired. The Reflector should relist from its last known version (102), not "0", and then watch from the new list\'s version',
+        zh: 'watch 以 410 Expired 失败。Reflector 应以已知的最后版本（102）而不是 "0" 重新 list，再从新 list 的版本开始 watch',
       }).toEqual(['list from "102"', 'watch from "104"']);
-      t.expect(heard, { en: "The calls to the store", zh: "存储得到的内容" }).toEqual([
-        "replace [web@103] at 104",
-      ]);
+      t.expect(heard, {
+        en: "The Reflector should pass the new list to store.replace",
+        zh: "Reflector 应把新的 list 交给 store.replace",
+      }).toEqual(["replace [web@103] at 104"]);
     },
   );
 
   lab.test(
     "reflector.list-expired",
     {
-      en: "If the list gets a 410 too, the newest state is listed at once",
+      en: "If the relist also gets a 410, the latest state is listed immediately",
       zh: "连 list 都返回 410 时，立即 list 最新状态",
     },
     async (t) => {
@@ -55,8 +56,8 @@ export function failureTests(lab: Builder): void {
         1_700,
       );
       t.expect(requests, {
-        en: `The watch got a 410, and so did the list. After one backoff (at most 1.6 s) there must be no second one: a list with version "" returns the newest state. Requests in the 1.7 s after ${begin} ms`,
-        zh: `watch 返回 410，接着 list 也返回 410。只退避一次（至多 1.6 s），不再等第二次：从 "" list 得到最新状态。${begin} ms 之后 1.7 s 内的请求`,
+        en: `The watch and the relist both got a 410. The Reflector should then list with version "" without a second backoff. Requests in the 1.7 s after ${begin} ms`,
+        zh: `watch 和随后的 list 都返回 410。Reflector 应立即以版本 "" 再次 list，不再退避。${begin} ms 之后 1.7 秒内的请求`,
       }).toEqual(['list from "103"', 'list from ""', 'watch from "103"']);
       const later = await andThen(
         it,
@@ -65,8 +66,8 @@ export function failureTests(lab: Builder): void {
         4_000,
       );
       t.expect(later.requests[0], {
-        en: 'Later another watch gets a 410. The list must ask for the last known version again, because "" was only for that one time. The first request',
-        zh: '后来又有一个 watch 以 410 失败。list 仍然要求最后已知的版本："" 只用那一次。第一个请求',
+        en: 'Later, another watch gets a 410. The relist should use the last known version again, not ""',
+        zh: '后来又有一个 watch 返回 410。这次 list 应重新使用已知的最后版本，而不是 ""',
       }).toBe('list from "103"');
     },
   );
@@ -74,7 +75,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "reflector.lagging",
     {
-      en: "If a server lags behind, the store must not go back to an older state",
+      en: "A lagging server does not roll the store back",
       zh: "落后的服务端不能让存储倒退",
     },
     async (t) => {
@@ -92,20 +93,20 @@ export function failureTests(lab: Builder): void {
         4_000,
       );
       t.expect(heard, {
-        en: "The Reflector has seen web@103. The API server that answers now has only reached 101, and refuses a request for 103 (504, Too large resource version). The calls to the store",
-        zh: "Reflector 已知 web@103。现在响应的 API Server 只读到 101，收到要求 103 的请求会拒绝（504，Too large resource version）。存储得到的内容",
+        en: 'The Reflector has seen version 103, but the server has only reached 101 and reports "Too large resource version". The store should never receive that older state. Calls to the store',
+        zh: "Reflector 已看到版本 103，而服务端只到 101，并报告 Too large resource version。存储不应收到更旧的状态。对存储的调用",
       }).toEqual(["update web@103", "replace [db@102, web@103] at 103"]);
-      t.expect(requests.slice(0, 2), { en: "The requests", zh: "请求" }).toEqual([
-        'list from "103"',
-        'list from ""',
-      ]);
+      t.expect(requests.slice(0, 2), {
+        en: 'After "Too large resource version", the Reflector should list with version ""',
+        zh: '收到 Too large resource version 之后，Reflector 应以版本 "" 再次 list',
+      }).toEqual(['list from "103"', 'list from ""']);
     },
   );
 
   lab.test(
     "reflector.list-fails",
     {
-      en: "If a list fails, the Reflector tries again after longer and longer delays",
+      en: "A failed list is retried with exponential backoff",
       zh: "list 失败后重试，间隔越来越长",
     },
     async (t) => {
@@ -121,12 +122,12 @@ export function failureTests(lab: Builder): void {
         gap >= 800 * 2 ** i && gap <= 1_600 * 2 ** i + 50 ? "fits" : `${gap} ms`,
       );
       t.expect(times.length >= 5 && times.length <= 7, {
-        en: `Whether the number of requests is right. The server refused every list (503) for a minute, so there should be 5 to 7. They came at ${times.slice(0, 12).map(Math.round).join(", ")} ms`,
-        zh: `服务端一分钟内拒绝了所有 list（503）：请求数是否在 5 到 7 之间。请求时间：${times.slice(0, 12).map(Math.round).join("、")} ms`,
+        en: `The server rejected every list for a minute, so the backoff should allow 5 to 7 requests. They arrived at ${times.slice(0, 12).map(Math.round).join(", ")} ms`,
+        zh: `服务端在一分钟内拒绝了所有 list，按退避应只有 5 到 7 个请求。实际的请求时间是 ${times.slice(0, 12).map(Math.round).join("、")} ms`,
       }).toBe(true);
       t.expect(wrong.slice(0, 4), {
-        en: "The delays between these requests: 800 ms at first, doubled each time, and each extended by up to 100%",
-        zh: "请求之间的间隔：从 800 ms 起每次翻倍，再拉长至多 100%",
+        en: "The delays between failed lists should start at 800 ms and double each time, plus up to 100% jitter",
+        zh: "list 失败后的重试间隔应从 800 ms 起每次翻倍，再加上最多 100% 的抖动",
       }).toEqual(["fits", "fits", "fits", "fits"]);
     },
   );
@@ -134,7 +135,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "reflector.watch-refused",
     {
-      en: "If a watch cannot be opened, the Reflector tries again from the same version",
+      en: "If a watch cannot be opened, the Reflector retries from the same version",
       zh: "watch 打不开时，从同一版本重试",
     },
     async (t) => {
@@ -154,12 +155,12 @@ export function failureTests(lab: Builder): void {
           refusal === "lost"
             ? { en: "The connection failed twice", zh: "连接失败了两次" }
             : {
-                en: "The server answered 429, Too many requests, twice",
-                zh: "两次返回 429 Too many requests",
+                en: "The server responded twice with 429 Too Many Requests",
+                zh: "服务端两次返回 429 Too Many Requests",
               };
         t.expect(requests, {
-          en: `${why.en}. The version is still good, and a list would only add to the load. Requests in 6 s`,
-          zh: `${why.zh}：版本仍然有效，再 list 只会加重负担。6 s 内的请求`,
+          en: `${why.en}. The version is still valid, so the Reflector should retry the watch without listing. Requests in the next 6 s`,
+          zh: `${why.zh}。版本仍然有效，Reflector 应重试 watch，不应 list。随后 6 秒内的请求`,
         }).toEqual(['watch from "103"', 'watch from "103"', 'watch from "103"']);
       }
     },
@@ -167,7 +168,10 @@ export function failureTests(lab: Builder): void {
 
   lab.test(
     "reflector.busy",
-    { en: "After a 429 during a watch, the Reflector waits", zh: "watch 中途收到 429：等待后继续" },
+    {
+      en: "After a 429 during a watch, the Reflector backs off",
+      zh: "watch 中途收到 429 时先退避",
+    },
     async (t) => {
       const it = await watching(t);
       const { requests } = await andThen(
@@ -177,13 +181,13 @@ export function failureTests(lab: Builder): void {
         700,
       );
       t.expect(requests, {
-        en: "Requests in the first 700 ms after an ERROR event with a 429. The first backoff is at least 800 ms",
-        zh: "ERROR 事件 429 之后的头 700 ms 里的请求：退避从 800 ms 起",
+        en: "The first backoff is at least 800 ms, so there should be no request in the 700 ms after a 429 event",
+        zh: "第一次退避至少 800 ms，所以收到 429 事件后的 700 ms 内不应有请求",
       }).toEqual([]);
       await it.scene.sim.advance(2_000);
       t.expect(it.scene.takeRequests(), {
-        en: "Requests after that: a watch from the same version, and no list",
-        zh: "此后的请求：从同一版本 watch，不 list",
+        en: "After the backoff, the Reflector should watch from the same version without listing",
+        zh: "退避之后，Reflector 应从同一版本重新 watch，不应 list",
       }).toEqual(['watch from "102"']);
     },
   );
@@ -191,8 +195,8 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "reflector.very-short",
     {
-      en: "If watches end right after they begin, the Reflector backs off",
-      zh: "watch 一建立就结束时，不要立即重试",
+      en: "The Reflector backs off if watches end immediately",
+      zh: "watch 一建立就结束时，Reflector 会退避",
     },
     async (t) => {
       const it = await watching(t);
@@ -211,12 +215,12 @@ export function failureTests(lab: Builder): void {
         requests.push(...it.scene.takeRequests());
       }
       t.expect(requests.length <= 14, {
-        en: `Whether there were at most 14 requests in 10 s; there were ${requests.length}. A broken proxy closes each watch within a second, before any event. That counts as an error: back off, then list`,
-        zh: `有故障的代理在一秒之内、还没有任何事件时就关闭 watch。这算错误：先退避，再 list。10 s 内的请求是否不超过 14 个；实际 ${requests.length} 个`,
+        en: `A broken proxy closes every watch within a second, before any event. The Reflector should back off and send at most 14 requests in 10 s, but it sent ${requests.length}`,
+        zh: `有故障的代理总在一秒内、还没有事件时就关闭 watch。Reflector 应退避，10 秒内最多发送 14 个请求，实际却发送了 ${requests.length} 个`,
       }).toBe(true);
       t.expect(requests.filter((line) => line.startsWith("list")).length > 0, {
-        en: "Whether it listed again",
-        zh: "是否重新 list 过",
+        en: "A watch that ends immediately counts as an error, so the Reflector should relist",
+        zh: "立即结束的 watch 算作错误，Reflector 应重新 list",
       }).toBe(true);
     },
   );
@@ -224,7 +228,7 @@ export function failureTests(lab: Builder): void {
   lab.test(
     "reflector.stop",
     {
-      en: "After stop there are no more requests and no more calls to the store",
+      en: "After stop, there are no more requests or calls to the store",
       zh: "stop 之后不再发送请求，也不再转交事件",
     },
     async (t) => {
@@ -239,23 +243,23 @@ export function failureTests(lab: Builder): void {
         5_000,
       );
       t.expect(requests, {
-        en: "stop() was called during a watch. Requests in the next 5 s",
-        zh: "watch 打开时调用了 stop()。之后 5 s 内的请求",
+        en: "stop() was called during a watch, so there should be no more requests",
+        zh: "watch 期间调用了 stop()，之后不应再有请求",
       }).toEqual([]);
       t.expect(heard, {
-        en: "web@103 was written after stop(). The calls to the store",
-        zh: "web@103 在 stop() 之后写入。存储得到的内容",
+        en: "A write after stop() should not reach the store",
+        zh: "stop() 之后的写入不应再传给存储",
       }).toEqual([]);
       t.expect(it.scene.server.watches, {
-        en: "How many watches are still open on the server",
-        zh: "服务端仍为它打开的 watch 数",
+        en: "stop() should close the watch. Watches still open on the server",
+        zh: "stop() 应关闭 watch。服务端仍然打开的 watch 数",
       }).toBe(0);
     },
   );
 
   lab.test(
     "reflector.stop-waiting",
-    { en: "stop ends a backoff, and run resolves", zh: "stop 会打断退避，run 随之结束" },
+    { en: "stop interrupts a backoff, and run resolves", zh: "stop 会打断退避，run 随之结束" },
     async (t) => {
       const scene = new Scene(
         t.sim(),
@@ -291,12 +295,12 @@ export function failureTests(lab: Builder): void {
       const soon = [...ended].sort();
       await scene.sim.advance(30_000);
       t.expect(scene.takeRequests(), {
-        en: "stop() was called during a backoff. Requests in the next 30 s",
-        zh: "退避期间调用了 stop()。之后 30 s 内的请求",
+        en: "stop() was called during a backoff, so there should be no more requests",
+        zh: "退避期间调用了 stop()，之后不应再有请求",
       }).toEqual([]);
       t.expect(soon, {
-        en: "stop() was called on a Reflector in a backoff, and on one whose list is never answered. For which of them run() resolved at once",
-        zh: "分别在退避期间、list 一直得不到响应时调用 stop()：哪些 run() 立即结束了",
+        en: "One Reflector was stopped during a backoff, and another while waiting for a list. run() should resolve immediately for both. Reflectors that finished",
+        zh: "一个 Reflector 在退避期间被停止，另一个在等待 list 时被停止。两者的 run() 都应立即结束。已结束的 Reflector",
       }).toEqual(["the one that backs off", "the one whose list is not answered"]);
     },
   );

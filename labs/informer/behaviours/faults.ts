@@ -40,7 +40,7 @@ export function faultTests(lab: Builder): void {
   lab.test(
     "faults.schedules",
     {
-      en: "Whatever fails, in the end the store matches the server",
+      en: "Under random faults, the store eventually matches the server",
       zh: "无论出什么故障，最终存储与服务端一致",
     },
     (t) => informerFaults(t, { count: 3, faults: 4, compacts: true }),

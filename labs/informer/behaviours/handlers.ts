@@ -33,19 +33,19 @@ export function processDeltasTests(lab: Builder): void {
   lab.test(
     "process.by-store",
     {
-      en: "The store decides whether it is an add or an update, not the delta's type",
+      en: "The store, not the delta's type, decides between onAdd and onUpdate",
       zh: "是新增还是更新，取决于存储，而不是 delta 的类型",
     },
     (t) => {
       const what = (heard: string[]) => heard.map((line) => line.split(";")[0]);
       for (const type of ["Added", "Updated", "Replaced", "Sync"] as const) {
         t.expect(what(processing(t, [delta(type, pod("web", 2))])), {
-          en: `The store has web@1, and a delta ${type} web@2 arrives. What the handler is called with`,
-          zh: `存储里有 web@1，来了 delta ${type} web@2。处理函数得到的内容`,
+          en: `The store has web@1, so the delta ${type} web@2 should call onUpdate`,
+          zh: `存储里已有 web@1，所以 delta ${type} web@2 应调用 onUpdate`,
         }).toEqual(["update web@1 to web@2"]);
         t.expect(what(processing(t, [delta(type, pod("db", 2))], true)), {
-          en: `The store has no db, and a delta ${type} db@2 from the first list arrives. What the handler is called with`,
-          zh: `存储里没有 db，首次 list 的 delta ${type} db@2 到达。处理函数得到的内容`,
+          en: `db is not in the store, so the delta ${type} db@2 from the first list should call onAdd as an initial add`,
+          zh: `存储里没有 db，所以首次 list 的 delta ${type} db@2 应调用 onAdd，并标明属于初始列表`,
         }).toEqual(["add db@2 (initial)"]);
       }
       t.expect(
@@ -53,8 +53,8 @@ export function processDeltasTests(lab: Builder): void {
           processing(t, [{ type: "Deleted", object: { key: "default/web", obj: pod("web", 1) } }]),
         ),
         {
-          en: "A tombstone of web@1 arrives. What the handler is called with",
-          zh: "来了 web@1 的墓碑。处理函数得到的内容",
+          en: "A tombstone should be passed to onDelete unchanged",
+          zh: "墓碑应原样传给 onDelete",
         },
       ).toEqual(["delete tombstone of web@1"]);
     },
@@ -75,8 +75,8 @@ export function processDeltasTests(lab: Builder): void {
       t.expect(
         apart.flatMap((one) => processing(t, [one])),
         {
-          en: "A handler may wake a worker that reads from the store at once. Three times, the store has web@1 and one delta arrives. What the handler was called with, and what it found in the store",
-          zh: "被处理函数唤醒的 worker 会立刻读存储。三次都从只有 web@1 的存储开始，各来一个 delta：处理函数得到的内容，以及当时存储里的内容",
+          en: "The store should already reflect each delta when the handler runs, because a handler may wake a worker that reads it immediately",
+          zh: "调用处理函数时，存储应已反映这个 delta，因为被唤醒的 worker 可能立即读取存储",
         },
       ).toEqual([
         "update web@1 to web@2; the store has web@2",
@@ -86,8 +86,8 @@ export function processDeltasTests(lab: Builder): void {
       t.expect(
         processing(t, [{ type: "Deleted", object: { key: "default/web", obj: undefined } }]),
         {
-          en: "The store has web@1, and a tombstone without an object arrives. What the handler was called with, and what it found in the store",
-          zh: "存储里有 web@1，来了一个不带对象的墓碑。处理函数得到的内容，以及当时存储里的内容",
+          en: "A tombstone without an object should still remove web from the store before onDelete is called",
+          zh: "即使墓碑不带对象，也应先从存储里删除 web，再调用 onDelete",
         },
       ).toEqual(["delete tombstone of default/web; the store has nothing"]);
     },
@@ -105,8 +105,8 @@ export function processDeltasTests(lab: Builder): void {
           delta("Updated", pod("web", 5)),
         ]).map((line) => line.split(";")[0]),
         {
-          en: "A pop returned four deltas of web. What the handler is called with",
-          zh: "一次 pop 带来 web 的四个 delta。处理函数得到的内容",
+          en: "A pop returned four deltas for web. The handler should be called for each one, in order",
+          zh: "一次 pop 返回了 web 的四个 delta，应按顺序为每个 delta 调用处理函数",
         },
       ).toEqual(["update web@1 to web@2", "delete web@3", "add web@4", "update web@4 to web@5"]);
       t.expect(
@@ -120,8 +120,8 @@ export function processDeltasTests(lab: Builder): void {
           true,
         ).map((line) => line.split(";")[0]),
         {
-          en: "A pop from the first list returned Replaced db@2, Updated db@3 and Sync db@3. What the handler is called with",
-          zh: "首次 list 的一次 pop 带来 Replaced db@2、Updated db@3、Sync db@3。处理函数得到的内容",
+          en: "A pop from the first list returned Replaced db@2, Updated db@3 and Sync db@3. The handler should get one initial add and two updates",
+          zh: "首次 list 的一次 pop 返回了 Replaced db@2、Updated db@3、Sync db@3。处理函数应收到一次初始的新增和两次更新",
         },
       ).toEqual(["add db@2 (initial)", "update db@2 to db@3", "update db@3 to db@3"]);
     },
@@ -161,20 +161,20 @@ export function listenerTests(lab: Builder): void {
       for (let i = 1; i <= 5; i++)
         listener.add({ type: "add", newObj: pod(`p${i}`, i), isInInitialList: false });
       t.expect(recorder.heard, {
-        en: "What the handler has been called with right after five calls of add(), before any other code could run. add() must only fill the buffer, and run() calls the handler",
-        zh: "连续五次 add() 之后、别的代码还来不及运行时，处理函数得到的内容。add() 只放进缓冲区，调用由 run() 完成",
+        en: "add() should only buffer a notification, and leave calling the handler to run(). Handler calls made during add()",
+        zh: "add() 只应把通知放进缓冲区，由 run() 调用处理函数。add() 期间发生的调用",
       }).toEqual([]);
       await sim.advance(1_000);
       t.expect(recorder.take(), {
-        en: "The same a second later",
-        zh: "一秒之后处理函数得到的内容",
+        en: "A second later, the handler should have received all five notifications in order",
+        zh: "一秒之后，处理函数应已按顺序收到五个通知",
       }).toEqual(["add p1@1", "add p2@2", "add p3@3", "add p4@4", "add p5@5"]);
       listener.add({ type: "update", oldObj: pod("p1", 1), newObj: pod("p1", 6) });
       listener.add({ type: "delete", oldObj: pod("p1", 7) });
       await sim.advance(1_000);
       t.expect(recorder.take(), {
-        en: "An update and a deletion are added while the listener is idle. What the handler is called with",
-        zh: "监听器空闲时又加入一次更新和一次删除。处理函数得到的内容",
+        en: "An update and a deletion added to an idle listener should be delivered",
+        zh: "监听器空闲时加入的更新和删除，都应交给处理函数",
       }).toEqual(["update p1@1 to p1@6", "delete p1@7"]);
     },
   );
@@ -191,8 +191,8 @@ export function listenerTests(lab: Builder): void {
       listener.add({ type: "add", newObj: pod("b", 2), isInInitialList: false });
       await sim.advance(500);
       t.expect(order, {
-        en: "The handler is async and takes 50 ms. When its calls begin and end",
-        zh: "处理函数是异步的，需要 50 ms。每次调用何时开始、何时结束",
+        en: "The handler is async and takes 50 ms. Each call should finish before the next one starts",
+        zh: "处理函数是异步的，耗时 50 ms。每次调用都应在上一次结束后才开始",
       }).toEqual(["begins add a@1", "ends add a@1", "begins add b@2", "ends add b@2"]);
       order.length = 0;
       listener.add({ type: "update", oldObj: pod("a", 1), newObj: pod("a", 3) });
@@ -200,8 +200,8 @@ export function listenerTests(lab: Builder): void {
       listener.add({ type: "add", newObj: pod("c", 4), isInInitialList: true });
       await sim.advance(500);
       t.expect(order, {
-        en: "Then come an update, a deletion and an add. Each of the three methods may return a promise. When the calls begin and end",
-        zh: "随后是一次更新、一次删除和一次新增。三个方法都可能返回 Promise。每次调用何时开始、何时结束",
+        en: "onUpdate and onDelete can also return promises, and each should be awaited before the next call",
+        zh: "onUpdate 和 onDelete 也可能返回 Promise，同样应等它完成再进行下一次调用",
       }).toEqual(
         ["update a@1 to a@3", "delete tombstone of b@2", "add c@4 (initial)"].flatMap((call) => [
           `begins ${call}`,
@@ -236,8 +236,8 @@ export function listenerTests(lab: Builder): void {
       await look(10);
       await look(50);
       t.expect(said, {
-        en: "Each handler call takes 50 ms. hasSynced(): before the informer has synced; after that, during the first of two initial adds; during the second; after both; during a later add; after that one",
-        zh: "处理函数每次需要 50 ms。hasSynced()：Informer 尚未同步时；同步之后、正在处理两个初始新增中的第一个；第二个；两个都处理完；正在处理之后的新增；处理完之后",
+        en: "hasSynced() should be true only once the informer has synced and both initial adds have been handled. The test checked it before the informer synced, during each initial add, after both, and during and after a later add",
+        zh: "只有 Informer 已同步且两个初始新增都处理完，hasSynced() 才应为 true。检查的时刻依次是：Informer 同步前、处理第一个和第二个初始新增时、两者处理完后、处理后续新增时及其之后",
       }).toEqual([false, false, false, true, true, true]);
       const mixed = listening(t, 50);
       mixed.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: false });
@@ -247,16 +247,16 @@ export function listenerTests(lab: Builder): void {
       for (const ms of [0, 60, 110, 160, 210]) {
         await mixed.sim.advance(ms - mixed.sim.now);
         t.expect(mixed.listener.hasSynced(), {
-          en: `Each call takes 50 ms. An ordinary add, an update and a deletion are ahead of one initial add. hasSynced() at ${ms} ms`,
-          zh: `每次调用需要 50 ms。一个初始新增排在普通的新增、更新和删除之后。${ms} ms 时的 hasSynced()`,
+          en: `An initial add is queued behind three other notifications, and each call takes 50 ms. hasSynced() should be true only after 200 ms. Result at ${ms} ms`,
+          zh: `一个初始新增排在另外三个通知之后，每次调用耗时 50 ms。hasSynced() 应在 200 ms 之后才为 true。${ms} ms 时的结果`,
         }).toBe(ms > 200);
       }
       const early = listening(t, 50, () => false);
       early.listener.add({ type: "add", newObj: pod("a", 1), isInInitialList: true });
       await early.sim.advance(100);
       t.expect(early.listener.hasSynced(), {
-        en: "hasSynced() when the handler has processed an initial add, but the informer has not synced yet",
-        zh: "处理函数已处理完一个初始新增，但 Informer 尚未同步时的 hasSynced()",
+        en: "hasSynced() should be false until the informer has synced, even if the handler has caught up",
+        zh: "Informer 同步之前，即使处理函数已处理完现有通知，hasSynced() 也应为 false",
       }).toBe(false);
     },
   );
@@ -264,7 +264,7 @@ export function listenerTests(lab: Builder): void {
   lab.test(
     "listener.stop",
     {
-      en: "After stop, the handler is not called any more, and run resolves",
+      en: "After stop, the handler is no longer called, and run resolves",
       zh: "stop 之后不再调用处理函数，run 随之结束",
     },
     async (t) => {
@@ -279,8 +279,8 @@ export function listenerTests(lab: Builder): void {
       })();
       await sim.advance(500);
       t.expect(order, {
-        en: "stop() was called while the handler was busy with a. b was waiting, and c was added later. When the handler's calls begin and end",
-        zh: "处理 a 期间调用了 stop()；此时 b 在缓冲区里，c 是之后加入的。处理函数的每次调用何时开始、何时结束",
+        en: "stop() was called while the handler was processing a. That call should finish, but b and c should not be delivered",
+        zh: "处理 a 期间调用了 stop()。这次调用应正常结束，但不应再处理 b 和 c",
       }).toEqual(["begins add a@1", "ends add a@1"]);
       const idle = new t.student.processor_listener.ProcessorListener<Pod>(
         new Recorder(),
@@ -294,8 +294,8 @@ export function listenerTests(lab: Builder): void {
       idle.stop();
       await sim.advance(1);
       t.expect(ended, {
-        en: "Whether run() resolves when stop() is called on an idle listener",
-        zh: "监听器空闲时调用 stop()：run() 是否结束",
+        en: "run() should resolve when an idle listener is stopped",
+        zh: "空闲的监听器被停止后，run() 应结束",
       }).toBe(true);
     },
   );

@@ -52,20 +52,20 @@ export function indexerTests(lab: Builder): void {
         cache.update(pod("web", 3));
       });
       t.expect(showAll(cache.list()), {
-        en: "list() after add(web@1), add(db@2), update(web@3)",
-        zh: "add(web@1)、add(db@2)、update(web@3) 之后的 list()",
+        en: "After add(web@1), add(db@2) and update(web@3), list() should return the latest version of each object",
+        zh: "add(web@1)、add(db@2)、update(web@3) 之后，list() 应返回每个对象的最新版本",
       }).toEqual(["db@2", "web@3"]);
-      t.expect(cache.listKeys().sort(), { en: "listKeys()", zh: "listKeys()" }).toEqual([
-        "default/db",
-        "default/web",
-      ]);
+      t.expect(cache.listKeys().sort(), {
+        en: "listKeys() should return the keys of both objects",
+        zh: "listKeys() 应返回两个对象的 key",
+      }).toEqual(["default/db", "default/web"]);
       t.expect(show(cache.getByKey("default/web")), {
-        en: 'getByKey("default/web")',
-        zh: 'getByKey("default/web")',
+        en: 'getByKey("default/web") should return the latest version of web',
+        zh: 'getByKey("default/web") 应返回 web 的最新版本',
       }).toBe("web@3");
       t.expect(show(cache.get(pod("db", 99))), {
-        en: "get(obj), which returns the stored object with the key of obj",
-        zh: "get(obj) 返回 obj 的 key 下保存的对象",
+        en: "get(obj) should return the stored object with the same key as obj",
+        zh: "get(obj) 应返回存储里与 obj 同 key 的对象",
       }).toBe("db@2");
       act("delete db, and a tombstone of web", () => {
         cache.delete(pod("db", 9));
@@ -73,12 +73,12 @@ export function indexerTests(lab: Builder): void {
         cache.delete(pod("never", 1));
       });
       t.expect(showAll(cache.list()), {
-        en: "list() after deleting db, then web with a tombstone { key, obj }, then an object that is not stored",
-        zh: "先删除 db，再用墓碑 { key, obj } 删除 web，再删除一个不存在的对象；之后的 list()",
+        en: "The test deleted db, deleted web using a tombstone, and deleted an unknown object. The store should be empty",
+        zh: "测试删除了 db，用墓碑删除了 web，又删除了一个不存在的对象。存储应为空",
       }).toEqual([]);
       t.expect(show(cache.getByKey("default/web")), {
-        en: "getByKey for a deleted object",
-        zh: "已删除对象的 getByKey",
+        en: "getByKey should return undefined for a deleted object",
+        zh: "对已删除的对象，getByKey 应返回 undefined",
       }).toBe("nothing");
       const staging = { metadata: { name: "web", namespace: "staging", resourceVersion: "5" } };
       act("update web@4 in default, add web@5 in staging", () => {
@@ -86,8 +86,8 @@ export function indexerTests(lab: Builder): void {
         cache.add(staging);
       });
       t.expect(showAll(cache.list()), {
-        en: "list() after update(default/web@4) on an empty store, and add(staging/web@5)",
-        zh: "对空的存储调用 update(default/web@4)，再 add(staging/web@5) 之后的 list()",
+        en: "update should add an unknown object, and default/web and staging/web should be stored separately",
+        zh: "update 应加入原本不存在的对象，default/web 和 staging/web 应分别保存",
       }).toEqual(["web@4", "web@5"]);
     },
   );
@@ -107,26 +107,26 @@ export function indexerTests(lab: Builder): void {
         cache.add(pod("d", 1));
       });
       t.expect(showAll(cache.byIndex("node", "n1")), {
-        en: 'byIndex("node", "n1"), where a and b run',
-        zh: 'byIndex("node", "n1")：b 和 a 在这个节点上',
+        en: 'byIndex("node", "n1") should return the two pods on that node',
+        zh: 'byIndex("node", "n1") 应返回该节点上的两个 Pod',
       }).toEqual(["a@1", "b@1"]);
       t.expect(cache.indexKeys("node", "n1"), {
-        en: 'indexKeys("node", "n1"), sorted',
-        zh: 'indexKeys("node", "n1")，按字典序',
+        en: 'indexKeys("node", "n1") should return the keys of the pods on that node, sorted',
+        zh: 'indexKeys("node", "n1") 应返回该节点上各 Pod 的 key，并排好序',
       }).toEqual(["default/a", "default/b"]);
       t.expect(showAll(cache.byIndex("node", "n9")), {
-        en: "byIndex for a value that no object has",
-        zh: "没有对象具有该值时的 byIndex",
+        en: "byIndex should return an empty list for a value that no object has",
+        zh: "没有对象具有该索引值时，byIndex 应返回空列表",
       }).toEqual([]);
       t.expect(showAll(cache.index("node", pod("x", 1, { node: "n2" }))), {
-        en: 'index("node", obj), which returns all objects on the same node as obj',
-        zh: 'index("node", obj)：与 obj 在同一节点上的对象',
+        en: 'index("node", obj) should return all objects on the same node as obj',
+        zh: 'index("node", obj) 应返回与 obj 在同一节点上的对象',
       }).toEqual(["c@1"]);
       t.expect(
         thrownBy(() => cache.byIndex("zone", "z1")),
         {
-          en: "What byIndex throws if there is no such index",
-          zh: "索引不存在时，byIndex 抛出的错误",
+          en: "byIndex should throw if the index does not exist",
+          zh: "索引不存在时，byIndex 应抛出错误",
         },
       ).toBe("an error");
       for (const [call, find] of [
@@ -134,20 +134,20 @@ export function indexerTests(lab: Builder): void {
         ['index("zone", obj)', () => cache.index("zone", pod("x", 1))],
       ] as const)
         t.expect(thrownBy(find), {
-          en: `What ${call} throws if there is no such index`,
-          zh: `索引不存在时，${call} 抛出的错误`,
+          en: `${call} should throw if the index does not exist`,
+          zh: `索引不存在时，${call} 应抛出错误`,
         }).toBe("an error");
       t.expect(cache.indexKeys("node", "n9"), {
-        en: "indexKeys for a value that no object has",
-        zh: "没有对象具有该值时的 indexKeys",
+        en: "indexKeys should return an empty list for a value that no object has",
+        zh: "没有对象具有该索引值时，indexKeys 应返回空列表",
       }).toEqual([]);
       t.expect(showAll(cache.index("node", pod("a", 2))), {
-        en: 'index("node", obj) for an obj without a node. The values of obj count, not those of the stored a',
-        zh: 'obj 不在任何节点上时的 index("node", obj)。以 obj 自己的索引值为准，而不是存储里的 a',
+        en: 'obj has no node, so index("node", obj) should return nothing. Use obj\'s own values, not those of the stored object with the same key',
+        zh: 'obj 不在任何节点上，index("node", obj) 应返回空列表。要用 obj 自己的索引值，而不是存储里同 key 对象的',
       }).toEqual([]);
       t.expect(showAll(cache.byIndex("role", "n1")), {
-        en: 'byIndex("role", "n1"). n1 is a value of the index "node" only',
-        zh: 'byIndex("role", "n1")：n1 只是索引 node 的值',
+        en: 'n1 is a value only in the index "node", so byIndex("role", "n1") should return nothing',
+        zh: 'n1 只是索引 node 的值，byIndex("role", "n1") 应返回空列表',
       }).toEqual([]);
     },
   );
@@ -167,8 +167,8 @@ export function indexerTests(lab: Builder): void {
       t.expect(
         { n1: showAll(cache.byIndex("node", "n1")), n2: showAll(cache.byIndex("node", "n2")) },
         {
-          en: "web was added on n1; an update moves it to n2. Pods by node",
-          zh: "web 先在 n1 上加入，之后更新为 n2。按节点列出的 Pod",
+          en: "An update moves web from n1 to n2, so it should be indexed only under n2",
+          zh: "更新把 web 从 n1 移到了 n2，它只应出现在 n2 下",
         },
       ).toEqual({ n1: [], n2: ["web@2"] });
       act("add web on n3", () => {
@@ -177,16 +177,16 @@ export function indexerTests(lab: Builder): void {
       t.expect(
         { n2: showAll(cache.byIndex("node", "n2")), n3: showAll(cache.byIndex("node", "n3")) },
         {
-          en: "web is added again, on n3. An add of an existing key is an update. Pods by node",
-          zh: "随后又 add 了一次 web，在 n3 上：key 已经存在时，add 就是更新。按节点列出的 Pod",
+          en: "web is added again, on n3. Adding an existing key is an update, so it should be indexed only under n3",
+          zh: "再次 add 了位于 n3 的 web。key 已存在时 add 就是更新，所以它只应出现在 n3 下",
         },
       ).toEqual({ n2: [], n3: ["web@3"] });
       act("update to no node", () => {
         cache.update(pod("web", 4));
       });
       t.expect(showAll(cache.byIndex("node", "n3")), {
-        en: 'After an update, web is on no node. byIndex("node", "n3")',
-        zh: '更新后 web 不在任何节点上：byIndex("node", "n3")',
+        en: 'After an update that clears web\'s node, byIndex("node", "n3") should return nothing',
+        zh: '更新后 web 不在任何节点上，byIndex("node", "n3") 应返回空列表',
       }).toEqual([]);
     },
   );
@@ -194,8 +194,8 @@ export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.delete",
     {
-      en: "A deletion removes the object from all indexes, and leaves no empty values",
-      zh: "删除对象时从索引中移除，也不留下空的值",
+      en: "A deletion removes the object from all indexes, and removes unused index values",
+      zh: "删除对象时更新所有索引，并清除不再使用的索引值",
     },
     (t) => {
       const { store: cache, act } = store(t);
@@ -208,12 +208,12 @@ export function indexerTests(lab: Builder): void {
         cache.update(pod("b", 4, { node: "n3" }));
       });
       t.expect(showAll(cache.byIndex("node", "n1")), {
-        en: 'byIndex("node", "n1") after a was deleted with an object that has no node',
-        zh: '用一个没有写节点的对象删除 a 之后的 byIndex("node", "n1")',
+        en: "The pod on n1 was deleted using an object with no node. It should still be removed from n1, the stored object's node",
+        zh: "删除 n1 上的 Pod 时，传入的对象没有写节点。仍应按存储里的对象，把它从 n1 下移除",
       }).toEqual([]);
       t.expect(cache.listIndexFuncValues("node"), {
-        en: "listIndexFuncValues after a was deleted from n1, and b moved from n2 to n3. Values without objects must be removed, or they fill the memory over time",
-        zh: "listIndexFuncValues：n1 上的 a 已删除，b 从 n2 移到 n3。最后一个对象离开后，值本身也要去掉，否则几个月后内存里全是空的值",
+        en: "No pods are left on n1 or n2, so listIndexFuncValues should return only n3. Unused values would leak memory",
+        zh: "n1 和 n2 上都已没有 Pod，listIndexFuncValues 只应返回 n3。留下不再使用的索引值会泄漏内存",
       }).toEqual(["n3"]);
       act("add c, d on n3; delete c with a tombstone", () => {
         cache.add(pod("c", 5, { node: "n3", labels: { roles: "front api" } }));
@@ -223,8 +223,8 @@ export function indexerTests(lab: Builder): void {
       t.expect(
         { n3: cache.indexKeys("node", "n3"), roles: cache.listIndexFuncValues("role") },
         {
-          en: "b, c and d are on n3, and only c has roles (front, api). c is deleted with a tombstone of an older state. The keys for n3, and the values of the index role",
-          zh: "b、c、d 都在 n3 上，只有 c 有角色（front、api）。用带有旧状态的墓碑删除 c 之后，n3 下的 key，以及索引 role 的值",
+          en: "c is deleted using a tombstone with an older state. It should be removed from all its current index values, and the other pods on n3 should stay",
+          zh: "用带有旧状态的墓碑删除了 c。应把它从当前的所有索引值下移除，n3 上的其他 Pod 应保留",
         },
       ).toEqual({ n3: ["default/b", "default/d"], roles: [] });
     },
@@ -233,7 +233,7 @@ export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.several-values",
     {
-      en: "An object can have several values, but is returned only once",
+      en: "An object can have several index values, but is returned only once",
       zh: "一个对象可以有多个索引值，但只返回一次",
     },
     (t) => {
@@ -243,12 +243,12 @@ export function indexerTests(lab: Builder): void {
         cache.add(pod("db", 2, { labels: { roles: "api" } }));
       });
       t.expect(showAll(cache.byIndex("role", "api")), {
-        en: 'byIndex("role", "api")',
-        zh: 'byIndex("role", "api")',
+        en: 'byIndex("role", "api") should return both pods with that role',
+        zh: 'byIndex("role", "api") 应返回具有该角色的两个 Pod',
       }).toEqual(["db@2", "web@1"]);
       t.expect(showAll(cache.index("role", pod("x", 1, { labels: { roles: "front api" } }))), {
-        en: 'index("role", obj) for an obj with front and api. web has both, and must be returned once',
-        zh: 'obj 同时有 front 和 api 时的 index("role", obj)：web 两者都有，也只返回一次',
+        en: 'web matches both of obj\'s roles, but index("role", obj) should return it only once',
+        zh: 'web 匹配 obj 的两个角色，但 index("role", obj) 只应返回它一次',
       }).toEqual(["db@2", "web@1"]);
       act("web loses front", () => cache.update(pod("web", 3, { labels: { roles: "api" } })));
       t.expect(
@@ -257,16 +257,16 @@ export function indexerTests(lab: Builder): void {
           api: showAll(cache.byIndex("role", "api")),
         },
         {
-          en: "After an update, web has api but no longer front",
-          zh: "更新之后，web 只剩 api，不再有 front",
+          en: "An update removes web's role front, so it should be indexed only under api",
+          zh: "更新去掉了 web 的角色 front，它只应出现在 api 下",
         },
       ).toEqual({ front: [], api: ["db@2", "web@3"] });
       act("db changes from api to cache and batch", () =>
         cache.update(pod("db", 4, { labels: { roles: "cache batch" } })),
       );
       t.expect(showAll(cache.index("role", pod("x", 1, { labels: { roles: "none api batch" } }))), {
-        en: 'web has api, and db has cache and batch. index("role", obj) for an obj with none, api and batch. One shared value is enough',
-        zh: 'web 有 api，db 有 cache 和 batch。obj 有 none、api、batch 时的 index("role", obj)：有一个值相同就算匹配',
+        en: 'web and db each share one role with obj, so index("role", obj) should return both',
+        zh: 'web 和 db 各有一个角色与 obj 相同，index("role", obj) 应返回两者',
       }).toEqual(["db@4", "web@3"]);
     },
   );
@@ -274,7 +274,7 @@ export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.replace",
     {
-      en: "replace removes everything stored before, also from the indexes",
+      en: "replace removes all previous objects from the store and its indexes",
       zh: "replace 清除原有的所有内容，索引也不例外",
     },
     (t) => {
@@ -286,8 +286,8 @@ export function indexerTests(lab: Builder): void {
       t.expect(
         { all: showAll(cache.list()), n1: showAll(cache.byIndex("node", "n1")) },
         {
-          en: "a on n1 was stored, then replace([b on n1, c on n2])",
-          zh: "原来有 n1 上的 a；之后 replace([n1 上的 b, n2 上的 c])",
+          en: "After replace([b, c]), the previous pod a should be gone from both the store and the index",
+          zh: "replace([b, c]) 之后，原有的 Pod a 应从存储和索引中消失",
         },
       ).toEqual({ all: ["b@2", "c@3"], n1: ["b@2"] });
       act("replace by nothing", () => cache.replace([], "4"));
@@ -298,8 +298,8 @@ export function indexerTests(lab: Builder): void {
           n1: cache.indexKeys("node", "n1"),
         },
         {
-          en: "After replace([]): the keys, the values of the index node, and its keys for n1",
-          zh: "replace([]) 之后：所有的 key、索引 node 的值，以及 n1 下的 key",
+          en: "After replace([]), the store and its indexes should be empty",
+          zh: "replace([]) 之后，存储和索引都应为空",
         },
       ).toEqual({ all: [], nodes: [], n1: [] });
     },
@@ -308,7 +308,7 @@ export function indexerTests(lab: Builder): void {
   lab.test(
     "indexer.add-indexers",
     {
-      en: "A new index also contains the objects that are already stored",
+      en: "A new index includes the objects that are already stored",
       zh: "后加的索引也包含已有的对象",
     },
     (t) => {
@@ -318,14 +318,14 @@ export function indexerTests(lab: Builder): void {
         cache.addIndexers(indexers);
       });
       t.expect(showAll(cache.byIndex("node", "n1")), {
-        en: 'a was stored before the index was added. byIndex("node", "n1")',
-        zh: 'a 在索引之前加入：byIndex("node", "n1")',
+        en: 'A pod was stored before the index was added. byIndex("node", "n1") should still find it',
+        zh: 'Pod 在添加索引之前就已存入，byIndex("node", "n1") 仍应能找到它',
       }).toEqual(["a@1"]);
       t.expect(
         thrownBy(() => cache.addIndexers({ node: () => [] })),
         {
-          en: "What addIndexers throws if the name is taken",
-          zh: "索引名已被占用时，addIndexers 抛出的错误",
+          en: "addIndexers should throw if the index name is taken",
+          zh: "索引名已被占用时，addIndexers 应抛出错误",
         },
       ).toBe("an error");
       act("add b, then two more indexes, then c", () => {
@@ -339,12 +339,12 @@ export function indexerTests(lab: Builder): void {
         ["second", "y"],
       ] as const)
         t.expect(showAll(cache.byIndex(name, value)), {
-          en: `a and b were stored, then the indexes first and second were added, then c. All three have the value. byIndex("${name}", "${value}")`,
-          zh: `先存入 a 和 b，再添加索引 first 和 second，最后存入 c。三个对象都有这个值：byIndex("${name}", "${value}")`,
+          en: `Two pods were stored before two new indexes were added, and one after. byIndex("${name}", "${value}") should find all three`,
+          zh: `添加两个新索引之前存入了两个 Pod，之后又存入一个。byIndex("${name}", "${value}") 应找到全部三个`,
         }).toEqual(["a@1", "b@2", "c@3"]);
       t.expect(Object.keys(cache.getIndexers()).sort(), {
-        en: "The names in getIndexers()",
-        zh: "getIndexers() 里的索引名",
+        en: "getIndexers() should return both the original and the added indexes",
+        zh: "getIndexers() 应返回原有的和后加的索引",
       }).toEqual(["first", "node", "role", "second"]);
     },
   );

@@ -55,8 +55,8 @@ export function informerTests(lab: Builder): void {
       const { scene, storage, recorder, informer } = starting(t);
       await scene.sim.advance(100);
       t.expect(recorder.take(), {
-        en: "The server has web@101 and db@102 when the informer starts. What the handler is called with",
-        zh: "Informer 启动时服务端有 web@101 和 db@102。处理函数得到的内容",
+        en: "The server has web@101 and db@102 when the informer starts. The handler should get an initial add for each",
+        zh: "Informer 启动时服务端有 web@101 和 db@102，处理函数应各收到一次初始的新增",
       }).toEqual(["add web@101 (initial)", "add db@102 (initial)"]);
       scene.act("create api, update web, delete db", () => {
         storage.create("api");
@@ -65,20 +65,20 @@ export function informerTests(lab: Builder): void {
       });
       await scene.sim.advance(100);
       t.expect(recorder.take(), {
-        en: "Then api is created, web updated and db deleted. What the handler is called with",
-        zh: "之后创建 api，更新 web，删除 db。处理函数得到的内容",
+        en: "api is created, web is updated and db is deleted. The handler should be called for each change",
+        zh: "创建 api、更新 web、删除 db 之后，处理函数应收到每一次变化",
       }).toEqual(["add api@103", "update web@101 to web@104", "delete db@105"]);
       t.expect(showAll(informer.getIndexer().list()), {
-        en: "getIndexer().list()",
-        zh: "getIndexer().list()",
+        en: "getIndexer().list() should return the current pods",
+        zh: "getIndexer().list() 应返回当前的 Pod",
       }).toEqual(["api@103", "web@104"]);
       t.expect(showAll(informer.getIndexer().byIndex("node", "n2")), {
-        en: 'getIndexer().byIndex("node", "n2")',
-        zh: 'getIndexer().byIndex("node", "n2")',
+        en: 'getIndexer().byIndex("node", "n2") should return the updated web',
+        zh: 'getIndexer().byIndex("node", "n2") 应返回更新后的 web',
       }).toEqual(["web@104"]);
       t.expect(recorder.problem ?? "none", {
-        en: "an impossible object",
-        zh: "处理函数得到的、不可能出现的对象",
+        en: "The handler received a notification that is inconsistent with the earlier ones",
+        zh: "处理函数收到了与之前的通知矛盾的内容",
       }).toBe("none");
     },
   );
@@ -101,8 +101,8 @@ export function informerTests(lab: Builder): void {
         look();
       }
       t.expect(said, {
-        en: "Here each pop takes 100 ms, and each handler call takes a second. The store and both hasSynced() over time",
-        zh: "这里每次 pop 需要 100 ms，处理函数每次调用需要一秒。存储和两个 hasSynced() 的变化过程",
+        en: "Each pop takes 100 ms, and each handler call takes 1 s. The informer should sync once the whole list is stored, and the handler once it has processed the list",
+        zh: "每次 pop 耗时 100 ms，每次处理耗时 1 秒。list 全部写入存储后 Informer 才应同步，处理函数则要等它全部处理完",
       }).toEqual([
         "0 in the store: informer false, handler false",
         "1 in the store: informer false, handler false",
@@ -127,8 +127,8 @@ export function informerTests(lab: Builder): void {
       t.expect(
         registrations.map((registration) => registration.hasSynced()),
         {
-          en: "hasSynced() of a slow handler and of a fast one, 100 ms after the start",
-          zh: "启动 100 ms 之后，慢的和快的处理函数各自的 hasSynced()",
+          en: "After 100 ms, the first (slow) handler should not have synced, but the second (fast) one should",
+          zh: "启动 100 ms 后，第一个（慢的）处理函数不应已同步，第二个（快的）应已同步",
         },
       ).toEqual([false, true]);
       scene.act("five updates of web", () => {
@@ -136,20 +136,20 @@ export function informerTests(lab: Builder): void {
       });
       await scene.sim.advance(100);
       t.expect(show(informer.getIndexer().getByKey("default/web")), {
-        en: "web was updated five times, and one handler takes 10 s for each call. web in the store",
-        zh: "web 更新了五次，其中一个处理函数每次要 10 s。存储里的 web",
+        en: "web was updated five times. The store should have the latest version, even though one handler takes 10 s per call",
+        zh: "web 更新了五次。即使有一个处理函数每次耗时 10 秒，存储里也应是最新版本",
       }).toBe("web@107");
       t.expect(
         recorders.map(({ heard }) => heard.length),
         {
-          en: "How many calls the two handlers have received by then: the slow one just the first, the fast one all",
-          zh: "此时两个处理函数得到的通知数：慢的只有第一个，快的已得到全部",
+          en: "By now, the slow handler should have received one call, and the fast one all seven",
+          zh: "此时慢的处理函数应只收到一个通知，快的应已收到全部七个",
         },
       ).toEqual([1, 7]);
       await scene.sim.advance(100_000);
       t.expect(recorders[0]?.heard ?? [], {
-        en: "The slow handler's calls in the end. It must get every change, in order",
-        zh: "慢的那个最终也按顺序得到每一次变化",
+        en: "The slow handler should eventually receive every change, in order",
+        zh: "慢的处理函数最终也应按顺序收到每一次变化",
       }).toEqual(recorders[1]?.heard ?? []);
     },
   );
@@ -157,7 +157,7 @@ export function informerTests(lab: Builder): void {
   lab.test(
     "informer.missed-deletion",
     {
-      en: "The next list reveals a deletion that the watch missed",
+      en: "A relist reveals a deletion that the watch missed",
       zh: "漏掉的删除，由下一次 list 发现",
     },
     async (t) => {
@@ -172,20 +172,21 @@ export function informerTests(lab: Builder): void {
       });
       await scene.sim.advance(5_000);
       t.expect(recorder.take().sort(), {
-        en: "What the handler was called with. web's last state is unknown, so it gets a tombstone { key, obj } with the last state that the informer saw",
-        zh: "处理函数得到的内容。web 删除时的状态已无从得知：墓碑 { key, obj } 里是最后已知的状态",
+        en: "The watch missed web's deletion. After the relist, the handler should get a tombstone with the last state that the informer saw",
+        zh: "watch 漏掉了 web 的删除。重新 list 之后，处理函数应收到一个墓碑，里面是最后已知的状态",
       }).toEqual(["delete tombstone of web@101", "update db@102 to db@104"]);
-      t.expect(showAll(informer.getIndexer().list()), { en: "The store", zh: "存储" }).toEqual([
-        "db@104",
-      ]);
+      t.expect(showAll(informer.getIndexer().list()), {
+        en: "After the relist, the store should match the server",
+        zh: "重新 list 之后，存储应与服务端一致",
+      }).toEqual(["db@104"]);
     },
   );
 
   lab.test(
     "informer.list-over-queue",
     {
-      en: "After a list, handlers are called for every object, changed or not, but first for everything that was queued",
-      zh: "重新 list 之后，无论变没变，每个对象都会通知；在此之前先通知队列里已有的变化",
+      en: "A relist notifies handlers of every object, after the changes that were already queued",
+      zh: "重新 list 后每个对象都会通知，但排在已入队的变化之后",
     },
     async (t) => {
       const { scene, storage, recorder } = starting(t, { beforePop: 3_000 });
@@ -199,8 +200,8 @@ export function informerTests(lab: Builder): void {
       scene.sim.at(scene.sim.now + 10, () => scene.server.fail(expired));
       await scene.sim.advance(10_000);
       t.expect(recorder.take(), {
-        en: "web was deleted (104) and created again (105). Before these changes were popped, a list arrived with web@105 and db@103. What the handler was called with",
-        zh: "web 在 104 删除、在 105 重新创建；它们还没 pop 出来，带有 web@105 和 db@103 的 list 就到了。处理函数得到的内容",
+        en: "web was deleted and recreated, and a relist arrived before those changes were popped. The handler should get the queued changes as well as an update for each listed object",
+        zh: "web 被删除又重建，这些变化还没出队，新的 list 就到了。处理函数应收到已入队的变化，以及 list 中每个对象的一次更新",
       }).toEqual([
         "update db@102 to db@103",
         "delete web@104",
@@ -228,8 +229,8 @@ export function informerTests(lab: Builder): void {
       });
       await scene.sim.advance(100);
       t.expect(ended, {
-        en: "Whether run() has resolved before stop()",
-        zh: "stop() 之前 run() 是否已经结束",
+        en: "run() should not resolve before stop() is called",
+        zh: "调用 stop() 之前，run() 不应结束",
       }).toBe("not");
       recorder.take();
       scene.act("stop, then update web", () => {
@@ -241,8 +242,8 @@ export function informerTests(lab: Builder): void {
       t.expect(
         { heard: recorder.take(), run: ended },
         {
-          en: "web@103 was written after stop(). What the handler was called with, and whether run() of a second informer resolved when it was stopped",
-          zh: "web@103 在 stop() 之后写入。处理函数得到的内容，以及另一个被停止的 Informer 的 run() 是否结束",
+          en: "After stop(), the handler should get no more calls, and run() should resolve",
+          zh: "stop() 之后，处理函数不应再被调用，run() 应结束",
         },
       ).toEqual({ heard: [], run: "resolved" });
       let thrown = "nothing";
@@ -252,8 +253,8 @@ export function informerTests(lab: Builder): void {
         thrown = "an error";
       }
       t.expect(thrown, {
-        en: "What addEventHandler throws after stop()",
-        zh: "stop() 之后，addEventHandler 抛出的错误",
+        en: "addEventHandler should throw after stop()",
+        zh: "stop() 之后，addEventHandler 应抛出错误",
       }).toBe("an error");
       const busy = starting(t, { handlers: [1_000, 1_000] });
       await busy.scene.sim.advance(100);
@@ -262,13 +263,13 @@ export function informerTests(lab: Builder): void {
       t.expect(
         busy.recorders.map(({ heard }) => heard),
         {
-          en: "stop() was called while two handlers were busy with web, and db was waiting. What each was called with",
-          zh: "两个处理函数正在处理 web、db 还在等待时调用了 stop()。各自得到的内容",
+          en: "stop() was called while two handlers were processing web. Neither should then receive db",
+          zh: "两个处理函数正在处理 web 时调用了 stop()，它们都不应再收到 db",
         },
       ).toEqual([["add web@101 (initial)"], ["add web@101 (initial)"]]);
       t.expect(busy.scene.server.watches, {
-        en: "How many watches are still open on the server after stop()",
-        zh: "stop() 之后，服务端仍然打开的 watch 数",
+        en: "stop() should close the watch. Watches still open on the server",
+        zh: "stop() 应关闭 watch。服务端仍然打开的 watch 数",
       }).toBe(0);
     },
   );

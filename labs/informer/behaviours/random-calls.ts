@@ -38,8 +38,8 @@ export function compareIndexers(t: Context, seed: number): void {
     });
   });
   t.expect(said, {
-    en: "The contents of the store and its indexes after each call",
-    zh: "每次调用之后存储和索引的内容",
+    en: "After random calls, the store or its indexes differ from the reference solution's",
+    zh: "随机调用之后，存储或索引的内容与参考实现不一致",
   }).toEqual(expected);
 }
 
@@ -92,8 +92,8 @@ export async function compareQueues(t: Context, seed: number): Promise<void> {
   }
   const [reference = [], students = []] = said;
   t.expect(students, {
-    en: "What was popped, and hasSynced(), after each call",
-    zh: "每次调用之后 pop 的内容和 hasSynced()",
+    en: "After random calls, the popped deltas or hasSynced() differ from the reference solution's",
+    zh: "随机调用之后，取出的 delta 或 hasSynced() 与参考实现不一致",
   }).toEqual(reference);
 }
 

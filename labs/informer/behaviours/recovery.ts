@@ -20,8 +20,8 @@ async function expectRequests(
   const it = new Scripted(t, replies);
   await it.sim.advance(10_000);
   t.expect(it.requests.slice(skipped), {
-    en: `${story.en}. There is no jitter, so backoffs take 800 ms, 1600 ms, and so on. The next requests`,
-    zh: `${story.zh}。这里没有抖动，退避时间依次是 800 ms、1600 ms……接下来的请求`,
+    en: `${story.en}. The requests that followed, or their timing, are wrong. (There is no jitter, so backoffs take 800 ms, 1600 ms, and so on)`,
+    zh: `${story.zh}。接下来的请求或其时间不对（这里没有抖动，退避时间依次是 800 ms、1600 ms……）`,
   }).toEqual([...expected]);
 }
 
@@ -30,7 +30,7 @@ export function recoveryTests(lab: Builder): void {
   lab.test(
     "reflector.watch-errors",
     {
-      en: "Every failed watch is followed by a backoff, then by a watch or a list",
+      en: "Every failed watch is followed by a backoff, then a new watch or a relist",
       zh: "watch 每次失败都先退避，再重新 watch 或 list",
     },
     async (t) => {
@@ -55,7 +55,7 @@ export function recoveryTests(lab: Builder): void {
         await expectRequests(t, story, [listed, reply], 2, [`800 ms: ${request}`]);
       await expectRequests(
         t,
-        { en: "Three watches in a row are refused with 429", zh: "连续三个 watch 都被 429 拒绝" },
+        { en: "Three watches in a row are rejected with 429", zh: "连续三个 watch 都被 429 拒绝" },
         [listed, ...Array<Reply>(3).fill({ refusal: tooManyRequests })],
         2,
         [800, 2_400, 5_600].map((ms) => `${ms} ms: watch from "10"`),
@@ -63,7 +63,7 @@ export function recoveryTests(lab: Builder): void {
       await expectRequests(
         t,
         {
-          en: "Two watches in a row are refused with 503, and each list succeeds",
+          en: "Two watches in a row are rejected with 503, and each list succeeds",
           zh: "连续两个 watch 都被 503 拒绝，list 每次都成功",
         },
         [listed, { refusal: unavailable }, listed, { refusal: unavailable }],
@@ -76,13 +76,13 @@ export function recoveryTests(lab: Builder): void {
   lab.test(
     "reflector.list-errors",
     {
-      en: "A list that fails for another reason is repeated with the same version",
+      en: "A list that fails for another reason is retried with the same version",
       zh: "list 因其他原因失败时，用同一个版本重试",
     },
     async (t) => {
       await expectRequests(
         t,
-        { en: "The first list is refused with 503", zh: "首次 list 被 503 拒绝" },
+        { en: "The first list is rejected with 503", zh: "首次 list 被 503 拒绝" },
         [{ refusal: unavailable }],
         1,
         ['800 ms: list from "0"'],
@@ -95,8 +95,8 @@ export function recoveryTests(lab: Builder): void {
         ],
         [
           {
-            en: 'the next list gets a 410, and the list from "" gets a 503',
-            zh: '随后的 list 返回 410，从 "" 开始的 list 又返回 503',
+            en: 'the next list gets a 410, and the list with version "" gets a 503',
+            zh: '随后的 list 返回 410，版本为 "" 的 list 又返回 503',
           },
           [{ refusal: expired }, { refusal: unavailable }],
           "list from",
@@ -107,13 +107,13 @@ export function recoveryTests(lab: Builder): void {
         await it.sim.advance(1_599);
         const before = 2 + refusals.length;
         t.expect(it.requests.slice(before), {
-          en: `A watch fails after web@11. At 800 ms, ${story.en}. Requests in the next 799 ms, which belong to a backoff`,
-          zh: `watch 在 web@11 之后失败。800 ms 时，${story.zh}。此后 799 ms 仍在退避，其间的请求`,
+          en: `A watch fails after web@11. At 800 ms, ${story.en}. The Reflector should back off, and send no request in the next 799 ms`,
+          zh: `watch 在 web@11 之后失败。800 ms 时，${story.zh}。Reflector 应退避，此后 799 ms 内不应有请求`,
         }).toEqual([]);
         await it.sim.advance(5_000);
         t.expect(it.requests[before] ?? "none", {
-          en: `A watch fails after web@11, and ${story.en}. The request after the backoff`,
-          zh: `watch 在 web@11 之后失败，${story.zh}。退避之后的请求`,
+          en: `A watch fails after web@11, and ${story.en}. The first request after the backoff is wrong`,
+          zh: `watch 在 web@11 之后失败，${story.zh}。退避之后的第一个请求不对`,
         }).toContain(request);
       }
     },
@@ -122,8 +122,8 @@ export function recoveryTests(lab: Builder): void {
   lab.test(
     "reflector.short-each",
     {
-      en: "Each watch is judged by its own duration and its own events",
-      zh: "每个 watch 只看它自己的时长和事件",
+      en: "Whether a watch ended too soon depends only on its own duration and events",
+      zh: "watch 是否过早结束，只看它自己的时长和事件",
     },
     async (t) => {
       await expectRequests(
@@ -173,7 +173,7 @@ export function recoveryTests(lab: Builder): void {
           [{ delay: 200, refusal: expired }],
         ],
         [
-          { en: 'before a slow list from "" arrives', zh: '从 "" 开始的 list 返回之前' },
+          { en: 'before a slow list with version "" arrives', zh: '版本为 "" 的慢 list 返回之前' },
           [{ refusal: expired }, { delay: 200 }],
         ],
         [
@@ -181,13 +181,13 @@ export function recoveryTests(lab: Builder): void {
           [listed, { delay: 200, events: [added] }],
         ],
         [
-          { en: "before a slow watch is refused", zh: "缓慢的 watch 被拒绝之前" },
+          { en: "before a slow watch is rejected", zh: "缓慢的 watch 被拒绝之前" },
           [listed, { delay: 200, refusal: tooManyRequests }],
         ],
         [{ en: "during a quiet watch", zh: "没有事件的 watch 期间" }, [listed, {}]],
         [{ en: "just as an event arrives", zh: "事件恰好到达时" }, [listed, { lastEvent: added }]],
         [
-          { en: "during the backoff after a refused watch", zh: "watch 被拒绝后的退避期间" },
+          { en: "during the backoff after a rejected watch", zh: "watch 被拒绝后的退避期间" },
           [listed, { refusal: tooManyRequests }],
         ],
         [
@@ -217,8 +217,8 @@ export function recoveryTests(lab: Builder): void {
             leftOpen: wasOpen && it.openWatches > 0,
           },
           {
-            en: `stop() was called ${when.en}. Whether run() resolved at once, and in the next 5 s: the requests, the calls to the store, and whether an open watch was left open`,
-            zh: `在${when.zh}调用 stop()。run() 是否立即结束；以及之后 5 s 内的请求、存储得到的内容、原本打开的 watch 是否仍未关闭`,
+            en: `stop() was called ${when.en}. run() should resolve immediately, with no more requests, no more calls to the store, and no watch left open`,
+            zh: `在${when.zh}调用了 stop()。run() 应立即结束，之后不应再有请求或对存储的调用，也不应留下打开的 watch`,
           },
         ).toEqual({ hasEnded: true, requests: [], store: [], leftOpen: false });
       }

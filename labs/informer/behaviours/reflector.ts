@@ -13,16 +13,16 @@ export function reflectorTests(lab: Builder): void {
     async (t) => {
       const { scene, heard } = await watching(t);
       t.expect(heard.take(), {
-        en: "The server has web@101 and db@102. The calls to the store",
-        zh: "服务端有 web@101 和 db@102。Reflector 交给存储的内容",
+        en: "The server has web@101 and db@102. The Reflector should pass them to store.replace, with the list's version",
+        zh: "服务端有 web@101 和 db@102。Reflector 应把它们连同 list 的版本交给 store.replace",
       }).toEqual(["replace [db@102, web@101] at 102"]);
       t.expect(scene.requests, {
-        en: 'The requests. Any cache may answer the first list, so its resourceVersion is "0"',
-        zh: '请求。首次 list 可以由任何缓存响应：resourceVersion 为 "0"',
+        en: 'The Reflector should list with resourceVersion "0", then watch from the list\'s version',
+        zh: 'Reflector 应以 resourceVersion "0" 发起 list，再从 list 的版本开始 watch',
       }).toEqual(['list from "0"', 'watch from "102"']);
       t.expect(scene.subject.lastSyncResourceVersion(), {
-        en: "lastSyncResourceVersion()",
-        zh: "lastSyncResourceVersion()",
+        en: "lastSyncResourceVersion() should return the list's version",
+        zh: "lastSyncResourceVersion() 应返回 list 的版本",
       }).toBe("102");
     },
   );
@@ -30,23 +30,23 @@ export function reflectorTests(lab: Builder): void {
   lab.test(
     "reflector.options",
     {
-      en: "A watch asks for bookmarks, and for a timeout between five and ten minutes",
-      zh: "watch 时要求 bookmark，并要求五到十分钟内结束",
+      en: "A watch requests bookmarks and a timeout of five to ten minutes",
+      zh: "watch 请求 bookmark，超时在五到十分钟之间",
     },
     async (t) => {
       const first = await watching(t);
       const [, watch] = first.scene.asked;
       t.expect(watch?.allowWatchBookmarks ?? false, {
-        en: "allowWatchBookmarks of the watch",
-        zh: "watch 的 allowWatchBookmarks",
+        en: "The watch should set allowWatchBookmarks",
+        zh: "watch 应设置 allowWatchBookmarks",
       }).toBe(true);
       t.expect(watch?.timeoutSeconds ?? 0, {
-        en: "timeoutSeconds of the watch: at least 300",
-        zh: "watch 的 timeoutSeconds：至少 300",
+        en: "The watch's timeoutSeconds should be at least 300",
+        zh: "watch 的 timeoutSeconds 应不小于 300",
       }).toBeGreaterThanOrEqual(300);
       t.expect(watch?.timeoutSeconds ?? 0, {
-        en: "timeoutSeconds of the watch: at most 600",
-        zh: "watch 的 timeoutSeconds：至多 600",
+        en: "The watch's timeoutSeconds should be at most 600",
+        zh: "watch 的 timeoutSeconds 应不大于 600",
       }).toBeLessThanOrEqual(600);
       for (let i = 0; i < 4; i++)
         await andThen(first, "close the watch after an event", () => {
@@ -57,8 +57,8 @@ export function reflectorTests(lab: Builder): void {
         timeoutSeconds === undefined ? [] : [timeoutSeconds],
       );
       t.expect(new Set(times).size > 1, {
-        en: "Whether the timeouts of five watches differ. They must be random, so that clients that started together do not all reconnect together",
-        zh: "五次 watch 的超时是否各不相同。必须是随机的：同时启动的客户端不应同时重连",
+        en: "Five watches all had the same timeout. It should be random, so that clients do not all reconnect at once",
+        zh: "五次 watch 的超时完全相同。它应是随机的，以免客户端同时重连",
       }).toBe(true);
     },
   );
@@ -74,12 +74,12 @@ export function reflectorTests(lab: Builder): void {
         it.storage.delete("db");
       });
       t.expect(heard, {
-        en: "api was created, web updated and db deleted. The calls to the store",
-        zh: "创建 api，更新 web，删除 db",
+        en: "api was created, web was updated and db was deleted. Each event should be passed to the matching store method",
+        zh: "创建 api、更新 web、删除 db 之后，每个事件都应交给存储的对应方法",
       }).toEqual(["add api@103", "update web@104", "delete db@105"]);
       t.expect(it.scene.subject.lastSyncResourceVersion(), {
-        en: "lastSyncResourceVersion() after these events",
-        zh: "这些事件之后的 lastSyncResourceVersion()",
+        en: "lastSyncResourceVersion() should return the version of the last event",
+        zh: "lastSyncResourceVersion() 应返回最后一个事件的版本",
       }).toBe("105");
     },
   );
@@ -102,19 +102,19 @@ export function reflectorTests(lab: Builder): void {
         },
       );
       t.expect(requests, {
-        en: "The server closed the watch, as it does from time to time. It had sent web@103 by then, so the Reflector must neither list nor wait. The requests",
-        zh: "服务端过一阵就会关闭 watch。此前已发来 web@103：无需 list，也无需等待。各个请求",
+        en: "The server closed the watch normally after web@103. The Reflector should immediately watch from 103, without listing",
+        zh: "服务端在 web@103 之后正常关闭了 watch。Reflector 应立即从 103 重新 watch，不应 list",
       }).toEqual(['watch from "103"']);
       t.expect(heard, {
-        en: "web@104 was written after the first watch had ended. The calls to the store",
-        zh: "存储得到的内容；web@104 是第一个 watch 结束之后写入的",
+        en: "The store should receive each update once, including web@104, which was written after the first watch ended",
+        zh: "存储应不重不漏地收到每次更新，包括第一个 watch 结束后写入的 web@104",
       }).toEqual(["update web@103", "update web@104"]);
     },
   );
 
   lab.test(
     "reflector.bookmark",
-    { en: "A bookmark updates the version, and nothing else", zh: "bookmark 推进版本，但不是变化" },
+    { en: "A bookmark updates only the version", zh: "bookmark 只更新版本" },
     async (t) => {
       const it = await watching(t);
       const { requests, heard } = await andThen(
@@ -127,12 +127,12 @@ export function reflectorTests(lab: Builder): void {
         },
       );
       t.expect(heard, {
-        en: "40 other objects were written, and a bookmark arrived. The calls to the store",
-        zh: "写入了 40 个别的对象，随后收到一个 bookmark。存储得到的内容",
+        en: "A bookmark should not cause any call to the store",
+        zh: "bookmark 不应引起对存储的调用",
       }).toEqual([]);
       t.expect(requests, {
-        en: "Then the watch ended. The next one must begin at the bookmark's version. The requests",
-        zh: "之后 watch 结束。下一个从 bookmark 处开始。各个请求",
+        en: "The next watch should start from the bookmark's version",
+        zh: "下一个 watch 应从 bookmark 的版本开始",
       }).toEqual(['watch from "142"']);
     },
   );
@@ -153,23 +153,23 @@ export function reflectorTests(lab: Builder): void {
         const it = new Scripted(t, [{ delay: 10, version: "7" }, { lasts: 5_000 }], random);
         await it.sim.advance(0);
         t.expect(it.reflector.lastSyncResourceVersion(), {
-          en: "lastSyncResourceVersion() before the first list has arrived",
-          zh: "首次 list 返回之前的 lastSyncResourceVersion()",
+          en: 'lastSyncResourceVersion() should return "" before the first list arrives',
+          zh: '首次 list 返回之前，lastSyncResourceVersion() 应返回 ""',
         }).toBe("");
         await it.sim.advance(6_000);
         t.expect(it.store.take(), {
-          en: "The list is empty, at version 7. The calls to the store",
-          zh: "list 是空的，版本为 7。存储得到的内容",
+          en: "An empty list should still be passed to store.replace, with its version",
+          zh: "空的 list 也应连同版本交给 store.replace",
         }).toEqual(["replace [] at 7"]);
         t.expect(it.requests, {
-          en: "The list arrives at 10 ms, and the watch ends after 5 s without any event. The requests",
-          zh: "list 在 10 ms 时返回，watch 持续 5 s 后结束，其间没有任何事件。各个请求",
+          en: "A watch ends after 5 s without any event. The Reflector should immediately reopen it from the same version",
+          zh: "watch 持续 5 秒后结束，其间没有事件。Reflector 应立即从同一版本重新 watch",
         }).toEqual(['0 ms: list from "0"', '10 ms: watch from "7"', '5010 ms: watch from "7"']);
         for (const { allowWatchBookmarks, timeoutSeconds = 0 } of it.watchOptions)
           t.expect(
             { allowWatchBookmarks, inRange: timeoutSeconds >= 300 && timeoutSeconds <= 600 },
             {
-              en: `Every watch must ask for bookmarks and a timeout of 300 to 600 s. One asked for ${timeoutSeconds} s`,
+              en: `Every watch should request bookmarks and a timeout of 300 to 600 s. This one requested ${timeoutSeconds} s`,
               zh: `每个 watch 都要请求 bookmark，超时在 300 到 600 s 之间。其中一个请求的是 ${timeoutSeconds} s`,
             },
           ).toEqual({ allowWatchBookmarks: true, inRange: true });

@@ -7,15 +7,15 @@ export function replaceTests(lab: Builder): void {
   lab.test(
     "fifo.replace",
     {
-      en: "replace queues Replaced for each object in the list, and tombstones for missing ones",
-      zh: "list 中有的产生 Replaced，缺少的产生墓碑",
+      en: "replace queues Replaced for listed objects, and tombstones for missing ones",
+      zh: "replace 为 list 中的对象产生 Replaced，为缺少的产生墓碑",
     },
     async (t) => {
       const scene = new QueueScene(t, [pod("a", 1), pod("b", 2), pod("c", 3)]);
       scene.act("replace [a@7, d@6]", (queue) => queue.replace([pod("a", 7), pod("d", 6)], "7"));
       t.expect((await scene.popAll()).map(String).sort(), {
-        en: "a, b and c are in the store; replace([a@7, d@6])",
-        zh: "存储里有 a、b、c；replace([a@7, d@6])",
+        en: "The store has a, b and c. replace([a@7, d@6]) should queue Replaced for a and d, and tombstones for b and c",
+        zh: "存储里有 a、b、c。replace([a@7, d@6]) 应为 a、d 产生 Replaced，为 b、c 产生墓碑",
       }).toEqual([
         "Deleted tombstone of b@2",
         "Deleted tombstone of c@3",
@@ -40,8 +40,8 @@ export function replaceTests(lab: Builder): void {
         queue.replace([], "9");
       });
       t.expect(await scene.popAll(), {
-        en: "a@1 and b@2 are in the store. update(a@5), add(n@6), delete(b@7), then an empty list. a and n need tombstones with their newest state; b's deletion is already queued",
-        zh: "存储里有 a@1、b@2。update(a@5)、add(n@6)、delete(b@7)，然后是空的 list：a 和 n 的墓碑里是最新的状态，b 的删除早已报告过",
+        en: "An update of a, an add of n and a deletion of b are queued when an empty list arrives. a and n should get tombstones with their queued state, and b should keep its single deletion",
+        zh: "队列里有 a 的更新、n 的新增和 b 的删除时，来了一个空的 list。a 和 n 应得到带有队列中最新状态的墓碑，b 仍只有一次删除",
       }).toEqual([
         ["Updated a@5", "Deleted tombstone of a@5"],
         ["Added n@6", "Deleted tombstone of n@6"],
@@ -56,8 +56,8 @@ export function replaceTests(lab: Builder): void {
         queue.replace([pod("c", 6), pod("b", 5)], "6");
       });
       t.expect(await alone.popAll(), {
-        en: "A queue without knownObjects: add(a@1), update(a@2), add(b@3), delete(b@4), then replace([c@6, b@5])",
-        zh: "没有 knownObjects 的队列：add(a@1)、update(a@2)、add(b@3)、delete(b@4)，然后 replace([c@6, b@5])",
+        en: "The queue has no knownObjects. a is queued but missing from replace([c@6, b@5]), so it should still get a tombstone",
+        zh: "队列没有 knownObjects。a 在队列里却不在 replace([c@6, b@5]) 中，所以仍应得到墓碑",
       }).toEqual([
         ["Added a@1", "Updated a@2", "Deleted tombstone of a@2"],
         ["Added b@3", "Deleted b@4", "Replaced b@5"],
@@ -78,8 +78,8 @@ export function replaceTests(lab: Builder): void {
         queue.replace([], "12");
       });
       t.expect(await scene.popAll(), {
-        en: "a@1 is in the store. replace([]), add(a@10), then replace([]) twice",
-        zh: "存储里有 a@1。replace([])、add(a@10)，然后两次 replace([])",
+        en: "The test called replace([]), add(a@10), and then replace([]) twice. Each tombstone should contain a real object",
+        zh: "测试依次调用 replace([])、add(a@10)，再调用两次 replace([])。每个墓碑里都应是真实的对象",
       }).toEqual([["Deleted tombstone of a@1", "Added a@10", "Deleted tombstone of a@10"]]);
     },
   );
@@ -103,13 +103,13 @@ export function replaceTests(lab: Builder): void {
         said.push(scene.queue.hasSynced());
       }
       t.expect(said, {
-        en: "hasSynced() at first; after replace([a, b, a, b]) with old in the store; and after each of four pops (a, b, old's tombstone, c). The first list led to three keys",
-        zh: "hasSynced()：一开始；存储中有 old 时 replace([a, b, a, b]) 之后；再到四次 pop（a、b、old 的墓碑、c）各自之后。首次 list 涉及三个 key",
+        en: "The first list has the keys a and b (twice each) and causes one tombstone, so hasSynced() should become true after three pops. Results at the start, after replace, and after each of four pops",
+        zh: "首次 list 包含 a 和 b（各出现两次），还产生了一个墓碑，所以三次 pop 之后 hasSynced() 应变为 true。下面依次是一开始、replace 之后和四次 pop 之后的结果",
       }).toEqual([false, false, false, false, true, true]);
       scene.act("replace [e]", (queue) => queue.replace([pod("e", 5)], "5"));
       t.expect(scene.queue.hasSynced(), {
-        en: "hasSynced() after a second replace, which has not been popped yet. Only the first list counts",
-        zh: "第二次 replace 的内容还没有 pop 时的 hasSynced()。只有首次 list 才算",
+        en: "Only the first list counts, so hasSynced() should stay true after a second replace",
+        zh: "只有首次 list 才算，第二次 replace 之后 hasSynced() 应保持为 true",
       }).toBe(true);
       const busy = new QueueScene(t, [pod("a", 1)]);
       busy.act("replace [a, b], update a, update b", (queue) => {
@@ -120,8 +120,8 @@ export function replaceTests(lab: Builder): void {
       for (const pops of [1, 2]) {
         await busy.pop();
         t.expect(busy.queue.hasSynced(), {
-          en: `a is in the store. replace([a, b]), then an update of each. Count keys, not deltas. hasSynced() after pop ${pops}`,
-          zh: `存储里有 a。replace([a, b])，随后两者各更新一次。要数的是 key，不是 delta。第 ${pops} 次 pop 之后的 hasSynced()`,
+          en: `After replace([a, b]) and an update of each, hasSynced() should become true after two pops. Count keys, not deltas. Result after pop ${pops}`,
+          zh: `replace([a, b]) 之后两者各更新一次，hasSynced() 应在两次 pop 后变为 true。要数的是 key，不是 delta。第 ${pops} 次 pop 之后的结果`,
         }).toBe(pops === 2);
       }
     },
@@ -129,18 +129,21 @@ export function replaceTests(lab: Builder): void {
 
   lab.test(
     "fifo.empty-list",
-    { en: "After an empty first list, hasSynced is true at once", zh: "空的 list 立即算已同步" },
+    {
+      en: "After an empty first list, hasSynced is true immediately",
+      zh: "空的 list 立即算已同步",
+    },
     (t) => {
       const scene = new QueueScene(t, []);
       scene.act("replace []", (queue) => queue.replace([], "5"));
       t.expect(scene.queue.hasSynced(), {
-        en: "hasSynced() after replace([]) with an empty store",
-        zh: "存储为空时 replace([]) 之后的 hasSynced()：没有什么可等",
+        en: "After replace([]) with an empty store, there is nothing to wait for, so hasSynced() should be true",
+        zh: "存储为空时调用 replace([])，没有内容需要等待，hasSynced() 应为 true",
       }).toBe(true);
       scene.act("replace [a]", (queue) => queue.replace([pod("a", 6)], "6"));
       t.expect(scene.queue.hasSynced(), {
-        en: "hasSynced() after replace([]) and then replace([a]). The empty list was the first one",
-        zh: "先 replace([])，再 replace([a]) 之后的 hasSynced()。空的那次才是首次 list",
+        en: "An empty list still counts as the first list, so hasSynced() should stay true after replace([a])",
+        zh: "空的 list 也算首次 list，之后再 replace([a])，hasSynced() 应保持为 true",
       }).toBe(true);
     },
   );
@@ -171,8 +174,8 @@ export function replaceTests(lab: Builder): void {
         await scene.sim.advance(0);
       }
       t.expect(told, {
-        en: "The second argument of process: true for everything from the first list, false for all later pops",
-        zh: "process 的第二个参数：首次 list 带来的为 true，之后的为 false",
+        en: "The second argument of process should be true for keys from the first list, and false afterward",
+        zh: "process 的第二个参数，对首次 list 的 key 应为 true，之后应为 false",
       }).toEqual([
         "Replaced a@1: true",
         "Replaced b@2: true",
@@ -185,8 +188,8 @@ export function replaceTests(lab: Builder): void {
   lab.test(
     "fifo.call-before-list",
     {
-      en: "If another method was called before the first list, there is nothing to wait for",
-      zh: "之前已有过调用，就不再等 list",
+      en: "hasSynced does not wait for a list if add, update or delete came first",
+      zh: "先调用过 add、update 或 delete 时，hasSynced 不等待 list",
     },
     (t) => {
       for (const call of ["add", "update", "delete"] as const) {
@@ -196,8 +199,8 @@ export function replaceTests(lab: Builder): void {
           queue.replace([pod("b", 2)], "2");
         });
         t.expect(scene.queue.hasSynced(), {
-          en: `${call}(a) on an empty queue, then replace([b]), and nothing has been popped. hasSynced(), which only waits for a list if that list comes first${call === "delete" ? ". The deletion is dropped, but it still counts as a call" : ""}`,
-          zh: `队列为空时 ${call}(a)，然后 replace([b])，还没有 pop。hasSynced()：只有最先到来的 list 才说明一开始有什么${call === "delete" ? "；这次删除虽然被丢弃，也算调用过" : ""}`,
+          en: `${call}(a) was called before the first replace, so hasSynced() should be true without any pop${call === "delete" ? ". The deletion is dropped, but it still counts as a call" : ""}`,
+          zh: `首次 replace 之前调用过 ${call}(a)，所以不必 pop，hasSynced() 就应为 true${call === "delete" ? "。这次删除虽然被丢弃，也算调用过" : ""}`,
         }).toBe(true);
       }
     },

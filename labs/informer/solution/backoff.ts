@@ -5,19 +5,19 @@ export interface BackoffOptions {
   readonly random: Random;
   /** The first delay, before jitter, in ms. */
   readonly duration: number;
-  /** By what each delay is longer than the one before. */
+  /** Each delay is this many times as long as the previous one. */
   readonly factor: number;
-  /** No delay is longer than this, before jitter, in ms. */
+  /** The maximum delay before jitter, in ms. */
   readonly cap: number;
-  /** A delay is stretched by up to this part of it: 1 means up to twice as long. */
+  /** The maximum random extension, as a fraction of the delay. 1 means up to twice as long. */
   readonly jitter: number;
-  /** After so much time the delays begin again with the first one, in ms. */
+  /** How long until the delay resets to its initial value, in ms. */
   readonly resetInterval: number;
 }
 
 /**
- * Delays that grow (apimachinery's `wait.Backoff` with `DelayWithReset`). As there, the time to the reset counts from the last reset,
- * so that in a long outage the delays start again every now and then.
+ * Exponential backoff (apimachinery's `wait.Backoff` with `DelayWithReset`). As in Go, the reset
+ * interval counts from the last reset, so the delay resets periodically during a long outage.
  */
 export class Backoff {
   readonly #options: BackoffOptions;
@@ -30,7 +30,7 @@ export class Backoff {
     this.#lastStart = options.clock.now();
   }
 
-  /** How long to wait now, in ms. */
+  /** Returns the next delay, in ms. */
   step(): number {
     const { clock, random, duration, factor, cap, jitter, resetInterval } = this.#options;
     if (clock.now() - this.#lastStart > resetInterval) {

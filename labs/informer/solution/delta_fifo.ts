@@ -13,26 +13,32 @@ import { keyOf } from "./tombstone";
 
 export interface DeltaFIFOOptions<T> {
   readonly keyFunc: KeyFunc<T>;
-  /** What the consumer of the queue has: the informer's store. Without it only what is queued is known. */
+  /** The informer's store. Without it, the queue only knows the objects that are queued. */
   readonly knownObjects?: KeyListerGetter<T>;
-  /** False: `replace` calls its deltas `Sync`, as it did before the type `Replaced` was there. An informer wants `Replaced`. */
+  /**
+   * If false, `replace` emits `Sync` deltas, as it did before `Replaced` was introduced. Informers
+   * use `Replaced`.
+   */
   readonly emitDeltaTypeReplaced?: boolean;
 }
 
-/** Changes, queued by the object they belong to (tools/cache/delta_fifo.go). */
+/** A queue of changes, grouped by object (tools/cache/delta_fifo.go). */
 export class DeltaFIFO<T> implements Queue<T> {
   protected readonly keyFunc: KeyFunc<T>;
   protected readonly knownObjects: KeyListerGetter<T> | undefined;
-  /** What happened to each object, by its key. A key is here exactly if it is in `queue`. */
+  /** The deltas of each object, by key. Always has the same keys as `queue`. */
   protected readonly items = new Map<string, Delta<T>[]>();
   /** The keys in the order in which they are popped. */
   protected readonly queue: string[] = [];
   readonly #replacedType: "Replaced" | "Sync";
   readonly #changed = new Condition();
   #closed = false;
-  /** Something was put in: the first `replace` counts only if it comes first. */
+  /**
+   * Whether anything has been queued. hasSynced waits for the first `replace` only if nothing came
+   * before it.
+   */
   #populated = false;
-  /** How many keys of the first `replace` are still to be popped. */
+  /** How many keys from the first `replace` have not been popped yet. */
   #initialPopulationCount = 0;
 
   constructor({ keyFunc, knownObjects, emitDeltaTypeReplaced = true }: DeltaFIFOOptions<T>) {
@@ -54,7 +60,7 @@ export class DeltaFIFO<T> implements Queue<T> {
   delete(obj: T | DeletedFinalStateUnknown<T>): void {
     this.#populated = true;
     const key = keyOf(this.keyFunc, obj);
-    // Nobody knows it: a list has reported the deletion already.
+    // The object is unknown, so an earlier list has already reported its deletion.
     if (!this.items.has(key) && this.knownObjects?.getByKey(key) === undefined) return;
     this.queueAction({ type: "Deleted", object: obj });
   }
@@ -77,7 +83,7 @@ export class DeltaFIFO<T> implements Queue<T> {
   }
 
   resync(): void {
-    // The lab "resync" is about this.
+    // Implemented in the "resync" lab.
   }
 
   async pop(process: PopProcessFunc<T>): Promise<Deltas<T> | undefined> {
@@ -107,7 +113,7 @@ export class DeltaFIFO<T> implements Queue<T> {
     return this.#closed;
   }
 
-  /** Appends what happened to what is queued for the object; it keeps its place in the queue. */
+  /** Appends a delta to the object's entry, which keeps its place in the queue. */
   protected queueAction(delta: Delta<T>): void {
     const key = keyOf(this.keyFunc, delta.object);
     const deltas = this.items.get(key);
@@ -119,11 +125,11 @@ export class DeltaFIFO<T> implements Queue<T> {
     }
     const newest = deltas.at(-1);
     if (newest?.type !== "Deleted" || delta.type !== "Deleted") deltas.push(delta);
-    // Gone is gone: one of two deletions is enough, the one that tells more.
+    // Merge two consecutive deletions, preferring the real object to a tombstone.
     else if (isDeletedFinalStateUnknown(newest.object)) deltas[deltas.length - 1] = delta;
   }
 
-  /** The newest of what is queued, otherwise what the consumer has. */
+  /** Returns the newest queued state of the object, or else its state in the store. */
   #lastKnown(key: string): T | undefined {
     const newest = this.items.get(key)?.at(-1);
     if (newest === undefined) return this.knownObjects?.getByKey(key);

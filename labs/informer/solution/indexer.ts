@@ -1,14 +1,16 @@
 import type { DeletedFinalStateUnknown, Indexer, Indexers, KeyFunc } from "@reconcile/api";
 import { keyOf } from "./tombstone";
 
-/** From a value to the keys of the objects that have it. */
+/** Maps each index value to the keys of the objects that have it. */
 type Index = Map<string, Set<string>>;
 
-/** The store of client-go with its indices (tools/cache/store.go, thread_safe_store.go). */
+/** client-go's indexed store (tools/cache/store.go, thread_safe_store.go). */
 export class Cache<T> implements Indexer<T> {
-  /** Every object, by its key. */
+  /** All objects, by key. */
   protected readonly items = new Map<string, T>();
-  /** Every index, by its name. No set in it is empty: values that come and go would fill the memory. */
+  /**
+   * All indexes, by name. Empty sets are removed, so that short-lived values do not leak memory.
+   */
   protected readonly indices = new Map<string, Index>();
   readonly #keyFunc: KeyFunc<T>;
   #indexers: Indexers<T> = {};
@@ -96,7 +98,7 @@ export class Cache<T> implements Indexer<T> {
     for (const name of this.indices.keys()) this.#updateIndex(name, key, old, obj);
   }
 
-  /** Takes the key out of the sets in which the old object was, and puts it into those of the new one. */
+  /** Moves the key from the old object's index values to the new object's. */
   #updateIndex(name: string, key: string, old: T | undefined, obj: T | undefined): void {
     const indexFunc = this.#indexFunc(name);
     const index = this.indices.get(name) as Index;

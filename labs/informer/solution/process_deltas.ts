@@ -1,6 +1,9 @@
 import type { Deltas, ResourceEventHandler, Store } from "@reconcile/api";
 
-/** Brings the store up to date, change by change, and says each time what that meant (tools/cache/controller.go). */
+/**
+ * Applies each delta to the store, and notifies the handler after each one
+ * (tools/cache/controller.go).
+ */
 export function processDeltas<T>(
   handler: ResourceEventHandler<T>,
   clientState: Store<T>,
@@ -13,7 +16,8 @@ export function processDeltas<T>(
       void handler.onDelete(delta.object);
       continue;
     }
-    // What the type says is how the news came. What it means depends on what was known.
+    // The delta's type only says how the change was reported. The store decides whether it is an
+    // add or an update.
     const old = clientState.get(delta.object);
     if (old === undefined) {
       clientState.add(delta.object);

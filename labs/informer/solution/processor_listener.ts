@@ -5,24 +5,31 @@ import type {
 } from "@reconcile/api";
 import { Condition } from "./condition";
 
-/** One call that a handler is to get. */
+/** A pending call to a handler. */
 export type Notification<T> =
   | { readonly type: "add"; readonly newObj: T; readonly isInInitialList: boolean }
   | { readonly type: "update"; readonly oldObj: T; readonly newObj: T }
   | { readonly type: "delete"; readonly oldObj: T | DeletedFinalStateUnknown<T> };
 
-/** Calls one handler, one notification after the other, at the handler's own pace (`processorListener` of tools/cache/shared_informer.go). */
+/**
+ * Delivers notifications to one handler, one at a time, at the handler's own pace
+ * (`processorListener` in tools/cache/shared_informer.go).
+ */
 export class ProcessorListener<T> implements ResourceEventHandlerRegistration {
-  /** What the handler has not been called for yet. It has no limit: whoever adds never waits. */
+  /**
+   * Notifications that have not been delivered yet. The buffer is unbounded, so `add` never blocks.
+   */
   protected readonly pendingNotifications: Notification<T>[] = [];
   readonly #handler: ResourceEventHandler<T>;
   readonly #upstreamHasSynced: () => boolean;
   readonly #changed = new Condition();
-  /** Notifications about the initial list that were added, and whose call has not returned. */
+  /** The number of initial-list notifications that the handler has not finished processing. */
   #initial = 0;
   #stopped = false;
 
-  /** @param upstreamHasSynced whether everything of the initial list has been added */
+  /**
+   * @param upstreamHasSynced returns whether all notifications for the initial list have been added
+   */
   constructor(handler: ResourceEventHandler<T>, upstreamHasSynced: () => boolean) {
     this.#handler = handler;
     this.#upstreamHasSynced = upstreamHasSynced;
@@ -35,7 +42,10 @@ export class ProcessorListener<T> implements ResourceEventHandlerRegistration {
     this.#changed.signal();
   }
 
-  /** Calls the handler until `stop`. Rejects with what a handler throws: as in Go, that is the end of the program. */
+  /**
+   * Calls the handler until `stop` is called. Rejects if the handler throws, which ends the
+   * program, as a panic does in Go.
+   */
   async run(): Promise<void> {
     while (!this.#stopped) {
       const notification = this.pendingNotifications.shift();
@@ -44,7 +54,10 @@ export class ProcessorListener<T> implements ResourceEventHandlerRegistration {
     }
   }
 
-  /** Takes nothing more, and drops what the handler has not been called for. `run` ends when the present call has. */
+  /**
+   * Stops accepting notifications and drops the pending ones. `run` resolves when the current call
+   * returns.
+   */
   stop(): void {
     this.#stopped = true;
     this.#changed.broadcast();

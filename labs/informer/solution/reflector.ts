@@ -20,14 +20,14 @@ import {
 
 export interface ReflectorOptions<T extends KubernetesObject> {
   readonly listerWatcher: ListerWatcher<T>;
-  /** Where everything that is heard goes: an informer's queue. */
+  /** The informer's queue, which receives all changes. */
   readonly store: ReflectorStore<T>;
   readonly clock: Clock;
   readonly random: Random;
   readonly log?: Pick<Log, "info" | "warn"> | undefined;
 }
 
-/** How long to wait between attempts, in ms. */
+/** The backoff between attempts, in ms. */
 export const reflectorBackoff = {
   duration: 800,
   factor: 2,
@@ -36,22 +36,23 @@ export const reflectorBackoff = {
   resetInterval: 120_000,
 };
 
-/** The server ends a watch after a random time between this and twice as long, in s. */
+/** Each watch's timeout is a random time between this value and twice this value, in seconds. */
 export const minWatchTimeoutSeconds = 300;
 
-/** A watch that ended within this time, in ms, without a single event, did not really begin. */
+/** A watch that ends within this many ms without any event counts as a failure. */
 const veryShort = 1_000;
 
 /**
- * Lists, watches from there, and does so again whenever that is needed (tools/cache/reflector.go). Left out: lists in pages, and
- * WatchList, the stream that has taken the place of the first list since 1.35.
+ * Lists, watches from the list's version, and starts over when necessary
+ * (tools/cache/reflector.go). Omits paginated lists and WatchList, the stream that replaces the
+ * initial list since 1.35.
  */
 export class Reflector<T extends KubernetesObject> {
   protected readonly options: ReflectorOptions<T>;
   protected readonly stopping = new Stop();
   readonly #backoff: Backoff;
   #lastSyncResourceVersion = "";
-  /** The server does not know the last version: it has forgotten it, or has not got so far yet. */
+  /** Whether the server rejected the last version as expired or too large. */
   #lastVersionUnavailable = false;
 
   constructor(options: ReflectorOptions<T>) {
@@ -83,14 +84,17 @@ export class Reflector<T extends KubernetesObject> {
     if (await this.#list()) await this.watch();
   }
 
-  /** Replaces everything with what the server has. Resolves to false if it was stopped meanwhile. */
+  /**
+   * Replaces the store's contents with a fresh list. Resolves to false if the Reflector was stopped
+   * in the meantime.
+   */
   async #list(): Promise<boolean> {
     let list: List<T> | undefined;
     try {
       list = await this.#request(this.#relistResourceVersion());
     } catch (error) {
       if (!isExpiredError(error) && !isTooLargeResourceVersionError(error)) throw error;
-      // At once, and with no wish for a version: whatever is newest.
+      // Retry immediately without a version, to get the latest state.
       this.#lastVersionUnavailable = true;
       list = await this.#request(this.#relistResourceVersion());
     }
@@ -107,13 +111,16 @@ export class Reflector<T extends KubernetesObject> {
     return this.stopping.orStopped(this.options.listerWatcher.list({ resourceVersion }));
   }
 
-  /** From which version on a list is good enough. Never one from before what was seen already: the store would go back in time. */
+  /**
+   * Returns the minimum version for the next list. It is never older than the last version seen, so
+   * the store cannot go back in time.
+   */
   #relistResourceVersion(): string {
     if (this.#lastVersionUnavailable) return "";
     return this.#lastSyncResourceVersion === "" ? "0" : this.#lastSyncResourceVersion;
   }
 
-  /** Watches from the last version, again and again, until something happens that only a list can mend. */
+  /** Keeps watching from the last version until an error requires a relist. */
   protected async watch(): Promise<void> {
     while (!this.stopping.stopped) {
       const start = this.options.clock.now();
@@ -139,12 +146,12 @@ export class Reflector<T extends KubernetesObject> {
   async #open(): Promise<Watch<T> | undefined> {
     const opening = this.options.listerWatcher.watch({
       resourceVersion: this.#lastSyncResourceVersion,
-      // Random, so that not all clients of a server come back at the same time.
+      // Randomized, so that clients do not all reconnect at the same time.
       timeoutSeconds: Math.floor(minWatchTimeoutSeconds * (1 + this.options.random.next())),
       allowWatchBookmarks: true,
     });
     const watch = await this.stopping.orStopped(opening);
-    // Stopped before the server answered: nobody will read what comes.
+    // Stopped before the server responded, so close the watch when it opens.
     if (watch === undefined)
       void opening.then(
         (late) => late.stop(),
@@ -153,7 +160,7 @@ export class Reflector<T extends KubernetesObject> {
     return watch;
   }
 
-  /** Passes on what the watch brings until it ends. Throws what an ERROR event says. */
+  /** Forwards the watch's events to the store until it ends. Throws the error in an ERROR event. */
   async #handle(watch: Watch<T>, start: number): Promise<void> {
     const { clock, store } = this.options;
     const cancel = this.stopping.onStop(() => watch.stop());
@@ -173,7 +180,7 @@ export class Reflector<T extends KubernetesObject> {
           case "DELETED":
             store.delete(event.object);
             break;
-          // A bookmark says how far the server has come, and nothing else.
+          // A bookmark only advances the version.
           case "BOOKMARK":
             break;
         }

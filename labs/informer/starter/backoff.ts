@@ -5,17 +5,17 @@ export interface BackoffOptions {
   readonly random: Random;
   /** The first delay, before jitter, in ms. */
   readonly duration: number;
-  /** Each delay is this many times as long as the last. */
+  /** Each delay is this many times as long as the previous one. */
   readonly factor: number;
   /** The maximum delay before jitter, in ms. */
   readonly cap: number;
-  /** How much a delay can be extended, as a part of itself: 1 means up to twice as long. */
+  /** The maximum random extension, as a fraction of the delay. 1 means up to twice as long. */
   readonly jitter: number;
-  /** After this time the delays start again with the first one, in ms. */
+  /** How long until the delay resets to its initial value, in ms. */
   readonly resetInterval: number;
 }
 
-/** Stage 3. Delays that get longer and longer. */
+/** Stage 3. Exponential backoff. */
 export class Backoff {
   protected readonly options: BackoffOptions;
 
@@ -23,7 +23,7 @@ export class Backoff {
     this.options = options;
   }
 
-  /** The time to wait now, in ms. */
+  /** Returns the next delay, in ms. */
   step(): number {
     throw new Error("not written yet: Backoff.step");
   }

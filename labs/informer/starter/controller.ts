@@ -6,17 +6,13 @@ export interface ControllerConfig<T> {
   /** Fills the queue. */
   readonly reflector: { run(): Promise<void>; stop(): void; lastSyncResourceVersion(): string };
   readonly process: PopProcessFunc<T>;
-  /**
-   * Awaited before each pop. It simulates a busy machine, so that changes
-   * collect in the queue.
-   */
+  /** Awaited before each pop. Simulates a busy machine, so that changes pile up in the queue. */
   readonly beforePop?: (() => Promise<void>) | undefined;
 }
 
 /**
- * The two loops of an informer (client-go's tools/cache/controller.go): the
- * Reflector fills the queue, and each key in the queue is popped and
- * processed, one after another.
+ * Runs an informer's two loops (client-go's tools/cache/controller.go). The Reflector fills the
+ * queue, and a second loop pops and processes one key at a time.
  */
 export class Controller<T> {
   readonly #config: ControllerConfig<T>;
@@ -26,7 +22,7 @@ export class Controller<T> {
     this.#config = config;
   }
 
-  /** Runs both loops until `stop`. */
+  /** Runs both loops until `stop` is called. */
   async run(): Promise<void> {
     await Promise.all([this.#config.reflector.run(), this.#processLoop()]);
   }

@@ -21,23 +21,22 @@ export interface DeltaFIFOOptions<T> {
 }
 
 /**
- * Stage 2. A queue of changes, grouped by object. Each key is queued only
- * once, and everything that happens to its object in the meantime is collected
- * under it.
+ * Stage 2. A queue of changes, grouped by object. Each key is queued at most once, and collects all
+ * of its object's changes until it is popped.
  */
 export class DeltaFIFO<T> implements Queue<T> {
   protected readonly keyFunc: KeyFunc<T>;
   protected readonly knownObjects: KeyListerGetter<T> | undefined;
 
-  // The fields are those of client-go. You may change them, but the trace
-  // shows their contents only if they keep these names.
+  // These are client-go's fields. You can change them, but the trace viewer shows them only under
+  // these names.
 
-  /** The changes to each object by key, oldest first. */
+  /** Each object's changes, by key, oldest first. */
   protected readonly items = new Map<string, Delta<T>[]>();
   /** The keys in the order in which they are popped. */
   protected readonly queue: string[] = [];
 
-  /** Use this to wait for a change, and to signal one. */
+  /** Use this to wait for a change and to signal one. */
   protected readonly changed = new Condition();
 
   constructor({ keyFunc, knownObjects }: DeltaFIFOOptions<T>) {
@@ -62,7 +61,7 @@ export class DeltaFIFO<T> implements Queue<T> {
   }
 
   resync(): void {
-    // Leave this empty. It is the subject of the lab "resync".
+    // Leave this empty. You will implement it in the "resync" lab.
   }
 
   async pop(process: PopProcessFunc<T>): Promise<Deltas<T> | undefined> {

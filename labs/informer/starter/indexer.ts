@@ -2,19 +2,18 @@ import type { DeletedFinalStateUnknown, Indexer, Indexers, KeyFunc } from "@reco
 import { keyOf } from "./tombstone";
 
 /**
- * Stage 1. The informer's store: the latest known state of every object. You
- * can find objects by key or by the values of an index. Hover over a method
- * (or Indexer) to see what it must do.
+ * Stage 1. The informer's store, which holds the latest known state of every object. Objects can be
+ * looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
  */
 export class Cache<T> implements Indexer<T> {
-  // The fields are those of client-go. You may change them, but the trace
-  // shows their contents only if they keep these names.
+  // These are client-go's fields. You can change them, but the trace viewer shows them only under
+  // these names.
 
-  /** Every object by its key. */
+  /** All objects, by key. */
   protected readonly items = new Map<string, T>();
-  /** For each index name: a map from each value to the keys of the objects that have it. */
+  /** For each index name, a map from each value to the keys of the objects that have it. */
   protected readonly indices = new Map<string, Map<string, Set<string>>>();
-  /** The index functions by the name of their index. */
+  /** The index functions, by index name. */
   protected indexers: Indexers<T>;
 
   /** Returns an object's key. For tombstones, use `keyOf(this.keyFunc, obj)`. */

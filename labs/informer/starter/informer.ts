@@ -27,9 +27,9 @@ export interface InformerOptions<T extends KubernetesObject> {
   readonly beforePop?: (() => Promise<void>) | undefined;
 }
 
-/** Stage 6. All parts together. Handlers are added before it starts. */
+/** Stage 6. Combines all the parts. Handlers are added before it starts. */
 export class Informer<T extends KubernetesObject> implements SharedInformer<T> {
-  // The trace shows the contents of these fields if they keep their names.
+  // Keep these fields' names so that the trace viewer can show them.
   protected readonly indexer: Cache<T>;
   protected readonly queue: DeltaFIFO<T>;
   protected readonly listeners: ProcessorListener<T>[] = [];

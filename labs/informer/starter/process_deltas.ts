@@ -1,9 +1,6 @@
 import type { Deltas, ResourceEventHandler, Store } from "@reconcile/api";
 
-/**
- * Stage 5. Updates the store, delta by delta, and calls the handler after
- * each.
- */
+/** Stage 5. Applies each delta to the store, and calls the handler after each one. */
 export function processDeltas<T>(
   handler: ResourceEventHandler<T>,
   clientState: Store<T>,

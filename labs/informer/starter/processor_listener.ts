@@ -5,22 +5,22 @@ import type {
 } from "@reconcile/api";
 import { Condition } from "./condition";
 
-/** One call that a handler should receive. */
+/** A pending call to a handler. */
 export type Notification<T> =
   | { readonly type: "add"; readonly newObj: T; readonly isInInitialList: boolean }
   | { readonly type: "update"; readonly oldObj: T; readonly newObj: T }
   | { readonly type: "delete"; readonly oldObj: T | DeletedFinalStateUnknown<T> };
 
-/** Stage 5. Calls one handler, at the handler's own pace. */
+/** Stage 5. Delivers notifications to one handler, at the handler's own pace. */
 export class ProcessorListener<T> implements ResourceEventHandlerRegistration {
   /**
-   * The calls that the handler has not received yet. The trace shows them if
-   * the field keeps this name.
+   * Notifications that have not been delivered yet. Keep this field's name so that the trace viewer
+   * can show it.
    */
   protected readonly pendingNotifications: Notification<T>[] = [];
   protected readonly changed = new Condition();
   protected readonly handler: ResourceEventHandler<T>;
-  /** Whether everything of the initial list has been added. */
+  /** Returns whether all notifications for the initial list have been added. */
   protected readonly upstreamHasSynced: () => boolean;
 
   constructor(handler: ResourceEventHandler<T>, upstreamHasSynced: () => boolean) {
@@ -33,20 +33,17 @@ export class ProcessorListener<T> implements ResourceEventHandlerRegistration {
     throw new Error("not written yet: ProcessorListener.add");
   }
 
-  /** Calls the handler for one notification after another, until `stop`. */
+  /** Delivers notifications to the handler one at a time, until `stop` is called. */
   async run(): Promise<void> {
     throw new Error("not written yet: ProcessorListener.run");
   }
 
-  /** Accepts no more notifications, and drops the ones that are waiting. */
+  /** Stops accepting notifications and drops the pending ones. */
   stop(): void {
     throw new Error("not written yet: ProcessorListener.stop");
   }
 
-  /**
-   * True once the informer has synced and the handler has been called for the
-   * whole initial list.
-   */
+  /** True once the informer has synced and the handler has processed the whole initial list. */
   hasSynced(): boolean {
     throw new Error("not written yet: ProcessorListener.hasSynced");
   }

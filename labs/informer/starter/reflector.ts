@@ -20,9 +20,8 @@ export interface ReflectorOptions<T extends KubernetesObject> {
 }
 
 /**
- * Stage 3. Lists, watches from the list's version, and starts again whenever
- * necessary. `watch_errors.ts` tells the different refusals apart, and
- * `stop.ts` helps you stop waiting.
+ * Stage 3. Lists, watches from the list's version, and starts over when necessary.
+ * `watch_errors.ts` classifies errors, and `stop.ts` lets you cancel a wait.
  */
 export class Reflector<T extends KubernetesObject> {
   protected readonly options: ReflectorOptions<T>;
@@ -43,7 +42,7 @@ export class Reflector<T extends KubernetesObject> {
     });
   }
 
-  /** Lists and watches over and over, until `stop`. */
+  /** Keeps listing and watching until `stop` is called. */
   async run(): Promise<void> {
     throw new Error("not written yet: Reflector.run");
   }
@@ -52,7 +51,7 @@ export class Reflector<T extends KubernetesObject> {
     this.stopping.stop();
   }
 
-  /** The last known version; "" before the first list. */
+  /** The last known version, or "" before the first list. */
   lastSyncResourceVersion(): string {
     throw new Error("not written yet: Reflector.lastSyncResourceVersion");
   }

@@ -1,8 +1,8 @@
 import type { Clock } from "@reconcile/api";
 
 /**
- * Like a stop channel in Go: many functions can wait for it, and one call
- * stops them all. Anyone who is waiting for something else then gives up.
+ * Like a stop channel in Go. Any number of operations can wait on it, and one call to `stop`
+ * cancels them all.
  */
 export class Stop {
   readonly #waiting = new Set<() => void>();
@@ -20,8 +20,8 @@ export class Stop {
   }
 
   /**
-   * Calls `fn` when `stop` is called, or at once if it already was. Returns a
-   * function that cancels this.
+   * Calls `fn` when `stop` is called, or immediately if it already was. Returns a function that
+   * unregisters `fn`.
    */
   onStop(fn: () => void): () => void {
     if (this.#stopped) fn();
@@ -29,7 +29,7 @@ export class Stop {
     return () => void this.#waiting.delete(fn);
   }
 
-  /** Resolves after `ms` milliseconds, or as soon as it is stopped. */
+  /** Resolves after `ms` milliseconds, or as soon as `stop` is called. */
   sleep(clock: Clock, ms: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = clock.setTimer(ms, () => {

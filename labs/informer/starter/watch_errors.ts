@@ -1,18 +1,18 @@
 import { isGone, isResourceExpired, isTooManyRequests, statusCause } from "@reconcile/api";
 
-/** 410: the server no longer has the history from this resource version on. */
+/** Whether the error is a 410, meaning that the requested resource version has been compacted. */
 export function isExpiredError(error: unknown): boolean {
   return isResourceExpired(error) || isGone(error);
 }
 
-/** The server has not reached this resource version yet. */
+/** Whether the error means that the server has not reached the requested resource version yet. */
 export function isTooLargeResourceVersionError(error: unknown): boolean {
   return statusCause(error, "ResourceVersionTooLarge") !== undefined;
 }
 
 /**
- * Whether it makes sense to open the watch again from the same version,
- * because the server is busy or did not answer. The version is still good.
+ * Whether the watch can be retried from the same version. This is true if the server was busy or
+ * unreachable.
  */
 export function isWatchErrorRetriable(error: unknown): boolean {
   return isTooManyRequests(error) || (error instanceof Error && error.name === "ConnectionError");

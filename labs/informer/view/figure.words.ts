@@ -20,7 +20,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 0,
     title: { en: "List, then watch", zh: "先 list，再 watch" },
     text: {
-      en: "The informer starts: one list brings web and db, then a watch begins where the list ended. At 2000 ms a pod is created, at 3000 ms one is updated. Here a key is popped every 250 ms, and handler 2 needs 600 ms for each call.",
+      en: "The informer starts with a list that returns web and db, then watches from the list's version. A pod is created at 2000 ms, and one is updated at 3000 ms. In this demo, a key is popped every 250 ms, and handler 2 takes 600 ms per call.",
       zh: "Informer 启动：一次 list 带来 web 和 db，随后从 list 的版本开始 watch。2000 ms 创建一个 Pod，3000 ms 更新一个。这里每 250 ms 才 pop 一次，处理函数 2 每次调用需要 600 ms。",
     },
   },
@@ -28,9 +28,9 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "burst",
     actions: figureActions.burst,
     startAt: 1_950,
-    title: { en: "Many changes to few objects", zh: "少数对象频繁变化" },
+    title: { en: "Many changes to a few objects", zh: "少数对象频繁变化" },
     text: {
-      en: "At 2000 ms the queue is paused. Five changes arrive. Each is stored under its key, and no key is queued twice. At 4000 ms the queue continues, and one pop returns everything that has happened to one object.",
+      en: "At 2000 ms the queue is paused, and five changes arrive. Each is stored under its key, and no key is queued twice. At 4000 ms the queue resumes, and each pop returns all the changes to one object.",
       zh: "2000 ms 时停住队列。来了五个变化，各自归到所属的 key 之下，同一个 key 不会排两次。4000 ms 放行：一次 pop 带来一个对象的全部变化。",
     },
   },
@@ -40,7 +40,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 1_950,
     title: { en: "A missed deletion", zh: "漏掉的删除" },
     text: {
-      en: "At 2000 ms the network is cut. One pod is deleted, another updated, and the history compacted. At 4000 ms the network is back, but the watch cannot continue. A list reveals the deletion, and a tombstone (†) is queued.",
+      en: "At 2000 ms the network goes down. One pod is deleted, another is updated, and the history is compacted. At 4000 ms the network is back, but the watch cannot resume. A relist reveals the deletion, and a tombstone (†) is queued.",
       zh: "2000 ms 网络断开。其间删除一个 Pod，更新另一个，历史也被压缩；4000 ms 网络恢复。watch 无法继续，重新 list 才发现少了哪个 Pod，队列收到一个墓碑（†）。",
     },
   },
@@ -48,9 +48,9 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "crash",
     actions: figureActions.crash,
     startAt: 1_950,
-    title: { en: "The server goes away and comes back", zh: "服务端停机又恢复" },
+    title: { en: "The server restarts", zh: "服务端停机又恢复" },
     text: {
-      en: "The API server crashes at 2000 ms and restarts at 5000 ms. A pod is created in between. The server still has the history, so the informer tries again after longer and longer pauses, watches from its last version, and needs no list.",
+      en: "The API server crashes at 2000 ms and restarts at 5000 ms. A pod is created in between. The informer retries with increasing delays. The server still has the history, so the watch resumes from its last version without a relist.",
       zh: "API Server 在 2000 ms 崩溃，5000 ms 重启；其间创建了一个 Pod。它的存储还保留着各个版本：Informer 从最后的版本重新 watch，重试的间隔越来越长，无需 list。",
     },
   },

@@ -38,7 +38,7 @@ const minimumResyncPeriod = 1_000;
 
 /** Stage 3. The informer that all controllers in a program share. */
 export class SharedInformer<T extends KubernetesObject> implements SharedIndexInformer<T> {
-  // The trace shows the contents of these fields if they keep their names.
+  // Keep these fields' names so that the trace viewer can show them.
   protected readonly indexer: Cache<T>;
   protected readonly queue: ResyncDeltaFIFO<T>;
   protected readonly processor: SharedProcessor<T>;

@@ -20,7 +20,7 @@ export class Queue<T> implements TypedInterface<T> {
   /** Every item that a worker has taken and not finished yet. */
   protected readonly processing = new Set<T>();
 
-  /** Use this to wait for a change, and to signal one. */
+  /** Use this to wait for a change and to signal one. */
   protected readonly changed = new Condition();
 
   constructor(config: TypedQueueConfig) {
