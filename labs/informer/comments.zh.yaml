@@ -104,18 +104,8 @@
 - en: "very short watch: it ended at once, and no event came"
   zh: watch 刚建立就结束了，没有收到任何事件
   keep: true
-- en: Each delay is this many times as long as the previous one.
-  zh: 每次延迟是上一次的多少倍。
-- en: The maximum delay before jitter, in ms.
-  zh: 延迟的上限，不含 jitter，单位是毫秒。
-- en: The maximum random extension, as a fraction of the delay. 1 means up to twice as long.
-  zh: 延迟随机延长的最大比例：1 表示最多延长到两倍。
-- en: How long until the delay resets to its initial value, in ms.
-  zh: 经过这么久之后，延迟从头开始，单位是毫秒。
 - en: Stage 3. Exponential backoff.
   zh: 阶段 3：指数退避。
-- en: Returns the next delay, in ms.
-  zh: 这次要等多久，单位是毫秒。
 - en: Fills the queue.
   zh: 向队列写入数据。
 - en: Awaited before each pop. Simulates a busy machine, so that changes pile up in the queue.
@@ -124,8 +114,6 @@
   zh: Informer 的两个循环（client-go 的 tools/cache/controller.go）：一个是 Reflector 向队列写入，另一个从队列逐个取出 key 并处理。
 - en: Runs both loops until `stop` is called.
   zh: 运行两个循环，直到 `stop`。
-- en: The informer's store. Without it, the queue only knows the objects that are queued.
-  zh: Informer 的存储。不提供时，只知道队列里有哪些对象。
 - en: Stage 2. A queue of changes, grouped by object. Each key is queued at most once, and collects all of its object's changes until it is popped.
   zh: 阶段 2：变化的队列，按对象归组。同一个 key 在队列里最多出现一次，出队之前该对象的所有变化都记在它下面。
 - en: These are client-go's fields. You can change them, but the trace viewer shows them only under these names.
@@ -138,8 +126,6 @@
   zh: 这里留空，由实验“resync”来写。
 - en: Stage 1. The informer's store, which holds the latest known state of every object. Objects can be looked up by key or by index value. Hover over a method (or Indexer) to see what it must do.
   zh: 阶段 1：Informer 的存储。保存每个对象最新的已知状态，可以按 key 或索引值查找。把鼠标悬停在方法（或 Indexer）上，可以查看它的约定。
-- en: All objects, by key.
-  zh: 所有对象，按 key 查找。
 - en: For each index name, a map from each value to the keys of the objects that have it.
   zh: 各个索引，按名称查找，内容是从索引值到对象 key 的映射。
 - en: The index functions, by index name.
@@ -156,8 +142,6 @@
   zh: 运行 controller 和各个监听器，全部结束后完成。
 - en: Stage 5. Applies each delta to the store, and calls the handler after each one.
   zh: 阶段 5：逐个处理 delta，先更新存储，再调用处理函数。
-- en: A pending call to a handler.
-  zh: 要传给处理函数的一次通知。
 - en: Stage 5. Delivers notifications to one handler, at the handler's own pace.
   zh: 阶段 5：按处理函数自己的速度，把通知逐个交给它。
 - en: Notifications that have not been delivered yet. Keep this field's name so that the trace viewer can show it.
@@ -172,8 +156,6 @@
   zh: 不再接受通知，并丢弃尚未处理的。
 - en: True once the informer has synced and the handler has processed the whole initial list.
   zh: Informer 已同步，并且处理函数处理完初始列表的所有通知之后，返回 true。
-- en: The informer's queue, which receives all changes.
-  zh: Informer 的队列，接收所有变化。
 - en: You can use this to write messages into the trace.
   zh: 可以在这里记录发生了什么，它会显示在轨迹里。
 - en: Stage 3. Lists, watches from the list's version, and starts over when necessary. `watch_errors.ts` classifies errors, and `stop.ts` lets you cancel a wait.

@@ -28,7 +28,7 @@ export const words: Readonly<Record<Locale, Words>> = {
     watches: (count) => (count === 0 ? "no watch" : count === 1 ? "one watch" : `${count} watches`),
     reflector: "Reflector",
     knows: (version) =>
-      version === "" ? "has not listed yet" : `knows the server up to ${version}`,
+      version === "" ? "has not listed yet" : `has seen up to version ${version}`,
     synced: "synced",
     notSynced: "not synced",
     queue: "DeltaFIFO",
@@ -37,7 +37,7 @@ export const words: Readonly<Record<Locale, Words>> = {
     storeHint: "the latest known version",
     index: (name) => `index “${name}”: `,
     listener: (number) => `Handler ${number}`,
-    listenerHint: "waiting calls:",
+    listenerHint: "pending calls:",
     empty: "empty",
     nothing: "nothing",
     behind: "out of date",
