@@ -13,9 +13,7 @@ import { findChromium } from "@/scripts/dev-tools/chromium";
 import { chromiumFlags } from "../tests/e2e/chromium-flags";
 import { OwnServer } from "../tests/e2e/own-server";
 import { printTable, quantile, type Row } from "./table";
-
-/** The page while a run is timed: milliseconds from the key press to the painted verdict. */
-type Watched = typeof window & { verdict?: Promise<number> };
+import { timeRun } from "./verdict/time-run";
 
 const root = path.dirname(import.meta.dirname);
 const runs = 60;
@@ -124,39 +122,7 @@ async function editToVerdict(chrome: Browser): Promise<number[]> {
   await page.getByText(words.results.allPassed, { exact: true }).waitFor();
   for (let run = 0; run < runs; run++) {
     await editor.fill(`${text}\n// edit ${run}\n`);
-    await page.getByText(words.results.stale).waitFor();
-    // No named function in here: tsx would wrap it in a helper that the page does not have.
-    await page.evaluate(
-      ({ running, stale, verdictHas }) => {
-        (window as Watched).verdict = new Promise<number>((resolve) => {
-          const results = document.getElementById("workspace-results")!;
-          let pressed = 0;
-          // On the window, since the workspace lets its shortcuts go no further.
-          window.addEventListener(
-            "keydown",
-            (event) => {
-              if (event.key === "Enter") pressed = event.timeStamp;
-            },
-            { capture: true },
-          );
-          new MutationObserver((_changes, observer) => {
-            const text = results.textContent ?? "";
-            if (
-              pressed === 0 ||
-              !text.includes(verdictHas) ||
-              text.includes(running) ||
-              text.includes(stale)
-            )
-              return;
-            observer.disconnect();
-            requestAnimationFrame(() => resolve(performance.now() - pressed));
-          }).observe(results, { subtree: true, childList: true, characterData: true });
-        });
-      },
-      { running: words.run.running, stale: words.results.stale, verdictHas: "tests pass" },
-    );
-    await page.keyboard.press("Control+Enter");
-    samples.push(await page.evaluate(() => (window as Watched).verdict ?? Number.NaN));
+    samples.push(await timeRun(page));
   }
   const shown = await page.locator("#workspace-results").innerText();
   if (!/\b(\d+) of \1 tests pass/.test(shown))

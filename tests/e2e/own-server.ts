@@ -15,7 +15,12 @@ export class OwnServer {
   output = "";
   readonly #child: ChildProcess;
 
-  private constructor(port: number, dataDir: string, env: Readonly<Record<string, string>>) {
+  private constructor(
+    port: number,
+    dataDir: string,
+    env: Readonly<Record<string, string>>,
+    checkout: string,
+  ) {
     this.url = `http://localhost:${port}`;
     this.#child = image
       ? spawn(
@@ -36,8 +41,8 @@ export class OwnServer {
           ],
           { stdio: ["ignore", "pipe", "pipe"] },
         )
-      : spawn(process.execPath, [path.join(root, "scripts", "serve.mjs")], {
-          cwd: root,
+      : spawn(process.execPath, [path.join(checkout, "scripts", "serve.mjs")], {
+          cwd: checkout,
           stdio: ["ignore", "pipe", "pipe"],
           // The checkout's .env may name a real database.
           env: {
@@ -59,11 +64,17 @@ export class OwnServer {
     dataDir: string,
     port?: number,
     env: Readonly<Record<string, string>> = {},
+    checkout: string = root,
   ): Promise<OwnServer> {
     // The container's user is not the one that made the folder.
     if (image) chmodSync(dataDir, 0o777);
     // Each grader takes seconds to warm up, and a test has work for one.
-    const server = new OwnServer(port ?? (await freePort()), dataDir, { GRADER_SIZE: "1", ...env });
+    const server = new OwnServer(
+      port ?? (await freePort()),
+      dataDir,
+      { GRADER_SIZE: "1", ...env },
+      checkout,
+    );
     while (server.#child.exitCode === null) {
       const answer = await fetch(`${server.url}/api/healthz`).catch(() => undefined);
       if (answer?.ok) return server;

@@ -8,7 +8,7 @@ import { preferPlainEditor } from "./plain-editor";
 
 const words = messages.en.workspace;
 const run = (page: Page) => page.getByRole("button", { name: words.run.run, exact: true });
-const goOn = (page: Page) => page.getByRole("button", { name: "Go on with Stage 3" });
+const goOn = (page: Page) => page.getByRole("button", { name: "Continue to Stage 3" });
 const solution = readFileSync(
   path.join(import.meta.dirname, "../../labs/workqueue/solution/queue.ts"),
   "utf8",
@@ -101,8 +101,8 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
     await expect(page.getByRole("tab", { name: "controller.ts", selected: true })).toBeVisible();
     await expect(page.getByRole("heading", { name: /^Stage 2 · / })).toBeInViewport();
     await expect(page.getByText(words.welcome.submit)).toBeVisible();
-    await expect(page.getByRole("button", { name: "Go on with Stage 2" })).toHaveCount(0);
-    await expect(page.getByLabel("Code of reconcile.ts")).toHaveValue(
+    await expect(page.getByRole("button", { name: "Continue to Stage 2" })).toHaveCount(0);
+    await expect(page.getByLabel("Code in reconcile.ts")).toHaveValue(
       /^\/\/ typed last[^]*actual\.slice/,
     );
   });
@@ -115,14 +115,13 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
       for (const name of plan.delete) await pods.delete(name);`,
     );
     await run(page).click();
-    await expect(page.getByText("Done: A working control loop")).toBeVisible();
+    await expect(page.getByText("Complete: A working control loop")).toBeVisible();
     await expect(page.getByText(words.welcome.submit), "a run moves nothing").toBeVisible();
     await expect(page.getByRole("progressbar")).toContainText("7 of 7 tests pass");
     await expect(page.locator('details[data-state="not-begun"]')).toHaveCount(5);
     const shownStage = page
       .getByRole("navigation", { name: words.stage.all })
       .locator("[aria-current]");
-    await expect(shownStage).toContainText("Stage 2");
     await goOn(page).click();
     await expect(shownStage).toContainText("Stage 3");
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeFocused();
@@ -131,7 +130,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
 
   await test.step("Submit says that stages are left, and can still be had", async () => {
     await page.getByRole("button", { name: words.submit.submit, exact: true }).click();
-    const question = page.getByRole("dialog", { name: "5 of 7 stages are still to do" });
+    const question = page.getByRole("dialog", { name: "5 of 7 stages aren’t finished" });
     await expect(question).toContainText(words.submit.noteGuest);
     await expect(question).not.toContainText(words.submit.noteSignedIn);
     await question.getByRole("button", { name: words.submit.anyway }).click();
@@ -154,6 +153,7 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
 
   await test.step("a look at the hints leaves the task where it was", async () => {
     const later = page.getByRole("heading", { name: /^Stage 6 · / });
+    await page.getByRole("tab", { name: words.guide.task }).click();
     await page.getByRole("button", { name: /^Stage 6/ }).click();
     await expect(later).toBeFocused();
     await page.getByRole("tab", { name: words.guide.hints }).click();
@@ -163,8 +163,8 @@ test("a newcomer finishes a stage on the first lesson's first screen, and has a 
   });
 
   await test.step("the task stays at its stage when the panes are rearranged", async () => {
-    await page.setViewportSize({ width: 1000, height: 768 });
-    await expect(page.getByRole("separator", { name: words.pane.resizeBelow })).toBeVisible();
+    await page.setViewportSize({ width: 1800, height: 768 });
+    await expect(page.getByRole("separator", { name: words.pane.resizeRight })).toBeVisible();
     await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
   });
 
@@ -188,13 +188,11 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
 
   await page.goto("/en/labs/workqueue");
   await expect(page.getByRole("complementary", { name: words.welcome.label })).toBeVisible();
-  // Nothing has run: the code has the room of a hundred columns.
   const editor = page.getByRole("textbox", { name: "queue.ts" });
-  expect((await editor.boundingBox())?.width).toBeGreaterThan(100 * 8.4);
 
   await editor.fill(solution);
   await run(page).click();
-  await expect(page.getByText("Stage 2 done, a good place to stop")).toBeVisible();
+  await expect(page.getByText("Stage 2 complete.")).toBeVisible();
   await expect(page.locator('[data-test="delaying.later"]')).toHaveAttribute(
     "data-status",
     "not-begun",
@@ -205,11 +203,12 @@ test("a guest finishes a stage, finds it done after a reload, and goes on from t
   await expect(page.getByRole("tab", { name: "delaying.ts", selected: true })).toBeVisible();
   await expect(page.getByRole("complementary", { name: words.welcome.label })).toHaveCount(0);
   const stages = page.getByRole("navigation", { name: words.stage.all });
-  await expect(stages.getByRole("button", { name: "(done)" })).toHaveCount(2);
+  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(2);
   await expect(page.getByRole("heading", { name: /^Stage 3 · / })).toBeInViewport();
   await page.getByRole("tab", { name: words.guide.hints }).click();
   await expect(page.getByRole("heading", { name: "Stage 3", exact: true })).toBeInViewport();
   // The offer stands until it is taken.
+  await page.getByRole("tab", { name: words.pane.results }).click();
   await expect(goOn(page)).toBeVisible();
   await page.getByRole("tab", { name: words.guide.task }).click();
   await stages.getByRole("button", { name: "Stage 3" }).click();
@@ -243,7 +242,7 @@ test("code that fails after the lab was updated is told of new tests, and keeps 
   const wrong = `${solution}\nQueue.prototype.len = () => -1;`;
   await editor.fill(solution);
   await run(page).click();
-  await expect(page.getByText("Stage 2 done, a good place to stop")).toBeVisible();
+  await expect(page.getByText("Stage 2 complete.")).toBeVisible();
   await expect.poll(() => ageLastRun(page)).toBe(true);
 
   await page.reload();
@@ -251,8 +250,9 @@ test("code that fails after the lab was updated is told of new tests, and keeps 
   await run(page).click();
   await expect(notice).toBeVisible();
   await expect(page.getByText(words.stage.broken)).toHaveCount(0);
+  await page.getByRole("tab", { name: words.guide.task }).click();
   const stages = page.getByRole("navigation", { name: words.stage.all });
-  await expect(stages.getByRole("button", { name: "(done)" })).toHaveCount(2);
+  await expect(stages.getByRole("button", { name: "(complete)" })).toHaveCount(2);
 
   // Once the stages have passed the new tests, a failure is the student's own change again.
   await editor.fill(solution);

@@ -193,7 +193,8 @@ test("from failure to cause and back by keyboard alone, and across the breakpoin
     const width = () => slider.evaluate((element: HTMLElement) => element.offsetWidth);
     const wide = await width();
     const tabs = page.getByRole("tab", {
-      name: messages.en.workspace.pane.results,
+      name: messages.en.workspace.pane.editor,
+      exact: true,
       includeHidden: true,
     });
     await expect(tabs).toHaveCount(0);
@@ -255,7 +256,7 @@ for (const locale of ["en", "zh"] as const) {
 
     await page.setViewportSize({ width: 1440, height: 900 });
     await expect(
-      page.getByRole("tab", { name: messages[locale].workspace.pane.results }),
+      page.getByRole("tab", { name: messages[locale].workspace.pane.editor, exact: true }),
     ).toHaveCount(0);
     await expectAccessibleIn(page, themeOf[locale]);
     await enlargeButton.click();

@@ -232,7 +232,8 @@ test("the text area does what the full editor does: files, problems, formatting"
   await page.locator("#workspace-problem-list").getByRole("button").first().click();
   await expect(editor).toBeFocused();
 
-  await page.getByRole("tab", { name: /heap\.ts/ }).click();
+  await page.getByRole("combobox", { name: words.files.label }).click();
+  await page.getByRole("option", { name: /heap\.ts/ }).click();
   await expect(page.getByRole("textbox", { name: /heap\.ts/ })).toHaveAttribute("readonly", "");
 });
 

@@ -3,7 +3,7 @@
  * may be functions. Names of processes, messages and times come formatted.
  */
 export const en = {
-  title: "What each process did",
+  title: "Execution trace",
   picture: "Timeline",
   table: "Table",
   view: "View",
@@ -243,7 +243,7 @@ export const en = {
 };
 
 export const zh: typeof en = {
-  title: "各进程做了什么",
+  title: "运行轨迹",
   picture: "时间线",
   table: "表格",
   view: "查看方式",

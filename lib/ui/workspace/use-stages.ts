@@ -2,7 +2,9 @@
 import { useSyncExternalStore } from "react";
 import type { SourceFiles } from "@/lib/contract/report";
 import { sameCode, unwrittenStages } from "@/lib/contract/stage-code";
+import { isDone } from "@/lib/contract/stages";
 import type { FileStore } from "./file-store";
+import { lastRun } from "./run-state";
 import type { SubmissionState } from "./submission-state";
 import type { WorkspaceLab } from "./types";
 import type { Run } from "./use-run";
@@ -26,13 +28,22 @@ export function passedFiles(state: SubmissionState): SourceFiles | undefined {
 export function useStages(
   lab: WorkspaceLab,
   files: FileStore,
-  run: Pick<Run, "done">,
+  run: Pick<Run, "done" | "state">,
   submission: SubmissionState,
   recorded: readonly string[] = [],
 ): StageProgress {
   const ids = lab.groups.map(({ id }) => id);
   const passed = passedFiles(submission);
   const finished = ids.filter((id) => run.done?.includes(id) || recorded.includes(id));
+  const last = lastRun(run.state);
+  // A student may solve a stage without the functions that the starter suggests.
+  const solvedOtherwise = (last ? unwrittenIn(lab, last.files) : []).filter((id) =>
+    isDone({
+      tests: (last?.report.tests ?? []).flatMap(({ group, hidden, status }) =>
+        group === id && !hidden ? [status] : [],
+      ),
+    }),
+  );
   // A string, so that typing renders the workspace again only when the answer changes.
   const doneIds = useSyncExternalStore(
     files.subscribe,
@@ -41,7 +52,9 @@ export function useStages(
       if (passed && Object.keys(text).every((path) => sameCode(text[path], passed[path])))
         return ids.join();
       const unwritten = finished.length > 0 ? unwrittenIn(lab, text) : [];
-      return finished.filter((id) => !unwritten.includes(id)).join();
+      return finished
+        .filter((id) => !unwritten.includes(id) || solvedOtherwise.includes(id))
+        .join();
     },
     () => "",
   );

@@ -24,6 +24,11 @@ async function load(setup: EditorSetup, locale: string): Promise<MonacoApi> {
     loadLibraries(setup),
   ])) as unknown as [MonacoApi, Library[]];
   configureTypeScript(api, setup, libraries);
+  // On Linux, Monaco has another key for this.
+  api.editor.addKeybindingRule({
+    keybinding: api.KeyMod.Alt | api.KeyCode.F12,
+    command: "editor.action.peekDefinition",
+  });
   if (locale === "zh") {
     // Written by scripts/build-tools/editor-messages.ts. The worker starts from a blob, so the address must be whole.
     const customWorkerPath = new URL(`${setup.vs}/typescript-zh.js`, location.href).href;

@@ -62,6 +62,13 @@ function applyTheme(api: MonacoApi): void {
       "editorError.foreground": token("--fail"),
       "editorWarning.foreground": token("--warn"),
       "editorGutter.background": token("--surface-1"),
+      "peekView.border": token("--accent"),
+      "peekViewTitle.background": token("--surface-2"),
+      "peekViewEditor.background": token("--surface-0"),
+      "peekViewEditorGutter.background": token("--surface-0"),
+      "peekViewEditor.matchHighlightBackground": token("--warn-soft"),
+      "peekViewResult.background": token("--surface-2"),
+      "peekViewResult.matchHighlightBackground": token("--warn-soft"),
       focusBorder: token("--focus"),
       // Unused names fade, but stay readable (the default halves their contrast).
       "editorUnnecessaryCode.opacity": "#000000d9",

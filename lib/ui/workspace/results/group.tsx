@@ -10,7 +10,7 @@ import styles from "./results.module.css";
 import { TestItem } from "./test-item";
 import type { GroupView } from "./view";
 
-/** A stage and its tests: open if it is the current one or has a failure. `openId` is the test whose details are open at first. */
+/** A stage and its tests: open if it is the current one or has the first failure. `openId` is the test whose details are open at first. */
 export function Group({
   group,
   openId,
@@ -30,11 +30,7 @@ export function Group({
   const needs = lab.groups.flatMap(({ id, title }) =>
     group.needs.includes(id) ? [stageName(say(title))] : [],
   );
-  const isOpen =
-    group.state === "at-work" ||
-    group.tests.some(
-      ({ id, status }) => id === openId || (status === "failed" && !group.isBroken && !onServer),
-    );
+  const isOpen = group.state === "at-work" || group.tests.some(({ id }) => id === openId);
   return (
     <details className={styles.group} data-state={group.state} open={isOpen}>
       <summary className={styles.groupHead}>
