@@ -122,6 +122,10 @@ test("a student finds their way around the largest lab on a laptop and a phone",
     await page.keyboard.press("Enter");
     await expect(openTab(page)).toHaveText("termination.ts");
     await expect(page.locator(".monaco-editor.focused")).toBeVisible();
+    await page.keyboard.press("ControlOrMeta+p");
+    await expect(page.getByRole("combobox", { name: words.files.search })).toHaveValue("");
+    await page.keyboard.press("Escape");
+    await expect(list).toBeHidden();
   });
 
   await test.step("a correct stage says what it needs, and the code keeps a hundred columns", async () => {
@@ -219,8 +223,8 @@ test("ticks and code agree in another language, on another device and after a pa
   await test.step("without a draft, the editor opens with the submitted code", async () => {
     await submitSolution("reconcile-loop");
     await other.goto("/en/labs/reconcile-loop");
-    await expect(other.getByLabel("Code in controller.ts")).toHaveValue(
-      solution("reconcile-loop", "controller.ts"),
+    await expect(other.getByRole("textbox")).toHaveValue(
+      solution("reconcile-loop", "reconcile.ts"),
     );
     await expect(ticked(other)).toHaveCount(7);
   });

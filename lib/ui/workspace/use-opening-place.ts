@@ -34,6 +34,8 @@ export function useOpeningPlace(
     const start = stageStart(lab, files.get(), id);
     if (start && !hasActed.current && (isFirstVisit.current || start.file === activePath))
       openFile(start.file, "line" in start ? start : undefined);
+    // The student was quicker. Remember the file that they started in.
+    else if (!hasLastFile) openFile(activePath);
   });
   useEffect(() => {
     if (stage) open(stage);
