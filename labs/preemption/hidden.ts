@@ -15,7 +15,7 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.victims",
         {
-          en: "Random pods find the same victims on every node as in the reference solution",
+          en: "Random pods get the same victims on every node as in the reference solution",
           zh: "任意 Pod，每个节点上的牺牲者都与参考实现一致",
         },
         (t) =>
@@ -76,7 +76,10 @@ async function compare(
       await ask(new OffsetZero(context, nodes, pods, { pdbs, quiet: true }), preemptors),
     );
   }
-  t.expect(answers[1], { en: "What your code returns", zh: "你的代码的结果" }).toEqual(answers[0]);
+  t.expect(answers[1], {
+    en: "Your result differs from the reference solution's",
+    zh: "你的结果与参考实现不一致",
+  }).toEqual(answers[0]);
 }
 
 const first: Random = Object.freeze({

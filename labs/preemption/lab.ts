@@ -4,12 +4,12 @@ export default defineLab({
   id: "preemption",
   title: { en: "Build preemption", zh: "实现抢占" },
   summary: {
-    en: "kube-scheduler's preemption: which pods on a node would have to go, which of them may stay after all, on which node preemption does the least harm, and how the victims are removed.",
+    en: "Build kube-scheduler's preemption: choose the victims on each node, pick the node where preemption does the least harm, and delete those pods.",
     zh: "kube-scheduler 的抢占：一个节点上哪些 Pod 必须离开，其中哪些其实可以留下，选择哪个节点损失最小，以及怎样移走牺牲者。",
   },
   built: {
-    en: "You have built what happens when an important pod finds no room. You also know why it sometimes does nothing: evicting pods that would not help is worse than waiting.",
-    zh: "你实现了重要的 Pod 找不到位置时发生的事，也明白了它有时为什么按兵不动：驱逐了也无济于事，还不如等待。",
+    en: "You have built the code that makes room for an important pod. You also know why it sometimes does nothing: deleting pods that wouldn't help is worse than waiting.",
+    zh: "你实现了为重要的 Pod 腾出位置的过程，也明白了它有时为什么按兵不动：删了 Pod 也无济于事，还不如等待。",
   },
   stages: { cost: 15, victims: 20, choice: 25, plugin: 20, telling: 25 },
   points: 30,

@@ -18,14 +18,18 @@ export default suite<Modules>((lab) => {
     { en: "Stage 2: the victims on one node", zh: "阶段 2：单个节点上的牺牲者" },
     () => victimsTests(lab),
   );
-  lab.group("choice", { en: "Stage 3: which node", zh: "阶段 3：选择哪个节点" }, () => {
+  lab.group("choice", { en: "Stage 3: choose the node", zh: "阶段 3：选择哪个节点" }, () => {
     dryRunTests(lab);
     choiceTests(lab);
   });
-  lab.group("plugin", { en: "Stage 4: decide", zh: "阶段 4：做出决定" }, () => {
-    eligibilityTests(lab);
-    decidingTests(lab);
-  });
+  lab.group(
+    "plugin",
+    { en: "Stage 4: decide whether to preempt", zh: "阶段 4：决定是否抢占" },
+    () => {
+      eligibilityTests(lab);
+      decidingTests(lab);
+    },
+  );
   lab.group("telling", { en: "Stage 5: remove the victims", zh: "阶段 5：移走牺牲者" }, () => {
     tellingTests(lab);
     executorTests(lab);

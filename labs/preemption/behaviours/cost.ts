@@ -41,13 +41,13 @@ export function costTests(lab: Builder): void {
           pod("high", { priority: 2, start: 30 }),
         ),
         {
-          en: 'The pod "high" has priority 2; "low" has 1, and has been running for longer. The more important pod',
-          zh: "high 的优先级是 2；low 是 1，但运行得更久。更重要的 Pod",
+          en: 'The pod "high" (priority 2) should be more important than "low" (priority 1), although "low" has run longer',
+          zh: "high（优先级 2）应比 low（优先级 1）更重要，即使 low 运行得更久",
         },
       ).toBe("high");
       t.expect(moreImportant(t, pod("negative", { priority: -1 }), pod("none")), {
-        en: "The more important of a pod without a priority, which counts as 0, and a pod with -1",
-        zh: "没写优先级的 Pod（按 0 计算）与优先级为 -1 的 Pod，哪个更重要",
+        en: "A pod without a priority counts as 0, so it should be more important than a pod with priority -1",
+        zh: "没写优先级的 Pod 按 0 计算，应比优先级为 -1 的更重要",
       }).toBe("none");
     },
   );
@@ -66,15 +66,15 @@ export function costTests(lab: Builder): void {
           pod("old", { priority: 5, start: 10 }),
         ),
         {
-          en: 'Both have priority 5, and "old" started 20 minutes before "young". The more important pod',
-          zh: "两者优先级都是 5；old 比 young 早启动 20 分钟。更重要的 Pod",
+          en: 'Both pods have priority 5. The pod "old" started 20 minutes earlier, so it should be more important',
+          zh: "两个 Pod 的优先级都是 5。old 早启动 20 分钟，应当更重要",
         },
       ).toBe("old");
       t.expect(
         moreImportant(t, pod("unseen", { priority: 5 }), pod("young", { priority: 5, start: 30 })),
         {
-          en: 'The pod "unseen" has no start time, because the kubelet has not started it yet. No work is lost with it. The more important pod',
-          zh: "kubelet 还没有处理 unseen：它没有启动时间，移走它没有损失。更重要的 Pod",
+          en: 'The pod "unseen" hasn\'t started yet, so it should be less important than a running pod with the same priority',
+          zh: "unseen 还没有启动，应不如优先级相同、已在运行的 Pod 重要",
         },
       ).toBe("young");
       t.expect(
@@ -84,19 +84,19 @@ export function costTests(lab: Builder): void {
           pod("b", { priority: 5, start: 10 }),
         ),
         {
-          en: "The more important of two pods with the same priority and start time",
-          zh: "优先级和启动时间都相同的两个 Pod，哪个更重要",
+          en: "If two pods have the same priority and start time, neither should be more important",
+          zh: "优先级和启动时间都相同的两个 Pod，应不分上下",
         },
       ).toBe("neither");
       t.expect(moreImportant(t, pod("a", { priority: 5 }), pod("b", { priority: 5 })), {
-        en: "The more important of two pods with the same priority that have not started",
-        zh: "优先级相同、都还没有启动的两个 Pod，哪个更重要",
+        en: "If two pods have the same priority and neither has started, neither should be more important",
+        zh: "优先级相同、都还没有启动的两个 Pod，应不分上下",
       }).toBe("neither");
       t.expect(
         moreImportant(t, pod("zero", { priority: 0, start: 30 }), pod("none", { start: 10 })),
         {
-          en: "The more important of a pod with priority 0 and an older pod without a priority",
-          zh: "优先级为 0 的 Pod 与启动更早、没写优先级的 Pod，哪个更重要",
+          en: "No priority counts as 0, so an older pod without a priority should be more important than a pod with priority 0",
+          zh: "没写优先级按 0 计算，所以启动更早、没写优先级的 Pod 应比优先级为 0 的更重要",
         },
       ).toBe("none");
     },
@@ -110,8 +110,8 @@ export function costTests(lab: Builder): void {
     },
     (t) => {
       t.expect(split(t, [web[0]!, db, web[1]!, web[2]!], [budget("web", 1)]), {
-        en: "web-1, db, web-2 and web-3 are checked in this order. The budget for app=web allows 1 disruption, which web-1 uses up. The protected pods and the others",
-        zh: "依次检查 web-1、db、web-2、web-3；app=web 的预算允许 1 次中断，web-1 就把它用完了。受保护的 Pod，以及其余的",
+        en: "The pods are web-1, db, web-2 and web-3, in that order. The budget for app=web allows 1 disruption. web-1 uses it up, so web-2 and web-3 should be protected",
+        zh: "Pod 依次是 web-1、db、web-2、web-3。app=web 的预算允许 1 次中断，被 web-1 用完，所以 web-2 和 web-3 应受保护",
       }).toEqual({ violating: ["web-2", "web-3"], nonViolating: ["web-1", "db"] });
     },
   );
@@ -130,26 +130,26 @@ export function costTests(lab: Builder): void {
           [budget("web", 0, { namespace: "test" })],
         ),
         {
-          en: "A budget in the namespace test allows no disruption of app=web. web-1 is in default, and web-test is in test. The protected pods and the others",
-          zh: "命名空间 test 的预算不允许 app=web 有任何中断。web-1 在 default，web-test 在 test。受保护的 Pod，以及其余的",
+          en: 'A budget in the namespace "test" allows no disruption of app=web. It should protect web-test, but not web-1, which is in "default"',
+          zh: "命名空间 test 的预算不允许中断 app=web。它应保护 web-test，而不保护 default 里的 web-1",
         },
       ).toEqual({ violating: ["web-test"], nonViolating: ["web-1"] });
       t.expect(split(t, [web[0]!, db], [budget("", 0)]), {
-        en: "A budget with the selector {} allows no disruption. For preemption, this selector matches no pod. The protected pods and the others",
-        zh: "选择器为 {} 的预算不允许任何中断：抢占把它当作不针对任何 Pod。受保护的 Pod，以及其余的",
+        en: "A budget with the selector {} allows no disruption. For preemption, an empty selector matches nothing, so no pod should be protected",
+        zh: "选择器为 {} 的预算不允许任何中断。抢占时，空选择器不匹配任何 Pod，所以不应有 Pod 受保护",
       }).toEqual({ violating: [], nonViolating: ["web-1", "db"] });
       const unreadable: PodDisruptionBudget = {
         ...budget("web", 0),
         spec: { selector: { matchExpressions: [{ key: "app", operator: "In", values: [] }] } },
       };
       t.expect(split(t, [web[0]!, db], [unreadable, budget("db", 0)]), {
-        en: "One budget has an invalid selector (In without values), and another allows no disruption of app=db. The first protects no pod, but the second must still count. The protected pods and the others",
-        zh: "一个预算的选择器无效（In 没有给出值），另一个针对 app=db，不允许任何中断：前者不保护任何 Pod，后者仍然有效。受保护的 Pod，以及其余的",
+        en: "One budget has an invalid selector (In without values), and should be ignored. Another allows no disruption of app=db, and should still protect db",
+        zh: "一个预算的选择器无效（In 没有给出值），应被忽略。另一个不允许中断 app=db，仍应保护 db",
       }).toEqual({ violating: ["db"], nonViolating: ["web-1"] });
       const twins = [web[0]!, pod("web-1", { app: "web", namespace: "test" })];
       t.expect(split(t, twins, [budget("web", 1), budget("web", 1, { namespace: "test" })]), {
-        en: "The namespaces default and test each have a pod web-1 and a budget with the same name that allows 1 disruption. The protected pods and the others",
-        zh: "命名空间 default 和 test 各有一个 Pod web-1，以及一个允许 1 次中断的同名预算。受保护的 Pod，以及其余的",
+        en: 'The namespaces "default" and "test" each have a pod web-1, and a budget with the same name that allows 1 disruption. The budgets are separate, so neither pod should be protected',
+        zh: "命名空间 default 和 test 各有一个 web-1，以及一个允许 1 次中断的同名预算。两个预算互不相干，所以两个 Pod 都不应受保护",
       }).toEqual({ violating: [], nonViolating: ["web-1", "web-1"] });
       t.expect(
         split(
@@ -163,8 +163,8 @@ export function costTests(lab: Builder): void {
           ],
         ).violating,
         {
-          en: "Only the last of four budgets applies to db, and it allows no disruption. The protected pods",
-          zh: "四个预算里只有最后一个针对 db，它不允许任何中断。受保护的 Pod",
+          en: "Only the last of four budgets applies to db. It allows no disruption, so db should be protected",
+          zh: "四个预算里只有最后一个针对 db。它不允许中断，所以 db 应受保护",
         },
       ).toEqual(["db"]);
     },
@@ -178,33 +178,33 @@ export function costTests(lab: Builder): void {
     },
     (t) => {
       t.expect(split(t, web, [budget("web", 1, { disrupted: ["web-1"] })]), {
-        en: "disruptionsAllowed is 1, and web-1 is in disruptedPods, so it is already counted. web-2 may go, and web-3 is protected. The protected pods and the others",
-        zh: "web-1 在 disruptedPods 里，所以 disruptionsAllowed 的 1 已经不含它：web-2 可以离开，web-3 不行。受保护的 Pod，以及其余的",
+        en: "disruptionsAllowed is 1. web-1 is in disruptedPods, so it has already been counted. web-2 uses up the budget, so only web-3 should be protected",
+        zh: "disruptionsAllowed 是 1。web-1 在 disruptedPods 里，已经计过数；web-2 用完预算，所以只有 web-3 应受保护",
       }).toEqual({ violating: ["web-3"], nonViolating: ["web-1", "web-2"] });
       t.expect(split(t, web, [budget("web", 0, { disrupted: ["web-2"] })]), {
-        en: "disruptionsAllowed is 0, and web-2 is in disruptedPods, so the budget does not protect it. The protected pods and the others",
-        zh: "disruptionsAllowed 是 0，而 web-2 在 disruptedPods 里，所以预算不保护它。受保护的 Pod，以及其余的",
+        en: "disruptionsAllowed is 0. web-2 is in disruptedPods, so it should be the only pod that isn't protected",
+        zh: "disruptionsAllowed 是 0。web-2 在 disruptedPods 里，所以只有它不受保护",
       }).toEqual({ violating: ["web-1", "web-3"], nonViolating: ["web-2"] });
     },
   );
 
   lab.test(
     "cost.budget-several",
-    { en: "A pod counts for every budget that selects it", zh: "Pod 对每个选中它的预算都计数" },
+    { en: "A pod counts against every budget that selects it", zh: "Pod 对每个选中它的预算都计数" },
     (t) => {
       t.expect(split(t, [...web, db], [budget("web", 0), anyApp(3)]), {
-        en: "One budget allows no disruption of web pods, and another allows 3 disruptions of pods with any app. The three web pods use up the second budget too, although the first one protects them. The protected pods and the others",
-        zh: "一个预算不允许任何 web Pod 离开，另一个允许 3 个带 app 标签的 Pod 离开。三个 web Pod 虽然已被第一个保护，也会用完第二个。受保护的 Pod，以及其余的",
+        en: "One budget allows no disruption of web pods. Another allows 3 disruptions of any pod with an app label. The three web pods use up the second budget too, so db should also be protected",
+        zh: "一个预算不允许中断 web Pod，另一个允许中断 3 个带 app 标签的 Pod。三个 web Pod 会把第二个预算也用完，所以 db 也应受保护",
       }).toEqual({ violating: ["web-1", "web-2", "web-3", "db"], nonViolating: [] });
       t.expect(split(t, [web[0]!], [budget("web", 1), anyApp(0)]).violating, {
-        en: "The first budget for web-1 allows a disruption, and the second allows none. The protected pods",
-        zh: "针对 web-1 的第一个预算允许 1 次中断，第二个不允许。受保护的 Pod",
+        en: "Two budgets select web-1, and only the first allows a disruption. The pod should be protected",
+        zh: "两个预算都选中 web-1，只有第一个允许中断。它应受保护",
       }).toEqual(["web-1"]);
       t.expect(
         split(t, [web[0]!], [budget("web", 0, { disrupted: ["web-1"] }), anyApp(0)]).violating,
         {
-          en: "web-1 is in disruptedPods of the first budget only, and the second allows no disruption. The protected pods",
-          zh: "web-1 只在第一个预算的 disruptedPods 里，第二个预算不允许任何中断。受保护的 Pod",
+          en: "web-1 is in the first budget's disruptedPods only. The second budget allows no disruption, so the pod should be protected",
+          zh: "web-1 只在第一个预算的 disruptedPods 里。第二个预算不允许中断，所以它应受保护",
         },
       ).toEqual(["web-1"]);
     },

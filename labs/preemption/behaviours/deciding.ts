@@ -52,8 +52,8 @@ export function decidingTests(lab: Builder): void {
         ],
       );
       t.expect(await scene.postFilter(scene.plugin(), vip), {
-        en: "On a, a pod with priority 9 would have to go; on b, one with priority 1",
-        zh: "a 上占着位置的 Pod 优先级是 9，b 上是 1",
+        en: "The victim would have priority 9 on node a, and 1 on b. The pod should be nominated for b",
+        zh: "节点 a 上的牺牲者优先级是 9，b 上的是 1。Pod 应被提名到 b",
       }).toEqual({ nominated: '"b"', status: "Success" });
     },
   );
@@ -76,8 +76,8 @@ export function decidingTests(lab: Builder): void {
       t.expect(
         { ...attempt, tried },
         {
-          en: "The first node is cordoned, and the node tiny is smaller than the pod, so both have the status UnschedulableAndUnresolvable. The pods that were removed from copies of nodes",
-          zh: "第一个节点被 cordon，tiny 比 Pod 还小：状态都是 UnschedulableAndUnresolvable。试运行中移走过的 Pod",
+          en: 'One node is cordoned, and the node "tiny" is smaller than the pod. Both are UnschedulableAndUnresolvable, so the dry run should skip them. "tried" lists the pods that it removed',
+          zh: "一个节点被 cordon，节点 tiny 比 Pod 还小。两者都是 UnschedulableAndUnresolvable，试运行应跳过它们。tried 是试运行中移走过的 Pod",
         },
       ).toEqual({ nominated: '"b"', status: "Success", tried: ["p3 on b"] });
     },
@@ -97,7 +97,7 @@ export function decidingTests(lab: Builder): void {
         pod("p1", { on: "b", priority: 1 }),
       ]);
       t.expect(await scene.preempt(vip), {
-        en: 'a has no lower pods, the lower pod on b is too small, and the third node is cordoned and was not tried. The nominatedNodeName must be "", which ends an earlier nomination',
+        en: 'Node a has no lower-priority pods, the one on b is too small, and the third node is cordoned. No pod should be deleted, and nominatedNodeName should be "" to clear any earlier nomination',
         zh: 'a 上没有优先级更低的 Pod；b 上有，但太小；第三个节点被 cordon，没有尝试。nominatedNodeName 应为 ""，以清除以前的提名',
       }).toEqual({
         nominated: '""',
@@ -107,8 +107,8 @@ export function decidingTests(lab: Builder): void {
       });
       const hopeless = new Scene(t, [nodes[2]!], []);
       t.expect((await hopeless.preempt(vip)).status, {
-        en: "The message in a cluster with only the cordoned node",
-        zh: "集群里只有被 cordon 的节点时的消息",
+        en: "The only node is cordoned, so the message should say that preemption is not helpful",
+        zh: "唯一的节点被 cordon，消息应说明抢占没有帮助",
       }).toBe(
         "Unschedulable: preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.",
       );
@@ -128,8 +128,8 @@ export function decidingTests(lab: Builder): void {
         ],
       );
       t.expect(await scene.preempt(again), {
-        en: "The victim on vip's nominated node is shutting down. Nothing must be deleted, and there must be no nominatingInfo",
-        zh: "vip 被提名的节点上，牺牲者正在终止：不应删除任何 Pod，也不应有 nominatingInfo",
+        en: "A victim is still terminating on the pod's nominated node. Nothing more should be deleted, and there should be no nominatingInfo",
+        zh: "提名节点上的牺牲者还在终止。不应再删除 Pod，也不应返回 nominatingInfo",
       }).toEqual({
         nominated: "none",
         calls: [],
@@ -154,12 +154,12 @@ export function decidingTests(lab: Builder): void {
         quiet: true,
       });
       t.expect(decide(t, scene, again), {
-        en: "vip's victim is shutting down on its nominated node a, which was cordoned. What is passed to prepareCandidate",
-        zh: "vip 的牺牲者正在被提名的节点 a 上终止，但 a 被 cordon 了。传给 prepareCandidate 的内容",
+        en: 'The pod "vip" has a victim terminating on its nominated node, but that node has been cordoned. It should preempt on b instead. Calls to prepareCandidate',
+        zh: "vip 的牺牲者正在提名节点上终止，但该节点被 cordon 了，应改在 b 上抢占。对 prepareCandidate 的调用",
       }).toEqual(["p2 on b for vip"]);
       t.expect(decide(t, scene, pod("vip", { priority: 100, cpu: "2", nominated: "deleted" })), {
-        en: "vip's nominated node no longer exists. What is passed to prepareCandidate",
-        zh: "vip 被提名的节点已经不存在。传给 prepareCandidate 的内容",
+        en: 'The nominated node of the pod "vip" no longer exists, so it should preempt on b. Calls to prepareCandidate',
+        zh: "vip 的提名节点已不存在，应在 b 上抢占。对 prepareCandidate 的调用",
       }).toEqual(["p2 on b for vip"]);
       t.expect(
         decide(
@@ -168,8 +168,8 @@ export function decidingTests(lab: Builder): void {
           pod("meek", { priority: 100, cpu: "2", spec: { preemptionPolicy: "Never" } }),
         ),
         {
-          en: "A pod without a nomination has the policy Never. What is passed to prepareCandidate",
-          zh: "没有被提名的 Pod，策略为 Never。传给 prepareCandidate 的内容",
+          en: "The pod has preemptionPolicy Never, so prepareCandidate should not be called",
+          zh: "Pod 的 preemptionPolicy 是 Never，不应调用 prepareCandidate",
         },
       ).toEqual([]);
     },
@@ -189,8 +189,8 @@ export function decidingTests(lab: Builder): void {
       t.expect(
         decide(t, new Scene(t, [node("a"), node("b")], pods, { pdbs: [budget("web", 0)] }), vip),
         {
-          en: "The victim on a is less important than the one on b, but a budget protects it. What is passed to prepareCandidate",
-          zh: "a 上的牺牲者不如 b 上的重要，但受预算保护。传给 prepareCandidate 的内容",
+          en: "The victim on node a is less important than the one on b, but a budget protects it, so b should be chosen. Calls to prepareCandidate",
+          zh: "节点 a 上的牺牲者不如 b 上的重要，但受预算保护，所以应选 b。对 prepareCandidate 的调用",
         },
       ).toEqual(["batch on b for vip"]);
     },
@@ -221,8 +221,8 @@ export function decidingTests(lab: Builder): void {
       );
       for (let i = 0; i < 40; i++) evaluator.preempt(state, vip, diagnosis);
       t.expect([...chosen].sort(), {
-        en: "Three equal nodes, of which one candidate is enough. The nodes that were chosen in 40 attempts. Each must be chosen at times, or pods on the first one would always suffer",
-        zh: "三个一样的节点，1 个候选就够。40 次尝试中被抢占的节点：每个都应轮到，否则总是抢占第一个节点的 Pod",
+        en: "There are three equal nodes, and one candidate is enough. Each should be chosen sometimes, so that preemption doesn't always hit the first. Nodes chosen in 40 attempts",
+        zh: "有三个相同的节点，1 个候选就够。每个节点都应有机会被选中，否则总是抢占第一个。40 次尝试中选中过的节点",
       }).toEqual(names);
     },
   );
@@ -250,8 +250,8 @@ export function decidingTests(lab: Builder): void {
           minCandidateNodesAbsolute: 1,
         }),
         {
-          en: "Of 7 nodes only a to d are Unschedulable, with victims of priority 3, 1, 9 and 5. 50% of them are enough, and random.int returns its upper limit, so d and a are tried. What is passed to prepareCandidate",
-          zh: "7 个节点里只有 a 到 d 是 Unschedulable，牺牲者的优先级依次是 3、1、9、5。找到其中 50% 就够，random.int 返回上限，所以应当尝试 d 和 a。传给 prepareCandidate 的内容",
+          en: "Of 7 nodes, only a to d are Unschedulable, with victims of priority 3, 1, 9 and 5. The dry run needs 50% of them, and random.int returns its upper bound, so it should try d and a. Calls to prepareCandidate",
+          zh: "7 个节点里只有 a 到 d 是 Unschedulable，牺牲者的优先级依次是 3、1、9、5。找到其中 50% 就够，random.int 返回上限，所以应尝试 d 和 a。对 prepareCandidate 的调用",
         },
       ).toEqual(["on-a on a for vip"]);
       t.expect(
@@ -260,8 +260,8 @@ export function decidingTests(lab: Builder): void {
           minCandidateNodesAbsolute: 1,
         }),
         {
-          en: "The same, but one candidate is enough, so only d is tried",
-          zh: "同上，但 1 个候选就够，所以只尝试 d",
+          en: "One candidate is enough, and the dry run starts at node d, so only d should be tried",
+          zh: "1 个候选就够，试运行从节点 d 开始，所以只应尝试 d",
         },
       ).toEqual(["on-d on d for vip"]);
     },
@@ -285,8 +285,8 @@ export function decidingTests(lab: Builder): void {
       t.expect(
         evaluator.preempt(state, vip, { ...diagnosis, nodeToStatus: new Map() }).status.code,
         {
-          en: "The only node has a lower pod, but is not in diagnosis.nodeToStatus, because PreFilter left it out. The code of the result",
-          zh: "唯一的节点上有优先级更低的 Pod，但它被 PreFilter 排除了，不在 diagnosis.nodeToStatus 里。结果的 code",
+          en: "The only node has a lower-priority pod, but PreFilter excluded it, so it isn't in diagnosis.nodeToStatus. The result should be Unschedulable",
+          zh: "唯一的节点上有优先级更低的 Pod，但它被 PreFilter 排除，不在 diagnosis.nodeToStatus 里。结果应为 Unschedulable",
         },
       ).toBe("Unschedulable");
     },

@@ -20,17 +20,17 @@ export function dryRunTests(lab: Builder): void {
       t.expect(
         [7, 100, 500, 1999, 5000].map((nodes) => enough(nodes)),
         {
-          en: "How many candidates are enough for a number of nodes: 10%, but at least 100, and at most all nodes",
-          zh: "不同节点数时，找到多少个候选就够。节点的 10%，至少 100 个，但不会超过节点数",
+          en: "By default, calculateNumCandidates should return 10% of the nodes, but at least 100, and no more than there are. Results by cluster size",
+          zh: "默认配置下，calculateNumCandidates 应返回节点数的 10%，至少 100 个，但不超过节点总数。各集群规模下的结果",
         },
       ).toEqual(["7: 7", "100: 100", "500: 100", "1999: 199", "5000: 500"]);
       t.expect(enough(50, 50, 2), {
-        en: "The same with 50% and at least 2",
-        zh: "配置为 50%，至少 2 个",
+        en: "With 50 nodes, a percentage of 50 and a minimum of 2, the result should be 25",
+        zh: "有 50 个节点，比例为 50%，至少 2 个，结果应为 25",
       }).toBe("50: 25");
       t.expect(enough(100, 29, 1), {
-        en: "The same with 29% and at least 1. Multiply before you divide: in floating point 29 / 100 * 100 is 28.999…",
-        zh: "配置为 29%，至少 1 个。要先乘后除：浮点数里 29 / 100 * 100 得 28.999…",
+        en: "29% of 100 nodes should be 29. Multiply before you divide: in floating point, 29 / 100 * 100 is 28.999…",
+        zh: "100 个节点的 29% 应为 29。请先乘后除：浮点运算里 29 / 100 * 100 得 28.999…",
       }).toBe("100: 29");
     },
   );
@@ -51,13 +51,13 @@ export function dryRunTests(lab: Builder): void {
             .join(", ")}`,
       ),
       {
-        en: "The pods on the nodes in the snapshot after the dry run",
-        zh: "试运行之后，快照里各节点的 Pod",
+        en: "The dry run should leave the pods in the scheduler's snapshot unchanged",
+        zh: "试运行不应改变调度器快照里各节点的 Pod",
       },
     ).toEqual(["a: p1", "b: p2"]);
     t.expect(first, {
-      en: "The candidates, which must be both nodes",
-      zh: "候选节点（两个都应当是）",
+      en: "Both nodes should be candidates",
+      zh: "两个节点都应成为候选",
     }).toEqual({
       candidates: ["a: p1", "b: p2"],
       others: {},
@@ -67,7 +67,7 @@ export function dryRunTests(lab: Builder): void {
   lab.test(
     "choice.budgets-anew",
     {
-      en: "For each node, the budgets are counted from the start",
+      en: "Each node starts with the full budgets",
       zh: "每个节点都从预算的初始值开始计算",
     },
     (t) => {
@@ -82,12 +82,12 @@ export function dryRunTests(lab: Builder): void {
         { pdbs: [web] },
       );
       t.expect(scene.dryRun(vip), {
-        en: "The budget for web allows one disruption, and one web pod would have to go on a and on b. A pod counted for a must not count for b, and the budget object must not change, because it belongs to the informer. The violations on each node",
-        zh: "web 的预算允许 1 次中断，在 a 和 b 上都只需移走一个 web。为 a 扣减的，不能影响 b，也不能写进预算对象，因为它属于 Informer 的缓存。每个节点上违反预算的次数",
+        en: "The budget allows one disruption, and nodes a and b each have one victim that it covers. Neither should have a violation, because each node is counted separately",
+        zh: "预算允许 1 次中断，节点 a 和 b 上各有一个它覆盖的牺牲者。各节点应分别计数，所以都不违反预算",
       }).toEqual({ candidates: ["a: p1", "b: p2"], others: {} });
       t.expect(web.status?.disruptionsAllowed, {
-        en: "status.disruptionsAllowed of the budget after that",
-        zh: "之后预算的 status.disruptionsAllowed",
+        en: "The dry run should not change the budget's status.disruptionsAllowed, because the object belongs to the informer",
+        zh: "预算对象属于 Informer，试运行不应修改它的 status.disruptionsAllowed",
       }).toBe(1);
     },
   );
@@ -110,8 +110,8 @@ export function dryRunTests(lab: Builder): void {
         ],
       );
       t.expect(scene.dryRun(vip), {
-        en: "a is a candidate, b has no lower pods, and the lower pod on c is too small",
-        zh: "a 可以抢占；b 上没有优先级更低的 Pod；c 上有，但太小",
+        en: "Node a is a candidate. Node b has no lower-priority pods, and the one on c is too small, so both should have a status that says why",
+        zh: "节点 a 是候选。b 上没有优先级更低的 Pod，c 上的又太小，两者都应有说明原因的状态",
       }).toEqual({
         candidates: ["a: p1"],
         others: {
@@ -151,8 +151,8 @@ export function dryRunTests(lab: Builder): void {
         pods,
       );
       t.expect(scene.dryRun(pod("vip", { priority: 100, spec: away })), {
-        en: "vip must not be in a zone with a noisy pod, and both nodes in the zone have one. Removing only one of them is not enough. What was removed for a must be back when b is tried",
-        zh: "vip 不能与 noisy 同区，而两个节点上各有一个：只移走一个节点上的不够。在 a 上试运行的结果，不能影响 b",
+        en: 'The pod must not share a zone with a "noisy" pod, and both nodes in the zone have one. Neither node should be a candidate. A pod removed while trying node a must be back when b is tried',
+        zh: "Pod 不能与 noisy 同区，而区里的两个节点上各有一个，所以两者都不应成为候选。在 a 上试运行时移走的 Pod，尝试 b 时必须还在",
       }).toEqual({
         candidates: [],
         others: {
@@ -166,7 +166,7 @@ export function dryRunTests(lab: Builder): void {
   lab.test(
     "choice.offset",
     {
-      en: "The dry run starts at the offset, goes round, and stops when it has enough candidates",
+      en: "The dry run starts at the offset, wraps around, and stops when it has enough candidates",
       zh: "试运行从 offset 开始，到末尾再回到开头，找够就停",
     },
     (t) => {
@@ -176,8 +176,8 @@ export function dryRunTests(lab: Builder): void {
         names.map((name) => pod(`on-${name}`, { on: name, cpu: "3" })),
       );
       t.expect(scene.dryRun(vip, { offset: 3, enough: 3 }), {
-        en: "Five nodes, a to e, could all be candidates. The offset is 3, and 3 candidates are enough",
-        zh: "a 到 e 五个节点都可以。offset 为 3，3 个候选就够",
+        en: "Nodes a to e could all be candidates. With an offset of 3 and 3 candidates needed, the result should be d, e and a",
+        zh: "节点 a 到 e 都可以成为候选。offset 为 3，需要 3 个候选，结果应是 d、e、a",
       }).toEqual({ candidates: ["d: on-d", "e: on-e", "a: on-a"], others: {} });
     },
   );
@@ -202,13 +202,13 @@ export function dryRunTests(lab: Builder): void {
       t.expect(
         { first: candidates[0], lookedAtE: candidates.some((text) => text.startsWith("e:")) },
         {
-          en: "2 candidates are enough, but a budget protects the victims on a, b and c. d is the first candidate without a violation. It must come first, and e must not be tried",
-          zh: "2 个候选就够，但 a、b、c 上的牺牲者都受预算保护，d 上的第一个不受保护。要找到它，把它排在最前，并且不再检查 e",
+          en: "Two candidates are enough, but those on nodes a, b and c all violate a budget. The dry run should continue to d, list it first, and not try e",
+          zh: "2 个候选就够，但节点 a、b、c 都违反预算。试运行应继续找到 d，把它排在最前，并且不再尝试 e",
         },
       ).toEqual({ first: "d: on-d", lookedAtE: false });
       t.expect(candidates.slice(1, 3), {
-        en: "The next two candidates, which violate the budget, in the order in which they were found",
-        zh: "接下来两个违反预算的候选，按找到的顺序",
+        en: "The candidates that violate a budget should follow, in the order in which they were found",
+        zh: "违反预算的候选应排在后面，保持找到的顺序",
       }).toEqual(["a: on-a (1 protected)", "b: on-b (1 protected)"]);
     },
   );
@@ -216,7 +216,7 @@ export function dryRunTests(lab: Builder): void {
   lab.test(
     "choice.what-counts",
     {
-      en: "Candidates count toward the number even if they violate a budget, but other nodes do not",
+      en: "Candidates that violate a budget count toward the number needed, but other nodes don't",
       zh: "违反预算的候选也计入数量，不是候选的节点则不计",
     },
     (t) => {
@@ -240,7 +240,7 @@ export function dryRunTests(lab: Builder): void {
         t.expect(
           { candidates: result.candidates, others: Object.keys(result.others).sort() },
           {
-            en: `a and d are candidates, c is one that violates a budget, and b and e have no lower pods. The offset is ${offset}, and ${enough} candidates are enough. The candidates, and the nodes in nodeToStatus`,
+            en: `Nodes a and d are candidates, c is a candidate that violates a budget, and b and e have no lower-priority pods. The offset is ${offset}, and ${enough} candidates are enough. The candidates, and the other nodes tried`,
             zh: `a 和 d 是候选，c 是违反预算的候选，b 和 e 上没有优先级更低的 Pod。offset 为 ${offset}，${enough} 个候选就够。候选，以及 nodeToStatus 里的节点`,
           },
         ).toEqual({ candidates: [...candidates], others: [...others] });

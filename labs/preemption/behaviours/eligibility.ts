@@ -35,15 +35,15 @@ export function eligibilityTests(lab: Builder): void {
           undefined,
         ),
         {
-          en: "The reason why a pod with the policy Never may not preempt",
-          zh: "策略为 Never 的 Pod 为什么不能抢占",
+          en: "A pod with preemptionPolicy Never should get this reason",
+          zh: "preemptionPolicy 为 Never 的 Pod 应得到这个原因",
         },
       ).toBe("not eligible due to preemptionPolicy=Never.");
       t.expect(
         t.student.eligible.notEligibleToPreempt(vip, undefined, undefined) ?? "may preempt",
         {
-          en: "The reason for a pod without a policy or a nomination. It may preempt, so there must be none",
-          zh: "没有写策略、也没有被提名的 Pod 不能抢占的原因（应当没有）",
+          en: "A pod without a policy or a nomination should be allowed to preempt",
+          zh: "没有写策略、也没有被提名的 Pod 应可以抢占",
         },
       ).toBe("may preempt");
       const policy = (preemptionPolicy: "Never" | "PreemptLowerPriority") =>
@@ -56,16 +56,16 @@ export function eligibilityTests(lab: Builder): void {
           newStatus("UnschedulableAndUnresolvable"),
         ),
         {
-          en: "The reason for a pod with the policy Never whose nominated node is UnschedulableAndUnresolvable",
-          zh: "策略为 Never、被提名的节点又是 UnschedulableAndUnresolvable 的 Pod 不能抢占的原因",
+          en: "A pod with preemptionPolicy Never should not preempt, even if its nominated node is UnschedulableAndUnresolvable",
+          zh: "即使提名节点是 UnschedulableAndUnresolvable，策略为 Never 的 Pod 也不应抢占",
         },
       ).toBe("not eligible due to preemptionPolicy=Never.");
       t.expect(
         t.student.eligible.notEligibleToPreempt(policy("PreemptLowerPriority"), a, undefined) ??
           "may preempt",
         {
-          en: "The result for a pod with the policy PreemptLowerPriority",
-          zh: "策略为 PreemptLowerPriority 的 Pod 的结果",
+          en: "A pod with preemptionPolicy PreemptLowerPriority should be allowed to preempt",
+          zh: "策略为 PreemptLowerPriority 的 Pod 应可以抢占",
         },
       ).toBe("may preempt");
     },
@@ -74,8 +74,8 @@ export function eligibilityTests(lab: Builder): void {
   lab.test(
     "plugin.waits",
     {
-      en: "While its victims are shutting down, a pod does not preempt more pods",
-      zh: "自己节点上的牺牲者正在退出时，不再抢占",
+      en: "A pod doesn't preempt again while its victims are terminating",
+      zh: "牺牲者还在终止时，Pod 不再次抢占",
     },
     (t) => {
       const leaving = "not eligible due to a terminating pod on the nominated node.";
@@ -90,8 +90,8 @@ export function eligibilityTests(lab: Builder): void {
           "Unschedulable",
         ),
         {
-          en: "vip is nominated for a, where its victim is shutting down. The reason why it may not preempt",
-          zh: "vip 被提名到 a，它的牺牲者正在那里终止。它不能再抢占的原因",
+          en: "A victim is terminating on the pod's nominated node, so the pod should not preempt again",
+          zh: "提名节点上有牺牲者正在终止，Pod 不应再次抢占",
         },
       ).toBe(leaving);
       t.expect(
@@ -101,8 +101,8 @@ export function eligibilityTests(lab: Builder): void {
           "Unschedulable",
         ),
         {
-          en: "No pod on node a is shutting down, so someone else has taken the room",
-          zh: "a 上没有正在终止的 Pod：位置已经被占用，不必再等",
+          en: "No pod is terminating on the nominated node, so another pod must have taken the room. The pod should be allowed to preempt again",
+          zh: "提名节点上没有正在终止的 Pod，说明位置已被占用，应允许再次抢占",
         },
       ).toBe("may preempt");
       t.expect(
@@ -112,8 +112,8 @@ export function eligibilityTests(lab: Builder): void {
           "Unschedulable",
         ),
         {
-          en: "The pod that is shutting down was deleted by someone else: it has no condition DisruptionTarget with the reason PreemptionByScheduler",
-          zh: "正在终止的 Pod 是别人删的：没有原因为 PreemptionByScheduler 的 DisruptionTarget condition",
+          en: "A pod is terminating on the nominated node, but the scheduler didn't preempt it. The pod should be allowed to preempt",
+          zh: "提名节点上有 Pod 正在终止，但它不是被调度器抢占的，应允许抢占",
         },
       ).toBe("may preempt");
       t.expect(
@@ -127,8 +127,8 @@ export function eligibilityTests(lab: Builder): void {
           "Unschedulable",
         ),
         {
-          en: "The pod that is shutting down has a higher priority, so it was not preempted for vip",
-          zh: "正在终止的 Pod 优先级更高：它是为别人被抢占的",
+          en: "The terminating pod has a higher priority, so it isn't this pod's victim. The pod should be allowed to preempt",
+          zh: "正在终止的 Pod 优先级更高，不是这个 Pod 的牺牲者，应允许抢占",
         },
       ).toBe("may preempt");
       const others = [
@@ -136,8 +136,8 @@ export function eligibilityTests(lab: Builder): void {
         pod("peer", { on: "a", priority: 100, terminating: "preempted" }),
       ];
       t.expect(refusal(t, new Scene(t, [node("a")], others), "Unschedulable"), {
-        en: "The lower pod on a is running, and the pod that is shutting down has the same priority as vip",
-        zh: "a 上优先级更低的 Pod 还在运行，正在终止的那个与 vip 优先级相同",
+        en: "The lower-priority pod is still running, and the terminating pod has the same priority as the preemptor. Preemption should be allowed",
+        zh: "优先级更低的 Pod 还在运行，正在终止的那个与抢占者优先级相同，应允许抢占",
       }).toBe("may preempt");
       t.expect(
         refusal(
@@ -149,8 +149,8 @@ export function eligibilityTests(lab: Builder): void {
           ),
         ),
         {
-          en: "A third pod on a, with priority 99, is shutting down after a preemption. There is no status for the node",
-          zh: "a 上的第三个 Pod（优先级 99）被抢占后正在终止。这个节点没有状态",
+          en: "The third pod on the nominated node (priority 99) is terminating after a preemption. The preemptor (priority 100) should wait, even though the node has no status",
+          zh: "提名节点上的第三个 Pod（优先级 99）被抢占后正在终止。即使该节点没有状态，抢占者（优先级 100）也应等待",
         },
       ).toBe(leaving);
     },
@@ -169,8 +169,8 @@ export function eligibilityTests(lab: Builder): void {
         [pod("p1", { on: "a", priority: 1, terminating: "preempted" })],
       );
       t.expect(refusal(t, scene, "UnschedulableAndUnresolvable"), {
-        en: "A victim is shutting down on node a, but node a was cordoned, and the filters now return UnschedulableAndUnresolvable",
-        zh: "a 上有牺牲者正在终止，但 a 被 cordon 了：过滤插件返回 UnschedulableAndUnresolvable",
+        en: "A victim is terminating on the nominated node, but that node is now UnschedulableAndUnresolvable. The pod should be allowed to preempt elsewhere",
+        zh: "提名节点上有牺牲者正在终止，但该节点现在是 UnschedulableAndUnresolvable，应允许到别处抢占",
       }).toBe("may preempt");
     },
   );

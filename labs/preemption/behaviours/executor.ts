@@ -53,8 +53,8 @@ export function executorTests(lab: Builder): void {
       t.expect(
         conditions.map((condition) => condition?.message?.replace(/^[^:]+:/, "default-scheduler:")),
         {
-          en: "The message of the condition. Any scheduler name before the colon is accepted",
-          zh: "condition 的消息。冒号前的调度器名称不限",
+          en: "The condition's message is wrong. Any scheduler name is accepted before the colon",
+          zh: "condition 的消息不对。冒号前的调度器名称不限",
         },
       ).toEqual(["default-scheduler: preempting to accommodate a higher priority pod"]);
     },
@@ -63,7 +63,7 @@ export function executorTests(lab: Builder): void {
   lab.test(
     "telling.errors",
     {
-      en: "preemptPod ignores NotFound from either request, and passes on every other error",
+      en: "preemptPod ignores NotFound from either request, and rethrows every other error",
       zh: "preemptPod 忽略两个请求的 NotFound，其他错误都要抛出",
     },
     async (t) => {
@@ -91,13 +91,13 @@ export function executorTests(lab: Builder): void {
             );
           const fails = calls.failed !== undefined && kind !== "NotFound";
           t.expect(result, {
-            en: `What preemptPod does if a request fails with ${kind}`,
-            zh: `请求因 ${kind} 失败时，preemptPod 的结果`,
+            en: `A request failed with ${kind}. preemptPod should ignore NotFound, and throw for any other error`,
+            zh: `请求因 ${kind} 失败。preemptPod 应忽略 NotFound，抛出其他错误`,
           }).toBe(fails ? "rejects" : "resolves");
           if (fails)
             t.expect(deleted, {
-              en: "Whether the victim was deleted all the same. It must have its condition first",
-              zh: "牺牲者是否仍被删除了。删除之前必须先加上 condition",
+              en: "The victim should not be deleted if adding its condition failed",
+              zh: "添加 condition 失败时，不应删除牺牲者",
             }).toBe(false);
         });
     },
@@ -120,13 +120,13 @@ export function executorTests(lab: Builder): void {
       prepare();
       await scene.sim.advance(9);
       t.expect(requests(), {
-        en: 'The victims are "first", "second", "last" and one that is already shutting down. A request takes 10 ms. The requests sent in the first 9 ms',
-        zh: "牺牲者是 first、second、last，还有一个已经在退出。一次请求要 10 ms。前 9 ms 内发出的请求",
+        en: 'The victims are "first", "second", "last", and one that is already terminating. Each request takes 10 ms. In the first 9 ms, "first" and "second" should be patched in parallel',
+        zh: "牺牲者是 first、second、last，还有一个已在终止。每个请求要 10 ms。前 9 ms 内，应同时 patch first 和 second",
       }).toEqual(["patch first", "patch second"]);
       await scene.sim.advance(10);
       t.expect(requests(), {
-        en: "The requests sent in the first 19 ms",
-        zh: "前 19 ms 内发出的请求",
+        en: 'In the first 19 ms, "first" and "second" should be patched and deleted, and "last" should not be touched yet',
+        zh: "前 19 ms 内，应对 first 和 second 发出 patch 和删除请求，还不应处理 last",
       }).toEqual(["delete first", "delete second", "patch first", "patch second"]);
     },
   );
@@ -134,7 +134,7 @@ export function executorTests(lab: Builder): void {
   lab.test(
     "telling.all-nominations",
     {
-      en: "Every lower pod loses its nomination, but no pod of the same priority",
+      en: "Lower-priority pods lose their nominations, but pods with the same priority don't",
       zh: "优先级更低的 Pod 全都失去提名，优先级相同的则不会",
     },
     async (t) => {
@@ -148,8 +148,8 @@ export function executorTests(lab: Builder): void {
       });
       prepare();
       t.expect(running(), {
-        en: "isPodRunningPreemption right after prepareCandidate, before any request has returned",
-        zh: "prepareCandidate 刚返回、还没有任何请求完成时的 isPodRunningPreemption",
+        en: "isPodRunningPreemption should be true as soon as prepareCandidate returns",
+        zh: "prepareCandidate 一返回，isPodRunningPreemption 就应为 true",
       }).toBe(true);
       await scene.rest();
       t.expect(
@@ -158,8 +158,8 @@ export function executorTests(lab: Builder): void {
           activated: scene.activated,
         },
         {
-          en: 'vip (priority 100) itself, "low" (99), "peer" (100) and "lower" (1) are nominated for the node. The nominations that were removed, and the pods that were activated',
-          zh: "vip（优先级 100）自己、low（99）、peer（100）和 lower（1）都被提名到这个节点。被移除的提名，以及被激活的 Pod",
+          en: 'The preemptor (priority 100), "low" (99), "peer" (100) and "lower" (1) are nominated for the node. Only "low" and "lower" should lose their nominations, and no pod should be activated',
+          zh: "抢占者（优先级 100）、low（99）、peer（100）和 lower（1）都被提名到这个节点。只有 low 和 lower 应失去提名，不应激活任何 Pod",
         },
       ).toEqual({
         cleared: ['patch low: nominatedNodeName ""', 'patch lower: nominatedNodeName ""'],
@@ -181,13 +181,13 @@ export function executorTests(lab: Builder): void {
       prepare();
       await scene.sim.advance(12);
       t.expect(running(), {
-        en: "isPodRunningPreemption while test/web, the only victim, is still running",
-        zh: "唯一的牺牲者 test/web 还在运行时的 isPodRunningPreemption",
+        en: "isPodRunningPreemption should be true while the only victim, test/web, is still running",
+        zh: "唯一的牺牲者 test/web 还在运行时，isPodRunningPreemption 应为 true",
       }).toBe(true);
       listed.set("test/web", undefined);
       t.expect(running(), {
-        en: "isPodRunningPreemption once the lister no longer has the victim, before the request has returned",
-        zh: "请求还没返回，但 lister 里已经没有牺牲者时的 isPodRunningPreemption",
+        en: "isPodRunningPreemption should be false once the victim is gone from the lister, even before the request returns",
+        zh: "牺牲者从 lister 里消失后，即使请求还没返回，isPodRunningPreemption 也应为 false",
       }).toBe(false);
       await scene.rest();
       const recreated = victim("web", { namespace: "test" });
@@ -196,8 +196,8 @@ export function executorTests(lab: Builder): void {
         metadata: { ...recreated.metadata, uid: "recreated" },
       });
       t.expect(running(), {
-        en: "isPodRunningPreemption after the preemption is over and a StatefulSet has created a new pod test/web",
-        zh: "抢占结束、StatefulSet 又创建了新的 test/web 之后的 isPodRunningPreemption",
+        en: "The preemption is over, so isPodRunningPreemption should stay false when a StatefulSet recreates test/web",
+        zh: "抢占已经结束，即使 StatefulSet 重建了 test/web，isPodRunningPreemption 也应保持 false",
       }).toBe(false);
     },
   );
@@ -215,16 +215,16 @@ export function executorTests(lab: Builder): void {
       t.expect(
         { running: leaving.running(), requests: leaving.scene.api.calls },
         {
-          en: "The only victim is already shutting down. isPodRunningPreemption, and the requests",
-          zh: "唯一的牺牲者已经在退出。isPodRunningPreemption，以及发出的请求",
+          en: "The only victim is already terminating. No request should be sent, and isPodRunningPreemption should be false",
+          zh: "唯一的牺牲者已在终止。不应发送请求，isPodRunningPreemption 应为 false",
         },
       ).toEqual({ running: false, requests: [] });
       const waiting = executorOf(t, [victim("p1")], { waiting: ["p1"] });
       waiting.prepare();
       await waiting.scene.rest();
       t.expect(waiting.running(), {
-        en: "isPodRunningPreemption after the only victim, which was waiting in Permit, was sent back",
-        zh: "唯一的牺牲者在 Permit 等待，把它退回队列之后的 isPodRunningPreemption",
+        en: "The only victim was waiting in Permit, and has been requeued. isPodRunningPreemption should be false",
+        zh: "唯一的牺牲者原本在 Permit 等待，已被退回队列。isPodRunningPreemption 应为 false",
       }).toBe(false);
     },
   );
@@ -247,19 +247,19 @@ export function executorTests(lab: Builder): void {
       prepare([p2, p3], twin);
       await scene.sim.advance(17);
       t.expect(both(), {
-        en: "default/vip preempts one victim, and test/vip two. isPodRunningPreemption when only the last victim of test/vip is still running",
-        zh: "default/vip 抢占一个牺牲者，test/vip 抢占两个。只剩 test/vip 的最后一个牺牲者还在运行时的 isPodRunningPreemption",
+        en: "default/vip has one victim, and test/vip has two. Only the last victim of test/vip is still running, so isPodRunningPreemption should be true only for test/vip",
+        zh: "default/vip 有一个牺牲者，test/vip 有两个。只剩 test/vip 的最后一个还在运行，所以 isPodRunningPreemption 应只对 test/vip 为 true",
       }).toEqual({ "default/vip": false, "test/vip": true });
       await scene.sim.advance(10);
       t.expect(both(), {
-        en: "The same after the requests of default/vip have returned",
-        zh: "default/vip 的请求都返回之后，同上",
+        en: "After default/vip's requests return, isPodRunningPreemption should still be true for test/vip",
+        zh: "default/vip 的请求都返回之后，isPodRunningPreemption 对 test/vip 仍应为 true",
       }).toEqual({ "default/vip": false, "test/vip": true });
       await scene.rest();
       prepare([p4, p5], vip);
       t.expect(both(), {
-        en: "The same after both have finished, and default/vip has begun a second preemption",
-        zh: "两次抢占都结束、default/vip 又开始第二次抢占之后，同上",
+        en: "Both preemptions ended, and default/vip started another. isPodRunningPreemption should be true only for default/vip",
+        zh: "两次抢占都已结束，default/vip 又开始了一次。isPodRunningPreemption 应只对 default/vip 为 true",
       }).toEqual({ "default/vip": true, "test/vip": false });
     },
   );
@@ -267,8 +267,8 @@ export function executorTests(lab: Builder): void {
   lab.test(
     "telling.any-call",
     {
-      en: "Whichever request fails, the preemptor is let in and then activated",
-      zh: "无论哪个请求失败，都先解除对抢占者的门控，再激活它",
+      en: "If any request fails, the preemption ends and the preemptor is then activated",
+      zh: "任何请求失败时，都先结束抢占，再激活抢占者",
     },
     async (t) => {
       await t.failEachCall(async (calls) => {
@@ -293,8 +293,8 @@ export function executorTests(lab: Builder): void {
         t.expect(
           { running: running(), activated: [...new Set(scene.activated)], runningAtActivation },
           {
-            en: "vip preempts three victims and removes two nominations. isPodRunningPreemption at the end, the pods that were activated, and isPodRunningPreemption at that moment, when the queue checks it",
-            zh: "vip 抢占三个牺牲者，并移除两个提名。最后的 isPodRunningPreemption、被激活的 Pod，以及激活那一刻的 isPodRunningPreemption（队列会在那时检查）",
+            en: "The preemptor has three victims, and clears two nominations. It should be activated only if a request fails. isPodRunningPreemption must already be false at that moment, because the queue checks it",
+            zh: "抢占者有三个牺牲者，还要移除两个提名。只有请求失败时才应激活它，并且那时 isPodRunningPreemption 必须已是 false，因为队列会检查",
           },
         ).toEqual({
           running: false,

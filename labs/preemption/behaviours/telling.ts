@@ -28,8 +28,8 @@ export function tellingTests(lab: Builder): void {
     async (t) => {
       const { calls } = await scene(t).preempt(vip);
       t.expect(Object.fromEntries(["p3", "p2", "p1"].map((name) => [name, of(calls, name)])), {
-        en: "The requests for each of the three victims. The condition tells the Job controller that the pod did nothing wrong",
-        zh: "针对三个牺牲者的各次调用。这个 condition 告诉 Job 控制器和用户：Pod 本身没有出错",
+        en: "Each of the three victims should get the DisruptionTarget condition and then be deleted. The condition tells the Job controller that the pod didn't fail",
+        zh: "三个牺牲者都应先加上 DisruptionTarget condition，再被删除。这个 condition 告诉 Job 控制器，Pod 本身没有出错",
       }).toEqual(
         Object.fromEntries(
           ["p3", "p2", "p1"].map((name) => [name, [condition(name), `delete ${name}`]]),
@@ -41,8 +41,8 @@ export function tellingTests(lab: Builder): void {
   lab.test(
     "plugin.terminating",
     {
-      en: "A victim that is already shutting down is left alone",
-      zh: "已经在退出的牺牲者不再处理",
+      en: "A victim that is already terminating is left alone",
+      zh: "已在终止的牺牲者不再处理",
     },
     async (t) => {
       const { calls, nominated } = await scene(t, [
@@ -52,8 +52,8 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         { nominated, p2: of(calls, "p2"), p1: of(calls, "p1") },
         {
-          en: "Someone has already deleted p2, and it is still shutting down. The requests",
-          zh: "已经有人删除了 p2，它还需要一点时间。各次请求",
+          en: "The victim p2 is already terminating, so no request should be sent for it. p1 should still be preempted",
+          zh: "牺牲者 p2 已在终止，不应对它发送请求；p1 仍应被抢占",
         },
       ).toEqual({ nominated: '"a"', p2: [], p1: [condition("p1"), "delete p1"] });
     },
@@ -71,8 +71,8 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         { sentBack: cluster.sentBack, calls: of(calls, "p3") },
         {
-          en: "p3 is only assumed on the node, because it is waiting in Permit. The pods whose waiting was ended, and the requests for p3",
-          zh: "p3 只是 assume 到了节点上：它还在 Permit 等待。被结束等待的 Pod，以及对 p3 的请求",
+          en: "The victim p3 is only assumed, and is waiting in Permit. Its wait should be ended, and no request should be sent for it",
+          zh: "牺牲者 p3 只是被 assume，还在 Permit 等待。应结束它的等待，不应对它发送请求",
         },
       ).toEqual({ sentBack: ["p3: DefaultPreemption: preempted"], calls: [] });
     },
@@ -87,8 +87,8 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         { activated: cluster.activated, p2: of(cluster.api.calls, "p2") },
         {
-          en: "p3 and p1 have ended in the meantime, and the API server answers NotFound. The pods that were activated because of a failure, and the requests for p2",
-          zh: "p3 和 p1 已经结束，API Server 返回 NotFound。因失败而被激活的 Pod，以及对 p2 的调用",
+          en: "The API server returned NotFound for p3 and p1. That isn't a failure, so p2 should still be preempted, and no pod should be activated",
+          zh: "API Server 对 p3 和 p1 返回 NotFound。这不算失败，所以仍应抢占 p2，不应激活任何 Pod",
         },
       ).toEqual({ activated: [], p2: [condition("p2"), "delete p2"] });
     },
@@ -111,8 +111,8 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         cluster.api.calls.filter((call) => call.includes("nominatedNodeName")),
         {
-          en: 'The pods "hopeful" (priority 50) and "king" (500) are nominated for a, and "elsewhere" (50) for b. vip (100) preempts on a. The nominations that were removed',
-          zh: "hopeful（优先级 50）和 king（500）被提名到 a，elsewhere（50）被提名到 b。vip（100）抢占了 a。被移除的提名",
+          en: 'The pods "hopeful" (priority 50) and "king" (500) are nominated for node a, and "elsewhere" (50) for b. A pod with priority 100 preempts on node a, so only "hopeful" should lose its nomination',
+          zh: "hopeful（优先级 50）和 king（500）被提名到节点 a，elsewhere（50）被提名到 b。优先级 100 的 Pod 在 a 上抢占，只有 hopeful 应失去提名",
         },
       ).toEqual(['patch hopeful: nominatedNodeName ""']);
     },
@@ -121,7 +121,7 @@ export function tellingTests(lab: Builder): void {
   lab.test(
     "plugin.gate",
     {
-      en: "The pod stays out of the queue until its victims are shutting down, and no longer",
+      en: "The preemptor stays out of the queue exactly until its victims are terminating",
       zh: "牺牲者开始退出之前，Pod 不能进入队列；之后不再拦住它",
     },
     async (t) => {
@@ -149,26 +149,29 @@ export function tellingTests(lab: Builder): void {
         await cluster.sim.advance(2);
       }
       t.expect(before, {
-        en: "isPodRunningPreemption before the preemption",
-        zh: "抢占之前，Pod 能否进入队列",
+        en: "Before any preemption, the pod should be let into the queue",
+        zh: "抢占开始之前，应允许 Pod 进入队列",
       }).toBe("let in");
       t.expect(wrong.slice(0, 3), {
-        en: "A request takes 10 ms, and the informer reports a deletion after 5 ms. The times at which isPodRunningPreemption was wrong. It must become false when the last victim is seen to shut down, not when the request returns. The event comes at that moment, and only once",
-        zh: "一次调用要 10 ms，第 5 ms 就看得到删除。最后一个牺牲者一开始退出，门控就应解除，不等调用返回：队列在那一刻得知删除，而且只检查一次。门控状态不对的时刻",
+        en: "A request takes 10 ms, but the informer reports a deletion after 5 ms. isPodRunningPreemption should become false as soon as the last victim is terminating, because the queue checks only then. Times at which it was wrong",
+        zh: "一个请求要 10 ms，但 Informer 在第 5 ms 就通知了删除。队列只在这时检查一次，所以最后一个牺牲者一开始终止，isPodRunningPreemption 就应变为 false。结果不对的时刻",
       }).toEqual([]);
     },
   );
 
   lab.test(
     "plugin.other-pods",
-    { en: "Other pods may enter the queue in the meantime", zh: "期间其他 Pod 照常进队列" },
+    {
+      en: "Other pods may enter the queue during a preemption",
+      zh: "抢占期间，其他 Pod 照常进入队列",
+    },
     async (t) => {
       const cluster = scene(t);
       const plugin = cluster.plugin();
       await cluster.postFilter(plugin, vip);
       t.expect(plugin.preEnqueue(pod("other"))?.code ?? "let in", {
-        en: 'isPodRunningPreemption for the pod "other", while vip\'s victims are being deleted',
-        zh: "正在移走 vip 的牺牲者时，other 能否进入队列",
+        en: 'The pod "other" should be let into the queue while another pod\'s victims are being deleted',
+        zh: "删除其他 Pod 的牺牲者期间，应允许 other 进入队列",
       }).toBe("let in");
     },
   );
@@ -189,8 +192,8 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         { nominated, activated: cluster.activated, gate: plugin.preEnqueue(vip)?.code ?? "let in" },
         {
-          en: "The deletion of p2 fails. There will be no event that brings vip back, so it must be activated, and isPodRunningPreemption must be false",
-          zh: "删除 p2 失败。不会再有事件唤醒 vip：必须激活它，并让它进队列",
+          en: "Deleting the victim p2 failed, so no event will requeue the preemptor. It should be activated, and isPodRunningPreemption should be false",
+          zh: "删除牺牲者 p2 失败，不会再有事件唤醒抢占者。应激活它，并且 isPodRunningPreemption 应为 false",
         },
       ).toEqual({ nominated: '"a"', activated: ["vip"], gate: "let in" });
       const other = scene(t, three, {
@@ -208,8 +211,8 @@ export function tellingTests(lab: Builder): void {
           gate: second.preEnqueue(vip)?.code ?? "let in",
         },
         {
-          en: "The request that removes hopeful's nomination fails. The three victims must still be deleted, vip activated, and isPodRunningPreemption false",
-          zh: "撤回 hopeful 提名的调用失败。三个牺牲者照样要删除；之后激活 vip，并让它进队列",
+          en: "Clearing another pod's nomination failed. All three victims should still be deleted, the preemptor should be activated, and isPodRunningPreemption should be false",
+          zh: "移除另一个 Pod 的提名失败。三个牺牲者仍应删除，抢占者应被激活，isPodRunningPreemption 应为 false",
         },
       ).toEqual({ deleted: 3, activated: ["vip"], gate: "let in" });
     },
@@ -218,8 +221,8 @@ export function tellingTests(lab: Builder): void {
   lab.test(
     "plugin.whole",
     {
-      en: "All together: the victims are deleted, and the pod fits",
-      zh: "合在一起：牺牲者离开，Pod 放得下了",
+      en: "End to end: the victims are deleted, and the pod fits",
+      zh: "完整流程：删除牺牲者之后，Pod 放得下了",
     },
     async (t) => {
       const nodes = [node("a"), node("b"), node("c", "4", { cordoned: true })];
@@ -234,8 +237,8 @@ export function tellingTests(lab: Builder): void {
       const cluster = new Scene(t, nodes, pods);
       const big = pod("big", { priority: 50, cpu: "2" });
       t.expect(cluster.framework.findFeasible(big).feasible, {
-        en: "Before: the nodes on which big (priority 50, 2 CPUs) fits",
-        zh: "之前：放得下 big（优先级 50，2 个 CPU）的节点",
+        en: 'Before preemption, the pod "big" (priority 50, 2 CPUs) should fit on no node',
+        zh: "抢占之前，big（优先级 50，2 个 CPU）在哪个节点都应放不下",
       }).toEqual([]);
       const { nominated, calls } = await cluster.preempt(big);
       const deleted = calls
@@ -245,15 +248,15 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         { nominated, deleted },
         {
-          en: "On a, web-1 and batch-1 would have to go; on b only the two batch pods, because web-2 can be put back. The most important victim on b has the lower priority. The nominated node and the victims",
-          zh: "在 a 上要移走 web-1 和 batch-1；在 b 上是两个 batch，因为 web-2 可以放回。b 上最重要的牺牲者更不重要。提名的节点，以及牺牲者",
+          en: "The victims would be web-1 and batch-1 on node a, or two batch pods on b. The most important victim on b has a lower priority, so b should be chosen",
+          zh: "节点 a 上的牺牲者是 web-1 和 batch-1，b 上是两个 batch Pod。b 上最重要的牺牲者优先级更低，应选 b",
         },
       ).toEqual({ nominated: '"b"', deleted: ["batch-2", "batch-3"] });
       for (const victim of pods)
         if (deleted.includes(nameOf(victim))) cluster.snapshot.removePod(victim);
       t.expect(cluster.framework.findFeasible(big).feasible, {
-        en: "After the victims are gone: the nodes on which big fits",
-        zh: "牺牲者离开之后，放得下 big 的节点",
+        en: 'Once the victims are gone, the pod "big" should fit on node b',
+        zh: "牺牲者删除之后，big 在节点 b 上应放得下",
       }).toEqual(["b"]);
     },
   );

@@ -31,12 +31,12 @@ export function victimsTests(lab: Builder): void {
         ],
       );
       t.expect(scene.victims(vip("3")), {
-        en: "The node has 4 CPUs and four pods with 1 CPU each. vip (priority 100) needs 3. The three pods with priority 5 have to go, and the one with priority 100 stays",
-        zh: "4 个 CPU，四个 Pod 各占一个。vip（优先级 100）需要 3 个：三个优先级 5 的必须离开，优先级 100 的留下",
+        en: "The node has 4 CPUs, and four pods with 1 CPU each. The new pod (priority 100) needs 3. The three pods with priority 5 should be victims, but not the one with priority 100",
+        zh: "节点有 4 个 CPU，四个 Pod 各占一个。新 Pod（优先级 100）需要 3 个。三个优先级 5 的应成为牺牲者，优先级 100 的应留下",
       }).toBe("low-1, low-2, low-3");
       t.expect(scene.victims(vip("4")), {
-        en: "vip needs 4 CPUs, and does not fit even without all lower pods. The status, which must be that of the filters",
-        zh: "vip 需要 4 个 CPU：优先级更低的全部移走也放不下。此时过滤插件返回的原因",
+        en: "The new pod needs 4 CPUs, and doesn't fit even without all lower-priority pods. The filters' status should be returned",
+        zh: "新 Pod 需要 4 个 CPU，移走所有优先级更低的 Pod 也放不下，应返回过滤插件的状态",
       }).toBe("Unschedulable: Insufficient cpu");
     },
   );
@@ -44,14 +44,14 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.none",
     {
-      en: "On a node without lower pods there are no victims",
+      en: "A node without lower-priority pods has no victims",
       zh: "节点上没有优先级更低的 Pod，就没有可以抢占的",
     },
     (t) => {
       const scene = new Scene(t, [node("a")], [pod("equal", { on: "a", priority: 100, cpu: "4" })]);
       t.expect(scene.victims(vip()), {
-        en: "The only pod on the node has the same priority as vip",
-        zh: "节点上唯一的 Pod 与 vip 优先级相同",
+        en: "The only pod on the node has the same priority as the new pod, so there should be no victims",
+        zh: "节点上唯一的 Pod 与新 Pod 优先级相同，不应有牺牲者",
       }).toBe("UnschedulableAndUnresolvable: No preemption victims found for incoming pod");
     },
   );
@@ -59,8 +59,8 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.reprieve",
     {
-      en: "Pods that still fit next to the new one may stay, the most important first",
-      zh: "放得回去的都能留下，从最重要的开始",
+      en: "Pods that still fit are spared, starting with the most important",
+      zh: "还放得下的 Pod 都留下，从最重要的开始",
     },
     (t) => {
       const pods = [
@@ -70,16 +70,16 @@ export function victimsTests(lab: Builder): void {
         pod("p4", { on: "a", priority: 4 }),
       ];
       t.expect(new Scene(t, [node("a")], pods).victims(vip("2")), {
-        en: "Four pods with priorities 1 to 4 use 4 CPUs, and vip needs 2 of them. p4 and p3 can be put back",
-        zh: "4 个 CPU 被优先级 1 到 4 的四个 Pod 占满。vip 需要 2 个：p4 和 p3 可以放回去",
+        en: "Four pods with priorities 1 to 4 use all 4 CPUs, and the new pod needs 2. p4 and p3 should be spared. The victims",
+        zh: "优先级 1 到 4 的四个 Pod 占满了 4 个 CPU，新 Pod 需要 2 个。p4 和 p3 应留下。牺牲者",
       }).toBe("p2, p1");
       const mixed = [
         pod("large", { on: "a", priority: 9, cpu: "3" }),
         pod("small", { on: "a", priority: 1 }),
       ];
       t.expect(new Scene(t, [node("a")], mixed).victims(vip("2")), {
-        en: 'The pod "large" (priority 9, 3 CPUs) does not fit next to vip. "small" (priority 1, 1 CPU) does, so it stays, although it is less important',
-        zh: "large（优先级 9，3 个 CPU）放不下；small（优先级 1，1 个 CPU）放得下，所以虽然不重要也能留下",
+        en: 'The pod "large" (priority 9, 3 CPUs) doesn\'t fit next to the new pod. "small" (priority 1, 1 CPU) does, so it should be spared, although it is less important. The victims',
+        zh: "large（优先级 9，3 个 CPU）无法与新 Pod 共存；small（优先级 1，1 个 CPU）可以，所以即使不重要也应留下。牺牲者",
       }).toBe("large");
     },
   );
@@ -87,8 +87,8 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.importance",
     {
-      en: "Start times and all kinds of priorities decide who is put back first",
-      zh: "启动时间和各种取值的优先级共同决定谁先放回",
+      en: "Pods are spared by priority, even a negative one, and then by start time",
+      zh: "先按优先级（包括负数）、再按启动时间决定留下哪些 Pod",
     },
     (t) => {
       const pods = [
@@ -106,8 +106,8 @@ export function victimsTests(lab: Builder): void {
         pod("web", { on: "a", priority: 1, cpu: "2", namespace: "test" }),
       ];
       t.expect(new Scene(t, [node("a")], twins).victims(vip("2")), {
-        en: "Two pods with the same name in two namespaces use 2 CPUs each, and vip needs 2. Only one has to go",
-        zh: "两个命名空间里的同名 Pod 各占 2 个 CPU，vip 需要 2 个。只需移走一个",
+        en: "Two pods with the same name in different namespaces use 2 CPUs each, and the new pod needs 2. Only one should be a victim",
+        zh: "两个命名空间里的同名 Pod 各占 2 个 CPU，新 Pod 需要 2 个。只应有一个牺牲者",
       }).toBe("web");
     },
   );
@@ -115,7 +115,7 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.budget-first",
     {
-      en: "Pods that a budget protects are put back before all others",
+      en: "Pods that a budget protects are spared first",
       zh: "受预算保护的 Pod 最先放回",
     },
     (t) => {
@@ -128,8 +128,8 @@ export function victimsTests(lab: Builder): void {
           .victims(vip("2"))
           .split(" ")[0],
         {
-          en: "One of two pods has to go. web is less important, but a budget protects it",
-          zh: "两个 Pod 必须移走一个。web 不如 batch 重要，但有预算保护",
+          en: 'One of two pods must be preempted. "web" is less important, but a budget protects it, so "batch" should be the victim',
+          zh: "两个 Pod 必须抢占一个。web 不如 batch 重要，但受预算保护，所以牺牲者应是 batch",
         },
       ).toBe("batch");
     },
@@ -138,22 +138,22 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.budget-count",
     {
-      en: "Only protected pods that have to go count as budget violations",
+      en: "Only protected pods that become victims count as budget violations",
       zh: "受保护却仍要移走的，才算违反预算",
     },
     (t) => {
       const pods = [1, 2, 3, 4].map((i) => pod(`web-${i}`, { on: "a", priority: i, app: "web" }));
       t.expect(new Scene(t, [node("a")], pods, { pdbs: [budget("web", 1)] }).victims(vip("3")), {
-        en: "There are four web pods with priorities 1 to 4, and one disruption is allowed. web-4 uses it up, so the others are protected. vip needs 3 CPUs. web-3 is put back, and three pods have to go",
-        zh: "四个 web Pod，优先级 1 到 4，允许 1 次中断：web-4 可以离开，其余受保护。vip 需要 3 个 CPU，于是 web-3 放回，移走三个",
+        en: "Four web pods have priorities 1 to 4, and the budget allows one disruption. web-4 uses it up, so the others are protected. The new pod needs 3 of 4 CPUs, so only web-3 should be spared",
+        zh: "四个 web Pod 的优先级是 1 到 4，预算允许 1 次中断，被 web-4 用完，其余受保护。新 Pod 需要 4 个 CPU 中的 3 个，所以只有 web-3 应留下",
       }).toBe("web-4, web-2, web-1 (2 protected)");
       const mixed = [
         pod("web-king", { on: "a", priority: 500, app: "web" }),
         pod("web", { on: "a", priority: 1, cpu: "3", app: "web" }),
       ];
       t.expect(new Scene(t, [node("a")], mixed, { pdbs: [budget("web", 1)] }).victims(vip("2")), {
-        en: "One disruption is allowed. web-king is more important than vip and cannot be a victim, so it must not use up the budget",
-        zh: "预算允许 1 次中断。web-king 比 vip 更重要，不可能成为牺牲者，所以不应消耗预算",
+        en: "The budget allows one disruption. web-king has a higher priority than the new pod and can't be a victim, so it should not use up the budget",
+        zh: "预算允许 1 次中断。web-king 的优先级比新 Pod 高，不可能成为牺牲者，所以不应消耗预算",
       }).toBe("web");
     },
   );
@@ -161,8 +161,8 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.anti-affinity",
     {
-      en: "A pod whose anti-affinity keeps the new one away has to go, and the plugins are told",
-      zh: "与新 Pod 互斥的 Pod 必须离开，并且要通知插件",
+      en: "A pod whose anti-affinity blocks the new pod becomes a victim",
+      zh: "因反亲和而挡住新 Pod 的 Pod 会成为牺牲者",
     },
     (t) => {
       const pods = [
@@ -170,23 +170,26 @@ export function victimsTests(lab: Builder): void {
         pod("other", { on: "a", priority: 1 }),
       ];
       t.expect(new Scene(t, [node("a")], pods).victims(vip("1")), {
-        en: "There is enough room, but hermit does not allow vip on its node. The plugins only count correctly if they are told about every pod that is removed or put back",
-        zh: "资源够，但 hermit 的反亲和规则不允许与 vip 同节点。每次移走、放回都要通知插件，它们的统计才正确",
+        en: 'There is enough room, but the anti-affinity of the pod "hermit" blocks the new pod, so it should be the victim. Notify the plugins whenever you remove a pod or add one back',
+        zh: "资源足够，但 hermit 的反亲和规则挡住了新 Pod，它应成为牺牲者。每次移走或放回 Pod 都要通知插件",
       }).toBe("hermit");
       const ranked = [
         pod("hermit", { on: "a", priority: 2, spec: away("vip") }),
         pod("other", { on: "a", priority: 1 }),
       ];
       t.expect(new Scene(t, [node("a")], ranked).victims(vip("1")), {
-        en: 'The same, but hermit is put back first. When it is removed again, the plugins must be told, or "other" seems not to fit',
-        zh: "同上，但 hermit 先被放回。再次移走它时也要通知插件，否则 other 看起来也放不回去",
+        en: 'The pod "hermit" is added back first, and blocks the new pod. Notify the plugins when you remove it again, or the pod "other" becomes a victim too',
+        zh: "hermit 先被放回，并挡住了新 Pod。再次移走它时也要通知插件，否则 other 也会成为牺牲者",
       }).toBe("hermit");
     },
   );
 
   lab.test(
     "victims.spread",
-    { en: "Preemption can reduce a skew", zh: "抢占可以降低 skew" },
+    {
+      en: "Preemption can satisfy a topology spread constraint",
+      zh: "抢占可以让拓扑分布约束得到满足",
+    },
     (t) => {
       const spread = {
         topologySpreadConstraints: [
@@ -210,8 +213,8 @@ export function victimsTests(lab: Builder): void {
           pods,
         ).victims(vip("1", spread)),
         {
-          en: "Zone east has two vip pods, zone west has none, and maxSkew is 1. Both have to go before a third one fits (0 others, skew 1). The pod that does not match the constraint stays",
-          zh: "east 区有两个 vip Pod，west 区没有，maxSkew 为 1。要放入第三个，那两个都必须离开：剩 0 个，skew 为 1。不匹配约束的 Pod 留下",
+          en: "Zone east has two matching pods, zone west has none, and maxSkew is 1. Both must be preempted for the new pod to fit in east. The pod that doesn't match the constraint should be spared",
+          zh: "east 区有两个匹配的 Pod，west 区没有，maxSkew 为 1。新 Pod 要放进 east，这两个都必须被抢占；不匹配约束的 Pod 应留下",
         },
       ).toBe("vip-1, vip-2");
     },
@@ -220,7 +223,7 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.affinity",
     {
-      en: "If the new pod must be near a lower one, preemption does not help",
+      en: "Preemption doesn't help if the new pod has affinity to a lower-priority pod",
       zh: "新 Pod 必须与优先级更低的 Pod 相邻时，抢占没有用",
     },
     (t) => {
@@ -229,16 +232,16 @@ export function victimsTests(lab: Builder): void {
         pod("batch", { on: "a", priority: 1, cpu: "3" }),
       ];
       t.expect(new Scene(t, [node("a")], pods).victims(vip("2", near("cache"))), {
-        en: "vip must run next to cache, and batch is in its way. All lower pods are removed first, including cache, so vip does not fit. Kubernetes does not try other combinations",
-        zh: "vip 必须与 cache 同节点，而 batch 占着位置。第一步移走所有优先级更低的 Pod，包括 cache：上游到此为止",
+        en: 'The new pod must run with the pod "cache", which has a lower priority. Removing all lower-priority pods removes "cache" too, so the filters\' status should be returned. Kubernetes doesn\'t try other combinations',
+        zh: "新 Pod 必须与优先级更低的 cache 同节点。移走所有优先级更低的 Pod 时，cache 也被移走，所以应返回过滤插件的状态。Kubernetes 不会尝试其他组合",
       }).toBe("UnschedulableAndUnresolvable: node(s) didn't match pod affinity rules");
       const important = [
         pod("cache", { on: "a", priority: 200, app: "cache" }),
         pod("batch", { on: "a", priority: 1, cpu: "3" }),
       ];
       t.expect(new Scene(t, [node("a")], important).victims(vip("2", near("cache"))), {
-        en: "Now cache has a higher priority than vip, so it stays, and only batch has to go",
-        zh: "cache 的优先级比 vip 高，不受影响：只移走 batch",
+        en: 'The pod "cache" has a higher priority than the new pod, so it stays. Only "batch" should be a victim',
+        zh: "cache 的优先级比新 Pod 高，不受影响。牺牲者应只有 batch",
       }).toBe("batch");
     },
   );
@@ -256,8 +259,8 @@ export function victimsTests(lab: Builder): void {
       ];
       const king = pod("king", { priority: 1000, cpu: "2", nominated: "a" });
       t.expect(new Scene(t, [node("a")], pods, { nominated: [king] }).victims(vip("2")), {
-        en: "king (priority 1000, 2 CPUs) is nominated for the node but not there yet. vip needs 2 CPUs, so both pods have to go",
-        zh: "king（优先级 1000，2 个 CPU）被提名到这个节点，但还没到。vip 要 2 个 CPU，两个 Pod 都必须离开",
+        en: 'The pod "king" (priority 1000, 2 CPUs) is nominated for the node. The new pod needs the other 2 CPUs, so both running pods should be victims',
+        zh: "king（优先级 1000，2 个 CPU）被提名到这个节点。新 Pod 需要另外 2 个 CPU，所以两个运行中的 Pod 都应成为牺牲者",
       }).toBe("p2, p1");
     },
   );

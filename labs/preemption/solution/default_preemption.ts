@@ -17,14 +17,16 @@ import { Evaluator } from "./evaluator";
 import { Executor, type PodLister } from "./executor";
 import { unresolvable } from "./status";
 
-/** What the plugin needs besides the framework. */
+/** The plugin's options and dependencies, apart from the framework. */
 export interface DefaultPreemptionOptions extends Partial<CandidateArgs> {
-  /** Where the dry run begins. */
+  /** Picks the node at which the dry run starts. */
   readonly random: Random;
   readonly podLister: PodLister;
 }
 
-/** The plugin: where the parts come together (plugins/defaultpreemption/default_preemption.go). */
+/**
+ * The plugin, which connects all the other parts (plugins/defaultpreemption/default_preemption.go).
+ */
 export class DefaultPreemption implements PostFilterPlugin, PreEnqueuePlugin, EnqueueExtensions {
   readonly name = "DefaultPreemption";
   readonly #executor: Executor;
@@ -55,14 +57,17 @@ export class DefaultPreemption implements PostFilterPlugin, PreEnqueuePlugin, En
     };
   }
 
-  /** Keeps the pod out of the queue while its victims are being told. */
+  /** Keeps the pod out of the queue while its victims are being deleted. */
   preEnqueue(pod: Pod): PluginStatus | undefined {
     return this.#executor.isPodRunningPreemption(pod.metadata?.uid ?? "")
       ? unresolvable("waiting for the preemption for this pod to be finished")
       : undefined;
   }
 
-  /** A pod that is deleted may open the gate of preEnqueue. Whether it makes the preemptor schedulable, the plugins that refused it must say. */
+  /**
+   * A pod deletion may let the preemptor pass preEnqueue. The plugins that rejected the preemptor
+   * decide whether it is worth retrying.
+   */
   eventsToRegister(): readonly ClusterEventWithHint[] {
     return [
       {

@@ -7,11 +7,10 @@ export interface Split {
 }
 
 /**
- * Stage 1. Which pods would a budget protect, if they were evicted one after
- * another in this order? status.disruptionsAllowed is the number of pods that
- * a budget allows to go. labelSelectorAsSelector returns a selector with the
- * methods selector.empty() and selector.matches(labels). It throws if
- * spec.selector is invalid.
+ * Stage 1. Finds the pods whose eviction would violate a PodDisruptionBudget, if the pods were
+ * evicted in this order. status.disruptionsAllowed is the number of evictions that a budget allows.
+ * labelSelectorAsSelector returns a selector with the methods empty() and matches(labels). It
+ * throws if spec.selector is invalid.
  */
 export function filterPodsWithPDBViolation(
   podInfos: readonly PodInfo[],

@@ -1,10 +1,10 @@
 import type { Pod } from "@reconcile/api";
 
-/** The pods on one node that would have to go, and how many budgets that violates. */
+/** The pods that would be preempted on one node, and the number of budget violations. */
 export interface Victims {
   /** The most important pod comes first. In a candidate, the list is never empty. */
   readonly pods: readonly Pod[];
-  /** How many of them are protected by a PodDisruptionBudget. */
+  /** The number of victims that are protected by a PodDisruptionBudget. */
   readonly numPDBViolations: number;
 }
 

@@ -18,7 +18,7 @@ export interface DryRun {
 export interface DryRunOutcome {
   /** First the candidates that violate no budget, then the others, in the order in which they were found. */
   readonly candidates: readonly Candidate[];
-  /** The reasons for all other nodes that were tried, by node name. */
+  /** The status of each node that was tried but isn't a candidate, by node name. */
   readonly nodeToStatus: ReadonlyMap<string, PluginStatus>;
 }
 

@@ -9,7 +9,7 @@ import type {
 import type { Candidate } from "./candidate";
 import type { CandidateArgs } from "./dry_run";
 
-/** Your Executor, which carries out the decision. */
+/** The Executor that you write in stage 5, which carries out the preemption. */
 export interface Preparer {
   prepareCandidate(candidate: Candidate, preemptor: Pod): void;
 }
@@ -29,11 +29,9 @@ export class Evaluator {
   }
 
   /**
-   * Stage 4. Called if the pod fits on no node; `diagnosis.nodeToStatus` says
-   * why. You find the nodes in
-   * this.#framework.snapshotSharedLister().nodeInfos(), with list() and
-   * get(name), and the budgets in
-   * this.#framework.listers.podDisruptionBudgets.list().
+   * Stage 4. Called if the pod fits on no node. `diagnosis.nodeToStatus` says why. The nodes are in
+   * this.#framework.snapshotSharedLister().nodeInfos(), which has list() and get(name). The budgets
+   * are in this.#framework.listers.podDisruptionBudgets.list().
    */
   preempt(state: CycleState, pod: Pod, diagnosis: Diagnosis): PostFilterReturn {
     throw new Error("not written yet: Evaluator.preempt");

@@ -25,7 +25,10 @@ export class Executor {
     throw new Error("not written yet: Executor.prepareCandidate");
   }
 
-  /** Is the preemption for the pod with this uid still running? Until it is over, the pod stays out of the queue. */
+  /**
+   * Whether a preemption is still running for the pod with this uid. The pod stays out of the queue
+   * until it ends.
+   */
   isPodRunningPreemption(uid: string): boolean {
     return false;
   }

@@ -10,18 +10,23 @@ export function podUID(pod: Pod): string {
   return pod.metadata?.uid ?? "";
 }
 
-/** When the kubelet started to work on the pod, in ms. If it has not started yet, the result is Infinity, which is later than for any other pod. */
+/**
+ * When the kubelet started the pod, in ms. Returns Infinity for a pod that hasn't started, so that
+ * it counts as the newest.
+ */
 export function podStartTime(pod: Pod): number {
   return pod.status?.startTime === undefined ? Infinity : Date.parse(pod.status.startTime);
 }
 
-/** The condition of a pod that is deleted because of a disruption, such as preemption. */
+/**
+ * The type of the condition on a pod that is deleted because of a disruption, such as preemption.
+ */
 export const disruptionTarget = "DisruptionTarget";
 
-/** The reason in that condition if the scheduler has preempted the pod. */
+/** The reason in the DisruptionTarget condition when the scheduler preempts a pod. */
 export const preemptionByScheduler = "PreemptionByScheduler";
 
-/** Is the pod shutting down because the scheduler has preempted it? */
+/** Whether the pod is terminating because the scheduler preempted it. */
 export function terminatingByPreemption(pod: Pod): boolean {
   if (pod.metadata?.deletionTimestamp === undefined) return false;
   const condition = pod.status?.conditions?.find(({ type }) => type === disruptionTarget);

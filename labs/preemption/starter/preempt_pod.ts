@@ -2,10 +2,9 @@ import { isNotFound, type FrameworkHandle, type Pod, type PodCondition } from "@
 import { disruptionTarget, podUID, preemptionByScheduler } from "./pods";
 
 /**
- * Stage 5. Removes one victim. Rejects if the API server returns an error. If
- * the victim is still waiting in Permit, framework.getWaitingPod(uid) returns
- * it, and waiting.preempt(plugin, message) ends the waiting. Otherwise use
- * framework.client.patchPodStatus(pod, { condition }) and
+ * Stage 5. Removes one victim. Throws if the API server returns an error. If the victim is still
+ * waiting in Permit, framework.getWaitingPod(uid) returns it, and its preempt(plugin, message)
+ * method ends the wait. Otherwise use framework.client.patchPodStatus(pod, { condition }) and
  * framework.client.deletePod(pod).
  */
 export async function preemptPod(

@@ -20,8 +20,8 @@ export type WhatIf = Pick<
 export type Selected = { readonly victims: Victims } | { readonly status: PluginStatus };
 
 /**
- * Stage 2. Finds the pods that have to go so that `pod` fits on the node.
- * `state` and `nodeInfo` are copies, so you can change them.
+ * Stage 2. Finds the pods that must be preempted for `pod` to fit on the node. `state` and
+ * `nodeInfo` are copies, so you can change them.
  *
  * To remove a pod, call nodeInfo.removePod(podInfo.pod), and then
  * framework.runPreFilterExtensionRemovePod(state, pod, podInfo, nodeInfo), so
