@@ -1,9 +1,9 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: What the controller's caches hold for one Deployment.
+- en: The cached objects for one Deployment.
   zh: 控制器缓存中与一个 Deployment 有关的内容。
-- en: How many pods of a ReplicaSet have not ended yet, terminating ones included.
+- en: Returns how many of a ReplicaSet's pods haven't exited yet, including terminating ones.
   zh: ReplicaSet 还有多少 Pod 没有结束，包括正在终止的。
 - en: The writes of one sync, in the order they are sent.
   zh: 一次同步的写操作，按发送顺序排列。
@@ -11,11 +11,11 @@
   zh: 带有新 status 和版本号的 Deployment；两者都没变时为 undefined。
 - en: When to sync again even without an event, in ms.
   zh: 即使没有事件，多久之后也要再同步一次，单位 ms。
-- en: "One sync of the Deployment controller: asks your functions what to do, and turns the answers into writes."
+- en: "Runs one sync of the Deployment controller: calls your functions, and turns their results into API writes."
   zh: Deployment 控制器的一次同步：调用你的函数做决策，再把结果变成写操作。
 - en: The name comes from the template, so a sync that is repeated can't create a second ReplicaSet.
   zh: 名字由模板决定，所以重复同步不会多建一个 ReplicaSet。
-- en: Records what the size was based on. That is how a later sync notices a change of `spec.replicas`.
+- en: Records the Deployment size that this ReplicaSet was scaled for, so that a later sync can detect a change to `spec.replicas`.
   zh: 记下这个副本数的计算依据，之后的同步靠它发现 `spec.replicas` 变了。
 - en: Gives the new ReplicaSet its revision, and the Deployment's annotations and `minReadySeconds`.
   zh: 给新 ReplicaSet 写上版本号，以及 Deployment 的注解和 `minReadySeconds`。
@@ -23,21 +23,21 @@
   zh: nextStep 返回了 "create"，但新的 ReplicaSet 已经存在
 - en: The counts and conditions that `kubectl rollout status` reads (pkg/controller/deployment/progress.go).
   zh: "`kubectl rollout status` 读取的计数和 condition（pkg/controller/deployment/progress.go）。"
-- en: A stuck rollout causes no events, so the controller has to come back for the deadline by itself.
+- en: A stuck rollout produces no events, so the controller must schedule its own check at the deadline.
   zh: 卡住的发布不产生事件，控制器必须自己定时回来检查期限。
 - en: A condition keeps its times unless it changes. Otherwise every status write would trigger another one.
   zh: condition 没变就不更新时间，否则每写一次 status 都会触发下一次写入。
-- en: One request, on a connection of its own.
+- en: A request. Each one has its own connection.
   zh: 一个请求，独占一条连接。
-- en: Sends the response. A request that has none when the process exits is lost.
+- en: Sends the response. If the process exits first, the request is lost.
   zh: 发送响应。进程退出时还没有响应的请求就丢了。
-- en: What the server's process can do. Its port is open from the start.
-  zh: 服务端进程能做的事。端口一启动就是打开的。
+- en: The operations available to the server process. Its port is open from the start.
+  zh: 服务端进程可以执行的操作。端口一启动就是打开的。
 - en: Loads what the application needs, then calls `done`. Requests that arrive before that fail.
   zh: 加载应用所需的数据，然后调用 `done`。在此之前到达的请求都会失败。
 - en: Does the work for a request, then calls `done`.
   zh: 处理一个请求，然后调用 `done`。
-- en: Closes the port. New connections are refused; open ones carry on.
+- en: Closes the port. New connections are refused, but open ones continue.
   zh: 关闭端口。新连接会被拒绝，已有的连接不受影响。
 - en: Ends the process at once.
   zh: 立即结束进程。
@@ -49,17 +49,17 @@
   zh: 一个 Deployment 实际生效的限制。
 - en: The spec of the Deployment `web`.
   zh: Deployment `web` 的 spec。
-- en: What the controller does in one sync. `replicaSets` holds the new sizes; unchanged ReplicaSets may be left out.
+- en: The controller's action for one sync. `replicaSets` holds the new sizes. Unchanged ReplicaSets may be left out.
   zh: 控制器在一次同步中要做的事。`replicaSets` 给出新的副本数，没有变化的可以省略。
 - en: A Deployment's status with every count filled in.
   zh: Deployment 的 status，各项计数都已填好。
 - en: "How many pods the object asks for: `spec.replicas`."
   zh: 对象期望的 Pod 数，即 `spec.replicas`。
-- en: Available pods. Right after a scale-down the status still counts pods that are about to go, so this is capped at the size.
+- en: The number of available pods. Right after a scale-down, the status still counts pods that are about to be deleted, so this is capped at `spec.replicas`.
   zh: 可用的 Pod 数。刚缩容时 status 还包含即将删除的 Pod，所以这里以副本数封顶。
-- en: For example `sum(sets, sizeOf)`.
-  zh: 例如 `sum(sets, sizeOf)`。
-- en: A copy with another size.
+- en: Adds up a value over ReplicaSets, as in `sum(sets, sizeOf)`.
+  zh: 对各个 ReplicaSet 的某个值求和，例如 `sum(sets, sizeOf)`。
+- en: Returns a copy with a different size.
   zh: 返回改了副本数的拷贝。
 - en: "A sorted copy: by creation time, then by name."
   zh: 返回排好序的拷贝：先按创建时间，再按名字。
@@ -67,8 +67,8 @@
   zh: 注解里的数字；注解不存在或不是数字时为 undefined。
 - en: 0 if the ReplicaSet has no revision yet.
   zh: ReplicaSet 还没有版本号时为 0。
-- en: Splits annotations into those that travel with a revision, such as the change cause, and the object's own bookkeeping.
-  zh: 把注解分成两类：跟着版本走的（如变更原因），和对象自己记账用的。
+- en: Splits annotations into `shared` ones that belong to a revision, such as the change cause, and the object's `own` bookkeeping annotations.
+  zh: 把注解分成两类：`shared` 属于某个版本（如变更原因），`own` 是控制器记在该对象上的内部信息。
 - en: The `Progressing` condition, if there is one.
   zh: "`Progressing` condition，可能不存在。"
 - en: "`progressDeadlineSeconds` in ms; Infinity if it is unset or 2147483647, which turns it off."
@@ -91,7 +91,7 @@
   zh: 返回调整副本数之后的新 ReplicaSet（pkg/controller/deployment/rolling.go）。
 - en: Returns the old ReplicaSets at their next sizes, in any order.
   zh: 返回调整副本数之后的旧 ReplicaSet，顺序不限。
-- en: Follows a change of `spec.replicas` without advancing the rollout. Returns the resized ReplicaSets (pkg/controller/deployment/sync.go).
+- en: Applies a change to `spec.replicas` without advancing the rollout. Returns the resized ReplicaSets (pkg/controller/deployment/sync.go).
   zh: 响应 `spec.replicas` 的变化，但不推进发布。返回调整过的 ReplicaSet（pkg/controller/deployment/sync.go）。
 - en: The web server inside each pod. It works fine, as long as it is never started or stopped under load.
   zh: 每个 Pod 里的 Web 服务端。只要不带着流量启停，它就没什么问题。
@@ -99,11 +99,11 @@
   zh: 响应 `GET /ready`。
 - en: Decides what one sync does. `oldPods` counts the pods of old ReplicaSets that may still be running, terminating ones included.
   zh: 决定这次同步做什么。`oldPods` 是旧 ReplicaSet 可能仍在运行的 Pod 数，包括正在终止的。
-- en: The label that keeps the pods of one ReplicaSet apart from those of the next.
+- en: The label that distinguishes the pods of different ReplicaSets.
   zh: 用来区分各个 ReplicaSet 的 Pod 的标签。
-- en: Whether two templates mean the same. Key order and empty fields don't count; every label does.
+- en: Whether two templates are equivalent. Key order and empty fields are ignored, but all labels are compared.
   zh: 两份模板是否等价。键的顺序和空字段不影响结果，但每个标签都参与比较。
-- en: FNV-1a, spelled without vowels as upstream does. Upstream hashes a Go struct, so its values differ from these.
-  zh: FNV-1a，和上游一样用不含元音的字符表示。上游对 Go 结构体求哈希，所以值与这里不同。
+- en: An FNV-1a hash, encoded without vowels as in Kubernetes. Kubernetes hashes a Go struct, so its values differ from these.
+  zh: FNV-1a 哈希，和 Kubernetes 一样用不含元音的字符表示。Kubernetes 对 Go 结构体求哈希，所以值与这里不同。
 - en: Go clients such as kubectl add or drop these fields when they are empty.
   zh: 这些字段为空时，kubectl 等 Go 客户端会自行添加或省略。

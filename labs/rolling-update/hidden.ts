@@ -67,7 +67,7 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.traffic",
       {
-        en: "More pods and other delays lose no request either",
+        en: "No request is lost with more pods and different delays",
         zh: "Pod 更多、延迟不同，同样不丢请求",
       },
       (t) => expectNoLoss(t, losses, { replicas: 5, seed: t.seed ^ 1 }),

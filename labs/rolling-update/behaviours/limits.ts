@@ -35,7 +35,7 @@ export function limitsTests(lab: Builder): void {
   lab.test(
     "limits.never-stuck",
     {
-      en: "If both come out as 0, one pod may be unavailable",
+      en: "If both limits round to 0, one pod may be unavailable",
       zh: "两者都算出 0 时，允许一个 Pod 不可用",
     },
     (t) => {
@@ -54,12 +54,12 @@ export function limitsTests(lab: Builder): void {
     (t) => {
       const { limitsOf } = t.student.limits;
       t.expect(limitsOf(web(5, 1, 10)), {
-        en: "5 replicas with maxSurge 1 and maxUnavailable 10",
-        zh: "5 个副本，maxSurge 为 1，maxUnavailable 为 10",
+        en: "With 5 replicas, maxSurge 1 and maxUnavailable 10, unavailable should be capped at 5",
+        zh: "有 5 个副本，maxSurge 为 1，maxUnavailable 为 10 时，unavailable 最多只能是 5",
       }).toEqual({ surge: 1, unavailable: 5 });
       t.expect(limitsOf(web(5, 1, 1, recreate)), {
-        en: "The limits of the Recreate strategy",
-        zh: "Recreate 策略的上下限",
+        en: "With the Recreate strategy, both limits should be 0",
+        zh: "策略为 Recreate 时，surge 和 unavailable 都应为 0",
       }).toEqual({ surge: 0, unavailable: 0 });
       for (const [replicas, maxSurge, maxUnavailable, surge, unavailable] of [
         [10, "25%", "25%", 3, 2],
@@ -70,13 +70,13 @@ export function limitsTests(lab: Builder): void {
         t.expect(
           limitsOf({ ...web(replicas, maxSurge, maxUnavailable), status: { replicas: 20 } }),
           {
-            en: `${replicas} desired replicas with maxSurge ${maxSurge} and maxUnavailable ${maxUnavailable}, while 20 pods exist`,
-            zh: `期望 ${replicas} 个副本，maxSurge 为 ${maxSurge}，maxUnavailable 为 ${maxUnavailable}，现有 20 个 Pod`,
+            en: `The Deployment wants ${replicas} replicas, with maxSurge ${maxSurge} and maxUnavailable ${maxUnavailable}. The limits should be based on that size, not on the 20 pods that exist`,
+            zh: `期望 ${replicas} 个副本，maxSurge 为 ${maxSurge}，maxUnavailable 为 ${maxUnavailable}。应按期望值计算，而不是现有的 20 个 Pod`,
           },
         ).toEqual({ surge, unavailable });
       t.expect(limitsOf(web(5, 1, 1, { strategy: { type: "RollingUpdate" } })), {
-        en: "5 replicas with the RollingUpdate strategy and no rollingUpdate field, so both settings are missing",
-        zh: "5 个副本，策略是 RollingUpdate，但没有 rollingUpdate 字段，即两个参数都没有设置",
+        en: "The strategy is RollingUpdate, but there is no rollingUpdate field. Both settings count as 0, so unavailable should be 1",
+        zh: "策略是 RollingUpdate，但没有 rollingUpdate 字段。两个参数都按 0 算，所以 unavailable 应为 1",
       }).toEqual({ surge: 0, unavailable: 1 });
     },
   );

@@ -50,14 +50,14 @@ export function progressTests(lab: Builder): void {
       ].entries()) {
         const counts = { ...all, ...change };
         t.expect(t.student.progress.isComplete(web(5, 1, 1), counts), {
-          en: `Whether 5 replicas are complete at ${JSON.stringify(counts)}`,
-          zh: `期望 5 个副本，${JSON.stringify(counts)} 是否算完成`,
+          en: `isComplete returned the wrong result for 5 desired replicas and the counts ${JSON.stringify(counts)}`,
+          zh: `期望 5 个副本，各项计数为 ${JSON.stringify(counts)}，isComplete 的结果不对`,
         }).toBe(i === 0);
       }
       const none = { replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0 };
       t.expect(t.student.progress.isComplete(web(0), none), {
-        en: "Whether 0 replicas are complete without any pod",
-        zh: "期望 0 个副本、也没有任何 Pod 时是否算完成",
+        en: "A Deployment with 0 replicas and no pods should be complete",
+        zh: "期望 0 个副本、也没有任何 Pod 时，应算作完成",
       }).toBe(true);
     },
   );
@@ -100,22 +100,22 @@ export function progressTests(lab: Builder): void {
       t.expect(
         [599, 600, 601].map((seconds) => timedOut(t, "ReplicaSetUpdated", seconds)),
         {
-          en: "Timed out 599, 600 and 601 s after lastUpdateTime, with a deadline of 600 s",
-          zh: "期限为 600 s，lastUpdateTime 之后 599、600、601 s 是否超时",
+          en: "With a deadline of 600 s, hasTimedOut should be false at 599 and 600 s after lastUpdateTime, and true at 601 s",
+          zh: "期限为 600 s。lastUpdateTime 之后 599 s 和 600 s 时不应超时，601 s 时应超时",
         },
       ).toEqual([false, false, true]);
       t.expect(
         t.student.progress.hasTimedOut(web(5, 1, 0, { progressDeadlineSeconds: 1 }), 9_000),
         {
-          en: "Timed out without a Progressing condition",
-          zh: "没有 Progressing condition 时是否超时",
+          en: "Without a Progressing condition, hasTimedOut should be false",
+          zh: "没有 Progressing condition 时，hasTimedOut 应为 false",
         },
       ).toBe(false);
       for (const reason of ["NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetCreateError"])
         for (const seconds of [30, 30.5])
           t.expect(timedOut(t, reason, seconds, 30), {
-            en: `Timed out ${seconds} s after lastUpdateTime, with the reason ${reason} and a deadline of 30 s`,
-            zh: `reason 为 ${reason}，期限为 30 s，lastUpdateTime 之后 ${seconds} s 是否超时`,
+            en: `hasTimedOut returned the wrong result ${seconds} s after lastUpdateTime. The reason is ${reason}, and the deadline is 30 s`,
+            zh: `reason 为 ${reason}，期限为 30 s。lastUpdateTime 之后 ${seconds} s，hasTimedOut 的结果不对`,
           }).toBe(seconds > 30);
     },
   );
@@ -127,21 +127,21 @@ export function progressTests(lab: Builder): void {
     },
     (t) => {
       t.expect(timedOut(t, "NewReplicaSetAvailable", 86_400), {
-        en: "Timed out a day after finishing",
-        zh: "完成一天之后是否超时",
+        en: "A rollout that finished a day ago should not time out",
+        zh: "一天前已完成的发布不应超时",
       }).toBe(false);
       t.expect(timedOut(t, "ProgressDeadlineExceeded", 1), {
-        en: "Timed out 1 s after the timeout was recorded",
-        zh: "记录超时 1 s 之后是否仍算超时",
+        en: "Once a timeout has been recorded, hasTimedOut should stay true",
+        zh: "记录超时之后，hasTimedOut 应保持为 true",
       }).toBe(true);
       t.expect(timedOut(t, "ProgressDeadlineExceeded", 1, 2_147_483_647), {
-        en: "Timed out after the deadline was turned off",
-        zh: "关闭期限之后是否仍算超时",
+        en: "Once the deadline is turned off, hasTimedOut should be false",
+        zh: "关闭期限之后，hasTimedOut 应为 false",
       }).toBe(false);
       for (const reason of ["ReplicaSetUpdated", "ProgressDeadlineExceeded"])
         t.expect(timedOut(t, reason, 86_400, null), {
-          en: `Timed out after a day with the reason ${reason}, when progressDeadlineSeconds is unset`,
-          zh: `没有设置 progressDeadlineSeconds，reason 为 ${reason}，一天之后是否超时`,
+          en: `Without progressDeadlineSeconds, hasTimedOut should be false, even after a day with the reason ${reason}`,
+          zh: `没有设置 progressDeadlineSeconds 时，即使 reason 为 ${reason} 且已过了一天，hasTimedOut 也应为 false`,
         }).toBe(false);
     },
   );

@@ -45,16 +45,16 @@ export function revisionsTests(lab: Builder): void {
         unchanged(t, sets, () => t.student.revisions.findNewReplicaSet(running(image), [...sets]))
           ?.metadata?.name;
       t.expect(find("v1", [set(2, 3), set(1, 0)]), {
-        en: "The match for template v1, ignoring pod-template-hash",
-        zh: "忽略 pod-template-hash 后与模板 v1 匹配的 ReplicaSet",
+        en: "findNewReplicaSet should find the ReplicaSet with template v1, ignoring its pod-template-hash label",
+        zh: "findNewReplicaSet 应忽略 pod-template-hash 标签，找到模板为 v1 的 ReplicaSet",
       }).toBe("web-v1");
       t.expect(find("v9", [set(1, 3)]), {
-        en: "The match for a template that was never used",
-        zh: "与从未用过的模板匹配的 ReplicaSet",
+        en: "findNewReplicaSet should return undefined for a template that was never used",
+        zh: "模板从未用过时，findNewReplicaSet 应返回 undefined",
       }).toBe(undefined);
       t.expect(find("v1", [twin, set(1, 0)]), {
-        en: "The older of two matches",
-        zh: "两个都匹配时较老的那个",
+        en: "If two ReplicaSets match, findNewReplicaSet should return the older one",
+        zh: "两个 ReplicaSet 都匹配时，findNewReplicaSet 应返回较老的",
       }).toBe("web-v1");
       const labeled = (labels: Record<string, string>) =>
         web(3, 1, 0, { template: template("v1", labels) });
@@ -69,30 +69,33 @@ export function revisionsTests(lab: Builder): void {
             t.student.revisions.findNewReplicaSet(deployment, [set(1, 3)]),
           )?.metadata?.name,
           {
-            en: `The match for template v1 when the Deployment's template also has the labels ${JSON.stringify(labels)}. Only the hash label is ignored, on both sides`,
-            zh: `Deployment 的模板多了标签 ${JSON.stringify(labels)} 时，与模板 v1 匹配的 ReplicaSet。两边都只忽略哈希标签`,
+            en: `The Deployment's template is v1 plus the labels ${JSON.stringify(labels)}. findNewReplicaSet should ignore only the hash label, in both templates`,
+            zh: `Deployment 的模板是 v1 加上标签 ${JSON.stringify(labels)}。findNewReplicaSet 比较时，两边都只应忽略哈希标签`,
           },
         ).toBe(expected);
       }
       t.expect(
         find("v1", [{ ...twin, spec: set(1, 3).spec }, set(1, 0, { revision: 9 }), set(10, 0)]),
         {
-          en: "The older of two matches, when it is empty and has the higher revision",
-          zh: "两个都匹配，较老的那个是空的、版本号也更大时的结果",
+          en: "findNewReplicaSet should return the older of two matches, even if it is empty and has the higher revision",
+          zh: "两个都匹配时，即使较老的是空的、版本号更大，findNewReplicaSet 也应返回它",
         },
       ).toBe("web-v1");
     },
   );
   lab.test("revisions.number", { en: "Revisions only go up", zh: "版本号只增不减" }, (t) => {
     const { revisionFor } = t.student.revisions;
-    t.expect(revisionFor({}, []), { en: "The first revision", zh: "第一个版本号" }).toBe(1);
+    t.expect(revisionFor({}, []), {
+      en: "The first revision should be 1",
+      zh: "第一个版本号应为 1",
+    }).toBe(1);
     t.expect(revisionFor(set(2, 0), [set(10, 3), set(9, 0)]), {
-      en: "Revision 2 comes back after 9 and 10",
-      zh: "版本 9、10 之后又回到版本 2",
+      en: "Rolling back to revision 2 after revisions 9 and 10 should renumber it to 11",
+      zh: "版本 9、10 之后回到版本 2，它的版本号应改为 11",
     }).toBe(11);
     t.expect(revisionFor(set(7, 3), []), {
-      en: "Revision 7 after all older ones were deleted",
-      zh: "旧版本全部删除之后的版本 7",
+      en: "Revision 7 should keep its number after all older revisions are deleted",
+      zh: "旧版本全部删除之后，版本 7 应保持不变",
     }).toBe(7);
     for (const [own, expected] of [
       [3, 6],
@@ -101,8 +104,8 @@ export function revisionsTests(lab: Builder): void {
       [8, 8],
     ] as const)
       t.expect(revisionFor(set(own, 0), [set(1, 0), set(2, 0, { revision: 5 }), set(4, 3)]), {
-        en: `A ReplicaSet with revision ${own}, when the old revisions are 1, 5 and 4`,
-        zh: `旧版本号为 1、5、4 时，现有版本号为 ${own} 的 ReplicaSet`,
+        en: `revisionFor returned the wrong number for a ReplicaSet with revision ${own}, when the old revisions are 1, 5 and 4`,
+        zh: `旧版本号为 1、5、4，新 ReplicaSet 现有的版本号为 ${own}，revisionFor 的结果不对`,
       }).toBe(expected);
   });
   lab.test(
@@ -114,24 +117,24 @@ export function revisionsTests(lab: Builder): void {
     (t) => {
       const sets = [set(1, 0, { revision: 4 }), set(2, 0), set(3, 0)];
       t.expect(expired(t, 1, sets), {
-        en: "Deleted with limit 1, when v1, v2, v3 have revisions 4, 2, 3",
-        zh: "v1、v2、v3 的版本号为 4、2、3，上限为 1 时删除的",
+        en: "v1, v2 and v3 have revisions 4, 2 and 3. With a history limit of 1, the two lowest revisions should be deleted",
+        zh: "v1、v2、v3 的版本号为 4、2、3。历史上限为 1 时，应删除版本号最小的两个",
       }).toEqual(["v2", "v3"]);
       t.expect(
         [4, undefined, 0].map((limit) => expired(t, limit, sets).length),
         {
-          en: "How many of three are deleted with limit 4, unset and 0",
-          zh: "上限为 4、未设置、0 时，三个里各删除几个",
+          en: "There are three old ReplicaSets. None should be deleted with a history limit of 4 or no limit set, and all three with a limit of 0",
+          zh: "有三个旧 ReplicaSet。历史上限为 4 或未设置时都不应删除，为 0 时应全部删除",
         },
       ).toEqual([0, 0, 3]);
       const twelve = Array.from({ length: 12 }, (_, i) => set(12 - i, 0));
       t.expect(expired(t, undefined, twelve), {
-        en: "Deleted from revisions 1 to 12, with the default limit",
-        zh: "版本 1 到 12，使用默认上限时删除的",
+        en: "There are 12 old revisions. The default history limit is 10, so the first two should be deleted",
+        zh: "有 12 个旧版本。默认的历史上限是 10，应删除最早的两个",
       }).toEqual(["v1", "v2"]);
       t.expect(expired(t, 3, sets), {
-        en: "Deleted from three with limit 3",
-        zh: "上限为 3 时，三个里删除的",
+        en: "With three old ReplicaSets and a history limit of 3, none should be deleted",
+        zh: "有三个旧 ReplicaSet，历史上限为 3，不应删除任何一个",
       }).toEqual([]);
     },
   );
@@ -150,32 +153,32 @@ export function revisionsTests(lab: Builder): void {
         set(5, 0),
       ];
       t.expect(expired(t, 1, sets), {
-        en: "Deleted with limit 1: v1 wants a pod, v2 has one, v3's status is stale, v4 and v5 are empty",
-        zh: "上限为 1 时删除的：v1 期望一个 Pod，v2 还有一个，v3 的 status 已过时，v4、v5 为空",
+        en: "The history limit is 1. v1 wants a pod, v2 still has one, v3's status is stale, and v4 and v5 are empty. Only v4 should be deleted",
+        zh: "历史上限为 1。v1 期望一个 Pod，v2 还有一个，v3 的 status 已过时，v4、v5 为空。只应删除 v4",
       }).toEqual(["v4"]);
       const going = withMetadata(set(2, 0), { deletionTimestamp: "2026-01-01T00:01:00Z" });
       t.expect(expired(t, 1, [set(1, 0), going]), {
-        en: "Deleted with limit 1, when one of two is already being deleted",
-        zh: "上限为 1、两个里已有一个正在删除时，还要删除的",
+        en: "The history limit is 1, and one of two ReplicaSets is already being deleted. The other should be kept",
+        zh: "历史上限为 1，两个 ReplicaSet 里已有一个正在删除，另一个应保留",
       }).toEqual([]);
       t.expect(expired(t, 1, [set(1, 0), going, set(3, 0)]), {
-        en: "Deleted with limit 1, when v2 is already being deleted, and v1 and v3 are empty",
-        zh: "上限为 1，v2 正在删除，v1、v3 为空时，还要删除的",
+        en: "The history limit is 1. v2 is already being deleted, and v1 and v3 are empty. Only v1 should be deleted",
+        zh: "历史上限为 1。v2 正在删除，v1、v3 为空。只应删除 v1",
       }).toEqual(["v1"]);
       t.expect(expired(t, 2, [set(1, 0), set(2, 0), set(3, 2)]), {
-        en: "Deleted with limit 2, when v3 has pods. It counts toward the limit like any other",
-        zh: "上限为 2，v3 还有 Pod 时删除的。它同样占用一个名额",
+        en: "The history limit is 2. v3 still has pods, but it counts toward the limit, so v1 should be deleted",
+        zh: "历史上限为 2。v3 还有 Pod，但同样占用名额，所以应删除 v1",
       }).toEqual(["v1"]);
       t.expect(expired(t, 0, [{ ...set(1, 0), status: { replicas: 0 } }]), {
-        en: "Deleted with limit 0, when the only ReplicaSet has no observedGeneration yet",
-        zh: "上限为 0，唯一的 ReplicaSet 还没有 observedGeneration 时删除的",
+        en: "A ReplicaSet without an observedGeneration should be kept, even with a history limit of 0",
+        zh: "即使历史上限为 0，还没有 observedGeneration 的 ReplicaSet 也应保留",
       }).toEqual([]);
     },
   );
   lab.test(
     "revisions.undo",
     {
-      en: "A rollback copies an old template and nothing else of the spec",
+      en: "A rollback changes only the template in the spec",
       zh: "回滚只把旧模板复制回来，spec 的其余部分不动",
     },
     (t) => {
@@ -186,12 +189,12 @@ export function revisionsTests(lab: Builder): void {
           t.student.revisions.rollback(deployment, [...sets], revision),
         ).spec;
       t.expect(undo(0), {
-        en: "The spec after undoing revision 3",
-        zh: "从版本 3 回滚之后的 spec",
+        en: "Undoing revision 3 should restore the template of revision 2, and leave the rest of the spec unchanged",
+        zh: "从版本 3 回滚，应恢复版本 2 的模板，spec 的其余部分不变",
       }).toEqual(running("v2").spec);
       t.expect(undo(1), {
-        en: "The spec after a rollback to revision 1",
-        zh: "回滚到版本 1 之后的 spec",
+        en: "Rolling back to revision 1 should restore its template, and leave the rest of the spec unchanged",
+        zh: "回滚到版本 1，应恢复它的模板，spec 的其余部分不变",
       }).toEqual(running("v1").spec);
     },
   );
@@ -208,16 +211,16 @@ export function revisionsTests(lab: Builder): void {
       });
       const sets = [withMetadata(set(1, 0), { annotations: notes("1", "launch") }), set(2, 3)];
       t.expect(t.student.revisions.rollback(deployment, sets, 0).metadata?.annotations, {
-        en: "The Deployment's annotations after the rollback",
-        zh: "回滚之后 Deployment 的注解",
+        en: "After a rollback, the Deployment should keep its own annotations, and get the target's change cause",
+        zh: "回滚之后，Deployment 应保留自己的注解，并换上目标版本的变更原因",
       }).toEqual(notes("2", "launch"));
       const named = withMetadata(deployment, { labels: { team: "shop" }, resourceVersion: "7" });
       const { annotations: _, ...rest } =
         unchanged(t, [named, sets], () => t.student.revisions.rollback(named, [...sets], 0))
           .metadata ?? {};
       t.expect(rest, {
-        en: "The rest of the Deployment's metadata after the rollback",
-        zh: "回滚之后 Deployment 的其余 metadata",
+        en: "A rollback should not change the rest of the Deployment's metadata",
+        zh: "回滚不应改变 Deployment 的其余 metadata",
       }).toEqual({ name: "web", labels: { team: "shop" }, resourceVersion: "7" });
     },
   );
@@ -233,28 +236,37 @@ export function revisionsTests(lab: Builder): void {
       rollback(running("v2"), sets, 1);
       t.expect(
         throws(() => rollback(running("v2"), sets, 7)),
-        { en: "Whether an unknown revision throws", zh: "版本号不存在时是否抛出异常" },
+        {
+          en: "rollback should throw for an unknown revision",
+          zh: "版本号不存在时，rollback 应抛出异常",
+        },
       ).toBe(true);
       t.expect(
         throws(() => rollback(running("v1"), [set(1, 3)], 0)),
-        { en: "Whether undoing the only revision throws", zh: "只有一个版本时回滚是否抛出异常" },
+        {
+          en: "rollback should throw if there is no previous revision",
+          zh: "没有上一个版本时，rollback 应抛出异常",
+        },
       ).toBe(true);
       t.expect(
         throws(() => rollback(running("v2", true), sets, 0)),
-        { en: "Whether a paused Deployment throws", zh: "Deployment 已暂停时是否抛出异常" },
+        {
+          en: "rollback should throw for a paused Deployment",
+          zh: "Deployment 已暂停时，rollback 应抛出异常",
+        },
       ).toBe(true);
       t.expect(
         throws(() => rollback(running("v2", true), sets, 1)),
         {
-          en: "Whether a paused Deployment throws for an explicit revision",
-          zh: "Deployment 已暂停、指定了版本号时是否抛出异常",
+          en: "rollback should throw for a paused Deployment, even with an explicit revision",
+          zh: "Deployment 已暂停时，即使指定了版本号，rollback 也应抛出异常",
         },
       ).toBe(true);
       t.expect(
         throws(() => rollback(running("v12"), [set(10, 0), set(12, 3)], 1)),
         {
-          en: "Whether revision 1 throws when the history has revisions 10 and 12",
-          zh: "历史里只有版本 10 和 12 时，回滚到版本 1 是否抛出异常",
+          en: "The history has only revisions 10 and 12, so a rollback to revision 1 should throw",
+          zh: "历史里只有版本 10 和 12，回滚到版本 1 应抛出异常",
         },
       ).toBe(true);
     },
@@ -277,8 +289,8 @@ export function revisionsTests(lab: Builder): void {
         [12, "v1"],
       ] as const)
         t.expect(t.student.revisions.rollback(running("v1"), [...sets], revision).spec?.template, {
-          en: `The template after a rollback to revision ${revision}, when v1, v2, v3, v4 have revisions 12, 10, 1, 9`,
-          zh: `v1、v2、v3、v4 的版本号为 12、10、1、9，回滚到版本 ${revision} 之后的模板`,
+          en: `v1, v2, v3 and v4 have revisions 12, 10, 1 and 9. A rollback to revision ${revision} restored the wrong template`,
+          zh: `v1、v2、v3、v4 的版本号为 12、10、1、9。回滚到版本 ${revision} 之后，模板不对`,
         }).toEqual(template(image));
     },
   );
@@ -297,8 +309,8 @@ export function revisionsTests(lab: Builder): void {
       };
       const deployment = web(3, 1, 0, { template: template("v2", { feature: "cart" }) });
       t.expect(t.student.revisions.rollback(deployment, [target, set(2, 3)], 0).spec?.template, {
-        en: "The template after a rollback to a revision with other labels and an annotation",
-        zh: "目标版本的标签不同，还带有注解，回滚之后的模板",
+        en: "A rollback should restore the target's whole template, including its labels and annotations",
+        zh: "回滚应恢复目标版本的整个模板，包括标签和注解",
       }).toEqual(old());
     },
   );

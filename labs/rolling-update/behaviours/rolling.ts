@@ -37,7 +37,7 @@ export function rollingTests(lab: Builder): void {
   lab.test(
     "rolling.surge",
     {
-      en: "The new ReplicaSet grows into the room that maxSurge leaves",
+      en: "The new ReplicaSet grows as far as maxSurge allows",
       zh: "新 ReplicaSet 在 maxSurge 留出的空间内扩容",
     },
     (t) => {
@@ -66,7 +66,7 @@ export function rollingTests(lab: Builder): void {
   lab.test(
     "rolling.floor",
     {
-      en: "Old pods go only while enough pods stay available",
+      en: "Old pods are deleted only while enough pods stay available",
       zh: "可用的 Pod 足够多，才删除旧 Pod",
     },
     (t) => {
@@ -103,7 +103,7 @@ export function rollingTests(lab: Builder): void {
   );
   lab.test(
     "rolling.unhealthy",
-    { en: "Unavailable old pods go before available ones", zh: "不可用的旧 Pod 先删" },
+    { en: "Unavailable old pods are deleted before available ones", zh: "不可用的旧 Pod 先删" },
     (t) => {
       down(t, web(10, 3, 2), [set(1, 8), set(2, 5, { available: 0 })], set(3, 0), {
         v1: 8,
@@ -149,8 +149,8 @@ export function rollingTests(lab: Builder): void {
   lab.test(
     "rolling.lagging-status",
     {
-      en: "A status that lags behind doesn't change the budgets",
-      zh: "status 滞后时，额度不受影响",
+      en: "A stale status doesn't change how many pods may be deleted",
+      zh: "status 滞后不影响可以删除的 Pod 数",
     },
     (t) => {
       const note = {

@@ -43,7 +43,7 @@ export function scalingTests(lab: Builder): void {
   lab.test(
     "scaling.single",
     {
-      en: "A single ReplicaSet with pods takes the whole size",
+      en: "If only one ReplicaSet has pods, it is scaled to the desired size",
       zh: "只有一个 ReplicaSet 有 Pod 时，副本数全归它",
     },
     (t) => {
@@ -60,15 +60,15 @@ export function scalingTests(lab: Builder): void {
   lab.test(
     "scaling.from-zero",
     {
-      en: "From zero, the new ReplicaSet grows, or else the youngest",
+      en: "Scaling from zero grows the new ReplicaSet, or else the youngest old one",
       zh: "从零扩容时选新 ReplicaSet，没有就选最晚创建的",
     },
     (t) => {
       scaled(t, web(3), [set(2, 0)], set(1, 0), { v1: 3, v2: 0 });
       scaled(t, web(3), [set(1, 0), set(3, 0), set(2, 0)], undefined, { v1: 0, v2: 0, v3: 3 });
       t.expect(t.student.scaling.scale(web(3), undefined, []), {
-        en: "The result without any ReplicaSet",
-        zh: "没有任何 ReplicaSet 时的结果",
+        en: "Without any ReplicaSets, scale should return an empty list",
+        zh: "没有任何 ReplicaSet 时，scale 应返回空列表",
       }).toEqual([]);
       scaled(t, web(3), [set(2, 0), set(1, 0, { revision: 3 })], undefined, { v1: 0, v2: 3 });
     },
@@ -98,7 +98,7 @@ export function scalingTests(lab: Builder): void {
   );
   lab.test(
     "scaling.to-zero",
-    { en: "Zero replicas leave no surge pods", zh: "缩到零时不留任何超额 Pod" },
+    { en: "Scaling to zero leaves no surge pods", zh: "缩到零时不留任何超额 Pod" },
     (t) => {
       scaled(t, web(0, 3), [set(1, 8, ten)], set(2, 5, ten), { v1: 0, v2: 0 });
     },
@@ -144,7 +144,7 @@ export function scalingTests(lab: Builder): void {
   lab.test(
     "scaling.saturated",
     {
-      en: "Old pods go once the new ReplicaSet is fully available",
+      en: "Old ReplicaSets are scaled to 0 once the new one is fully available",
       zh: "新 ReplicaSet 全部可用后，旧 Pod 清零",
     },
     (t) => {

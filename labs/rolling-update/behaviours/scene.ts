@@ -136,7 +136,7 @@ function describe({ spec }: Deployment, sets: readonly ReturnType<typeof shownSe
       : ["Recreate"]),
   ];
   return {
-    en: `The next sizes with ${settings.join(", ")}, when ${sets.map(({ image, size, available }) => `${image} has ${size} (${available} available)`).join(", ")}`,
-    zh: `${settings.join("、")}；${sets.map(({ image, size, available }) => `${image} 有 ${size} 个（可用 ${available} 个）`).join("，")}。下一步的副本数`,
+    en: `The next ReplicaSet sizes are wrong. The settings are ${settings.join(", ")}. Currently, ${sets.map(({ image, size, available }) => `${image} has ${size} (${available} available)`).join(", ")}`,
+    zh: `下一步的副本数不对。配置为 ${settings.join("、")}；当前 ${sets.map(({ image, size, available }) => `${image} 有 ${size} 个（可用 ${available} 个）`).join("，")}`,
   };
 }

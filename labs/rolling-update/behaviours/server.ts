@@ -27,20 +27,20 @@ export function serverTests(lab: Builder): void {
     (t) => {
       const { server, finishNext } = started(t);
       t.expect(server.isReady(), {
-        en: "isReady() while warming up",
-        zh: "预热期间的 isReady()",
+        en: "isReady() should be false during the warm-up",
+        zh: "预热期间，isReady() 应为 false",
       }).toBe(false);
       finishNext();
       t.expect(server.isReady(), {
-        en: "isReady() after warming up",
-        zh: "预热之后的 isReady()",
+        en: "isReady() should be true after the warm-up",
+        zh: "预热之后，isReady() 应为 true",
       }).toBe(true);
     },
   );
   lab.test(
     "server.drains",
     {
-      en: "After SIGTERM it closes the port, finishes its requests and exits",
+      en: "After SIGTERM, the server closes its port, finishes its requests and exits",
       zh: "收到 SIGTERM 后关闭端口，处理完请求再退出",
     },
     (t) => {
@@ -50,18 +50,18 @@ export function serverTests(lab: Builder): void {
       request();
       server.onSigterm();
       t.expect(calls, {
-        en: "The calls right after SIGTERM, with two requests in flight",
-        zh: "有两个在途请求时，收到 SIGTERM 后立即发生的调用",
+        en: "SIGTERM arrived with two requests in flight. The server should close its listener, but not exit yet",
+        zh: "收到 SIGTERM 时有两个在途请求。服务端应关闭监听，但还不能退出",
       }).toEqual(["closeListener"]);
       t.expect(server.isReady(), {
-        en: "isReady() after SIGTERM",
-        zh: "SIGTERM 之后的 isReady()",
+        en: "isReady() should be false after SIGTERM",
+        zh: "收到 SIGTERM 之后，isReady() 应为 false",
       }).toBe(false);
       finishNext();
       finishNext();
       t.expect(calls, {
-        en: "The calls once both requests are done",
-        zh: "两个请求都处理完之后的调用",
+        en: "After SIGTERM, the server should respond to both requests and then exit",
+        zh: "收到 SIGTERM 之后，服务端应响应完两个请求再退出",
       }).toEqual(["closeListener", "respond", "respond", "exit"]);
     },
   );
@@ -77,13 +77,13 @@ export function serverTests(lab: Builder): void {
       request();
       finishNext();
       t.expect(calls, {
-        en: "The calls after one request, without SIGTERM",
-        zh: "没有 SIGTERM 时，处理完一个请求之后的调用",
+        en: "Without SIGTERM, the server should respond to the request and keep running",
+        zh: "没有收到 SIGTERM 时，服务端应响应请求并继续运行",
       }).toEqual(["respond"]);
       server.onSigterm();
       t.expect(calls, {
-        en: "The calls after SIGTERM, with nothing in flight",
-        zh: "没有在途请求时，SIGTERM 之后的调用",
+        en: "With no requests in flight, the server should exit on SIGTERM",
+        zh: "没有在途请求时，服务端收到 SIGTERM 应立即退出",
       }).toContain("exit");
     },
   );
@@ -96,16 +96,16 @@ export function serverTests(lab: Builder): void {
       finishNext();
       for (const name of ["a", "b", "c"]) request(`respond ${name}`);
       t.expect(server.isReady(), {
-        en: "isReady() with three requests in flight",
-        zh: "有三个在途请求时的 isReady()",
+        en: "isReady() should stay true while requests are in flight",
+        zh: "有在途请求时，isReady() 仍应为 true",
       }).toBe(true);
       finishLast();
       server.onSigterm();
       finishLast();
       finishLast();
       t.expect(calls, {
-        en: "The calls when requests a, b and c arrive, c finishes, SIGTERM comes, and then b and a finish",
-        zh: "请求 a、b、c 依次到达，c 先完成，随后收到 SIGTERM，再依次完成 b 和 a，期间的调用",
+        en: "Requests a, b and c arrived. Request c finished, then SIGTERM came, and then b and a finished. The server should exit only after the last response",
+        zh: "请求 a、b、c 依次到达。c 先完成，随后收到 SIGTERM，再依次完成 b 和 a。服务端应在最后一个响应之后才退出",
       }).toEqual(["respond c", "closeListener", "respond b", "respond a", "exit"]);
     },
   );
@@ -117,16 +117,16 @@ export function serverTests(lab: Builder): void {
       const idle = started(t);
       idle.server.onSigterm();
       t.expect(idle.calls, {
-        en: "The calls after SIGTERM during the warm-up, with nothing in flight",
-        zh: "预热期间收到 SIGTERM、没有在途请求时的调用",
+        en: "SIGTERM arrived during the warm-up, with no requests in flight. The server should exit",
+        zh: "预热期间收到 SIGTERM，且没有在途请求，服务端应退出",
       }).toContain("exit");
       const { server, finishNext, request } = started(t);
       request();
       server.onSigterm();
       finishNext();
       t.expect(server.isReady(), {
-        en: "isReady() when the warm-up ends after SIGTERM, with a request in flight",
-        zh: "有在途请求，收到 SIGTERM 之后预热才结束，此时的 isReady()",
+        en: "The warm-up ended after SIGTERM, with a request in flight. isReady() should stay false",
+        zh: "收到 SIGTERM 之后预热才结束，还有在途请求。isReady() 应保持为 false",
       }).toBe(false);
     },
   );

@@ -46,8 +46,8 @@ function expectStep(
       .join(", ") || "-";
   const [old, current] = [listed(oldSets), listed(sets.slice(oldSets.length))];
   t.expect([step.action, ...Object.entries(after).map((entry) => entry.join("="))].join(" "), {
-    en: `The action and the sizes after it, for ${spec}. Old ReplicaSets: ${old}. New ReplicaSet: ${current}. oldPods: ${oldPods}`,
-    zh: `spec 为 ${spec}，旧 ReplicaSet：${old}，新 ReplicaSet：${current}，oldPods：${oldPods}。返回的 action 和之后的副本数`,
+    en: `nextStep returned the wrong action or sizes. Spec: ${spec}. Old ReplicaSets: ${old}. New ReplicaSet: ${current}. oldPods: ${oldPods}`,
+    zh: `nextStep 返回的 action 或副本数不对。spec 为 ${spec}，旧 ReplicaSet：${old}，新 ReplicaSet：${current}，oldPods：${oldPods}`,
   }).toBe(expected);
 }
 
@@ -55,18 +55,18 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.rolls",
     {
-      en: "A rollout finishes, using all the room its limits give",
+      en: "A rollout finishes as fast as its limits allow",
       zh: "发布在上下限之内全速完成",
     },
     (t) => {
       const { replicaSets, worst } = release(t, web(4, 1, 1), "v2");
       t.expect(sizes(replicaSets), {
-        en: "The sizes 40 s after releasing v2",
-        zh: "发布 v2 40 s 之后的副本数",
+        en: "The rollout of v2 should have finished within 40 s. ReplicaSet sizes",
+        zh: "v2 的发布应在 40 s 内完成。各 ReplicaSet 的副本数",
       }).toEqual({ v1: 0, v2: 4 });
       t.expect([worst.available, worst.pods], {
-        en: "The fewest available pods and the most pods, with 4 replicas and both limits 1",
-        zh: "4 个副本、上下限都是 1 时，可用 Pod 的最小值和 Pod 总数的最大值",
+        en: "With 4 replicas and both limits set to 1, the rollout should go down to 3 available pods, and up to 5 pods in total",
+        zh: "有 4 个副本，maxSurge 和 maxUnavailable 都是 1。发布期间，可用的 Pod 应最少到 3 个，总数应最多到 5 个",
       }).toEqual([3, 5]);
     },
   );
@@ -79,16 +79,16 @@ export function syncTests(lab: Builder): void {
     (t) => {
       const rollout = release(t, web(2), brokenImage, { progressDeadlineSeconds: 30 });
       t.expect(rollout.progress, {
-        en: "The Progressing reason after the deadline (a sync that can't move is still a 'roll')",
-        zh: "期限过后 Progressing 的 reason（无法推进的同步仍然是 roll）",
+        en: 'After the deadline, the Progressing reason should be ProgressDeadlineExceeded. Return "roll" even if a sync can\'t change anything',
+        zh: '期限过后，Progressing 的 reason 应为 ProgressDeadlineExceeded。即使一次同步无法推进，也要返回 "roll"',
       }).toBe("ProgressDeadlineExceeded");
       rollout.edit({
         ...t.student.revisions.rollback(rollout.deployment, rollout.replicaSets, 0).spec,
       });
       rollout.advance(10_000);
       t.expect(sizes(rollout.replicaSets), {
-        en: "The sizes after the rollback",
-        zh: "回滚之后的副本数",
+        en: "After the rollback, all pods should run v1 again",
+        zh: "回滚之后，所有 Pod 都应恢复为 v1",
       }).toEqual({ v1: 2, broken: 0 });
     },
   );
@@ -100,21 +100,24 @@ export function syncTests(lab: Builder): void {
       rollout.edit({ replicas: 7 });
       rollout.advance(10_000);
       t.expect(sizes(rollout.replicaSets), {
-        en: "The sizes after scaling a stuck rollout (3 old, 1 new) to 7",
-        zh: "卡住的发布（旧 3 个、新 1 个）扩到 7 个之后的副本数",
+        en: "A stuck rollout with 3 old pods and 1 new pod was scaled to 7. Both ReplicaSets should grow in proportion",
+        zh: "卡住的发布（旧 3 个、新 1 个）被扩到 7 个，两个 ReplicaSet 应按比例扩容",
       }).toEqual({ v1: 6, broken: 2 });
     },
   );
   lab.test(
     "sync.history",
-    { en: "Empty ReplicaSets don't count as a scaling event", zh: "空的 ReplicaSet 不触发扩缩容" },
+    {
+      en: "An empty ReplicaSet's stale annotation doesn't trigger scaling",
+      zh: "空 ReplicaSet 上过时的注解不触发扩缩容",
+    },
     (t) => {
       const rollout = release(t, web(1, "100%"), "v2");
       rollout.edit({ replicas: 2, template: template("v3") });
       rollout.advance(20_000);
       t.expect(sizes(rollout.replicaSets), {
-        en: "The sizes after releasing v2, then v3 with a second replica",
-        zh: "先发布 v2，再发布 v3 并加一个副本之后的副本数",
+        en: "The test released v2, and then v3 with 2 replicas. The rollout of v3 should finish. ReplicaSet sizes",
+        zh: "测试先发布 v2，再发布 v3 并扩到 2 个副本。v3 的发布应当完成。各 ReplicaSet 的副本数",
       }).toEqual({ v1: 0, v2: 0, v3: 2 });
     },
   );
@@ -127,14 +130,14 @@ export function syncTests(lab: Builder): void {
     (t) => {
       const rollout = release(t, web(1, "100%"), "v2", { paused: true, replicas: 2 });
       t.expect(sizes(rollout.replicaSets), {
-        en: "The sizes while paused, after changing the template and scaling to 2",
-        zh: "暂停期间修改模板并扩到 2 个之后的副本数",
+        en: "The paused Deployment got a new template and was scaled to 2. Only the old ReplicaSet should grow",
+        zh: "暂停期间修改了模板并扩到 2 个，只应给旧 ReplicaSet 扩容",
       }).toEqual({ v1: 2 });
       rollout.edit({ paused: false });
       rollout.advance(20_000);
       t.expect(sizes(rollout.replicaSets), {
-        en: "The sizes after resuming",
-        zh: "恢复之后的副本数",
+        en: "After the Deployment is resumed, the rollout should finish",
+        zh: "恢复之后，发布应当完成",
       }).toEqual({ v1: 0, v2: 2 });
     },
   );
@@ -144,12 +147,12 @@ export function syncTests(lab: Builder): void {
     (t) => {
       const { replicaSets, worst } = release(t, web(2, 0, 0, recreate), "v2");
       t.expect(sizes(replicaSets), {
-        en: "The sizes 40 s after releasing v2",
-        zh: "发布 v2 40 s 之后的副本数",
+        en: "The rollout of v2 should have finished within 40 s. ReplicaSet sizes",
+        zh: "v2 的发布应在 40 s 内完成。各 ReplicaSet 的副本数",
       }).toEqual({ v1: 0, v2: 2 });
       t.expect(worst.versions, {
-        en: "How many versions ran at once, counting terminating pods",
-        zh: "算上正在终止的 Pod，最多有几个版本同时运行",
+        en: "With Recreate, only one version should run at a time, counting terminating pods",
+        zh: "策略为 Recreate 时，算上正在终止的 Pod，同一时刻也只应有一个版本在运行",
       }).toBe(1);
     },
   );
@@ -204,7 +207,7 @@ export function syncTests(lab: Builder): void {
   lab.test(
     "sync.recreate-rule",
     {
-      en: "Recreate waits for both the old sizes and the old pods",
+      en: "Recreate waits until the old ReplicaSets are at 0 and their pods have exited",
       zh: "Recreate 既要等旧副本数归零，也要等旧 Pod 退出",
     },
     (t) => {

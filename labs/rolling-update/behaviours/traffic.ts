@@ -6,24 +6,24 @@ import type { Builder, Context } from "./student";
 
 const descriptions: Readonly<Record<Loss, Text>> = {
   cold: {
-    en: "Requests that reached a pod before it had warmed up",
-    zh: "Pod 还没预热完就收到的请求数",
+    en: "No request should reach a pod before it has warmed up. Requests that did",
+    zh: "Pod 预热完之前不应收到请求。提前到达的请求数",
   },
   refused: {
-    en: "Requests sent to a pod that had already closed its port",
-    zh: "发给已关闭端口的 Pod 的请求数",
+    en: "No request should reach a pod after it has closed its port. Requests that did",
+    zh: "Pod 关闭端口之后不应再收到请求。这样的请求数",
   },
   dropped: {
-    en: "Requests cut off because the server exited or responded before the work was done",
-    zh: "因服务端没处理完就退出或响应而中断的请求数",
+    en: "The server should not exit or respond before a request's work is done. Requests cut off",
+    zh: "服务端不应在处理完之前退出或响应。因此中断的请求数",
   },
   killed: {
-    en: "Requests cut off by SIGKILL at the end of the grace period",
-    zh: "宽限期结束时被 SIGKILL 中断的请求数",
+    en: "Every request should finish within the grace period. Requests cut off by SIGKILL",
+    zh: "所有请求都应在宽限期内完成。被 SIGKILL 中断的请求数",
   },
   overloaded: {
-    en: "Requests rejected because the load balancer knew too few ready pods",
-    zh: "因负载均衡器已知的就绪 Pod 太少而被拒绝的请求数",
+    en: "The load balancer should always know of enough ready pods. Requests rejected for lack of capacity",
+    zh: "负载均衡器应始终有足够的就绪 Pod。因容量不足被拒绝的请求数",
   },
 };
 
@@ -54,12 +54,12 @@ export function expectNoLoss(
   for (const loss of reasons)
     t.expect(rollout.balancer?.outcomes[loss], descriptions[loss]).toBe(0);
   t.expect(sizes(rollout.replicaSets), {
-    en: "The sizes after the update (a new pod must pass its probe before an old one goes)",
-    zh: "更新之后的副本数（新 Pod 通过探测，旧 Pod 才会删除）",
+    en: "The update should finish with every pod on v2. A new pod must pass its probe before an old one is deleted",
+    zh: "更新结束时，所有 Pod 都应是 v2。新 Pod 通过探测之后，旧 Pod 才会删除",
   }).toEqual({ v1: 0, v2: replicas });
   t.expect(finished, {
-    en: "Whether the old pods were gone within 4 minutes",
-    zh: "旧 Pod 是否在 4 分钟内全部退出",
+    en: "The old pods should be gone within 4 minutes",
+    zh: "旧 Pod 应在 4 分钟内全部退出",
   }).toBe(true);
 }
 
@@ -79,7 +79,7 @@ export function trafficTests(lab: Builder): void {
   lab.test(
     "traffic.race",
     {
-      en: "An old pod keeps its port open until the load balancer lets go",
+      en: "An old pod keeps its port open until the load balancer stops using it",
       zh: "负载均衡器摘除旧 Pod 之前，它的端口一直开着",
     },
     (t) =>
@@ -104,7 +104,10 @@ export function trafficTests(lab: Builder): void {
   );
   lab.test(
     "traffic.capacity",
-    { en: "Four busy pods can't spare one", zh: "四个繁忙的 Pod 一个也不能少" },
+    {
+      en: "With four busy pods, none may be unavailable during the update",
+      zh: "四个 Pod 都很繁忙，更新期间一个也不能少",
+    },
     (t) =>
       expectNoLoss(t, ["overloaded"], {
         replicas: 4,
@@ -139,8 +142,8 @@ export function trafficTests(lab: Builder): void {
   lab.test(
     "traffic.every-size",
     {
-      en: "No size from one to five pods can spare one",
-      zh: "从一个到五个 Pod，哪种规模都一个不能少",
+      en: "No pod may be unavailable at any size from one to five",
+      zh: "副本数从一到五，都不允许有 Pod 不可用",
     },
     (t) => {
       for (const replicas of [1, 2, 3, 4, 5]) {
@@ -148,8 +151,8 @@ export function trafficTests(lab: Builder): void {
         t.expect(
           { replicas: spec.replicas, unavailable: t.student.limits.limitsOf({ spec }).unavailable },
           {
-            en: `The size of webSpec for ${replicas} replicas, and how many pods its strategy lets be unavailable. At 90% load, the others can't take over for even one`,
-            zh: `${replicas} 个副本时 webSpec 的副本数，以及它的策略允许几个 Pod 不可用。负载已达 90%，少一个 Pod，其余的就接不住`,
+            en: `webSpec should ask for ${replicas} replicas, and let none be unavailable. At 90% load, the other pods can't cover for even one`,
+            zh: `webSpec 应要求 ${replicas} 个副本，并且不允许任何 Pod 不可用。负载已达 90%，少一个 Pod，其余的就承受不住`,
           },
         ).toEqual({ replicas, unavailable: 0 });
       }

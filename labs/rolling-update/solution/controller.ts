@@ -19,11 +19,11 @@ import { hashLabel, templateHash } from "./templates";
 
 export const deploymentKind = { group: "apps", version: "v1", kind: "Deployment" };
 
-/** What the controller's caches hold for one Deployment. */
+/** The cached objects for one Deployment. */
 export interface Observed {
   readonly deployment: Deployment;
   readonly replicaSets: readonly ReplicaSet[];
-  /** How many pods of a ReplicaSet have not ended yet, terminating ones included. */
+  /** Returns how many of a ReplicaSet's pods haven't exited yet, including terminating ones. */
   readonly livePods: (set: ReplicaSet) => number;
   readonly now: number;
 }
@@ -39,7 +39,10 @@ export interface Writes {
   readonly requeueAfter: number | undefined;
 }
 
-/** One sync of the Deployment controller: asks your functions what to do, and turns the answers into writes. */
+/**
+ * Runs one sync of the Deployment controller: calls your functions, and turns their results into
+ * API writes.
+ */
 export function syncDeployment({ deployment, replicaSets, livePods, now }: Observed): Writes {
   const found = findNewReplicaSet(deployment, replicaSets);
   const oldSets = replicaSets.filter((set) => nameOf(set) !== nameOf(found));
@@ -94,7 +97,10 @@ function newReplicaSet(deployment: Deployment): ReplicaSet {
   };
 }
 
-/** Records what the size was based on. That is how a later sync notices a change of `spec.replicas`. */
+/**
+ * Records the Deployment size that this ReplicaSet was scaled for, so that a later sync can detect
+ * a change to `spec.replicas`.
+ */
 function scaled(deployment: Deployment, set: ReplicaSet, size: number): ReplicaSet {
   return annotated(resized(set, size), {
     [desiredReplicasAnnotation]: String(sizeOf(deployment)),

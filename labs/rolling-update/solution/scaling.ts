@@ -12,7 +12,10 @@ import {
   sum,
 } from "./objects";
 
-/** Follows a change of `spec.replicas` without advancing the rollout. Returns the resized ReplicaSets (pkg/controller/deployment/sync.go). */
+/**
+ * Applies a change to `spec.replicas` without advancing the rollout. Returns the resized
+ * ReplicaSets (pkg/controller/deployment/sync.go).
+ */
 export function scale(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,

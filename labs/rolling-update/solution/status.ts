@@ -41,7 +41,10 @@ export function nextStatus(sync: Sync): DeploymentStatus & Counts {
   };
 }
 
-/** A stuck rollout causes no events, so the controller has to come back for the deadline by itself. */
+/**
+ * A stuck rollout produces no events, so the controller must schedule its own check at the
+ * deadline.
+ */
 export function untilDeadline(deployment: Deployment, now: number): number | undefined {
   const { reason = "", lastUpdateTime } = progressOf(deployment.status) ?? {};
   const settled = ["NewReplicaSetAvailable", "ProgressDeadlineExceeded", "DeploymentPaused"];

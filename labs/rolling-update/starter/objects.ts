@@ -13,7 +13,10 @@ const bookkeeping = [
   "kubectl.kubernetes.io/last-applied-configuration",
 ];
 
-/** What the controller does in one sync. `replicaSets` holds the new sizes; unchanged ReplicaSets may be left out. */
+/**
+ * The controller's action for one sync. `replicaSets` holds the new sizes. Unchanged ReplicaSets
+ * may be left out.
+ */
 export type Step =
   | { readonly action: "create" }
   | { readonly action: "scale" | "roll"; readonly replicaSets: readonly ReplicaSet[] };
@@ -31,17 +34,20 @@ export function sizeOf(object: Deployment | ReplicaSet): number {
   return object.spec?.replicas ?? 1;
 }
 
-/** Available pods. Right after a scale-down the status still counts pods that are about to go, so this is capped at the size. */
+/**
+ * The number of available pods. Right after a scale-down, the status still counts pods that are
+ * about to be deleted, so this is capped at `spec.replicas`.
+ */
 export function availableOf(set: ReplicaSet): number {
   return Math.min(set.status?.availableReplicas ?? 0, sizeOf(set));
 }
 
-/** For example `sum(sets, sizeOf)`. */
+/** Adds up a value over ReplicaSets, as in `sum(sets, sizeOf)`. */
 export function sum(sets: readonly ReplicaSet[], count: (set: ReplicaSet) => number): number {
   return sets.reduce((total, set) => total + count(set), 0);
 }
 
-/** A copy with another size. */
+/** Returns a copy with a different size. */
 export function resized(set: ReplicaSet, replicas: number): ReplicaSet {
   return { ...set, spec: { selector: {}, ...set.spec, replicas } };
 }
@@ -67,7 +73,10 @@ export function revisionOf(set: ReplicaSet): number {
   return annotatedNumber(set, revisionAnnotation) ?? 0;
 }
 
-/** Splits annotations into those that travel with a revision, such as the change cause, and the object's own bookkeeping. */
+/**
+ * Splits annotations into `shared` ones that belong to a revision, such as the change cause, and
+ * the object's `own` bookkeeping annotations.
+ */
 export function annotationsOf(
   object: Deployment | ReplicaSet,
 ): Record<"shared" | "own", Record<string, string>> {

@@ -1,14 +1,20 @@
 import type { PodTemplateSpec } from "@reconcile/api";
 
-/** The label that keeps the pods of one ReplicaSet apart from those of the next. */
+/** The label that distinguishes the pods of different ReplicaSets. */
 export const hashLabel = "pod-template-hash";
 
-/** Whether two templates mean the same. Key order and empty fields don't count; every label does. */
+/**
+ * Whether two templates are equivalent. Key order and empty fields are ignored, but all labels are
+ * compared.
+ */
 export function equalTemplates(a: PodTemplateSpec = {}, b: PodTemplateSpec = {}): boolean {
   return canonical(a) === canonical(b);
 }
 
-/** FNV-1a, spelled without vowels as upstream does. Upstream hashes a Go struct, so its values differ from these. */
+/**
+ * An FNV-1a hash, encoded without vowels as in Kubernetes. Kubernetes hashes a Go struct, so its
+ * values differ from these.
+ */
 export function templateHash(template: PodTemplateSpec, collisionCount = 0): string {
   const text = canonical(template) + collisionCount;
   let hash = 0x811c9dc5;
