@@ -19,9 +19,10 @@ function compare(
     return Array.from({ length: count }, () => run(modules, random));
   };
   const expected = resultsOf(reference);
-  t.expect(resultsOf(t.student), { en: "Results for random inputs", zh: "随机输入的结果" }).toEqual(
-    expected,
-  );
+  t.expect(resultsOf(t.student), {
+    en: "Your results differ from the reference solution's for random inputs",
+    zh: "对随机的输入，你的结果与参考实现不一致",
+  }).toEqual(expected);
 }
 
 const cores = (random: Random, length: number, most: number) =>

@@ -4,7 +4,7 @@ export default defineLab({
   id: "cluster-autoscaler",
   title: { en: "Add and remove nodes", zh: "自动增减节点" },
   summary: {
-    en: "Cluster Autoscaler's decisions: simulate the scheduler to find out which nodes to add and which can go. Then do it Karpenter's way.",
+    en: "Write Cluster Autoscaler's logic: simulate the scheduler to find out which nodes to add and which to remove. Then try Karpenter's approach.",
     zh: "Cluster Autoscaler 的决策：模拟调度，算出该加哪些节点、能删哪些节点。最后再试试 Karpenter 的做法。",
   },
   built: {

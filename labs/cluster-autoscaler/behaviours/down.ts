@@ -46,15 +46,18 @@ function expectVerdicts(
   const entries = Object.entries(cores);
   const layout = entries.map(([name, cpus]) => `${name}=[${cpus.join(", ")}]`).join(" ");
   t.expect(verdicts(t, ...entries.map(([name, cpus]) => nodeWith(name, replicas(name, cpus)))), {
-    en: `Verdicts for 4-core nodes whose pods request these cores: ${layout}`,
-    zh: `各节点都是 4 核，Pod 申请的核数为 ${layout}，得出的结论`,
+    en: `findUnneeded returned the wrong verdicts. Every node has 4 cores, and their pods request these cores: ${layout}`,
+    zh: `findUnneeded 的结论不对。各节点都是 4 核，上面的 Pod 请求的核数为 ${layout}`,
   }).toEqual(expected);
 }
 
 export function downTests(lab: Builder): void {
   lab.test(
     "down.utilization",
-    { en: "A node is as full as its fullest resource", zh: "节点利用率取 CPU 和内存中较高的" },
+    {
+      en: "A node's utilization is the higher of CPU and memory",
+      zh: "节点利用率取 CPU 和内存中较高的",
+    },
     (t) => {
       for (const [memory, expected] of [
         [2, 0.25],
@@ -63,14 +66,14 @@ export function downTests(lab: Builder): void {
         t.expect(
           t.student.scale_down.nodeUtilization(nodeWith("a", [replica("web", 1, { memory })]), now),
           {
-            en: `Utilization with 1 of 4 cores and ${memory} of 16 GiB requested`,
-            zh: `4 核中申请了 1 核，16 GiB 中申请了 ${memory} GiB，节点利用率`,
+            en: `nodeUtilization returned the wrong value with 1 of 4 cores and ${memory} of 16 GiB requested`,
+            zh: `4 核中请求了 1 核，16 GiB 中请求了 ${memory} GiB，nodeUtilization 的结果不对`,
           },
         ).toBe(expected);
       const pods = [replica("web", 2), replica("cache", 0.5, { memory: 8 })];
       t.expect(t.student.scale_down.nodeUtilization(nodeWith("a", pods), now), {
-        en: "Utilization of a node with 4 cores and 16 GiB whose pods request 2/1 and 0.5/8 cores/GiB",
-        zh: "4 核 16 GiB 的节点上，两个 Pod 的核数/GiB 为 2/1 和 0.5/8，节点利用率",
+        en: "The node has 4 cores and 16 GiB. One pod requests 2 cores and 1 GiB, and another 0.5 cores and 8 GiB. Its utilization",
+        zh: "节点有 4 核 16 GiB。一个 Pod 请求 2 核 1 GiB，另一个请求 0.5 核 8 GiB。节点利用率",
       }).toBe(0.625);
     },
   );
@@ -78,7 +81,7 @@ export function downTests(lab: Builder): void {
   lab.test(
     "down.overhead",
     {
-      en: "Overhead shrinks the node, and stuck pods don't count",
+      en: "Overhead reduces a node's capacity, and pods stuck terminating don't count",
       zh: "固定开销从容量里扣除，卡在终止中的 Pod 不计入",
     },
     (t) => {
@@ -94,8 +97,8 @@ export function downTests(lab: Builder): void {
           (pod) => nameOf(pod) === "agent",
         ),
         {
-          en: "Of 4 cores, 2 are overhead, 1 is a replica's, and 1 belongs to a pod stuck terminating",
-          zh: "4 核里，2 核是固定开销，1 核属于普通副本，1 核属于卡在终止中的 Pod",
+          en: "Of 4 cores, overhead pods request 2, an ordinary pod 1, and a pod stuck terminating 1. The utilization should be 1 of the 2 remaining cores",
+          zh: "4 核里，固定开销占 2 核，普通 Pod 占 1 核，卡在终止中的 Pod 占 1 核。利用率应是 1 核除以剩下的 2 核",
         },
       ).toBe(0.5);
       const leaving = replica("leaving", 0.5, {
@@ -109,8 +112,8 @@ export function downTests(lab: Builder): void {
           (pod) => nameOf(pod) === "agent",
         ),
         {
-          en: "Of 16 GiB, 8 are overhead, and 6 belong to a pod that has only just been deleted, which still counts",
-          zh: "16 GiB 里，8 GiB 是固定开销，6 GiB 属于刚刚被删除的 Pod（仍要计入）",
+          en: "Of 16 GiB, overhead pods request 8. A pod that was just deleted requests 6, and should still count. The utilization",
+          zh: "16 GiB 里，固定开销占 8 GiB；刚被删除的 Pod 占 6 GiB，仍应计入。节点利用率",
         },
       ).toBe(0.75);
     },
@@ -135,7 +138,10 @@ export function downTests(lab: Builder): void {
 
   lab.test(
     "down.blocked",
-    { en: "An annotation or a single pod can keep a node", zh: "一条注解或一个 Pod 就能留住节点" },
+    {
+      en: "An annotation or a single pod can block a node's removal",
+      zh: "一条注解或一个 Pod 就能阻止删除节点",
+    },
     (t) => {
       const found = verdicts(
         t,
@@ -143,12 +149,12 @@ export function downTests(lab: Builder): void {
         nodeWith("b", [replica("api", 1, { metadata: { namespace: "payments" } })]),
       );
       t.expect(found, {
-        en: "Node a has scale-down disabled, and the pod on b has an exhausted budget",
-        zh: "节点 a 禁用了缩容，b 上的 Pod 用完了 PDB 额度",
+        en: "Node a has scale-down disabled, and the pod on b has an exhausted disruption budget. Both nodes should stay",
+        zh: "节点 a 禁用了缩容，b 上的 Pod 用完了 PDB 额度，两个节点都应保留",
       }).toEqual({ a: "ScaleDownDisabledAnnotation", b: "NotEnoughPdb" });
       t.expect(verdicts(t, nodeWith("a", [replica("logs", 1, { owner: "DaemonSet" })])), {
-        en: "The only node runs nothing but a DaemonSet pod",
-        zh: "唯一的节点上只有一个 DaemonSet Pod",
+        en: "A node that runs only a DaemonSet pod should be unneeded",
+        zh: "只运行着 DaemonSet Pod 的节点应判为多余",
       }).toEqual({ a: "Unneeded" });
     },
   );
@@ -166,17 +172,17 @@ export function downTests(lab: Builder): void {
           nodeWith("c", [replica("web"), ...bare(1)]),
         ),
         {
-          en: "Each node runs a pod without an owner. a is full and has scale-down disabled, b is full, and c is half full",
-          zh: "每个节点上都有一个没有属主的 Pod。a 已满且禁用了缩容，b 已满，c 用了一半",
+          en: "Each node runs a pod without an owner. Node a is full and has scale-down disabled, b is full, and c is half full. Each should get the first verdict that applies",
+          zh: "每个节点上都有一个没有属主的 Pod。a 已满且禁用了缩容，b 已满，c 用了一半。每个节点应得到第一个符合的结论",
         },
       ).toEqual({ a: "ScaleDownDisabledAnnotation", b: "NotUnderutilized", c: "NotReplicated" });
       t.expect(verdicts(t, annotated(nodeWith("a"), "false")), {
-        en: "An empty node with scale-down-disabled=false",
-        zh: "scale-down-disabled=false 的空节点",
+        en: "An empty node with scale-down-disabled=false should be unneeded",
+        zh: "scale-down-disabled=false 的空节点应判为多余",
       }).toEqual({ a: "Unneeded" });
       t.expect(verdicts(t, nodeWith("a", [replica("logs", 3, { owner: "DaemonSet" })])), {
-        en: "A DaemonSet pod requests 3 of 4 cores. findUnneeded treats nothing as overhead",
-        zh: "DaemonSet Pod 申请了 4 核中的 3 核。findUnneeded 不把任何 Pod 当作固定开销",
+        en: "A DaemonSet pod requests 3 of 4 cores. findUnneeded treats no pod as overhead, so the node should be NotUnderutilized",
+        zh: "DaemonSet Pod 请求了 4 核中的 3 核。findUnneeded 不把任何 Pod 当作固定开销，所以结论应是 NotUnderutilized",
       }).toEqual({ a: "NotUnderutilized" });
     },
   );
@@ -184,7 +190,7 @@ export function downTests(lab: Builder): void {
   lab.test(
     "down.only-move",
     {
-      en: "Only the pods in the move list need a new place",
+      en: "Only the pods in the move list need another node",
       zh: "只有 move 列表里的 Pod 需要新的位置",
     },
     (t) => {
@@ -194,15 +200,18 @@ export function downTests(lab: Builder): void {
         replica("stuck", 2, { metadata: { deletionTimestamp: timestamp(0) } }),
       ];
       t.expect(verdicts(t, nodeWith("a", pods)), {
-        en: "The only node runs an on-completion pod and a mirror pod with 1 core each, and a 2-core pod stuck terminating",
-        zh: "唯一的节点上有 on-completion 的 Pod 和镜像 Pod（各 1 核），还有一个卡在终止中的 2 核 Pod",
+        en: "The only node runs an on-completion pod, a mirror pod, and a pod stuck terminating. None needs to move, so the node should be unneeded",
+        zh: "唯一的节点上有 on-completion 的 Pod、镜像 Pod 和卡在终止中的 Pod。它们都不用迁走，节点应判为多余",
       }).toEqual({ a: "Unneeded" });
     },
   );
 
   lab.test(
     "down.together",
-    { en: "Two nodes can't both count on each other", zh: "两个节点不能互相指望对方接手" },
+    {
+      en: "Two nodes can't both be removed by moving their pods to each other",
+      zh: "两个节点不能互相指望对方接手",
+    },
     (t) => {
       expectVerdicts(t, { a: [1], b: [1] }, { a: "Unneeded", b: "NoPlaceToMovePods" });
       expectVerdicts(
@@ -221,7 +230,10 @@ export function downTests(lab: Builder): void {
 
   lab.test(
     "down.rollback",
-    { en: "A failed simulation leaves nothing behind", zh: "失败的模拟不留痕迹" },
+    {
+      en: "A failed removal doesn't affect later simulations",
+      zh: "模拟删除失败，不影响后面的模拟",
+    },
     (t) => {
       expectVerdicts(
         t,
@@ -230,8 +242,8 @@ export function downTests(lab: Builder): void {
       );
       const picky = replica("picky", 1, onlyOn("a"));
       t.expect(verdicts(t, nodeWith("a", [picky]), nodeWith("b", [replica("web")])), {
-        en: "The pod on a can't run anywhere else, and the pod on b fits on a",
-        zh: "a 上的 Pod 去不了别处，b 上的 Pod 能放到 a 上",
+        en: "The pod on node a can't run elsewhere, so that node stays. The pod on b fits on it, so b should be unneeded",
+        zh: "节点 a 上的 Pod 去不了别处，所以 a 保留。b 上的 Pod 能放到 a 上，b 应判为多余",
       }).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
       t.expect(
         verdictsFor(
@@ -244,8 +256,8 @@ export function downTests(lab: Builder): void {
           ],
         ),
         {
-          en: "c has 1 core free. The first pod on a fits there, but the second can't move. The 1-core pod on b can only go to c",
-          zh: "c 还剩 1 核。a 上的第一个 Pod 能放过去，第二个却迁不走。b 上 1 核的 Pod 只能去 c",
+          en: "Node c has 1 core free. The first pod on node a fits there, but the second can't move. That core should then still be free for the pod on b",
+          zh: "节点 c 还剩 1 核。a 上的第一个 Pod 能放过去，第二个却迁不走，所以这 1 核仍应留给 b 上的 Pod",
         },
       ).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
     },
@@ -274,8 +286,8 @@ export function downTests(lab: Builder): void {
           ],
         ),
         {
-          en: "The 1-core pod on a moves to b, whose own 2-core pod can't move. The removal of a stays in the simulation, so the 2-core pod on c finds no room",
-          zh: "a 上 1 核的 Pod 迁到 b，而 b 自己的 2 核 Pod 迁不走。模拟中 a 仍然是已删除的，所以 c 上 2 核的 Pod 无处可去",
+          en: "The 1-core pod on node a moves to b, whose own 2-core pod can't move. Node a is already removed in the simulation, so the 2-core pod on c should find no room",
+          zh: "节点 a 上 1 核的 Pod 迁到 b，而 b 自己的 2 核 Pod 迁不走。模拟中 a 已被删除，所以 c 上 2 核的 Pod 应无处可去",
         },
       ).toEqual({ a: "Unneeded", b: "NoPlaceToMovePods", c: "NoPlaceToMovePods" });
     },
@@ -290,12 +302,12 @@ export function downTests(lab: Builder): void {
     (t) => {
       const nodes = ["a", "b"].map((name) => nodeWith(name, [replica(`web-${name}`)]));
       t.expect(verdictsFor(t, ["b"], nodes), {
-        en: "Nodes a and b each run a 1-core pod, and only b is a candidate",
-        zh: "节点 a 和 b 上各有一个 1 核的 Pod，候选节点只有 b",
+        en: "Nodes a and b each run a 1-core pod. Only b is a candidate, so only b should get a verdict",
+        zh: "节点 a 和 b 上各有一个 1 核的 Pod。候选节点只有 b，所以只应给出 b 的结论",
       }).toEqual({ b: "Unneeded" });
       t.expect(verdictsFor(t, ["b", "a"], nodes), {
-        en: "The same nodes, with the candidates b and a in this order",
-        zh: "同样的节点，候选节点依次是 b、a",
+        en: "Nodes a and b each run a 1-core pod. Node b is the first candidate, so it should be the one removed",
+        zh: "节点 a 和 b 上各有一个 1 核的 Pod。b 是第一个候选节点，所以应删除 b",
       }).toEqual({ b: "Unneeded", a: "NoPlaceToMovePods" });
     },
   );
@@ -308,8 +320,8 @@ export function downTests(lab: Builder): void {
         nodeWith(name, [replica(`web-${name}`, 1, { metadata: { namespace: "shop" } })]),
       );
       t.expect(verdictsFor(t, ["a", "b"], [nodeWith("c"), ...nodes]), {
-        en: "The pods on a and b share a budget that allows one disruption, and c has room for both",
-        zh: "a 和 b 上的 Pod 共用一个允许中断一个的 PDB，c 放得下它们两个",
+        en: "The pods on nodes a and b share a budget that allows one disruption, and c has room for both. Both nodes should be unneeded",
+        zh: "节点 a 和 b 上的 Pod 共用一个允许中断一个的 PDB，c 放得下它们。两个节点都应判为多余",
       }).toEqual({ a: "Unneeded", b: "Unneeded" });
     },
   );

@@ -15,8 +15,8 @@ export function drainOrderTests(lab: Builder): void {
   lab.test(
     "drain.first-row",
     {
-      en: "If several rows of the table apply, the first one wins",
-      zh: "同时符合表中多行时，以第一行为准",
+      en: "If several drain rules apply to a pod, the first one wins",
+      zh: "Pod 同时符合多条规则时，以第一条为准",
     },
     (t) => {
       const disk = mounting(scratch("tmp"));
@@ -104,8 +104,8 @@ export function drainOrderTests(lab: Builder): void {
         status: { phase: "Failed" },
       };
       t.expect(outcomes(t.student, [done]), {
-        en: "A failed pod with safe-to-evict=on-completion",
-        zh: "已失败、safe-to-evict=on-completion 的 Pod",
+        en: "A failed pod should move, even with safe-to-evict=on-completion",
+        zh: "已失败的 Pod 即使设置了 safe-to-evict=on-completion，也应归入 move",
       }).toEqual({ done: "move" });
     },
   );

@@ -18,8 +18,8 @@ export function drainTests(lab: Builder): void {
   lab.test(
     "drain.sorts",
     {
-      en: "Replicas move, and pods that belong to the node don't",
-      zh: "普通副本要迁走，属于节点的 Pod 不用迁",
+      en: "Ordinary pods move, but DaemonSet and mirror pods don't",
+      zh: "普通 Pod 要迁走，DaemonSet Pod 和镜像 Pod 不用",
     },
     (t) => {
       const pods = [
@@ -29,8 +29,8 @@ export function drainTests(lab: Builder): void {
         replica("stuck", 1, { metadata: { deletionTimestamp: timestamp(0) } }),
       ];
       t.expect(outcomes(t.student, pods), {
-        en: "A replica, a DaemonSet pod, a mirror pod, and a pod stuck terminating",
-        zh: "普通副本、DaemonSet Pod、镜像 Pod 和卡在终止中的 Pod 各一个",
+        en: "An ordinary pod should be in move, and a DaemonSet pod in daemonSet. A mirror pod and a pod stuck terminating should be in no list",
+        zh: "普通 Pod 应归入 move，DaemonSet Pod 应归入 daemonSet；镜像 Pod 和卡在终止中的 Pod 不应进任何列表",
       }).toEqual({ web: "move", daemon: "daemonSet" });
       const mirror = { annotations: { "kubernetes.io/config.mirror": "1" } };
       const deletedAt = (time: number) => ({ deletionTimestamp: timestamp(time) });
@@ -44,8 +44,8 @@ export function drainTests(lab: Builder): void {
         replica("leaving", 1, { metadata: deletedAt(now) }),
       ];
       t.expect(outcomes(t.student, more), {
-        en: "A mirror pod, a DaemonSet pod stuck terminating, a failed DaemonSet pod, and a replica that has only just been deleted",
-        zh: "依次是镜像 Pod、卡在终止中的 DaemonSet Pod、已失败的 DaemonSet Pod，以及刚刚被删除的普通副本",
+        en: "A mirror pod and a DaemonSet pod stuck terminating should be in no list. A failed DaemonSet pod should be in daemonSet, and an ordinary pod that was just deleted in move",
+        zh: "镜像 Pod 和卡在终止中的 DaemonSet Pod 不应进任何列表；已失败的 DaemonSet Pod 应归入 daemonSet，刚被删除的普通 Pod 应归入 move",
       }).toEqual({ "failed-daemon": "daemonSet", leaving: "move" });
     },
   );
@@ -53,7 +53,7 @@ export function drainTests(lab: Builder): void {
   lab.test(
     "drain.unreplicated",
     {
-      en: "A running pod that nothing would replace blocks the node",
+      en: "A running pod without a controller blocks the node's removal",
       zh: "没有控制器重建的 Pod 会阻止缩容",
     },
     (t) => {
@@ -63,8 +63,8 @@ export function drainTests(lab: Builder): void {
         replica("web"),
       ];
       t.expect(outcomes(t.student, pods), {
-        en: "A failed pod and a running pod, both without an owner, followed by a replica",
-        zh: "两个没有属主的 Pod（一个已失败，一个在运行），后面还有一个普通副本",
+        en: "Two pods have no owner. The failed one should move. The running one should block the removal, so the pod after it isn't checked",
+        zh: "两个 Pod 没有属主。已失败的应归入 move；运行中的应阻止缩容，后面的 Pod 不再检查",
       }).toEqual({ failed: "move", debug: "NotReplicated" });
       expectOutcome(
         t,
@@ -100,7 +100,7 @@ export function drainTests(lab: Builder): void {
         t,
         {
           en: "A pod whose only owner is a ReplicaSet that isn't its controller",
-          zh: "唯一的属主是 ReplicaSet，但它不是这个 Pod 的控制器",
+          zh: "唯一的属主是 ReplicaSet、但不受它控制的 Pod",
         },
         { metadata: { ownerReferences: [reference("ReplicaSet", false)] } },
         "NotReplicated",
@@ -108,8 +108,8 @@ export function drainTests(lab: Builder): void {
       expectOutcome(
         t,
         {
-          en: "A pod with two owners, of which the second is its controlling ReplicaSet",
-          zh: "Pod 有两个属主，第二个是控制它的 ReplicaSet",
+          en: "A pod with two owners, the second of which is its controlling ReplicaSet",
+          zh: "有两个属主、受其中第二个（ReplicaSet）控制的 Pod",
         },
         {
           metadata: {
@@ -158,8 +158,8 @@ export function drainTests(lab: Builder): void {
         replica("second", 1, { owner: "" }),
       ];
       t.expect(outcomes(t.student, pods), {
-        en: "A DaemonSet pod, an on-completion pod and a replica, followed by two pods without an owner",
-        zh: "依次是 DaemonSet Pod、on-completion 的 Pod、普通副本，以及两个没有属主的 Pod",
+        en: "A DaemonSet pod, an on-completion pod and an ordinary pod are followed by two pods without an owner. The plan should list the first three, and stop at the fourth",
+        zh: "依次是 DaemonSet Pod、on-completion 的 Pod、普通 Pod 和两个没有属主的 Pod。计划应包含前三个，并在第四个停止",
       }).toEqual({
         daemon: "daemonSet",
         batch: "onCompletion",
@@ -172,7 +172,7 @@ export function drainTests(lab: Builder): void {
   lab.test(
     "drain.system",
     {
-      en: "A system pod without a budget blocks for its first hour",
+      en: "A kube-system pod without a budget blocks removal for its first hour",
       zh: "没有 PDB 的系统 Pod 在第一个小时内阻止缩容",
     },
     (t) => {
@@ -221,7 +221,7 @@ export function drainTests(lab: Builder): void {
 
   lab.test(
     "drain.storage",
-    { en: "Data on the node's disk blocks the node", zh: "节点磁盘上的数据会阻止缩容" },
+    { en: "Local storage blocks the node's removal", zh: "节点磁盘上的数据会阻止缩容" },
     (t) => {
       expectOutcome(
         t,
@@ -250,8 +250,8 @@ export function drainTests(lab: Builder): void {
       expectOutcome(
         t,
         {
-          en: "A pod with an in-memory emptyDir, and then one whose medium is empty",
-          zh: "Pod 先有一个内存 emptyDir，还有一个 medium 为空字符串的 emptyDir",
+          en: 'A pod with an in-memory emptyDir, and a second emptyDir whose medium is ""',
+          zh: "带两个 emptyDir（一个在内存里，一个 medium 为空字符串）的 Pod",
         },
         mounting(
           { name: "shm", emptyDir: { medium: "Memory" } },
@@ -283,8 +283,8 @@ export function drainTests(lab: Builder): void {
         expectOutcome(
           t,
           {
-            en: `The emptyDirs tmp and tmp2, with safe-to-evict-local-volumes=${names}`,
-            zh: `有 tmp 和 tmp2 两个 emptyDir，safe-to-evict-local-volumes=${names}`,
+            en: `A pod with the emptyDirs tmp and tmp2, and safe-to-evict-local-volumes=${names}`,
+            zh: `带 tmp 和 tmp2 两个 emptyDir、safe-to-evict-local-volumes=${names} 的 Pod`,
           },
           {
             ...mounting(scratch("tmp"), scratch("tmp2")),
@@ -295,8 +295,8 @@ export function drainTests(lab: Builder): void {
       expectOutcome(
         t,
         {
-          en: "The hostPath logs, with safe-to-evict-local-volumes=logs",
-          zh: "有名为 logs 的 hostPath，safe-to-evict-local-volumes=logs",
+          en: "A pod with a hostPath named logs, and safe-to-evict-local-volumes=logs",
+          zh: "带名为 logs 的 hostPath、safe-to-evict-local-volumes=logs 的 Pod",
         },
         {
           ...mounting({ name: "logs", hostPath: { path: "/var/log" } }),
@@ -309,7 +309,10 @@ export function drainTests(lab: Builder): void {
 
   lab.test(
     "drain.budget",
-    { en: "An exhausted disruption budget blocks the node", zh: "PDB 的额度用完后会阻止缩容" },
+    {
+      en: "An exhausted disruption budget blocks the node's removal",
+      zh: "PDB 的额度用完后会阻止缩容",
+    },
     (t) => {
       expectOutcome(
         t,
@@ -321,8 +324,8 @@ export function drainTests(lab: Builder): void {
       expectOutcome(
         t,
         {
-          en: "The pod's budget allows one disruption, and an unrelated budget allows none",
-          zh: "Pod 自己的 PDB 允许中断一个，另一个无关的 PDB 不允许",
+          en: "A pod whose budget allows one disruption, while an unrelated budget allows none",
+          zh: "自己的 PDB 允许中断（另一个无关的 PDB 不允许）的 Pod",
         },
         {},
         "move",
@@ -332,8 +335,8 @@ export function drainTests(lab: Builder): void {
       expectOutcome(
         t,
         {
-          en: "Three budgets cover the pod, and only the second allows no disruptions",
-          zh: "三个 PDB 都覆盖这个 Pod，只有第二个不允许中断",
+          en: "A pod covered by three budgets, of which only the second allows no disruptions",
+          zh: "被三个 PDB 覆盖（只有第二个不允许中断）的 Pod",
         },
         {},
         "NotEnoughPdb",
@@ -342,14 +345,14 @@ export function drainTests(lab: Builder): void {
         budget("default", 1),
       );
       t.expect(outcomes(t.student, [replica("web-1"), replica("web-2")], [budget("default", 1)]), {
-        en: "Two pods whose budget allows one disruption. Each is checked against the budget as it is",
-        zh: "两个 Pod 的 PDB 允许中断一个。每个 Pod 都按 PDB 原本的额度判断",
+        en: "Two pods share a budget that allows one disruption. Moving a pod doesn't use up the budget, so both should move",
+        zh: "两个 Pod 共用一个允许中断一个的 PDB。迁走 Pod 不消耗额度，所以两个都应归入 move",
       }).toEqual({ "web-1": "move", "web-2": "move" });
       expectOutcome(
         t,
         {
           en: "A new kube-system pod, when the only budget covers other pods",
-          zh: "刚创建的 kube-system Pod，唯一的 PDB 针对的是别的 Pod",
+          zh: "刚创建、没有被任何 PDB 覆盖的 kube-system Pod",
         },
         { metadata: system(1) },
         "UnmovableKubeSystemPod",

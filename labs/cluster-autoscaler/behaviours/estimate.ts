@@ -9,8 +9,8 @@ function estimate(t: Context, pods: Pod[], maxNodes = 10, snapshot = snapshotOf(
     t.student.estimator.estimate(snapshot, pods, machine(4), maxNodes),
   );
   t.expect(pods.map(nameOf), {
-    en: "The read-only list of pods you were given. Sort a copy of it",
-    zh: "传入的只读 Pod 列表。请对它的副本排序",
+    en: "Your code reordered the list of pods that it was given. Sort a copy instead",
+    zh: "你的代码改变了传入的 Pod 列表的顺序，请对副本排序",
   }).toEqual(before);
   showOrder(t, pods, machine(4), result.nodeCount);
   return { nodeCount: result.nodeCount, pods: result.pods.map(nameOf).sort() };
@@ -19,8 +19,8 @@ function estimate(t: Context, pods: Pod[], maxNodes = 10, snapshot = snapshotOf(
 function expectNodes(t: Context, cpus: number[], expected: number) {
   const pods = replicas("web", cpus);
   t.expect(estimate(t, pods), {
-    en: `The estimate for pods that request ${cpus.join(", ")} cores, on 4-core nodes`,
-    zh: `各 Pod 分别申请 ${cpus.join("、")} 核，节点为 4 核，估算结果`,
+    en: `The estimate is wrong for pods that request ${cpus.join(", ")} cores, on 4-core nodes`,
+    zh: `各 Pod 分别请求 ${cpus.join("、")} 核，节点为 4 核，估算结果不对`,
   }).toEqual({ nodeCount: expected, pods: pods.map(nameOf).sort() });
 }
 
@@ -48,13 +48,13 @@ export function estimateTests(lab: Builder): void {
 
   lab.test(
     "estimate.largest-first",
-    { en: "The largest pods go first", zh: "先放大的 Pod" },
+    { en: "The largest pods are placed first", zh: "先放大的 Pod" },
     (t) => {
       expectNodes(t, [1, 1, 3, 3], 2);
       const pods = [4, 4, 12, 12].map((memory, i) => replica(`cache-${i + 1}`, 1, { memory }));
       t.expect(estimate(t, pods).nodeCount, {
-        en: "16 GiB nodes needed for pods of 4, 4, 12 and 12 GiB",
-        zh: "各 Pod 分别申请 4、4、12、12 GiB，需要的 16 GiB 节点数",
+        en: "Pods of 4, 4, 12 and 12 GiB should need only two 16 GiB nodes. Place the largest first",
+        zh: "请求 4、4、12、12 GiB 的 Pod 只应需要两个 16 GiB 的节点。请先放大的",
       }).toBe(2);
     },
   );
@@ -62,7 +62,7 @@ export function estimateTests(lab: Builder): void {
   lab.test(
     "estimate.oldest-first",
     {
-      en: "A pod goes to the oldest new node that has room",
+      en: "A pod goes to the earliest added node that has room",
       zh: "Pod 放到最早加入、又放得下的新节点上",
     },
     (t) => {
@@ -73,8 +73,8 @@ export function estimateTests(lab: Builder): void {
         replica("d", 2),
       ];
       t.expect(estimate(t, pods).nodeCount, {
-        en: "Nodes with 4 cores and 16 GiB needed for pods of 3/8, 2/10, 1/6 and 2/1 cores/GiB. The third pod fits on both nodes, and must go to the first",
-        zh: "各 Pod 的核数/GiB 为 3/8、2/10、1/6、2/1，需要几个 4 核 16 GiB 的节点。第三个 Pod 两个节点都放得下，应当放到第一个上",
+        en: "Nodes have 4 cores and 16 GiB. The pods request 3, 2, 1 and 2 cores, and 8, 10, 6 and 1 GiB. The third pod fits on both new nodes, and should go to the first. Nodes needed",
+        zh: "节点为 4 核 16 GiB。各 Pod 分别请求 3、2、1、2 核和 8、10、6、1 GiB。第三个 Pod 两个新节点都放得下，应放到第一个上。需要的节点数",
       }).toBe(2);
     },
   );
@@ -89,8 +89,8 @@ export function estimateTests(lab: Builder): void {
         replica("web"),
       ];
       t.expect(estimate(t, pods), {
-        en: "One pod is too big, one selects GPU nodes, and one is ordinary",
-        zh: "一个 Pod 太大，一个要求 GPU 节点，还有一个普通 Pod",
+        en: "One pod is too big, one needs a GPU node, and one is ordinary. Only the ordinary pod should get a node",
+        zh: "一个 Pod 太大，一个要求 GPU 节点，还有一个普通 Pod。只应为普通 Pod 加节点",
       }).toEqual({ nodeCount: 1, pods: ["web"] });
     },
   );
@@ -98,21 +98,21 @@ export function estimateTests(lab: Builder): void {
   lab.test(
     "estimate.limit",
     {
-      en: "At the limit, the remaining pods still fill the gaps",
+      en: "After maxNodes is reached, the remaining pods still fill the gaps",
       zh: "达到上限后，剩下的 Pod 仍可填空隙",
     },
     (t) => {
       t.expect(estimate(t, replicas("web", [3, 2, 1]), 1), {
-        en: "Pods of 3, 2 and 1 cores, and at most one 4-core node",
-        zh: "各 Pod 分别申请 3、2、1 核，最多加一个 4 核节点",
+        en: "The pods request 3, 2 and 1 cores, and only one 4-core node may be added. The 3-core and 1-core pods should be placed",
+        zh: "各 Pod 分别请求 3、2、1 核，最多加一个 4 核节点。应放下 3 核和 1 核的 Pod",
       }).toEqual({ nodeCount: 1, pods: ["web-1", "web-3"] });
       t.expect(estimate(t, replicas("web", [6, 1]), 1), {
-        en: "Pods of 6 and 1 cores, and at most one 4-core node. The node that stays empty must not use up the limit",
-        zh: "各 Pod 分别申请 6、1 核，最多加一个 4 核节点。空着的节点不应占用名额",
+        en: "The pods request 6 and 1 cores, and only one 4-core node may be added. Trying the pod that is too big should not use up that limit",
+        zh: "各 Pod 分别请求 6、1 核，最多加一个 4 核节点。尝试放不下的 Pod 不应占用这个名额",
       }).toEqual({ nodeCount: 1, pods: ["web-2"] });
       t.expect(estimate(t, [replica("web")], 0), {
-        en: "One pod, and maxNodes is 0",
-        zh: "一个 Pod，maxNodes 为 0",
+        en: "With maxNodes 0, no node should be added and no pod placed",
+        zh: "maxNodes 为 0 时，不应加节点，也不应放下任何 Pod",
       }).toEqual({ nodeCount: 0, pods: [] });
     },
   );
@@ -130,7 +130,7 @@ export function estimateTests(lab: Builder): void {
       ] as const) {
         const pods = [replica("lopsided", cpu, { memory }), replica("even", 2.75, { memory: 8 })];
         t.expect(estimate(t, pods, 1).pods, {
-          en: `One node with 4 cores and 16 GiB has room for either lopsided (${cpu} cores, ${memory} GiB) or even (2.75 cores, 8 GiB). The larger one is placed`,
+          en: `One node with 4 cores and 16 GiB has room for either "lopsided" (${cpu} cores, ${memory} GiB) or "even" (2.75 cores, 8 GiB). The larger pod should be placed`,
           zh: `一个 4 核 16 GiB 的节点只放得下 lopsided（${cpu} 核，${memory} GiB）和 even（2.75 核，8 GiB）中的一个，应当放较大的那个`,
         }).toEqual(["even"]);
       }
@@ -138,7 +138,7 @@ export function estimateTests(lab: Builder): void {
         estimate(t, [replica("cache", 1.5, { memory: 8 }), replica("web", 3, { memory: 6 })], 1)
           .pods,
         {
-          en: "One node with 4 cores and 16 GiB has room for either cache (1.5 cores, 8 GiB) or web (3 cores, 6 GiB). The larger one is placed",
+          en: 'One node with 4 cores and 16 GiB has room for either "cache" (1.5 cores, 8 GiB) or "web" (3 cores, 6 GiB). The larger pod should be placed',
           zh: "一个 4 核 16 GiB 的节点只放得下 cache（1.5 核，8 GiB）和 web（3 核，6 GiB）中的一个，应当放较大的那个",
         },
       ).toEqual(["web"]);
@@ -150,12 +150,12 @@ export function estimateTests(lab: Builder): void {
     { en: "The estimate uses only new nodes", zh: "估算只使用新节点" },
     (t) => {
       t.expect(estimate(t, [replica("web")], 10, snapshotOf(nodeWith("old"))).nodeCount, {
-        en: "New nodes for one pod when the snapshot already has a node",
-        zh: "快照里已有一个节点时，一个 Pod 需要的新节点数",
+        en: "The estimate should add a node for the pod, even though an existing node has room",
+        zh: "即使已有的节点放得下，估算时也应为 Pod 加一个节点",
       }).toBe(1);
       t.expect(estimate(t, replicas("web", [3, 3, 3]), 2, snapshotOf(nodeWith("old"))).nodeCount, {
-        en: "New nodes for three 3-core pods when maxNodes is 2. The existing node takes no pod and doesn't count toward the limit",
-        zh: "三个 3 核的 Pod，maxNodes 为 2，需要的新节点数。已有的节点不接收 Pod，也不占用名额",
+        en: "Three 3-core pods should get 2 new nodes when maxNodes is 2. The existing node takes no pods, and doesn't count toward the limit",
+        zh: "三个 3 核的 Pod，maxNodes 为 2，应加 2 个节点。已有的节点不接收 Pod，也不占用名额",
       }).toBe(2);
     },
   );

@@ -25,8 +25,8 @@ export function expandTests(lab: Builder): void {
           t.student.expanders.mostPods([option("a", 1, 3), option("b", 1, 2), option("c", 2, 3)]),
         ),
         {
-          en: "Options a, b and c place 3, 2 and 3 pods",
-          zh: "方案 a、b、c 分别能调度 3、2、3 个 Pod",
+          en: "Options a, b and c place 3, 2 and 3 pods, so mostPods should keep a and c",
+          zh: "方案 a、b、c 分别能调度 3、2、3 个 Pod，mostPods 应留下 a 和 c",
         },
       ).toEqual(["a", "c"]);
       t.expect(
@@ -34,8 +34,8 @@ export function expandTests(lab: Builder): void {
           t.student.expanders.mostPods([option("a", 1, 9), option("b", 1, 9), option("c", 3, 10)]),
         ),
         {
-          en: "Options a, b and c place 9, 9 and 10 pods",
-          zh: "方案 a、b、c 分别能调度 9、9、10 个 Pod",
+          en: "Options a, b and c place 9, 9 and 10 pods, so mostPods should keep only c",
+          zh: "方案 a、b、c 分别能调度 9、9、10 个 Pod，mostPods 应只留下 c",
         },
       ).toEqual(["c"]);
     },
@@ -44,7 +44,7 @@ export function expandTests(lab: Builder): void {
   lab.test(
     "expand.least-nodes",
     {
-      en: "least-nodes wants the fewest nodes, but at least one",
+      en: "least-nodes prefers the fewest nodes, but at least one",
       zh: "least-nodes 选节点最少的方案，但至少要有一个",
     },
     (t) => {
@@ -58,21 +58,21 @@ export function expandTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "Options a, b, c and d add 3, 0, 2 and 2 nodes",
-          zh: "方案 a、b、c、d 分别增加 3、0、2、2 个节点",
+          en: "Options a, b, c and d add 3, 0, 2 and 2 nodes, so leastNodes should keep c and d",
+          zh: "方案 a、b、c、d 分别增加 3、0、2、2 个节点，leastNodes 应留下 c 和 d",
         },
       ).toEqual(["c", "d"]);
       t.expect(ids(t.student.expanders.leastNodes([option("a", 10), option("b", 9)])), {
-        en: "Options a and b add 10 and 9 nodes",
-        zh: "方案 a、b 分别增加 10、9 个节点",
+        en: "Options a and b add 10 and 9 nodes, so leastNodes should keep b",
+        zh: "方案 a、b 分别增加 10、9 个节点，leastNodes 应留下 b",
       }).toEqual(["b"]);
       t.expect(ids(t.student.expanders.leastNodes([option("a", 2), option("b", 1)])), {
-        en: "Options a and b add 2 nodes and 1 node",
-        zh: "方案 a、b 分别增加 2、1 个节点",
+        en: "Option a adds 2 nodes and b adds 1, so leastNodes should keep b",
+        zh: "方案 a、b 分别增加 2、1 个节点，leastNodes 应留下 b",
       }).toEqual(["b"]);
       t.expect(ids(t.student.expanders.leastNodes([option("a", 0)])), {
-        en: "The only option adds no nodes",
-        zh: "唯一的方案不增加节点",
+        en: "The only option adds no nodes, so leastNodes should drop it",
+        zh: "唯一的方案不增加节点，leastNodes 应去掉它",
       }).toEqual([]);
     },
   );
@@ -92,8 +92,8 @@ export function expandTests(lab: Builder): void {
         option("e", 2, 4, machine(2, 4)),
       ];
       t.expect(ids(t.student.expanders.leastWaste(options)), {
-        en: "The pods total 4 cores and 4 GiB. As nodes × cores/GiB, a is 1 × 4/32, b 1 × 4/8, c 1 × 16/4, d 2 × 3/4, e 2 × 2/4",
-        zh: "Pod 共需 4 核 4 GiB。各方案的节点数 × 核数/GiB：a 为 1 × 4/32，b 为 1 × 4/8，c 为 1 × 16/4，d 为 2 × 3/4，e 为 2 × 2/4",
+        en: "The pods total 4 cores and 4 GiB. Options a, b and c each add one node: 4 cores with 32 GiB, 4 with 8, and 16 with 4. Options d and e add two nodes of 4 GiB each, with 3 and 2 cores per node. Options kept by leastWaste",
+        zh: "Pod 共需 4 核 4 GiB。方案 a、b、c 各加一个节点，分别是 4 核 32 GiB、4 核 8 GiB、16 核 4 GiB；d 加两个 3 核 4 GiB 的，e 加两个 2 核 4 GiB 的。leastWaste 留下的方案",
       }).toEqual(["b", "e"]);
       t.expect(
         ids(
@@ -103,8 +103,8 @@ export function expandTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "Each pod requests 1 core and 1 GiB. a places 1 pod on a node with 8 cores and 8 GiB, and b places 3 on a node with 16 and 16",
-          zh: "每个 Pod 申请 1 核 1 GiB。a 把 1 个 Pod 放到 8 核 8 GiB 的节点上，b 把 3 个放到 16 核 16 GiB 的节点上",
+          en: "Each pod requests 1 core and 1 GiB. Option a places 1 pod on a node with 8 cores and 8 GiB. Option b places 3 on a node twice that size, so it wastes a smaller share and should win",
+          zh: "每个 Pod 请求 1 核 1 GiB。方案 a 把 1 个 Pod 放到 8 核 8 GiB 的节点上；b 把 3 个放到两倍大的节点上，闲置比例更小，应留下 b",
         },
       ).toEqual(["b"]);
       t.expect(
@@ -115,8 +115,8 @@ export function expandTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "a leaves 1/3 of the CPU and 1/2 of the memory unrequested. b leaves no CPU and 3/4 of the memory",
-          zh: "a 闲置 1/3 的 CPU 和 1/2 的内存；b 不闲置 CPU，闲置 3/4 的内存",
+          en: "Option a wastes 1/3 of the CPU and 1/2 of the memory. Option b wastes no CPU and 3/4 of the memory. Its sum is smaller, so it should win",
+          zh: "方案 a 闲置 1/3 的 CPU 和 1/2 的内存；b 不闲置 CPU，闲置 3/4 的内存。b 的总和更小，应留下 b",
         },
       ).toEqual(["b"]);
     },
@@ -124,7 +124,10 @@ export function expandTests(lab: Builder): void {
 
   lab.test(
     "expand.priority",
-    { en: "priority follows the highest matching rule", zh: "priority 以匹配到的最高优先级为准" },
+    {
+      en: "The priority expander uses the highest matching rule",
+      zh: "priority 以匹配到的最高优先级为准",
+    },
     (t) => {
       const rules = [
         { priority: 9, pattern: /large/ },
@@ -149,8 +152,8 @@ export function expandTests(lab: Builder): void {
             ),
           ),
           {
-            en: `The groups ${groups.join(", ")}, with /large/ at priority 9 and /spot/ at 50`,
-            zh: `节点组为 ${groups.join("、")}，/large/ 的优先级是 9，/spot/ 是 50`,
+            en: `The groups are ${groups.join(", ")}. The pattern /large/ has priority 9, and /spot/ has 50. Options kept by byPriority`,
+            zh: `节点组为 ${groups.join("、")}。/large/ 的优先级是 9，/spot/ 是 50。byPriority 留下的方案`,
           },
         ).toEqual([...expected]);
     },
@@ -172,8 +175,8 @@ export function expandTests(lab: Builder): void {
             ),
           ),
           {
-            en: `The groups other and spot, with /spot/ at priority ${priority}`,
-            zh: `节点组为 other、spot，/spot/ 的优先级是 ${priority}`,
+            en: `The pattern /spot/ has priority ${priority}. The group "spot" should beat "other", which matches no rule`,
+            zh: `/spot/ 的优先级是 ${priority}。节点组 spot 应胜过没有匹配任何规则的 other`,
           },
         ).toEqual(["spot"]);
     },
@@ -192,8 +195,8 @@ export function expandTests(lab: Builder): void {
         { priority: 20, pattern: /gpu/ },
       ];
       t.expect(ids(t.student.expanders.byPriority([option("gpu"), option("spot-large")], rules)), {
-        en: "The groups gpu and spot-large, with the rules /spot/ at 50, /large/ at 9 and /gpu/ at 20, in this order",
-        zh: "节点组为 gpu、spot-large，规则依次是 /spot/ 50、/large/ 9、/gpu/ 20",
+        en: 'The rules are /spot/ (50), /large/ (9) and /gpu/ (20), in that order. The group "spot-large" should get priority 50, and beat "gpu"',
+        zh: "规则依次是 /spot/（50）、/large/（9）、/gpu/（20）。节点组 spot-large 的优先级应取 50，胜过 gpu",
       }).toEqual(["spot-large"]);
     },
   );

@@ -21,7 +21,7 @@ function consolidate(t: Context, pods: Pod[], freeElsewhere: number, price = 4) 
 export function karpenterTests(lab: Builder): void {
   lab.test(
     "karpenter.cheapest",
-    { en: "The pods determine the machine", zh: "按 Pod 挑机型" },
+    { en: "cheapestType picks an instance type that fits the pods", zh: "按 Pod 挑机型" },
     (t) => {
       for (const [cpus, expected] of [
         [[1, 1], "2-core"],
@@ -31,8 +31,8 @@ export function karpenterTests(lab: Builder): void {
         t.expect(
           t.student.karpenter.cheapestType(snapshotOf(), replicas("web", cpus), types())?.name,
           {
-            en: `The cheapest of the 8-, 2- and 4-core types for pods of ${cpus.join(" and ")} cores`,
-            zh: `Pod 分别申请 ${cpus.join("、")} 核，8、2、4 核机型中最便宜的选择`,
+            en: `cheapestType chose the wrong type for pods of ${cpus.join(" and ")} cores. The types have 8, 2 and 4 cores`,
+            zh: `Pod 分别请求 ${cpus.join("、")} 核，机型有 8、2、4 核三种，cheapestType 选得不对`,
           },
         ).toBe(expected);
     },
@@ -54,15 +54,15 @@ export function karpenterTests(lab: Builder): void {
         t.student.karpenter.cheapestType(snapshotOf(nodeWith("a")), replicas("web", [1, 1]), offers)
           ?.name,
         {
-          en: "Two pods request 1 core and 1 GiB each. small costs 10, large-spot 9.5, and low-memory, which has only 1 GiB, costs 1. The existing empty node must not be used",
-          zh: "两个 Pod 各申请 1 核 1 GiB。small 的价格是 10，large-spot 是 9.5，只有 1 GiB 内存的 low-memory 是 1。不应使用已有的空节点",
+          en: 'Two pods request 1 core and 1 GiB each. The type "small" costs 10, and "large-spot" 9.5. "low-memory" costs 1, but has only 1 GiB. The existing empty node should not be used. The chosen type',
+          zh: "两个 Pod 各请求 1 核 1 GiB。机型 small 的价格是 10，large-spot 是 9.5；low-memory 是 1，但只有 1 GiB 内存。不应使用已有的空节点。选中的机型",
         },
       ).toBe("large-spot");
       t.expect(
         offers.map(({ name }) => name),
         {
-          en: "The read-only list of types you were given. Sort a copy of it",
-          zh: "传入的只读机型列表。请对它的副本排序",
+          en: "Your code reordered the list of types that it was given. Sort a copy instead",
+          zh: "你的代码改变了传入的机型列表的顺序，请对副本排序",
         },
       ).toEqual(["small", "large-spot", "low-memory"]);
     },
@@ -71,40 +71,40 @@ export function karpenterTests(lab: Builder): void {
   lab.test(
     "karpenter.delete",
     {
-      en: "Even a full node goes if its pods fit elsewhere",
+      en: "Even a full node is deleted if its pods fit elsewhere",
       zh: "只要 Pod 有去处，满载的节点也会删除",
     },
     (t) => {
       t.expect(consolidate(t, [replica("web", 3), replica("logs", 1, { owner: "DaemonSet" })], 3), {
-        en: "Node a runs a 3-core replica and a DaemonSet pod, and b has 3 cores free",
-        zh: "节点 a 上有一个 3 核的副本和一个 DaemonSet Pod，b 还剩 3 核",
+        en: "Node a runs a 3-core pod and a DaemonSet pod. Node b has 3 cores free, so node a should be deleted",
+        zh: "节点 a 上有一个 3 核的 Pod 和一个 DaemonSet Pod。b 还剩 3 核，所以应删除 a",
       }).toEqual({ action: "delete" });
       t.expect(consolidate(t, [], 0), {
-        en: "Node a is empty, and b is full",
-        zh: "节点 a 是空的，b 已满",
+        en: "Node a is empty, so it should be deleted even though b is full",
+        zh: "节点 a 是空的，即使 b 已满，也应删除 a",
       }).toEqual({ action: "delete" });
     },
   );
 
   lab.test(
     "karpenter.replace",
-    { en: "The pods that are left over get a cheaper node", zh: "剩下的 Pod 换到更便宜的节点上" },
+    { en: "Pods that fit nowhere else get a cheaper node", zh: "剩下的 Pod 换到更便宜的节点上" },
     (t) => {
       t.expect(consolidate(t, replicas("web", [2, 1]), 1), {
-        en: "The 4-core node a runs pods of 2 and 1 cores, and b has 1 core free",
-        zh: "4 核节点 a 上的 Pod 分别申请 2 核和 1 核，b 还剩 1 核",
+        en: "The 4-core node a runs pods of 2 and 1 cores, and b has 1 core free. Node a should be replaced with a 2-core node",
+        zh: "4 核节点 a 上的 Pod 分别请求 2 核和 1 核，b 还剩 1 核。a 应替换为 2 核的节点",
       }).toEqual({ action: "replace", type: "2-core" });
       t.expect(consolidate(t, replicas("web", [1, 1]), 1), {
-        en: "Node a runs two 1-core pods, and b has room for one of them. A pod can't move to a itself",
-        zh: "节点 a 上有两个 1 核的 Pod，b 只放得下其中一个。Pod 不能迁到 a 自己上",
+        en: "Node a runs two 1-core pods, and b has room for only one. A pod can't move to the node being removed, so that node should be replaced",
+        zh: "节点 a 上有两个 1 核的 Pod，b 只放得下一个。Pod 不能迁到 a 自己上，所以应替换 a",
       }).toEqual({ action: "replace", type: "2-core" });
       t.expect(consolidate(t, [replica("logs", 1, { owner: "DaemonSet" }), replica("web", 2)], 0), {
-        en: "Node a runs a 1-core DaemonSet pod and a 2-core replica, and b is full. Only the replica is left over",
-        zh: "节点 a 上有 1 核的 DaemonSet Pod 和 2 核的副本，b 已满。剩下的 Pod 只有这个副本",
+        en: "Node a runs a 1-core DaemonSet pod and a 2-core pod, and b is full. The replacement should be sized for the 2-core pod only",
+        zh: "节点 a 上有 1 核的 DaemonSet Pod 和 2 核的普通 Pod，b 已满。新节点只需放下普通 Pod",
       }).toEqual({ action: "replace", type: "2-core" });
       t.expect(consolidate(t, replicas("web", [2, 1]), 0, 4.5), {
-        en: "Node a costs 4.5 and runs pods of 2 and 1 cores, and b is full. The 4-core type costs 4",
-        zh: "节点 a 的价格是 4.5，上面的 Pod 分别申请 2 核和 1 核，b 已满。4 核机型的价格是 4",
+        en: "Node a costs 4.5 and runs pods of 2 and 1 cores, and b is full. The 4-core type costs 4, so it should replace node a",
+        zh: "节点 a 的价格是 4.5，上面的 Pod 分别请求 2 核和 1 核，b 已满。4 核机型的价格是 4，应用它替换 a",
       }).toEqual({ action: "replace", type: "4-core" });
     },
   );
@@ -117,8 +117,8 @@ export function karpenterTests(lab: Builder): void {
     },
     (t) => {
       t.expect(consolidate(t, [replica("web", 3)], 0), {
-        en: "The 4-core node a runs a 3-core pod, and b is full",
-        zh: "4 核节点 a 上有一个 3 核的 Pod，b 已满",
+        en: "The 4-core node a runs a 3-core pod, and b is full. No cheaper type fits, so the node should be kept",
+        zh: "4 核节点 a 上有一个 3 核的 Pod，b 已满。没有更便宜的机型放得下，应保留 a",
       }).toEqual({ action: "keep" });
       t.expect(
         consolidate(
@@ -130,13 +130,16 @@ export function karpenterTests(lab: Builder): void {
           ],
           3,
         ),
-        { en: "The pod on a has do-not-disrupt=true", zh: "a 上的 Pod 设置了 do-not-disrupt=true" },
+        {
+          en: "A pod on the node has do-not-disrupt=true, so the node should be kept",
+          zh: "节点上的 Pod 设置了 do-not-disrupt=true，应保留节点",
+        },
       ).toEqual({ action: "keep" });
       t.expect(
         consolidate(t, [replica("web", 1, { spec: { nodeSelector: { gpu: "true" } } })], 3),
         {
-          en: "The pod on a selects GPU nodes, so it fits neither on b nor on any type",
-          zh: "a 上的 Pod 要求 GPU 节点，b 和所有机型都不符合",
+          en: "The node's pod needs a GPU node, and fits on no other node or type. The node should be kept",
+          zh: "节点上的 Pod 要求 GPU 节点，其他节点和所有机型都不符合，应保留节点",
         },
       ).toEqual({ action: "keep" });
     },
@@ -145,7 +148,7 @@ export function karpenterTests(lab: Builder): void {
   lab.test(
     "karpenter.opt-out",
     {
-      en: "Any pod can opt out, but only with the value true",
+      en: "Any pod can block consolidation with do-not-disrupt=true",
       zh: "任何 Pod 都可以禁止中断，但值必须是 true",
     },
     (t) => {
@@ -156,8 +159,8 @@ export function karpenterTests(lab: Builder): void {
       ] as const) {
         const metadata = { annotations: { "karpenter.sh/do-not-disrupt": value } };
         t.expect(consolidate(t, [replica("web"), replica("job", 1, { owner, metadata })], 3), {
-          en: `The second pod on a belongs to a ${owner} and has do-not-disrupt=${value}. b has room for both pods`,
-          zh: `a 上的第二个 Pod 属于 ${owner}，设置了 do-not-disrupt=${value}。b 放得下这两个 Pod`,
+          en: `The second pod on node a belongs to a ${owner} and has do-not-disrupt=${value}. Node b has room for both pods. Result of consolidate`,
+          zh: `节点 a 上的第二个 Pod 属于 ${owner}，设置了 do-not-disrupt=${value}。b 放得下这两个 Pod。consolidate 的结果`,
         }).toEqual({ action });
       }
     },

@@ -32,8 +32,8 @@ export function untouched<T>(t: Context, snapshot: Snapshot, simulate: () => T):
   const before = podCounts();
   const result = simulate();
   t.expect(podCounts(), {
-    en: "Pods per node in the snapshot you were given. Simulate on a fork()",
-    zh: "传入的快照里各节点的 Pod 数。请在 fork() 出的副本上模拟",
+    en: "Your code changed the snapshot that it was given. Simulate on a fork() instead. Pods per node",
+    zh: "你的代码修改了传入的快照，请在 fork() 出的副本上模拟。各节点的 Pod 数",
   }).toEqual(before);
   return result;
 }

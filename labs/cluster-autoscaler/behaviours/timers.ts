@@ -30,28 +30,31 @@ export function timerTests(lab: Builder): void {
   lab.test(
     "timers.waits",
     {
-      en: "A node waits 10 minutes, or 20 if it isn't ready",
+      en: "An unneeded node is removed after 10 minutes, or 20 if it isn't ready",
       zh: "节点要等 10 分钟，未就绪的等 20 分钟",
     },
     (t) => {
       t.expect(dueAt(t, {}), {
-        en: "The minute when a ready node, unneeded since minute 0, is due",
-        zh: "就绪节点从第 0 分钟起多余，第几分钟可以删除",
+        en: "A ready node that is unneeded from minute 0 should be due at minute 10",
+        zh: "就绪节点从第 0 分钟起多余，应在第 10 分钟可以删除",
       }).toBe(10);
       t.expect(dueAt(t, { ready: false }), {
-        en: "The minute when an unready node, unneeded since minute 0, is due",
-        zh: "未就绪节点从第 0 分钟起多余，第几分钟可以删除",
+        en: "An unready node that is unneeded from minute 0 should be due at minute 20",
+        zh: "未就绪节点从第 0 分钟起多余，应在第 20 分钟可以删除",
       }).toBe(20);
     },
   );
 
   lab.test(
     "timers.resets",
-    { en: "Being needed for one round restarts the wait", zh: "只要有一轮用得上，就重新计时" },
+    {
+      en: "A node's timer restarts if it is needed for even one round",
+      zh: "只要有一轮用得上，就重新计时",
+    },
     (t) => {
       t.expect(dueAt(t, { neededAt: 10 }), {
-        en: "The minute when a node that was needed only in minute 10 is due",
-        zh: "节点只在第 10 分钟用得上，第几分钟可以删除",
+        en: "The node was needed only at minute 10, so its timer restarts at minute 11. It should be due at minute 21",
+        zh: "节点只在第 10 分钟用得上，从第 11 分钟重新计时，应在第 21 分钟可以删除",
       }).toBe(21);
     },
   );
@@ -75,7 +78,7 @@ export function timerTests(lab: Builder): void {
         t.expect(
           ["a", "b", "c", "d"].filter((name) => timers.isDue(name, true, now)),
           {
-            en: `a is unneeded from minute 100, and c from minute 105. b is unneeded from minute 100, except in minute 105. d is always needed. The nodes that are due at ${now} ms`,
+            en: `Node a is unneeded from minute 100, and c from minute 105. Node b is unneeded from minute 100, except at minute 105. Node d is always needed. Nodes due at ${now} ms`,
             zh: `a 从第 100 分钟起多余，c 从第 105 分钟起多余。b 从第 100 分钟起多余，但第 105 分钟用得上。d 一直用得上。${now} ms 时可以删除的节点`,
           },
         ).toEqual([...expected]);
@@ -88,32 +91,32 @@ export function timerTests(lab: Builder): void {
     { en: "A scale-up or a failure pauses all removals", zh: "扩容或缩容失败之后，暂停删除节点" },
     (t) => {
       t.expect(dueAt(t, { scaledUpAt: 5 }), {
-        en: "The minute when the node is due after a scale-up in minute 5",
-        zh: "第 5 分钟扩过容，第几分钟可以删除",
+        en: "After a scale-up at minute 5, the node should not be due until minute 15",
+        zh: "第 5 分钟扩过容，节点应到第 15 分钟才可以删除",
       }).toBe(15);
       t.expect(dueAt(t, { failedAt: 9 }), {
-        en: "The minute when the node is due after a failure in minute 9",
-        zh: "第 9 分钟缩容失败，第几分钟可以删除",
+        en: "After a failed removal at minute 9, the node should not be due until minute 12",
+        zh: "第 9 分钟缩容失败，节点应到第 12 分钟才可以删除",
       }).toBe(12);
       t.expect(dueAt(t, { scaledUpAt: 5, failedAt: 6 }), {
-        en: "The minute when the node is due after a scale-up in minute 5 and a failure in minute 6",
-        zh: "第 5 分钟扩容，第 6 分钟缩容失败，第几分钟可以删除",
+        en: "After a scale-up at minute 5 and a failure at minute 6, the node should not be due until minute 15",
+        zh: "第 5 分钟扩容，第 6 分钟缩容失败，节点应到第 15 分钟才可以删除",
       }).toBe(15);
       t.expect(dueAt(t, { failedAt: 4, scaledUpAt: 5 }), {
-        en: "The minute when the node is due after a failure in minute 4 and a scale-up in minute 5",
-        zh: "第 4 分钟缩容失败，第 5 分钟扩容，第几分钟可以删除",
+        en: "After a failure at minute 4 and a scale-up at minute 5, the node should not be due until minute 15",
+        zh: "第 4 分钟缩容失败，第 5 分钟扩容，节点应到第 15 分钟才可以删除",
       }).toBe(15);
       t.expect(dueAt(t, { scaledUpAt: 5, failedAt: 14 }), {
-        en: "The minute when the node is due after a scale-up in minute 5 and a failure in minute 14",
-        zh: "第 5 分钟扩容，第 14 分钟缩容失败，第几分钟可以删除",
+        en: "After a scale-up at minute 5 and a failure at minute 14, the node should not be due until minute 17",
+        zh: "第 5 分钟扩容，第 14 分钟缩容失败，节点应到第 17 分钟才可以删除",
       }).toBe(17);
       t.expect(dueAt(t, { ready: false, scaledUpAt: 15 }), {
-        en: "The minute when an unready node is due after a scale-up in minute 15. Its own timer keeps running",
-        zh: "第 15 分钟扩过容，未就绪节点第几分钟可以删除。它自己的计时不受影响",
+        en: "After a scale-up at minute 15, an unready node should be due at minute 25. Its own timer keeps running during the pause",
+        zh: "第 15 分钟扩过容，未就绪节点应在第 25 分钟可以删除。暂停期间，它自己的计时照常进行",
       }).toBe(25);
       t.expect(dueAt(t, { scaledUpAt: 5, neededAt: 6 }), {
-        en: "The minute when the node is due after a scale-up in minute 5, if it was needed in minute 6. Timers also restart during a pause",
-        zh: "第 5 分钟扩容，节点在第 6 分钟用得上，第几分钟可以删除。暂停期间同样要重新计时",
+        en: "There was a scale-up at minute 5, and the node was needed at minute 6. Timers also restart during a pause, so it should be due at minute 17",
+        zh: "第 5 分钟扩容，节点在第 6 分钟用得上。暂停期间同样要重新计时，所以应在第 17 分钟可以删除",
       }).toBe(17);
     },
   );
@@ -134,8 +137,8 @@ export function timerTests(lab: Builder): void {
         t.expect(
           { justBefore: timers.isDue("a", true, end - 1), atTheEnd: timers.isDue("a", true, end) },
           {
-            en: `${method} is called in minutes 20 and 21. Whether a node that is unneeded from minute 0 is due just before and at minute ${21 + minutes}`,
-            zh: `第 20、21 分钟各调用一次 ${method}。从第 0 分钟起多余的节点，在第 ${21 + minutes} 分钟之前的一刻和这一刻能否删除`,
+            en: `${method} was called at minutes 20 and 21. A node that is unneeded from minute 0 should become due exactly at minute ${21 + minutes}`,
+            zh: `第 20、21 分钟各调用了一次 ${method}。从第 0 分钟起多余的节点，应恰好在第 ${21 + minutes} 分钟变为可以删除`,
           },
         ).toEqual({ justBefore: false, atTheEnd: true });
       }
@@ -145,7 +148,7 @@ export function timerTests(lab: Builder): void {
   lab.test(
     "timers.rush",
     {
-      en: "The whole loop: nodes arrive for a rush and leave afterward",
+      en: "End to end: nodes are added for a spike and removed afterward",
       zh: "完整的循环：高峰时加节点，高峰过后删掉",
     },
     (t) => {
@@ -165,8 +168,8 @@ export function timerTests(lab: Builder): void {
       t.expect(
         changes.map(({ minute, nodes }) => `${minute} min: ${nodes.length}`),
         {
-          en: "Machines over time, when two extra pods each need a node from minute 1 to minute 5",
-          zh: "第 1 到第 5 分钟多出两个 Pod，各占一个节点，机器数的变化",
+          en: "From minute 1 to minute 5, two extra pods each need a node. Both nodes should be added at once, and removed at minute 15. Node count over time",
+          zh: "第 1 到第 5 分钟多出两个 Pod，各需一个节点。应立即加两个节点，并在第 15 分钟删除。节点数的变化",
         },
       ).toEqual(["0 min: 1", "1 min: 3", "15 min: 1"]);
     },

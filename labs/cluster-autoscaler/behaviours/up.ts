@@ -39,7 +39,7 @@ export function upTests(lab: Builder): void {
   lab.test(
     "up.unschedulable",
     {
-      en: "Only rejected pods that matter trigger a scale-up",
+      en: "Only unschedulable pods with a high enough priority trigger a scale-up",
       zh: "只有调度失败、优先级又够的 Pod 才触发扩容",
     },
     (t) => {
@@ -49,12 +49,12 @@ export function upTests(lab: Builder): void {
         unschedulable(replica("web")),
       ];
       t.expect(stuck(t, pending), {
-        en: "The scheduler hasn't tried new yet. It rejected web, and filler, which has priority -11",
-        zh: "调度器还没处理 new；web 和优先级为 -11 的 filler 都调度失败",
+        en: 'The scheduler hasn\'t tried the pod "new" yet. It rejected "web" and "filler", which has priority -11. Only "web" should need a node',
+        zh: "调度器还没处理 new；web 和优先级为 -11 的 filler 都调度失败。只有 web 应需要新节点",
       }).toEqual(["web"]);
       t.expect(stuck(t, pending, snapshotOf(nodeWith("a", [replica("db", 3)]))), {
-        en: "The same 1-core pods, and node a has 1 core free. Neither new nor filler may take that room from web",
-        zh: "同样几个 1 核的 Pod，节点 a 还剩 1 核。new 和 filler 不应占掉 web 的位置",
+        en: 'A node has 1 core free, which is enough for "web". The untried pod "new" and the expendable pod "filler" should not take that room',
+        zh: "节点还剩 1 核，够 web 使用。尚未调度的 new 和优先级过低的 filler 不应占掉这个位置",
       }).toEqual([]);
     },
   );
@@ -62,7 +62,7 @@ export function upTests(lab: Builder): void {
   lab.test(
     "up.free-room",
     {
-      en: "Room that has opened up is used first, and only once",
+      en: "Free room on existing nodes is used first, and only once",
       zh: "先用已经空出来的位置，每个位置只算一次",
     },
     (t) => {
@@ -73,8 +73,8 @@ export function upTests(lab: Builder): void {
           snapshotOf(nodeWith("a", [replica("db", 2)])),
         ),
         {
-          en: "Two pods of 2 cores are waiting, and node a has 2 cores free",
-          zh: "两个 2 核的 Pod 在等待，节点 a 还剩 2 核",
+          en: "Two 2-core pods are pending, and a node has 2 cores free. Only the second pod should need a new node",
+          zh: "两个 2 核的 Pod 在等待，节点还剩 2 核。只有第二个应需要新节点",
         },
       ).toEqual(["web-2"]);
       t.expect(
@@ -84,8 +84,8 @@ export function upTests(lab: Builder): void {
           snapshotOf(nodeWith("a", [replica("db", 2)])),
         ),
         {
-          en: "Pods of 3, 1 and 2 cores are tried in this order, and node a has 2 cores free",
-          zh: "按顺序尝试 3、1、2 核的 Pod，节点 a 还剩 2 核",
+          en: "Pods of 3, 1 and 2 cores are tried in that order, and a node has 2 cores free. The first and third should need a new node",
+          zh: "按顺序尝试 3、1、2 核的 Pod，节点还剩 2 核。第一个和第三个应需要新节点",
         },
       ).toEqual(["web-1", "web-3"]);
     },
@@ -93,7 +93,7 @@ export function upTests(lab: Builder): void {
 
   lab.test(
     "up.booting",
-    { en: "Nodes that are still booting aren't ordered again", zh: "正在启动的节点不会重复申请" },
+    { en: "Nodes that are still booting aren't requested again", zh: "正在启动的节点不会重复申请" },
     (t) => {
       const groups = [nodeGroup("small", 4, { targetSize: 3, nodes: ["a"] })];
       t.expect(
@@ -104,8 +104,8 @@ export function upTests(lab: Builder): void {
           groups,
         ),
         {
-          en: "Three pods of 3 cores are waiting. Node a is full, and two more 4-core nodes are booting",
-          zh: "三个 3 核的 Pod 在等待。节点 a 已满，另有两个 4 核节点正在启动",
+          en: "Three 3-core pods are pending. The only node is full, but two 4-core nodes are booting. Only the third pod should need another node",
+          zh: "三个 3 核的 Pod 在等待。唯一的节点已满，但有两个 4 核节点正在启动。只有第三个 Pod 应需要新节点",
         },
       ).toEqual(["web-3"]);
       const several = [
@@ -114,8 +114,8 @@ export function upTests(lab: Builder): void {
         nodeGroup("large", 8, { targetSize: 1 }),
       ];
       t.expect(stuck(t, replicas("web", [2, 8, 8]).map(unschedulable), snapshotOf(), several), {
-        en: "Pods of 2, 8 and 8 cores are waiting. One group is shrinking, a second is booting a 2-core node, and a third an 8-core node",
-        zh: "2、8、8 核的 Pod 在等待。第一个节点组正在缩容，第二个有一个 2 核节点正在启动，第三个有一个 8 核节点正在启动",
+        en: "Pods of 2, 8 and 8 cores are pending. One group is shrinking, a second is booting a 2-core node, and a third an 8-core node. Only the last pod should need another node",
+        zh: "2、8、8 核的 Pod 在等待。第一个节点组正在缩容，第二个有一个 2 核节点正在启动，第三个有一个 8 核节点正在启动。只有最后一个 Pod 应需要新节点",
       }).toEqual(["web-3"]);
     },
   );
@@ -125,14 +125,14 @@ export function upTests(lab: Builder): void {
     { en: "A group that can't help isn't an option", zh: "帮不上忙的节点组不算方案" },
     (t) => {
       t.expect(plan(t, [nodeGroup("tiny", 2)], [t.student.expanders.mostPods]), {
-        en: "The plan for 3-core pods when the only group has 2-core nodes",
-        zh: "Pod 申请 3 核，唯一的节点组是 2 核，扩容方案",
+        en: "The pods need 3 cores each, and the only group has 2-core nodes, so there should be no plan",
+        zh: "每个 Pod 请求 3 核，唯一的节点组是 2 核，不应有扩容方案",
       }).toBe(undefined);
       t.expect(
         plan(t, [nodeGroup("tiny", 2), nodeGroup("small", 4)], [(options) => options.slice(0, 1)]),
         {
-          en: "The plan for 3-core pods with a 2-core group, a 4-core group, and an expander that keeps the first option. Drop useless options before the expanders see them",
-          zh: "Pod 申请 3 核，节点组分别是 2 核和 4 核，expander 只保留第一个方案。没用的方案要在交给 expander 之前去掉",
+          en: "The pods need 3 cores each. The groups have 2-core and 4-core nodes, and the expander keeps the first option. The useless option should be dropped before the expander runs",
+          zh: "每个 Pod 请求 3 核，节点组分别是 2 核和 4 核，expander 只保留第一个方案。没用的方案应在交给 expander 之前去掉",
         },
       ).toBe("3 × small");
     },
@@ -143,13 +143,13 @@ export function upTests(lab: Builder): void {
     { en: "A group never grows past its maximum", zh: "节点组不会超过上限" },
     (t) => {
       t.expect(plan(t, [nodeGroup("small", 4, { targetSize: 3, maxSize: 5 })]), {
-        en: "The pods need 3 more nodes. The group's target size is 3 and its maximum is 5",
-        zh: "Pod 还需要 3 个节点，节点组的目标大小是 3，上限是 5",
+        en: "The pods need 3 more nodes, but the group's target size is 3 and its maximum is 5. Only 2 should be added",
+        zh: "Pod 还需要 3 个节点，但节点组的目标大小是 3，上限是 5，只应加 2 个",
       }).toBe("2 × small");
       for (const targetSize of [5, 6])
         t.expect(plan(t, [nodeGroup("small", 4, { targetSize, maxSize: 5 })]), {
-          en: `The plan when the group's target size is ${targetSize} and its maximum is 5`,
-          zh: `节点组的目标大小是 ${targetSize}，上限是 5，扩容方案`,
+          en: `The group's target size is ${targetSize} and its maximum is 5, so there should be no plan`,
+          zh: `节点组的目标大小是 ${targetSize}，上限是 5，不应有扩容方案`,
         }).toBe(undefined);
       t.expect(
         plan(
@@ -158,8 +158,8 @@ export function upTests(lab: Builder): void {
           [t.student.expanders.mostPods],
         ),
         {
-          en: "With most-pods, the group capped may add one 8-core node, which holds 2 of the 3 pods. The group small can hold all 3",
-          zh: "使用 most-pods。节点组 capped 只能加一个 8 核节点，放得下 3 个 Pod 中的 2 个；small 能放下全部 3 个",
+          en: 'The group "capped" may add only one 8-core node, which holds 2 of the 3 pods. The group "small" can hold all 3, so most-pods should choose it',
+          zh: "节点组 capped 只能加一个 8 核节点，放得下 3 个 Pod 中的 2 个；small 能放下全部，most-pods 应选它",
         },
       ).toBe("3 × small");
     },
@@ -175,12 +175,12 @@ export function upTests(lab: Builder): void {
       const { leastNodes, leastWaste } = t.student.expanders;
       const groups = [4, 32, 16, 64].map((cpu) => nodeGroup(`${cpu}-core`, cpu));
       t.expect(plan(t, groups), {
-        en: "Three pods of 3 cores, with least-waste",
-        zh: "三个 3 核的 Pod，使用 least-waste",
+        en: "For three 3-core pods, least-waste should choose the 4-core group",
+        zh: "对三个 3 核的 Pod，least-waste 应选 4 核的节点组",
       }).toBe("3 × 4-core");
       t.expect(plan(t, groups, [leastNodes, leastWaste]), {
-        en: "Three pods of 3 cores, with least-nodes and then least-waste",
-        zh: "三个 3 核的 Pod，先用 least-nodes，再用 least-waste",
+        en: "For three 3-core pods, least-nodes followed by least-waste should choose one 16-core node",
+        zh: "对三个 3 核的 Pod，先用 least-nodes 再用 least-waste，应选一个 16 核的节点",
       }).toBe("1 × 16-core");
     },
   );
@@ -200,13 +200,13 @@ export function upTests(lab: Builder): void {
           pick: <T>(items: readonly T[]) => items.at(index) as T,
         };
         t.expect(plan(t, groups, [t.student.expanders.leastWaste], random), {
-          en: `least-waste leaves the equal groups a and b, and random.pick returns the ${index === 0 ? "first" : "last"} item`,
-          zh: `least-waste 留下了同样好的 a 和 b，random.pick 返回${index === 0 ? "第一项" : "最后一项"}`,
+          en: `least-waste leaves groups a and b tied, and random.pick returns the ${index === 0 ? "first" : "last"} item. The plan should use that group`,
+          zh: `least-waste 留下了同样好的 a 和 b，random.pick 返回${index === 0 ? "第一项" : "最后一项"}，应选这个节点组`,
         }).toBe(expected);
       }
       t.expect(plan(t, [nodeGroup("small", 4)], []), {
-        en: "The plan with one group and no expanders",
-        zh: "只有一个节点组、没有 expander 时的扩容方案",
+        en: "With one group and no expanders, the plan should use that group",
+        zh: "只有一个节点组、没有 expander 时，应选这个节点组",
       }).toBe("3 × small");
     },
   );

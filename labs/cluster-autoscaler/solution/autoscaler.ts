@@ -86,7 +86,7 @@ export class ClusterAutoscaler {
   }
 
   #updateVerdicts(snapshot: Snapshot, { groups, pending, budgets, now }: ClusterView): void {
-    // Pods that are about to be scheduled need their room too.
+    // Reserve room for pods that are about to be scheduled.
     const soon = snapshot.fork();
     for (const pod of pending) if (!isExpendable(pod)) soon.schedule(pod);
     for (const [name, { recheckAt }] of this.verdicts)

@@ -4,7 +4,7 @@ import type { Snapshot } from "./snapshot";
 
 export interface Estimate {
   readonly nodeCount: number;
-  /** The pods that would get a place on those nodes. */
+  /** The pods that would be scheduled on those nodes. */
   readonly pods: readonly Pod[];
 }
 

@@ -9,7 +9,7 @@ export interface InstanceType {
   readonly template: Node;
 }
 
-/** What to do with a node. `type` is the name of an instance type. */
+/** The action to take for a node. `type` is the name of an instance type. */
 export type Consolidation =
   { readonly action: "keep" | "delete" } | { readonly action: "replace"; readonly type: string };
 
@@ -26,7 +26,7 @@ export function cheapestType(
     .find(({ template }) => estimate(snapshot, pods, template, 1).pods.length === pods.length);
 }
 
-/** Whether the pods of a node that costs `price` could run for less. */
+/** Decides whether to delete, replace or keep a node that costs `price`. */
 export function consolidate(
   snapshot: Snapshot,
   name: string,

@@ -13,7 +13,7 @@ export function isUnschedulable({ status }: Pod): boolean {
   return scheduled?.status === "False" && scheduled.reason === "Unschedulable";
 }
 
-/** Whether the pod's priority is too low to be worth a node. */
+/** Whether the pod's priority is too low to justify adding or keeping a node. */
 export function isExpendable({ spec }: Pod): boolean {
   return (spec?.priority ?? 0) < config.expendablePodsPriorityCutoff;
 }
@@ -47,7 +47,7 @@ export function ageOf({ metadata }: Pod, now: number): number {
   return metadata?.creationTimestamp === undefined ? 0 : now - timeOf(metadata.creationTimestamp);
 }
 
-/** The budgets that cover this pod. */
+/** The PodDisruptionBudgets that cover this pod. */
 export function budgetsOf(
   pod: Pod,
   budgets: readonly PodDisruptionBudget[],

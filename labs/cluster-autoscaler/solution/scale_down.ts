@@ -13,8 +13,8 @@ export type Verdict =
   | BlockingReason;
 
 /**
- * How much of a node is requested, from 0 to 1. Pods that are overhead shrink the node instead of
- * filling it.
+ * The fraction of a node that is requested, from 0 to 1. Overhead pods are subtracted from the
+ * node's capacity instead of counting as usage.
  */
 export function nodeUtilization(
   { node, pods }: NodeState,

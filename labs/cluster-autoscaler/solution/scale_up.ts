@@ -5,7 +5,7 @@ import type { NodeGroup } from "./node_groups";
 import { isExpendable, isUnschedulable } from "./pods";
 import type { Snapshot } from "./snapshot";
 
-/** The pending pods that only another node can help. */
+/** Returns the pending pods that can be scheduled only if a node is added. */
 export function podsNeedingNodes(
   snapshot: Snapshot,
   pending: readonly Pod[],

@@ -20,7 +20,7 @@ export const config = {
   maxDrainParallelism: 1,
 } as const;
 
-/** The annotations that users control scale-down with. */
+/** The annotations that let users control scale-down. */
 export const annotations = {
   safeToEvict: "cluster-autoscaler.kubernetes.io/safe-to-evict",
   safeToEvictLocalVolumes: "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes",

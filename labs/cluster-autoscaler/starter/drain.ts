@@ -17,20 +17,20 @@ export type BlockingReason =
   | "NotEnoughPdb";
 
 export interface DrainPlan {
-  /** Pods that need a place on another node. */
+  /** Pods that must be rescheduled on another node. */
   readonly move: Pod[];
-  /** Pods that go away with the node. */
+  /** DaemonSet pods, which are deleted with the node. */
   readonly daemonSet: Pod[];
-  /** Pods that the node has to wait for. */
+  /** Pods that must finish before the node is removed. */
   readonly onCompletion: Pod[];
-  /** The first pod that forbids removing the node. */
+  /** The first pod that blocks the node's removal. */
   blocking?: { readonly pod: Pod; readonly reason: BlockingReason };
 }
 
 /** The controllers that are known to replace an evicted pod. */
 const replicatedKinds = ["ReplicaSet", "ReplicationController", "StatefulSet", "Job"];
 
-/** What removing a node would mean for its pods (GetPodsToMove in drain.go). */
+/** Decides what happens to each pod if its node is removed (GetPodsToMove in drain.go). */
 export function planDrain(
   pods: readonly Pod[],
   budgets: readonly PodDisruptionBudget[],

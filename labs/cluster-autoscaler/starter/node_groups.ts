@@ -6,7 +6,7 @@ export interface NodeGroup {
   readonly id: string;
   readonly minSize: number;
   readonly maxSize: number;
-  /** How many machines have been ordered, including those that are still booting. */
+  /** The number of machines requested, including those that are still booting. */
   readonly targetSize: number;
   /** The names of the nodes that have joined the cluster. */
   readonly nodes: readonly string[];
@@ -14,7 +14,7 @@ export interface NodeGroup {
   readonly template: Node;
 }
 
-/** Notices when ordered machines never arrive, and keeps their group out of use for a while. */
+/** Detects when requested machines never arrive, and backs off from their group for a while. */
 export class ProvisioningTracker {
   readonly #orderedAt = new Map<string, number>();
   readonly #backoffs = new Map<string, { duration: number; until: number }>();
@@ -23,7 +23,7 @@ export class ProvisioningTracker {
     this.#orderedAt.set(group.id, now);
   }
 
-  /** Call this every round. Returns the groups whose orders have just timed out. */
+  /** Call this every round. Returns the groups whose scale-ups have just timed out. */
   update(groups: readonly NodeGroup[], now: number): NodeGroup[] {
     const timedOut: NodeGroup[] = [];
     for (const group of groups) {

@@ -9,7 +9,7 @@ export interface NodeState {
 /** The scheduler's filters. Given a pod and the whole cluster, returns a check for one node. */
 export type Filters = (pod: Pod, cluster: readonly NodeState[]) => (node: NodeState) => boolean;
 
-/** An in-memory copy of the cluster to try things on. */
+/** An in-memory copy of the cluster, for simulations. */
 export class Snapshot {
   readonly #filters: Filters;
   readonly #states: Map<string, NodeState>;
