@@ -33,8 +33,8 @@
   zh: 一棵 values 树。`number` 对应 Go 的 float64（来自 YAML），`bigint` 对应 int（来自 `--set` 或模板）。
 - en: The defaults, from values.yaml.
   zh: 默认值，来自 values.yaml。
-- en: Text by path, such as `templates/service.yaml`.
-  zh: 路径到文本的映射，路径形如 `templates/service.yaml`。
+- en: The text of each template, keyed by a path such as `templates/service.yaml`.
+  zh: 各模板的文本，以 `templates/service.yaml` 这样的路径为键。
 - en: What Chart.yaml declares about the subcharts.
   zh: Chart.yaml 里对子 chart 的声明。
 - en: The value at a key, ignoring inherited properties such as `constructor`.
@@ -51,26 +51,26 @@
   zh: SHA-2 的常量：前若干个质数的平方根或立方根的小数部分。
 - en: Computes the patch between two objects.
   zh: 计算两个对象之间的补丁。
-- en: Which part of a diff you want. `changes` are the fields that are new or different, and `deletions` are the ones that are gone.
-  zh: 要差异的哪一部分：`changes` 是新增或变化的字段，`deletions` 是消失的字段。
+- en: Selects part of a diff. `changes` are the fields that are new or different, and `deletions` are the ones that were removed.
+  zh: 指定需要 diff 的哪一部分：`changes` 是新增或变化的字段，`deletions` 是被删除的字段。
 - en: The JSON merge patch that turns `from` into `to`. It always replaces a list as a whole.
   zh: 把 `from` 变成 `to` 的 JSON 合并补丁。列表总是整个替换。
 - en: The strategic merge patch that turns `from` into `to`. It matches list items by the schema's merge keys.
   zh: 把 `from` 变成 `to` 的策略合并补丁。列表元素按 schema 里的合并键对应。
-- en: Like upstream, pair up items with the same key starting from the end.
-  zh: 与上游一致，键相同的元素从后往前配对。
+- en: Like Kubernetes, pair up items with the same key starting from the end.
+  zh: 与 Kubernetes 一致，键相同的元素从后往前配对。
 - en: Whether two strategic patches disagree about a field. `kubectl apply --overwrite=false` checks this, but Helm doesn't.
   zh: 两个策略合并补丁是否在某个字段上冲突。`kubectl apply --overwrite=false` 会做这项检查，Helm 不会。
 - en: Renders a chart and its subcharts (Helm's pkg/engine/engine.go).
   zh: 渲染 chart 及其子 chart（Helm 的 pkg/engine/engine.go）。
-- en: "What templates run in: the built-in functions, plus `include` and `tpl`."
+- en: "The environment that templates run in: the built-in functions, plus `include` and `tpl`."
   zh: 模板的运行环境：内置函数，再加上 `include` 和 `tpl`。
 - en: The output of each template, by its full path. `values` have already been coalesced.
   zh: 返回每个模板的输出，以完整路径为键。传入的 `values` 已经合并完毕。
 - en: Runs a parsed template (Go's text/template/exec.go).
   zh: 执行解析好的模板（Go 的 text/template/exec.go）。
-- en: Runs the template with this name and returns its output. Both the dot and `$` start out as `dot`.
-  zh: 执行指定名字的模板，返回输出。点和 `$` 的初始值都是 `dot`。
+- en: Runs the template with this name and returns its output. Both the dot (`.`) and `$` start out as `dot`.
+  zh: 执行指定名字的模板，返回输出。`.`（当前上下文）和 `$` 的初始值都是 `dot`。
 - en: The kinds of flags that carry values, from lowest to highest precedence.
   zh: 用来传值的几种参数，优先级从低到高。
 - en: The flag's argument, such as `image.tag=2`. For `-f`, the contents of the file.
@@ -135,7 +135,7 @@
 - en: illegal base32 data
   zh: base32 数据不合法
   keep: true
-- en: How Go tests and prints values.
+- en: Go's rules for truthiness and for printing values.
   zh: Go 如何判断真假、如何打印值。
 - en: False, 0, "", nil, an empty list and an empty map are false. Everything else is true.
   zh: false、0、""、nil、空列表和空 map 为假，其余都为真。
@@ -208,15 +208,15 @@
 - en: 'bad number syntax: "$1"'
   zh: 数字的写法不对：“$1”
   keep: true
-- en: "What a pipeline can see: the dot and the variables."
-  zh: 管道能看到的内容：点和变量。
+- en: "The values that a pipeline can use: the dot (`.`) and the variables."
+  zh: 管道可以使用的值：`.`（当前上下文）和变量。
 - en: With a parent, the scope also sees the parent's variables. Without one, `$` is set to `dot`.
   zh: 有 parent 时，也能看到 parent 的变量；没有时，`$` 设为 `dot`。
-- en: Gives the pipeline's variables these values, in order. `:=` declares them in this scope, and `=` updates existing ones.
+- en: Binds the pipeline's variables to these values, in order. `:=` declares them in this scope, and `=` updates existing ones.
   zh: 把这些值依次交给管道的变量。`:=` 在当前作用域声明，`=` 修改已有的变量。
 - en: The value of a pipeline, or undefined if it has none. Doesn't set the pipeline's variables.
   zh: 求管道的值，没有值时返回 undefined。不会给管道的变量赋值。
-- en: This is why `(.a).b` is safe when `a` is missing, and `.a.b` is not.
+- en: So `(.a).b` is safe when `a` is missing, while `.a.b` is an error.
   zh: 所以 `a` 不存在时，`(.a).b` 不报错，`.a.b` 却会。
 - en: "undefined variable: $1"
   zh: 变量未定义：$1
@@ -242,7 +242,7 @@
 - en: "error calling $1: $2"
   zh: 调用 $1 时出错：$2
   keep: true
-- en: "What identifies an object: API group, kind, namespace and name."
+- en: "An object's identity: API group, kind, namespace and name."
   zh: 对象的标识：API 组、kind、命名空间和名字。
 - en: "Whether the object has the annotation `helm.sh/resource-policy: keep`."
   zh: "对象是否带有注解 `helm.sh/resource-policy: keep`。"
@@ -256,7 +256,7 @@
   zh: 对象不存在时什么也不做。
 - en: Waits until the objects are ready, or for a hook, until it has finished.
   zh: 等待对象就绪；对于 hook，则是等它运行结束。
-- en: What one revision deploys.
+- en: The contents of one revision.
   zh: 一个修订版本部署的内容。
 - en: Only the user's values, without the chart's defaults.
   zh: 只有用户给的值，不含 chart 的默认值。
@@ -300,13 +300,13 @@
   zh: 操作失败，而且无法撤销
 - en: Versions and ranges, following Masterminds/semver. Its rules for prereleases differ from npm's.
   zh: 版本与版本范围，遵循 Masterminds/semver。它对预发布版本的处理与 npm 不同。
-- en: Numbers sort before words, and a release sorts after its prereleases.
-  zh: 数字排在单词之前，正式版本排在它的预发布版本之后。
-- en: "How many numbers are given: 2 for `1.4.x`."
-  zh: 写明了几段数字：`1.4.x` 是 2。
+- en: Numeric prerelease identifiers sort before alphanumeric ones, and a release sorts after its prereleases.
+  zh: 预发布标识中，纯数字的排在含字母的之前；正式版本排在它的预发布版本之后。
+- en: "The number of version components given: 2 for `1.4.x`."
+  zh: 版本号写明了几段，例如 `1.4.x` 是 2。
 - en: The alternatives of a range. A version must pass every comparator in one of them.
   zh: 范围的各个分支。版本必须满足其中某个分支的全部条件。
-- en: Why the version is outside the range. Empty if it is inside.
+- en: Returns the reasons why the version is outside the range, or an empty list if it is inside.
   zh: 版本不在范围内的原因。在范围内时为空。
 - en: invalid semantic version "$1"
   zh: “$1”不是合法的语义化版本号
@@ -337,7 +337,7 @@
   zh: 与 JavaScript 不同，Go 会跳过紧跟在上一个匹配之后的空匹配。
 - en: One piece of a parsed template. The parser has already trimmed the whitespace around `{{-` and `-}}`.
   zh: 模板解析后的一个节点。`{{-` 和 `-}}` 旁边的空白已由解析器去掉。
-- en: What follows `else`. An `else if` is an `if` nested in here.
+- en: The nodes after `else`. An `else if` is an `if` nested in here.
   zh: "`else` 之后的部分。`else if` 就是嵌在这里的一个 `if`。"
 - en: The variables to the left of `:=` or `=`, such as `["$key", "$value"]`.
   zh: '`:=` 或 `=` 左边的变量，例如 `["$key", "$value"]`。'
@@ -359,7 +359,7 @@
   zh: 算出用户给的值。`flags` 按命令行里的书写顺序排列。
 - en: The user's values on top of the defaults of the chart and all its subcharts.
   zh: 把用户的值叠加在 chart 及其所有子 chart 的默认值之上。
-- en: The chart and user values for an upgrade, given what was requested and what is deployed.
+- en: Returns the chart and user values for an upgrade, given the requested ones and the deployed ones.
   zh: 根据本次请求和已部署的版本，决定升级所用的 chart 和用户值。
 - en: "Reads one YAML 1.1 document, as Helm does: `yes` is true and `010` is 8. Complex keys aren't supported."
   zh: 像 Helm 一样读取一个 YAML 1.1 文档：`yes` 是 true，`010` 是 8。不支持复合键。
@@ -400,5 +400,5 @@
   keep: true
 - en: "YAML as Helm writes it: sorted keys, long lines wrapped, no final newline. `pretty` indents lists and doesn't wrap."
   zh: 按 Helm 的格式输出 YAML：键排序，长行折行，末尾不换行。`pretty` 会缩进列表，且不折行。
-- en: Punctuation sorts before numbers, and numbers, by value, before letters.
-  zh: 标点排在数字之前；数字按数值排序，排在字母之前。
+- en: Keys sort with punctuation first, then numbers in numeric order, then letters.
+  zh: 键的排序规则：先标点，再数字（按数值大小），最后是字母。

@@ -12,7 +12,10 @@ function picker(t: Context) {
   return <const T>(...choices: T[]) => random.pick(choices);
 }
 
-const sameAsHelm = { en: "The result, compared with the reference's", zh: "与参考实现对比的结果" };
+const sameAsHelm = {
+  en: "Your result differs from the reference solution's",
+  zh: "你的结果与参考实现不一致",
+};
 
 /** Run on the server only: random inputs. */
 export default suite<Modules>((lab) => {

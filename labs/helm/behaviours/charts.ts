@@ -9,7 +9,13 @@ function rendered(t: Context, chart: Chart, values: Values, expected: unknown): 
     () => t.student.engine.render(chart, values, { release: { Name: "prod" }, maxDepth: 5 }),
     expected,
   );
-  check(t, { en: "The rendered files", zh: "渲染出的文件" }, { chart, values }, actual, expected);
+  check(
+    t,
+    { en: "render returned the wrong files or contents", zh: "render 返回的文件或内容不对" },
+    { chart, values },
+    actual,
+    expected,
+  );
 }
 
 /** A chart with a helpers file and one template. */
@@ -113,7 +119,7 @@ export function chartTests(lab: Builder): void {
   lab.test(
     "chart.tpl",
     {
-      en: "tpl renders a value, and its definitions stay inside",
+      en: "tpl renders a value as a template, and its definitions don't leak out",
       zh: "tpl 把值当作模板渲染，其中的定义不会外泄",
     },
     (t) => {
@@ -138,7 +144,7 @@ export function chartTests(lab: Builder): void {
   lab.test(
     "chart.options",
     {
-      en: "The options reach every template, also inside include and tpl",
+      en: "The options apply to every template, including inside include and tpl",
       zh: "选项对每个模板都生效，在 include 和 tpl 内部也一样",
     },
     (t) => {
@@ -166,8 +172,8 @@ export function chartTests(lab: Builder): void {
         check(
           t,
           {
-            en: `The output of ${template} with the options ${JSON.stringify(options)}`,
-            zh: `选项为 ${JSON.stringify(options)} 时 ${template} 的输出`,
+            en: `The template ${template} rendered incorrectly with the options ${JSON.stringify(options)}`,
+            zh: `选项为 ${JSON.stringify(options)} 时，模板 ${template} 的输出不对`,
           },
           { template, values: { port: 80 } },
           actual,
@@ -179,7 +185,7 @@ export function chartTests(lab: Builder): void {
   lab.test(
     "chart.subcharts",
     {
-      en: "A subchart sees only its own section of the values",
+      en: "A subchart sees only the values under its own name",
       zh: "子 chart 只能看到属于自己的那部分 values",
     },
     (t) => {

@@ -24,7 +24,10 @@ export function merged(
   const patch = update.threeWayPatch(previous, next, live, podSpec);
   check(
     t,
-    { en: "The live object after your strategic patch", zh: "应用你的策略合并补丁之后的线上对象" },
+    {
+      en: "Applying your strategic merge patch to the live object gave the wrong result",
+      zh: "把你的策略合并补丁应用到线上对象之后，结果不对",
+    },
     { ...inputs, patch },
     strategic.applyStrategicMergePatch(live, patch, podSpec),
     expected,
@@ -34,8 +37,8 @@ export function merged(
   check(
     t,
     {
-      en: "The live object after your patch without a schema",
-      zh: "不带 schema 时，应用你的补丁之后的线上对象",
+      en: "Applying your patch (without a schema) to the live object gave the wrong result",
+      zh: "把你的补丁（不带 schema）应用到线上对象之后，结果不对",
     },
     { ...inputs, patch: plain },
     applyMergePatch(live, plain),
@@ -53,14 +56,17 @@ function updated(
   t.student.update.update(kube, inputs.previous, inputs.next);
   check(
     t,
-    { en: "The writes that update made", zh: "update 发出的写请求" },
+    { en: "update sent the wrong write requests", zh: "update 发出的写请求不对" },
     inputs,
     kube.calls,
     calls,
   );
   check(
     t,
-    { en: "The objects in the cluster after update", zh: "update 之后集群里的对象" },
+    {
+      en: "The objects in the cluster are wrong after update",
+      zh: "update 之后，集群里的对象不对",
+    },
     inputs,
     kube.objects,
     objects,
@@ -71,8 +77,8 @@ export function mergeTests(lab: Builder): void {
   lab.test(
     "merge.drift",
     {
-      en: "A field in the chart is reset, even if the chart didn't change",
-      zh: "chart 里写了的字段会被改回来，即使 chart 没变",
+      en: "A manual change to a field in the chart is reverted, even if the chart didn't change",
+      zh: "chart 里的字段被手动修改后会被改回来，即使 chart 没变",
     },
     (t) =>
       merged(
@@ -220,8 +226,8 @@ export function mergeTests(lab: Builder): void {
   lab.test(
     "merge.lists",
     {
-      en: "update sends a strategic patch for a built-in kind, so an injected sidecar stays",
-      zh: "update 对内置类型发送 strategic patch，所以注入的 sidecar 得以保留",
+      en: "update sends a strategic merge patch for a built-in kind, so an injected sidecar stays",
+      zh: "update 对内置类型发送策略合并补丁，所以注入的 sidecar 得以保留",
     },
     (t) => {
       const pod = (...images: string[]) => [
@@ -278,7 +284,10 @@ export function mergeTests(lab: Builder): void {
         }
         check(
           t,
-          { en: `What update throws if "${call}" fails`, zh: `“${call}”失败时 update 抛出的错误` },
+          {
+            en: `The call "${call}" failed, so update should throw its error`,
+            zh: `调用“${call}”失败，update 应抛出它的错误`,
+          },
           { calls: kube.calls },
           outcome,
           `"${call}" failed`,

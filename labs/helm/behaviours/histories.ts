@@ -90,8 +90,8 @@ function expectRun(
   check(
     t,
     {
-      en: `${line} on the history [${before}]${en}. Revision 1 has the object r1 and the value from: r1, and so on. The new chart's object is named after its release, revision, action and that value`,
-      zh: `在历史 [${before}] 上执行 ${line}${zh}。修订版本 1 有对象 r1 和值 from: r1，依此类推。新 chart 的对象以 release 名、修订号、操作和这个值命名`,
+      en: `The test ran ${line} on the history [${before}]${en}, and the result is wrong. In the output, revision 1 has the object r1 and the value "from: r1", and so on. The new chart names its object after the release, revision, action and "from" value`,
+      zh: `测试在历史 [${before}] 上执行了 ${line}${zh}，结果不对。在输出里，修订版本 1 有对象 r1 和值 from: r1，依此类推。新 chart 的对象名由 release 名、修订号、操作和 from 的值组成`,
     },
     { commands: line, calls: kube.calls },
     {
@@ -159,8 +159,8 @@ export function upgradeHistoryTests(lab: Builder): void {
       check(
         t,
         {
-          en: "The user values of the new revision, after an upgrade without values from revision 1",
-          zh: "不带 values 从修订版本 1 升级之后，新修订版本里的用户 values",
+          en: "An upgrade from revision 1 with no new values should keep that revision's user values",
+          zh: "不带 values 从修订版本 1 升级时，应沿用它的用户 values",
         },
         {},
         stored?.values,
@@ -260,8 +260,8 @@ export function rollbackHistoryTests(lab: Builder): void {
   lab.test(
     "rollback.target",
     {
-      en: "A rollback deploys the target's objects and hooks over those of the last revision",
-      zh: "回滚用目标修订版本的对象和 hook 取代最后一个修订版本的",
+      en: "A rollback replaces the last revision's objects and hooks with the target's",
+      zh: "回滚会把最新版本的对象和 hook 换成目标版本的",
     },
     (t) => {
       const stored = expectRun(
@@ -274,8 +274,8 @@ export function rollbackHistoryTests(lab: Builder): void {
       check(
         t,
         {
-          en: "The values and objects of the new revision after a rollback to 3",
-          zh: "回滚到 3 之后，新修订版本的 values 和对象",
+          en: "After a rollback to revision 3, the new revision should have the same values and objects",
+          zh: "回滚到修订版本 3 之后，新版本的 values 和对象应与它相同",
         },
         {},
         [stored?.values, stored?.objects],

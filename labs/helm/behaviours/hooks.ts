@@ -27,7 +27,10 @@ function ran(t: Context, hooks: Hook[], expected: string[], ...failures: RegExp[
   }));
   check(
     t,
-    { en: "What runHooks did for pre-upgrade", zh: "runHooks 处理 pre-upgrade 时做的事" },
+    {
+      en: "runHooks made the wrong calls for pre-upgrade",
+      zh: "runHooks 处理 pre-upgrade 时发出的调用不对",
+    },
     { hooks: shown },
     kube.calls,
     expected,
@@ -81,7 +84,7 @@ export function hookTests(lab: Builder): void {
   lab.test(
     "hooks.succeeded",
     {
-      en: "hook-succeeded waits until all hooks are done",
+      en: "hook-succeeded deletes a hook only after all hooks are done",
       zh: "hook-succeeded 要等所有 hook 结束才删除",
     },
     (t) =>

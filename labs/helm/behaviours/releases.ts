@@ -12,7 +12,10 @@ function start(t: Context) {
       const actual = { outcome: session.run(command, step), history: session.history };
       check(
         t,
-        { en: `The outcome and history after ${last()}`, zh: `${last()} 的结果和之后的历史` },
+        {
+          en: `The outcome or the history is wrong after ${last()}`,
+          zh: `执行 ${last()} 之后，结果或历史不对`,
+        },
         inputs(),
         actual,
         { outcome, history },
@@ -21,7 +24,10 @@ function start(t: Context) {
     data: (expected: object) =>
       check(
         t,
-        { en: `The values in the cluster after ${last()}`, zh: `${last()} 之后集群里的 values` },
+        {
+          en: `The values in the cluster are wrong after ${last()}`,
+          zh: `执行 ${last()} 之后，集群里的 values 不对`,
+        },
         inputs(),
         session.data,
         expected,
@@ -29,7 +35,10 @@ function start(t: Context) {
     calls: (expected: string[]) =>
       check(
         t,
-        { en: `The calls made by ${last()}`, zh: `${last()} 发出的调用` },
+        {
+          en: `${last()} made the wrong calls to the cluster`,
+          zh: `${last()} 对集群发出的调用不对`,
+        },
         inputs(),
         session.kube.calls,
         expected,
@@ -200,7 +209,7 @@ export function rollbackTests(lab: Builder): void {
   lab.test(
     "rollback.failed",
     {
-      en: "What a failed rollback records depends on the step",
+      en: "The statuses after a failed rollback depend on which step failed",
       zh: "回滚失败时记录什么，取决于失败在哪一步",
     },
     (t) => {

@@ -9,7 +9,7 @@ export function output(t: Context, template: string, dot: Values, expected: unkn
   const actual = outputOf(t, () => execute.execute("main", dot, env), expected);
   check(
     t,
-    { en: `The output of ${template}`, zh: `${template} 的输出` },
+    { en: `The template ${template} rendered incorrectly`, zh: `模板 ${template} 的输出不对` },
     { template, dot },
     actual,
     expected,
@@ -41,7 +41,7 @@ export function templateTests(lab: Builder): void {
   );
   lab.test(
     "template.if",
-    { en: "if treats an empty list or map as false", zh: "if 把空列表和空 map 当作假" },
+    { en: "An if block treats an empty list or map as false", zh: "if 把空列表和空 map 当作假" },
     (t) => {
       const template = "{{ if .a }}{{ .a }}{{ else if .b }}b{{ else }}neither{{ end }}";
       output(t, template, { a: "a" }, "a");
@@ -52,7 +52,7 @@ export function templateTests(lab: Builder): void {
   );
   lab.test(
     "template.with",
-    { en: "with moves the dot, and $ stays put", zh: "with 会改变点，$ 保持不变" },
+    { en: "A with block changes the dot, but not $", zh: "with 会改变当前上下文（.），但不改变 $" },
     (t) => {
       const template =
         "{{ with .db }}{{ .name }} of {{ $.name }}{{ else }}just {{ .name }}{{ end }}, {{ .name }}";
@@ -63,7 +63,10 @@ export function templateTests(lab: Builder): void {
   );
   lab.test(
     "template.variables",
-    { en: "A variable ends with its block", zh: "变量的作用域到所在的块结束为止" },
+    {
+      en: "A variable goes out of scope at the end of its block",
+      zh: "变量的作用域到所在的块结束为止",
+    },
     (t) => {
       output(t, "{{ $x := 1 }}{{ if true }}{{ $x = 2 }}{{ end }}{{ $x }}", {}, "2");
       output(t, "{{ $x := 1 }}{{ if true }}{{ $x := 2 }}{{ $x }}{{ end }}{{ $x }}", {}, "21");
@@ -122,7 +125,7 @@ export function templateTests(lab: Builder): void {
   lab.test(
     "template.range-keys",
     {
-      en: "Keys that look like numbers are sorted as text, and one variable gets the item",
+      en: "range sorts numeric-looking keys as text, and a single variable gets the item",
       zh: "形似数字的键也按文本排序；只有一个变量时，它得到的是元素",
     },
     (t) => {
@@ -138,7 +141,7 @@ export function templateTests(lab: Builder): void {
   lab.test(
     "template.break",
     {
-      en: "break and continue reach the nearest range",
+      en: "break and continue apply to the innermost range",
       zh: "break 和 continue 作用于最近的 range",
     },
     (t) => {

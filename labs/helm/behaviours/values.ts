@@ -16,7 +16,7 @@ function flags(t: Context, typed: [Flag["kind"], string][], expected: Values) {
   const line = typed.map(([kind, text]) => `${kind} '${text}'`).join(" ");
   check(
     t,
-    { en: `The values from ${line}`, zh: `${line} 得到的 values` },
+    { en: `${line} produced the wrong values`, zh: `${line} 得到的 values 不对` },
     { flags: line },
     actual,
     expected,
@@ -69,7 +69,7 @@ export function valueTests(lab: Builder): void {
   );
   lab.test(
     "values.null",
-    { en: "A null removes the value beneath it", zh: "null 会删掉下层的值" },
+    { en: "A null removes the lower-precedence value", zh: "null 会删掉优先级更低的值" },
     (t) => {
       const [high, low] = [{ probe: { http: null } }, { probe: { http: 80, period: 5 } }];
       tables(t, high, low, { probe: { period: 5 } });
@@ -85,8 +85,8 @@ export function valueTests(lab: Builder): void {
       check(
         t,
         {
-          en: "coalesceTables({ a: null }, { a: 1 }), without keepNulls",
-          zh: "不传 keepNulls 的 coalesceTables({ a: null }, { a: 1 })",
+          en: "Without keepNulls, coalesceTables({ a: null }, { a: 1 }) should remove the key",
+          zh: "不传 keepNulls 时，coalesceTables({ a: null }, { a: 1 }) 应删除这个键",
         },
         {},
         t.student.values.coalesceTables({ a: null }, { a: 1 }),
@@ -104,8 +104,8 @@ export function valueTests(lab: Builder): void {
       check(
         t,
         {
-          en: "The inputs, after the maps in the result were changed",
-          zh: "修改结果里的 map 之后的两个输入",
+          en: "The test changed the maps in the result, which should not affect the inputs",
+          zh: "测试修改了结果里的 map，传入的参数不应随之改变",
         },
         {},
         { high, low },
@@ -121,8 +121,8 @@ export function valueTests(lab: Builder): void {
       check(
         t,
         {
-          en: "The inputs, after every map and list in the result was changed",
-          zh: "修改结果里的每个 map 和列表之后，传入的参数",
+          en: "The test changed every map and list in the result, which should not affect the inputs",
+          zh: "测试修改了结果里的每个 map 和列表，传入的参数不应随之改变",
         },
         {},
         inputs,
@@ -132,7 +132,7 @@ export function valueTests(lab: Builder): void {
   );
   lab.test(
     "values.flags",
-    { en: "--set beats -f, wherever it appears", zh: "无论写在哪里，--set 都优先于 -f" },
+    { en: "--set overrides -f, wherever it appears", zh: "无论写在哪里，--set 都优先于 -f" },
     (t) => {
       flags(
         t,
@@ -168,8 +168,8 @@ export function valueTests(lab: Builder): void {
   lab.test(
     "values.file-null",
     {
-      en: "A null in a later file is kept for the chart's defaults",
-      zh: "后一个文件里的 null 要留到与默认值合并时",
+      en: "A null in a later file is kept, so that it can remove a chart default",
+      zh: "后一个文件里的 null 要保留，以便删除 chart 的默认值",
     },
     (t) =>
       flags(
@@ -197,8 +197,8 @@ function unchanged(t: Context, call: string, after: object, before: object): voi
   check(
     t,
     {
-      en: `The arguments of ${call} afterwards. They must not change`,
-      zh: `调用 ${call} 之后的参数。它们不应改变`,
+      en: `${call} should not change its arguments`,
+      zh: `${call} 不应修改传入的参数`,
     },
     {},
     after,
@@ -226,7 +226,10 @@ function upgraded(
   const actual = t.student.values.upgradeValues(deepCopy(next), deepCopy(current), mode);
   check(
     t,
-    { en: `upgradeValues in the mode "${mode}"`, zh: `模式为 "${mode}" 时 upgradeValues 的结果` },
+    {
+      en: `upgradeValues returned the wrong result in the mode "${mode}"`,
+      zh: `模式为 "${mode}" 时，upgradeValues 的结果不对`,
+    },
     { current, next },
     actual,
     { chart: { ...next.chart, values: expected.defaults }, values: expected.values },
@@ -246,7 +249,7 @@ export function defaultTests(lab: Builder): void {
   lab.test(
     "defaults.subchart",
     {
-      en: "The user beats the parent, and the parent beats the subchart",
+      en: "User values override the parent's, and the parent's override the subchart's",
       zh: "用户优先于父 chart，父 chart 优先于子 chart",
     },
     (t) => {
@@ -293,7 +296,10 @@ export function defaultTests(lab: Builder): void {
 
   lab.test(
     "defaults.global",
-    { en: "Globals flow down, never up or sideways", zh: "global 只向下传，不向上，也不传给同级" },
+    {
+      en: "Global values pass down to subcharts, but not to parents or siblings",
+      zh: "global 只向下传，不向上，也不传给同级",
+    },
     (t) => {
       const db = { name: "db", values: { global: { zone: "a" } }, subcharts: [{ name: "backup" }] };
       const chart = {
@@ -370,8 +376,8 @@ export function defaultTests(lab: Builder): void {
         check(
           t,
           {
-            en: `upgradeValues in the mode "${mode}", with nested values and an old subchart`,
-            zh: `模式为 "${mode}" 的 upgradeValues，values 有嵌套，旧 chart 带有子 chart`,
+            en: `upgradeValues returned the wrong result in the mode "${mode}", with nested values and a subchart in the old chart`,
+            zh: `模式为 "${mode}"、values 有嵌套、旧 chart 带有子 chart 时，upgradeValues 的结果不对`,
           },
           { current, next },
           t.student.values.upgradeValues(...given, mode),

@@ -8,7 +8,7 @@ import type { Environment } from "./pipeline";
 import { fn } from "./signature";
 import { TemplateError, type Templates } from "./syntax";
 
-/** What templates run in: the built-in functions, plus `include` and `tpl`. */
+/** The environment that templates run in: the built-in functions, plus `include` and `tpl`. */
 export function environment(templates: Templates, options: RenderOptions): Environment {
   const { strict = false, maxDepth = 1000 } = options;
   let depth = 0;

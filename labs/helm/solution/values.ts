@@ -64,7 +64,9 @@ export interface Configured {
   readonly values: Values;
 }
 
-/** The chart and user values for an upgrade, given what was requested and what is deployed. */
+/**
+ * Returns the chart and user values for an upgrade, given the requested ones and the deployed ones.
+ */
 export function upgradeValues(next: Configured, current: Configured, mode: ValuesMode): Configured {
   const { chart, values } = next;
   if (mode === "reset") return next;

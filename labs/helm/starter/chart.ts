@@ -9,7 +9,7 @@ export interface Chart {
   readonly appVersion?: string;
   /** The defaults, from values.yaml. */
   readonly values?: Values;
-  /** Text by path, such as `templates/service.yaml`. */
+  /** The text of each template, keyed by a path such as `templates/service.yaml`. */
   readonly templates?: Readonly<Record<string, string>>;
   readonly files?: Readonly<Record<string, string>>;
   readonly subcharts?: readonly Chart[];

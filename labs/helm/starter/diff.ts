@@ -5,7 +5,10 @@ import { compare, isTrue } from "./go";
 import { fieldSchema, type PatchSchema } from "./schema";
 import { deletePrefix, identityOf, isMap, orderPrefix, type JsonMap } from "./strategic";
 
-/** Which part of a diff you want. `changes` are the fields that are new or different, and `deletions` are the ones that are gone. */
+/**
+ * Selects part of a diff. `changes` are the fields that are new or different, and `deletions` are
+ * the ones that were removed.
+ */
 export type Part = "all" | "changes" | "deletions";
 
 /** The JSON merge patch that turns `from` into `to`. It always replaces a list as a whole. */
@@ -66,7 +69,7 @@ function diffLists(
   const id = (item: unknown) => identityOf(item, schema);
   const sorted = (list: unknown[]) => list.map(id).sort((a, b) => compare(String(a), String(b)));
 
-  // Like upstream, pair up items with the same key starting from the end.
+  // Like Kubernetes, pair up items with the same key starting from the end.
   const unmatched = [...before].reverse();
   const items: unknown[] = [];
   for (const item of [...after].reverse()) {

@@ -1,4 +1,4 @@
-// How Go tests and prints values.
+// Go's rules for truthiness and for printing values.
 import { isMap } from "./strategic";
 
 /** False, 0, "", nil, an empty list and an empty map are false. Everything else is true. */

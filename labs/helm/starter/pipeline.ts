@@ -11,7 +11,7 @@ export interface Environment {
   readonly strict?: boolean;
 }
 
-/** What a pipeline can see: the dot and the variables. */
+/** The values that a pipeline can use: the dot (`.`) and the variables. */
 export class Scope {
   readonly dot: unknown;
   readonly #parent: Scope | undefined;
@@ -24,7 +24,10 @@ export class Scope {
     if (parent === undefined) this.#variables.set("$", dot);
   }
 
-  /** Gives the pipeline's variables these values, in order. `:=` declares them in this scope, and `=` updates existing ones. */
+  /**
+   * Binds the pipeline's variables to these values, in order. `:=` declares them in this scope, and
+   * `=` updates existing ones.
+   */
   bind({ variables, assigns }: Pipeline, ...values: unknown[]): void {
     variables.forEach((name, i) =>
       (assigns ? this.#owner(name) : this).#variables.set(name, values[i]),
@@ -72,7 +75,7 @@ function valueOf(operand: Operand, args: Lazy[], scope: Scope, env: Environment)
     scope.bind(operand.pipeline, value);
   }
   for (const name of operand.fields) {
-    // This is why `(.a).b` is safe when `a` is missing, and `.a.b` is not.
+    // So `(.a).b` is safe when `a` is missing, while `.a.b` is an error.
     if (value === undefined && !env.strict) return undefined;
     if (value === null) throw new Error(`nil pointer evaluating interface {}.${name}`);
     if (!isMap(value)) throw new Error(`can't evaluate field ${name} in type ${typeOf(value)}`);

@@ -8,7 +8,7 @@ export interface Manifest {
   readonly [field: string]: unknown;
 }
 
-/** What identifies an object: API group, kind, namespace and name. */
+/** An object's identity: API group, kind, namespace and name. */
 export function keyOf({ apiVersion, kind, metadata }: Manifest): string {
   return [
     apiVersion.replace(/\/?[^/]*$/, ""),
@@ -44,7 +44,7 @@ export interface Kube {
   waitForDelete(objects: readonly Manifest[]): void;
 }
 
-/** What one revision deploys. */
+/** The contents of one revision. */
 export interface Contents {
   readonly chart: Chart;
   /** Only the user's values, without the chart's defaults. */

@@ -47,7 +47,8 @@ function compareNumbers(a: Version, b: Version, count: number): number {
 }
 
 export function compareVersions(a: Version, b: Version): number {
-  // Numbers sort before words, and a release sorts after its prereleases.
+  // Numeric prerelease identifiers sort before alphanumeric ones, and a release sorts after its
+  // prereleases.
   const sortKey = ({ prerelease }: Version) =>
     prerelease
       .split(".")
@@ -60,7 +61,7 @@ interface Comparator {
   readonly operator: string;
   readonly text: string;
   readonly bound: Version;
-  /** How many numbers are given: 2 for `1.4.x`. */
+  /** The number of version components given: 2 for `1.4.x`. */
   readonly given: number;
 }
 
@@ -141,7 +142,7 @@ function mismatch(
   }
 }
 
-/** Why the version is outside the range. Empty if it is inside. */
+/** Returns the reasons why the version is outside the range, or an empty list if it is inside. */
 export function violations(text: string, constraint: string, includePrerelease = false): string[] {
   const version = parseVersion(text);
   const problems = parseConstraint(constraint || "*").map((comparators) =>

@@ -10,7 +10,7 @@ export interface Block {
   readonly kind: "if" | "with" | "range";
   readonly pipeline: Pipeline;
   readonly body: readonly Node[];
-  /** What follows `else`. An `else if` is an `if` nested in here. */
+  /** The nodes after `else`. An `else if` is an `if` nested in here. */
   readonly otherwise: readonly Node[];
 }
 

@@ -25,7 +25,9 @@ export interface Configured {
   readonly values: Values;
 }
 
-/** The chart and user values for an upgrade, given what was requested and what is deployed. */
+/**
+ * Returns the chart and user values for an upgrade, given the requested ones and the deployed ones.
+ */
 export function upgradeValues(next: Configured, current: Configured, mode: ValuesMode): Configured {
   throw new Error("not written yet: upgradeValues");
 }

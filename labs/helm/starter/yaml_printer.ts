@@ -31,7 +31,7 @@ export function toYaml(root: unknown, { pretty = false } = {}): string {
 const isCollection = (value: unknown): value is object =>
   typeof value === "object" && isTrue(value);
 
-/** Punctuation sorts before numbers, and numbers, by value, before letters. */
+/** Keys sort with punctuation first, then numbers in numeric order, then letters. */
 const sortKey = (key: string) =>
   key.replace(/\d+|[ -/:-@[-`{-~]/g, (part) =>
     /\d/.test(part) ? part.padStart(20, "0") : ` ${part}`,
