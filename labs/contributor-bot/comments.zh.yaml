@@ -1,14 +1,14 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Hands GitHub's events to the plugins, including yours.
+- en: Dispatches GitHub's events to the plugins, including yours.
   zh: 把 GitHub 的事件分发给各个插件，包括你写的那些。
 - en: Returns the names of the jobs to start.
   zh: 返回要启动的任务名。
 - en: The rules that depend on a repository's settings.
   zh: 随仓库配置而变的规则。
 - en: Adds or removes `lgtm` for a user. Also assigns the reviewer and records `reviewedTree`.
-  zh: 替某个用户添加或撤销 `lgtm`，同时把他指派为负责人，并记录 `reviewedTree`。
+  zh: 以某个用户的身份添加或撤销 `lgtm`，同时把该用户指派为负责人，并记录 `reviewedTree`。
 - en: True for `/approve`, false for `/approve cancel`.
   zh: "`/approve` 为 true，`/approve cancel` 为 false。"
 - en: The votes in a comment, in order. Depending on the settings, `/lgtm` and reviews count too.
@@ -33,9 +33,9 @@
   zh: 最新提交的 ID。
 - en: A hash of the files at `head`. Squashing commits changes `head` but not `tree`.
   zh: "`head` 处全部文件的哈希。压缩提交会改变 `head`，但不改变 `tree`。"
-- en: What `tree` was when `lgtm` was added, if the repository stores that.
-  zh: 添加 `lgtm` 时的 `tree`。只有仓库开启了该功能才会记录。
-- en: What the bot has said in response.
+- en: The value of `tree` when `lgtm` was added. Recorded only if the repository sets `storeTreeHash`.
+  zh: 添加 `lgtm` 时的 `tree`。只有仓库开启了 `storeTreeHash` 才会记录。
+- en: The bot's replies.
   zh: 机器人的回复。
 - en: One run of the tests, on a pull request's `head` merged into the commit `base` of the target branch.
   zh: 一次测试：把 PR 的 `head` 合到目标分支的 `base` 提交上运行。
@@ -50,7 +50,7 @@
 - en: The folders that need an approval for a change to these files, sorted.
   zh: 改动这些文件需要哪些目录批准，结果已排序。
 - en: The required folders that none of these users can approve.
-  zh: 需要批准的目录中，这些用户都无权批准的那些。
+  zh: 需要批准、而这些用户都无权批准的目录。
 - en: Prow's hold and lgtm plugins.
   zh: Prow 的 hold 和 lgtm 插件。
 - en: Called after a push, when `head` and `tree` already have their new values.
@@ -61,9 +61,9 @@
   zh: 需要签署却没有签署的提交。
 - en: Prow's merge queue, without batches.
   zh: Prow 的合并队列，不含批量合并。
-- en: GitHub refuses a merge if the pull request has moved on from `head`.
+- en: GitHub refuses the merge if `head` is no longer the pull request's newest commit.
   zh: 如果 PR 的最新提交已不是 `head`，GitHub 会拒绝合并。
-- en: What to do next. `runs` are oldest first, and `base` is the target branch's newest commit.
+- en: Decides the merge queue's next action. `runs` are oldest first, and `base` is the target branch's newest commit.
   zh: 决定下一步动作。`runs` 从旧到新排列，`base` 是目标分支的最新提交。
 - en: "Prow's trigger plugin: `/ok-to-test`, `/test` and `/retest`."
   zh: Prow 的 trigger 插件：`/ok-to-test`、`/test` 和 `/retest`。

@@ -5,7 +5,10 @@ import { ready } from "./behaviours/tide";
 import { pullRequest, sampleRepo } from "./project";
 import * as reference from "./solution";
 
-const sameAsProw = { en: "The result, compared with the reference's", zh: "与参考实现对比的结果" };
+const sameAsProw = {
+  en: "Your result differs from the reference solution's",
+  zh: "你的结果与参考实现不一致",
+};
 
 /** Run on the server only: random inputs. */
 export default suite<Modules>((lab) => {

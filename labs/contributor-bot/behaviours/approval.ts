@@ -55,7 +55,10 @@ export function ownersTests(lab: Builder): void {
   );
   lab.test(
     "owners.no-parent",
-    { en: "noParentOwners ends the chain", zh: "遇到 noParentOwners 就不再向上" },
+    {
+      en: "With noParentOwners, OWNERS files in parent folders don't apply",
+      zh: "设置了 noParentOwners，上级目录的 OWNERS 就不再生效",
+    },
     (t) => {
       folders(t).chain("api/v1", ["api"]);
       folders(t).chain("api", ["api"]);
@@ -65,7 +68,7 @@ export function ownersTests(lab: Builder): void {
   lab.test(
     "owners.required",
     {
-      en: "Each file needs its nearest owners, unless a required parent covers them",
+      en: "Each file needs its nearest OWNERS folder, unless a required parent folder covers it",
       zh: "每个文件找最近的 OWNERS，已被上级覆盖的不重复计算",
     },
     (t) => {
@@ -91,7 +94,10 @@ export function ownersTests(lab: Builder): void {
   );
   lab.test(
     "owners.unapproved",
-    { en: "An approval counts downward, never upward", zh: "批准只对下级目录有效，对上级无效" },
+    {
+      en: "An approval covers subfolders, but not parent folders",
+      zh: "批准只对下级目录有效，对上级无效",
+    },
     (t) => {
       const { unapproved } = folders(t);
       unapproved([kubelet, api], ["mei"], ["api", "pkg/kubelet"]);
@@ -138,8 +144,8 @@ function approving(
   check(
     t,
     {
-      en: `Who approves after ${JSON.stringify(said)}, with selfApprove ${selfApprove}`,
-      zh: `selfApprove 为 ${selfApprove} 时，${JSON.stringify(said)} 之后仍然批准的人`,
+      en: `approvingUsers returned the wrong users after the comments ${JSON.stringify(said)}, with selfApprove set to ${selfApprove}`,
+      zh: `selfApprove 为 ${selfApprove}，评论依次为 ${JSON.stringify(said)}，approvingUsers 返回的用户不对`,
     },
     { prs: [pr] },
     users.map((user) => user.toLowerCase()).sort(),
@@ -148,8 +154,8 @@ function approving(
   t.expect(
     pr.comments.map(({ by, text }) => [by, text]),
     {
-      en: "pr.comments after approvingUsers(), which must not change them",
-      zh: "approvingUsers() 之后的 pr.comments。评论不能被修改",
+      en: "approvingUsers() should not change pr.comments",
+      zh: "approvingUsers() 不应修改 pr.comments",
     },
   ).toEqual(said);
 }
@@ -236,8 +242,8 @@ export function signaturesTests(lab: Builder): void {
       const repo = sampleRepo({ reviewActsAsApprove: true, lgtmActsAsApprove: true });
       const users = t.student.signatures.approvingUsers(repo, pullRequest({ comments }));
       t.expect(users.map((user) => user.toLowerCase()).sort(), {
-        en: "Who approves after an approving review by ken and /lgtm by mei, in a repository where both count. votesIn knows these settings",
-        zh: "仓库设置为评审通过和 /lgtm 都算批准。ken 评审通过、mei 评论 /lgtm 之后，批准的人。votesIn 会处理这些设置",
+        en: "In this repository, approving reviews and /lgtm both count as approvals. ken approved in a review and mei commented /lgtm, so both should be returned. votesIn handles these settings",
+        zh: "这个仓库里，评审通过和 /lgtm 都算批准。ken 评审通过，mei 评论了 /lgtm，应返回这两个人。votesIn 会处理这些设置",
       }).toEqual(["ken", "mei"]);
     },
   );
@@ -291,7 +297,7 @@ export function signaturesTests(lab: Builder): void {
       ];
       check(
         t,
-        { en: "The unsigned commits", zh: "未签署的提交" },
+        { en: "unsignedCommits returned the wrong commits", zh: "unsignedCommits 返回的提交不对" },
         { prs: [pullRequest({ commits })] },
         t.student.signatures.unsignedCommits(commits),
         unsigned,

@@ -17,8 +17,8 @@ export function conversation(
     check(
       t,
       {
-        en: `After ${by} comments ${quoted} on ${pr.author}'s pull request`,
-        zh: `${by} 在 ${pr.author} 的 PR 下评论 ${quoted} 之后`,
+        en: `The result is wrong after ${by} commented ${quoted} on ${pr.author}'s pull request`,
+        zh: `${by} 在 ${pr.author} 的 PR 下评论 ${quoted} 之后，结果不对`,
       },
       { prs: [pr] },
       { labels: [...pr.labels], replies: pr.replies.splice(0) },
@@ -55,7 +55,10 @@ export function reviewTests(lab: Builder): void {
   );
   lab.test(
     "review.lines",
-    { en: "A command starts a line, in upper or lower case", zh: "命令必须位于行首，不区分大小写" },
+    {
+      en: "A command must start a line, and case doesn't matter",
+      zh: "命令必须位于行首，不区分大小写",
+    },
     (t) => {
       const say = conversation(t, "hold");
       for (const text of ["Should we /hold this?", "> /hold", " /hold", "/holdings", "/hold-on"])
@@ -124,8 +127,8 @@ export function reviewTests(lab: Builder): void {
           .expect(
             { assignees: pr.assignees, reviewedTree: pr.reviewedTree },
             {
-              en: `What setLgtm has recorded after ${text}. Call it with the commenter for every allowed command`,
-              zh: `${text} 之后 setLgtm 记录的内容。每条被允许的命令都要以评论者的身份调用它`,
+              en: `The assignees or reviewedTree are wrong after ${text}. Call setLgtm with the commenter for every allowed command`,
+              zh: `评论 ${text} 之后，assignees 或 reviewedTree 不对。每条被允许的命令都要以评论者的身份调用 setLgtm`,
             },
           )
           .toEqual({ assignees, reviewedTree });
@@ -152,8 +155,8 @@ export function reviewTests(lab: Builder): void {
       say("nora", "/lgtm no-issue", ["lgtm"], "ownPullRequest");
       say("NORA", "/remove-lgtm", []);
       t.expect(pr.reviewedTree, {
-        en: "reviewedTree after the author removed lgtm. setLgtm clears it",
-        zh: "作者撤销 lgtm 之后的 reviewedTree。setLgtm 会清除它",
+        en: "reviewedTree should be cleared when the author removes lgtm. setLgtm does this for you",
+        zh: "作者撤销 lgtm 之后，应清除 reviewedTree。调用 setLgtm 即可",
       }).toBe(undefined);
       say("nor", "/lgtm", [], "notAllowed");
     },
@@ -175,8 +178,8 @@ export function reviewTests(lab: Builder): void {
         check(
           t,
           {
-            en: `The labels after a push, with tree t2 and reviewedTree ${reviewedTree}`,
-            zh: `tree 为 t2、reviewedTree 为 ${reviewedTree} 时，推送之后的标签`,
+            en: `The labels are wrong after a push. tree is t2, and reviewedTree is ${reviewedTree}`,
+            zh: `推送之后的标签不对。tree 为 t2，reviewedTree 为 ${reviewedTree}`,
           },
           { prs: [pr] },
           [...pr.labels],
@@ -186,8 +189,8 @@ export function reviewTests(lab: Builder): void {
       const unreviewed = pullRequest({ reviewedTree: "t1" });
       t.student.review.onPush(unreviewed);
       t.expect([...unreviewed.labels], {
-        en: "The labels after a push with tree t1 and reviewedTree t1, if there was no lgtm before",
-        zh: "原本没有 lgtm，tree 和 reviewedTree 都是 t1 时，推送之后的标签",
+        en: "A push should not add lgtm, even if tree equals reviewedTree",
+        zh: "即使 tree 等于 reviewedTree，推送也不应添加 lgtm",
       }).toEqual([]);
     },
   );

@@ -27,8 +27,8 @@ function next(
   check(
     t,
     {
-      en: "The next action for the pull requests in the picture, with base m2",
-      zh: "base 为 m2 时，对图中这些 PR 的下一步动作",
+      en: "nextAction chose the wrong action for the pull requests in the trace. The current base is m2",
+      zh: "对运行轨迹中的这些 PR，nextAction 选择的动作不对。当前的 base 是 m2",
     },
     { prs, runs, base: "m2" },
     t.student.tide.nextAction(givenPrs, givenRuns, "m2"),
@@ -37,8 +37,8 @@ function next(
   t.expect(
     { prs: givenPrs.map((pr) => pr.number), runs: givenRuns },
     {
-      en: "The caller's lists after nextAction(). Copy a list before you sort or reverse it",
-      zh: "nextAction() 之后调用方的两个列表。排序或反转之前要先复制",
+      en: "nextAction() should not change the lists that it was given. Copy a list before you sort or reverse it",
+      zh: "nextAction() 不应修改传入的列表，排序或反转之前要先复制",
     },
   ).toEqual({ prs: prs.map((pr) => pr.number), runs });
 }
@@ -58,12 +58,12 @@ export function tideTests(lab: Builder): void {
     ])
       next(t, [ready(1, label)], passed, "wait");
     t.expect(t.student.tide.nextAction([{ ...ready(1), state: "closed" }], passed, "m2"), {
-      en: "The action for a closed pull request",
-      zh: "对已关闭 PR 的动作",
+      en: "The only pull request is closed, so the action should be wait",
+      zh: "唯一的 PR 已关闭，动作应为 wait",
     }).toEqual({ kind: "wait" });
     t.expect(t.student.tide.nextAction([{ ...ready(1), state: "merged" }], passed, "m2"), {
-      en: "The action for a pull request that is already merged",
-      zh: "对已合并 PR 的动作",
+      en: "The only pull request is already merged, so the action should be wait",
+      zh: "唯一的 PR 已合并，动作应为 wait",
     }).toEqual({ kind: "wait" });
     next(
       t,
@@ -87,7 +87,7 @@ export function tideTests(lab: Builder): void {
   lab.test(
     "tide.stale",
     {
-      en: "A pass counts only for the current head and base",
+      en: "A passing run counts only for the current head and base",
       zh: "测试通过只对当前的 head 和 base 有效",
     },
     (t) => {
@@ -102,7 +102,7 @@ export function tideTests(lab: Builder): void {
   lab.test(
     "tide.order",
     {
-      en: "Merge if you can, and otherwise test one at a time",
+      en: "The queue merges when it can, and otherwise tests one pull request at a time",
       zh: "能合并就先合并，否则一次只测一个",
     },
     (t) => {
@@ -142,7 +142,7 @@ export function tideTests(lab: Builder): void {
     "tide.journey",
     {
       en: "A late push to api/ needs a new review, approval and test run",
-      zh: "临时推送了 api/ 的改动，评审、批准和测试都要补上",
+      zh: "评审之后又推送了 api/ 的改动，需要重新评审、批准和测试",
     },
     (t) => {
       const [repo, pr, runs] = [sampleRepo(), pullRequest(), [run(1, "success")]];

@@ -1,4 +1,4 @@
-// Hands GitHub's events to the plugins, including yours.
+// Dispatches GitHub's events to the plugins, including yours.
 import {
   botName,
   isOneOf,

@@ -81,7 +81,10 @@ export interface PullRequest {
   head: string;
   /** A hash of the files at `head`. Squashing commits changes `head` but not `tree`. */
   tree: string;
-  /** What `tree` was when `lgtm` was added, if the repository stores that. */
+  /**
+   * The value of `tree` when `lgtm` was added. Recorded only if the repository sets
+   * `storeTreeHash`.
+   */
   reviewedTree?: string;
   reviewRequested?: boolean;
   files: string[];
@@ -89,7 +92,7 @@ export interface PullRequest {
   readonly labels: Set<string>;
   readonly assignees: string[];
   readonly comments: Comment[];
-  /** What the bot has said in response. */
+  /** The bot's replies. */
   readonly replies: Reply[];
   readonly statuses: Map<string, TestState>;
 }
