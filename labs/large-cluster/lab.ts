@@ -7,11 +7,11 @@ export default defineLab({
     zh: "跑在 5000 个节点上，也不压垮 API Server",
   },
   summary: {
-    en: "The client side of a node agent and its controller: selectors, lighter objects, paging, fewer writes and backoff, each held to a budget.",
+    en: "Write the API client of a node agent and its controller. Use selectors, smaller objects, paging, fewer writes and backoff to stay within a load budget.",
     zh: "为节点 agent 及其控制器编写客户端逻辑：选择器、对象瘦身、分页、减少写入和退避，每一项都有预算。",
   },
   built: {
-    en: "You have built a client that stays cheap at 5,000 copies, with the same techniques as the kubelet and client-go.",
+    en: "You have built a client that stays cheap on 5,000 nodes, using the same techniques as the kubelet and client-go.",
     zh: "你写的客户端运行 5000 份也开销不大，用的正是 kubelet 和 client-go 的做法。",
   },
   stages: { select: 8, weight: 12, pages: 15, writes: 15, backoff: 12, herd: 20 },

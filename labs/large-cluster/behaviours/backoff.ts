@@ -20,21 +20,21 @@ export function backoffTests(lab: Builder): void {
     { en: "The delay doubles from 0.8 s up to 30 s", zh: "等待时间从 0.8 s 起翻倍，到 30 s 为止" },
     (t) => {
       t.expect(delays(t, 0, inARow), {
-        en: "Delays for eight failures in a row, when random.next() is 0",
-        zh: "random.next() 为 0 时，连续八次失败的等待时间",
+        en: "With random.next() at 0, the delays for eight failures in a row should double from 800 ms up to 30 s",
+        zh: "random.next() 为 0 时，连续八次失败的等待时间应从 800 ms 起翻倍，到 30 s 为止",
       }).toEqual([800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000]);
     },
   );
   lab.test(
     "backoff.jitter",
     {
-      en: "Jitter stretches every delay, even at the cap",
+      en: "Jitter is added to every delay, even at the cap",
       zh: "每次等待都加抖动，到了上限也不例外",
     },
     (t) => {
       t.expect(delays(t, 0.5, inARow), {
-        en: "Delays for eight failures in a row, when random.next() is 0.5",
-        zh: "random.next() 为 0.5 时，连续八次失败的等待时间",
+        en: "With random.next() at 0.5, each delay should be 1.5 times its base, even at the cap",
+        zh: "random.next() 为 0.5 时，每次等待都应是基数的 1.5 倍，到了上限也一样",
       }).toEqual([1_200, 2_400, 4_800, 9_600, 19_200, 38_400, 45_000, 45_000]);
     },
   );
@@ -43,8 +43,8 @@ export function backoffTests(lab: Builder): void {
     { en: "Two minutes without a failure reset the delay", zh: "两分钟没有失败，就从头算起" },
     (t) => {
       t.expect(delays(t, 0, [0, 100, 200, 321, 322]), {
-        en: "Delays for failures at 0, 100, 200, 321 and 322 s",
-        zh: "在 0、100、200、321、322 s 失败时的等待时间",
+        en: "Failures occurred at 0, 100, 200, 321 and 322 s. The gap of 121 s should reset the delay",
+        zh: "在 0、100、200、321、322 s 各失败一次。中间 121 s 的间隔应让等待时间重置",
       }).toEqual([800, 1_600, 3_200, 800, 1_600]);
     },
   );
@@ -53,19 +53,19 @@ export function backoffTests(lab: Builder): void {
     { en: "Retry-After is a minimum, and gets jitter too", zh: "Retry-After 是下限，同样要加抖动" },
     (t) => {
       t.expect(delays(t, 0.5, [0, 4, 8], newTooManyRequests("try again later", 2)), {
-        en: "Delays for three responses with Retry-After: 2, when random.next() is 0.5",
-        zh: "random.next() 为 0.5 时，连续三次收到 Retry-After: 2 的等待时间",
+        en: "Three responses had Retry-After: 2, and random.next() is 0.5. Each delay should be 1.5 times the longer of 2 s and the base",
+        zh: "连续三次收到 Retry-After: 2，random.next() 为 0.5。每次等待应是 2 s 和基数中较长者的 1.5 倍",
       }).toEqual([3_000, 3_000, 4_800]);
     },
   );
 
   lab.test(
     "backoff.boundary",
-    { en: "Exactly two minutes are not enough for a reset", zh: "恰好两分钟还不够重置" },
+    { en: "A gap of exactly two minutes doesn't reset the delay", zh: "恰好两分钟还不够重置" },
     (t) => {
       t.expect(delays(t, 0, [1_000, 1_120, 1_240.001]), {
-        en: "Delays for a failure, one exactly 120 s later, and one 120.001 s after that",
-        zh: "一次失败、恰好 120 s 后再失败、又过 120.001 s 再失败，三次的等待时间",
+        en: "The second failure came exactly 120 s after the first, and the third 120.001 s after that. Only the third should reset the delay",
+        zh: "第二次失败距第一次恰好 120 s，第三次又过了 120.001 s。只有第三次应重置等待时间",
       }).toEqual([800, 1_600, 800]);
     },
   );
@@ -79,8 +79,8 @@ export function backoffTests(lab: Builder): void {
     (t) => {
       const seconds = Array.from({ length: 40 }, (_, i) => i * 30);
       t.expect([...new Set(delays(t, 0, seconds).slice(6))], {
-        en: "The distinct delays from the 7th to the 40th failure in a row",
-        zh: "连续失败时，第 7 次到第 40 次出现过的等待时间",
+        en: "From the 7th to the 40th failure in a row, every delay should be 30 s. Distinct delays",
+        zh: "连续失败时，第 7 次到第 40 次都应等待 30 s。出现过的等待时间",
       }).toEqual([30_000]);
     },
   );
@@ -100,8 +100,8 @@ export function backoffTests(lab: Builder): void {
       t.expect(
         [busy, refused, busy, refused].map((error, i) => backoff.delay(error, i * 100_000)),
         {
-          en: "Delays for four failures 100 s apart. The first and the third have Retry-After: 60",
-          zh: "四次失败各相隔 100 s，第一次和第三次带有 Retry-After: 60。各次的等待时间",
+          en: "Four failures came 100 s apart. The first and third had Retry-After: 60, which should not affect the other delays",
+          zh: "四次失败各相隔 100 s。第一次和第三次带有 Retry-After: 60，不应影响另外两次的等待时间",
         },
       ).toEqual([60_000, 1_600, 60_000, 6_400]);
     },
@@ -110,8 +110,8 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.independent",
     {
-      en: "Each policy has its own state, and each delay its own jitter",
-      zh: "每个策略有自己的状态，每次等待有自己的抖动",
+      en: "Each backoff has its own state, and each delay its own jitter",
+      zh: "每个退避对象有自己的状态，每次等待有自己的抖动",
     },
     (t) => {
       let chance = 0;
@@ -128,8 +128,8 @@ export function backoffTests(lab: Builder): void {
         return policy?.delay(new Error("connection refused"), second * 1000);
       });
       t.expect(seen, {
-        en: "Delays for failures of the policies a, a, b and a, while random.next() is 0, 0.5, 0.25 and 0",
-        zh: "策略 a、a、b、a 依次失败，random.next() 依次为 0、0.5、0.25、0 时的等待时间",
+        en: "The test created two backoffs, A and B, and reported failures to A, A, B and A. random.next() returned 0, 0.5, 0.25 and 0. The delays",
+        zh: "测试创建了 A、B 两个退避对象，依次向 A、A、B、A 报告失败，random.next() 依次为 0、0.5、0.25、0。各次的等待时间",
       }).toEqual([800, 2_400, 1_000, 3_200]);
     },
   );

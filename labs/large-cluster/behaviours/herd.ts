@@ -50,8 +50,8 @@ export function expectRecovery(t: Context, incident: Incident): void {
     lists,
     incident.kind === "network" ? 0 : nodeCount,
     {
-      en: "Lists served (an agent lists when it has no recent version to resume from)",
-      zh: "list 次数（agent 没有足够新的版本号可以续接，就得 list）",
+      en: "Number of list requests (an agent must list if it has no recent version to resume from)",
+      zh: "list 请求数（agent 没有足够新的版本号可以续接，就得 list）",
     },
     load,
   );
@@ -74,14 +74,20 @@ export function herdTests(lab: Builder): void {
     (t) => {
       const { connection, first } = started(t);
       const second = connection.next(listed, 0);
-      t.expect(first.verb, { en: "The first request", zh: "第一个请求" }).toBe("list");
+      t.expect(first.verb, {
+        en: "The first request should be a list",
+        zh: "第一个请求应是 list",
+      }).toBe("list");
       t.expect(summary(second), {
-        en: "The request after a list at version 7",
-        zh: "list 返回版本 7 之后的请求",
+        en: "After a list at version 7, the agent should watch from that version at once",
+        zh: "list 返回版本 7 之后，应立即从这个版本开始 watch",
       }).toEqual({ verb: "watch", resourceVersion: "7", after: 0 });
       t.expect(
         [first, second].map(({ options }) => options.fieldSelector),
-        { en: "The field selectors of the list and the watch", zh: "list 和 watch 的字段选择器" },
+        {
+          en: "The list and the watch should use the same field selector",
+          zh: "list 和 watch 应使用相同的字段选择器",
+        },
       ).toEqual([fieldSelector, fieldSelector]);
     },
   );
@@ -93,14 +99,14 @@ export function herdTests(lab: Builder): void {
       connection.next(listed, 0);
       connection.onEvent("12");
       t.expect(summary(connection.next({ kind: "closed" }, 0)), {
-        en: "The request after an event at version 12 and a timeout",
-        zh: "收到版本 12 的事件、watch 超时之后的请求",
+        en: "The watch delivered version 12 and then timed out. The next watch should resume from that version at once",
+        zh: "watch 收到版本 12 之后超时了。下一次 watch 应立即从这个版本继续",
       }).toEqual({ verb: "watch", resourceVersion: "12", after: 0 });
       t.expect(
         summary(connection.next({ kind: "failed", error: newTooManyRequests("busy", 1) }, 0)),
         {
-          en: "The request after a 429, when the retry policy says 900 ms",
-          zh: "收到 429、重试策略给出 900 ms 时的请求",
+          en: "After a 429, the agent should watch again from the same version, after the 900 ms that retry.delay returned",
+          zh: "收到 429 之后，应等待 retry.delay 返回的 900 ms，再从同一个版本 watch",
         },
       ).toEqual({ verb: "watch", resourceVersion: "12", after: 900 });
     },
@@ -108,7 +114,7 @@ export function herdTests(lab: Builder): void {
   lab.test(
     "herd.relists",
     {
-      en: "After a 410 it backs off and lists until that succeeds",
+      en: "After a 410, the agent backs off and lists until it succeeds",
       zh: "收到 410 后先退避再 list，直到成功",
     },
     (t) => {
@@ -116,8 +122,8 @@ export function herdTests(lab: Builder): void {
       connection.next(listed, 0);
       for (const error of [newResourceExpired("410"), newTooManyRequests("410, 429", 1)])
         t.expect(summary(connection.next({ kind: "failed", error }, 0)), {
-          en: `The request after ${error.message}, when the retry policy says 900 ms`,
-          zh: `收到 ${error.message}、重试策略给出 900 ms 时的请求`,
+          en: `After the error "${error.message}", the agent should list, after the 900 ms that retry.delay returned`,
+          zh: `收到错误“${error.message}”之后，应等待 retry.delay 返回的 900 ms，再 list`,
         }).toEqual({ verb: "list", resourceVersion: undefined, after: 900 });
     },
   );
@@ -133,16 +139,16 @@ export function herdTests(lab: Builder): void {
       );
       const [shortest, longest] = [Math.min(...timeouts), Math.max(...timeouts)];
       t.expect(shortest, {
-        en: "The shortest timeoutSeconds of 40 watches",
-        zh: "40 次 watch 中最短的 timeoutSeconds",
+        en: "timeoutSeconds should be at least 300. The shortest of 40 watches",
+        zh: "timeoutSeconds 应不小于 300。40 次 watch 中最短的",
       }).toBeGreaterThanOrEqual(300);
       t.expect(longest, {
-        en: "The longest timeoutSeconds of 40 watches",
-        zh: "40 次 watch 中最长的 timeoutSeconds",
+        en: "timeoutSeconds should be at most 600. The longest of 40 watches",
+        zh: "timeoutSeconds 应不大于 600。40 次 watch 中最长的",
       }).toBeLessThanOrEqual(600);
       t.expect(longest - shortest, {
-        en: "Seconds between the shortest and the longest timeout",
-        zh: "最长与最短的超时相差的秒数",
+        en: "Each watch should get a new random timeout. Seconds between the shortest and the longest",
+        zh: "每次 watch 都应重新随机选取超时时间。最长与最短相差的秒数",
       }).toBeGreaterThanOrEqual(100);
     },
   );
@@ -188,8 +194,8 @@ export function herdTests(lab: Builder): void {
             bookmarks: call.verb === "list" || options.allowWatchBookmarks,
           },
           {
-            en: `The next request after: ${history.join(" → ")}`,
-            zh: `依次经历 ${history.join(" → ")} 之后的下一个请求`,
+            en: `The next request is wrong after this sequence: ${history.join(" → ")}`,
+            zh: `依次经历 ${history.join(" → ")} 之后，下一个请求不对`,
           },
         ).toEqual({
           verb: resourceVersion ? "watch" : "list",
@@ -200,8 +206,8 @@ export function herdTests(lab: Builder): void {
         });
       }
       t.expect(query, {
-        en: "The query that the Connection was given must not be changed",
-        zh: "传给 Connection 的查询条件不能被改动",
+        en: "Connection should not change the query object that it was given",
+        zh: "Connection 不应修改传入的 query 对象",
       }).toEqual({ fieldSelector, labelSelector });
     },
   );
@@ -209,8 +215,8 @@ export function herdTests(lab: Builder): void {
   lab.test(
     "herd.policy",
     {
-      en: "The retry policy hears of each failure once, with its error and time",
-      zh: "每次失败都通知重试策略一次，并带上错误和时间",
+      en: "retry.delay is called once per failure, with its error and time",
+      zh: "每次失败都调用一次 retry.delay，并带上错误和时间",
     },
     (t) => {
       const asked: string[] = [];
@@ -225,8 +231,8 @@ export function herdTests(lab: Builder): void {
       connection.next({ kind: "failed", error: new Error("refused") }, 40);
       connection.next({ kind: "failed", error: newResourceExpired("410") }, 50);
       t.expect(asked, {
-        en: "The calls to retry.delay for a 429, a list, a closed watch, a refused connection and a 410, 10 ms apart",
-        zh: "依次出现 429、list 成功、watch 关闭、连接被拒、410，各相隔 10 ms。对 retry.delay 的各次调用",
+        en: "The results were a 429, a successful list, a closed watch, a refused connection and a 410, 10 ms apart. retry.delay should be called only for the three failures",
+        zh: "依次出现 429、list 成功、watch 关闭、连接被拒、410，各相隔 10 ms。只应对三次失败调用 retry.delay",
       }).toEqual(["429 at 10", "refused at 40", "410 at 50"]);
     },
   );
@@ -234,7 +240,7 @@ export function herdTests(lab: Builder): void {
   lab.test(
     "herd.ranges",
     {
-      en: "The first wait and every timeout use their whole range",
+      en: "The startup delay and the watch timeouts cover their whole ranges",
       zh: "首次等待和每次超时都用满各自的范围",
     },
     (t) => {
@@ -261,8 +267,8 @@ export function herdTests(lab: Builder): void {
         t.expect(
           { wait: Math.ceil(after / 1000), timeouts },
           {
-            en: `With the ${chance === 0 ? "lowest" : "highest"} random numbers: the first wait (rounded up to seconds), and timeoutSeconds (rounded up to 10) after a list and after a failure`,
-            zh: `随机数总是取${chance === 0 ? "最小" : "最大"}值时，首次等待的秒数（向上取整），以及 list 之后、失败之后的 timeoutSeconds（向上取整到 10 的倍数）`,
+            en: `With the ${chance === 0 ? "lowest" : "highest"} random numbers, the startup delay and both watch timeouts should be at that end of their ranges. The delay is rounded up to seconds, and the timeouts to multiples of 10`,
+            zh: `随机数总是取${chance === 0 ? "最小" : "最大"}值时，首次等待和两次 watch 的超时都应落在各自范围的这一端。等待时间向上取整到秒，超时向上取整到 10 的倍数`,
           },
         ).toEqual({ wait, timeouts: [timeout, timeout] });
       }
@@ -274,7 +280,7 @@ export function herdTests(lab: Builder): void {
   lab.test(
     "herd.network",
     {
-      en: "After a network outage, bookmarks save every list",
+      en: "After a network outage, bookmarks let every agent resume without listing",
       zh: "网络中断之后，有了 bookmark 就不必 list",
     },
     (t) => expectRecovery(t, { kind: "network", downFor: 30 }),

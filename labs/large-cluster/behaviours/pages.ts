@@ -9,7 +9,10 @@ import { expectWithin } from "./budget";
 import type { Builder, Context } from "./student";
 
 const pods = { shop: 700, search: 401 };
-const requests = { en: "Requests for one count", zh: "一次统计发出的请求数" };
+const requests = {
+  en: "Requests sent by one call to countPods",
+  zh: "调用一次 countPods 发出的请求数",
+};
 
 function count(t: Context, server: PagedServer) {
   const list = (options: ListOptions) => {
@@ -27,8 +30,8 @@ export async function expectCensus(t: Context, paging: Paging): Promise<PagedSer
     zh: "最大的一次响应包含的 Pod 数",
   });
   t.expect(Object.fromEntries(counts), {
-    en: "Pods in each namespace",
-    zh: "各命名空间的 Pod 数",
+    en: "countPods returned the wrong number of pods per namespace",
+    zh: "countPods 返回的各命名空间的 Pod 数不对",
   }).toEqual(paging.pods);
   return server;
 }
@@ -60,7 +63,7 @@ export function pagesTests(lab: Builder): void {
   );
   lab.test(
     "pages.gives-up",
-    { en: "The third expired token ends the count", zh: "令牌第三次过期就放弃" },
+    { en: "countPods gives up after the third expired token", zh: "令牌第三次过期就放弃" },
     async (t) => {
       const server = new PagedServer({
         pods,
@@ -71,8 +74,8 @@ export function pagesTests(lab: Builder): void {
       t.expect(
         { starts: server.starts, threw },
         {
-          en: "How often the list was started, and whether the 410 was thrown",
-          zh: "列表从头读了几次，以及是否抛出了 410",
+          en: "The token kept expiring. countPods should start the list three times, and then throw the 410",
+          zh: "令牌不断过期。countPods 应从头读三次，然后抛出 410",
         },
       ).toEqual({ starts: 3, threw: true });
     },
@@ -84,7 +87,7 @@ export function pagesTests(lab: Builder): void {
       let calls = 0;
       const busy = async () => {
         expectWithin(t, ++calls, 1, {
-          en: "Requests to a server that answers 429",
+          en: "Requests sent to a server that responds with 429",
           zh: "向返回 429 的服务端发出的请求数",
         });
         throw newTooManyRequests("try again later", 1);
@@ -96,8 +99,8 @@ export function pagesTests(lab: Builder): void {
       t.expect(
         { calls, threw },
         {
-          en: "How many requests were sent, and whether the 429 was thrown",
-          zh: "发出了几个请求，以及是否抛出了 429",
+          en: "The server responded with 429. countPods should throw it after one request",
+          zh: "服务端返回了 429。countPods 应只发一个请求，然后抛出这个错误",
         },
       ).toEqual({ calls: 1, threw: true });
     },
@@ -114,15 +117,18 @@ export function pagesTests(lab: Builder): void {
             en: `Requests for a list whose only page has the metadata ${JSON.stringify(metadata)}`,
             zh: `列表只有一页，metadata 为 ${JSON.stringify(metadata)} 时的请求数`,
           });
-          t.expect(limit, { en: "The limit of the request", zh: "请求的 limit" }).toBe(500);
+          t.expect(limit, {
+            en: "Each request should have a limit of 500",
+            zh: "每个请求的 limit 应为 500",
+          }).toBe(500);
           return {
             metadata,
             items: ["a", "b", "a"].map((namespace) => ({ metadata: { namespace } })),
           };
         };
         t.expect(Object.fromEntries(await t.student.census.countPods(list, censusSelector)), {
-          en: "The counts for one page with pods in the namespaces a, b and a",
-          zh: "只有一页，Pod 依次位于命名空间 a、b、a 时的统计结果",
+          en: "The only page has pods in the namespaces a, b and a. They should be counted by namespace",
+          zh: "只有一页，Pod 依次位于命名空间 a、b、a，应按命名空间计数",
         }).toEqual({ a: 2, b: 1 });
       }
     },
@@ -130,7 +136,10 @@ export function pagesTests(lab: Builder): void {
 
   lab.test(
     "pages.twice",
-    { en: "Every count survives two expired tokens", zh: "每次统计都允许令牌过期两次" },
+    {
+      en: "Every call to countPods tolerates two expired tokens",
+      zh: "每次统计都允许令牌过期两次",
+    },
     async (t) => {
       for (const shop of [5, 6])
         await expectCensus(t, {
@@ -154,8 +163,8 @@ export function pagesTests(lab: Builder): void {
         expires: (request) => request % 3 === 0 && request < 10,
       });
       t.expect(await count(t, server).then(() => false, isResourceExpired), {
-        en: "The token expires three times, each time after two pages. Whether countPods threw the 410",
-        zh: "每读完两页令牌就过期，一共三次。countPods 是否抛出了 410",
+        en: "The token expired three times, each time after two pages. countPods should throw the 410",
+        zh: "每读完两页令牌就过期，一共三次。countPods 应抛出 410",
       }).toBe(true);
     },
   );
@@ -183,8 +192,8 @@ export function pagesTests(lab: Builder): void {
             (thrown) => (thrown === error ? "throws the 503" : `throws ${String(thrown)}`),
           );
           t.expect(ended, {
-            en: "How countPods ends for a list of two pages whose token expires once",
-            zh: "列表共两页、令牌过期一次时，countPods 的结果",
+            en: "The list has two pages, and its token expires once. countPods should return the full count, or throw if a request fails with 503",
+            zh: "列表共两页，令牌过期一次。countPods 应返回完整的统计；如果某个请求返回 503，则应抛出",
           }).toBe(calls.failed ? "throws the 503" : "counts 4 pods");
         },
         { perName: 4 },

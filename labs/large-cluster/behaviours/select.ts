@@ -19,8 +19,8 @@ export function selectTests(lab: Builder): void {
         zh: "为响应一个 agent 的 list，服务端要检查的 Pod 数",
       });
       t.expect(returned, {
-        en: "Pods that the agent gets",
-        zh: "agent 拿到的 Pod 数",
+        en: "The query should select the node's pods. Number of pods returned",
+        zh: "查询应选中本节点的 Pod。返回的 Pod 数",
       }).toBeGreaterThanOrEqual(1);
     },
   );
@@ -33,8 +33,8 @@ export function selectTests(lab: Builder): void {
     (t) => {
       const phases = new Set(selected(t).local.map(({ phase }) => phase));
       t.expect([...phases], {
-        en: "The phases of the selected pods",
-        zh: "选中的 Pod 所处的 phase",
+        en: "Only Pending and Running pods should be selected. Their phases",
+        zh: "只应选中 Pending 和 Running 的 Pod。选中的 Pod 所处的 phase",
       }).toEqual(["Pending", "Running"]);
     },
   );
@@ -44,8 +44,8 @@ export function selectTests(lab: Builder): void {
     (t) => {
       const values = new Set(selected(t).local.map(({ labels }) => labels.logs));
       t.expect([...values], {
-        en: "The values of the label logs among the selected pods",
-        zh: "选中的 Pod 中 logs 标签的取值",
+        en: "Only pods labeled logs=off should be excluded. Values of that label among the selected pods",
+        zh: "只应排除带 logs=off 标签的 Pod。选中的 Pod 中该标签的取值",
       }).toEqual([undefined, "debug"]);
     },
   );

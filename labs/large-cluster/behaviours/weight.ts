@@ -13,25 +13,30 @@ function expectFormat(t: Context, metadataOnly: boolean, budget: number): void {
       zh: `以 ${format.encoding} 传输 150000 个 Pod 的数据量（MB）`,
     });
   t.expect(format, {
-    en: "The format that the server picks (undefined: 406 Not Acceptable)",
-    zh: "服务端选择的格式（undefined 表示 406 Not Acceptable）",
+    en: "The server should pick protobuf from your Accept header (undefined means 406 Not Acceptable)",
+    zh: "服务端应根据你的 Accept 请求头选择 protobuf（undefined 表示 406 Not Acceptable）",
   }).toEqual({ encoding: "protobuf", metadataOnly });
 }
 
 export function expectUsable(t: Context, pod: Pod): void {
   t.expect(fieldsInUse(t.student.weight.trimPod(deepCopy(pod))), {
-    en: "What the agent reads from the trimmed pod",
-    zh: "agent 从裁剪后的 Pod 读到的内容",
+    en: "fieldsInUse should read the same values from the trimmed pod as from the original",
+    zh: "fieldsInUse 从裁剪后的 Pod 读到的内容应与原来相同",
   }).toEqual(fieldsInUse(pod));
 }
 
 export function weightTests(lab: Builder): void {
-  lab.test("weight.protobuf", { en: "Pods travel as protobuf", zh: "用 protobuf 传输 Pod" }, (t) =>
-    expectFormat(t, false, 400),
+  lab.test(
+    "weight.protobuf",
+    { en: "Pods are requested as protobuf", zh: "用 protobuf 传输 Pod" },
+    (t) => expectFormat(t, false, 400),
   );
   lab.test(
     "weight.metadata",
-    { en: "A client that only counts asks for metadata", zh: "只做统计的客户端只取元数据" },
+    {
+      en: "A client that only counts pods requests only their metadata",
+      zh: "只做统计的客户端只取元数据",
+    },
     (t) => expectFormat(t, true, 250),
   );
   lab.test(
@@ -40,8 +45,8 @@ export function weightTests(lab: Builder): void {
     (t) => {
       for (const metadataOnly of [false, true])
         t.expect(negotiate(t.student.weight.acceptHeader(metadataOnly), false), {
-          en: "The format from a server that only speaks JSON (undefined: 406 Not Acceptable)",
-          zh: "只支持 JSON 的服务端选择的格式（undefined 表示 406 Not Acceptable）",
+          en: "A server that supports only JSON should still accept your Accept header (undefined means 406 Not Acceptable)",
+          zh: "只支持 JSON 的服务端也应能接受你的 Accept 请求头（undefined 表示 406 Not Acceptable）",
         }).toEqual({ encoding: "JSON", metadataOnly });
     },
   );

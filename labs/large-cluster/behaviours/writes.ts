@@ -68,8 +68,8 @@ export function writesTests(lab: Builder): void {
     },
     (t) => {
       t.expect(gapsOf(report(t, 30_000, (now) => now)).slice(0, 2), {
-        en: "Seconds between the first three writes, within 30 s of starting",
-        zh: "启动后 30 s 内，前三次写入之间的间隔（秒）",
+        en: "The status keeps changing, so writes should be 10 s apart. Seconds between the first three writes",
+        zh: "状态不断变化，应每 10 s 写一次。前三次写入之间的间隔（秒）",
       }).toEqual([10, 10]);
     },
   );
@@ -84,18 +84,21 @@ export function writesTests(lab: Builder): void {
       });
       t.expect(
         writes.map(({ status }) => status),
-        { en: "The statuses written", zh: "写入的状态" },
+        { en: "Each status should be written only once", zh: "每个状态只应写入一次" },
       ).toEqual([{ files: 1 }, { files: 2 }]);
     },
   );
   lab.test(
     "writes.refresh",
-    { en: "It is still refreshed every 5 minutes", zh: "但每 5 分钟仍要刷新一次" },
+    {
+      en: "An unchanged status is still refreshed every 5 minutes",
+      zh: "状态没变，也要每 5 分钟刷新一次",
+    },
     (t) => {
       const minutes = gapsOf(report(t, 640_000, () => 1)).map((gap) => Math.round(gap / 60));
       t.expect(minutes, {
-        en: "Minutes between writes of a status that never changes",
-        zh: "状态一直不变时，相邻两次写入的间隔（分钟）",
+        en: "A status that never changes should be written every 5 minutes. Minutes between writes",
+        zh: "状态一直不变时，应每 5 分钟写一次。写入的间隔（分钟）",
       }).toEqual([5, 5]);
     },
   );
@@ -104,8 +107,8 @@ export function writesTests(lab: Builder): void {
     { en: "A failed write is repeated at the next check", zh: "写入失败，下次检查时再写" },
     (t) => {
       t.expect(gapsOf(report(t, 60_000, () => 1, { failures: 2 })), {
-        en: "Seconds between writes, when the first two fail",
-        zh: "前两次写入失败时，相邻两次写入的间隔（秒）",
+        en: "The first two writes failed, and each should be retried at the next check. Seconds between writes",
+        zh: "前两次写入失败，都应在下一次检查时重试。写入的间隔（秒）",
       }).toEqual([10, 10]);
     },
   );
@@ -141,19 +144,19 @@ export function writesTests(lab: Builder): void {
     (t) => {
       const times = report(t, 10_000, () => 1, { agents: 60 }).map(({ at }) => at);
       t.expect(times.length, {
-        en: "Writes in the first 10 s by 60 agents that have the same status",
-        zh: "60 个状态相同的 agent 在最初 10 s 内的写入次数",
+        en: "60 agents have the same status, and each should write once in the first 10 s. Number of writes",
+        zh: "60 个 agent 的状态相同，每个都应在最初 10 s 内写入一次。写入次数",
       }).toBe(60);
       t.expect(Math.max(...times) - Math.min(...times), {
-        en: "The ms between the earliest and the latest first write. The checks should be spread over the whole 10 s",
-        zh: "最早与最晚的首次写入相隔的毫秒数。首次检查应当分散在整个 10 s 里",
+        en: "The first checks should be spread over the whole 10 s. Time between the earliest and the latest, in ms",
+        zh: "首次检查应分散在整个 10 s 里。最早与最晚相隔的毫秒数",
       }).toBeGreaterThanOrEqual(7_000);
       for (const status of [null, {}])
         t.expect(
           checksThatWrite(t, 3, () => status && {}),
           {
-            en: `The checks that write, counting from 0, when the status is always ${JSON.stringify(status)}`,
-            zh: `状态一直是 ${JSON.stringify(status)} 时，第几次检查会写入（从 0 算起）`,
+            en: `The status is always ${JSON.stringify(status)}, so only the first check should write. Checks that wrote, counting from 0`,
+            zh: `状态一直是 ${JSON.stringify(status)}，只有第一次检查应写入。发生写入的检查序号（从 0 算起）`,
           },
         ).toEqual([0]);
     },
@@ -169,8 +172,8 @@ export function writesTests(lab: Builder): void {
       t.expect(
         checksThatWrite(t, 70, (check) => ({ logs: { files: [check < 5 ? 1 : 2] } }), [35]),
         {
-          en: "The checks that write, counting from 0. A nested field changes at check 5, and the write at check 35 fails. 5 minutes are 30 checks",
-          zh: "第几次检查会写入（从 0 算起）。第 5 次检查时嵌套的字段变了，第 35 次的写入失败。5 分钟是 30 次检查",
+          en: "A nested field changed at check 5, so the refresh is due 30 checks later. That write failed, and should be retried at check 36. Checks that wrote, counting from 0",
+          zh: "第 5 次检查时嵌套的字段变了，再过 30 次检查（5 分钟）应刷新。那次写入失败，应在第 36 次重试。发生写入的检查序号（从 0 算起）",
         },
       ).toEqual([0, 5, 35, 36, 66]);
     },
@@ -187,8 +190,8 @@ export function writesTests(lab: Builder): void {
       t.expect(
         checksThatWrite(t, 8, (check) => ({ files: files[check] ?? 1 }), [1, 3]),
         {
-          en: "The checks that write, counting from 0, when the statuses are 1, 2, 1, 2, 3, 1 and both writes of 2 fail",
-          zh: "状态依次为 1、2、1、2、3、1，两次写入 2 都失败时，第几次检查会写入（从 0 算起）",
+          en: "The statuses were 1, 2, 1, 2, 3 and 1, and both writes of 2 failed. The second 1 matches the last successful write, so it should be skipped. Checks that wrote, counting from 0",
+          zh: "状态依次为 1、2、1、2、3、1，两次写入 2 都失败。第二个 1 与上次成功写入的相同，应跳过。发生写入的检查序号（从 0 算起）",
         },
       ).toEqual([0, 1, 3, 4, 5]);
     },

@@ -5,7 +5,7 @@ const initialDelay = 800;
 const maxDelay = 30_000;
 const resetAfter = 120_000;
 
-/** Exponential backoff with jitter, using the numbers of client-go's reflector. */
+/** Exponential backoff with jitter, using the same parameters as client-go's reflector. */
 export function newBackoff(random: Pick<Random, "next">): RetryPolicy {
   let base = initialDelay;
   let lastFailure = -Infinity;

@@ -14,17 +14,17 @@ export class Connection {
     this.#retry = retry;
   }
 
-  /** The first request after the agent starts. */
+  /** Returns the first request after the agent starts. */
   first(): Call {
     return this.#call(this.#random.int(0, 30_000));
   }
 
-  /** The watch has delivered a change or a bookmark with this version. */
+  /** Called when the watch delivers a change or a bookmark with this version. */
   onEvent(resourceVersion: string): void {
     this.#resourceVersion = resourceVersion;
   }
 
-  /** The previous request has ended. */
+  /** Called when a request has ended. Returns the next one. */
   next(result: Result, now: number): Call {
     if (result.kind === "listed") this.#resourceVersion = result.resourceVersion;
     if (result.kind !== "failed") return this.#call(0);

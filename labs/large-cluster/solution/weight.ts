@@ -7,7 +7,7 @@ export function acceptHeader(metadataOnly: boolean): string {
   return `application/vnd.kubernetes.protobuf${as},application/json${as}`;
 }
 
-/** The informer's transform: returns what the cache keeps of a pod. */
+/** The informer's transform function. Returns the trimmed pod that the cache stores. */
 export function trimPod({ metadata = {}, spec, status }: Pod): Pod {
   const { name, namespace, uid, resourceVersion, labels } = metadata;
   const format = metadata.annotations?.[formatAnnotation];

@@ -20,7 +20,7 @@ export function fieldsInUse({ metadata, spec, status }: Pod) {
 export interface ReporterOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** The agent's current status, as a new object each time. Reading is free. */
+  /** Returns the agent's current status, as a new object each time. This sends no request. */
   readonly read: () => Json;
   /** Sends one request to the API server. Returns whether it succeeded. */
   readonly write: (status: Json) => boolean;

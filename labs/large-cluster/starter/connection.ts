@@ -13,17 +13,17 @@ export class Connection {
     this.#retry = retry;
   }
 
-  /** The first request after the agent starts. */
+  /** Returns the first request after the agent starts. */
   first(): Call {
     throw new Error("not written yet: Connection.first");
   }
 
-  /** The watch has delivered a change or a bookmark with this version. */
+  /** Called when the watch delivers a change or a bookmark with this version. */
   onEvent(resourceVersion: string): void {
     throw new Error("not written yet: Connection.onEvent");
   }
 
-  /** The previous request has ended. */
+  /** Called when a request has ended. Returns the next one. */
   next(result: Result, now: number): Call {
     throw new Error("not written yet: Connection.next");
   }

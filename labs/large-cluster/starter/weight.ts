@@ -6,7 +6,7 @@ export function acceptHeader(metadataOnly: boolean): string {
   throw new Error("not written yet: acceptHeader");
 }
 
-/** The informer's transform: returns what the cache keeps of a pod. */
+/** The informer's transform function. Returns the trimmed pod that the cache stores. */
 export function trimPod({ metadata = {}, spec, status }: Pod): Pod {
   throw new Error("not written yet: trimPod");
 }
