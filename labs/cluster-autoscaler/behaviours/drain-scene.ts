@@ -45,7 +45,10 @@ export function expectOutcome(
   const pods = [replica("app", 1, details)];
   const outcome = outcomes(t.student, pods, budgets).app;
   show(t, [nodeWith("a", pods)], [], () => outcome);
-  t.expect(outcome, what).toBe(expected);
+  t.expect(outcome, {
+    en: `${what.en} got the wrong result from planDrain`,
+    zh: `planDrain 对这个 Pod 的判断不对（${what.zh}）`,
+  }).toBe(expected);
 }
 
 export const safeToEvict = (value: string) => ({

@@ -346,26 +346,29 @@ export function failureTests(lab: Builder): void {
       zh: "绑定失败或抛出异常都要撤销，Pod 开始退避",
     },
     async (t) => {
-      for (const [what, failing] of [
+      for (const [what, zh, failing] of [
         [
-          "Bind fails",
+          "Bind failed",
+          "Bind 失败",
           {
             name: "Binder",
             bind: () => Promise.resolve<PluginStatus>({ code: "Error", reasons: ["conflict"] }),
           },
         ],
         [
-          "All Bind plugins skip",
+          "All Bind plugins returned Skip",
+          "所有 Bind 插件都返回 Skip",
           {
             name: "Binder",
             bind: () => Promise.resolve<PluginStatus>({ code: "Skip", reasons: [] }),
           },
         ],
         [
-          "PreBind throws",
+          "PreBind threw an exception",
+          "PreBind 抛出异常",
           { ...binder, preBind: () => Promise.reject(new Error("the volume is gone")) },
         ],
-      ] as [string, FrameworkPlugin][]) {
+      ] as [string, string, FrameworkPlugin][]) {
         const scene = new SchedulerScene(t, [
           reserves("A"),
           reserves("B"),
@@ -384,7 +387,7 @@ export function failureTests(lab: Builder): void {
           },
           {
             en: `${what}. Unreserve should run in reverse order, and PostBind should not run. The pod should be off its node, in backoffQ, and reported`,
-            zh: `${what}。应按相反的顺序调用 Unreserve，不调用 PostBind；Pod 应从节点上移除，进入 backoffQ，并上报失败`,
+            zh: `${zh}。应按相反的顺序调用 Unreserve，不调用 PostBind；Pod 应从节点上移除，进入 backoffQ，并上报失败`,
           },
         ).toEqual({
           unreserve: ["B", "A"],

@@ -171,7 +171,7 @@ export function nominatedTests(lab: Builder): void {
         return rounds;
       };
       const nominated =
-        "n1 runs one pod, and negative (priority -1), a (no priority), b (0) and c (1) are nominated for it. The pod, the node and the state each time it was filtered";
+        "n1 runs one pod. The pods nominated for it are 'negative' (priority -1), 'a' (no priority), 'b' (0) and 'c' (1). Only those with at least the same priority should be added. The node and state in each pass";
       const nominatedZh =
         "n1 上运行着一个 Pod，被提名的有 negative（优先级 -1）、a（没写优先级）、b（0）和 c（1）。每一轮过滤时的 Pod、节点和 state";
       t.expect(run(plain("p")), {

@@ -77,7 +77,7 @@ export function undoTests(lab: Builder): void {
           await scene.pass(0);
           if (calls.failed === undefined) return;
           const how = {
-            en: `It failed with ${way}.`,
+            en: `The step failed with ${way}.`,
             zh: way === "an exception" ? "失败的方式是抛出异常。" : `失败的方式是返回 ${way}。`,
           };
           t.expect(
