@@ -137,15 +137,17 @@
   zh: 负责 Pod 的入队、出队，以及失败之后的归队。具体的移动由 ThreeQueues 完成。
 - en: Adds a new pod.
   zh: 加入新的 Pod。
-- en: Stages 2 to 4. Requeues a pod that was rejected or failed with an error. After an error, both of its plugin sets are empty.
-  zh: 阶段 2 到 4：让被拒绝或出错的 Pod 归队。出错时，它的两个插件集合都是空的。
+- en: Stage 2. Requeues a pod that failed with an error, which leaves both of its plugin sets empty. From stage 3 on, also requeues a pod that was rejected.
+  zh: 阶段 2：让出错的 Pod 归队，这时它的两个插件集合都是空的。从阶段 3 起，也处理被拒绝的 Pod。
 - en: Stage 3. Handles a cluster event by moving the pods that it could help.
   zh: 阶段 3：处理集群事件，移动它可能帮到的 Pod。
 - en: Stage 3. Moves a pod out of unschedulablePods if the event may help it.
   zh: 阶段 3：如果事件可能对 Pod 有帮助，就把它移出 unschedulablePods。
-- en: "Starts the timers. Stage 2: flushBackoffQCompleted every second. Stage 4: flushUnschedulablePodsLeftover every 30 seconds."
-  zh: 启动定时器。阶段 2：每秒调用 flushBackoffQCompleted。阶段 4：每 30 秒调用 flushUnschedulablePodsLeftover。
-- en: Stage 3.
-  zh: 阶段 3。
+- en: "Stage 2: run flushBackoffQCompleted every second. Stage 4: run flushUnschedulablePodsLeftover every 30 seconds."
+  zh: 阶段 2：每秒调用 flushBackoffQCompleted。阶段 4：每 30 秒调用 flushUnschedulablePodsLeftover。
+- en: Stage 2. Moves the pods whose backoff is over to the active queue.
+  zh: 阶段 2：把退避结束的 Pod 移到 active 队列。
+- en: Stage 4. Moves the pods that have been in unschedulablePods for too long.
+  zh: 阶段 4：移走在 unschedulablePods 里停留过久的 Pod。
 - en: Stage 7. The scheduler's own record of nodes and pods. Assumed pods do not expire.
   zh: 阶段 7：调度器自己记录的节点和 Pod。assume 的 Pod 不会过期。

@@ -1,5 +1,5 @@
 const statuses: Readonly<Record<string, string>> = {
-  Booting: "ordered, not here yet",
+  Booting: "requested, still booting",
   Planned: "would be added",
   Unneeded: "unneeded",
   NotUnderutilized: "stays: over half requested",

@@ -19,5 +19,8 @@ export function expectWithin(
   const sim = t.sim();
   sim.spawn("apiserver", () => ({}));
   sim.state("apiserver", { used, budget, ...load });
-  t.expect(used, what).toBeLessThanOrEqual(budget);
+  t.expect(used, {
+    en: `Your code is over budget. ${what.en}`,
+    zh: `超出了预算。${what.zh}`,
+  }).toBeLessThanOrEqual(budget);
 }

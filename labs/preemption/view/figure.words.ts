@@ -31,17 +31,17 @@ const en: Strings = {
   },
   result: (explored) => {
     if (explored.fits.length > 0)
-      return `It fits on ${explored.fits.join(", ")}, so no pod has to go.`;
+      return `It fits on ${explored.fits.join(", ")}, so no pod is preempted.`;
     const best = chosenOf(explored);
     if (best === undefined)
       return "No pod is preempted, because it would not help or is not allowed. The message says why.";
     const violations =
       best.violations === 0 ? "" : `, which violates budgets for ${best.violations} of them`;
     if (explored.candidates.length === 1)
-      return `Only ${best.node} is a candidate. ${best.victims.join(", ")} would have to go${violations}.`;
-    return `${explored.candidates.length} candidates. ${best.node} is chosen: ${best.victims.join(", ")} would have to go${violations}.`;
+      return `Only ${best.node} is a candidate. ${best.victims.join(", ")} would be preempted${violations}.`;
+    return `${explored.candidates.length} candidates. ${best.node} is chosen: ${best.victims.join(", ")} would be preempted${violations}.`;
   },
-  choice: "The choice: each criterion only decides between nodes that are equal in all those above",
+  choice: "The choice: each criterion only breaks the ties left by those above it",
   question: "Criterion",
   criteria: {
     budgets: "1. fewest budget violations",

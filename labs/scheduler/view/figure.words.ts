@@ -19,7 +19,7 @@ const en: Strings = {
   result: ({ table: { chosen, rows }, ties }) => {
     const passed = rows.filter(({ scores }) => scores.length > 0).length;
     if (chosen === undefined)
-      return "Every node is refused by a filter. The pod stays pending, with the message below the table.";
+      return "Every node is rejected by a filter. The pod stays pending, with the message below the table.";
     if (passed === 1)
       return `${chosen} is the only node that passes, so the scheduler takes it. It would not even calculate the scores shown here.`;
     if (ties.length > 1)

@@ -209,16 +209,16 @@ export function failureTests(lab: Builder): void {
       };
       for (const [what, zh, plugin] of [
         [
-          "Reserve throws",
+          "Reserve threw an exception",
           "Reserve 抛出异常",
           { ...reserves("Broken"), reserve: (_state, one) => broken(one, "Reserve") },
         ],
         [
-          "Permit throws",
+          "Permit threw an exception",
           "Permit 抛出异常",
           { name: "Broken", permit: (_state, one) => broken(one, "Permit") },
         ],
-        ["The cache's assumePod throws", "缓存的 assumePod 抛出异常", reserves("Fine")],
+        ["The cache's assumePod threw an exception", "缓存的 assumePod 抛出异常", reserves("Fine")],
       ] as [string, string, FrameworkPlugin][]) {
         const scene = new SchedulerScene(t, [reserves("A"), plugin, binder]);
         if (plugin.name === "Fine") {

@@ -163,12 +163,12 @@ export function undoTests(lab: Builder): void {
     async (t) => {
       const ways: [string, string, NonNullable<FrameworkPlugin["postFilter"]>][] = [
         [
-          "returns Error",
+          "returned Error",
           "返回 Error",
           async () => ({ status: says("Error", "the lister is broken") }),
         ],
         [
-          "throws",
+          "threw an exception",
           "抛出异常",
           () => Promise.reject(new Error("PostFilter threw: the lister is broken")),
         ],

@@ -33,8 +33,8 @@ export class Requeueing extends ThreeQueues {
   }
 
   /**
-   * Stages 2 to 4. Requeues a pod that was rejected or failed with an error. After an error, both
-   * of its plugin sets are empty.
+   * Stage 2. Requeues a pod that failed with an error, which leaves both of its plugin sets empty.
+   * From stage 3 on, also requeues a pod that was rejected.
    */
   addUnschedulableIfNotPresent(info: QueuedPodInfo): void {
     throw new Error("not written yet: Requeueing.addUnschedulableIfNotPresent");
@@ -56,8 +56,8 @@ export class Requeueing extends ThreeQueues {
   }
 
   /**
-   * Starts the timers. Stage 2: flushBackoffQCompleted every second. Stage 4:
-   * flushUnschedulablePodsLeftover every 30 seconds.
+   * Stage 2: run flushBackoffQCompleted every second. Stage 4: run flushUnschedulablePodsLeftover
+   * every 30 seconds.
    */
   run(): void {
     throw new Error("not written yet: Requeueing.run");
@@ -68,9 +68,9 @@ export class Requeueing extends ThreeQueues {
     this.activeQ.close();
   }
 
-  /** Stage 1. */
+  /** Stage 2. Moves the pods whose backoff is over to the active queue. */
   flushBackoffQCompleted(): void {}
 
-  /** Stage 3. */
+  /** Stage 4. Moves the pods that have been in unschedulablePods for too long. */
   flushUnschedulablePodsLeftover(): void {}
 }
