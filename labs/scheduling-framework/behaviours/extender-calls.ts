@@ -139,7 +139,7 @@ export function extenderCallTests(lab: Builder): void {
             "optional/prioritize": "n2",
           }[calls.failed ?? ""] ?? "n3";
         t.expect(host, {
-          en: 'Of the extenders "first", "optional" and "last", only the second is ignorable. "first" refuses n1, "optional" gives n3 3 points, and the other two give n2 1 point each. The chosen node, or the error',
+          en: 'There are three extenders: "first", "optional" and "last". Only "optional" is ignorable. "first" rejects n1. "optional" scores n3 3, and the other two each score n2 1. The chosen node, or the error',
           zh: "first、optional、last 三个 Extender 里只有 optional 可以忽略。first 拒绝 n1；optional 给 n3 3 分，另外两个各给 n2 1 分。选中的节点，或者错误信息",
         }).toContain(expected);
       });
