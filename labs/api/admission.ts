@@ -3,43 +3,46 @@ import type { AdmissionOperation } from "./kubernetes/admission";
 import type { UserInfo } from "./kubernetes/authentication";
 import type { GroupVersionKind, GroupVersionResource, KubernetesObject } from "./kubernetes/meta";
 
-/** What is about to happen. Mutating plugins change `object` in place, or replace it. */
+/** The operation being admitted. Mutating plugins change `object` in place, or replace it. */
 export interface AdmissionAttributes {
   readonly operation: AdmissionOperation;
   readonly kind: GroupVersionKind;
   readonly resource: GroupVersionResource;
-  /** `""` if it is about the object itself. */
+  /** `""` if the request is for the object itself. */
   readonly subresource: string;
   readonly namespace: string;
   /** `""` for a create whose name is yet to be generated. */
   readonly name: string;
-  /** As it is to be stored; undefined for a deletion. */
+  /** The object to be stored; undefined for a delete. */
   object: KubernetesObject | undefined;
-  /** As it is stored; undefined for a create. */
+  /** The currently stored object; undefined for a create. */
   readonly oldObject: KubernetesObject | undefined;
   readonly userInfo: UserInfo;
-  /** Everything is checked, nothing is stored; nobody may do anything outside of the request. */
+  /** The request is checked but nothing is stored, and plugins must have no side effects. */
   readonly dryRun: boolean;
-  /** Texts for the user, whatever the outcome. */
+  /** Warnings for the user, which are returned whether or not the request succeeds. */
   readonly warnings: string[];
-  /** Of the mutating phase: the chain puts it here for its plugins. */
+  /** Set by the chain for its plugins during the mutating phase. */
   reinvocation?: ReinvocationContext;
 }
 
-/** Whether a second round of mutation is wanted (admission.ReinvocationContext). There is never a third. */
+/**
+ * Tracks whether a second round of mutation is needed (admission.ReinvocationContext). There is
+ * never a third.
+ */
 export interface ReinvocationContext {
-  /** This is the second round. */
+  /** True during the second round. */
   isReinvoke: boolean;
-  /** A plugin sets it that wants one. */
+  /** A plugin sets this to request a second round. */
   shouldReinvoke: boolean;
-  /** What plugins keep from the first round for the second, by the plugin's name. */
+  /** State that plugins carry from the first round to the second, by plugin name. */
   readonly values: Map<string, unknown>;
 }
 
 /** One plugin. It has `admit`, `validate`, or both. Either rejects with a `StatusError` to refuse the request. */
 export interface AdmissionPlugin extends Partial<MutationInterface>, Partial<ValidationInterface> {
   readonly name: string;
-  /** Whether it is to be asked at all. */
+  /** Whether the plugin should be called for this operation. */
   handles(operation: AdmissionOperation): boolean;
 }
 

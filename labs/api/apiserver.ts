@@ -13,11 +13,17 @@ import type {
 import type { PatchType } from "./client";
 import type { Watch } from "./machinery";
 
-/** What method and path of a request mean (endpoints/request/requestinfo.go). What does not apply is `""`. */
+/**
+ * The result of parsing a request's method and path (endpoints/request/requestinfo.go). Fields that
+ * do not apply are `""`.
+ */
 export interface RequestInfo {
   readonly isResourceRequest: boolean;
   readonly path: string;
-  /** `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`, `proxy`; for what is no resource, the method in lower case. */
+  /**
+   * `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection` or `proxy`.
+   * For a non-resource request, the HTTP method in lowercase.
+   */
   readonly verb: string;
   /** `api` or `apis`. */
   readonly apiPrefix: string;
@@ -27,19 +33,19 @@ export interface RequestInfo {
   readonly resource: string;
   readonly subresource: string;
   readonly name: string;
-  /** The path from the resource on: `["pods", "web", "log"]`. */
+  /** The path segments, starting with the resource: `["pods", "web", "log"]`. */
   readonly parts: readonly string[];
   readonly fieldSelector: string;
   readonly labelSelector: string;
 }
 
-/** What the filters have found out about a request so far. Each request has one of its own. */
+/** Per-request state that the filters fill in. */
 export interface RequestContext {
   info?: RequestInfo;
   user?: UserInfo;
-  /** Who really sent it, if `user` is somebody else by impersonation. */
+  /** The authenticated user, if `user` is being impersonated. */
   impersonator?: UserInfo;
-  /** Noted down when the request is over. */
+  /** Written to the audit log when the request ends. */
   readonly audit: { [annotation: string]: string };
 }
 
@@ -48,28 +54,32 @@ export type RequestHandler = (
   context: RequestContext,
 ) => Promise<HttpResponse>;
 
-/** Wraps a handler into something that comes before and after it. */
+/** Wraps a handler with code that runs before and after it. */
 export type Filter = (next: RequestHandler) => RequestHandler;
 
-/** Where an operation happens, and on whose behalf. */
+/** The namespace and user of an operation. */
 export interface StorageContext {
-  /** `""` for what lives in no namespace, and for lists of all. */
+  /** `""` for cluster-scoped resources, and for lists across all namespaces. */
   readonly namespace: string;
   readonly user: UserInfo;
-  /** Where texts for the user go, whatever the outcome. Absent if nobody tells the user. */
+  /** Collects warnings for the user. Absent if warnings are not returned. */
   readonly warnings?: string[];
 }
 
 /**
- * What a resource can do (registry/rest/rest.go); a method that is missing is one that the resource does not support (405). Everything is rejected with a `StatusError`.
- * Admission, validation and defaults are its business.
+ * The operations of a resource (registry/rest/rest.go). A missing method means that the operation
+ * is not supported (405). Methods reject with a `StatusError`. They are responsible for admission,
+ * validation and defaults.
  */
 export interface RESTStorage<T extends KubernetesObject = KubernetesObject> {
   get?(context: StorageContext, name: string, options: GetOptions): Promise<T>;
   list?(context: StorageContext, options: ListOptions): Promise<List<T>>;
   watch?(context: StorageContext, options: ListOptions): Promise<Watch<T>>;
   create?(context: StorageContext, object: T, options: CreateOptions): Promise<T>;
-  /** `update` with `created: true` if there was no such object, and the resource allows that. */
+  /**
+   * The result has `created: true` if the object did not exist and the resource allows creation on
+   * update.
+   */
   update?(
     context: StorageContext,
     name: string,
@@ -83,7 +93,10 @@ export interface RESTStorage<T extends KubernetesObject = KubernetesObject> {
     patch: unknown,
     options: PatchOptions,
   ): Promise<T>;
-  /** Resolves to the deleted object, or to what is left of it while finalizers or a grace period hold it. */
+  /**
+   * Resolves to the deleted object, or to its current state if finalizers or a grace period delay
+   * the deletion.
+   */
   delete?(context: StorageContext, name: string, options: DeleteOptions): Promise<T>;
   deleteCollection?(
     context: StorageContext,
@@ -92,7 +105,7 @@ export interface RESTStorage<T extends KubernetesObject = KubernetesObject> {
   ): Promise<List<T>>;
 }
 
-/** A resource, or a sub-resource, that a server serves. */
+/** A resource or subresource that a server serves. */
 export interface ServedResource {
   readonly group: string;
   readonly version: string;

@@ -4,7 +4,10 @@ import type { UserInfo } from "./kubernetes/authentication";
 
 /** Finds out who sent a request (authenticator.Request). */
 export interface Authenticator {
-  /** Resolves to undefined if the request shows nothing that this authenticator knows; rejects if what it shows is not valid. */
+  /**
+   * Resolves to undefined if the request has no credentials that this authenticator handles.
+   * Rejects if the credentials are invalid.
+   */
   authenticateRequest(request: HttpRequest): Promise<AuthenticationResult | undefined>;
 }
 
@@ -12,12 +15,15 @@ export interface AuthenticationResult {
   readonly user: UserInfo;
 }
 
-/** What somebody wants to do (authorizer.Attributes). */
+/** The action to authorize (authorizer.Attributes). */
 export interface AuthorizerAttributes {
   readonly user: UserInfo;
-  /** `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`, …; of a path that is no resource, the method in lower case. */
+  /**
+   * `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection` and so on.
+   * For a non-resource path, the HTTP method in lowercase.
+   */
   readonly verb: string;
-  /** Whether it is about a resource. If not, only `path` counts. */
+  /** Whether the request is for a resource. If not, it is identified by `path`. */
   readonly resourceRequest: boolean;
   readonly namespace: string;
   /** `""` is the core group. */
@@ -25,12 +31,12 @@ export interface AuthorizerAttributes {
   readonly apiVersion: string;
   readonly resource: string;
   readonly subresource: string;
-  /** `""` if no single object is meant. */
+  /** `""` if the request is not for a single object. */
   readonly name: string;
   readonly path: string;
 }
 
-/** `NoOpinion`: somebody else may know; if nobody does, it is refused. */
+/** `NoOpinion` defers to the next authorizer. If none has an opinion, the request is denied. */
 export type AuthorizerDecision = "Allow" | "Deny" | "NoOpinion";
 
 export interface AuthorizerResult {

@@ -16,17 +16,17 @@ import type {
 } from "./kubernetes/options";
 import type { Watch } from "./machinery";
 
-/** Slows down the requests of one client, whatever they ask for (util/flowcontrol.RateLimiter). */
+/** Limits the rate of all of a client's requests (util/flowcontrol.RateLimiter). */
 export interface RequestRateLimiter {
   /** Takes a token if there is one now. */
   tryAccept(): boolean;
-  /** Resolves once the caller may send. Callers are let through in the order in which they came. */
+  /** Resolves when the caller may send. Callers are served in arrival order. */
   wait(): Promise<void>;
-  /** Tokens that come in a second. */
+  /** Tokens added per second. */
   qps(): number;
 }
 
-/** One name of a patch format: the `Content-Type` of a PATCH. */
+/** A patch format, named by the `Content-Type` of the PATCH request. */
 export type PatchType =
   | "application/json-patch+json"
   | "application/merge-patch+json"
@@ -34,20 +34,20 @@ export type PatchType =
   | "application/apply-patch+yaml";
 
 /**
- * A request that is being put together. Every method returns the same request, so that calls can be chained; what is wrong is remembered, the
- * first mistake only, and comes out of `do` or `watch`.
+ * A request builder. Every method returns the same request, so calls can be chained. The first
+ * invalid call is recorded as an error, which `do` or `watch` rejects with.
  */
 export interface RESTRequest {
-  /** Puts the object's namespace into the path. `""`, for a list: of all namespaces. */
+  /** Adds the namespace to the path. For a list, `""` means all namespaces. */
   namespace(namespace: string): this;
   /** `"pods"`: the plural name, in lower case. */
   resource(resource: string): this;
   name(name: string): this;
-  /** What of the object is meant: `"status"`, `"scale"`, `"log"` … */
+  /** Sets the subresource, such as `"status"`, `"scale"` or `"log"`. */
   subResource(...segments: string[]): this;
   /** Adds segments at the end of the path. */
   suffix(...segments: string[]): this;
-  /** Replaces what the path begins with: `absPath("/apis")`. */
+  /** Replaces the path's prefix: `absPath("/apis")`. */
   absPath(...segments: string[]): this;
   /** Adds a query parameter; one name may be added several times. */
   param(name: string, value: string): this;
@@ -56,13 +56,19 @@ export interface RESTRequest {
   setHeader(name: string, value: string): this;
   /** The object to send, as JSON. */
   body(object: unknown): this;
-  /** How often it may be sent again; 10 unless told otherwise. */
+  /** The maximum number of retries. Defaults to 10. */
   maxRetries(count: number): this;
   /** Path and query, as they will be sent. */
   url(): string;
-  /** Sends it, again if the server asks for that, and resolves to the object that came back. Rejects with a `StatusError`, with what was wrong with the request, or with how the connection failed. */
+  /**
+   * Sends the request, retrying if the server asks for it, and resolves to the returned object.
+   * Rejects with a `StatusError`, an error from building the request, or a connection error.
+   */
   do<T>(): Promise<T>;
-  /** Sends it as a watch, and resolves once the stream has begun. Not slowed down by the client's rate limiter. */
+  /**
+   * Sends the request as a watch, and resolves when the stream has started. Watches bypass the
+   * client's rate limiter.
+   */
   watch<T>(): Promise<Watch<T>>;
 }
 
@@ -75,7 +81,10 @@ export interface RESTInterface {
   delete(): RESTRequest;
 }
 
-/** One resource, in one namespace if it has namespaces: what a generated client and the dynamic client have in common. */
+/**
+ * A client for one resource, in one namespace if the resource is namespaced. Both generated and
+ * dynamic clients implement it.
+ */
 export interface ResourceInterface<T extends KubernetesObject> {
   create(object: T, options?: CreateOptions): Promise<T>;
   /** Replaces the object. If its `resourceVersion` is not the stored one's, it rejects with a conflict. */
@@ -96,33 +105,33 @@ export interface ResourceInterface<T extends KubernetesObject> {
   ): Promise<T>;
 }
 
-/** A resource of which no namespace has been named yet: without one, lists and watches are of all namespaces. */
+/** A resource client without a namespace. Its lists and watches cover all namespaces. */
 export interface NamespaceableResourceInterface<
   T extends KubernetesObject,
 > extends ResourceInterface<T> {
   namespace(namespace: string): ResourceInterface<T>;
 }
 
-/** Any resource of any group, known by its name only (dynamic.Interface). */
+/** A client for any resource in any group, selected by name (dynamic.Interface). */
 export interface DynamicInterface {
   resource(resource: GroupVersionResource): NamespaceableResourceInterface<KubernetesObject>;
 }
 
-/** What a server serves. */
+/** Discovers the groups and resources that a server serves. */
 export interface DiscoveryInterface {
-  /** The groups with their versions, the core group (`""`) among them. */
+  /** The groups with their versions, including the core group (`""`). */
   serverGroups(): Promise<APIGroupList>;
   /** The resources of one version of a group: `"v1"`, `"apps/v1"`. */
   serverResourcesForGroupVersion(groupVersion: string): Promise<APIResourceList>;
-  /** Which resource a kind is served as. Rejects with a `NoKindMatchError` if none is. */
+  /** Finds the resource for a kind. Rejects with a `NoKindMatchError` if there is none. */
   restMapping(kind: GroupVersionKind): Promise<RESTMapping>;
 }
 
-/** Where the objects of a kind are to be found. */
+/** The resource that serves a kind. */
 export interface RESTMapping {
   readonly resource: GroupVersionResource;
   readonly groupVersionKind: GroupVersionKind;
-  /** Whether its objects live in namespaces. */
+  /** Whether the resource is namespaced. */
   readonly namespaced: boolean;
   readonly apiResource: APIResource;
 }

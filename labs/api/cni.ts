@@ -22,9 +22,9 @@ export interface CNIAddress {
 }
 
 export interface CNIRoute {
-  /** Where it leads: `0.0.0.0/0` is everywhere. */
+  /** The destination. `0.0.0.0/0` matches every address. */
   readonly dst: string;
-  /** The next machine on the way. */
+  /** The next hop. */
   readonly gw?: string;
   readonly mtu?: number;
   readonly advmss?: number;
@@ -49,7 +49,7 @@ export interface CNIResult {
   readonly dns?: CNIDNS;
 }
 
-/** Which interface of which container a call is about. */
+/** Identifies the container and interface for a call. */
 export interface CNIArgs {
   readonly containerID: string;
   /** The interface inside the container, such as `eth0`. */
@@ -75,7 +75,10 @@ export interface AddressRange {
   readonly gateway?: string;
 }
 
-/** What a plugin reads with each call. Apart from this, it knows only what it has stored on the node. */
+/**
+ * The configuration that a plugin gets with each call. Its only other state is what it has stored
+ * on the node.
+ */
 export interface CNIPluginConfig {
   /** The plugin's name. */
   readonly type: string;
@@ -93,7 +96,7 @@ export interface CNIPluginConfig {
   readonly [field: string]: unknown;
 }
 
-/** The calls of the specification. An error can be a CNIError or any other error. */
+/** The operations in the CNI specification. They may throw a CNIError or any other error. */
 export interface CNIPlugin {
   /** Connects a container to the network. */
   add(args: CNIArgs, config: CNIPluginConfig): Promise<CNIResult>;
@@ -108,15 +111,18 @@ export interface CNIPlugin {
 }
 
 /**
- * A folder on the node's disk. All runs of a plugin see the same files. They stay when a plugin exits or is killed. While one run waits for a call to
- * return, others continue.
+ * A directory on the node's disk. All runs of a plugin see the same files, which persist when a
+ * plugin exits or is killed. Other runs can proceed while one awaits a call.
  */
 export interface SharedFolder {
   /** The names of all files, in order. */
   list(): Promise<string[]>;
   /** Undefined if there is no such file. */
   read(name: string): Promise<string | undefined>;
-  /** Creates a new file, in one step. Returns false and changes nothing if the file exists. So if two runs try at the same time, only one succeeds. */
+  /**
+   * Creates a new file atomically. Returns false and changes nothing if the file exists, so only
+   * one of two concurrent attempts succeeds.
+   */
   create(name: string, text: string): Promise<boolean>;
   /** Creates the file, or replaces its content. */
   write(name: string, text: string): Promise<void>;
@@ -140,15 +146,16 @@ export interface NetworkLink {
 export interface NetworkRoute {
   /** `0.0.0.0/0` or `::/0` is the default route. */
   readonly dst: string;
-  /** The next machine on the way. Missing if the destination can be reached directly. */
+  /** The next hop. Missing if the destination is directly reachable. */
   readonly gw?: string;
   /** The interface through which packets leave. */
   readonly dev: string;
 }
 
 /**
- * The network of a node and of the namespaces on it, as the command `ip` shows and changes it. Without `netns` a call is about the node itself. A change is
- * made at once; one that cannot be made throws an error, such as "File exists".
+ * The network of a node and its network namespaces, as the `ip` command sees it. Without `netns`, a
+ * call applies to the node itself. Changes take effect immediately. An invalid change throws an
+ * error, such as "File exists".
  */
 export interface NodeNetwork {
   /** Empty if there is no such namespace. */
@@ -157,27 +164,32 @@ export interface NodeNetwork {
   routes(netns?: string): NetworkRoute[];
   /** `ip link add <name> type bridge`. */
   addBridge(name: string): void;
-  /** Lays a cable from the node into a namespace. Returns the name of the node's end; the other end gets the name that you choose. */
+  /**
+   * Creates a veth pair between the node and a namespace. Returns the name of the node's end. The
+   * other end gets the name that you choose.
+   */
   addVeth(ifName: string, netns: string): string;
   /** `ip link set <name> master <bridge>`: plugs an interface of the node into a bridge. */
   setMaster(name: string, bridge: string): void;
-  /** `ip link delete <name>`. Deleting one end of a cable also deletes the other. */
+  /** `ip link delete <name>`. Deleting one end of a veth pair also deletes the other. */
   deleteLink(name: string, netns?: string): void;
-  /** `ip address add <address> dev <name>`. The subnet of the address can be reached directly from then on: a route says so. */
+  /**
+   * `ip address add <address> dev <name>`. This also adds a direct route to the address's subnet.
+   */
   addAddress(name: string, address: string, netns?: string): void;
-  /** `ip route add <dst> via <gw>`. The next machine must be one that can be reached directly. */
+  /** `ip route add <dst> via <gw>`. The next hop must be directly reachable. */
   addRoute(dst: string, gw: string, netns?: string): void;
   /** `ip route delete <dst>`. */
   deleteRoute(dst: string, netns?: string): void;
 }
 
-/** The programs in the node's folder of plugins, usually /opt/cni/bin. */
+/** The programs in the node's plugin directory, usually /opt/cni/bin. */
 export interface PluginRunner {
   /** Whether there is a plugin of that name. */
   has(type: string): boolean;
   /**
-   * Starts the plugin that `config.type` names, for one call. Resolves to what it writes: a result for ADD, nothing for all others. `args` is empty for STATUS
-   * and GC.
+   * Runs the plugin named by `config.type` for one call. Resolves to its output: a result for ADD,
+   * and nothing otherwise. `args` is empty for STATUS and GC.
    */
   run(
     command: "ADD" | "DEL" | "CHECK" | "STATUS" | "GC",

@@ -2,17 +2,17 @@
 // (pkg/apis/services.go), fields those of runtime/v1. Times are milliseconds. Where a name is taken by the Kubernetes API, `CRI` stands in front.
 import type { ImageUser } from "./semantics/image-user";
 
-/** Which pod a sandbox is for. On one node, two sandboxes never have the same metadata. */
+/** Identifies a sandbox's pod. Two sandboxes on one node never have the same metadata. */
 export interface PodSandboxMetadata {
   /** The pod's name. */
   readonly name: string;
   readonly namespace: string;
   readonly uid: string;
-  /** 0 for the pod's first sandbox, one more for each that replaces it. */
+  /** 0 for the pod's first sandbox, incremented for each replacement. */
   readonly attempt: number;
 }
 
-/** Whose network a sandbox has: its own, or the node's. */
+/** Whether a sandbox has its own network or uses the node's. */
 export type NamespaceMode = "POD" | "NODE";
 
 export interface PodSandboxConfig {
@@ -21,15 +21,15 @@ export interface PodSandboxConfig {
   readonly linux?: {
     readonly securityContext: { readonly namespaceOptions: { readonly network: NamespaceMode } };
   };
-  /** What sandboxes can be selected by. */
+  /** Labels for selecting sandboxes. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** Anything else that is to be kept with the sandbox. */
+  /** Other data to store with the sandbox. */
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
 export type PodSandboxState = "SANDBOX_READY" | "SANDBOX_NOTREADY";
 
-/** A sandbox as a list shows it. */
+/** A sandbox, as returned in a list. */
 export interface PodSandbox {
   readonly id: string;
   readonly metadata: PodSandboxMetadata;
@@ -40,9 +40,9 @@ export interface PodSandbox {
 }
 
 export interface PodSandboxStatus extends PodSandbox {
-  /** The pod's address; "" when the network is gone. */
+  /** The pod's IP address, or "" after the network is torn down. */
   readonly network: { readonly ip: string };
-  /** `POD` if absent. */
+  /** Defaults to `POD`. */
   readonly linux?: {
     readonly namespaces: { readonly options: { readonly network: NamespaceMode } };
   };
@@ -52,14 +52,17 @@ export interface PodSandboxStatus extends PodSandbox {
 export interface PodSandboxFilter {
   readonly id?: string;
   readonly state?: PodSandboxState;
-  /** Each of these labels, with this value. */
+  /** Matches only if all of these labels have these values. */
   readonly labelSelector?: Readonly<Record<string, string>>;
 }
 
-/** Which container of a pod it is. In one sandbox, two containers never have the same metadata. */
+/**
+ * Identifies a container within its pod. Two containers in one sandbox never have the same
+ * metadata.
+ */
 export interface ContainerMetadata {
   readonly name: string;
-  /** 0 for the first, one more for each restart: a container that has ended is never started again. */
+  /** 0 at first, incremented for each restart. A restart always creates a new container. */
   readonly attempt: number;
 }
 
@@ -74,7 +77,7 @@ export interface ContainerConfig {
   readonly image: ImageSpec;
   /** Replaces the image's `Entrypoint` and `Cmd`. */
   readonly command?: readonly string[];
-  /** Replace the image's `Cmd`. */
+  /** Replaces the image's `Cmd`. */
   readonly args?: readonly string[];
   readonly workingDir?: string;
   readonly envs?: readonly { readonly key: string; readonly value: string }[];
@@ -85,7 +88,7 @@ export interface ContainerConfig {
 export type CRIContainerState =
   "CONTAINER_CREATED" | "CONTAINER_RUNNING" | "CONTAINER_EXITED" | "CONTAINER_UNKNOWN";
 
-/** A container as a list shows it (runtime/v1 `Container`). */
+/** A container, as returned in a list (runtime/v1 `Container`). */
 export interface CRIContainer {
   readonly id: string;
   readonly podSandboxId: string;
@@ -103,7 +106,7 @@ export interface CRIContainer {
 export interface CRIContainerStatus extends Omit<CRIContainer, "podSandboxId"> {
   /** 0 until it starts. */
   readonly startedAt: number;
-  /** 0 until it ends. */
+  /** 0 until it exits. */
   readonly finishedAt: number;
   readonly exitCode: number;
 }
@@ -125,16 +128,21 @@ export interface CRIImage extends ImageUser {
 }
 
 /**
- * What the kubelet asks a runtime to do with sandboxes and containers. Errors are RpcErrors. The kubelet repeats a call whose answer it has not
- * seen, so stopping or removing what is stopped or gone already succeeds.
+ * The runtime's operations on sandboxes and containers, which the kubelet calls. Errors are
+ * RpcErrors. The kubelet retries a call if it gets no response, so stopping and removing must be
+ * idempotent.
  */
 export interface RuntimeService {
   /**
-   * Makes a pod's sandbox, with its network, and returns its id. It is ready when this resolves. The handler comes from the pod's RuntimeClass and names the
-   * low-level runtime for the pod's containers; "" is the usual one.
+   * Creates a pod's sandbox with its network, and returns its id once it is ready. The handler
+   * comes from the pod's RuntimeClass and names the low-level runtime for its containers; "" is the
+   * default.
    */
   runPodSandbox(config: PodSandboxConfig, runtimeHandler?: string): Promise<string>;
-  /** Ends all that runs in the sandbox, by force, and gives its network back. No error if that has been done, or there is no such sandbox. */
+  /**
+   * Kills everything in the sandbox and releases its network. Succeeds if the sandbox is already
+   * stopped or does not exist.
+   */
   stopPodSandbox(podSandboxId: string): Promise<void>;
   /** Removes the sandbox and all its containers, running or not. No error if there is no such sandbox. */
   removePodSandbox(podSandboxId: string): Promise<void>;
@@ -142,7 +150,7 @@ export interface RuntimeService {
   podSandboxStatus(podSandboxId: string): Promise<PodSandboxStatus>;
   listPodSandbox(filter?: PodSandboxFilter): Promise<PodSandbox[]>;
 
-  /** Makes a container in a sandbox, without starting it, and returns its id. */
+  /** Creates a container in a sandbox without starting it, and returns its id. */
   createContainer(
     podSandboxId: string,
     config: ContainerConfig,
@@ -151,10 +159,11 @@ export interface RuntimeService {
   /** Starts a container that was created. */
   startContainer(containerId: string): Promise<void>;
   /**
-   * Asks the container to end, and kills it after `timeout` ms. No error if it has ended, or there is no such container.
+   * Asks the container to stop, and kills it after `timeout` ms. Succeeds if it has already exited
+   * or does not exist.
    */
   stopContainer(containerId: string, timeout: number): Promise<void>;
-  /** Removes a container; one that runs is killed first. No error if there is no such container. */
+  /** Removes a container, killing it first if it is running. Succeeds if it does not exist. */
   removeContainer(containerId: string): Promise<void>;
   /** All containers that match, whatever their state. */
   listContainers(filter?: ContainerFilter): Promise<CRIContainer[]>;
@@ -162,19 +171,19 @@ export interface RuntimeService {
   containerStatus(containerId: string): Promise<CRIContainerStatus>;
 }
 
-/** What a command in a container has answered. */
+/** The result of a command in a container. */
 export interface ExecSyncResponse {
   readonly stdout: string;
   readonly stderr: string;
-  /** 0 for success. Anything else is an answer as well, not an error of the call. */
+  /** 0 for success. A nonzero exit code is a normal result, not an error of the call. */
   readonly exitCode: number;
 }
 
 /** Runs commands in containers. Upstream this is a part of RuntimeService. */
 export interface CommandRunner {
   /**
-   * Runs a command in a running container, and resolves when it has ended. After `timeout` ms the command is killed, and the call fails with
-   * `DEADLINE_EXCEEDED`; 0 means no limit.
+   * Runs a command in a running container, and resolves when it exits. After `timeout` ms the
+   * command is killed, and the call fails with `DEADLINE_EXCEEDED`; 0 means no limit.
    */
   execSync(
     containerId: string,
@@ -183,10 +192,10 @@ export interface CommandRunner {
   ): Promise<ExecSyncResponse>;
 }
 
-/** What the kubelet asks a runtime to do with images (upstream's ImageManagerService). */
+/** The runtime's operations on images, which the kubelet calls (upstream's ImageManagerService). */
 export interface ImageService {
   listImages(): Promise<CRIImage[]>;
-  /** Undefined if the image is not on the node: that is an answer, not an error. */
+  /** Resolves to undefined if the image is not on the node. That is not an error. */
   imageStatus(image: ImageSpec): Promise<CRIImage | undefined>;
   /** Fetches the image from its registry and returns its id. */
   pullImage(image: ImageSpec): Promise<string>;
@@ -198,6 +207,6 @@ export interface ImageService {
 export interface PodNetwork {
   /** Creates a network namespace with an address. */
   setUp(podSandboxId: string): Promise<{ readonly ip: string; readonly netns: string }>;
-  /** Gives both back. No error if this has been done before. */
+  /** Releases the namespace and the address. Succeeds if they are already released. */
   tearDown(podSandboxId: string): Promise<void>;
 }

@@ -18,13 +18,16 @@ export interface VolumeCapability {
   readonly block?: Readonly<Record<string, never>>;
 }
 
-/** A size in bytes: at least `requiredBytes`, at most `limitBytes`. A bound that is absent or 0 does not count. */
+/**
+ * A size in bytes, between `requiredBytes` and `limitBytes`. A bound that is absent or 0 is
+ * ignored.
+ */
 export interface CapacityRange {
   readonly requiredBytes?: number;
   readonly limitBytes?: number;
 }
 
-/** What a new volume is filled with. */
+/** The source of a new volume's initial data. */
 export interface VolumeContentSource {
   readonly snapshot?: { readonly snapshotId: string };
   readonly volume?: { readonly volumeId: string };
@@ -38,7 +41,7 @@ export interface CSIVolume {
 }
 
 export interface CreateVolumeRequest {
-  /** Chosen by Kubernetes. A repeated call has the same name. The driver answers with an id of its own. */
+  /** Chosen by Kubernetes, and the same in each retry. The driver responds with its own id. */
   readonly name: string;
   readonly capacityRange?: CapacityRange;
   readonly volumeCapabilities: readonly VolumeCapability[];
@@ -64,13 +67,13 @@ export interface ControllerPublishVolumeRequest {
 
 export interface ControllerUnpublishVolumeRequest {
   readonly volumeId: string;
-  /** "": from every node. */
+  /** "" means every node. */
   readonly nodeId: string;
 }
 
 export interface NodeStageVolumeRequest {
   readonly volumeId: string;
-  /** A folder on the node that exists already; one for each volume. */
+  /** An existing directory on the node, one per volume. */
   readonly stagingTargetPath: string;
   readonly volumeCapability?: VolumeCapability;
 }
@@ -114,14 +117,14 @@ export interface CSINodeService {
   nodeUnpublishVolume(request: NodeUnpublishVolumeRequest): Promise<void>;
 }
 
-/** A disk of a cloud. */
+/** A cloud disk. */
 export interface CloudDisk {
   readonly id: string;
   readonly name: string;
   readonly sizeBytes: number;
   /** The disk or snapshot that it was made from. */
   readonly sourceId?: string;
-  /** Set when the disk is created. The cloud keeps them and gives them no meaning. */
+  /** Set when the disk is created. The cloud stores them but does not interpret them. */
   readonly tags: Readonly<Record<string, string>>;
   /** Settings such as `iops`, which can change at any time. */
   readonly performance: Readonly<Record<string, string>>;
@@ -143,7 +146,10 @@ export interface CloudSnapshot {
   readonly createdAt: number;
 }
 
-/** What a cloud offers for disks. Its errors are RpcErrors. A change fails if it has been made already, so look first at what is there. */
+/**
+ * The cloud's disk API. Its errors are RpcErrors. The calls are not idempotent, so check the
+ * current state before you change it.
+ */
 export interface CloudDisks {
   listDisks(): Promise<CloudDisk[]>;
   /** Undefined if there is no such disk. */
@@ -176,15 +182,15 @@ export interface CloudDisks {
   deleteSnapshot(id: string): Promise<void>;
 }
 
-/** A line of a node's table of mounts (k8s.io/mount-utils). */
+/** An entry in a node's mount table (k8s.io/mount-utils). */
 export interface MountPoint {
-  /** What is mounted: a device, or with `bind` a folder. */
+  /** The source: a device, or a directory for a bind mount. */
   readonly device: string;
   readonly path: string;
   readonly opts: readonly string[];
 }
 
-/** Mounts on one node, as Linux does them. The table of mounts outlives the driver. */
+/** Linux mounts on one node. The mount table survives a restart of the driver. */
 export interface Mounter {
   /** The device of a volume that is attached to this node, such as `/dev/disk/by-id/vol-1`; undefined if it is not attached. */
   findDevice(volumeId: string): Promise<string | undefined>;

@@ -9,8 +9,8 @@ export interface DockerContainerConfig {
   readonly image: string;
   readonly labels?: Readonly<Record<string, string>>;
   /**
-   * Absent: the container gets a network, and an address, of its own. `container:<id>`: it shares those of another container, which has to be
-   * running when this one starts.
+   * If absent, the container gets its own network and IP address. With `container:<id>`, it shares
+   * those of another container, which must be running when this one starts.
    */
   readonly networkMode?: string;
 }
@@ -23,13 +23,13 @@ export interface DockerContainer {
   readonly imageId: string;
   readonly state: DockerContainerState;
   readonly exitCode: number;
-  /** Times are milliseconds; 0 for what has not happened. */
+  /** Times are in milliseconds, and 0 until the event has happened. */
   readonly createdAt: number;
   readonly startedAt: number;
   readonly finishedAt: number;
   readonly labels: Readonly<Record<string, string>>;
   readonly networkMode: string;
-  /** Its address while it runs, else "". */
+  /** Its IP address while it is running, and "" otherwise. */
   readonly ipAddress: string;
 }
 
@@ -42,25 +42,28 @@ export interface DockerImage {
 }
 
 export interface DockerListOptions {
-  /** Also those that do not run, as `docker ps -a` does. */
+  /** Includes stopped containers, as `docker ps -a` does. */
   readonly all?: boolean;
-  /** Only those that have each of these labels, with this value. */
+  /** Includes only containers that have all of these labels with these values. */
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** What the engine refuses is thrown as a DockerError. */
+/** The Docker Engine's API. Its errors are thrown as DockerErrors. */
 export interface DockerClient {
   /** Returns the new container's id. 404: no such image on the node. 409: the name is taken. */
   createContainer(name: string, config: DockerContainerConfig): Promise<string>;
-  /** Does nothing if it runs already. 404: no such container. */
+  /** Does nothing if it is already running. 404: no such container. */
   startContainer(id: string): Promise<void>;
-  /** Asks it to end, and kills it after `timeout` ms. Does nothing if it does not run. 404: no such container. */
+  /**
+   * Asks it to stop, and kills it after `timeout` ms. Does nothing if it is not running. 404: no
+   * such container.
+   */
   stopContainer(id: string, timeout: number): Promise<void>;
   /** 404: no such container. 409: it is running, and `force` was not given. */
   removeContainer(id: string, options?: { readonly force?: boolean }): Promise<void>;
   /** 404: no such container. */
   inspectContainer(id: string): Promise<DockerContainer>;
-  /** Only running containers, unless told otherwise. */
+  /** Lists only running containers by default. */
   listContainers(options?: DockerListOptions): Promise<DockerContainer[]>;
 
   /** 404: the registry has no such image. */
@@ -68,6 +71,9 @@ export interface DockerClient {
   /** By a name or an id. 404: it is not on the node. */
   inspectImage(image: string): Promise<DockerImage>;
   listImages(): Promise<DockerImage[]>;
-  /** Takes one name away, and the image itself with the last of them. 404: it is not on the node. 409: an id that has names in several repositories. */
+  /**
+   * Removes one name, and the image itself if that was its last name. 404: it is not on the node.
+   * 409: an id was given that has names in several repositories.
+   */
   removeImage(image: string): Promise<void>;
 }

@@ -9,20 +9,27 @@ export interface KeyValue {
   readonly createRevision: number;
   /** The revision of the last put of the key. Kubernetes calls it `resourceVersion`. */
   readonly modRevision: number;
-  /** How many puts the key has seen since it was created: 1 after the first. Revisions are the store's, versions are the key's. */
+  /**
+   * The number of puts since the key was created, starting at 1. Revisions count per store, and
+   * versions count per key.
+   */
   readonly version: number;
-  /** The lease that the key hangs on; 0 if none. */
+  /** The lease that the key is attached to, or 0. */
   readonly lease: number;
 }
 
 export interface ResponseHeader {
-  /** The store's revision when the request had been carried out. For a write that changed something it is that change's. */
+  /**
+   * The store's revision after the request. For a write that changed something, this is the
+   * revision of that change.
+   */
   readonly revision: number;
 }
 
 /**
- * Keys to look at. Without `rangeEnd` it is the one `key`; with it, all keys in `[key, rangeEnd)`. A `rangeEnd` of `"\0"` means: all from `key`
- * on. For all keys that begin with a prefix, `rangeEnd` is the prefix with its last character raised by one: `{ key: "/a/", rangeEnd: "/a0" }`.
+ * A set of keys. Without `rangeEnd` it is just `key`; with it, all keys in `[key, rangeEnd)`. A
+ * `rangeEnd` of `"\0"` means all keys from `key` on. To select a prefix, set `rangeEnd` to the
+ * prefix with its last character incremented: `{ key: "/a/", rangeEnd: "/a0" }`.
  */
 export interface KeyRange {
   readonly key: string;
@@ -30,42 +37,42 @@ export interface KeyRange {
 }
 
 export interface RangeRequest extends KeyRange {
-  /** At most so many keys are returned; 0, the default, or less means all. */
+  /** The maximum number of keys to return. 0 (the default) or less means no limit. */
   readonly limit?: number;
-  /** The revision to look at; 0, the default, or less means now. */
+  /** The revision to read at. 0 (the default) or less means the latest. */
   readonly revision?: number;
-  /** Only `count` is wanted: `kvs` stays empty. */
+  /** Returns only `count`, and leaves `kvs` empty. */
   readonly countOnly?: boolean;
 }
 
 export interface RangeResponse {
-  /** Its revision is the store's now, also if an older one was looked at. */
+  /** It has the store's current revision, even if an older revision was read. */
   readonly header: ResponseHeader;
-  /** In the order of keys. */
+  /** Sorted by key. */
   readonly kvs: readonly KeyValue[];
-  /** Whether `limit` has cut off keys. */
+  /** Whether keys were omitted because of `limit`. */
   readonly more: boolean;
-  /** How many keys are in the range, whatever the limit. */
+  /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
 }
 
 export interface PutRequest {
   readonly key: string;
   readonly value: string;
-  /** The lease that the key is to hang on; 0, the default, takes it off the lease that it hung on. */
+  /** The lease to attach the key to. 0 (the default) detaches it from its current lease. */
   readonly lease?: number;
-  /** Asks for the key as it was before. */
+  /** Requests the key's previous state. */
   readonly prevKv?: boolean;
 }
 
 export interface PutResponse {
   readonly header: ResponseHeader;
-  /** If it was asked for, and the key existed. */
+  /** Set if it was requested and the key existed. */
   readonly prevKv?: KeyValue;
 }
 
 export interface DeleteRangeRequest extends KeyRange {
-  /** Asks for the keys as they were before. */
+  /** Requests the keys' previous states. */
   readonly prevKv?: boolean;
 }
 
@@ -73,15 +80,16 @@ export interface DeleteRangeResponse {
   readonly header: ResponseHeader;
   /** How many keys were deleted. If it is 0, the revision has not changed. */
   readonly deleted: number;
-  /** If they were asked for; otherwise empty. */
+  /** Empty unless they were requested. */
   readonly prevKvs: readonly KeyValue[];
 }
 
 export type CompareResult = "=" | "!=" | "<" | ">";
 
 /**
- * A question about a key, or about every key of a range: is what `target` names equal to (less than …) the field given here? Of a key that does
- * not exist, all numbers are 0, and no comparison of its value holds.
+ * A comparison of the field named by `target` with the value given here, for one key or every key
+ * in a range. For a key that does not exist, all numbers are 0, and every comparison of its value
+ * is false.
  */
 export type Compare = KeyRange & { readonly result: CompareResult } & (
     | { readonly target: "value"; readonly value: string }
@@ -91,19 +99,22 @@ export type Compare = KeyRange & { readonly result: CompareResult } & (
     | { readonly target: "lease"; readonly lease: number }
   );
 
-/** One operation of a transaction. (etcd also knows transactions inside transactions; here there are none.) */
+/** One operation in a transaction. Unlike in etcd, transactions cannot be nested. */
 export type RequestOp =
   | { readonly requestRange: RangeRequest }
   | { readonly requestPut: PutRequest }
   | { readonly requestDeleteRange: DeleteRangeRequest };
 
-/** What a `RequestOp` of the same kind led to. */
+/** The result of a `RequestOp` of the same kind. */
 export type ResponseOp =
   | { readonly responseRange: RangeResponse }
   | { readonly responsePut: PutResponse }
   | { readonly responseDeleteRange: DeleteRangeResponse };
 
-/** If every comparison holds, then `success`, otherwise `failure`: at one moment, all of it or nothing. */
+/**
+ * Runs `success` if every comparison is true, and `failure` otherwise. The whole transaction is
+ * atomic.
+ */
 export interface TxnRequest {
   readonly compare?: readonly Compare[];
   readonly success?: readonly RequestOp[];
@@ -112,15 +123,20 @@ export interface TxnRequest {
 
 export interface TxnResponse {
   readonly header: ResponseHeader;
-  /** Whether all comparisons held. */
+  /** Whether all comparisons were true. */
   readonly succeeded: boolean;
   /** One for each operation that was carried out, in order. */
   readonly responses: readonly ResponseOp[];
 }
 
-/** Keys and values with all their revisions. Every method answers at once, or throws an {@link EtcdError} and changes nothing. */
+/**
+ * A key-value store with history. Every method returns synchronously, or throws an {@link
+ * EtcdError} and changes nothing.
+ */
 export interface KV {
-  /** Throws ErrEmptyKey; ErrFutureRev for a revision that has not been yet; ErrCompacted for one that is no longer kept. */
+  /**
+   * Throws ErrEmptyKey, ErrFutureRev for a future revision, or ErrCompacted for a compacted one.
+   */
   range(request: RangeRequest): RangeResponse;
   /** Throws ErrEmptyKey; ErrLeaseNotFound if there is no such lease. */
   put(request: PutRequest): PutResponse;
@@ -129,8 +145,9 @@ export interface KV {
   /** Throws what its operations throw; ErrTooManyOps; ErrDuplicateKey if one list puts a key twice, or puts and deletes it. */
   txn(request: TxnRequest): TxnResponse;
   /**
-   * Forgets what is not needed any more to look at `revision` or a later one. Throws ErrCompacted if that was done before for this revision or a
-   * later one, ErrFutureRev if the store has not come to it.
+   * Discards the history that is not needed to read `revision` or later. Throws ErrCompacted if the
+   * store is already compacted up to this revision or a later one, and ErrFutureRev for a future
+   * revision.
    */
   compact(revision: number): void;
 }
@@ -138,15 +155,24 @@ export interface KV {
 /** A change of one key. */
 export interface EtcdEvent {
   readonly type: "PUT" | "DELETE";
-  /** The key as it is now. After a DELETE it is `key` and `modRevision`, the revision of the deletion; the rest is empty or 0. */
+  /**
+   * The key's new state. After a DELETE, only `key` and `modRevision` (the revision of the
+   * deletion) are set, and the rest is empty or 0.
+   */
   readonly kv: KeyValue;
-  /** The key as it was before: if it was asked for, the key existed, and its past is not compacted. */
+  /**
+   * The key's previous state. Set if it was requested, the key existed, and that state is not
+   * compacted.
+   */
   readonly prevKv?: KeyValue;
 }
 
 /** Which changes to watch. An empty `key` is the smallest key there is. */
 export interface WatchCreateRequest extends KeyRange {
-  /** The first revision of interest, which may lie in the past or in the future; 0, the default, means from the next change on. */
+  /**
+   * The first revision to report, in the past or the future. 0 (the default) starts with the next
+   * change.
+   */
   readonly startRevision?: number;
   /** Asks for `EtcdEvent.prevKv`. */
   readonly prevKv?: boolean;
@@ -156,15 +182,24 @@ export interface WatchCreateRequest extends KeyRange {
 export interface WatchResponse {
   readonly header: ResponseHeader;
   readonly events: readonly EtcdEvent[];
-  /** The watch is over: this is its last response. */
+  /** The watch has ended, and this is its last response. */
   readonly canceled: boolean;
-  /** If the watch ended because what it needed next is compacted: the revision of the compaction, the first that can be watched from. Otherwise 0. */
+  /**
+   * If the watch ended because the next revision it needed was compacted, this is the earliest
+   * revision that can be watched. Otherwise it is 0.
+   */
   readonly compactRevision: number;
 }
 
-/** A watch that is under way: `for await (const response of watch) …`. It ends after a response with `canceled`, or after `cancel()`. */
+/**
+ * An open watch: `for await (const response of watch) …`. It ends after a response with `canceled`,
+ * or after `cancel()`.
+ */
 export interface WatchChan extends AsyncIterable<WatchResponse> {
-  /** The next response; waits until there is one. Undefined once the watch is over and everything has been taken. */
+  /**
+   * Waits for the next response. Undefined once the watch has ended and all responses have been
+   * read.
+   */
   next(): Promise<WatchResponse | undefined>;
   /** Ends the watch from the reader's side. */
   cancel(): void;
@@ -172,34 +207,38 @@ export interface WatchChan extends AsyncIterable<WatchResponse> {
 
 export interface Watcher {
   /**
-   * Watches a key or a range: every change from the start revision on, once, in order and without a gap. A reader that is slow holds nobody up;
-   * it gets later what it has missed. Throws nothing: a watch that cannot be, ends with `canceled`.
+   * Watches a key or a range. Every change from the start revision on is delivered once, in order
+   * and without gaps. A slow reader blocks no one, and catches up later. This never throws: an
+   * invalid watch ends with `canceled`.
    */
   watch(request: WatchCreateRequest): WatchChan;
 }
 
-/** What `timeToLive` tells of a lease. Times in milliseconds (etcd itself counts in seconds). */
+/** The result of `timeToLive`. Times are in milliseconds (etcd itself uses seconds). */
 export interface LeaseStatus {
   readonly id: number;
-  /** How long it has left. */
+  /** The time remaining. */
   readonly ttl: number;
-  /** How long it is given by a grant, and again by each keep-alive. */
+  /** The full TTL, which each keep-alive restores. */
   readonly grantedTTL: number;
-  /** What hangs on it, sorted. */
+  /** The keys attached to it, sorted. */
   readonly keys: readonly string[];
 }
 
-/** Leases: keys that are put with one are deleted when it ends. Times in milliseconds. */
+/**
+ * Manages leases. When a lease ends, the keys attached to it are deleted. Times are in
+ * milliseconds.
+ */
 export interface Lessor {
   /** Grants a lease for `ttl` milliseconds, and returns its id. Throws ErrLeaseExist if `id` is given and taken, ErrLeaseTTLTooLarge. */
   grant(ttl: number, id?: number): number;
   /** Ends a lease now and deletes its keys, with one revision for all of them. Throws ErrLeaseNotFound. */
   revoke(id: number): void;
-  /** Lets the lease run for its whole time again, from now. Throws ErrLeaseNotFound. */
+  /** Renews the lease for its full TTL, starting now. Throws ErrLeaseNotFound. */
   keepAliveOnce(id: number): void;
   /** Throws ErrLeaseNotFound. */
   timeToLive(id: number): LeaseStatus;
-  /** All that have not ended, in the order of their ids. */
+  /** All active leases, sorted by id. */
   leases(): readonly number[];
 }
 
@@ -216,7 +255,7 @@ export type EtcdErrorName =
   | "ErrLeaseExist"
   | "ErrLeaseTTLTooLarge";
 
-/** What a store throws. Ask for its `name`; `message` is etcd's own. */
+/** An error from the store. Check its `name`; the `message` is the same as etcd's. */
 export interface EtcdError extends Error {
   readonly name: EtcdErrorName;
 }

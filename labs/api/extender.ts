@@ -3,26 +3,29 @@ import type { List } from "./kubernetes/meta";
 import type { Node } from "./kubernetes/node";
 import type { Pod } from "./kubernetes/pod";
 
-/** The body of a request to filter or to prioritize. Which of the two lists it has, `nodeCacheCapable` says. */
+/**
+ * The body of a filter or prioritize request. `nodeCacheCapable` decides which of the two lists it
+ * has.
+ */
 export interface ExtenderArgs {
   readonly Pod: Pod;
   readonly Nodes?: List<Node>;
   readonly NodeNames?: readonly string[];
 }
 
-/** The answer to a request to filter. */
+/** The response to a filter request. */
 export interface ExtenderFilterResult {
   readonly Nodes?: List<Node>;
   readonly NodeNames?: readonly string[];
-  /** Node to reason; preempting pods may help. */
+  /** Maps each rejected node to a reason. Preemption may help on these nodes. */
   readonly FailedNodes?: Readonly<Record<string, string>>;
-  /** The same, but preempting pods would not help. Comes before `FailedNodes`. */
+  /** Like `FailedNodes`, but preemption would not help. It takes precedence over `FailedNodes`. */
   readonly FailedAndUnresolvableNodes?: Readonly<Record<string, string>>;
-  /** Not empty: something broke. */
+  /** An error message, or empty if there was no error. */
   readonly Error?: string;
 }
 
-/** The answer to a request to prioritize is a list of these. */
+/** One item in the response to a prioritize request. */
 export interface HostPriority {
   readonly Host: string;
   /** 0 to 10. */
@@ -39,10 +42,13 @@ export interface ExtenderConfig {
   readonly prioritizeVerb?: string;
   /** How much its scores count. */
   readonly weight?: number;
-  /** Does it know the nodes by itself? Then names are enough. */
+  /** If the extender has its own node cache, it is sent only node names. */
   readonly nodeCacheCapable?: boolean;
-  /** May scheduling go on without it when it is down? */
+  /** Whether scheduling may continue without the extender when it is down. */
   readonly ignorable?: boolean;
-  /** Only pods that ask for one of these resources are its business; absent: all. */
+  /**
+   * The extender is called only for pods that request one of these resources. If absent, it is
+   * called for all pods.
+   */
   readonly managedResources?: readonly string[];
 }

@@ -1,15 +1,15 @@
 // HTTP as values (net/http): what a client hands to its transport, and what an API server's handler returns.
 
-/** A request as it goes over the wire. */
+/** An HTTP request. */
 export interface HttpRequest {
   /** "GET", "POST" … */
   readonly method: string;
   /** Path and query: `/api/v1/namespaces/default/pods?limit=500`. */
   readonly url: string;
-  /** Names in lower case. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Who the client certificate says the sender is; absent if none was shown. */
+  /** The identity in the client certificate. Absent if the client sent none. */
   readonly peer?: PeerCertificate;
   readonly remoteAddress?: string;
 }
@@ -18,25 +18,27 @@ export interface HttpRequest {
 export interface PeerCertificate {
   /** CN: the user. */
   readonly commonName: string;
-  /** O, each one: the groups. */
+  /** The O fields: the groups. */
   readonly organizations: readonly string[];
 }
 
-/** A response. A watch's body comes in chunks, whose borders mean nothing. */
+/** An HTTP response. A watch's body arrives in chunks, which may be split at any point. */
 export interface HttpResponse {
   readonly status: number;
-  /** Names in lower case. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | BodyStream;
 }
 
-/** A body that is still being written. One reader. */
+/** A streaming body. It supports only one reader. */
 export interface BodyStream {
   /** The next chunk, or undefined at the end. Rejects when the connection breaks. */
   read(): Promise<string | undefined>;
-  /** Says that nobody will read on. */
+  /** Stops reading and closes the stream. */
   close(): void;
 }
 
-/** A client's way to a server (http.RoundTripper): one request, one response. Rejects when the connection fails. */
+/**
+ * Sends one request and returns its response (http.RoundTripper). Rejects if the connection fails.
+ */
 export type RoundTripper = (request: HttpRequest) => Promise<HttpResponse>;

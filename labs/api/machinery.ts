@@ -2,15 +2,18 @@
 import type { KubernetesObject, List, WatchEvent } from "./kubernetes/meta";
 import type { ListOptions } from "./kubernetes/options";
 
-/** A stream of changes. It has one reader. */
+/** A stream of changes. It supports only one reader. */
 export interface Watch<T> {
-  /** The next event, in the order in which things happened; undefined once the stream has ended, for whatever reason. */
+  /** The next event, in order. Undefined once the stream has ended for any reason. */
   next(): Promise<WatchEvent<T> | undefined>;
-  /** Ends the stream: `next` resolves to undefined from now on. May be called again. */
+  /** Ends the stream, so that `next` resolves to undefined. Safe to call more than once. */
   stop(): void;
 }
 
-/** Lists the objects of one resource and watches it from there. What the server refuses is rejected with a `StatusError`. */
+/**
+ * Lists the objects of one resource, and watches for later changes. Server errors reject with a
+ * `StatusError`.
+ */
 export interface ListerWatcher<T extends KubernetesObject> {
   list(options: ListOptions): Promise<List<T>>;
   watch(options: ListOptions): Promise<Watch<T>>;

@@ -7,12 +7,12 @@ export interface GaugeMetric {
   dec(): void;
 }
 
-/** A number that is set. */
+/** A gauge that is set directly. */
 export interface SettableGaugeMetric {
   set(value: number): void;
 }
 
-/** A count: it never falls. */
+/** A counter, which never decreases. */
 export interface CounterMetric {
   inc(): void;
 }
@@ -22,11 +22,17 @@ export interface HistogramMetric {
   observe(value: number): void;
 }
 
-/** Makes the metrics of the queue called `name`. Times that are observed or set are in **seconds**, as Prometheus likes them. */
+/**
+ * Creates the metrics for the queue called `name`. Times are in **seconds**, following the
+ * Prometheus convention.
+ */
 export interface MetricsProvider {
-  /** How many items are dirty: added, and not got since. Unlike `len()` it includes those added again while a worker has them. */
+  /**
+   * The number of dirty items: added, and not yet returned by `get`. Unlike `len()`, it includes
+   * items added again while a worker has them.
+   */
   newDepthMetric(name: string): GaugeMetric;
-  /** How many adds were accepted. An add of an item that is dirty already does not count. */
+  /** The number of accepted adds. Adding an item that is already dirty does not count. */
   newAddsMetric(name: string): CounterMetric;
   /** How long an item waited between its add and its get. */
   newLatencyMetric(name: string): HistogramMetric;
@@ -36,6 +42,6 @@ export interface MetricsProvider {
   newUnfinishedWorkSecondsMetric(name: string): SettableGaugeMetric;
   /** The age of the item that has been worked on for longest; refreshed every 500 ms. */
   newLongestRunningProcessorSecondsMetric(name: string): SettableGaugeMetric;
-  /** How many times an item was to be added later (`addAfter`, and so `addRateLimited`). */
+  /** The number of delayed adds (`addAfter`, which `addRateLimited` also calls). */
   newRetriesMetric(name: string): CounterMetric;
 }

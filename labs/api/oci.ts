@@ -5,19 +5,25 @@
 export interface FileNode {
   readonly type: "file" | "dir" | "symlink";
   readonly content?: string;
-  /** Where a symbolic link leads. */
+  /** The target of a symbolic link. */
   readonly linkname?: string;
   /** Permissions, such as 0o755. */
   readonly mode?: number;
   readonly uid?: number;
 }
 
-/** A file system: what is at each path. Paths have no slash at either end, and the root itself has no entry. */
+/**
+ * A file system, as a map from paths to files. Paths have no leading or trailing slash, and the
+ * root has no entry.
+ */
 export type FileTree = Map<string, FileNode>;
 
 /** An entry of a layer, which is a tar archive. */
 export interface TarEntry {
-  /** As the archive has it: `etc/hosts`, `./etc/`, or a whiteout such as `etc/.wh.hosts`. */
+  /**
+   * The path as it appears in the archive: `etc/hosts`, `./etc/`, or a whiteout such as
+   * `etc/.wh.hosts`.
+   */
   readonly path: string;
   /** A hard link is a second name for the file at `linkname`. */
   readonly type: FileNode["type"] | "hardlink";
@@ -27,7 +33,7 @@ export interface TarEntry {
   readonly uid?: number;
 }
 
-/** A registry's answer to the question for an image: not the files, but their digests. */
+/** An image's manifest from a registry. It lists the digests of the files, not their contents. */
 export interface ImageManifest {
   /** The manifest's own digest, which is the part after the `@` in `nginx@sha256:…`. */
   readonly digest: string;
@@ -37,7 +43,7 @@ export interface ImageManifest {
   readonly layers: readonly string[];
 }
 
-/** How the image is to be run, unless the pod says otherwise. */
+/** The defaults for running the image, which a pod can override. */
 export interface ImageConfig {
   /** The program, with the arguments that it always gets. */
   readonly Entrypoint?: readonly string[];
@@ -50,7 +56,7 @@ export interface ImageConfig {
   readonly User?: string;
 }
 
-/** A registry of images, by the requests of its HTTP API. A repository is a name with its host: `docker.io/library/nginx`. */
+/** An image registry's HTTP API. A repository name includes its host: `docker.io/library/nginx`. */
 export interface Registry {
   /** `GET /v2/<name>/manifests/<reference>`: by a tag or by a digest. Fails with `NOT_FOUND` if there is no such image. */
   manifest(repository: string, tagOrDigest: string): Promise<ImageManifest>;
@@ -67,7 +73,7 @@ export interface UnpackedImage {
   readonly rootfs: ReadonlyMap<string, FileNode>;
 }
 
-/** A part of its surroundings that a container sees. */
+/** A Linux namespace, which isolates one aspect of the container's environment. */
 export interface LinuxNamespace {
   readonly type: "mount" | "pid" | "network";
   /** An existing namespace to join. Without it, the container gets a new one. */
@@ -79,7 +85,7 @@ export interface OCIConfig {
   readonly process: {
     /** The command with its arguments. */
     readonly args: readonly string[];
-    /** Each `NAME=value`, a name only once. */
+    /** Each is `NAME=value`, with no duplicate names. */
     readonly env: readonly string[];
     readonly cwd: string;
   };
@@ -97,23 +103,26 @@ export interface OCIState {
   readonly status: "created" | "running" | "stopped";
   /** 0 until it starts. */
   readonly startedAt: number;
-  /** 0 until it ends. */
+  /** 0 until it exits. */
   readonly finishedAt: number;
   readonly exitCode: number;
 }
 
 /** A command that runs in a container, beside the container's own program. */
 export interface OCIExec {
-  /** What it has written so far. */
+  /** Its output so far. */
   readonly stdout: string;
   readonly stderr: string;
-  /** Resolves with the exit code when the command has ended. */
+  /** Resolves with the exit code when the command exits. */
   wait(): Promise<number>;
-  /** Ends it by force. No error if it has ended already. */
+  /** Kills the command. Succeeds if it has already exited. */
   kill(): Promise<void>;
 }
 
-/** A low-level runtime, such as runc. It turns a bundle into a container, and has no idea of images or pods. */
+/**
+ * A low-level runtime, such as runc. It turns a bundle into a container, and knows nothing about
+ * images or pods.
+ */
 export interface OCIRuntime {
   /** Prepares the container; its program does not run yet. Fails if the program is not in the bundle's file system. */
   create(id: string, bundle: OCIBundle): Promise<void>;
@@ -125,7 +134,7 @@ export interface OCIRuntime {
   delete(id: string): Promise<void>;
   /** Throws if there is no such container. */
   state(id: string): OCIState;
-  /** Resolves when the program has ended, at once if it has ended already. */
+  /** Resolves when the program exits, or immediately if it already has. */
   wait(id: string): Promise<void>;
   /**
    * Starts a command in a running container: `runc exec`. It sees the container's files, network and variables. Fails if the container is not running,

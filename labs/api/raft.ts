@@ -8,19 +8,24 @@ import type { Json, StepComponent } from "@/lib/sim/capabilities";
 /** A number that rises with every election attempt: Raft's logical clock. Terms begin at 1; a new server is in term 0. */
 export type Term = number;
 
-/** What a server is just now. etcd: StateFollower, StateCandidate, StateLeader. */
+/** A server's current role. etcd: StateFollower, StateCandidate, StateLeader. */
 export type RaftRole = "follower" | "candidate" | "leader";
 
-/** One entry of the log. The first has index 1; index 0 with term 0 stands for the place before it. */
+/** One log entry. The first has index 1. Index 0 with term 0 is the position before it. */
 export type Entry = {
   readonly index: number;
   /** The term of the leader that appended it. */
   readonly term: Term;
-  /** For the state machine. `null` is a leader's empty entry at the beginning of its term. */
+  /**
+   * The command for the state machine. `null` is the empty entry that a leader appends at the start
+   * of its term.
+   */
   readonly command: Json;
 };
 
-/** What a server must have on its disk before it answers anybody, besides the log. etcd: raftpb.HardState. */
+/**
+ * The state that a server must persist before it responds, besides the log. etcd: raftpb.HardState.
+ */
 export type HardState = {
   /** The latest term that the server has seen. */
   readonly currentTerm: Term;
@@ -42,7 +47,7 @@ export type RequestVote = {
 /** etcd: MsgVoteResp. */
 export type RequestVoteResponse = {
   readonly type: "RequestVoteResponse";
-  /** The term of the server that answers, so that a candidate that is behind learns it. */
+  /** The responder's term, so that a stale candidate learns it. */
   readonly term: Term;
   readonly voteGranted: boolean;
 };
@@ -53,7 +58,10 @@ export type AppendEntries = {
   /** The leader's term. */
   readonly term: Term;
   readonly leaderId: string;
-  /** Index and term of the entry just before the new ones. 0 and 0 say nothing about the log, and fit every log. */
+  /**
+   * The index and term of the entry just before the new ones. Index 0 with term 0 matches every
+   * log.
+   */
   readonly prevLogIndex: number;
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
@@ -64,21 +72,27 @@ export type AppendEntries = {
 /** etcd: MsgAppResp and MsgHeartbeatResp. */
 export type AppendEntriesResponse = {
   readonly type: "AppendEntriesResponse";
-  /** The term of the server that answers, so that a leader that is behind learns it. */
+  /** The responder's term, so that a stale leader learns it. */
   readonly term: Term;
   /** True if the server follows this leader, and has the entry that `prevLogIndex` and `prevLogTerm` name. */
   readonly success: boolean;
-  /** With success: up to this index its log is the leader's. */
+  /** On success: the follower's log matches the leader's up to this index. */
   readonly matchIndex?: number;
-  /** Without: the `prevLogIndex` that it answers, so that a leader can tell an old answer (etcd: Index). */
+  /**
+   * On failure: the `prevLogIndex` of the rejected request, so that the leader can detect a stale
+   * response (etcd: Index).
+   */
   readonly prevLogIndex?: number;
-  /** Without: where the leader may go on looking for the last entry that both have (etcd: RejectHint). */
+  /**
+   * On failure: where the leader should continue searching for the last common entry (etcd:
+   * RejectHint).
+   */
   readonly conflictIndex?: number;
-  /** The term of the entry at that place, if there is one (etcd: LogTerm). */
+  /** The term of the entry at that index, if there is one (etcd: LogTerm). */
   readonly conflictTerm?: Term;
 };
 
-/** A leader sends its state machine's state in place of entries that it no longer has. etcd: MsgSnap. */
+/** A leader sends a snapshot instead of entries that it has compacted. etcd: MsgSnap. */
 export type InstallSnapshot = {
   readonly type: "InstallSnapshot";
   readonly term: Term;
@@ -92,11 +106,11 @@ export type InstallSnapshot = {
 export type InstallSnapshotResponse = {
   readonly type: "InstallSnapshotResponse";
   readonly term: Term;
-  /** Up to this index the server has what the leader has. */
+  /** The server matches the leader up to this index. */
   readonly matchIndex: number;
 };
 
-/** Everything that Raft servers send to each other; `type` tells which. */
+/** All messages between Raft servers, distinguished by `type`. */
 export type RaftMessage =
   | RequestVote
   | RequestVoteResponse
@@ -105,20 +119,20 @@ export type RaftMessage =
   | InstallSnapshot
   | InstallSnapshotResponse;
 
-/** What every server of a cluster is told when it starts. */
+/** The configuration that every server gets at startup. */
 export interface RaftConfig {
-  /** The names of all servers of the cluster, this one among them. */
+  /** The names of all servers in the cluster, including this one. */
   readonly servers: readonly string[];
   /**
-   * The least time without a leader, in ms, after which a follower becomes a candidate. Each timeout is drawn from
-   * [electionTimeout, 2 × electionTimeout). etcd: `--election-timeout`, 1000.
+   * The minimum time without a leader, in ms, before a follower becomes a candidate. Each timeout
+   * is drawn from [electionTimeout, 2 × electionTimeout). etcd: `--election-timeout`, 1000.
    */
   readonly electionTimeout: number;
-  /** Between two heartbeats of a leader, in ms. etcd: `--heartbeat-interval`, 100. */
+  /** The time between a leader's heartbeats, in ms. etcd: `--heartbeat-interval`, 100. */
   readonly heartbeatInterval: number;
 }
 
-/** What a server says of itself when asked. etcd: raft.BasicStatus (HardState and SoftState). */
+/** A server's current status. etcd: raft.BasicStatus (HardState and SoftState). */
 export interface RaftStatus extends Readonly<HardState> {
   readonly role: RaftRole;
   /** The leader of the current term, as far as this server knows. A leader names itself. */
@@ -130,6 +144,6 @@ export interface RaftServer extends StepComponent {
   onStart(): void;
   onMessage(from: string, message: Json): void;
   onTimer(name: string): void;
-  /** What it is just now. Changes nothing. */
+  /** Returns the current status, without side effects. */
   status(): RaftStatus;
 }

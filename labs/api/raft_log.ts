@@ -3,19 +3,25 @@ import type { Json } from "@/lib/sim/capabilities";
 import type { Entry, RaftConfig, Term } from "./raft";
 
 /**
- * What the log is for: something that changes by commands only, one after the other. Servers that apply the same commands in the
- * same order have the same state.
+ * The replicated state, which changes only by applying commands in order. Servers that apply the
+ * same commands in the same order have the same state.
  */
 export interface StateMachine {
-  /** Applies one committed entry, and returns the answer for the client that sent its command. A leader's empty entry changes nothing. */
+  /**
+   * Applies one committed entry, and returns the result for the client that sent its command. A
+   * leader's empty entry changes nothing.
+   */
   apply(entry: Entry): Json;
-  /** All of the state, as data. */
+  /** Returns the whole state as data. */
   snapshot(): Json;
-  /** Replaces all of the state by one that `snapshot` returned, here or on another server. */
+  /** Replaces the whole state with a result of `snapshot`, from this server or another. */
   restore(data: Json): void;
 }
 
-/** The state after an entry was applied, in place of that entry and all before it. etcd: raftpb.Snapshot. */
+/**
+ * The state after applying an entry. It replaces that entry and all earlier ones. etcd:
+ * raftpb.Snapshot.
+ */
 export type Snapshot = {
   /** Index and term of the last entry whose effect is in `data`. */
   readonly lastIncludedIndex: number;
@@ -23,19 +29,33 @@ export type Snapshot = {
   readonly data: Json;
 };
 
-/** What every server is told when it starts. */
+/** The replication settings that every server gets at startup. */
 export interface ReplicationConfig extends RaftConfig {
-  /** A message carries so many entries at most; what is left follows in the next. etcd: MaxSizePerMsg, in bytes (1 MiB). */
+  /**
+   * The maximum number of entries per message. The rest follow in later messages. etcd:
+   * MaxSizePerMsg, in bytes (1 MiB).
+   */
   readonly maxEntries: number;
-  /** So many messages with entries may be under way to one follower without an answer. etcd: MaxInflightMsgs, 512. */
+  /**
+   * The maximum number of unacknowledged messages with entries per follower. etcd: MaxInflightMsgs, 512.
+   */
   readonly maxInflight: number;
-  /** A snapshot is taken once so many entries have been applied since the last one. etcd: `--snapshot-count`, 10,000. */
+  /**
+   * A snapshot is taken when this many entries have been applied since the last one. etcd:
+   * `--snapshot-count`, 10,000.
+   */
   readonly snapshotCount: number;
-  /** So many entries before a snapshot stay in the log, for followers that lag a little. etcd: SnapshotCatchUpEntries, 5,000. */
+  /**
+   * This many entries before a snapshot stay in the log, for followers that are slightly behind.
+   * etcd: SnapshotCatchUpEntries, 5,000.
+   */
   readonly catchUpEntries: number;
 }
 
-/** What can be done to the key-value store. A key that was never written holds the empty text. */
+/**
+ * An operation on the key-value store. A key that was never written has the empty string as its
+ * value.
+ */
 export type KeyValueOperation =
   | { readonly op: "get"; readonly key: string }
   | { readonly op: "put" | "append"; readonly key: string; readonly value: string };
@@ -43,12 +63,15 @@ export type KeyValueOperation =
 /** The command of an entry: an operation, and who asked for it. */
 export type KeyValueCommand = {
   readonly client: string;
-  /** Counts the client's operations. A client that got no answer sends the operation once more, under the same number. */
+  /**
+   * Numbers the client's operations. A client that gets no response retries the operation with the
+   * same number.
+   */
   readonly sequence: number;
   readonly operation: KeyValueOperation;
 };
 
-/** A client's message to any server. It has one operation under way at a time. */
+/** A client's request to any server. A client has only one operation in flight at a time. */
 export type ClientRequest = {
   readonly type: "ClientRequest";
   readonly sequence: number;
@@ -56,14 +79,14 @@ export type ClientRequest = {
 };
 
 export type ClientResponse =
-  /** It has been applied; `value` is the key's text after a `get`, and empty otherwise. */
+  /** The operation was applied. `value` is the key's value after a `get`, and empty otherwise. */
   | {
       readonly type: "ClientResponse";
       readonly sequence: number;
       readonly ok: true;
       readonly value: string;
     }
-  /** This server is not the leader; perhaps it knows who is. */
+  /** This server is not the leader, but may know which server is. */
   | {
       readonly type: "ClientResponse";
       readonly sequence: number;

@@ -16,7 +16,7 @@ import type {
   SharedLister,
 } from "./scheduling";
 
-/** What all plugins have. One class may implement several extension points. */
+/** The base of all plugins. One class may implement several extension points. */
 export interface SchedulerPlugin {
   readonly name: string;
 }
@@ -28,27 +28,36 @@ export interface PreEnqueuePlugin extends SchedulerPlugin {
 
 /** The order of the active queue. There is exactly one such plugin. */
 export interface QueueSortPlugin extends SchedulerPlugin {
-  /** Is `a` to be scheduled before `b`? */
+  /** Whether `a` should be scheduled before `b`. */
   less(a: QueuedPodInfo, b: QueuedPodInfo): boolean;
 }
 
-/** Which events may make a pod schedulable that the plugin has refused. Asked once, when the scheduler starts. */
+/**
+ * Lists the events that may help a pod that the plugin rejected. Called once, when the scheduler
+ * starts.
+ */
 export interface EnqueueExtensions extends SchedulerPlugin {
   eventsToRegister(): readonly ClusterEventWithHint[];
 }
 
-/** The nodes that are worth looking at. `nodeNames` undefined: all of them. */
+/** The nodes to consider. If `nodeNames` is undefined, all nodes are considered. */
 export interface PreFilterResult {
   readonly nodeNames?: ReadonlySet<string>;
 }
 
-/** What PreFilter answers; nothing at all means success and all nodes. With `Skip` the result is ignored. */
+/**
+ * The return value of PreFilter. Returning nothing means success, with all nodes. With `Skip`, the
+ * result is ignored.
+ */
 export interface PreFilterReturn {
   readonly result?: PreFilterResult;
   readonly status?: PluginStatus;
 }
 
-/** What-if: a plugin brings its PreFilter state up to date when a pod is put on a node or taken away in thought. */
+/**
+ * Updates a plugin's PreFilter state when the scheduler simulates adding a pod to a node or
+ * removing one.
+ */
 export interface PreFilterExtensions {
   addPod(
     state: CycleState,
@@ -64,15 +73,18 @@ export interface PreFilterExtensions {
   ): PluginStatus | undefined;
 }
 
-/** Called once a cycle, before any node is looked at: works out what all nodes have in common, and may refuse the pod or name the few nodes in question. */
+/**
+ * Called once per cycle, before any node is checked. It precomputes shared data, and may reject the
+ * pod or narrow down the nodes.
+ */
 export interface PreFilterPlugin extends SchedulerPlugin {
   preFilter(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): PreFilterReturn | undefined;
   preFilterExtensions?(): PreFilterExtensions;
 }
 
 /**
- * Can the pod run on this node? (Once called a predicate.) Called for many nodes: look at the `nodeInfo` that is given, which may differ from the
- * snapshot's (preemption asks what would be if a pod were gone).
+ * Checks whether the pod can run on a node (formerly called a predicate). Use the `nodeInfo`
+ * argument rather than the snapshot, because preemption passes a copy with some pods removed.
  */
 export interface FilterPlugin extends SchedulerPlugin {
   filter(state: CycleState, pod: Pod, nodeInfo: NodeInfo): PluginStatus | undefined;
@@ -84,7 +96,7 @@ export interface NominatingInfo {
   readonly nominatingMode: "noop" | "override";
 }
 
-/** What PostFilter answers. */
+/** The return value of PostFilter. */
 export interface PostFilterReturn {
   readonly nominatingInfo?: NominatingInfo;
   /** `Success`: the pod can be made schedulable. `Unschedulable`: it cannot. */
@@ -96,16 +108,22 @@ export interface PostFilterPlugin extends SchedulerPlugin {
   postFilter(state: CycleState, pod: Pod, diagnosis: Diagnosis): Promise<PostFilterReturn>;
 }
 
-/** Called once a cycle with the nodes that passed: works out what `score` needs. `Skip` leaves the plugin's Score out. */
+/**
+ * Called once per cycle with the feasible nodes, to precompute data for `score`. Returning `Skip`
+ * skips the plugin's Score.
+ */
 export interface PreScorePlugin extends SchedulerPlugin {
   preScore(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): PluginStatus | undefined;
 }
 
-/** How good is this node for the pod? (Once called a priority.) */
+/** Rates how well a node suits the pod (formerly called a priority). */
 export interface ScorePlugin extends SchedulerPlugin {
-  /** A whole number; 0 to 100 unless `normalizeScore` brings it there. Throws where Go returns an Error status. */
+  /**
+   * Returns an integer from 0 to 100, unless `normalizeScore` scales it to that range. Throws where
+   * Go returns an Error status.
+   */
   score(state: CycleState, pod: Pod, nodeInfo: NodeInfo): number;
-  /** Brings the plugin's scores of all nodes to 0–100, in place. Upstream: ScoreExtensions. */
+  /** Scales the plugin's scores for all nodes to 0–100, in place. Upstream: ScoreExtensions. */
   normalizeScore?(
     state: CycleState,
     pod: Pod,
@@ -119,21 +137,29 @@ export interface ReservePlugin extends SchedulerPlugin {
   unreserve(state: CycleState, pod: Pod, nodeName: string): void;
 }
 
-/** What Permit answers; nothing means success. With `Wait` the pod waits up to `timeout` ms for the plugin to allow or reject it. */
+/**
+ * The return value of Permit. Returning nothing means success. With `Wait`, the pod waits up to
+ * `timeout` ms for the plugin to allow or reject it.
+ */
 export interface PermitReturn {
   readonly status?: PluginStatus;
   /** At most 15 minutes. */
   readonly timeout?: number;
 }
 
-/** The last word before binding. */
+/** Approves, rejects or delays the binding. */
 export interface PermitPlugin extends SchedulerPlugin {
   permit(state: CycleState, pod: Pod, nodeName: string): PermitReturn | undefined;
 }
 
-/** Called before binding, in the binding cycle: attach a volume, wait for it. */
+/**
+ * Called in the binding cycle before binding, for example to provision a volume and wait for it.
+ */
 export interface PreBindPlugin extends SchedulerPlugin {
-  /** Has the plugin anything to do for this pod? `Skip` leaves `preBind` out. Light, without effects. */
+  /**
+   * Whether the plugin has work to do for this pod. `Skip` skips `preBind`. It must be fast and
+   * have no side effects.
+   */
   preBindPreFlight?(
     state: CycleState,
     pod: Pod,
@@ -142,17 +168,17 @@ export interface PreBindPlugin extends SchedulerPlugin {
   preBind(state: CycleState, pod: Pod, nodeName: string): Promise<PluginStatus | undefined>;
 }
 
-/** Tells the API server. `Skip` hands over to the next Bind plugin. */
+/** Sends the binding to the API server. `Skip` passes the pod to the next Bind plugin. */
 export interface BindPlugin extends SchedulerPlugin {
   bind(state: CycleState, pod: Pod, nodeName: string): Promise<PluginStatus | undefined>;
 }
 
-/** Called after the pod was bound; for information. */
+/** Called after the pod is bound. It is informational only. */
 export interface PostBindPlugin extends SchedulerPlugin {
   postBind(state: CycleState, pod: Pod, nodeName: string): void;
 }
 
-/** A plugin of a profile: whichever extension points it has. */
+/** A plugin in a profile, with any combination of extension points. */
 export type FrameworkPlugin = SchedulerPlugin &
   Partial<
     PreEnqueuePlugin &
@@ -181,19 +207,25 @@ export interface WaitingPod {
   readonly pod: Pod;
   /** The Permit plugins that have not allowed it yet. */
   readonly pendingPlugins: readonly string[];
-  /** The plugin agrees. Once none is pending, the pod goes on. */
+  /** Approves the pod for this plugin. The pod continues once no plugin is pending. */
   allow(pluginName: string): void;
-  /** Ends the waiting: the pod is unschedulable. */
+  /** Ends the wait, and marks the pod as unschedulable. */
   reject(pluginName: string, message: string): void;
 }
 
 /** A waiting pod that a plugin has looked up. */
 export interface PreemptibleWaitingPod extends WaitingPod {
-  /** Ends the waiting with an Error. The pod does not count as unschedulable: it backs off and is tried again. */
+  /**
+   * Ends the wait with an Error. The pod does not count as unschedulable: it backs off and is
+   * retried.
+   */
   preempt(pluginName: string, message: string): void;
 }
 
-/** Pods for which a preemption has made room; filters count them as being there (for pods of no higher priority). */
+/**
+ * Tracks the pods for which preemption has made room. Filters count them as being on the node,
+ * unless the pod being scheduled has a higher priority.
+ */
 export interface PodNominator {
   addNominatedPod(podInfo: PodInfo, nominatingInfo?: NominatingInfo): void;
   deleteNominatedPodIfExists(pod: Pod): void;
@@ -201,7 +233,7 @@ export interface PodNominator {
   nominatedPodsForNode(nodeName: string): readonly PodInfo[];
 }
 
-/** What the scheduler writes to the API server. Each rejects with a StatusError. */
+/** The scheduler's writes to the API server. Errors are StatusErrors. */
 export interface SchedulerClient {
   /** POST …/pods/NAME/binding. */
   bind(pod: Pod, nodeName: string): Promise<void>;
@@ -213,7 +245,7 @@ export interface SchedulerClient {
   ): Promise<void>;
 }
 
-/** What a plugin is made with: its way to the scheduler it is part of. */
+/** Gives a plugin access to the scheduler that runs it. */
 export interface FrameworkHandle extends PodNominator {
   snapshotSharedLister(): SharedLister;
   readonly listers: Listers;
@@ -244,7 +276,7 @@ export interface FrameworkHandle extends PodNominator {
   activate(pods: readonly Pod[]): void;
 }
 
-/** What PreFilter plugins said together. */
+/** The combined result of all PreFilter plugins. */
 export interface PreFilterOutcome {
   readonly result?: PreFilterResult;
   readonly status?: PluginStatus;
@@ -259,7 +291,10 @@ export interface Framework extends FrameworkHandle {
   enqueueExtensions(): readonly EnqueueExtensions[];
   queueSortFunc(): QueueSortPlugin["less"];
   hasScorePlugins(): boolean;
-  /** Notes in the state who said `Skip`. Stops at the first refusal; results are intersected. */
+  /**
+   * Records in the state which plugins returned `Skip`. Stops at the first rejection, and
+   * intersects the results.
+   */
   runPreFilterPlugins(state: CycleState, pod: Pod): PreFilterOutcome;
   /** Stops at the first plugin that refuses. */
   runFilterPlugins(state: CycleState, pod: Pod, nodeInfo: NodeInfo): PluginStatus | undefined;
@@ -273,7 +308,10 @@ export interface Framework extends FrameworkHandle {
     pod: Pod,
     nodes: readonly NodeInfo[],
   ): PluginStatus | undefined;
-  /** Scores, normalizes, weights. In the order of `nodes`. Throws where Go returns an error status. */
+  /**
+   * Scores the nodes, normalizes the scores and applies the weights. Results are in the order of
+   * `nodes`. Throws where Go returns an error status.
+   */
   runScorePlugins(
     state: CycleState,
     pod: Pod,
@@ -281,9 +319,12 @@ export interface Framework extends FrameworkHandle {
   ): readonly NodePluginScores[];
   runReservePluginsReserve(state: CycleState, pod: Pod, nodeName: string): PluginStatus | undefined;
   runReservePluginsUnreserve(state: CycleState, pod: Pod, nodeName: string): void;
-  /** `Wait`: somebody has to allow the pod; see {@link waitOnPermit}. */
+  /** `Wait` means that the pod must be allowed first; see {@link waitOnPermit}. */
   runPermitPlugins(state: CycleState, pod: Pod, nodeName: string): PluginStatus | undefined;
-  /** Resolves when the pod is allowed (success), rejected or out of time (Unschedulable), or preempted (Error). At once if it does not wait. */
+  /**
+   * Resolves when the pod is allowed (success), is rejected or times out (Unschedulable), or is
+   * preempted (Error). Resolves immediately if it is not waiting.
+   */
   waitOnPermit(pod: Pod): Promise<PluginStatus | undefined>;
   runPreBindPlugins(
     state: CycleState,
@@ -294,7 +335,7 @@ export interface Framework extends FrameworkHandle {
   runPostBindPlugins(state: CycleState, pod: Pod, nodeName: string): void;
 }
 
-/** The part of the framework that finding a node for one pod needs. */
+/** The part of the framework that is needed to find a node for one pod. */
 export type PluginsRunner = Pick<
   Framework,
   | "runPreFilterPlugins"
@@ -304,7 +345,7 @@ export type PluginsRunner = Pick<
   | "hasScorePlugins"
 >;
 
-/** Where a pod is to go. */
+/** The node chosen for a pod. */
 export interface ScheduleResult {
   readonly suggestedHost: string;
   /** How many nodes were looked at. */
@@ -314,15 +355,15 @@ export interface ScheduleResult {
 }
 
 /**
- * The scheduler's own picture of the cluster (pkg/scheduler/backend/cache): what the informers have said, and the pods that it assumes
- * to be on their node already although the API server has not said so yet.
+ * The scheduler's view of the cluster (pkg/scheduler/backend/cache): the informers' data, plus
+ * assumed pods whose binding the API server has not confirmed yet.
  */
 export interface SchedulerCache {
   /** Puts a pod on `spec.nodeName` in the cache before it is bound. Throws if the pod is there already. */
   assumePod(pod: Pod): void;
   /** The binding has been sent: an assumed pod may expire from now on. */
   finishBinding(pod: Pod): void;
-  /** Takes an assumed pod back: its binding failed. */
+  /** Removes an assumed pod whose binding failed. */
   forgetPod(pod: Pod): void;
   isAssumedPod(pod: Pod): boolean;
   /** An informer has seen a pod on a node; confirms an assumed one. */
@@ -332,6 +373,9 @@ export interface SchedulerCache {
   addNode(node: Node): NodeInfo;
   updateNode(oldNode: Node, newNode: Node): NodeInfo;
   removeNode(node: Node): void;
-  /** The nodes as they are now, for one cycle. Costs what has changed since the last call. */
+  /**
+   * Returns the current nodes for one cycle. The cost depends only on what changed since the last
+   * call.
+   */
   updateSnapshot(): SharedLister;
 }

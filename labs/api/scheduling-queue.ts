@@ -9,10 +9,10 @@ import type {
   QueueSortPlugin,
 } from "./scheduling-plugins";
 
-/** What an event does for a pod that was refused: nothing, try again once the backoff is over, or try again at once. */
+/** An event's effect on a rejected pod: none, retry after the backoff, or retry immediately. */
 export type QueueingStrategy = "QueueSkip" | "QueueAfterBackoff" | "QueueImmediately";
 
-/** An event that a plugin has registered, and the function to be asked when it comes. */
+/** An event that a plugin registered, and the function to call when it occurs. */
 export interface QueueingHintFunction {
   readonly pluginName: string;
   readonly event: ClusterEvent;
@@ -20,22 +20,25 @@ export interface QueueingHintFunction {
   readonly queueingHintFn?: QueueingHintFn;
 }
 
-/** Is the pod to be looked at at all when an event comes? */
+/** Decides whether a pod should be considered at all for an event. */
 export type PreEnqueueCheck = (pod: Pod) => boolean;
 
 export interface SchedulingQueueConfig {
   readonly clock: Clock;
   /** The order of the active queue. */
   readonly less: QueueSortPlugin["less"];
-  /** Makes of a pod what the queue carries (framework.NewPodInfo). */
+  /** Converts a pod to the form that the queue stores (framework.NewPodInfo). */
   readonly newPodInfo: (pod: Pod) => PodInfo;
   readonly preEnqueuePlugins?: readonly PreEnqueuePlugin[];
   readonly enqueueExtensions?: readonly EnqueueExtensions[];
-  /** 1000 unless given. */
+  /** Defaults to 1000. */
   readonly podInitialBackoff?: number;
-  /** 10,000 unless given. */
+  /** Defaults to 10,000. */
   readonly podMaxBackoff?: number;
-  /** How long a pod may lie in unschedulablePods before it is tried again without any event. 5 minutes unless given. */
+  /**
+   * How long a pod may stay in unschedulablePods before it is retried without an event. Defaults to
+   * 5 minutes.
+   */
   readonly podMaxInUnschedulablePods?: number;
   /** May an idle scheduler take pods that are still backing off? True unless given (feature gate SchedulerPopFromBackoffQ, on since 1.33). */
   readonly popFromBackoffQ?: boolean;
@@ -45,16 +48,19 @@ export interface SchedulingQueueConfig {
 export interface SchedulingQueue extends PodNominator {
   /** A new pod: into the active queue, unless a PreEnqueue plugin gates it. */
   add(pod: Pod): void;
-  /** Takes out the first pod of the active queue, waiting until there is one; undefined once the queue is closed and nothing is left to be taken. */
+  /**
+   * Waits for a pod in the active queue, and removes the first. Resolves to undefined once the
+   * queue is closed and has no pod to return.
+   */
   pop(): Promise<QueuedPodInfo | undefined>;
-  /** The pod of this uid, which `pop` gave, is no longer worked at. */
+  /** Marks the popped pod with this uid as no longer in flight. */
   done(uid: string): void;
   /**
-   * A pod that `pop` gave comes back, because plugins refused it (`unschedulablePlugins`, `pendingPlugins`) or an error happened (both empty). Calls `done`.
-   * Throws if the pod is in the queue already.
+   * Requeues a popped pod that plugins rejected (`unschedulablePlugins`, `pendingPlugins`) or that
+   * had an error (both empty). Calls `done`. Throws if the pod is already in the queue.
    */
   addUnschedulableIfNotPresent(podInfo: QueuedPodInfo): void;
-  /** Something has happened in the cluster. Moves pods out of unschedulablePods that it may help. */
+  /** Handles a cluster event, by moving the pods that it may help out of unschedulablePods. */
   moveAllToActiveOrBackoffQueue(
     event: ClusterEvent,
     oldObj: object | undefined,
@@ -63,14 +69,20 @@ export interface SchedulingQueue extends PodNominator {
   ): void;
   /** The pod's object has changed. */
   update(oldPod: Pod | undefined, newPod: Pod): void;
-  /** The pod is gone, or it has a node. */
+  /** Removes a pod that was deleted or assigned to a node. */
   delete(pod: Pod): void;
-  /** Moves the pods to the active queue, wherever they wait; one that is in flight is tried again after it has come back. */
+  /**
+   * Moves the pods to the active queue from wherever they are waiting. A pod in flight is retried
+   * after it returns.
+   */
   activate(pods: readonly Pod[]): void;
-  /** Begins to flush: backoffQ each second, what has lain too long in unschedulablePods each 30 seconds. */
+  /**
+   * Starts the periodic flushes: backoffQ every second, and timed-out pods in unschedulablePods
+   * every 30 seconds.
+   */
   run(): void;
   close(): void;
-  /** In no particular order, as the next three. */
+  /** In no particular order, like the next three. */
   podsInActiveQ(): readonly QueuedPodInfo[];
   podsInBackoffQ(): readonly QueuedPodInfo[];
   unschedulablePods(): readonly QueuedPodInfo[];

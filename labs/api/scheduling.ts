@@ -14,15 +14,17 @@ import type {
 } from "./kubernetes/storage";
 
 /**
- * What a plugin answers.
- * - `Success`: fine. A plugin may as well answer nothing (`undefined`).
- * - `Error`: something unexpected broke. An exception thrown by a plugin counts as this. The pod is tried again soon.
- * - `Unschedulable`: not now, not here; preempting pods might help.
- * - `UnschedulableAndUnresolvable`: not here, and preempting pods would not change it.
- * - `Wait`: of Permit; the pod waits before it is bound.
- * - `Skip`: of PreFilter, PreScore, PreBindPreFlight and Bind: this plugin has nothing to do for this pod; of PreFilter and PreScore: leave
- *   out its Filter or Score as well.
- * - `Pending`: scheduling went well, but somebody outside has to finish something first; the pod is retried without backoff.
+ * A plugin's status code.
+ * - `Success`: no objection. A plugin may also return `undefined`.
+ * - `Error`: an unexpected failure, including an exception thrown by a plugin. The pod is retried
+ * soon.
+ * - `Unschedulable`: the pod does not fit, but preemption might help.
+ * - `UnschedulableAndUnresolvable`: the pod does not fit, and preemption would not help.
+ * - `Wait`: only from Permit. The pod waits before it is bound.
+ * - `Skip`: only from PreFilter, PreScore, PreBindPreFlight and Bind. The plugin has nothing to do
+ * for this pod. From PreFilter or PreScore, it also skips the plugin's Filter or Score.
+ * - `Pending`: scheduling succeeded, but an external component must finish first. The pod is
+ * retried without backoff.
  */
 export type Code =
   | "Success"
@@ -33,12 +35,18 @@ export type Code =
   | "Skip"
   | "Pending";
 
-/** `framework.Status`: a plugin's answer. Called PluginStatus here, because `Status` is what the API server answers. */
+/**
+ * A plugin's result (`framework.Status`). It is called PluginStatus here, because `Status` is the
+ * API server's error response.
+ */
 export interface PluginStatus {
   readonly code: Code;
-  /** For people; each is counted on its own in "0/5 nodes are available: 3 Insufficient cpu, …". */
+  /**
+   * Human-readable reasons. Each is counted separately in "0/5 nodes are available: 3 Insufficient
+   * cpu, …".
+   */
   readonly reasons: readonly string[];
-  /** The plugin that said no. Set by the framework, not by the plugin. */
+  /** The plugin that rejected the pod. Set by the framework, not by the plugin. */
   readonly plugin?: string;
 }
 
@@ -50,22 +58,22 @@ export interface Resource {
   readonly memory: number;
   /** Bytes. */
   readonly ephemeralStorage: number;
-  /** How many pods a node may run; of an allocatable only. */
+  /** How many pods a node may run. Set only in a node's allocatable resources. */
   readonly allowedPodNumber: number;
   /** Extended resources and huge pages, by name; whole numbers. */
   readonly scalarResources: ReadonlyMap<string, number>;
 }
 
-/** A `PodAffinityTerm` made ready: the selectors parsed, the namespaces collected. */
+/** A preprocessed `PodAffinityTerm`, with parsed selectors and a set of namespaces. */
 export interface AffinityTerm {
   readonly topologyKey: string;
   /** Names of namespaces; the pod's own if the term names none and selects none. */
   readonly namespaces: ReadonlySet<string>;
   /** The namespaces' selector, if the term has one. The empty selector means all namespaces. */
   readonly namespaceSelector: LabelSelector | undefined;
-  /** Does the term mean this pod? `namespaceLabels` are those of the pod's namespace. */
+  /** Whether the term selects this pod. `namespaceLabels` are the labels of the pod's namespace. */
   matches(pod: Pod, namespaceLabels?: Readonly<Record<string, string>>): boolean;
-  /** Does the selector match the pod, whatever its namespace is? */
+  /** Whether the selector matches the pod, regardless of its namespace. */
   matchesLabels(pod: Pod): boolean;
 }
 
@@ -74,14 +82,14 @@ export interface WeightedAffinityTerm extends AffinityTerm {
   readonly weight: number;
 }
 
-/** A pod, with what the scheduler would otherwise work out again and again. */
+/** A pod, with precomputed data for the scheduler. */
 export interface PodInfo {
   readonly pod: Pod;
   readonly requiredAffinityTerms: readonly AffinityTerm[];
   readonly requiredAntiAffinityTerms: readonly AffinityTerm[];
   readonly preferredAffinityTerms: readonly WeightedAffinityTerm[];
   readonly preferredAntiAffinityTerms: readonly WeightedAffinityTerm[];
-  /** What is wrong with terms that cannot be read; those are left out above. */
+  /** The error for terms that cannot be parsed. Those terms are omitted from the lists above. */
   readonly parseError?: string | undefined;
   /** What the pod requests as a whole: init containers, sidecars and overhead included. */
   readonly requests: Resource;
@@ -106,7 +114,10 @@ export interface ImageStateSummary {
   readonly numNodes: number;
 }
 
-/** The scheduler's picture of a node: the object, and sums over the pods that are (or are assumed to be) on it. */
+/**
+ * The scheduler's view of a node: the Node object, and totals for the pods that are on it or
+ * assumed to be.
+ */
 export interface NodeInfo {
   readonly node: Node;
   /** `metadata.name` of the node. */
@@ -129,26 +140,32 @@ export interface NodeInfo {
   readonly imageStates: ReadonlyMap<string, ImageStateSummary>;
   /** How many of its pods use a claim; by `namespace/name`. */
   readonly pvcRefCounts: ReadonlyMap<string, number>;
-  /** Grows with every change; unique among all nodes. Two equal generations are the same picture. */
+  /**
+   * Increases with every change, and is unique across all nodes. Equal generations mean equal
+   * contents.
+   */
   readonly generation: number;
 
   /** A copy that can be changed without changing this one. */
   snapshot(): NodeInfo;
-  /** Puts a pod on the node. Costs what the pod is, not what the node is. */
+  /** Adds a pod to the node. The cost does not depend on how many pods the node has. */
   addPodInfo(podInfo: PodInfo): void;
-  /** Takes a pod away, by its uid (or namespace and name). False if it is not there. */
+  /** Removes a pod by its uid (or namespace and name). Returns false if it is not there. */
   removePod(pod: Pod): boolean;
-  /** Takes over a changed node object. */
+  /** Updates the Node object. */
   setNode(node: Node): void;
 }
 
-/** What a plugin keeps in a cycle's state. */
+/** A plugin's data in the cycle state. */
 export interface StateData {
-  /** A copy for a what-if: deep where `addPod` and `removePod` change it, shallow elsewhere. May be the object itself if they change nothing. */
+  /**
+   * Returns a copy for simulating changes. Data that `addPod` and `removePod` modify must be copied
+   * deeply, and the rest may be shared. If they modify nothing, it may return the object itself.
+   */
   clone(): StateData;
 }
 
-/** What plugins remember during one attempt to schedule one pod. Each plugin writes under keys of its own. */
+/** Storage for plugins during one attempt to schedule one pod. Each plugin uses its own keys. */
 export interface CycleState {
   /** Plugins whose PreFilter said `Skip`: their Filter and PreFilterExtensions are left out. */
   skipFilterPlugins: ReadonlySet<string>;
@@ -156,7 +173,7 @@ export interface CycleState {
   skipScorePlugins: ReadonlySet<string>;
   /** Plugins whose PreBindPreFlight said `Skip`. */
   skipPreBindPlugins: ReadonlySet<string>;
-  /** What was written under the key, or undefined. The caller says what it is. */
+  /** The value written under the key, or undefined. The caller specifies its type. */
   read<T extends StateData>(key: string): T | undefined;
   write(key: string, data: StateData): void;
   delete(key: string): void;
@@ -165,7 +182,7 @@ export interface CycleState {
 
 /** The nodes as they were when the cycle began. */
 export interface NodeInfoLister {
-  /** All nodes, zone by zone in turn (zone-a, zone-b, zone-c, zone-a …). */
+  /** All nodes, alternating between zones (zone-a, zone-b, zone-c, zone-a …). */
   list(): readonly NodeInfo[];
   havePodsWithAffinityList(): readonly NodeInfo[];
   havePodsWithRequiredAntiAffinityList(): readonly NodeInfo[];
@@ -194,15 +211,16 @@ export interface Listers {
   readonly csiNodes: ObjectLister<CSINode>;
   readonly podDisruptionBudgets: ObjectLister<PodDisruptionBudget>;
   /**
-   * The selector that services, ReplicaSets, StatefulSets and ReplicationControllers which own the pod would select it by, all of them
-   * ANDed; undefined if there are none. What PodTopologySpread's default constraints count by (helper.DefaultSelector).
+   * The combined (ANDed) selectors of the Services, ReplicaSets, StatefulSets and
+   * ReplicationControllers that select or own the pod, or undefined if there are none.
+   * PodTopologySpread's default constraints use it (helper.DefaultSelector).
    */
   defaultSelector(pod: Pod): LabelSelector | undefined;
 }
 
-/** One reason why a node cannot take a pod, per node; and what the framework adds up from them. */
+/** Why each node cannot take a pod, and the framework's summary of those reasons. */
 export interface Diagnosis {
-  /** Nodes that were looked at and found wanting. A node that was never looked at is missing. */
+  /** The nodes that were checked and rejected. Unchecked nodes are missing. */
   readonly nodeToStatus: ReadonlyMap<string, PluginStatus>;
   /** The status of the nodes that are not in `nodeToStatus`; they were left out by a PreFilterResult. */
   readonly absentNodesStatus?: PluginStatus;
@@ -210,7 +228,7 @@ export interface Diagnosis {
   readonly pendingPlugins: ReadonlySet<string>;
   /** Why PreFilter refused the pod altogether; empty if it did not. */
   readonly preFilterMsg: string;
-  /** What PostFilter (preemption) has to say. */
+  /** The message from PostFilter (preemption). */
   readonly postFilterMsg: string;
 }
 
@@ -220,7 +238,7 @@ export interface NodeScore {
   score: number;
 }
 
-/** All that was said about one node that passed the filters. */
+/** All scores of one node that passed the filters. */
 export interface NodePluginScores {
   readonly name: string;
   /** What each plugin's `score` gave, before it was normalized. */
@@ -237,10 +255,16 @@ export interface PluginScore {
   readonly score: number;
 }
 
-/** What happened to an object: bits, so that several can be said at once. `@reconcile/api` has them as constants, e.g. `ActionType.Add`. */
+/**
+ * The types of change to an object, as bit flags that can be combined. `@reconcile/api` has them as
+ * constants, such as `ActionType.Add`.
+ */
 export type ActionTypeBits = number;
 
-/** What it happened to. `AssignedPod`, `UnscheduledPod` and `TargetPod` (the pod itself) are kinds of `Pod`; `*` is everything. */
+/**
+ * The resource that changed. `AssignedPod`, `UnscheduledPod` and `TargetPod` (the pod itself) are
+ * special cases of `Pod`, and `*` matches everything.
+ */
 export type EventResource =
   | "Pod"
   | "AssignedPod"
@@ -263,7 +287,7 @@ export type EventResource =
 export interface ClusterEvent {
   readonly resource: EventResource;
   readonly actionType: ActionTypeBits;
-  /** For people, instead of resource and action put together. */
+  /** A human-readable label, instead of one built from the resource and action. */
   readonly customLabel?: string;
 }
 
@@ -271,8 +295,9 @@ export interface ClusterEvent {
 export type QueueingHint = "Queue" | "QueueSkip";
 
 /**
- * Asked when an event arrives that the plugin has registered, for a pod which the plugin had refused. `oldObj` is undefined after an Add,
- * `newObj` after a Delete. An exception counts as `Queue`: better once too often than never.
+ * Called when an event that the plugin registered arrives, for a pod that the plugin rejected.
+ * `oldObj` is undefined for an Add, and `newObj` for a Delete. An exception counts as `Queue`,
+ * because an extra retry is better than none.
  */
 export type QueueingHintFn = (
   pod: Pod,
@@ -290,15 +315,15 @@ export interface ClusterEventWithHint {
 export interface QueuedPodInfo {
   /** Replaced when the pod is updated. */
   podInfo: PodInfo;
-  /** When it was added to the queue, most recently. */
+  /** When it was last added to the queue. */
   timestamp: number;
-  /** How often it was taken from the queue. */
+  /** How many times it was popped from the queue. */
   attempts: number;
-  /** Until when it has to wait; undefined if it need not. */
+  /** When its backoff ends, or undefined if it has none. */
   backoffExpiration: number | undefined;
-  /** How often it was found unschedulable since it last was not; the backoff doubles with it. */
+  /** How many times in a row it was found unschedulable. The backoff doubles each time. */
   unschedulableCount: number;
-  /** The same for errors. */
+  /** How many attempts in a row ended with an error. */
   consecutiveErrorsCount: number;
   /** When it first entered the active queue. */
   initialAttemptTimestamp: number | undefined;

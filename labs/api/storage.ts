@@ -11,7 +11,10 @@ import type { KubernetesObject, List } from "./kubernetes/meta";
 import type { ListOptions, Preconditions } from "./kubernetes/options";
 import type { Watch } from "./machinery";
 
-/** An etcd at the other end of a connection: what of it an API server uses. Rejects with an `EtcdError`, or with how the connection failed. */
+/**
+ * The part of a remote etcd's API that an API server uses. Calls reject with an `EtcdError` or a
+ * connection error.
+ */
 export interface EtcdConnection {
   range(request: RangeRequest): Promise<RangeResponse>;
   txn(request: TxnRequest): Promise<TxnResponse>;
@@ -19,33 +22,53 @@ export interface EtcdConnection {
   watch(request: WatchCreateRequest): WatchChan;
 }
 
-/** Of one object: `""` or absent asks for the newest, `"0"` for whatever is at hand, anything else for what is not older. */
+/**
+ * Options for reading one object. A version of `""` or none requests the latest, `"0"` accepts any
+ * version, and any other value requests that version or newer.
+ */
 export interface StorageGetOptions {
   readonly resourceVersion?: string;
 }
 
-/** What has to hold of the stored object for a change to be made; otherwise it rejects with a conflict. */
+/** Preconditions on the stored object. If they are not met, the call rejects with a conflict. */
 export interface StorageUpdateOptions {
   readonly preconditions?: Preconditions;
 }
 
-/** Makes the next version of an object of the current one. Called again, with what is stored by then, if somebody else was faster. May throw a `StatusError`: the change is given up. */
+/**
+ * Computes an object's next version from the current one. After a concurrent write, it is called
+ * again with the latest stored object. Throw a `StatusError` to abandon the change.
+ */
 export type UpdateFunc<T> = (current: T) => T | Promise<T>;
 
 /**
- * Objects of one resource under keys such as `/registry/pods/default/web`. `resourceVersion` of an object is the revision of its last change, that of a list the revision
- * as of which it is complete. What cannot be is rejected with a `StatusError`.
+ * Stores the objects of one resource under keys such as `/registry/pods/default/web`. An object's
+ * `resourceVersion` is the revision of its last change, and a list's is the revision of its
+ * snapshot. Errors are `StatusError`s.
  */
 export interface Storage<T extends KubernetesObject> {
-  /** Rejects with AlreadyExists. The object's `resourceVersion` must not be set; it is in what is returned. */
+  /**
+   * Rejects with AlreadyExists if the key is taken. The object's `resourceVersion` must not be set.
+   * The returned object has it.
+   */
   create(key: string, object: T): Promise<T>;
   /** Rejects with NotFound. */
   get(key: string, options?: StorageGetOptions): Promise<T>;
-  /** All objects below a key prefix that ends in a slash, sorted by key, as far as the options select them. Rejects with Expired, or with Timeout if the version asked for lies in the future and does not come. */
+  /**
+   * Lists the objects that match the options under a key prefix that ends in a slash, sorted by
+   * key. Rejects with Expired, or with Timeout if the requested version is in the future and is not
+   * reached in time.
+   */
   getList(prefix: string, options: ListOptions): Promise<List<T>>;
-  /** All changes below the prefix from after `resourceVersion` on. Without one, or with `"0"`, it begins with an ADDED for each object there is. Rejects with Expired. */
+  /**
+   * Watches all changes under the prefix after `resourceVersion`. Without one, or with `"0"`, it
+   * starts with an ADDED event for each existing object. Rejects with Expired.
+   */
   watch(prefix: string, options: ListOptions): Promise<Watch<T>>;
-  /** Reads, changes, and writes only if nothing has changed in between; again and again if it has. Rejects with NotFound, Conflict, or what `update` throws. */
+  /**
+   * Reads, modifies and writes the object, retrying if it changed in between. Rejects with
+   * NotFound, Conflict, or the error that `update` throws.
+   */
   guaranteedUpdate(key: string, update: UpdateFunc<T>, options?: StorageUpdateOptions): Promise<T>;
   /** Returns what was deleted, with the revision of the deletion as its `resourceVersion`. Rejects with NotFound or Conflict. */
   delete(key: string, options?: StorageUpdateOptions): Promise<T>;

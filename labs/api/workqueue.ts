@@ -2,26 +2,28 @@
 import type { Clock } from "@/lib/sim/capabilities";
 import type { MetricsProvider } from "./metrics";
 
-/** What `TypedInterface.get` resolves to: an item to work on, or the news that there will be none any more. */
+/**
+ * The result of `TypedInterface.get`: an item to process, or a signal that the queue has shut down.
+ */
 export type GetResult<T> =
   | { readonly item: T; readonly shutdown: false }
   | { readonly item?: undefined; readonly shutdown: true };
 
 /**
- * A work queue. Event handlers `add` keys to it, workers `get` them, reconcile, and say `done`:
+ * A work queue. Event handlers `add` keys to it. Workers `get` them, reconcile, and call `done`:
  *
  * ```ts
  * for (;;) {
- *   const { item, shutdown } = await queue.get();
- *   if (shutdown) return;
- *   try { await reconcile(item); } finally { queue.done(item); }
+ * const { item, shutdown } = await queue.get();
+ * if (shutdown) return;
+ * try { await reconcile(item); } finally { queue.done(item); }
  * }
  * ```
  *
- * Two promises make it more than a list:
+ * It makes two guarantees:
  * - **an item is in the queue at most once**, however often it is added before a worker takes it;
- * - **an item is with at most one worker at a time.** Added while a worker has it, it waits for that worker's `done`, and is
- *   then queued once more.
+ * - **an item is processed by at most one worker at a time.** If it is added while a worker has it,
+ * it is queued again when that worker calls `done`.
  *
  * Items are compared as the keys of a `Set` are. In practice they are strings such as `"default/nginx"`.
  */
@@ -33,20 +35,23 @@ export interface TypedInterface<T> {
   len(): number;
 
   /**
-   * Takes the item that has been ready for longest, waiting until there is one. With `shutdown: true` the queue is shut
-   * down **and** empty: the worker should end. Whoever got an item must call `done` with it afterwards.
+   * Waits for an item, and returns the oldest. `shutdown: true` means that the queue is shut down
+   * **and** empty, so the worker should exit. Call `done` for every item that you get.
    */
   get(): Promise<GetResult<T>>;
 
-  /** Says that the work on the item is finished. If it was added again meanwhile, it is queued now. */
+  /** Marks the item as processed. If it was added again in the meantime, it is queued now. */
   done(item: T): void;
 
-  /** Ignores every add from now on. Workers still get what is queued, then `shutdown: true`. May be called again. */
+  /**
+   * Ignores all later adds. Workers still get the queued items, and then `shutdown: true`. Safe to
+   * call more than once.
+   */
   shutDown(): void;
 
   /**
-   * Like `shutDown`, and resolves when the workers have finished what was queued and what they had in hand, items
-   * included that were added again while a worker had them. A `shutDown` after it ends the waiting at once.
+   * Like `shutDown`, but resolves when the workers have finished all queued and in-progress items,
+   * including those added again during processing. A later `shutDown` ends the wait immediately.
    */
   shutDownWithDrain(): Promise<void>;
 
@@ -57,32 +62,36 @@ export interface TypedInterface<T> {
 /** A work queue that can add an item later: to retry after a failure without spinning, or to look again at a deadline. */
 export interface TypedDelayingInterface<T> extends TypedInterface<T> {
   /**
-   * Adds the item once `duration` milliseconds have passed; at once if `duration <= 0`; never after a shutdown began.
-   * An item that waits already keeps the **earlier** of its two times.
+   * Adds the item after `duration` milliseconds, or immediately if `duration <= 0`. Nothing is
+   * added after a shutdown has begun. An item that is already waiting keeps the **earlier** of its
+   * two times.
    */
   addAfter(item: T, duration: number): void;
 }
 
 /** Decides how long an item has to wait before its next try. */
 export interface TypedRateLimiter<T> {
-  /** Counts one more failure of the item, and answers after how many milliseconds it may be tried again. */
+  /**
+   * Records one more failure of the item, and returns the delay before its next retry, in
+   * milliseconds.
+   */
   when(item: T): number;
 
-  /** Ends the tracking of the item: because it succeeded, or because it was given up. */
+  /** Stops tracking the item, because it succeeded or was abandoned. */
   forget(item: T): void;
 
   /** How many failures were counted since the item was last forgotten. */
   numRequeues(item: T): number;
 }
 
-/** A work queue whose retries are slowed down by a `TypedRateLimiter`. What controllers use. */
+/** A work queue whose retries are delayed by a `TypedRateLimiter`. Controllers use this one. */
 export interface TypedRateLimitingInterface<T> extends TypedDelayingInterface<T> {
   /** Adds the item as soon as the rate limiter allows it. */
   addRateLimited(item: T): void;
 
   /**
-   * Makes the rate limiter forget the item's failures. It is about the limiter only: the worker must still call
-   * `TypedInterface.done`.
+   * Makes the rate limiter forget the item's failures. This affects only the limiter, so the worker
+   * must still call `TypedInterface.done`.
    */
   forget(item: T): void;
 
@@ -90,7 +99,7 @@ export interface TypedRateLimitingInterface<T> extends TypedDelayingInterface<T>
   numRequeues(item: T): number;
 }
 
-/** What every queue is made with. */
+/** The options that every queue takes. */
 export interface TypedQueueConfig {
   /** The queue's only source of time. */
   readonly clock: Clock;

@@ -1,10 +1,13 @@
 // ZooKeeper's client and what it talks about (org.apache.zookeeper: ZooKeeper, CreateMode, WatchedEvent, data.Stat), written in TypeScript.
 
-/** Whether a znode ends with the session that created it, and whether ZooKeeper puts a number behind its name. */
+/**
+ * Whether a znode is deleted when its session ends, and whether ZooKeeper appends a sequence number
+ * to its name.
+ */
 export type CreateMode =
   "PERSISTENT" | "PERSISTENT_SEQUENTIAL" | "EPHEMERAL" | "EPHEMERAL_SEQUENTIAL";
 
-/** What ZooKeeper records about a znode, besides its data. A zxid is the number of a change: each change of the tree gets a higher one. */
+/** A znode's metadata. A zxid identifies a change, and increases with each change to the tree. */
 export interface Stat {
   /** The zxid of the change that created the znode. */
   readonly czxid: number;
@@ -29,13 +32,13 @@ export type ZooKeeperEventType =
   /** Nothing happened to the znode: the session has ended, and with it the watch. */
   | "None";
 
-/** What a watch reports: what happened, and to which znode. Not what the znode contains now. */
+/** A watch notification. It has the event type and the path, but not the znode's data. */
 export interface WatchedEvent {
   readonly type: ZooKeeperEventType;
   readonly path: string;
 }
 
-/** Is called with the events of a watch. */
+/** The callback for a watch's events. */
 export type ZooKeeperWatcher = (event: WatchedEvent) => void;
 
 /** How long a watch stays: until its first event, or until it is removed. A recursive one also covers everything below its path. */
@@ -48,24 +51,33 @@ export type KeeperErrorCode =
   | "NotEmpty"
   | "NoChildrenForEphemerals"
   | "BadArguments"
-  /** The connection broke before the answer came. The change may have been made, or not. */
+  /**
+   * The connection broke before the response arrived. The change may or may not have been applied.
+   */
   | "ConnectionLoss"
   /** The session has ended. All its ephemeral znodes are gone, and this client can do nothing more. */
   | "SessionExpired";
 
-/** How a client sees its session. `Disconnected` is not the end: the session may live on, and the client connects again by itself. */
+/**
+ * The client's view of its session. After `Disconnected`, the session may still be alive, and the
+ * client reconnects automatically.
+ */
 export type KeeperState = "SyncConnected" | "Disconnected" | "Expired";
 
 /**
- * A client with a session. It keeps the session alive and connects again when the connection breaks. Calls that can be repeated without harm (`exists`,
- * `getData`, `getChildren`, `delete`) are repeated by the client, so they take as long as it takes. Errors are KeeperExceptions; ask for their `code`.
+ * A client with a session. It keeps the session alive, and reconnects when the connection breaks.
+ * It retries calls that are safe to repeat (`exists`, `getData`, `getChildren`, `delete`) for as
+ * long as necessary. Errors are KeeperExceptions; check their `code`.
  */
 export interface ZooKeeper {
   readonly sessionId: number;
   readonly state: KeeperState;
-  /** Returns the path that was created: with a number at its end if the mode is sequential. Fails with `ConnectionLoss` if nobody knows whether the znode was created. */
+  /**
+   * Returns the created path, which ends with a number if the mode is sequential. Fails with
+   * `ConnectionLoss` if it is unknown whether the znode was created.
+   */
   create(path: string, data: string, mode: CreateMode): Promise<string>;
-  /** Without a version, or with -1, whatever the version is. */
+  /** Without a version, or with -1, it deletes any version. */
   delete(path: string, version?: number): Promise<void>;
   /** Undefined if there is no such znode. The watcher is told when the znode is created, changed or deleted. */
   exists(path: string, watcher?: ZooKeeperWatcher): Promise<Stat | undefined>;
@@ -74,7 +86,7 @@ export interface ZooKeeper {
     path: string,
     watcher?: ZooKeeperWatcher,
   ): Promise<{ readonly data: string; readonly stat: Stat }>;
-  /** Fails with `ConnectionLoss` if nobody knows whether the data was changed. */
+  /** Fails with `ConnectionLoss` if it is unknown whether the data was changed. */
   setData(path: string, data: string, version?: number): Promise<Stat>;
   /** The names of the children, in no particular order. The watcher is told when one is created or deleted, and when the znode itself is deleted. */
   getChildren(path: string, watcher?: ZooKeeperWatcher): Promise<string[]>;

@@ -1,6 +1,6 @@
 /**
- * The only doors through which a component touches its world. Everything a student's code may do to the outside is
- * listed here; there is no host clock, no host randomness and no host I/O behind it.
+ * A component interacts with the outside world only through these interfaces. Lab code has no
+ * access to the real clock, to real randomness or to I/O.
  */
 
 /** Any value that survives a round trip through JSON. Messages and trace fields are made of it. */
@@ -14,13 +14,17 @@ export interface Timer {
 }
 
 /**
- * Virtual time, in milliseconds since the simulation began. It advances only between events. A process's clock may be off
- * (`now` is skewed) and may drift (it runs fast or slow, its timers with it).
+ * Virtual time, in milliseconds since the simulation began. It advances only between events. A
+ * process's clock may be skewed (`now` is offset) and may drift (it runs fast or slow, and so do
+ * its timers).
  */
 export interface Clock {
   /** The current virtual time in milliseconds; may have a fraction. */
   now(): number;
-  /** Resolves once `ms` milliseconds of virtual time have passed; at once (but not synchronously) for `ms <= 0`. */
+  /**
+   * Resolves after `ms` milliseconds of virtual time. For `ms <= 0` it resolves immediately, but
+   * not synchronously.
+   */
   sleep(ms: number): Promise<void>;
   /** Calls `fn` once after `ms` milliseconds of virtual time. */
   setTimer(ms: number, fn: () => void): Timer;
@@ -38,23 +42,29 @@ export interface Timers {
 export interface Random {
   /** A number in [0, 1). */
   next(): number;
-  /** An integer in [min, max], both included. */
+  /** An integer between min and max, inclusive. */
   int(min: number, max: number): number;
   /** One element of a non-empty list. */
   pick<T>(items: readonly T[]): T;
 }
 
-/** A message as it arrives. */
+/** A received message. */
 export interface Envelope {
   readonly from: string;
   readonly message: Json;
 }
 
-/** Messages to other processes, by name. Delivery is the network's business: late, twice, out of order, or never. */
+/**
+ * Sends messages to other processes by name. The network may delay, duplicate, reorder or drop
+ * them.
+ */
 export interface Net {
-  /** Sends a message; it is copied, so later changes to it do not travel. */
+  /** Sends a copy of the message, so later changes to it have no effect. */
   send(to: string, message: Json): void;
-  /** The next message for this process, for components written with `async`. One with `onMessage` gets them there instead. */
+  /**
+   * Waits for this process's next message. If the component has `onMessage`, messages go there
+   * instead.
+   */
   receive(): Promise<Envelope>;
 }
 
@@ -69,7 +79,7 @@ export interface Disk {
   sync(): void;
 }
 
-/** What a process says about itself; it appears in the trace beside the process. */
+/** A process's log. Entries appear in the trace next to the process. */
 export interface Log {
   info(message: string, fields?: { readonly [key: string]: Json | undefined }): void;
   warn(message: string, fields?: { readonly [key: string]: Json | undefined }): void;
@@ -77,7 +87,10 @@ export interface Log {
   state(state: Json): void;
 }
 
-/** What a process is handed when it starts. It belongs to one life of the process: after a crash it does nothing any more. */
+/**
+ * The capabilities that a process gets when it starts. They stop working when it crashes, and a
+ * restarted process gets new ones.
+ */
 export interface Capabilities {
   /** This process's name in the simulation. */
   readonly name: string;
@@ -90,8 +103,8 @@ export interface Capabilities {
 }
 
 /**
- * A component in step style: each handler runs to its end at one moment of virtual time. All are optional.
- * A handler that returns a promise makes its process an asynchronous one.
+ * A component made of event handlers. Each handler runs to completion at one instant of virtual
+ * time. All handlers are optional. A handler that returns a promise makes the process asynchronous.
  */
 export interface StepComponent {
   onStart?(): void | Promise<void>;
@@ -99,7 +112,7 @@ export interface StepComponent {
   onTimer?(name: string): void | Promise<void>;
 }
 
-/** A component in async style: `start` is its main loop, and may run for ever. It may have handlers as well. */
+/** An async component: `start` is its main loop, and may run forever. It may also have handlers. */
 export interface AsyncComponent {
   start(): Promise<void> | void;
   onMessage?(from: string, message: Json): void | Promise<void>;

@@ -10,7 +10,7 @@ import type {
   TypeMeta,
 } from "./meta";
 
-/** What an API server sends to a webhook, and gets back. */
+/** The body of a webhook request, and of its response. */
 export interface AdmissionReview extends TypeMeta {
   request?: AdmissionRequest;
   response?: AdmissionResponse;
@@ -18,15 +18,15 @@ export interface AdmissionReview extends TypeMeta {
 
 export type AdmissionOperation = "CREATE" | "UPDATE" | "DELETE" | "CONNECT";
 
-/** What somebody wants to do. */
+/** The operation under review. */
 export interface AdmissionRequest {
-  /** Of this call; the response repeats it. */
+  /** Identifies this call. The response must repeat it. */
   uid: string;
-  /** Of the object as it is sent, after a conversion that `matchPolicy` may have asked for. */
+  /** The kind of the object as it is sent, after any conversion due to `matchPolicy`. */
   kind: GroupVersionKind;
   resource: GroupVersionResource;
   subResource?: string;
-  /** What the client really asked for. */
+  /** The kind in the client's original request. */
   requestKind?: GroupVersionKind;
   requestResource?: GroupVersionResource;
   requestSubResource?: string;
@@ -42,17 +42,17 @@ export interface AdmissionRequest {
   options?: object;
 }
 
-/** What a webhook answers. */
+/** A webhook's response. */
 export interface AdmissionResponse {
   uid: string;
   allowed: boolean;
-  /** Why not. */
+  /** The reason for a denial. */
   status?: Status;
   /** A JSON Patch in base64. */
   patch?: string;
   patchType?: "JSONPatch";
   auditAnnotations?: { [key: string]: string };
-  /** Shown to the user, whatever the answer. */
+  /** Shown to the user, whether or not the request is allowed. */
   warnings?: string[];
 }
 
@@ -71,14 +71,20 @@ export interface ValidatingWebhook {
   name: string;
   clientConfig: WebhookClientConfig;
   rules?: RuleWithOperations[];
-  /** If it cannot be reached or answers nonsense: `Fail` (the default) refuses the request, `Ignore` goes on. */
+  /**
+   * Applies if the webhook is unreachable or its response is invalid: `Fail` (the default) rejects
+   * the request, and `Ignore` continues.
+   */
   failurePolicy?: "Fail" | "Ignore";
   /** `Equivalent` (the default) also matches other versions of a resource, after a conversion. */
   matchPolicy?: "Exact" | "Equivalent";
   namespaceSelector?: LabelSelector;
   objectSelector?: LabelSelector;
   matchConditions?: MatchCondition[];
-  /** What calling it does besides answering. `Some` and `Unknown` are of v1beta1's days; v1 takes them no more, but they may still be stored. */
+  /**
+   * Whether calling the webhook has side effects. `Some` and `Unknown` come from v1beta1. v1 no
+   * longer accepts them, but stored objects may still have them.
+   */
   sideEffects: "None" | "NoneOnDryRun" | "Some" | "Unknown";
   /** 1 to 30; 10 if absent. */
   timeoutSeconds?: number;
@@ -86,17 +92,20 @@ export interface ValidatingWebhook {
 }
 
 export interface MutatingWebhook extends ValidatingWebhook {
-  /** `IfNeeded`: called again if a later one has changed the object. `Never` if absent. */
+  /**
+   * With `IfNeeded`, the webhook is called again if a later one changes the object. Defaults to
+   * `Never`.
+   */
   reinvocationPolicy?: "Never" | "IfNeeded";
 }
 
 export interface MatchCondition {
   name: string;
-  /** In CEL. */
+  /** A CEL expression. */
   expression: string;
 }
 
-/** Operations on resources. `*` stands for all of a list's kind. */
+/** Operations on resources. In each list, `*` matches everything. */
 export interface RuleWithOperations {
   operations?: (AdmissionOperation | "*")[];
   apiGroups?: string[];

@@ -1,14 +1,17 @@
 // core/v1: where a pod may, should and should not run.
 import type { LabelSelector } from "./meta";
 
-/** A pod's wishes about nodes and neighbours. */
+/** A pod's scheduling constraints on nodes and other pods. */
 export interface Affinity {
   nodeAffinity?: NodeAffinity;
   podAffinity?: PodAffinity;
   podAntiAffinity?: PodAntiAffinity;
 }
 
-/** Which nodes a pod may run on, and which it prefers. A pod that runs already stays, whatever becomes of the labels. */
+/**
+ * The nodes that a pod requires or prefers. Later changes to a node's labels do not affect running
+ * pods.
+ */
 export interface NodeAffinity {
   requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
   preferredDuringSchedulingIgnoredDuringExecution?: PreferredSchedulingTerm[];
@@ -22,7 +25,7 @@ export interface NodeSelector {
 /** Matches a node if **all** of its requirements do; a term without any matches none. */
 export interface NodeSelectorTerm {
   matchExpressions?: NodeSelectorRequirement[];
-  /** About the node's fields; only `metadata.name` is known. */
+  /** Requirements on the node's fields. Only `metadata.name` is supported. */
   matchFields?: NodeSelectorRequirement[];
 }
 
@@ -41,22 +44,28 @@ export interface PreferredSchedulingTerm {
   preference: NodeSelectorTerm;
 }
 
-/** Wants to be near certain pods. */
+/** Rules for placing the pod near certain other pods. */
 export interface PodAffinity {
   requiredDuringSchedulingIgnoredDuringExecution?: PodAffinityTerm[];
   preferredDuringSchedulingIgnoredDuringExecution?: WeightedPodAffinityTerm[];
 }
 
-/** Wants to be away from certain pods. */
+/** Rules for placing the pod away from certain other pods. */
 export interface PodAntiAffinity {
   requiredDuringSchedulingIgnoredDuringExecution?: PodAffinityTerm[];
   preferredDuringSchedulingIgnoredDuringExecution?: WeightedPodAffinityTerm[];
 }
 
-/** Certain pods, and what "near" means: on nodes that share the value of the label `topologyKey`. */
+/**
+ * Selects a set of pods. A node is "near" one of them if both nodes have the same value for the
+ * label `topologyKey`.
+ */
 export interface PodAffinityTerm {
   labelSelector?: LabelSelector;
-  /** Names of namespaces. Neither this nor `namespaceSelector`: the pod's own. */
+  /**
+   * Namespace names. If neither this nor `namespaceSelector` is set, the pod's own namespace is
+   * used.
+   */
   namespaces?: string[];
   /** Namespaces by their labels; the empty selector means all. */
   namespaceSelector?: LabelSelector;
@@ -74,20 +83,23 @@ export interface WeightedPodAffinityTerm {
   podAffinityTerm: PodAffinityTerm;
 }
 
-/** Lets the pod run in spite of taints that match. */
+/** Lets the pod run despite matching taints. */
 export interface Toleration {
-  /** Empty with `Exists`: every key. */
+  /** An empty key with `Exists` matches every key. */
   key?: string;
   /** `Equal` if absent. `Lt` and `Gt` compare whole numbers (1.35, alpha). */
   operator?: "Exists" | "Equal" | "Lt" | "Gt";
   value?: string;
-  /** Empty: every effect. */
+  /** If empty, it matches every effect. */
   effect?: TaintEffect | "";
-  /** `NoExecute` only: how long the pod may stay; for ever if absent. */
+  /** For `NoExecute` only: how long the pod may stay. If absent, it may stay forever. */
   tolerationSeconds?: number;
 }
 
-/** What a taint does to pods that do not tolerate it: keeps new ones away, tries to, or drives running ones out too. */
+/**
+ * A taint's effect on pods that do not tolerate it: block new pods, avoid new pods if possible, or
+ * also evict running pods.
+ */
 export type TaintEffect = "NoSchedule" | "PreferNoSchedule" | "NoExecute";
 
 /** Keeps pods away from a node. */
@@ -106,7 +118,9 @@ export interface TopologySpreadConstraint {
   topologyKey: string;
   whenUnsatisfiable: "DoNotSchedule" | "ScheduleAnyway";
   labelSelector?: LabelSelector;
-  /** With fewer domains than these the least used one counts as empty. `DoNotSchedule` only. */
+  /**
+   * If there are fewer domains than this, the global minimum counts as 0. For `DoNotSchedule` only.
+   */
   minDomains?: number;
   /** Whether nodes that the pod's node affinity rules out count; `Honor` (they do not) if absent. */
   nodeAffinityPolicy?: "Honor" | "Ignore";

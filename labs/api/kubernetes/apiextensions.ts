@@ -102,7 +102,7 @@ export interface CustomResourceDefinitionCondition {
   lastTransitionTime?: string;
 }
 
-/** What a value has to look like: the part of OpenAPI's schemas that definitions may use. */
+/** The schema of a value: the subset of OpenAPI that definitions may use. */
 export interface JSONSchemaProps {
   /** `object`, `array`, `string`, `integer`, `number` or `boolean`. */
   type?: string;
@@ -114,7 +114,7 @@ export interface JSONSchemaProps {
   items?: JSONSchemaProps;
   /** Names of fields that must be there. */
   required?: string[];
-  /** What a missing field is set to. */
+  /** The value for a missing field. */
   default?: unknown;
   /** Null is a valid value. */
   nullable?: boolean;

@@ -3,7 +3,7 @@ import type { IntOrString, LabelSelector, ObjectMeta, TypeMeta } from "./meta";
 import type { PodTemplateSpec } from "./pod";
 import type { PersistentVolumeClaim } from "./storage";
 
-/** Pods of one kind, and how they are replaced by pods of the next. */
+/** A set of identical pods, and a strategy for replacing them with a new version. */
 export interface Deployment extends TypeMeta {
   metadata?: ObjectMeta;
   spec?: DeploymentSpec;
@@ -11,7 +11,7 @@ export interface Deployment extends TypeMeta {
 }
 
 export interface DeploymentSpec {
-  /** 1 if absent. */
+  /** Defaults to 1. */
   replicas?: number;
   selector: LabelSelector;
   template: PodTemplateSpec;
@@ -21,20 +21,20 @@ export interface DeploymentSpec {
   /** How many old replica sets are kept; 10 if absent. */
   revisionHistoryLimit?: number;
   paused?: boolean;
-  /** 600 if absent. */
+  /** Defaults to 600. */
   progressDeadlineSeconds?: number;
 }
 
 export interface DeploymentStrategy {
-  /** `RollingUpdate` if absent. */
+  /** Defaults to `RollingUpdate`. */
   type?: "Recreate" | "RollingUpdate";
   rollingUpdate?: RollingUpdateDeployment;
 }
 
 export interface RollingUpdateDeployment {
-  /** How many pods may be missing; a percentage is rounded down. 25% if absent. */
+  /** How many pods may be unavailable. A percentage is rounded down. Defaults to 25%. */
   maxUnavailable?: IntOrString;
-  /** How many pods there may be in addition; a percentage is rounded up. 25% if absent. */
+  /** How many extra pods are allowed. A percentage is rounded up. Defaults to 25%. */
   maxSurge?: IntOrString;
 }
 
@@ -64,7 +64,7 @@ export interface DeploymentCondition {
   message?: string;
 }
 
-/** So many pods of one template. */
+/** Keeps a given number of pods running from one template. */
 export interface ReplicaSet extends TypeMeta {
   metadata?: ObjectMeta;
   spec?: ReplicaSetSpec;
@@ -72,7 +72,7 @@ export interface ReplicaSet extends TypeMeta {
 }
 
 export interface ReplicaSetSpec {
-  /** 1 if absent. */
+  /** Defaults to 1. */
   replicas?: number;
   minReadySeconds?: number;
   selector: LabelSelector;

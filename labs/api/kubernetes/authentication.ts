@@ -1,7 +1,7 @@
 // authentication.k8s.io/v1 and authorization.k8s.io/v1: who is asking, and may they?
 import type { ObjectMeta, TypeMeta } from "./meta";
 
-/** Who a request comes from. */
+/** The user who sent a request. */
 export interface UserInfo {
   username?: string;
   uid?: string;
@@ -9,7 +9,7 @@ export interface UserInfo {
   extra?: { [key: string]: string[] };
 }
 
-/** Asks whose token it is. */
+/** A request to authenticate a token. */
 export interface TokenReview extends TypeMeta {
   metadata?: ObjectMeta;
   spec: TokenReviewSpec;
@@ -28,7 +28,7 @@ export interface TokenReviewStatus {
   error?: string;
 }
 
-/** Asks whether somebody may do something. */
+/** A request to check whether a user may perform an action. */
 export interface SubjectAccessReview extends TypeMeta {
   metadata?: ObjectMeta;
   spec: SubjectAccessReviewSpec;
@@ -62,7 +62,10 @@ export interface NonResourceAttributes {
 
 export interface SubjectAccessReviewStatus {
   allowed: boolean;
-  /** True ends the asking; false with `allowed: false` is "no opinion". */
+  /**
+   * True is a final denial. If both `denied` and `allowed` are false, the authorizer has no
+   * opinion.
+   */
   denied?: boolean;
   reason?: string;
   evaluationError?: string;

@@ -15,7 +15,7 @@ export interface JobSpec {
   parallelism?: number;
   /** How many must succeed. */
   completions?: number;
-  /** So many failed pods fail the job; 6 if absent. */
+  /** The number of retries before the Job fails. Defaults to 6. */
   backoffLimit?: number;
   activeDeadlineSeconds?: number;
   ttlSecondsAfterFinished?: number;

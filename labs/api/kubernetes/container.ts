@@ -5,9 +5,9 @@ import type { IntOrString, ResourceList } from "./meta";
 export interface Container {
   name: string;
   image?: string;
-  /** `Always` for the tag `latest`, `IfNotPresent` for any other, if absent. */
+  /** Defaults to `Always` for the tag `latest`, and to `IfNotPresent` otherwise. */
   imagePullPolicy?: "Always" | "Never" | "IfNotPresent";
-  /** Takes the place of the image's entry point. */
+  /** Overrides the image's entrypoint. */
   command?: string[];
   args?: string[];
   workingDir?: string;
@@ -16,17 +16,23 @@ export interface Container {
   envFrom?: EnvFromSource[];
   resources?: ResourceRequirements;
   resizePolicy?: ContainerResizePolicy[];
-  /** Takes the place of the pod's own. `Always` makes an init container a sidecar, which runs on beside the containers. */
+  /**
+   * Overrides the pod's policy. `Always` makes an init container a sidecar, which keeps running
+   * alongside the containers.
+   */
   restartPolicy?: "Always" | "OnFailure" | "Never";
-  /** Looked at before `restartPolicy`, which has to be set, too: the first that matches the exit code decides. */
+  /**
+   * Checked before `restartPolicy`, which must also be set. The first rule that matches the exit
+   * code applies.
+   */
   restartPolicyRules?: ContainerRestartRule[];
   volumeMounts?: VolumeMount[];
   volumeDevices?: VolumeDevice[];
   /** Restarts the container when it fails. */
   livenessProbe?: Probe;
-  /** Takes the pod out of its services while it fails. */
+  /** While this probe fails, the pod gets no traffic from its Services. */
   readinessProbe?: Probe;
-  /** Until it has succeeded once the other probes do not run. */
+  /** The other probes do not run until this one has succeeded. */
   startupProbe?: Probe;
   lifecycle?: Lifecycle;
   securityContext?: SecurityContext;
@@ -37,7 +43,7 @@ export interface Container {
   tty?: boolean;
 }
 
-/** What is done when a container ends with certain exit codes. */
+/** The action to take when a container exits with certain codes. */
 export interface ContainerRestartRule {
   /** `Restart`, `RestartAllContainers`. */
   action: string;
@@ -50,7 +56,10 @@ export interface ContainerRestartRuleOnExitCodes {
   values?: number[];
 }
 
-/** A container that is added to a running pod to look into it (`kubectl debug`). It is never restarted. */
+/**
+ * A container that is added to a running pod for debugging (`kubectl debug`). It is never
+ * restarted.
+ */
 export interface EphemeralContainer extends Container {
   /** The container whose processes it sees. */
   targetContainerName?: string;
@@ -60,10 +69,12 @@ export interface EphemeralContainer extends Container {
 export interface ContainerPort {
   name?: string;
   containerPort: number;
-  /** The same port on the node: one pod a node and address can have it. */
+  /**
+   * A port on the node that forwards to this one. Only one pod per node and IP address can use it.
+   */
   hostPort?: number;
   hostIP?: string;
-  /** `TCP` if absent. */
+  /** Defaults to `TCP`. */
   protocol?: Protocol;
 }
 
@@ -96,7 +107,7 @@ export interface EnvFromSource {
   secretRef?: { name?: string; optional?: boolean };
 }
 
-/** What a container is promised (requests) and may use at most (limits). */
+/** The resources reserved for a container (requests), and the most it may use (limits). */
 export interface ResourceRequirements {
   requests?: ResourceList;
   limits?: ResourceList;
@@ -110,7 +121,7 @@ export interface ContainerResizePolicy {
 }
 
 export interface VolumeMount {
-  /** Of one of the pod's volumes. */
+  /** The name of one of the pod's volumes. */
   name: string;
   mountPath: string;
   readOnly?: boolean;
@@ -124,18 +135,21 @@ export interface VolumeDevice {
   devicePath: string;
 }
 
-/** A question that the kubelet keeps asking a container. One of `exec`, `httpGet`, `tcpSocket` and `grpc` is set. */
+/**
+ * A health check that the kubelet runs periodically. One of `exec`, `httpGet`, `tcpSocket` and
+ * `grpc` is set.
+ */
 export interface Probe extends ProbeHandler {
   initialDelaySeconds?: number;
-  /** 1 if absent. */
+  /** Defaults to 1. */
   timeoutSeconds?: number;
-  /** 10 if absent. */
+  /** Defaults to 10. */
   periodSeconds?: number;
-  /** So many successes in a row after a failure count as success; 1 if absent. */
+  /** The number of consecutive successes needed after a failure. Defaults to 1. */
   successThreshold?: number;
-  /** So many failures in a row count as failure; 3 if absent. */
+  /** The number of consecutive failures after which the probe has failed. Defaults to 3. */
   failureThreshold?: number;
-  /** Takes the place of the pod's own when this probe kills the container. */
+  /** Overrides the pod's grace period when this probe kills the container. */
   terminationGracePeriodSeconds?: number;
 }
 
@@ -163,7 +177,7 @@ export interface TCPSocketAction {
   host?: string;
 }
 
-/** What is run right after a container's start and right before its stop. */
+/** Hooks that run right after a container starts and right before it stops. */
 export interface Lifecycle {
   postStart?: LifecycleHandler;
   /** Counts against the grace period. */
@@ -188,13 +202,13 @@ export interface SecurityContext {
   capabilities?: { add?: string[]; drop?: string[] };
 }
 
-/** What became of a container. */
+/** A container's observed state. */
 export interface ContainerStatus {
   name: string;
   state?: ContainerState;
   /** The state before the latest restart. */
   lastState?: ContainerState;
-  /** Its readiness probe succeeds (or it has none and runs). */
+  /** Its readiness probe succeeds, or it has none and is running. */
   ready: boolean;
   /** Its startup probe has succeeded. */
   started?: boolean;
@@ -203,12 +217,12 @@ export interface ContainerStatus {
   imageID: string;
   /** `containerd://…`. */
   containerID?: string;
-  /** What is really in force; behind the spec while a resize goes on. */
+  /** The resources actually in effect. During a resize, they lag behind the spec. */
   resources?: ResourceRequirements;
   allocatedResources?: ResourceList;
 }
 
-/** One of the three; none means waiting. */
+/** At most one of the three is set. If none is, the container is waiting. */
 export interface ContainerState {
   waiting?: ContainerStateWaiting;
   running?: ContainerStateRunning;
@@ -226,7 +240,7 @@ export interface ContainerStateRunning {
 }
 
 export interface ContainerStateTerminated {
-  /** 128 + n if signal n ended it: 137 is SIGKILL. */
+  /** 128 + n if it was killed by signal n. For example, 137 is SIGKILL. */
   exitCode: number;
   signal?: number;
   /** `Completed`, `Error`, `OOMKilled`, … */

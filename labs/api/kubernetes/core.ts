@@ -1,7 +1,7 @@
 // core/v1: what is left of it: references, namespaces, configuration, events, accounts, quotas.
 import type { ObjectMeta, ResourceList, TypeMeta } from "./meta";
 
-/** Points at an object. */
+/** A reference to an object. */
 export interface ObjectReference {
   apiVersion?: string;
   kind?: string;
@@ -12,7 +12,7 @@ export interface ObjectReference {
   fieldPath?: string;
 }
 
-/** Points at an object of the same namespace. */
+/** A reference to an object in the same namespace. */
 export interface LocalObjectReference {
   name?: string;
 }
@@ -52,7 +52,7 @@ export interface Secret extends TypeMeta {
   metadata?: ObjectMeta;
   /** Values in base64. */
   data?: { [key: string]: string };
-  /** Values as they are; only ever written. */
+  /** Unencoded values. This field is write-only. */
   stringData?: { [key: string]: string };
   type?: string;
   immutable?: boolean;
@@ -65,7 +65,10 @@ export interface ServiceAccount extends TypeMeta {
   automountServiceAccountToken?: boolean;
 }
 
-/** Something that happened, told to people. The core/v1 Event, which `kubectl describe` shows. */
+/**
+ * A human-readable record of something that happened: the core/v1 Event, which `kubectl describe`
+ * shows.
+ */
 export interface Event extends TypeMeta {
   metadata: ObjectMeta;
   involvedObject: ObjectReference;
@@ -96,7 +99,7 @@ export interface EventSeries {
   lastObservedTime?: string;
 }
 
-/** How much a namespace may use in all. */
+/** Limits a namespace's total resource usage. */
 export interface ResourceQuota extends TypeMeta {
   metadata?: ObjectMeta;
   spec?: ResourceQuotaSpec;

@@ -2,7 +2,7 @@
 import type { TypeMeta } from "./meta";
 
 export interface APIResource {
-  /** Plural: `pods`; of a sub-resource `pods/status`. */
+  /** The plural name, such as `pods`, or `pods/status` for a subresource. */
   name: string;
   singularName: string;
   namespaced: boolean;

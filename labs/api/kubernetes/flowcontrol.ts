@@ -9,7 +9,7 @@ export interface FlowSchema extends TypeMeta {
 
 export interface FlowSchemaSpec {
   priorityLevelConfiguration: PriorityLevelConfigurationReference;
-  /** From 1 to 10,000. A low number is asked first. The default is 1,000. */
+  /** From 1 to 10,000. Lower numbers are checked first. The default is 1,000. */
   matchingPrecedence?: number;
   /** Absent: all requests of this schema are one flow. */
   distinguisherMethod?: FlowDistinguisherMethod;
@@ -21,7 +21,7 @@ export interface PriorityLevelConfigurationReference {
   name: string;
 }
 
-/** What makes two requests of one schema different flows: the user, or the namespace that they are about. */
+/** Divides a schema's requests into flows, by user or by namespace. */
 export interface FlowDistinguisherMethod {
   type: "ByUser" | "ByNamespace";
 }
@@ -57,7 +57,7 @@ export interface ResourcePolicyRule {
   apiGroups: string[];
   /** `pods`, or `nodes/status` for a subresource. */
   resources: string[];
-  /** Of requests that name a namespace. */
+  /** Applies to namespaced requests. */
   namespaces?: string[];
   /** Whether requests that name no namespace match, too. */
   clusterScope?: boolean;
@@ -84,11 +84,11 @@ export interface PriorityLevelConfigurationSpec {
 }
 
 export interface LimitedPriorityLevelConfiguration {
-  /** Its part of the server's seats, in relation to the shares of the other levels. The default is 30. */
+  /** This level's share of the server's seats, relative to the other levels. The default is 30. */
   nominalConcurrencyShares?: number;
-  /** How many percent of its seats other levels may borrow. The default is 0. */
+  /** The percentage of its seats that other levels may borrow. The default is 0. */
   lendablePercent?: number;
-  /** How many seats it may borrow, in percent of its own. Absent: any number. */
+  /** How many seats it may borrow, as a percentage of its own. If absent, there is no limit. */
   borrowingLimitPercent?: number;
   limitResponse?: LimitResponse;
 }

@@ -1,7 +1,9 @@
 // meta/v1 of k8s.io/apimachinery: what every object carries. Field names are those of the JSON that an API server speaks;
 // a timestamp is an RFC 3339 string ("2024-05-01T10:00:00Z").
 
-/** Kind and version of an object. Objects inside a list, or handed over by a typed client, often leave them out. */
+/**
+ * The kind and version of an object. Objects in a list, or from a typed client, often omit them.
+ */
 export interface TypeMeta {
   /** `"v1"`, `"apps/v1"`: the group (none for the core group) and the version. */
   apiVersion?: string;
@@ -9,27 +11,33 @@ export interface TypeMeta {
   kind?: string;
 }
 
-/** What any object of the API has. */
+/** The fields that every API object has. */
 export interface KubernetesObject extends TypeMeta {
   metadata?: ObjectMeta;
 }
 
-/** What every stored object carries. */
+/** The metadata of a stored object. */
 export interface ObjectMeta {
   /** Unique in its namespace among the objects of one resource; never changes. */
   name?: string;
   /** A prefix: a server that is given no `name` adds five random characters to it. */
   generateName?: string;
-  /** Absent for what belongs to the cluster as a whole, such as a node. */
+  /** Absent for cluster-scoped objects, such as nodes. */
   namespace?: string;
-  /** Made by the server, unique in time and space: an object deleted and created again has another one. */
+  /**
+   * Assigned by the server and never reused. An object that is deleted and recreated gets a new
+   * one.
+   */
   uid?: string;
-  /** Changes with every write. To a client it is opaque: compare for equality, or hand it back. */
+  /**
+   * Changes with every write. Clients must treat it as opaque: compare it for equality, or send it
+   * back.
+   */
   resourceVersion?: string;
-  /** Counts changes of the desired state (spec); a change of status leaves it. */
+  /** Counts changes to the desired state (spec). Status changes do not affect it. */
   generation?: number;
   creationTimestamp?: string;
-  /** Set when a deletion was asked for that cannot happen yet: finalizers are left, or a grace period runs. */
+  /** Set when deletion has been requested but is waiting for finalizers or a grace period. */
   deletionTimestamp?: string;
   deletionGracePeriodSeconds?: number;
   labels?: { [key: string]: string };
@@ -41,7 +49,9 @@ export interface ObjectMeta {
   selfLink?: string;
 }
 
-/** An object without which this one makes no sense; the garbage collector follows it. */
+/**
+ * A reference to this object's owner. The garbage collector deletes objects whose owners are gone.
+ */
 export interface OwnerReference {
   apiVersion: string;
   kind: string;
@@ -64,23 +74,26 @@ export interface ManagedFieldsEntry {
   subresource?: string;
 }
 
-/** What a list carries besides its items. */
+/** The metadata of a list. */
 export interface ListMeta {
-  /** The version as of which the list is complete: where a watch may go on. */
+  /** The version of the list's snapshot. A watch can start from it. */
   resourceVersion?: string;
-  /** There is more: hand this back to get the next part. */
+  /** Set if there are more items. Send it back to get the next page. */
   continue?: string;
   remainingItemCount?: number;
   selfLink?: string;
 }
 
-/** A list of objects, as the API answers it. */
+/** A list of objects, as the API returns it. */
 export interface List<T> extends TypeMeta {
   metadata?: ListMeta;
   items: T[];
 }
 
-/** One line of a watch. A bookmark's object holds nothing but its kind and a `resourceVersion` (and annotations). */
+/**
+ * One event of a watch. A bookmark's object has only its kind, a `resourceVersion` and possibly
+ * annotations.
+ */
 export type WatchEvent<T> =
   | { type: "ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK"; object: T }
   | { type: "ERROR"; object: Status };
@@ -94,7 +107,7 @@ export interface LabelSelector {
 /** One condition on a label. */
 export interface LabelSelectorRequirement {
   key: string;
-  /** `NotIn` also holds for objects without the label. */
+  /** `NotIn` also matches objects without the label. */
   operator: "In" | "NotIn" | "Exists" | "DoesNotExist";
   /** At least one for `In` and `NotIn`; none for the others. */
   values?: string[];
@@ -108,37 +121,37 @@ export interface Condition {
   observedGeneration?: number;
   /** When `status` last changed. */
   lastTransitionTime: string;
-  /** A CamelCase word for programs. */
+  /** A machine-readable reason in CamelCase. */
   reason: string;
-  /** A sentence for people. */
+  /** A human-readable explanation. */
   message: string;
 }
 
-/** What the API answers instead of an object: mostly, why it refused. */
+/** The response that the API sends instead of an object, usually for an error. */
 export interface Status extends TypeMeta {
   metadata?: ListMeta;
   status?: "Success" | "Failure";
   message?: string;
-  /** For programs: see `StatusReason`. */
+  /** Machine-readable; see `StatusReason`. */
   reason?: string;
   details?: StatusDetails;
   /** The HTTP status code. */
   code?: number;
 }
 
-/** What a Status is about. */
+/** Identifies the object that a Status refers to. */
 export interface StatusDetails {
   name?: string;
   group?: string;
-  /** Of most errors the *resource* ("pods"), of a validation error the kind ("Pod"). */
+  /** For most errors, the *resource* ("pods"). For a validation error, the kind ("Pod"). */
   kind?: string;
   uid?: string;
   causes?: StatusCause[];
-  /** Try again after so many seconds. */
+  /** How many seconds to wait before retrying. */
   retryAfterSeconds?: number;
 }
 
-/** One of several things that were wrong. */
+/** One cause of an error. */
 export interface StatusCause {
   /** `FieldValueRequired`, `FieldValueInvalid`, … */
   reason?: string;
@@ -185,13 +198,13 @@ export interface GroupVersionResource {
   resource: string;
 }
 
-/** The name of a resource, whatever the version. */
+/** The name of a resource, without a version. */
 export interface GroupResource {
   group: string;
   resource: string;
 }
 
-/** The name of a kind, whatever the version. */
+/** The name of a kind, without a version. */
 export interface GroupKind {
   group: string;
   kind: string;

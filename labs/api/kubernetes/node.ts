@@ -19,9 +19,9 @@ export interface NodeSpec {
 }
 
 export interface NodeStatus {
-  /** All there is. */
+  /** The node's total resources. */
   capacity?: ResourceList;
-  /** What pods may request: the capacity less what the system keeps. */
+  /** The resources available to pods: the capacity minus what is reserved for the system. */
   allocatable?: ResourceList;
   conditions?: NodeCondition[];
   addresses?: NodeAddress[];

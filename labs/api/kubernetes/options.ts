@@ -1,61 +1,64 @@
 // The options of requests: meta/v1 of k8s.io/apimachinery. Over HTTP those of list and watch are query parameters.
 
-/** How a list or a watch is wanted. */
+/** Options for a list or a watch. */
 export interface ListOptions {
   labelSelector?: string;
   fieldSelector?: string;
   watch?: boolean;
   allowWatchBookmarks?: boolean;
-  /** Unset: the newest. `"0"`: whatever is at hand. Anything else: see `resourceVersionMatch`. */
+  /**
+   * Unset: the latest version. `"0"`: any version, possibly stale. For other values, see
+   * `resourceVersionMatch`.
+   */
   resourceVersion?: string;
   resourceVersionMatch?: "Exact" | "NotOlderThan";
-  /** Ends a watch after so many seconds, whatever happens. */
+  /** Ends a watch after this many seconds, even if it is active. */
   timeoutSeconds?: number;
-  /** At most so many items; the answer's `continue` leads on. */
+  /** The maximum number of items. Use the response's `continue` to get the next page. */
   limit?: number;
   continue?: string;
-  /** Begins a watch with what there is, and a bookmark behind it. */
+  /** Starts a watch with an event for each existing object, followed by a bookmark. */
   sendInitialEvents?: boolean;
 }
 
-/** How an object is read. */
+/** Options for a get. */
 export interface GetOptions {
   resourceVersion?: string;
 }
 
-/** How an object is created. */
+/** Options for a create. */
 export interface CreateOptions {
-  /** `["All"]`: all stages are passed, nothing is stored. */
+  /** With `["All"]`, the request goes through every stage but nothing is stored. */
   dryRun?: string[];
   fieldManager?: string;
   fieldValidation?: "Ignore" | "Warn" | "Strict";
 }
 
-/** How an object is replaced. */
+/** Options for an update. */
 export interface UpdateOptions {
   dryRun?: string[];
   fieldManager?: string;
   fieldValidation?: "Ignore" | "Warn" | "Strict";
 }
 
-/** How an object is patched. */
+/** Options for a patch. */
 export interface PatchOptions {
   dryRun?: string[];
-  /** Apply only: takes fields from other managers. */
+  /** For apply only: takes ownership of fields from other managers. */
   force?: boolean;
   fieldManager?: string;
   fieldValidation?: "Ignore" | "Warn" | "Strict";
 }
 
-/** How an object is deleted. */
+/** Options for a delete. */
 export interface DeleteOptions {
   apiVersion?: string;
   kind?: string;
   dryRun?: string[];
-  /** 0: at once. */
+  /** 0 deletes immediately. */
   gracePeriodSeconds?: number;
   preconditions?: Preconditions;
-  /** What becomes of the objects that it owns. */
+  /** Controls what happens to the object's dependents. */
   propagationPolicy?: "Orphan" | "Background" | "Foreground";
   orphanDependents?: boolean;
 }

@@ -17,29 +17,32 @@ export interface Pod extends TypeMeta {
   status?: PodStatus;
 }
 
-/** What a pod is to be. Most of it cannot be changed later. */
+/** A pod's desired state. Most of it is immutable. */
 export interface PodSpec {
   containers: Container[];
-  /** Run one after another before the containers start; those with `restartPolicy: "Always"` run on (sidecars). */
+  /**
+   * These run one at a time before the containers start. Those with `restartPolicy: "Always"`
+   * (sidecars) keep running.
+   */
   initContainers?: Container[];
-  /** Added later, to look into a running pod. */
+  /** Added to a running pod for debugging. */
   ephemeralContainers?: EphemeralContainer[];
   volumes?: Volume[];
-  /** `Always` if absent. */
+  /** Defaults to `Always`. */
   restartPolicy?: "Always" | "OnFailure" | "Never";
-  /** How long its containers may take to end; 30 if absent. */
+  /** How long its containers get to shut down. Defaults to 30. */
   terminationGracePeriodSeconds?: number;
   activeDeadlineSeconds?: number;
 
-  /** Set by the scheduler (through a Binding) or by whoever does without one. */
+  /** Set by the scheduler through a Binding, or directly to bypass the scheduler. */
   nodeName?: string;
   nodeSelector?: { [key: string]: string };
   affinity?: Affinity;
   tolerations?: Toleration[];
   topologySpreadConstraints?: TopologySpreadConstraint[];
-  /** `default-scheduler` if absent. */
+  /** Defaults to `default-scheduler`. */
   schedulerName?: string;
-  /** The pod is not looked at by the scheduler until this is empty. */
+  /** The scheduler ignores the pod until this is empty. */
   schedulingGates?: PodSchedulingGate[];
   /** From the priority class; a higher one is scheduled first, and may preempt. */
   priority?: number;
@@ -76,7 +79,7 @@ export interface PodReadinessGate {
   conditionType: string;
 }
 
-/** What is known of a pod; written by its kubelet, the scheduler and a few controllers. */
+/** A pod's observed state, written by its kubelet, the scheduler and a few controllers. */
 export interface PodStatus {
   phase?: PodPhase;
   conditions?: PodCondition[];
@@ -89,7 +92,7 @@ export interface PodStatus {
   hostIPs?: { ip: string }[];
   podIP?: string;
   podIPs?: { ip: string }[];
-  /** When the kubelet took notice of the pod. */
+  /** When the kubelet first saw the pod. */
   startTime?: string;
   initContainerStatuses?: ContainerStatus[];
   containerStatuses?: ContainerStatus[];
@@ -113,7 +116,7 @@ export interface PodCondition {
   observedGeneration?: number;
 }
 
-/** What a controller makes pods from. */
+/** The template from which a controller creates pods. */
 export interface PodTemplateSpec {
   metadata?: ObjectMeta;
   spec?: PodSpec;

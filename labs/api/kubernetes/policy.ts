@@ -2,7 +2,9 @@
 import type { Condition, IntOrString, LabelSelector, ObjectMeta, TypeMeta } from "./meta";
 import type { DeleteOptions } from "./options";
 
-/** A claim that ends by itself unless it is renewed: leader election, a node's heartbeat. */
+/**
+ * A claim that expires unless it is renewed. It is used for leader election and node heartbeats.
+ */
 export interface Lease extends TypeMeta {
   metadata?: ObjectMeta;
   spec?: LeaseSpec;
@@ -20,7 +22,7 @@ export interface LeaseSpec {
   preferredHolder?: string;
 }
 
-/** How many of certain pods may be missing because somebody wanted it so. */
+/** Limits how many of the selected pods may be unavailable because of voluntary disruptions. */
 export interface PodDisruptionBudget extends TypeMeta {
   metadata?: ObjectMeta;
   spec?: PodDisruptionBudgetSpec;
@@ -41,7 +43,7 @@ export interface PodDisruptionBudgetStatus {
   currentHealthy: number;
   desiredHealthy: number;
   expectedPods: number;
-  /** Pods whose eviction was allowed and has not been seen yet: name to time. */
+  /** Pods whose eviction was allowed but not yet observed, as a map from name to time. */
   disruptedPods?: { [name: string]: string };
   conditions?: Condition[];
 }
@@ -52,7 +54,7 @@ export interface Eviction extends TypeMeta {
   deleteOptions?: DeleteOptions;
 }
 
-/** Gives a number to a name. */
+/** Maps a class name to a priority value. */
 export interface PriorityClass extends TypeMeta {
   metadata?: ObjectMeta;
   value: number;

@@ -1,7 +1,7 @@
 // rbac.authorization.k8s.io/v1.
 import type { LabelSelector, ObjectMeta, TypeMeta } from "./meta";
 
-/** What may be done. Rules only ever allow. */
+/** A set of allowed actions. There are no deny rules. */
 export interface PolicyRule {
   verbs: string[];
   /** `""` is the core group, `"*"` every group. */
@@ -46,7 +46,7 @@ export interface ClusterRoleBinding extends TypeMeta {
   roleRef: RoleRef;
 }
 
-/** Who. */
+/** A user, group or service account. */
 export interface Subject {
   kind: "User" | "Group" | "ServiceAccount";
   /** `""` for service accounts, `rbac.authorization.k8s.io` for the others. */

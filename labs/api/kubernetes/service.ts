@@ -11,9 +11,11 @@ export interface Service extends TypeMeta {
 }
 
 export interface ServiceSpec {
-  /** `ClusterIP` if absent. */
+  /** Defaults to `ClusterIP`. */
   type?: "ClusterIP" | "NodePort" | "LoadBalancer" | "ExternalName";
-  /** The pods behind it. Without one its endpoints are somebody else's work. */
+  /**
+   * Selects the pods behind the Service. Without a selector, its endpoints are managed externally.
+   */
   selector?: { [key: string]: string };
   ports?: ServicePort[];
   /** `"None"` makes it headless. */
@@ -40,7 +42,7 @@ export interface ServiceSpec {
 
 export interface ServicePort {
   name?: string;
-  /** `TCP` if absent. */
+  /** Defaults to `TCP`. */
   protocol?: Protocol;
   port: number;
   /** A port of the pods, by number or by name; `port` if absent. */
@@ -98,7 +100,7 @@ export interface EndpointPort {
   appProtocol?: string;
 }
 
-/** Some endpoints of a service; the label `kubernetes.io/service-name` says of which. */
+/** A subset of a Service's endpoints. The label `kubernetes.io/service-name` names the Service. */
 export interface EndpointSlice extends TypeMeta {
   metadata?: ObjectMeta;
   addressType: "IPv4" | "IPv6" | "FQDN";
@@ -107,7 +109,7 @@ export interface EndpointSlice extends TypeMeta {
 }
 
 export interface Endpoint {
-  /** Of the same endpoint; kube-proxy uses the first. */
+  /** All addresses belong to the same endpoint. kube-proxy uses the first. */
   addresses: string[];
   conditions?: EndpointConditions;
   hostname?: string;

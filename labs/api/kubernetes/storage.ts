@@ -61,7 +61,7 @@ export interface PersistentVolumeStatus {
   lastPhaseTransitionTime?: string;
 }
 
-/** A wish for storage. */
+/** A request for storage. */
 export interface PersistentVolumeClaim extends TypeMeta {
   metadata?: ObjectMeta;
   spec?: PersistentVolumeClaimSpec;
@@ -100,7 +100,7 @@ export interface PersistentVolumeClaimCondition {
   message?: string;
 }
 
-/** How volumes are made. */
+/** Describes how volumes are provisioned. */
 export interface StorageClass extends TypeMeta {
   metadata?: ObjectMeta;
   provisioner: string;
@@ -108,7 +108,7 @@ export interface StorageClass extends TypeMeta {
   reclaimPolicy?: "Retain" | "Delete";
   allowVolumeExpansion?: boolean;
   mountOptions?: string[];
-  /** `WaitForFirstConsumer`: not before a pod that uses the claim is scheduled. */
+  /** With `WaitForFirstConsumer`, the claim is not bound until a pod that uses it is scheduled. */
   volumeBindingMode?: "Immediate" | "WaitForFirstConsumer";
   allowedTopologies?: TopologySelectorTerm[];
 }
@@ -135,7 +135,7 @@ export interface CSINodeDriver {
   allocatable?: { count?: number };
 }
 
-/** The wish to have a volume attached to a node. */
+/** A request to attach a volume to a node. */
 export interface VolumeAttachment extends TypeMeta {
   metadata?: ObjectMeta;
   spec: VolumeAttachmentSpec;

@@ -20,7 +20,7 @@ export interface Volume {
   rbd?: RBDVolumeSource;
 }
 
-/** Empty at the pod's start, gone at its end. */
+/** Empty when the pod starts, and deleted with the pod. */
 export interface EmptyDirVolumeSource {
   /** `"Memory"` is a tmpfs. */
   medium?: string;
@@ -58,7 +58,7 @@ export interface PersistentVolumeClaimVolumeSource {
   readOnly?: boolean;
 }
 
-/** A claim that is made for the pod, called `<pod>-<volume>`, and goes with it. */
+/** A claim named `<pod>-<volume>` that is created for the pod and deleted with it. */
 export interface EphemeralVolumeSource {
   volumeClaimTemplate?: PersistentVolumeClaimTemplate;
 }

@@ -4,12 +4,17 @@ export interface BackoffConfig {
   readonly clock: Clock;
   /** The first delay, in milliseconds. */
   readonly initial: number;
-  /** No delay is longer, in milliseconds. */
+  /** The maximum delay, in milliseconds. */
   readonly max: number;
-  /** Each step adds up to so much of the delay before it, at random: needs `random`. */
+  /**
+   * Each step adds random jitter of up to this fraction of the previous delay. Requires `random`.
+   */
   readonly maxJitterFactor?: number;
   readonly random?: Random;
-  /** Whether an entry of that age starts anew; by default, when it was not updated for more than twice `max`. Times in milliseconds. */
+  /**
+   * Whether an entry has expired, so that its delay resets. By default it expires after more than
+   * twice `max` without an update. Times are in milliseconds.
+   */
   readonly hasExpired?: (eventTime: number, lastUpdate: number, max: number) => boolean;
 }
 
@@ -19,8 +24,9 @@ interface Entry {
 }
 
 /**
- * Delays by key that double with every step (client-go util/flowcontrol/backoff.go). The kubelet uses it for containers that
- * crash and for images that cannot be pulled. It does not wait itself: it answers whether there is still to wait.
+ * Per-key delays that double with each step (client-go util/flowcontrol/backoff.go). The kubelet
+ * uses them for crashing containers and failed image pulls. This class does not wait; it only
+ * reports whether a key is still in backoff.
  */
 export class Backoff {
   readonly #config: BackoffConfig;
@@ -35,7 +41,10 @@ export class Backoff {
     return this.#entries.get(id)?.backoff ?? 0;
   }
 
-  /** One step further: the first delay for a key that is new or has expired, else twice the last one. */
+  /**
+   * Advances the backoff: a new or expired key gets the first delay, and any other key's delay
+   * doubles.
+   */
   next(id: string, eventTime: number): void {
     const { clock, initial, max } = this.#config;
     const entry = this.#entries.get(id);
@@ -71,7 +80,7 @@ export class Backoff {
     );
   }
 
-  /** Forgets what has expired. To be called now and then. */
+  /** Deletes expired entries. Call it periodically. */
   gc(): void {
     const now = this.#config.clock.now();
     for (const [id, entry] of this.#entries) {

@@ -4,7 +4,7 @@ import type { ActionTypeBits, ClusterEvent, EventResource } from "../scheduling"
 import { deepEqual } from "./deep";
 import { podRequests } from "./pod-resources";
 
-/** What can happen to an object, one bit each; `Update` is all the updates, `All` everything. */
+/** The types of change, one bit each. `Update` covers all updates, and `All` covers everything. */
 export const ActionType: Readonly<
   Record<
     | "Add"
@@ -42,7 +42,7 @@ export const ActionType: Readonly<
   All: 8191,
 });
 
-/** Moves every pod, whatever refused it. */
+/** An event that requeues every pod, whichever plugin rejected it. */
 export const wildCardEvent: ClusterEvent = Object.freeze({
   resource: "*",
   actionType: 8191,
@@ -55,18 +55,21 @@ export const assignedPodAdd: ClusterEvent = Object.freeze({
   actionType: 1,
 });
 
-/** A pod that was on a node is gone, or a place that was assumed for one is free again. */
+/** A pod on a node was deleted, or an assumed pod was removed. */
 export const assignedPodDelete: ClusterEvent = Object.freeze({
   resource: "AssignedPod",
   actionType: 2,
 });
 
-/** Is it the event that moves everything? */
+/** Whether this is the wildcard event, which requeues every pod. */
 export function isWildCardEvent(event: ClusterEvent): boolean {
   return event.resource === "*" && event.actionType === ActionType.All;
 }
 
-/** Does an event that has come belong to those that were registered? A registered `Pod` means assigned, unscheduled and target pods alike. */
+/**
+ * Whether an incoming event matches a registered one. A registered `Pod` matches assigned,
+ * unscheduled and target pods.
+ */
 export function matchClusterEvents(registered: ClusterEvent, incoming: ClusterEvent): boolean {
   if (isWildCardEvent(registered)) return true;
   return (
@@ -84,7 +87,10 @@ function sameResource(registered: EventResource, incoming: EventResource): boole
   );
 }
 
-/** What an update of a pod means to scheduling: one event for each property that changed, or `UpdateOther` if none of them did. */
+/**
+ * Converts a pod update to scheduling events: one for each property that changed, or `UpdateOther`
+ * if none did.
+ */
 export function podSchedulingPropertiesChange(
   oldPod: Pod | undefined,
   newPod: Pod,

@@ -6,13 +6,16 @@ export function getControllerOf(object: KubernetesObject): OwnerReference | unde
   return object.metadata?.ownerReferences?.find((reference) => reference.controller === true);
 }
 
-/** Whether the owner manages the object. It is the uid that counts: an owner created again under its name is another one. */
+/**
+ * Whether the owner manages the object. This compares uids, so an owner recreated under the same
+ * name does not match.
+ */
 export function isControlledBy(object: KubernetesObject, owner: KubernetesObject): boolean {
   const uid = getControllerOf(object)?.uid;
   return uid !== undefined && uid === owner.metadata?.uid;
 }
 
-/** The reference that an object gets which `owner`, of this kind, manages. */
+/** Creates the owner reference that marks `owner`, of this kind, as an object's controller. */
 export function newControllerRef(
   owner: KubernetesObject,
   { group, version, kind }: GroupVersionKind,

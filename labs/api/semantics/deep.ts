@@ -30,7 +30,7 @@ function sameFields(a: Fields, b: Fields): boolean {
   return defined === 0;
 }
 
-/** A copy of a JSON value that shares nothing with it: what is read from a cache is copied before it is changed. */
+/** Returns a deep copy of a JSON value. Copy an object from a cache before you modify it. */
 export function deepCopy<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(deepCopy) as T;

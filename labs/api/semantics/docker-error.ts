@@ -1,4 +1,4 @@
-/** What the Docker engine answers when it refuses a request: an HTTP status and a message. */
+/** An error response from the Docker Engine, with an HTTP status and a message. */
 export class DockerError extends Error {
   /** 404: there is no such container or image. 409: a conflict, such as a name that is taken. 500: the engine failed. */
   readonly statusCode: number;

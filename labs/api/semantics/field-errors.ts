@@ -15,11 +15,11 @@ export type FieldErrorType =
   | "FieldValueTypeInvalid"
   | "InternalError";
 
-/** One thing that is wrong. */
+/** A validation error for one field. */
 export interface FieldError {
   readonly type: FieldErrorType;
   readonly field: string;
-  /** What stands there. */
+  /** The invalid value. */
   readonly badValue?: unknown;
   readonly detail?: string;
 }
@@ -47,19 +47,22 @@ const withoutValue: readonly FieldErrorType[] = [
   "InternalError",
 ];
 
-/** What is wrong, without the field: `Invalid value: "A": must be lower case`. */
+/** The error message without the field's path: `Invalid value: "A": must be lower case`. */
 export function fieldErrorBody({ type, badValue, detail }: FieldError): string {
   const value =
     withoutValue.includes(type) || badValue === undefined ? "" : `: ${JSON.stringify(badValue)}`;
   return `${words[type]}${value}${detail ? `: ${detail}` : ""}`;
 }
 
-/** What is wrong, and where. */
+/** The error message with the field's path. */
 export function fieldErrorText(error: FieldError): string {
   return `${error.field}: ${fieldErrorBody(error)}`;
 }
 
-/** What several errors are together: one text each, in brackets if there are more than one; equal ones once. */
+/**
+ * Joins the messages of several errors, without duplicates, and in brackets if there is more than
+ * one.
+ */
 export function fieldErrorsText(errors: readonly FieldError[]): string {
   const texts = [...new Set(errors.map(fieldErrorText))];
   return texts.length === 1 ? (texts[0] as string) : `[${texts.join(", ")}]`;

@@ -29,7 +29,7 @@ export class FieldSelector {
     return this.requirements.length === 0;
   }
 
-  /** The one value that the field must have; undefined if the selector leaves a choice. */
+  /** The value that the field must have, or undefined if the selector allows more than one. */
   requiresExactMatch(field: string): string | undefined {
     return this.requirements.find(
       (requirement) => requirement.field === field && requirement.operator === "=",
@@ -44,8 +44,9 @@ export class FieldSelector {
 }
 
 /**
- * Reads `metadata.name=a,status.phase!=Running` (ParseSelector). The operators are `=`, `==` and `!=`; in a value a backslash stands before
- * `\`, `,` and `=`. Throws an Error that says what is wrong.
+ * Parses `metadata.name=a,status.phase!=Running` (ParseSelector). The operators are `=`, `==` and
+ * `!=`. In a value, escape `\`, `,` and `=` with a backslash. Throws an Error if the text is
+ * invalid.
  */
 export function parseFieldSelector(text: string): FieldSelector {
   const terms = splitTerms(text)

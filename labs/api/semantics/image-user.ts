@@ -1,4 +1,4 @@
-/** Whom an image's program runs as: a number or a name, as the CRI reports it. */
+/** The user that an image runs as: a number or a name, as the CRI reports it. */
 export interface ImageUser {
   readonly uid?: number;
   readonly username?: string;

@@ -18,7 +18,10 @@ export interface Subnet {
   readonly last: string;
 }
 
-/** The usual form of an address: `fd00::1` for `FD00:0:0::1`. Throws if the text is no address. */
+/**
+ * The canonical form of an IP address: `fd00::1` for `FD00:0:0::1`. Throws if the text is not an IP
+ * address.
+ */
 export function canonicalIP(text: string): string {
   return format(parse(text));
 }

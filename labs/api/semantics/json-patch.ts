@@ -9,10 +9,9 @@ export type JSONPatchOperation =
   | { op: "move" | "copy"; from: string; path: string };
 
 /**
- * What the operations make of the document, one after the other; the document itself stays as it is. That the result is a `T`
- * again is the patch's promise. Throws an Error that names the first
- * operation which cannot be applied, a `test` that fails among them. (The library of the API server is more lenient by default: it
- * counts negative indices from the end, and takes indices with leading zeros.)
+ * Applies the operations in order to a copy of the document. The result's type is not checked.
+ * Throws an Error that names the first operation that fails, including a failed `test`. (The API
+ * server's library is more lenient by default: it accepts negative indexes and leading zeros.)
  */
 export function applyJSONPatch<T>(document: T, patch: readonly JSONPatchOperation[]): T {
   const root: Root = { document: deepCopy(document) };

@@ -1,8 +1,8 @@
 import type { KubernetesObject } from "../kubernetes/meta";
 
 /**
- * The key under which caches and queues know an object: `"namespace/name"`, or `"name"` of what has no namespace
- * (client-go tools/cache/store.go, MetaNamespaceKeyFunc).
+ * Returns an object's key for caches and queues: `"namespace/name"`, or `"name"` for a
+ * cluster-scoped object (client-go tools/cache/store.go, MetaNamespaceKeyFunc).
  */
 export function metaNamespaceKeyFunc(object: KubernetesObject): string {
   const { namespace = "", name = "" } = object.metadata ?? {};

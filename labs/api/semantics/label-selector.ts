@@ -19,7 +19,7 @@ const operators: readonly string[] = ["in", "notin", "=", "==", "!=", "gt", "lt"
 /** The labels of an object; none if undefined. */
 export type Labels = { readonly [key: string]: string } | undefined;
 
-/** One condition on a label. Make it with `newRequirement`, which checks it. */
+/** One condition on a label. Create it with `newRequirement`, which validates it. */
 export class Requirement {
   readonly key: string;
   readonly operator: LabelOperator;
@@ -77,7 +77,10 @@ export class Requirement {
   }
 }
 
-/** A requirement, checked. `path` is where it stands, for the errors. Throws an InvalidFieldsError. */
+/**
+ * Creates and validates a requirement. `path` is its location, for error messages. Throws an
+ * InvalidFieldsError.
+ */
 export function newRequirement(
   key: string,
   operator: LabelOperator,
@@ -135,7 +138,7 @@ export function newRequirement(
 /** Requirements that must all hold; or a selector that matches nothing. */
 export class Selector {
   readonly requirements: readonly Requirement[];
-  /** It matches nothing, whatever the labels. */
+  /** True if the selector never matches. */
   readonly nothing: boolean;
 
   /** The requirements in the order given; `add` sorts them. */
@@ -158,7 +161,7 @@ export class Selector {
     return this.nothing ? this : new Selector(sortedByKey([...this.requirements, ...more]));
   }
 
-  /** The one value that the label must have; undefined if the selector leaves a choice. */
+  /** The value that the label must have, or undefined if the selector allows more than one. */
   requiresExactMatch(label: string): string | undefined {
     const first = this.requirements.find(({ key }) => key === label);
     return first && ["=", "==", "in"].includes(first.operator) && first.values.length === 1
@@ -180,7 +183,10 @@ export function nothing(): Selector {
   return new Selector([], true);
 }
 
-/** Reads `x=a,y!=b,z in (c,d),!w,v>1` (apimachinery pkg/labels/selector.go, Parse). Throws an Error that says what is wrong. */
+/**
+ * Parses `x=a,y!=b,z in (c,d),!w,v>1` (apimachinery pkg/labels/selector.go, Parse). Throws an Error
+ * if the text is invalid.
+ */
 export function parseLabelSelector(text: string): Selector {
   return new Selector(
     sortedByKey(
@@ -191,7 +197,7 @@ export function parseLabelSelector(text: string): Selector {
   );
 }
 
-/** Selects what has all of these labels. They are not checked. */
+/** Selects objects that have all of these labels. The labels are not validated. */
 export function selectorFromSet(labels: Labels): Selector {
   return new Selector(
     sortedByKey(
@@ -208,8 +214,9 @@ const ofObjects: Readonly<Record<string, LabelOperator>> = {
 };
 
 /**
- * The selector that an object holds (apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector). Without one it selects nothing; an empty one
- * selects everything. Throws an Error for what is not valid.
+ * Converts an object's selector (apimachinery pkg/apis/meta/v1/helpers.go,
+ * LabelSelectorAsSelector). A missing selector matches nothing, and an empty one matches
+ * everything. Throws an Error if it is invalid.
  */
 export function labelSelectorAsSelector(selector: LabelSelector | null | undefined): Selector {
   if (selector === null || selector === undefined) return nothing();

@@ -3,14 +3,15 @@ import { deepCopy, deepEqual } from "./deep";
 import { isObject, keysOf, ownValue, setOwn } from "./json";
 
 /**
- * What the patch makes of the target, which stays as it is: the patch's keys replace the target's, `null` removes one, anything but an
- * object replaces the whole. That the result is a `T` again is the patch's promise.
+ * Applies a merge patch to a copy of the target. The patch's keys replace the target's, `null`
+ * removes a key, and a value that is not an object replaces the old value entirely. The result's
+ * type is not checked.
  */
 export function applyMergePatch<T>(target: T, patch: unknown): T {
   return merge(target, patch, false) as T;
 }
 
-/** One patch that does what the two do one after the other; what either removes stays removed. */
+/** Combines two patches into one with the same effect. Removals in either patch are kept. */
 export function mergeMergePatches(first: unknown, second: unknown): unknown {
   return merge(first, second, true);
 }
@@ -27,8 +28,8 @@ function merge(target: unknown, patch: unknown, keepNulls: boolean): unknown {
 }
 
 /**
- * The smallest patch that makes `modified` of `original`. A `null` in `modified` cannot be said by a merge patch and is lost when it
- * is applied.
+ * Returns the smallest patch that turns `original` into `modified`. A merge patch cannot express a
+ * `null` value, so those are lost when it is applied.
  */
 export function createMergePatch(original: object, modified: object): { [key: string]: unknown } {
   const patch: { [key: string]: unknown } = {};

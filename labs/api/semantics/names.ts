@@ -25,7 +25,7 @@ function regexError(message: string, pattern: string, ...examples: string[]): st
   return `${message} (e.g. ${examples.map((example) => `'${example}', `).join(" or ")}regex used for validation is '${pattern}')`;
 }
 
-/** A label of DNS (RFC 1123): what most names have to be. */
+/** Validates a DNS label (RFC 1123), the format of most names. */
 export function isDNS1123Label(value: string): string[] {
   const wrong = tooLong(value, 63);
   if (matches(dns1123Label, value)) return wrong;
@@ -41,7 +41,7 @@ export function isDNS1123Label(value: string): string[] {
   ];
 }
 
-/** Labels of DNS, joined by dots. */
+/** Validates a DNS subdomain: labels joined by dots. */
 export function isDNS1123Subdomain(value: string): string[] {
   const wrong = tooLong(value, 253);
   if (matches(dns1123Subdomain, value)) return wrong;
@@ -55,7 +55,7 @@ export function isDNS1123Subdomain(value: string): string[] {
   ];
 }
 
-/** A label that begins with a letter (RFC 1035): what the names of services have to be. */
+/** Validates a DNS label that starts with a letter (RFC 1035), the format of Service names. */
 export function isDNS1035Label(value: string): string[] {
   const wrong = tooLong(value, 63);
   if (matches(dns1035Label, value)) return wrong;

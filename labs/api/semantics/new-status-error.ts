@@ -66,7 +66,7 @@ export function newAlreadyExists(resource: GroupResource, name: string): StatusE
   );
 }
 
-/** 409: no name could be generated that is free. */
+/** 409: the server could not generate an unused name. */
 export function newGenerateNameConflict(
   resource: GroupResource,
   name: string,
@@ -81,7 +81,10 @@ export function newUnauthorized(reason: string): StatusError {
   return failure(401, "Unauthorized", reason === "" ? "not authorized" : reason);
 }
 
-/** 403: `pods "web" is forbidden: …`. Without a name it is about all of them, without a resource about something else. */
+/**
+ * 403: `pods "web" is forbidden: …`. Omit the name for a collection, and the resource for a
+ * non-resource request.
+ */
 export function newForbidden(
   resource: GroupResource,
   name: string,
@@ -97,7 +100,10 @@ export function newForbidden(
   return failure(403, "Forbidden", `${subject}: ${words(error)}`, about(resource, name));
 }
 
-/** What stands in the message of a conflict when somebody else was faster (apiserver registry/generic/registry/store.go). */
+/**
+ * The message of a conflict caused by a concurrent write (apiserver
+ * registry/generic/registry/store.go).
+ */
 export const optimisticLockErrorMsg =
   "the object has been modified; please apply your changes to the latest version and try again";
 
@@ -120,12 +126,12 @@ export function newApplyConflict(causes: readonly StatusCause[], message: string
   return failure(409, "Conflict", message, { causes: [...causes] });
 }
 
-/** 410, of old: `newResourceExpired` has taken its place. */
+/** 410. Deprecated in favor of `newResourceExpired`. */
 export function newGone(message: string): StatusError {
   return failure(410, "Gone", message);
 }
 
-/** 410: the version asked for, or the list to be continued, is not kept any more. */
+/** 410: the requested version or continue token has expired. */
 export function newResourceExpired(message: string): StatusError {
   return failure(410, "Expired", message);
 }
@@ -185,7 +191,7 @@ export function newMethodNotSupported(resource: GroupResource, action: string): 
   );
 }
 
-/** 500: it could not be done just now, and was not. */
+/** 500: the operation could not be completed now, and was not applied. */
 export function newServerTimeout(
   resource: GroupResource,
   operation: string,
@@ -202,7 +208,7 @@ export function newInternalError(error: Error | string): StatusError {
   });
 }
 
-/** 504: `Timeout: …`. It may have been done all the same. */
+/** 504: `Timeout: …`. The operation may still have been applied. */
 export function newTimeoutError(message: string, retryAfterSeconds: number): StatusError {
   return failure(504, "Timeout", `Timeout: ${message}`, { retryAfterSeconds });
 }
@@ -233,7 +239,7 @@ const responses: Readonly<Record<number, readonly [StatusReason, string]>> = {
   ],
 };
 
-/** A response as a client got it that is no Status. */
+/** An error response whose body is not a Status. */
 export interface GenericServerResponse {
   readonly code: number;
   /** The HTTP method. */
@@ -247,7 +253,7 @@ export interface GenericServerResponse {
   readonly isUnexpectedResponse?: boolean;
 }
 
-/** What a client makes of a response that is no Status. */
+/** Converts an error response whose body is not a Status. */
 export function newGenericServerResponse({
   code,
   verb,

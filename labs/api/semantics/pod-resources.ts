@@ -4,14 +4,14 @@ import type { ResourceList } from "../kubernetes/meta";
 import type { Pod } from "../kubernetes/pod";
 import { addQuantities, maxQuantities, parseResourceList, type Quantities } from "./resources";
 
-/** What is counted. All off by default. */
+/** Options for counting resources. All are off by default. */
 export interface PodResourcesOptions {
-  /** Consider what the status says of containers that are being resized (in-place vertical scaling). */
+  /** Uses the status of containers that are being resized (in-place vertical scaling). */
   useStatusResources?: boolean;
-  /** The same of the pod as a whole, where its spec has resources. */
+  /** Does the same for pod-level resources. */
   inPlacePodLevelResourcesVerticalScalingEnabled?: boolean;
   excludeOverhead?: boolean;
-  /** Takes the place of requests that a container lacks; what is 0 is not lacking. */
+  /** Defaults for requests that a container does not set. An explicit 0 counts as set. */
   nonMissingContainerRequests?: ResourceList;
   skipPodLevelResources?: boolean;
   skipContainerLevelResources?: boolean;
@@ -36,8 +36,9 @@ const actuatedLimits: Amount = (container, status, infeasible) =>
   status?.resources?.limits ?? (infeasible ? undefined : container.resources?.limits);
 
 /**
- * What a pod requests in all (PodRequests): the sum of its containers and sidecars, or more if an init container needs more together with the
- * sidecars that were started before it; then what the pod as a whole requests in their place; then the overhead.
+ * A pod's total requests (PodRequests). This is the sum of its containers and sidecars, or more if
+ * an init container plus the sidecars started before it needs more. Pod-level requests replace that
+ * amount, and the overhead is added.
  */
 export function podRequests(pod: Pod, options: PodResourcesOptions = {}): Quantities {
   let requests: Quantities = options.skipContainerLevelResources
@@ -56,7 +57,10 @@ export function podRequests(pod: Pod, options: PodResourcesOptions = {}): Quanti
   return options.excludeOverhead ? requests : addQuantities(requests, parseResourceList(overhead));
 }
 
-/** What a pod may use at most (PodLimits): like `podRequests`; overhead only counts where there is a limit. */
+/**
+ * A pod's total limits (PodLimits), computed like `podRequests`. Overhead is added only to
+ * resources that have a limit.
+ */
 export function podLimits(pod: Pod, options: PodResourcesOptions = {}): Quantities {
   const { resources, overhead } = pod.spec ?? {};
   const { nonMissingContainerRequests: _, ...counted } = options;

@@ -17,7 +17,7 @@ export class Quantity {
   /** The amount is `unscaled` · 10^`scale`. */
   readonly #unscaled: bigint;
   readonly #scale: number;
-  /** How it is written; it was read so, or was told to be. */
+  /** The notation in which it was parsed or created. */
   readonly format: QuantityFormat;
 
   /** The amount `unscaled` · 10^`scale`. */
@@ -45,13 +45,18 @@ export class Quantity {
     return this.cmp(other) === 0;
   }
 
-  /** The sum. It is written as this one is; as `other` if this one is zero. */
+  /**
+   * Returns the sum, in this quantity's format, or in the format of `other` if this one is zero.
+   */
   add(other: Quantity): Quantity {
     const [a, b, scale] = alignScales(this.#unscaled, this.#scale, other.#unscaled, other.#scale);
     return new Quantity(a + b, scale, this.isZero() ? other.format : this.format);
   }
 
-  /** The difference. It is written as this one is; as `other` if this one is zero. */
+  /**
+   * Returns the difference, in this quantity's format, or in the format of `other` if this one is
+   * zero.
+   */
   sub(other: Quantity): Quantity {
     const [a, b, scale] = alignScales(this.#unscaled, this.#scale, other.#unscaled, other.#scale);
     return new Quantity(a - b, scale, this.isZero() ? other.format : this.format);
@@ -76,7 +81,7 @@ export class Quantity {
     return this.#scale >= scale ? this : new Quantity(this.asBigInt(scale), scale, this.format);
   }
 
-  /** How many 10^`scale` it is, rounded away from zero. */
+  /** The amount in units of 10^`scale`, rounded away from zero. */
   asBigInt(scale = 0): bigint {
     const shift = this.#scale - scale;
     return shift >= 0
@@ -99,14 +104,14 @@ export class Quantity {
     return this.scaledValue(-3);
   }
 
-  /** The same amount, written otherwise. */
+  /** The same amount in another format. */
   withFormat(format: QuantityFormat): Quantity {
     return new Quantity(this.#unscaled, this.#scale, format);
   }
 
   /**
-   * The canonical form: without fraction, with the largest suffix. Binary suffixes are for whole numbers from 1024 on; the others are
-   * written with decimal ones. (Past 999 E upstream loses the suffix; here `E` stays.)
+   * The canonical form: no fraction, and the largest possible suffix. Binary suffixes are used only
+   * for integers from 1024 up. (Above 999E upstream drops the suffix; here `E` stays.)
    */
   toString(): string {
     if (this.isZero()) return "0";
@@ -132,8 +137,9 @@ export class Quantity {
 }
 
 /**
- * Reads a quantity (apimachinery pkg/api/resource/quantity.go, ParseQuantity). What is finer than 1n is rounded away from zero; what
- * has a binary suffix is at most 2^63 - 1. Throws an Error for anything else than a number with one of the suffixes.
+ * Parses a quantity (apimachinery pkg/api/resource/quantity.go, ParseQuantity). Precision below 1n
+ * is rounded away from zero, and amounts with a binary suffix are capped at 2^63 - 1. Throws an
+ * Error unless the text is a number with a valid suffix.
  */
 export function parseQuantity(text: string): Quantity {
   const parts = cachedParts(text);
@@ -167,12 +173,12 @@ function quantityParts(text: string): QuantityParts {
   return { unscaled: negative ? -unscaled : unscaled, scale, format: written };
 }
 
-/** So many whole units. */
+/** Creates a quantity from whole units. */
 export function newQuantity(value: number | bigint, format: QuantityFormat): Quantity {
   return new Quantity(BigInt(value), 0, format);
 }
 
-/** So many thousandths. */
+/** Creates a quantity from thousandths. */
 export function newMilliQuantity(value: number | bigint, format: QuantityFormat): Quantity {
   return new Quantity(BigInt(value), -3, format);
 }

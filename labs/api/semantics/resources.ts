@@ -2,17 +2,17 @@
 import type { ResourceList } from "../kubernetes/meta";
 import { parseQuantity, type Quantity } from "./quantity";
 
-/** Amounts by resource name, read. */
+/** Parsed quantities by resource name. */
 export type Quantities = { [name: string]: Quantity };
 
-/** Reads a list of resources. Throws an Error if an amount is no quantity. */
+/** Parses a resource list. Throws an Error if an amount is not a valid quantity. */
 export function parseResourceList(list: ResourceList | undefined): Quantities {
   const quantities: Record<string, unknown> = { ...list };
   for (const name in quantities) quantities[name] = parseQuantity(quantities[name] as string);
   return quantities as Quantities;
 }
 
-/** Writes a list of resources. */
+/** Formats a resource list. */
 export function formatResourceList(quantities: Quantities): ResourceList {
   return Object.fromEntries(
     Object.entries(quantities).map(([name, quantity]) => [name, quantity.toString()]),

@@ -1,12 +1,15 @@
 import type { Clock, Random } from "@/lib/sim/capabilities";
 import { isConflict } from "./status-error";
 
-/** How often something is tried, and how long is waited in between: `durationMs`, then `factor` times as long each time. */
+/**
+ * The number of attempts and the waits between them. The first wait is `durationMs`, and each later
+ * one is multiplied by `factor`.
+ */
 export interface RetryBackoff {
   readonly steps: number;
   readonly durationMs: number;
   readonly factor: number;
-  /** Each wait is longer by up to so much of itself, at random. */
+  /** Each wait is extended by a random amount, up to this fraction. */
   readonly jitter: number;
 }
 
@@ -39,7 +42,8 @@ export async function retryOnError<T>(
 }
 
 /**
- * The same for conflicts: `attempt` reads the object anew, changes it and writes it back (client-go util/retry/util.go, RetryOnConflict).
+ * Retries on conflicts. `attempt` should reread the object, modify it and write it back (client-go
+ * util/retry/util.go, RetryOnConflict).
  */
 export function retryOnConflict<T>(
   backoff: RetryBackoff,

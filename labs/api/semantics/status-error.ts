@@ -1,7 +1,7 @@
 // apimachinery pkg/api/errors/errors.go: errors that an API server answers with, and that clients make of the answer.
 import type { Status, StatusCause, StatusReason } from "../kubernetes/meta";
 
-/** An error that carries the API's own account of it. */
+/** An error that carries an API Status. */
 export class StatusError extends Error {
   readonly status: Status;
 
@@ -20,14 +20,15 @@ function statusErrorOf(error: unknown): StatusError | undefined {
   return undefined;
 }
 
-/** Why the API refused; `""` for an error that does not say. */
+/** The error's API reason, or `""` if it has none. */
 export function reasonForError(error: unknown): StatusReason {
   return (statusErrorOf(error)?.status.reason ?? "") as StatusReason;
 }
 
 /**
- * What a server answers with for an error (apiserver pkg/endpoints/handlers/responsewriters/status.go, ErrorToAPIStatus): a StatusError's own status,
- * marked as one, or an internal server error.
+ * Converts an error to the Status that a server responds with (apiserver
+ * pkg/endpoints/handlers/responsewriters/status.go, ErrorToAPIStatus). A StatusError keeps its own
+ * status, and any other error becomes an internal server error.
  */
 export function errorToAPIStatus(error: unknown): Status {
   const known = statusErrorOf(error)?.status ?? {
@@ -46,12 +47,12 @@ export function errorToAPIStatus(error: unknown): Status {
   };
 }
 
-/** The cause of that reason, such as `FieldManagerConflict`; undefined if there is none. */
+/** Finds the cause with this reason, such as `FieldManagerConflict`. Undefined if there is none. */
 export function statusCause(error: unknown, reason: string): StatusCause | undefined {
   return statusErrorOf(error)?.status.details?.causes?.find((cause) => cause.reason === reason);
 }
 
-/** After how many seconds the server wants to be asked again; undefined if it says nothing of that. */
+/** The delay in seconds that the server requests before a retry, or undefined. */
 export function suggestsClientDelay(error: unknown): number | undefined {
   const { reason, details } = statusErrorOf(error)?.status ?? {};
   const seconds = details?.retryAfterSeconds ?? 0;
@@ -143,12 +144,12 @@ export function isForbidden(error: unknown): boolean {
   return is(error, "Forbidden", 403);
 }
 
-/** It may have been done or not. */
+/** The operation timed out, and may or may not have been applied. */
 export function isTimeout(error: unknown): boolean {
   return is(error, "Timeout", 504);
 }
 
-/** It was not done; the client should try again. */
+/** The operation was not applied, and the client should retry. */
 export function isServerTimeout(error: unknown): boolean {
   return is(error, "ServerTimeout");
 }

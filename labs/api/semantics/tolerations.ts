@@ -49,7 +49,7 @@ export function tolerationsTolerateTaint(
 }
 
 /**
- * The first taint that `filter` lets through (all, without one) and that no toleration covers; undefined if there is none
+ * Returns the first taint that passes the optional `filter` and is not tolerated, or undefined
  * (component-helpers scheduling/corev1/helpers.go).
  */
 export function findMatchingUntoleratedTaint(

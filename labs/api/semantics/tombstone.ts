@@ -12,7 +12,7 @@ export function isDeletedFinalStateUnknown<T>(
   );
 }
 
-/** `metaNamespaceKeyFunc` for what `onDelete` is given: the key of an object, or of the object that a tombstone stands for. */
+/** Like `metaNamespaceKeyFunc`, but also accepts the tombstones that `onDelete` may receive. */
 export function deletionHandlingMetaNamespaceKeyFunc<T extends KubernetesObject>(
   obj: T | DeletedFinalStateUnknown<T>,
 ): string {

@@ -12,9 +12,10 @@ function parseKubeVersion(
 }
 
 /**
- * Compares versions by priority: positive if `a` comes before `b` in discovery, negative if after, 0 if they are the same. GA first, then beta,
- * then alpha; within these the higher one; what is no version of this kind last, in alphabetical order
- * (apimachinery pkg/version/helpers.go, CompareKubeAwareVersionStrings).
+ * Compares versions by priority: positive if `a` comes before `b` in discovery, negative if after,
+ * and 0 if they are equal. GA comes first, then beta, then alpha, each with higher numbers first.
+ * Other strings come last, in alphabetical order (apimachinery pkg/version/helpers.go,
+ * CompareKubeAwareVersionStrings).
  */
 export function compareKubeAwareVersionStrings(a: string, b: string): number {
   if (a === b) return 0;

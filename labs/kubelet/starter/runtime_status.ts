@@ -7,7 +7,7 @@
 export interface RuntimeSandbox {
   readonly id: string;
   readonly state: "ready" | "notReady";
-  /** 0 for the pod's first sandbox, one more for each that replaces it. */
+  /** 0 for the pod's first sandbox, incremented for each replacement. */
   readonly attempt: number;
   /** The pod's IP address, or "" if it has none yet. */
   readonly ip: string;

@@ -1,4 +1,6 @@
-/** Path and query parameters of a URL. Of a parameter that occurs several times the first counts. */
+/**
+ * Parses a URL's path and query parameters. If a parameter is repeated, the first value is used.
+ */
 export function queryOf(url: string): {
   readonly path: string;
   readonly query: ReadonlyMap<string, string>;

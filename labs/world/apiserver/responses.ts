@@ -1,7 +1,7 @@
 import { errorToAPIStatus } from "@reconcile/api";
 import type { BodyStream, HttpResponse, KubernetesObject, List, Watch } from "@reconcile/api";
 
-/** An object, or a list, as JSON. */
+/** Creates a JSON response for an object or a list. */
 export function objectResponse(
   status: number,
   object: KubernetesObject | List<KubernetesObject>,
@@ -9,7 +9,10 @@ export function objectResponse(
   return { status, headers: { "content-type": "application/json" }, body: JSON.stringify(object) };
 }
 
-/** Whatever was thrown, as a Status with its code; what is no StatusError is a 500. The details' `retryAfterSeconds` is a header as well. */
+/**
+ * Converts a thrown error to a Status response. Anything other than a StatusError becomes a 500.
+ * `details.retryAfterSeconds` is also sent as a header.
+ */
 export function errorResponse(error: unknown): HttpResponse {
   const status = errorToAPIStatus(error);
   const response = objectResponse(status.code ?? 500, {
@@ -23,7 +26,7 @@ export function errorResponse(error: unknown): HttpResponse {
     : response;
 }
 
-/** The events of a watch, one JSON object a line, as they come. */
+/** Streams a watch's events, one JSON object per line. */
 export function watchResponse(watch: Watch<KubernetesObject>): HttpResponse {
   const body: BodyStream = {
     async read() {

@@ -4,7 +4,7 @@ import type { KubernetesObject, ListOptions } from "@reconcile/api";
 /** The fields of an object that a field selector may ask for, by their paths. */
 export type FieldsOf<T> = (object: T) => Readonly<Record<string, string>>;
 
-/** What every resource can be selected by. */
+/** The selectable fields that every resource has. */
 export function metadataFields({ metadata }: KubernetesObject): Record<string, string> {
   return { "metadata.name": metadata?.name ?? "", "metadata.namespace": metadata?.namespace ?? "" };
 }
@@ -13,8 +13,8 @@ export function metadataFields({ metadata }: KubernetesObject): Record<string, s
 export const selectAll = (): boolean => true;
 
 /**
- * Which objects the options of a list or a watch select: a SelectionPredicate of k8s.io/apiserver/pkg/storage. Throws what the selectors' parsers
- * throw.
+ * Builds the filter for a list or watch from its selectors (SelectionPredicate in
+ * k8s.io/apiserver/pkg/storage). Throws if a selector is invalid.
  */
 export function selectionOf<T extends KubernetesObject>(
   { labelSelector = "", fieldSelector = "" }: ListOptions,

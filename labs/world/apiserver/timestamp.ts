@@ -1,8 +1,9 @@
 /**
- * The API writes times as text, to the second; a component's clock counts milliseconds from the beginning of the simulation.
+ * API timestamps are strings with a precision of one second. A component's clock counts
+ * milliseconds since the simulation began.
  */
 
-/** Virtual time 0, as the API's timestamps have it. */
+/** The date that corresponds to virtual time 0. */
 const epoch = Date.UTC(2026, 0, 1);
 
 /** An RFC 3339 timestamp of a virtual time in ms, to the second. */

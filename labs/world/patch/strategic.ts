@@ -125,7 +125,7 @@ function asNewValue(patch: unknown, mode: Mode): unknown {
   );
 }
 
-/** What identifies an item of a merged list: the value of its merge key, or the scalar itself. */
+/** The identity of an item in a merged list: the value of its merge key, or the scalar itself. */
 export function identityOf(item: unknown, { mergeKey }: PatchSchema): unknown {
   if (Array.isArray(item)) throw new Error("lists of lists are not supported");
   if (mergeKey === undefined) {

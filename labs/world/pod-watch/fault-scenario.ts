@@ -62,13 +62,13 @@ async function run(
 
   const expected = showAll(storage.pods());
   t.expect(showAll(scene.subject.getIndexer().list()), {
-    en: "Long after the last write and the last fault: the pods in the store, compared with those on the server",
-    zh: "最后一次写入和最后一次故障过去很久之后：存储的内容与服务端比较",
+    en: "Long after the last write and the last fault, the store should have the same pods as the server",
+    zh: "最后一次写入和故障过去很久之后，存储里的 Pod 应当与服务端一致",
   }).toEqual(expected);
   for (const [i, recorder] of recorders.entries()) {
     t.expect(showAll([...recorder.pods.values()]), {
-      en: `The pods that exist according to all the calls of handler ${i + 1}`,
-      zh: `按处理函数 ${i + 1} 得到的全部通知，应当存在的对象`,
+      en: `Replaying all notifications of handler ${i + 1} should give the same pods as the server has`,
+      zh: `按处理函数 ${i + 1} 收到的全部通知推算，得到的 Pod 应当与服务端一致`,
     }).toEqual(expected);
   }
 }

@@ -4,8 +4,9 @@ import type { FileNode, FileTree } from "@reconcile/api";
 const mostLinks = 40;
 
 /**
- * The key in `tree` for a path from an archive: `./etc/` becomes `etc`. Links to directories on the way are followed, but a link at the very end
- * is not: if `bin` is a link to `usr/bin`, then `bin/sh` becomes `usr/bin/sh`, and `bin` stays `bin`. No `..` leads out of the root.
+ * Resolves a path from an archive to its key in `tree`: `./etc/` becomes `etc`. Links in the
+ * directory part are followed, but a link at the very end is not. If `bin` is a link to `usr/bin`,
+ * then `bin/sh` becomes `usr/bin/sh`, and `bin` stays `bin`. `..` cannot escape the root.
  */
 export function locate(tree: ReadonlyMap<string, FileNode>, path: string): string {
   const parts: string[] = [];
@@ -47,7 +48,7 @@ export function join(directory: string, name: string): string {
   return directory === "" ? name : `${directory}/${name}`;
 }
 
-/** The paths of all that is directly in a directory. */
+/** The paths of a directory's direct children. */
 export function childrenOf(tree: ReadonlyMap<string, FileNode>, directory: string): string[] {
   return [...tree.keys()].filter((path) => split(path)[0] === directory);
 }
@@ -59,8 +60,9 @@ export function remove(tree: FileTree, path: string): void {
 }
 
 /**
- * Puts a node at a path, in the place of what is there, and creates missing directories above it. What is below the path stays. Many archives begin
- * with an entry for the root itself (`./`): it changes nothing.
+ * Stores a node at a path, replacing any existing one, and creates missing parent directories.
+ * Entries below the path are kept. An entry for the root itself (`./`), which many archives start
+ * with, changes nothing.
  */
 export function put(tree: FileTree, path: string, node: FileNode): void {
   if (path === "") return;

@@ -28,7 +28,7 @@ export const stuck: Failure = {
  * The message for a TypeError in the test's own code, caused by a value that student code returned.
  */
 const unusable = {
-  en: "The test cannot go on with what your code gave it. Most likely a method returned undefined where its type promises a value (is a `return` missing?), or a Promise where it promises the value itself (is it `async` by mistake?).",
+  en: "The test cannot continue with the value that your code returned. Most likely a method returned undefined where its type promises a value (is a `return` missing?), or a Promise where it promises the value itself (is it `async` by mistake?).",
   zh: "测试用不了你的代码给出的结果。最可能的原因：某个方法按类型应当返回一个值，却返回了 undefined（是不是漏写了 `return`？）；或者应当直接返回值，却返回了 Promise（是不是多写了 `async`？）。",
 };
 
@@ -73,7 +73,7 @@ function classify(thrown: unknown, sources: Sources): Failure {
     return {
       code: "limit",
       message: {
-        en: "The simulation never comes to rest. Does your code keep setting timers or sending messages?",
+        en: "The simulation never settles. Does your code keep setting timers or sending messages?",
         zh: "模拟一直停不下来：是不是有代码在不停地设置定时器，或者不停地发送消息？",
       },
       thrown: thrown.message.slice(0, 2_000),
