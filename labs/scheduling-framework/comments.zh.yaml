@@ -26,6 +26,8 @@
   zh: 阶段 2：先问每个插件是否需要执行（preBindPreFlight），再执行其中需要的。
 - en: Stage 2. The first plugin that does not return Skip binds the pod.
   zh: 阶段 2：由第一个没有返回 Skip 的插件绑定 Pod。
+- en: Stage 2. Calls the PostBind plugins in order.
+  zh: 阶段 2：依次调用 PostBind 插件。
 - en: The dependencies of both cycles.
   zh: 两个周期共同的依赖。
 - en: Filters and scores the nodes and chooses one (ScheduleAlgorithm). Throws a FitError if no node fits.

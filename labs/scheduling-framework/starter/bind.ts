@@ -31,7 +31,7 @@ export async function runBindPlugins(
   throw new Error("not written yet: runBindPlugins");
 }
 
-/** Stage 2. */
+/** Stage 2. Calls the PostBind plugins in order. */
 export function runPostBindPlugins(
   plugins: readonly PostBindPlugin[],
   state: CycleState,
