@@ -49,7 +49,7 @@ describe("play", () => {
       override becomeLeader(): void {}
     }
     const [first] = await fouls((capabilities, config) => new Silent(capabilities, config), 1, 3);
-    expect(first).toContain("one leader that everybody follows");
+    expect(first).toContain("all servers should follow one leader");
   });
 
   it("finds a server that leads without having been elected", async () => {
@@ -77,7 +77,7 @@ describe("play", () => {
       }
     }
     const [first] = await fouls((capabilities, config) => new Liar(capabilities, config), 1, 3);
-    expect(first).toContain("one leader that everybody follows");
+    expect(first).toContain("all servers should follow one leader");
   });
 });
 

@@ -73,7 +73,7 @@
   zh: 令牌桶不按元素计数，这里什么也不用做。
 - en: Stage 4. Asks several limiters, and returns the longest delay.
   zh: 阶段 4：调用所有限速器，返回其中最大的值。
-- en: "Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket with 10 tokens per second and a burst of 100."
+- en: "Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second."
   zh: 阶段 4：控制器默认使用的限速器。每个元素从 5 ms 起翻倍，最长 1000 s；所有元素合计每秒 10 个，突发 100 个。两者取较大的。
 - en: Stage 4. A delaying queue that gets its delays from a rate limiter.
   zh: 阶段 4：延迟队列，延迟多久由限速器决定。

@@ -131,7 +131,7 @@ export function runTests(lab: Builder): void {
   lab.test(
     "lead.told-always",
     {
-      en: "onNewLeader reports every change, also while the candidate leads",
+      en: "onNewLeader reports every change, even while the candidate leads",
       zh: "每次 Leader 变化都会调用 onNewLeader，自己担任 Leader 时也不例外",
     },
     async (t) => {

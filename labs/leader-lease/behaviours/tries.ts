@@ -102,7 +102,7 @@ export function tryTests(lab: Builder): void {
           45_000,
           ["get", "update"],
           {
-            en: "cm-1's lease has expired, so it has to read it first",
+            en: "cm-1's lease has expired, so cm-1 must read it first",
             zh: "cm-1 的 Lease 已经到期，所以要先读取",
           },
         ],

@@ -70,7 +70,7 @@ export function compactionTests(lab: Builder): void {
         zh: "compact(3) 之后再 compact(2)",
       });
       scene.expectRefused("ErrFutureRev", (store) => store.compact(5), {
-        en: "compact(5), while the store is at 4",
+        en: "compact(5), while the store is at revision 4,",
         zh: "store 在 4 时 compact(5)",
       });
       scene.expectRefused("ErrCompacted", (store) => store.range({ key: "a", revision: 2 }), {

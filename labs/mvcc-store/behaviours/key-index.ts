@@ -285,11 +285,11 @@ export function indexTests(lab: Builder): void {
     },
     (t) => {
       for (const [history, what] of [
-        ["6 7", { en: "The key was put at 6 and 7", zh: "key 在 6、7 处写入" }],
+        ["6 7", { en: "The key was put at revisions 6 and 7", zh: "key 在 6、7 处写入" }],
         [
           "2 -3 6 7",
           {
-            en: "The key was put at 2, deleted at 3, and put at 6 and 7",
+            en: "The key was put at revision 2, deleted at 3, and put at 6 and 7",
             zh: "key 在 2 处写入、3 处删除，又在 6、7 处写入",
           },
         ],

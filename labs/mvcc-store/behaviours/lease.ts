@@ -210,7 +210,7 @@ export function leaseTests(lab: Builder): void {
       scene.expectRefused(
         "ErrLeaseNotFound",
         (store) => store.put({ key: "a", value: "1", lease: id }),
-        { en: "put(a) with a lease that has expired", zh: "用已到期的租约写入 a" },
+        { en: "put(a) with an expired lease", zh: "用已到期的租约写入 a" },
       );
     },
   );
@@ -289,7 +289,7 @@ export function leaseTests(lab: Builder): void {
         { en: "put(a) with the unknown lease 77", zh: "用不存在的租约 77 写入 a" },
       );
       scene.expectRefused("ErrEmptyKey", (store) => store.put({ key: "", value: "2", lease: 7 }), {
-        en: "A put of the empty key with lease 7",
+        en: "A put with an empty key and lease 7",
         zh: "用租约 7 写入空 key",
       });
       scene.expectRefused("ErrLeaseExist", (store) => store.grant(1_000, 7), {

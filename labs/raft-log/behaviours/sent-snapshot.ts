@@ -264,7 +264,7 @@ export function sentSnapshotTests(lab: Builder): void {
       });
       lone.expectRules();
       t.expect(valueOfX(lone), {
-        en: "The entries up to 3 must still be applied from the log. The value of x",
+        en: "Entries 1 to 3 should still be applied from the log. Value of x",
         zh: "条目 3 及之前的条目仍然要从日志应用。x 的值",
       }).toBe("3");
     },

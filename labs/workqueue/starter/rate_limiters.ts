@@ -80,7 +80,7 @@ export class MaxOfRateLimiter<T> implements TypedRateLimiter<T> {
 
 /**
  * Stage 4. The default for controllers. It returns the longer of two delays: a per-item backoff
- * that doubles from 5 ms to 1000 s, and a shared bucket with 10 tokens per second and a burst of 100.
+ * that doubles from 5 ms to 1000 s, and a shared bucket of 100 tokens that gains 10 per second.
  */
 export function defaultControllerRateLimiter<T>(clock: Clock): TypedRateLimiter<T> {
   throw new Error("not written yet: defaultControllerRateLimiter");
