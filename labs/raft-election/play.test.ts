@@ -60,7 +60,7 @@ describe("play", () => {
       }
     }
     const found = await fouls((capabilities, config) => new Usurper(capabilities, config), 10, 5);
-    expect(found.some((foul) => foul.includes("votes from a majority"))).toBe(true);
+    expect(found.some((foul) => foul.includes("without a majority"))).toBe(true);
   });
 
   it("finds servers that only say that they have a leader", async () => {

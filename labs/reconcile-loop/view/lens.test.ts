@@ -59,7 +59,7 @@ it("tells a broken rule as what the controller did", () => {
   const detail = { invariant: "pods that are not ready go first", message: "DELETE web-d" };
   const trace = traceOf(["controller"], [[1, "controller", "violation", -1, detail]]);
   expect(tell(modelOf(trace), 0, "en", lens)).toBe(
-    "The rule “pods that are not ready go first” is broken: your controller deleted web-d",
+    "The invariant “pods that are not ready go first” is violated: your controller deleted web-d",
   );
 });
 
