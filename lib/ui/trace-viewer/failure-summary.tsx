@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { Failure } from "@/lib/contract/report";
+import { thrownMessage } from "@/lib/i18n/lab-message";
 import type { Locale } from "@/lib/i18n/locales";
 import * as grading from "@/lib/i18n/messages/grading";
 import { Scrollable } from "@/lib/ui/primitives/scrollable";
@@ -17,7 +18,7 @@ export function FailureSummary({ failure, locale }: FailureSummaryProps): ReactN
   return (
     <Scrollable label={title} className={styles.failure}>
       <p>{failure.message?.[locale] ?? title}</p>
-      {failure.thrown && <code>{failure.thrown}</code>}
+      {failure.thrown && <code>{thrownMessage(failure.thrown, locale)}</code>}
       {failure.expected !== undefined && failure.actual !== undefined && (
         <dl>
           <dt>{words.expected}</dt>

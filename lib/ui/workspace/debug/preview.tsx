@@ -5,6 +5,7 @@ import { type ReactNode, useCallback, useEffect, useState } from "react";
 import type { LabPreview } from "@/lib/contract/lab";
 import { stageName, touchedStages } from "@/lib/contract/stages";
 import { thrownMessage } from "@/lib/i18n/lab-message";
+import type { Trace } from "@/lib/sim";
 import { Button } from "@/lib/ui/primitives/button";
 import { Dialog } from "@/lib/ui/primitives/dialog";
 import { Icon } from "@/lib/ui/primitives/icon";
@@ -35,6 +36,11 @@ export function Preview(): ReactNode {
       <Scenes preview={lab.preview} />
     </Dialog>
   );
+}
+
+/** A scene's first and last moments are often empty, so the viewer opens between them. */
+function middleOf({ events }: Trace): number {
+  return Math.floor(events.length / 2);
 }
 
 function Scenes({ preview }: { readonly preview: LabPreview }): ReactNode {
@@ -91,7 +97,13 @@ function Scenes({ preview }: { readonly preview: LabPreview }): ReactNode {
         </Notice>
       )}
       {ready && trace && (
-        <ready.TraceViewer key={scene} trace={trace} locale={locale} lens={ready.lens} openAt={0} />
+        <ready.TraceViewer
+          key={scene}
+          trace={trace}
+          locale={locale}
+          lens={ready.lens}
+          openAt={middleOf(trace)}
+        />
       )}
     </div>
   );
