@@ -82,7 +82,7 @@ test("a failed test opens on the event that it failed at; from there one steps, 
 
   const opened = Number(await lanes(item).getAttribute("aria-valuenow"));
   await lanes(item).press("Home");
-  await item.getByRole("button", { name: /^To (the failure|where it ended)$/ }).click();
+  await item.getByRole("button", { name: /^Go to the (failure|end)$/ }).click();
   await expect(item.getByRole("button", { name: words.enlarge })).toBeFocused();
   const dialog = await enlarge(page);
   const slider = lanes(dialog);
