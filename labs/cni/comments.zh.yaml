@@ -1,47 +1,47 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Connects the containers of a node with each other and with the outside, through a bridge.
-  zh: 用网桥把节点上的容器彼此连通，并连到外部。
-- en: Addresses come from another plugin, `ipam`. Here it is your HostLocal.
-  zh: 地址由另一个插件 `ipam` 分配，这里就是你写的 HostLocal。
-- en: Stage 3. Connects a container. In stage 4 you make sure that a failed ADD leaves nothing behind.
+- en: The bridge plugin. It connects a node's containers to each other and to the outside through a Linux bridge.
+  zh: bridge 插件：用 Linux 网桥把节点上的容器彼此连通，并连到外部。
+- en: "`ipam` is the plugin that allocates addresses. In this lab it is your HostLocal."
+  zh: "`ipam` 是负责分配地址的插件，在本实验中就是你写的 HostLocal。"
+- en: Stage 3. Connects a container to the network. In stage 4 you make sure that a failed ADD leaves nothing behind.
   zh: 阶段 3：把容器接入网络。到阶段 4 再确保失败的 ADD 不留下任何东西。
-- en: Stage 4. Takes back the interface, then the address.
-  zh: 阶段 4：先收回接口，再收回地址。
-- en: Stage 4. Frees the addresses of containers that are gone.
+- en: Stage 4. Deletes the container's interface and releases its addresses.
+  zh: 阶段 4：删除容器的接口，并释放它的地址。
+- en: Stage 4. Releases the addresses of containers that no longer exist.
   zh: 阶段 4：释放已经不存在的容器的地址。
-- en: Stage 5. Fails if something that ADD has created is missing.
-  zh: 阶段 5：ADD 创建的东西缺了任何一样，就报错。
-- en: Stage 5. Fails if another container could not be connected.
+- en: Stage 5. Fails if any interface, address or route that ADD created is missing.
+  zh: 阶段 5：ADD 创建的接口、地址或路由有任何缺失，就报错。
+- en: Stage 5. Fails if the plugin cannot connect another container.
   zh: 阶段 5：如果无法再接入一个容器，就报错。
-- en: Given. An interface of a namespace; of the node itself if `netns` is missing.
+- en: Given. Finds an interface in a network namespace, or on the node itself if `netns` is omitted.
   zh: 已给出：查找某个命名空间里的接口；没有 `netns` 时，查找节点自己的接口。
-- en: "Gives out the addresses of one node. An address is taken while there is a file of its name in the folder. The plugin is started anew for each call, several at once if need be: what it has to remember must be in the folder."
-  zh: 分配一个节点的地址。目录里有以某个地址命名的文件，就表示这个地址已被占用。每次调用都会重新启动插件，还可能同时运行好几个，所以需要记住的东西必须写进目录。
-- en: Stage 2. One address from each set of ranges; if one set has none left, no address at all.
+- en: The host-local plugin, which allocates one node's IP addresses. An address is reserved while the folder has a file named after it. The plugin runs as a new process for each call, sometimes concurrently, so all its state must be in the folder.
+  zh: host-local 插件，负责分配一个节点的 IP 地址。目录里有以某个地址命名的文件，就表示该地址已被占用。每次调用都会启动新的插件进程，还可能并发运行，所以状态必须全部保存在目录里。
+- en: Stage 2. Reserves one address from each range set, or none at all if any set is full.
   zh: 阶段 2：从每组范围里各分一个地址；只要有一组用完了，就一个也不分。
-- en: Stage 2. Frees the addresses of this container's interface.
-  zh: 阶段 2：释放这个容器的这个接口占用的地址。
-- en: Stage 4. Frees all addresses but those of the valid attachments.
-  zh: 阶段 4：只保留有效连接的地址，释放其余的。
+- en: Stage 2. Releases the addresses of this container's interface.
+  zh: 阶段 2：释放该容器的指定接口占用的地址。
+- en: Stage 4. Releases every address that does not belong to a valid attachment.
+  zh: 阶段 4：释放所有不属于有效连接（attachment）的地址。
 - en: Stage 5. Fails if no address is reserved for this container's interface.
-  zh: 阶段 5：如果没有为这个容器的这个接口保留地址，就报错。
+  zh: 阶段 5：该容器的指定接口没有占用任何地址时报错。
 - en: Stage 5. Fails with code 50 if there is no address left for another container.
   zh: 阶段 5：如果没有地址可以分给下一个容器，就以错误码 50 报错。
-- en: "Given. What is in the file of an address: whose it is."
-  zh: 已给出：地址文件的内容，表明地址属于谁。
-- en: Given. The sets of ranges in the configuration.
-  zh: 已给出：配置里的各组范围。
+- en: Given. Returns the contents of an address file, which identify the address's owner.
+  zh: 已给出：返回地址文件的内容，用来标识地址的所有者。
+- en: Given. Returns the range sets in the configuration.
+  zh: 已给出：返回配置里的各组范围。
 - en: no IP ranges specified
   zh: 没有指定 IP 地址范围
   keep: true
-- en: Throws if a plugin would have to refuse these names.
-  zh: 如果插件必须拒绝这些名称，就抛出错误。
-- en: What is wrong with the id; undefined if nothing is.
-  zh: id 有什么问题；没有问题时为 undefined。
-- en: Linux has room for 15 bytes.
-  zh: Linux 只留了 15 个字节。
+- en: Throws if the network name, container id or interface name is invalid.
+  zh: 网络名称、容器 id 或接口名称不合法时抛出错误。
+- en: Returns an error if the id is invalid, and undefined otherwise.
+  zh: id 不合法时返回错误，否则返回 undefined。
+- en: Linux limits interface names to 15 bytes.
+  zh: Linux 的接口名称最长 15 个字节。
 - en: missing containerID
   zh: 缺少 containerID
   keep: true
@@ -63,22 +63,22 @@
 - en: "invalid interface name: $1"
   zh: 网卡名称不合法：$1
   keep: true
-- en: "A network: the plugins that connect a container to it, in order."
-  zh: 一个网络：把容器接入它的各个插件，按顺序排列。
-- en: The version of the specification in which runtime and plugins speak.
+- en: "A network's configuration: the plugins that attach a container to it, in order."
+  zh: 一个网络的配置：按顺序列出把容器接入该网络的插件。
+- en: The version of the CNI specification that the runtime and plugins use.
   zh: 运行时与插件之间使用的规范版本。
-- en: What the plugin wants to be told by the runtime, such as `portMappings`.
-  zh: 插件希望运行时告诉它的参数，例如 `portMappings`。
-- en: Reads the network `name` from a folder, usually /etc/cni/net.d. `files` are its names and texts; a name may begin with a sub-folder. Lists (`*.conflist`) come before the older files with a single plugin. In both the first name in the alphabet wins.
-  zh: 从目录（通常是 /etc/cni/net.d）读取名为 `name` 的网络。`files` 是文件名和内容，文件名前面可以带子目录。列表（`*.conflist`）优先于只含一个插件的旧式文件；两者都以字母顺序在前的为准。
-- en: Plugins may also come in files of their own, in a sub-folder with the network's name.
-  zh: 插件也可以各用一个文件，放在以网络名命名的子目录里。
-- en: Reads a list of plugins. Throws if something in it is not as the specification says.
-  zh: 读取插件列表。内容不符合规范时抛出错误。
-- en: The highest known one of those that the list supports. A single `cniVersion` is taken as it is.
-  zh: 列表支持的版本里，这里认识的最高版本。只有 `cniVersion` 时，原样采用。
-- en: A switch is true, false, or one of these words as text.
-  zh: 开关的值是 true、false，或者写成文本的这两个词。
+- en: The runtime arguments that the plugin asks for, such as `portMappings`.
+  zh: 插件声明需要运行时提供的参数，例如 `portMappings`。
+- en: Loads the network `name` from a directory, usually /etc/cni/net.d. `files` maps relative paths to contents. Plugin lists (`*.conflist`) take precedence over the older single-plugin files. Within each kind, the first file in alphabetical order wins.
+  zh: 从目录（通常是 /etc/cni/net.d）加载名为 `name` 的网络。`files` 是从相对路径到文件内容的映射。插件列表（`*.conflist`）优先于只含一个插件的旧式文件；同类文件按字母顺序取第一个。
+- en: Loads the plugins that have their own files, in a subdirectory named after the network.
+  zh: 加载单独成文件的插件配置，它们位于以网络名命名的子目录里。
+- en: Parses a plugin list. Throws if it does not follow the specification.
+  zh: 解析插件列表。不符合规范时抛出错误。
+- en: Returns the highest version that both the list and this runtime support. If there is only a `cniVersion`, returns it unchanged.
+  zh: 返回列表和本运行时都支持的最高版本。只有 `cniVersion` 时原样返回。
+- en: Reads a boolean setting, which may also be the string "true" or "false".
+  zh: 读取布尔配置项，也接受字符串 "true" 和 "false"。
 - en: "$1: no plugin configs found"
   zh: $1：没有找到插件配置
   keep: true
@@ -116,27 +116,27 @@
   zh: 配置列表
 - en: a plugin's configuration
   zh: 插件配置
-- en: Stage 7. Makes the pods of all other nodes reachable from the node `self`. It is called again whenever a node has come, gone or changed.
+- en: Stage 7. Makes the pods on all other nodes reachable from the node `self`. It is called again whenever a node is added, removed or changed.
   zh: 阶段 7：让节点 `self` 能访问其他所有节点上的 Pod。每当有节点加入、离开或变化，都会再次调用。
-- en: A range in which nothing is left to a default.
-  zh: 所有字段都已填好的范围。
-- en: Stage 1. Fills in what the configuration leaves out, and refuses a range that makes no sense.
-  zh: 阶段 1：补上配置里省略的值，拒绝不合理的范围。
-- en: "Stage 1. The addresses of a set of ranges, in the order in which they are tried for a new container: starting after the one that was given last, and round."
-  zh: 阶段 1：一组范围里的地址，按为新容器逐个尝试的顺序排列：从上次分出的地址之后开始，到头再从头继续。
-- en: An address of a result; `version` is 4 or 6, and was written down up to 0.4.0.
-  zh: 结果里的一个地址；`version` 是 4 或 6，到 0.4.0 为止都要写出来。
-- en: A result of any version.
-  zh: 任意版本的结果。
-- en: Up to 0.2.0 there was one address of each family.
-  zh: 到 0.2.0 为止，每个协议族只有一个地址。
-- en: What a plugin has written to its standard output, in the form that the next one gets as `prevResult`. If the plugin does not say which version it speaks, it is that of the configuration.
-  zh: 插件写到标准输出的内容，整理成下一个插件收到的 `prevResult` 的形式。如果插件没有写明版本，就当作配置的版本。
-- en: The same result as another version of the specification writes it. What that version does not know is lost.
-  zh: 把同一个结果写成另一个规范版本的形式。那个版本没有的字段会丢失。
-- en: Only the first address of each family; at least one is needed.
-  zh: 每个协议族只取第一个地址；至少要有一个。
-- en: Without the fields that say nothing, as Go's `omitempty` leaves them out.
+- en: A range with all its defaults filled in.
+  zh: 已补全所有默认值的范围。
+- en: Stage 1. Fills in a range's defaults. Throws if the range is invalid.
+  zh: 阶段 1：补全范围的默认值。范围不合法时抛出错误。
+- en: Stage 1. Yields the addresses of a range set in the order in which they are tried. It starts after the last allocated address, and wraps around.
+  zh: 阶段 1：按尝试的顺序产出一组范围里的地址：从上次分配的地址之后开始，到末尾后绕回开头。
+- en: An address in a result. `version` is 4 or 6, and appears in the output only up to CNI 0.4.0.
+  zh: 结果中的一个地址。`version` 是 4 或 6，只在 CNI 0.4.0 及更早的版本中输出。
+- en: A result in a form that is independent of the CNI version.
+  zh: 与 CNI 版本无关的结果表示。
+- en: Up to CNI 0.2.0, a result had one address for each IP family.
+  zh: 在 CNI 0.2.0 及更早的版本中，每个地址族只有一个地址。
+- en: Converts a plugin's standard output to the form that the next plugin gets as `prevResult`. If the output has no version, the configuration's is assumed.
+  zh: 把插件的标准输出转换成下一个插件收到的 `prevResult`。输出没有写明版本时，按配置的版本处理。
+- en: Converts a result to another version of the specification. Fields that the target version lacks are dropped.
+  zh: 把结果转换成另一个规范版本。目标版本没有的字段会被丢弃。
+- en: Writes the old format, which keeps only the first address of each IP family. It needs at least one address.
+  zh: 生成旧格式的结果：每个地址族只保留第一个地址，且至少要有一个地址。
+- en: Drops empty fields, like Go's `omitempty`.
   zh: 去掉没有内容的字段，与 Go 的 `omitempty` 一致。
 - en: the plugin has written no result
   zh: 插件没有输出结果
@@ -145,42 +145,42 @@
   keep: true
 - en: unknown version "$1" of a result
   zh: 无法识别结果的版本“$1”
-- en: What the runtime can tell a plugin that asks for it, such as `portMappings`.
-  zh: 插件有需要时，运行时能告诉它的参数，例如 `portMappings`。
-- en: Runs the plugins of a network, one after another.
+- en: Arguments for the plugins that declare the matching capability, such as `portMappings`.
+  zh: 提供给插件的参数，例如 `portMappings`。只有声明了对应 capability 的插件才会收到。
+- en: Runs a network's plugins in sequence.
   zh: 依次运行一个网络的各个插件。
-- en: Stage 6. Runs ADD of all plugins, and remembers the last one's result.
-  zh: 阶段 6：依次执行所有插件的 ADD，并记住最后一个插件的结果。
-- en: Stage 6. Runs DEL of all plugins, the last one first.
-  zh: 阶段 6：执行所有插件的 DEL，从最后一个开始。
-- en: Stage 6. Runs CHECK of all plugins.
+- en: Stage 6. Runs ADD on every plugin, and caches the final result.
+  zh: 阶段 6：依次执行所有插件的 ADD，并缓存最终结果。
+- en: Stage 6. Runs DEL on every plugin, in reverse order.
+  zh: 阶段 6：按逆序执行所有插件的 DEL。
+- en: Stage 6. Runs CHECK on every plugin.
   zh: 阶段 6：执行所有插件的 CHECK。
-- en: Stage 6. Deletes what is remembered and not valid any more, then runs GC of all plugins.
-  zh: 阶段 6：先删除还记着、但已经失效的连接，再执行所有插件的 GC。
+- en: Stage 6. Deletes the cached attachments that are no longer valid, and runs GC on every plugin.
+  zh: 阶段 6：删除缓存中已失效的连接，再执行所有插件的 GC。
 - en: "Given, as an example: STATUS needs neither a container nor a result."
   zh: 已给出，可作参考：STATUS 既不需要容器，也不需要结果。
-- en: "Given. Runs one plugin. Resolves to what it writes: with ADD, its result."
+- en: Given. Runs one plugin and returns its output. For ADD, that is its result.
   zh: 已给出：运行一个插件，返回它输出的内容；对 ADD 来说就是它的结果。
-- en: Given. Keeps the result of ADD until `#forget`.
-  zh: 已给出：保存 ADD 的结果，直到 `#forget`。
-- en: Given. What ADD returned in the end; undefined if nothing is remembered.
-  zh: 已给出：ADD 的最终结果；没有记录时为 undefined。
-- en: Given. Ends what `#remember` has begun.
-  zh: 已给出：删除 `#remember` 保存的内容。
-- en: Given. The attachments to this network that are remembered.
-  zh: 已给出：记录中属于这个网络的所有连接。
-- en: "Stage 6. What a plugin reads: its own configuration, and what the runtime adds."
-  zh: 阶段 6：插件读到的内容，包括它自己的配置，以及运行时补充的字段。
+- en: Given. Caches the result of ADD until `#forget` is called.
+  zh: 已给出：缓存 ADD 的结果，直到调用 `#forget`。
+- en: Given. Returns the cached result of ADD, or undefined if there is none.
+  zh: 已给出：返回缓存的 ADD 结果；没有时返回 undefined。
+- en: Given. Removes the cached result of ADD.
+  zh: 已给出：删除缓存的 ADD 结果。
+- en: Given. Returns this network's cached attachments.
+  zh: 已给出：返回缓存中属于这个网络的所有连接。
+- en: "Stage 6. Builds a plugin's input: its own configuration, plus the fields that the runtime adds."
+  zh: 阶段 6：生成插件的输入，包括它自己的配置和运行时补充的字段。
 - en: version $1 does not support the CHECK command
   zh: $1 版本不支持 CHECK 命令
   keep: true
 - en: failed to find plugin "$1"
   zh: 找不到插件“$1”
   keep: true
-- en: The versions of the specification, from the oldest to the newest that is known here.
-  zh: 规范的各个版本，从最早的到这里认识的最新版本。
-- en: Whether `version` is `other`, or newer. Throws if one of them is no version; "" stands for 0.1.0.
-  zh: '`version` 是否等于或新于 `other`。只要有一个不是版本号就抛出错误；"" 表示 0.1.0。'
+- en: The supported versions of the specification, oldest first.
+  zh: 支持的规范版本，从旧到新排列。
+- en: Whether `version` is at least `other`. Throws if either is not a valid version. "" means 0.1.0.
+  zh: 判断 `version` 是否不低于 `other`。任一方不是合法的版本号时抛出错误；"" 表示 0.1.0。
 - en: invalid version "$1"
   zh: 版本号“$1”不合法
   keep: true

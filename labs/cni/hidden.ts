@@ -49,12 +49,12 @@ export default suite<Modules>((lab) => {
               // The range is still empty: none of the first containers may go without.
               if (round === 0)
                 t.expect(held.size, {
-                  en: "How many of the first containers have an address",
-                  zh: "最初的容器里，有地址的数量",
+                  en: "The range is still empty, so each of the first containers should get an address. Number that did",
+                  zh: "范围还空着，最初的几个容器都应分到地址。实际分到的个数",
                 }).toBe(starting.length);
               t.expect(new Set(held.values()).size, {
-                en: "How many containers have an address of their own",
-                zh: "不同地址的数量",
+                en: "Every container should have a different address. Number of different addresses",
+                zh: "每个容器的地址都应不同。不同地址的个数",
               }).toBe(held.size);
             }
           }),
@@ -75,11 +75,14 @@ export default suite<Modules>((lab) => {
           );
           const used = addressOf(scene.network(), argsOf("web").netns) !== undefined;
           t.expect(used && scene.reserved().length === 0, {
-            en: "Whether an address in use is free",
-            zh: "是否有正在使用的地址被释放",
+            en: "An address was released while an interface still had it",
+            zh: "地址还配在接口上，就被释放了",
           }).toBe(false);
           await scene.call("DEL web, again", () => scene.bridge().del(argsOf("web"), configOf()));
-          t.expect(scene.reserved(), { en: "Addresses taken", zh: "被占用的地址" }).toEqual([]);
+          t.expect(scene.reserved(), {
+            en: "After DEL is repeated, no address should be reserved",
+            zh: "重试 DEL 之后，不应再有地址被占用",
+          }).toEqual([]);
         }),
     );
   });

@@ -2,13 +2,13 @@ import { defineLab } from "@/lib/contract/lab";
 
 export default defineLab({
   id: "cni",
-  title: { en: "Build the pods' network", zh: "实现 Pod 网络" },
+  title: { en: "Build the pod network", zh: "实现 Pod 网络" },
   summary: {
-    en: "From an address that nobody else has to a packet that finds its way to another node: host-local, the bridge plugin, the chain of plugins and the nodes' routes.",
-    zh: "从分配一个独一无二的地址，到让数据包找到另一个节点：host-local、bridge 插件、插件链，以及节点之间的路由。",
+    en: "Give each pod a unique address, and get its packets to another node. You write host-local, the bridge plugin, the plugin chain and the routes between nodes.",
+    zh: "为每个 Pod 分配唯一的地址，再把它的数据包送到另一个节点。你要实现 host-local、bridge 插件、插件链，以及节点之间的路由。",
   },
   built: {
-    en: "You have built what gives every pod an address that every other pod can reach. Flannel's host-gw mode connects nodes in just this way.",
+    en: "You have built a network in which every pod has an address that every other pod can reach. Flannel's host-gw mode connects nodes in the same way.",
     zh: "你让每个 Pod 都有了一个其他 Pod 能够访问的地址。Flannel 的 host-gw 模式就是这样连接各个节点的。",
   },
   stages: {

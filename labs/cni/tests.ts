@@ -9,7 +9,9 @@ import { routeTests } from "./behaviours/routes";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
-  lab.group("ranges", { en: "Stage 1: ranges", zh: "阶段 1：地址范围" }, () => rangeTests(lab));
+  lab.group("ranges", { en: "Stage 1: address ranges", zh: "阶段 1：地址范围" }, () =>
+    rangeTests(lab),
+  );
   lab.group(
     "addresses",
     { en: "Stage 2: an address for each container", zh: "阶段 2：每个容器一个地址" },
@@ -17,11 +19,13 @@ export default suite<Modules>((lab) => {
   );
   lab.group("bridge", { en: "Stage 3: the bridge", zh: "阶段 3：网桥" }, () => bridgeTests(lab));
   lab.group("cleanup", { en: "Stage 4: cleaning up", zh: "阶段 4：清理" }, () => cleanupTests(lab));
-  lab.group("checks", { en: "Stage 5: checks", zh: "阶段 5：检查状态" }, () => checkTests(lab));
+  lab.group("checks", { en: "Stage 5: CHECK and STATUS", zh: "阶段 5：CHECK 与 STATUS" }, () =>
+    checkTests(lab),
+  );
   lab.group("chain", { en: "Stage 6: a chain of plugins", zh: "阶段 6：插件链" }, () =>
     chainTests(lab),
   );
-  lab.group("routes", { en: "Stage 7: to other nodes", zh: "阶段 7：通向其他节点" }, () =>
+  lab.group("routes", { en: "Stage 7: routes to other nodes", zh: "阶段 7：跨节点路由" }, () =>
     routeTests(lab),
   );
 });

@@ -8,26 +8,30 @@ import * as solution from "./solution";
 
 /** Run on the server only. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
-  lab.group("publish", { en: "Stage 5: a mount for the pod", zh: "阶段 5：为 Pod 挂载" }, () => {
-    lab.test(
-      "hidden.any-calls",
-      {
-        en: "Any order of calls succeeds and fails where it should",
-        zh: "任意顺序的调用，该成功的成功，该失败的失败",
-      },
-      (t) =>
-        t.seeds(4, async (seed) => {
-          const sim = t.sim({ seed });
-          const calls = drawCalls(sim.random, 60);
-          const expected = await playCalls(sim, new StoragePlay(sim, () => solution), calls);
-          const scene = new StorageScene(t, { seed });
-          t.expect(await playCalls(scene.sim, scene.play, calls), {
-            en: "Calls, and what is there after each",
-            zh: "各次调用，以及之后的状态",
-          }).toEqual(expected);
-        }),
-    );
-  });
+  lab.group(
+    "publish",
+    { en: "Stage 5: publishing a volume to a pod", zh: "阶段 5：把卷发布给 Pod" },
+    () => {
+      lab.test(
+        "hidden.any-calls",
+        {
+          en: "Random sequences of calls succeed and fail where they should",
+          zh: "任意顺序的调用，该成功的成功，该失败的失败",
+        },
+        (t) =>
+          t.seeds(4, async (seed) => {
+            const sim = t.sim({ seed });
+            const calls = drawCalls(sim.random, 60);
+            const expected = await playCalls(sim, new StoragePlay(sim, () => solution), calls);
+            const scene = new StorageScene(t, { seed });
+            t.expect(await playCalls(scene.sim, scene.play, calls), {
+              en: "A call returned the wrong code, or left the wrong state behind",
+              zh: "某次调用返回的 code 或之后的状态不正确",
+            }).toEqual(expected);
+          }),
+      );
+    },
+  );
 
   lab.group(
     "crash",
@@ -36,8 +40,8 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.any-crash",
         {
-          en: "More lives of a volume, with more crashes",
-          zh: "更多卷的一生，更多的崩溃",
+          en: "Volumes survive more random pod changes and crashes",
+          zh: "经历更多随机的 Pod 变化和崩溃，卷依然正常",
         },
         (t) => t.seeds(10, (seed) => randomLife(new StorageScene(t, { seed }), t)),
       );

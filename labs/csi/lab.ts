@@ -8,7 +8,7 @@ export default defineLab({
     zh: "实现一个存储驱动：创建磁盘，挂接到节点，再挂载给 Pod。每个调用都可以重复；在任意两个调用之间崩溃，也不会残留任何资源。",
   },
   built: {
-    en: "You have built a driver that survives a crash between any two calls. The drivers of the large clouds answer the same calls, and fail in the same places.",
+    en: "You have built a driver that survives a crash between any two calls. The major clouds' drivers implement the same calls, and face the same failures.",
     zh: "你实现了一个在任意两个调用之间崩溃都不怕的驱动。各大云厂商的驱动实现的是同样的调用，也在同样的地方出错。",
   },
   stages: { create: 15, refuse: 12, attach: 15, stage: 15, publish: 15, order: 20, crash: 10 },

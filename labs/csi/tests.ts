@@ -14,19 +14,23 @@ export default suite<Modules>((lab) => {
     { en: "Stage 1: one disk for each name", zh: "阶段 1：一个名称一块磁盘" },
     () => createTests(lab),
   );
-  lab.group("refuse", { en: "Stage 2: when the answer is no", zh: "阶段 2：什么时候拒绝" }, () =>
+  lab.group("refuse", { en: "Stage 2: rejecting requests", zh: "阶段 2：拒绝无法满足的请求" }, () =>
     refuseTests(lab),
   );
-  lab.group("attach", { en: "Stage 3: to a node", zh: "阶段 3：挂接到节点" }, () =>
+  lab.group("attach", { en: "Stage 3: attaching a disk to a node", zh: "阶段 3：挂接到节点" }, () =>
     attachTests(lab),
   );
-  lab.group("stage", { en: "Stage 4: a mount for the node", zh: "阶段 4：为节点挂载" }, () =>
-    stageTests(lab),
+  lab.group(
+    "stage",
+    { en: "Stage 4: staging a volume on a node", zh: "阶段 4：在节点上暂存卷" },
+    () => stageTests(lab),
   );
-  lab.group("publish", { en: "Stage 5: a mount for the pod", zh: "阶段 5：为 Pod 挂载" }, () =>
-    publishTests(lab),
+  lab.group(
+    "publish",
+    { en: "Stage 5: publishing a volume to a pod", zh: "阶段 5：把卷发布给 Pod" },
+    () => publishTests(lab),
   );
-  lab.group("order", { en: "Stage 6: there and back", zh: "阶段 6：去程与回程" }, () =>
+  lab.group("order", { en: "Stage 6: setup and teardown", zh: "阶段 6：准备与回收" }, () =>
     orderTests(lab),
   );
   lab.group(

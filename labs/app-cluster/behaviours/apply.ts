@@ -61,10 +61,13 @@ export function applyTests(lab: Builder): void {
       });
       await cluster.apply(config({ a: "2" }));
       const { labels, annotations } = stored(cluster)?.metadata ?? {};
-      t.expect([labels?.team, annotations?.backup], {
-        en: "The team label and the backup annotation after an update",
-        zh: "更新后的 team 标签和 backup 注解",
-      }).toEqual(["chat", "daily"]);
+      t.expect(
+        { team: labels?.team, backup: annotations?.backup },
+        {
+          en: "The team label and the backup annotation after an update",
+          zh: "更新后的 team 标签和 backup 注解",
+        },
+      ).toEqual({ team: "chat", backup: "daily" });
       await clientOf(cluster.world.client, "ConfigMap").patch(
         "api",
         "application/merge-patch+json",

@@ -13,7 +13,7 @@ import { convertResult, readResult } from "./results";
 import { isAtLeast } from "./versions";
 
 export interface Attachment extends CNIArgs {
-  /** What the runtime can tell a plugin that asks for it, such as `portMappings`. */
+  /** Arguments for the plugins that declare the matching capability, such as `portMappings`. */
   readonly capabilityArgs?: Readonly<Record<string, unknown>>;
 }
 

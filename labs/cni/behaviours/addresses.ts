@@ -16,39 +16,39 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.add",
     {
-      en: "ADD returns an address and writes down whose it is",
+      en: "ADD returns an address and records its owner",
       zh: "ADD 返回一个地址，并记下它属于谁",
     },
     async (t) => {
       const scene = new Scene(t);
       const { ips } = await scene.call("ADD web", () => scene.ipam().add(argsOf("web"), small));
       t.expect(ips, {
-        en: "ips in the result of ADD for the first container, in 10.0.0.0/29",
-        zh: "子网 10.0.0.0/29 里第一个容器的 ADD 结果中的 ips",
+        en: "The first container in 10.0.0.0/29 should get the address after the gateway's, in the ips of the result",
+        zh: "子网 10.0.0.0/29 里的第一个容器应得到网关之后的地址，并写在结果的 ips 中",
       }).toEqual([{ address: "10.0.0.2/29", gateway: "10.0.0.1" }]);
       t.expect(scene.folder().files.get("10.0.0.2"), {
-        en: "The text of the file 10.0.0.2 after ADD for the container web, eth0. It is the only way for the next run of the plugin to know that the address is taken",
-        zh: "为容器 web 的 eth0 执行 ADD 之后，文件 10.0.0.2 的内容。插件下次运行时，只能靠它知道地址已被占用",
+        en: "After ADD for eth0 of the container web, the file 10.0.0.2 should contain its owner. That file is how later runs know that the address is reserved",
+        zh: "为容器 web 的 eth0 执行 ADD 之后，文件 10.0.0.2 里应写有它的所有者。插件之后运行时，只能靠这个文件知道地址已被占用",
       }).toBe("web\r\neth0");
     },
   );
 
   lab.test(
     "addresses.different",
-    { en: "Each container gets an address of its own", zh: "每个容器得到不同的地址" },
+    { en: "Each container gets a different address", zh: "每个容器得到不同的地址" },
     async (t) => {
       const scene = new Scene(t);
       const given = [await add(scene, "a"), await add(scene, "b"), await add(scene, "c")];
       t.expect(given, {
-        en: "The addresses of three containers. For each ADD the plugin starts fresh: what it kept in variables is gone",
-        zh: "三个容器的地址。每次 ADD 插件都重新启动，保存在变量里的东西不复存在",
+        en: "Three containers should get three different addresses. The plugin is restarted for each ADD, so it cannot keep state in variables",
+        zh: "三个容器应得到三个不同的地址。每次 ADD 都会重新启动插件，所以状态不能保存在变量里",
       }).toEqual(["10.0.0.2/29", "10.0.0.3/29", "10.0.0.4/29"]);
     },
   );
 
   lab.test(
     "addresses.del",
-    { en: "DEL frees the address, and only that one", zh: "DEL 只释放自己的地址" },
+    { en: "DEL releases only its own address", zh: "DEL 只释放自己的地址" },
     async (t) => {
       const scene = new Scene(t);
       await add(scene, "web");
@@ -58,14 +58,14 @@ export function addressTests(lab: Builder): void {
       await add(scene, "web-2");
       await scene.call("DEL web eth0", () => scene.ipam().del(argsOf("web"), small));
       t.expect(scene.reserved(), {
-        en: "Addresses still taken after DEL of web's eth0 (10.0.0.2). 10.0.0.3 is web's eth1, 10.0.0.4 belongs to web-2: both are in use",
-        zh: "对 web 的 eth0（10.0.0.2）执行 DEL 之后，仍被占用的地址。10.0.0.3 是 web 的 eth1，10.0.0.4 属于 web-2，都还在使用",
+        en: "DEL for web's eth0 should release only 10.0.0.2. 10.0.0.3 belongs to web's eth1, and 10.0.0.4 to web-2. Reserved addresses",
+        zh: "对 web 的 eth0 执行 DEL，应只释放 10.0.0.2。10.0.0.3 属于 web 的 eth1，10.0.0.4 属于 web-2。仍被占用的地址",
       }).toEqual(["10.0.0.3", "10.0.0.4"]);
       t.expect(
         await scene.outcome("DEL web eth0, again", () => scene.ipam().del(argsOf("web"), small)),
         {
-          en: "DEL once more for the same interface. The runtime repeats a DEL whose answer it has not seen",
-          zh: "对同一个接口再执行一次 DEL。运行时没有收到结果时会重试",
+          en: "A second DEL for the same interface should succeed, because the runtime retries when it gets no response",
+          zh: "对同一个接口再次执行 DEL 应当成功，因为运行时没有收到结果时会重试",
         },
       ).toBe("no error");
     },
@@ -74,7 +74,7 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.rests",
     {
-      en: "An address that has just been freed is not given out again right away",
+      en: "An address that was just released is not reused immediately",
       zh: "刚释放的地址不会马上再分出去",
     },
     async (t) => {
@@ -82,8 +82,8 @@ export function addressTests(lab: Builder): void {
       await add(scene, "old");
       await scene.call("DEL old", () => scene.ipam().del(argsOf("old"), small));
       t.expect(await add(scene, "new"), {
-        en: "The address of a new container after the only other one, with 10.0.0.2, has gone. Others may still send to 10.0.0.2",
-        zh: "唯一的容器（10.0.0.2）已经删除，新容器得到的地址。可能还有人在向 10.0.0.2 发数据",
+        en: "The only container had 10.0.0.2, and was deleted. A new container should get the next address, because packets may still be sent to the old one",
+        zh: "唯一的容器（10.0.0.2）已被删除。新容器应得到下一个地址，因为可能还有数据包发往旧地址",
       }).toBe("10.0.0.3/29");
     },
   );
@@ -95,13 +95,13 @@ export function addressTests(lab: Builder): void {
       const scene = new Scene(t);
       for (const pod of ["a", "b", "c", "d", "e"]) await add(scene, pod);
       t.expect(await scene.fails("ADD f", () => scene.ipam().add(argsOf("f"), small)), {
-        en: "ADD for a sixth container, when 10.0.0.2 to 10.0.0.6 are taken",
-        zh: "10.0.0.2 到 10.0.0.6 都已占用，为第六个容器执行 ADD",
+        en: "10.0.0.2 to 10.0.0.6 are all reserved, so ADD for a sixth container should fail",
+        zh: "10.0.0.2 到 10.0.0.6 都已占用，为第六个容器执行 ADD 应报错",
       }).toBe("an error");
       await scene.call("DEL c", () => scene.ipam().del(argsOf("c"), small));
       t.expect(await add(scene, "f"), {
-        en: "The same ADD after DEL of the container that had 10.0.0.4",
-        zh: "占用 10.0.0.4 的容器执行 DEL 之后，同样的 ADD",
+        en: "The container that had 10.0.0.4 was deleted, so the next ADD should get that address",
+        zh: "占用 10.0.0.4 的容器已被删除，下一次 ADD 应得到这个地址",
       }).toBe("10.0.0.4/29");
     },
   );
@@ -119,33 +119,48 @@ export function addressTests(lab: Builder): void {
         Promise.all(pods.map((pod) => scene.ipam().add(argsOf(pod), small))),
       );
       t.expect(results.map(ipOf).sort(), {
-        en: "The addresses of five containers, for which five runs of the plugin worked at the same time. Between checking that a file does not exist and writing it, another run may write it",
-        zh: "五个容器的地址，插件同时运行了五次。在查看文件是否存在与写入文件之间，另一次运行可能已经写入",
+        en: "Five ADD calls ran concurrently, and each should get a different address. If you check for a file and then write it, another run can write it in between",
+        zh: "五次 ADD 并发执行，每次都应得到不同的地址。如果先检查文件是否存在再写入，另一个进程可能在这期间抢先写入",
       }).toEqual(["10.0.0.2/29", "10.0.0.3/29", "10.0.0.4/29", "10.0.0.5/29", "10.0.0.6/29"]);
     },
   );
 
   lab.test(
     "addresses.both-families",
-    { en: "One address from each set, or none at all", zh: "每组各分一个地址，否则一个也不分" },
+    {
+      en: "ADD reserves one address from each range set, or none at all",
+      zh: "每组各分一个地址，否则一个也不分",
+    },
     async (t) => {
       const scene = new Scene(t);
       const dual = configOf("n1", [[{ subnet: "10.0.0.0/29" }], [{ subnet: "fd00:10::/126" }]]);
-      t.expect([await add(scene, "a", dual), await add(scene, "b", dual)], {
-        en: "The addresses of two containers with an IPv4 and an IPv6 set of ranges",
-        zh: "配置了一组 IPv4 和一组 IPv6 范围时，两个容器的地址",
-      }).toEqual(["10.0.0.2/29 fd00:10::2/126", "10.0.0.3/29 fd00:10::3/126"]);
+      t.expect(
+        {
+          "first container": await add(scene, "a", dual),
+          "second container": await add(scene, "b", dual),
+        },
+        {
+          en: "There is one IPv4 and one IPv6 range set, so each container should get one address from each",
+          zh: "配置了一组 IPv4 范围和一组 IPv6 范围，每个容器应从两组中各得到一个地址",
+        },
+      ).toEqual({
+        "first container": "10.0.0.2/29 fd00:10::2/126",
+        "second container": "10.0.0.3/29 fd00:10::3/126",
+      });
       await scene.fails("ADD c", () => scene.ipam().add(argsOf("c"), dual));
       t.expect(scene.reserved(), {
-        en: "Addresses taken after an ADD that failed because there was no IPv6 address left. Its IPv4 address has to be free again",
-        zh: "IPv6 地址用完，ADD 失败之后仍被占用的地址。这次 ADD 分到的 IPv4 地址必须释放",
+        en: "An ADD failed because no IPv6 address was left, so it should have released its IPv4 address too. Reserved addresses",
+        zh: "ADD 因 IPv6 地址用完而失败，它已分到的 IPv4 地址也应释放。仍被占用的地址",
       }).toEqual(["10.0.0.2", "10.0.0.3", "fd00:10::2", "fd00:10::3"]);
     },
   );
 
   lab.test(
     "addresses.killed",
-    { en: "A plugin may be killed at any moment", zh: "插件随时可能被杀死" },
+    {
+      en: "No address leaks when the plugin is killed during ADD",
+      zh: "插件在 ADD 中途被杀，地址也不会泄漏",
+    },
     async (t) => {
       await killedAnywhere(t, async (life, call) => {
         const scene = new Scene(t);
@@ -158,8 +173,8 @@ export function addressTests(lab: Builder): void {
         await scene.call("DEL b", () => scene.ipam().del(argsOf("b"), small));
         for (const pod of ["d", "e", "f"]) given.push(await add(scene, pod));
         t.expect([...new Set([...given, "10.0.0.2/29"])].length, {
-          en: "The plugin was killed in the middle of ADD b, and the runtime called DEL b. Then the range has room for a, c, d, e and f: so many different addresses they have",
-          zh: "插件在 ADD b 的中途被杀死，运行时随后执行了 DEL b。这时范围里正好放得下 a、c、d、e、f，它们得到了几个不同的地址",
+          en: "The plugin was killed during an ADD, and the runtime then called DEL. All five addresses in the range should still be usable. Number of different addresses allocated",
+          zh: "插件在 ADD 中途被杀，运行时随后执行了 DEL。范围里的五个地址应当都还能分配。实际分出的不同地址数",
         }).toBe(5);
       });
     },
@@ -167,7 +182,7 @@ export function addressTests(lab: Builder): void {
 
   lab.test(
     "addresses.last-files",
-    { en: "Each set of ranges has its own last address", zh: "每组范围各自记录上次的地址" },
+    { en: "Each range set tracks its own last address", zh: "每组范围各自记录上次的地址" },
     async (t) => {
       const scene = new Scene(t);
       const config = configOf("n1", [
@@ -178,21 +193,27 @@ export function addressTests(lab: Builder): void {
       files.set("last_reserved_ip.0", "10.0.0.6").set("last_reserved_ip.1", "fd00:10::9");
       scene.reserve({ "10.0.1.2": "db/eth0" });
       t.expect(await add(scene, "web", config), {
-        en: "The addresses of ADD. The first set has the ranges 10.0.0.0/29 and 10.0.1.0/29, and 10.0.1.2 is taken. last_reserved_ip.0 is 10.0.0.6, and last_reserved_ip.1 is fd00:10::9",
-        zh: "ADD 得到的地址。第一组范围是 10.0.0.0/29 和 10.0.1.0/29，其中 10.0.1.2 已被占用。last_reserved_ip.0 是 10.0.0.6，last_reserved_ip.1 是 fd00:10::9",
+        en: "ADD should continue after the last address of each set, which is 10.0.0.6 in last_reserved_ip.0 and fd00:10::9 in last_reserved_ip.1. The first set has the ranges 10.0.0.0/29 and 10.0.1.0/29, and 10.0.1.2 is reserved",
+        zh: "ADD 应从每组上次的地址之后继续找：last_reserved_ip.0 是 10.0.0.6，last_reserved_ip.1 是 fd00:10::9。第一组范围是 10.0.0.0/29 和 10.0.1.0/29，其中 10.0.1.2 已被占用",
       }).toBe("10.0.1.3/29 fd00:10::a/120");
-      t.expect([files.get("last_reserved_ip.0"), files.get("last_reserved_ip.1")], {
-        en: "last_reserved_ip.0 and last_reserved_ip.1 when that ADD returns",
-        zh: "这次 ADD 返回时，last_reserved_ip.0 和 last_reserved_ip.1 的内容",
-      }).toEqual(["10.0.1.3", "fd00:10::a"]);
+      t.expect(
+        {
+          "last_reserved_ip.0": files.get("last_reserved_ip.0"),
+          "last_reserved_ip.1": files.get("last_reserved_ip.1"),
+        },
+        {
+          en: "When ADD returns, each last_reserved_ip file should contain the address that was just allocated from its set",
+          zh: "ADD 返回时，每个 last_reserved_ip 文件里应是刚从对应的那组分出的地址",
+        },
+      ).toEqual({ "last_reserved_ip.0": "10.0.1.3", "last_reserved_ip.1": "fd00:10::a" });
     },
   );
 
   lab.test(
     "addresses.owners",
     {
-      en: "DEL frees all addresses of exactly this container and interface",
-      zh: "DEL 释放这个容器的这个接口的全部地址，不多也不少",
+      en: "DEL releases all the addresses of one interface, and no others",
+      zh: "DEL 释放指定接口的全部地址，不影响其他地址",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -217,8 +238,8 @@ export function addressTests(lab: Builder): void {
         ]),
       );
       t.expect(scene.reserved(), {
-        en: `Addresses still taken after DEL of web/eth1 (10.0.0.2 and fd00:10::2) and db/eth0 (10.0.0.7). The other owners are ${JSON.stringify(others)}`,
-        zh: `对 web/eth1（10.0.0.2 和 fd00:10::2）和 db/eth0（10.0.0.7）执行 DEL 之后，仍被占用的地址。其他地址的所有者是 ${JSON.stringify(others)}`,
+        en: `DEL ran for web/eth1 (10.0.0.2 and fd00:10::2) and db/eth0 (10.0.0.7). Only the other owners' addresses should stay reserved: ${JSON.stringify(others)}`,
+        zh: `对 web/eth1（10.0.0.2 和 fd00:10::2）和 db/eth0（10.0.0.7）执行了 DEL。应只有其他所有者的地址仍被占用，即 ${JSON.stringify(others)}`,
       }).toEqual(Object.keys(others));
     },
   );
@@ -226,8 +247,8 @@ export function addressTests(lab: Builder): void {
   lab.test(
     "addresses.rollback",
     {
-      en: "A failed ADD frees all that it took, and nothing else",
-      zh: "失败的 ADD 释放自己占到的全部地址，别的不动",
+      en: "A failed ADD releases the addresses that it reserved, and no others",
+      zh: "失败的 ADD 释放自己占用的地址，不影响其他地址",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -241,8 +262,8 @@ export function addressTests(lab: Builder): void {
       t.expect(
         { outcome, reserved: scene.reserved() },
         {
-          en: "ADD for web/eth0 with three sets of ranges, of which the last is full. 10.0.0.2 belongs to web/eth1, and 10.0.1.2 to db/eth0",
-          zh: "为 web/eth0 执行 ADD，三组范围中最后一组已满。10.0.0.2 属于 web/eth1，10.0.1.2 属于 db/eth0",
+          en: "ADD for web/eth0 should fail, because the last of its three range sets is full. Only 10.0.0.2 (web/eth1) and 10.0.1.2 (db/eth0) should stay reserved",
+          zh: "三组范围中的最后一组已满，为 web/eth0 执行 ADD 应失败。之后应只有 10.0.0.2（web/eth1）和 10.0.1.2（db/eth0）仍被占用",
         },
       ).toEqual({ outcome: "an error", reserved: ["10.0.0.2", "10.0.1.2"] });
     },

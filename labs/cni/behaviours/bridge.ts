@@ -15,8 +15,8 @@ export function bridgeTests(lab: Builder): void {
       t.expect(
         links.map(({ name, addresses }) => `${name} ${addresses.join(" ")}`),
         {
-          en: "`ip address` in the container's namespace after ADD",
-          zh: "ADD 之后，在容器的网络命名空间里执行 `ip address`",
+          en: "After ADD, the container's namespace should have an interface eth0 with the allocated address",
+          zh: "ADD 之后，容器的网络命名空间里应有接口 eth0，并配有分到的地址",
         },
       ).toEqual(["eth0 10.244.1.2/24"]);
     },
@@ -24,38 +24,38 @@ export function bridgeTests(lab: Builder): void {
 
   lab.test(
     "bridge.neighbours",
-    { en: "Two containers on a node reach each other", zh: "同一节点上的两个容器互通" },
+    { en: "Two containers on a node can reach each other", zh: "同一节点上的两个容器互通" },
     async (t) => {
       const scene = new Scene(t);
       await scene.pod("web");
       const db = await scene.pod("db");
       t.expect(scene.ping("web", db), {
-        en: "A packet from web to db. Both cables have to end in the same bridge",
-        zh: "从 web 发往 db 的数据包。两条线都要插到同一个网桥上",
+        en: "A packet from web should reach db. The node's end of each veth pair must be attached to the same bridge",
+        zh: "从 web 发出的数据包应能到达 db。两个 veth 对在节点上的一端必须接到同一个网桥",
       }).toBe("reached");
     },
   );
 
   lab.test(
     "bridge.way-out",
-    { en: "The way out of the container leads through the bridge", zh: "容器经过网桥通向外部" },
+    { en: "Traffic leaves the container through the bridge", zh: "容器经过网桥通向外部" },
     async (t) => {
       const scene = new Scene(t);
       await scene.pod("web");
       t.expect(scene.ping("web", "10.244.1.1"), {
-        en: "A packet from web to its gateway, 10.244.1.1. The bridge has to have this address",
-        zh: "从 web 发往网关 10.244.1.1 的数据包。网桥必须拥有这个地址",
+        en: "A packet from web should reach its gateway, 10.244.1.1. The bridge must have that address",
+        zh: "从 web 发出的数据包应能到达网关 10.244.1.1。网桥上必须配有这个地址",
       }).toBe("reached");
       t.expect(scene.ping("web", "192.168.0.1"), {
-        en: "A packet from web to the node's address, 192.168.0.1. For all that is not in 10.244.1.0/24, the container needs a default route",
-        zh: "从 web 发往节点地址 192.168.0.1 的数据包。对于 10.244.1.0/24 以外的一切，容器都需要一条默认路由",
+        en: "A packet from web should reach the node at 192.168.0.1. The container needs a default route for addresses outside 10.244.1.0/24",
+        zh: "从 web 发出的数据包应能到达节点地址 192.168.0.1。访问 10.244.1.0/24 以外的地址时，容器需要默认路由",
       }).toBe("reached");
     },
   );
 
   lab.test(
     "bridge.result",
-    { en: "The result says what ADD has created", zh: "返回结果说明 ADD 创建了什么" },
+    { en: "The result describes what ADD created", zh: "返回结果说明 ADD 创建了什么" },
     async (t) => {
       const scene = new Scene(t);
       const { netns } = argsOf("web");
@@ -70,8 +70,8 @@ export function bridgeTests(lab: Builder): void {
           .links(where)
           .find((link) => link.name === name)?.mac ?? "";
       t.expect(interfaces, {
-        en: "interfaces of the result: the bridge, the node's end of the cable, the container's end. Only the last is in a sandbox",
-        zh: "结果的 interfaces：网桥、线缆在节点上的一端、在容器里的一端。只有最后一个在沙箱里",
+        en: "The result's interfaces should be the bridge, the node's end of the veth pair, and the container's end. Only the last one has a sandbox",
+        zh: "结果的 interfaces 应依次是网桥、veth 对在节点上的一端、在容器里的一端。只有最后一个带 sandbox",
       }).toEqual([
         { name: "cni0", mac: mac("cni0") },
         { name: port?.name ?? "veth…", mac: mac(port?.name) },
@@ -80,8 +80,8 @@ export function bridgeTests(lab: Builder): void {
       t.expect(
         { cniVersion, ips, routes },
         {
-          en: "The rest of the result. `interface` is an index in `interfaces`",
-          zh: "结果的其余部分。`interface` 是在 `interfaces` 里的位置，从 0 数起",
+          en: "The result has the wrong cniVersion, ips or routes. Note that `interface` is an index into `interfaces`",
+          zh: "结果的 cniVersion、ips 或 routes 不正确。注意 `interface` 是 `interfaces` 中的下标，从 0 开始",
         },
       ).toEqual({
         cniVersion: "1.1.0",
@@ -102,10 +102,16 @@ export function bridgeTests(lab: Builder): void {
       const config = dualStack();
       scene.network().addNamespace(argsOf("web").netns);
       await scene.call("ADD web", () => scene.bridge().add(argsOf("web"), config));
-      t.expect([scene.ping("web", "192.168.0.1"), scene.ping("web", "fd00::1")], {
-        en: "Packets from web to the node's two addresses, 192.168.0.1 and fd00::1. IPv6's default route is ::/0",
-        zh: "从 web 发往节点两个地址 192.168.0.1 和 fd00::1 的数据包。IPv6 的默认路由是 ::/0",
-      }).toEqual(["reached", "reached"]);
+      t.expect(
+        {
+          "192.168.0.1": scene.ping("web", "192.168.0.1"),
+          "fd00::1": scene.ping("web", "fd00::1"),
+        },
+        {
+          en: "Packets from web should reach both of the node's addresses. The IPv6 default route is ::/0",
+          zh: "从 web 发出的数据包应能到达节点的两个地址。IPv6 的默认路由是 ::/0",
+        },
+      ).toEqual({ "192.168.0.1": "reached", "fd00::1": "reached" });
       scene.network().addNamespace(argsOf("db").netns);
       const { ips, routes } = await scene.call("ADD db", () =>
         scene.bridge().add(argsOf("db"), config),
@@ -113,8 +119,8 @@ export function bridgeTests(lab: Builder): void {
       t.expect(
         { ips, routes },
         {
-          en: "ips and routes of a second container with both families",
-          zh: "第二个双栈容器的 ips 和 routes",
+          en: "The result for a second dual-stack container should list an address and a default route for each IP family",
+          zh: "第二个双栈容器的结果中，每个地址族应各有一个地址和一条默认路由",
         },
       ).toEqual({
         ips: [
@@ -164,8 +170,8 @@ export function bridgeTests(lab: Builder): void {
             routes,
           },
           {
-            en: `ADD of the interface net1, with cniVersion 1.0.0, bridge ${bridge}, the subnet 10.244.1.128/25 and the gateway 10.244.1.254. The node already has an unrelated bridge ${name}1`,
-            zh: `为接口 net1 执行 ADD：cniVersion 为 1.0.0，bridge 为 ${bridge}，子网是 10.244.1.128/25，网关是 10.244.1.254。节点上已有一个无关的网桥 ${name}1`,
+            en: `ADD should use the request's values: the interface net1, cniVersion 1.0.0, bridge ${bridge}, the subnet 10.244.1.128/25 and the gateway 10.244.1.254. The node also has an unrelated bridge, ${name}1`,
+            zh: `ADD 应使用请求中的值：接口 net1，cniVersion 1.0.0，bridge ${bridge}，子网 10.244.1.128/25，网关 10.244.1.254。节点上另有一个无关的网桥 ${name}1`,
           },
         ).toEqual({
           cniVersion: "1.0.0",
@@ -190,8 +196,8 @@ export function bridgeTests(lab: Builder): void {
       scene.network().addAddress("cni0", "fe80::1/64");
       await scene.pod("web");
       t.expect(scene.ping("web", "10.244.1.1"), {
-        en: "A packet from web to its gateway. Before ADD, cni0 existed with only the IPv6 address fe80::1",
-        zh: "从 web 发往网关的数据包。ADD 之前 cni0 已经存在，只有 IPv6 地址 fe80::1",
+        en: "cni0 already existed, with only the IPv6 address fe80::1. ADD should give it the gateway's address, so that web can reach its gateway",
+        zh: "cni0 原本就存在，但只有 IPv6 地址 fe80::1。ADD 应给它加上网关地址，让 web 能访问网关",
       }).toBe("reached");
     },
   );

@@ -4,17 +4,17 @@ import type { Builder } from "./student";
 export function chainTests(lab: Builder): void {
   lab.test(
     "chain.add",
-    { en: "ADD hands each plugin's result on to the next", zh: "ADD 把每个插件的结果交给下一个" },
+    { en: "ADD passes each plugin's result to the next", zh: "ADD 把每个插件的结果交给下一个" },
     async (t) => {
       const scene = new ChainScene(t);
       const result = await scene.call("add web", () => scene.runtime().add(dbnet, web));
       t.expect(scene.takeResults(), {
-        en: "The plugins that ran, and through which plugins the result went that each got as prevResult",
-        zh: "运行过的插件，以及各自收到的 prevResult 经过了哪些插件",
+        en: "The plugins should run in order, and each should get the previous one's result as prevResult. After each arrow are the plugins that contributed to that result",
+        zh: "插件应按顺序运行，每个都收到前一个的结果作为 prevResult。箭头后面列出的是该结果经过的插件",
       }).toEqual(["ADD bridge ← nothing", "ADD tuning ← bridge", "ADD portmap ← bridge tuning"]);
       t.expect(result.dns?.search, {
-        en: "The plugins through which the result of add went. It is the last plugin's",
-        zh: "add 的返回值经过了哪些插件。它是最后一个插件的结果",
+        en: "add should return the last plugin's result, which has passed through all three. Plugins that contributed to it",
+        zh: "add 应返回最后一个插件的结果，它经过了全部三个插件。实际经过的插件",
       }).toEqual(["bridge", "tuning", "portmap"]);
     },
   );
@@ -22,7 +22,7 @@ export function chainTests(lab: Builder): void {
   lab.test(
     "chain.request",
     {
-      en: "A plugin gets its own configuration, and what it has asked for",
+      en: "A plugin gets its own configuration, and the runtime arguments that it declares",
       zh: "插件收到自己的配置，以及声明过的参数",
     },
     async (t) => {
@@ -31,8 +31,8 @@ export function chainTests(lab: Builder): void {
       await scene.call("add web", () => scene.runtime().add(dbnet, { ...web, capabilityArgs }));
       const configs = scene.runs.map(({ config: { prevResult: _, ...config } }) => config);
       t.expect(configs, {
-        en: "The configurations of the three plugins, without prevResult. The runtime had portMappings and dns to offer; only portmap declares one of them, with `capabilities`",
-        zh: "三个插件收到的配置（不含 prevResult）。运行时能提供 portMappings 和 dns，只有 portmap 用 `capabilities` 声明了其中一个",
+        en: "A plugin got the wrong configuration (prevResult is not shown). The runtime offers portMappings and dns. Only portmap declares one of them in its capabilities, so only portmap should get a runtimeConfig",
+        zh: "插件收到的配置不正确（未显示 prevResult）。运行时能提供 portMappings 和 dns，但只有 portmap 在 capabilities 中声明了其中一个，所以只有它应收到 runtimeConfig",
       }).toEqual([
         { type: "bridge", bridge: "cni0", name: "dbnet", cniVersion: "1.1.0" },
         {
@@ -53,19 +53,22 @@ export function chainTests(lab: Builder): void {
 
   lab.test(
     "chain.stops",
-    { en: "The first plugin that fails ends ADD", zh: "第一个出错的插件让 ADD 停下" },
+    { en: "ADD stops at the first plugin that fails", zh: "某个插件出错时，ADD 立即停止" },
     async (t) => {
       const scene = new ChainScene(t);
       scene.failing.set("ADD tuning", 7);
       const outcome = await scene.fails("add web", () => scene.runtime().add(dbnet, web));
-      t.expect([outcome, ...scene.take()], {
-        en: "The outcome of add, and the plugins that ran, when tuning fails",
-        zh: "tuning 出错时，add 的结果以及运行过的插件",
-      }).toEqual(["an error", "ADD bridge", "ADD tuning"]);
+      t.expect(
+        { outcome, ran: scene.take() },
+        {
+          en: "The plugin tuning fails, so add should fail without running the plugin after it",
+          zh: "插件 tuning 出错，add 应报错，且不再运行后面的插件",
+        },
+      ).toEqual({ outcome: "an error", ran: ["ADD bridge", "ADD tuning"] });
       await scene.call("del web", () => scene.runtime().del(dbnet, web));
       t.expect(scene.runs[0]?.config.prevResult, {
-        en: "The prevResult of a del after that failed add. Only a complete add is remembered",
-        zh: "add 失败之后再执行 del，插件收到的 prevResult。只有完整的 add 才会缓存结果",
+        en: "A failed add should cache no result, so a later del should pass no prevResult",
+        zh: "失败的 add 不应缓存结果，所以之后的 del 不应传入 prevResult",
       }).toBe(undefined);
     },
   );
@@ -73,7 +76,7 @@ export function chainTests(lab: Builder): void {
   lab.test(
     "chain.del",
     {
-      en: "DEL goes backwards, with what ADD returned in the end",
+      en: "DEL runs in reverse order, with the final result of ADD",
       zh: "DEL 反向执行，带着 ADD 的最终结果",
     },
     async (t) => {
@@ -82,8 +85,8 @@ export function chainTests(lab: Builder): void {
       scene.take();
       await scene.call("the runtime restarts; del web", () => scene.runtime().del(dbnet, web));
       t.expect(scene.takeResults(), {
-        en: "The plugins of del, and the result that each got. The runtime has restarted since add: only its cache remembers",
-        zh: "del 运行的插件，以及各自收到的结果。add 之后运行时重启过，只有缓存还记得",
+        en: "del should run the plugins in reverse order, and give each the final result of add. The runtime restarted in between, so that result must come from the cache",
+        zh: "del 应按逆序运行插件，并把 add 的最终结果交给每个插件。其间运行时重启过，所以结果必须从缓存读取",
       }).toEqual([
         "DEL portmap ← bridge tuning portmap",
         "DEL tuning ← bridge tuning portmap",
@@ -101,62 +104,68 @@ export function chainTests(lab: Builder): void {
       scene.take();
       scene.failing.set("DEL tuning", 11);
       t.expect(await scene.fails("del web", () => scene.runtime().del(dbnet, web)), {
-        en: "The outcome of a del in which tuning fails",
-        zh: "tuning 出错时，del 的结果",
+        en: "The plugin tuning fails, so del should fail",
+        zh: "插件 tuning 出错，del 应报错",
       }).toBe("an error");
       t.expect(scene.take(), {
-        en: "The plugins of a del in which tuning fails with code 11, try again later",
-        zh: "tuning 以错误码 11（稍后重试）失败时，del 运行的插件",
+        en: "The plugin tuning fails with code 11 (try again later), so del should stop there. Plugins that ran",
+        zh: "插件 tuning 以错误码 11（稍后重试）失败，del 应就此停止。实际运行的插件",
       }).toEqual(["DEL portmap", "DEL tuning"]);
       scene.failing.clear();
       await scene.call("del web, again", () => scene.runtime().del(dbnet, web));
       t.expect(scene.takeResults()[2], {
-        en: "The last plugin of the second del, and the result that it got: it is needed until all have succeeded",
-        zh: "第二次 del 的最后一个插件，以及它收到的结果：在全部成功之前，这个结果都有用",
+        en: "The first del failed, so the result of add should still be cached. The second del should pass it to every plugin, including bridge",
+        zh: "第一次 del 失败了，add 的结果应仍在缓存中。第二次 del 应把它交给包括 bridge 在内的每个插件",
       }).toBe("DEL bridge ← bridge tuning portmap");
       await scene.call("del web, a third time", () => scene.runtime().del(dbnet, web));
       t.expect(scene.takeResults()[2], {
-        en: "The last plugin of a third del, after one that has succeeded. Now nothing is remembered, and still every plugin is asked",
-        zh: "已经成功之后第三次 del 的最后一个插件。这时什么都不记得了，但仍然要调用每个插件",
+        en: "After a successful del, nothing is cached. Another del should still run every plugin, with no prevResult",
+        zh: "del 成功后缓存已清除。再次 del 时仍应运行每个插件，但不带 prevResult",
       }).toBe("DEL bridge ← nothing");
     },
   );
 
   lab.test(
     "chain.check",
-    { en: "CHECK goes forwards, unless it is switched off", zh: "CHECK 正向执行，除非已关闭" },
+    {
+      en: "CHECK runs the plugins in order, unless it is disabled",
+      zh: "CHECK 正向执行，除非已关闭",
+    },
     async (t) => {
       const scene = new ChainScene(t);
       await scene.call("add web", () => scene.runtime().add(dbnet, web));
       scene.take();
       await scene.call("check web", () => scene.runtime().check(dbnet, web));
       t.expect(scene.takeResults(), {
-        en: "The plugins of check, and the result that each got",
-        zh: "check 运行的插件，以及各自收到的结果",
+        en: "check should run the plugins in order, and give each the final result of add",
+        zh: "check 应按顺序运行插件，并把 add 的最终结果交给每个插件",
       }).toEqual(
         ["bridge", "tuning", "portmap"].map((type) => `CHECK ${type} ← bridge tuning portmap`),
       );
       const off = { ...dbnet, disableCheck: true };
       await scene.call("check web, disableCheck", () => scene.runtime().check(off, web));
       t.expect(scene.take(), {
-        en: "The plugins of check when the network has disableCheck: true",
-        zh: "网络配置了 disableCheck: true 时，check 运行的插件",
+        en: "The network has disableCheck: true, so check should run no plugins",
+        zh: "网络配置了 disableCheck: true，check 不应运行任何插件",
       }).toEqual([]);
       scene.failing.set("CHECK tuning", 100);
       const outcome = await scene.fails("check web", () =>
         scene.runtime().check({ ...dbnet, disableGC: true }, web),
       );
-      t.expect([outcome, ...scene.take()], {
-        en: "The outcome of check, and the plugins that ran, when tuning fails",
-        zh: "tuning 出错时，check 的结果以及运行过的插件",
-      }).toEqual(["an error", "CHECK bridge", "CHECK tuning"]);
+      t.expect(
+        { outcome, ran: scene.take() },
+        {
+          en: "The plugin tuning fails, so check should fail without running the plugin after it",
+          zh: "插件 tuning 出错，check 应报错，且不再运行后面的插件",
+        },
+      ).toEqual({ outcome: "an error", ran: ["CHECK bridge", "CHECK tuning"] });
     },
   );
 
   lab.test(
     "chain.gc",
     {
-      en: "gc deletes what is not valid any more, then lets the plugins clean up",
+      en: "gc deletes stale attachments, and then runs GC on the plugins",
       zh: "gc 先删除已失效的连接，再让插件清理",
     },
     async (t) => {
@@ -173,8 +182,8 @@ export function chainTests(lab: Builder): void {
       t.expect(
         scene.runs.map(({ what, args }) => `${what} ${args.containerID ?? ""}`.trim()),
         {
-          en: "The plugins of gc, with b as the only valid attachment. The GC of bridge fails, and the others still have to run",
-          zh: "只有 b 是有效连接时，gc 运行的插件。bridge 的 GC 出错，其余插件仍然要运行",
+          en: 'Only the container "b" has a valid attachment. gc should delete the others, and then run GC on every plugin, even though it fails for bridge',
+          zh: "只有容器 b 的连接有效。gc 应删除其他连接，再执行每个插件的 GC，即使 bridge 的 GC 出错",
         },
       ).toEqual([
         "DEL portmap a",
@@ -184,10 +193,13 @@ export function chainTests(lab: Builder): void {
         "GC tuning",
         "GC portmap",
       ]);
-      t.expect([outcome, ...last.map(({ containerID }) => containerID)], {
-        en: "The outcome of gc, and the valid attachments that portmap was told of",
-        zh: "gc 的结果，以及告诉 portmap 的有效连接",
-      }).toEqual(["an error", "b"]);
+      t.expect(
+        { outcome, valid: last.map(({ containerID }) => containerID) },
+        {
+          en: "One plugin's GC failed, so gc should fail at the end. portmap should still get the list of valid attachments",
+          zh: "有一个插件的 GC 出错，gc 应在最后报错。portmap 仍应收到有效连接的列表",
+        },
+      ).toEqual({ outcome: "an error", valid: ["b"] });
     },
   );
 
@@ -231,8 +243,8 @@ export function chainTests(lab: Builder): void {
         t.expect(
           { args: run?.args, config },
           {
-            en: `What the plugin gets first in ${command}, without prevResult. The network is ${before}, and capabilityArgs is ${JSON.stringify(attachment.capabilityArgs)}`,
-            zh: `${command} 中插件第一次收到的内容（不含 prevResult）。网络配置是 ${before}，capabilityArgs 是 ${JSON.stringify(attachment.capabilityArgs)}`,
+            en: `The plugin got the wrong input for ${command} (prevResult is not shown). The network is ${before}, and capabilityArgs is ${JSON.stringify(attachment.capabilityArgs)}`,
+            zh: `执行 ${command} 时，插件收到的输入不正确（未显示 prevResult）。网络配置是 ${before}，capabilityArgs 是 ${JSON.stringify(attachment.capabilityArgs)}`,
           },
         ).toEqual({ args: web, config: expected });
       }
@@ -259,8 +271,8 @@ export function chainTests(lab: Builder): void {
           result.cniVersion,
         ],
         {
-          en: "The cniVersion in each plugin's prevResult and in the result of add. The network has 1.0.0, and the plugins leave the version out",
-          zh: "各插件收到的 prevResult 以及 add 的返回值里的 cniVersion。网络的版本是 1.0.0，插件的输出里没有写版本",
+          en: "The plugins leave cniVersion out of their output. readResult should fill in the network's 1.0.0, in each prevResult and in the result of add",
+          zh: "插件的输出里没有 cniVersion。各个 prevResult 和 add 的返回值都应经过 readResult，补上网络的版本 1.0.0",
         },
       ).toEqual(["no prevResult", "1.0.0", "1.0.0", "1.0.0"]);
     },
@@ -300,8 +312,8 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { outcome: await scene.fails("gc", gc), deleted: deleted(), last: scene.take().slice(-2) },
         {
-          en: "gc of dbnet with web/net1 and db/eth0 as the valid attachments, while every DEL fails. cache/eth0 is attached to another network, dbnet-2",
-          zh: "对 dbnet 执行 gc，有效连接是 web/net1 和 db/eth0，每次 DEL 都失败。cache/eth0 连接的是另一个网络 dbnet-2",
+          en: "gc runs for the network dbnet, where only web/net1 and db/eth0 are valid, and every DEL fails. It should try each stale attachment, still run GC, and then fail. cache/eth0 is on another network, dbnet-2, and must be left alone",
+          zh: "对网络 dbnet 执行 gc，只有 web/net1 和 db/eth0 有效，且每次 DEL 都失败。gc 应逐个尝试删除失效的连接，照常执行 GC，最后报错。cache/eth0 属于另一个网络 dbnet-2，不能动它",
         },
       ).toEqual({ outcome: "an error", deleted: stale, last: ["GC bridge", "GC tuning"] });
       scene.failing.clear();
@@ -311,8 +323,8 @@ export function chainTests(lab: Builder): void {
       ] as const) {
         await scene.call(what, gc);
         t.expect(deleted(), {
-          en: `The attachments deleted by ${what}. One is forgotten when its del has succeeded`,
-          zh: `${expected.length > 0 ? "DEL 恢复正常后再执行 gc" : "之后又执行一次 gc"}，被删除的连接。del 成功之后，连接才从缓存里去掉`,
+          en: `A stale attachment should stay cached until its del succeeds, and then be forgotten. Attachments deleted by "${what}"`,
+          zh: `失效的连接应留在缓存中，直到 del 成功才去掉。${expected.length > 0 ? "DEL 恢复正常后再执行 gc" : "之后又执行一次 gc"}，这次删除的连接`,
         }).toEqual([...expected]);
         t.expect(
           scene.runs
@@ -320,8 +332,8 @@ export function chainTests(lab: Builder): void {
             .slice(-2)
             .map(({ config }) => config),
           {
-            en: "The configurations that the two plugins get for GC",
-            zh: "两个插件执行 GC 时收到的配置",
+            en: "For GC, each plugin should get its usual configuration, plus the list in cni.dev/valid-attachments",
+            zh: "执行 GC 时，每个插件应收到常规的配置，外加 cni.dev/valid-attachments 列表",
           },
         ).toEqual(
           network.plugins.map((plugin) => ({
@@ -350,8 +362,8 @@ export function chainTests(lab: Builder): void {
         scene.take();
         await scene.call("gc, valid: none", () => scene.runtime().gc(network, []));
         t.expect(scene.take(), {
-          en: `The plugins of gc with an empty list, for a network with ${JSON.stringify(settings)} and one attachment`,
-          zh: `网络配置为 ${JSON.stringify(settings)}，有一个连接。有效连接的列表为空时，gc 运行的插件`,
+          en: `gc ran the wrong plugins for a network with ${JSON.stringify(settings)}. The network has one attachment, and the list of valid attachments is empty`,
+          zh: `网络配置为 ${JSON.stringify(settings)}，有一个连接，而有效连接的列表为空。gc 运行的插件不正确`,
         }).toEqual([...expected]);
       }
     },
@@ -380,8 +392,8 @@ export function chainTests(lab: Builder): void {
             )
               return;
             t.expect(scene.takeResults(), {
-              en: "The plugin and its prevResult in one of the calls add, del and del, which have all reported success so far",
-              zh: "依次执行 add、del、del，到目前为止都报告成功。其中一次运行的插件和它收到的 prevResult",
+              en: "The test calls add, del and del while a cache operation may fail. Every call so far reported success, but a plugin got the wrong prevResult. Await cache operations, and do not hide their errors",
+              zh: "测试依次调用 add、del、del，其间缓存操作可能失败。目前每次调用都报告成功，但插件收到的 prevResult 不正确。请 await 缓存操作，且不要吞掉它的错误",
             }).toEqual([expected]);
           }
         },

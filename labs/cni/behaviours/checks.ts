@@ -12,10 +12,10 @@ const damages: readonly {
 }[] = [
   {
     id: "checks.address",
-    title: { en: "CHECK notices a changed address", zh: "CHECK 发现地址变了" },
+    title: { en: "CHECK detects a changed address", zh: "CHECK 发现地址变了" },
     what: {
-      en: "CHECK after an administrator has given the container's eth0 the address 10.244.1.99 instead of 10.244.1.2",
-      zh: "有人把容器 eth0 的地址从 10.244.1.2 改成了 10.244.1.99，之后的 CHECK",
+      en: "The address of the container's eth0 was changed from 10.244.1.2 to 10.244.1.99, so CHECK should fail",
+      zh: "容器 eth0 的地址从 10.244.1.2 被改成了 10.244.1.99，CHECK 应报错",
     },
     done: (scene) => {
       const { netns } = argsOf("web");
@@ -25,22 +25,22 @@ const damages: readonly {
   },
   {
     id: "checks.route",
-    title: { en: "CHECK notices a missing route", zh: "CHECK 发现路由不见了" },
+    title: { en: "CHECK detects a missing route", zh: "CHECK 发现路由不见了" },
     what: {
-      en: "CHECK after an administrator has deleted the container's default route",
-      zh: "有人删掉了容器的默认路由，之后的 CHECK",
+      en: "The container's default route was deleted, so CHECK should fail",
+      zh: "容器的默认路由被删除了，CHECK 应报错",
     },
     done: (scene) => scene.network().deleteRoute("0.0.0.0/0", argsOf("web").netns),
   },
   {
     id: "checks.bridge",
     title: {
-      en: "CHECK notices a cable that is not plugged in",
-      zh: "CHECK 发现线缆没有插在网桥上",
+      en: "CHECK detects a veth pair that is not attached to the bridge",
+      zh: "CHECK 发现 veth 对没有接在网桥上",
     },
     what: {
-      en: "CHECK after an administrator has plugged the container's cable into the bridge br9 instead of cni0",
-      zh: "有人把容器的线缆从 cni0 拔下，插到了网桥 br9 上，之后的 CHECK",
+      en: "The container's veth pair was moved from cni0 to the bridge br9, so CHECK should fail",
+      zh: "容器的 veth 对从 cni0 被改接到了网桥 br9，CHECK 应报错",
     },
     done: (scene, { interfaces = [] }) => {
       scene.network().addBridge("br9");
@@ -50,12 +50,12 @@ const damages: readonly {
   {
     id: "checks.reservation",
     title: {
-      en: "CHECK notices that the address is not reserved any more",
-      zh: "CHECK 发现地址已不再保留",
+      en: "CHECK detects that the address is no longer reserved",
+      zh: "CHECK 发现地址的占用记录已丢失",
     },
     what: {
-      en: "CHECK after the files of host-local have been deleted. The container still works, but the next one can get its address",
-      zh: "host-local 的文件被删除之后的 CHECK。容器还能用，但它的地址可能分给下一个容器",
+      en: "The files of host-local were deleted, so CHECK should fail. The container still works, but its address could be given to another container",
+      zh: "host-local 的文件被删除了，CHECK 应报错。容器虽然还能用，但它的地址可能被分给别的容器",
     },
     done: (scene) => scene.folder().files.clear(),
   },
@@ -71,18 +71,18 @@ export function checkTests(lab: Builder): void {
 
   lab.test(
     "checks.fine",
-    { en: "CHECK accepts what ADD has created", zh: "ADD 刚做好的网络能通过 CHECK" },
+    { en: "CHECK passes right after ADD", zh: "ADD 刚做好的网络能通过 CHECK" },
     async (t) => {
       const scene = new Scene(t);
       const result = await added(scene);
       t.expect(await scene.outcome("CHECK web", check(scene, result)), {
-        en: "CHECK right after ADD, with the result of ADD as prevResult",
-        zh: "ADD 之后马上执行 CHECK，prevResult 就是 ADD 的结果",
+        en: "Nothing has changed since ADD, and prevResult is its result, so CHECK should succeed",
+        zh: "ADD 之后没有任何改动，prevResult 就是它的结果，CHECK 应当成功",
       }).toBe("no error");
       scene.network().addRoute("10.96.0.0/12", "10.244.1.1", argsOf("web").netns);
       t.expect(await scene.outcome("CHECK web, with one more route", check(scene, result)), {
-        en: "CHECK after another plugin has added a route. Something extra is not an error",
-        zh: "别的插件多加了一条路由之后的 CHECK。多出来的东西不算错误",
+        en: "Another plugin added a route. That is not an error, so CHECK should succeed",
+        zh: "别的插件多加了一条路由。这不算错误，CHECK 应当成功",
       }).toBe("no error");
     },
   );
@@ -101,26 +101,26 @@ export function checkTests(lab: Builder): void {
   lab.test(
     "checks.status",
     {
-      en: "STATUS says whether another container would get an address",
+      en: "STATUS reports whether an address is available for another container",
       zh: "STATUS 表明下一个容器是否还有地址可用",
     },
     async (t) => {
       const scene = new Scene(t);
       const config = configOf("n1", [[{ subnet: "10.0.0.0/30" }]]);
       t.expect(await scene.outcome("STATUS", () => scene.bridge().status(config)), {
-        en: "STATUS in 10.0.0.0/30, where 10.0.0.2 is free",
-        zh: "子网 10.0.0.0/30，10.0.0.2 空闲，这时的 STATUS",
+        en: "10.0.0.2 is still free in 10.0.0.0/30, so STATUS should succeed",
+        zh: "子网 10.0.0.0/30 中的 10.0.0.2 还空闲，STATUS 应当成功",
       }).toBe("no error");
       scene.network().addNamespace(argsOf("web").netns);
       await scene.call("ADD web", () => scene.bridge().add(argsOf("web"), config));
       const full = await scene.outcome("STATUS", () => scene.bridge().status(config));
       t.expect(full.split(":")[0], {
-        en: "The error of STATUS when 10.0.0.2, the only address, is taken. 50 means: no ADD can be served now",
-        zh: "唯一的地址 10.0.0.2 已被占用时，STATUS 的错误。50 表示现在无法执行 ADD",
+        en: "The only address, 10.0.0.2, is reserved. STATUS should fail with code 50, which means that the plugin cannot serve an ADD",
+        zh: "唯一的地址 10.0.0.2 已被占用。STATUS 应以错误码 50 报错，表示现在无法执行 ADD",
       }).toBe("CNIError 50");
       t.expect(scene.reserved(), {
-        en: "Addresses taken afterwards. STATUS only looks",
-        zh: "之后被占用的地址。STATUS 只查看，不改变",
+        en: "STATUS should not reserve or release any address. Reserved addresses",
+        zh: "STATUS 不应占用或释放任何地址。当前被占用的地址",
       }).toEqual(["10.0.0.2"]);
     },
   );
@@ -190,14 +190,14 @@ export function checkTests(lab: Builder): void {
           "an error",
         ],
         [
-          { en: "the cable was deleted", zh: "线缆被删除" },
+          { en: "the veth pair was deleted", zh: "veth 对被删除" },
           (scene, port) => scene.network().deleteLink(port),
           "an error",
         ],
         [
           {
-            en: "the bridge was deleted and created again, without the cable",
-            zh: "网桥被删除又重建，线缆没有插回去",
+            en: "the bridge was recreated without the veth pair",
+            zh: "网桥被删除又重建，veth 对没有接回去",
           },
           (scene) => {
             scene.network().deleteLink("br0");
@@ -224,8 +224,8 @@ export function checkTests(lab: Builder): void {
             scene.bridge().check(args, { ...config, prevResult }),
           ),
           {
-            en: `CHECK of web's interface net1, with IPv4 and IPv6 on the bridge br0, after ${what.en}`,
-            zh: `web 的接口 net1 有 IPv4 和 IPv6 地址，连在网桥 br0 上。${what.zh}之后的 CHECK`,
+            en: `The interface net1 of web has IPv4 and IPv6 addresses, on the bridge br0. CHECK gave the wrong result after ${what.en}`,
+            zh: `web 的接口 net1 有 IPv4 和 IPv6 地址，连在网桥 br0 上。${what.zh}之后，CHECK 的结果不正确`,
           },
         ).toBe(expected);
       }
@@ -235,7 +235,7 @@ export function checkTests(lab: Builder): void {
   lab.test(
     "checks.status-sets",
     {
-      en: "STATUS needs a free address in every set, in any of its ranges",
+      en: "STATUS requires a free address in every range set, in any of its ranges",
       zh: "STATUS 要求每一组都有空闲地址，在组内哪个范围都可以",
     },
     async (t) => {
@@ -255,8 +255,8 @@ export function checkTests(lab: Builder): void {
         t.expect(
           (await scene.outcome("STATUS", () => scene.bridge().status(config))).split(":")[0],
           {
-            en: `STATUS for the sets [10.0.0.0/30, 10.0.1.0/30] and [fd00::/126], when ${taken.join(", ")} are taken`,
-            zh: `两组范围是 [10.0.0.0/30, 10.0.1.0/30] 和 [fd00::/126]，${taken.join("、")} 已被占用时的 STATUS`,
+            en: `STATUS should succeed only if each range set has a free address. The sets are [10.0.0.0/30, 10.0.1.0/30] and [fd00::/126], and these addresses are reserved: ${taken.join(", ")}`,
+            zh: `只有每组范围都有空闲地址时，STATUS 才应成功。两组范围是 [10.0.0.0/30, 10.0.1.0/30] 和 [fd00::/126]，已占用的地址是 ${taken.join("、")}`,
           },
         ).toBe(expected);
       }

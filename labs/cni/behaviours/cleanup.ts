@@ -29,14 +29,14 @@ const gc = (valid?: readonly string[]): CNIPluginConfig => ({
 export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.del",
-    { en: "DEL takes the interface and the address back", zh: "DEL 收回接口和地址" },
+    { en: "DEL deletes the interface and releases the address", zh: "DEL 删除接口并释放地址" },
     async (t) => {
       const scene = new Scene(t);
       await scene.pod("web");
       await scene.call("DEL web", del(scene, "web"));
       t.expect(left(scene, "web"), {
-        en: "What is left of the container web on the node after DEL",
-        zh: "DEL 之后，节点上还留着容器 web 的什么",
+        en: "After DEL, the container web should have no interface or reserved address. Left on the node",
+        zh: "DEL 之后，容器 web 的接口和地址都应清理干净。节点上的残留",
       }).toEqual([]);
     },
   );
@@ -44,8 +44,8 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.order",
     {
-      en: "The address is freed only when nobody uses it any more",
-      zh: "没有人使用之后，地址才能释放",
+      en: "The address is released only after the interface is deleted",
+      zh: "先删除接口，再释放地址",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -59,8 +59,8 @@ export function cleanupTests(lab: Builder): void {
       const plugin = new (t.afresh().bridge.Bridge)(scene.network(), ipam);
       await scene.call("DEL web", () => plugin.del(argsOf("web"), configOf()));
       t.expect(seen, {
-        en: "What the container still had when DEL gave its address back to the IPAM plugin. From then on another container can get the address, and two would answer to it",
-        zh: "DEL 把地址还给 IPAM 插件时，容器还有什么。从这时起，地址就可能分给别的容器，于是会有两个容器同时应答",
+        en: "DEL released the address while the container still had its interface. Another container could then get the same address. Still present at that moment",
+        zh: "DEL 释放地址时，容器的接口还在，别的容器可能因此分到同一个地址。当时仍存在的资源",
       }).toEqual([]);
     },
   );
@@ -80,12 +80,12 @@ export function cleanupTests(lab: Builder): void {
         await scene.outcome("DEL web, again", del(scene, "web")),
       ];
       t.expect(outcomes, {
-        en: "DEL twice for a container whose network namespace is gone. If DEL fails, the runtime repeats it again and again, and the pod stays in Terminating",
-        zh: "容器的网络命名空间已经不在，执行两次 DEL。如果 DEL 报错，运行时会一直重试，Pod 就停在 Terminating",
+        en: "The container's network namespace is gone, and DEL is called twice. Both calls should succeed, or the runtime retries forever and the pod stays in Terminating",
+        zh: "容器的网络命名空间已不存在，此时执行两次 DEL。两次都应成功，否则运行时会一直重试，Pod 将卡在 Terminating",
       }).toEqual(["no error", "no error"]);
       t.expect(left(scene, "web"), {
-        en: "What is left of the container afterwards",
-        zh: "之后还留着容器的什么",
+        en: "DEL should release the address even if the namespace is gone. Left on the node",
+        zh: "即使命名空间已不存在，DEL 也应释放地址。节点上的残留",
       }).toEqual([]);
     },
   );
@@ -110,32 +110,32 @@ export function cleanupTests(lab: Builder): void {
           .links()
           .map(({ name }) => name),
         {
-          en: "The node's interfaces after a DEL without `netns`. Without it, `links()` shows those of the node, and there eth0 is the network card",
-          zh: "执行不带 `netns` 的 DEL 之后，节点的接口。不带它时，`links()` 列出的是节点自己的接口，其中的 eth0 是网卡",
+          en: "DEL without `netns` should not delete any of the node's interfaces. Without a namespace, `links()` lists the node's own, where eth0 is the network card",
+          zh: "不带 `netns` 的 DEL 不应删除节点的任何接口。不指定命名空间时，`links()` 列出的是节点自己的接口，其中的 eth0 是网卡",
         },
       ).toEqual(["eth0", "cni0"]);
       t.expect(scene.reserved(), {
-        en: "Addresses still taken",
-        zh: "仍被占用的地址",
+        en: "DEL without `netns` should still release the address. Reserved addresses",
+        zh: "不带 `netns` 的 DEL 也应释放地址。仍被占用的地址",
       }).toEqual([]);
     },
   );
 
   lab.test(
     "cleanup.failed",
-    { en: "A failed ADD leaves nothing behind", zh: "ADD 失败时不留下任何东西" },
+    { en: "A failed ADD leaves nothing behind", zh: "ADD 失败时不留残余" },
     async (t) => {
       const scene = new Scene(t);
       scene.network().addBridge("cni0");
       scene.network().addAddress("cni0", "10.85.0.1/16");
       scene.network().addNamespace(argsOf("web").netns);
       t.expect(await scene.fails("ADD web", () => scene.bridge().add(argsOf("web"), configOf())), {
-        en: "ADD on a node whose cni0 still has the address 10.85.0.1/16 of an earlier network. With two networks on one bridge, some containers would be cut off",
-        zh: "节点的 cni0 还带着旧网络的地址 10.85.0.1/16 时执行 ADD。一个网桥上有两个网络，就会有容器无法通信",
+        en: "cni0 still has the address 10.85.0.1/16 from an earlier network, so ADD should fail. Two subnets on one bridge would cut some containers off",
+        zh: "cni0 还带着旧网络的地址 10.85.0.1/16，ADD 应报错。一个网桥上有两个子网，会导致部分容器无法通信",
       }).toBe("an error");
       t.expect(left(scene, "web"), {
-        en: "What is left of the container after the ADD that failed",
-        zh: "ADD 失败之后，还留着容器的什么",
+        en: "The failed ADD should have deleted its interface and released its address. Left on the node",
+        zh: "失败的 ADD 应删除它创建的接口，并释放地址。节点上的残留",
       }).toEqual([]);
     },
   );
@@ -153,20 +153,23 @@ export function cleanupTests(lab: Builder): void {
       t.expect(
         await scene.fails("ADD web, again", () => scene.bridge().add(argsOf("web"), configOf())),
         {
-          en: "ADD for a container that has its eth0 already. The specification asks for an error",
-          zh: "容器已经有 eth0，再执行 ADD。规范要求报错",
+          en: "The container already has an eth0, so ADD should fail, as the specification requires",
+          zh: "容器已经有 eth0，按照规范，ADD 应报错",
         },
       ).toBe("an error");
-      t.expect([scene.ping("web", db), ...scene.reserved()], {
-        en: "Whether web still reaches db, and the addresses taken. What belongs to the first ADD must not be cleaned up with the second",
-        zh: "web 是否还能访问 db，以及被占用的地址。清理第二次 ADD 时，不能动第一次 ADD 的东西",
-      }).toEqual(["reached", "10.244.1.2", "10.244.1.3"]);
+      t.expect(
+        { ping: scene.ping("web", db), reserved: scene.reserved() },
+        {
+          en: "The second ADD failed, but it must not undo the first. web should still reach db, and both addresses should stay reserved",
+          zh: "第二次 ADD 失败时，不能撤销第一次 ADD 的成果。web 应仍能访问 db，两个地址也应仍被占用",
+        },
+      ).toEqual({ ping: "reached", reserved: ["10.244.1.2", "10.244.1.3"] });
     },
   );
 
   lab.test(
     "cleanup.killed",
-    { en: "Killed in the middle of ADD: DEL repairs it", zh: "ADD 中途被杀死，DEL 能收拾干净" },
+    { en: "DEL cleans up after an ADD that was killed", zh: "ADD 中途被杀后，DEL 能清理干净" },
     (t) =>
       killedAnywhere(t, async (life, call) => {
         const scene = new Scene(t);
@@ -176,15 +179,18 @@ export function cleanupTests(lab: Builder): void {
         );
         await scene.call("DEL web", del(scene, "web"));
         t.expect(left(scene, "web"), {
-          en: "The plugin was killed in the middle of ADD, and the runtime called DEL. What is left of the container",
-          zh: "插件在 ADD 中途被杀死，运行时随后执行了 DEL。还留着容器的什么",
+          en: "The plugin was killed during ADD, and the runtime then called DEL, which should clean up everything. Left on the node",
+          zh: "插件在 ADD 中途被杀，运行时随后执行了 DEL，它应当清理干净。节点上的残留",
         }).toEqual([]);
       }),
   );
 
   lab.test(
     "cleanup.gc",
-    { en: "GC frees what belongs to no valid attachment", zh: "GC 释放不属于任何有效连接的地址" },
+    {
+      en: "GC releases the addresses that belong to no valid attachment",
+      zh: "GC 释放不属于任何有效连接的地址",
+    },
     async (t) => {
       const scene = new Scene(t);
       for (const pod of ["a", "b", "c"]) await scene.pod(pod);
@@ -192,13 +198,13 @@ export function cleanupTests(lab: Builder): void {
       for (const pod of ["a", "c"]) scene.network().deleteNamespace(argsOf(pod).netns);
       await scene.call("GC, valid: b", () => scene.bridge().gc(gc(["b"])));
       t.expect(scene.reserved(), {
-        en: "Addresses taken after GC with b as the only valid attachment. a had 10.244.1.2, b 10.244.1.3, c 10.244.1.4",
-        zh: "只有 b 是有效连接时，GC 之后仍被占用的地址。a 是 10.244.1.2，b 是 10.244.1.3，c 是 10.244.1.4",
+        en: 'Only the container "b" (10.244.1.3) has a valid attachment, so GC should release 10.244.1.2 and 10.244.1.4. Reserved addresses',
+        zh: "只有容器 b（10.244.1.3）的连接有效，GC 应释放 10.244.1.2 和 10.244.1.4。仍被占用的地址",
       }).toEqual(["10.244.1.3"]);
       await scene.pod("d");
       t.expect(scene.reserved(), {
-        en: "Addresses taken after one more ADD. GC must not delete the file last_reserved_ip.0, which says which address was given last",
-        zh: "再执行一次 ADD 之后被占用的地址。文件 last_reserved_ip.0 记着上次分到哪里，GC 不能删掉它",
+        en: "The next ADD after GC should get 10.244.1.5. GC must not delete last_reserved_ip.0, which records the last allocated address. Reserved addresses",
+        zh: "GC 之后的下一次 ADD 应得到 10.244.1.5。last_reserved_ip.0 记录着上次分配的地址，GC 不能删除它。当前被占用的地址",
       }).toEqual(["10.244.1.3", "10.244.1.5"]);
     },
   );
@@ -206,7 +212,7 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.gc-without-list",
     {
-      en: "GC without a list of valid attachments frees nothing",
+      en: "GC releases nothing if the list of valid attachments is missing",
       zh: "没有有效连接的列表时，GC 什么也不释放",
     },
     async (t) => {
@@ -216,17 +222,17 @@ export function cleanupTests(lab: Builder): void {
         scene.bridge().gc(gc()),
       );
       t.expect(scene.reserved(), {
-        en: "Addresses taken after a GC whose configuration lacks cni.dev/valid-attachments. An empty list says that no container is left; a missing one says nothing",
-        zh: "配置里缺少 cni.dev/valid-attachments 时，GC 之后仍被占用的地址。空列表表示没有容器了；缺少列表则什么也没有说明",
+        en: "The configuration has no cni.dev/valid-attachments, so GC should release nothing. A missing list is not the same as an empty one. Reserved addresses",
+        zh: "配置里没有 cni.dev/valid-attachments，GC 不应释放任何地址。缺少列表不等于列表为空。仍被占用的地址",
       }).toEqual(["10.244.1.2"]);
       t.expect(outcome, {
-        en: "The outcome of GC without the list",
-        zh: "缺少列表时 GC 的结果",
+        en: "GC should fail when the list of valid attachments is missing",
+        zh: "缺少有效连接的列表时，GC 应报错",
       }).toBe("an error");
       await scene.call("GC, valid: none", () => scene.bridge().gc(gc([])));
       t.expect(scene.reserved(), {
-        en: "Addresses taken after a GC with an empty list",
-        zh: "列表为空时，GC 之后仍被占用的地址",
+        en: "The list of valid attachments is empty, so GC should release every address. Reserved addresses",
+        zh: "有效连接的列表为空，GC 应释放所有地址。仍被占用的地址",
       }).toEqual([]);
     },
   );
@@ -234,7 +240,7 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.gc-owners",
     {
-      en: "An attachment is valid only with both its container and its interface",
+      en: "An attachment is valid only if both its container and its interface match",
       zh: "容器和接口都对得上，连接才算有效",
     },
     async (t) => {
@@ -261,8 +267,8 @@ export function cleanupTests(lab: Builder): void {
         scene.bridge().gc({ ...dualStack(), "cni.dev/valid-attachments": valid }),
       );
       t.expect([...files.keys()].sort(), {
-        en: `The files after GC with web/net1 and db/eth0 as the valid attachments. The owners were ${JSON.stringify(owners)}`,
-        zh: `有效连接是 web/net1 和 db/eth0，GC 之后剩下的文件。原来的所有者是 ${JSON.stringify(owners)}`,
+        en: `Only web/net1 and db/eth0 are valid, so GC should delete the address files of all other owners. The owners were ${JSON.stringify(owners)}. Remaining files`,
+        zh: `只有 web/net1 和 db/eth0 有效，GC 应删除其他所有者的地址文件。原来的所有者是 ${JSON.stringify(owners)}。剩余的文件`,
       }).toEqual([
         "10.244.1.2",
         "10.244.1.4",
@@ -275,7 +281,7 @@ export function cleanupTests(lab: Builder): void {
 
   lab.test(
     "cleanup.one-interface",
-    { en: "DEL touches only the interface that it names", zh: "DEL 只处理指定的那个接口" },
+    { en: "DEL affects only the interface that it names", zh: "DEL 只处理指定的那个接口" },
     async (t) => {
       const scene = new Scene(t);
       await scene.pod("web");
@@ -286,15 +292,15 @@ export function cleanupTests(lab: Builder): void {
       for (const what of ["DEL web eth01", "DEL web eth01, again"]) {
         await scene.call(what, () => scene.bridge().del(second, config));
         t.expect(left(scene, "web"), {
-          en: `What web has after ${what}. Its eth0 is another attachment`,
-          zh: `${what} 之后 web 还有什么。它的 eth0 是另一个连接`,
+          en: `web's eth0 is a separate attachment, so it should be unchanged after ${what}`,
+          zh: `web 的 eth0 是另一个连接，${what} 之后它应保持不变`,
         }).toEqual(before);
       }
       scene.network().deleteLink("eth0", second.netns);
       await scene.call("DEL web eth0", del(scene, "web"));
       t.expect(left(scene, "web"), {
-        en: "What is left after DEL of an interface that someone had deleted already",
-        zh: "接口已经被人删掉，再执行 DEL 之后还留着什么",
+        en: "The interface had already been deleted, but DEL should still release its address. Left on the node",
+        zh: "接口此前已被删除，但 DEL 仍应释放它的地址。节点上的残留",
       }).toEqual([]);
     },
   );
@@ -302,8 +308,8 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.refused",
     {
-      en: "ADD fails cleanly without a free address, or on a bridge with a similar one",
-      zh: "没有空闲地址，或网桥的地址只是相近时，ADD 失败且不留痕迹",
+      en: "ADD fails cleanly if no address is free, or if the bridge has a different address",
+      zh: "没有空闲地址，或网桥的地址不是网关时，ADD 失败且不留残余",
     },
     async (t) => {
       const full = new Scene(t);
@@ -337,8 +343,8 @@ export function cleanupTests(lab: Builder): void {
         t.expect(
           { outcome, left: left(scene, "web") },
           {
-            en: `ADD web, and what is on the node afterwards, when ${when.en}`,
-            zh: `${when.zh}时，ADD web 的结果，以及之后节点上的东西`,
+            en: `When ${when.en}, ADD for web should fail and leave nothing of its own on the node`,
+            zh: `${when.zh}时，为 web 执行 ADD 应报错，且不在节点上留下残余`,
           },
         ).toEqual({ outcome: "an error", left: [...expected] });
       }
@@ -348,7 +354,7 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.any-failure",
     {
-      en: "Whichever call fails, ADD does all or nothing, and DEL doesn't claim success",
+      en: "Whichever call fails, ADD is all or nothing, and DEL does not falsely report success",
       zh: "无论哪个调用失败，ADD 要么全做，要么不做，DEL 也不谎报成功",
     },
     (t) =>
@@ -363,15 +369,15 @@ export function cleanupTests(lab: Builder): void {
           )
             return t
               .expect(left(scene, "web"), {
-                en: "What is left after ADD has failed",
-                zh: "ADD 失败之后留下的东西",
+                en: "ADD failed, so it should have undone all its work. Left on the node",
+                zh: "ADD 失败了，它应撤销已做的全部操作。节点上的残留",
               })
               .toEqual([]);
           t.expect(
             { ping: scene.ping("web", "192.168.0.1"), reserved: scene.reserved().length },
             {
-              en: "ADD reported success. A packet from web to the node, and the number of addresses taken",
-              zh: "ADD 报告成功。从 web 发往节点的数据包，以及被占用的地址个数",
+              en: "ADD reported success, so web should reach the node, and exactly one address should be reserved",
+              zh: "ADD 已报告成功，web 应能访问节点，且恰好有一个地址被占用",
             },
           ).toEqual({ ping: "reached", reserved: 1 });
           if (
@@ -379,8 +385,8 @@ export function cleanupTests(lab: Builder): void {
             "no error"
           )
             t.expect(left(scene, "web"), {
-              en: "What is left after DEL reported success. The runtime repeats only a DEL that fails",
-              zh: "DEL 报告成功之后留下的东西。只有报错的 DEL，运行时才会重试",
+              en: "DEL reported success, so the runtime will not retry it, and nothing should remain. Left on the node",
+              zh: "DEL 已报告成功，运行时不会再重试，所以不应有任何残留。节点上的残留",
             }).toEqual([]);
         },
         { perName: 2 },
@@ -390,7 +396,7 @@ export function cleanupTests(lab: Builder): void {
   lab.test(
     "cleanup.gc-failure",
     {
-      en: "GC frees nothing that is valid, and doesn't hide an error",
+      en: "GC never releases a valid address, and does not hide errors",
       zh: "GC 不释放有效的地址，也不隐瞒错误",
     },
     (t) =>
@@ -401,8 +407,8 @@ export function cleanupTests(lab: Builder): void {
           scene.failingBridge(calls).gc(gc(["b"])),
         );
         const reserved = t.expect(scene.reserved(), {
-          en: `Addresses taken after a GC that ended with ${outcome}. Only 10.244.1.3 has a valid owner`,
-          zh: `GC 结束（${outcome}）之后被占用的地址。只有 10.244.1.3 的所有者是有效的`,
+          en: `Only 10.244.1.3 has a valid owner. GC must keep it, and may report success only if it released all the others. GC ended with ${outcome}. Reserved addresses`,
+          zh: `只有 10.244.1.3 的所有者有效。GC 必须保留它，且只有释放了其余所有地址才能报告成功。GC 的结果是 ${outcome}。仍被占用的地址`,
         });
         if (outcome === "no error") reserved.toEqual(["10.244.1.3"]);
         else reserved.toContain("10.244.1.3");

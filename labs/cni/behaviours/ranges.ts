@@ -30,11 +30,14 @@ function refusal(t: Context, range: AddressRange): number | string {
 export function rangeTests(lab: Builder): void {
   lab.test(
     "ranges.defaults",
-    { en: "A subnet is enough: the rest has defaults", zh: "只给子网就够了，其余都有默认值" },
+    {
+      en: "A range needs only a subnet, and its other fields have defaults",
+      zh: "只给子网就够了，其余都有默认值",
+    },
     (t) => {
       t.expect(t.student.ranges.completeRange({ subnet: "10.244.1.0/24" }), {
-        en: 'completeRange({ subnet: "10.244.1.0/24" }). The last address is the broadcast address: it goes to everyone, so no container can have it',
-        zh: 'completeRange({ subnet: "10.244.1.0/24" })。最后一个地址是广播地址，发往所有机器，不能分给容器',
+        en: "completeRange should fill in the defaults for 10.244.1.0/24. The last address is the broadcast address, so it is not part of the range",
+        zh: "completeRange 应为 10.244.1.0/24 补全默认值。最后一个地址是广播地址，不在范围之内",
       }).toEqual({
         subnet: "10.244.1.0/24",
         rangeStart: "10.244.1.1",
@@ -55,8 +58,8 @@ export function rangeTests(lab: Builder): void {
         gateway: "10.244.1.254",
       };
       t.expect(t.student.ranges.completeRange(range), {
-        en: "completeRange of a range in which every field is given",
-        zh: "所有字段都已给出时，completeRange 的结果",
+        en: "Every field is set, so completeRange should return the same values",
+        zh: "所有字段都已给出，completeRange 应原样返回这些值",
       }).toEqual(range);
       const defaults = {
         subnet: "10.0.1.128/25",
@@ -80,8 +83,8 @@ export function rangeTests(lab: Builder): void {
       ] as const) {
         const partial = { subnet: base.subnet, ...given };
         t.expect(t.student.ranges.completeRange(partial), {
-          en: `completeRange(${JSON.stringify({ subnet: base.subnet, ...given })}). Each default depends only on the subnet`,
-          zh: `completeRange(${JSON.stringify({ subnet: base.subnet, ...given })})。每个默认值都只取决于子网`,
+          en: `completeRange(${JSON.stringify({ subnet: base.subnet, ...given })}) returned the wrong range. Each default depends only on the subnet`,
+          zh: `completeRange(${JSON.stringify({ subnet: base.subnet, ...given })}) 的结果不正确。每个默认值都只取决于子网`,
         }).toEqual({ ...base, ...given });
       }
     },
@@ -89,14 +92,14 @@ export function rangeTests(lab: Builder): void {
 
   lab.test("ranges.ipv6", { en: "IPv6 has no broadcast address", zh: "IPv6 没有广播地址" }, (t) => {
     t.expect(t.student.ranges.completeRange({ subnet: "fd00:10::/120" }).rangeEnd, {
-      en: 'rangeEnd of completeRange({ subnet: "fd00:10::/120" }). In IPv6 the last address of a subnet is an ordinary address',
-      zh: 'completeRange({ subnet: "fd00:10::/120" }) 的 rangeEnd。在 IPv6 里，子网的最后一个地址与其他地址没有区别',
+      en: "IPv6 has no broadcast address, so the default rangeEnd of fd00:10::/120 should be its last address",
+      zh: "IPv6 没有广播地址，fd00:10::/120 默认的 rangeEnd 应是它的最后一个地址",
     }).toBe("fd00:10::ff");
   });
 
   lab.test(
     "ranges.refused",
-    { en: "A range that makes no sense is refused", zh: "拒绝不合理的范围" },
+    { en: "An invalid range is rejected", zh: "拒绝不合法的范围" },
     (t) => {
       const odd: Readonly<Record<string, AddressRange>> = {
         "10.0.0.0/31 has no room": { subnet: "10.0.0.0/31" },
@@ -106,8 +109,8 @@ export function rangeTests(lab: Builder): void {
       };
       const codes = Object.entries(odd).map(([name, range]) => [name, refusal(t, range)]);
       t.expect(Object.fromEntries(codes) as Record<string, number | string>, {
-        en: "The code of the CNIError for each of these ranges. 7 is an invalid configuration: without the error, containers would get addresses that reach nobody",
-        zh: "这几个范围各自得到的 CNIError 错误码。7 表示配置无效；如果不报错，容器就会拿到无法通信的地址",
+        en: "completeRange should throw a CNIError with code 7 (invalid configuration) for each of these ranges",
+        zh: "对下列每个范围，completeRange 都应抛出错误码为 7（配置无效）的 CNIError",
       }).toEqual(Object.fromEntries(Object.keys(odd).map((name) => [name, 7])));
       const cases: [AddressRange, number | string][] = [
         [{ subnet: "10.0.0.0/30" }, "no error"],
@@ -125,8 +128,8 @@ export function rangeTests(lab: Builder): void {
       ];
       for (const [range, expected] of cases)
         t.expect(refusal(t, range), {
-          en: `The code of the CNIError from completeRange(${JSON.stringify(range)})`,
-          zh: `completeRange(${JSON.stringify(range)}) 抛出的 CNIError 错误码`,
+          en: `completeRange(${JSON.stringify(range)}) should throw a CNIError with code 7 only if the range is invalid`,
+          zh: `只有范围不合法时，completeRange(${JSON.stringify(range)}) 才应抛出错误码为 7 的 CNIError`,
         }).toBe(expected);
     },
   );
@@ -140,8 +143,8 @@ export function rangeTests(lab: Builder): void {
     (t) => {
       const [candidate] = t.student.ranges.candidates([first]);
       t.expect(candidate, {
-        en: "The first of candidates([10.0.0.1 to 10.0.0.6]), the gateway being 10.0.0.1. The address carries the length of its subnet",
-        zh: "candidates([10.0.0.1 到 10.0.0.6]) 的第一个，网关是 10.0.0.1。地址要带上子网的前缀长度",
+        en: "The range is 10.0.0.1 to 10.0.0.6, and the gateway is 10.0.0.1. The first candidate should skip the gateway, and include the subnet's prefix length",
+        zh: "范围是 10.0.0.1 到 10.0.0.6，网关是 10.0.0.1。第一个候选地址应跳过网关，并带上子网的前缀长度",
       }).toEqual({ address: "10.0.0.2/29", gateway: "10.0.0.1" });
     },
   );
@@ -159,28 +162,31 @@ export function rangeTests(lab: Builder): void {
   lab.test(
     "ranges.round",
     {
-      en: "The search continues after the last address, then starts over",
+      en: "The search continues after the last address, and wraps around",
       zh: "从上次的地址之后继续找，到头再从头开始",
     },
     (t) => {
       t.expect(order(t, "10.0.0.4"), {
-        en: "candidates([10.0.0.1 to 10.0.0.6]) after 10.0.0.4 was given last. 10.0.0.4 itself comes last, because others may still send packets to it",
-        zh: "上次分出的是 10.0.0.4 时，candidates([10.0.0.1 到 10.0.0.6]) 的顺序。10.0.0.4 排在最后，因为可能还有人在向它发数据",
+        en: "The range is 10.0.0.1 to 10.0.0.6, and 10.0.0.4 was allocated last. candidates should start after it, wrap around, and end with 10.0.0.4",
+        zh: "范围是 10.0.0.1 到 10.0.0.6，上次分配的是 10.0.0.4。candidates 应从它之后开始，绕回开头，最后才轮到 10.0.0.4",
       }).toEqual(["10.0.0.5", "10.0.0.6", "10.0.0.2", "10.0.0.3", "10.0.0.4"]);
     },
   );
 
   lab.test(
     "ranges.several",
-    { en: "After the end of a range comes the next range", zh: "一个范围找完，接着找下一个" },
+    {
+      en: "At the end of a range, the search moves to the next range",
+      zh: "一个范围找完，接着找下一个",
+    },
     (t) => {
       t.expect(order(t, "10.0.0.6", [first, second])[0], {
-        en: "The first candidate of 10.0.0.1-10.0.0.6 and 10.0.1.1-10.0.1.2 after 10.0.0.6 was given last. The gateway 10.0.1.1 is skipped",
-        zh: "两个范围 10.0.0.1-10.0.0.6 和 10.0.1.1-10.0.1.2，上次分出的是 10.0.0.6，这时的第一个候选地址。网关 10.0.1.1 要跳过",
+        en: "The ranges are 10.0.0.1-10.0.0.6 and 10.0.1.1-10.0.1.2, and 10.0.0.6 was allocated last. The first candidate should come from the second range, skipping its gateway 10.0.1.1",
+        zh: "两个范围是 10.0.0.1-10.0.0.6 和 10.0.1.1-10.0.1.2，上次分配的是 10.0.0.6。第一个候选地址应来自第二个范围，并跳过它的网关 10.0.1.1",
       }).toBe("10.0.1.2");
       t.expect(order(t, "10.9.9.9", [first, second])[0], {
-        en: "The first candidate if the last address, 10.9.9.9, is in neither range: an administrator has changed the configuration",
-        zh: "上次的地址 10.9.9.9 不在任何范围里（有人改过配置）时，第一个候选地址",
+        en: "The last address, 10.9.9.9, is in neither range, because the configuration has changed. The search should start at the beginning",
+        zh: "配置改过，上次的地址 10.9.9.9 已不在任何范围里。查找应从头开始",
       }).toBe("10.0.0.2");
     },
   );
@@ -188,7 +194,7 @@ export function rangeTests(lab: Builder): void {
   lab.test(
     "ranges.whole-round",
     {
-      en: "Every address comes exactly once, wherever the search starts",
+      en: "Every address appears exactly once, wherever the search starts",
       zh: "无论从哪里开始，每个地址都恰好出现一次",
     },
     (t) => {
@@ -241,8 +247,8 @@ export function rangeTests(lab: Builder): void {
         ))
           if (found.push(`${address} via ${gateway}`) > all.length) break;
         t.expect(found, {
-          en: `The candidates of the ranges ${given}, when last is ${last}`,
-          zh: `范围是 ${given}，last 为 ${last} 时的候选地址`,
+          en: `candidates yielded the wrong sequence for the ranges ${given}, with last set to ${last}`,
+          zh: `范围是 ${given}，last 为 ${last}。candidates 产出的序列不正确`,
         }).toEqual([...all.slice(start), ...all.slice(0, start)]);
       }
     },

@@ -43,8 +43,8 @@ export function routeTests(lab: Builder): void {
       const nodes = [nodeOf(1), nodeOf(2), nodeOf(3)];
       for (const name of ["n1", "n2", "n3"]) await sync(t, scene, name, nodes);
       t.expect(scene.ping("web", db, "n1"), {
-        en: "A packet from web on n1 to db on n3, and the reply. Each node has to know the way to the pods of all others",
-        zh: "从 n1 上的 web 发往 n3 上的 db 的数据包，以及它的回复。每个节点都要知道通向其他节点上 Pod 的路",
+        en: "A packet from web on n1 should reach db on n3, and the reply should come back. Each node needs a route to the pods of every other node",
+        zh: "从 n1 上的 web 发出的数据包应能到达 n3 上的 db，回复也应能返回。每个节点都需要通向其他节点上 Pod 的路由",
       }).toBe("reached");
     },
   );
@@ -59,17 +59,17 @@ export function routeTests(lab: Builder): void {
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(2), nodeOf(3)]);
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(3)]);
       t.expect(through(scene), {
-        en: "The routes of n1 through other machines after n2 has left the cluster. The default route is not for pods, so it is not yours",
-        zh: "n2 离开集群之后，n1 上经过其他机器的路由。默认路由不是给 Pod 用的，不归你管",
+        en: "n2 has left the cluster, so n1 should lose its route to n2. The default route is not for pods, and should stay",
+        zh: "n2 已离开集群，n1 上通向它的路由应删除。默认路由与 Pod 无关，应保留",
       }).toEqual(["0.0.0.0/0 via 192.168.0.254", "10.244.3.0/24 via 192.168.0.3"]);
       t.expect(scene.ping("web", "10.244.1.1"), {
-        en: "A packet from web to its own bridge. The route to 10.244.1.0/24 without a gateway is the one to this node's pods",
-        zh: "从 web 发往本节点网桥的数据包。10.244.1.0/24 那条没有网关的路由，通向本节点的 Pod",
+        en: "web should still reach its own bridge. The route to 10.244.1.0/24 has no gateway because it serves this node's pods, so it must stay",
+        zh: "web 应仍能访问本节点的网桥。10.244.1.0/24 那条没有网关的路由通向本节点的 Pod，必须保留",
       }).toBe("reached");
       const direct = scene.network().routes();
       t.expect(direct, {
-        en: "The routes of n1 afterwards. The one to its own pods has no gw, so it must stay",
-        zh: "之后 n1 的路由。通向本节点 Pod 的那条没有 gw，必须保留",
+        en: "The route from n1 to its own pods has no gw, so it should not be deleted",
+        zh: "n1 通向本节点 Pod 的路由没有 gw，不应删除",
       }).toContain({ dst: "10.244.1.0/24", dev: "cni0" });
     },
   );
@@ -78,7 +78,7 @@ export function routeTests(lab: Builder): void {
     "routes.moved",
     {
       en: "When a node's address changes, so does the route",
-      zh: "节点换了地址回来，路由也跟着改",
+      zh: "节点地址变化时，路由随之更新",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -88,8 +88,8 @@ export function routeTests(lab: Builder): void {
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(2)]);
       await sync(t, scene, "n1", [nodeOf(1), moved]);
       t.expect(through(scene), {
-        en: "The routes of n1 after n2 has changed its address from 192.168.0.2 to 192.168.0.77",
-        zh: "n2 的地址从 192.168.0.2 变成 192.168.0.77 之后，n1 的路由",
+        en: "The address of n2 changed from 192.168.0.2 to 192.168.0.77, so the route on n1 should use the new gateway",
+        zh: "n2 的地址从 192.168.0.2 变成了 192.168.0.77，n1 上的路由应改用新的网关",
       }).toEqual(["10.244.2.0/24 via 192.168.0.77"]);
     },
   );
@@ -115,8 +115,8 @@ export function routeTests(lab: Builder): void {
         t.student.node_routes.syncRoutes(watched, cluster, "n1", nodes),
       );
       t.expect(changes, {
-        en: "What a second syncRoutes for the same nodes changes. While a route is deleted and added again, packets get lost",
-        zh: "节点没有变化，第二次 syncRoutes 改动了什么。路由删除再添加的间隙里会丢包",
+        en: "The nodes have not changed, so a second syncRoutes should change nothing. Packets are lost while a route is deleted and added again",
+        zh: "节点没有变化，第二次 syncRoutes 不应有任何改动。路由删除再添加的间隙里会丢包",
       }).toEqual([]);
     },
   );
@@ -124,8 +124,8 @@ export function routeTests(lab: Builder): void {
   lab.test(
     "routes.both-families",
     {
-      en: "Each range of a node leads to its address of the same family",
-      zh: "节点的每个范围都通向同一协议族的地址",
+      en: "Each pod range is routed through the node address of the same IP family",
+      zh: "每个 Pod 网段都以节点同一地址族的地址为网关",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -142,8 +142,8 @@ export function routeTests(lab: Builder): void {
       const fresh = nodeOf(3, { spec: {} });
       await sync(t, scene, "n1", [nodeOf(1), dual, fresh]);
       t.expect(through(scene), {
-        en: "The routes of n1 to n2, which has an IPv4 and an IPv6 range. n3 is new and has no range yet",
-        zh: "n1 通向 n2 的路由，n2 有一个 IPv4 范围和一个 IPv6 范围。n3 刚加入，还没有分到范围",
+        en: "n2 has an IPv4 and an IPv6 range, so n1 should have one route for each. n3 is new and has no range yet",
+        zh: "n2 有一个 IPv4 网段和一个 IPv6 网段，n1 上应各有一条路由。n3 刚加入，还没有网段",
       }).toEqual(["10.244.2.0/24 via 192.168.0.2", "fd00:10:244:2::/64 via fd00::2"]);
     },
   );
@@ -176,8 +176,8 @@ export function routeTests(lab: Builder): void {
       ];
       await sync(t, scene, "n1", nodes);
       t.expect(through(scene).sort(), {
-        en: "The routes of n1, which has no pod yet. n4 has no InternalIP, n5 has no range, and n10 is ordinary. The node named n has an IPv6 range and 10.244.6.0/24, but only an IPv4 address. n7 lists its IPv6 address first",
-        zh: "n1（还没有 Pod）的路由。n4 没有 InternalIP，n5 没有范围，n10 是普通节点；名为 n 的节点有一个 IPv6 范围和 10.244.6.0/24，却只有 IPv4 地址；n7 的 IPv6 地址排在前面",
+        en: 'n1 should have a route for each range whose node has an InternalIP of the same family. n4 has no InternalIP, n5 has no range, and n7 lists its IPv6 address first. The node "n" has an IPv6 range and 10.244.6.0/24, but only an IPv4 address',
+        zh: "只要网段所属的节点有同一地址族的 InternalIP，n1 上就应有对应的路由。n4 没有 InternalIP，n5 没有网段，n7 的 IPv6 地址排在前面；节点 n 有一个 IPv6 网段和 10.244.6.0/24，却只有 IPv4 地址",
       }).toEqual([
         "10.244.10.0/24 via 192.168.0.10",
         "10.244.6.0/24 via 192.168.0.6",
@@ -213,8 +213,8 @@ export function routeTests(lab: Builder): void {
       }
       await sync(t, scene, "n1", [nodeOf(1), nodeOf(2), nodeOf(3), nodeOf(40)]);
       t.expect(through(scene).sort(), {
-        en: `The routes of n1 after a sync for n1, n2, n3 and n40. clusterCIDR is ${cluster.join(", ")}. Before, it had ${[...foreign, ...stale].join(", ")}`,
-        zh: `节点是 n1、n2、n3 和 n40，同步之后 n1 的路由。clusterCIDR 是 ${cluster.join("、")}。同步之前的路由：${[...foreign, ...stale].join("、")}`,
+        en: `The nodes are n1, n2, n3 and n40, and clusterCIDR is ${cluster.join(", ")}. syncRoutes should delete the stale routes inside clusterCIDR, and keep all routes outside it. Before the sync, n1 had ${[...foreign, ...stale].join(", ")}`,
+        zh: `节点是 n1、n2、n3 和 n40，clusterCIDR 是 ${cluster.join("、")}。syncRoutes 应删除 clusterCIDR 内过时的路由，并保留范围之外的路由。同步前 n1 的路由是 ${[...foreign, ...stale].join("、")}`,
       }).toEqual(
         [
           ...foreign,

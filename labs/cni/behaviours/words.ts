@@ -9,7 +9,7 @@ export function told(error: unknown): string {
 
 export const words = {
   mustSucceed: (what: string, error: string): Text => ({
-    en: `${what} has to succeed here, but failed with ${error}`,
+    en: `${what} should have succeeded, but failed with ${error}`,
     zh: `${what} 此时应当成功，却失败了：${error}`,
   }),
   neverSettles: (what: string): Text => ({

@@ -10,9 +10,9 @@ import {
 import { candidates, completeRange, type CompleteRange } from "./ranges";
 
 /**
- * Gives out the addresses of one node. An address is taken while there is a file
- * of its name in the folder. The plugin is started anew for each call, several at
- * once if need be: what it has to remember must be in the folder.
+ * The host-local plugin, which allocates one node's IP addresses. An address is reserved while the
+ * folder has a file named after it. The plugin runs as a new process for each call, sometimes
+ * concurrently, so all its state must be in the folder.
  */
 export class HostLocal implements CNIPlugin {
   readonly #folder: SharedFolder;
@@ -21,17 +21,17 @@ export class HostLocal implements CNIPlugin {
     this.#folder = folder;
   }
 
-  /** Stage 2. One address from each set of ranges; if one set has none left, no address at all. */
+  /** Stage 2. Reserves one address from each range set, or none at all if any set is full. */
   async add(args: CNIArgs, config: CNIPluginConfig): Promise<CNIResult> {
     throw new Error("not written yet: HostLocal.add");
   }
 
-  /** Stage 2. Frees the addresses of this container's interface. */
+  /** Stage 2. Releases the addresses of this container's interface. */
   async del(args: CNIArgs, config: CNIPluginConfig): Promise<void> {
     throw new Error("not written yet: HostLocal.del");
   }
 
-  /** Stage 4. Frees all addresses but those of the valid attachments. */
+  /** Stage 4. Releases every address that does not belong to a valid attachment. */
   async gc(config: CNIPluginConfig): Promise<void> {
     throw new Error("not written yet: HostLocal.gc");
   }
@@ -47,12 +47,12 @@ export class HostLocal implements CNIPlugin {
   }
 }
 
-/** Given. What is in the file of an address: whose it is. */
+/** Given. Returns the contents of an address file, which identify the address's owner. */
 function ownerOf({ containerID, ifName }: CNIArgs): string {
   return `${containerID}\r\n${ifName}`;
 }
 
-/** Given. The sets of ranges in the configuration. */
+/** Given. Returns the range sets in the configuration. */
 function rangeSetsOf({ ipam }: CNIPluginConfig): CompleteRange[][] {
   const sets = ipam?.ranges ?? [];
   if (sets.length === 0) throw new CNIError(7, "no IP ranges specified");

@@ -2,14 +2,14 @@ import { CNIError, type CNIArgs } from "@reconcile/api";
 
 const valid = /^[a-zA-Z0-9][a-zA-Z0-9_.-]*$/;
 
-/** Throws if a plugin would have to refuse these names. */
+/** Throws if the network name, container id or interface name is invalid. */
 export function checkAttachment(network: string, { containerID, ifName }: CNIArgs): void {
   const error =
     checkContainerID(containerID) ?? checkNetworkName(network) ?? checkInterfaceName(ifName);
   if (error !== undefined) throw error;
 }
 
-/** What is wrong with the id; undefined if nothing is. */
+/** Returns an error if the id is invalid, and undefined otherwise. */
 export function checkContainerID(id: string): CNIError | undefined {
   if (id === "") return new CNIError(3, "missing containerID");
   return valid.test(id) ? undefined : new CNIError(4, `invalid characters in containerID: ${id}`);
@@ -22,7 +22,7 @@ export function checkNetworkName(name: string): CNIError | undefined {
     : new CNIError(7, `invalid characters found in network name: ${name}`);
 }
 
-/** Linux has room for 15 bytes. */
+/** Linux limits interface names to 15 bytes. */
 export function checkInterfaceName(name: string): CNIError | undefined {
   const bytes = encodeURIComponent(name).replace(/%../g, "x").length;
   if (name === "") return new CNIError(4, "interface name is empty");

@@ -1,10 +1,10 @@
 import type { CNIPluginConfig } from "@reconcile/api";
 import { isAtLeast, versions } from "./versions";
 
-/** A network: the plugins that connect a container to it, in order. */
+/** A network's configuration: the plugins that attach a container to it, in order. */
 export interface NetworkConfig {
   readonly name: string;
-  /** The version of the specification in which runtime and plugins speak. */
+  /** The version of the CNI specification that the runtime and plugins use. */
   readonly cniVersion: string;
   readonly disableCheck: boolean;
   readonly disableGC: boolean;
@@ -13,15 +13,16 @@ export interface NetworkConfig {
 }
 
 export interface PluginEntry extends CNIPluginConfig {
-  /** What the plugin wants to be told by the runtime, such as `portMappings`. */
+  /** The runtime arguments that the plugin asks for, such as `portMappings`. */
   readonly capabilities?: Readonly<Record<string, boolean>>;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Reads the network `name` from a folder, usually /etc/cni/net.d. `files` are its names and texts; a name may begin with a sub-folder. Lists
- * (`*.conflist`) come before the older files with a single plugin. In both the first name in the alphabet wins.
+ * Loads the network `name` from a directory, usually /etc/cni/net.d. `files` maps relative paths to
+ * contents. Plugin lists (`*.conflist`) take precedence over the older single-plugin files. Within
+ * each kind, the first file in alphabetical order wins.
  */
 export function loadNetwork(files: Readonly<Record<string, string>>, name: string): NetworkConfig {
   const names = Object.keys(files).sort();
@@ -43,7 +44,7 @@ export function loadNetwork(files: Readonly<Record<string, string>>, name: strin
   throw new Error(`no net configuration with name "${name}"`);
 }
 
-/** Plugins may also come in files of their own, in a sub-folder with the network's name. */
+/** Loads the plugins that have their own files, in a subdirectory named after the network. */
 function pluginsIn(
   network: string,
   files: Readonly<Record<string, string>>,
@@ -57,7 +58,7 @@ function pluginsIn(
     .map((file) => parsePlugin(JSON.parse(files[file] ?? "")));
 }
 
-/** Reads a list of plugins. Throws if something in it is not as the specification says. */
+/** Parses a plugin list. Throws if it does not follow the specification. */
 export function parseNetwork(text: string): NetworkConfig {
   const list = objectOf(JSON.parse(text), "a configuration list");
   if (typeof list.name !== "string") throw new Error("configuration list: no name");
@@ -77,7 +78,10 @@ export function parseNetwork(text: string): NetworkConfig {
   };
 }
 
-/** The highest known one of those that the list supports. A single `cniVersion` is taken as it is. */
+/**
+ * Returns the highest version that both the list and this runtime support. If there is only a
+ * `cniVersion`, returns it unchanged.
+ */
 function versionOf({ cniVersion = "", cniVersions }: Fields): string {
   if (typeof cniVersion !== "string") throw new Error("configuration list: invalid cniVersion");
   if (cniVersions === undefined) return cniVersion;
@@ -107,7 +111,7 @@ function parsePlugin(value: unknown): PluginEntry {
   return plugin as PluginEntry;
 }
 
-/** A switch is true, false, or one of these words as text. */
+/** Reads a boolean setting, which may also be the string "true" or "false". */
 function flag(list: Fields, key: string): boolean {
   const value = list[key] ?? false;
   const text = String(value).toLowerCase();

@@ -10,17 +10,17 @@ import {
   type CNIAddress,
 } from "@reconcile/api";
 
-/** A range in which nothing is left to a default. */
+/** A range with all its defaults filled in. */
 export type CompleteRange = Required<AddressRange>;
 
-/** Stage 1. Fills in what the configuration leaves out, and refuses a range that makes no sense. */
+/** Stage 1. Fills in a range's defaults. Throws if the range is invalid. */
 export function completeRange(range: AddressRange): CompleteRange {
   throw new Error("not written yet: completeRange");
 }
 
 /**
- * Stage 1. The addresses of a set of ranges, in the order in which they are tried
- * for a new container: starting after the one that was given last, and round.
+ * Stage 1. Yields the addresses of a range set in the order in which they are tried. It starts
+ * after the last allocated address, and wraps around.
  */
 export function* candidates(
   ranges: readonly CompleteRange[],

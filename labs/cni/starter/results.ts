@@ -10,7 +10,7 @@ import {
 } from "@reconcile/api";
 import { isAtLeast, versions } from "./versions";
 
-/** An address of a result; `version` is 4 or 6, and was written down up to 0.4.0. */
+/** An address in a result. `version` is 4 or 6, and appears in the output only up to CNI 0.4.0. */
 interface Address {
   readonly version: string;
   readonly address: string;
@@ -18,7 +18,7 @@ interface Address {
   readonly interface?: number | undefined;
 }
 
-/** A result of any version. */
+/** A result in a form that is independent of the CNI version. */
 interface Result {
   readonly interfaces: readonly CNIInterface[];
   readonly ips: readonly Address[];
@@ -26,7 +26,7 @@ interface Result {
   readonly dns: CNIDNS;
 }
 
-/** Up to 0.2.0 there was one address of each family. */
+/** Up to CNI 0.2.0, a result had one address for each IP family. */
 interface OldAddress {
   readonly ip: string;
   readonly gateway?: string;
@@ -36,8 +36,8 @@ interface OldAddress {
 type Written = Partial<Result> & { cniVersion?: string; ip4?: OldAddress; ip6?: OldAddress };
 
 /**
- * What a plugin has written to its standard output, in the form that the next one gets as `prevResult`. If the plugin does not say which version it speaks, it is
- * that of the configuration.
+ * Converts a plugin's standard output to the form that the next plugin gets as `prevResult`. If the
+ * output has no version, the configuration's is assumed.
  */
 export function readResult(output: unknown, configVersion: string): CNIResult {
   if (output === undefined) throw new CNIError(6, "the plugin has written no result");
@@ -46,7 +46,10 @@ export function readResult(output: unknown, configVersion: string): CNIResult {
   return write(read(written, version), version);
 }
 
-/** The same result as another version of the specification writes it. What that version does not know is lost. */
+/**
+ * Converts a result to another version of the specification. Fields that the target version lacks
+ * are dropped.
+ */
 export function convertResult(result: CNIResult, version: string): CNIResult {
   const written = result as Written;
   const [from, to] = [written.cniVersion || "0.1.0", version || "0.1.0"];
@@ -91,7 +94,10 @@ function write(result: Result, version: string, from = version): CNIResult {
   return compact({ cniVersion: version, ...written, dns: compact(dns) }) as CNIResult;
 }
 
-/** Only the first address of each family; at least one is needed. */
+/**
+ * Writes the old format, which keeps only the first address of each IP family. It needs at least
+ * one address.
+ */
 function writeOld({ ips, routes }: Result, converted: boolean): object {
   const old = (version: string) => {
     const ip = ips.find((each) => each.version === version);
@@ -136,7 +142,7 @@ function checkVersion(version: string): void {
   if (!versions.includes(version)) throw new Error(`unknown version "${version}" of a result`);
 }
 
-/** Without the fields that say nothing, as Go's `omitempty` leaves them out. */
+/** Drops empty fields, like Go's `omitempty`. */
 function compact(fields: object): Record<string, unknown> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value)));
 }

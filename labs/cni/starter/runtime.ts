@@ -13,11 +13,11 @@ import { convertResult, readResult } from "./results";
 import { isAtLeast } from "./versions";
 
 export interface Attachment extends CNIArgs {
-  /** What the runtime can tell a plugin that asks for it, such as `portMappings`. */
+  /** Arguments for the plugins that declare the matching capability, such as `portMappings`. */
   readonly capabilityArgs?: Readonly<Record<string, unknown>>;
 }
 
-/** Runs the plugins of a network, one after another. */
+/** Runs a network's plugins in sequence. */
 export class NetworkRuntime {
   readonly #plugins: PluginRunner;
   readonly #cache: SharedFolder;
@@ -27,25 +27,27 @@ export class NetworkRuntime {
     this.#cache = cache;
   }
 
-  /** Stage 6. Runs ADD of all plugins, and remembers the last one's result. */
+  /** Stage 6. Runs ADD on every plugin, and caches the final result. */
   async add(network: NetworkConfig, attachment: Attachment): Promise<CNIResult> {
     checkAttachment(network.name, attachment);
     throw new Error("not written yet: NetworkRuntime.add");
   }
 
-  /** Stage 6. Runs DEL of all plugins, the last one first. */
+  /** Stage 6. Runs DEL on every plugin, in reverse order. */
   async del(network: NetworkConfig, attachment: Attachment): Promise<void> {
     throw new Error("not written yet: NetworkRuntime.del");
   }
 
-  /** Stage 6. Runs CHECK of all plugins. */
+  /** Stage 6. Runs CHECK on every plugin. */
   async check(network: NetworkConfig, attachment: Attachment): Promise<void> {
     if (!isAtLeast(network.cniVersion, "0.4.0"))
       throw new CNIError(1, `version ${network.cniVersion} does not support the CHECK command`);
     throw new Error("not written yet: NetworkRuntime.check");
   }
 
-  /** Stage 6. Deletes what is remembered and not valid any more, then runs GC of all plugins. */
+  /**
+   * Stage 6. Deletes the cached attachments that are no longer valid, and runs GC on every plugin.
+   */
   async gc(network: NetworkConfig, valid: readonly CNIAttachment[]): Promise<void> {
     throw new Error("not written yet: NetworkRuntime.gc");
   }
@@ -56,7 +58,7 @@ export class NetworkRuntime {
     for (const plugin of network.plugins) await this.#run("STATUS", {}, requestOf(network, plugin));
   }
 
-  /** Given. Runs one plugin. Resolves to what it writes: with ADD, its result. */
+  /** Given. Runs one plugin and returns its output. For ADD, that is its result. */
   async #run(
     command: Parameters<PluginRunner["run"]>[0],
     attachment: Partial<Attachment>,
@@ -68,13 +70,13 @@ export class NetworkRuntime {
     return this.#plugins.run(command, args, config);
   }
 
-  /** Given. Keeps the result of ADD until `#forget`. */
+  /** Given. Caches the result of ADD until `#forget` is called. */
   async #remember(network: NetworkConfig, attachment: Attachment, result: CNIResult) {
     const cached: Cached = { network: network.name, attachment, result };
     await this.#cache.write(fileOf(network, attachment), JSON.stringify(cached));
   }
 
-  /** Given. What ADD returned in the end; undefined if nothing is remembered. */
+  /** Given. Returns the cached result of ADD, or undefined if there is none. */
   async #resultOf(network: NetworkConfig, args: CNIArgs): Promise<CNIResult | undefined> {
     if (!isAtLeast(network.cniVersion, "0.4.0")) return undefined;
     const text = await this.#cache.read(fileOf(network, args));
@@ -82,12 +84,12 @@ export class NetworkRuntime {
     return convertResult((JSON.parse(text) as Cached).result, network.cniVersion);
   }
 
-  /** Given. Ends what `#remember` has begun. */
+  /** Given. Removes the cached result of ADD. */
   async #forget(network: NetworkConfig, args: CNIArgs): Promise<void> {
     await this.#cache.remove(fileOf(network, args));
   }
 
-  /** Given. The attachments to this network that are remembered. */
+  /** Given. Returns this network's cached attachments. */
   async #attachmentsOf({ name }: NetworkConfig): Promise<Attachment[]> {
     const found: Attachment[] = [];
     for (const file of await this.#cache.list()) {
@@ -98,7 +100,9 @@ export class NetworkRuntime {
   }
 }
 
-/** Stage 6. What a plugin reads: its own configuration, and what the runtime adds. */
+/**
+ * Stage 6. Builds a plugin's input: its own configuration, plus the fields that the runtime adds.
+ */
 function requestOf(
   network: NetworkConfig,
   plugin: PluginEntry,

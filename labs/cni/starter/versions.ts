@@ -1,4 +1,4 @@
-/** The versions of the specification, from the oldest to the newest that is known here. */
+/** The supported versions of the specification, oldest first. */
 export const versions: readonly string[] = [
   "0.1.0",
   "0.2.0",
@@ -9,7 +9,9 @@ export const versions: readonly string[] = [
   "1.1.0",
 ];
 
-/** Whether `version` is `other`, or newer. Throws if one of them is no version; "" stands for 0.1.0. */
+/**
+ * Whether `version` is at least `other`. Throws if either is not a valid version. "" means 0.1.0.
+ */
 export function isAtLeast(version: string, other: string): boolean {
   const [left, right] = [parts(version), parts(other)];
   const at = left.findIndex((part, i) => part !== right[i]);

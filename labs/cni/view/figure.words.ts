@@ -21,8 +21,8 @@ export const strings: Readonly<Record<Locale, Strings>> = {
     to: "To",
     send: "Send a packet",
     routes: "Node routes",
-    commands: "What has just changed",
-    noCommands: "Nothing: a packet changes no settings.",
+    commands: "Latest changes",
+    noCommands: "None. Sending a packet changes no settings.",
     restart: "Start over",
   },
   zh: {

@@ -57,8 +57,8 @@ async function expectCodes(
     t.expect(
       await direct.outcome(({ controller }) => controller.controllerPublishVolume(request)),
       {
-        en: `ControllerPublishVolume(${call}). The cloud has the disk vol-1 and the nodes n1, n2 and n10. Calls that succeeded before: ${before}`,
-        zh: `ControllerPublishVolume(${call}) 的结果。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
+        en: `ControllerPublishVolume(${call}) returned the wrong code. The cloud has the disk vol-1 and the nodes n1, n2 and n10. Earlier successful calls: ${before}`,
+        zh: `ControllerPublishVolume(${call}) 返回的 code 不正确。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
       },
     ).toBe(expected);
     if (expected === "OK") attached.push(call);
@@ -76,20 +76,24 @@ export function attachTests(lab: Builder): void {
       const scene = new StorageScene(t);
       const id = await diskOf(scene);
       t.expect(
-        [await publish(scene, id, "n1"), await publish(scene, id, "n1"), await scene.disks()],
         {
-          en: "The same call twice, and where the disk is",
-          zh: "同一个调用两次的结果，以及磁盘所在的节点",
+          first: await publish(scene, id, "n1"),
+          second: await publish(scene, id, "n1"),
+          disks: await scene.disks(),
         },
-      ).toEqual(["OK", "OK", ["data 10 GiB on n1"]]);
+        {
+          en: "ControllerPublishVolume was called twice for n1. Both calls should succeed, and the disk should be attached once",
+          zh: "对 n1 调用了两次 ControllerPublishVolume。两次都应成功，磁盘只挂接一次",
+        },
+      ).toEqual({ first: "OK", second: "OK", disks: ["data 10 GiB on n1"] });
     },
   );
 
   lab.test(
     "attach.missing",
     {
-      en: "A volume or node that does not exist is NOT_FOUND",
-      zh: "卷或节点不存在：NOT_FOUND",
+      en: "Attaching an unknown volume, or to an unknown node, fails with NOT_FOUND",
+      zh: "卷或节点不存在时，挂接返回 NOT_FOUND",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -100,7 +104,10 @@ export function attachTests(lab: Builder): void {
           "no such node": await publish(scene, id, "n99"),
           "no node given": await publish(scene, id, ""),
         },
-        { en: "Three calls that name nothing real", zh: "三个指向不明的调用" },
+        {
+          en: "ControllerPublishVolume should fail with NOT_FOUND for an unknown volume or node, and with INVALID_ARGUMENT if no node is given",
+          zh: "卷或节点不存在时，ControllerPublishVolume 应返回 NOT_FOUND；没有指定节点时应返回 INVALID_ARGUMENT",
+        },
       ).toEqual({
         "no such volume": "NOT_FOUND",
         "no such node": "NOT_FOUND",
@@ -112,8 +119,8 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "attach.differs",
     {
-      en: "Attached to this node for another use is ALREADY_EXISTS",
-      zh: "已挂接到该节点，但用途不同：ALREADY_EXISTS",
+      en: "Attaching to the same node with different settings fails with ALREADY_EXISTS",
+      zh: "用不同的设置再次挂接到同一节点，返回 ALREADY_EXISTS",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -125,8 +132,8 @@ export function attachTests(lab: Builder): void {
           "for many nodes": await publish(scene, id, "n1", { mode: "MULTI_NODE_MULTI_WRITER" }),
         },
         {
-          en: "The disk is on n1 for reading and writing, by one node. Two more calls for n1",
-          zh: "磁盘以单节点读写的方式挂接在 n1 上，再对 n1 调用两次",
+          en: "The disk is attached to n1 as a writable, single-node volume. Attaching it to n1 again with other settings should fail with ALREADY_EXISTS",
+          zh: "磁盘已以单节点读写的方式挂接在 n1 上。用其他设置再次挂接到 n1，应返回 ALREADY_EXISTS",
         },
       ).toEqual({ "read-only": "ALREADY_EXISTS", "for many nodes": "ALREADY_EXISTS" });
     },
@@ -135,8 +142,8 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "attach.elsewhere",
     {
-      en: "A single-node volume that is still on another node is FAILED_PRECONDITION",
-      zh: "单节点的卷还在另一个节点上：FAILED_PRECONDITION",
+      en: "Attaching a single-node volume to a second node fails with FAILED_PRECONDITION",
+      zh: "把单节点的卷挂接到第二个节点，返回 FAILED_PRECONDITION",
     },
     async (t) => {
       for (const mode of ["SINGLE_NODE_WRITER", "MULTI_NODE_MULTI_WRITER"] as const) {
@@ -144,13 +151,16 @@ export function attachTests(lab: Builder): void {
         const id = await diskOf(scene);
         await publish(scene, id, "n1", { mode });
         const isSingle = mode === "SINGLE_NODE_WRITER";
-        t.expect([await publish(scene, id, "n2", { mode }), await scene.disks()], {
-          en: `The disk is on n1, and is now to be attached to n2 as well. Access mode ${mode}`,
-          zh: `磁盘在 n1 上，现在还要挂接到 n2。访问模式是 ${mode}`,
-        }).toEqual(
+        t.expect(
+          { code: await publish(scene, id, "n2", { mode }), disks: await scene.disks() },
+          {
+            en: `The disk is attached to n1, and the access mode is ${mode}. Attaching it to n2 as well should succeed only for a multi-node mode`,
+            zh: `磁盘已挂接在 n1 上，访问模式是 ${mode}。只有多节点模式下，再挂接到 n2 才应成功`,
+          },
+        ).toEqual(
           isSingle
-            ? ["FAILED_PRECONDITION", ["data 10 GiB on n1"]]
-            : ["OK", ["data 10 GiB on n1 on n2"]],
+            ? { code: "FAILED_PRECONDITION", disks: ["data 10 GiB on n1"] }
+            : { code: "OK", disks: ["data 10 GiB on n1 on n2"] },
         );
       }
     },
@@ -159,16 +169,16 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "attach.full",
     {
-      en: "A node that can take no more disks is RESOURCE_EXHAUSTED",
-      zh: "节点已经挂满磁盘：RESOURCE_EXHAUSTED",
+      en: "Attaching to a full node fails with RESOURCE_EXHAUSTED",
+      zh: "节点已挂满磁盘时，挂接返回 RESOURCE_EXHAUSTED",
     },
     async (t) => {
       const scene = new StorageScene(t, { disksPerNode: 1 });
       await scene.attached("other");
       const id = await diskOf(scene);
       t.expect(await publish(scene, id, "n1"), {
-        en: "n1 can have one disk, and has one. The cloud refuses a second one with this code, and Kubernetes has to see it",
-        zh: "n1 最多挂一块磁盘，已经挂满。云用这个 code 拒绝第二块，Kubernetes 需要看到它",
+        en: "n1 has room for one disk, and already has one. The cloud rejects a second with RESOURCE_EXHAUSTED, and the driver should pass that code on",
+        zh: "n1 最多挂一块磁盘，且已挂满。云会以 RESOURCE_EXHAUSTED 拒绝第二块，驱动应原样返回这个 code",
       }).toBe("RESOURCE_EXHAUSTED");
     },
   );
@@ -176,24 +186,24 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "detach.repeat",
     {
-      en: "Detaching succeeds also when there is nothing to detach",
+      en: "Detaching succeeds even if there is nothing to detach",
       zh: "磁盘本来就没有挂接时，ControllerUnpublishVolume 也算成功",
     },
     async (t) => {
       const scene = new StorageScene(t);
       const id = await scene.attached();
       t.expect(
-        [
-          await unpublish(scene, id, "n1"),
-          await unpublish(scene, id, "n1"),
-          await unpublish(scene, "vol-99", "n1"),
-          await scene.disks(),
-        ],
         {
-          en: "ControllerUnpublishVolume twice, then for a volume that does not exist; and the disks",
-          zh: "ControllerUnpublishVolume 调用两次，再对不存在的卷调用一次；以及磁盘所在的节点",
+          first: await unpublish(scene, id, "n1"),
+          second: await unpublish(scene, id, "n1"),
+          "unknown volume": await unpublish(scene, "vol-99", "n1"),
+          disks: await scene.disks(),
         },
-      ).toEqual(["OK", "OK", "OK", ["data 10 GiB"]]);
+        {
+          en: "ControllerUnpublishVolume should detach the disk, and also succeed when it is repeated or the volume does not exist",
+          zh: "ControllerUnpublishVolume 应分离磁盘；重复调用或卷不存在时，也应成功",
+        },
+      ).toEqual({ first: "OK", second: "OK", "unknown volume": "OK", disks: ["data 10 GiB"] });
     },
   );
 
@@ -211,16 +221,22 @@ export function attachTests(lab: Builder): void {
       const first = await scene.disks();
       await scene.play.cloud.attachDisk(id, "n2");
       await unpublish(scene, id, "");
-      t.expect([first, await scene.disks()], {
-        en: 'A disk is on n1 and n2. Where it is after ControllerUnpublishVolume with nodeId "n2"; and, attached to both again, with nodeId ""',
-        zh: '磁盘在 n1 和 n2 上。nodeId 为 "n2" 时调用之后它在哪里；重新挂接到两个节点，nodeId 为 "" 时调用之后又在哪里',
-      }).toEqual([["data 10 GiB on n1"], ["data 10 GiB"]]);
+      t.expect(
+        { "nodeId n2": first, "empty nodeId": await scene.disks() },
+        {
+          en: 'The disk is attached to n1 and n2. With nodeId "n2", ControllerUnpublishVolume should detach it only from n2. With an empty nodeId, it should detach it from both',
+          zh: '磁盘挂接在 n1 和 n2 上。nodeId 为 "n2" 时，ControllerUnpublishVolume 应只从 n2 分离；nodeId 为空时，应从两个节点分离',
+        },
+      ).toEqual({ "nodeId n2": ["data 10 GiB on n1"], "empty nodeId": ["data 10 GiB"] });
     },
   );
 
   lab.test(
     "attach.check-order",
-    { en: "The situations are checked in the order of the table", zh: "按表格的顺序检查各种情况" },
+    {
+      en: "When several attach errors apply, the first in the table wins",
+      zh: "挂接同时符合多种错误时，以表格中靠前的为准",
+    },
     (t) =>
       expectCodes(t, [
         [{ volumeId: "" }, "INVALID_ARGUMENT"],
@@ -242,8 +258,8 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "attach.several",
     {
-      en: "Each attachment of a multi-node volume has its own use",
-      zh: "多节点的卷，每次挂接都有各自的用途",
+      en: "Each attachment of a multi-node volume has its own settings",
+      zh: "多节点的卷，每次挂接都有各自的设置",
     },
     (t) => {
       const volumeCapability = capabilityOf("MULTI_NODE_MULTI_WRITER");
@@ -279,7 +295,7 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "attach.any-failure",
     {
-      en: "An error of the cloud is passed on, and attaching or detaching can be repeated",
+      en: "Cloud errors are passed on, and attaching and detaching can be retried",
       zh: "云的错误要原样返回，挂接和分离都可以重试",
     },
     (t) =>

@@ -11,8 +11,8 @@ export function crashTests(lab: Builder): void {
   lab.test(
     "crash.forgotten",
     {
-      en: "Cut off on the way up, then no longer wanted: nothing is left",
-      zh: "途中崩溃，之后又不再需要：什么也不剩",
+      en: "Nothing leaks if the claim is deleted after a crash during setup",
+      zh: "准备卷的途中崩溃，之后 PVC 被删除，也不会有残留",
     },
     async (t) => {
       for (let after = 1; after <= most; after++) {
@@ -26,8 +26,8 @@ export function crashTests(lab: Builder): void {
         scene.want("data", undefined);
         await scene.tried();
         t.expect(await scene.left(), {
-          en: `The driver has carried out ${call}, and Kubernetes crashes before it sees the answer. Meanwhile the claim and its pod are deleted. What is left once Kubernetes is back`,
-          zh: `驱动完成了 ${call}，Kubernetes 还没收到响应就崩溃了。其间 PVC 和 Pod 都被删除。Kubernetes 恢复之后，剩下的东西`,
+          en: `The driver completed ${call}, but Kubernetes crashed before it got the response. The claim and its pod were then deleted. After Kubernetes restarts, it should clean up everything. Left behind`,
+          zh: `驱动完成了 ${call}，但 Kubernetes 没收到响应就崩溃了，随后 PVC 和 Pod 都被删除。Kubernetes 恢复后应全部清理干净。残留的资源`,
         }).toEqual([]);
         await scene.settled();
       }
@@ -37,8 +37,8 @@ export function crashTests(lab: Builder): void {
   lab.test(
     "crash.leaving",
     {
-      en: "Cut off on the way down: the rest is done later",
-      zh: "撤回途中崩溃：剩下的步骤之后补完",
+      en: "A crash during cleanup is finished by the next run",
+      zh: "清理途中崩溃，下一次运行会补完",
     },
     async (t) => {
       for (let after = 1; after <= most; after++) {
@@ -48,8 +48,8 @@ export function crashTests(lab: Builder): void {
         scene.want("data", undefined);
         await scene.tried();
         t.expect(await scene.left(), {
-          en: `The claim and its pod are deleted, and Kubernetes crashes after call ${after} of the clean-up. What is left once it is back`,
-          zh: `PVC 和 Pod 被删除，清理到第 ${after} 个调用时 Kubernetes 崩溃。它恢复之后，剩下的东西`,
+          en: `The claim and its pod were deleted, and Kubernetes crashed after cleanup call number ${after}. After it restarts, it should finish the cleanup. Left behind`,
+          zh: `PVC 和 Pod 已删除，清理到第 ${after} 个调用时 Kubernetes 崩溃。恢复后它应完成剩余的清理。残留的资源`,
         }).toEqual([]);
         await scene.settled();
         if (scene.play.crashIsPending) return;
@@ -81,8 +81,8 @@ export function crashTests(lab: Builder): void {
   lab.test(
     "crash.moving",
     {
-      en: "Cut off while a pod moves, and then the plan changes again",
-      zh: "Pod 迁移途中被打断，之后计划又变了",
+      en: "The volume recovers if a pod's move is interrupted and the pods change again",
+      zh: "Pod 迁移途中被打断、之后又有变化时，卷仍能恢复正常",
     },
     async (t) => {
       for (const next of [[web], undefined])
@@ -109,7 +109,7 @@ export function crashTests(lab: Builder): void {
     "crash.any",
     {
       en: "Under random crashes and pod moves, no file is lost and nothing leaks",
-      zh: "无论什么崩溃、Pod 怎么移动：文件不丢，最后什么也不剩",
+      zh: "随机崩溃和迁移 Pod，文件不丢失，资源不泄漏",
     },
     (t) => t.seeds(3, (seed) => randomLife(new StorageScene(t, { seed }), t)),
   );
@@ -142,15 +142,15 @@ export async function randomLife(
     if (user === undefined) continue;
     const machine = scene.play.nodes.get(node)!;
     t.expect(machine.read(fileOf(user.pod)), {
-      en: `What ${user.pod} on ${node} reads in the file that was written last`,
-      zh: `${node} 上的 ${user.pod} 读到的、最后一次写入的文件内容`,
+      en: `The pod ${user.pod} on ${node} should see the contents that were last written to the volume`,
+      zh: `${node} 上的 Pod ${user.pod} 应读到最后一次写入卷的内容`,
     }).toBe(written);
     written = `round ${round}`;
     machine.write(fileOf(user.pod), written);
   }
   await scene.reach("data", undefined);
   t.expect([...scene.play.cloud.accidents, ...(await scene.left())], {
-    en: "Disks that were detached while they were mounted, and what is left after the claim was deleted",
-    zh: "还有挂载时就被分离的磁盘，以及 PVC 删除之后剩下的东西",
+    en: "No disk should be detached while it is mounted, and nothing should remain after the claim is deleted. Problems found",
+    zh: "磁盘不应在仍有挂载时被分离，PVC 删除后也不应有残留。发现的问题",
   }).toEqual([]);
 }

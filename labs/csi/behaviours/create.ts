@@ -14,13 +14,13 @@ export function createTests(lab: Builder): void {
       const scene = new StorageScene(t);
       const volume = await scene.volume("data");
       t.expect(await scene.disks(), {
-        en: "After CreateVolume(data, at least 10 GiB): the disks in the cloud",
-        zh: "CreateVolume(data，至少 10 GiB) 之后，云上的磁盘",
+        en: 'CreateVolume asked for a volume named "data" of at least 10 GiB, so the cloud should have that one disk',
+        zh: "CreateVolume 请求了名为 data、至少 10 GiB 的卷，云上应恰好有这一块磁盘",
       }).toEqual(["data 10 GiB"]);
       const [disk] = await scene.play.cloud.listDisks();
       t.expect(volume, {
-        en: "The volume in the answer. Every later call names it by this id",
-        zh: "响应里的卷。之后的每个调用都用这个 id 指明它",
+        en: "The response should contain the disk's id and size. All later calls refer to the volume by that id",
+        zh: "响应中应包含磁盘的 id 和大小，之后的每个调用都用这个 id 指代卷",
       }).toEqual({ volumeId: disk?.id ?? "", capacityBytes: 10 * GiB });
     },
   );
@@ -28,7 +28,7 @@ export function createTests(lab: Builder): void {
   lab.test(
     "create.fields",
     {
-      en: "A request that lacks a required field is INVALID_ARGUMENT",
+      en: "A request without a required field fails with INVALID_ARGUMENT",
       zh: "缺少必填字段的请求，返回 INVALID_ARGUMENT",
     },
     async (t) => {
@@ -48,8 +48,8 @@ export function createTests(lab: Builder): void {
           ),
         },
         {
-          en: "Answers to three requests that lack a required field. A missing field arrives as an empty string or list",
-          zh: "三个缺少必填字段的请求得到的结果。缺少的字段传过来是空字符串或空列表",
+          en: "Each of these requests lacks a required field, and should fail with INVALID_ARGUMENT. A missing field arrives as an empty string or list",
+          zh: "这几个请求都缺少必填字段，应返回 INVALID_ARGUMENT。缺少的字段传过来是空字符串或空列表",
         },
       ).toEqual({
         "without name": "INVALID_ARGUMENT",
@@ -62,25 +62,31 @@ export function createTests(lab: Builder): void {
   lab.test(
     "create.repeat",
     {
-      en: "The same name twice is one disk, with one id",
-      zh: "同一个名称调用两次，只有一块磁盘、一个 id",
+      en: "Two calls with the same name return the same disk",
+      zh: "用同一个名称调用两次，得到同一块磁盘",
     },
     async (t) => {
       const scene = new StorageScene(t);
       const ids = [await scene.volume("data"), await scene.volume("data")].map(
         ({ volumeId }) => volumeId,
       );
-      t.expect([await scene.disks(), ids[0] === ids[1] ? "same id" : `ids ${ids.join(", ")}`], {
-        en: "CreateVolume(data) is called twice. Kubernetes repeats a call whose answer it has not seen. Disks, and what the two answers say",
-        zh: "CreateVolume(data) 调用两次：Kubernetes 没收到响应，就会再调用一次。云上的磁盘，以及两次响应里的 id",
-      }).toEqual([["data 10 GiB"], "same id"]);
+      t.expect(
+        {
+          disks: await scene.disks(),
+          responses: ids[0] === ids[1] ? "same id" : `ids ${ids.join(", ")}`,
+        },
+        {
+          en: "CreateVolume was called twice with the same name, as happens when a response is lost. There should be one disk, and both responses should have its id",
+          zh: "用同一个名称调用了两次 CreateVolume（响应丢失时就会这样）。应只有一块磁盘，两次响应的 id 也应相同",
+        },
+      ).toEqual({ disks: ["data 10 GiB"], responses: "same id" });
     },
   );
 
   lab.test(
     "create.crash",
     {
-      en: "A driver that crashed before it could answer finds the disk again",
+      en: "A driver that crashed before responding finds the disk again",
       zh: "驱动在响应之前崩溃，重启后仍能找到那块磁盘",
     },
     async (t) => {
@@ -91,18 +97,21 @@ export function createTests(lab: Builder): void {
           controller.createVolume(requestOf("data")),
         );
       await create();
-      t.expect([await create(), await scene.disks()], {
-        en: "The cloud has created the disk, and at this moment the driver crashes. Kubernetes gets no answer and calls again: the answer, and the disks. Only the cloud still knows of the first call",
-        zh: "云刚创建好磁盘，驱动就崩溃了。Kubernetes 没有收到响应，于是再调用一次：这次的结果，以及云上的磁盘。第一次调用的事，只有云还记得",
-      }).toEqual(["OK", ["data 10 GiB"]]);
+      t.expect(
+        { code: await create(), disks: await scene.disks() },
+        {
+          en: "The driver crashed right after the cloud created the disk, so Kubernetes called again. The second call should find that disk in the cloud and succeed",
+          zh: "云刚创建好磁盘，驱动就崩溃了，Kubernetes 于是再次调用。这次调用应在云上找到那块磁盘，并返回成功",
+        },
+      ).toEqual({ code: "OK", disks: ["data 10 GiB"] });
     },
   );
 
   lab.test(
     "create.race",
     {
-      en: "Of two calls at the same time, one may be told to wait: ABORTED",
-      zh: "两个调用同时到达时，可以让其中一个稍后再来：ABORTED",
+      en: "When two calls race, the loser fails with ABORTED",
+      zh: "两个调用并发时，落后的一个返回 ABORTED",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -121,13 +130,13 @@ export function createTests(lab: Builder): void {
       t.expect(
         codes.filter((code) => code !== "OK" && code !== "ABORTED"),
         {
-          en: "Both calls find no disk yet, both create one, and the cloud refuses the second because the name is taken. Answers other than OK and ABORTED: after any of those, Kubernetes believes that nothing is under way",
-          zh: "两个调用都没有找到磁盘，都去创建；名称已被占用，云拒绝了后一个。OK 和 ABORTED 以外的结果：收到这样的结果，Kubernetes 会以为没有操作正在进行",
+          en: "Two concurrent calls both tried to create the disk, and the cloud rejected the second. Each should return OK or ABORTED, because any other code tells Kubernetes that no operation is in progress. Other codes returned",
+          zh: "两个并发的调用都去创建磁盘，云拒绝了后一个。它们应返回 OK 或 ABORTED，因为其他 code 会让 Kubernetes 以为没有操作在进行。返回的其他 code",
         },
       ).toEqual([]);
       t.expect(codes, {
-        en: "The results of the two calls. At least one must succeed",
-        zh: "两个调用的结果，至少要有一个成功",
+        en: "At least one of the two concurrent calls should succeed",
+        zh: "两个并发的调用中，至少要有一个成功",
       }).toContain("OK");
     },
   );
@@ -145,10 +154,13 @@ export function createTests(lab: Builder): void {
         scene.outcome("DeleteVolume(data)", ({ controller }) =>
           controller.deleteVolume({ volumeId }),
         );
-      t.expect([await remove(), await remove(), await scene.disks()], {
-        en: "DeleteVolume twice, and the disks that are left",
-        zh: "DeleteVolume 调用两次的结果，以及剩下的磁盘",
-      }).toEqual(["OK", "OK", []]);
+      t.expect(
+        { first: await remove(), second: await remove(), disks: await scene.disks() },
+        {
+          en: "DeleteVolume was called twice. Both calls should succeed, and the disk should be gone",
+          zh: "调用了两次 DeleteVolume。两次都应成功，磁盘应已删除",
+        },
+      ).toEqual({ first: "OK", second: "OK", disks: [] });
     },
   );
 
@@ -167,8 +179,8 @@ export function createTests(lab: Builder): void {
           ids.push((await controller.createVolume(requestOf(name))).volume.volumeId),
         );
       t.expect(ids.slice(9), {
-        en: "The disks data-10 down to data-2 exist as vol-1 to vol-9. The ids that CreateVolume returns for data-1, data-100, a disk named vol-1, and data-5 again",
-        zh: "磁盘 data-10 到 data-2 已经存在，id 依次是 vol-1 到 vol-9。再为 data-1、data-100、名为 vol-1 的磁盘和 data-5 调用 CreateVolume，返回的 id",
+        en: "The disks data-10 down to data-2 exist, with the ids vol-1 to vol-9. CreateVolume should create new disks for the names data-1, data-100 and vol-1, and return the existing disk for data-5. Ids returned",
+        zh: "磁盘 data-10 到 data-2 已存在，id 依次是 vol-1 到 vol-9。CreateVolume 应为名称 data-1、data-100 和 vol-1 新建磁盘，并为 data-5 返回已有的磁盘。返回的 id",
       }).toEqual(["vol-10", "vol-11", "vol-12", "vol-6"]);
       const left = [...names.slice(1), "data-100", "vol-1"].map((name) => `disk ${name}`);
       for (const what of [
@@ -185,7 +197,7 @@ export function createTests(lab: Builder): void {
 
   lab.test(
     "create.options",
-    { en: "The disk gets the size and the options of the request", zh: "磁盘的大小和选项来自请求" },
+    { en: "The disk gets the requested size and options", zh: "磁盘的大小和选项来自请求" },
     async (t) => {
       for (const [capacityRange, gib] of [
         [{ requiredBytes: 1.5 * GiB, limitBytes: 8 * GiB }, 2],
@@ -203,8 +215,8 @@ export function createTests(lab: Builder): void {
         t.expect(
           { sizeBytes: disk?.sizeBytes, capacityBytes, performance: disk?.performance },
           {
-            en: `The disk's size, the size in the response and the disk's settings, for the capacityRange ${JSON.stringify(capacityRange)} and 3000 iops`,
-            zh: `capacityRange 为 ${JSON.stringify(capacityRange)}、iops 为 3000 时，磁盘的大小、响应里的大小和磁盘的设置`,
+            en: `The request has the capacityRange ${JSON.stringify(capacityRange)} and 3000 iops. The disk's size, the size in the response or the disk's settings are wrong`,
+            zh: `请求的 capacityRange 为 ${JSON.stringify(capacityRange)}，iops 为 3000。磁盘的大小、响应里的大小或磁盘的设置不正确`,
           },
         ).toEqual({
           sizeBytes: gib * GiB,
@@ -218,7 +230,7 @@ export function createTests(lab: Builder): void {
   lab.test(
     "create.any-failure",
     {
-      en: "An error of the cloud is passed on, and the call can be repeated",
+      en: "Cloud errors are passed on, and creating and deleting can be retried",
       zh: "云的错误要原样返回，调用可以重试",
     },
     (t) =>

@@ -83,7 +83,7 @@ export class DirectDriver {
     const state = code === "OK" ? "" : (await this.state()).join(", ") || "-";
     this.#t
       .expect(code, {
-        en: `${what} should succeed. What exists: ${state}${advice.en}`,
+        en: `${what} should succeed. Current state: ${state}${advice.en}`,
         zh: `${what} 应当成功。现有的资源：${state}${advice.zh}`,
       })
       .toBe("OK");
@@ -101,8 +101,8 @@ export class DirectDriver {
       state = await this.state();
     });
     const message: Text = {
-      en: `Disks, mounts and folders at the moment when ${what} reports success. Await every step, and don't hide its error`,
-      zh: `${what} 报告成功的那一刻，现有的磁盘、挂载和目录。每一步都要 await，也不要吞掉它的错误`,
+      en: `${what} reported success, but the disks, mounts and directories were not yet in the right state. Await every step, and don't hide its errors`,
+      zh: `${what} 已报告成功，但磁盘、挂载和目录的状态还不对。每一步都要 await，也不要吞掉它的错误`,
     };
     this.#t.expect(state, message).toEqual([...expected].sort());
   }

@@ -40,8 +40,8 @@ export function orderTests(lab: Builder): void {
       const scene = new StorageScene(t);
       await scene.reach("data", [web]);
       t.expect([...new Set(scene.play.calls)], {
-        en: "reconcileVolume for the claim data, which the pod web on n1 uses: the calls to the driver",
-        zh: "PVC data 由 n1 上的 Pod web 使用。reconcileVolume 对驱动的调用",
+        en: 'The pod web on n1 uses the claim "data". reconcileVolume should create, attach, stage and publish the volume, in that order',
+        zh: "n1 上的 Pod web 使用 PVC data。reconcileVolume 应依次创建、挂接、暂存并发布这个卷",
       }).toEqual([
         "CreateVolume csi-controller: OK",
         "ControllerPublishVolume csi-controller: OK",
@@ -54,7 +54,7 @@ export function orderTests(lab: Builder): void {
   lab.test(
     "order.down",
     {
-      en: "When the pod is gone, its volume goes back the same way",
+      en: "When the pod is gone, the volume is torn down in reverse order",
       zh: "Pod 结束之后，卷按相反的顺序撤回",
     },
     async (t) => {
@@ -62,8 +62,8 @@ export function orderTests(lab: Builder): void {
       await scene.reach("data", [web]);
       await scene.reach("data", []);
       t.expect([...accidents(scene), ...(await scene.left())], {
-        en: "The pod is gone, the claim is not. Only the disk may be left, on no node; and it must not be detached while it is mounted, since that costs data",
-        zh: "Pod 已经结束，PVC 还在。应当只剩下磁盘，不在任何节点上；而且不能在还有挂载时分离磁盘，那会丢数据",
+        en: "The pod is gone, but its claim remains. Only the disk should be left, attached to no node. It must be unmounted before it is detached, or data is lost",
+        zh: "Pod 已结束，但 PVC 还在。应只剩下磁盘，且不挂接在任何节点上。分离之前必须先卸载，否则会丢数据",
       }).toEqual(["disk pvc-data 10 GiB"]);
     },
   );
@@ -71,7 +71,7 @@ export function orderTests(lab: Builder): void {
   lab.test(
     "order.shared",
     {
-      en: "Of two pods on a node, the one that stays keeps the volume",
+      en: "When one of two pods on a node ends, the other keeps the volume",
       zh: "同一节点上的两个 Pod，留下的那个继续使用卷",
     },
     async (t) => {
@@ -80,16 +80,16 @@ export function orderTests(lab: Builder): void {
       scene.node.write(fileOf("web"), "hello");
       await scene.reach("data", [worker]);
       t.expect([...accidents(scene), ...(await scene.left())], {
-        en: "web and worker share the volume, then web ends. What is left",
-        zh: "web 和 worker 共用一个卷，之后 web 结束。剩下的东西",
+        en: "web and worker shared the volume, and then web ended. Only web's mount should be removed",
+        zh: "web 和 worker 共用一个卷，之后 web 结束。应只移除 web 的挂载",
       }).toEqual([
         "disk pvc-data 10 GiB on n1",
         "mount n1:/kubelet/plugins/pvc-data/globalmount",
         "mount n1:/kubelet/pods/worker/volumes/pvc-data/mount",
       ]);
       t.expect(scene.node.read(fileOf("worker")) ?? "nothing", {
-        en: "What worker reads in the file that web has written",
-        zh: "worker 读到的、由 web 写入的文件内容",
+        en: "worker should still be able to read the file that web wrote",
+        zh: "worker 应仍能读到 web 写入的文件",
       }).toBe("hello");
     },
   );
@@ -107,8 +107,8 @@ export function orderTests(lab: Builder): void {
       await scene.reach("data", [moved]);
       const file = scene.play.nodes.get("n2")!.read(fileOf("web")) ?? "nothing";
       t.expect([file, ...accidents(scene), ...(await scene.disks())], {
-        en: "The pod web moves from n1 to n2. What it reads there, and where the disk is. A disk for one node has to leave n1 first",
-        zh: "Pod web 从 n1 换到 n2。它在那里读到的内容，以及磁盘所在的节点。单节点的磁盘要先离开 n1",
+        en: "The pod web moved from n1 to n2, and should find its file there. A single-node disk has to be unmounted and detached from n1 first",
+        zh: "Pod web 从 n1 换到了 n2，在那里应能读到原来的文件。单节点的磁盘要先从 n1 卸载并分离",
       }).toEqual(["hello", "pvc-data 10 GiB on n2"]);
     },
   );
@@ -124,8 +124,8 @@ export function orderTests(lab: Builder): void {
       await scene.reach("data", [web]);
       await scene.reach("data", undefined);
       t.expect([...accidents(scene), ...(await scene.left())], {
-        en: "The pod and its claim are deleted at once. Disks, mounts and folders that are left",
-        zh: "Pod 和它的 PVC 同时删除。剩下的磁盘、挂载和目录",
+        en: "The pod and its claim were deleted together, so no disk, mount or directory should remain",
+        zh: "Pod 和它的 PVC 同时被删除，不应留下任何磁盘、挂载或目录",
       }).toEqual([]);
     },
   );
@@ -170,8 +170,8 @@ export function orderTests(lab: Builder): void {
         const sorted = (some?: readonly VolumeUser[]) =>
           some && [...new Set(some.map(({ pod, node }) => `${pod}@${node}`))].sort();
         t.expect(sorted(direct.records.get("data")), {
-          en: `The record of the claim after ${callOf(users)}`,
-          zh: `${callOf(users)} 之后这个 PVC 的记录`,
+          en: `After ${callOf(users)}, the claim's record should list exactly the wanted pods, or be gone if the claim was deleted`,
+          zh: `${callOf(users)} 之后，记录里应恰好是需要这个卷的 Pod；PVC 已删除时，记录也应删除`,
         }).toEqual(sorted(users));
       }
     },
@@ -179,7 +179,10 @@ export function orderTests(lab: Builder): void {
 
   lab.test(
     "order.undisturbed",
-    { en: "A pod that stays never loses its volume", zh: "留下的 Pod 一刻也不会失去它的卷" },
+    {
+      en: "A pod that keeps running never loses its volume",
+      zh: "留下的 Pod 一刻也不会失去它的卷",
+    },
     async (t) => {
       const direct = new DirectDriver(t, undefined, "driver");
       await direct.repeat(callOf([web, worker]), () => direct.reconcile("data", [web, worker]));
@@ -193,8 +196,8 @@ export function orderTests(lab: Builder): void {
       const users = [{ pod: "cron", node: "n1" }, worker];
       await direct.repeat(callOf(users), () => direct.reconcile("data", users));
       t.expect(unmounted, {
-        en: "What is unmounted when web ends, cron starts, and worker stays",
-        zh: "web 结束、cron 启动、worker 不变时，被卸载的路径",
+        en: "web ended, cron started, and worker kept running. Only web's path should have been unmounted",
+        zh: "web 结束，cron 启动，worker 继续运行。应只卸载 web 的路径",
       }).toEqual(["/kubelet/pods/web/volumes/pvc-data/mount"]);
     },
   );

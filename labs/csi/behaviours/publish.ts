@@ -73,7 +73,7 @@ export function publishTests(lab: Builder): void {
   lab.test(
     "publish.binds",
     {
-      en: "What the pod writes is on the volume",
+      en: "A pod's writes are stored on the volume",
       zh: "Pod 写入的内容保存在卷上",
     },
     async (t) => {
@@ -81,18 +81,21 @@ export function publishTests(lab: Builder): void {
       const id = await staged(scene);
       const code = await publish(scene, id, "web");
       scene.node.write(`${pathOf("web")}/a.txt`, "hello");
-      t.expect([code, scene.node.read(`${staging}/a.txt`) ?? "nothing"], {
-        en: "NodePublishVolume, then the pod writes hello to a.txt. The answer, and what a.txt on the staged volume says",
-        zh: "调用 NodePublishVolume 之后，Pod 把 hello 写进 a.txt。调用的结果，以及暂存的卷上 a.txt 的内容",
-      }).toEqual(["OK", "hello"]);
+      t.expect(
+        { code, "a.txt": scene.node.read(`${staging}/a.txt`) ?? "nothing" },
+        {
+          en: 'After NodePublishVolume, the pod wrote "hello" to a.txt. That file should appear on the staged volume',
+          zh: "NodePublishVolume 之后，Pod 把 hello 写进了 a.txt。暂存的卷上应能看到这个文件",
+        },
+      ).toEqual({ code: "OK", "a.txt": "hello" });
     },
   );
 
   lab.test(
     "publish.unstaged",
     {
-      en: "A volume that is not staged is FAILED_PRECONDITION",
-      zh: "卷还没有暂存：FAILED_PRECONDITION",
+      en: "Publishing a volume that is not staged fails with FAILED_PRECONDITION",
+      zh: "发布尚未暂存的卷，返回 FAILED_PRECONDITION",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -104,8 +107,8 @@ export function publishTests(lab: Builder): void {
           "no staging path given": await publish(scene, id, "web", { stagingTargetPath: "" }),
         },
         {
-          en: "The disk is attached, but not staged. Linux would bind the empty folder without complaint, and the pod would write to the node's own disk",
-          zh: "磁盘已挂接，但没有暂存。Linux 会毫无怨言地绑定那个空目录，Pod 的数据就写到了节点自己的磁盘上",
+          en: "The disk is attached but not staged, so NodePublishVolume should fail. Linux would bind the empty directory without an error, and the pod would write to the node's own disk",
+          zh: "磁盘已挂接但未暂存，NodePublishVolume 应报错。否则 Linux 会照常绑定那个空目录，Pod 的数据就写到了节点自己的磁盘上",
         },
       ).toEqual({
         "nothing is mounted at the staging path": "FAILED_PRECONDITION",
@@ -117,24 +120,29 @@ export function publishTests(lab: Builder): void {
   lab.test(
     "publish.repeat",
     {
-      en: "Published twice is mounted once; read-only instead is ALREADY_EXISTS",
-      zh: "发布两次只挂载一次；改为只读则是 ALREADY_EXISTS",
+      en: "Publishing twice mounts once, and publishing with other options fails with ALREADY_EXISTS",
+      zh: "发布两次只挂载一次；改用其他选项则返回 ALREADY_EXISTS",
     },
     async (t) => {
       const scene = new StorageScene(t);
       const id = await staged(scene);
       t.expect(
-        [
-          await publish(scene, id, "web"),
-          await publish(scene, id, "web"),
-          await publish(scene, id, "web", { readonly: true }),
-          await scene.mounts(),
-        ],
         {
-          en: "NodePublishVolume for the pod web: twice, and then read-only at the same path; and all mounts",
-          zh: "为 Pod web 调用 NodePublishVolume：先两次，再在同一路径以只读方式调用一次；以及所有挂载",
+          first: await publish(scene, id, "web"),
+          second: await publish(scene, id, "web"),
+          "read-only": await publish(scene, id, "web", { readonly: true }),
+          mounts: await scene.mounts(),
         },
-      ).toEqual(["OK", "OK", "ALREADY_EXISTS", [staging, pathOf("web")]]);
+        {
+          en: "NodePublishVolume was called twice for the pod web, and then once more as read-only. Only the last call should fail, and the pod should have one mount",
+          zh: "为 Pod web 调用了两次 NodePublishVolume，随后又以只读方式调用一次。应只有最后一次报错，且该 Pod 只有一个挂载",
+        },
+      ).toEqual({
+        first: "OK",
+        second: "OK",
+        "read-only": "ALREADY_EXISTS",
+        mounts: [staging, pathOf("web")],
+      });
     },
   );
 
@@ -155,8 +163,8 @@ export function publishTests(lab: Builder): void {
         const id = await staged(scene);
         await publish(scene, id, "web", { mode });
         t.expect<string>(await publish(scene, id, "worker", { mode }), {
-          en: `The pod web has the volume, and NodePublishVolume is called for the pod worker. Access mode ${mode}`,
-          zh: `Pod web 正在使用这个卷，再为 Pod worker 调用 NodePublishVolume。访问模式是 ${mode}`,
+          en: `The pod web has the volume, and the access mode is ${mode}. Publishing it for a second pod should succeed only if that mode allows sharing`,
+          zh: `Pod web 正在使用这个卷，访问模式是 ${mode}。只有该模式允许共享时，为第二个 Pod 发布才应成功`,
         }).toBe(codes[mode]);
       }
     },
@@ -165,7 +173,7 @@ export function publishTests(lab: Builder): void {
   lab.test(
     "unpublish.repeat",
     {
-      en: "NodeUnpublishVolume leaves neither mount nor folder, and can be repeated",
+      en: "NodeUnpublishVolume removes the mount and the directory, and can be repeated",
       zh: "NodeUnpublishVolume 不留下挂载和目录，也可以重复调用",
     },
     async (t) => {
@@ -173,24 +181,24 @@ export function publishTests(lab: Builder): void {
       const id = await staged(scene);
       await publish(scene, id, "web");
       t.expect(
-        [
-          await unpublish(scene, id, "web"),
-          await unpublish(scene, id, "web"),
-          scene.node.exists(pathOf("web")) ? "the folder is there" : "the folder is gone",
-          await scene.mounts(),
-        ],
         {
-          en: "NodeUnpublishVolume twice; what has become of the pod's folder; and the mounts that are left",
-          zh: "NodeUnpublishVolume 调用两次的结果；Pod 的目录是否还在；以及剩下的挂载",
+          first: await unpublish(scene, id, "web"),
+          second: await unpublish(scene, id, "web"),
+          directory: scene.node.exists(pathOf("web")) ? "still there" : "removed",
+          mounts: await scene.mounts(),
         },
-      ).toEqual(["OK", "OK", "the folder is gone", [staging]]);
+        {
+          en: "NodeUnpublishVolume was called twice. Both calls should succeed, the pod's directory should be gone, and only the staging mount should remain",
+          zh: "调用了两次 NodeUnpublishVolume。两次都应成功，Pod 的目录应已删除，只剩暂存路径上的挂载",
+        },
+      ).toEqual({ first: "OK", second: "OK", directory: "removed", mounts: [staging] });
     },
   );
 
   lab.test(
     "unpublish.crash",
     {
-      en: "A driver that crashed after unmounting still has to remove the folder",
+      en: "A driver that crashed after unmounting still removes the directory",
       zh: "驱动卸载之后崩溃，重试时还要删除目录",
     },
     async (t) => {
@@ -199,17 +207,23 @@ export function publishTests(lab: Builder): void {
       await publish(scene, id, "web");
       scene.play.crashAfter("n1", 1);
       await unpublish(scene, id, "web");
-      t.expect([await unpublish(scene, id, "web"), scene.node.exists(pathOf("web"))], {
-        en: "The driver unmounts and crashes. Kubernetes calls again: the answer, and whether the folder is still there",
-        zh: "驱动卸载后崩溃，Kubernetes 再调用一次：这次的结果，以及目录是否还在",
-      }).toEqual(["OK", false]);
+      t.expect(
+        {
+          code: await unpublish(scene, id, "web"),
+          directoryExists: scene.node.exists(pathOf("web")),
+        },
+        {
+          en: "The driver crashed after unmounting, so Kubernetes called again. The second call should succeed and remove the directory",
+          zh: "驱动卸载后崩溃，Kubernetes 于是再次调用。这次调用应当成功，并删除目录",
+        },
+      ).toEqual({ code: "OK", directoryExists: false });
     },
   );
 
   lab.test(
     "publish.fields",
     {
-      en: "A request that lacks a required field is INVALID_ARGUMENT",
+      en: "A request without a required field fails with INVALID_ARGUMENT",
       zh: "缺少必填字段的请求，返回 INVALID_ARGUMENT",
     },
     async (t) => {
@@ -217,13 +231,13 @@ export function publishTests(lab: Builder): void {
       await mountDisk(direct.nodes.n1, await direct.disk("data", "n1"));
       for (const change of [{ volumeId: "" }, { targetPath: "" }, { volumeCapability: undefined }])
         t.expect(await direct.outcome(publishCall(change)), {
-          en: `NodePublishVolume without ${Object.keys(change).join()}`,
-          zh: `缺少 ${Object.keys(change).join()} 的 NodePublishVolume`,
+          en: `NodePublishVolume without ${Object.keys(change).join()} should fail with INVALID_ARGUMENT`,
+          zh: `缺少 ${Object.keys(change).join()} 时，NodePublishVolume 应返回 INVALID_ARGUMENT`,
         }).toBe("INVALID_ARGUMENT");
       await direct.repeat("NodePublishVolume", publishCall());
       t.expect(await direct.outcome(publishCall({ stagingTargetPath: "" })), {
-        en: "NodePublishVolume without stagingTargetPath, for a pod that has the volume already",
-        zh: "Pod 已经有这个卷，再调用一次缺少 stagingTargetPath 的 NodePublishVolume",
+        en: "NodePublishVolume without stagingTargetPath should fail with FAILED_PRECONDITION, even if the pod already has the volume",
+        zh: "缺少 stagingTargetPath 时，即使 Pod 已经有这个卷，NodePublishVolume 也应返回 FAILED_PRECONDITION",
       }).toBe("FAILED_PRECONDITION");
     },
   );
@@ -231,7 +245,7 @@ export function publishTests(lab: Builder): void {
   lab.test(
     "publish.read-only",
     {
-      en: "A read-only mount has its own options, and isn't a writable one",
+      en: "A read-only mount has its own options, and does not satisfy a writable request",
       zh: "只读挂载有自己的选项，不能当作可写挂载",
     },
     async (t) => {
@@ -240,8 +254,8 @@ export function publishTests(lab: Builder): void {
       for (const what of ["NodePublishVolume(readonly)", "NodePublishVolume(readonly, repeated)"])
         await direct.repeat(what, publishCall({ readonly: true }));
       t.expect((await direct.nodes.n1.list()).slice(1), {
-        en: "The pod's mount after a read-only NodePublishVolume",
-        zh: "以只读方式调用 NodePublishVolume 之后，Pod 的挂载",
+        en: "A read-only NodePublishVolume should bind the staging path with read-only options",
+        zh: "以只读方式调用 NodePublishVolume 时，应使用只读选项绑定暂存路径",
       }).toEqual([
         {
           device: staging,
@@ -250,8 +264,8 @@ export function publishTests(lab: Builder): void {
         },
       ]);
       t.expect(await direct.outcome(publishCall()), {
-        en: "A writable NodePublishVolume at a path that is mounted read-only. The mount has all requested options, but also ro",
-        zh: "路径已经以只读方式挂载，再以可写方式调用 NodePublishVolume。请求的选项它都有，但还多了 ro",
+        en: "The path is mounted read-only, so a writable NodePublishVolume should fail. The existing mount has all the requested options, but also ro",
+        zh: "该路径已以只读方式挂载，再以可写方式调用 NodePublishVolume 应报错。已有的挂载虽然包含请求的全部选项，但还多了 ro",
       }).toBe("ALREADY_EXISTS");
       await direct.expectAfter("NodePublishVolume(readonly)", publishCall({ readonly: true }), [
         "disk data on n1",
@@ -261,13 +275,13 @@ export function publishTests(lab: Builder): void {
       t.expect(
         await direct.outcome(publishCall({ readonly: true, targetPath: pathOf("worker") })),
         {
-          en: "A read-only NodePublishVolume for a second pod, with the access mode SINGLE_NODE_WRITER",
-          zh: "访问模式为 SINGLE_NODE_WRITER，以只读方式为第二个 Pod 调用 NodePublishVolume",
+          en: "With the access mode SINGLE_NODE_WRITER, a second pod should be rejected even if it asks for read-only access",
+          zh: "访问模式为 SINGLE_NODE_WRITER 时，即使第二个 Pod 只要求只读，也应拒绝",
         },
       ).toBe("FAILED_PRECONDITION");
       t.expect(direct.nodes.n1.emptyFolders, {
-        en: "Empty folders after that refusal. Check first, and create the directory last",
-        zh: "这次拒绝之后留下的空目录。应当先检查，最后再创建目录",
+        en: "The rejected call should leave no empty directory behind. Do all the checks before you create it",
+        zh: "被拒绝的调用不应留下空目录。请先做完所有检查，再创建目录",
       }).toEqual([]);
     },
   );
@@ -286,8 +300,8 @@ export function publishTests(lab: Builder): void {
         const volumeId = await direct.disk(name, "n1");
         const call = publishCall({ volumeId, stagingTargetPath, targetPath });
         t.expect(await direct.outcome(call), {
-          en: `NodePublishVolume while nothing is mounted at ${stagingTargetPath}. Other volumes on the node: ${state.join(", ") || "none"}`,
-          zh: `${stagingTargetPath} 上还没有挂载时调用 NodePublishVolume。节点上的其他卷：${state.join("、") || "无"}`,
+          en: `Nothing is mounted at ${stagingTargetPath}, so NodePublishVolume should fail. Other volumes on the node: ${state.join(", ") || "none"}`,
+          zh: `${stagingTargetPath} 上没有挂载，NodePublishVolume 应报错。节点上的其他卷：${state.join("、") || "无"}`,
         }).toBe("FAILED_PRECONDITION");
         await mountDisk(direct.nodes.n1, volumeId, stagingTargetPath);
         state.push(`disk ${name} on n1`, `mount n1:${stagingTargetPath}`, `mount n1:${targetPath}`);
@@ -308,7 +322,7 @@ export function publishTests(lab: Builder): void {
   lab.test(
     "publish.any-failure",
     {
-      en: "An error on the node is passed on, and publishing can be repeated",
+      en: "Errors on the node are passed on, and publishing can be retried",
       zh: "节点上的错误要原样返回，发布可以重试",
     },
     (t) =>

@@ -25,8 +25,8 @@ export function refuseTests(lab: Builder): void {
   lab.test(
     "refuse.size",
     {
-      en: "The name of a disk that does not fit the size is ALREADY_EXISTS",
-      zh: "名称已有磁盘，但大小不符：ALREADY_EXISTS",
+      en: "Reusing a name with an incompatible size fails with ALREADY_EXISTS",
+      zh: "名称已有磁盘但大小不符时，返回 ALREADY_EXISTS",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -38,8 +38,8 @@ export function refuseTests(lab: Builder): void {
           "at least 5 GiB": sized(5 * GiB),
         }),
         {
-          en: "The disk data has 10 GiB. Then CreateVolume(data) with three other sizes",
-          zh: "磁盘 data 有 10 GiB，再用三种大小调用 CreateVolume(data)",
+          en: 'The disk "data" has 10 GiB. CreateVolume with the same name should succeed only if 10 GiB fits the requested range',
+          zh: "磁盘 data 有 10 GiB。用同一个名称再次调用 CreateVolume，只有 10 GiB 在请求的范围内才应成功",
         },
       ).toEqual({
         "at least 20 GiB": "ALREADY_EXISTS",
@@ -52,8 +52,8 @@ export function refuseTests(lab: Builder): void {
   lab.test(
     "refuse.use",
     {
-      en: "The name of a disk that was created for another use is ALREADY_EXISTS",
-      zh: "名称已有磁盘，但用途不同：ALREADY_EXISTS",
+      en: "Reusing a name with different capabilities fails with ALREADY_EXISTS",
+      zh: "名称已有磁盘但能力不同时，返回 ALREADY_EXISTS",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -62,8 +62,8 @@ export function refuseTests(lab: Builder): void {
       t.expect(
         await outcomes(scene, { "for many nodes": requestOf("data", { volumeCapabilities }) }),
         {
-          en: "The disk data was created for one node. Then CreateVolume(data) for many nodes",
-          zh: "磁盘 data 是为单个节点创建的，再为多个节点调用 CreateVolume(data)",
+          en: 'The disk "data" was created for a single node. CreateVolume with the same name for multiple nodes should fail',
+          zh: "磁盘 data 是为单个节点创建的。用同一个名称请求多节点的卷，CreateVolume 应报错",
         },
       ).toEqual({ "for many nodes": "ALREADY_EXISTS" });
     },
@@ -72,32 +72,35 @@ export function refuseTests(lab: Builder): void {
   lab.test(
     "refuse.range",
     {
-      en: "A size that no disk can have is OUT_OF_RANGE",
-      zh: "没有磁盘能满足的大小：OUT_OF_RANGE",
+      en: "An impossible size fails with OUT_OF_RANGE",
+      zh: "大小无法满足时，返回 OUT_OF_RANGE",
     },
     async (t) => {
       const scene = new StorageScene(t);
       t.expect(
-        [
-          await outcomes(scene, {
+        {
+          codes: await outcomes(scene, {
             "exactly 1.5 GiB": sized(1.5 * GiB, 1.5 * GiB),
             "a million GiB": sized(1_000_000 * GiB),
           }),
-          await scene.disks(),
-        ],
-        {
-          en: "The cloud only has disks of whole GiB, up to 64 TiB. Answers, and the disks after them",
-          zh: "云只提供整 GiB 的磁盘，最大 64 TiB。调用的结果，以及之后的磁盘",
+          disks: await scene.disks(),
         },
-      ).toEqual([{ "exactly 1.5 GiB": "OUT_OF_RANGE", "a million GiB": "OUT_OF_RANGE" }, []]);
+        {
+          en: "The cloud offers only whole GiB, up to 64 TiB. Both requests should fail with OUT_OF_RANGE, and create no disk",
+          zh: "云只提供整 GiB 的磁盘，最大 64 TiB。两个请求都应返回 OUT_OF_RANGE，且不创建磁盘",
+        },
+      ).toEqual({
+        codes: { "exactly 1.5 GiB": "OUT_OF_RANGE", "a million GiB": "OUT_OF_RANGE" },
+        disks: [],
+      });
     },
   );
 
   lab.test(
     "refuse.source",
     {
-      en: "A volume can begin as a copy; of what does not exist, it is NOT_FOUND",
-      zh: "卷可以从副本开始；来源不存在时返回 NOT_FOUND",
+      en: "A volume can be a copy, and a missing source fails with NOT_FOUND",
+      zh: "卷可以从来源复制；来源不存在时返回 NOT_FOUND",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -111,8 +114,8 @@ export function refuseTests(lab: Builder): void {
         "a blank disk with the name of the copy": requestOf("copy"),
       });
       t.expect(codes, {
-        en: "CreateVolume with a volumeContentSource",
-        zh: "带 volumeContentSource 的 CreateVolume",
+        en: "CreateVolume with a volumeContentSource should succeed if the source exists, and fail with NOT_FOUND otherwise",
+        zh: "CreateVolume 带有 volumeContentSource 时，来源存在就应成功，否则应返回 NOT_FOUND",
       }).toEqual({
         "copy of a volume that does not exist": "NOT_FOUND",
         "copy of data": "OK",
@@ -123,8 +126,8 @@ export function refuseTests(lab: Builder): void {
         ({ sourceId }) => sourceId ?? "blank",
       );
       t.expect(sources, {
-        en: "What each of the disks was filled with",
-        zh: "两块磁盘各自用什么填充",
+        en: "The original disk should be blank, and the copy should have been created from it. Source of each disk",
+        zh: "原磁盘应是空白的，副本应从它复制而来。各磁盘的来源",
       }).toEqual(["blank", volumeId]);
     },
   );
@@ -141,10 +144,13 @@ export function refuseTests(lab: Builder): void {
       const code = await scene.outcome("DeleteVolume(data)", ({ controller }) =>
         controller.deleteVolume({ volumeId }),
       );
-      t.expect([code, await scene.disks()], {
-        en: "DeleteVolume of a disk that is attached to n1. Without an error, Kubernetes would forget the disk, and it would cost money forever",
-        zh: "磁盘还挂接在 n1 上时调用 DeleteVolume。如果不报错，Kubernetes 就会忘掉这块磁盘，而它会一直计费",
-      }).toEqual(["FAILED_PRECONDITION", ["data 10 GiB on n1"]]);
+      t.expect(
+        { code, disks: await scene.disks() },
+        {
+          en: "The disk is attached to n1, so DeleteVolume should fail and keep it. If the call reported success, Kubernetes would forget a disk that still costs money",
+          zh: "磁盘还挂接在 n1 上，DeleteVolume 应报错并保留它。如果报告成功，Kubernetes 就会忘掉这块仍在计费的磁盘",
+        },
+      ).toEqual({ code: "FAILED_PRECONDITION", disks: ["data 10 GiB on n1"] });
     },
   );
 
@@ -170,8 +176,8 @@ export function refuseTests(lab: Builder): void {
         requestOf("copy", { ...small, capacityRange: { limitBytes: 5 * GiB } }),
         "OUT_OF_RANGE",
         {
-          en: "CreateVolume of at most 5 GiB, from a snapshot of 10 GiB",
-          zh: "用 10 GiB 的快照创建最大 5 GiB 的卷",
+          en: "CreateVolume asked for at most 5 GiB from a 10 GiB snapshot, which should fail",
+          zh: "CreateVolume 要求用 10 GiB 的快照创建最大 5 GiB 的卷，应当报错",
         },
       );
       const create = async (what: string) => {
@@ -182,8 +188,8 @@ export function refuseTests(lab: Builder): void {
             ({ volume } = await controller.createVolume(requestOf("copy", small))),
         );
         t.expect(volume, {
-          en: `The volume that ${what} returns. It asks for at least 1 GiB, from a snapshot of 10 GiB`,
-          zh: `${what} 返回的卷。请求要求至少 1 GiB，来源是 10 GiB 的快照`,
+          en: `${what} asks for at least 1 GiB from a 10 GiB snapshot, so it should return the 10 GiB copy`,
+          zh: `${what} 要求至少 1 GiB，来源是 10 GiB 的快照，所以应返回 10 GiB 的副本`,
         }).toEqual({
           volumeId: "vol-3",
           capacityBytes: 10 * GiB,
@@ -195,16 +201,16 @@ export function refuseTests(lab: Builder): void {
         requestOf("copy", { volumeContentSource: { volume: { volumeId } } }),
         "ALREADY_EXISTS",
         {
-          en: "CreateVolume(copy) from a volume, when the disk copy was made from a snapshot",
-          zh: "磁盘 copy 来自快照，再以另一个卷为来源调用 CreateVolume(copy)",
+          en: 'The disk "copy" was created from a snapshot. CreateVolume with the same name and a different source should fail',
+          zh: "磁盘 copy 来自快照。用同一个名称、不同的来源调用 CreateVolume，应当报错",
         },
       );
       await direct.repeat("CreateVolume(blank)", ({ controller }) =>
         controller.createVolume(requestOf("blank")),
       );
       await expectCode(requestOf("blank", small), "ALREADY_EXISTS", {
-        en: "CreateVolume(blank) from a snapshot, when the disk blank was created empty",
-        zh: "磁盘 blank 是空白创建的，再以快照为来源调用 CreateVolume(blank)",
+        en: 'The disk "blank" was created empty. CreateVolume with the same name and a snapshot as its source should fail',
+        zh: "磁盘 blank 是空白创建的。用同一个名称、以快照为来源调用 CreateVolume，应当报错",
       });
       await direct.cloud.deleteSnapshot(snapshotId);
       await create("CreateVolume(copy, after the snapshot was deleted)");
@@ -214,8 +220,8 @@ export function refuseTests(lab: Builder): void {
   lab.test(
     "refuse.existing",
     {
-      en: "An existing disk is compared with the range and the parameters",
-      zh: "已有的磁盘要与大小范围和参数比较",
+      en: "An existing disk must match the requested range and parameters",
+      zh: "已有的磁盘必须符合请求的大小范围和参数",
     },
     async (t) => {
       const direct = new DirectDriver(t);
@@ -238,8 +244,8 @@ export function refuseTests(lab: Builder): void {
             controller.createVolume(requestOf("data", change)),
           ),
           {
-            en: `The disk data has 10 GiB (${10 * GiB} bytes), for one node, without parameters. CreateVolume(data) with ${JSON.stringify(change)}`,
-            zh: `磁盘 data 有 10 GiB（${10 * GiB} 字节），供单个节点使用，没有参数。用 ${JSON.stringify(change)} 调用 CreateVolume(data)`,
+            en: `The disk "data" has 10 GiB (${10 * GiB} bytes), for a single node, with no parameters. CreateVolume with the same name and ${JSON.stringify(change)} returned the wrong code`,
+            zh: `磁盘 data 有 10 GiB（${10 * GiB} 字节），供单个节点使用，没有参数。用同一个名称和 ${JSON.stringify(change)} 调用 CreateVolume，返回的 code 不正确`,
           },
         ).toBe(expected);
     },

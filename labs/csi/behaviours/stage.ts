@@ -45,14 +45,17 @@ export function stageTests(lab: Builder): void {
     async (t) => {
       const scene = new StorageScene(t);
       const id = await scene.attached();
-      t.expect([await stage(scene, id, "xfs"), await scene.mounts()], {
-        en: "The answer, and the paths on n1 at which something is mounted",
-        zh: "调用的结果，以及 n1 上有挂载的路径",
-      }).toEqual(["OK", [staging]]);
+      t.expect(
+        { code: await stage(scene, id, "xfs"), mounts: await scene.mounts() },
+        {
+          en: "NodeStageVolume should succeed, and mount the disk at the staging path",
+          zh: "NodeStageVolume 应当成功，并把磁盘挂载到暂存路径",
+        },
+      ).toEqual({ code: "OK", mounts: [staging] });
       const device = (await scene.node.findDevice(id)) ?? "";
       t.expect(await scene.node.getDiskFormat(device), {
-        en: "Its file system. The request says fsType: xfs",
-        zh: "磁盘上的文件系统。请求里写着 fsType: xfs",
+        en: "The request has fsType xfs, so the disk should be formatted with that file system",
+        zh: "请求的 fsType 是 xfs，磁盘应格式化为这种文件系统",
       }).toBe("xfs");
     },
   );
@@ -60,7 +63,7 @@ export function stageTests(lab: Builder): void {
   lab.test(
     "stage.crash",
     {
-      en: "A driver that crashed after formatting still has to mount",
+      en: "A driver that crashed after formatting still mounts the disk",
       zh: "驱动格式化之后崩溃，重试时还要完成挂载",
     },
     async (t) => {
@@ -68,10 +71,13 @@ export function stageTests(lab: Builder): void {
       const id = await scene.attached();
       scene.play.crashAfter("n1", 1);
       await stage(scene, id);
-      t.expect([await stage(scene, id), await scene.mounts()], {
-        en: "The driver formats the disk and crashes. Kubernetes calls again: the answer, and what is mounted",
-        zh: "驱动格式化磁盘后崩溃，Kubernetes 再调用一次：这次的结果，以及有挂载的路径",
-      }).toEqual(["OK", [staging]]);
+      t.expect(
+        { code: await stage(scene, id), mounts: await scene.mounts() },
+        {
+          en: "The driver crashed after formatting the disk, so Kubernetes called again. The second call should succeed and mount it",
+          zh: "驱动格式化磁盘后崩溃，Kubernetes 于是再次调用。这次调用应当成功，并完成挂载",
+        },
+      ).toEqual({ code: "OK", mounts: [staging] });
     },
   );
 
@@ -89,8 +95,8 @@ export function stageTests(lab: Builder): void {
       await unstage(scene, id);
       await stage(scene, id);
       t.expect(scene.node.read(`${staging}/orders.db`) ?? "the file is gone", {
-        en: "A pod has written a file. Then the volume is unstaged and staged again, as when the pod restarts on this node. What is in the file now",
-        zh: "Pod 写了一个文件，之后卷被取消暂存，又重新暂存（Pod 重启时就是这样）。此时文件的内容",
+        en: "A pod wrote a file, and the volume was then unstaged and staged again. The file should still be there, so a disk with a file system must not be formatted",
+        zh: "Pod 写入文件后，卷被取消暂存，又重新暂存。文件应当还在，所以不能格式化已有文件系统的磁盘",
       }).toBe("42 orders");
     },
   );
@@ -98,24 +104,31 @@ export function stageTests(lab: Builder): void {
   lab.test(
     "stage.repeat",
     {
-      en: "Staged twice is mounted once",
+      en: "Staging twice mounts the disk once",
       zh: "暂存两次，只挂载一次",
     },
     async (t) => {
       const scene = new StorageScene(t);
       const id = await scene.attached();
-      t.expect([await stage(scene, id), await stage(scene, id), await scene.mounts()], {
-        en: "NodeStageVolume twice. Linux would put a second mount on top of the first, and one unmount would then not be enough",
-        zh: "NodeStageVolume 调用两次。Linux 会把第二次挂载叠在第一次上面，之后卸载一次就不够了",
-      }).toEqual(["OK", "OK", [staging]]);
+      t.expect(
+        {
+          first: await stage(scene, id),
+          second: await stage(scene, id),
+          mounts: await scene.mounts(),
+        },
+        {
+          en: "NodeStageVolume was called twice. Both calls should succeed, with a single mount. Linux would stack a second mount on the first, and one unmount would not be enough",
+          zh: "调用了两次 NodeStageVolume。两次都应成功，且只挂载一次。否则 Linux 会把第二次挂载叠在第一次上面，卸载一次就不够了",
+        },
+      ).toEqual({ first: "OK", second: "OK", mounts: [staging] });
     },
   );
 
   lab.test(
     "stage.refuses",
     {
-      en: "Not attached is NOT_FOUND; staged for another use is ALREADY_EXISTS",
-      zh: "没有挂接：NOT_FOUND；已暂存但用途不同：ALREADY_EXISTS",
+      en: "Staging fails for a disk that is not attached, or is already staged with other options",
+      zh: "磁盘未挂接，或已用其他选项暂存时，暂存失败",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -128,8 +141,8 @@ export function stageTests(lab: Builder): void {
           "no volumeId": await stage(scene, ""),
         },
         {
-          en: "A disk is staged as ext4. Then three more calls with the same staging path",
-          zh: "一块磁盘已经以 ext4 暂存，再用同一个暂存路径调用三次",
+          en: "A disk is staged as ext4. Each of these further calls with the same staging path should fail with the right code",
+          zh: "一块磁盘已经以 ext4 暂存。下列使用同一暂存路径的调用都应失败，并返回正确的 code",
         },
       ).toEqual({
         "a disk that is not on n1": "NOT_FOUND",
@@ -142,17 +155,24 @@ export function stageTests(lab: Builder): void {
   lab.test(
     "unstage.repeat",
     {
-      en: "Unstaging succeeds also when nothing is mounted",
+      en: "Unstaging succeeds even if nothing is mounted",
       zh: "没有挂载时，NodeUnstageVolume 也算成功",
     },
     async (t) => {
       const scene = new StorageScene(t);
       const id = await scene.attached();
       await stage(scene, id);
-      t.expect([await unstage(scene, id), await unstage(scene, id), await scene.mounts()], {
-        en: "NodeUnstageVolume twice, and what is mounted then",
-        zh: "NodeUnstageVolume 调用两次的结果，以及此时有挂载的路径",
-      }).toEqual(["OK", "OK", []]);
+      t.expect(
+        {
+          first: await unstage(scene, id),
+          second: await unstage(scene, id),
+          mounts: await scene.mounts(),
+        },
+        {
+          en: "NodeUnstageVolume was called twice. Both calls should succeed, and nothing should be mounted",
+          zh: "调用了两次 NodeUnstageVolume。两次都应成功，且不再有任何挂载",
+        },
+      ).toEqual({ first: "OK", second: "OK", mounts: [] });
     },
   );
 
@@ -167,8 +187,8 @@ export function stageTests(lab: Builder): void {
       await direct.disk("data", "n1");
       for (const change of [{ stagingTargetPath: "" }, { volumeCapability: undefined }])
         t.expect(await direct.outcome(stageCall(change)), {
-          en: `NodeStageVolume without ${Object.keys(change).join()}`,
-          zh: `缺少 ${Object.keys(change).join()} 的 NodeStageVolume`,
+          en: `NodeStageVolume without ${Object.keys(change).join()} should fail with INVALID_ARGUMENT`,
+          zh: `缺少 ${Object.keys(change).join()} 时，NodeStageVolume 应返回 INVALID_ARGUMENT`,
         }).toBe("INVALID_ARGUMENT");
     },
   );
@@ -185,14 +205,14 @@ export function stageTests(lab: Builder): void {
       const device = (await n1.findDevice(await direct.disk("data", "n1"))) ?? "";
       await direct.repeat("NodeStageVolume", stageCall());
       t.expect(await n1.getDiskFormat(device), {
-        en: "The file system after a request without fsType",
-        zh: "请求里没有 fsType 时，得到的文件系统",
+        en: "The request has no fsType, so the disk should be formatted as ext4",
+        zh: "请求里没有 fsType，磁盘应格式化为 ext4",
       }).toBe("ext4");
       await direct.repeat("NodeUnstageVolume", unstageCall());
       await direct.outcome(stageCall({ volumeCapability: capabilityOf(undefined, "xfs") }));
       t.expect(await n1.getDiskFormat(device), {
-        en: "The file system of an ext4 disk after NodeStageVolume with fsType xfs. Formatting it would delete its files",
-        zh: "磁盘上已有 ext4，再以 fsType xfs 调用 NodeStageVolume 之后的文件系统。重新格式化会删掉上面的文件",
+        en: "The disk already has ext4, and the request asks for xfs. It should stay ext4, because formatting would delete its files",
+        zh: "磁盘上已有 ext4，而请求要求 xfs。它应保持 ext4，因为重新格式化会删掉上面的文件",
       }).toBe("ext4");
     },
   );
@@ -210,8 +230,8 @@ export function stageTests(lab: Builder): void {
       const volumeCapability = withFlags("noatime");
       await direct.repeat("NodeStageVolume", stageCall({ volumeCapability }));
       t.expect((await direct.nodes.n1.list())[0]?.opts, {
-        en: "The options of the mount, for the mountFlags noatime",
-        zh: "mountFlags 为 noatime 时，挂载的选项",
+        en: "The request has the mount flag noatime. The mount should have the options that mountOptions returns",
+        zh: "请求的 mountFlags 为 noatime，挂载的选项应与 mountOptions 的返回值一致",
       }).toEqual(mountOptions(volumeCapability));
       for (const [flags, expected] of [
         [["noatime"], "OK"],
@@ -219,8 +239,8 @@ export function stageTests(lab: Builder): void {
         [["noatime", "sync"], "ALREADY_EXISTS"],
       ] as const)
         t.expect(await direct.outcome(stageCall({ volumeCapability: withFlags(...flags) })), {
-          en: `The volume is staged with the mountFlags [noatime]. NodeStageVolume with [${flags.join(", ")}]`,
-          zh: `卷已经以 mountFlags [noatime] 暂存，再以 [${flags.join(", ")}] 调用 NodeStageVolume`,
+          en: `The volume is staged with the mountFlags [noatime]. NodeStageVolume with [${flags.join(", ")}] should succeed only if the options are identical`,
+          zh: `卷已经以 mountFlags [noatime] 暂存。再以 [${flags.join(", ")}] 调用 NodeStageVolume，只有选项完全相同才应成功`,
         }).toBe(expected);
     },
   );
@@ -261,7 +281,7 @@ export function stageTests(lab: Builder): void {
   lab.test(
     "stage.any-failure",
     {
-      en: "An error on the node is passed on, and never costs a file",
+      en: "Errors on the node are passed on, and never cause data loss",
       zh: "节点上的错误要原样返回，也绝不能因此丢文件",
     },
     (t) =>
@@ -276,8 +296,8 @@ export function stageTests(lab: Builder): void {
           await direct.expectAfter("NodeUnstageVolume", unstageCall(), ["disk data on n1"]);
           await direct.expectAfter("NodeStageVolume", stageCall(), mounted);
           t.expect(n1.read(`${staging}/orders.db`) ?? "the file is gone", {
-            en: "A file on the volume, after it was unstaged and staged again. An error from getDiskFormat doesn't mean that the disk is blank",
-            zh: "卷取消暂存又重新暂存之后，上面的文件。getDiskFormat 出错，不代表磁盘是空白的",
+            en: "The file should survive being unstaged and staged again. An error from getDiskFormat doesn't mean that the disk is blank",
+            zh: "卷取消暂存又重新暂存之后，文件应当还在。getDiskFormat 出错，不代表磁盘是空白的",
           }).toBe("42 orders");
         },
         { perName: 2 },

@@ -59,7 +59,7 @@ export class StorageScene {
     });
     if (code === "OK") return value as T;
     return this.#t.fail({
-      en: `${what} has to succeed here, but the answer was ${code}`,
+      en: `${what} should have succeeded, but returned ${code}`,
       zh: `${what} 此时应当成功，结果却是 ${code}`,
     });
   }
@@ -115,7 +115,7 @@ export class StorageScene {
     if (this.play.isFulfilled) return;
     const refused = this.play.calls.findLast((call) => !call.endsWith(": OK")) ?? "–";
     this.#t.fail({
-      en: `reconcileVolume is called again and again for 10 s, and never succeeds. The last call that was refused: ${refused}`,
+      en: `reconcileVolume was retried for 10 s and never succeeded. The last call that failed was ${refused}`,
       zh: `10 秒内反复调用 reconcileVolume，始终没有成功。最后一次被拒绝的调用：${refused}`,
     });
   }

@@ -34,16 +34,17 @@ const capabilities = [
   "SINGLE_NODE_MULTI_WRITER",
 ];
 
-/** A part of a list. */
+/** The pagination fields of a list request. */
 interface Page {
   readonly maxEntries?: number;
-  /** The `nextToken` of the page before. */
+  /** The `nextToken` from the previous page. */
   readonly startingToken?: string;
 }
 
 /**
- * The driver's controller service: your functions of stages 1 to 3, and the other calls that a complete driver answers. It keeps nothing in memory: after
- * a crash, only the cloud still knows what was done. Given.
+ * The driver's controller service. It uses your functions from stages 1 to 3, and implements the
+ * remaining calls of a complete driver. It keeps no state in memory, so it can crash at any time.
+ * Given.
  */
 export class ControllerServer implements CSIController {
   readonly #cloud: CloudDisks;

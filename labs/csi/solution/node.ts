@@ -18,7 +18,10 @@ const capabilities = [
   "SINGLE_NODE_MULTI_WRITER",
 ];
 
-/** The driver's node service, with your functions of stages 4 and 5. It runs on every node and keeps nothing in memory. Given. */
+/**
+ * The driver's node service, which uses your functions from stages 4 and 5. It runs on every node
+ * and keeps no state in memory. Given.
+ */
 export class NodeServer implements CSINodeService {
   readonly #mounter: Mounter;
   readonly #nodeId: string;
@@ -61,13 +64,13 @@ export class NodeServer implements CSINodeService {
     return { usage: [{ unit: "BYTES", total: totalBytes, used: usedBytes, available }] };
   }
 
-  /** ControllerExpandVolume has enlarged the disk. Now its file system grows, too. */
+  /** Grows the file system after ControllerExpandVolume has enlarged the disk. */
   async nodeExpandVolume(request: { readonly volumeId: string; readonly volumePath: string }) {
     await this.#mounter.resize(await this.#mountedDevice(request));
     return { capacityBytes: (await this.#mounter.usage(request.volumePath)).totalBytes };
   }
 
-  /** The volume's device, if it is mounted at this path. */
+  /** Returns the volume's device. Throws if the volume is not mounted at this path. */
   async #mountedDevice(request: { readonly volumeId: string; readonly volumePath: string }) {
     const { volumeId, volumePath } = requireFields(request, "volumeId", "volumePath");
     const device = await this.#mounter.findDevice(volumeId);

@@ -14,7 +14,7 @@ export async function controllerPublishVolume(
   throw new Error("not written yet: controllerPublishVolume");
 }
 
-/** Stage 3. Detaches it from that node, or from all nodes if `nodeId` is "". */
+/** Stage 3. Detaches a volume from a node, or from all nodes if `nodeId` is "". */
 export async function controllerUnpublishVolume(
   cloud: CloudDisks,
   request: ControllerUnpublishVolumeRequest,

@@ -1,4 +1,4 @@
-/** The driver's identity service: who it is, and which other services it has. Given. */
+/** The driver's identity service, which reports the driver's name and capabilities. Given. */
 export class IdentityServer {
   async getPluginInfo() {
     return { name: "disks.csi.reconcile", vendorVersion: "1.0.0" };

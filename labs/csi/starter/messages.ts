@@ -13,7 +13,7 @@ const GiB = 2 ** 30;
 /** The largest disk that the cloud offers. */
 const largest = 64 * 1024 * GiB;
 
-/** The request itself. Fails with `INVALID_ARGUMENT` if one of the named fields was not set. */
+/** Returns the request. Throws `INVALID_ARGUMENT` if any of the named fields is not set. */
 export function requireFields<R extends object, K extends keyof R>(
   request: R,
   ...names: readonly K[]
@@ -27,8 +27,8 @@ export function requireFields<R extends object, K extends keyof R>(
 }
 
 /**
- * The size for a new disk, or undefined if no disk fits the range. The cloud offers whole GiB only.
- * `least` is the size of the source that the disk is copied from.
+ * Returns the size for a new disk, or undefined if no size fits the range. The cloud offers only
+ * whole GiB. `least` is the size of the source, if the disk is a copy.
  */
 export function diskSize(range: CapacityRange = {}, least = 0): number | undefined {
   const wanted = Math.max(range.requiredBytes || GiB, least);
@@ -43,14 +43,17 @@ export function fits(range: CapacityRange = {}, sizeBytes: number): boolean {
   return sizeBytes >= requiredBytes && (limitBytes === 0 || sizeBytes <= limitBytes);
 }
 
-/** A capability as text, to be compared or kept in a tag. */
+/** Serializes a volume capability, so that it can be compared or stored in a tag. */
 export function capabilityText({ accessMode, mount, block }: VolumeCapability): string {
   if (block !== undefined) return `${accessMode.mode}/block`;
   const flags = (mount?.mountFlags ?? []).map(encodeURIComponent);
   return [accessMode.mode, mount?.fsType || "ext4", ...flags].join("/");
 }
 
-/** Options for `createDisk`: tags that record what the disk is for, and settings such as `iops`. */
+/**
+ * Returns the options for `createDisk`: tags that record the disk's intended use, and settings such
+ * as `iops`.
+ */
 export function diskOptions(request: CreateVolumeRequest) {
   return { tags: tagsOf(request), performance: performanceOf(request.mutableParameters) };
 }
@@ -62,7 +65,10 @@ function tagsOf({ volumeCapabilities, parameters = {} }: CreateVolumeRequest) {
   };
 }
 
-/** Whether the disk was created for the use that this request asks for. Does not compare size and source. */
+/**
+ * Whether the disk was created with the capabilities and parameters in this request. Does not
+ * compare size or source.
+ */
 export function isCreatedFor({ tags }: CloudDisk, request: CreateVolumeRequest): boolean {
   const { parameters } = tagsOf(request);
   return supports(tags, request.volumeCapabilities) && tags.parameters === parameters;
@@ -76,7 +82,10 @@ export function supports(
   return capabilities.every((capability) => known.includes(capabilityText(capability)));
 }
 
-/** Settings that can change while a disk is in use. Any other one is an `INVALID_ARGUMENT`. */
+/**
+ * Returns the settings that can change while a disk is in use. Throws `INVALID_ARGUMENT` for any
+ * other setting.
+ */
 export function performanceOf(parameters: Readonly<Record<string, string>> = {}) {
   for (const name of Object.keys(parameters))
     if (name !== "iops" && name !== "throughput")
@@ -84,7 +93,10 @@ export function performanceOf(parameters: Readonly<Record<string, string>> = {})
   return parameters;
 }
 
-/** Options for `mount`. The same request always gives the same options, so you can compare them with those of a mount that exists. */
+/**
+ * Returns the options for `mount`. The same request always gives the same options, so you can
+ * compare them with an existing mount's.
+ */
 export function mountOptions(capability: VolumeCapability, readonly = false): string[] {
   const flags = capability.mount?.mountFlags ?? [];
   return [...flags, ...(readonly ? ["ro"] : []), `x-csi=${capabilityText(capability)}`];
@@ -95,12 +107,12 @@ export function isMultiNode({ accessMode }: VolumeCapability): boolean {
   return accessMode.mode.startsWith("MULTI_NODE_");
 }
 
-/** Whether several pods of one node may use the volume at the same time. */
+/** Whether several pods on one node may use the volume at the same time. */
 export function isShared(capability: VolumeCapability): boolean {
   return isMultiNode(capability) || capability.accessMode.mode === "SINGLE_NODE_MULTI_WRITER";
 }
 
-/** A disk in the form of CSI's answers. */
+/** Converts a disk to the volume in a CSI response. */
 export function toVolume({ id, sizeBytes, sourceId }: CloudDisk): CSIVolume {
   const volume = { volumeId: id, capacityBytes: sizeBytes };
   if (sourceId === undefined) return volume;

@@ -6,7 +6,7 @@ import {
 } from "@reconcile/api";
 import * as messages from "./messages";
 
-/** Stage 5. Shows a staged volume to one pod, at `targetPath`. */
+/** Stage 5. Makes a staged volume available to one pod, at `targetPath`. */
 export async function nodePublishVolume(
   mounter: Mounter,
   request: NodePublishVolumeRequest,
@@ -14,7 +14,7 @@ export async function nodePublishVolume(
   throw new Error("not written yet: nodePublishVolume");
 }
 
-/** Stage 5. Leaves nothing at `targetPath`, not even the folder. */
+/** Stage 5. Unmounts `targetPath` and removes the directory. */
 export async function nodeUnpublishVolume(
   mounter: Mounter,
   request: NodeUnpublishVolumeRequest,

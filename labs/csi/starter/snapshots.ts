@@ -6,14 +6,18 @@ import {
 } from "@reconcile/api";
 import { requireFields } from "./messages";
 
-// Snapshots and copies. Given: a finished part of the driver that you can use as an example.
+// Snapshots and clones. Given. This is a finished part of the driver, which you can use as an
+// example.
 
-/** The id of the snapshot or disk to copy from; undefined for an empty volume. */
+/** Returns the id of the snapshot or disk to copy from, or undefined for an empty volume. */
 export function sourceIdOf(source: VolumeContentSource | undefined): string | undefined {
   return source?.snapshot?.snapshotId ?? source?.volume?.volumeId;
 }
 
-/** The snapshot or disk to copy from, with its size. Fails with `NOT_FOUND` if it does not exist. */
+/**
+ * Returns the snapshot or disk to copy from, with its size. Throws `NOT_FOUND` if it does not
+ * exist.
+ */
 export async function findSource(
   cloud: CloudDisks,
   source: VolumeContentSource | undefined,
@@ -41,7 +45,7 @@ function toSnapshot({ id, diskId, sizeBytes, createdAt }: CloudSnapshot): CSISna
   return { snapshotId: id, sourceVolumeId: diskId, sizeBytes, ...times };
 }
 
-/** One snapshot for each name, as with volumes. */
+/** Creates a snapshot. As with volumes, there is at most one for each name. */
 export async function createSnapshot(
   cloud: CloudDisks,
   request: { readonly name: string; readonly sourceVolumeId: string },

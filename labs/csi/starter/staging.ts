@@ -14,7 +14,7 @@ export async function nodeStageVolume(
   throw new Error("not written yet: nodeStageVolume");
 }
 
-/** Stage 4. No error if nothing is mounted there. */
+/** Stage 4. Unmounts the staging path. Succeeds if nothing is mounted there. */
 export async function nodeUnstageVolume(
   mounter: Mounter,
   request: NodeUnstageVolumeRequest,

@@ -1,6 +1,6 @@
 import type { CSIController, CSINodeService, VolumeCapability } from "@reconcile/api";
 
-/** How Kubernetes reaches a driver: one controller, and a node service on every node. */
+/** Kubernetes' connection to a driver: one controller service, and a node service on every node. */
 export interface CSIDriverClient {
   readonly controller: CSIController;
   node(name: string): CSINodeService;
@@ -12,9 +12,12 @@ export interface VolumeUser {
   readonly node: string;
 }
 
-/** What Kubernetes still knows after a crash: which pods may have a claim's volume. In a cluster, these are PersistentVolumes and VolumeAttachments. Once `write` returns, the record is safe. */
+/**
+ * The state that survives a crash: which pods may have a claim's volume. A real cluster keeps this
+ * in PersistentVolumes and VolumeAttachments. A record is durable once `write` returns.
+ */
 export interface VolumeRecords {
-  /** Undefined if there is no record of the claim. */
+  /** Returns undefined if the claim has no record. */
   read(claim: string): readonly VolumeUser[] | undefined;
   write(claim: string, users: readonly VolumeUser[]): void;
   delete(claim: string): void;
@@ -26,10 +29,13 @@ const volumeCapability: VolumeCapability = {
   mount: {},
 };
 
-/** The eight calls for the volume of one claim, with their requests filled in. Each can be repeated. Given. */
+/**
+ * The eight driver calls for one claim's volume, with their requests filled in. Each is safe to
+ * repeat. Given.
+ */
 export class VolumeCalls {
   readonly #driver: CSIDriverClient;
-  /** Always the same for a claim, so CreateVolume can be repeated. */
+  /** The volume's name is derived from the claim, so CreateVolume is safe to repeat. */
   readonly #name: string;
 
   constructor(driver: CSIDriverClient, claim: string) {

@@ -6,9 +6,9 @@ import {
 } from "./volume_calls";
 
 /**
- * Stage 6: gives the volume of a claim to the pods in `wanted`, and takes it from all others. `wanted` is undefined if the claim
- * was deleted.
- * Stage 7: also when an earlier run was cut off between two calls.
+ * Stage 6: makes a claim's volume available to the pods in `wanted`, and to no others. `wanted` is
+ * undefined if the claim was deleted. Stage 7: this must also work after an earlier run crashed
+ * between two calls.
  */
 export async function reconcileVolume(
   driver: CSIDriverClient,

@@ -10,8 +10,8 @@ import * as messages from "./messages";
 import * as snapshots from "./snapshots";
 
 /**
- * Stage 1: one disk for each name, even if the call is repeated.
- * Stage 2: the right error for requests that cannot be fulfilled.
+ * Stage 1: creates one disk for each name, even if the call is repeated. Stage 2: returns the right
+ * error for a request that cannot be fulfilled.
  */
 export async function createVolume(
   cloud: CloudDisks,
@@ -20,7 +20,7 @@ export async function createVolume(
   throw new Error("not written yet: createVolume");
 }
 
-/** Stage 1. No error if there is no such volume. */
+/** Stage 1. Deletes a volume. Succeeds if there is no such volume. */
 export async function deleteVolume(cloud: CloudDisks, request: DeleteVolumeRequest): Promise<void> {
   throw new Error("not written yet: deleteVolume");
 }

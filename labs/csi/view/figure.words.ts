@@ -17,7 +17,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 100,
     title: { en: "From claim to mount", zh: "从 PVC 到挂载" },
     text: {
-      en: "The pod web on n1 uses the claim data. Four calls bring it a volume: CreateVolume, ControllerPublishVolume, NodeStageVolume and NodePublishVolume. Step through them and watch the boxes fill one after another.",
+      en: 'The pod web on n1 uses the claim "data". It takes four calls to give it a volume: CreateVolume, ControllerPublishVolume, NodeStageVolume and NodePublishVolume. Step through them and watch the boxes fill in.',
       zh: "n1 上的 Pod web 使用 PVC data。四个调用把卷交给它：CreateVolume、ControllerPublishVolume、NodeStageVolume、NodePublishVolume。逐步执行，看各站依次点亮。",
     },
   },
@@ -27,7 +27,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 480,
     title: { en: "The pod moves", zh: "Pod 换节点" },
     text: {
-      en: "At 490 ms the pod is moved to n2. The volume first goes all the way back on n1: unpublish, unstage, detach. Only then is the disk attached to n2.",
+      en: "At 490 ms the pod moves to n2. The volume is first torn down on n1: unpublish, unstage, detach. Only then is the disk attached to n2.",
       zh: "490 ms 时，Pod 换到 n2。卷先在 n1 上一步步回收：取消发布、取消暂存、分离磁盘；然后磁盘才挂接到 n2。",
     },
   },
@@ -37,7 +37,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 90,
     title: { en: "The driver crashes", zh: "驱动崩溃" },
     text: {
-      en: "The cloud has just created the disk when the driver crashes. Kubernetes gets no answer and repeats CreateVolume with the same name. The driver finds the disk by its name, so there is still only one.",
+      en: "The driver crashes right after the cloud creates the disk. Kubernetes gets no response, and repeats CreateVolume with the same name. The driver finds the disk by its name, so there is still only one.",
       zh: "云刚创建好磁盘，驱动就崩溃了。Kubernetes 没有收到响应，用同一个名称再次调用 CreateVolume。驱动按名称找到了那块磁盘，所以始终只有一块。",
     },
   },

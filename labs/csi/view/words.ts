@@ -33,8 +33,8 @@ export const storageWords: Readonly<Record<Locale, StorageWords>> = {
     times: (count) => `mounted ${count} times`,
     readonly: "read-only",
     torn: "detached while mounted",
-    folders: "Folders without a mount",
-    astray: "Leads to the node's own disk",
+    folders: "Directories without a mount",
+    astray: "Writes to the node's own disk",
     accidents: "Data lost: detached while mounted",
   },
   zh: {
