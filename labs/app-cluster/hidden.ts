@@ -32,7 +32,7 @@ export default suite<Modules>((lab) => {
         }),
     );
   });
-  lab.group("install", { en: "Stage 6: one command", zh: "阶段 6：一键安装" }, () => {
+  lab.group("install", { en: "Stage 6: installing in waves", zh: "阶段 6：分批安装" }, () => {
     lab.test(
       "hidden.upgrade",
       {
@@ -50,8 +50,8 @@ export default suite<Modules>((lab) => {
         await cluster.install(version(t.seed));
         await cluster.install(version(t.seed + 1));
         t.expect(cluster.history, {
-          en: "An install followed by an upgrade",
-          zh: "先安装再升级的经过",
+          en: "The install should start every process in order, and the upgrade should then restart only those that changed",
+          zh: "安装时应按顺序启动所有进程，随后的升级应只重启有变化的进程",
         }).toEqual(
           ["db", "seed", "web", "seed", "web"].flatMap((name) => [
             `start ${name}`,

@@ -4,7 +4,7 @@ export default defineLab({
   id: "app-cluster",
   title: { en: "Move a chat server to a cluster", zh: "把聊天服务搬上集群" },
   summary: {
-    en: "A planner that turns a list of processes into workloads, Services, volumes and a start order, and refuses to run twice what must run once. Then an installer that is safe to run again.",
+    en: "Write a planner that turns a list of processes into workloads, Services, volumes and a start order, and rejects unsafe replica counts. Then write an installer that is safe to run again.",
     zh: "实现一个规划器，根据进程清单生成工作负载、Service、存储卷和启动顺序，并拦下不安全的多副本配置；再实现一个可以放心重复执行的安装器。",
   },
   built: {

@@ -1,8 +1,8 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Stage 3. The variables that the kubelet gives the pod's first container, given its namespace's Services and ConfigMaps. A subset of upstream's `makeEnvironmentVariables`.
-  zh: 阶段 3：根据同一命名空间的 Service 和 ConfigMap，算出 kubelet 为 Pod 的第一个容器设置的环境变量。这是上游 `makeEnvironmentVariables` 的简化版。
+- en: Stage 3. Returns the environment variables that the kubelet gives the pod's first container, given the Services and ConfigMaps in its namespace. This is a subset of the kubelet's `makeEnvironmentVariables`.
+  zh: 阶段 3：根据同一命名空间的 Service 和 ConfigMap，算出 kubelet 为 Pod 的第一个容器设置的环境变量。这是 kubelet 中 `makeEnvironmentVariables` 的简化版。
 - en: Stage 3. Picks the program's settings out of its environment.
   zh: 阶段 3：从环境变量中挑出本程序的配置项。
 - en: "Stage 2. Parses config.yaml, a flat list of `key: value` lines."
@@ -17,23 +17,23 @@
   zh: 配置项的名称，也是它在文件中的键。
 - en: An old flag that still works.
   zh: 已弃用但仍然有效的旧参数。
-- en: Whether 0 is allowed, which turns the listener off.
-  zh: 是否允许设为 0，即关闭这个监听。
-- en: What one source says about one setting, before validation.
+- en: Whether the port may be 0, which turns the listener off.
+  zh: 端口是否可以设为 0，即不监听。
+- en: One source's value for one setting, before validation.
   zh: 某个来源为某个配置项提供的值，尚未校验。
-- en: "Where to edit it: `--ws-port`, `WS_PORT`, `config.yaml:2` or `default`."
+- en: "Where the value came from: `--ws-port`, `WS_PORT`, `config.yaml:2` or `default`."
   zh: 这个值的出处：`--ws-port`、`WS_PORT`、`config.yaml:2` 或 `default`。
-- en: An error rejects the whole configuration. The other problems are warnings.
-  zh: 只要有错误，整份配置就不能使用。其余的问题只是警告。
+- en: Whether a problem is an error, which rejects the whole configuration. Other problems are warnings.
+  zh: 判断问题是否属于错误。只要有错误，整份配置就不能使用；其余的问题只是警告。
 - en: One parsed source. It has at most one entry per setting.
   zh: 一个来源的解析结果，每个配置项最多一条。
 - en: The contents of config.yaml.
   zh: config.yaml 的内容。
-- en: The origins of the values that lost, strongest first.
+- en: The origins of the overridden values, highest precedence first.
   zh: 被覆盖的各个值的出处，按优先级从高到低排列。
 - en: One value per setting, in the order of `settings`.
   zh: 每个配置项的最终取值，顺序与 `settings` 相同。
-- en: Missing if any problem is an error.
+- en: Omitted if any problem is an error.
   zh: 有错误时不提供。
 - en: The program being configured.
   zh: 使用这份配置的程序。

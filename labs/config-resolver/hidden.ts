@@ -5,7 +5,7 @@ import { resolve } from "./solution/resolve";
 import { settings } from "./starter/settings";
 
 export default suite<Modules>((lab) => {
-  lab.group("resolve", { en: "Stage 4: picking a winner", zh: "阶段 4：确定最终取值" }, () => {
+  lab.group("resolve", { en: "Stage 4: merging the sources", zh: "阶段 4：确定最终取值" }, () => {
     lab.test(
       "hidden.sources",
       {
@@ -43,7 +43,7 @@ export default suite<Modules>((lab) => {
       },
     );
   });
-  lab.group("reload", { en: "Stage 5: all or nothing", zh: "阶段 5：原子地加载" }, () => {
+  lab.group("reload", { en: "Stage 5: atomic reloads", zh: "阶段 5：原子地加载" }, () => {
     lab.test(
       "hidden.reloads",
       {
@@ -68,7 +68,7 @@ export default suite<Modules>((lab) => {
       },
     );
   });
-  lab.group("watch", { en: "Stage 6: noticing a change", zh: "阶段 6：发现变更" }, () => {
+  lab.group("watch", { en: "Stage 6: watching the file", zh: "阶段 6：监视配置文件" }, () => {
     lab.test(
       "hidden.writer",
       {

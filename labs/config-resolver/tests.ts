@@ -6,18 +6,22 @@ import { resolveTests } from "./behaviours/resolve";
 import type { Modules } from "./behaviours/student";
 
 export default suite<Modules>((lab) => {
-  lab.group("flags", { en: "Stage 1: flags", zh: "阶段 1：命令行参数" }, () => flagTests(lab));
-  lab.group("file", { en: "Stage 2: the file", zh: "阶段 2：配置文件" }, () => fileTests(lab));
-  lab.group("environment", { en: "Stage 3: the environment", zh: "阶段 3：环境变量" }, () =>
+  lab.group("flags", { en: "Stage 1: command-line flags", zh: "阶段 1：命令行参数" }, () =>
+    flagTests(lab),
+  );
+  lab.group("file", { en: "Stage 2: the config file", zh: "阶段 2：配置文件" }, () =>
+    fileTests(lab),
+  );
+  lab.group("environment", { en: "Stage 3: environment variables", zh: "阶段 3：环境变量" }, () =>
     environmentTests(lab),
   );
-  lab.group("resolve", { en: "Stage 4: picking a winner", zh: "阶段 4：确定最终取值" }, () =>
+  lab.group("resolve", { en: "Stage 4: merging the sources", zh: "阶段 4：确定最终取值" }, () =>
     resolveTests(lab),
   );
-  lab.group("reload", { en: "Stage 5: all or nothing", zh: "阶段 5：原子地加载" }, () =>
+  lab.group("reload", { en: "Stage 5: atomic reloads", zh: "阶段 5：原子地加载" }, () =>
     reloadTests(lab),
   );
-  lab.group("watch", { en: "Stage 6: noticing a change", zh: "阶段 6：发现变更" }, () =>
+  lab.group("watch", { en: "Stage 6: watching the file", zh: "阶段 6：监视配置文件" }, () =>
     watchTests(lab),
   );
 });

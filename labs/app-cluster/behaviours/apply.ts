@@ -23,13 +23,13 @@ export function applyTests(lab: Builder): void {
       const cluster = new TestCluster(t);
       await cluster.apply(config({ a: "1", b: "1" }));
       t.expect(stored(cluster)?.data, {
-        en: "The stored data after the first apply",
-        zh: "第一次 apply 后保存的数据",
+        en: "The first apply should create the ConfigMap with the manifest's data",
+        zh: "第一次 apply 应按清单的 data 创建 ConfigMap",
       }).toEqual({ a: "1", b: "1" });
       await cluster.apply(config({ a: "2" }));
       t.expect(stored(cluster)?.data, {
-        en: "The stored data after changing a and removing b",
-        zh: "修改 a、删除 b 之后保存的数据",
+        en: 'The new manifest changes the key "a" and removes "b". The stored data should match it',
+        zh: "新清单修改了键 a，删除了键 b。保存的 data 应与它一致",
       }).toEqual({ a: "2" });
     },
   );
@@ -42,8 +42,8 @@ export function applyTests(lab: Builder): void {
       await cluster.apply(manifest);
       await cluster.apply(manifest);
       t.expect(cluster.takeWrites(), {
-        en: "The writes from applying one Deployment twice",
-        zh: "同一个 Deployment 应用两次所产生的写请求",
+        en: "The same Deployment was applied twice. Only the first apply should write",
+        zh: "同一个 Deployment 应用了两次，只有第一次应产生写请求",
       }).toEqual(["create"]);
     },
   );
@@ -64,8 +64,8 @@ export function applyTests(lab: Builder): void {
       t.expect(
         { team: labels?.team, backup: annotations?.backup },
         {
-          en: "The team label and the backup annotation after an update",
-          zh: "更新后的 team 标签和 backup 注解",
+          en: 'An update should keep the label "team" and the annotation "backup", which someone else added',
+          zh: "更新时应保留别人添加的标签 team 和注解 backup",
         },
       ).toEqual({ team: "chat", backup: "daily" });
       await clientOf(cluster.world.client, "ConfigMap").patch(
@@ -75,8 +75,8 @@ export function applyTests(lab: Builder): void {
       );
       await cluster.apply(config({ a: "3" }));
       t.expect(stored(cluster)?.metadata?.finalizers, {
-        en: "The finalizers after an update. Keep all of the live metadata",
-        zh: "更新后的 finalizers。原有的 metadata 要全部保留",
+        en: "An update should keep all of the live metadata, including finalizers",
+        zh: "更新时应保留原有的全部 metadata，包括 finalizers",
       }).toEqual(["example.com/keep"]);
     },
   );
@@ -89,8 +89,8 @@ export function applyTests(lab: Builder): void {
       cluster.world.faults.next({ verb: "update" }, "outrun");
       await cluster.apply(config({ a: "2" }));
       t.expect(stored(cluster)?.data, {
-        en: "The stored data after a conflict",
-        zh: "发生冲突后保存的数据",
+        en: "The first update hit a conflict. apply should retry, and store the new data",
+        zh: "第一次更新发生冲突，apply 应重试并保存新的数据",
       }).toEqual({ a: "2" });
     },
   );
@@ -101,8 +101,8 @@ export function applyTests(lab: Builder): void {
       const cluster = new TestCluster(t);
       cluster.world.faults.next({ verb: "get" }, newServiceUnavailable("etcd is down"));
       t.expect(await cluster.apply(config({})).then(() => "", String), {
-        en: "The error that apply throws when get returns 503",
-        zh: "get 返回 503 时 apply 抛出的错误",
+        en: "get returned 503, so apply should throw that error instead of creating the object",
+        zh: "get 返回了 503，apply 应抛出这个错误，而不是创建对象",
       }).toContain("etcd is down");
     },
   );
@@ -129,14 +129,14 @@ export function applyTests(lab: Builder): void {
         const text = JSON.stringify(manifest);
         await cluster.apply(manifest);
         t.expect(JSON.stringify(manifest), {
-          en: "The manifest after apply, which must not modify it",
-          zh: "apply 之后的清单（不应被修改）",
+          en: "apply must not modify the manifest that it was given",
+          zh: "apply 不能修改传入的清单",
         }).toBe(text);
         t.expect(
           cluster.takeWrites().map((verb) => verb.replace("patch", "update")),
           {
-            en: `The writes from applying ${text}. The manifest before it was ${previous}`,
-            zh: `应用 ${text} 所产生的写请求。上一次应用的清单是 ${previous}`,
+            en: `apply should write only if the manifest has changed. It was given ${text}, and the previous manifest was ${previous}`,
+            zh: `只有清单变化时，apply 才应写入。这次的清单是 ${text}，上一次的是 ${previous}`,
           },
         ).toEqual([...writes]);
         previous = text;
@@ -159,12 +159,12 @@ export function applyTests(lab: Builder): void {
       const text = JSON.stringify(manifest);
       await cluster.apply(manifest);
       t.expect(JSON.stringify(manifest), {
-        en: "The manifest after apply, which must not modify it",
-        zh: "apply 之后的清单（不应被修改）",
+        en: "apply must not modify the manifest that it was given",
+        zh: "apply 不能修改传入的清单",
       }).toBe(text);
       t.expect(stored(cluster)?.metadata?.labels?.tier, {
-        en: "The stored label tier of an object that apply created",
-        zh: "apply 创建的对象上保存的标签 tier",
+        en: 'An object that apply creates should have the manifest\'s label "tier"',
+        zh: "apply 创建的对象应带有清单中的标签 tier",
       }).toBe("web");
     },
   );
@@ -188,8 +188,8 @@ export function applyTests(lab: Builder): void {
       t.expect(
         { labels: stored(cluster)?.metadata?.labels, data: stored(cluster)?.data },
         {
-          en: "Someone added a label between apply's get and its update. The stored object afterwards. Send the live resourceVersion, so that the server reports the conflict",
-          zh: "在 apply 的 get 和 update 之间，别人加了一个标签。最终保存的对象。请带上读到的 resourceVersion，服务端才能发现冲突",
+          en: "Someone added a label between apply's get and its update. Both that label and the new data should be stored. Send the live resourceVersion, so that the server detects the conflict",
+          zh: "在 apply 的 get 和 update 之间，别人加了一个标签。这个标签和新的数据都应保存下来。请带上读到的 resourceVersion，服务端才能发现冲突",
         },
       ).toEqual({ labels: { team: "chat" }, data: { a: "2" } });
     },
@@ -205,11 +205,14 @@ export function applyTests(lab: Builder): void {
           const error = await cluster.apply(config({ a })).then(() => undefined, String);
           if (error !== undefined)
             return t
-              .expect(error, { en: "The error that apply throws", zh: "apply 抛出的错误" })
+              .expect(error, {
+                en: "When a request fails, apply should throw that request's error",
+                zh: "请求失败时，apply 应抛出该请求的错误",
+              })
               .toContain("etcd is down");
           t.expect(stored(cluster)?.data, {
-            en: "apply returned without an error. The stored data at that moment",
-            zh: "apply 正常返回，此时保存的数据",
+            en: "apply returned without an error, so the new data should already be stored",
+            zh: "apply 已正常返回，此时新的数据应已保存",
           }).toEqual({ a });
         }
       }),

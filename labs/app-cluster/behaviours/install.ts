@@ -21,8 +21,8 @@ export function installTests(lab: Builder): void {
         };
         const given = JSON.stringify(status);
         t.expect(t.student.install.isReady(live), {
-          en: `isReady for generation 2, ${replicas} desired replicas and the status ${given}`,
-          zh: `generation 为 2、期望 ${replicas} 个副本、状态为 ${given} 时的 isReady`,
+          en: `isReady is wrong for a workload with generation 2, ${replicas} desired replicas and the status ${given}`,
+          zh: `工作负载的 generation 为 2、期望 ${replicas} 个副本、状态为 ${given}。isReady 的结果不正确`,
         }).toBe(expected);
       };
       const done = { observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 2 };
@@ -36,8 +36,8 @@ export function installTests(lab: Builder): void {
         check(2, { ...done, ...change }, false);
       check(0, { observedGeneration: 2 }, true);
       t.expect(t.student.install.isReady(config({})), {
-        en: "isReady for a ConfigMap",
-        zh: "ConfigMap 的 isReady",
+        en: "isReady should always be true for a ConfigMap",
+        zh: "对 ConfigMap，isReady 应总是返回 true",
       }).toBe(true);
       check(2, { observedGeneration: 2 }, false);
       check(2, { observedGeneration: 2, replicas: 2, readyReplicas: 2 }, false);
@@ -51,8 +51,8 @@ export function installTests(lab: Builder): void {
           spec: { type: "LoadBalancer" },
         }),
         {
-          en: "isReady for a Service",
-          zh: "Service 的 isReady",
+          en: "isReady should always be true for a Service",
+          zh: "对 Service，isReady 应总是返回 true",
         },
       ).toBe(true);
     },
@@ -60,7 +60,7 @@ export function installTests(lab: Builder): void {
   lab.test(
     "install.job",
     {
-      en: "A Job's conditions say whether it's done or has given up",
+      en: "A Job's conditions say whether it has completed or failed",
       zh: "根据 condition 判断 Job 是完成还是失败",
     },
     (t) => {
@@ -107,8 +107,8 @@ export function installTests(lab: Builder): void {
             }),
           ),
           {
-            en: `The result or AppError for the status ${JSON.stringify(status)}`,
-            zh: `状态为 ${JSON.stringify(status)} 时的返回值或 AppError`,
+            en: `isReady returned the wrong result, or threw the wrong AppError, for a Job with the status ${JSON.stringify(status)}`,
+            zh: `Job 的状态为 ${JSON.stringify(status)}。isReady 的返回值或抛出的 AppError 不正确`,
           },
         ).toBe(expected);
     },
@@ -116,7 +116,7 @@ export function installTests(lab: Builder): void {
   lab.test(
     "install.waves",
     {
-      en: "A wave starts together, once the one before it is ready",
+      en: "A wave's objects start together, once the previous wave is ready",
       zh: "上一批就绪后，下一批同时启动",
     },
     async (t) => {
@@ -129,11 +129,17 @@ export function installTests(lab: Builder): void {
           processOf("api", { dependsOn }),
           processOf("push", { dependsOn }),
         ]),
-        { en: "The outcome, with 3 s allowed for each wave", zh: "每批限时 3 秒时的安装结果" },
+        {
+          en: "Each wave is ready within its 3 s timeout, so the install should succeed",
+          zh: "每一批都能在 3 秒的时限内就绪，安装应当成功",
+        },
       ).toBe("installed");
       t.expect(
         cluster.history.map((line) => line.replace(/api|push/, "api/push")),
-        { en: "What happened before install returned", zh: "install 返回之前发生的事" },
+        {
+          en: "Each wave should start only after the previous one is ready, and install should wait for the last one",
+          zh: "每一批都应等上一批就绪后再启动，install 也应等到最后一批就绪才返回",
+        },
       ).toEqual([
         "start migrate",
         "ready migrate",
@@ -147,7 +153,7 @@ export function installTests(lab: Builder): void {
   lab.test(
     "install.resume",
     {
-      en: "A timeout names what is stuck, and a second run continues from there",
+      en: "A timeout names the stuck object, and a second run continues from there",
       zh: "超时时指出卡住的对象，再次执行时接着安装",
     },
     async (t) => {
@@ -159,17 +165,17 @@ export function installTests(lab: Builder): void {
         processOf("api", { dependsOn: ["queue"] }),
       ];
       t.expect(await cluster.install(processes), {
-        en: "The outcome when queue needs 5.5 s and the timeout is 3 s",
-        zh: "queue 需要 5.5 秒而限时 3 秒时的结果",
+        en: "The process queue needs 5.5 s and the timeout is 3 s, so install should throw a timeout that names it",
+        zh: "进程 queue 需要 5.5 秒，而限时 3 秒。install 应抛出 timeout 并指明它",
       }).toBe("timeout: queue");
       cluster.takeWrites();
       t.expect(await cluster.install(processes), {
-        en: "The outcome of the second run",
-        zh: "第二次执行的结果",
+        en: "The second run should finish the install",
+        zh: "第二次执行应完成安装",
       }).toBe("installed");
       t.expect(cluster.takeWrites(), {
-        en: "The second run's writes, with only api left to install",
-        zh: "只剩 api 未安装时，第二次执行的写请求",
+        en: "Only api was left to install, so the second run should create it and write nothing else",
+        zh: "只剩 api 未安装，第二次执行应只创建它，不产生其他写请求",
       }).toEqual(["create"]);
     },
   );
@@ -177,7 +183,7 @@ export function installTests(lab: Builder): void {
   lab.test(
     "install.new-workload",
     {
-      en: "Deployments and StatefulSets are ready by the same rule",
+      en: "Deployments and StatefulSets use the same readiness rule",
       zh: "Deployment 和 StatefulSet 的就绪规则相同",
     },
     (t) => {
@@ -203,8 +209,8 @@ export function installTests(lab: Builder): void {
               status,
             }),
             {
-              en: `isReady for a ${kind} with generation ${generation}, ${replicas} desired replicas and the status ${JSON.stringify(status)}`,
-              zh: `${kind} 的 generation 为 ${generation}、期望 ${replicas} 个副本、状态为 ${JSON.stringify(status)} 时的 isReady`,
+              en: `isReady is wrong for a ${kind} with generation ${generation}, ${replicas} desired replicas and the status ${JSON.stringify(status)}`,
+              zh: `${kind} 的 generation 为 ${generation}、期望 ${replicas} 个副本、状态为 ${JSON.stringify(status)}。isReady 的结果不正确`,
             },
           ).toBe(expected);
     },
@@ -226,14 +232,14 @@ export function installTests(lab: Builder): void {
         processOf("web", { dependsOn: ["cache"] }),
       ];
       t.expect(await cluster.install(processes), {
-        en: "The outcome with a timeout of 3 s, when api needs 4.3 s, cache 2.5 s and db a minute. api and db also have a Service of the same name, which is ready at once",
-        zh: "限时 3 秒，api 需要 4.3 秒，cache 需要 2.5 秒，db 需要一分钟时的结果。api 和 db 还各有一个同名的 Service，它们立即就绪",
+        en: "The timeout is 3 s. api needs 4.3 s, cache 2.5 s and db a minute, so the error should name api and db. Each of those also has a Service with the same name, which is ready immediately",
+        zh: "限时 3 秒。api 需要 4.3 秒，cache 需要 2.5 秒，db 需要一分钟，所以错误里应列出 api 和 db。这两者还各有一个同名的 Service，它们立即就绪",
       }).toBe("timeout: api, db");
       t.expect(
         cluster.history.filter((line) => line.endsWith("web")),
         {
-          en: "What happened to web, which is in the next wave",
-          zh: "下一批中的 web 发生了什么",
+          en: "web is in the next wave, so it should not start after a timeout",
+          zh: "web 在下一批，超时之后不应启动它",
         },
       ).toEqual([]);
     },
@@ -250,8 +256,8 @@ export function installTests(lab: Builder): void {
       cluster.startupMs.set("api", 1100);
       await cluster.install([processOf("api")]);
       t.expect(Math.floor(cluster.now / 100) / 10, {
-        en: "After how many seconds install returns, when api is ready after 1.1 s",
-        zh: "api 在 1.1 秒后就绪，install 在几秒后返回",
+        en: "api is ready after 1.1 s, so install should return at the next poll. Seconds until it returned",
+        zh: "api 在 1.1 秒后就绪，install 应在下一次轮询时返回。实际耗时（秒）",
       }).toBe(2);
     },
   );
@@ -266,8 +272,8 @@ export function installTests(lab: Builder): void {
       const migrate = processOf("migrate", { once: true });
       const processes = [processOf("db"), migrate, processOf("api", { dependsOn: ["migrate"] })];
       t.expect(await cluster.install(processes), {
-        en: "The outcome when the Job migrate fails after 0.5 s, while db in the same wave isn't ready yet",
-        zh: "Job migrate 在 0.5 秒后失败，而同一批的 db 还没有就绪，此时的结果",
+        en: "The Job migrate fails after 0.5 s, while db in the same wave isn't ready yet. install should throw job-failed with the Job's name",
+        zh: "Job migrate 在 0.5 秒后失败，而同一批的 db 还没有就绪。install 应抛出 job-failed，并附上 Job 的名称",
       }).toBe(
         `job-failed: ${t.student.workload.workload({ name: "chat", processes }, migrate).metadata?.name}`,
       );
@@ -293,12 +299,12 @@ export function installTests(lab: Builder): void {
           const all = ["start db", "ready db", "start api", "ready api"];
           if (result !== "installed")
             t.expect(result, {
-              en: "The error that install throws. Let the request's own error through",
-              zh: "install 抛出的错误。请把请求本身的错误抛出来",
+              en: "When a request fails, install should throw that request's error",
+              zh: "请求失败时，install 应抛出该请求的错误",
             }).toContain("etcd is down");
           t.expect(cluster.history, {
-            en: `What happened before install ended with "${result}"`,
-            zh: `install 以“${result}”结束之前发生的事`,
+            en: `The install ended with "${result}". Up to that point, the waves should have started and become ready in order`,
+            zh: `install 以“${result}”结束。在此之前，各批应按顺序启动并就绪`,
           }).toEqual(result === "installed" ? all : all.slice(0, cluster.history.length));
         },
         { perName: 2 },

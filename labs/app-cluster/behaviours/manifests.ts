@@ -8,25 +8,31 @@ export function templateTests(lab: Builder): void {
   lab.test(
     "template.container",
     {
-      en: "One process, one container, and no service links",
+      en: "A process gets one container and no service links",
       zh: "一个进程一个容器，并关闭 service links",
     },
     (t) => {
       const { metadata, spec } = templateOf(t, "api");
       t.expect(
         spec?.containers?.map(({ name, image }) => ({ name, image })),
-        { en: "api's containers", zh: "api 的容器" },
+        {
+          en: "The pod for api should have one container, with the process's name and image",
+          zh: "api 的 Pod 应只有一个容器，名称和镜像与进程相同",
+        },
       ).toEqual([{ name: "api", image: "api:1" }]);
-      t.expect(metadata?.labels, { en: "api's labels", zh: "api 的标签" }).toEqual(labels("api"));
+      t.expect(metadata?.labels, {
+        en: "The pod for api should have the labels from labelsOf",
+        zh: "api 的 Pod 应带有 labelsOf 生成的标签",
+      }).toEqual(labels("api"));
       t.expect(spec?.enableServiceLinks, {
-        en: "api's enableServiceLinks",
-        zh: "api 的 enableServiceLinks",
+        en: "The pod for api should set enableServiceLinks to false",
+        zh: "api 的 Pod 应把 enableServiceLinks 设为 false",
       }).toBe(false);
       t.expect(
         ["api", "migrate"].map((name) => templateOf(t, name).spec?.restartPolicy ?? "Always"),
         {
-          en: "The restart policies of api and of migrate, which runs once",
-          zh: "api 和一次性任务 migrate 的重启策略",
+          en: "The restart policy should be Always for api, and Never for the one-time task migrate",
+          zh: "api 的重启策略应为 Always，一次性任务 migrate 的应为 Never",
         },
       ).toEqual(["Always", "Never"]);
       for (const name of ["mongo", "cron", "migrate"]) {
@@ -37,8 +43,8 @@ export function templateTests(lab: Builder): void {
             restartPolicy: other?.restartPolicy ?? "Always",
           },
           {
-            en: `The pod settings of ${name}`,
-            zh: `${name} 的 Pod 设置`,
+            en: `The pod for ${name} has the wrong enableServiceLinks or restartPolicy`,
+            zh: `${name} 的 Pod 的 enableServiceLinks 或 restartPolicy 不正确`,
           },
         ).toEqual({
           enableServiceLinks: false,
@@ -53,24 +59,24 @@ export function templateTests(lab: Builder): void {
     (t) => {
       const { container } = templateOf(t, "api");
       t.expect(container?.ports?.[0]?.containerPort, {
-        en: "api's containerPort",
-        zh: "api 的 containerPort",
+        en: "The container for api should declare its port as a containerPort",
+        zh: "api 的容器应把它的端口声明为 containerPort",
       }).toBe(10002);
       t.expect(container?.readinessProbe?.tcpSocket?.port, {
-        en: "The port of api's readiness probe",
-        zh: "api 就绪探针的端口",
+        en: "The container for api should have a TCP readiness probe on its port",
+        zh: "api 的容器应有探测其端口的 TCP 就绪探针",
       }).toBe(10002);
       t.expect(templateOf(t, "cron").container?.readinessProbe, {
-        en: "The probe of cron, which has no port",
-        zh: "没有端口的 cron 的探针",
+        en: "cron has no port, so it should have no readiness probe",
+        zh: "cron 没有端口，不应有就绪探针",
       }).toBe(undefined);
       t.expect(templateOf(t, "cron").container?.ports ?? [], {
-        en: "The ports of cron, which has none",
-        zh: "没有端口的 cron 的 ports",
+        en: "cron has no port, so its container should declare none",
+        zh: "cron 没有端口，它的容器不应声明 ports",
       }).toEqual([]);
       t.expect(templateOf(t, "mongo").container?.readinessProbe?.tcpSocket?.port, {
-        en: "The port of the readiness probe of mongo, which is not public",
-        zh: "不对外的 mongo 的就绪探针端口",
+        en: "mongo isn't public, but it should still have a readiness probe on its port",
+        zh: "mongo 虽然不对外，也应有探测其端口的就绪探针",
       }).toBe(27017);
     },
   );
@@ -79,12 +85,12 @@ export function templateTests(lab: Builder): void {
     { en: "Dependencies are reached by their Service names", zh: "通过 Service 名称访问依赖" },
     (t) => {
       t.expect(templateOf(t, "api").container?.env, {
-        en: "The env of api, which depends on rpc-msg",
-        zh: "api（依赖 rpc-msg）的 env",
+        en: "api depends on rpc-msg, so its env should have that Service's address",
+        zh: "api 依赖 rpc-msg，它的 env 中应有该 Service 的地址",
       }).toEqual([{ name: "RPC_MSG_ADDRESS", value: "rpc-msg:10280" }]);
       t.expect(templateOf(t, "rpc-msg").container?.env, {
-        en: "The env of rpc-msg, which depends on mongo and migrate",
-        zh: "rpc-msg（依赖 mongo 和 migrate）的 env",
+        en: "rpc-msg depends on mongo and migrate. Only mongo has a port, so env should have only its address",
+        zh: "rpc-msg 依赖 mongo 和 migrate。只有 mongo 有端口，所以 env 中应只有它的地址",
       }).toEqual([{ name: "MONGO_ADDRESS", value: "mongo:27017" }]);
     },
   );
@@ -96,18 +102,18 @@ export function templateTests(lab: Builder): void {
       t.expect(
         container?.volumeMounts?.map(({ name, mountPath }) => `${name} ${mountPath}`).sort(),
         {
-          en: "The mounts of mongo, with config and data",
-          zh: "同时有配置和数据的 mongo 的挂载点",
+          en: "mongo has both config and data, so its container should mount both",
+          zh: "mongo 同时有配置和数据，它的容器应挂载两者",
         },
       ).toEqual(["config /config", "data /data/db"]);
       t.expect(spec?.volumes, {
-        en: "Its volumes (the data volume comes from the StatefulSet)",
-        zh: "它的 volumes（数据卷由 StatefulSet 提供）",
+        en: "The pod for mongo should declare only the config volume. The StatefulSet provides the data volume",
+        zh: "mongo 的 Pod 应只声明配置卷，数据卷由 StatefulSet 提供",
       }).toEqual([{ name: "config", configMap: { name: "mongo" } }]);
       const cron = templateOf(t, "cron");
       t.expect([...(cron.spec?.volumes ?? []), ...(cron.container?.volumeMounts ?? [])], {
-        en: "The volumes and mounts of cron, which needs none",
-        zh: "cron 不需要卷，它的卷和挂载点",
+        en: "cron has no config or data, so it should have no volumes or mounts",
+        zh: "cron 没有配置和数据，不应有卷和挂载点",
       }).toEqual([]);
       const mongo = templateOf(t, "mongo");
       t.expect(
@@ -116,15 +122,15 @@ export function templateTests(lab: Builder): void {
           mounts: mongo.container?.volumeMounts?.map(({ name }) => name),
         },
         {
-          en: "The volumes and mounts of mongo, with data but no config",
-          zh: "只有数据、没有配置的 mongo 的卷和挂载点",
+          en: "With data but no config, mongo should have only the data mount, and declare no volumes",
+          zh: "mongo 只有数据、没有配置时，应只有 data 挂载点，且不声明任何卷",
         },
       ).toEqual({ volumes: [], mounts: ["data"] });
       t.expect(
         templateOf(t, "api").container?.volumeMounts?.map(({ name }) => name),
         {
-          en: "The mounts of api, with config but no data",
-          zh: "只有配置、没有数据的 api 的挂载点",
+          en: "api has config but no data, so it should have only the config mount",
+          zh: "api 只有配置、没有数据，应只有 config 挂载点",
         },
       ).toEqual(["config"]);
     },
@@ -135,15 +141,15 @@ export function templateTests(lab: Builder): void {
     (t) => {
       const config = { "api.yaml": "log: debug" };
       t.expect(templateOf(t, "api", { config }).metadata?.annotations?.["checksum/config"], {
-        en: "The checksum/config annotation",
-        zh: "checksum/config 注解",
+        en: "The template's checksum/config annotation should be checksum(config)",
+        zh: "模板的 checksum/config 注解应等于 checksum(config)",
       }).toBe(t.student.app.checksum(config));
       const files = { "b.yaml": "1", "a.yaml": "2" };
       t.expect(
         templateOf(t, "migrate", { config: files }).metadata?.annotations?.["checksum/config"],
         {
-          en: "The checksum/config annotation of a one-time task with two config files",
-          zh: "有两个配置文件的一次性任务的 checksum/config 注解",
+          en: "A one-time task has two config files. Its checksum/config annotation should cover both",
+          zh: "一次性任务有两个配置文件，它的 checksum/config 注解应涵盖两者",
         },
       ).toBe(t.student.app.checksum(files));
     },
@@ -168,8 +174,8 @@ export function templateTests(lab: Builder): void {
       ];
       const { spec } = t.student.template.podTemplate({ name: "chat", processes }, web);
       t.expect(spec?.containers[0]?.env?.map(({ name, value }) => `${name}=${value}`).sort(), {
-        en: "The env of web, which depends on seed (no port), rpc-msg-gateway and db. The application also has db-2 and rpc-msg",
-        zh: "web 依赖 seed（没有端口）、rpc-msg-gateway 和 db，应用里另有 db-2 和 rpc-msg。web 的 env",
+        en: "web depends on seed (no port), rpc-msg-gateway and db, so its env should have the addresses of the last two. It doesn't depend on db-2 or rpc-msg",
+        zh: "web 依赖 seed（没有端口）、rpc-msg-gateway 和 db，它的 env 中应有后两者的地址。它不依赖 db-2 和 rpc-msg",
       }).toEqual(["DB_ADDRESS=db:5432", "RPC_MSG_GATEWAY_ADDRESS=rpc-msg-gateway:10140"]);
     },
   );
@@ -185,13 +191,13 @@ export function workloadTests(lab: Builder): void {
         t.expect(
           { name: metadata?.name, replicas: spec?.replicas, selector: spec?.selector },
           {
-            en: `The Deployment for ${replicas} replicas of api`,
-            zh: `api 有 ${replicas} 个副本时的 Deployment`,
+            en: `The Deployment for api should have the process's name, ${replicas} replicas, and the labels from labelsOf`,
+            zh: `api 的 Deployment 应使用进程的名称、${replicas} 个副本，以及 labelsOf 生成的标签`,
           },
         ).toEqual({ name: "api", replicas, selector: { matchLabels: labels("api") } });
         t.expect(spec?.template?.spec, {
-          en: "Its pod template's spec",
-          zh: "其中 Pod 模板的 spec",
+          en: "The Deployment's pod spec should be the one from podTemplate",
+          zh: "Deployment 中 Pod 的 spec 应与 podTemplate 的结果一致",
         }).toEqual(templateOf(t, "api").spec);
       }
     },
@@ -208,40 +214,46 @@ export function workloadTests(lab: Builder): void {
           one.spec?.resources?.requests?.storage,
         ]),
         {
-          en: "The name, access modes and size of each claim template",
-          zh: "各 PVC 模板的名称、访问模式和容量",
+          en: "The StatefulSet should have one claim template, with the name data, the access mode ReadWriteOnce and the requested size",
+          zh: "StatefulSet 应有一个 PVC 模板，名为 data，访问模式为 ReadWriteOnce，容量与要求的一致",
         },
       ).toEqual([["data", ["ReadWriteOnce"], "5Gi"]]);
       t.expect(
         { serviceName: spec?.serviceName, replicas: spec?.replicas, selector: spec?.selector },
-        { en: "mongo's StatefulSet", zh: "mongo 的 StatefulSet" },
+        {
+          en: "The StatefulSet for mongo has the wrong serviceName, replicas, selector or template",
+          zh: "mongo 的 StatefulSet 的 serviceName、replicas、selector 或模板不正确",
+        },
       ).toEqual({ serviceName: "mongo", replicas: 3, selector: { matchLabels: labels("mongo") } });
     },
   );
   lab.test(
     "workload.exclusive",
     {
-      en: "What must not run twice needs a StatefulSet or a leader",
+      en: "An exclusive process gets a StatefulSet, unless its copies coordinate",
       zh: "不能重复运行的进程，要么用 StatefulSet，要么自己选主",
     },
     (t) => {
       t.expect(workloadOf(t, "StatefulSet", "cron").spec?.replicas ?? 1, {
-        en: "cron's replicas",
-        zh: "cron 的副本数",
+        en: "cron doesn't set replicas, so its StatefulSet should have one",
+        zh: "cron 没有设置副本数，它的 StatefulSet 应有 1 个副本",
       }).toBe(1);
       workloadOf(t, "Deployment", "cron", { replicas: 2, coordinated: true });
     },
   );
   lab.test(
     "workload.unsafe",
-    { en: "Two copies that don't coordinate are refused", zh: "不会协调的进程不允许多副本" },
+    {
+      en: "Multiple copies are rejected if they need to coordinate but don't",
+      zh: "需要协调却不会协调的进程，不允许多副本",
+    },
     (t) => {
       for (const name of ["mongo", "cron"])
         t.expect(
           outcome(t, () => workloadOf(t, "StatefulSet", name, { replicas: 2 }).kind),
           {
-            en: `The AppError for two uncoordinated copies of ${name}`,
-            zh: `${name} 有两个互不协调的副本时抛出的 AppError`,
+            en: `${name} has two copies that don't coordinate, so workload should throw unsafe-replicas`,
+            zh: `${name} 有两个互不协调的副本，workload 应抛出 unsafe-replicas`,
           },
         ).toBe(`unsafe-replicas: ${name}`);
     },
@@ -249,21 +261,22 @@ export function workloadTests(lab: Builder): void {
   lab.test(
     "workload.job",
     {
-      en: "A one-time task is a Job named after its template",
+      en: "A one-time task becomes a Job whose name depends on its template",
       zh: "一次性任务使用 Job，名称随模板而变",
     },
     (t) => {
       const { metadata, spec } = workloadOf(t, "Job", "migrate");
       t.expect(spec?.template?.spec, {
-        en: "The spec of the Job's pod template",
-        zh: "Job 的 Pod 模板的 spec",
+        en: "The Job's pod spec should be the one from podTemplate",
+        zh: "Job 中 Pod 的 spec 应与 podTemplate 的结果一致",
       }).toEqual(templateOf(t, "migrate").spec);
-      t.expect(metadata?.name, { en: "The Job's name", zh: "Job 的名称" }).toBe(
-        `migrate-${t.student.app.checksum(spec?.template ?? {})}`,
-      );
+      t.expect(metadata?.name, {
+        en: "The Job's name should be the process's name, a dash, and the template's checksum",
+        zh: "Job 的名称应由进程名、连字符和模板的校验和拼成",
+      }).toBe(`migrate-${t.student.app.checksum(spec?.template ?? {})}`);
       t.expect(spec?.selector, {
-        en: "The Job's selector, which the API server generates",
-        zh: "Job 的 selector（应由 API Server 生成）",
+        en: "The Job should have no selector, because the API server generates one",
+        zh: "Job 不应设置 selector，它由 API Server 生成",
       }).toBe(undefined);
     },
   );
@@ -271,8 +284,8 @@ export function workloadTests(lab: Builder): void {
   lab.test(
     "workload.rules",
     {
-      en: "The first rule that applies picks the workload",
-      zh: "第一条适用的规则决定工作负载的类型",
+      en: "The right kind of workload is chosen for each combination of settings",
+      zh: "各种属性组合都能得到正确的工作负载",
     },
     (t) => {
       const cases: [
@@ -303,8 +316,8 @@ export function workloadTests(lab: Builder): void {
             serviceName: stateful?.serviceName,
           },
           {
-            en: `The ${kind} for ${name} with ${JSON.stringify(changes)}`,
-            zh: `${name} 加上 ${JSON.stringify(changes)} 之后生成的 ${kind}`,
+            en: `The ${kind} for ${name} with ${JSON.stringify(changes)} has the wrong fields`,
+            zh: `${name} 加上 ${JSON.stringify(changes)} 之后，生成的 ${kind} 字段不正确`,
           },
         ).toEqual({
           name,
@@ -319,8 +332,8 @@ export function workloadTests(lab: Builder): void {
       t.expect(
         outcome(t, () => workloadOf(t, "Job", "migrate", unsafe).kind),
         {
-          en: "The workload or the AppError for a process with once, exclusive and 2 replicas. The rule for once comes first",
-          zh: "进程同时有 once、exclusive 和 2 个副本时，得到的工作负载或 AppError。once 的规则排在最前面",
+          en: "A process with once should always become a Job, even if it is also exclusive and has 2 replicas",
+          zh: "带 once 的进程应总是生成 Job，即使它同时有 exclusive 和 2 个副本",
         },
       ).toBe("Job");
     },
@@ -345,7 +358,7 @@ export function workloadTests(lab: Builder): void {
         t.expect(
           { metadata: template?.metadata, spec: template?.spec },
           {
-            en: `The template in the ${kind} for ${name}, compared with what podTemplate returns`,
+            en: `The template in the ${kind} for ${name} should be the one that podTemplate returns`,
             zh: `${name} 的 ${kind} 中的模板，应与 podTemplate 的返回值一致`,
           },
         ).toEqual({ metadata, spec });

@@ -76,7 +76,7 @@ export function orderTests(lab: Builder): void {
       ];
       const processes = two.map(([name = "", ...dependsOn]) => processOf(name, { dependsOn }));
       t.expect<unknown>(["cycle: a, b", "cycle: c, d"], {
-        en: "a and b depend on each other, c and d depend on each other, and b depends on c. The AppError must name exactly one of the two cycles",
+        en: 'There are two cycles: "a" with "b", and "c" with "d". "b" also depends on "c". The AppError should name exactly one of the cycles',
         zh: "a 和 b 互相依赖，c 和 d 互相依赖，b 还依赖 c。AppError 应当只列出其中一个环",
       }).toContain(outcome(t, () => t.student.order.startOrder(processes)));
     },

@@ -30,7 +30,10 @@ export function planTests(lab: Builder): void {
             .map(({ spec }) => spec?.template.spec?.containers[0]?.name)
             .sort(),
         ),
-        { en: "The processes in each wave", zh: "每一批中的进程" },
+        {
+          en: "The plan should put each workload in its wave from startOrder. Processes in each wave",
+          zh: "部署计划应把各工作负载放在 startOrder 给出的批次里。每一批中的进程",
+        },
       ).toEqual([["mongo"], ["migrate"], ["rpc-msg"], ["api", "cron"]]);
     },
   );
@@ -47,13 +50,13 @@ export function planTests(lab: Builder): void {
       t.expect(
         objects.map(({ kind }) => kind),
         {
-          en: "api's objects in the last wave, apart from Services",
-          zh: "最后一批中 api 的对象（Service 除外）",
+          en: "In the last wave, api's ConfigMap should come before its Deployment",
+          zh: "在最后一批中，api 的 ConfigMap 应排在它的 Deployment 之前",
         },
       ).toEqual(["ConfigMap", "Deployment"]);
       t.expect(objects.find((one) => one.kind === "ConfigMap")?.data, {
-        en: "The ConfigMap's data",
-        zh: "ConfigMap 的 data",
+        en: "The ConfigMap's data should be the process's config files",
+        zh: "ConfigMap 的 data 应是进程的配置文件",
       }).toEqual({ "api.yaml": "log: info" });
     },
   );
@@ -71,7 +74,10 @@ export function planTests(lab: Builder): void {
               `${metadata?.name}: ${spec?.clusterIP === "None" ? "headless" : (spec?.type ?? "ClusterIP")} [${spec?.ports?.map(({ port }) => port).join() ?? ""}]`,
           )
           .sort(),
-        { en: "The Services and their ports", zh: "各 Service 及其端口" },
+        {
+          en: "The plan has the wrong Services. Each line shows a Service's name, type and ports",
+          zh: "部署计划中的 Service 不正确。每一行是一个 Service 的名称、类型和端口",
+        },
       ).toEqual([
         "api-public: LoadBalancer [10002]",
         "api: ClusterIP [10002]",
@@ -87,8 +93,8 @@ export function planTests(lab: Builder): void {
     (t) => {
       for (const { metadata: { name = "" } = {}, spec } of servicesOf(t))
         t.expect(spec?.selector, {
-          en: `The selector of the Service ${name}`,
-          zh: `Service ${name} 的 selector`,
+          en: `The Service ${name} should select only its own process's pods`,
+          zh: `Service ${name} 应只选中自己进程的 Pod`,
         }).toEqual(labels(name.replace("-public", "")));
     },
   );
@@ -130,8 +136,8 @@ export function planTests(lab: Builder): void {
             wave.map(describe),
           ),
           {
-            en: `The plan for one process x with ${JSON.stringify(fields)}`,
-            zh: `只有一个进程 x，配置为 ${JSON.stringify(fields)}，生成的部署计划`,
+            en: `The plan has the wrong objects for a single process "x" with ${JSON.stringify(fields)}`,
+            zh: `只有一个进程 x，配置为 ${JSON.stringify(fields)}。部署计划中的对象不正确`,
           },
         ).toEqual([expected]);
     },

@@ -37,8 +37,8 @@ export function expectOrder(t: Context, graph: string[][], expected: string[][] 
   t.expect(
     Array.isArray(waves) ? waves.map((wave) => wave.map(({ name }) => name).sort()) : waves,
     {
-      en: `The waves or the AppError for ${given}`,
-      zh: `依赖关系为 ${given} 时，得到的批次或 AppError`,
+      en: `startOrder returned the wrong waves, or threw the wrong AppError, for ${given}`,
+      zh: `依赖关系为 ${given}。startOrder 返回的批次或抛出的 AppError 不正确`,
     },
   ).toEqual(expected);
 }
@@ -64,8 +64,8 @@ export function workloadOf<K extends Manifest["kind"]>(
   if (workload) show(t, [cardsOf(app.processes, [workload])]);
   const given = JSON.stringify(process);
   t.expect(`${workload?.apiVersion} ${workload?.kind}`, {
-    en: `The workload for ${given}`,
-    zh: `为 ${given} 生成的工作负载`,
+    en: `workload returned the wrong apiVersion or kind for ${given}`,
+    zh: `为 ${given} 生成的工作负载，apiVersion 或 kind 不正确`,
   }).toBe(`${kind === "Job" ? "batch" : "apps"}/v1 ${kind}`);
   return workload as Extract<Manifest, { kind: K }>;
 }

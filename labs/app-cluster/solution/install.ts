@@ -2,7 +2,7 @@ import { AppError, type Cluster, type Manifest } from "./app";
 import { apply } from "./apply";
 
 /**
- * Stage 6. Whether a live object is ready for those that depend on it. Throws for a Job that has
+ * Stage 6. Whether a live object is ready for its dependents to start. Throws for a Job that has
  * failed.
  */
 export function isReady(live: Manifest): boolean {

@@ -1,6 +1,9 @@
 import { AppError, type Process } from "./app";
 
-/** Stage 1. Sorts processes into waves. Each is in the first wave after all of its dependencies. */
+/**
+ * Stage 1. Groups processes into waves. Each process goes in the earliest wave after all of its
+ * dependencies.
+ */
 export function startOrder(processes: readonly Process[]): Process[][] {
   const waiting = new Map<string, Process>();
   for (const process of processes) {

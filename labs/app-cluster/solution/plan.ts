@@ -3,7 +3,7 @@ import { labelsOf, type App, type Manifest, type Process } from "./app";
 import { startOrder } from "./order";
 import { workload } from "./workload";
 
-/** Stage 4. All of an application's objects, in the waves in which to install them. */
+/** Stage 4. Returns all of an application's objects, grouped into installation waves. */
 export function plan(app: App): Manifest[][] {
   return startOrder(app.processes).map((wave) =>
     wave.flatMap((process) => manifestsOf(app, process)),

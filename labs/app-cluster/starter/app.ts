@@ -12,23 +12,26 @@ import type {
 export interface Process {
   readonly name: string;
   readonly image: string;
-  /** The port it listens on, if any. */
+  /** The port that the process listens on, if any. */
   readonly port?: number;
   /** Whether clients outside the cluster connect to that port. */
   readonly public?: boolean;
   /** How many copies to run. The default is 1. */
   readonly replicas?: number;
-  /** The processes that must be ready, or finished, before this one starts. */
+  /** The processes that must be ready (or, for one-time tasks, finished) before this one starts. */
   readonly dependsOn?: readonly string[];
-  /** Its config files: the contents by file name. */
+  /** The process's config files, keyed by file name. */
   readonly config?: Readonly<Record<string, string>>;
   /** A directory that must survive restarts. */
   readonly data?: { readonly path: string; readonly size: string };
-  /** It runs to completion, like a migration. Such a process has no port, data or replicas. */
+  /**
+   * Whether the process is a one-time task, such as a migration. Such a process has no port, data
+   * or replicas.
+   */
   readonly once?: boolean;
-  /** Its work must not be done twice, like a timer that sends reminders. */
+  /** Whether its work must never be duplicated, as with a timer that sends reminders. */
   readonly exclusive?: boolean;
-  /** Its copies coordinate: they replicate their data, or elect a leader. */
+  /** Whether its copies coordinate with each other, by replicating data or electing a leader. */
   readonly coordinated?: boolean;
 }
 
@@ -50,14 +53,14 @@ export type Manifest =
 export interface Cluster {
   readonly clock: Clock;
   readonly random: Random;
-  /** A client for this kind, in the application's namespace. */
+  /** Returns a client for this kind, in the application's namespace. */
   client(kind: Manifest["kind"]): ResourceInterface<Manifest>;
 }
 
 export type ErrorCode =
   "duplicate" | "unknown-dependency" | "cycle" | "unsafe-replicas" | "job-failed" | "timeout";
 
-/** Why an application can't be planned or installed, and which names are involved. */
+/** The reason that an application can't be planned or installed, and the names involved. */
 export class AppError extends Error {
   readonly code: ErrorCode;
   readonly names: readonly string[];
@@ -69,12 +72,12 @@ export class AppError extends Error {
   }
 }
 
-/** The labels that identify one process's pods. */
+/** Returns the labels that identify one process's pods. */
 export function labelsOf(app: App, process: Process): Record<string, string> {
   return { "app.kubernetes.io/instance": app.name, "app.kubernetes.io/name": process.name };
 }
 
-/** A short digest of a JSON value that is safe to use in a name. */
+/** Returns a short digest of a JSON value. It is safe to use in an object's name. */
 export function checksum(value: object): string {
   let hash = 0x811c9dc5;
   for (const character of JSON.stringify(value))

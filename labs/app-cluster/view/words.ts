@@ -13,7 +13,7 @@ export const words = {
   ready: { en: "ready", zh: "已就绪" },
   starting: { en: "starting", zh: "启动中" },
   safe: {
-    en: "No disk is shared, and nothing runs twice that shouldn't.",
+    en: "No disk is shared, and no work is duplicated.",
     zh: "没有共用的磁盘，也没有不该重复的工作。",
   },
   unsafe: (count: number) => ({

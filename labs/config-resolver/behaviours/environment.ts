@@ -35,8 +35,8 @@ export function environmentTests(lab: Builder): void {
     { en: "Each Service adds variables", zh: "每个 Service 都会注入环境变量" },
     (t) => {
       t.expect(envOf(t, pod(), service("im-rpc-auth")), {
-        en: "The variables for the Service im-rpc-auth, with ports 80 and 443",
-        zh: "Service im-rpc-auth（端口 80、443）注入的变量",
+        en: "containerEnv should add three variables for the Service im-rpc-auth, using the first of its ports 80 and 443",
+        zh: "Service im-rpc-auth 有 80 和 443 两个端口，containerEnv 应按第一个端口为它添加三个变量",
       }).toEqual({
         IM_RPC_AUTH_SERVICE_HOST: "10.96.0.7",
         IM_RPC_AUTH_SERVICE_PORT: "80",
@@ -44,35 +44,38 @@ export function environmentTests(lab: Builder): void {
       });
       t.expect(
         envOf(t, pod(), service("dns", { ports: [{ port: 53, protocol: "UDP" }] })).DNS_PORT,
-        { en: "DNS_PORT for a UDP Service", zh: "UDP Service 对应的 DNS_PORT" },
+        {
+          en: "The Service dns uses UDP, so DNS_PORT should start with udp://",
+          zh: "Service dns 使用 UDP，DNS_PORT 应以 udp:// 开头",
+        },
       ).toBe("udp://10.96.0.7:53");
     },
   );
   lab.test(
     "environment.no-links",
     {
-      en: "There are no links without a cluster IP, or when the pod opts out",
+      en: "There are no service links without a cluster IP, or when the pod opts out",
       zh: "没有集群 IP，或 Pod 关闭了注入时，不添加变量",
     },
     (t) => {
       t.expect(
         envOf(t, pod(), service("db", { clusterIP: "None" }), service("mail", { clusterIP: "" })),
         {
-          en: "The variables for Services whose clusterIP is None or empty",
-          zh: "clusterIP 为 None 或空的 Service 注入的变量",
+          en: "A Service whose clusterIP is None or empty should add no variables",
+          zh: "clusterIP 为 None 或空的 Service 不应注入任何变量",
         },
       ).toEqual({});
       t.expect(envOf(t, { ...pod(), enableServiceLinks: false }, service("api")), {
-        en: "The variables with enableServiceLinks: false",
-        zh: "设置 enableServiceLinks: false 后的变量",
+        en: "With enableServiceLinks: false, Services should add no variables",
+        zh: "设置 enableServiceLinks: false 后，Service 不应注入任何变量",
       }).toEqual({});
     },
   );
   lab.test(
     "environment.order",
     {
-      en: "env overrides envFrom, which overrides the links",
-      zh: "env 覆盖 envFrom，envFrom 覆盖注入的变量",
+      en: "env overrides envFrom, which overrides service links",
+      zh: "env 覆盖 envFrom，envFrom 覆盖 Service 注入的变量",
     },
     (t) => {
       const envFrom = [
@@ -88,8 +91,8 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         { API_PORT, WS_PORT, RPC_PORT, OLD_WS_PORT },
         {
-          en: "The variables from the ConfigMaps base (1), prod (2) and base with the prefix OLD_, and from env (3)",
-          zh: "依次引用 ConfigMap base（值为 1）、prod（值为 2）、带前缀 OLD_ 的 base，再加上 env（值为 3）得到的变量",
+          en: "envFrom lists the ConfigMap base (all values 1), then prod (all values 2), then base again with the prefix OLD_. env sets the value 3. For each variable, the last source should win",
+          zh: "envFrom 依次引用 ConfigMap base（值都为 1）、prod（值都为 2）和带前缀 OLD_ 的 base，env 设置的值为 3。每个变量都应以最后的来源为准",
         },
       ).toEqual({ API_PORT: "1", WS_PORT: "2", RPC_PORT: "3", OLD_WS_PORT: "1" });
     },
@@ -102,8 +105,8 @@ export function environmentTests(lab: Builder): void {
     },
     (t) => {
       t.expect(envOf(t, pod({ envFrom: [{ configMapRef: { name: "extras", optional: true } }] })), {
-        en: "The variables from a missing optional ConfigMap",
-        zh: "可选的 ConfigMap 不存在时的变量",
+        en: "A missing optional ConfigMap should add no variables",
+        zh: "可选的 ConfigMap 不存在时，不应添加任何变量",
       }).toEqual({});
       for (const configMapRef of [{ name: "extras" }, { name: "extras", optional: false }]) {
         let thrown = "";
@@ -113,8 +116,8 @@ export function environmentTests(lab: Builder): void {
           thrown = String(error);
         }
         t.expect(thrown, {
-          en: "The error thrown for a missing required ConfigMap",
-          zh: "必需的 ConfigMap 不存在时抛出的错误",
+          en: "containerEnv should throw an error that names the missing required ConfigMap",
+          zh: "必需的 ConfigMap 不存在时，containerEnv 应抛出含有其名称的错误",
         }).toContain("extras");
       }
     },
@@ -166,8 +169,8 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         { WEB_PORT, WEB_SERVICE_PORT, API_PORT },
         {
-          en: "The variables for a headless Service db, then web (ports 443 and 53/UDP), then api",
-          zh: "依次有无头 Service db、web（端口 443 和 53/UDP）和 api 时注入的变量",
+          en: "The Services are db (headless), web (ports 443 and 53/UDP) and api. web and api should each get variables for their own first port",
+          zh: "Service 依次是 db（无头）、web（端口 443 和 53/UDP）和 api。web 和 api 都应按各自的第一个端口注入变量",
         },
       ).toEqual({
         WEB_PORT: "tcp://10.96.0.8:443",
@@ -180,8 +183,8 @@ export function environmentTests(lab: Builder): void {
   lab.test(
     "environment.sources",
     {
-      en: "A source with nothing to add doesn't affect the sources after it",
-      zh: "没有内容的来源不影响后面的来源",
+      en: "An empty or missing ConfigMap doesn't affect the sources after it",
+      zh: "为空或不存在的 ConfigMap 不影响后面的来源",
     },
     (t) => {
       const envFrom = [
@@ -192,8 +195,8 @@ export function environmentTests(lab: Builder): void {
       const spec = pod({ envFrom, env: [{ name: "MODE", value: "dev" }] });
       spec.containers.push({ name: "sidecar", env: [{ name: "OTHER", value: "1" }] });
       t.expect(envOf(t, { ...spec, enableServiceLinks: false }), {
-        en: "The first container's variables, with service links off. envFrom has a missing optional ConfigMap with a prefix, one without data, and prod, which is optional and exists",
-        zh: "关闭 Service 注入后第一个容器的变量。envFrom 依次是：带前缀但不存在的可选 ConfigMap、没有 data 的 ConfigMap，以及可选且存在的 prod",
+        en: "envFrom lists a missing optional ConfigMap with a prefix, one without data, and then the optional ConfigMap prod, which exists. The first container should still get the variables from prod and from env",
+        zh: "envFrom 依次是：带前缀但不存在的可选 ConfigMap、没有 data 的 ConfigMap，以及可选且存在的 prod。第一个容器仍应得到 prod 和 env 中的变量",
       }).toEqual({ WS_PORT: "2", RPC_PORT: "2", MODE: "dev" });
     },
   );
@@ -208,8 +211,8 @@ export function environmentTests(lab: Builder): void {
         { name: "API_PORT", value: "" },
       ];
       t.expect(envOf(t, pod({ envFrom, env })), {
-        en: 'A ConfigMap sets three ports to 1. A later one sets WS_PORT to "". Then env sets API_PORT to 4 and to ""',
-        zh: '一个 ConfigMap 把三个端口都设为 1，后一个把 WS_PORT 设为 ""。env 再把 API_PORT 先后设为 4 和 ""',
+        en: 'A ConfigMap sets three ports to 1, and a later one sets WS_PORT to "". Then env sets API_PORT twice, to 4 and to "". The empty values should win',
+        zh: '一个 ConfigMap 把三个端口都设为 1，后一个把 WS_PORT 设为 ""。env 再把 API_PORT 先后设为 4 和 ""。最终应以空值为准',
       }).toEqual({ API_PORT: "", WS_PORT: "", RPC_PORT: "1" });
     },
   );
@@ -217,7 +220,7 @@ export function environmentTests(lab: Builder): void {
   lab.test(
     "environment.not-a-link",
     {
-      en: "Only a setting's own variable, with a value like tcp://…, is a service link",
+      en: "A service link is reported only for a setting's variable with a value like tcp://…",
       zh: "只有配置项自己的变量取值形如 tcp://… 时，才算 Service 注入的值",
     },
     (t) => {

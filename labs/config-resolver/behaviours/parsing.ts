@@ -91,7 +91,7 @@ export function flagTests(lab: Builder): void {
     "flags.strays",
     {
       en: "Only a flag that has no value yet takes the next argument",
-      zh: "只有还没有值的参数，才会取走下一项作为值",
+      zh: "参数还没有值时，才把下一项当作它的值",
     },
     (t) => {
       expectLayer(t, { args: ["a--b", "c"] }, [], ["unknown (a--b)", "unknown (c)"]);
@@ -115,7 +115,7 @@ export function flagTests(lab: Builder): void {
 export function fileTests(lab: Builder): void {
   lab.test(
     "file.lines",
-    { en: "Each value remembers its line number", zh: "每个值都带有行号" },
+    { en: "Each value's origin includes its line number", zh: "每个值的出处都带有行号" },
     (t) => {
       expectLayer(t, { file: "ws_port: 4000\n\napi_port: 4001\n" }, [
         "ws_port=4000 (config.yaml:1)",

@@ -27,7 +27,7 @@ export function reloadTests(lab: Builder): void {
   );
   lab.test(
     "reload.swap",
-    { en: "Two settings can trade ports", zh: "两个配置项可以互换端口" },
+    { en: "Two settings can swap ports", zh: "两个配置项可以互换端口" },
     (t) => {
       const load = startServer(t);
       load("", [3000, 3001, 3002, 9090]);
@@ -112,8 +112,8 @@ export function reloadTests(lab: Builder): void {
       const load = startServer(t);
       load("", [3000, 3001, 3002, 9090]);
       t.expect(load("ws_port: 3000", [3000, 3001, 3002, 9090])[0]?.origin, {
-        en: "The active origin of ws_port, after the file set it to the port that it already had by default",
-        zh: "配置文件把 ws_port 设成它原本的默认端口之后，生效配置里它的出处",
+        en: "The file set ws_port to its default port. The new configuration should still be activated, so the origin should now be the file",
+        zh: "配置文件把 ws_port 设成了它的默认端口。新配置仍应生效，所以出处应变为配置文件",
       }).toBe("config.yaml:1");
     },
   );
@@ -169,7 +169,7 @@ export function watchTests(lab: Builder): void {
 
   lab.test(
     "watch.in-a-row",
-    { en: "The two reads that agree must be in a row", zh: "两次相同的读取必须是连续的" },
+    { en: "The two matching reads must be consecutive", zh: "两次相同的读取必须是连续的" },
     async (t) => {
       for (const between of [undefined, "", firstFile, "ws_port: 6000"])
         await expectChanges(

@@ -5,7 +5,7 @@ export function resolveTests(lab: Builder): void {
   lab.test(
     "resolve.precedence",
     {
-      en: "For each setting: flag, then variable, then file, then default",
+      en: "A flag overrides a variable, which overrides the file, which overrides the default",
       zh: "每个配置项都按参数、环境变量、文件、默认值的顺序取值",
     },
     (t) => {
@@ -37,8 +37,8 @@ export function resolveTests(lab: Builder): void {
           ({ name, origin, overrides = [] }) => `${name}: ${[origin, ...overrides].join(" > ")}`,
         ),
         {
-          en: "Each setting's origin, followed by its overrides",
-          zh: "各配置项的 origin，以及随后的 overrides",
+          en: "Each setting should have the right origin and overrides. Each line shows the origin first, and then the origins that it overrides",
+          zh: "各配置项的 origin 或 overrides 不正确。每一行先列出 origin，再列出被它覆盖的出处",
         },
       ).toEqual([
         "ws_port: --ws-port > WS_PORT > config.yaml:1 > default",
@@ -85,7 +85,7 @@ export function resolveTests(lab: Builder): void {
   lab.test(
     "resolve.problems",
     {
-      en: "Warnings pass, and all errors are reported together",
+      en: "Warnings don't reject the configuration, and all errors are reported together",
       zh: "警告不影响使用，错误一次全部报告",
     },
     (t) => {
@@ -139,8 +139,8 @@ export function resolveTests(lab: Builder): void {
       t.expect(
         { origin: config?.[1]?.origin, overrides: config?.[1]?.overrides },
         {
-          en: "api_port, when --port and the file both repeat the default, and API_PORT is a service link",
-          zh: "--port 和配置文件都写了默认值，API_PORT 是 Service 注入的值时，api_port 的出处",
+          en: "Both --port and the file set api_port to its default, and API_PORT is a service link. The flag should win, and override the file and the default",
+          zh: "--port 和配置文件都把 api_port 设成了默认值，API_PORT 则是 Service 注入的值。应以命令行参数为准，配置文件和默认值都算被覆盖",
         },
       ).toEqual({ origin: "--port", overrides: ["config.yaml:1", "default"] });
     },

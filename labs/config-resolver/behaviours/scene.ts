@@ -13,8 +13,8 @@ function expectProblems(
 ): void {
   const given = JSON.stringify(sources);
   t.expect(actual?.map(({ code, origin }) => `${code} (${origin})`).sort(), {
-    en: `The problems and their origins, given ${given}`,
-    zh: `输入为 ${given} 时，报告的问题及其出处`,
+    en: `The wrong problems were reported for the input ${given}`,
+    zh: `输入为 ${given} 时，报告的问题或其出处不正确`,
   }).toEqual([...expected].sort());
 }
 
@@ -39,8 +39,8 @@ export function expectLayer(
   t.expect(
     layer?.entries?.map(({ name, value, origin }) => `${name}=${value} (${origin})`).sort(),
     {
-      en: `The entries and their origins, given ${given}`,
-      zh: `输入为 ${given} 时，解析出的值及其出处`,
+      en: `The parser returned the wrong entries for the input ${given}`,
+      zh: `输入为 ${given} 时，解析出的值或其出处不正确`,
     },
   ).toEqual([...entries].sort());
   expectProblems(t, source, layer?.problems, problems);
@@ -59,8 +59,8 @@ export function expectPorts(
   t.expect(
     result.config?.map(({ port }) => port),
     {
-      en: `The ws, api, rpc and prometheus ports, given ${given}`,
-      zh: `输入为 ${given} 时，ws、api、rpc、prometheus 的端口`,
+      en: `resolve returned the wrong ports for the input ${given}. They are listed in the order ws, api, rpc, prometheus`,
+      zh: `输入为 ${given} 时，resolve 返回的端口不正确。端口依次是 ws、api、rpc、prometheus`,
     },
   ).toEqual(ports);
   return result.config;
@@ -127,11 +127,14 @@ export function startServer(t: Context, fixed: Partial<Sources> = {}) {
     const given = JSON.stringify(file);
     t.expect(
       config.map(({ port }) => port),
-      { en: `The active ports after loading ${given}`, zh: `加载 ${given} 后生效的端口` },
+      {
+        en: `After loading ${given}, the active configuration has the wrong ports`,
+        zh: `加载 ${given} 后，生效配置中的端口不正确`,
+      },
     ).toEqual(ports);
     t.expect([...open].sort(), {
-      en: `The open ports after loading ${given}`,
-      zh: `加载 ${given} 后正在监听的端口`,
+      en: `After loading ${given}, the server should be listening on exactly the active ports`,
+      zh: `加载 ${given} 后，服务器应恰好监听生效配置中的端口`,
     }).toEqual(ports.filter((port) => port !== 0).sort());
     return config;
   };
@@ -175,12 +178,12 @@ export async function expectChanges(
   }
   const story = versions.map(([text, ms]) => `${JSON.stringify(text)} (${ms} ms)`).join(" → ");
   t.expect(changes, {
-    en: `The calls to onChange while the file went from "${firstFile}" to ${story}`,
-    zh: `文件从 "${firstFile}" 依次变为 ${story}，onChange 收到的内容`,
+    en: `The file changed from "${firstFile}" to ${story}. onChange should be called once for each new version that settles`,
+    zh: `文件从 "${firstFile}" 依次变为 ${story}。每份稳定下来的新内容应触发一次 onChange`,
   }).toEqual(expected);
   const [first = 0, second = 0] = reads;
   t.expect(second - first, {
-    en: "The ms between two reads of the file",
-    zh: "相邻两次读取文件的间隔（ms）",
+    en: "watchFile should read the file every 1000 ms. Time between two reads",
+    zh: "watchFile 应每 1000 ms 读取一次文件。实际的间隔",
   }).toBe(1000);
 }

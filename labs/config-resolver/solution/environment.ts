@@ -2,8 +2,9 @@ import type { ConfigMap, PodSpec, Service } from "@reconcile/api";
 import { settings, type Environment, type Layer } from "./settings";
 
 /**
- * Stage 3. The variables that the kubelet gives the pod's first container, given its namespace's
- * Services and ConfigMaps. A subset of upstream's `makeEnvironmentVariables`.
+ * Stage 3. Returns the environment variables that the kubelet gives the pod's first container,
+ * given the Services and ConfigMaps in its namespace. This is a subset of the kubelet's
+ * `makeEnvironmentVariables`.
  */
 export function containerEnv(
   pod: PodSpec,

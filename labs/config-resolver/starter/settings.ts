@@ -6,7 +6,7 @@ export interface Setting {
   readonly deprecatedFlag?: string;
   readonly variable: string;
   readonly default: number;
-  /** Whether 0 is allowed, which turns the listener off. */
+  /** Whether the port may be 0, which turns the listener off. */
   readonly optional?: boolean;
 }
 
@@ -29,11 +29,11 @@ export const settings: readonly Setting[] = [
   },
 ];
 
-/** What one source says about one setting, before validation. */
+/** One source's value for one setting, before validation. */
 export interface Entry {
   readonly name: string;
   readonly value: string;
-  /** Where to edit it: `--ws-port`, `WS_PORT`, `config.yaml:2` or `default`. */
+  /** Where the value came from: `--ws-port`, `WS_PORT`, `config.yaml:2` or `default`. */
   readonly origin: string;
 }
 
@@ -50,7 +50,10 @@ export interface Problem {
   readonly origin: string;
 }
 
-/** An error rejects the whole configuration. The other problems are warnings. */
+/**
+ * Whether a problem is an error, which rejects the whole configuration. Other problems are
+ * warnings.
+ */
 export function isError({ code }: Problem): boolean {
   return code !== "deprecated" && code !== "service-link";
 }
@@ -74,7 +77,7 @@ export interface Resolved {
   readonly name: string;
   readonly port: number;
   readonly origin: string;
-  /** The origins of the values that lost, strongest first. */
+  /** The origins of the overridden values, highest precedence first. */
   readonly overrides: readonly string[];
 }
 
@@ -82,7 +85,7 @@ export interface Resolved {
 export type Config = readonly Resolved[];
 
 export interface Resolution {
-  /** Missing if any problem is an error. */
+  /** Omitted if any problem is an error. */
   readonly config?: Config | undefined;
   readonly problems: readonly Problem[];
 }
