@@ -221,8 +221,8 @@ export function workloadTests(lab: Builder): void {
       t.expect(
         { serviceName: spec?.serviceName, replicas: spec?.replicas, selector: spec?.selector },
         {
-          en: "The StatefulSet for mongo has the wrong serviceName, replicas, selector or template",
-          zh: "mongo 的 StatefulSet 的 serviceName、replicas、selector 或模板不正确",
+          en: "The StatefulSet for mongo has the wrong serviceName, replicas or selector",
+          zh: "mongo 的 StatefulSet 的 serviceName、replicas 或 selector 不正确",
         },
       ).toEqual({ serviceName: "mongo", replicas: 3, selector: { matchLabels: labels("mongo") } });
     },

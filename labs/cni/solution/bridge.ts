@@ -13,8 +13,9 @@ import {
 } from "@reconcile/api";
 
 /**
- * Connects the containers of a node with a bridge (plugins, main/bridge/bridge.go with `isDefaultGateway: true`). VLANs, masquerading and the like are left out.
- * Unlike upstream, an ADD that fails leaves nothing behind, so that it can be repeated at once.
+ * Connects a node's containers through a bridge (plugins, main/bridge/bridge.go with
+ * `isDefaultGateway: true`). VLANs, masquerading and similar features are omitted. Unlike in the
+ * real plugin, a failed ADD leaves nothing behind, so it can be retried immediately.
  */
 export class Bridge implements CNIPlugin {
   readonly #network: NodeNetwork;
@@ -30,7 +31,8 @@ export class Bridge implements CNIPlugin {
     if (netns === undefined) throw new CNIError(4, "CNI_NETNS is missing");
     const bridge = bridgeOf(config);
     if (this.#find(bridge) === undefined) this.#network.addBridge(bridge);
-    // Fails if the interface is there already: it is another attachment's, so nothing is undone.
+    // This throws if the interface already exists. It then belongs to an earlier ADD, and must not
+    // be cleaned up.
     const port = this.#network.addVeth(ifName, netns);
     try {
       this.#network.setMaster(port, bridge);
@@ -48,7 +50,7 @@ export class Bridge implements CNIPlugin {
     }
   }
 
-  /** Gives the container its address, and a way out through the bridge. */
+  /** Gives the container its address, and a default route through the bridge. */
   #connect(bridge: string, ifName: string, netns: string, { address, gateway }: CNIAddress): void {
     if (gateway === undefined) throw new CNIError(100, `no gateway for ${address}`);
     this.#network.addAddress(ifName, address, netns);
@@ -64,7 +66,10 @@ export class Bridge implements CNIPlugin {
     this.#network.addAddress(bridge, address);
   }
 
-  /** The interface goes first: until then the address is in use, and must not be given to another container. */
+  /**
+   * Deletes the interface before releasing its address, so that two containers never share the
+   * address.
+   */
   async del(args: CNIArgs, config: CNIPluginConfig): Promise<void> {
     const { ifName, netns } = args;
     // Without a namespace `ifName` would be an interface of the node, such as its network card.
@@ -94,7 +99,10 @@ export class Bridge implements CNIPlugin {
     await this.#ipam.status(config);
   }
 
-  /** The interfaces of a container that is gone went with its namespace; its address did not. */
+  /**
+   * A deleted container's interfaces disappear with its namespace, so only its addresses need
+   * cleaning up.
+   */
   async gc(config: CNIPluginConfig): Promise<void> {
     await this.#ipam.gc(config);
   }
@@ -113,7 +121,7 @@ function bridgeOf({ bridge = "cni0" }: CNIPluginConfig): string {
   return bridge;
 }
 
-/** The default route of an address's family. */
+/** Returns the default route's destination for this address's IP family. */
 function everywhere(ip: string): string {
   return isIPv6(ip) ? "::/0" : "0.0.0.0/0";
 }

@@ -13,8 +13,10 @@ import {
 import { candidates, completeRange, type CompleteRange } from "./ranges";
 
 /**
- * Gives out the addresses of one node (plugins, ipam/host-local). An address is taken while there is a file of its name, which says whose it is. Upstream also locks
- * the folder; here `create` alone decides between two that want the same address. DNS and routes are left out. Requested addresses are not part of the lab's task.
+ * Allocates one node's IP addresses (plugins, ipam/host-local). An address is reserved while there
+ * is a file named after it, which contains its owner. The real plugin also locks the folder. Here,
+ * the atomic `create` settles races. DNS and routes are omitted. Requesting a specific address is
+ * supported, but is not part of the lab.
  */
 export class HostLocal implements CNIPlugin {
   readonly #folder: SharedFolder;
@@ -100,7 +102,7 @@ export class HostLocal implements CNIPlugin {
     }
   }
 
-  /** Upstream's host-local has no GC yet; this is what the specification asks of one. */
+  /** The real host-local has no GC yet. This one follows the specification. */
   async gc(config: CNIPluginConfig): Promise<void> {
     const valid = config["cni.dev/valid-attachments"];
     if (valid === undefined) throw new CNIError(7, "cni.dev/valid-attachments is missing");
@@ -115,7 +117,7 @@ export class HostLocal implements CNIPlugin {
     return (await this.#reservations()).filter((each) => each[1] === owner).map(([ip]) => ip);
   }
 
-  /** Addresses and their owners. */
+  /** Returns the reserved addresses and their owners. */
   async #reservations(): Promise<(readonly [string, string])[]> {
     const found: (readonly [string, string])[] = [];
     for (const name of await this.#folder.list()) {
@@ -127,7 +129,7 @@ export class HostLocal implements CNIPlugin {
   }
 }
 
-/** What is in an address's file, as upstream writes it. */
+/** Returns the contents of an address file, in the real plugin's format. */
 function ownerOf({ containerID, ifName }: CNIArgs): string {
   return `${containerID}\r\n${ifName}`;
 }

@@ -1,8 +1,9 @@
 import { isIPv6, parseCIDR, subnetContains, type Node, type NodeNetwork } from "@reconcile/api";
 
 /**
- * Makes the pods of all other nodes reachable from this one: a route to each node's range of addresses leads to that node (what the route controller of a cloud and
- * kindnet do; flannel calls it host-gw). What is right already is not touched, so that no packet is lost.
+ * Makes the pods on all other nodes reachable, by routing each node's pod range through that node.
+ * A cloud's route controller and kindnet do the same, and Flannel calls it host-gw. Correct routes
+ * are not touched, so no packets are lost.
  */
 export function syncRoutes(
   network: NodeNetwork,
@@ -13,7 +14,7 @@ export function syncRoutes(
   const wanted = new Map(nodes.filter(({ metadata }) => metadata?.name !== self).flatMap(routesTo));
   for (const { dst, gw } of network.routes()) {
     const ours = clusterCIDR.some((range) => subnetContains(range, parseCIDR(dst).first));
-    // Without a gateway it is the route to this node's own bridge.
+    // A route without a gateway leads to this node's own bridge.
     if (!ours || gw === undefined) continue;
     if (wanted.get(dst) === gw) wanted.delete(dst);
     else network.deleteRoute(dst);
@@ -21,7 +22,7 @@ export function syncRoutes(
   for (const [dst, gw] of wanted) network.addRoute(dst, gw);
 }
 
-/** A node's ranges, each with the node's address of the same family. */
+/** Returns a node's pod ranges, each with the node's address of the same IP family. */
 function routesTo({ spec = {}, status = {} }: Node): [string, string][] {
   const ranges = spec.podCIDRs ?? (spec.podCIDR === undefined ? [] : [spec.podCIDR]);
   const addresses = (status.addresses ?? [])

@@ -13,7 +13,10 @@ import {
 
 export type CompleteRange = Required<AddressRange>;
 
-/** Fills in what the configuration leaves out, and refuses what does not fit (plugins, host-local/backend/allocator/range.go, Canonicalize). */
+/**
+ * Fills in a range's defaults, and throws if it is invalid (plugins,
+ * host-local/backend/allocator/range.go, Canonicalize).
+ */
 export function completeRange(configured: AddressRange): CompleteRange {
   const range = withCanonicalIPs(configured);
   const { subnet } = range;
@@ -31,8 +34,9 @@ export function completeRange(configured: AddressRange): CompleteRange {
 }
 
 /**
- * The addresses of a set of ranges in the order in which they are tried: starting after the one that was given last, and round (allocator.go, GetIter and Next).
- * So an address that has just become free rests as long as possible.
+ * Yields the addresses of a range set, starting after the last allocated address and wrapping
+ * around (allocator.go, GetIter and Next). A released address is therefore reused as late as
+ * possible.
  */
 export function* candidates(
   ranges: readonly CompleteRange[],

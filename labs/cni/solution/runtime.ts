@@ -13,11 +13,11 @@ import { convertResult, readResult } from "./results";
 import { isAtLeast } from "./versions";
 
 export interface Attachment extends CNIArgs {
-  /** What the runtime has for plugins that declare the capability, such as `portMappings`. */
+  /** Arguments for the plugins that declare the matching capability, such as `portMappings`. */
   readonly capabilityArgs?: Readonly<Record<string, unknown>>;
 }
 
-/** What is kept of an ADD until DEL. */
+/** The record of an ADD, which is cached until DEL. */
 interface Cached {
   readonly network: string;
   readonly attachment: Attachment;
@@ -54,7 +54,7 @@ export class NetworkRuntime {
       await this.#run("CHECK", attachment, requestOf(network, plugin, attachment, result));
   }
 
-  /** The result is forgotten last: a DEL that fails will be repeated, and needs it again. */
+  /** Removes the cached result last, because a failed DEL is retried and needs it again. */
   async del(network: NetworkConfig, attachment: Attachment): Promise<void> {
     const result = await this.#resultOf(network, attachment);
     for (const plugin of [...network.plugins].reverse())
@@ -67,7 +67,10 @@ export class NetworkRuntime {
     for (const plugin of network.plugins) await this.#run("STATUS", {}, requestOf(network, plugin));
   }
 
-  /** Deletes what is remembered and not valid any more, then lets each plugin clean up. One that fails does not keep the others from it. */
+  /**
+   * Deletes the cached attachments that are no longer valid, and runs GC on every plugin. A failure
+   * does not stop the remaining steps.
+   */
   async gc(network: NetworkConfig, valid: readonly CNIAttachment[]): Promise<void> {
     if (network.disableGC) return;
     const errors: string[] = [];
@@ -102,7 +105,10 @@ export class NetworkRuntime {
     await this.#cache.write(fileOf(network, attachment), JSON.stringify(cached));
   }
 
-  /** What ADD returned, in the configuration's version, should that have changed. Before 0.4.0 DEL got no result. */
+  /**
+   * Returns the cached result of ADD, converted to the configuration's current version. Before CNI
+   * 0.4.0, DEL got no result.
+   */
   async #resultOf(network: NetworkConfig, args: CNIArgs): Promise<CNIResult | undefined> {
     if (!isAtLeast(network.cniVersion, "0.4.0")) return undefined;
     const text = await this.#cache.read(fileOf(network, args));
@@ -124,7 +130,10 @@ export class NetworkRuntime {
   }
 }
 
-/** What a plugin reads: its own configuration, and what the runtime adds (SPEC.md, "Deriving request configuration from plugin configuration"). */
+/**
+ * Builds a plugin's input: its own configuration, plus the fields that the runtime adds (SPEC.md,
+ * "Deriving request configuration from plugin configuration").
+ */
 function requestOf(
   { name, cniVersion }: NetworkConfig,
   { capabilities = {}, ...plugin }: PluginEntry,

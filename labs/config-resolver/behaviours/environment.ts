@@ -91,8 +91,8 @@ export function environmentTests(lab: Builder): void {
       t.expect(
         { API_PORT, WS_PORT, RPC_PORT, OLD_WS_PORT },
         {
-          en: "envFrom lists the ConfigMap base (all values 1), then prod (all values 2), then base again with the prefix OLD_. env sets the value 3. For each variable, the last source should win",
-          zh: "envFrom 依次引用 ConfigMap base（值都为 1）、prod（值都为 2）和带前缀 OLD_ 的 base，env 设置的值为 3。每个变量都应以最后的来源为准",
+          en: "envFrom lists the ConfigMap base (all three ports are 1), then prod (WS_PORT and RPC_PORT are 2), then base again with the prefix OLD_. env sets RPC_PORT to 3. For each variable, the last source should win",
+          zh: "envFrom 依次引用 ConfigMap base（三个端口都为 1）、prod（WS_PORT 和 RPC_PORT 为 2）和带前缀 OLD_ 的 base，env 把 RPC_PORT 设为 3。每个变量都应以最后的来源为准",
         },
       ).toEqual({ API_PORT: "1", WS_PORT: "2", RPC_PORT: "3", OLD_WS_PORT: "1" });
     },

@@ -8,7 +8,10 @@ import {
   type Probe,
 } from "@reconcile/api";
 
-/** A command's answer, whatever its exit code; only a command that gave none in time is an error (containerd, internal/cri/server, ExecSync). */
+/**
+ * Runs a command and returns its result, whatever the exit code. Throws if it times out
+ * (containerd, internal/cri/server, ExecSync).
+ */
 export async function execSync(
   oci: OCIRuntime,
   clock: Clock,
@@ -26,7 +29,11 @@ export async function execSync(
   return { stdout: process.stdout, stderr: process.stderr, exitCode };
 }
 
-/** What a command answers is about the program. Any error but a timeout is not, so the kubelet throws it away and keeps the last result (pkg/probe/exec, pkg/kubelet/prober). */
+/**
+ * Runs an exec probe. An exit code or a timeout describes the program's health. Other errors do
+ * not, so they are rethrown, and the kubelet keeps the previous result (pkg/probe/exec,
+ * pkg/kubelet/prober).
+ */
 export async function execProbe(
   runtime: CommandRunner,
   containerId: string,

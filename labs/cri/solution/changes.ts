@@ -1,7 +1,10 @@
 import type { FileNode, FileTree, TarEntry } from "@reconcile/api";
 import { join, split } from "./files";
 
-/** The layer that makes `upper` of `lower`, sorted by path: what `docker build` writes after each instruction (image-spec, layer.md). */
+/**
+ * Returns the layer that turns `lower` into `upper`, sorted by path. `docker build` writes one
+ * after each instruction (image-spec, layer.md).
+ */
 export function changesBetween(lower: FileTree, upper: FileTree): TarEntry[] {
   const layer: TarEntry[] = [];
   for (const [path, node] of upper)
@@ -9,7 +12,7 @@ export function changesBetween(lower: FileTree, upper: FileTree): TarEntry[] {
       layer.push({ ...node, path: node.type === "dir" ? `${path}/` : path });
   for (const path of lower.keys()) {
     const [directory, name] = split(path);
-    // Below a directory that is gone, or is something else now, all has gone with it.
+    // A path needs no whiteout if its directory was deleted or replaced.
     const directoryStays = directory === "" || upper.get(directory)?.type === "dir";
     if (!upper.has(path) && directoryStays)
       layer.push({ path: join(directory, `.wh.${name}`), type: "file", content: "" });

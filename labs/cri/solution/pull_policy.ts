@@ -3,13 +3,16 @@ import { normalizeReference } from "./reference";
 
 export type PullPolicy = "Always" | "IfNotPresent" | "Never";
 
-/** What the API server fills in if a container has no `imagePullPolicy`: `latest` may be another image tomorrow. */
+/**
+ * Returns the API server's default for a container that has no `imagePullPolicy`. The tag `latest`
+ * is expected to move, so it is always pulled.
+ */
 export function defaultPullPolicy(image: string): PullPolicy {
   const { tag, digest } = normalizeReference(image);
   return tag === "latest" || (tag === "" && digest === "") ? "Always" : "IfNotPresent";
 }
 
-/** Sees to it that an image is on the node before its container is created, and returns its id (kubelet, pkg/kubelet/images). */
+/** Makes sure that an image is on the node, and returns its id (kubelet, pkg/kubelet/images). */
 export async function ensureImage(
   images: ImageService,
   image: string,

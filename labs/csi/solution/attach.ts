@@ -7,7 +7,10 @@ import {
 import { capabilityText, isMultiNode, requireFields } from "./messages";
 import { pendingIfTaken } from "./volumes";
 
-/** Attaches a disk to a node (spec.md, ControllerPublishVolume). What for stands in the attachment's tags. */
+/**
+ * Attaches a disk to a node (spec.md, ControllerPublishVolume). The attachment's tags record the
+ * requested settings.
+ */
 export async function controllerPublishVolume(
   cloud: CloudDisks,
   request: ControllerPublishVolumeRequest,

@@ -7,7 +7,7 @@ import {
 import { isShared, mountOptions, requireFields } from "./messages";
 import { isMounted, unmountAll } from "./staging";
 
-/** Shows a staged volume to one pod (spec.md, NodePublishVolume). */
+/** Makes a staged volume available to one pod (spec.md, NodePublishVolume). */
 export async function nodePublishVolume(
   mounter: Mounter,
   request: NodePublishVolumeRequest,
@@ -29,7 +29,7 @@ export async function nodePublishVolume(
   const mounts = await mounter.list();
   const isBlock = volumeCapability.block !== undefined;
   const source = isBlock ? device : stagingTargetPath;
-  // Linux would bind the empty folder as well, and the pod would write to the node's own disk.
+  // Linux would bind an empty directory too, and the pod would write to the node's own disk.
   if (!isBlock && !mounts.some(({ path }) => path === stagingTargetPath))
     throw new RpcError("FAILED_PRECONDITION", `${volumeId} is not staged`);
   const other = mounts.find((mount) => mount.device === source);
@@ -39,7 +39,10 @@ export async function nodePublishVolume(
   await mounter.mount(source, targetPath, options);
 }
 
-/** A call that was cut off may have left the folder without the mount: each step looks for itself whether it is needed. */
+/**
+ * An interrupted call may have removed the mount but not the directory, so each step checks whether
+ * it is needed.
+ */
 export async function nodeUnpublishVolume(
   mounter: Mounter,
   request: NodeUnpublishVolumeRequest,

@@ -7,7 +7,10 @@ import {
 } from "@reconcile/api";
 import { mountOptions, requireFields } from "./messages";
 
-/** Mounts an attached disk once for the whole node (spec.md, NodeStageVolume). A bare device needs nothing of that. */
+/**
+ * Mounts an attached disk once for the whole node (spec.md, NodeStageVolume). A raw block device
+ * needs no staging.
+ */
 export async function nodeStageVolume(
   mounter: Mounter,
   request: NodeStageVolumeRequest,
@@ -23,13 +26,16 @@ export async function nodeStageVolume(
   if (volumeCapability.block !== undefined) return;
   const options = mountOptions(volumeCapability);
   if (await isMounted(mounter, stagingTargetPath, options)) return;
-  // Only a blank disk gets a file system: on any other, it would cost the data.
+  // Format only a blank disk. Formatting any other would destroy its data.
   if ((await mounter.getDiskFormat(device)) === undefined)
     await mounter.format(device, volumeCapability.mount?.fsType || "ext4");
   await mounter.mount(device, stagingTargetPath, options);
 }
 
-/** Whether the work has been done already. Fails with `ALREADY_EXISTS` if something else has been done at this path. */
+/**
+ * Whether the path is already mounted with these options. Throws `ALREADY_EXISTS` if it is mounted
+ * with others.
+ */
 export async function isMounted(
   mounter: Mounter,
   path: string,

@@ -6,9 +6,10 @@ import {
 } from "./volume_calls";
 
 /**
- * Gives the volume of a claim to the pods in `wanted`, and takes it from all others. In a cluster, external-provisioner, external-attacher and the kubelets do this
- * together. The record says where the volume may be. It is written before the first call, so that a later run knows what to undo. How far this run gets does not matter:
- * every call can be repeated.
+ * Makes a claim's volume available to the pods in `wanted`, and to no others. In a real cluster,
+ * external-provisioner, external-attacher and the kubelets share this job. The record lists every
+ * pod that may have the volume. It is written before the first call, so that a later run knows what
+ * to undo. Every call is safe to repeat, so this run can stop at any point.
  */
 export async function reconcileVolume(
   driver: CSIDriverClient,
@@ -23,7 +24,7 @@ export async function reconcileVolume(
   records.write(claim, [...leaving, ...users]);
 
   const calls = new VolumeCalls(driver, claim);
-  // Also before a deletion: the answer with the id may have been lost in a crash.
+  // This is needed even before a deletion, because a crash may have lost the response with the id.
   const id = await calls.create();
   for (const user of leaving) await calls.unpublish(id, user);
   const nodes = nodesOf(users);

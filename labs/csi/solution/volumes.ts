@@ -10,7 +10,10 @@ import {
 import { diskOptions, diskSize, fits, isCreatedFor, requireFields, toVolume } from "./messages";
 import { findSource, sourceIdOf } from "./snapshots";
 
-/** One disk for each name, even if the call is repeated (spec.md, CreateVolume). Only the cloud remembers: the name, and in the tags what the disk is for. */
+/**
+ * Creates one disk for each name, even if the call is repeated (spec.md, CreateVolume). All state
+ * is in the cloud: the disk's name, and tags that record its intended use.
+ */
 export async function createVolume(
   cloud: CloudDisks,
   request: CreateVolumeRequest,
@@ -38,7 +41,10 @@ function isCompatible(disk: CloudDisk, request: CreateVolumeRequest): boolean {
   );
 }
 
-/** For a change that was still possible a moment ago. If it has been made since, another call for the same volume is under way, and this one has to wait. */
+/**
+ * Turns `ALREADY_EXISTS` into `ABORTED`. The caller has just checked for a duplicate, so this error
+ * means that a concurrent call won the race.
+ */
 export async function pendingIfTaken<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
@@ -50,6 +56,6 @@ export async function pendingIfTaken<T>(call: Promise<T>): Promise<T> {
 
 export async function deleteVolume(cloud: CloudDisks, request: DeleteVolumeRequest): Promise<void> {
   const { volumeId } = requireFields(request, "volumeId");
-  // The cloud refuses to delete a disk that is attached, with the code that CSI asks for.
+  // The cloud refuses to delete an attached disk, with the code that CSI requires.
   if ((await cloud.getDisk(volumeId)) !== undefined) await cloud.deleteDisk(volumeId);
 }

@@ -5,7 +5,10 @@ import type { EndpointInfo, NodeInfo, ServicePortInfo } from "./service_info";
 
 const loopback = ["127.0.0.0/8", "::1"];
 
-/** All addresses at which this node answers for a Service's port, each with its rules (pkg/proxy/iptables/proxier.go, syncProxyRules). */
+/**
+ * Returns the rules for every address at which this node serves a Service port
+ * (pkg/proxy/iptables/proxier.go, syncProxyRules).
+ */
 export function rulesByAddress(
   port: ServicePortInfo,
   endpoints: readonly EndpointInfo[],
@@ -27,18 +30,19 @@ export function rulesByAddress(
   return table;
 }
 
-/** Whether node ports answer at one of the node's own addresses. */
+/** Whether node ports are served on this node address. */
 export function servesNodePorts(ip: string, node: NodeInfo): boolean {
   if (isIn(ip, loopback) && (isIPv6(ip) || !node.localhostNodePorts)) return false;
   const ranges = node.nodePortAddresses;
   return ranges.length === 0 || isIn(ip, ranges);
 }
 
-/** The rules, behind one that keeps out who is not in the Service's source ranges. */
+/** Prepends a rule that drops packets from outside the Service's source ranges. */
 function guarded(rules: Rule[], port: ServicePortInfo, [nodeIP = ""]: readonly string[]): Rule[] {
   const ranges = port.loadBalancerSourceRanges;
   if (ranges.length === 0 || rules.some(({ verdict }) => verdict === "reject")) return rules;
-  // A load balancer's address may be on the node itself, which then is the sender of what the node sends there.
+  // If the node itself holds a load balancer IP, its packets to that IP also have it as their
+  // source.
   const nodeMay = isIn(nodeIP, ranges);
   const allowed = nodeMay ? [...ranges, ...port.loadBalancerIPs] : ranges;
   return [{ notFrom: allowed, verdict: "drop" }, ...rules];

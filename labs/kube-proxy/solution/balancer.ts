@@ -2,13 +2,17 @@ import type { Clock, Random } from "@reconcile/api";
 import { endpointKey, type EndpointInfo, type ServicePortInfo } from "./service_info";
 
 /**
- * Chooses the endpoint of each new connection. On a real node the kernel does this, by rules that kube-proxy writes: `statistic` and `recent` in
- * iptables, `numgen` and a set with timeouts in nftables.
+ * Chooses an endpoint for each new connection. On a real node the kernel does this, using rules
+ * that kube-proxy writes: `statistic` and `recent` in iptables, or `numgen` and a set with timeouts
+ * in nftables.
  */
 export class Balancer {
   readonly #clock: Clock;
   readonly #random: Random;
-  /** Port of a Service to client to its last connection, the one that was seen longest ago first. */
+  /**
+   * Each client's last connection, keyed by Service port and then by client. The least recent
+   * client comes first.
+   */
   readonly #clients = new Map<string, Map<string, { endpoint: string; seenAt: number }>>();
 
   constructor(clock: Clock, random: Random) {

@@ -1,17 +1,21 @@
 import type { EndpointInfo, NodeInfo } from "./service_info";
 
 /**
- * Which endpoints of a Service get traffic (pkg/proxy/topology.go). Upstream computes both sets in one pass, CategorizeEndpoints.
+ * Selects the endpoints of a Service that get traffic (pkg/proxy/topology.go). The real kube-proxy
+ * computes both sets at once, in CategorizeEndpoints.
  */
 
-/** The ready endpoints. If there are none, those that still serve while they terminate. */
+/**
+ * Returns the ready endpoints. If there are none, returns the terminating endpoints that are still
+ * serving.
+ */
 export function usableEndpoints(endpoints: readonly EndpointInfo[]): readonly EndpointInfo[] {
   const ready = endpoints.filter((endpoint) => endpoint.ready);
   if (ready.length > 0) return ready;
   return endpoints.filter(({ serving, terminating }) => serving && terminating);
 }
 
-/** For traffic that may go to any node. */
+/** Returns the endpoints for traffic that may go to any node. */
 export function clusterEndpoints(
   endpoints: readonly EndpointInfo[],
   node: NodeInfo,
@@ -24,12 +28,15 @@ export function clusterEndpoints(
   );
 }
 
-/** For traffic that has to stay on this node. */
+/** Returns the endpoints for traffic that must stay on this node. */
 export function localEndpoints(endpoints: readonly EndpointInfo[]): readonly EndpointInfo[] {
   return usableEndpoints(endpoints.filter(({ isLocal }) => isLocal));
 }
 
-/** The endpoints that are meant for this place; undefined if hints have to be ignored. */
+/**
+ * Returns the endpoints whose hints name this node or zone, or undefined if the hints must be
+ * ignored.
+ */
 function hintedTo(
   place: string,
   endpoints: readonly EndpointInfo[],

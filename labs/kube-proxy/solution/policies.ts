@@ -4,7 +4,7 @@ import type { EndpointInfo, NodeInfo, ServicePortInfo } from "./service_info";
 
 /** The rules of the traffic policies (pkg/proxy/iptables/proxier.go, the chains KUBE-SVC, KUBE-SVL and KUBE-EXT). */
 
-/** For packets to the cluster IP. */
+/** Returns the rules for packets sent to the cluster IP. */
 export function internalRules(
   port: ServicePortInfo,
   endpoints: readonly EndpointInfo[],
@@ -15,7 +15,7 @@ export function internalRules(
     : clusterEndpoints(endpoints, node);
   if (to.length === 0) return [refusal(endpoints)];
   if (node.masqueradeAll) return [{ verdict: "forward", to, masquerade: true }];
-  // Without the pods' ranges nobody can be told apart from a pod.
+  // Without the pod ranges, pods cannot be told apart from other clients.
   if (node.podCIDRs.length === 0) return [{ verdict: "forward", to }];
   return [
     { from: node.podCIDRs, verdict: "forward", to },
@@ -23,7 +23,7 @@ export function internalRules(
   ];
 }
 
-/** For packets to a node port, an external IP or a load balancer's IP. */
+/** Returns the rules for packets sent to a node port, an external IP or a load balancer IP. */
 export function externalRules(
   port: ServicePortInfo,
   endpoints: readonly EndpointInfo[],
@@ -34,14 +34,18 @@ export function externalRules(
   if (!port.externalPolicyLocal) return [{ verdict: "forward", to: everywhere, masquerade: true }];
   const here = localEndpoints(endpoints);
   return [
-    // What comes from inside of the cluster is treated as if it had gone out to a load balancer and come back at the right node.
+    // Treat traffic from inside the cluster as if a load balancer had sent it to a node with an
+    // endpoint.
     { from: node.podCIDRs, verdict: "forward", to: everywhere },
     { from: node.addresses, verdict: "forward", to: everywhere, masquerade: true },
     here.length > 0 ? { verdict: "forward", to: here } : refusal(endpoints),
   ];
 }
 
-/** For traffic that no endpoint may take: refused if there is none anywhere, dropped if there is one elsewhere. */
+/**
+ * Returns the rule for a packet with no endpoint: reject if no node has a usable endpoint, and drop
+ * otherwise.
+ */
 function refusal(endpoints: readonly EndpointInfo[]): Rule {
   return { verdict: usableEndpoints(endpoints).length === 0 ? "reject" : "drop" };
 }

@@ -12,17 +12,20 @@ import {
 
 const serviceNameLabel = "kubernetes.io/service-name";
 
-/** Keeps the kernel's rules in step with Services and EndpointSlices. Objects are known by their keys, `namespace/name`. */
+/**
+ * Keeps the kernel's rules in sync with Services and EndpointSlices. Objects are identified by keys
+ * of the form `namespace/name`.
+ */
 export class Proxier {
   readonly #node: NodeInfo;
   readonly #table: RuleTable;
   readonly #services = new Map<string, Service>();
   readonly #slices = new Map<string, EndpointSlice>();
-  /** Service to the keys of its slices. */
+  /** The keys of each Service's slices. */
   readonly #slicesOf = new Map<string, Set<string>>();
-  /** Services that may need other rules. */
+  /** The Services whose rules may have changed. */
   readonly #changed = new Set<string>();
-  /** Service to what was written for it. */
+  /** The chains that were last written for each Service. */
   readonly #written = new Map<string, ReadonlyMap<string, Chain>>();
 
   constructor(node: NodeInfo, table: RuleTable) {
@@ -52,7 +55,7 @@ export class Proxier {
     const services = [...this.#changed];
     this.#changed.clear();
     const wanted = services.map((service) => [service, this.#chainsOf(service)] as const);
-    // Deletions come first, since an address may have gone from one Service to another.
+    // Delete first, because an address may have moved from one Service to another.
     for (const [service, chains] of wanted)
       for (const address of this.#written.get(service)?.keys() ?? [])
         if (!chains.has(address)) this.#table.delete(address);
@@ -89,8 +92,8 @@ export class Proxier {
   }
 
   /**
-   * Nothing says when a UDP connection ends, so the kernel would send a client's packets to a pod that is gone for as long as they come
-   * (pkg/proxy/conntrack/cleanup.go).
+   * Deletes stale UDP flows. UDP has no end-of-connection signal, so the kernel would otherwise
+   * keep sending an active client's packets to a deleted pod (pkg/proxy/conntrack/cleanup.go).
    */
   #cleanStaleFlows(services: readonly string[]): void {
     const serving = new Map<string, ReadonlySet<string>>();

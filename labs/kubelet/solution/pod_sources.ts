@@ -6,15 +6,18 @@ export interface PodUpdate {
   /**
    * - ADD: the pod is new.
    * - UPDATE: its desired state has changed.
-   * - DELETE: it is to end, in its own time.
-   * - REMOVE: its source does not have it any more.
-   * - RECONCILE: only its status is another one.
+   * - DELETE: it is being deleted, and must shut down gracefully.
+   * - REMOVE: its source no longer has it.
+   * - RECONCILE: only its status has changed.
    */
   readonly op: "ADD" | "UPDATE" | "DELETE" | "REMOVE" | "RECONCILE";
   readonly pod: Pod;
 }
 
-/** Stage 8. The pods that are wanted on this node, from all sources (pkg/kubelet/config/config.go). */
+/**
+ * Stage 8. The pods that should run on this node, merged from all sources
+ * (pkg/kubelet/config/config.go).
+ */
 export class PodConfig {
   readonly #nodeName: string;
   readonly #sources = new Map<PodSource, ReadonlyMap<string, Pod>>();
@@ -23,7 +26,10 @@ export class PodConfig {
     this.#nodeName = nodeName;
   }
 
-  /** A source tells all the pods that it has now. Returns what that changes. Mirror pods change nothing: they are only there to be looked at. */
+  /**
+   * Replaces a source's pods with its latest complete list, and returns the changes. Mirror pods
+   * are ignored.
+   */
   set(source: PodSource, pods: readonly Pod[]): PodUpdate[] {
     const before = this.#sources.get(source) ?? new Map<string, Pod>();
     const wanted = pods
@@ -62,7 +68,7 @@ function changeOf(before: Pod | undefined, after: Pod): PodUpdate["op"] | undefi
   return deepEqual(before.status, after.status) ? undefined : "RECONCILE";
 }
 
-/** What people and controllers want of a pod. */
+/** Returns the pod's desired state. */
 function wishesOf({ spec, metadata = {} }: Pod): unknown {
   const { labels, annotations, deletionTimestamp, deletionGracePeriodSeconds } = metadata;
   return { spec, labels, annotations, deletionTimestamp, deletionGracePeriodSeconds };

@@ -15,7 +15,7 @@ export interface ProbeWorkerOptions {
   readonly results: ProbeResults;
 }
 
-/** What counts for a container before its first probe. */
+/** The results that a container has before its first probe. */
 const initialResults: Readonly<Record<ProbeType, ProbeResult>> = {
   startup: "unknown",
   liveness: "success",
@@ -28,7 +28,10 @@ const probeFields = {
   readiness: "readinessProbe",
 } as const;
 
-/** Stage 4. One probe of one container, through all of the container's restarts (pkg/kubelet/prober/worker.go). */
+/**
+ * Stage 4. Runs one probe of one container, across all of the container's restarts
+ * (pkg/kubelet/prober/worker.go).
+ */
 export class ProbeWorker {
   /** While true, probing is paused until the container is replaced. */
   onHold = false;
@@ -74,7 +77,7 @@ export class ProbeWorker {
     return true;
   }
 
-  /** Takes the result back. */
+  /** Removes the stored result for the current container. */
   stop(): void {
     if (this.#containerId !== "") this.#options.results.remove(this.#containerId);
   }
@@ -84,7 +87,7 @@ export class ProbeWorker {
     return Math.floor(ran / 1_000) < (this.#probe.initialDelaySeconds ?? 0);
   }
 
-  /** A result counts once it has come often enough in a row. */
+  /** Stores an outcome once it has occurred enough times in a row. */
   #take(result: ProbeResult): void {
     const { type, results } = this.#options;
     const { failureThreshold = 3, successThreshold = 1 } = this.#probe;
@@ -92,7 +95,7 @@ export class ProbeWorker {
     this.#lastResult = result;
     if (this.resultRun < (result === "failure" ? failureThreshold : successThreshold)) return;
     results.set(this.#containerId, result);
-    // A container that is about to be restarted is left alone, and one start is enough.
+    // Stop probing a container that is about to be restarted, or whose startup probe has a result.
     if (type === "startup" || (type === "liveness" && result === "failure")) {
       this.onHold = true;
       this.resultRun = 0;
