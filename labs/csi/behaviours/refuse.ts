@@ -114,8 +114,8 @@ export function refuseTests(lab: Builder): void {
         "a blank disk with the name of the copy": requestOf("copy"),
       });
       t.expect(codes, {
-        en: "CreateVolume with a volumeContentSource should succeed if the source exists, and fail with NOT_FOUND otherwise",
-        zh: "CreateVolume 带有 volumeContentSource 时，来源存在就应成功，否则应返回 NOT_FOUND",
+        en: "CreateVolume with a volumeContentSource should copy an existing source, fail with NOT_FOUND for a missing one, and reject the same name with a different source",
+        zh: "CreateVolume 带有 volumeContentSource 时，来源存在就应复制，不存在应返回 NOT_FOUND；名称相同而来源不同的请求应被拒绝",
       }).toEqual({
         "copy of a volume that does not exist": "NOT_FOUND",
         "copy of data": "OK",

@@ -121,7 +121,7 @@ export function wakingTests(lab: Builder): void {
       const second = await synced(1_000);
       for (const name of ["gated", "web"])
         t.expect(second, {
-          en: "The pod gated, which has a readiness gate, has a new status, and web has a new image. Both should be synced",
+          en: 'The pod "gated" has a readiness gate and a new status, and "web" has a new image. Both should be synced',
           zh: "带就绪门控的 Pod gated 状态变了，web 的镜像变了。两者都应当同步",
         }).toContain(`${name} at 1 s`);
       t.expect((await one.look(podOf("old"))).sandboxes.length, {
