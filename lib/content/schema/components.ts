@@ -53,6 +53,12 @@ export const componentDocs = {
     example:
       '<Figure name="workqueue" caption="A queue, step by step">\n\nA description of what the figure teaches.\n\n</Figure>',
   },
+  Cluster: {
+    use: "A [try-it](authoring-missions.md#a-try-it-in-a-lesson): a running cluster below the enclosed text. Each command in its `sh` blocks gets a button that runs it there. The cluster loads on first use.",
+    props: z.strictObject({ mission: id.describe("Id of a mission with `kind: try-it`.") }),
+    example:
+      '<Cluster mission="scale-up">\n\nScale the Deployment:\n\n```sh\nkubectl scale deployment web --replicas=3\n```\n\n</Cluster>',
+  },
   Diagram: {
     use: "A drawing made of the components below. One unit is one pixel at full width. Write its labels in the lesson's language.",
     props: z.strictObject({

@@ -21,7 +21,8 @@ test("an unknown part is named", () => {
   expect(() => fillDocs("<!-- generated: nothing -->\n<!-- end -->")).toThrow(/"nothing"/);
 });
 
-test.each(Object.entries(componentDocs))(
+// <Cluster> needs a try-it in both languages, which read/missions.test.ts covers.
+test.each(Object.entries(componentDocs).filter(([name]) => name !== "Cluster"))(
   "the documented example of <%s> passes the check",
   async (name, { example }) => {
     const zh = "content/basics/loop/zh.mdx";

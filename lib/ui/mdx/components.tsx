@@ -113,6 +113,7 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     },
     Figure: ({ name, caption, children }: { name: string; caption: string; children: ReactNode }) =>
       context.figure(name, caption, children),
+    Cluster: ({ children }: { children: ReactNode }) => children,
     Diagram: (props: Omit<DiagramProps, "label">) => <Diagram {...props} label={strings.diagram} />,
     Process,
     Store,
