@@ -208,6 +208,7 @@ modules:
         labs: [contributor-bot]
       - id: open-source-business
         short: { en: Business, zh: 商业模式 }
+      - lesson: scheduler
         assumes: [contributing]
         labs: [metering]
 
