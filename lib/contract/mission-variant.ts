@@ -5,10 +5,15 @@ import type { Answer, Mission, MissionAnswer, Parameter, Situation } from "./mis
 export type Values = Readonly<Record<string, string>>;
 
 /** A mission on one seed: its causes are drawn, and its parameters filled in. */
-export interface Variant extends Omit<Mission, "causes" | "parameters" | "manifests" | "setup"> {
+export interface Variant extends Omit<
+  Mission,
+  "bug" | "causes" | "parameters" | "manifests" | "setup"
+> {
   readonly seed: number;
   /** The ids of the causes that were drawn. */
   readonly causes: readonly string[];
+  /** Those of the mission and of its causes, as `lab/mutant`. */
+  readonly bugs: readonly string[];
   readonly values: Values;
   /** The mission's own setup, then each cause's. */
   readonly stages: readonly Pick<Situation, "manifests" | "setup">[];
@@ -30,7 +35,7 @@ export function fill<T>(data: T, values: Values): T {
 
 /** Recordings depend on the order of the draws: first the causes, then the parameters as they are written. */
 export function variantOf(mission: Mission, seed: number): Variant {
-  const { causes, parameters: _, manifests, setup, ...common } = mission;
+  const { causes, parameters: _, bug: _bug, manifests, setup, ...common } = mission;
   const random = randomFrom(() => stream(seed, mission.id));
   const left = [...causes];
   const drawn = causes
@@ -50,6 +55,7 @@ export function variantOf(mission: Mission, seed: number): Variant {
   const merged = {
     ...common,
     files: Object.fromEntries(situations.flatMap(({ files }) => Object.entries(files))),
+    bugs: situations.flatMap(({ bug }) => bug ?? []),
     events: situations.flatMap(({ events }) => events),
     stages: [{ manifests, setup }, ...drawn.map(({ manifests, setup }) => ({ manifests, setup }))],
   };

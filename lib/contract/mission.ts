@@ -78,6 +78,8 @@ export interface ClusterShape {
 /** What a mission and each of its causes add to the cluster. */
 export interface Situation {
   readonly parameters: Readonly<Record<string, Parameter>>;
+  /** `lab/mutant`: the part that runs faulty code. */
+  readonly bug?: string | undefined;
   readonly files: Files;
   readonly manifests?: string | undefined;
   readonly setup: readonly string[];
@@ -145,6 +147,21 @@ export function isMissionDone(
 export const missionPath = (locale: keyof Text, mission: string): string =>
   `/${locale}/labs/cluster?mission=${mission}`;
 
+/** Whether the student has to fix the source of one of the cluster's parts. */
+export const hasBug = ({ bug, causes }: Pick<Mission, "bug" | "causes">): boolean =>
+  bug !== undefined || causes.some((cause) => cause.bug !== undefined);
+
+export const labOfBug = (bug: string): string => bug.split("/")[0]!;
+
+/** The line of a solution at which the corrected source is deployed. The terminal has no such command. */
+export const fixCommand = "deploy-the-fix";
+
+/** Each text of a part that the student deploys is submitted in a folder of its own, such as `workqueue--2`. */
+export const revisionName = (lab: string, number: number): string => `${lab}--${number}`;
+
+/** The lab of a revision, or of a submitted folder that is named after its lab. */
+export const labOfRevision = (name: string): string => name.replace(/--\d{1,3}$/, "");
+
 /** The variables and functions of the CEL expressions in goals, rules and events. */
 export const missionVariables = { elapsed: "int", output: "string", traffic: "map" } as const;
 
@@ -164,6 +181,7 @@ export const missionFunctions = [
   "quantity(dyn): double",
   "fault(string, string): bool",
   "lostWrites(): int",
+  "edited(): bool",
 ] as const;
 
 /** The commands in a code block of a lesson's `<Cluster>`. A command continues after a backslash, and until its quotes are closed. */

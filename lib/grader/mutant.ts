@@ -29,6 +29,20 @@ export function parseMutant(lab: string, name: string, text: string, written: So
   const killedBy = headLine(text, "killed-by", "the id of the test that catches it");
   const mistake = headLine(text, "mistake", "a sentence that says what is wrong");
   const mistakeZh = optionalHeadLine(text, "mistake-zh");
+  const files = patchedFiles(lab, name, text, written);
+  return { name, killedBy, mistake, ...(mistakeZh && { mistakeZh }), files };
+}
+
+/**
+ * The full text of the files that a mutant changes. The patch needs no header.
+ * @throws MutantError
+ */
+export function patchedFiles(
+  lab: string,
+  name: string,
+  text: string,
+  written: SourceFiles,
+): SourceFiles {
   const files: Record<string, string> = {};
   for (const patch of parse(text)) {
     const file = fileOf(patch);
@@ -45,7 +59,7 @@ export function parseMutant(lab: string, name: string, text: string, written: So
   }
   if (Object.keys(files).length === 0)
     throw new MutantError("it changes nothing: there is no difference below its head.");
-  return { name, killedBy, mistake, ...(mistakeZh && { mistakeZh }), files };
+  return files;
 }
 
 /** The mistake in both languages. English is the fallback. */

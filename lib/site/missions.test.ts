@@ -1,9 +1,10 @@
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { RecordedSession, replay, type Recording } from "@/labs/capstone/live/recording";
 import type { Session } from "@/labs/capstone/live/session";
 import { submissionOf } from "@/labs/capstone/missions/verification";
 import type { SourceFiles } from "@/lib/contract/report";
+import { patchedFiles } from "@/lib/grader/mutant";
 import { createGraderPool } from "@/lib/grader/server/pool";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit, builtLabs } from "@/scripts/commands/cluster/built";
@@ -19,11 +20,13 @@ const stage = { kit: builtKit(), drain, mission: (await playable("deploy")).miss
 const pool = createGraderPool({ size: 1 });
 afterAll(() => pool.close());
 
-const workqueue = Object.fromEntries(
-  builtLabs()
-    .workqueue!.files.filter((file) => !file.readonly)
-    .map(({ path }) => [path, readFileSync(`labs/workqueue/solution/${path}`, "utf8")]),
-);
+const solutionOf = (lab: string) =>
+  Object.fromEntries(
+    builtLabs()
+      [lab]!.files.filter((file) => !file.readonly)
+      .map(({ path }) => [path, readFileSync(`labs/${lab}/solution/${path}`, "utf8")]),
+  );
+const workqueue = solutionOf("workqueue");
 
 let played: RecordedSession;
 let recording: Recording;
@@ -142,6 +145,34 @@ it("runs the student's parts, where they can't reach the host", async () => {
   expect(tests[0]?.failure).toMatchObject({
     code: "threw",
     at: { file: `workqueue/${name}`, line: 1 },
+  });
+});
+
+describe("a mission with a bug", () => {
+  const lab = "cluster-one-pod-does-all";
+  const fixed = solutionOf("kube-proxy");
+  const patch = readFileSync("labs/kube-proxy/mutants/always-the-first.patch", "utf8");
+  const faulty = { ...fixed, ...patchedFiles("kube-proxy", "", patch, fixed) };
+
+  async function verdictAfterDeploying(name: string, files: SourceFiles) {
+    const sent: Recording = {
+      ...{ seed: 1, locale: "en", lineup: { own: [], mistakes: [] }, end: 25_000 },
+      kitVersion: stage.kit.version,
+      missionVersion: (await playable("one-pod-does-all")).mission.version,
+      inputs: [{ type: "switch", lineup: { own: [name], mistakes: [] }, at: 10_000 }],
+    };
+    const submission = submissionOf(sent, { [name]: files });
+    const expected = withPartsSent((await findMission(lab))!, submission).files;
+    expect(expected.map(({ path }) => path)).toEqual(Object.keys(submission));
+    return (await gradeMission(pool, { lab, files: submission, seed: 1 }))?.verdict;
+  }
+
+  it.each([
+    ["passed", "the corrected source", "kube-proxy--1", fixed],
+    ["failed", "the unchanged source", "kube-proxy--1", faulty],
+    ["failed", "the student's own solution of the lab", "kube-proxy", fixed],
+  ])("is %s with %s", async (verdict, _what, name, files) => {
+    expect(await verdictAfterDeploying(name, files)).toBe(verdict);
   });
 });
 

@@ -4,7 +4,7 @@ import { limits } from "@/lib/auth/rate-limit";
 import { missionFile, recordingFile, replayTest } from "@/labs/capstone/view/missions";
 import { projectRoot } from "@/lib/config/root";
 import { getMissionPart } from "@/lib/content";
-import { missionLab, type Mission } from "@/lib/contract/mission";
+import { labOfRevision, missionLab, type Mission } from "@/lib/contract/mission";
 import type { GradeRequest, GraderPool } from "@/lib/grader/server/pool";
 import type { LabManifest } from "@/lib/contract/lab";
 import type { Report, SourceFiles } from "@/lib/contract/report";
@@ -90,10 +90,15 @@ export async function gradeMission(
   return { ...report, tests: report.tests.map((test) => ({ ...test, id: mission.id })) };
 }
 
-/** A mission needs its recording, and the files of only those parts that were sent. */
+/** A mission needs its recording, and all files of each part or revision that was sent. */
 export function withPartsSent(mission: LabManifest, sent: SourceFiles): SubmittableLab {
-  const folderOf = (file: string) => file.split("/")[0];
-  const wanted = new Set([recordingFile, ...Object.keys(sent)].map(folderOf));
-  const files = mission.files.filter((file) => wanted.has(folderOf(file.path)));
+  const folders = new Set(Object.keys(sent).map((file) => file.split("/")[0]!));
+  const filesIn = (folder: string) => {
+    const lab = labOfRevision(folder);
+    return mission.files
+      .filter((file) => file.path.startsWith(`${lab}/`))
+      .map((file) => ({ path: folder + file.path.slice(lab.length) }));
+  };
+  const files = [{ path: recordingFile }, ...[...folders].sort().flatMap(filesIn)];
   return { ...mission, files, fileLimits, rateLimit: limits.missionDay };
 }

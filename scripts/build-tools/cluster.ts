@@ -1,14 +1,16 @@
 /** Builds what the capstone's cluster runs on: build/cluster for `npm run cluster`, public/_reconcile/cluster for the page, and the server's replay. */
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import * as api from "@reconcile/api";
 import { build } from "esbuild";
 import { swappableParts } from "@/labs/capstone/live/swappable-parts";
 import type { CompiledFor } from "@/lib/grader/compile";
 import { engineName } from "@/lib/grader/engine/name";
+import { headOf } from "@/lib/grader/mutant";
 import { compilerDigest, digest, writeWhole } from "@/lib/grader/publish/files";
 import { labIds, readLab, type LabSources } from "../commands/check/sources";
 import { buildKit, withoutOwnPrograms } from "../commands/cluster/kit";
+import { patchOf } from "../commands/cluster/mission-bugs";
 import { bundleReplay } from "../commands/cluster/replay";
 import { root } from "../root.mjs";
 
@@ -42,7 +44,16 @@ const data = {
   "kit.json": JSON.stringify(kit),
   "labs.json": JSON.stringify(Object.fromEntries(labs.map(forCompiler))),
 };
-const served = { ...data, "worker.js": worker };
+// The source editor applies a bug to the reference. The patch's header would explain the mistake.
+const patches = Object.keys(kit.bugs).map((bug) => {
+  const text = readFileSync(path.join(root, patchOf(bug)), "utf8");
+  return [bug, text.slice(headOf(text).length)];
+});
+const served = {
+  ...data,
+  "bugs.json": JSON.stringify(Object.fromEntries(patches)),
+  "worker.js": worker,
+};
 const version = digest(...Object.values(served));
 
 const published = path.join(root, "public/_reconcile/cluster");

@@ -1,5 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { missionBugs, patchOf } from "../commands/cluster/mission-bugs";
 import { writeEditorMessages } from "./editor-messages";
 import { runNode } from "./run-node";
 import type { Step } from "./run-steps";
@@ -99,6 +100,8 @@ export const steps: readonly Step[] = [
       "labs",
       "scripts/commands/cluster",
       "scripts/build-tools/cluster.ts",
+      // Naming them changes the digest when a mission gets another bug, but not when its text changes.
+      ...[...missionBugs(root).keys()].map(patchOf),
     ],
     without: /\.mdx$/,
     makes: [

@@ -7,6 +7,7 @@ import { swappableParts } from "@/labs/capstone/live/swappable-parts";
 import { Player } from "@/labs/capstone/missions/player";
 import { messageOf } from "@/labs/world/printers/format";
 import { formatIssue } from "@/lib/content/check/issue";
+import { hasBug } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { isLocale } from "@/lib/i18n/locales";
 import { builtKit } from "./cluster/built";
@@ -89,7 +90,8 @@ async function playMissions(options: SessionOptions, seed: number): Promise<void
   const { loadMissions } = await import("./mission/load");
   for (const loaded of await loadMissions(() => true)) {
     if (!loaded.ok) throw new Error(loaded.issues.map(formatIssue).join("\n"));
-    if (loaded.value.mission.kind !== "mission") continue;
+    // A mission with a bug runs the references.
+    if (loaded.value.mission.kind !== "mission" || hasBug(loaded.value.mission)) continue;
     const mission = variantOf(loaded.value.mission, seed);
     const player = await Player.start(options, mission);
     await player.solve(loaded.value.answer);

@@ -9,4 +9,6 @@ export interface Kit {
   readonly schemas: Schemas;
   /** The files that each lab's famous mistake changes. */
   readonly mistakes: Replacements;
+  /** The files that each mission's bug changes, by `lab/mutant`. */
+  readonly bugs: Replacements;
 }

@@ -16,7 +16,13 @@ export interface Module {
 export type ModuleTable = Readonly<Record<string, Module>>;
 
 /** What the grader's compiler made of the files that a student writes, by lab. */
-export type Replacements = Readonly<Record<string, readonly (Module & { readonly id: string })[]>>;
+export type Replacements = Readonly<Record<string, readonly Replacement[]>>;
+
+interface Replacement extends Module {
+  readonly id: string;
+  /** Tells two deployments of a part apart, even if their compiled code is the same. */
+  readonly revision?: string;
+}
 
 export const entryId = "labs/cluster/programs";
 /** Evaluated once, so that all parts agree on classes such as StatusError. */

@@ -47,7 +47,11 @@ const burstPool: NodeGroupSpec = {
 };
 
 const isSameCode = (a: Replacements[string] = [], b: Replacements[string] = []) =>
-  a.length === b.length && a.every(({ id, code }, i) => id === b[i]?.id && code === b[i].code);
+  a.length === b.length &&
+  a.every(
+    ({ id, code, revision }, i) =>
+      id === b[i]?.id && code === b[i].code && revision === b[i].revision,
+  );
 
 /** A cluster for people to use: it runs without an end, restarts what crashes, and lets its parts be switched. */
 export class LiveCluster {
@@ -121,6 +125,11 @@ export class LiveCluster {
     void persist(this.sim, () =>
       classes.create({ metadata: { name: "disks" }, provisioner: "disks.csi.reconcile" }),
     );
+  }
+
+  /** The code that runs in place of the references. */
+  get replacements(): Replacements {
+    return this.#replacements;
   }
 
   /** Restarts what runs a changed part, and returns the names of those processes. etcd keeps its disk. If the new code can't be loaded, nothing changes. */

@@ -25,6 +25,7 @@ export type Request =
       readonly locale: keyof Text;
     }
   | Input
+  | { readonly type: "script"; readonly lines: readonly string[] }
   | { readonly type: "own"; readonly own: Replacements }
   | { readonly type: "tick" | "skip"; readonly ms: number }
   | { readonly type: "complete"; readonly line: string }

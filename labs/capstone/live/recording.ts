@@ -1,11 +1,11 @@
-import type { Mission } from "@/lib/contract/mission";
+import { hasBug, labOfRevision, type Mission } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import type { Text } from "@/lib/contract/text";
 import type { Replacements } from "../linker/link";
 import type { LiveOptions } from "./live-cluster";
 import { Session } from "./session";
 
-/** The labs whose part is not the reference. */
+/** The labs whose part is not the reference. In a mission with a bug, `own` names revisions instead. */
 export interface Lineup {
   readonly own: readonly string[];
   readonly mistakes: readonly string[];
@@ -108,6 +108,17 @@ export class RecordedSession {
   }
 
   #replacementsOf({ own, mistakes }: Lineup): Replacements {
+    const { mission } = this.#stage;
+    // There, the student's solution of a lab would replace the bug before they have found it.
+    if (mission && hasBug(mission))
+      return Object.fromEntries(
+        own
+          .filter((name) => name !== labOfRevision(name) && Object.hasOwn(this.own, name))
+          .map((revision) => [
+            labOfRevision(revision),
+            this.own[revision]!.map((module) => ({ ...module, revision })),
+          ]),
+      );
     return Object.fromEntries([
       ...own.map((lab) => [lab, this.own[lab] ?? []]),
       ...mistakes.map((lab) => [lab, this.#stage.kit.mistakes[lab] ?? []]),

@@ -1,8 +1,11 @@
+import { messageOf } from "@/labs/world/printers/format";
+import { fixCommand } from "@/lib/contract/mission";
 import type { Variant } from "@/lib/contract/mission-variant";
 import type { Text } from "@/lib/contract/text";
 import type { Kit } from "../linker/kit";
 import type { Replacements } from "../linker/link";
 import { Attempt } from "../missions/attempt";
+import { bugsIn } from "../missions/bugs";
 import { setUp } from "../missions/setup";
 import { startingFiles } from "../missions/starting-files";
 import { Shell } from "../shell/shell";
@@ -26,8 +29,15 @@ const failoverTime = 25_000;
 
 const setupFailed: Text = {
   en: "The mission could not be set up completely. If the cluster runs your parts or a famous mistake, switch to the references and start over.",
-  zh: "任务的初始状态没能完整建立。如果集群正在运行你的组件或典型错误，请换回参考实现后重新开始。",
+  zh: "任务的初始状态没能完整建立。如果集群正在运行你的组件或经典错误，请换回参考实现后重新开始。",
 };
+
+const notLoaded: Text = {
+  en: "The new code threw an error while it was loading, so the previous version keeps running:",
+  zh: "新代码在加载时抛出了错误，上一个版本继续运行：",
+};
+
+const fixDeployed: Text = { en: "The corrected source is deployed.", zh: "部署修正后的源码。" };
 
 /** A cluster, a shell on it, and perhaps a mission. Nothing happens between calls to {@link tick}. */
 export class Session {
@@ -37,14 +47,19 @@ export class Session {
   /** Each hidden command of the mission that failed, with its error. */
   readonly hiddenErrors: string[] = [];
   readonly #locale: keyof Text;
-  readonly #queue: { readonly line: string; readonly isFast: boolean }[] = [];
+  /** The faulty code of the mission, by lab. It runs until something replaces it. */
+  #bugs: Replacements;
+  readonly #queue: { readonly line: string; readonly isFast: boolean; readonly isFix?: boolean }[] =
+    [];
   #output: Output[] = [];
   #state: "booting" | "idle" | "running" | "running-fast" = "booting";
   #skipTo = 0;
 
   constructor({ locale = "en", mission, hasEditor, ...options }: SessionOptions) {
+    this.#bugs = bugsIn(options.kit, mission);
     this.live = new LiveCluster({
       ...options,
+      replacements: { ...this.#bugs, ...options.replacements },
       ...(mission && { ...mission.cluster, seed: mission.seed }),
     });
     const files = new Map(Object.entries(startingFiles(mission)));
@@ -81,6 +96,12 @@ export class Session {
     if (!this.isBusy) void this.#work();
   }
 
+  /** Plays a solution or a demonstration. It can fix a mission's bug, so it is never part of a recording. */
+  runScript(lines: readonly string[]): void {
+    this.#queue.push(...lines.map((line) => ({ line, isFast: true, isFix: line === fixCommand })));
+    if (!this.isBusy) void this.#work();
+  }
+
   /** Runs a command next to the current one: a button can break something while `kubectl get -w` shows the effect. */
   runAside(line: string): void {
     const { files, kubeconfig } = this.shell;
@@ -98,7 +119,17 @@ export class Session {
   }
 
   switchParts(replacements: Replacements): void {
-    if (this.live.switchParts(replacements).length > 0) this.skip(failoverTime);
+    try {
+      const restarted = this.live.switchParts({ ...this.#bugs, ...replacements });
+      if (restarted.length > 0) this.skip(failoverTime);
+    } catch (error) {
+      // A slip in the student's fix must not cost them the attempt.
+      if (!this.attempt?.mission.bugs.length) throw error;
+      this.#output.push({
+        kind: "error",
+        text: `${notLoaded[this.#locale]} ${messageOf(error)}\n`,
+      });
+    }
   }
 
   /** Lets `ms` of virtual time pass, and more if a command needs it. Stops early when `mayContinue` returns false. */
@@ -145,7 +176,11 @@ export class Session {
   async #work(): Promise<void> {
     for (let next = this.#queue.shift(); next; next = this.#queue.shift()) {
       this.#state = next.isFast ? "running-fast" : "running";
-      await this.#execute(this.shell, next.line);
+      if (next.isFix) {
+        this.#output.push({ kind: "command", text: `# ${fixDeployed[this.#locale]}\n` });
+        this.#bugs = {};
+        this.switchParts({});
+      } else await this.#execute(this.shell, next.line);
     }
     this.#state = "idle";
   }

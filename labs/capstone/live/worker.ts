@@ -94,6 +94,8 @@ async function answer(request: Request): Promise<Answer | void> {
     case "own":
       recorded.own = request.own;
       return;
+    case "script":
+      return session.runScript(request.lines);
     case "tick":
       return tick(request.ms);
     case "skip":

@@ -1,4 +1,4 @@
-import type { Goal, MissionEvent, Rule } from "@/lib/contract/mission";
+import { labOfBug, type Goal, type MissionEvent, type Rule } from "@/lib/contract/mission";
 import type { Variant } from "@/lib/contract/mission-variant";
 import type { Resource } from "../kubectl/api";
 import { duration } from "../kubectl/command";
@@ -56,12 +56,15 @@ export class Attempt {
     const visitors = (this.visitors = new Visitors({ live, objects, hidden, isOver }));
     const elapsed = () => Math.floor(this.elapsed / 1000);
     const output = () => [...this.#commands].map((command) => command.output).join("");
+    const edited = () =>
+      mission.bugs.every((bug) => live.replacements[labOfBug(bug)] !== kit.bugs[bug]);
     this.expressions = new Expressions(kit, {
       objects,
       visitors,
       faults: live.faults,
       elapsed,
       output,
+      edited,
     });
     for (const [name, traffic] of Object.entries(mission.traffic)) visitors.send(name, traffic);
     if ([...mission.goals, ...mission.rules].some(({ check }) => check?.includes("lostWrites")))

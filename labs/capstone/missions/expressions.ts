@@ -17,6 +17,8 @@ export interface Evidence {
   elapsed(): number;
   /** What the terminal has printed since the previous goal was reached. */
   output(): string;
+  /** Whether other code has been deployed in place of the mission's bug. */
+  readonly edited: () => boolean;
 }
 
 type Handlers = Record<(typeof missionFunctions)[number], (...args: never[]) => unknown>;
@@ -38,7 +40,7 @@ function original<T extends KubernetesObject>(value: object): T {
   return object as T;
 }
 
-function handlersFor({ objects, faults, visitors }: Evidence): Handlers {
+function handlersFor({ objects, faults, visitors, edited }: Evidence): Handlers {
   const existing = (how: "find" | "initial") => (type: string, name: string) => {
     const object = objects[how](type, name);
     if (!object) throw new Error(`${type} "${name}" not found`);
@@ -70,6 +72,7 @@ function handlersFor({ objects, faults, visitors }: Evidence): Handlers {
       parseQuantity(String(text)).milliValue() / 1000,
     "fault(string, string): bool": (kind: ActiveFault["kind"], target: string) =>
       faults.has(kind, target),
+    "edited(): bool": edited,
     "lostWrites(): int": () => BigInt(visitors.lostWrites()),
   };
 }

@@ -44,7 +44,7 @@ export class Player {
     const { sim } = session.live;
     const watches = lines.length === 1 && isWatch(lines[0]!);
     const deadline = sim.now + (watches ? watchTime : longestCommand);
-    session.run(lines, true);
+    session.runScript(lines);
     while (session.isBusy && sim.now < deadline) await sim.run({ until: sim.now + 100 });
     if (session.isBusy) {
       if (!watches) this.errors.push("a command didn't end within ten minutes");

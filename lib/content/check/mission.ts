@@ -83,6 +83,11 @@ export function checkMission(
         "a try-it is the same for everybody, so it has no causes or parameters",
       );
   }
+  const bugs = [mission, ...causes].filter(({ bug }) => bug !== undefined);
+  if (bugs.length > 0 && kind === "try-it")
+    refuse(["bug"], "a try-it has no editor to fix a bug in");
+  if (bugs.length > 1 && (mission.bug !== undefined || mission.causesAtOnce > 1))
+    refuse(["causes"], "a seed may have only one bug");
   if (mission.causesAtOnce > Math.max(1, causes.length))
     refuse(["causesAtOnce"], `there are only ${causes.length} causes`);
   for (const [i, { id }] of causes.entries())

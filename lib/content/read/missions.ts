@@ -1,5 +1,6 @@
 import {
   difficulties,
+  labOfBug,
   type Answer,
   type MarkupText,
   type Mission,
@@ -122,6 +123,13 @@ async function readMission(
   const found = { place, files: [file, ...textLocales.map((one) => `${folder}/${one}.mdx`)] };
   if (!written) return { ...found, ok: false, issues: invalid };
   const issues = [...checkMission(written, file, lineOf), ...checkWritten(file, source)];
+
+  for (const [i, { bug }] of [written, ...written.causes].entries()) {
+    const patch = `labs/${bug?.replace("/", "/mutants/")}.patch`;
+    if (!bug || (known.labs.has(labOfBug(bug)) && (await files.read(patch)) !== null)) continue;
+    const line = lineOf(i === 0 ? ["bug"] : ["causes", i - 1, "bug"]);
+    issues.push(errorAt("reference-unknown", file, line, `the course has no ${patch}`));
+  }
 
   const texts: Texts = {};
   for (const locale of textLocales) {

@@ -111,6 +111,16 @@ const situation = {
   parameters: named(parameter)
     .default({})
     .describe("Values that the seed picks. See [Parameters](#parameters-and-causes)."),
+  bug: z
+    .string()
+    .regex(
+      /^[a-z0-9-]+\/[a-z0-9-]+$/,
+      "must name a lab and one of its mutants, as in workqueue/lifo",
+    )
+    .optional()
+    .describe(
+      "`lab/mutant`: one of the cluster's parts runs this mutant. See [Bugs](#a-bug-in-kubernetes-itself).",
+    ),
   files: z
     .record(z.string(), z.string())
     .default({})

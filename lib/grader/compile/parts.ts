@@ -1,4 +1,5 @@
 import type { LabManifest } from "../../contract/lab";
+import { labOfRevision } from "../../contract/mission";
 import type { SourceFiles } from "../../contract/report";
 import { compile, type CompiledModule, type CompileResult } from ".";
 
@@ -15,7 +16,7 @@ const exporting = (id: string, path: string, fields: string): CompiledModule => 
 });
 
 /**
- * Compiles files of several labs, named `<lab>/<file>`, for tests that link them themselves. Each
+ * Compiles files of several labs, named `<lab>/<file>` or `<revision>/<file>`, for tests that link them themselves. Each
  * module exports its `code` and `imports` instead of running. Any other file is data, and exports
  * its `text`.
  */
@@ -27,11 +28,12 @@ export function compileParts(
   const modules = entries
     .filter(([path]) => !path.includes("/"))
     .map(([path, text]) => exporting(path, path, `text:${JSON.stringify(text)}`));
-  for (const [name, lab] of Object.entries(parts)) {
+  for (const name of new Set(entries.map(([path]) => path.split("/")[0]!))) {
+    const lab = Object.hasOwn(parts, labOfRevision(name)) && parts[labOfRevision(name)];
+    if (!lab) continue;
     const own = entries
       .filter(([path]) => path.startsWith(`${name}/`))
       .map(([path, text]) => [path.slice(name.length + 1), text]);
-    if (own.length === 0) continue;
     const result = compile(Object.fromEntries(own), lab);
     if (!result.ok) {
       const { at } = result.stop;

@@ -14,6 +14,7 @@ import {
 import { mistakes } from "@/labs/capstone/live/mistakes";
 import type { LabSources } from "../check/sources";
 import { compileLibrary, libraries } from "./libraries";
+import { missionBugs } from "./mission-bugs";
 import { readSchemas } from "./schemas";
 
 const idOf = (file: string) => file.replace(/\.ts$/, "");
@@ -83,11 +84,15 @@ async function moduleTable(root: string, labs: readonly LabSources[]): Promise<M
 }
 
 /** The files that a wrong solution changes. */
-function compileMutant({ definition, mutants, solution }: LabSources, name: string | undefined) {
+function compileMutant(
+  { definition, mutants, solution }: LabSources,
+  name: string | undefined,
+  namedIn: string,
+) {
   const mutant = mutants.find((one) => one.name === name);
   if (!mutant)
     throw new Error(
-      `labs/capstone/live/mistakes.ts: labs/${definition.id} has no mutant "${name}" that fits its reference.`,
+      `${namedIn}: labs/${definition.id} has no mutant "${name}" that fits its reference.`,
     );
   const siblings = definition.files.map(
     (file) => [`./${idOf(file.path)}`, idOf(file.path)] as const,
@@ -109,9 +114,23 @@ export async function buildKit(
 ): Promise<Omit<Kit, "version">> {
   const wrong = labs.map(
     async (lab) =>
-      [lab.definition.id, await compileMutant(lab, mistakes[lab.definition.id]?.mutant)] as const,
+      [
+        lab.definition.id,
+        await compileMutant(
+          lab,
+          mistakes[lab.definition.id]?.mutant,
+          "labs/capstone/live/mistakes.ts",
+        ),
+      ] as const,
   );
+  const bugs = [...missionBugs(root)].map(async ([bug, file]) => {
+    const [id, mutant] = bug.split("/");
+    const lab = labs.find(({ definition }) => definition.id === id);
+    if (!lab) throw new Error(`${file}: the lab "${id}" is not one of the cluster's parts.`);
+    return [bug, await compileMutant(lab, mutant, file)] as const;
+  });
   return {
+    bugs: Object.fromEntries(await Promise.all(bugs)),
     mistakes: Object.fromEntries(await Promise.all(wrong)),
     table: await moduleTable(root, labs),
     schemas: readSchemas(root),

@@ -10,11 +10,12 @@ const withoutDescriptions = (key: string, value: unknown) =>
   key === "description" && typeof value === "string" ? undefined : value;
 
 /** The bundle with which the server's sandbox replays missions. The kit's modules are functions in it, because the sandbox has no `eval`. */
-export async function bundleReplay(root: string, { version, table, mistakes, schemas }: Kit) {
+export async function bundleReplay(root: string, { version, table, mistakes, bugs, schemas }: Kit) {
   const withCode = ({ code, ...rest }: Kit["table"][string]) =>
     `{...${JSON.stringify(rest)},code:${String(code)}}`;
   const object = <T>(values: Readonly<Record<string, T>>, print: (value: T) => string) =>
     `{${Object.entries(values).map(([key, value]) => `${JSON.stringify(key)}:${print(value)}`)}}`;
+  const list = (modules: Kit["bugs"][string]) => `[${modules.map(withCode)}]`;
   const tests = path.join(root, "build/cluster/replay-entry.js");
   writeWhole(
     tests,
@@ -22,7 +23,8 @@ export async function bundleReplay(root: string, { version, table, mistakes, sch
     export default replaySuite({
       version: ${JSON.stringify(version)},
       table: ${object(table, withCode)},
-      mistakes: ${object(mistakes, (modules) => `[${modules.map(withCode)}]`)},
+      mistakes: ${object(mistakes, list)},
+      bugs: ${object(bugs, list)},
       schemas: ${JSON.stringify(schemas, withoutDescriptions)},
     });`,
   );

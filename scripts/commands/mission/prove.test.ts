@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { Player } from "@/labs/capstone/missions/player";
-import type { Mission, MissionAnswer } from "@/lib/contract/mission";
+import { fixCommand, type Mission, type MissionAnswer } from "@/lib/contract/mission";
 import { variantOf } from "@/lib/contract/mission-variant";
 import { drain } from "@/lib/sim/testing/drain";
 import { builtKit } from "../cluster/built";
@@ -81,6 +81,25 @@ it("reopens a goal that stops holding, keeps a step, and hides an event", async 
   expect(player.transcript).not.toContain("delete");
   expect(await reachedAfter("kubectl create configmap a", "sleep 4")).toBe(2);
   expect(await reachedAfter("sleep 2")).toBe(3);
+});
+
+it("keeps a bug until code that loads is deployed, whatever the student types", async () => {
+  const mission = small({
+    bug: "kube-proxy/always-the-first",
+    goals: [{ text, check: "edited()" }],
+  });
+  const player = await Player.start(options, variantOf(mission, 1));
+  const broken = [{ id: "balancer", imports: {}, code: "(() => { throw new Error('oops'); })" }];
+  player.session.switchParts({ "kube-proxy": broken });
+  player.session.run([fixCommand]);
+  await player.type("sleep 2");
+  expect(player.errors).toEqual([
+    expect.stringContaining("oops"),
+    expect.stringContaining("not found"),
+  ]);
+  expect(player.isOpen).toBe(true);
+  await player.type(fixCommand, "sleep 2");
+  expect(player.attempt.grade.verdict).toBe("passed");
 });
 
 it("gives on-call's released links the same mistakes and replicas", async () => {

@@ -1,5 +1,6 @@
 import { duration } from "@/labs/capstone/kubectl/command";
 import type { SessionOptions } from "@/labs/capstone/live/session";
+import { bugsIn } from "@/labs/capstone/missions/bugs";
 import { Player } from "@/labs/capstone/missions/player";
 import type { MissionAnswer } from "@/lib/contract/mission";
 import { answerFor, fill, variantOf, type Variant } from "@/lib/contract/mission-variant";
@@ -49,6 +50,17 @@ async function solutionFindings(options: SessionOptions, variant: Variant, answe
   };
 }
 
+/** Deploying a part restarts it and makes `edited()` true, even if its source hasn't changed. Tricks and wrong fixes get that for free. */
+async function startWithBugRedeployed(options: SessionOptions, variant: Variant): Promise<Player> {
+  const player = await Player.start(options, variant);
+  const unchanged = Object.entries(bugsIn(options.kit, variant)).map(([lab, modules]) => [
+    lab,
+    modules.map((module) => ({ ...module, revision: "unchanged" })),
+  ]);
+  if (unchanged.length > 0) player.session.switchParts(Object.fromEntries(unchanged));
+  return player;
+}
+
 /** The tricks share a cluster, since one that doesn't help rarely spoils the next. A broken rule ends the attempt, so the rest get a new one. */
 async function trickFindings(start: () => Promise<Player>, time: number, patience: number) {
   const found: Finding[] = [];
@@ -81,7 +93,7 @@ export async function proveMission(
     const { found, took } = await solutionFindings(options, variant, answer);
     findings.push(found);
     if (mission.kind === "try-it" || found.problem) continue;
-    const start = () => Player.start(options, variant);
+    const start = () => startWithBugRedeployed(options, variant);
     const patience = duration(fill(answer.patience ?? "0s", variant.values));
     findings.push(...(await trickFindings(start, took + margin, patience)));
     for (const { name, run } of answerFor(answer, variant).wrongFixes) {

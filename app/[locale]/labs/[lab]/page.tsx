@@ -2,7 +2,6 @@ import type { Metadata } from "next";
 import { NextIntlClientProvider } from "next-intl";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
-import { isStaticSite, siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getLabTexts, getLesson, lessonsById, readyLessons } from "@/lib/content";
 import { labBundleUrl, readSandboxIndex, sandboxUrls } from "@/lib/grader/browser/assets.server";
 import { isLocale } from "@/lib/i18n/locales";
@@ -13,7 +12,7 @@ import { reportUrl } from "@/lib/site/report-url";
 import { Assumes } from "../../_tracks/assumes";
 import { placesInTracks } from "../../_tracks/places";
 import { lessonsOf } from "../labs-by-module";
-import { editorSetup } from "./editor-setup.server";
+import { editorSetup, solutionUrl } from "./editor-setup.server";
 import { LabText } from "./lab-text";
 import styles from "./lab.module.css";
 import { workspaceLab } from "./workspace-lab";
@@ -82,9 +81,7 @@ export default async function LabPage({ params }: Props) {
           key={lab.version}
           lab={workspaceLab(lab, locale)}
           grader={{ bundleUrl: labBundleUrl(lab.id, lab.version), sandbox: sandboxUrls(sandbox) }}
-          solutionUrl={siteUrl(
-            `/${locale}/labs/${lab.id}/solution${isStaticSite() ? ".json" : ""}`,
-          )}
+          solutionUrl={solutionUrl(locale, lab.id)}
           setup={setup}
           locale={locale}
           next={next}

@@ -7,22 +7,20 @@ import {
 } from "@/lib/grader/browser/client";
 import { lensOf } from "@/labs/views";
 import type { SourceFiles } from "@/lib/contract/report";
-import type { Text } from "@/lib/contract/text";
 import type { Drafts, Runs } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import { labRuns, labSubmissions } from "@/lib/progress/client";
 import { noteReader } from "@/lib/progress/client/reader";
 import { exchangedRecords, openRecords } from "@/lib/progress/client/reader-records";
 import type {
-  Solutions,
   WorkspaceLab,
   WorkspaceServices,
   WorkspaceSubmissions,
 } from "@/lib/ui/workspace/types";
 import { createDebugging } from "./debugging.client";
 import { readersDrafts } from "./readers-drafts.client";
-import { call } from "@/lib/progress/client/http";
 import { latestSubmission } from "./latest-submission";
+import { solutionsOf } from "./solutions.client";
 
 interface Options {
   readonly lab: WorkspaceLab;
@@ -120,22 +118,5 @@ function submissionsOf(lab: WorkspaceLab): WorkspaceSubmissions {
         listener(submission);
       }),
     latest: () => latestSubmission(lab.id),
-  };
-}
-
-function solutionsOf(url: string, locale: Locale): Solutions {
-  return {
-    async fetch() {
-      // A static site's refusal is a file, so it has the status 200.
-      type Body = { files: SourceFiles } | { message: Text };
-      const response = await call<Body>((...args) => fetch(...args), "GET", url);
-      if (response.kind === "ok")
-        return "files" in response.value
-          ? response.value
-          : { refusal: response.value.message[locale] };
-      const refused = response.kind === "problem" && [401, 403].includes(response.status);
-      const message = refused ? (response.body["message"] as Text | undefined) : undefined;
-      return message && { refusal: message[locale] };
-    },
   };
 }

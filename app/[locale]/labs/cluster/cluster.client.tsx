@@ -7,17 +7,21 @@ import { copyText } from "@/lib/browser/copy-text";
 import type { Locale } from "@/lib/i18n/locales";
 import { useReader } from "@/lib/progress/client/use-reader";
 import { createServices, type ClusterUrls } from "./services.client";
+import { createSourceServices, type SourceSetup } from "./source.client";
 
 export function OwnCluster({
   locale,
   urls,
   missions,
+  source: setup,
 }: {
   readonly locale: Locale;
   readonly urls: ClusterUrls;
+  readonly source: SourceSetup;
   readonly missions: readonly LinkedMission[];
 }) {
   const [services] = useState(() => createServices(urls));
+  const [source] = useState(() => createSourceServices(urls, setup, locale));
   const prefix = `${capstone.lab}/`;
   const { stages, verified } = useReader();
   const done = stages
@@ -28,6 +32,7 @@ export function OwnCluster({
       locale={locale}
       services={services}
       missions={missions}
+      source={source}
       done={done}
       verified={verified}
       copy={copyText}

@@ -3,6 +3,7 @@ import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
 import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
 import { linkMission } from "@/labs/capstone/view/mission-data";
+import { swappableParts } from "@/labs/capstone/view/missions";
 import { siteUrl } from "@/lib/browser/site-url";
 import { getCourse, getMissions, readyLessons } from "@/lib/content";
 import {
@@ -11,7 +12,9 @@ import {
   sandboxUrls,
 } from "@/lib/grader/browser/assets.server";
 import { isLocale } from "@/lib/i18n/locales";
+import { allLabs } from "@/lib/site/labs";
 import { mainId } from "@/lib/ui/shell/skip-link";
+import { editorSetup, solutionUrl } from "../[lab]/editor-setup.server";
 import { OwnCluster } from "./cluster.client";
 
 interface Props {
@@ -35,10 +38,23 @@ export default async function ClusterPage({ params }: Props) {
   const hasLesson = readyLessons(await getCourse(locale)).some(({ id }) => id === capstone.lesson);
   if (!hasLesson && missions.length === 0) notFound();
   setRequestLocale(locale);
-  const [sandbox, assets] = await Promise.all([readSandboxIndex(), clusterAssetsUrl()]);
+  const [sandbox, assets, editor, labs] = await Promise.all([
+    readSandboxIndex(),
+    clusterAssetsUrl(),
+    editorSetup(locale),
+    allLabs(),
+  ]);
+  const references = labs
+    .filter(({ id }) => swappableParts.some(({ lab }) => lab === id))
+    .map(({ id }) => [id, solutionUrl(locale, id)]);
   return (
     <main id={mainId} tabIndex={-1}>
-      <OwnCluster locale={locale} missions={missions} urls={{ ...sandboxUrls(sandbox), assets }} />
+      <OwnCluster
+        locale={locale}
+        missions={missions}
+        source={{ editor, references: Object.fromEntries(references) }}
+        urls={{ ...sandboxUrls(sandbox), assets }}
+      />
     </main>
   );
 }

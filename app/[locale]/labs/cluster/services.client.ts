@@ -20,7 +20,7 @@ export interface ClusterUrls extends SandboxUrls {
 }
 
 /** A worker in a sandbox frame of its own, which lives until it is closed. */
-function openWorker(url: string, script: string, setup?: string) {
+export function openWorker(url: string, script: string, setup?: string) {
   const closing = new AbortController();
   const { signal } = closing;
   const sandbox = new Sandbox(async () => {

@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useState, useSyncExternalStore } from "react";
+import { hasBug } from "@/lib/contract/mission";
 import type { Locale } from "@/lib/i18n/locales";
 import { Button } from "@/lib/ui/primitives/button";
 import { Link } from "@/lib/ui/primitives/link";
@@ -7,6 +8,8 @@ import { Notice } from "@/lib/ui/primitives/notice";
 import { Tabs } from "@/lib/ui/primitives/tabs";
 import { commandOf, useIsMac } from "@/lib/ui/workspace/use-keyboard";
 import { swappableParts } from "../../live/swappable-parts";
+import type { SourceServices } from "../source/services";
+import { SourcePanel } from "../source/source-panel";
 import styles from "./console.module.css";
 import { Drawing } from "./drawing";
 import { FaultPanel } from "./fault-panel";
@@ -24,6 +27,7 @@ import { capstone, consoleWords } from "./words";
 interface Props extends Pick<MissionPanelProps, "missions" | "done" | "verified" | "copy"> {
   readonly locale: Locale;
   readonly services: ClusterServices;
+  readonly source: SourceServices;
 }
 
 /** Files are saved as they are typed. Ctrl+S would only open the browser's dialog for saving the page. */
@@ -38,7 +42,7 @@ function useSaveKey(): void {
   }, [mac]);
 }
 
-export function ClusterConsole({ locale, services, ...missions }: Props) {
+export function ClusterConsole({ locale, services, source, ...missions }: Props) {
   const words = consoleWords[locale];
   const [store] = useState(() => new ConsoleStore(services, locale));
   const state = useSyncExternalStore(store.subscribe, store.state, store.state);
@@ -46,6 +50,8 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
   useSaveKey();
   const problem = useLinkedMission(store, state.scene, missions.missions);
   const panel = { store, state, locale };
+  const { mission, seed } = state.scene;
+  const isBugHunt = mission !== undefined && hasBug(mission);
   const mine = Object.values(state.sources).filter((source) => source === "mine").length;
   const hasAny = Object.keys(state.parts?.own ?? {}).length > 0;
   return (
@@ -75,7 +81,7 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
       <div className={styles.columns}>
         <div className={styles.stack}>
           <Drawing {...panel} selected={selected} onSelect={select} />
-          <PartPanel {...panel} lab={selected} />
+          {!isBugHunt && <PartPanel {...panel} lab={selected} />}
           <FaultPanel {...panel} />
         </div>
         <div className={styles.stack}>
@@ -109,6 +115,7 @@ export function ClusterConsole({ locale, services, ...missions }: Props) {
           />
         </div>
       </div>
+      {isBugHunt && <SourcePanel key={`${mission.id} ${seed}`} {...panel} source={source} />}
     </div>
   );
 }

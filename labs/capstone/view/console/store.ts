@@ -1,5 +1,6 @@
+import { hasBug, labOfRevision, revisionName } from "@/lib/contract/mission";
 import { variantOf, type Variant } from "@/lib/contract/mission-variant";
-import type { SourceFiles } from "@/lib/contract/report";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
 import type { Submissions } from "@/lib/contract/work";
 import type { Locale } from "@/lib/i18n/locales";
 import type { Trace } from "@/lib/sim";
@@ -48,6 +49,8 @@ export interface ConsoleState {
   readonly scene: Scene;
   /** The scene's mission on its seed. */
   readonly variant?: Variant | undefined;
+  /** In a mission with a bug: the revision that the student has deployed, by lab. */
+  readonly deployed: Readonly<Record<string, string>>;
   readonly sources: Readonly<Record<string, Source>>;
   /** Undefined while the student's parts are being compiled. */
   readonly parts?: OwnParts;
@@ -74,6 +77,7 @@ export class ConsoleStore {
   #state: ConsoleState = {
     scene: { seed: 1, nodes: 3 },
     sources: {},
+    deployed: {},
     speed: 1,
     isPaused: false,
     isReplay: false,
@@ -85,6 +89,8 @@ export class ConsoleStore {
   readonly #kept = new KeptFiles();
   /** A mission's own files and the edits to them. They last as long as the attempt. */
   #missionFiles: Files | undefined;
+  /** Each text that has been deployed in this attempt, by the name of its revision. */
+  #revisions: Pick<OwnParts, "own" | "files"> = { own: {}, files: {} };
   readonly #listeners = new Set<() => void>();
   readonly #unprinted: (Output | "reset")[] = [];
   #print: ((output: Output | "reset") => void) | undefined;
@@ -117,7 +123,7 @@ export class ConsoleStore {
     void this.#services.ownParts(swappableParts.map(({ lab }) => lab)).then((parts) => {
       const mine = Object.keys(parts.own).map((lab) => [lab, "mine"] as const);
       this.#set({ parts, sources: { ...Object.fromEntries(mine), ...this.#state.sources } });
-      if (mine.length === 0 || !this.#sandbox) return;
+      if (mine.length === 0 || !this.#sandbox || this.#hasBug) return;
       if (this.#isUntouched) this.boot(this.#state.scene);
       else {
         void this.#call({ type: "own", own: parts.own });
@@ -141,8 +147,10 @@ export class ConsoleStore {
     const usesKeptFiles =
       !variant || (variant.standardFiles && Object.keys(variant.files).length === 0);
     this.#missionFiles = usesKeptFiles ? undefined : given;
+    this.#revisions = { own: {}, files: {} };
     this.#set({
       scene,
+      deployed: {},
       variant,
       files: this.#missionFiles ?? this.#kept.read(),
       status: undefined,
@@ -154,7 +162,7 @@ export class ConsoleStore {
     this.#hasOutput = false;
     const { own = {} } = this.#state.parts ?? {};
     void this.#call({ type: "boot", scene, own, lineup: this.#lineup(), locale: this.#locale });
-    if (script.length > 0) this.send({ type: "run", lines: script, isFast: true });
+    if (script.length > 0) this.send({ type: "script", lines: script });
     else this.send({ type: "save", files: changedFrom(given, this.#state.files) });
     this.#isUntouched = script.length === 0;
     void this.#keepTicking(sandbox);
@@ -164,6 +172,25 @@ export class ConsoleStore {
     this.#set({ sources: { ...this.#state.sources, ...sources } });
     if (this.#sandbox) this.send({ type: "switch", lineup: this.#lineup() });
     else this.boot(this.#state.scene);
+  }
+
+  /** Restarts a part with the student's edit of its source. */
+  deploy(lab: string, files: SourceFiles, modules: Replacements[string]): void {
+    const known = this.#revisions.files;
+    const name =
+      Object.keys(known).find(
+        (one) => labOfRevision(one) === lab && sameFiles(known[one]!, files),
+      ) ?? revisionName(lab, Object.keys(known).length + 1);
+    const own = { ...this.#revisions.own, [name]: modules };
+    this.#revisions = { own, files: { ...known, [name]: files } };
+    this.#set({ deployed: { ...this.#state.deployed, [lab]: name } });
+    void this.#call({ type: "own", own });
+    this.choose({});
+  }
+
+  /** Undefined while the part runs the code that the mission began with. */
+  deployedFiles(lab: string): SourceFiles | undefined {
+    return this.#revisions.files[this.#state.deployed[lab] ?? ""];
   }
 
   setPace(pace: Partial<Pick<ConsoleState, "speed" | "isPaused">>): void {
@@ -196,7 +223,7 @@ export class ConsoleStore {
     if (!recording || !scene.mission) return;
     if (isTooLong(recording)) return this.#set({ verification: { state: "too-long" } });
     this.#set({ verification: { state: "sending" } });
-    const files = submissionOf(recording, parts?.files ?? {});
+    const files = submissionOf(recording, { ...parts?.files, ...this.#revisions.files });
     this.#services.verify(scene.mission.id, files, (verification) => {
       if (this.#recording === recording) this.#set({ verification });
     });
@@ -271,8 +298,15 @@ export class ConsoleStore {
     return {};
   }
 
+  /** In such a mission, only the revisions that the student deploys replace the references. */
+  get #hasBug(): boolean {
+    const { mission } = this.#state.scene;
+    return mission !== undefined && hasBug(mission);
+  }
+
   #lineup(): Lineup {
-    const { sources, parts } = this.#state;
+    const { sources, parts, deployed } = this.#state;
+    if (this.#hasBug) return { own: Object.values(deployed), mistakes: [] };
     return {
       own: Object.keys(parts?.own ?? {}).filter((lab) => sources[lab] === "mine"),
       mistakes: Object.keys(sources).filter((lab) => sources[lab] === "mistake"),

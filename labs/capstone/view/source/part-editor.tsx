@@ -1,0 +1,148 @@
+import { Editor } from "@monaco-editor/react";
+import { useMemo, useState } from "react";
+import { sameFiles, type SourceFiles } from "@/lib/contract/report";
+import { Button } from "@/lib/ui/primitives/button";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { useFiles } from "@/lib/ui/workspace/context";
+import editorStyles from "@/lib/ui/workspace/editor/editor.module.css";
+import { editorOptions } from "@/lib/ui/workspace/editor/monaco-editor";
+import { PlainFile } from "@/lib/ui/workspace/editor/plain-file";
+import { themeName } from "@/lib/ui/workspace/editor/themes";
+import { useMonaco } from "@/lib/ui/workspace/editor/use-monaco";
+import type { FileStore } from "@/lib/ui/workspace/file-store";
+import { editorPreferences } from "@/lib/ui/workspace/preferences";
+import { useStored } from "@/lib/ui/workspace/stored";
+import type { PanelProps } from "../console/store";
+import type { CompileProblem, SourceServices } from "./services";
+import styles from "./source.module.css";
+import { sourceWords } from "./words";
+
+export interface OpenPart {
+  readonly lab: string;
+  /** The editable files as the mission began with them. */
+  readonly original: SourceFiles;
+  readonly files: FileStore;
+  readonly readonly: ReadonlySet<string>;
+}
+
+interface Props extends PanelProps {
+  readonly part: OpenPart;
+  readonly source: SourceServices;
+}
+
+/** Type errors are underlined in the text. They don't keep a part from being deployed. */
+const ignoreProblems = () => {};
+
+export function PartEditor({ part, source, store, state, locale }: Props) {
+  const { lab, original, files, readonly } = part;
+  const words = sourceWords[locale];
+  const all = useFiles(files);
+  const edited = Object.fromEntries(Object.keys(original).map((one) => [one, all[one] ?? ""]));
+  const [path, setPath] = useState(Object.keys(original)[0] ?? "");
+  const [isCompiling, setCompiling] = useState(false);
+  const [problem, setProblem] = useState<CompileProblem>();
+  const deployed = store.deployedFiles(lab);
+  const isCurrent = sameFiles(edited, deployed ?? original);
+
+  async function deploy(): Promise<void> {
+    if (isCompiling) return;
+    setCompiling(true);
+    const result = await source
+      .compile(lab, edited)
+      .catch((): CompileProblem => ({ message: words.failed }));
+    setCompiling(false);
+    setProblem("modules" in result ? undefined : result);
+    if ("modules" in result) store.deploy(lab, edited, result.modules);
+    else if (result.at && result.at.file in all) setPath(result.at.file);
+  }
+
+  return (
+    <>
+      <div className={styles.row}>
+        <select
+          className={styles.select}
+          aria-label={words.file}
+          translate="no"
+          value={path}
+          onChange={({ target }) => setPath(target.value)}
+        >
+          {Object.keys(all).map((one) => (
+            <option key={one} value={one}>
+              {readonly.has(one) ? words.given(one) : one}
+            </option>
+          ))}
+        </select>
+        <Button
+          size="small"
+          kind="primary"
+          disabled={!state.status || state.status.isBooting || state.failure !== undefined}
+          onClick={() => void deploy()}
+        >
+          {words.deploy}
+        </Button>
+        <Button size="small" kind="quiet" onClick={() => files.replace(original, "reset")}>
+          {words.undo}
+        </Button>
+        <span role="status" className={styles.note}>
+          {isCompiling
+            ? words.compiling
+            : !isCurrent
+              ? words.undeployed
+              : deployed && words.deployed}
+        </span>
+      </div>
+      {problem && (
+        <Notice tone="fail" role="alert">
+          <p>
+            {problem.at && <span translate="no">{`${problem.at.file}:${problem.at.line}: `}</span>}
+            {problem.message}
+          </p>
+        </Notice>
+      )}
+      <div className={styles.frame}>
+        <FileEditor {...{ part, source, locale, path }} />
+      </div>
+    </>
+  );
+}
+
+/** The labs' editor. It is a text area while Monaco loads, if it can't load, or if the student prefers that. */
+function FileEditor({
+  part: { files, readonly },
+  source,
+  locale,
+  path,
+}: Pick<Props, "part" | "source" | "locale"> & { readonly path: string }) {
+  const [{ editor, fontSize, wrap }] = useStored(editorPreferences);
+  const needs = { wanted: editor === "monaco", ready: true, readonly };
+  const monaco = useMonaco(source.editor, files, locale, needs, ignoreProblems);
+  const label = sourceWords[locale].editor(path);
+  const isGiven = readonly.has(path);
+  const options = useMemo(
+    () => ({
+      ...editorOptions({ label, readonly: isGiven, fontSize, wrap }),
+      glyphMargin: false,
+      tabFocusMode: true,
+    }),
+    [label, isGiven, fontSize, wrap],
+  );
+  return monaco.phase === "ready" ? (
+    <Editor
+      path={`file:///${path}`}
+      theme={themeName}
+      className="monaco-component"
+      keepCurrentModel
+      loading={null}
+      options={options}
+    />
+  ) : (
+    <PlainFile
+      key={path}
+      {...{ files, path, label }}
+      readonly={isGiven}
+      tabLeaves
+      className={editorStyles.plain}
+      style={{ fontSize, whiteSpace: wrap ? "pre-wrap" : "pre" }}
+    />
+  );
+}

@@ -1,0 +1,28 @@
+import type { SourceFiles } from "@/lib/contract/report";
+import type { EditorSetup } from "@/lib/ui/workspace/types";
+import type { Replacements } from "../../linker/link";
+
+export interface PartSource {
+  /** The files that the student may edit. */
+  readonly editable: SourceFiles;
+  readonly given: SourceFiles;
+}
+
+export interface CompileProblem {
+  readonly message: string;
+  readonly at?: { readonly file: string; readonly line: number } | undefined;
+}
+
+/** What the page provides for editing the cluster's parts. Both functions reject if the network or the sandbox fails. */
+export interface SourceServices {
+  readonly editor: EditorSetup;
+  /**
+   * The source that a part starts with, or the site's reason for withholding it.
+   * @param bugs the mission's, as `lab/mutant`
+   */
+  load(lab: string, bugs: readonly string[]): Promise<PartSource | { readonly refusal: string }>;
+  compile(
+    lab: string,
+    files: SourceFiles,
+  ): Promise<{ modules: Replacements[string] } | CompileProblem>;
+}

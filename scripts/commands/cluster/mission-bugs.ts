@@ -1,0 +1,26 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+
+/** From the project's root. */
+export const patchOf = (bug: string): string => `labs/${bug.replace("/", "/mutants/")}.patch`;
+
+/**
+ * Each `lab/mutant` that a mission names as its bug, with a file that names it. Every command asks this to see whether the cluster is up to
+ * date, so the files are only searched, not parsed. A mutant that doesn't exist is left for the content check to report.
+ */
+export function missionBugs(root: string): Map<string, string> {
+  const content = path.join(root, "content");
+  const files = existsSync(content)
+    ? readdirSync(content, { recursive: true, encoding: "utf8" })
+    : [];
+  const bugs = files
+    .filter((file) => path.basename(file) === "mission.yaml")
+    .flatMap((file) =>
+      [
+        ...readFileSync(path.join(content, file), "utf8").matchAll(
+          /\bbug:\s+["']?([a-z0-9-]+\/[a-z0-9-]+)/g,
+        ),
+      ].map(([, bug = ""]) => [bug, path.join("content", file)] as const),
+    );
+  return new Map(bugs.filter(([bug]) => existsSync(path.join(root, patchOf(bug)))).sort());
+}
