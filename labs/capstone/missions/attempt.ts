@@ -99,7 +99,8 @@ export class Attempt {
     );
     if (broken >= 0) {
       this.grade = { verdict: "failed", reached: this.grade.reached, broken };
-      return this.#live.sim.note(`Rule broken: ${rules[broken]?.text.en}`);
+      this.#live.sim.note(`Rule broken: ${rules[broken]?.text.en}`);
+      return;
     }
     let reached = 0;
     while (reached < goals.length && this.#isReached(goals[reached]!)) reached++;

@@ -134,7 +134,7 @@ describe("npm run mutant", () => {
       () => {
         write("solution/queue.ts", "");
       },
-      { killedBy: "", mistake: "Nothing." },
+      { ...words, killedBy: "" },
     ],
     [
       "there is one of that name",

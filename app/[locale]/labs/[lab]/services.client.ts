@@ -25,7 +25,8 @@ import { solutionsOf } from "./solutions.client";
 interface Options {
   readonly lab: WorkspaceLab;
   readonly grader: Pick<BrowserGraderOptions, "bundleUrl" | "sandbox">;
-  readonly solutionUrl: string;
+  /** Omitted by a lesson's opening, which never shows the solution. */
+  readonly solutionUrl?: string;
   readonly locale: Locale;
 }
 
@@ -36,7 +37,7 @@ interface Options {
 export function createServices({
   lab,
   grader,
-  solutionUrl,
+  solutionUrl = "",
   locale,
 }: Options): WorkspaceServices & { start(): () => void } {
   const running = once<BrowserGrader>(() => createBrowserGrader({ lab, ...grader }));
