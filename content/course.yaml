@@ -208,7 +208,6 @@ modules:
         labs: [contributor-bot]
       - id: open-source-business
         short: { en: Business, zh: 商业模式 }
-      - lesson: scheduler
         assumes: [contributing]
         labs: [metering]
 
@@ -353,6 +352,7 @@ tracks:
       - lesson: csi
       - lab: csi
         stages: [create, refuse, attach, stage, publish]
+      - lesson: scheduler
       - lesson: pod-diagnosis
       - mission: stuck-pod
 
