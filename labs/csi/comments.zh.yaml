@@ -7,7 +7,7 @@
   zh: 上一页返回的 `nextToken`。
 - en: The driver's controller service. It uses your functions from stages 1 to 3, and implements the remaining calls of a complete driver. It keeps no state in memory, so it can crash at any time. Given.
   zh: 驱动的 Controller 服务：使用你在阶段 1 到 3 写的函数，并实现了完整驱动所需的其他调用。它不在内存里保存状态，所以随时崩溃都没有关系。已给出。
-- en: The token is the id of a page's last entry, so changes between two pages do not shift the next one.
+- en: The token is the id of the page's last entry, so adding or removing entries between requests does not shift the next page.
   zh: 令牌就是这一页最后一项的 id，所以翻页期间的增删不会使下一页错位。
 - en: no disk has such a size
   zh: 没有符合容量要求的磁盘
@@ -66,7 +66,7 @@
 - en: Stage 5. Unmounts `targetPath` and removes the directory.
   zh: 阶段 5：卸载 `targetPath`，并删除这个目录。
 - en: Snapshots and clones. Given. This is a finished part of the driver, which you can use as an example.
-  zh: 快照与副本。已给出，是驱动中一个完整的部分，可以当作范例。
+  zh: 快照与卷的克隆。已给出。这部分已经完整实现，可以当作范例。
 - en: Returns the id of the snapshot or disk to copy from, or undefined for an empty volume.
   zh: 复制来源（快照或磁盘）的 id；空白卷返回 undefined。
 - en: Returns the snapshot or disk to copy from, with its size. Throws `NOT_FOUND` if it does not exist.
@@ -85,7 +85,7 @@
   zh: Kubernetes 访问驱动的客户端：一个 Controller 服务，每个节点上还有一个 Node 服务。
 - en: A pod that uses the volume, and the node that it runs on.
   zh: 使用这个卷的 Pod，以及它所在的节点。
-- en: "The state that survives a crash: which pods may have a claim's volume. A real cluster keeps this in PersistentVolumes and VolumeAttachments. A record is durable once `write` returns."
+- en: "The state that survives a crash: the pods that might be using a claim's volume. A real cluster keeps this in PersistentVolumes and VolumeAttachments. A record is durable once `write` returns."
   zh: 崩溃后仍会保留的记录：哪些 Pod 可能持有某个 PVC 的卷。真实集群把这些信息保存在 PersistentVolume 和 VolumeAttachment 里。`write` 返回后，记录就不会丢失。
 - en: Returns undefined if the claim has no record.
   zh: 没有这个 PVC 的记录时返回 undefined。

@@ -9,7 +9,7 @@ export default defineLab({
   },
   built: {
     en: "You have built a driver that survives a crash between any two calls. The major clouds' drivers implement the same calls, and face the same failures.",
-    zh: "你实现了一个在任意两个调用之间崩溃都不怕的驱动。各大云厂商的驱动实现的是同样的调用，也在同样的地方出错。",
+    zh: "你实现的驱动能够承受任意两个调用之间的崩溃。各大云厂商的驱动实现的是同样的调用，也要应对同样的故障。",
   },
   stages: { create: 15, refuse: 12, attach: 15, stage: 15, publish: 15, order: 20, crash: 10 },
   points: 20,

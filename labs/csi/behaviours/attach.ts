@@ -58,7 +58,7 @@ async function expectCodes(
       await direct.outcome(({ controller }) => controller.controllerPublishVolume(request)),
       {
         en: `ControllerPublishVolume(${call}) returned the wrong code. The cloud has the disk vol-1 and the nodes n1, n2 and n10. Earlier successful calls: ${before}`,
-        zh: `ControllerPublishVolume(${call}) 返回的 code 不正确。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
+        zh: `ControllerPublishVolume(${call}) 返回码不正确。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
       },
     ).toBe(expected);
     if (expected === "OK") attached.push(call);
@@ -178,7 +178,7 @@ export function attachTests(lab: Builder): void {
       const id = await diskOf(scene);
       t.expect(await publish(scene, id, "n1"), {
         en: "n1 has room for one disk, and already has one. The cloud rejects a second with RESOURCE_EXHAUSTED, and the driver should pass that code on",
-        zh: "n1 最多挂一块磁盘，且已挂满。云会以 RESOURCE_EXHAUSTED 拒绝第二块，驱动应原样返回这个 code",
+        zh: "n1 最多挂一块磁盘，且已挂满。云会以 RESOURCE_EXHAUSTED 拒绝第二块，驱动应原样返回这个错误码",
       }).toBe("RESOURCE_EXHAUSTED");
     },
   );
@@ -210,8 +210,8 @@ export function attachTests(lab: Builder): void {
   lab.test(
     "detach.which",
     {
-      en: "A disk is detached from the node that is named, or from all if none is",
-      zh: "指定了节点就只从它分离，没有指定就从所有节点分离",
+      en: "Detaching applies to the given node, or to all nodes if nodeId is empty",
+      zh: "指定了节点就只从该节点分离，没有指定就从所有节点分离",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -259,7 +259,7 @@ export function attachTests(lab: Builder): void {
     "attach.several",
     {
       en: "Each attachment of a multi-node volume has its own settings",
-      zh: "多节点的卷，每次挂接都有各自的设置",
+      zh: "多节点卷在每个节点上的挂接都有各自的设置",
     },
     (t) => {
       const volumeCapability = capabilityOf("MULTI_NODE_MULTI_WRITER");

@@ -37,8 +37,8 @@ export function crashTests(lab: Builder): void {
   lab.test(
     "crash.leaving",
     {
-      en: "A crash during cleanup is finished by the next run",
-      zh: "清理途中崩溃，下一次运行会补完",
+      en: "After a crash during cleanup, the next run finishes the job",
+      zh: "清理途中崩溃，下一次运行会完成剩余的清理",
     },
     async (t) => {
       for (let after = 1; after <= most; after++) {
@@ -61,7 +61,7 @@ export function crashTests(lab: Builder): void {
     "crash.failed-call",
     {
       en: "Whichever call fails, the next run completes the work",
-      zh: "无论哪个调用失败，下一次运行都能补完",
+      zh: "无论哪个调用失败，下一次运行都能完成剩余的工作",
     },
     (t) =>
       t.failEachCall(
@@ -81,8 +81,8 @@ export function crashTests(lab: Builder): void {
   lab.test(
     "crash.moving",
     {
-      en: "The volume recovers if a pod's move is interrupted and the pods change again",
-      zh: "Pod 迁移途中被打断、之后又有变化时，卷仍能恢复正常",
+      en: "The volume still reaches the right pods if a move is interrupted and the wanted pods change again",
+      zh: "Pod 迁移中断后 wanted 再次变化，卷仍能交给正确的 Pod",
     },
     async (t) => {
       for (const next of [[web], undefined])

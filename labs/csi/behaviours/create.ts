@@ -14,7 +14,7 @@ export function createTests(lab: Builder): void {
       const scene = new StorageScene(t);
       const volume = await scene.volume("data");
       t.expect(await scene.disks(), {
-        en: 'CreateVolume asked for a volume named "data" of at least 10 GiB, so the cloud should have that one disk',
+        en: 'CreateVolume was called for a volume named "data" of at least 10 GiB. The cloud should now have exactly one disk, with that name and size',
         zh: "CreateVolume 请求了名为 data、至少 10 GiB 的卷，云上应恰好有这一块磁盘",
       }).toEqual(["data 10 GiB"]);
       const [disk] = await scene.play.cloud.listDisks();
@@ -131,7 +131,7 @@ export function createTests(lab: Builder): void {
         codes.filter((code) => code !== "OK" && code !== "ABORTED"),
         {
           en: "Two concurrent calls both tried to create the disk, and the cloud rejected the second. Each should return OK or ABORTED, because any other code tells Kubernetes that no operation is in progress. Other codes returned",
-          zh: "两个并发的调用都去创建磁盘，云拒绝了后一个。它们应返回 OK 或 ABORTED，因为其他 code 会让 Kubernetes 以为没有操作在进行。返回的其他 code",
+          zh: "两个并发的调用都去创建磁盘，云拒绝了后一个。它们应返回 OK 或 ABORTED，因为其他错误码会让 Kubernetes 以为没有操作在进行。实际返回的其他错误码",
         },
       ).toEqual([]);
       t.expect(codes, {
@@ -179,7 +179,7 @@ export function createTests(lab: Builder): void {
           ids.push((await controller.createVolume(requestOf(name))).volume.volumeId),
         );
       t.expect(ids.slice(9), {
-        en: "The disks data-10 down to data-2 exist, with the ids vol-1 to vol-9. CreateVolume should create new disks for the names data-1, data-100 and vol-1, and return the existing disk for data-5. Ids returned",
+        en: "Nine disks exist: data-10 (id vol-1), data-9 (vol-2), and so on down to data-2 (vol-9). CreateVolume should create new disks for the names data-1, data-100 and vol-1, and return the existing disk for data-5. Ids returned",
         zh: "磁盘 data-10 到 data-2 已存在，id 依次是 vol-1 到 vol-9。CreateVolume 应为名称 data-1、data-100 和 vol-1 新建磁盘，并为 data-5 返回已有的磁盘。返回的 id",
       }).toEqual(["vol-10", "vol-11", "vol-12", "vol-6"]);
       const left = [...names.slice(1), "data-100", "vol-1"].map((name) => `disk ${name}`);

@@ -55,7 +55,7 @@ export function orderTests(lab: Builder): void {
     "order.down",
     {
       en: "When the pod is gone, the volume is torn down in reverse order",
-      zh: "Pod 结束之后，卷按相反的顺序撤回",
+      zh: "Pod 结束之后，卷按相反的顺序回收",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -72,7 +72,7 @@ export function orderTests(lab: Builder): void {
     "order.shared",
     {
       en: "When one of two pods on a node ends, the other keeps the volume",
-      zh: "同一节点上的两个 Pod，留下的那个继续使用卷",
+      zh: "同一节点上的两个 Pod 有一个结束后，另一个仍能使用卷",
     },
     async (t) => {
       const scene = new StorageScene(t);

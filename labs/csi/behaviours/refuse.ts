@@ -26,7 +26,7 @@ export function refuseTests(lab: Builder): void {
     "refuse.size",
     {
       en: "Reusing a name with an incompatible size fails with ALREADY_EXISTS",
-      zh: "名称已有磁盘但大小不符时，返回 ALREADY_EXISTS",
+      zh: "已有同名磁盘但大小不符时，返回 ALREADY_EXISTS",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -38,7 +38,7 @@ export function refuseTests(lab: Builder): void {
           "at least 5 GiB": sized(5 * GiB),
         }),
         {
-          en: 'The disk "data" has 10 GiB. CreateVolume with the same name should succeed only if 10 GiB fits the requested range',
+          en: 'The disk "data" is 10 GiB. CreateVolume with the same name should succeed only if 10 GiB is within the requested range',
           zh: "磁盘 data 有 10 GiB。用同一个名称再次调用 CreateVolume，只有 10 GiB 在请求的范围内才应成功",
         },
       ).toEqual({
@@ -53,7 +53,7 @@ export function refuseTests(lab: Builder): void {
     "refuse.use",
     {
       en: "Reusing a name with different capabilities fails with ALREADY_EXISTS",
-      zh: "名称已有磁盘但能力不同时，返回 ALREADY_EXISTS",
+      zh: "已有同名磁盘但能力不同时，返回 ALREADY_EXISTS",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -62,7 +62,7 @@ export function refuseTests(lab: Builder): void {
       t.expect(
         await outcomes(scene, { "for many nodes": requestOf("data", { volumeCapabilities }) }),
         {
-          en: 'The disk "data" was created for a single node. CreateVolume with the same name for multiple nodes should fail',
+          en: 'The disk "data" was created for a single node. A CreateVolume call that reuses the name for a multi-node volume should fail',
           zh: "磁盘 data 是为单个节点创建的。用同一个名称请求多节点的卷，CreateVolume 应报错",
         },
       ).toEqual({ "for many nodes": "ALREADY_EXISTS" });
@@ -100,7 +100,7 @@ export function refuseTests(lab: Builder): void {
     "refuse.source",
     {
       en: "A volume can be a copy, and a missing source fails with NOT_FOUND",
-      zh: "卷可以从来源复制；来源不存在时返回 NOT_FOUND",
+      zh: "可以从快照或已有的卷复制出新卷；来源不存在时返回 NOT_FOUND",
     },
     async (t) => {
       const scene = new StorageScene(t);
@@ -176,7 +176,7 @@ export function refuseTests(lab: Builder): void {
         requestOf("copy", { ...small, capacityRange: { limitBytes: 5 * GiB } }),
         "OUT_OF_RANGE",
         {
-          en: "CreateVolume asked for at most 5 GiB from a 10 GiB snapshot, which should fail",
+          en: "CreateVolume should fail when the source is a 10 GiB snapshot and the request allows at most 5 GiB",
           zh: "CreateVolume 要求用 10 GiB 的快照创建最大 5 GiB 的卷，应当报错",
         },
       );
@@ -210,7 +210,7 @@ export function refuseTests(lab: Builder): void {
       );
       await expectCode(requestOf("blank", small), "ALREADY_EXISTS", {
         en: 'The disk "blank" was created empty. CreateVolume with the same name and a snapshot as its source should fail',
-        zh: "磁盘 blank 是空白创建的。用同一个名称、以快照为来源调用 CreateVolume，应当报错",
+        zh: "磁盘 blank 创建时是空白盘。用同一个名称、以快照为来源调用 CreateVolume，应当报错",
       });
       await direct.cloud.deleteSnapshot(snapshotId);
       await create("CreateVolume(copy, after the snapshot was deleted)");
@@ -244,8 +244,8 @@ export function refuseTests(lab: Builder): void {
             controller.createVolume(requestOf("data", change)),
           ),
           {
-            en: `The disk "data" has 10 GiB (${10 * GiB} bytes), for a single node, with no parameters. CreateVolume with the same name and ${JSON.stringify(change)} returned the wrong code`,
-            zh: `磁盘 data 有 10 GiB（${10 * GiB} 字节），供单个节点使用，没有参数。用同一个名称和 ${JSON.stringify(change)} 调用 CreateVolume，返回的 code 不正确`,
+            en: `The disk "data" is 10 GiB (${10 * GiB} bytes), and was created for a single node with no parameters. CreateVolume with the same name and ${JSON.stringify(change)} returned the wrong code`,
+            zh: `磁盘 data 有 10 GiB（${10 * GiB} 字节），供单个节点使用，没有参数。用同一个名称和 ${JSON.stringify(change)} 调用 CreateVolume，返回码不正确`,
           },
         ).toBe(expected);
     },

@@ -95,8 +95,8 @@ export function stageTests(lab: Builder): void {
       await unstage(scene, id);
       await stage(scene, id);
       t.expect(scene.node.read(`${staging}/orders.db`) ?? "the file is gone", {
-        en: "A pod wrote a file, and the volume was then unstaged and staged again. The file should still be there, so a disk with a file system must not be formatted",
-        zh: "Pod 写入文件后，卷被取消暂存，又重新暂存。文件应当还在，所以不能格式化已有文件系统的磁盘",
+        en: "A pod wrote a file, and the volume was then unstaged and staged again. The file should still be there. Never format a disk that already has a file system",
+        zh: "Pod 写入文件后，卷被取消暂存，又重新暂存。文件应当还在。不要格式化已有文件系统的磁盘",
       }).toBe("42 orders");
     },
   );
@@ -142,7 +142,7 @@ export function stageTests(lab: Builder): void {
         },
         {
           en: "A disk is staged as ext4. Each of these further calls with the same staging path should fail with the right code",
-          zh: "一块磁盘已经以 ext4 暂存。下列使用同一暂存路径的调用都应失败，并返回正确的 code",
+          zh: "一块磁盘已经以 ext4 暂存。下列使用同一暂存路径的调用都应失败，并返回正确的错误码",
         },
       ).toEqual({
         "a disk that is not on n1": "NOT_FOUND",
@@ -296,7 +296,7 @@ export function stageTests(lab: Builder): void {
           await direct.expectAfter("NodeUnstageVolume", unstageCall(), ["disk data on n1"]);
           await direct.expectAfter("NodeStageVolume", stageCall(), mounted);
           t.expect(n1.read(`${staging}/orders.db`) ?? "the file is gone", {
-            en: "The file should survive being unstaged and staged again. An error from getDiskFormat doesn't mean that the disk is blank",
+            en: "The file should still exist after the volume is unstaged and staged again. An error from getDiskFormat doesn't mean that the disk is blank",
             zh: "卷取消暂存又重新暂存之后，文件应当还在。getDiskFormat 出错，不代表磁盘是空白的",
           }).toBe("42 orders");
         },

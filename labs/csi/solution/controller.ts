@@ -170,7 +170,10 @@ function withNodes(disk: CloudDisk): {
   return { volume: toVolume(disk), status: { publishedNodeIds } };
 }
 
-/** The token is the id of a page's last entry, so changes between two pages do not shift the next one. */
+/**
+ * The token is the id of the page's last entry, so adding or removing entries between requests does
+ * not shift the next page.
+ */
 function pageOf<T>(
   all: readonly T[],
   idOf: (entry: T) => string,

@@ -13,8 +13,8 @@ export interface VolumeUser {
 }
 
 /**
- * The state that survives a crash: which pods may have a claim's volume. A real cluster keeps this
- * in PersistentVolumes and VolumeAttachments. A record is durable once `write` returns.
+ * The state that survives a crash: the pods that might be using a claim's volume. A real cluster
+ * keeps this in PersistentVolumes and VolumeAttachments. A record is durable once `write` returns.
  */
 export interface VolumeRecords {
   /** Returns undefined if the claim has no record. */

@@ -18,7 +18,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "From claim to mount", zh: "从 PVC 到挂载" },
     text: {
       en: 'The pod web on n1 uses the claim "data". It takes four calls to give it a volume: CreateVolume, ControllerPublishVolume, NodeStageVolume and NodePublishVolume. Step through them and watch the boxes fill in.',
-      zh: "n1 上的 Pod web 使用 PVC data。四个调用把卷交给它：CreateVolume、ControllerPublishVolume、NodeStageVolume、NodePublishVolume。逐步执行，看各站依次点亮。",
+      zh: "n1 上的 Pod web 使用 PVC data。把卷交给它需要四个调用：CreateVolume、ControllerPublishVolume、NodeStageVolume、NodePublishVolume。逐步执行，观察各个方框依次点亮。",
     },
   },
   {
@@ -47,7 +47,7 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 90,
     title: { en: "Kubernetes crashes", zh: "Kubernetes 崩溃" },
     text: {
-      en: "Kubernetes crashes before it learns the id of the new disk. Meanwhile the claim is deleted. Once it is back, Kubernetes asks for the same name again, gets the id, and can delete the disk.",
+      en: "Kubernetes crashes before it learns the id of the new disk. Meanwhile the claim is deleted. After restarting, Kubernetes repeats CreateVolume with the same name, gets the id, and can delete the disk.",
       zh: "Kubernetes 还不知道新磁盘的 id 就崩溃了，其间 PVC 被删除。恢复之后，它用同一个名称再调用一次，得到 id，才能删除磁盘。",
     },
   },
