@@ -26,7 +26,7 @@ export default suite<Modules>((lab) => {
             const scene = new StorageScene(t, { seed });
             t.expect(await playCalls(scene.sim, scene.play, calls), {
               en: "A call returned the wrong code, or left the wrong state behind",
-              zh: "某次调用返回码或之后的状态不正确",
+              zh: "某次调用的返回码或调用之后的状态不正确",
             }).toEqual(expected);
           }),
       );

@@ -58,7 +58,7 @@ async function expectCodes(
       await direct.outcome(({ controller }) => controller.controllerPublishVolume(request)),
       {
         en: `ControllerPublishVolume(${call}) returned the wrong code. The cloud has the disk vol-1 and the nodes n1, n2 and n10. Earlier successful calls: ${before}`,
-        zh: `ControllerPublishVolume(${call}) 返回码不正确。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
+        zh: `ControllerPublishVolume(${call}) 的返回码不正确。云上有磁盘 vol-1 和节点 n1、n2、n10。此前成功的调用：${before}`,
       },
     ).toBe(expected);
     if (expected === "OK") attached.push(call);
