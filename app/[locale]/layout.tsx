@@ -23,6 +23,7 @@ import { Account } from "./_account/account.client";
 import { SignOut } from "./_account/sign-out.client";
 import { ContentRefresh } from "./_content/content-refresh.client";
 import { headScript, nameScript } from "./first-paint";
+import { hasCluster } from "./labs/cluster/listing";
 import { PageLinks } from "./page-links.client";
 
 interface Props {
@@ -62,6 +63,7 @@ export default async function LocaleLayout({ children, params }: Props) {
         <Header
           locale={locale}
           text={text}
+          hasCluster={await hasCluster(locale)}
           search={
             <SearchBox
               locale={locale}

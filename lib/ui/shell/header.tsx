@@ -37,13 +37,14 @@ const themeIcons = {
 export interface HeaderProps {
   locale: Locale;
   text: HeaderText;
+  hasCluster: boolean;
   /** The menu of whoever is signed in: `AccountMenu`, with what the app knows of them. */
   account: ReactNode;
   search: ReactNode;
 }
 
 /** The top of every page. Everything in it is visible at any width; only the theme and the account open a panel. */
-export function Header({ locale, text, account, search }: HeaderProps) {
+export function Header({ locale, text, hasCluster, account, search }: HeaderProps) {
   const root = `/${locale}`;
   const cluster = `${root}/labs/cluster`;
   return (
@@ -62,9 +63,11 @@ export function Header({ locale, text, account, search }: HeaderProps) {
           >
             {text.course}
           </NavLink>
-          <NavLink href={cluster} className={styles.link}>
-            {text.cluster}
-          </NavLink>
+          {hasCluster && (
+            <NavLink href={cluster} className={styles.link}>
+              {text.cluster}
+            </NavLink>
+          )}
           <NavLink href={`${root}/progress`} className={styles.link}>
             {text.progress}
           </NavLink>

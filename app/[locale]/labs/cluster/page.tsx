@@ -1,11 +1,11 @@
 import type { Metadata } from "next";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
-import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
+import { consoleWords } from "@/labs/capstone/view/console/words";
 import { linkMission } from "@/labs/capstone/view/mission-data";
 import { swappableParts } from "@/labs/capstone/view/missions";
 import { siteUrl } from "@/lib/browser/site-url";
-import { getCourse, getMissions, readyLessons } from "@/lib/content";
+import { getMissions } from "@/lib/content";
 import {
   clusterAssetsUrl,
   readSandboxIndex,
@@ -16,6 +16,7 @@ import { allLabs } from "@/lib/site/labs";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { editorSetup, solutionUrl } from "../[lab]/editor-setup.server";
 import { OwnCluster } from "./cluster.client";
+import { hasCluster } from "./listing";
 
 interface Props {
   readonly params: Promise<{ locale: string }>;
@@ -31,12 +32,10 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 /** The capstone: the reader's parts as one cluster. */
 export default async function ClusterPage({ params }: Props) {
   const { locale } = await params;
-  if (!isLocale(locale)) notFound();
+  if (!isLocale(locale) || !(await hasCluster(locale))) notFound();
   const missions = (await getMissions())
     .filter(({ kind }) => kind === "mission")
     .map((listing) => linkMission(listing, locale, siteUrl));
-  const hasLesson = readyLessons(await getCourse(locale)).some(({ id }) => id === capstone.lesson);
-  if (!hasLesson && missions.length === 0) notFound();
   setRequestLocale(locale);
   const [sandbox, assets, editor, labs] = await Promise.all([
     readSandboxIndex(),
