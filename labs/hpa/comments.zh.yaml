@@ -1,9 +1,9 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: "A metrics API response, in thousandths: one sample per pod, or a single number for an Object or External metric."
+- en: "A metrics API response, with values in thousandths of a unit: one sample per pod, or a single number for an Object or External metric."
   zh: 指标 API 的返回值，以千分之一为单位：每个 Pod 一次采样；Object 和 External 指标则是一个数。
-- en: The measured value, in thousandths. It's per pod unless the target's type is `Value`.
+- en: The measured value, in thousandths of a unit. It's per pod unless the target's type is `Value`.
   zh: 实测值，以千分之一为单位。目标类型不是 `Value` 时，是每个 Pod 的平均值。
 - en: Runs one metric through your stages 1 to 3. Throws if the metric can't be used.
   zh: 用你在阶段 1 到 3 写的函数计算一项指标。指标不可用时抛出异常。
@@ -52,7 +52,7 @@
 - en: How often each HPA is evaluated, in ms.
   zh: 每个 HPA 多久计算一次，单位 ms。
 - en: How long the CPU usage of a newly started pod is considered unreliable. Both times are in ms.
-  zh: Pod 启动后多长时间内，CPU 用量不可信。单位都是 ms。
+  zh: Pod 启动后的一段时间内，CPU 用量不可信。这两个时长的单位都是毫秒。
 - en: Never empty.
   zh: 不会为空。
 - en: An HPA's `spec.behavior` with all the defaults filled in.
@@ -83,14 +83,14 @@
   zh: 按指标是否可信给 Pod 分组（replica_calculator.go 中的 groupPods）。
 - en: Whether `ratio` (measured value ÷ target) is too close to 1 to act on.
   zh: "`ratio`（实测值 ÷ 目标值）是否足够接近 1，不必调整。"
-- en: Total usage as a whole percentage of total requests, over the pods in `usage`. Both maps are keyed by pod name.
-  zh: "`usage` 中各 Pod 的总用量占总 requests 的百分比，取整数。两个 Map 的键都是 Pod 名。"
+- en: The total usage of the pods in `usage`, as an integer percentage of their total requests. Both maps are keyed by pod name.
+  zh: "`usage` 中各 Pod 的总用量占总请求量的百分比，取整数。两个 Map 的键都是 Pod 名。"
 - en: Returns the replica count that would bring `ratio` to 1, given that `readyPods` pods carry the load now.
   zh: 现在由 `readyPods` 个 Pod 承担负载，要多少副本才能让 `ratio` 回到 1。
 - en: Returns the replica count needed to handle a total, such as a queue's length, if each pod handles `perPod`.
   zh: 每个 Pod 处理 `perPod`，返回处理完总量（比如队列长度）所需的副本数。
-- en: The target of a metric that each pod reports.
-  zh: 每个 Pod 各自上报的指标所对应的目标。
+- en: The target for a per-pod metric.
+  zh: 按 Pod 上报的指标的目标值。
 - en: Measured value ÷ target for these pods.
   zh: 这些 Pod 的实测值 ÷ 目标值。
 - en: Returns the value this pod would report if it were fully busy.
@@ -101,5 +101,5 @@
   zh: 某个时刻（ms）指标算出的副本数，未经窗口和限速处理。
 - en: The highest of `desired` and the recommendations from the last `window` ms.
   zh: "`desired` 和最近 `window` 毫秒内各推荐值中的最大值。"
-- en: Changes `current` only as far as all recent recommendations agree.
+- en: Scales from `current` toward `desired`, but only as far as every recent recommendation allows.
   zh: 只有近期的推荐值一致要求扩容或缩容时，才调整 `current`，幅度取其中最保守的。

@@ -8,7 +8,7 @@ export default defineLab({
     zh: "HorizontalPodAutoscaler 的算法：从有噪声、不完整的指标算出副本数，扩容要快，还不能来回抖动。",
   },
   built: {
-    en: "You have built the decision that kube-controller-manager makes for every HPA, every 15 seconds. The next time one refuses to scale, you'll know which rule is holding it back.",
+    en: "You have built the logic that kube-controller-manager runs for every HPA, every 15 seconds. The next time an HPA refuses to scale, you'll know which rule is holding it back.",
     zh: "你实现了 kube-controller-manager 每 15 秒为每个 HPA 做一次的决策。下次遇到 HPA 不伸缩，你就知道是哪条规则在起作用。",
   },
   stages: { ratio: 12, pods: 15, missing: 15, stabilize: 10, limits: 25, decide: 25 },

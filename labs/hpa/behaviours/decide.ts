@@ -42,7 +42,7 @@ function expectSeries(
 ) {
   const behavior = JSON.stringify(spec.behavior);
   t.expect(chart(t, follow(t.student, spec, initial, proposals)), {
-    en: `The workload starts with ${initial} replicas. The metric calls for ${proposals.join(", ")} replicas, one value per minute (behavior: ${behavior}). Replicas after each round`,
+    en: `The workload starts with ${initial} replicas. The metric is read once a minute, and calls for ${proposals.join(", ")} replicas (behavior: ${behavior}). Replicas after each round`,
     zh: `初始有 ${initial} 个副本，每分钟决策一轮，指标依次需要 ${proposals.join("、")} 个（behavior：${behavior}）。各轮之后的副本数`,
   }).toEqual(expected);
 }
@@ -146,7 +146,10 @@ export function decideTests(lab: Builder): void {
 
   lab.test(
     "decide.zero",
-    { en: "The HPA only undoes its own scale to zero", zh: "只有自己缩到 0 的，HPA 才会恢复" },
+    {
+      en: "The HPA scales up from zero only if it scaled the workload to zero itself",
+      zh: "只有工作负载是 HPA 自己缩到 0 的，HPA 才会重新扩容",
+    },
     (t) => {
       for (const minReplicas of [0, 1])
         t.expect(decideOnce(t, { minReplicas }, 0, 3), {
@@ -247,7 +250,7 @@ export function decideTests(lab: Builder): void {
       });
       const steps = chart(t, samples).filter((replicas, i, all) => replicas !== all[i - 1]);
       t.expect(steps, {
-        en: "The load is 1, 4, 1, 4 and then 1 cores, and the target is half a core per pod. The brief dip should not cause a scale-down. Replica counts over time",
+        en: "The load is 1, 4, 1, 4 and then 1 (in cores), and the target is half a core per pod. The brief dip should not cause a scale-down. Replica counts over time",
         zh: "负载依次为 1、4、1、4、1 核，每个 Pod 的目标是半核。中间短暂的回落不应引发缩容。副本数的变化过程",
       }).toEqual([2, 4, 8, 2]);
     },

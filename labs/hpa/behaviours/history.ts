@@ -42,8 +42,8 @@ export function historyTests(lab: Builder): void {
   lab.test(
     "decide.early-rounds",
     {
-      en: "A round that returns early records no recommendation, unless it is the first round",
-      zh: "提前结束的一轮不记录推荐值，第一轮除外",
+      en: "A round that ignores the metrics records no recommendation, unless it is the first round",
+      zh: "不按指标伸缩的那一轮不记录推荐值，第一轮除外",
     },
     (t) => {
       const max10 = { maxReplicas: 10 };

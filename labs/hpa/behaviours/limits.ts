@@ -157,8 +157,8 @@ export function limitTests(lab: Builder): void {
   lab.test(
     "limits.used-up",
     {
-      en: "An exhausted policy stops scaling but never reverses it",
-      zh: "额度用完只会停下，不会反向调整",
+      en: "A policy whose allowance is used up stops scaling, but never reverses it",
+      zh: "策略的额度用完后只会停止伸缩，不会反向调整",
     },
     (t) => {
       expectLimit(t, "up", select("Max", pods(2)), 10, 6);
@@ -168,7 +168,7 @@ export function limitTests(lab: Builder): void {
 
   lab.test(
     "limits.reason",
-    { en: "The reason reports whichever limit is stricter", zh: "原因取决于哪个限制更严" },
+    { en: "The reason names the stricter limit", zh: "reason 取决于哪个限制更严格" },
     (t) => {
       const rules = { up: select("Max", pods(4)), down: select("Max", pods(2)) };
       for (const [current, desired, replicas, reason] of [
@@ -202,7 +202,7 @@ export function limitTests(lab: Builder): void {
     "limits.other-direction",
     {
       en: "Changes in both directions determine the replica count at the start of a period",
-      zh: "反方向的变化同样影响周期起点的副本数",
+      zh: "两个方向的变化都会影响周期起点的副本数",
     },
     (t) => {
       expectLimit(t, "up", select("Max", pods(4)), 18, -4);

@@ -101,7 +101,7 @@ export function podTests(lab: Builder): void {
 
   lab.test(
     "pods.starting",
-    { en: "CPU used during startup doesn't count as load", zh: "启动消耗的 CPU 不算负载" },
+    { en: "CPU used during startup doesn't count as load", zh: "启动期间消耗的 CPU 不算负载" },
     (t) => {
       expectGroup(t, 200, false, 60, setAside);
       expectGroup(t, 200, true, 35, setAside);
@@ -164,7 +164,7 @@ export function podTests(lab: Builder): void {
 
   lab.test(
     "pods.first-rule",
-    { en: "For each pod, the first rule that applies wins", zh: "每个 Pod 以第一条命中的规则为准" },
+    { en: "For each pod, the first rule that applies wins", zh: "每个 Pod 按第一条适用的规则分组" },
     (t) => {
       const deletionTimestamp = timestamp(now);
       const inPhase = (name: string, phase: "Pending" | "Failed" | "Succeeded"): Pod => {

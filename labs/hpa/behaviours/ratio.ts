@@ -55,7 +55,7 @@ export function ratioTests(lab: Builder): void {
     "ratio.utilization",
     {
       en: "Utilization is total usage over total requests, rounded down",
-      zh: "利用率是总用量除以总 requests，向下取整",
+      zh: "利用率是总用量除以总请求量，向下取整",
     },
     (t) => {
       const usage = new Map(Object.entries({ a: 200, b: 307 }));
@@ -105,7 +105,7 @@ export function ratioTests(lab: Builder): void {
 
   lab.test(
     "ratio.from-zero",
-    { en: "A workload can scale up from zero", zh: "工作负载能从 0 个副本恢复" },
+    { en: "A workload can scale up from zero", zh: "工作负载可以从 0 个副本扩容" },
     (t) => {
       expectReplicas(t, 0, 2.5, 0, 3);
       expectReplicas(t, 0, 1, 0, 1);

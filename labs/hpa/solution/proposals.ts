@@ -5,8 +5,8 @@ import { replicasForRatio, replicasForTotal, utilization } from "./ratio";
 import { replicasForPods, type PodTarget } from "./replica_calculator";
 
 /**
- * A metrics API response, in thousandths: one sample per pod, or a single number for an Object or
- * External metric.
+ * A metrics API response, with values in thousandths of a unit: one sample per pod, or a single
+ * number for an Object or External metric.
  */
 export type Reading = ReadonlyMap<string, PodMetric> | number;
 
@@ -20,7 +20,9 @@ export interface Workload {
 
 export interface Proposal {
   readonly replicas: number;
-  /** The measured value, in thousandths. It's per pod unless the target's type is `Value`. */
+  /**
+   * The measured value, in thousandths of a unit. It's per pod unless the target's type is `Value`.
+   */
   readonly value: number;
   readonly utilization?: number;
 }

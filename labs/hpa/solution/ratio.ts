@@ -6,8 +6,8 @@ export function withinTolerance(ratio: number, tolerances: PerDirection<number>)
 }
 
 /**
- * Total usage as a whole percentage of total requests, over the pods in `usage`. Both maps are
- * keyed by pod name.
+ * The total usage of the pods in `usage`, as an integer percentage of their total requests. Both
+ * maps are keyed by pod name.
  */
 export function utilization(
   usage: ReadonlyMap<string, number>,

@@ -2,7 +2,7 @@ import type { PerDirection } from "./config";
 import type { PodGroups } from "./pod_groups";
 import { replicasForRatio, withinTolerance } from "./ratio";
 
-/** The target of a metric that each pod reports. */
+/** The target for a per-pod metric. */
 export interface PodTarget {
   /** Measured value ÷ target for these pods. */
   ratio(values: ReadonlyMap<string, number>): number;

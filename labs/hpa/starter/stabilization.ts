@@ -19,7 +19,9 @@ export function highestRecommendation(
   throw new Error("not written yet: highestRecommendation");
 }
 
-/** Changes `current` only as far as all recent recommendations agree. */
+/**
+ * Scales from `current` toward `desired`, but only as far as every recent recommendation allows.
+ */
 export function stabilize(
   current: number,
   desired: number,
