@@ -21,7 +21,7 @@
 - en: Schedules pods until the queue is closed.
   zh: 不断调度 Pod，直到队列关闭。
 - en: Runs one pod's scheduling cycle. Its binding cycle continues in the background, and `bound` resolves when it ends.
-  zh: 执行一个 Pod 的调度周期。绑定周期在后台继续，结束后 `bound` 完成。
+  zh: 执行一个 Pod 的调度周期。绑定周期在后台继续，结束时 `bound` 这个 Promise 随之完成。
 - en: Stage 2. Asks every plugin whether it has work to do (preBindPreFlight), then runs those that do.
   zh: 阶段 2：先问每个插件是否需要执行（preBindPreFlight），再执行其中需要的。
 - en: Stage 2. The first plugin that does not return Skip binds the pod.
@@ -49,10 +49,10 @@
 - en: Does the extender have to be called for this pod?
   zh: 是否要为这个 Pod 调用该 Extender？
 - en: Asks the extender which of the nodes the pod may use. Throws if the extender can't be reached or returns an error.
-  zh: Pod 可以放到其中哪些节点上？无法连接 Extender，或者它返回错误时，抛出错误。
+  zh: 向 Extender 询问 Pod 可以放到哪些节点上。无法连接 Extender，或者它返回错误时，抛出异常。
 - en: Scores from 0 to 10, before they are multiplied by the weight.
   zh: 0 到 10 的分数，尚未加权。
-- en: An extender's 0 to 10 correspond to a plugin's 0 to 100.
+- en: Converts an extender's scores (0 to 10) to the plugins' scale (0 to 100).
   zh: Extender 的分数是 0 到 10，插件的是 0 到 100。
 - en: Finds a node using extenders as well as plugins. PreFilter and nominations are delegated to the basic algorithm.
   zh: 借助 Extender 选择节点。PreFilter 和提名的部分，交给不带 Extender 的算法处理。
@@ -65,17 +65,17 @@
 - en: The parts of the framework that filtering with nominated pods needs.
   zh: 考虑被提名的 Pod 时，过滤要用到的框架方法。
 - en: Stage 1. Does the pod fit on the node both with the nominated pods and without them?
-  zh: 阶段 1：算上被提名的 Pod，以及不算它们，Pod 在节点上是否都放得下？
+  zh: 阶段 1：判断 Pod 在节点上是否放得下。算上和不算被提名的 Pod，两种情况都必须通过。
 - en: Stage 2. Calls the Permit plugins in order. If at least one returns Wait and none rejects the pod, adds it to the waiting pods and returns Wait.
   zh: 阶段 2：依次调用 Permit 插件。如果有插件返回 Wait，并且没有拒绝，就把 Pod 加入等待列表，返回 Wait。
 - en: Stage 2. Waits for the Permit plugins' decision. Resolves at once if the pod isn't waiting.
-  zh: 阶段 2：Pod 等待许可的结果；不需要等待的立即返回。
+  zh: 阶段 2：等待 Permit 插件的决定。Pod 不在等待列表里时立即返回。
 - en: Stage 1. Calls the PostFilter plugins in order, until one has made room.
   zh: 阶段 1：依次调用 PostFilter 插件，直到有一个腾出位置。
-- en: Stage 1. Calls the PreFilter plugins in order, records which ones return Skip, and keeps only the nodes that all of them name.
+- en: Stage 1. Calls the PreFilter plugins in order, records which ones return Skip, and keeps only the nodes that all of them allow.
   zh: 阶段 1：依次调用 PreFilter 插件，记下哪些返回了 Skip，并对它们指定的节点取交集。
 - en: The status to return when no node is left. `plugin` is the last plugin that restricted the nodes.
-  zh: 没有剩下任何节点时的状态：`plugin` 是最后一个指定节点的插件。
+  zh: 候选节点为空时返回的状态。`plugin` 是最后一个限定了节点的插件。
 - en: Stage 1. Calls the PreScore plugins, and records which ones return Skip. Anything but success and Skip is an error here.
   zh: 阶段 1：调用 PreScore 插件，记下哪些返回了 Skip。这里只允许返回成功或 Skip。
 - en: Stage 2. Calls the Reserve plugins in order, and returns the first rejection.

@@ -65,7 +65,7 @@ export default suite<Modules>((lab) => {
           const placed = Object.values(scene.onNodes).flat().sort();
           const waiting = Object.keys(scene.places);
           t.expect(placed, {
-            en: "At the end, only the pods that were bound should count on nodes",
+            en: "At the end, the cache should list only bound pods on its nodes",
             zh: "最后，只有绑定成功的 Pod 应计入节点",
           }).toEqual([...bound].sort());
           t.expect([...waiting, ...placed].sort(), {

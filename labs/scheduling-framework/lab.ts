@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build the scheduling framework", zh: "实现调度框架" },
   summary: {
     en: "Build the code that runs kube-scheduler's plugins, from PreFilter to PostBind, and rolls back when one fails. Then measure the cost of running the same policy as an extender.",
-    zh: "kube-scheduler 的扩展点，以及调用它们的框架，从 PreFilter 到 PostBind：哪些插件可以拒绝，接下来调用哪一个，失败时要撤销什么。最后比较同一条策略写成 Extender 的代价。",
+    zh: "实现运行 kube-scheduler 插件的框架，覆盖从 PreFilter 到 PostBind 的各个扩展点，并在插件失败时回滚。最后测一测，同一条策略改用 Extender 实现会增加多少开销。",
   },
   built: {
     en: "You have built the framework that runs every kube-scheduler plugin. With it, you can write your own scheduling policy without forking the scheduler.",

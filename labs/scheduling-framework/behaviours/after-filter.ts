@@ -58,7 +58,7 @@ export function afterFilterTests(lab: Builder): void {
           { status: says("Unschedulable", "two"), ...override("") },
         ),
         {
-          en: "Neither PostFilter plugin made room, and the second cleared the nomination. The result should have both reasons and an empty nomination",
+          en: "Neither PostFilter plugin made room, and the second cleared the nomination. The result should include both plugins' reasons, and an empty nomination",
           zh: "两个 PostFilter 插件都没有腾出位置，第二个清除了提名。结果应包含两者的原因，提名为空",
         },
       ).toEqual({ status: "Unschedulable of P1: one, two", asked: 2, nominated: "" });

@@ -8,8 +8,8 @@ export function cycleTests(lab: Builder): void {
   lab.test(
     "cycle.order",
     {
-      en: "A pod goes through the extension points in order, and through the plugins in the order of the profile",
-      zh: "Pod 依次经过各个扩展点，插件按 profile 的顺序",
+      en: "A pod goes through the extension points in order, and plugins run in the profile's order",
+      zh: "Pod 依次经过各个扩展点，插件按 profile 中的顺序执行",
     },
     async (t) => {
       const scene = new SchedulerScene(t, [everywhere("A"), everywhere("B"), binder]);
@@ -90,11 +90,11 @@ export function cycleTests(lab: Builder): void {
       scene.create(pod("p"));
       await scene.pass(100);
       t.expect(seen, {
-        en: "When Reserve runs, the pod's spec.nodeName should be n2, and the pod should already count on n2",
+        en: "When Reserve runs, the pod's spec.nodeName should be n2, and the pod should already be on n2 in the cache",
         zh: "执行 Reserve 时，Pod 的 spec.nodeName 应为 n2，并且已经计入 n2",
       }).toEqual(["n2 of n2: p"]);
       t.expect(scene.onNodes, {
-        en: "After binding, the pod should count only on n2",
+        en: "After binding, the cache should list the pod only on n2",
         zh: "绑定之后，Pod 应只计入 n2",
       }).toEqual({
         n1: [],
@@ -147,7 +147,7 @@ export function cycleTests(lab: Builder): void {
         ),
       );
       t.expect([...scene.queue.inFlightPods()], {
-        en: "No pod should be in flight at the end. Pass done the pod's uid (other-p), not its name",
+        en: "No pod should be in flight at the end. Call queue.done with the pod's uid (other-p), not its name",
         zh: "最后不应有在途的 Pod。done 的参数是 Pod 的 uid（other-p），不是名字",
       }).toEqual([]);
     },
@@ -197,7 +197,7 @@ export function cycleTests(lab: Builder): void {
   lab.test(
     "cycle.waits",
     {
-      en: "Each step of the binding cycle waits for the one before",
+      en: "Each step of the binding cycle waits for the previous one",
       zh: "绑定周期的每一步都要等上一步结束",
     },
     async (t) => {

@@ -64,7 +64,7 @@ export function extenderCallTests(lab: Builder): void {
           json({ NodeNames: ["n10"], FailedAndUnresolvableNodes: { n2: "never" }, Error: "" }),
         ),
         {
-          en: 'The response passes n10, lists n2 only in FailedAndUnresolvableNodes, and doesn\'t mention n1. Its Error is "", which means no error. Only n10 should pass',
+          en: 'The response accepts n10, lists n2 only in FailedAndUnresolvableNodes, and doesn\'t mention n1. Its Error is "", which means no error. Only n10 should pass',
           zh: '响应放行了 n10，n2 只出现在 FailedAndUnresolvableNodes 里，n1 没有提到。Error 为 ""，表示没有错误。只有 n10 应通过',
         },
       ).toBe("pass: n10; refused: n2 UnschedulableAndUnresolvable");
@@ -96,7 +96,7 @@ export function extenderCallTests(lab: Builder): void {
       t.expect(
         { sent, host },
         {
-          en: 'The pod requests no GPU, so the extender "gpu" should not be called. "sieve" only filters (verb sift), and rejects n1. "ranker" only scores (verb rank), and prefers n2. The requests sent, and the chosen node',
+          en: 'The pod requests no GPU, so the extender "gpu" should not be called. "sieve" only filters (verb sift), and rejects n1. "ranker" only scores (verb rank), and prefers n2. The requests sent and the chosen node',
           zh: "Pod 不请求 GPU，不应调用名为 gpu 的 Extender。sieve 只负责过滤（操作名 sift），拒绝 n1；ranker 只负责打分（操作名 rank），偏好 n2。发出的请求和选中的节点",
         },
       ).toEqual({ sent: ["sieve/sift: n1 n2 n3", "ranker/rank: n2 n3"], host: "n2" });
@@ -139,8 +139,8 @@ export function extenderCallTests(lab: Builder): void {
             "optional/prioritize": "n2",
           }[calls.failed ?? ""] ?? "n3";
         t.expect(host, {
-          en: 'There are three extenders: "first", "optional" and "last". Only "optional" is ignorable. "first" rejects n1. "optional" scores n3 3, and the other two each score n2 1. The chosen node, or the error',
-          zh: "first、optional、last 三个 Extender 里只有 optional 可以忽略。first 拒绝 n1；optional 给 n3 3 分，另外两个各给 n2 1 分。选中的节点，或者错误信息",
+          en: 'There are three extenders: "first", "optional" and "last". Only "optional" is ignorable. "first" rejects n1. "optional" gives n3 a score of 3, and the other two each give n2 a score of 1. The chosen node, or the error',
+          zh: "first、optional、last 三个 Extender 里只有 optional 可以忽略。first 拒绝 n1；optional 给 n3 打 3 分，另外两个各给 n2 打 1 分。选中的节点，或者错误信息",
         }).toContain(expected);
       });
     },
@@ -166,8 +166,8 @@ export function extenderCallTests(lab: Builder): void {
             pluginGives({ n1: points }),
           ),
           {
-            en: `The plugin scores n1 ${points}. Two extenders score only n2: one gives 1 (no weight), and the other gives 2 (weight 3), for a total of 70. The chosen node`,
-            zh: `插件给 n1 ${points} 分。没有设置权重的 Extender 给 n2 1 分，权重为 3 的给它 2 分，合计 70；两者都没有提到 n1。选中的节点`,
+            en: `The plugin gives n1 a score of ${points}. Two extenders score only n2: one gives it 1 (default weight), and the other gives it 2 (weight 3), for a scaled total of 70. The chosen node`,
+            zh: `插件给 n1 打 ${points} 分。两个 Extender 只给 n2 打分：一个打 1 分（默认权重），另一个打 2 分（权重 3），换算后合计 70 分。选中的节点`,
           },
         ).toBe(expected);
       const notN1: FrameworkPlugin = {
@@ -176,7 +176,7 @@ export function extenderCallTests(lab: Builder): void {
           name === "n1" ? says("Unschedulable", "full") : undefined,
       };
       t.expect(await place([giving({ n1: 10 })], notN1), {
-        en: "The plugin rejected n1. The extender still scores n1 10, but a rejected node should never be chosen",
+        en: "The plugin rejected n1. The extender still gives n1 a score of 10, but a rejected node should never be chosen",
         zh: "插件拒绝了 n1。即使 Extender 给 n1 打了 10 分，被拒绝的节点也不应被选中",
       }).toBe("n2");
     },
@@ -196,8 +196,8 @@ export function extenderCallTests(lab: Builder): void {
       t.expect(
         await place(advice(), { ...pluginGives({ n1: 100 }), preScore: () => says("Skip") }),
         {
-          en: "The plugin would score n1 100, but its PreScore returned Skip. The extender scores n2 1, so n2 should win",
-          zh: "插件本会给 n1 100 分，但它的 PreScore 返回 Skip。Extender 给 n2 1 分，所以应选 n2",
+          en: "The plugin would give n1 a score of 100, but its PreScore returned Skip. The extender gives n2 a score of 1, so n2 should win",
+          zh: "插件本来会给 n1 打 100 分，但它的 PreScore 返回了 Skip。Extender 给 n2 打 1 分，所以应选 n2",
         },
       ).toBe("n2");
       t.expect(
@@ -230,8 +230,8 @@ export function extenderCallTests(lab: Builder): void {
       t.expect(
         { host, ms: scene.sim.now },
         {
-          en: "One extender takes 100 ms to score n1 2 and n2 3. Another takes 50 ms to score n1 2 and n3 3. They should run in parallel, so n1 should win after 100 ms",
-          zh: "一个 Extender 用 100 ms 给出 n1 2 分、n2 3 分；另一个用 50 ms 给出 n1 2 分、n3 3 分。两者应并行执行，在 100 ms 时选出 n1",
+          en: "One extender takes 100 ms to return the scores n1=2 and n2=3. Another takes 50 ms to return n1=2 and n3=3. They should run in parallel, so n1 should win after 100 ms",
+          zh: "一个 Extender 用 100 ms 返回分数 n1=2、n2=3；另一个用 50 ms 返回 n1=2、n3=3。两者应并行执行，在 100 ms 时选出 n1",
         },
       ).toEqual({ host: "n1", ms: 100 });
     },

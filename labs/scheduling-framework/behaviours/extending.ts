@@ -36,7 +36,7 @@ export function extenderTests(lab: Builder): void {
     "extender.filter",
     {
       en: "An extender gets a POST request, and its response says which nodes pass",
-      zh: "用 POST 调用 Extender，按它的响应划分节点",
+      zh: "用 POST 请求调用 Extender，由响应决定哪些节点通过",
     },
     async (t) => {
       const scene = new ExtenderScene(t, ["even"], (_name, _verb, args) => ({
@@ -83,7 +83,7 @@ export function extenderTests(lab: Builder): void {
           ),
         },
         {
-          en: "The extender passed the even-numbered nodes. n1 and n3 are in FailedNodes. n3 is also in FailedAndUnresolvableNodes, which should take precedence",
+          en: "The extender accepted the even-numbered nodes. n1 and n3 are in FailedNodes. n3 is also in FailedAndUnresolvableNodes, which should take precedence",
           zh: "Extender 放行了偶数编号的节点。n1、n3 在 FailedNodes 里；n3 同时也在 FailedAndUnresolvableNodes 里，应以后者为准",
         },
       ).toEqual({
@@ -153,7 +153,7 @@ export function extenderTests(lab: Builder): void {
           ),
         ],
         {
-          en: "Without filterVerb and prioritizeVerb, the one node should pass and no request should be sent. The number of nodes that passed, then the number of requests",
+          en: "Without filterVerb and prioritizeVerb, the only node should pass and no request should be sent. The number of nodes that passed, then the number of requests",
           zh: "没有 filterVerb 和 prioritizeVerb 时，唯一的节点应通过，并且不应发送请求。通过的节点数和请求数",
         },
       ).toEqual([1, 0]);
@@ -176,7 +176,7 @@ export function extenderTests(lab: Builder): void {
   lab.test(
     "extender.fails",
     {
-      en: "If an extender fails, that is an error, unless it is ignorable",
+      en: "An extender's failure is an error, unless the extender is ignorable",
       zh: "Extender 失败会报错，除非它设置了 ignorable",
     },
     async (t) => {
@@ -205,7 +205,7 @@ export function extenderTests(lab: Builder): void {
   lab.test(
     "extender.chain",
     {
-      en: "Each extender gets only the nodes that passed the one before",
+      en: "Each extender gets only the nodes that the previous one accepted",
       zh: "后面的 Extender 只处理前面留下的节点",
     },
     async (t) => {
@@ -246,7 +246,7 @@ export function extenderTests(lab: Builder): void {
     "extender.scores",
     {
       en: "An extender's score of 0 to 10 is scaled to 0 to 100, and then weighted",
-      zh: "Extender 的 0 到 10 相当于插件的 0 到 100，再乘权重",
+      zh: "Extender 的分数先从 0 到 10 换算成 0 到 100，再乘以权重",
     },
     async (t) => {
       const scores = { n1: 4, n2: 0, n3: 9 } as Record<string, number>;
@@ -283,8 +283,8 @@ export function extenderTests(lab: Builder): void {
           await host(1, plugin(0, 95, 0)),
         ],
         {
-          en: "The extender scores n1 4, n2 0 and n3 9. In four runs, the plugin scores: (1) n1 60, (2) n1 40, (3) n1 99, with the extender's weight set to 2, (4) n2 95. The node chosen in each run",
-          zh: "Extender 给 n1 4 分、n2 0 分、n3 9 分。四次调度中，插件分别给出：(1) n1 60 分；(2) n1 40 分；(3) n1 99 分，且 Extender 权重为 2；(4) n2 95 分。每次选中的节点",
+          en: "The extender's scores are n1=4, n2=0 and n3=9. The test ran four times, with these plugin scores: (1) n1=60; (2) n1=40; (3) n1=99, with the extender's weight set to 2; (4) n2=95. The node chosen in each run",
+          zh: "Extender 的分数是 n1=4、n2=0、n3=9。测试调度了四次，插件的分数分别是：(1) n1=60；(2) n1=40；(3) n1=99，且 Extender 权重为 2；(4) n2=95。每次选中的节点",
         },
       ).toEqual(["n1", "n3", "n3", "n2"]);
       const other = scene.extender("down", { ignorable: true });
@@ -299,7 +299,7 @@ export function extenderTests(lab: Builder): void {
     "extender.cost",
     {
       en: "A plugin and an extender with the same policy choose the same node, but the extender is slower",
-      zh: "同一条策略写成插件与 Extender：选同样的节点，代价不同",
+      zh: "同一条策略写成插件或 Extender，选出的节点相同，但 Extender 更慢",
     },
     async (t) => {
       const many = Array.from({ length: 50 }, (_, i) => `n${i}`);

@@ -28,8 +28,8 @@ export function failureTests(lab: Builder): void {
           inFlight: [...scene.queue.inFlightPods()],
         },
         {
-          en: "The plugin OnlyOn rejected both nodes. The pod should be in unschedulablePods with OnlyOn recorded, and no longer in flight",
-          zh: "OnlyOn 插件拒绝了两个节点。Pod 应进入 unschedulablePods，记下 OnlyOn，并且不再在途",
+          en: "The plugin OnlyOn rejected both nodes. The pod should be in unschedulablePods with OnlyOn recorded as the rejecting plugin, and should no longer be in flight",
+          zh: "OnlyOn 插件拒绝了两个节点。Pod 应进入 unschedulablePods，记下拒绝它的插件 OnlyOn，并且不再处于在途状态",
         },
       ).toEqual({ places: { p: "unschedulablePods" }, refusers: [["OnlyOn"]], inFlight: [] });
       t.expect(scene.reports, {
@@ -49,7 +49,7 @@ export function failureTests(lab: Builder): void {
     "cycle.nominates",
     {
       en: "If PostFilter makes room, the pod is nominated before the next cycle begins",
-      zh: "PostFilter 腾出的位置，在调度下一个 Pod 之前就要提名",
+      zh: "PostFilter 腾出位置后，要在调度下一个 Pod 之前记录提名",
     },
     async (t) => {
       const seen: string[] = [];
@@ -86,7 +86,7 @@ export function failureTests(lab: Builder): void {
     "cycle.error",
     {
       en: "After an error, PostFilter doesn't run and the pod backs off",
-      zh: "出错不是拒绝：不调用 PostFilter，Pod 开始退避",
+      zh: "出错时不调用 PostFilter，Pod 进入退避",
     },
     async (t) => {
       const broken: FrameworkPlugin = {
@@ -131,14 +131,14 @@ export function failureTests(lab: Builder): void {
           .lines("reserve", "unreserve", "permit", "bind")
           .map((line) => line.replace(/ on n\d/, "")),
         {
-          en: "Plugin B failed in Reserve. Every plugin should be unreserved in reverse order, and Permit and Bind should not run",
+          en: "Plugin B failed in Reserve. Unreserve should run for every plugin, in reverse order, and Permit and Bind should not run",
           zh: "插件 B 预留失败。应按相反的顺序对所有插件调用 Unreserve，不应执行 Permit 和 Bind",
         },
       ).toEqual(["reserve A", "reserve B", "unreserve C", "unreserve B", "unreserve A"]);
       t.expect(
         { onNodes: scene.onNodes, places: scene.places },
         {
-          en: "After Reserve fails, the pod should be off its node and back in the queue",
+          en: "After Reserve fails, the pod should be removed from its node and put back in the queue",
           zh: "Reserve 失败之后，Pod 应从节点上移除并归队",
         },
       ).toEqual({ onNodes: { n1: [], n2: [] }, places: { p: "unschedulablePods" } });
@@ -169,7 +169,7 @@ export function failureTests(lab: Builder): void {
             .map(({ unschedulablePlugins }) => [...unschedulablePlugins]),
         },
         {
-          en: "The plugin Quota rejected the pod in Permit. Unreserve should run once, and Bind not at all. The pod should be off its node, and requeued with Quota recorded",
+          en: "The plugin Quota rejected the pod in Permit. Unreserve should run once, and Bind not at all. The pod should be removed from its node, and requeued with Quota recorded",
           zh: "Quota 插件在 Permit 拒绝了 Pod。应调用一次 Unreserve，不调用 Bind；Pod 应从节点上移除，归队时记下 Quota",
         },
       ).toEqual({ unreserve: 1, bind: [], onNodes: { n1: [], n2: [] }, refusers: [["Quota"]] });
@@ -295,7 +295,7 @@ export function failureTests(lab: Builder): void {
           unreserved: scene.calls.lines("unreserve").length,
         },
         {
-          en: 'After its 10 s timeout, "slow" should be off its node and in unschedulablePods',
+          en: 'After its 10 s timeout, "slow" should be removed from its node and put in unschedulablePods',
           zh: "10 秒超时之后，slow 应从节点上移除，进入 unschedulablePods",
         },
       ).toEqual({ places: { slow: "unschedulablePods" }, placed: ["quick"], unreserved: 1 });
@@ -386,7 +386,7 @@ export function failureTests(lab: Builder): void {
             reasons: scene.reports.map(({ reason }) => reason),
           },
           {
-            en: `${what}. Unreserve should run in reverse order, and PostBind should not run. The pod should be off its node, in backoffQ, and reported`,
+            en: `${what}. Unreserve should run in reverse order, and PostBind should not run. The pod should be removed from its node, put in backoffQ, and reported`,
             zh: `${zh}。应按相反的顺序调用 Unreserve，不调用 PostBind；Pod 应从节点上移除，进入 backoffQ，并上报失败`,
           },
         ).toEqual({
@@ -420,7 +420,7 @@ export function failureTests(lab: Builder): void {
       await scene.pass(100);
       t.expect([...scene.queue.inFlightPods()], {
         en: "PreBind is still running, but the pod has passed Permit, so it should no longer be in flight",
-        zh: "PreBind 还在执行，但 Pod 已通过 Permit，不应仍然在途",
+        zh: "PreBind 还在执行，但 Pod 已通过 Permit，不应再处于在途状态",
       }).toEqual([]);
       release();
       await scene.pass(100);

@@ -85,7 +85,7 @@ export function filteringTests(lab: Builder): void {
       t.expect(
         { status: shown(status), calls: log.lines() },
         {
-          en: "Taints passed the node, and Fit rejected it. The result should be Fit's status, and Affinity should not be called",
+          en: "The Taints plugin accepted the node, and Fit rejected it. The result should be Fit's status, and Affinity should not be called",
           zh: "Taints 通过，Fit 拒绝。结果应是 Fit 的状态，不应再调用 Affinity",
         },
       ).toEqual({
@@ -220,7 +220,7 @@ export function filteringTests(lab: Builder): void {
       });
       t.expect(log.lines(), {
         en: "Once no node is left, no more plugins should be called",
-        zh: "没有节点剩下之后，不应再调用其他插件",
+        zh: "候选节点为空之后，不应再调用其他插件",
       }).toEqual(["preFilter B", "preFilter A"]);
       t.expect(
         run(

@@ -19,7 +19,7 @@ export function nominatedTests(lab: Builder): void {
     "filter.nominated",
     {
       en: "A pod has to fit both with the nominated pods and without them",
-      zh: "算上被提名的 Pod 要能通过，不算也要能通过",
+      zh: "不论是否算上被提名的 Pod，当前 Pod 都必须放得下",
     },
     (t) => {
       const [n1] = nodes("n1") as [NodeInfo];
@@ -76,7 +76,7 @@ export function nominatedTests(lab: Builder): void {
       ).toEqual({ status: "Unschedulable of Fit: too many pods", rounds: ["[higher]"] });
       t.expect(run([podInfo(pod("higher", 9))], (names) => names.length === 0).status, {
         en: 'The pod fits only if the nominated pod "higher" is on the node. "higher" isn\'t there yet, so the pod should be rejected',
-        zh: "只有被提名的 higher 在节点上，Pod 才能通过。higher 还没有到，所以 Pod 应被拒绝",
+        zh: "只有被提名的 higher 在节点上，Pod 才能通过。higher 还没有调度到该节点，所以 Pod 应被拒绝",
       }).toBe("Unschedulable of Fit: too many pods");
       t.expect(run([podInfo(pod("lower", 4))]).rounds, {
         en: "The only nominated pod has a lower priority, so the node should be filtered once, without it",

@@ -65,7 +65,7 @@ export function reservingTests(lab: Builder): void {
     "reserve.stops",
     {
       en: "Reserve stops at the first plugin that fails",
-      zh: "遇到第一个无法预留的插件就终止",
+      zh: "Reserve 遇到第一个失败的插件就停止",
     },
     (t) => {
       const log = new CallLog(t.sim());
@@ -246,7 +246,7 @@ export function reservingTests(lab: Builder): void {
     "permit.final",
     {
       en: "The first decision is final, whichever plugin makes it",
-      zh: "第一个结果就是最终结果，不管来自哪个插件",
+      zh: "最先作出的决定就是最终结果，不管来自哪个插件",
     },
     async (t) => {
       const decisions: [string, string, (waiting: WaitingPod) => void, string][] = [
@@ -324,7 +324,7 @@ export function reservingTests(lab: Builder): void {
     "permit.timeout",
     {
       en: "Each plugin has its own timeout, and the first to expire rejects the pod",
-      zh: "每个插件各有超时，最先超时的就拒绝",
+      zh: "每个插件有各自的超时时间，任何一个超时，Pod 就被拒绝",
     },
     async (t) => {
       const scene = permitScene(t);
@@ -354,7 +354,7 @@ export function reservingTests(lab: Builder): void {
       scene.wait();
       scene.waitingPods.get("p")?.allow("P1");
       t.expect(await scene.now(9_499), {
-        en: "The timeouts are 1 s for P1 and 10 s for P2. P1 allowed the pod at 500 ms, so at 9999 ms it should still be waiting",
+        en: "The timeouts are 1 s for P1 and 10 s for P2. P1 allowed the pod at 500 ms, so at 9999 ms the pod should still be waiting",
         zh: "P1 的超时是 1 秒，P2 是 10 秒。P1 在 500 ms 时已放行，所以到 9999 ms，Pod 仍应在等待",
       }).toBe("waiting");
       t.expect((await scene.now(1)).split(":")[0], {

@@ -89,7 +89,7 @@ export function undoTests(lab: Builder): void {
           ).toEqual({ steps: ["Unreserve while n1 has [p]"], onNode: [], events: 1 });
           t.expect<object>(aftermath(scene), {
             en: `${how.en} The pod should be back in the queue before report is called, with any rejecting plugin recorded. It should no longer be in flight`,
-            zh: `${how.zh}调用 report 之前，Pod 应已归队，记下拒绝它的插件（如果有），并且不再在途`,
+            zh: `${how.zh}调用 report 之前，Pod 应已归队，记下拒绝它的插件（如果有），并且不再处于在途状态`,
           }).toEqual(expected);
           const message = scene.reports[0]?.message ?? "";
           t.expect(message.includes("out of disks") && message.includes("try later"), {
@@ -158,7 +158,7 @@ export function undoTests(lab: Builder): void {
     "cycle.post-filter-fails",
     {
       en: "If PostFilter fails or throws, the pod is still requeued with the plugins that rejected it",
-      zh: "PostFilter 失败或抛出异常时，Pod 照样带着拒绝它的插件归队",
+      zh: "PostFilter 失败或抛出异常时，Pod 仍然归队，并记下拒绝它的插件",
     },
     async (t) => {
       const ways: [string, string, NonNullable<FrameworkPlugin["postFilter"]>][] = [

@@ -14,7 +14,7 @@ import { FitError } from "./fit_error";
 import { selectHost } from "./select_host";
 import { isSuccess } from "./status";
 
-/** An extender's 0 to 10 correspond to a plugin's 0 to 100. */
+/** Converts an extender's scores (0 to 10) to the plugins' scale (0 to 100). */
 const extenderScale = 100 / 10;
 
 /**

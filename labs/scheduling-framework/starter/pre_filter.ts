@@ -9,7 +9,10 @@ import type {
 import { blame } from "./blame";
 import { isSkip, isSuccess, newStatus } from "./status";
 
-/** Stage 1. Calls the PreFilter plugins in order, records which ones return Skip, and keeps only the nodes that all of them name. */
+/**
+ * Stage 1. Calls the PreFilter plugins in order, records which ones return Skip, and keeps only the
+ * nodes that all of them allow.
+ */
 export function runPreFilterPlugins(
   plugins: readonly PreFilterPlugin[],
   state: CycleState,
