@@ -16,25 +16,35 @@ const args = process.argv.slice(2);
 const named = args.filter((one) => one !== "--labs" && one !== "--missions");
 const takesAll = (flag: string) => args.length === 0 || args.includes(flag);
 
-const known = labIds(root);
-const labs = known.filter((id) => takesAll("--labs") || named.includes(id));
-// The two checks load different large libraries, so each is imported only when it is needed.
-const missions =
-  takesAll("--missions") || named.some((id) => !known.includes(id))
-    ? await import("./mission/load").then(({ loadMissions }) =>
-        loadMissions((id) => takesAll("--missions") || named.includes(id)),
-      )
-    : [];
-const unknown = named.filter((id) => !known.includes(id) && !missions.some((one) => one.id === id));
-if (unknown.length > 0) {
-  process.stderr.write(
-    `There is no lab "${unknown.join('", "')}", and no such mission. Labs: ${known.join(", ")}.\n`,
-  );
-  process.exit(2);
-}
-
 const tally = new Tally({ skipsUnchanged: named.length === 0 && !process.env.CI });
 try {
+  await check();
+} catch (error) {
+  if (!(error instanceof BuildFailed)) throw error;
+  process.stderr.write(`The course could not be built:\n${error.output}\n`);
+  tally.failed++;
+}
+process.stdout.write(`${tally.summary}\n`);
+process.exitCode = tally.failed > 0 ? 1 : 0;
+
+/** The two checks load different large libraries, so each is imported only when it is needed. */
+async function check(): Promise<void> {
+  const known = labIds(root);
+  const labs = known.filter((id) => takesAll("--labs") || named.includes(id));
+  const others = named.filter((id) => !known.includes(id));
+  const missions =
+    takesAll("--missions") || others.length > 0
+      ? await import("./mission/load").then(({ loadMissions }) =>
+          loadMissions((id) => takesAll("--missions") || named.includes(id)),
+        )
+      : [];
+  const unknown = others.filter((id) => !missions.some((one) => one.id === id));
+  if (unknown.length > 0) {
+    process.stderr.write(
+      `There is no lab "${unknown.join('", "')}", and no such mission. Labs: ${known.join(", ")}.\n`,
+    );
+    process.exit(2);
+  }
   if (labs.length > 0) {
     const { checkLabs } = await import("./check/labs");
     await checkLabs(labs, known, tally);
@@ -43,10 +53,4 @@ try {
     const { checkMissions } = await import("./check/missions");
     await checkMissions(missions, tally);
   }
-} catch (error) {
-  if (!(error instanceof BuildFailed)) throw error;
-  process.stderr.write(`The labs could not be built:\n${error.output}\n`);
-  tally.failed++;
 }
-process.stdout.write(`${tally.summary}\n`);
-process.exitCode = tally.failed > 0 ? 1 : 0;

@@ -1,22 +1,24 @@
+import { formatIssue } from "@/lib/content/check/issue";
 import { diskFiles } from "@/lib/content/files/files";
 import { labIds } from "@/lib/content/read/labs";
 import { manifestFile, parseManifest } from "@/lib/content/read/manifest";
 import { findMissions, readMissions } from "@/lib/content/read/missions";
 import { openBuilt } from "@/lib/content/store/built";
 import type { Loaded, MissionParts } from "@/lib/content/types";
-import { canBuild, root } from "../built-labs";
+import { BuildFailed, canBuild, root } from "../built-labs";
 
 export type Playable = Pick<MissionParts, "mission" | "answer">;
 export type LoadedMission = Loaded<Playable> & { readonly id: string };
 
-/** The course's missions without the rest of its content: from their files, or in an installed package from its build. */
+/**
+ * The course's missions without the rest of its content: from their files, or in an installed package from its build.
+ * @throws BuildFailed if course.yaml has errors
+ */
 export async function loadMissions(isWanted: (id: string) => boolean): Promise<LoadedMission[]> {
   if (!canBuild) return fromBuild(isWanted);
   const files = diskFiles(root);
-  const manifest = parseManifest((await files.read(manifestFile)) ?? "").value ?? {
-    modules: [],
-    tracks: [],
-  };
+  const { value: manifest, issues } = parseManifest((await files.read(manifestFile)) ?? "");
+  if (!manifest) throw new BuildFailed(issues.map(formatIssue).join("\n"));
   const places = await findMissions(files, manifest);
   if (!places.some(({ id }) => isWanted(id))) return [];
   const known = {
