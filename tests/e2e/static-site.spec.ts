@@ -102,6 +102,22 @@ test("a guest works through the static course, and carries the work into an acco
   const saved = path.join(home, "work.json");
   await preferPlainEditor(page, {}, "/course/:");
 
+  await test.step("search leads to a heading, in both languages", async () => {
+    for (const [locale, query] of [
+      ["zh", "污点和容忍"],
+      ["en", "taints and tolerations"],
+    ] as const) {
+      await page.goto(`${site}${locale}/about/`);
+      await hydrated(page.getByRole("button", { name: messages[locale].site.search }));
+      await page.keyboard.press("/");
+      await page.keyboard.insertText(query);
+      await expect(page.getByRole("option").first().locator("mark").first()).toBeVisible();
+      await page.keyboard.press("Enter");
+      await expect(page).toHaveURL(new RegExp(`^${site}${locale}/.+/#.`));
+      await expect(page.locator(":target")).toBeInViewport();
+    }
+  });
+
   await test.step("the root leads to a lesson whose figure and quiz work", async () => {
     await page.goto(site);
     await expect(page).toHaveURL(`${site}en/`);
