@@ -20,7 +20,9 @@ export function snippetOf(text: string, terms: readonly string[]): SnippetPart[]
     ).size;
   const best = matches.map(({ index }) => index).sort((a, b) => variety(b) - variety(a))[0] ?? 0;
   const start = passageStart(text, best, Math.floor(length * 0.3));
-  const passage = `${start > 0 ? "…" : ""}${text.slice(start, start + length)}${start + length < text.length ? "…" : ""}`;
+  const rest = text.slice(start);
+  const shown = rest.length > length ? `${rest.slice(0, length).replace(/ \w*$/, "")}…` : rest;
+  const passage = start > 0 ? `…${shown}` : shown;
   return passage.split(finder).map((part, index) => ({ text: part, isMatch: index % 2 === 1 }));
 }
 
