@@ -8,8 +8,8 @@
 - en: The latest verdict on each node, and when to look at it again.
   zh: 每个节点最近一次的结论，以及下次检查的时间。
 - en: Reserve room for pods that are about to be scheduled.
-  zh: 马上要被调度的 Pod 也得有位置。
-- en: When many nodes fail at once, the cause is probably not one that new nodes would fix.
+  zh: 为即将被调度的 Pod 预留资源。
+- en: When many nodes fail at once, adding nodes probably won't fix the cause.
   zh: 大量节点同时故障时，加节点多半解决不了问题。
 - en: Whether the scheduler has tried this pod and found no node.
   zh: 调度器是否已经尝试过这个 Pod，并且没找到节点。
@@ -18,7 +18,7 @@
 - en: Whether the pod has finished and will never run again.
   zh: Pod 是否已经结束，不会再运行。
 - en: Whether the pod should have finished terminating long ago.
-  zh: Pod 是否早就该终止了。
+  zh: Pod 是否早该退出，却仍卡在终止中。
 - en: The time since the pod was created, in ms.
   zh: Pod 创建至今的时间，单位 ms。
 - en: The PodDisruptionBudgets that cover this pod.
@@ -32,11 +32,11 @@
 - en: DaemonSet pods, which are deleted with the node.
   zh: DaemonSet 的 Pod，随节点一起删除。
 - en: Pods that must finish before the node is removed.
-  zh: 必须运行结束之后才能删除节点的 Pod。
+  zh: 删除节点之前，必须等它们运行结束的 Pod。
 - en: The first pod that blocks the node's removal.
   zh: 第一个阻止删除节点的 Pod。
 - en: The controllers that are known to replace an evicted pod.
-  zh: 已知会重建被驱逐 Pod 的控制器。
+  zh: 这些控制器会在 Pod 被驱逐后重建它。
 - en: Decides what happens to each pod if its node is removed (GetPodsToMove in drain.go).
   zh: 删除节点时，它上面的 Pod 各自怎么处理（drain.go 中的 GetPodsToMove）。
 - en: The pods that would be scheduled on those nodes.
@@ -59,17 +59,17 @@
   zh: 已经申请的机器数，包括还在启动的。
 - en: The names of the nodes that have joined the cluster.
   zh: 已经加入集群的节点名。
-- en: What a new node would look like.
+- en: The template for the group's new nodes.
   zh: 新节点的模板。
 - en: Detects when requested machines never arrive, and backs off from their group for a while.
-  zh: 申请的机器迟迟不到时，让它的节点组退避一段时间。
+  zh: 申请的机器迟迟没有加入集群时，让它所在的节点组退避一段时间。
 - en: Call this every round. Returns the groups whose scale-ups have just timed out.
-  zh: 每轮调用一次，返回申请刚刚超时的节点组。
+  zh: 每轮调用一次，返回扩容刚刚超时的节点组。
 - en: CPU in millicores, memory in bytes.
   zh: CPU 的单位是毫核，内存的单位是字节。
-- en: What these pods request in total.
+- en: The total requests of these pods.
   zh: 这些 Pod 的 requests 总和。
-- en: What a node offers to pods.
+- en: The resources that a node can allocate to pods.
   zh: 节点可以分配给 Pod 的资源。
 - en: Simulations ask about the same objects over and over, and parsing quantities is slow.
   zh: 模拟会反复查询同一批对象，而解析资源量很慢。
@@ -78,7 +78,7 @@
 - en: A verdict for each candidate node, by name. It must be possible to remove all the unneeded nodes together.
   zh: 按名字给出每个候选节点的结论。判为多余的节点必须能一起删除。
 - en: Returns the pending pods that can be scheduled only if a node is added.
-  zh: 哪些 Pending 的 Pod 只有再加节点才能调度。
+  zh: 返回只有再加节点才能调度的 Pending Pod。
 - en: Picks the group to grow for these pods, or undefined if no group can help.
   zh: 为这些 Pod 选出要扩容的节点组；都帮不上则返回 undefined。
 - en: The scheduler's filters. Given a pod and the whole cluster, returns a check for one node.

@@ -5,10 +5,10 @@ export default defineLab({
   title: { en: "Add and remove nodes", zh: "自动增减节点" },
   summary: {
     en: "Write Cluster Autoscaler's logic: simulate the scheduler to find out which nodes to add and which to remove. Then try Karpenter's approach.",
-    zh: "Cluster Autoscaler 的决策：模拟调度，算出该加哪些节点、能删哪些节点。最后再试试 Karpenter 的做法。",
+    zh: "实现 Cluster Autoscaler 的决策逻辑：模拟调度，算出该加哪些节点、能删哪些节点。最后再试试 Karpenter 的做法。",
   },
   built: {
-    en: "You have built the logic that sizes many cloud clusters. When a nearly empty node won't go away, you can now find the pod that's keeping it.",
+    en: "You have built the logic that sizes many cloud clusters. When a nearly empty node won't go away, you can now find the pod that's blocking its removal.",
     zh: "很多云上集群的规模就由这套逻辑决定。再遇到几乎空着却不缩容的节点，你就能找出是哪个 Pod 挡住了它。",
   },
   stages: { estimate: 20, expand: 15, up: 20, drain: 25, down: 25, timers: 10, karpenter: 15 },

@@ -46,7 +46,7 @@ function expectVerdicts(
   const entries = Object.entries(cores);
   const layout = entries.map(([name, cpus]) => `${name}=[${cpus.join(", ")}]`).join(" ");
   t.expect(verdicts(t, ...entries.map(([name, cpus]) => nodeWith(name, replicas(name, cpus)))), {
-    en: `findUnneeded returned the wrong verdicts. Every node has 4 cores, and their pods request these cores: ${layout}`,
+    en: `findUnneeded returned the wrong verdicts. Every node has 4 cores, and the pods' CPU requests on each node are: ${layout}`,
     zh: `findUnneeded 的结论不对。各节点都是 4 核，上面的 Pod 请求的核数为 ${layout}`,
   }).toEqual(expected);
 }
@@ -72,7 +72,7 @@ export function downTests(lab: Builder): void {
         ).toBe(expected);
       const pods = [replica("web", 2), replica("cache", 0.5, { memory: 8 })];
       t.expect(t.student.scale_down.nodeUtilization(nodeWith("a", pods), now), {
-        en: "The node has 4 cores and 16 GiB. One pod requests 2 cores and 1 GiB, and another 0.5 cores and 8 GiB. Its utilization",
+        en: "The node has 4 cores and 16 GiB. One pod requests 2 cores and 1 GiB, and another 0.5 cores and 8 GiB. The node's utilization",
         zh: "节点有 4 核 16 GiB。一个 Pod 请求 2 核 1 GiB，另一个请求 0.5 核 8 GiB。节点利用率",
       }).toBe(0.625);
     },
@@ -97,7 +97,7 @@ export function downTests(lab: Builder): void {
           (pod) => nameOf(pod) === "agent",
         ),
         {
-          en: "Of 4 cores, overhead pods request 2, an ordinary pod 1, and a pod stuck terminating 1. The utilization should be 1 of the 2 remaining cores",
+          en: "Of 4 cores, overhead pods request 2, an ordinary pod 1, and a pod stuck terminating 1. The utilization should be 1 core divided by the 2 that remain after overhead",
           zh: "4 核里，固定开销占 2 核，普通 Pod 占 1 核，卡在终止中的 Pod 占 1 核。利用率应是 1 核除以剩下的 2 核",
         },
       ).toBe(0.5);
@@ -149,7 +149,7 @@ export function downTests(lab: Builder): void {
         nodeWith("b", [replica("api", 1, { metadata: { namespace: "payments" } })]),
       );
       t.expect(found, {
-        en: "Node a has scale-down disabled, and the pod on b has an exhausted disruption budget. Both nodes should stay",
+        en: 'Node "a" has scale-down disabled, and the pod on "b" has a disruption budget that allows no more disruptions. Both nodes should stay',
         zh: "节点 a 禁用了缩容，b 上的 Pod 用完了 PDB 额度，两个节点都应保留",
       }).toEqual({ a: "ScaleDownDisabledAnnotation", b: "NotEnoughPdb" });
       t.expect(verdicts(t, nodeWith("a", [replica("logs", 1, { owner: "DaemonSet" })])), {
@@ -161,7 +161,7 @@ export function downTests(lab: Builder): void {
 
   lab.test(
     "down.first-verdict",
-    { en: "A node gets the first verdict that applies", zh: "节点得到第一个符合条件的结论" },
+    { en: "A node gets the first verdict that applies", zh: "节点的结论以第一条符合的规则为准" },
     (t) => {
       const bare = (cpu: number) => [replica("debug", cpu, { owner: "" })];
       t.expect(
@@ -172,7 +172,7 @@ export function downTests(lab: Builder): void {
           nodeWith("c", [replica("web"), ...bare(1)]),
         ),
         {
-          en: "Each node runs a pod without an owner. Node a is full and has scale-down disabled, b is full, and c is half full. Each should get the first verdict that applies",
+          en: 'Each node runs a pod without an owner. Node "a" is full and has scale-down disabled, "b" is full, and "c" is half full. Each should get the first verdict that applies',
           zh: "每个节点上都有一个没有属主的 Pod。a 已满且禁用了缩容，b 已满，c 用了一半。每个节点应得到第一个符合的结论",
         },
       ).toEqual({ a: "ScaleDownDisabledAnnotation", b: "NotUnderutilized", c: "NotReplicated" });
@@ -210,7 +210,7 @@ export function downTests(lab: Builder): void {
     "down.together",
     {
       en: "Two nodes can't both be removed by moving their pods to each other",
-      zh: "两个节点不能互相指望对方接手",
+      zh: "两个节点不能靠互相接收对方的 Pod 而同时删除",
     },
     (t) => {
       expectVerdicts(t, { a: [1], b: [1] }, { a: "Unneeded", b: "NoPlaceToMovePods" });
@@ -242,7 +242,7 @@ export function downTests(lab: Builder): void {
       );
       const picky = replica("picky", 1, onlyOn("a"));
       t.expect(verdicts(t, nodeWith("a", [picky]), nodeWith("b", [replica("web")])), {
-        en: "The pod on node a can't run elsewhere, so that node stays. The pod on b fits on it, so b should be unneeded",
+        en: 'The pod on node "a" can\'t run elsewhere, so "a" stays. The pod on "b" fits on "a", so "b" should be unneeded',
         zh: "节点 a 上的 Pod 去不了别处，所以 a 保留。b 上的 Pod 能放到 a 上，b 应判为多余",
       }).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
       t.expect(
@@ -256,8 +256,8 @@ export function downTests(lab: Builder): void {
           ],
         ),
         {
-          en: "Node c has 1 core free. The first pod on node a fits there, but the second can't move. That core should then still be free for the pod on b",
-          zh: "节点 c 还剩 1 核。a 上的第一个 Pod 能放过去，第二个却迁不走，所以这 1 核仍应留给 b 上的 Pod",
+          en: 'Node "c" has 1 core free. The first pod on "a" fits there, but the second can\'t move, so "a" stays. The free core should then still be available for the pod on "b"',
+          zh: "节点 c 还剩 1 核。a 上的第一个 Pod 能放过去，第二个却迁不走，所以 a 保留，这 1 核仍应能留给 b 上的 Pod",
         },
       ).toEqual({ a: "NoPlaceToMovePods", b: "Unneeded" });
     },
@@ -286,7 +286,7 @@ export function downTests(lab: Builder): void {
           ],
         ),
         {
-          en: "The 1-core pod on node a moves to b, whose own 2-core pod can't move. Node a is already removed in the simulation, so the 2-core pod on c should find no room",
+          en: 'The 1-core pod on node "a" moves to "b". The 2-core pod on "b" can\'t move. Because "a" has already been removed in the simulation, the 2-core pod on "c" should find no room',
           zh: "节点 a 上 1 核的 Pod 迁到 b，而 b 自己的 2 核 Pod 迁不走。模拟中 a 已被删除，所以 c 上 2 核的 Pod 应无处可去",
         },
       ).toEqual({ a: "Unneeded", b: "NoPlaceToMovePods", c: "NoPlaceToMovePods" });
@@ -302,11 +302,11 @@ export function downTests(lab: Builder): void {
     (t) => {
       const nodes = ["a", "b"].map((name) => nodeWith(name, [replica(`web-${name}`)]));
       t.expect(verdictsFor(t, ["b"], nodes), {
-        en: "Nodes a and b each run a 1-core pod. Only b is a candidate, so only b should get a verdict",
+        en: 'Nodes "a" and "b" each run a 1-core pod. Only "b" is a candidate, so only "b" should get a verdict',
         zh: "节点 a 和 b 上各有一个 1 核的 Pod。候选节点只有 b，所以只应给出 b 的结论",
       }).toEqual({ b: "Unneeded" });
       t.expect(verdictsFor(t, ["b", "a"], nodes), {
-        en: "Nodes a and b each run a 1-core pod. Node b is the first candidate, so it should be the one removed",
+        en: 'Nodes "a" and "b" each run a 1-core pod. Node "b" is the first candidate, so it should be the one removed',
         zh: "节点 a 和 b 上各有一个 1 核的 Pod。b 是第一个候选节点，所以应删除 b",
       }).toEqual({ b: "Unneeded", a: "NoPlaceToMovePods" });
     },
@@ -320,8 +320,8 @@ export function downTests(lab: Builder): void {
         nodeWith(name, [replica(`web-${name}`, 1, { metadata: { namespace: "shop" } })]),
       );
       t.expect(verdictsFor(t, ["a", "b"], [nodeWith("c"), ...nodes]), {
-        en: "The pods on nodes a and b share a budget that allows one disruption, and c has room for both. Both nodes should be unneeded",
-        zh: "节点 a 和 b 上的 Pod 共用一个允许中断一个的 PDB，c 放得下它们。两个节点都应判为多余",
+        en: 'The pods on nodes "a" and "b" share a budget that allows one disruption, and "c" has room for both pods. Both "a" and "b" should be unneeded',
+        zh: "节点 a 和 b 上的 Pod 属于同一个 PDB，它允许中断一个 Pod。c 放得下这两个 Pod，所以 a 和 b 都应判为多余",
       }).toEqual({ a: "Unneeded", b: "Unneeded" });
     },
   );

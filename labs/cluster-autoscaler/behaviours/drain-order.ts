@@ -104,7 +104,7 @@ export function drainOrderTests(lab: Builder): void {
         status: { phase: "Failed" },
       };
       t.expect(outcomes(t.student, [done]), {
-        en: "A failed pod should move, even with safe-to-evict=on-completion",
+        en: "A failed pod should be in the move list, even with safe-to-evict=on-completion",
         zh: "已失败的 Pod 即使设置了 safe-to-evict=on-completion，也应归入 move",
       }).toEqual({ done: "move" });
     },

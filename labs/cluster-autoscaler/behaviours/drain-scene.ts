@@ -46,7 +46,7 @@ export function expectOutcome(
   const outcome = outcomes(t.student, pods, budgets).app;
   show(t, [nodeWith("a", pods)], [], () => outcome);
   t.expect(outcome, {
-    en: `${what.en} got the wrong result from planDrain`,
+    en: `${what.en}: planDrain returned the wrong result for this pod`,
     zh: `planDrain 对这个 Pod 的判断不对（${what.zh}）`,
   }).toBe(expected);
 }

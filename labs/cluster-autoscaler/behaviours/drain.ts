@@ -29,7 +29,7 @@ export function drainTests(lab: Builder): void {
         replica("stuck", 1, { metadata: { deletionTimestamp: timestamp(0) } }),
       ];
       t.expect(outcomes(t.student, pods), {
-        en: "An ordinary pod should be in move, and a DaemonSet pod in daemonSet. A mirror pod and a pod stuck terminating should be in no list",
+        en: "An ordinary pod should be in the move list, and a DaemonSet pod in the daemonSet list. A mirror pod and a pod stuck terminating should be in no list",
         zh: "普通 Pod 应归入 move，DaemonSet Pod 应归入 daemonSet；镜像 Pod 和卡在终止中的 Pod 不应进任何列表",
       }).toEqual({ web: "move", daemon: "daemonSet" });
       const mirror = { annotations: { "kubernetes.io/config.mirror": "1" } };
@@ -44,7 +44,7 @@ export function drainTests(lab: Builder): void {
         replica("leaving", 1, { metadata: deletedAt(now) }),
       ];
       t.expect(outcomes(t.student, more), {
-        en: "A mirror pod and a DaemonSet pod stuck terminating should be in no list. A failed DaemonSet pod should be in daemonSet, and an ordinary pod that was just deleted in move",
+        en: "A mirror pod and a DaemonSet pod stuck terminating should be in no list. A failed DaemonSet pod should be in the daemonSet list, and an ordinary pod that was just deleted should be in the move list",
         zh: "镜像 Pod 和卡在终止中的 DaemonSet Pod 不应进任何列表；已失败的 DaemonSet Pod 应归入 daemonSet，刚被删除的普通 Pod 应归入 move",
       }).toEqual({ "failed-daemon": "daemonSet", leaving: "move" });
     },
@@ -54,7 +54,7 @@ export function drainTests(lab: Builder): void {
     "drain.unreplicated",
     {
       en: "A running pod without a controller blocks the node's removal",
-      zh: "没有控制器重建的 Pod 会阻止缩容",
+      zh: "没有控制器、仍在运行的 Pod 会阻止缩容",
     },
     (t) => {
       const pods: Pod[] = [
@@ -63,7 +63,7 @@ export function drainTests(lab: Builder): void {
         replica("web"),
       ];
       t.expect(outcomes(t.student, pods), {
-        en: "Two pods have no owner. The failed one should move. The running one should block the removal, so the pod after it isn't checked",
+        en: "Two pods have no owner. The failed one should be in the move list. The running one should block the removal, so the pod after it isn't checked",
         zh: "两个 Pod 没有属主。已失败的应归入 move；运行中的应阻止缩容，后面的 Pod 不再检查",
       }).toEqual({ failed: "move", debug: "NotReplicated" });
       expectOutcome(
@@ -146,7 +146,7 @@ export function drainTests(lab: Builder): void {
   lab.test(
     "drain.stops",
     {
-      en: "The plan names the first blocking pod, and keeps the lists so far",
+      en: "The plan names the first blocking pod, and includes the pods listed before it",
       zh: "计划里记录第一个阻止缩容的 Pod，并保留此前的各个列表",
     },
     (t) => {
@@ -325,7 +325,7 @@ export function drainTests(lab: Builder): void {
         t,
         {
           en: "A pod whose budget allows one disruption, while an unrelated budget allows none",
-          zh: "自己的 PDB 允许中断（另一个无关的 PDB 不允许）的 Pod",
+          zh: "PDB 允许中断的 Pod，另有一个不允许中断的 PDB 与它无关",
         },
         {},
         "move",
@@ -346,12 +346,12 @@ export function drainTests(lab: Builder): void {
       );
       t.expect(outcomes(t.student, [replica("web-1"), replica("web-2")], [budget("default", 1)]), {
         en: "Two pods share a budget that allows one disruption. Moving a pod doesn't use up the budget, so both should move",
-        zh: "两个 Pod 共用一个允许中断一个的 PDB。迁走 Pod 不消耗额度，所以两个都应归入 move",
+        zh: "两个 Pod 属于同一个 PDB，它允许中断一个 Pod。迁走 Pod 不消耗额度，所以两个都应归入 move",
       }).toEqual({ "web-1": "move", "web-2": "move" });
       expectOutcome(
         t,
         {
-          en: "A new kube-system pod, when the only budget covers other pods",
+          en: "A new kube-system pod that no budget covers",
           zh: "刚创建、没有被任何 PDB 覆盖的 kube-system Pod",
         },
         { metadata: system(1) },

@@ -81,7 +81,7 @@ export function estimateTests(lab: Builder): void {
 
   lab.test(
     "estimate.no-fit",
-    { en: "No node is added for a pod that couldn't use it", zh: "Pod 用不上的节点不加" },
+    { en: "No node is added for a pod that couldn't use it", zh: "不添加 Pod 用不上的节点" },
     (t) => {
       const pods = [
         replica("huge", 6),

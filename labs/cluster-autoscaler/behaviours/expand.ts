@@ -67,7 +67,7 @@ export function expandTests(lab: Builder): void {
         zh: "方案 a、b 分别增加 10、9 个节点，leastNodes 应留下 b",
       }).toEqual(["b"]);
       t.expect(ids(t.student.expanders.leastNodes([option("a", 2), option("b", 1)])), {
-        en: "Option a adds 2 nodes and b adds 1, so leastNodes should keep b",
+        en: 'Option "a" adds 2 nodes and "b" adds 1, so leastNodes should keep "b"',
         zh: "方案 a、b 分别增加 2、1 个节点，leastNodes 应留下 b",
       }).toEqual(["b"]);
       t.expect(ids(t.student.expanders.leastNodes([option("a", 0)])), {
@@ -92,7 +92,7 @@ export function expandTests(lab: Builder): void {
         option("e", 2, 4, machine(2, 4)),
       ];
       t.expect(ids(t.student.expanders.leastWaste(options)), {
-        en: "The pods total 4 cores and 4 GiB. Options a, b and c each add one node: 4 cores with 32 GiB, 4 with 8, and 16 with 4. Options d and e add two nodes of 4 GiB each, with 3 and 2 cores per node. Options kept by leastWaste",
+        en: "The pods request 4 cores and 4 GiB in total. The options add these nodes: a = 1 × (4 cores, 32 GiB), b = 1 × (4 cores, 8 GiB), c = 1 × (16 cores, 4 GiB), d = 2 × (3 cores, 4 GiB), e = 2 × (2 cores, 4 GiB). Options kept by leastWaste",
         zh: "Pod 共需 4 核 4 GiB。方案 a、b、c 各加一个节点，分别是 4 核 32 GiB、4 核 8 GiB、16 核 4 GiB；d 加两个 3 核 4 GiB 的，e 加两个 2 核 4 GiB 的。leastWaste 留下的方案",
       }).toEqual(["b", "e"]);
       t.expect(
@@ -103,7 +103,7 @@ export function expandTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "Each pod requests 1 core and 1 GiB. Option a places 1 pod on a node with 8 cores and 8 GiB. Option b places 3 on a node twice that size, so it wastes a smaller share and should win",
+          en: 'Each pod requests 1 core and 1 GiB. Option "a" places 1 pod on a node with 8 cores and 8 GiB. Option "b" places 3 pods on a node twice that size, so it wastes a smaller share and should win',
           zh: "每个 Pod 请求 1 核 1 GiB。方案 a 把 1 个 Pod 放到 8 核 8 GiB 的节点上；b 把 3 个放到两倍大的节点上，闲置比例更小，应留下 b",
         },
       ).toEqual(["b"]);
@@ -115,7 +115,7 @@ export function expandTests(lab: Builder): void {
           ]),
         ),
         {
-          en: "Option a wastes 1/3 of the CPU and 1/2 of the memory. Option b wastes no CPU and 3/4 of the memory. Its sum is smaller, so it should win",
+          en: 'Option "a" wastes 1/3 of the CPU and 1/2 of the memory. Option "b" wastes no CPU and 3/4 of the memory. The sum is smaller for "b", so it should win',
           zh: "方案 a 闲置 1/3 的 CPU 和 1/2 的内存；b 不闲置 CPU，闲置 3/4 的内存。b 的总和更小，应留下 b",
         },
       ).toEqual(["b"]);
@@ -126,7 +126,7 @@ export function expandTests(lab: Builder): void {
     "expand.priority",
     {
       en: "The priority expander uses the highest matching rule",
-      zh: "priority 以匹配到的最高优先级为准",
+      zh: "priority expander 以匹配到的最高优先级为准",
     },
     (t) => {
       const rules = [

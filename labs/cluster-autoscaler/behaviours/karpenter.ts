@@ -21,7 +21,10 @@ function consolidate(t: Context, pods: Pod[], freeElsewhere: number, price = 4) 
 export function karpenterTests(lab: Builder): void {
   lab.test(
     "karpenter.cheapest",
-    { en: "cheapestType picks an instance type that fits the pods", zh: "按 Pod 挑机型" },
+    {
+      en: "cheapestType picks an instance type that fits the pods",
+      zh: "cheapestType 选出装得下这些 Pod 的机型",
+    },
     (t) => {
       for (const [cpus, expected] of [
         [[1, 1], "2-core"],
@@ -41,8 +44,8 @@ export function karpenterTests(lab: Builder): void {
   lab.test(
     "karpenter.price",
     {
-      en: "The price decides among the types that fit, not the size",
-      zh: "在放得下的机型里看价格，不看大小",
+      en: "Among the types that fit, the cheapest wins, not the smallest",
+      zh: "在放得下的机型里选最便宜的，而不是最小的",
     },
     (t) => {
       const offers = [
@@ -76,11 +79,11 @@ export function karpenterTests(lab: Builder): void {
     },
     (t) => {
       t.expect(consolidate(t, [replica("web", 3), replica("logs", 1, { owner: "DaemonSet" })], 3), {
-        en: "Node a runs a 3-core pod and a DaemonSet pod. Node b has 3 cores free, so node a should be deleted",
+        en: 'Node "a" runs a 3-core pod and a DaemonSet pod. Node "b" has 3 cores free, so "a" should be deleted',
         zh: "节点 a 上有一个 3 核的 Pod 和一个 DaemonSet Pod。b 还剩 3 核，所以应删除 a",
       }).toEqual({ action: "delete" });
       t.expect(consolidate(t, [], 0), {
-        en: "Node a is empty, so it should be deleted even though b is full",
+        en: 'Node "a" is empty, so it should be deleted even though "b" is full',
         zh: "节点 a 是空的，即使 b 已满，也应删除 a",
       }).toEqual({ action: "delete" });
     },
@@ -88,23 +91,26 @@ export function karpenterTests(lab: Builder): void {
 
   lab.test(
     "karpenter.replace",
-    { en: "Pods that fit nowhere else get a cheaper node", zh: "剩下的 Pod 换到更便宜的节点上" },
+    {
+      en: "Pods that fit nowhere else get a cheaper node",
+      zh: "别处放不下的 Pod 迁到更便宜的新节点上",
+    },
     (t) => {
       t.expect(consolidate(t, replicas("web", [2, 1]), 1), {
-        en: "The 4-core node a runs pods of 2 and 1 cores, and b has 1 core free. Node a should be replaced with a 2-core node",
+        en: 'Node "a" has 4 cores and runs pods of 2 and 1 cores. Node "b" has 1 core free. Node "a" should be replaced with a 2-core node',
         zh: "4 核节点 a 上的 Pod 分别请求 2 核和 1 核，b 还剩 1 核。a 应替换为 2 核的节点",
       }).toEqual({ action: "replace", type: "2-core" });
       t.expect(consolidate(t, replicas("web", [1, 1]), 1), {
-        en: "Node a runs two 1-core pods, and b has room for only one. A pod can't move to the node being removed, so that node should be replaced",
-        zh: "节点 a 上有两个 1 核的 Pod，b 只放得下一个。Pod 不能迁到 a 自己上，所以应替换 a",
+        en: 'Node "a" runs two 1-core pods, and "b" has room for only one. The other pod can\'t stay on the node being removed, so "a" should be replaced',
+        zh: "节点 a 上有两个 1 核的 Pod，b 只放得下一个。另一个 Pod 不能留在要删除的节点上，所以应替换 a",
       }).toEqual({ action: "replace", type: "2-core" });
       t.expect(consolidate(t, [replica("logs", 1, { owner: "DaemonSet" }), replica("web", 2)], 0), {
-        en: "Node a runs a 1-core DaemonSet pod and a 2-core pod, and b is full. The replacement should be sized for the 2-core pod only",
+        en: 'Node "a" runs a 1-core DaemonSet pod and a 2-core pod, and "b" is full. The replacement should be sized for the 2-core pod only',
         zh: "节点 a 上有 1 核的 DaemonSet Pod 和 2 核的普通 Pod，b 已满。新节点只需放下普通 Pod",
       }).toEqual({ action: "replace", type: "2-core" });
       t.expect(consolidate(t, replicas("web", [2, 1]), 0, 4.5), {
-        en: "Node a costs 4.5 and runs pods of 2 and 1 cores, and b is full. The 4-core type costs 4, so it should replace node a",
-        zh: "节点 a 的价格是 4.5，上面的 Pod 分别请求 2 核和 1 核，b 已满。4 核机型的价格是 4，应用它替换 a",
+        en: 'Node "a" costs 4.5 and runs pods of 2 and 1 cores. Node "b" is full. The 4-core type costs 4, so it should replace "a"',
+        zh: "节点 a 的价格是 4.5，上面的 Pod 分别请求 2 核和 1 核，b 已满。4 核机型的价格是 4，应当用它替换 a",
       }).toEqual({ action: "replace", type: "4-core" });
     },
   );
@@ -117,7 +123,7 @@ export function karpenterTests(lab: Builder): void {
     },
     (t) => {
       t.expect(consolidate(t, [replica("web", 3)], 0), {
-        en: "The 4-core node a runs a 3-core pod, and b is full. No cheaper type fits, so the node should be kept",
+        en: 'Node "a" has 4 cores and runs a 3-core pod. Node "b" is full. The pod fits on no cheaper type, so "a" should be kept',
         zh: "4 核节点 a 上有一个 3 核的 Pod，b 已满。没有更便宜的机型放得下，应保留 a",
       }).toEqual({ action: "keep" });
       t.expect(
@@ -149,7 +155,7 @@ export function karpenterTests(lab: Builder): void {
     "karpenter.opt-out",
     {
       en: "Any pod can block consolidation with do-not-disrupt=true",
-      zh: "任何 Pod 都可以禁止中断，但值必须是 true",
+      zh: "任何 Pod 都可以用 do-not-disrupt=true 阻止节点被整合",
     },
     (t) => {
       for (const [owner, value, action] of [
@@ -159,7 +165,7 @@ export function karpenterTests(lab: Builder): void {
       ] as const) {
         const metadata = { annotations: { "karpenter.sh/do-not-disrupt": value } };
         t.expect(consolidate(t, [replica("web"), replica("job", 1, { owner, metadata })], 3), {
-          en: `The second pod on node a belongs to a ${owner} and has do-not-disrupt=${value}. Node b has room for both pods. Result of consolidate`,
+          en: `The second pod on node "a" belongs to a ${owner} and has do-not-disrupt=${value}. Node "b" has room for both pods. Result of consolidate`,
           zh: `节点 a 上的第二个 Pod 属于 ${owner}，设置了 do-not-disrupt=${value}。b 放得下这两个 Pod。consolidate 的结果`,
         }).toEqual({ action });
       }

@@ -31,16 +31,16 @@ export function timerTests(lab: Builder): void {
     "timers.waits",
     {
       en: "An unneeded node is removed after 10 minutes, or 20 if it isn't ready",
-      zh: "节点要等 10 分钟，未就绪的等 20 分钟",
+      zh: "多余的节点 10 分钟后才删除，未就绪的要等 20 分钟",
     },
     (t) => {
       t.expect(dueAt(t, {}), {
-        en: "A ready node that is unneeded from minute 0 should be due at minute 10",
-        zh: "就绪节点从第 0 分钟起多余，应在第 10 分钟可以删除",
+        en: "A ready node has been unneeded since minute 0, so it should be due for removal at minute 10",
+        zh: "就绪节点从第 0 分钟起一直是多余的，到第 10 分钟应当允许删除",
       }).toBe(10);
       t.expect(dueAt(t, { ready: false }), {
-        en: "An unready node that is unneeded from minute 0 should be due at minute 20",
-        zh: "未就绪节点从第 0 分钟起多余，应在第 20 分钟可以删除",
+        en: "An unready node has been unneeded since minute 0, so it should be due for removal at minute 20",
+        zh: "未就绪节点从第 0 分钟起一直是多余的，到第 20 分钟应当允许删除",
       }).toBe(20);
     },
   );
@@ -49,12 +49,12 @@ export function timerTests(lab: Builder): void {
     "timers.resets",
     {
       en: "A node's timer restarts if it is needed for even one round",
-      zh: "只要有一轮用得上，就重新计时",
+      zh: "节点只要有一轮不再多余，就重新计时",
     },
     (t) => {
       t.expect(dueAt(t, { neededAt: 10 }), {
         en: "The node was needed only at minute 10, so its timer restarts at minute 11. It should be due at minute 21",
-        zh: "节点只在第 10 分钟用得上，从第 11 分钟重新计时，应在第 21 分钟可以删除",
+        zh: "节点只在第 10 分钟不是多余的，所以从第 11 分钟重新计时，到第 21 分钟才应允许删除",
       }).toBe(21);
     },
   );
@@ -78,8 +78,8 @@ export function timerTests(lab: Builder): void {
         t.expect(
           ["a", "b", "c", "d"].filter((name) => timers.isDue(name, true, now)),
           {
-            en: `Node a is unneeded from minute 100, and c from minute 105. Node b is unneeded from minute 100, except at minute 105. Node d is always needed. Nodes due at ${now} ms`,
-            zh: `a 从第 100 分钟起多余，c 从第 105 分钟起多余。b 从第 100 分钟起多余，但第 105 分钟用得上。d 一直用得上。${now} ms 时可以删除的节点`,
+            en: `Node "a" has been unneeded since minute 100, and "c" since minute 105. Node "b" has been unneeded since minute 100, except at minute 105. Node "d" is always needed. Nodes due for removal at ${now} ms`,
+            zh: `节点 a 从第 100 分钟起是多余的，c 从第 105 分钟起是多余的。b 从第 100 分钟起是多余的，但第 105 分钟除外。d 始终不是多余的。${now} ms 时可以删除的节点`,
           },
         ).toEqual([...expected]);
       }
@@ -88,42 +88,48 @@ export function timerTests(lab: Builder): void {
 
   lab.test(
     "timers.pauses",
-    { en: "A scale-up or a failure pauses all removals", zh: "扩容或缩容失败之后，暂停删除节点" },
+    {
+      en: "A scale-up or a failed scale-down pauses all removals",
+      zh: "扩容之后或缩容失败之后，暂停删除节点",
+    },
     (t) => {
       t.expect(dueAt(t, { scaledUpAt: 5 }), {
         en: "After a scale-up at minute 5, the node should not be due until minute 15",
-        zh: "第 5 分钟扩过容，节点应到第 15 分钟才可以删除",
+        zh: "第 5 分钟扩过容，到第 15 分钟才应允许删除节点",
       }).toBe(15);
       t.expect(dueAt(t, { failedAt: 9 }), {
         en: "After a failed removal at minute 9, the node should not be due until minute 12",
-        zh: "第 9 分钟缩容失败，节点应到第 12 分钟才可以删除",
+        zh: "第 9 分钟缩容失败，到第 12 分钟才应允许删除节点",
       }).toBe(12);
       t.expect(dueAt(t, { scaledUpAt: 5, failedAt: 6 }), {
         en: "After a scale-up at minute 5 and a failure at minute 6, the node should not be due until minute 15",
-        zh: "第 5 分钟扩容，第 6 分钟缩容失败，节点应到第 15 分钟才可以删除",
+        zh: "第 5 分钟扩容，第 6 分钟缩容失败，到第 15 分钟才应允许删除节点",
       }).toBe(15);
       t.expect(dueAt(t, { failedAt: 4, scaledUpAt: 5 }), {
         en: "After a failure at minute 4 and a scale-up at minute 5, the node should not be due until minute 15",
-        zh: "第 4 分钟缩容失败，第 5 分钟扩容，节点应到第 15 分钟才可以删除",
+        zh: "第 4 分钟缩容失败，第 5 分钟扩容，到第 15 分钟才应允许删除节点",
       }).toBe(15);
       t.expect(dueAt(t, { scaledUpAt: 5, failedAt: 14 }), {
         en: "After a scale-up at minute 5 and a failure at minute 14, the node should not be due until minute 17",
-        zh: "第 5 分钟扩容，第 14 分钟缩容失败，节点应到第 17 分钟才可以删除",
+        zh: "第 5 分钟扩容，第 14 分钟缩容失败，到第 17 分钟才应允许删除节点",
       }).toBe(17);
       t.expect(dueAt(t, { ready: false, scaledUpAt: 15 }), {
         en: "After a scale-up at minute 15, an unready node should be due at minute 25. Its own timer keeps running during the pause",
-        zh: "第 15 分钟扩过容，未就绪节点应在第 25 分钟可以删除。暂停期间，它自己的计时照常进行",
+        zh: "第 15 分钟扩过容，到第 25 分钟应当允许删除未就绪节点。暂停期间，它自己的计时照常进行",
       }).toBe(25);
       t.expect(dueAt(t, { scaledUpAt: 5, neededAt: 6 }), {
         en: "There was a scale-up at minute 5, and the node was needed at minute 6. Timers also restart during a pause, so it should be due at minute 17",
-        zh: "第 5 分钟扩容，节点在第 6 分钟用得上。暂停期间同样要重新计时，所以应在第 17 分钟可以删除",
+        zh: "第 5 分钟扩容，节点在第 6 分钟不是多余的。暂停期间同样要重新计时，所以到第 17 分钟才应允许删除",
       }).toBe(17);
     },
   );
 
   lab.test(
     "timers.last-pause",
-    { en: "A pause runs from the last scale-up or failure", zh: "暂停从最近一次扩容或失败算起" },
+    {
+      en: "A pause is measured from the most recent scale-up or failure",
+      zh: "暂停从最近一次扩容或失败算起",
+    },
     (t) => {
       for (const [method, minutes] of [
         ["scaledUp", 10],
@@ -138,7 +144,7 @@ export function timerTests(lab: Builder): void {
           { justBefore: timers.isDue("a", true, end - 1), atTheEnd: timers.isDue("a", true, end) },
           {
             en: `${method} was called at minutes 20 and 21. A node that is unneeded from minute 0 should become due exactly at minute ${21 + minutes}`,
-            zh: `第 20、21 分钟各调用了一次 ${method}。从第 0 分钟起多余的节点，应恰好在第 ${21 + minutes} 分钟变为可以删除`,
+            zh: `第 20、21 分钟各调用了一次 ${method}。节点从第 0 分钟起一直是多余的，应恰好从第 ${21 + minutes} 分钟起允许删除`,
           },
         ).toEqual({ justBefore: false, atTheEnd: true });
       }

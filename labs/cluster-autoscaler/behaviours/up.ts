@@ -49,8 +49,8 @@ export function upTests(lab: Builder): void {
         unschedulable(replica("web")),
       ];
       t.expect(stuck(t, pending), {
-        en: 'The scheduler hasn\'t tried the pod "new" yet. It rejected "web" and "filler", which has priority -11. Only "web" should need a node',
-        zh: "调度器还没处理 new；web 和优先级为 -11 的 filler 都调度失败。只有 web 应需要新节点",
+        en: 'The scheduler hasn\'t tried the pod "new" yet. It failed to schedule "web" and "filler", but "filler" has priority -11 and is expendable. Only "web" should need a node',
+        zh: "调度器还没处理 new；web 和优先级为 -11 的 filler 都调度失败。应当只有 web 需要新节点",
       }).toEqual(["web"]);
       t.expect(stuck(t, pending, snapshotOf(nodeWith("a", [replica("db", 3)]))), {
         en: 'A node has 1 core free, which is enough for "web". The untried pod "new" and the expendable pod "filler" should not take that room',
@@ -74,7 +74,7 @@ export function upTests(lab: Builder): void {
         ),
         {
           en: "Two 2-core pods are pending, and a node has 2 cores free. Only the second pod should need a new node",
-          zh: "两个 2 核的 Pod 在等待，节点还剩 2 核。只有第二个应需要新节点",
+          zh: "两个 2 核的 Pod 在等待，节点还剩 2 核。应当只有第二个需要新节点",
         },
       ).toEqual(["web-2"]);
       t.expect(
@@ -85,7 +85,7 @@ export function upTests(lab: Builder): void {
         ),
         {
           en: "Pods of 3, 1 and 2 cores are tried in that order, and a node has 2 cores free. The first and third should need a new node",
-          zh: "按顺序尝试 3、1、2 核的 Pod，节点还剩 2 核。第一个和第三个应需要新节点",
+          zh: "按顺序尝试 3、1、2 核的 Pod，节点还剩 2 核。需要新节点的应是第一个和第三个",
         },
       ).toEqual(["web-1", "web-3"]);
     },
@@ -105,7 +105,7 @@ export function upTests(lab: Builder): void {
         ),
         {
           en: "Three 3-core pods are pending. The only node is full, but two 4-core nodes are booting. Only the third pod should need another node",
-          zh: "三个 3 核的 Pod 在等待。唯一的节点已满，但有两个 4 核节点正在启动。只有第三个 Pod 应需要新节点",
+          zh: "三个 3 核的 Pod 在等待。唯一的节点已满，但有两个 4 核节点正在启动。应当只有第三个 Pod 需要新节点",
         },
       ).toEqual(["web-3"]);
       const several = [
@@ -115,14 +115,17 @@ export function upTests(lab: Builder): void {
       ];
       t.expect(stuck(t, replicas("web", [2, 8, 8]).map(unschedulable), snapshotOf(), several), {
         en: "Pods of 2, 8 and 8 cores are pending. One group is shrinking, a second is booting a 2-core node, and a third an 8-core node. Only the last pod should need another node",
-        zh: "2、8、8 核的 Pod 在等待。第一个节点组正在缩容，第二个有一个 2 核节点正在启动，第三个有一个 8 核节点正在启动。只有最后一个 Pod 应需要新节点",
+        zh: "2、8、8 核的 Pod 在等待。第一个节点组正在缩容，第二个有一个 2 核节点正在启动，第三个有一个 8 核节点正在启动。应当只有最后一个 Pod 需要新节点",
       }).toEqual(["web-3"]);
     },
   );
 
   lab.test(
     "up.no-help",
-    { en: "A group that can't help isn't an option", zh: "帮不上忙的节点组不算方案" },
+    {
+      en: "A group whose nodes can't run the pods isn't offered as an option",
+      zh: "放不下 Pod 的节点组不作为扩容方案",
+    },
     (t) => {
       t.expect(plan(t, [nodeGroup("tiny", 2)], [t.student.expanders.mostPods]), {
         en: "The pods need 3 cores each, and the only group has 2-core nodes, so there should be no plan",
@@ -168,7 +171,7 @@ export function upTests(lab: Builder): void {
   lab.test(
     "up.expanders",
     {
-      en: "Each expander breaks the ties of the one before",
+      en: "Each expander chooses among the options that the previous one kept",
       zh: "后一个 expander 在前一个留下的方案里选",
     },
     (t) => {
@@ -187,7 +190,10 @@ export function upTests(lab: Builder): void {
 
   lab.test(
     "up.ties",
-    { en: "random.pick breaks the ties that remain", zh: "剩下的平局由 random.pick 决定" },
+    {
+      en: "random.pick breaks the ties that remain",
+      zh: "最后仍并列的方案由 random.pick 选出一个",
+    },
     (t) => {
       const groups = [nodeGroup("a", 4), nodeGroup("b", 4), nodeGroup("wasteful", 32)];
       for (const [index, expected] of [

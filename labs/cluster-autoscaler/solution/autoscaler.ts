@@ -130,7 +130,7 @@ export class ClusterAutoscaler {
   }
 }
 
-/** When many nodes fail at once, the cause is probably not one that new nodes would fix. */
+/** When many nodes fail at once, adding nodes probably won't fix the cause. */
 function isHealthy({ nodes, unready }: ClusterView): boolean {
   return (
     unready.length <= config.okTotalUnreadyCount ||

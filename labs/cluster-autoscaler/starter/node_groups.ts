@@ -10,7 +10,7 @@ export interface NodeGroup {
   readonly targetSize: number;
   /** The names of the nodes that have joined the cluster. */
   readonly nodes: readonly string[];
-  /** What a new node would look like. */
+  /** The template for the group's new nodes. */
   readonly template: Node;
 }
 

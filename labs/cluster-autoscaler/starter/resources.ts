@@ -12,7 +12,7 @@ export interface Amounts {
   readonly memory: number;
 }
 
-/** What these pods request in total. */
+/** The total requests of these pods. */
 export function requestsOf(pods: readonly Pod[]): Amounts {
   const total = { cpu: 0, memory: 0 };
   for (const pod of pods) {
@@ -23,7 +23,7 @@ export function requestsOf(pods: readonly Pod[]): Amounts {
   return total;
 }
 
-/** What a node offers to pods. */
+/** The resources that a node can allocate to pods. */
 export function allocatableOf(node: Node): Amounts {
   return amountsOf(node.status ?? node, () => parseResourceList(node.status?.allocatable));
 }
