@@ -13,11 +13,11 @@
   zh: 即使没有事件，多久之后也要再同步一次，单位 ms。
 - en: "Runs one sync of the Deployment controller: calls your functions, and turns their results into API writes."
   zh: Deployment 控制器的一次同步：调用你的函数做决策，再把结果变成写操作。
-- en: The name comes from the template, so a sync that is repeated can't create a second ReplicaSet.
+- en: The name comes from the template, so a repeated sync can't create a second ReplicaSet.
   zh: 名字由模板决定，所以重复同步不会多建一个 ReplicaSet。
 - en: Records the Deployment size that this ReplicaSet was scaled for, so that a later sync can detect a change to `spec.replicas`.
-  zh: 记下这个副本数的计算依据，之后的同步靠它发现 `spec.replicas` 变了。
-- en: Gives the new ReplicaSet its revision, and the Deployment's annotations and `minReadySeconds`.
+  zh: 记下这次扩缩容时 Deployment 的期望副本数，之后的同步靠它发现 `spec.replicas` 变了。
+- en: Sets the new ReplicaSet's revision, and copies the Deployment's annotations and `minReadySeconds` to it.
   zh: 给新 ReplicaSet 写上版本号，以及 Deployment 的注解和 `minReadySeconds`。
 - en: nextStep returned "create", but the new ReplicaSet already exists
   zh: nextStep 返回了 "create"，但新的 ReplicaSet 已经存在
@@ -25,7 +25,7 @@
   zh: "`kubectl rollout status` 读取的计数和 condition（pkg/controller/deployment/progress.go）。"
 - en: A stuck rollout produces no events, so the controller must schedule its own check at the deadline.
   zh: 卡住的发布不产生事件，控制器必须自己定时回来检查期限。
-- en: A condition keeps its times unless it changes. Otherwise every status write would trigger another one.
+- en: A condition's timestamps are updated only if the condition changes. Otherwise every status write would trigger another one.
   zh: condition 没变就不更新时间，否则每写一次 status 都会触发下一次写入。
 - en: A request. Each one has its own connection.
   zh: 一个请求，独占一条连接。
@@ -87,14 +87,14 @@
   zh: 应当删除的旧 ReplicaSet，顺序不限。
 - en: Returns the Deployment as `kubectl rollout undo` would write it. Revision 0 means the previous one.
   zh: 返回 `kubectl rollout undo` 要写入的 Deployment。版本号 0 表示上一个版本。
-- en: Returns the new ReplicaSet at its next size (pkg/controller/deployment/rolling.go).
+- en: Returns the new ReplicaSet, resized for the next step of the rollout (pkg/controller/deployment/rolling.go).
   zh: 返回调整副本数之后的新 ReplicaSet（pkg/controller/deployment/rolling.go）。
-- en: Returns the old ReplicaSets at their next sizes, in any order.
+- en: Returns the old ReplicaSets, resized for the next step of the rollout, in any order.
   zh: 返回调整副本数之后的旧 ReplicaSet，顺序不限。
 - en: Applies a change to `spec.replicas` without advancing the rollout. Returns the resized ReplicaSets (pkg/controller/deployment/sync.go).
   zh: 响应 `spec.replicas` 的变化，但不推进发布。返回调整过的 ReplicaSet（pkg/controller/deployment/sync.go）。
 - en: The web server inside each pod. It works fine, as long as it is never started or stopped under load.
-  zh: 每个 Pod 里的 Web 服务端。只要不带着流量启停，它就没什么问题。
+  zh: 每个 Pod 里的 Web 服务端。它平时工作正常，但在有流量时启动或停止会丢请求。
 - en: Answers `GET /ready`.
   zh: 响应 `GET /ready`。
 - en: Decides what one sync does. `oldPods` counts the pods of old ReplicaSets that may still be running, terminating ones included.

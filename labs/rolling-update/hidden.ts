@@ -48,7 +48,7 @@ export default suite<Modules>((lab) => {
   lab.group("rolling", stages.rolling, () => {
     lab.test(
       "hidden.rolling",
-      { en: "Rolling steps from random states", zh: "从随机状态出发的滚动" },
+      { en: "Rollout steps from random starting states", zh: "从随机状态开始滚动更新" },
       (t) =>
         compare(t, (modules) => (...state) => [
           modules.rolling.reconcileNewReplicaSet(...state),
@@ -59,7 +59,7 @@ export default suite<Modules>((lab) => {
   lab.group("scaling", stages.scaling, () => {
     lab.test(
       "hidden.scaling",
-      { en: "Scaling from random states", zh: "从随机状态出发的扩缩容" },
+      { en: "Scaling from random states", zh: "从随机状态开始扩缩容" },
       (t) => compare(t, (modules) => modules.scaling.scale),
     );
   });

@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Replace every pod without losing a request", zh: "换掉所有 Pod，不丢一个请求" },
   summary: {
     en: "Write the Deployment controller's logic for rolling updates, revisions, deadlines and scaling. Then write a server and a manifest that survive an update under load.",
-    zh: "实现 Deployment 控制器的各项决策：滚动更新、版本管理、进度期限和扩缩容，再写出一套带着流量也能安全更新的服务端程序和清单。",
+    zh: "实现 Deployment 控制器的各项决策：滚动更新、版本管理、进度期限和扩缩容，再写出一套在有流量时也能安全更新的服务端程序和清单。",
   },
   built: {
     en: "You have built the controller behind every kubectl rollout, and a pod that starts and stops without its users noticing.",

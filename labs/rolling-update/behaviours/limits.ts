@@ -36,7 +36,7 @@ export function limitsTests(lab: Builder): void {
     "limits.never-stuck",
     {
       en: "If both limits round to 0, one pod may be unavailable",
-      zh: "两者都算出 0 时，允许一个 Pod 不可用",
+      zh: "surge 和 unavailable 都算出 0 时，允许一个 Pod 不可用",
     },
     (t) => {
       expectLimits(t, { maxSurge: 0, maxUnavailable: "10%" }, 5, [0, 1]);

@@ -64,7 +64,7 @@ export function progressTests(lab: Builder): void {
   lab.test(
     "progress.moves",
     {
-      en: "More new, ready or available pods are progress, and so are fewer old ones",
+      en: "Progress means more updated, ready or available pods, or fewer old ones",
       zh: "新的、就绪的、可用的 Pod 变多，或旧 Pod 变少，都算进展",
     },
     (t) => {
@@ -95,7 +95,10 @@ export function progressTests(lab: Builder): void {
   );
   lab.test(
     "progress.deadline",
-    { en: "The deadline counts from the last progress", zh: "期限从最近一次进展算起" },
+    {
+      en: "The deadline is measured from the last time the rollout made progress",
+      zh: "期限从最近一次进展算起",
+    },
     (t) => {
       t.expect(
         [599, 600, 601].map((seconds) => timedOut(t, "ReplicaSetUpdated", seconds)),

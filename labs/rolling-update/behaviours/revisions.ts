@@ -37,7 +37,7 @@ export function revisionsTests(lab: Builder): void {
     "revisions.find",
     {
       en: "The new ReplicaSet is the one with the current template",
-      zh: "模板与当前模板相同的，才是新 ReplicaSet",
+      zh: "新 ReplicaSet 是使用当前模板的那一个",
     },
     (t) => {
       const twin = { ...set(3, 0), spec: set(1, 0).spec };
@@ -78,7 +78,7 @@ export function revisionsTests(lab: Builder): void {
         find("v1", [{ ...twin, spec: set(1, 3).spec }, set(1, 0, { revision: 9 }), set(10, 0)]),
         {
           en: "findNewReplicaSet should return the older of two matches, even if it is empty and has the higher revision",
-          zh: "两个都匹配时，即使较老的是空的、版本号更大，findNewReplicaSet 也应返回它",
+          zh: "两个 ReplicaSet 都匹配时，findNewReplicaSet 应返回较老的那个，即使它没有 Pod、版本号也更大",
         },
       ).toBe("web-v1");
     },
@@ -90,7 +90,7 @@ export function revisionsTests(lab: Builder): void {
       zh: "第一个版本号应为 1",
     }).toBe(1);
     t.expect(revisionFor(set(2, 0), [set(10, 3), set(9, 0)]), {
-      en: "Rolling back to revision 2 after revisions 9 and 10 should renumber it to 11",
+      en: "Rolling back to revision 2 when revisions 9 and 10 exist should renumber it as revision 11",
       zh: "版本 9、10 之后回到版本 2，它的版本号应改为 11",
     }).toBe(11);
     t.expect(revisionFor(set(7, 3), []), {
@@ -153,8 +153,8 @@ export function revisionsTests(lab: Builder): void {
         set(5, 0),
       ];
       t.expect(expired(t, 1, sets), {
-        en: "The history limit is 1. v1 wants a pod, v2 still has one, v3's status is stale, and v4 and v5 are empty. Only v4 should be deleted",
-        zh: "历史上限为 1。v1 期望一个 Pod，v2 还有一个，v3 的 status 已过时，v4、v5 为空。只应删除 v4",
+        en: "The history limit is 1. v1 has size 1, v2 still has a pod, v3's status is stale, and v4 and v5 are empty. Only v4 should be deleted",
+        zh: "历史上限为 1。v1 的副本数为 1，v2 还有一个 Pod，v3 的 status 已过时，v4、v5 为空。只应删除 v4",
       }).toEqual(["v4"]);
       const going = withMetadata(set(2, 0), { deletionTimestamp: "2026-01-01T00:01:00Z" });
       t.expect(expired(t, 1, [set(1, 0), going]), {
@@ -200,7 +200,7 @@ export function revisionsTests(lab: Builder): void {
   );
   lab.test(
     "revisions.cause",
-    { en: "A rollback restores the change cause", zh: "回滚会恢复变更原因" },
+    { en: "A rollback restores the change-cause annotation", zh: "回滚会恢复记录变更原因的注解" },
     (t) => {
       const notes = (revision: string, cause: string) => ({
         [revisionAnnotation]: revision,
@@ -211,7 +211,7 @@ export function revisionsTests(lab: Builder): void {
       });
       const sets = [withMetadata(set(1, 0), { annotations: notes("1", "launch") }), set(2, 3)];
       t.expect(t.student.revisions.rollback(deployment, sets, 0).metadata?.annotations, {
-        en: "After a rollback, the Deployment should keep its own annotations, and get the target's change cause",
+        en: "After a rollback, the Deployment should keep its own annotations, and get the target's change-cause annotation",
         zh: "回滚之后，Deployment 应保留自己的注解，并换上目标版本的变更原因",
       }).toEqual(notes("2", "launch"));
       const named = withMetadata(deployment, { labels: { team: "shop" }, resourceVersion: "7" });

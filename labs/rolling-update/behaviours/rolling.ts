@@ -38,7 +38,7 @@ export function rollingTests(lab: Builder): void {
     "rolling.surge",
     {
       en: "The new ReplicaSet grows as far as maxSurge allows",
-      zh: "新 ReplicaSet 在 maxSurge 留出的空间内扩容",
+      zh: "新 ReplicaSet 在 maxSurge 允许的范围内扩容",
     },
     (t) => {
       up(t, web(10, 3), [set(1, 10)], set(2, 0), { v1: 10, v2: 3 });

@@ -44,7 +44,7 @@ export function scalingTests(lab: Builder): void {
     "scaling.single",
     {
       en: "If only one ReplicaSet has pods, it is scaled to the desired size",
-      zh: "只有一个 ReplicaSet 有 Pod 时，副本数全归它",
+      zh: "只有一个 ReplicaSet 有 Pod 时，直接把它调整到期望值",
     },
     (t) => {
       scaled(t, web(12), [set(1, 0)], set(2, 10), { v1: 0, v2: 12 });
@@ -60,7 +60,7 @@ export function scalingTests(lab: Builder): void {
   lab.test(
     "scaling.from-zero",
     {
-      en: "Scaling from zero grows the new ReplicaSet, or else the youngest old one",
+      en: "Scaling from zero grows the new ReplicaSet, or the most recent old one if there is no new one",
       zh: "从零扩容时选新 ReplicaSet，没有就选最晚创建的",
     },
     (t) => {
@@ -126,8 +126,8 @@ export function scalingTests(lab: Builder): void {
   lab.test(
     "scaling.interrupted",
     {
-      en: "A ReplicaSet whose max-replicas is up to date isn't scaled twice",
-      zh: "max-replicas 已经更新的 ReplicaSet 不再重复扩容",
+      en: "A ReplicaSet whose max-replicas annotation is up to date isn't scaled twice",
+      zh: "max-replicas 注解已经更新的 ReplicaSet 不再重复扩容",
     },
     (t) => {
       scaled(t, web(15, 3), [set(1, 11, { scaledFor: [15, 18] })], set(2, 5, ten), {

@@ -56,7 +56,7 @@ export function syncTests(lab: Builder): void {
     "sync.rolls",
     {
       en: "A rollout finishes as fast as its limits allow",
-      zh: "发布在上下限之内全速完成",
+      zh: "发布在上下限允许的范围内尽快完成",
     },
     (t) => {
       const { replicaSets, worst } = release(t, web(4, 1, 1), "v2");
@@ -66,7 +66,7 @@ export function syncTests(lab: Builder): void {
       }).toEqual({ v1: 0, v2: 4 });
       t.expect([worst.available, worst.pods], {
         en: "With 4 replicas and both limits set to 1, the rollout should go down to 3 available pods, and up to 5 pods in total",
-        zh: "有 4 个副本，maxSurge 和 maxUnavailable 都是 1。发布期间，可用的 Pod 应最少到 3 个，总数应最多到 5 个",
+        zh: "有 4 个副本，maxSurge 和 maxUnavailable 都是 1。发布期间，可用 Pod 数的最低值应为 3，Pod 总数的最高值应为 5",
       }).toEqual([3, 5]);
     },
   );

@@ -6,11 +6,11 @@ import type { Builder, Context } from "./student";
 
 const descriptions: Readonly<Record<Loss, Text>> = {
   cold: {
-    en: "No request should reach a pod before it has warmed up. Requests that did",
+    en: "No request should reach a pod before it has warmed up. Requests that arrived too early",
     zh: "Pod 预热完之前不应收到请求。提前到达的请求数",
   },
   refused: {
-    en: "No request should reach a pod after it has closed its port. Requests that did",
+    en: "No request should reach a pod after it has closed its port. Requests that arrived too late",
     zh: "Pod 关闭端口之后不应再收到请求。这样的请求数",
   },
   dropped: {
@@ -80,7 +80,7 @@ export function trafficTests(lab: Builder): void {
     "traffic.race",
     {
       en: "An old pod keeps its port open until the load balancer stops using it",
-      zh: "负载均衡器摘除旧 Pod 之前，它的端口一直开着",
+      zh: "旧 Pod 被负载均衡器摘除之前，端口一直保持打开",
     },
     (t) =>
       expectNoLoss(t, ["refused"], {
@@ -118,7 +118,7 @@ export function trafficTests(lab: Builder): void {
   lab.test(
     "traffic.handover",
     {
-      en: "An old pod stays until the load balancer has found its replacement",
+      en: "An old pod stays until the load balancer has discovered the new pod",
       zh: "负载均衡器发现新 Pod 之后，才删除旧 Pod",
     },
     (t) =>
@@ -142,7 +142,7 @@ export function trafficTests(lab: Builder): void {
   lab.test(
     "traffic.every-size",
     {
-      en: "No pod may be unavailable at any size from one to five",
+      en: "No pod may be unavailable, for any replica count from one to five",
       zh: "副本数从一到五，都不允许有 Pod 不可用",
     },
     (t) => {
@@ -151,7 +151,7 @@ export function trafficTests(lab: Builder): void {
         t.expect(
           { replicas: spec.replicas, unavailable: t.student.limits.limitsOf({ spec }).unavailable },
           {
-            en: `webSpec should ask for ${replicas} replicas, and let none be unavailable. At 90% load, the other pods can't cover for even one`,
+            en: `webSpec should ask for ${replicas} replicas, and let none be unavailable. At 90% load, the remaining pods can't absorb the loss of even one`,
             zh: `webSpec 应要求 ${replicas} 个副本，并且不允许任何 Pod 不可用。负载已达 90%，少一个 Pod，其余的就承受不住`,
           },
         ).toEqual({ replicas, unavailable: 0 });

@@ -78,7 +78,7 @@ export function syncDeployment({ deployment, replicaSets, livePods, now }: Obser
   };
 }
 
-/** The name comes from the template, so a sync that is repeated can't create a second ReplicaSet. */
+/** The name comes from the template, so a repeated sync can't create a second ReplicaSet. */
 function newReplicaSet(deployment: Deployment): ReplicaSet {
   const { template = {}, selector } = deployment.spec ?? {};
   const hash = templateHash(template, deployment.status?.collisionCount);
@@ -108,7 +108,10 @@ function scaled(deployment: Deployment, set: ReplicaSet, size: number): ReplicaS
   });
 }
 
-/** Gives the new ReplicaSet its revision, and the Deployment's annotations and `minReadySeconds`. */
+/**
+ * Sets the new ReplicaSet's revision, and copies the Deployment's annotations and `minReadySeconds`
+ * to it.
+ */
 function promoted(
   deployment: Deployment,
   set: ReplicaSet,

@@ -2,7 +2,10 @@ import type { Deployment, ReplicaSet } from "@reconcile/api";
 import { limitsOf } from "./limits";
 import { availableOf, isRollingUpdate, oldestFirst, resized, sizeOf, sum } from "./objects";
 
-/** Returns the new ReplicaSet at its next size (pkg/controller/deployment/rolling.go). */
+/**
+ * Returns the new ReplicaSet, resized for the next step of the rollout
+ * (pkg/controller/deployment/rolling.go).
+ */
 export function reconcileNewReplicaSet(
   deployment: Deployment,
   newSet: ReplicaSet,
@@ -24,7 +27,7 @@ export function scaleUpTarget(
   return room <= 0 ? sizeOf(newSet) : Math.min(sizeOf(newSet) + room, desired);
 }
 
-/** Returns the old ReplicaSets at their next sizes, in any order. */
+/** Returns the old ReplicaSets, resized for the next step of the rollout, in any order. */
 export function reconcileOldReplicaSets(
   deployment: Deployment,
   newSet: ReplicaSet,

@@ -91,7 +91,10 @@ function progressing(sync: Sync, counts: Counts): DeploymentCondition | undefine
   return current;
 }
 
-/** A condition keeps its times unless it changes. Otherwise every status write would trigger another one. */
+/**
+ * A condition's timestamps are updated only if the condition changes. Otherwise every status write
+ * would trigger another one.
+ */
 function setter({ deployment, now }: Sync, type: string) {
   const old = deployment.status?.conditions?.find((condition) => condition.type === type);
   return (

@@ -2,7 +2,7 @@ import type { ScenarioButton, Story } from "@/lib/ui/trace-viewer/scenario-figur
 
 export const buttons: readonly ScenarioButton[] = [
   { id: "release", label: { en: "Release a new version", zh: "发布新版本" } },
-  { id: "break", label: { en: "Release a broken one", zh: "发布有问题的版本" } },
+  { id: "break", label: { en: "Release a broken version", zh: "发布有问题的版本" } },
   { id: "undo", label: { en: "Roll back", zh: "回滚" } },
   { id: "pause", label: { en: "Pause or resume the rollout", zh: "暂停或恢复发布" } },
   { id: "scale", label: { en: "Switch between 3 and 6 replicas", zh: "在 3 个和 6 个副本间切换" } },
@@ -59,7 +59,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "A broken release", zh: "新版本有问题" },
     text: {
       en: "The new pod never becomes ready, so no old pod is removed. The deadline, 20 s here, only changes a condition. At 35 s an operator rolls back.",
-      zh: "新 Pod 始终不就绪，旧 Pod 也就一个都不删。进度期限（这里是 20 s）到了，变的只是一个 condition。35 s 时，运维人员手动回滚。",
+      zh: "新 Pod 始终不就绪，旧 Pod 也就一个都不删。进度期限（这里是 20 s）到了，也只会更新一个 condition，不会自动回滚。35 s 时，运维人员手动回滚。",
     },
   },
 ];
