@@ -31,7 +31,7 @@ async function measure(checkout: string): Promise<void> {
   try {
     for (const lab of ["workqueue", "kubelet"]) {
       const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-      page.setDefaultTimeout(0);
+      page.setDefaultTimeout(5 * 60_000);
       await page.goto(`${server.url}/en/labs/${lab}`);
       await solve(page, checkout, lab);
       const samples: number[] = [];
