@@ -6,7 +6,7 @@
 - en: The InterPodAffinity filter. Uses the pod counts to decide whether the pod can run on this node (plugins/interpodaffinity/filtering.go).
   zh: InterPodAffinity 的过滤逻辑：根据统计结果，判断 Pod 能否放到这个节点上（plugins/interpodaffinity/filtering.go）。
 - en: Every term must match a pod in the node's domain. The first pod of a group with affinity to itself has no match yet, so it may start in any domain.
-  zh: 每条规则都要在节点所在的域里找到 Pod。要求放在一起的一组 Pod，第一个找不到同伴，可以放到任意节点上。
+  zh: 每条规则都必须在节点所在的域里找到匹配的 Pod。一组相互亲和的 Pod 中，第一个还没有可匹配的对象，所以可以放到任意域。
 - en: No term may match a pod in the node's domain. A node without the label is in no domain.
   zh: 任何规则都不能在节点所在的域里找到 Pod。没有该标签的节点不属于任何域。
 - en: "Anti-affinity works both ways: an existing pod's terms can also reject the new pod."
@@ -14,12 +14,12 @@
 - en: The nodes that passed, and why the others did not.
   zh: 通过过滤的节点，以及其他节点未通过的原因。
 - en: Returns how many feasible nodes are enough. Below 100 nodes, all are needed. Otherwise, the percentage drops from 50% to 5% as the cluster grows, but the result is at least 100.
-  zh: 找到多少个可行节点就足够：节点少于 100 个时为全部；100 个节点时为 50%，节点越多比例越低，但不低于 5%，也不少于 100 个。
+  zh: 返回找到多少个可行节点就可以停止。节点少于 100 个时要全部检查；否则比例随集群规模从 50% 降到 5%，但结果不少于 100 个。
 - en: Finds feasible nodes for successive pods, rotating the starting point so that every node gets checked (findNodesThatPassFilters in pkg/scheduler/schedule_one.go).
   zh: 逐个为 Pod 查找节点，让每个节点都有机会被检查（pkg/scheduler/schedule_one.go 的 findNodesThatPassFilters）。
 - en: Checks nodes, starting where the last search ended, until enough have passed. Throws on an Error status.
   zh: 从上次查找结束的位置开始检查节点，直到通过的足够多。遇到 Error 状态时抛出异常。
-- en: A resource that the node has too little of.
+- en: A resource that is insufficient on the node.
   zh: 节点上不足的资源。
 - en: The pod requests more than the whole node has, so preemption can't help.
   zh: Pod 请求的比整个节点的总量还多，抢占没有用。
@@ -42,10 +42,10 @@
 - en: Thrown when no node fits.
   zh: 没有节点放得下时抛出。
 - en: Checks the pod's `nodeSelector` and node affinity (plugins/nodeaffinity). An administrator can set `addedAffinity`, which applies to all pods of the scheduler profile.
-  zh: plugins/nodeaffinity：Pod 的 `nodeSelector` 和节点亲和。`addedAffinity` 由管理员设置，对该 profile 的所有 Pod 有效。
+  zh: 检查 Pod 的 `nodeSelector` 和节点亲和（plugins/nodeaffinity）。管理员可以设置 `addedAffinity`，它对该 profile 的所有 Pod 生效。
 - en: The helper takes a pod, so wrap the administrator's added affinity in a placeholder pod.
   zh: 辅助函数的参数是 Pod，所以把管理员添加的规则包装成一个占位的 Pod。
-- en: Skips filtering if the pod has no requirements. If the pod names its nodes, as a DaemonSet's pods do, only those nodes are checked.
+- en: Skips filtering if the pod has no requirements. If the pod selects nodes by name, as a DaemonSet's pods do, only those nodes are checked.
   zh: 没有硬性要求就不用过滤；如果 Pod 指定了节点名（例如 DaemonSet 的 Pod），只需检查这些节点。
 - en: Terms are ORed, so a term that names no node could match any node.
   zh: 各条规则之间是“或”的关系：有一条没有指定节点名，就可能匹配任意节点。
@@ -56,7 +56,7 @@
 - en: The multiplier for the plugin's score of 0–100. At least 1.
   zh: 权重，不小于 1，决定 0–100 的分数占多大比重。
 - en: Scores all nodes with each plugin, normalizes the scores to 0–100, and adds them up by weight. Skips plugins whose PreScore returned Skip (RunScorePlugins in framework/runtime).
-  zh: framework/runtime 的 RunScorePlugins：每个插件给所有节点打分，把分数归一化到 0–100，再加权累加。PreScore 返回 Skip 的插件不参与。
+  zh: 每个插件给所有节点打分，把分数归一化到 0–100，再加权累加。PreScore 返回 Skip 的插件不参与（framework/runtime 的 RunScorePlugins）。
 - en: "normalizing scores of $1: $2"
   zh: 归一化 $1 的分数时出错：$2
 - en: plugin "$1" returns an invalid score $2, it should in the range of [$3, $4] after normalizing
@@ -67,7 +67,7 @@
 - en: Breaks ties between nodes. This is the algorithm's only source of randomness.
   zh: 用于在同分的节点中随机选择，是算法中唯一的随机来源。
 - en: The search stops once this percentage of the nodes has been found feasible. With 0, the percentage depends on the cluster's size.
-  zh: 找到百分之多少的可行节点就足够。0 表示由节点数决定。
+  zh: 找到的可行节点达到节点总数的这个百分比，就停止查找。0 表示由集群规模决定。
 - en: Chooses a node for each pod in turn (schedulePod in pkg/scheduler/schedule_one.go).
   zh: 逐个为 Pod 选择节点（pkg/scheduler/schedule_one.go 的 schedulePod）。
 - en: The best node for the pod. Throws a {@link FitError} if there is none.
@@ -105,7 +105,7 @@
 - en: The number of pods in each topology domain, by node label key and then by value. A domain without pods has no entry.
   zh: 每个拓扑域的 Pod 数，先按节点标签的 key、再按取值查找。不包含没有 Pod 的域。
 - en: Is the node in any domain that has pods, for any label key?
-  zh: 节点是否在任何一个有 Pod 的域里，不论按哪个标签划分？
+  zh: 节点所在的域（不论按哪个标签划分）里是否有 Pod。
 - en: The locations of the pods that affect this pod's affinity. InterPodAffinity computes them once per scheduling cycle (preFilterState in interpodaffinity/filtering.go).
   zh: InterPodAffinity 在每个周期计算一次的结果：相关的 Pod 分布在哪里（interpodaffinity/filtering.go 的 preFilterState）。
 - en: The pod that is being scheduled.
@@ -115,20 +115,20 @@
 - en: Pods that match a required anti-affinity term of the pod.
   zh: 符合该 Pod 任意一条硬性反亲和规则的 Pod。
 - en: Pods with a required anti-affinity term that matches the pod.
-  zh: 其他 Pod，它们有硬性反亲和规则匹配该 Pod。
+  zh: 用硬性反亲和规则排斥该 Pod 的其他 Pod。
 - en: Adds a pod on a node to the counts (or, with -1, subtracts it).
   zh: 计入节点上的一个 Pod（传入 -1 则减去）。
-- en: Counts the existing pod's anti-affinity terms that match the pod being scheduled.
+- en: Updates the counts for the existing pod's anti-affinity terms that match the incoming pod.
   zh: 统计已有 Pod 的哪些反亲和规则匹配待调度的 Pod。
-- en: Counts the terms of the pod being scheduled that match the existing pod.
+- en: Updates the counts for the incoming pod's terms that match the existing pod.
   zh: 统计待调度 Pod 的哪些规则匹配已有的 Pod。
 - en: Does the pod match every required affinity term of the pod that is being scheduled? False if there are no terms.
   zh: "`pod` 是否符合要调度的 Pod 的每一条硬性亲和规则？没有规则时返回 false。"
-- en: Matches terms against pods. If a term selects namespaces, it looks up the labels of the pod's namespace.
+- en: Matches terms against pods. If a term has a namespace selector, this class looks up the labels of the pod's namespace.
   zh: 判断规则是否匹配 Pod；如果规则按标签选择命名空间，就查询 Pod 所在命名空间的标签。
 - en: "Stage 6. The InterPodAffinity filter: can the pod run on this node, given the pods in the node's domains? affinity_counts.ts has already counted those pods, and explains the three counts. counts.podInfo contains the pod and its terms."
   zh: 阶段 6：InterPodAffinity 的过滤。已知相关 Pod 的分布，Pod 能否放到这个节点上？affinity_counts.ts 已经统计好，请先看那里三项统计的含义。counts.podInfo 是要调度的 Pod，包括它的规则。
-- en: The nodes that passed, and the reasons for the others.
+- en: The nodes that passed, and the reasons why the others were rejected.
   zh: 通过过滤的节点，以及其他节点未通过的原因。
 - en: Keyed by node name. Contains only nodes that were checked.
   zh: 按节点名查找，只包含检查过的节点。
@@ -143,7 +143,7 @@
 - en: '"cpu", "memory", "ephemeral-storage", "nvidia.com/gpu" … or "pods".'
   zh: '"cpu"、"memory"、"ephemeral-storage"、"nvidia.com/gpu" 等，或者 "pods"。'
 - en: '"Insufficient cpu" and so on; for pods it is "Too many pods".'
-  zh: '"Insufficient cpu"；对于 pods 则是 "Too many pods"。'
+  zh: 例如 "Insufficient cpu"；Pod 数不足时则是 "Too many pods"。
 - en: The pod requests more than the whole node has.
   zh: Pod 请求的比整个节点的总量还多。
 - en: Stage 2. Checks whether the node has enough resources left for the pod.
@@ -186,7 +186,7 @@
   zh: 权重，不小于 1，决定 0-100 的分数占多大比重。
 - en: "Stage 4. Returns each node's total: the weighted sum of every plugin's normalized score. The results are in the same order as the nodes."
   zh: 阶段 4：返回每个节点的总分，即各插件归一化分数的加权和。结果按节点的顺序排列。
-- en: The lowest and highest score of a plugin after normalizing.
+- en: The lowest and highest score that a plugin may give after normalizing.
   zh: 打分插件归一化之后的最高分和最低分。
 - en: Computes one score from a node's resources. The three lists are parallel. requested[i] is the node's total request for a resource, including the new pod. allocatable[i] is the amount the node has (skip the resource if it is 0). weights[i] is the resource's weight.
   zh: 根据节点的各种资源算出一个分数。三个列表一一对应：requested[i] 是把 Pod 放到节点上之后，该资源的已请求量；allocatable[i] 是节点拥有的总量（0 表示没有，应当跳过）；weights[i] 是该资源的权重。
@@ -239,4 +239,4 @@
 - en: Does the node have the labels of all the constraints?
   zh: 节点是否带有这些约束用到的所有标签？
 - en: Counts the pods that match the constraint's selector, are in the same namespace, and are not being deleted.
-  zh: 约束统计到的 Pod 数：在同一命名空间、被选择器选中，并且不在删除过程中。
+  zh: 统计同一命名空间里被约束的选择器选中、且没有正在删除的 Pod 数。

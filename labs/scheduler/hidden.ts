@@ -11,12 +11,12 @@ import * as reference from "./solution";
 
 /** Run on the server only: random clusters, compared with the reference. Titles name behaviours, nothing computed. */
 export default suite<Modules>((lab) => {
-  lab.group("score", { en: "Stage 3: rank the rest", zh: "阶段 3：给剩下的节点排名" }, () => {
+  lab.group("score", { en: "Stage 3: score a node", zh: "阶段 3：给节点打分" }, () => {
     lab.test(
       "hidden.scores",
       {
-        en: "Random pods give every node the same scores as in the reference solution",
-        zh: "任意 Pod，每个节点的分数都与参考实现一致",
+        en: "For random pods, every node's score matches the reference solution",
+        zh: "对随机生成的 Pod，每个节点的分数都与参考实现一致",
       },
       (t) =>
         t.seeds(3, (seed) =>
@@ -30,8 +30,8 @@ export default suite<Modules>((lab) => {
     lab.test(
       "hidden.scorers",
       {
-        en: "Random amounts of resources give the same scores as in the reference solution",
-        zh: "任意资源数量，分数都与参考实现一致",
+        en: "For random resource amounts, the scores match the reference solution",
+        zh: "对随机的资源量，分数与参考实现一致",
       },
       (t) =>
         t.seeds(2, (seed) =>
@@ -69,26 +69,22 @@ export default suite<Modules>((lab) => {
     );
   });
 
-  lab.group(
-    "neighbours",
-    { en: "Stage 5: consider other pods", zh: "阶段 5：考虑其他 Pod" },
-    () => {
-      lab.test(
-        "hidden.filters",
-        {
-          en: "Random pods get the same filter results as in the reference solution",
-          zh: "随机生成的 Pod，过滤结果与参考实现一致",
-        },
-        (t) =>
-          t.seeds(3, (seed) =>
-            compare(t, seed, (student, random) => {
-              const cluster = new Cluster(student, random);
-              return Array.from({ length: 8 }, (_, i) => cluster.refusals(`pod-${i}`));
-            }),
-          ),
-      );
-    },
-  );
+  lab.group("neighbours", { en: "Stage 5: spread pods out", zh: "阶段 5：让 Pod 分散开" }, () => {
+    lab.test(
+      "hidden.filters",
+      {
+        en: "Random pods get the same filter results as in the reference solution",
+        zh: "随机生成的 Pod，过滤结果与参考实现一致",
+      },
+      (t) =>
+        t.seeds(3, (seed) =>
+          compare(t, seed, (student, random) => {
+            const cluster = new Cluster(student, random);
+            return Array.from({ length: 8 }, (_, i) => cluster.refusals(`pod-${i}`));
+          }),
+        ),
+    );
+  });
 
   lab.group(
     "choose",
@@ -98,7 +94,7 @@ export default suite<Modules>((lab) => {
         "hidden.messages",
         {
           en: "Random pods that fit nowhere get the same message as in the reference solution",
-          zh: "任意放不下的 Pod，消息都与参考实现一致",
+          zh: "随机生成的 Pod 放不下时，消息与参考实现一致",
         },
         (t) =>
           t.seeds(3, (seed) =>
@@ -113,7 +109,7 @@ export default suite<Modules>((lab) => {
         "hidden.search",
         {
           en: "Random searches check the same nodes in the same order as in the reference solution",
-          zh: "任意多次查找，检查的节点和顺序都与参考实现一致",
+          zh: "随机查找多次，检查的节点和顺序都与参考实现一致",
         },
         (t) =>
           t.seeds(2, (seed) =>

@@ -5,11 +5,11 @@ export default defineLab({
   title: { en: "Filter and score nodes", zh: "实现节点的过滤与打分" },
   summary: {
     en: "Write the kube-scheduler plugins that filter and score nodes, the loop that picks one, and the message that explains why a pod is pending.",
-    zh: "kube-scheduler 里排除节点、给剩下的节点排名的插件，以及从中选出一个节点的循环。最后还要生成那条消息，解释 Pod 为什么一直 Pending。",
+    zh: "实现 kube-scheduler 过滤节点和给节点打分的插件、选出节点的循环，以及解释 Pod 为什么一直 Pending 的消息。",
   },
   built: {
-    en: 'You have built kube-scheduler\'s answers to two questions: where can this pod run, and which node is best? Now you know exactly what "0/5 nodes are available" is telling you.',
-    zh: "你实现了 kube-scheduler 对每个 Pod 都要回答的两个问题：它能放在哪里，放在哪里最好？以后再看到“0/5 nodes are available”，你就清楚其中每一项的含义了。",
+    en: 'You have built the code that answers kube-scheduler\'s two questions: where can this pod run, and which node is best? Now you know exactly what "0/5 nodes are available" is telling you.',
+    zh: "这个 Pod 能放在哪里？放在哪里最好？你的代码已经能回答 kube-scheduler 的这两个问题。以后再看到“0/5 nodes are available”，你就清楚其中每一项的含义了。",
   },
   stages: { filter: 15, fit: 22, score: 20, total: 12, neighbours: 25, affinity: 15, choose: 22 },
   points: 30,

@@ -109,7 +109,7 @@ export function affinityTests(lab: Builder): void {
         ],
       });
       t.expect(ask(t, [app("cache", "a1")], both), {
-        en: "The pod must be in the same zone as cache and on the same node. Only a1 meets both terms",
+        en: "The pod must be in the same zone and on the same node as cache. Only a1 meets both terms",
         zh: "Pod 既要与 cache 同区，又要与它同节点。只有 a1 同时满足这两条",
       }).toEqual({ a1: "fits", a2: far, b1: far });
       const reversed = incoming("web", {
@@ -129,7 +129,7 @@ export function affinityTests(lab: Builder): void {
     "affinity.first",
     {
       en: "Affinity: the first pod of a group may go anywhere",
-      zh: "亲和：一组必须相邻的 Pod，第一个可以放在任何地方",
+      zh: "亲和：一组相互亲和的 Pod 中，第一个可以放在任何地方",
     },
     (t) => {
       const own = incoming("web", { near: [{ app: "web", by: zoneKey }] });
@@ -252,7 +252,7 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The new web pod must run with cache and away from other web pods. a1 has cache and a web pod that also rejects the new pod. a2 has cache and db, which rejects web pods. b1 is empty. Each node should report only its first failed check",
+          en: "The new web pod has affinity to cache and anti-affinity to other web pods. a1 has cache and a web pod that also rejects the new pod. a2 has cache and db, which rejects web pods. b1 is empty. Each node should report only its first failed check",
           zh: "新的 web Pod 必须与 cache 在一起，并避开其他 web Pod。a1 上有 cache 和一个同样排斥新 Pod 的 web；a2 上有 cache 和排斥 web 的 db；b1 是空的。每个节点只应报告第一项未通过的检查",
         },
       ).toEqual({ a1: close, a2: refused, b1: far });
@@ -266,7 +266,7 @@ export function affinityTests(lab: Builder): void {
           }),
         ),
         {
-          en: "The pod has affinity to queue, which isn't running. Every node should report that reason, even if it also fails an anti-affinity check",
+          en: "The pod has affinity to a pod named queue, which isn't running. Every node should report that reason, even if it also fails an anti-affinity check",
           zh: "Pod 对 queue 有亲和要求，而 queue 不存在。即使节点同时违反反亲和，也应报告亲和的原因",
         },
       ).toEqual({ a1: far, a2: far, b1: far });

@@ -63,7 +63,7 @@ export function choosingTests(lab: Builder): void {
       }
       const fair = ["a", "b", "c", "d"].every((name) => Math.abs((counts[name] ?? 0) - 1000) < 150);
       t.expect(fair && Object.keys(counts).length === 4, {
-        en: `The nodes are low-1, low-2, a, low-3, b, c and d. The low ones have a total of 1, and the others 9. In 4000 calls, each of the best four should be chosen about 1000 times, but the counts were ${JSON.stringify(counts)}`,
+        en: `The nodes are low-1, low-2, a, low-3, b, c and d. The three named "low" have a total of 1, and the others have 9. In 4000 calls, each of the best four should be chosen about 1000 times, but the counts were ${JSON.stringify(counts)}`,
         zh: `节点依次是 low-1、low-2、a、low-3、b、c、d，名字带 low 的各 1 分，其余各 9 分。选 4000 次，四个 9 分的节点应各被选中约 1000 次，实际为 ${JSON.stringify(counts)}`,
       }).toBe(true);
       const zeros = ["a", "b"].map((name) => ({ name, totalScore: 0 }));

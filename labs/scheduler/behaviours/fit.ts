@@ -43,7 +43,7 @@ export function fitTests(lab: Builder): void {
         zh: "节点的内存已超额分配，但 Pod 只请求 CPU，应当放得下",
       }).toEqual({ over: "fits" });
       t.expect(scene.filter(plugin, pod("best-effort")), {
-        en: "The node's memory is overcommitted, but the pod requests nothing, so it should fit",
+        en: "The node's memory is overcommitted, but the pod has no requests, so it should fit",
         zh: "节点的内存已超额分配，但 Pod 什么都不请求，应当放得下",
       }).toEqual({ over: "fits" });
       const twoOfEach = { cpu: "2", "ephemeral-storage": "2", "nvidia.com/gpu": "2" };
@@ -116,7 +116,7 @@ export function fitTests(lab: Builder): void {
         [pod("a", { on: "last-place" }), pod("b", { on: "full" })],
       );
       t.expect(scene.filter(new t.student.fit.Fit(), pod("best-effort")), {
-        en: 'The pod requests nothing. The node "last-place" allows 2 pods and has 1, so it should fit. The node "full" allows 1 pod and has 1, so it should be rejected',
+        en: 'The pod requests nothing. The node "last-place" allows 2 pods and has 1, so the pod should fit there. The node "full" allows 1 pod and has 1, so it should be rejected',
         zh: "Pod 什么都不请求。节点 last-place 最多运行 2 个 Pod，已有 1 个，应通过；full 最多运行 1 个，已经满了，应被拒绝",
       }).toEqual({ "last-place": "fits", full: "Unschedulable: Too many pods" });
       const shrunk = new Scene(
@@ -144,14 +144,14 @@ export function fitTests(lab: Builder): void {
         [pod("a", { cpu: "3", on: "busy" })],
       );
       t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2" })), {
-        en: 'The pod requests 2 CPUs. The node "busy" has 4, with 3 already requested, so preemption could help. The node "tiny" has only 1, so it should be unresolvable',
+        en: 'The pod requests 2 CPUs. The node "busy" has 4, with 3 already requested, so preemption could help. The node "tiny" has only 1, so its status should be UnschedulableAndUnresolvable',
         zh: "Pod 请求 2 个 CPU。节点 busy 有 4 个，已分配 3 个，抢占可能有用；tiny 总共只有 1 个，应返回 unresolvable",
       }).toEqual({
         busy: "Unschedulable: Insufficient cpu",
         tiny: "UnschedulableAndUnresolvable: Insufficient cpu",
       });
       t.expect(scene.filter(new t.student.fit.Fit(), pod("web", { cpu: "2", memory: "64Gi" })), {
-        en: "The pod requests 2 CPUs, and more memory than either node has. One such resource should make the whole status unresolvable",
+        en: "The pod requests 2 CPUs, and more memory than either node has. One request that exceeds the node's total should make the status UnschedulableAndUnresolvable",
         zh: "Pod 请求 2 个 CPU，请求的内存比任何一个节点的总量都多。只要有一种资源超过总量，就应返回 unresolvable",
       }).toEqual({
         busy: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory",
@@ -159,7 +159,7 @@ export function fitTests(lab: Builder): void {
       });
       const filled = new Scene(t, [node("filled")], [pod("a", { memory: "15Gi", on: "filled" })]);
       t.expect(filled.filter(new t.student.fit.Fit(), pod("web", { cpu: "8", memory: "4Gi" })), {
-        en: "The pod requests 8 CPUs and 4 GiB. The node has 4 CPUs in total, and 1 of 16 GiB free. Preemption can't provide the CPUs, so the status should be unresolvable",
+        en: "The pod requests 8 CPUs and 4 GiB. The node has 4 CPUs in total, and 1 of 16 GiB free. Preemption can't provide the CPUs, so the status should be UnschedulableAndUnresolvable",
         zh: "Pod 请求 8 个 CPU 和 4 GiB 内存。节点总共只有 4 个 CPU，16 GiB 内存还剩 1 GiB。抢占也凑不够 CPU，所以应返回 unresolvable",
       }).toEqual({ filled: "UnschedulableAndUnresolvable: Insufficient cpu, Insufficient memory" });
     },
@@ -232,7 +232,7 @@ export function fitTests(lab: Builder): void {
   lab.test(
     "filter.fit-scalars",
     {
-      en: "Every scalar resource is checked, in the order of the request",
+      en: "Every scalar resource is checked, in the order listed in the request",
       zh: "按请求里的顺序检查每一种标量资源",
     },
     (t) => {
@@ -271,7 +271,7 @@ export function fitTests(lab: Builder): void {
       t.expect(
         { "4": scene.filter(plugin, init("4")), "4100m": scene.filter(plugin, init("4100m")) },
         {
-          en: "The node has 4 CPUs. The pod's container requests 1, and it has two init containers, which run one at a time. The smaller one requests 1. Results, keyed by the larger one's request",
+          en: "The node has 4 CPUs. The pod's container requests 1 CPU. Its two init containers run one at a time: one requests 1 CPU, and the other requests more. Results, keyed by the larger init container's request",
           zh: "节点有 4 个 CPU。Pod 的容器请求 1 个，另有两个依次运行的 Init 容器，较小的请求 1 个。按较大的 Init 容器的请求量列出的结果",
         },
       ).toEqual({

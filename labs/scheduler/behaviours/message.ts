@@ -47,7 +47,7 @@ export function messageTests(lab: Builder): void {
   lab.test(
     "choose.message-every-reason",
     {
-      en: "A node with two reasons counts for both",
+      en: "A node with two reasons is counted under both",
       zh: "缺少两种资源的节点，两个原因都计入",
     },
     (t) => {
@@ -86,7 +86,7 @@ export function messageTests(lab: Builder): void {
         ),
         {
           en: '10 nodes have a taint, 3 are short of CPU, 2 are cordoned, and 2 are full. The parts should be sorted as strings, so "10" comes before "2", and uppercase before lowercase',
-          zh: "10 个节点有污点，3 个 CPU 不足，2 个被 cordon，2 个 Pod 数已满。各部分应按字符串排序：10 排在 2 前面，大写字母排在小写字母前面",
+          zh: "10 个节点有污点，3 个 CPU 不足，2 个被标记为不可调度，2 个 Pod 数已满。各部分应按字符串排序：10 排在 2 前面，大写字母排在小写字母前面",
         },
       ).toBe(
         "0/17 nodes are available: 10 node(s) had untolerated taint(s), 2 Too many pods, 2 node(s) were unschedulable, 3 Insufficient cpu.",
@@ -134,7 +134,7 @@ export function messageTests(lab: Builder): void {
           }),
         ),
         {
-          en: "A DaemonSet's pod names one node, which is short of CPU. The other 4 nodes are not in nodeToStatus, so they should be counted under absentNodesStatus",
+          en: "A DaemonSet's pod targets one node by name, which is short of CPU. The other 4 nodes are not in nodeToStatus, so they should be counted under absentNodesStatus",
           zh: "DaemonSet 的 Pod 指定了一个节点，而它 CPU 不足。另外 4 个节点不在 nodeToStatus 里，应按 absentNodesStatus 的原因计数",
         },
       ).toBe(

@@ -55,7 +55,7 @@ export function scoringTests(lab: Builder): void {
     { en: "With reverse, the highest score becomes 0", zh: "指定 reverse 时，最高分变成 0" },
     (t) => {
       t.expect(normalized(t, [1, 2, 3, 0], { reverse: true }), {
-        en: "The scores 1, 2, 3 and 0 were normalized with reverse. Each result should be 100 minus the rounded result without reverse",
+        en: "The scores 1, 2, 3 and 0 were normalized with reverse. Each score should be scaled and rounded down first, and then subtracted from 100",
         zh: "对 1、2、3、0 做反向归一化。每个结果应等于 100 减去正向取整后的结果",
       }).toEqual([67, 34, 0, 100]);
     },
@@ -117,11 +117,11 @@ export function scoringTests(lab: Builder): void {
         zh: "3 个 CPU 占用 1 个，15 GiB 占用 10 GiB。leastAllocated 应先把每项得分向下取整（66 和 33），求平均后再向下取整",
       }).toBe(49);
       t.expect(leastAllocated([5000, 8 * gibibyte], [4000, 16 * gibibyte], [1, 1]), {
-        en: "5 of 4 CPUs and 8 of 16 GiB are requested. leastAllocated should give the overcommitted CPU a score of 0. This can happen because scoring assumes default requests",
+        en: "5 CPUs are requested on a 4-CPU node, along with 8 of 16 GiB. leastAllocated should give the overcommitted CPU a score of 0. A node can be overcommitted here because scoring assigns default requests to containers that have none",
         zh: "4 个 CPU 占用了 5 个，16 GiB 占用 8 GiB。leastAllocated 应给超额的 CPU 打 0 分。打分时没写请求的容器按默认值计算，所以可能超额",
       }).toBe(25);
       t.expect(leastAllocated([5000], [4000], [1]), {
-        en: "With 5 of 4 CPUs requested, leastAllocated should return 0, not a negative score",
+        en: "With 5 CPUs requested on a 4-CPU node, leastAllocated should return 0, not a negative score",
         zh: "4 个 CPU 占用了 5 个，leastAllocated 应返回 0，而不是负数",
       }).toBe(0);
       t.expect(leastAllocated([0, 8], [4, 16], [1, 1]), {
@@ -144,7 +144,7 @@ export function scoringTests(lab: Builder): void {
         zh: "4 个 CPU 占用 1 个，16 GiB 占用 12 GiB。mostAllocated 应返回两个百分比的平均值",
       }).toBe(50);
       t.expect(mostAllocated([5000], [4000], [1]), {
-        en: "With 5 of 4 CPUs requested, mostAllocated should cap the score at 100",
+        en: "With 5 CPUs requested on a 4-CPU node, mostAllocated should cap the score at 100",
         zh: "4 个 CPU 占用了 5 个，mostAllocated 的得分最高只能是 100",
       }).toBe(100);
       t.expect(mostAllocated([1, 2], [3, 3], [1, 1]), {
@@ -152,7 +152,7 @@ export function scoringTests(lab: Builder): void {
         zh: "3 个 CPU 占用 1 个，3 GiB 占用 2 GiB。mostAllocated 应先把每项得分向下取整（33 和 66），求平均后再向下取整",
       }).toBe(49);
       t.expect(mostAllocated([8, 0], [4, 16], [1, 1]), {
-        en: "8 of 4 CPUs and 0 of 16 GiB are requested. mostAllocated should cap each score at 100 before taking the mean",
+        en: "8 CPUs are requested on a 4-CPU node, and none of its 16 GiB. mostAllocated should cap each score at 100 before taking the mean",
         zh: "4 个 CPU 占用了 8 个，16 GiB 内存全部空闲。mostAllocated 应先把每项得分限制在 100 以内，再求平均",
       }).toBe(50);
     },
@@ -201,7 +201,7 @@ export function scoringTests(lab: Builder): void {
         zh: "节点没有任何一种资源时，两个打分函数都应返回 0",
       }).toEqual({ least: 0, most: 0 });
       t.expect(of([1, 1, 4], [0, 4, 8], [5, 3, 1]), {
-        en: "The node has none of the first resource (weight 5), so both scorers should skip it, although 1 is requested. The others are 1 of 4 CPUs (weight 3) and 4 of 8 GiB (weight 1)",
+        en: "The node has none of the first resource (weight 5), so both scorers should skip it, even though 1 unit is requested. The other requests are 1 of 4 CPUs (weight 3) and 4 of 8 GiB (weight 1)",
         zh: "第一种资源（权重 5）请求了 1，但节点没有，两个打分函数都应跳过它。其余是 4 个 CPU 占用 1 个（权重 3）、8 GiB 占用 4 GiB（权重 1）",
       }).toEqual({ least: 68, most: 31 });
     },

@@ -40,8 +40,8 @@ export function searchTests(lab: Builder): void {
       const { numFeasibleNodesToFind } = t.student.feasible_nodes;
       const adaptive = (nodes: number) => `${nodes}: ${numFeasibleNodesToFind(0, nodes)}`;
       t.expect([3, 99, 100, 250, 400].map(adaptive), {
-        en: "With a percentage of 0, numFeasibleNodesToFind should return all nodes if there are fewer than 100. Otherwise it takes 50%, minus 1 point for every full 125 nodes, but at least 100 nodes. Results by cluster size",
-        zh: "百分比为 0 时，节点不足 100 个，numFeasibleNodesToFind 应返回全部；否则比例从 50% 起，每满 125 个节点减 1 个百分点，结果至少为 100。各集群规模下的结果",
+        en: "With a percentage of 0, numFeasibleNodesToFind should return the total number of nodes if there are fewer than 100. Otherwise it takes 50%, minus 1 percentage point for every full 125 nodes, but at least 100 nodes. Results by cluster size",
+        zh: "百分比为 0 时，如果节点不足 100 个，numFeasibleNodesToFind 应返回节点总数；否则比例从 50% 起，每满 125 个节点减 1 个百分点，结果至少为 100。各集群规模下的结果",
       }).toEqual(["3: 3", "99: 99", "100: 100", "250: 120", "400: 188"]);
       t.expect([1000, 5000, 6000, 15000].map(adaptive), {
         en: "In large clusters, the default percentage should not fall below 5. Results by cluster size",
@@ -185,7 +185,7 @@ export function searchTests(lab: Builder): void {
           refused: [...nodeToStatus.keys()],
         },
         {
-          en: 'The third search should start at n80, reject n90, wrap around, and end at n30. "passed" shows which of n30, n31, n79, n80 and n90 are in feasible. "refused" shows nodeToStatus',
+          en: 'The third search should start at n80, reject n90, wrap around, and end at n30. "passed" shows which of n30, n31, n79, n80 and n90 are in feasible. "refused" lists the nodes in nodeToStatus',
           zh: "第三次查找应从 n80 开始，拒绝 n90，绕回开头后到 n30 结束。passed 是 n30、n31、n79、n80、n90 中进入 feasible 的节点，refused 是 nodeToStatus 里的节点",
         },
       ).toEqual({ passed: ["n30", "n80"], refused: ["n90"] });

@@ -41,7 +41,7 @@ export function spreadCountTests(lab: Builder): void {
   lab.test(
     "spread.left-out",
     {
-      en: "An excluded node affects neither its domain's count nor the nodes after it",
+      en: "An excluded node affects neither its domain's count nor how later nodes are counted",
       zh: "不参与统计的节点，既不影响所在的域，也不影响后面的节点",
     },
     (t) => {
@@ -61,7 +61,7 @@ export function spreadCountTests(lab: Builder): void {
         { a1, b1 },
         {
           en: "The pod needs an SSD. The first node has no zone, and b-hdd has no SSD, so both are excluded. a1 and b-hdd each run 1 web pod, so zone a should count 1 and zone b 0",
-          zh: "Pod 要求 SSD。第一个节点没有 zone 标签，b-hdd 没有 SSD，两者都不参与统计。a1 和 b-hdd 上各有 1 个 web Pod，所以 a 区应计 1，b 区应计 0",
+          zh: "Pod 要求 SSD。第一个节点没有 zone 标签，b-hdd 没有 SSD，两者都不参与统计。a1 和 b-hdd 上各有 1 个 web Pod，所以 a 区应算 1 个，b 区应算 0 个",
         },
       ).toEqual({ a1: uneven, b1: "fits" });
     },
@@ -133,8 +133,8 @@ export function spreadCountTests(lab: Builder): void {
   lab.test(
     "spread.domains-counted",
     {
-      en: "minDomains is compared with the number of domains in its own constraint",
-      zh: "与 minDomains 比较的，是这条约束统计到的域的个数",
+      en: "minDomains is compared with the number of domains that its own constraint counts",
+      zh: "每条约束的 minDomains 只与这条约束统计到的域数比较",
     },
     (t) => {
       const nodes = [...twoZones(), node("a2", { zone: "a" }), node("nowhere")];

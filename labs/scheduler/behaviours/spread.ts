@@ -10,7 +10,7 @@ export function spreadTests(lab: Builder): void {
     "spread.skew",
     {
       en: "The skew must not exceed maxSkew",
-      zh: "任何一个域都不能比最少的域多出 maxSkew 以上",
+      zh: "skew 不能超过 maxSkew",
     },
     (t) => {
       const scene = new Scene(
@@ -115,7 +115,7 @@ export function spreadTests(lab: Builder): void {
     "spread.self",
     {
       en: "The new pod counts only if it matches its own selector",
-      zh: "只有 Pod 自己符合选择器时，才计入自己",
+      zh: "新 Pod 符合自己的选择器时，才把它计入",
     },
     (t) => {
       const scene = new Scene(
@@ -128,7 +128,7 @@ export function spreadTests(lab: Builder): void {
         spec: { topologySpreadConstraints: [evenly(zoneKey)] },
       });
       t.expect(scene.filter(new t.student.topology_spread.PodTopologySpread(), stranger), {
-        en: "Zone a has 1 web pod, and zone b has none. The new pod's constraint counts web pods, but it isn't one. The skew stays at 1, so both zones should fit",
+        en: "Zone a has 1 web pod, and zone b has none. The new pod's constraint counts web pods, but the new pod isn't a web pod. The skew stays at 1, so both zones should fit",
         zh: "a 区有 1 个 web Pod，b 区没有。约束统计的是 web Pod，而新 Pod 不是，所以 skew 仍为 1，两个区都应通过",
       }).toEqual({ a1: "fits", b1: "fits" });
     },
@@ -221,7 +221,7 @@ export function spreadTests(lab: Builder): void {
     "spread.all-labels",
     {
       en: "Only nodes with the labels of all constraints count",
-      zh: "参与统计的节点要带齐所有约束的标签",
+      zh: "带有所有约束所需标签的节点，才参与统计",
     },
     (t) => {
       const scene = new Scene(

@@ -22,7 +22,7 @@ export function taintTests(lab: Builder): void {
         node("old", { taints: ["age=7:PreferNoSchedule"] }),
       ]);
       t.expect(scene.filter(new t.student.taint_toleration.TaintToleration(), pod("web")), {
-        en: "The pod has no tolerations. The nodes with a NoSchedule or NoExecute taint should be unresolvable. The untainted node and the PreferNoSchedule node should fit",
+        en: "The pod has no tolerations. The nodes with a NoSchedule or NoExecute taint should be rejected with UnschedulableAndUnresolvable. The untainted node and the PreferNoSchedule node should fit",
         zh: "Pod 没有任何容忍。带 NoSchedule 或 NoExecute 污点的节点应返回 unresolvable；没有污点的节点和带 PreferNoSchedule 污点的节点应通过",
       }).toEqual({ plain: "fits", gpu: untolerated, dying: untolerated, old: "fits" });
     },
@@ -31,7 +31,7 @@ export function taintTests(lab: Builder): void {
   lab.test(
     "filter.tolerations",
     {
-      en: "A toleration that covers the taint lets the pod in",
+      en: "A pod can use a tainted node if it tolerates the taint",
       zh: "能容忍污点的 Pod 可以调度到节点",
     },
     (t) => {
@@ -113,8 +113,8 @@ export function taintTests(lab: Builder): void {
   lab.test(
     "filter.taints-mixed",
     {
-      en: "A PreferNoSchedule taint does not hide the taints after it",
-      zh: "PreferNoSchedule 污点不会掩盖后面的污点",
+      en: "A PreferNoSchedule taint doesn't stop later taints from being checked",
+      zh: "遇到 PreferNoSchedule 污点之后，仍要检查后面的污点",
     },
     (t) => {
       const scene = new Scene(t, [

@@ -72,19 +72,19 @@ export function weighingTests(lab: Builder): void {
       t.expect(
         result.map(({ name, totalScore }) => `${name}: ${totalScore}`),
         {
-          en: "The plugin Emptiness (weight 1) scores node a 60 and node b 90. Taste (weight 3) scores them 50 and 30. The totals should be in the order of the input: b, then a",
-          zh: "插件 Emptiness（权重 1）给 a 60 分、b 90 分；Taste（权重 3）给 a 50 分、b 30 分。总分应按输入的顺序排列，先 b 后 a",
+          en: "The plugin Emptiness (weight 1) gives the scores a=60 and b=90. The plugin Taste (weight 3) gives a=50 and b=30. The totals should be in the order of the input: b, then a",
+          zh: "插件 Emptiness（权重 1）给出的分数是 a=60、b=90；Taste（权重 3）给出 a=50、b=30。总分应按输入的顺序排列，先 b 后 a",
         },
       ).toEqual(["b: 180", "a: 210"]);
       t.expect(result[1]?.scores, {
-        en: "The scores field of node a should hold each plugin's score times its weight",
+        en: 'The scores field of node "a" should hold each plugin\'s score times its weight',
         zh: "节点 a 的 scores 应是每个插件的分数乘以权重",
       }).toEqual([
         { name: "Emptiness", score: 60 },
         { name: "Taste", score: 150 },
       ]);
       t.expect(result[1]?.rawScores, {
-        en: "The rawScores field of node a should hold each plugin's unweighted score",
+        en: 'The rawScores field of node "a" should hold each plugin\'s unweighted score',
         zh: "节点 a 的 rawScores 应是每个插件未加权的分数",
       }).toEqual([
         { name: "Emptiness", score: 60 },
@@ -160,8 +160,8 @@ export function weighingTests(lab: Builder): void {
           ({ name, scores }) => `${name}: ${scores.map(({ score }) => score).join(" + ")}`,
         ),
         {
-          en: "The plugin First scores each node 80, and Last scores each 20. Both halve their scores in normalizeScore, using a value in the state, and return Success. Plain scores node a 0 and node b 7. The scores of each node",
-          zh: "First 给每个节点 80 分，Last 给 20 分；两者的 normalizeScore 都按 state 里的值把分数减半，并返回 Success。Plain 给 a 0 分、b 7 分。各节点的分数",
+          en: "The plugin First gives every node 80, and the plugin Last gives every node 20. In normalizeScore, both halve their scores using a value in the state, and return Success. The plugin Plain gives a=0 and b=7. The scores of each node",
+          zh: "插件 First 给每个节点打 80 分，Last 打 20 分；两者的 normalizeScore 都按 state 里的值把分数减半，并返回 Success。插件 Plain 给出 a=0、b=7。各节点的分数",
         },
       ).toEqual(["a: 40 + 0 + 10", "b: 40 + 7 + 10"]);
     },

@@ -13,7 +13,7 @@ import { newStatus } from "./status";
 
 const preFilterStateKey = "PreFilterNodeResourcesFit";
 
-/** A resource that the node has too little of. */
+/** A resource that is insufficient on the node. */
 export interface InsufficientResource {
   readonly resourceName: string;
   readonly reason: string;

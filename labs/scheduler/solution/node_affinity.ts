@@ -39,8 +39,8 @@ export class NodeAffinity implements PreFilterPlugin, FilterPlugin, PreScorePlug
   }
 
   /**
-   * Skips filtering if the pod has no requirements. If the pod names its nodes, as a DaemonSet's
-   * pods do, only those nodes are checked.
+   * Skips filtering if the pod has no requirements. If the pod selects nodes by name, as a
+   * DaemonSet's pods do, only those nodes are checked.
    */
   preFilter(_state: CycleState, pod: Pod): PreFilterReturn | undefined {
     const required =

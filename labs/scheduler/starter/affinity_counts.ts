@@ -68,7 +68,7 @@ export class AffinityCounts implements StateData {
     this.updateOwnTerms(existing, nodeInfo, change);
   }
 
-  /** Counts the existing pod's anti-affinity terms that match the pod being scheduled. */
+  /** Updates the counts for the existing pod's anti-affinity terms that match the incoming pod. */
   updateExistingAntiAffinity(existing: PodInfo, nodeInfo: NodeInfo, change: 1 | -1): void {
     for (const term of existing.requiredAntiAffinityTerms) {
       if (this.#namespaceLabels.matches(term, this.podInfo.pod))
@@ -76,7 +76,7 @@ export class AffinityCounts implements StateData {
     }
   }
 
-  /** Counts the terms of the pod being scheduled that match the existing pod. */
+  /** Updates the counts for the incoming pod's terms that match the existing pod. */
   updateOwnTerms(existing: PodInfo, nodeInfo: NodeInfo, change: 1 | -1): void {
     const { requiredAffinityTerms, requiredAntiAffinityTerms } = this.podInfo;
     if (this.matchesAllAffinityTerms(existing.pod))
@@ -103,7 +103,10 @@ export class AffinityCounts implements StateData {
   }
 }
 
-/** Matches terms against pods. If a term selects namespaces, it looks up the labels of the pod's namespace. */
+/**
+ * Matches terms against pods. If a term has a namespace selector, this class looks up the labels of
+ * the pod's namespace.
+ */
 export class NamespaceLabels {
   readonly #namespaces: Listers["namespaces"] | undefined;
 

@@ -1,6 +1,6 @@
 import type { NodeInfo, PluginStatus } from "@reconcile/api";
 
-/** The nodes that passed, and the reasons for the others. */
+/** The nodes that passed, and the reasons why the others were rejected. */
 export interface FilterOutcome {
   readonly feasible: readonly NodeInfo[];
   /** Keyed by node name. Contains only nodes that were checked. */

@@ -1,3 +1,3 @@
-/** The lowest and highest score of a plugin after normalizing. */
+/** The lowest and highest score that a plugin may give after normalizing. */
 export const maxNodeScore = 100;
 export const minNodeScore = 0;
