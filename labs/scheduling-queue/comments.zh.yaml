@@ -14,7 +14,7 @@
 - en: handleBindingCycleError in pkg/scheduler/schedule_one.go.
   zh: 对应 pkg/scheduler/schedule_one.go 的 handleBindingCycleError。
 - en: To other pods, this looks like a deleted pod. The freed resources can't help the pod itself, so requeue it first and exclude it from the event.
-  zh: 对其他 Pod 来说，这相当于删除了一个 Pod。但释放的资源对它自己没有帮助，所以先让它归队，再把它排除在事件之外。
+  zh: 对其他 Pod 来说，这相当于删除了一个 Pod。但释放的资源对这个 Pod 自己没有帮助，所以先让它归队，发送事件时再把它排除。
 - en: Returns false if the informer has confirmed the pod in the meantime. In that case the binding succeeded and only the response was lost, so no resources are freed.
   zh: 如果 Informer 已经确认了这个 Pod，返回 false：绑定其实成功了，只是响应丢失，位置并没有空出来。
 - en: The initial and maximum backoff, in ms.
@@ -57,8 +57,8 @@
   zh: 阶段 4：返回 Pod 取出之后发生的事件。
 - en: Marks the pod as no longer in flight, and drops the events that no other pod needs.
   zh: Pod 不再处于在途状态。删除不再需要的事件。
-- en: ms
-  zh: 毫秒
+- en: In milliseconds.
+  zh: 单位是毫秒。
 - en: Stage 2. Returns how long a pod must wait after `count` consecutive failures, in ms.
   zh: 阶段 2：连续失败 `count` 次的 Pod 要等待多久，单位是毫秒。
 - en: Stage 2. Failed pods that must wait before their next attempt. Keep pods that failed with an error separate, because they must not be popped early.
@@ -82,9 +82,9 @@
 - en: Stage 8. Handles a popped pod that wasn't scheduled. Returns it to the queue, unless it has been deleted or bound. Either way, it is no longer in flight.
   zh: 阶段 8：`pop` 取出的 Pod 没有调度成功，让它归队，除非它已经不存在或已有节点。无论哪种情况，它都不再处于在途状态。
 - en: Stage 8. Handles a failure for a pod that was already assumed on a node (`assumed.spec.nodeName`). Its resources are freed, which may help other pods.
-  zh: 阶段 8：处理已经 assume 到节点（`assumed.spec.nodeName`）的 Pod 的失败。它的资源随之释放，可能对其他 Pod 有帮助。
+  zh: 阶段 8：Pod 已经 assume 到节点（`assumed.spec.nodeName`）之后又失败了。它的资源随之释放，可能对其他 Pod 有帮助。
 - en: A heap whose items can be looked up by key (backend/heap/heap.go). `less` defines the order. `addOrUpdate`, `delete` and `pop` take O(log n) time.
-  zh: 元素带有 key 的堆（backend/heap/heap.go），由 `less` 决定先后。`addOrUpdate`、`delete`、`pop` 的复杂度都是 O(log n)。
+  zh: 可以按 key 查找元素的堆（backend/heap/heap.go），由 `less` 决定先后。`addOrUpdate`、`delete`、`pop` 的复杂度都是 O(log n)。
 - en: Adds the item, replacing any item with the same key. Also call it after an item has changed in a way that affects `less`.
   zh: 加入元素，替换 key 相同的元素。元素的变化影响 `less` 的结果时，也要调用它。
 - en: Removes and returns the item with this key, or undefined if there is none.
@@ -112,13 +112,13 @@
 - en: If `nominatingInfo` is absent or its mode is noop, the node comes from the pod's status.
   zh: 没有提供 `nominatingInfo`，或者模式为 noop 时，以 Pod 自己的 status 指定的节点为准。
 - en: Stage 5. Runs the PreEnqueue plugins, and records on the pod which plugin gates it. `eventsOf` returns the events that a plugin has registered for.
-  zh: 阶段 5：调用 PreEnqueue 插件，在 Pod 上记下被哪个插件拦住。`eventsOf`：插件注册的事件。
+  zh: 阶段 5：调用 PreEnqueue 插件，并记下 Pod 被哪个插件拦住。`eventsOf` 返回某个插件注册的事件。
 - en: Until you reach stage 5, no pod is gated.
   zh: 到阶段 5 之前，所有 Pod 都放行。
 - en: Handles pods that are updated or deleted while they wait (PriorityQueue in backend/queue/scheduling_queue.go).
   zh: 处理等待期间被更新或删除的 Pod（backend/queue/scheduling_queue.go 的 PriorityQueue）。
-- en: Stage 5. The pod was updated.
-  zh: 阶段 5：Pod 对象有更新。
+- en: Stage 5. Handles an update to a pod.
+  zh: 阶段 5：处理 Pod 的更新。
 - en: Stage 5.
   zh: 阶段 5。
 - en: "`namespace/name`, the key of a pod in the queues."

@@ -5,10 +5,10 @@ export default defineLab({
   title: { en: "Build the scheduling queue", zh: "实现调度队列" },
   summary: {
     en: "Build kube-scheduler's three queues, for pods that are ready, backing off, or waiting for an event. Then build the cache that counts a pod before it is bound.",
-    zh: "kube-scheduler 的三个队列，分别存放可以调度的、正在退避的，以及等待有帮助的事件的 Pod；还有在绑定完成之前就把 Pod 计入节点的缓存。",
+    zh: "实现 kube-scheduler 的三个队列，分别存放可以调度、正在退避和等待事件的 Pod。再实现缓存，在绑定完成之前就把 Pod 计入节点。",
   },
   built: {
-    en: "You have built the part of kube-scheduler that decides when a pod is retried. Pods that don't fit now cost almost nothing until an event could help them.",
+    en: "You have built the part of kube-scheduler that decides when a pod is retried. A pod that doesn't fit costs the scheduler almost nothing until an event could help it.",
     zh: "你实现了决定 Pod 何时再次调度的部分。放不下的 Pod 几乎不消耗调度器的资源，直到发生了对它有帮助的事件。",
   },
   stages: {

@@ -77,7 +77,7 @@ export function activationTests(lab: Builder): void {
         { popped: await scene.popName(), places: scene.places },
         {
           en: 'While a pop() was waiting, the test activated an unknown pod, a pod in flight, and the pod "helped", which is in backoff. pop() should return "helped" and leave the queue empty',
-          zh: "pop() 等待期间，测试依次 activate 了未知的 Pod、在途的 Pod 和正在退避的 helped。pop() 应返回 helped，之后队列应为空",
+          zh: "pop() 等待期间，测试依次对未知的 Pod、在途的 Pod 和正在退避的 helped 调用了 activate。pop() 应返回 helped，之后队列应为空",
         },
       ).toEqual({ popped: "helped", places: {} });
     },
@@ -104,7 +104,7 @@ export function activationTests(lab: Builder): void {
     "activate.in-flight",
     {
       en: "Activating a pod in flight retries only that pod",
-      zh: "在途时被 activate 的 Pod 会重试，其他 Pod 不受影响",
+      zh: "对在途的 Pod 调用 activate，只会让这个 Pod 重试",
     },
     async (t) => {
       const scene = new Scene(t);

@@ -132,12 +132,12 @@ export function backoffTests(lab: Builder): void {
         ),
       ).toEqual({ once: "activeQ", often: "backoffQ" });
       t.expect(await scene.popName(), {
-        en: 'pop() should return "once", whose backoff is over',
+        en: 'pop() should return the pod "once", whose backoff is over',
         zh: "pop() 应返回退避已经结束的 once",
       }).toBe("once");
       await scene.pass(3_000);
       t.expect(await scene.popName(), {
-        en: 'At 5300 ms, pop() should have returned "often". The flush must wake a waiting pop()',
+        en: 'At 5300 ms, pop() should have returned the pod "often". The flush must wake a waiting pop()',
         zh: "5300 ms 时，pop() 应已返回 often。定时检查移走 Pod 之后，要唤醒等待中的 pop()",
       }).toBe("often");
     },
@@ -239,7 +239,7 @@ export function backoffTests(lab: Builder): void {
         { thrown, places: scene.places, inFlight: [...scene.queue.inFlightPods()] },
         {
           en: "addUnschedulableIfNotPresent was called for a pod that is already in backoffQ. It should throw, leave the pod there, and mark it as done",
-          zh: "对已经在 backoffQ 里的 Pod 调用 addUnschedulableIfNotPresent，应抛出异常，Pod 留在原处，并且不再在途",
+          zh: "对已经在 backoffQ 里的 Pod 调用 addUnschedulableIfNotPresent，应抛出异常，Pod 留在原处，并标记为 done",
         },
       ).toEqual({ thrown: "an exception", places: { a: "backoffQ" }, inFlight: [] });
     },

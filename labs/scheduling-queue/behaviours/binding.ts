@@ -8,7 +8,7 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "failure.latest",
     {
-      en: "A failed pod is requeued in its latest version, not the one that was popped",
+      en: "The latest version of a failed pod is requeued, not the version that was popped",
       zh: "归队时使用 Pod 的最新状态，而不是 pop 时的旧对象",
     },
     async (t) => {
@@ -86,7 +86,7 @@ export function bindingTests(lab: Builder): void {
         },
         {
           en: 'Three pods were rejected. In the meantime, "gone" was deleted, "replaced" was recreated, and "placed" was bound. None should be requeued or stay in flight',
-          zh: "三个 Pod 被拒绝。在此期间，gone 被删除，replaced 被重建，placed 已绑定。它们都不应归队，也不应继续在途",
+          zh: "三个 Pod 被拒绝。在此期间，gone 被删除，replaced 被重建，placed 已绑定。它们都不应归队，也不应仍处于在途状态",
         },
       ).toEqual({ unschedulablePods: [], inFlight: [] });
     },
@@ -127,8 +127,8 @@ export function bindingTests(lab: Builder): void {
   lab.test(
     "binding.others",
     {
-      en: "Freed resources requeue other pods, but not the pod that freed them",
-      zh: "释放的资源触发其他 Pod 重试，但不触发它自己",
+      en: "Freeing a pod's resources requeues other pods, but not that pod itself",
+      zh: "Pod 释放资源会触发其他 Pod 重试，但不会触发它自己重试",
     },
     async (t) => {
       const outcomes: Binding[] = ["refused"];
@@ -147,7 +147,7 @@ export function bindingTests(lab: Builder): void {
         },
         {
           en: 'Pod "b" didn\'t fit because pod "a" was assumed. Pod "a" was then rejected in its binding cycle and forgotten. "b" should move to backoffQ. "a" should wait in unschedulablePods, because nothing has changed for it',
-          zh: "a 已被 assume，所以 b 放不下。随后 a 在绑定周期被拒绝并 forget。b 应移到 backoffQ；对 a 来说什么都没变，它应留在 unschedulablePods",
+          zh: "a 已被 assume，所以 b 放不下。随后 a 在绑定周期被拒绝，并从缓存中移除。b 应移到 backoffQ；对 a 来说什么都没变，它应留在 unschedulablePods",
         },
       ).toEqual({ unschedulablePods: ["a"], backoffQ: ["b"] });
       await scheduler.pass(2_500);
@@ -192,8 +192,8 @@ export function bindingTests(lab: Builder): void {
         undefined,
       );
       t.expect(told, {
-        en: 'Fit rejected pod "b", and is waiting for an assigned pod to be deleted. Then the binding of pod "a" to n1 failed. Fit\'s hint should receive the assumed pod as oldObj, and no newObj',
-        zh: "Fit 拒绝了 b，在等待已分配的 Pod 被删除。随后 a 绑定到 n1 时出错。Fit 的 hint 收到的 oldObj 应是 assume 的 Pod，没有 newObj",
+        en: 'Fit rejected pod "b", and has registered for the deletion of assigned pods. Then the binding of pod "a" to n1 failed. Fit\'s hint should receive the assumed pod as oldObj, and no newObj',
+        zh: "Fit 拒绝了 b，并且注册了“已调度的 Pod 被删除”这一事件。随后 a 绑定到 n1 时出错。Fit 的 hint 收到的 oldObj 应是 assume 的 Pod，没有 newObj",
       }).toEqual(["old: a on n1, new: nothing"]);
     },
   );

@@ -32,7 +32,7 @@ export function cacheTests(lab: Builder): void {
         { used: used(), assumed: cache.isAssumedPod(asking("a", "500m", "n1")) },
         {
           en: 'After a failed second assumePod and a call to finishBinding, pod "a" should still be assumed on n1. Only the informer can confirm it',
-          zh: "第二次 assumePod 失败，随后调用了 finishBinding。a 应当仍是 assume 在 n1 上，因为只有 Informer 能确认它",
+          zh: "第二次 assumePod 失败，随后调用了 finishBinding。a 应仍在 n1 上，并保持 assume 状态，因为只有 Informer 能确认它",
         },
       ).toEqual({ used: { n1: "500m, 1 pods", n2: "0m, 0 pods" }, assumed: true });
     },
@@ -42,7 +42,7 @@ export function cacheTests(lab: Builder): void {
     "cache.confirm",
     {
       en: "When the informer confirms an assumed pod, it is not counted twice",
-      zh: "Informer 的通知用来确认 assume，不会重复计入",
+      zh: "Informer 确认已 assume 的 Pod 时，不会重复计入",
     },
     (t) => {
       const { cache, used } = cacheOf(t, "n1", "n2");
@@ -96,7 +96,7 @@ export function cacheTests(lab: Builder): void {
       cache.forgetPod(asking("a", "500m", "n1"));
       t.expect(used(), {
         en: 'Pod "a" was assumed and then forgotten, so its resources should be free',
-        zh: "a 被 assume 之后又被 forget，资源应已释放",
+        zh: "先对 a 调用 assumePod，再调用 forgetPod，它的资源应已释放",
       }).toEqual({
         n1: "0m, 0 pods",
       });
@@ -149,7 +149,7 @@ export function cacheTests(lab: Builder): void {
     "cache.assumed-gone",
     {
       en: "A deleted pod frees its resources, even if it is only assumed",
-      zh: "Pod 删除就释放资源，即使它只是 assume 的",
+      zh: "Pod 删除后就释放资源，即使它还处于 assume 状态",
     },
     (t) => {
       const { cache, used } = cacheOf(t, "n1");
@@ -208,7 +208,7 @@ export function cacheTests(lab: Builder): void {
     "cache.node-later",
     {
       en: "If a pod's node is not known yet, the pod counts as soon as the node is added",
-      zh: "Pod 先到、节点后到，也要计入",
+      zh: "Pod 先于节点加入缓存时，节点一加入就要计入它",
     },
     (t) => {
       const { cache, used } = cacheOf(t, "n1");
@@ -220,7 +220,7 @@ export function cacheTests(lab: Builder): void {
       cache.addNode(node("n2"));
       t.expect(used(), {
         en: "When n2 is added, the pod that was already reported on it should count",
-        zh: "加入 n2 之后，先前收到的它上面的 Pod 应当计入",
+        zh: "加入 n2 之后，先前已报告位于 n2 的 Pod 应当计入",
       }).toEqual({
         n1: "0m, 0 pods",
         n2: "500m, 1 pods",
@@ -261,8 +261,8 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.node-pods",
     {
-      en: "A node that is added counts exactly its current pods",
-      zh: "节点出现时，恰好计入它现有的那些 Pod",
+      en: "When a node is added, only the pods that are currently on it count",
+      zh: "节点加入时，只计入当前位于它上面的 Pod",
     },
     (t) => {
       const { cache, used } = cacheOf(t, "n1", "n2");
@@ -280,7 +280,7 @@ export function cacheTests(lab: Builder): void {
       cache.addNode(node("n1"));
       t.expect(used(), {
         en: "While n1 was removed, one of its pods was resized to 300m and another was forgotten. A third (20m) is still assumed. When n1 is added again, only the two remaining pods should count",
-        zh: "n1 被移除期间，它的一个 Pod 缩到了 300m，另一个被 forget，第三个（20m）仍是 assume 状态。重新加入 n1 后，应只计入剩下的两个",
+        zh: "n1 被移除期间，它的一个 Pod 缩到了 300m，另一个被 forgetPod 移除，第三个（20m）仍是 assume 状态。重新加入 n1 后，应只计入剩下的两个",
       }).toEqual({ n1: "320m, 2 pods", n2: "1000m, 1 pods" });
       cache.updateNode(node("n1"), node("n1", { cpu: "8" }));
       t.expect(

@@ -71,7 +71,7 @@ export function eventTests(lab: Builder): void {
 
   lab.test(
     "events.backoff",
-    { en: "An event does not shorten a pod's backoff", zh: "有帮助的事件也不能缩短退避" },
+    { en: "An event does not shorten a pod's backoff", zh: "即使事件有帮助，也不能缩短退避" },
     async (t) => {
       const scene = new Scene(t);
       scene.add(pod("a"));
@@ -334,8 +334,8 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.pending",
     {
-      en: "An event that a Pending plugin is waiting for skips the pod's backoff",
-      zh: "返回 Pending 的插件等到了事件，Pod 跳过退避",
+      en: "A pod skips its backoff if the event helps a plugin that returned Pending",
+      zh: "事件对返回 Pending 的插件有帮助时，Pod 跳过退避",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -368,7 +368,7 @@ export function eventTests(lab: Builder): void {
   lab.test(
     "events.pending-strongest",
     {
-      en: "If an event helps several plugins, the Pending one takes precedence",
+      en: "If an event helps several plugins, one that returned Pending takes precedence",
       zh: "几个插件都在等同一个事件时，以返回 Pending 的为准",
     },
     async (t) => {

@@ -32,7 +32,10 @@ async function duringBinding(t: Context, latest: Pod | undefined) {
 export function failureCaseTests(lab: Builder): void {
   lab.test(
     "failure.counts",
-    { en: "A pod that returns keeps its counts", zh: "归队的 Pod 保留各个计数" },
+    {
+      en: "A requeued pod keeps its attempt and failure counts",
+      zh: "归队的 Pod 保留尝试次数和失败次数",
+    },
     async (t) => {
       const scene = new Scene(t, { run: false });
       scene.add(pod("a"));

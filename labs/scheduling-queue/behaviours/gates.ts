@@ -77,7 +77,7 @@ export function gateTests(lab: Builder): void {
     "gate.asks",
     {
       en: "The plugin that gates a pod runs first, and the others only if it passes the pod",
-      zh: "先问当前拦住它的插件，通过了再问其他的",
+      zh: "先调用当前拦住 Pod 的插件，它放行后再调用其他插件",
     },
     (t) => {
       const asked: string[] = [];
@@ -146,7 +146,7 @@ export function gateTests(lab: Builder): void {
     "gate.its-event",
     {
       en: "Only an event that the gating plugin has registered for can move a gated pod",
-      zh: "只有拦住它的插件所注册的事件，才会再检查一次门控",
+      zh: "被门控的 Pod 只会因门控插件注册过的事件而移动",
     },
     async (t) => {
       let open = false;
@@ -188,7 +188,7 @@ export function gateTests(lab: Builder): void {
     "gate.any-event",
     {
       en: "Any of the gating plugin's events can move the pod, if a hint returns Queue",
-      zh: "拦住它的插件注册的任何一个事件都能移动 Pod，前提是 hint 同意",
+      zh: "只要 hint 返回 Queue，门控插件注册的任何事件都能移动 Pod",
     },
     async (t) => {
       let open = false;

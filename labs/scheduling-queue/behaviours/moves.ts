@@ -35,8 +35,8 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.in-flight-others",
     {
-      en: "A pod in flight gets all events since its own pop, even if other pods are done before it",
-      zh: "每个在途的 Pod 都能得到此后的所有事件，不管谁先结束",
+      en: "A pod in flight sees all events since its own pop, even if other pods finish first",
+      zh: "在途的 Pod 能看到自己被 pop 之后的所有事件，即使其他 Pod 先结束",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -63,7 +63,7 @@ export function moveTests(lab: Builder): void {
   lab.test(
     "events.in-flight-strongest",
     {
-      en: "Of the events during an attempt, the one with the strongest result decides",
+      en: "If several events arrive during an attempt, the strongest result wins",
       zh: "在途期间有多个事件时，取最强的结果",
     },
     async (t) => {
@@ -268,7 +268,7 @@ export function moveTests(lab: Builder): void {
     "events.wildcard-pending",
     {
       en: "The wildcard event doesn't shorten a backoff, even after a Pending result",
-      zh: "通配事件不缩短退避，Pending 的 Pod 也一样",
+      zh: "通配事件不会缩短退避，即使有插件返回过 Pending",
     },
     async (t) => {
       const scene = new Scene(t);
@@ -325,7 +325,7 @@ export function moveTests(lab: Builder): void {
     "events.leftover-config",
     {
       en: "podMaxInUnschedulablePods sets how long a pod stays in unschedulablePods",
-      zh: "最多停留多久由配置决定",
+      zh: "Pod 在 unschedulablePods 里最多停留多久，由 podMaxInUnschedulablePods 决定",
     },
     async (t) => {
       const scene = new Scene(t, { enqueueExtensions: [fit], podMaxInUnschedulablePods: 60_000 });

@@ -126,7 +126,7 @@ export function nominationTests(lab: Builder): void {
     "nominate.ends-one",
     {
       en: "Removing a nomination affects only that pod, and is permanent",
-      zh: "结束提名只影响这一个 Pod，而且不会恢复",
+      zh: "移除提名只影响这一个 Pod，而且提名不会自行恢复",
     },
     (t) => {
       const scene = new Scene(t, { run: false });
@@ -153,8 +153,8 @@ export function nominationTests(lab: Builder): void {
   lab.test(
     "nominate.update",
     {
-      en: "An update with no nominatedNodeName before or after keeps the nomination",
-      zh: "更新前后都没有写提名时，保留已有的提名",
+      en: "An update keeps the nomination if neither version of the pod has a nominatedNodeName",
+      zh: "更新前后都没有 nominatedNodeName 时，保留已有的提名",
     },
     (t) => {
       const scene = new Scene(t, { run: false });
@@ -177,7 +177,7 @@ export function nominationTests(lab: Builder): void {
         scene.queue.updateNominatedPod(labelled("1"), given.newPodInfo(labelled("2"))),
       );
       t.expect(on("n1"), {
-        en: 'Pod "a" was nominated for n1 in memory only. An update with no nominatedNodeName before or after should keep the nomination, with the new version of the pod',
+        en: 'Pod "a" was nominated for n1 in memory only. Neither version in the update has a nominatedNodeName, so the nomination should be kept, and should hold the new version of the pod',
         zh: "a 只在内存里被提名到 n1。更新前后都没有 nominatedNodeName 时，应保留提名，并换成新版本的 Pod",
       }).toEqual(["a 2"]);
       scene.act("update", () =>

@@ -129,7 +129,7 @@ export function orderTests(lab: Builder): void {
 
   lab.test(
     "order.close",
-    { en: "close ends a waiting pop", zh: "close 让等待中的 pop 返回" },
+    { en: "Closing the queue makes a waiting pop return", zh: "close 让等待中的 pop 返回" },
     async (t) => {
       const scene = new Scene(t, { run: false });
       let given: unknown = "waiting";
@@ -148,7 +148,10 @@ export function orderTests(lab: Builder): void {
 
   lab.test(
     "order.close-all",
-    { en: "close ends every waiting pop", zh: "close 让所有等待中的调用都结束" },
+    {
+      en: "Closing the queue makes every waiting pop return",
+      zh: "close 让所有等待中的调用都结束",
+    },
     async (t) => {
       const scene = new Scene(t, { run: false });
       const returned: unknown[] = [];

@@ -161,7 +161,7 @@ export function requeueTests(lab: Builder): void {
   lab.test(
     "events.twice",
     {
-      en: "A pod in unschedulablePods cannot return to the queue again",
+      en: "A pod that is already in unschedulablePods can't be requeued",
       zh: "已经在 unschedulablePods 里的 Pod 不能再次归队",
     },
     async (t) => {

@@ -247,5 +247,5 @@ export function nameOf({ podInfo: { pod: one } }: Pick<QueuedPodInfo, "podInfo">
 
 /** Says where pods lie. */
 export function places(en: string, zh: string): Text {
-  return { en: `${en} Each pod's queue`, zh: `${zh}各个 Pod 所在的队列` };
+  return { en: `${en} The queue that each pod is in`, zh: `${zh}各个 Pod 所在的队列` };
 }

@@ -9,9 +9,9 @@ export interface BackoffConfig {
   readonly clock: Clock;
   /** The order of the active queue. */
   readonly less: (a: QueuedPodInfo, b: QueuedPodInfo) => boolean;
-  /** ms */
+  /** In milliseconds. */
   readonly initial: number;
-  /** ms */
+  /** In milliseconds. */
   readonly max: number;
 }
 

@@ -24,7 +24,7 @@ export class PriorityQueue extends Requeueing implements SchedulingQueue {
     this.moveToActiveQ(info);
   }
 
-  /** Stage 5. The pod was updated. */
+  /** Stage 5. Handles an update to a pod. */
   update(oldPod: Pod | undefined, newPod: Pod): void {
     throw new Error("not written yet: PriorityQueue.update");
   }

@@ -28,8 +28,8 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 450,
     title: { en: "Only a new node can help", zh: "只有新节点有帮助" },
     text: {
-      en: "A pod with 2 CPUs finds no room at 400 ms and goes to unschedulablePods. At 3 s another pod is created and bound, which does not help. At 6 s a node with 2 CPUs is added, and the big pod is moved and placed.",
-      zh: "2 核的 Pod 在 400 ms 放不下，进入 unschedulablePods。3 秒时来了另一个 Pod，照常调度、绑定，对它没有帮助。6 秒新增一个 2 核的节点：大 Pod 重新调度，放到新节点上。",
+      en: "A pod that requests 2 CPUs is rejected at 400 ms and goes to unschedulablePods. At 3 s another pod is created and bound, which does not help. At 6 s a node with 2 CPUs is added, so the big pod is requeued and scheduled.",
+      zh: "请求 2 核的 Pod 在 400 ms 时因为放不下而被拒绝，进入 unschedulablePods。3 秒时另一个 Pod 完成调度和绑定，但这对它没有帮助。6 秒时新增一个 2 核的节点，大 Pod 重新调度，放到了新节点上。",
     },
   },
   {
@@ -48,8 +48,8 @@ export const stories: readonly [Story, ...Story[]] = [
     startAt: 250,
     title: { en: "A binding fails", zh: "绑定失败" },
     text: {
-      en: "As soon as the pod is placed, it is assumed on n1, and its 400m count there. At 700 ms the binding fails. The cache forgets the pod, the 400m are free again, and the pod goes to backoff.",
-      zh: "Pod 一选定节点就被 assume 到 n1 上，400m 计入节点。700 ms 绑定失败，Pod 被 forget，400m 释放，Pod 开始退避。",
+      en: "As soon as n1 is chosen, the pod is assumed there, and its 400m request counts against the node. At 700 ms the binding fails. The cache forgets the pod, which frees the 400m, and the pod backs off.",
+      zh: "Pod 一选定节点就被 assume 到 n1 上，400m 计入节点。700 ms 时绑定失败，缓存移除这个 Pod，释放 400m，Pod 开始退避。",
     },
   },
 ];
