@@ -25,8 +25,8 @@
   zh: 把新成员注册为 learner。必须先调用它，再启动该成员的 Pod。
 - en: Promotes a learner to a voting member. Fails until the learner has caught up.
   zh: 把 learner 提升为有投票权的成员。learner 追上数据之前，调用会失败。
-- en: Removes a member permanently. A server that uses this member's disk can never rejoin.
-  zh: 永久移除一个成员。使用该成员磁盘的服务器无法再加入集群。
+- en: Removes a member permanently. An etcd process started on this member's old disk can never rejoin the cluster.
+  zh: 永久移除一个成员。此后，用该成员的旧磁盘启动的 etcd 无法再加入集群。
 - en: Saves a snapshot to a file in the backup store, which is outside the Kubernetes cluster. Overwrites any file with the same name.
   zh: 把快照保存到备份存储（位于 Kubernetes 集群之外）。同名文件会被覆盖。
 - en: An etcd member. Its pod and its claim are named after it.
@@ -38,7 +38,7 @@
 - en: Whether the member is running and has caught up.
   zh: 成员是否在线且已追上数据。
 - en: The result of a pass. Set `requeueAfter` to run again after that many milliseconds, even if nothing changes in Kubernetes. Otherwise return `{}`.
-  zh: 一轮调和的结果。设置了 `requeueAfter`（毫秒），即使 Kubernetes 里没有变化，到时也会再调和一次。不需要就返回 `{}`。
+  zh: 一轮调和的结果。设置了 `requeueAfter`（毫秒），即使 Kubernetes 里没有变化，到时也会再调和一次。不需要再次调和时返回 `{}`。
 - en: The cluster's observed state. Includes only objects that the cluster owns.
   zh: 集群的实际状态，只包含归该集群所有的对象。
 - en: Keyed by member name, and sorted by name.

@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build an operator", zh: "实现一个 Operator" },
   summary: {
     en: "Write an operator for etcd. It adds and removes members safely, recovers from lost disks, upgrades without an outage, and takes a backup before the cluster is deleted. It must keep working even if it is killed at any moment.",
-    zh: "一个管理 etcd 的 Operator：按正确的顺序增减成员，更换丢失的磁盘，不停服升级，删除集群之前先备份数据。它自己随时可能被杀掉。",
+    zh: "实现一个管理 etcd 的 Operator：安全地增减成员，从磁盘丢失中恢复，不停服升级，并在删除集群前备份数据。即使随时被杀掉，它也要能继续工作。",
   },
   built: {
     en: "You have built an operator that loses no data, even if it is killed between any two steps. etcd-operator and other database operators use the same loop: observe the state, take one step, and observe again.",

@@ -258,8 +258,8 @@ export function deleteTests(lab: Builder): void {
       await scene.rest(600);
       scene.play.refuses = () => false;
       await expectSavedAndGone(scene, {
-        en: "even if Available is False at deletion and the pod can only be created later. The data is still on the disk",
-        zh: "即使删除时 Available 为 False、Pod 过一会儿才能创建（数据还在磁盘上）",
+        en: "even if Available is False when the cluster is deleted and the pod cannot be recreated right away. The data is still on the disk",
+        zh: "即使删除集群时 Available 为 False，且 Pod 暂时无法重建（数据还在磁盘上）",
       });
     },
   );

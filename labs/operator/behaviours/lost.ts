@@ -41,7 +41,7 @@ export function lostTests(lab: Builder): void {
     "lost.all",
     {
       en: "If all data is lost, the operator does not start an empty database",
-      zh: "数据全部丢失时，不会用空数据库顶替",
+      zh: "数据全部丢失时，Operator 不会启动空数据库",
     },
     async (t) => {
       const scene = await Scene.of(t, 1);

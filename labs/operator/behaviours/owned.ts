@@ -74,7 +74,7 @@ export function ownedTests(lab: Builder): void {
 
   lab.test(
     "owned.read-fails",
-    { en: "A failed read doesn't mean that the cluster is gone", zh: "读取失败不等于集群已经不在" },
+    { en: "A failed read doesn't mean that the cluster is gone", zh: "读取失败不等于集群已被删除" },
     async (t) => {
       const scene = new Scene(t);
       scene.play.refuses = (request) => request === "get etcdclusters" && scene.sim.now < 400;

@@ -73,7 +73,7 @@ export function shrinkTests(lab: Builder): void {
       await scene.play.change({ size: 2 });
       await scene.reach(["db-0", "db-2"], {
         en: "scaling from 3 to 2 while db-1 was down. etcd refuses to remove db-2, because only one of the two remaining members would be up",
-        zh: "db-1 不在线时 size 从 3 改为 2（如果移除 db-2，两个成员中只有一个在线，所以 etcd 会拒绝）",
+        zh: "db-1 不在线时 size 从 3 改为 2（如果移除 db-2，剩下的两个成员只有一个在线，所以 etcd 会拒绝）",
       });
     },
   );

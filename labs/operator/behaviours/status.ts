@@ -154,8 +154,8 @@ export function statusTests(lab: Builder): void {
   lab.test(
     "status.majority",
     {
-      en: "Available needs more than half of the voting members",
-      zh: "Available 要求超过一半有投票权的成员健康",
+      en: "Available is True only if more than half of the voting members are healthy",
+      zh: "有投票权的成员中超过一半健康，Available 才为 True",
     },
     async (t) => {
       const cases: [members: MemberState[] | undefined, available: "True" | "False"][] = [
@@ -212,7 +212,7 @@ export function statusTests(lab: Builder): void {
             lastTransitionTime,
           },
           {
-            en: `For generation 1 at ${early}, the new condition ${type} should have all its fields set`,
+            en: `reportStatus was called at ${early} for a cluster at generation 1. The new ${type} condition should have all its fields set`,
             zh: `generation 为 1、时间为 ${early} 时，新增的 condition ${type} 应填好所有字段`,
           },
         ).toEqual({
@@ -239,7 +239,7 @@ export function statusTests(lab: Builder): void {
             Audited: conditionOf(next, "Audited")?.status,
           },
           {
-            en: `At ${early}, generation 1 had one healthy member, and another controller set the condition Audited. At ${late}, generation ${generation} has these members: ${members.join(", ")}. reportStatus should write the changes and keep Audited`,
+            en: `At ${early}, the cluster was at generation 1 with one healthy member, and another controller set the condition Audited. At ${late}, it is at generation ${generation} with these members: ${members.join(", ")}. reportStatus should write the changes and keep Audited`,
             zh: `${early} 时 generation 为 1，有一个健康的成员，另一个控制器设置了 condition Audited。${late} 时 generation 为 ${generation}，成员依次是 ${members.join(", ")}。reportStatus 应写入变化，并保留 Audited`,
           },
         ).toEqual({
@@ -256,7 +256,7 @@ export function statusTests(lab: Builder): void {
     "status.first",
     {
       en: "The status is written even while the members can't be repaired",
-      zh: "即使成员一时修不好，status 也要更新",
+      zh: "即使成员暂时无法恢复，status 也要更新",
     },
     async (t) => {
       const scene = await Scene.of(t, 1);

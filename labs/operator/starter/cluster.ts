@@ -54,7 +54,10 @@ export interface EtcdClient {
   memberAddAsLearner(name: string): Promise<Member>;
   /** Promotes a learner to a voting member. Fails until the learner has caught up. */
   memberPromote(id: string): Promise<void>;
-  /** Removes a member permanently. A server that uses this member's disk can never rejoin. */
+  /**
+   * Removes a member permanently. An etcd process started on this member's old disk can never
+   * rejoin the cluster.
+   */
   memberRemove(id: string): Promise<void>;
   /**
    * Saves a snapshot to a file in the backup store, which is outside the Kubernetes cluster.

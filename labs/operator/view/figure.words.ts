@@ -3,8 +3,8 @@ import { figureActions } from "../figure";
 
 /** What a reader can do to the cluster. */
 export const buttons: readonly ScenarioButton[] = [
-  { id: "pod", label: { en: "Lose the pod db-1", zh: "让 Pod db-1 丢失" } },
-  { id: "disk", label: { en: "Lose db-1 and its disk", zh: "让 db-1 连同磁盘丢失" } },
+  { id: "pod", label: { en: "Kill the pod db-1", zh: "杀掉 Pod db-1" } },
+  { id: "disk", label: { en: "Destroy db-1 and its disk", zh: "销毁 db-1 及其磁盘" } },
   { id: "more", label: { en: "Add a member", zh: "增加一个成员" } },
   { id: "fewer", label: { en: "Remove a member", zh: "减少一个成员" } },
   { id: "upgrade", label: { en: "Upgrade to 3.6.1", zh: "升级到 3.6.1" } },
@@ -29,7 +29,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "The operator is killed", zh: "Operator 被杀掉" },
     text: {
       en: "The operator registers db-1 with etcd, and is killed before it can create the pod. After restarting, it finds db-1 in etcd's member list, sees that the disk and pod are missing, and creates them.",
-      zh: "Operator 刚告诉 etcd 会有 db-1，还没创建 Pod 就被杀掉了。重启之后，它在 etcd 的列表里看到 db-1，发现缺少磁盘和 Pod，就从这里继续。",
+      zh: "Operator 刚向 etcd 注册了 db-1，还没创建 Pod 就被杀掉了。重启之后，它在 etcd 的列表里看到 db-1，发现缺少磁盘和 Pod，于是把它们补上。",
     },
   },
   {
@@ -39,7 +39,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "A disk is lost", zh: "磁盘丢失" },
     text: {
       en: "db-1's machine is destroyed, along with its disk. The operator removes the member from etcd, and only then adds a new one with the same name. Two members stay up throughout, so clients are not affected.",
-      zh: "db-1 所在的机器连同磁盘一起烧毁。Operator 先把这个成员从 etcd 中移除，再加入一个同名的新成员。其间始终有两个成员在线，客户端毫无察觉。",
+      zh: "db-1 所在的机器连同磁盘一起损毁。Operator 先把这个成员从 etcd 中移除，再加入一个同名的新成员。其间始终有两个成员在线，客户端毫无察觉。",
     },
   },
   {
@@ -49,7 +49,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "An upgrade", zh: "升级" },
     text: {
       en: "The version in the spec changes to 3.6.1. The operator deletes one pod at a time and recreates it on the same disk. It waits until all members are healthy before moving on, and upgrades the leader last.",
-      zh: "spec 里的版本改为 3.6.1。Operator 一次删除一个 Pod，再用同一块磁盘重新创建。所有成员都健康了，才轮到下一个，leader 排在最后。",
+      zh: "spec 里的版本改为 3.6.1。Operator 一次删除一个 Pod，再用同一块磁盘重新创建。所有成员都健康了，才轮到下一个，Leader 排在最后。",
     },
   },
   {
@@ -59,7 +59,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "Deletion", zh: "删除" },
     text: {
       en: "The cluster is deleted, but its finalizer blocks the deletion until the data is backed up. Then the operator removes the finalizer, the cluster disappears, and the garbage collector deletes the objects it owned.",
-      zh: "集群被删除，但 finalizer 会拦住它，直到数据进了备份存储。随后 Operator 移除 finalizer，集群消失，垃圾回收器删除它拥有的对象。",
+      zh: "集群被删除，但 finalizer 会拦住它，直到数据备份完成。随后 Operator 移除 finalizer，集群消失，垃圾回收器删除它拥有的对象。",
     },
   },
 ];
