@@ -14,7 +14,7 @@
 - en: Stage 2. Identifies the user, and stores it in `context.user`.
   zh: 阶段 2：识别用户，存入 `context.user`。
 - en: Stage 2. Asks the authorizer whether the user is allowed to make the request.
-  zh: 阶段 2：询问授权器，用户有没有权限。
+  zh: 阶段 2：向授权器查询用户是否有权发起该请求。
 - en: Builds a 403 error with Kubernetes' standard message. The impersonation filter uses it too.
   zh: 构造 403 错误，消息格式与 Kubernetes 一致。伪装过滤器也会用到。
 - en: The dependencies and settings of a handler chain.
@@ -27,8 +27,8 @@
   zh: 阶段 3：授权器允许时，让用户伪装成另一个用户。
 - en: Returns a service account's namespace and name, or undefined if the user is not a service account.
   zh: ServiceAccount 的命名空间和名称；用户不是 ServiceAccount 时返回 undefined。
-- en: Whether a request stays open for as long as the client listens. Such requests are exempt from the in-flight limits and the timeout (BasicLongRunningRequestCheck).
-  zh: 判断是否为长时间运行的请求，即客户端不断开就不会结束的请求。这类请求不计入并发上限，也不会超时（BasicLongRunningRequestCheck）。
+- en: Whether a request stays open for as long as the client listens. Such requests are exempt from the in-flight limits and the timeout (BasicLongRunningRequestCheck in Kubernetes).
+  zh: 判断是否为长时间运行的请求，即客户端不断开就不会结束的请求。这类请求不计入并发上限，也不会超时（对应 Kubernetes 的 BasicLongRunningRequestCheck）。
 - en: The maximum number of requests in flight. The defaults match kube-apiserver's.
   zh: 最多同时处理多少个请求。默认值与 kube-apiserver 相同。
 - en: Stage 4. Immediately rejects requests over the limit. Reads and writes are counted separately.

@@ -9,7 +9,7 @@ export default defineLab({
   },
   built: {
     en: "You have built the chain that handles every API server request. When kubectl reports a 401, 403 or 429, you now know which filter sent it.",
-    zh: "你实现了每个请求进入 API Server 的必经之路。以后 kubectl 报出 401、403 或 429，你就知道它来自哪个过滤器。",
+    zh: "你实现了 API Server 的过滤器链，每个请求都要经过它。以后 kubectl 报出 401、403 或 429，你就知道它来自哪个过滤器。",
   },
   stages: {
     info: 25,

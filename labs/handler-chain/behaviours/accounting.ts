@@ -100,7 +100,7 @@ export function accountingTests(lab: Builder): void {
           await attempt(own, root);
           await attempt(`GET ${pods}?watch=true`);
           t.expect(await attempt(own), {
-            en: `A ${own} holds the only slot. Since it started, one request was rejected, and a watch and a system:masters request finished. None of them held a slot, so a new ${own} should still be rejected`,
+            en: `A ${own} holds the only slot. Meanwhile, one request was rejected, and a watch and a system:masters request finished. None of those three held a slot, so a new ${own} should still be rejected`,
             zh: `一个 ${own} 占着唯一的名额。其间有一个请求被拒绝，一个 watch 和一个 system:masters 的请求已结束。它们都不占名额，所以新的 ${own} 仍应被拒绝`,
           }).toBe("429");
           await first.end(fails);
@@ -215,7 +215,7 @@ export function accountingTests(lab: Builder): void {
     "panic.anything",
     {
       en: "Any thrown value becomes a 500, and returned responses pass through unchanged",
-      zh: "无论抛出什么都变成 500，正常返回的响应不算 panic",
+      zh: "无论抛出什么都变成 500，正常返回的响应保持不变",
     },
     async (t) => {
       const cases: [string, string, RequestHandler, number, number][] = [

@@ -162,7 +162,7 @@ export function dispatchTests(lab: Builder): void {
             ? told(answer)
             : `${String(called)} in "${(first as typeof where).namespace}"`,
           {
-            en: `${method} ${url} was routed incorrectly. The core group serves pods, nodes and namespaces/finalize, and the fallback handler returns 204. Shown is the storage method and namespace, or the response if the storage was not called`,
+            en: `${method} ${url} was routed incorrectly. The core group serves pods, nodes and namespaces/finalize, and the fallback handler returns 204. The values below show the storage method that was called and its namespace, or the response if the storage was not called`,
             zh: `${method} ${url} 的路由结果不对。核心组提供 pods、nodes 和 namespaces/finalize，兜底处理器 otherwise 返回 204。下面是调用的存储方法和命名空间，未调用存储时则是响应`,
           },
         ).toBe(expected);

@@ -59,8 +59,8 @@ export function impersonationTests(lab: Builder): void {
   lab.test(
     "impersonation.accounts",
     {
-      en: "Impersonated service accounts get their default groups, and the anonymous user is unauthenticated",
-      zh: "被伪装的 ServiceAccount 获得默认的组，匿名用户不算已认证",
+      en: "Impersonated service accounts get their default groups, and the anonymous user gets system:unauthenticated",
+      zh: "被伪装的 ServiceAccount 获得默认的组，匿名用户属于 system:unauthenticated",
     },
     async (t) => {
       const asked: string[] = [];
@@ -149,7 +149,7 @@ export function impersonationTests(lab: Builder): void {
     "impersonation.headers",
     {
       en: "Impersonation headers are removed, and requests without them are unchanged",
-      zh: "用完就移除伪装请求头；没有这些请求头就什么都不做",
+      zh: "伪装请求头在处理后被移除，不带这些请求头的请求保持不变",
     },
     async (t) => {
       const server = scene(t);
@@ -181,7 +181,7 @@ export function impersonationTests(lab: Builder): void {
     "impersonation.context",
     {
       en: "The sender becomes context.impersonator, and the impersonated user inherits nothing from the sender",
-      zh: "context 把发送者记为 impersonator，新用户不继承发送者的任何信息",
+      zh: "发送者记入 context.impersonator，被伪装的用户不继承发送者的任何信息",
     },
     async (t) => {
       const filter = t.student.impersonation.withImpersonation({
@@ -217,8 +217,8 @@ export function impersonationTests(lab: Builder): void {
   lab.test(
     "impersonation.each-check",
     {
-      en: "Impersonation checks use the sender and the core API group, and any failed check stops the request",
-      zh: "每次检查都针对发送者和核心组，任何一次不通过都会终止请求",
+      en: "Each impersonation check is made for the sender in the core API group, and any failed check stops the request",
+      zh: "每次伪装检查都以发送者的身份、在核心 API 组中进行，任何一次不通过都会终止请求",
     },
     async (t) => {
       const sent = request("PUT", "/apis/apps/v1/namespaces/bank/deployments/web/scale", {
@@ -250,7 +250,7 @@ export function impersonationTests(lab: Builder): void {
           asked.find((one) => one.name === name),
           {
             en: `alice scales a Deployment in the namespace bank while impersonating the service account shop/robot with the groups ops and qa. The authorizer got the wrong attributes in the check for ${name}`,
-            zh: `alice 伪装成 ServiceAccount shop/robot（组为 ops 和 qa），扩缩 bank 命名空间的 Deployment。检查 ${name} 时，授权器收到的属性不对`,
+            zh: `alice 伪装成 ServiceAccount shop/robot（组为 ops 和 qa），对 bank 命名空间的 Deployment 扩缩容。检查 ${name} 时，授权器收到的属性不对`,
           },
         ).toEqual({
           user: alice,

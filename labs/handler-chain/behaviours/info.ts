@@ -94,7 +94,7 @@ export function infoTests(lab: Builder): void {
 
   lab.test(
     "info.verbs",
-    { en: "The HTTP method determines the verb", zh: "由方法得出动词" },
+    { en: "The HTTP method determines the verb", zh: "HTTP 方法决定动词" },
     (t) => {
       for (const [method, verb] of [
         ["GET", "get"],
@@ -113,7 +113,7 @@ export function infoTests(lab: Builder): void {
     "info.collection",
     {
       en: "Without a name, a GET is a list or a watch, and a DELETE is a deletecollection",
-      zh: "没有名称时，GET 是 list 或 watch，DELETE 是删除整个集合",
+      zh: "没有名称时，GET 是 list 或 watch，DELETE 是 deletecollection",
     },
     (t) => {
       expectInfo(t, "GET", "/api/v1/namespaces/default/pods", {
@@ -217,8 +217,8 @@ export function infoTests(lab: Builder): void {
   lab.test(
     "info.selectors",
     {
-      en: "A list or watch that selects on metadata.name gets that name",
-      zh: "按 metadata.name 筛选的 list 或 watch 会带上该名称",
+      en: "A list or watch with a metadata.name field selector takes its name from the selector",
+      zh: "list 或 watch 带有 metadata.name 字段选择器时，名称取自该选择器",
     },
     (t) => {
       expectInfo(

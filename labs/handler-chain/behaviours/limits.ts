@@ -52,7 +52,7 @@ export function limitTests(lab: Builder): void {
       );
       for (let i = 0; i < 3; i++) await scene.send(request("GET", pods, { "x-fail": "1" }));
       t.expect(told(await scene.send(request("GET", pods))), {
-        en: "The limit is one read, and three earlier reads failed because their handler threw. A fourth read should succeed",
+        en: "The limit is one read, and three earlier reads failed because their handlers threw. A fourth read should succeed",
         zh: "上限为一个读，此前三个读请求的处理器都抛出了异常。第四个读请求应成功",
       }).toBe("200");
     },

@@ -218,7 +218,7 @@ export function orderTests(lab: Builder): void {
         zh: "授权器抛出异常时，请求应得到 500",
       }).toBe("500 InternalError");
       t.expect(scene.events.at(-1)?.stage, {
-        en: "The request's last audit event should have the stage Panic",
+        en: "The request's last audit event should be a Panic event",
         zh: "该请求的最后一条审计事件应是 Panic",
       }).toBe("Panic");
     },

@@ -70,7 +70,7 @@ export function whoTests(lab: Builder): void {
   lab.test(
     "authn.passes-on",
     {
-      en: "Only authenticated requests are forwarded, with just their credentials removed",
+      en: "Only authenticated requests are forwarded, and only their credentials are removed",
       zh: "只有通过认证的请求才会继续传递，除凭据之外的内容都保留",
     },
     async (t) => {
@@ -93,8 +93,8 @@ export function whoTests(lab: Builder): void {
         t.expect(
           { forwarded: passed, user: context.user },
           {
-            en: `The authenticator returns ${known ? "alice" : "undefined"}. Only an authenticated request should be forwarded, with its user stored in the original context object`,
-            zh: `认证器返回 ${known ? "alice" : "undefined"}。只有通过认证的请求才应继续传递，并且用户要存入原来的 context 对象`,
+            en: `The authenticator returns ${known ? "alice" : "undefined"}. Only an authenticated request should be forwarded, with its user stored in the existing context object, not a copy`,
+            zh: `认证器返回 ${known ? "alice" : "undefined"}。只有通过认证的请求才应继续传递，并且用户要存入原有的 context 对象，而不是副本`,
           },
         ).toEqual(
           known

@@ -4,7 +4,7 @@ const longRunningSubresources = ["attach", "exec", "log", "portforward", "proxy"
 
 /**
  * Whether a request stays open for as long as the client listens. Such requests are exempt from the
- * in-flight limits and the timeout (BasicLongRunningRequestCheck).
+ * in-flight limits and the timeout (BasicLongRunningRequestCheck in Kubernetes).
  */
 export function isLongRunning({ verb, subresource, isResourceRequest }: RequestInfo): boolean {
   return (
