@@ -7,7 +7,7 @@ import { getTranslations, setRequestLocale } from "next-intl/server";
 import type { ReactNode } from "react";
 import { isStaticSite } from "@/lib/browser/site-url";
 import { productVersion } from "@/lib/config/version";
-import { getSearchFolder } from "@/lib/content";
+import { getCourse, getSearchFolder, missionsOf } from "@/lib/content";
 import { isLocale, languageTag } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { publicUrl } from "@/lib/site/public-url";
@@ -64,6 +64,7 @@ export default async function LocaleLayout({ children, params }: Props) {
           locale={locale}
           text={text}
           hasCluster={await hasCluster(locale)}
+          hasMissions={missionsOf(await getCourse(locale)).length > 0}
           search={
             <SearchBox
               locale={locale}

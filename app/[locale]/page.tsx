@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { setRequestLocale } from "next-intl/server";
 import { isStaticSite } from "@/lib/browser/site-url";
-import { getCourse, readyLessons, type Course } from "@/lib/content";
+import { getCourse, missionsOf, readyLessons, type Course } from "@/lib/content";
 import { isLocale, type Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import * as staticSite from "@/lib/i18n/messages/static-site";
@@ -20,6 +20,7 @@ import { TrackCards } from "@/lib/ui/tracks/track-cards";
 import { Continue } from "./_progress/continue.client";
 import { lessonMarks } from "./_progress/lesson-marks";
 import { ByTrack } from "./_tracks/by-track.client";
+import { HomeCluster } from "./_try-it/home-cluster";
 import { HomeAgenda } from "./classes/_parts/home-agenda.client";
 import { atlasModules, contentsModules } from "./course-view";
 import styles from "./home.module.css";
@@ -42,10 +43,12 @@ export default async function HomePage({ params }: Props) {
   setRequestLocale(locale);
   const course = await getCourse(locale);
   const text = messages[locale].home;
+  const missions = missionsOf(course).length;
   return (
     <Page>
       <Hero locale={locale} course={course} />
       {course.tracks.length > 0 && <Tracks locale={locale} course={course} />}
+      {missions > 0 && <HomeCluster locale={locale} missions={missions} />}
       {!course.home && (
         <>
           <section className={styles.section} aria-labelledby="how">

@@ -4,7 +4,7 @@ import type { Proof } from "./check/proofread";
 import type { ContentStore } from "./store/content-store";
 import type { Course, GlossaryEntry, LabTexts, Lesson, Loaded, MissionParts } from "./types";
 
-export { lessonsById, readyLessons } from "./read/course";
+export { lessonsById, missionsOf, readyLessons } from "./read/course";
 export { renderMdx } from "./mdx/render";
 export { formatIssue, type ContentIssue } from "./check/issue";
 export type * from "./types";

@@ -191,3 +191,14 @@ export function commandsIn(block: string): string[] {
     .match(/(?:'[^']*'|"(?:\\.|[^"\\])*"|(?<!\S)#.*|.)+/g);
   return (commands ?? []).map((line) => line.trim()).filter((line) => /^[^#]/.test(line));
 }
+
+/** Whether a command ends in a backslash or inside quotes, and so continues on the next line. */
+export const isUnfinished = (text: string): boolean =>
+  /['"\\]/.test(text.replace(/\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"|(?<!\S)#.*/g, ""));
+
+/** Whether a command runs until it is interrupted. */
+export const isWatch = (line: string): boolean =>
+  /\s(-w|--watch\S*|--follow)(\s|$)|\slogs\s(.*\s)?-f\b/.test(line);
+
+/** The virtual ms between two commands of a try-it. */
+export const readingTime = 2_000;

@@ -1,4 +1,4 @@
-import { getCourse, readyLessons } from "@/lib/content";
+import { getCourse, missionsOf, readyLessons } from "@/lib/content";
 import { languageTag, locales, type Locale } from "@/lib/i18n/locales";
 import { publicUrl } from "./public-url";
 
@@ -14,6 +14,7 @@ export async function sitemap(request: Request): Promise<string> {
   const course = await getCourse(locales[0]);
   const paths = [
     ...["", "/labs", "/labs/cluster", "/glossary", "/about"],
+    ...(missionsOf(course).length > 0 ? ["/missions"] : []),
     ...course.tracks.map(({ id }) => `/tracks/${id}`),
     ...readyLessons(course).flatMap(({ id, labs }) => [
       `/learn/${id}`,

@@ -37,6 +37,7 @@ export async function textRenderer(): Promise<RenderText> {
     term: (id) => ({ term: id, definition: id }),
     href: (written) => written,
     figure: (_name, _caption, alternative) => alternative,
+    cluster: (_mission, text) => text,
     belowHeading: () => null,
   });
   return (text) => void renderToStaticMarkup(renderMdx(text, components));

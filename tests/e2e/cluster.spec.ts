@@ -4,12 +4,14 @@ import { expect, test, type Page } from "@playwright/test";
 import { consoleWords } from "@/labs/capstone/view/console/words";
 import lab from "@/labs/workqueue/lab";
 import { messages } from "@/lib/i18n/messages";
+import { en as missionWords } from "@/lib/i18n/messages/missions";
 import { expectAccessibleInBothThemes } from "./axe";
 import { preferPlainEditor } from "./plain-editor";
 import { signUp } from "./sign-up";
 
 const words = consoleWords.en;
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const tabOf = (page: Page, name: string) => page.getByRole("tab", { name, exact: true });
 
 async function passWorkqueue(page: Page, addition: string) {
   await preferPlainEditor(page);
@@ -35,6 +37,7 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
 }) => {
   await passWorkqueue(page, 'console.log("my own queue");');
   await page.goto("/en/labs/cluster?mission=deploy&seed=1");
+  await tabOf(page, words.tabs.cluster).click();
   await page.getByRole("radio", { name: "Work queue: Mine" }).check();
   // From here on, time passes only when a command needs it.
   await button(page, words.clock.pause).click();
@@ -88,7 +91,8 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
     await input.fill(line);
     await input.press("Enter");
   }
-  await expect(page.getByText(words.missions.passed)).toBeVisible();
+  await expect(page.getByText(words.missions.passed)).toBeInViewport();
+  await expect(page.getByRole("region", { name: words.missions.debrief })).toBeInViewport();
   const screen = page.locator(".xterm-rows");
   await screen.scrollIntoViewIfNeeded();
   await expect(screen).toContainText("my own queue");
@@ -103,12 +107,13 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await button(page, words.verification.again).click();
   await expect(page.getByText(words.verification.passed)).toBeVisible();
 
+  await tabOf(page, words.tabs.cluster).click();
+  await expect(page.locator("[data-box=node]")).toContainText(/guestbook-\w+-\w+/);
   await page.getByRole("radio", { name: /^RBAC/ }).check();
   await button(page, words.sources.mistake).click();
   await button(page, words.part.demo).click();
   await screen.scrollIntoViewIfNeeded();
   await expect(screen).toContainText(/--as=alice\s*yes/);
-  await expect(button(page, "1. Deploy and expose Verified")).toBeVisible();
 
   await input.fill("half a line");
   await input.press("ArrowUp");
@@ -116,13 +121,98 @@ test("a passed lab runs in the cluster, which completes a mission that the serve
   await input.press("ControlOrMeta+z");
   await expect(input).toHaveValue("half a line");
 
-  await page.getByRole("tab", { name: words.files.title }).click();
+  await tabOf(page, words.tabs.files).click();
   const manifest = page.getByRole("textbox", { name: "guestbook.yaml" });
   await manifest.fill("# mine");
   await button(page, words.files.restore).click();
   await expect(manifest).toHaveValue(/kind: Deployment/);
   await manifest.press("ControlOrMeta+z");
   await expect(manifest).toHaveValue("# mine");
+
+  await page.getByRole("link", { name: words.missions.all }).click();
+  const card = page.getByRole("listitem").filter({ hasText: "Deploy and expose" });
+  await expect(card).toContainText(missionWords.verified);
+  await expect(page.getByRole("progressbar")).toHaveAttribute("aria-valuetext", /^1 of/);
+  await expectAccessibleInBothThemes(page);
+});
+
+test("a mission shows only symptoms, and its terminal has the usual keys", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const fetched: string[] = [];
+  page.on("request", (request) => fetched.push(request.url()));
+  await page.goto("/en/labs/cluster?mission=lost-node&seed=1");
+  await expect(page.getByRole("timer")).toHaveText(/\d:\d\d/);
+  await button(page, words.clock.pause).click();
+  const input = page.getByRole("textbox", { name: words.terminal.input });
+  const screen = page.locator(".xterm-rows");
+  const { keyboard } = page;
+
+  await test.step("the fault, the hints and the solution are hidden", async () => {
+    await tabOf(page, words.tabs.cluster).click();
+    await expect(page.getByText(words.drawing.onlySymptoms)).toBeVisible();
+    await expect(page.getByRole("main")).not.toContainText(words.faults.states["power-off"]);
+    expect(fetched.filter((url) => /(hints|answer)\.json/.test(url))).toEqual([]);
+    await tabOf(page, words.tabs.mission).click();
+    await button(page, words.missions.hint).click();
+    await expect(page.getByRole("tabpanel").getByRole("heading")).toHaveCount(1);
+  });
+
+  await test.step("the terminal is large, and can be enlarged", async () => {
+    await expect.poll(() => screen.locator("> div").count()).toBeGreaterThanOrEqual(25);
+    await button(page, words.enlarge).click();
+    await expect.poll(async () => (await screen.boundingBox())?.width).toBeGreaterThan(1300);
+    await expect(page.getByRole("list", { name: words.missions.goals })).toBeInViewport({
+      ratio: 1,
+    });
+    await button(page, words.enlarge).click();
+  });
+
+  await test.step("pasted lines wait for Enter, and quotes may span lines", async () => {
+    await page.evaluate(
+      "navigator.clipboard.writeText(`echo 'one\\ntwo' | wc -l\\necho marker\\n`)",
+    );
+    await input.press("ControlOrMeta+v");
+    await expect(input).toHaveValue("echo 'one\ntwo' | wc -l\necho marker");
+    await keyboard.press("Enter");
+    await expect(screen).toContainText(/wc -l\s*2\s*\$ echo marker\s*marker/);
+  });
+
+  await test.step("Ctrl+C copies a selection, and otherwise interrupts", async () => {
+    const row = (await screen
+      .locator("> div")
+      .filter({ hasText: /^marker/ })
+      .boundingBox())!;
+    await page.mouse.dblclick(row.x + 15, row.y + row.height / 2);
+    await keyboard.press("ControlOrMeta+c");
+    await keyboard.type("echo ");
+    await keyboard.press("ControlOrMeta+v");
+    await expect(input).toHaveValue("echo marker");
+    await keyboard.press("Control+c");
+    await expect(screen).toContainText("$ echo marker^C");
+    await expect(input).toHaveValue("");
+  });
+
+  await test.step("readline keys edit the line", async () => {
+    await keyboard.type("get nodes");
+    for (const key of ["Control+a", "Control+k", "k", "Space", "Control+y", "Control+l"])
+      await keyboard.press(key);
+    await expect(input).toHaveValue("k get nodes");
+    await expect(screen).not.toContainText("marker");
+  });
+
+  await test.step("the solution can be run, and another variant has a new seed", async () => {
+    await button(page, words.missions.solution).click();
+    await button(page, words.missions.play).click();
+    await button(page, words.clock.run).click();
+    await expect(page.getByText(words.missions.replayed)).toBeInViewport();
+    await button(page, words.missions.variant).click();
+    await expect(page).toHaveURL(/mission=lost-node&seed=(?!1$)\d+$/);
+    await expect(button(page, words.missions.hint)).toBeVisible();
+  });
 });
 
 test("a manifest survives another tab, a reload and a full storage", async ({ page, context }) => {
@@ -132,7 +222,7 @@ test("a manifest survives another tab, a reload and a full storage", async ({ pa
     // The clock shows that the page is hydrated.
     await expect(tab.getByRole("timer")).toHaveText(/\d:\d\d/);
     await button(tab, words.clock.pause).click();
-    await tab.getByRole("tab", { name: words.files.title }).click();
+    await tab.getByRole("tab", { name: words.tabs.files }).click();
   }
   const choose = (tab: Page, name: string) =>
     tab.getByRole("combobox", { name: words.files.file, exact: true }).selectOption(name);

@@ -155,6 +155,7 @@ test("a guest works through the static course, and carries the work into an acco
   await test.step("a mission is completed with the student's own work queue", async () => {
     const words = consoleWords.en;
     await page.goto(`${site}en/labs/cluster/?mission=deploy&seed=1`);
+    await page.getByRole("tab", { name: words.tabs.cluster }).click();
     await page.getByRole("radio", { name: "Work queue: Mine" }).check();
     await button(page, words.clock.pause).click();
     await expect(page.getByRole("timer")).toHaveText(/\d:\d\d/);
@@ -173,6 +174,12 @@ test("a guest works through the static course, and carries the work into an acco
     await page.waitForFunction(() =>
       localStorage.getItem("/course/:reconcile-reader")?.includes('/deploy"'),
     );
+  });
+
+  await test.step("a lesson's try-it runs", async () => {
+    await page.goto(`${site}en/learn/capstone/`);
+    await page.locator("[data-command^='kubectl apply']").click();
+    await expect(page.locator(".xterm-rows")).toContainText("guestbook created");
   });
 
   await test.step("the progress page saves all work as one file", async () => {

@@ -5,6 +5,7 @@ import { codeLanguages, isCodeLanguage } from "@/lib/content/schema/code";
 import type { Locale } from "@/lib/i18n/locales";
 import { mdxComponents } from "@/lib/ui/mdx/components";
 import prose from "@/lib/ui/mdx/prose.module.css";
+import { TextTryIt } from "../_try-it/try-it";
 import { TextFigure } from "./text-figure";
 
 export interface MdxTextProps {
@@ -51,6 +52,11 @@ export async function MdxText({ text, locale, belowHeading = () => null }: MdxTe
       <TextFigure name={name} caption={caption} locale={locale}>
         {alternative}
       </TextFigure>
+    ),
+    cluster: (mission, inside) => (
+      <TextTryIt id={mission} locale={locale}>
+        {inside}
+      </TextTryIt>
     ),
     belowHeading,
   });

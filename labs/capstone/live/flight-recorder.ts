@@ -52,8 +52,8 @@ export class FlightRecorder {
   }
 
   /** @param order all processes; those without events get no lane */
-  trace(seed: number, order: readonly string[]): Trace {
-    const kept = [...this.#events.values()].slice(-keptEvents);
+  trace(seed: number, order: readonly string[], isShown = (_event: TraceEvent) => true): Trace {
+    const kept = [...this.#events.values()].filter(isShown).slice(-keptEvents);
     const ids = new Map(kept.map(({ id }, index) => [id, index]));
     const active = new Set(kept.map(({ process }) => process));
     const events = kept.map((event, id) => ({ ...event, id, cause: ids.get(event.cause) ?? -1 }));

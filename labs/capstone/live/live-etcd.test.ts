@@ -94,4 +94,8 @@ it("doesn't draw a crashed scheduler as the leader", async () => {
     snapshotOf(session.live).processes.filter(({ name, leads }) => leads && /^sched/.test(name));
   await session.play([`fault stop ${leaders()[0]!.name}`]);
   expect(leaders()).toEqual([]);
+  await session.play(["fault heal"]);
+  expect(leaders()).toEqual([]);
+  await session.play(["sleep 25"]);
+  expect(leaders()).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 import type { Lease, Node, Pod, RaftRole } from "@reconcile/api";
+import { microTime } from "@/labs/leader-lease/solution/micro_time";
 import { isReady } from "@/labs/world/controllers/pod-state";
 import { nodeStatusText, podStatusText } from "@/labs/world/printers/status";
 import type { ActiveFault } from "./faults";
@@ -31,6 +32,8 @@ export interface ShownMember {
 /** What the drawing shows. Its size doesn't grow with the cluster. */
 export interface Snapshot {
   readonly now: number;
+  /** In a mission that hides its faults, the state of the processes is left out. */
+  readonly showsOnlySymptoms?: true;
   readonly processes: readonly {
     readonly name: string;
     readonly running: boolean;
@@ -80,9 +83,16 @@ function shownMember(cluster: LiveCluster["cluster"], name: string): ShownMember
 export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveCluster): Snapshot {
   const pods = stored.map("pods", podSummary);
   const nodes = new Map(stored.map("nodes", nodeSummary));
-  const leaders = stored
-    .list<Lease>("coordination.k8s.io/leases/kube-system")
-    .map(({ spec }) => spec?.holderIdentity?.split("_")[0]);
+  const leases = stored.list<Lease>("coordination.k8s.io/leases/kube-system");
+  // A lease outlives its holder, and a restarted process is a new candidate.
+  const leads = (name: string) => {
+    const crash = recorder.journals.get(name)?.findLast(({ text }) => text === "crash");
+    return leases.some(
+      ({ spec }) =>
+        spec?.holderIdentity?.startsWith(`${name}_`) &&
+        (!crash || Date.parse(spec.renewTime ?? "") > Date.parse(microTime(crash.time))),
+    );
+  };
   const groupOn = (node: string): PodGroup => {
     const here = pods.filter((pod) => pod.node === node);
     return { pods: here.slice(0, shownPods).map((pod) => pod.shown), count: here.length };
@@ -94,8 +104,7 @@ export function snapshotOf({ sim, cluster, stored, faults, recorder }: LiveClust
       .map((name) => ({
         name,
         running: cluster.process(name).running,
-        // A lease outlives its holder.
-        leads: cluster.process(name).running && leaders.includes(name),
+        leads: cluster.process(name).running && leads(name),
       })),
     etcdMembers:
       cluster.etcdMembers.length > 1

@@ -3,6 +3,7 @@ import { replaceBuiltins } from "@/lib/grader/harness/builtins";
 import { installConsole } from "@/lib/grader/harness/console";
 import { printInline } from "@/lib/grader/harness/print";
 import type { Kit } from "../linker/kit";
+import { hidesFaults, revealsCause, symptomsOf } from "../missions/symptoms";
 import type { Answer, Request } from "./protocol";
 import { RecordedSession } from "./recording";
 import type { Session } from "./session";
@@ -15,6 +16,7 @@ let kit: Kit;
 let recorded: RecordedSession;
 let session: Session;
 let hasSentRecording = false;
+let hasHiddenFaults = false;
 let shown: { readonly snapshot: Snapshot; readonly staleAt: number } | undefined;
 let knownFiles = new Map<string, string>();
 
@@ -47,6 +49,8 @@ self.addEventListener("unhandledrejection", (event) => {
   log(["Uncaught (in promise)", event.reason]);
 });
 
+const showsOnlySymptoms = () => hasHiddenFaults && session.attempt?.grade.verdict !== "passed";
+
 /** A snapshot of a large cluster is expensive, so taking them gets at most a tenth of the time. */
 function currentSnapshot(): Snapshot {
   const start = performance.now();
@@ -55,7 +59,20 @@ function currentSnapshot(): Snapshot {
       snapshot: snapshotOf(session.live),
       staleAt: start + 10 * (performance.now() - start),
     };
-  return { ...shown.snapshot, now: session.live.sim.now };
+  const snapshot = { ...shown.snapshot, now: session.live.sim.now };
+  return showsOnlySymptoms() ? symptomsOf(snapshot) : snapshot;
+}
+
+function currentTrace(): Answer {
+  const { recorder, sim, cluster } = session.live;
+  const start = sim.now - (session.attempt?.elapsed ?? 0);
+  return {
+    trace: recorder.trace(
+      sim.seed,
+      ["kubectl", ...cluster.processes],
+      (event) => !showsOnlySymptoms() || !revealsCause(event, start),
+    ),
+  };
 }
 
 async function tick(ms: number): Promise<Answer> {
@@ -88,6 +105,7 @@ async function answer(request: Request): Promise<Answer | void> {
       const { scene, locale, lineup, own } = request;
       recorded = new RecordedSession({ ...scene, kit, drain }, { ...scene, locale, lineup }, own);
       session = recorded.session;
+      hasHiddenFaults = scene.mission !== undefined && hidesFaults(scene.mission);
       knownFiles = new Map(session.shell.files);
       return;
     }
@@ -103,12 +121,7 @@ async function answer(request: Request): Promise<Answer | void> {
     case "complete":
       return { completions: session.shell.complete(request.line) };
     case "trace":
-      return {
-        trace: session.live.recorder.trace(session.live.sim.seed, [
-          "kubectl",
-          ...session.live.cluster.processes,
-        ]),
-      };
+      return currentTrace();
     case "save":
       for (const [name, text] of Object.entries(request.files)) knownFiles.set(name, text);
       return recorded.apply(request);

@@ -1,16 +1,13 @@
 import { answerFor, type Variant } from "@/lib/contract/mission-variant";
-import type { MissionAnswer } from "@/lib/contract/mission";
+import { isWatch, readingTime, type MissionAnswer } from "@/lib/contract/mission";
 import { Session, type SessionOptions } from "../live/session";
 import type { Attempt } from "./attempt";
 
-/** In virtual ms: how long a watch may run, how long any other command, and how long a reader takes between two commands. */
+/** In virtual ms: how long a watch may run, and how long any other command. */
 const watchTime = 10_000;
 const longestCommand = 600_000;
-const readingTime = 2_000;
 /** After the solution's last command, the cluster has this long to reach the goals. */
 const recoveryTime = 120_000;
-
-const isWatch = (line: string) => /\s(-w|--watch\S*|--follow)(\s|$)|\slogs\s(.*\s)?-f\b/.test(line);
 
 /** Plays a mission without a person, as fast as the computer can. */
 export class Player {

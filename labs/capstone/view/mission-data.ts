@@ -4,9 +4,11 @@ import type { Locale } from "@/lib/i18n/locales";
 
 export const missionPartNames = ["mission", "hints", "answer"] as const;
 
-export interface LinkedMission extends MissionListing {
+export interface MissionUrls {
   readonly urls: Readonly<Record<keyof MissionParts, string>>;
 }
+
+export interface LinkedMission extends MissionListing, MissionUrls {}
 
 /** @param siteUrl call this while the server renders a page, so that a static site gets the files */
 export function linkMission(
@@ -23,7 +25,7 @@ export function linkMission(
 
 /** Rejects with the server's explanation, if it gave one. */
 export async function fetchMissionPart<P extends keyof MissionParts>(
-  { urls }: LinkedMission,
+  { urls }: MissionUrls,
   part: P,
 ): Promise<MissionParts[P]> {
   const response = await fetch(urls[part]);

@@ -13,7 +13,7 @@ export function missionMarkup(markup: Markup, locale: Locale): ReactNode {
     if (Tag === "code") return <Code key={i}>{children}</Code>;
     if (Tag === "pre")
       return (
-        <pre key={i} translate="no" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
+        <pre key={i} translate="no">
           {children}
         </pre>
       );

@@ -29,6 +29,8 @@ export const codeBlocks: RehypeShikiCoreOptions = {
         const { title, firstLine } = meta(this.options.meta);
         node.properties = {
           "data-language": this.options.lang,
+          // A try-it makes Run buttons from it.
+          ...(this.options.lang === "bash" && { "data-source": this.source }),
           ...(title === null ? {} : { "data-title": title }),
           ...(firstLine === null ? {} : { "data-numbered": String(firstLine) }),
         };

@@ -3,7 +3,7 @@ import type { LabManifest } from "@/lib/contract/lab";
 import type { MissionListing } from "@/lib/contract/mission";
 import { milestoneMinutes, stageName } from "@/lib/contract/stages";
 import type { Locale } from "@/lib/i18n/locales";
-import type { Course, CourseLab, CourseLesson, CourseManifest } from "../types";
+import type { Course, CourseLab, CourseLesson, CourseManifest, CourseMission } from "../types";
 import { trackFor } from "./tracks";
 
 /** What the course map needs of a lesson's front matter. */
@@ -114,3 +114,7 @@ export function readyLessons(course: Course): CourseLesson[] {
 export function lessonsById(course: Course, ids: readonly string[]): CourseLesson[] {
   return readyLessons(course).filter(({ id }) => ids.includes(id));
 }
+
+/** The course's missions, in the order of its lessons. */
+export const missionsOf = (course: Course): CourseMission[] =>
+  readyLessons(course).flatMap(({ missions }) => missions);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { answerFor, variantOf } from "@/lib/contract/mission-variant";
-import { commandsIn } from "@/lib/contract/mission";
+import { commandsIn, isUnfinished } from "@/lib/contract/mission";
 import { missionFiles, tryItElement, tryItFiles } from "@/scripts/commands/new/mission-files";
 import { formatIssue } from "../check/issue";
 import { memoryFiles } from "../files/files";
@@ -116,5 +116,7 @@ describe("a try-it", () => {
   it("has commands that may span lines", () => {
     const block = "# don't run this\nkubectl get \\\n  pods # it's short\n\necho 'a\nb' > f";
     expect(commandsIn(block)).toEqual(["kubectl get pods # it's short", "echo 'a\nb' > f"]);
+    expect(["echo 'a", 'echo "a\\"', "get \\"].filter((one) => !isUnfinished(one))).toEqual([]);
+    expect([block, 'echo "it\'s"', "echo it\\'s"].filter(isUnfinished)).toEqual([]);
   });
 });

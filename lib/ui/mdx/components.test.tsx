@@ -26,6 +26,7 @@ const context: MdxContext = {
       {alternative}
     </figure>
   ),
+  cluster: (_mission, text) => text,
   belowHeading: (id) => id === "old" && <p>stale</p>,
 };
 

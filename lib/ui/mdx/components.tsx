@@ -21,6 +21,8 @@ export interface MdxContext {
   /** Address of a link that names an id (`lesson:…`, `lab:…`), null when it leads nowhere yet; anything else is returned as it is. */
   readonly href: (written: string) => string | null;
   readonly figure: (name: string, caption: string, alternative: ReactNode) => ReactNode;
+  /** A try-it, around its text. */
+  readonly cluster: (mission: string, text: ReactNode) => ReactNode;
   /** What stands below a heading, such as a note that its section is out of date. */
   readonly belowHeading: (id: string) => ReactNode;
 }
@@ -113,7 +115,8 @@ export function mdxComponents(context: MdxContext): Readonly<Record<string, Comp
     },
     Figure: ({ name, caption, children }: { name: string; caption: string; children: ReactNode }) =>
       context.figure(name, caption, children),
-    Cluster: ({ children }: { children: ReactNode }) => children,
+    Cluster: ({ mission, children }: { mission: string; children: ReactNode }) =>
+      context.cluster(mission, children),
     Diagram: (props: Omit<DiagramProps, "label">) => <Diagram {...props} label={strings.diagram} />,
     Process,
     Store,

@@ -21,6 +21,7 @@ export interface HeaderText {
   mainNavigation: string;
   course: string;
   cluster: string;
+  missions: string;
   progress: string;
   otherLanguage: string;
   signIn: string;
@@ -41,10 +42,11 @@ export interface HeaderProps {
   /** The menu of whoever is signed in: `AccountMenu`, with what the app knows of them. */
   account: ReactNode;
   search: ReactNode;
+  hasMissions: boolean;
 }
 
-/** The top of every page. Everything in it is visible at any width; only the theme and the account open a panel. */
-export function Header({ locale, text, hasCluster, account, search }: HeaderProps) {
+/** The top of every page. A narrow screen omits the link to the missions, which the cluster page has too. */
+export function Header({ locale, text, hasCluster, hasMissions, account, search }: HeaderProps) {
   const root = `/${locale}`;
   const cluster = `${root}/labs/cluster`;
   return (
@@ -66,6 +68,11 @@ export function Header({ locale, text, hasCluster, account, search }: HeaderProp
           {hasCluster && (
             <NavLink href={cluster} className={styles.link}>
               {text.cluster}
+            </NavLink>
+          )}
+          {hasMissions && (
+            <NavLink href={`${root}/missions`} className={classNames(styles.link, styles.optional)}>
+              {text.missions}
             </NavLink>
           )}
           <NavLink href={`${root}/progress`} className={styles.link}>

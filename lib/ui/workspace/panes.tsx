@@ -2,10 +2,11 @@
 import { useTranslations } from "next-intl";
 import { createContext, type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { Group, Panel, Separator, useDefaultLayout, useGroupRef } from "react-resizable-panels";
+import { Panel } from "react-resizable-panels";
 import { Tabs } from "@/lib/ui/primitives/tabs";
 import { type PaneName, paneNames, useWorkspace } from "./context";
 import styles from "./panes.module.css";
+import { Divider, RememberedGroup } from "./remembered-group";
 import { type Layout, useLayout } from "./use-layout";
 
 export type PaneContents = Readonly<Record<PaneName, ReactNode>>;
@@ -94,7 +95,7 @@ function Columns({ instructions, editor, results }: PaneContents) {
   const t = useTranslations("workspace.pane");
   const { hasResults } = useWorkspace();
   return (
-    <Remembered
+    <RememberedGroup
       id={hasResults ? "wide" : "wide.code"}
       group="columns"
       sizes={hasResults ? { instructions: 22, editor: 54.5, results: 23.5 } : codeFirst}
@@ -102,19 +103,19 @@ function Columns({ instructions, editor, results }: PaneContents) {
       <Panel id="instructions" minSize="16rem" className={styles.pane}>
         {instructions}
       </Panel>
-      <Separator aria-label={t("resizeLeft")} className={styles.upright} />
+      <Divider label={t("resizeLeft")} />
       <Panel id="editor" minSize="20rem" className={styles.pane}>
         {editor}
       </Panel>
       {hasResults && (
         <>
-          <Separator aria-label={t("resizeRight")} className={styles.upright} />
+          <Divider label={t("resizeRight")} />
           <Panel id="results" minSize="16rem" className={styles.pane}>
             {results}
           </Panel>
         </>
       )}
-    </Remembered>
+    </RememberedGroup>
   );
 }
 
@@ -122,71 +123,14 @@ function Columns({ instructions, editor, results }: PaneContents) {
 function Side({ instructions, editor }: PaneContents) {
   const t = useTranslations("workspace.pane");
   return (
-    <Remembered id="side" sizes={{ instructions: 31, editor: 69 }}>
+    <RememberedGroup id="side" sizes={{ instructions: 31, editor: 69 }}>
       <Panel id="instructions" minSize="20rem" className={styles.pane}>
         {instructions}
       </Panel>
-      <Separator aria-label={t("resizeLeft")} className={styles.upright} />
+      <Divider label={t("resizeLeft")} />
       <Panel id="editor" minSize="20rem" className={styles.pane}>
         {editor}
       </Panel>
-    </Remembered>
+    </RememberedGroup>
   );
-}
-
-/**
- * A group of panes whose sizes come back at the next visit. Where panes come and go, `id` names the arrangement and `group` stays; `sizes` are the
- * shares that each arrangement begins with.
- */
-function Remembered({
-  id,
-  group = id,
-  sizes,
-  children,
-}: {
-  id: string;
-  group?: string;
-  sizes: Readonly<Record<string, number>>;
-  children: ReactNode;
-}) {
-  const [storage] = useState(quietStorage);
-  const { defaultLayout, onLayoutChanged } = useDefaultLayout({
-    id: `reconcile.workspace.${id}`,
-    storage,
-    onlySaveAfterUserInteractions: true,
-  });
-  const panels = useGroupRef();
-  const wanted = defaultLayout ?? sizes;
-  const arranged = useRef(id);
-  useLayoutEffect(() => {
-    if (arranged.current === id) return;
-    arranged.current = id;
-    // The group knows its new pane with the next frame.
-    requestAnimationFrame(() => panels.current?.setLayout(wanted));
-  }, [id, wanted, panels]);
-  return (
-    <Group
-      id={group}
-      groupRef={panels}
-      defaultLayout={wanted}
-      onLayoutChanged={onLayoutChanged}
-      className={styles.group}
-    >
-      {children}
-    </Group>
-  );
-}
-
-/** localStorage where the browser allows it; where not, sizes last as long as the page. */
-function quietStorage(): Pick<Storage, "getItem" | "setItem"> {
-  try {
-    localStorage.getItem("reconcile");
-    return localStorage;
-  } catch {
-    const kept = new Map<string, string>();
-    return {
-      getItem: (key) => kept.get(key) ?? null,
-      setItem: (key, value) => void kept.set(key, value),
-    };
-  }
 }

@@ -1,41 +1,42 @@
 "use client";
 import { useState } from "react";
 import { ClusterConsole } from "@/labs/capstone/view/console/console";
-import { capstone } from "@/labs/capstone/view/console/words";
 import type { LinkedMission } from "@/labs/capstone/view/mission-data";
-import { copyText } from "@/lib/browser/copy-text";
+import type { Track } from "@/lib/contract/track";
 import type { Locale } from "@/lib/i18n/locales";
+import { useChosenTrack } from "@/lib/progress/client/chosen-track";
 import { useReader } from "@/lib/progress/client/use-reader";
+import { nextStep } from "../../missions/next-mission";
 import { createServices, type ClusterUrls } from "./services.client";
 import { createSourceServices, type SourceSetup } from "./source.client";
 
-export function OwnCluster({
-  locale,
-  urls,
-  missions,
-  source: setup,
-}: {
+interface Props {
   readonly locale: Locale;
   readonly urls: ClusterUrls;
   readonly source: SourceSetup;
   readonly missions: readonly LinkedMission[];
-}) {
+  readonly tracks: readonly Track[];
+  readonly hasLesson: boolean;
+}
+
+export function OwnCluster({ locale, urls, missions, tracks, hasLesson, source: setup }: Props) {
   const [services] = useState(() => createServices(urls));
   const [source] = useState(() => createSourceServices(urls, setup, locale));
-  const prefix = `${capstone.lab}/`;
-  const { stages, verified } = useReader();
-  const done = stages
-    .filter((stage) => stage.startsWith(prefix))
-    .map((stage) => stage.slice(prefix.length));
+  const chosen = useChosenTrack();
+  const reader = {
+    locale,
+    missions: missions.map(({ id, title }) => ({ id, title: title[locale] })),
+    track: tracks.find(({ id }) => id === chosen),
+    progress: useReader(),
+  };
   return (
     <ClusterConsole
       locale={locale}
       services={services}
       missions={missions}
       source={source}
-      done={done}
-      verified={verified}
-      copy={copyText}
+      hasLesson={hasLesson}
+      nextAfter={(mission) => nextStep(reader, mission)}
     />
   );
 }

@@ -1,22 +1,18 @@
 import type { Metadata } from "next";
 import { setRequestLocale } from "next-intl/server";
 import { notFound } from "next/navigation";
-import { consoleWords } from "@/labs/capstone/view/console/words";
+import { capstone, consoleWords } from "@/labs/capstone/view/console/words";
 import { linkMission } from "@/labs/capstone/view/mission-data";
 import { swappableParts } from "@/labs/capstone/view/missions";
 import { siteUrl } from "@/lib/browser/site-url";
-import { getMissions } from "@/lib/content";
-import {
-  clusterAssetsUrl,
-  readSandboxIndex,
-  sandboxUrls,
-} from "@/lib/grader/browser/assets.server";
+import { getCourse, getMissions, readyLessons } from "@/lib/content";
 import { isLocale } from "@/lib/i18n/locales";
 import { allLabs } from "@/lib/site/labs";
 import { mainId } from "@/lib/ui/shell/skip-link";
 import { editorSetup, solutionUrl } from "../[lab]/editor-setup.server";
 import { OwnCluster } from "./cluster.client";
 import { hasCluster } from "./listing";
+import { clusterUrls } from "./urls.server";
 
 interface Props {
   readonly params: Promise<{ locale: string }>;
@@ -36,13 +32,10 @@ export default async function ClusterPage({ params }: Props) {
   const missions = (await getMissions())
     .filter(({ kind }) => kind === "mission")
     .map((listing) => linkMission(listing, locale, siteUrl));
+  const course = await getCourse(locale);
+  const hasLesson = readyLessons(course).some(({ id }) => id === capstone.lesson);
   setRequestLocale(locale);
-  const [sandbox, assets, editor, labs] = await Promise.all([
-    readSandboxIndex(),
-    clusterAssetsUrl(),
-    editorSetup(locale),
-    allLabs(),
-  ]);
+  const [urls, editor, labs] = await Promise.all([clusterUrls(), editorSetup(locale), allLabs()]);
   const references = labs
     .filter(({ id }) => swappableParts.some(({ lab }) => lab === id))
     .map(({ id }) => [id, solutionUrl(locale, id)]);
@@ -52,7 +45,9 @@ export default async function ClusterPage({ params }: Props) {
         locale={locale}
         missions={missions}
         source={{ editor, references: Object.fromEntries(references) }}
-        urls={{ ...sandboxUrls(sandbox), assets }}
+        urls={urls}
+        tracks={course.tracks}
+        hasLesson={hasLesson}
       />
     </main>
   );

@@ -4,13 +4,14 @@ import type { Lesson } from "@/lib/content";
 import { messages } from "@/lib/i18n/messages";
 import { ReportLink } from "@/lib/ui/primitives/report-link";
 import styles from "@/lib/ui/lesson/lesson.module.css";
+import { LessonMissions } from "../../missions/mission-list";
 import { LessonLabs } from "./lesson-labs";
 import { LessonPager } from "./lesson-pager";
 import { LessonQuiz } from "./lesson-quiz";
 import type { Place } from "./place-in-course";
 import { LessonRead } from "./lesson-read.client";
 
-/** What follows the text: the quiz, the mark that it was read, the lab, the sources, and the way on. */
+/** What follows the text: the quiz, the mark that it was read, the lab, the missions, the sources, and the way on. */
 export async function LessonEnd({
   lesson,
   place,
@@ -46,6 +47,7 @@ export async function LessonEnd({
           strings={{ mark: t("read.mark"), done: t("read.done"), failed: t("read.failed") }}
         />
         <LessonLabs locale={locale} lesson={lesson.id} labs={place.labs} closing />
+        {place.missions.length > 0 && <LessonMissions locale={locale} missions={place.missions} />}
       </div>
       {lesson.sources.length > 0 && (
         <section className={styles.sources}>

@@ -4,6 +4,7 @@ import {
   type Course,
   type CourseLab,
   type CourseLesson,
+  type CourseMission,
 } from "@/lib/content";
 import { placesInTracks, type TrackPlace } from "../../_tracks/places";
 
@@ -11,6 +12,7 @@ import { placesInTracks, type TrackPlace } from "../../_tracks/places";
 export interface Place {
   readonly module: { readonly id: string; readonly number: number; readonly title: string } | null;
   readonly labs: readonly CourseLab[];
+  readonly missions: readonly CourseMission[];
   readonly assumes: readonly CourseLesson[];
   readonly inTracks: readonly TrackPlace[];
   readonly previous: CourseLesson | null;
@@ -26,6 +28,7 @@ export function placeInCourse(course: Course, lesson: string): Place {
   return {
     module: inModule ? { id: inModule.id, number: inModule.number, title: inModule.title } : null,
     labs: inModule?.lessons.find(({ id }) => id === lesson)?.labs ?? [],
+    missions: ready[at]?.missions ?? [],
     assumes: lessonsById(course, ready[at]?.assumes ?? []),
     inTracks: placesInTracks(course.tracks, "lesson", lesson),
     previous: (at > 0 && ready[at - 1]) || null,

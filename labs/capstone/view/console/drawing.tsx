@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
 import { classNames } from "@/lib/ui/primitives/class-names";
 import { Icon } from "@/lib/ui/primitives/icon";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
 import type { PodGroup } from "../../live/snapshot";
 import { homeOf, swappableParts, type SwappablePart } from "../../live/swappable-parts";
 import styles from "./drawing.module.css";
@@ -16,7 +17,8 @@ const podIcons = { ready: Check, starting: Ellipsis, failing: X, ending: Minus }
 
 interface Props extends PanelProps {
   readonly selected: string | undefined;
-  readonly onSelect: (lab: string) => void;
+  /** Absent if the parts can't be switched. They are then all drawn alike. */
+  readonly onSelect?: ((lab: string) => void) | undefined;
 }
 
 /** The control plane, with each part in the process that runs it, and the nodes with their pods. */
@@ -30,6 +32,7 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
     unscheduled,
     totals,
     hollowNodes = 0,
+    showsOnlySymptoms,
   } = status?.snapshot ?? {};
   const troubleOf = (name: string) =>
     faults
@@ -40,7 +43,9 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
 
   function box(id: SwappablePart["box"], title: string = id, children?: ReactNode) {
     const here = processes.filter(({ name }) => homeOf(name) === id);
-    const inTitle = here.filter(({ name }) => !etcdMembers.some((one) => one.name === name));
+    const inTitle = showsOnlySymptoms
+      ? []
+      : here.filter(({ name }) => !etcdMembers.some((one) => one.name === name));
     return (
       <div
         className={styles.box}
@@ -67,6 +72,12 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
             .filter((part) => part.box === id)
             .map(({ lab, name }) => {
               const source = sources[lab] ?? "reference";
+              if (!onSelect)
+                return (
+                  <span key={lab} className={styles.part}>
+                    {name[locale]}
+                  </span>
+                );
               return (
                 <label key={lab} className={styles.part} data-source={source}>
                   <input
@@ -103,16 +114,17 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
     <section aria-labelledby="cluster-drawing">
       <div className={styles.legend}>
         <h2 id="cluster-drawing">{words.title}</h2>
-        {allSources.map((source) => (
-          <span key={source} data-source={source}>
-            <Icon of={sourceIcons[source]} size={13} /> {names[source]}
-          </span>
-        ))}
+        {onSelect &&
+          allSources.map((source) => (
+            <span key={source} data-source={source}>
+              <Icon of={sourceIcons[source]} size={13} /> {names[source]}
+            </span>
+          ))}
       </div>
       <div
         translate="no"
         className={classNames("notranslate", styles.plane)}
-        role="radiogroup"
+        role={onSelect ? "radiogroup" : "group"}
         aria-labelledby="cluster-drawing"
       >
         {box("controller-manager")}
@@ -166,7 +178,8 @@ export function Drawing({ state: { status, sources }, locale, selected, onSelect
         )}
         <div className={styles.extras}>
           {box("library", words.library)}
-          {box("cluster-autoscaler")}
+          {processes.some(({ name }) => homeOf(name) === "cluster-autoscaler") &&
+            box("cluster-autoscaler")}
         </div>
       </div>
     </section>
@@ -178,14 +191,9 @@ function Pods({ pods, count, children }: PodGroup & { readonly children: ReactNo
     <div className={styles.pods}>
       {children}
       {pods.map(({ name, status, state }, i) => (
-        <span
-          key={i}
-          role="img"
-          title={`${name}: ${status}`}
-          aria-label={`${name}: ${status}`}
-          data-state={state}
-        >
+        <span key={i} data-state={state}>
           <Icon of={podIcons[state]} size={12} />
+          {name} {state === "ready" ? <VisuallyHidden>{status}</VisuallyHidden> : <b>{status}</b>}
         </span>
       ))}
       {count > pods.length && `+${count - pods.length}`}

@@ -20,7 +20,7 @@ export function FileText({
       className={styles.editor}
       aria-label={name}
       translate="no"
-      rows={12}
+      rows={20}
       wrap="off"
       spellCheck={false}
       autoCapitalize="off"

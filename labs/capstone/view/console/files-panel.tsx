@@ -55,7 +55,7 @@ export function FilesPanel({
         />
       )}
       <p className={styles.note}>
-        {!unsaved && words.saved}
+        {!unsaved && (store.keepsFiles ? words.saved : words.temporary)}
         {words.add}
       </p>
     </div>

@@ -37,7 +37,7 @@ export function ObjectEditor({
   }, [store, mac, text]);
 
   return (
-    <section ref={section} className={styles.card} aria-label={words.title(draft.name)}>
+    <section ref={section} className={styles.objectEditor} aria-label={words.title(draft.name)}>
       <strong>{words.title(draft.name)}</strong>
       {draft.problem && (
         <Notice tone="fail" role="alert" title={words.refused}>

@@ -8,13 +8,14 @@ const minColumns = 80;
 export async function openScreen(element: HTMLElement, label: string) {
   const token = (name: string) => getComputedStyle(element).getPropertyValue(name).trim();
   const fontFamily = token("--font-mono");
+  const fontSize = parseFloat(getComputedStyle(element).fontSize);
   // xterm measures a character once, so the font has to be there first.
-  await document.fonts.load(`12px ${fontFamily}`).catch(() => undefined);
+  await document.fonts.load(`${fontSize}px ${fontFamily}`).catch(() => undefined);
   Terminal.strings.promptLabel = label;
   const terminal = new Terminal({
     fontFamily,
-    fontSize: 12,
-    lineHeight: 1.2,
+    fontSize,
+    lineHeight: 1.1,
     convertEol: true,
     disableStdin: true,
     screenReaderMode: true,
@@ -23,7 +24,7 @@ export async function openScreen(element: HTMLElement, label: string) {
   });
   const fit = new FitAddon();
   terminal.loadAddon(fit);
-  // All other keys keep their meaning in the browser: Tab moves on, and Ctrl+C copies.
+  // All other keys belong to the browser or the command line.
   terminal.attachCustomKeyEventHandler((event) => {
     const lines = { ArrowUp: -1, ArrowDown: 1, PageUp: -terminal.rows, PageDown: terminal.rows }[
       event.key

@@ -12,6 +12,7 @@ import { swappableParts } from "../../live/swappable-parts";
 import { startingFiles } from "../../missions/starting-files";
 import { isTooLong, submissionOf } from "../../missions/verification";
 import { manifests } from "../../shell/manifests";
+import { CommandQueue } from "./command-queue";
 import { changedFrom, freeBackupName, KeptFiles, type Files, type Unsaved } from "./kept-files";
 
 export interface Sandbox {
@@ -74,6 +75,9 @@ const tickPeriod = 150;
 
 /** The page's side of the cluster: it drives the clock, and keeps what survives a reset. */
 export class ConsoleStore {
+  /** The commands that the student has run, oldest first. */
+  readonly history: string[] = [];
+  readonly queue = new CommandQueue();
   #state: ConsoleState = {
     scene: { seed: 1, nodes: 3 },
     sources: {},
@@ -97,6 +101,8 @@ export class ConsoleStore {
   #sandbox: Sandbox | undefined;
   #recording: Recording | undefined;
   #wake = () => {};
+  /** The last command that the shell started. */
+  #running = "";
   #isUntouched = true;
   /** Scripts expect the original manifests, so edited ones are sent afterward. */
   #isPlayingScript = false;
@@ -109,6 +115,11 @@ export class ConsoleStore {
   }
 
   readonly state = () => this.#state;
+
+  /** Whether edited files outlast the attempt. */
+  get keepsFiles(): boolean {
+    return this.#missionFiles === undefined;
+  }
 
   readonly subscribe = (listener: () => void) => {
     this.#listeners.add(listener);
@@ -145,7 +156,10 @@ export class ConsoleStore {
     const variant = scene.mission && variantOf(scene.mission, scene.seed);
     const given = startingFiles(variant);
     const usesKeptFiles =
-      !variant || (variant.standardFiles && Object.keys(variant.files).length === 0);
+      !variant ||
+      (variant.kind === "mission" &&
+        variant.standardFiles &&
+        Object.keys(variant.files).length === 0);
     this.#missionFiles = usesKeptFiles ? undefined : given;
     this.#revisions = { own: {}, files: {} };
     this.#set({
@@ -202,6 +216,22 @@ export class ConsoleStore {
     void this.#call(request).then(() => this.#wake());
   }
 
+  /** Runs commands as if they were typed. While another one runs, they wait. */
+  run(lines: readonly string[]): void {
+    if (!this.#sandbox && !this.#state.failure) {
+      for (const line of lines) this.queue.add(line);
+      return;
+    }
+    for (const line of lines) if (line && line !== this.history.at(-1)) this.history.push(line);
+    this.send({ type: "run", lines, isFast: false });
+  }
+
+  /** Ctrl+C. @param typed the line that is abandoned */
+  interrupt(typed = ""): void {
+    this.queue.clear();
+    this.#interrupt(typed);
+  }
+
   saveFiles(changed: Files): void {
     if (this.#missionFiles) this.#missionFiles = { ...this.#missionFiles, ...changed };
     else this.#kept.save(changed);
@@ -243,6 +273,19 @@ export class ConsoleStore {
     this.#output([]);
   }
 
+  #interrupt(typed = ""): void {
+    this.#output([{ kind: typed ? "command" : "text", text: `${typed}^C\n` }]);
+    this.send({ type: "interrupt" });
+  }
+
+  #runQueued(status: Status, output: readonly Output[]): void {
+    this.#running = output.findLast(({ kind }) => kind === "command")?.text ?? this.#running;
+    const turn = this.queue.next(status, this.#running);
+    if (turn?.type === "run") this.run([turn.line]);
+    else if (turn?.type === "interrupt") this.#interrupt();
+    else if (turn) this.send(turn);
+  }
+
   #takeFiles(): void {
     const files = this.#missionFiles ?? this.#kept.read();
     const changed = changedFrom(this.#state.files, files);
@@ -275,6 +318,7 @@ export class ConsoleStore {
         else this.verify();
       }
       this.#output(output);
+      this.#runQueued(status, output);
       if (JSON.stringify(status) !== JSON.stringify(before)) this.#set({ status });
       if (!status.isUrgent)
         await new Promise<void>((resolve) =>

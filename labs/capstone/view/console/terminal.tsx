@@ -1,38 +1,32 @@
 import "@xterm/xterm/css/xterm.css";
 import type { Terminal as Xterm } from "@xterm/xterm";
-import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from "react";
+import { useEffect, useId, useRef, type ClipboardEvent } from "react";
 import { Button } from "@/lib/ui/primitives/button";
 import { classNames } from "@/lib/ui/primitives/class-names";
-import { isComposing } from "@/lib/ui/primitives/composing";
-import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
-import styles from "./console.module.css";
+import { ObjectEditor } from "./object-editor";
 import type { PanelProps } from "./store";
+import { styled } from "./styled-output";
+import styles from "./terminal.module.css";
+import { useCommandLine } from "./use-command-line";
 import { consoleWords } from "./words";
 
-const prefixes = { command: "\x1b[36m$ ", error: "\x1b[31m", text: "", remark: "\x1b[90m" };
-const styled = (kind: keyof typeof prefixes, text: string) => `${prefixes[kind]}${text}\x1b[0m`;
-
-function commonPrefix([first = "", ...others]: readonly string[]): string {
-  let length = 0;
-  while (length < first.length && others.every((other) => other[length] === first[length]))
-    length++;
-  return first.slice(0, length);
-}
-
-/** The command line is a native input, so that input methods, phone keyboards and screen readers work as usual. */
+/** xterm shows the output. The command line is a native field, so that input methods, phone keyboards and screen readers work as usual. */
 export function Terminal({
   store,
+  state: { status },
   locale,
-  isBusy,
-}: Omit<PanelProps, "state"> & { readonly isBusy: boolean }) {
+  takesFocus = false,
+}: PanelProps & { readonly takesFocus?: boolean }) {
   const words = consoleWords[locale].terminal;
   const screen = useRef<HTMLDivElement>(null);
-  const input = useRef<HTMLInputElement>(null);
   const xterm = useRef<Xterm>(undefined);
-  const history = useRef({ lines: [] as string[], at: 0, draft: "" });
-  const lastKey = useRef("");
-  const [line, setLine] = useState("");
-  const undo = useUndo(input, line, setLine);
+  const keysId = useId();
+  const { field, text, onChange, onKeyDown, insert } = useCommandLine(store, xterm);
+  const isBusy = Boolean(status?.isBusy && !status.isBooting);
+
+  useEffect(() => {
+    if (takesFocus) field.current?.focus({ preventScroll: true });
+  }, [takesFocus, field]);
 
   useEffect(() => {
     const element = screen.current;
@@ -42,7 +36,7 @@ export function Terminal({
     void opening.then(({ terminal }) => {
       if (listening.signal.aborted) return;
       xterm.current = terminal;
-      element.addEventListener("click", () => terminal.hasSelection() || input.current?.focus(), {
+      element.addEventListener("click", () => terminal.hasSelection() || field.current?.focus(), {
         signal: listening.signal,
       });
       store.attach((output) =>
@@ -61,108 +55,60 @@ export function Terminal({
       store.attach(undefined);
       void opening.then(({ close }) => close());
     };
-  }, [store, words]);
+  }, [store, words, field]);
 
-  function run(lines: readonly string[]) {
-    history.current.at = history.current.lines.push(...lines.filter((one) => one.trim()));
-    setLine("");
-    xterm.current?.scrollToBottom();
-    store.send({ type: "run", lines, isFast: false });
-  }
-
-  function interrupt() {
-    xterm.current?.writeln("^C");
-    store.send({ type: "interrupt" });
-    input.current?.focus();
-  }
-
-  function recall(step: number) {
-    const past = history.current;
-    if (past.at === past.lines.length) past.draft = line;
-    past.at = Math.max(0, Math.min(past.lines.length, past.at + step));
-    setLine(past.lines[past.at] ?? past.draft);
-  }
-
-  async function complete(cursor: number) {
-    const before = line.slice(0, cursor);
-    const candidates = await store.complete(before);
-    if (candidates.length === 0) return;
-    const completed = before.replace(
-      /\S*$/,
-      () => commonPrefix(candidates) + (candidates.length === 1 ? " " : ""),
-    );
-    if (completed === before)
-      xterm.current?.writeln(styled("remark", candidates.slice(0, 60).join("  ")));
-    setLine((now) => (now === line ? completed + line.slice(cursor) : now));
-  }
-
-  function onKeyDown(event: KeyboardEvent<HTMLInputElement>) {
-    if (isComposing(event)) return;
-    const {
-      key,
-      ctrlKey,
-      shiftKey,
-      currentTarget: { selectionStart, selectionEnd },
-    } = event;
-    const isLeaving = shiftKey || line === "" || lastKey.current === "Escape";
-    lastKey.current = key;
-    undo.onKeyDown(event);
-    if (key === "Tab" && !isLeaving) void complete(selectionEnd ?? line.length);
-    else if (key === "ArrowUp" || key === "ArrowDown") recall(key === "ArrowUp" ? -1 : 1);
-    else if (key === "PageUp" || key === "PageDown")
-      xterm.current?.scrollPages(key === "PageUp" ? -1 : 1);
-    else if (ctrlKey && key === "c" && selectionStart === selectionEnd) {
-      setLine("");
-      interrupt();
-    } else return;
+  /** As in bash, pasted lines wait for Enter. */
+  function onPaste(event: ClipboardEvent): void {
     event.preventDefault();
-  }
-
-  function onPaste(event: ClipboardEvent) {
-    const text = event.clipboardData.getData("text").trim();
-    if (!text.includes("\n")) return;
-    event.preventDefault();
-    run((line + text).replace(/\\\r?\n/g, "").split(/\r?\n/));
+    event.stopPropagation();
+    insert(event.clipboardData.getData("text").replace(/\r\n?/g, "\n").replace(/\n+$/, ""));
   }
 
   return (
-    <section className={styles.terminal} aria-label={words.title}>
-      <div className={styles.scroller}>
+    <div role="group" className={styles.terminal} aria-label={words.title}>
+      <div className={styles.scroller} onKeyDownCapture={onKeyDown} onPasteCapture={onPaste}>
         <div ref={screen} translate="no" className={classNames("notranslate", styles.screen)} />
       </div>
-      <form
-        className={styles.prompt}
-        onSubmit={(event) => {
-          event.preventDefault();
-          run([line]);
-        }}
-      >
+      {status?.draft && (
+        <ObjectEditor key={status.draft.name} store={store} locale={locale} draft={status.draft} />
+      )}
+      <div className={styles.prompt}>
         <span aria-hidden>$</span>
-        <input
-          ref={input}
-          aria-label={words.input}
-          aria-describedby="terminal-keys"
-          placeholder={isBusy ? "" : "kubectl get pods"}
-          translate="no"
-          autoCapitalize="off"
-          autoComplete="off"
-          autoCorrect="off"
-          spellCheck={false}
-          enterKeyHint="send"
-          value={line}
-          onChange={undo.onChange}
-          onKeyDown={onKeyDown}
-          onPaste={onPaste}
-        />
+        <div className={styles.line} data-text={text}>
+          <textarea
+            ref={field}
+            rows={1}
+            aria-label={words.input}
+            aria-describedby={keysId}
+            placeholder={isBusy ? words.busy : words.placeholder}
+            translate="no"
+            autoCapitalize="off"
+            autoComplete="off"
+            autoCorrect="off"
+            spellCheck={false}
+            enterKeyHint="send"
+            value={text}
+            onChange={onChange}
+            onKeyDown={onKeyDown}
+            onPaste={onPaste}
+          />
+        </div>
         {isBusy && (
-          <Button size="small" onClick={interrupt}>
+          <Button
+            size="small"
+            aria-keyshortcuts="Control+C"
+            onClick={() => {
+              store.interrupt();
+              field.current?.focus();
+            }}
+          >
             {words.stop}
           </Button>
         )}
-      </form>
-      <p id="terminal-keys" className={styles.note}>
+      </div>
+      <p id={keysId} className={styles.keys}>
         {words.keys}
       </p>
-    </section>
+    </div>
   );
 }

@@ -59,20 +59,22 @@ export function Toolbar({
       <Button size="small" onClick={() => void store.trace().then(setTrace)}>
         <Icon of={ChartGantt} size={14} /> {words.trace.open}
       </Button>
-      <select
-        className={styles.select}
-        aria-label={words.size}
-        value={scene.nodes}
-        onChange={({ target }) => store.boot({ seed: 1, nodes: Number(target.value) })}
-      >
-        {[3, 6, 100, 1000].map((count) => (
-          <option key={count} value={count}>
-            {words.nodes(count)}
-          </option>
-        ))}
-      </select>
+      {!scene.mission && (
+        <select
+          className={styles.select}
+          aria-label={words.size}
+          value={scene.nodes}
+          onChange={({ target }) => store.boot({ seed: 1, nodes: Number(target.value) })}
+        >
+          {[3, 6, 100, 1000].map((count) => (
+            <option key={count} value={count}>
+              {words.nodes(count)}
+            </option>
+          ))}
+        </select>
+      )}
       <Button size="small" onClick={() => store.boot(scene)}>
-        <Icon of={RotateCcw} size={14} /> {words.reset}
+        <Icon of={RotateCcw} size={14} /> {scene.mission ? words.missions.again : words.reset}
       </Button>
       <Dialog
         full

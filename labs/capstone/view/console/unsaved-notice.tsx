@@ -7,7 +7,7 @@ import styles from "./console.module.css";
 import type { PanelProps } from "./store";
 import { consoleWords } from "./words";
 
-/** Stands outside the files' tab, since the terminal writes files too. */
+/** It is outside the Files tab, because the terminal writes files too. */
 export function UnsavedNotice({ state: { files, unsaved }, locale }: PanelProps) {
   const words = consoleWords[locale].files;
   if (!unsaved) return null;

@@ -1,0 +1,10 @@
+import { TryItConsole, type TryItConsoleProps } from "@/labs/capstone/view/try-it/try-it-console";
+import { createServices, type ClusterUrls } from "../labs/cluster/services.client";
+
+export interface RunningTryItProps extends Omit<TryItConsoleProps, "openSandbox"> {
+  readonly urls: ClusterUrls;
+}
+
+export function RunningTryIt({ urls, ...rest }: RunningTryItProps) {
+  return <TryItConsole {...rest} openSandbox={createServices(urls).openSandbox} />;
+}

@@ -1,0 +1,37 @@
+import type { NextStep } from "@/labs/capstone/view/console/mission-status";
+import { isMissionDone, missionPath } from "@/lib/contract/mission";
+import type { Track, TrackProgress } from "@/lib/contract/track";
+import type { Locale } from "@/lib/i18n/locales";
+import { placesInTracks } from "../_tracks/places";
+
+interface Reader {
+  readonly locale: Locale;
+  /** All missions, in the course's order. */
+  readonly missions: readonly { readonly id: string; readonly title: string }[];
+  /** The track that the reader follows. */
+  readonly track: Track | undefined;
+  readonly progress: Pick<TrackProgress, "stages" | "verified">;
+}
+
+/**
+ * The step after a mission: the track's, if it has that mission, and otherwise the next mission that isn't done. Without `after`, it is the
+ * first such mission, and the track's come first.
+ */
+export function nextStep(
+  { locale, missions, track, progress }: Reader,
+  after?: string,
+): NextStep | undefined {
+  const [place] = track && after ? placesInTracks([track], "mission", after) : [];
+  if (place) {
+    const { id, title } = place.track;
+    return place.next ?? { kind: "track", id, title, href: `/${locale}/tracks/${id}` };
+  }
+  const at = missions.findIndex(({ id }) => id === after);
+  const candidates = after
+    ? [...missions.slice(at + 1), ...missions.slice(0, at)]
+    : [...(track?.steps.filter(({ kind }) => kind === "mission") ?? []), ...missions];
+  const next = candidates.find(({ id }) => !isMissionDone(id, progress));
+  return (
+    next && { kind: "mission", id: next.id, title: next.title, href: missionPath(locale, next.id) }
+  );
+}

@@ -1,0 +1,39 @@
+import { useState } from "react";
+import { swappableParts } from "../../live/swappable-parts";
+import styles from "./console.module.css";
+import { Drawing } from "./drawing";
+import { FaultPanel } from "./fault-panel";
+import { PartPanel } from "./part-panel";
+import type { PanelProps } from "./store";
+import { consoleWords } from "./words";
+
+/** The drawing, with the controls that switch parts and inject faults. */
+export function ClusterPanel({
+  canSwitchParts,
+  ...panel
+}: PanelProps & { readonly canSwitchParts: boolean }) {
+  const { parts, sources, status } = panel.state;
+  const words = consoleWords[panel.locale];
+  const [selected, select] = useState<string>();
+  const showsOnlySymptoms = status?.snapshot.showsOnlySymptoms;
+  const mine = Object.values(sources).filter((source) => source === "mine").length;
+  return (
+    <div className={styles.stack}>
+      {showsOnlySymptoms && <p className={styles.note}>{words.drawing.onlySymptoms}</p>}
+      <Drawing {...panel} selected={selected} onSelect={canSwitchParts ? select : undefined} />
+      {canSwitchParts && (
+        <>
+          <p role="status" className={styles.note}>
+            {!parts
+              ? words.compiling
+              : Object.keys(parts.own).length > 0
+                ? words.yours(mine, swappableParts.length)
+                : words.noneYours}
+          </p>
+          <PartPanel {...panel} lab={selected} />
+        </>
+      )}
+      {!showsOnlySymptoms && <FaultPanel {...panel} />}
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+import { inlineMarkup } from "@/lib/ui/mdx/inline-markup";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import { VisuallyHidden } from "@/lib/ui/primitives/visually-hidden";
+import styles from "./console.module.css";
+import type { PanelProps } from "./store";
+import { consoleWords } from "./words";
+
+/** The goals and rules of the running mission or try-it. */
+export function Goals({ state: { variant, status }, locale }: Omit<PanelProps, "store">) {
+  const words = consoleWords[locale].missions;
+  const { goals = [], rules = [] } = variant ?? {};
+  const { reached = 0, broken } = status?.grade ?? {};
+  if (goals.length + rules.length === 0) return null;
+  return (
+    <ul className={styles.goals} aria-label={words.goals} aria-live="polite">
+      {goals.map(({ text }, i) => (
+        <li key={text.en} aria-atomic data-current={i === reached}>
+          <StatusMark status={i < reached ? "passed" : i === reached ? "open" : "planned"}>
+            <VisuallyHidden>{i < reached ? words.done : words.open}</VisuallyHidden>
+          </StatusMark>
+          <span>{inlineMarkup(text[locale])}</span>
+        </li>
+      ))}
+      {rules.map(({ text }, i) => (
+        <li key={text.en} aria-atomic>
+          <StatusMark status={i === broken ? "failed" : "warning"}>
+            {i === broken ? words.broken : words.rule}
+          </StatusMark>
+          <span>{inlineMarkup(text[locale])}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,151 @@
+import type { Terminal as Xterm } from "@xterm/xterm";
+import { useEffect, useRef, useState, type KeyboardEvent, type RefObject } from "react";
+import { copyText } from "@/lib/browser/copy-text";
+import { commandsIn, isUnfinished } from "@/lib/contract/mission";
+import { isComposing } from "@/lib/ui/primitives/composing";
+import { useUndo } from "@/lib/ui/workspace/editor/use-undo";
+import { useIsMac } from "@/lib/ui/workspace/use-keyboard";
+import { completeLine, editLine, type Line } from "./line-editing";
+import type { ConsoleStore } from "./store";
+import { styled } from "./styled-output";
+
+/** Keys that keep their meaning while the output has the focus. */
+const outputKeys = /^(Tab|Escape|Shift|Control|Alt|Meta|Insert|Arrow(Up|Down)|Page(Up|Down)|F\d+)$/;
+
+/** The terminal's command line and its keys, which work whether the line or the output has the focus. */
+export function useCommandLine(store: ConsoleStore, xterm: RefObject<Xterm | undefined>) {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [text, setText] = useState("");
+  const undo = useUndo(field, text, setText);
+  const mac = useIsMac();
+  /** How many commands back the line is, and what was typed before. */
+  const recalled = useRef({ back: 0, draft: "" });
+  const killed = useRef("");
+  const lastKey = useRef("");
+
+  // Outside macOS, Ctrl+W closes the tab, and a page can't prevent that. It can make the browser ask first.
+  useEffect(() => {
+    function ask(event: BeforeUnloadEvent): void {
+      const isTyping = document.activeElement === field.current && field.current?.value;
+      if (isTyping && lastKey.current === "Control") event.preventDefault();
+    }
+    window.addEventListener("beforeunload", ask);
+    return () => window.removeEventListener("beforeunload", ask);
+  }, []);
+
+  const read = (): Line => ({
+    text: field.current?.value ?? "",
+    cursor: field.current?.selectionEnd ?? 0,
+  });
+
+  function write(text: string, cursor = text.length): void {
+    if (!field.current) return;
+    field.current.value = text;
+    field.current.setSelectionRange(cursor, cursor);
+    setText(text);
+  }
+
+  function insert(added: string): void {
+    const input = field.current;
+    if (!input) return;
+    input.focus();
+    input.setRangeText(added, input.selectionStart, input.selectionEnd, "end");
+    setText(input.value);
+  }
+
+  function clear(): void {
+    recalled.current.back = 0;
+    write("");
+    xterm.current?.clearSelection();
+    xterm.current?.scrollToBottom();
+  }
+
+  function submit(): void {
+    const { text } = read();
+    if (isUnfinished(text)) return write(`${text}\n`);
+    const lines = commandsIn(text);
+    clear();
+    store.run(lines.length > 0 ? lines : [""]);
+  }
+
+  function recall(step: number): void {
+    const { history } = store;
+    const place = recalled.current;
+    if (place.back === 0) place.draft = read().text;
+    place.back = Math.max(0, Math.min(history.length, place.back + step));
+    write(history[history.length - place.back] ?? place.draft);
+  }
+
+  async function complete(line: Line): Promise<void> {
+    const candidates = await store.complete(line.text.slice(0, line.cursor));
+    if (read().text !== line.text) return;
+    const { text, cursor } = completeLine(line, candidates);
+    if (text !== line.text) write(text, cursor);
+    else if (candidates.length > 0)
+      xterm.current?.writeln(styled("remark", candidates.slice(0, 60).join("  ")));
+  }
+
+  function selection(): string {
+    const { value = "", selectionStart, selectionEnd } = field.current ?? {};
+    const typed = document.activeElement === field.current;
+    return (
+      (typed && value.slice(selectionStart, selectionEnd)) || (xterm.current?.getSelection() ?? "")
+    );
+  }
+
+  /** Ctrl+C copies if there is a selection, and otherwise interrupts. On a Mac, Cmd+C copies and Ctrl+C always interrupts. */
+  function copyOrInterrupt({ ctrlKey, shiftKey }: KeyboardEvent): void {
+    const selected = selection();
+    if (ctrlKey && !shiftKey && (mac || !selected)) {
+      store.interrupt(read().text);
+      clear();
+      field.current?.focus();
+    } else if (selected) {
+      void copyText(selected);
+      // So that the next Ctrl+C interrupts.
+      if (ctrlKey && !shiftKey) xterm.current?.clearSelection();
+    }
+  }
+
+  /** Returns whether the key was handled. */
+  function handle(event: KeyboardEvent, previousKey: string): boolean {
+    const { key, ctrlKey, metaKey, shiftKey } = event;
+    const line = read();
+    const edit = editLine(event, line, killed.current);
+    if (edit) {
+      killed.current = edit.killed ?? killed.current;
+      write(edit.text, edit.cursor);
+    } else if ((ctrlKey && key === "l") || (metaKey && key === "k")) xterm.current?.clear();
+    else if (key === "PageUp" || key === "PageDown")
+      xterm.current?.scrollPages(key === "PageUp" ? -1 : 1);
+    else if (shiftKey || ctrlKey || metaKey) return false;
+    else if (key === "Enter") submit();
+    else if (key === "Tab" && line.text !== "" && previousKey !== "Escape") void complete(line);
+    else if (key === "ArrowUp" && !line.text.slice(0, line.cursor).includes("\n")) recall(1);
+    else if (key === "ArrowDown" && !line.text.slice(line.cursor).includes("\n")) recall(-1);
+    else if (key === "Home")
+      write(line.text, line.text.slice(0, line.cursor).lastIndexOf("\n") + 1);
+    else if (key === "End") write(line.text, `${line.text}\n`.indexOf("\n", line.cursor));
+    else return false;
+    return true;
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, ctrlKey, metaKey, altKey, target } = event;
+    if (target !== field.current) {
+      if (outputKeys.test(key)) return;
+    } else if (isComposing(event)) return;
+    const previousKey = lastKey.current;
+    lastKey.current = key;
+    if ((ctrlKey || metaKey) && !altKey && key.toLowerCase() === "c") {
+      event.preventDefault();
+      return copyOrInterrupt(event);
+    }
+    // The browser types or pastes into whatever has the focus after this event.
+    field.current?.focus();
+    if (handle(event, previousKey)) event.preventDefault();
+    else undo.onKeyDown(event);
+  }
+
+  return { field, text, onChange: undo.onChange, onKeyDown, insert };
+}

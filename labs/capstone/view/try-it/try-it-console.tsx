@@ -1,0 +1,116 @@
+import { RotateCcw } from "lucide";
+import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import type { Locale } from "@/lib/i18n/locales";
+import { Button } from "@/lib/ui/primitives/button";
+import { Icon } from "@/lib/ui/primitives/icon";
+import { Notice } from "@/lib/ui/primitives/notice";
+import { StatusMark } from "@/lib/ui/primitives/status-mark";
+import shared from "../console/console.module.css";
+import { Goals } from "../console/goals";
+import { ConsoleStore, type ClusterServices } from "../console/store";
+import { Terminal } from "../console/terminal";
+import { Trouble } from "../console/trouble";
+import { consoleWords } from "../console/words";
+import { fetchMissionPart, type MissionUrls } from "../mission-data";
+import styles from "./try-it-console.module.css";
+
+export interface TryItConsoleProps {
+  readonly locale: Locale;
+  readonly openSandbox: ClusterServices["openSandbox"];
+  /** Without one, the cluster starts empty. */
+  readonly mission: MissionUrls | undefined;
+  /** Every command whose Run button has been pressed. The list only grows. */
+  readonly commands: readonly string[];
+}
+
+/** A try-it runs on the reference solutions, and is never recorded or submitted. */
+const unrecorded: Omit<ClusterServices, "openSandbox"> = {
+  ownParts: async () => ({ own: {}, files: {}, unavailable: [] }),
+  missionPassed() {},
+  isGuest: () => true,
+  verify() {},
+};
+
+/** The cluster page's terminal and goals, inside a text. */
+export function TryItConsole({ locale, openSandbox, mission, commands }: TryItConsoleProps) {
+  const words = consoleWords[locale];
+  const [store] = useState(() => new ConsoleStore({ ...unrecorded, openSandbox }, locale));
+  const state = useSyncExternalStore(store.subscribe, store.state, store.state);
+  const [problem, setProblem] = useState<string>();
+  const [resets, setResets] = useState(0);
+  const queued = useRef(0);
+
+  useEffect(() => {
+    let stop: (() => void) | undefined;
+    let isCurrent = true;
+    Promise.resolve(mission && fetchMissionPart(mission, "mission")).then(
+      (loaded) => {
+        if (isCurrent) stop = store.start({ seed: 1, nodes: 3, mission: loaded });
+      },
+      (error: Error) => setProblem(error.message),
+    );
+    return () => {
+      isCurrent = false;
+      stop?.();
+    };
+  }, [store, mission, resets]);
+
+  useEffect(() => {
+    for (const line of commands.slice(queued.current)) store.queue.add(line);
+    queued.current = commands.length;
+  }, [store, commands]);
+
+  // The clock stops while the reader is elsewhere on the page.
+  const pauseOutOfView = useCallback(
+    (element: HTMLDivElement) => {
+      const observer = new IntersectionObserver((entries) =>
+        store.setPace({ isPaused: !entries.at(-1)?.isIntersecting }),
+      );
+      observer.observe(element);
+      return () => observer.disconnect();
+    },
+    [store],
+  );
+
+  function reset(): void {
+    store.queue.clear();
+    setProblem(undefined);
+    setResets(resets + 1);
+  }
+
+  const panel = { store, state, locale };
+  const { status, failure } = state;
+  const verdict = status?.grade?.verdict;
+  return (
+    <div ref={pauseOutOfView} className={`${shared.console} ${styles.console}`}>
+      <div className={styles.bar} data-verdict={verdict}>
+        <div className={styles.goals}>
+          <Goals {...panel} />
+          <span role="status">
+            {verdict === "passed" ? (
+              <StatusMark status="passed">{words.tryIt.done}</StatusMark>
+            ) : verdict === "failed" ? (
+              <StatusMark status="failed">{words.missions.failed}</StatusMark>
+            ) : failure || problem ? null : status?.isBooting !== false ? (
+              <StatusMark status="running">{words.clock.booting}</StatusMark>
+            ) : (
+              !state.variant?.goals.length && words.tryIt.ready
+            )}
+          </span>
+        </div>
+        <Button size="small" onClick={reset}>
+          <Icon of={RotateCcw} /> {words.tryIt.reset}
+        </Button>
+      </div>
+      <div className={shared.notices}>
+        {problem && (
+          <Notice tone="fail" role="alert" title={words.failure.broken}>
+            <pre translate="no">{problem}</pre>
+          </Notice>
+        )}
+        <Trouble {...panel} />
+      </div>
+      <Terminal {...panel} takesFocus={commands.length === 0} />
+    </div>
+  );
+}

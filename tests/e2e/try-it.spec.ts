@@ -1,0 +1,53 @@
+import { expect, test } from "@playwright/test";
+import { consoleWords } from "@/labs/capstone/view/console/words";
+import * as messages from "@/lib/i18n/messages/missions";
+import { expectAccessibleInBothThemes } from "./axe";
+
+test("a lesson's cluster loads on the first click, runs its commands in order, and records nothing", async ({
+  page,
+}) => {
+  const words = consoleWords.en;
+  const fetched: string[] = [];
+  page.on("request", (request) => fetched.push(request.url()));
+  await page.goto("/en/learn/capstone", { waitUntil: "networkidle" });
+  const tryIt = page.getByRole("region", { name: "Try it: Follow one kubectl apply" });
+  const runs = tryIt.getByRole("button", { name: /^Run: / });
+  await expect(runs).toHaveCount(3);
+  await tryIt.scrollIntoViewIfNeeded();
+  expect(fetched.filter((url) => /_reconcile\/cluster|mission\.json/.test(url))).toEqual([]);
+
+  for (const run of await runs.all()) await run.click();
+  await expect(tryIt.getByText(words.tryIt.done)).toBeInViewport();
+  await expect(tryIt.getByRole("textbox", { name: words.terminal.input })).toBeInViewport();
+  await expectAccessibleInBothThemes(page);
+
+  await test.step("Reset starts an empty cluster, and Run ends a watch", async () => {
+    await tryIt.getByRole("button", { name: words.tryIt.reset }).click();
+    await expect(tryIt.getByText(words.tryIt.done)).toHaveCount(0);
+    const input = tryIt.getByRole("textbox", { name: words.terminal.input });
+    await input.fill("clear; kubectl get nodes -w");
+    await input.press("Enter");
+    await expect(tryIt.locator(".xterm-rows")).toContainText(/n1\s+Ready/);
+    await runs.first().click();
+    await expect(tryIt.locator(".xterm-rows")).toContainText("guestbook created");
+  });
+
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("handoffs");
+  expect(fetched.filter((url) => url.includes("/api/submissions"))).toEqual([]);
+
+  await page.emulateMedia({ media: "print" });
+  await expect(tryIt.getByText("kubectl get events -o wide").first()).toBeVisible();
+  await expect(tryIt.getByRole("button")).toHaveCount(0);
+});
+
+test("the home page's cluster works on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("/zh", { waitUntil: "networkidle" });
+  const tryIt = page.getByRole("region", { name: messages.zh.home.tryIt });
+  for (const run of await tryIt.getByRole("button", { name: /^运行：/ }).all()) await run.click();
+  await expect(tryIt.locator(".xterm-rows")).toContainText("SuccessfulCreate");
+  await expect(
+    tryIt.getByRole("textbox", { name: consoleWords.zh.terminal.input }),
+  ).toBeInViewport();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
