@@ -10,7 +10,7 @@
 - en: Keeps the pod out of the queue while its victims are being deleted.
   zh: 删除牺牲者期间，不让 Pod 进入队列。
 - en: A pod deletion may let the preemptor pass preEnqueue. The plugins that rejected the preemptor decide whether it is worth retrying.
-  zh: 有 Pod 被删除时，preEnqueue 的门控可能放行。抢占者是否因此可以调度，由拒绝过它的插件判断。
+  zh: 有 Pod 被删除时，preEnqueue 可能会放行抢占者。抢占者是否因此可以调度，由拒绝过它的插件判断。
 - en: Pods in two groups, each in the original order.
   zh: 分成两组的 Pod，各自保持原有的顺序。
 - en: Stage 1. Finds the pods whose eviction would violate a PodDisruptionBudget, if the pods were evicted in this order. status.disruptionsAllowed is the number of evictions that a budget allows. labelSelectorAsSelector returns a selector with the methods empty() and matches(labels). It throws if spec.selector is invalid.
@@ -35,14 +35,14 @@
   zh: 其他尝试过的节点为什么不是候选，按节点名查找。
 - en: "How many candidates are enough: 10 percent of the nodes, but at least 100, unless the scheduler is configured differently."
   zh: 要找多少个候选节点：默认为节点数的 10%，且不少于 100 个，可以在调度器的配置里修改。
-- en: Stage 3. How many candidates are enough for `numNodes` nodes?
+- en: Stage 3. Returns how many candidates to look for among `numNodes` nodes.
   zh: 阶段 3：节点总数为 `numNodes` 时，找到多少个候选节点就足够？
 - en: Stage 3. Tries preemption on copies of the nodes, one after another, until there are enough candidates. nodeInfo.snapshot() and state.clone() make the copies.
   zh: 阶段 3：逐个节点试运行抢占，直到候选节点足够多。用 nodeInfo.snapshot() 和 state.clone() 创建副本。
 - en: Stage 4. The reason why the pod may not preempt others; undefined if it may. `nominatedNode` is the node in its status.nominatedNodeName, if there is one, and `nominatedNodeStatus` is the filters' latest status for that node.
   zh: 阶段 4：Pod 为什么不能抢占；可以抢占时返回 undefined。`nominatedNode` 是 status.nominatedNodeName 指定的节点（如果有），`nominatedNodeStatus` 是过滤插件刚刚对该节点返回的状态。
 - en: The Executor that you write in stage 5, which carries out the preemption.
-  zh: 负责执行抢占决定，即你实现的 Executor。
+  zh: 你在阶段 5 实现的 Executor，负责执行抢占。
 - en: Decides which pods are preempted for a pod that fits nowhere.
   zh: Pod 在哪个节点都放不下时，决定抢占哪些 Pod。
 - en: Stage 4. Called if the pod fits on no node. `diagnosis.nodeToStatus` says why. The nodes are in this.#framework.snapshotSharedLister().nodeInfos(), which has list() and get(name). The budgets are in this.#framework.listers.podDisruptionBudgets.list().
@@ -54,12 +54,12 @@
 - en: "Starts the preemption and returns at once. Besides preemptPod, you need these parts of the framework: nominatedPodsForNode(name), client.patchPodStatus(pod, { … }), activate(pods)."
   zh: 开始抢占，并立即返回。除 preemptPod 以外，还要用到框架的这些方法：nominatedPodsForNode(name)、client.patchPodStatus(pod, { … })、activate(pods)。
 - en: Whether a preemption is still running for the pod with this uid. The pod stays out of the queue until it ends.
-  zh: 为这个 uid 的 Pod 进行的抢占是否还在执行？执行期间，Pod 不会进入队列。
+  zh: 这个 uid 的 Pod 发起的抢占是否还在进行。抢占结束之前，Pod 不会进入队列。
 - en: Stage 1. Is `a` more important than `b`? Use podPriority and podStartTime from pods.ts.
   zh: 阶段 1：`a` 是否比 `b` 更重要？优先级和启动时间由 pods.ts 的 podPriority 和 podStartTime 取得。
 - en: "For `sort`: the most important pod first."
   zh: 供 `sort` 使用：最重要的 Pod 在前。
-- en: Stage 3. The node where preemption does the least harm. If several are equal, the first one; undefined if there is none.
+- en: Stage 3. Returns the node where preemption does the least harm. Returns the first one if several are tied, and undefined if there are no candidates.
   zh: 阶段 3：抢占代价最小的节点。不分上下时取第一个；没有候选节点时返回 undefined。
 - en: "`spec.priority`, or 0 if the pod has none."
   zh: "`spec.priority`；没有设置时为 0。"
@@ -67,7 +67,7 @@
   zh: "`metadata.uid`。"
 - en: When the kubelet started the pod, in ms. Returns Infinity for a pod that hasn't started, so that it counts as the newest.
   zh: kubelet 启动 Pod 的时间，单位是毫秒。还没有启动的 Pod 返回 Infinity，算作最晚启动。
-- en: The type of the condition on a pod that is deleted because of a disruption, such as preemption.
+- en: The condition type that marks a pod as being deleted because of a disruption, such as preemption.
   zh: Pod 因为抢占等中断而被删除时，带有这个 condition。
 - en: The reason in the DisruptionTarget condition when the scheduler preempts a pod.
   zh: Pod 由调度器抢占时，该 condition 的原因。

@@ -15,8 +15,8 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.victims",
         {
-          en: "Random pods get the same victims on every node as in the reference solution",
-          zh: "任意 Pod，每个节点上的牺牲者都与参考实现一致",
+          en: "For random pods, the victims on every node match the reference solution",
+          zh: "对随机生成的 Pod，每个节点上的牺牲者都与参考实现一致",
         },
         (t) =>
           t.seeds(3, (seed) =>
@@ -30,13 +30,13 @@ export default suite<Modules>((lab) => {
 
   lab.group(
     "plugin",
-    { en: "Stage 4: decide, and remove the victims", zh: "阶段 4：做出决定，移走牺牲者" },
+    { en: "Stage 4: decide whether to preempt", zh: "阶段 4：决定是否抢占" },
     () => {
       lab.test(
         "hidden.preempt",
         {
-          en: "Random pods preempt the same pods and get the same nomination as in the reference solution",
-          zh: "任意 Pod，抢占谁、提名到哪里，都与参考实现一致",
+          en: "For random pods, the victims and the nomination match the reference solution",
+          zh: "对随机生成的 Pod，牺牲者和提名节点都与参考实现一致",
         },
         (t) =>
           t.seeds(3, (seed) =>

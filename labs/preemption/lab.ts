@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build preemption", zh: "实现抢占" },
   summary: {
     en: "Build kube-scheduler's preemption: choose the victims on each node, pick the node where preemption does the least harm, and delete those pods.",
-    zh: "kube-scheduler 的抢占：一个节点上哪些 Pod 必须离开，其中哪些其实可以留下，选择哪个节点损失最小，以及怎样移走牺牲者。",
+    zh: "实现 kube-scheduler 的抢占：在每个节点上选出牺牲者，挑选代价最小的节点，再删除这些 Pod。",
   },
   built: {
     en: "You have built the code that makes room for an important pod. You also know why it sometimes does nothing: deleting pods that wouldn't help is worse than waiting.",

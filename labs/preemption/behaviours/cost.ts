@@ -105,8 +105,8 @@ export function costTests(lab: Builder): void {
   lab.test(
     "cost.budget",
     {
-      en: "A budget protects all pods beyond the number of disruptions it allows",
-      zh: "预算允许的个数之外的 Pod 受保护",
+      en: "Once a budget's allowed disruptions are used up, it protects the remaining pods",
+      zh: "预算的名额用完后，其余的 Pod 都受保护",
     },
     (t) => {
       t.expect(split(t, [web[0]!, db, web[1]!, web[2]!], [budget("web", 1)]), {
@@ -190,7 +190,7 @@ export function costTests(lab: Builder): void {
 
   lab.test(
     "cost.budget-several",
-    { en: "A pod counts against every budget that selects it", zh: "Pod 对每个选中它的预算都计数" },
+    { en: "A pod counts against every budget that selects it", zh: "Pod 要计入选中它的每个预算" },
     (t) => {
       t.expect(split(t, [...web, db], [budget("web", 0), anyApp(3)]), {
         en: "One budget allows no disruption of web pods. Another allows 3 disruptions of any pod with an app label. The three web pods use up the second budget too, so db should also be protected",

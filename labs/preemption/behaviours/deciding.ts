@@ -52,7 +52,7 @@ export function decidingTests(lab: Builder): void {
         ],
       );
       t.expect(await scene.postFilter(scene.plugin(), vip), {
-        en: "The victim would have priority 9 on node a, and 1 on b. The pod should be nominated for b",
+        en: 'The victim would have priority 9 on node "a", and 1 on "b". The pod should be nominated for "b"',
         zh: "节点 a 上的牺牲者优先级是 9，b 上的是 1。Pod 应被提名到 b",
       }).toEqual({ nominated: '"b"', status: "Success" });
     },
@@ -76,8 +76,8 @@ export function decidingTests(lab: Builder): void {
       t.expect(
         { ...attempt, tried },
         {
-          en: 'One node is cordoned, and the node "tiny" is smaller than the pod. Both are UnschedulableAndUnresolvable, so the dry run should skip them. "tried" lists the pods that it removed',
-          zh: "一个节点被 cordon，节点 tiny 比 Pod 还小。两者都是 UnschedulableAndUnresolvable，试运行应跳过它们。tried 是试运行中移走过的 Pod",
+          en: 'One node is cordoned, and the node "tiny" is smaller than the pod. Both are UnschedulableAndUnresolvable, so the dry run should skip them. "tried" lists the pods that the dry run removed',
+          zh: "一个节点被标记为不可调度，节点 tiny 比 Pod 还小。两者都是 UnschedulableAndUnresolvable，试运行应跳过它们。tried 是试运行中移走过的 Pod",
         },
       ).toEqual({ nominated: '"b"', status: "Success", tried: ["p3 on b"] });
     },
@@ -87,7 +87,7 @@ export function decidingTests(lab: Builder): void {
     "plugin.no-help",
     {
       en: "If preemption would not help, no pod is deleted, and the message says why",
-      zh: "没有用就不抢占任何 Pod，并说明原因",
+      zh: "抢占无济于事时不删除任何 Pod，并说明原因",
     },
     async (t) => {
       const nodes = [node("a"), node("b"), node("cordoned", "4", { cordoned: true })];
@@ -97,8 +97,8 @@ export function decidingTests(lab: Builder): void {
         pod("p1", { on: "b", priority: 1 }),
       ]);
       t.expect(await scene.preempt(vip), {
-        en: 'Node a has no lower-priority pods, the one on b is too small, and the third node is cordoned. No pod should be deleted, and nominatedNodeName should be "" to clear any earlier nomination',
-        zh: 'a 上没有优先级更低的 Pod；b 上有，但太小；第三个节点被 cordon，没有尝试。nominatedNodeName 应为 ""，以清除以前的提名',
+        en: 'Node "a" has no lower-priority pods, the lower-priority pod on "b" is too small, and the third node is cordoned. No pod should be deleted, and nominatedNodeName should be "" to clear any earlier nomination',
+        zh: 'a 上没有优先级更低的 Pod；b 上有，但太小；第三个节点被标记为不可调度。不应删除任何 Pod，nominatedNodeName 应为 ""，以清除以前的提名',
       }).toEqual({
         nominated: '""',
         calls: [],
@@ -108,7 +108,7 @@ export function decidingTests(lab: Builder): void {
       const hopeless = new Scene(t, [nodes[2]!], []);
       t.expect((await hopeless.preempt(vip)).status, {
         en: "The only node is cordoned, so the message should say that preemption is not helpful",
-        zh: "唯一的节点被 cordon，消息应说明抢占没有帮助",
+        zh: "唯一的节点被标记为不可调度，消息应说明抢占没有帮助",
       }).toBe(
         "Unschedulable: preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.",
       );
@@ -143,7 +143,7 @@ export function decidingTests(lab: Builder): void {
     "plugin.moves-on",
     {
       en: "A pod preempts elsewhere if its nominated node is gone or can no longer take it",
-      zh: "被提名的节点已不存在或再也放不下它时，Pod 到别处抢占",
+      zh: "提名节点已不存在或不可能再放下 Pod 时，改到其他节点抢占",
     },
     (t) => {
       const pods = [
@@ -154,11 +154,11 @@ export function decidingTests(lab: Builder): void {
         quiet: true,
       });
       t.expect(decide(t, scene, again), {
-        en: 'The pod "vip" has a victim terminating on its nominated node, but that node has been cordoned. It should preempt on b instead. Calls to prepareCandidate',
-        zh: "vip 的牺牲者正在提名节点上终止，但该节点被 cordon 了，应改在 b 上抢占。对 prepareCandidate 的调用",
+        en: 'The pod "vip" has a victim terminating on its nominated node, but that node has been cordoned. It should preempt on "b" instead. Calls to prepareCandidate',
+        zh: "vip 的牺牲者正在提名节点上终止，但该节点已被标记为不可调度，应改在 b 上抢占。对 prepareCandidate 的调用",
       }).toEqual(["p2 on b for vip"]);
       t.expect(decide(t, scene, pod("vip", { priority: 100, cpu: "2", nominated: "deleted" })), {
-        en: 'The nominated node of the pod "vip" no longer exists, so it should preempt on b. Calls to prepareCandidate',
+        en: 'The nominated node of the pod "vip" no longer exists, so it should preempt on "b". Calls to prepareCandidate',
         zh: "vip 的提名节点已不存在，应在 b 上抢占。对 prepareCandidate 的调用",
       }).toEqual(["p2 on b for vip"]);
       t.expect(
@@ -189,7 +189,7 @@ export function decidingTests(lab: Builder): void {
       t.expect(
         decide(t, new Scene(t, [node("a"), node("b")], pods, { pdbs: [budget("web", 0)] }), vip),
         {
-          en: "The victim on node a is less important than the one on b, but a budget protects it, so b should be chosen. Calls to prepareCandidate",
+          en: 'The victim on node "a" is less important than the one on "b", but a budget protects it, so "b" should be chosen. Calls to prepareCandidate',
           zh: "节点 a 上的牺牲者不如 b 上的重要，但受预算保护，所以应选 b。对 prepareCandidate 的调用",
         },
       ).toEqual(["batch on b for vip"]);
@@ -230,8 +230,8 @@ export function decidingTests(lab: Builder): void {
   lab.test(
     "plugin.potential-nodes",
     {
-      en: "The offset and the number of candidates refer only to the nodes that are tried",
-      zh: "offset 和候选数量都只按要尝试的节点计算",
+      en: "The offset and the number of candidates are based only on the Unschedulable nodes",
+      zh: "offset 和候选数量都只按状态为 Unschedulable 的节点计算",
     },
     (t) => {
       const tried = ["a", "b", "c", "d"];
@@ -250,7 +250,7 @@ export function decidingTests(lab: Builder): void {
           minCandidateNodesAbsolute: 1,
         }),
         {
-          en: "Of 7 nodes, only a to d are Unschedulable, with victims of priority 3, 1, 9 and 5. The dry run needs 50% of them, and random.int returns its upper bound, so it should try d and a. Calls to prepareCandidate",
+          en: 'Of 7 nodes, only "a" to "d" are Unschedulable, with victims of priority 3, 1, 9 and 5. The dry run needs 50% of them, and random.int returns its upper bound, so it should try "d" and "a". Calls to prepareCandidate',
           zh: "7 个节点里只有 a 到 d 是 Unschedulable，牺牲者的优先级依次是 3、1、9、5。找到其中 50% 就够，random.int 返回上限，所以应尝试 d 和 a。对 prepareCandidate 的调用",
         },
       ).toEqual(["on-a on a for vip"]);
@@ -260,7 +260,7 @@ export function decidingTests(lab: Builder): void {
           minCandidateNodesAbsolute: 1,
         }),
         {
-          en: "One candidate is enough, and the dry run starts at node d, so only d should be tried",
+          en: 'One candidate is enough, and the dry run starts at node "d", so only "d" should be tried',
           zh: "1 个候选就够，试运行从节点 d 开始，所以只应尝试 d",
         },
       ).toEqual(["on-d on d for vip"]);

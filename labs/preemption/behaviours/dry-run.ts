@@ -9,7 +9,10 @@ const names = ["a", "b", "c", "d", "e"];
 export function dryRunTests(lab: Builder): void {
   lab.test(
     "choice.enough",
-    { en: "In a large cluster, not all candidates are needed", zh: "大集群里，有一部分候选就够了" },
+    {
+      en: "In a large cluster, the dry run needs only a limited number of candidates",
+      zh: "大集群里，有一部分候选就够了",
+    },
     (t) => {
       const enough = (
         nodes: number,
@@ -20,7 +23,7 @@ export function dryRunTests(lab: Builder): void {
       t.expect(
         [7, 100, 500, 1999, 5000].map((nodes) => enough(nodes)),
         {
-          en: "By default, calculateNumCandidates should return 10% of the nodes, but at least 100, and no more than there are. Results by cluster size",
+          en: "By default, calculateNumCandidates should return 10% of the nodes, but at least 100, and no more than the number of nodes. Results by cluster size",
           zh: "默认配置下，calculateNumCandidates 应返回节点数的 10%，至少 100 个，但不超过节点总数。各集群规模下的结果",
         },
       ).toEqual(["7: 7", "100: 100", "500: 100", "1999: 199", "5000: 500"]);
@@ -82,7 +85,7 @@ export function dryRunTests(lab: Builder): void {
         { pdbs: [web] },
       );
       t.expect(scene.dryRun(vip), {
-        en: "The budget allows one disruption, and nodes a and b each have one victim that it covers. Neither should have a violation, because each node is counted separately",
+        en: 'The budget allows one disruption, and nodes "a" and "b" each have one victim that it covers. Neither should have a violation, because each node is counted separately',
         zh: "预算允许 1 次中断，节点 a 和 b 上各有一个它覆盖的牺牲者。各节点应分别计数，所以都不违反预算",
       }).toEqual({ candidates: ["a: p1", "b: p2"], others: {} });
       t.expect(web.status?.disruptionsAllowed, {
@@ -110,7 +113,7 @@ export function dryRunTests(lab: Builder): void {
         ],
       );
       t.expect(scene.dryRun(vip), {
-        en: "Node a is a candidate. Node b has no lower-priority pods, and the one on c is too small, so both should have a status that says why",
+        en: 'Node "a" is a candidate. Node "b" has no lower-priority pods, and the lower-priority pod on "c" is too small, so both should have a status that says why',
         zh: "节点 a 是候选。b 上没有优先级更低的 Pod，c 上的又太小，两者都应有说明原因的状态",
       }).toEqual({
         candidates: ["a: p1"],
@@ -151,7 +154,7 @@ export function dryRunTests(lab: Builder): void {
         pods,
       );
       t.expect(scene.dryRun(pod("vip", { priority: 100, spec: away })), {
-        en: 'The pod must not share a zone with a "noisy" pod, and both nodes in the zone have one. Neither node should be a candidate. A pod removed while trying node a must be back when b is tried',
+        en: 'The pod must not share a zone with a "noisy" pod, and both nodes in the zone have one. Neither node should be a candidate. A pod removed while trying node "a" must be back when "b" is tried',
         zh: "Pod 不能与 noisy 同区，而区里的两个节点上各有一个，所以两者都不应成为候选。在 a 上试运行时移走的 Pod，尝试 b 时必须还在",
       }).toEqual({
         candidates: [],
@@ -176,7 +179,7 @@ export function dryRunTests(lab: Builder): void {
         names.map((name) => pod(`on-${name}`, { on: name, cpu: "3" })),
       );
       t.expect(scene.dryRun(vip, { offset: 3, enough: 3 }), {
-        en: "Nodes a to e could all be candidates. With an offset of 3 and 3 candidates needed, the result should be d, e and a",
+        en: 'Nodes "a" to "e" could all be candidates. With an offset of 3 and 3 candidates needed, the result should be "d", "e" and "a"',
         zh: "节点 a 到 e 都可以成为候选。offset 为 3，需要 3 个候选，结果应是 d、e、a",
       }).toEqual({ candidates: ["d: on-d", "e: on-e", "a: on-a"], others: {} });
     },
@@ -202,7 +205,7 @@ export function dryRunTests(lab: Builder): void {
       t.expect(
         { first: candidates[0], lookedAtE: candidates.some((text) => text.startsWith("e:")) },
         {
-          en: "Two candidates are enough, but those on nodes a, b and c all violate a budget. The dry run should continue to d, list it first, and not try e",
+          en: 'Two candidates are enough, but those on nodes "a", "b" and "c" all violate a budget. The dry run should continue to "d", list it first, and not try "e"',
           zh: "2 个候选就够，但节点 a、b、c 都违反预算。试运行应继续找到 d，把它排在最前，并且不再尝试 e",
         },
       ).toEqual({ first: "d: on-d", lookedAtE: false });
@@ -240,7 +243,7 @@ export function dryRunTests(lab: Builder): void {
         t.expect(
           { candidates: result.candidates, others: Object.keys(result.others).sort() },
           {
-            en: `Nodes a and d are candidates, c is a candidate that violates a budget, and b and e have no lower-priority pods. The offset is ${offset}, and ${enough} candidates are enough. The candidates, and the other nodes tried`,
+            en: `Nodes "a" and "d" are candidates, "c" is a candidate that violates a budget, and "b" and "e" have no lower-priority pods. The offset is ${offset}, and ${enough} candidates are enough. The candidates, and the other nodes tried`,
             zh: `a 和 d 是候选，c 是违反预算的候选，b 和 e 上没有优先级更低的 Pod。offset 为 ${offset}，${enough} 个候选就够。候选，以及 nodeToStatus 里的节点`,
           },
         ).toEqual({ candidates: [...candidates], others: [...others] });

@@ -35,8 +35,8 @@ export function eligibilityTests(lab: Builder): void {
           undefined,
         ),
         {
-          en: "A pod with preemptionPolicy Never should get this reason",
-          zh: "preemptionPolicy 为 Never 的 Pod 应得到这个原因",
+          en: "notEligibleToPreempt should return the preemptionPolicy reason for a pod whose policy is Never",
+          zh: "对 preemptionPolicy 为 Never 的 Pod，notEligibleToPreempt 应返回相应的原因",
         },
       ).toBe("not eligible due to preemptionPolicy=Never.");
       t.expect(
@@ -160,7 +160,7 @@ export function eligibilityTests(lab: Builder): void {
     "plugin.waits-in-vain",
     {
       en: "If the nominated node can no longer take the pod, it may preempt elsewhere",
-      zh: "被提名的节点再也放不下它时，可以去别处抢占",
+      zh: "提名节点不可能再放下 Pod 时，允许到其他节点抢占",
     },
     (t) => {
       const scene = new Scene(

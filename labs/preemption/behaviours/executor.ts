@@ -107,7 +107,7 @@ export function executorTests(lab: Builder): void {
     "telling.last",
     {
       en: "All victims but the last are preempted at the same time, and the last one after them",
-      zh: "除最后一个之外的牺牲者同时抢占，最后一个等它们结束",
+      zh: "先并行抢占其他牺牲者，全部完成后再抢占最后一个",
     },
     async (t) => {
       const { scene, prepare } = executorOf(t, [
@@ -172,7 +172,7 @@ export function executorTests(lab: Builder): void {
     "telling.lister",
     {
       en: "The last victim is looked up in its own namespace, and may be gone from the lister",
-      zh: "要在最后一个牺牲者自己的命名空间里查找它，它也可能已经从 lister 里消失",
+      zh: "按命名空间查找最后一个牺牲者，并处理它已从 lister 消失的情况",
     },
     async (t) => {
       const { scene, listed, prepare, running } = executorOf(t, [
@@ -231,7 +231,7 @@ export function executorTests(lab: Builder): void {
 
   lab.test(
     "telling.separate",
-    { en: "Each preemption is tracked on its own", zh: "每次抢占各自跟踪" },
+    { en: "Each preemption is tracked separately", zh: "每次抢占单独跟踪" },
     async (t) => {
       const [p1, p2, p3, p4, p5] = ["p1", "p2", "p3", "p4", "p5"].map((name) => victim(name)) as [
         Pod,
@@ -293,7 +293,7 @@ export function executorTests(lab: Builder): void {
         t.expect(
           { running: running(), activated: [...new Set(scene.activated)], runningAtActivation },
           {
-            en: "The preemptor has three victims, and clears two nominations. It should be activated only if a request fails. isPodRunningPreemption must already be false at that moment, because the queue checks it",
+            en: "The preemptor has three victims, and two other pods' nominations must be cleared. The preemptor should be activated only if a request fails. isPodRunningPreemption must already be false at that moment, because the queue checks it",
             zh: "抢占者有三个牺牲者，还要移除两个提名。只有请求失败时才应激活它，并且那时 isPodRunningPreemption 必须已是 false，因为队列会检查",
           },
         ).toEqual({

@@ -98,7 +98,7 @@ export function tellingTests(lab: Builder): void {
     "plugin.nominations",
     {
       en: "Pods with a lower priority lose their nomination for the node",
-      zh: "更不重要的 Pod 失去对该节点的提名",
+      zh: "优先级更低的 Pod 失去在该节点上的提名",
     },
     async (t) => {
       const nominated = [
@@ -111,7 +111,7 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         cluster.api.calls.filter((call) => call.includes("nominatedNodeName")),
         {
-          en: 'The pods "hopeful" (priority 50) and "king" (500) are nominated for node a, and "elsewhere" (50) for b. A pod with priority 100 preempts on node a, so only "hopeful" should lose its nomination',
+          en: 'The pods "hopeful" (priority 50) and "king" (500) are nominated for node "a", and "elsewhere" (50) for "b". A pod with priority 100 preempts on node "a", so only "hopeful" should lose its nomination',
           zh: "hopeful（优先级 50）和 king（500）被提名到节点 a，elsewhere（50）被提名到 b。优先级 100 的 Pod 在 a 上抢占，只有 hopeful 应失去提名",
         },
       ).toEqual(['patch hopeful: nominatedNodeName ""']);
@@ -121,8 +121,8 @@ export function tellingTests(lab: Builder): void {
   lab.test(
     "plugin.gate",
     {
-      en: "The preemptor stays out of the queue exactly until its victims are terminating",
-      zh: "牺牲者开始退出之前，Pod 不能进入队列；之后不再拦住它",
+      en: "The preemptor is kept out of the queue until its victims are terminating, and no longer",
+      zh: "牺牲者开始终止之前，抢占者不能进入队列；之后立即放行",
     },
     async (t) => {
       const cluster = scene(t);
@@ -153,7 +153,7 @@ export function tellingTests(lab: Builder): void {
         zh: "抢占开始之前，应允许 Pod 进入队列",
       }).toBe("let in");
       t.expect(wrong.slice(0, 3), {
-        en: "A request takes 10 ms, but the informer reports a deletion after 5 ms. isPodRunningPreemption should become false as soon as the last victim is terminating, because the queue checks only then. Times at which it was wrong",
+        en: "A request takes 10 ms, but the informer reports a deletion after 5 ms. isPodRunningPreemption should become false as soon as the last victim is terminating, because the queue checks only then. Times at which it returned the wrong value",
         zh: "一个请求要 10 ms，但 Informer 在第 5 ms 就通知了删除。队列只在这时检查一次，所以最后一个牺牲者一开始终止，isPodRunningPreemption 就应变为 false。结果不对的时刻",
       }).toEqual([]);
     },
@@ -179,8 +179,8 @@ export function tellingTests(lab: Builder): void {
   lab.test(
     "plugin.failure",
     {
-      en: "If a victim cannot be deleted, the pod is tried again at once",
-      zh: "牺牲者删除失败时，立即重新调度这个 Pod",
+      en: "If a victim cannot be deleted, the preemptor is retried at once",
+      zh: "牺牲者删除失败时，立即重新调度抢占者",
     },
     async (t) => {
       const cluster = scene(t, three, {
@@ -248,14 +248,14 @@ export function tellingTests(lab: Builder): void {
       t.expect(
         { nominated, deleted },
         {
-          en: "The victims would be web-1 and batch-1 on node a, or two batch pods on b. The most important victim on b has a lower priority, so b should be chosen",
+          en: 'The victims would be web-1 and batch-1 on node "a", or two batch pods on "b". The most important victim on "b" has a lower priority, so "b" should be chosen',
           zh: "节点 a 上的牺牲者是 web-1 和 batch-1，b 上是两个 batch Pod。b 上最重要的牺牲者优先级更低，应选 b",
         },
       ).toEqual({ nominated: '"b"', deleted: ["batch-2", "batch-3"] });
       for (const victim of pods)
         if (deleted.includes(nameOf(victim))) cluster.snapshot.removePod(victim);
       t.expect(cluster.framework.findFeasible(big).feasible, {
-        en: 'Once the victims are gone, the pod "big" should fit on node b',
+        en: 'Once the victims are gone, the pod "big" should fit on node "b"',
         zh: "牺牲者删除之后，big 在节点 b 上应放得下",
       }).toEqual(["b"]);
     },

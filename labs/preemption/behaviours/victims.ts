@@ -35,7 +35,7 @@ export function victimsTests(lab: Builder): void {
         zh: "节点有 4 个 CPU，四个 Pod 各占一个。新 Pod（优先级 100）需要 3 个。三个优先级 5 的应成为牺牲者，优先级 100 的应留下",
       }).toBe("low-1, low-2, low-3");
       t.expect(scene.victims(vip("4")), {
-        en: "The new pod needs 4 CPUs, and doesn't fit even without all lower-priority pods. The filters' status should be returned",
+        en: "The new pod needs 4 CPUs, and doesn't fit even after all lower-priority pods are removed. The filters' status should be returned",
         zh: "新 Pod 需要 4 个 CPU，移走所有优先级更低的 Pod 也放不下，应返回过滤插件的状态",
       }).toBe("Unschedulable: Insufficient cpu");
     },
@@ -59,8 +59,8 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.reprieve",
     {
-      en: "Pods that still fit are spared, starting with the most important",
-      zh: "还放得下的 Pod 都留下，从最重要的开始",
+      en: "Pods are spared if the new pod still fits, starting with the most important",
+      zh: "只要新 Pod 仍放得下，就保留原有的 Pod，从最重要的开始",
     },
     (t) => {
       const pods = [
@@ -139,7 +139,7 @@ export function victimsTests(lab: Builder): void {
     "victims.budget-count",
     {
       en: "Only protected pods that become victims count as budget violations",
-      zh: "受保护却仍要移走的，才算违反预算",
+      zh: "受保护的 Pod 成为牺牲者时，才算违反预算",
     },
     (t) => {
       const pods = [1, 2, 3, 4].map((i) => pod(`web-${i}`, { on: "a", priority: i, app: "web" }));
@@ -224,7 +224,7 @@ export function victimsTests(lab: Builder): void {
     "victims.affinity",
     {
       en: "Preemption doesn't help if the new pod has affinity to a lower-priority pod",
-      zh: "新 Pod 必须与优先级更低的 Pod 相邻时，抢占没有用",
+      zh: "新 Pod 对优先级更低的 Pod 有亲和要求时，抢占没有用",
     },
     (t) => {
       const pods = [
@@ -249,8 +249,8 @@ export function victimsTests(lab: Builder): void {
   lab.test(
     "victims.nominated",
     {
-      en: "Room for a more important nominated pod cannot be used",
-      zh: "更重要的 Pod 被提名到这个节点，它的位置算已占用",
+      en: "Room reserved for a more important nominated pod cannot be used",
+      zh: "不能占用为更重要的被提名 Pod 预留的资源",
     },
     (t) => {
       const pods = [

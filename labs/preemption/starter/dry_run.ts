@@ -28,7 +28,7 @@ export interface CandidateArgs {
   readonly minCandidateNodesAbsolute: number;
 }
 
-/** Stage 3. How many candidates are enough for `numNodes` nodes? */
+/** Stage 3. Returns how many candidates to look for among `numNodes` nodes. */
 export function calculateNumCandidates(numNodes: number, args: CandidateArgs): number {
   throw new Error("not written yet: calculateNumCandidates");
 }

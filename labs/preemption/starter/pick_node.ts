@@ -1,6 +1,9 @@
 import type { Candidate } from "./candidate";
 
-/** Stage 3. The node where preemption does the least harm. If several are equal, the first one; undefined if there is none. */
+/**
+ * Stage 3. Returns the node where preemption does the least harm. Returns the first one if several
+ * are tied, and undefined if there are no candidates.
+ */
 export function pickOneNodeForPreemption(candidates: readonly Candidate[]): Candidate | undefined {
   throw new Error("not written yet: pickOneNodeForPreemption");
 }

@@ -19,7 +19,7 @@ export function podStartTime(pod: Pod): number {
 }
 
 /**
- * The type of the condition on a pod that is deleted because of a disruption, such as preemption.
+ * The condition type that marks a pod as being deleted because of a disruption, such as preemption.
  */
 export const disruptionTarget = "DisruptionTarget";
 
