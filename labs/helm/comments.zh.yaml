@@ -19,7 +19,7 @@
   zh: "`lookup` 能查到的对象。"
 - en: Makes a missing key an error.
   zh: 键不存在时报错。
-- en: Keeps `required` and `fail` from failing, as in `helm lint`.
+- en: Prevents `required` and `fail` from throwing, as in `helm lint`.
   zh: 让 `required` 和 `fail` 不报错，与 `helm lint` 相同。
 - en: How deeply calls to `include` can nest. The default is 1000.
   zh: "`include` 最多嵌套几层，默认 1000。"
@@ -105,7 +105,7 @@
 - en: "open $1: no such file"
   zh: 无法打开 $1：文件不存在
   keep: true
-- en: "The function library: Go's built-ins, Sprig's functions and Helm's converters. Left out are dates, durations, random values, keys and certificates, URL parsing, `html`, `js` and TOML."
+- en: "The function library: Go's built-ins, Sprig's functions and Helm's converters. It omits dates, durations, random values, keys and certificates, URL parsing, `html`, `js` and TOML."
   zh: 函数库：Go 的内置函数、Sprig 的函数和 Helm 的格式转换函数。不含日期、时长、随机值、密钥与证书、URL 解析、`html`、`js` 和 TOML。
 - en: Helm's decoders don't fail. They return the error message in place of the data.
   zh: Helm 的解码函数不会失败，而是把错误信息当作结果返回。
@@ -216,8 +216,8 @@
   zh: 把这些值依次交给管道的变量。`:=` 在当前作用域声明，`=` 修改已有的变量。
 - en: The value of a pipeline, or undefined if it has none. Doesn't set the pipeline's variables.
   zh: 求管道的值，没有值时返回 undefined。不会给管道的变量赋值。
-- en: So `(.a).b` is safe when `a` is missing, while `.a.b` is an error.
-  zh: 所以 `a` 不存在时，`(.a).b` 不报错，`.a.b` 却会。
+- en: This makes `(.a).b` safe when `a` is missing, while `.a.b` is an error.
+  zh: 这样，`a` 不存在时 `(.a).b` 不报错，而 `.a.b` 会报错。
 - en: "undefined variable: $1"
   zh: 变量未定义：$1
   keep: true
@@ -335,7 +335,7 @@
   zh: 除数不能为零
 - en: Unlike JavaScript, Go skips an empty match right after another match.
   zh: 与 JavaScript 不同，Go 会跳过紧跟在上一个匹配之后的空匹配。
-- en: One piece of a parsed template. The parser has already trimmed the whitespace around `{{-` and `-}}`.
+- en: One node of a parsed template. The parser has already trimmed the whitespace around `{{-` and `-}}`.
   zh: 模板解析后的一个节点。`{{-` 和 `-}}` 旁边的空白已由解析器去掉。
 - en: The nodes after `else`. An `else if` is an `if` nested in here.
   zh: "`else` 之后的部分。`else if` 就是嵌在这里的一个 `if`。"
@@ -343,21 +343,21 @@
   zh: '`:=` 或 `=` 左边的变量，例如 `["$key", "$value"]`。'
 - en: "Parsed templates by name: each file under its path, and each `define` under its own name."
   zh: 解析好的模板：文件以路径为名，`define` 用它自己的名字。
-- en: "`fail` means that the chart stopped on purpose, with `required` or `fail`."
+- en: The kind `fail` means that the chart aborted rendering on purpose, by calling `required` or `fail`.
   zh: "`fail` 表示 chart 通过 `required` 或 `fail` 主动中止。"
 - en: Moves the cluster from one revision's objects to another's (Helm's pkg/kube/client.go).
   zh: 把集群里的对象从一个修订版本更新到另一个（Helm 的 pkg/kube/client.go）。
 - en: The patch that applies `next` to the live object and keeps the fields that neither manifest mentions. With a schema it is a strategic merge patch, and without one a JSON merge patch.
   zh: 返回把 `next` 应用到线上对象的补丁，新旧清单都没提到的字段保持不变。有 schema 时是策略合并补丁，否则是 JSON 合并补丁。
 - en: Creates or patches each object in `next`, then deletes the ones that only `previous` has.
-  zh: 创建或修补 `next` 里的每个对象，再删除只在 `previous` 里出现的对象。
+  zh: 创建 `next` 里的每个对象，已存在的则打补丁，再删除只在 `previous` 里出现的对象。
 - en: Decides which values a chart is rendered with (Helm's pkg/chart/common/util/coalesce.go). No function changes its arguments.
   zh: 决定渲染 chart 时用哪些值（Helm 的 pkg/chart/common/util/coalesce.go）。所有函数都不修改参数。
-- en: Merges two trees, and `high` wins. A null in `high` removes a value that `low` has, unless `keepNulls` is set.
+- en: Merges two trees, with `high` taking precedence. A null in `high` removes the value in `low`, unless `keepNulls` is set.
   zh: 合并两棵树，`high` 优先。`high` 里的 null 会删掉 `low` 的值，除非设置了 `keepNulls`。
-- en: The user's values, from the flags in the order they were typed.
+- en: Returns the user's values. `flags` is in command-line order.
   zh: 算出用户给的值。`flags` 按命令行里的书写顺序排列。
-- en: The user's values on top of the defaults of the chart and all its subcharts.
+- en: Merges the user's values over the defaults of the chart and all its subcharts.
   zh: 把用户的值叠加在 chart 及其所有子 chart 的默认值之上。
 - en: Returns the chart and user values for an upgrade, given the requested ones and the deployed ones.
   zh: 根据本次请求和已部署的版本，决定升级所用的 chart 和用户值。

@@ -75,7 +75,10 @@ export default suite<Modules>((lab) => {
   lab.group("merge", stages.merge, () => {
     lab.test(
       "hidden.merge",
-      { en: "Random edits by the chart and by others", zh: "chart 和其他人各自做的随机改动" },
+      {
+        en: "Random changes made by the chart and by other clients",
+        zh: "chart 和其他客户端各自做出随机改动",
+      },
       (t) => {
         const pick = picker(t);
         const labels = () =>

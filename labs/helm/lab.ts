@@ -4,8 +4,8 @@ export default defineLab({
   id: "helm",
   title: { en: "Build Helm", zh: "实现 Helm" },
   summary: {
-    en: "Merge values, render a chart, and then install, upgrade and roll it back without wiping out what others changed in the cluster.",
-    zh: "合并 values、渲染 chart，再完成安装、升级和回滚，同时保住别人在集群里做的改动。",
+    en: "Merge values, render a chart, and then install it, upgrade it and roll it back without wiping out what others changed in the cluster.",
+    zh: "合并 values、渲染 chart，再完成安装、升级和回滚，同时保留别人在集群里做的改动。",
   },
   built: {
     en: "You built the core of Helm: its values, its template engine and its release history. Your three-way merge is also how kubectl apply works.",

@@ -78,7 +78,7 @@ export function mergeTests(lab: Builder): void {
     "merge.drift",
     {
       en: "A manual change to a field in the chart is reverted, even if the chart didn't change",
-      zh: "chart 里的字段被手动修改后会被改回来，即使 chart 没变",
+      zh: "chart 定义的字段被手动修改后，会恢复成 chart 里的值，即使 chart 没变",
     },
     (t) =>
       merged(
@@ -110,7 +110,7 @@ export function mergeTests(lab: Builder): void {
     "merge.update",
     {
       en: "update creates and patches, then deletes, and skips empty patches",
-      zh: "update 先创建和修补，再删除，空补丁不发送",
+      zh: "update 先创建对象和打补丁，再删除对象，空补丁不发送",
     },
     (t) => {
       const [old, same, added] = [object("old"), object("same"), object("new")];
@@ -127,8 +127,8 @@ export function mergeTests(lab: Builder): void {
   lab.test(
     "merge.live",
     {
-      en: "The cluster, not the old manifest, decides between create and patch",
-      zh: "创建还是修补，看集群的现状，不看旧清单",
+      en: "An object is patched if it exists in the cluster, regardless of the old manifest",
+      zh: "创建还是打补丁，取决于集群的现状，而不是旧清单",
     },
     (t) => {
       const web = [object("web", { replicas: 2 })];
@@ -150,7 +150,10 @@ export function mergeTests(lab: Builder): void {
   );
   lab.test(
     "merge.keep",
-    { en: "An object annotated with keep isn't deleted", zh: "带 keep 注解的对象不会被删除" },
+    {
+      en: "An object with the keep resource policy isn't deleted",
+      zh: "resource-policy 注解为 keep 的对象不会被删除",
+    },
     (t) => {
       const live = [
         {
@@ -174,7 +177,10 @@ export function mergeTests(lab: Builder): void {
   );
   lab.test(
     "merge.custom",
-    { en: "A custom resource gets a two-way patch", zh: "自定义资源用的是两方补丁" },
+    {
+      en: "A custom resource is patched from the two manifests alone, ignoring the live object",
+      zh: "自定义资源的补丁只比较新旧清单，不参考线上对象",
+    },
     (t) => {
       const db = (spec: object) => [object("db", spec, "Database", "example.com/v1")];
       updated(

@@ -202,8 +202,8 @@ export function upgradeHistoryTests(lab: Builder): void {
   lab.test(
     "upgrade.events",
     {
-      en: "Each command runs its own hooks, and fails if the last of them does",
-      zh: "每个命令运行属于自己的 hook；最后一个 hook 失败，命令也失败",
+      en: "Each command runs its own hooks, and fails even if only the last hook fails",
+      zh: "每个命令只运行自己的 hook；即使只有最后一个 hook 失败，命令也算失败",
     },
     (t) => {
       const events = ["pre-install", "post-install", "pre-upgrade", "post-upgrade"];
@@ -317,8 +317,8 @@ export function rollbackHistoryTests(lab: Builder): void {
   lab.test(
     "rollback.undo",
     {
-      en: "A failed upgrade returns to the newest deployed or superseded revision, and the undo can fail too",
-      zh: "升级失败时回到最新的 deployed 或 superseded 修订版本；撤销本身也可能失败",
+      en: "A failed upgrade returns to the newest deployed or superseded revision, and that rollback can fail too",
+      zh: "升级失败时回到最新的 deployed 或 superseded 修订版本；回滚本身也可能失败",
     },
     (t) => {
       const failing = { rollbackOnFailure: true, fail: ["create prod"] };

@@ -54,8 +54,8 @@ export function upgradeTests(lab: Builder): void {
   lab.test(
     "upgrade.install",
     {
-      en: "install runs hooks, applies, waits, and runs hooks again",
-      zh: "install 依次执行前置 hook、下发、等待、后置 hook",
+      en: "install runs the pre-install hooks, applies the objects, waits, and runs the post-install hooks",
+      zh: "install 依次执行前置 hook、下发对象、等待就绪、执行后置 hook",
     },
     (t) => {
       const helm = start(t);
@@ -69,8 +69,8 @@ export function upgradeTests(lab: Builder): void {
   lab.test(
     "upgrade.name",
     {
-      en: "A used name can be installed again only with replace",
-      zh: "用过的名字只有加 replace 才能重新安装",
+      en: "A release name that is in use can be reused only with replace",
+      zh: "已使用的 release 名只有设置了 replace 才能重新安装",
     },
     (t) => {
       const helm = start(t);
@@ -210,7 +210,7 @@ export function rollbackTests(lab: Builder): void {
     "rollback.failed",
     {
       en: "The statuses after a failed rollback depend on which step failed",
-      zh: "回滚失败时记录什么，取决于失败在哪一步",
+      zh: "回滚失败后各版本的状态，取决于失败在哪一步",
     },
     (t) => {
       for (const [place, ...history] of [

@@ -239,7 +239,10 @@ function upgraded(
 export function defaultTests(lab: Builder): void {
   lab.test(
     "defaults.chart",
-    { en: "The chart's defaults fill in the rest", zh: "其余的值由 chart 的默认值补上" },
+    {
+      en: "The chart's defaults supply the values that the user didn't set",
+      zh: "用户没有设置的值由 chart 的默认值补上",
+    },
     (t) => {
       const chart = { name: "web", values: { port: 80, probe: "http", auth: { token: null } } };
       coalesced(t, chart, { probe: null }, { port: 80, auth: {} });
@@ -250,7 +253,7 @@ export function defaultTests(lab: Builder): void {
     "defaults.subchart",
     {
       en: "User values override the parent's, and the parent's override the subchart's",
-      zh: "用户优先于父 chart，父 chart 优先于子 chart",
+      zh: "用户的值优先于父 chart 的值，父 chart 的值优先于子 chart 的值",
     },
     (t) => {
       coalesced(
@@ -298,7 +301,7 @@ export function defaultTests(lab: Builder): void {
     "defaults.global",
     {
       en: "Global values pass down to subcharts, but not to parents or siblings",
-      zh: "global 只向下传，不向上，也不传给同级",
+      zh: "global 只传给子 chart，不传给父 chart 和同级的 chart",
     },
     (t) => {
       const db = { name: "db", values: { global: { zone: "a" } }, subcharts: [{ name: "backup" }] };
@@ -333,8 +336,8 @@ export function defaultTests(lab: Builder): void {
   lab.test(
     "defaults.upgrade",
     {
-      en: "An upgrade keeps the old values only if it has no new ones",
-      zh: "升级时只有不带任何新值，才会沿用旧值",
+      en: "By default, an upgrade keeps the old values only if it is given no new ones",
+      zh: "默认情况下，升级只有在不带任何新值时才沿用旧值",
     },
     (t) => {
       const defaults = { tag: "2" };

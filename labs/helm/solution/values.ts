@@ -5,7 +5,10 @@ import { applySet, precedence, treeOf, type Flag } from "./flags";
 import type { ValuesMode } from "./release";
 import { isMap } from "./strategic";
 
-/** Merges two trees, and `high` wins. A null in `high` removes a value that `low` has, unless `keepNulls` is set. */
+/**
+ * Merges two trees, with `high` taking precedence. A null in `high` removes the value in `low`,
+ * unless `keepNulls` is set.
+ */
 export function coalesceTables(high: Values, low: Values, keepNulls = false): Values {
   const result = deepCopy(high);
   for (const [key, fallback] of Object.entries(low)) {
@@ -18,7 +21,7 @@ export function coalesceTables(high: Values, low: Values, keepNulls = false): Va
   return result;
 }
 
-/** The user's values, from the flags in the order they were typed. */
+/** Returns the user's values. `flags` is in command-line order. */
 export function userValues(flags: readonly Flag[]): Values {
   const ordered = precedence.flatMap((kind) => flags.filter((flag) => flag.kind === kind));
   let values: Values = {};
@@ -29,7 +32,7 @@ export function userValues(flags: readonly Flag[]): Values {
   return values;
 }
 
-/** The user's values on top of the defaults of the chart and all its subcharts. */
+/** Merges the user's values over the defaults of the chart and all its subcharts. */
 export function coalesceValues(chart: Chart, values: Values, keepNulls = false): Values {
   const defaults = chart.values ?? {};
   const result = coalesceTables(values, keepNulls ? defaults : withoutNulls(defaults), keepNulls);

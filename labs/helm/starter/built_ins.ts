@@ -15,7 +15,7 @@ export interface RenderOptions {
   readonly cluster?: readonly KubernetesObject[];
   /** Makes a missing key an error. */
   readonly strict?: boolean;
-  /** Keeps `required` and `fail` from failing, as in `helm lint`. */
+  /** Prevents `required` and `fail` from throwing, as in `helm lint`. */
   readonly lint?: boolean;
   /** How deeply calls to `include` can nest. The default is 1000. */
   readonly maxDepth?: number;

@@ -1,5 +1,5 @@
-// The function library: Go's built-ins, Sprig's functions and Helm's converters. Left out are dates, durations,
-// random values, keys and certificates, URL parsing, `html`, `js` and TOML.
+// The function library: Go's built-ins, Sprig's functions and Helm's converters. It omits dates,
+// durations, random values, keys and certificates, URL parsing, `html`, `js` and TOML.
 import { decodeBase64, encodeBase64 } from "./base64";
 import { get } from "./chart";
 import { adler32, sha1, sha2 } from "./checksums";

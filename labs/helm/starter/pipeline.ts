@@ -75,7 +75,7 @@ function valueOf(operand: Operand, args: Lazy[], scope: Scope, env: Environment)
     scope.bind(operand.pipeline, value);
   }
   for (const name of operand.fields) {
-    // So `(.a).b` is safe when `a` is missing, while `.a.b` is an error.
+    // This makes `(.a).b` safe when `a` is missing, while `.a.b` is an error.
     if (value === undefined && !env.strict) return undefined;
     if (value === null) throw new Error(`nil pointer evaluating interface {}.${name}`);
     if (!isMap(value)) throw new Error(`can't evaluate field ${name} in type ${typeOf(value)}`);

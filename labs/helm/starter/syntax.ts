@@ -1,4 +1,7 @@
-/** One piece of a parsed template. The parser has already trimmed the whitespace around `{{-` and `-}}`. */
+/**
+ * One node of a parsed template. The parser has already trimmed the whitespace around `{{-` and
+ * `-}}`.
+ */
 export type Node =
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "action"; readonly pipeline: Pipeline }
@@ -34,7 +37,10 @@ export type Operand = Term & { readonly fields: readonly string[] };
 export type Templates = Map<string, readonly Node[]>;
 
 export class TemplateError extends Error {
-  /** `fail` means that the chart stopped on purpose, with `required` or `fail`. */
+  /**
+   * The kind `fail` means that the chart aborted rendering on purpose, by calling `required` or
+   * `fail`.
+   */
   readonly kind: "parse" | "exec" | "fail";
 
   constructor(kind: TemplateError["kind"], message: string) {

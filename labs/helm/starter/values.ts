@@ -5,17 +5,20 @@ import { applySet, precedence, treeOf, type Flag } from "./flags";
 import type { ValuesMode } from "./release";
 import { isMap } from "./strategic";
 
-/** Merges two trees, and `high` wins. A null in `high` removes a value that `low` has, unless `keepNulls` is set. */
+/**
+ * Merges two trees, with `high` taking precedence. A null in `high` removes the value in `low`,
+ * unless `keepNulls` is set.
+ */
 export function coalesceTables(high: Values, low: Values, keepNulls = false): Values {
   throw new Error("not written yet: coalesceTables");
 }
 
-/** The user's values, from the flags in the order they were typed. */
+/** Returns the user's values. `flags` is in command-line order. */
 export function userValues(flags: readonly Flag[]): Values {
   throw new Error("not written yet: userValues");
 }
 
-/** The user's values on top of the defaults of the chart and all its subcharts. */
+/** Merges the user's values over the defaults of the chart and all its subcharts. */
 export function coalesceValues(chart: Chart, values: Values, keepNulls = false): Values {
   throw new Error("not written yet: coalesceValues");
 }
