@@ -1,0 +1,80 @@
+title: { en: Two pods take all the load, zh: 两个 Pod 硬扛全部流量 }
+summary:
+  en: The load has tripled, but the autoscaler adds no pods.
+  zh: 负载涨到了三倍，自动伸缩却没有增加 Pod。
+minutes: 8
+difficulty: easy
+cluster: { nodes: 1 }
+
+parameters:
+  app: [shop, billing, catalog, tickets, search]
+  sidecar: [proxy, log-shipper, metrics-agent]
+  sidecarRequests: "{ cpu: 50m }"
+  target: ((app))
+  max: 5
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    name: ((app))
+    annotations: { load.reconcile/cpu: 1500m }
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: { app: ((app)) }
+    template:
+      metadata:
+        labels: { app: ((app)) }
+      spec:
+        containers:
+        - name: server
+          image: web:1.0
+          resources:
+            requests: { cpu: 300m }
+        - name: ((sidecar))
+          image: ((sidecar)):1.0
+          resources:
+            requests: ((sidecarRequests))
+  ---
+  apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  metadata: { name: ((app)) }
+  spec:
+    scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: ((target)) }
+    minReplicas: 2
+    maxReplicas: ((max))
+    metrics:
+    - type: Resource
+      resource:
+        name: cpu
+        target: { type: Utilization, averageUtilization: 70 }
+settle: 17s
+
+causes:
+  - id: request
+    parameters: { sidecarRequests: "{ memory: 32Mi }" }
+    solution:
+      - kubectl describe hpa ((app))
+      - kubectl set resources deployment ((app)) -c ((sidecar)) --requests=cpu=50m
+  - id: target
+    parameters: { target: ((app))-v1 }
+    solution:
+      - kubectl describe hpa ((app))
+      - kubectl patch hpa ((app)) -p '{"spec":{"scaleTargetRef":{"name":"((app))"}}}'
+  - id: maximum
+    parameters: { max: 2 }
+    solution:
+      - kubectl describe hpa ((app))
+      - kubectl patch hpa ((app)) -p '{"spec":{"maxReplicas":5}}'
+wrongFixes:
+  - name: scaling by hand
+    run: [kubectl scale deployment ((app)) --replicas=4]
+
+goals:
+  - text: { en: "The autoscaler asks for at least four pods, and they are ready", zh: HPA 要求至少四个 Pod，且它们都已就绪 }
+    check: >-
+      size(readyPods("app=((app))")) >= 4
+      && objects("hpa").exists(h, condition(h, "ScalingActive") && h.status.desiredReplicas >= 4)
+rules:
+  - text: { en: The autoscaler can still go down to two pods at night, zh: 夜间 HPA 仍然可以缩到两个 Pod }
+    check: objects("hpa").all(h, h.spec.minReplicas <= 2)

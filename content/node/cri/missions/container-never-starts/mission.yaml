@@ -1,0 +1,86 @@
+title: { en: A container that never starts, zh: 容器始终没有启动 }
+summary:
+  en: The pods have a node, but the server has never written a line of log.
+  zh: Pod 已经分到了节点，程序却连一行日志都没写过。
+minutes: 6
+difficulty: easy
+cluster: { nodes: 1 }
+
+parameters:
+  app: [feedback, comments, reviews, visitors]
+  version: ["1.0", "1.1"]
+  key: [password, db-password, DB_PASSWORD]
+  usedKey: ((key))
+  image: guestbook:((version))
+  initImage: guestbook:((version))
+manifests: |
+  apiVersion: v1
+  kind: Secret
+  metadata: { name: database }
+  stringData: { ((key)): example, username: ((app)) }
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: ((app)) }
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: { app: ((app)) }
+    template:
+      metadata:
+        labels: { app: ((app)) }
+      spec:
+        initContainers:
+        - name: migrate
+          image: ((initImage))
+          command: [sh, -c, echo the schema is up to date]
+        containers:
+        - name: server
+          image: ((image))
+          env:
+          - name: PASSWORD
+            valueFrom:
+              secretKeyRef: { name: database, key: ((usedKey)) }
+settle: 8s
+
+causes:
+  - id: no-tag
+    parameters: { image: guestbook }
+    solution:
+      - kubectl get pods
+      - kubectl events --types=Warning
+      - kubectl set image deployment/((app)) server=guestbook:((version))
+  - id: init-image
+    parameters: { initImage: "guestbook:v((version))" }
+    solution:
+      - kubectl get pods
+      - kubectl events --types=Warning
+      - kubectl set image deployment/((app)) migrate=guestbook:((version))
+    wrongFixes:
+      - name: skipping the migration
+        run:
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"initContainers":null}}}}'
+  - id: secret-key
+    parameters: { usedKey: pass }
+    solution:
+      - kubectl get pods
+      - kubectl events --types=Warning
+      - kubectl describe secret database
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","env":[{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"key":"((key))"}}}]}]}}}}'
+    wrongFixes:
+      - name: starting without the password
+        run:
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","env":[{"name":"PASSWORD","valueFrom":{"secretKeyRef":{"optional":true}}}]}]}}}}'
+
+traffic:
+  login: { command: kubectl exec deployment/((app)) -c server -- printenv PASSWORD, expect: "^example$", every: 4s }
+goals:
+  - text: { en: "Two pods of release ((version)) are ready", zh: "两个 ((version)) 版的 Pod 就绪" }
+    check: >-
+      size(readyPods("app=((app))").filter(p, image(p) == "guestbook:((version))"
+      && p.spec.initContainers[0].image == image(p))) >= 2
+  - text: { en: The server has its database password, zh: 程序拿到了数据库密码 }
+    check: traffic.login.ok >= 1
+rules:
+  - text: { en: The migration still runs before the server, zh: 程序启动前仍要先执行数据迁移 }
+    check: size(get("deploy", "((app))").spec.template.spec.initContainers) == 1

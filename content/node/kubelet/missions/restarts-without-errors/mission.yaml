@@ -1,0 +1,75 @@
+title: { en: Restarts without an error, zh: 没有报错，却不停重启 }
+summary:
+  en: A server restarts again and again, and its log shows nothing wrong.
+  zh: 服务一次次重启，日志里却看不出任何问题。
+minutes: 10
+difficulty: medium
+cluster: { nodes: 1 }
+
+parameters:
+  app: [archive, wiki, search, ledger]
+  livenessPort: 8080
+  startup: "{ httpGet: { port: 8080 }, periodSeconds: 5, failureThreshold: 24 }"
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: ((app)) }
+  spec:
+    strategy: { type: Recreate }
+    selector:
+      matchLabels: { app: ((app)) }
+    template:
+      metadata:
+        labels: { app: ((app)) }
+      spec:
+        containers:
+        - name: server
+          image: guestbook:slow
+          ports:
+          - { name: http, containerPort: 8080 }
+          startupProbe: ((startup))
+          livenessProbe:
+            httpGet: { port: ((livenessPort)) }
+            periodSeconds: 5
+          readinessProbe:
+            httpGet: { port: 8080 }
+            periodSeconds: 5
+settle: 80s
+
+causes:
+  - id: liveness-too-early
+    parameters: { startup: "null" }
+    wrongFixes:
+      - name: a liveness probe that tolerates anything
+        run:
+          - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","livenessProbe":{"failureThreshold":100}}]}}}}'
+    solution:
+      - kubectl describe pods -l app=((app))
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","startupProbe":{"httpGet":{"port":8080},"periodSeconds":5,"failureThreshold":24}}]}}}}'
+  - id: startup-too-short
+    parameters:
+      tries: { from: 5, to: 9 }
+      startup: "{ httpGet: { port: 8080 }, periodSeconds: 5, failureThreshold: ((tries)) }"
+    solution:
+      - kubectl describe pods -l app=((app))
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","startupProbe":{"failureThreshold":24}}]}}}}'
+  - id: liveness-port
+    parameters:
+      livenessPort: [8081, 9090, 9000]
+    solution:
+      - kubectl describe pods -l app=((app))
+      - kubectl logs deployment/((app)) --previous
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","livenessProbe":{"httpGet":{"port":8080}}}]}}}}'
+
+goals:
+  - text: { en: The server stays ready for 30 seconds, zh: 服务持续就绪 30 秒 }
+    check: readyPods("app=((app))").exists(p, p.spec.containers.all(c, has(c.readinessProbe)))
+    for: 30s
+rules:
+  - text: { en: "If the server hangs after its start, it is restarted within 30 seconds", zh: 服务启动后如果卡死，必须在 30 秒内被重启 }
+    check: >-
+      get("deploy", "((app))").spec.template.spec.containers.all(c,
+      c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold <= 30
+      && c.livenessProbe.?initialDelaySeconds.orValue(0) <= (has(c.startupProbe) ? 60 : 90))
+  - text: { en: The image stays the same, zh: 不能更换镜像 }
+    check: pods("app=((app))").all(p, image(p) == "guestbook:slow")

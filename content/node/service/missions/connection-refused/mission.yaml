@@ -1,0 +1,75 @@
+title: { en: Connection refused, zh: 连接被拒绝 }
+summary:
+  en: The pods are running, but every request to their Service is refused.
+  zh: Pod 都在运行，发给 Service 的请求却全被拒绝。
+minutes: 5
+difficulty: easy
+cluster: { nodes: 1 }
+
+parameters:
+  app: [shop, billing, catalog, tickets, search]
+  team: [amber, cobalt, indigo, olive]
+  portName: [http, web, api]
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: ((app)) }
+  spec:
+    replicas: 2
+    selector:
+      matchLabels: { app: ((app)) }
+    template:
+      metadata:
+        labels: { app: ((app)), team: ((team)) }
+      spec:
+        containers:
+        - name: server
+          image: guestbook:1.0
+          ports:
+          - { name: ((portName)), containerPort: 8080 }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: ((app)) }
+  spec:
+    selector: { app: ((app)), team: ((team)) }
+    ports:
+    - { port: 80, targetPort: ((portName)) }
+settle: 6s
+
+causes:
+  - id: selector
+    setup:
+      - kubectl patch service ((app)) -p '{"spec":{"selector":{"team":"platform"}}}'
+    solution:
+      - kubectl describe service ((app))
+      - kubectl get pods --show-labels
+      - kubectl patch service ((app)) -p '{"spec":{"selector":{"team":"((team))"}}}'
+  - id: port-number
+    parameters:
+      port: [80, 3000, 8000, 8081]
+    setup:
+      - kubectl patch service ((app)) -p '{"spec":{"ports":[{"port":80,"targetPort":((port))}]}}'
+    solution:
+      - kubectl describe service ((app))
+      - kubectl logs deployment/((app))
+      - kubectl patch service ((app)) -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
+  - id: port-name
+    setup:
+      - kubectl patch service ((app)) -p '{"spec":{"ports":[{"port":80,"targetPort":"server"}]}}'
+    solution:
+      - kubectl describe service ((app))
+      - kubectl get deployment ((app)) -o jsonpath='{.spec.template.spec.containers[0].ports}'
+      - kubectl patch service ((app)) -p '{"spec":{"ports":[{"port":80,"targetPort":"((portName))"}]}}'
+wrongFixes:
+  - name: restarting the pods
+    run: [kubectl rollout restart deployment/((app))]
+
+traffic:
+  visitors: { url: ((app)), expect: ((app))- }
+goals:
+  - text: { en: "Five requests in a row reach the pods of `((app))`", zh: "连续五次请求到达 `((app))` 的 Pod" }
+    check: traffic.visitors.ok >= 5
+rules:
+  - text: { en: "Don't delete the Service: clients have cached its IP address", zh: 不能删除 Service：客户端缓存了它的 IP 地址 }
+    check: get("svc", "((app))").metadata.uid == initial("svc", "((app))").metadata.uid

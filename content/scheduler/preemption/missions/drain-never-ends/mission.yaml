@@ -1,0 +1,86 @@
+title: { en: The drain never ends, zh: 节点怎么也排不空 }
+summary:
+  en: The maintenance window is closing, and the node still has pods on it.
+  zh: 维护窗口快结束了，节点上却还有 Pod。
+minutes: 10
+difficulty: medium
+cluster: { nodes: 2 }
+
+parameters:
+  app: [shop, billing, catalog, tickets, search]
+  ticket: { from: 1200, to: 1900 }
+  replicas: 3
+setup:
+  - kubectl cordon n2
+  - |
+    echo 'apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: ((app)) }
+    spec:
+      replicas: ((replicas))
+      selector:
+        matchLabels: { app: ((app)) }
+      template:
+        metadata:
+          labels: { app: ((app)), tier: web }
+        spec:
+          containers:
+          - name: server
+            image: guestbook:1.0
+            readinessProbe:
+              httpGet: { port: 8080 }
+              periodSeconds: 2' | kubectl apply -f -
+  - kubectl create pdb ((app)) --selector=app=((app)) --min-available=2
+  - sleep 8
+  - kubectl uncordon n2
+  - kubectl cordon n1
+
+causes:
+  - id: no-spare
+    parameters: { replicas: 2 }
+    solution:
+      - kubectl drain n1 --timeout=6s
+      - kubectl get pdb,deployments
+      - kubectl scale deployment ((app)) --replicas=3
+    wrongFixes:
+      - name: deleting the pods
+        run: [kubectl delete pods -l app=((app))]
+      - name: lowering the budget
+        run:
+          - kubectl patch pdb ((app)) -p '{"spec":{"minAvailable":1}}'
+          - kubectl drain n1 --timeout=30s
+  - id: two-budgets
+    setup:
+      - kubectl create pdb web-tier-((ticket)) --selector=tier=web --max-unavailable=1
+      - sleep 1
+    solution:
+      - kubectl drain n1 --timeout=6s
+      - kubectl get pdb
+      - kubectl delete pdb web-tier-((ticket))
+  - id: nowhere-to-go
+    setup:
+      - kubectl taint node n2 maintenance=finished-((ticket)):NoSchedule
+      - kubectl drain n1 --timeout=4s || echo
+    solution:
+      - kubectl drain n1 --timeout=6s
+      - kubectl get pdb,pods
+      - kubectl events --types=Warning
+      - kubectl taint node n2 maintenance-
+solution:
+  - kubectl drain n1 --timeout=2m
+expectedErrors: [disruption budget, PodDisruptionBudget, timed out]
+
+goals:
+  - text: { en: "`n1` is cordoned, and has no pods of `((app))`", zh: "`n1` 已封锁，上面没有 `((app))` 的 Pod" }
+    check: >-
+      get("node", "n1").spec.unschedulable
+      && pods("app=((app))").all(p, p.spec.?nodeName.orValue("") != "n1")
+  - text: { en: The next drain could evict a pod too, zh: 下一次排空也能顺利驱逐 Pod }
+    check: >-
+      get("pdb", "((app))").status.disruptionsAllowed >= 1
+      && size(objects("pdb").filter(b, b.status.expectedPods > 0)) == 1
+rules:
+  - text: { en: At least two pods are always ready, zh: 任何时候都至少有两个 Pod 就绪 }
+    check: size(readyPods("app=((app))")) >= 2
+  - text: { en: "The budget `((app))` stays as it is", zh: "预算 `((app))` 必须保持原样" }
+    check: get("pdb", "((app))").spec == initial("pdb", "((app))").spec

@@ -1,0 +1,76 @@
+title: { en: Pending next to an empty node, zh: 节点空着，Pod 却一直 Pending }
+summary:
+  en: A team has a node of its own, but its pods aren't scheduled there.
+  zh: 团队有自己的专用节点，Pod 却调度不上去。
+minutes: 6
+difficulty: easy
+cluster: { nodes: 2 }
+
+parameters:
+  app: [trainer, encoder, indexer, renderer]
+  team: [research, media, search, maps]
+  node: [n1, n2]
+  size: [128, 256, 512]
+  memory: ((size))Mi
+  pool: ((team))
+  effect: NoSchedule
+setup:
+  - kubectl label node ((node)) pool=((team))
+  - kubectl taint node ((node)) dedicated=((team)):NoSchedule
+  - |
+    echo 'apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: ((app)) }
+    spec:
+      replicas: 2
+      selector:
+        matchLabels: { app: ((app)) }
+      template:
+        metadata:
+          labels: { app: ((app)) }
+        spec:
+          nodeSelector: { pool: ((pool)) }
+          tolerations:
+          - { key: dedicated, value: ((team)), effect: ((effect)) }
+          containers:
+          - name: worker
+            image: ((app)):1.0
+            resources:
+              requests: { cpu: 500m, memory: ((memory)) }' | kubectl apply -f -
+settle: 3s
+
+causes:
+  - id: request
+    parameters: { memory: ((size))Gi }
+    solution:
+      - kubectl events --types=Warning
+      - kubectl describe deployment ((app))
+      - kubectl set resources deployment ((app)) --requests=memory=((size))Mi
+  - id: toleration
+    parameters: { effect: NoExecute }
+    solution:
+      - kubectl events --types=Warning
+      - kubectl describe node ((node))
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"((team))","effect":"NoSchedule"}]}}}}'
+    wrongFixes:
+      - name: removing the taint
+        run: [kubectl taint node ((node)) dedicated-]
+  - id: selector
+    parameters: { pool: ((team))-pool }
+    solution:
+      - kubectl events --types=Warning
+      - kubectl get nodes --show-labels
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"nodeSelector":{"pool":"((team))"}}}}}'
+
+goals:
+  - text: { en: "Two pods are ready on `((node))`, each with a request of at least ((size))Mi", zh: "两个 Pod 在 `((node))` 上就绪，各自至少请求 ((size))Mi 内存" }
+    check: >-
+      size(readyPods("app=((app))").filter(p, p.spec.nodeName == "((node))"
+      && quantity(p.spec.containers[0].resources.requests.memory) >= quantity("((size))Mi"))) >= 2
+rules:
+  - text: { en: "Don't change the node: it belongs to the platform team", zh: 不要修改节点：它归平台团队管理 }
+    check: >-
+      get("node", "((node))").metadata.labels.pool == "((team))"
+      && get("node", "((node))").spec.taints.exists(t, t.key == "dedicated" && t.effect == "NoSchedule")
+  - text: { en: The scheduler places the pods, zh: Pod 必须由调度器来安排 }
+    check: objects("deploy").all(d, !has(d.spec.template.spec.nodeName))
