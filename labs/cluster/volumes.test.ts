@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Simulation } from "@/lib/sim";
 import { drain } from "@/lib/sim/testing/drain";
 import type { Pod, StorageClass } from "@reconcile/api";
+import { newEventRecorder } from "@/labs/world/client/event-recorder";
 import { Cluster, newNode } from "./cluster";
 
 const pod = (name: string, node: string): Pod => ({
@@ -19,6 +20,7 @@ async function start() {
   const cluster = new Cluster(sim, {
     nodes: ["n1", "n2"].map((name) => newNode(name)),
     addons: ["kube-proxy", "cloud"],
+    parts: { eventRecorder: newEventRecorder },
   });
   const { client } = cluster;
   const pods = client.pods("default");
@@ -99,6 +101,31 @@ describe("a claim", () => {
     await sim.drive(() => pods.delete("second"));
     await sim.advance(5_000);
     expect(await places()).toEqual({ attached: [[]], mounted: [], lost: [] });
+  });
+
+  it("moves from a lost node once that is tainted as out of service", async () => {
+    const { sim, cluster, pods, places } = await start();
+    await sim.drive(() => pods.create(pod("first", "n1")));
+    await sim.advance(3_000);
+    cluster.process("n1").crash();
+    await sim.drive(() => pods.delete("first"));
+    await sim.drive(() => pods.create(pod("second", "n2")));
+    await sim.advance(90_000);
+    expect((await places()).attached).toEqual([["n1"]]);
+    const events = await sim.drive(() => cluster.client.events("default").list({}));
+    expect(events.items.find(({ reason }) => reason === "FailedAttachVolume")).toMatchObject({
+      involvedObject: { name: "second" },
+      message: expect.stringMatching(/^Multi-Attach error .* already used by pod\(s\) first$/),
+    });
+
+    const taints = [{ key: "node.kubernetes.io/out-of-service", effect: "NoExecute" }];
+    await sim.drive(() =>
+      cluster.client.nodes().patch("n1", "application/merge-patch+json", { spec: { taints } }),
+    );
+    await sim.advance(40_000);
+    const { items } = await sim.drive(() => pods.list({}));
+    expect(items.map(({ metadata }) => metadata?.name)).toEqual(["second"]);
+    expect((await places()).attached).toEqual([["n2"]]);
   });
 
   it("loses its disk when the pod is gone, also if the kubelet was down meanwhile", async () => {

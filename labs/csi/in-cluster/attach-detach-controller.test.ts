@@ -8,7 +8,10 @@ it("looks at a volume whose claim is seen as bound only after the pod was schedu
   const queued: string[] = [];
   const handlers = new Map<string, ResourceEventHandler<object>>();
   const context = {
-    parts: { workQueue: () => ({ add: (key: string) => queued.push(key) }) },
+    parts: {
+      workQueue: () => ({ add: (key: string) => queued.push(key) }),
+      eventRecorder: () => () => {},
+    },
     informers: {
       for: (resource: string) => ({
         addEventHandler: (handler: ResourceEventHandler<object>) => handlers.set(resource, handler),

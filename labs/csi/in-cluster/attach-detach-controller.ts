@@ -10,6 +10,7 @@ import {
   type VolumeAttachment,
 } from "@reconcile/api";
 import type { ClusterClient } from "@/labs/world/client/cluster-client";
+import type { RecordEvent } from "@/labs/world/client/event-recorder";
 import { changeNodeStatus } from "@/labs/world/client/node-status";
 import {
   attachedName,
@@ -33,6 +34,7 @@ const lookAgain = 10_000;
  */
 export class AttachDetachController extends Controller {
   readonly #client: ClusterClient;
+  readonly #record: RecordEvent;
   readonly #pods: SharedIndexInformer<Pod>;
   readonly #nodes: SharedIndexInformer<Node>;
   readonly #objects: ReturnType<typeof volumeInformers>;
@@ -42,6 +44,7 @@ export class AttachDetachController extends Controller {
   constructor(context: ControllerContext, client: ClusterClient) {
     super(context);
     this.#client = client;
+    this.#record = context.parts.eventRecorder(client, context.clock, "attachdetach-controller");
     this.#objects = volumeInformers(context.informers, client);
     this.#pods = context.informers.for("pods", () => client.pods(""));
     this.#nodes = context.informers.for("nodes", () => client.nodes());
@@ -101,7 +104,8 @@ export class AttachDetachController extends Controller {
       .getIndexer()
       .list()
       .filter(({ spec }) => spec.source.persistentVolumeName === name);
-    const wanted = volume?.spec?.csi === undefined ? [] : this.#nodesOf(volume);
+    const pods = volume?.spec?.csi === undefined ? [] : this.#podsOf(volume);
+    const wanted = pods.map(({ spec }) => spec?.nodeName);
     for (const attachment of attachments) {
       if (attachment.metadata?.deletionTimestamp !== undefined) continue;
       if (wanted.includes(attachment.spec.nodeName)) await this.#keep(attachment, volume!);
@@ -110,14 +114,30 @@ export class AttachDetachController extends Controller {
     // Whoever has it gives it back first.
     const [node] = wanted;
     if (attachments.length === 0 && node !== undefined) await this.#attach(volume!, node);
+    else if (node !== undefined) this.#reportMultiAttach(volume!, attachments);
   }
 
-  /** The nodes of the pods that use the volume. */
-  #nodesOf(volume: PersistentVolume): string[] {
+  /** Tells the pods on other nodes why they don't get the volume. */
+  #reportMultiAttach(volume: PersistentVolume, attachments: readonly VolumeAttachment[]): void {
+    const isAttachedFor = (pod: Pod) =>
+      attachments.some(({ spec }) => spec.nodeName === pod.spec?.nodeName);
+    const pods = this.#podsOf(volume);
+    const users = pods.filter(isAttachedFor).map(({ metadata }) => metadata?.name);
+    const reason =
+      users.length > 0
+        ? `Volume is already used by pod(s) ${users.join(", ")}`
+        : "Volume is already exclusively attached to one node and can't be attached to another";
+    const message = `Multi-Attach error for volume "${volume.metadata?.name}" ${reason}`;
+    for (const pod of pods)
+      if (!isAttachedFor(pod)) this.#record(pod, "Warning", "FailedAttachVolume", message);
+  }
+
+  /** The scheduled pods that use the volume. */
+  #podsOf(volume: PersistentVolume): Pod[] {
     return this.#pods
       .getIndexer()
       .byIndex("byClaim", claimOf(volume))
-      .flatMap((pod) => (isTerminated(pod) ? [] : (pod.spec?.nodeName ?? [])));
+      .filter((pod) => pod.spec?.nodeName && !isTerminated(pod));
   }
 
   async #attach(volume: PersistentVolume, nodeName: string): Promise<void> {

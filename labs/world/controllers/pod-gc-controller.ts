@@ -6,7 +6,12 @@ import type { ControllerContext } from "./controller";
 const period = 20_000;
 const quarantine = 40_000;
 
-/** Deletes pods whose node does not exist any more, since no kubelet will do it: pkg/controller/podgc, as far as it is about nodes. */
+/** Whether the node is not ready, and an administrator has declared that it is shut down. */
+const isOutOfService = ({ spec, status }: Node): boolean =>
+  (spec?.taints ?? []).some(({ key }) => key === "node.kubernetes.io/out-of-service") &&
+  !status?.conditions?.some((one) => one.type === "Ready" && one.status === "True");
+
+/** Deletes the pods that no kubelet will: those of a deleted node, and the terminating pods of a node that is out of service (pkg/controller/podgc). */
 export class PodGarbageCollector {
   readonly #context: ControllerContext;
   readonly #client: ClusterClient;
@@ -39,8 +44,10 @@ export class PodGarbageCollector {
     const orphans = new Map<string, Pod[]>();
     for (const pod of this.#pods.getIndexer().list()) {
       const { nodeName = "" } = pod.spec ?? {};
-      if (nodeName === "" || this.#nodes.getIndexer().getByKey(nodeName) !== undefined) continue;
-      orphans.set(nodeName, [...(orphans.get(nodeName) ?? []), pod]);
+      if (nodeName === "") continue;
+      const node = this.#nodes.getIndexer().getByKey(nodeName);
+      if (!node) orphans.set(nodeName, [...(orphans.get(nodeName) ?? []), pod]);
+      else if (pod.metadata?.deletionTimestamp && isOutOfService(node)) await this.#delete(pod);
     }
     for (const name of this.#missing.keys()) if (!orphans.has(name)) this.#missing.delete(name);
     const now = this.#context.clock.now();
