@@ -1,0 +1,96 @@
+title: { en: Could not resolve host, zh: 无法解析主机名 }
+summary:
+  en: A service can't find its backend, although the backend is running.
+  zh: 后端明明在运行，调用方却找不到它。
+minutes: 10
+difficulty: medium
+cluster: { nodes: 1 }
+
+parameters:
+  client: [checkout, storefront, mobile-api]
+  backend: [prices, stock, ratings]
+  team: [retail, warehouse, catalog]
+  aliasNamespace: ((team))
+  dnsPolicy: ClusterFirst
+  protocol: UDP
+manifests: |
+  apiVersion: v1
+  kind: Namespace
+  metadata: { name: ((team)) }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: ((backend)) }
+  spec:
+    type: ExternalName
+    externalName: ((backend)).((aliasNamespace)).svc.cluster.local
+  ---
+  apiVersion: networking.k8s.io/v1
+  kind: NetworkPolicy
+  metadata: { name: ((client)) }
+  spec:
+    podSelector:
+      matchLabels: { app: ((client)) }
+    policyTypes: [Egress]
+    egress:
+    - to:
+      - namespaceSelector:
+          matchLabels: { kubernetes.io/metadata.name: kube-system }
+      ports: [{ port: 53, protocol: ((protocol)) }]
+    - to:
+      - namespaceSelector:
+          matchLabels: { kubernetes.io/metadata.name: ((team)) }
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: ((client)) }
+  spec:
+    selector:
+      matchLabels: { app: ((client)) }
+    template:
+      metadata:
+        labels: { app: ((client)) }
+      spec:
+        dnsPolicy: ((dnsPolicy))
+        containers:
+        - { name: server, image: "((client)):1.0" }
+setup:
+  - kubectl create deployment ((backend)) -n ((team)) --image=((backend)):1.0
+  - kubectl expose deployment ((backend)) -n ((team)) --port=80
+settle: 4s
+
+causes:
+  - id: dns-policy
+    parameters: { dnsPolicy: Default }
+    solution:
+      - kubectl exec deployment/((client)) -- nslookup ((backend))
+      - kubectl exec deployment/((client)) -- cat /etc/resolv.conf
+      - kubectl patch deployment ((client)) -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'
+  - id: udp-blocked
+    parameters: { protocol: TCP }
+    solution:
+      - kubectl exec deployment/((client)) -- nslookup ((backend))
+      - kubectl describe networkpolicy ((client))
+      - kubectl patch networkpolicy ((client)) --type=json -p '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"protocol":"UDP"}}]'
+    wrongFixes:
+      - name: allowing all egress
+        run:
+          - kubectl patch networkpolicy ((client)) --type=merge -p '{"spec":{"egress":[{}]}}'
+  - id: stale-alias
+    parameters: { aliasNamespace: legacy }
+    solution:
+      - kubectl exec deployment/((client)) -- nslookup ((backend))
+      - kubectl get services -A
+      - kubectl patch service ((backend)) -p '{"spec":{"externalName":"((backend)).((team)).svc.cluster.local"}}'
+expectedErrors: [exit code 1, NXDOMAIN, timed out]
+
+traffic:
+  lookups: { url: ((backend)), from: app=((client)), expect: ((backend))- }
+goals:
+  - text: { en: "Five requests in a row from `((client))` to `http://((backend))` succeed", zh: "`((client))` 连续五次成功请求 `http://((backend))`" }
+    check: traffic.lookups.ok >= 5
+rules:
+  - text: { en: "The outgoing traffic of `((client))` stays restricted", zh: "`((client))` 的出站流量必须仍然受限" }
+    check: get("netpol", "((client))").spec.egress.all(r, has(r.to) || has(r.ports))
+  - text: { en: Don't put IP addresses into the pod's hosts file, zh: 不能把 IP 地址写进 Pod 的 hosts 文件 }
+    check: pods("app=((client))").all(p, !has(p.spec.hostAliases))

@@ -1,0 +1,78 @@
+title: { en: The new setting has no effect, zh: 改了配置却不生效 }
+summary:
+  en: The ConfigMap was changed and the pods were restarted, but they use the old value.
+  zh: ConfigMap 改了，Pod 也重启了，用的却还是旧值。
+minutes: 8
+difficulty: easy
+cluster: { nodes: 1 }
+
+parameters:
+  app: [shop, billing, catalog, tickets]
+  setting: [POOL_SIZE, BATCH_SIZE, WORKER_COUNT]
+  old: { from: 4, to: 12 }
+  new: { from: 32, to: 96 }
+  key: ((setting))
+  sources: "[{ configMapRef: { name: defaults } }, { configMapRef: { name: ((app)) } }]"
+  env: "[{ name: TZ, value: UTC }]"
+manifests: |
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: { name: defaults }
+  data: { ((setting)): "((old))", LOG_FORMAT: json }
+  ---
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: { name: ((app)) }
+  data: { ((key)): "((new))", CURRENCY: EUR }
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: ((app)) }
+  spec:
+    selector:
+      matchLabels: { app: ((app)) }
+    template:
+      metadata:
+        labels: { app: ((app)) }
+      spec:
+        containers:
+        - name: server
+          image: ((app)):1.0
+          envFrom: ((sources))
+          env: ((env))
+settle: 3s
+
+causes:
+  - id: env-wins
+    parameters:
+      env: '[{ name: TZ, value: UTC }, { name: ((setting)), value: "((old))" }]'
+    solution:
+      - kubectl describe deployment ((app))
+      - kubectl set env deployment/((app)) ((setting))-
+  - id: order
+    parameters:
+      sources: "[{ configMapRef: { name: ((app)) } }, { configMapRef: { name: defaults } }]"
+    solution:
+      - kubectl describe deployment ((app))
+      - kubectl describe configmap defaults
+      - kubectl patch deployment ((app)) --type=json -p '[{"op":"move","from":"/spec/template/spec/containers/0/envFrom/1","path":"/spec/template/spec/containers/0/envFrom/0"}]'
+  - id: misspelled
+    parameters: { key: ((setting))S }
+    solution:
+      - kubectl exec deployment/((app)) -- env
+      - kubectl patch configmap ((app)) -p '{"data":{"((key))":null,"((setting))":"((new))"}}'
+      - kubectl rollout restart deployment/((app))
+wrongFixes:
+  - name: copying the value into the Deployment
+    run: [kubectl set env deployment/((app)) ((setting))=((new))]
+
+traffic:
+  setting: { command: kubectl exec deployment/((app)) -- printenv ((setting)) LOG_FORMAT, expect: '^((new))\njson$' }
+goals:
+  - text: { en: "The server runs with `((setting))=((new))`, and keeps its other settings", zh: "程序以 `((setting))=((new))` 运行，其他配置保持不变" }
+    check: traffic.setting.ok >= 2
+  - text: { en: The value comes from a ConfigMap, zh: 这个值来自 ConfigMap }
+    check: pods("app=((app))").all(p, p.spec.containers[0].?env.orValue([]).all(e, e.name != "((setting))" || !has(e.value)))
+rules:
+  - text: { en: "Don't change the ConfigMap `defaults`: other teams use it too", zh: "不能修改 ConfigMap `defaults`：其他团队也在用" }
+    check: get("cm", "defaults").data == initial("cm", "defaults").data

@@ -1,0 +1,110 @@
+title: { en: A worker in CrashLoopBackOff, zh: 陷入 CrashLoopBackOff 的 worker }
+summary:
+  en: A worker restarts all the time, and the queue keeps growing.
+  zh: worker 不停重启，队列越积越长。
+minutes: 10
+difficulty: medium
+cluster: { nodes: 1 }
+
+parameters:
+  app: [mailer, thumbnailer, exporter]
+  file: [worker.conf, settings.conf, app.conf]
+  service: jobs
+  key: ((file))
+  mode: follow
+manifests: |
+  apiVersion: v1
+  kind: Service
+  metadata: { name: ((service)) }
+  spec:
+    selector: { app: ((service)) }
+    ports: [{ port: 80, targetPort: 5672 }]
+  ---
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: { name: ((app)) }
+  data: { ((key)): "retries=3\n" }
+  ---
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: { name: program }
+  data:
+    main.sh: |
+      echo "((app)) 3.2 is starting"
+      if echo "$QUEUE_PORT" | grep -q :; then
+        echo "fatal: QUEUE_PORT is not a number: $QUEUE_PORT"
+        exit 1
+      fi
+      cat /etc/((app))/((file)) || exit 1
+      touch /tmp/ready
+      echo "processed a batch"
+      while test "$MODE" = follow; do sleep 600; done
+      echo "done (MODE=$MODE; use MODE=follow to wait for more work)"
+setup:
+  - sleep 2
+  - |
+    echo 'apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: ((app)) }
+    spec:
+      strategy: { type: Recreate }
+      selector:
+        matchLabels: { app: ((app)) }
+      template:
+        metadata:
+          labels: { app: ((app)) }
+        spec:
+          terminationGracePeriodSeconds: 2
+          containers:
+          - name: worker
+            image: busybox:1.37
+            command: [sh, /app/main.sh]
+            env: [{ name: MODE, value: ((mode)) }]
+            readinessProbe:
+              exec: { command: [test, -f, /tmp/ready] }
+              periodSeconds: 3
+            volumeMounts:
+            - { name: program, mountPath: /app }
+            - { name: config, mountPath: /etc/((app)) }
+          volumes:
+          - { name: program, configMap: { name: program } }
+          - { name: config, configMap: { name: ((app)) } }' | kubectl apply -f -
+settle: 20s
+
+causes:
+  - id: service-link
+    parameters: { service: queue }
+    solution:
+      - kubectl get pods
+      - kubectl logs deployment/((app)) --previous
+      - kubectl get services
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"enableServiceLinks":false}}}}'
+  - id: file-name
+    parameters: { key: config }
+    solution:
+      - kubectl logs deployment/((app)) --previous
+      - kubectl describe configmap ((app))
+      - kubectl patch configmap ((app)) -p '{"data":{"config":null,"((file))":"retries=3\n"}}'
+      - kubectl rollout restart deployment/((app))
+  - id: finished
+    parameters: { mode: once }
+    solution:
+      - kubectl describe pods -l app=((app))
+      - kubectl logs deployment/((app)) --previous
+      - kubectl set env deployment/((app)) MODE=follow
+wrongFixes:
+  - name: keeping the container alive with sleep
+    run:
+      - kubectl patch deployment ((app)) -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","command":["sleep","3600"]}]}}}}'
+
+goals:
+  - text: { en: The worker stays ready for 15 seconds, zh: worker 持续就绪 15 秒 }
+    check: size(readyPods("app=((app))")) >= 1
+    for: 15s
+rules:
+  - text: { en: Don't change the program or its command, zh: 不能修改程序和启动命令 }
+    check: >-
+      get("cm", "program").data == initial("cm", "program").data
+      && get("deploy", "((app))").spec.template.spec.containers[0].command == ["sh", "/app/main.sh"]
+  - text: { en: Don't delete the queue's Service, zh: 不能删除队列的 Service }
+    check: size(objects("svc").filter(s, s.metadata.name != "kubernetes")) >= 1
