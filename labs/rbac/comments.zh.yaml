@@ -25,11 +25,11 @@
   zh: 阶段 4：判断 `ownerRules` 合起来是否包含 `servantRules` 的全部权限。缺少的单项权限列在 `uncovered` 里。
 - en: A request to create or update a role or binding.
   zh: 写入角色或绑定的请求。
-- en: '`""` for ClusterRoles and ClusterRoleBindings.'
-  zh: ClusterRole 和 ClusterRoleBinding 为 `""`。
+- en: The request's namespace, or `""` for ClusterRoles and ClusterRoleBindings.
+  zh: 请求的命名空间；写入 ClusterRole 或 ClusterRoleBinding 时为 `""`。
 - en: The name in the request path, or `""` for a create.
   zh: 请求路径中的名称；创建对象时为 `""`。
-- en: Stage 5. To write a role, the user must already hold all of its permissions or be allowed to `escalate` it. Otherwise rejects with Forbidden.
+- en: Stage 5. To write a role, the user must already hold all of its permissions or be allowed the verb `escalate` on it. Otherwise rejects with Forbidden.
   zh: 阶段 5：用户必须已拥有角色的全部权限，或者有权对它执行 `escalate`，才能写入角色。否则抛出 Forbidden。
 - en: Stage 5. To write a binding, the user must already hold all of its role's permissions or be allowed to `bind` that role. Otherwise rejects with Forbidden, or with NotFound if the role does not exist.
   zh: 阶段 5：用户必须已拥有角色的全部权限，或者有权对它执行 `bind`，才能写入绑定。否则抛出 Forbidden；角色不存在时抛出 NotFound。
@@ -40,7 +40,7 @@
 - en: Stage 2. Finds the rules that apply to a user.
   zh: 阶段 2：查找用户拥有的规则。
 - en: Returns the user's rules in a namespace, cluster-wide rules first. For the namespace `""`, returns only cluster-wide rules. A binding to a missing role grants nothing and adds a message to `errors`. You can return an array, but a generator lets the caller stop at the first matching rule.
-  zh: 返回用户在某个命名空间里的规则，集群范围的排在前面；命名空间为 `""` 时只返回集群范围的规则。绑定引用的角色不存在时，不产生规则，只记入 `errors`。可以返回数组；用 generator 的话，调用方找到第一条匹配的规则就能停下。
+  zh: 返回用户在某个命名空间里的规则，集群范围的排在前面；命名空间为 `""` 时只返回集群范围的规则。绑定引用的角色不存在时，不产生规则，只记入 `errors`。可以返回数组；如果用生成器，调用方找到第一条匹配的规则就能停下。
 - en: Returns the rules of the role that a binding refers to, or undefined if the role does not exist. A Role is looked up in the binding's namespace. A ClusterRole is looked up by name alone.
   zh: 绑定引用的角色的规则；没有这个角色时返回 undefined。Role 在绑定所在的命名空间里查找，ClusterRole 不属于命名空间。
 - en: Stage 1. Whether the rule allows the request.
@@ -49,9 +49,9 @@
   zh: 阶段 1：规则里的 URL 是否覆盖这个路径？以星号结尾时，覆盖所有开头相同的路径。
 - en: Stage 2. Whether the subject matches the user.
   zh: 阶段 2：主体是否匹配这个用户。
-- en: "@param namespace the binding's namespace, or `\"\"` for a ClusterRoleBinding; the default for a service account subject with no namespace"
+- en: "@param namespace the binding's namespace, or `\"\"` for a ClusterRoleBinding. A service account subject without a namespace defaults to this one."
   zh: '@param namespace 绑定所在的命名空间（ClusterRoleBinding 为 `""`）；ServiceAccount 主体没写命名空间时，默认用它'
-- en: Stage 3. Tries several authenticators in order. If one rejects the credentials, a later one may still accept them. If none does, rejects with all the error messages. With `failOnError`, stops at the first rejection.
+- en: Stage 3. Tries several authenticators in order. If one rejects the credentials, a later one may still accept them. If none accepts them, this authenticator rejects with all the error messages. With `failOnError`, stops at the first rejection.
   zh: 阶段 3：依次尝试多个认证器。凭据被一个认证器拒绝后，后面的仍可能接受；如果都不接受，就合并所有错误消息后抛出。设置了 `failOnError` 时，遇到第一个错误就停止。
 - en: Stage 2. Calls several authorizers in order, and returns the first Allow or Deny. If all return NoOpinion, the result contains all their reasons, one per line.
   zh: 阶段 2：依次询问多个授权器，返回第一个 Allow 或 Deny。如果都返回 NoOpinion，就合并各自的原因，每行一个。

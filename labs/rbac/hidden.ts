@@ -155,7 +155,7 @@ export default suite<Modules>((lab) => {
     );
   });
 
-  lab.group("giving", { en: "Stage 4: granting permissions", zh: "阶段 4：授予权限" }, () => {
+  lab.group("giving", { en: "Stage 4: comparing rules", zh: "阶段 4：比较规则" }, () => {
     lab.test(
       "hidden.any-cover",
       {
@@ -188,7 +188,7 @@ export default suite<Modules>((lab) => {
               return [covered, lines(uncovered)];
             });
             t.expect(answer, {
-              en: "For two random sets of rules, covers disagrees with the reference solution",
+              en: "For two random sets of rules, covers() disagrees with the reference solution",
               zh: "对两组随机规则，covers 的结果与参考实现不一致",
             }).toEqual(expected);
           }

@@ -14,7 +14,7 @@ import type { RuleResolver } from "./resolver";
 /** A request to create or update a role or binding. */
 export interface GrantRequest {
   readonly user: UserInfo;
-  /** `""` for ClusterRoles and ClusterRoleBindings. */
+  /** The request's namespace, or `""` for ClusterRoles and ClusterRoleBindings. */
   readonly namespace: string;
   /** The name in the request path, or `""` for a create. */
   readonly name: string;

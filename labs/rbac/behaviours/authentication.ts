@@ -139,7 +139,7 @@ export function authenticationTests(lab: Builder): void {
           await ask("nobody, and nobody", of(silent, silent), {}),
         ],
         {
-          en: "UnionAuthenticator should return the first user found. Failing that, it should reject with all the errors, or return undefined if there were none",
+          en: "UnionAuthenticator should return the first user found. If no user is found, it should reject with all the errors, or return undefined if there were none",
           zh: "UnionAuthenticator 应返回第一个识别出的用户。识别不出时，有错误就合并抛出，没有错误就返回 undefined",
         },
       ).toEqual([

@@ -232,7 +232,7 @@ export function bindingTests(lab: Builder): void {
     "bindings.no-namespace",
     {
       en: "A RoleBinding does not grant access to nodes, cluster-wide lists or non-resource paths",
-      zh: "RoleBinding 不能授予命名空间以外的权限：Node、跨命名空间的 list、路径",
+      zh: "RoleBinding 不能授予命名空间以外的权限：Node、跨命名空间的 list、非资源路径",
     },
     async (t) => {
       const { decide } = server(t, {
@@ -343,7 +343,7 @@ export function bindingTests(lab: Builder): void {
           wants("create", "pods", { in: "shop" }),
         ]),
         {
-          en: "alice is a subject of two bindings, and should get the permissions of both. She is the second subject in one of them. An empty role, a binding with no subjects and a binding in another namespace should not end the search",
+          en: "alice is listed in two bindings (as the second subject in one), and should get the permissions of both. An empty role, a binding with no subjects and a binding in another namespace should not end the search",
           zh: "alice 是两个绑定的主体（在其中一个里排第二），应同时拥有两者的权限。遇到空角色、没有主体的绑定或其他命名空间的绑定时，不应停止查找",
         },
       ).toEqual([
@@ -396,7 +396,7 @@ export function bindingTests(lab: Builder): void {
       ])
         reasons.push((await decide(question)).reason ?? "");
       t.expect(reasons, {
-        en: "Each reason should name the first binding that allows the request. In order: alice gets a pod (two bindings allow this), alice updates a Deployment, the service account robot does the same, and alice deletes a pod (not allowed)",
+        en: "Each reason should name the first binding that allows the request. The requests are, in order: alice gets a pod (two bindings allow this), alice updates a Deployment, the service account robot does the same, and alice deletes a pod (not allowed)",
         zh: "原因应写明第一个允许该请求的绑定。四个请求依次是：alice 读取 Pod（两个绑定都允许）、alice 更新 Deployment、ServiceAccount robot 更新 Deployment、alice 删除 Pod（不允许）",
       }).toEqual([
         'RBAC: allowed by ClusterRoleBinding "readers" of ClusterRole "reader" to Group "devs"',
@@ -411,7 +411,7 @@ export function bindingTests(lab: Builder): void {
     "bindings.missing-role",
     {
       en: "A binding to a missing role grants nothing, and is reported only if the request is not allowed",
-      zh: "引用不存在角色的绑定不授予权限，只在请求未获允许时报告",
+      zh: "绑定引用的角色不存在时，不授予任何权限；只有请求未获允许时才报告这个错误",
     },
     async (t) => {
       const { decide } = server(t, {

@@ -23,7 +23,7 @@ function compareEach(
     t.expect(
       { covered, uncovered: uncovered.map(ruleText).sort() },
       {
-        en: `covers returned the wrong result when checking whether "${has}" covers "${wants}"`,
+        en: `covers() returned the wrong result when checking whether "${has}" covers "${wants}"`,
         zh: `判断“${has}”是否覆盖“${wants}”时，covers 的结果不对`,
       },
     ).toEqual({ covered: missing.length === 0, uncovered: missing });
@@ -66,7 +66,7 @@ export function coversTests(lab: Builder): void {
           [can("get,delete", "pods,secrets"), can("get", "/healthz,/metrics")],
         ),
         {
-          en: 'The owner has "get pods" and "get /healthz". covers should list each permission that is missing for "get,delete pods,secrets" and "get /healthz,/metrics"',
+          en: 'The owner has "get pods" and "get /healthz". The servant has "get,delete pods,secrets" and "get /healthz,/metrics". covers() should list each missing permission',
           zh: "已有“get pods”和“get /healthz”，要授予“get,delete pods,secrets”和“get /healthz,/metrics”。covers 应逐项列出缺少的权限",
         },
       ).toEqual(["not covered", "delete pods", "delete secrets", "get /metrics", "get secrets"]);

@@ -120,7 +120,7 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "escalate.verb",
     {
-      en: "A user with escalate on the role, or in system:masters, can write any rules",
+      en: "A user with the escalate permission on the role, or in system:masters, can write any rules",
       zh: "有权 escalate 该角色，或属于 system:masters，就可以写入任何规则",
     },
     async (t) => {
@@ -137,7 +137,7 @@ export function grantTests(lab: Builder): void {
           await alice(t).role("shop", secrets, { groups: ["system:masters"] }),
         ],
         {
-          en: "alice cannot get secrets, but tries to put that permission in a role. This should work only with escalate or system:masters. The escalate check uses the name in the request path, which is empty for a create",
+          en: "alice cannot get secrets, but tries to put that permission in a role. This should work only if she has the escalate permission or is in system:masters. The escalate check uses the name in the request path, which is empty for a create",
           zh: "alice 自己不能 get secrets，却要把这项权限写进角色。只有拥有 escalate 权限或属于 system:masters 才应成功。检查 escalate 时使用请求路径中的名称，create 请求的名称为空",
         },
       ).toEqual([
@@ -154,8 +154,8 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "bind.own-rules",
     {
-      en: "Writing a binding requires holding all of its role's permissions, and a missing role is NotFound",
-      zh: "写入绑定时，必须拥有对应角色的全部权限；角色不存在则是 NotFound",
+      en: "Writing a binding requires holding all of its role's permissions, and a missing role causes a NotFound error",
+      zh: "写入绑定时，必须拥有对应角色的全部权限；角色不存在则抛出 NotFound",
     },
     async (t) => {
       const by = alice(t);
@@ -186,8 +186,8 @@ export function grantTests(lab: Builder): void {
   lab.test(
     "bind.verb",
     {
-      en: "A user with bind on a role can grant it without holding its permissions",
-      zh: "对角色有 bind 权限，即使没有其中的权限也能授予别人",
+      en: "A user with the bind permission on a role can grant it without holding its permissions",
+      zh: "对角色有 bind 权限，即使自己没有该角色的权限，也能把它授予别人",
     },
     async (t) => {
       t.expect(
@@ -200,7 +200,7 @@ export function grantTests(lab: Builder): void {
           await alice(t, [of("escalate", "clusterroles")]).bind("shop", clusterRole("admin")),
         ],
         {
-          en: "alice lacks most permissions of the ClusterRole admin. She should be able to bind it to bob only with bind on that role, or as a member of system:masters",
+          en: "alice lacks most permissions of the ClusterRole admin. She should be able to bind it to bob only if she has the bind permission on that role, or is a member of system:masters",
           zh: "alice 没有 ClusterRole admin 的大部分权限。只有对该角色有 bind 权限或属于 system:masters，她才能把它绑定给 bob",
         },
       ).toEqual(
@@ -236,7 +236,7 @@ export function grantTests(lab: Builder): void {
           await alice(t).role("", []),
         ],
         {
-          en: "alice has few permissions. She should be able to write a ClusterRole with an aggregationRule only with escalate on clusterroles. An empty ClusterRole without one should be allowed",
+          en: "alice has few permissions. She should be able to write a ClusterRole with an aggregationRule only if she has the escalate permission on clusterroles. An empty ClusterRole without an aggregationRule should be allowed",
           zh: "alice 的权限很少。只有对 clusterroles 有 escalate 权限，她才能写入带 aggregationRule 的 ClusterRole；不带 aggregationRule 的空角色则应允许写入",
         },
       ).toEqual([
@@ -275,7 +275,7 @@ export function aggregationTests(lab: Builder): void {
   lab.test(
     "aggregation.gathers",
     {
-      en: "An aggregated role has the rules of all roles that its selectors match, and no others",
+      en: "An aggregated role has exactly the rules of the roles that its selectors match",
       zh: "聚合角色只包含被选中角色的规则",
     },
     async (t) => {
@@ -342,8 +342,8 @@ export function aggregationTests(lab: Builder): void {
       ];
       const [target, all] = [deepCopy(view), roles()];
       t.expect(t.student.aggregation.aggregatedRules(target, all).map(ruleText), {
-        en: 'Only identical rules should be merged. The roles a and b contain "get pods" three times, once with its fields reordered. The list also has another aggregated role, a role with no rules, a role with no labels, and a copy of the target role',
-        zh: "只有完全相同的规则才应合并。角色 a 和 b 里共有三条“get pods”，其中一条的字段顺序不同。列表里还有另一个聚合角色、一个没有规则的角色、一个没有标签的角色，以及目标角色自己的副本",
+        en: 'Only identical rules should be merged. The roles a and b contain "get pods" three times, once with its fields reordered. The list also has another aggregated role, a role with no rules, a role with no labels, and a copy of the role being aggregated',
+        zh: "只有完全相同的规则才应合并。角色 a 和 b 里共有三条“get pods”，其中一条的字段顺序不同。列表里还有另一个聚合角色、一个没有规则的角色、一个没有标签的角色，以及待聚合角色自身的副本",
       }).toEqual([
         "get pods",
         "get pods (web)",

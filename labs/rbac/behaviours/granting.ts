@@ -79,7 +79,7 @@ export function grantingTests(lab: Builder): void {
             ),
           ),
           {
-            en: `alice has "${has}" through her group, but not escalate. She writes a ClusterRole with an aggregationRule, which requires access to all resources and all URLs`,
+            en: `alice has "${has}" through her group, but not the escalate permission. She writes a ClusterRole with an aggregationRule, which requires access to all resources and all URLs`,
             zh: `alice 通过所在的组拥有“${has}”，但没有 escalate 权限。她要写入带 aggregationRule 的 ClusterRole，这需要对所有资源和所有 URL 的权限`,
           },
         ).toBe(expected);
@@ -128,7 +128,7 @@ export function grantingTests(lab: Builder): void {
     "bind.question",
     {
       en: "The escalate and bind checks use the right role and namespace, and require Allow",
-      zh: "检查 escalate 和 bind 时使用正确的角色和命名空间，且只认 Allow",
+      zh: "检查 escalate 和 bind 时使用正确的角色和命名空间，且只有 Allow 才算通过",
     },
     async (t) => {
       const { mayWriteBinding, mayWriteRole } = t.student.escalation;
@@ -192,7 +192,7 @@ export function grantingTests(lab: Builder): void {
             (one) => one === "done",
           ),
           {
-            en: `alice needs permission to ${what} in "${namespace}". She should fail if the authorizer returns Deny or throws`,
+            en: `alice needs permission to ${what} in "${namespace}". Her write should fail if the authorizer returns Deny or throws`,
             zh: `alice 需要在 "${namespace}" 中 ${what} 的权限。授权器返回 Deny 或抛出异常时，写入都应失败`,
           },
         ).toEqual([false, false]);

@@ -77,7 +77,7 @@ export function resolvingTests(lab: Builder): void {
         (what) => `get ${what}: ClusterRoleBinding "all" of ClusterRole "view" to Group "bots"`,
       );
       t.expect(granted("bank"), {
-        en: "rulesFor returned the wrong rules or reasons for the service account shop/robot in the namespace bank. It should skip a binding in bank-2, and one that refers to the Role view-all (only a ClusterRole has that name)",
+        en: "rulesFor returned the wrong rules or reasons for the service account shop/robot in the namespace bank. It should skip a binding in the namespace bank-2, and another that refers to the Role view-all (only a ClusterRole has that name)",
         zh: "查询 ServiceAccount shop/robot 在 bank 中的规则时，rulesFor 返回的规则或原因不对。应跳过位于 bank-2 的绑定，以及引用 Role view-all 的绑定（只有 ClusterRole 叫这个名字）",
       }).toEqual([
         ...everywhere,
@@ -114,7 +114,7 @@ export function resolvingTests(lab: Builder): void {
           )
         ).reason ?? "";
       t.expect(await reason("shop"), {
-        en: "alice's request in shop should report no error. Her ClusterRole is empty but exists. The bindings to the missing ClusterRole ghost are for bob or in the namespace bank",
+        en: "alice's request in shop should report no error. Her ClusterRole is empty but exists. The ClusterRole ghost is missing, but each binding to it is either for bob or in the namespace bank",
         zh: "alice 在 shop 的请求不应报告错误。她的 ClusterRole 虽然没有规则，但确实存在；引用不存在的 ClusterRole ghost 的绑定，要么属于 bob，要么位于 bank",
       }).toBe("");
       t.expect(await reason("bank"), {

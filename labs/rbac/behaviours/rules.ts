@@ -203,7 +203,7 @@ export function ruleTests(lab: Builder): void {
     "rules.url-prefix",
     {
       en: "A trailing * in a URL matches any suffix, but elsewhere it is an ordinary character",
-      zh: "URL 末尾的星号匹配任意结尾；在别处它只是普通字符",
+      zh: "URL 末尾的星号匹配任意后缀；在别处它只是普通字符",
     },
     async (t) => {
       await judge(t, can("get", "/healthz/*"), [

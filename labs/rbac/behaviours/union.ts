@@ -37,7 +37,7 @@ export function unionTests(lab: Builder): void {
         ),
         {
           en: "The authorizers return NoOpinion, Allow and Deny. The union should stop at Allow. Decision, reason and authorizers called",
-          zh: "三个授权器依次返回 NoOpinion、Allow、Deny，应在 Allow 处停止。下面依次是决定、原因和询问过的授权器",
+          zh: "三个授权器依次返回 NoOpinion、Allow、Deny，应在 Allow 处停止。下面依次是授权结果、原因和询问过的授权器",
         },
       ).toEqual(["Allow", "on call", "node, webhook"]);
       t.expect(
@@ -47,12 +47,12 @@ export function unionTests(lab: Builder): void {
         ),
         {
           en: "The authorizers return Deny and Allow. The union should stop at Deny. Decision, reason and authorizers called",
-          zh: "两个授权器依次返回 Deny、Allow，应在 Deny 处停止。下面依次是决定、原因和询问过的授权器",
+          zh: "两个授权器依次返回 Deny、Allow，应在 Deny 处停止。下面依次是授权结果、原因和询问过的授权器",
         },
       ).toEqual(["Deny", "frozen", "webhook"]);
       t.expect(await ask(node, silent, rbac), {
         en: "Every authorizer returns NoOpinion. The union should join their reasons, one per line. Decision, reason and authorizers called",
-        zh: "所有授权器都返回 NoOpinion，应合并各自的原因，每行一个。下面依次是决定、原因和询问过的授权器",
+        zh: "所有授权器都返回 NoOpinion，应合并各自的原因，每行一个。下面依次是授权结果、原因和询问过的授权器",
       }).toEqual(["NoOpinion", "no relationship found\nRBAC: nothing", "node, silent, rbac"]);
       const union = new t.student.union_authorizer.UnionAuthorizer(node);
       await union.authorize(question);
@@ -62,7 +62,7 @@ export function unionTests(lab: Builder): void {
       }).toBe("no relationship found");
       t.expect(await ask(silent), {
         en: "The only authorizer returns NoOpinion with no reason, so the union should have no reason either. Decision, reason and authorizers called",
-        zh: "唯一的授权器返回 NoOpinion 且没有原因，合并后也不应有原因。下面依次是决定、原因和询问过的授权器",
+        zh: "唯一的授权器返回 NoOpinion 且没有原因，合并后也不应有原因。下面依次是授权结果、原因和询问过的授权器",
       }).toEqual(["NoOpinion", "", "silent"]);
     },
   );

@@ -14,7 +14,7 @@ import type { RuleResolver } from "./resolver";
 /** A request to create or update a role or binding. */
 export interface GrantRequest {
   readonly user: UserInfo;
-  /** `""` for ClusterRoles and ClusterRoleBindings. */
+  /** The request's namespace, or `""` for ClusterRoles and ClusterRoleBindings. */
   readonly namespace: string;
   /** The name in the request path, or `""` for a create. */
   readonly name: string;
@@ -23,8 +23,8 @@ export interface GrantRequest {
 const group = "rbac.authorization.k8s.io";
 
 /**
- * Stage 5. To write a role, the user must already hold all of its permissions or be allowed to
- * `escalate` it. Otherwise rejects with Forbidden.
+ * Stage 5. To write a role, the user must already hold all of its permissions or be allowed the
+ * verb `escalate` on it. Otherwise rejects with Forbidden.
  */
 export async function mayWriteRole(
   request: GrantRequest,

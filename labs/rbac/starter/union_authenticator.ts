@@ -2,8 +2,8 @@ import type { AuthenticationResult, Authenticator, HttpRequest } from "@reconcil
 
 /**
  * Stage 3. Tries several authenticators in order. If one rejects the credentials, a later one may
- * still accept them. If none does, rejects with all the error messages. With `failOnError`, stops
- * at the first rejection.
+ * still accept them. If none accepts them, this authenticator rejects with all the error messages.
+ * With `failOnError`, stops at the first rejection.
  */
 export class UnionAuthenticator implements Authenticator {
   readonly #authenticators: readonly Authenticator[];
