@@ -1,8 +1,8 @@
 # What the comments that students read say in Chinese. `npm run generate` adds what is new, with an empty `zh`, and removes what is
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
-- en: Stage 1. Combines the server's admission plugins into one. The registry calls it before storing an object.
-  zh: 阶段 1：把服务器的所有插件合成一个，写入对象之前由 registry 调用。
+- en: Stage 1. Combines the server's admission plugins into one. The server's storage layer (the registry) calls it before storing an object.
+  zh: 阶段 1：把服务器的所有插件合成一个，写入对象之前由存储层（registry）调用。
 - en: Whether any plugin handles this operation.
   zh: 是否有插件处理这个操作。
 - en: The mutating phase. Runs a second round if a plugin requests one.
@@ -20,7 +20,7 @@
 - en: illegal base64 data
   zh: base64 数据不合法
   keep: true
-- en: Looks up and converts between the versions of a resource.
+- en: Looks up the versions of a resource, and converts objects between them.
   zh: 查询同一资源的各个版本，并在版本之间转换。
 - en: Lists the versions in which the resource is served. The list may include the one passed in.
   zh: 列出该资源的各个版本，其中可能包含传入的那个。
@@ -40,22 +40,22 @@
   zh: 阶段 1：给 Pod 添加默认容忍，让它在未就绪或不可达的节点上还能停留 300 s。Pod 自己已有相应的容忍时不添加。
 - en: Stage 5. Applies the webhook's failurePolicy to a call. If the call fails and the policy is Ignore, returns undefined and logs a warning.
   zh: 阶段 5：对一次调用应用 webhook 的 failurePolicy。如果调用失败，而策略是 Ignore，就返回 undefined，并在日志里记一条警告。
-- en: The resource and kind in which a webhook receives the request.
+- en: The resource and kind to use when sending the request to a webhook.
   zh: webhook 收到的请求使用哪个 resource 和 kind。
 - en: Stage 3. Returns the version in which the webhook should receive the request, or undefined if it should not be called. Also works for mutating webhooks, which have the same fields.
   zh: 阶段 3：返回 webhook 应以哪个版本接收请求；不需要调用时返回 undefined。变更型 webhook 也有这些字段，所以同样适用。
 - en: Stage 6. Calls the mutating webhooks one at a time.
   zh: 阶段 6：逐个调用变更型 webhook。
-- en: How long to wait, in ms, for a newly created namespace to appear in the lister.
-  zh: 刚创建的命名空间可能还没同步到 lister。这是为此等待的时间，单位是毫秒。
+- en: How long to wait, in ms, for a newly created namespace to appear in the lister (the local cache of namespaces).
+  zh: 刚创建的命名空间可能还没同步到 lister（命名空间的本地缓存）。这是为此等待的时间，单位是毫秒。
 - en: How long to remember that a namespace was deleted, in ms. During this time the lister may still report it as active.
-  zh: 命名空间删除后，lister 里可能暂时仍是 Active，所以要把删除记住一段时间，单位是毫秒。
+  zh: 命名空间删除后，lister 里可能暂时仍是 Active。这是删除记录的保留时间，单位是毫秒。
 - en: Reads namespaces directly from storage, bypassing the lister, which may be stale.
   zh: 绕过可能过期的 lister，直接从存储读取命名空间。
 - en: Returns the stored namespace, or undefined if it does not exist.
   zh: 存储中的命名空间；不存在时返回 undefined。
 - en: Rejects new objects in a namespace that is missing or terminating, and protects system namespaces from deletion (apiserver pkg/admission/plugin/namespace/lifecycle). It mutates nothing, but runs in the mutating phase so that such requests are rejected early.
-  zh: 拒绝在不存在或正在删除的命名空间里新建对象，并保护某些命名空间不被删除（apiserver pkg/admission/plugin/namespace/lifecycle）。它不修改对象，却在变更阶段执行：反正会被拒绝的请求，没有必要先修改。
+  zh: 拒绝在不存在或正在删除的命名空间里新建对象，并保护系统命名空间不被删除（apiserver pkg/admission/plugin/namespace/lifecycle）。它不修改对象，却在变更阶段执行：这样可以尽早拒绝这类请求。
 - en: Maps each recently deleted namespace to a deadline. Until then, the lister is not trusted if it reports the namespace as active.
   zh: 最近请求过删除的命名空间，以及截止时间：在此之前，即使 lister 里是 Active，也不采信。
 - en: "@param live used when the lister may be stale; if omitted, the lister is always trusted"
@@ -90,7 +90,7 @@
 - en: "failed calling webhook $1: $2"
   zh: 调用 webhook $1 失败：$2
   keep: true
-- en: "`<configuration>/<webhook>/<n>`. A configuration can have several webhooks with the same name, so n numbers them from 0."
+- en: "`<configuration>/<webhook>/<n>`. A configuration can have several webhooks with the same name, so n is a counter, starting at 0, that tells them apart."
   zh: "`<configuration>/<webhook>/<n>`：同一配置里的名称可以重复，n 给同名的 webhook 从 0 开始编号。"
 - en: Stage 3. Returns the webhooks of all configurations, in call order.
   zh: 阶段 3：所有配置里的所有 webhook，按调用顺序排列。

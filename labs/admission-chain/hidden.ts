@@ -18,62 +18,58 @@ const some = <T>(random: Random, items: readonly T[]): T[] =>
 
 /** Run on the server only: random rules and random sets of webhooks, compared with the reference, which goes first: a student's code may change what it is handed. */
 export default suite<Modules>((lab) => {
-  lab.group(
-    "matching",
-    { en: "Stage 2: which webhooks are called", zh: "阶段 2：调用哪些 webhook" },
-    () => {
-      lab.test(
-        "hidden.any-rule",
-        {
-          en: "Random rules match the same requests as in Kubernetes",
-          zh: "随机规则的匹配结果与 Kubernetes 一致",
-        },
-        (t) =>
-          t.seeds(3, () => {
-            const { random } = new Scene(t).sim;
-            for (let i = 0; i < 40; i++) {
-              const rule: RuleWithOperations = {
-                operations: some<AdmissionOperation | "*">(random, [
-                  "CREATE",
-                  "UPDATE",
-                  "DELETE",
-                  "CONNECT",
-                  "*",
-                ]),
-                apiGroups: some(random, ["", "apps", "*"]),
-                apiVersions: some(random, ["v1", "v1beta1", "*"]),
-                resources: some(random, [
-                  "pods",
-                  "pods/status",
-                  "pods/*",
-                  "*",
-                  "*/status",
-                  "*/*",
-                  "namespaces",
-                  "nodes",
-                ]),
-                scope: random.pick(["*", "Cluster", "Namespaced"] as const),
-              };
-              const attributes = request({
-                operation: random.pick(["CREATE", "UPDATE", "DELETE", "CONNECT"] as const),
-                subresource: random.pick(["", "", "status", "exec"]),
-                namespace: random.pick(["", "shop"]),
-                resource: {
-                  group: random.pick(["", "apps"]),
-                  version: random.pick(["v1", "v1beta1"]),
-                  resource: random.pick(["pods", "nodes", "namespaces"]),
-                },
-              });
-              const expected = matchesRule(rule, attributes);
-              t.expect(t.student.rules.matchesRule(rule, attributes), {
-                en: "matchesRule returned the wrong result for a random rule and request",
-                zh: "对随机的规则和请求，matchesRule 的结果不对",
-              }).toBe(expected);
-            }
-          }),
-      );
-    },
-  );
+  lab.group("matching", { en: "Stage 2: rules", zh: "阶段 2：规则" }, () => {
+    lab.test(
+      "hidden.any-rule",
+      {
+        en: "Random rules match the same requests as in Kubernetes",
+        zh: "随机规则的匹配结果与 Kubernetes 一致",
+      },
+      (t) =>
+        t.seeds(3, () => {
+          const { random } = new Scene(t).sim;
+          for (let i = 0; i < 40; i++) {
+            const rule: RuleWithOperations = {
+              operations: some<AdmissionOperation | "*">(random, [
+                "CREATE",
+                "UPDATE",
+                "DELETE",
+                "CONNECT",
+                "*",
+              ]),
+              apiGroups: some(random, ["", "apps", "*"]),
+              apiVersions: some(random, ["v1", "v1beta1", "*"]),
+              resources: some(random, [
+                "pods",
+                "pods/status",
+                "pods/*",
+                "*",
+                "*/status",
+                "*/*",
+                "namespaces",
+                "nodes",
+              ]),
+              scope: random.pick(["*", "Cluster", "Namespaced"] as const),
+            };
+            const attributes = request({
+              operation: random.pick(["CREATE", "UPDATE", "DELETE", "CONNECT"] as const),
+              subresource: random.pick(["", "", "status", "exec"]),
+              namespace: random.pick(["", "shop"]),
+              resource: {
+                group: random.pick(["", "apps"]),
+                version: random.pick(["v1", "v1beta1"]),
+                resource: random.pick(["pods", "nodes", "namespaces"]),
+              },
+            });
+            const expected = matchesRule(rule, attributes);
+            t.expect(t.student.rules.matchesRule(rule, attributes), {
+              en: "matchesRule returned the wrong result for a random rule and request",
+              zh: "对随机的规则和请求，matchesRule 的结果不对",
+            }).toBe(expected);
+          }
+        }),
+    );
+  });
   lab.group("mutating", { en: "Stage 6: mutating webhooks", zh: "阶段 6：变更型 webhook" }, () => {
     lab.test(
       "hidden.any-webhooks",

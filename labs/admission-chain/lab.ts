@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build the admission chain", zh: "实现准入链" },
   summary: {
     en: "Write the last step before an object is stored. Mutating plugins and webhooks change the object, and validating ones accept or reject it.",
-    zh: "存储对象之前的最后一步：先由插件和 webhook 修改，再由只能拒绝、不能修改的插件和 webhook 检查。",
+    zh: "实现对象存储前的最后一步：变更型插件和 webhook 修改对象，验证型插件和 webhook 决定接受还是拒绝。",
   },
   built: {
     en: "You have built the last check before etcd. Istio's sidecar injector and policy engines such as Kyverno plug in here as webhooks.",

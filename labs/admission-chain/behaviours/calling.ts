@@ -288,7 +288,7 @@ export function callTests(lab: Builder): void {
     "call.unreachable",
     {
       en: "A call fails unless the response is a 2xx with a JSON object",
-      zh: "状态码不是 2xx 或响应体不是 JSON，都算调用失败",
+      zh: "状态码不是 2xx 或响应体不是 JSON 对象，都算调用失败",
     },
     async (t) => {
       const failed = `failed calling webhook "hook.example.com": failed to call webhook: …`;

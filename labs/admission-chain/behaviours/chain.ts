@@ -131,8 +131,8 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { result: ended, steps: scene.steps },
         {
-          en: "The chain is v, a, w, x, b. The mutating plugins a and b should run first, then the validating plugins, stopping when w rejects the request",
-          zh: "链为 v、a、w、x、b。应先执行变更插件 a 和 b，再执行验证插件，并在 w 拒绝请求时停止",
+          en: "The chain has the plugins v, a, w, x and b, in that order. The mutating plugins a and b should run first. The validating plugins v, w and x should follow, stopping when w rejects the request",
+          zh: "链上依次是插件 v、a、w、x、b。应先执行变更插件 a 和 b，再执行验证插件，并在 w 拒绝请求时停止",
         },
       ).toEqual({
         result: `403: pods "web" is forbidden: w`,
@@ -163,7 +163,7 @@ export function chainTests(lab: Builder): void {
           handlesDelete: chain.handles("DELETE"),
         },
         {
-          en: "a handles only CREATE, b handles everything but DELETE, and v handles nothing. An UPDATE should call only b, and the chain should not handle DELETE",
+          en: "Plugin a handles only CREATE, b handles everything but DELETE, and v handles nothing. An UPDATE should call only b, and the chain should not handle DELETE",
           zh: "a 只处理 CREATE，b 处理 DELETE 以外的操作，v 什么都不处理。UPDATE 请求只应调用 b，整条链不应处理 DELETE",
         },
       ).toEqual({ steps: ["b sees none"], handlesUpdate: true, handlesDelete: false });
@@ -182,7 +182,7 @@ export function chainTests(lab: Builder): void {
         request({ operation: "UPDATE" }),
       );
       t.expect(both.steps, {
-        en: "v handles nothing. The next plugin, b, handles UPDATE and has both admit and validate. An UPDATE should call both of b's methods",
+        en: "Plugin v handles no operations. The next plugin, b, handles UPDATE and has both admit and validate. An UPDATE should call both of b's methods",
         zh: "v 不处理任何操作；排在它后面的 b 处理 UPDATE，且同时有 admit 和 validate。UPDATE 请求应调用 b 的这两个方法",
       }).toEqual(["b sees none", "b judges b"]);
     },
@@ -216,7 +216,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { withReinvoke: first, withoutReinvoke: scene.steps },
         {
-          en: "If a plugin after a always sets shouldReinvoke, there should be exactly two rounds. Without that plugin there should be one",
+          en: "If plugin a is followed by a plugin that always sets shouldReinvoke, there should be exactly two rounds. Without that plugin there should be one",
           zh: "a 后面有一个总是设置 shouldReinvoke 的插件时，应恰好执行两轮；去掉它，则只执行一轮",
         },
       ).toEqual({
@@ -284,7 +284,7 @@ export function chainTests(lab: Builder): void {
       t.expect(
         { result: ended, steps: scene.steps },
         {
-          en: "a handles nothing, so it should never be called. b requests a second round and then rejects the request, so c should run only in the first round",
+          en: "Plugin a handles no operations, so it should never be called. Plugin b requests a second round and then rejects the request, so c should run only in the first round",
           zh: "a 不处理任何操作，不应被调用。b 要求第二轮，并在第二轮拒绝请求，所以 c 只应在第一轮执行",
         },
       ).toEqual({ result: `403: pods "web" is forbidden: second round`, steps: ["c sees none"] });

@@ -279,7 +279,7 @@ export function matchTests(lab: Builder): void {
     "match.order",
     {
       en: "Configurations are sorted by name, and the webhooks within each keep their order",
-      zh: "配置按名称排序，其中的 webhook 按书写顺序",
+      zh: "配置按名称排序，其中的 webhook 保持原有顺序",
     },
     (t) => {
       const found = t.student.webhook_source.hooksOf([
@@ -305,7 +305,7 @@ export function matchTests(lab: Builder): void {
       t.expect(
         t.student.webhook_source.hooksOf(given).map(({ uid }) => uid),
         {
-          en: `The configurations ${names.join(", ")} each have a webhook named x. Compare configuration names with <, and restart the numbering in each configuration. Returned uids`,
+          en: `The configurations ${names.join(", ")} each have a webhook named x. Compare configuration names with the < operator, and restart the numbering in each configuration. Returned uids`,
           zh: `配置 ${names.join("、")} 各有一个名为 x 的 webhook。请用 < 比较配置名，并在每个配置内单独编号。返回的 uid`,
         },
       ).toEqual(["10", "9", "Zone", "mesh", "mesh-v2"].map((name) => `${name}/x.example.com/0`));

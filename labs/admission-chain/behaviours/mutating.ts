@@ -145,7 +145,7 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.late-match",
     {
-      en: "A webhook is matched against the object as earlier webhooks left it",
+      en: "A webhook is matched against the object as modified by earlier webhooks",
       zh: "按前面的 webhook 修改后的对象判断是否匹配",
     },
     async (t) => {
@@ -156,7 +156,7 @@ export function mutatingTests(lab: Builder): void {
       const attributes = request();
       await admit(attributes);
       t.expect(asked(scene), {
-        en: "a adds the label mesh=yes, which b's objectSelector requires, so both should be called",
+        en: "Webhook a adds the label mesh=yes, which b's objectSelector requires, so both should be called",
         zh: "a 加上了 b 的 objectSelector 要求的标签 mesh=yes，所以两者都应被调用",
       }).toEqual(["a", "b"]);
     },
@@ -180,11 +180,11 @@ export function mutatingTests(lab: Builder): void {
         return [await admit(attributes), asked(scene).join(" "), labelsOf(attributes.object)];
       };
       t.expect(await run("Ignore"), {
-        en: "b returns a 503 and has failurePolicy Ignore, so the changes from a and c should still apply. Result, webhooks called and final labels",
+        en: "Webhook b returns a 503 and has failurePolicy Ignore, so the changes from webhooks a and c should still apply. Result, webhooks called and final labels",
         zh: "b 返回 503，failurePolicy 为 Ignore，所以 a 和 c 的修改仍应生效。下面依次是结果、调用过的 webhook 和最终的标签",
       }).toEqual(["allowed", "a b c", "a c"]);
       t.expect((await run("Fail")).slice(0, 2), {
-        en: "b returns a 503 and has failurePolicy Fail, so admit should fail without calling c. Result and webhooks called",
+        en: "Webhook b returns a 503 and has failurePolicy Fail, so admit should fail without calling c. Result and webhooks called",
         zh: "b 返回 503，failurePolicy 为 Fail，所以 admit 应失败，不再调用 c。下面依次是结果和调用过的 webhook",
       }).toEqual([
         `500: Internal error occurred: failed calling webhook "b.example.com": failed to call webhook: …`,
@@ -293,7 +293,7 @@ export function mutatingTests(lab: Builder): void {
       };
       const again = { reinvocationPolicy: "IfNeeded" as const };
       t.expect(await run(labels("b"), webhook("a", again), webhook("b")), {
-        en: "a (IfNeeded) runs, and then b changes the object, so a should be called again. Calls",
+        en: "Webhook a (IfNeeded) runs, and then webhook b changes the object, so webhook a should be called again. Order of calls",
         zh: "a（IfNeeded）执行之后，b 修改了对象，所以应再次调用 a。调用顺序",
       }).toBe("a b a");
       t.expect(
@@ -304,20 +304,20 @@ export function mutatingTests(lab: Builder): void {
           webhook("c"),
         ),
         {
-          en: "a and b (both IfNeeded) run, and then c changes the object. Both should be called again, even though b changed nothing. Calls",
+          en: "Webhooks a and b (both IfNeeded) run, and then webhook c changes the object. Both should be called again, even though b changed nothing. Order of calls",
           zh: "a 和 b（都是 IfNeeded）执行之后，c 修改了对象。即使 b 没做修改，两者也都应再次调用。调用顺序",
         },
       ).toBe("a b c a b");
       t.expect(await run(labels("b"), webhook("a"), webhook("b", again)), {
-        en: "Only the last webhook, b, has IfNeeded. Its own change should not cause a second call. Calls",
+        en: "Only the last webhook, b, has the policy IfNeeded. Its own change should not cause a second call. Order of calls",
         zh: "只有最后的 b 是 IfNeeded。它自己的修改不应导致再次调用。调用顺序",
       }).toBe("a b");
       t.expect(await run(() => ({ allowed: true }), webhook("a", again), webhook("b")), {
-        en: "a (IfNeeded) runs, and then b changes nothing, so a should not be called again. Calls",
+        en: "Webhook a (IfNeeded) runs, and then webhook b changes nothing, so webhook a should not be called again. Order of calls",
         zh: "a（IfNeeded）执行之后，b 没做修改，所以不应再次调用 a。调用顺序",
       }).toBe("a b");
       t.expect(await run(labels("a"), webhook("a", again), webhook("b")), {
-        en: "a (IfNeeded) runs, and then b returns a patch that has no effect, so a should not be called again. Calls",
+        en: "Webhook a (IfNeeded) runs, and then webhook b returns a patch that has no effect, so webhook a should not be called again. Order of calls",
         zh: "a（IfNeeded）执行之后，b 返回的 patch 没有实际改变对象，所以不应再次调用 a。调用顺序",
       }).toBe("a b");
     },
@@ -339,7 +339,7 @@ export function mutatingTests(lab: Builder): void {
       );
       await admit(request());
       t.expect(asked(scene), {
-        en: "a and b (both IfNeeded) change the object on every call. Each should be called exactly twice",
+        en: "Webhooks a and b (both IfNeeded) change the object on every call. Each should be called exactly twice",
         zh: "a 和 b（都是 IfNeeded）每次都会修改对象，各自应恰好调用两次",
       }).toEqual(["a", "b", "a", "b"]);
     },
@@ -364,7 +364,7 @@ export function mutatingTests(lab: Builder): void {
       t.expect(
         { first, second: asked(scene).join(" ") },
         {
-          en: "Two requests go through the same plugin, and b changes only the first. a should be called again only for the first",
+          en: "Two requests go through the same plugin, and webhook b changes only the first. Webhook a should be called again only for the first",
           zh: "两个请求先后经过同一个插件，b 只修改第一个。只有第一个请求应再次调用 a",
         },
       ).toEqual({ first: "a b a", second: "a b" });
@@ -374,8 +374,8 @@ export function mutatingTests(lab: Builder): void {
   lab.test(
     "mutating.plugins-again",
     {
-      en: "A webhook's change reruns the plugins, and their changes rerun IfNeeded webhooks",
-      zh: "webhook 修改对象后插件会再执行，插件又修改后 webhook 会再调用",
+      en: "Plugins run again after a webhook's change, and IfNeeded webhooks run again after a plugin's change",
+      zh: "webhook 修改对象后，插件会再次执行；插件修改对象后，IfNeeded 的 webhook 会再次调用",
     },
     async (t) => {
       const waits = (attributes: AdmissionAttributes) =>
@@ -388,7 +388,7 @@ export function mutatingTests(lab: Builder): void {
       );
       await admit(request());
       t.expect(asked(scene), {
-        en: "The plugin p runs first, and adds its label only once the webhook a (IfNeeded) has added one. p changes the object in the second round, so a should run again. Calls",
+        en: "Plugin p runs first, and adds its label only after webhook a (IfNeeded) has added one. Plugin p therefore changes the object in the second round, so webhook a should run again. Order of calls",
         zh: "插件 p 排在前面，要等 webhook a（IfNeeded）加了标签才加自己的标签。p 在第二轮修改了对象，所以应再次调用 a。调用顺序",
       }).toEqual(["p", "a", "p", "a"]);
       const idle = mutating(
@@ -399,13 +399,13 @@ export function mutatingTests(lab: Builder): void {
       );
       await idle.admit(request());
       t.expect(asked(idle.scene), {
-        en: "The plugin p adds its label in the first round and changes nothing in the second, so the webhook a should not run again. Calls",
+        en: "The plugin p adds its label in the first round and changes nothing in the second, so the webhook a should not run again. Order of calls",
         zh: "插件 p 在第一轮就加好了标签，第二轮没做修改，所以不应再次调用 webhook a。调用顺序",
       }).toEqual(["p", "a", "p"]);
       const plain = mutating(t, { a: labels("a") }, [webhook("a")], { before: [plugin("p")] });
       await plain.admit(request());
       t.expect(asked(plain.scene), {
-        en: "The webhook a has no reinvocationPolicy. Its change should still rerun the plugin p. Calls",
+        en: "The webhook a has no reinvocationPolicy. Its change should still rerun the plugin p. Order of calls",
         zh: "webhook a 没有设置 reinvocationPolicy，但它的修改仍应让插件 p 再执行一遍。调用顺序",
       }).toEqual(["p", "a", "p"]);
     },

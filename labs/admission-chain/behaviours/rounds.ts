@@ -47,7 +47,7 @@ export function roundTests(lab: Builder): void {
       t.expect(
         { result: await admit(request()), called: asked(scene) },
         {
-          en: "a denies the request. Even though its policy is Ignore, admit should fail without calling b",
+          en: "Webhook a denies the request. Even though its policy is Ignore, admit should fail without calling b",
           zh: "a 拒绝了请求。虽然它的策略是 Ignore，admit 仍应失败，不再调用 b",
         },
       ).toEqual({
@@ -107,7 +107,7 @@ export function roundTests(lab: Builder): void {
       ];
       for (const [en, zh, before, expected] of cases)
         t.expect(await calls(t, [...before, webhook("b")]), {
-          en: `First, ${en}. Then b, which has no reinvocationPolicy, adds a label. The wrong webhooks were called`,
+          en: `First, ${en}. Then webhook b, which has no reinvocationPolicy, adds a label. The wrong webhooks were called`,
           zh: `${zh}。随后，没有 reinvocationPolicy 的 b 添加了标签。调用的 webhook 与预期不符`,
         }).toBe(expected);
     },
@@ -128,16 +128,16 @@ export function roundTests(lab: Builder): void {
         },
       });
       t.expect(await calls(t, [webhook("a", again)], { before: [inPlace] }), {
-        en: "a (IfNeeded) adds a label. In the second round, an earlier plugin modifies the labels in place, so a should be called again. Calls",
+        en: "Webhook a (IfNeeded) adds a label. In the second round, an earlier plugin modifies the labels in place, so webhook a should be called again. Order of calls",
         zh: "a（IfNeeded）添加了一个标签。第二轮中，排在它前面的插件原地修改了标签，所以应再次调用 a。调用顺序",
       }).toBe("a a");
       t.expect(await calls(t, [webhook("a", again)], { after: [plugin("p")] }), {
-        en: "a (IfNeeded) adds a label, and then the plugin p adds another, so both should run again. Calls",
+        en: "Webhook a (IfNeeded) adds a label, and then plugin p adds another, so both should run again. Order of calls",
         zh: "a（IfNeeded）添加了一个标签，随后插件 p 又添加了一个，所以两者都应再执行一次。调用顺序",
       }).toBe("a p a p");
       const before = { before: [plugin("a")] };
       t.expect(await calls(t, [webhook("a", again)], before), {
-        en: "A plugin adds a label, and a webhook (IfNeeded) sets it to the same value. Both are named a. There should be no second round. Calls",
+        en: "A plugin adds a label, and a webhook (IfNeeded) sets it to the same value. Both are named a. There should be no second round. Order of calls",
         zh: "插件 a 添加了一个标签，同名的 webhook a（IfNeeded）把它设成相同的值，所以不应有第二轮。调用顺序",
       }).toBe("a a");
     },
@@ -147,7 +147,7 @@ export function roundTests(lab: Builder): void {
     "mutating.concurrent",
     {
       en: "Concurrent requests keep separate reinvocation state, and use the current configurations",
-      zh: "同时处理的请求不共用标记，每个请求都读取当前的配置",
+      zh: "同时处理的请求各自记录再次调用的状态，每个请求都读取当前的配置",
     },
     async (t) => {
       const scene = new Scene(t, {
@@ -179,7 +179,7 @@ export function roundTests(lab: Builder): void {
           ({ name, object }) => `${name}: ${count(name)} calls, labels ${labelsOf(object)}`,
         ),
         {
-          en: "The webhooks a (IfNeeded) and b are added after the plugin's first request. Then two requests run concurrently, and b changes only the first. Only that request should call a again",
+          en: "The webhooks a (IfNeeded) and b are added after the plugin's first request. Then two requests run concurrently, and b changes only the first. Only that request should call webhook a again",
           zh: "插件处理过一个请求之后，才配置了 webhook a（IfNeeded）和 b。随后两个请求并发到达，b 只修改第一个，所以只有第一个请求应再次调用 a",
         },
       ).toEqual(["first: 3 calls, labels a b", "second: 2 calls, labels a"]);

@@ -107,7 +107,7 @@ export function ruleTests(lab: Builder): void {
             request({ subresource }),
           ),
           {
-            en: `matchesRule returned the wrong result for a rule for ${resources.join(", ")} and a request for ${what}`,
+            en: `The rule lists ${resources.join(", ")}, and the request is for ${what}. matchesRule returned the wrong result`,
             zh: `规则针对 ${resources.join("、")}、请求针对 ${what} 时，matchesRule 的结果不对`,
           },
         ).toBe(expected);

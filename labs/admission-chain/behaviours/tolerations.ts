@@ -34,7 +34,7 @@ export function tolerationTests(lab: Builder): void {
     },
     async (t) => {
       t.expect(await admitted(t, tolerating({ key: "gpu", operator: "Exists" })), {
-        en: "The pod already tolerates gpu. Both default tolerations should be appended after that one",
+        en: "The pod already has a toleration for the taint gpu. Both default tolerations should be appended after it",
         zh: "Pod 自带对 gpu 的容忍，两条默认容忍应追加在它后面",
       }).toEqual([
         "gpu Exists *",
@@ -129,7 +129,7 @@ export function tolerationTests(lab: Builder): void {
         });
         await new t.student.default_toleration_seconds.DefaultTolerationSeconds().admit(attributes);
         t.expect((attributes.object as Pod).spec?.tolerations?.map(read), {
-          en: `A pod is updated with the tolerations ${JSON.stringify(own)}. A default should be added unless one of them matches both its key and its effect`,
+          en: `A pod is updated with the tolerations ${JSON.stringify(own)}. Each default toleration should be added unless the pod already has one that matches both the taint's key and its effect`,
           zh: `更新的 Pod 自带容忍 ${JSON.stringify(own)}。除非其中有一条的 key 和 effect 都匹配，否则应添加默认容忍`,
         }).toEqual([...own.map(read), ...appended.map((key) => `${key} Exists NoExecute 300 s`)]);
       }

@@ -65,7 +65,7 @@ export function validatingTests(lab: Builder): void {
     "validating.denied",
     {
       en: "Any denial rejects the request, and the first to arrive is returned",
-      zh: "有一个拒绝就拒绝，返回最先到达的那个",
+      zh: "任何一个 webhook 拒绝，请求即被拒绝，并返回最先到达的错误",
     },
     async (t) => {
       const no = (message: string, delay: number): Server => ({
@@ -80,7 +80,7 @@ export function validatingTests(lab: Builder): void {
       t.expect(
         { result: await validate(), finishedAt: `${scene.sim.now} ms` },
         {
-          en: "a denies after 300 ms, b denies after 100 ms, and c allows. validate should wait for all three, then throw b's error",
+          en: "Webhook a denies after 300 ms, b denies after 100 ms, and c allows. validate should wait for all three, then throw b's error",
           zh: "a 在 300 ms 后拒绝，b 在 100 ms 后拒绝，c 允许。validate 应等三者都返回，再抛出 b 的错误",
         },
       ).toEqual({
@@ -136,8 +136,8 @@ export function validatingTests(lab: Builder): void {
           warnings: attributes.warnings,
         },
         {
-          en: "The call to the webhook named nobody fails immediately, and a denies with a warning after 100 ms. validate should wait for a, keep its warning, and throw the earlier error",
-          zh: "名为 nobody 的 webhook 立即调用失败，a 在 100 ms 后拒绝并给出警告。validate 应等待 a，保留它的警告，并抛出先到的那个错误",
+          en: "The call to the webhook named nobody fails immediately, and webhook a denies with a warning after 100 ms. validate should wait for webhook a, keep its warning, and throw the earlier error",
+          zh: "对名为 nobody 的 webhook 的调用立即失败，a 在 100 ms 后拒绝并给出警告。validate 应等待 a，保留它的警告，并抛出先到的那个错误",
         },
       ).toEqual({
         result: `500: Internal error occurred: failed calling webhook "nobody.example.com": failed to call webhook: …`,
@@ -174,7 +174,7 @@ export function validatingTests(lab: Builder): void {
       }));
       await scene.call("validate", deployment, () => plugin.validate(deployment));
       t.expect(scene.requests.map((one) => one.request.kind.group).sort(), {
-        en: "Two configurations are added after the first request. Their webhooks share a name, but one wants the group apps and the other extensions. A Deployment should be sent to each in its own group",
+        en: "Two configurations are added after the first request. Their webhooks share a name, but one wants the group apps and the other extensions. Each should receive the Deployment in the API group it asked for",
         zh: "处理完第一个请求后新增了两个配置。它们的 webhook 同名，但分别要求 apps 组和 extensions 组。Deployment 应以各自要求的组发给两者",
       }).toEqual(["apps", "extensions"]);
       const gone = { ...deployment, namespace: "gone" };

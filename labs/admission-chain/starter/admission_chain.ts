@@ -7,8 +7,8 @@ import type {
 } from "@reconcile/api";
 
 /**
- * Stage 1. Combines the server's admission plugins into one. The registry calls it before storing
- * an object.
+ * Stage 1. Combines the server's admission plugins into one. The server's storage layer (the
+ * registry) calls it before storing an object.
  */
 export class AdmissionChain implements MutationInterface, ValidationInterface {
   readonly #plugins: readonly AdmissionPlugin[];

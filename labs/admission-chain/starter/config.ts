@@ -13,7 +13,7 @@ export interface NamespaceLister {
   get(name: string): Namespace | undefined;
 }
 
-/** Looks up and converts between the versions of a resource. */
+/** Looks up the versions of a resource, and converts objects between them. */
 export interface ResourceVersions {
   /** Lists the versions in which the resource is served. The list may include the one passed in. */
   equivalentResourcesFor(

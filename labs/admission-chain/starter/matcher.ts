@@ -8,7 +8,7 @@ import type {
 import type { WebhookPluginConfig } from "./config";
 import { matchesRule } from "./rules";
 
-/** The resource and kind in which a webhook receives the request. */
+/** The resource and kind to use when sending the request to a webhook. */
 export interface WebhookInvocation {
   readonly resource: GroupVersionResource;
   readonly kind: GroupVersionKind;

@@ -10,7 +10,10 @@ import type { NamespaceLister } from "./config";
 
 const immortal = ["default", "kube-system", "kube-public"];
 
-/** How long to wait, in ms, for a newly created namespace to appear in the lister. */
+/**
+ * How long to wait, in ms, for a newly created namespace to appear in the lister (the local cache
+ * of namespaces).
+ */
 const missingNamespaceWait = 50;
 /**
  * How long to remember that a namespace was deleted, in ms. During this time the lister may still

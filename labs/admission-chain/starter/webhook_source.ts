@@ -3,7 +3,7 @@ import type { ObjectMeta, ValidatingWebhook } from "@reconcile/api";
 export interface Hook<W> {
   /**
    * `<configuration>/<webhook>/<n>`. A configuration can have several webhooks with the same name,
-   * so n numbers them from 0.
+   * so n is a counter, starting at 0, that tells them apart.
    */
   readonly uid: string;
   readonly webhook: W;
