@@ -1,0 +1,64 @@
+title: { en: The pods that won't go away, zh: 删不掉的 Pod }
+summary:
+  en: An old app was retired last week, but its pods return whenever you delete them.
+  zh: 旧应用上周就下线了，可它的 Pod 每次删掉都会回来。
+minutes: 5
+cluster: { nodes: 2 }
+
+parameters:
+  old: [newsletter, coupons, surveys, reminders, wishlist]
+  suffix: [canary, blue, trial, backup]
+  team: [growth, sales, retail, partners]
+setup:
+  - kubectl create deployment shop --image=shop:3.2 --replicas=2
+settle: 4s
+
+causes:
+  - id: orphan
+    setup:
+      - kubectl create deployment ((old)) --image=((old)):1.4 --replicas=2
+      - sleep 2
+      - kubectl delete deployment ((old)) --cascade=orphan
+    solution:
+      - kubectl get pods -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image,OWNER:.metadata.ownerReferences[0].kind
+      - kubectl delete replicaset -l app=((old))
+  - id: second-deployment
+    setup:
+      - kubectl create deployment ((team))-((suffix)) --image=((old)):1.4 --replicas=2
+    solution:
+      - kubectl get pods -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image,OWNER:.metadata.ownerReferences[0].kind
+      - kubectl get replicaset -l app=((team))-((suffix)) -o jsonpath='{.items[*].metadata.ownerReferences}'
+      - kubectl delete deployment ((team))-((suffix))
+    wrongFixes:
+      - name: delete the ReplicaSet
+        run: [kubectl delete replicaset -l app=((team))-((suffix))]
+  - id: daemonset
+    manifests: |
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: { name: ((old))-((suffix)) }
+      spec:
+        selector: { matchLabels: { app: ((old)) } }
+        template:
+          metadata: { labels: { app: ((old)) } }
+          spec:
+            containers: [{ name: ((old)), image: "((old)):1.4" }]
+    solution:
+      - kubectl get pods -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image,OWNER:.metadata.ownerReferences[0].kind
+      - kubectl delete daemonset ((old))-((suffix))
+
+goals:
+  - text:
+      en: No pod uses the image `((old)):1.4` for 10 seconds
+      zh: 连续 10 秒没有 Pod 使用镜像 `((old)):1.4`
+    check: '!pods("").exists(p, image(p) == "((old)):1.4")'
+    for: 10s
+rules:
+  - text:
+      en: The shop keeps its two pods
+      zh: shop 的两个 Pod 必须保留
+    check: get("deploy", "shop").spec.replicas == 2
+
+wrongFixes:
+  - name: delete every workload
+    run: ["kubectl delete deployment,replicaset,daemonset --all"]
