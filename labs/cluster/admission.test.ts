@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { HttpClient } from "@/labs/world/http/client";
-import type { AdmissionRequest, Pod } from "@reconcile/api";
+import type { AdmissionRequest, Pod, Service } from "@reconcile/api";
 import { replicaSet } from "./scenarios/scenario";
 import { pod, refusal, start, webhook } from "./testing/admission-scene";
 import { patched, spawnWebhook, type Verdict } from "./testing/webhook";
@@ -41,6 +41,28 @@ describe("a webhook of the cluster", () => {
       "apiserver → labels.default.svc",
       "labels.default.svc → apiserver",
     ]);
+  });
+
+  it("behind a Service, fails until the Service has a ready pod", async () => {
+    const { sim, cluster, configure, createPod } = await start();
+    const labels = { app: "policy" };
+    await sim.drive(() =>
+      cluster.client.resource<Service>("", "v1", "services", "default").create({
+        metadata: { name: "policy" },
+        spec: { selector: labels, ports: [{ port: 443 }] },
+      }),
+    );
+    await configure(
+      "validating",
+      webhook("policy", { objectSelector: { matchLabels: { app: "web" } } }),
+    );
+    expect(refusal(await createPod(pod("web", { app: "web" })))).toMatchObject({
+      code: 500,
+      message: expect.stringContaining('no endpoints available for service "policy"'),
+    });
+    await createPod(pod("policy", labels));
+    await sim.advance(5_000);
+    expect(await createPod(pod("web", { app: "web" }))).toMatchObject({ kind: "resolved" });
   });
 
   it("denies a request in its own words, and nothing is stored", async () => {

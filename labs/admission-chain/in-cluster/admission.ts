@@ -28,6 +28,7 @@ import { resourceQuotaAdmission } from "@/labs/world/admission/resource-quota";
 import { serviceAccountAdmission } from "@/labs/world/admission/service-account";
 import { defaultStorageClass, storageObjectInUseProtection } from "@/labs/world/admission/storage";
 import { NamespaceSource } from "./namespaces";
+import { throughServices } from "./webhook-services";
 import { defaultIngressClass } from "@/labs/world/kube-apiserver/default-ingress-class";
 import { priorityAdmission } from "@/labs/world/kube-apiserver/priority";
 
@@ -91,7 +92,7 @@ export function newAdmissionConfig({
       clock,
       log,
       newUID: () => newUid(random),
-      connect,
+      connect: throughServices(client, connect),
     };
   };
   return {
