@@ -1,4 +1,9 @@
-import { isNotFound, type KubernetesObject, type SharedIndexInformer } from "@reconcile/api";
+import {
+  isNotFound,
+  type KubernetesObject,
+  type OwnerReference,
+  type SharedIndexInformer,
+} from "@reconcile/api";
 import { sweep, type Item } from "../garbage-collector";
 import type { ClusterClient, DiscoveredResource } from "../client/cluster-client";
 import { isBuiltIn } from "../openapi/schema";
@@ -59,11 +64,25 @@ export class GarbageCollectorController extends Controller {
       if (metadata?.deletionTimestamp && metadata.finalizers?.length) soon();
     };
     informer.addEventHandler({
-      onAdd: onChange,
+      onAdd: (object) => (this.#lacksOwner(object) ? soon() : onChange(object)),
       onUpdate: (_old, object) => onChange(object),
       onDelete: soon,
     });
     this.#monitors.set(`${group}/${kind}`, { ...found, informer });
+  }
+
+  /** Whether an owner is missing from the caches, as for an object that was copied from another cluster. */
+  #lacksOwner({ metadata }: KubernetesObject): boolean {
+    return (metadata?.ownerReferences ?? []).some((owner) => {
+      const monitor = this.#monitorOf(owner);
+      if (!monitor) return false;
+      const key = monitor.namespaced ? `${metadata?.namespace}/${owner.name}` : owner.name;
+      return monitor.informer.getIndexer().getByKey(key)?.metadata?.uid !== owner.uid;
+    });
+  }
+
+  #monitorOf({ apiVersion, kind }: OwnerReference): Monitor | undefined {
+    return this.#monitors.get(`${apiVersion.split("/").at(-2) ?? ""}/${kind}`);
   }
 
   async #sweep(): Promise<void> {
@@ -82,9 +101,10 @@ export class GarbageCollectorController extends Controller {
     { object, client }: Item,
     known: ReadonlyMap<string | undefined, Item>,
   ): Promise<boolean> {
-    for (const { apiVersion, kind, name, uid } of object.metadata?.ownerReferences ?? []) {
+    for (const owner of object.metadata?.ownerReferences ?? []) {
+      const { name, uid } = owner;
       if (known.has(uid)) continue;
-      const monitor = this.#monitors.get(`${apiVersion.split("/").at(-2) ?? ""}/${kind}`);
+      const monitor = this.#monitorOf(owner);
       if (!monitor || (monitor.namespaced && !object.metadata?.namespace)) return false;
       if ((await metadataOf(this.#clientOf(monitor, object), name))?.uid === uid) return false;
     }
