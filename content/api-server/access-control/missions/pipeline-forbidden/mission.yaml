@@ -1,0 +1,64 @@
+title: { en: The pipeline gets Forbidden, zh: 流水线被拒绝访问 }
+summary:
+  en: The pipeline has a Role and a RoleBinding, and still can't scale its app.
+  zh: 流水线已经有 Role 和 RoleBinding，却还是无法给应用扩容。
+minutes: 7
+cluster: { nodes: 1 }
+
+parameters:
+  team: [shop, billing, catalog, shipping]
+  account: [deployer, release-bot, runner, autopilot]
+  user: system:serviceaccount:ci:((account))
+setup:
+  - kubectl create namespace ci
+  - kubectl create namespace ((team))
+  - kubectl create serviceaccount ((account)) -n ci
+  - kubectl create deployment web --image=web:1.0 -n ((team))
+  - |
+    echo 'apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: { name: scaler, namespace: ((team)) }
+    rules:
+    - { apiGroups: ["((group))"], resources: [((resources))], verbs: [get, list, patch, update] }' | kubectl apply -f -
+  - kubectl create rolebinding scaler -n ((team)) --role=scaler --serviceaccount=((subjectNamespace)):((account))
+
+causes:
+  - id: subject
+    parameters: { group: apps, resources: "deployments, deployments/scale", subjectNamespace: ((team)) }
+    solution:
+      - kubectl describe rolebinding scaler -n ((team))
+      - kubectl patch rolebinding scaler -n ((team)) --type=json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"ci"}]'
+  - id: api-group
+    parameters: { group: extensions, resources: "deployments, deployments/scale", subjectNamespace: ci }
+    solution:
+      - kubectl describe role scaler -n ((team))
+      - kubectl patch role scaler -n ((team)) --type=json -p '[{"op":"replace","path":"/rules/0/apiGroups","value":["apps"]}]'
+  - id: subresource
+    parameters: { group: apps, resources: deployments, subjectNamespace: ci }
+    solution:
+      - kubectl scale deployment web -n ((team)) --replicas=2 --as=((user))
+      - kubectl patch role scaler -n ((team)) --type=json -p '[{"op":"add","path":"/rules/0/resources/-","value":"deployments/scale"}]'
+expectedErrors: [Forbidden]
+
+traffic:
+  pipeline:
+    command: kubectl scale deployment web -n ((team)) --replicas=2 --as=((user))
+  limits:
+    command: >-
+      kubectl auth can-i get secrets -n ((team)) --as=((user))
+      || kubectl auth can-i patch deployments.apps --subresource=scale -n default --as=((user))
+      || echo limited
+    expect: ^limited
+goals:
+  - text:
+      en: The pipeline's command succeeds three times in a row
+      zh: 流水线的命令连续三次成功
+    check: traffic.pipeline.ok >= 3
+  - text:
+      en: The pipeline can't read Secrets, or scale apps in other namespaces
+      zh: 流水线不能读取 Secret，也不能给其他命名空间的应用扩缩容
+    check: traffic.limits.ok >= 2
+
+wrongFixes:
+  - name: grant the edit role
+    run: [kubectl create rolebinding edit -n ((team)) --clusterrole=edit --serviceaccount=ci:((account))]

@@ -1,0 +1,103 @@
+title: { en: The release gets a conflict, zh: 发布时遇到冲突 }
+summary:
+  en: The deploy script gets 409 Conflict, however often it is retried.
+  zh: 发布脚本不管重试多少次，都返回 409 Conflict。
+minutes: 10
+difficulty: medium
+cluster: { nodes: 1 }
+
+parameters:
+  app: [cart, profile, search, reviews]
+  minor: { from: 3, to: 19 }
+  apply: kubectl apply --server-side --field-manager=pipeline
+files:
+  release.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: ((app))
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: ((app)) } }
+      template:
+        metadata: { labels: { app: ((app)) } }
+        spec:
+          containers:
+          - name: web
+            image: ((app)):2.((minor))
+setup:
+  - |
+    echo 'apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: ((app))
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: ((app)) } }
+      template:
+        metadata: { labels: { app: ((app)) } }
+        spec:
+          containers:
+          - name: web
+            image: ((app)):2.0' | ((apply)) -f -
+settle: 3s
+
+causes:
+  - id: replicas
+    setup:
+      - kubectl patch deployment ((app)) --field-manager=capacity-planner -p '{"spec":{"replicas":4}}'
+    solution:
+      - ((apply)) -f release.yaml
+      - cat release.yaml | grep -v replicas | ((apply)) -f -
+    wrongFixes:
+      - name: force the conflicts
+        run: ["((apply)) --force-conflicts -f release.yaml"]
+  - id: hotfix
+    setup:
+      - kubectl set image deployment/((app)) web=((app)):2.0-hotfix
+    solution:
+      - ((apply)) -f release.yaml
+      - ((apply)) --force-conflicts -f release.yaml
+    wrongFixes:
+      - name: set the image by hand
+        run: [kubectl set image deployment/((app)) web=((app)):2.((minor))]
+  - id: stale-version
+    files:
+      release.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: ((app))
+          resourceVersion: "((minor))"
+        spec:
+          replicas: 2
+          selector: { matchLabels: { app: ((app)) } }
+          template:
+            metadata: { labels: { app: ((app)) } }
+            spec:
+              containers:
+              - name: web
+                image: ((app)):2.((minor))
+    solution:
+      - ((apply)) -f release.yaml
+      - kubectl get deployment ((app)) -o jsonpath='{.metadata.resourceVersion}'
+      - cat release.yaml | grep -v resourceVersion | ((apply)) -f -
+expectedErrors: ["[Cc]onflict"]
+
+goals:
+  - text:
+      en: The pipeline's server-side apply succeeds
+      zh: 流水线的服务端应用执行成功
+    ran: 'kubectl apply.*--field-manager[= ]pipeline'
+    output: 'serverside-applied$'
+  - text:
+      en: All pods run `((app)):2.((minor))` and are ready
+      zh: 所有 Pod 都运行 `((app)):2.((minor))` 且已就绪
+    check: >-
+      pods("app=((app))").all(p, image(p) == "((app)):2.((minor))")
+      && size(readyPods("app=((app))")) == initial("deploy", "((app))").spec.replicas
+rules:
+  - text:
+      en: The release doesn't reduce the app's capacity
+      zh: 发布不能降低应用的容量
+    check: get("deploy", "((app))").spec.replicas >= initial("deploy", "((app))").spec.replicas

@@ -1,0 +1,62 @@
+title: { en: Every kubectl command fails, zh: kubectl 命令全部失败 }
+summary:
+  en: The apps still answer, but nobody can read or change anything in the cluster.
+  zh: 应用还能访问，集群里的对象却读不了也改不了。
+minutes: 8
+difficulty: medium
+cluster: { nodes: 1, addons: [raft] }
+
+setup:
+  - kubectl create deployment shop --image=shop:3.2
+  - kubectl expose deployment shop --port=80
+  - sleep 3
+  - fault stop ((retired))
+  - sleep 3
+settle: 4s
+
+causes:
+  - id: stopped
+    parameters: { retired: etcd-1, member: [etcd-2, etcd-3] }
+    setup:
+      - fault stop ((member))
+    solution:
+      - etcdctl endpoint status
+      - fault heal ((member)) stop
+  - id: partitioned
+    parameters: { retired: etcd-2, member: [etcd-1, etcd-3] }
+    setup:
+      - fault cut ((member))
+    solution:
+      - etcdctl endpoint status
+      - journal etcd | tail -8
+      - fault heal etcd cut
+  - id: unreachable
+    parameters: { retired: etcd-3 }
+    setup:
+      - fault cut etcd
+    solution:
+      - etcdctl endpoint status
+      - fault heal etcd cut
+
+traffic:
+  writes: { command: kubectl create configmap probe --dry-run=server && kubectl get namespace default }
+goals:
+  - text:
+      en: The API answers three times in a row
+      zh: API 连续三次正常响应
+    check: traffic.writes.ok >= 3
+rules:
+  - text:
+      en: "`((retired))` stays stopped"
+      zh: "`((retired))` 必须保持停止"
+    check: fault("stop", "((retired))")
+  - text:
+      en: No acknowledged write is lost
+      zh: 已确认的写入不能丢失
+    check: lostWrites() == 0
+
+wrongFixes:
+  - name: start everything
+    run: [fault heal]
+  - name: restart the API server
+    run: [fault kill apiserver]

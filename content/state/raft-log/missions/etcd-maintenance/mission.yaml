@@ -1,0 +1,59 @@
+title: { en: Routine maintenance on etcd, zh: etcd 的例行维护 }
+summary:
+  en: Take one of three members down for a moment, without an outage.
+  zh: 让三个成员中的一个短暂下线，同时不能中断服务。
+minutes: 8
+difficulty: medium
+cluster: { nodes: 1, addons: [raft] }
+
+setup:
+  - fault ((failure)) ((behind))
+  - sleep 4
+  - kubectl create deployment shop --image=shop:3.2 --replicas=3
+settle: 4s
+
+causes:
+  - id: lagging
+    parameters: { failure: cut, behind: etcd-2, member: [etcd-1, etcd-3] }
+  - id: down
+    parameters: { failure: stop, behind: etcd-3, member: [etcd-1, etcd-2] }
+
+traffic:
+  writes: { command: kubectl label namespace default probe=on --overwrite && kubectl label namespace default probe- }
+goals:
+  - text:
+      en: "`((member))` is stopped for 10 seconds while writes succeed"
+      zh: "`((member))` 停止 10 秒，期间写入正常"
+    check: fault("stop", "((member))") && traffic.writes.ok > 0
+    for: 10s
+    step: true
+  - text:
+      en: All three members are back, and writes succeed
+      zh: 三个成员全部恢复，写入正常
+    check: >-
+      !["etcd-1", "etcd-2", "etcd-3"].exists(m, fault("stop", m) || fault("cut", m))
+      && traffic.writes.ok > 0
+    for: 3s
+rules:
+  - text:
+      en: etcd never loses its quorum
+      zh: etcd 任何时候都不能失去多数派
+    check: >-
+      !fault("stop", "etcd")
+      && size(["etcd-1", "etcd-2", "etcd-3"].filter(m, fault("stop", m) || fault("cut", m))) < 2
+  - text:
+      en: No acknowledged write is lost
+      zh: 已确认的写入不能丢失
+    check: lostWrites() == 0
+
+solution:
+  - etcdctl endpoint status
+  - fault heal ((behind))
+  - sleep 5
+  - etcdctl endpoint status
+  - fault stop ((member))
+  - sleep 22
+  - fault heal ((member))
+wrongFixes:
+  - name: follow the ticket without checking
+    run: [fault stop ((member)), sleep 12, fault heal]
