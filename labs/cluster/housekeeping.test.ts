@@ -41,19 +41,6 @@ it("compacts etcd and reposts an unchanged node status every five minutes", asyn
   expect(second?.lastTransitionTime).toBe(first?.lastTransitionTime);
 });
 
-it("deletes a new object at once if its owner doesn't exist", async () => {
-  const sim = simulation();
-  const cluster = new Cluster(sim, { nodes: [], addons: [] });
-  await sim.advance(3_000);
-  const configMaps = cluster.client.resource("", "v1", "configmaps", "default");
-  const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "web", uid: "elsewhere" };
-  await sim.drive(() =>
-    configMaps.create({ metadata: { name: "copy", ownerReferences: [owner] } }),
-  );
-  await sim.advance(1_000);
-  await expect(sim.drive(() => configMaps.get("copy"))).rejects.toThrow("not found");
-});
-
 it.each([
   ["?watch=true&timeoutSeconds=60", 1, 1],
   ["?watch=true", 30, 60],

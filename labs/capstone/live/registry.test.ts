@@ -61,6 +61,15 @@ it("writes a node's lease with microseconds", async () => {
   expect(body.items[0]?.spec?.renewTime).toMatch(/:\d\d\.\d{6}Z$/);
 });
 
+it("deletes a new object at once if its owner doesn't exist", async () => {
+  const configMaps = "/api/v1/namespaces/default/configmaps";
+  const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "web", uid: "elsewhere" };
+  const copy = { metadata: { name: "copy", ownerReferences: [owner] } };
+  expect((await send("POST", configMaps, copy)).status).toBe(201);
+  await session.live.sim.advance(1_000);
+  expect((await send("GET", `${configMaps}/copy`)).status).toBe(404);
+});
+
 it("keeps the QoS class of a running pod, and warns that an ephemeral container will not start", async () => {
   expect((await send("POST", pods, pod("web"))).warning).toBeUndefined();
   await session.live.sim.advance(10_000);
