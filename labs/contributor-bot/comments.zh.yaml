@@ -7,11 +7,11 @@
   zh: 返回要启动的任务名。
 - en: The rules that depend on a repository's settings.
   zh: 随仓库配置而变的规则。
-- en: Adds or removes `lgtm` for a user. Also assigns the reviewer and records `reviewedTree`.
+- en: Adds or removes `lgtm` for a user. Also assigns the pull request to that user, and records `reviewedTree`.
   zh: 以某个用户的身份添加或撤销 `lgtm`，同时把该用户指派为负责人，并记录 `reviewedTree`。
 - en: True for `/approve`, false for `/approve cancel`.
   zh: "`/approve` 为 true，`/approve cancel` 为 false。"
-- en: The votes in a comment, in order. Depending on the settings, `/lgtm` and reviews count too.
+- en: The votes in a comment, in order. Depending on the settings, `/lgtm` and GitHub reviews count too.
   zh: 一条评论里的全部表态，按顺序排列。视配置而定，`/lgtm` 和 GitHub 的 review 也算。
 - en: The OWNERS files above this one don't apply here.
   zh: 上级目录的 OWNERS 文件在这里不生效。
@@ -37,7 +37,7 @@
   zh: 添加 `lgtm` 时的 `tree`。只有仓库开启了 `storeTreeHash` 才会记录。
 - en: The bot's replies.
   zh: 机器人的回复。
-- en: One run of the tests, on a pull request's `head` merged into the commit `base` of the target branch.
+- en: One test run. It tests a pull request's `head`, merged into the target branch at the commit `base`.
   zh: 一次测试：把 PR 的 `head` 合到目标分支的 `base` 提交上运行。
 - en: Whether the user is in the list. GitHub ignores case in user names.
   zh: 用户是否在列表里。GitHub 的用户名不区分大小写。
@@ -50,12 +50,12 @@
 - en: The folders that need an approval for a change to these files, sorted.
   zh: 改动这些文件需要哪些目录批准，结果已排序。
 - en: The required folders that none of these users can approve.
-  zh: 需要批准、而这些用户都无权批准的目录。
+  zh: 需要批准、但这些用户都无权批准的目录。
 - en: Prow's hold and lgtm plugins.
   zh: Prow 的 hold 和 lgtm 插件。
 - en: Called after a push, when `head` and `tree` already have their new values.
   zh: 推送之后调用，此时 `head` 和 `tree` 已是新值。
-- en: The users who currently approve, each once and in any order. They don't have to be in an OWNERS file.
+- en: The users who currently approve, without duplicates and in any order. They don't have to be in an OWNERS file.
   zh: 目前表示批准的用户，不重复，顺序不限。他们不一定在 OWNERS 文件里。
 - en: The commits that need a sign-off and don't have one.
   zh: 需要签署却没有签署的提交。

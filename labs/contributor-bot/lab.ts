@@ -4,8 +4,8 @@ export default defineLab({
   id: "contributor-bot",
   title: { en: "Build the bot that merges your pull request", zh: "实现合并 PR 的机器人" },
   summary: {
-    en: "The core of Prow: review commands, OWNERS files, sign-offs, and a queue that merges only what it has tested.",
-    zh: "Prow 的核心：评审命令、OWNERS 文件、提交签署，以及只合并已测试代码的队列。",
+    en: "Build the core of Prow, the bot that manages Kubernetes pull requests: review commands, OWNERS files, sign-offs, and a queue that merges only what it has tested.",
+    zh: "实现 Kubernetes 的 PR 机器人 Prow 的核心：评审命令、OWNERS 文件、提交签署，以及只合并已测试代码的队列。",
   },
   built: {
     en: "You built the rules that every Kubernetes pull request goes through. When yours is stuck, you'll know what it's waiting for.",

@@ -69,7 +69,7 @@ export function ownersTests(lab: Builder): void {
     "owners.required",
     {
       en: "Each file needs its nearest OWNERS folder, unless a required parent folder covers it",
-      zh: "每个文件找最近的 OWNERS，已被上级覆盖的不重复计算",
+      zh: "每个文件需要最近的 OWNERS 目录批准，除非已被上级目录的批准覆盖",
     },
     (t) => {
       const { required } = folders(t);
@@ -96,7 +96,7 @@ export function ownersTests(lab: Builder): void {
     "owners.unapproved",
     {
       en: "An approval covers subfolders, but not parent folders",
-      zh: "批准只对下级目录有效，对上级无效",
+      zh: "批准对本目录和下级目录有效，对上级目录无效",
     },
     (t) => {
       const { unapproved } = folders(t);
@@ -242,7 +242,7 @@ export function signaturesTests(lab: Builder): void {
       const repo = sampleRepo({ reviewActsAsApprove: true, lgtmActsAsApprove: true });
       const users = t.student.signatures.approvingUsers(repo, pullRequest({ comments }));
       t.expect(users.map((user) => user.toLowerCase()).sort(), {
-        en: "In this repository, approving reviews and /lgtm both count as approvals. ken approved in a review and mei commented /lgtm, so both should be returned. votesIn handles these settings",
+        en: "In this repository, approving reviews and /lgtm both count as approvals. The user ken approved in a review, and mei commented /lgtm, so both should be returned. votesIn handles these settings",
         zh: "这个仓库里，评审通过和 /lgtm 都算批准。ken 评审通过，mei 评论了 /lgtm，应返回这两个人。votesIn 会处理这些设置",
       }).toEqual(["ken", "mei"]);
     },

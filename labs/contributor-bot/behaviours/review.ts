@@ -127,8 +127,8 @@ export function reviewTests(lab: Builder): void {
           .expect(
             { assignees: pr.assignees, reviewedTree: pr.reviewedTree },
             {
-              en: `The assignees or reviewedTree are wrong after ${text}. Call setLgtm with the commenter for every allowed command`,
-              zh: `评论 ${text} 之后，assignees 或 reviewedTree 不对。每条被允许的命令都要以评论者的身份调用 setLgtm`,
+              en: `The assignees or reviewedTree are wrong after ${text}. For every allowed command, call setLgtm and pass it the commenter`,
+              zh: `评论 ${text} 之后，assignees 或 reviewedTree 不对。每条允许执行的命令都要以评论者的身份调用 setLgtm`,
             },
           )
           .toEqual({ assignees, reviewedTree });

@@ -44,46 +44,50 @@ function next(
 }
 
 export function tideTests(lab: Builder): void {
-  lab.test("tide.labels", { en: "Labels decide what can merge", zh: "能否合并由标签决定" }, (t) => {
-    const passed = [run(1, "success")];
-    next(t, [ready(1, "kind/bug")], passed, "merge", 1);
-    for (const label of ["lgtm", "approved"])
-      next(t, [pullRequest({ labels: new Set([label]) })], passed, "wait");
-    for (const label of [
-      "do-not-merge/hold",
-      "do-not-merge/work-in-progress",
-      "needs-rebase",
-      "dco-signoff: no",
-      "cncf-cla: no",
-    ])
-      next(t, [ready(1, label)], passed, "wait");
-    t.expect(t.student.tide.nextAction([{ ...ready(1), state: "closed" }], passed, "m2"), {
-      en: "The only pull request is closed, so the action should be wait",
-      zh: "唯一的 PR 已关闭，动作应为 wait",
-    }).toEqual({ kind: "wait" });
-    t.expect(t.student.tide.nextAction([{ ...ready(1), state: "merged" }], passed, "m2"), {
-      en: "The only pull request is already merged, so the action should be wait",
-      zh: "唯一的 PR 已合并，动作应为 wait",
-    }).toEqual({ kind: "wait" });
-    next(
-      t,
-      [
-        ready(
-          1,
-          "cncf-cla: yes",
-          "needs-rebase-bot",
-          "do-not-merge-docs",
-          "area/do-not-merge/docs",
-        ),
-      ],
-      passed,
-      "merge",
-      1,
-    );
-    next(t, [ready(1, "needs-rebase"), ready(2)], passed, "test", 2);
-    next(t, [ready(1, "needs-rebase")], [], "wait");
-    next(t, [], passed, "wait");
-  });
+  lab.test(
+    "tide.labels",
+    { en: "Labels decide which pull requests can be merged", zh: "能否合并由标签决定" },
+    (t) => {
+      const passed = [run(1, "success")];
+      next(t, [ready(1, "kind/bug")], passed, "merge", 1);
+      for (const label of ["lgtm", "approved"])
+        next(t, [pullRequest({ labels: new Set([label]) })], passed, "wait");
+      for (const label of [
+        "do-not-merge/hold",
+        "do-not-merge/work-in-progress",
+        "needs-rebase",
+        "dco-signoff: no",
+        "cncf-cla: no",
+      ])
+        next(t, [ready(1, label)], passed, "wait");
+      t.expect(t.student.tide.nextAction([{ ...ready(1), state: "closed" }], passed, "m2"), {
+        en: "The only pull request is closed, so the action should be wait",
+        zh: "唯一的 PR 已关闭，动作应为 wait",
+      }).toEqual({ kind: "wait" });
+      t.expect(t.student.tide.nextAction([{ ...ready(1), state: "merged" }], passed, "m2"), {
+        en: "The only pull request is already merged, so the action should be wait",
+        zh: "唯一的 PR 已合并，动作应为 wait",
+      }).toEqual({ kind: "wait" });
+      next(
+        t,
+        [
+          ready(
+            1,
+            "cncf-cla: yes",
+            "needs-rebase-bot",
+            "do-not-merge-docs",
+            "area/do-not-merge/docs",
+          ),
+        ],
+        passed,
+        "merge",
+        1,
+      );
+      next(t, [ready(1, "needs-rebase"), ready(2)], passed, "test", 2);
+      next(t, [ready(1, "needs-rebase")], [], "wait");
+      next(t, [], passed, "wait");
+    },
+  );
   lab.test(
     "tide.stale",
     {
@@ -141,7 +145,7 @@ export function tideTests(lab: Builder): void {
   lab.test(
     "tide.journey",
     {
-      en: "A late push to api/ needs a new review, approval and test run",
+      en: "Pushing a change to api/ after review requires a new review, approval and test run",
       zh: "评审之后又推送了 api/ 的改动，需要重新评审、批准和测试",
     },
     (t) => {

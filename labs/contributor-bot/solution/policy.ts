@@ -18,7 +18,10 @@ export function mayReview(repo: Repo, pr: PullRequest, user: string): boolean {
     .some((file) => isOneOf(user, file?.approvers) || isOneOf(user, file?.reviewers));
 }
 
-/** Adds or removes `lgtm` for a user. Also assigns the reviewer and records `reviewedTree`. */
+/**
+ * Adds or removes `lgtm` for a user. Also assigns the pull request to that user, and records
+ * `reviewedTree`.
+ */
 export function setLgtm(repo: Repo, pr: PullRequest, user: string, wanted: boolean): void {
   if (!repo.ownersOnly && !isOneOf(user, [pr.author, ...pr.assignees])) pr.assignees.push(user);
   if (pr.labels.has("lgtm") === wanted) return;
@@ -36,7 +39,10 @@ export interface Vote {
   readonly noIssue?: boolean;
 }
 
-/** The votes in a comment, in order. Depending on the settings, `/lgtm` and reviews count too. */
+/**
+ * The votes in a comment, in order. Depending on the settings, `/lgtm` and GitHub reviews count
+ * too.
+ */
 export function votesIn(repo: Repo, { by, text, review = "" }: Comment): Vote[] {
   if (by === botName) return [];
   const votes: Vote[] = [];

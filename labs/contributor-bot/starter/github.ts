@@ -97,7 +97,10 @@ export interface PullRequest {
   readonly statuses: Map<string, TestState>;
 }
 
-/** One run of the tests, on a pull request's `head` merged into the commit `base` of the target branch. */
+/**
+ * One test run. It tests a pull request's `head`, merged into the target branch at the commit
+ * `base`.
+ */
 export interface TestRun {
   readonly number: number;
   readonly head: string;
