@@ -20,7 +20,7 @@
 - en: Counts the pods that match the selector in each namespace, one page at a time.
   zh: 逐页统计各命名空间中匹配选择器的 Pod 数。
 - en: Decides which request an agent sends next, and when.
-  zh: 决定 agent 下一个发什么请求、什么时候发。
+  zh: 决定 agent 接下来发什么请求、什么时候发。
 - en: Returns the first request after the agent starts.
   zh: agent 启动后的第一个请求。
 - en: Called when the watch delivers a change or a bookmark with this version.
@@ -31,7 +31,7 @@
   zh: 选出本节点的 agent 要采集日志的 Pod。
 - en: Keeps the agent's status in the API server up to date, as the kubelet does for its node.
   zh: 把 agent 的状态同步到 API Server，做法与 kubelet 上报节点状态相同。
-- en: The `Accept` header for a list of any resource.
+- en: Returns the `Accept` header for a list request. It must work for any resource.
   zh: list 任意资源时使用的 `Accept` 请求头。
 - en: The informer's transform function. Returns the trimmed pod that the cache stores.
   zh: Informer 的 transform 函数：返回裁剪后存入缓存的 Pod。

@@ -10,7 +10,7 @@ export default suite<Modules>((lab) => {
   lab.group("weight", stages.weight, () => {
     lab.test(
       "hidden.pods",
-      { en: "Other pods stay usable after trimming", zh: "其他 Pod 裁剪后同样可用" },
+      { en: "Other kinds of pods are still usable after trimming", zh: "其他 Pod 裁剪后同样可用" },
       (t) => {
         for (const slot of [3, 4, 25]) expectUsable(t, podAt(`node-${t.seed}`, slot));
       },

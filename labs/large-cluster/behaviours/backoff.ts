@@ -40,7 +40,10 @@ export function backoffTests(lab: Builder): void {
   );
   lab.test(
     "backoff.resets",
-    { en: "Two minutes without a failure reset the delay", zh: "两分钟没有失败，就从头算起" },
+    {
+      en: "The delay resets after more than two minutes without a failure",
+      zh: "超过两分钟没有失败，等待时间就会重置",
+    },
     (t) => {
       t.expect(delays(t, 0, [0, 100, 200, 321, 322]), {
         en: "Failures occurred at 0, 100, 200, 321 and 322 s. The gap of 121 s should reset the delay",
@@ -61,7 +64,10 @@ export function backoffTests(lab: Builder): void {
 
   lab.test(
     "backoff.boundary",
-    { en: "A gap of exactly two minutes doesn't reset the delay", zh: "恰好两分钟还不够重置" },
+    {
+      en: "A gap of exactly two minutes doesn't reset the delay",
+      zh: "间隔恰好两分钟时，等待时间不重置",
+    },
     (t) => {
       t.expect(delays(t, 0, [1_000, 1_120, 1_240.001]), {
         en: "The second failure came exactly 120 s after the first, and the third 120.001 s after that. Only the third should reset the delay",
@@ -88,7 +94,7 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.long-retry-after",
     {
-      en: "Retry-After can exceed the cap, and applies only to its own failure",
+      en: "Retry-After can exceed the cap, and affects only the delay for that failure",
       zh: "Retry-After 可以超过上限，且只对这一次失败有效",
     },
     (t) => {
@@ -110,7 +116,7 @@ export function backoffTests(lab: Builder): void {
   lab.test(
     "backoff.independent",
     {
-      en: "Each backoff has its own state, and each delay its own jitter",
+      en: "Each backoff object has its own state, and each delay gets new jitter",
       zh: "每个退避对象有自己的状态，每次等待有自己的抖动",
     },
     (t) => {

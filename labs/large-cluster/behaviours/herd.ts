@@ -51,7 +51,7 @@ export function expectRecovery(t: Context, incident: Incident): void {
     incident.kind === "network" ? 0 : nodeCount,
     {
       en: "Number of list requests (an agent must list if it has no recent version to resume from)",
-      zh: "list 请求数（agent 没有足够新的版本号可以续接，就得 list）",
+      zh: "list 请求数（agent 的版本号太旧、无法继续 watch 时，就得重新 list）",
     },
     load,
   );
@@ -139,12 +139,12 @@ export function herdTests(lab: Builder): void {
       );
       const [shortest, longest] = [Math.min(...timeouts), Math.max(...timeouts)];
       t.expect(shortest, {
-        en: "timeoutSeconds should be at least 300. The shortest of 40 watches",
-        zh: "timeoutSeconds 应不小于 300。40 次 watch 中最短的",
+        en: "timeoutSeconds should be at least 300. The shortest timeout among 40 watches",
+        zh: "timeoutSeconds 应不小于 300。40 次 watch 中最短的超时时间",
       }).toBeGreaterThanOrEqual(300);
       t.expect(longest, {
-        en: "timeoutSeconds should be at most 600. The longest of 40 watches",
-        zh: "timeoutSeconds 应不大于 600。40 次 watch 中最长的",
+        en: "timeoutSeconds should be at most 600. The longest timeout among 40 watches",
+        zh: "timeoutSeconds 应不大于 600。40 次 watch 中最长的超时时间",
       }).toBeLessThanOrEqual(600);
       t.expect(longest - shortest, {
         en: "Each watch should get a new random timeout. Seconds between the shortest and the longest",
@@ -156,8 +156,8 @@ export function herdTests(lab: Builder): void {
   lab.test(
     "herd.sequence",
     {
-      en: "Every request has the whole query, and the last version seen",
-      zh: "每个请求都带上完整的查询条件和最后见到的版本",
+      en: "Every request includes the whole query, and every watch includes the last version seen",
+      zh: "每个请求都带上完整的查询条件，watch 还要带上最后见到的版本",
     },
     (t) => {
       const labelSelector = "logs!=off";
@@ -241,7 +241,7 @@ export function herdTests(lab: Builder): void {
     "herd.ranges",
     {
       en: "The startup delay and the watch timeouts cover their whole ranges",
-      zh: "首次等待和每次超时都用满各自的范围",
+      zh: "启动时的等待时间和 watch 的超时时间，都应覆盖各自的整个取值范围",
     },
     (t) => {
       for (const [chance, wait, timeout] of [
@@ -267,7 +267,7 @@ export function herdTests(lab: Builder): void {
         t.expect(
           { wait: Math.ceil(after / 1000), timeouts },
           {
-            en: `With the ${chance === 0 ? "lowest" : "highest"} random numbers, the startup delay and both watch timeouts should be at that end of their ranges. The delay is rounded up to seconds, and the timeouts to multiples of 10`,
+            en: `When the random generator always returns its ${chance === 0 ? "lowest" : "highest"} value, the startup delay and both watch timeouts should be at the same end of their ranges. The delay is rounded up to seconds, and the timeouts to multiples of 10`,
             zh: `随机数总是取${chance === 0 ? "最小" : "最大"}值时，首次等待和两次 watch 的超时都应落在各自范围的这一端。等待时间向上取整到秒，超时向上取整到 10 的倍数`,
           },
         ).toEqual({ wait, timeouts: [timeout, timeout] });

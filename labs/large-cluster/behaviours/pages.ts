@@ -46,7 +46,7 @@ export function pagesTests(lab: Builder): void {
   );
   lab.test(
     "pages.short",
-    { en: "A short or empty page is not the end", zh: "某一页不满甚至为空，不代表列表结束" },
+    { en: "A short or empty page doesn't end the list", zh: "某一页不满甚至为空，不代表列表结束" },
     async (t) => {
       await expectCensus(t, {
         pods: { shop: 30 },
@@ -127,8 +127,8 @@ export function pagesTests(lab: Builder): void {
           };
         };
         t.expect(Object.fromEntries(await t.student.census.countPods(list, censusSelector)), {
-          en: "The only page has pods in the namespaces a, b and a. They should be counted by namespace",
-          zh: "只有一页，Pod 依次位于命名空间 a、b、a，应按命名空间计数",
+          en: 'The only page has two pods in the namespace "a" and one in "b". They should be counted by namespace',
+          zh: "只有一页，其中两个 Pod 在命名空间 a，一个在 b，应按命名空间计数",
         }).toEqual({ a: 2, b: 1 });
       }
     },
@@ -153,7 +153,7 @@ export function pagesTests(lab: Builder): void {
   lab.test(
     "pages.progress",
     {
-      en: "Pages that succeed don't reset the number of expired tokens",
+      en: "A successful page doesn't reset the count of expired tokens",
       zh: "中途读取成功，不会把令牌过期的次数清零",
     },
     async (t) => {

@@ -27,7 +27,7 @@ export function selectTests(lab: Builder): void {
   lab.test(
     "select.finished",
     {
-      en: "Finished pods are left out, pending ones are not",
+      en: "Finished pods are excluded, but pending pods are included",
       zh: "排除已结束的 Pod，保留 Pending 的",
     },
     (t) => {
@@ -40,7 +40,10 @@ export function selectTests(lab: Builder): void {
   );
   lab.test(
     "select.opt-out",
-    { en: "Only pods labeled logs=off opt out", zh: "只排除带 logs=off 标签的 Pod" },
+    {
+      en: "Of the unfinished pods, only those labeled logs=off are excluded",
+      zh: "只排除带 logs=off 标签的 Pod",
+    },
     (t) => {
       const values = new Set(selected(t).local.map(({ labels }) => labels.logs));
       t.expect([...values], {

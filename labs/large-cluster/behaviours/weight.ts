@@ -41,7 +41,10 @@ export function weightTests(lab: Builder): void {
   );
   lab.test(
     "weight.fallback",
-    { en: "A resource without protobuf still works", zh: "不支持 protobuf 的资源也能读取" },
+    {
+      en: "A resource that doesn't support protobuf can still be read",
+      zh: "不支持 protobuf 的资源也能读取",
+    },
     (t) => {
       for (const metadataOnly of [false, true])
         t.expect(negotiate(t.student.weight.acceptHeader(metadataOnly), false), {
@@ -52,7 +55,10 @@ export function weightTests(lab: Builder): void {
   );
   lab.test(
     "weight.usable",
-    { en: "A trimmed pod keeps everything that is used", zh: "裁剪后的 Pod 保留所有用得到的字段" },
+    {
+      en: "A trimmed pod keeps every field that the agent reads",
+      zh: "裁剪后的 Pod 保留所有用得到的字段",
+    },
     (t) => {
       expectUsable(t, podAt("node-1", 9));
       expectUsable(t, podAt("node-1", 25));
@@ -69,7 +75,7 @@ export function weightTests(lab: Builder): void {
     { en: "All caches together fit in 60 MB", zh: "所有缓存加起来不超过 60 MB" },
     (t) =>
       expectWithin(t, megabytes(t.student.weight.trimPod(podAt("node-1", 9))), 60, {
-        en: "MB for 150,000 trimmed pods, measured as JSON",
+        en: "Size in MB of 150,000 trimmed pods, measured as JSON",
         zh: "150000 个裁剪后的 Pod 按 JSON 计算的大小（MB）",
       }),
   );
@@ -82,7 +88,7 @@ export function weightTests(lab: Builder): void {
     },
     (t) => {
       expectWithin(t, megabytes(t.student.weight.trimPod(podAt("node-1", 7))), 60, {
-        en: "MB for 150,000 trimmed pods that have annotations, but not the format annotation",
+        en: "Size in MB of 150,000 trimmed pods that have annotations, but not the format annotation",
         zh: "150000 个带有其他注解、但没有格式注解的 Pod 裁剪后的大小（MB）",
       });
     },

@@ -49,7 +49,7 @@ function checksThatWrite(
     write(status) {
       written.push(check());
       t.expect(status, {
-        en: `Check ${check()} should write the status that is current at that time`,
+        en: `Check number ${check()} should write the status as it is at the time of that check`,
         zh: `第 ${check()} 次检查写入的应当是此刻的状态`,
       }).toEqual(statusAt(check()));
       return !failing.includes(check());
@@ -79,8 +79,8 @@ export function writesTests(lab: Builder): void {
     (t) => {
       const writes = report(t, 100_000, (now) => (now < 45_000 ? 1 : 2));
       expectWithin(t, writes.length * nodeCount, 2 * nodeCount, {
-        en: "Writes by 5,000 agents in 100 s, when each status changes once",
-        zh: "每个状态只变一次时，5000 个 agent 在 100 s 内的写入次数",
+        en: "Writes by 5,000 agents in 100 s, when each agent's status changes once",
+        zh: "每个 agent 的状态只变一次时，5000 个 agent 在 100 s 内的写入次数",
       });
       t.expect(
         writes.map(({ status }) => status),
@@ -172,7 +172,7 @@ export function writesTests(lab: Builder): void {
       t.expect(
         checksThatWrite(t, 70, (check) => ({ logs: { files: [check < 5 ? 1 : 2] } }), [35]),
         {
-          en: "A nested field changed at check 5, so the refresh is due 30 checks later. That write failed, and should be retried at check 36. Checks that wrote, counting from 0",
+          en: "A nested field changed at check 5, so the 5-minute refresh is due at check 35. That write failed, so it should be retried at check 36. Checks that wrote, counting from 0",
           zh: "第 5 次检查时嵌套的字段变了，再过 30 次检查（5 分钟）应刷新。那次写入失败，应在第 36 次重试。发生写入的检查序号（从 0 算起）",
         },
       ).toEqual([0, 5, 35, 36, 66]);

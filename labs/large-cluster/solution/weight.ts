@@ -1,7 +1,7 @@
 import type { Pod } from "@reconcile/api";
 import { formatAnnotation } from "./agent";
 
-/** The `Accept` header for a list of any resource. */
+/** Returns the `Accept` header for a list request. It must work for any resource. */
 export function acceptHeader(metadataOnly: boolean): string {
   const as = metadataOnly ? ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1" : "";
   return `application/vnd.kubernetes.protobuf${as},application/json${as}`;
