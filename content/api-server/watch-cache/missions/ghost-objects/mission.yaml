@@ -14,10 +14,11 @@ setup:
   - kubectl create namespace ((team))
 
 traffic:
+  # A restart of the API server can leave the lock behind, so a failed create must not end the round.
   worker:
     command: >-
-      kubectl create configmap ((job))-lock -n ((team))
-      && kubectl delete configmap ((job))-lock -n ((team)) --wait=false
+      kubectl create configmap ((job))-lock -n ((team));
+      kubectl delete configmap ((job))-lock -n ((team)) --wait=false
       && sleep 1
       && kubectl get --raw '/api/v1/namespaces/((team))/configmaps?resourceVersion=0' | grep -v ((job))-lock
     expect: '"items"'

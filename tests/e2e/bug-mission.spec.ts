@@ -1,0 +1,33 @@
+import { expect, test } from "@playwright/test";
+import { consoleWords } from "@/labs/capstone/view/console/words";
+import { sourceWords } from "@/labs/capstone/view/source/words";
+import { expectAccessibleInBothThemes } from "./axe";
+import { preferPlainEditor } from "./plain-editor";
+import { signUp } from "./sign-up";
+
+const words = consoleWords.en;
+const source = sourceWords.en;
+
+test("a student fixes a bug in kube-proxy, and the server verifies the fix", async ({ page }) => {
+  await preferPlainEditor(page);
+  await signUp(page);
+  await page.goto("/en/labs/cluster?mission=one-pod-does-all&seed=1");
+  await page.getByRole("tab", { name: words.tabs.source }).click();
+  await page.getByRole("combobox", { name: source.part, exact: true }).selectOption("kube-proxy");
+  const panel = page.getByRole("region", { name: source.title });
+  await panel.getByRole("combobox", { name: source.file }).selectOption("balancer.ts");
+  const editor = panel.getByRole("textbox", { name: source.editor("balancer.ts") });
+  await expect(editor).toHaveValue(/return endpoints\[0\]!;/);
+  const faulty = await editor.inputValue();
+  const deploy = panel.getByRole("button", { name: source.deploy, exact: true });
+
+  await editor.fill(faulty.replace("endpoints[0]!;", "endpoints[0;"));
+  await deploy.click();
+  await expect(panel.getByRole("alert")).toContainText(/balancer\.ts:\d+/);
+  await expectAccessibleInBothThemes(page);
+
+  await editor.fill(faulty.replace("endpoints[0]!", "this.#random.pick(endpoints)"));
+  await deploy.click();
+  await expect(page.getByText(words.missions.passed)).toBeVisible();
+  await expect(page.getByText(words.verification.passed)).toBeVisible();
+});
