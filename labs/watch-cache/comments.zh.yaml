@@ -4,7 +4,7 @@
 - en: The number of keys to read from etcd per request when a selector may filter out most of them.
   zh: 选择器可能筛掉大部分对象时，每次从 etcd 读取多少个 key。
 - en: Stores objects in etcd as JSON, one key per object (k8s.io/apiserver/pkg/storage/etcd3/store.go). Every call goes to etcd, and a failed connection becomes an internal error.
-  zh: 以 JSON 保存在 etcd 里的对象，每个占一个 key：k8s.io/apiserver/pkg/storage/etcd3/store.go。每次调用都访问 etcd；连接失败时返回内部错误。
+  zh: 把对象以 JSON 形式存入 etcd，每个对象占一个 key（k8s.io/apiserver/pkg/storage/etcd3/store.go）。每次调用都访问 etcd；连接失败时返回内部错误。
 - en: Every page is read at the revision of the first page.
   zh: 每一页都是读取第一页那一刻的状态。
 - en: Skip a write that changes nothing, so the version stays the same.
@@ -44,7 +44,7 @@
 - en: Converts etcd's key events into watch events (k8s.io/apiserver/pkg/storage/etcd3/watcher.go). With a selector, an object that starts to match is ADDED, and one that stops matching is DELETED.
   zh: 把 etcd 的 key 事件转换成 watch 事件（k8s.io/apiserver/pkg/storage/etcd3/watcher.go）。带选择器时，开始匹配的对象是 ADDED，不再匹配的是 DELETED。
 - en: Ends the watch with an error, after the events already queued.
-  zh: 先发完之前的事件，然后结束。
+  zh: 先发完已排队的事件，再以错误结束 watch。
 - en: The object's last known state, with the version of the deletion.
   zh: 对象最后已知的状态，加上删除时的版本。
 - en: Whether the object's previous state has been compacted away. Without it, we cannot tell whether the selector used to match.
@@ -59,7 +59,7 @@
   zh: 阶段 5：从创建起到 `stop` 为止，每到该发送 bookmark 的时间就调用 `send`。
 - en: The events that the client receives first. They do not count toward chanSize.
   zh: 最先发给客户端的事件，不计入 chanSize。
-- en: The version up to which the initial events bring the client.
+- en: The version that the client has reached once it has the initial events.
   zh: 收到初始事件之后，客户端已同步到的版本。
 - en: The maximum number of unread events to buffer.
   zh: 最多缓冲多少个尚未读取的事件。
@@ -122,7 +122,7 @@
 - en: Stage 4. Whether a list must go to the storage because the cache cannot serve it.
   zh: 阶段 4：判断 list 是否必须交给底层存储（缓存无法响应）。
 - en: The budget's refill rate per second and its maximum, in ms.
-  zh: 时间预算每秒增加多少，以及上限，单位是毫秒。
+  zh: 时间预算每秒的补充量和上限，单位是毫秒。
 - en: The total time you may spend waiting for slow watchers. It refills by 50 ms each second, up to 100 ms (k8s.io/apiserver/pkg/storage/cacher/time_budget.go).
   zh: 等待慢 watcher 的总时间预算：每秒补充 50 ms，上限 100 ms（k8s.io/apiserver/pkg/storage/cacher/time_budget.go）。
 - en: Takes the whole budget, in ms. Return any unused time with `returnUnused`.
@@ -146,7 +146,7 @@
 - en: Returns all events after a version. Throws Expired if some are no longer in the window.
   zh: 某个版本之后的所有事件。其中有事件已被移除时，抛出 Expired。
 - en: Resolves as soon as the cache has reached a version. Rejects if that takes longer than `blockTimeout`.
-  zh: 缓存达到某个版本后完成；超过 `blockTimeout` 仍未达到时拒绝。
+  zh: 缓存达到某个版本后完成；超过 `blockTimeout` 仍未达到则抛出错误。
 - en: A change in the cache. It holds the object both before and after the change, because a selector must be checked against both.
   zh: 缓存中的一次变化，同时保存变化前后的对象，因为两者都要与选择器比较。
 - en: The object's storage key, such as `/registry/pods/default/web`.

@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build the watch cache", zh: "实现 watch 缓存" },
   summary: {
     en: "Write the layer between an API server's clients and etcd. It keeps all objects and a sliding window of recent changes in memory, and serves watches that never lose or repeat an event or slow each other down.",
-    zh: "API Server 的客户端与 etcd 之间的一层：内存里的全部对象、最近变化的滑动窗口，以及不重不漏、互不影响的 watch。",
+    zh: "实现 API Server 的客户端与 etcd 之间的缓存层。它在内存里保存全部对象和最近变化的滑动窗口，提供的 watch 不重不漏，也不会互相拖慢。",
   },
   built: {
     en: "You have built the layer that lets one etcd watch serve every client of an API server. Without it, every controller and kubelet would need its own watch on etcd.",

@@ -115,7 +115,7 @@ export function breakTests(lab: Builder): void {
   lab.test(
     "break.relist",
     {
-      en: "If missed changes were compacted, all watches end and the cache relists",
+      en: "If missed changes were compacted, all watches end and the cache lists again",
       zh: "错过的变化已被压缩时，结束所有 watch 并重新 list",
     },
     async (t) => {

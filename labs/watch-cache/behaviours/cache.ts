@@ -131,8 +131,8 @@ export function cacheTests(lab: Builder): void {
   lab.test(
     "cache.since",
     {
-      en: "Events are available starting from the version of the list",
-      zh: "从 list 的版本起，都能取到事件",
+      en: "Events can be retrieved from the last list's version onward",
+      zh: "上次 list 的版本之后的事件都能取到",
     },
     (t) => {
       const { replace, change, since } = cacheOf(t);
@@ -281,7 +281,7 @@ export function cacheTests(lab: Builder): void {
         { prevObject: show(event.prevObject ?? pod("nothing", 0)), "since(30)": since(30) },
         {
           en: "After the relist, MODIFIED web@31 should have web@27 as its previous object, and be the only event in the window",
-          zh: "重新 list 之后，MODIFIED web@31 的前一个对象应是 web@27，且它应是窗口里唯一的事件",
+          zh: "重新 list 之后，事件 MODIFIED web@31 的 prevObject 应是 web@27，且窗口里应只有这一个事件",
         },
       ).toEqual({ prevObject: "web@27", "since(30)": [31] });
       t.expect(since(20), {

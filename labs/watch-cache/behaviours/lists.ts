@@ -57,7 +57,7 @@ export function listTests(lab: Builder): void {
       t.expect(
         { responses: answers, immediate: scene.sim.now - started <= 300 },
         {
-          en: 'etcd is unreachable, so requests with version "0" should be served immediately from the cache. In order: list everything, list by the name db, list the namespace other, get db, and get web',
+          en: 'etcd is unreachable, so requests with version "0" should be served immediately from the cache. The requests are, in order: list everything, list by the name db, list the namespace other, get db, and get web',
           zh: 'etcd 无法访问，版本为 "0" 的请求应立即由缓存响应。五个请求依次是：list 全部、按名称 db list、list 命名空间 other、get db、get web',
         },
       ).toEqual({
@@ -156,8 +156,8 @@ export function listTests(lab: Builder): void {
   lab.test(
     "list.exact",
     {
-      en: "Exact versions and paginated lists are served by etcd",
-      zh: "精确版本与分页由 etcd 响应",
+      en: "Lists at an exact version and paginated lists are served by etcd",
+      zh: "指定精确版本的 list 和分页的 list 由 etcd 响应",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web", "db", "api"]);
@@ -202,7 +202,7 @@ export function listTests(lab: Builder): void {
     "write.newest",
     {
       en: "Writes are checked against the storage, not the cache",
-      zh: "修改能否接受，由存储决定，不由缓存决定",
+      zh: "是否接受写入由存储决定，而不是缓存",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);

@@ -107,7 +107,7 @@ export function momentTests(lab: Builder): void {
           ),
         ],
         {
-          en: 'While etcd sends versions 2 to 13 of web back to back, watches with version "0" are opened at every possible moment. None should miss an event, so do not await between reading the state and adding the watcher. Whether any watch opened, followed by any missed events',
+          en: 'While etcd sends versions 2 to 13 of web back to back, watches with version "0" are opened at every possible moment. None should miss an event, so do not await between reading the state and adding the watcher. The first value shows whether any watch was opened, and the rest are missed events',
           zh: 'etcd 连续送来 web 的版本 2 到 13，测试在其间每个可能的时刻都打开一个版本为 "0" 的 watch。它们都不应漏掉事件，所以读取状态和加入 watcher 之间不能有 await。下面第一项表示是否打开过 watch，其余是漏掉的事件',
         },
       ).toEqual([true]);

@@ -19,7 +19,7 @@ async function expectRoute(
   const given = JSON.stringify(options);
   t.expect(route, {
     en: `A list with ${given} was routed incorrectly`,
-    zh: `带 ${given} 的 list 没有交给正确的一方处理`,
+    zh: `带 ${given} 的 list 在缓存与存储之间选错了处理方`,
   }).toBe(expected);
   if (request)
     t.expect(request.args, {

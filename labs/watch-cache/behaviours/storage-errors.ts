@@ -17,7 +17,7 @@ export function storageErrorTests(lab: Builder): void {
     "break.other-errors",
     {
       en: "After any error other than Expired, the watch resumes from the last version",
-      zh: "Expired 之外的错误发生后，从最后的版本继续 watch",
+      zh: "发生 Expired 以外的错误后，从最后的版本继续 watch",
     },
     async (t) => {
       const cases: [Delivery, Text][] = [

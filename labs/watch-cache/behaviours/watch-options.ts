@@ -109,7 +109,7 @@ export function watchOptionTests(lab: Builder): void {
       await writeAll();
       for (const [i, { lines }] of readers.entries())
         t.expect(lines, {
-          en: `The pods shop/web and shop2/web are labeled red and run on n1, but shop/db is not. A watch on shop with ${JSON.stringify(cases[i])} should report only shop/web`,
+          en: `The pods shop/web and shop2/web are labeled red and run on the node n1, unlike shop/db. A watch on shop with ${JSON.stringify(cases[i])} should report only shop/web`,
           zh: `shop/web 和 shop2/web 的标签都是红色且位于 n1，shop/db 则不是。用 ${JSON.stringify(cases[i])} watch 命名空间 shop 时，只应收到 shop/web 的事件`,
         }).toEqual(["ADDED web@3", "MODIFIED web@6"]);
     },
@@ -137,7 +137,7 @@ export function watchOptionTests(lab: Builder): void {
   lab.test(
     "watch.list-fails",
     {
-      en: "A watch fails if its list of the latest state fails",
+      en: "A watch that needs the latest state fails if its list from the storage fails",
       zh: "获取最新状态的 list 失败时，watch 也随之失败",
     },
     async (t) => {
@@ -259,7 +259,7 @@ export function watchOptionTests(lab: Builder): void {
         await bench.sim.advance(1);
       }
       t.expect(quick.lines.at(-1), {
-        en: "Five clients never read, and chanSize is 1. web is written twice at 0 ms and twice at 100 ms, when the budget is used up. A sixth client should have all four events by 102 ms. Last event it read",
+        en: "Five clients never read, and chanSize is 1. web is written twice at 0 ms and twice at 100 ms, when the budget is used up. A sixth client, which reads promptly, should have all four events by 102 ms. Last event it read",
         zh: "五个客户端从不读取，chanSize 为 1。web 在 0 ms 写入两次，在预算耗尽的 100 ms 又写入两次。第六个客户端应在 102 ms 前收到全部四个事件。它读到的最后一个事件",
       }).toBe("MODIFIED web@6");
       for (const reader of slow) void reader.read();
@@ -275,7 +275,7 @@ export function watchOptionTests(lab: Builder): void {
     "watch.room-in-time",
     {
       en: "A watcher that frees buffer space while the cacher waits gets each event once",
-      zh: "在 cacher 等待期间腾出空位的 watcher，每个事件只收到一次",
+      zh: "在 Cacher 等待期间腾出空位的 watcher，每个事件只收到一次",
     },
     async (t) => {
       const bench = await Bench.start(t, { config: { chanSize: 2 } });

@@ -184,7 +184,7 @@ export function watcherTests(lab: Builder): void {
           "blue 16": put(16, { color: "blue" }),
         },
         {
-          en: "chanSize is 3, the watcher selects red pods, and the client does not read. add should return false only once three red events are buffered. The five initial events and blue events take no space",
+          en: "chanSize is 3, the watcher selects red pods, and the client does not read. add should return false only once three events for red pods are buffered. The five initial events and the events for blue pods take no space",
           zh: "chanSize 为 3，watcher 选择红色的 Pod，客户端不读取。缓冲了三个红色事件之后，add 才应返回 false；五个初始事件和蓝色事件都不占空间",
         },
       ).toEqual({
@@ -200,7 +200,7 @@ export function watcherTests(lab: Builder): void {
       t.expect(
         { added: put(15), read: await read() },
         {
-          en: "After the client reads seven events, there should be room for red 15",
+          en: "After the client reads seven events, there should be room for event 15, which is red",
           zh: "客户端读走七个事件后，应能放入红色的事件 15",
         },
       ).toEqual({ added: true, read: ["MODIFIED web@14", "MODIFIED web@15", "waiting"] });
@@ -301,7 +301,7 @@ export function watcherTests(lab: Builder): void {
     "watcher.over",
     {
       en: "A closed watch accepts nothing new, and stop() still discards its buffer",
-      zh: "已关闭的 watch 不再接收任何内容；stop() 仍会丢弃等待中的事件",
+      zh: "已关闭的 watch 不再接收任何内容；stop() 仍会丢弃已缓冲的事件",
     },
     async (t) => {
       const closed = watcherOf(t, {
@@ -411,7 +411,7 @@ export function watcherTests(lab: Builder): void {
     "watcher.bookmark-time",
     {
       en: "A bookmark is due every minute, and 2 s before the watch ends",
-      zh: "每分钟一个 bookmark，结束前 2 s 再来一个",
+      zh: "每分钟发送一个 bookmark，watch 结束前 2 s 再发送一个",
     },
     (t) => {
       const { nextBookmarkTime } = t.student.bookmarks;
@@ -424,7 +424,7 @@ export function watcherTests(lab: Builder): void {
       ] as const)
         t.expect(nextBookmarkTime(now, deadline), {
           en: `nextBookmarkTime(${now}, ${deadline}) should return the earlier of one minute from now and 2 s before the deadline, or undefined if that is not in the future`,
-          zh: `nextBookmarkTime(${now}, ${deadline}) 应返回“一分钟后”与“截止前 2 秒”中较早的时间；该时间不在将来时返回 undefined`,
+          zh: `nextBookmarkTime(${now}, ${deadline}) 应返回“一分钟后”与“截止前 2 秒”中较早的时间；该时间不晚于当前时间时返回 undefined`,
         }).toBe(expected);
     },
   );

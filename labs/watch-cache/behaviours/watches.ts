@@ -131,7 +131,7 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { fromStart: red.lines, fromVersion2: late.lines },
         {
-          en: "The pod a is created red (version 2), b is created blue (3), and a turns blue (4). Watches on color=red should report only a",
+          en: "Pod a is created red (version 2), pod b is created blue (version 3), and then pod a turns blue (version 4). Watches on color=red should report only pod a",
           zh: "先创建红色的 Pod a（版本 2）和蓝色的 b（版本 3），随后 a 变蓝（版本 4）。选择 color=red 的 watch 只应收到 a 的事件",
         },
       ).toEqual({ fromStart: ["ADDED a@2", "DELETED a@4"], fromVersion2: ["DELETED a@4"] });
@@ -165,7 +165,7 @@ export function watchTests(lab: Builder): void {
     "watch.initial-end",
     {
       en: "With sendInitialEvents, an annotated bookmark follows the existing objects",
-      zh: "sendInitialEvents：已有的对象之后是一个带注解的 bookmark",
+      zh: "设置 sendInitialEvents 时，发完已有的对象后再发送一个带注解的 bookmark",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web", "db"]);
@@ -228,7 +228,7 @@ export function watchTests(lab: Builder): void {
     "watch.bookmarks",
     {
       en: "Clients that allow bookmarks get one every minute, and one before the watch ends",
-      zh: "bookmark 每分钟一个，结束前一个，只发给允许它的 watch",
+      zh: "允许 bookmark 的 watch 每分钟收到一个，结束前再收到一个",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);
@@ -302,7 +302,7 @@ export function watchTests(lab: Builder): void {
     "watch.slow",
     {
       en: "A slow watcher is closed, and the others still get every event promptly",
-      zh: "没人读取的 watcher 被断开；其他 watcher 照常及时收到所有事件",
+      zh: "慢 watcher 被关闭；其他 watcher 照常及时收到所有事件",
     },
     async (t) => {
       const scene = await sceneOf(t, ["web"]);

@@ -203,7 +203,7 @@ export function windowTests(lab: Builder): void {
         push(from(1, upperBoundCapacity), 0);
         push([20], 80_000);
         t.expect(buffer.capacity, {
-          en: `The window is full with ${upperBoundCapacity} events from 0 s. One more at 80 s should halve the capacity once, but not below ${lowerBoundCapacity}`,
+          en: `The window is filled with ${upperBoundCapacity} events from 0 s. One more at 80 s should halve the capacity once, but not below ${lowerBoundCapacity}`,
           zh: `窗口里装满了 0 秒时的 ${upperBoundCapacity} 个事件。80 秒时再推入一个，容量应减半一次，但不低于 ${lowerBoundCapacity}`,
         }).toBe(expected);
       }
@@ -214,7 +214,7 @@ export function windowTests(lab: Builder): void {
     "window.grows-wrapped",
     {
       en: "A window that has wrapped around keeps its events in order when it grows",
-      zh: "已经绕回的窗口扩容后，事件的顺序不变",
+      zh: "环形缓冲区回绕之后再扩容，事件的顺序不变",
     },
     (t) => {
       const { push, since } = windowOf(t, { lowerBoundCapacity: 4, upperBoundCapacity: 8 });

@@ -4,7 +4,7 @@ import type { WatchCacheEvent } from "./watch_cache_event";
 export interface CacheWatcherOptions<T extends KubernetesObject> {
   /** The events that the client receives first. They do not count toward chanSize. */
   readonly initial: readonly WatchEvent<T>[];
-  /** The version up to which the initial events bring the client. */
+  /** The version that the client has reached once it has the initial events. */
   readonly resourceVersion: number;
   /** The maximum number of unread events to buffer. */
   readonly chanSize: number;

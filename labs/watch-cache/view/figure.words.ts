@@ -2,7 +2,7 @@ import { figureActions } from "../figure";
 import type { ScenarioButton, Story } from "@/lib/ui/trace-viewer/scenario-figure";
 
 export const buttons: readonly ScenarioButton[] = [
-  { id: "write", label: { en: "Write a pod", zh: "写一个 Pod" } },
+  { id: "write", label: { en: "Write a pod", zh: "写入一个 Pod" } },
   { id: "delete", label: { en: "Delete a pod", zh: "删除一个 Pod" } },
   { id: "client 1", label: { en: "Disconnect / reconnect client 1", zh: "断开／重连客户端 1" } },
   { id: "client 2", label: { en: "Disconnect / reconnect client 2", zh: "断开／重连客户端 2" } },
@@ -18,7 +18,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "The window slides", zh: "窗口在滑动" },
     text: {
       en: "Starting at 2000 ms, a pod is written every 500 ms. The window holds six events, so the seventh pushes out the oldest. ▲ marks how far each client has read.",
-      zh: "从 2000 ms 起每 500 ms 写一个 Pod。窗口容纳六个事件，第七个到来时移除最旧的。▲ 标出每个客户端所在的位置。",
+      zh: "从 2000 ms 起每 500 ms 写一个 Pod。窗口容纳六个事件，第七个到来时移除最旧的。▲ 标出每个客户端读到的位置。",
     },
   },
   {
@@ -48,7 +48,7 @@ export const stories: readonly [Story, ...Story[]] = [
     title: { en: "A slow client", zh: "慢客户端" },
     text: {
       en: "Client 2 takes 400 ms per event, and its buffer holds three. After a burst of nine changes, its watch is closed. It reads the buffered events, then resumes from its last version. Client 1 is not affected.",
-      zh: "客户端 2 处理一个事件要 400 ms，缓冲区只有三个位置。一下子来了九次变化：它被断开，读完剩下的，再从最后的版本重新 watch。客户端 1 不受影响。",
+      zh: "客户端 2 处理一个事件要 400 ms，缓冲区只有三个位置。连续发生九次变化后，它的 watch 被关闭。它先读完已缓冲的事件，再从最后的版本重新 watch。客户端 1 不受影响。",
     },
   },
   {
