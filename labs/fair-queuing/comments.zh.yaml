@@ -19,7 +19,7 @@
   zh: "`service-accounts/alice`"
 - en: Starts with a new cluster's default configuration.
   zh: 以新集群的默认配置开始。
-- en: Applies a new configuration. Invalid objects are ignored, and the mandatory ones are always present. Requests already in a removed level run to completion there.
+- en: Applies a new configuration. Invalid objects are ignored, and the mandatory ones are always present. If a level is removed, the requests already in it still run to completion.
   zh: 应用新的配置。无效的对象会被忽略，必需的对象总是存在。级别被删除后，其中已有的请求仍会处理完。
 - en: Starts redistributing seats periodically. Returns a function that stops it.
   zh: 开始定期重新分配席位。返回用来停止的函数。
@@ -29,7 +29,7 @@
   zh: 按各级别上次划分以来的需求，重新划分席位（updateBorrowingLocked）。
 - en: Exempt requests run whether or not seats are available.
   zh: exempt 级别的请求不管有没有席位都会执行。
-- en: A request may take at most 15% of its level's seats, and few enough that every queue in a hand can be served at once.
+- en: A request may take at most 15% of its level's seats, and never so many that the queues in one hand cannot all be served at once.
   zh: 单个请求最多占所属级别 15% 的席位，同时要保证一个流的所有队列能同时得到服务。
 - en: A 64-bit hash (FNV-1a). Kubernetes uses the first bytes of a SHA-256 hash.
   zh: 64 位哈希（FNV-1a）。Kubernetes 取的是 SHA-256 的前几个字节。
@@ -49,8 +49,8 @@
   zh: 由 watch 缓存响应的 list 最多占这么多内存，因为结果是分批发送的。
 - en: The largest object that etcd accepts.
   zh: etcd 能接受的最大对象。
-- en: How long one seat takes to notify its watchers, in ms.
-  zh: 一个席位通知完它的 watcher 需要多久，单位 ms。
+- en: How long it takes, in ms, to notify the number of watchers that one seat can handle.
+  zh: 通知一个席位所能承担的那些 watcher 需要多久，单位 ms。
 - en: "@param maxSeats the most seats that one request may take in this level, or 0 for no limit"
   zh: "@param maxSeats 这个级别的一个请求最多占几个席位；没有规定时为 0"
 - en: A write takes one seat. Notifying many watchers takes more seats after the response.
@@ -71,8 +71,8 @@
   zh: 一个 list 是否由 watch 缓存响应（storage/cacher/delegator）。
 - en: Given. The default priority levels and FlowSchemas of a new cluster (pkg/apis/flowcontrol/bootstrap/default.go).
   zh: 已给出。新集群自带的优先级和 FlowSchema（pkg/apis/flowcontrol/bootstrap/default.go）。
-- en: These two always exist, even if someone deletes them.
-  zh: 这两个即使被人删除，也仍然有效。
+- en: These two levels always exist, even if someone deletes them.
+  zh: 这两个级别始终存在，即使被人删除也一样。
 - en: The range in which a level's concurrency limit can vary.
   zh: 一个级别的席位上限可以在什么范围内变动。
 - en: The level's own seats, before any lending or borrowing.
@@ -84,7 +84,7 @@
 - en: The seats that a level's running and waiting requests needed over the last 10 s.
   zh: 过去 10 秒内，这个级别的请求要用多少席位，等待中的也算。
 - en: The highest demand at any one time.
-  zh: 同一时刻的最大值。
+  zh: 需求的瞬时峰值。
 - en: A moving average that decays slowly after a busy period.
   zh: 平滑后的平均值，高峰过后缓慢下降。
 - en: The number of seats a level asks for, and the bounds on what it can get.

@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build priority and fairness", zh: "实现优先级与公平性" },
   summary: {
     en: "Write the part of an API server that decides which request runs next. When one client floods the server, its own requests wait, and everyone else hardly notices.",
-    zh: "API Server 中决定下一个执行谁的请求的部分。谁的请求泛滥，谁就排队；其他用户几乎感觉不到。",
+    zh: "实现 API Server 中决定下一个执行哪个请求的部分。某个客户端的请求泛滥时，只有它自己的请求排队，其他用户几乎感觉不到。",
   },
   built: {
     en: "You have built the mechanism that keeps a cluster running when a controller floods it with requests. kube-apiserver schedules its requests the same way.",

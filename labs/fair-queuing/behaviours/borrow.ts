@@ -126,7 +126,7 @@ export function borrowTests(lab: Builder): void {
           "peak 0 and smoothed 30": of(0, 30),
         },
         {
-          en: "A level has 50 seats and can lend 30. Its claim's lower bound should follow its peak demand between 20 and 50, and its target should follow the smoothed demand",
+          en: "A level has 50 seats and can lend 30. Its claim's lower bound should be its peak demand, clamped between 20 and 50. The claim's target should follow the smoothed demand",
           zh: "一个级别有 50 个席位，可借出 30 个。申请的 lower 应随峰值需求在 20 到 50 之间变化，target 应取平滑后的需求",
         },
       ).toEqual({
@@ -188,8 +188,8 @@ export function borrowTests(lab: Builder): void {
           "only the upper bounds": allocate(30, claim(1, 0, 10), claim(5, 0, 20)),
         },
         {
-          en: "allocate should keep each claim within its bounds and divide the rest in proportion. Writing each claim as [target, lower, upper], the cases are 100 seats for [10, 0, 20], [10] and [30]; 40 for [20, 20], [20] and [60]; 60 for [10, 0, 12], [20, 18] and [40, 10, 35]; and 30 for [1, 0, 10] and [5, 0, 20]",
-          zh: "allocate 应让每份申请都在上下限之内，其余席位按比例分配。申请记作 [target, lower, upper]，四种情况是：100 个席位分给 [10, 0, 20]、[10]、[30]；40 个分给 [20, 20]、[20]、[60]；60 个分给 [10, 0, 12]、[20, 18]、[40, 10, 35]；30 个分给 [1, 0, 10]、[5, 0, 20]",
+          en: "allocate should keep each claim within its bounds and divide the rest in proportion. Each claim below is written as [target, lower, upper], with unset bounds left out. Case 1 divides 100 seats among [10, 0, 20], [10] and [30]. Case 2 divides 40 among [20, 20], [20] and [60]. Case 3 divides 60 among [10, 0, 12], [20, 18] and [40, 10, 35]. Case 4 divides 30 between [1, 0, 10] and [5, 0, 20]",
+          zh: "allocate 应让每份申请都在上下限之内，其余席位按比例分配。申请记作 [target, lower, upper]（未设置的上下限省略），四种情况是：100 个席位分给 [10, 0, 20]、[10]、[30]；40 个分给 [20, 20]、[20]、[60]；60 个分给 [10, 0, 12]、[20, 18]、[40, 10, 35]；30 个分给 [1, 0, 10]、[5, 0, 20]",
         },
       ).toEqual({
         "upper bound": [20, 20, 60],
@@ -203,7 +203,7 @@ export function borrowTests(lab: Builder): void {
   lab.test(
     "borrow.impossible",
     {
-      en: "allocate returns undefined if the bounds cannot add up to the total",
+      en: "allocate returns undefined if no allocation within the bounds adds up to the total",
       zh: "上下限之内凑不出总数时，allocate 返回 undefined",
     },
     (t) => {
@@ -270,7 +270,7 @@ export function borrowTests(lab: Builder): void {
       t.expect(
         { "high is idle": alone, "high is busy": scene.executing() },
         {
-          en: "The levels high and low have 10 seats each, and high can lend 8. low is always busy, so it should borrow those seats until high becomes busy too. Running requests after each redistribution",
+          en: 'The levels "high" and "low" have 10 seats each, and "high" can lend 8. The level "low" is always busy, so it should borrow those seats until "high" becomes busy too. Running requests after each redistribution',
           zh: "级别 high 和 low 各有 10 个席位，high 可借出 8 个。low 一直很忙，应借用这些席位，直到 high 也忙起来。每次重新分配后正在执行的请求数",
         },
       ).toEqual({ "high is idle": { high: 0, low: 18 }, "high is busy": { high: 10, low: 10 } });

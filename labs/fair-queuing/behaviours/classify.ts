@@ -69,7 +69,7 @@ export function classifyTests(lab: Builder): void {
     "classify.subjects",
     {
       en: "A schema matches users, groups and service accounts by name or by *",
-      zh: "按名称匹配用户、组和服务账号，* 匹配全部",
+      zh: "按名称匹配用户、组和 ServiceAccount，* 匹配全部",
     },
     (t) => {
       const subjects = {
@@ -100,7 +100,7 @@ export function classifyTests(lab: Builder): void {
       t.expect(
         { alice: of(alice), [robot.username!]: of(robot) },
         {
-          en: "The wrong subjects matched alice, who is in the group dev, or the service account",
+          en: "The user alice (in the group dev) and a service account were each checked against several subjects. The wrong subjects matched",
           zh: "与 alice（属于 dev 组）或 ServiceAccount 匹配的主体不对",
         },
       ).toEqual({
@@ -180,7 +180,7 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.namespaces",
     {
-      en: "A request without a namespace needs clusterScope, not the namespace *",
+      en: "A request without a namespace is matched by clusterScope, not by the namespace *",
       zh: "没有命名空间的请求需要 clusterScope，命名空间写 * 也不行",
     },
     (t) => {
@@ -202,8 +202,8 @@ export function classifyTests(lab: Builder): void {
           "clusterScope: true": of({ clusterScope: true }),
         },
         {
-          en: "Three rules were tried on lists in shop, in bank and across all namespaces. Only clusterScope should match the last list. Requests matched by each rule",
-          zh: "用三条规则分别匹配 shop、bank 和所有命名空间的 list。最后一个只有 clusterScope 才应匹配。各规则匹配到的请求",
+          en: "Three rules were tried on lists in shop, in bank and across all namespaces. Only the rule with clusterScope should match the list across all namespaces. Requests matched by each rule",
+          zh: "用三条规则分别匹配 shop、bank 和所有命名空间的 list。只有带 clusterScope 的规则才应匹配跨命名空间的 list。各规则匹配到的请求",
         },
       ).toEqual({
         "namespaces: [shop]": [pods],
@@ -249,7 +249,7 @@ export function classifyTests(lab: Builder): void {
   lab.test(
     "classify.together",
     {
-      en: "The subject and the request must match in the same entry of rules",
+      en: "The subject and the request must match in the same entry of spec.rules",
       zh: "主体和请求必须在 rules 的同一项里匹配",
     },
     (t) => {

@@ -76,7 +76,7 @@ export function fairTests(lab: Builder): void {
       await scene.advance(199);
       const counts = [scene.count("busy") - before, scene.count("sleeper")];
       t.expect(counts.every((count) => count >= 8 && count <= 12) ? "about 10 each" : counts, {
-        en: "One flow has had the only seat for 500 ms when an idle flow sends 40 requests. They should split the next 20 starts about equally",
+        en: "One flow has had the only seat for 500 ms when an idle flow sends 40 requests. The next 20 requests to start should be split about equally between the two flows",
         zh: "一个流独占唯一的席位 500 ms 之后，另一个一直空闲的流发来 40 个请求。接下来开始的 20 个请求应由两者大致平分",
       }).toEqual("about 10 each");
     },
@@ -112,7 +112,7 @@ export function fairTests(lab: Builder): void {
     "fair.debt",
     {
       en: "A flow's past usage is forgotten once it becomes idle",
-      zh: "流空闲之后，不再计较它之前的用量",
+      zh: "流空闲之后，它之前的用量清零",
     },
     async (t) => {
       const scene = new QueueScene(t, { seats: 4, queueLengthLimit: 500 });
@@ -244,7 +244,7 @@ export function fairTests(lab: Builder): void {
           .slice(earlier, earlier + 9)
           .filter((flow) => flow === "new").length;
         t.expect(count >= 3 && count <= 6 ? "about half" : count, {
-          en: `The flow busy has 100 ms requests waiting, and ${en}. A new flow then sends nine such requests, and should get about half of the next nine starts`,
+          en: `A flow named "busy" has a backlog of requests that take 100 ms each, and ${en}. A new flow then sends nine such requests, and should account for about half of the next nine requests to start`,
           zh: `名为 busy 的流有耗时 100 ms 的请求在排队，此前${zh}。现在一个新流发送九个同样的请求，接下来开始的九个请求里应约有一半属于它`,
         }).toBe("about half");
       }

@@ -146,7 +146,7 @@ export function filterTests(lab: Builder): void {
   lab.test(
     "filter.long-running",
     {
-      en: "A watch holds a seat only during setup, and following logs needs none",
+      en: "A watch holds a seat only during setup, and streaming logs needs no seat",
       zh: "watch 只在建立期间占用席位；查看日志不占席位",
     },
     async (t) => {

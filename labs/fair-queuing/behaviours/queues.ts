@@ -227,7 +227,7 @@ export function queueTests(lab: Builder): void {
       await level.send("f");
       await level.advance(100);
       t.expect(level.events, {
-        en: "Request a holds the only seat for 100 ms. b, c and d fill the queue, with wait limits of 30 ms for c and 115 ms for d. e and f arrive at 40 ms, when there is room for only one. The others take 10 ms each, and should run in arrival order",
+        en: "Request a holds the only seat for 100 ms. Requests b, c and d fill the queue, with wait limits of 30 ms for c and 115 ms for d. Requests e and f arrive at 40 ms, when there is room for only one. The others take 10 ms each, and should run in arrival order",
         zh: "请求 a 占用唯一的席位 100 ms。b、c、d 排满了队列，c 最多等 30 ms，d 最多等 115 ms。e 和 f 在 40 ms 到达，此时只有一个空位。其余请求各需 10 ms，应按到达顺序执行",
       }).toEqual([
         "0 ms: a",
@@ -254,7 +254,7 @@ export function queueTests(lab: Builder): void {
       const level = new DirectQueues(t, 2, { queueLengthLimit: 0 });
       for (const flow of ["a", "b", "c"]) await level.send(flow);
       t.expect(level.events, {
-        en: "There are two seats, and queueLengthLimit is 0. a and b should start, and c should be rejected",
+        en: "There are two seats, and queueLengthLimit is 0. Requests a and b should start, and c should be rejected",
         zh: "有两个席位，queueLengthLimit 为 0。a 和 b 应开始执行，c 应被拒绝",
       }).toEqual(["0 ms: a", "0 ms: b", "0 ms: c queue-full"]);
     },
@@ -292,7 +292,7 @@ export function queueTests(lab: Builder): void {
         level.queueSet.setConcurrencyLimit(2);
         await level.send("c", {}, 3);
         t.expect(level.events.toSorted(), {
-          en: `There is one seat, and config.queues is ${queues}. a throws immediately and b fails after 10 ms, and each should release its seat. The limit is then raised to 2, so two of c's three requests should start`,
+          en: `There is one seat, and config.queues is ${queues}. Request a throws immediately and request b fails after 10 ms, and each should release its seat. The limit is then raised to 2, so two of the three requests named c should start`,
           zh: `只有一个席位，config.queues 为 ${queues}。a 立即抛出异常，b 在 10 ms 后失败，两者都应释放席位。随后上限提高到 2，c 的三个请求中应有两个开始`,
         }).toEqual([
           "0 ms: a",

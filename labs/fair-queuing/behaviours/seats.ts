@@ -150,7 +150,7 @@ export function seatTests(lab: Builder): void {
       await level.advance(10);
       await level.send("e", { initialSeats: 9 });
       t.expect(level.events, {
-        en: "There are three seats and no queues. a holds two seats until 20 ms, including its additional latency. b (2 seats), c (9) and d (3) arrive before then and should be rejected. e (9) arrives at 25 ms and should run",
+        en: "There are three seats and no queues. Request a holds two seats until 20 ms, including its additional latency. Requests b (2 seats), c (9 seats) and d (3 seats) arrive before then and should be rejected. Request e (9 seats) arrives at 25 ms and should run",
         zh: "共三个席位，没有队列。算上额外延迟，a 占用两个席位直到 20 ms。在此之前到达的 b（2 个席位）、c（9 个）、d（3 个）都应被拒绝；25 ms 到达的 e（9 个）应执行",
       }).toEqual([
         "0 ms: a",
@@ -178,7 +178,7 @@ export function seatTests(lab: Builder): void {
       await level.send("d");
       await level.advance(10);
       t.expect(level.events, {
-        en: "The queue holds one request. a has one of two seats, and a list is waiting for both. b and c arrive while a seat is free, so they should be queued anyway. d arrives when the list has both seats, and should be rejected",
+        en: "The queue holds one request. Request a holds one of two seats, and a list request is waiting for both. Requests b and c arrive while a seat is free, so they should be queued anyway. Request d arrives when the list has both seats, and should be rejected",
         zh: "队列最多排一个请求。a 占着两个席位中的一个，一个 list 在等待全部两个。b 和 c 到达时还有空闲席位，所以仍应入队；d 到达时 list 已占满席位，应被拒绝",
       }).toEqual(["0 ms: a", "10 ms: list", "10 ms: d queue-full", "20 ms: b", "20 ms: c"]);
     },
@@ -188,7 +188,7 @@ export function seatTests(lab: Builder): void {
     "seats.least-work",
     {
       en: "A multi-seat request counts as more waiting work than a small one",
-      zh: "计算队列积压时，多席位的请求比小请求算得更多",
+      zh: "计算队列积压时，多席位的请求的权重高于小请求",
     },
     async (t) => {
       const level = new DirectQueues(t, 1, { queues: 2, handSize: 2, queueLengthLimit: 2 });
@@ -196,7 +196,7 @@ export function seatTests(lab: Builder): void {
       await level.send("list", { initialSeats: 5 });
       for (const flow of ["b", "c", "d"]) await level.send(flow);
       t.expect(level.events, {
-        en: "The only seat is taken, and each of two queues holds two requests. A five-seat list waits in one. The small requests b, c and d should all choose the other queue, even though it is full when d arrives",
+        en: "The only seat is taken, and each of two queues holds two requests. A list request that needs five seats waits in one queue. The small requests b, c and d should all choose the other queue, even though it is full when d arrives",
         zh: "唯一的席位已被占用，两个队列各能排两个请求，其中一个排着需要五个席位的 list。小请求 b、c、d 都应选择另一个队列，即使 d 到达时它已满",
       }).toEqual(["0 ms: a", "0 ms: d queue-full"]);
     },

@@ -54,7 +54,7 @@ export function shardTests(lab: Builder): void {
         count < 140 || count > 260 ? [`queue ${queue}: ${count} times`] : [],
       );
       t.expect(odd, {
-        en: "500 flows are each dealt 2 of 5 queues, so each queue should appear about 200 times. Queues that are far off",
+        en: "500 flows are each dealt 2 of 5 queues, so each queue should appear about 200 times. Queues whose count is far from 200",
         zh: "给 500 个流各分配 5 个队列中的 2 个，每个队列应出现约 200 次。偏差很大的队列",
       }).toEqual([]);
     },

@@ -72,7 +72,7 @@ export class FlowController {
 
   /**
    * Applies a new configuration. Invalid objects are ignored, and the mandatory ones are always
-   * present. Requests already in a removed level run to completion there.
+   * present. If a level is removed, the requests already in it still run to completion.
    */
   configure(levels: readonly PriorityLevelConfiguration[], schemas: readonly FlowSchema[]): void {
     const all = withMissing(levels.filter(isSound), mandatoryLevels);
@@ -170,8 +170,8 @@ export class FlowController {
 }
 
 /**
- * A request may take at most 15% of its level's seats, and few enough that every queue in a hand
- * can be served at once.
+ * A request may take at most 15% of its level's seats, and never so many that the queues in one
+ * hand cannot all be served at once.
  */
 function maxSeatsOf({ configuration, limits: { nominal } }: Level): number {
   const { queues, handSize } = queuingOf(configuration);

@@ -31,7 +31,7 @@ const maxObjectSize = 1_500_000;
 const maxListSeats = 100;
 const maxMutatingSeats = 10;
 const watchersPerSeat = 10;
-/** How long one seat takes to notify its watchers, in ms. */
+/** How long it takes, in ms, to notify the number of watchers that one seat can handle. */
 const eventDuration = 5;
 
 /** @param maxSeats the most seats that one request may take in this level, or 0 for no limit */

@@ -29,7 +29,7 @@ function level(
   return { metadata: { name }, spec: { type: "Limited", limited: limits } };
 }
 
-/** These two always exist, even if someone deletes them. */
+/** These two levels always exist, even if someone deletes them. */
 export const mandatoryLevels: readonly PriorityLevelConfiguration[] = [
   {
     metadata: { name: "exempt" },
@@ -98,7 +98,7 @@ function schema(
   };
 }
 
-/** These two always exist, even if someone deletes them. */
+/** These two levels always exist, even if someone deletes them. */
 export const mandatorySchemas: readonly FlowSchema[] = [
   schema("exempt", "exempt", 1, "", groups("system:masters")),
   schema("catch-all", "catch-all", 10_000, "ByUser", everybody),

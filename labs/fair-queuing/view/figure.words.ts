@@ -14,7 +14,7 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "fair",
     actions: figureActions.fair,
     startAt: 44,
-    title: { en: "Separate queues", zh: "各有各的队列" },
+    title: { en: "Separate queues", zh: "每个流使用各自的队列" },
     text: {
       en: "There are two seats, and each request takes 20 ms. The elephant has sent 20 requests. At 45 ms, three mice send one request each. Step forward: three of the next four free seats go to the mice, even though 16 of the elephant's requests arrived first.",
       zh: "共有两个席位，每个请求需要 20 ms。大象发来了 20 个请求。45 ms 时，三只小鼠各发来一个。逐步执行：虽然大象有 16 个请求先到，接下来空出的四个席位，有三个给了小鼠。",
@@ -34,10 +34,10 @@ export const stories: readonly [Story, ...Story[]] = [
     id: "full",
     actions: figureActions.full,
     startAt: 29,
-    title: { en: "The elephant fills its queues", zh: "大象发得太多" },
+    title: { en: "The elephant fills its queues", zh: "大象的队列已满" },
     text: {
       en: "Each queue holds 10 requests, and the elephant has two queues. When it sends 20 more at 30 ms, most of them get a 429. The mice use other queues, so they are not affected.",
-      zh: "每个队列最多等 10 个请求，大象有两个队列。30 ms 时它又发来 20 个，其中大部分得到 429。小鼠毫无察觉：它们用的是别的队列。",
+      zh: "每个队列最多容纳 10 个请求，大象有两个队列。30 ms 时它又发来 20 个，其中大部分得到 429。小鼠毫无察觉：它们用的是别的队列。",
     },
   },
   {
