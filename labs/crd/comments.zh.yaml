@@ -9,7 +9,7 @@
   zh: 返回对象写入 etcd 时的形式。
 - en: Returns stored objects as a client of `version` should see them. Does not modify its input.
   zh: 把存储的对象转换成 `version` 版本的客户端应看到的形式。不修改传入的对象。
-- en: "Given. A client for the webhook of a definition with `conversion.strategy: Webhook`."
+- en: "Given. A client for the webhook of a CRD with `conversion.strategy: Webhook`."
   zh: "已给出。转换 webhook 的客户端，用于 `conversion.strategy: Webhook` 的 CRD。"
 - en: Converts objects and returns them in the same order. The webhook may have bugs, so check its results.
   zh: 转换对象，按原来的顺序返回。webhook 可能有 bug，结果需要检查。
@@ -73,11 +73,11 @@
   zh: "去掉 schema 中的 `anyOf: [{ type: integer }, { type: string }]` 后返回。子 schema 只有在这种写法里才允许写 type。"
 - en: Returns the schema's keywords that define structure instead of restricting values, such as `["type", "default"]`.
   zh: 返回 schema 中用来定义结构（而非限制取值）的关键字，例如 `["type", "default"]`。
-- en: Stage 5. Returns the new `status.storedVersions` after a definition's versions change.
+- en: Stage 5. Returns the new `status.storedVersions` after a CRD's versions change.
   zh: 阶段 5：CRD 的版本变化后，返回新的 `status.storedVersions`。
-- en: "@param storedVersions the previous value"
-  zh: "@param storedVersions 它原来的值"
-- en: Stage 5. Checks a definition's `versions` against `storedVersions`, the versions in which objects may still be stored. Returns the errors.
+- en: "@param storedVersions the list before the change"
+  zh: "@param storedVersions 变化之前的列表"
+- en: Stage 5. Checks a CRD's `versions` against `storedVersions`, the versions in which objects may still be stored. Returns the errors.
   zh: 阶段 5：检查 CRD 的 `versions` 与 `storedVersions`（可能仍有对象以这些版本存储）是否一致，返回错误列表。
 - en: "@param path the field path of `storedVersions`"
   zh: "@param path `storedVersions` 的字段路径"

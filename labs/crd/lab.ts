@@ -5,7 +5,7 @@ export default defineLab({
   title: { en: "Build custom resources", zh: "实现自定义资源" },
   summary: {
     en: "Write the code behind a CustomResourceDefinition. It prunes, defaults and validates objects against their schema, converts them between versions, and handles the status subresource.",
-    zh: "API Server 怎样处理 CustomResourceDefinition：按 schema 裁剪字段、填充默认值、校验对象，在版本之间转换，并单独管理 status。",
+    zh: "实现 CustomResourceDefinition 背后的逻辑：按 schema 裁剪字段、填充默认值、校验对象，在版本之间转换，并单独管理 status。",
   },
   built: {
     en: "You have built the machinery behind every CustomResourceDefinition. The next time a field disappears from one of your objects, you will know which schema pruned it.",

@@ -43,7 +43,7 @@ export function codecTests(lab: Builder): void {
   lab.test(
     "codec.encode",
     {
-      en: "encode converts to the storage version and prunes fields unknown to it",
+      en: "encode converts to the storage version and prunes fields that this version does not define",
       zh: "encode 转换成存储版本，并裁剪该版本没有的字段",
     },
     async (t) => {
@@ -160,7 +160,7 @@ export function codecTests(lab: Builder): void {
             () => "rejected",
           );
         t.expect(outcome, {
-          en: "A v1 Database is encoded and then read as v2. Each call should reject if its conversion fails, and resolve otherwise",
+          en: "A v1 Database is encoded and then read as v2. Both encode and read should reject if their conversion fails, and resolve otherwise",
           zh: "先对 v1 的 Database 调用 encode，再以 v2 调用 read。转换失败时调用应抛出错误，否则应成功",
         }).toBe(calls.failed === undefined ? "resolved" : "rejected");
       }),

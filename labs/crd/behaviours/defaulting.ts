@@ -101,7 +101,7 @@ export function defaultingTests(lab: Builder): void {
         applyDefaults(t, { main: {}, list: [{}, { size: "1Gi" }], map: { logs: {} } }, schema),
         {
           en: "Every volume without a size should get the default, whether it is in an object, a list or a map",
-          zh: "无论位于对象、列表还是 map 里，没有 size 的卷都应得到默认值",
+          zh: "无论位于对象、列表还是 map 里，没有 size 的卷（volume）都应得到默认值",
         },
       ).toEqual({
         main: { size: "10Gi" },
@@ -126,7 +126,7 @@ export function defaultingTests(lab: Builder): void {
         },
       };
       t.expect(applyDefaults(t, {}, schema), {
-        en: "Both storage and logs have a field with a default, but only logs has a default of its own. Only logs should be created",
+        en: "The objects storage and logs each have a field with a default, but only logs has a default of its own. Only logs should be created",
         zh: "storage 和 logs 的内部字段都有默认值，但只有 logs 自己有默认值，所以只应创建 logs",
       }).toEqual({ logs: { size: "10Gi" } });
     },
@@ -148,7 +148,7 @@ export function defaultingTests(lab: Builder): void {
         },
       };
       t.expect(applyDefaults(t, { size: null, limit: null, sizes: [null, "1Gi"] }, schema), {
-        en: "size, limit and the first item of sizes are null. Each should get the default 10Gi, except limit, which is nullable",
+        en: "The fields size and limit, and the first item of the list sizes, are null. Each should get the default 10Gi, except limit, which is nullable",
         zh: "size、limit 和 sizes 的第一个元素都是 null。除了 nullable 的 limit，其余都应得到默认值 10Gi",
       }).toEqual({ size: "10Gi", limit: null, sizes: ["10Gi", "1Gi"] } as never);
       expectEach(t, "applyDefaults", [
@@ -195,7 +195,7 @@ export function defaultingTests(lab: Builder): void {
         t.expect(
           { second: other, schema: JSON.stringify(holder) },
           {
-            en: `Two nulls are defaulted using ${before}. Adding a tag to the first should change neither the second nor the schema`,
+            en: `Two null values get their defaults from the schema ${before}. Adding a tag to the first should change neither the second nor the schema`,
             zh: `两个 null 按 ${before} 填入默认值。给第一个添加 tag，不应影响第二个，也不应影响 schema`,
           },
         ).toEqual({ second: { tags: ["db"] }, schema: before });

@@ -63,7 +63,7 @@ export function pruningTests(lab: Builder): void {
         users: { type: "object", additionalProperties: object({ role: text }) },
       });
       t.expect(prune(t, { users: { ann: { role: "admin", age: 30 }, bob: {} } }, schema).left, {
-        en: "users is a map, with additionalProperties as the schema of its values. Its keys should stay, and the unknown field age should be removed from ann",
+        en: "The field users is a map, with additionalProperties as the schema of its values. Its keys should stay, and the unknown field age should be removed from the entry ann",
         zh: "users 是 map，值的 schema 由 additionalProperties 规定。它的键应保留，ann 里的未知字段 age 应删除",
       }).toEqual({ users: { ann: { role: "admin" }, bob: {} } });
     },
@@ -112,7 +112,7 @@ export function pruningTests(lab: Builder): void {
       });
       const template = { apiVersion: "v1", kind: "Pod", metadata: { name: "db" } };
       t.expect(prune(t, { template: { ...template, sepc: {}, spec: { a: 1 } } }, schema).left, {
-        en: "template has x-kubernetes-embedded-resource, so it should keep its apiVersion, kind and metadata, and lose other unknown fields",
+        en: "The field template has x-kubernetes-embedded-resource, so it should keep its apiVersion, kind and metadata, and lose other unknown fields",
         zh: "template 带有 x-kubernetes-embedded-resource，应保留 apiVersion、kind 和 metadata，删除其他未知字段",
       }).toEqual({ template: { ...template, spec: {} } });
     },
@@ -131,7 +131,7 @@ export function pruningTests(lab: Builder): void {
       );
       const value = { shared_buffers: "1GB", more: { any: [1] }, storage: { size: "1Gi", x: 1 } };
       t.expect(prune(t, value, schema).left, {
-        en: "The outer object preserves unknown fields. storage has its own schema, so its unknown field x should still be removed",
+        en: "The outer object preserves unknown fields. Its field storage has its own schema, so its unknown field x should still be removed",
         zh: "外层对象保留未知字段，但 storage 有自己的 schema，它的未知字段 x 仍应删除",
       }).toEqual({ shared_buffers: "1GB", more: { any: [1] }, storage: { size: "1Gi" } });
     },

@@ -161,7 +161,7 @@ export function statusTests(lab: Builder): void {
         (object, old) => t.student.strategy.prepareForStatusUpdate(object, old),
       );
       t.expect(bare, {
-        en: "An update to the status subresource has no status or spec, but sets generation 9 and a new field. It should only clear the status",
+        en: "An update to the status subresource has no status or spec, but sets generation 9 and a new field. Its only effect should be to clear the status",
         zh: "对 status 子资源的更新不带 status 和 spec，却带有 generation 9 和一个新字段。它只应清除 status",
       }).toEqual(withoutStatus);
     },
@@ -202,7 +202,7 @@ export function statusTests(lab: Builder): void {
           hasStatus,
         );
         t.expect(object as unknown, {
-          en: `${JSON.stringify(old)} at generation 4 is updated to ${JSON.stringify(sent)}, ${hasStatus ? "with" : "without"} the status subresource. The client also sends a label, which should be kept, and generation 9, which should be ignored`,
+          en: `${JSON.stringify(old)} at generation 4 is updated to ${JSON.stringify(sent)}, ${hasStatus ? "with" : "without"} the status subresource. The client also sends a label and generation 9. The label should be kept, and that generation should be ignored`,
           zh: `把 generation 为 4 的 ${JSON.stringify(old)} 更新为 ${JSON.stringify(sent)}（${hasStatus ? "有" : "没有"} status 子资源）。客户端还发来了一个标签和 generation 9，前者应保留，后者应忽略`,
         }).toEqual({ ...expected, metadata: { generation: number, labels: { a: "b" } } });
       }

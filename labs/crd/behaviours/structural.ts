@@ -61,7 +61,7 @@ export function structuralTests(lab: Builder): void {
         labels: { type: "object", additionalProperties: {} },
       });
       t.expect(problems(t, schema), {
-        en: "engine, the items of users and the values of labels have no type. Each should be reported",
+        en: "The field engine, the items of users and the values of labels have no type. Each should be reported",
         zh: "engine、users 的元素和 labels 的值都没有 type，三处都应报错",
       }).toEqual([
         "properties[engine].type: required",
@@ -94,7 +94,7 @@ export function structuralTests(lab: Builder): void {
         config: { "x-kubernetes-preserve-unknown-fields": true },
       });
       t.expect(problems(t, schema), {
-        en: "port is int-or-string and config preserves unknown fields, so there should be no errors. Use withoutIntOrString to allow the types in port's anyOf",
+        en: "The field port is int-or-string, and the field config preserves unknown fields, so there should be no errors. Use withoutIntOrString to allow the types in port's anyOf",
         zh: "port 是 int-or-string，config 保留未知字段，所以不应有错误。请用 withoutIntOrString 放行 port 的 anyOf 里的 type",
       }).toEqual([]);
       expectEach(t, "field", [
@@ -148,7 +148,7 @@ export function structuralTests(lab: Builder): void {
         not: { allOf: [{ nullable: true }] },
       };
       t.expect(problems(t, object({ size })), {
-        en: "An anyOf sets type and default, and an allOf inside a not sets nullable. All three should be forbidden",
+        en: "An anyOf sets type and default, and an allOf inside a not sets nullable. All three keywords should be reported as forbidden",
         zh: "anyOf 里写了 type 和 default，not 内部的 allOf 里写了 nullable，三处都应报 forbidden",
       }).toEqual([
         "properties[size].anyOf[1].default: forbidden",
@@ -170,7 +170,7 @@ export function structuralTests(lab: Builder): void {
         oneOf: [{ properties: { users: { items: { type: "string" } } } }],
       };
       t.expect(problems(t, schema), {
-        en: "A oneOf sets the type of the items of users, which should be forbidden",
+        en: "A oneOf sets the type of the items in the list users, which should be reported as forbidden",
         zh: "oneOf 里写了 users 元素的 type，应报 forbidden",
       }).toEqual(["oneOf[0].properties[users].items.type: forbidden"]);
       expectEach(t, "item", [
@@ -202,7 +202,7 @@ export function structuralTests(lab: Builder): void {
         allOf: [{ properties: { engine: { minLength: 1 }, size: { minLength: 1 } } }],
       };
       t.expect(problems(t, schema), {
-        en: "An allOf restricts size, which the outer schema does not define. That should be an error, because size would be pruned before validation",
+        en: "An allOf restricts the field size, which the outer schema does not define. That should be an error, because size would be pruned before validation",
         zh: "allOf 限制了 size，但外层 schema 没有定义它。size 在校验之前就会被裁剪掉，所以应报错",
       }).toEqual(["properties[size]: required"]);
       const names = (name: string, inner: JSONSchemaProps = {}) => ({

@@ -60,7 +60,7 @@ export function validationTests(lab: Builder): void {
     "validation.numbers",
     {
       en: "An integer is also a number, and int-or-string accepts integers and strings",
-      zh: "整数也是 number；有 x-kubernetes-int-or-string 时，整数和字符串都对",
+      zh: "整数也是 number；有 x-kubernetes-int-or-string 时，整数和字符串都合法",
     },
     (t) => {
       const port: JSONSchemaProps = { "x-kubernetes-int-or-string": true };
@@ -137,7 +137,7 @@ export function validationTests(lab: Builder): void {
         },
       };
       t.expect(problems(t, { users: [{ name: "ann" }, { name: 7 }], labels: { app: 1 } }, schema), {
-        en: "The second user's name and the label app are numbers. Each should be a type error with its full path",
+        en: "The second user's name and the label app are numbers instead of strings. Each should be a type error with its full path",
         zh: "第二个用户的 name 和标签 app 都写成了数字，应各报一个带完整路径的类型错误",
       }).toEqual([
         wrongType("labels.app", "integer", "string"),
@@ -189,7 +189,7 @@ export function validationTests(lab: Builder): void {
     },
     (t) => {
       t.expect(problems(t, { spec: { engine: "oracle" } }, schemas.v1), {
-        en: "The engine oracle is not in the enum, so it should be an error",
+        en: 'The engine value "oracle" is not in the enum, so it should be an error',
         zh: "engine 的值 oracle 不在 enum 里，应报错",
       }).toEqual([
         'spec.engine: Unsupported value: "oracle": supported values: "postgres", "mysql"',
@@ -216,7 +216,7 @@ export function validationTests(lab: Builder): void {
         not: { required: ["a"] },
       };
       t.expect(problems(t, { replicas: 0, a: "" }, schema, "spec"), {
-        en: "replicas is below its minimum, and a `not` forbids the field a. Both should be reported, using keywordErrors and combinationErrors",
+        en: "The field replicas is below its minimum, and a `not` forbids the field a. Both should be reported, using keywordErrors and combinationErrors",
         zh: "replicas 小于最小值，字段 a 又被 `not` 禁止。应分别用 keywordErrors 和 combinationErrors 报告这两个错误",
       }).toEqual([
         "spec.replicas: Invalid value: 0: spec.replicas in body should be greater than or equal to 1",
@@ -239,7 +239,7 @@ export function validationTests(lab: Builder): void {
     (t) => {
       const old = { spec: { engine: "oracle", replicas: 1 } };
       t.expect(problems(t, { spec: { engine: "oracle", replicas: 2 } }, schemas.v1, "", old), {
-        en: "An update changes only replicas. The engine oracle is no longer allowed, but it is unchanged, so there should be no error",
+        en: 'An update changes only replicas. The engine value "oracle" is no longer allowed, but it is unchanged, so there should be no error',
         zh: "这次更新只改了 replicas。engine 的值 oracle 虽已不被允许，但没有改动，所以不应报错",
       }).toEqual([]);
       t.expect(problems(t, { spec: { engine: "db2", replicas: 1 } }, schemas.v1, "", old), {

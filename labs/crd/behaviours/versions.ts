@@ -112,8 +112,8 @@ export function versionTests(lab: Builder): void {
         "empty list": ["status.storedVersions"],
       });
       t.expect(errors(["v1beta1", "v2", "v3"], "*v1", "v2", "v3beta1").sort(), {
-        en: "v1beta1, v2 and v3 are stored, but the definition has v1 (the storage version), v2 and v3beta1. There should be errors for the missing v1 and for both removed versions",
-        zh: "已存储 v1beta1、v2、v3，而 CRD 现有的版本是 v1（存储版本）、v2、v3beta1。缺少的 v1 和两个被删除的版本都应报错",
+        en: "storedVersions lists v1beta1, v2 and v3, but the CRD has v1 (the storage version), v2 and v3beta1. There should be errors for v1, which is missing from the list, and for both removed versions",
+        zh: "storedVersions 里有 v1beta1、v2、v3，而 CRD 现有的版本是 v1（存储版本）、v2、v3beta1。缺少的 v1 和两个被删除的版本都应报错",
       }).toEqual(["status.storedVersions", "status.storedVersions[0]", "status.storedVersions[2]"]);
       t.expect(errors(["v1"], "*v1", "v2"), {
         en: "A version that has never been stored does not need to be in storedVersions, so there should be no errors",
@@ -153,7 +153,7 @@ export function versionTests(lab: Builder): void {
         apiVersion: object.apiVersion?.replace("example.com", "db.io"),
       }));
       t.expect(await plain.convert(objects, "v2"), {
-        en: "A definition in the group db.io has no conversion field. Converting its objects to v2 should change only their apiVersion",
+        en: "A CRD in the group db.io has no conversion field. Converting its objects to v2 should change only their apiVersion",
         zh: "db.io 组的 CRD 没有 conversion 字段。把它的对象转成 v2 只应改变 apiVersion",
       }).toEqual(objects.map((object) => ({ ...object, apiVersion: "db.io/v2" })));
     },
@@ -175,7 +175,7 @@ export function versionTests(lab: Builder): void {
         some.map((object) => ({ ...object, apiVersion, spec: { moved: true } }));
       const { converted, asked } = await convert(t, objects, "v2", answer);
       t.expect(asked, {
-        en: "a, b and c are converted to v2, and b is already v2. The webhook should be called once, with a and c",
+        en: "The objects a, b and c are converted to v2, and b is already v2. The webhook should be called once, with a and c",
         zh: "要把 a、b、c 转成 v2，其中 b 已经是 v2。应只调用一次 webhook，带上 a 和 c",
       }).toEqual(["a, c → example.com/v2"]);
       t.expect(
@@ -355,7 +355,7 @@ export function versionTests(lab: Builder): void {
           ),
           {
             en: `The webhook is sent two objects and responds with ${en}. convert should reject`,
-            zh: `请 webhook 转换两个对象，convert 应拒绝这样的响应：${zh}`,
+            zh: `发给 webhook 两个对象，convert 应拒绝下面这种响应：${zh}`,
           },
         ).toBe("refused");
     },

@@ -1,6 +1,6 @@
 import type { CustomResource } from "@reconcile/api";
 
-/** Given. A client for the webhook of a definition with `conversion.strategy: Webhook`. */
+/** Given. A client for the webhook of a CRD with `conversion.strategy: Webhook`. */
 export interface ConversionWebhook {
   /**
    * Converts objects and returns them in the same order. The webhook may have bugs, so check its

@@ -1,9 +1,9 @@
 import type { CustomResourceDefinitionVersion, FieldError } from "@reconcile/api";
 
 /**
- * Stage 5. Returns the new `status.storedVersions` after a definition's versions change.
+ * Stage 5. Returns the new `status.storedVersions` after a CRD's versions change.
  *
- * @param storedVersions the previous value
+ * @param storedVersions the list before the change
  */
 export function storedVersionsAfter(
   storedVersions: readonly string[],
@@ -13,8 +13,8 @@ export function storedVersionsAfter(
 }
 
 /**
- * Stage 5. Checks a definition's `versions` against `storedVersions`, the versions in which objects
- * may still be stored. Returns the errors.
+ * Stage 5. Checks a CRD's `versions` against `storedVersions`, the versions in which objects may
+ * still be stored. Returns the errors.
  *
  * @param path the field path of `storedVersions`
  */
