@@ -31,15 +31,15 @@
 - en: Stage 3. A token bucket that starts full, holds at most `burst` tokens, and refills continuously at `qps` tokens per second. If it is empty, a caller can reserve a future token and wait for it.
   zh: 阶段 3：令牌桶。初始有 `burst` 个令牌，这也是上限，每秒匀速补充 `qps` 个。没有现成的令牌时预支，并等到它产生。
 - en: Until you implement this, requests are not rate limited.
-  zh: 留空时不限速。
-- en: Stage 1. The request builder. All methods except the last three return the request itself, so calls can be chained. Hover over the methods of RESTRequest to see what they must do.
+  zh: 在你实现它之前，请求不会被限速。
+- en: Stage 1. The request builder. The builder methods (all but the last three in this class) return the request itself, so calls can be chained. Hover over the methods of RESTRequest to see what they must do.
   zh: 阶段 1：请求构造器。除最后三个以外，每个方法都返回请求本身。把鼠标悬停在 RESTRequest 的方法上，可以查看它们的约定。
 - en: Header names are lowercase.
   zh: 请求头的名称一律小写。
 - en: The first error that occurred while building the request.
   zh: 构造请求时出现的第一个错误。
-- en: Needed in stage 2. You still have to add the checks for an invalid request.
-  zh: 阶段 2 会用到它；对请求的检查仍由你来写。
+- en: This method is needed in stage 2. You still have to add the checks for an invalid request.
+  zh: 阶段 2 会用到这个方法。对无效请求的检查需要你来补上。
 - en: Before sending anything, throw this.#error if it is set, and reject requests that misuse an empty namespace.
   zh: 发送之前先检查：this.#error 已设置就抛出它；错误地使用了空命名空间的请求也要拒绝。
 - en: "Stage 4: a watch does not wait for the rate limiter."
@@ -57,7 +57,7 @@
   zh: '@param namespace 资源不属于命名空间时为 undefined；`""` 表示所有命名空间'
 - en: A description of a request, for error messages.
   zh: 请求的描述，用于生成错误消息。
-- en: '`""` if it is not part of the path.'
+- en: "`\"\"` if the request's path does not include this part."
   zh: 路径里没有这一部分时为 `""`。
 - en: Stage 2. Returns the object in a response, or throws a StatusError. Use `new StatusError(status)` if the server sent a Status, and `newGenericServerResponse` to build an error from the HTTP status code.
   zh: 阶段 2：返回响应中的对象，或者抛出 StatusError。服务端返回了 Status 时用 `new StatusError(status)`，否则用 `newGenericServerResponse` 根据状态码生成错误。

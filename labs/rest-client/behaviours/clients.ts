@@ -57,7 +57,7 @@ export function clientTests(lab: Builder): void {
           patchContentType: scene.requests[7]?.headers["content-type"],
         },
         {
-          en: "A delete should send its options as the body, and a patch should send its type as the Content-Type",
+          en: "A delete should send its options as the body, and a patch should send its patch type as the Content-Type",
           zh: "delete 应把选项放在请求体里，patch 应把类型写在 Content-Type 里",
         },
       ).toEqual({
@@ -198,7 +198,7 @@ export function clientTests(lab: Builder): void {
       );
       t.expect(scene.lines, {
         en: "The test listed nodes, got the Deployment default/web, and listed widgets.example.com in all namespaces with limit 2. The requests are wrong",
-        zh: "测试依次 list 了 Node，get 了 Deployment default/web，又以 limit 2 list 了所有命名空间的 widgets.example.com。发出的请求不对",
+        zh: "测试依次列出 Node，获取 Deployment default/web，再以 limit 2 列出所有命名空间的 widgets.example.com。发出的请求不对",
       }).toEqual([
         "GET /api/v1/nodes",
         "GET /apis/apps/v1/namespaces/default/deployments/web",
@@ -217,7 +217,7 @@ export function clientTests(lab: Builder): void {
         const before = scene.lines.length;
         await scene.call(`get from ${what}`, () => resource.get("w"));
         t.expect(scene.lines.slice(before), {
-          en: `Several widget clients from one dynamic client should not affect each other. The one from ${what} sent the wrong request for get("w")`,
+          en: `Several clients for the resource widgets, created from one dynamic client, should not affect each other. The one from ${what} sent the wrong request for get("w")`,
           zh: `同一个动态客户端创建的多个 widgets 客户端不应互相影响。来自 ${what} 的那个调用 get("w") 时，请求不对`,
         }).toEqual([`GET /apis/${path}/widgets/w`]);
       }
@@ -266,7 +266,7 @@ export function clientTests(lab: Builder): void {
       await scene.call("a list with config.rateLimiter", () => nodes.list({}));
       t.expect(rateLimiter.tryAccept(), {
         en: "A dynamic client was given a one-token bucket as config.rateLimiter. Its request should have used that token, so tryAccept() should return false",
-        zh: "动态客户端通过 config.rateLimiter 得到一个只有一个令牌的桶。它的请求应已用掉该令牌，所以 tryAccept() 应返回 false",
+        zh: "动态客户端通过 config.rateLimiter 使用一个仅含一个令牌的令牌桶。它的请求应已用掉该令牌，所以 tryAccept() 应返回 false",
       }).toBe(false);
     },
   );

@@ -25,7 +25,7 @@ export function limiterTests(lab: Builder): void {
   lab.test(
     "limiter.cap",
     {
-      en: "The bucket refills while the client is idle, up to burst tokens",
+      en: "The bucket refills while the client is idle, but never holds more tokens than its burst size",
       zh: "空闲时令牌会补充，但不超过 burst",
     },
     async (t) => {
@@ -43,7 +43,7 @@ export function limiterTests(lab: Builder): void {
       ).toEqual([0, 0, 100, 200]);
       const limiter = new t.student.rate_limiter.TokenBucketRateLimiter(scene.config.clock, 10, 2);
       t.expect([limiter.tryAccept(), limiter.tryAccept(), limiter.tryAccept()], {
-        en: "On a full bucket of 2 tokens, only the first two of three tryAccept() calls should succeed",
+        en: "The bucket is full, with 2 tokens. Only the first two of three tryAccept() calls should succeed",
         zh: "桶里装满了 2 个令牌，连续三次 tryAccept() 只有前两次应成功",
       }).toEqual([true, true, false]);
     },
@@ -115,7 +115,7 @@ export function limiterTests(lab: Builder): void {
       t.expect(
         queued.scene.lines.map((line, i) => `${queued.scene.times[i]} ms: ${line.at(-1)}`),
         {
-          en: "There is one token every 2 s. Request a is told to retry after 1 s, and request b starts at 500 ms. The retry should ask for a token only after Retry-After, so b should go first",
+          en: "There is one token every 2 s. Request a is told to retry after 1 s, and request b starts at 500 ms. The retry should ask for a token only after Retry-After, so request b should be sent before the retry",
           zh: "每 2 秒一个令牌。请求 a 被要求 1 秒后重试，请求 b 在 500 ms 时发起。重试应等完 Retry-After 才去取令牌，所以 b 应先发出",
         },
       ).toEqual(["0 ms: a", "2000 ms: b", "4000 ms: a"]);

@@ -116,7 +116,7 @@ export function retryTests(lab: Builder): void {
         const { scene, pods } = start(t, () => json({}, status, { "retry-after": "1" }));
         await scene.call(`${status} with Retry-After`, () => pods().do());
         t.expect(scene.requests.length, {
-          en: `Only a 429 or a 5xx is retried, so a ${status} with Retry-After should not be. Requests sent`,
+          en: `Only a 429 or a 5xx is retried, so a ${status} with Retry-After should not be retried. Number of requests sent`,
           zh: `只有 429 和 5xx 才重试，带 Retry-After 的 ${status} 不应重试。发送的请求数`,
         }).toBe(1);
       }
@@ -221,7 +221,7 @@ export function retryTests(lab: Builder): void {
   lab.test(
     "send.mixed",
     {
-      en: "Each attempt is evaluated separately, and the last one is the result",
+      en: "Each attempt is evaluated separately, and the last attempt determines the result",
       zh: "每次尝试单独判断，以最后一次为结果",
     },
     async (t) => {

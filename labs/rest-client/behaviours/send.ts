@@ -70,7 +70,7 @@ export function sendTests(lab: Builder): void {
   lab.test(
     "send.status-error",
     {
-      en: "A failure Status becomes a StatusError with the server's reason",
+      en: "A Status that reports a failure becomes a StatusError with the server's reason",
       zh: "表示失败的 Status 转换成 StatusError，reason 以服务端返回的为准",
     },
     async (t) => {
@@ -170,7 +170,7 @@ export function sendTests(lab: Builder): void {
     "send.generic-details",
     {
       en: "An error without a Status describes the request and the response",
-      zh: "没有 Status 的错误要写明请求和响应的情况",
+      zh: "响应里没有 Status 时，生成的错误要写明请求和响应的信息",
     },
     async (t) => {
       const about = { verb: "PUT", group: "apps", resource: "deployments", name: "web" };

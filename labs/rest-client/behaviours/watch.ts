@@ -101,7 +101,7 @@ export function watchTests(lab: Builder): void {
     "watch.cut-off",
     {
       en: "A truncated last line is not an event",
-      zh: "被流的结尾截断的一行不算事件",
+      zh: "被截断的最后一行不算事件",
     },
     async (t) => {
       const expected = ["ADDED web"];
@@ -154,7 +154,7 @@ export function watchTests(lab: Builder): void {
       t.expect(
         { code: status?.code, cause: cause?.reason, hasMessage: Boolean(cause?.message) },
         {
-          en: "The ERROR event's status should be built with code 500, isUnexpectedResponse and a serverMessage",
+          en: "The ERROR event's status should be built with code 500, isUnexpectedResponse and a non-empty serverMessage",
           zh: "生成 ERROR 事件的 status 时，应使用状态码 500、isUnexpectedResponse 和 serverMessage",
         },
       ).toEqual({ code: 500, cause: "UnexpectedServerResponse", hasMessage: true });

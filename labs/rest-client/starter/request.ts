@@ -5,8 +5,9 @@ import { sendWithRetry } from "./retry";
 import { StreamWatcher } from "./stream_watcher";
 
 /**
- * Stage 1. The request builder. All methods except the last three return the request itself, so
- * calls can be chained. Hover over the methods of RESTRequest to see what they must do.
+ * Stage 1. The request builder. The builder methods (all but the last three in this class) return
+ * the request itself, so calls can be chained. Hover over the methods of RESTRequest to see what
+ * they must do.
  */
 export class Request implements RESTRequest {
   readonly #client: RESTClient;
@@ -75,7 +76,7 @@ export class Request implements RESTRequest {
     throw new Error("not written yet: Request.url");
   }
 
-  /** Needed in stage 2. You still have to add the checks for an invalid request. */
+  /** This method is needed in stage 2. You still have to add the checks for an invalid request. */
   async do<T>(): Promise<T> {
     // Before sending anything, throw this.#error if it is set, and reject requests that misuse an
     // empty namespace.

@@ -5,7 +5,7 @@ import type { HttpResponse, Status } from "@reconcile/api";
 export interface About {
   readonly verb: string;
   readonly group: string;
-  /** `""` if it is not part of the path. */
+  /** `""` if the request's path does not include this part. */
   readonly resource: string;
   readonly name: string;
 }
