@@ -54,7 +54,7 @@ export const en = {
     editor: "Editor",
     editorHint:
       "Saved in this browser. The plain text editor works with every screen reader and on small screens.",
-    editors: { monaco: "Code editor with completion", plain: "Plain text editor" },
+    editors: { monaco: "Full editor with autocomplete", plain: "Plain text editor" },
     passwordTitle: "Password",
     currentPassword: "Current password",
     newPassword: "New password",
@@ -88,7 +88,7 @@ export const zh: typeof en = {
   password: "密码",
   name: "名字",
   nameHint: "只有你自己和你所在班级的老师能看到。",
-  passwordHint: "至少 10 个字符。四个互不相干的词就很好记。",
+  passwordHint: "至少 10 个字符。用四个互不相干的词组成密码，既安全又好记。",
   offline: "连不上服务器。请检查网络后再试。",
   signIn: {
     title: "登录",
@@ -107,7 +107,7 @@ export const zh: typeof en = {
     toSignIn: "去登录",
     adminSummary: "我是这台服务器的管理员",
     adminToken: "一次性令牌",
-    adminHint: "服务器首次启动时会打印它。用它注册的账号就是管理员。",
+    adminHint: "服务器首次启动时会输出这个令牌，用它注册即可成为管理员。",
   },
   domains: "请使用以下域名的邮箱：{domains}。",
   reset: {
@@ -136,7 +136,7 @@ export const zh: typeof en = {
     languages: { en: "English", zh: "中文" },
     editor: "编辑器",
     editorHint: "保存在这个浏览器里。纯文本编辑器适合各种读屏软件和小屏幕。",
-    editors: { monaco: "带补全的代码编辑器", plain: "纯文本编辑器" },
+    editors: { monaco: "完整编辑器（带自动补全）", plain: "纯文本编辑器" },
     passwordTitle: "密码",
     currentPassword: "当前密码",
     newPassword: "新密码",

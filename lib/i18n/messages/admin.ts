@@ -139,7 +139,7 @@ export const zh: typeof en = {
     processes: "进程",
     process: "主机与进程号",
     role: "职责",
-    roles: { all: "Web 服务与评测", web: "网页", grader: "评测" },
+    roles: { all: "Web 服务与评测", web: "Web 服务", grader: "评测" },
     version: "版本",
     started: "启动时间",
     state: "状态",

@@ -19,8 +19,8 @@ export const en = {
   "extension-early": "An extension has to be later than the assignment’s due date.",
   "opens-late": "An assignment has to open before it is due. Change one of the two dates.",
   "nothing-chosen":
-    "Your selection changes nothing. Choose at least one assignment, and for an extension a student who has it.",
-  "score-invalid": "Enter a score between 0 and the assignment’s points.",
+    "There is nothing to change. Choose at least one assignment. For an extension, also choose a student who was given that assignment.",
+  "score-invalid": "Enter a score between 0 and the assignment’s maximum score.",
   "reason-invalid": "Give a reason of up to 500 characters.",
   "already-assigned": "Some of these students already have this assignment. Edit that one instead.",
   "comment-invalid": "Pick a line of this file, and write a comment of up to 4,000 characters.",
@@ -40,7 +40,7 @@ export const en = {
   "lti-connected":
     "This course is already connected to a class. Disconnect it in that class’s settings first.",
   "lti-other-platform":
-    "This class is connected to a course in another LMS registration. Choose another class, or disconnect that course first.",
+    "This class is already connected to a course in a different LMS. Choose another class, or disconnect that course first.",
   "lti-nothing-picked": "Nothing is selected. Go back and select a lesson, a lab or a stage.",
   "lti-registration-expired":
     "This registration link has expired or was already used. Create a new one under Classes → Register an LMS.",
@@ -56,9 +56,10 @@ export const en = {
 export const zh: typeof en = {
   "class-archived": "班级已归档。如需修改，请先在班级设置里恢复。",
   "class-active": "请先归档，再删除班级。",
-  "class-closed": "这个班级已停止加入，请联系老师。",
+  "class-closed": "这个班级已不再接收新学生，请联系老师。",
   "code-unknown": "班级码有误或已失效。请检查输入，或向老师索取新的。",
-  "not-on-roster": "名单上没有与此姓名和学号对应的空位。请核对后重试，或向老师索取专属邀请。",
+  "not-on-roster":
+    "名单上找不到这个姓名和学号，或者已有其他账号用它加入。请核对后重试，或向老师索取专属邀请。",
   "member-exists": "本班已有成员使用这个邮箱或学号。",
   "last-instructor": "班级至少要有一名教师。请先添加协同教师，或将班级归档。",
   "roster-unreadable":

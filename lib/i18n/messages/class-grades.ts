@@ -11,7 +11,7 @@ export const en = {
     done: "Students done",
     legend: "Legend",
     excusedMark: "EX",
-    started: "Started: stages passed",
+    started: "Started (2 of 5 stages passed)",
   },
   adjust: {
     override: "Override",
@@ -76,7 +76,7 @@ export const en = {
     points: (score: number, points: number) => `${score}/${points} points`,
     comments: (n: number, unread: number) =>
       `${n} ${n === 1 ? "comment" : "comments"}${unread > 0 ? ` (${unread} unread)` : ""}`,
-    more: (n: number) => `${n} more for this lab`,
+    more: (n: number) => `${n} more ${n === 1 ? "assignment" : "assignments"} for this lab`,
   },
 };
 
@@ -93,7 +93,7 @@ export const zh: typeof en = {
     done: "完成人数",
     legend: "图例",
     excusedMark: "免",
-    started: "进行中：已过阶段",
+    started: "进行中（5 个阶段已通过 2 个）",
   },
   adjust: {
     override: "改分",

@@ -2,7 +2,7 @@ export const en = {
   help: {
     stuck: "Stuck now",
     stuckText:
-      "Students who have failed the same test three submissions in a row, or for more than a day.",
+      "Students who have failed the same test in three consecutive submissions, or have been failing it for more than a day.",
     noneStuck: "No one is stuck right now.",
     overdue: "Overdue",
     overdueText: "Students with labs past their due date. Those who never submitted come first.",
@@ -15,17 +15,17 @@ export const en = {
     show: "Show",
     tests: "Where students get stuck",
     now: "Currently stuck",
-    ever: "Ever stuck",
+    ever: "Stuck at some point",
     median: "Median time",
     noFailures: "No failed submissions yet.",
     mistakes: "Common mistakes",
     mistakesText:
-      "Each lab comes with deliberately wrong solutions. These fail the same way as your students’ code, so the cause is probably the same.",
+      "Each lab comes with deliberately wrong solutions. The ones below fail the same way as your students’ code, so the cause is probably the same.",
     noMistakes: "No submission fails the same way as a known mistake.",
     pending: (n: number) => `Running the known wrong solutions for comparison: ${n} left.`,
     students: (n: number) => `${n} ${n === 1 ? "student" : "students"}`,
     oneOf: "One of these, which the tests cannot tell apart:",
-    fixed: " (moved on)",
+    fixed: " (resolved)",
     likely: "Likely mistake",
   },
   similarity: {
@@ -99,8 +99,8 @@ export const zh: typeof en = {
     top: (n) => `仅显示最相似的 ${n} 对。`,
     shared: "重合度",
     compare: "对比",
-    reference: "与参考答案接近",
-    referenceText: "每名学生都能在实验里查看参考答案，所以这些提交单独列出，不参与两两比较。",
+    reference: "与参考实现接近",
+    referenceText: "每名学生都能在实验里查看参考实现，所以这些提交单独列出，不参与两两比较。",
     marked: "标出的行在两份提交中都有，且不属于初始代码。",
   },
   regrade: {

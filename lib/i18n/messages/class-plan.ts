@@ -44,7 +44,7 @@ export const zh: typeof en = {
   opens: "作业开放时间",
   openings: { false: "立即开放", true: "到所在周再开放" },
   table: "教学计划",
-  empty: "选择模块后，这里会显示教学计划。已经布置过的内容不会重复列出。",
+  empty: "选择单元后，这里会显示教学计划。已经布置过的内容不会重复列出。",
   item: "作业",
   week: "周次",
   minutes: "分钟",

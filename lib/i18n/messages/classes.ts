@@ -129,7 +129,7 @@ export const en = {
     joined: "Joined",
     account: (email: string) => `Account: ${email}`,
     removeText:
-      "Their row in the gradebook is deleted, with its overrides, excuses, extensions and comments. Their account and submissions stay.",
+      "Their row in the gradebook is deleted, along with any overridden or excused grades, extensions and comments. Their account and submissions stay.",
   },
   assignments: {
     add: "Assign work",
@@ -146,14 +146,15 @@ export const en = {
     credit: "Credit for a whole lab",
     credits: { false: "All or nothing", true: "Partial credit by stages" },
     penalty: "Late penalty (% per day)",
-    penaltyHint: "0 only marks work as late. 100 gives late work no credit.",
+    penaltyHint:
+      "Enter 0 to mark work as late without a penalty, or 100 to give late work no credit.",
     removeText:
-      "Its column is deleted, with its overrides, excuses and extensions. Submissions stay, and count again if you assign it again.",
+      "Its gradebook column is deleted, along with any overridden or excused grades and extensions. Submissions stay, and count again if you assign it again.",
   },
   student: {
     same: "Your instructors see this same page about you.",
     submitNote:
-      "Only submitted work counts, for single stages too. Submit when you are stuck, so your instructor can see where.",
+      "Only submitted work counts, even if the assignment is a single stage. If you get stuck, submit anyway so your instructor can see where.",
     extend: "Extend",
     extendText: "Set a later due date for this student. Leave it empty to remove the extension.",
     attempts: "Attempts",
@@ -209,7 +210,7 @@ export const en = {
     copyName: "Name of the new class",
     firstDue: "First due date",
     firstDueHint: (date: string) =>
-      `In this class it is ${date}. All dates move by the same number of days and keep their time of day.`,
+      `This class’s first due date is ${date}. All dates move by the same number of days and keep their time of day.`,
     copySubmit: "Copy class",
     archive: "Archive",
     archiveText:
@@ -423,7 +424,7 @@ export const zh: typeof en = {
     admissions: {
       anyone: "任何知道班级码的人",
       roster: "仅限名单上的学生",
-      closed: "停止加入（专属邀请仍然有效）",
+      closed: "任何人都不能（专属邀请仍然有效）",
     },
     newCode: "更换班级码",
     newCodeText: "现有的班级码和链接会失效，已加入的学生不受影响。",

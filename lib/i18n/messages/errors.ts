@@ -71,7 +71,7 @@ export const zh: Messages = {
   "bad-request": "服务器无法识别这个请求。请刷新页面后重试。",
   "cross-site":
     "服务器不认识浏览器地址栏里的这个网址，所以拒绝了这次操作。请网站的维护者把 NEXTAUTH_URL 设为这个网址，详情见服务器日志。",
-  "not-found": "没有这项内容，或者它不属于你。",
+  "not-found": "这项内容不存在，或者你无权访问。",
   "sign-in-required": "请先登录。你的代码还在这个浏览器里，不会丢失。",
   "reference-sign-in": "有班级正在做这个实验，请登录后再查看参考实现。",
   "reference-after-pass": "在本站，登录并提交通过后才能查看参考实现。",
@@ -109,9 +109,9 @@ export const zh: Messages = {
   "credentials-wrong": "邮箱或密码不正确。",
   "cookie-refused":
     "浏览器没有保存登录所需的 Cookie，所以你仍是访客。请允许本站使用 Cookie，然后重试。如果网址以 http:// 开头，请改用 https:// 打开。",
-  "admin-token-wrong": "一次性令牌不正确，或已经用过。服务器首次启动时会打印它。",
+  "admin-token-wrong": "一次性令牌不正确，或已经用过。服务器首次启动时会输出这个令牌。",
   "provider-failed": "第三方登录没有成功。请重试，或换一种方式登录。",
-  "email-unverified": "登录平台没有确认你的邮箱。请先在那边验证邮箱，再来登录。",
+  "email-unverified": "你的邮箱尚未在第三方平台验证。请先到该平台完成验证，再重新登录。",
   "link-required": "这个邮箱已有账号。请先用密码登录，再到设置里绑定这个平台。",
   "account-elsewhere": "这个第三方账号已绑定到本站的另一个账号。",
   internal: "是我们这边出了问题。你的代码还在，请重试。",

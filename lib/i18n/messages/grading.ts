@@ -12,7 +12,8 @@ export const en = {
   expected: "expected",
   actual: "actual",
   console: "Console",
-  faults: "Minimal faults that reproduce the failure ({processes}; seed {seed}; until {until} ms)",
+  faults:
+    "Smallest set of faults that reproduces the failure ({processes}; seed {seed}; until {until} ms)",
   noFaults: "The test fails even without faults ({processes}; seed {seed}; until {until} ms)",
   hiddenTest: "runs on the server only",
   stop: {
@@ -100,7 +101,7 @@ export const en = {
     twice: "{file} is given twice: {first} and {second}.",
     lacking: "The lab’s file {file} is missing. The starter file is labs/{lab}/starter/{file}.",
     tooLarge: "{path} is {size} kB; the limit is {limit} kB per file.",
-    notUtf8: "{path} is not UTF-8 text (byte {offset} is wrong). Save it as UTF-8 and try again.",
+    notUtf8: "{path} is not UTF-8 text (byte {offset} is invalid). Save it as UTF-8 and try again.",
     building: "Building the labs …",
     buildFailed: "The labs could not be built:",
     crashed: "The grader crashed. This is not a problem with your files.",
@@ -162,7 +163,7 @@ export const zh: typeof en = {
       help: "运行还没结束就停止了，准备好之后可以再次运行。",
     },
     outdated: {
-      title: "记录这次操作之后，集群更新过",
+      title: "集群版本已更新，与你操作时不同",
       help: "不同版本的 Pod 名称和时序不一样，服务器无法重现你的操作。这不算作失败，请刷新集群页面，再做一次这个任务。",
     },
     infrastructure: {
@@ -180,7 +181,7 @@ export const zh: typeof en = {
     violation: { title: "违反了必须始终成立的规则", help: "轨迹中标出了违反规则的那个事件。" },
     limit: {
       title: "测试达到了上限",
-      help: "在给定的事件数或虚拟时间内没有停下来。请检查是否有任务在不断地重新安排自己。",
+      help: "模拟超出了事件数或虚拟时间的上限。请检查是否有任务在无休止地重试或重新入队。",
     },
     hidden: {
       title: "一个只在服务器上运行的测试未通过",

@@ -9,11 +9,11 @@ export const en = {
   unmatched: (n: number) =>
     `Students not yet matched to the LMS: ${n}. Import its roster to match them.`,
   withoutColumn:
-    "These assignments have no column in the LMS, and Reconcile may not create one. Add a graded link for each, or allow column management in the tool’s settings:",
+    "These assignments have no column in the LMS, and Reconcile is not allowed to create one. Add a graded link for each, or allow column management in the tool’s settings:",
   duplicated:
     "These assignments have more than one graded link. Only the first gets scores, so delete the others in the LMS:",
   another:
-    "To add another course of this LMS, open Reconcile from that course and choose this class.",
+    "To connect another course in this LMS, open Reconcile from that course and choose this class.",
   roster: "Import LMS roster",
   rosterDone: "Roster imported.",
   grades: "Send scores now",
@@ -41,7 +41,7 @@ export const en = {
     noMatch: "Nothing matches your search.",
     lesson: "Lesson",
     lab: "Lab",
-    stages: (n: number) => `Single stages (${n})`,
+    stages: (n: number) => `Individual stages (${n})`,
     points: (n: number) => (n === 1 ? "1 point" : `${n} points`),
     assigned: "Assigned",
     linked: "Already linked",
@@ -50,7 +50,7 @@ export const en = {
   },
   register: {
     title: (host: string) => `Register ${host}?`,
-    text: "Everyone who opens Reconcile from this LMS will be signed in with the name and role that it gives them. Continue only if this is your LMS.",
+    text: "Everyone who opens Reconcile from this LMS will be signed in with the name and role that the LMS provides. Continue only if this is your LMS.",
     submit: "Register",
     done: (name: string) => `${name} is registered`,
     doneText: "Next, activate Reconcile in the LMS, and have it open in a new window.",
@@ -61,31 +61,31 @@ export const en = {
   signIn: "Sign in",
   admin: {
     link: "Register an LMS",
-    automatic: "Automatically",
+    automatic: "Automatic setup",
     automaticText:
       "Moodle and Canvas can exchange all settings with Reconcile. Create a link, and paste it into the LMS’s form for dynamic registration.",
     createLink: "Create a registration link",
     registrationLink: "Registration link",
     registrationHint:
       "It works once, within an hour. Anyone who has it can register an LMS, so share it only with the LMS’s admin.",
-    tool: "Manually: enter these in the LMS",
+    tool: "Manual setup: enter these values in the LMS",
     toolText:
       "Add an LTI 1.3 tool. Allow deep linking, names and roles, and grade services, and have it open in a new window.",
     privacy:
-      "Let it send names and e-mail addresses, or the gradebook shows only IDs. In Moodle, set both sharing options under Privacy to Always. In Canvas, set the privacy level to Public.",
+      "Allow the LMS to send names and e-mail addresses, or the gradebook will show only IDs. In Moodle, set both sharing options under Privacy to Always. In Canvas, set the privacy level to Public.",
     pem: "Public key (PEM)",
     pemHint:
-      "Use it instead of the keyset URL if the LMS cannot fetch that. By default, Moodle refuses private addresses and all ports but 80 and 443.",
+      "Use this key if the LMS cannot reach the keyset URL. By default, Moodle refuses private addresses and all ports but 80 and 443.",
     canvas: "JSON for Canvas",
     canvasHint: "Paste it into a new LTI developer key.",
     hints: {
       deployments: "Enter * to accept every deployment of this client ID.",
-      audience: "Leave it empty unless the LMS names one, as Brightspace does.",
+      audience: "Leave this empty unless the LMS specifies an audience, as Brightspace does.",
     },
     launch: "Tool, redirect and deep linking URL",
     login: "Login URL",
     jwks: "Public keyset URL",
-    platform: "Manually: enter what the LMS gives you",
+    platform: "Manual setup: enter the values from the LMS",
     registered: "Registered",
     removeText: "Its courses are disconnected. Classes, accounts and results stay.",
     fields: {
@@ -127,13 +127,13 @@ export const zh: typeof en = {
   connectSubmit: "连接",
   continueAs: (name) => `以“${name}”的身份继续`,
   continueText: "本站将在新标签页中打开。如果这不是你本人，请关闭本页。",
-  open: "打开调和",
+  open: "打开 Reconcile",
   preview: "预览",
   previewText: "你在这门课程中是测试学生或课程设计者，因此不会加入班级，也不会同步成绩。",
   picker: {
-    title: "从调和添加内容",
-    many: "选中的每一项都会成为课程里的一个链接。截止时间请在调和中设置。",
-    one: "请选择这个链接要打开的内容。截止时间请在调和中设置。",
+    title: "从 Reconcile 添加内容",
+    many: "选中的每一项都会成为课程里的一个链接。截止时间请在 Reconcile 中设置。",
+    one: "请选择这个链接要打开的内容。截止时间请在 Reconcile 中设置。",
     search: "搜索课程、实验和阶段",
     noMatch: "没有找到匹配的内容。",
     lesson: "课程",
@@ -154,7 +154,7 @@ export const zh: typeof en = {
     close: "返回教学平台",
   },
   back: "返回课程",
-  refused: "无法打开调和",
+  refused: "无法打开 Reconcile",
   signIn: "登录",
   admin: {
     link: "登记教学平台",
@@ -167,7 +167,7 @@ export const zh: typeof en = {
     tool: "手动登记：在平台中填写",
     toolText: "添加一个 LTI 1.3 工具，启用深层链接、名单与角色、成绩服务，并设为在新窗口中打开。",
     privacy:
-      "请允许平台提供姓名和邮箱，否则成绩册里只能显示用户 ID。Moodle：把“隐私”下的两个共享选项设为“总是”。Canvas：把隐私级别设为“公开”。",
+      "请允许平台提供姓名和邮箱，否则成绩表里只能显示用户 ID。Moodle：把“隐私”下的两个共享选项设为“总是”。Canvas：把隐私级别设为“公开”。",
     pem: "公钥（PEM）",
     pemHint:
       "平台无法访问公钥集地址时，改填这个公钥。Moodle 默认不访问内网地址，也不访问 80 和 443 以外的端口。",

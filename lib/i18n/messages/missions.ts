@@ -32,7 +32,8 @@ export const en = {
       delete: "Delete them all. A controller notices and creates new ones.",
       events: "The events show what the ReplicaSet controller did.",
     },
-    missions: (count: number) => `Troubleshoot ${count} ${count === 1 ? "mission" : "missions"}`,
+    missions: (count: number) =>
+      `Try ${count} troubleshooting ${count === 1 ? "mission" : "missions"}`,
     cluster: "Open the full cluster",
   },
 };

@@ -3,7 +3,8 @@ export const en = {
   text: "An .xlsx or CSV file from Excel, WPS or your LMS. You can check it before anything is saved.",
   file: "Roster file",
   check: "Check the roster",
-  encoding: (name: string) => `Read as ${name}. If a column was misread, change it here.`,
+  encoding: (name: string) =>
+    `The file was read as ${name}. If a column was identified incorrectly, change its type here.`,
   column: (n: number) => `Column ${n}`,
   lookalikes: (column: string, n: number) =>
     `The column “${column}” is ignored, but ${n} of its cells ${n === 1 ? "looks" : "look"} like a name, ID or e-mail address. If they are other students, move them into the main list.`,
@@ -34,7 +35,7 @@ export const en = {
     conflict: "The address or ID belongs to someone else in this class.",
   },
   submit: (n: number) => `Import ${n} ${n === 1 ? "student" : "students"}`,
-  done: "Roster imported. Now send your students the link.",
+  done: "Roster imported. Now send your students the invitation link.",
 };
 
 export const zh: typeof en = {

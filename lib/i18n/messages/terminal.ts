@@ -1,7 +1,7 @@
 export const en = {
   settings: {
     title: "Your own editor",
-    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. With the Reconcile package installed, create a token here.",
+    lead: "You can also work on labs in your own editor, and test and submit them from a terminal. Install the Reconcile package, then create a token here.",
     create: "Create a token",
     run: "Run this command, and paste the token when it asks:",
     token: "Token",
@@ -74,7 +74,8 @@ export const en = {
     "Check the address and its port. If the site does not open in your browser either, tell your instructor.",
   adviceNetwork:
     "Check your connection. If the site opens in your browser, your network may need a proxy: set the environment variables HTTPS_PROXY and HTTP_PROXY.",
-  adviceRestarting: "The site may be restarting. Try again in a minute, then tell your instructor.",
+  adviceRestarting:
+    "The site may be restarting. Try again in a minute. If it still fails, tell your instructor.",
   adviceProxy:
     "The request was sent through the proxy {proxy}. Check that address in HTTPS_PROXY or HTTP_PROXY. To connect directly, add {host} to the environment variable NO_PROXY.",
   adviceProxyPassword:
@@ -87,9 +88,9 @@ export const en = {
     "The certificate has expired or is not valid yet. Check this computer's date. If it is right, tell your instructor.",
   adviceNoTls: "This address does not accept HTTPS. Try it with http://, or check the port.",
   badProxy:
-    "{name} is not a proxy's URL. Example: http://name:password@proxy.example.edu:3128. Percent-encode special characters in the password, such as %23 for #.",
+    "{name} is not a valid proxy URL. Example: http://name:password@proxy.example.edu:3128. Percent-encode special characters in the password, such as %23 for #.",
   redirected:
-    "{site} redirects to {other}. If that is the site, sign in with that address. If it is your network's sign-in page, open it in your browser first.",
+    "{site} redirects to {other}. If that is the course site, sign in with that address. If it is your network's sign-in page, open it in your browser first.",
   tooLargeForProxy:
     "A proxy in front of {site} refused the request as too large (HTTP 413). Ask your instructor to raise its limit to 10 MB (in nginx, client_max_body_size).",
 };
@@ -110,7 +111,7 @@ export const zh: typeof en = {
   login <网址>         用设置页生成的令牌登录站点
   logout               删除本机保存的令牌
   get <实验> [目录]    下载实验或更新测试，不会覆盖你的代码
-  test [目录]          在本机运行公开测试，离线也能用
+  test [目录]          在本机运行可见的测试，离线也能用
     --only <名称>        只运行一个测试（写 id）或一个阶段（写序号或 id）
     --watch              每次保存文件后重新运行
     --inspect            在沙箱之外运行，供调试器连接（--inspect-port N）

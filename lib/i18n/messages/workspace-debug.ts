@@ -9,7 +9,7 @@ export const en = {
   stop: "Stop",
   debug: "Debug",
   howTitle: "Debug in your browser's developer tools",
-  how: "Open them with F12 (⌥⌘I on a Mac), then choose Debug. The run pauses before the test starts, so that you can set breakpoints in your files. It also pauses at any “debugger;” in your code.",
+  how: "Open the developer tools with F12 (⌥⌘I on a Mac), then choose Debug. The run pauses before the test starts, so that you can set breakpoints in your files. It also pauses at any “debugger;” in your code.",
   mayBePaused: "Running, or paused in the developer tools. There is no time limit.",
   showTest: "Show the test's code",
   loadingTest: "Loading the test's code…",

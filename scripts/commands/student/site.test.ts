@@ -88,7 +88,7 @@ it("goes through the proxy, and explains its refusals without printing the passw
     new RegExp(`ECONNREFUSED.*\n.*proxy http://${nobody}.*NO_PROXY`),
   );
   vi.stubEnv("http_proxy", "http://ada:se#cret@proxy");
-  expect(await outcome(site)).toMatch(/^http_proxy is not a proxy's URL/);
+  expect(await outcome(site)).toMatch(/^http_proxy is not a valid proxy URL/);
   vi.stubEnv("no_proxy", "127.0.0.1");
   expect(await outcome(site)).toMatchObject({ as: "Bearer t" });
 });

@@ -27,7 +27,7 @@ const en = {
     close: "Close",
   },
   failure: {
-    late: "The cluster stopped because a component's code kept running. Look for an infinite loop.",
+    late: "The cluster stopped because a component's code ran for too long. Look for an infinite loop.",
     broken:
       "The cluster couldn't load, or it ran out of memory. Check your connection, then reset the cluster.",
     threw: "The cluster stopped because a component threw an error.",
@@ -84,7 +84,7 @@ const en = {
       cut: "Disconnect",
       skew: "Skew clock",
       "power-off": "Power off",
-      "slow-disk": "Slow etcd's disk",
+      "slow-disk": "Slow down etcd's disk",
       flood: "Flood the API server",
     },
     states: {
@@ -108,7 +108,7 @@ const en = {
   },
   tryIt: {
     ready: "The cluster is running in your browser.",
-    done: "You reached all goals.",
+    done: "You've completed all the goals.",
     reset: "Reset",
   },
   editor: {
@@ -377,7 +377,7 @@ const zh: typeof en = {
       server: "服务器出了问题，暂时无法验证。",
       "too-many": "提交次数太多，请稍后再试。",
       "too-large": "组件和清单文件合计超过 1 MB，无法验证。",
-      refused: "服务器拒收了这次记录。请刷新页面，重做这个任务。",
+      refused: "服务器拒绝了这次提交。请刷新页面，重做这个任务。",
     },
   },
   files: {

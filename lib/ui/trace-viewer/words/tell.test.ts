@@ -145,7 +145,7 @@ describe("a fault as a sentence", () => {
     ],
     [
       { kind: "clock", at: 1, for: 2, process: "n1", skew: -30, drift: 0.01 },
-      "From 1 ms to 3 ms, the clock of n1 jumps 30 ms back and runs 1 % too fast.",
+      "From 1 ms to 3 ms, n1’s clock jumps 30 ms back and runs 1 % too fast.",
       "1 ms 至 3 ms：n1 的时钟慢了 30 ms，走时偏快 1%。",
     ],
   ];
