@@ -2,7 +2,7 @@
 # gone. A text may be of any length: it is broken into the lines that the English has.
 
 - en: Given. A Raft server with a log. It inherits elections from `Raft` (the election lab). This file only calls your functions at the right time; they make all the decisions about the log.
-  zh: 已给出：带日志的 Raft 服务器。选举部分来自 `Raft`（选举实验），怎样处理日志由你来写。本文件在合适的时机调用你的函数，与日志有关的决定都不在这里。
+  zh: 已给出：带日志的 Raft 服务器，选举部分继承自 `Raft`（选举实验）。本文件只负责在合适的时机调用你的函数，怎样处理日志由这些函数决定。
 - en: The index of the last entry known to be committed.
   zh: 已知已提交的最后一个条目的索引。
 - en: The index of the last entry that the state machine has applied.
@@ -77,8 +77,8 @@
   zh: 下一个要发送的条目，始终大于 `matchIndex`。
 - en: If true, no more messages may be sent until a response arrives.
   zh: 为 true 时，要等收到响应才能继续发送。
-- en: The index of the snapshot that was sent.
-  zh: 已发送的快照的索引。
+- en: The index of the last entry in the snapshot that was sent.
+  zh: 已发送的快照中最后一个条目的索引。
 - en: The index of the last entry in each in-flight (sent but unacknowledged) message.
   zh: 每条在途（已发出、未确认）消息中最后一个条目的索引。
 - en: The highest commit index that has been sent.
@@ -93,7 +93,7 @@
   zh: 记录一条已发送的消息：从 `nextIndex` 起带了几个条目，以及其中的 commitIndex。每次发送之后都要调用。
 - en: Frees the in-flight slots of the messages acknowledged up to `index`.
   zh: "`index` 及之前的条目已经确认，释放这些消息占用的在途名额。"
-- en: Whether sending this commit index could advance the follower's own.
+- en: Whether sending this commit index could advance the follower's commit index.
   zh: 发送这个 commitIndex 能否推进 Follower 自己的 commitIndex。
 - en: Switches to `probe`, starting after `matchIndex`, or after the pending snapshot if there is one.
   zh: 从已知一致的位置之后，或者从已发送的快照之后，重新开始探测。
@@ -109,7 +109,7 @@
   zh: 阶段 5：以 JSON 形式返回全部状态的副本。
 - en: Stage 5. Replaces the complete state with one that `snapshot` has returned.
   zh: 阶段 5：用 `snapshot` 返回的数据替换全部状态。
-- en: Stage 3. Appends a command to the leader's own log, counts the leader's own copy, and sends the entry to the others.
+- en: Stage 3. Appends a command to the leader's own log, counts that copy toward the majority, and sends the entry to the others.
   zh: 阶段 3：把命令追加到 Leader 自己的日志，把 Leader 自己计入副本数，再发送条目。
 - en: Sends a follower the next entries, within the limits of its `Progress`. With `evenEmpty`, it sends a message even if there are no entries, to deliver the commit index or to probe the follower's log. Returns whether a message was sent.
   zh: 在 `Progress` 允许的范围内，向 Follower 发送接下来的条目。`evenEmpty` 表示没有条目也要发送，用来通知 commitIndex 或探测 Follower 的日志。返回是否发送了消息。
@@ -132,7 +132,7 @@
 - en: Stage 5. Restores the snapshot, if there is one, when the server starts. `server.snapshot` has already been read from disk.
   zh: 阶段 5：服务器启动时，如果有快照，就从快照恢复。`server.snapshot` 已经从磁盘读出。
 - en: Takes a snapshot if one is due, and compacts the log. Call it from `applyCommitted`.
-  zh: 如果该做快照了，就保存快照，并删除日志的开头。在 `applyCommitted` 里调用。
+  zh: 如果达到了生成快照的条件，就保存快照，并删除日志的开头。在 `applyCommitted` 里调用。
 - en: Sends a follower the snapshot instead of entries that were deleted. Returns whether a message was sent.
   zh: 需要的条目已经删除时，改为向 Follower 发送快照。返回是否发送了消息。
 - en: Handles a snapshot from the current leader. The response reports this server's commit index.

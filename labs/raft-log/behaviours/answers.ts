@@ -40,8 +40,8 @@ export function answerTests(lab: Builder): void {
       lone.ask(1);
       lone.ask(2);
       t.expect(appends(lone.heard("n2")), {
-        en: "n2 acknowledged entry 2. Then a stale rejection of entry 1 arrived, and a client sent two operations. n1 should send the second without waiting for a response to the first. Messages to n2",
-        zh: "n2 确认条目 2 之后，一条针对条目 1 的过时拒绝才到达。随后客户端发来两个操作，n1 不必等第一个的响应就应发出第二个。发给 n2 的消息",
+        en: "n2 acknowledged entry 2. Then a stale rejection of entry 1 arrived, and a client sent two operations. n1 should send the second operation without waiting for a response to the first. Messages to n2",
+        zh: "n2 确认条目 2 之后，一条针对条目 1 的过时拒绝才到达。随后客户端发来两个操作，n1 不必等第一个操作得到确认，就应发出第二个。发给 n2 的消息",
       }).toContain("after 3 of term 2: 2");
     },
   );
@@ -110,7 +110,7 @@ export function answerTests(lab: Builder): void {
       t.expect(
         appends(lone.acknowledge("n2", 3)).filter((message) => !message.endsWith("nothing")),
         {
-          en: "maxInflight is 2 and maxEntries is 1. Entries 3 and 4 were in flight to n2, with 5 and 6 waiting. n2 acknowledged entry 3, which frees exactly one slot. Messages to n2",
+          en: "maxInflight is 2 and maxEntries is 1. Entries 3 and 4 were in flight to n2, with 5 and 6 waiting. n2 acknowledged entry 3, which frees exactly one in-flight slot. Messages to n2",
           zh: "maxInflight 是 2，maxEntries 是 1。条目 3、4 正在发往 n2，5、6 在等待。n2 确认条目 3 后，应只空出一个名额。发给 n2 的消息",
         },
       ).toEqual(["after 4 of term 2: 2"]);
@@ -132,8 +132,8 @@ export function answerTests(lab: Builder): void {
       t.expect(
         { paused: send("n3", true), nothingNew: send("n2", false), evenEmpty: send("n2", true) },
         {
-          en: "n3 is paused and n2 has every entry, so sendAppend should send only to n2, and only with evenEmpty. Return values",
-          zh: "n3 已暂停，n2 已有全部条目，所以 sendAppend 只应在指定 evenEmpty 时向 n2 发送。返回值",
+          en: "Sending to n3 is paused and n2 has every entry, so sendAppend should send only to n2, and only with evenEmpty. Return values",
+          zh: "向 n3 的发送已暂停，n2 已有全部条目，所以 sendAppend 只应在指定 evenEmpty 时向 n2 发送。返回值",
         },
       ).toEqual({ paused: false, nothingNew: false, evenEmpty: true });
     },

@@ -47,7 +47,7 @@ export class WatchedMachine implements StateMachine {
     else if (before.entry !== text) {
       this.#report({
         en: `${name} applies a different entry at index ${index} than ${before.by} did before. The state machines now differ, which must never happen.`,
-        zh: `${name} 在第 ${index} 位应用的条目与 ${before.by} 先前应用的不同。各台服务器的状态机必须始终一致。`,
+        zh: `${name} 在索引 ${index} 处应用的条目与 ${before.by} 先前应用的不同。各台服务器的状态机必须始终一致。`,
       });
     }
     this.applied = index;

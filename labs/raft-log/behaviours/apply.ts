@@ -16,8 +16,8 @@ export function applyTests(lab: Builder): void {
         apply("b", 2, { op: "get", key: "y" }),
       ];
       t.expect(answers, {
-        en: "The test ran: get x, put x 1, append x 2, get x, get y. Only the second get x should return a nonempty value. Results in order",
-        zh: "测试依次执行 get x、put x 1、append x 2、get x、get y。只有第二次 get x 应返回非空值。各次的结果",
+        en: "The test ran: get(x), put(x, 1), append(x, 2), get(x), get(y). Only the second get(x) should return a nonempty value. Results in order",
+        zh: "测试依次执行 get(x)、put(x, 1)、append(x, 2)、get(x)、get(y)。只有第二次 get(x) 应返回非空值。各次的结果",
       }).toEqual(["", "", "", "12", ""]);
       t.expect(storeOf(t).empty(), {
         en: "Applying an entry with a null command should return an empty string",
@@ -51,7 +51,7 @@ export function applyTests(lab: Builder): void {
       apply("b", 1, { op: "append", key: "x", value: "B" });
       apply("a", 1, { op: "append", key: "x", value: "A" });
       t.expect(apply("a", 2, { op: "get", key: "x" }), {
-        en: "Client a appended A to x with sequence number 1, and retried both before and after client b appended B. The retries should not be executed. Value of x",
+        en: 'Client "a" appended A to x with sequence number 1, and retried both before and after client "b" appended B. The retries should not be executed. Value of x',
         zh: "客户端 a 以序号 1 向 x 追加 A，并在客户端 b 追加 B 的前后各重试一次。重试不应再次执行。x 的值",
       }).toBe("AB");
     },
@@ -74,7 +74,7 @@ export function applyTests(lab: Builder): void {
       apply("a", 12, { op: "get", key: "x" });
       apply("a", 11, { op: "put", key: "x", value: "C" });
       t.expect(apply("b", 1, { op: "get", key: "x" }), {
-        en: "Client a appended A (sequence 9) and B (10), and both arrived twice. Then its get (12) arrived before its put of C (11). The duplicates and the late put should be ignored. Value of x",
+        en: 'Client "a" appended A (sequence 9) and B (sequence 10) to x, and both operations arrived twice. Then its get (sequence 12) arrived before its put of C (sequence 11). The duplicates and the late put should be ignored. Value of x',
         zh: "客户端 a 追加了 A（序号 9）和 B（10），两个操作都到达了两次。随后它的 get（12）先于 put C（11）到达。重复的操作和迟到的 put 都不应执行。x 的值",
       }).toBe("AB");
       t.expect(apply("a", 12, { op: "get", key: "x" }), {
@@ -108,8 +108,8 @@ export function applyTests(lab: Builder): void {
       send(5, [], 4);
       lone.expectRules();
       t.expect(applied, {
-        en: "n1 received four messages: three entries, leaderCommit 2, a fourth entry, and leaderCommit 4. It should apply only committed entries. lastApplied after each message",
-        zh: "n1 依次收到四条消息：三个条目、leaderCommit 2、第四个条目、leaderCommit 4。它只应应用已提交的条目。每条消息之后的 lastApplied",
+        en: "n1 received four messages: one with three entries, one with leaderCommit 2, one with a fourth entry, and one with leaderCommit 4. It should apply only committed entries. lastApplied after each message",
+        zh: "n1 依次收到四条消息，分别带有三个条目、leaderCommit 2、第四个条目、leaderCommit 4。它应当只应用已提交的条目。每条消息之后的 lastApplied",
       }).toEqual([0, 2, 2, 4]);
       const value = lone.server.machine.apply({
         index: 5,
@@ -143,7 +143,7 @@ export function applyTests(lab: Builder): void {
       t.expect(
         { beforeAck: before, afterAck: lone.answers() },
         {
-          en: "n1 leads three servers. A client appended to x (entry 2). The client should get a response only after n2 acknowledges the entry. Client responses",
+          en: "n1 leads a cluster of three. A client appended to x (entry 2). The client should get a response only after n2 acknowledges the entry. Client responses",
           zh: "集群有三台服务器，n1 是 Leader。客户端向 x 追加内容（条目 2），应等 n2 确认该条目之后才收到响应。客户端收到的响应",
         },
       ).toEqual({
@@ -175,8 +175,8 @@ export function applyTests(lab: Builder): void {
       t.expect(
         lone.answers().map((answer) => (answer.ok ? answer.value : "refused")),
         {
-          en: "A client sent append x A, get x and append x B, and one response from n2 committed all three. Each request should get its own entry's result. Results in order",
-          zh: "客户端发来 append x A、get x、append x B，n2 的一个响应使三者同时提交。每个请求应得到对应条目的结果。各次的结果",
+          en: "A client sent append(x, A), get(x) and append(x, B), and one response from n2 committed all three. Each request should get its own entry's result. Results in order",
+          zh: "客户端发来 append(x, A)、get(x)、append(x, B)，n2 的一个响应使三者同时提交。每个请求应得到对应条目的结果。各次的结果",
         },
       ).toEqual(["", "A", ""]);
     },

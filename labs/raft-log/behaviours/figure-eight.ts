@@ -27,7 +27,7 @@ export function figureEightTests(lab: Builder): void {
         commits.push(lone.server.commitIndex);
       }
       t.expect(commits, {
-        en: "n1 leads five servers in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3. commitIndex after each acknowledgment",
+        en: "n1 leads a cluster of five in term 4, and its log has terms 1, 2, 4. n2 and n3 acknowledged entry 2, then both acknowledged entry 3. Entry 2 is from an earlier term, so nothing should commit until a majority has entry 3. commitIndex after each acknowledgment",
         zh: "n1 是任期 4 的 Leader，集群有五台服务器，日志任期为 1、2、4。n2、n3 先后确认条目 2，再先后确认条目 3。条目 2 属于旧任期，所以多数派拥有条目 3 之前不应提交。每次确认之后的 commitIndex",
       }).toEqual([0, 0, 0, 3]);
     },

@@ -34,7 +34,7 @@ export function leaderTests(lab: Builder): void {
       t.expect(
         { n2: appends(lone.heard("n2")), n3: appends(lone.heard("n3")) },
         {
-          en: "n2 acknowledged the empty entry, then a client sent two operations. n2 should get each one immediately and only once; progress.sent(…) advances nextIndex for that. n3 has not responded to its probe, so it should get nothing. Messages sent",
+          en: "n2 acknowledged the empty entry, then a client sent two operations. n2 should get each one immediately and only once (progress.sent(…) advances nextIndex). n3 has not responded to its probe, so it should get nothing. Messages sent",
           zh: "n2 确认空条目之后，客户端发来两个操作。每个操作都应立即发给 n2，且只发一次（progress.sent(…) 会推进 nextIndex）。n3 还没有响应探测，不应再收到消息。发出的消息",
         },
       ).toEqual({ n2: ["after 3 of term 2: 2", "after 4 of term 2: 2"], n3: [] });
@@ -57,7 +57,7 @@ export function leaderTests(lab: Builder): void {
         commits.push(lone.server.commitIndex);
       }
       t.expect(commits, {
-        en: "n1 leads five servers in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority. commitIndex after each",
+        en: "n1 leads a cluster of five in term 2. n2 acknowledged entry 2, then n3 did. Only the second acknowledgment makes a majority. commitIndex after each",
         zh: "n1 是任期 2 的 Leader，集群有五台服务器。n2、n3 先后确认条目 2，第二次确认才构成多数派。每次确认之后的 commitIndex",
       }).toEqual([0, 2]);
       const told = lone
@@ -74,7 +74,7 @@ export function leaderTests(lab: Builder): void {
     "leader.durable",
     {
       en: "A leader counts its own copy only when it is on disk",
-      zh: "Leader 自己的条目落盘之后才算数",
+      zh: "Leader 自己的条目落盘之后才计入副本数",
     },
     (t) => {
       const lone = new Lone(t, { log: [1] });
@@ -94,7 +94,7 @@ export function leaderTests(lab: Builder): void {
   lab.test(
     "leader.finds",
     {
-      en: "A leader backs up a whole term per rejection, not one entry",
+      en: "A leader skips back a whole term per rejection, not one entry",
       zh: "Leader 按任期而不是逐条寻找一致的位置",
     },
     (t) => {
@@ -141,7 +141,7 @@ export function leaderTests(lab: Builder): void {
     "leader.resends-full",
     {
       en: "The leader retries when all in-flight messages are lost",
-      zh: "在途消息已满又全部丢失时，仍会再次尝试",
+      zh: "在途消息达到上限且全部丢失时，Leader 仍会重试",
     },
     (t) => {
       const lone = new Lone(t, { log: [1], maxInflight: 2 });

@@ -68,7 +68,7 @@ export function logTests(lab: Builder): void {
       };
       show();
       t.expect(returned, {
-        en: "The log has terms 1, 1. maybeAppend() should return undefined when prev is not in the log. Results by prev",
+        en: "The log has terms 1, 1. maybeAppend() should return undefined when prev is not in the log. Result for each prev",
         zh: "日志任期为 1、1。日志里没有 prev 时，maybeAppend() 应返回 undefined。各个 prev 的结果",
       }).toEqual({ "index 3, term 1": undefined, "index 2, term 2": undefined });
       t.expect(terms(), {
@@ -114,7 +114,7 @@ export function logTests(lab: Builder): void {
         zh: "日志任期原为 1、1、2、2、2。一条迟到的消息再次带来条目 2、3。条目 4、5 可能已经确认过，必须保留。日志中的任期",
       }).toEqual([1, 1, 2, 2, 2]);
       t.expect(last, {
-        en: "maybeAppend() must return the last entry in the message, since the message says nothing about later ones",
+        en: "maybeAppend() must return the index of the last entry in the message, since the message says nothing about later ones",
         zh: "maybeAppend() 只能确认消息包含的条目，所以返回其中最后一条的索引",
       }).toBe(3);
       log.maybeAppend({ index: 2, term: 1 }, []);
@@ -207,7 +207,7 @@ export function logTests(lab: Builder): void {
           "index 9, term 0": find(9, 0),
         },
         {
-          en: "The log has terms 1, 3, 3, 4, 4, 5, 5, 5, 6. findConflictByTerm() should return the last entry that exceeds neither the given index nor the given term. Results by input",
+          en: "The log has terms 1, 3, 3, 4, 4, 5, 5, 5, 6. findConflictByTerm() should return the last entry that exceeds neither the given index nor the given term. Result for each input",
           zh: "日志任期为 1、3、3、4、4、5、5、5、6。findConflictByTerm() 应返回索引和任期都不超过参数的最后一个条目。各输入的结果",
         },
       ).toEqual({
@@ -221,7 +221,7 @@ export function logTests(lab: Builder): void {
       t.expect(
         { "index 8, term 4": find(8, 4), "index 8, term 3": find(8, 3) },
         {
-          en: "Entries 1 to 4 have been compacted, and only entry 4's term is still known. findConflictByTerm() should return term 0 when it reaches an unknown term. Results by input",
+          en: "Entries 1 to 4 have been compacted, and only entry 4's term is still known. findConflictByTerm() should return term 0 when it reaches an unknown term. Result for each input",
           zh: "条目 1～4 已被压缩，只有条目 4 的任期仍然已知。遇到未知的任期时，findConflictByTerm() 应返回任期 0。各输入的结果",
         },
       ).toEqual({

@@ -54,7 +54,7 @@ export function progressTests(lab: Builder): void {
           "rejected 7": probe(0, 10, 7, 5),
         },
         {
-          en: "The state is probe and nextIndex is 10, so only a rejection of index 9 should lower nextIndex. [maybeDecrTo() result, nextIndex] by input",
+          en: "The state is probe and nextIndex is 10, so only a rejection of index 9 should lower nextIndex. [maybeDecrTo() result, nextIndex] for each input",
           zh: "状态为 probe，nextIndex 是 10，所以只有对索引 9 的拒绝才应使 nextIndex 回退。各输入对应的 [maybeDecrTo() 返回值, nextIndex]",
         },
       ).toEqual({
@@ -73,7 +73,7 @@ export function progressTests(lab: Builder): void {
       t.expect(
         { "rejected 4": replicate(4), "rejected 5": replicate(5), "rejected 8": replicate(8) },
         {
-          en: "The state is replicate, matchIndex is 5 and nextIndex is 9. A rejection at or below matchIndex is stale and should be ignored. [maybeDecrTo() result, nextIndex] by input",
+          en: "The state is replicate, matchIndex is 5 and nextIndex is 9. A rejection at or below matchIndex is stale and should be ignored. [maybeDecrTo() result, nextIndex] for each input",
           zh: "状态为 replicate，matchIndex 是 5，nextIndex 是 9。被拒绝的索引不大于 matchIndex 时，应视为过时而忽略。各输入对应的 [maybeDecrTo() 返回值, nextIndex]",
         },
       ).toEqual({ "rejected 4": [false, 9], "rejected 5": [false, 9], "rejected 8": [true, 6] });
@@ -102,7 +102,7 @@ export function progressTests(lab: Builder): void {
         });
         answer(progress);
         t.expect(progress.paused, {
-          en: `The progress was paused in the probe state, with matchIndex 3 and nextIndex 10. Only a fresh response should unpause it. paused after ${call}`,
+          en: `Sending was paused in the probe state, with matchIndex 3 and nextIndex 10. Only a fresh response should unpause it. Value of paused after ${call}`,
           zh: `状态为 probe 且已暂停，matchIndex 是 3，nextIndex 是 10。只有新的响应才应解除暂停。${call} 之后的 paused`,
         }).toBe(paused);
       }
@@ -150,8 +150,8 @@ export function progressTests(lab: Builder): void {
       progress.maybeUpdate(7);
       steps.push(canBump());
       t.expect(steps, {
-        en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again. Check that you call forgetSentCommit(). canBumpCommit(8) before the rejection and at the end",
-        zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex。请检查是否调用了 forgetSentCommit()。拒绝之前和最后的 canBumpCommit(8)",
+        en: "While probing, the leader sent commitIndex 8 with entry 10. The follower rejected it and later acknowledged entry 7, so it needs the commit index again. Check that you call forgetSentCommit(). Result of canBumpCommit(8) before the rejection and after the acknowledgment",
+        zh: "探测期间，Leader 随条目 10 发出了 commitIndex 8。Follower 拒绝了这条消息，后来确认到条目 7，所以需要重发 commitIndex。请检查是否调用了 forgetSentCommit()。canBumpCommit(8) 在拒绝之前和确认之后的返回值",
       }).toEqual([false, true]);
       progress.becomeReplicate();
       progress.sent(2, 8);

@@ -167,16 +167,16 @@ export function sentSnapshotTests(lab: Builder): void {
       t.expect(
         { lastApplied: up.server.lastApplied, commitIndex: up.server.commitIndex },
         {
-          en: "n1 had one entry and received a snapshot through entry 5. Both indexes should move to 5",
-          zh: "n1 只有一个条目，收到了截至条目 5 的快照。两个索引都应推进到 5",
+          en: "n1 had one entry and received a snapshot through entry 5. Both lastApplied and commitIndex should move to 5",
+          zh: "n1 只有一个条目，收到了截至条目 5 的快照。lastApplied 和 commitIndex 都应推进到 5",
         },
       ).toEqual({ lastApplied: 5, commitIndex: 5 });
       const lone = new Lone(t, { log: [1] });
       lone.crashAfter = (message) => message.type === "InstallSnapshotResponse";
       const answer = lone.install(snapshot);
       t.expect(answer, {
-        en: "n1 had one entry and received a snapshot through entry 5. It should acknowledge entry 5. Response",
-        zh: "n1 只有一个条目，收到了截至条目 5 的快照，应确认到条目 5。响应",
+        en: "n1 had one entry and received a snapshot through entry 5. It should acknowledge entry 5. Its response",
+        zh: "n1 只有一个条目，收到了截至条目 5 的快照，应确认到条目 5。实际的响应",
       }).toEqual({ type: "InstallSnapshotResponse", term: 2, matchIndex: 5 });
       lone.restart();
       t.expect(lone.server.snapshot?.lastIncludedTerm, {
@@ -198,7 +198,7 @@ export function sentSnapshotTests(lab: Builder): void {
       lone.expectRules();
       t.expect(valueOfX(lone), {
         en: "Entry 6, which puts 6 into x, was committed after the snapshot and should be applied. Value of x",
-        zh: "快照之后提交的条目 6 会把 6 写入 x，它应被应用。x 的值",
+        zh: "快照之后提交的条目 6 会把 6 写入 x，状态机应当应用它。x 的值",
       }).toBe("6");
     },
   );
@@ -207,7 +207,7 @@ export function sentSnapshotTests(lab: Builder): void {
     "snapshot.stale",
     {
       en: "A snapshot is ignored if everything in it is already committed",
-      zh: "快照里的条目都已提交时，不安装",
+      zh: "快照里的条目都已提交时，忽略这份快照",
     },
     (t) => {
       const lone = new Lone(t);
@@ -273,7 +273,7 @@ export function sentSnapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.conflict",
     {
-      en: "If the log has another term at the snapshot's last entry, the whole log is replaced",
+      en: "If the log has a different term at the snapshot's last entry, the whole log is replaced",
       zh: "日志在快照末尾的位置上任期不同时，整个日志都被替换",
     },
     (t) => {
@@ -301,7 +301,7 @@ export function sentSnapshotTests(lab: Builder): void {
     "snapshot.compacted",
     {
       en: "A follower accepts a message about entries that it has already committed and deleted",
-      zh: "前一条已经提交并压缩掉时，Follower 照样接受",
+      zh: "消息涉及的条目已经提交并压缩时，Follower 仍然接受该消息",
     },
     (t) => {
       const lone = new Lone(t, { log: [1], compacted: 5, snapshot: snapshotOf(t, 5) });

@@ -7,8 +7,8 @@ export function snapshotTests(lab: Builder): void {
   lab.test(
     "snapshot.takes",
     {
-      en: "Every snapshotCount entries, a snapshot is taken and the log is compacted, keeping catchUpEntries",
-      zh: "每应用 snapshotCount 条就做一次快照，并删去它之前的日志，留下 catchUpEntries 条",
+      en: "Every snapshotCount entries, a snapshot is taken and the log is compacted, keeping the last catchUpEntries entries",
+      zh: "每应用 snapshotCount 个条目就生成快照并压缩日志，保留最后 catchUpEntries 个条目",
     },
     (t) => {
       const lone = new Lone(t, { snapshotCount: 5, catchUpEntries: 2 });
@@ -58,15 +58,15 @@ export function snapshotTests(lab: Builder): void {
       t.expect(
         { lastApplied: lone.server.lastApplied, commitIndex: lone.server.commitIndex },
         {
-          en: "n1 started with a snapshot through entry 5, and entries 4 to 6 in its log. Everything in a snapshot is committed and applied, so both indexes should be 5",
-          zh: "n1 启动时有截至条目 5 的快照，日志里是条目 4～6。快照里的条目都已提交并应用，所以两个索引都应是 5",
+          en: "n1 started with a snapshot through entry 5, and entries 4 to 6 in its log. Everything in a snapshot is committed and applied, so both lastApplied and commitIndex should be 5",
+          zh: "n1 启动时有截至条目 5 的快照，日志里是条目 4～6。快照里的条目都已提交并应用，所以 lastApplied 和 commitIndex 都应是 5",
         },
       ).toEqual({ lastApplied: 5, commitIndex: 5 });
       lone.append({ prevLogIndex: 6, prevLogTerm: 1, leaderCommit: 6 });
       lone.expectRules();
       t.expect(valueOfX(lone), {
         en: "Entry 6, which puts 6 into x, was committed after the restart and should be applied. Value of x",
-        zh: "重启之后提交的条目 6 会把 6 写入 x，它应被应用。x 的值",
+        zh: "重启之后提交的条目 6 会把 6 写入 x，状态机应当应用它。x 的值",
       }).toBe("6");
     },
   );
@@ -133,7 +133,7 @@ export function snapshotTests(lab: Builder): void {
           command: { client: "b", sequence: 1, operation: { op: "get", key: "x" } },
         }),
         {
-          en: "Client a appended A to x, then retried on a second store restored from a snapshot. The retry should not be executed. Value of x",
+          en: 'Client "a" appended A to x, then retried on a second store restored from a snapshot. The retry should not be executed. Value of x',
           zh: "客户端 a 向 x 追加 A，又在从快照恢复的第二个存储上重试。重试不应再次执行。x 的值",
         },
       ).toBe("A");
@@ -189,7 +189,7 @@ export function snapshotTests(lab: Builder): void {
             y: apply("c", 2, { op: "get", key: "y" }),
           },
           {
-            en: `The test took a snapshot while x was A, ran more operations, and restored ${which.en}. A retried get from before the snapshot should return A. The later sequence numbers should be usable again, here to append b to x and c to y`,
+            en: `The test took a snapshot while x was A, ran more operations, and restored ${which.en}. A retried get from before the snapshot should return A. Sequence numbers used after the snapshot should work again: the test reuses them to append "b" to x and "c" to y`,
             zh: `测试在 x 为 A 时生成快照，又执行了一些操作，然后恢复${which.zh}。重试快照之前的 get 应返回 A；快照之后用过的序号应能再次使用，这里用来向 x、y 分别追加 b、c`,
           },
         ).toEqual({ repeatedGet: "A", x: "Ab", y: "c" });

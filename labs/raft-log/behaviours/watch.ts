@@ -88,7 +88,7 @@ export class Watch {
       else if (first.term !== term) {
         this.#report({
           en: `${name} commits an entry from term ${term} at index ${index}, where ${first.by} had committed one from term ${first.term}.`,
-          zh: `${name} 在第 ${index} 位提交了任期 ${term} 的条目，而 ${first.by} 先前在这里提交的是任期 ${first.term} 的。`,
+          zh: `${name} 在索引 ${index} 处提交了任期 ${term} 的条目，而 ${first.by} 先前在这里提交的是任期 ${first.term} 的条目。`,
         });
         return;
       }
@@ -118,7 +118,7 @@ export class Watch {
       if (same && !equal) {
         this.#report({
           en: `The logs of ${a.name} and ${b.name} differ at index ${index}, but are the same after it. One of them accepted the later entries without checking the entry before them.`,
-          zh: `${a.name} 与 ${b.name} 的日志在第 ${index} 位不同，后面却又相同：接收后面这些条目的服务器，没有检查前一个条目。`,
+          zh: `${a.name} 与 ${b.name} 的日志在索引 ${index} 处不同，后面却又相同：接收后面这些条目的服务器，没有检查前一个条目。`,
         });
         return;
       }

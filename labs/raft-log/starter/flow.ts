@@ -16,7 +16,7 @@ export class Flow {
   state: "probe" | "replicate" | "snapshot" = "probe";
   /** If true, no more messages may be sent until a response arrives. */
   paused = false;
-  /** The index of the snapshot that was sent. */
+  /** The index of the last entry in the snapshot that was sent. */
   pendingSnapshot = 0;
   readonly #maxInflight: number;
   /** The index of the last entry in each in-flight (sent but unacknowledged) message. */
@@ -65,7 +65,7 @@ export class Flow {
     this.#inflight = this.#inflight.filter((last) => last > index);
   }
 
-  /** Whether sending this commit index could advance the follower's own. */
+  /** Whether sending this commit index could advance the follower's commit index. */
   canBumpCommit(commitIndex: number): boolean {
     return commitIndex > this.#sentCommit && this.#sentCommit < this.nextIndex - 1;
   }

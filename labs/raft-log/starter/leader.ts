@@ -4,8 +4,8 @@ import type { Server } from "./server";
 import { sendSnapshot } from "./snapshot";
 
 /**
- * Stage 3. Appends a command to the leader's own log, counts the leader's own
- * copy, and sends the entry to the others.
+ * Stage 3. Appends a command to the leader's own log, counts that copy toward the majority, and
+ * sends the entry to the others.
  */
 export function propose(server: Server, command: Json): void {
   throw new Error("not written yet: propose");
