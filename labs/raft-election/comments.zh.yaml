@@ -4,7 +4,7 @@
 - en: The election timer. It starts an election when the server has not heard from a leader for too long.
   zh: 选举定时器：服务器太久没有收到 Leader 的消息，就成为 Candidate。
 - en: Restarts the timer with a new random timeout in [electionTimeout, 2 × electionTimeout), so that a split vote is unlikely to repeat. See resetRandomizedElectionTimeout in etcd's raft.go; the paper uses 150–300 ms.
-  zh: 重置定时器，并在 [electionTimeout, 2 × electionTimeout) 内重新选取超时时间（etcd 的 raft.go 中的 resetRandomizedElectionTimeout；论文取 150–300 ms）。即使几台服务器某次选到相近的时间而瓜分了选票，也不会一直如此。
+  zh: 重置定时器，在 [electionTimeout, 2 × electionTimeout) 内重新随机选取超时时间，避免选票一再被瓜分。参见 etcd raft.go 中的 resetRandomizedElectionTimeout；论文取 150–300 ms。
 - en: The message handlers. `Raft.onMessage` has already compared terms, so no message here is from a later term.
   zh: 服务器对每种消息的处理。`Raft.onMessage` 已经比较过任期，所以这里的消息任期都不会更高。
 - en: Handles RequestVote (Figure 2 of the Raft paper). A server has one vote per term, first come, first served. A repeated request gets the same response.
@@ -25,14 +25,14 @@
   zh: 发起选举：进入新任期，投自己一票，重新设置超时以防无人当选，再向其他所有服务器请求投票。
 - en: The position of a log's last entry. Both fields are 0 for an empty log.
   zh: 日志末尾的位置；日志为空时都是 0。
-- en: Whether the candidate's log is at least as up to date as this server's. The later last term wins, then the longer log (section 5.4.1 of the paper; isUpToDate in etcd's raft/log.go).
-  zh: Candidate 的日志是否至少和自己的一样新：最后一个条目任期较大的更新，任期相同则较长的更新（论文 5.4.1；etcd 的 raft/log.go 中的 isUpToDate）。
+- en: Whether the candidate's log is at least as up to date as this server's. The log with the later last term is more up to date; if those terms are equal, the longer log is (section 5.4.1 of the paper; isUpToDate in etcd's raft/log.go).
+  zh: Candidate 的日志是否至少和自己的一样新：最后一个条目任期较大的那份较新；任期相同，则较长的那份较新（论文 5.4.1；etcd 的 raft/log.go 中的 isUpToDate）。
 - en: The current outcome of an election.
   zh: 选举目前的结果。
 - en: Tallies the votes in one election. Only each server's first response counts (tracker.RecordVote and quorum.VoteResult in etcd).
   zh: 一次选举中的回复。每台服务器一票，以第一次回复为准（etcd：tracker.RecordVote、quorum.VoteResult）。
 - en: The responses so far, by server.
-  zh: 每台服务器目前的回复。
+  zh: 目前收到的各服务器的回复。
 - en: An election is won with a majority of all servers, not just of those that responded. It is lost once a majority is impossible.
   zh: 得到全体服务器（而不只是已回复的）过半数的选票就当选；已经不可能过半数，就落选。
 - en: Stage 2. The timer that turns a server into a candidate if it has not heard from a leader for too long. When it fires, `Raft.onTimer("election")` is called.
@@ -54,7 +54,7 @@
 - en: A new server starts in term 0 with no vote. A restarted server finds its saved state on disk.
   zh: 新服务器的任期是 0，还没有投票。重启的服务器要从磁盘读回保存的状态。
 - en: Updates both values, and returns only once they are durable.
-  zh: 同时修改两者，确保崩溃也不会丢失之后才返回。
+  zh: 同时更新任期和投票记录，落盘之后才返回。
 - en: Given. An election only needs to know where the log ends. The log is on disk under the key "log". How entries get there is the subject of the next lab.
   zh: 已给出：日志，只包含选举需要的部分，即末尾的位置。它以 key“log”保存在磁盘上；怎样写入条目是下一个实验的内容。
 - en: The index of the last entry; 0 if there is none.
@@ -62,7 +62,7 @@
 - en: The term of the last entry; 0 if there is none.
   zh: 最后一个条目的任期；没有条目时为 0。
 - en: A Raft server. The simulation calls the methods whose names start with "on". Each runs to completion, and the only thing that can interrupt it is a crash.
-  zh: 一台 Raft 服务器。以“on”开头的方法由外部调用，每次都一口气执行完，除了崩溃，中途不会发生别的事。
+  zh: 一台 Raft 服务器。以“on”开头的方法由模拟器调用，每次都会完整执行，只有崩溃才能打断。
 - en: "Stage 3: the heartbeat timer."
   zh: 阶段 3：心跳定时器。
 - en: "Stage 1: what does every server do with a message from a later term, whatever its type?"
@@ -87,7 +87,7 @@
   zh: 阶段 2：统计一次选举的选票。
 - en: All servers in the cluster, including those that never respond.
   zh: 集群的全体服务器，包括从不回复的。
-- en: Each server's response so far. The trace shows it if the field keeps this name.
-  zh: 每台服务器目前的回复。沿用这个名称，就能在轨迹里看到它。
+- en: Each server's response so far. Keep this field's name so that the trace can show it.
+  zh: 目前收到的各服务器的回复。沿用这个名称，就能在轨迹里看到它。
 - en: Returns "lost" as soon as a majority is no longer possible.
   zh: 一旦不可能再过半数，结果就是“lost”。

@@ -19,7 +19,7 @@ export default suite<Modules>((lab) => {
       lab.test(
         "hidden.network",
         {
-          en: "Four servers elect safely despite lost, delayed and duplicated messages and partitions",
+          en: "Four servers elect safely despite partitions and lost, delayed or duplicated messages",
           zh: "四台服务器：丢包、延迟、重复和分区之下，选举仍然安全",
         },
         (t) => schedules(t, { servers: 4, count: 24, faults: 12, kinds: ["network", "partition"] }),

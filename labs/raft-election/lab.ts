@@ -5,11 +5,11 @@ export default defineLab({
   title: { en: "Elect a Raft leader", zh: "实现 Raft 选主" },
   summary: {
     en: "Build Raft's leader election: terms, votes that survive a crash, random timeouts, and a leader that steps down when it has been replaced.",
-    zh: "Raft 的前一半：选出 Leader。你要实现任期、崩溃也不会丢的选票、随机的超时，以及该退位时就退位的 Leader。",
+    zh: "Raft 的前一半：选出 Leader。你要实现任期、崩溃也不会丢的选票、随机的超时，以及 Leader 被取代后的退位。",
   },
   built: {
     en: "Your servers elect a leader, and never two in one term, whatever the network does. In the next lab, that leader replicates a log.",
-    zh: "无论网络怎样捣乱，你的服务器都能选出 Leader，而且同一任期里绝不会有两个。Leader 当选之后做什么，是下一个实验的内容：复制日志。",
+    zh: "无论网络出什么故障，你的服务器都能选出 Leader，而且同一任期里绝不会有两个。Leader 当选之后做什么，是下一个实验的内容：复制日志。",
   },
   stages: { vote: 20, campaign: 20, lead: 20, cluster: 15 },
   points: 30,

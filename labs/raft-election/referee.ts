@@ -19,7 +19,7 @@ const twoLeaders: Text = {
 };
 const twoVotes: Text = {
   en: "A server voted twice in one term. It has only one vote per term, even after a crash. Candidates that it voted for",
-  zh: "有服务器在同一任期投了两票。即使崩溃过，一个任期也只有一票。它投给了",
+  zh: "有服务器在同一任期投了两票。即使崩溃过，一个任期也只有一票。得到它选票的 Candidate",
 };
 const oldLog: Text = {
   en: "A server was elected with an outdated log. A leader's log must be at least as up to date as those of a majority. The leader's log, and the others",
@@ -27,7 +27,7 @@ const oldLog: Text = {
 };
 const tooFewVotes: Text = {
   en: "Election safety was violated: a server acted as leader without a majority of the votes. That server, and its voters",
-  zh: "违反了选举安全性：有服务器没得到多数选票就当了 Leader。这台服务器和它的支持者",
+  zh: "违反了选举安全性：有服务器没得到多数选票就当了 Leader。这台服务器和投票给它的服务器",
 };
 const termFell: Text = {
   en: "A server's term decreased, which must never happen, even after a crash. Terms of two of its messages, in order",

@@ -46,7 +46,7 @@ export function campaignTests(lab: Builder): void {
           .filter(({ message }) => message.type === "RequestVote")
           .map(({ to, message }) => ({ to, message })),
         {
-          en: "n1 was in term 6, and its last entry has index 3 and term 2. When its election timer fires, it should request votes for term 7 from both peers. Messages",
+          en: "n1 was in term 6, and its last entry has index 3 and term 2. When its election timer fires, it should request votes for term 7 from both peers. Messages sent",
           zh: "n1 的任期是 6，日志末尾是索引 3、任期 2。选举定时器到期时，它应向另外两台请求任期 7 的选票。发出的消息",
         },
       ).toEqual([
@@ -57,7 +57,7 @@ export function campaignTests(lab: Builder): void {
       t.expect(
         { role, currentTerm, votedFor, leaderId },
         {
-          en: "n1 should now be a candidate that has voted for itself. status()",
+          en: "n1 should now be a candidate that has voted for itself. Result of status()",
           zh: "此时 n1 应是 Candidate，并已投票给自己。status() 的结果",
         },
       ).toEqual({ role: "candidate", currentTerm: 7, votedFor: "n1", leaderId: null });
@@ -91,7 +91,7 @@ export function campaignTests(lab: Builder): void {
         zh: "超时不应长于 2 × electionTimeout。最长的一次（ms）",
       }).toBeLessThanOrEqual(2 * electionTimeout);
       t.expect(Math.max(...gaps) - Math.min(...gaps), {
-        en: `The timeouts were ${gaps.join(", ")} ms. Pick a new one from the whole range each time, or split votes will keep repeating. Gap between the shortest and the longest, in ms`,
+        en: `The timeouts were ${gaps.join(", ")} ms. Pick a new timeout from the whole range each time, or split votes will keep repeating. Gap between the shortest and the longest, in ms`,
         zh: `各次超时为 ${gaps.join("、")} ms。每一次都要在整个范围内重新随机选取，否则两台同时超时的服务器会一再瓜分选票。最短与最长相差多少（ms）`,
       }).toBeGreaterThanOrEqual(electionTimeout / 4);
     },
@@ -129,8 +129,8 @@ export function campaignTests(lab: Builder): void {
       const { term } = await scene.untilCampaign();
       await scene.restart();
       t.expect(await scene.requestVote("n3", term), {
-        en: `n1 crashed just as it requested votes in term ${term}. Its own vote should already have been on disk, so after restarting it should reject n3 in that term. Response`,
-        zh: `n1 在任期 ${term} 刚发出投票请求就崩溃了。它给自己的一票应已落盘，所以重启后应拒绝同一任期的 n3。回复`,
+        en: `n1 crashed just as it requested votes in term ${term}. Its own vote should already have been on disk, so after restarting it should reject n3 in that term. n1's response`,
+        zh: `n1 在任期 ${term} 刚发出投票请求就崩溃了。它给自己的一票应已落盘，所以重启后应拒绝同一任期的 n3。n1 的回复`,
       }).toEqual({ term, voteGranted: false });
     },
   );
@@ -146,13 +146,13 @@ export function campaignTests(lab: Builder): void {
       const { term } = await scene.untilCampaign();
       await scene.answerVote("n2", term, true);
       scene.expectRole("candidate", {
-        en: "n1 has two votes out of five, so it should still be a candidate. Role",
-        zh: "n1 只有五票中的两票，应当仍是 Candidate。角色",
+        en: "n1 has two votes out of five, so it should still be a candidate. n1's role",
+        zh: "n1 只有五票中的两票，应当仍是 Candidate。n1 的角色",
       });
       await scene.answerVote("n3", term, true);
       scene.expectRole("leader", {
-        en: "n1 has three votes out of five, so it should be the leader. Role",
-        zh: "n1 已有五票中的三票，应成为 Leader。角色",
+        en: "n1 has three votes out of five, so it should be the leader. n1's role",
+        zh: "n1 已有五票中的三票，应成为 Leader。n1 的角色",
       });
       t.expect(scene.status.leaderId, {
         en: "A leader's status().leaderId should be its own name",
@@ -169,13 +169,13 @@ export function campaignTests(lab: Builder): void {
       const { term } = await scene.untilCampaign();
       await scene.answerVote("n2", term, true);
       scene.expectRole("candidate", {
-        en: "n1 has two votes out of four. The other two could elect another leader, so n1 should still be a candidate. Role",
-        zh: "n1 只有四票中的两票。另外两台也可能选出 Leader，所以 n1 应当仍是 Candidate。角色",
+        en: "n1 has two votes out of four. The other two could elect another leader, so n1 should still be a candidate. n1's role",
+        zh: "n1 只有四票中的两票。另外两台也可能选出 Leader，所以 n1 应当仍是 Candidate。n1 的角色",
       });
       await scene.answerVote("n3", term, true);
       scene.expectRole("leader", {
-        en: "n1 has three votes out of four, so it should be the leader. Role",
-        zh: "n1 已有四票中的三票，应成为 Leader。角色",
+        en: "n1 has three votes out of four, so it should be the leader. n1's role",
+        zh: "n1 已有四票中的三票，应成为 Leader。n1 的角色",
       });
     },
   );
@@ -190,13 +190,13 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n3", term, false);
       await scene.answerVote("n4", term, false);
       t.expect(scene.status.role === "leader", {
-        en: "n2 voted for n1, and n3 and n4 refused. With two votes out of five, n1 should not be the leader. Whether it is",
+        en: "n2 voted for n1, and n3 and n4 refused. With two votes out of five, n1 should not be the leader. Whether n1 is the leader",
         zh: "n2 投了 n1，n3 和 n4 拒绝。n1 只有五票中的两票，不应成为 Leader。是否成为 Leader",
       }).toBe(false);
       await scene.answerVote("n5", term, true);
       scene.expectRole("leader", {
-        en: "n5's vote makes three out of five, so n1 should be the leader despite two refusals. Role",
-        zh: "加上 n5 的一票就是五票中的三票，即使有两票拒绝，n1 也应成为 Leader。角色",
+        en: "n5's vote makes three out of five, so n1 should be the leader despite two refusals. n1's role",
+        zh: "加上 n5 的一票就是五票中的三票，即使有两票拒绝，n1 也应成为 Leader。n1 的角色",
       });
     },
   );
@@ -234,8 +234,8 @@ export function campaignTests(lab: Builder): void {
       const { term } = await scene.untilCampaign();
       for (const name of ["n2", "n3"]) await scene.answerVote(name, term, false);
       t.expect(await scene.requestVote("n2", term), {
-        en: `n1 voted for itself in term ${term} and lost. It should still reject n2's request in that term. Response`,
-        zh: `n1 在任期 ${term} 投给了自己，但没有当选。它仍应拒绝 n2 在该任期的请求。回复`,
+        en: `n1 voted for itself in term ${term} and lost. It should still reject n2's request in that term. n1's response`,
+        zh: `n1 在任期 ${term} 投给了自己，但没有当选。它仍应拒绝 n2 在该任期的请求。n1 的回复`,
       }).toEqual({ term, voteGranted: false });
     },
   );
@@ -249,8 +249,8 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n2", term, true);
       await scene.answerVote("n2", term, true);
       scene.expectRole("candidate", {
-        en: "n2's vote arrived twice. n1 has only two votes out of five, so it should still be a candidate. Role",
-        zh: "n2 的选票送达了两次。n1 其实只有五票中的两票，应当仍是 Candidate。角色",
+        en: "n2's vote arrived twice. n1 has only two votes out of five, so it should still be a candidate. n1's role",
+        zh: "n2 的选票送达了两次。n1 其实只有五票中的两票，应当仍是 Candidate。n1 的角色",
       });
     },
   );
@@ -266,13 +266,13 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n3", first.term, true);
       await scene.answerVote("n4", first.term, true);
       scene.expectRole("candidate", {
-        en: `n1 is a candidate in term ${second.term}. Two late votes from term ${first.term} arrived, and should not count. Role`,
-        zh: `n1 是任期 ${second.term} 的 Candidate。两张任期 ${first.term} 的选票迟到了，不应计入。角色`,
+        en: `n1 is a candidate in term ${second.term}. Two late votes from term ${first.term} arrived, and should not count. n1's role`,
+        zh: `n1 是任期 ${second.term} 的 Candidate。两张任期 ${first.term} 的选票迟到了，不应计入。n1 的角色`,
       });
       await scene.answerVote("n5", second.term, true);
       scene.expectRole("candidate", {
-        en: `n1 has only two votes out of five in term ${second.term}. n2's vote from term ${first.term} should not carry over. Role`,
-        zh: `n1 在任期 ${second.term} 只有五票中的两票，n2 在任期 ${first.term} 投的票不应沿用。角色`,
+        en: `n1 has only two votes out of five in term ${second.term}. n2's vote from term ${first.term} should not carry over. n1's role`,
+        zh: `n1 在任期 ${second.term} 只有五票中的两票，n2 在任期 ${first.term} 投的票不应沿用。n1 的角色`,
       });
     },
   );
@@ -292,8 +292,8 @@ export function campaignTests(lab: Builder): void {
       await scene.answerVote("n2", first.term, false);
       await scene.answerVote("n2", term, true);
       scene.expectRole("leader", {
-        en: `n2 and n3 refused n1 in term ${first.term}, and some of those responses arrived late. n2 voted for n1 in term ${term}, so n1 should win. Role`,
-        zh: `n2 和 n3 在任期 ${first.term} 拒绝了 n1，部分回复迟到了。n2 在任期 ${term} 投给了 n1，n1 应当当选。角色`,
+        en: `n2 and n3 refused n1 in term ${first.term}, and some of those responses arrived late. n2 voted for n1 in term ${term}, so n1 should win. n1's role`,
+        zh: `n2 和 n3 在任期 ${first.term} 拒绝了 n1，部分回复迟到了。n2 在任期 ${term} 投给了 n1，n1 应当当选。n1 的角色`,
       });
     },
   );

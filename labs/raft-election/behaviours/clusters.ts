@@ -11,7 +11,7 @@ export function clusterTests(lab: Builder): void {
   lab.test(
     "cluster.elects",
     {
-      en: "A cluster elects one leader, and everybody follows it",
+      en: "A cluster elects one leader, and every server follows it",
       zh: "集群选出一个 Leader，所有服务器都跟随它",
     },
     (t) =>
@@ -46,8 +46,8 @@ export function clusterTests(lab: Builder): void {
             .filter((name) => name !== old)
             .map((name) => (majority.includes(name) ? "one of the majority" : name)),
           {
-            en: `The leader ${old} and ${friend} were partitioned from ${majority.join(", ")}. The majority should elect a new leader within ten election timeouts. New leaders`,
-            zh: `Leader ${old} 和 ${friend} 与 ${majority.join("、")} 之间网络不通。多数派应在十个选举超时之内选出新的 Leader。新的 Leader`,
+            en: `${old} (the leader) and ${friend} were partitioned from ${majority.join(", ")}. The majority should elect a new leader within ten election timeouts. New leaders`,
+            zh: `${old}（Leader）和 ${friend} 无法与 ${majority.join("、")} 通信。多数派应在十个选举超时之内选出新的 Leader。新的 Leader`,
           },
         ).toEqual(["one of the majority"]);
         heal();

@@ -76,14 +76,14 @@ export function leadingTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       t.expect(await scene.heartbeat("n2", 3), {
-        en: "n1 should accept a heartbeat from n2, the leader of term 3. Response",
-        zh: "n2 是任期 3 的 Leader，n1 应接受它的心跳。回复",
+        en: "n1 should accept a heartbeat from n2, the leader of term 3. n1's response",
+        zh: "n2 是任期 3 的 Leader，n1 应接受它的心跳。n1 的回复",
       }).toEqual({ term: 3, success: true });
       const { role, currentTerm, leaderId } = scene.status;
       t.expect(
         { role, currentTerm, leaderId },
         {
-          en: "n1 should now be a candidate that has voted for itself. status()",
+          en: "n1 should now be a candidate that has voted for itself. Result of status()",
           zh: "此时 n1 应是 Candidate，并已投票给自己。status() 的结果",
         },
       ).toEqual({ role: "follower", currentTerm: 3, leaderId: "n2" });
@@ -109,8 +109,8 @@ export function leadingTests(lab: Builder): void {
       const last = scene.sim.now - heartbeatInterval;
       const { at, term } = await scene.untilCampaign();
       t.expect(term, {
-        en: "The leader of term 3 went silent, so n1 should start an election in term 4. Term",
-        zh: "任期 3 的 Leader 不再发送消息，n1 应发起任期 4 的选举。任期",
+        en: "The leader of term 3 went silent, so n1 should start an election in term 4. Term of its election",
+        zh: "任期 3 的 Leader 不再发送消息，n1 应发起任期 4 的选举。这次选举的任期",
       }).toBe(4);
       t.expect(scene.status.leaderId, {
         en: "A candidate has no leader, so status().leaderId should be null",
@@ -133,21 +133,21 @@ export function leadingTests(lab: Builder): void {
       const scene = new Scene(t);
       const { term } = await scene.untilCampaign();
       t.expect(await scene.heartbeat("n3", term), {
-        en: `n1 is a candidate in term ${term}, which n3 has won. It should accept n3's heartbeat. Response`,
-        zh: `n1 是任期 ${term} 的 Candidate，而 n3 已经当选。n1 应接受它的心跳。回复`,
+        en: `n1 is a candidate in term ${term}, which n3 has won. It should accept n3's heartbeat. n1's response`,
+        zh: `n1 是任期 ${term} 的 Candidate，而 n3 已经当选。n1 应接受它的心跳。n1 的回复`,
       }).toEqual({ term, success: true });
       await scene.answerVote("n2", term, true);
       const { role, leaderId } = scene.status;
       t.expect(
         { role, leaderId },
         {
-          en: "n2's vote arrived after n1 began following n3, so n1 should ignore it. status()",
+          en: "n2's vote arrived after n1 began following n3, so n1 should ignore it. Result of status()",
           zh: "n1 跟随 n3 之后，n2 的选票才到，应当忽略。status() 的结果",
         },
       ).toEqual({ role: "follower", leaderId: "n3" });
       t.expect(await scene.requestVote("n2", term), {
-        en: `n1 already voted for itself in term ${term}, so it should reject n2's request. Response`,
-        zh: `n1 在任期 ${term} 已投给自己，应拒绝 n2 的请求。回复`,
+        en: `n1 already voted for itself in term ${term}, so it should reject n2's request. n1's response`,
+        zh: `n1 在任期 ${term} 已投给自己，应拒绝 n2 的请求。n1 的回复`,
       }).toEqual({ term, voteGranted: false });
     },
   );
@@ -163,8 +163,8 @@ export function leadingTests(lab: Builder): void {
       await scene.requestVote("n2", 3);
       await scene.heartbeat("n2", 3);
       t.expect(await scene.requestVote("n3", 3), {
-        en: "n1 voted for n2 in term 3, and n2 became the leader. n1 should reject n3's late request for the same term. Response",
-        zh: "n1 在任期 3 投给了 n2，n2 已经当选。n3 在同一任期的请求迟到了，n1 应当拒绝。回复",
+        en: "n1 voted for n2 in term 3, and n2 became the leader. n1 should reject n3's late request for the same term. n1's response",
+        zh: "n1 在任期 3 投给了 n2，n2 已经当选。n3 在同一任期的请求迟到了，n1 应当拒绝。n1 的回复",
       }).toEqual({ term: 3, voteGranted: false });
     },
   );
@@ -180,8 +180,8 @@ export function leadingTests(lab: Builder): void {
       await scene.heartbeat("n2", 5);
       const begun = scene.sim.now;
       t.expect(await scene.heartbeat("n3", 4), {
-        en: "n1 is in term 5, so it should reject n3's heartbeat from term 4. Response",
-        zh: "n1 在任期 5，应拒绝 n3 在任期 4 的心跳。回复",
+        en: "n1 is in term 5, so it should reject n3's heartbeat from term 4. n1's response",
+        zh: "n1 在任期 5，应拒绝 n3 在任期 4 的心跳。n1 的回复",
       }).toEqual({ term: 5, success: false });
       t.expect(scene.status.leaderId, {
         en: "A stale heartbeat should not change n1's leader",
@@ -219,8 +219,8 @@ export function leadingTests(lab: Builder): void {
       const begun = scene.sim.now;
       await repeat(scene, 5, () => scene.requestVote("n3", 5));
       expectElection(t, scene, begun, {
-        en: "n1 refused n3's request every 400 ms. Refusals should not reset its timer, or a server that cannot win could block all others. Whether n1 started an election within 2000 ms",
-        zh: "n1 每 400 ms 拒绝一次 n3 的请求。拒绝不应重置定时器，否则一台不可能当选的服务器会拖住所有人。n1 是否在 2000 ms 内发起了选举",
+        en: "n1 refused n3's request every 400 ms. Refusals should not reset its timer, or a server that cannot win could keep all the others from starting an election. Whether n1 started an election within 2000 ms",
+        zh: "n1 每 400 ms 拒绝一次 n3 的请求。拒绝不应重置定时器，否则一台不可能当选的服务器会让其他服务器都无法发起选举。n1 是否在 2000 ms 内发起了选举",
       });
     },
   );
@@ -303,7 +303,7 @@ export function leadingTests(lab: Builder): void {
         t.expect(
           { role, currentTerm },
           {
-            en: `The leader of term ${term - 3} got a message (${kind}) from term ${term}. It should step down. status()`,
+            en: `n1, the leader of term ${term - 3}, got a message (${kind}) from term ${term}. It should step down. Result of status()`,
             zh: `n1 是任期 ${term - 3} 的 Leader，收到一条任期 ${term} 的 ${kind}，应当退位。status() 的结果`,
           },
         ).toEqual({ role: "follower", currentTerm: term });
@@ -337,7 +337,7 @@ export function leadingTests(lab: Builder): void {
       t.expect(
         { role, currentTerm },
         {
-          en: `n1 was a candidate in term ${term} when n3 responded from term ${term + 4}. n1 should become a follower in that term, and ignore a later vote from term ${term}. status()`,
+          en: `n1 was a candidate in term ${term} when n3 responded from term ${term + 4}. n1 should become a follower in that term, and ignore a later vote from term ${term}. Result of status()`,
           zh: `n1 是任期 ${term} 的 Candidate，n3 的回复却来自任期 ${term + 4}。n1 应成为该任期的 Follower，并忽略随后到达的任期 ${term} 的选票。status() 的结果`,
         },
       ).toEqual({ role: "follower", currentTerm: term + 4 });

@@ -173,8 +173,8 @@ export class Scene {
     const { term } = await this.untilCampaign();
     for (const name of this.servers.slice(1)) await this.answerVote(name, term, true);
     this.expectRole("leader", {
-      en: `Every server voted for n1 in term ${term}, so it should be the leader. Role`,
-      zh: `所有服务器都在任期 ${term} 投给了 n1，它应成为 Leader。角色`,
+      en: `Every server voted for n1 in term ${term}, so it should be the leader. n1's role`,
+      zh: `所有服务器都在任期 ${term} 投给了 n1，它应成为 Leader。n1 的角色`,
     });
     return term;
   }

@@ -22,7 +22,7 @@ export function termTests(lab: Builder): void {
         t.expect(
           { role, currentTerm, votedFor, leaderId },
           {
-            en: `n1 voted for n2 in term 3 and follows it. A ${message.type} message from term 7 should clear its vote and its leader. status()`,
+            en: `n1 voted for n2 in term 3 and follows it. A ${message.type} message from term 7 should clear its vote and its leader. Result of status()`,
             zh: `n1 在任期 3 投给了 n2 并跟随它。收到任期 7 的 ${message.type} 后，投票记录和 Leader 都应清空。status() 的结果`,
           },
         ).toEqual({ role: "follower", currentTerm: 7, votedFor: null, leaderId: null });
@@ -44,8 +44,8 @@ export function termTests(lab: Builder): void {
       await scene.requestVote("n2", term);
       await scene.answerVote("n3", term, true);
       scene.expectRole("leader", {
-        en: `As a candidate in term ${term}, n1 got a heartbeat from term 3 and a rival's request. Neither should end its campaign, so n3's vote should elect it. Role`,
-        zh: `n1 是任期 ${term} 的 Candidate，收到了任期 3 的心跳和竞争者的请求。两者都不应中止竞选，所以得到 n3 的选票后它应当当选。角色`,
+        en: `As a candidate in term ${term}, n1 got a heartbeat from term 3 and another candidate's vote request. Neither should end its campaign, so n3's vote should elect it. n1's role`,
+        zh: `n1 是任期 ${term} 的 Candidate，收到了任期 3 的心跳和竞争者的请求。两者都不应中止竞选，所以得到 n3 的选票后它应当当选。n1 的角色`,
       });
     },
   );
@@ -61,12 +61,12 @@ export function termTests(lab: Builder): void {
       await scene.answerVote("n3", term, false);
       await scene.say("n3", { type: "AppendEntriesResponse", term, success: false });
       t.expect(await scene.requestVote("n3", term), {
-        en: `n1 is the leader of term ${term}, so it should reject a vote request in that term. Response`,
-        zh: `n1 是任期 ${term} 的 Leader，应拒绝同一任期的投票请求。回复`,
+        en: `n1 is the leader of term ${term}, so it should reject a vote request in that term. n1's response`,
+        zh: `n1 是任期 ${term} 的 Leader，应拒绝同一任期的投票请求。n1 的回复`,
       }).toEqual({ term, voteGranted: false });
       t.expect(await scene.heartbeat("n2", 3), {
-        en: "The leader should reject a stale heartbeat from term 3. Response",
-        zh: "Leader 应拒绝任期 3 的过时心跳。回复",
+        en: "The leader should reject a stale heartbeat from term 3. n1's response",
+        zh: "Leader 应拒绝任期 3 的过时心跳。n1 的回复",
       }).toEqual({ term, success: false });
       const before = scene.sent.length;
       await scene.advance(heartbeatInterval);

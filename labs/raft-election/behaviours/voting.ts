@@ -11,8 +11,8 @@ export function votingTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t);
       t.expect(await scene.requestVote("n2", 1), {
-        en: "n1 has not voted yet, so it should grant n2's request in term 1. Response",
-        zh: "n1 还没有投过票，应同意 n2 在任期 1 的请求。回复",
+        en: "n1 has not voted yet, so it should grant n2's request in term 1. n1's response",
+        zh: "n1 还没有投过票，应同意 n2 在任期 1 的请求。n1 的回复",
       }).toEqual({ term: 1, voteGranted: true });
       t.expect(scene.status.votedFor, {
         en: "After the vote, status().votedFor should be n2",
@@ -31,8 +31,8 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.requestVote("n2", 1);
       t.expect(await scene.requestVote("n3", 1), {
-        en: "n1 voted for n2 in term 1, so it should reject n3 in the same term. Response",
-        zh: "n1 在任期 1 已投给 n2，应拒绝同一任期的 n3。回复",
+        en: "n1 voted for n2 in term 1, so it should reject n3 in the same term. n1's response",
+        zh: "n1 在任期 1 已投给 n2，应拒绝同一任期的 n3。n1 的回复",
       }).toEqual({ term: 1, voteGranted: false });
       t.expect(scene.status.votedFor, {
         en: "Rejecting n3 should not change status().votedFor",
@@ -51,8 +51,8 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.requestVote("n2", 1);
       t.expect(await scene.requestVote("n2", 1), {
-        en: "n1 voted for n2, but the response was lost and n2 asked again. n1 should grant the vote again. Response",
-        zh: "n1 投给了 n2，但回复丢失，n2 再次请求。n1 应再次同意。回复",
+        en: "n1 voted for n2, but the response was lost and n2 asked again. n1 should grant the vote again. n1's response",
+        zh: "n1 投给了 n2，但回复丢失，n2 再次请求。n1 应再次同意。n1 的回复",
       }).toEqual({ term: 1, voteGranted: true });
     },
   );
@@ -67,29 +67,29 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       await scene.requestVote("n2", 5);
       t.expect(await scene.requestVote("n3", 4), {
-        en: "n1 is in term 5, and n3 requested a vote in term 4. n1 should reject it and report its own term. Response",
-        zh: "n1 在任期 5，n3 却请求任期 4 的选票。n1 应当拒绝，并告知自己的任期。回复",
+        en: "n1 is in term 5, and n3 requested a vote in term 4. n1 should reject it and report its own term. n1's response",
+        zh: "n1 在任期 5，n3 却请求任期 4 的选票。n1 应当拒绝，并告知自己的任期。n1 的回复",
       }).toEqual({ term: 5, voteGranted: false });
       t.expect(scene.status.currentTerm, {
         en: "A stale request should not lower n1's term",
         zh: "过时的请求不应降低 n1 的任期",
       }).toBe(5);
       t.expect(await scene.requestVote("n2", 4), {
-        en: "n1 voted for n2 in term 5, but should still reject n2's stale request from term 4. Response",
-        zh: "n1 在任期 5 投给了 n2，但仍应拒绝 n2 在任期 4 的旧请求。回复",
+        en: "n1 voted for n2 in term 5, but should still reject n2's stale request from term 4. n1's response",
+        zh: "n1 在任期 5 投给了 n2，但仍应拒绝 n2 在任期 4 的旧请求。n1 的回复",
       }).toEqual({ term: 5, voteGranted: false });
     },
   );
 
   lab.test(
     "vote.later-term",
-    { en: "A server can vote again in a later term", zh: "到了新的任期，就有新的一票" },
+    { en: "A server can vote again in a later term", zh: "进入更高的任期后，服务器可以再次投票" },
     async (t) => {
       const scene = new Scene(t);
       await scene.requestVote("n2", 1);
       t.expect(await scene.requestVote("n3", 2), {
-        en: "n1 voted for n2 in term 1. Term 2 is new, so it should grant n3's request. Response",
-        zh: "n1 在任期 1 投给了 n2。任期 2 是新任期，它应同意 n3 的请求。回复",
+        en: "n1 voted for n2 in term 1. Term 2 is new, so it should grant n3's request. n1's response",
+        zh: "n1 在任期 1 投给了 n2。任期 2 是新任期，它应同意 n3 的请求。n1 的回复",
       }).toEqual({ term: 2, voteGranted: true });
     },
   );
@@ -103,12 +103,12 @@ export function votingTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });
       t.expect(await scene.requestVote("n2", 3, { index: 9, term: 1 }), {
-        en: "n1's last entry has index 3 and term 2, and n2's has index 9 and term 1. n2's log is less up to date, so n1 should reject it. Response",
-        zh: "n1 的日志末尾是索引 3、任期 2，n2 的是索引 9、任期 1。n2 的日志较旧，n1 应当拒绝。回复",
+        en: "n1's last entry has index 3 and term 2, and n2's has index 9 and term 1. n2's log is less up to date, so n1 should reject it. n1's response",
+        zh: "n1 的日志末尾是索引 3、任期 2，n2 的是索引 9、任期 1。n2 的日志较旧，n1 应当拒绝。n1 的回复",
       }).toEqual({ term: 3, voteGranted: false });
       t.expect(await scene.requestVote("n3", 3, { index: 2, term: 3 }), {
-        en: "n3's log is shorter than n1's, but its last entry has a later term, so n1 should vote for it. Response",
-        zh: "n3 的日志比 n1 短，但最后一个条目的任期更大，n1 应投票给它。回复",
+        en: "n3's log is shorter than n1's, but its last entry has a later term, so n1 should vote for it. n1's response",
+        zh: "n3 的日志比 n1 短，但最后一个条目的任期更大，n1 应投票给它。n1 的回复",
       }).toEqual({ term: 3, voteGranted: true });
     },
   );
@@ -122,16 +122,16 @@ export function votingTests(lab: Builder): void {
     async (t) => {
       const scene = new Scene(t, { log: [1, 1, 2] });
       t.expect(await scene.requestVote("n2", 3, { index: 2, term: 2 }), {
-        en: "Both logs end in term 2, but n1's has three entries and n2's has two. n1 should reject n2. Response",
-        zh: "两份日志末尾的任期都是 2，但 n1 有三个条目，n2 只有两个。n1 应当拒绝。回复",
+        en: "Both logs end in term 2, but n1's has three entries and n2's has two. n1 should reject n2. n1's response",
+        zh: "两份日志末尾的任期都是 2，但 n1 有三个条目，n2 只有两个。n1 应当拒绝。n1 的回复",
       }).toEqual({ term: 3, voteGranted: false });
       t.expect(await scene.requestVote("n3", 3, { index: 3, term: 2 }), {
-        en: "n3's log is exactly as up to date as n1's, so n1 should vote for it. Response",
-        zh: "n3 的日志与 n1 一样新，n1 应投票给它。回复",
+        en: "n3's log is exactly as up to date as n1's, so n1 should vote for it. n1's response",
+        zh: "n3 的日志与 n1 一样新，n1 应投票给它。n1 的回复",
       }).toEqual({ term: 3, voteGranted: true });
       t.expect(await scene.requestVote("n2", 4, { index: 10, term: 2 }), {
-        en: "n2's log now ends at index 10 in term 2, which is ahead of n1's. n1 should vote for it in term 4. Response",
-        zh: "n2 的日志现在到索引 10、任期 2，比 n1 的新。n1 应在任期 4 投票给它。回复",
+        en: "n2's log now ends at index 10 in term 2, which is ahead of n1's. n1 should vote for it in term 4. n1's response",
+        zh: "n2 的日志现在到索引 10、任期 2，比 n1 的新。n1 应在任期 4 投票给它。n1 的回复",
       }).toEqual({ term: 4, voteGranted: true });
     },
   );
@@ -151,8 +151,8 @@ export function votingTests(lab: Builder): void {
         },
       ).toEqual({ currentTerm: 5, votedFor: "n2" });
       t.expect(await scene.requestVote("n3", 5), {
-        en: "n1 voted in term 5 before the crash, so it should reject n3 in that term. Response",
-        zh: "n1 崩溃前已在任期 5 投过票，应拒绝该任期的 n3。回复",
+        en: "n1 voted in term 5 before the crash, so it should reject n3 in that term. n1's response",
+        zh: "n1 崩溃前已在任期 5 投过票，应拒绝该任期的 n3。n1 的回复",
       }).toEqual({ term: 5, voteGranted: false });
     },
   );
@@ -168,8 +168,8 @@ export function votingTests(lab: Builder): void {
       await scene.requestVote("n2", 7);
       await scene.restart();
       t.expect(await scene.requestVote("n3", 6, { index: 3, term: 2 }), {
-        en: "n1 learned of term 7 from a candidate that it rejected, then restarted. It should remember the term and reject n3's request in term 6. Response",
-        zh: "n1 从一个被它拒绝的 Candidate 那里得知了任期 7，随后重启。它应记得这个任期，拒绝 n3 在任期 6 的请求。回复",
+        en: "n1 learned of term 7 from a candidate that it rejected, then restarted. It should remember the term and reject n3's request in term 6. n1's response",
+        zh: "n1 从一个被它拒绝的 Candidate 那里得知了任期 7，随后重启。它应记得这个任期，拒绝 n3 在任期 6 的请求。n1 的回复",
       }).toEqual({ term: 7, voteGranted: false });
     },
   );
@@ -211,13 +211,13 @@ export function votingTests(lab: Builder): void {
       const scene = new Scene(t);
       scene.crashAfterSending("RequestVoteResponse");
       t.expect(await scene.requestVote("n2", 5), {
-        en: "n1 should grant n2's request in term 5. (It crashes while sending the response, which still arrives.) Response",
-        zh: "n1 应同意 n2 在任期 5 的请求（它在发出回复时崩溃，但回复仍会送达）。回复",
+        en: "n1 should grant n2's request in term 5. It crashes while sending the response, but the response still arrives. Response",
+        zh: "n1 应同意 n2 在任期 5 的请求（它在发出回复时崩溃，但回复仍会送达）。n1 的回复",
       }).toEqual({ term: 5, voteGranted: true });
       await scene.restart();
       t.expect(await scene.requestVote("n3", 5), {
-        en: "n1 crashed just as it sent n2 its vote. After restarting it should reject n3 in the same term, or two leaders could be elected. Write and sync before you send. Response",
-        zh: "n1 刚把选票发给 n2 就崩溃了。重启后它应拒绝同一任期的 n3，否则可能选出两个 Leader。要先写入并 sync，再发送。回复",
+        en: "n1 crashed just as it sent n2 its vote. After restarting it should reject n3 in the same term, or two leaders could be elected. Write and sync before you send. n1's response",
+        zh: "n1 刚把选票发给 n2 就崩溃了。重启后它应拒绝同一任期的 n3，否则可能选出两个 Leader。要先写入并 sync，再发送。n1 的回复",
       }).toEqual({ term: 5, voteGranted: false });
     },
   );

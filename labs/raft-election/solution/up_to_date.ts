@@ -7,8 +7,9 @@ export interface LastEntry {
 }
 
 /**
- * Whether the candidate's log is at least as up to date as this server's. The later last term wins,
- * then the longer log (section 5.4.1 of the paper; isUpToDate in etcd's raft/log.go).
+ * Whether the candidate's log is at least as up to date as this server's. The log with the later
+ * last term is more up to date; if those terms are equal, the longer log is (section 5.4.1 of the
+ * paper; isUpToDate in etcd's raft/log.go).
  */
 export function isUpToDate(candidate: LastEntry, own: LastEntry): boolean {
   if (candidate.lastTerm !== own.lastTerm) return candidate.lastTerm > own.lastTerm;

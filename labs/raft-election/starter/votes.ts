@@ -5,7 +5,7 @@ export type VoteResult = "won" | "lost" | "pending";
 export class Votes {
   /** All servers in the cluster, including those that never respond. */
   readonly #servers: readonly string[];
-  /** Each server's response so far. The trace shows it if the field keeps this name. */
+  /** Each server's response so far. Keep this field's name so that the trace can show it. */
   readonly votes = new Map<string, boolean>();
 
   constructor(servers: readonly string[]) {
